@@ -81,7 +81,8 @@ build_qt() { # FOLDER
         -DCMAKE_TOOLCHAIN_FILE="$work/../../resources/packages/windows/toolchain.cmake" -DCMAKE_INSTALL_PREFIX=/qt \
         -DQT_BUILD_TESTS=OFF -DQT_BUILD_EXAMPLES=OFF -DFEATURE_system_sqlite=ON -DFEATURE_opengl=OFF -DFEATURE_dynamicgl=OFF \
         -DFEATURE_vulkan=OFF -DFEATURE_dbus=OFF -DFEATURE_network=OFF -DFEATURE_sql_odbc=OFF -DFEATURE_tabletevent=OFF \
-        -DFEATURE_printsupport=OFF -DFEATURE_concurrent=OFF -DFEATURE_xml=OFF -DFEATURE_jpeg=OFF -DFEATURE_gif=OFF
+        -DFEATURE_printsupport=OFF -DFEATURE_concurrent=OFF -DFEATURE_xml=OFF -DFEATURE_jpeg=OFF -DFEATURE_gif=OFF \
+        -DFEATURE_direct2d=OFF
     cmake --build "$work/qt"
     cmake --install "$work/qt" --prefix "$1" >/dev/null
 }
