@@ -12,11 +12,13 @@ if [ "${2:-}" = --qt ] && [ -d "${3:-}" ]; then set -- "$1" --qt "$(cd "$3" && p
 rm -rf build/packages
 sh app/package.sh "$@"
 folder=$(mktemp -d)
-trap 'rm -rf "$folder"' EXIT
+trap 'echo "tests/reproducible.sh: the second build is kept in $folder" >&2' EXIT
 trap 'exit 1' INT TERM
 git clone -q . "$folder/another folder"
 (umask 077 && cd "$folder/another folder" && sh app/package.sh "$@")
 for package in build/packages/retrylab*; do
     cmp "$package" "$folder/another folder/$package"
 done
+trap - EXIT
+rm -rf "$folder"
 echo "passed: made twice, the same bytes"
