@@ -22,6 +22,7 @@ add_library(retrylab-ui STATIC
     killpage/headlinebar.cpp killpage/headlinebar.h
     killpage/labmoment.cpp
     killpage/labruns.cpp
+    killpage/labsettings.cpp
     killpage/labview.cpp killpage/labview.h
     killpage/outsidepanel.cpp killpage/outsidepanel.h
     killpage/deliverybar.cpp killpage/deliverybar.h
