@@ -139,6 +139,20 @@ bool LabView::isToPredict(const Moment &moment) const
     return moment.kill() && !isAsking() && m_matrix->hidesPresent() && !m_presenting;
 }
 
+/// A prediction is of the end that came next, not of what a hand has made of that since.
+bool LabView::isPredicted(const Moment &moment) const
+{
+    if (!m_prediction || m_prediction->first != moment.fold())
+        return false;
+    const DeathQuestion &question = m_prediction->second.question;
+    const QList<Event> &events = shown().events();
+    for (qsizetype i = m_predictedAt; i < events.size(); ++i) {
+        if (events[i].kind == EventKind::RunEnded)
+            return answerTo(question, shown().at(i + 1)) == answerTo(question, moment);
+    }
+    return true;
+}
+
 /// The settings are not those of the run any more. What is typed for the next try is part of its story.
 bool LabView::isOutdated(const Moment &moment) const
 {
@@ -181,7 +195,7 @@ void LabView::showHeadline(const Moment &moment)
         return m_headline->ask(*m_question);
     if (m_toldQuestion && !m_isLive && m_follows)
         return m_headline->ask(*m_toldQuestion);
-    const bool isFinal = m_follows && m_prediction && m_prediction->first == moment.fold();
+    const bool isFinal = m_follows && isPredicted(moment);
     const Headline now = headlineNow(moment);
     m_headline->tell(now, isFinal && now.kind == Headline::Kind::Verdict ? m_prediction->second.votes(moment) : QString());
     m_headline->setHasDeath(shown().latest().hasEnded() && deathAt() > 0 && !m_sumsUp);
@@ -204,7 +218,7 @@ Headline LabView::headlineNow(const Moment &moment) const
         now.detail = tr("You are looking at the past.");
     else if (m_showsKept && !m_isLive && now.kind == Headline::Kind::Ask)
         now.detail = m_presenting ? tr("Page Down goes on.") : QString();
-    else if (now.kind == Headline::Kind::Verdict && m_prediction && m_prediction->first == moment.fold())
+    else if (now.kind == Headline::Kind::Verdict && isPredicted(moment))
         now.detail = m_prediction->second.beside(moment) + now.detail;
     return now;
 }
@@ -298,8 +312,10 @@ void LabView::closeQuestion()
 
 void LabView::takeAnswer(const Prediction &prediction)
 {
-    if (prediction.isMade())
+    if (prediction.isMade()) {
         m_prediction = {shown().latest().fold(), prediction};
+        m_predictedAt = shown().events().size();
+    }
     if (m_toldQuestion && !m_isLive)
         return void(tellMore());
     closeQuestion();

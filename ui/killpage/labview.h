@@ -136,6 +136,7 @@ private:
     void takeAnswer(const Prediction &prediction);
     bool isAsking() const { return m_question || (m_toldQuestion && !m_isLive); }
     bool isToPredict(const Moment &moment) const;
+    bool isPredicted(const Moment &moment) const;
     bool isOutdated(const Moment &moment) const;
     void grow();
     void updateRace();
@@ -191,7 +192,8 @@ private:
     std::optional<std::pair<Experiment, std::function<QString()>>> m_own; ///< While others are borrowed, and from where.
     std::optional<DeathQuestion> m_question;                              ///< Open: the run waits for an answer,
     qsizetype m_askedAt = 0;                                              ///< after so many events.
-    std::optional<std::pair<quint64, Prediction>> m_prediction;           ///< Of which run.
+    std::optional<std::pair<quint64, Prediction>> m_prediction;           ///< Of which run,
+    qsizetype m_predictedAt = 0;                                          ///< after so many events.
     bool m_sumsUp = false;                                                ///< The headline is about all gaps.
     bool m_presenting = false;
     bool m_isLive = true;

@@ -50,6 +50,33 @@ private Q_SLOTS:
     void init() { prepare(); }
     void cleanup() { tidyUp(); }
 
+    /// Records deleted by hand, and one more retry: neither the prediction nor the gap is to blame for that.
+    void whatComesAfterTheEndJudgesNeither_data()
+    {
+        QTest::addColumn<QString>("design");
+        for (const char *design : {"one-commit", "cache-after-commit"})
+            QTest::newRow(design) << design;
+    }
+    void whatComesAfterTheEndJudgesNeither()
+    {
+        QFETCH(QString, design);
+        openAsNew();
+        const Experiment experiment = LabTest::experiment(design, QStringLiteral("before-reply"));
+        m_window->view().setExperiment(experiment);
+        quick();
+        runToQuestion();
+        click<QPushButton>("predict1");
+        settle();
+        QVERIFY2(label("headlineDetail").startsWith("You said 1. That is right!"), qPrintable(label("headlineDetail")));
+        click<QToolButton>("deleteRecords");
+        QTRY_VERIFY(now().records().isEmpty() && now().numbers().isEmpty());
+        press("retry");
+        QTRY_COMPARE(now().counts().jobs, 2);
+        settle();
+        QVERIFY2(!label("headlineDetail").contains("You said"), qPrintable(label("headlineDetail")));
+        QCOMPARE(rail()->fates()->value(*experiment.killGap), Verdict::Once);
+    }
+
     void asksAndAnswers()
     {
         openAsNew();
