@@ -91,6 +91,7 @@ void LessonPage::setLesson(std::shared_ptr<const Lesson> lesson, const QMap<QStr
         connect(box, &QuestionBox::shown, this, &LessonPage::shown);
         connect(box, &QuestionBox::labWanted, this, &LessonPage::labWanted);
         m_questions->addWidget(box);
+        box->show(); // The layout would do it later, and a key that comes before that would pass it by.
         m_boxes << box;
     }
     tabThrough(*m_layout);

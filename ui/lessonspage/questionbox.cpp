@@ -36,8 +36,6 @@ QuestionBox::QuestionBox(const Lesson &lesson, const Question &question, FieldCo
       m_answer(new AnswerField(lesson, question, column))
 {
     setObjectName(QStringLiteral("question-") + question.id);
-    setBackgroundRole(QPalette::Window); // A card on the page's paper, so that the fields stand out from it.
-    setAutoFillBackground(true);
     m_result->setObjectName(QStringLiteral("result"));
     m_result->setFocusPolicy(Qt::TabFocus); // To be read.
     m_hint->setFocusPolicy(Qt::TabFocus);
@@ -66,6 +64,9 @@ QuestionBox::QuestionBox(const Lesson &lesson, const Question &question, FieldCo
     more->addWidget(m_more, 1);
     more->addWidget(m_reveal, 0, Qt::AlignTop);
     layout->addLayout(more);
+    // A card on the page's paper, so that the fields stand out from it. Only now: a new palette shows parts, which need a parent.
+    setBackgroundRole(QPalette::Window);
+    setAutoFillBackground(true);
     connect(m_answer, &AnswerField::changed, this, [this] {
         if (m_question.isTask() && !m_findings.isEmpty()) { // They are of another repair.
             m_findings.clear();
