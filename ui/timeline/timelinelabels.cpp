@@ -211,8 +211,8 @@ private:
     {
         const QRectF box = m_g.bounds(item);
         // As many as there were at the moment that is looked at.
-        const auto isThere = [&](int slot) { return slot >= 0 && (m_slots > slot || m_slots <= item.first); };
-        const int rows = 1 + isThere(item.second) + isThere(item.third);
+        const auto isThere = [&](int slot) { return m_slots > slot || m_slots <= item.first; };
+        const auto rows = std::count_if(item.rows.begin(), item.rows.end(), isThere);
         w.texts = {rows > 1 ? TimelineText::tr("%1 rows, not committed").arg(rows) : TimelineText::tr("1 row, not committed"),
                    TimelineText::tr("%1 uncommitted").arg(rows)};
         w.label.tone = Tone::Ghost;

@@ -1,6 +1,7 @@
 #include "timeline/timelinelayout.h"
 
 #include <algorithm>
+#include <utility>
 
 namespace retrylab {
 
@@ -300,10 +301,11 @@ void TimelineLayout::takeStep(const Event &e, int index, int slot)
         if (stored && w.ghost < 0) {
             item.kind = Kind::Ghost;
             w.ghost = add(item);
-        } else if (stored) {
-            Item &ghost = m_items[w.ghost];
-            (ghost.second < 0 ? ghost.second : ghost.third) = slot;
+            w.record.reset();
         }
+        const bool isSameRow = facts.record && std::exchange(w.record, facts.record) == facts.record; // Reserved, then finished.
+        if (stored && !isSameRow)
+            m_items[w.ghost].rows.append(slot);
         return;
     }
     const bool undone = wasInside && (facts.rolledBack || !facts.error.isEmpty());

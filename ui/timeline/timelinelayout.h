@@ -49,8 +49,7 @@ public:
         int first = 0;
         int last = -1;        ///< Below first: still open.
         int event = 0;
-        int second = -1;      ///< Ghost: slot of its second row,
-        int third = -1;       ///< and of its third.
+        QList<int> rows = {}; ///< Ghost: the slot of each of its rows.
         bool isOpen() const { return last < 0; }
     };
 
@@ -108,6 +107,7 @@ private:
         int ghost = -1;
         int blocked = -1;
         int lock = -1;
+        std::optional<qint64> record = {}; ///< Among the rows of ghost.
     };
 
     void take(const Event &event, int index);
