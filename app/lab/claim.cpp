@@ -41,7 +41,7 @@ QString sentence(Says says)
     case Says::CutBefore: return QStringLiteral("%1");
     case Says::Killed: return WhyText::tr("Worker %1 was killed %2.");
     case Says::KilledInside: return WhyText::tr("Worker %1 was killed inside %2, before its file operation %3: %4.");
-    case Says::RelayKilled: return WhyText::tr("The relay, process %1, was killed: %2.");
+    case Says::RelayKilled: return WhyText::tr("Process %1 was killed (%2).");
     case Says::CommitWasWhole: return WhyText::tr("What it had written by then was a whole commit, and it stayed.");
     case Says::CommitWasNotWhole:
         return WhyText::tr("What it had written by then was no whole commit, and nothing of it stayed.");
@@ -99,6 +99,8 @@ QString sentence(Says says)
         return WhyText::tr(
             "%1 found the record in progress, and its job. It went on where the last try had stopped, and answered NEW "
             "with the job's number, %2.");
+    case Says::ServiceKnewKey:
+        return WhyText::tr("%1 called the payment service again. The service knew the key, and did not charge a second time.");
     case Says::NumberWasFree:
         return WhyText::tr(
             "%1 stored the job with the request's key. None had that key, so it answered NEW with the job's number, %2.");

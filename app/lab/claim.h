@@ -71,6 +71,7 @@ enum class Says {
     RememberedNone,
     NeverLooked,
     WentOn,
+    ServiceKnewKey,
     NumberWasFree,
     ValueWasSet,
     CacheKnewNone,

@@ -10,6 +10,8 @@ struct DeathQuestion
     Counted of = Counted::Jobs;
     Request request;    ///< Of which request.
     bool relay = false; ///< It was the relay that died.
+    /// The client asks again after so many seconds, and records are kept for so many.
+    std::optional<std::pair<qint64, qint64>> late = {};
     bool operator==(const DeathQuestion &) const = default;
 };
 

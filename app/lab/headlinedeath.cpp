@@ -1,4 +1,5 @@
 // What a death has met, and the question that it raises.
+#include "i18n/duration.h"
 #include "lab/headlineparts.h"
 
 #include <algorithm>
@@ -141,7 +142,10 @@ std::optional<DeathQuestion> questionNow(const Moment &now, const Event &last)
     if (design.itemCount() > 1 && !design.sendsMail() && !design.charges())
         return std::nullopt; // Each item has a number of its own.
     const Counted of = design.sendsMail() ? Counted::Mails : design.charges() ? Counted::Charges : Counted::Jobs;
-    return DeathQuestion{of, now.workers()[kill->worker].request, false};
+    DeathQuestion question{of, now.workers()[kill->worker].request, false};
+    if (const Experiment &e = now.experiment(); e.retryAfterSeconds && e.keepSeconds && kill->tryNo == 1)
+        question.late = {*e.retryAfterSeconds, *e.keepSeconds};
+    return question;
 }
 
 std::pair<QString, QString> wordsOf(const DeathQuestion &question)
@@ -156,6 +160,10 @@ std::pair<QString, QString> wordsOf(const DeathQuestion &question)
         }
         return HeadlineText::tr("The server died. How many jobs for this request in the end?");
     };
+    if (question.late) {
+        return {text(), HeadlineText::tr("The client asks again after %1. Records are kept for %2.")
+                            .arg(durationText(question.late->first * 1000), durationText(question.late->second * 1000))};
+    }
     return {text(), question.relay ? HeadlineText::tr("Another relay takes its place.")
                                    : HeadlineText::tr("The client heard nothing and asks again.")};
 }

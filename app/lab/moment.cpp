@@ -80,7 +80,7 @@ void Moment::apply(const Event &e)
         w.request = e.request.value_or(Request());
         w.done = QList<bool>(stepsOf(w).size(), false);
         w.failed = -1;
-        w.tookOver = false;
+        w.tookOver = w.chargedAgain = false;
         w.found.reset();
         w.look = -1;
         w.replied = false;
@@ -300,6 +300,8 @@ void Moment::applyStep(const Event &e)
     const Request &request = w.request;
     if (!w.relay && e.facts->called && !e.facts->called->error.isEmpty())
         tally({request.scope, request.rid}, [](Tally &t) { t.calledInVain = true; });
+    if (e.facts->called && stepsOf(w).value(e.step) == Step::ChargeWithKey)
+        w.chargedAgain = e.facts->called->known;
     if (e.facts->inTransaction) {
         const Design &design = m_experiment.designOfTry(w.tryNo);
         if (e.facts->job) {
@@ -307,7 +309,8 @@ void Moment::applyStep(const Event &e)
             if (stepsOf(w).value(e.step) != Step::InsertJob)
                 std::tie(w.ghostJobs.last().scope, w.ghostJobs.last().rid) = std::tie(request.scope, request.rid);
         }
-        if (e.facts->record) {
+        if (e.facts->record) { // Perhaps the one that this transaction has reserved, now with its result.
+            w.ghostRecords.removeIf([&e](const RecordRow &row) { return row.rowid == *e.facts->record; });
             w.ghostRecords.append({*e.facts->record, request.scope, request.rid, request.payload,
                                    e.facts->recordResult, m_experiment.labSeconds});
         }

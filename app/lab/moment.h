@@ -64,6 +64,7 @@ public:
         bool tookOver = false;       ///< This try has taken over a key whose lease had run out.
         std::optional<bool> found;   ///< What the last look-up of this try said; none: it has not looked for a record.
         int look = -1;               ///< That step.
+        bool chargedAgain = false;   ///< This try has asked for a charge whose key the service knew.
         bool replied = false;        ///< The answer to this try has arrived.
         QList<JobRow> ghostJobs;     ///< Inserted and not committed: only this worker's connection has them.
         QList<RecordRow> ghostRecords;

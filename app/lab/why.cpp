@@ -83,6 +83,14 @@ QList<Claim> whatTheAnswerSaid(const Moment &moment, int index)
     return {};
 }
 
+QList<Claim> whatTheServiceSaid(const Moment &moment, int index)
+{
+    const Moment::Client &client = moment.clients()[index];
+    if (!client.reply || !client.by.chargedAgain)
+        return {};
+    return {{Says::ServiceKnewKey, {nameOfTry(client.by.tryNo, moment.clients().size() > 1 ? index : -1)}}};
+}
+
 QList<Claim> whatBefellMessages(const Moment &moment)
 {
     const Moment::Befallen &all = moment.befallen();
@@ -176,7 +184,7 @@ Why explain(const Moment &moment)
         why.paragraphs << say(befallen);
     if (moment.hasEnded()) {
         const int client = clientInQuestion(moment, judge(evidence));
-        why.paragraphs << say(whatTheAnswerSaid(moment, client));
+        why.paragraphs << say(whatTheAnswerSaid(moment, client) + whatTheServiceSaid(moment, client));
         if (const QString outcome = say(whatCameOfIt(moment, evidence, moment.clients()[client].request)); !outcome.isEmpty())
             why.paragraphs << outcome;
         if (moment.kill() && moment.experiment().file.synchronous != FileSettings().synchronous) // Who has changed it wants to know.

@@ -3408,6 +3408,10 @@ in cache</source>
         <source>The job is committed, and its number with it.</source>
         <translation>작업을 요청 번호와 함께 커밋했습니다.</translation>
     </message>
+    <message>
+        <source>The client asks again after %1. Records are kept for %2.</source>
+        <translation>클라이언트는 %1 뒤에 다시 요청합니다. 기록은 %2 동안 보관됩니다.</translation>
+    </message>
 </context>
 <context>
     <name>Lesson</name>
@@ -5341,10 +5345,6 @@ in progress</source>
         <translation>요청을 처음 보낸 지 너무 오래되어 완료 기록이 지워졌을 수 있습니다: EXPIRED. 거절했고 아무것도 처리하지 않았습니다. 전에 처리되었는지는 클라이언트가 다른 방법으로 확인해야 합니다.</translation>
     </message>
     <message>
-        <source>The relay, process %1, was killed: %2.</source>
-        <translation>강제 종료된 곳: %2(프로세스 %1).</translation>
-    </message>
-    <message>
         <source>The message had been sent and marked: nothing was left to do.</source>
         <translation>메시지를 보내고 표시까지 마쳐, 남은 일이 없었습니다.</translation>
     </message>
@@ -5767,6 +5767,14 @@ in progress</source>
     <message>
         <source>%1 did not look for a record. It did the job, and answered NEW with its number, %2.</source>
         <translation>%1에서는 완료 기록을 확인하지 않고 작업을 처리해, 작업 번호(%2)와 함께 NEW로 응답했습니다.</translation>
+    </message>
+    <message>
+        <source>Process %1 was killed (%2).</source>
+        <translation>강제 종료된 곳: %2(프로세스 %1).</translation>
+    </message>
+    <message>
+        <source>%1 called the payment service again. The service knew the key, and did not charge a second time.</source>
+        <translation>%1에서는 결제 서비스를 다시 호출했습니다. 서비스가 이미 아는 키였으므로 다시 결제되지는 않았습니다.</translation>
     </message>
 </context>
 <context>
@@ -6228,12 +6236,12 @@ in progress</source>
         <translation>%2명 중 %1명 정답</translation>
     </message>
     <message>
-        <source>Most mistaken: %1 (%2)</source>
-        <translation>가장 흔한 오답: %1 (%2명)</translation>
-    </message>
-    <message>
         <source>Questions</source>
         <translation>질문</translation>
+    </message>
+    <message>
+        <source>Commonest mistake: %1, made by %2</source>
+        <translation>가장 흔한 오답: %1 (%2명)</translation>
     </message>
 </context>
 <context>
@@ -8038,6 +8046,14 @@ MIT 라이선스로 배포하므로 자유롭게 쓰고, 고치고, 나누어 �
     <message>
         <source>numbers in the cache: %1</source>
         <translation>캐시에 있는 번호: %1개</translation>
+    </message>
+    <message>
+        <source>Wider</source>
+        <translation>넓게 보기</translation>
+    </message>
+    <message>
+        <source>The run takes the room of the list of lessons; another click brings the list back</source>
+        <translation>수업 목록 자리까지 넓혀 실행을 보여 줍니다. 다시 누르면 목록이 돌아옵니다</translation>
     </message>
 </context>
 <context>

@@ -107,8 +107,10 @@ function applyStep(moment, worker, event) {
     const {scope = '', rid = '', payload = ''} = worker.request;
     if (facts.job !== undefined)
         worker.ghosts.jobs.push({id: facts.job, payload: jobPayload(steps, payload, at), ...(step === 'insert-job' ? {} : {scope, rid})});
-    if (facts.record !== undefined)
+    if (facts.record !== undefined) { // Perhaps the one that this transaction has reserved, now with its result.
+        worker.ghosts.requests = worker.ghosts.requests.filter(row => row.rowid !== facts.record);
         worker.ghosts.requests.push({rowid: facts.record, scope, rid, payload, result: facts.recordResult});
+    }
     if (facts.message !== undefined && step === 'insert-outbox')
         worker.ghosts.outbox.push({id: facts.message, recipient: scope, text: payload});
 }

@@ -157,6 +157,7 @@ private Q_SLOTS:
         const QList<bool> done = run.latest().clients().constFirst().by.done;
         QCOMPARE(done, (QList<bool>{true, true, false, false, true, true, true, true}));
         QVERIFY(isSaid(run.latest(), Says::WentOn));
+        QVERIFY(isSaid(run.latest(), Says::ServiceKnewKey));
         QCOMPARE(run.latest().charges().size(), 1);
     }
 

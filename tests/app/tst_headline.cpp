@@ -1,4 +1,5 @@
 #include "lab/headline.h"
+#include "lab/retention.h"
 #include "support/answerfirst.h"
 #include "support/labtest.h"
 
@@ -257,6 +258,21 @@ private Q_SLOTS:
         QCOMPARE(int(question->of), what);
         QVERIFY(!wordsOf(*question).first.isEmpty());
         QCOMPARE(answerTo(*question, run.timeline().latest()), answer);
+    }
+
+    /// Without both times, nobody could know the answer.
+    void questionSaysHowLateTheRetryComes()
+    {
+        LabTest lab;
+        Retention retention;
+        retention.keepSeconds = 3600;
+        const Timeline run = lab.run(retentionExperiment(LabTest::experiment(), retention, 3 * retention.keepSeconds));
+        QStringList said;
+        for (qsizetype i = 0; i < run.events().size(); ++i) {
+            if (const auto question = questionNow(run.at(i + 1), run.events()[i]))
+                said << wordsOf(*question).second;
+        }
+        QCOMPARE(said, QStringList{"The client asks again after 3 h. Records are kept for 1 h."});
     }
 
     void doesNotAskAtFullSpeed()

@@ -238,6 +238,7 @@ bool isTrue(const Claim &claim, const History &h)
     case Says::WentOn:
         return said(by, ReplyKind::New, second) && looked(by, true, {Step::LookUp}) && !by->has(Step::InsertKeyedJob) &&
                h.jobs.contains(second.toLongLong());
+    case Says::ServiceKnewKey: return by && by->has(Step::ChargeWithKey) && by->after(Step::ChargeWithKey)->called->known;
     case Says::NumberWasFree: return said(by, ReplyKind::New, second) && by->has(Step::InsertKeyedJob) && !by->look();
     case Says::ValueWasSet: return said(by, ReplyKind::New, second) && by->has(Step::SetValue);
     case Says::CacheKnewNone:

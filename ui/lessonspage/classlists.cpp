@@ -42,7 +42,9 @@ QList<ShareList::Row> ClassQuestionList::rows() const
         Row row;
         row.title = lessonTitle(one, m_lessons) + QStringLiteral(": ") + questionText(one, m_lessons);
         row.amount = tr("%1 of %2 right").arg(one.right).arg(one.learners);
-        row.note = mistake ? tr("Most mistaken: %1 (%2)").arg(givenText(one, mistake->answer, m_lessons)).arg(mistake->learners)
+        row.note = mistake ? tr("Commonest mistake: %1, made by %2")
+                                 .arg(givenText(one, mistake->answer, m_lessons))
+                                 .arg(mistake->learners)
                            : QString();
         row.share = double(one.right) / std::max(1, one.learners);
         row.spoken = QStringLiteral("%1 %2. %3").arg(row.title, row.amount, row.note);

@@ -19,7 +19,8 @@
 namespace retrylab {
 
 LessonStage::LessonStage(QWidget *parent)
-    : QWidget(parent), m_head(new QHBoxLayout), m_choice(new PlainCombo), m_lab(new QPushButton), m_rail(new RailView), m_view(new TimelineView),
+    : QWidget(parent), m_head(new QHBoxLayout), m_choice(new PlainCombo), m_lab(new QPushButton),
+      m_wider(new QPushButton), m_rail(new RailView), m_view(new TimelineView),
       m_nothing(new QLabel), m_tables(new QWidget), m_outside(new QLabel), m_jobs(new TablePanel(RowsModel::Table::Jobs)),
       m_requests(new TablePanel(RowsModel::Table::Requests)), m_why(new WhyPanel)
 {
@@ -32,7 +33,12 @@ LessonStage::LessonStage(QWidget *parent)
     m_nothing->setAlignment(Qt::AlignCenter);
     m_nothing->setWordWrap(true);
     m_head->addWidget(m_choice, 1);
-    m_head->addWidget(m_lab);
+    m_wider->setObjectName(QStringLiteral("widerRun"));
+    m_wider->setCheckable(true);
+    auto *buttons = new QHBoxLayout;
+    buttons->addWidget(m_lab, 1);
+    buttons->addWidget(m_wider);
+    m_head->addLayout(buttons);
     auto *tables = new QHBoxLayout(m_tables);
     tables->setContentsMargins(0, 0, 0, 0);
     tables->addWidget(m_jobs, 2);
@@ -52,6 +58,7 @@ LessonStage::LessonStage(QWidget *parent)
         m_moment.clear();
         showPosition(count);
     });
+    connect(m_wider, &QPushButton::toggled, this, &LessonStage::widened);
     connect(m_lab, &QPushButton::clicked, this, [this] { Q_EMIT labRequested(m_runs[m_choice->currentIndex()].experiment); });
     retranslate();
 }
@@ -151,7 +158,7 @@ void LessonStage::makeRoom()
     int widest = 0;
     for (int i = 0; i < m_choice->count(); ++i)
         widest = std::max(widest, metrics.horizontalAdvance(m_choice->itemText(i)) + arrow);
-    const bool narrow = widest + m_head->spacing() + m_lab->sizeHint().width() > width();
+    const bool narrow = widest + 2 * m_head->spacing() + m_lab->sizeHint().width() + m_wider->sizeHint().width() > width();
     m_head->setDirection(narrow ? QBoxLayout::TopToBottom : QBoxLayout::LeftToRight);
     m_choice->setMinimumWidth(narrow ? std::min(widest, 16 * metrics.height()) : 0); // The name of a design.
     const int tables = std::max(m_jobs->minimumSizeHint().height(), m_requests->minimumSizeHint().height());
@@ -188,6 +195,8 @@ void LessonStage::retranslate()
     m_choice->setToolTip(m_choice->currentText());
     m_lab->setText(tr("Open in “Kill a process”"));
     m_lab->setToolTip(tr("Set this experiment up on the lab's page, to run it step by step"));
+    m_wider->setText(tr("Wider"));
+    m_wider->setToolTip(tr("The run takes the room of the list of lessons; another click brings the list back"));
     m_nothing->setText(m_findings.isEmpty() ? tr("What happens is shown here once you have run it.")
                        : isCut              ? tr("A power cut is worked out for many possible disks; there is no single course of events.")
                                             : QString());

@@ -33,6 +33,8 @@ public:
 Q_SIGNALS:
     /// To be run in the lab, step by step.
     void labRequested(const retrylab::Experiment &experiment);
+    /// It wants the room of the list of lessons, or gives it back.
+    void widened(bool isWide);
 
 protected:
     void changeEvent(QEvent *event) override;
@@ -52,6 +54,7 @@ private:
     QBoxLayout *m_head;
     PlainCombo *m_choice;
     QPushButton *m_lab;
+    QPushButton *m_wider;
     RailView *m_rail;
     TimelineView *m_view;
     QLabel *m_nothing;

@@ -130,6 +130,14 @@ LessonsView::LessonsView(const QString &workerProgram, const QString &progressFi
         openLesson(m_list->currentItem());
     });
     connect(m_stage, &LessonStage::labRequested, this, &LessonsView::replayRequested);
+    connect(m_stage, &LessonStage::widened, this, [this, left, before = QList<int>()](bool isWide) mutable {
+        if (isWide)
+            before = m_columns->sizes();
+        left->setVisible(!isWide);
+        m_columns->refresh();
+        const int text = before[1]; // It stays, so that no line breaks anew.
+        m_columns->setSizes(isWide ? QList<int>{0, text, m_columns->width() - m_columns->handleWidth() - text} : before);
+    });
     connect(m_skills, &SkillMap::lessonWanted, this, &LessonsView::openById);
     connect(m_handIn, &QPushButton::clicked, this, &LessonsView::handIn);
     connect(m_name, &QLineEdit::editingFinished, this, [this] { QSettings().setValue(kNameSetting, m_name->text()); });

@@ -1,4 +1,5 @@
 #include "lessonspage/lessonpage.h"
+#include "lessonspage/lessonstage.h"
 #include "lessonspage/questionbox.h"
 #include "lessonspage/skillmap.h"
 #include "lessonspage/taskbar.h"
@@ -60,6 +61,23 @@ private Q_SLOTS:
         qputenv("XDG_DATA_HOME", m_folder->path().toUtf8()); // Where the progress is kept.
     }
     void cleanup() { tidyUp(); }
+
+    void runTakesTheRoomOfTheList()
+    {
+        openWindow({1024, 768});
+        openLesson(QStringLiteral("41-one-kill-two-jobs"));
+        const auto *list = find<QTreeWidget>("lessons");
+        const auto widths = [this] { return std::pair(find<LessonPage>()->width(), find<LessonStage>()->width()); };
+        QCoreApplication::processEvents();
+        const auto before = widths();
+        click<QPushButton>("widerRun");
+        QVERIFY(!list->isVisible());
+        QTRY_VERIFY(widths().second >= before.second + list->width());
+        QCOMPARE(widths().first, before.first);
+        click<QPushButton>("widerRun");
+        QVERIFY(list->isVisible());
+        QTRY_COMPARE(widths(), before);
+    }
 
     void brokenByOneKill()
     {

@@ -65,6 +65,37 @@ private Q_SLOTS:
         QCOMPARE(laneTitle(layout, 1, {}), "client 2");
     }
 
+    /// Timeline and tables show as many rows not committed as the file has after the first COMMIT.
+    void uncommittedRowsAreThoseThatCome()
+    {
+        QList<Design> designs = builtInDesigns();
+        Design three = *findDesign(u"one-commit");
+        QList<Step> steps = three.steps;
+        steps.insert(steps.indexOf(Step::InsertJob), 2, Step::InsertJob);
+        three.setSteps(steps);
+        designs << three;
+        LabTest lab;
+        qint64 most = 0;
+        for (const Design &design : std::as_const(designs)) {
+            Experiment experiment = LabTest::experiment();
+            experiment.design = design;
+            const Timeline timeline = lab.run(experiment);
+            TimelineLayout layout;
+            layout.setTimeline(&timeline);
+            const QList<int> ghosts = itemsOf(layout, Kind::Ghost);
+            if (ghosts.isEmpty())
+                continue;
+            const auto &ghost = layout.item(ghosts.constFirst());
+            const Moment before = timeline.at(layout.eventOfSlot(ghost.last)), after = timeline.at(layout.countAt(ghost.last));
+            const qint64 rows = after.counts().jobs + after.counts().records + after.outbox().size();
+            const Moment::Worker &worker = before.workers()[ghost.worker];
+            QVERIFY2(ghost.rows.size() == rows, qPrintable(design.id));
+            QVERIFY2(worker.ghostJobs.size() + worker.ghostRecords.size() + worker.ghostMessages.size() == rows, qPrintable(design.id));
+            most = std::max(most, rows);
+        }
+        QCOMPARE(most, 4);
+    }
+
     void laysOutAKillAndItsRetry()
     {
         WrittenRun story;
@@ -82,7 +113,7 @@ private Q_SLOTS:
         QCOMPARE(layout.item(transactions[1]).end, End::Committed);
         const auto ghosts = itemsOf(layout, Kind::Ghost);
         QCOMPARE(ghosts.size(), 2);
-        QVERIFY(layout.item(ghosts[0]).second > layout.item(ghosts[0]).first);
+        QVERIFY(layout.item(ghosts[0]).rows.value(1) > layout.item(ghosts[0]).first);
         QCOMPARE(itemsOf(layout, Kind::Kill).size(), 1);
         QCOMPARE(itemsOf(layout, Kind::LostReply).size(), 1);
         QCOMPARE(itemsOf(layout, Kind::Reply).size(), 1);
