@@ -76,13 +76,13 @@ build_qt() { # FOLDER
     fi
 
     # Debian's source lacks wintab.h, which tablets need. With dynamicgl on, qwindowswindow.cpp does not compile.
+    # Direct2D is not packed, but without it qwindows.dll does not link.
     # Only once: configured again, Qt spells its folders otherwise, and Qt6Core.dll has other bytes.
     [ -f "$work/qt/build.ninja" ] || cmake -G Ninja -S "$work"/qt6-base-* -B "$work/qt" --log-level=WARNING -DCMAKE_BUILD_TYPE=Release \
         -DCMAKE_TOOLCHAIN_FILE="$work/../../resources/packages/windows/toolchain.cmake" -DCMAKE_INSTALL_PREFIX=/qt \
         -DQT_BUILD_TESTS=OFF -DQT_BUILD_EXAMPLES=OFF -DFEATURE_system_sqlite=ON -DFEATURE_opengl=OFF -DFEATURE_dynamicgl=OFF \
         -DFEATURE_vulkan=OFF -DFEATURE_dbus=OFF -DFEATURE_network=OFF -DFEATURE_sql_odbc=OFF -DFEATURE_tabletevent=OFF \
-        -DFEATURE_printsupport=OFF -DFEATURE_concurrent=OFF -DFEATURE_xml=OFF -DFEATURE_jpeg=OFF -DFEATURE_gif=OFF \
-        -DFEATURE_direct2d=OFF
+        -DFEATURE_printsupport=OFF -DFEATURE_concurrent=OFF -DFEATURE_xml=OFF -DFEATURE_jpeg=OFF -DFEATURE_gif=OFF
     cmake --build "$work/qt"
     cmake --install "$work/qt" --prefix "$1" >/dev/null
 }
