@@ -24,6 +24,7 @@ HeadlineBar::HeadlineBar(QWidget *parent)
     QFont bold = font();
     bold.setBold(true);
     m_sign->setFont(bold);
+    m_sign->setContentsMargins(0, 0, 12, 0);
     m_text->setFont(bold);
     m_text->setObjectName(QStringLiteral("headlineText"));
     m_detail->setObjectName(QStringLiteral("headlineDetail"));
@@ -193,6 +194,8 @@ void HeadlineBar::paintEvent(QPaintEvent *)
     painter.setPen(QPen(ink, 1.6));
     painter.setBrush(paper);
     painter.drawRoundedRect(QRectF(rect()).adjusted(1, 1, -1, -1), 6, 6);
+    if (!m_sign->isHidden()) // Or "×2" and "1 request" would read as one number.
+        painter.drawLine(m_sign->geometry().right(), 2, m_sign->geometry().right(), height() - 2);
 }
 
 /// A class's own votes are to be read from the back row, too.
