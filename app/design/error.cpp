@@ -54,7 +54,7 @@ QString Error::text() const
         sentence = ErrorText::tr("%1 cannot be created.").arg(what);
         break;
     case ErrorCode::CannotHold:
-        sentence = ErrorText::tr("To attack a program, Retry Lab must hold it before it changes a file. This system does not allow that.");
+        sentence = ErrorText::tr("To attack a program, Retry Lab must hold it before it changes a file. That takes a Linux that allows it.");
         break;
     case ErrorCode::CannotStart:
         sentence = ErrorText::tr("%1 could not be started.").arg(what);

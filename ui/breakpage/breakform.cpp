@@ -221,6 +221,10 @@ void BreakForm::retranslate()
     name(m_journal, tr("journal"), tr("PRAGMA journal_mode: it decides what a reader and a writer can do at the same time"));
     labelReceiver(m_recognises);
     label(m_ownProgram, tr("A program of my own…"), tr("Attack a program that you have written, in any language"));
+#ifndef Q_OS_LINUX
+    m_ownProgram->setText(tr("My own program (Linux only)"));
+    m_ownProgram->setEnabled(false);
+#endif
     m_start->setText(tr("Try to break it"));
     m_start->setIcon(glyphIcon(Glyph::RunAll, palette()));
     showFields();
