@@ -249,6 +249,10 @@ QString sentence(Says says)
     case Says::ToldButNoCharge:
         return WhyText::tr("The client was told that all is done, and nothing was charged. The record answers every further "
                            "retry; only a comparison with the service's list shows what is missing.");
+    case Says::ToldButPaidBack:
+        return WhyText::tr(
+            "The client was told that all is done, but the reconciliation found no record for its charge, and paid "
+            "it back. Records must be kept for as long as charges are compared with them.");
     case Says::CallHadFailed:
         return WhyText::tr("The call to the service had failed, but by then the record said that all was done.");
     case Says::SameAtEveryLevel:

@@ -144,6 +144,7 @@ enum class Says {
     ToldButOnlyMarked,
     ToldButNoMail,
     ToldButNoCharge,
+    ToldButPaidBack,
     CallHadFailed,
     SameAtEveryLevel, ///< The note below.
 };

@@ -33,6 +33,9 @@ QString whyAgain(const Moment &now)
     const Moment::Job *last = now.lastJobOf(now.clients().constFirst().request);
     if (!last || last->origin.worker < 0 || last->origin.found == true)
         return {};
+    const int deleted = now.forgottenAt(now.clients().constFirst().request);
+    if (last->origin.found && deleted > 0 && deleted < last->seenAt)
+        return HeadlineText::tr("The record had been deleted, so the server did the job again.");
     return last->origin.found ? HeadlineText::tr("The server found no record, so it did the job again.")
                               : HeadlineText::tr("The server never looked for a record.");
 }

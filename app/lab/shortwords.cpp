@@ -52,7 +52,7 @@ QStringList wordsOfCall(const Event &e)
              : isMail                      ? TimelineText::tr("mail %1 sent")
                                            : TimelineText::tr("charge %1 made"))
                 .arg(answer.id),
-            QString::number(answer.id)};
+            (e.kind == EventKind::Refunded ? QStringLiteral("↩ ") : QString()) + QString::number(answer.id)};
 }
 
 QStringList wordsOfStep(const Event &e, const Experiment &experiment)

@@ -111,12 +111,17 @@ QList<Claim> ofDuplicate(const Moment &moment, const Evidence &e, const Request 
     return claims;
 }
 
-QList<Claim> ofLost(const Moment &moment, const Evidence &e)
+QList<Claim> ofLost(const Moment &moment, const Evidence &e, const Request &request)
 {
     if (e.undone)
         return {{Says::UndoneByOlder}};
     if (e.isWedged() && !e.acknowledged)
         return {{Says::StuckWithoutJob}};
+    const auto wasPaidBack = [&request](const Moment::Charge &charge) {
+        return charge.row.refunded && charge.row.reference == request.reference();
+    };
+    if (e.jobs > 0 && e.charges == 0 && std::ranges::any_of(moment.charges(), wasPaidBack))
+        return {{Says::ToldButPaidBack}};
     if (e.records == 0)
         return {{Says::ToldTooEarly}};
     if (e.jobs == 0)
@@ -161,7 +166,7 @@ QList<Claim> whatCameOfIt(const Moment &moment, const Evidence &evidence, const 
             claims << Claim{*half};
         return claims;
     case Verdict::Duplicate: return claims << ofDuplicate(moment, evidence, request);
-    case Verdict::Lost: return claims << ofLost(moment, evidence);
+    case Verdict::Lost: return claims << ofLost(moment, evidence, request);
     case Verdict::Corrupt: break;
     }
     return claims;

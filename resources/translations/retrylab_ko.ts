@@ -2077,12 +2077,12 @@ in cache</source>
         <translation>이 Qt에는 SQLite가 따로 들어 있습니다. Retry Lab에는 Debian의 Qt처럼 시스템의 SQLite를 쓰는 Qt가 필요합니다.</translation>
     </message>
     <message>
-        <source>To attack a program, Retry Lab must hold it before it changes a file. This system does not allow that.</source>
-        <translation>프로그램을 공격하려면 파일이 바뀌기 직전에 프로그램을 멈춰 세워야 하는데, 이 시스템에서는 그렇게 할 수 없습니다.</translation>
-    </message>
-    <message>
         <source>%1 could not be started.</source>
         <translation>%1: 실행할 수 없습니다.</translation>
+    </message>
+    <message>
+        <source>To attack a program, Retry Lab must hold it before it changes a file. That takes a Linux that allows it.</source>
+        <translation>프로그램을 공격하려면 파일이 바뀌기 직전에 프로그램을 멈춰 세워야 하는데, 이를 허용하는 Linux에서만 할 수 있습니다.</translation>
     </message>
 </context>
 <context>
@@ -3411,6 +3411,10 @@ in cache</source>
     <message>
         <source>The client asks again after %1. Records are kept for %2.</source>
         <translation>클라이언트는 %1 뒤에 다시 요청합니다. 기록은 %2 동안 보관됩니다.</translation>
+    </message>
+    <message>
+        <source>The record had been deleted, so the server did the job again.</source>
+        <translation>완료 기록이 지워진 뒤여서 작업을 또 처리했습니다.</translation>
     </message>
 </context>
 <context>
@@ -5776,6 +5780,10 @@ in progress</source>
         <source>%1 called the payment service again. The service knew the key, and did not charge a second time.</source>
         <translation>%1에서는 결제 서비스를 다시 호출했습니다. 서비스가 이미 아는 키였으므로 다시 결제되지는 않았습니다.</translation>
     </message>
+    <message>
+        <source>The client was told that all is done, but the reconciliation found no record for its charge, and paid it back. Records must be kept for as long as charges are compared with them.</source>
+        <translation>클라이언트는 모두 끝났다는 응답을 받았지만, 결제 기록을 맞춰 볼 때 그 결제의 완료 기록이 없어 환불되었습니다. 완료 기록은 결제와 맞춰 보기가 끝날 때까지 보관해야 합니다.</translation>
+    </message>
 </context>
 <context>
     <name>Window</name>
@@ -6051,6 +6059,10 @@ in progress</source>
     <message>
         <source>Requests and replies can also be lost, doubled and late. Orders are then those of one client that asks twice at most.</source>
         <translation>요청과 응답이 사라지거나 두 번 오거나 늦을 수도 있습니다. 이때 실행 순서는 많아야 두 번 요청하는 클라이언트 하나에 대한 것입니다.</translation>
+    </message>
+    <message>
+        <source>My own program (Linux only)</source>
+        <translation>내 프로그램(Linux 전용)</translation>
     </message>
 </context>
 <context>
@@ -8054,6 +8066,10 @@ MIT 라이선스로 배포하므로 자유롭게 쓰고, 고치고, 나누어 �
     <message>
         <source>The run takes the room of the list of lessons; another click brings the list back</source>
         <translation>수업 목록 자리까지 넓혀 실행을 보여 줍니다. 다시 누르면 목록이 돌아옵니다</translation>
+    </message>
+    <message>
+        <source>Show the list</source>
+        <translation>목록 보기</translation>
     </message>
 </context>
 <context>

@@ -273,6 +273,7 @@ private Q_SLOTS:
                 said << wordsOf(*question).second;
         }
         QCOMPARE(said, QStringList{"The client asks again after 3 h. Records are kept for 1 h."});
+        QVERIFY(headlineAt(run, run.events().size(), run.latest()).detail.startsWith("The record had been deleted"));
     }
 
     void doesNotAskAtFullSpeed()

@@ -206,6 +206,17 @@ class TestWhy : public QObject
             run.deleteRecords();
             run.askAgain(run.timeline().experiment().request);
         });
+        for (const Design &design : builtInDesigns()) {
+            if (!design.charges())
+                continue;
+            follow(lab, quick(LabTest::experiment(design.id)), [](Run &run) {
+                run.deleteRecords();
+                LabTest::settle(run);
+                run.reconcile();
+                LabTest::settle(run);
+                QVERIFY(explain(run.timeline().latest()).claims.contains(Claim{Says::ToldButPaidBack}));
+            });
+        }
         follow(lab, plain, [&lab](Run &run) {
             execute(lab, QStringLiteral("INSERT INTO jobs(payload) VALUES('theirs')"));
             QTRY_COMPARE(countOf(run.timeline(), EventKind::FileChanged), 1);

@@ -376,7 +376,8 @@ bool isTrue(const Claim &claim, const History &h)
         return any(h, [&h](const Sum &s) { return s.toldDone && s.jobs == 0 && (s.records > 0 || !h.numbers.isEmpty()); });
     case Says::ToldButOnlyMarked:
     case Says::ToldButNoMail: return any(h, [](const Sum &s) { return s.toldDone && s.mails + s.waiting == 0; });
-    case Says::ToldButNoCharge: return any(h, [](const Sum &s) { return s.toldDone && s.charges == 0; });
+    case Says::ToldButPaidBack: return h.hasPaidBack && any(h, [](const Sum &s) { return s.toldDone && s.charges == 0; });
+    case Says::ToldButNoCharge: return !h.hasPaidBack && any(h, [](const Sum &s) { return s.toldDone && s.charges == 0; });
     case Says::CallHadFailed:
         return std::any_of(h.tries.begin(), h.tries.end(), [](const Try &one) {
             return !one.did.isEmpty() && one.did.constLast().called && !one.did.constLast().error.isEmpty() &&

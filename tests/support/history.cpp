@@ -136,7 +136,7 @@ void History::add(const Event &e, bool hot)
         for (qsizetype i = 0; i < e.outside->rows.added.charges.size(); ++i)
             charges[e.outside->rows.added.charges[i].id] = e.outside->chargeOrigins[i];
         for (const qint64 id : e.outside->rows.refunded)
-            charges.remove(id);
+            hasPaidBack = charges.remove(id) > 0 || hasPaidBack;
     }
 }
 

@@ -82,6 +82,7 @@ struct History
     Kept kept;                                                                                ///< which found this of that try.
     int requestsLost = 0, repliesLost = 0, requestsDoubled = 0, repliesDoubled = 0, held = 0; ///< By a hand.
     int deletedAt = 0;                                                                        ///< When records were last deleted.
+    bool hasPaidBack = false;
     bool hasEnded = false;
     bool isDamaged = false;
     bool haveOthersWritten = false;

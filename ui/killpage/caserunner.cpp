@@ -156,7 +156,11 @@ void CaseRunner::noteLive(const Timeline &live)
         || ran.requestsEach != 1 || ran.firstTryDelayMs != 0 || !ran.emptyFirst
         || ran.design != m_base.design || ran.retryDesign != m_base.retryDesign || ran.file != m_base.file)
         return;
-    if (std::any_of(live.events().cbegin(), live.events().cend(), [](const Event &one) { return one.kind == EventKind::RecordsDeleted; }))
+    const auto isDeletionOrReconciliation = [](const Event &one) {
+        return one.kind == EventKind::RecordsDeleted || one.kind == EventKind::Refunded ||
+               (one.kind == EventKind::CallAnswered && one.worker < 0);
+    };
+    if (std::ranges::any_of(live.events(), isDeletionOrReconciliation))
         return; // What comes of that is no outcome of the kill point.
     const Outcome outcome = outcomeOf(now);
     const int row = kill->relay ? ran.design.killPointCount() + kill->step : kill->step; // As in killPointCases().

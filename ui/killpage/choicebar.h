@@ -30,6 +30,7 @@ public:
     void setBorrowedFrom(const QString &place);
     /// They came from a doubt about the advice: the way back leads to its questions.
     void setLeadsToAdvice(bool leads);
+    bool leadsToAdvice() const { return m_leadsToAdvice; }
     void setMoreShown(bool shown);
     bool isMoreShown() const;
     /// Only the designs, for an audience.

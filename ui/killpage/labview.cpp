@@ -141,8 +141,12 @@ void LabView::connectPanels()
     connect(m_headline, &HeadlineBar::tourWanted, this, &LabView::tourWanted);
     connect(&m_replay, &QTimer::timeout, this, &LabView::playOn);
     connect(m_choices, &ChoiceBar::adviceWanted, this, &LabView::advise);
-    connect(m_choices, &ChoiceBar::designPicked, this,
-            [this](const Design &design) { change([&design](Experiment &experiment) { changeDesign(experiment, design); }); });
+    connect(m_choices, &ChoiceBar::designPicked, this, [this](const Design &picked) {
+        const Design design = picked; // It may be its menu's, which is filled anew.
+        if (m_choices->leadsToAdvice())
+            giveBack(); // A doubt is about one design, and has settings that are out of sight.
+        change([&design](Experiment &experiment) { changeDesign(experiment, design); });
+    });
     connect(m_choices, &ChoiceBar::clientsPicked, this,
             [this](int clients) { change([clients](Experiment &e) { e.clients = clients; }); });
     connect(m_choices, &ChoiceBar::synchronousPicked, this,

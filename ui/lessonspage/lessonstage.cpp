@@ -58,6 +58,7 @@ LessonStage::LessonStage(QWidget *parent)
         m_moment.clear();
         showPosition(count);
     });
+    connect(m_wider, &QPushButton::toggled, this, &LessonStage::retranslate);
     connect(m_wider, &QPushButton::toggled, this, &LessonStage::widened);
     connect(m_lab, &QPushButton::clicked, this, [this] { Q_EMIT labRequested(m_runs[m_choice->currentIndex()].experiment); });
     retranslate();
@@ -195,7 +196,7 @@ void LessonStage::retranslate()
     m_choice->setToolTip(m_choice->currentText());
     m_lab->setText(tr("Open in “Kill a process”"));
     m_lab->setToolTip(tr("Set this experiment up on the lab's page, to run it step by step"));
-    m_wider->setText(tr("Wider"));
+    m_wider->setText(m_wider->isChecked() ? tr("Show the list") : tr("Wider"));
     m_wider->setToolTip(tr("The run takes the room of the list of lessons; another click brings the list back"));
     m_nothing->setText(m_findings.isEmpty() ? tr("What happens is shown here once you have run it.")
                        : isCut              ? tr("A power cut is worked out for many possible disks; there is no single course of events.")

@@ -59,6 +59,36 @@ private Q_SLOTS:
         QCOMPARE(m_window->view().experiment().keepSeconds, own.keepSeconds);
     }
 
+    void anotherDesignEndsTheDoubt()
+    {
+        m_window->view().advise();
+        click<QPushButton>("doubt3");
+        QTRY_VERIFY(now().experiment().keepSeconds && now().kill());
+        settle();
+        click<QToolButton>("design-effect-only");
+        QCOMPARE(m_window->view().ownExperiment().design.id, "effect-only");
+        QVERIFY(!m_window->view().experiment().keepSeconds);
+    }
+
+    /// What is mended afterwards does not make the gap safe.
+    void reconciliationLeavesTheSignOfTheGap()
+    {
+        const auto *rail = m_window->view().findChild<RailView *>();
+        for (const Experiment &experiment : {LabTest::experiment(u"payment-no-key", "before-commit"),
+                                             LabTest::experiment(u"payment-after-commit", "before-charge-with-key")}) {
+            m_window->view().setExperiment(experiment);
+            press("run");
+            QTRY_VERIFY(now().experiment().design == experiment.design && now().kill());
+            settle();
+            const Verdict fate = now().verdict();
+            QVERIFY(isBad(fate));
+            click<QAbstractButton>("reconcile");
+            QTRY_COMPARE(now().verdict(), Verdict::Once);
+            settle();
+            QCOMPARE(rail->fates()->value(*experiment.killGap), fate);
+        }
+    }
+
     /// Also where nothing is left to do after the death.
     void aRunThatAsksComesToItsEnd()
     {
