@@ -95,7 +95,8 @@ private Q_SLOTS:
         const qint64 origin = templateOf(*first);
         QVERIFY(origin > 0);
         const qsizetype ours = openFiles(QCoreApplication::applicationPid());
-        const qsizetype its = openFiles(origin);
+        const qsizetype its = openFiles(first->pid());
+        QTRY_COMPARE(openFiles(origin), its); // A worker may be ready before the template has closed its channel.
         for (int i = 0; i < 1000; ++i) {
             const auto worker = forking.ready();
             QVERIFY(worker->pid() != first->pid() && worker->pid() != origin);
@@ -105,7 +106,7 @@ private Q_SLOTS:
         }
         QCOMPARE(templateOf(*first), origin);
         QCOMPARE(openFiles(QCoreApplication::applicationPid()), ours);
-        QCOMPARE(openFiles(origin), its);
+        QTRY_COMPARE(openFiles(origin), its);
         QCOMPARE(openFiles(first->pid()), its); // Nothing of the template's but what took the place of its own.
     }
 
