@@ -252,7 +252,7 @@ QString sentence(Says says)
     case Says::ToldButPaidBack:
         return WhyText::tr(
             "The client was told that all is done, but the reconciliation found no record for its charge, and paid "
-            "it back. Records must be kept for as long as charges are compared with them.");
+            "it back.");
     case Says::CallHadFailed:
         return WhyText::tr("The call to the service had failed, but by then the record said that all was done.");
     case Says::SameAtEveryLevel:

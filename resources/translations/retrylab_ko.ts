@@ -5778,11 +5778,11 @@ in progress</source>
     </message>
     <message>
         <source>%1 called the payment service again. The service knew the key, and did not charge a second time.</source>
-        <translation>%1에서는 결제 서비스를 다시 호출했습니다. 서비스가 이미 아는 키였으므로 다시 결제되지는 않았습니다.</translation>
+        <translation>%1에서는 결제 서비스를 다시 호출했습니다. 서비스가 이미 아는 번호였으므로 다시 결제되지는 않았습니다.</translation>
     </message>
     <message>
-        <source>The client was told that all is done, but the reconciliation found no record for its charge, and paid it back. Records must be kept for as long as charges are compared with them.</source>
-        <translation>클라이언트는 모두 끝났다는 응답을 받았지만, 결제 기록을 맞춰 볼 때 그 결제의 완료 기록이 없어 환불되었습니다. 완료 기록은 결제와 맞춰 보기가 끝날 때까지 보관해야 합니다.</translation>
+        <source>The client was told that all is done, but the reconciliation found no record for its charge, and paid it back.</source>
+        <translation>클라이언트는 모두 끝났다는 응답을 받았지만, 결제 기록을 맞춰 볼 때 그 결제의 완료 기록이 없어 환불되었습니다.</translation>
     </message>
 </context>
 <context>
