@@ -58,6 +58,15 @@ function(retrylab_moc target)
     target_sources(${target} PRIVATE ${mocs} ${all})
 endfunction()
 
+# Adds every source and header in these folders to a target. A main.cpp belongs to its own executable.
+function(retrylab_sources target)
+    foreach(folder IN LISTS ARGN)
+        file(GLOB files CONFIGURE_DEPENDS ${folder}/*.cpp ${folder}/*.h)
+        list(FILTER files EXCLUDE REGEX "/main\\.cpp$")
+        target_sources(${target} PRIVATE ${files})
+    endforeach()
+endfunction()
+
 # Resources without the times of their files: the same sources give the same programs.
 set(RETRYLAB_RCC OPTIONS --format-version 1)
 

@@ -6,16 +6,9 @@ list(REMOVE_ITEM definitions QT_NO_CAST_FROM_ASCII)
 set_directory_properties(PROPERTIES COMPILE_DEFINITIONS "${definitions}")
 
 # A library for what tests share.
-add_library(retrylab-testsupport STATIC
-    support/answerfirst.h
-    support/claimtruth.cpp
-    support/history.cpp support/history.h
-    support/labtest.cpp support/labtest.h
-    support/ordinaryuser.h
-    support/terminal.cpp support/terminal.h
-    support/testprogram.cpp support/testprogram.h
-    support/theory.cpp support/theory.h
-)
+file(GLOB support CONFIGURE_DEPENDS support/*.cpp)
+list(FILTER support EXCLUDE REGEX "/(jumpingclock|slowdisk)\\.cpp$") # Preloaded modules, built below.
+add_library(retrylab-testsupport STATIC ${support})
 target_include_directories(retrylab-testsupport PUBLIC ${CMAKE_CURRENT_SOURCE_DIR})
 target_link_libraries(retrylab-testsupport PUBLIC retrylab-core Qt6::Test)
 
@@ -29,13 +22,17 @@ endif()
 
 # One program for many tests, beside the worker, as the app is: PROGRAM tst_NAME [FUNCTION…] runs one.
 function(retrylab_tests program folder)
-    cmake_parse_arguments(PARSE_ARGV 2 arg "" "" "TESTS;LIBRARIES")
-    foreach(test IN LISTS arg_TESTS) # With its folder, where there is one: tables/panels.
-        string(REGEX REPLACE "([^/]+)$" "tst_\\1" test ${test})
-        cmake_path(GET test FILENAME name)
-        qt_generate_moc(${folder}/${test}.cpp moc/${name}.moc)
+    cmake_parse_arguments(PARSE_ARGV 2 arg "" "" "ONLY;LIBRARIES")
+    file(GLOB_RECURSE files CONFIGURE_DEPENDS ${folder}/tst_*.cpp)
+    foreach(file IN LISTS files)
+        cmake_path(GET file STEM name)
+        string(REPLACE tst_ "" test ${name})
+        if(arg_ONLY AND NOT test IN_LIST arg_ONLY)
+            continue()
+        endif()
+        qt_generate_moc(${file} moc/${name}.moc)
         list(APPEND names ${name})
-        list(APPEND sources ${folder}/${test}.cpp)
+        list(APPEND sources ${file})
         list(APPEND mocs ${CMAKE_CURRENT_BINARY_DIR}/moc/${name}.moc)
     endforeach()
     add_custom_target(${program}-mocs DEPENDS ${mocs})
@@ -54,23 +51,13 @@ function(retrylab_tests program folder)
     endforeach()
 endfunction()
 
-# On Windows, too.
-set(tests answerfirst attack chaos classanswers clients cliverbs design durabilitycli durabilitylevels durabilitymodel durabilityvfs ending fielddesigns headline killpoints lessons locks messages moment
-    oneclock orphans outside paths requests reservedkeys retention run runfile schedules takeup tasks textfile wishes)
-# They lean on what only Linux has:
-set(tests_on_linux
-    cli clioutput clitrouble          # signals, a terminal's pipes, a full device
-    code program programpower         # programs of the user's own, held before their system calls
-    designfile faults labfile trouble # pipes with names, links, limits and signals of processes
-    forkedworkers session             # workers that are forked, and /proc
-    protocol                          # scripts as workers
-    webpage                           # Node and Chromium, which look at the page
-    why                               # the sqlite3 shell, which has the file open all the while
-    installed structure translations) # what is installed there, and the sources, which are the same
-if(NOT WIN32)
-    list(APPEND tests ${tests_on_linux})
+# Linux runs every tst_*.cpp. The tests not listed here need signals, fork, /proc, resource limits or Linux tools.
+if(WIN32)
+    set(portable answerfirst attack chaos classanswers clients cliverbs design durabilitycli durabilitylevels durabilitymodel
+        durabilityvfs ending fielddesigns headline killpoints lessons locks messages moment oneclock orphans outside paths
+        requests reservedkeys retention run runfile schedules takeup tasks textfile wishes)
 endif()
-retrylab_tests(retrylab-tests app TESTS ${tests} LIBRARIES retrylab-code retrylab-durability retrylab-lessons retrylab-program
+retrylab_tests(retrylab-tests app ONLY ${portable} LIBRARIES retrylab-code retrylab-durability retrylab-lessons retrylab-program
     retrylab-runfile retrylab-webpage)
 if(WIN32) # Those with a window look at letters, which differ there; fuzzing and the bench lean on Linux as well.
     return()
@@ -88,15 +75,7 @@ endforeach()
 add_test(NAME session-of-1000-runs COMMAND retrylab-tests tst_session)
 set_tests_properties(session-of-1000-runs PROPERTIES LABELS bench ENVIRONMENT RETRYLAB_RUNS=1000)
 
-retrylab_tests(retrylab-ui-tests ui
-    TESTS window/accessible window/classroom window/delivery window/emptying window/fitting window/goon window/heard window/helpwindow window/hostiletext window/kept window/largefile window/lecture
-        window/outsideworld window/pages window/tour window/wholesession window/window
-        killpage/codepanel killpage/designguide killpage/experimentpanel killpage/firstpage killpage/race killpage/sidebyside
-        breakpage/breakpage breakpage/chaospage breakpage/designcode breakpage/designpage breakpage/programwindow breakpage/schedulespage
-        powercutpage/levelsview powercutpage/powercutstates powercutpage/powercuttab powercutpage/powercutview
-        lessonspage/classwindow lessonspage/handin lessonspage/lessonsview lessonspage/tasksinlab figure/figures widgets/theme
-        rail/fileopstrip rail/railview tables/panels tables/rowsmodel timeline/timelinelayout timeline/timelineview
-    LIBRARIES retrylab-ui)
+retrylab_tests(retrylab-ui-tests ui LIBRARIES retrylab-ui)
 target_compile_definitions(retrylab-ui-tests PRIVATE QT_STATICPLUGIN) # The ear of tst_heard.
 
 add_subdirectory(fuzz)
