@@ -1,10 +1,8 @@
 #include "lessons/handin.h"
 
-#include "files/textfile.h"
 #include "i18n/contexts.h"
 #include "labfile/labfile.h"
 #include "lessons/jsonfields.h"
-#include "lessons/pdfattachment.h"
 
 #include <QCryptographicHash>
 #include <QJsonDocument>
@@ -14,9 +12,6 @@ namespace retrylab {
 namespace {
 
 constexpr int kVersion = 1;
-/// Letters in front of it belong to the data's first field: QJsonObject sorts them. Nowhere else can it stand like that:
-/// in HTML and in the data itself, the quotation marks of what people typed are escaped.
-const QString kMark = QStringLiteral("\"format\":\"retrylab-hand-in\"");
 
 QString sumOf(QJsonObject object)
 {
@@ -25,20 +20,9 @@ QString sumOf(QJsonObject object)
     return QString::fromLatin1(QCryptographicHash::hash(json, QCryptographicHash::Sha256).toHex());
 }
 
-/// The last one: in Markdown, what people typed comes before it.
-QByteArray dataIn(const QString &text)
-{
-    const qsizetype mark = text.lastIndexOf(kMark);
-    const qsizetype begin = mark < 0 ? -1 : text.lastIndexOf(u'{', mark);
-    if (begin < 0)
-        return {};
-    qsizetype end = mark;
-    while (end < text.size() && text[end] != u'<' && text[end] != u'>')
-        ++end;
-    return text.mid(begin, text.lastIndexOf(u'}', end - 1) + 1 - begin).toUtf8();
-}
+} // namespace
 
-Result<HandIn> fromJson(const QByteArray &json, const QString &path)
+Result<HandIn> HandIn::fromJson(const QByteArray &json, const QString &path)
 {
     const auto object = parseJson(json, path);
     if (!object)
@@ -60,8 +44,6 @@ Result<HandIn> fromJson(const QByteArray &json, const QString &path)
         return *problems.first();
     return handIn;
 }
-
-} // namespace
 
 QByteArray HandIn::toJson() const
 {
@@ -101,22 +83,6 @@ HandIn handInOf(const QList<Lesson> &lessons, const Progress &progress, const QS
         handIn.sums.insert(lesson.id, lesson.sum);
     }
     return handIn;
-}
-
-Result<HandIn> readHandIn(const QByteArray &file, const QString &path)
-{
-    const QByteArray content = file.startsWith("%PDF-") ? pdfAttachment(file, kHandInAttachment) : file;
-    const auto text = textOf(content);
-    const QByteArray json = dataIn(text ? *text : QString::fromLatin1(content)); // In any code page, the data reads the same.
-    if (json.isEmpty()) {
-        return Error{
-            ErrorCode::BadArgument,
-            LessonText::tr("%1 has no answers in it that a program can read: it was handed in from an older Retry Lab, or "
-                           "saved again by another program.")
-                .arg(path),
-            {}};
-    }
-    return fromJson(json, path);
 }
 
 } // namespace retrylab

@@ -17,6 +17,8 @@ struct HandIn
 
     /// Letters that could end the place where it stands, or that another encoding would spoil, are escaped.
     QByteArray toJson() const;
+    /// path is named in errors.
+    static Result<HandIn> fromJson(const QByteArray &json, const QString &path);
     bool operator==(const HandIn &) const = default;
 };
 
