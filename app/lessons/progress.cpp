@@ -62,6 +62,13 @@ Answers answersIn(JsonFields &lesson, const char16_t *key, JsonProblems &problem
 
 } // namespace
 
+QString Progress::lastText(const QString &lesson, const QString &question) const
+{
+    if (const auto texts = written.value(lesson); texts.contains(question))
+        return texts[question].text;
+    return lessons.value(lesson).value(question, first.value(lesson).value(question)).answer;
+}
+
 int Progress::right(const Lesson &lesson) const
 {
     return rightOf(lesson, lessons.value(lesson.id));

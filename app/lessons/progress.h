@@ -17,7 +17,18 @@ struct AnswerRecord
     bool right = false;
     int hints = 0; ///< Seen before.
     QDateTime at;  ///< In UTC.
+    /// False for a written answer, which no run grades.
+    bool isScored() const { return !found.isEmpty(); }
     bool operator==(const AnswerRecord &) const = default;
+};
+
+/// The content of an answer field, saved as it is entered.
+struct AnswerDraft
+{
+    QString text;
+    int hints = 0;
+    QDateTime at; ///< The last edit, in UTC.
+    bool operator==(const AnswerDraft &) const = default;
 };
 
 /// What a learner has answered, of all lessons. A value; it opens nothing by itself.
@@ -26,6 +37,13 @@ struct Progress
     QMap<QString, QMap<QString, AnswerRecord>> lessons; ///< By the lesson's id, then by the question's.
     /// The first answers to lessons that were begun again: with the solution seen, it is practice.
     QMap<QString, QMap<QString, AnswerRecord>> first;
+    /// Predictions that have not been run yet, and repairs in progress. Never handed in.
+    QMap<QString, QMap<QString, AnswerDraft>> drafts;
+    /// The latest version of each written answer.
+    QMap<QString, QMap<QString, AnswerDraft>> written;
+
+    /// The latest text of a written answer; the recorded answer if it was never revised.
+    QString lastText(const QString &lesson, const QString &question) const;
 
     int right(const Lesson &lesson) const;
     int rightAtFirst(const Lesson &lesson) const;

@@ -4067,6 +4067,10 @@ in cache</source>
         <source>First answers; of tasks, the best solution. Learners: %1. Files: %2.</source>
         <translation>문제는 첫 답을, 과제는 가장 좋은 풀이를 셉니다. 학습자 %1명, 파일 %2개.</translation>
     </message>
+    <message>
+        <source>Score: %1 of %2 answered (first predictions: %3 of %4; tasks solved: %5)</source>
+        <translation>점수: 푼 문제 %2개 중 %1개 (첫 예측 %4개 중 %3개 정답, 해결한 과제 %5개)</translation>
+    </message>
 </context>
 <context>
     <name>OneClock</name>

@@ -446,7 +446,7 @@ private Q_SLOTS:
             "found": "1,1", "hints": 2, "question": "a", "right": true}], "lesson": "01-x"}]})", "p.json");
         QVERIFY2(read, qPrintable(read ? QString() : read.error().text()));
         const QDateTime at = QDateTime::fromString("2026-01-31T12:00:00Z", Qt::ISODate);
-        QCOMPARE(*read, (Progress{{{"01-x", {{"a", {"1,1", "1,1", true, 2, at}}}}}, {}}));
+        QCOMPARE(*read, (Progress{{{"01-x", {{"a", {"1,1", "1,1", true, 2, at}}}}}, {}, {}, {}}));
     }
 
     /// Whoever begins a lesson again has seen its solution: that is practice, and takes nothing away.
