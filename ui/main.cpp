@@ -235,10 +235,17 @@ int runWindow(int argc, char *argv[])
         }
         takePicture(window, choices->picture, choices->pictureSize);
     }
-    FirstPaint::then(window, [&window, file, announce = choices->firstPaint] {
+    const bool resumes = file.isEmpty() && !choices->experiment && !choices->firstPaint;
+    FirstPaint::then(window, [&window, file, resumes, announce = choices->firstPaint] {
         if (announce)
             QTextStream(stdout) << "painted\n" << Qt::flush; // Before the page is made, in the next line.
-        FirstPaint::then(window.view(), showIcon);
+        LabView &lab = window.view();
+        if (resumes)
+            window.showLastPage();
+        if (lab.isVisible())
+            FirstPaint::then(lab, showIcon);
+        else
+            showIcon();
         if (!announce)
             return file.isEmpty() ? window.openFile(LabFiles::lastOrAsked(&window)) : window.openGiven(file);
         FirstPaint::then(window.view(), [] {

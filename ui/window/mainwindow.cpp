@@ -64,7 +64,8 @@ MainWindow::MainWindow(const QString &workerProgram, QWidget *parent)
       m_pages(new Pages(oneAboveTheOther({m_messages, m_task, m_tour}))), m_actions(this, &MainWindow::tr)
 {
     setCentralWidget(m_pages);
-    connect(m_pages, &Pages::turned, this, [this] {
+    connect(m_pages, &Pages::turned, this, [this](int index) {
+        QSettings().setValue(QStringLiteral("page"), index);
         m_messages->clear();
         PageView *page = m_pages->current();
         m_controls->setPage(page == m_view ? nullptr : page);

@@ -55,6 +55,8 @@ public:
 
     enum class Page { Lessons, Lab, Break, PowerCut, Retention }; ///< In the order of the tabs.
     void showPage(Page page);
+    /// Shows the page that the user last chose, in this or an earlier session.
+    void showLastPage();
     /// A teacher's own, from this folder, for this time.
     void useLessons(const QString &directory);
 

@@ -73,6 +73,11 @@ void MainWindow::showPage(Page page)
     m_pages->turnTo(int(page));
 }
 
+void MainWindow::showLastPage()
+{
+    m_pages->turnTo(QSettings().value(QStringLiteral("page"), int(Page::Lab)).toInt()); // Ignores an unknown index.
+}
+
 LabView &MainWindow::view()
 {
     m_pages->need(int(Page::Lab));
