@@ -11,7 +11,8 @@ namespace retrylab {
 
 namespace {
 
-constexpr int kVersion = 1;
+/// 2 added "written". A hand-in without revised text is still written as version 1, which older releases can collect.
+constexpr int kVersion = 2;
 
 QString sumOf(QJsonObject object)
 {
@@ -54,7 +55,7 @@ QByteArray HandIn::toJson() const
         value = lesson;
     }
     QJsonObject object{{QStringLiteral("format"), QStringLiteral("retrylab-hand-in")},
-                       {QStringLiteral("version"), kVersion},
+                       {QStringLiteral("version"), progress.written.isEmpty() ? 1 : kVersion},
                        {QStringLiteral("at"), at.toString(Qt::ISODate)},
                        {QStringLiteral("lessons"), lessons}};
     for (const auto &[key, text] : {std::pair(u"name", &name), std::pair(u"program", &program), std::pair(u"sqlite", &sqlite)}) {
@@ -76,7 +77,16 @@ HandIn handInOf(const QList<Lesson> &lessons, const Progress &progress, const QS
 {
     HandIn handIn{name, when.toUTC(), QStringLiteral(RETRYLAB_VERSION), sqliteVersion(), {}, {}};
     for (const Lesson &lesson : lessons) {
-        const auto answers = progress.firstAnswers(lesson.id);
+        auto answers = progress.firstAnswers(lesson.id);
+        for (const Question &question : lesson.questions) {
+            if (question.kind != Question::Kind::Explain)
+                continue;
+            const AnswerDraft last = progress.entered(lesson.id, question);
+            if (!answers.contains(question.id) && !last.text.isEmpty()) // No run has recorded a first text.
+                answers.insert(question.id, {last.text, {}, false, last.hints, last.at});
+            else if (last.text != answers.value(question.id).answer)
+                handIn.progress.written[lesson.id].insert(question.id, last);
+        }
         if (answers.isEmpty())
             continue;
         handIn.progress.lessons.insert(lesson.id, answers);

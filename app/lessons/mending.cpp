@@ -61,6 +61,8 @@ QList<QList<Step>> movedOnce(const QList<Step> &from, const QList<Step> &offered
 /// From both ends: what a move has done, another one undoes.
 std::optional<int> movesBetween(const QList<Step> &from, const QList<Step> &to, int most)
 {
+    if (qAbs(from.size() - to.size()) > most) // A move changes the length by at most one.
+        return std::nullopt;
     std::set<QList<Step>> there{from}, back{to};
     for (int moves = 0;; ++moves) {
         if (std::any_of(there.begin(), there.end(), [&back](const QList<Step> &one) { return back.contains(one); }))

@@ -10,16 +10,31 @@
 #include <QJsonDocument>
 
 #include <algorithm>
+#include <utility>
 
 namespace retrylab {
 
 namespace {
 
-constexpr int kFormat = 2; ///< 1: no lesson had "first" answers beside those of now.
+constexpr int kFormat = 3; ///< 2 added "first"; 3 added "drafts" and "written".
 constexpr qint64 kMostProgressBytes = 10'000'000;
-constexpr qsizetype kMostRecords = 2'000, kMostAnswers = 100, kLongestText = 10'000;
+constexpr qsizetype kMostRecords = 2'000, kMostAnswers = 100;
+constexpr int kMaxStoredHints = 100;
 
 using Answers = QMap<QString, AnswerRecord>;
+using Drafts = QMap<QString, AnswerDraft>;
+
+QString storedText(const QString &text)
+{
+    const bool splitsPair = text.size() > kMaxAnswerLength && text[kMaxAnswerLength].isLowSurrogate();
+    return text.left(kMaxAnswerLength - (splitsPair ? 1 : 0));
+}
+
+/// The file has whole seconds.
+QDateTime storedTime(const QDateTime &time)
+{
+    return time.addMSecs(-time.time().msec()).toUTC();
+}
 
 int rightOf(const Lesson &lesson, const Answers &answers)
 {
@@ -50,14 +65,40 @@ Answers answersIn(JsonFields &lesson, const char16_t *key, JsonProblems &problem
         JsonFields one(element, at, problems);
         AnswerRecord record;
         const QString question = one.name(u"question");
-        record.answer = one.text(u"answer", kLongestText);
-        record.found = one.text(u"found", kLongestText);
+        record.answer = one.text(u"answer", kMaxAnswerLength);
+        record.found = one.text(u"found", kMaxAnswerLength);
         record.right = one.flag(u"right");
-        record.hints = one.number(u"hints", {0, 100}, 0);
+        record.hints = one.number(u"hints", {0, kMaxStoredHints}, 0);
         record.at = one.time(u"at");
         answers.insert(question, record);
     }
     return answers;
+}
+
+QJsonArray arrayOf(const Drafts &drafts)
+{
+    QJsonArray all;
+    for (auto it = drafts.cbegin(); it != drafts.cend(); ++it) {
+        QJsonObject draft{{QStringLiteral("question"), it.key()},
+                          {QStringLiteral("hints"), it->hints},
+                          {QStringLiteral("at"), it->at.toString(Qt::ISODate)}};
+        if (!it->text.isEmpty())
+            draft[u"text"] = it->text;
+        all.append(draft);
+    }
+    return all;
+}
+
+Drafts draftsIn(JsonFields &lesson, const char16_t *key)
+{
+    Drafts drafts;
+    for (const auto &[element, at] : lesson.list(key, kMostAnswers)) {
+        JsonFields one(element, at, lesson.problems());
+        const QString question = one.name(u"question");
+        drafts.insert(question, {one.text(u"text", kMaxAnswerLength), one.number(u"hints", {0, kMaxStoredHints}, 0),
+                                 one.time(u"at")});
+    }
+    return drafts;
 }
 
 } // namespace
@@ -74,11 +115,6 @@ int Progress::right(const Lesson &lesson) const
     return rightOf(lesson, lessons.value(lesson.id));
 }
 
-int Progress::rightAtFirst(const Lesson &lesson) const
-{
-    return rightOf(lesson, firstAnswers(lesson.id));
-}
-
 int Progress::answered(const Lesson &lesson) const
 {
     int count = 0;
@@ -90,20 +126,57 @@ int Progress::answered(const Lesson &lesson) const
 
 void Progress::startOver(const QString &lesson)
 {
-    if (auto &answers = lessons[lesson]; !answers.isEmpty()) {
-        if (!first.contains(lesson))
-            first.insert(lesson, answers);
-        answers.clear();
+    drafts.remove(lesson);
+    const Answers answers = std::exchange(lessons[lesson], {});
+    if (!answers.isEmpty() && !first.contains(lesson))
+        first.insert(lesson, answers);
+    for (auto it = answers.cbegin(); it != answers.cend(); ++it) { // Before format 3, the latest text was only here.
+        if (!it->isScored() && !written.value(lesson).contains(it.key()))
+            written[lesson].insert(it.key(), {it->answer, it->hints, it->at});
     }
 }
 
 void Progress::note(const QString &lesson, const QString &question, const AnswerRecord &record)
 {
-    auto &answers = lessons[lesson];
-    if (answers.contains(question))
+    if (!lessons.value(lesson).contains(question))
+        improve(lesson, question, record);
+}
+
+void Progress::improve(const QString &lesson, const QString &question, const AnswerRecord &record)
+{
+    lessons[lesson][question] = {storedText(record.answer), record.found, record.right, std::min(record.hints, kMaxStoredHints),
+                                 storedTime(record.at)};
+    drafts[lesson].remove(question);
+    if (drafts[lesson].isEmpty())
+        drafts.remove(lesson);
+}
+
+void Progress::enter(const QString &lesson, const Question &question, const AnswerDraft &draft)
+{
+    const Answers &answers = lessons[lesson]; // Creates the entry: toArray() writes only the lessons listed there.
+    if (question.isGraded() && answers.contains(question.id))
         return;
-    answers.insert(question, record);
-    answers[question].answer.truncate(kLongestText);
+    auto &fields = question.kind == Question::Kind::Explain ? written : drafts;
+    fields[lesson][question.id] = {storedText(draft.text), std::min(draft.hints, kMaxStoredHints), storedTime(draft.at)};
+}
+
+AnswerDraft Progress::entered(const QString &lesson, const Question &question) const
+{
+    if (question.kind == Question::Kind::Explain) {
+        const AnswerRecord latest = lessons.value(lesson).value(question.id, first.value(lesson).value(question.id));
+        return written.value(lesson).value(question.id, {latest.answer, latest.hints, latest.at});
+    }
+    const AnswerRecord record = lessons.value(lesson).value(question.id);
+    const AnswerDraft draft = drafts.value(lesson).value(question.id);
+    return draft.text.isEmpty() ? AnswerDraft{record.answer, std::max(record.hints, draft.hints), record.at} : draft;
+}
+
+Progress Progress::ofLesson(const QString &lesson) const
+{
+    return {{{lesson, lessons.value(lesson)}},
+            {{lesson, firstAnswers(lesson)}},
+            {{lesson, drafts.value(lesson)}},
+            {{lesson, written.value(lesson)}}};
 }
 
 QJsonArray Progress::toArray() const
@@ -113,6 +186,10 @@ QJsonArray Progress::toArray() const
         QJsonObject one{{QStringLiteral("lesson"), lesson.key()}, {QStringLiteral("answers"), arrayOf(*lesson)}};
         if (first.contains(lesson.key()))
             one[u"first"] = arrayOf(first[lesson.key()]);
+        if (drafts.contains(lesson.key()))
+            one[u"drafts"] = arrayOf(drafts[lesson.key()]);
+        if (written.contains(lesson.key()))
+            one[u"written"] = arrayOf(written[lesson.key()]);
         all.append(one);
     }
     return all;
@@ -120,7 +197,9 @@ QJsonArray Progress::toArray() const
 
 QByteArray Progress::toJson() const
 {
-    return QJsonDocument(QJsonObject{{QStringLiteral("format"), kFormat}, {QStringLiteral("lessons"), toArray()}}).toJson();
+    const QJsonObject object{{QStringLiteral("format"), kFormat}, {QStringLiteral("lessons"), toArray()}};
+    // Qt's parser drops an unescaped byte-order mark at the start of a string. Pasted text can contain one.
+    return QJsonDocument(object).toJson().replace("\xef\xbb\xbf", "\\ufeff");
 }
 
 Progress Progress::fromLessonsOf(JsonFields &fields)
@@ -135,6 +214,12 @@ Progress Progress::fromLessonsOf(JsonFields &fields)
         progress.lessons[id] = answersIn(lesson, u"answers", problems);
         if (const Answers first = answersIn(lesson, u"first", problems); !first.isEmpty())
             progress.first.insert(id, first);
+        if (const Drafts unfinished = draftsIn(lesson, u"drafts"); !unfinished.isEmpty())
+            progress.drafts.insert(id, unfinished);
+        if (const Drafts texts = draftsIn(lesson, u"written"); !texts.isEmpty())
+            progress.written.insert(id, texts);
+        if (problems.first())
+            break;
     }
     return progress;
 }
@@ -186,9 +271,17 @@ Result<Progress> Progress::loadOrPutAside(const QString &path, std::optional<Err
 
 Result<> Progress::save(const QString &path) const
 {
-    const QFileInfo info(path);
-    QDir().mkpath(info.absolutePath());
-    return writeWhole(path, toJson());
+    const QByteArray json = toJson();
+    if (json.size() > kMostProgressBytes) {
+        return Error{ErrorCode::BadArgument,
+                     LessonText::tr("%1 was not saved because it would exceed %2 MB. Shorten your written answers.")
+                         .arg(QDir::toNativeSeparators(path), QString::number(kMostProgressBytes / 1'000'000)),
+                     {}};
+    }
+    if (const auto readBack = fromJson(json, path); !readBack)
+        return Error{ErrorCode::CannotCreate, path, readBack.error().text()};
+    QDir().mkpath(QFileInfo(path).absolutePath());
+    return writeWhole(path, json);
 }
 
 } // namespace retrylab

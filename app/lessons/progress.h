@@ -9,6 +9,9 @@ namespace retrylab {
 
 class JsonFields;
 
+/// In UTF-16 code units. Longer answers are truncated when they are recorded.
+inline constexpr qsizetype kMaxAnswerLength = 10'000;
+
 /// The first answer to a question, and what the run showed then.
 struct AnswerRecord
 {
@@ -46,15 +49,19 @@ struct Progress
     QString lastText(const QString &lesson, const QString &question) const;
 
     int right(const Lesson &lesson) const;
-    int rightAtFirst(const Lesson &lesson) const;
     QMap<QString, AnswerRecord> firstAnswers(const QString &lesson) const { return first.value(lesson, lessons.value(lesson)); }
     int answered(const Lesson &lesson) const;
-    /// To answer it again. What was answered first stays what counts.
+    /// To answer it again. What was answered first stays what counts. Written answers stay, to be revised.
     void startOver(const QString &lesson);
     /// A later answer does not replace the first: after a run, everyone knows.
     void note(const QString &lesson, const QString &question, const AnswerRecord &record);
     /// Of a task, what it took at best stays.
-    void improve(const QString &lesson, const QString &question, const AnswerRecord &record) { lessons[lesson][question] = record; }
+    void improve(const QString &lesson, const QString &question, const AnswerRecord &record);
+    /// Stores what is in an answer field. Ignored for a prediction that has already been graded.
+    void enter(const QString &lesson, const Question &question, const AnswerDraft &draft);
+    /// What the answer field shows when the lesson is opened.
+    AnswerDraft entered(const QString &lesson, const Question &question) const;
+    Progress ofLesson(const QString &lesson) const;
 
     /// Without their frame, for files of other kinds: what stands in "lessons".
     QJsonArray toArray() const;
@@ -67,6 +74,7 @@ struct Progress
     static Result<Progress> load(const QString &path);
     /// The same, but a damaged file is put aside, so that new answers can be kept; damage then says why, and where it is.
     static Result<Progress> loadOrPutAside(const QString &path, std::optional<Error> &damage);
+    /// Refuses to write what load() would refuse. Windows save through ProgressFile, which merges.
     Result<> save(const QString &path) const;
     bool operator==(const Progress &) const = default;
 };

@@ -4,6 +4,7 @@
 #include "i18n/language.h"
 #include "lessons/grading.h"
 #include "lessons/markdown.h"
+#include "lessons/score.h"
 #include "sheet/sheet.h"
 
 #include <QLocale>
@@ -22,7 +23,7 @@ QString row(const QStringList &cells, const char *tag)
 
 QStringList columnTitles()
 {
-    return {LessonText::tr("question"), LessonText::tr("prediction"), LessonText::tr("what the run showed"), LessonText::tr("right")};
+    return {LessonText::tr("question"), LessonText::tr("your answer"), LessonText::tr("what the run showed"), LessonText::tr("right")};
 }
 
 QString hintsText(const AnswerRecord &record)
@@ -30,44 +31,60 @@ QString hintsText(const AnswerRecord &record)
     return LessonText::tr("hints seen before: %1").arg(record.hints);
 }
 
-QString markOf(const Question &question, const AnswerRecord &record)
+/// One table row, shared by all formats. Only `question` is Markdown; the rest is plain text.
+struct ReportRow
 {
-    return !question.isGraded() ? QString() : record.right ? QStringLiteral("✓") : QStringLiteral("✗");
-}
+    QString question, answer, note, result, mark;
+};
 
-QString answersHtml(const Lesson &lesson, const QMap<QString, AnswerRecord> &answers)
+QList<ReportRow> reportRows(const Lesson &lesson, const Progress &progress)
 {
-    QString html = row(columnTitles(), "th");
-    const Prose &prose = lesson.proseIn(Language::current());
+    QList<ReportRow> rows;
+    const auto answers = progress.lessons.value(lesson.id);
     for (const Question &question : lesson.questions) {
         const auto record = answers.constFind(question.id);
         if (record == answers.cend())
             continue;
-        QString answer = answerText(lesson, question, record->answer).toHtmlEscaped().replace(u'\n', QStringLiteral("<br>"));
-        if (record->hints > 0)
-            answer += QStringLiteral("<br><i>%1</i>").arg(hintsText(*record));
-        html += row({toHtml(prose.questions.value(question.id).text), answer,
-                     question.isGraded() ? foundText(lesson, question, record->found).toHtmlEscaped() : QString(),
-                     markOf(question, *record)}, "td");
+        const QString asked = lesson.proseIn(Language::current()).questions.value(question.id).text;
+        const QString answer = answerText(lesson, question, record->answer);
+        const QString hints = record->hints > 0 ? hintsText(*record) : QString();
+        if (question.kind != Question::Kind::Explain) {
+            rows.append({asked, answer, hints, foundText(lesson, question, record->found),
+                         record->right ? QStringLiteral("✓") : QStringLiteral("✗")});
+            continue;
+        }
+        rows.append({asked, answer, hints, {}, {}});
+        if (const QString last = progress.lastText(lesson.id, question.id); last != answer) {
+            rows.append({LessonText::tr("Revised after the run"), last,
+                         last.isEmpty() ? LessonText::tr("text deleted") : QString(), {}, {}});
+        }
+    }
+    return rows;
+}
+
+QString answersHtml(const Lesson &lesson, const Progress &progress)
+{
+    QString html = row(columnTitles(), "th");
+    for (const ReportRow &one : reportRows(lesson, progress)) {
+        QString answer = QStringLiteral("<span style=\"white-space:pre-wrap\">%1</span>")
+                             .arg(one.answer.toHtmlEscaped().replace(u'\n', QStringLiteral("<br>")));
+        if (!one.note.isEmpty())
+            answer += QStringLiteral("<br><i>%1</i>").arg(one.note);
+        html += row({toHtml(one.question), answer, one.result.toHtmlEscaped(), one.mark}, "td");
     }
     return QStringLiteral("<table border=\"1\" cellspacing=\"0\" cellpadding=\"5\" width=\"100%\">%1</table>").arg(html);
 }
 
-Sheet answersSheet(const Lesson &lesson, const QMap<QString, AnswerRecord> &answers)
+Sheet answersSheet(const Lesson &lesson, const Progress &progress)
 {
     Sheet sheet;
     for (const QString &title : columnTitles())
         sheet.columns.append({{}, title});
-    const Prose &prose = lesson.proseIn(Language::current());
-    for (const Question &question : lesson.questions) {
-        const auto record = answers.constFind(question.id);
-        if (record == answers.cend())
-            continue;
-        QString answer = answerText(lesson, question, record->answer).simplified(); // A row is one line.
-        if (record->hints > 0)
-            answer += QStringLiteral(" (%1)").arg(hintsText(*record));
-        sheet.rows.append({toPlainText(prose.questions.value(question.id).text), answer,
-                           question.isGraded() ? foundText(lesson, question, record->found) : QString(), markOf(question, *record)});
+    for (const ReportRow &one : reportRows(lesson, progress)) {
+        QString answer = one.answer.simplified(); // A row is one line.
+        if (!one.note.isEmpty())
+            answer += QStringLiteral(" (%1)").arg(one.note);
+        sheet.rows.append({toPlainText(one.question), answer, one.result, one.mark});
     }
     return sheet;
 }
@@ -84,23 +101,22 @@ QString nothingYet()
 
 QString scoreOf(const Lesson &lesson, const HandIn &handIn)
 {
-    return LessonText::tr("right: %1 of %2").arg(handIn.progress.right(lesson)).arg(lesson.gradedQuestions());
+    const Score score = totalScore({lesson}, handIn.progress.ofLesson(lesson.id));
+    QStringList parts;
+    if (score.predictions > 0)
+        parts << LessonText::tr("right: %1 of %2").arg(handIn.progress.right(lesson)).arg(lesson.gradedQuestions());
+    if (score.solvedTasks > 0)
+        parts << LessonText::tr("Task solved");
+    return parts.isEmpty() ? LessonText::tr("No graded answers") : parts.join(QStringLiteral(" · "));
 }
 
 /// Who, how well, when and with what.
 QStringList factsAbout(const QList<Lesson> &lessons, const HandIn &handIn)
 {
-    int right = 0, graded = 0;
-    for (const Lesson &lesson : lessons) {
-        if (!handIn.progress.lessons.contains(lesson.id))
-            continue;
-        right += handIn.progress.right(lesson);
-        graded += lesson.gradedQuestions();
-    }
     QStringList facts;
     if (!handIn.name.isEmpty())
         facts << LessonText::tr("Name: %1").arg(handIn.name);
-    return facts << LessonText::tr("Score: %1 of %2 right at the first answer").arg(right).arg(graded)
+    return facts << totalScore(lessons, handIn.progress).text()
                  << LessonText::tr("Date: %1").arg(QLocale().toString(handIn.at.toLocalTime().date(), QLocale::LongFormat))
                  << LessonText::tr("Retry Lab %1, SQLite %2").arg(handIn.program, handIn.sqlite);
 }
@@ -113,7 +129,8 @@ QString reportHtml(const QList<Lesson> &lessons, const HandIn &handIn)
     for (const Lesson &lesson : lessons) {
         if (const auto answers = handIn.progress.lessons.value(lesson.id); !answers.isEmpty()) {
             body += QStringLiteral("<h2>%1</h2><p>%2</p>%3")
-                        .arg(lesson.proseIn(Language::current()).title.toHtmlEscaped(), scoreOf(lesson, handIn), answersHtml(lesson, answers));
+                        .arg(lesson.proseIn(Language::current()).title.toHtmlEscaped(), scoreOf(lesson, handIn),
+                             answersHtml(lesson, handIn.progress));
         }
     }
     if (body.isEmpty())
@@ -140,7 +157,7 @@ QString reportMarkdown(const QList<Lesson> &lessons, const HandIn &handIn)
         if (answers.isEmpty())
             continue;
         out << "\n## " << markdownText(lesson.proseIn(Language::current()).title) << "\n\n" << scoreOf(lesson, handIn) << "\n\n";
-        print(answersSheet(lesson, answers), Format::Markdown, out);
+        print(answersSheet(lesson, handIn.progress), Format::Markdown, out);
     }
     out << "\n<!-- " << handIn.toJson() << " -->\n";
     return text;

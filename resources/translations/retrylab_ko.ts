@@ -3740,10 +3740,6 @@ in cache</source>
         <translation>이름: %1</translation>
     </message>
     <message>
-        <source>Score: %1 of %2 right at the first answer</source>
-        <translation>점수: %2개 가운데 %1개를 첫 답으로 맞힘</translation>
-    </message>
-    <message>
         <source>Date: %1</source>
         <translation>날짜: %1</translation>
     </message>
@@ -4068,7 +4064,39 @@ in cache</source>
         <translation>문제는 첫 답을, 과제는 가장 좋은 풀이를 셉니다. 학습자 %1명, 파일 %2개.</translation>
     </message>
     <message>
-        <source>Score: %1 of %2 answered (first predictions: %3 of %4; tasks solved: %5)</source>
+        <source>%1 was not saved because it would exceed %2 MB. Shorten your written answers.</source>
+        <translation>크기가 %2 MB를 넘어 %1 파일을 저장하지 않았습니다. 서술형 답을 줄이세요.</translation>
+    </message>
+    <message>
+        <source>Your answers are not saved yet: another Retry Lab window has locked %1. Close that window.</source>
+        <translation>답을 아직 저장하지 못했습니다. 다른 Retry Lab 창이 %1 파일을 잠그고 있습니다. 그 창을 닫으세요.</translation>
+    </message>
+    <message>
+        <source>Your answers cannot be saved to %1. Check the folder&apos;s permissions and the free disk space.</source>
+        <translation>%1 파일에 답을 저장할 수 없습니다. 폴더 권한과 디스크 여유 공간을 확인하세요.</translation>
+    </message>
+    <message>
+        <source>your answer</source>
+        <translation>내 답</translation>
+    </message>
+    <message>
+        <source>Revised after the run</source>
+        <translation>실행 후 고친 답</translation>
+    </message>
+    <message>
+        <source>text deleted</source>
+        <translation>내용을 지움</translation>
+    </message>
+    <message>
+        <source>Task solved</source>
+        <translation>과제 해결</translation>
+    </message>
+    <message>
+        <source>No graded answers</source>
+        <translation>채점된 답 없음</translation>
+    </message>
+    <message>
+        <source>Score: %1 of %2 (first predictions: %3 of %4; tasks solved: %5)</source>
         <translation>점수: 푼 문제 %2개 중 %1개 (첫 예측 %4개 중 %3개 정답, 해결한 과제 %5개)</translation>
     </message>
 </context>
@@ -5861,6 +5889,10 @@ in progress</source>
     <message>
         <source>Break it in the lab</source>
         <translation>실험실에서 무너뜨리기</translation>
+    </message>
+    <message>
+        <source>⚠ Only the first %L1 characters are saved. Shorten your answer.</source>
+        <translation>⚠ 처음 %L1자까지만 저장됩니다. 답을 줄이세요.</translation>
     </message>
 </context>
 <context>
@@ -8020,6 +8052,26 @@ MIT 라이선스로 배포하므로 자유롭게 쓰고, 고치고, 나누어 �
         <source>Repair it first: drag a step to another place, or choose it with the arrow keys and move it with Ctrl and an arrow.</source>
         <translation>먼저 고쳐 보세요. 단계를 끌어서 옮기거나, 화살표 키로 고른 뒤 Ctrl과 화살표 키로 옮깁니다.</translation>
     </message>
+    <message>
+        <source>Run without answering?</source>
+        <translation>답하지 않고 실행할까요?</translation>
+    </message>
+    <message>
+        <source>Unanswered questions: %1</source>
+        <translation>답하지 않은 문제: %1개</translation>
+    </message>
+    <message>
+        <source>Only your first answers count towards your score. If you run the lesson now, these questions are marked wrong, even if you start over.</source>
+        <translation>점수에는 첫 답만 반영됩니다. 지금 실행하면 이 문제들은 오답으로 기록되며, 처음부터 다시 풀어도 바뀌지 않습니다.</translation>
+    </message>
+    <message>
+        <source>Run anyway</source>
+        <translation>그래도 실행</translation>
+    </message>
+    <message>
+        <source>Answer first</source>
+        <translation>먼저 답하기</translation>
+    </message>
 </context>
 <context>
     <name>retrylab::LessonStage</name>
@@ -8176,10 +8228,6 @@ MIT 라이선스로 배포하므로 자유롭게 쓰고, 고치고, 나누어 �
     <message>
         <source>right at the first answer</source>
         <translation>첫 답으로 맞힌 문제</translation>
-    </message>
-    <message>
-        <source>Right at the first answer: %1 of %2</source>
-        <translation>첫 답으로 맞힌 문제: %2개 가운데 %1개</translation>
     </message>
     <message>
         <source>Hand in</source>
@@ -9158,6 +9206,10 @@ the retry</source>
     <message>
         <source>Nothing was repaired, so nothing was attacked.</source>
         <translation>고친 것이 없어서 공격하지 않았습니다.</translation>
+    </message>
+    <message>
+        <source>Solved earlier with different steps.</source>
+        <translation>이전에 다른 단계 구성으로 해결했습니다.</translation>
     </message>
 </context>
 <context>

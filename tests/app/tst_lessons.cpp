@@ -4,6 +4,7 @@
 #include "lessons/lessonrunner.h"
 #include "lessons/markdown.h"
 #include "lessons/report.h"
+#include "lessons/score.h"
 #include "support/labtest.h"
 
 #include <QSignalSpy>
@@ -433,7 +434,7 @@ private Q_SLOTS:
             const auto read = Progress::fromJson(json, "p.json");
             return read ? QString() : read.error().text();
         };
-        QVERIFY(errorOf("{\"format\": 3}").contains("newer"));
+        QVERIFY(errorOf("{\"format\": 4}").contains("newer"));
         QVERIFY(errorOf("{\"format\": 1, \"lessons\": 3}").contains("p.json, lessons: "));
         QVERIFY(errorOf("{\"format\": 1, \"lessons\": [{\"lesson\": \"x\", \"answers\": [{\"question\": \"a\"}]}]}").contains("lessons[1].answers[1].at"));
         QVERIFY(errorOf("").contains("empty"));
@@ -466,10 +467,10 @@ private Q_SLOTS:
                 progress.note(lesson->id, "a", {"0,0", "0,0", true, 0, now});
             }
             QCOMPARE(progress.right(*lesson), 1);
-            QCOMPARE(progress.rightAtFirst(*lesson), int(wasRight));
+            QCOMPARE(totalScore({*lesson}, progress).right(), int(wasRight));
             const HandIn handIn = handInOf({*lesson}, progress, {}, now);
             QCOMPARE(handIn.progress.lessons[lesson->id]["a"], first);
-            QVERIFY(reportHtml({*lesson}, handIn).contains(wasRight ? "1 of 1 right at the first" : "0 of 1 right at the first"));
+            QVERIFY(reportHtml({*lesson}, handIn).contains(Score{1, int(wasRight), 0}.text()));
         }
     }
 

@@ -1,5 +1,6 @@
 #include "lessonspage/answerfield.h"
 
+#include "lessons/progress.h"
 #include "lessonspage/repairfield.h"
 #include "rail/railview.h"
 #include "widgets/fieldcolumn.h"
@@ -104,7 +105,15 @@ AnswerField::AnswerField(const Lesson &lesson, const Question &question, FieldCo
         m_text = new QPlainTextEdit;
         m_text->setTabChangesFocus(true);
         layout->addWidget(m_text);
-        connect(m_text, &QPlainTextEdit::textChanged, this, &AnswerField::changed);
+        m_tooLong = new QLabel;
+        m_tooLong->setObjectName(QStringLiteral("tooLong"));
+        m_tooLong->setWordWrap(true);
+        m_tooLong->hide();
+        layout->addWidget(m_tooLong);
+        connect(m_text, &QPlainTextEdit::textChanged, this, [this] {
+            m_tooLong->setVisible(answer().size() > kMaxAnswerLength);
+            Q_EMIT changed();
+        });
         break;
     case Question::Kind::Break:
         m_lab = new QPushButton;
@@ -191,10 +200,20 @@ QString AnswerField::answer() const
     return parts.join(u',');
 }
 
+QString AnswerField::draft() const
+{
+    if (m_repair)
+        return m_repair->draft();
+    QStringList parts;
+    for (const QSpinBox *number : m_numbers)
+        parts << (number->value() == kNoNumber ? QString() : QString::number(number->value()));
+    return parts.isEmpty() ? answer() : parts.join(u',');
+}
+
 void AnswerField::setAnswer(const QString &answer)
 {
     const QSignalBlocker quiet(this);
-    const QStringList parts = answer.split(u',', Qt::SkipEmptyParts);
+    const QStringList parts = answer.split(u',');
     if (m_text)
         m_text->setPlainText(answer);
     else if (m_repair)
@@ -204,7 +223,7 @@ void AnswerField::setAnswer(const QString &answer)
     else if (m_choice)
         choose(answer);
     for (qsizetype i = 0; i < m_numbers.size(); ++i)
-        m_numbers[i]->setValue(i < parts.size() ? parts[i].toInt() : kNoNumber);
+        m_numbers[i]->setValue(parts.value(i).isEmpty() ? kNoNumber : parts[i].toInt());
     for (qsizetype i = 0; i < m_boxes.size(); ++i)
         m_boxes[i]->setChecked(parts.contains(m_question.runs[i]));
 }
@@ -275,6 +294,7 @@ void AnswerField::retranslate()
     if (m_text) {
         m_text->setAccessibleName(asked(tr("Your answer")));
         m_text->setPlaceholderText(tr("In your own words"));
+        m_tooLong->setText(tr("⚠ Only the first %L1 characters are saved. Shorten your answer.").arg(kMaxAnswerLength));
         m_text->setFixedHeight(m_text->fontMetrics().lineSpacing() * kTextLines + 14);
     }
 }

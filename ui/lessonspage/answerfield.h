@@ -27,6 +27,8 @@ public:
 
     /// As in lessons/grading.h; empty while nothing is entered.
     QString answer() const;
+    /// Like answer(), but includes incomplete input, such as one of two numbers. setAnswer() restores it.
+    QString draft() const;
     void setAnswer(const QString &answer);
     /// For those who hear a field without seeing what is above it.
     void setAsked(const QString &question);
@@ -59,6 +61,7 @@ private:
     QList<QLabel *> m_boxTexts;
     RailView *m_rail = nullptr;
     QPlainTextEdit *m_text = nullptr;
+    QLabel *m_tooLong = nullptr;
     RepairField *m_repair = nullptr;
     QPushButton *m_lab = nullptr;
 };

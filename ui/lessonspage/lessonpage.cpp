@@ -12,6 +12,7 @@
 #include <QEvent>
 #include <QHBoxLayout>
 #include <QLabel>
+#include <QMessageBox>
 #include <QPushButton>
 #include <QVBoxLayout>
 
@@ -77,7 +78,7 @@ LessonPage::LessonPage(QWidget *parent)
     retranslate();
 }
 
-void LessonPage::setLesson(std::shared_ptr<const Lesson> lesson, const QMap<QString, AnswerRecord> &answers)
+void LessonPage::setLesson(std::shared_ptr<const Lesson> lesson, const Progress &progress)
 {
     qDeleteAll(m_boxes);
     m_boxes.clear();
@@ -85,9 +86,11 @@ void LessonPage::setLesson(std::shared_ptr<const Lesson> lesson, const QMap<QStr
     m_lesson = std::move(lesson);
     for (const Question &question : m_lesson ? m_lesson->questions : QList<Question>()) {
         auto *box = new QuestionBox(*m_lesson, question, *m_column);
-        const auto record = answers.constFind(question.id);
-        box->setRecord(record == answers.cend() ? std::nullopt : std::optional(*record));
-        connect(box, &QuestionBox::answerChanged, this, &LessonPage::updateRun);
+        box->restore(progress);
+        connect(box, &QuestionBox::answerChanged, this, [this, box] {
+            updateRun();
+            Q_EMIT entered(box->question(), {box->field().draft(), box->hintsSeen(), QDateTime::currentDateTimeUtc()});
+        });
         connect(box, &QuestionBox::shown, this, &LessonPage::shown);
         connect(box, &QuestionBox::labWanted, this, &LessonPage::labWanted);
         m_questions->addWidget(box);
@@ -152,6 +155,35 @@ bool LessonPage::asksFirst()
     (*open)->field().takeFocus();
     m_column->ensureWidgetVisible(*open);
     return true;
+}
+
+void LessonPage::confirmRun(const Progress &progress, const std::function<void()> &run)
+{
+    const auto recorded = progress.lessons.value(m_lesson->id);
+    QList<QuestionBox *> blank = m_boxes;
+    blank.removeIf([&recorded](const QuestionBox *box) { // A kill point is graded only once one has been picked.
+        return !box->isOpen() || box->question().kind == Question::Kind::KillPoint || recorded.contains(box->question().id);
+    });
+    if (blank.isEmpty() || progress.first.contains(m_lesson->id))
+        return run();
+
+    auto *ask = new QMessageBox(QMessageBox::Question, tr("Run without answering?"),
+                                tr("Unanswered questions: %1").arg(blank.size()), QMessageBox::NoButton, this);
+    ask->setAttribute(Qt::WA_DeleteOnClose);
+    ask->setInformativeText(tr("Only your first answers count towards your score. If you run the lesson now, "
+                               "these questions are marked wrong, even if you start over."));
+    QPushButton *proceed = ask->addButton(tr("Run anyway"), QMessageBox::DestructiveRole);
+    proceed->setObjectName(QStringLiteral("runAnyway"));
+    ask->setDefaultButton(ask->addButton(tr("Answer first"), QMessageBox::RejectRole));
+    QuestionBox *firstBlank = blank.constFirst();
+    connect(firstBlank, &QObject::destroyed, ask, &QObject::deleteLater); // Another window changed the answers.
+    connect(ask, &QDialog::finished, firstBlank, [this, ask, proceed, firstBlank, run] {
+        if (ask->clickedButton() == proceed)
+            return run();
+        firstBlank->field().takeFocus();
+        m_column->ensureWidgetVisible(firstBlank);
+    });
+    ask->open();
 }
 
 void LessonPage::updateRun()

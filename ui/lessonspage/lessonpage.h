@@ -5,6 +5,7 @@
 
 #include <QWidget>
 
+#include <functional>
 #include <memory>
 
 class QLabel;
@@ -25,7 +26,7 @@ public:
     explicit LessonPage(QWidget *parent = nullptr);
 
     /// Null: none.
-    void setLesson(std::shared_ptr<const Lesson> lesson, const QMap<QString, AnswerRecord> &answers);
+    void setLesson(std::shared_ptr<const Lesson> lesson, const Progress &progress);
     const Lesson *lesson() const { return m_lesson.get(); }
     QPushButton *startButton() const { return m_run; }
     const QList<QuestionBox *> &boxes() const { return m_boxes; }
@@ -40,8 +41,11 @@ public:
     void setMustPredict(bool must);
     /// Before the first run, where nothing was predicted, the first open question gets the focus. False: there is none.
     bool asksFirst();
+    /// Calls `run`, after asking for confirmation if that would record blank predictions as first answers.
+    void confirmRun(const Progress &progress, const std::function<void()> &run);
 
 Q_SIGNALS:
+    void entered(const retrylab::Question &question, const retrylab::AnswerDraft &draft);
     void runRequested();
     void cancelRequested();
     void shown(const QString &run, const QString &moment);

@@ -1,8 +1,11 @@
 #include "lessonspage/lessonreport.h"
 
+#include "files/wholefile.h"
+#include "i18n/contexts.h"
 #include "lessons/report.h"
 
 #include <QBuffer>
+#include <QDir>
 #include <QFileInfo>
 #include <QPageSize>
 #include <QPdfWriter>
@@ -11,6 +14,19 @@
 namespace retrylab {
 
 namespace {
+
+constexpr qint64 kMaxReportBytes = 20'000'000;
+
+QString unusedReportPath(const QString &stem, ReportFormat format)
+{
+    const QString extension = format == ReportFormat::Pdf    ? QStringLiteral(".pdf")
+                              : format == ReportFormat::Html ? QStringLiteral(".html")
+                                                             : QStringLiteral(".md");
+    QString path = stem + extension;
+    for (int copy = 2; QFileInfo::exists(path); ++copy)
+        path = stem + QStringLiteral(" (%1)").arg(copy) + extension;
+    return path;
+}
 
 /// The page on A4 paper, with the data as an attached file.
 QByteArray pdfOf(const QString &html, const HandIn &handIn)
@@ -31,14 +47,14 @@ QByteArray pdfOf(const QString &html, const HandIn &handIn)
 
 } // namespace
 
-ReportFormat reportFormatOf(const QString &path, ReportFormat chosen)
+std::optional<ReportFormat> reportFormatOf(const QString &path)
 {
     const QString suffix = QFileInfo(path).suffix().toLower();
     if (suffix == u"pdf")
         return ReportFormat::Pdf;
     if (suffix == u"html" || suffix == u"htm")
         return ReportFormat::Html;
-    return suffix == u"md" ? ReportFormat::Markdown : chosen;
+    return suffix == u"md" ? std::optional(ReportFormat::Markdown) : std::nullopt;
 }
 
 QByteArray reportFile(const QList<Lesson> &lessons, const HandIn &handIn, ReportFormat format)
@@ -47,6 +63,22 @@ QByteArray reportFile(const QList<Lesson> &lessons, const HandIn &handIn, Report
         return reportMarkdown(lessons, handIn).toUtf8();
     const QString html = reportHtml(lessons, handIn);
     return format == ReportFormat::Html ? html.toUtf8() : pdfOf(html, handIn);
+}
+
+Result<QString> saveReport(const QString &path, ReportFormat format, const QByteArray &file)
+{
+    const QString target = reportFormatOf(path) ? path : unusedReportPath(path, format);
+    if (file.size() > kMaxReportBytes) {
+        return Error{ErrorCode::BadArgument,
+                     LessonText::tr("%1 was not saved because it would exceed %2 MB. Shorten your written answers.")
+                         .arg(QDir::toNativeSeparators(target), QString::number(kMaxReportBytes / 1'000'000)),
+                     {}};
+    }
+    if (const auto readBack = readHandIn(file, target); !readBack)
+        return Error{ErrorCode::CannotCreate, target, readBack.error().text()};
+    if (const auto written = writeWhole(target, file); !written)
+        return written.error();
+    return target;
 }
 
 } // namespace retrylab

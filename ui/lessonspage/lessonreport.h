@@ -5,10 +5,15 @@
 namespace retrylab {
 
 enum class ReportFormat { Pdf, Html, Markdown };
-/// By the ending of its name; as was chosen, where that says nothing.
-ReportFormat reportFormatOf(const QString &path, ReportFormat chosen);
+/// Nothing if the extension is missing or unknown.
+std::optional<ReportFormat> reportFormatOf(const QString &path);
 
 /// The whole file that a learner hands in.
 QByteArray reportFile(const QList<Lesson> &lessons, const HandIn &handIn, ReportFormat format);
+
+/// Writes a reportFile() and returns its path. Refuses a file that could not be collected. A name without a known
+/// extension gets one, and also a number if that name is taken: the file dialog has not confirmed replacing it.
+/// Blocks on the disk.
+Result<QString> saveReport(const QString &path, ReportFormat format, const QByteArray &file);
 
 } // namespace retrylab

@@ -1,7 +1,5 @@
 #include "lessonspage/lessonsession.h"
 
-#include "files/wholefile.h"
-
 namespace retrylab {
 
 LessonSession::LessonSession(const QString &workerProgram, QObject *parent)
@@ -51,35 +49,13 @@ void LessonSession::make(const QString &folder)
     });
 }
 
-void LessonSession::loadProgress(const QString &path)
+void LessonSession::write(const QString &path, ReportFormat format, const QByteArray &bytes)
 {
-    queue([this, path] {
-        std::optional<Error> damage;
-        const auto progress = Progress::loadOrPutAside(path, damage);
-        if (damage)
-            Q_EMIT failed(*damage);
-        if (progress)
-            Q_EMIT progressLoaded(*progress);
-        else
-            Q_EMIT failed(progress.error());
-    });
-}
-
-void LessonSession::saveProgress(const QString &path, const Progress &progress)
-{
-    queue([this, path, progress] {
-        if (const auto saved = progress.save(path); !saved)
-            Q_EMIT failed(saved.error());
-    });
-}
-
-void LessonSession::write(const QString &path, const QByteArray &bytes)
-{
-    queue([this, path, bytes] {
-        if (const auto written = writeWhole(path, bytes); !written)
+    queue([this, path, format, bytes] {
+        if (const auto written = saveReport(path, format, bytes); !written)
             Q_EMIT failed(written.error());
         else
-            Q_EMIT wrote(path);
+            Q_EMIT wrote(*written);
     });
 }
 

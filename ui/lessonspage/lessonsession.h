@@ -2,7 +2,7 @@
 
 #include "lessons/lessonreader.h"
 #include "lessons/lessonrunner.h"
-#include "lessons/progress.h"
+#include "lessonspage/lessonreport.h"
 
 #include <QThread>
 
@@ -10,31 +10,27 @@
 
 namespace retrylab {
 
-/// The window's end of the lessons: reads them, runs them and keeps the progress, in a thread of its own, with its own
+/// The window's end of the lessons: reads them, runs them and writes hand-ins, in a thread of its own, with its own
 /// workers. Every call is queued and returns at once; the answers come back as signals.
 class LessonSession : public QObject
 {
     Q_OBJECT
 public:
     explicit LessonSession(const QString &workerProgram, QObject *parent = nullptr);
-    /// Ends every worker and waits until they are gone and the progress is saved.
+    /// Ends every worker and waits until they are gone and the hand-ins are written.
     ~LessonSession() override;
 
     void read(const QString &directory);
     /// A new lesson from the template, which is read then.
     void make(const QString &folder);
-    void loadProgress(const QString &path);
-    void saveProgress(const QString &path, const Progress &progress);
-    /// Writes a file of the user's choice.
-    void write(const QString &path, const QByteArray &bytes);
+    /// See saveReport().
+    void write(const QString &path, ReportFormat format, const QByteArray &bytes);
     /// A later call ends the one before it, which then gives no answer any more.
     void run(const QList<LessonRun> &runs);
     void cancel();
 
 Q_SIGNALS:
     void lessonsRead(const QString &directory, const retrylab::LessonShelf &shelf);
-    /// Or failed(), and then nothing must be saved over the file.
-    void progressLoaded(const retrylab::Progress &progress);
     void failed(const retrylab::Error &error);
     void wrote(const QString &path);
     void progressed(int done, int total);

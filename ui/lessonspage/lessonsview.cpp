@@ -1,6 +1,7 @@
 #include "lessonspage/lessonsview.h"
 
 #include "i18n/language.h"
+#include "lessons/score.h"
 #include "lessons/tasks.h"
 #include "lessonspage/lessonpage.h"
 #include "lessonspage/lessonstage.h"
@@ -36,6 +37,7 @@ constexpr int kIdRole = Qt::UserRole;
 constexpr int kGroupRole = Qt::UserRole + 1;
 constexpr int kIndent = 10; ///< For a group's arrow; a lesson lies twice as deep.
 const QString kNameSetting = QStringLiteral("learner");
+const QString kLastLessonSetting = QStringLiteral("lastLesson"), kLastFolderSetting = QStringLiteral("lastLessonFolder");
 
 /// As the style lays it out: a line is taller where letters of another font stand in it.
 int wrappedHeight(const QString &text, const QFont &font, int width)
@@ -56,9 +58,9 @@ int wrappedHeight(const QString &text, const QFont &font, int width)
 }
 
 LessonsView::LessonsView(const QString &workerProgram, const QString &progressFile, QWidget *parent)
-    : PageView(parent), m_progressFile(progressFile), m_skills(new SkillMap), m_score(new QLabel), m_name(new QLineEdit), m_handIn(new QPushButton),
-      m_list(new QuietView<QTreeWidget>), m_page(new LessonPage), m_stage(new LessonStage), m_columns(new QSplitter(Qt::Horizontal)),
-      m_session(workerProgram)
+    : PageView(parent), m_store(progressFile), m_skills(new SkillMap), m_score(new QLabel), m_name(new QLineEdit),
+      m_handIn(new QPushButton), m_list(new QuietView<QTreeWidget>), m_page(new LessonPage), m_stage(new LessonStage),
+      m_columns(new QSplitter(Qt::Horizontal)), m_session(workerProgram)
 {
     m_list->setObjectName(QStringLiteral("lessons"));
     m_list->setColumnCount(2);
@@ -105,29 +107,38 @@ LessonsView::LessonsView(const QString &workerProgram, const QString &progressFi
             item->setExpanded(!item->isExpanded());
     });
     // Queued: only then the list knows how far it can scroll.
-    connect(m_list, &QTreeWidget::expanded, this, [this](const QModelIndex &group) {
-        m_list->scrollTo(m_list->model()->index(m_list->model()->rowCount(group) - 1, 0, group));
-        m_list->scrollTo(group);
-    }, Qt::QueuedConnection);
+    connect(
+        m_list, &QTreeWidget::expanded, this,
+        [this](const QModelIndex &group) {
+            m_list->scrollTo(m_list->model()->index(m_list->model()->rowCount(group) - 1, 0, group));
+            m_list->scrollTo(group);
+        },
+        Qt::QueuedConnection);
     connect(m_page, &LessonPage::runRequested, this, [this] {
-        m_runs = m_page->runs();
-        m_page->setRunning(true, 0, int(m_runs.size()));
-        m_session.run(m_runs);
+        m_page->confirmRun(progress(), [this] {
+            m_runs = m_page->runs();
+            m_page->setRunning(true, 0, int(m_runs.size()));
+            m_session.run(m_runs);
+        });
+    });
+    connect(m_page, &LessonPage::entered, this, [this](const Question &question, const AnswerDraft &draft) {
+        const QString id = m_page->lesson()->id;
+        m_store.edit(
+            {[id, question, draft](Progress &saved) { saved.enter(id, question, draft); }, id + u'/' + question.id, false});
     });
     connect(m_page, &LessonPage::cancelRequested, this, [this] {
         m_session.cancel();
         m_page->setRunning(false);
     });
     connect(m_page, &LessonPage::shown, m_stage, qOverload<const QString &, const QString &>(&LessonStage::show));
-    connect(m_page, &LessonPage::labWanted, this, [this](const QString &question) {
-        Q_EMIT taskWanted(m_lessons.value(m_page->lesson()->id), question);
-    });
+    connect(m_page, &LessonPage::labWanted, this,
+            [this](const QString &question) { Q_EMIT taskWanted(m_lessons.value(m_page->lesson()->id), question); });
     connect(m_page, &LessonPage::nextRequested, this, &LessonsView::openNext);
     connect(m_page, &LessonPage::startOverRequested, this, [this] {
-        m_progress.startOver(m_page->lesson()->id);
+        m_store.edit({[id = m_page->lesson()->id](Progress &saved) { saved.startOver(id); }, {}, false});
         m_found.remove(m_page->lesson()->id);
-        save();
-        openLesson(m_list->currentItem());
+        updateScores();
+        reloadLesson();
     });
     connect(m_stage, &LessonStage::labRequested, this, &LessonsView::replayRequested);
     connect(m_stage, &LessonStage::widened, this, [this, left, before = QList<int>()](bool isWide) mutable {
@@ -140,37 +151,37 @@ LessonsView::LessonsView(const QString &workerProgram, const QString &progressFi
     });
     connect(m_skills, &SkillMap::lessonWanted, this, &LessonsView::openById);
     connect(m_handIn, &QPushButton::clicked, this, &LessonsView::handIn);
-    connect(m_name, &QLineEdit::editingFinished, this, [this] { QSettings().setValue(kNameSetting, m_name->text()); });
+    connect(m_name, &QLineEdit::textEdited, this, [this] { QSettings().setValue(kNameSetting, m_name->text()); });
     connect(&m_session, &LessonSession::failed, this, &LessonsView::failed);
     connect(&m_session, &LessonSession::wrote, this, &LessonsView::handedIn);
     connect(&m_session, &LessonSession::progressed, this, [this](int done, int total) { m_page->setRunning(true, done, total); });
     connect(&m_session, &LessonSession::finished, this, &LessonsView::takeFindings);
-    connect(&m_session, &LessonSession::progressLoaded, this, [this](const Progress &progress) {
-        m_progress = progress;
-        m_mayWrite = true;
-        updateScores();
-        openLesson(m_list->currentItem());
-    });
-    connect(&m_session, &LessonSession::lessonsRead, this, [this](const QString &directory, const LessonShelf &shelf) {
-        Shelf &into = directory == builtInLessons() ? m_builtIn : m_own;
-        if (into.directory != directory)
-            return; // Another one was chosen since.
-        into.content = shelf;
-        fillList();
-        if (&into == &m_own && !shelf.lessons.isEmpty())
-            openById(shelf.lessons.constFirst().id);
-        if (!shelf.errors.isEmpty())
-            Q_EMIT failed(shelf.errors.constFirst());
-    });
+    connect(&m_session, &LessonSession::lessonsRead, this, &LessonsView::takeShelf);
+    connect(&m_store, &ProgressStore::failed, this, &LessonsView::failed);
+    connect(&m_store, &ProgressStore::changedOnDisk, this, &LessonsView::takeExternalChanges);
+    m_lastLesson = QSettings().value(kLastLessonSetting).toString();
+    m_lastFolder = QSettings().value(kLastFolderSetting).toString();
     m_builtIn.directory = builtInLessons();
-    m_session.loadProgress(m_progressFile);
     m_session.read(m_builtIn.directory);
     retranslate();
 }
 
+void LessonsView::takeShelf(const QString &directory, const LessonShelf &shelf)
+{
+    Shelf &into = directory == builtInLessons() ? m_builtIn : m_own;
+    if (into.directory != directory)
+        return; // Another one was chosen since.
+    if (&into == &m_own && directory != m_lastFolder && !shelf.lessons.isEmpty())
+        m_lastLesson = shelf.lessons.constFirst().id;
+    into = {directory, shelf, false};
+    fillList();
+    if (!shelf.errors.isEmpty())
+        Q_EMIT failed(shelf.errors.constFirst());
+}
+
 void LessonsView::setOwnLessons(const QString &directory)
 {
-    m_own = {directory, {}};
+    m_own = {directory, {}, !directory.isEmpty()};
     if (directory.isEmpty())
         fillList();
     else
@@ -229,7 +240,6 @@ void LessonsView::addGroup(const Shelf &from, Group wanted)
 
 void LessonsView::fillList()
 {
-    const QString current = m_page->lesson() ? m_page->lesson()->id : QString();
     {
         const QSignalBlocker quiet(m_list);
         m_list->clear();
@@ -242,7 +252,7 @@ void LessonsView::fillList()
     for (const Lesson &lesson : allLessons())
         m_lessons.insert(lesson.id, std::make_shared<const Lesson>(lesson));
     updateScores();
-    openById(current);
+    openById(m_lastLesson);
 }
 
 /// The first lesson, where there is none of that name.
@@ -260,18 +270,21 @@ void LessonsView::openById(const QString &wanted)
 /// The list's texts, too: the titles are of the present language.
 void LessonsView::updateScores()
 {
-    int right = 0, of = 0;
     const QString own = QDir(m_own.directory).dirName();
-    const QStringList groups{own,           tr("%1: exercises").arg(own), tr("%1: break it").arg(own), tr("%1: mend it").arg(own),
-                             tr("Lessons"), tr("Exercises"),              tr("Break it"),              tr("Mend it")};
+    const QStringList groups{own,
+                             tr("%1: exercises").arg(own),
+                             tr("%1: break it").arg(own),
+                             tr("%1: mend it").arg(own),
+                             tr("Lessons"),
+                             tr("Exercises"),
+                             tr("Break it"),
+                             tr("Mend it")};
     for (QTreeWidgetItemIterator it(m_list); *it; ++it) {
         if (const QVariant group = (*it)->data(0, kGroupRole); group.isValid())
             (*it)->setText(0, groups[group.toInt()]);
         const auto lesson = m_lessons.value((*it)->data(0, kIdRole).toString());
         if (!lesson)
             continue;
-        right += m_progress.rightAtFirst(*lesson);
-        of += lesson->gradedQuestions();
         QString title = lesson->proseIn(Language::current()).title;
         (*it)->setToolTip(0, title);
         if (lesson->level > 0)
@@ -280,8 +293,9 @@ void LessonsView::updateScores()
         showScoreOf(**it, *lesson);
     }
     fitRows(m_list->header()->sectionSize(0));
-    m_skills->show(allLessons(), m_progress);
-    m_score->setText(tr("Right at the first answer: %1 of %2").arg(right).arg(of));
+    const QList<Lesson> lessons = allLessons();
+    m_skills->show(lessons, progress());
+    m_score->setText(totalScore(lessons, handInOf(lessons, progress(), {}, {}).progress).text());
 }
 
 /// Of a task, what it took at best.
@@ -289,16 +303,18 @@ void LessonsView::showScoreOf(QTreeWidgetItem &item, const Lesson &lesson)
 {
     const Colors &c = colorsOf(palette());
     if (const Question *task = lesson.task()) {
-        const auto records = m_progress.lessons.value(lesson.id);
+        const auto records = progress().lessons.value(lesson.id);
         const auto effort = records.contains(task->id) ? effortOf(lesson, *task, records[task->id]) : std::nullopt;
         item.setText(1, effort ? QStringLiteral("✓ %1").arg(*effort) : QString());
         item.setForeground(1, effort.value_or(0) <= task->task.fewest ? c.good : c.warn);
         item.setToolTip(1, effort ? effortText(*task, *effort) : QString());
         return;
     }
-    const int right = m_progress.right(lesson), graded = lesson.gradedQuestions();
-    const bool isAgain = m_progress.first.contains(lesson.id);
-    item.setText(1, m_progress.answered(lesson) > 0 ? QStringLiteral("%1/%2").arg(right).arg(graded) + (isAgain ? QStringLiteral(" ↻") : QString()) : QString());
+    const int right = progress().right(lesson), graded = lesson.gradedQuestions();
+    const bool isAgain = progress().first.contains(lesson.id);
+    item.setText(1, progress().answered(lesson) > 0
+                        ? QStringLiteral("%1/%2").arg(right).arg(graded) + (isAgain ? QStringLiteral(" ↻") : QString())
+                        : QString());
     item.setForeground(1, right == graded ? c.good : c.warn);
     item.setToolTip(1, isAgain ? tr("right, after the solution was seen") : tr("right at the first answer"));
 }
@@ -316,25 +332,56 @@ void LessonsView::fitRows(int width)
             longest = std::max(longest, m_list->fontMetrics().horizontalAdvance(word));
     }
     const int score = m_list->fontMetrics().horizontalAdvance(QStringLiteral("0/0 ")) + margins;
-    m_list->setMinimumWidth(longest + 2 * kIndent + margins + score + m_list->verticalScrollBar()->sizeHint().width()
-                            + 2 * m_list->frameWidth());
+    m_list->setMinimumWidth(longest + 2 * kIndent + margins + score + m_list->verticalScrollBar()->sizeHint().width() +
+                            2 * m_list->frameWidth());
 }
 
 void LessonsView::openLesson(QTreeWidgetItem *item)
 {
-    const auto lesson = item ? m_lessons.value(item->data(0, kIdRole).toString()) : nullptr;
     m_justOpened = item && item->childCount() > 0 && !item->isExpanded() ? item : nullptr;
     if (m_justOpened)
         item->setExpanded(true); // Whoever comes by with the arrow keys goes on into it.
+    const QString id = item ? item->data(0, kIdRole).toString() : QString();
+    if (id.isEmpty())
+        return;
+    showLesson(id);
+    if (m_own.isLoading) // The lesson to resume may be in that folder.
+        return;
+    m_lastLesson = id;
+    m_lastFolder = m_own.directory;
+    QSettings().setValue(kLastLessonSetting, m_lastLesson);
+    QSettings().setValue(kLastFolderSetting, m_lastFolder);
+}
+
+void LessonsView::showLesson(const QString &id)
+{
+    const auto lesson = m_lessons.value(id);
     if (!lesson)
         return;
     m_session.cancel();
-    m_page->setLesson(lesson, m_progress.lessons.value(lesson->id));
+    m_page->setLesson(lesson, progress());
     m_page->setRunning(false);
-    const Findings found = m_found.value(lesson->id);
-    m_stage->setFindings(lesson->runs, found);
-    if (!found.isEmpty())
-        m_page->setFindings(found);
+    Results results = m_found.value(lesson->id);
+    if (results.runs != m_page->runs()) // They belong to another repair or kill point than the one shown.
+        results = {lesson->runs, {}};
+    m_stage->setFindings(results.runs, results.findings);
+    if (!results.findings.isEmpty())
+        m_page->setFindings(results.findings);
+}
+
+void LessonsView::reloadLesson()
+{
+    if (m_page->lesson())
+        showLesson(m_page->lesson()->id);
+}
+
+void LessonsView::takeExternalChanges(const Progress &before)
+{
+    const auto hasChanged = [&](const QString &id) { return before.ofLesson(id) != progress().ofLesson(id); };
+    m_found.removeIf([&](const QHash<QString, Results>::iterator &it) { return hasChanged(it.key()); });
+    updateScores();
+    if (m_page->lesson() && hasChanged(m_page->lesson()->id))
+        reloadLesson();
 }
 
 QAbstractButton *LessonsView::startButton() const
@@ -376,12 +423,12 @@ void LessonsView::takeFindings(const Findings &findings, const std::optional<Err
             continue;
         }
         if (question.isGraded() ? found.has_value() : !answer.isEmpty()) {
-            m_progress.note(id, question.id, {answer, found.value_or(QString()), found && isRight(question, answer, *found),
-                                              box->hintsSeen(), QDateTime::currentDateTimeUtc()});
+            const AnswerRecord record{answer, found.value_or(QString()), found && isRight(question, answer, *found),
+                                      box->hintsSeen(), QDateTime::currentDateTimeUtc()};
+            m_store.edit({[id, name = question.id, record](Progress &saved) { saved.note(id, name, record); }, {}, false});
         }
     }
-    save();
-    m_found[id] = findings;
+    m_found[id] = {m_runs, findings};
     m_page->setFindings(findings);
     m_stage->setFindings(m_runs, findings);
     std::any_of(m_page->boxes().cbegin(), m_page->boxes().cend(), [](QuestionBox *box) { return box->showContradiction(); });
@@ -391,8 +438,11 @@ void LessonsView::takeFindings(const Findings &findings, const std::optional<Err
 
 void LessonsView::keepBest(const Lesson &lesson, const Question &question, const AnswerRecord &record)
 {
-    if (isBetter(lesson, question, record, m_progress.lessons.value(lesson.id).value(question.id)))
-        m_progress.improve(lesson.id, question.id, record);
+    const auto keep = [lesson, question, record](Progress &saved) {
+        if (isBetter(lesson, question, record, saved.lessons.value(lesson.id).value(question.id)))
+            saved.improve(lesson.id, question.id, record);
+    };
+    m_store.edit({keep, {}, false});
 }
 
 void LessonsView::takeSolved(const QString &lesson, const QString &question, const AnswerRecord &record)
@@ -402,25 +452,17 @@ void LessonsView::takeSolved(const QString &lesson, const QString &question, con
     if (!task || task->id != question)
         return;
     keepBest(*found, *task, record);
-    save();
-    if (m_page->lesson() && m_page->lesson()->id == lesson)
-        openLesson(m_list->currentItem());
-}
-
-void LessonsView::save()
-{
-    if (m_mayWrite)
-        m_session.saveProgress(m_progressFile, m_progress);
     updateScores();
+    if (m_page->lesson() && m_page->lesson()->id == lesson)
+        reloadLesson();
 }
 
 void LessonsView::forgetProgress()
 {
-    m_progress = {};
+    m_store.edit({[](Progress &saved) { saved = {}; }, {}, true});
     m_found.clear();
-    m_mayWrite = true;
-    save();
-    openLesson(m_list->currentItem());
+    updateScores();
+    reloadLesson();
 }
 
 void LessonsView::handIn()
@@ -429,7 +471,8 @@ void LessonsView::handIn()
     QString chosen = filters.constFirst();
     QString name = QStringLiteral("retry-lab ") + m_name->text().left(40); // A whole class hands in to one folder.
     name.removeIf([](QChar c) { return !c.isLetterOrNumber() && c != u' ' && c != u'-'; });
-    const QString path = QFileDialog::getSaveFileName(this, tr("Hand in"), QDir::home().filePath(name.simplified() + QStringLiteral(".pdf")),
+    const QString path = QFileDialog::getSaveFileName(this, tr("Hand in"),
+                                                      QDir::home().filePath(name.simplified() + QStringLiteral(".pdf")),
                                                       filters.join(QStringLiteral(";;")), &chosen);
     if (!path.isEmpty())
         writeReport(path, ReportFormat(std::max(qsizetype(0), filters.indexOf(chosen))));
@@ -437,9 +480,18 @@ void LessonsView::handIn()
 
 void LessonsView::writeReport(const QString &path, ReportFormat chosen)
 {
-    const QList<Lesson> lessons = allLessons();
-    const HandIn handIn = handInOf(lessons, m_progress, m_name->text().trimmed(), QDateTime::currentDateTime());
-    m_session.write(path, reportFile(lessons, handIn, reportFormatOf(path, chosen)));
+    m_store.refresh([this, path, format = reportFormatOf(path).value_or(chosen)] {
+        const QList<Lesson> lessons = allLessons();
+        const HandIn answers = handInOf(lessons, progress(), m_name->text().trimmed(), QDateTime::currentDateTime());
+        m_session.write(path, format, reportFile(lessons, answers, format));
+    });
+}
+
+bool LessonsView::event(QEvent *event)
+{
+    if (event->type() == QEvent::WindowActivate || event->type() == QEvent::Show)
+        m_store.refresh();
+    return PageView::event(event);
 }
 
 void LessonsView::changeEvent(QEvent *event)

@@ -2,6 +2,7 @@
 
 #include "lessonspage/lessonreport.h"
 #include "lessonspage/lessonsession.h"
+#include "lessonspage/progressstore.h"
 #include "run/pageview.h"
 
 #include <QHash>
@@ -54,6 +55,7 @@ Q_SIGNALS:
     void taskWanted(std::shared_ptr<const retrylab::Lesson> lesson, const QString &question);
 
 protected:
+    bool event(QEvent *event) override;
     void changeEvent(QEvent *event) override;
 
 private:
@@ -61,7 +63,14 @@ private:
     {
         QString directory;
         LessonShelf content;
+        bool isLoading = false;
     };
+    struct Results
+    {
+        QList<LessonRun> runs;
+        Findings findings;
+    };
+    void takeShelf(const QString &directory, const LessonShelf &shelf);
     void fillList();
     enum class Group { Lessons, Exercises, Break, Mend };
     static Group groupOf(const Lesson &lesson);
@@ -71,20 +80,23 @@ private:
     void updateScores();
     void fitRows(int width);
     void openLesson(QTreeWidgetItem *item);
+    void showLesson(const QString &id);
+    void reloadLesson();
     void openNext();
     void takeFindings(const Findings &findings, const std::optional<Error> &error);
     void keepBest(const Lesson &lesson, const Question &question, const AnswerRecord &record);
-    void save();
+    void takeExternalChanges(const Progress &before);
+    const Progress &progress() const { return m_store.progress(); }
     void retranslate();
     QList<Lesson> allLessons() const;
 
-    QString m_progressFile;
-    Progress m_progress;
-    bool m_mayWrite = false; ///< The file was read, or there was none.
+    ProgressStore m_store;
+    QString m_lastLesson; ///< Where to resume.
+    QString m_lastFolder; ///< The folder of custom lessons that was open at the time.
     Shelf m_own, m_builtIn;
     QHash<QString, std::shared_ptr<const Lesson>> m_lessons; ///< By id.
-    QHash<QString, Findings> m_found; ///< Of those that were run since the start.
-    QList<LessonRun> m_runs;          ///< Under way.
+    QHash<QString, Results> m_found;                         ///< Of those that were run since the start.
+    QList<LessonRun> m_runs;                                 ///< Under way.
     SkillMap *m_skills;
     QLabel *m_score;
     QLineEdit *m_name;

@@ -68,7 +68,7 @@ QuestionBox::QuestionBox(const Lesson &lesson, const Question &question, FieldCo
     setBackgroundRole(QPalette::Window);
     setAutoFillBackground(true);
     connect(m_answer, &AnswerField::changed, this, [this] {
-        if (m_question.isTask() && !m_findings.isEmpty()) { // They are of another repair.
+        if (m_question.isTask()) { // The result shown belongs to another repair.
             m_findings.clear();
             retranslate();
         }
@@ -78,6 +78,7 @@ QuestionBox::QuestionBox(const Lesson &lesson, const Question &question, FieldCo
     connect(m_nextHint, &QPushButton::clicked, this, [this] {
         ++m_hints;
         retranslate();
+        Q_EMIT answerChanged();
     });
     connect(m_show, &QPushButton::clicked, this, &QuestionBox::showMoment);
     connect(m_reveal, &QPushButton::clicked, this, [this] {
@@ -98,11 +99,14 @@ void QuestionBox::setAnswerable(bool answerable)
     m_answer->setEnabled(answerable);
 }
 
-void QuestionBox::setRecord(const std::optional<AnswerRecord> &record)
+void QuestionBox::restore(const Progress &progress)
 {
-    m_answer->setAnswer(record ? record->answer : QString());
-    m_hints = record ? record->hints : 0;
-    m_effort = record && m_question.isTask() ? effortOf(m_lesson, m_question, *record) : std::nullopt;
+    const AnswerDraft draft = progress.entered(m_lesson.id, m_question);
+    const AnswerRecord record = progress.lessons.value(m_lesson.id).value(m_question.id);
+    m_answer->setAnswer(draft.text);
+    m_hints = draft.hints;
+    m_effort = m_question.isTask() ? effortOf(m_lesson, m_question, record) : std::nullopt;
+    m_solution = record.answer;
     m_findings.clear();
     retranslate();
 }
@@ -198,7 +202,10 @@ void QuestionBox::compareTask()
         const QStringList story = explainFor(m_lesson, m_question, m_findings).paragraphs;
         why = story.value(story.size() - 1).toHtmlEscaped(); // What came of it; the whole story stands beside the text.
     } else if (effort) {
-        const QString how = held ? foundText(m_lesson, m_question, *mended) + QStringLiteral(". ") : QString();
+        const bool isEdited = m_question.kind == Question::Kind::Mend && answer() != m_solution;
+        const QString how = held       ? foundText(m_lesson, m_question, *mended) + QStringLiteral(". ")
+                            : isEdited ? tr("Solved earlier with different steps.") + u' '
+                                       : QString();
         m_result->setText(line(c.good, QStringLiteral("✓ ") + how + effortText(m_question, *effort)));
         const auto fill = [this](const QString &name) { return fillPlaceholder(name, m_findings); };
         why = toHtml(m_lesson.proseIn(Language::current()).questions.value(m_question.id).answer, fill);

@@ -29,8 +29,8 @@ public:
     bool isOpen() const { return m_question.isGraded() && answer().isEmpty(); }
     AnswerField &field() { return *m_answer; }
     int hintsSeen() const { return m_hints; }
-    /// Nothing: as before any run.
-    void setRecord(const std::optional<AnswerRecord> &record);
+    /// Shows the saved answer and hints, without the results of a run.
+    void restore(const Progress &progress);
     /// What the last run showed. The box compares it with the answer as it is now.
     void setFindings(const Findings &findings);
     /// Shows the moment that contradicts the answer, if it is a mistake that the lesson knows.
@@ -39,6 +39,7 @@ public:
     QString resultText() const;
 
 Q_SIGNALS:
+    /// The answer was edited, or a hint was opened.
     void answerChanged();
     /// The user wants to see the run behind the result.
     void shown(const QString &run, const QString &moment);
@@ -66,6 +67,7 @@ private:
     Findings m_findings;
     QString m_compared; ///< The answer that the result is about.
     std::optional<int> m_effort; ///< Of a task that is solved.
+    QString m_solution;          ///< The answer that m_effort refers to.
     int m_hints = 0;
     bool m_isRevealed = false; ///< What the small question comes to.
 };

@@ -58,6 +58,11 @@ QString RepairField::answer() const
     return m_moves.value_or(0) > 0 && !problemOf(m_now) ? stepsText(m_now.steps) : QString();
 }
 
+QString RepairField::draft() const
+{
+    return m_now.steps == m_broken.steps ? QString() : stepsText(m_now.steps);
+}
+
 void RepairField::setAnswer(const QString &answer)
 {
     const QList<Step> steps = stepsFromText(answer);

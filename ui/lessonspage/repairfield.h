@@ -21,6 +21,8 @@ public:
 
     /// The steps, as stepsText(); empty while nothing was moved, or too much, or where it cannot run.
     QString answer() const;
+    /// The steps even if they are not a valid answer yet; empty if they are unchanged. setAnswer() restores them.
+    QString draft() const;
     void setAnswer(const QString &answer);
     void setAsked(const QString &question);
 

@@ -3,6 +3,7 @@
 #include "lessons/markdown.h"
 #include "lessonspage/lessonreport.h"
 #include "support/labtest.h"
+#include "support/randomprogress.h"
 
 #include <QStringEncoder>
 #include <QTextDocument>
@@ -90,6 +91,45 @@ private Q_SLOTS:
         }
     }
 
+    void everyFieldRoundTrips()
+    {
+        for (quint32 seed = 0; seed < 100; ++seed) {
+            RandomProgress random(seed);
+            HandIn handIn{random.text(), random.time(), random.text(), random.text(), random.progress(), {}, true};
+            for (const QString &lesson : handIn.progress.lessons.keys())
+                handIn.sums.insert(lesson, random.text());
+            const auto read = readHandIn(reportFile({}, handIn, kFormats[seed % kFormats.size()]), kPath);
+            QVERIFY2(read && *read == handIn, qPrintable(QString::number(seed)));
+        }
+    }
+
+    void typedMarkupStaysText()
+    {
+        const QString markup = "<img src=x> **b** [a](b) `c` | &amp; %1 {main.end.jobs}";
+        HandIn handIn = handInBy("name " + markup, "first " + markup);
+        QVERIFY(handIn.toJson().contains("\"version\":1"));
+        handIn.progress.written[lessonWithText().id]["why"] = {"last " + markup, 0, handIn.at};
+        QVERIFY(handIn.toJson().contains("\"version\":2"));
+        QTextDocument html, markdown;
+        html.setHtml(QString::fromUtf8(reportFile({lessonWithText()}, handIn, ReportFormat::Html)));
+        markdown.setMarkdown(QString::fromUtf8(reportFile({lessonWithText()}, handIn, ReportFormat::Markdown)));
+        for (const QString &shown : {html.toPlainText(), markdown.toPlainText()}) {
+            for (const char *prefix : {"name ", "first ", "last "})
+                QVERIFY2(shown.contains(prefix + markup), qPrintable(shown));
+        }
+    }
+
+    void uncollectableFileIsNotWritten()
+    {
+        const QTemporaryDir folder;
+        const QString path = folder.filePath("a.html");
+        const auto file = [](const QString &name) { return reportFile({}, handInBy(name, "x"), ReportFormat::Html); };
+        QVERIFY(!saveReport(path, ReportFormat::Html, file("Ada").leftJustified(20'000'001)));
+        QVERIFY(!saveReport(path, ReportFormat::Html, file(QString(201, u'x'))));
+        QVERIFY(!QFile::exists(path));
+        QVERIFY(saveReport(path, ReportFormat::Html, file("Ada")));
+    }
+
     /// As other programs save what they have opened.
     void savedAgain()
     {
@@ -108,7 +148,7 @@ private Q_SLOTS:
         const HandIn handIn = handInBy("Ada", "x");
         const QByteArray html = reportFile({lessonWithText()}, handIn, ReportFormat::Html);
         QVERIFY(!readHandIn(QByteArray(html).replace("\"right\":false", "\"right\":true"), kPath)->isAsWritten);
-        QVERIFY(errorOf(QByteArray(html).replace("\"version\":1", "\"version\":2")).contains("newer"));
+        QVERIFY(errorOf(QByteArray(html).replace("\"version\":1", "\"version\":3")).contains("newer"));
         QVERIFY(errorOf(html.left(html.indexOf("\"sqlite\""))).contains(kPath));
         QVERIFY(errorOf("<html>Ada</html>").contains("no answers in it"));
         QVERIFY(errorOf({}).contains("no answers in it"));

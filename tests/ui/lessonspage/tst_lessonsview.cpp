@@ -69,6 +69,8 @@ class TestLessonsView : public QObject, WindowTest
         auto *button = find<QPushButton>("runLesson");
         QVERIFY(button->isEnabled());
         QTest::mouseClick(button, Qt::LeftButton);
+        if (find<QPushButton>("runAnyway"))
+            click<QPushButton>("runAnyway");
         QTRY_VERIFY_WITH_TIMEOUT(find<QLabel>("lessonAfter")->isVisible(), 60'000);
     }
     QString scoreOf(const QString &id)
@@ -307,13 +309,13 @@ private Q_SLOTS:
         QTRY_VERIFY(find<QWidget>("messageBar")->findChild<QLabel *>()->text().endsWith(pdf));
         const QString plain = m_folder->filePath("Ada, 2nd year"); // The dialog adds no ending.
         view().writeReport(plain);
-        QTRY_VERIFY(contentOf(plain).startsWith("%PDF-"));
+        QTRY_VERIFY(contentOf(plain + ".pdf").startsWith("%PDF-"));
         view().writeReport(plain, ReportFormat::Html);
-        QTRY_VERIFY(contentOf(plain).startsWith("<"));
+        QTRY_VERIFY(contentOf(plain + ".html").startsWith("<"));
         const QString markdown = m_folder->filePath("report.md");
         view().writeReport(markdown);
         QTRY_VERIFY(contentOf(markdown).contains("| (1, 1) | ✓ |"));
-        for (const QString &path : {html, pdf, plain, markdown}) {
+        for (const QString &path : {html, pdf, QString(plain + ".html"), markdown}) {
             const auto read = readHandIn(contentOf(path), path);
             QVERIFY2(read, qPrintable(read ? QString() : read.error().text()));
             QCOMPARE(read->name, "Ada");
@@ -387,7 +389,10 @@ private Q_SLOTS:
         enterCounts("killed", 0, 0);
         m_window->setFocus();
         QTest::keyClick(m_window.get(), Qt::Key_Space);
+        click<QPushButton>("runAnyway"); // The second question is still blank.
         QVERIFY(run->text() != asks);
+        m_window->activateWindow();
+        QVERIFY(QTest::qWaitForWindowActive(m_window.get()));
         QTRY_VERIFY_WITH_TIMEOUT(find<QLabel>("lessonAfter")->isVisible(), 60'000);
         const QString again = run->text();
         m_window->setFocus();

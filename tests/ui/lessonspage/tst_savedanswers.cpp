@@ -1,0 +1,195 @@
+#include "files/wholefile.h"
+#include "lessons/jsonfields.h"
+#include "lessons/score.h"
+#include "lessonspage/answerfield.h"
+#include "lessonspage/lessonpage.h"
+#include "lessonspage/lessonsview.h"
+#include "platform/datafolder.h"
+#include "rail/raileditor.h"
+#include "ui/window/windowtest.h"
+
+#include <QDir>
+#include <QLineEdit>
+#include <QPlainTextEdit>
+#include <QPushButton>
+#include <QSignalSpy>
+#include <QSpinBox>
+#include <QTreeWidget>
+
+using namespace retrylab;
+
+/// Nothing that a learner enters in the window is lost.
+class TestSavedAnswers : public QObject, WindowTest
+{
+    Q_OBJECT
+    const QString m_counts = "05-killed-before-commit", m_essay = "29-changed-mind", m_repair = "61-the-early-commit";
+
+    static Progress onDisk() { return *Progress::load(QDir(dataFolder()).filePath("progress.json")); }
+    LessonPage &page() { return *find<LessonPage>(); }
+    QPlainTextEdit *essay() { return page().findChild<QPlainTextEdit *>(); }
+    void choose(const QString &id)
+    {
+        if (!m_window)
+            openWindow({1366, 768});
+        m_window->showPage(MainWindow::Page::Lessons);
+        QTRY_VERIFY(page().lesson());
+        auto *list = find<QTreeWidget>("lessons");
+        for (QTreeWidgetItemIterator it(list); *it; ++it) {
+            if ((*it)->data(0, Qt::UserRole).toString() == id)
+                list->setCurrentItem(*it);
+        }
+        QCOMPARE(page().lesson()->id, id);
+    }
+    void restart()
+    {
+        m_window.reset();
+        openWindow({1366, 768});
+        m_window->showLastPage();
+    }
+    void runAnyway()
+    {
+        click<QPushButton>("runLesson");
+        click<QPushButton>("runAnyway");
+        QTRY_VERIFY_WITH_TIMEOUT(find<QLabel>("lessonAfter")->isVisible(), 60'000);
+    }
+    QString handIn(const QString &name = QStringLiteral("report.html"))
+    {
+        QSignalSpy saved(find<LessonsView>(), &LessonsView::handedIn);
+        find<LessonsView>()->writeReport(m_folder->filePath(name));
+        return saved.wait(30'000) ? saved[0][0].toString() : QString();
+    }
+    Progress handedIn() { return readHandIn(*readWhole(handIn(), 1'000'000), {})->progress; }
+
+private Q_SLOTS:
+    void initTestCase() { nameTheTest(); }
+    void init()
+    {
+        prepare();
+        qputenv("XDG_DATA_HOME", m_folder->path().toUtf8());
+    }
+    void cleanup() { tidyUp(); }
+
+    void draftsSurviveAndTheLessonIsResumed()
+    {
+        choose(m_counts);
+        QTest::keyClick(page().findChildren<QSpinBox *>()[1], Qt::Key_Up); // Only the second of two numbers.
+        click<QPushButton>("hint");
+        choose(m_repair);
+        QTest::keyClick(page().findChild<RailEditor *>(), Qt::Key_Home);
+        QTest::keyClick(page().findChild<RailEditor *>(), Qt::Key_Delete); // Invalid without BEGIN.
+        choose(m_essay);
+        QTest::keyClicks(essay(), "so far");
+        QTRY_COMPARE(onDisk().lastText(m_essay, "why"), "so far"); // What a kill would leave.
+        find<QAction>("switchLanguage")->trigger();
+        QTest::keyClicks(find<QLineEdit>("learner"), "Ada");
+        QTest::keyClicks(essay(), " and more");
+
+        restart();
+        QTRY_VERIFY(find<LessonPage>() && page().isVisible() && page().lesson());
+        QCOMPARE(page().lesson()->id, m_essay);
+        QTRY_COMPARE(essay()->toPlainText(), "so far and more");
+        QCOMPARE(find<QLineEdit>("learner")->text(), "Ada");
+        choose(m_repair);
+        QCOMPARE(find<AnswerField>()->draft(), "look-up,insert-job,commit,insert-record,reply");
+        choose(m_counts);
+        QCOMPARE(find<AnswerField>("answer-killed")->draft(), ",0");
+        QCOMPARE(onDisk().drafts[m_counts]["killed"].hints, 1);
+        QCOMPARE(handedIn().lessons.keys(), QStringList{m_essay});
+    }
+
+    void resumesWithCustomLessonsOpen()
+    {
+        for (const char *name : {"mine/1", "mine/2"})
+            QVERIFY(makeLesson(m_folder->filePath(name)));
+        QSettings().setValue("lessons", m_folder->filePath("mine"));
+        openWindow({1366, 768});
+        m_window->showPage(MainWindow::Page::Lessons);
+        QTRY_VERIFY(page().lesson() && page().lesson()->id == u"mine/1");
+        const int groups = find<QTreeWidget>("lessons")->topLevelItemCount();
+        for (const QString &id : {QStringLiteral("mine/2"), m_essay}) {
+            choose(id);
+            restart();
+            QTRY_COMPARE(find<QTreeWidget>("lessons")->topLevelItemCount(), groups);
+            QCOMPARE(page().lesson()->id, id);
+        }
+    }
+
+    void handInHasFirstAndLastText()
+    {
+        choose(m_essay);
+        QTest::keyClicks(essay(), "first");
+        QCOMPARE(handedIn().lessons[m_essay]["why"].answer, "first");
+        runAnyway();
+        QTest::keyClicks(essay(), ", revised");
+        click<QPushButton>("startOver");
+        QCOMPARE(essay()->toPlainText(), "first, revised");
+        const Progress progress = handedIn();
+        QCOMPARE(progress.lessons[m_essay]["why"].answer, "first");
+        QCOMPARE(progress.lastText(m_essay, "why"), "first, revised");
+        QCOMPARE(label("score"), totalScore({}, progress).text());
+
+        QVERIFY(!find<QLabel>("tooLong")->isVisible());
+        essay()->insertPlainText(QString(kMaxAnswerLength, u'x'));
+        QVERIFY(find<QLabel>("tooLong")->isVisible());
+    }
+
+    void asksBeforeRecordingBlankAnswers()
+    {
+        choose(m_counts);
+        const QString idle = page().startButton()->text();
+        press("run");
+        QVERIFY(find<QMessageBox>());
+        QTest::keyClick(find<QMessageBox>(), Qt::Key_Escape);
+        QTRY_VERIFY(!find<QMessageBox>());
+        QCOMPARE(page().startButton()->text(), idle);
+        QVERIFY(handedIn().lessons.isEmpty());
+        runAnyway();
+        QTRY_VERIFY(!find<QMessageBox>());
+        press("run"); // The score can no longer change.
+        QVERIFY(!find<QMessageBox>());
+    }
+
+    void verdictIsNotShownForAnotherRepair()
+    {
+        choose(m_repair);
+        for (const Qt::Key key : {Qt::Key_Home, Qt::Key_Right, Qt::Key_Delete})
+            QTest::keyClick(page().findChild<RailEditor *>(), key);
+        click<QPushButton>("runLesson");
+        QTRY_VERIFY_WITH_TIMEOUT(find<QLabel>("result")->isVisible(), 60'000);
+        for (const bool isSameRepair : {true, false}) {
+            if (!isSameRepair)
+                click<QPushButton>("asItWas");
+            choose(m_essay);
+            choose(m_repair);
+            QCOMPARE(find<QLabel>("result")->isVisible(), isSameRepair);
+        }
+    }
+
+    void twoWindowsMerge()
+    {
+        choose(m_counts);
+        auto other = std::exchange(m_window, nullptr);
+        choose(m_essay);
+        QTest::keyClicks(essay(), "text");
+        QTRY_COMPARE(onDisk().lastText(m_essay, "why"), "text");
+        m_window.swap(other);
+        runAnyway();
+        QCOMPARE(handedIn().lessons.keys(), QStringList({m_counts, m_essay}));
+        find<LessonsView>()->forgetProgress();
+        QTRY_COMPARE(onDisk(), Progress());
+        m_window.swap(other);
+        QVERIFY(handedIn().lessons.isEmpty());
+        QCOMPARE(essay()->toPlainText(), "");
+    }
+
+    void addedExtensionReplacesNoFile()
+    {
+        choose(m_essay);
+        QCOMPARE(handIn("week 1.2"), m_folder->filePath("week 1.2.pdf"));
+        QCOMPARE(handIn("week 1.2"), m_folder->filePath("week 1.2 (2).pdf"));
+        QCOMPARE(handIn("week.HTM"), m_folder->filePath("week.HTM"));
+    }
+};
+
+RETRYLAB_TEST(TestSavedAnswers)
+#include "tst_savedanswers.moc"

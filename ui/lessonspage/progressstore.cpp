@@ -1,0 +1,62 @@
+#include "lessonspage/progressstore.h"
+
+#include <utility>
+
+namespace retrylab {
+
+ProgressStore::ProgressStore(const QString &path, QObject *parent) : QObject(parent), m_file(path)
+{
+    m_background.setMaxThreadCount(1);
+    refresh();
+}
+
+ProgressStore::~ProgressStore()
+{
+    m_background.waitForDone();
+    m_file.sync(m_pending);
+}
+
+void ProgressStore::edit(const ProgressEdit &change)
+{
+    change.apply(m_progress);
+    appendEdit(m_pending, change);
+    if (change.field.isEmpty())
+        m_reported.reset();
+    startSync();
+}
+
+void ProgressStore::refresh(const std::function<void()> &done)
+{
+    m_waiting.append(done);
+    startSync();
+}
+
+void ProgressStore::startSync()
+{
+    if (m_isSyncing || (m_pending.isEmpty() && m_waiting.isEmpty()))
+        return;
+    m_isSyncing = true;
+    m_background.start([this, edits = std::exchange(m_pending, {}), waiting = std::exchange(m_waiting, {})] {
+        const auto finish = [this, waiting, state = m_file.sync(edits)] {
+            finishSync(state);
+            for (const auto &done : waiting)
+                done();
+        };
+        QMetaObject::invokeMethod(this, finish, Qt::QueuedConnection);
+    });
+}
+
+void ProgressStore::finishSync(const ProgressFile::State &state)
+{
+    const Progress before = std::exchange(m_progress, state.progress);
+    for (const ProgressEdit &change : std::as_const(m_pending))
+        change.apply(m_progress);
+    m_isSyncing = false;
+    startSync();
+    if (m_progress != before)
+        Q_EMIT changedOnDisk(before);
+    if (std::exchange(m_reported, state.error) != state.error && state.error)
+        Q_EMIT failed(*state.error);
+}
+
+} // namespace retrylab

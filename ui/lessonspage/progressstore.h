@@ -1,0 +1,45 @@
+#pragma once
+
+#include "lessons/progressfile.h"
+
+#include <QObject>
+#include <QThreadPool>
+
+#include <functional>
+#include <optional>
+
+namespace retrylab {
+
+/// A window's copy of the learner's progress. Edits take effect at once and are saved in a background thread.
+class ProgressStore : public QObject
+{
+    Q_OBJECT
+public:
+    explicit ProgressStore(const QString &path, QObject *parent = nullptr);
+    /// Saves the remaining edits.
+    ~ProgressStore() override;
+
+    const Progress &progress() const { return m_progress; }
+    void edit(const ProgressEdit &change);
+    /// Reads what other windows have saved, then calls `done`, even after an error.
+    void refresh(const std::function<void()> &done = [] {});
+
+Q_SIGNALS:
+    /// The file contained changes that were not made through this object.
+    void changedOnDisk(const retrylab::Progress &before);
+    void failed(const retrylab::Error &error);
+
+private:
+    void startSync();
+    void finishSync(const ProgressFile::State &state);
+
+    Progress m_progress;
+    QList<ProgressEdit> m_pending; ///< Not passed to m_file yet.
+    QList<std::function<void()>> m_waiting;
+    std::optional<Error> m_reported; ///< Prevents the same error from being reported for every keystroke.
+    bool m_isSyncing = false;
+    ProgressFile m_file; ///< Belongs to the background thread while m_isSyncing is set.
+    QThreadPool m_background;
+};
+
+} // namespace retrylab
