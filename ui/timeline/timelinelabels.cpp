@@ -253,9 +253,8 @@ private:
             with(TimelineText::tr("after the power cut"));
         } else if (item.undone) {
             w.label.tone = Tone::Warn;
-            // Of what a dead worker had not committed SQLite takes back only what had come to the file.
-            const bool wasInFile = e.kind != EventKind::FileRead || !e.ops.isEmpty();
-            with(wasInFile ? TimelineText::tr("rolled back") : TimelineText::tr("never committed"));
+            // After a kill, whether SQLite replays the journal depends on the synchronous level, but the outcome does not.
+            with(e.kind == EventKind::FileRead ? TimelineText::tr("never committed") : TimelineText::tr("rolled back"));
         } else if (e.kind != EventKind::StepDone && !reason.isEmpty()) {
             w.label.tone = Tone::Warn;
             with(reason);

@@ -201,10 +201,11 @@ void TimelineLayout::take(const Event &e, int index)
         break;
     case EventKind::Replied: {
         Worker &w = worker(e.worker);
-        item.kind = Kind::Reply;
+        item.kind = e.lost ? Kind::LostReply : Kind::Reply;
+        item.slow = e.lost; // Drawn like a dropped message.
         item.first = std::min(w.lastStep, slot);
         if (const auto said = m_said.find(keyOf(e)); said != m_said.end()) {
-            m_items[*said].kind = e.lost ? Kind::LostReply : Kind::Reply;
+            m_items[*said].kind = item.kind;
             m_items[*said].event = index;
             close(*said, slot);
             m_said.erase(said);

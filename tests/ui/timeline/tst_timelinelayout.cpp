@@ -96,6 +96,42 @@ private Q_SLOTS:
         QCOMPARE(most, 4);
     }
 
+    void lostReplyDoesNotReachTheClient()
+    {
+        LabTest lab;
+        for (const bool messages : {false, true}) {
+            Experiment experiment = LabTest::experiment(u"one-commit", "after-reply");
+            experiment.messages = messages;
+            const Timeline timeline = lab.run(experiment);
+            TimelineLayout layout;
+            layout.setTimeline(&timeline);
+            const QList<int> lost = itemsOf(layout, Kind::LostReply);
+            QCOMPARE(lost.size(), 1);
+            for (const int reply : itemsOf(layout, Kind::Reply))
+                QVERIFY(!layout.event(layout.item(reply).event).lost);
+            const auto geometry = TimelineGeometry::fit(layout, QApplication::font(), {800, 400});
+            QVERIFY(geometry.arrow(layout.item(lost.constFirst())).y2() > geometry.clientY(0));
+        }
+    }
+
+    void killHasTheSameLabelAtEverySynchronousLevel()
+    {
+        LabTest lab;
+        for (const Synchronous level : allSynchronous()) {
+            Experiment experiment = LabTest::experiment(u"one-commit", "before-commit");
+            experiment.file.synchronous = level;
+            const Timeline timeline = lab.run(experiment);
+            TimelineLayout layout;
+            layout.setTimeline(&timeline);
+            const auto geometry = TimelineGeometry::fit(layout, QApplication::font(), {1600, 400});
+            QString words;
+            for (const TimelineLabel &label :
+                 placeLabels(layout, geometry, QRectF(QPointF(), geometry.size()), QApplication::font(), timeline.events().size()))
+                words += label.text;
+            QVERIFY2(words.contains("never committed") && !words.contains("rolled back"), qPrintable(words));
+        }
+    }
+
     void laysOutAKillAndItsRetry()
     {
         WrittenRun story;
