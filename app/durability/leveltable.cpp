@@ -111,6 +111,22 @@ PowerCutRisk riskOf(const Exploration &exploration)
     return exploration.anyLost() ? PowerCutRisk::LastLost : PowerCutRisk::NothingLost;
 }
 
+QString timingNoiseWarning(const QList<LevelCell> &cells)
+{
+    for (const LevelCell &lower : cells) {
+        for (const LevelCell &higher : cells) {
+            const bool doesMore = higher.settings.journal == lower.settings.journal &&
+                                  higher.settings.synchronous > lower.settings.synchronous;
+            if (doesMore && higher.isTimed() && higher.commitMicroseconds * 2 < lower.commitMicroseconds)
+                return PowerCutText::tr("These times are unreliable: with journal %1, %2 measured faster than %3 although it does "
+                                        "at least as much work. Measure again when the computer is idle.")
+                    .arg(journalWord(lower.settings.journal), synchronousWord(higher.settings.synchronous),
+                         synchronousWord(lower.settings.synchronous));
+        }
+    }
+    return {};
+}
+
 Workload levelWorkload(const FileSettings &settings, bool withCheckpoint)
 {
     Workload workload;

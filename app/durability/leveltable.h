@@ -44,6 +44,10 @@ struct LevelCell
     double possible = 0; ///< Choices that the model allows.
 };
 
+/// A warning if the times contradict each other: within one journal mode, a higher synchronous level does at least as much
+/// work, so it cannot be much faster. Empty if they are consistent.
+QString timingNoiseWarning(const QList<LevelCell> &cells);
+
 /// What the power cuts of a cell are tried on. With a checkpoint, it comes between the second transaction and a third.
 Workload levelWorkload(const FileSettings &settings, bool withCheckpoint);
 

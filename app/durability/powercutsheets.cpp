@@ -124,6 +124,8 @@ Sheet levelsSheet(const QList<LevelCell> &cells, const QString &folder)
     sheet.notes << CommandLineText::tr("SQLite %1; two transactions, the power cut at any moment; commit times are those of the disk "
                             "that holds %2, now. %3")
                        .arg(sqliteVersion(), QDir::toNativeSeparators(folder), powerCutDisclaimer());
+    if (const QString warning = timingNoiseWarning(cells); !warning.isEmpty())
+        sheet.notes << warning;
     return sheet;
 }
 

@@ -326,7 +326,7 @@ void Figure::addPowerCut(const FigureContent &content, const QList<FigurePart> &
     if (parts.contains(FigurePart::Outcomes)) {
         auto list = std::make_unique<OutcomeList>();
         list->setOutcomes(content.leftovers);
-        addList(std::move(list), FigureText::tr("What can be left (jobs · records), and in how many disk states"));
+        addList(std::move(list), FigureText::tr("Possible outcomes (jobs · records)"));
     }
 }
 

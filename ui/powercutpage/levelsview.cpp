@@ -216,6 +216,8 @@ QString LevelsView::summary() const
     if (m_model->measuredCount() == 0)
         return invitation;
     QString text = tr("The longest bar is %1.").arg(LevelsModel::timeText(m_model->longestMicroseconds()));
+    if (const QString warning = timingNoiseWarning(m_model->cells()); !warning.isEmpty())
+        return text + u' ' + warning;
     if (m_model->measuredCount() < LevelsModel::cellCount())
         return text;
     QStringList fastest;

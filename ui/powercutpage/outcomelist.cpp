@@ -87,24 +87,20 @@ QString OutcomeList::title() const
 
 QList<ShareList::Row> OutcomeList::rows() const
 {
-    double sum = 0;
-    for (const OutcomeClass &one : m_classes)
-        sum += double(one.states);
     QList<Row> rows;
     for (const OutcomeClass &one : m_classes) {
         const PowerCutOutcome &outcome = one.outcome;
         Row row;
         row.title = label(outcome);
         row.extra = countsText(outcome);
-        row.amount = QLocale().toString(one.states);
+        row.amount = tr("possible"); // A count or a bar would be read as a probability.
         row.note = lossText(outcome);
         row.mark = outcome.lost ? Row::Mark::Cross : Row::Mark::Tick;
-        row.share = double(one.states) / sum;
         const bool readable = outcome.kind != OutcomeKind::Corrupt || outcome.silent;
         QStringList lines{row.title};
         lines << (readable ? tr("jobs %1, records %2").arg(outcome.counts.jobs).arg(outcome.counts.records)
                            : tr("SQLite cannot read it"));
-        lines << row.note << tr("disk states: %1").arg(row.amount);
+        lines << row.note << tr("disk states: %1").arg(QLocale().toString(one.states));
         row.spoken = lines.join(QStringLiteral(", "));
         lines << tr("How many of the states tried end so. This is not a probability: nobody knows which state a disk will be in.");
         row.toolTip = lines.join(u'\n');

@@ -151,7 +151,7 @@ void OutcomePanel::changeEvent(QEvent *event)
 void OutcomePanel::retranslate()
 {
     m_title->setText(tr("What can be left"));
-    m_columns->setText(tr("jobs · records, disk states"));
+    m_columns->setText(tr("jobs · records"));
     m_storyTitle->setText(tr("How it comes about"));
     m_list->setWhatsThis(tr("What SQLite makes of the disk after the restart. Every disk state that the model allows is tried."));
     m_scroll->setAccessibleName(m_storyTitle->text());

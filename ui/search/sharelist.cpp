@@ -67,11 +67,12 @@ public:
         p->setFont(fittingFont(option.font, row.note, note.width()));
         p->drawText(note, Qt::AlignLeft | Qt::AlignVCenter, p->fontMetrics().elidedText(row.note, Qt::ElideRight, note.width()));
         const QRectF groove(left, lower.bottom() + 4, right - left, 5);
-        p->fillRect(QRectF(groove.left(), groove.center().y(), groove.width(), 1), c.line); // Thin: an empty one must not look full.
-        if (row.share > 0) { // What is there is seen, however little of the whole it is.
+        if (row.share)
+            p->fillRect(QRectF(groove.left(), groove.center().y(), groove.width(), 1), c.line); // Thin: an empty one must not look full.
+        if (row.share && *row.share > 0) { // What is there is seen, however little of the whole it is.
             p->setPen(Qt::NoPen);
             p->setBrush(m_list->inkOf(index.row(), c));
-            p->drawRoundedRect(QRectF(groove.topLeft(), QSizeF(std::max(4.0, groove.width() * row.share), groove.height())), 2, 2);
+            p->drawRoundedRect(QRectF(groove.topLeft(), QSizeF(std::max(4.0, groove.width() * *row.share), groove.height())), 2, 2);
         }
         if (option.state & QStyle::State_HasFocus && option.state & QStyle::State_KeyboardFocusChange) {
             p->setPen(QPen(m_list->palette().color(QPalette::Highlight), 2));

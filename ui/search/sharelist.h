@@ -4,12 +4,16 @@
 
 #include <QListWidget>
 
+#include <optional>
+
 namespace retrylab {
 
 struct Colors;
 
 /// Ways to end, a row for each: sign, name, how many, a note, and their share of the whole.
 class ShareList : public QuietView<QListWidget>
+
+#include <optional>
 {
     Q_OBJECT
 public:
@@ -26,7 +30,7 @@ protected:
         QString amount; ///< At the right.
         QString note;   ///< Below.
         enum class Mark { None, Tick, Cross } mark = Mark::None; ///< Before the note.
-        double share = 0;
+        std::optional<double> share; ///< Drawn as a bar, if set.
         QString spoken; ///< For screen readers.
         QString toolTip;
     };

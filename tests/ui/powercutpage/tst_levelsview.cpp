@@ -146,6 +146,19 @@ private Q_SLOTS:
         QCOMPARE(LevelsModel::timeText(250'400), "250 ms");
     }
 
+    void contradictoryTimesAreFlagged()
+    {
+        const auto isFlagged = [](Journal journal, qint64 microseconds) {
+            return !timingNoiseWarning({made(Journal::Delete, Synchronous::Full, 17'100, PowerCutRisk::LastLost),
+                                        made(journal, Synchronous::Extra, microseconds, PowerCutRisk::NothingLost)})
+                        .isEmpty();
+        };
+        QVERIFY(isFlagged(Journal::Delete, 1'160));
+        QVERIFY(!isFlagged(Journal::Delete, 16'000));
+        QVERIFY(!isFlagged(Journal::Delete, 40'000));
+        QVERIFY(!isFlagged(Journal::Wal, 1'160));
+    }
+
     /// Safe includes checkpoints, and what is not measured does not count.
     void fastestSafe()
     {
