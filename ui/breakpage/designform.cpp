@@ -185,7 +185,7 @@ void DesignForm::retranslate()
     label(m_marksFirst, tr("relay marks first"), tr("The relay marks a message as sent before it sends it, not after"));
     label(m_open, tr("Open…"), tr("Take a design from a file"));
     label(m_save, tr("Save…"), tr("Save this design as a small JSON file, to share it; retrylab attack FILE takes it too"));
-    label(m_remove, tr("Remove"), tr("Remove this design of yours; Undo brings it back"));
+    label(m_remove, tr("Delete design"), tr("Delete this design with all its steps. Undo restores it."));
     showCurrent();
 }
 

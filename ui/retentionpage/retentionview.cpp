@@ -211,7 +211,7 @@ void RetentionView::retranslate()
     };
     name(m_keep, tr("Keep records"), tr("How long completion records are kept: 90s, 15m, 1h or 7d"));
     name(m_window, tr("Clients may retry"), tr("How long a client may send its request again"));
-    name(m_policy, tr("After that"), tr("What the server does with a request whose record may be gone"));
+    name(m_policy, tr("After the record expires"), tr("What the server does with a request whose record may be gone"));
     name(m_at, tr("Ask again after"), tr("When the retry comes: on the lab's clock, nothing waits"));
     const bool was = std::exchange(m_filling, true);
     m_policy->setItemText(0, tr("take it as new"));

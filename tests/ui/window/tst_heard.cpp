@@ -206,7 +206,7 @@ private Q_SLOTS:
     {
         open();
         turnTo(MainWindow::Page::Retention);
-        QCOMPARE(titleOf(find<QComboBox>("policy")), "After that");
+        QCOMPARE(titleOf(find<QComboBox>("policy")), "After the record expires");
         auto *run = find<QPushButton>("runRetention");
         reach(run);
         for (int time = 1; time <= 2; ++time) {
