@@ -3,6 +3,7 @@
 #include "cli/exitcode.h"
 #include "design/designfile.h"
 #include "figure/figureverb.h"
+#include "files/settingsfile.h"
 #include "window/firstpaint.h"
 #include "i18n/contexts.h"
 #include "i18n/language.h"
@@ -198,6 +199,7 @@ int runWindow(int argc, char *argv[])
     if (fonts.joinable())
         fonts.join();
     keepSettingsWithData();
+    useCheckedSettingsFile();
     Language::use(QSettings().value(QStringLiteral("language"), Language::fromLocale()).toString());
     QStringList arguments = QCoreApplication::arguments();
     Language::use(arguments.value(arguments.indexOf(QStringLiteral("--lang")) + 1)); // Of --help, too.

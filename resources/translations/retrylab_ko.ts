@@ -1942,6 +1942,13 @@ in cache</source>
     </message>
 </context>
 <context>
+    <name>DesignStore</name>
+    <message>
+        <source>%1 of your designs could not be read. Nothing was deleted: you can repair or remove each entry in %2.</source>
+        <translation>내 설계 중 %1개를 읽을 수 없습니다. 삭제된 것은 없습니다. %2에서 해당 항목을 고치거나 지울 수 있습니다.</translation>
+    </message>
+</context>
+<context>
     <name>Duration</name>
     <message>
         <source>%1 ms</source>
@@ -2567,10 +2574,6 @@ in cache</source>
         <translation>저널 모드와 synchronous 단계</translation>
     </message>
     <message>
-        <source>What can be left (jobs · records), and in how many disk states</source>
-        <translation>남을 수 있는 상태(작업 · 완료 기록)와 그런 디스크 상태의 수</translation>
-    </message>
-    <message>
         <source>A worker is killed, and the client asks again</source>
         <translation>worker가 강제 종료되고 클라이언트가 다시 요청할 때</translation>
     </message>
@@ -2733,6 +2736,10 @@ in cache</source>
     <message>
         <source>How it ends after a death in each gap</source>
         <translation>종료 지점마다 죽었을 때의 결과</translation>
+    </message>
+    <message>
+        <source>Possible outcomes (jobs · records)</source>
+        <translation>가능한 결과 (작업 · 완료 기록)</translation>
     </message>
 </context>
 <context>
@@ -4259,6 +4266,10 @@ in cache</source>
         <source>With synchronous=EXTRA this cannot happen: COMMIT returns only once the deletion is safe, too.</source>
         <translation>synchronous=EXTRA이면 이런 일이 없습니다. 저널을 지운 것까지 디스크에 안전하게 반영된 뒤에야 COMMIT이 끝나기 때문입니다.</translation>
     </message>
+    <message>
+        <source>These times are unreliable: with journal %1, %2 measured faster than %3 although it does at least as much work. Measure again when the computer is idle.</source>
+        <translation>측정값을 신뢰할 수 없습니다. journal %1에서 %2 수준이 하는 일이 더 적지 않은데도 %3 수준보다 빠르게 측정되었습니다. 컴퓨터가 한가할 때 다시 측정하세요.</translation>
+    </message>
 </context>
 <context>
     <name>Prediction</name>
@@ -4822,6 +4833,21 @@ in cache</source>
     <message>
         <source>1 is a step of worker 1, 1.9 only the part of it before its file operation 9, k1 its kill, c1 the end of client 1&apos;s wait, w1 the end of worker 1&apos;s lock wait, a1 the arrival of client 1&apos;s request, x1 its loss, d1 its doubling; ar1, xr1 and dr1 are the same of the reply.</source>
         <translation>1은 worker 1의 한 단계, 1.9는 그 단계에서 9번째 파일 연산 전까지, k1은 그 worker의 강제 종료, c1은 클라이언트 1의 대기 끝, w1은 worker 1의 잠금 대기 끝, a1은 클라이언트 1의 요청 도착, x1은 그 요청이 사라짐, d1은 그 요청이 두 번 옴입니다. ar1, xr1, dr1은 응답의 도착, 사라짐, 두 번 옴입니다.</translation>
+    </message>
+</context>
+<context>
+    <name>SettingsFile</name>
+    <message>
+        <source>It is larger than the limit of %1 MiB.</source>
+        <translation>크기 제한(%1 MiB)을 넘습니다.</translation>
+    </message>
+    <message>
+        <source>Cannot read the settings file %1. %2 Settings and your own designs will not be saved until you repair or delete this file.</source>
+        <translation>설정 파일을 읽을 수 없습니다: %1. %2 이 파일을 고치거나 삭제할 때까지 설정과 내 설계가 저장되지 않습니다.</translation>
+    </message>
+    <message>
+        <source>Cannot save settings and your own designs to %1. The file is unchanged. Check that the disk has free space, the folder is writable and the file is not near its %2 MiB limit.</source>
+        <translation>설정과 내 설계를 저장할 수 없습니다: %1. 기존 파일은 그대로입니다. 디스크 여유 공간, 폴더의 쓰기 권한, 파일 크기 제한(%2 MiB)을 확인하세요.</translation>
     </message>
 </context>
 <context>
@@ -6567,14 +6593,6 @@ in progress</source>
         <translation>이 설계를 나눌 수 있게 작은 JSON 파일로 저장합니다. retrylab attack FILE도 이 파일을 받습니다</translation>
     </message>
     <message>
-        <source>Remove</source>
-        <translation>삭제</translation>
-    </message>
-    <message>
-        <source>Remove this design of yours; Undo brings it back</source>
-        <translation>직접 만든 이 설계를 지웁니다. 되돌리기로 되살릴 수 있습니다</translation>
-    </message>
-    <message>
         <source>Refuse after</source>
         <translation>거절 시점</translation>
     </message>
@@ -6605,6 +6623,14 @@ in progress</source>
     <message>
         <source>A known request number is answered with its result, whatever payload it comes with; without this, another payload is refused</source>
         <translation>아는 요청 번호가 오면 내용이 달라도 기록된 결과로 응답합니다. 끄면 내용이 다른 요청은 거절합니다</translation>
+    </message>
+    <message>
+        <source>Delete design</source>
+        <translation>설계 삭제</translation>
+    </message>
+    <message>
+        <source>Delete this design with all its steps. Undo restores it.</source>
+        <translation>이 설계를 모든 단계와 함께 삭제합니다. 삭제는 되돌릴 수 있습니다.</translation>
     </message>
 </context>
 <context>
@@ -7970,20 +7996,31 @@ MIT 라이선스로 배포하므로 자유롭게 쓰고, 고치고, 나누어 �
         <translation>Page Down을 누르면 이어집니다.</translation>
     </message>
     <message>
-        <source>Save the list of runs?</source>
-        <translation>실행 목록을 저장할까요?</translation>
-    </message>
-    <message>
-        <source>The list of kept runs has changes that are not saved.</source>
-        <translation>저장한 실행 목록에 아직 저장하지 않은 변경이 있습니다.</translation>
-    </message>
-    <message>
         <source>No run was made yet that could stand beside this one: choose two.</source>
         <translation>나란히 볼 다른 실행이 아직 없습니다. 목록에서 두 개를 고르세요.</translation>
     </message>
     <message>
         <source>Which design should I use?</source>
         <translation>어떤 설계를 써야 할까요?</translation>
+    </message>
+</context>
+<context>
+    <name>retrylab::LectureFile</name>
+    <message>
+        <source>The lecture is empty, so it was not saved.</source>
+        <translation>강의가 비어 있어 저장하지 않았습니다.</translation>
+    </message>
+    <message>
+        <source>The lecture was not saved: %1 has changed since you opened it. Use “Save as…” to replace that file or choose another name.</source>
+        <translation>강의를 저장하지 않았습니다. %1 파일이 연 뒤에 변경되었습니다. “새로 저장…”에서 덮어쓰거나 다른 이름을 고르세요.</translation>
+    </message>
+    <message>
+        <source>Save lecture</source>
+        <translation>강의 저장</translation>
+    </message>
+    <message>
+        <source>The lecture has unsaved changes.</source>
+        <translation>강의에 저장하지 않은 변경 사항이 있습니다.</translation>
     </message>
 </context>
 <context>
@@ -8586,6 +8623,14 @@ MIT 라이선스로 배포하므로 자유롭게 쓰고, 고치고, 나누어 �
         <source>Saved, ready to be handed in: %1</source>
         <translation>제출할 문서를 저장했습니다: %1</translation>
     </message>
+    <message>
+        <source>Settings not saved</source>
+        <translation>설정이 저장되지 않음</translation>
+    </message>
+    <message>
+        <source>Quit without saving</source>
+        <translation>저장하지 않고 끝내기</translation>
+    </message>
 </context>
 <context>
     <name>retrylab::MatrixPanel</name>
@@ -8842,6 +8887,10 @@ the retry</source>
         <source>How many of the states tried end so. This is not a probability: nobody knows which state a disk will be in.</source>
         <translation>시험한 상태 가운데 몇 개가 이렇게 끝났는지입니다. 확률은 아닙니다. 디스크가 어느 상태가 될지는 아무도 모릅니다.</translation>
     </message>
+    <message>
+        <source>possible</source>
+        <translation>가능</translation>
+    </message>
 </context>
 <context>
     <name>retrylab::OutcomePanel</name>
@@ -8860,10 +8909,6 @@ the retry</source>
     <message>
         <source>What can be left</source>
         <translation>남을 수 있는 것</translation>
-    </message>
-    <message>
-        <source>jobs · records, disk states</source>
-        <translation>작업 · 완료 기록, 디스크 상태</translation>
     </message>
     <message>
         <source>How it comes about</source>
@@ -8904,6 +8949,10 @@ the retry</source>
     <message>
         <source>Opens the state in “Kill a process” as the machine finds it after the restart, and lets the client retry</source>
         <translation>다시 켠 컴퓨터가 보게 될 이 상태를 ‘프로세스 종료’ 화면에서 열고, 클라이언트가 재시도하게 합니다</translation>
+    </message>
+    <message>
+        <source>jobs · records</source>
+        <translation>작업 · 완료 기록</translation>
     </message>
 </context>
 <context>
@@ -9512,10 +9561,6 @@ the retry</source>
         <translation>클라이언트가 요청을 다시 보낼 수 있는 기간</translation>
     </message>
     <message>
-        <source>After that</source>
-        <translation>그 뒤에는</translation>
-    </message>
-    <message>
         <source>What the server does with a request whose record may be gone</source>
         <translation>완료 기록이 지워졌을 수 있는 요청을 서버가 어떻게 하는지</translation>
     </message>
@@ -9562,6 +9607,10 @@ the retry</source>
     <message>
         <source>Sets the experiment up on the page “Kill a process”, paused before its first step</source>
         <translation>‘프로세스 종료’ 화면에 이 실험을 준비하고 첫 단계 앞에서 멈춥니다</translation>
+    </message>
+    <message>
+        <source>After the record expires</source>
+        <translation>완료 기록 만료 후</translation>
     </message>
 </context>
 <context>
@@ -9880,6 +9929,10 @@ the retry</source>
         <source>Start what this page does</source>
         <translation>이 화면의 실행을 시작합니다</translation>
     </message>
+    <message>
+        <source>End of the run. Click Run or Step to start a new one.</source>
+        <translation>실행이 끝났습니다. 새로 시작하려면 “실행”이나 “한 단계”를 누르세요.</translation>
+    </message>
 </context>
 <context>
     <name>retrylab::RunFiles</name>
@@ -9951,6 +10004,18 @@ the retry</source>
         <source>Runs and web pages of them (*.retrylab *.html)</source>
         <translation>실행 파일과 실행 웹 페이지(*.retrylab *.html)</translation>
     </message>
+    <message>
+        <source>Save lecture</source>
+        <translation>강의 저장</translation>
+    </message>
+    <message>
+        <source>Save all runs in the list, with their captions</source>
+        <translation>목록의 모든 실행을 설명과 함께 저장합니다</translation>
+    </message>
+    <message>
+        <source>Not saved: this run would replace the open lecture %1. Choose another name, or use “Save lecture”.</source>
+        <translation>저장하지 않았습니다. 열려 있는 강의 %1 파일을 이 실행으로 덮어쓰게 됩니다. 다른 이름을 고르거나 “강의 저장”을 사용하세요.</translation>
+    </message>
 </context>
 <context>
     <name>retrylab::RunList</name>
@@ -9979,10 +10044,6 @@ the retry</source>
         <translation>삭제</translation>
     </message>
     <message>
-        <source>Save…</source>
-        <translation>저장…</translation>
-    </message>
-    <message>
         <source>Click a run to see it. Drag it to another place in the lecture, or press Alt+Up and Alt+Down. In a presentation, Page Down goes on to the next.</source>
         <translation>실행을 누르면 보입니다. 끌거나 Alt+위, Alt+아래를 눌러 수업 순서를 바꿀 수 있습니다. 발표 화면에서는 Page Down으로 다음 실행으로 넘어갑니다.</translation>
     </message>
@@ -10009,6 +10070,26 @@ the retry</source>
     <message>
         <source>All runs of the list as one file, in their order and with your words</source>
         <translation>목록의 모든 실행을 순서와 설명 그대로 파일 하나로 저장합니다</translation>
+    </message>
+    <message>
+        <source>Undo</source>
+        <translation>되돌리기</translation>
+    </message>
+    <message>
+        <source>Restore the runs you removed last</source>
+        <translation>마지막으로 뺀 실행을 되살립니다</translation>
+    </message>
+    <message>
+        <source>Save as…</source>
+        <translation>새로 저장…</translation>
+    </message>
+    <message>
+        <source>Save the lecture under another name</source>
+        <translation>강의를 다른 이름으로 저장합니다</translation>
+    </message>
+    <message>
+        <source>Save</source>
+        <translation>저장</translation>
     </message>
 </context>
 <context>

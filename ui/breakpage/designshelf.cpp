@@ -1,8 +1,5 @@
 #include "breakpage/designshelf.h"
 
-#include "design/designfile.h"
-
-#include <QSettings>
 #include <QUndoCommand>
 
 #include <algorithm>
@@ -11,8 +8,14 @@
 namespace retrylab {
 
 namespace {
-const QString kGroup = QStringLiteral("designs");
+
+QString numberedTitle(const QString &title, int n)
+{
+    const QString number = u' ' + QString::number(n);
+    return title.left(Design::maxTitleLength - number.size()) + number;
 }
+
+} // namespace
 
 class DesignShelf::Command : public QUndoCommand
 {
@@ -42,7 +45,18 @@ private:
 DesignShelf::DesignShelf(QObject *parent) : QObject(parent)
 {
     m_state.current = builtInDesigns().constFirst().id;
-    load();
+    m_state.own = m_store.load();
+    QHash<QString, int> uses; // Two windows may have chosen the same title.
+    for (const Design &design : own())
+        uses.insert(design.ownTitle, 0);
+    for (Design &design : m_state.own) {
+        const QString wanted = design.ownTitle;
+        if (++uses[wanted] == 1)
+            continue;
+        while (uses.contains(numberedTitle(wanted, uses[wanted])))
+            ++uses[wanted];
+        design.ownTitle = numberedTitle(wanted, uses[wanted]);
+    }
 }
 
 QList<Design> DesignShelf::runnable() const
@@ -104,7 +118,7 @@ void DesignShelf::change(const Design &design, Change what)
 
 void DesignShelf::add(Design design)
 {
-    design.id = newId();
+    design.id = m_store.newId();
     design.ownTitle = freeTitle(design.ownTitle, design.id);
     State next = m_state;
     next.own.append(design);
@@ -130,14 +144,11 @@ void DesignShelf::push(const State &next, int mergeId)
 
 void DesignShelf::set(const State &state)
 {
-    QSettings settings;
-    settings.beginGroup(kGroup);
-    for (const Design &before : own())
-        settings.remove(before.id);
+    const auto saved = m_store.update(own(), state.own);
     m_state = state;
-    for (const Design &now : own())
-        settings.setValue(now.id, QString::fromUtf8(writeDesign(now)));
     Q_EMIT changed();
+    if (!saved)
+        Q_EMIT failed(saved.error());
 }
 
 /// Two of the same title could not be told apart in a list.
@@ -148,29 +159,9 @@ QString DesignShelf::freeTitle(const QString &wanted, const QString &except) con
         const QList<Design> others = all();
         return std::any_of(others.begin(), others.end(), [&](const Design &d) { return d.id != except && d.ownTitle == title; });
     };
-    for (int n = 2; isTaken(); ++n) {
-        const QString number = u' ' + QString::number(n);
-        title = wanted.left(Design::maxTitleLength - number.size()) + number;
-    }
+    for (int n = 2; isTaken(); ++n)
+        title = numberedTitle(wanted, n);
     return title;
-}
-
-/// What this version cannot read stays in the settings for one that can.
-void DesignShelf::load()
-{
-    QSettings settings;
-    settings.beginGroup(kGroup);
-    for (const QString &id : settings.childKeys()) {
-        m_lastId = std::max(m_lastId, id.mid(id.indexOf(u'-') + 1).toInt());
-        auto design = readDesign(settings.value(id).toString().toUtf8());
-        if (!design)
-            continue;
-        design->id = id;
-        m_state.own.append(*design);
-    }
-    std::sort(m_state.own.begin(), m_state.own.end(), [](const Design &a, const Design &b) {
-        return std::pair(a.id.size(), a.id) < std::pair(b.id.size(), b.id); // As their numbers are.
-    });
 }
 
 } // namespace retrylab

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "breakpage/designstore.h"
 #include "design/design.h"
 
 #include <QObject>
@@ -34,10 +35,13 @@ public:
     /// The current one, if it is the user's own.
     void remove();
     QUndoStack &undoStack() { return m_undo; }
+    QString loadProblem() const { return m_store.loadProblem(); }
 
 Q_SIGNALS:
     /// Another design is current, or it is another than before.
     void changed();
+    /// A change could not be saved. It stays in effect, and is saved with the next one.
+    void failed(const retrylab::Error &error);
 
 private:
     struct State
@@ -48,14 +52,12 @@ private:
     class Command;
     void push(const State &next, int mergeId = -1);
     void set(const State &state);
-    QString newId() { return QStringLiteral("own-%1").arg(++m_lastId); }
     QString freeTitle(const QString &wanted, const QString &except) const;
-    void load();
 
     State m_state;
     QList<Design> m_guests;
     QUndoStack m_undo;
-    int m_lastId = 0; ///< Never used twice: who has chosen a design follows it by its id.
+    DesignStore m_store;
 };
 
 } // namespace retrylab

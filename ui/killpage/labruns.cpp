@@ -10,7 +10,6 @@
 #include "widgets/scaledfont.h"
 
 #include <QHBoxLayout>
-#include <QMessageBox>
 #include <QSplitter>
 
 namespace retrylab {
@@ -35,8 +34,7 @@ void LabView::makeRunList()
     connect(m_kept, &RunList::picked, this, &LabView::showKept);
     connect(m_kept, &RunList::picked, m_keptWords, [tell](const KeptRun &run) { tell(run.words); });
     connect(m_kept, &RunList::wordsChanged, m_keptWords, tell);
-    connect(m_kept, &RunList::closed, this, &LabView::leaveRuns);
-    connect(m_kept, &RunList::saveWanted, this, &LabView::saveRunsWanted);
+    connect(m_kept, &RunList::cleared, this, &LabView::leaveRuns);
     connect(m_story, &StoryDeck::lectureWanted, m_kept, &RunList::comeBack);
     connect(m_kept, &RunList::besideWanted, this, &LabView::showBeside);
     connect(m_kept, &RunList::addWanted, this, [this] {
@@ -55,7 +53,7 @@ void LabView::showRunParts()
         m_kept->setVisible(isOne && !m_presenting && !m_keptFrom.isEmpty());
 }
 
-void LabView::showRuns(const QList<KeptRun> &runs, const QString &from)
+RunList &LabView::showRuns(const QList<KeptRun> &runs, const QString &from)
 {
     if (!m_kept)
         makeRunList();
@@ -65,6 +63,7 @@ void LabView::showRuns(const QList<KeptRun> &runs, const QString &from)
     showParts();
     m_kept->add(runs, isFirst);
     beginKept();
+    return *m_kept;
 }
 
 /// Before a class it begins with the beginning.
@@ -72,7 +71,7 @@ void LabView::beginKept()
 {
     if (m_pair)
         m_pair->setPresenting(m_presenting);
-    if (m_presenting && m_showsKept && !m_isLive)
+    if (m_presenting && m_showsKept && !m_isLive && m_kept->current())
         showKept(*m_kept->current(), true);
 }
 
@@ -143,21 +142,8 @@ void LabView::onMessage(const std::function<void(Run &)> &what)
         takeUp(true, what);
 }
 
-bool LabView::mayLeaveRuns()
-{
-    if (!m_kept || !m_kept->isChanged())
-        return true;
-    const auto answer = QMessageBox::question(this, tr("Save the list of runs?"),
-                                              tr("The list of kept runs has changes that are not saved."),
-                                              QMessageBox::Save | QMessageBox::Discard | QMessageBox::Cancel, QMessageBox::Save);
-    return answer == QMessageBox::Discard || (answer == QMessageBox::Save && m_kept->save());
-}
-
 void LabView::leaveRuns()
 {
-    if (!mayLeaveRuns())
-        return;
-    m_kept->clear();
     m_keptFrom.clear();
     m_keptWords->hide();
     showParts();

@@ -64,9 +64,7 @@ public:
     /// The matrix shows an outcome only once it was predicted.
     void setHidesOutcomes(bool hides);
     /// Kept runs stand in a list beside the page, and are shown on it with the settings that they had. from: their file.
-    void showRuns(const QList<KeptRun> &runs, const QString &from);
-    /// Asks whether unsaved changes of that list may go; false: they stay, and so must the window.
-    bool mayLeaveRuns();
+    RunList &showRuns(const QList<KeptRun> &runs, const QString &from);
     /// Two kept runs are on the page instead of one.
     bool isSideBySide() const;
     /// Shows the live run and follows its newest event.
@@ -94,7 +92,6 @@ Q_SIGNALS:
     void caseWanted(const retrylab::Experiment &experiment, const std::function<QString()> &from);
     /// The question was answered: the run may go on.
     void goOnWanted();
-    void saveRunsWanted(const QList<retrylab::KeptRun> &runs, bool &isSaved);
 
 protected:
     void resizeEvent(QResizeEvent *event) override;

@@ -1,6 +1,7 @@
 #include "killpage/runlist.h"
 
 #include <QEvent>
+#include <QGridLayout>
 #include <QHBoxLayout>
 #include <QLabel>
 #include <QLineEdit>
@@ -10,11 +11,14 @@
 #include <QSignalBlocker>
 #include <QToolButton>
 
+#include <algorithm>
+
 namespace retrylab {
 
 RunList::RunList(QWidget *parent)
     : QWidget(parent), m_title(new QLabel), m_close(new QToolButton), m_list(new QListWidget), m_words(new QLineEdit),
-      m_add(new QPushButton), m_beside(new QPushButton), m_remove(new QPushButton), m_save(new QPushButton)
+      m_add(new QPushButton), m_beside(new QPushButton), m_remove(new QPushButton), m_undo(new QPushButton),
+      m_save(new QPushButton), m_saveAs(new QPushButton)
 {
     QFont bold = m_title->font();
     bold.setBold(true);
@@ -32,14 +36,18 @@ RunList::RunList(QWidget *parent)
     m_add->setObjectName(QStringLiteral("addRun"));
     m_beside->setObjectName(QStringLiteral("sideBySideWanted"));
     m_remove->setObjectName(QStringLiteral("removeRun"));
-    m_save->setObjectName(QStringLiteral("saveRuns"));
+    m_undo->setObjectName(QStringLiteral("undoRemoveRun"));
+    m_save->setObjectName(QStringLiteral("saveLecture"));
+    m_saveAs->setObjectName(QStringLiteral("saveRuns"));
 
     auto *title = new QHBoxLayout;
     title->addWidget(m_title, 1);
     title->addWidget(m_close);
-    auto *buttons = new QHBoxLayout;
-    buttons->addWidget(m_remove);
-    buttons->addWidget(m_save);
+    auto *buttons = new QGridLayout;
+    buttons->addWidget(m_remove, 0, 0);
+    buttons->addWidget(m_undo, 0, 1);
+    buttons->addWidget(m_save, 1, 0);
+    buttons->addWidget(m_saveAs, 1, 1);
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(3);
@@ -53,7 +61,7 @@ RunList::RunList(QWidget *parent)
     connect(m_list, &QListWidget::currentRowChanged, this, [this] { pick(false); });
     connect(m_list, &QListWidget::itemClicked, this, [this] { pick(false); }); // Something else may be on the page since.
     connect(m_list, &QListWidget::itemSelectionChanged, this, &RunList::updateButtons);
-    connect(m_list->model(), &QAbstractItemModel::rowsMoved, this, [this] { m_isChanged = true; });
+    connect(m_list->model(), &QAbstractItemModel::rowsMoved, this, &RunList::noteEdit);
     for (const int by : {-1, 1}) {
         auto *key = new QShortcut(Qt::ALT | (by < 0 ? Qt::Key_Up : Qt::Key_Down), m_list);
         key->setContext(Qt::WidgetShortcut);
@@ -62,34 +70,41 @@ RunList::RunList(QWidget *parent)
     connect(m_words, &QLineEdit::textEdited, this, [this](const QString &words) {
         if (const auto *line = m_list->currentItem()) {
             m_runs[line->data(Qt::UserRole).toInt()].words = words;
-            m_isChanged = true;
+            noteEdit();
             Q_EMIT wordsChanged(words);
         }
     });
     connect(m_add, &QPushButton::clicked, this, &RunList::addWanted);
     connect(m_beside, &QPushButton::clicked, this, [this] { Q_EMIT besideWanted(chosen()); });
     connect(m_remove, &QPushButton::clicked, this, &RunList::remove);
-    connect(m_save, &QPushButton::clicked, this, &RunList::save);
-    connect(m_close, &QToolButton::clicked, this, &RunList::closed);
+    connect(m_save, &QPushButton::clicked, this, &RunList::saveWanted);
+    connect(m_saveAs, &QPushButton::clicked, this, &RunList::saveAsWanted);
+    connect(m_undo, &QPushButton::clicked, this, &RunList::undoRemove);
+    connect(new QShortcut(QKeySequence::Undo, this), &QShortcut::activated, m_undo, &QPushButton::click);
+    connect(m_close, &QToolButton::clicked, this, &RunList::closeWanted);
     retranslate();
 }
 
 void RunList::add(const QList<KeptRun> &runs, bool areSaved)
 {
     const int first = m_list->count();
-    for (const KeptRun &run : runs) {
-        auto *line = new QListWidgetItem(freshName(run));
-        line->setData(Qt::UserRole, ++m_last);
-        m_runs.insert(m_last, run);
-        m_list->addItem(line);
-    }
-    m_isChanged = !areSaved;
-    m_save->setEnabled(true);
+    for (const KeptRun &run : runs)
+        insert(m_list->count(), run);
+    if (!areSaved)
+        noteEdit();
     {
         const QSignalBlocker quiet(m_list);
         m_list->setCurrentRow(first, QItemSelectionModel::ClearAndSelect);
     }
     pick(false);
+}
+
+void RunList::insert(int row, const KeptRun &run)
+{
+    auto *line = new QListWidgetItem(freshName(run));
+    line->setData(Qt::UserRole, ++m_last);
+    m_runs.insert(m_last, run);
+    m_list->insertItem(row, line);
 }
 
 /// No two lines bear the same: an attack can find several runs that end alike.
@@ -107,15 +122,21 @@ void RunList::clear()
     const QSignalBlocker quiet(m_list);
     m_list->clear();
     m_runs.clear();
-    m_isChanged = false;
+    m_removed.clear();
+    markSaved(m_revision);
+    Q_EMIT cleared();
 }
 
-bool RunList::save()
+void RunList::noteEdit()
 {
-    bool isSaved = false;
-    Q_EMIT saveWanted(runs(), isSaved);
-    m_isChanged = m_isChanged && !isSaved;
-    return isSaved;
+    ++m_revision;
+    updateButtons();
+}
+
+void RunList::markSaved(int saved)
+{
+    m_savedRevision = saved;
+    updateButtons();
 }
 
 QListWidgetItem *RunList::lineOf(int number) const
@@ -204,6 +225,10 @@ void RunList::updateButtons()
     const qsizetype chosen = m_list->selectedItems().size();
     m_beside->setEnabled(chosen == 1 || chosen == 2);
     m_remove->setEnabled(chosen > 0);
+    m_undo->setEnabled(!m_removed.isEmpty());
+    m_save->setEnabled(!isEmpty());
+    m_saveAs->setEnabled(!isEmpty());
+    m_title->setText(tr("Kept runs") + (isChanged() ? QStringLiteral(" *") : QString()));
 }
 
 /// In the order of the lecture, without a mouse.
@@ -213,19 +238,40 @@ void RunList::move(int by)
     if (row < 0 || to < 0 || to >= m_list->count())
         return;
     const QSignalBlocker quiet(m_list);
-    m_isChanged = true;
+    noteEdit();
     m_list->insertItem(to, m_list->takeItem(row));
     m_list->setCurrentRow(to, QItemSelectionModel::ClearAndSelect);
 }
 
 void RunList::remove()
 {
-    for (const QListWidgetItem *line : m_list->selectedItems()) {
-        m_runs.remove(line->data(Qt::UserRole).toInt());
-        delete line;
-        m_isChanged = true;
+    const QList<QListWidgetItem *> lines = m_list->selectedItems();
+    if (lines.isEmpty())
+        return;
+    QMap<int, KeptRun> removed;
+    for (const QListWidgetItem *line : lines)
+        removed.insert(m_list->row(line), m_runs.take(line->data(Qt::UserRole).toInt()));
+    m_removed.append(removed);
+    {
+        const QSignalBlocker quiet(m_list);
+        qDeleteAll(lines);
+        m_list->setCurrentRow(std::min(removed.firstKey(), m_list->count() - 1), QItemSelectionModel::ClearAndSelect);
     }
-    m_save->setEnabled(m_list->count() > 0);
+    noteEdit();
+    pick(false);
+}
+
+void RunList::undoRemove()
+{
+    const QMap<int, KeptRun> removed = m_removed.takeLast();
+    {
+        const QSignalBlocker quiet(m_list);
+        for (auto run = removed.cbegin(); run != removed.cend(); ++run)
+            insert(run.key(), *run);
+        m_list->setCurrentRow(removed.firstKey(), QItemSelectionModel::ClearAndSelect);
+    }
+    noteEdit();
+    pick(false);
 }
 
 void RunList::changeEvent(QEvent *event)
@@ -237,7 +283,7 @@ void RunList::changeEvent(QEvent *event)
 
 void RunList::retranslate()
 {
-    m_title->setText(tr("Kept runs"));
+    updateButtons();
     m_close->setToolTip(tr("Close the list, and have your own settings again"));
     m_close->setAccessibleName(tr("Close the list of runs"));
     m_list->setAccessibleName(tr("Kept runs"));
@@ -254,7 +300,11 @@ void RunList::retranslate()
     m_add->setToolTip(tr("It joins the list, below the others"));
     m_remove->setText(tr("Remove"));
     m_remove->setToolTip(tr("Take the chosen runs out of the list; files stay as they are"));
-    m_save->setText(tr("Save…"));
+    m_undo->setText(tr("Undo"));
+    m_undo->setToolTip(tr("Restore the runs you removed last"));
+    m_saveAs->setText(tr("Save as…"));
+    m_saveAs->setToolTip(tr("Save the lecture under another name"));
+    m_save->setText(tr("Save"));
     m_save->setToolTip(tr("All runs of the list as one file, in their order and with your words"));
     for (int row = 0; row < m_list->count(); ++row)
         m_list->item(row)->setText({});

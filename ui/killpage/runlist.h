@@ -2,6 +2,7 @@
 
 #include "runfile/runfile.h"
 
+#include <QMap>
 #include <QWidget>
 
 class QLabel;
@@ -23,9 +24,11 @@ public:
     /// Below the others. areSaved: they come from a file, and nothing else is in the list. Shows the first of those that do.
     void add(const QList<KeptRun> &runs, bool areSaved);
     void clear();
-    bool isChanged() const { return m_isChanged; }
-    /// False: the user has changed his mind.
-    bool save();
+    bool isEmpty() const { return m_runs.isEmpty(); }
+    /// Increases with every edit, so that an edit made during a save still counts as unsaved.
+    int revision() const { return m_revision; }
+    void markSaved(int saved);
+    bool isChanged() const { return m_revision != m_savedRevision; }
     void takeKeys();
     /// Something else is on the page.
     void letGo();
@@ -46,9 +49,10 @@ Q_SIGNALS:
     void addWanted();
     /// These two; or this one and another that is not in the list.
     void besideWanted(const QList<retrylab::KeptRun> &runs);
-    /// isSaved becomes true if a file was chosen.
-    void saveWanted(const QList<retrylab::KeptRun> &runs, bool &isSaved);
-    void closed();
+    void saveWanted();
+    void saveAsWanted();
+    void closeWanted();
+    void cleared();
 
 protected:
     void changeEvent(QEvent *event) override;
@@ -61,17 +65,22 @@ private:
     QString freshName(const KeptRun &run) const;
     QList<KeptRun> chosen() const;
     void remove();
+    void undoRemove();
+    void insert(int row, const KeptRun &run);
+    void noteEdit();
     void move(int by);
 
     QLabel *m_title;
     QToolButton *m_close;
     QListWidget *m_list;
     QLineEdit *m_words;
-    QPushButton *m_add, *m_beside, *m_remove, *m_save;
-    QHash<int, KeptRun> m_runs; ///< By the number that its line carries, which can be dragged elsewhere.
-    int m_last = 0;             ///< Of these numbers.
-    int m_left = 0;             ///< The one that was shown last; 0: none.
-    bool m_isChanged = false;   ///< Since it was saved.
+    QPushButton *m_add, *m_beside, *m_remove, *m_undo, *m_save, *m_saveAs;
+    QHash<int, KeptRun> m_runs;          ///< By the number that its line carries, which can be dragged elsewhere.
+    int m_last = 0;                      ///< Of these numbers.
+    int m_left = 0;                      ///< The one that was shown last; 0: none.
+    QList<QMap<int, KeptRun>> m_removed; ///< For each Remove, the runs by their former row.
+    int m_revision = 0;
+    int m_savedRevision = 0;
 };
 
 } // namespace retrylab

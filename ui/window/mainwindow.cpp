@@ -2,6 +2,7 @@
 
 #include "figure/figuredialog.h"
 #include "figure/sheetdialog.h"
+#include "files/settingsfile.h"
 #include "files/writebehind.h"
 #include "lab/savedexperiment.h"
 #include "killpage/labview.h"
@@ -13,6 +14,7 @@
 #include "window/contexthelp.h"
 #include "window/helpmenu.h"
 #include "window/labfiles.h"
+#include "window/lecturefile.h"
 #include "window/lessonsmenu.h"
 #include "window/messagebar.h"
 #include "window/pages.h"
@@ -29,6 +31,7 @@
 #include <QJsonDocument>
 #include <QLabel>
 #include <QMenuBar>
+#include <QMessageBox>
 #include <QMimeData>
 #include <QPushButton>
 #include <QScreen>
@@ -55,6 +58,21 @@ QWidget *oneAboveTheOther(const QList<QWidget *> &parts)
     for (QWidget *part : parts)
         layout->addWidget(part);
     return all;
+}
+
+/// False if the settings cannot be saved and the user chooses to keep the window open.
+bool saveSettingsOrAsk(QWidget *window)
+{
+    for (auto saved = flushSettings(); !saved; saved = flushSettings()) {
+        QMessageBox ask(QMessageBox::Warning, MainWindow::tr("Settings not saved"), saved.error().text(),
+                        QMessageBox::Retry | QMessageBox::Cancel, window);
+        ask.setTextFormat(Qt::PlainText);
+        const QPushButton *quit = ask.addButton(MainWindow::tr("Quit without saving"), QMessageBox::DestructiveRole);
+        ask.exec();
+        if (ask.clickedButton() != ask.button(QMessageBox::Retry))
+            return ask.clickedButton() == quit;
+    }
+    return true;
 }
 }
 
@@ -85,10 +103,10 @@ MainWindow::MainWindow(const QString &workerProgram, QWidget *parent)
     m_runFiles = new RunFiles(this, [this] { return m_pages->current() ? m_pages->current()->runs() : QList<Recording>(); });
     connect(m_runFiles, &RunFiles::failed, m_messages, &MessageBar::show);
     connect(m_runFiles, &RunFiles::told, m_messages, &MessageBar::hint);
-    connect(m_runFiles, &RunFiles::opened, this, [this](const QList<KeptRun> &runs, const QString &path) {
+    connect(m_runFiles, &RunFiles::opened, this, [this](const QList<KeptRun> &runs, const QString &path, const QDateTime &modified) {
         m_messages->clear();
         showPage(Page::Lab);
-        view().showRuns(runs, QFileInfo(path).fileName());
+        m_runFiles->lecture().noteOpened(view().showRuns(runs, QFileInfo(path).fileName()), path, modified);
     });
     const auto openLab = [this] {
         if (m_session.file().isEmpty()) // The window was started with runs.
@@ -133,6 +151,7 @@ MainWindow::MainWindow(const QString &workerProgram, QWidget *parent)
     });
     setAcceptDrops(true);
     new ContextHelp(this);
+    connect(&m_designs, &DesignShelf::failed, m_messages, &MessageBar::show);
     connect(&m_designs, &DesignShelf::changed, this, [this] {
         if (m_view)
             m_view->setOwnDesigns(m_designs.runnable());
@@ -378,6 +397,14 @@ void MainWindow::restoreSettings()
     m_files->restore(settings);
     restoreGeometry(settings.value(QStringLiteral("geometry")).toByteArray());
     m_layout = settings.value(QStringLiteral("layout")).toByteArray();
+
+    const auto readable = checkSettingsFile();
+    if (const QString problem = readable ? m_designs.loadProblem() : readable.error().text(); !problem.isEmpty()) {
+        auto *warning = new MessageBar; // The usual bar is cleared when the first file or page opens.
+        warning->setObjectName(QStringLiteral("settingsWarning"));
+        m_messages->parentWidget()->layout()->addWidget(warning);
+        warning->show({ErrorCode::BadArgument, problem, {}});
+    }
 }
 
 /// What the control in focus has no use for. A presenter's remote control sends it.
@@ -391,7 +418,7 @@ void MainWindow::keyPressEvent(QKeyEvent *event)
 
 void MainWindow::closeEvent(QCloseEvent *event)
 {
-    if (m_view && !m_view->mayLeaveRuns())
+    if (!m_runFiles->lecture().mayClose([this] { close(); }))
         return event->ignore();
     setPresenting(false); // What is kept is the everyday window.
     QSettings settings;
@@ -404,7 +431,7 @@ void MainWindow::closeEvent(QCloseEvent *event)
         settings.setValue(QStringLiteral("layout"), m_view->saveLayout());
         settings.setValue(QStringLiteral("experiment"), QJsonDocument(savedExperiment(m_view->ownExperiment())).toJson(QJsonDocument::Compact));
     }
-    event->accept();
+    event->setAccepted(saveSettingsOrAsk(this));
 }
 
 } // namespace retrylab

@@ -17,7 +17,6 @@
 #include "window/messagebar.h"
 #include "window/pages.h"
 #include "window/runcontrols.h"
-#include "window/runfiles.h"
 #include "window/tour.h"
 
 #include <QAction>
@@ -94,8 +93,6 @@ PageView *MainWindow::makeLab()
     m_view->setOwnDesigns(m_designs.runnable());
     connect(m_view, &LabView::experimentChanged, this, &MainWindow::refresh);
     connect(m_view, &LabView::goOnWanted, m_controls, &RunControls::goOn);
-    connect(m_view, &LabView::saveRunsWanted, this,
-            [this](const QList<KeptRun> &runs, bool &isSaved) { isSaved = m_runFiles->save(runs); });
     connect(m_view, &LabView::caseWanted, this, [this](const Experiment &experiment, const std::function<QString()> &from) {
         view().borrow(experiment, from);
         m_session.start(experiment, m_controls->pace());

@@ -14,6 +14,7 @@
 #include <QMessageBox>
 #include <QPushButton>
 #include <QSettings>
+#include <QShortcutEvent>
 #include <QSlider>
 #include <QToolBar>
 
@@ -69,6 +70,7 @@ RunControls::RunControls(LabSession &session, MessageBar &messages, std::functio
     clock(QT_TR_NOOP("Clock one hour back"), "clockBack", -3600);
     m_run->setObjectName(QStringLiteral("run"));
     m_step->setObjectName(QStringLiteral("step"));
+    m_step->installEventFilter(this);
     m_kill->setObjectName(QStringLiteral("kill"));
     m_retry->setObjectName(QStringLiteral("retry"));
     m_reset->setObjectName(QStringLiteral("reset"));
@@ -194,11 +196,16 @@ void RunControls::takeStartButton()
     update();
 }
 
-bool RunControls::eventFilter(QObject *button, QEvent *event)
+bool RunControls::eventFilter(QObject *watched, QEvent *event)
 {
+    if (watched == m_step && event->type() == QEvent::Shortcut &&
+        static_cast<QShortcutEvent *>(event)->key() == QKeySequence(Qt::Key_PageDown)) {
+        pageDown();
+        return true;
+    }
     if (event->type() == QEvent::EnabledChange)
         updateEnabled();
-    return QObject::eventFilter(button, event);
+    return QObject::eventFilter(watched, event);
 }
 
 void RunControls::restore(const QSettings &settings)
@@ -293,9 +300,9 @@ void RunControls::setPresenting(bool presenting)
 void RunControls::stepBack()
 {
     if (m_page)
-        m_page->step(-1);
-    else
-        m_lab().goBack();
+        return m_page->step(-1);
+    m_messages.clear();
+    m_lab().goBack();
 }
 
 void RunControls::step()
@@ -315,6 +322,20 @@ void RunControls::step()
     }
     lab.showLive();
     m_session.onRun([](Run &run) { run.step(); });
+}
+
+/// Like Step, but stops at a result instead of replacing it with a new run.
+void RunControls::pageDown()
+{
+    if (m_page || m_session.state() != LabSession::State::Idle)
+        return step();
+    LabView &lab = m_lab();
+    if (lab.goForward())
+        return;
+    if (lab.runs().isEmpty())
+        step();
+    else
+        m_messages.hint(tr("End of the run. Click Run or Step to start a new one."));
 }
 
 void RunControls::retry()

@@ -55,12 +55,13 @@ Q_SIGNALS:
     void resetting();
 
 protected:
-    bool eventFilter(QObject *button, QEvent *event) override;
+    bool eventFilter(QObject *watched, QEvent *event) override;
 
 private:
     void takeStartButton();
     void runOrPause();
     void step();
+    void pageDown();
     void stepBack();
     void retry();
     void reset();

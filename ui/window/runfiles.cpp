@@ -4,6 +4,7 @@
 #include "files/writebehind.h"
 #include "i18n/language.h"
 #include "labfile/scratchfolder.h"
+#include "window/lecturefile.h"
 
 #include <QAction>
 #include <QCoreApplication>
@@ -28,10 +29,18 @@ Error errorOf(QProcess &maker, const QString &path)
     return {ErrorCode::BadArgument, why, {}};
 }
 
+Result<QDateTime> modifiedAfter(const Result<> &written, const QString &path)
+{
+    if (!written)
+        return written.error();
+    return QFileInfo(path).lastModified();
+}
+
 } // namespace
 
 RunFiles::RunFiles(QWidget *window, std::function<QList<Recording>()> shown)
-    : QObject(window), m_window(window), m_shown(std::move(shown)), m_actions(window, &RunFiles::tr)
+    : QObject(window), m_window(window), m_shown(std::move(shown)), m_actions(window, &RunFiles::tr),
+      m_lecture(new LectureFile(window, *this))
 {
     m_open = m_actions.add(
         Qt::CTRL | Qt::SHIFT | Qt::Key_O, QT_TR_NOOP("Open runs…"), QT_TR_NOOP("See again what a kept run has shown"), [this] {
@@ -41,20 +50,33 @@ RunFiles::RunFiles(QWidget *window, std::function<QList<Recording>()> shown)
             if (!path.isEmpty())
                 open(path, [this, path] { Q_EMIT failed({ErrorCode::BadArgument, tr("%1 has no runs.").arg(path), {}}); });
         });
-    m_save = m_actions.add(QKeySequence::Save, QT_TR_NOOP("Save run…"),
-                           QT_TR_NOOP("Keep the run on this page, with every moment of it"),
-                           [this] { keep([this](const QList<KeptRun> &runs) { save(runs); }); });
+    m_saveLecture = m_actions.add({}, QT_TR_NOOP("Save lecture"), QT_TR_NOOP("Save all runs in the list, with their captions"),
+                                  [this] { m_lecture->save(); });
+    m_save = m_actions.add({}, QT_TR_NOOP("Save run…"), QT_TR_NOOP("Keep the run on this page, with every moment of it"),
+                           [this] { saveShown(false); });
     m_save->setObjectName(QStringLiteral("saveRun"));
     m_page = m_actions.add({}, QT_TR_NOOP("Save as web page…"),
                            QT_TR_NOOP("The run on this page, to be stepped through in a browser, on a phone too"),
-                           [this] { keep([this](const QList<KeptRun> &runs) { savePage(runs); }); });
+                           [this] { saveShown(true); });
     m_page->setObjectName(QStringLiteral("savePage"));
     m_folder = QStandardPaths::writableLocation(QStandardPaths::DocumentsLocation);
+    connect(m_lecture, &LectureFile::openChanged, this, &RunFiles::updateActions);
+    updateActions();
+}
+
+/// Ctrl+S saves the lecture while one is open, and otherwise the run on screen.
+void RunFiles::updateActions()
+{
+    const bool hasLecture = m_lecture->isOpen();
+    m_saveLecture->setEnabled(hasLecture);
+    (hasLecture ? m_save : m_saveLecture)->setShortcut({});
+    (hasLecture ? m_saveLecture : m_save)->setShortcut(QKeySequence::Save);
+    retranslate();
 }
 
 void RunFiles::addTo(QMenu &menu)
 {
-    menu.addActions({m_open, m_save, m_page});
+    menu.addActions({m_open, m_saveLecture, m_save, m_page});
 }
 
 void RunFiles::open(const QString &path, const std::function<void()> &otherwise)
@@ -64,88 +86,103 @@ void RunFiles::open(const QString &path, const std::function<void()> &otherwise)
             return [this, path] { Q_EMIT failed({ErrorCode::FileMissing, path, {}}); };
         if (!isRunFile(path))
             return otherwise;
+        const QDateTime modified = QFileInfo(path).lastModified();
         const auto runs = loadRuns(path);
-        return [this, path, runs] {
+        return [this, path, runs, modified] {
             if (!runs)
                 return Q_EMIT failed(runs.error());
             m_folder = QFileInfo(path).absolutePath();
-            Q_EMIT opened(*runs, path);
+            Q_EMIT opened(*runs, path, modified);
         };
     });
 }
 
-void RunFiles::keep(const std::function<void(const QList<KeptRun> &)> &how)
+void RunFiles::saveShown(bool asPage)
 {
     QList<KeptRun> runs;
     for (const Recording &run : m_shown())
         runs.append({run});
     if (runs.isEmpty())
-        Q_EMIT told(tr("There is no run on this page that could be kept."));
-    else
-        how(runs);
+        return Q_EMIT told(tr("There is no run on this page that could be kept."));
+    const QString path = asPage ? pathFor(tr("Save as web page"), QStringLiteral("run.html"), tr("Web pages (*.html)"))
+                                : askForRunFile(tr("Save run"), QStringLiteral("run.retrylab"));
+    if (path.isEmpty())
+        return;
+    doBehind(*this, [this, runs, path, asPage, lecturePath = m_lecture->path()] {
+        const bool isLecture = QFileInfo::exists(path) && QFileInfo(path) == QFileInfo(lecturePath);
+        return [this, runs, path, asPage, isLecture] {
+            const auto ignore = [](const Result<QDateTime> &) {};
+            if (isLecture)
+                Q_EMIT failed(
+                    {ErrorCode::BadArgument,
+                     tr("Not saved: this run would replace the open lecture %1. Choose another name, or use “Save lecture”.")
+                         .arg(QDir::toNativeSeparators(path)),
+                     {}});
+            else if (asPage)
+                writePage(runs, path, ignore);
+            else
+                write(runs, path, ignore);
+        };
+    });
 }
 
-/// Asks for it; the ending is that of the name where none is typed. Empty: nowhere.
+/// The dialog adds a missing extension itself, so that it asks before replacing the file that is actually written.
 QString RunFiles::pathFor(const QString &title, const QString &name, const QString &filter)
 {
-    QString path = QFileDialog::getSaveFileName(m_window, title, m_folder + u'/' + name, filter);
-    if (path.isEmpty())
+    QFileDialog dialog(m_window, title, QDir(m_folder).filePath(name), filter);
+    dialog.setAcceptMode(QFileDialog::AcceptSave);
+    dialog.setDefaultSuffix(QFileInfo(name).suffix());
+    if (dialog.exec() != QDialog::Accepted)
         return {};
-    if (QFileInfo(path).suffix().isEmpty())
-        path += u'.' + QFileInfo(name).suffix();
+    QString path = dialog.selectedFiles().value(0);
     m_folder = QFileInfo(path).absolutePath();
     return path;
 }
 
-bool RunFiles::save(const QList<KeptRun> &runs)
+QString RunFiles::askForRunFile(const QString &title, const QString &suggestion)
 {
-    const QString path = pathFor(tr("Save run"), QStringLiteral("run.retrylab"), tr("Runs (*.retrylab)"));
-    if (path.isEmpty())
-        return false;
-    if (path.endsWith(u".html", Qt::CaseInsensitive)) { // No browser could show anything else.
-        writePage(runs, path);
-        return true;
-    }
-    doBehind(*this, [this, path, runs] {
-        const auto saved = saveRuns(runs, path);
-        return [this, saved, path] {
+    return pathFor(title, suggestion, tr("Runs (*.retrylab)"));
+}
+
+void RunFiles::write(const QList<KeptRun> &runs, const QString &path, const Written &done)
+{
+    if (path.endsWith(u".html", Qt::CaseInsensitive)) // No browser could show anything else.
+        return writePage(runs, path, done);
+    doBehind(*this, [this, path, runs, done] {
+        return [this, path, done, saved = modifiedAfter(saveRuns(runs, path), path)] {
             if (saved)
                 Q_EMIT told(tr("Kept in %1").arg(QDir::toNativeSeparators(path)));
             else
                 Q_EMIT failed(saved.error());
+            done(saved);
         };
     });
-    return true;
 }
 
-void RunFiles::savePage(const QList<KeptRun> &runs)
+/// The command-line program builds the page, because that needs the texts in every language.
+void RunFiles::writePage(const QList<KeptRun> &runs, const QString &path, const Written &done)
 {
-    const QString path = pathFor(tr("Save as web page"), QStringLiteral("run.html"), tr("Web pages (*.html)"));
-    if (!path.isEmpty())
-        writePage(runs, path);
-}
-
-void RunFiles::writePage(const QList<KeptRun> &runs, const QString &path)
-{
+    const auto report = [this, path, done](const Result<QDateTime> &saved) {
+        if (saved)
+            Q_EMIT told(tr("The web page is written: %1").arg(QDir::toNativeSeparators(path)));
+        else
+            Q_EMIT failed(saved.error());
+        done(saved);
+    };
     const auto folder = std::make_shared<ScratchFolder>();
     const QString kept = folder->filePath(QStringLiteral("run.retrylab")), page = folder->filePath(QStringLiteral("run.html"));
-    const auto make = [this, folder, kept, page, path] {
+    const auto make = [this, folder, kept, page, path, report] {
         auto *maker = new QProcess(this);
-        const auto end = [this, maker, folder, page, path](bool isMade) {
+        const auto end = [this, maker, folder, page, path, report](bool isMade) {
             maker->deleteLater();
             if (!isMade)
-                return Q_EMIT failed(errorOf(*maker, path));
-            doBehind(*this, [this, folder, page, path]() -> std::function<void()> {
+                return report(errorOf(*maker, path));
+            doBehind(*this, [folder, page, path, report]() -> std::function<void()> {
                 QFile made(page);
                 const auto saved = made.open(QIODevice::ReadOnly)
                                        ? writeWhole(path, made.readAll())
                                        : Result<>(Error{ErrorCode::CannotCreate, path, made.errorString()});
-                return [this, saved, path] {
-                    if (saved)
-                        Q_EMIT told(tr("The web page is written: %1").arg(QDir::toNativeSeparators(path)));
-                    else
-                        Q_EMIT failed(saved.error());
-                };
+                return [report, modified = modifiedAfter(saved, path)] { report(modified); };
             });
         };
         connect(maker, &QProcess::finished, this, [end](int code) { end(code == 0); });
@@ -156,9 +193,9 @@ void RunFiles::writePage(const QList<KeptRun> &runs, const QString &path)
         maker->start(QDir(QCoreApplication::applicationDirPath()).filePath(QStringLiteral("retrylab")),
                      {QStringLiteral("page"), kept, QStringLiteral("-o"), page, QStringLiteral("--lang"), Language::current()});
     };
-    doBehind(*this, [this, folder, kept, runs, make]() -> std::function<void()> {
+    doBehind(*this, [folder, kept, runs, make, report]() -> std::function<void()> {
         if (const auto saved = saveRuns(runs, kept); !saved)
-            return [this, saved] { Q_EMIT failed(saved.error()); };
+            return [report, saved] { report(saved.error()); };
         return make;
     });
 }

@@ -3,11 +3,14 @@
 #include "runfile/runfile.h"
 #include "window/actions.h"
 
+#include <QDateTime>
 #include <QObject>
 
 class QMenu;
 
 namespace retrylab {
+
+class LectureFile;
 
 /// Files of kept runs: what opens and saves them, without the window waiting for the disk.
 class RunFiles : public QObject
@@ -21,26 +24,30 @@ public:
     void retranslate() { m_actions.retranslate(); }
     /// otherwise: for what is no such file.
     void open(const QString &path, const std::function<void()> &otherwise);
-    /// Asks where to; false: nowhere.
-    bool save(const QList<KeptRun> &runs);
-    /// The same as a web page, which the program of the terminal makes: it says everything in every language.
-    void savePage(const QList<KeptRun> &runs);
+    LectureFile &lecture() { return *m_lecture; }
+    /// Empty if the user cancels.
+    QString askForRunFile(const QString &title, const QString &suggestion);
+    /// Receives the modification time of the new file.
+    using Written = std::function<void(const Result<QDateTime> &)>;
+    /// Writes a run file, or a web page if the name ends in .html, and reports the result to the user.
+    void write(const QList<KeptRun> &runs, const QString &path, const Written &done);
 
 Q_SIGNALS:
-    void opened(const QList<retrylab::KeptRun> &runs, const QString &path);
+    void opened(const QList<retrylab::KeptRun> &runs, const QString &path, const QDateTime &modified);
     void told(const QString &hint);
     void failed(const retrylab::Error &error);
 
 private:
-    /// Does this with the run on the page, or says that there is none.
-    void keep(const std::function<void(const QList<KeptRun> &runs)> &how);
-    void writePage(const QList<KeptRun> &runs, const QString &path);
+    void saveShown(bool asPage);
+    void updateActions();
+    void writePage(const QList<KeptRun> &runs, const QString &path, const Written &done);
     QString pathFor(const QString &title, const QString &name, const QString &filter);
 
     QWidget *m_window;
     std::function<QList<Recording>()> m_shown;
     Actions m_actions;
-    QAction *m_open, *m_save, *m_page;
+    LectureFile *m_lecture;
+    QAction *m_open, *m_saveLecture, *m_save, *m_page;
     QString m_folder; ///< Of the last file.
 };
 

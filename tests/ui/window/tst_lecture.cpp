@@ -33,6 +33,7 @@ class TestLecture : public QObject, private WindowTest
         QTimer::singleShot(0, this, [path] {
             auto *dialog = qobject_cast<QFileDialog *>(QApplication::activeModalWidget());
             QVERIFY(dialog);
+            QTRY_VERIFY(dialog->findChild<QLineEdit *>()->hasFocus()); // Until then the suggested file stays selected.
             dialog->findChild<QLineEdit *>()->setText(path);
             QTest::keyClick(dialog->findChild<QLineEdit *>(), Qt::Key_Return);
         });

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "files/settingsfile.h"
 #include "i18n/language.h"
 #include "killpage/labview.h"
 #include "rail/railview.h"
@@ -34,6 +35,7 @@ protected:
         QCoreApplication::setOrganizationName(QStringLiteral("retrylab-test"));
         QCoreApplication::setApplicationName(QStringLiteral("retrylab-test"));
         QSettings::setDefaultFormat(QSettings::IniFormat);
+        useCheckedSettingsFile();
     }
     void prepare()
     {

@@ -1,0 +1,183 @@
+#include "killpage/runlist.h"
+#include "ui/window/windowtest.h"
+#include "window/runfiles.h"
+
+#include <QFileDialog>
+#include <QLineEdit>
+#include <QListWidget>
+#include <QPushButton>
+#include <QSignalSpy>
+
+using namespace retrylab;
+
+/// Saving, editing or presenting a lecture never loses work.
+class TestSaveLecture : public QObject, private WindowTest
+{
+    Q_OBJECT
+
+    QString path() const { return m_folder->filePath("course/lecture.retrylab"); }
+    static QString captions(const QList<KeptRun> &runs)
+    {
+        QString text;
+        for (const KeptRun &run : runs)
+            text += run.words;
+        return text;
+    }
+    static QString captionsIn(const QString &runFile)
+    {
+        const auto runs = loadRuns(runFile);
+        return runs ? captions(*runs) : runs.error().text();
+    }
+    QString listed() const { return captions(find<RunList>()->runs()); }
+    void key(Qt::Key which, Qt::KeyboardModifiers modifiers = {})
+    {
+        m_window->activateWindow();
+        QVERIFY(QTest::qWaitForWindowActive(m_window.get()));
+        QTest::keyClick(m_window.get(), which, modifiers);
+    }
+    void openLecture()
+    {
+        const Recording run = m_window->view().runs().value(0);
+        QVERIFY(QDir(m_folder->path()).mkdir("course"));
+        QVERIFY(saveRuns({{run, "a"}, {run, "b"}, {run, "c"}, {run, "d"}}, path()));
+        m_window->openGiven(path());
+        QTRY_VERIFY(find<RunList>());
+    }
+    void removeRows(const QList<int> &rows)
+    {
+        auto *list = find<QListWidget>("runs");
+        list->clearSelection();
+        for (const int row : rows)
+            list->item(row)->setSelected(true);
+        click<QPushButton>("removeRun");
+    }
+    void answerNext(const QString &button)
+    {
+        QTimer::singleShot(0, this, [this, button] { answer(button); });
+    }
+    /// Fills in the next file dialog, and confirms if it is expected to ask about replacing the file.
+    void chooseNext(const QString &name, bool replaces)
+    {
+        QTimer::singleShot(0, this, [this, name, replaces] {
+            auto *dialog = qobject_cast<QFileDialog *>(QApplication::activeModalWidget());
+            QVERIFY(dialog);
+            QTRY_VERIFY(dialog->findChild<QLineEdit *>()->hasFocus()); // Until then the suggested file stays selected.
+            dialog->findChild<QLineEdit *>()->setText(name);
+            if (replaces)
+                answerNext("Yes");
+            QTest::keyClick(dialog->findChild<QLineEdit *>(), Qt::Key_Return);
+        });
+    }
+
+private Q_SLOTS:
+    void initTestCase() { nameTheTest(); }
+    void init()
+    {
+        prepare();
+        openWindow({1024, 768});
+        fullSpeed();
+        press("run");
+        settle();
+    }
+    void cleanup() { tidyUp(); }
+
+    void shortcutSavesEveryRun()
+    {
+        openLecture();
+        QTest::keyClicks(find<QLineEdit>("wordsForClass"), "1");
+        key(Qt::Key_S, Qt::ControlModifier);
+        QTest::keyClicks(find<QLineEdit>("wordsForClass"), "2");
+        key(Qt::Key_S, Qt::ControlModifier);
+        m_window->close(); // Waits for the save without asking.
+        QTRY_VERIFY(!m_window->isVisible());
+        QCOMPARE(captionsIn(path()), "a12bcd");
+    }
+
+    void oneRunNeverReplacesTheLecture()
+    {
+        openLecture();
+        const QSignalSpy failed(find<RunFiles>(), &RunFiles::failed);
+        chooseNext(m_folder->filePath("course/lecture"), true);
+        find<QAction>("saveRun")->trigger();
+        QTRY_COMPARE(failed.size(), 1);
+        QCOMPARE(captionsIn(path()), "abcd");
+    }
+
+    void failedSaveKeepsTheLectureOpen()
+    {
+        openLecture();
+        removeRows({0});
+        QVERIFY(QFileInfo(path()).dir().removeRecursively());
+        const QSignalSpy failed(find<RunFiles>(), &RunFiles::failed);
+        answerNext("Save");
+        m_window->close();
+        QTRY_COMPARE(failed.size(), 1);
+        answerNext("Save");
+        click<QToolButton>("closeRuns");
+        QTRY_COMPARE(failed.size(), 2);
+        QVERIFY(find<RunList>()->isVisible() && find<RunList>()->isChanged());
+
+        QVERIFY(QDir(m_folder->path()).mkdir("course"));
+        answerNext("Save");
+        click<QToolButton>("closeRuns");
+        QTRY_VERIFY(!find<RunList>()->isVisible());
+        QCOMPARE(captionsIn(path()), "bcd");
+    }
+
+    void changeByAnotherProgramIsKept()
+    {
+        openLecture();
+        QVERIFY(saveRuns(find<RunList>()->runs().first(2), path()));
+        QFile changed(path());
+        QVERIFY(changed.open(QIODevice::Append));
+        QVERIFY(changed.setFileTime(QDateTime::currentDateTime().addSecs(60), QFileDevice::FileModificationTime));
+        const QSignalSpy failed(find<RunFiles>(), &RunFiles::failed);
+        key(Qt::Key_S, Qt::ControlModifier);
+        QTRY_COMPARE(failed.size(), 1);
+        QCOMPARE(captionsIn(path()), "ab");
+    }
+
+    void openingKeepsEditsAndAsksForAName()
+    {
+        openLecture();
+        removeRows({1, 2});
+        m_window->openGiven(path());
+        QTRY_COMPARE(listed(), "adabcd");
+        chooseNext(m_folder->filePath("both"), false);
+        find<QPushButton>("saveLecture")->click();
+        QTRY_COMPARE(captionsIn(m_folder->filePath("both.retrylab")), "adabcd");
+        QCOMPARE(captionsIn(path()), "abcd");
+    }
+
+    void removeCanBeUndone()
+    {
+        openLecture();
+        removeRows({3, 1});
+        removeRows({0, 1});
+        QCOMPARE(listed(), "");
+        key(Qt::Key_F11); // The run on screen is no longer in the list.
+        key(Qt::Key_F11);
+        click<QPushButton>("undoRemoveRun");
+        QCOMPARE(listed(), "ac");
+        find<QListWidget>("runs")->setFocus();
+        key(Qt::Key_Z, Qt::ControlModifier);
+        QCOMPARE(listed(), "abcd");
+        QVERIFY(!find<QPushButton>("undoRemoveRun")->isEnabled());
+    }
+
+    void pageDownStopsAtTheResult()
+    {
+        key(Qt::Key_F11);
+        const QString result = label("headlineText");
+        for (const Qt::Key one : {Qt::Key_PageDown, Qt::Key_PageUp, Qt::Key_PageDown, Qt::Key_PageDown})
+            key(one);
+        QCOMPARE(m_window->session().state(), LabSession::State::Idle);
+        QCOMPARE(label("headlineText"), result);
+        key(Qt::Key_F10);
+        QCOMPARE(m_window->session().state(), LabSession::State::Paused);
+        key(Qt::Key_F11);
+    }
+};
+
+RETRYLAB_TEST(TestSaveLecture)
+#include "tst_savelecture.moc"

@@ -1,0 +1,52 @@
+#pragma once
+
+#include "design/error.h"
+
+#include <QDateTime>
+#include <QObject>
+
+#include <functional>
+
+class QWidget;
+
+namespace retrylab {
+
+class RunFiles;
+class RunList;
+
+/// Links the open lecture (the list of saved runs) to its file: Save, Save as, and the prompt about unsaved changes.
+class LectureFile : public QObject
+{
+    Q_OBJECT
+public:
+    LectureFile(QWidget *window, RunFiles &files);
+
+    /// The runs of this file were added to the list.
+    void noteOpened(RunList &list, const QString &path, const QDateTime &modified);
+    bool isOpen() const { return m_list != nullptr; }
+    /// Empty if no lecture is open.
+    const QString &path() const { return m_path; }
+    void save();
+    /// True if closing now loses nothing, or the user discards the changes. If the lecture has to be written first, returns
+    /// false and calls closeAgain once that has succeeded.
+    bool mayClose(const std::function<void()> &closeAgain);
+
+Q_SIGNALS:
+    void openChanged();
+
+private:
+    void saveAs();
+    void write(const QString &path);
+    void finish(bool saved);
+    void close();
+
+    QWidget *m_window;
+    RunFiles &m_files;
+    RunList *m_list = nullptr;
+    QString m_path;
+    QDateTime m_modified; ///< Of the file when it was last read or written. Invalid: Save has to ask for a file name.
+    bool m_isSaving = false;
+    std::function<void()> m_afterSave;
+};
+
+} // namespace retrylab
