@@ -12,8 +12,15 @@ desktop-file-utils: checking the desktop file
 appstream: checking what software centres are told
 nodejs: the web page is held to what the core makes of a run
 chromium: the web page is tried as its readers have it'
-[ "$preset" != windows ] || . resources/packages/windows/tests.sh
+if [ "$preset" = windows ]; then
+    . resources/packages/windows/tests.sh
+elif ! command -v npm >/dev/null; then # Other vendors' nodejs packages include npm and conflict with Debian's.
+    more_packages="$more_packages
+npm: installs SQLite for Node
+libnode-dev: headers for compiling SQLite for Node"
+fi
 . app/setup.sh
 
 if [ "$preset" = windows ]; then run_in_wine; fi
+sh tests/nodesqlite.sh
 exec ctest --preset "$preset"

@@ -2,6 +2,7 @@
 #include "code/servercode.h"
 #include "design/designfile.h"
 #include "support/answerfirst.h"
+#include "support/nodesetup.h"
 #include "support/terminal.h"
 #include "support/testprogram.h"
 
@@ -27,6 +28,10 @@ const QString kRunAll = QStringLiteral("import runpy, sys\n"
                                        "sys.argv[1:] = []\n"
                                        "for file in files:\n"
                                        "    runpy.run_path(file, run_name='__main__')\n");
+
+/// Warnings about Node's own installation or environment, some of which NODE_NO_WARNINGS does not suppress.
+const QRegularExpression kNodeWarning(R"(^(\(node:\d+\) |\(Use `node |Warning: ).*\n)",
+                                      QRegularExpression::MultilineOption | QRegularExpression::CaseInsensitiveOption);
 
 Design madeOf(const QStringList &steps, bool recordKey = true)
 {
@@ -112,7 +117,7 @@ class TestCode : public QObject
     Q_OBJECT
 
     QString m_python, m_node;
-    QProcessEnvironment m_environment = QProcessEnvironment::systemEnvironment();
+    QProcessEnvironment m_environment;
     QTemporaryDir m_designs;
 
     struct Job
@@ -140,8 +145,10 @@ class TestCode : public QObject
                 continue;
             QProcess &process = *processes[std::size_t(oldest)];
             QVERIFY2(process.waitForFinished(120'000), qPrintable(jobs[oldest].arguments.join(u' ')));
-            const QByteArray errors = process.readAllStandardError();
-            QVERIFY2(errors.isEmpty(), errors.constData());
+            QString errors = QString::fromUtf8(process.readAllStandardError());
+            if (jobs[oldest].program == m_node)
+                errors.remove(kNodeWarning);
+            QVERIFY2(errors.isEmpty(), qPrintable(errors));
             jobs[oldest].printed = QString::fromUtf8(process.readAllStandardOutput());
         }
         const QStringList left = QDir(temporary.path()).entryList(QDir::AllEntries | QDir::Hidden | QDir::NoDotAndDotDot);
@@ -200,14 +207,9 @@ private Q_SLOTS:
         if (m_python.isEmpty())
             m_python = QStandardPaths::findExecutable("python3");
         QVERIFY(!m_python.isEmpty());
-        const QString node = QStandardPaths::findExecutable("node");
-        if (node.isEmpty())
-            return;
-        m_environment.insert("NODE_NO_WARNINGS", "1"); // Some call their SQLite an experiment.
-        const char
-            *look = "try { require('node:sqlite') } catch { try { require('better-sqlite3') } catch { console.log('none') } }";
-        if (output(node, {"-e", look}).isEmpty())
-            m_node = node;
+        setUpNodeWithSqlite(RETRYLAB_SOURCE_DIR);
+        m_node = QStandardPaths::findExecutable("node");
+        m_environment = QProcessEnvironment::systemEnvironment();
     }
 
     void pythonEndsAsTheLab()
@@ -228,8 +230,6 @@ private Q_SLOTS:
 
     void javaScriptEndsAsTheLab()
     {
-        if (m_node.isEmpty())
-            QSKIP("No Node with SQLite: that takes Node 22.13, or better-sqlite3 where NODE_PATH says.");
         QTemporaryDir folder;
         QList<Job> jobs;
         for (const Design &design : designs()) {
@@ -284,8 +284,7 @@ private Q_SLOTS:
                 QFile code(file);
                 QVERIFY(code.open(QIODevice::ReadOnly));
                 QVERIFY(code.readAll().contains(title));
-                if (!program.isEmpty())
-                    jobs.append({program, {file}});
+                jobs.append({program, {file}});
             }
         }
         runAll(jobs);
@@ -304,9 +303,18 @@ private Q_SLOTS:
                           javaScript = codeLiteral(text, CodeLanguage::JavaScript);
             const auto readBack = [](const QString &printed) { return QJsonDocument::fromJson(printed.toUtf8())[0].toString(); };
             QCOMPARE(readBack(output(m_python, {"-c", "import json; print(json.dumps([" + python + "]))"})), text);
-            if (!m_node.isEmpty())
-                QCOMPARE(readBack(output(m_node, {"-e", "console.log(JSON.stringify([" + javaScript + "]))"})), text);
+            QCOMPARE(readBack(output(m_node, {"-e", "console.log(JSON.stringify([" + javaScript + "]))"})), text);
         }
+    }
+
+    void nodeWarningsAreIgnored()
+    {
+        const QProcessEnvironment original = m_environment;
+        m_environment.remove("NODE_NO_WARNINGS");
+        m_environment.insert("NODE_EXTRA_CA_CERTS", m_designs.filePath("missing.pem"));
+        const QString printed = output(m_node, {"-e", "process.emitWarning('unrelated'); console.log('ok')"});
+        m_environment = original;
+        QCOMPARE(printed, "ok\n");
     }
 
     void verb()

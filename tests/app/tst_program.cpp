@@ -1,6 +1,7 @@
 #include "program/newprogram.h"
 #include "program/programtext.h"
 #include "support/labtest.h"
+#include "support/nodesetup.h"
 #include "support/terminal.h"
 
 #include <QDir>
@@ -146,24 +147,16 @@ private Q_SLOTS:
 
     void inNode_data()
     {
-        QTest::addColumn<bool>("needsLibrary");
         QTest::addColumn<QString>("faults");
         const QString both = "kill duplicate, race duplicate";
-        QTest::newRow("node HERE/shelled.js once") << false << "";
-        QTest::newRow("node HERE/shelled.js each") << false << both;
-        QTest::newRow("node -r HERE/node-sqlite.js RIGHT/submit.js") << true << "";
-        QTest::newRow("env EACH_ALONE=1 node -r HERE/node-sqlite.js RIGHT/submit.js") << true << both;
+        QTest::newRow("node HERE/shelled.js once") << "";
+        QTest::newRow("node HERE/shelled.js each") << both;
+        QTest::newRow("node -r HERE/node-sqlite.js RIGHT/submit.js") << "";
+        QTest::newRow("env EACH_ALONE=1 node -r HERE/node-sqlite.js RIGHT/submit.js") << both;
     }
     void inNode()
     {
-        QFETCH(bool, needsLibrary);
-        if (QStandardPaths::findExecutable("node").isEmpty())
-            QSKIP("There is no Node here.");
-        QProcess node;
-        node.start("node", {"-r", kPrograms + "node-sqlite.js", "-e", "require('node:sqlite')"});
-        QVERIFY(node.waitForFinished(60'000));
-        if (needsLibrary && node.exitCode() != 0)
-            QSKIP("This Node has no SQLite: it takes Node 22.13, or better-sqlite3 in a folder that NODE_PATH names.");
+        setUpNodeWithSqlite(RETRYLAB_SOURCE_DIR);
         const ProgramReport report = attack(QTest::currentDataTag());
         QVERIFY2(!report.trouble, report.trouble ? qPrintable(troubleText(*report.trouble)) : "");
         QVERIFY(report.complete);

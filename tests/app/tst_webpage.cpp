@@ -111,8 +111,8 @@ class TestWebPage : public QObject
 private Q_SLOTS:
     void initTestCase()
     {
-        if (QStandardPaths::findExecutable("node").isEmpty() || QStandardPaths::findExecutable("chromium").isEmpty())
-            QSKIP("node or chromium is missing: sh tests/run.sh installs them");
+        QVERIFY2(!QStandardPaths::findExecutable("node").isEmpty() && !QStandardPaths::findExecutable("chromium").isEmpty(),
+                 "Node and Chromium are required. Run sh tests/run.sh to install them.");
     }
     void init() { failOnWarnings(); }
 
