@@ -52,7 +52,7 @@ CodeTemplate::CodeTemplate(const Design &design, CodeLanguage language)
     set("lease", QString::number(design.leaseSeconds));
     set("known", CodeText::tr("What to answer if the request was handled before."));
     set("serve", CodeText::tr("Whatever went wrong: what was not committed is undone."));
-    set("goeson", CodeText::tr("It has its answer, and the server goes on."));
+    set("goeson", CodeText::tr("Sends the reply (for a queue, the ack). The server then runs its remaining steps."));
     set("version",
         CodeText::tr("Refuses to change a value that another request has changed since the one that this one follows."));
     set("nothing", CodeText::tr("there was nothing to undo"));

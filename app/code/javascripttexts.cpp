@@ -42,17 +42,16 @@ constexpr const char *kJavaScriptHelpers = R"code(
 
 // @serve@
 function serve(db, ...request) {
-[after]  let reply;
   try {
-[!after]    return submit(db, ...request);
-[after]    for (reply of submit(db, ...request)) sendReply(reply); // @goeson@
+    return submit(db, ...request);
   } catch (error) {
-[!after]    return [error.message.includes("requests.rid") ? "KEY_TAKEN" : "FAILED", null];
-[after]    reply ??= [error.message.includes("requests.rid") ? "KEY_TAKEN" : "FAILED", null];
+    if (!String(error.code).includes("SQLITE")) throw error;
+    if (error.message.includes("UNIQUE constraint failed: requests")) return ["KEY_TAKEN", null];
+    console.error("SQLite:", error.message);
+    return ["FAILED", null];
   } finally {
     try { db.exec("ROLLBACK"); } catch { /* @nothing@ */ }
   }
-[after]  return reply;
 }
 )code";
 
@@ -91,6 +90,7 @@ const TABLES = `
 [relay]CREATE TABLE outbox(id INTEGER PRIMARY KEY, recipient TEXT NOT NULL, text TEXT NOT NULL, sent_at TEXT);
 `;
 [memory]const memory = new Map();
+[after]const sent = [];
 let folder, point;
 
 @server@
@@ -138,7 +138,9 @@ function counts() {
 [cache]  ask("INSERT OR IGNORE INTO numbers VALUES(?, ?)", key, result);
 [cache]}
 [cache]
+[after]// @goeson@
 [after]function sendReply(reply) {
+[after]  sent.push(reply);
 [after]  if (process.argv[2] === "worker") fs.writeSync(1, JSON.stringify(reply) + "\n");
 [after]}
 [after]
@@ -165,6 +167,7 @@ async function experiment() {
 [memory]  memory.clear(); // @memory@
   let reply = ["no reply", null];
 [relay]  if (point.startsWith("relay-")) reply = serve(db, ...REQUEST@start@); // @answered@
+[relay][after]  reply = sent.pop() ?? reply;
   const worker = spawn(process.execPath, [__filename, "worker", folder, point], { stdio: ["pipe", "pipe", "inherit"] });
 [!after]  worker.stdout.once("data", () => worker.kill("SIGKILL"));
 [after]  worker.stdout.on("data", data => {
@@ -179,6 +182,7 @@ async function experiment() {
   for (let attempt = 2; attempt <= 3; ++attempt) {
     if (!["no reply", "IN_PROGRESS", "KEY_TAKEN", "FAILED"].includes(reply[0])) break;
     reply = serve(db, ...REQUEST@now@);
+[after]    reply = sent.pop() ?? reply;
 [lease]    if (reply[0] === "IN_PROGRESS") now += reply[1] ?? 0; // @clock@
   }
 [relay]  while (relay(db));

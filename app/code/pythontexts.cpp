@@ -50,17 +50,15 @@ constexpr const char *kPythonHelpers = R"code(
 # db = sqlite3.connect(file, isolation_level=None)
 # @serve@
 def serve(db, *request):
-[after]    reply = None
     try:
-[!after]        return submit(db, *request)
-[after]        for reply in submit(db, *request):
-[after]            send_reply(reply)  # @goeson@
+        return submit(db, *request)
     except sqlite3.Error as error:
-[!after]        return ("KEY_TAKEN" if "requests.rid" in str(error) else "FAILED"), None
-[after]        reply = reply or (("KEY_TAKEN" if "requests.rid" in str(error) else "FAILED"), None)
+        if "UNIQUE constraint failed: requests" in str(error):
+            return "KEY_TAKEN", None
+        print("SQLite:", error, file=sys.stderr)
+        return "FAILED", None
     finally:
         db.rollback()
-[after]    return reply
 )code";
 
 constexpr const char *kPythonProgram = R"code(
@@ -89,6 +87,7 @@ TABLES = """
 [relay]CREATE TABLE outbox(id INTEGER PRIMARY KEY, recipient TEXT NOT NULL, text TEXT NOT NULL, sent_at TEXT);
 """
 [memory]memory = {}
+[after]sent = []
 
 
 @server@
@@ -131,7 +130,9 @@ def counts():
 [cache]        outside.execute("INSERT OR IGNORE INTO numbers VALUES(?, ?)", (key, result))
 [cache]
 [cache]
+[after]# @goeson@
 [after]def send_reply(reply):
+[after]    sent.append(reply)
 [after]    if sys.argv[1:2] == ["worker"]:
 [after]        print(json.dumps(reply), flush=True)
 [after]
@@ -162,6 +163,7 @@ def experiment():
         reply = "no reply", None
 [relay]        if point.startswith("relay-"):  # @answered@
 [relay]            reply = serve(db, *REQUEST@start@)
+[relay][after]            reply = sent.pop() if sent else reply
         with subprocess.Popen([sys.executable, __file__, "worker", folder, point],
                               stdin=subprocess.PIPE, stdout=subprocess.PIPE) as worker:
 [!after]            worker.stdout.readline()
@@ -175,6 +177,7 @@ def experiment():
         for attempt in 2, 3:
             if reply[0] in ("no reply", "IN_PROGRESS", "KEY_TAKEN", "FAILED"):
                 reply = serve(db, *REQUEST@now@)
+[after]                reply = sent.pop() if sent else reply
 [lease]            if reply[0] == "IN_PROGRESS":  # @clock@
 [lease]                now += reply[1] or 0
 [relay]        while relay(db):

@@ -84,16 +84,19 @@ private:
     }
     /// The values are names with commas between them. On two lines if it is too long for one.
     void query(const char *into, const char *sql, const QString &values = {}, Gives gives = Gives::Nothing);
+    /// The call that sends a reply, for designs that continue after replying.
+    QString sendReply(const QString &reply) const
+    {
+        const bool isBareTuple = reply.startsWith(u'"');
+        return either(isBareTuple ? "send_reply((%1))" : "send_reply(%1)", "sendReply(%1)").arg(reply);
+    }
     /// What the query before it has changed, if not what it should.
     void refuseUnless(const char *changed, const char *word, const char *result = nullptr)
     {
         const bool hasAnswered = m_step > m_design.steps.indexOf(Step::Reply);
         const QString with = result ? QString::fromLatin1(result) : either("None", "null");
         const QString answer = either("\"%1\", %2", "[\"%1\", %2]").arg(QLatin1StringView(word), with);
-        const QString refusal = hasAnswered                   ? QString()
-                                : !m_design.worksAfterReply() ? u' ' + answer
-                                : m_isPython                  ? QStringLiteral(" (yield %1)").arg(answer)
-                                                              : QStringLiteral(" yield %1").arg(answer);
+        const QString refusal = hasAnswered ? QString() : u' ' + (m_design.worksAfterReply() ? sendReply(answer) : answer);
         if (m_isPython) {
             add(QStringLiteral("if not %1:").arg(QLatin1StringView(changed)));
             add(QStringLiteral("    return") + refusal);
@@ -143,8 +146,7 @@ void ServerWriter::query(const char *into, const char *sql, const QString &value
 void ServerWriter::writeSubmit()
 {
     const QList<Step> &steps = m_design.steps;
-    const char *head = m_design.worksAfterReply() ? "function* submit(db, %1%2) {" : "function submit(db, %1%2) {";
-    open(either("def submit(db, %1%2):", head).arg(m_template.value("fields"), m_template.value("now")));
+    open(either("def submit(db, %1%2):", "function submit(db, %1%2) {").arg(m_template.value("fields"), m_template.value("now")));
     if (!m_isPython) {
         QStringList known; // In every block.
         if (std::any_of(steps.begin(), steps.end(), [this](Step step) { return mayAnswer(m_design, step); }))
@@ -302,10 +304,9 @@ void ServerWriter::writeStep(Step step)
     case Step::Reply: {
         const int stored = m_design.firstJob();
         const QString job = stored >= 0 && stored < m_step ? QStringLiteral("job") : either("None", "null");
-        const QString how = m_design.worksAfterReply() ? QStringLiteral("yield ") : QStringLiteral("return ");
-        return say(how + (m_mayKnow ? either("answer or (\"NEW\", %1)", "answer ?? [\"NEW\", %1]")
-                                    : either("\"NEW\", %1", "[\"NEW\", %1]"))
-                             .arg(job));
+        const QString reply = m_mayKnow ? either("answer or (\"NEW\", %1)", "answer ?? [\"NEW\", %1]").arg(job)
+                                        : either("\"NEW\", %1", "[\"NEW\", %1]").arg(job);
+        return say(m_design.worksAfterReply() ? sendReply(reply) : QStringLiteral("return ") + reply);
     }
     case Step::PickMessage:
         query(m_isPython ? "message = " : "const message = ", "SELECT * FROM outbox WHERE sent_at IS NULL ORDER BY id LIMIT 1",

@@ -1,7 +1,9 @@
 #include "code/savedprogram.h"
 #include "code/servercode.h"
 #include "design/designfile.h"
+#include "files/wholefile.h"
 #include "support/answerfirst.h"
+#include "support/labtest.h"
 #include "support/nodesetup.h"
 #include "support/terminal.h"
 #include "support/testprogram.h"
@@ -304,6 +306,35 @@ private Q_SLOTS:
             const auto readBack = [](const QString &printed) { return QJsonDocument::fromJson(printed.toUtf8())[0].toString(); };
             QCOMPARE(readBack(output(m_python, {"-c", "import json; print(json.dumps([" + python + "]))"})), text);
             QCOMPARE(readBack(output(m_node, {"-e", "console.log(JSON.stringify([" + javaScript + "]))"})), text);
+        }
+    }
+
+    void mistakesInEditedCodeAreReported_data()
+    {
+        QTest::addColumn<QString>("design");
+        QTest::addColumn<bool>("isSqlError");
+        for (const Design &design : {*findDesign(u"one-commit"), designsThatAnswerFirst().constFirst()}) {
+            QTest::addRow("%s, table", qPrintable(design.id)) << design.id << true;
+            QTest::addRow("%s, variable", qPrintable(design.id)) << design.id << false;
+        }
+    }
+    void mistakesInEditedCodeAreReported()
+    {
+        QFETCH(QString, design);
+        QFETCH(bool, isSqlError);
+        Experiment experiment = LabTest::experiment(design);
+        experiment.killGap = 0;
+        const QTemporaryDir folder;
+        for (const CodeLanguage language : codeLanguages) {
+            QString code = *savedProgram(experiment, language);
+            code.replace("INSERT INTO jobs", isSqlError ? "INSERT INTO misspelt" : "\" + misspelt + \"");
+            const QString file = folder.filePath("lab." + codeFileSuffix(language));
+            QVERIFY(bool(writeWhole(file, code.toUtf8())));
+            QProcess process;
+            process.start(language == CodeLanguage::Python ? m_python : m_node, {file});
+            QVERIFY(process.waitForFinished(120'000));
+            QVERIFY(process.readAllStandardError().contains("misspelt"));
+            QCOMPARE(process.exitCode(), isSqlError ? 0 : 1); // A database error is a reply; a bug ends the program.
         }
     }
 
