@@ -30,6 +30,8 @@ QString codeFileSuffix(CodeLanguage language)
 
 std::optional<CodeLanguage> codeLanguageOfFile(const QString &path)
 {
+    if (path.endsWith(u".cjs", Qt::CaseInsensitive) || path.endsWith(u".mjs", Qt::CaseInsensitive))
+        return CodeLanguage::JavaScript;
     for (const CodeLanguage language : codeLanguages) {
         if (path.endsWith(u'.' + codeFileSuffix(language), Qt::CaseInsensitive))
             return language;

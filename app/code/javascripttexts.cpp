@@ -62,24 +62,7 @@ constexpr const char *kJavaScriptProgram = R"code(
 // @design@
 // @about@
 
-const { spawn } = require("node:child_process");
-const { once } = require("node:events");
-const fs = require("node:fs");
-const os = require("node:os");
-const path = require("node:path");
-[json]const { isDeepStrictEqual } = require("node:util");
-
-let Database;
-try {
-  Database = require("node:sqlite").DatabaseSync;
-} catch {
-  try {
-    Database = require("better-sqlite3");
-  } catch {
-    console.error(@needed@);
-    process.exit(1);
-  }
-}
+"use strict";
 
 const KILL_POINTS = [@points@];
 const REQUEST = [@request@]; // @fields@
@@ -91,6 +74,8 @@ const TABLES = `
 `;
 [memory]const memory = new Map();
 [after]const sent = [];
+let Database, spawn, once, fs, os, path;
+[json]let isDeepStrictEqual;
 let folder, point;
 
 @server@
@@ -168,7 +153,7 @@ async function experiment() {
   let reply = ["no reply", null];
 [relay]  if (point.startsWith("relay-")) reply = serve(db, ...REQUEST@start@); // @answered@
 [relay][after]  reply = sent.pop() ?? reply;
-  const worker = spawn(process.execPath, [__filename, "worker", folder, point], { stdio: ["pipe", "pipe", "inherit"] });
+  const worker = spawn(process.execPath, [process.argv[1], "worker", folder, point], { stdio: ["pipe", "pipe", "inherit"] });
 [!after]  worker.stdout.once("data", () => worker.kill("SIGKILL"));
 [after]  worker.stdout.on("data", data => {
 [after]    for (const line of data.toString().trim().split("\n")) {
@@ -205,12 +190,33 @@ async function main() {
   }
 }
 
-if (process.argv[2] === "worker") {
-  [folder, point] = process.argv.slice(3);
-  work();
-} else {
-  main();
-}
+// @modules@
+import("node:module").then(({ createRequire }) => {
+  const require = createRequire(process.argv[1]);
+  spawn = require("node:child_process").spawn;
+  once = require("node:events").once;
+  fs = require("node:fs");
+  os = require("node:os");
+  path = require("node:path");
+[json]  isDeepStrictEqual = require("node:util").isDeepStrictEqual;
+  try {
+    Database = require("node:sqlite").DatabaseSync;
+  } catch {
+    try {
+      Database = require("better-sqlite3");
+    } catch {
+      console.error(@needed@);
+      process.exit(1);
+    }
+  }
+
+  if (process.argv[2] === "worker") {
+    [folder, point] = process.argv.slice(3);
+    work();
+  } else {
+    main();
+  }
+});
 )code";
 
 } // namespace

@@ -95,6 +95,7 @@ Result<QString> savedProgram(const Experiment &experiment, CodeLanguage language
     code.set("memory", CodeText::tr("What the server that was killed had in memory is gone."));
     code.set("answered", CodeText::tr("The client has its answer, and only the relay dies."));
     code.set("clock", CodeText::tr("Nobody waits: the clock is put forward."));
+    code.set("modules", CodeText::tr("Loading modules this way works both in CommonJS and in an ES module."));
     code.set("heading", heading);
     code.set("last", killPointId(design, int(design.steps.size())));
     QStringList server;

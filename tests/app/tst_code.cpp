@@ -338,6 +338,17 @@ private Q_SLOTS:
         }
     }
 
+    void javaScriptRunsAsEitherModuleType()
+    {
+        const QTemporaryDir folder;
+        QVERIFY(bool(writeWhole(folder.filePath("package.json"), "{\"type\": \"module\"}")));
+        for (const char *name : {"lab.js", "lab.cjs", "lab.mjs"}) {
+            const QString file = folder.filePath(name);
+            QCOMPARE(retrylabRun({"code", "effect-first", "--kill", "before-insert-record", "-o", file}).code, 0);
+            QVERIFY2(output(m_node, {file}).endsWith("(1, 0) then (2, 1)\n"), name);
+        }
+    }
+
     void nodeWarningsAreIgnored()
     {
         const QProcessEnvironment original = m_environment;
