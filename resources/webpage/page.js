@@ -244,8 +244,11 @@ function tools(words) {
 function foot(words) {
     const lines = [el('p', {}, words.again)];
     if (window.top === window) {
-        const name = location.pathname.split('/').pop() || 'run.html';
-        const line = el('input', {readOnly: true, id: 'frame', value: `<iframe src="${name}" title="${document.title.replace(/&/g, '&amp;').replace(/"/g, '&quot;')}" width="100%" height="720"></iframe>`,
+        // A hosted page can be embedded from any address. A local file has no address yet, so only its name is known.
+        const address = /^https?:$/.test(location.protocol) ? location.origin + location.pathname + location.search
+            : location.pathname.split('/').pop() || 'run.html';
+        const escaped = text => text.replace(/&/g, '&amp;').replace(/"/g, '&quot;');
+        const line = el('input', {readOnly: true, id: 'frame', value: `<iframe src="${escaped(address)}" title="${escaped(document.title)}" width="100%" height="720"></iframe>`,
                                   onfocus: () => line.select()});
         lines.unshift(el('label', {}, words.embed + ' ', line));
     }
@@ -311,7 +314,8 @@ window.addEventListener('beforeprint', () => {
 });
 prefersDark.addEventListener('change', () => { shown.isDark = prefersDark.matches; draw(); });
 
-document.getElementById('story').remove();
+// Remove the text version or, in a copy saved by a browser, the elements that this script created last time.
+document.querySelectorAll('body > main, #live').forEach(element => element.remove());
 const buttons = el('nav', {className: 'controls'}, controls.back, controls.play, controls.next, controls.slider, controls.now);
 document.body.prepend(el('main', {}, parts.head, buttons, parts.rails,
                          el('div', {className: 'columns'}, parts.happened, parts.beside), parts.foot),

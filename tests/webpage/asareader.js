@@ -2,6 +2,9 @@
 // later", LECTURE those of "kill-points", MAIL those of "mail before COMMIT".
 'use strict';
 const assert = require('node:assert');
+const {once} = require('node:events');
+const {readFileSync, writeFileSync} = require('node:fs');
+const {createServer} = require('node:http');
 const {Page} = require('./browser.js');
 
 const [file, lecture, mail] = process.argv.slice(2);
@@ -16,7 +19,46 @@ const toEnd = async page => {
         await page.press('ArrowRight');
 };
 
+/// Opens the page from a local web server that adds these response headers.
+async function openHosted(headers = {}) {
+    const server = createServer((_, response) => response.writeHead(200, {'Content-Type': 'text/html', ...headers}).end(readFileSync(file)));
+    await once(server.listen(0, '127.0.0.1'), 'listening');
+    return Page.open(new URL(`http://127.0.0.1:${server.address().port}/uploads/file?course=1&copy=2`));
+}
+
 const tests = {
+    /// Browsers save the current DOM, not the original file.
+    async worksAfterTheBrowserSavedIt() {
+        const original = await Page.open(file);
+        await toQuestion(original);
+        const copy = `${file}.saved.html`;
+        writeFileSync(copy, '<!DOCTYPE html>\n' + await original.run(`document.documentElement.outerHTML`));
+        await original.close();
+        const page = await Page.open(copy);
+        assert.strictEqual(await page.run(`document.querySelectorAll('main, #live').length`), 2);
+        assert.strictEqual(await place(page), '0');
+        await page.click('#next');
+        assert.notStrictEqual(await place(page), '0');
+        // The saved diagram has style attributes, which the page's policy rejects before the script redraws it.
+        page.complaints = page.complaints.filter(text => !/inline style/.test(text));
+        return page;
+    },
+
+    async embedsItsFullAddress() {
+        const page = await openHosted();
+        const line = await page.run(`document.getElementById('frame').value`);
+        assert.ok(line.startsWith(`<iframe src="${page.url.replace('&', '&amp;')}" `), line);
+        assert.strictEqual(await page.run(`document.querySelector('[role=note]')`), null);
+        return page;
+    },
+
+    async explainsWhenTheHostBlocksScripts() {
+        const page = await openHosted({'Content-Security-Policy': "default-src 'self'"});
+        assert.ok(await page.run(`document.querySelector('h1 + [role=note]').checkVisibility()`));
+        page.complaints = page.complaints.filter(text => !/Content Security Policy/.test(text));
+        return page;
+    },
+
     async isSteppedWithMouseAndKeys() {
         const page = await Page.open(file);
         assert.strictEqual(await place(page), '0');

@@ -32,7 +32,7 @@ class Page {
         await page.send('Emulation.setDeviceMetricsOverride', {width, height, deviceScaleFactor: 1, mobile});
         await page.send('Emulation.setEmulatedMedia', {features: [{name: 'prefers-color-scheme', value: dark ? 'dark' : 'light'}]});
         await page.send('Emulation.setScriptExecutionDisabled', {value: !scripts});
-        page.url = pathToFileURL(file).href;
+        page.url = (file instanceof URL ? file : pathToFileURL(file)).href;
         const loaded = page.next('Page.loadEventFired');
         await page.send('Page.navigate', {url: page.url});
         await loaded;
