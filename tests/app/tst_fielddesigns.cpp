@@ -213,6 +213,7 @@ private Q_SLOTS:
                 worst = worse(worst, LabTest().run(experiment).latest().verdict());
             }
             QCOMPARE(worst, cautionsFor(needs).join(u' ').contains("twice") ? Verdict::Duplicate : Verdict::Once);
+            QCOMPARE(cautionsFor(needs).join(u' ').contains("24 hours"), needs.isOutside && needs.knowsNumbers);
         }
         for (const NeedsQuestion &question : questions) {
             for (const NeedsQuestion::Answer &answer : question.answers) {
