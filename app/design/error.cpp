@@ -79,6 +79,12 @@ QString Error::text() const
                             "Empty the tables first.");
         break;
     case ErrorCode::WorkerMissing:
+        if (detail == u"EMFILE")
+            return ErrorText::tr("Cannot start a worker: too many open files. Use fewer workers or raise the limit (ulimit -n).");
+        if (detail == u"EAGAIN")
+            return ErrorText::tr("Cannot start a worker: too many processes. Close other programs or raise the limit (ulimit -u).");
+        if (detail == u"ENOMEM" || detail == u"ENFILE")
+            return ErrorText::tr("Cannot start a worker: the system is out of memory or file handles. Close other programs. (%1)").arg(detail);
         sentence = ErrorText::tr("The worker program %1 could not be started. It belongs next to Retry Lab.").arg(what);
         break;
     case ErrorCode::WorkerVersion:

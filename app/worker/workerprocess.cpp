@@ -7,6 +7,7 @@
 #include <QCoreApplication>
 #include <QFileInfo>
 
+#include <cerrno>
 #include <utility>
 
 namespace retrylab {
@@ -16,6 +17,18 @@ namespace {
 constexpr int kMostMessages = 1000;
 /// A system that has no process to spare, or looks for viruses in the program, may start it a moment later.
 constexpr int kMostStarts = 4, kPauseMs = 50;
+
+/// The name of an errno value that means a system limit was reached, or an empty string. Error::text() explains these names.
+QString limitErrorName(int number)
+{
+    switch (number) {
+    case EMFILE: return QStringLiteral("EMFILE");
+    case ENFILE: return QStringLiteral("ENFILE");
+    case EAGAIN: return QStringLiteral("EAGAIN");
+    case ENOMEM: return QStringLiteral("ENOMEM");
+    default: return {};
+    }
+}
 }
 
 WorkerProcess::WorkerProcess(const QString &program, QObject *parent) : QObject(parent)
@@ -73,7 +86,9 @@ void WorkerProcess::startProgram()
     ++m_starts;
     keepPipesHeard();
     bindToThisProcess(m_process);
+    errno = 0; // QProcess does not always report why pipe() or fork() failed.
     m_process.start();
+    m_limitError = m_process.state() == QProcess::NotRunning ? limitErrorName(errno) : QString();
     if (m_process.state() == QProcess::NotRunning) // Not always with an error of its own.
         QMetaObject::invokeMethod(this, &WorkerProcess::couldNotStart, Qt::QueuedConnection);
 }
@@ -85,7 +100,7 @@ void WorkerProcess::couldNotStart()
     if (!m_ended && m_starts < kMostStarts && QFileInfo(m_process.program()).isExecutable())
         return m_again.start(kPauseMs);
     if (!std::exchange(m_ended, true))
-        Q_EMIT failed({ErrorCode::WorkerMissing, m_process.program(), m_process.errorString()});
+        Q_EMIT failed({ErrorCode::WorkerMissing, m_process.program(), m_limitError.isEmpty() ? m_process.errorString() : m_limitError});
 }
 
 void WorkerProcess::send(const protocol::Command &command)

@@ -51,6 +51,7 @@ private:
     std::unique_ptr<ForkedProcess> m_forked; ///< Instead of m_process.
     QProcess m_process;
     QTimer m_again;   ///< Until it is started once more.
+    QString m_limitError; ///< Set if a system limit prevented the last start.
     int m_starts = 0; ///< Of the program.
     QByteArray m_heard; ///< What is no whole line yet.
     protocol::Hello m_hello;

@@ -85,6 +85,8 @@ private Q_SLOTS:
         const Ended ended = limitedRun(resource, limit, folder.filePath("retrylab"), {"run", "kill-points"});
         QVERIFY2(ended.code == 3 || (mayDo && ended.code == 0), qPrintable(QString("%1: %2").arg(ended.code).arg(ended.err)));
         QCOMPARE(ended.code == 0, ended.err.isEmpty());
+        if (ended.err.contains("worker")) // Not a missing program: the message names the limit.
+            QVERIFY2(ended.err.contains(resource == RLIMIT_NOFILE ? "ulimit -n" : "ulimit -u"), qPrintable(ended.err));
     }
 
     /// Else its learner would seem to have handed in nothing.
