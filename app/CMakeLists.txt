@@ -4,7 +4,7 @@ retrylab_sources(retrylab-core design files i18n labfile platform outside worker
 retrylab_moc(retrylab-core)
 if(WIN32) # <windows.h> defines words that their neighbours in a group use.
     set_source_files_properties(platform/codepage.cpp platform/console.cpp platform/death.cpp platform/pipes.cpp
-        PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
+        labfile/scratchfolder.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 endif()
 target_compile_options(retrylab-core PRIVATE -ffunction-sections -fdata-sections)
 target_include_directories(retrylab-core PUBLIC ${CMAKE_CURRENT_SOURCE_DIR})

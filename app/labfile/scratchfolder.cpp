@@ -3,6 +3,7 @@
 #include <QDateTime>
 #include <QDir>
 #include <QFile>
+#include <QFileInfo>
 #include <QSet>
 
 #include <chrono>
@@ -15,6 +16,8 @@
 #include <fcntl.h>
 #include <sys/file.h>
 #include <unistd.h>
+#else
+#include <windows.h>
 #endif
 
 namespace retrylab {
@@ -53,39 +56,77 @@ int lockFolder(const QString &path)
     return folder;
 }
 
+void unlockFolder(int lock)
+{
+    close(lock);
+}
+
+bool belongsToUser(const QFileInfo &folder)
+{
+    return folder.ownerId() == geteuid();
+}
+#else
+/// Returns -1 if another process holds the lock. A named mutex exists until its last handle is closed.
+int lockFolder(const QString &path)
+{
+    const QString name = QStringLiteral("Global\\") + QFileInfo(path).fileName();
+    const HANDLE mutex = CreateMutexW(nullptr, FALSE, reinterpret_cast<LPCWSTR>(name.utf16()));
+    if (mutex && GetLastError() == ERROR_ALREADY_EXISTS) {
+        CloseHandle(mutex);
+        return -1;
+    }
+    return mutex ? HandleToLong(mutex) : -1; // Kernel handles have 32 significant bits.
+}
+
+void unlockFolder(int lock)
+{
+    CloseHandle(LongToHandle(lock));
+}
+
+/// Each user has a private temporary folder, but a junction may lead out of it.
+bool belongsToUser(const QFileInfo &folder)
+{
+    return !folder.isJunction();
+}
+#endif
+
 /// Those that nobody holds any more. A new one may not be locked yet.
 void removeWhatWasLeft()
 {
     const QDateTime lately = QDateTime::currentDateTime().addSecs(-60);
     const QDir all(QDir::tempPath(), QStringLiteral("retrylab-work-*"), QDir::NoSort, QDir::Dirs | QDir::NoSymLinks);
     for (const QFileInfo &info : all.entryInfoList()) {
-        if (info.ownerId() != geteuid() || info.lastModified() > lately)
+        if (!belongsToUser(info) || info.lastModified() > lately)
             continue;
         if (const int folder = lockFolder(info.filePath()); folder >= 0) {
             QDir(info.filePath()).removeRecursively();
-            close(folder);
+            unlockFolder(folder);
         }
     }
 }
-#endif
+
+/// Leaves the mutex locked so that no new folder is created. The wait is limited, as removing a large folder takes long.
+void removeAllBeforeExit()
+{
+    if (folders().mutex.try_lock_for(std::chrono::seconds(1))) {
+        for (const QString &path : std::as_const(folders().paths))
+            removeWhole(path);
+    }
+}
 
 } // namespace
 
 ScratchFolder::ScratchFolder(const QString &nameTemplate)
 {
     const std::lock_guard lock(folders().mutex);
-#ifdef Q_OS_UNIX
     static std::once_flag once;
     std::call_once(once, removeWhatWasLeft);
-#endif
     m_folder = std::make_unique<QTemporaryDir>(
         nameTemplate.isEmpty() ? QDir(QDir::tempPath()).filePath(QStringLiteral("retrylab-work-XXXXXX")) : nameTemplate);
     if (!isValid())
         return;
     folders().paths.insert(path());
-#ifdef Q_OS_UNIX
     m_lock = lockFolder(path());
-#endif
 }
 
 ScratchFolder::~ScratchFolder()
@@ -95,10 +136,8 @@ ScratchFolder::~ScratchFolder()
     m_folder->setAutoRemove(false);
     if (isValid())
         removeWhole(path());
-#ifdef Q_OS_UNIX
     if (m_lock >= 0)
-        close(m_lock);
-#endif
+        unlockFolder(m_lock);
 }
 
 #ifdef Q_OS_UNIX
@@ -116,11 +155,7 @@ void removeThenDie(sigset_t signals)
         dup2(nowhere, STDOUT_FILENO);
         dup2(nowhere, STDERR_FILENO);
     }
-    // Held until the end, so that no new folder is made. Not waited for for ever: a large one may be on its way out.
-    if (folders().mutex.try_lock_for(std::chrono::seconds(1))) {
-        for (const QString &path : std::as_const(folders().paths))
-            removeWhole(path);
-    }
+    removeAllBeforeExit();
     signal(number, SIG_DFL);
     pthread_sigmask(SIG_UNBLOCK, &signals, nullptr);
     kill(getpid(), number);
@@ -150,7 +185,15 @@ void ScratchFolder::goWithSignals()
 
 #else
 
-void ScratchFolder::goWithSignals() {}
+void ScratchFolder::goWithSignals()
+{
+    // Runs in its own thread. Windows cannot delete files that are still open; a later start removes those.
+    const auto cleanUp = [](DWORD) -> BOOL {
+        removeAllBeforeExit();
+        return FALSE; // The default handler ends the process.
+    };
+    SetConsoleCtrlHandler(cleanUp, TRUE);
+}
 
 #endif
 

@@ -24,12 +24,12 @@ public:
 
     /// From here on SIGINT, SIGTERM and SIGHUP remove the folders that are there before they end the program. For a
     /// program whose main thread may be busy: it needs no event loop. Call it before any thread is
-    /// made. Does nothing where there are no such signals.
+    /// made. On Windows, it handles Ctrl+C, Ctrl+Break and closing the console.
     static void goWithSignals();
 
 private:
     std::unique_ptr<QTemporaryDir> m_folder;
-    int m_lock = -1; ///< An open folder with a lock on it, which ends with the process, however that ends.
+    int m_lock = -1; ///< Marks the folder as in use. The system releases it however the process ends.
 };
 
 } // namespace retrylab

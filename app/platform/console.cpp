@@ -28,6 +28,12 @@ void useUtf8Console()
         }
     }
     std::atexit([] { SetConsoleOutputCP(before); });
+    // Ctrl+C skips atexit(). Returning FALSE lets the default handler end the process.
+    const auto restore = [](DWORD) -> BOOL {
+        SetConsoleOutputCP(before);
+        return FALSE;
+    };
+    SetConsoleCtrlHandler(restore, TRUE);
 }
 
 #else

@@ -22,6 +22,11 @@ start_screen "$folder"
 start_windows
 try_experiment
 try_exit_codes
+temporary=$(wine winepath -u "$(wine cmd /c 'echo %TMP%' | tr -d '\r')")
+mkdir "$temporary/retrylab-work-old"
+touch -d '1 hour ago' "$temporary/retrylab-work-old"
+ends_with 0 run kill-points
+[ ! -e "$temporary/retrylab-work-old" ] || fail "an abandoned work folder was not removed"
 script -qc "wine '$unpacked/retrylab.exe' run kill-points --lang ko" /dev/null </dev/null | grep 중복 || fail "Korean in a console"
 start figure check effect-first -o "Z:$stage_path/figure.png" || fail "a figure"
 start window --picture "Z:$stage_path/window.png" || fail "the window"
