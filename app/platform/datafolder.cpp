@@ -16,7 +16,9 @@ QString carriedFolder()
     static const QString carried = [] {
         const QDir programs(QCoreApplication::applicationDirPath());
         const QString folder = programs.filePath(QStringLiteral("data"));
-        return programs.exists(QStringLiteral("portable.txt")) && QDir().mkpath(folder) &&
+        // Explorer hides extensions, so a text file named "portable.txt" there is really portable.txt.txt.
+        const bool isPortable = programs.exists(QStringLiteral("portable.txt")) || programs.exists(QStringLiteral("portable.txt.txt"));
+        return isPortable && QDir().mkpath(folder) &&
                        QTemporaryFile(folder + QStringLiteral("/XXXXXX"))
                            .open() // What Windows says of rights holds for files alone.
                    ? folder

@@ -70,15 +70,22 @@ private Q_SLOTS:
         QVERIFY2(run(program, {"window", "--version"}), qPrintable(m_output));
     }
 
+    void carriesItsFilesAlong_data()
+    {
+        QTest::addColumn<QString>("marker");
+        QTest::newRow("plain") << "portable.txt";
+        QTest::newRow("hidden extension") << "portable.txt.txt";
+    }
     /// As on a stick, with portable.txt beside the programs. Where they may not write, their files are where they always are.
     void carriesItsFilesAlong()
     {
+        QFETCH(QString, marker);
         const QTemporaryDir home;
         for (const char *name : {"HOME", "XDG_CONFIG_HOME", "XDG_DATA_HOME"})
             qputenv(name, QFile::encodeName(home.path()));
         const QDir programs(installed("bin"));
         const QStringList window{"window", "--picture", home.filePath("window.png")};
-        QFile mark(programs.filePath("portable.txt")), inTheWay(programs.filePath("data"));
+        QFile mark(programs.filePath(marker)), inTheWay(programs.filePath("data"));
         QVERIFY(mark.open(QIODevice::WriteOnly));
         QVERIFY2(run(installed("bin/retrylab"), window), qPrintable(m_output));
         QVERIFY(programs.exists("data/retrylab/retrylab.ini"));
