@@ -12,7 +12,6 @@ add_executable(retrylab-window main.cpp)
 target_link_libraries(retrylab-window PRIVATE retrylab-ui retrylab-translations ${CMAKE_DL_LIBS})
 if(WIN32) # It opens no console beside it.
     set_target_properties(retrylab-window PROPERTIES WIN32_EXECUTABLE ON)
-    target_sources(retrylab-window PRIVATE ${PROJECT_SOURCE_DIR}/resources/packages/windows/retrylab.rc)
 endif()
 target_compile_definitions(retrylab-window PRIVATE RETRYLAB_ID="${RETRYLAB_ID}")
 set(desktop ${PROJECT_SOURCE_DIR}/resources/desktop)

@@ -1,10 +1,10 @@
 #include "designcode/markedcode.h"
 
+#include "widgets/codefont.h"
 #include "widgets/theme.h"
 
 #include <QAbstractTextDocumentLayout>
 #include <QEvent>
-#include <QFontDatabase>
 #include <QPainter>
 #include <QScrollBar>
 #include <QTextBlock>
@@ -24,9 +24,7 @@ MarkedCode::MarkedCode(QWidget *parent) : QTextEdit(parent)
     setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::TextSelectableByKeyboard);
     setTabChangesFocus(true);
     setUndoRedoEnabled(false);
-    QFont fixed; // Of the size that everything has.
-    fixed.setFamilies({QFontDatabase::systemFont(QFontDatabase::FixedFont).family()});
-    setFont(fixed);
+    setFont(codeFont());
     fit();
 }
 

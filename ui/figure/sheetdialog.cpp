@@ -1,8 +1,9 @@
 #include "figure/sheetdialog.h"
 
+#include "widgets/codefont.h"
+
 #include <QClipboard>
 #include <QComboBox>
-#include <QFontDatabase>
 #include <QFormLayout>
 #include <QGuiApplication>
 #include <QPlainTextEdit>
@@ -27,7 +28,7 @@ SheetDialog::SheetDialog(const QList<std::pair<QString, Sheet>> &sheets, QWidget
     m_preview->setObjectName(QStringLiteral("preview"));
     m_preview->setReadOnly(true);
     m_preview->setLineWrapMode(QPlainTextEdit::NoWrap);
-    m_preview->setFont(QFontDatabase::systemFont(QFontDatabase::FixedFont));
+    m_preview->setFont(codeFont());
     m_preview->setAccessibleName(tr("Preview"));
     m_which->setObjectName(QStringLiteral("table"));
     m_format->setObjectName(QStringLiteral("format"));

@@ -29,6 +29,7 @@ for plugin in platforms/qwindows platforms/qoffscreen sqldrivers/qsqlite styles/
 done
 find "$tree" -name '*.exe' -o -name '*.dll' | xargs -d '\n' x86_64-w64-mingw32-strip --strip-unneeded
 printf '[Paths]\nPrefix = .\nPlugins = plugins\nTranslations = translations\n' >"$tree/qt.conf"
+printf '[Platforms]\nWindowsArguments = darkmode=2\n' >>"$tree/qt.conf" # Qt follows dark mode by default only since 6.5.
 cp /usr/share/qt6/translations/qtbase_ko.qm "$tree/translations/"
 sed 's/$/\r/' resources/packages/windows/README.txt >"$tree/README.txt" # As Notepad has always wanted it.
 . resources/packages/licences.sh

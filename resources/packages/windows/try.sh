@@ -17,6 +17,11 @@ unpacked=$folder/책\ 상/retrylab
 start() { wine "$unpacked/retrylab.exe" "$@"; }
 workers() { grep -lsz "^WINEPREFIX=$WINEPREFIX$" /proc/[0-9]*/environ | sed 's/environ$/cmdline/' | xargs grep -ls 'retrylab-worke[r]' || true; }
 
+for program in $targets; do
+    x86_64-w64-mingw32-strings -e l "$unpacked/$program.exe" | grep -q ProductVersion || fail "$program.exe has no version resource"
+    grep -q asInvoker "$unpacked/$program.exe" || fail "$program.exe has no manifest"
+done
+
 say "trying it with Wine"
 start_screen "$folder"
 start_windows
