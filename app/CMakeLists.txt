@@ -22,7 +22,8 @@ add_subdirectory(webpage)
 add_executable(retrylab-worker worker/main.cpp)
 set_target_properties(retrylab-worker PROPERTIES WIN32_EXECUTABLE ON) # Else Windows starts a console, too, for each.
 target_link_libraries(retrylab-worker PRIVATE retrylab-core)
-target_link_options(retrylab-worker PRIVATE -Wl,--gc-sections) # A group of files comes whole, however little of it is needed.
+# Unity builds link whole groups of files, so discard the unused code.
+target_link_options(retrylab-worker PRIVATE LINKER:$<IF:$<PLATFORM_ID:Darwin>,-dead_strip,--gc-sections>)
 
 add_executable(retrylab cli/main.cpp)
 retrylab_sources(retrylab cli)
