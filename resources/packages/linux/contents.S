@@ -1,11 +1,8 @@
-/* What the launcher unpacks: list and archive lie in the folder that the assembler is told to look in (-I). */
+/* The list of files that the launcher unpacks. It is found on the assembler's include path (-I). */
     .section .rodata
-    .global list_begin, list_end, archive_begin, archive_end
+    .global list_begin, list_end
 list_begin:
     .incbin "list"
 list_end:
     .byte 0
-archive_begin:
-    .incbin "archive.zst"
-archive_end:
     .section .note.GNU-stack, "", @progbits

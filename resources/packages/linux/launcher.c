@@ -1,5 +1,6 @@
 /* The one file for any Linux: unpacks the app once, to the user's cache, and becomes it. Linked statically, so that it
-   needs nothing of the system. contents.S brings the list of files and what is in them. */
+   needs nothing of the system. contents.S embeds the list of files. The archive is appended to the executable, so that a
+   truncated download can still start and report the damage. */
 #define _GNU_SOURCE
 #include <dirent.h>
 #include <errno.h>
@@ -8,16 +9,20 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/auxv.h>
 #include <sys/file.h>
+#include <sys/mman.h>
 #include <sys/stat.h>
 #include <sys/statvfs.h>
 #include <unistd.h>
 #include <zstd.h>
+#include <zstd_errors.h>
 
 #define LONGEST_PATH 4096
+#define EXIT_COULD_NOT_RUN 3 /* As in app/cli/exitcode.h. */
 #define LOADER "lib/ld-linux-x86-64.so.2"
 
-extern const char list_begin[], list_end[], archive_begin[], archive_end[];
+extern const char list_begin[], list_end[];
 
 typedef char Path[LONGEST_PATH];
 
@@ -101,14 +106,33 @@ static int write_all(int file, const char *bytes, size_t count)
     return 1;
 }
 
+/* Maps the last ARCHIVE_SIZE bytes of this executable. In a truncated file, they are not a valid archive. */
+static ZSTD_inBuffer map_archive(void)
+{
+    const char *name = (const char *)getauxval(AT_EXECFN);
+    int file = open("/proc/self/exe", O_RDONLY | O_CLOEXEC);
+    if (file < 0)
+        file = open(name, O_RDONLY | O_CLOEXEC);
+    const off_t size = file < 0 ? -1 : lseek(file, 0, SEEK_END);
+    const char *bytes = size < 0 ? MAP_FAILED : mmap(NULL, (size_t)size, PROT_READ, MAP_PRIVATE, file, 0);
+    if (bytes == MAP_FAILED) {
+        const char *reason = strerror(errno);
+        fprintf(stderr, "retrylab: cannot read %s: %s\nretrylab: 파일을 읽을 수 없습니다: %s\n", name, reason, name);
+        exit(EXIT_COULD_NOT_RUN);
+    }
+    close(file);
+    const size_t length = size < ARCHIVE_SIZE ? 0 : ARCHIVE_SIZE;
+    return (ZSTD_inBuffer){bytes + size - length, length, 0};
+}
+
 /* The contents of all files stand in the archive one behind the other. loader is where it will be found in the end. */
 static int unpack(const char *folder, const char *loader)
 {
     static char bytes[1 << 17];
     ZSTD_DCtx *unpacker = ZSTD_createDCtx();
-    ZSTD_inBuffer in = {archive_begin, (size_t)(archive_end - archive_begin), 0};
+    ZSTD_inBuffer in = map_archive();
     ZSTD_outBuffer out = {bytes, sizeof bytes, 0};
-    size_t taken = 0;
+    size_t taken = 0, status = 0;
     Path path;
     Item item;
     int good = unpacker != NULL;
@@ -120,8 +144,9 @@ static int unpack(const char *folder, const char *loader)
         for (long long left = item.size; good && left > 0;) {
             if (taken == out.pos) {
                 taken = out.pos = 0;
-                if (ZSTD_isError(ZSTD_decompressStream(unpacker, &out, &in)) || out.pos == 0) {
-                    errno = EBADMSG; /* The download is damaged. */
+                status = ZSTD_decompressStream(unpacker, &out, &in);
+                if (ZSTD_isError(status) || out.pos == 0) {
+                    errno = ZSTD_getErrorCode(status) == ZSTD_error_memory_allocation ? ENOMEM : EBADMSG;
                     good = 0;
                     break;
                 }
@@ -135,6 +160,11 @@ static int unpack(const char *folder, const char *loader)
             good = pwrite(file, loader, strlen(loader) + 1, item.interpreter) == (ssize_t)strlen(loader) + 1;
         if (file >= 0 && close(file) != 0)
             good = 0;
+    }
+    /* The checksum is verified only at the end of the frame, where the status is 0. */
+    if (good && status != 0 && ZSTD_decompressStream(unpacker, &out, &in) != 0) {
+        errno = EBADMSG;
+        good = 0;
     }
     const int why = errno;
     ZSTD_freeDCtx(unpacker);
@@ -271,6 +301,16 @@ int main(int count, char *arguments[])
                 && (!unpacks || fill(paths[i], folder)))
                 run(folder, arguments);
             why[i] = errno;
+            if (why[i] == EBADMSG) {
+                fputs("retrylab: this file is damaged or incomplete. Download it again.\n"
+                      "retrylab: 파일이 손상되었거나 일부가 빠져 있습니다. 다시 내려받으세요.\n", stderr);
+                return EXIT_COULD_NOT_RUN;
+            }
+            if (why[i] == ENOMEM) {
+                fputs("retrylab: not enough memory to start. Close other programs and try again.\n"
+                      "retrylab: 메모리가 부족해 시작할 수 없습니다. 다른 프로그램을 닫고 다시 실행하세요.\n", stderr);
+                return EXIT_COULD_NOT_RUN;
+            }
         }
     }
     fputs("retrylab: found no folder to unpack to, where programs may run and 90 MB are free. Tried:\n"
@@ -279,5 +319,5 @@ int main(int count, char *arguments[])
         if (paths[i][0])
             fprintf(stderr, "  %s: %s\n", paths[i], strerror(why[i]));
     }
-    return 3; /* As app/cli/exitcode.h has it: could not run. */
+    return EXIT_COULD_NOT_RUN;
 }

@@ -102,7 +102,8 @@ version=$(cat "$stage/list" "$stage/archive.zst" | sha256sum | cut -c 1-16)
 app_version=$("$build/bin/retrylab" --version | sed 's/retrylab \([^,]*\),.*/\1/')
 package=$out/retrylab-$app_version-linux-x86_64
 gcc -static -Os -s -Wall -Wextra -Werror -DVERSION="\"$version\"" -DLONGEST_INTERPRETER=$longest -I "$stage" -Wa,-I,"$stage" -Wl,--gc-sections \
-    -o "$package" resources/packages/linux/launcher.c resources/packages/linux/contents.S -lzstd
+    -DARCHIVE_SIZE="$(stat -c %s "$stage/archive.zst")" -o "$package" resources/packages/linux/launcher.c resources/packages/linux/contents.S -lzstd
+cat "$stage/archive.zst" >>"$package"
 
 . resources/packages/linux/try.sh
 (cd "$out" && sha256sum "$(basename "$package")") >"$package.sha256"

@@ -29,6 +29,18 @@ start() {
 }
 
 say "trying it in an empty root"
+reports_damage() { # DESCRIPTION
+    ends_with 3 --version
+    start --version 2>&1 | grep -q 'Download it again' || fail "$1 was not reported as damaged"
+    cp "$package" "$root/retrylab"
+}
+size=$(stat -c %s "$package")
+for offset in $((size / 2)) $((size - 4)); do
+    truncate -s "$offset" "$root/retrylab"
+    reports_damage "a file truncated to $offset bytes"
+    printf XXXX | dd of="$root/retrylab" bs=1 seek="$offset" conv=notrunc status=none
+    reports_damage "a file changed at byte $offset"
+done
 try_experiment
 try_exit_codes
 [ "$(ls "$unpacked")" = "$version" ] || fail "it did not unpack to the user's cache, and only there"
