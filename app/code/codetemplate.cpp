@@ -4,6 +4,8 @@
 
 #include <QRegularExpression>
 
+#include <algorithm>
+
 namespace retrylab {
 
 CodeTemplate::CodeTemplate(const Design &design, CodeLanguage language)
@@ -50,6 +52,7 @@ CodeTemplate::CodeTemplate(const Design &design, CodeLanguage language)
     set("fields", fields);
     set("now", this->needs("clock") ? QStringLiteral(", now") : QString());
     set("lease", QString::number(design.leaseSeconds));
+    set("maxage", QString::number(std::max<qint64>(design.maxAgeSeconds, 1))); // A request that was just sent is never too old.
     set("known", CodeText::tr("What to answer if the request was handled before."));
     set("serve", CodeText::tr("Whatever went wrong: what was not committed is undone."));
     set("goeson", CodeText::tr("Sends the reply (for a queue, the ack). The server then runs its remaining steps."));

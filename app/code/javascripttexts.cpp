@@ -5,29 +5,32 @@ namespace retrylab {
 namespace {
 
 constexpr const char *kJavaScriptHelpers = R"code(
+[clock]
+[age]const MAX_AGE_SECONDS = @maxage@;
+[lease]const LEASE_SECONDS = @lease@;
 [lookup]
 [lookup]// @known@
 [lookup][!lease]function known(old, payload) {
 [lookup][lease]function known(old, payload, now) {
 [lookup]  if (!old) return null;
 [lookup][!json][!any]  if (old.payload !== payload) return ["PAYLOAD_CONFLICT", null];
-[lookup][json]  if (!same(old.payload, payload)) return ["PAYLOAD_CONFLICT", null];
+[lookup][json]  if (!sameJson(old.payload, payload)) return ["PAYLOAD_CONFLICT", null];
 [reserve][!lease][!goeson]  if (old.result === null) return ["IN_PROGRESS", null];
 [reserve][!lease][goeson]  if (old.result === null) return null;
 [lease]  if (old.result === null) {
-[lease]    const left = old.stored_at + @lease@ - now;
+[lease]    const left = old.stored_at + LEASE_SECONDS - now;
 [lease]    return left > 0 ? ["IN_PROGRESS", left] : null;
 [lease]  }
 [lookup]  return ["REPLAY", old.result];
 [lookup]}
 [version]
 [version]// @version@
-[version]function seen(last, rid, payload, follows) {
+[version]function checkVersion(last, rid, payload, follows) {
 [version]  if (!last || last.rid === rid) return known(last, payload);
 [version]  return last.rid === follows ? null : ["EXPIRED", null];
 [version]}
 [lookup][json]
-[lookup][json]function same(one, other) {
+[lookup][json]function sameJson(one, other) {
 [lookup][json]  try {
 [lookup][json]    return one === other || isDeepStrictEqual(JSON.parse(one), JSON.parse(other));
 [lookup][json]  } catch {
@@ -36,9 +39,9 @@ constexpr const char *kJavaScriptHelpers = R"code(
 [lookup][json]}
 [lease]
 [lease]// @reserve@
-[lease]const RESERVE = `INSERT INTO requests VALUES(?, ?, ?, NULL, ?)
+[lease]const RESERVE = `INSERT INTO requests(scope, rid, payload, stored_at) VALUES(?, ?, ?, ?)
 [lease]ON CONFLICT(scope, rid) DO UPDATE SET stored_at=excluded.stored_at
-[lease]WHERE result IS NULL AND stored_at<=excluded.stored_at-@lease@`;
+[lease]WHERE result IS NULL AND stored_at<=excluded.stored_at-${LEASE_SECONDS}`;
 
 // @serve@
 function serve(db, ...request) {
@@ -98,29 +101,29 @@ function counts() {
 }
 
 [outside]// @outside@
-[outside]function ask(sql, ...values) {
+[outside]function callService(sql, ...values) {
 [outside]  const outside = connect("outside.sqlite");
 [outside]  outside.prepare(sql).run(...values);
 [outside]  outside.close();
 [outside]}
 [outside]
-[mail]function sendMail(recipient, text) {
-[mail]  ask("INSERT INTO mails VALUES(?, ?)", recipient, text);
+[mail]function sendEmail(recipient, text) {
+[mail]  callService("INSERT INTO mails(recipient, text) VALUES(?, ?)", recipient, text);
 [mail]}
 [mail]
 [charge]function charge(text, key = null) {
-[charge]  ask("INSERT OR IGNORE INTO charges VALUES(?, ?)", key, text);
+[charge]  callService("INSERT OR IGNORE INTO charges(key, text) VALUES(?, ?)", key, text);
 [charge]}
 [charge]
 [cache]function cacheGet(key) {
 [cache]  const outside = connect("outside.sqlite");
-[cache]  const kept = outside.prepare("SELECT result FROM numbers WHERE key=?").get(key);
+[cache]  const cached = outside.prepare("SELECT result FROM cache WHERE key=?").get(key);
 [cache]  outside.close();
-[cache]  return kept?.result;
+[cache]  return cached?.result;
 [cache]}
 [cache]
 [cache]function cacheSet(key, result) {
-[cache]  ask("INSERT OR IGNORE INTO numbers VALUES(?, ?)", key, result);
+[cache]  callService("INSERT OR IGNORE INTO cache(key, result) VALUES(?, ?)", key, result);
 [cache]}
 [cache]
 [after]// @goeson@
@@ -130,8 +133,8 @@ function counts() {
 [after]}
 [after]
 // @gap@
-function gap(here) {
-  if (process.argv[4] !== here) return;
+function killPoint(name) {
+  if (process.argv[4] !== name) return;
   fs.writeSync(1, "here\n");
   fs.readSync(0, Buffer.alloc(1));
 }
@@ -140,15 +143,15 @@ function work() {
   const db = connect("lab.sqlite");
 [relay]  if (point.startsWith("relay-")) return relay(db);
   serve(db, ...REQUEST@start@);
-  gap("@last@");
+  killPoint("@last@");
 }
 
 async function experiment() {
   const db = connect("lab.sqlite");
   db.exec(TABLES);
-[mail]  ask("CREATE TABLE mails(recipient TEXT, text TEXT)");
-[charge]  ask("CREATE TABLE charges(key TEXT UNIQUE, text TEXT)");
-[cache]  ask("CREATE TABLE numbers(key TEXT UNIQUE, result INTEGER)");
+[mail]  callService("CREATE TABLE mails(recipient TEXT, text TEXT)");
+[charge]  callService("CREATE TABLE charges(key TEXT UNIQUE, text TEXT)");
+[cache]  callService("CREATE TABLE cache(key TEXT UNIQUE, result INTEGER)");
 [memory]  memory.clear(); // @memory@
   let reply = ["no reply", null];
 [relay]  if (point.startsWith("relay-")) reply = serve(db, ...REQUEST@start@); // @answered@
@@ -171,22 +174,22 @@ async function experiment() {
 [lease]    if (reply[0] === "IN_PROGRESS") now += reply[1] ?? 0; // @clock@
   }
 [relay]  while (relay(db));
-  const told = [point.padEnd(28), reply.filter(part => part !== null).join(" ").padEnd(11)];
-[mail]  told.push(`mails ${count("outside.sqlite", "mails")} `);
-[charge]  told.push(`charges ${count("outside.sqlite", "charges")} `);
-  console.log(...told, afterKill, "then", counts());
+  const columns = [point.padEnd(28), reply.filter(part => part !== null).join(" ").padEnd(11)];
+[mail]  columns.push(`mails ${count("outside.sqlite", "mails")} `);
+[charge]  columns.push(`charges ${count("outside.sqlite", "charges")} `);
+  console.log(...columns, afterKill, "then", counts());
   db.close();
 }
 
 async function main() {
   console.log("@heading@");
-  const tidy = () => fs.rmSync(folder, { recursive: true, force: true });
-  process.on("exit", tidy);
+  const cleanUp = () => fs.rmSync(folder, { recursive: true, force: true });
+  process.on("exit", cleanUp);
   process.on("SIGINT", () => process.exit(130));
   for (point of KILL_POINTS) {
     folder = fs.mkdtempSync(path.join(os.tmpdir(), "retrylab-"));
     await experiment();
-    tidy();
+    cleanUp();
   }
 }
 

@@ -5,6 +5,10 @@ namespace retrylab {
 namespace {
 
 constexpr const char *kPythonHelpers = R"code(
+[clock]
+[clock]
+[age]MAX_AGE_SECONDS = @maxage@
+[lease]LEASE_SECONDS = @lease@
 [lookup]
 [lookup]
 [lookup]# @known@
@@ -12,42 +16,43 @@ constexpr const char *kPythonHelpers = R"code(
 [lookup][lease]def known(old, payload, now):
 [lookup]    if old is None:
 [lookup]        return None
-[lookup][!json][!any]    if old[0] != payload:
-[lookup][json]    if not same(old[0], payload):
+[lookup][!json][!any]    if old["payload"] != payload:
+[lookup][json]    if not same_json(old["payload"], payload):
 [lookup][!any]        return "PAYLOAD_CONFLICT", None
-[reserve][!lease]    if old[1] is None:
+[reserve][!lease]    if old["result"] is None:
 [reserve][!lease][!goeson]        return "IN_PROGRESS", None
 [reserve][!lease][goeson]        return None
-[lease]    if old[1] is None:
-[lease]        left = old[2] + @lease@ - now
+[lease]    if old["result"] is None:
+[lease]        left = old["stored_at"] + LEASE_SECONDS - now
 [lease]        return ("IN_PROGRESS", left) if left > 0 else None
-[lookup]    return "REPLAY", old[1]
+[lookup]    return "REPLAY", old["result"]
 [version]
 [version]
 [version]# @version@
-[version]def seen(last, rid, payload, follows):
-[version]    if last is None or last[2] == rid:
+[version]def check_version(last, rid, payload, follows):
+[version]    if last is None or last["rid"] == rid:
 [version]        return known(last, payload)
-[version]    return None if last[2] == follows else ("EXPIRED", None)
+[version]    return None if last["rid"] == follows else ("EXPIRED", None)
 [lookup][json]
 [lookup][json]
-[lookup][json]def same(one, other):
-[lookup][json]    def plain(text):
+[lookup][json]def same_json(one, other):
+[lookup][json]    def canonical(text):
 [lookup][json]        return json.dumps(json.loads(text, parse_int=float), sort_keys=True)
 [lookup][json]
 [lookup][json]    try:
-[lookup][json]        return one == other or plain(one) == plain(other)
+[lookup][json]        return one == other or canonical(one) == canonical(other)
 [lookup][json]    except (ValueError, RecursionError):
 [lookup][json]        return False
 [lease]
 [lease]
 [lease]# @reserve@
-[lease]RESERVE = """INSERT INTO requests VALUES(?, ?, ?, NULL, ?)
+[lease]RESERVE = f"""INSERT INTO requests(scope, rid, payload, stored_at) VALUES(?, ?, ?, ?)
 [lease]ON CONFLICT(scope, rid) DO UPDATE SET stored_at=excluded.stored_at
-[lease]WHERE result IS NULL AND stored_at<=excluded.stored_at-@lease@"""
+[lease]WHERE result IS NULL AND stored_at<=excluded.stored_at-{LEASE_SECONDS}"""
 
 
 # db = sqlite3.connect(file, isolation_level=None)
+# db.row_factory = sqlite3.Row
 # @serve@
 def serve(db, *request):
     try:
@@ -96,7 +101,9 @@ TABLES = """
 # ---- @experiment@ ----
 
 def connect(name):
-    return sqlite3.connect(os.path.join(folder, name), isolation_level=None)
+    db = sqlite3.connect(os.path.join(folder, name), isolation_level=None)
+    db.row_factory = sqlite3.Row
+    return db
 
 
 def count(name, table):
@@ -109,25 +116,25 @@ def counts():
 
 
 [outside]# @outside@
-[mail]def send_mail(recipient, text):
+[mail]def send_email(recipient, text):
 [mail]    with closing(connect("outside.sqlite")) as outside:
-[mail]        outside.execute("INSERT INTO mails VALUES(?, ?)", (recipient, text))
+[mail]        outside.execute("INSERT INTO mails(recipient, text) VALUES(?, ?)", (recipient, text))
 [mail]
 [mail]
 [charge]def charge(text, key=None):
 [charge]    with closing(connect("outside.sqlite")) as outside:
-[charge]        outside.execute("INSERT OR IGNORE INTO charges VALUES(?, ?)", (key, text))
+[charge]        outside.execute("INSERT OR IGNORE INTO charges(key, text) VALUES(?, ?)", (key, text))
 [charge]
 [charge]
 [cache]def cache_get(key):
 [cache]    with closing(connect("outside.sqlite")) as outside:
-[cache]        kept = outside.execute("SELECT result FROM numbers WHERE key=?", (key,)).fetchone()
-[cache]    return kept and kept[0]
+[cache]        cached = outside.execute("SELECT result FROM cache WHERE key=?", (key,)).fetchone()
+[cache]    return cached and cached["result"]
 [cache]
 [cache]
 [cache]def cache_set(key, result):
 [cache]    with closing(connect("outside.sqlite")) as outside:
-[cache]        outside.execute("INSERT OR IGNORE INTO numbers VALUES(?, ?)", (key, result))
+[cache]        outside.execute("INSERT OR IGNORE INTO cache(key, result) VALUES(?, ?)", (key, result))
 [cache]
 [cache]
 [after]# @goeson@
@@ -138,8 +145,8 @@ def counts():
 [after]
 [after]
 # @gap@
-def gap(here):
-    if sys.argv[3:] == [here]:
+def kill_point(name):
+    if sys.argv[3:] == [name]:
         print("here", flush=True)
         sys.stdin.read()
 
@@ -149,7 +156,7 @@ def work():
 [relay]        if point.startswith("relay-"):
 [relay]            return relay(db)
         serve(db, *REQUEST@start@)
-    gap("@last@")
+    kill_point("@last@")
 
 
 def experiment():
@@ -158,7 +165,7 @@ def experiment():
 [outside]        with closing(connect("outside.sqlite")) as outside:
 [mail]            outside.execute("CREATE TABLE mails(recipient TEXT, text TEXT)")
 [charge]            outside.execute("CREATE TABLE charges(key TEXT UNIQUE, text TEXT)")
-[cache]            outside.execute("CREATE TABLE numbers(key TEXT UNIQUE, result INTEGER)")
+[cache]            outside.execute("CREATE TABLE cache(key TEXT UNIQUE, result INTEGER)")
 [memory]        memory.clear()  # @memory@
         reply = "no reply", None
 [relay]        if point.startswith("relay-"):  # @answered@
@@ -182,10 +189,10 @@ def experiment():
 [lease]                now += reply[1] or 0
 [relay]        while relay(db):
 [relay]            pass
-        told = [point.ljust(28), " ".join(str(part) for part in reply if part is not None).ljust(11)]
-[mail]        told.append("mails %d " % count("outside.sqlite", "mails"))
-[charge]        told.append("charges %d " % count("outside.sqlite", "charges"))
-        print(*told, after_kill, "then", counts())
+        columns = [point.ljust(28), " ".join(str(part) for part in reply if part is not None).ljust(11)]
+[mail]        columns.append("mails %d " % count("outside.sqlite", "mails"))
+[charge]        columns.append("charges %d " % count("outside.sqlite", "charges"))
+        print(*columns, after_kill, "then", counts())
 
 
 if sys.argv[1:2] == ["worker"]:

@@ -80,7 +80,7 @@ private:
     void gap(const QString &killPoint)
     {
         if (m_killPoints.contains(killPoint))
-            say(QStringLiteral("gap(\"%1\")").arg(killPoint));
+            say(either("kill_point(\"%1\")", "killPoint(\"%1\")").arg(killPoint));
     }
     /// The values are names with commas between them. On two lines if it is too long for one.
     void query(const char *into, const char *sql, const QString &values = {}, Gives gives = Gives::Nothing);
@@ -197,7 +197,7 @@ void ServerWriter::insertJob()
     if (item > 0)
         query("", "INSERT INTO jobs(payload) VALUES(?)", payload);
     else if (record >= 0 && record < m_step) // It has named the job that is to come.
-        query("", "INSERT INTO jobs VALUES(?, ?)", QStringLiteral("job, ") + payload);
+        query("", "INSERT INTO jobs(id, payload) VALUES(?, ?)", QStringLiteral("job, ") + payload);
     else
         query("job = ", "INSERT INTO jobs(payload) VALUES(?)", payload, Gives::Id);
 }
@@ -211,7 +211,7 @@ void ServerWriter::insertKeyedJob()
           goesOn ? Gives::Nothing : Gives::Changes);
     query(qPrintable(declare + QStringLiteral("own = ")), "SELECT payload, id AS result FROM jobs WHERE scope=? AND rid=?",
           QStringLiteral("scope, rid"), Gives::Row);
-    say(either("job = own[1]", "job = own.result"));
+    say(either("job = own[\"result\"]", "job = own.result"));
     if (goesOn)
         return;
     say(either("answer = None if stored else known(own, payload)", "answer = stored ? null : known(own, payload)"));
@@ -227,7 +227,7 @@ void ServerWriter::reserve()
         say(m_isPython ? QStringLiteral("reserved = db.execute(RESERVE, (%1)).rowcount").arg(values)
                        : QStringLiteral("const reserved = db.prepare(RESERVE).run(%1).changes").arg(values));
     } else {
-        query(into, "INSERT OR IGNORE INTO requests VALUES(?, ?, ?, NULL)", QStringLiteral("scope, rid, payload"),
+        query(into, "INSERT OR IGNORE INTO requests(scope, rid, payload) VALUES(?, ?, ?)", QStringLiteral("scope, rid, payload"),
               goesOn ? Gives::Nothing : Gives::Changes);
     }
     if (m_design.claimsFirst()) {
@@ -260,34 +260,32 @@ void ServerWriter::writeStep(Step step)
         say(either("old = memory.get((scope, rid))", "const old = memory.get(JSON.stringify([scope, rid]))"));
         return lookedUp();
     case Step::LookUpCache:
-        say(either("kept = cache_get(json.dumps([scope, rid]))", "const kept = cacheGet(JSON.stringify([scope, rid]))"));
+        say(either("cached = cache_get(json.dumps([scope, rid]))", "const cached = cacheGet(JSON.stringify([scope, rid]))"));
         m_mayKnow = true;
-        return say(either("answer = (\"REPLAY\", kept) if kept else None", "answer = kept ? [\"REPLAY\", kept] : null"));
+        return say(either("answer = (\"REPLAY\", cached) if cached else None", "answer = cached ? [\"REPLAY\", cached] : null"));
     case Step::KeepInCache:
         return say(either("cache_set(json.dumps([scope, rid]), job)", "cacheSet(JSON.stringify([scope, rid]), job)"));
     case Step::CheckVersion:
         query(m_isPython ? "last = " : "const last = ", "SELECT payload, id AS result, rid FROM jobs WHERE scope=?",
               QStringLiteral("scope"), Gives::Row);
         m_mayKnow = true;
-        return say(QStringLiteral("answer = seen(last, rid, payload, follows)"));
+        return say(either("answer = check_version(last, rid, payload, follows)", "answer = checkVersion(last, rid, payload, follows)"));
     case Step::Remember:
         return say(
-            either("memory[scope, rid] = payload, job", "memory.set(JSON.stringify([scope, rid]), { payload, result: job })"));
+            either("memory[scope, rid] = {\"payload\": payload, \"result\": job}", "memory.set(JSON.stringify([scope, rid]), { payload, result: job })"));
     case Step::CheckAge:
         m_mayKnow = true;
-        // Of one that has just been sent no record is gone.
-        return say(either("answer = (\"EXPIRED\", None) if now - first_sent >= %1 else None",
-                          "answer = now - firstSent >= %1 ? [\"EXPIRED\", null] : null")
-                       .arg(std::max<qint64>(m_design.maxAgeSeconds, 1)));
+        return say(either("answer = (\"EXPIRED\", None) if now - first_sent >= MAX_AGE_SECONDS else None",
+                          "answer = now - firstSent >= MAX_AGE_SECONDS ? [\"EXPIRED\", null] : null"));
     case Step::InsertJob: return insertJob();
     case Step::InsertKeyedJob: return insertKeyedJob();
     case Step::SetValue:
-        return query("job = ", "INSERT OR REPLACE INTO jobs VALUES((SELECT id FROM jobs WHERE scope=?), ?, ?, ?)",
+        return query("job = ", "INSERT OR REPLACE INTO jobs(id, payload, scope, rid) VALUES((SELECT id FROM jobs WHERE scope=?), ?, ?, ?)",
                      QStringLiteral("scope, payload, scope, rid"), Gives::Id);
     case Step::InsertRecord:
         if (m_design.itemOf(m_step) == 0)
             query("job = ", "SELECT IFNULL(MAX(id), 0) + 1 AS next FROM jobs", {}, Gives::Next);
-        return query("", "INSERT INTO requests VALUES(?, ?, ?, ?)", QStringLiteral("scope, rid, payload, job"));
+        return query("", "INSERT INTO requests(scope, rid, payload, result) VALUES(?, ?, ?, ?)", QStringLiteral("scope, rid, payload, job"));
     case Step::ReserveRecord: return reserve();
     case Step::FinishRecord:
         query(m_isPython ? "finished = " : "const finished = ",
@@ -297,7 +295,7 @@ void ServerWriter::writeStep(Step step)
         return m_design.goesOnFromRecord() ? refuseUnless("finished", "REPLAY", "job") : refuseUnless("finished", "KEY_TAKEN");
     case Step::InsertOutbox:
         return query("", "INSERT INTO outbox(recipient, text) VALUES(?, ?)", QStringLiteral("scope, payload"));
-    case Step::SendMail: return say(either("send_mail(scope, payload)", "sendMail(scope, payload)"));
+    case Step::SendMail: return say(either("send_email(scope, payload)", "sendEmail(scope, payload)"));
     case Step::Charge: return say(QStringLiteral("charge(payload)"));
     case Step::ChargeWithKey:
         return say(either("charge(payload, json.dumps([scope, rid]))", "charge(payload, JSON.stringify([scope, rid]))"));
@@ -312,9 +310,9 @@ void ServerWriter::writeStep(Step step)
         query(m_isPython ? "message = " : "const message = ", "SELECT * FROM outbox WHERE sent_at IS NULL ORDER BY id LIMIT 1",
               {}, Gives::Row);
         return open(either("if message:", "if (message) {"));
-    case Step::SendMessage: return say(either("send_mail(message[1], message[2])", "sendMail(message.recipient, message.text)"));
+    case Step::SendMessage: return say(either("send_email(message[\"recipient\"], message[\"text\"])", "sendEmail(message.recipient, message.text)"));
     case Step::MarkSent:
-        return query("", "UPDATE outbox SET sent_at=CURRENT_TIMESTAMP WHERE id=?", either("message[0]", "message.id"));
+        return query("", "UPDATE outbox SET sent_at=CURRENT_TIMESTAMP WHERE id=?", either("message[\"id\"]", "message.id"));
     }
 }
 
