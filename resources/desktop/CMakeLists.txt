@@ -32,9 +32,10 @@ add_custom_target(uninstall
 set(CPACK_GENERATOR DEB)
 set(CPACK_PACKAGE_NAME retrylab)
 set(CPACK_PACKAGE_CONTACT "The Retry Lab project")
-set(CPACK_PACKAGE_DESCRIPTION_SUMMARY "See when it is safe to retry a request")
-set(CPACK_PACKAGE_DESCRIPTION "Real worker processes handle requests on a real SQLite file, are killed at the very step
-you pick, and the clients retry. Retry Lab shows what is left, whether the retry was safe, and why.")
+set(CPACK_PACKAGE_DESCRIPTION_SUMMARY "Learn when it is safe to retry a request")
+set(CPACK_PACKAGE_DESCRIPTION "Retry Lab runs real worker processes against a SQLite database, kills them
+at a step that you choose, and lets the clients retry. It then shows what
+the tables contain, whether the retry was safe, and why.")
 set(CPACK_PACKAGING_INSTALL_PREFIX /usr)
 set(CPACK_STRIP_FILES ON)
 # Whatever the umask of who makes it.

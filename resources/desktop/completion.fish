@@ -1,4 +1,4 @@
-# fish completion for retrylab: verbs, options and designs are asked of the program itself.
+# fish completion for retrylab. Commands, options and designs are read from the program's output.
 function __retrylab_words
     set -l words (commandline -opc)
     set -l overview (retrylab --lang en --help 2>/dev/null)

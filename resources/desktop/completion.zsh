@@ -1,5 +1,5 @@
 #compdef retrylab
-# Verbs, options and designs are asked of the program itself.
+# Commands, options and designs are read from the program's output.
 local overview=$($words[1] --lang en --help 2>/dev/null)
 local -a found
 if (( CURRENT == 2 )); then

@@ -2,6 +2,6 @@
 foreach(tool dpkg-shlibdeps file)
     find_program(path_of_${tool} ${tool})
     if(NOT path_of_${tool})
-        message(FATAL_ERROR "The package cannot be made without ${tool}: sudo apt install dpkg-dev file")
+        message(FATAL_ERROR "Building the package requires ${tool}. Install it with: sudo apt install dpkg-dev file")
     endif()
 endforeach()

@@ -1,6 +1,6 @@
 /* Handles one request: ./submit FILE SCOPE RID PAYLOAD. To build it: cc submit.c -lsqlite3 -o submit
-   Prints NEW n, REPLAY n or PAYLOAD_CONFLICT. To attack it: retrylab attack --program ./submit
-   It is right. With -DEACH_ALONE each statement commits by itself, and it is not. */
+   Prints NEW n, REPLAY n or PAYLOAD_CONFLICT. To test it: retrylab attack --program ./submit
+   This program is safe to retry. With -DEACH_ALONE it uses autocommit, and a retry can duplicate the job. */
 #include <sqlite3.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -8,9 +8,9 @@
 
 static sqlite3 *db;
 
-static void must(int isWell)
+static void check(int ok)
 {
-    if (isWell)
+    if (ok)
         return;
     fprintf(stderr, "%s\n", sqlite3_errmsg(db));
     exit(1);
@@ -22,27 +22,27 @@ static void run(const char *sql)
     if (!strncmp(sql, "BEGIN", 5) || !strcmp(sql, "COMMIT"))
         return;
 #endif
-    must(sqlite3_exec(db, sql, NULL, NULL, NULL) == SQLITE_OK);
+    check(sqlite3_exec(db, sql, NULL, NULL, NULL) == SQLITE_OK);
 }
 
-static sqlite3_stmt *with(const char *sql, char **texts, int count)
+static sqlite3_stmt *prepare(const char *sql, char **values, int count)
 {
     sqlite3_stmt *statement;
-    must(sqlite3_prepare_v2(db, sql, -1, &statement, NULL) == SQLITE_OK);
+    check(sqlite3_prepare_v2(db, sql, -1, &statement, NULL) == SQLITE_OK);
     for (int i = 0; i < count; ++i)
-        sqlite3_bind_text(statement, i + 1, texts[i], -1, SQLITE_STATIC);
+        sqlite3_bind_text(statement, i + 1, values[i], -1, SQLITE_STATIC);
     return statement;
 }
 
-int main(int count, char **words)
+int main(int argc, char **argv)
 {
-    if (count != 5)
+    if (argc != 5)
         return 2;
-    char *payload = words[4];
-    must(sqlite3_open(words[1], &db) == SQLITE_OK);
+    char *payload = argv[4];
+    check(sqlite3_open(argv[1], &db) == SQLITE_OK);
     sqlite3_busy_timeout(db, 10000);
     run("BEGIN IMMEDIATE");
-    sqlite3_stmt *old = with("SELECT payload, result FROM requests WHERE scope=? AND rid=?", words + 2, 2);
+    sqlite3_stmt *old = prepare("SELECT payload, result FROM requests WHERE scope=? AND rid=?", argv + 2, 2);
     const int found = sqlite3_step(old);
     if (found == SQLITE_ROW) {
         if (strcmp((const char *)sqlite3_column_text(old, 0), payload))
@@ -51,14 +51,14 @@ int main(int count, char **words)
             printf("REPLAY %lld\n", sqlite3_column_int64(old, 1));
         return 0;
     }
-    must(found == SQLITE_DONE);
+    check(found == SQLITE_DONE);
     sqlite3_finalize(old);
-    sqlite3_stmt *job = with("INSERT INTO jobs(payload) VALUES(?)", &payload, 1);
-    must(sqlite3_step(job) == SQLITE_DONE);
+    sqlite3_stmt *job = prepare("INSERT INTO jobs(payload) VALUES(?)", &payload, 1);
+    check(sqlite3_step(job) == SQLITE_DONE);
     sqlite3_finalize(job);
     const sqlite3_int64 id = sqlite3_last_insert_rowid(db);
-    sqlite3_stmt *record = with("INSERT INTO requests VALUES(?, ?, ?, last_insert_rowid())", words + 2, 3);
-    must(sqlite3_step(record) == SQLITE_DONE);
+    sqlite3_stmt *record = prepare("INSERT INTO requests VALUES(?, ?, ?, last_insert_rowid())", argv + 2, 3);
+    check(sqlite3_step(record) == SQLITE_DONE);
     sqlite3_finalize(record);
     run("COMMIT");
     printf("NEW %lld\n", id);

@@ -1,5 +1,5 @@
-// Handles one request: node submit.js FILE SCOPE RID PAYLOAD. Needs Node 22.13 or newer, which brings SQLite.
-// Prints NEW n, REPLAY n or PAYLOAD_CONFLICT. To attack it: retrylab attack --program "node submit.js"
+// Handles one request: node submit.js FILE SCOPE RID PAYLOAD. Requires Node 22.13 or later, which includes SQLite.
+// Prints NEW n, REPLAY n or PAYLOAD_CONFLICT. To test it: retrylab attack --program "node submit.js"
 'use strict';
 const { DatabaseSync } = require('node:sqlite');
 
@@ -7,7 +7,7 @@ function submit(path, scope, rid, payload) {
     const db = new DatabaseSync(path);
     try {
         db.exec('PRAGMA busy_timeout=10000');
-        db.exec('BEGIN IMMEDIATE'); // Whoever comes at the same time waits here.
+        db.exec('BEGIN IMMEDIATE'); // Take the write lock. Concurrent requests wait here.
         const old = db.prepare('SELECT payload, result FROM requests WHERE scope=? AND rid=?').get(scope, rid);
         if (old) {
             db.exec('COMMIT');
@@ -15,7 +15,7 @@ function submit(path, scope, rid, payload) {
         }
         const job = db.prepare('INSERT INTO jobs(payload) VALUES(?)').run(payload).lastInsertRowid;
         db.prepare('INSERT INTO requests VALUES(?, ?, ?, ?)').run(scope, rid, payload, job);
-        db.exec('COMMIT'); // Job and record together, or neither.
+        db.exec('COMMIT'); // Commit the job and its record atomically.
         return `NEW ${job}`;
     } finally {
         db.close(); // An open transaction is rolled back.

@@ -1,7 +1,7 @@
 #!/bin/sh
-# Handles one request: sh submit.sh FILE SCOPE RID PAYLOAD. Needs the program sqlite3.
-# Prints NEW n, REPLAY n or PAYLOAD_CONFLICT. To attack it: retrylab attack --program "sh submit.sh"
-# It is right. With EACH_ALONE set, each statement commits by itself, and it is not.
+# Handles one request: sh submit.sh FILE SCOPE RID PAYLOAD. Requires the sqlite3 shell.
+# Prints NEW n, REPLAY n or PAYLOAD_CONFLICT. To test it: retrylab attack --program "sh submit.sh"
+# This script is safe to retry. With EACH_ALONE set it uses autocommit, and a retry can duplicate the job.
 quoted() { printf "'%s'" "$(printf %s "$1" | sed "s/'/''/g")"; }
 key="scope=$(quoted "$2") AND rid=$(quoted "$3")"
 begin='BEGIN IMMEDIATE;'
