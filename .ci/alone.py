@@ -23,5 +23,5 @@ with ThreadPoolExecutor(os.cpu_count()) as pool:
     for ended in pool.map(compile_alone, entries):
         sys.stderr.write(ended.stderr)
         bad += ended.returncode != 0
-print(f"{len(entries)} files compiled by themselves, {bad} could not be")
+print(f"{len(entries)} files compiled individually, {bad} failed")
 sys.exit(bad > 0)

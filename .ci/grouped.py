@@ -41,5 +41,5 @@ with ThreadPoolExecutor(os.cpu_count()) as pool:
         if ended.returncode != 0:
             sys.stderr.write(ended.stdout + ended.stderr)
             bad += 1
-print(f"{len(wanted)} files linted in {len(groups)} groups, {bad} with faults")
+print(f"{len(wanted)} files linted in {len(groups)} groups, {bad} failed")
 sys.exit(bad > 0)

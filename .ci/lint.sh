@@ -6,15 +6,15 @@ cd "$(dirname "$0")/.."
 
 preset=dev
 targets=mocs # What the sources include and is made.
-more_packages='git: finding the new files
-clang-format: the linter for the looks
-clang-tidy: the linter for faults
-python3: compiling each file by itself'
+more_packages='git: lists new files
+clang-format: checks formatting
+clang-tidy: static analysis
+python3: runs the lint scripts'
 . app/setup.sh
 
 first_release=95fec7b
 if ! git cat-file -e "$first_release^{commit}" 2>/dev/null; then
-    say "to know what is new takes the whole history: git fetch --unshallow"
+    say "the full Git history is required to find new files. Run: git fetch --unshallow"
     exit 1
 fi
 new=$(git diff --name-only --diff-filter=A -M50% "$first_release" -- '*.cpp' '*.h')
@@ -22,7 +22,7 @@ sources=$(printf '%s\n' $new | grep '\.cpp$' || true)
 # shellcheck disable=SC2086
 python3 .ci/alone.py $sources # clang-tidy compiles these by themselves, too.
 [ -n "$new" ] || exit 0
-say "linting what is new: $(echo $new)"
+say "linting new files: $(echo $new)"
 # shellcheck disable=SC2086 # a list
 clang-format --dry-run -Werror $new
 [ -n "$sources" ] || exit 0

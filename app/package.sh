@@ -1,6 +1,6 @@
 #!/bin/sh
-# sh app/package.sh linux|windows|deb: makes what people start who do not compile, in build/packages, and tries it.
-# "windows --qt FOLDER" takes a Qt for Windows that is there already; otherwise the first call builds one.
+# sh app/package.sh linux|windows|deb: builds a binary package in build/packages and tests it.
+# "windows --qt FOLDER" uses an existing Qt for Windows; otherwise the first run builds Qt.
 set -eu
 cd "$(dirname "$0")/.."
 

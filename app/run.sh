@@ -22,6 +22,6 @@ fi
 if [ -n "${DISPLAY:-}${WAYLAND_DISPLAY:-}" ]; then
     exec build/release/bin/retrylab
 fi
-say "there is no display, so here is the main experiment in the terminal:"
+say "no display found; running the main experiment in the terminal"
 build/release/bin/retrylab run kill-points
-say "for the window, start this from a desktop session (DISPLAY or WAYLAND_DISPLAY set), or: xvfb-run sh app/run.sh"
+say "to open the window, run this script in a desktop session (DISPLAY or WAYLAND_DISPLAY set), or: xvfb-run sh app/run.sh"

@@ -1,18 +1,18 @@
 #!/bin/sh
-# sh tests/accessible.sh [PAGE…]: what axe-core finds against WCAG 2.2 AA in these web pages of runs; in new ones, if none is given.
-# RETRYLAB_BUILD: a folder that is built already, instead of build/release.
+# sh tests/accessible.sh [PAGE…]: checks exported web pages against WCAG 2.2 AA with axe-core. By default, it exports samples.
+# RETRYLAB_BUILD: an existing build directory to use instead of build/release.
 set -eu
 cd "$(dirname "$0")/.."
 
 if ! command -v npm >/dev/null; then
-    echo "npm is missing, which fetches axe-core" >&2
+    echo "npm is required to download axe-core. Install npm and run this script again." >&2
     exit 3
 fi
 if [ -z "${RETRYLAB_BUILD:-}" ]; then
     preset=release
     targets='retrylab retrylab-worker'
-    more_packages='nodejs: it runs the check
-chromium: the pages are checked as a browser shows them'
+    more_packages='nodejs: runs the accessibility check
+chromium: renders the pages'
     . app/setup.sh
     RETRYLAB_BUILD=$build
 fi

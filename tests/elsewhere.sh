@@ -1,6 +1,6 @@
 #!/bin/sh
-# sh tests/elsewhere.sh ROOT…: starts the file that "sh app/package.sh linux" has made in other systems, each in a folder of its own, as
-# one of their ordinary users. "debootstrap --variant=minbase bullseye ROOT" makes such a folder. Needs root and Xvfb.
+# sh tests/elsewhere.sh ROOT…: tests the package built by "sh app/package.sh linux" in each chroot directory, as
+# an unprivileged user. "debootstrap --variant=minbase bullseye ROOT" creates such a directory. Requires root and Xvfb.
 set -eu
 cd "$(dirname "$0")/.."
 if [ "$(id -u)" != 0 ] || [ $# = 0 ]; then
@@ -29,18 +29,18 @@ start_screen "$folder"
 mkdir -p build/packages/linux
 for root in "$@"; do
     name=$(. "$root/etc/os-release" && echo "$PRETTY_NAME")
-    say "trying it in $name"
+    say "testing the package in $name"
     mkdir "$root$home"
     cp build/packages/retrylab-*-linux-x86_64 "$root$home/retrylab"
     chown -R $reader "$root$home"
     began=$(now)
-    took=$(start window --first-paint | { read -r _ && echo $(($(now) - began)) && cat >/dev/null; }) || fail "the window"
+    took=$(start window --first-paint | { read -r _ && echo $(($(now) - began)) && cat >/dev/null; }) || fail "the window did not open"
     try_experiment >/dev/null
     try_exit_codes
     for language in en ko; do
-        start window --lang $language --picture "$home/$language.png" || fail "a picture of the window"
+        start window --lang $language --picture "$home/$language.png" || fail "the window did not save a screenshot"
         cp "$root$home/$language.png" "build/packages/linux/$(basename "$root")-$language.png"
     done
     rm -rf "$root$home"
-    say "passed in $name: the first window after $took ms; see build/packages/linux/$(basename "$root")-*.png"
+    say "passed in $name: the window opened in $took ms; see build/packages/linux/$(basename "$root")-*.png"
 done

@@ -1,11 +1,11 @@
 #!/bin/sh
-# sh tests/reproducible.sh linux|deb|windows [--qt FOLDER]: makes a package twice, the second time from a clone in another folder, and
-# tells whether both have the same bytes. Takes twice as long as app/package.sh, so that tests/run.sh leaves it out.
+# sh tests/reproducible.sh linux|deb|windows [--qt FOLDER]: builds a package twice, the second time from a clone in another folder, and
+# checks that the results are identical. Takes twice as long as app/package.sh, so it is not part of tests/run.sh.
 set -eu
 cd "$(dirname "$0")/.."
 
 if [ -n "$(git status --porcelain)" ]; then
-    echo "tests/reproducible.sh: commit first, as a clone has only what is committed" >&2
+    echo "tests/reproducible.sh: commit your changes first; the second build uses a clone" >&2
     exit 2
 fi
 if [ "${2:-}" = --qt ] && [ -d "${3:-}" ]; then set -- "$1" --qt "$(cd "$3" && pwd)"; fi # The clone is elsewhere.
@@ -21,4 +21,4 @@ for package in build/packages/retrylab*; do
 done
 trap - EXIT
 rm -rf "$folder"
-echo "passed: made twice, the same bytes"
+echo "passed: the two builds are byte-for-byte identical"

@@ -1,17 +1,17 @@
 #!/bin/sh
 # sh tests/run.sh [PRESET]: installs what is missing, builds, and runs every test. PRESET: release, dev, asan or tsan.
-# sh tests/run.sh windows [--qt FOLDER]: those that run on Windows, too, with Wine; --qt as for app/package.sh.
+# sh tests/run.sh windows [--qt FOLDER]: runs the portable tests under Wine; --qt as for app/package.sh.
 set -eu
 cd "$(dirname "$0")/.."
 
 preset=${1:-release}
 targets=''
-more_packages='sqlite3: the tests look at lab files with the sqlite3 shell
-python3: the bench compares with Python
-desktop-file-utils: checking the desktop file
-appstream: checking what software centres are told
-nodejs: the web page is held to what the core makes of a run
-chromium: the web page is tried as its readers have it'
+more_packages='sqlite3: inspects lab files in tests
+python3: runs generated programs and benchmark baselines
+desktop-file-utils: validates the desktop file
+appstream: validates the AppStream metadata
+nodejs: runs the JavaScript tests
+chromium: runs the browser tests'
 if [ "$preset" = windows ]; then
     . resources/packages/windows/tests.sh
 elif ! command -v npm >/dev/null; then # Other vendors' nodejs packages include npm and conflict with Debian's.

@@ -1,6 +1,6 @@
 #!/bin/sh
-# sh tests/valgrind.sh [TEST [FUNCTION…]]: a session of the real window under valgrind. Fails on a leak and on a wrong access.
-# RETRYLAB_BUILD: a folder that is built already, instead of build/dev.
+# sh tests/valgrind.sh [TEST [FUNCTION…]]: runs a window session under Valgrind. Fails on leaks and invalid memory accesses.
+# RETRYLAB_BUILD: an existing build directory to use instead of build/dev.
 set -eu
 cd "$(dirname "$0")/.."
 
@@ -11,7 +11,7 @@ program=retrylab-tests
 if [ -z "${RETRYLAB_BUILD:-}" ]; then
     preset=dev
     targets="$program retrylab-worker"
-    more_packages='valgrind: it looks for leaks'
+    more_packages='valgrind: detects memory leaks'
     . app/setup.sh
 fi
 

@@ -269,10 +269,11 @@ void ServerWriter::writeStep(Step step)
         query(m_isPython ? "last = " : "const last = ", "SELECT payload, id AS result, rid FROM jobs WHERE scope=?",
               QStringLiteral("scope"), Gives::Row);
         m_mayKnow = true;
-        return say(either("answer = check_version(last, rid, payload, follows)", "answer = checkVersion(last, rid, payload, follows)"));
-    case Step::Remember:
         return say(
-            either("memory[scope, rid] = {\"payload\": payload, \"result\": job}", "memory.set(JSON.stringify([scope, rid]), { payload, result: job })"));
+            either("answer = check_version(last, rid, payload, follows)", "answer = checkVersion(last, rid, payload, follows)"));
+    case Step::Remember:
+        return say(either("memory[scope, rid] = {\"payload\": payload, \"result\": job}",
+                          "memory.set(JSON.stringify([scope, rid]), { payload, result: job })"));
     case Step::CheckAge:
         m_mayKnow = true;
         return say(either("answer = (\"EXPIRED\", None) if now - first_sent >= MAX_AGE_SECONDS else None",
@@ -280,12 +281,14 @@ void ServerWriter::writeStep(Step step)
     case Step::InsertJob: return insertJob();
     case Step::InsertKeyedJob: return insertKeyedJob();
     case Step::SetValue:
-        return query("job = ", "INSERT OR REPLACE INTO jobs(id, payload, scope, rid) VALUES((SELECT id FROM jobs WHERE scope=?), ?, ?, ?)",
-                     QStringLiteral("scope, payload, scope, rid"), Gives::Id);
+        return query(
+            "job = ", "INSERT OR REPLACE INTO jobs(id, payload, scope, rid) VALUES((SELECT id FROM jobs WHERE scope=?), ?, ?, ?)",
+            QStringLiteral("scope, payload, scope, rid"), Gives::Id);
     case Step::InsertRecord:
         if (m_design.itemOf(m_step) == 0)
             query("job = ", "SELECT IFNULL(MAX(id), 0) + 1 AS next FROM jobs", {}, Gives::Next);
-        return query("", "INSERT INTO requests(scope, rid, payload, result) VALUES(?, ?, ?, ?)", QStringLiteral("scope, rid, payload, job"));
+        return query("", "INSERT INTO requests(scope, rid, payload, result) VALUES(?, ?, ?, ?)",
+                     QStringLiteral("scope, rid, payload, job"));
     case Step::ReserveRecord: return reserve();
     case Step::FinishRecord:
         query(m_isPython ? "finished = " : "const finished = ",
@@ -310,7 +313,8 @@ void ServerWriter::writeStep(Step step)
         query(m_isPython ? "message = " : "const message = ", "SELECT * FROM outbox WHERE sent_at IS NULL ORDER BY id LIMIT 1",
               {}, Gives::Row);
         return open(either("if message:", "if (message) {"));
-    case Step::SendMessage: return say(either("send_email(message[\"recipient\"], message[\"text\"])", "sendEmail(message.recipient, message.text)"));
+    case Step::SendMessage:
+        return say(either("send_email(message[\"recipient\"], message[\"text\"])", "sendEmail(message.recipient, message.text)"));
     case Step::MarkSent:
         return query("", "UPDATE outbox SET sent_at=CURRENT_TIMESTAMP WHERE id=?", either("message[\"id\"]", "message.id"));
     }

@@ -46,7 +46,8 @@ QStringList cautionsFor(const Needs &needs)
     if (needs.isOutside && !needs.knowsNumbers)
         cautions << AdviceText::tr("Nothing is lost, but a message can go out twice: only its receiver could prevent that.");
     if (needs.isOutside && needs.knowsNumbers)
-        cautions << AdviceText::tr("Stop retrying before the other service forgets the idempotency key. Some payment services keep keys for only 24 hours.");
+        cautions << AdviceText::tr("Stop retrying before the other service forgets the idempotency key. Some payment services "
+                                   "keep keys for only 24 hours.");
     if (needs.isOutside && needs.isLate) {
         cautions << AdviceText::tr("Also refuse requests so old that their number may be forgotten, as in “%1”.")
                         .arg(findDesign(u"refuse-old")->title());

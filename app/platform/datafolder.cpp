@@ -17,7 +17,8 @@ QString carriedFolder()
         const QDir programs(QCoreApplication::applicationDirPath());
         const QString folder = programs.filePath(QStringLiteral("data"));
         // Explorer hides extensions, so a text file named "portable.txt" there is really portable.txt.txt.
-        const bool isPortable = programs.exists(QStringLiteral("portable.txt")) || programs.exists(QStringLiteral("portable.txt.txt"));
+        const bool isPortable = programs.exists(QStringLiteral("portable.txt")) ||
+                                programs.exists(QStringLiteral("portable.txt.txt"));
         return isPortable && QDir().mkpath(folder) &&
                        QTemporaryFile(folder + QStringLiteral("/XXXXXX"))
                            .open() // What Windows says of rights holds for files alone.

@@ -85,7 +85,9 @@ Result<QByteArray> webPage(const QList<KeptRun> &runs)
         stories += "<section lang=\"" + language.toLatin1() + "\">\n";
         stories += element("h1", WebPageText::tr("When is it safe to retry?"));
         stories += "<p role=\"note\">" +
-                   element("strong", WebPageText::tr("Scripts are blocked here, so this page shows only text, including the answers. To step through the runs, download the file and open it in a browser.")) +
+                   element("strong",
+                           WebPageText::tr("Scripts are blocked here, so this page shows only text, including the answers. To "
+                                           "step through the runs, download the file and open it in a browser.")) +
                    "</p>\n";
         for (const KeptRun &run : runs)
             stories += storyOf(run);

@@ -9,12 +9,12 @@ after-commit,1,1,1,1,REPLAY 1
 effect-only,1,0,2,1,NEW 2'
 
 try_experiment() {
-    start run kill-points --lang en || fail "the experiment"
-    start run kill-points --lang ko | grep '재시도 뒤' || fail "Korean in the terminal"
+    start run kill-points --lang en || fail "run kill-points exited with an error"
+    start run kill-points --lang ko | grep '재시도 뒤' || fail "the expected Korean output is missing"
     for journal in DELETE WAL; do
         for synchronous in OFF NORMAL FULL EXTRA; do
             outcomes=$(start run kill-points --journal $journal --synchronous $synchronous --format csv | tr -d '\r' | sed 1d | cut -d , -f 1,3,4,6,7,10)
-            [ "$outcomes" = "$expected_outcomes" ] || fail "the experiment with journal $journal, synchronous $synchronous:
+            [ "$outcomes" = "$expected_outcomes" ] || fail "unexpected results with journal $journal, synchronous $synchronous:
 $outcomes"
         done
     done

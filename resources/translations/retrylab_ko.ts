@@ -170,12 +170,16 @@
         <translation>기다리지 않고 시계를 앞으로 돌린다.</translation>
     </message>
     <message>
-        <source>It has its answer, and the server goes on.</source>
-        <translation>클라이언트는 응답을 받았고, 서버는 일을 계속합니다.</translation>
-    </message>
-    <message>
         <source>Refuses to change a value that another request has changed since the one that this one follows.</source>
         <translation>이 요청이 뒤따르는 요청 이후에 다른 요청이 값을 바꿨다면, 값을 바꾸지 않고 거절합니다.</translation>
+    </message>
+    <message>
+        <source>Sends the reply (for a queue, the ack). The server then runs its remaining steps.</source>
+        <translation>응답을 보냅니다(큐에서는 ack). 서버는 이어서 남은 단계를 실행합니다.</translation>
+    </message>
+    <message>
+        <source>Loading modules this way works both in CommonJS and in an ES module.</source>
+        <translation>모듈을 이렇게 불러오면 CommonJS와 ES 모듈에서 모두 동작합니다.</translation>
     </message>
 </context>
 <context>
@@ -1866,6 +1870,10 @@ in cache</source>
         <source>Also refuse requests so old that their number may be forgotten, as in “%1”.</source>
         <translation>요청 번호를 잊었을 만큼 오래된 요청은 “%1” 설계처럼 거절해야 합니다.</translation>
     </message>
+    <message>
+        <source>Stop retrying before the other service forgets the idempotency key. Some payment services keep keys for only 24 hours.</source>
+        <translation>상대 서비스에서 멱등성 키가 만료되기 전에 재시도를 끝내세요. 키를 24시간만 보관하는 결제 서비스도 있습니다.</translation>
+    </message>
 </context>
 <context>
     <name>DesignFile</name>
@@ -2090,6 +2098,18 @@ in cache</source>
     <message>
         <source>To attack a program, Retry Lab must hold it before it changes a file. That takes a Linux that allows it.</source>
         <translation>프로그램을 공격하려면 파일이 바뀌기 직전에 프로그램을 멈춰 세워야 하는데, 이를 허용하는 Linux에서만 할 수 있습니다.</translation>
+    </message>
+    <message>
+        <source>Cannot start a worker: too many open files. Use fewer workers or raise the limit (ulimit -n).</source>
+        <translation>열린 파일이 너무 많아 worker를 시작할 수 없습니다. worker 수를 줄이거나 한도(ulimit -n)를 높이세요.</translation>
+    </message>
+    <message>
+        <source>Cannot start a worker: too many processes. Close other programs or raise the limit (ulimit -u).</source>
+        <translation>프로세스가 너무 많아 worker를 시작할 수 없습니다. 다른 프로그램을 닫거나 한도(ulimit -u)를 높이세요.</translation>
+    </message>
+    <message>
+        <source>Cannot start a worker: the system is out of memory or file handles. Close other programs. (%1)</source>
+        <translation>시스템의 메모리나 파일 핸들이 부족해 worker를 시작할 수 없습니다. 다른 프로그램을 닫으세요. (%1)</translation>
     </message>
 </context>
 <context>
@@ -5298,6 +5318,10 @@ in progress</source>
     <message>
         <source>These runs are too long for a web page, which may have %1. Keep them as a file of runs instead.</source>
         <translation>이 실행들은 웹 페이지로 만들기에 너무 깁니다(최대 %1). 대신 실행 파일로 저장하세요.</translation>
+    </message>
+    <message>
+        <source>Scripts are blocked here, so this page shows only text, including the answers. To step through the runs, download the file and open it in a browser.</source>
+        <translation>여기서는 스크립트가 차단되어 정답을 포함한 글만 표시됩니다. 실행을 한 단계씩 보려면 파일을 내려받아 브라우저에서 여세요.</translation>
     </message>
 </context>
 <context>

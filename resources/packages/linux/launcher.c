@@ -313,8 +313,8 @@ int main(int count, char *arguments[])
             }
         }
     }
-    fputs("retrylab: found no folder to unpack to, where programs may run and 90 MB are free. Tried:\n"
-          "retrylab: 압축을 풀 폴더가 없습니다. 프로그램을 실행할 수 있고 90 MB가 비어 있어야 합니다. 시도한 곳:\n", stderr);
+    fputs("retrylab: cannot unpack. Set XDG_CACHE_HOME to a folder that has 90 MB free and allows running programs. Tried:\n"
+          "retrylab: 압축을 풀 폴더가 없습니다. 프로그램을 실행할 수 있고 90 MB가 비어 있는 폴더를 XDG_CACHE_HOME에 지정하세요. 시도한 곳:\n", stderr);
     for (int i = 0; i < PLACES; ++i) {
         if (paths[i][0])
             fprintf(stderr, "  %s: %s\n", paths[i], strerror(why[i]));

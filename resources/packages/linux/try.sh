@@ -28,7 +28,7 @@ start() {
         $as_reader "$root" /retrylab "$@"
 }
 
-say "trying it in an empty root"
+say "testing the package in an empty root directory"
 reports_damage() { # DESCRIPTION
     ends_with 3 --version
     start --version 2>&1 | grep -q 'Download it again' || fail "$1 was not reported as damaged"
@@ -43,17 +43,17 @@ for offset in $((size / 2)) $((size - 4)); do
 done
 try_experiment
 try_exit_codes
-[ "$(ls "$unpacked")" = "$version" ] || fail "it did not unpack to the user's cache, and only there"
+[ "$(ls "$unpacked")" = "$version" ] || fail "the user's cache does not contain exactly this version"
 start_screen "$stage"
-platform=xcb start window --lang ko --picture /tmp/window.png || fail "the window"
-cp "$root/tmp/window.png" "$stage/window.png" || fail "the window made no picture"
+platform=xcb start window --lang ko --picture /tmp/window.png || fail "the window exited with an error"
+cp "$root/tmp/window.png" "$stage/window.png" || fail "the window did not save a screenshot"
 
 : >"$unpacked/$version/lib/libQt6Core.so.6"
 mkdir -p "$unpacked/an-older-version" "$unpacked/$version-new"
-start --version >/dev/null || fail "a damaged cache"
-start --version >/dev/null || fail "the cache after that"
-[ "$(ls "$unpacked")" = "$version" ] || fail "old versions stay"
+start --version >/dev/null || fail "cannot start with a damaged cache"
+start --version >/dev/null || fail "cannot start with the repaired cache"
+[ "$(ls "$unpacked")" = "$version" ] || fail "old versions were not removed from the cache"
 rm -rf "$root/home/책 상"
-start --version >/dev/null || fail "without a home"
+start --version >/dev/null || fail "cannot start without a home directory"
 rm -rf "$root/var/tmp" "$root/tmp"
 ends_with 3 --version # There is no place to unpack to.

@@ -2,9 +2,9 @@
 # if one was given. POSIX sh.
 
 preset=windows
-more_packages='xvfb: a screen to try the window on
-unzip: trying it
-zip: packing'
+more_packages='xvfb: virtual display for testing the window
+unzip: extracts the package for testing
+zip: creates the package'
 . resources/packages/windows/libraries.sh
 . app/setup.sh
 
@@ -37,7 +37,7 @@ lib=/usr/lib/x86_64-linux-gnu
 # shellcheck disable=SC2086 # a list
 licences_of $libraries $lib/libQt6Core.so.6 $lib/libsqlite3.so.0 $lib/libmd4c.so.0 /usr/share/qt6/translations/qtbase_ko.qm >"$tree/share/licences/SOURCES.txt"
 
-say "packing"
+say "creating the archive"
 version=$(sed -n 's/^project(RetryLab VERSION \([^ ]*\) .*/\1/p' CMakeLists.txt)
 package=$out/retrylab-$version-windows-x86_64.zip
 rm -f "$package"
@@ -46,4 +46,4 @@ find "$tree" -exec touch -d "@$SOURCE_DATE_EPOCH" {} +
 
 . resources/packages/windows/try.sh
 (cd "$out" && sha256sum "$(basename "$package")") >"$package.sha256"
-say "made and tried: $package ($(($(stat -c %s "$package") / 1000000)) MB)"
+say "built and tested: $package ($(($(stat -c %s "$package") / 1000000)) MB)"

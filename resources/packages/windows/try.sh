@@ -22,7 +22,7 @@ for program in $targets; do
     grep -q asInvoker "$unpacked/$program.exe" || fail "$program.exe has no manifest"
 done
 
-say "trying it with Wine"
+say "testing the package with Wine"
 start_screen "$folder"
 start_windows
 try_experiment
@@ -32,10 +32,10 @@ mkdir "$temporary/retrylab-work-old"
 touch -d '1 hour ago' "$temporary/retrylab-work-old"
 ends_with 0 run kill-points
 [ ! -e "$temporary/retrylab-work-old" ] || fail "an abandoned work folder was not removed"
-script -qc "wine '$unpacked/retrylab.exe' run kill-points --lang ko" /dev/null </dev/null | grep 중복 || fail "Korean in a console"
-start figure check effect-first -o "Z:$stage_path/figure.png" || fail "a figure"
-start window --picture "Z:$stage_path/window.png" || fail "the window"
-[ -s "$stage/window.png" ] || fail "the window made no picture"
+script -qc "wine '$unpacked/retrylab.exe' run kill-points --lang ko" /dev/null </dev/null | grep 중복 || fail "the expected Korean output is missing in a console"
+start figure check effect-first -o "Z:$stage_path/figure.png" || fail "the figure command exited with an error"
+start window --picture "Z:$stage_path/window.png" || fail "the window exited with an error"
+[ -s "$stage/window.png" ] || fail "the window did not save a screenshot"
 
 within_a_minute() { # COMMAND…: until it succeeds
     for _ in $(seq 600); do
@@ -50,9 +50,9 @@ is_alone() { [ -z "$(workers)" ]; }
 keeps_files_in() { # FOLDER
     wine "$unpacked/retrylab-window.exe" &
     window_process=$!
-    within_a_minute works_in "$1" || fail "the window does not work in $1"
+    within_a_minute works_in "$1" || fail "the window did not start its workers or create lab.sqlite in $1"
     kill -9 $window_process
-    within_a_minute is_alone || fail "workers outlive the window"
+    within_a_minute is_alone || fail "workers are still running after the window was killed"
     rm "$1/lab.sqlite"
 }
 user_data=$(echo "$WINEPREFIX"/drive_c/users/*/AppData/Local)/retrylab/retrylab
