@@ -329,7 +329,8 @@ private Q_SLOTS:
         }
         s_spoken.clear();
         QTest::mouseClick(run, Qt::LeftButton);
-        QTRY_COMPARE_WITH_TIMEOUT(timesSpoken("Right at the first answer"), 1, 60'000);
+        click<QPushButton>("runAnyway");
+        QTRY_COMPARE_WITH_TIMEOUT(timesSpoken(label("score")), 1, 60'000);
         for (const QuestionBox *box : page->boxes())
             QVERIFY(s_spoken.constLast().contains(box->resultText()));
     }
