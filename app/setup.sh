@@ -16,6 +16,8 @@ qt6-l10n-tools: compiling the translations
 qt6-translations-l10n: Korean texts of Qt itself
 libsqlite3-dev: the C interface of SQLite
 libmd4c-dev: Markdown in lessons
+libminizip-dev: reading zip files of hand-ins
+zlib1g-dev: reading compressed data
 fonts-noto-cjk: Korean letters
 fonts-dejavu-core: Latin letters'
 

@@ -6,4 +6,12 @@ retrylab_sources(retrylab-lessons ${CMAKE_CURRENT_SOURCE_DIR})
 retrylab_moc(retrylab-lessons)
 target_link_libraries(retrylab-lessons PUBLIC retrylab-core retrylab-durability PRIVATE ${MD4C_LIBRARY})
 target_include_directories(retrylab-lessons PRIVATE ${MD4C_INCLUDE_DIR})
+
+find_package(ZLIB REQUIRED)
+find_path(MINIZIP_INCLUDE_DIR minizip/unzip.h REQUIRED)
+find_library(MINIZIP_LIBRARY minizip REQUIRED)
+# Public, because the tests and the benchmark write zip files.
+target_link_libraries(retrylab-lessons PUBLIC ${MINIZIP_LIBRARY} ZLIB::ZLIB)
+target_include_directories(retrylab-lessons SYSTEM PUBLIC ${MINIZIP_INCLUDE_DIR})
+
 qt_add_resources(retrylab-lessons "lessons" PREFIX "/" BASE ${PROJECT_SOURCE_DIR}/resources ${RETRYLAB_RCC} FILES ${lesson_files})

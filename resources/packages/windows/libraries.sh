@@ -12,7 +12,7 @@ if [ -z "$windows_qt" ]; then
     more_packages="$more_packages
 tcl: making one file of SQLite's sources"
 fi
-export RETRYLAB_WINDOWS_LIBRARIES="$libraries_folder/md4c;$windows_qt"
+export RETRYLAB_WINDOWS_LIBRARIES="$libraries_folder/md4c;$libraries_folder/minizip;$windows_qt"
 
 # What each program needs of the compiler.
 runtime_libraries() {
@@ -24,6 +24,7 @@ runtime_libraries() {
 before_build() {
     work=$PWD/build/windows-libraries-sources
     build_once "$libraries_folder/md4c" build_md4c "Markdown for Windows"
+    build_once "$libraries_folder/minizip" build_minizip "zlib and minizip for Windows"
     [ "$windows_qt" != "$libraries_folder/qt" ] || build_once "$windows_qt" build_qt "Qt for Windows, once: half an hour on two cores"
     rm -rf "$work"
 }
@@ -59,6 +60,29 @@ build_md4c() { # FOLDER
     x86_64-w64-mingw32-ar rcsD "$1/lib/libmd4c.a" md4c.o
     cp md4c-*/src/md4c.h "$1/include/"
 }
+
+build_minizip() { # FOLDER
+    rm -rf zlib-* minizip-*
+    sources_of zlib libminizip-dev
+    # Debian 12 has a separate source package for minizip; Debian 13 builds it from zlib's.
+    minizip=$(echo minizip-*/)
+    [ -d "$minizip" ] || minizip=$(echo zlib-*/contrib/minizip)
+    mkdir -p "$1/include/minizip"
+    cp zlib-*/zlib.h zlib-*/zconf.h "$1/include/"
+    cp "$minizip/ioapi.h" "$minizip/unzip.h" "$minizip/zip.h" "$1/include/minizip/"
+    static_library "$1" z zlib-*/ adler32 crc32 deflate inffast inflate inftrees trees zutil
+    static_library "$1" minizip "$minizip" ioapi unzip zip
+}
+
+static_library() ( # FOLDER NAME SOURCE_FOLDER FILE…
+    folder=$1 name=$2
+    cd "$3"
+    shift 3
+    for file in "$@"; do
+        x86_64-w64-mingw32-gcc-posix -O2 -DNOCRYPT -I "$folder/include" -c "$file.c"
+        x86_64-w64-mingw32-ar rcsD "$folder/lib/lib$name.a" "$file.o"
+    done
+)
 
 build_qt() { # FOLDER
     if [ ! -f prepared ]; then
