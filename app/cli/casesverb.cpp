@@ -35,7 +35,7 @@ std::optional<Error> troubleOf(const Recording &recording, const Outcome &outcom
 
 void complain(const QString &line)
 {
-    QTextStream(stderr) << "retrylab: " << line << '\n';
+    QTextStream(stderr) << "retrylab: " << printableText(line) << '\n';
 }
 
 int wrong(const QString &line)

@@ -38,17 +38,26 @@ QString cellText(const QVariant &value)
     return text;
 }
 
+/// Replaces unpaired surrogates. A regular expression matches nothing in text that contains one.
+QString wellFormed(const QString &text)
+{
+    return text.isValidUtf16() ? text : QString::fromUtf8(text.toUtf8());
+}
+
 void printTable(const Sheet &sheet, QTextStream &out)
 {
     const QList<int> columns = columnsFor(sheet, Sheet::For::People);
+    QList<int> widths(sheet.columns.size());
+    for (int column : columns) {
+        widths[column] = displayWidth(sheet.columns[column].title);
+        for (const QVariantList &row : sheet.rows)
+            widths[column] = std::max(widths[column], displayWidth(cellText(row[column])));
+    }
     const auto line = [&](auto textOf) {
         QString text;
         for (int column : columns) {
-            int width = displayWidth(sheet.columns[column].title);
-            for (const QVariantList &row : sheet.rows)
-                width = std::max(width, displayWidth(cellText(row[column])));
             const QString cell = textOf(column);
-            text += cell + QString(width - displayWidth(cell) + 2, u' ');
+            text += cell + QString(widths[column] - displayWidth(cell) + 2, u' ');
         }
         while (text.endsWith(u' '))
             text.chop(1);
@@ -60,7 +69,7 @@ void printTable(const Sheet &sheet, QTextStream &out)
         line([&](int column) { return cellText(row[column]); });
     bool isFirst = sheet.rows.isEmpty();
     for (const QString &note : sheet.notes)
-        out << (std::exchange(isFirst, false) ? "" : "\n") << note << '\n';
+        out << (std::exchange(isFirst, false) ? "" : "\n") << printableText(note) << '\n';
 }
 
 void printMarkdown(const Sheet &sheet, QTextStream &out)
@@ -77,7 +86,7 @@ void printMarkdown(const Sheet &sheet, QTextStream &out)
     for (const QVariantList &row : sheet.rows)
         line([&](int column) { return cellText(row[column]); });
     for (const QString &note : sheet.notes)
-        out << '\n' << note << '\n';
+        out << '\n' << markdownText(printableText(note)) << '\n';
 }
 
 /// The sign before a verdict's word is left out: few fonts of TeX have it, and the word says the same.
@@ -184,16 +193,28 @@ QString markdownText(const QString &plain)
 {
     static const QRegularExpression markup(QStringLiteral(R"(([\\`*<\[\]|~]|&(?=#?\w+;)|(?<![^\W_])_|_(?![^\W_])))"),
                                            QRegularExpression::UseUnicodePropertiesOption);
-    return QString(plain).replace(markup, QStringLiteral("\\\\1"));
+    return wellFormed(plain).replace(markup, QStringLiteral("\\\\1"));
+}
+
+QString printableText(QString text)
+{
+    for (QChar &c : text) {
+        if (c.category() == QChar::Other_Control && c != u'\n' && c != u'\t')
+            c = QChar::ReplacementCharacter;
+    }
+    return text;
 }
 
 Sheet forSpreadsheet(Sheet sheet)
 {
+    // Depending on its locale, a spreadsheet also starts a new cell after a semicolon, tab or line break.
+    static const QRegularExpression formula(QStringLiteral(R"(^(?=\t|\s*[=+@-])|(?<=[;\t])(?=[=+@-])|(?<=[;\t\n])(?=[ "]*=))"));
     for (QVariantList &row : sheet.rows) {
         for (QVariant &cell : row) {
-            const QString text = cell.typeId() == QMetaType::QString ? cell.toString() : QString();
-            if (!text.isEmpty() && QStringView(u"=+-@\t\r").contains(text.front()))
-                cell = QString(u'\'' + text);
+            if (cell.typeId() != QMetaType::QString)
+                continue;
+            const QString text = wellFormed(cell.toString()).replace(QStringLiteral("\r\n"), QStringLiteral("\n"));
+            cell = printableText(text).replace(formula, QStringLiteral("'"));
         }
     }
     return sheet;
@@ -220,7 +241,8 @@ int displayWidth(const QString &text)
 {
     int width = 0;
     for (const char32_t c : text.toUcs4()) {
-        if (QChar::category(c) == QChar::Mark_NonSpacing)
+        const bool joinsSyllable = c >= 0x1160 && c <= 0x11ff; // The vowel or final consonant of decomposed Hangul.
+        if (joinsSyllable || QChar::category(c) == QChar::Mark_NonSpacing)
             continue;
         const bool wide = (c >= 0x1100 && c <= 0x115f) || (c >= 0x2e80 && c <= 0xa4cf) || (c >= 0xac00 && c <= 0xd7a3)
             || (c >= 0xf900 && c <= 0xfaff) || (c >= 0xfe30 && c <= 0xfe6f) || (c >= 0xff00 && c <= 0xff60)

@@ -37,7 +37,11 @@ void print(const Sheet &sheet, Format format, QTextStream &out);
 QString markdownText(const QString &plain);
 
 /// For a program that takes what begins with "=" for a formula: there an apostrophe says that it is text.
+/// Control characters are replaced as in printableText().
 Sheet forSpreadsheet(Sheet sheet);
+
+/// Replaces control characters other than line feeds and tabs, so that a terminal cannot interpret them as commands.
+QString printableText(QString text);
 
 /// How many columns of a terminal a text takes: two for each East Asian wide character.
 int displayWidth(const QString &text);
