@@ -1,45 +1,106 @@
+#include "lessons/handinfile.h"
+
 #include "files/textfile.h"
 #include "i18n/contexts.h"
 #include "lessons/handin.h"
 #include "lessons/pdfattachment.h"
 
+#include <QByteArrayMatcher>
+
+#include <algorithm>
+#include <string_view>
+
 namespace retrylab {
 
 namespace {
 
-/// Letters in front of it belong to the data's first field: QJsonObject sorts them. Nowhere else can it stand like that:
-/// in HTML and in the data itself, the quotation marks of what people typed are escaped.
-const QString kMark = QStringLiteral("\"format\":\"retrylab-hand-in\"");
+/// Keys are sorted, so only the timestamp lies between the opening brace and this field.
+constexpr char kHandInMarker[] = R"("format":"retrylab-hand-in")";
 
-/// The last one: in Markdown, what people typed comes before it.
-QByteArray dataIn(const QString &text)
+/// The data is ASCII without angle brackets, so it reads the same in every 8-bit encoding and ends before the next tag.
+/// The last marker counts: in Markdown, the learner's own text comes first and could imitate it.
+QByteArray embeddedHandIn(const QByteArray &text)
 {
-    const qsizetype mark = text.lastIndexOf(kMark);
-    const qsizetype begin = mark < 0 ? -1 : text.lastIndexOf(u'{', mark);
+    static const QByteArrayMatcher matcher{QByteArray(kHandInMarker)};
+    qsizetype marker = -1;
+    for (qsizetype at = matcher.indexIn(text); at >= 0; at = matcher.indexIn(text, at + 1))
+        marker = at;
+    const qsizetype begin = marker < 0 ? -1 : text.lastIndexOf('{', marker);
     if (begin < 0)
         return {};
-    qsizetype end = mark;
-    while (end < text.size() && text[end] != u'<' && text[end] != u'>')
-        ++end;
-    return text.mid(begin, text.lastIndexOf(u'}', end - 1) + 1 - begin).toUtf8();
+    qsizetype end = text.size();
+    for (const char bracket : {'<', '>'}) {
+        if (const qsizetype at = text.indexOf(bracket, marker); at >= 0)
+            end = std::min(end, at);
+    }
+    const qsizetype brace = text.lastIndexOf('}', end - 1);
+    return text.mid(begin, (brace > marker ? brace + 1 : end) - begin);
+}
+
+/// Looks for the marker in UTF-16 and UTF-32 of either byte order, so that unrelated binary files are never decoded.
+bool hasWideHandInMarker(const QByteArray &file)
+{
+    for (const int padding : {1, 3}) {
+        QByteArray wide;
+        for (const char c : QByteArray(kHandInMarker))
+            wide.append(padding, '\0').append(c);
+        if (std::string_view(file.constData(), std::size_t(file.size())).find(wide.mid(padding).toStdString()) !=
+            std::string_view::npos)
+            return true;
+    }
+    return false;
+}
+
+QByteArray fromQuotedPrintable(QByteArray text)
+{
+    text.replace("=\r\n", "").replace("=\n", "");
+    return QByteArray::fromPercentEncoding(text, '=');
 }
 
 } // namespace
 
+Result<QByteArray> handInData(const QByteArray &file)
+{
+    const auto refuse = [](const QString &reason) { return Error{ErrorCode::BadArgument, reason, {}}; };
+    if (file.isEmpty())
+        return refuse(LessonText::tr("The file is empty. Ask the learner to submit it again."));
+    QByteArray json;
+    const QByteArray head = file.left(4096).toLower();
+    if (file.startsWith("%PDF-")) {
+        const auto attachments = pdfJsonAttachments(file, kHandInSizeLimit);
+        if (!attachments)
+            return refuse(
+                LessonText::tr("The data attached to this PDF exceeds the limit of %1 MB.").arg(kHandInSizeLimit / 1'000'000));
+        // An edited PDF appends new versions of its objects.
+        for (auto it = attachments->crbegin(); it != attachments->crend() && json.isEmpty(); ++it)
+            json = embeddedHandIn(*it);
+    } else if (!head.startsWith('<') && !head.startsWith('#') && head.contains("mime-version:") &&
+               head.contains("quoted-printable")) {
+        json = embeddedHandIn(fromQuotedPrintable(file));
+    } else if (json = embeddedHandIn(file); !json.isEmpty() && file.contains('\0')) {
+        // An uncompressed archive, such as a tar file, can hold many hand-ins. Reading only the last would hide the others.
+        if (file.count(kHandInMarker) > 1)
+            return refuse(LessonText::tr("This archive is not a zip file. Extract it first."));
+    } else if (json.isEmpty() && hasWideHandInMarker(file)) {
+        if (const auto text = textOf(file))
+            json = embeddedHandIn(text->toUtf8());
+    }
+    if (!json.isEmpty())
+        return json;
+    for (const char *signature : {"7z\xbc\xaf", "Rar!", "\x1f\x8b", "EGGA", "ALZ\1"}) {
+        if (file.startsWith(signature))
+            return refuse(LessonText::tr("This archive is not a zip file. Extract it first."));
+    }
+    return refuse(LessonText::tr("The file has no answers in it that Retry Lab can read. If it is a hand-in, ask for the "
+                                 "original file, saved by a current Retry Lab."));
+}
+
 Result<HandIn> readHandIn(const QByteArray &file, const QString &path)
 {
-    const QByteArray content = file.startsWith("%PDF-") ? pdfAttachment(file, kHandInAttachment) : file;
-    const auto text = textOf(content);
-    const QByteArray json = dataIn(text ? *text : QString::fromLatin1(content)); // In any code page, the data reads the same.
-    if (json.isEmpty()) {
-        return Error{
-            ErrorCode::BadArgument,
-            LessonText::tr("%1 has no answers in it that a program can read: it was handed in from an older Retry Lab, or "
-                           "saved again by another program.")
-                .arg(path),
-            {}};
-    }
-    return HandIn::fromJson(json, path);
+    const auto json = handInData(file);
+    if (!json)
+        return Error{ErrorCode::BadArgument, QStringLiteral("%1: %2").arg(path, json.error().text()), {}};
+    return HandIn::fromJson(*json, path);
 }
 
 } // namespace retrylab

@@ -1,53 +1,67 @@
 #include "lessons/pdfattachment.h"
 
-#include <QRegularExpression>
-#include <QtEndian>
+#include <zlib.h>
+
+#include <algorithm>
+#include <string_view>
+#include <utility>
 
 namespace retrylab {
 
 namespace {
 
-/// What is packed can be a thousand times as long, and whoever made the file may have meant harm.
-constexpr qsizetype kMostPacked = 400'000;
-constexpr qsizetype kLongestEntry = 1'000; ///< From a file's name to the end of what is said of it.
-
-/// What stands between "N 0 obj" and "endobj". A PDF that was changed has later versions behind the earlier ones.
-QByteArray objectOf(const QByteArray &pdf, const QByteArray &number)
+/// The first `limit` bytes of a zlib stream, or as many as can be decoded. qUncompress() has no such limit.
+QByteArray inflatePdfStream(std::string_view compressed, qsizetype limit)
 {
-    const QByteArray head = '\n' + number + " 0 obj";
-    const qsizetype at = pdf.lastIndexOf(head);
-    return at < 0 ? QByteArray() : pdf.mid(at + head.size(), pdf.indexOf("endobj", at) - at - head.size());
+    z_stream stream{};
+    if (inflateInit(&stream) != Z_OK)
+        return {};
+    stream.next_in = reinterpret_cast<Bytef *>(const_cast<char *>(compressed.data()));
+    stream.avail_in = uInt(compressed.size());
+    QByteArray bytes;
+    int status = Z_OK;
+    while (status == Z_OK && bytes.size() < limit) {
+        const qsizetype done = bytes.size();
+        bytes.resize(std::min(limit, 2 * done + 64));
+        stream.next_out = reinterpret_cast<Bytef *>(bytes.data() + done);
+        stream.avail_out = uInt(bytes.size() - done);
+        status = inflate(&stream, Z_NO_FLUSH);
+        bytes.chop(stream.avail_out);
+    }
+    inflateEnd(&stream);
+    return bytes;
 }
 
-QByteArray contentOf(const QByteArray &object)
+/// Removes and returns the bytes before the next line that ends in "stream" or "endstream".
+std::string_view takePdfSegment(std::string_view &rest)
 {
-    const qsizetype stream = object.indexOf("stream");
-    const qsizetype begin = object.indexOf('\n', stream) + 1, end = object.lastIndexOf("endstream");
-    if (stream < 0 || begin <= 0 || end < begin)
-        return {};
-    QByteArray content = object.mid(begin, end - begin);
-    if (!object.left(stream).contains("/FlateDecode"))
-        return content;
-    if (content.size() > kMostPacked)
-        return {};
-    QByteArray packed(sizeof(quint32), '\0'); // qUncompress() begins with a guess at the length.
-    qToBigEndian(quint32(content.size()) * 4, packed.data());
-    return qUncompress(packed + content);
+    constexpr std::string_view keyword = "stream";
+    for (auto at = rest.find(keyword); at != std::string_view::npos; at = rest.find(keyword, at + 1)) {
+        const std::string_view after = rest.substr(at + keyword.size());
+        if (after.starts_with('\n') || after.starts_with('\r'))
+            return std::exchange(rest, after.substr(after.starts_with("\r\n") ? 2 : 1)).substr(0, at);
+    }
+    return std::exchange(rest, {});
 }
 
 } // namespace
 
-QByteArray pdfAttachment(const QByteArray &pdf, const QByteArray &name)
+std::optional<QList<QByteArray>> pdfJsonAttachments(const QByteArray &pdf, qsizetype limit)
 {
-    static const QRegularExpression embedded(QStringLiteral(R"(/EF\s*<<\s*/U?F\s+(\d+)\s+0\s+R)"));
-    const QByteArray wanted = '(' + name + ')';
-    for (qsizetype at = pdf.lastIndexOf(wanted); at >= 0; at = at == 0 ? -1 : pdf.lastIndexOf(wanted, at - 1)) {
-        const QByteArray rest = pdf.mid(at, kLongestEntry);
-        const auto match = embedded.match(QString::fromLatin1(rest.left(rest.indexOf("endobj"))));
-        if (match.hasMatch())
-            return contentOf(objectOf(pdf, match.captured(1).toLatin1()));
+    QList<QByteArray> found;
+    for (std::string_view rest(pdf.constData(), std::size_t(pdf.size())); !rest.empty();) {
+        const std::string_view segment = takePdfSegment(rest);
+        if (segment.starts_with("{\""))
+            found << QByteArray(segment.data(), qsizetype(segment.size()));
+        else if (inflatePdfStream(segment, 2) == "{\"")
+            found << inflatePdfStream(segment, limit + 1);
+        else
+            continue;
+        limit -= found.constLast().size();
+        if (limit < 0)
+            return std::nullopt;
     }
-    return {};
+    return found;
 }
 
 } // namespace retrylab

@@ -1,10 +1,15 @@
 #pragma once
 
 #include <QByteArray>
+#include <QList>
+
+#include <optional>
 
 namespace retrylab {
 
-/// The file of that name in a PDF, as Qt attaches it; empty if there is none that can be read.
-QByteArray pdfAttachment(const QByteArray &pdf, const QByteArray &name);
+/// The streams of a PDF that begin like a JSON object, in file order; nullopt if together they exceed `limit` bytes.
+/// Attachments are found by content because PDF writers encode, reorder and compress the dictionaries that name them.
+/// An uncompressed stream may be followed by a few bytes of PDF syntax.
+std::optional<QList<QByteArray>> pdfJsonAttachments(const QByteArray &pdf, qsizetype limit);
 
 } // namespace retrylab
