@@ -47,7 +47,7 @@ QStringList searchTasks(const Lesson &lesson, WorkerPool &pool, QTextStream &out
             if (!problem.isEmpty())
                 problems << problem;
             if (!shortest.isEmpty())
-                out << CommandLineText::tr("%1: the shortest way to solve “%2”: %3").arg(lesson.id, question.id, shortest) << Qt::endl;
+                out << CommandLineText::tr("%1: the shortest way to solve “%2”: %3").arg(printableText(lesson.id), question.id, shortest) << Qt::endl;
             loop.quit();
         }, Qt::QueuedConnection);
         search.start();
@@ -83,7 +83,7 @@ int checkLessons(const LessonShelf &shelf)
         for (const QString &problem : problems)
             complain(QStringLiteral("%1: %2").arg(lesson.id, problem));
         if (problems.isEmpty())
-            out << CommandLineText::tr("%1: in order").arg(lesson.id) << Qt::endl;
+            out << printableText(CommandLineText::tr("%1: in order").arg(lesson.id)) << Qt::endl;
         else
             exit = ExitUnexpected;
     }
@@ -95,7 +95,10 @@ Sheet withShortTexts(Sheet sheet)
 {
     constexpr qsizetype kMost = 48;
     for (QVariantList &row : sheet.rows) {
-        for (QVariant &cell : row) {
+        for (qsizetype column = 0; column < row.size(); ++column) {
+            if (const QString &key = sheet.columns[column].key; key == u"learner" || key == u"file")
+                continue; // These may differ only at the end.
+            QVariant &cell = row[column];
             if (const QString text = cell.toString(); text.size() > kMost)
                 cell = text.left(kMost - 1).trimmed() + u'…';
         }
@@ -104,7 +107,8 @@ Sheet withShortTexts(Sheet sheet)
 }
 
 /// What a class handed in. Files that a teacher should look at are told on standard error, whatever is printed.
-int collectLessons(const QString &folder, const QString &what, bool hidesNames, const QList<Lesson> &lessons, Format format)
+int collectLessons(const QString &folder, const QString &what, bool hidesNames, const QList<Lesson> &lessons, Format format,
+                   bool writesBom)
 {
     const auto read = readClassroom(folder, lessons);
     if (!read) {
@@ -113,14 +117,15 @@ int collectLessons(const QString &folder, const QString &what, bool hidesNames, 
     }
     const Classroom classroom = hidesNames ? read->withoutNames() : *read;
     for (const Classroom::Note &note : classroom.notes)
-        complain(note.text.contains(note.file) ? note.text : QStringLiteral("%1: %2").arg(note.file, note.text));
+        complain(printableText(QStringLiteral("%1: %2").arg(note.file, note.text)).replace(u'\n', QChar::ReplacementCharacter));
     if (hidesNames && !read->notes.isEmpty())
         complain(CommandLineText::tr("Files to look at, named without --hide-names: %1").arg(read->notes.size()));
     QTextStream out(stdout);
     const Sheet sheet = what == u"learners" ? learnersSheet(classroom, lessons)
                       : what == u"answers"  ? answersSheet(classroom, lessons)
                                             : questionsSheet(classroom, lessons);
-    print(format == Format::Table ? withShortTexts(sheet) : sheet, format, out);
+    out.setGenerateByteOrderMark(writesBom);
+    print(format == Format::Table ? withShortTexts(sheet) : format == Format::Csv ? forSpreadsheet(sheet) : sheet, format, out);
     return classroom.learners.isEmpty() ? ExitUnexpected : ExitOk;
 }
 
@@ -131,7 +136,7 @@ int lessonsVerb(const QStringList &arguments)
     QCommandLineParser parser;
     parser.setApplicationDescription(CommandLineText::tr("Lists the lessons, checks some of your own (each is read, and run for real), or collects what a class has handed in."));
     parser.addPositionalArgument(QStringLiteral("what"), CommandLineText::tr("list, check, new or collect"), QStringLiteral("list|check|new|collect"));
-    parser.addPositionalArgument(QStringLiteral("dir"), CommandLineText::tr("A folder with a folder for each lesson, or that of one lesson; without it, the built-in ones. For collect, the folder of what was handed in."),
+    parser.addPositionalArgument(QStringLiteral("dir"), CommandLineText::tr("A lesson folder or a folder of lessons (default: the built-in lessons). For collect, a folder or zip file of hand-ins."),
                                  QStringLiteral("[DIR]"));
     parser.addOption({QStringLiteral("format"), CommandLineText::tr("How to print the list: table, json, csv or markdown."),
                       QStringLiteral("FORMAT"), QStringLiteral("table")});
@@ -139,6 +144,7 @@ int lessonsVerb(const QStringList &arguments)
                       QStringLiteral("WHAT"), QStringLiteral("questions")});
     parser.addOption({QStringLiteral("hide-names"), CommandLineText::tr("Prints numbers in the place of names.")});
     parser.addOption({QStringLiteral("lessons"), CommandLineText::tr("Where collect finds the texts of a teacher's own lessons."), QStringLiteral("DIR")});
+    parser.addOption({QStringLiteral("bom"), CommandLineText::tr("Starts the CSV output of collect with a UTF-8 byte-order mark, for Excel.")});
     const auto help = parser.addHelpOption();
     if (!parser.parse(arguments))
         return wrong(parser.errorText());
@@ -157,6 +163,9 @@ int lessonsVerb(const QStringList &arguments)
     const QString tells = parser.value(QStringLiteral("what"));
     if (tells != u"questions" && tells != u"learners" && tells != u"answers")
         return wrong(CommandLineText::tr("--what: “%1” is none of questions, learners, answers").arg(tells));
+    const bool writesBom = parser.isSet(QStringLiteral("bom"));
+    if (writesBom && (what != u"collect" || *format != Format::Csv))
+        return wrong(CommandLineText::tr("--bom requires collect with --format csv"));
     if (what == u"new") {
         const auto made = makeLesson(QDir(words[1]).absolutePath());
         if (!made)
@@ -167,7 +176,8 @@ int lessonsVerb(const QStringList &arguments)
         QList<Lesson> lessons = readLessons(builtInLessons()).lessons;
         if (parser.isSet(QStringLiteral("lessons")))
             lessons = readLessons(QDir(parser.value(QStringLiteral("lessons"))).absolutePath()).lessons + lessons;
-        return collectLessons(QDir(words[1]).absolutePath(), tells, parser.isSet(QStringLiteral("hide-names")), lessons, *format);
+        return collectLessons(QDir(words[1]).absolutePath(), tells, parser.isSet(QStringLiteral("hide-names")), lessons, *format,
+                              writesBom);
     }
     const LessonShelf shelf = readLessons(words.size() > 1 ? QDir(words[1]).absolutePath() : builtInLessons());
     for (const Error &error : shelf.errors)

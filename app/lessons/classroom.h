@@ -11,8 +11,8 @@ struct Classroom
 {
     struct Learner
     {
-        QString name; ///< That of the file, where none was typed.
-        QString file; ///< Within the folder.
+        QString name; ///< Unique in the class. Taken from the folder or file if none was typed.
+        QString file; ///< See ClassFile::path.
         HandIn handIn;
     };
     struct Note
@@ -23,17 +23,39 @@ struct Classroom
     QList<Learner> learners; ///< By name.
     QList<Note> notes;       ///< What a teacher should know of a file: changed, handed in twice, or without answers.
 
-    int files = 0; ///< That were looked at.
+    int files = 0;   ///< That were looked at.
+    int skipped = 0; ///< Files that could not be read as hand-ins. Each has a note.
 
     /// The names become numbers, and the notes lose those that tell of somebody.
     Classroom withoutNames() const;
 };
 
-/// Reads what was handed in to a folder and the folders in it: PDF, HTML and Markdown. Waits for the disk.
-Result<Classroom> readClassroom(const QString &folder, const QList<Lesson> &lessons, const std::stop_token &stop = {});
+/// Reads the hand-ins in a folder or zip file. Every file ends up as a learner or in a note. Waits for the disk.
+Result<Classroom> readClassroom(const QString &path, const QList<Lesson> &lessons, const std::stop_token &stop = {});
+
+/// The IDs of a question and its lesson, which may not be on this computer.
+struct ClassQuestion
+{
+    QString lesson;
+    QString question;
+};
+
+/// What the learners wrote for one free-text question.
+struct WrittenAnswers : ClassQuestion
+{
+    struct Text
+    {
+        QString learner;
+        QString first;
+        QString last;
+    };
+    QList<Text> texts;
+};
+/// Sorted by lesson ID and question ID.
+QList<WrittenAnswers> writtenAnswersOf(const Classroom &classroom);
 
 /// What a class has answered to one question, most of all first.
-struct ClassAnswers
+struct ClassAnswers : ClassQuestion
 {
     struct Given
     {
@@ -41,8 +63,6 @@ struct ClassAnswers
         int learners = 0;
         bool right = false;
     };
-    QString lesson; ///< By id; it may be one that is not on this machine.
-    QString question;
     QString found; ///< What the runs showed, as most had it.
     int learners = 0, right = 0;
     QList<Given> given;
@@ -54,8 +74,8 @@ struct ClassAnswers
 QList<ClassAnswers> answersOf(const Classroom &classroom, const QList<Lesson> &lessons);
 
 /// For people, in the present language. Of a lesson that is not here, what the file says.
-QString lessonTitle(const ClassAnswers &answers, const QList<Lesson> &lessons);
-QString questionText(const ClassAnswers &answers, const QList<Lesson> &lessons);
+QString lessonTitle(const ClassQuestion &answers, const QList<Lesson> &lessons);
+QString questionText(const ClassQuestion &answers, const QList<Lesson> &lessons);
 QString rightText(const ClassAnswers &answers, const QList<Lesson> &lessons);
 /// The lesson's answer to a mistake, in Markdown; empty: it has none.
 QString answerToMistake(const ClassAnswers &answers, const QString &answer, const QList<Lesson> &lessons);

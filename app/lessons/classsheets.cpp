@@ -2,6 +2,9 @@
 
 #include "i18n/contexts.h"
 #include "i18n/language.h"
+#include "lessons/score.h"
+
+#include <QHash>
 
 #include <algorithm>
 
@@ -54,7 +57,9 @@ Sheet questionsSheet(const Classroom &classroom, const QList<Lesson> &lessons)
                            mistake ? QVariant(givenText(all, mistake->answer, lessons)) : QVariant(),
                            mistake ? QVariant(mistake->learners) : QVariant()});
     }
-    sheet.facts = {{QStringLiteral("files"), classroom.files}, {QStringLiteral("learners"), int(classroom.learners.size())}};
+    sheet.facts = {{QStringLiteral("files"), classroom.files},
+                   {QStringLiteral("skipped"), classroom.skipped},
+                   {QStringLiteral("learners"), int(classroom.learners.size())}};
     sheet.notes << LessonText::tr("First answers; of tasks, the best solution. Learners: %1. Files: %2.")
                        .arg(classroom.learners.size())
                        .arg(classroom.files);
@@ -70,12 +75,7 @@ Sheet learnersSheet(const Classroom &classroom, const QList<Lesson> &lessons)
                                                              {QStringLiteral("unfinished"), LessonText::tr("not finished")}});
     const QList<Lesson> begun = begunByMost(classroom, lessons);
     for (const Classroom::Learner &learner : classroom.learners) {
-        int answered = 0, right = 0;
-        for (const auto &answers : learner.handIn.progress.lessons) {
-            answered += int(
-                std::count_if(answers.cbegin(), answers.cend(), [](const AnswerRecord &one) { return !one.found.isEmpty(); }));
-            right += int(std::count_if(answers.cbegin(), answers.cend(), [](const AnswerRecord &one) { return one.right; }));
-        }
+        const Score score = totalScore(lessons, learner.handIn.progress);
         QStringList unfinished;
         for (const Lesson &lesson : begun) {
             const auto answers = learner.handIn.progress.lessons.value(lesson.id);
@@ -84,7 +84,7 @@ Sheet learnersSheet(const Classroom &classroom, const QList<Lesson> &lessons)
                 }))
                 unfinished << lesson.proseIn(Language::current()).title;
         }
-        sheet.rows.append({learner.name, learner.file, answered, right, unfinished.join(QStringLiteral("; "))});
+        sheet.rows.append({learner.name, learner.file, score.answered(), score.right(), unfinished.join(QStringLiteral("; "))});
     }
     sheet.notes << LessonText::tr("Not finished: of the lessons that at least half of the class has begun.");
     return sheet;
@@ -92,29 +92,32 @@ Sheet learnersSheet(const Classroom &classroom, const QList<Lesson> &lessons)
 
 Sheet answersSheet(const Classroom &classroom, const QList<Lesson> &lessons)
 {
-    Sheet sheet = sheetOf(QStringLiteral("class-answers"), {{QStringLiteral("learner"), LessonText::tr("learner")},
-                                                            {QStringLiteral("lesson"), LessonText::tr("lesson")},
-                                                            {QStringLiteral("question"), LessonText::tr("question")},
-                                                            {QStringLiteral("answer"), LessonText::tr("prediction")},
-                                                            {QStringLiteral("found"), LessonText::tr("what the run showed")},
-                                                            {QStringLiteral("right"), LessonText::tr("right")},
-                                                            {QStringLiteral("hints"), LessonText::tr("hints")},
-                                                            {QStringLiteral("at"), LessonText::tr("when")}});
+    Sheet sheet = sheetOf(QStringLiteral("class-answers"),
+                          {{QStringLiteral("learner"), LessonText::tr("learner")},
+                           {QStringLiteral("lesson"), LessonText::tr("lesson")},
+                           {QStringLiteral("question"), LessonText::tr("question")},
+                           {QStringLiteral("answer"), LessonText::tr("prediction")},
+                           {QStringLiteral("found"), LessonText::tr("what the run showed")},
+                           {QStringLiteral("right"), LessonText::tr("right")},
+                           {QStringLiteral("hints"), LessonText::tr("hints")},
+                           {QStringLiteral("at"), LessonText::tr("when")},
+                           {QStringLiteral("last_answer"), LessonText::tr("last written answer")}});
+    QHash<QString, qsizetype> positions;
+    for (qsizetype i = lessons.size() - 1; i >= 0; --i)
+        positions.insert(lessons[i].id, i);
     for (const Classroom::Learner &learner : classroom.learners) {
         const auto &all = learner.handIn.progress.lessons;
-        QStringList order;
-        for (const Lesson &lesson : lessons)
-            order << lesson.id;
-        for (const QString &id : all.keys()) {
-            if (!order.contains(id))
-                order << id;
-        }
+        QStringList order = all.keys();
+        std::stable_sort(order.begin(), order.end(), [&](const QString &a, const QString &b) {
+            return positions.value(a, lessons.size()) < positions.value(b, lessons.size());
+        });
         for (const QString &id : std::as_const(order)) {
             const auto answers = all.value(id);
             for (auto it = answers.cbegin(); it != answers.cend(); ++it) {
                 sheet.rows.append({learner.name, id, it.key(), it->answer, it->found.isEmpty() ? QVariant() : QVariant(it->found),
                                    it->found.isEmpty() ? QVariant() : QVariant(it->right), it->hints,
-                                   it->at.toString(Qt::ISODate)});
+                                   it->at.toString(Qt::ISODate),
+                                   it->isScored() ? QVariant() : QVariant(learner.handIn.progress.lastText(id, it.key()))});
             }
         }
     }

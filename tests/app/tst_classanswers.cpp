@@ -127,15 +127,16 @@ private Q_SLOTS:
         write("5.html", reportHtml(lessons(), handInBy("Dan", "1,1", 5)).toUtf8().replace("\"right\":false", "\"right\":true"));
         write("6.pdf", "%PDF-1.4 an old one");
         write("7.md", "# Not handed in at all");
-        write("picture.png", "not looked at");
+        write("picture.png", "not a hand-in");
         const Classroom classroom = read();
-        QCOMPARE(classroom.files, 7);
+        QCOMPARE(classroom.files, 8);
         QCOMPARE(namesIn(classroom).size(), 4);
         QCOMPARE(answersOf(classroom, lessons())[0].learners, 4);
         QHash<QString, QString> notes;
         for (const Classroom::Note &note : classroom.notes)
             notes.insert(note.file, note.text);
-        QCOMPARE(notes.size(), 5);
+        QCOMPARE(notes.size(), 6);
+        QVERIFY(notes.contains("picture.png"));
         QCOMPARE(notes["1.md"], "handed in again: 2.md counts");
         QVERIFY(notes["4.md"].contains("3.md") || notes["3.md"].contains("4.md"));
         QVERIFY(notes["5.html"].contains("changed"));

@@ -3,6 +3,7 @@
 #include "lessons/handin.h"
 #include "lessons/lessonreader.h"
 #include "lessonspage/lessonreport.h"
+#include "support/zipwriter.h"
 
 #include <QDir>
 #include <QFile>
@@ -36,13 +37,32 @@ Progress guesses(const QList<Lesson> &lessons, int learner)
     return progress;
 }
 
+/// Prints the median time of `lessons collect`. False if it is too slow or its output lacks `expected`.
+bool measure(const QString &title, const QStringList &arguments, const QByteArray &expected)
+{
+    QList<double> times;
+    for (int run = 0; run < 5; ++run) {
+        QProcess collect;
+        QElapsedTimer timer;
+        timer.start();
+        collect.start(QCoreApplication::applicationDirPath() + QStringLiteral("/retrylab"),
+                      QStringList{QStringLiteral("lessons"), QStringLiteral("collect")} + arguments);
+        if (!collect.waitForFinished(60'000) || collect.exitCode() != 0 || !collect.readAllStandardOutput().contains(expected))
+            return false;
+        times << double(timer.nsecsElapsed()) / 1e6;
+    }
+    const double took = median(times);
+    return line(title, ms(took), QString(), ms(kMostMs), took < kMostMs);
+}
+
 } // namespace
 
 int main(int argc, char *argv[])
 {
     qputenv("QT_QPA_PLATFORM", "offscreen");
     QGuiApplication app(argc, argv); // For the pages of a PDF.
-    const QTemporaryDir folder;
+    const QTemporaryDir folder, downloads;
+    ZipMembers members;
     const QList<Lesson> lessons = readLessons(builtInLessons()).lessons;
     for (int i = 0; i < kLearners; ++i) {
         const auto format = ReportFormat(i % 3);
@@ -51,24 +71,19 @@ int main(int argc, char *argv[])
         QFile file(folder.filePath(QStringLiteral("%1.%2").arg(i).arg(QLatin1String(format == ReportFormat::Pdf    ? "pdf"
                                                                                     : format == ReportFormat::Html ? "html"
                                                                                                                    : "md"))));
-        if (!file.open(QIODevice::WriteOnly) || file.write(reportFile(lessons, handIn, format)) < 0)
+        const QByteArray bytes = reportFile(lessons, handIn, format);
+        if (!file.open(QIODevice::WriteOnly) || file.write(bytes) < 0)
             return EXIT_FAILURE;
+        members.append({"student_" + QByteArray::number(i) + "/homework.zip", zipOf({{"retry-lab", bytes}})});
     }
-    QList<double> times;
-    for (int run = 0; run < 5; ++run) {
-        QProcess collect;
-        QElapsedTimer timer;
-        timer.start();
-        collect.start(QCoreApplication::applicationDirPath() + QStringLiteral("/retrylab"),
-                      {QStringLiteral("lessons"), QStringLiteral("collect"), folder.path()});
-        if (!collect.waitForFinished(60'000) || collect.exitCode() != 0 ||
-            !collect.readAllStandardOutput().contains(QByteArray::number(kLearners)))
-            return EXIT_FAILURE;
-        times << double(timer.nsecsElapsed()) / 1e6;
-    }
+    QFile zip(downloads.filePath(QStringLiteral("class.zip")));
+    if (!zip.open(QIODevice::WriteOnly) || zip.write(zipOf(members)) < 0 || !zip.flush())
+        return EXIT_FAILURE;
     heading();
-    const double took = median(times);
-    const bool met = line(QStringLiteral("Collect what %1 learners have handed in").arg(kLearners), ms(took), QString(),
-                          ms(kMostMs), took < kMostMs);
+    const QByteArray count = QByteArray::number(kLearners);
+    bool met = measure(QStringLiteral("Collect what %1 learners have handed in").arg(kLearners), {folder.path()}, count);
+    met &= measure(QStringLiteral("The same from one zip, with a zip per learner"), {zip.fileName()}, count);
+    met &= measure(QStringLiteral("The same as a table of every answer"), {folder.path(), QStringLiteral("--what=answers")},
+                   "Learner " + QByteArray::number(kLearners - 1));
     return met ? EXIT_SUCCESS : EXIT_FAILURE;
 }
