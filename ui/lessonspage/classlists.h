@@ -5,6 +5,9 @@
 
 namespace retrylab {
 
+/// A tooltip that shows a learner's text literally, even if it looks like HTML.
+QString plainToolTip(const QString &text);
+
 /// The questions that a class was asked, each with the share that answered it rightly at first, and the commonest mistake.
 class ClassQuestionList : public ShareList
 {

@@ -3,6 +3,7 @@
 #include "files/writebehind.h"
 #include "lessons/lessonreader.h"
 #include "lessonspage/classlists.h"
+#include "lessonspage/classtexts.h"
 #include "widgets/quietview.h"
 #include "widgets/scaledfont.h"
 
@@ -17,12 +18,15 @@
 #include <QTreeWidget>
 #include <QVBoxLayout>
 
+#include <algorithm>
+
 namespace retrylab {
 
 ClassWindow::ClassWindow(const QString &folder, const QString &ownLessons, QWidget *parent)
     : QDialog(parent), m_folder(folder), m_ownLessons(ownLessons), m_summary(new QLabel), m_question(new QLabel),
       m_hide(new QCheckBox), m_tables(new QPushButton), m_tabs(new QTabWidget), m_questions(new ClassQuestionList),
-      m_given(new ClassAnswerList), m_learners(new QuietView<QTreeWidget>), m_notes(new QuietView<QTreeWidget>)
+      m_given(new ClassAnswerList), m_learners(new QuietView<QTreeWidget>), m_written(new ClassWrittenView),
+      m_notes(new ClassTextList)
 {
     setAttribute(Qt::WA_DeleteOnClose);
     setObjectName(QStringLiteral("classWindow"));
@@ -40,12 +44,11 @@ ClassWindow::ClassWindow(const QString &folder, const QString &ownLessons, QWidg
         label->setWordWrap(true);
     }
     m_question->setObjectName(QStringLiteral("classQuestion"));
-    for (QTreeWidget *table : {m_learners, m_notes}) {
-        table->setRootIsDecorated(false);
-        table->setAlternatingRowColors(true);
-        table->setSortingEnabled(true);
-        table->sortByColumn(0, Qt::AscendingOrder);
-    }
+    m_summary->setObjectName(QStringLiteral("classSummary"));
+    m_learners->setRootIsDecorated(false);
+    m_learners->setAlternatingRowColors(true);
+    m_learners->setSortingEnabled(true);
+    m_learners->sortByColumn(0, Qt::AscendingOrder);
     auto *head = new QHBoxLayout;
     head->addWidget(m_summary, 1);
     head->addWidget(m_hide);
@@ -62,6 +65,7 @@ ClassWindow::ClassWindow(const QString &folder, const QString &ownLessons, QWidg
     questions->setSizes({500, 500});
     m_tabs->addTab(questions, QString());
     m_tabs->addTab(m_learners, QString());
+    m_tabs->addTab(m_written, QString());
     m_tabs->addTab(m_notes, QString());
     auto *layout = new QVBoxLayout(this);
     layout->addLayout(head);
@@ -69,9 +73,10 @@ ClassWindow::ClassWindow(const QString &folder, const QString &ownLessons, QWidg
     connect(m_questions, &QListWidget::currentRowChanged, this, &ClassWindow::showQuestion);
     connect(m_hide, &QCheckBox::toggled, this, &ClassWindow::fill);
     connect(m_tables, &QPushButton::clicked, this, [this] {
-        Q_EMIT tablesWanted({{m_tabs->tabText(0), questionsSheet(m_shown, m_lessons)},
-                             {m_tabs->tabText(1), learnersSheet(m_shown, m_lessons)},
-                             {tr("Every answer"), answersSheet(m_shown, m_lessons)}});
+        Q_EMIT tablesWanted({{m_tabs->tabText(QuestionsTab), questionsSheet(m_shown, m_lessons)},
+                             {m_tabs->tabText(LearnersTab), learnersSheet(m_shown, m_lessons)},
+                             {tr("Every answer"), answersSheet(m_shown, m_lessons)},
+                             {tr("Files to look at"), notesSheet(m_shown)}});
     });
     retranslate();
     read();
@@ -94,10 +99,10 @@ void ClassWindow::read()
             if (classroom)
                 m_read = *classroom;
             else
-                m_read.notes = {{m_folder, classroom.error().text()}};
+                m_error = classroom.error();
             fill();
             m_questions->setCurrentRow(0);
-            m_tabs->setCurrentIndex(m_answers.isEmpty() && !m_read.notes.isEmpty() ? 2 : 0);
+            m_tabs->setCurrentIndex(m_answers.isEmpty() && !m_read.notes.isEmpty() ? NotesTab : QuestionsTab);
         };
     });
 }
@@ -108,8 +113,13 @@ void ClassWindow::fill()
     m_answers = answersOf(m_shown, m_lessons);
     m_questions->show(m_answers, m_lessons);
     fillTable(*m_learners, learnersSheet(m_shown, m_lessons));
-    fillTable(*m_notes, notesSheet(m_shown));
-    m_tabs->setTabVisible(2, !m_shown.notes.isEmpty());
+    m_written->setClassroom(m_shown, m_lessons);
+    QList<ClassTextList::Item> notes;
+    for (const Classroom::Note &note : std::as_const(m_shown.notes))
+        notes.append({note.file, note.text});
+    m_notes->setItems(notes);
+    m_tabs->setTabVisible(WrittenTab, !m_written->isEmpty());
+    m_tabs->setTabVisible(NotesTab, !m_shown.notes.isEmpty());
     showQuestion(m_questions->currentRow());
     retranslate();
 }
@@ -125,11 +135,14 @@ void ClassWindow::fillTable(QTreeWidget &table, const Sheet &sheet)
         auto *item = new QTreeWidgetItem(&table);
         for (int column = 0; column < row.size(); ++column) {
             item->setData(column, Qt::DisplayRole, row[column]); // A number is sorted as one.
-            item->setToolTip(column, row[column].toString());
+            item->setToolTip(column, plainToolTip(row[column].toString()));
         }
     }
-    for (int column = 0; column + 1 < titles.size(); ++column)
+    for (int column = 0; column + 1 < titles.size(); ++column) {
         table.resizeColumnToContents(column);
+        table.setColumnWidth(column,
+                             std::min(table.columnWidth(column), width() * 3 / 10)); // Long paths must not hide the totals.
+    }
 }
 
 void ClassWindow::showQuestion(int row)
@@ -151,14 +164,25 @@ void ClassWindow::changeEvent(QEvent *event)
     QDialog::changeEvent(event);
 }
 
+QString ClassWindow::summary() const
+{
+    if (!m_isRead)
+        return tr("Reading…");
+    if (m_error)
+        return m_error->text();
+    QString text = m_read.learners.isEmpty()
+                       ? tr("No answers are in this folder.")
+                       : tr("Learners: %1 · first answers; of tasks, the best solution").arg(m_read.learners.size());
+    if (m_read.skipped > 0)
+        text += u'\n' + tr("Skipped files: %1").arg(m_read.skipped);
+    return text;
+}
+
 void ClassWindow::retranslate()
 {
     setWindowTitle(tr("A class's answers: %1").arg(QDir::toNativeSeparators(m_folder)));
     m_summary->setFont(scaledFont(font(), 1.3));
-    m_summary->setText(!m_isRead ? tr("Reading…")
-                       : m_read.learners.isEmpty()
-                           ? tr("No answers are in this folder.")
-                           : tr("Learners: %1 · first answers; of tasks, the best solution").arg(m_read.learners.size()));
+    m_summary->setText(summary());
     m_question->setFont(scaledFont(font(), 1.2));
     m_hide->setText(tr("Hide names"));
     m_hide->setShortcut(Qt::Key_F2); // A new text takes the shortcut away.
@@ -166,10 +190,11 @@ void ClassWindow::retranslate()
                            .arg(m_hide->shortcut().toString(QKeySequence::NativeText)));
     m_tables->setText(tr("Tables…"));
     m_tables->setToolTip(tr("Copy or save what is shown here, as CSV, JSON, Markdown or LaTeX"));
-    m_tabs->setTabText(0, tr("Questions"));
-    m_tabs->setTabText(1, tr("Learners"));
-    m_tabs->setTabText(2, tr("Files to look at (%1)").arg(m_shown.notes.size()));
-    m_questions->setPlaceholder(m_isRead ? tr("No graded answer has been handed in.") : QString());
+    m_tabs->setTabText(QuestionsTab, tr("Questions"));
+    m_tabs->setTabText(LearnersTab, tr("Learners"));
+    m_tabs->setTabText(WrittenTab, tr("Written answers"));
+    m_tabs->setTabText(NotesTab, tr("Files to look at (%1)").arg(m_shown.notes.size()));
+    m_questions->setPlaceholder(m_isRead && !m_error ? tr("No graded answer has been handed in.") : QString());
     m_learners->setAccessibleName(tr("Learners"));
     m_notes->setAccessibleName(tr("Files to look at"));
 }

@@ -16,9 +16,11 @@ namespace retrylab {
 
 class ClassAnswerList;
 class ClassQuestionList;
+class ClassTextList;
+class ClassWrittenView;
 
-/// What a class has handed in to a folder, at a glance: which question was hard, what most said instead, who is not done.
-/// Made to be shown to the class itself: the names hide at a key. It deletes itself when closed.
+/// What a class has handed in to a folder or zip file, at a glance: which question was hard, what most said instead, who is not
+/// done. Made to be shown to the class itself: the names hide at a key. It deletes itself when closed.
 class ClassWindow : public QDialog
 {
     Q_OBJECT
@@ -37,10 +39,13 @@ protected:
     void changeEvent(QEvent *event) override;
 
 private:
+    enum Tab { QuestionsTab, LearnersTab, WrittenTab, NotesTab };
+
     void read();
     void fill();
     void fillTable(QTreeWidget &table, const Sheet &sheet);
     void showQuestion(int row);
+    QString summary() const;
     void retranslate();
 
     QString m_folder, m_ownLessons;
@@ -48,6 +53,7 @@ private:
     Classroom m_read, m_shown; ///< As the files have it; with or without names.
     QList<Lesson> m_lessons;
     QList<ClassAnswers> m_answers;
+    std::optional<Error> m_error;
     bool m_isRead = false;
     QLabel *m_summary, *m_question;
     QCheckBox *m_hide;
@@ -55,7 +61,9 @@ private:
     QTabWidget *m_tabs;
     ClassQuestionList *m_questions;
     ClassAnswerList *m_given;
-    QTreeWidget *m_learners, *m_notes;
+    QTreeWidget *m_learners;
+    ClassWrittenView *m_written;
+    ClassTextList *m_notes;
 };
 
 } // namespace retrylab

@@ -37,6 +37,13 @@ LessonsMenu::LessonsMenu(QWidget *parent) : QMenu(parent)
         if (!folder.isEmpty())
             Q_EMIT classRequested(folder);
     });
+    m_classZip = addAction(QString(), this, [this] {
+        const QString zip = QFileDialog::getOpenFileName(parentWidget(), tr("Choose a zip file of hand-ins"), QString(),
+                                                         tr("Zip files (*.zip);;All files (*)"));
+        if (!zip.isEmpty())
+            Q_EMIT classRequested(zip);
+    });
+    m_classZip->setObjectName(QStringLiteral("classFromZip"));
     m_forget = addAction(QString(), this, [this] {
         const auto sure = QMessageBox::question(
             parentWidget(), tr("Forget all answers"),
@@ -98,6 +105,7 @@ void LessonsMenu::retranslate()
     text(m_hide, tr("Hide outcomes until predicted"), tr("Matrix and explanation stay covered, and a lesson does not run, before everything was predicted"));
     text(m_handIn, tr("Hand in…"), tr("Write a page with your predictions, what really happened and the score, as PDF, HTML or Markdown"));
     text(m_class, tr("A class's answers…"), tr("Who predicted what, and the commonest mistakes, from a folder of handed-in pages; or drop the folder here"));
+    text(m_classZip, tr("Class results from a zip file…"), tr("Read the hand-ins downloaded from a learning platform, without extracting them"));
     text(m_forget, tr("Forget all answers…"), tr("Start all lessons over"));
     m_close->setEnabled(!m_directory.isEmpty());
 }

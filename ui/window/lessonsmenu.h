@@ -37,7 +37,7 @@ private:
     void remember(const QString &directory);
 
     QString m_directory;
-    QAction *m_new, *m_open, *m_close, *m_hide, *m_handIn, *m_class, *m_forget;
+    QAction *m_new, *m_open, *m_close, *m_hide, *m_handIn, *m_classZip, *m_class, *m_forget;
 };
 
 } // namespace retrylab

@@ -1,12 +1,26 @@
+#include "figure/sheetdialog.h"
+#include "files/wholefile.h"
+#include "lessons/jsonfields.h"
 #include "lessons/lessonreader.h"
+#include "lessons/report.h"
+#include "lessons/score.h"
 #include "lessonspage/classwindow.h"
 #include "lessonspage/lessonreport.h"
+#include "lessonspage/lessonsview.h"
+#include "support/terminal.h"
+#include "support/zipwriter.h"
 #include "ui/window/windowtest.h"
 
 #include <QCheckBox>
 #include <QDropEvent>
+#include <QFileDialog>
+#include <QJsonObject>
+#include <QLineEdit>
 #include <QListWidget>
 #include <QMimeData>
+#include <QPlainTextEdit>
+#include <QPushButton>
+#include <QSignalSpy>
 #include <QTabWidget>
 #include <QTreeWidget>
 
@@ -27,10 +41,10 @@ class TestClassWindow : public QObject, WindowTest
         QVERIFY(file.open(QIODevice::WriteOnly));
         file.write(reportFile(lessons, handInOf(lessons, progress, name, at), ReportFormat::Pdf));
     }
-    ClassWindow *dropped()
+    ClassWindow *dropped(const QString &name = QStringLiteral("class"))
     {
         QMimeData data;
-        data.setUrls({QUrl::fromLocalFile(m_folder->filePath("class"))});
+        data.setUrls({QUrl::fromLocalFile(m_folder->filePath(name))});
         QDragEnterEvent enter({50, 50}, Qt::CopyAction, &data, Qt::LeftButton, {});
         QApplication::sendEvent(m_window.get(), &enter);
         QDropEvent drop({50, 50}, Qt::CopyAction, &data, Qt::LeftButton, {});
@@ -76,6 +90,102 @@ private Q_SLOTS:
         QCOMPARE(questions->count(), 1);
         m_window->findChild<QAction *>("switchLanguage")->trigger();
         QTRY_COMPARE(learners->topLevelItem(0)->text(0), QString::fromUtf8("학습자 1"));
+    }
+
+    /// From the learner's window, through a PDF in a zip in a zip, to the teacher's window and terminal.
+    void droppedZipHasTheLearnersTotalsAndTexts()
+    {
+        const QDateTime at = QDateTime::fromString("2026-01-31T12:00:00Z", Qt::ISODate);
+        Progress progress;
+        progress.note("05-killed-before-commit", "killed", {"1,1", "0,0", false, 0, at});
+        progress.note("05-killed-before-commit", "end", {"1,1", "1,1", true, 0, at});
+        progress.note("41-one-kill-two-jobs", "break", {"kill", "1", true, 0, at});
+        progress.note("29-changed-mind", "why", {"<b>draft</b>", {}, false, 0, at});
+        progress.written["29-changed-mind"]["why"] = {"revised", 0, at.addSecs(1)};
+        const QString progressFile = m_folder->filePath("progress.json"), pdf = m_folder->filePath("a.pdf"),
+                      zip = m_folder->filePath("download");
+        QVERIFY(writeWhole(progressFile, progress.toJson()));
+        const QString score = Score{2, 1, 1}.text();
+        LessonsView view(WorkerPool::defaultProgram(), progressFile);
+        view.show();
+        QTRY_COMPARE(view.findChild<QLabel *>("score")->text(), score);
+        QSignalSpy saved(&view, &LessonsView::handedIn);
+        view.writeReport(pdf);
+        QVERIFY(saved.wait(30'000));
+        const QByteArray bytes = *readWhole(pdf, 1'000'000);
+        QVERIFY(reportHtml(readLessons(builtInLessons()).lessons, *readHandIn(bytes, pdf)).contains(score)); // The PDF's pages.
+        QVERIFY(writeWhole(zip, zipOf({{"Ada_101/a.zip", zipOf({{"retry-lab.pdf", bytes}})}, {"Ben_102/photo.png", "x"}})));
+
+        const auto rows = [&zip](const char *what) {
+            return rowsOf(retrylabRun({"lessons", "collect", zip, "--what", what, "--format", "json"}));
+        };
+        const QJsonObject totals = rows("learners").at(0).toObject(), written = rows("answers").at(2).toObject();
+        QCOMPARE(totals["answered"].toInt(), 3);
+        QCOMPARE(totals["right"].toInt(), 2);
+        QCOMPARE(written["answer"].toString(), "<b>draft</b>");
+        QCOMPARE(written["last_answer"].toString(), "revised");
+
+        open();
+        ClassWindow *window = dropped("download");
+        QVERIFY(window);
+        const auto *learners = window->findChild<QTreeWidget *>("classLearners");
+        QTRY_COMPARE(learners->topLevelItemCount(), 1);
+        QCOMPARE(learners->topLevelItem(0)->text(2), "3");
+        QCOMPARE(learners->topLevelItem(0)->text(3), "2");
+        const auto shown = [window](const char *name) { return window->findChild<QPlainTextEdit *>(name)->toPlainText(); };
+        for (const char *text : {"Ada_101", "<b>draft</b>", "revised"})
+            QVERIFY2(shown("classWrittenAnswers").contains(text), text);
+        QVERIFY(shown("classFiles").contains("Ben_102/photo.png"));
+        window->findChild<QCheckBox *>("hideNames")->click();
+        QVERIFY(shown("classWrittenAnswers").contains("revised") && !shown("classWrittenAnswers").contains("Ada"));
+    }
+
+    void chosenZipThatIsDamagedIsReported()
+    {
+        const QString zip = m_folder->filePath("class.zip");
+        QVERIFY(writeWhole(zip, zipOf({{"a", "x"}}).chopped(30)));
+        open();
+        QTimer chooser; // The dialog runs its own event loop.
+        connect(&chooser, &QTimer::timeout, this, [&zip] {
+            if (QDialog *dialog = qobject_cast<QFileDialog *>(QApplication::activeModalWidget())) {
+                dialog->findChild<QLineEdit *>("fileNameEdit")->setText(zip);
+                dialog->accept();
+            }
+        });
+        chooser.start(0);
+        find<QAction>("classFromZip")->trigger();
+        chooser.stop();
+        QVERIFY(find<ClassWindow>());
+        QTRY_VERIFY(label("classSummary").contains(zip));
+    }
+
+    void explanationsWrap()
+    {
+        handIn("Ada", "1,1", 1);
+        handIn("Ben", "0,0", 2);
+        ClassWindow window(m_folder->filePath("class"), {});
+        window.show();
+        const auto *answers = window.findChild<QListWidget *>("classAnswers");
+        QTRY_COMPARE(answers->count(), 2);
+        const auto height = [answers](int row) { return answers->visualItemRect(answers->item(row)).height(); };
+        const int wide = height(1);
+        QVERIFY(wide > height(0));
+        window.resize(500, 600);
+        QTRY_VERIFY(height(1) > wide);
+    }
+
+    void csvCanHaveAByteOrderMark()
+    {
+        SheetDialog dialog({{"learners", learnersSheet({}, {})}});
+        for (const bool hasBom : {false, true}) {
+            const QString path = m_folder->filePath(hasBom ? "with.csv" : "without.csv");
+            auto *bom = dialog.findChild<QCheckBox *>("bom");
+            QVERIFY(bom);
+            bom->setChecked(hasBom);
+            dialog.saveAs(path);
+            QTRY_VERIFY(QFile::exists(path));
+            QVERIFY(readWhole(path, 1000)->startsWith(hasBom ? "\xef\xbb\xbflearner," : "learner,"));
+        }
     }
 
     void nobodyWasRight()
