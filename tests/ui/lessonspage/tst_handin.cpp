@@ -151,9 +151,10 @@ private Q_SLOTS:
         QVERIFY(errorOf(QByteArray(html).replace("\"version\":1", "\"version\":3")).contains("newer"));
         QVERIFY(errorOf(html.left(html.indexOf("\"sqlite\""))).contains(kPath));
         QVERIFY(errorOf("<html>Ada</html>").contains("no answers in it"));
-        QVERIFY(errorOf({}).contains("no answers in it"));
+        QVERIFY(errorOf({}).contains("empty"));
         const QByteArray pdf = reportFile({lessonWithText()}, handIn, ReportFormat::Pdf);
-        QVERIFY(errorOf(QByteArray(pdf).replace(kHandInAttachment, "another")).contains("no answers in it"));
+        QCOMPARE(errorOf(QByteArray(pdf).replace(kHandInAttachment, "another")), QString());
+        QVERIFY(errorOf(pdf.left(pdf.indexOf("endstream"))).contains("no answers in it"));
         for (qsizetype length = pdf.size() - 1; length > 5; length -= 1 + length / 50) { // However much of it has arrived.
             const auto read = readHandIn(pdf.left(length), kPath);
             QVERIFY(!read || *read == handIn);
