@@ -51,6 +51,16 @@ bool hasWideHandInMarker(const QByteArray &file)
     return false;
 }
 
+/// An archive can hold many uncompressed hand-ins. Reading it as one would hide all but the last.
+bool isUnsupportedArchive(const QByteArray &file)
+{
+    for (const char *signature : {"7z\xbc\xaf", "Rar!", "\x1f\x8b", "EGGA", "ALZ\1"}) {
+        if (file.startsWith(signature))
+            return true;
+    }
+    return file.mid(256, 6) == QByteArray("\0ustar", 6);
+}
+
 QByteArray fromQuotedPrintable(QByteArray text)
 {
     text.replace("=\r\n", "").replace("=\n", "");
@@ -64,6 +74,8 @@ Result<QByteArray> handInData(const QByteArray &file)
     const auto refuse = [](const QString &reason) { return Error{ErrorCode::BadArgument, reason, {}}; };
     if (file.isEmpty())
         return refuse(LessonText::tr("The file is empty. Ask the learner to submit it again."));
+    if (isUnsupportedArchive(file))
+        return refuse(LessonText::tr("This archive is not a zip file. Extract it first."));
     QByteArray json;
     const QByteArray head = file.left(4096).toLower();
     if (file.startsWith("%PDF-")) {
@@ -77,20 +89,12 @@ Result<QByteArray> handInData(const QByteArray &file)
     } else if (!head.startsWith('<') && !head.startsWith('#') && head.contains("mime-version:") &&
                head.contains("quoted-printable")) {
         json = embeddedHandIn(fromQuotedPrintable(file));
-    } else if (json = embeddedHandIn(file); !json.isEmpty() && file.contains('\0')) {
-        // An uncompressed archive, such as a tar file, can hold many hand-ins. Reading only the last would hide the others.
-        if (file.count(kHandInMarker) > 1)
-            return refuse(LessonText::tr("This archive is not a zip file. Extract it first."));
-    } else if (json.isEmpty() && hasWideHandInMarker(file)) {
+    } else if (json = embeddedHandIn(file); json.isEmpty() && hasWideHandInMarker(file)) {
         if (const auto text = textOf(file))
             json = embeddedHandIn(text->toUtf8());
     }
     if (!json.isEmpty())
         return json;
-    for (const char *signature : {"7z\xbc\xaf", "Rar!", "\x1f\x8b", "EGGA", "ALZ\1"}) {
-        if (file.startsWith(signature))
-            return refuse(LessonText::tr("This archive is not a zip file. Extract it first."));
-    }
     return refuse(LessonText::tr("The file has no answers in it that Retry Lab can read. If it is a hand-in, ask for the "
                                  "original file, saved by a current Retry Lab."));
 }

@@ -209,7 +209,7 @@ private Q_SLOTS:
                               << "office";
         QTest::newRow("rar") << QByteArray("Rar!") << "a"
                              << "not a zip";
-        QTest::newRow("tar") << QByteArray(ben + '\0' + page("Cho", 3)) << "a"
+        QTest::newRow("tar") << QByteArray(QByteArray(257, '\0') + "ustar" + ben + page("Cho", 3)) << "a"
                              << "not a zip";
         QTest::newRow("nesting") << zipOf({{"b", zipOf({{"c", zip}})}}) << "a/b/c"
                                  << "3 deep";

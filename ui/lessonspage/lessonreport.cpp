@@ -2,6 +2,7 @@
 
 #include "files/wholefile.h"
 #include "i18n/contexts.h"
+#include "lessons/handinfile.h"
 #include "lessons/report.h"
 
 #include <QBuffer>
@@ -14,8 +15,6 @@
 namespace retrylab {
 
 namespace {
-
-constexpr qint64 kMaxReportBytes = 20'000'000;
 
 QString unusedReportPath(const QString &stem, ReportFormat format)
 {
@@ -68,10 +67,10 @@ QByteArray reportFile(const QList<Lesson> &lessons, const HandIn &handIn, Report
 Result<QString> saveReport(const QString &path, ReportFormat format, const QByteArray &file)
 {
     const QString target = reportFormatOf(path) ? path : unusedReportPath(path, format);
-    if (file.size() > kMaxReportBytes) {
+    if (file.size() > kHandInSizeLimit) {
         return Error{ErrorCode::BadArgument,
                      LessonText::tr("%1 was not saved because it would exceed %2 MB. Shorten your written answers.")
-                         .arg(QDir::toNativeSeparators(target), QString::number(kMaxReportBytes / 1'000'000)),
+                         .arg(QDir::toNativeSeparators(target), QString::number(kHandInSizeLimit / 1'000'000)),
                      {}};
     }
     if (const auto readBack = readHandIn(file, target); !readBack)
