@@ -2,6 +2,7 @@
 
 #include "widgets/codefont.h"
 
+#include <QCheckBox>
 #include <QClipboard>
 #include <QComboBox>
 #include <QFormLayout>
@@ -22,7 +23,7 @@ constexpr std::array kKinds{FileKind{Format::Csv, "CSV", "csv"}, FileKind{Format
 
 SheetDialog::SheetDialog(const QList<std::pair<QString, Sheet>> &sheets, QWidget *parent)
     : ExportDialog(new QPlainTextEdit, parent), m_sheets(sheets), m_which(new QComboBox), m_format(new QComboBox),
-      m_preview(findChild<QPlainTextEdit *>())
+      m_preview(findChild<QPlainTextEdit *>()), m_bom(new QCheckBox(tr("Save for Excel")))
 {
     setWindowTitle(tr("Tables as text"));
     m_preview->setObjectName(QStringLiteral("preview"));
@@ -38,7 +39,11 @@ SheetDialog::SheetDialog(const QList<std::pair<QString, Sheet>> &sheets, QWidget
         m_format->addItem(QString::fromLatin1(kind.name));
     form().addRow(tr("Table"), m_which);
     form().addRow(tr("Format"), m_format);
+    m_bom->setObjectName(QStringLiteral("bom"));
+    m_bom->setToolTip(tr("Start the CSV file with a byte-order mark, so that Excel reads it as UTF-8"));
+    form().addRow(m_bom);
     const auto show = [this] {
+        m_bom->setEnabled(kKinds[std::size_t(m_format->currentIndex())].format == Format::Csv);
         m_preview->setPlainText(text());
         tell({});
     };
@@ -72,7 +77,8 @@ QString SheetDialog::filters() const
 
 void SheetDialog::saveAs(const QString &path)
 {
-    write(path, text().toUtf8());
+    const QByteArray bom = m_bom->isEnabled() && m_bom->isChecked() ? "\xef\xbb\xbf" : "";
+    write(path, bom + text().toUtf8());
 }
 
 void SheetDialog::copy()

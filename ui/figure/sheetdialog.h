@@ -3,6 +3,7 @@
 #include "figure/exportdialog.h"
 #include "sheet/sheet.h"
 
+class QCheckBox;
 class QComboBox;
 class QPlainTextEdit;
 
@@ -29,6 +30,7 @@ private:
     QList<std::pair<QString, Sheet>> m_sheets;
     QComboBox *m_which, *m_format;
     QPlainTextEdit *m_preview;
+    QCheckBox *m_bom;
 };
 
 } // namespace retrylab
