@@ -1273,10 +1273,6 @@
         <translation>list, check, new, collect 가운데 하나</translation>
     </message>
     <message>
-        <source>A folder with a folder for each lesson, or that of one lesson; without it, the built-in ones. For collect, the folder of what was handed in.</source>
-        <translation>수업마다 폴더가 하나씩 든 폴더, 또는 수업 하나의 폴더. 없으면 기본 수업입니다. collect에서는 제출한 파일이 있는 폴더입니다.</translation>
-    </message>
-    <message>
         <source>What collect prints: questions, learners or answers.</source>
         <translation>collect가 출력할 내용: questions(질문), learners(학습자), answers(답).</translation>
     </message>
@@ -1303,6 +1299,18 @@
     <message>
         <source>%1: the shortest way to solve “%2”: %3</source>
         <translation>%1: ‘%2’의 가장 짧은 풀이: %3</translation>
+    </message>
+    <message>
+        <source>A lesson folder or a folder of lessons (default: the built-in lessons). For collect, a folder or zip file of hand-ins.</source>
+        <translation>수업 폴더 또는 여러 수업이 든 폴더(기본값: 내장 수업). collect에서는 제출물이 든 폴더나 zip 파일.</translation>
+    </message>
+    <message>
+        <source>Starts the CSV output of collect with a UTF-8 byte-order mark, for Excel.</source>
+        <translation>Excel에서 열 수 있도록 collect의 CSV 출력 앞에 UTF-8 BOM을 붙입니다.</translation>
+    </message>
+    <message>
+        <source>--bom requires collect with --format csv</source>
+        <translation>--bom 옵션은 collect에서 --format csv와 함께 써야 합니다</translation>
     </message>
 </context>
 <context>
@@ -3831,10 +3839,6 @@ in cache</source>
         <translation>이전 답을 읽을 수 없어 다음 파일로 옮겨 두었습니다: %1. 새 답은 평소처럼 저장됩니다.</translation>
     </message>
     <message>
-        <source>%1 has no answers in it that a program can read: it was handed in from an older Retry Lab, or saved again by another program.</source>
-        <translation>%1: 프로그램이 읽을 수 있는 답이 들어 있지 않습니다. 이전 버전의 Retry Lab에서 제출했거나 다른 프로그램에서 다시 저장한 파일입니다.</translation>
-    </message>
-    <message>
         <source>the question “%1” does not offer what the run showed: %2</source>
         <translation>문제 ‘%1’의 보기에 실행에서 나온 답이 없습니다: %2</translation>
     </message>
@@ -3849,10 +3853,6 @@ in cache</source>
     <message>
         <source>handed in again: %1 counts</source>
         <translation>다시 제출함. 반영된 파일: %1</translation>
-    </message>
-    <message>
-        <source>the same answers, at the same seconds, as in %1</source>
-        <translation>답과 답한 시각이 초까지 같은 파일이 있습니다: %1</translation>
     </message>
     <message>
         <source>learner %1</source>
@@ -4125,6 +4125,102 @@ in cache</source>
     <message>
         <source>Score: %1 of %2 (first predictions: %3 of %4; tasks solved: %5)</source>
         <translation>점수: 푼 문제 %2개 중 %1개 (첫 예측 %4개 중 %3개 정답, 해결한 과제 %5개)</translation>
+    </message>
+    <message>
+        <source>%1 of %2 answers match %3, including their timestamps. Both files count.</source>
+        <translation>답 %2개 중 %1개가 %3 파일과 답한 시각까지 같습니다. 두 파일 모두 집계합니다.</translation>
+    </message>
+    <message>
+        <source>The lesson version differs from the one on this computer: %1. The answers count.</source>
+        <translation>이 컴퓨터와 수업 버전이 다릅니다: %1. 답은 집계합니다.</translation>
+    </message>
+    <message>
+        <source>The lesson version differs from the one in %1: %2. The answers count.</source>
+        <translation>%1 파일과 수업 버전이 다릅니다: %2. 답은 집계합니다.</translation>
+    </message>
+    <message>
+        <source>The limit of %L1 files (%L2 with folders) is exceeded. Collect fewer files at a time.</source>
+        <translation>파일 %L1개(폴더 포함 %L2개) 한도를 넘습니다. 파일을 나누어 집계하세요.</translation>
+    </message>
+    <message>
+        <source>The file exceeds the limit of %1 MB for a hand-in (%2 MB for a nested zip file).</source>
+        <translation>파일이 크기 한도를 넘습니다(제출물 %1 MB, zip 안의 zip 파일 %2 MB).</translation>
+    </message>
+    <message>
+        <source>It cannot be read. Check its permissions.</source>
+        <translation>읽을 수 없습니다. 접근 권한을 확인하세요.</translation>
+    </message>
+    <message>
+        <source>The answers exceed the limit of %1 MB in total. Collect fewer files at a time.</source>
+        <translation>답안 전체가 %1 MB 한도를 넘습니다. 파일을 나누어 집계하세요.</translation>
+    </message>
+    <message>
+        <source>Hidden folders and links to folders are not searched.</source>
+        <translation>숨김 폴더와 폴더 링크는 검색하지 않습니다.</translation>
+    </message>
+    <message>
+        <source>It is not a regular file.</source>
+        <translation>일반 파일이 아닙니다.</translation>
+    </message>
+    <message>
+        <source>Zip files are nested more than %1 deep. Extract this one first.</source>
+        <translation>zip 파일이 %1겹을 넘게 중첩되어 있습니다. 이 파일의 압축을 먼저 푸세요.</translation>
+    </message>
+    <message>
+        <source>The zip file contains no files.</source>
+        <translation>zip 파일 안에 파일이 없습니다.</translation>
+    </message>
+    <message>
+        <source>This is an office document. Ask for the file that Retry Lab saved.</source>
+        <translation>오피스 문서입니다. Retry Lab에서 저장한 파일을 요청하세요.</translation>
+    </message>
+    <message>
+        <source>A nested zip file is limited to %L1 files and %2 MB. Extract it first.</source>
+        <translation>zip 안의 zip 파일은 파일 %L1개, %2 MB까지만 읽습니다. 먼저 압축을 푸세요.</translation>
+    </message>
+    <message>
+        <source>The extracted files would exceed the limit of %1 MB in total. Extract the zip file first.</source>
+        <translation>압축을 푼 전체 크기가 %1 MB 한도를 넘습니다. 먼저 압축을 푸세요.</translation>
+    </message>
+    <message>
+        <source>%1 is not a folder or a zip file. Choose the folder or zip file that contains the hand-ins.</source>
+        <translation>%1: 폴더나 zip 파일이 아닙니다. 제출물이 들어 있는 폴더나 zip 파일을 선택하세요.</translation>
+    </message>
+    <message>
+        <source>Skipped. %1</source>
+        <translation>건너뛰었습니다. %1</translation>
+    </message>
+    <message>
+        <source>last written answer</source>
+        <translation>마지막 서술형 답</translation>
+    </message>
+    <message>
+        <source>The file is empty. Ask the learner to submit it again.</source>
+        <translation>빈 파일입니다. 학습자에게 다시 제출하도록 요청하세요.</translation>
+    </message>
+    <message>
+        <source>This archive is not a zip file. Extract it first.</source>
+        <translation>zip 형식이 아닌 압축 파일입니다. 먼저 압축을 푸세요.</translation>
+    </message>
+    <message>
+        <source>The data attached to this PDF exceeds the limit of %1 MB.</source>
+        <translation>이 PDF에 첨부된 데이터가 %1 MB 한도를 넘습니다.</translation>
+    </message>
+    <message>
+        <source>The file has no answers in it that Retry Lab can read. If it is a hand-in, ask for the original file, saved by a current Retry Lab.</source>
+        <translation>Retry Lab이 읽을 수 있는 답이 없습니다. 제출물이라면 최신 Retry Lab에서 저장한 원본 파일을 요청하세요.</translation>
+    </message>
+    <message>
+        <source>The zip file is empty, incomplete or damaged. Get a new copy.</source>
+        <translation>zip 파일이 비어 있거나 불완전하거나 손상되었습니다. 파일을 다시 받으세요.</translation>
+    </message>
+    <message>
+        <source>The file is password-protected. Extract it first.</source>
+        <translation>암호가 걸린 파일입니다. 먼저 압축을 푸세요.</translation>
+    </message>
+    <message>
+        <source>The file uses an unsupported compression method. Extract it first.</source>
+        <translation>지원하지 않는 압축 방식입니다. 먼저 압축을 푸세요.</translation>
     </message>
 </context>
 <context>
@@ -6404,6 +6500,33 @@ in progress</source>
         <source>Learners: %1 · first answers; of tasks, the best solution</source>
         <translation>학습자 %1명 · 문제는 첫 답, 과제는 가장 좋은 풀이</translation>
     </message>
+    <message>
+        <source>Skipped files: %1</source>
+        <translation>건너뛴 파일: %1개</translation>
+    </message>
+    <message>
+        <source>Written answers</source>
+        <translation>서술형 답</translation>
+    </message>
+</context>
+<context>
+    <name>retrylab::ClassWrittenView</name>
+    <message>
+        <source>First answer: %1</source>
+        <translation>처음 답: %1</translation>
+    </message>
+    <message>
+        <source>Last answer: %1</source>
+        <translation>마지막 답: %1</translation>
+    </message>
+    <message>
+        <source>Questions</source>
+        <translation>질문</translation>
+    </message>
+    <message>
+        <source>Written answers</source>
+        <translation>서술형 답</translation>
+    </message>
 </context>
 <context>
     <name>retrylab::CodePanel</name>
@@ -8270,6 +8393,22 @@ MIT 라이선스로 배포하므로 자유롭게 쓰고, 고치고, 나누어 �
     <message>
         <source>Who predicted what, and the commonest mistakes, from a folder of handed-in pages; or drop the folder here</source>
         <translation>제출한 파일이 있는 폴더에서 누가 어떻게 예측했는지, 어떤 오답이 가장 흔한지 보여 줍니다. 폴더를 창에 끌어다 놓아도 됩니다</translation>
+    </message>
+    <message>
+        <source>Choose a zip file of hand-ins</source>
+        <translation>제출물 zip 파일 선택</translation>
+    </message>
+    <message>
+        <source>Zip files (*.zip);;All files (*)</source>
+        <translation>zip 파일 (*.zip);;모든 파일 (*)</translation>
+    </message>
+    <message>
+        <source>Class results from a zip file…</source>
+        <translation>zip 파일에서 학급의 답 보기…</translation>
+    </message>
+    <message>
+        <source>Read the hand-ins downloaded from a learning platform, without extracting them</source>
+        <translation>학습 플랫폼에서 내려받은 제출물을 압축을 풀지 않고 읽습니다</translation>
     </message>
 </context>
 <context>
@@ -10152,6 +10291,14 @@ the retry</source>
     <message>
         <source>Copied.</source>
         <translation>복사했습니다.</translation>
+    </message>
+    <message>
+        <source>Save for Excel</source>
+        <translation>Excel용으로 저장</translation>
+    </message>
+    <message>
+        <source>Start the CSV file with a byte-order mark, so that Excel reads it as UTF-8</source>
+        <translation>Excel이 UTF-8로 읽도록 CSV 파일 앞에 BOM을 붙입니다</translation>
     </message>
 </context>
 <context>

@@ -17,9 +17,10 @@ class ShareList::Delegate : public QStyledItemDelegate
 public:
     explicit Delegate(ShareList *list) : QStyledItemDelegate(list), m_list(list) {}
 
-    QSize sizeHint(const QStyleOptionViewItem &option, const QModelIndex &) const override
+    QSize sizeHint(const QStyleOptionViewItem &option, const QModelIndex &index) const override
     {
-        return {option.fontMetrics.height() * 16, option.fontMetrics.height() * 2 + 22};
+        const int em = option.fontMetrics.height();
+        return {em * 16, em + noteHeight(option.fontMetrics, m_list->m_rows.value(index.row())) + 22};
     }
 
     void paint(QPainter *p, const QStyleOptionViewItem &option, const QModelIndex &index) const override
@@ -39,7 +40,8 @@ public:
         m_list->paintSign(*p, c, index.row(), QPointF(all.left() + em * 1.3, all.top() + all.height() * 0.5), em * 0.55);
 
         const int left = all.left() + em * 5 / 2, right = all.right() - 8;
-        const QRect upper(left, all.top() + 6, right - left, em), lower(left, upper.bottom() + 3, right - left, em);
+        const QRect upper(left, all.top() + 6, right - left, em);
+        const QRect lower(left, upper.bottom() + 3, right - left, noteHeight(metrics, row));
         // The number first: the words have what it leaves.
         p->setPen(c.dim);
         p->setFont(option.font);
@@ -64,8 +66,12 @@ public:
         else if (row.mark == Row::Mark::Tick)
             paintTick(*p, sign, em * 0.5);
         const QRect note = lower.adjusted(row.mark == Row::Mark::None ? 0 : em, 0, 0, 0);
-        p->setFont(fittingFont(option.font, row.note, note.width()));
-        p->drawText(note, Qt::AlignLeft | Qt::AlignVCenter, p->fontMetrics().elidedText(row.note, Qt::ElideRight, note.width()));
+        if (m_list->wordWrap()) {
+            p->drawText(note, Qt::TextWordWrap, row.note);
+        } else {
+            p->setFont(fittingFont(option.font, row.note, note.width()));
+            p->drawText(note, Qt::AlignLeft | Qt::AlignVCenter, p->fontMetrics().elidedText(row.note, Qt::ElideRight, note.width()));
+        }
         const QRectF groove(left, lower.bottom() + 4, right - left, 5);
         if (row.share)
             p->fillRect(QRectF(groove.left(), groove.center().y(), groove.width(), 1), c.line); // Thin: an empty one must not look full.
@@ -83,6 +89,15 @@ public:
     }
 
 private:
+    int noteHeight(const QFontMetrics &metrics, const Row &row) const
+    {
+        const int em = metrics.height();
+        if (!m_list->wordWrap())
+            return em;
+        const int width = m_list->viewport()->width() - em * 5 / 2 - 9 - (row.mark == Row::Mark::None ? 0 : em);
+        return std::max(em, metrics.boundingRect(QRect(0, 0, std::max(em, width), 0), Qt::TextWordWrap, row.note).height());
+    }
+
     ShareList *m_list;
 };
 
@@ -92,6 +107,13 @@ ShareList::ShareList(QWidget *parent) : QuietView(parent)
     setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     setVerticalScrollMode(QAbstractItemView::ScrollPerPixel);
     setUniformItemSizes(true);
+}
+
+void ShareList::wrapNotes()
+{
+    setWordWrap(true);
+    setUniformItemSizes(false);
+    setResizeMode(Adjust);
 }
 
 void ShareList::setRows(const QList<Row> &rows)
@@ -108,6 +130,8 @@ void ShareList::setRows(const QList<Row> &rows)
         item(i)->setData(Qt::AccessibleTextRole, rows[i].spoken);
         item(i)->setToolTip(rows[i].toolTip);
     }
+    if (wordWrap())
+        scheduleDelayedItemsLayout();
     setAccessibleDescription(rows.isEmpty() ? m_placeholder : QString());
     viewport()->update();
 }

@@ -12,8 +12,6 @@ struct Colors;
 
 /// Ways to end, a row for each: sign, name, how many, a note, and their share of the whole.
 class ShareList : public QuietView<QListWidget>
-
-#include <optional>
 {
     Q_OBJECT
 public:
@@ -21,6 +19,8 @@ public:
 
     /// What stands there while there is no row; with a tick, if that is as it should be.
     void setPlaceholder(const QString &text, bool isGood = false);
+    /// Wraps long notes onto more lines instead of shrinking and eliding them.
+    void wrapNotes();
 
 protected:
     struct Row

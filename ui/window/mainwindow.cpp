@@ -6,6 +6,7 @@
 #include "files/writebehind.h"
 #include "lab/savedexperiment.h"
 #include "killpage/labview.h"
+#include "lessons/classfiles.h"
 #include "lessonspage/classwindow.h"
 #include "lessonspage/lessonsview.h"
 #include "lessonspage/taskbar.h"
@@ -321,7 +322,7 @@ void MainWindow::dropEvent(QDropEvent *event)
 {
     const QString path = LabFiles::dragged(*event->mimeData());
     doBehind(*this, [this, path]() -> std::function<void()> {
-        if (QFileInfo(path).isDir())
+        if (isFolderOrZip(path))
             return [this, path] { showClass(path); };
         return [this, path] { openGiven(path, false); };
     });
