@@ -6,20 +6,20 @@ say() { printf '%s\n' "retry-lab: $*" >&2; }
 
 # package: what it is needed for
 packages='g++: the C++ compiler
-cmake: the build
-ninja-build: the build
+cmake: configures the build
+ninja-build: runs the build
 qt6-base-dev: Qt 6 (Core, Sql, Widgets, Test)
-libqt6sql6-sqlite: the SQLite driver of Qt
+libqt6sql6-sqlite: Qt SQLite driver
 qt6-tools-dev: Qt Linguist for CMake
 qt6-tools-dev-tools: Qt Linguist for CMake
 qt6-l10n-tools: compiling the translations
-qt6-translations-l10n: Korean texts of Qt itself
-libsqlite3-dev: the C interface of SQLite
+qt6-translations-l10n: Korean translations for Qt
+libsqlite3-dev: SQLite C API
 libmd4c-dev: Markdown in lessons
 libminizip-dev: reading zip files of hand-ins
 zlib1g-dev: reading compressed data
-fonts-noto-cjk: Korean letters
-fonts-dejavu-core: Latin letters'
+fonts-noto-cjk: Korean font
+fonts-dejavu-core: Latin font'
 
 install_packages() {
     missing=''
@@ -37,11 +37,11 @@ install_packages() {
     done
     IFS=$old_ifs
     [ -n "$missing" ] || return 0
-    say "these Debian packages are missing and are installed now:$reasons"
+    say "installing missing Debian packages:$reasons"
     as_root=''
     if [ "$(id -u)" != 0 ]; then
         if ! command -v sudo >/dev/null 2>&1; then
-            say "that needs root, and there is no sudo. Please run as root: apt-get install$missing"
+            say "installing packages requires root, and sudo was not found. Run as root: apt-get install$missing"
             exit 1
         fi
         as_root=sudo
@@ -50,14 +50,14 @@ install_packages() {
     if ! { $as_root apt-get update && $as_root env DEBIAN_FRONTEND=noninteractive \
            apt-get -o DPkg::Lock::Timeout=300 install -y --no-install-recommends $missing; } >"$log" 2>&1; then
         tail -n 15 "$log" >&2
-        say "the packages could not be installed (the whole log: $log)"
+        say "the packages could not be installed (full log: $log)"
         exit 1
     fi
     rm -f "$log"
 }
 
 name_packages() {
-    say "this system has no apt-get. Please install what these Debian packages contain, then call again with"
+    say "apt-get was not found. Install the equivalents of these Debian packages, then run this script again with"
     say "RETRYLAB_NO_INSTALL=1 set:"
     printf '%s\n' "$packages" ${more_packages:+"$more_packages"} | sed 's/^/  /' >&2
     exit 1

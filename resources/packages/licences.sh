@@ -3,8 +3,8 @@
 # Copies the licence of the Debian package of each FILE to $tree/share/licences and prints what its source is.
 licences_of() {
     cp LICENSE "$tree/share/licences/retrylab"
-    echo "Retry Lab comes with parts of these Debian packages, unchanged but for what was left out. Their licences lie beside"
-    echo "this file. Their sources: \"apt-get source PACKAGE=VERSION\", or https://snapshot.debian.org/package/PACKAGE/VERSION/"
+    echo "Retry Lab includes parts of these Debian packages, unmodified except for omissions. Their licences are in"
+    echo "this folder. Source code: \"apt-get source PACKAGE=VERSION\", or https://snapshot.debian.org/package/PACKAGE/VERSION/"
     echo
     # Where /lib is a link to /usr/lib dpkg may know a file by either name.
     owners=$(for file in "$@"; do
@@ -12,7 +12,7 @@ licences_of() {
         printf '%s\n' "$file" "$real" "${real#/usr}"
     done | xargs -d '\n' dpkg-query -S 2>/dev/null || true)
     names=$(for file in "$@"; do
-        echo "$owners" | grep -m 1 -F "/$(basename "$(readlink -f "$file")")" | cut -d: -f1 | grep . || { echo "whose is $file?" >&2; exit 1; }
+        echo "$owners" | grep -m 1 -F "/$(basename "$(readlink -f "$file")")" | cut -d: -f1 | grep . || { echo "no installed Debian package contains $file, so its licence is unknown" >&2; exit 1; }
     done)
     sources=$(for name in $(echo "$names" | sort -u); do
         cp -L "/usr/share/doc/$name/copyright" "$tree/share/licences/$name"

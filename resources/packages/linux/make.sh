@@ -2,17 +2,17 @@
 
 preset=release
 more_packages='binutils: reading and stripping programs
-dpkg-dev: naming the source packages
+dpkg-dev: identifying the source packages
 fcitx5-frontend-qt6: typing Korean with fcitx5
-fonttools: leaving out the letters that nobody needs here
-icu-devtools: leaving out the languages that nobody needs here
-libzstd-dev: unpacking
-patchelf: programs that use the libraries beside them
-qt6-wayland: the window under Wayland
-xkb-data: keyboards
-xvfb: a screen to try the window on
-libx11-data: composed letters
-zstd: packing'
+fonttools: subsetting fonts
+icu-devtools: removing unused locale data
+libzstd-dev: decompression in the launcher
+patchelf: setting the library search path
+qt6-wayland: Wayland support
+xkb-data: keyboard layouts
+xvfb: virtual display for testing the window
+libx11-data: compose key sequences
+zstd: compressing the package'
 . app/setup.sh
 
 lib=/usr/lib/x86_64-linux-gnu
@@ -58,7 +58,7 @@ for program in "$tree"/bin/*; do
 done
 printf '[Paths]\nPrefix = ..\nPlugins = plugins\nTranslations = translations\n' >"$tree/bin/qt.conf"
 
-say "collecting letters, keyboards and licences"
+say "collecting fonts, keyboard layouts and licences"
 cp /usr/share/qt6/translations/qtbase_ko.qm "$tree/translations/"
 cp resources/packages/linux/fonts.conf "$tree/share/"
 signs=U+0020-007E,U+00A0-024F,U+0370-03FF,U+2010-2BFF
@@ -87,7 +87,7 @@ licences_of $libraries $lib/qt6/plugins/platforms/libqwayland-generic.so $lib/qt
     /usr/share/fonts/truetype/dejavu/DejaVuSans.ttf /usr/share/X11/xkb/rules/evdev /usr/share/X11/locale/locale.dir \
     /usr/share/qt6/translations/qtbase_ko.qm $lib/libzstd.a >"$tree/share/licences/SOURCES.txt"
 
-say "packing"
+say "creating the archive"
 (cd "$tree" && find . -type f -printf '%P\n' | LC_ALL=C sort) >"$stage/files"
 while read -r file; do
     interpreter=0
@@ -107,4 +107,4 @@ cat "$stage/archive.zst" >>"$package"
 
 . resources/packages/linux/try.sh
 (cd "$out" && sha256sum "$(basename "$package")") >"$package.sha256"
-say "made and tried: $package ($(($(stat -c %s "$package") / 1000000)) MB)"
+say "built and tested: $package ($(($(stat -c %s "$package") / 1000000)) MB)"

@@ -4,13 +4,13 @@
 libraries_folder=$PWD/build/windows-libraries
 more_packages="${more_packages:-}
 g++-mingw-w64-x86-64-posix: the compiler for Windows
-wine: trying it
-wine64: trying it
-dpkg-dev: getting the sources of libraries"
+wine: runs the Windows programs for testing
+wine64: runs the Windows programs for testing
+dpkg-dev: extracts library sources"
 if [ -z "$windows_qt" ]; then
     windows_qt=$libraries_folder/qt
     more_packages="$more_packages
-tcl: making one file of SQLite's sources"
+tcl: builds the SQLite amalgamation"
 fi
 export RETRYLAB_WINDOWS_LIBRARIES="$libraries_folder/md4c;$libraries_folder/minizip;$windows_qt"
 
@@ -23,9 +23,9 @@ runtime_libraries() {
 # Called by app/setup.sh once the packages are there. What is interrupted goes on with the next call.
 before_build() {
     work=$PWD/build/windows-libraries-sources
-    build_once "$libraries_folder/md4c" build_md4c "Markdown for Windows"
+    build_once "$libraries_folder/md4c" build_md4c "md4c for Windows"
     build_once "$libraries_folder/minizip" build_minizip "zlib and minizip for Windows"
-    [ "$windows_qt" != "$libraries_folder/qt" ] || build_once "$windows_qt" build_qt "Qt for Windows, once: half an hour on two cores"
+    [ "$windows_qt" != "$libraries_folder/qt" ] || build_once "$windows_qt" build_qt "Qt for Windows (first run only; about 30 minutes on two cores)"
     rm -rf "$work"
 }
 
