@@ -65,7 +65,7 @@ int codeVerb(const QStringList &arguments)
         return wrong(program.error().text());
     if (const auto saved = writeWhole(pathFromText(parser.value(output)), program->toUtf8()); !saved) {
         complain(saved.error().text());
-        return ExitCouldNotRun;
+        return saved.error().code == ErrorCode::BadArgument ? ExitBadArguments : ExitCouldNotRun;
     }
     return ExitOk;
 }

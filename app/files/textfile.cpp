@@ -1,11 +1,14 @@
 #include "files/textfile.h"
 
+#include "files/jsonsize.h"
 #include "platform/codepage.h"
 
 #include <QCoreApplication>
+#include <QRegularExpression>
 #include <QStringConverter>
 
 #include <algorithm>
+#include <utility>
 
 namespace retrylab {
 
@@ -42,6 +45,40 @@ bool isCurlyQuoteNear(const QByteArray &utf8, qsizetype offset)
     return std::any_of(near.begin(), near.end(), [](QChar c) { return c.unicode() >= 0x2018 && c.unicode() <= 0x201f; });
 }
 
+/// Names the usual causes, which Qt reports as "illegal value" or "unterminated object".
+QString causeOfParseError(const QByteArray &utf8, const QJsonParseError &error)
+{
+    if (isCurlyQuoteNear(utf8, error.offset))
+        return TextFileText::tr("curly quotation marks (“ ”) stand where straight ones (\") belong");
+    // The offset is at the unexpected character or just after it.
+    const QString there = QString::fromUtf8(utf8.mid(std::max(0, error.offset - 1), 200));
+    static const QRegularExpression comment(QStringLiteral(R"(^[^"]?\s*(//|/\*|#))"));
+    if (there.contains(comment))
+        return TextFileText::tr("JSON does not allow comments; remove the comment");
+    if (utf8.startsWith("```") || utf8.contains("\n```"))
+        return TextFileText::tr("the file contains a Markdown code fence (```); keep only the JSON inside it");
+    if (error.error == QJsonParseError::MissingObject && utf8.left(error.offset - 1).trimmed().endsWith(','))
+        return TextFileText::tr("JSON does not allow a comma before a closing bracket; remove the comma");
+    return error.errorString();
+}
+
+/// In one pass: QString::replace() takes quadratic time when the text shrinks.
+QString withLineFeeds(QString text)
+{
+    if (!text.contains(u'\r'))
+        return text;
+    QChar *out = text.data();
+    bool afterReturn = false;
+    for (const QChar c : std::as_const(text)) {
+        const char16_t code = c.unicode();
+        if (code != u'\n' || !afterReturn)
+            *out++ = code == u'\r' ? u'\n' : code;
+        afterReturn = code == u'\r';
+    }
+    text.truncate(out - text.constData());
+    return text;
+}
+
 } // namespace
 
 Result<QString> textOf(const QByteArray &bytes)
@@ -54,7 +91,7 @@ Result<QString> textOf(const QByteArray &bytes)
             return Error{
                 ErrorCode::BadArgument, TextFileText::tr("It is not saved as UTF-8. Save it again with the encoding UTF-8."), {}};
     }
-    return text.replace(QStringLiteral("\r\n"), QStringLiteral("\n")).replace(u'\r', u'\n');
+    return withLineFeeds(std::move(text));
 }
 
 JsonText::JsonText(const QByteArray &bytes)
@@ -65,15 +102,16 @@ JsonText::JsonText(const QByteArray &bytes)
         return;
     }
     const QByteArray utf8 = text->toUtf8();
+    if (JsonSize::of(utf8, maxValues).values > maxValues) {
+        trouble = Trouble{0, 0, TextFileText::tr("The file is too large: the limit is %L1 JSON values.").arg(maxValues)};
+        return;
+    }
     QJsonParseError error;
     document = QJsonDocument::fromJson(utf8, &error);
     if (error.error == QJsonParseError::NoError)
         return;
     const QByteArray before = utf8.first(std::clamp<qsizetype>(error.offset, 0, utf8.size()));
-    trouble = Trouble{before.count('\n') + 1, before.size() - before.lastIndexOf('\n'),
-                      isCurlyQuoteNear(utf8, error.offset)
-                          ? TextFileText::tr("curly quotation marks (“ ”) stand where straight ones (\") belong")
-                          : error.errorString()};
+    trouble = Trouble{before.count('\n') + 1, before.size() - before.lastIndexOf('\n'), causeOfParseError(utf8, error)};
 }
 
 } // namespace retrylab

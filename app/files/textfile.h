@@ -23,6 +23,8 @@ struct JsonText
         qsizetype column = 0;
         QString why;
     };
+    static constexpr qsizetype maxValues = 2'000'000;
+
     QJsonDocument document;
     std::optional<Trouble> trouble;
 

@@ -1,10 +1,13 @@
 #include "window/picture.h"
 
+#include "files/wholefile.h"
 #include "killpage/labview.h"
 #include "window/mainwindow.h"
 #include "window/runcontrols.h"
 
 #include <QApplication>
+#include <QBuffer>
+#include <QFileInfo>
 #include <QPixmap>
 #include <QTextStream>
 #include <QTimer>
@@ -42,10 +45,12 @@ void takePicture(MainWindow &window, const QString &file, QSize size)
         // When the panels have taken in the last event.
         QTimer::singleShot(0, &window, [&window, file, giveUp] {
             QCoreApplication::sendPostedEvents(); // Layouts that follow from longer texts.
-            if (window.grab().save(file))
-                QApplication::exit(0);
-            else
-                giveUp(MainWindow::tr("%1 cannot be written.").arg(file));
+            QBuffer image;
+            if (!window.grab().save(&image, QFileInfo(file).suffix().toLatin1().constData()))
+                return giveUp(MainWindow::tr("%1 cannot be written.").arg(file));
+            if (const auto written = writeWhole(file, image.data()); !written)
+                return giveUp(written.error().text());
+            QApplication::exit(0);
         });
     };
     QObject::connect(&window.session(), &LabSession::timelineGrew, &window, goOn);

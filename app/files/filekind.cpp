@@ -1,0 +1,48 @@
+#include "files/filekind.h"
+
+#include "files/textfile.h"
+#include "labfile/sqlitefile.h"
+
+#include <QFile>
+#include <QFileInfo>
+#include <QJsonValue>
+
+namespace retrylab {
+
+namespace {
+
+constexpr qsizetype kBytesToRecognise = 100'000; ///< More than the largest design file.
+constexpr QByteArrayView kSqliteMark{"SQLite format 3"};
+
+bool isDatabaseFile(const QString &path)
+{
+    const QFileInfo file(path);
+    return file.isFile() && headerOf(file.canonicalFilePath()).startsWith(kSqliteMark);
+}
+
+} // namespace
+
+FileKind kindOfContent(const QByteArray &bytes)
+{
+    if (bytes.startsWith(kSqliteMark))
+        return FileKind::Database;
+    if (bytes.startsWith(runFileMark))
+        return FileKind::Runs;
+    if (bytes.size() < kBytesToRecognise && JsonText(bytes).document[u"format"].toString() == designFormatName)
+        return FileKind::Design;
+    return FileKind::Other;
+}
+
+FileKind kindOfFile(const QString &path)
+{
+    const QFileInfo info(path);
+    const QString target = info.exists() ? info.canonicalFilePath() : info.isSymLink() ? info.symLinkTarget() : path;
+    for (const QStringView suffix : {u"-journal", u"-wal", u"-shm", u""}) {
+        if (target.endsWith(suffix) && isDatabaseFile(target.chopped(suffix.size())))
+            return FileKind::Database;
+    }
+    QFile file(path);
+    return info.isFile() && file.open(QIODevice::ReadOnly) ? kindOfContent(file.read(kBytesToRecognise)) : FileKind::Other;
+}
+
+} // namespace retrylab

@@ -1,0 +1,19 @@
+#pragma once
+
+#include <QByteArray>
+#include <QString>
+
+namespace retrylab {
+
+inline constexpr QByteArrayView runFileMark{"retrylab-runs "};
+inline constexpr QStringView designFormatName = u"retrylab-design";
+
+/// The kinds of file that commands take as input, recognised by content.
+enum class FileKind { Other, Database, Design, Runs };
+
+FileKind kindOfContent(const QByteArray &bytes);
+/// Follows links. A database's journal, WAL and shared-memory files count as Database, even if they do not exist yet.
+/// Safe to call on a database that this process has open.
+FileKind kindOfFile(const QString &path);
+
+} // namespace retrylab
