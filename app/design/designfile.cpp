@@ -1,5 +1,6 @@
 #include "design/designfile.h"
 
+#include "files/filekind.h"
 #include "files/textfile.h"
 #include "files/typedpath.h"
 #include "files/wholefile.h"
@@ -21,7 +22,6 @@ namespace {
 
 struct DesignFileText { Q_DECLARE_TR_FUNCTIONS(DesignFile) };
 
-constexpr QStringView kFormat = u"retrylab-design";
 constexpr QStringView kOwnId = u"own"; ///< Of a design that has no other name than its title.
 
 struct Field
@@ -35,7 +35,7 @@ constexpr std::array kFields{
     Field{u"title", QJsonValue::String, true},          Field{u"steps", QJsonValue::Array, true},
     Field{u"recordKey", QJsonValue::Bool, true},        Field{u"leaseSeconds", QJsonValue::Double, false},
     Field{u"relay", QJsonValue::Array, false},          Field{u"maxAgeSeconds", QJsonValue::Double, false},
-    Field{u"payloadAsJson", QJsonValue::Bool, false},
+    Field{u"payloadAsJson", QJsonValue::Bool, false},   Field{u"anyPayload", QJsonValue::Bool, false},
 };
 
 Error refusal(const QString &why)
@@ -86,8 +86,8 @@ Result<Design> readDesign(const QByteArray &bytes)
     if (const auto &trouble = text.trouble)
         return refusal(trouble->line == 0 ? trouble->why : DesignFileText::tr("Line %1 is no JSON: %2.").arg(trouble->line).arg(trouble->why));
     QJsonObject json = text.document.object();
-    if (json[u"format"].toString() != kFormat)
-        return refusal(DesignFileText::tr("It is no design of Retry Lab: the field “format” does not say “%1”.").arg(kFormat));
+    if (json[u"format"].toString() != designFormatName)
+        return refusal(DesignFileText::tr("It is no design of Retry Lab: the field “format” does not say “%1”.").arg(designFormatName));
     const int version = json[u"version"].toInt(-1);
     if (version > designFileVersion)
         return refusal(DesignFileText::tr("It was made by a newer Retry Lab (version %1 of such files; this one reads %2).").arg(version).arg(designFileVersion));
@@ -103,7 +103,7 @@ QByteArray writeDesign(const Design &design)
 {
     QJsonObject json = design.toJson();
     json.remove(u"id");
-    json[u"format"] = kFormat.toString();
+    json[u"format"] = designFormatName.toString();
     json[u"version"] = designFileVersion;
     json[u"title"] = design.title();
     return QJsonDocument(json).toJson();
@@ -124,9 +124,10 @@ Result<Design> loadDesign(const QString &path)
 
 Result<> saveDesign(const Design &design, const QString &path)
 {
-    if (const auto written = writeWhole(path, writeDesign(design)); !written)
-        return inFile(path, refusal(written.error().detail));
-    return Done{};
+    const QByteArray bytes = writeDesign(design);
+    if (const auto readable = readDesign(bytes); !readable)
+        return inFile(path, readable.error());
+    return writeWhole(path, bytes);
 }
 
 Result<Design> designOfArgument(const QString &argument)

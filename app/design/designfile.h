@@ -16,6 +16,7 @@
 //   maxAgeSeconds  may be left out: after so long, check-age refuses a request
 //   payloadAsJson  may be left out: true: a known number may come with the same JSON, its fields in another order; false: payloads
 //                  are compared as text
+//   anyPayload     optional: true: a known request ID gets its stored result, whatever the payload
 //
 // Each step "insert-job" stores one item of the request.
 //

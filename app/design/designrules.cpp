@@ -125,7 +125,7 @@ QJsonObject Design::toJson() const
     if (!relay.isEmpty())
         json[u"relay"] = idsOf(relay);
     if (steps.contains(Step::CheckAge) || maxAgeSeconds != Design().maxAgeSeconds)
-        json[u"maxAgeSeconds"] = double(maxAgeSeconds);
+        json[u"maxAgeSeconds"] = maxAgeSeconds;
     if (payloadAsJson)
         json[u"payloadAsJson"] = true;
     if (anyPayload)
