@@ -3,7 +3,9 @@ add_library(retrylab-runfile STATIC
     eventfields.h eventwords.cpp
     experimentfields.h
     runfile.cpp runfile.h
+    runjson.cpp runjson.h
     soundness.cpp soundness.h
     twowayjson.h
 )
-target_link_libraries(retrylab-runfile PUBLIC retrylab-core)
+find_package(ZLIB REQUIRED)
+target_link_libraries(retrylab-runfile PUBLIC retrylab-core PRIVATE ZLIB::ZLIB)

@@ -142,13 +142,24 @@ void fields(Way &way, protocol::StepDone &done)
     way(u"ops", done.ops);
 }
 
+/// A null request ID means that there is no key. An empty one is a key, and is stored.
+template<typename Way>
+void optionalKeyFields(Way &way, QString &scope, QString &rid)
+{
+    std::optional<QString> storedScope = rid.isNull() && scope.isEmpty() ? std::nullopt : std::optional(scope);
+    std::optional<QString> storedRid = rid.isNull() ? std::nullopt : std::optional(rid);
+    way(u"scope", storedScope);
+    way(u"rid", storedRid);
+    scope = storedScope ? QStringLiteral("") + *storedScope : QString();
+    rid = storedRid ? QStringLiteral("") + *storedRid : QString();
+}
+
 template<typename Way>
 void fields(Way &way, JobRow &row)
 {
     way(u"id", row.id);
     way(u"payload", row.payload);
-    way(u"scope", row.scope);
-    way(u"rid", row.rid);
+    optionalKeyFields(way, row.scope, row.rid);
 }
 
 template<typename Way>
@@ -219,12 +230,7 @@ void fields(Way &way, Origin &origin)
     way(u"pid", origin.pid);
     way(u"client", origin.client, -1);
     way(u"tryNo", origin.tryNo);
-    std::optional<QString> scope = origin.rid.isNull() ? std::nullopt : std::optional(origin.scope);
-    std::optional<QString> rid = origin.rid.isNull() ? std::nullopt : std::optional(origin.rid);
-    way(u"scope", scope);
-    way(u"rid", rid);
-    origin.scope = scope.value_or(QString());
-    origin.rid = rid ? QStringLiteral("") + *rid : QString(); // An empty number is one.
+    optionalKeyFields(way, origin.scope, origin.rid);
     way(u"found", origin.found);
     way(u"item", origin.item);
 }

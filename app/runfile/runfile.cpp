@@ -1,29 +1,25 @@
 #include "runfile/runfile.h"
 
 #include "design/verdict.h"
+#include "files/filekind.h"
+#include "files/textfile.h"
 #include "files/wholefile.h"
-#include "labfile/sqlitefile.h"
-#include "runfile/experimentfields.h"
-#include "runfile/soundness.h"
+#include "runfile/runjson.h"
 
 #include <QCoreApplication>
 #include <QDataStream>
 #include <QFile>
 #include <QFileInfo>
-#include <QJsonDocument>
+#include <QtEndian>
+
+#include <zlib.h>
 
 #include <algorithm>
+#include <limits>
+#include <new>
+#include <utility>
 
 namespace retrylab {
-
-template<typename Way>
-void fields(Way &way, KeptRun &run)
-{
-    way(u"words", run.words);
-    way(u"file", run.recording.file);
-    way(u"experiment", run.recording.experiment);
-    way(u"events", run.recording.events);
-}
 
 namespace {
 
@@ -32,62 +28,96 @@ struct RunFileText
     Q_DECLARE_TR_FUNCTIONS(RunFile)
 };
 
-constexpr QByteArrayView kMark{"retrylab-runs "};
 constexpr QByteArrayView kElement{"<script type=\"application/json\" id=\"retrylab-runs-"}, kElementEnd{"</script>"};
-/// Bytes. Qt unpacks as much as a part says, so that a part must not be able to say much.
+/// Bytes in one part, before and after compression.
 constexpr qsizetype kPart = 256 * 1024, kLongestPart = kPart + 1024;
+constexpr qsizetype kMaxParts = maxRunFileBytes / kPart;
 
 Error refusal(const QString &path, const QString &why)
 {
     return {ErrorCode::BadArgument, RunFileText::tr("%1 has no runs that can be shown: %2").arg(path, why), {}};
 }
 
-QByteArray jsonTextOf(QList<KeptRun> runs)
+QString sizeLimitText(qsizetype bytes)
 {
-    for (KeptRun &run : runs)
-        run.recording.file = QFileInfo(run.recording.file).fileName();
-    return QJsonDocument(QJsonObject{{QStringLiteral("runs"), jsonOf(runs)}}).toJson(QJsonDocument::Compact);
+    return RunFileText::tr("it exceeds the limit of %1 MiB of uncompressed data").arg(bytes >> 20);
 }
 
-/// A file of runs: the number of its format, and its JSON as it stands there.
+/// The format version, and the data that follows it.
 struct Found
 {
     int version = 0;
-    QByteArray json = {};
+    QByteArray data = {};
 };
 
-/// Browsers save a page with their own words before it.
-std::optional<Found> foundInPage(const QByteArray &bytes)
+Found foundInPage(const QByteArray &page)
 {
+    const auto decoded = textOf(page);
+    const QByteArray bytes = decoded ? decoded->toUtf8() : page; // The invalid bytes may be outside the element.
     const qsizetype from = bytes.indexOf(kElement) + kElement.size();
     const qsizetype text = bytes.indexOf("\">", from), to = bytes.indexOf(kElementEnd, text);
     if (from < kElement.size() || text < 0 || to < 0)
-        return std::nullopt;
-    return Found{bytes.mid(from, text - from).toInt(), bytes.mid(text + 2, to - text - 2)};
+        return {};
+    return {bytes.mid(from, text - from).toInt(), bytes.mid(text + 2, to - text - 2)};
 }
 
-/// Empty if it is no such text, or too long.
-QByteArray unpacked(const QByteArray &packed)
+Found foundInFile(const QByteArray &bytes)
 {
-    QByteArray text;
-    QDataStream in(packed);
-    while (!in.atEnd()) {
-        QByteArray part;
-        in >> part;
-        if (in.status() != QDataStream::Ok || part.size() > kLongestPart || text.size() > maxRunFileBytes)
-            return {};
-        text += qUncompress(part);
-    }
-    return text;
-}
-
-std::optional<Found> foundInFile(const QByteArray &bytes)
-{
-    const qsizetype end = bytes.left(kMark.size() + 10).indexOf('\n');
+    const qsizetype end = bytes.left(runFileMark.size() + 10).indexOf('\n');
     if (end < 0)
-        return std::nullopt;
-    const int version = bytes.mid(kMark.size(), end - kMark.size()).toInt();
-    return Found{version, version == runFileVersion ? unpacked(bytes.mid(end + 1)) : QByteArray()};
+        return {};
+    return {bytes.mid(runFileMark.size(), end - runFileMark.size()).toInt(), bytes.mid(end + 1)};
+}
+
+QByteArray packedFile(const QByteArray &json)
+{
+    QByteArray bytes = runFileMark.toByteArray() + QByteArray::number(runFileVersion) + '\n';
+    QDataStream out(&bytes, QIODevice::Append);
+    for (qsizetype at = 0; at < json.size(); at += kPart)
+        out << qCompress(json.mid(at, kPart));
+    return bytes;
+}
+
+/// False unless the stream has exactly this size. qUncompress() would grow its buffer without limit, and print warnings.
+bool inflateExactly(QByteArrayView compressed, char *into, qsizetype size)
+{
+    z_stream stream{};
+    stream.next_in = reinterpret_cast<Bytef *>(const_cast<char *>(compressed.data()));
+    stream.avail_in = uInt(compressed.size());
+    stream.next_out = reinterpret_cast<Bytef *>(into);
+    stream.avail_out = uInt(size);
+    const bool isComplete = inflateInit(&stream) == Z_OK && inflate(&stream, Z_FINISH) == Z_STREAM_END && stream.avail_out == 0;
+    inflateEnd(&stream);
+    return isComplete;
+}
+
+/// Each part has its length, its uncompressed length and a zlib stream. All lengths are checked before decompressing.
+Result<QByteArray> unpacked(QByteArrayView rest, const QString &path)
+{
+    constexpr qsizetype kPrefix = sizeof(quint32);
+    const auto prefixOf = [](QByteArrayView bytes) -> qsizetype {
+        return bytes.size() < kPrefix ? 0 : qFromBigEndian<quint32>(bytes.data());
+    };
+    const Error damaged = refusal(path, RunFileText::tr("it is damaged"));
+    QList<QByteArrayView> parts;
+    qsizetype total = 0;
+    while (const qsizetype length = prefixOf(rest)) { // Zero padding ends the file.
+        if (length <= kPrefix || length > std::min(kLongestPart, rest.size() - kPrefix))
+            return damaged;
+        parts.append(rest.sliced(kPrefix, length));
+        rest = rest.sliced(kPrefix + length);
+        total += prefixOf(parts.constLast());
+        if (total > maxRunFileBytes || parts.size() > kMaxParts)
+            return refusal(path, sizeLimitText(maxRunFileBytes));
+    }
+    QByteArray json(total, Qt::Uninitialized);
+    char *into = json.data();
+    for (const QByteArrayView part : std::as_const(parts)) {
+        if (!inflateExactly(part.sliced(kPrefix), into, prefixOf(part)))
+            return damaged;
+        into += prefixOf(part);
+    }
+    return json;
 }
 
 /// The design, and where somebody died: perhaps elsewhere than planned, by hand.
@@ -101,10 +131,12 @@ QString killedText(const Moment &moment)
         .arg(ran.design.title(), killLabel(killedWhere(ran, kill->step, kill->op, kill->relay)));
 }
 
-/// What may be such a page, by its beginning: no database looks so.
-bool mayBePage(const QByteArray &header)
+/// Whether the first character after any byte-order mark and white space is '<', in any supported encoding.
+bool mayBePage(const QByteArray &start)
 {
-    return header.startsWith('<') || header.startsWith("\xef\xbb\xbf<");
+    static constexpr QByteArrayView kSkipped{"\0 \t\r\n\xef\xbb\xbf\xfe\xff", 10};
+    const auto first = std::find_if(start.begin(), start.end(), [](char c) { return !kSkipped.contains(c); });
+    return first != start.end() && *first == '<';
 }
 
 } // namespace
@@ -130,45 +162,54 @@ QString labelOf(const Moment &moment)
 
 QByteArray writeRuns(const QList<KeptRun> &runs)
 {
-    const QByteArray text = jsonTextOf(runs);
-    QByteArray packed;
-    QDataStream out(&packed, QIODevice::WriteOnly);
-    for (qsizetype at = 0; at < text.size(); at += kPart)
-        out << qCompress(text.mid(at, kPart));
-    return kMark.toByteArray() + QByteArray::number(runFileVersion) + '\n' + packed;
+    return packedFile(runsToJson(runs, std::numeric_limits<qsizetype>::max()).value_or(QByteArray()));
+}
+
+std::optional<QByteArray> runsElement(const QList<KeptRun> &runs, qsizetype maxBytes)
+{
+    auto json = runsToJson(runs, maxBytes);
+    if (!json)
+        return std::nullopt;
+    // What is text in JSON cannot end the element then.
+    return kElement.toByteArray() + QByteArray::number(runFileVersion) + "\">" + json->replace('<', "\\u003c") +
+           kElementEnd.toByteArray();
 }
 
 QByteArray runsElement(const QList<KeptRun> &runs)
 {
-    // What is text in JSON cannot end the element then.
-    return kElement.toByteArray() + QByteArray::number(runFileVersion) + "\">" + jsonTextOf(runs).replace('<', "\\u003c") +
-           kElementEnd.toByteArray();
+    return runsElement(runs, std::numeric_limits<qsizetype>::max()).value_or(QByteArray());
 }
 
 Result<QList<KeptRun>> readRuns(const QByteArray &bytes, const QString &path)
 {
-    const std::optional<Found> found = bytes.startsWith(kMark) ? foundInFile(bytes) : foundInPage(bytes);
-    if (!found || found->version < 1)
-        return refusal(path, RunFileText::tr("it is no file of runs"));
-    if (found->version > runFileVersion)
-        return Error{ErrorCode::NewerLabFile, path, {}};
-    const QJsonObject json = QJsonDocument::fromJson(found->json).object();
-    QList<KeptRun> runs;
-    if (!readJson(json[u"runs"], runs) || runs.isEmpty() ||
-        !std::all_of(runs.begin(), runs.end(), [](const KeptRun &run) { return isSound(run.recording); }))
-        return refusal(path, RunFileText::tr("it is damaged"));
-    return runs;
+    const bool isPage = !bytes.startsWith(runFileMark);
+    if (isPage && bytes.size() > maxOpenedPageBytes)
+        return refusal(path, sizeLimitText(maxOpenedPageBytes));
+    try {
+        const Found found = isPage ? foundInPage(bytes) : foundInFile(bytes);
+        if (found.version < 1)
+            return refusal(path, RunFileText::tr("it is no file of runs"));
+        if (found.version > runFileVersion)
+            return Error{ErrorCode::NewerLabFile, path, {}};
+        Result<QByteArray> json = isPage ? Result<QByteArray>(found.data) : unpacked(found.data, path);
+        if (!json)
+            return json.error();
+        auto runs = runsFromJson(std::move(*json));
+        if (!runs)
+            return refusal(path, runs.error().text());
+        return runs;
+    } catch (const std::bad_alloc &) { // A file close to the limits can need more than 1 GB.
+        return refusal(path, RunFileText::tr("there is not enough memory to open it"));
+    }
 }
 
 bool isRunFile(const QString &path)
 {
-    if (!QFileInfo(path).isFile())
-        return false;
-    const QByteArray header = headerOf(path);
-    if (!mayBePage(header))
-        return header.startsWith(kMark);
+    if (const FileKind kind = kindOfFile(path); kind != FileKind::Other)
+        return kind == FileKind::Runs;
     QFile page(path);
-    return page.open(QIODevice::ReadOnly) && foundInPage(page.read(maxRunFileBytes));
+    return QFileInfo(path).isFile() && page.open(QIODevice::ReadOnly) && mayBePage(page.peek(4096)) &&
+           foundInPage(page.read(maxOpenedPageBytes)).version > 0;
 }
 
 Result<QList<KeptRun>> loadRuns(const QString &path)
@@ -180,12 +221,27 @@ Result<QList<KeptRun>> loadRuns(const QString &path)
     QFile file(path);
     if (!file.open(QIODevice::ReadOnly))
         return Error{ErrorCode::FileNotReadable, path, file.errorString()};
-    return readRuns(file.read(maxRunFileBytes), path);
+    const qsizetype limit = file.peek(runFileMark.size()).startsWith(runFileMark) ? maxRunFileBytes : maxOpenedPageBytes;
+    const qint64 size = file.size();
+    if (size > limit)
+        return refusal(path, sizeLimitText(limit));
+    return readRuns(file.read(size), path);
 }
 
 Result<> saveRuns(const QList<KeptRun> &runs, const QString &path)
 {
-    return writeWhole(path, writeRuns(runs));
+    const auto notSaved = [&path](const QString &why) {
+        return Error{ErrorCode::BadArgument,
+                     RunFileText::tr("%1 was not saved, because it could not be opened again: %2.").arg(path, why),
+                     {}};
+    };
+    auto json = runsToJson(runs, maxRunFileBytes);
+    if (!json)
+        return notSaved(sizeLimitText(maxRunFileBytes));
+    const QByteArray bytes = packedFile(*json);
+    if (const auto readable = runsFromJson(std::move(*json)); !readable)
+        return notSaved(readable.error().text());
+    return writeWhole(path, bytes);
 }
 
 } // namespace retrylab

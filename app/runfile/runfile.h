@@ -14,7 +14,11 @@
 namespace retrylab {
 
 inline constexpr int runFileVersion = 1;
-inline constexpr qsizetype maxRunFileBytes = 64 * 1024 * 1024;
+/// Limits for one file, applied when saving and when opening. The size limit also applies after decompression.
+inline constexpr qsizetype maxRunFileBytes = qsizetype(256) << 20;
+inline constexpr qsizetype maxRunFileRuns = 10'000, maxRunFileEvents = 500'000, maxRunFileValues = 10'000'000;
+/// The largest web page that is read. A browser or editor may have saved it in a longer form.
+inline constexpr qsizetype maxOpenedPageBytes = qsizetype(16) << 20;
 
 /// A run that is kept, with a line of words for whoever sees it.
 struct KeptRun
@@ -32,7 +36,8 @@ QString labelOf(const Moment &moment);
 
 /// Of the lab file only the name is kept: the folders are nobody's business.
 QByteArray writeRuns(const QList<KeptRun> &runs);
-/// As an element of a web page.
+/// As an element of a web page; nothing if the JSON is longer than maxBytes.
+std::optional<QByteArray> runsElement(const QList<KeptRun> &runs, qsizetype maxBytes);
 QByteArray runsElement(const QList<KeptRun> &runs);
 /// Refuses what is no such file. path: for the complaint.
 Result<QList<KeptRun>> readRuns(const QByteArray &bytes, const QString &path);
@@ -41,6 +46,7 @@ Result<QList<KeptRun>> readRuns(const QByteArray &bytes, const QString &path);
 bool isRunFile(const QString &path);
 /// The same from and to a file.
 Result<QList<KeptRun>> loadRuns(const QString &path);
+/// Writes nothing unless loadRuns() would accept the file.
 Result<> saveRuns(const QList<KeptRun> &runs, const QString &path);
 
 } // namespace retrylab

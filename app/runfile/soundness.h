@@ -2,10 +2,34 @@
 
 #include "lab/event.h"
 
+#include <QHash>
+
+// Code that displays or resumes a run relies on what the engine guarantees. A run from a file is checked for the same.
 namespace retrylab {
 
-/// Whether everything that looks at a run may rely on this one: each event has what its kind needs, and names workers, clients
-/// and steps that there can be. What a Run made is sound; what came from a file may be anybody's work.
-bool isSound(const Recording &recording);
+bool isSound(const Experiment &experiment);
+
+/// Checks the events of one run, in order: required fields, ranges, and references to workers, clients and steps.
+class EventChecker
+{
+public:
+    /// The experiment must outlive the checker.
+    explicit EventChecker(const Experiment &experiment) : m_experiment(experiment) {}
+
+    bool accept(const Event &event);
+
+private:
+    bool followsEarlierEvents(const Event &event);
+
+    struct Worker
+    {
+        bool isRelay = false;
+        std::optional<int> attempt = {}; ///< Of the last request it received.
+    };
+    const Experiment &m_experiment;
+    QHash<int, Worker> m_workers;
+    qint64 m_eventCount = 0;
+    bool m_hasStarted = false;
+};
 
 } // namespace retrylab

@@ -6,7 +6,6 @@
 #include <QJsonObject>
 #include <QString>
 
-#include <limits>
 #include <memory>
 #include <optional>
 #include <type_traits>
@@ -141,10 +140,9 @@ bool readJson(const QJsonValue &json, T &value)
         value = json.toString();
         return json.isString();
     } else if constexpr (std::is_integral_v<T>) {
-        constexpr qint64 none = std::numeric_limits<qint64>::min(); // Of no field.
-        const qint64 number = json.toInteger(none);
+        const qint64 number = json.toInteger(0);
         value = T(number);
-        return number != none && qint64(value) == number;
+        return number == json.toInteger(1) && qint64(value) == number; // Anything but an integer gives the default.
     } else if constexpr (std::is_enum_v<T>) {
         const std::optional<T> known = Words<T>::from(json.toString());
         value = known.value_or(value);
@@ -159,9 +157,9 @@ bool readJson(const QJsonValue &json, T &value)
         return isRead;
     } else if constexpr (isList<T>) {
         const QJsonArray array = json.toArray();
-        value.resize(array.size());
-        for (qsizetype i = 0; i < array.size(); ++i) {
-            if (!readJson(array[i], value[i]))
+        value.clear();
+        for (const auto &entry : array) {
+            if (!readJson(entry, value.emplaceBack()))
                 return false;
         }
         return json.isArray();

@@ -137,9 +137,6 @@ private Q_SLOTS:
     void whatIsNoRunIsRefused()
     {
         QFETCH(QByteArray, bytes);
-        // Which of its warnings comes depends on what stood there, such as the time.
-        if (QTest::currentDataTag() == QByteArrayView("another byte in the middle"))
-            QTest::ignoreMessage(QtWarningMsg, QRegularExpression("^qUncompress"));
         const auto read = readRuns(bytes, QStringLiteral("x.runs"));
         QVERIFY(!read);
         QVERIFY(read.error().text().contains("x.runs"));

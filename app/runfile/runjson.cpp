@@ -1,0 +1,107 @@
+#include "runfile/runjson.h"
+
+#include "files/jsonsize.h"
+#include "runfile/experimentfields.h"
+#include "runfile/soundness.h"
+
+#include <QCoreApplication>
+#include <QFileInfo>
+#include <QJsonDocument>
+
+#include <utility>
+
+namespace retrylab {
+
+/// Without "events", which are read and written one at a time.
+template<typename Way>
+void fields(Way &way, KeptRun &run)
+{
+    way(u"words", run.words);
+    way(u"file", run.recording.file);
+    way(u"experiment", run.recording.experiment);
+}
+
+namespace {
+
+struct RunJsonText
+{
+    Q_DECLARE_TR_FUNCTIONS(RunFile)
+};
+
+Error invalidRuns(const QString &why)
+{
+    return {ErrorCode::BadArgument, why, {}};
+}
+
+QByteArray compactText(const QJsonValue &object)
+{
+    return QJsonDocument(object.toObject()).toJson(QJsonDocument::Compact);
+}
+
+Result<> checkRunLimits(const QByteArray &json)
+{
+    constexpr std::size_t kRunsDepth = 2, kEventsDepth = 4; // {"runs": [{"events": [
+    const JsonSize size = JsonSize::of(json, maxRunFileValues);
+    if (size.entriesAtDepth[kRunsDepth] > maxRunFileRuns)
+        return invalidRuns(RunJsonText::tr("it exceeds the limit of %L1 runs per file").arg(maxRunFileRuns));
+    if (size.entriesAtDepth[kEventsDepth] > maxRunFileEvents)
+        return invalidRuns(RunJsonText::tr("it exceeds the limit of %L1 events per file").arg(maxRunFileEvents));
+    if (size.values > maxRunFileValues)
+        return invalidRuns(RunJsonText::tr("it exceeds the limit of %L1 JSON values per file").arg(maxRunFileValues));
+    return Done{};
+}
+
+Result<KeptRun> runFromJson(QJsonObject json, qsizetype number)
+{
+    const QJsonArray events = json.take(u"events").toArray();
+    KeptRun run;
+    if (!readJson(json, run) || !isSound(run.recording.experiment) || events.isEmpty())
+        return invalidRuns(RunJsonText::tr("run %1 is damaged").arg(number));
+    EventChecker checker(run.recording.experiment);
+    for (const auto &stored : events) {
+        Event &event = run.recording.events.emplaceBack();
+        if (!readJson(stored, event) || !checker.accept(event))
+            return invalidRuns(RunJsonText::tr("event %1 of run %2 is damaged").arg(run.recording.events.size()).arg(number));
+    }
+    return run;
+}
+
+} // namespace
+
+std::optional<QByteArray> runsToJson(const QList<KeptRun> &runs, qsizetype maxBytes)
+{
+    QByteArray text = R"({"runs":[)";
+    const auto addEntry = [&text](const QByteArray &entry) { text.append(text.endsWith('[') ? "" : ",").append(entry); };
+    for (KeptRun run : runs) {
+        addEntry(R"({"events":[)");
+        for (const Event &event : std::as_const(run.recording.events)) {
+            addEntry(compactText(jsonOf(event)));
+            if (text.size() > maxBytes)
+                return std::nullopt;
+        }
+        run.recording.file = QFileInfo(run.recording.file).fileName();
+        text += "]," + compactText(jsonOf(run)).mid(1); // The other fields and the closing brace.
+    }
+    text += "]}";
+    return text.size() > maxBytes ? std::nullopt : std::optional(text);
+}
+
+Result<QList<KeptRun>> runsFromJson(QByteArray json)
+{
+    if (const auto fits = checkRunLimits(json); !fits)
+        return fits.error();
+    const QJsonArray stored = QJsonDocument::fromJson(json)[u"runs"].toArray();
+    json.clear(); // Frees the text before the runs are built.
+    if (stored.isEmpty())
+        return invalidRuns(RunJsonText::tr("it is damaged"));
+    QList<KeptRun> runs;
+    for (const auto &entry : stored) {
+        const auto run = runFromJson(entry.toObject(), runs.size() + 1);
+        if (!run)
+            return run.error();
+        runs.append(*run);
+    }
+    return runs;
+}
+
+} // namespace retrylab
