@@ -332,6 +332,7 @@ Result<> LabFile::reset(TableKeys keys)
 Result<> LabFile::fill(const Tables &rows)
 {
     const auto nullable = [](const std::optional<qint64> &number) { return number ? QVariant(*number) : QVariant(); };
+    const auto text = [](const QString &value) { return value.isNull() ? QStringLiteral("") : value; }; // Qt would bind NULL.
     QSqlQuery insert(database());
     const auto store = [&insert](const QString &into, const QList<QVariantList> &all) {
         bool isDone = all.isEmpty() || insert.prepare(QStringLiteral("INSERT INTO ") + into);
@@ -345,11 +346,11 @@ Result<> LabFile::fill(const Tables &rows)
     const bool hasKeys = std::any_of(rows.jobs.begin(), rows.jobs.end(), [](const JobRow &job) { return job.hasKey(); });
     QList<QVariantList> jobs, records, messages;
     for (const JobRow &row : rows.jobs)
-        jobs.append(hasKeys ? QVariantList{row.id, row.payload, row.scope, row.rid} : QVariantList{row.id, row.payload});
+        jobs.append(hasKeys ? QVariantList{row.id, text(row.payload), row.scope, row.rid} : QVariantList{row.id, text(row.payload)});
     for (const RecordRow &row : rows.records)
-        records.append({row.rowid, row.scope, row.rid, row.payload, nullable(row.result), row.storedAt});
+        records.append({row.rowid, text(row.scope), text(row.rid), text(row.payload), nullable(row.result), row.storedAt});
     for (const OutboxRow &row : rows.outbox)
-        messages.append({row.id, row.recipient, row.text, nullable(row.sentAt)});
+        messages.append({row.id, text(row.recipient), text(row.text), nullable(row.sentAt)});
     if (const auto begun = run(QStringLiteral("BEGIN IMMEDIATE")); !begun)
         return begun.error();
     const bool isStored =

@@ -248,6 +248,8 @@ Result<OutsideChanges> OutsideFile::readChanges()
     if (!counts)
         return counts.error();
     if (counts->value(0).toLongLong() != seen.mails || counts->value(1).toLongLong() != seen.charges) {
+        if (changes.all) // Reading again would not help: a row has an ID that the services never assign.
+            return Error{ErrorCode::Corrupt, m_path, {}};
         // Rows are gone, and their ids may have been given out again.
         m_seen.reset();
         return readChanges();
