@@ -1,10 +1,15 @@
 #include "lessons/markdown.h"
 
+#include "design/request.h"
+#include "i18n/contexts.h"
+
 #include <QRegularExpression>
 
 #include <md4c.h>
 
+#include <algorithm>
 #include <array>
+#include <optional>
 #include <utility>
 
 namespace retrylab {
@@ -30,6 +35,12 @@ public:
 
     QString write(const QString &markdown)
     {
+        // md4c reads all blocks before its first callback, and takes quadratic time on lists nested this deeply.
+        static const QRegularExpression deepLine(QStringLiteral(R"((?m)^(?:[ \t]*+(?:>|(?:[-+*]|\d++[.)])[ \t])){100})"));
+        if (markdown.contains(deepLine)) {
+            m_deepest = maxMarkdownNesting + 1;
+            return {};
+        }
         const MD_PARSER parser{0,
                                MD_FLAG_TABLES | MD_FLAG_NOHTML,
                                [](MD_BLOCKTYPE type, void *detail, void *self) { return of(self).block(type, detail, true); },
@@ -46,23 +57,59 @@ public:
         return m_html.remove(kWordJoiner);
     }
 
+    bool isTooDeep() const { return m_deepest > maxMarkdownNesting; }
+
 private:
+    /// A callback's result. md4c stops on a negative value.
+    int status() const { return isTooDeep() || m_html.size() > maxMarkdownHtml ? -1 : 0; }
+
     static HtmlWriter &of(void *self) { return *static_cast<HtmlWriter *>(self); }
 
     int tag(const char *name, bool begins, const char *attributes = "")
     {
         flush();
         m_html += QLatin1String(begins ? "<" : "</") + QLatin1String(name) + QLatin1String(begins ? attributes : "") + u'>';
-        return 0;
+        return status();
     }
+
+    int nestingTag(const char *name, bool begins, const char *attributes = "")
+    {
+        m_depth += begins ? 1 : -1;
+        m_deepest = std::max(m_deepest, m_depth);
+        return tag(name, begins, attributes);
+    }
+
+    /// Qt before 6.6 ignores <ol start>, so a list that does not start at 1 gets its numbers as text.
+    int list(const char *name, unsigned start, bool begins)
+    {
+        if (begins) {
+            writeItemNumber();
+            m_nextNumbers.append(start == 1 ? std::nullopt : std::optional(start));
+        }
+        const bool isNumberedHere = (begins ? m_nextNumbers.constLast() : m_nextNumbers.takeLast()).has_value();
+        return nestingTag(name, begins, isNumberedHere ? " style=\"list-style-type:none\"" : "");
+    }
+
+    int item(bool begins)
+    {
+        writeItemNumber(); // Of an item without text.
+        auto &next = m_nextNumbers.last();
+        if (!begins || !next)
+            return tag("li", begins);
+        m_itemNumber = QStringLiteral("%1. ").arg((*next)++);
+        return tag("li", true, " style=\"text-indent:-16px\"");
+    }
+
+    /// Delayed until the item's first text, so that the number is inside its first paragraph.
+    void writeItemNumber() { m_html += std::exchange(m_itemNumber, {}); }
 
     int block(MD_BLOCKTYPE type, void *detail, bool begins)
     {
         switch (type) {
-        case MD_BLOCK_QUOTE: return tag("blockquote", begins);
-        case MD_BLOCK_UL: return tag("ul", begins);
-        case MD_BLOCK_OL: return tag("ol", begins);
-        case MD_BLOCK_LI: return tag("li", begins);
+        case MD_BLOCK_QUOTE: return nestingTag("blockquote", begins);
+        case MD_BLOCK_UL: return list("ul", 1, begins);
+        case MD_BLOCK_OL: return list("ol", static_cast<MD_BLOCK_OL_DETAIL *>(detail)->start, begins);
+        case MD_BLOCK_LI: return item(begins);
         case MD_BLOCK_HR: return begins ? tag("hr", true) : 0;
         case MD_BLOCK_H: return tag("h4", begins);
         case MD_BLOCK_CODE: return tag("pre", begins);
@@ -84,9 +131,10 @@ private:
 
     int span(MD_SPANTYPE type, void *detail, bool begins)
     {
+        writeItemNumber();
         switch (type) {
-        case MD_SPAN_EM: return tag("i", begins);
-        case MD_SPAN_STRONG: return tag("b", begins);
+        case MD_SPAN_EM: return nestingTag("i", begins);
+        case MD_SPAN_STRONG: return nestingTag("b", begins);
         case MD_SPAN_CODE: return tag("code", begins);
         case MD_SPAN_A:
             flush();
@@ -98,7 +146,7 @@ private:
                 if (m_html.mid(m_linkAt) != address)
                     m_html += QStringLiteral(" (%1)").arg(address);
             }
-            return 0;
+            return status();
         default: // Of a picture, the words that stand for it.
             flush();
             return 0;
@@ -107,6 +155,7 @@ private:
 
     int text(MD_TEXTTYPE type, const QString &text)
     {
+        writeItemNumber();
         switch (type) {
         case MD_TEXT_BR:
             flush();
@@ -146,9 +195,29 @@ private:
     QString m_html;
     QString m_text;         ///< Plain, and perhaps not whole yet.
     qsizetype m_linkAt = 0; ///< Where the text of the last link begins.
+    int m_depth = 0, m_deepest = 0;
+    QList<std::optional<unsigned>> m_nextNumbers; ///< For each open list; none if Qt draws its markers.
+    QString m_itemNumber;
 };
 
 } // namespace
+
+QString exceededMarkdownLimit(const QStringList &parts)
+{
+    const std::function<QString(const QString &)> noFill;
+    qsizetype length = 0;
+    for (const QString &part : parts) {
+        HtmlWriter writer(noFill);
+        length += writer.write(part).size();
+        if (writer.isTooDeep())
+            return LessonText::tr("quotes, lists or emphasis are nested more than %1 levels deep in the section that begins “%2”")
+                .arg(QString::number(maxMarkdownNesting), inOneLine(part.trimmed(), 40));
+        if (length > maxMarkdownHtml)
+            return LessonText::tr("the formatted text exceeds the limit of %L1 characters; shorten its tables and links")
+                .arg(maxMarkdownHtml);
+    }
+    return {};
+}
 
 QStringList placeholdersOf(const QString &markdown)
 {

@@ -6,6 +6,14 @@
 
 namespace retrylab {
 
+/// Levels of quotes, lists and emphasis inside each other.
+inline constexpr int maxMarkdownNesting = 20;
+/// Characters of HTML for one lesson text. Tables and link references can expand to far more than their source.
+inline constexpr qsizetype maxMarkdownHtml = 1'000'000;
+
+/// Describes the limit that the parts of a lesson text exceed; empty if none. toHtml() stops at these limits.
+QString exceededMarkdownLimit(const QStringList &parts);
+
 /// The names in braces, in order. Braces in code are no placeholders.
 QStringList placeholdersOf(const QString &markdown);
 

@@ -2,6 +2,7 @@
 
 #include "design/request.h"
 #include "i18n/contexts.h"
+#include "lessons/markdown.h"
 
 #include <QRegularExpression>
 
@@ -19,10 +20,12 @@ struct Heading
 
     explicit Heading(const QString &line)
     {
-        static const QRegularExpression form(QStringLiteral(R"(^ {0,3}(#{1,6})(?:[ \t]+(.*?))??(?:[ \t]+#+)?[ \t]*$)"));
+        // Two patterns without backtracking, so that a long line takes linear time.
+        static const QRegularExpression form(QStringLiteral(R"(^ {0,3}(#{1,6})(?:[ \t](.*+))?$)"));
+        static const QRegularExpression closing(QStringLiteral(R"((?:^|[ \t])#++$)"));
         const auto match = form.match(QString(line).replace(QChar::Nbsp, u' ')); // On some keyboards, one key too many makes it.
         level = match.capturedLength(1);
-        text = match.captured(2);
+        text = match.captured(2).trimmed().remove(closing).trimmed();
     }
     /// In any case of letters, as people type it.
     bool says(QStringView word) const { return text.compare(word, Qt::CaseInsensitive) == 0; }
@@ -117,6 +120,8 @@ Result<Prose> Prose::fromText(const QString &text, const QString &file)
     }
     if (prose.title.isEmpty())
         return Error{ErrorCode::BadArgument, LessonText::tr("%1: the file is empty").arg(file), {}};
+    if (const QString problem = exceededMarkdownLimit(prose.parts()); !problem.isEmpty())
+        return Error{ErrorCode::BadArgument, QStringLiteral("%1: %2").arg(file, problem), {}};
     return prose;
 }
 
