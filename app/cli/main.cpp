@@ -11,6 +11,7 @@
 #include "cli/retentionverb.h"
 #include "cli/saverun.h"
 #include "cli/schedulesverb.h"
+#include "cli/subcommand.h"
 #include "cli/submitverb.h"
 #include "i18n/contexts.h"
 #include "i18n/language.h"
@@ -76,7 +77,12 @@ QString overview()
 bool takeLanguage(QStringList &arguments, QStringList &given, QString &problem)
 {
     QString language = Language::fromLocale();
+    const QList<QStringView> takeAnyText{u"--scope", u"--rid", u"--payload", u"--title", u"--caption"};
     for (qsizetype i = 1; i < arguments.size(); ++i) {
+        if (takeAnyText.contains(arguments[i])) {
+            ++i; // The value may be "--lang".
+            continue;
+        }
         const bool joined = arguments[i].startsWith(u"--lang=");
         if (!joined && arguments[i] != u"--lang")
             continue;
@@ -310,11 +316,10 @@ int obey(QStringList arguments)
     if (verb == u"run") {
         const struct { QStringView name; int (*run)(const QStringList &); } own[]{
             {u"race", raceVerb}, {u"retention", retentionVerb}, {u"reconcile", reconcileVerb}};
+        const Subcommand command = Subcommand::split(arguments);
         for (const auto &one : own) {
-            if (arguments.value(1) != one.name)
-                continue;
-            arguments.removeAt(1);
-            return one.run(arguments);
+            if (command.name == one.name)
+                return one.run(command.rest);
         }
     }
     if (verb == u"run" || verb == u"check")

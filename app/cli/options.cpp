@@ -49,6 +49,12 @@ struct WordOption
 constexpr WordOption kRetryAs{u"retry-as", {u"same", u"new-number", u"upper-case", u"other-order"}};
 constexpr WordOption kService{u"service", {u"up", u"down", u"dies-before-storing", u"dies-before-answering"}};
 
+QCommandLineOption numberOption(const NumberOption &number, const QString &description, const QString &unit)
+{
+    Experiment usual;
+    return {option(number.name), description, unit, QString::number(number.in(usual))};
+}
+
 } // namespace
 
 QString option(const char16_t *name)
@@ -63,8 +69,7 @@ int &NumberOption::in(Experiment &experiment) const
 
 void declareNumber(QCommandLineParser &parser, const NumberOption &number, const QString &description, const QString &unit)
 {
-    Experiment usual;
-    parser.addOption({option(number.name), description, unit, QString::number(number.in(usual))});
+    parser.addOption(numberOption(number, description, unit));
 }
 
 Result<> readNumber(const QCommandLineParser &parser, const NumberOption &number, Experiment &experiment)
@@ -101,9 +106,9 @@ Error badArgument(const QString &why)
     return {ErrorCode::BadArgument, why, {}};
 }
 
-void Options::declare(QCommandLineParser &parser, const QString &keepOption)
+void Options::declare(QCommandLineParser &parser, const QString &keepOption, const QStringList &unlisted)
 {
-    parser.addOptions({
+    QList<QCommandLineOption> all({
         {option(u"format"), CommandLineText::tr("How to print: %1.").arg(formatWords()), option(u"FORMAT"),
          option(u"table")},
         {option(u"journal"), CommandLineText::tr("Journal mode: DELETE, TRUNCATE, PERSIST or WAL."), option(u"MODE"), option(u"DELETE")},
@@ -124,14 +129,19 @@ void Options::declare(QCommandLineParser &parser, const QString &keepOption)
          option(u"DIR")},
     });
     const QString ms = option(u"MS"), count = option(u"N");
-    declareNumber(parser, kTries, CommandLineText::tr("How often a client sends its request in all."), count);
-    declareNumber(parser, kTimeout, CommandLineText::tr("How long a client waits for a reply, in milliseconds of the lab clock."), ms);
-    declareNumber(parser, kBackoff, CommandLineText::tr("Pause before the second try; doubles each time."), ms);
-    declareNumber(parser, kJitter, CommandLineText::tr("How much of a pause may be left out by chance, in percent."), count);
-    declareNumber(parser, kSeed, CommandLineText::tr("Chooses the jitter; the same seed, the same pauses."), count);
-    declareNumber(parser, kLockWait, CommandLineText::tr("How long a worker waits for another's lock before BUSY."), ms);
-    declareNumber(parser, kRelays, CommandLineText::tr("How many relays empty the outbox at the same time."), count);
-    declareNumber(parser, kDelay, CommandLineText::tr("How long each client's very first try is on its way to the server."), ms);
+    all << numberOption(kTries, CommandLineText::tr("How often a client sends its request in all."), count);
+    all << numberOption(kTimeout, CommandLineText::tr("How long a client waits for a reply, in milliseconds of the lab clock."), ms);
+    all << numberOption(kBackoff, CommandLineText::tr("Pause before the second try; doubles each time."), ms);
+    all << numberOption(kJitter, CommandLineText::tr("How much of a pause may be left out by chance, in percent."), count);
+    all << numberOption(kSeed, CommandLineText::tr("Chooses the jitter; the same seed, the same pauses."), count);
+    all << numberOption(kLockWait, CommandLineText::tr("How long a worker waits for another's lock before BUSY."), ms);
+    all << numberOption(kRelays, CommandLineText::tr("How many relays empty the outbox at the same time."), count);
+    all << numberOption(kDelay, CommandLineText::tr("How long each client's very first try is on its way to the server."), ms);
+    for (QCommandLineOption &one : all) {
+        if (unlisted.contains(one.names().constFirst()))
+            one.setFlags(QCommandLineOption::HiddenFromHelp);
+    }
+    parser.addOptions(all);
 }
 
 Result<Options> Options::read(const QCommandLineParser &parser, const QString &keepOption)

@@ -42,7 +42,8 @@ struct Options
     QStringList notes; ///< To stand below the table, first.
 
     /// keepOption: the name of the option for keep, where "keep" means something else.
-    static void declare(QCommandLineParser &parser, const QString &keepOption = QStringLiteral("keep"));
+    /// unlisted: options that the command refuses, which are left out of its help.
+    static void declare(QCommandLineParser &parser, const QString &keepOption = QStringLiteral("keep"), const QStringList &unlisted = {});
     /// The first thing wrong, as one line.
     static Result<Options> read(const QCommandLineParser &parser, const QString &keepOption = QStringLiteral("keep"));
 };

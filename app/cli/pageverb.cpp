@@ -2,10 +2,13 @@
 
 #include "cli/casesverb.h"
 #include "cli/saverun.h"
+#include "cli/subcommand.h"
 #include "design/design.h"
 #include "files/typedpath.h"
 #include "i18n/contexts.h"
 #include "runfile/runfile.h"
+
+#include <QFileInfo>
 
 namespace retrylab {
 
@@ -24,9 +27,10 @@ std::optional<int> pageVerb(QStringList &arguments)
         QStringLiteral("RUNS"));
     parser.setApplicationDescription(CommandLineText::tr(
         "Runs as a web page that needs nothing else: stepped as in the window, on a phone too, in English and Korean."));
-    parser.parse(arguments); // What it does not know is for the other verb.
-    const QStringList names = parser.positionalArguments();
-    const QString what = names.value(0), file = parser.value(output);
+    const Subcommand command = Subcommand::split(arguments);
+    if (!parser.parse(command.pageOptions))
+        return wrong(parser.errorText());
+    const QString what = command.name, file = parser.value(output);
     const bool isOfVerb = what == u"check" || what == u"schedules" || what == u"kill-points";
     if (parser.isSet(help) && !isOfVerb) {
         QTextStream(stdout) << helpOf(parser, QStringLiteral("page"));
@@ -39,23 +43,20 @@ std::optional<int> pageVerb(QStringList &arguments)
     if (!isPageName(file) && !parser.isSet(help))
         return wrong(CommandLineText::tr("page needs -o FILE, and the name of a web page ends in .html"));
     if (!isOfVerb) {
-        if (const QStringList unknown = parser.unknownOptionNames(); !unknown.isEmpty() || names.size() > 1)
+        if (command.forwarded.size() > command.forwarded.count(QStringLiteral("--")))
             return wrong(CommandLineText::tr("page takes one file of kept runs, and -o"));
         if (const QString problem = problemOfSaveRun(file); !problem.isEmpty())
             return wrong(problem);
+        // The only command whose input and output can be the same kind of file, which writeWhole() allows.
+        if (const QFileInfo input(pathFromText(what)); input.exists() && input == QFileInfo(pathFromText(file)))
+            return wrong(CommandLineText::tr("%1 is the input file and was not overwritten. Choose another name.").arg(file));
         const auto runs = loadRuns(pathFromText(what));
         if (!runs)
             return wrong(runs.error().text());
         return saveRuns(file, *runs) ? ExitOk : ExitCouldNotRun;
     }
-    for (qsizetype i = 1; i < arguments.size(); ++i) {
-        if (arguments[i] == u"-o" || arguments[i] == u"--output")
-            arguments[i] = QStringLiteral("--save-run");
-        else if (arguments[i].startsWith(u"--output="))
-            arguments[i].replace(0, 8, QStringLiteral("--save-run"));
-        else if (arguments[i].startsWith(u"-o"))
-            arguments[i].replace(0, 2, QStringLiteral("--save-run="));
-    }
+    const QString request = parser.isSet(help) ? QStringLiteral("--help") : QStringLiteral("--save-run=") + file;
+    arguments = QStringList{arguments.constFirst(), what, request} + command.forwarded;
     if (what == u"kill-points")
         arguments.insert(1, QStringLiteral("run"));
     return std::nullopt;
