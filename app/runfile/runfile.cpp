@@ -175,11 +175,6 @@ std::optional<QByteArray> runsElement(const QList<KeptRun> &runs, qsizetype maxB
            kElementEnd.toByteArray();
 }
 
-QByteArray runsElement(const QList<KeptRun> &runs)
-{
-    return runsElement(runs, std::numeric_limits<qsizetype>::max()).value_or(QByteArray());
-}
-
 Result<QList<KeptRun>> readRuns(const QByteArray &bytes, const QString &path)
 {
     const bool isPage = !bytes.startsWith(runFileMark);

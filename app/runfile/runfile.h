@@ -38,7 +38,6 @@ QString labelOf(const Moment &moment);
 QByteArray writeRuns(const QList<KeptRun> &runs);
 /// As an element of a web page; nothing if the JSON is longer than maxBytes.
 std::optional<QByteArray> runsElement(const QList<KeptRun> &runs, qsizetype maxBytes);
-QByteArray runsElement(const QList<KeptRun> &runs);
 /// Refuses what is no such file. path: for the complaint.
 Result<QList<KeptRun>> readRuns(const QByteArray &bytes, const QString &path);
 

@@ -62,7 +62,7 @@ Error tooLong()
 {
     return {ErrorCode::BadArgument,
             WebPageText::tr("These runs are too long for a web page, which may have %1. Keep them as a file of runs instead.")
-                .arg(QLocale().formattedDataSize(maxWebPageBytes)),
+                .arg(QLocale().formattedDataSize(maxWebPageBytes, 0, QLocale::DataSizeSIFormat)),
             {}};
 }
 
@@ -70,8 +70,8 @@ Error tooLong()
 
 Result<QByteArray> webPage(const QList<KeptRun> &runs)
 {
-    const QByteArray kept = runsElement(runs);
-    if (kept.size() > maxWebPageBytes) // Before every moment of them is put into words.
+    const auto kept = runsElement(runs, maxWebPageBytes);
+    if (!kept) // Before every moment of them is put into words.
         return tooLong();
     const QString present = Language::current();
     QStringList languages = Language::all();
@@ -103,7 +103,7 @@ Result<QByteArray> webPage(const QList<KeptRun> &runs)
                             "<meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n" +
                             "<meta name=\"generator\" content=\"Retry Lab\">\n" +
                             element("title", nameOf(runs.constFirst().recording)) + "<style>" + style + "</style>\n</head>\n" +
-                            "<body>\n<main id=\"story\">\n" + stories + "</main>\n" + kept + '\n' + dataElement("words", words) +
+                            "<body>\n<main id=\"story\">\n" + stories + "</main>\n" + *kept + '\n' + dataElement("words", words) +
                             "<script>" + script + "</script>\n</body>\n</html>\n";
     if (page.size() > maxWebPageBytes)
         return tooLong();
