@@ -1312,6 +1312,10 @@
         <source>--bom requires collect with --format csv</source>
         <translation>--bom 옵션은 collect에서 --format csv와 함께 써야 합니다</translation>
     </message>
+    <message>
+        <source>%1 is the input file and was not overwritten. Choose another name.</source>
+        <translation>%1: 입력 파일이므로 덮어쓰지 않았습니다. 다른 이름을 지정하세요.</translation>
+    </message>
 </context>
 <context>
     <name>Design</name>
@@ -4222,6 +4226,14 @@ in cache</source>
         <source>The file uses an unsupported compression method. Extract it first.</source>
         <translation>지원하지 않는 압축 방식입니다. 먼저 압축을 푸세요.</translation>
     </message>
+    <message>
+        <source>quotes, lists or emphasis are nested more than %1 levels deep in the section that begins “%2”</source>
+        <translation>“%2” 부분에서 인용, 목록 또는 강조가 %1겹보다 깊게 중첩되어 있습니다</translation>
+    </message>
+    <message>
+        <source>the formatted text exceeds the limit of %L1 characters; shorten its tables and links</source>
+        <translation>서식을 적용한 본문이 한도(%L1자)를 넘습니다. 표와 링크를 줄이세요</translation>
+    </message>
 </context>
 <context>
     <name>OneClock</name>
@@ -4939,6 +4951,38 @@ in cache</source>
         <source>%1, %2</source>
         <translation>%1, %2</translation>
     </message>
+    <message>
+        <source>it exceeds the limit of %1 MiB of uncompressed data</source>
+        <translation>압축하지 않은 크기가 한도(%1 MiB)를 넘습니다</translation>
+    </message>
+    <message>
+        <source>there is not enough memory to open it</source>
+        <translation>파일을 열 메모리가 부족합니다</translation>
+    </message>
+    <message>
+        <source>%1 was not saved, because it could not be opened again: %2.</source>
+        <translation>%1 파일은 다시 열 수 없게 되므로 저장하지 않았습니다: %2.</translation>
+    </message>
+    <message>
+        <source>it exceeds the limit of %L1 runs per file</source>
+        <translation>파일당 실행 수 한도(%L1개)를 넘습니다</translation>
+    </message>
+    <message>
+        <source>it exceeds the limit of %L1 events per file</source>
+        <translation>파일당 이벤트 수 한도(%L1개)를 넘습니다</translation>
+    </message>
+    <message>
+        <source>it exceeds the limit of %L1 JSON values per file</source>
+        <translation>파일당 JSON 값 수 한도(%L1개)를 넘습니다</translation>
+    </message>
+    <message>
+        <source>run %1 is damaged</source>
+        <translation>%1번째 실행이 손상되었습니다</translation>
+    </message>
+    <message>
+        <source>event %1 of run %2 is damaged</source>
+        <translation>%2번째 실행의 %1번째 이벤트가 손상되었습니다</translation>
+    </message>
 </context>
 <context>
     <name>Schedules</name>
@@ -4998,6 +5042,22 @@ in cache</source>
     <message>
         <source>curly quotation marks (“ ”) stand where straight ones (&quot;) belong</source>
         <translation>곧은 따옴표(&quot;)가 있어야 할 곳에 둥근 따옴표(“ ”)가 있습니다</translation>
+    </message>
+    <message>
+        <source>JSON does not allow comments; remove the comment</source>
+        <translation>JSON에는 주석을 쓸 수 없습니다. 주석을 지우세요</translation>
+    </message>
+    <message>
+        <source>the file contains a Markdown code fence (```); keep only the JSON inside it</source>
+        <translation>파일에 Markdown 코드 블록 표시(```)가 있습니다. 그 안의 JSON만 남기세요</translation>
+    </message>
+    <message>
+        <source>JSON does not allow a comma before a closing bracket; remove the comma</source>
+        <translation>JSON에서는 닫는 괄호 앞에 쉼표를 쓸 수 없습니다. 쉼표를 지우세요</translation>
+    </message>
+    <message>
+        <source>The file is too large: the limit is %L1 JSON values.</source>
+        <translation>파일이 너무 큽니다. JSON 값은 최대 %L1개입니다.</translation>
     </message>
 </context>
 <context>
@@ -5418,6 +5478,25 @@ in progress</source>
     <message>
         <source>Scripts are blocked here, so this page shows only text, including the answers. To step through the runs, download the file and open it in a browser.</source>
         <translation>여기서는 스크립트가 차단되어 정답을 포함한 글만 표시됩니다. 실행을 한 단계씩 보려면 파일을 내려받아 브라우저에서 여세요.</translation>
+    </message>
+</context>
+<context>
+    <name>WholeFile</name>
+    <message>
+        <source>%1 belongs to a lab or another SQLite database and was not overwritten. Choose another name.</source>
+        <translation>%1: 실험 파일 등 SQLite 데이터베이스에 속한 파일이므로 덮어쓰지 않았습니다. 다른 이름을 지정하세요.</translation>
+    </message>
+    <message>
+        <source>%1 is a design file and was not overwritten. Choose another name.</source>
+        <translation>%1: 설계 파일이므로 덮어쓰지 않았습니다. 다른 이름을 지정하세요.</translation>
+    </message>
+    <message>
+        <source>%1 is a run file and was not overwritten. Choose another name.</source>
+        <translation>%1: 실행 기록 파일이므로 덮어쓰지 않았습니다. 다른 이름을 지정하세요.</translation>
+    </message>
+    <message>
+        <source>a folder, device or pipe has that name</source>
+        <translation>같은 이름의 폴더, 장치 또는 파이프가 있습니다</translation>
     </message>
 </context>
 <context>

@@ -1,6 +1,7 @@
 # Every reader of what others have written, with damaged and hostile input. The short form is one of the tests; for more:
 # build/asan/bin/retrylab-fuzz 60
-add_executable(retrylab-fuzz main.cpp chance.h mutation.cpp mutation.h readers.cpp readers.h unrulyworker.cpp)
-target_link_libraries(retrylab-fuzz PRIVATE retrylab-testsupport retrylab-lessons retrylab-runfile retrylab-translations)
+add_executable(retrylab-fuzz main.cpp chance.h corpus.cpp corpus.h mutation.cpp mutation.h readers.cpp readers.h unrulyworker.cpp)
+target_link_libraries(retrylab-fuzz PRIVATE retrylab-testsupport retrylab-lessons retrylab-runfile retrylab-translations
+    retrylab-code retrylab-webpage)
 add_test(NAME fuzz COMMAND retrylab-fuzz)
 set_tests_properties(fuzz PROPERTIES TIMEOUT 900)

@@ -1,6 +1,9 @@
 #include "fuzz/mutation.h"
 
 #include <QJsonArray>
+#include <QSqlDatabase>
+#include <QSqlQuery>
+#include <QSqlRecord>
 
 namespace retrylab {
 
@@ -82,6 +85,30 @@ QByteArray mutatedDatabase(QByteArray bytes, Chance &chance)
             bytes.replace(at, extreme.size(), extreme);
     }
     return bytes;
+}
+
+QByteArray editDatabase(const QString &path, Chance &chance)
+{
+    static const QStringList edits{"UPDATE $t SET $c = $v", "UPDATE $t SET rowid = $v WHERE rowid = 1", "DROP TABLE $t", "ALTER TABLE $t DROP COLUMN $c",
+        "CREATE TABLE copy AS SELECT * FROM $t UNION ALL SELECT * FROM $t;DROP TABLE $t;ALTER TABLE copy RENAME TO $t;UPDATE $t SET $c = $v"};
+    static const QStringList values{"NULL", "0", "-1", "0.5", "''", "'text'", "x'ff00'", "9223372036854775807", "-9223372036854775808"};
+    QStringList done{"PRAGMA synchronous=OFF"};
+    {
+        QSqlDatabase db = QSqlDatabase::addDatabase("QSQLITE", path);
+        db.setDatabaseName(path);
+        db.open();
+        for (qsizetype count = 1 + chance.below(2); count > 0; --count) {
+            const QString table = chance.oneOf(db.tables());
+            const QSqlRecord columns = db.record(table);
+            QString edit = chance.oneOf(edits);
+            edit.replace("$t", table).replace("$c", columns.fieldName(int(chance.below(columns.count()))));
+            done << edit.replace("$v", chance.oneOf(values)).split(u';');
+        }
+        for (const QString &statement : done)
+            QSqlQuery(db).exec(statement); // SQLite refuses some of them.
+    }
+    QSqlDatabase::removeDatabase(path);
+    return done.join(u'\n').toUtf8();
 }
 
 QJsonObject mutated(QJsonObject json, Chance &chance)

@@ -1,22 +1,28 @@
 #include "fuzz/readers.h"
 
+#include "code/savedprogram.h"
 #include "design/designfile.h"
+#include "fuzz/corpus.h"
 #include "fuzz/mutation.h"
-#include "lab/headline.h"
 #include "lab/lab.h"
+#include "lab/oneclock.h"
+#include "lab/takeup.h"
 #include "lab/why.h"
 #include "labfile/observer.h"
+#include "lessons/classsheets.h"
 #include "lessons/lessonreader.h"
 #include "lessons/markdown.h"
 #include "lessons/progress.h"
 #include "lessons/report.h"
 #include "outside/outsidefile.h"
 #include "runfile/runfile.h"
+#include "support/generator.h"
 #include "support/labtest.h"
+#include "support/storedfiles.h"
 #include "support/theory.h"
+#include "webpage/webpage.h"
 
 #include <QCoreApplication>
-#include <QDataStream>
 #include <QDir>
 #include <QEventLoop>
 #include <QFile>
@@ -38,12 +44,6 @@ void demand(bool holds, const char *what, const QByteArray &input)
 }
 
 namespace {
-
-QByteArray contentOf(const QString &path)
-{
-    QFile file(path);
-    return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
-}
 
 /// A complaint is a sentence that can be shown.
 void demandSentence(const Error &error, const QByteArray &input)
@@ -106,13 +106,15 @@ void readProtocol(Chance &chance)
 
 void readDesignFile(Chance &chance)
 {
-    static const QList<QByteArray> files = [] {
+    static const Corpus designs = [] {
         QList<QByteArray> written;
         for (const Design &design : builtInDesigns())
             written << writeDesign(design);
-        return written;
+        for (quint32 seed = 0; seed < 20; ++seed)
+            written << writeDesign(Generator(seed).design());
+        return Corpus(written);
     }();
-    const QByteArray bytes = mutatedJson(chance.oneOf(files), chance);
+    const QByteArray bytes = designs.variant(chance);
     const auto design = readDesign(bytes);
     if (!design) {
         demandSentence(design.error(), bytes);
@@ -121,10 +123,65 @@ void readDesignFile(Chance &chance)
         return;
     }
     demand(!problemOfTitle(design->ownTitle), "a title that cannot be shown", bytes);
-    problemOf(*design);
+    if (!problemOf(*design) && chance.below(8) == 0) {
+        Experiment experiment;
+        experiment.design = *design;
+        const Case one = chance.oneOf(killPointCases(experiment));
+        demand(!one.label().isEmpty(), "a kill point without a label", bytes);
+        for (const CodeLanguage language : codeLanguages)
+            (void)savedProgram(one.experiment, language);
+    }
     design->commitGroups();
     const auto back = readDesign(writeDesign(*design));
     demand(back && *back == *design, "a design that is not what it was", bytes);
+}
+
+/// Has every kind of record for every question.
+Progress sampleProgress(const QList<Lesson> &lessons)
+{
+    const QDateTime at = QDateTime::fromSecsSinceEpoch(1'000'000'000).toUTC();
+    Progress progress;
+    for (const Lesson &lesson : lessons) {
+        for (const Question &question : lesson.questions) {
+            const bool isWritten = question.kind == Question::Kind::Explain;
+            const QString answer = question.mistakes.isEmpty() ? "1" : question.mistakes[0].answer;
+            progress.note(lesson.id, question.id, {answer, isWritten ? "" : "2", question.isTask(), 1, at});
+            (isWritten ? progress.written : progress.drafts)[lesson.id][question.id] = {"revised", 2, at};
+        }
+    }
+    progress.first = progress.lessons;
+    return progress;
+}
+
+HandIn sampleHandIn(const QList<Lesson> &lessons)
+{
+    return handInOf(lessons, sampleProgress(lessons), "Ada", QDateTime::fromSecsSinceEpoch(1'000'000'100));
+}
+
+/// Makes the learner's reports and the teacher's tables.
+void useHandIn(const QList<Lesson> &lessons, const HandIn &handIn, const QByteArray &input)
+{
+    demand(!reportHtml(lessons, handIn).isEmpty() && !reportMarkdown(lessons, handIn).isEmpty(), "an empty report", input);
+    Classroom classroom;
+    classroom.learners.append({handIn.name, "file", handIn});
+    QString text;
+    QTextStream out(&text);
+    for (const auto sheetOf : {questionsSheet, learnersSheet, answersSheet})
+        print(sheetOf(classroom, lessons), Format::Table, out);
+}
+
+const QList<Lesson> &shippedLessons()
+{
+    static const QList<Lesson> lessons = readLessons(builtInLessons()).lessons;
+    return lessons;
+}
+
+Corpus corpusByLesson(const std::function<QByteArray(const Lesson &)> &documentOf)
+{
+    QList<QByteArray> documents;
+    for (const Lesson &lesson : shippedLessons())
+        documents << documentOf(lesson);
+    return Corpus(documents);
 }
 
 void readLessonFiles(Chance &chance)
@@ -134,13 +191,20 @@ void readLessonFiles(Chance &chance)
         QList<Files> all;
         for (const QString &name : QDir(builtInLessons()).entryList(QDir::Dirs)) {
             const QString folder = builtInLessons() + u'/' + name;
-            all.append({folder, contentOf(folder + "/lesson.json"), contentOf(folder + "/en.md")});
+            all.append({folder, stored::read(folder + "/lesson.json"), stored::read(folder + "/en.md")});
         }
         return all;
     }();
-    Files files = chance.oneOf(lessons);
+    static const Corpus corpus = [] {
+        QList<QByteArray> all;
+        for (const Files &lesson : lessons)
+            all << lesson.json;
+        return Corpus(all);
+    }();
+    const qsizetype chosen = chance.below(lessons.size());
+    Files files = lessons[chosen];
     QByteArray &bytes = chance.below(2) ? files.json : files.prose;
-    bytes = &bytes == &files.json ? mutatedJson(bytes, chance) : mutated(bytes, chance);
+    bytes = &bytes == &files.json ? corpus.variantOf(chosen, chance) : mutated(bytes, chance);
     const auto lesson = lessonFromTexts(files.folder, files.json, {{"en", QString::fromUtf8(files.prose)}});
     if (!lesson)
         return demandSentence(lesson.error(), bytes);
@@ -148,25 +212,19 @@ void readLessonFiles(Chance &chance)
         demand(!toHtml(part).contains("<img"), "markup from a lesson", bytes);
     for (const LessonRun &run : lesson->runs)
         demand(!run.title().isEmpty(), "a run without a title", bytes);
+    useHandIn({*lesson}, sampleHandIn({*lesson}), bytes);
 }
 
 void readProgress(Chance &chance)
 {
-    static const QList<Lesson> lessons = readLessons(builtInLessons()).lessons.mid(0, 1);
-    static const QByteArray json = [] {
-        Progress progress;
-        for (int i = 0; i < 5; ++i)
-            progress.note(i ? QString::number(i) : lessons[0].id, i ? "a" : lessons[0].questions.value(0).id,
-                          {"0,0", "1,1", false, i, QDateTime::fromSecsSinceEpoch(1'000'000'000).toUTC()});
-        return progress.toJson();
-    }();
-    const QByteArray bytes = mutatedJson(json, chance);
+    static const Corpus corpus = corpusByLesson([](const Lesson &lesson) { return sampleProgress({lesson}).toJson(); });
+    const QByteArray bytes = corpus.variant(chance);
     const auto read = Progress::fromJson(bytes, "p.json");
     if (!read)
         return demandSentence(read.error(), bytes);
     const auto again = Progress::fromJson(read->toJson(), "p.json");
     demand(again && *again == *read, "answers that are not what they were", bytes);
-    demand(!reportHtml(lessons, handInOf(lessons, *read, {}, QDateTime::currentDateTime())).isEmpty(), "an empty report", bytes);
+    useHandIn(shippedLessons(), handInOf(shippedLessons(), *read, {}, QDateTime::currentDateTime()), bytes);
 }
 
 /// Whoever collects a class opens what anybody has sent.
@@ -184,55 +242,43 @@ void readHandIns(Chance &chance)
     }();
     const QByteArray &whole = chance.oneOf(files);
     demand(bool(readHandIn(whole, "h")), "a hand-in that cannot be read", whole);
-    const QByteArray bytes = mutated(whole, chance);
+    static const Corpus corpus = corpusByLesson([](const Lesson &lesson) { return sampleHandIn({lesson}).toJson(); });
+    const QByteArray bytes = chance.below(2) ? mutated(whole, chance) : corpus.variant(chance);
     const auto read = readHandIn(bytes, "h");
     if (!read)
         return demandSentence(read.error(), bytes);
+    useHandIn(shippedLessons(), *read, bytes);
     const auto again = readHandIn(read->toJson(), "h");
     demand(again && again->progress == read->progress, "answers that are not what they were", bytes);
 }
 
 // ---- kept runs ----
 
-/// As writeRuns() packs it.
-QByteArray packedRuns(const QByteArray &json)
-{
-    QByteArray bytes = "retrylab-runs 1\n";
-    QDataStream out(&bytes, QIODevice::Append);
-    out << qCompress(json);
-    return bytes;
-}
-
 /// Whatever is taken for a run can be shown at every moment.
 void readRunFile(Chance &chance)
 {
-    static const QList<QByteArray> files = [] {
+    static const QList<Recording> samples = stored::sampleRuns();
+    static const Corpus corpus = [] {
         QList<QByteArray> all;
-        LabTest lab;
-        for (const char *design : {"effect-first", "outbox", "payment-with-key", "in-progress-lease"}) {
-            Experiment experiment = LabTest::experiment(QString::fromLatin1(design));
-            experiment.killGap = 2;
-            const QByteArray bytes = writeRuns({{{experiment, "lab.sqlite", lab.run(experiment).events()}, "words"}});
-            QDataStream in(bytes.mid(bytes.indexOf('\n') + 1));
-            QByteArray packed;
-            in >> packed;
-            all << qUncompress(packed);
-        }
-        return all;
+        for (const Recording &run : samples)
+            all << QJsonDocument(stored::unpackRuns(writeRuns({{run, "words"}}))).toJson();
+        return Corpus(all);
     }();
-    const QByteArray json = mutatedJson(chance.oneOf(files), chance);
-    const auto runs = readRuns(packedRuns(json), "r");
+    const QByteArray json = corpus.variant(chance);
+    const QByteArray file = chance.below(4) ? stored::packRuns(json) : R"(<script type="application/json" id="retrylab-runs-1">)" + json + "</script>";
+    const auto runs = readRuns(chance.below(10) ? file : mutated(file, chance), "r");
     if (!runs)
         return demandSentence(runs.error(), json);
+    demand(bool(webPage(*runs)), "no web page", json); // Describes and explains every moment.
     for (const KeptRun &run : *runs) {
-        Timeline timeline;
-        timeline.start(run.recording.experiment);
+        Moment moment(run.recording.experiment);
         for (const Event &event : run.recording.events) {
-            timeline.append(event);
-            describe(event, run.recording.experiment);
-            demand(!explain(timeline.latest()).title.isEmpty(), "nothing to say", json);
-            headlineAt(timeline, timeline.events().size(), timeline.latest());
+            moment.apply(event);
+            demand(!explain(moment).title.isEmpty(), "nothing to say", json);
         }
+        const OneClock clock(run.recording, chance.oneOf(samples));
+        clock.sentenceIn(clock.columnCount());
+        TakeUp::problemOf(run.recording, run.recording.events.size());
         demand(!labelOf(run.recording).isEmpty(), "a run without a name", json);
     }
     const auto again = readRuns(writeRuns(*runs), "r");
@@ -259,7 +305,7 @@ QList<QByteArray> labFiles()
                                         "INSERT INTO outbox VALUES(1, 's', 'a', NULL), (2, 's', 'b', 5)"})
                     demand(query.exec(QString::fromLatin1(sql)), sql);
             }
-            files << contentOf(path);
+            files << stored::read(path);
         }
     }
     return files;
@@ -297,6 +343,41 @@ void readLabFile(Chance &chance)
     check(observer.look());
 }
 
+/// Valid SQLite files whose schema or values another program has changed.
+void readEditedDatabases(Chance &chance)
+{
+    static const QList<QByteArray> files = labFiles();
+    const QTemporaryDir folder;
+    const QString path = folder.filePath("edited.sqlite");
+    const bool isLab = chance.below(2) == 0;
+    if (isLab) {
+        stored::write(path, chance.oneOf(files));
+    } else {
+        const auto made = OutsideFile::open(path);
+        demand(made && (*made)->send({0, "1", "a", "b"}) && (*made)->charge("k", "r") && (*made)->keep("k", 1), "no services file");
+    }
+    const QByteArray edits = editDatabase(path, chance);
+    const auto check = [&edits](const auto &result) {
+        if (!result)
+            demandSentence(result.error(), edits);
+        return bool(result);
+    };
+    if (isLab) {
+        // A run without clients is how the window opens a lab file.
+        Experiment experiment = LabTest::experiment();
+        experiment.clients = 0;
+        experiment.emptyFirst = false;
+        WorkerPool pool(WorkerPool::defaultProgram(), 0, false);
+        Run run(experiment, path, pool);
+        run.start();
+    } else if (const auto services = OutsideFile::open(path); check(services)) {
+        check((*services)->look());
+        check((*services)->charge("k", "r"));
+        check((*services)->refund(1));
+        check((*services)->look());
+    }
+}
+
 // ---- a worker out of its mind, before a real run ----
 
 void runWithUnrulyWorkers(Chance &chance)
@@ -331,8 +412,8 @@ void runWithUnrulyWorkers(Chance &chance)
 QList<Reader> readers()
 {
     return {{"protocol", 20'000, readProtocol}, {"design", 10'000, readDesignFile}, {"lesson", 2'000, readLessonFiles},
-            {"progress", 1'000, readProgress},  {"handin", 1'000, readHandIns},     {"labfile", 300, readLabFile},
-            {"runfile", 3000, readRunFile},
+            {"progress", 1'000, readProgress},  {"handin", 2'000, readHandIns},     {"labfile", 300, readLabFile},
+            {"runfile", 3000, readRunFile},     {"schema", 150, readEditedDatabases},
             {"worker", 20, runWithUnrulyWorkers}};
 }
 
