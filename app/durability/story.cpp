@@ -12,18 +12,6 @@ namespace {
 struct FateText { Q_DECLARE_TR_FUNCTIONS(Fate) };
 }
 
-QString fateId(Fate fate)
-{
-    switch (fate) {
-    case Fate::Durable: return QStringLiteral("durable");
-    case Fate::OnDisk: return QStringLiteral("on-disk");
-    case Fate::Torn: return QStringLiteral("torn");
-    case Fate::NotOnDisk: return QStringLiteral("not-on-disk");
-    case Fate::FileGone: return QStringLiteral("file-gone");
-    }
-    return {};
-}
-
 QString fateLabel(Fate fate)
 {
     switch (fate) {

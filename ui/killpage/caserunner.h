@@ -34,7 +34,6 @@ public:
     /// Runs each kill point and shows it, one after the other, slowly enough to be watched.
     void watchAll();
     void stop();
-    bool isWatching() const { return m_isWatching; }
     /// Shows the run behind a row again.
     void showCase(int row, bool ofOther);
     /// A run that dies at a kill point of the base design fills that row.

@@ -64,11 +64,6 @@ bool FileOpStrip::isUnfolded() const
     return m_toggle->isChecked();
 }
 
-void FileOpStrip::setUnfolded(bool unfolded)
-{
-    m_toggle->setChecked(unfolded);
-}
-
 void FileOpStrip::setExperiment(const Experiment &experiment)
 {
     m_experiment = experiment;

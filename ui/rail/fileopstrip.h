@@ -28,7 +28,6 @@ public:
     /// Learns the operations that the moment knows, and shows how far its request has come.
     void setMoment(const Moment &moment, int activeWorker);
     bool isUnfolded() const;
-    void setUnfolded(bool unfolded);
     FileOpTrack &track() { return *m_track; }
 
 Q_SIGNALS:
