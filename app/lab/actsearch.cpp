@@ -12,6 +12,7 @@ namespace {
 
 constexpr int kLateMs = 1000; ///< After the first retry.
 constexpr int kMostRuns = 30'000;
+constexpr int kMostDeletions = 3; ///< Each can add a job, so the states never repeat.
 
 /// Equal places go on in the same way: what is not chosen there is what would come next by itself.
 QByteArray placeOf(const Experiment &experiment, const Run::Decision &decision)
@@ -67,6 +68,20 @@ void ActSearch::openSettings(const Attempt &before)
         open([this](Attempt &next) { next.waitSeconds = *m_given.keepSeconds; });
 }
 
+void ActSearch::openDeletion(const Attempt &before)
+{
+    if (!m_means.contains(Means::Deletion) || before.acts >= m_mostActs)
+        return;
+    if (before.deletions == kMostDeletions) {
+        m_pruned = true;
+        return;
+    }
+    Attempt next = before;
+    ++next.acts;
+    ++next.deletions;
+    m_next.append(next);
+}
+
 void ActSearch::start()
 {
     startNext();
@@ -79,7 +94,7 @@ void ActSearch::startNext()
     if (m_now.isEmpty()) {
         m_now = std::exchange(m_next, {});
         if (m_now.isEmpty() || m_now.constFirst().acts > m_mostActs)
-            return end({}, {}, true);
+            return end({}, {}, !m_pruned);
     }
     Q_EMIT progressed(m_runs, m_now.constFirst().acts);
     if (m_runs >= kMostRuns)
@@ -95,7 +110,7 @@ void ActSearch::startNext()
         lane.run->keepDecisions();
         // Where it has come to a place that was seen, it ends as that run did: not as it should.
         lane.run->endWhere([this, &lane](const QByteArray &) {
-            return lane.attempt.waitSeconds == 0 &&
+            return !lane.attempt.hasFollowUp() &&
                    m_seen.contains(placeOf(lane.attempt.experiment, lane.run->decisions().constLast()));
         });
         // Queued: the run must have left its own code before it is deleted.
@@ -114,6 +129,14 @@ void ActSearch::settled(std::size_t index)
         lane.run->moveClock(lane.attempt.waitSeconds);
         return lane.run->askAgain(lane.attempt.experiment.request);
     }
+    if (lane.deletionsDone < lane.attempt.deletions) {
+        ++lane.deletionsDone;
+        lane.run->deleteRecords();
+        const Moment &now = lane.run->timeline().latest();
+        lane.attempt.endsWithDeletion = m_goal(now);
+        if (!lane.attempt.endsWithDeletion && !now.error())
+            return lane.run->askAgain(lane.attempt.experiment.request);
+    }
     lane.hasEnded = true;
     if (std::none_of(m_lanes.begin(), m_lanes.end(), [](const Lane &one) { return one.run && !one.hasEnded; }))
         takeAll();
@@ -130,11 +153,13 @@ void ActSearch::takeAll()
             return end({}, error, false);
         if (!lane.run->isCutShort() && m_goal(now))
             return end(lane.attempt, {}, true);
-        if (lane.attempt.waitSeconds == 0) {
+        if (!lane.attempt.hasFollowUp()) {
             if (lane.attempt.experiment.schedule.isEmpty())
                 openSettings(lane.attempt);
             branch(lane);
         }
+        if (!lane.run->isCutShort())
+            openDeletion(lane.attempt);
         lane.run.reset();
     }
     startNext();

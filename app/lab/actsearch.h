@@ -16,6 +16,10 @@ struct Attempt
     Experiment experiment;  ///< With the schedule up to the last act: from there it goes on by itself.
     qint64 waitSeconds = 0; ///< When it has settled, the clock moves by so much, and every client asks again.
     int acts = 0;
+    int deletions = 0;             ///< After that, the records are deleted this many times, each followed by a retry.
+    bool endsWithDeletion = false; ///< The goal was reached without the last retry.
+
+    bool hasFollowUp() const { return waitSeconds > 0 || deletions > 0; }
 };
 
 struct ActReport
@@ -54,8 +58,10 @@ private:
         QString file;
         bool hasWaited = false;
         bool hasEnded = false;
+        int deletionsDone = 0;
     };
     void openSettings(const Attempt &before);
+    void openDeletion(const Attempt &before);
     void startNext();
     void settled(std::size_t lane);
     void takeAll();
@@ -73,6 +79,7 @@ private:
     int m_mostActs = 20;
     int m_runs = 0;
     int m_files = 0;
+    bool m_pruned = false; ///< An attempt within the action limit was left out.
     bool m_ended = false;
 };
 

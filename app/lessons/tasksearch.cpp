@@ -29,13 +29,22 @@ QJsonObject solutionOf(const Attempt &attempt, const Experiment &given)
         solution[u"firstTryDelayMs"] = attempt.experiment.firstTryDelayMs;
     if (!attempt.experiment.schedule.isEmpty())
         solution[u"schedule"] = scheduleText(attempt.experiment.schedule);
+    const auto followUp = [](const QString &id, const QString &action) {
+        return QJsonObject{{QStringLiteral("id"), id}, {QStringLiteral("do"), action}};
+    };
+    QJsonArray then;
     if (attempt.waitSeconds > 0) {
-        const QJsonObject wait{{QStringLiteral("id"), QStringLiteral("later")},
-                               {QStringLiteral("do"), QStringLiteral("wait")},
-                               {QStringLiteral("seconds"), attempt.waitSeconds}};
-        const QJsonObject ask{{QStringLiteral("id"), QStringLiteral("again")}, {QStringLiteral("do"), QStringLiteral("ask")}};
-        solution[u"then"] = QJsonArray{wait, ask};
+        QJsonObject wait = followUp(QStringLiteral("later"), QStringLiteral("wait"));
+        wait[u"seconds"] = attempt.waitSeconds;
+        then << wait << followUp(QStringLiteral("again"), QStringLiteral("ask"));
     }
+    for (int i = 1; i <= attempt.deletions; ++i) {
+        then << followUp(QStringLiteral("deleted-%1").arg(i), QStringLiteral("delete-records"));
+        if (i < attempt.deletions || !attempt.endsWithDeletion)
+            then << followUp(QStringLiteral("retried-%1").arg(i), QStringLiteral("ask"));
+    }
+    if (!then.isEmpty())
+        solution[u"then"] = then;
     return solution;
 }
 

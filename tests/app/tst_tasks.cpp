@@ -157,6 +157,21 @@ private Q_SLOTS:
                  qPrintable(solved.shortest));
     }
 
+    void searchDeletesRecords()
+    {
+        for (const auto &[goal, actions] : {std::pair("end.jobs = 2", 1), {"end.jobs = 3", 2}, {"end.verdict = half", 1}}) {
+            const QByteArray run = R"("design": "one-commit")";
+            const QByteArray task = QByteArray(R"("break": "main", "use": ["deletion"], "wanted": "GOAL")").replace("GOAL", goal);
+            const auto lesson = read(run, task);
+            QVERIFY(lesson);
+            const Solved solved = solve(*lesson);
+            QCOMPARE(solved.problem, QString());
+            QCOMPARE(solved.shortest.count(QStringLiteral("delete-records")), actions);
+            const QByteArray solution = solved.shortest.sliced(solved.shortest.indexOf(u'{')).toUtf8();
+            QVERIFY(read(run, task + ", \"acts\": " + QByteArray::number(actions) + ", \"solution\": " + solution));
+        }
+    }
+
     void badTasksAreNamed_data()
     {
         QTest::addColumn<QByteArray>("run");
