@@ -127,15 +127,16 @@ int attackVerb(const QStringList &arguments)
         return ExitCouldNotRun;
     }
     Sheet sheet = attackSheet(report, base);
-    sheet.notes << attackSummary(report)
-                << CommandLineText::tr("Real processes on real files; SQLite %1.").arg(sqliteVersion());
+    sheet.notes << CommandLineText::tr("Real processes on real files; SQLite %1.").arg(sqliteVersion());
     if (!report.weaknesses.isEmpty()) {
         const Weakness &shortest = report.weaknesses.constFirst();
         sheet.notes << CommandLineText::tr("The shortest way to break it: %1").arg(attackLabel(shortest)) + u'\n'
                            + storyOf(shortest.shortest.recording).join(u'\n') + u'\n' + endingOf(endOf(shortest.shortest.recording));
     }
     QTextStream out(stdout);
-    print(sheet, options->format, out);
+    if (!report.isComplete() && options->format == Format::Csv) // CSV has no notes.
+        complain(incompleteSearchText());
+    printSearch(sheet, options->format, out);
     out.flush();
     QList<Recording> runs;
     for (const Weakness &one : report.weaknesses)

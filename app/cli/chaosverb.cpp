@@ -116,6 +116,8 @@ int chaosVerb(const QStringList &arguments)
     }
     sheet.notes << (report.findings.isEmpty() ? CommandLineText::tr("No request ended wrongly.")
                                               : CommandLineText::tr("In a schedule, %1").arg(scheduleSigns()));
+    if (report.findings.isEmpty())
+        sheet.notes << CommandLineText::tr("Random testing samples the possible runs, so it can miss a failure.");
     QTextStream out(stdout);
     print(sheet, options->format, out);
     return ExitOk;

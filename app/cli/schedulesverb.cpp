@@ -96,7 +96,7 @@ int runSchedules(const Experiment &race, ScheduleOptions search, const Options &
         sheet.notes << CommandLineText::tr("None of them breaks the design.");
     }
     QTextStream out(stdout);
-    print(sheet, options.format, out);
+    printSearch(sheet, options.format, out);
     out.flush();
     QList<Recording> runs;
     for (const ScheduleClass &one : std::as_const(report.classes))

@@ -59,6 +59,11 @@ Experiment Weakness::experiment() const
     return again;
 }
 
+int AttackReport::runs() const
+{
+    return std::accumulate(parts.begin(), parts.end(), 0, [](int sum, const AttackPart &part) { return sum + part.runs; });
+}
+
 double AttackReport::attacks() const
 {
     double sum = 0;
@@ -69,7 +74,7 @@ double AttackReport::attacks() const
 
 bool AttackReport::isComplete() const
 {
-    return parts.size() > int(AttackKind::RaceAndKill)
+    return !cancelled && !error && parts.size() > int(AttackKind::RaceAndKill)
         && std::all_of(parts.begin(), parts.end(), [](const AttackPart &part) { return part.complete; });
 }
 
@@ -90,7 +95,28 @@ QString messagesLabel(const Recording &recording)
     return AttackText::tr("a message too late");
 }
 
+QString coverageText(const AttackReport &report, AttackKind kind)
+{
+    const auto part = std::ranges::find(report.parts, kind, &AttackPart::kind);
+    const QString state = part == report.parts.end() ? AttackText::tr("not tested")
+        : part->complete                             ? AttackText::tr("complete")
+        : report.cancelled || report.error           ? AttackText::tr("stopped early")
+                                                     : AttackText::tr("stopped at the run limit");
+    switch (kind) {
+    case AttackKind::Kill: return AttackText::tr("Kills: %1.").arg(state);
+    case AttackKind::Race: return AttackText::tr("Races: %1.").arg(state);
+    case AttackKind::RaceAndKill: return AttackText::tr("Races with a kill: %1.").arg(state);
+    case AttackKind::Messages: return AttackText::tr("Message faults: %1.").arg(state);
+    }
+    return {};
+}
+
 } // namespace
+
+QString incompleteSearchText()
+{
+    return AttackText::tr("Search incomplete.");
+}
 
 QString attackLabel(const Weakness &weakness)
 {
@@ -105,21 +131,23 @@ QString attackLabel(const Weakness &weakness)
 
 QString attackSummary(const AttackReport &report)
 {
-    const QLocale locale;
-    const auto number = [&locale](double count) { return locale.toString(count, 'f', 0); };
-    double broken = 0;
-    QStringList tried;
-    for (const AttackPart &part : report.parts) {
-        broken += part.broken;
-        const QString what = part.kind == AttackKind::Kill ? AttackText::tr("kill points: %1")
-            : part.kind == AttackKind::Race                ? AttackText::tr("schedules of two workers: %1")
-            : part.kind == AttackKind::RaceAndKill         ? AttackText::tr("schedules with a kill: %1")
-                                                           : AttackText::tr("schedules with messages lost, doubled or late: %1");
-        tried << what.arg(number(part.attacks)) + (part.complete ? QString() : AttackText::tr(" (not all)"));
+    QStringList sentences;
+    if (!report.isComplete())
+        sentences << incompleteSearchText();
+    const bool failed = std::ranges::any_of(report.parts, [](const AttackPart &part) { return part.broken > 0; });
+    const QString result = failed     ? AttackText::tr("Found a way to break it in %1 runs.")
+        : report.unanswered.isEmpty() ? AttackText::tr("No failure in %1 runs.")
+                                      : AttackText::tr("No duplicate or lost effect in %1 runs.");
+    sentences << result.arg(QLocale().toString(report.runs()));
+    if (!report.unanswered.isEmpty()) {
+        const Unanswered &first = report.unanswered.first();
+        sentences << AttackText::tr("With a kill %1, the client never receives a result: its last attempt gets %2.")
+                         .arg(first.killPoint.label(), replyWord(first.lastReply));
     }
-    const QString verdict = broken > 0 ? AttackText::tr("%1 of %2 attacks break it.").arg(number(broken), number(report.attacks()))
-                                       : AttackText::tr("Nothing broke among %1 attacks.").arg(number(report.attacks()));
-    return verdict + u' ' + AttackText::tr("Tried with journal %1: %2.").arg(journalWord(report.journal), tried.join(QStringLiteral(", "))) + u' '
+    for (const AttackKind kind : {AttackKind::Kill, AttackKind::Race, AttackKind::RaceAndKill, AttackKind::Messages})
+        sentences << coverageText(report, kind);
+    sentences << AttackText::tr("Journal mode: %1. Attempt limit: %2.").arg(journalWord(report.journal)).arg(report.attempts);
+    return sentences.join(u' ') + u' '
         + (report.goesOutside ? AttackText::tr("Not tried: a third worker, a second death, the death of a service, a client that gives up on a worker still at it, a power cut.")
                               : AttackText::tr("Not tried: a third worker, a second death, a client that gives up on a worker still at it, a power cut."));
 }
@@ -133,9 +161,11 @@ Attack::Attack(const Experiment &base, const AttackOptions &options, QString fol
     m_base.receiverRecognises = base.receiverRecognises;
     m_base.service = base.service;
     m_base.relays = base.relays;
-    m_base.policy.retryAs = base.policy.retryAs;
+    m_base.policy = base.policy;
+    m_base.firstTryDelayMs = base.firstTryDelayMs;
+    m_report.attempts = base.policy.tries;
     m_report.journal = base.file.journal;
-    m_report.goesOutside = base.design.goesOutside();
+    m_report.goesOutside = base.design.goesOutside() && (base.service == ServiceFate::Up || base.service == ServiceFate::Down);
     m_base.countedClock = true; // So that it comes out the same on every machine.
 }
 
@@ -146,7 +176,7 @@ void Attack::start()
     const QList<Case> cases = killPointCases(m_base);
     m_report.parts.append({.kind = AttackKind::Kill});
     Q_EMIT progressed(AttackKind::Kill, 0, int(cases.size()));
-    run(cases, [this, count = int(cases.size())](int, const Recording &recording, Verdict verdict) {
+    run(cases, [this, cases, count = int(cases.size())](int index, const Recording &recording, Verdict verdict) {
         AttackPart &part = m_report.parts.last();
         part.runs += 1;
         part.attacks += 1;
@@ -155,6 +185,8 @@ void Attack::start()
             part.broken += 1;
             m_report.weaknesses.append({AttackKind::Kill, verdict, 1, enactmentOf(recording)});
             Q_EMIT this->found(m_report.weaknesses.constLast());
+        } else if (const auto reply = outcomeOf(endOf(recording)).lastReply; reply && !reply->acknowledges()) {
+            m_report.unanswered.insert(index, {cases[index], reply->kind});
         }
         Q_EMIT progressed(AttackKind::Kill, part.runs, count - part.runs);
     }, [this] {
@@ -167,7 +199,7 @@ void Attack::start()
 
 void Attack::cancel()
 {
-    if (m_ended || std::exchange(m_cancelled, true))
+    if (m_ended || std::exchange(m_report.cancelled, true))
         return;
     if (m_search)
         m_search->cancel(); // And go on to show what it has found.
@@ -229,7 +261,7 @@ void Attack::takeRaces(const ScheduleReport &all)
     };
     m_report.error = all.error;
     m_report.parts.append({AttackKind::Race, races.schedules, countOf(bad), races.runs, m_races || all.complete});
-    if (m_options.last == AttackKind::RaceAndKill && (m_races || !m_cancelled)) {
+    if (m_options.last == AttackKind::RaceAndKill && (m_races || !m_report.cancelled)) {
         m_report.parts.append({AttackKind::RaceAndKill, all.schedules - races.schedules, countOf(worse) - countOf(bad),
                                all.runs - races.runs, all.complete});
     }
@@ -254,7 +286,7 @@ void Attack::takeRaces(const ScheduleReport &all)
         m_report.weaknesses.append(one);
     }, [this] {
         // A value is set as often as anybody likes: only a message that comes late can harm it.
-        if ((m_options.messages || m_base.design.steps.contains(Step::SetValue)) && !m_cancelled)
+        if ((m_options.messages || m_base.design.steps.contains(Step::SetValue)) && !m_report.cancelled)
             loseMessages();
         else
             end();

@@ -4,6 +4,8 @@
 #include "lab/enactment.h"
 #include "lab/schedules.h"
 
+#include <QMap>
+
 #include <functional>
 #include <memory>
 
@@ -39,14 +41,25 @@ struct Weakness
     Experiment experiment() const;
 };
 
+/// A kill after which the data is correct, but the client's last attempt is refused.
+struct Unanswered
+{
+    Case killPoint;
+    ReplyKind lastReply = ReplyKind::Failed;
+};
+
 struct AttackReport
 {
     QList<AttackPart> parts;     ///< In the order of AttackKind; a kind that was not begun is not among them.
     QList<Weakness> weaknesses;  ///< The shortest first: one for each kill point, and for each bad end of a race.
     Journal journal = Journal::Delete; ///< Of all files on which it was tried.
     bool goesOutside = false;          ///< The design needs the services, which nobody has killed.
+    QMap<int, Unanswered> unanswered;  ///< By index in killPointCases().
+    int attempts = 0;                  ///< Per client, at most.
+    bool cancelled = false;
     std::optional<Error> error;
 
+    int runs() const; ///< Real runs. attacks() also counts the schedules that merged states stand for.
     double attacks() const;
     bool isComplete() const; ///< Everything was tried, and to its end.
 };
@@ -54,8 +67,11 @@ struct AttackReport
 /// Which of the three it was, in the present language: "killed before COMMIT", "two at the same time", …
 QString attackLabel(const Weakness &weakness);
 
-/// How many attacks broke the design, what was tried, and what was not, in the present language.
+/// The result in real runs, what was tested and what was not. An incomplete search says so first.
 QString attackSummary(const AttackReport &report);
+
+/// The first sentence of any report on a search that did not finish.
+QString incompleteSearchText();
 
 struct AttackOptions
 {
@@ -104,7 +120,6 @@ private:
     std::unique_ptr<ScheduleSearch> m_search;
     AttackReport m_report;
     std::optional<ScheduleReport> m_races; ///< Of all schedules without a kill, when they have been tried.
-    bool m_cancelled = false;
     bool m_ended = false;
 };
 

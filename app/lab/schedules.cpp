@@ -56,7 +56,7 @@ Experiment lossyOf(const Experiment &base)
     Experiment lossy = raceOf(base, 2);
     lossy.clients = 1;
     lossy.messages = true;
-    lossy.policy.tries = 2;
+    lossy.policy.tries = std::min(base.policy.tries, 2);
     if (base.design.steps.contains(Step::SetValue)) // It takes a newer value for an old request to undo.
         lossy.requestsEach = 2;
     return lossy;

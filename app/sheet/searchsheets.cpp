@@ -56,7 +56,13 @@ Sheet attackSheet(const AttackReport &report, const Experiment &base)
                              {QStringLiteral("broken"), qint64(part.broken)}, {QStringLiteral("runs"), part.runs},
                              {QStringLiteral("complete"), part.complete}};
     }
+    QVariantList unanswered;
+    for (const Unanswered &one : report.unanswered)
+        unanswered << QVariantMap{{QStringLiteral("kill_point"), one.killPoint.id}, {QStringLiteral("reply"), replyWord(one.lastReply)}};
+    sheet.notes << attackSummary(report);
     sheet.facts = {{QStringLiteral("design"), base.design.id},
+                   {QStringLiteral("runs"), report.runs()},
+                   {QStringLiteral("unanswered"), unanswered},
                    {QStringLiteral("title"), base.design.title()},
                    {QStringLiteral("attacks"), qint64(report.attacks())},
                    {QStringLiteral("complete"), report.isComplete()},
@@ -137,7 +143,17 @@ Sheet schedulesSheet(const ScheduleReport &report, const Experiment &race)
     sheet.facts[QStringLiteral("runs")] = report.runs;
     sheet.facts[QStringLiteral("states")] = report.states;
     sheet.facts[QStringLiteral("complete")] = report.complete;
+    if (!report.complete)
+        sheet.notes << incompleteSearchText();
     return sheet;
+}
+
+void printSearch(Sheet sheet, Format format, QTextStream &out)
+{
+    const bool isProse = format == Format::Table || format == Format::Markdown;
+    if (isProse && !sheet.facts.value(QStringLiteral("complete")).toBool() && !sheet.notes.isEmpty())
+        out << sheet.notes.takeFirst() << "\n\n";
+    print(sheet, format, out);
 }
 
 } // namespace retrylab

@@ -15,6 +15,8 @@ Sheet attackSheet(const AttackReport &report, const Experiment &base);
 Sheet chaosSheet(const ChaosReport &report, const Experiment &base);
 /// A row for each kind of end.
 Sheet schedulesSheet(const ScheduleReport &report, const Experiment &race);
+/// Prints an attack or schedules sheet. If the search is incomplete, the note that says so goes above the table.
+void printSearch(Sheet sheet, Format format, QTextStream &out);
 /// The experiment that was searched, for Sheet::facts.
 QVariantMap factsOf(const Experiment &race);
 

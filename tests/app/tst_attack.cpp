@@ -47,7 +47,7 @@ private Q_SLOTS:
         QCOMPARE(report.parts[0].attacks, 7); // A kill before each step, and after the last.
         for (const AttackPart &part : report.parts)
             QVERIFY(part.attacks > 0 && part.broken == 0);
-        QVERIFY(attackSummary(report).startsWith("Nothing broke among "));
+        QVERIFY(attackSummary(report).startsWith(QStringLiteral("No failure in %L1 runs.").arg(report.runs())));
     }
 
     /// Its fault, and the simplest way to it. The replay on another file comes out the same.
@@ -82,7 +82,7 @@ private Q_SLOTS:
             QCOMPARE(killPointId(again.design, *again.killGap), killPoint);
         for (qsizetype i = 1; i < report.weaknesses.size(); ++i)
             QVERIFY(report.weaknesses[i - 1].shortest.turns.size() <= report.weaknesses[i].shortest.turns.size());
-        QVERIFY(!attackSummary(report).startsWith("Nothing"));
+        QVERIFY(!attackSummary(report).contains("No failure"));
         LabTest lab(again.design.recordKey);
         QCOMPARE(lab.run(again).latest().verdict(), verdict);
     }
@@ -105,7 +105,28 @@ private Q_SLOTS:
         const AttackReport report = attack(LabTest::experiment(), {.mostRuns = 2});
         QVERIFY(!report.error && !report.isComplete());
         QVERIFY(report.parts[0].complete && !report.parts[1].complete);
-        QVERIFY(attackSummary(report).contains("(not all)"));
+        QVERIFY(attackSummary(report).startsWith(incompleteSearchText()));
+        QVERIFY(attackSummary(report).contains("Races: stopped at the run limit."));
+    }
+
+    void usesTheAttemptLimit()
+    {
+        Experiment base = LabTest::experiment(u"effect-only");
+        base.policy.tries = 1;
+        const AttackReport report = attack(base, {.last = AttackKind::Kill});
+        QVERIFY(!report.weaknesses.isEmpty());
+        for (const Weakness &one : report.weaknesses)
+            QCOMPARE(one.verdict, Verdict::Half);
+        QCOMPARE(lossyOf(base).policy.tries, 1);
+    }
+
+    void reportsAClientThatNeverGetsItsResult()
+    {
+        Experiment base = LabTest::experiment();
+        base.design.steps.removeOne(Step::LookUp);
+        const AttackReport report = attack(base, {.last = AttackKind::Kill});
+        QCOMPARE(report.unanswered.keys(), (QList<int>{4, 5})); // Before and after the reply.
+        QVERIFY(attackSummary(report).contains("KEY_TAKEN"));
     }
 
     void cancelled()

@@ -299,7 +299,7 @@ private Q_SLOTS:
     {
         const Ended ran = retrylabRun(words("attack one-commit --retry-as new-number"));
         QCOMPARE(ran.code, 0);
-        QVERIFY2(ran.out.contains(QStringLiteral("attacks break it")), qPrintable(ran.out));
+        QVERIFY2(ran.out.contains(QStringLiteral("Found a way to break it")), qPrintable(ran.out));
     }
 };
 

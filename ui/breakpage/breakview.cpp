@@ -37,6 +37,15 @@ Sheet sheetOf(const SearchReport &report, const Experiment &base)
     return chaosSheet(std::get<ChaosReport>(report), base);
 }
 
+bool isIncomplete(const SearchSession &search)
+{
+    if (!search.report())
+        return false;
+    const auto *attack = std::get_if<AttackReport>(&*search.report());
+    const auto *schedules = std::get_if<ScheduleReport>(&*search.report());
+    return (attack && !attack->isComplete()) || (schedules && !schedules->complete);
+}
+
 QString titleOf(Way way)
 {
     return way == Way::Attack   ? BreakView::tr("Where it breaks")
@@ -189,11 +198,15 @@ void BreakView::refresh()
         m_list->setEndings(isChance && !now.report() ? endingsOf(ChaosReport()) : now.endings());
     }
     const bool isAttack = m_form->way() == Way::Attack;
-    const bool hasAllBeenTried = isAttack && now.report() && std::get<AttackReport>(*now.report()).isComplete();
+    const auto *attack = now.report() ? std::get_if<AttackReport>(&*now.report()) : nullptr;
+    const bool isUnanswered = attack && !attack->unanswered.isEmpty();
+    const bool hasAllBeenTried = attack && attack->isComplete() && !isUnanswered;
     m_list->setPlaceholder(now.isRunning() && isAttack      ? tr("What breaks it appears here as soon as it is found…")
                            : now.isRunning()                ? tr("One schedule after the other is run…")
                            : !now.report()                  ? tr("Try to break the design to see how it can end.")
+                           : isUnanswered                   ? tr("After a kill, the client may never receive its result.")
                            : now.last() == AttackKind::Kill ? tr("No single kill has broken it.")
+                           : isIncomplete(now)              ? incompleteSearchText()
                                                             : tr("Nothing has broken it."),
                            hasAllBeenTried);
     const bool showsTick = hasAllBeenTried && m_list->endings().isEmpty(); // A large one.
@@ -285,6 +298,8 @@ FigureContent BreakView::figureContent() const
         content.schedule = one->story;
     if (m_form->way() == Way::Orders)
         content.endings = m_list->endings();
+    if (!content.endings.isEmpty() && isIncomplete(search()))
+        content.title.prepend(incompleteSearchText() + u' ');
     if (m_form->way() == Way::Chance)
         content.chaos = m_plot->samples();
     return content;

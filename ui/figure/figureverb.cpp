@@ -167,6 +167,10 @@ Result<Drawn> runSchedules(const Design &design)
     drawn.content.title = breaking ? FigureText::tr("%1: the shortest schedule that breaks it").arg(figureTitle(design))
                                    : FigureText::tr("%1: no schedule breaks it").arg(figureTitle(design));
     drawn.caption = FigureText::tr("Two workers have the same request at the same time. Every order of their steps was tried.");
+    if (!report.complete) {
+        drawn.content.title = incompleteSearchText() + u' ' + figureTitle(design);
+        drawn.caption = report.advice();
+    }
     return drawn;
 }
 

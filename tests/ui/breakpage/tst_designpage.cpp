@@ -287,7 +287,7 @@ private Q_SLOTS:
         QTRY_VERIFY(tried().contains("Runs so far") && !tried().contains("far: 0,"));
         click<QPushButton>("cancelBreaking");
         QTRY_VERIFY(find<QPushButton>("tryToBreak")->isEnabled());
-        QVERIFY(tried().contains("Tried"));
+        QVERIFY(tried().startsWith("Search incomplete"));
         click<QPushButton>("tryToBreak");
         QTRY_VERIFY(tried().contains("Runs so far") && !tried().contains("far: 0,"));
         m_window.reset(); // In the middle of it.
@@ -376,7 +376,7 @@ private Q_SLOTS:
         rail()->setFocus();
         Language::use(QStringLiteral("ko"));
         QTRY_VERIFY(endings()->item(0)->data(Qt::AccessibleTextRole).toString() != english);
-        QVERIFY(tried().contains(QStringLiteral("공격")));
+        QVERIFY(tried().contains(QStringLiteral("저널 모드")));
         QVERIFY(find<QToolButton>("add-reserve-record")->text() != "reserve\nkey");
     }
 };
