@@ -29,7 +29,8 @@ QString sentence(Says says)
     case Says::OthersToo: return WhyText::tr("Another program changed the file too");
     case Says::IsUndone: return WhyText::tr("Nothing was done");
     case Says::IsSafe: return WhyText::tr("Asking again is safe here");
-    case Says::IsSafeInThisOrder: return WhyText::tr("Safe in this order");
+    case Says::IsOnceInThisOrder: return WhyText::tr("Done once in this interleaving");
+    case Says::IsRepaired: return WhyText::tr("Not safe here: reconciliation had to repair it");
     case Says::IsOnce: return WhyText::tr("It was done once");
     case Says::IsUnrecorded: return WhyText::tr("It was done, and no record of it is stored");
     case Says::IsHalf: return WhyText::tr("Only a part of it was done");
@@ -160,8 +161,7 @@ QString sentence(Says says)
             "Another program has changed the file meanwhile. Its rows count too, so that this is the work of both.");
     case Says::OthersDeleted:
         return WhyText::tr("The client was told that all is done. Nothing of it is left: another program has deleted it.");
-    case Says::SafeToSend:
-        return WhyText::tr("Nothing is stored and nobody was told otherwise: the request can be sent again safely.");
+    case Says::NothingLeft: return WhyText::tr("No job or record is stored, and no client received a success reply.");
     case Says::DoneOnce: return WhyText::tr("The request was done once: one job and its record.");
     case Says::DoneOnceByKey:
         return WhyText::tr("The request took effect once: there is one job, and a retry finds or replaces that same row.");
@@ -173,6 +173,17 @@ QString sentence(Says says)
     case Says::OneCharge: return WhyText::tr("One charge was made for it.");
     case Says::MailStillWaits: return WhyText::tr("Its message still waits in the outbox.");
     case Says::AddsNothing: return WhyText::tr("Asking again adds nothing.");
+    case Says::NoFault:
+        return WhyText::tr(
+            "No process was killed and no message was dropped or duplicated, so this run does not test those faults.");
+    case Says::Refunded:
+        return WhyText::tr(
+            "Charges refunded by reconciliation: %1. A refund compensates for a wrong charge; it does not prevent one.");
+    case Says::ChargedLater: return WhyText::tr("Missing charges made by reconciliation: %1.");
+    case Says::ExtraRecords: return WhyText::tr("The request has one job but %1 records.");
+    case Says::ToldButIncomplete:
+        return WhyText::tr(
+            "The client received a success reply, but a job, email or charge is missing. The client has no reason to retry.");
     case Says::RefusedByAge:
         return WhyText::tr("The job stands once. Its record is gone, but whoever comes so late is refused, not served again.");
     case Says::ItemsMissing: return WhyText::tr("Items without a job: %1 of %2.");

@@ -102,7 +102,7 @@ Experiment killedWhere(Experiment experiment, int gap, int op, bool isRelay)
 QString Case::label() const
 {
     if (id == u"effect-only")
-        return ExperimentText::tr("effect only");
+        return ExperimentText::tr("effect only, then one COMMIT");
     const bool isOfKillPoint = op || killPointFromId(experiment.design, id) || relayKillPointFromId(experiment.design, id);
     if (experiment.retryAfterSeconds && !isOfKillPoint)
         return ExperimentText::tr("asked again after %1").arg(durationText(*experiment.retryAfterSeconds * 1000));

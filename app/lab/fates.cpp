@@ -18,17 +18,33 @@ QString countOf(const Fates &fates)
                : HeadlineText::tr("%1: %2 of %3 gaps fatal").arg(fates.design().title()).arg(fatal).arg(fates.cases.size());
 }
 
+QString killsOnlyText()
+{
+    return HeadlineText::tr("Only kills were tested. A race or a message fault may still cause a failure.");
+}
+
+Headline ofNoFailure(const Fates &fates)
+{
+    const auto count = [&fates](auto matches) { return std::count_if(fates.outcomes.begin(), fates.outcomes.end(), matches); };
+    const qsizetype all = fates.cases.size();
+    if (const auto tested = count([](const Outcome &one) { return one.verdict.has_value(); }); tested < all)
+        return {Kind::Fates, HeadlineText::tr("Incomplete: %1 of %2 kill points tested.").arg(tested).arg(all), killsOnlyText()};
+    if (const auto undone = count([](const Outcome &one) { return one.verdict == Verdict::Nothing; }); undone > 0)
+        return {Kind::Fates, HeadlineText::tr("Not done at %1 of %2 kill points.").arg(undone).arg(all), killsOnlyText(),
+                Verdict::Nothing};
+    if (const auto refused = count([](const Outcome &one) { return one.lastReply && !one.lastReply->acknowledges(); });
+        refused > 0)
+        return {Kind::Fates,
+                HeadlineText::tr("Done once, but the client gets no result at %1 of %2 kill points.").arg(refused).arg(all),
+                killsOnlyText()};
+    return {Kind::Fates, HeadlineText::tr("Done once at each of the %1 kill points.").arg(all), killsOnlyText(), Verdict::Once};
+}
+
 Headline ofOne(const Fates &fates)
 {
     const QList<int> fatal = fates.fatal();
-    if (fatal.isEmpty()) {
-        const bool isAlwaysOnce = std::all_of(fates.outcomes.begin(), fates.outcomes.end(),
-                                              [](const Outcome &one) { return one.verdict == Verdict::Once; });
-        const QString none = HeadlineText::tr("No gap is fatal here.");
-        return isAlwaysOnce
-                   ? Headline{Kind::Fates, HeadlineText::tr("Killed in every gap: always done once."), none, Verdict::Once}
-                   : Headline{Kind::Fates, none, {}, Verdict::Once};
-    }
+    if (fatal.isEmpty())
+        return ofNoFailure(fates);
     const int first = fatal.constFirst();
     const Verdict worst = *fates.outcomes[first].verdict;
     if (fatal.size() > 1)
@@ -73,10 +89,11 @@ Headline headlineOf(const QList<Fates> &designs)
             worst = worst ? worst : one.outcomes[fatal.constFirst()].verdict;
         }
     }
-    const QString text = bad == 0                ? HeadlineText::tr("No gap is fatal in either design.")
-                         : bad == designs.size() ? HeadlineText::tr("Both designs have fatal gaps.")
-                                                 : HeadlineText::tr("One design has a fatal gap, the other has none.");
-    return {Kind::Fates, text, counts.join(QStringLiteral("  ·  ")), worst.value_or(Verdict::Once)};
+    if (bad == 0)
+        return {Kind::Fates, HeadlineText::tr("No gap is fatal in either design."), killsOnlyText(), Verdict::Once};
+    const QString text = bad == designs.size() ? HeadlineText::tr("Both designs have fatal gaps.")
+                                               : HeadlineText::tr("One design has a fatal gap, the other has none.");
+    return {Kind::Fates, text, counts.join(QStringLiteral("  ·  ")), worst};
 }
 
 } // namespace retrylab

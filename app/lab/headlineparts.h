@@ -5,6 +5,8 @@
 
 #include <QCoreApplication>
 
+#include <span>
+
 namespace retrylab {
 
 struct HeadlineText
@@ -29,6 +31,7 @@ Headline stateInFile(const Committed &committed);
 /// have no headline.
 std::optional<Headline> headlineOfStep(const Event &event, const Moment &now);
 std::optional<Headline> headlineOfDeath(const Event &event, const Moment &now);
-Headline headlineOfVerdict(const Moment &now);
+/// events: those before the end of the run.
+Headline headlineOfVerdict(std::span<const Event> events, const Moment &now);
 
 } // namespace retrylab

@@ -1,6 +1,8 @@
 // The end of a run in words that a class can repeat.
 #include "lab/headlineparts.h"
 
+#include "lab/runfacts.h"
+
 #include <algorithm>
 #include <numeric>
 
@@ -22,13 +24,41 @@ Text once(const Moment &now, const Evidence &e)
         return {HeadlineText::tr("1 request, %1 items: each done once.").arg(e.items), again};
     if (!e.wantsCharge)
         return {HeadlineText::tr("1 request, 1 job: done once."), again};
-    if (now.charges().size() > now.chargeCount())
-        return {HeadlineText::tr("1 request, 1 charge kept. The other was paid back."), {}};
+    if (const int refunds = correctionsOf(now).refunds; refunds > 0)
+        return {HeadlineText::tr("1 request, %1 charges, %2 refunded.").arg(e.charges + refunds).arg(refunds), {}};
     return {HeadlineText::tr("1 request, 1 charge: made once."), again};
 }
 
+/// Another attempt was between its own lookup and its reply while the attempt that stored this job was, too.
+bool wasRace(std::span<const Event> events, const Moment &now, const Origin &last)
+{
+    // First and last event of an attempt's work after a lookup that found nothing.
+    const auto windowOf = [&](const Origin &attempt) {
+        const QList<Step> &steps = now.experiment().designOfTry(attempt.tryNo).steps;
+        std::pair<std::size_t, std::size_t> window{events.size(), 0};
+        for (std::size_t i = 0; i < events.size(); ++i) {
+            const Event &event = events[i];
+            if (event.kind != EventKind::StepDone || event.worker != attempt.worker || event.client != attempt.client ||
+                event.tryNo != attempt.tryNo)
+                continue;
+            if (event.facts->found == false)
+                window.first = std::min(window.first, i);
+            if (steps.value(event.step) != Step::Reply)
+                window.second = i;
+        }
+        return window;
+    };
+    const auto own = windowOf(last);
+    return std::ranges::any_of(now.jobs(), [&](const Moment::Job &job) {
+        if (job.origin.worker == last.worker || job.origin.rid != last.rid || job.origin.found != false)
+            return false;
+        const auto other = windowOf(job.origin);
+        return other.first < own.second && own.first < other.second;
+    });
+}
+
 /// Why the last job was stored although there was one: by what its own try did.
-QString whyAgain(const Moment &now)
+QString whyAgain(std::span<const Event> events, const Moment &now)
 {
     const Moment::Job *last = now.lastJobOf(now.clients().constFirst().request);
     if (!last || last->origin.worker < 0 || last->origin.found == true)
@@ -36,11 +66,13 @@ QString whyAgain(const Moment &now)
     const int deleted = now.forgottenAt(now.clients().constFirst().request);
     if (last->origin.found && deleted > 0 && deleted < last->seenAt)
         return HeadlineText::tr("The record had been deleted, so the server did the job again.");
+    if (last->origin.found && wasRace(events, now, last->origin))
+        return HeadlineText::tr("Race condition: two workers passed the lookup before either had finished.");
     return last->origin.found ? HeadlineText::tr("The server found no record, so it did the job again.")
                               : HeadlineText::tr("The server never looked for a record.");
 }
 
-Text duplicate(const Moment &now, const Evidence &e)
+Text duplicate(std::span<const Event> events, const Moment &now, const Evidence &e)
 {
     const auto &kill = now.kill();
     const auto text = [](qint64 count, const QString &twice, const QString &more) {
@@ -59,10 +91,10 @@ Text duplicate(const Moment &now, const Evidence &e)
     }
     if (e.items > 1)
         return {HeadlineText::tr("1 request: %1 of its %2 items done more than once.").arg(e.itemsRepeated).arg(e.items),
-                whyAgain(now)};
+                whyAgain(events, now)};
     return {
         text(e.jobs, HeadlineText::tr("1 request, 2 jobs: done twice."), HeadlineText::tr("1 request, %1 jobs: done %1 times.")),
-        whyAgain(now)};
+        whyAgain(events, now)};
 }
 
 Text lost(const Evidence &e)
@@ -93,19 +125,21 @@ Text half(const Evidence &e)
         return {HeadlineText::tr("Half done: a job, but no record."), HeadlineText::tr("Ask again, and it could be done twice.")};
     if (e.jobs == 0)
         return {HeadlineText::tr("Half done: a record, but no job."), {}};
-    return {e.wantsMail ? HeadlineText::tr("Half done: a job, but no mail.")
-                        : HeadlineText::tr("Half done: a job, but no charge."),
+    if (e.records > 1)
+        return {HeadlineText::tr("1 request, 1 job, but %1 records.").arg(e.records), {}};
+    return {e.wantsMail && e.mails + e.unsent == 0 ? HeadlineText::tr("Half done: a job, but no mail.")
+                                                   : HeadlineText::tr("Half done: a job, but no charge."),
             {}};
 }
 
-Text ofOne(const Moment &now, const Evidence &e, Verdict verdict)
+Text ofOne(std::span<const Event> events, const Moment &now, const Evidence &e, Verdict verdict)
 {
     switch (verdict) {
     case Verdict::Once: return once(now, e);
-    case Verdict::Duplicate: return duplicate(now, e);
+    case Verdict::Duplicate: return duplicate(events, now, e);
     case Verdict::Lost: return lost(e);
     case Verdict::Half: return half(e);
-    case Verdict::Nothing: return {HeadlineText::tr("Nothing was done. It is safe to ask again."), {}};
+    case Verdict::Nothing: return {HeadlineText::tr("1 request, 0 jobs: not done."), {}};
     case Verdict::Corrupt: break;
     }
     return {HeadlineText::tr("The lab file is damaged."), {}};
@@ -142,20 +176,36 @@ bool hadItsAnswer(const Moment &now)
     return cut && start && start->changes && cut->request <= cut->acknowledged && start->changes->rows.counts.jobs < cut->request;
 }
 
+/// What the verdict "once" leaves out; empty if nothing.
+QString caveatOfOnce(const Moment &now)
+{
+    if (hadItsAnswer(now))
+        return HeadlineText::tr("But its client had an answer before the power cut. If it does not ask again, the job is lost.");
+    const auto gaveUp = [](const Moment::Client &client) {
+        return client.state == Moment::Client::State::GaveUp && !(client.reply && client.reply->isFinal());
+    };
+    if (std::ranges::any_of(now.clients(), gaveUp))
+        return HeadlineText::tr("But a client gave up without receiving the result.");
+    if (!hadFault(now) && !hadRetry(now))
+        return HeadlineText::tr("No process was killed, so this run does not test recovery.");
+    return {};
+}
+
 } // namespace
 
-Headline headlineOfVerdict(const Moment &now)
+Headline headlineOfVerdict(std::span<const Event> events, const Moment &now)
 {
     const Evidence worst = now.worstEvidence();
     const Verdict verdict = now.verdict();
     const auto endings = now.endings();
     const int all = std::accumulate(endings.begin(), endings.end(), 0);
-    Text text = all < 2 ? ofOne(now, worst, verdict) : Text{ofMany(worst, verdict, endings[std::size_t(verdict)], all), {}};
-    if (verdict == Verdict::Once && hadItsAnswer(now))
-        text.second = HeadlineText::tr(
-            "But its client had an answer before the power cut. If it does not ask again, the job is lost.");
-    const auto &onTheWay = now.onTheWay();
-    if (std::any_of(onTheWay.begin(), onTheWay.end(), [](const Moment::OnItsWay &one) { return one.isHeld; }))
+    Text text = all < 2 ? ofOne(events, now, worst, verdict)
+                        : Text{ofMany(worst, verdict, endings[std::size_t(verdict)], all), {}};
+    if (!isBad(verdict) && correctionsOf(now).any()) // No verdict sign: the design did not produce this result.
+        return {Headline::Kind::Verdict, text.first, HeadlineText::tr("Not safe: reconciliation had to correct the charges.")};
+    if (const QString caveat = verdict == Verdict::Once ? caveatOfOnce(now) : QString(); !caveat.isEmpty())
+        text.second = caveat;
+    if (hasDelayedMessage(now))
         text.second = HeadlineText::tr("A message is still held back. Let it arrive, and see.");
     return {Headline::Kind::Verdict, text.first, text.second, verdict};
 }

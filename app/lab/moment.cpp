@@ -377,7 +377,8 @@ Evidence Moment::evidenceOf(const Tally &tally) const
 {
     // A value that newer requests have changed since was set all the same.
     const qint64 jobs = tally.jobs.of(0) + (tally.value == Tally::Value::WentOn ? 1 : 0);
-    const qint64 elsewhere = tally.numbers + (m_knowsJobs && jobs > 0 && tally.records == 0 ? 1 : 0);
+    // A cache entry or a key on the job substitutes for a missing record. It is not a second record.
+    const qint64 elsewhere = tally.records > 0 ? 0 : std::max<qint64>(tally.numbers, m_knowsJobs && jobs > 0 ? 1 : 0);
     Evidence evidence{.jobs = jobs,
                       .records = tally.records + elsewhere,
                       .acknowledged = tally.acknowledged && !tally.robbed,

@@ -384,7 +384,9 @@ void Run::sayFailed(const Error &error, int index)
 /// Says the event with what the file shows now.
 void Run::lookAtFile(Event event)
 {
-    const auto seen = m_watcher.look(event, isAnyBlocked());
+    // Rolling back a killed worker's hot journal needs the exclusive lock, which one of our own readers can block.
+    const bool hasReader = std::any_of(m_slots.begin(), m_slots.end(), [](const Slot &slot) { return slot.txn == TxnState::Read; });
+    const auto seen = m_watcher.look(event, isAnyBlocked() || (hasReader && m_timeline.latest().kill()));
     say(event);
     if (!seen && m_watcher.isStillThere()) // Else the run ends by that.
         sayFailed(seen.error());

@@ -32,7 +32,10 @@ inline void changeDesign(Experiment &experiment, const Design &design)
     if (experiment.killGap) // The old one may lie beyond the new design.
         experiment.killGap = gapInOther(experiment.design, *experiment.killGap, design);
     experiment.killOp.reset();
-    experiment.relayKillGap.reset(); // Another relay, or none.
+    if (experiment.relayKillGap && design.relay.isEmpty()) { // Kill the worker instead, so that the run still has a fault.
+        experiment.relayKillGap.reset();
+        experiment.killGap = experiment.killGap.value_or(tellingGap(design));
+    }
     experiment.design = design;
 }
 

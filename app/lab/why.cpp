@@ -1,5 +1,7 @@
 #include "lab/why.h"
 
+#include "lab/runfacts.h"
+
 #include <algorithm>
 
 namespace retrylab {
@@ -119,9 +121,12 @@ Says titleOfEnd(const Moment &moment, const Evidence &evidence)
     case Verdict::Lost: return Says::IsLost;
     case Verdict::Corrupt: return Says::IsCorrupt;
     }
+    if (correctionsOf(moment).any())
+        return Says::IsRepaired;
     if (moment.experiment().sharedRequest && moment.clients().size() > 1)
-        return Says::IsSafeInThisOrder; // One of many.
-    return isAnsweredFromRecord(moment, evidence) ? Says::IsSafe : Says::IsOnce;
+        return Says::IsOnceInThisOrder; // One of many.
+    const bool recovered = hadFault(moment) && hadRetry(moment) && allClientsHaveResult(moment) && !hasDelayedMessage(moment);
+    return recovered && retryAddsNothing(moment) ? Says::IsSafe : Says::IsOnce;
 }
 
 Says titleOf(const Moment &moment, const Evidence &evidence)

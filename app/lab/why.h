@@ -22,7 +22,4 @@ QList<Claim> whatTheKillMet(const Moment &moment, const Moment::Kill &kill);
 /// What has become of the requests, and why; evidence is that of the one which the verdict is about, as asked for here.
 QList<Claim> whatCameOfIt(const Moment &moment, const Evidence &evidence, const Request &request);
 
-/// Whoever asks again for what this is about is answered from the record, before anything is done.
-bool isAnsweredFromRecord(const Moment &moment, const Evidence &evidence);
-
 } // namespace retrylab

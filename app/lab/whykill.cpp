@@ -38,6 +38,8 @@ QList<Claim> ofJournal(const Moment &moment, const Moment::Kill &kill, bool hasW
         kill.files->journal() <= 0)
         return {};
     const QString bytes = QLocale().toString(kill.files->journal());
+    if (kill.repairs.isEmpty() && kill.op < 0 && moment.experiment().file.synchronous == Synchronous::Off)
+        return {}; // With OFF the journal is hot at once, so a reader must have blocked the rollback.
     if (kill.repairs.isEmpty())
         return {{Says::ColdJournal, {bytes}}};
     return {{Says::HotJournal, {bytes}}, {Says::Repairs, {describeRepairs(kill.repairs)}}};

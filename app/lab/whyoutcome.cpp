@@ -1,11 +1,24 @@
 // What has become of the requests in the end, and by what.
 #include "lab/why.h"
 
+#include "lab/runfacts.h"
+
 #include <algorithm>
 
 namespace retrylab {
 
 namespace {
+
+QList<Claim> ofCorrections(const Moment &moment)
+{
+    const Corrections corrections = correctionsOf(moment);
+    QList<Claim> claims;
+    if (corrections.refunds > 0)
+        claims << Claim{Says::Refunded, {QString::number(corrections.refunds)}};
+    if (corrections.addedCharges > 0)
+        claims << Claim{Says::ChargedLater, {QString::number(corrections.addedCharges)}};
+    return claims;
+}
 
 QList<Claim> ofOnce(const Moment &moment, const Evidence &e)
 {
@@ -14,21 +27,25 @@ QList<Claim> ofOnce(const Moment &moment, const Evidence &e)
     const Experiment &experiment = moment.experiment();
     const bool areMany = experiment.requestsEach > 1 || (experiment.clients > 1 && !experiment.sharedRequest);
     const bool carriesKey = moment.hasKeyedJobs();
-    const Claim once = areMany           ? Claim{e.elsewhere > 0 ? Says::EachOnce : Says::EachDoneOnce}
+    const bool lacksRecord = areMany && std::ranges::any_of(moment.allEvidence(),
+                                                            [](const Evidence &one) { return one.records == one.elsewhere; });
+    const Claim once = areMany           ? Claim{lacksRecord ? Says::EachOnce : Says::EachDoneOnce}
                        : e.elsewhere > 0 ? Claim{carriesKey ? Says::DoneOnceByKey : Says::DoneOnceByCache}
                        : e.items > 1     ? Claim{Says::EachItemOnce, {QString::number(e.items)}}
                                          : Claim{Says::DoneOnce};
     QList<Claim> claims{once};
     if (!areMany && e.wantsMail)
         claims << Claim{e.mails > 0 ? Says::OneMail : Says::MailStillWaits};
-    if (!areMany && e.wantsCharge)
+    if (!areMany && e.wantsCharge && !correctionsOf(moment).any())
         claims << Claim{Says::OneCharge};
-    if (isAnsweredFromRecord(moment, e))
+    if (retryAddsNothing(moment))
         claims << Claim{Says::AddsNothing};
+    if (!hadFault(moment))
+        claims << Claim{Says::NoFault};
     return claims;
 }
 
-std::optional<Says> ofHalf(const Moment &moment, const Evidence &e)
+std::optional<Says> ofHalf(const Moment &moment, const Evidence &e, const Request &request)
 {
     if (e.abandoned && e.jobs > 0 && moment.experiment().designOfTry(2).goesOnFromRecord())
         return Says::RetryGoesOn;
@@ -40,11 +57,11 @@ std::optional<Says> ofHalf(const Moment &moment, const Evidence &e)
         return Says::MailWithoutJob;
     if (e.records == 0 && e.charges > 0)
         return Says::ChargeWithoutRecord;
-    if (e.jobs != e.records)
+    if ((e.jobs == 0) != (e.records == 0))
         return e.jobs > e.records ? Says::JobWithoutRecord : Says::RecordWithoutJob;
-    if (!isAnsweredFromRecord(moment, e) || !e.lacksOutside())
+    if (!retryAddsNothing(moment, request) || !e.lacksOutside() || correctionsOf(moment).refunds > 0)
         return std::nullopt;
-    return e.wantsMail && e.mails == 0 ? Says::MailIsMissing : Says::ChargeIsMissing;
+    return e.wantsMail && e.mails + e.unsent == 0 ? Says::MailIsMissing : Says::ChargeIsMissing;
 }
 
 /// So many of its items.
@@ -82,12 +99,21 @@ QList<Claim> ofDoneAgain(const Moment &moment, const Evidence &e, const Request 
         return {again, {Says::RecordWasDeleted}};
     const auto &records = moment.records();
     const bool wasTold = std::any_of(records.begin(), records.end(), [&](const Moment::Record &record) {
-        return record.row.scope == request.scope && record.row.rid == request.rid && record.seenAt < last->seenAt;
+        const bool isOwn = record.origin.worker == by.worker && record.origin.client == by.client &&
+                           record.origin.tryNo == by.tryNo;
+        return !isOwn && record.row.scope == request.scope && record.row.rid == request.rid && record.seenAt < last->seenAt;
     });
     if (!wasTold)
         return {again, {Says::NothingTold, {name}}};
-    const Says why = moment.experiment().designOfTry(by.tryNo).recordKey ? Says::KeyCameTooLate : Says::NoKeyRefused;
-    return {again, {Says::LookedTooEarly, {name}}, {why}};
+    const Design &design = moment.experiment().designOfTry(by.tryNo);
+    if (!design.steps.mid(0, design.firstJob()).contains(Step::LookUp)) // It only checked its memory or the cache.
+        return {again};
+    QList<Claim> claims{again, {Says::LookedTooEarly, {name}}};
+    if (design.recordKey && design.steps.indexOf(Step::InsertRecord) > design.firstJob())
+        claims << Claim{Says::KeyCameTooLate};
+    else if (!design.recordKey && e.records > 1)
+        claims << Claim{Says::NoKeyRefused};
+    return claims;
 }
 
 QList<Claim> ofDuplicate(const Moment &moment, const Evidence &e, const Request &request)
@@ -124,12 +150,17 @@ QList<Claim> ofLost(const Moment &moment, const Evidence &e, const Request &requ
         return {{Says::ToldButPaidBack}};
     if (e.records == 0)
         return {{Says::ToldTooEarly}};
+    if (!retryAddsNothing(moment, request)) // The sentences below all say that a retry would not help.
+        return {{Says::ToldButIncomplete}};
     if (e.jobs == 0)
         return {{Says::ToldButNoJob}};
     if (e.itemsMissing > 0)
         return {{Says::ToldButNotAll, outOfItems(e.itemsMissing, e)}};
     const bool isMail = e.wantsMail && e.mails + e.unsent == 0;
-    const Says told = !isMail ? Says::ToldButNoCharge : moment.hasOutbox() ? Says::ToldButOnlyMarked : Says::ToldButNoMail;
+    const bool wasMarked = std::ranges::any_of(moment.outbox(), [&request](const Moment::Message &message) {
+        return message.row.sentAt && message.row.recipient == request.scope;
+    });
+    const Says told = !isMail ? Says::ToldButNoCharge : wasMarked ? Says::ToldButOnlyMarked : Says::ToldButNoMail;
     QList<Claim> claims{Claim{told}};
     if (e.calledInVain)
         claims << Claim{Says::CallHadFailed};
@@ -138,33 +169,23 @@ QList<Claim> ofLost(const Moment &moment, const Evidence &e, const Request &requ
 
 } // namespace
 
-bool isAnsweredFromRecord(const Moment &moment, const Evidence &evidence)
-{
-    const Experiment &experiment = moment.experiment();
-    const Design &design = experiment.designOfTry(2);
-    const QList<Step> &steps = design.steps;
-    const int look = design.knowsAgainAt();
-    const Request again = experiment.policy.asTry(experiment.request, 0, 2);
-    const bool isKnown = again.hasSameKey(experiment.request) && design.isSamePayload(again.payload, experiment.request.payload);
-    return look >= 0 && isKnown && evidence.records > 0 && !moment.experiment().keepSeconds &&
-           std::none_of(steps.begin(), steps.begin() + look,
-                        [](Step step) { return storesJob(step) || step == Step::SendMail || step == Step::Charge; });
-}
-
 QList<Claim> whatCameOfIt(const Moment &moment, const Evidence &evidence, const Request &request)
 {
     QList<Claim> claims;
     if (moment.interfered())
         claims << Claim{Says::OthersWrote};
     switch (judge(evidence)) {
-    case Verdict::Nothing: return claims << Claim{evidence.robbed ? Says::OthersDeleted : Says::SafeToSend};
-    case Verdict::Once: return claims << ofOnce(moment, evidence);
+    case Verdict::Nothing:
+        return claims << Claim{evidence.robbed ? Says::OthersDeleted : Says::NothingLeft} << ofCorrections(moment);
+    case Verdict::Once: return claims << ofCorrections(moment) << ofOnce(moment, evidence);
     case Verdict::Half:
         if (evidence.itemsMissing > 0)
             claims << Claim{Says::ItemsMissing, outOfItems(evidence.itemsMissing, evidence)};
-        if (const auto half = ofHalf(moment, evidence))
+        if (evidence.jobs > 0 && evidence.records > 1)
+            claims << Claim{Says::ExtraRecords, {QString::number(evidence.records)}};
+        if (const auto half = ofHalf(moment, evidence, request))
             claims << Claim{*half};
-        return claims;
+        return claims << ofCorrections(moment);
     case Verdict::Duplicate: return claims << ofDuplicate(moment, evidence, request);
     case Verdict::Lost: return claims << ofLost(moment, evidence, request);
     case Verdict::Corrupt: break;

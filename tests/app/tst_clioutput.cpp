@@ -152,9 +152,9 @@ private Q_SLOTS:
         QVERIFY(lines[0].startsWith(QStringLiteral("case,design,")));
         QVERIFY(lines[3].startsWith(QStringLiteral("effect-only,effect-only,1,0,half,2,1,")));
         const QString markdown = retrylabRun(words("run kill-points --format markdown --lang en")).out;
-        QVERIFY(markdown.contains(QStringLiteral("| effect only | (1, 0) | (2, 1) |")));
+        QVERIFY(markdown.contains(QStringLiteral("| effect only, then one COMMIT | (1, 0) | (2, 1) |")));
         const QString table = retrylabRun(words("run kill-points --lang en")).out;
-        QVERIFY(table.contains(QRegularExpression(QStringLiteral("effect only +\\(1, 0\\) +\\(2, 1\\)"))));
+        QVERIFY(table.contains(QRegularExpression(QStringLiteral("effect only, then one COMMIT +\\(1, 0\\) +\\(2, 1\\)"))));
         QVERIFY(table.contains(QStringLiteral("not the machine")));
         const QString korean = retrylabRun(words("run kill-points --lang ko")).out;
         QVERIFY(korean.contains(QRegularExpression(QStringLiteral("\\(1, 0\\) +\\(2, 1\\)"))));

@@ -226,6 +226,16 @@ class TestWhy : public QObject
             execute(lab, QStringLiteral("DELETE FROM requests"));
             QTRY_COMPARE(run.timeline().latest().counts(), Counts());
         });
+        const auto reconcile = [](Run &run) { run.reconcile(); };
+        follow(lab, quick(LabTest::experiment(u"payment-no-key", QStringLiteral("before-commit"))), reconcile);
+        follow(lab, quick(LabTest::experiment(u"payment-after-commit", QStringLiteral("after-commit"))), reconcile);
+        Experiment unkeyed = plain;
+        unkeyed.countedClock = true;
+        unkeyed.design = made("record-without-key", {Step::InsertRecord, Step::Reply, Step::InsertJob}, false);
+        for (const int gap : {1, 2}) {
+            unkeyed.killGap = gap;
+            follow(lab, unkeyed);
+        }
         Experiment many = plain;
         many.clients = 2;
         follow(lab, many);

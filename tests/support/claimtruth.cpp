@@ -149,6 +149,7 @@ bool isTrue(const Claim &claim, const History &h)
         return value.toInt() > 1 && std::any_of(sums.begin(), sums.end(), [&](const Sum &s) { return s.*what == value.toInt(); });
     };
     const auto relayDid = [&](Step step) { return dead && dead->has(step); };
+    const auto chargedLater = std::count_if(h.charges.begin(), h.charges.end(), [](const Origin &one) { return one.worker < 0; });
     switch (claim.says) {
     case Says::NotRunYet:
     case Says::HowToBegin: return h.count == 0;
@@ -163,9 +164,15 @@ bool isTrue(const Claim &claim, const History &h)
     case Says::LeaseRuns: return isStuck && design.leaseSeconds > 0 && hasNobodyLeft();
     case Says::KeyIsStuck: return isStuck && design.leaseSeconds == 0;
     case Says::IsUndone:
-    case Says::SafeToSend: return any(h, isBare) && !any(h, isTwice) && !isStuck;
+    case Says::NothingLeft: return any(h, isBare) && !any(h, isTwice) && !isStuck;
+    case Says::IsRepaired: return h.hasPaidBack || chargedLater > 0;
+    case Says::Refunded: return h.hasPaidBack;
+    case Says::ChargedLater: return chargedLater == value.toInt();
+    case Says::NoFault: return !h.killed && h.requestsLost + h.repliesLost + h.requestsDoubled + h.repliesDoubled == 0;
+    case Says::ExtraRecords: return isThereSoOften(&Sum::records);
+    case Says::ToldButIncomplete: return any(h, [&](const Sum &s) { return s.toldDone && !isWhole(s); });
     case Says::IsSafe:
-    case Says::IsSafeInThisOrder:
+    case Says::IsOnceInThisOrder:
     case Says::IsOnce:
     case Says::EachOnce:
     case Says::DoneOnce:

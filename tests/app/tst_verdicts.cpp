@@ -1,0 +1,124 @@
+#include "lab/attack.h"
+#include "lab/fates.h"
+#include "lab/tellinggap.h"
+#include "lab/why.h"
+#include "support/labtest.h"
+#include "support/terminal.h"
+
+using namespace retrylab;
+
+/// A verdict claims only what was tested: one example per rule. See tst_verdictproperty for generated runs.
+class TestVerdicts : public QObject
+{
+    Q_OBJECT
+
+    static Experiment setUp(QStringView design, const std::optional<QString> &killPoint = {})
+    {
+        Experiment experiment = LabTest::experiment(design, killPoint);
+        experiment.countedClock = true;
+        experiment.file.synchronous = Synchronous::Off;
+        return experiment;
+    }
+    static Headline lastHeadline(const Timeline &run) { return headlineAt(run, run.events().size(), run.latest()); }
+    static Says title(const Timeline &run) { return explain(run.latest()).claims.constFirst().says; }
+    static Fates killEverywhere(const Experiment &base)
+    {
+        LabTest lab;
+        Fates fates{killPointCases(base)};
+        for (int i = 0; i < fates.cases.size(); ++i)
+            fates.outcomes[i] = outcomeOf(lab.run(fates.cases[i].experiment).latest());
+        return fates;
+    }
+
+private Q_SLOTS:
+    void init() { failOnWarnings(); }
+
+    void safeNeedsAFaultAndARetry()
+    {
+        LabTest lab;
+        const Timeline undisturbed = lab.run(setUp(u"payment-no-key"));
+        QCOMPARE(title(undisturbed), Says::IsOnce);
+        QVERIFY(explain(undisturbed.latest()).claims.contains(Claim{Says::NoFault}));
+        Experiment killed = setUp(u"one-commit", QStringLiteral("after-commit"));
+        QCOMPARE(title(lab.run(killed)), Says::IsSafe);
+        killed.policy.tries = 1;
+        QCOMPARE(title(lab.run(killed)), Says::IsOnce);
+    }
+
+    void aRefundIsNotSafe()
+    {
+        LabTest lab;
+        Run run(setUp(u"payment-no-key", QStringLiteral("before-commit")), lab.file(), lab.pool());
+        run.start();
+        LabTest::settle(run);
+        run.reconcile();
+        LabTest::settle(run);
+        QCOMPARE(title(run.timeline()), Says::IsRepaired);
+        QVERIFY(!explain(run.timeline().latest()).claims.contains(Claim{Says::OneCharge}));
+        QVERIFY(!lastHeadline(run.timeline()).verdict);
+        QVERIFY(lastHeadline(run.timeline()).text.contains(QStringLiteral("2 charges")));
+    }
+
+    void changingTheDesignKeepsAKill()
+    {
+        for (const Case &before : killPointCases(setUp(u"outbox"))) {
+            for (const Design &design : builtInDesigns()) {
+                Experiment after = before.experiment;
+                changeDesign(after, design);
+                QVERIFY(after.killGap.has_value() != after.relayKillGap.has_value());
+                QVERIFY(after.killGap < design.killPointCount() && after.relayKillGap < design.relayKillPointCount());
+            }
+        }
+    }
+
+    void aCacheEntryIsNotASecondRecord()
+    {
+        Experiment cached = setUp(u"one-commit");
+        cached.design.steps.insert(cached.design.steps.indexOf(Step::Reply), Step::KeepInCache);
+        cached.design.steps.prepend(Step::LookUpCache);
+        Fates fates = killEverywhere(cached);
+        QCOMPARE(fates.ofSteps().values(), QList<Verdict>(9, Verdict::Once));
+        QCOMPARE(headlineOf({fates}).verdict, Verdict::Once);
+        fates.outcomes[0].verdict.reset(); // A run that failed to start is not a pass.
+        QVERIFY(!headlineOf({fates}).verdict);
+    }
+
+    void noTickWhenTheClientGetsNoResult()
+    {
+        Experiment noLookup = setUp(u"one-commit");
+        noLookup.design.steps.removeOne(Step::LookUp);
+        QVERIFY(!headlineOf({killEverywhere(noLookup)}).verdict);
+    }
+
+    void onlyARaceIsCalledARace()
+    {
+        LabTest lab;
+        const auto blamesRace = [&lab](const Experiment &experiment) {
+            return lastHeadline(lab.run(experiment)).detail.startsWith(u"Race condition");
+        };
+        QVERIFY(blamesRace(raceOf(setUp(u"lookup-outside-no-key"), 2)));
+        QVERIFY(blamesRace(raceOf(setUp(u"effect-first"), 2)));
+        QVERIFY(!blamesRace(raceOf(setUp(u"effect-only"), 2)));
+        QVERIFY(!blamesRace(setUp(u"effect-first", QStringLiteral("before-insert-record"))));
+    }
+
+    /// Worker 1 still reads when worker 2 dies and leaves a hot journal.
+    void ourOwnReaderIsNotAnotherProgram()
+    {
+        LabTest lab;
+        Experiment race = raceOf(setUp(u"deferred-begin"), 2);
+        race.schedule = scheduleFromText(u"1 2 1 2 2 k2").value_or(Schedule());
+        const Moment end = lab.run(race).latest();
+        QVERIFY(end.kill() && !end.error());
+        QCOMPARE(end.verdict(), Verdict::Once);
+    }
+
+    void anIncompleteSearchSaysSoFirst()
+    {
+        const Ended stopped = retrylabRun(words("schedules one-commit --max-runs 2 --lang en"));
+        QVERIFY2(stopped.out.startsWith(incompleteSearchText()), qPrintable(stopped.out));
+    }
+};
+
+RETRYLAB_TEST(TestVerdicts)
+#include "tst_verdicts.moc"
