@@ -1,0 +1,219 @@
+// Property test: generated designs and random user actions, checked against the SQLite files and the replies.
+// The lab clock is counted and every choice comes from the seed, so machine load cannot change a run.
+// RETRYLAB_SEEDS=5000 runs more seeds.
+#include "lab/headline.h"
+#include "lab/why.h"
+#include "support/labtest.h"
+#include "support/verdictoracle.h"
+
+#include <QJsonDocument>
+#include <QRandomGenerator>
+#include <QSet>
+
+#include <algorithm>
+
+using namespace retrylab;
+
+namespace {
+
+template<typename T>
+T pickOne(QRandomGenerator &random, const QList<T> &from)
+{
+    return from[random.bounded(int(from.size()))];
+}
+
+/// Up to eight edits of a built-in design: few edits give nearly correct designs, many give arbitrary ones.
+Design generateDesign(QRandomGenerator &random)
+{
+    Design design = pickOne(random, builtInDesigns());
+    design.id = QStringLiteral("generated");
+    for (int edits = 1 << random.bounded(4); edits > 0;) {
+        QList<Step> steps = design.steps;
+        const int at = random.bounded(int(steps.size()));
+        Design edited = design;
+        switch (random.bounded(8)) {
+        case 0: edited.recordKey = !edited.recordKey; break;
+        case 1: steps.removeAt(at); break;
+        case 2:
+        case 3: steps.move(at, random.bounded(int(steps.size()))); break;
+        default: steps.insert(at, pickOne(random, stepsToBuildFrom()));
+        }
+        edited.setSteps(steps);
+        if (!problemOf(edited)) {
+            design = edited;
+            --edits;
+        }
+    }
+    return design;
+}
+
+Experiment generateExperiment(QRandomGenerator &random)
+{
+    Experiment experiment;
+    experiment.design = generateDesign(random);
+    experiment.countedClock = true;
+    experiment.file.synchronous = Synchronous::Off;
+    experiment.file.journal = pickOne<Journal>(random, {Journal::Delete, Journal::Wal});
+    experiment.clients = pickOne<int>(random, {1, 1, 2, 3});
+    experiment.sharedRequest = random.bounded(2) == 0;
+    experiment.messages = random.bounded(3) == 0;
+    experiment.policy.tries = pickOne<int>(random, {1, 2, 3, 3});
+    experiment.receiverRecognises = random.bounded(2) == 0;
+    if (random.bounded(6) == 0)
+        experiment.keepSeconds = 3600;
+    if (random.bounded(2) == 0)
+        experiment.killGap = random.bounded(experiment.design.killPointCount());
+    return experiment;
+}
+
+/// Interleaves the workers at random, and injects up to three kills, timeouts or message faults.
+Run::Director randomFaults(QRandomGenerator &random)
+{
+    return [&random, faults = random.bounded(4)](const QList<Choice> &among) mutable -> std::optional<Choice> {
+        const Choice choice = pickOne(random, among);
+        if (choice.kind == Choice::Kind::Step || choice.kind == Choice::Kind::Arrival)
+            return choice;
+        if (faults == 0 || random.bounded(4) != 0)
+            return std::nullopt;
+        --faults;
+        return choice;
+    };
+}
+
+void doRandomAction(Run &run, QRandomGenerator &random)
+{
+    switch (random.bounded(6)) {
+    case 0: run.deleteRecords(); break;
+    case 1: run.moveClock(pickOne<int>(random, {-60, 20, 3600, 100'000})); break;
+    case 2:
+    case 3: run.reconcile(); break;
+    default: run.askAgain(run.timeline().experiment().request);
+    }
+    LabTest::settle(run);
+}
+
+} // namespace
+
+class TestVerdictProperty : public QObject
+{
+    Q_OBJECT
+
+    QTemporaryDir m_folder; ///< Outlives the workers, which close their files after a run has ended.
+    int m_files = 0;
+    std::unique_ptr<WorkerPool> m_pool;
+    QSet<Verdict> m_verdicts;
+    QSet<Says> m_claims;
+
+    /// The first thing that the app says and the oracle contradicts; empty if there is none.
+    QString falseClaim(const Run &run)
+    {
+        const Timeline &timeline = run.timeline();
+        const Moment &now = timeline.latest();
+        if (now.error())
+            return now.error()->text();
+        const VerdictOracle oracle(run.recording());
+        m_verdicts << now.verdict();
+        if (now.endings() != oracle.endings())
+            return QStringLiteral("verdict ") + verdictId(now.verdict());
+        for (const Claim &claim : explain(now).claims) {
+            m_claims << claim.says;
+            if (!oracle.allows(claim))
+                return claim.text();
+        }
+        const Headline headline = headlineAt(timeline, timeline.events().size(), now);
+        return headline.kind != Headline::Kind::Verdict || oracle.allows(headline) ? QString() : headline.whole();
+    }
+
+    /// Tests a prediction about the next retry by sending that retry.
+    static QString falsePrediction(Run &run)
+    {
+        static const QSet<Says> ofOneRequest{Says::MailIsMissing,    Says::ChargeIsMissing, Says::ToldButNoJob,
+                                             Says::ToldButNotAll,    Says::ToldButNoMail,   Says::ToldButNoCharge,
+                                             Says::ToldButOnlyMarked};
+        const auto before = VerdictOracle(run.recording()).rows();
+        for (const Claim &claim : explain(run.timeline().latest()).claims) {
+            if (claim.says != Says::IsSafe && claim.says != Says::AddsNothing &&
+                !(before.size() == 1 && ofOneRequest.contains(claim.says)))
+                continue;
+            run.setDirector({});
+            run.askAgain(run.timeline().experiment().request);
+            LabTest::settle(run);
+            return VerdictOracle(run.recording()).rows() == before ? QString() : claim.text();
+        }
+        return {};
+    }
+
+    struct Played
+    {
+        QString problem;
+        QList<int> trace;
+    };
+    Played play(int seed)
+    {
+        QRandomGenerator random{quint32(seed)};
+        const Experiment experiment = generateExperiment(random);
+        const QString file = m_folder.filePath(QStringLiteral("lab-%1.sqlite").arg(++m_files));
+        if (const auto created = LabFile::create(file, experiment.design.recordKey, LabFile::Care::Scratch); !created)
+            return {created.error().text(), {}};
+        Run run(experiment, file, *m_pool);
+        run.setDirector(randomFaults(random));
+        run.start();
+        LabTest::settle(run);
+        Played played{falseClaim(run), {}};
+        for (int actions = random.bounded(6); actions > 0 && played.problem.isEmpty(); --actions) {
+            doRandomAction(run, random);
+            played.problem = falseClaim(run);
+        }
+        if (played.problem.isEmpty())
+            played.problem = falsePrediction(run);
+        if (!played.problem.isEmpty()) {
+            const QByteArray design = QJsonDocument(experiment.design.toJson()).toJson(QJsonDocument::Compact);
+            played.problem += QStringLiteral(" | %1 | %2")
+                                  .arg(VerdictOracle(run.recording()).summary(), QString::fromUtf8(design));
+        }
+        for (const Event &event : run.timeline().events()) {
+            if (event.kind == EventKind::StepDone || event.kind == EventKind::Killed || event.kind == EventKind::Replied)
+                played.trace << int(event.kind) << event.worker << event.client << event.tryNo << event.step;
+        }
+        return played;
+    }
+
+private Q_SLOTS:
+    void initTestCase()
+    {
+        m_pool = std::make_unique<WorkerPool>(WorkerPool::defaultProgram(), 0, true);
+        m_pool->forkWorkers();
+    }
+    void cleanupTestCase() { m_pool.reset(); }
+    void init() { failOnWarnings(); }
+
+    void claimsMatchTheFiles_data()
+    {
+        QTest::addColumn<int>("seed");
+        for (int seed = 0; seed < std::max(300, qEnvironmentVariableIntValue("RETRYLAB_SEEDS")); ++seed)
+            QTest::addRow("%d", seed) << seed;
+    }
+    void claimsMatchTheFiles()
+    {
+        QFETCH(int, seed);
+        const Played played = play(seed);
+        QVERIFY2(played.problem.isEmpty(), qPrintable(played.problem));
+        if (seed % 10 == 0)
+            QCOMPARE(play(seed).trace, played.trace);
+    }
+
+    /// Guards against a generator that passes because it produces nothing of interest.
+    void generatorReachesEveryVerdict()
+    {
+        const QSet<Verdict> verdicts{Verdict::Nothing, Verdict::Once, Verdict::Half, Verdict::Duplicate, Verdict::Lost};
+        const QSet<Says> claims{Says::IsSafe,           Says::IsRepaired,   Says::NoFault,        Says::Refunded,
+                                Says::RecordWasDeleted, Says::MessagesLost, Says::MessagesDoubled};
+        for (int seed = 0; !m_verdicts.contains(verdicts) || !m_claims.contains(claims); ++seed) {
+            QVERIFY(seed < 300);
+            play(seed);
+        }
+    }
+};
+
+RETRYLAB_TEST(TestVerdictProperty)
+#include "tst_verdictproperty.moc"
