@@ -247,7 +247,7 @@ Why explainFinding(const Finding &finding, const QString &moment)
     if (finding.mended) {
         const Mended &mended = *finding.mended;
         if (mended.end == Mended::End::Holds)
-            return {mendedText(mendedId(mended.end)), {LessonText::tr("Attacks that it held out against: %1.").arg(QLocale().toString(mended.attacks, 'f', 0))}, {}};
+            return {mendedText(mendedId(mended.end)), {attackSummary(mended.search)}, {}};
         Why why = explain(finding.moments.value(moment));
         if (!mended.weakness.isEmpty())
             why.paragraphs.prepend(LessonText::tr("What broke it: %1.").arg(mended.weakness));

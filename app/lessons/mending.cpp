@@ -118,7 +118,7 @@ void Mending::start()
         if (index == 0)
             m_undisturbed = recording;
         if (const auto fault = faultIn(endOf(recording), index == 0); fault && index < first->first)
-            *first = {index, {*fault, recording, 0, {}}};
+            *first = {index, {*fault, recording, {}, {}}};
     });
     // Queued: the batch must have left its own code before it is deleted.
     connect(
@@ -155,13 +155,13 @@ void Mending::attack()
     connect(
         m_attack.get(), &Attack::found, this,
         [this](const Weakness &weakness) {
-            end({Mended::End::Breaks, weakness.shortest.recording, 0, attackLabel(weakness)});
+            end({Mended::End::Breaks, weakness.shortest.recording, {}, attackLabel(weakness)});
         },
         Qt::QueuedConnection);
     connect(
         m_attack.get(), &Attack::finished, this,
         [this](const AttackReport &report) {
-            end({Mended::End::Holds, m_undisturbed.value_or(Recording()), report.attacks(), {}}, report.error);
+            end({Mended::End::Holds, m_undisturbed.value_or(Recording()), report, {}}, report.error);
         },
         Qt::QueuedConnection);
     m_attack->start();

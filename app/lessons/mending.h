@@ -22,7 +22,7 @@ struct Mended
     };
     End end = End::Holds;
     Recording shown; ///< The run that shows it.
-    double attacks = 0;
+    AttackReport search; ///< What was tested, if the repair holds.
     QString weakness; ///< What broke it, in the language of that time; empty: nothing did.
 };
 
