@@ -21,9 +21,9 @@ struct Mended
         Refuses,   ///< Some client is never answered NEW or REPLAY.
     };
     End end = End::Holds;
-    Recording shown; ///< The run that shows it.
+    Recording shown;     ///< The run that shows it.
     AttackReport search; ///< What was tested, if the repair holds.
-    QString weakness; ///< What broke it, in the language of that time; empty: nothing did.
+    QString weakness;    ///< What broke it, in the language of that time; empty: nothing did.
 };
 
 /// "holds", "breaks", …: the same in every language.

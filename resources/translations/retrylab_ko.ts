@@ -43,36 +43,8 @@
         <translation>둘이 동시에 요청, 하나는 강제 종료</translation>
     </message>
     <message>
-        <source>kill points: %1</source>
-        <translation>종료 지점 %1곳</translation>
-    </message>
-    <message>
-        <source>schedules of two workers: %1</source>
-        <translation>worker 두 개의 실행 순서 %1가지</translation>
-    </message>
-    <message>
-        <source>schedules with a kill: %1</source>
-        <translation>강제 종료가 있는 실행 순서 %1가지</translation>
-    </message>
-    <message>
-        <source> (not all)</source>
-        <translation>(일부만)</translation>
-    </message>
-    <message>
-        <source>%1 of %2 attacks break it.</source>
-        <translation>공격 %2번 가운데 %1번에서 문제가 생깁니다.</translation>
-    </message>
-    <message>
-        <source>Nothing broke among %1 attacks.</source>
-        <translation>공격 %1번에서 한 번도 문제가 생기지 않았습니다.</translation>
-    </message>
-    <message>
         <source>Not tried: a third worker, a second death, a client that gives up on a worker still at it, a power cut.</source>
         <translation>시험하지 않은 것: 세 번째 worker, 두 번째 강제 종료, 처리 중인 worker를 기다리다 포기하는 클라이언트, 전원 차단.</translation>
-    </message>
-    <message>
-        <source>Tried with journal %1: %2.</source>
-        <translation>저널 %1에서 시험한 것: %2.</translation>
     </message>
     <message>
         <source>Not tried: a third worker, a second death, the death of a service, a client that gives up on a worker still at it, a power cut.</source>
@@ -99,8 +71,60 @@
         <translation>메시지가 너무 늦음</translation>
     </message>
     <message>
-        <source>schedules with messages lost, doubled or late: %1</source>
-        <translation>메시지가 사라지거나 두 번 오거나 늦는 실행 순서 %1가지</translation>
+        <source>not tested</source>
+        <translation>시험하지 않음</translation>
+    </message>
+    <message>
+        <source>complete</source>
+        <translation>완료</translation>
+    </message>
+    <message>
+        <source>stopped early</source>
+        <translation>도중에 중단</translation>
+    </message>
+    <message>
+        <source>stopped at the run limit</source>
+        <translation>실행 한도에서 중단</translation>
+    </message>
+    <message>
+        <source>Kills: %1.</source>
+        <translation>종료: %1.</translation>
+    </message>
+    <message>
+        <source>Races: %1.</source>
+        <translation>경쟁: %1.</translation>
+    </message>
+    <message>
+        <source>Races with a kill: %1.</source>
+        <translation>경쟁 중 종료: %1.</translation>
+    </message>
+    <message>
+        <source>Message faults: %1.</source>
+        <translation>메시지 장애: %1.</translation>
+    </message>
+    <message>
+        <source>Search incomplete.</source>
+        <translation>탐색이 완료되지 않았습니다.</translation>
+    </message>
+    <message>
+        <source>Found a way to break it in %1 runs.</source>
+        <translation>%1번 실행하여 반례를 찾았습니다.</translation>
+    </message>
+    <message>
+        <source>No failure in %1 runs.</source>
+        <translation>%1번 실행하는 동안 실패가 없었습니다.</translation>
+    </message>
+    <message>
+        <source>No duplicate or lost effect in %1 runs.</source>
+        <translation>%1번 실행하는 동안 중복되거나 유실된 효과는 없었습니다.</translation>
+    </message>
+    <message>
+        <source>With a kill %1, the client never receives a result: its last attempt gets %2.</source>
+        <translation>클라이언트가 끝내 결과를 받지 못합니다(종료 지점: %1, 마지막 응답: %2).</translation>
+    </message>
+    <message>
+        <source>Journal mode: %1. Attempt limit: %2.</source>
+        <translation>저널 모드: %1. 시도 한도: %2번.</translation>
     </message>
 </context>
 <context>
@@ -1316,6 +1340,10 @@
         <source>%1 is the input file and was not overwritten. Choose another name.</source>
         <translation>%1: 입력 파일이므로 덮어쓰지 않았습니다. 다른 이름을 지정하세요.</translation>
     </message>
+    <message>
+        <source>Random testing samples the possible runs, so it can miss a failure.</source>
+        <translation>무작위 시험은 가능한 실행 중 일부만 확인하므로 실패를 놓칠 수 있습니다.</translation>
+    </message>
 </context>
 <context>
     <name>Design</name>
@@ -2494,10 +2522,6 @@ in cache</source>
 <context>
     <name>Experiment</name>
     <message>
-        <source>effect only</source>
-        <translation>효과만</translation>
-    </message>
-    <message>
         <source>inside %1, before file operation %2</source>
         <translation>%1 안, 파일 연산 %2 직전</translation>
     </message>
@@ -2508,6 +2532,10 @@ in cache</source>
     <message>
         <source>Only a payload in JSON with two fields or more can come in another order, as %1.</source>
         <translation>필드가 둘 이상인 JSON이어야 순서를 바꿔 보낼 수 있습니다. 예: %1</translation>
+    </message>
+    <message>
+        <source>effect only, then one COMMIT</source>
+        <translation>효과만, 재시도는 한 COMMIT</translation>
     </message>
 </context>
 <context>
@@ -2908,14 +2936,6 @@ in cache</source>
         <translation>실행을 눌러 확인해 보세요.</translation>
     </message>
     <message>
-        <source>Killed in every gap: always done once.</source>
-        <translation>모든 지점에서 종료해도 언제나 한 번만 처리됐습니다.</translation>
-    </message>
-    <message>
-        <source>No gap is fatal here.</source>
-        <translation>문제가 생기는 종료 지점이 없습니다.</translation>
-    </message>
-    <message>
         <source>One of %1 gaps is fatal.</source>
         <translation>종료 지점 %1곳 중 1곳에서 문제가 생깁니다.</translation>
     </message>
@@ -3140,10 +3160,6 @@ in cache</source>
         <translation>요청 1개에 작업 1개, 한 번만 처리됐습니다.</translation>
     </message>
     <message>
-        <source>1 request, 1 charge kept. The other was paid back.</source>
-        <translation>요청 1개에 결제 1번만 남고, 나머지는 환불됐습니다.</translation>
-    </message>
-    <message>
         <source>1 request, 1 charge: made once.</source>
         <translation>요청 1개에 결제 1번, 한 번만 처리됐습니다.</translation>
     </message>
@@ -3234,10 +3250,6 @@ in cache</source>
     <message>
         <source>Half done: a job, but no charge.</source>
         <translation>작업은 있는데 결제가 되지 않았습니다.</translation>
-    </message>
-    <message>
-        <source>Nothing was done. It is safe to ask again.</source>
-        <translation>처리된 것이 없습니다. 다시 요청해도 안전합니다.</translation>
     </message>
     <message>
         <source>The lab file is damaged.</source>
@@ -3454,6 +3466,54 @@ in cache</source>
     <message>
         <source>The record had been deleted, so the server did the job again.</source>
         <translation>완료 기록이 지워진 뒤여서 작업을 또 처리했습니다.</translation>
+    </message>
+    <message>
+        <source>Only kills were tested. A race or a message fault may still cause a failure.</source>
+        <translation>종료만 시험했습니다. 경쟁 조건이나 메시지 장애로는 실패할 수도 있습니다.</translation>
+    </message>
+    <message>
+        <source>Incomplete: %1 of %2 kill points tested.</source>
+        <translation>미완료: 종료 지점 %2개 중 %1개만 시험했습니다.</translation>
+    </message>
+    <message>
+        <source>Not done at %1 of %2 kill points.</source>
+        <translation>종료 지점 %2개 중 %1개에서 처리되지 않았습니다.</translation>
+    </message>
+    <message>
+        <source>Done once, but the client gets no result at %1 of %2 kill points.</source>
+        <translation>한 번 처리되었지만, 종료 지점 %2개 중 %1개에서 클라이언트가 결과를 받지 못합니다.</translation>
+    </message>
+    <message>
+        <source>Done once at each of the %1 kill points.</source>
+        <translation>종료 지점 %1개 모두에서 한 번 처리되었습니다.</translation>
+    </message>
+    <message>
+        <source>1 request, %1 charges, %2 refunded.</source>
+        <translation>요청 1개, 결제 %1건, 환불 %2건.</translation>
+    </message>
+    <message>
+        <source>Race condition: two workers passed the lookup before either had finished.</source>
+        <translation>경쟁 조건: 두 worker 모두 상대가 끝나기 전에 조회를 통과했습니다.</translation>
+    </message>
+    <message>
+        <source>1 request, 1 job, but %1 records.</source>
+        <translation>요청 1개, 작업 1개, 그러나 완료 기록은 %1개.</translation>
+    </message>
+    <message>
+        <source>1 request, 0 jobs: not done.</source>
+        <translation>요청 1개, 작업 0개: 처리되지 않았습니다.</translation>
+    </message>
+    <message>
+        <source>But a client gave up without receiving the result.</source>
+        <translation>하지만 클라이언트가 결과를 받지 못한 채 포기했습니다.</translation>
+    </message>
+    <message>
+        <source>No process was killed, so this run does not test recovery.</source>
+        <translation>종료된 프로세스가 없으므로 이 실행은 복구를 시험하지 않았습니다.</translation>
+    </message>
+    <message>
+        <source>Not safe: reconciliation had to correct the charges.</source>
+        <translation>안전하지 않습니다: 대사로 결제를 바로잡아야 했습니다.</translation>
     </message>
 </context>
 <context>
@@ -3949,10 +4009,6 @@ in cache</source>
     <message>
         <source>clients told BUSY</source>
         <translation>BUSY로 응답받은 클라이언트</translation>
-    </message>
-    <message>
-        <source>Attacks that it held out against: %1.</source>
-        <translation>공격 %1가지를 모두 견뎠습니다.</translation>
     </message>
     <message>
         <source>What broke it: %1.</source>
@@ -5530,10 +5586,6 @@ in progress</source>
         <translation>클라이언트는 응답을 받지 못했습니다.</translation>
     </message>
     <message>
-        <source>Nothing is stored and nobody was told otherwise: the request can be sent again safely.</source>
-        <translation>저장된 것이 없고 완료했다는 응답도 없었으므로, 요청을 다시 보내도 안전합니다.</translation>
-    </message>
-    <message>
         <source>A job stands without a stored record. A server that looks for the record will do the job again.</source>
         <translation>작업은 있는데 완료 기록이 없습니다. 다시 요청하면 서버는 기록을 찾지 못해 작업을 또 합니다.</translation>
     </message>
@@ -5596,10 +5648,6 @@ in progress</source>
     <message>
         <source>The key is wedged</source>
         <translation>키가 ‘처리 중’에 묶였습니다</translation>
-    </message>
-    <message>
-        <source>Safe in this order</source>
-        <translation>이 순서에서는 안전합니다</translation>
     </message>
     <message>
         <source>The request was first sent so long ago that its record may be gone: EXPIRED. It was refused, and nothing was done; the client must find out by other means whether it was done before.</source>
@@ -6041,6 +6089,38 @@ in progress</source>
         <source>The client was told that all is done, but the reconciliation found no record for its charge, and paid it back.</source>
         <translation>클라이언트는 모두 끝났다는 응답을 받았지만, 결제 기록을 맞춰 볼 때 그 결제의 완료 기록이 없어 환불되었습니다.</translation>
     </message>
+    <message>
+        <source>Done once in this interleaving</source>
+        <translation>이 실행 순서에서는 한 번 처리되었습니다</translation>
+    </message>
+    <message>
+        <source>Not safe here: reconciliation had to repair it</source>
+        <translation>안전하지 않습니다: 대사로 바로잡아야 했습니다</translation>
+    </message>
+    <message>
+        <source>No job or record is stored, and no client received a success reply.</source>
+        <translation>저장된 작업도 완료 기록도 없고, 성공 응답을 받은 클라이언트도 없습니다.</translation>
+    </message>
+    <message>
+        <source>No process was killed and no message was dropped or duplicated, so this run does not test those faults.</source>
+        <translation>종료된 프로세스도, 유실되거나 중복된 메시지도 없었으므로 이 실행은 그런 장애를 시험하지 않았습니다.</translation>
+    </message>
+    <message>
+        <source>Charges refunded by reconciliation: %1. A refund compensates for a wrong charge; it does not prevent one.</source>
+        <translation>대사로 환불한 결제: %1건. 환불은 잘못된 결제를 보상할 뿐, 막지는 못합니다.</translation>
+    </message>
+    <message>
+        <source>Missing charges made by reconciliation: %1.</source>
+        <translation>누락되어 대사로 처리한 결제: %1건.</translation>
+    </message>
+    <message>
+        <source>The request has one job but %1 records.</source>
+        <translation>이 요청의 작업은 하나인데 완료 기록은 %1개입니다.</translation>
+    </message>
+    <message>
+        <source>The client received a success reply, but a job, email or charge is missing. The client has no reason to retry.</source>
+        <translation>클라이언트는 성공 응답을 받았지만 작업, 메일, 결제 중 빠진 것이 있습니다. 클라이언트는 재시도할 이유가 없습니다.</translation>
+    </message>
 </context>
 <context>
     <name>Window</name>
@@ -6411,6 +6491,10 @@ in progress</source>
     <message>
         <source>&lt;big&gt;&lt;b&gt;%1&lt;/b&gt;&lt;/big&gt; %2</source>
         <translation>%2 &lt;big&gt;&lt;b&gt;%1&lt;/b&gt;&lt;/big&gt;</translation>
+    </message>
+    <message>
+        <source>After a kill, the client may never receive its result.</source>
+        <translation>종료 뒤에 클라이언트가 결과를 끝내 받지 못할 수 있습니다.</translation>
     </message>
 </context>
 <context>
@@ -7447,6 +7531,14 @@ in progress</source>
     <message>
         <source>The one idea, done by yourself in this window</source>
         <translation>핵심 하나를 이 창에서 직접 해 봅니다</translation>
+    </message>
+    <message>
+        <source>Try a race</source>
+        <translation>경쟁 시험하기</translation>
+    </message>
+    <message>
+        <source>Two clients send the same request at the same time</source>
+        <translation>두 클라이언트가 같은 요청을 동시에 보냅니다</translation>
     </message>
 </context>
 <context>

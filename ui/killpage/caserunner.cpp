@@ -156,11 +156,12 @@ void CaseRunner::noteLive(const Timeline &live)
         || ran.requestsEach != 1 || ran.firstTryDelayMs != 0 || !ran.emptyFirst
         || ran.design != m_base.design || ran.retryDesign != m_base.retryDesign || ran.file != m_base.file)
         return;
-    const auto isDeletionOrReconciliation = [](const Event &one) {
-        return one.kind == EventKind::RecordsDeleted || one.kind == EventKind::Refunded ||
-               (one.kind == EventKind::CallAnswered && one.worker < 0);
+    const auto isOtherIntervention = [&ran](const Event &one) {
+        const bool isEditedRetry = one.kind == EventKind::RequestSent && *one.request != ran.policy.asTry(ran.request, 0, one.tryNo);
+        return one.kind == EventKind::RecordsDeleted || one.kind == EventKind::Refunded || one.kind == EventKind::ClockMoved ||
+               (one.kind == EventKind::CallAnswered && one.worker < 0) || isEditedRetry;
     };
-    if (std::ranges::any_of(live.events(), isDeletionOrReconciliation))
+    if (ran.messages || std::ranges::any_of(live.events(), isOtherIntervention))
         return; // What comes of that is no outcome of the kill point.
     const Outcome outcome = outcomeOf(now);
     const int row = kill->relay ? ran.design.killPointCount() + kill->step : kill->step; // As in killPointCases().

@@ -18,7 +18,8 @@ namespace retrylab {
 
 HeadlineBar::HeadlineBar(QWidget *parent)
     : QWidget(parent), m_sign(new QLabel), m_text(new FittedLabel), m_detail(new FittedLabel), m_class(new QCheckBox),
-      m_goOn(new QPushButton), m_again(new QPushButton), m_tour(new QPushButton), m_words(new QVBoxLayout)
+      m_goOn(new QPushButton), m_again(new QPushButton), m_tour(new QPushButton), m_race(new QPushButton),
+      m_words(new QVBoxLayout)
 {
     setObjectName(QStringLiteral("headline"));
     QFont bold = font();
@@ -50,6 +51,7 @@ HeadlineBar::HeadlineBar(QWidget *parent)
     m_goOn->setObjectName(QStringLiteral("goOnUnasked"));
     m_again->setObjectName(QStringLiteral("watchDeath"));
     m_tour->setObjectName(QStringLiteral("showMe"));
+    m_race->setObjectName(QStringLiteral("tryRace"));
     m_tour->setFont(bold);
     auto *others = new QVBoxLayout;
     others->setSpacing(2);
@@ -57,7 +59,9 @@ HeadlineBar::HeadlineBar(QWidget *parent)
     others->addWidget(m_class);
     layout->addLayout(others);
     layout->addWidget(m_again);
+    layout->addWidget(m_race);
     layout->addWidget(m_tour);
+    connect(m_race, &QPushButton::clicked, this, &HeadlineBar::raceWanted);
     connect(m_class, &QCheckBox::toggled, this, &HeadlineBar::showHands);
     connect(m_goOn, &QPushButton::clicked, this, &HeadlineBar::goOn);
     connect(m_again, &QPushButton::clicked, this, &HeadlineBar::deathWanted);
@@ -95,6 +99,12 @@ void HeadlineBar::setHasDeath(bool has)
 void HeadlineBar::setOffersTour(bool offers)
 {
     if (std::exchange(m_offersTour, offers) != offers)
+        update();
+}
+
+void HeadlineBar::setOffersRace(bool offers)
+{
+    if (std::exchange(m_offersRace, offers) != offers)
         update();
 }
 
@@ -145,6 +155,9 @@ void HeadlineBar::update()
     for (QWidget *part : std::initializer_list<QWidget *>{m_choices[0], m_choices[1], m_choices[2], m_class, m_goOn})
         part->setVisible(asks);
     m_again->setVisible(hasAgain);
+    m_race->setVisible(m_offersRace && !asks);
+    m_race->setText(tr("Try a race"));
+    m_race->setToolTip(tr("Two clients send the same request at the same time"));
     m_tour->setVisible(m_offersTour && !asks);
     m_tour->setText(tr("Show me, 3 minutes"));
     m_tour->setToolTip(tr("The one idea, done by yourself in this window"));
@@ -170,7 +183,8 @@ void HeadlineBar::update()
     m_text->setText(text);
     m_detail->setText(detail);
     m_detail->setVisible(!detail.isEmpty());
-    const bool isTurningPoint = asks || m_headline.verdict || (m_headline.isDeath() && !m_wasAsking);
+    const bool isTurningPoint = asks || m_headline.kind == Headline::Kind::Verdict || m_headline.kind == Headline::Kind::Fates ||
+                                (m_headline.isDeath() && !m_wasAsking);
     speak(*this, detail.isEmpty() ? text : text + u' ' + detail, isTurningPoint ? Speak::AtOnce : Speak::WhenItStays);
     QWidget::update();
 }

@@ -31,6 +31,8 @@ public:
     void setHasDeath(bool has);
     /// Whoever is here for the first time can be led round. The offer goes with the first run.
     void setOffersTour(bool offers);
+    /// Shows the button that runs a race, for a design that survived every kill point.
+    void setOffersRace(bool offers);
     /// No word is cut.
     bool isWhole() const;
 
@@ -39,6 +41,7 @@ Q_SIGNALS:
     void answered(const retrylab::Prediction &prediction);
     void deathWanted();
     void tourWanted();
+    void raceWanted();
 
 protected:
     void changeEvent(QEvent *event) override;
@@ -57,7 +60,7 @@ private:
     FittedLabel *m_text, *m_detail;
     std::array<QPushButton *, 3> m_choices;
     QCheckBox *m_class;
-    QPushButton *m_goOn, *m_again, *m_tour;
+    QPushButton *m_goOn, *m_again, *m_tour, *m_race;
     QVBoxLayout *m_words;
     Headline m_headline;
     QString m_votes, m_whose;
@@ -65,6 +68,7 @@ private:
     std::array<int, 3> m_hands{};
     bool m_hasDeath = false;
     bool m_offersTour = false;
+    bool m_offersRace = false;
     bool m_wasAsking = false; ///< Before this headline, which was heard before the question then.
 };
 

@@ -199,6 +199,7 @@ void LabView::showHeadline(const Moment &moment)
     const Headline now = headlineNow(moment);
     m_headline->tell(now, isFinal && now.kind == Headline::Kind::Verdict ? m_prediction->second.votes(moment) : QString());
     m_headline->setHasDeath(shown().latest().hasEnded() && deathAt() > 0 && !m_sumsUp);
+    m_headline->setOffersRace(m_sumsUp && m_cases->fates().constFirst().fatal().isEmpty());
 }
 
 Headline LabView::headlineNow(const Moment &moment) const

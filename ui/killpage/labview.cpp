@@ -10,6 +10,7 @@
 #include "killpage/raildeck.h"
 #include "killpage/runlist.h"
 #include "killpage/storydeck.h"
+#include "lab/schedules.h"
 #include "lab/tellinggap.h"
 #include "rail/fileopstrip.h"
 #include "tables/matrixpanel.h"
@@ -139,6 +140,13 @@ void LabView::connectPanels()
     connect(m_headline, &HeadlineBar::answered, this, &LabView::takeAnswer);
     connect(m_headline, &HeadlineBar::deathWanted, this, &LabView::playDeath);
     connect(m_headline, &HeadlineBar::tourWanted, this, &LabView::tourWanted);
+    connect(m_headline, &HeadlineBar::raceWanted, this, [this] {
+        Experiment race = raceOf(experiment(), 2);
+        race.relayKillGap.reset();
+        race.schedule.clear();
+        race.emptyFirst = true;
+        Q_EMIT caseWanted(race, [] { return HeadlineBar::tr("Try a race"); });
+    });
     connect(&m_replay, &QTimer::timeout, this, &LabView::playOn);
     connect(m_choices, &ChoiceBar::adviceWanted, this, &LabView::advise);
     connect(m_choices, &ChoiceBar::designPicked, this, [this](const Design &picked) {

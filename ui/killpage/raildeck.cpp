@@ -10,6 +10,8 @@
 #include <QPushButton>
 #include <QToolButton>
 
+#include <utility>
+
 namespace retrylab {
 
 RailDeck::RailDeck(QWidget *parent)
@@ -73,9 +75,14 @@ void RailDeck::setOther(const std::optional<Design> &other)
 
 void RailDeck::setFates(const QList<Fates> &fates)
 {
-    m_present->setFates(fates.constFirst());
-    if (fates.size() > 1)
-        m_second->setFates(fates[1]);
+    m_fates = fates;
+    showFates();
+}
+
+void RailDeck::showFates()
+{
+    for (qsizetype i = 0; i < m_fates.size(); ++i)
+        (i == 0 ? m_present : m_second)->setFates(m_hidesFates ? Fates{m_fates[i].cases} : m_fates[i]);
 }
 
 void RailDeck::setCovered(bool covered)
@@ -88,6 +95,11 @@ void RailDeck::setMoment(const Moment &moment, int activeWorker)
 {
     const bool isOthers = m_hasOther && moment.experiment().design == m_second->design() &&
                           m_present->design() != m_second->design();
+    const Experiment &ran = moment.experiment();
+    const bool hasOtherFault = (ran.sharedRequest && ran.clients > 1) || ran.messages || ran.firstTryDelayMs > 0;
+    const bool hides = hasOtherFault && ran.design == m_present->design();
+    if (std::exchange(m_hidesFates, hides) != hides)
+        showFates();
     const Moment nothing;
     m_present->setMoment(isOthers ? nothing : moment, isOthers ? -1 : activeWorker);
     m_second->setMoment(isOthers ? moment : nothing, isOthers ? activeWorker : -1);

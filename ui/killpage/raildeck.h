@@ -50,6 +50,7 @@ protected:
 private:
     void retranslate();
     void fillMenu();
+    void showFates();
 
     RailRow *m_present, *m_second;
     QPushButton *m_every;
@@ -57,6 +58,8 @@ private:
     QMenu *m_menu;
     bool m_hasOther = false;
     QList<Design> m_own;
+    QList<Fates> m_fates;
+    bool m_hidesFates = false; ///< The run on screen has a fault that the kill point results do not cover.
     bool m_running = false;
 };
 

@@ -185,6 +185,23 @@ private Q_SLOTS:
         QCOMPARE(m_window->view().experiment().killGap, 3);
     }
 
+    void killResultsStateTheirLimitAndOfferARace()
+    {
+        openAsNew({1024, 768});
+        fullSpeed();
+        m_window->view().setExperiment(LabTest::experiment(u"lookup-outside-no-key"));
+        click<QPushButton>("everyGap");
+        QTRY_VERIFY_WITH_TIMEOUT(find<QPushButton>("tryRace")->isVisible(), 60'000);
+        QVERIFY(label("headlineDetail").startsWith("Only kills were tested"));
+        QCOMPARE(rail()->fates()->size(), 7);
+        click<QPushButton>("tryRace");
+        QTRY_COMPARE_WITH_TIMEOUT(now().verdict(), Verdict::Duplicate, 60'000);
+        settle();
+        QVERIFY(label("headlineDetail").startsWith("Race condition"));
+        QVERIFY(rail()->fates()->isEmpty());
+        QVERIFY(!find<QPushButton>("tryRace")->isVisible());
+    }
+
     /// What was said of all gaps is no longer said of other settings.
     void anOldSumGoes()
     {
