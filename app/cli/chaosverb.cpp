@@ -41,7 +41,8 @@ int chaosVerb(const QStringList &arguments)
 {
     QCommandLineParser parser;
     parser.setApplicationDescription(CommandLineText::tr("Kills workers, relay and services by chance while clients retry, and counts how the requests end."));
-    Options::declare(parser);
+    const QStringList refused{option(u"expect"), option(u"keep"), option(u"tries"), option(u"first-try-delay"), option(u"service")};
+    Options::declare(parser, option(u"keep"), refused);
     const auto help = parser.addHelpOption();
     const QCommandLineOption design(QStringLiteral("design"), designArgumentText(), QStringLiteral("DESIGN"), QStringLiteral("one-commit"));
     const QCommandLineOption kills(QStringLiteral("kills"), CommandLineText::tr("End with the round in which this many workers have been killed."),
@@ -73,9 +74,9 @@ int chaosVerb(const QStringList &arguments)
     }
     if (!parser.positionalArguments().isEmpty())
         return wrong(CommandLineText::tr("chaos takes no arguments but options; the design is --design"));
-    for (const char16_t *other : {u"expect", u"keep", u"tries", u"first-try-delay", u"service"}) { // What it decides itself.
-        if (parser.isSet(QString::fromUtf16(other)))
-            return wrong(CommandLineText::tr("chaos does not take --%1").arg(QString::fromUtf16(other)));
+    for (const QString &other : refused) { // What it decides itself.
+        if (parser.isSet(other))
+            return wrong(CommandLineText::tr("chaos does not take --%1").arg(other));
     }
     const auto chosen = designOfArgument(parser.value(design));
     if (!chosen)

@@ -45,6 +45,14 @@ private Q_SLOTS:
             QCOMPARE(runs->first().recording.experiment.file.journal, Journal::Wal);
         }
     }
+
+    void chaosListsNoOptionThatItRefuses()
+    {
+        const QString help = retrylabRun(words("chaos --help")).out;
+        QVERIFY(help.contains("--seed"));
+        for (const char *option : {"--keep", "--expect", "--tries", "--first-try-delay", "--service"})
+            QVERIFY2(!help.contains(option), option);
+    }
 };
 
 RETRYLAB_TEST(TestSubcommands)
