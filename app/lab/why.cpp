@@ -187,7 +187,7 @@ Why explain(const Moment &moment)
         why.paragraphs << say(whatTheKillMet(moment, *kill));
     if (const auto befallen = whatBefellMessages(moment); !befallen.isEmpty())
         why.paragraphs << say(befallen);
-    if (moment.hasEnded()) {
+    if (moment.hasEnded() && !moment.clients().isEmpty()) { // A corrupt file that was only opened has no clients.
         const int client = clientInQuestion(moment, judge(evidence));
         why.paragraphs << say(whatTheAnswerSaid(moment, client) + whatTheServiceSaid(moment, client));
         if (const QString outcome = say(whatCameOfIt(moment, evidence, moment.clients()[client].request)); !outcome.isEmpty())

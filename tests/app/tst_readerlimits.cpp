@@ -197,6 +197,18 @@ private Q_SLOTS:
         QVERIFY(!read && read.error().code == ErrorCode::Corrupt);
     }
 
+    void openedLabFileWithoutATable()
+    {
+        LabTest lab;
+        execute(lab, "DROP TABLE jobs");
+        Experiment opening = LabTest::experiment();
+        opening.clients = 0;
+        opening.emptyFirst = false;
+        const Moment opened = lab.run(opening).latest();
+        QCOMPARE(opened.verdict(), Verdict::Corrupt);
+        QVERIFY(!explain(opened).title.isEmpty());
+    }
+
     void jsonErrorsNameTheCause()
     {
         const QList<std::pair<QByteArray, QString>> cases{

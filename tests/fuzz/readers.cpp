@@ -370,6 +370,7 @@ void readEditedDatabases(Chance &chance)
         WorkerPool pool(WorkerPool::defaultProgram(), 0, false);
         Run run(experiment, path, pool);
         run.start();
+        demand(!explain(run.timeline().latest()).title.isEmpty(), "nothing to say", edits);
     } else if (const auto services = OutsideFile::open(path); check(services)) {
         check((*services)->look());
         check((*services)->charge("k", "r"));
