@@ -7,6 +7,8 @@ target_include_directories(retrylab-ui PUBLIC ${CMAKE_CURRENT_SOURCE_DIR})
 target_link_libraries(retrylab-ui PUBLIC retrylab-core retrylab-code retrylab-durability retrylab-lessons retrylab-program
                       retrylab-runfile
                       Qt6::Widgets)
+file(GLOB_RECURSE manual CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/resources/docs/*.md)
+qt_add_resources(retrylab-ui "manual" PREFIX "/" BASE ${PROJECT_SOURCE_DIR}/resources ${RETRYLAB_RCC} FILES ${manual})
 
 add_executable(retrylab-window main.cpp)
 target_link_libraries(retrylab-window PRIVATE retrylab-ui retrylab-translations ${CMAKE_DL_LIBS})

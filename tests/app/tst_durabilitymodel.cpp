@@ -388,7 +388,6 @@ private Q_SLOTS:
         QCOMPARE(story({Fate::OnDisk, Fate::NotOnDisk}), 1);
         QCOMPARE(story({Fate::NotOnDisk, Fate::OnDisk}), 3);
         QCOMPARE(story({Fate::OnDisk, Fate::Torn}), 4);
-        QVERIFY(powerCutModelText().size() > 3);
         QVERIFY(!powerCutDisclaimer().isEmpty());
     }
 };

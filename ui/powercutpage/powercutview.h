@@ -51,7 +51,7 @@ Q_SIGNALS:
     void failed(const retrylab::Error &error);
     /// The user wants to see all settings; present: the one here.
     void allRequested(const retrylab::FileSettings &present);
-    /// The user wants to read powerCutModelText().
+    /// The user wants to read about the failure model.
     void modelRequested();
     /// The state as the machine finds it after the restart, not yet recovered: for writeState().
     void goOnRequested(const retrylab::DiskState &state, const retrylab::FileSettings &settings,

@@ -15,7 +15,7 @@ public:
     /// Its actions belong to the window, so that their keys work while the menus are hidden.
     explicit HelpMenu(QWidget *window);
 
-    void showPage(HelpWindow::Page page);
+    void showPage(const QString &link);
 
 Q_SIGNALS:
     /// Somebody wants to be led round.

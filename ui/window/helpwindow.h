@@ -4,50 +4,47 @@
 #include <QList>
 #include <QPointer>
 
-#include <utility>
-
 class QAction;
+class QLineEdit;
 class QListWidget;
-class QTextBrowser;
 
 namespace retrylab {
 
-/// Reference beside the work: what is real in the lab, the power-cut model, how to copy a database, the words, the keys. Not modal; Escape closes it. Whoever makes it
-/// owns it; closed, it can be shown again.
+class ManualView;
+
+/// The manual and the keyboard shortcuts, with full-text search. Not modal; Escape hides it.
 class HelpWindow : public QDialog
 {
     Q_OBJECT
 public:
-    enum class Page { Lab, PowerCutModel, Copies, Words, Keys };
-    Q_ENUM(Page)
+    /// The name of the page that is generated from the actions.
+    static constexpr QStringView kShortcuts = u"shortcuts";
 
     explicit HelpWindow(QWidget *parent = nullptr);
 
-    /// Those with a shortcut make the page of keys, in this order and by their present texts. Not owned; one that is
-    /// deleted leaves the page.
+    /// The shortcuts page follows these actions as they change or are deleted. Not owned.
     void setActions(const QList<QAction *> &actions);
-    /// Turns to the page, and brings the window to the front.
-    void showPage(Page page);
-    Page page() const;
-
-    /// How the lab works, a paragraph each, in the present language; plain text.
-    static QStringList labText();
-    /// What a copy of a database lacks without the files beside it; the same way.
-    static QStringList copiesText();
-    /// Each term with its meaning, in the present language; plain text.
-    static QList<std::pair<QString, QString>> glossary();
+    /// Opens a link such as "glossary.md" or "designs.md#queues", and raises the window.
+    void showPage(const QString &link);
+    QString page() const;
 
 protected:
     void changeEvent(QEvent *event) override;
 
 private:
+    QString markdownOf(const QString &name) const;
     void retranslate();
-    void render();
-    void renderIfKeys();
-    QString keysHtml() const;
+    void loadPage();
+    void reloadPage();
+    void reloadShortcuts();
+    void filterPages();
+    void findNext();
 
+    QStringList m_names;
+    QStringList m_searchIndex; ///< The plain text of each page; built by the first search.
+    QLineEdit *m_search;
     QListWidget *m_pages;
-    QTextBrowser *m_text;
+    ManualView *m_text;
     QList<QPointer<QAction>> m_actions;
 };
 

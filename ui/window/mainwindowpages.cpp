@@ -14,6 +14,7 @@
 #include "window/firstpaint.h"
 #include "window/helpmenu.h"
 #include "window/lessonsmenu.h"
+#include "window/manual.h"
 #include "window/messagebar.h"
 #include "window/pages.h"
 #include "window/runcontrols.h"
@@ -120,7 +121,7 @@ PageView *MainWindow::makePowerCut()
 {
     auto *powerCut = new PowerCutTab(levelWorkload(view().experiment().file, false));
     connect(powerCut, &PowerCutTab::modelRequested, m_helpMenu,
-            [this] { m_helpMenu->showPage(HelpWindow::Page::PowerCutModel); });
+            [this] { m_helpMenu->showPage(QStringLiteral("failure-model.md#") + headingAnchor(tr("Power cuts"))); });
     connect(powerCut, &PowerCutTab::goOnRequested, this, &MainWindow::goOn);
     return powerCut;
 }

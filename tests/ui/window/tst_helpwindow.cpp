@@ -1,17 +1,18 @@
-#include "durability/modeltext.h"
 #include "i18n/language.h"
 #include "support/labtest.h"
 #include "widgets/theme.h"
 #include "window/helpwindow.h"
+#include "window/manual.h"
 
 #include <QAction>
 #include <QApplication>
+#include <QLineEdit>
 #include <QListWidget>
 #include <QScrollBar>
+#include <QTextBlock>
 #include <QTextBrowser>
 
 using namespace retrylab;
-using Page = HelpWindow::Page;
 
 /// The help beside the work, by real keys.
 class TestHelpWindow : public QObject
@@ -30,34 +31,68 @@ private Q_SLOTS:
         QApplication::processEvents();
     }
 
-    void modelInFull()
+    void everyPageIsShownInFull()
     {
-        HelpWindow window;
-        QCOMPARE(window.page(), Page::Lab);
-        for (const QString &paragraph : HelpWindow::labText())
-            QVERIFY2(text(window).contains(paragraph), qPrintable(paragraph));
-        window.showPage(Page::PowerCutModel);
-        for (const QString &paragraph : powerCutModelText())
-            QVERIFY2(text(window).contains(paragraph), qPrintable(paragraph));
-        window.showPage(Page::Copies);
-        for (const QString &paragraph : HelpWindow::copiesText())
-            QVERIFY2(text(window).contains(paragraph), qPrintable(paragraph));
+        const QRegularExpression markup(R"(\]\([^)]*\)|```.*)"), word(R"(\p{L}+)");
+        for (const QString &language : Language::all()) {
+            Language::use(language);
+            HelpWindow window;
+            for (const QString &name : manualPages()) {
+                window.showPage(name);
+                QCOMPARE(window.page(), name);
+                const QString shown = text(window);
+                QVERIFY2(shown.size() > 500 && !shown.contains("**") && !shown.contains("|-"), qPrintable(name));
+                qsizetype at = 0;
+                const QString source = manualPage(name).remove(markup);
+                for (const auto &match : word.globalMatch(source)) {
+                    at = shown.indexOf(match.captured(), at);
+                    QVERIFY2(at >= 0, qPrintable(name + ": " + match.captured()));
+                }
+            }
+        }
     }
 
-    void wordsInFull()
+    void searchFiltersPagesAndVisitsEveryMatch()
     {
         HelpWindow window;
-        window.showPage(Page::Words);
-        QVERIFY(HelpWindow::glossary().size() > 25);
-        QStringList terms;
-        for (const auto &[term, meaning] : HelpWindow::glossary()) {
-            QVERIFY(!term.isEmpty() && !meaning.isEmpty());
-            QVERIFY2(text(window).contains(meaning), qPrintable(term));
-            QVERIFY2(!terms.contains(term), qPrintable(term));
-            terms << term;
+        window.showPage("install.md");
+        QVERIFY(QTest::qWaitForWindowActive(&window));
+        auto *search = window.findChild<QLineEdit *>("search");
+        auto *browser = window.findChild<QTextBrowser *>("text");
+        QTest::keyClick(&window, Qt::Key_F, Qt::ControlModifier);
+        QVERIFY(search->hasFocus());
+        QTest::keyClicks(search, "FENCING");
+        QStringList expected, visited;
+        for (const QString &name : manualPages()) {
+            const qsizetype count = manualPage(name).count("fencing", Qt::CaseInsensitive);
+            QCOMPARE(pages(window)->isRowHidden(int(manualPages().indexOf(name))), count == 0);
+            expected << QStringList(count, name);
         }
-        for (int kind = 0; kind <= int(ReplyKind::Failed); ++kind)
-            QVERIFY2(terms.contains(replyWord(ReplyKind(kind))), qPrintable(replyWord(ReplyKind(kind))));
+        QVERIFY(expected.size() > 1);
+        while (visited.size() < expected.size()) {
+            QCOMPARE(browser->textCursor().selectedText().toLower(), "fencing");
+            visited << window.page();
+            QTest::keyClick(search, Qt::Key_Return);
+        }
+        QCOMPARE(window.page(), visited.first());
+        QVERIFY(std::ranges::is_permutation(visited, expected));
+        QTest::keyClicks(search, "zz");
+        QVERIFY(text(window).startsWith("No page contains"));
+        search->clear();
+        QVERIFY(text(window).size() > 500);
+    }
+
+    void clickingALinkOpensItsSection()
+    {
+        HelpWindow window;
+        window.showPage("designs.md");
+        QVERIFY(QTest::qWaitForWindowExposed(&window));
+        auto *browser = window.findChild<QTextBrowser *>("text");
+        QVERIFY(browser->find("dura"));
+        QTest::mouseClick(browser->viewport(), Qt::LeftButton, {}, browser->cursorRect().center());
+        QCOMPARE(window.page(), "failure-model.md");
+        QCOMPARE(browser->textCursor().block().text(), "Power cuts");
+        QVERIFY(browser->verticalScrollBar()->value() > 0);
     }
 
     /// Keys and names are the actions' own, as they are now.
@@ -72,7 +107,7 @@ private Q_SLOTS:
         bigger.setShortcuts({QKeySequence(Qt::CTRL | Qt::Key_Plus), QKeySequence(Qt::CTRL | Qt::Key_Equal)});
         none.setText("Without a key");
         window.setActions({&run, &bigger, &none});
-        window.showPage(Page::Keys);
+        window.showPage(HelpWindow::kShortcuts.toString());
         const auto has = [&](const char *part) { return text(window).contains(QString::fromUtf8(part)); };
         QVERIFY(has("F5") && has("Run") && has("Start <it>") && !has("(F5)") && !has("&Run"));
         QVERIFY(has("Ctrl++") && has("Ctrl+=") && has("Larger text"));
@@ -97,11 +132,11 @@ private Q_SLOTS:
     {
         HelpWindow window;
         QVERIFY(!window.isModal());
-        window.showPage(Page::PowerCutModel);
+        window.showPage("failure-model.md");
         QVERIFY(QTest::qWaitForWindowExposed(&window));
         QVERIFY(pages(window)->hasFocus());
         QTest::keyClick(pages(window), Qt::Key_Down);
-        QCOMPARE(window.page(), Page::Copies);
+        QCOMPARE(window.page(), "glossary.md");
         auto *browser = window.findChild<QTextBrowser *>("text");
         QTest::keyClick(pages(window), Qt::Key_Tab);
         QVERIFY(browser->hasFocus());
@@ -113,9 +148,9 @@ private Q_SLOTS:
         QCOMPARE(browser->verticalScrollBar()->value(), 0);
         QTest::keyClick(browser, Qt::Key_Escape);
         QVERIFY(!window.isVisible());
-        window.showPage(Page::Keys);
+        window.showPage(HelpWindow::kShortcuts.toString());
         QVERIFY(window.isVisible());
-        QCOMPARE(window.page(), Page::Keys);
+        QCOMPARE(window.page(), HelpWindow::kShortcuts.toString());
         QTest::keyClick(pages(window), Qt::Key_Escape);
         QVERIFY(!window.isVisible());
     }
@@ -124,7 +159,7 @@ private Q_SLOTS:
     {
         HelpWindow window;
         window.resize(600, 300);
-        window.showPage(Page::Words);
+        window.showPage("glossary.md");
         QVERIFY(QTest::qWaitForWindowExposed(&window));
         auto *browser = window.findChild<QTextBrowser *>("text");
         browser->verticalScrollBar()->setValue(50);
@@ -134,12 +169,10 @@ private Q_SLOTS:
         applyScheme(Scheme::Light);
         Language::use("ko");
         QApplication::processEvents();
-        QCOMPARE(window.page(), Page::Words);
-        for (const auto &[term, meaning] : HelpWindow::glossary())
-            QVERIFY2(text(window).contains(meaning), qPrintable(term));
-        window.showPage(Page::PowerCutModel);
-        for (const QString &paragraph : powerCutModelText())
-            QVERIFY2(text(window).contains(paragraph), qPrintable(paragraph));
+        QCOMPARE(window.page(), "glossary.md");
+        QVERIFY(text(window).contains("멱등성 키"));
+        window.showPage("failure-model.md");
+        QVERIFY(text(window).contains("섹터"));
     }
 };
 

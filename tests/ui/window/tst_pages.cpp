@@ -12,6 +12,7 @@
 #include <QScreen>
 #include <QSet>
 #include <QTabBar>
+#include <QTextBlock>
 #include <QTextBrowser>
 
 using namespace retrylab;
@@ -215,7 +216,8 @@ private Q_SLOTS:
         Q_EMIT link->linkActivated(QString());
         auto *help = find<HelpWindow>();
         QVERIFY(help && help->isVisible());
-        QCOMPARE(help->page(), HelpWindow::Page::PowerCutModel);
+        QCOMPARE(help->page(), "failure-model.md");
+        QCOMPARE(help->findChild<QTextBrowser *>()->textCursor().block().text(), "Power cuts");
         const QString english = help->findChild<QTextBrowser *>()->toPlainText();
         QVERIFY(english.size() > 1000);
         Language::use("ko");
@@ -226,7 +228,7 @@ private Q_SLOTS:
         QVERIFY(QTest::qWaitForWindowActive(m_window.get()));
         QTest::keyClick(m_window.get(), Qt::Key_F1);
         QVERIFY(help->isVisible());
-        QCOMPARE(help->page(), HelpWindow::Page::Words);
+        QCOMPARE(help->page(), "glossary.md");
     }
 };
 

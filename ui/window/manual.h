@@ -1,0 +1,18 @@
+#pragma once
+
+#include <QStringList>
+
+class QAction;
+
+namespace retrylab {
+
+/// The pages of the manual in reading order, as file names in resources/docs.
+QStringList manualPages();
+/// The Markdown of a page in the current language, or in English if it has no translation.
+QString manualPage(const QString &name);
+/// A Markdown page that lists the shortcuts of these actions.
+QString shortcutsPage(const QList<const QAction *> &actions);
+/// The link fragment for a heading, by GitHub's rule: "Power cuts" becomes "power-cuts".
+QString headingAnchor(const QString &heading);
+
+} // namespace retrylab
