@@ -67,22 +67,22 @@ std::optional<Choices> readArguments(int &exitCode)
     const QCommandLineOption language(QStringLiteral("lang"), CommandLineText::tr("Language: en or ko."),
                                       QStringLiteral("LANGUAGE"));
     const QCommandLineOption theme(QStringLiteral("theme"), WindowText::tr("Theme: light or dark."), QStringLiteral("THEME"));
-    const QCommandLineOption design(QStringLiteral("design"), WindowText::tr("The design to begin with: a built-in one, or a design file."),
+    const QCommandLineOption design(QStringLiteral("design"), WindowText::tr("Initial design: a built-in design or a design file."),
                                     QStringLiteral("DESIGN"));
-    const QCommandLineOption kill(QStringLiteral("kill"), WindowText::tr("The kill point to begin with."),
+    const QCommandLineOption kill(QStringLiteral("kill"), WindowText::tr("Initial kill point."),
                                   QStringLiteral("POINT"));
     const QCommandLineOption picture(QStringLiteral("picture"),
-                                     WindowText::tr("Run the experiment, save a picture of the window, and end."),
+                                     WindowText::tr("Run the experiment, save a screenshot of the window and exit."),
                                      QStringLiteral("PNG"));
-    const QCommandLineOption size(QStringLiteral("size"), WindowText::tr("Size of that picture."),
+    const QCommandLineOption size(QStringLiteral("size"), WindowText::tr("Size of the screenshot."),
                                   QStringLiteral("WIDTHxHEIGHT"), QStringLiteral("1366x768"));
-    const QCommandLineOption lessons(QStringLiteral("lessons"), WindowText::tr("A folder with lessons of your own."), QStringLiteral("DIR"));
+    const QCommandLineOption lessons(QStringLiteral("lessons"), WindowText::tr("A folder containing your own lessons."), QStringLiteral("DIR"));
     QCommandLineOption firstPaint(QStringLiteral("first-paint"));
     firstPaint.setFlags(QCommandLineOption::HiddenFromHelp); // For tests/bench.
     parser.addOptions({language, theme, design, kill, picture, size, lessons, firstPaint});
     const QCommandLineOption help = parser.addHelpOption();
     const QCommandLineOption version = parser.addVersionOption();
-    parser.addPositionalArgument(QStringLiteral("file"), WindowText::tr("The lab file to work on; made if it is missing."),
+    parser.addPositionalArgument(QStringLiteral("file"), WindowText::tr("The lab file to open; created if it does not exist."),
                                  QStringLiteral("[FILE]"));
     exitCode = ExitBadArguments;
     if (!parser.parse(QApplication::arguments())) {
@@ -103,11 +103,11 @@ std::optional<Choices> readArguments(int &exitCode)
     Choices choices;
     choices.language = parser.value(language);
     if (parser.isSet(language) && !Language::all().contains(choices.language))
-        return refuse(CommandLineText::tr("--lang: “%1” is none of en, ko").arg(choices.language));
+        return refuse(CommandLineText::tr("--lang: invalid value “%1”; expected en or ko").arg(choices.language));
     Language::use(choices.language); // Of the complaints, too.
     if (parser.isSet(theme)) {
         if (parser.value(theme) != u"light" && parser.value(theme) != u"dark")
-            return refuse(WindowText::tr("--theme: “%1” is none of light, dark").arg(parser.value(theme)));
+            return refuse(WindowText::tr("--theme: invalid value “%1”; expected light or dark").arg(parser.value(theme)));
         choices.scheme = parser.value(theme) == u"dark" ? Scheme::Dark : Scheme::Light;
     }
     if (parser.isSet(design) || parser.isSet(kill)) {
@@ -127,7 +127,7 @@ std::optional<Choices> readArguments(int &exitCode)
     choices.pictureSize = {sides.value(0).toInt(), sides.value(1).toInt()};
     if (sides.size() != 2 || choices.pictureSize.width() < 200 || choices.pictureSize.height() < 200
         || choices.pictureSize.width() > 10'000 || choices.pictureSize.height() > 10'000)
-        return refuse(WindowText::tr("--size: “%1” is not WIDTHxHEIGHT, as in 1366x768").arg(parser.value(size)));
+        return refuse(WindowText::tr("--size: invalid value “%1”; expected WIDTHxHEIGHT, for example 1366x768").arg(parser.value(size)));
     if (parser.isSet(lessons)) {
         choices.lessons = QFileInfo(parser.value(lessons)).absoluteFilePath();
         if (!QFileInfo(choices.lessons).isDir())
@@ -135,7 +135,7 @@ std::optional<Choices> readArguments(int &exitCode)
     }
     const QStringList files = parser.positionalArguments();
     if (files.size() > 1)
-        return refuse(WindowText::tr("The window works on one lab file at a time."));
+        return refuse(WindowText::tr("The window can open only one lab file at a time."));
     if (!files.isEmpty())
         choices.file = QFileInfo(files.constFirst()).absoluteFilePath();
     choices.firstPaint = parser.isSet(firstPaint);
@@ -214,7 +214,7 @@ int runWindow(int argc, char *argv[])
     if (!choices)
         return exitCode;
     if (!display) {
-        wrong(WindowText::tr("there is no display for the window; retrylab --help lists what works in the terminal"));
+        wrong(WindowText::tr("cannot open the window: no display is available; see retrylab --help for terminal commands"));
         return ExitCouldNotRun;
     }
 

@@ -54,21 +54,24 @@ QString designOption(const QCommandLineParser &parser)
 int attackVerb(const QStringList &arguments)
 {
     QCommandLineParser parser;
-    parser.setApplicationDescription(CommandLineText::tr("Kills a design at every point, and tries every order of two workers' steps, with every kill too."));
+    parser.setApplicationDescription(CommandLineText::tr("Tests a design at every kill point and in every interleaving of two "
+                                                         "workers, with and without a kill."));
     Options::declare(parser);
     const auto help = parser.addHelpOption();
     const QCommandLineOption program(QStringLiteral("program"),
-                                     CommandLineText::tr("Instead of a design: a program of your own, as “python3 submit.py”. It is called as "
-                                                         "COMMAND FILE SCOPE RID PAYLOAD and prints NEW n, REPLAY n or PAYLOAD_CONFLICT. "
-                                                         "Exit code 1 if it has a weakness."),
+                                     CommandLineText::tr("Test your own program instead of a design, for example “python3 "
+                                                         "submit.py”. It is called as COMMAND FILE SCOPE RID PAYLOAD and must "
+                                                         "print NEW n, REPLAY n or PAYLOAD_CONFLICT. The exit code is 1 if a "
+                                                         "failure is found."),
                                      QStringLiteral("COMMAND"));
     const QCommandLineOption newProgram(QStringLiteral("new-program"),
-                                        CommandLineText::tr("Write a right program to begin with into the file named instead of a design. LANGUAGE: %1.")
+                                        CommandLineText::tr("Write a correct starter program to the file given in place of "
+                                                            "DESIGN. LANGUAGE: %1.")
                                             .arg(programLanguages().join(QStringLiteral(", "))),
                                         QStringLiteral("LANGUAGE"));
     const QCommandLineOption powerCut(QStringLiteral("power-cut"),
-                                      CommandLineText::tr("With --program: cut the power, too. Simulated: what the program had written, but not had "
-                                                          "synced, may be missing from the disk."));
+                                      CommandLineText::tr("With --program: also simulate power cuts. Data that the program "
+                                                          "wrote but did not fsync may be lost."));
     const QCommandLineOption saveRun = saveRunOption(), messages = messagesOption();
     parser.addOptions({program, powerCut, newProgram, saveRun, messages});
     parser.addPositionalArgument(QStringLiteral("design"), designArgumentText(), QStringLiteral("DESIGN"));
@@ -87,25 +90,26 @@ int attackVerb(const QStringList &arguments)
         return newProgramVerb(parser.value(newProgram), parser.positionalArguments());
     if (parser.isSet(program)) {
         if (const QString other = designOption(parser); !other.isEmpty())
-            return wrong(CommandLineText::tr("--%1 is for designs, not for --program").arg(other));
+            return wrong(CommandLineText::tr("--%1 applies only to designs and cannot be used with --program").arg(other));
         if (!parser.positionalArguments().isEmpty())
-            return wrong(CommandLineText::tr("attack takes a design or --program, not both; a command of several words needs quotation marks"));
+            return wrong(CommandLineText::tr("attack takes a design or --program, not both; put quotes around a command that "
+                                             "contains spaces"));
         return attackProgramVerb(parser.value(program), parser.isSet(powerCut), *options);
     }
     if (parser.isSet(powerCut))
-        return wrong(CommandLineText::tr("--power-cut goes with --program; for SQLite's own settings there is: retrylab powercut"));
+        return wrong(CommandLineText::tr("--power-cut requires --program; to test SQLite's own settings, use: retrylab powercut"));
     if (parser.positionalArguments().size() != 1)
         return wrong(CommandLineText::tr("attack takes one design: %1").arg(designIds()));
     if (const QString problem = problemOfSaveRun(parser.value(saveRun)); !problem.isEmpty())
         return wrong(problem);
     if (options->expect)
-        return wrong(CommandLineText::tr("attack has many ways to end: --expect is for run and check"));
+        return wrong(CommandLineText::tr("attack has multiple outcomes; use --expect with run or check"));
     const QString name = parser.positionalArguments().constFirst();
     const auto design = designOfArgument(name);
     if (!design) {
         const auto own = ProgramCommand::fromFile(pathFromText(name));
         const bool isProgram = own && QFileInfo(pathFromText(name)).isFile() && !name.endsWith(u".json", Qt::CaseInsensitive);
-        return wrong(isProgram ? CommandLineText::tr("%1 is no design. To attack a program: retrylab attack --program %2")
+        return wrong(isProgram ? CommandLineText::tr("%1 is not a design. To test a program, use: retrylab attack --program %2")
                                      .arg(name, shellWord(own->text()))
                                : design.error().text());
     }
@@ -127,10 +131,10 @@ int attackVerb(const QStringList &arguments)
         return ExitCouldNotRun;
     }
     Sheet sheet = attackSheet(report, base);
-    sheet.notes << CommandLineText::tr("Real processes on real files; SQLite %1.").arg(sqliteVersion());
+    sheet.notes << CommandLineText::tr("Run with real processes and real files; SQLite %1.").arg(sqliteVersion());
     if (!report.weaknesses.isEmpty()) {
         const Weakness &shortest = report.weaknesses.constFirst();
-        sheet.notes << CommandLineText::tr("The shortest way to break it: %1").arg(attackLabel(shortest)) + u'\n'
+        sheet.notes << CommandLineText::tr("Shortest counterexample: %1").arg(attackLabel(shortest)) + u'\n'
                            + storyOf(shortest.shortest.recording).join(u'\n') + u'\n' + endingOf(endOf(shortest.shortest.recording));
     }
     QTextStream out(stdout);

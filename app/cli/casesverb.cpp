@@ -58,7 +58,7 @@ Result<std::shared_ptr<WorkFolder>> WorkFolder::make(const QString &keep)
         if (!QDir().mkpath(keep))
             return Error{ErrorCode::CannotCreate, keep, {}};
         if (isNew) // It may be misspelt.
-            complain(CommandLineText::tr("the folder %1 is new").arg(QDir::toNativeSeparators(keep)));
+            complain(CommandLineText::tr("created the folder %1").arg(QDir::toNativeSeparators(keep)));
     }
     return folder;
 }
@@ -135,10 +135,10 @@ int runCases(const QString &name, const QList<Case> &cases, const Options &optio
     sheet.notes = options.notes + sheet.notes;
     const QString first = options.base.request.rid, second = options.base.policy.asTry(options.base.request, 0, 2).rid;
     if (first != second)
-        sheet.notes << CommandLineText::tr("The retry carried the request number %2 instead of %1. For the server, that is another request.").arg(first, second);
+        sheet.notes << CommandLineText::tr("The retry used request ID %2 instead of %1, so the server treats it as a different request.").arg(first, second);
     if (options.base.clients == 1) {
-        sheet.notes << CommandLineText::tr("One client asked, and asked again. A race takes two at the same time: what they "
-                                           "would do to each other in this design is not tried here.");
+        sheet.notes << CommandLineText::tr("This test used one client and its retries. It does not cover race conditions, "
+                                           "which need two concurrent requests.");
     }
     QTextStream out(stdout);
     print(sheet, options.format, out);
@@ -152,7 +152,7 @@ int runCases(const QString &name, const QList<Case> &cases, const Options &optio
         const auto &end = outcome.afterRetry ? outcome.afterRetry : outcome.afterKill; // Where nobody has tried again.
         if (end == options.expect)
             continue;
-        complain(CommandLineText::tr("%1: expected %2, but it ended with %3")
+        complain(CommandLineText::tr("%1: expected %2, got %3")
                      .arg(cases[i].id, countsText(options.expect), countsText(end)));
         exit = ExitUnexpected;
     }

@@ -23,7 +23,7 @@ ChaosReport chaosOf(const Experiment &base, int kills, const QString &folder, Wo
     QEventLoop loop;
     ProgressLine progress;
     QObject::connect(&chaos, &Chaos::progressed, &loop, [&](const ChaosTotals &totals) {
-        progress.write(CommandLineText::tr("kills: %1 of %2, retries: %3, requests: %4, ended wrongly: %5")
+        progress.write(CommandLineText::tr("kills: %1 of %2, retries: %3, requests: %4, failures: %5")
                            .arg(totals.kills).arg(kills).arg(totals.retries).arg(totals.requests).arg(totals.bad()));
     });
     QObject::connect(&chaos, &Chaos::finished, &loop, [&](const ChaosReport &found) {
@@ -40,16 +40,17 @@ ChaosReport chaosOf(const Experiment &base, int kills, const QString &folder, Wo
 int chaosVerb(const QStringList &arguments)
 {
     QCommandLineParser parser;
-    parser.setApplicationDescription(CommandLineText::tr("Kills workers, relay and services by chance while clients retry, and counts how the requests end."));
+    parser.setApplicationDescription(CommandLineText::tr("Kills workers, the relay and services at random while clients retry, "
+                                                         "and counts the outcomes of the requests."));
     const QStringList refused{option(u"expect"), option(u"keep"), option(u"tries"), option(u"first-try-delay"), option(u"service")};
     Options::declare(parser, option(u"keep"), refused);
     const auto help = parser.addHelpOption();
     const QCommandLineOption design(QStringLiteral("design"), designArgumentText(), QStringLiteral("DESIGN"), QStringLiteral("one-commit"));
-    const QCommandLineOption kills(QStringLiteral("kills"), CommandLineText::tr("End with the round in which this many workers have been killed."),
+    const QCommandLineOption kills(QStringLiteral("kills"), CommandLineText::tr("Stop after the round that reaches this number of worker kills."),
                                    QStringLiteral("N"), QStringLiteral("1000"));
     const QCommandLineOption messages = messagesOption();
     parser.addOptions({design, kills, messages});
-    parser.addOption({QStringLiteral("clients"), CommandLineText::tr("How many clients ask at the same time."), QStringLiteral("N"),
+    parser.addOption({QStringLiteral("clients"), CommandLineText::tr("Number of concurrent clients."), QStringLiteral("N"),
                       QString::number(Chaos::usualClients)});
     // Only for the help text: it was taken before.
     parser.addOption({QStringLiteral("lang"), CommandLineText::tr("Language: en or ko."), QStringLiteral("LANGUAGE")});
@@ -69,14 +70,14 @@ int chaosVerb(const QStringList &arguments)
     bool ok = false;
     const int most = parser.value(kills).toInt(&ok);
     if (!ok || most < Chaos::killRange.low || most > Chaos::killRange.high) {
-        return wrong(CommandLineText::tr("--%1: “%2” is no whole number from %3 to %4")
+        return wrong(CommandLineText::tr("--%1: expected an integer from %3 to %4, got “%2”")
                          .arg(QStringLiteral("kills"), parser.value(kills)).arg(Chaos::killRange.low).arg(Chaos::killRange.high));
     }
     if (!parser.positionalArguments().isEmpty())
-        return wrong(CommandLineText::tr("chaos takes no arguments but options; the design is --design"));
+        return wrong(CommandLineText::tr("chaos takes only options; select the design with --design"));
     for (const QString &other : refused) { // What it decides itself.
         if (parser.isSet(other))
-            return wrong(CommandLineText::tr("chaos does not take --%1").arg(other));
+            return wrong(CommandLineText::tr("chaos does not support --%1").arg(other));
     }
     const auto chosen = designOfArgument(parser.value(design));
     if (!chosen)
@@ -100,7 +101,8 @@ int chaosVerb(const QStringList &arguments)
     Sheet sheet = chaosSheet(report, base);
     const QLocale locale;
     const ChaosTotals &totals = report.totals;
-    sheet.notes << CommandLineText::tr("Kills: %1, of them between two file operations of a step: %2; deaths of a service: %3; requests: %4, tried again: %5; rounds of real processes on real files: %6.")
+    sheet.notes << CommandLineText::tr("Kills: %1 (%2 between the file operations of a step); service crashes: %3; requests: "
+                                       "%4; retries: %5; rounds with real processes and files: %6.")
                        .arg(locale.toString(totals.kills), locale.toString(totals.killsInside), locale.toString(totals.serviceDeaths),
                             locale.toString(totals.requests), locale.toString(totals.retries), locale.toString(totals.rounds));
     for (const ChaosFinding &one : report.findings) {
@@ -111,12 +113,12 @@ int chaosVerb(const QStringList &arguments)
             if (parser.isSet(name))
                 again += u' ' + (QStringLiteral("--") + name + u' ' + parser.value(name)).trimmed();
         }
-        sheet.notes << CommandLineText::tr("%1, the shortest story (the same again: %2):")
+        sheet.notes << CommandLineText::tr("%1, shortest counterexample (to reproduce: %2):")
                                .arg(verdictSign(one.verdict) + u' ' + verdictWord(one.verdict), again)
                            + u'\n' + storyOf(one.story.recording).join(u'\n') + u'\n' + endingOf(endOf(one.story.recording));
     }
-    sheet.notes << (report.findings.isEmpty() ? CommandLineText::tr("No request ended wrongly.")
-                                              : CommandLineText::tr("In a schedule, %1").arg(scheduleSigns()));
+    sheet.notes << (report.findings.isEmpty() ? CommandLineText::tr("No failures found.")
+                                              : CommandLineText::tr("Schedule notation: %1").arg(scheduleSigns()));
     if (report.findings.isEmpty())
         sheet.notes << CommandLineText::tr("Random testing samples the possible runs, so it can miss a failure.");
     QTextStream out(stdout);

@@ -15,21 +15,21 @@ int codeVerb(const QStringList &arguments)
 {
     QCommandLineParser parser;
     parser.setApplicationDescription(
-        CommandLineText::tr("Writes a design as a program that kills a server of its own and asks again. It needs only its "
-                            "language and SQLite."));
+        CommandLineText::tr("Exports a design as a standalone program that starts a server, kills it and retries. It needs "
+                            "only the language runtime and SQLite."));
     const auto help = parser.addHelpOption();
     QStringList languages;
     for (const CodeLanguage language : codeLanguages)
         languages << codeLanguageId(language);
-    const QCommandLineOption kill(option(u"kill"),
-                                  CommandLineText::tr("Only this kill point: before-STEP, after-STEP or a number from 0."),
-                                  option(u"POINT"));
+    const QCommandLineOption kill(
+        option(u"kill"), CommandLineText::tr("Use only this kill point: before-STEP, after-STEP or an index starting at 0."),
+        option(u"POINT"));
     const QCommandLineOption language(option(u"language"),
-                                      CommandLineText::tr("In which language: %1. Without it, FILE's ending tells; else %2.")
+                                      CommandLineText::tr("Programming language: %1. Default: inferred from the extension of "
+                                                          "FILE, otherwise %2.")
                                           .arg(languages.join(QStringLiteral(", ")), languages.constFirst()),
                                       option(u"LANGUAGE"));
-    const QCommandLineOption output({option(u"o"), option(u"output")}, CommandLineText::tr("The file to write."),
-                                    option(u"FILE"));
+    const QCommandLineOption output({option(u"o"), option(u"output")}, CommandLineText::tr("Output file."), option(u"FILE"));
     parser.addPositionalArgument(option(u"design"), designArgumentText(), option(u"DESIGN"));
     parser.addOptions(
         {kill, language, output, {option(u"lang"), CommandLineText::tr("Language: en or ko."), option(u"LANGUAGE")}});
@@ -43,11 +43,11 @@ int codeVerb(const QStringList &arguments)
     if (names.size() != 1)
         return wrong(CommandLineText::tr("code takes one design: %1").arg(designIds()));
     if (parser.value(output).isEmpty())
-        return wrong(CommandLineText::tr("code needs -o FILE, the file to write"));
+        return wrong(CommandLineText::tr("code requires an output file: -o FILE"));
     const auto written = parser.isSet(language) ? codeLanguageFromId(parser.value(language))
                                                 : codeLanguageOfFile(parser.value(output)).value_or(CodeLanguage::Python);
     if (!written)
-        return wrong(CommandLineText::tr("--%1: “%2” is none of %3")
+        return wrong(CommandLineText::tr("--%1: invalid value “%2”; expected one of: %3")
                          .arg(language.names().constFirst(), parser.value(language), languages.join(QStringLiteral(", "))));
     const auto design = designOfArgument(names.constFirst());
     if (!design)

@@ -22,13 +22,13 @@ int listLessons(const LessonShelf &shelf, Format format)
     Sheet sheet;
     sheet.name = QStringLiteral("lessons");
     sheet.columns = {{QStringLiteral("id"), CommandLineText::tr("lesson"), For::All},
-                     {QStringLiteral("title"), CommandLineText::tr("what it is"), For::All},
+                     {QStringLiteral("title"), CommandLineText::tr("description"), For::All},
                      {QStringLiteral("level"), CommandLineText::tr("level"), For::All},
                      {QStringLiteral("questions"), CommandLineText::tr("questions"), For::All}};
     for (const Lesson &lesson : shelf.lessons) {
         sheet.rows.append({lesson.id, lesson.proseIn(Language::current()).title, lesson.level, int(lesson.questions.size())});
     }
-    sheet.notes << CommandLineText::tr("Level 0: a lesson; 1 to 3: an exercise, from easy to hard.");
+    sheet.notes << CommandLineText::tr("Level 0 is a lesson; levels 1 to 3 are exercises, from easy to hard.");
     QTextStream out(stdout);
     print(sheet, format, out);
     return shelf.errors.isEmpty() ? ExitOk : ExitUnexpected;
@@ -47,7 +47,7 @@ QStringList searchTasks(const Lesson &lesson, WorkerPool &pool, QTextStream &out
             if (!problem.isEmpty())
                 problems << problem;
             if (!shortest.isEmpty())
-                out << CommandLineText::tr("%1: the shortest way to solve “%2”: %3").arg(printableText(lesson.id), question.id, shortest) << Qt::endl;
+                out << CommandLineText::tr("%1: shortest solution to “%2”: %3").arg(printableText(lesson.id), question.id, shortest) << Qt::endl;
             loop.quit();
         }, Qt::QueuedConnection);
         search.start();
@@ -83,7 +83,7 @@ int checkLessons(const LessonShelf &shelf)
         for (const QString &problem : problems)
             complain(QStringLiteral("%1: %2").arg(lesson.id, problem));
         if (problems.isEmpty())
-            out << printableText(CommandLineText::tr("%1: in order").arg(lesson.id)) << Qt::endl;
+            out << printableText(CommandLineText::tr("%1: OK").arg(lesson.id)) << Qt::endl;
         else
             exit = ExitUnexpected;
     }
@@ -119,7 +119,7 @@ int collectLessons(const QString &folder, const QString &what, bool hidesNames, 
     for (const Classroom::Note &note : classroom.notes)
         complain(printableText(QStringLiteral("%1: %2").arg(note.file, note.text)).replace(u'\n', QChar::ReplacementCharacter));
     if (hidesNames && !read->notes.isEmpty())
-        complain(CommandLineText::tr("Files to look at, named without --hide-names: %1").arg(read->notes.size()));
+        complain(CommandLineText::tr("Files to review (omit --hide-names to list them): %1").arg(read->notes.size()));
     QTextStream out(stdout);
     const Sheet sheet = what == u"learners" ? learnersSheet(classroom, lessons)
                       : what == u"answers"  ? answersSheet(classroom, lessons)
@@ -134,16 +134,17 @@ int collectLessons(const QString &folder, const QString &what, bool hidesNames, 
 int lessonsVerb(const QStringList &arguments)
 {
     QCommandLineParser parser;
-    parser.setApplicationDescription(CommandLineText::tr("Lists the lessons, checks some of your own (each is read, and run for real), or collects what a class has handed in."));
+    parser.setApplicationDescription(CommandLineText::tr("Lists the lessons, validates your own lessons by running them, or "
+                                                         "collects the hand-ins of a class."));
     parser.addPositionalArgument(QStringLiteral("what"), CommandLineText::tr("list, check, new or collect"), QStringLiteral("list|check|new|collect"));
     parser.addPositionalArgument(QStringLiteral("dir"), CommandLineText::tr("A lesson folder or a folder of lessons (default: the built-in lessons). For collect, a folder or zip file of hand-ins."),
                                  QStringLiteral("[DIR]"));
-    parser.addOption({QStringLiteral("format"), CommandLineText::tr("How to print the list: table, json, csv or markdown."),
+    parser.addOption({QStringLiteral("format"), CommandLineText::tr("Output format: table, json, csv or markdown."),
                       QStringLiteral("FORMAT"), QStringLiteral("table")});
     parser.addOption({QStringLiteral("what"), CommandLineText::tr("What collect prints: questions, learners or answers."),
                       QStringLiteral("WHAT"), QStringLiteral("questions")});
-    parser.addOption({QStringLiteral("hide-names"), CommandLineText::tr("Prints numbers in the place of names.")});
-    parser.addOption({QStringLiteral("lessons"), CommandLineText::tr("Where collect finds the texts of a teacher's own lessons."), QStringLiteral("DIR")});
+    parser.addOption({QStringLiteral("hide-names"), CommandLineText::tr("Replace names with numbers.")});
+    parser.addOption({QStringLiteral("lessons"), CommandLineText::tr("Folder from which collect reads the text of your own lessons."), QStringLiteral("DIR")});
     parser.addOption({QStringLiteral("bom"), CommandLineText::tr("Starts the CSV output of collect with a UTF-8 byte-order mark, for Excel.")});
     const auto help = parser.addHelpOption();
     if (!parser.parse(arguments))
@@ -154,15 +155,15 @@ int lessonsVerb(const QStringList &arguments)
     }
     const auto format = formatFromWord(parser.value(QStringLiteral("format")));
     if (!format)
-        return wrong(CommandLineText::tr("--format: “%1” is none of table, json, csv, markdown").arg(parser.value(QStringLiteral("format"))));
+        return wrong(CommandLineText::tr("--format: invalid value “%1”; expected table, json, csv or markdown").arg(parser.value(QStringLiteral("format"))));
     const QStringList words = parser.positionalArguments();
     const QString what = words.value(0);
     const QStringList known{QStringLiteral("list"), QStringLiteral("check"), QStringLiteral("new"), QStringLiteral("collect")};
     if (words.size() > 2 || !known.contains(what) || (words.size() < 2 && (what == u"new" || what == u"collect")))
-        return wrong(CommandLineText::tr("lessons takes list, check, new or collect, and a folder"));
+        return wrong(CommandLineText::tr("lessons takes list, check, new or collect, followed by a folder"));
     const QString tells = parser.value(QStringLiteral("what"));
     if (tells != u"questions" && tells != u"learners" && tells != u"answers")
-        return wrong(CommandLineText::tr("--what: “%1” is none of questions, learners, answers").arg(tells));
+        return wrong(CommandLineText::tr("--what: invalid value “%1”; expected questions, learners or answers").arg(tells));
     const bool writesBom = parser.isSet(QStringLiteral("bom"));
     if (writesBom && (what != u"collect" || *format != Format::Csv))
         return wrong(CommandLineText::tr("--bom requires collect with --format csv"));

@@ -42,34 +42,34 @@ namespace {
 QString overview()
 {
     const std::pair<const char *, QString> lines[]{
-        {"[window] [FILE]", CommandLineText::tr("open the window (with this lab file, or with kept runs)")},
-        {"run kill-points", CommandLineText::tr("kill before COMMIT, after COMMIT, after the effect alone")},
-        {"run submit", CommandLineText::tr("NEW, REPLAY, PAYLOAD_CONFLICT, and NEW again without records")},
-        {"check DESIGN", CommandLineText::tr("kill at every point of a design; a verdict for each")},
-        {"run race", CommandLineText::tr("several clients send the same request at the same time")},
-        {"schedules DESIGN", CommandLineText::tr("try every order of two workers' steps, with every kill if asked")},
-        {"attack DESIGN", CommandLineText::tr("every kill and every order of two workers; the shortest way to break it")},
-        {"attack --program CMD", CommandLineText::tr("the same to a program of your own: kill it before each change of its file")},
-        {"chaos", CommandLineText::tr("thousands of kills by chance; the shortest story of each fault")},
-        {"run retention", CommandLineText::tr("ask again when the record may have been deleted")},
-        {"run reconcile", CommandLineText::tr("compare payments with records after a kill, and mend")},
-        {"code DESIGN -o FILE", CommandLineText::tr("the design as a program of your own, which kills and asks again")},
+        {"[window] [FILE]", CommandLineText::tr("open the window (with a lab file or saved runs)")},
+        {"run kill-points", CommandLineText::tr("kill before COMMIT, after COMMIT, and after the effect only")},
+        {"run submit", CommandLineText::tr("NEW, REPLAY, PAYLOAD_CONFLICT, then NEW after deleting records")},
+        {"check DESIGN", CommandLineText::tr("try every kill point of a design and show each verdict")},
+        {"run race", CommandLineText::tr("send the same request from several clients concurrently")},
+        {"schedules DESIGN", CommandLineText::tr("try every interleaving of two workers, optionally with kills")},
+        {"attack DESIGN", CommandLineText::tr("try every kill and interleaving; show the shortest counterexample")},
+        {"attack --program CMD", CommandLineText::tr("test your own program by killing it before each file change")},
+        {"chaos", CommandLineText::tr("kill at random thousands of times; show counterexamples")},
+        {"run retention", CommandLineText::tr("retry after the record may have expired")},
+        {"run reconcile", CommandLineText::tr("reconcile payments with records after a kill")},
+        {"code DESIGN -o FILE", CommandLineText::tr("export a design as a standalone kill-and-retry program")},
         {"designs", CommandLineText::tr("list the designs and their steps")},
-        {"powercut", CommandLineText::tr("what a power cut can leave, simulated under a stated model")},
+        {"powercut", CommandLineText::tr("simulate a power cut under a documented disk model")},
         {"lessons list", CommandLineText::tr("list the lessons and exercises")},
-        {"lessons check [DIR]", CommandLineText::tr("run lessons for real, and tell what is wrong with them")},
-        {"lessons collect DIR", CommandLineText::tr("what a class has handed in, in one table")},
-        {"lessons new DIR", CommandLineText::tr("make a lesson of your own from a template, with a guide")},
-        {"figure WHAT -o FILE", CommandLineText::tr("a picture of a run for lecture notes")},
-        {"page RUNS -o FILE", CommandLineText::tr("runs as a web page, to be stepped through on any device")},
-        {"VERB --help", CommandLineText::tr("the options of a verb")},
-        {"--version", CommandLineText::tr("the versions of Retry Lab and SQLite")},
+        {"lessons check [DIR]", CommandLineText::tr("run lessons and report any errors in them")},
+        {"lessons collect DIR", CommandLineText::tr("summarise the hand-ins of a class in one table")},
+        {"lessons new DIR", CommandLineText::tr("create your own lesson from a template, with a guide")},
+        {"figure WHAT -o FILE", CommandLineText::tr("export a figure of a run for lecture notes")},
+        {"page RUNS -o FILE", CommandLineText::tr("export runs as a web page to step through on any device")},
+        {"COMMAND --help", CommandLineText::tr("show the options of a command")},
+        {"--version", CommandLineText::tr("show the Retry Lab and SQLite versions")},
     };
     QString text = CommandLineText::tr("Retry Lab: when is it safe to retry?") + QStringLiteral("\n\n");
     for (const auto &[usage, about] : lines)
         text += QStringLiteral("  retrylab %1%2\n").arg(QString::fromLatin1(usage), -22).arg(about);
-    return text + u'\n' + CommandLineText::tr("Designs: %1; or a design file, as the window saves it").arg(designIds()) + QStringLiteral("\n\n")
-        + CommandLineText::tr("Exit codes: 0 done, 1 a run ended otherwise than --expect, 2 wrong arguments, 3 could not run.") + u'\n';
+    return text + u'\n' + CommandLineText::tr("Designs: %1; or a design file saved from the window").arg(designIds()) + QStringLiteral("\n\n")
+        + CommandLineText::tr("Exit codes: 0 success, 1 result differs from --expect, 2 invalid arguments, 3 could not run.") + u'\n';
 }
 
 /// --lang is taken first, since it decides the language of every later complaint.
@@ -89,7 +89,7 @@ bool takeLanguage(QStringList &arguments, QStringList &given, QString &problem)
         language = joined ? arguments[i].mid(7) : arguments.value(i + 1);
         arguments.remove(i, joined ? 1 : qMin<qsizetype>(2, arguments.size() - i));
         if (!Language::all().contains(language)) {
-            problem = CommandLineText::tr("--lang: “%1” is none of en, ko").arg(language);
+            problem = CommandLineText::tr("--lang: invalid value “%1”; expected en or ko").arg(language);
             return false;
         }
         given = {QStringLiteral("--lang"), language};
@@ -126,14 +126,14 @@ int openWindow(const QStringList &passed)
         }
     }
 #endif
-    complain(CommandLineText::tr("the window program %1 could not be started").arg(program));
+    complain(CommandLineText::tr("could not start the window program %1").arg(program));
     return ExitCouldNotRun;
 }
 
 int listDesigns(const QStringList &arguments)
 {
     QCommandLineParser parser;
-    parser.addOption({QStringLiteral("format"), CommandLineText::tr("How to print: %1.").arg(formatWords()),
+    parser.addOption({QStringLiteral("format"), CommandLineText::tr("Output format: %1.").arg(formatWords()),
                       QStringLiteral("FORMAT"), QStringLiteral("table")});
     const auto help = parser.addHelpOption();
     if (!parser.parse(arguments))
@@ -144,12 +144,12 @@ int listDesigns(const QStringList &arguments)
     }
     const auto format = formatFromWord(parser.value(QStringLiteral("format")));
     if (!format || !parser.positionalArguments().isEmpty())
-        return wrong(CommandLineText::tr("designs takes no arguments but --format"));
+        return wrong(CommandLineText::tr("designs accepts only --format with a valid output format"));
     Sheet sheet;
     sheet.name = QStringLiteral("designs");
     sheet.columns = {{QStringLiteral("id"), CommandLineText::tr("design"), Sheet::For::All},
                      {QStringLiteral("steps"), CommandLineText::tr("steps"), Sheet::For::All},
-                     {QStringLiteral("title"), CommandLineText::tr("what it is"), Sheet::For::People}};
+                     {QStringLiteral("title"), CommandLineText::tr("description"), Sheet::For::People}};
     for (const Design &design : builtInDesigns()) {
         QStringList steps;
         for (Step step : design.steps)
@@ -167,20 +167,21 @@ int listDesigns(const QStringList &arguments)
 int runVerb(const QStringList &arguments, bool checks)
 {
     QCommandLineParser parser;
-    parser.setApplicationDescription(checks ? CommandLineText::tr("Kills a worker at every point of a design and tells what is left.")
+    parser.setApplicationDescription(checks ? CommandLineText::tr("Kills a worker at every kill point of a design and reports "
+                                                                  "what remains in the database.")
                                             : CommandLineText::tr("Runs one experiment."));
     Options::declare(parser);
     const auto help = parser.addHelpOption();
     const QCommandLineOption kill(QStringLiteral("kill"),
-                                  CommandLineText::tr("Only this kill point: before-STEP, after-STEP or a number from 0."),
+                                  CommandLineText::tr("Use only this kill point: before-STEP, after-STEP or an index starting at 0."),
                                   QStringLiteral("POINT"));
     const QCommandLineOption inside(QStringLiteral("inside"),
                                     CommandLineText::tr("Kill before every file operation of this step, such as commit."),
                                     QStringLiteral("STEP"));
     const QCommandLineOption retryDesign(QStringLiteral("retry-design"),
-                                         CommandLineText::tr("Another design handles the retry."), QStringLiteral("DESIGN"));
+                                         CommandLineText::tr("Handle the retry with a different design."), QStringLiteral("DESIGN"));
     const QCommandLineOption only(QStringLiteral("case"),
-                                  CommandLineText::tr("Only this case of kill-points: before-commit, after-commit, effect-only."),
+                                  CommandLineText::tr("Run only this case of kill-points: before-commit, after-commit or effect-only."),
                                   QStringLiteral("CASE"));
     if (checks) {
         parser.addPositionalArgument(QStringLiteral("design"), designArgumentText(),
@@ -218,14 +219,15 @@ int runVerb(const QStringList &arguments, bool checks)
         if (name == u"submit" && !parser.isSet(only) && !parser.isSet(saveRun))
             return runSubmit(*options);
         if (name != u"kill-points")
-            return wrong(name == u"submit" ? CommandLineText::tr("submit has neither --case nor --save-run")
-                                           : CommandLineText::tr("“%1” is none of kill-points, submit, race, retention, reconcile").arg(name));
+            return wrong(name == u"submit" ? CommandLineText::tr("submit does not support --case or --save-run")
+                                           : CommandLineText::tr("unknown experiment “%1”; expected kill-points, submit, race, "
+                                                                 "retention or reconcile").arg(name));
         QList<Case> cases = chapterCases(options->base);
         if (parser.isSet(only)) {
             const QString wanted = parser.value(only);
             cases.removeIf([&](const Case &one) { return one.id != wanted; });
             if (cases.isEmpty())
-                return wrong(CommandLineText::tr("--case: “%1” is none of before-commit, after-commit, effect-only").arg(wanted));
+                return wrong(CommandLineText::tr("--case: invalid value “%1”; expected before-commit, after-commit or effect-only").arg(wanted));
         }
         return runCases(name, cases, *options);
     }
@@ -247,7 +249,7 @@ int runVerb(const QStringList &arguments, bool checks)
         if (at < 0)
             return wrong(noStepText(parser.value(inside), name, base.design));
         if (parser.isSet(kill))
-            return wrong(CommandLineText::tr("--inside and --kill exclude each other"));
+            return wrong(CommandLineText::tr("--inside and --kill cannot be used together"));
         const auto ops = recordStep(base, at);
         if (!ops) {
             complain(ops.error().text());
@@ -255,7 +257,7 @@ int runVerb(const QStringList &arguments, bool checks)
         }
         cases = fileOpCases(base, at, *ops);
         if (cases.isEmpty())
-            return wrong(CommandLineText::tr("--inside: %1 changes no file in %2").arg(parser.value(inside), name));
+            return wrong(CommandLineText::tr("--inside: step %1 of %2 does not modify any file").arg(parser.value(inside), name));
     }
     if (parser.isSet(kill)) {
         const QString point = parser.value(kill);
@@ -280,7 +282,7 @@ int obey(QStringList arguments)
     // What is not UTF-8 came through as something else, and would be taken for it without a word.
     for (qsizetype i = 1; i < arguments.size(); ++i) {
         if (arguments[i].contains(QChar::ReplacementCharacter))
-            return wrong(CommandLineText::tr("“%1” is no text in UTF-8").arg(arguments[i]));
+            return wrong(CommandLineText::tr("“%1” is not valid UTF-8").arg(arguments[i]));
     }
     QString verb = arguments.value(1);
     if (verb == u"page") {
@@ -335,7 +337,7 @@ int obey(QStringList arguments)
     }
     if (QFileInfo::exists(verb)) // A lab file or kept runs, as an argument or by a double-click.
         return openWindow(language + QStringList{verb});
-    return wrong(CommandLineText::tr("“%1” is not a verb; see retrylab --help").arg(verb));
+    return wrong(CommandLineText::tr("unknown command “%1”; see retrylab --help").arg(verb));
 }
 
 /// As `head` goes when it has what it wanted: that is no failure of ours.

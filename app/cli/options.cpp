@@ -41,7 +41,7 @@ struct WordOption
         const QString given = parser.value(QString::fromUtf16(name));
         const auto found = std::find(words.begin(), words.end(), QStringView(given));
         if (found == words.end())
-            return badArgument(CommandLineText::tr("--%1: “%2” is none of %3").arg(QString::fromUtf16(name), given, choices()));
+            return badArgument(CommandLineText::tr("--%1: invalid value “%2”; expected one of: %3").arg(QString::fromUtf16(name), given, choices()));
         value = Value(found - words.begin());
         return Done{};
     }
@@ -80,7 +80,7 @@ Result<> readNumber(const QCommandLineParser &parser, const NumberOption &number
     const QString text = parser.value(option(number.name));
     const int value = text.toInt(&ok);
     if (!ok || value < number.range.low || value > number.range.high) {
-        return badArgument(CommandLineText::tr("--%1: “%2” is no whole number from %3 to %4")
+        return badArgument(CommandLineText::tr("--%1: expected an integer from %3 to %4, got “%2”")
                                .arg(option(number.name), text, QString::number(number.range.low), QString::number(number.range.high)));
     }
     number.in(experiment) = value;
@@ -89,7 +89,7 @@ Result<> readNumber(const QCommandLineParser &parser, const NumberOption &number
 
 QCommandLineOption messagesOption()
 {
-    return {QStringLiteral("messages"), CommandLineText::tr("Requests and replies can also be lost, doubled and late.")};
+    return {QStringLiteral("messages"), CommandLineText::tr("Also drop, duplicate and delay requests and replies.")};
 }
 
 QString helpOf(const QCommandLineParser &parser, const QString &verb)
@@ -109,34 +109,35 @@ Error badArgument(const QString &why)
 void Options::declare(QCommandLineParser &parser, const QString &keepOption, const QStringList &unlisted)
 {
     QList<QCommandLineOption> all({
-        {option(u"format"), CommandLineText::tr("How to print: %1.").arg(formatWords()), option(u"FORMAT"),
+        {option(u"format"), CommandLineText::tr("Output format: %1.").arg(formatWords()), option(u"FORMAT"),
          option(u"table")},
         {option(u"journal"), CommandLineText::tr("Journal mode: DELETE, TRUNCATE, PERSIST or WAL."), option(u"MODE"), option(u"DELETE")},
         {option(u"synchronous"), CommandLineText::tr("PRAGMA synchronous: OFF, NORMAL, FULL or EXTRA."), option(u"LEVEL"),
          option(u"FULL")},
-        {option(u"scope"), CommandLineText::tr("Who asks."), option(u"TEXT"), option(u"reader-1")},
-        {option(u"rid"), CommandLineText::tr("The request's number (idempotency key)."), option(u"TEXT"), option(u"request-7")},
-        {option(u"payload"), CommandLineText::tr("What is asked for."), option(u"TEXT"), option(u"report")},
-        {option(u"expect"), CommandLineText::tr("Jobs and records at the end, as in 1,1; exit code 1 if a run ends otherwise."),
+        {option(u"scope"), CommandLineText::tr("Scope of the request ID; identifies the caller."), option(u"TEXT"), option(u"reader-1")},
+        {option(u"rid"), CommandLineText::tr("Request ID (idempotency key)."), option(u"TEXT"), option(u"request-7")},
+        {option(u"payload"), CommandLineText::tr("Request payload."), option(u"TEXT"), option(u"report")},
+        {option(u"expect"), CommandLineText::tr("Expected final job and record counts, such as 1,1. The exit code is 1 if any "
+                                                "run differs."),
          option(u"JOBS,RECORDS")},
-        {option(u"receiver-recognises"), CommandLineText::tr("The mail service keeps the numbers of messages, and sends none twice.")},
-        {option(kRetryAs.name), CommandLineText::tr("How a client writes what it sends again: %1 (a new request number for each try, its letters in capitals, "
-                                                    "the fields of a JSON payload in another order).").arg(kRetryAs.choices()),
+        {option(u"receiver-recognises"), CommandLineText::tr("Make the email service deduplicate messages by ID.")},
+        {option(kRetryAs.name), CommandLineText::tr("How the client sends a retry: %1 (the variants use a new request ID for "
+                                                    "each attempt, an upper-case ID, or reordered JSON fields).").arg(kRetryAs.choices()),
          option(u"HOW"), option(kRetryAs.words[0])},
-        {option(kService.name), CommandLineText::tr("What becomes of the service outside when it gets its first call: %1.").arg(kService.choices()),
-         option(u"FATE"), option(kService.words[0])},
-        {keepOption, CommandLineText::tr("Keep the lab files in this folder, to look at them with sqlite3."),
+        {option(kService.name), CommandLineText::tr("What happens to the external service on its first call: %1.").arg(kService.choices()),
+         option(u"FAULT"), option(kService.words[0])},
+        {keepOption, CommandLineText::tr("Keep the lab files in this folder for inspection with sqlite3."),
          option(u"DIR")},
     });
     const QString ms = option(u"MS"), count = option(u"N");
-    all << numberOption(kTries, CommandLineText::tr("How often a client sends its request in all."), count);
-    all << numberOption(kTimeout, CommandLineText::tr("How long a client waits for a reply, in milliseconds of the lab clock."), ms);
-    all << numberOption(kBackoff, CommandLineText::tr("Pause before the second try; doubles each time."), ms);
-    all << numberOption(kJitter, CommandLineText::tr("How much of a pause may be left out by chance, in percent."), count);
-    all << numberOption(kSeed, CommandLineText::tr("Chooses the jitter; the same seed, the same pauses."), count);
-    all << numberOption(kLockWait, CommandLineText::tr("How long a worker waits for another's lock before BUSY."), ms);
-    all << numberOption(kRelays, CommandLineText::tr("How many relays empty the outbox at the same time."), count);
-    all << numberOption(kDelay, CommandLineText::tr("How long each client's very first try is on its way to the server."), ms);
+    all << numberOption(kTries, CommandLineText::tr("Maximum number of attempts per request."), count);
+    all << numberOption(kTimeout, CommandLineText::tr("Client timeout, in milliseconds on the lab clock."), ms);
+    all << numberOption(kBackoff, CommandLineText::tr("Backoff before the second attempt; doubles with each retry."), ms);
+    all << numberOption(kJitter, CommandLineText::tr("Jitter: maximum random reduction of the backoff, in percent."), count);
+    all << numberOption(kSeed, CommandLineText::tr("Random seed for the jitter; the same seed gives the same delays."), count);
+    all << numberOption(kLockWait, CommandLineText::tr("How long a worker waits for a lock before it returns BUSY."), ms);
+    all << numberOption(kRelays, CommandLineText::tr("Number of relays that process the outbox concurrently."), count);
+    all << numberOption(kDelay, CommandLineText::tr("Network delay of each client's very first attempt."), ms);
     for (QCommandLineOption &one : all) {
         if (unlisted.contains(one.names().constFirst()))
             one.setFlags(QCommandLineOption::HiddenFromHelp);
@@ -150,15 +151,15 @@ Result<Options> Options::read(const QCommandLineParser &parser, const QString &k
     options.base.design = *findDesign(u"one-commit");
     const auto format = formatFromWord(parser.value(option(u"format")));
     if (!format)
-        return badArgument(CommandLineText::tr("--format: “%1” is none of %2").arg(parser.value(option(u"format")), formatWords()));
+        return badArgument(CommandLineText::tr("--format: invalid value “%1”; expected one of: %2").arg(parser.value(option(u"format")), formatWords()));
     options.format = *format;
     const auto journal = journalFromWord(parser.value(option(u"journal")));
     if (!journal)
-        return badArgument(CommandLineText::tr("--journal: “%1” is none of DELETE, TRUNCATE, PERSIST, WAL").arg(parser.value(option(u"journal"))));
+        return badArgument(CommandLineText::tr("--journal: invalid value “%1”; expected DELETE, TRUNCATE, PERSIST or WAL").arg(parser.value(option(u"journal"))));
     options.base.file.journal = *journal;
     const auto synchronous = synchronousFromWord(parser.value(option(u"synchronous")));
     if (!synchronous)
-        return badArgument(CommandLineText::tr("--synchronous: “%1” is none of OFF, NORMAL, FULL, EXTRA").arg(parser.value(option(u"synchronous"))));
+        return badArgument(CommandLineText::tr("--synchronous: invalid value “%1”; expected OFF, NORMAL, FULL or EXTRA").arg(parser.value(option(u"synchronous"))));
     options.base.file.synchronous = *synchronous;
     options.base.receiverRecognises = parser.isSet(option(u"receiver-recognises"));
     options.base.request = {parser.value(option(u"scope")), parser.value(option(u"rid")),
@@ -178,7 +179,7 @@ Result<Options> Options::read(const QCommandLineParser &parser, const QString &k
         bool jobsOk = false, recordsOk = false;
         const Counts expected{parts.value(0).toLongLong(&jobsOk), parts.value(1).toLongLong(&recordsOk)};
         if (parts.size() != 2 || !jobsOk || !recordsOk || expected.jobs < 0 || expected.records < 0)
-            return badArgument(CommandLineText::tr("--expect: “%1” is not JOBS,RECORDS, as in 1,1").arg(parser.value(option(u"expect"))));
+            return badArgument(CommandLineText::tr("--expect: invalid value “%1”; expected JOBS,RECORDS, such as 1,1").arg(parser.value(option(u"expect"))));
         options.expect = expected;
     }
     if (parser.isSet(keepOption)) {

@@ -17,16 +17,15 @@ std::optional<int> pageVerb(QStringList &arguments)
     QCommandLineParser parser;
     const auto help = parser.addHelpOption();
     const QCommandLineOption output({QStringLiteral("o"), QStringLiteral("output")},
-                                    CommandLineText::tr("The web page to write: its name ends in .html."),
-                                    QStringLiteral("FILE"));
+                                    CommandLineText::tr("Output file, with the extension .html."), QStringLiteral("FILE"));
     parser.addOption(output);
     parser.addPositionalArgument(
         QStringLiteral("runs"),
         CommandLineText::tr(
-            "check DESIGN, kill-points or schedules DESIGN, with the options of those verbs; or a file of kept runs"),
+            "check DESIGN, kill-points or schedules DESIGN, with that command's options; or a file of saved runs"),
         QStringLiteral("RUNS"));
     parser.setApplicationDescription(CommandLineText::tr(
-        "Runs as a web page that needs nothing else: stepped as in the window, on a phone too, in English and Korean."));
+        "Exports runs as a self-contained web page in English and Korean. Step through them as in the window, even on a phone."));
     const Subcommand command = Subcommand::split(arguments);
     if (!parser.parse(command.pageOptions))
         return wrong(parser.errorText());
@@ -37,14 +36,14 @@ std::optional<int> pageVerb(QStringList &arguments)
         return ExitOk;
     }
     if (what.isEmpty())
-        return wrong(CommandLineText::tr("page takes check DESIGN, kill-points, schedules DESIGN or a file of kept runs"));
+        return wrong(CommandLineText::tr("page takes check DESIGN, kill-points, schedules DESIGN or a file of saved runs"));
     if (findDesign(what))
-        return wrong(CommandLineText::tr("a design's runs must be made first: page check %1 -o FILE").arg(what));
+        return wrong(CommandLineText::tr("to export the runs of a design, use: page check %1 -o FILE").arg(what));
     if (!isPageName(file) && !parser.isSet(help))
-        return wrong(CommandLineText::tr("page needs -o FILE, and the name of a web page ends in .html"));
+        return wrong(CommandLineText::tr("page requires -o FILE, with the extension .html"));
     if (!isOfVerb) {
         if (command.forwarded.size() > command.forwarded.count(QStringLiteral("--")))
-            return wrong(CommandLineText::tr("page takes one file of kept runs, and -o"));
+            return wrong(CommandLineText::tr("page takes only one file of saved runs and -o"));
         if (const QString problem = problemOfSaveRun(file); !problem.isEmpty())
             return wrong(problem);
         // The only command whose input and output can be the same kind of file, which writeWhole() allows.

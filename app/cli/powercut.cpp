@@ -33,29 +33,30 @@ struct Asked
 void declare(QCommandLineParser &parser)
 {
     parser.setApplicationDescription(
-        CommandLineText::tr("Tells what a power cut can leave of a few transactions: %1").arg(powerCutDisclaimer()));
+        CommandLineText::tr("Shows the possible outcomes of a power cut during a few transactions. %1").arg(powerCutDisclaimer()));
     parser.addOptions({
         {option(u"journal"), CommandLineText::tr("Journal mode: DELETE, TRUNCATE, PERSIST or WAL."), option(u"MODE"),
          option(u"DELETE")},
         {option(u"synchronous"), CommandLineText::tr("PRAGMA synchronous: OFF, NORMAL, FULL or EXTRA."), option(u"LEVEL"),
          option(u"FULL")},
-        {option(u"transactions"), CommandLineText::tr("How many transactions, 1 to %1.").arg(kMaxTransactions), option(u"N"),
+        {option(u"transactions"), CommandLineText::tr("Number of transactions, 1 to %1.").arg(kMaxTransactions), option(u"N"),
          option(u"2")},
-        {option(u"checkpoint"), CommandLineText::tr("WAL: a checkpoint after this many transactions."), option(u"N")},
-        {option(u"cut"), CommandLineText::tr("The moment: all, ackN (just after the N-th acknowledgement), or after this many "
-                                  "operations."), option(u"K"), option(u"all")},
-        {option(u"states"), CommandLineText::tr("At a cut with more states than this, try a sample of about this many."),
+        {option(u"checkpoint"), CommandLineText::tr("WAL only: run a checkpoint after this many transactions."), option(u"N")},
+        {option(u"cut"), CommandLineText::tr("When to cut the power: all, ackN (just after the Nth acknowledgement), or a "
+                                             "number of file operations."), option(u"K"), option(u"all")},
+        {option(u"states"), CommandLineText::tr("If a cut has more disk states than this, test a sample of about this size."),
          option(u"N"), QString::number(ExploreOptions::defaultStatesPerCut)},
-        {option(u"seed"), CommandLineText::tr("Of the sample."), option(u"N"), option(u"1")},
-        {option(u"format"), CommandLineText::tr("How to print: %1.").arg(formatWords()), option(u"FORMAT"),
+        {option(u"seed"), CommandLineText::tr("Random seed for the sample."), option(u"N"), option(u"1")},
+        {option(u"format"), CommandLineText::tr("Output format: %1.").arg(formatWords()), option(u"FORMAT"),
          option(u"table")},
-        {option(u"keep-state"), CommandLineText::tr("Write the example of row N into the folder DIR, as a lab file to go on with."),
+        {option(u"keep-state"), CommandLineText::tr("Save the example in row N as a lab file in the folder DIR, for further "
+                                                    "experiments."),
          option(u"N DIR")},
-        {option(u"operations"), CommandLineText::tr("Only list the operations, by their numbers.")},
-        {option(u"table"), CommandLineText::tr("Measure all journal modes and levels instead.")},
+        {option(u"operations"), CommandLineText::tr("Only print a numbered list of the file operations.")},
+        {option(u"table"), CommandLineText::tr("Measure every journal mode and synchronous level instead.")},
         {option(u"lang"), CommandLineText::tr("Language: en or ko."), option(u"LANGUAGE")},
     });
-    parser.addPositionalArgument(option(u"DIR"), CommandLineText::tr("The folder of --keep-state."), option(u"[DIR]"));
+    parser.addPositionalArgument(option(u"DIR"), CommandLineText::tr("Output folder for --keep-state."), option(u"[DIR]"));
 }
 
 /// A whole number within bounds, or why it is none.
@@ -65,7 +66,7 @@ Result<int> number(const QCommandLineParser &parser, const char16_t *name, int l
     const QString value = parser.value(option(name));
     const int n = value.toInt(&ok);
     if (!ok || n < least || n > most)
-        return badArgument(CommandLineText::tr("--%1: “%2” is not a number from %3 to %4")
+        return badArgument(CommandLineText::tr("--%1: expected a number from %3 to %4, got “%2”")
                                .arg(option(name), value).arg(least).arg(most));
     return n;
 }
@@ -75,16 +76,16 @@ Result<Asked> read(const QCommandLineParser &parser)
     Asked asked;
     const auto format = formatFromWord(parser.value(option(u"format")));
     if (!format)
-        return badArgument(CommandLineText::tr("--format: “%1” is none of %2")
+        return badArgument(CommandLineText::tr("--format: invalid value “%1”; expected one of: %2")
                                .arg(parser.value(option(u"format")), formatWords()));
     asked.format = *format;
     const auto journal = journalFromWord(parser.value(option(u"journal")));
     if (!journal)
-        return badArgument(CommandLineText::tr("--journal: “%1” is none of DELETE, TRUNCATE, PERSIST, WAL")
+        return badArgument(CommandLineText::tr("--journal: invalid value “%1”; expected DELETE, TRUNCATE, PERSIST or WAL")
                                .arg(parser.value(option(u"journal"))));
     const auto level = synchronousFromWord(parser.value(option(u"synchronous")));
     if (!level)
-        return badArgument(CommandLineText::tr("--synchronous: “%1” is none of OFF, NORMAL, FULL, EXTRA")
+        return badArgument(CommandLineText::tr("--synchronous: invalid value “%1”; expected OFF, NORMAL, FULL or EXTRA")
                                .arg(parser.value(option(u"synchronous"))));
     asked.workload.settings = {*journal, *level};
     const auto transactions = number(parser, u"transactions", 1, kMaxTransactions);
@@ -93,7 +94,7 @@ Result<Asked> read(const QCommandLineParser &parser)
     asked.workload.transactions = *transactions;
     if (parser.isSet(option(u"checkpoint"))) {
         if (*journal != Journal::Wal)
-            return badArgument(CommandLineText::tr("--checkpoint needs --journal WAL"));
+            return badArgument(CommandLineText::tr("--checkpoint requires --journal WAL"));
         const auto after = number(parser, u"checkpoint", 1, *transactions);
         if (!after)
             return after.error();
@@ -116,22 +117,22 @@ Result<Asked> read(const QCommandLineParser &parser)
         if (!row)
             return row.error();
         if (folders.size() != 1 || folders[0].isEmpty())
-            return badArgument(CommandLineText::tr("--keep-state takes the number of a row and a folder"));
+            return badArgument(CommandLineText::tr("--keep-state takes a row number and a folder"));
         asked.keepNumber = *row;
         asked.keepFolder = pathFromText(folders[0]);
         if (QFileInfo(asked.keepFolder).exists() && !QFileInfo(asked.keepFolder).isDir())
             return badArgument(CommandLineText::tr("--keep-state: “%1” is not a folder").arg(folders[0]));
         // What lies there may be somebody's: nothing is written over.
         if (QFileInfo::exists(QDir(asked.keepFolder).filePath(option(u"lab.sqlite"))))
-            return badArgument(CommandLineText::tr("--keep-state: there is a lab.sqlite in “%1” already").arg(folders[0]));
+            return badArgument(CommandLineText::tr("--keep-state: “%1” already contains lab.sqlite; choose another folder").arg(folders[0]));
     } else if (!folders.isEmpty()) {
-        return badArgument(CommandLineText::tr("powercut does not understand “%1”").arg(folders[0]));
+        return badArgument(CommandLineText::tr("powercut: unexpected argument “%1”").arg(folders[0]));
     }
     if (asked.table) {
         for (const char16_t *name : {u"journal", u"synchronous", u"transactions", u"checkpoint", u"cut", u"keep-state",
                                      u"operations"}) {
             if (parser.isSet(option(name)))
-                return badArgument(CommandLineText::tr("--table measures everything: it does not go with --%1").arg(option(name)));
+                return badArgument(CommandLineText::tr("--table measures all settings and cannot be used with --%1").arg(option(name)));
         }
     }
     return asked;
@@ -151,7 +152,7 @@ Result<QList<Cut>> cutsFor(const Trace &trace, const QString &word)
         if (ok && operations >= 0 && operations <= trace.ops.size())
             return QList<Cut>{cutAfter(trace, operations)};
     }
-    return badArgument(CommandLineText::tr("--cut: “%1” is none of all, ack1 to ack%2, 0 to %3")
+    return badArgument(CommandLineText::tr("--cut: invalid value “%1”; expected all, ack1 to ack%2, or 0 to %3")
                            .arg(word).arg(trace.commits.size()).arg(trace.ops.size()));
 }
 
@@ -200,14 +201,14 @@ int powercut(const QStringList &arguments, QTextStream &out, QTextStream &err)
     }
     const Exploration found = explore(*trace, *cuts, asked->how);
     if (asked->keepNumber > found.classes.size())
-        return fail(CommandLineText::tr("--keep-state: there are only %1 rows").arg(found.classes.size()), ExitBadArguments);
+        return fail(CommandLineText::tr("--keep-state: no such row; the last row is %1").arg(found.classes.size()), ExitBadArguments);
     Sheet sheet = outcomesSheet(*trace, found, asked->workload);
     sheet.facts[QStringLiteral("cut")] = asked->cut;
     if (asked->keepNumber > 0) {
         const auto written = writeState(found.classes[asked->keepNumber - 1].example, asked->keepFolder);
         if (!written)
             return fail(written.error().text(), ExitCouldNotRun);
-        sheet.notes << CommandLineText::tr("Row %1 is now %2.").arg(asked->keepNumber).arg(QDir::toNativeSeparators(*written));
+        sheet.notes << CommandLineText::tr("Saved row %1 to %2.").arg(asked->keepNumber).arg(QDir::toNativeSeparators(*written));
     }
     print(sheet, asked->format, out);
     return ExitOk;

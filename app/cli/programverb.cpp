@@ -28,7 +28,7 @@ int attackProgramVerb(const QString &program, bool cutsPower, const Options &opt
              .journal = options.base.file.journal,
              .folder = (*folder)->path(),
              .cutsPower = cutsPower,
-             .progressed = [&progress](int runs) { progress.write(ProgramText::tr("Runs of the program: %1").arg(runs)); }});
+             .progressed = [&progress](int runs) { progress.write(ProgramText::tr("Program runs: %1").arg(runs)); }});
     }
     if (report.error) {
         complain(report.error->text());
@@ -51,10 +51,10 @@ int attackProgramVerb(const QString &program, bool cutsPower, const Options &opt
 int newProgramVerb(const QString &language, const QStringList &files)
 {
     if (!programLanguages().contains(language))
-        return wrong(CommandLineText::tr("--new-program: “%1” is none of %2")
+        return wrong(CommandLineText::tr("--new-program: invalid value “%1”; expected one of: %2")
                          .arg(language, programLanguages().join(QStringLiteral(", "))));
     if (files.size() != 1)
-        return wrong(CommandLineText::tr("--new-program takes a language and the file to write"));
+        return wrong(CommandLineText::tr("--new-program takes a language and an output file"));
     const auto made = makeProgram(language, pathFromText(files.constFirst()));
     if (!made)
         complain(made.error().text());

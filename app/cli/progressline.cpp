@@ -34,7 +34,7 @@ ProgressLine::~ProgressLine()
 void ProgressLine::show(int runs, int open, int part, int parts)
 {
     const QLocale locale;
-    const QString text = CommandLineText::tr("%1 runs done, at least %2 to go").arg(locale.toString(runs), locale.toString(open));
+    const QString text = CommandLineText::tr("runs: %1 done, at least %2 to go").arg(locale.toString(runs), locale.toString(open));
     write(parts > 0 ? CommandLineText::tr("part %1 of %2: %3").arg(part).arg(parts).arg(text) : text);
 }
 

@@ -10,13 +10,15 @@ namespace retrylab {
 int reconcileVerb(const QStringList &arguments)
 {
     QCommandLineParser parser;
-    parser.setApplicationDescription(CommandLineText::tr("Kills a worker that has a payment made, compares the payment service's list with the "
-                                                         "records, and mends what differs."));
+    parser.setApplicationDescription(CommandLineText::tr("Kills a worker that is processing a payment, compares the payment "
+                                                         "service's charges with the records, and fixes the differences."));
     Options::declare(parser);
     const auto help = parser.addHelpOption();
-    const QCommandLineOption design(QStringLiteral("design"), CommandLineText::tr("One that charges: payment-no-key, payment-with-key or payment-after-commit."),
+    const QCommandLineOption design(QStringLiteral("design"), CommandLineText::tr("A payment design: payment-no-key, payment-with-key or "
+                                                                                  "payment-after-commit."),
                                     QStringLiteral("DESIGN"), QStringLiteral("payment-no-key"));
-    const QCommandLineOption kill(QStringLiteral("kill"), CommandLineText::tr("Only this kill point: before-STEP, after-STEP or a number from 0."),
+    const QCommandLineOption kill(QStringLiteral("kill"), CommandLineText::tr("Use only this kill point: before-STEP, after-STEP or an "
+                                                                              "index starting at 0."),
                                   QStringLiteral("POINT"), QStringLiteral("before-commit"));
     parser.addOptions({design, kill, {QStringLiteral("lang"), CommandLineText::tr("Language: en or ko."), QStringLiteral("LANGUAGE")}});
     if (!parser.parse(arguments))
@@ -29,11 +31,11 @@ int reconcileVerb(const QStringList &arguments)
     if (!options)
         return wrong(options.error().text());
     if (!parser.positionalArguments().isEmpty())
-        return wrong(CommandLineText::tr("reconcile takes no arguments but its options"));
+        return wrong(CommandLineText::tr("reconcile takes only options"));
     Experiment experiment = options->base;
     const Design *chosen = findDesign(parser.value(design));
     if (!chosen || !chosen->charges())
-        return wrong(CommandLineText::tr("--design: “%1” is no design that charges").arg(parser.value(design)));
+        return wrong(CommandLineText::tr("--design: “%1” is not a payment design").arg(parser.value(design)));
     experiment.design = *chosen;
     experiment.killGap = killPointFromId(*chosen, parser.value(kill));
     if (!experiment.killGap)
@@ -48,7 +50,7 @@ int reconcileVerb(const QStringList &arguments)
     Sheet sheet;
     sheet.name = QStringLiteral("reconcile");
     sheet.columns = {{QStringLiteral("when"), {}, For::Machines},
-                     {QStringLiteral("what"), CommandLineText::tr("what"), For::People},
+                     {QStringLiteral("what"), CommandLineText::tr("event"), For::People},
                      {QStringLiteral("jobs"), CommandLineText::tr("jobs"), For::All},
                      {QStringLiteral("records"), CommandLineText::tr("records"), For::All},
                      {QStringLiteral("charges"), CommandLineText::tr("charges"), For::All},
@@ -63,8 +65,8 @@ int reconcileVerb(const QStringList &arguments)
     (*scratch)->run().start();
     bool ok = (*scratch)->wait();
     row(QStringLiteral("before"), CommandLineText::tr("after the kill and the retry"));
-    for (const auto &[when, what] : {std::pair(QStringLiteral("mended"), CommandLineText::tr("compared and mended")),
-                                     std::pair(QStringLiteral("again"), CommandLineText::tr("compared and mended again"))}) {
+    for (const auto &[when, what] : {std::pair(QStringLiteral("mended"), CommandLineText::tr("after reconciliation")),
+                                     std::pair(QStringLiteral("again"), CommandLineText::tr("after reconciling again"))}) {
         if (!ok)
             break;
         (*scratch)->run().reconcile();
@@ -79,7 +81,7 @@ int reconcileVerb(const QStringList &arguments)
     print(sheet, options->format, out);
     out.flush();
     if (options->expect && (*scratch)->now().counts() != *options->expect) {
-        complain(CommandLineText::tr("%1: expected %2, but it ended with %3")
+        complain(CommandLineText::tr("%1: expected %2, got %3")
                      .arg(sheet.name, countsText(options->expect), countsText((*scratch)->now().counts())));
         return ExitUnexpected;
     }

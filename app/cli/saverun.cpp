@@ -13,8 +13,8 @@ namespace retrylab {
 QCommandLineOption saveRunOption()
 {
     return {QStringLiteral("save-run"),
-            CommandLineText::tr("Keep the runs behind these rows in this file: the window shows them step by step. A "
-                                "name that ends in .html makes it a web page."),
+            CommandLineText::tr("Save the runs in the table to this file, for step-by-step replay in the window. Use the "
+                                "extension .html to save a web page."),
             QStringLiteral("FILE")};
 }
 
@@ -24,9 +24,10 @@ QString problemOfSaveRun(const QString &typedPath)
     if (typedPath.isEmpty())
         return {};
     if (!QFileInfo(file.absolutePath()).isDir())
-        return CommandLineText::tr("the folder of “%1” is not there").arg(typedPath);
+        return CommandLineText::tr("the folder for “%1” does not exist").arg(typedPath);
     if (file.exists() && !isRunFile(file.filePath()))
-        return CommandLineText::tr("“%1” is there, and has no runs: it is not replaced").arg(typedPath);
+        return CommandLineText::tr("“%1” already exists and is not a file of saved runs, so it was not overwritten")
+            .arg(typedPath);
     return {};
 }
 
@@ -42,14 +43,13 @@ bool saveRuns(const QString &typedPath, const QList<KeptRun> &runs)
     const QString path = pathFromText(typedPath);
     if (!isPageName(typedPath)) {
         const auto saved = retrylab::saveRuns(runs, path);
-        complain(saved ? CommandLineText::tr("The runs are kept. To see them: retrylab %1").arg(shellWord(typedPath))
+        complain(saved ? CommandLineText::tr("Runs saved. To view them: retrylab %1").arg(shellWord(typedPath))
                        : saved.error().text());
         return bool(saved);
     }
     const auto page = webPage(runs);
     const auto saved = page ? writeWhole(path, *page) : page.error();
-    complain(saved ? CommandLineText::tr("The web page is written. To see it, open it in a browser: %1").arg(typedPath)
-                   : saved.error().text());
+    complain(saved ? CommandLineText::tr("Web page saved. Open it in a browser: %1").arg(typedPath) : saved.error().text());
     return bool(saved);
 }
 

@@ -73,27 +73,30 @@ int runSchedules(const Experiment &race, ScheduleOptions search, const Options &
     Sheet sheet = schedulesSheet(report, race);
     sheet.facts[QStringLiteral("kills")] = search.kills;
     const QLocale locale;
-    sheet.notes << (report.complete ? CommandLineText::tr("%1 schedules of %2 workers, from %3 runs of real processes on real files; journal %4, SQLite %5.")
-                                    : CommandLineText::tr("Not complete: %1 schedules of %2 workers so far, from %3 runs; journal %4, SQLite %5."))
+    sheet.notes << (report.complete ? CommandLineText::tr("Interleavings: %1, workers: %2, runs with real processes and files: "
+                                                          "%3; journal %4, SQLite %5.")
+                                    : CommandLineText::tr("Incomplete. Interleavings so far: %1, workers: %2, runs: %3; "
+                                                          "journal %4, SQLite %5."))
                        .arg(locale.toString(report.schedules, 'f', 0), QString::number(race.workers), locale.toString(report.runs),
                             journalWord(race.file.journal), sqliteVersion());
     if (report.outOfRuns)
         sheet.notes << report.advice();
     if (search.merge) {
-        sheet.notes << CommandLineText::tr("Schedules that come to the same state, of %1 in all, go on together, so that fewer runs tell the same; --all runs each by itself.")
+        sheet.notes << CommandLineText::tr("Interleavings that reach the same state are merged, which gives the same result in "
+                                           "fewer runs (distinct states: %1). Use --all to run each one separately.")
                            .arg(locale.toString(report.states));
     }
-    sheet.notes << CommandLineText::tr("In a schedule, %1").arg(scheduleSigns());
+    sheet.notes << CommandLineText::tr("Schedule notation: %1").arg(scheduleSigns());
     if (const ScheduleClass *worst = report.breaking()) {
         Experiment story = race;
         story.schedule = worst->shortest;
         const auto told = runOnce(story, (*folder)->path(), pool);
         if (!told)
             return couldNotRun(told.error());
-        sheet.notes << CommandLineText::tr("The shortest that breaks the design: %1").arg(scheduleText(worst->shortest)) + u'\n'
+        sheet.notes << CommandLineText::tr("Shortest failing schedule: %1").arg(scheduleText(worst->shortest)) + u'\n'
                            + storyOf(*told).join(u'\n') + u'\n' + endingOf(endOf(*told));
     } else if (report.complete) {
-        sheet.notes << CommandLineText::tr("None of them breaks the design.");
+        sheet.notes << CommandLineText::tr("No interleaving breaks the design.");
     }
     QTextStream out(stdout);
     printSearch(sheet, options.format, out);
@@ -120,7 +123,7 @@ int runRace(const Experiment &race, const Options &options)
     Sheet sheet;
     sheet.name = QStringLiteral("race ") + race.design.id;
     sheet.columns = {{QStringLiteral("client"), CommandLineText::tr("client"), For::All},
-                     {QStringLiteral("tries"), CommandLineText::tr("tries"), For::All},
+                     {QStringLiteral("tries"), CommandLineText::tr("attempts"), For::All},
                      {QStringLiteral("reply"), CommandLineText::tr("reply"), For::All},
                      {QStringLiteral("result"), CommandLineText::tr("result"), For::All}};
     for (qsizetype i = 0; i < end.clients().size(); ++i) {
@@ -149,7 +152,7 @@ int runRace(const Experiment &race, const Options &options)
     if (!saveRuns(options.saveRun, {*told}))
         return ExitCouldNotRun;
     if (options.expect && *options.expect != end.counts()) {
-        complain(CommandLineText::tr("expected %1, but it came out as %2").arg(countsText(options.expect), countsText(end.counts())));
+        complain(CommandLineText::tr("expected %1, got %2").arg(countsText(options.expect), countsText(end.counts())));
         return ExitUnexpected;
     }
     return ExitOk;
@@ -175,11 +178,12 @@ struct RaceArguments
 
     RaceArguments(const QString &calledAs, limits::Range workerRange, const QString &workersText)
         : verb(calledAs), help(parser.addHelpOption()),
-          kills(QStringLiteral("kills"), CommandLineText::tr("Also kill one worker, at every place of every schedule.")),
-          all(QStringLiteral("all"), CommandLineText::tr("Run each schedule by itself, also where it comes to a state that was seen before.")),
+          kills(QStringLiteral("kills"), CommandLineText::tr("Also kill one worker at every point of every interleaving.")),
+          all(QStringLiteral("all"), CommandLineText::tr("Run each interleaving separately, even if it reaches a state already seen.")),
           design(QStringLiteral("design"), designArgumentText(), QStringLiteral("DESIGN"), QStringLiteral("one-commit")),
           schedule(QStringLiteral("schedule"),
-                   CommandLineText::tr("Who goes when, as “1 2 2 1”; then the one that has waited longest. There, %1").arg(scheduleSigns()),
+                   CommandLineText::tr("Order in which workers run, such as “1 2 2 1”. After that, the one that has waited "
+                                       "longest runs next. Notation: %1").arg(scheduleSigns()),
                    QStringLiteral("SCHEDULE")),
           workers(workersUpTo(workerRange))
     {
@@ -223,11 +227,12 @@ struct RaceArguments
 
 int schedulesVerb(const QStringList &arguments)
 {
-    RaceArguments asked(QStringLiteral("schedules"), limits::searchedWorkers, CommandLineText::tr("How many clients send the same request at the same time, each to a worker of its own: 2 or 3."));
-    asked.parser.setApplicationDescription(CommandLineText::tr("Tries every order in which workers with the same request can take their steps."));
+    RaceArguments asked(QStringLiteral("schedules"), limits::searchedWorkers, CommandLineText::tr("Number of clients that send the same request concurrently, "
+                                                                                                  "each to its own worker: 2 or 3."));
+    asked.parser.setApplicationDescription(CommandLineText::tr("Tries every interleaving of workers that handle the same request."));
     asked.parser.addPositionalArgument(QStringLiteral("design"), designArgumentText(), QStringLiteral("DESIGN"));
     ScheduleOptions search;
-    const QCommandLineOption maxRuns(QStringLiteral("max-runs"), CommandLineText::tr("Stop after this many runs, and show what has been found so far."),
+    const QCommandLineOption maxRuns(QStringLiteral("max-runs"), CommandLineText::tr("Stop after this many runs and show the results so far."),
                                      QStringLiteral("N"), QString::number(search.maxRuns));
     asked.parser.addOptions({asked.kills, asked.all, maxRuns});
     if (const auto code = asked.read(arguments))
@@ -236,19 +241,19 @@ int schedulesVerb(const QStringList &arguments)
     if (names.size() != 1)
         return wrong(CommandLineText::tr("schedules takes one design: %1").arg(designIds()));
     if (asked.options.expect)
-        return wrong(CommandLineText::tr("schedules has many ways to end: --expect is for run and check"));
+        return wrong(CommandLineText::tr("schedules has multiple outcomes; use --expect with run or check"));
     if (const auto code = asked.take(names.constFirst()))
         return *code;
     const QString runs = asked.parser.value(maxRuns);
     bool isNumber = false;
     search.maxRuns = runs.toInt(&isNumber);
     if (!isNumber || search.maxRuns < 1)
-        return wrong(CommandLineText::tr("--max-runs: “%1” is no whole number from 1").arg(runs));
+        return wrong(CommandLineText::tr("--max-runs: expected a positive integer, got “%1”").arg(runs));
     search.kills = asked.parser.isSet(asked.kills);
     search.merge = !asked.parser.isSet(asked.all);
     if (asked.parser.isSet(asked.messages)) {
         if (asked.parser.isSet(QString::fromUtf16(asked.workers.name)))
-            return wrong(CommandLineText::tr("--messages is about one client: it does not go with --workers"));
+            return wrong(CommandLineText::tr("--messages tests a single client and cannot be used with --workers"));
         asked.race = lossyOf(asked.race);
     }
     return runSchedules(asked.race, search, asked.options);
@@ -256,22 +261,22 @@ int schedulesVerb(const QStringList &arguments)
 
 int raceVerb(const QStringList &arguments)
 {
-    RaceArguments asked(QStringLiteral("run race"), limits::workers, CommandLineText::tr("How many requests are handled at a time."));
-    const QCommandLineOption ownScopes(QStringLiteral("own-scopes"), CommandLineText::tr("Each client asks in a scope of its own, so that these are different requests."));
-    asked.parser.addOption({QString::fromUtf16(kClients.name), CommandLineText::tr("How many clients ask; as many as workers if not given."), QStringLiteral("N")});
-    declareNumber(asked.parser, kEach, CommandLineText::tr("How many requests each client sends, one after the other."), QStringLiteral("N"));
+    RaceArguments asked(QStringLiteral("run race"), limits::workers, CommandLineText::tr("Number of requests handled concurrently."));
+    const QCommandLineOption ownScopes(QStringLiteral("own-scopes"), CommandLineText::tr("Give each client its own scope, so that their requests are distinct."));
+    asked.parser.addOption({QString::fromUtf16(kClients.name), CommandLineText::tr("Number of clients (default: the number of workers)."), QStringLiteral("N")});
+    declareNumber(asked.parser, kEach, CommandLineText::tr("Number of requests that each client sends in sequence."), QStringLiteral("N"));
     asked.parser.addOption(ownScopes);
-    asked.parser.setApplicationDescription(CommandLineText::tr("Several clients send the same request at the same time."));
+    asked.parser.setApplicationDescription(CommandLineText::tr("Sends the same request from several clients concurrently."));
     asked.parser.addOptions({asked.design, asked.schedule});
     if (const auto code = asked.read(arguments))
         return *code;
     if (!asked.parser.positionalArguments().isEmpty())
-        return wrong(CommandLineText::tr("race takes no arguments but its options"));
+        return wrong(CommandLineText::tr("race takes only options"));
     if (const auto code = asked.take(asked.parser.value(asked.design)))
         return *code;
     const auto schedule = scheduleFromText(asked.parser.value(asked.schedule));
     if (!schedule)
-        return wrong(CommandLineText::tr("--schedule: “%1” is no schedule; one is 1 2 2 1").arg(asked.parser.value(asked.schedule)));
+        return wrong(CommandLineText::tr("--schedule: “%1” is not a valid schedule; example: 1 2 2 1").arg(asked.parser.value(asked.schedule)));
     asked.race.schedule = *schedule;
     for (const NumberOption &number : {kClients, kEach}) {
         if (const auto read = readNumber(asked.parser, number, asked.race); !read)

@@ -18,7 +18,7 @@ int runSubmit(const Options &options)
     Sheet sheet;
     sheet.name = QStringLiteral("submit");
     sheet.columns = {{QStringLiteral("ask"), {}, For::Machines},
-                     {QStringLiteral("what"), CommandLineText::tr("what"), For::People},
+                     {QStringLiteral("what"), CommandLineText::tr("event"), For::People},
                      {QStringLiteral("reply"), CommandLineText::tr("reply"), For::All},
                      {QStringLiteral("http"), CommandLineText::tr("HTTP"), For::People},
                      {QStringLiteral("result"), CommandLineText::tr("result"), For::All},
@@ -40,8 +40,8 @@ int runSubmit(const Options &options)
                            last.jobs, last.records});
         return !now.error();
     };
-    sheet.notes << CommandLineText::tr("HTTP: the status codes of the IETF draft “The Idempotency-Key HTTP Header Field”; a request without a number "
-                                       "gets 400.");
+    sheet.notes << CommandLineText::tr("HTTP status codes follow the IETF draft “The Idempotency-Key HTTP Header Field”. A "
+                                       "request without an idempotency key gets 400.");
     const Request request = options.base.request;
     Request other = request;
     other.payload += QStringLiteral(" (different)");
@@ -56,13 +56,13 @@ int runSubmit(const Options &options)
         (*scratch)->wait();
         ok = row(id, what, true);
     };
-    ask(request, QStringLiteral("again"), CommandLineText::tr("the same request again"));
-    ask(other, QStringLiteral("other-payload"), CommandLineText::tr("the same number, another payload"));
+    ask(request, QStringLiteral("again"), CommandLineText::tr("retry"));
+    ask(other, QStringLiteral("other-payload"), CommandLineText::tr("same ID, different payload"));
     if (ok) {
         run.deleteRecords();
-        ok = row(QStringLiteral("delete-records"), CommandLineText::tr("the records are deleted"), false);
+        ok = row(QStringLiteral("delete-records"), CommandLineText::tr("records deleted"), false);
     }
-    ask(request, QStringLiteral("after-delete"), CommandLineText::tr("the same request once more"));
+    ask(request, QStringLiteral("after-delete"), CommandLineText::tr("retry after deletion"));
     if (!ok) {
         complain(run.timeline().latest().error()->text());
         return ExitCouldNotRun;
@@ -71,7 +71,7 @@ int runSubmit(const Options &options)
     print(sheet, options.format, out);
     out.flush();
     if (options.expect && last != *options.expect) {
-        complain(CommandLineText::tr("%1: expected %2, but it ended with %3")
+        complain(CommandLineText::tr("%1: expected %2, got %3")
                      .arg(sheet.name, countsText(options.expect), countsText(last)));
         return ExitUnexpected;
     }

@@ -53,13 +53,12 @@ CodeTemplate::CodeTemplate(const Design &design, CodeLanguage language)
     set("now", this->needs("clock") ? QStringLiteral(", now") : QString());
     set("lease", QString::number(design.leaseSeconds));
     set("maxage", QString::number(std::max<qint64>(design.maxAgeSeconds, 1))); // A request that was just sent is never too old.
-    set("known", CodeText::tr("What to answer if the request was handled before."));
-    set("serve", CodeText::tr("Whatever went wrong: what was not committed is undone."));
+    set("known", CodeText::tr("Return the reply for a request already handled."));
+    set("serve", CodeText::tr("On any error, roll back uncommitted changes."));
     set("goeson", CodeText::tr("Sends the reply (for a queue, the ack). The server then runs its remaining steps."));
-    set("version",
-        CodeText::tr("Refuses to change a value that another request has changed since the one that this one follows."));
-    set("nothing", CodeText::tr("there was nothing to undo"));
-    set("reserve", CodeText::tr("Takes the key, also from somebody whose lease of %1 s has run out.").arg(design.leaseSeconds));
+    set("version", CodeText::tr("Refuse the update if the value has changed since the version that this request expects."));
+    set("nothing", CodeText::tr("nothing to roll back"));
+    set("reserve", CodeText::tr("Reserve the key, or take it over if its %1 s lease has expired.").arg(design.leaseSeconds));
 }
 
 QStringList CodeTemplate::filled(const char *text) const

@@ -58,7 +58,8 @@ Result<QString> savedProgram(const Experiment &experiment, CodeLanguage language
     }
     if (points.isEmpty())
         return Error{ErrorCode::BadArgument,
-                     CodeText::tr("No first try comes to that kill point: it finds the record that it has stored itself."),
+                     CodeText::tr("The first attempt never reaches that kill point, because it finds the record that it has "
+                                  "just stored."),
                      {}};
 
     const bool isPython = language == CodeLanguage::Python;
@@ -70,19 +71,20 @@ Result<QString> savedProgram(const Experiment &experiment, CodeLanguage language
     };
     CodeTemplate code(design, language);
     const bool hasAge = code.needs("age");
-    const QString heading = CodeText::tr("Killed where, the last reply, and (jobs, records) after the kill and after the retry:");
+    const QString heading = CodeText::tr("Kill point, last reply, and (jobs, records) after the kill and after the retry:");
     if (isPython && std::any_of(heading.begin(), heading.end(), [](QChar c) { return c.unicode() > 127; }))
         code.need("letters"); // Not every terminal has them.
     const QString
-        needs = isPython ? CodeText::tr("Needs Python 3.8 or later, and nothing else.")
-                         : CodeText::tr(
-                               "Needs Node 22.13 or later, which has SQLite. For an older one, once: npm install better-sqlite3");
+        needs = isPython
+                    ? CodeText::tr("Requires only Python 3.8 or later.")
+                    : CodeText::tr(
+                          "Requires Node 22.13 or later, which includes SQLite. On older versions: npm install better-sqlite3");
     code.set("needs", needs);
     code.set("needed", codeLiteral(needs, language));
     code.set("design", CodeText::tr("Design: %1").arg(inOneLine(design.title())));
     code.set("about",
              CodeText::tr(
-                 "A worker process handles a request and is killed with SIGKILL between two steps. Then the client asks again."));
+                 "A worker process handles a request and is killed with SIGKILL between two steps. The client then retries."));
     code.set("points", literals(points).join(QStringLiteral(",\n") + QString(isPython ? 15 : 21, u' ')));
     code.set("request",
              literals({experiment.request.scope, experiment.request.rid, experiment.request.payload}).join(QStringLiteral(", ")) +
@@ -90,11 +92,11 @@ Result<QString> savedProgram(const Experiment &experiment, CodeLanguage language
     code.set("start", code.needs("clock") ? QStringLiteral(", 0") : QString());
     code.set("requests", requestsTable(code));
     code.set("experiment", CodeText::tr("The experiment"));
-    code.set("outside", CodeText::tr("The services outside: no ROLLBACK of the server takes back what they have done."));
-    code.set("gap", CodeText::tr("Between two steps: the worker that is to die here says so, and waits for it."));
-    code.set("memory", CodeText::tr("What the server that was killed had in memory is gone."));
-    code.set("answered", CodeText::tr("The client has its answer, and only the relay dies."));
-    code.set("clock", CodeText::tr("Nobody waits: the clock is put forward."));
+    code.set("outside", CodeText::tr("External services: a ROLLBACK on the server cannot undo their effects."));
+    code.set("gap", CodeText::tr("Kill point: if selected, the worker reports it and waits to be killed."));
+    code.set("memory", CodeText::tr("The killed server's in-memory state is lost."));
+    code.set("answered", CodeText::tr("The client gets its reply; only the relay is killed."));
+    code.set("clock", CodeText::tr("Advance the clock instead of waiting."));
     code.set("modules", CodeText::tr("Loading modules this way works both in CommonJS and in an ES module."));
     code.set("heading", heading);
     code.set("last", killPointId(design, int(design.steps.size())));

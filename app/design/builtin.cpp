@@ -16,7 +16,7 @@ QString Design::title() const
     if (id == u"claim-first")
         return DesignText::tr("claim the key first, one COMMIT");
     if (id == u"job-with-key")
-        return DesignText::tr("the job itself carries the key");
+        return DesignText::tr("key stored on the job");
     if (id == u"effect-only")
         return DesignText::tr("effect only, no record");
     if (id == u"effect-first")
@@ -24,9 +24,9 @@ QString Design::title() const
     if (id == u"record-first")
         return DesignText::tr("record first, effect later");
     if (id == u"lookup-outside")
-        return DesignText::tr("look-up outside the transaction");
+        return DesignText::tr("lookup outside the transaction");
     if (id == u"lookup-outside-no-key")
-        return DesignText::tr("look-up outside, no primary key");
+        return DesignText::tr("lookup outside, no primary key");
     if (id == u"memory-only")
         return DesignText::tr("record in memory only");
     if (id == u"in-progress-key")
@@ -36,19 +36,19 @@ QString Design::title() const
     if (id == u"refuse-old")
         return DesignText::tr("one COMMIT, old requests refused");
     if (id == u"queue-done-first")
-        return DesignText::tr("queue: “done” before COMMIT");
+        return DesignText::tr("queue: ack before COMMIT");
     if (id == u"queue-done-last")
-        return DesignText::tr("queue: “done” after COMMIT");
+        return DesignText::tr("queue: ack after COMMIT");
     if (id == u"queue-inbox")
         return DesignText::tr("queue with an inbox");
     if (id == u"cache-before-commit")
-        return DesignText::tr("number in a cache, before COMMIT");
+        return DesignText::tr("key in a cache, before COMMIT");
     if (id == u"cache-after-commit")
-        return DesignText::tr("number in a cache, after COMMIT");
+        return DesignText::tr("key in a cache, after COMMIT");
     if (id == u"mail-before-commit")
-        return DesignText::tr("mail before COMMIT");
+        return DesignText::tr("email before COMMIT");
     if (id == u"mail-after-commit")
-        return DesignText::tr("mail after COMMIT");
+        return DesignText::tr("email after COMMIT");
     if (id == u"outbox")
         return DesignText::tr("outbox and relay");
     if (id == u"outbox-mark-first")
@@ -56,7 +56,7 @@ QString Design::title() const
     if (id == u"payment-no-key")
         return DesignText::tr("payment without a key");
     if (id == u"payment-with-key")
-        return DesignText::tr("payment with the request's key");
+        return DesignText::tr("payment with an idempotency key");
     if (id == u"payment-after-commit")
         return DesignText::tr("payment after COMMIT");
     if (id == u"payment-phases")
@@ -64,7 +64,7 @@ QString Design::title() const
     if (id == u"set-value")
         return DesignText::tr("set a value");
     if (id == u"set-value-version")
-        return DesignText::tr("set a value, versions compared");
+        return DesignText::tr("set a value with a version check");
     return id;
 }
 
@@ -77,91 +77,92 @@ QString Design::summary() const
         return names.join(QStringLiteral(" → "));
     }
     if (id == u"one-commit")
-        return DesignText::tr("Takes the write lock, looks the record up, and stores job and record with one COMMIT.");
+        return DesignText::tr(
+            "Takes the write lock, looks up the record, and stores the job and the record atomically in one COMMIT.");
     if (id == u"deferred-begin")
-        return DesignText::tr("Takes no lock before it must. A reader that must become a writer after another has begun to "
-                              "write is told BUSY at once, whatever the lock wait; it is rolled back, and the retry "
-                              "begins anew.");
+        return DesignText::tr("Takes locks only when needed. If a reader tries to write after another worker has started "
+                              "writing, it gets BUSY at once, regardless of the lock wait. It rolls back, and the retry starts "
+                              "over.");
     if (id == u"claim-first")
-        return DesignText::tr("INSERT … ON CONFLICT DO NOTHING claims the key, without a look before. Who finds it claimed "
-                              "answers from the record. Claim, job and result are valid with one COMMIT; a claim that is "
-                              "committed alone is an in-progress key.");
+        return DesignText::tr("Claims the key with INSERT … ON CONFLICT DO NOTHING, without a lookup first. If the key exists, "
+                              "replies from the record. Key, job and result commit atomically; a key committed separately "
+                              "would be an in-progress key.");
     if (id == u"job-with-key")
-        return DesignText::tr("Keeps no record: scope and request number stand in the job's own row, and are unique there. One "
-                              "INSERT does the job and remembers it.");
+        return DesignText::tr("Stores the scope and request ID in the job row under a unique constraint, with no separate "
+                              "record. One INSERT stores both job and key.");
     if (id == u"effect-only")
-        return DesignText::tr("Stores the job at once and never writes down that the request was handled. So each retry does it "
-                              "again, as with “add 10 to the balance”.");
+        return DesignText::tr("Inserts the job but never records the request. Like “add 10 to the balance”, this is not "
+                              "idempotent: every retry repeats the effect.");
     if (id == u"effect-first")
-        return DesignText::tr("Commits the job, then the record: between the two, the job stands alone.");
+        return DesignText::tr("Commits the job, then the record. In between, the job has no record.");
     if (id == u"record-first")
-        return DesignText::tr("Commits the record, then the job: between the two, the record promises a job that is not there.");
+        return DesignText::tr("Commits the record, then the job. In between, the record refers to a job that does not exist.");
     if (id == u"lookup-outside")
-        return DesignText::tr("Looks the record up before the transaction begins; the primary key is the last line of defence.");
+        return DesignText::tr("Looks up the record before the transaction begins. The primary key is the last line of defence.");
     if (id == u"lookup-outside-no-key")
-        return DesignText::tr("Looks the record up before the transaction begins, and no primary key stops a second record.");
+        return DesignText::tr(
+            "Looks up the record before the transaction begins, with no primary key to reject a duplicate record.");
     if (id == u"memory-only")
-        return DesignText::tr("Keeps the finished requests in a dictionary of the worker, which is gone when the worker dies.");
+        return DesignText::tr("Stores completed requests in an in-memory dictionary, which is lost when the worker crashes.");
     if (id == u"in-progress-key") {
-        return DesignText::tr("Commits the key as in progress first, then the job with the finished record. Whoever meets a "
-                              "key in progress is told to come back later, for as long as it stands.");
+        return DesignText::tr("Commits the key as in progress, then commits the job with the completed record. While the key "
+                              "is in progress, other attempts are told to retry later.");
     }
     if (id == u"in-progress-lease") {
-        return DesignText::tr("The same with a lease of %1 s: a key that is still in progress after that is taken over, and "
-                              "whoever lost it can no longer finish it.")
+        return DesignText::tr("Adds a %1 s lease to the in-progress key. Once it expires, another attempt can take over, and "
+                              "the old holder cannot complete the record (fencing).")
             .arg(leaseSeconds);
     }
     if (id == u"refuse-old") {
-        return DesignText::tr("Without a record it also looks at when the request was first sent: if that is so long ago that "
-                              "the record may have been deleted, the request is refused instead of being done again.");
+        return DesignText::tr("If there is no record, checks when the request was first sent. A request so old that its record "
+                              "may have expired is refused rather than processed again.");
     }
     if (id == u"queue-done-first")
-        return DesignText::tr("The client is a queue, and the reply tells it “done”. Told before COMMIT, it never delivers again "
-                              "what a death then undoes.");
+        return DesignText::tr("The client is a queue and the reply is the ack. A crash between the ack and COMMIT loses the "
+                              "job, because the queue does not redeliver.");
     if (id == u"queue-done-last")
-        return DesignText::tr("The client is a queue, and the reply tells it “done”. After a death between COMMIT and the reply, "
-                              "it delivers the message again, and nothing here knows it.");
+        return DesignText::tr("The client is a queue and the reply is the ack. After a crash between COMMIT and the ack, the "
+                              "queue redelivers the message and the duplicate goes undetected.");
     if (id == u"queue-inbox")
-        return DesignText::tr("The same with an inbox: the number of each message is committed with its job. What comes again "
-                              "is answered “done”, and not done again.");
+        return DesignText::tr("Commits each message ID to an inbox together with its job. A redelivered message is "
+                              "acknowledged without being processed again.");
     if (id == u"cache-before-commit")
-        return DesignText::tr("Asks a cache for the number, and has it keep the number before COMMIT: after a death in between, "
-                              "the cache knows of a job that is not there.");
+        return DesignText::tr("Looks up the key in a cache and stores it there before COMMIT. After a crash in between, the "
+                              "cache refers to a job that does not exist.");
     if (id == u"cache-after-commit")
-        return DesignText::tr("Asks a cache for the number, and has it keep the number after COMMIT: after a death in between, "
-                              "the cache does not know of the job. Nor does it when it was restarted itself.");
+        return DesignText::tr("Looks up the key in a cache and stores it there after COMMIT. After a crash in between, or a "
+                              "cache restart, the job exists but its key is missing.");
     if (id == u"mail-before-commit")
-        return DesignText::tr("Sends the mail inside the transaction, before COMMIT: no ROLLBACK takes a mail back.");
+        return DesignText::tr("Sends the email inside the transaction, before COMMIT. ROLLBACK cannot undo an email.");
     if (id == u"mail-after-commit")
-        return DesignText::tr("Commits job and record, then sends the mail: after a death in between, the retry finds the record "
-                              "and sends none.");
+        return DesignText::tr("Commits the job and record, then sends the email. After a crash in between, the retry finds the "
+                              "record and sends nothing.");
     if (id == u"outbox") {
         return DesignText::tr(
-            "Stores the message with job and record in one COMMIT. A relay, a process of its own, sends what is "
-            "in the outbox and then marks it as sent.");
+            "Transactional outbox: commits the message, job and record atomically. A separate relay process sends each "
+            "message, then marks it as sent.");
     }
     if (id == u"outbox-mark-first")
-        return DesignText::tr("The same, but the relay marks the message as sent before it sends it: after a death in between, "
-                              "nobody sends it any more.");
+        return DesignText::tr("Uses an outbox, but the relay marks each message as sent before sending it. After a crash in "
+                              "between, it is never sent.");
     if (id == u"payment-no-key")
-        return DesignText::tr("Has the payment service charge before COMMIT, and gives it nothing to know a second try by.");
+        return DesignText::tr("Calls the payment service before COMMIT, with no idempotency key to identify a retry.");
     if (id == u"payment-with-key")
         return DesignText::tr(
-            "Passes the request's own number on to the payment service, which does nothing for a number that it "
-            "knows.");
+            "Passes the request ID to the payment service as an idempotency key, so the service deduplicates retries.");
     if (id == u"payment-after-commit")
         return DesignText::tr(
-            "Commits job and record, then has the payment service charge: after a death in between, nobody ever does.");
+            "Commits the job and record, then calls the payment service. After a crash in between, no charge is ever made.");
     if (id == u"payment-phases")
         return DesignText::tr(
-            "Commits the job with a record in progress; then charges, with the request's number; then gives the "
-            "record its result. A retry goes on where the last try stopped.");
+            "Commits the job with an in-progress record, charges with the request ID as the key, then stores the result. A "
+            "retry resumes where the last attempt stopped.");
     if (id == u"set-value")
-        return DesignText::tr("Sets the one value that its client has, as an address. Done twice, it is the same, without any "
-                              "record; but an old request that comes late undoes a newer one.");
+        return DesignText::tr("Sets one value per client, such as an address. This is idempotent even without a record, but a "
+                              "delayed old request can overwrite a newer value.");
     if (id == u"set-value-version")
         return DesignText::tr(
-            "Each request names the one that it follows. If another has changed the value since, it is refused.");
+            "Each request names its predecessor, and is refused if another request has changed the value since.");
     return {};
 }
 
@@ -225,22 +226,22 @@ QList<DesignGroup> designGroups()
         return DesignGroup{title, use, QString::fromLatin1(ids).split(u' ')};
     };
     return {
-        group(DesignText::tr("All in one database"), DesignText::tr("The effect is a row beside the record."),
+        group(DesignText::tr("All in one database"), DesignText::tr("The effect is a row in the same database."),
               "one-commit deferred-begin claim-first job-with-key"),
-        group(DesignText::tr("Tempting"), DesignText::tr("Each leaves something out. Does it matter?"),
+        group(DesignText::tr("Cutting corners"), DesignText::tr("Each leaves something out. Does it matter?"),
               "effect-only effect-first record-first lookup-outside lookup-outside-no-key memory-only"),
-        group(DesignText::tr("Long work"), DesignText::tr("Others hear that the first is still at it."),
+        group(DesignText::tr("Long jobs"), DesignText::tr("Retries see that the job is in progress."),
               "in-progress-key in-progress-lease"),
-        group(DesignText::tr("Late retries"), DesignText::tr("They may come after the record was deleted."), "refuse-old"),
-        group(DesignText::tr("A queue"), DesignText::tr("It delivers a message until it is told “done”."),
+        group(DesignText::tr("Late retries"), DesignText::tr("A retry may arrive after the record expires."), "refuse-old"),
+        group(DesignText::tr("Queues"), DesignText::tr("A message is redelivered until acknowledged."),
               "queue-done-first queue-done-last queue-inbox"),
-        group(DesignText::tr("A cache"), DesignText::tr("The number is kept in another store."),
+        group(DesignText::tr("Caches"), DesignText::tr("The key is kept in a separate store."),
               "cache-before-commit cache-after-commit"),
-        group(DesignText::tr("Mail"), DesignText::tr("No ROLLBACK takes one back."),
+        group(DesignText::tr("Email"), DesignText::tr("ROLLBACK cannot undo an email."),
               "mail-before-commit mail-after-commit outbox outbox-mark-first"),
-        group(DesignText::tr("Payment"), DesignText::tr("Another service charges, and may know a number again."),
+        group(DesignText::tr("Payment"), DesignText::tr("An external service charges, and may deduplicate."),
               "payment-no-key payment-with-key payment-after-commit payment-phases"),
-        group(DesignText::tr("A value to set"), DesignText::tr("Twice is the same as once."), "set-value set-value-version"),
+        group(DesignText::tr("Setting a value"), DesignText::tr("Naturally idempotent."), "set-value set-value-version"),
     };
 }
 

@@ -103,12 +103,12 @@ QString stepLabel(Step step)
     case Step::FinishRecord: return QStringLiteral("UPDATE\nrequests");
     case Step::Commit: return QStringLiteral("COMMIT");
     case Step::LookUpMemory: return DesignText::tr("look up\nin memory");
-    case Step::Remember: return DesignText::tr("keep\nin memory");
+    case Step::Remember: return DesignText::tr("store\nin memory");
     case Step::LookUpCache: return DesignText::tr("look up\nin cache");
-    case Step::KeepInCache: return DesignText::tr("keep\nin cache");
+    case Step::KeepInCache: return DesignText::tr("store\nin cache");
     case Step::CheckAge: return DesignText::tr("check\nage");
     case Step::InsertOutbox: return QStringLiteral("INSERT\noutbox");
-    case Step::SendMail: return DesignText::tr("send\nmail");
+    case Step::SendMail: return DesignText::tr("send\nemail");
     case Step::Charge: return DesignText::tr("charge\nno key");
     case Step::ChargeWithKey: return DesignText::tr("charge\nwith key");
     case Step::Reply: return DesignText::tr("reply");

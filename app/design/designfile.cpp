@@ -46,8 +46,8 @@ Error refusal(const QString &why)
 QString typeWord(QJsonValue::Type type)
 {
     switch (type) {
-    case QJsonValue::String: return DesignFileText::tr("a text");
-    case QJsonValue::Double: return DesignFileText::tr("a whole number");
+    case QJsonValue::String: return DesignFileText::tr("a string");
+    case QJsonValue::Double: return DesignFileText::tr("an integer");
     case QJsonValue::Bool: return DesignFileText::tr("true or false");
     default: return DesignFileText::tr("a list");
     }
@@ -65,7 +65,7 @@ std::optional<Error> problemOfFields(const QJsonObject &json)
     }
     for (const QString &name : json.keys()) {
         if (std::none_of(kFields.begin(), kFields.end(), [&](const Field &field) { return name == QStringView(field.name); }))
-            return refusal(DesignFileText::tr("A design has no field “%1”.").arg(quotable(name)));
+            return refusal(DesignFileText::tr("Unknown field “%1”.").arg(quotable(name)));
     }
     return std::nullopt;
 }
@@ -81,16 +81,16 @@ Error inFile(const QString &path, const Error &error)
 Result<Design> readDesign(const QByteArray &bytes)
 {
     if (bytes.size() > maxDesignFileBytes)
-        return refusal(DesignFileText::tr("It is too large for a design: more than %1 KiB.").arg(maxDesignFileBytes / 1024));
+        return refusal(DesignFileText::tr("The file is too large for a design (limit: %1 KiB).").arg(maxDesignFileBytes / 1024));
     const JsonText text(bytes);
     if (const auto &trouble = text.trouble)
-        return refusal(trouble->line == 0 ? trouble->why : DesignFileText::tr("Line %1 is no JSON: %2.").arg(trouble->line).arg(trouble->why));
+        return refusal(trouble->line == 0 ? trouble->why : DesignFileText::tr("Invalid JSON on line %1: %2.").arg(trouble->line).arg(trouble->why));
     QJsonObject json = text.document.object();
     if (json[u"format"].toString() != designFormatName)
-        return refusal(DesignFileText::tr("It is no design of Retry Lab: the field “format” does not say “%1”.").arg(designFormatName));
+        return refusal(DesignFileText::tr("Not a Retry Lab design: the field “format” must be “%1”.").arg(designFormatName));
     const int version = json[u"version"].toInt(-1);
     if (version > designFileVersion)
-        return refusal(DesignFileText::tr("It was made by a newer Retry Lab (version %1 of such files; this one reads %2).").arg(version).arg(designFileVersion));
+        return refusal(DesignFileText::tr("The file was created by a newer Retry Lab (file version %1; supported version: %2).").arg(version).arg(designFileVersion));
     if (version < 1)
         return refusal(DesignFileText::tr("The field “%1” must be %2.").arg(QStringLiteral("version"), typeWord(QJsonValue::Double)));
     if (const auto problem = problemOfFields(json))
@@ -113,7 +113,7 @@ Result<Design> loadDesign(const QString &path)
 {
     QFile file(path);
     if (const QFileInfo info(path); info.exists() && !info.isFile()) // A pipe might never end, or never begin.
-        return inFile(path, refusal(info.isDir() ? DesignFileText::tr("It is a folder.") : DesignFileText::tr("It is no ordinary file.")));
+        return inFile(path, refusal(info.isDir() ? DesignFileText::tr("This is a folder, not a file.") : DesignFileText::tr("This is not a regular file.")));
     if (!file.open(QIODevice::ReadOnly))
         return inFile(path, refusal(file.errorString()));
     auto design = readDesign(file.read(maxDesignFileBytes + 1));
@@ -137,7 +137,7 @@ Result<Design> designOfArgument(const QString &argument)
         return *builtIn;
     const QString path = argument.startsWith(u"~/") ? pathFromText(argument) : argument;
     if (!path.endsWith(u".json") && !QFileInfo::exists(path))
-        return wrong(DesignFileText::tr("“%1” is not a design; there are %2").arg(argument, designIds()));
+        return wrong(DesignFileText::tr("unknown design “%1”; expected one of: %2").arg(argument, designIds()));
     const auto design = loadDesign(path);
     if (!design)
         return design;
@@ -158,7 +158,7 @@ namespace {
 
 QString withChoices(const QString &refusal, const QStringList &choices)
 {
-    return CommandLineText::tr("%1; there are %2").arg(refusal, choices.join(QStringLiteral(", ")));
+    return CommandLineText::tr("%1; expected one of: %2").arg(refusal, choices.join(QStringLiteral(", ")));
 }
 
 } // namespace
@@ -170,7 +170,7 @@ QString noKillPointText(const QString &given, const QString &name, const Design 
         points << killPointId(design, gap);
     for (int gap = 0; alsoOfRelay && !design.relay.isEmpty() && gap <= design.relay.size(); ++gap)
         points << relayKillPointId(design, gap);
-    return withChoices(CommandLineText::tr("--kill: “%1” is no kill point of %2").arg(given, name), points);
+    return withChoices(CommandLineText::tr("--kill: “%1” is not a kill point of %2").arg(given, name), points);
 }
 
 QString noStepText(const QString &given, const QString &name, const Design &design)
@@ -179,7 +179,7 @@ QString noStepText(const QString &given, const QString &name, const Design &desi
     for (const Step step : design.steps)
         steps << stepId(step);
     steps.removeDuplicates();
-    return withChoices(CommandLineText::tr("--inside: “%1” is no step of %2").arg(given, name), steps);
+    return withChoices(CommandLineText::tr("--inside: “%1” is not a step of %2").arg(given, name), steps);
 }
 
 } // namespace retrylab

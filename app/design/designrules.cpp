@@ -30,12 +30,12 @@ QJsonArray idsOf(const QList<Step> &steps)
 std::optional<DesignProblem> problemOfRelay(const Design &design)
 {
     if (design.relay.isEmpty() != !design.hasOutbox())
-        return problem(DesignText::tr("An outbox needs a relay, and a relay an outbox."));
+        return problem(DesignText::tr("An outbox and a relay must be used together."));
     if (design.relay.isEmpty())
         return std::nullopt;
     const auto once = [&design](Step step) { return design.relay.count(step) == 1; };
     if (design.relay.size() != 3 || design.relay.constFirst() != Step::PickMessage || !once(Step::SendMessage) || !once(Step::MarkSent))
-        return problem(DesignText::tr("A relay picks a message, and then sends it and marks it, in either order."));
+        return problem(DesignText::tr("A relay must select a message first, then send it and mark it, in either order."));
     return std::nullopt;
 }
 
@@ -55,25 +55,25 @@ QString quotable(QString text)
 std::optional<DesignProblem> problemOf(const Design &design)
 {
     if (design.steps.size() > kMaxSteps)
-        return problem(DesignText::tr("A design has at most %n steps.", nullptr, int(kMaxSteps)), kMaxSteps);
+        return problem(DesignText::tr("A design can have at most %n steps.", nullptr, int(kMaxSteps)), kMaxSteps);
     const auto at = [&design](Step step) { return design.steps.indexOf(step); };
     const auto last = [&design](Step step) { return design.steps.lastIndexOf(step); };
     const auto count = [&design](Step step) { return design.steps.count(step); };
     for (Step ofRelay : {Step::PickMessage, Step::SendMessage, Step::MarkSent}) {
         if (design.steps.contains(ofRelay))
-            return problem(DesignText::tr("“%1” is a step of the relay.").arg(stepId(ofRelay)), at(ofRelay));
+            return problem(DesignText::tr("Only the relay can use the step “%1”.").arg(stepId(ofRelay)), at(ofRelay));
     }
     if (count(Step::Reply) != 1)
-        return problem(DesignText::tr("A design has one reply."), last(Step::Reply));
+        return problem(DesignText::tr("A design must have exactly one reply."), last(Step::Reply));
     if (count(Step::InsertRecord) + count(Step::ReserveRecord) > 1)
-        return problem(DesignText::tr("A design stores its record once."), std::max(last(Step::InsertRecord), last(Step::ReserveRecord)));
+        return problem(DesignText::tr("A design can store its record only once."), std::max(last(Step::InsertRecord), last(Step::ReserveRecord)));
     if (count(Step::FinishRecord) > 1)
-        return problem(DesignText::tr("A design stores its record once."), last(Step::FinishRecord));
+        return problem(DesignText::tr("A design can store its record only once."), last(Step::FinishRecord));
     qsizetype begin = -1;
     for (qsizetype i = 0; i < design.steps.size(); ++i) {
         if (beginsTransaction(design.steps[i])) {
             if (begin >= 0)
-                return problem(DesignText::tr("A transaction cannot begin inside another one."), i);
+                return problem(DesignText::tr("Transactions cannot be nested."), i);
             begin = i;
         } else if (design.steps[i] == Step::Commit) {
             if (begin < 0)
@@ -82,35 +82,35 @@ std::optional<DesignProblem> problemOf(const Design &design)
         }
     }
     if (begin >= 0)
-        return problem(DesignText::tr("A transaction that begins must be committed."), begin);
+        return problem(DesignText::tr("BEGIN needs a COMMIT after it."), begin);
     if (count(Step::ReserveRecord) > 0 && !design.recordKey)
-        return problem(DesignText::tr("Without a primary key nothing can be reserved."), at(Step::ReserveRecord));
+        return problem(DesignText::tr("Reserving a key requires a primary key."), at(Step::ReserveRecord));
     const int job = design.firstJob();
     if (count(Step::FinishRecord) > 0
         && (at(Step::ReserveRecord) < 0 || at(Step::ReserveRecord) > at(Step::FinishRecord) || job < 0 || job > at(Step::FinishRecord)))
-        return problem(DesignText::tr("A record can be finished only after it was reserved and the job was stored."), at(Step::FinishRecord));
+        return problem(DesignText::tr("Reserve the key and insert the job before completing the record."), at(Step::FinishRecord));
     if (design.leaseSeconds < 0 || design.leaseSeconds > Design::maxLeaseSeconds)
-        return problem(DesignText::tr("A lease is a whole number of seconds from 0 to %1.").arg(Design::maxLeaseSeconds));
+        return problem(DesignText::tr("The lease must be a whole number of seconds from 0 to %1.").arg(Design::maxLeaseSeconds));
     if (design.leaseSeconds > 0 && count(Step::ReserveRecord) == 0)
         return problem(DesignText::tr("A lease needs a step that reserves the key."));
     // It is the look-up that sees whether another's lease has run out.
     if (design.leaseSeconds > 0 && (at(Step::LookUp) < 0 || at(Step::LookUp) > at(Step::ReserveRecord)))
-        return problem(DesignText::tr("With a lease, a key can be reserved only after the look-up."), at(Step::ReserveRecord));
+        return problem(DesignText::tr("With a lease, the lookup must come before reserving the key."), at(Step::ReserveRecord));
     if (count(Step::InsertKeyedJob) + count(Step::SetValue) > 0 && design.itemCount() > 1)
-        return problem(DesignText::tr("Where jobs carry the key, a request has one."), std::max(last(Step::InsertKeyedJob), last(Step::SetValue)));
+        return problem(DesignText::tr("If the key is stored on the job, a request can have only one job."), std::max(last(Step::InsertKeyedJob), last(Step::SetValue)));
     if (count(Step::CheckAge) > 0 && (design.maxAgeSeconds < 0 || design.maxAgeSeconds > Design::longestAgeSeconds))
-        return problem(DesignText::tr("The age is a whole number of seconds from 0 to %1.").arg(Design::longestAgeSeconds), at(Step::CheckAge));
+        return problem(DesignText::tr("The maximum age must be a whole number of seconds from 0 to %1.").arg(Design::longestAgeSeconds), at(Step::CheckAge));
     if (count(Step::SendMail) + count(Step::InsertOutbox) > 1)
-        return problem(DesignText::tr("A design sends one mail and charges once."), std::max(last(Step::SendMail), last(Step::InsertOutbox)));
+        return problem(DesignText::tr("A design can have at most one email and one charge."), std::max(last(Step::SendMail), last(Step::InsertOutbox)));
     if (count(Step::Charge) + count(Step::ChargeWithKey) > 1)
-        return problem(DesignText::tr("A design sends one mail and charges once."), std::max(last(Step::Charge), last(Step::ChargeWithKey)));
+        return problem(DesignText::tr("A design can have at most one email and one charge."), std::max(last(Step::Charge), last(Step::ChargeWithKey)));
     if (count(Step::InsertOutbox) > 0 && (job < 0 || job > at(Step::InsertOutbox)))
-        return problem(DesignText::tr("A message can be stored only after its job."), at(Step::InsertOutbox));
+        return problem(DesignText::tr("Insert the job before its outbox message."), at(Step::InsertOutbox));
     if (auto problem = problemOfRelay(design))
         return problem;
     for (Step keeps : {Step::Remember, Step::KeepInCache}) {
         if (count(keeps) > 0 && (job < 0 || at(keeps) < job))
-            return problem(DesignText::tr("The result can be kept only after the job."), at(keeps));
+            return problem(DesignText::tr("Insert the job before storing its result."), at(keeps));
     }
     return std::nullopt;
 }
@@ -147,14 +147,14 @@ Result<Design> Design::draftFromJson(const QJsonObject &json)
     }
     for (const auto &[name, into] : {std::pair(QStringLiteral("steps"), &design.steps), std::pair(QStringLiteral("relay"), &design.relay)}) {
         if (!json[name].isArray() && !json[name].isUndefined())
-            return problem(DesignText::tr("“%1” is no list of steps.").arg(name));
+            return problem(DesignText::tr("“%1” must be a list of steps.").arg(name));
         const QJsonArray list = json[name].toArray();
         if (list.size() > kMaxSteps)
-            return problem(DesignText::tr("A design has at most %n steps.", nullptr, int(kMaxSteps)));
+            return problem(DesignText::tr("A design can have at most %n steps.", nullptr, int(kMaxSteps)));
         for (const QJsonValue &value : list) {
             const auto step = stepFromId(value.toString());
             if (!step) {
-                return problem(DesignText::tr("%1, number %2: “%3” is not a step.")
+                return problem(DesignText::tr("%1, item %2: unknown step “%3”.")
                                    .arg(name, QString::number(into->size() + 1), quotable(value.toVariant().toString())), into->size());
             }
             into->append(*step);
@@ -199,7 +199,7 @@ std::optional<Error> problemOfTitle(const QString &title)
         const bool joins = c == 0x200c || c == 0x200d; // Some scripts and signs are written with them.
         if (c == QChar::ReplacementCharacter || (category >= QChar::Other_Control && category <= QChar::Other_NotAssigned && !joins)
             || category == QChar::Separator_Line || category == QChar::Separator_Paragraph)
-            return problem(DesignText::tr("The title contains a character that cannot be shown as text on one line."));
+            return problem(DesignText::tr("The title contains a line break or a non-printable character."));
     }
     return std::nullopt;
 }

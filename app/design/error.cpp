@@ -15,13 +15,13 @@ QString Error::text() const
     QString sentence;
     switch (code) {
     case ErrorCode::NoLabFile:
-        sentence = ErrorText::tr("No lab file is open: open one, or make a new one.");
+        sentence = ErrorText::tr("No lab file is open. Open one or create a new one.");
         break;
     case ErrorCode::FileMissing:
         sentence = ErrorText::tr("%1 does not exist.").arg(what);
         break;
     case ErrorCode::FileExists:
-        sentence = ErrorText::tr("%1 cannot be created: there is a file of that name.").arg(what);
+        sentence = ErrorText::tr("%1 cannot be created: the file already exists.").arg(what);
         break;
     case ErrorCode::FileIsFolder:
         sentence = ErrorText::tr("%1 is a folder, not a lab file.").arg(what);
@@ -30,7 +30,7 @@ QString Error::text() const
         sentence = ErrorText::tr("%1 was replaced by another file while it was open. Open it again.").arg(what);
         break;
     case ErrorCode::FileNotReadable:
-        sentence = ErrorText::tr("%1 cannot be read: you have no permission.").arg(what);
+        sentence = ErrorText::tr("%1 cannot be read: permission denied.").arg(what);
         break;
     case ErrorCode::FileNotWritable:
         sentence = ErrorText::tr("%1 cannot be written: the file or its folder is read-only.").arg(what);
@@ -42,19 +42,20 @@ QString Error::text() const
         sentence = ErrorText::tr("%1 is not an SQLite database. It was not changed.").arg(what);
         break;
     case ErrorCode::NotALabFile:
-        sentence = ErrorText::tr("%1 is an SQLite database of another program. It was not changed.").arg(what);
+        sentence = ErrorText::tr("%1 is an SQLite database that belongs to another program. It was not changed.").arg(what);
         break;
     case ErrorCode::NewerLabFile:
-        sentence = ErrorText::tr("%1 was made by a newer Retry Lab. It was not changed.").arg(what);
+        sentence = ErrorText::tr("%1 was created by a newer Retry Lab. It was not changed.").arg(what);
         break;
     case ErrorCode::Corrupt:
-        sentence = ErrorText::tr("%1 is damaged: SQLite cannot read it. Open another lab file, or make a new one.").arg(what);
+        sentence = ErrorText::tr("%1 is corrupt and SQLite cannot read it. Open another lab file or create a new one.").arg(what);
         break;
     case ErrorCode::CannotCreate:
         sentence = ErrorText::tr("%1 cannot be created.").arg(what);
         break;
     case ErrorCode::CannotHold:
-        sentence = ErrorText::tr("To attack a program, Retry Lab must hold it before it changes a file. That takes a Linux that allows it.");
+        sentence = ErrorText::tr("To test a program, Retry Lab must pause it before each file change. This requires a Linux "
+                                 "system that permits it.");
         break;
     case ErrorCode::CannotStart:
         sentence = ErrorText::tr("%1 could not be started.").arg(what);
@@ -66,17 +67,17 @@ QString Error::text() const
         sentence = ErrorText::tr("The disk that holds %1 is full. Nothing was stored.").arg(what);
         break;
     case ErrorCode::Locked:
-        sentence = ErrorText::tr("Another program keeps %1 locked. Nothing was done; try again.").arg(what);
+        sentence = ErrorText::tr("%1 is locked by another program. Nothing was changed; try again.").arg(what);
         break;
     case ErrorCode::Sql:
         // What is registered in one copy of SQLite is not known in another.
         sentence = detail.startsWith(u"no such vfs")
-            ? ErrorText::tr("This Qt has an SQLite of its own. Retry Lab needs a Qt that uses the system's, as Debian's does.")
-            : ErrorText::tr("SQLite refused to work on %1.").arg(what);
+            ? ErrorText::tr("This Qt build bundles its own SQLite. Retry Lab requires a build that uses the system SQLite, "
+                            "such as Debian's.")
+            : ErrorText::tr("SQLite reported an error for %1.").arg(what);
         break;
     case ErrorCode::DuplicateKeys:
-        sentence = ErrorText::tr("The requests table holds two records with one key, so it cannot get a primary key. "
-                            "Empty the tables first.");
+        sentence = ErrorText::tr("Cannot add a primary key: the requests table contains duplicate keys. Empty the tables first.");
         break;
     case ErrorCode::WorkerMissing:
         if (detail == u"EMFILE")
@@ -85,27 +86,27 @@ QString Error::text() const
             return ErrorText::tr("Cannot start a worker: too many processes. Close other programs or raise the limit (ulimit -u).");
         if (detail == u"ENOMEM" || detail == u"ENFILE")
             return ErrorText::tr("Cannot start a worker: the system is out of memory or file handles. Close other programs. (%1)").arg(detail);
-        sentence = ErrorText::tr("The worker program %1 could not be started. It belongs next to Retry Lab.").arg(what);
+        sentence = ErrorText::tr("The worker program %1 could not be started. It must be in the same folder as Retry Lab.").arg(what);
         break;
     case ErrorCode::WorkerVersion:
-        sentence = ErrorText::tr("The worker program %1 is of another version of Retry Lab. Install both together.").arg(what);
+        sentence = ErrorText::tr("The worker program %1 is from a different version of Retry Lab. Install both from the same version.").arg(what);
         break;
     case ErrorCode::WorkerSilent:
-        return ErrorText::tr("A worker gave no sign of life for %n seconds and was ended.", nullptr, subject.toInt());
+        return ErrorText::tr("A worker did not respond for %n s and was killed.", nullptr, subject.toInt());
     case ErrorCode::Protocol:
-        sentence = ErrorText::tr("Worker %1 sent a message that cannot be understood.").arg(what);
+        sentence = ErrorText::tr("Worker %1 sent an invalid message.").arg(what);
         break;
     case ErrorCode::ScheduleMismatch:
-        return ErrorText::tr("The schedule %1 does not fit this experiment: its choice %2 cannot be made. There it could be one of: %3.")
+        return ErrorText::tr("The schedule %1 is not valid for this experiment: entry %2 is not possible. Expected one of: %3.")
             .arg(subject, detail.section(u' ', 0, 0), detail.section(u' ', 1).replace(u' ', QStringLiteral(", ")));
     case ErrorCode::BadArgument:
         sentence = what;
         break;
     case ErrorCode::UnknownFormat:
-        return ErrorText::tr("%1: the name must end with one of these formats: %2.").arg(what, detail);
+        return ErrorText::tr("%1: the file extension must be one of: %2.").arg(what, detail);
     case ErrorCode::LettersMissing:
-        return ErrorText::tr("No font here has these letters: %1 (on Debian, fonts-noto-cjk has the Korean ones). Nothing was "
-                             "drawn.").arg(subject);
+        return ErrorText::tr("No installed font has these characters: %1 (for Korean on Debian, install fonts-noto-cjk). The "
+                             "figure was not created.").arg(subject);
     }
     return detail.isEmpty() ? sentence : ErrorText::tr("%1 (%2)").arg(sentence, detail);
 }

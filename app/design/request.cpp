@@ -45,17 +45,18 @@ QString httpStatus(ReplyKind kind)
 QString Request::problem() const
 {
     if (scope.isEmpty())
-        return RequestText::tr("The scope is empty: a request needs one.");
+        return RequestText::tr("The scope must not be empty.");
     if (rid.isEmpty())
-        return RequestText::tr("The request number is empty: a request needs one. (An HTTP API answers 400 to that, says the IETF draft.)");
+        return RequestText::tr("The request ID must not be empty. (Under the IETF draft, an HTTP API returns 400 for this.)");
     for (const QString *text : {&scope, &rid, &payload}) {
         const QLatin1StringView name(text == &scope ? "scope" : text == &rid ? "rid" : "payload");
         if (text->size() > longestText)
-            return RequestText::tr("%1 is too long: it can have %L2 characters.").arg(name).arg(longestText);
+            return RequestText::tr("%1 is too long: the limit is %L2 characters.").arg(name).arg(longestText);
         // A retry must find what was stored. SQLite drops a byte order mark at the beginning and reads the other two back
         // as U+FFFD; and it keeps UTF-8, in which half a character cannot be written.
         if (!text->isValidUtf16() || text->startsWith(QChar(0xfeff)) || text->contains(QChar(0xfffe)) || text->contains(QChar(0xffff)))
-            return RequestText::tr("%1 has a character that SQLite would change: half of one, U+FFFE, U+FFFF, or U+FEFF at the beginning.").arg(name);
+            return RequestText::tr("%1 contains a character that SQLite would alter: an unpaired surrogate, U+FFFE, U+FFFF or "
+                                   "a leading U+FEFF.").arg(name);
     }
     return {};
 }

@@ -169,10 +169,11 @@ QString storyOf(const Trace &trace, const OutcomeClass &one)
     const QString summary = storySummary(trace, one.story);
     if (one.outcome.kind != OutcomeKind::RolledBack || rowsMissing || !journalLeft)
         return summary;
-    const QString why = summary + u' ' + PowerCutText::tr("The journal is still there, as its deletion had not reached the disk: so SQLite takes the transaction back.");
+    const QString why = summary + u' ' + PowerCutText::tr("The journal still exists because its deletion had not reached the "
+                                                          "disk, so SQLite rolls back the transaction.");
     if (!one.outcome.lost)
         return why;
-    return why + u' ' + PowerCutText::tr("With synchronous=EXTRA this cannot happen: COMMIT returns only once the deletion is safe, too.");
+    return why + u' ' + PowerCutText::tr("synchronous=EXTRA prevents this: COMMIT returns only after the deletion is durable too.");
 }
 
 PowerCutOutcome classify(const Trace &trace, Cut cut, const Recovered &found)
@@ -238,13 +239,13 @@ QString coverageText(const Exploration &exploration)
         tried += one.states;
     const QString states = locale.toString(tried);
     if (exploration.cancelled)
-        return PowerCutText::tr("cancelled after %1 disk states").arg(states);
+        return PowerCutText::tr("cancelled; disk states tested: %1").arg(states);
     if (exploration.exhaustive())
-        return PowerCutText::tr("all possible disk states tried: %1").arg(states);
+        return PowerCutText::tr("all possible disk states tested: %1").arg(states);
     const double possible = exploration.possible();
     const QString of = possible < 1e15 ? locale.toString(quint64(possible))
                                        : QStringLiteral("10^%1").arg(int(std::ceil(std::log10(possible)))); // "At most" allows rounding up.
-    return PowerCutText::tr("sampled: %1 disk states of at most %2 (seed %3)").arg(states, of).arg(exploration.seed);
+    return PowerCutText::tr("sampled: %1 of at most %2 disk states (seed %3)").arg(states, of).arg(exploration.seed);
 }
 
 } // namespace retrylab

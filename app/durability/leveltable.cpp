@@ -99,7 +99,7 @@ QString powerCutRiskLabel(PowerCutRisk risk)
     switch (risk) {
     case PowerCutRisk::NothingLost: return PowerCutText::tr("nothing lost");
     case PowerCutRisk::LastLost: return PowerCutText::tr("last acknowledged commits can be lost");
-    case PowerCutRisk::Damage: return PowerCutText::tr("can damage the database");
+    case PowerCutRisk::Damage: return PowerCutText::tr("can corrupt the database");
     }
     return {};
 }

@@ -6,8 +6,8 @@ namespace retrylab {
 
 QString powerCutDisclaimer()
 {
-    return PowerCutText::tr("Simulated under a model of the disk, without switching anything off. "
-                            "Numbers of disk states are no frequencies: how likely each is, the model does not say.");
+    return PowerCutText::tr("Simulated with a disk model; nothing is switched off. The disk states are possible outcomes, and "
+                            "their counts are not probabilities.");
 }
 
 } // namespace retrylab

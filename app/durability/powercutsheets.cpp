@@ -36,7 +36,7 @@ Sheet operationsSheet(const Trace &trace, const Workload &workload)
                      {QStringLiteral("file"), CommandLineText::tr("file"), For::All},
                      {QStringLiteral("offset"), {}, For::Machines},
                      {QStringLiteral("bytes"), {}, For::Machines},
-                     {QStringLiteral("acknowledged"), CommandLineText::tr("acknowledged after it"), For::All}};
+                     {QStringLiteral("acknowledged"), CommandLineText::tr("then acknowledged"), For::All}};
     for (int i = 0; i < trace.ops.size(); ++i) {
         const FileOp &op = trace.ops[i];
         sheet.rows.append({i + 1, fileOpLabel(op), fileOpId(op.kind), fileRoleId(op.role), op.file, op.offset, op.bytes,
@@ -68,7 +68,7 @@ Sheet outcomesSheet(const Trace &trace, const Exploration &found, const Workload
         const bool readable = outcome.kind != OutcomeKind::Corrupt || outcome.silent;
         QString label = outcomeLabel(outcome.kind);
         if (outcome.silent)
-            label = CommandLineText::tr("%1, unnoticed by SQLite").arg(label);
+            label = CommandLineText::tr("%1, undetected by SQLite").arg(label);
         sheet.rows.append({i + 1, label, outcomeId(outcome.kind),
                            readable ? QStringLiteral("(%1, %2)").arg(outcome.counts.jobs).arg(outcome.counts.records)
                                     : QStringLiteral("–"),
@@ -96,19 +96,19 @@ Sheet levelsSheet(const QList<LevelCell> &cells, const QString &folder)
     sheet.name = QStringLiteral("powercut levels");
     sheet.columns = {{QStringLiteral("journal"), CommandLineText::tr("journal"), For::All},
                      {QStringLiteral("synchronous"), CommandLineText::tr("synchronous"), For::All},
-                     {QStringLiteral("syncs_per_commit"), CommandLineText::tr("syncs per commit"), For::All},
-                     {QStringLiteral("directory_syncs_per_commit"), CommandLineText::tr("of the folder"), For::All},
-                     {QStringLiteral("commit_label"), CommandLineText::tr("commit, ms"), For::People},
+                     {QStringLiteral("syncs_per_commit"), CommandLineText::tr("fsyncs per commit"), For::All},
+                     {QStringLiteral("directory_syncs_per_commit"), CommandLineText::tr("directory fsyncs"), For::All},
+                     {QStringLiteral("commit_label"), CommandLineText::tr("commit (ms)"), For::People},
                      {QStringLiteral("commit_us"), {}, For::Machines},
-                     {QStringLiteral("risk_label"), CommandLineText::tr("a power cut"), For::People},
+                     {QStringLiteral("risk_label"), CommandLineText::tr("power cut"), For::People},
                      {QStringLiteral("risk"), {}, For::Machines},
                      {QStringLiteral("checkpoint_label"), CommandLineText::tr("across a checkpoint"), For::People},
                      {QStringLiteral("risk_across_checkpoint"), {}, For::Machines},
                      {QStringLiteral("half"), {}, For::Machines},
                      {QStringLiteral("corrupt"), {}, For::Machines},
-                     {QStringLiteral("states"), CommandLineText::tr("disk states tried"), For::All},
+                     {QStringLiteral("states"), CommandLineText::tr("disk states tested"), For::All},
                      {QStringLiteral("exhaustive"), {}, For::Machines},
-                     {QStringLiteral("possible_at_most"), CommandLineText::tr("of at most"), For::All}};
+                     {QStringLiteral("possible_at_most"), CommandLineText::tr("upper bound"), For::All}};
     for (const LevelCell &cell : cells) {
         const auto across = cell.acrossCheckpoint;
         sheet.rows.append({journalWord(cell.settings.journal), synchronousWord(cell.settings.synchronous),
@@ -121,8 +121,8 @@ Sheet levelsSheet(const QList<LevelCell> &cells, const QString &folder)
     }
     sheet.facts = {{QStringLiteral("sqlite"), sqliteVersion()},
                    {QStringLiteral("fault"), QStringLiteral("simulated power cut")}};
-    sheet.notes << CommandLineText::tr("SQLite %1; two transactions, the power cut at any moment; commit times are those of the disk "
-                            "that holds %2, now. %3")
+    sheet.notes << CommandLineText::tr("SQLite %1; two transactions, with a power cut at any point. Commit times were just "
+                                       "measured on the disk that holds %2. %3")
                        .arg(sqliteVersion(), QDir::toNativeSeparators(folder), powerCutDisclaimer());
     if (const QString warning = timingNoiseWarning(cells); !warning.isEmpty())
         sheet.notes << warning;

@@ -15,11 +15,11 @@ struct FateText { Q_DECLARE_TR_FUNCTIONS(Fate) };
 QString fateLabel(Fate fate)
 {
     switch (fate) {
-    case Fate::Durable: return FateText::tr("on disk, made safe by a sync");
-    case Fate::OnDisk: return FateText::tr("on disk, by luck");
-    case Fate::Torn: return FateText::tr("torn: a part is on disk");
+    case Fate::Durable: return FateText::tr("on disk, durable (fsync)");
+    case Fate::OnDisk: return FateText::tr("on disk, no fsync");
+    case Fate::Torn: return FateText::tr("torn: partly on disk");
     case Fate::NotOnDisk: return FateText::tr("not on disk");
-    case Fate::FileGone: return FateText::tr("its file is not there");
+    case Fate::FileGone: return FateText::tr("file does not exist");
     }
     return {};
 }
@@ -57,8 +57,8 @@ QString storySummary(const Trace &trace, const Story &story)
         else if (line.fate == Fate::NotOnDisk)
             missing << label;
         else if (line.fate == Fate::Torn) {
-            missing << FateText::tr("a part of: %1").arg(label);
-            there << FateText::tr("a part of: %1").arg(label);
+            missing << FateText::tr("part of: %1").arg(label);
+            there << FateText::tr("part of: %1").arg(label);
         }
     }
     const auto list = [](const QStringList &all) {
@@ -66,14 +66,14 @@ QString storySummary(const Trace &trace, const Story &story)
         return all.size() > most ? FateText::tr("%1; and %n more", nullptr, int(all.size()) - most).arg(some) : some;
     };
     if (!pending)
-        return FateText::tr("Syncs had made everything safe.");
+        return FateText::tr("Every change was durable (fsync).");
     if (missing.isEmpty())
         return FateText::tr("Everything had reached the disk.");
     if (there.isEmpty())
-        return FateText::tr("Only what a sync had made safe was on the disk.");
+        return FateText::tr("Only synced changes had reached the disk.");
     if (missing.size() <= there.size())
-        return FateText::tr("Everything had reached the disk but: %1.").arg(list(missing));
-    return FateText::tr("Of what no sync had made safe, only this had reached the disk: %1.").arg(list(there));
+        return FateText::tr("Everything had reached the disk except: %1.").arg(list(missing));
+    return FateText::tr("Of the unsynced changes, only the following had reached the disk: %1.").arg(list(there));
 }
 
 DiskState stateOf(const Trace &trace, const Story &story)

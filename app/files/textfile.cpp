@@ -49,7 +49,7 @@ bool isCurlyQuoteNear(const QByteArray &utf8, qsizetype offset)
 QString causeOfParseError(const QByteArray &utf8, const QJsonParseError &error)
 {
     if (isCurlyQuoteNear(utf8, error.offset))
-        return TextFileText::tr("curly quotation marks (“ ”) stand where straight ones (\") belong");
+        return TextFileText::tr("use straight quotes (\") instead of curly quotes (“ ”)");
     // The offset is at the unexpected character or just after it.
     const QString there = QString::fromUtf8(utf8.mid(std::max(0, error.offset - 1), 200));
     static const QRegularExpression comment(QStringLiteral(R"(^[^"]?\s*(//|/\*|#))"));
@@ -89,7 +89,7 @@ Result<QString> textOf(const QByteArray &bytes)
         text = fromKoreanCodePage(bytes);
         if (text.isEmpty() || !isKorean(bytes, text))
             return Error{
-                ErrorCode::BadArgument, TextFileText::tr("It is not saved as UTF-8. Save it again with the encoding UTF-8."), {}};
+                ErrorCode::BadArgument, TextFileText::tr("The file is not valid UTF-8. Save it again with UTF-8 encoding."), {}};
     }
     return withLineFeeds(std::move(text));
 }

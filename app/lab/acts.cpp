@@ -62,9 +62,9 @@ QString meansText(Means means)
 {
     switch (means) {
     case Means::Kill: return ActsText::tr("kill a process");
-    case Means::Clients: return ActsText::tr("a second client");
-    case Means::Turns: return ActsText::tr("who goes next");
-    case Means::Messages: return ActsText::tr("a message late, lost or doubled");
+    case Means::Clients: return ActsText::tr("add a second client");
+    case Means::Turns: return ActsText::tr("choose who runs next");
+    case Means::Messages: return ActsText::tr("delay, drop or duplicate a message");
     case Means::Clock: return ActsText::tr("end a wait, move the clock");
     case Means::Deletion: return ActsText::tr("delete the records");
     }

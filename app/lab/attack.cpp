@@ -86,13 +86,13 @@ QString messagesLabel(const Recording &recording)
     const bool isLate = std::any_of(recording.events.cbegin(), recording.events.cend(), [](const Event &event) { return event.late; });
     for (const Event &event : recording.events) {
         if (event.kind == EventKind::RequestLost && !isLate)
-            return AttackText::tr("a request lost");
+            return AttackText::tr("request lost");
         if (event.kind == EventKind::Replied && event.lost)
-            return AttackText::tr("a reply lost");
+            return AttackText::tr("reply lost");
         if (event.kind == EventKind::MessageDoubled)
-            return event.reply ? AttackText::tr("a reply doubled") : AttackText::tr("a request doubled");
+            return event.reply ? AttackText::tr("reply duplicated") : AttackText::tr("request duplicated");
     }
-    return AttackText::tr("a message too late");
+    return AttackText::tr("message delayed");
 }
 
 QString coverageText(const AttackReport &report, AttackKind kind)
@@ -122,8 +122,8 @@ QString attackLabel(const Weakness &weakness)
 {
     switch (weakness.kind) {
     case AttackKind::Kill: return AttackText::tr("killed %1").arg(killLabel(weakness.shortest.recording.experiment));
-    case AttackKind::Race: return AttackText::tr("two at the same time");
-    case AttackKind::RaceAndKill: return AttackText::tr("two at the same time, one killed");
+    case AttackKind::Race: return AttackText::tr("two concurrent requests");
+    case AttackKind::RaceAndKill: return AttackText::tr("two concurrent requests, one kill");
     case AttackKind::Messages: return messagesLabel(weakness.shortest.recording);
     }
     return {};
@@ -148,8 +148,10 @@ QString attackSummary(const AttackReport &report)
         sentences << coverageText(report, kind);
     sentences << AttackText::tr("Journal mode: %1. Attempt limit: %2.").arg(journalWord(report.journal)).arg(report.attempts);
     return sentences.join(u' ') + u' '
-        + (report.goesOutside ? AttackText::tr("Not tried: a third worker, a second death, the death of a service, a client that gives up on a worker still at it, a power cut.")
-                              : AttackText::tr("Not tried: a third worker, a second death, a client that gives up on a worker still at it, a power cut."));
+        + (report.goesOutside ? AttackText::tr("Not tested: a third worker, a second kill, a service crash, a client timeout "
+                                               "while the worker is still running, a power cut.")
+                              : AttackText::tr("Not tested: a third worker, a second kill, a client timeout while the worker "
+                                               "is still running, a power cut."));
 }
 
 Attack::Attack(const Experiment &base, const AttackOptions &options, QString folder, WorkerPool &pool)

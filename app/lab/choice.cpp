@@ -40,9 +40,9 @@ bool takesMessages(const Schedule &schedule)
 
 QString scheduleSigns()
 {
-    return ScheduleText::tr("1 is a step of worker 1, 1.9 only the part of it before its file operation 9, k1 its kill, c1 the end of "
-                            "client 1's wait, w1 the end of worker 1's lock wait, a1 the arrival of client 1's request, x1 its loss, d1 "
-                            "its doubling; ar1, xr1 and dr1 are the same of the reply.");
+    return ScheduleText::tr("1 runs one step of worker 1; 1.9 stops that step before file operation 9; k1 kills worker 1; c1 "
+                            "ends client 1's wait; w1 ends worker 1's lock wait; a1 delivers client 1's request, x1 drops it "
+                            "and d1 duplicates it; ar1, xr1 and dr1 do the same to the reply.");
 }
 
 std::optional<Schedule> scheduleFromText(QStringView text)

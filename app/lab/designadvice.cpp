@@ -44,12 +44,12 @@ QStringList cautionsFor(const Needs &needs)
 {
     QStringList cautions;
     if (needs.isOutside && !needs.knowsNumbers)
-        cautions << AdviceText::tr("Nothing is lost, but a message can go out twice: only its receiver could prevent that.");
+        cautions << AdviceText::tr("Delivery is at-least-once: nothing is lost, but only the receiver can prevent duplicates.");
     if (needs.isOutside && needs.knowsNumbers)
         cautions << AdviceText::tr("Stop retrying before the other service forgets the idempotency key. Some payment services "
                                    "keep keys for only 24 hours.");
     if (needs.isOutside && needs.isLate) {
-        cautions << AdviceText::tr("Also refuse requests so old that their number may be forgotten, as in “%1”.")
+        cautions << AdviceText::tr("Also refuse requests so old that their key may have expired, as in “%1”.")
                         .arg(findDesign(u"refuse-old")->title());
     }
     return cautions;
@@ -60,27 +60,26 @@ QList<NeedsQuestion> needsQuestions()
     using enum Verdict;
     return {
         {&Needs::isOutside,
-         AdviceText::tr("Where is the effect?"),
-         {{{AdviceText::tr("In the same database as the records"),
-            AdviceText::tr("And if a mail goes out as well, before COMMIT?"), killed(u"mail-before-commit", u"before-commit"),
-            Duplicate},
-           {AdviceText::tr("Elsewhere: a mail, a payment, another service"),
-            AdviceText::tr("Can I not charge before COMMIT, and roll back if something fails?"),
+         AdviceText::tr("Where does the effect happen?"),
+         {{{AdviceText::tr("In the same database as the records"), AdviceText::tr("What if I also send an email before COMMIT?"),
+            killed(u"mail-before-commit", u"before-commit"), Duplicate},
+           {AdviceText::tr("Elsewhere: email, payment or another service"),
+            AdviceText::tr("Why not charge before COMMIT and roll back if something fails?"),
             killed(u"payment-no-key", u"before-commit"), Duplicate}}}},
         {&Needs::knowsNumbers,
-         AdviceText::tr("Does the other side know a request's number again?"),
-         {{{AdviceText::tr("No: it does everything that it is asked for"),
-            AdviceText::tr("Then I mark each message as sent before I send it. Is that not safe?"),
+         AdviceText::tr("Does the other service deduplicate by request ID?"),
+         {{{AdviceText::tr("No: it processes every call"),
+            AdviceText::tr("Is it safe if I mark each message as sent before sending it?"),
             killed(u"outbox-mark-first", u"relay-before-send-message"), Lost},
-           {AdviceText::tr("Yes: a known number changes nothing"),
-            AdviceText::tr("Then it is enough to ask it after COMMIT, is it not?"),
+           {AdviceText::tr("Yes: a repeated ID has no effect"), AdviceText::tr("Then can I simply call it after COMMIT?"),
             killed(u"payment-after-commit", u"before-charge-with-key"), Lost}}}},
         {&Needs::isLate,
-         AdviceText::tr("May clients ask again after the record was deleted?"),
-         {{{AdviceText::tr("No: records are kept for longer than that"),
-            AdviceText::tr("Records take room. Why not delete them after an hour?"), late(Retention::Policy::TakeAsNew),
+         AdviceText::tr("Can clients retry after the record is deleted?"),
+         {{{AdviceText::tr("No: records outlast the retry window"),
+            AdviceText::tr("Records use space. Why not delete them after an hour?"), late(Retention::Policy::TakeAsNew),
             Duplicate},
-           {AdviceText::tr("Yes"), AdviceText::tr("Such a request is refused. Does its client know then whether it was done?"),
+           {AdviceText::tr("Yes"),
+            AdviceText::tr("If a late retry is refused, does the client know whether the request succeeded?"),
             late(Retention::Policy::Refuse), Once}}}},
     };
 }

@@ -19,29 +19,29 @@ QString callWords(const protocol::Call &call)
     const QString number = inOneLine(call.number, kMostLetters);
     if (call.kind == protocol::Call::Kind::Mail) {
         const QString recipient = inOneLine(call.recipient, kMostLetters);
-        return number.isEmpty() ? EventText::tr("send a mail to %1").arg(recipient)
+        return number.isEmpty() ? EventText::tr("send an email to %1").arg(recipient)
                                 : EventText::tr("send message %1 to %2").arg(number, recipient);
     }
     if (call.kind == protocol::Call::Kind::Find)
-        return EventText::tr("does the cache know %1?").arg(number);
+        return EventText::tr("look up %1 in the cache").arg(number);
     if (call.kind == protocol::Call::Kind::Keep)
-        return EventText::tr("keep %1 in the cache, with result %2").arg(number, call.text);
+        return EventText::tr("store %1 in the cache with result %2").arg(number, call.text);
     const QString text = inOneLine(call.text, kMostLetters);
-    return number.isEmpty() ? EventText::tr("charge for %1, without a key").arg(text)
-                            : EventText::tr("charge for %1, with the key %2").arg(text, number);
+    return number.isEmpty() ? EventText::tr("charge for %1 without a key").arg(text)
+                            : EventText::tr("charge for %1 with key %2").arg(text, number);
 }
 
 /// After a colon: what the service said.
 QString calledWords(const protocol::CallAnswer &answer, protocol::Call::Kind kind)
 {
     if (answer.error.isEmpty() && kind == protocol::Call::Kind::Find)
-        return answer.known ? EventText::tr("the number is known, result %1").arg(answer.id) : EventText::tr("the number is not known");
+        return answer.known ? EventText::tr("cache hit, result %1").arg(answer.id) : EventText::tr("cache miss");
     if (answer.error.isEmpty() && kind == protocol::Call::Kind::Keep)
-        return EventText::tr("the cache keeps the number, with result %1").arg(answer.id);
+        return EventText::tr("key cached with result %1").arg(answer.id);
     if (answer.error.isEmpty())
-        return answer.known ? EventText::tr("known already, number %1, nothing done again").arg(answer.id)
-                            : EventText::tr("done outside, number %1").arg(answer.id);
-    return answer.mayBeDone ? EventText::tr("%1; whether it was done is not known").arg(answer.error)
+        return answer.known ? EventText::tr("duplicate of ID %1, ignored").arg(answer.id)
+                            : EventText::tr("processed, ID %1").arg(answer.id);
+    return answer.mayBeDone ? EventText::tr("%1; outcome unknown").arg(answer.error)
                             : EventText::tr("%1; nothing was done").arg(answer.error);
 }
 
@@ -56,24 +56,24 @@ QString describeStep(const Event &e, const QList<Step> &steps)
     if (facts.called && !facts.called->error.isEmpty())
         return EventText::tr("%1 failed: %2").arg(step, calledWords(*facts.called, call));
     if (!facts.error.isEmpty()) {
-        return facts.rolledBack ? EventText::tr("%1 failed: %2. The server's ROLLBACK undid its whole transaction.").arg(step, facts.error)
+        return facts.rolledBack ? EventText::tr("%1 failed: %2. The server rolled back the whole transaction.").arg(step, facts.error)
                                 : EventText::tr("%1 failed: %2").arg(step, facts.error);
     }
     if (facts.called)
         return step + QStringLiteral(": ") + calledWords(*facts.called, call);
     if (kind == Step::PickMessage)
-        return facts.message ? EventText::tr("%1: message %2").arg(step).arg(*facts.message) : EventText::tr("%1: no message waits").arg(step);
+        return facts.message ? EventText::tr("%1: message %2").arg(step).arg(*facts.message) : EventText::tr("%1: no pending message").arg(step);
     if (facts.message) {
         return facts.inTransaction ? EventText::tr("%1: message %2, not committed yet").arg(step).arg(*facts.message)
                                    : EventText::tr("%1: message %2, committed").arg(step).arg(*facts.message);
     }
     if (facts.tookOver)
-        return EventText::tr("%1: the lease had run out, key taken over").arg(step);
+        return EventText::tr("%1: lease expired, key taken over").arg(step);
     if (facts.found.value_or(false) && !facts.foundResult)
-        return reserves ? EventText::tr("%1: another was quicker").arg(step) : EventText::tr("%1: found, in progress").arg(step);
+        return reserves ? EventText::tr("%1: already reserved by another attempt").arg(step) : EventText::tr("%1: found, in progress").arg(step);
     if (facts.found) {
         return *facts.found                  ? EventText::tr("%1: found, result %2").arg(step).arg(facts.foundResult.value_or(0))
-            : kind == Step::CheckVersion ? EventText::tr("%1: not this one").arg(step)
+            : kind == Step::CheckVersion ? EventText::tr("%1: not set by this request").arg(step)
                                          : EventText::tr("%1: no record").arg(step);
     }
     if (facts.job) {
@@ -142,15 +142,15 @@ QString describePowerCut(const Event &e, const Experiment &experiment)
     if (!experiment.powerCut)
         return {};
     const PowerCut &cut = *experiment.powerCut;
-    QString text = EventText::tr("Before this, a simulated power cut, after file operation %1 of %2. Commits acknowledged "
-                                 "by then: %3.").arg(cut.afterOps).arg(cut.ops).arg(cut.acknowledged);
+    QString text = EventText::tr("This run follows a simulated power cut after file operation %1 of %2. Commits acknowledged "
+                                 "before the cut: %3.").arg(cut.afterOps).arg(cut.ops).arg(cut.acknowledged);
     if (cut.story)
         text += u' ' + cut.story();
     if (!e.changes)
-        return text + u' ' + EventText::tr("SQLite could not open what it left.");
-    text += u' ' + EventText::tr("SQLite opened what it left and read: %1.").arg(rowsLeftText(e.changes->rows.counts, e.changes->rows.damage));
+        return text + u' ' + EventText::tr("SQLite could not open the surviving files.");
+    text += u' ' + EventText::tr("SQLite opened the surviving files and found: %1.").arg(rowsLeftText(e.changes->rows.counts, e.changes->rows.damage));
     const QString repairs = describeRepairs(e.ops);
-    return text + u' ' + (repairs.isEmpty() ? EventText::tr("It changed no file for that.") : repairs);
+    return text + u' ' + (repairs.isEmpty() ? EventText::tr("It did not need to modify any file.") : repairs);
 }
 
 QString describeRepairs(const QList<FileOp> &ops)
@@ -164,8 +164,8 @@ QString describeRepairs(const QList<FileOp> &ops)
             words << fileOpLabel(op);
     }
     if (pages > 0)
-        words.prepend(EventText::tr("write pages back into the database (%1)").arg(pages));
-    return words.isEmpty() ? QString() : EventText::tr("For that SQLite had to: %1.").arg(words.join(EventText::tr(", ")));
+        words.prepend(EventText::tr("restore database pages (%1)").arg(pages));
+    return words.isEmpty() ? QString() : EventText::tr("To recover, SQLite had to: %1.").arg(words.join(EventText::tr(", ")));
 }
 
 QString describe(const Event &e, const Experiment &experiment)
@@ -176,69 +176,69 @@ QString describe(const Event &e, const Experiment &experiment)
     case EventKind::RunStarted:
         return experiment.powerCut ? describePowerCut(e, experiment) : EventText::tr("The run starts.");
     case EventKind::RequestSent: {
-        const QString sent = EventText::tr("Client %1 sends %2 “%3”, try %4.")
+        const QString sent = EventText::tr("Client %1 sends %2 “%3”, attempt %4.")
                                  .arg(client, inOneLine(e.request->rid, kMostLetters), inOneLine(e.request->payload, kMostLetters),
                                       ordinal(e.tryNo));
-        return e.ms > 0 ? sent + u' ' + EventText::tr("It will be on its way for %1 ms.").arg(e.ms) : sent;
+        return e.ms > 0 ? sent + u' ' + EventText::tr("It will be in flight for %1 ms.").arg(e.ms) : sent;
     }
     case EventKind::RequestQueued:
-        return EventText::tr("The request of client %1, try %2, waits for a worker.").arg(client, ordinal(e.tryNo));
+        return EventText::tr("Client %1's request (attempt %2) is waiting for a worker.").arg(client, ordinal(e.tryNo));
     case EventKind::RequestLost:
-        return EventText::tr("The request of client %1, try %2, is lost on its way.").arg(client, ordinal(e.tryNo));
+        return EventText::tr("Client %1's request (attempt %2) is lost in flight.").arg(client, ordinal(e.tryNo));
     case EventKind::MessageHeld:
-        return (e.reply ? EventText::tr("The reply to client %1, try %2, is held back.")
-                        : EventText::tr("The request of client %1, try %2, is held back.")).arg(client, ordinal(e.tryNo));
+        return (e.reply ? EventText::tr("The reply to client %1 (attempt %2) is delayed.")
+                        : EventText::tr("Client %1's request (attempt %2) is delayed.")).arg(client, ordinal(e.tryNo));
     case EventKind::MessageDoubled:
-        return (e.reply ? EventText::tr("The reply to client %1, try %2, is doubled: it will come twice.")
-                        : EventText::tr("The request of client %1, try %2, is doubled: it will come twice.")).arg(client, ordinal(e.tryNo));
+        return (e.reply ? EventText::tr("The reply to client %1 (attempt %2) is duplicated and will arrive twice.")
+                        : EventText::tr("Client %1's request (attempt %2) is duplicated and will arrive twice.")).arg(client, ordinal(e.tryNo));
     case EventKind::WorkerStarted:
-        return e.relay ? EventText::tr("The relay's process %1 is there.").arg(e.pid) : EventText::tr("Worker process %1 is there.").arg(e.pid);
+        return e.relay ? EventText::tr("Relay process %1 is ready.").arg(e.pid) : EventText::tr("Worker process %1 is ready.").arg(e.pid);
     case EventKind::RequestReceived:
-        return EventText::tr("Worker %1 has the request of client %2.").arg(e.pid).arg(client);
+        return EventText::tr("Worker %1 receives client %2's request.").arg(e.pid).arg(client);
     case EventKind::StepReached:
-        return (e.relay ? EventText::tr("The relay %1 is before %2.") : EventText::tr("Worker %1 is before %2.")).arg(e.pid).arg(step);
+        return (e.relay ? EventText::tr("Relay %1, next step: %2.") : EventText::tr("Worker %1, next step: %2.")).arg(e.pid).arg(step);
     case EventKind::FileOpReached:
         return EventText::tr("Worker %1, inside %2, before file operation %3: %4.")
             .arg(e.pid).arg(step).arg(e.op + 1).arg(e.ops.isEmpty() ? QString() : fileOpLabel(e.ops.constFirst()));
     case EventKind::StepBlocked:
-        return (e.relay ? EventText::tr("The relay %1 waits for the write lock: %2.") : EventText::tr("Worker %1 waits for the write lock: %2.")).arg(e.pid).arg(step);
+        return (e.relay ? EventText::tr("Relay %1 is waiting for the write lock: %2.") : EventText::tr("Worker %1 is waiting for the write lock: %2.")).arg(e.pid).arg(step);
     case EventKind::StepDone:
         return describeStep(e, e.relay ? experiment.design.relay : experiment.designOfTry(e.tryNo).steps);
     case EventKind::Replied: {
         QString reply = e.reply->text();
         if (e.reply->retryAfterSeconds > 0)
-            reply += EventText::tr(" (the lease has %1 s left)").arg(e.reply->retryAfterSeconds);
+            reply += EventText::tr(" (lease expires in %1 s)").arg(e.reply->retryAfterSeconds);
         if (!e.reply->detail.isEmpty())
             reply += QStringLiteral(" (%1)").arg(e.reply->detail);
         if (e.lost)
             return EventText::tr("%1 is lost on its way to client %2.").arg(reply, client);
-        return e.late ? EventText::tr("%1 reaches client %2 late: it no longer waits.").arg(reply, client)
+        return e.late ? EventText::tr("%1 reaches client %2 after it has stopped waiting.").arg(reply, client)
                       : EventText::tr("%1 reaches client %2.").arg(reply, client);
     }
     case EventKind::WorkFinished:
-        return EventText::tr("Worker %1 has finished what it does after its answer.").arg(e.pid);
+        return EventText::tr("Worker %1 finished the steps that follow its reply.").arg(e.pid);
     case EventKind::Killed:
         if (e.relay)
-            return EventText::tr("The relay %1 was killed (%2).").arg(e.pid).arg(deathText(e.signal));
+            return EventText::tr("Relay %1 was killed (%2).").arg(e.pid).arg(deathText(e.signal));
         if (e.byHand)
-            return EventText::tr("Worker %1 was killed by hand (%2).").arg(e.pid).arg(deathText(e.signal));
+            return EventText::tr("Worker %1 was killed manually (%2).").arg(e.pid).arg(deathText(e.signal));
         return experiment.killGap == e.step && experiment.killOp.value_or(-1) == e.op
             ? EventText::tr("Worker %1 was killed at the kill point (%2).").arg(e.pid).arg(deathText(e.signal))
-            : EventText::tr("Worker %1 was killed, as the schedule has it (%2).").arg(e.pid).arg(deathText(e.signal));
+            : EventText::tr("Worker %1 was killed as scheduled (%2).").arg(e.pid).arg(deathText(e.signal));
     case EventKind::WorkerEnded:
-        return EventText::tr("Worker %1 ended by itself.").arg(e.pid);
+        return EventText::tr("Worker %1 exited on its own.").arg(e.pid);
     case EventKind::FilesSeen:
-        return EventText::tr("The files on disk as the kill left them, before anything opened them.");
+        return EventText::tr("The files on disk just after the kill, before any process opened them.");
     case EventKind::FileRead: {
         if (!e.changes)
             return EventText::tr("The lab file could not be read.");
-        const QString read = EventText::tr("The lab file was read: %1.").arg(rowsLeftText(e.changes->rows.counts, e.changes->rows.damage));
+        const QString read = EventText::tr("The lab file contains: %1.").arg(rowsLeftText(e.changes->rows.counts, e.changes->rows.damage));
         return e.ops.isEmpty() ? read : read + u' ' + describeRepairs(e.ops);
     }
     case EventKind::ClientTimedOut:
-        return EventText::tr("Client %1 got no reply in time.").arg(client);
+        return EventText::tr("Client %1 timed out.").arg(client);
     case EventKind::ClientBacksOff:
-        return EventText::tr("Client %1 pauses for %2 before it tries again.").arg(client, durationText(e.ms));
+        return EventText::tr("Client %1 backs off for %2 before retrying.").arg(client, durationText(e.ms));
     case EventKind::ClientGaveUp:
         return EventText::tr("Client %1 gives up.").arg(client);
     case EventKind::RecordsDeleted:
@@ -246,34 +246,35 @@ QString describe(const Event &e, const Experiment &experiment)
     case EventKind::RecordsPurged:
         if (!e.changes)
             return EventText::tr("The completion records were deleted.");
-        return EventText::tr("The records that had been kept for as long as records are kept were deleted: %1.").arg(e.changes->rows.recordsRemoved.size());
+        return EventText::tr("Expired records deleted: %1.").arg(e.changes->rows.recordsRemoved.size());
     case EventKind::ServiceStarted:
-        return EventText::tr("The services outside are there, process %1.").arg(e.pid);
+        return EventText::tr("The external services (process %1) are ready.").arg(e.pid);
     case EventKind::CallSent:
-        return e.relay ? EventText::tr("The relay %1 asks outside: %2.").arg(e.pid).arg(callWords(*e.call))
-                       : EventText::tr("Worker %1 asks outside: %2.").arg(e.pid).arg(callWords(*e.call));
+        return e.relay ? EventText::tr("Relay %1 calls the service: %2.").arg(e.pid).arg(callWords(*e.call))
+                       : EventText::tr("Worker %1 calls the service: %2.").arg(e.pid).arg(callWords(*e.call));
     case EventKind::CallAnswered:
-        return EventText::tr("The service: %1.").arg(calledWords(*e.callAnswer, e.call->kind));
+        return EventText::tr("Service call result: %1.").arg(calledWords(*e.callAnswer, e.call->kind));
     case EventKind::ServiceEnded:
-        return e.byHand || e.call ? EventText::tr("The services outside, process %1, were killed (%2).").arg(e.pid).arg(deathText(e.signal))
-                        : EventText::tr("The services outside, process %1, ended by themselves.").arg(e.pid);
+        return e.byHand || e.call ? EventText::tr("The external services (process %1) were killed (%2).").arg(e.pid).arg(deathText(e.signal))
+                        : EventText::tr("The external services (process %1) exited on their own.").arg(e.pid);
     case EventKind::Refunded:
-        return EventText::tr("A charge was paid back.");
+        return EventText::tr("A charge was refunded.");
     case EventKind::ClockMoved:
-        return e.ms < 0 ? EventText::tr("The lab's clock was set back by %1.").arg(durationText(-e.ms))
-                        : EventText::tr("The lab's clock was set forward by %1.").arg(durationText(e.ms));
+        return e.ms < 0 ? EventText::tr("The lab clock was set back by %1.").arg(durationText(-e.ms))
+                        : EventText::tr("The lab clock was advanced by %1.").arg(durationText(e.ms));
     case EventKind::FileChanged:
         return e.times == 1 ? EventText::tr("Another program changed the lab file.")
-                            : EventText::tr("Another program changed the lab file %1 times. Only what came of it is kept.")
+                            : EventText::tr("Another program changed the lab file %1 times. Only the final state is recorded.")
                                   .arg(QLocale().toString(e.times));
     case EventKind::KillPointMissed:
         if (e.relay)
-            return EventText::tr("The relay never came to the kill point: its round ended before.");
-        return experiment.killOp ? EventText::tr("The worker never came to the kill point: its answer was known before, or it did fewer file operations there.")
-                                 : EventText::tr("The worker never came to the kill point: its answer was known before.");
+            return EventText::tr("The relay finished its pass without reaching the kill point.");
+        return experiment.killOp ? EventText::tr("The worker never reached the kill point: it returned early, or the step had "
+                                                 "fewer file operations.")
+                                 : EventText::tr("The worker returned early and never reached the kill point.");
     case EventKind::RunEnded:
-        return e.intact ? EventText::tr("Nothing is left to do.")
-                        : EventText::tr("Nothing is left to do. The lab file is corrupt.");
+        return e.intact ? EventText::tr("The run has finished.")
+                        : EventText::tr("The run has finished. The lab file is corrupt.");
     case EventKind::Failed:
         return e.error->text();
     }

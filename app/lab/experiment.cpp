@@ -59,7 +59,7 @@ Request ClientPolicy::asTry(Request request, int client, int tryNo) const
 QString Experiment::problem() const
 {
     if (policy.retryAs == RetryAs::OtherOrder && reordered(request.payload) == request.payload)
-        return ExperimentText::tr("Only a payload in JSON with two fields or more can come in another order, as %1.")
+        return ExperimentText::tr("Reordering fields requires a JSON payload with at least two fields, such as %1.")
             .arg(QStringLiteral(R"({"item":"A4 paper","qty":1})"));
     return request.problem();
 }
@@ -105,7 +105,7 @@ QString Case::label() const
         return ExperimentText::tr("effect only, then one COMMIT");
     const bool isOfKillPoint = op || killPointFromId(experiment.design, id) || relayKillPointFromId(experiment.design, id);
     if (experiment.retryAfterSeconds && !isOfKillPoint)
-        return ExperimentText::tr("asked again after %1").arg(durationText(*experiment.retryAfterSeconds * 1000));
+        return ExperimentText::tr("retried after %1").arg(durationText(*experiment.retryAfterSeconds * 1000));
     if (op)
         return killLabel(experiment) + QStringLiteral(": ") + fileOpLabel(*op);
     if (id.startsWith(u"after-") && experiment.killGap)

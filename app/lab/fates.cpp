@@ -14,8 +14,8 @@ QString countOf(const Fates &fates)
 {
     const qsizetype fatal = fates.fatal().size();
     return fatal == 0
-               ? HeadlineText::tr("%1: no gap is fatal").arg(fates.design().title())
-               : HeadlineText::tr("%1: %2 of %3 gaps fatal").arg(fates.design().title()).arg(fatal).arg(fates.cases.size());
+               ? HeadlineText::tr("%1: no unsafe kill point").arg(fates.design().title())
+               : HeadlineText::tr("%1: unsafe at %2 of %3 points").arg(fates.design().title()).arg(fatal).arg(fates.cases.size());
 }
 
 QString killsOnlyText()
@@ -48,8 +48,11 @@ Headline ofOne(const Fates &fates)
     const int first = fatal.constFirst();
     const Verdict worst = *fates.outcomes[first].verdict;
     if (fatal.size() > 1)
-        return {Kind::Fates, HeadlineText::tr("%1 of %2 gaps are fatal.").arg(fatal.size()).arg(fates.cases.size()), {}, worst};
-    return {Kind::Fates, HeadlineText::tr("One of %1 gaps is fatal.").arg(fates.cases.size()),
+        return {Kind::Fates,
+                HeadlineText::tr("%1 of %2 kill points are unsafe.").arg(fatal.size()).arg(fates.cases.size()),
+                {},
+                worst};
+    return {Kind::Fates, HeadlineText::tr("1 of %1 kill points is unsafe.").arg(fates.cases.size()),
             HeadlineText::tr("Killed %1: %2.").arg(fates.cases[first].label(), verdictWord(worst)), worst};
 }
 
@@ -90,9 +93,9 @@ Headline headlineOf(const QList<Fates> &designs)
         }
     }
     if (bad == 0)
-        return {Kind::Fates, HeadlineText::tr("No gap is fatal in either design."), killsOnlyText(), Verdict::Once};
-    const QString text = bad == designs.size() ? HeadlineText::tr("Both designs have fatal gaps.")
-                                               : HeadlineText::tr("One design has a fatal gap, the other has none.");
+        return {Kind::Fates, HeadlineText::tr("Neither design has an unsafe kill point."), killsOnlyText(), Verdict::Once};
+    const QString text = bad == designs.size() ? HeadlineText::tr("Both designs have unsafe kill points.")
+                                               : HeadlineText::tr("Only one design has an unsafe kill point.");
     return {Kind::Fates, text, counts.join(QStringLiteral("  ·  ")), worst};
 }
 

@@ -17,36 +17,36 @@ bool isDeathsWork(const Event &event, const Moment &now)
 std::optional<Headline> headlineOfReply(const Event &event, const Moment &now)
 {
     if (event.lost && now.experiment().messages && !isDeathsWork(event, now))
-        return Headline{Kind::MessageLost, HeadlineText::tr("The reply got lost. The client heard nothing."), {}};
+        return Headline{Kind::MessageLost, HeadlineText::tr("The reply was lost. The client got nothing."), {}};
     if (event.lost)
         return std::nullopt; // Its death follows, and says it.
     if (event.late && now.clients().value(event.client).reply == *event.reply)
-        return Headline{Kind::Late, HeadlineText::tr("The same answer came once more."), {}};
+        return Headline{Kind::Late, HeadlineText::tr("A duplicate reply arrived."), {}};
     if (event.late)
-        return Headline{Kind::Late, HeadlineText::tr("The answer came too late."), {}};
+        return Headline{Kind::Late, HeadlineText::tr("The reply arrived too late."), {}};
     const Moment::Worker &worker = now.workers()[event.worker];
     const auto did = [&](Step step) { return worker.done.value(now.stepsOf(worker).indexOf(step)); };
     const bool didJob = did(Step::InsertJob) || did(Step::InsertKeyedJob) || did(Step::SetValue);
     const auto text = [&]() -> QString {
         switch (event.reply->kind) {
-        case ReplyKind::New: return didJob ? HeadlineText::tr("NEW: the request was done just now.") : QString();
-        case ReplyKind::Replay: return HeadlineText::tr("REPLAY: the recorded result comes back.");
-        case ReplyKind::PayloadConflict: return HeadlineText::tr("PAYLOAD_CONFLICT: same number, other content. Refused.");
+        case ReplyKind::New: return didJob ? HeadlineText::tr("NEW: the request was just processed.") : QString();
+        case ReplyKind::Replay: return HeadlineText::tr("REPLAY: the stored result was returned.");
+        case ReplyKind::PayloadConflict: return HeadlineText::tr("PAYLOAD_CONFLICT: same ID, different payload. Refused.");
         case ReplyKind::Busy:
             return did(Step::SendMail) || did(Step::Charge) || did(Step::ChargeWithKey) || did(Step::KeepInCache)
                        ? QString()
                        : HeadlineText::tr("BUSY: the file was locked. Nothing was done.");
-        case ReplyKind::KeyTaken: return HeadlineText::tr("KEY_TAKEN: another try has this number.");
-        case ReplyKind::InProgress: return HeadlineText::tr("IN_PROGRESS: another try has already started this.");
+        case ReplyKind::KeyTaken: return HeadlineText::tr("KEY_TAKEN: another attempt holds this key.");
+        case ReplyKind::InProgress: return HeadlineText::tr("IN_PROGRESS: another attempt has already started.");
         case ReplyKind::Expired: return HeadlineText::tr("EXPIRED: the request is too old. Refused.");
-        case ReplyKind::Failed: return HeadlineText::tr("FAILED: one step did not work.");
+        case ReplyKind::Failed: return HeadlineText::tr("FAILED: a step returned an error.");
         }
         return {};
     };
-    const QString answered = HeadlineText::tr("The client has its answer.");
+    const QString answered = HeadlineText::tr("The client received a reply.");
     if (event.reply->kind == ReplyKind::New && now.experiment().designOfTry(event.tryNo).promisesFirst() &&
         committedOf(*event.request, now).jobs == 0)
-        return Headline{Kind::Promised, HeadlineText::tr("NEW: “done”, says the server. The job is not committed yet."),
+        return Headline{Kind::Promised, HeadlineText::tr("NEW: the server reported success before committing the job."),
                         answered};
     const QString said = text();
     return said.isEmpty() ? Headline{Kind::Answered, answered, {}} : Headline{Kind::Answered, said, answered};
@@ -61,14 +61,14 @@ std::optional<Headline> headlineOfArrival(const Event &event, const Moment &now)
     for (qsizetype i = 0; i < workers.size(); ++i) {
         const bool isAtWork = workers[i].phase == Moment::Phase::AtStep || workers[i].phase == Moment::Phase::Blocked;
         if (i != event.worker && isAtWork && !workers[i].relay && workers[i].request.hasSameKey(*event.request))
-            return Headline{Kind::CameAgain, HeadlineText::tr("The same request came once more."),
-                            HeadlineText::tr("Another worker is at work on it.")};
+            return Headline{Kind::CameAgain, HeadlineText::tr("A duplicate request arrived."),
+                            HeadlineText::tr("Another worker is handling it.")};
     }
     switch (now.clients().value(event.client).state) {
     case Moment::Client::State::Answered:
-        return Headline{Kind::CameLate, HeadlineText::tr("A request came whose client has its answer."), {}};
+        return Headline{Kind::CameLate, HeadlineText::tr("A request arrived after its client got a reply."), {}};
     case Moment::Client::State::GaveUp:
-        return Headline{Kind::CameLate, HeadlineText::tr("A request came whose client has given up."), {}};
+        return Headline{Kind::CameLate, HeadlineText::tr("A request arrived after its client gave up."), {}};
     default: return std::nullopt;
     }
 }
@@ -84,15 +84,15 @@ std::optional<Headline> headlineOfSending(const Timeline &timeline, qsizetype in
         return Headline{kind, timeline.experiment().clients > 1 ? oneOfSeveral.arg(sent.client + 1) : theOne, {}};
     };
     if (earlier && *earlier == *sent.request)
-        return by(Kind::SentAgain, HeadlineText::tr("The client has sent the same request again."),
-                  HeadlineText::tr("Client %1 has sent the same request again."));
+        return by(Kind::SentAgain, HeadlineText::tr("The client retried the same request."),
+                  HeadlineText::tr("Client %1 retried the same request."));
     if (earlier && sent.wish)
-        return by(Kind::SentAgain, HeadlineText::tr("The client has asked again, by another number."),
-                  HeadlineText::tr("Client %1 has asked again, by another number."));
+        return by(Kind::SentAgain, HeadlineText::tr("The client retried with a different request ID."),
+                  HeadlineText::tr("Client %1 retried with a different request ID."));
     if (earlier && earlier->hasSameKey(*sent.request))
-        return by(Kind::SentAgain, HeadlineText::tr("The client has sent the same number again, with another text."),
-                  HeadlineText::tr("Client %1 has sent the same number again, with another text."));
-    return by(Kind::Sent, HeadlineText::tr("The client has sent a request."), HeadlineText::tr("Client %1 has sent a request."));
+        return by(Kind::SentAgain, HeadlineText::tr("The client retried with the same ID but different payload text."),
+                  HeadlineText::tr("Client %1 retried with the same ID but different payload text."));
+    return by(Kind::Sent, HeadlineText::tr("The client sent a request."), HeadlineText::tr("Client %1 sent a request."));
 }
 
 std::optional<Headline> headlineOfEvent(const Timeline &timeline, qsizetype index, const Moment &now)
@@ -103,25 +103,25 @@ std::optional<Headline> headlineOfEvent(const Timeline &timeline, qsizetype inde
     case EventKind::ClientBacksOff:
         if (now.clients()[event.client].state != Moment::Client::State::BackingOff || now.clients()[event.client].reply)
             return std::nullopt;
-        return Headline{Kind::NoAnswer, HeadlineText::tr("No answer came in time."),
-                        HeadlineText::tr("The client is about to ask again.")};
+        return Headline{Kind::NoAnswer, HeadlineText::tr("The request timed out."),
+                        HeadlineText::tr("The client is about to retry.")};
     case EventKind::ClientGaveUp:
         return Headline{Kind::GaveUp,
-                        now.clients().size() > 1 ? HeadlineText::tr("Client %1 has given up.").arg(event.client + 1)
-                                                 : HeadlineText::tr("The client has given up."),
+                        now.clients().size() > 1 ? HeadlineText::tr("Client %1 gave up.").arg(event.client + 1)
+                                                 : HeadlineText::tr("The client gave up."),
                         {}};
     case EventKind::RequestReceived: return headlineOfArrival(event, now);
     case EventKind::RequestLost:
-        return Headline{Kind::MessageLost, HeadlineText::tr("The request got lost. The server never saw it."), {}};
+        return Headline{Kind::MessageLost, HeadlineText::tr("The request was lost. The server never saw it."), {}};
     case EventKind::MessageHeld:
         return Headline{Kind::HeldBack,
-                        event.reply ? HeadlineText::tr("The reply is held back. The client hears nothing.")
-                                    : HeadlineText::tr("The request is held back. The server has not seen it."),
+                        event.reply ? HeadlineText::tr("The reply is delayed. The client has not seen it.")
+                                    : HeadlineText::tr("The request is delayed. The server has not seen it."),
                         {}};
     case EventKind::MessageDoubled:
         return Headline{Kind::Doubled,
-                        event.reply ? HeadlineText::tr("The reply will come twice.")
-                                    : HeadlineText::tr("The request will come twice."),
+                        event.reply ? HeadlineText::tr("The reply will arrive twice.")
+                                    : HeadlineText::tr("The request will arrive twice."),
                         {}};
     case EventKind::StepBlocked:
         if (now.workers()[event.worker].phase != Moment::Phase::Blocked)
@@ -171,8 +171,8 @@ Headline headlineAt(const Timeline &timeline, qsizetype count, const Moment &now
             return *headline;
         }
     }
-    return {Kind::Ask, HeadlineText::tr("A request got no answer. Is it safe to ask again?"),
-            HeadlineText::tr("Press Run and see.")};
+    return {Kind::Ask, HeadlineText::tr("A request got no reply. Is it safe to retry?"),
+            HeadlineText::tr("Press Run to find out.")};
 }
 
 } // namespace retrylab

@@ -64,37 +64,37 @@ bool isWorkLeft(const Moment::Worker &worker, const Moment::Kill &kill, const Wa
 Headline ofServer(const Moment &now, const Moment::Kill &kill)
 {
     if (kill.replyLost)
-        return {Kind::ReplyLost, HeadlineText::tr("The server died, and its reply got lost."), {}};
+        return {Kind::ReplyLost, HeadlineText::tr("The server crashed and its reply was lost."), {}};
     const Way way = wayOf(now, kill);
     if (kill.replied && isWorkLeft(now.workers()[kill.worker], kill, way))
-        return {Kind::DiedAtWork, HeadlineText::tr("The server had answered, and died before it was done."), {}};
+        return {Kind::DiedAtWork, HeadlineText::tr("The server replied, then crashed before finishing."), {}};
     if (kill.replied)
-        return {Kind::ReplyArrived, HeadlineText::tr("The server died. The client already had its answer."), {}};
+        return {Kind::ReplyArrived, HeadlineText::tr("The server crashed after the client got its reply."), {}};
     const Step step = now.stepsOf(now.workers()[kill.worker]).value(kill.step);
     if (kill.op >= 0)
-        return {Kind::DiedInside, HeadlineText::tr("The server died in the middle of %1.").arg(stepLine(step)), {}};
+        return {Kind::DiedInside, HeadlineText::tr("The server crashed during %1.").arg(stepLine(step)), {}};
     if (!way.began)
-        return {Kind::DiedUnwritten, HeadlineText::tr("The server died before it wrote anything."), {}};
+        return {Kind::DiedUnwritten, HeadlineText::tr("The server crashed before writing anything."), {}};
     if (kill.inTransaction && kill.mailSent)
-        return {Kind::DiedOutsideFirst, HeadlineText::tr("The server died after the mail, before COMMIT."), {}};
+        return {Kind::DiedOutsideFirst, HeadlineText::tr("The server crashed after the email, before COMMIT."), {}};
     if (kill.inTransaction && kill.charged)
-        return {Kind::DiedOutsideFirst, HeadlineText::tr("The server died after the charge, before COMMIT."), {}};
+        return {Kind::DiedOutsideFirst, HeadlineText::tr("The server crashed after the charge, before COMMIT."), {}};
     if (kill.inTransaction && kill.numberKept)
-        return {Kind::DiedOutsideFirst, HeadlineText::tr("The server died after telling the cache, before COMMIT."), {}};
+        return {Kind::DiedOutsideFirst, HeadlineText::tr("The server crashed after caching the key, before COMMIT."), {}};
     if (kill.inTransaction)
-        return {Kind::DiedInTransaction, HeadlineText::tr("The server died before COMMIT."), {}};
+        return {Kind::DiedInTransaction, HeadlineText::tr("The server crashed before COMMIT."), {}};
     if (way.committed && way.commitsAhead)
-        return {Kind::DiedBetween, HeadlineText::tr("The server died between two commits."), {}};
+        return {Kind::DiedBetween, HeadlineText::tr("The server crashed between two commits."), {}};
     if (way.committed && way.outsideAhead) {
         return {Kind::DiedBeforeOutside,
-                *way.outsideAhead == Step::SendMail      ? HeadlineText::tr("The server died before sending the mail.")
-                : *way.outsideAhead == Step::KeepInCache ? HeadlineText::tr("The server died before telling the cache.")
-                                                         : HeadlineText::tr("The server died before charging."),
+                *way.outsideAhead == Step::SendMail      ? HeadlineText::tr("The server crashed before sending the email.")
+                : *way.outsideAhead == Step::KeepInCache ? HeadlineText::tr("The server crashed before caching the key.")
+                                                         : HeadlineText::tr("The server crashed before charging."),
                 {}};
     }
     if (way.committed)
-        return {Kind::DiedAfterCommit, HeadlineText::tr("The server died after its commit, before its reply."), {}};
-    return {Kind::Died, HeadlineText::tr("The server died."), {}};
+        return {Kind::DiedAfterCommit, HeadlineText::tr("The server committed, then crashed before replying."), {}};
+    return {Kind::Died, HeadlineText::tr("The server crashed."), {}};
 }
 
 } // namespace
@@ -104,17 +104,17 @@ std::optional<Headline> headlineOfDeath(const Event &event, const Moment &now)
     const auto &kill = now.kill();
     if (!kill || event.kind != EventKind::Killed || kill->worker != event.worker) {
         if (event.kind == EventKind::WorkerEnded && event.tryNo > 0)
-            return Headline{Kind::Died, HeadlineText::tr("The server died."), {}};
+            return Headline{Kind::Died, HeadlineText::tr("The server crashed."), {}};
         return std::nullopt;
     }
     if (event.relay)
-        return Headline{Kind::RelayDied, HeadlineText::tr("The relay died."), {}};
+        return Headline{Kind::RelayDied, HeadlineText::tr("The relay crashed."), {}};
     if (event.tryNo == 0)
         return std::nullopt; // It had nothing in hand.
     Headline headline = ofServer(now, *kill);
     if (kill->counts && headline.kind != Kind::ReplyArrived) {
         const Committed left = committedOf(now.workers()[kill->worker].request, now);
-        headline.detail = left.jobs == 0 && left.records == 0 ? HeadlineText::tr("Nothing of this request is committed.")
+        headline.detail = left.jobs == 0 && left.records == 0 ? HeadlineText::tr("Nothing is committed for this request.")
                                                               : stateInFile(left).text;
     }
     return headline;
@@ -153,19 +153,19 @@ std::pair<QString, QString> wordsOf(const DeathQuestion &question)
     const auto text = [&question] {
         switch (question.of) {
         case Counted::Mails:
-            return question.relay ? HeadlineText::tr("The relay died. How many mails for this request in the end?")
-                                  : HeadlineText::tr("The server died. How many mails for this request in the end?");
-        case Counted::Charges: return HeadlineText::tr("The server died. How many charges for this request in the end?");
+            return question.relay ? HeadlineText::tr("The relay crashed. How many emails in total for this request?")
+                                  : HeadlineText::tr("The server crashed. How many emails in total for this request?");
+        case Counted::Charges: return HeadlineText::tr("The server crashed. How many charges in total for this request?");
         case Counted::Jobs: break;
         }
-        return HeadlineText::tr("The server died. How many jobs for this request in the end?");
+        return HeadlineText::tr("The server crashed. How many jobs in total for this request?");
     };
     if (question.late) {
-        return {text(), HeadlineText::tr("The client asks again after %1. Records are kept for %2.")
+        return {text(), HeadlineText::tr("The client will retry after %1. Records are kept for %2.")
                             .arg(durationText(question.late->first * 1000), durationText(question.late->second * 1000))};
     }
-    return {text(), question.relay ? HeadlineText::tr("Another relay takes its place.")
-                                   : HeadlineText::tr("The client heard nothing and asks again.")};
+    return {text(), question.relay ? HeadlineText::tr("Another relay will take over.")
+                                   : HeadlineText::tr("The client got no reply and will retry.")};
 }
 
 qint64 answerTo(const DeathQuestion &question, const Moment &now)

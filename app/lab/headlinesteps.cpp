@@ -15,12 +15,12 @@ QString notCommitted(const Moment::Worker &worker)
     const bool record = !worker.ghostRecords.isEmpty();
     const bool mail = !worker.ghostMessages.isEmpty();
     if (job && record)
-        return mail ? HeadlineText::tr("Job, record and mail are written, but not committed.")
-                    : HeadlineText::tr("Job and record are written, but not committed.");
+        return mail ? HeadlineText::tr("Job, record and email are inserted but not committed.")
+                    : HeadlineText::tr("Job and record are inserted but not committed.");
     if (mail)
-        return HeadlineText::tr("The mail is written, but not committed.");
-    return job ? HeadlineText::tr("The job is written, but not committed.")
-               : HeadlineText::tr("The record is written, but not committed.");
+        return HeadlineText::tr("The email is inserted but not committed.");
+    return job ? HeadlineText::tr("The job is inserted but not committed.")
+               : HeadlineText::tr("The record is inserted but not committed.");
 }
 
 std::optional<Headline> lookedUp(const Event &event, const Moment &now, const Request &request)
@@ -39,7 +39,7 @@ std::optional<Headline> lookedUp(const Event &event, const Moment &now, const Re
         return Headline{Kind::Finished, HeadlineText::tr("The server found a record: already done."), {}};
     const bool goesOn = now.experiment().designOfTry(event.tryNo).goesOnFromRecord();
     return Headline{Kind::Unfinished, HeadlineText::tr("The server found a record: in progress."),
-                    goesOn ? HeadlineText::tr("It goes on where the last try stopped.") : QString()};
+                    goesOn ? HeadlineText::tr("It resumes where the last attempt stopped.") : QString()};
 }
 
 /// The job itself tells that it was done.
@@ -54,8 +54,8 @@ std::optional<Headline> askedCache(const protocol::StepDone &facts)
 {
     if (!facts.found)
         return std::nullopt;
-    return *facts.found ? Headline{Kind::Finished, HeadlineText::tr("The cache knows this number: already done."), {}}
-                        : Headline{Kind::NoRecord, HeadlineText::tr("The cache does not know this number."), {}};
+    return *facts.found ? Headline{Kind::Finished, HeadlineText::tr("The key is in the cache: already done."), {}}
+                        : Headline{Kind::NoRecord, HeadlineText::tr("The key is not in the cache."), {}};
 }
 
 std::optional<Headline> called(Step step, const protocol::StepDone &facts)
@@ -63,11 +63,11 @@ std::optional<Headline> called(Step step, const protocol::StepDone &facts)
     if (!facts.called)
         return std::nullopt;
     if (step == Step::KeepInCache)
-        return Headline{Kind::Remembered, HeadlineText::tr("The cache keeps the number."), {}};
+        return Headline{Kind::Remembered, HeadlineText::tr("The key is now in the cache."), {}};
     if (facts.called->known)
-        return Headline{Kind::Known, HeadlineText::tr("The service knew this number and did nothing new."), {}};
+        return Headline{Kind::Known, HeadlineText::tr("The service recognised the key and ignored the call."), {}};
     return Headline{Kind::Outside,
-                    step == Step::SendMail ? HeadlineText::tr("The mail has been sent.")
+                    step == Step::SendMail ? HeadlineText::tr("The email has been sent.")
                                            : HeadlineText::tr("The charge has been made."),
                     {}};
 }
@@ -80,8 +80,8 @@ std::optional<Headline> relayed(const Event &event, const Moment &now)
     if (!facts.called && !facts.message)
         return std::nullopt;
     if (now.stepsOf(now.workers()[event.worker]).value(event.step) == Step::PickMessage) {
-        return Headline{Kind::RelayPicked, HeadlineText::tr("The relay found a mail to send."),
-                        HeadlineText::tr("It sends what servers leave in the outbox.")};
+        return Headline{Kind::RelayPicked, HeadlineText::tr("The relay found an email to send."),
+                        HeadlineText::tr("It sends the messages in the outbox.")};
     }
     const auto &outbox = now.outbox();
     const auto row = std::find_if(outbox.begin(), outbox.end(), [&](const Moment::Message &one) {
@@ -92,11 +92,11 @@ std::optional<Headline> relayed(const Event &event, const Moment &now)
         return std::nullopt;
     const bool sent = now.mailsOfSameRequest(row->origin) > 0;
     if (sent && row->row.sentAt)
-        return Headline{Kind::RelayDone, HeadlineText::tr("The mail is sent and marked as sent."), {}};
+        return Headline{Kind::RelayDone, HeadlineText::tr("The email is sent and marked as sent."), {}};
     if (sent)
-        return Headline{Kind::RelaySent, HeadlineText::tr("The mail is sent, but not yet marked as sent."), {}};
+        return Headline{Kind::RelaySent, HeadlineText::tr("The email is sent but not yet marked as sent."), {}};
     if (row->row.sentAt)
-        return Headline{Kind::RelayMarked, HeadlineText::tr("The mail is marked as sent, but not yet sent."), {}};
+        return Headline{Kind::RelayMarked, HeadlineText::tr("The email is marked as sent but not yet sent."), {}};
     return std::nullopt;
 }
 
@@ -104,12 +104,12 @@ std::optional<Headline> committed(const Event &event, const Moment &now, const R
 {
     const Committed state = committedOf(request, now);
     if (state.jobs > 1 && state.isOfItems)
-        return Headline{Kind::TooMany, HeadlineText::tr("1 item, and now %1 jobs.").arg(state.jobs), {}};
+        return Headline{Kind::TooMany, HeadlineText::tr("1 item now has %1 jobs.").arg(state.jobs), {}};
     if (state.jobs > 1)
-        return Headline{Kind::TooMany, HeadlineText::tr("1 request, and now %1 jobs.").arg(state.jobs), {}};
+        return Headline{Kind::TooMany, HeadlineText::tr("1 request now has %1 jobs.").arg(state.jobs), {}};
     const bool together = !event.changes->rows.jobsAdded.isEmpty() && !event.changes->rows.recordsAdded.isEmpty();
     if (together && state.jobs == 1 && state.records == 1 && !state.inProgress)
-        return Headline{Kind::Together, HeadlineText::tr("Job and record were committed together."), {}};
+        return Headline{Kind::Together, HeadlineText::tr("Job and record were committed atomically."), {}};
     if (const Headline found = stateInFile(state); !found.text.isEmpty())
         return found;
     return Headline{Kind::Committed, HeadlineText::tr("The change is committed."), {}};
@@ -129,7 +129,7 @@ Headline stateInFile(const Committed &state)
     if (state.jobs == 1 && state.records == 1 && !state.inProgress)
         return {Kind::Both, HeadlineText::tr("Job and record are both committed."), {}};
     if (state.jobs == 1 && state.records == 0 && state.carriesKey)
-        return {Kind::JobAlone, HeadlineText::tr("The job is committed, and its number with it."), {}};
+        return {Kind::JobAlone, HeadlineText::tr("The job is committed with its request ID."), {}};
     if (state.jobs == 1 && state.records == 0)
         return {Kind::JobAlone, HeadlineText::tr("The job is committed. There is no record."), {}};
     if (state.jobs == 0 && state.records == 1) {
@@ -145,8 +145,8 @@ std::optional<Headline> headlineOfStep(const Event &event, const Moment &now)
     const protocol::StepDone &facts = *event.facts;
     if (!facts.error.isEmpty()) {
         return facts.rolledBack
-                   ? Headline{Kind::RolledBack, HeadlineText::tr("A step did not work: the transaction was rolled back."), {}}
-                   : Headline{Kind::Failed, HeadlineText::tr("A step did not work."), {}};
+                   ? Headline{Kind::RolledBack, HeadlineText::tr("A step failed. The transaction was rolled back."), {}}
+                   : Headline{Kind::Failed, HeadlineText::tr("A step failed."), {}};
     }
     if (event.relay)
         return relayed(event, now);
@@ -155,7 +155,7 @@ std::optional<Headline> headlineOfStep(const Event &event, const Moment &now)
     if (!facts.inTransaction && event.changes && !event.changes->rows.isEmpty())
         return committed(event, now, worker.request);
     switch (step) {
-    case Step::BeginImmediate: return Headline{Kind::Locked, HeadlineText::tr("The server has the write lock."), {}};
+    case Step::BeginImmediate: return Headline{Kind::Locked, HeadlineText::tr("The server holds the write lock."), {}};
     case Step::BeginDeferred: return Headline{Kind::Opened, HeadlineText::tr("A transaction is open, with no lock yet."), {}};
     case Step::LookUp:
     case Step::LookUpMemory: return lookedUp(event, now, worker.request);
@@ -172,13 +172,13 @@ std::optional<Headline> headlineOfStep(const Event &event, const Moment &now)
     case Step::InsertOutbox:
         if (!facts.inTransaction)
             return std::nullopt;
-        return Headline{Kind::Inserted, notCommitted(worker), HeadlineText::tr("Nobody else can see this yet.")};
+        return Headline{Kind::Inserted, notCommitted(worker), HeadlineText::tr("Other workers cannot see this yet.")};
     case Step::KeepInCache:
     case Step::SendMail:
     case Step::Charge:
     case Step::ChargeWithKey: return called(step, facts);
-    case Step::Remember: return Headline{Kind::Remembered, HeadlineText::tr("The server keeps the result in its memory."), {}};
-    case Step::Reply: return Headline{Kind::Replying, HeadlineText::tr("The reply is on its way."), {}};
+    case Step::Remember: return Headline{Kind::Remembered, HeadlineText::tr("The server stored the result in memory."), {}};
+    case Step::Reply: return Headline{Kind::Replying, HeadlineText::tr("The reply is in flight."), {}};
     case Step::FinishRecord:
     case Step::Commit:
     case Step::CheckAge:

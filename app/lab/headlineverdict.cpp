@@ -15,18 +15,18 @@ using Text = std::pair<QString, QString>;
 Text once(const Moment &now, const Evidence &e)
 {
     const bool askedAgain = now.clients().constFirst().tryNo > 1;
-    const QString again = askedAgain ? HeadlineText::tr("The client asked again, and there is only one.") : QString();
+    const QString again = askedAgain ? HeadlineText::tr("The client retried without causing a duplicate.") : QString();
     if (e.wantsMail && e.mails == 0)
-        return {HeadlineText::tr("1 request, 1 job. The mail still waits in the outbox."), {}};
+        return {HeadlineText::tr("1 request, 1 job. The email is still in the outbox."), {}};
     if (e.wantsMail)
-        return {HeadlineText::tr("1 request, 1 mail: sent once."), again};
+        return {HeadlineText::tr("1 request, 1 email: sent once."), again};
     if (!e.wantsCharge && e.items > 1)
         return {HeadlineText::tr("1 request, %1 items: each done once.").arg(e.items), again};
     if (!e.wantsCharge)
         return {HeadlineText::tr("1 request, 1 job: done once."), again};
     if (const int refunds = correctionsOf(now).refunds; refunds > 0)
         return {HeadlineText::tr("1 request, %1 charges, %2 refunded.").arg(e.charges + refunds).arg(refunds), {}};
-    return {HeadlineText::tr("1 request, 1 charge: made once."), again};
+    return {HeadlineText::tr("1 request, 1 charge: charged once."), again};
 }
 
 /// Another attempt was between its own lookup and its reply while the attempt that stored this job was, too.
@@ -65,11 +65,11 @@ QString whyAgain(std::span<const Event> events, const Moment &now)
         return {};
     const int deleted = now.forgottenAt(now.clients().constFirst().request);
     if (last->origin.found && deleted > 0 && deleted < last->seenAt)
-        return HeadlineText::tr("The record had been deleted, so the server did the job again.");
+        return HeadlineText::tr("The record had been deleted, so the server repeated the job.");
     if (last->origin.found && wasRace(events, now, last->origin))
         return HeadlineText::tr("Race condition: two workers passed the lookup before either had finished.");
-    return last->origin.found ? HeadlineText::tr("The server found no record, so it did the job again.")
-                              : HeadlineText::tr("The server never looked for a record.");
+    return last->origin.found ? HeadlineText::tr("The lookup found no record, so the job was repeated.")
+                              : HeadlineText::tr("The server never checked for a record.");
 }
 
 Text duplicate(std::span<const Event> events, const Moment &now, const Evidence &e)
@@ -80,17 +80,17 @@ Text duplicate(std::span<const Event> events, const Moment &now, const Evidence 
     };
     switch (decisive(e).what) {
     case Counted::Mails:
-        return {text(e.mails, HeadlineText::tr("1 request, 2 mails: sent twice."),
-                     HeadlineText::tr("1 request, %1 mails: sent %1 times.")),
-                kill && kill->mails > 0 ? HeadlineText::tr("It had been done once before the kill.") : QString()};
+        return {text(e.mails, HeadlineText::tr("1 request, 2 emails: sent twice."),
+                     HeadlineText::tr("1 request, %1 emails: sent %1 times.")),
+                kill && kill->mails > 0 ? HeadlineText::tr("The first one happened before the kill.") : QString()};
     case Counted::Charges:
         return {text(e.charges, HeadlineText::tr("1 request, 2 charges: charged twice."),
                      HeadlineText::tr("1 request, %1 charges: charged %1 times.")),
-                kill && kill->charges > 0 ? HeadlineText::tr("It had been done once before the kill.") : QString()};
+                kill && kill->charges > 0 ? HeadlineText::tr("The first one happened before the kill.") : QString()};
     case Counted::Jobs: break;
     }
     if (e.items > 1)
-        return {HeadlineText::tr("1 request: %1 of its %2 items done more than once.").arg(e.itemsRepeated).arg(e.items),
+        return {HeadlineText::tr("1 request: %1 of %2 items duplicated.").arg(e.itemsRepeated).arg(e.items),
                 whyAgain(events, now)};
     return {
         text(e.jobs, HeadlineText::tr("1 request, 2 jobs: done twice."), HeadlineText::tr("1 request, %1 jobs: done %1 times.")),
@@ -99,15 +99,15 @@ Text duplicate(std::span<const Event> events, const Moment &now, const Evidence 
 
 Text lost(const Evidence &e)
 {
-    const QString told = e.acknowledged ? HeadlineText::tr("The client was told that all is done.")
-                                        : HeadlineText::tr("The record says “in progress”, but nobody works on it.");
+    const QString told = e.acknowledged ? HeadlineText::tr("The client received a success reply.")
+                                        : HeadlineText::tr("The record is “in progress”, but no worker is handling it.");
     switch (decisive(e).what) {
-    case Counted::Mails: return {HeadlineText::tr("1 request, 0 mails: lost."), told};
+    case Counted::Mails: return {HeadlineText::tr("1 request, 0 emails: lost."), told};
     case Counted::Charges: return {HeadlineText::tr("1 request, 0 charges: lost."), told};
     case Counted::Jobs: break;
     }
     if (e.itemsMissing > 0)
-        return {HeadlineText::tr("1 request: %1 of its %2 items lost.").arg(e.itemsMissing).arg(e.items), told};
+        return {HeadlineText::tr("1 request: %1 of %2 items lost.").arg(e.itemsMissing).arg(e.items), told};
     return {HeadlineText::tr("1 request, 0 jobs: lost."), told};
 }
 
@@ -116,18 +116,18 @@ Text half(const Evidence &e)
     if (e.inProgress > 0)
         return {HeadlineText::tr("Half done: the record still says “in progress”."), {}};
     if (e.itemsMissing > 0)
-        return {HeadlineText::tr("Half done: %1 of its %2 items.").arg(e.items - e.itemsMissing).arg(e.items), {}};
+        return {HeadlineText::tr("Half done: %1 of %2 items.").arg(e.items - e.itemsMissing).arg(e.items), {}};
     if (e.jobs == 0 && e.mails > 0)
-        return {HeadlineText::tr("Half done: a mail, but no job."), {}};
+        return {HeadlineText::tr("Half done: an email, but no job."), {}};
     if (e.jobs == 0 && e.charges > 0)
         return {HeadlineText::tr("Half done: a charge, but no job."), {}};
     if (e.jobs > 0 && e.records == 0)
-        return {HeadlineText::tr("Half done: a job, but no record."), HeadlineText::tr("Ask again, and it could be done twice.")};
+        return {HeadlineText::tr("Half done: a job, but no record."), HeadlineText::tr("A retry could create a duplicate.")};
     if (e.jobs == 0)
         return {HeadlineText::tr("Half done: a record, but no job."), {}};
     if (e.records > 1)
         return {HeadlineText::tr("1 request, 1 job, but %1 records.").arg(e.records), {}};
-    return {e.wantsMail && e.mails + e.unsent == 0 ? HeadlineText::tr("Half done: a job, but no mail.")
+    return {e.wantsMail && e.mails + e.unsent == 0 ? HeadlineText::tr("Half done: a job, but no email.")
                                                    : HeadlineText::tr("Half done: a job, but no charge."),
             {}};
 }
@@ -142,7 +142,7 @@ Text ofOne(std::span<const Event> events, const Moment &now, const Evidence &e, 
     case Verdict::Nothing: return {HeadlineText::tr("1 request, 0 jobs: not done."), {}};
     case Verdict::Corrupt: break;
     }
-    return {HeadlineText::tr("The lab file is damaged."), {}};
+    return {HeadlineText::tr("The lab file is corrupt."), {}};
 }
 
 QString ofMany(const Evidence &worst, Verdict verdict, int count, int all)
@@ -152,18 +152,18 @@ QString ofMany(const Evidence &worst, Verdict verdict, int count, int all)
         switch (verdict) {
         case Verdict::Once: return HeadlineText::tr("%2 requests, each done once.");
         case Verdict::Duplicate:
-            return fault == Counted::Mails     ? HeadlineText::tr("%1 of %2 requests: mail sent more than once.")
+            return fault == Counted::Mails     ? HeadlineText::tr("%1 of %2 requests: email sent more than once.")
                    : fault == Counted::Charges ? HeadlineText::tr("%1 of %2 requests: charged more than once.")
                                                : HeadlineText::tr("%1 of %2 requests: done more than once.");
         case Verdict::Lost:
-            return fault == Counted::Mails     ? HeadlineText::tr("%1 of %2 requests: mail lost.")
+            return fault == Counted::Mails     ? HeadlineText::tr("%1 of %2 requests: email lost.")
                    : fault == Counted::Charges ? HeadlineText::tr("%1 of %2 requests: charge lost.")
                                                : HeadlineText::tr("%1 of %2 requests: job lost.");
         case Verdict::Half: return HeadlineText::tr("%1 of %2 requests: only half done.");
         case Verdict::Nothing: return HeadlineText::tr("%1 of %2 requests: not done.");
         case Verdict::Corrupt: break;
         }
-        return HeadlineText::tr("The lab file is damaged.");
+        return HeadlineText::tr("The lab file is corrupt.");
     };
     return text().replace(QStringLiteral("%1"), QString::number(count)).replace(QStringLiteral("%2"), QString::number(all));
 }
@@ -180,7 +180,7 @@ bool hadItsAnswer(const Moment &now)
 QString caveatOfOnce(const Moment &now)
 {
     if (hadItsAnswer(now))
-        return HeadlineText::tr("But its client had an answer before the power cut. If it does not ask again, the job is lost.");
+        return HeadlineText::tr("But the client got a reply before the power cut. If it does not retry, the job is lost.");
     const auto gaveUp = [](const Moment::Client &client) {
         return client.state == Moment::Client::State::GaveUp && !(client.reply && client.reply->isFinal());
     };
@@ -206,7 +206,7 @@ Headline headlineOfVerdict(std::span<const Event> events, const Moment &now)
     if (const QString caveat = verdict == Verdict::Once ? caveatOfOnce(now) : QString(); !caveat.isEmpty())
         text.second = caveat;
     if (hasDelayedMessage(now))
-        text.second = HeadlineText::tr("A message is still held back. Let it arrive, and see.");
+        text.second = HeadlineText::tr("A message is still delayed. Deliver it to see the effect.");
     return {Headline::Kind::Verdict, text.first, text.second, verdict};
 }
 

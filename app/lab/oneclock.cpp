@@ -132,7 +132,7 @@ QString OneClock::partingWords(int run) const
     const Side &side = m_sides[std::size_t(run)], &other = m_sides[std::size_t(1 - run)];
     const Event *event = eventOf(side), *opposite = eventOf(other);
     if (!event)
-        return OneClockText::tr("nothing more");
+        return OneClockText::tr("no more events");
     const Experiment &experiment = side.run.experiment();
     const auto stepOf = [](const Event &e, const Experiment &ran) { return stepName(stepsOf(e, ran), e.step); };
     const bool isStep = event->kind == EventKind::StepDone && event->facts->error.isEmpty();
@@ -148,13 +148,13 @@ QString OneClock::partingWords(int run) const
 QString OneClock::sentenceIn(int columns) const
 {
     if (!m_parting && columns >= m_columnCount)
-        return OneClockText::tr("The same in every step");
+        return OneClockText::tr("Identical at every step");
     if (!m_parting || columns <= *m_parting)
-        return OneClockText::tr("The same so far");
+        return OneClockText::tr("Identical so far");
     const auto words = [&](int run) { // One of them may still wait.
         return m_sides[std::size_t(run)].columns.value(*m_parting, -1) < columns ? partingWords(run) : QStringLiteral("…");
     };
-    return OneClockText::tr("Here they part. A: %1 · B: %2").arg(words(0), words(1));
+    return OneClockText::tr("First difference. A: %1 · B: %2").arg(words(0), words(1));
 }
 
 } // namespace retrylab

@@ -23,9 +23,10 @@ QString Prediction::beside(const Moment &now) const
 {
     if (!said)
         return {};
-    const QString words = *said == placeOf(now)
-                              ? PredictionText::tr("You said %1. That is right!").arg(choice(*said))
-                              : PredictionText::tr("You said %1, it is %2.").arg(choice(*said)).arg(answerTo(question, now));
+    const QString words = *said == placeOf(now) ? PredictionText::tr("You predicted %1. Correct!").arg(choice(*said))
+                                                : PredictionText::tr("You predicted %1; the result is %2.")
+                                                      .arg(choice(*said))
+                                                      .arg(answerTo(question, now));
     return words + u' ';
 }
 

@@ -45,11 +45,11 @@ QString describe(const Difference &difference)
     const QString reference = inOneLine(difference.charge ? difference.charge->reference : difference.request.reference(), 80);
     switch (difference.kind) {
     case Difference::Kind::ChargedNotRecorded:
-        return ReconciliationText::tr("Charge %1 for %2: charged, not recorded here. To be paid back.").arg(difference.charge->id).arg(reference);
+        return ReconciliationText::tr("Charge %1 for %2: no matching record. Needs a refund.").arg(difference.charge->id).arg(reference);
     case Difference::Kind::ChargedTwice:
-        return ReconciliationText::tr("Charge %1 for %2: charged once more. To be paid back.").arg(difference.charge->id).arg(reference);
+        return ReconciliationText::tr("Charge %1 for %2: duplicate charge. Needs a refund.").arg(difference.charge->id).arg(reference);
     case Difference::Kind::RecordedNotCharged:
-        return ReconciliationText::tr("%1: recorded here, not charged. To be charged, with its own key.").arg(reference);
+        return ReconciliationText::tr("%1: recorded but not charged. Needs a charge with its own key.").arg(reference);
     }
     return {};
 }

@@ -13,7 +13,7 @@ std::optional<Error> problemOf(const Retention &retention)
     const auto isPeriod = [](qint64 seconds) { return seconds >= 1 && seconds <= Retention::longestSeconds; };
     if (isPeriod(retention.keepSeconds) && isPeriod(retention.windowSeconds))
         return std::nullopt;
-    return Error{ErrorCode::BadArgument, RetentionText::tr("A period is between one second and a hundred years."), {}};
+    return Error{ErrorCode::BadArgument, RetentionText::tr("The duration must be between 1 second and 100 years."), {}};
 }
 
 Experiment retentionExperiment(const Experiment &base, const Retention &retention, qint64 retryAfterSeconds)

@@ -76,8 +76,8 @@ QString ScheduleReport::advice() const
 {
     if (!outOfRuns)
         return {};
-    return QCoreApplication::translate("Schedules", "It stopped there: there is more to try. Fewer runs are needed with two "
-                                                    "workers, without kills, and when not each schedule is run by itself.");
+    return QCoreApplication::translate("Schedules", "The search stopped at the run limit and is incomplete. To shorten it, use "
+                                                    "two workers, turn off kills, or do not run each interleaving separately.");
 }
 
 ScheduleSearch::ScheduleSearch(const Experiment &experiment, const ScheduleOptions &options, QString folder,

@@ -23,7 +23,7 @@ QStringList wordsOfRequest(const Event &e)
     if (e.tryNo < 2)
         return {QStringLiteral("%1 “%2”").arg(rid, shortened(e.request->payload)), rid};
     const QString no = ordinal(e.tryNo);
-    return {TimelineText::tr("%1, try %2").arg(rid, no), TimelineText::tr("try %1").arg(no)};
+    return {TimelineText::tr("%1, attempt %2").arg(rid, no), TimelineText::tr("attempt %1").arg(no)};
 }
 
 QStringList wordsOfReply(const Event &e)
@@ -39,17 +39,17 @@ QStringList wordsOfCall(const Event &e)
 {
     const protocol::CallAnswer answer = e.callAnswer.value_or(protocol::CallAnswer());
     if (!answer.error.isEmpty())
-        return {TimelineText::tr("no answer")};
+        return {TimelineText::tr("no response")};
     using Kind = protocol::Call::Kind;
     const Kind kind = e.call ? e.call->kind : Kind::Charge;
     if (kind == Kind::Find)
-        return {answer.known ? TimelineText::tr("number known") : TimelineText::tr("number not known")};
+        return {answer.known ? TimelineText::tr("cache hit") : TimelineText::tr("cache miss")};
     if (kind == Kind::Keep)
-        return {TimelineText::tr("number kept")};
+        return {TimelineText::tr("key cached")};
     const bool isMail = kind == Kind::Mail;
-    return {(e.kind == EventKind::Refunded ? TimelineText::tr("charge %1 paid back")
-             : answer.known                ? TimelineText::tr("%1 known, nothing done")
-             : isMail                      ? TimelineText::tr("mail %1 sent")
+    return {(e.kind == EventKind::Refunded ? TimelineText::tr("charge %1 refunded")
+             : answer.known                ? TimelineText::tr("duplicate of %1, ignored")
+             : isMail                      ? TimelineText::tr("email %1 sent")
                                            : TimelineText::tr("charge %1 made"))
                 .arg(answer.id),
             (e.kind == EventKind::Refunded ? QStringLiteral("↩ ") : QString()) + QString::number(answer.id)};
@@ -77,8 +77,8 @@ QStringList shortWords(const Event &event, const Experiment &experiment)
     case EventKind::RequestSent: return wordsOfRequest(event);
     case EventKind::RequestQueued: return {TimelineText::tr("waits for a worker"), TimelineText::tr("waits")};
     case EventKind::RequestLost: return {TimelineText::tr("request lost"), TimelineText::tr("lost")};
-    case EventKind::MessageHeld: return {TimelineText::tr("held back")};
-    case EventKind::MessageDoubled: return {TimelineText::tr("doubled")};
+    case EventKind::MessageHeld: return {TimelineText::tr("delayed")};
+    case EventKind::MessageDoubled: return {TimelineText::tr("duplicated")};
     case EventKind::StepBlocked: return {TimelineText::tr("waits for the lock"), TimelineText::tr("waits")};
     case EventKind::StepDone: return wordsOfStep(event, experiment);
     case EventKind::Replied: return wordsOfReply(event);
@@ -86,7 +86,7 @@ QStringList shortWords(const Event &event, const Experiment &experiment)
         return {event.signal == 9 ? TimelineText::tr("killed (SIGKILL)")
                                   : TimelineText::tr("killed (%1)").arg(deathText(event.signal)),
                 TimelineText::tr("killed")};
-    case EventKind::WorkerEnded: return {TimelineText::tr("ended")};
+    case EventKind::WorkerEnded: return {TimelineText::tr("exited")};
     case EventKind::ClientTimedOut: return {TimelineText::tr("timeout: retry"), TimelineText::tr("timeout")};
     case EventKind::ClientGaveUp: return {TimelineText::tr("gives up")};
     case EventKind::CallAnswered:

@@ -79,12 +79,11 @@ QString TakeUp::problemOf(const Recording &earlier, qsizetype after)
     const QList<Event> happened = earlier.events.first(std::clamp<qsizetype>(after, 0, earlier.events.size()));
     if (earlier.experiment.powerCut)
         return TakeUpText::tr(
-            "This run began after a power cut, with files that are gone: it can be looked at, but not taken up.");
+            "This run can be viewed but not resumed: it started from files left by a power cut, which no longer exist.");
     if (!isWhole(rowsAtStart(earlier)) || wereServicesUsedBefore(happened))
-        return TakeUpText::tr("This run began with more than was kept with it: it can be looked at, but not taken up.");
+        return TakeUpText::tr("This run can be viewed but not resumed: its initial state was not saved in full.");
     if (std::any_of(happened.begin(), happened.end(), [](const Event &event) { return event.kind == EventKind::FileChanged; }))
-        return TakeUpText::tr(
-            "Before this moment another program has written to the file: the run can be looked at, but not taken up.");
+        return TakeUpText::tr("This run can be viewed but not resumed: another program wrote to the file before this point.");
     return {};
 }
 
@@ -180,11 +179,10 @@ Choice TakeUp::ofMessage(Choice::Kind kind, const Event &next, bool isReply) con
 void TakeUp::giveUp()
 {
     m_isDone = true;
-    Q_EMIT failed({ErrorCode::BadArgument,
-                   TakeUpText::tr("The run went another way than before, after %1 of %2 events. It is paused there.")
-                       .arg(m_seen)
-                       .arg(m_after),
-                   {}});
+    Q_EMIT failed(
+        {ErrorCode::BadArgument,
+         TakeUpText::tr("The run diverged from the original after %1 of %2 events and is paused there.").arg(m_seen).arg(m_after),
+         {}});
 }
 
 } // namespace retrylab

@@ -69,11 +69,11 @@ QString fileOpLabel(const FileOp &op)
     switch (op.kind) {
     case FileOpKind::Create: return FileOpText::tr("create %1").arg(file);
     case FileOpKind::Write:
-        return FileOpText::tr("write %1 bytes at %2 of %3").arg(locale.toString(op.bytes), locale.toString(op.offset), file);
-    case FileOpKind::Truncate: return FileOpText::tr("cut %1 to %2 bytes").arg(file, locale.toString(op.offset));
+        return FileOpText::tr("write %1 bytes at offset %2 of %3").arg(locale.toString(op.bytes), locale.toString(op.offset), file);
+    case FileOpKind::Truncate: return FileOpText::tr("truncate %1 to %2 bytes").arg(file, locale.toString(op.offset));
     case FileOpKind::Sync:
-        return op.dropped ? FileOpText::tr("(sync of %1 left out)").arg(file) : FileOpText::tr("sync %1").arg(file);
-    case FileOpKind::SyncDirectory: return FileOpText::tr("sync the folder");
+        return op.dropped ? FileOpText::tr("(fsync of %1 skipped)").arg(file) : FileOpText::tr("fsync %1").arg(file);
+    case FileOpKind::SyncDirectory: return FileOpText::tr("fsync the directory");
     case FileOpKind::Delete: return FileOpText::tr("delete %1").arg(file);
     }
     return {};

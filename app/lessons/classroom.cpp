@@ -78,8 +78,7 @@ Result<Classroom> readClassroom(const QString &path, const QList<Lesson> &lesson
             continue;
         }
         if (!handIn->isAsWritten)
-            classroom.notes.append(
-                {file, LessonText::tr("the answers in it were changed after they had been handed in; they count")});
+            classroom.notes.append({file, LessonText::tr("answers were modified after hand-in; they are still counted")});
         classroom.learners.append({{}, file, *handIn});
     }
     identifyLearners(classroom, lessons);

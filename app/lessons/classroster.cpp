@@ -164,7 +164,7 @@ QList<RosterEntry> withoutResubmissions(const QList<RosterEntry> &entries, const
                                         [&](qsizetype i) { return continuesWork(entry, kept[i], lessons); });
         if (later != candidates.cend()) {
             Classroom::Learner &learner = kept[*later].learner;
-            notes.append({entry.learner.file, LessonText::tr("handed in again: %1 counts").arg(learner.file)});
+            notes.append({entry.learner.file, LessonText::tr("handed in more than once; using %1").arg(learner.file)});
             if (learner.name.isEmpty())
                 learner.name = name;
             continue;

@@ -45,11 +45,11 @@ Sheet questionsSheet(const Classroom &classroom, const QList<Lesson> &lessons)
                            {QStringLiteral("title"), LessonText::tr("lesson")},
                            {QStringLiteral("question"), LessonText::tr("question"), For::Machines},
                            {QStringLiteral("text"), LessonText::tr("question")},
-                           {QStringLiteral("answered"), LessonText::tr("answered by")},
-                           {QStringLiteral("right"), LessonText::tr("right answers")},
-                           {QStringLiteral("answer"), LessonText::tr("right answer")},
-                           {QStringLiteral("mistake"), LessonText::tr("commonest mistake")},
-                           {QStringLiteral("mistaken"), LessonText::tr("made by")}});
+                           {QStringLiteral("answered"), LessonText::tr("responses")},
+                           {QStringLiteral("right"), LessonText::tr("correct answers")},
+                           {QStringLiteral("answer"), LessonText::tr("correct answer")},
+                           {QStringLiteral("mistake"), LessonText::tr("most common mistake")},
+                           {QStringLiteral("mistaken"), LessonText::tr("chosen by")}});
     for (const ClassAnswers &all : answersOf(classroom, lessons)) {
         const ClassAnswers::Given *mistake = all.commonestMistake();
         sheet.rows.append({all.lesson, lessonTitle(all, lessons), all.question, questionText(all, lessons), all.learners,
@@ -60,7 +60,8 @@ Sheet questionsSheet(const Classroom &classroom, const QList<Lesson> &lessons)
     sheet.facts = {{QStringLiteral("files"), classroom.files},
                    {QStringLiteral("skipped"), classroom.skipped},
                    {QStringLiteral("learners"), int(classroom.learners.size())}};
-    sheet.notes << LessonText::tr("First answers; of tasks, the best solution. Learners: %1. Files: %2.")
+    sheet.notes << LessonText::tr("Counts the first answer to each question and the best solution to each task. Learners: %1. "
+                                  "Files: %2.")
                        .arg(classroom.learners.size())
                        .arg(classroom.files);
     return sheet;
@@ -71,7 +72,7 @@ Sheet learnersSheet(const Classroom &classroom, const QList<Lesson> &lessons)
     Sheet sheet = sheetOf(QStringLiteral("class-learners"), {{QStringLiteral("learner"), LessonText::tr("learner")},
                                                              {QStringLiteral("file"), LessonText::tr("file")},
                                                              {QStringLiteral("answered"), LessonText::tr("answered")},
-                                                             {QStringLiteral("right"), LessonText::tr("right answers")},
+                                                             {QStringLiteral("right"), LessonText::tr("correct answers")},
                                                              {QStringLiteral("unfinished"), LessonText::tr("not finished")}});
     const QList<Lesson> begun = begunByMost(classroom, lessons);
     for (const Classroom::Learner &learner : classroom.learners) {
@@ -86,7 +87,7 @@ Sheet learnersSheet(const Classroom &classroom, const QList<Lesson> &lessons)
         }
         sheet.rows.append({learner.name, learner.file, score.answered(), score.right(), unfinished.join(QStringLiteral("; "))});
     }
-    sheet.notes << LessonText::tr("Not finished: of the lessons that at least half of the class has begun.");
+    sheet.notes << LessonText::tr("“Not finished” covers only lessons that at least half the class has started.");
     return sheet;
 }
 
@@ -97,10 +98,10 @@ Sheet answersSheet(const Classroom &classroom, const QList<Lesson> &lessons)
                            {QStringLiteral("lesson"), LessonText::tr("lesson")},
                            {QStringLiteral("question"), LessonText::tr("question")},
                            {QStringLiteral("answer"), LessonText::tr("prediction")},
-                           {QStringLiteral("found"), LessonText::tr("what the run showed")},
-                           {QStringLiteral("right"), LessonText::tr("right")},
+                           {QStringLiteral("found"), LessonText::tr("actual result")},
+                           {QStringLiteral("right"), LessonText::tr("correct")},
                            {QStringLiteral("hints"), LessonText::tr("hints")},
-                           {QStringLiteral("at"), LessonText::tr("when")},
+                           {QStringLiteral("at"), LessonText::tr("time")},
                            {QStringLiteral("last_answer"), LessonText::tr("last written answer")}});
     QHash<QString, qsizetype> positions;
     for (qsizetype i = lessons.size() - 1; i >= 0; --i)
@@ -126,8 +127,8 @@ Sheet answersSheet(const Classroom &classroom, const QList<Lesson> &lessons)
 
 Sheet notesSheet(const Classroom &classroom)
 {
-    Sheet sheet = sheetOf(QStringLiteral("class-files"), {{QStringLiteral("file"), LessonText::tr("file")},
-                                                          {QStringLiteral("note"), LessonText::tr("what to know of it")}});
+    Sheet sheet = sheetOf(QStringLiteral("class-files"),
+                          {{QStringLiteral("file"), LessonText::tr("file")}, {QStringLiteral("note"), LessonText::tr("note")}});
     for (const Classroom::Note &note : classroom.notes)
         sheet.rows.append({note.file, note.text});
     return sheet;

@@ -204,34 +204,34 @@ QString factText(const FactName &name)
     if (fact == u"records")
         return LessonText::tr("records");
     if (fact == u"mails")
-        return LessonText::tr("mails sent");
+        return LessonText::tr("emails sent");
     if (fact == u"charges")
         return LessonText::tr("charges made");
     if (fact == u"refunds")
-        return LessonText::tr("charges paid back");
+        return LessonText::tr("charges refunded");
     if (fact == u"unsent")
-        return LessonText::tr("messages that wait in the outbox");
+        return LessonText::tr("messages pending in the outbox");
     if (fact == u"verdict" || fact == u"worst")
         return LessonText::tr("verdict");
     if (fact == u"reply")
         return LessonText::tr("reply");
     if (fact == u"new")
-        return LessonText::tr("clients answered NEW");
+        return LessonText::tr("clients that got NEW");
     if (fact == u"replayed")
-        return LessonText::tr("clients answered REPLAY");
+        return LessonText::tr("clients that got REPLAY");
     if (fact == u"refused")
-        return LessonText::tr("clients told BUSY");
+        return LessonText::tr("clients that got BUSY");
     if (fact == u"schedules")
-        return LessonText::tr("possible orders");
+        return LessonText::tr("possible interleavings");
     if (fact == u"bad")
-        return LessonText::tr("orders that end badly");
+        return LessonText::tr("failing interleavings");
     if (fact == u"busy")
-        return LessonText::tr("orders in which a client is told BUSY");
+        return LessonText::tr("interleavings where a client gets BUSY");
     if (fact == u"syncs")
-        return LessonText::tr("syncs for each commit");
+        return LessonText::tr("fsyncs per commit");
     if (fact == u"loses")
-        return LessonText::tr("a commit that a client was told of can be lost");
-    return LessonText::tr("the database can be damaged");
+        return LessonText::tr("an acknowledged commit can be lost");
+    return LessonText::tr("the database can be corrupted");
 }
 
 Why explainFinding(const Finding &finding, const QString &moment)
@@ -240,9 +240,9 @@ Why explainFinding(const Finding &finding, const QString &moment)
         const LevelCell &cell = *finding.cut;
         const QLocale locale;
         return {powerCutRiskLabel(riskOf(cell)),
-                {LessonText::tr("Syncs that a COMMIT asked the disk for: %1.").arg(cell.syncsPerCommit),
-                 LessonText::tr("Different disks that a cut of the power can leave, each opened by SQLite: %1.").arg(locale.toString(cell.states))},
-                LessonText::tr("The power cut is simulated under a stated model; no machine was switched off.")};
+                {LessonText::tr("fsync calls per COMMIT: %1.").arg(cell.syncsPerCommit),
+                 LessonText::tr("Distinct disk states that a power cut can leave, each opened with SQLite: %1.").arg(locale.toString(cell.states))},
+                LessonText::tr("The power cut is simulated with a documented disk model; no machine was switched off.")};
     }
     if (finding.mended) {
         const Mended &mended = *finding.mended;
@@ -250,7 +250,7 @@ Why explainFinding(const Finding &finding, const QString &moment)
             return {mendedText(mendedId(mended.end)), {attackSummary(mended.search)}, {}};
         Why why = explain(finding.moments.value(moment));
         if (!mended.weakness.isEmpty())
-            why.paragraphs.prepend(LessonText::tr("What broke it: %1.").arg(mended.weakness));
+            why.paragraphs.prepend(LessonText::tr("Counterexample: %1.").arg(mended.weakness));
         return why;
     }
     if (finding.schedules && moment == u"all") {
@@ -258,8 +258,8 @@ Why explainFinding(const Finding &finding, const QString &moment)
         const QLocale locale;
         const double bad = badSchedules(report);
         Why why;
-        why.title = bad > 0 ? LessonText::tr("Some orders end badly") : LessonText::tr("No order ends badly");
-        why.paragraphs << LessonText::tr("Orders in which the workers could take their steps: %1. Of these end badly: %2.")
+        why.title = bad > 0 ? LessonText::tr("Some interleavings fail") : LessonText::tr("No interleaving fails");
+        why.paragraphs << LessonText::tr("Possible interleavings of the workers' steps: %1. Failing interleavings: %2.")
                               .arg(locale.toString(report.schedules, 'f', 0), locale.toString(bad, 'f', 0));
         if (bad > 0)
             why.paragraphs << explain(finding.moments.value(QStringLiteral("shortest"))).paragraphs;

@@ -31,7 +31,7 @@ Result<HandIn> HandIn::fromJson(const QByteArray &json, const QString &path)
     JsonProblems problems(path);
     JsonFields fields(*object, {}, problems);
     if (fields.number(u"version", 1, 1'000'000, 0) > kVersion)
-        return Error{ErrorCode::BadArgument, LessonText::tr("%1 is for a newer Retry Lab.").arg(path), {}};
+        return Error{ErrorCode::BadArgument, LessonText::tr("%1 requires a newer Retry Lab.").arg(path), {}};
     HandIn handIn;
     handIn.name = fields.text(u"name");
     handIn.at = fields.time(u"at");

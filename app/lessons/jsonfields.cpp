@@ -47,7 +47,7 @@ JsonFields::JsonFields(const QJsonValue &value, QString place, JsonProblems &pro
     : m_object(value.toObject()), m_place(std::move(place)), m_problems(problems)
 {
     if (!value.isObject())
-        problems.refuse(m_place, LessonText::tr("an object in braces is wanted here"));
+        problems.refuse(m_place, LessonText::tr("expected an object in braces"));
 }
 
 QString JsonFields::placeOf(const char16_t *key) const
@@ -73,9 +73,9 @@ QString JsonFields::text(const char16_t *key, qsizetype longest)
         return {};
     const QString text = found.toString();
     if (!found.isString() || text.isEmpty())
-        refuse(key, LessonText::tr("a text is wanted here"));
+        refuse(key, LessonText::tr("expected a non-empty string"));
     else if (text.size() > longest)
-        refuse(key, LessonText::tr("the text is longer than %1 characters").arg(longest));
+        refuse(key, LessonText::tr("the string is longer than %1 characters").arg(longest));
     else
         return text;
     return {};
@@ -86,7 +86,7 @@ QString JsonFields::name(const char16_t *key)
     static const QRegularExpression usual(QStringLiteral("^[A-Za-z0-9_-]{1,60}$"));
     const QString name = text(key);
     if (!usual.match(name).hasMatch())
-        refuse(key, LessonText::tr("a name of letters, digits, “-” and “_” is wanted here"));
+        refuse(key, LessonText::tr("expected a name made of letters, digits, “-” and “_”"));
     return name.left(60);
 }
 
@@ -98,7 +98,7 @@ qint64 JsonFields::number(const char16_t *key, qint64 low, qint64 high, qint64 o
     const double number = found.toDouble(std::nan(""));
     if (number >= double(low) && number <= double(high) && number == std::floor(number))
         return qint64(number);
-    refuse(key, LessonText::tr("a whole number from %1 to %2 is wanted here").arg(low).arg(high));
+    refuse(key, LessonText::tr("expected an integer from %1 to %2").arg(low).arg(high));
     return otherwise;
 }
 
@@ -106,7 +106,7 @@ bool JsonFields::flag(const char16_t *key)
 {
     const QJsonValue found = value(key);
     if (!found.isUndefined() && !found.isBool())
-        refuse(key, LessonText::tr("true or false is wanted here"));
+        refuse(key, LessonText::tr("expected true or false"));
     return found.toBool();
 }
 
@@ -118,7 +118,7 @@ QDateTime JsonFields::time(const char16_t *key)
     const QString written = QDateTime::fromString(given, Qt::ISODate).toUTC().toString(Qt::ISODate);
     const QDateTime found = QDateTime::fromString(written, Qt::ISODate);
     if (!found.isValid())
-        refuse(key, LessonText::tr("a time is wanted here, as in 2026-01-31T12:00:00Z"));
+        refuse(key, LessonText::tr("expected a timestamp such as 2026-01-31T12:00:00Z"));
     return found;
 }
 
@@ -129,7 +129,7 @@ QList<std::pair<QJsonValue, QString>> JsonFields::list(const char16_t *key, qsiz
         return {};
     const QJsonArray array = found.toArray();
     if (!found.isArray())
-        refuse(key, LessonText::tr("a list in brackets is wanted here"));
+        refuse(key, LessonText::tr("expected a list in brackets"));
     else if (array.size() > longest)
         refuse(key, LessonText::tr("the list has more than %1 entries").arg(longest));
     QList<std::pair<QJsonValue, QString>> elements;
@@ -142,7 +142,7 @@ void JsonFields::refuseOthers()
 {
     for (const QString &key : m_object.keys()) {
         if (!m_asked.contains(key))
-            m_problems.refuse(m_place, LessonText::tr("“%1” is no field here").arg(key.left(80)));
+            m_problems.refuse(m_place, LessonText::tr("unexpected field “%1”").arg(key.left(80)));
     }
 }
 
@@ -153,13 +153,13 @@ Result<QByteArray> readWhole(const QString &path, qint64 most)
         return Error{ErrorCode::FileMissing, path, {}};
     // A pipe or a device might never end.
     if (!info.isFile())
-        return Error{ErrorCode::BadArgument, LessonText::tr("%1 is no ordinary file.").arg(path), {}};
+        return Error{ErrorCode::BadArgument, LessonText::tr("%1 is not a regular file.").arg(path), {}};
     QFile file(path);
     if (!file.open(QIODevice::ReadOnly))
         return Error{ErrorCode::FileNotReadable, path, {}};
     const QByteArray bytes = file.read(most + 1);
     if (bytes.size() > most)
-        return Error{ErrorCode::BadArgument, LessonText::tr("%1 is too large: more than %2 kB.").arg(path).arg(most / 1000), {}};
+        return Error{ErrorCode::BadArgument, LessonText::tr("%1 is too large (limit: %2 kB).").arg(path).arg(most / 1000), {}};
     return bytes;
 }
 
@@ -170,10 +170,10 @@ Result<QJsonObject> parseJson(const QByteArray &bytes, const QString &path)
     if (const auto &trouble = text.trouble; trouble && trouble->line == 0)
         return inFile(trouble->why);
     else if (trouble)
-        return Error{ErrorCode::BadArgument, LessonText::tr("%1, line %2, column %3: this is no JSON").arg(path).arg(trouble->line).arg(trouble->column),
+        return Error{ErrorCode::BadArgument, LessonText::tr("%1, line %2, column %3: invalid JSON").arg(path).arg(trouble->line).arg(trouble->column),
                      trouble->why};
     if (!text.document.isObject())
-        return inFile(LessonText::tr("an object in braces is wanted here"));
+        return inFile(LessonText::tr("expected an object in braces"));
     return text.document.object();
 }
 

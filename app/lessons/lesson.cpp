@@ -24,7 +24,7 @@ QStringList LessonRun::titleParts() const
     if (kind == Kind::Attack)
         return {LessonText::tr("your repaired server")};
     if (kind == Kind::Schedules)
-        parts << LessonText::tr("every order of %1 workers").arg(experiment.workers);
+        parts << LessonText::tr("all interleavings of %1 workers").arg(experiment.workers);
     if (experiment.killGap)
         parts << LessonText::tr("killed %1").arg(killLabel(experiment));
     if (experiment.relayKillGap)
@@ -34,12 +34,12 @@ QStringList LessonRun::titleParts() const
     if (experiment.keepSeconds)
         parts << LessonText::tr("records kept for %1").arg(durationText(*experiment.keepSeconds * 1000));
     if (experiment.receiverRecognises)
-        parts << LessonText::tr("the receiver knows a message again");
+        parts << LessonText::tr("the receiver deduplicates");
     switch (experiment.service) {
     case ServiceFate::Up: break;
     case ServiceFate::Down: parts << LessonText::tr("the service is down"); break;
-    case ServiceFate::DiesBeforeStoring: parts << LessonText::tr("the service dies before it has done anything"); break;
-    case ServiceFate::DiesBeforeAnswering: parts << LessonText::tr("the service dies before it answers"); break;
+    case ServiceFate::DiesBeforeStoring: parts << LessonText::tr("the service crashes before processing the call"); break;
+    case ServiceFate::DiesBeforeAnswering: parts << LessonText::tr("the service crashes before replying"); break;
     }
     if (file.journal != FileSettings().journal || file.synchronous != FileSettings().synchronous)
         parts << settings;

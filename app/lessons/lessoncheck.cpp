@@ -44,14 +44,14 @@ QString problemOf(const Question &question, const Mistake &mistake, Findings fin
     for (const Condition &one : mistake.because) {
         const auto value = factValue(findings, one.fact);
         if (value != one.value) {
-            return LessonText::tr("the answer to the mistake %1 claims that %2 is %3; the run showed %4")
+            return LessonText::tr("the feedback for mistake %1 says that %2 is %3, but the run showed %4")
                 .arg(mistake.answer, one.fact.text(), one.value, value.value_or(QStringLiteral("–")));
         }
     }
     Question alone = question;
     alone.mistakes = {mistake};
     return mistakeIn(alone, answer, findings) ? QString()
-                                              : LessonText::tr("“%1” is no mistake at the question “%2”").arg(mistake.answer, question.id);
+                                              : LessonText::tr("“%1” is not a wrong answer to question “%2”").arg(mistake.answer, question.id);
 }
 
 /// The known solution solves it, in as many acts or moves as the lesson says.
@@ -63,14 +63,14 @@ QString problemOfTask(const Lesson &lesson, const Question &question, const Find
     if (question.kind == Question::Kind::Mend) {
         return found.mended && found.mended->end == Mended::End::Holds
             ? QString()
-            : LessonText::tr("the solution of the task “%1” does not hold: %2").arg(question.id, explainFinding(found, QStringLiteral("end")).title);
+            : LessonText::tr("the solution to task “%1” fails testing: %2").arg(question.id, explainFinding(found, QStringLiteral("end")).title);
     }
     if (const QString why = whyNotBroken(lesson, question, found.recording, endOf(found.recording)); !why.isEmpty())
-        return LessonText::tr("the solution of the task “%1” does not solve it: %2").arg(question.id, why);
+        return LessonText::tr("the solution to task “%1” does not reach the goal: %2").arg(question.id, why);
     const int acts = recordOfBreak(lesson, question, found.recording).found.toInt();
     return acts == question.task.fewest
         ? QString()
-        : LessonText::tr("the solution of the task “%1” takes other than %2 acts: %3").arg(question.id).arg(question.task.fewest).arg(acts);
+        : LessonText::tr("the solution to task “%1” has the wrong number of actions: expected %2, got %3").arg(question.id).arg(question.task.fewest).arg(acts);
 }
 
 QString problemOf(const Lesson &lesson, const Question &question, const Findings &findings)
@@ -88,11 +88,11 @@ QString problemOf(const Lesson &lesson, const Question &question, const Findings
     } else if (question.isGraded()) {
         const auto found = foundFor(question, findings);
         if (!found)
-            return LessonText::tr("the question “%1” cannot be graded: the runs do not show what it asks for").arg(question.id);
+            return LessonText::tr("question “%1” cannot be graded: the runs do not produce the value it asks for").arg(question.id);
         if (question.kind == Question::Kind::Predict) {
             return question.offer.isEmpty() || question.offer.contains(*found)
                 ? QString()
-                : LessonText::tr("the question “%1” does not offer what the run showed: %2").arg(question.id, *found);
+                : LessonText::tr("the choices for question “%1” do not include the actual result: %2").arg(question.id, *found);
         }
         right = found->isEmpty() ? 0 : int(found->count(u',')) + 1;
         all = int(question.runs.size());
@@ -100,8 +100,8 @@ QString problemOf(const Lesson &lesson, const Question &question, const Findings
         return {};
     }
     if (right == 0)
-        return LessonText::tr("the question “%1” has no right answer").arg(question.id);
-    return right == all ? LessonText::tr("every answer to the question “%1” is right").arg(question.id) : QString();
+        return LessonText::tr("question “%1” has no correct answer").arg(question.id);
+    return right == all ? LessonText::tr("every answer to question “%1” is correct").arg(question.id) : QString();
 }
 
 } // namespace
@@ -123,7 +123,7 @@ QStringList problemsFound(const Lesson &lesson, const Findings &findings)
     for (const Condition &claim : lesson.claims) {
         const auto value = factValue(findings, claim.fact);
         if (value != claim.value) {
-            problems << LessonText::tr("the prose claims that %1 is %2; the run showed %3")
+            problems << LessonText::tr("the lesson text says that %1 is %2, but the run showed %3")
                             .arg(claim.fact.text(), claim.value, value.value_or(QStringLiteral("–")));
         }
     }
@@ -139,7 +139,7 @@ QStringList problemsFound(const Lesson &lesson, const Findings &findings)
         for (const QString &part : prose.parts()) {
             for (const QString &name : placeholdersOf(part)) {
                 if (!factValue(findings, FactName::fromText(name).value_or(FactName())))
-                    problems << LessonText::tr("the runs do not show {%1}").arg(name);
+                    problems << LessonText::tr("the runs produce no value for {%1}").arg(name);
             }
         }
     }

@@ -52,21 +52,21 @@ QString problemOf(const Lesson &lesson, const FactName &name)
 {
     const LessonRun *run = lesson.run(name.run);
     if (!run)
-        return LessonText::tr("“%1” is no run of this lesson").arg(name.run.left(80));
+        return LessonText::tr("this lesson has no run named “%1”").arg(name.run.left(80));
     if (!run->moments().contains(name.moment)) {
-        return LessonText::tr("“%1” is no moment of the run %2; there are %3")
+        return LessonText::tr("run %2 has no moment named “%1”; expected one of: %3")
             .arg(name.moment.left(80), run->id, run->moments().join(QStringLiteral(", ")));
     }
     const QStringList facts = factsOf(*run, name.moment);
     if (!facts.contains(name.fact))
-        return LessonText::tr("“%1” cannot be known there; there are %2").arg(name.fact.left(80), facts.join(QStringLiteral(", ")));
+        return LessonText::tr("“%1” is not available at that moment; expected one of: %2").arg(name.fact.left(80), facts.join(QStringLiteral(", ")));
     return {};
 }
 
 FactName readFact(const Lesson &lesson, const QString &text, JsonFields &fields, const char16_t *key)
 {
     const auto name = FactName::fromText(text);
-    const QString problem = name ? problemOf(lesson, *name) : LessonText::tr("“run.moment.fact” is wanted here");
+    const QString problem = name ? problemOf(lesson, *name) : LessonText::tr("expected the form “run.moment.fact”");
     if (!problem.isEmpty())
         fields.refuse(key, problem);
     return name.value_or(FactName());
@@ -78,7 +78,7 @@ Condition conditionFrom(const Lesson &lesson, const QString &text, JsonFields &f
     const Condition condition{readFact(lesson, text.section(u'=', 0, 0).trimmed(), fields, key), text.section(u'=', 1).trimmed()};
     const auto kind = factKind(condition.fact.fact);
     if (kind && !isValue(*kind, condition.value))
-        fields.refuse(key, LessonText::tr("“%1” is no value of %2").arg(condition.value.left(80), condition.fact.fact));
+        fields.refuse(key, LessonText::tr("“%1” is not a valid value for %2").arg(condition.value.left(80), condition.fact.fact));
     return condition;
 }
 
@@ -90,10 +90,10 @@ QStringList readOffer(const FactName &fact, JsonFields &fields)
     for (const auto &[element, at] : fields.list(u"offer", kMostOffered)) {
         offer << element.toString();
         if ((kind != FactKind::Reply && kind != FactKind::Verdict) || !isValue(*kind, offer.constLast()))
-            fields.refuse(u"offer", LessonText::tr("“%1” is no value of %2").arg(offer.constLast().left(80), fact.fact));
+            fields.refuse(u"offer", LessonText::tr("“%1” is not a valid value for %2").arg(offer.constLast().left(80), fact.fact));
     }
     if (fields.has(u"offer") && QSet<QString>(offer.cbegin(), offer.cend()).size() < 2)
-        fields.refuse(u"offer", LessonText::tr("at least two different values are wanted here"));
+        fields.refuse(u"offer", LessonText::tr("expected at least two different values"));
     return offer;
 }
 
@@ -121,7 +121,7 @@ Mistake readMistake(const Lesson &lesson, const Question &question, const QJsonV
     Mistake mistake;
     mistake.answer = fields.text(u"answer").remove(u' ');
     if (!isAnswer(lesson, question, mistake.answer))
-        fields.refuse(u"answer", LessonText::tr("“%1” is no answer to this question").arg(mistake.answer.left(80)));
+        fields.refuse(u"answer", LessonText::tr("“%1” is not a valid answer to this question").arg(mistake.answer.left(80)));
     const bool isKillPoint = question.kind == Question::Kind::KillPoint;
     const FactName asked = question.kind == Question::Kind::Predict ? question.fact : question.wanted.fact;
     mistake.run = isKillPoint                              ? question.id
@@ -132,7 +132,7 @@ Mistake readMistake(const Lesson &lesson, const Question &question, const QJsonV
         const QStringList see = fields.text(u"see").split(u'.');
         const LessonRun *run = lesson.run(see[0]);
         if (see.size() != 2 || !run || !run->moments().contains(see[1]))
-            fields.refuse(u"see", LessonText::tr("“run.moment” is wanted here"));
+            fields.refuse(u"see", LessonText::tr("expected an existing “run.moment”"));
         mistake.run = see.value(0);
         mistake.moment = see.value(1);
     }
@@ -162,7 +162,7 @@ Question readQuestion(const Lesson &lesson, const QJsonArray &runs, const QJsonV
         const QString run = fields.name(u"killPointOf");
         const LessonRun *found = lesson.run(run);
         if (!found || found->kind != LessonRun::Kind::Processes)
-            fields.refuse(u"killPointOf", LessonText::tr("“%1” is no run of this lesson in which a process can be killed").arg(run));
+            fields.refuse(u"killPointOf", LessonText::tr("this lesson has no run named “%1” in which a process can be killed").arg(run));
         question.wanted = conditionFrom(lesson, run + u'.' + wanted, fields, u"wanted");
     } else if (fields.has(u"choose")) {
         question.kind = Question::Kind::Choose;
@@ -171,7 +171,7 @@ Question readQuestion(const Lesson &lesson, const QJsonArray &runs, const QJsonV
             question.wanted = conditionFrom(lesson, element.toString() + u'.' + wanted, fields, u"wanted");
         }
         if (question.runs.size() < 2 || QSet<QString>(question.runs.cbegin(), question.runs.cend()).size() != question.runs.size())
-            fields.refuse(u"choose", LessonText::tr("at least two different runs are wanted here"));
+            fields.refuse(u"choose", LessonText::tr("expected at least two different runs"));
     } else if (fields.has(u"break") || fields.has(u"mend")) {
         const bool breaks = fields.has(u"break");
         question.kind = breaks ? Question::Kind::Break : Question::Kind::Mend;
@@ -179,7 +179,7 @@ Question readQuestion(const Lesson &lesson, const QJsonArray &runs, const QJsonV
         const QString run = fields.name(key);
         const LessonRun *found = lesson.run(run);
         if (!found || found->kind != LessonRun::Kind::Processes)
-            fields.refuse(key, LessonText::tr("“%1” is no run of this lesson in which a process can be killed").arg(run));
+            fields.refuse(key, LessonText::tr("this lesson has no run named “%1” in which a process can be killed").arg(run));
         question.wanted.fact = {run, QStringLiteral("end"), QStringLiteral("verdict")};
         if (breaks) {
             question.wanted = conditionFrom(lesson, run + u'.' + wanted, fields, u"wanted");
@@ -190,7 +190,8 @@ Question readQuestion(const Lesson &lesson, const QJsonArray &runs, const QJsonV
     } else if (fields.flag(u"explain")) {
         question.kind = Question::Kind::Explain;
     } else {
-        problems.refuse(place, LessonText::tr("a question has “predict”, “killPointOf”, “choose”, “explain”, “break” or “mend”"));
+        problems.refuse(place, LessonText::tr("a question needs one of the fields “predict”, “killPointOf”, “choose”, "
+                                              "“explain”, “break” or “mend”"));
     }
     for (const auto &[element, at] : problems.first() ? QList<std::pair<QJsonValue, QString>>() : fields.list(u"mistakes", kMostMistakes))
         question.mistakes << readMistake(lesson, question, element, at, problems);
@@ -204,27 +205,27 @@ std::optional<Error> problemOf(const Lesson &lesson, const Prose &prose, const Q
     for (const Question &question : lesson.questions) {
         const auto text = prose.questions.constFind(question.id);
         if (text == prose.questions.cend())
-            problems.refuse({}, LessonText::tr("the text of the question “%1” is missing").arg(question.id));
+            problems.refuse({}, LessonText::tr("question “%1” has no text").arg(question.id));
         else if (question.kind == Question::Kind::Explain && text->answer.trimmed().isEmpty())
-            problems.refuse({}, LessonText::tr("the question “%1” needs a model answer: “### answer”").arg(question.id));
+            problems.refuse({}, LessonText::tr("question “%1” needs a model answer: add “### answer”").arg(question.id));
         const auto texts = text == prose.questions.cend() ? QMap<QString, Prose::ForMistake>() : text->mistakes;
         for (const Mistake &one : question.mistakes) {
             if (texts.value(one.answer).text.trimmed().isEmpty())
-                problems.refuse({}, LessonText::tr("the question “%1” has no answer to the mistake %2: “### mistake %2”").arg(question.id, one.answer));
+                problems.refuse({}, LessonText::tr("question “%1” has no feedback for mistake %2: add “### mistake %2”").arg(question.id, one.answer));
         }
         for (auto it = texts.cbegin(); it != texts.cend(); ++it) {
             if (std::none_of(question.mistakes.cbegin(), question.mistakes.cend(), [&](const Mistake &one) { return one.answer == it.key(); }))
-                problems.refuse({}, LessonText::tr("“%1” is no mistake that lesson.json names").arg(it.key().left(80)));
+                problems.refuse({}, LessonText::tr("mistake “%1” is not listed in lesson.json").arg(it.key().left(80)));
         }
     }
     for (auto it = prose.questions.cbegin(); it != prose.questions.cend(); ++it) {
         if (std::none_of(lesson.questions.cbegin(), lesson.questions.cend(), [&](const Question &one) { return one.id == it.key(); }))
-            problems.refuse({}, LessonText::tr("“%1” is no question of this lesson").arg(it.key().left(80)));
+            problems.refuse({}, LessonText::tr("this lesson has no question named “%1”").arg(it.key().left(80)));
     }
     for (const QString &part : prose.parts()) {
         for (const QString &place : placeholdersOf(part)) {
             const auto name = FactName::fromText(place);
-            const QString problem = name ? problemOf(lesson, *name) : LessonText::tr("“run.moment.fact” is wanted here");
+            const QString problem = name ? problemOf(lesson, *name) : LessonText::tr("expected the form “run.moment.fact”");
             if (!problem.isEmpty())
                 problems.refuse(u'{' + place.left(80) + u'}', problem);
         }
@@ -249,27 +250,27 @@ Result<Lesson> lessonFromTexts(const QString &folder, const QByteArray &json, co
         QCryptographicHash::hash(QJsonDocument(askedIn(*object)).toJson(QJsonDocument::Compact), QCryptographicHash::Sha256).toHex().left(16));
     const qint64 format = fields.number(u"format", 1, 1'000'000, 0);
     if (format > kLessonFormat)
-        return Error{ErrorCode::BadArgument, LessonText::tr("%1 is for a newer Retry Lab.").arg(file), {}};
+        return Error{ErrorCode::BadArgument, LessonText::tr("%1 requires a newer Retry Lab.").arg(file), {}};
     if (format == 0)
-        fields.refuse(u"format", LessonText::tr("the number of the format is wanted here: %1").arg(kLessonFormat));
+        fields.refuse(u"format", LessonText::tr("expected format version %1").arg(kLessonFormat));
     lesson.level = fields.number(u"level", {0, 3}, 0);
     if (const QString skill = fields.text(u"skill"); !skill.isEmpty()) {
         lesson.skill = skillFromId(skill);
         if (!lesson.skill)
-            fields.refuse(u"skill", LessonText::tr("“%1” is not known here").arg(skill));
+            fields.refuse(u"skill", LessonText::tr("unknown value “%1”").arg(skill));
     }
     for (const auto &[value, place] : fields.list(u"runs", kMostRuns)) {
         const LessonRun run = readRun(value, place, problems);
         if (lesson.run(run.id))
-            problems.refuse(place, LessonText::tr("“%1” was there before").arg(run.id));
+            problems.refuse(place, LessonText::tr("“%1” is already in use").arg(run.id));
         lesson.runs.append(run);
     }
     if (lesson.runs.isEmpty())
-        fields.refuse(u"runs", LessonText::tr("a lesson runs something"));
+        fields.refuse(u"runs", LessonText::tr("a lesson needs at least one run"));
     for (const auto &[value, place] : fields.list(u"questions", kMostQuestions)) {
         const Question question = readQuestion(lesson, object->value(u"runs").toArray(), value, place, problems);
         if (std::any_of(lesson.questions.cbegin(), lesson.questions.cend(), [&](const Question &one) { return one.id == question.id; }))
-            problems.refuse(place, LessonText::tr("“%1” was there before").arg(question.id));
+            problems.refuse(place, LessonText::tr("“%1” is already in use").arg(question.id));
         lesson.questions.append(question);
     }
     for (const auto &[value, place] : fields.list(u"claims", kMostClaims))
@@ -346,7 +347,7 @@ LessonShelf readLessons(const QString &directory)
     const QDir dir(directory);
     const QFileInfo info(directory);
     if (!info.isDir()) {
-        shelf.errors.append(info.exists() ? Error{ErrorCode::BadArgument, LessonText::tr("%1 is no folder.").arg(directory), {}}
+        shelf.errors.append(info.exists() ? Error{ErrorCode::BadArgument, LessonText::tr("%1 is not a folder.").arg(directory), {}}
                                           : Error{ErrorCode::FileMissing, directory, {}});
         return shelf;
     }
@@ -362,11 +363,11 @@ LessonShelf readLessons(const QString &directory)
     }
     if (folders.isEmpty()) {
         shelf.errors.append({ErrorCode::BadArgument,
-                             LessonText::tr("%1 has no lesson in it: a folder with lesson.json and en.md or ko.md.").arg(directory), {}});
+                             LessonText::tr("%1 contains no lessons. A lesson is a folder with lesson.json and en.md or ko.md.").arg(directory), {}});
     }
     if (folders.size() > kMostLessons) {
         shelf.errors.append({ErrorCode::BadArgument,
-                             LessonText::tr("%1 has %2 lessons in it; the first %3 are shown.").arg(directory).arg(folders.size()).arg(kMostLessons), {}});
+                             LessonText::tr("%1 contains %2 lessons; only the first %3 are shown.").arg(directory).arg(folders.size()).arg(kMostLessons), {}});
     }
     for (const QString &folder : folders.mid(0, kMostLessons)) {
         auto lesson = readLesson(folder);

@@ -88,10 +88,10 @@ QString mendedText(const QString &id)
     if (found == kEndIds.end())
         return {};
     switch (Mended::End(found - kEndIds.begin())) {
-    case Mended::End::Holds: return LessonText::tr("it holds: nothing broke it");
-    case Mended::End::Breaks: return LessonText::tr("it can still be broken");
-    case Mended::End::DropsWork: return LessonText::tr("it does not do all of its work any more");
-    case Mended::End::Refuses: return LessonText::tr("a client never hears that its request was done");
+    case Mended::End::Holds: return LessonText::tr("no failures found");
+    case Mended::End::Breaks: return LessonText::tr("the design still fails");
+    case Mended::End::DropsWork: return LessonText::tr("some required work is now skipped");
+    case Mended::End::Refuses: return LessonText::tr("a client never receives a success reply");
     }
     return {};
 }

@@ -210,7 +210,7 @@ Progress Progress::fromLessonsOf(JsonFields &fields)
         JsonFields lesson(value, place, problems);
         const QString id = lesson.text(u"lesson", 600);
         if (id.isEmpty())
-            lesson.refuse(u"lesson", LessonText::tr("a text is wanted here"));
+            lesson.refuse(u"lesson", LessonText::tr("expected a non-empty string"));
         progress.lessons[id] = answersIn(lesson, u"answers", problems);
         if (const Answers first = answersIn(lesson, u"first", problems); !first.isEmpty())
             progress.first.insert(id, first);
@@ -235,7 +235,7 @@ Result<Progress> Progress::fromJson(const QByteArray &json, const QString &path)
     if (format > kFormat)
         return Error{ErrorCode::NewerLabFile, path, {}};
     if (format == 0)
-        fields.refuse(u"format", LessonText::tr("the number of the format is wanted here: %1").arg(kFormat));
+        fields.refuse(u"format", LessonText::tr("expected format version %1").arg(kFormat));
     const Progress progress = fromLessonsOf(fields);
     if (problems.first())
         return *problems.first();
@@ -264,7 +264,7 @@ Result<Progress> Progress::loadOrPutAside(const QString &path, std::optional<Err
     if (!QFile::rename(path, aside))
         return progress;
     damage = Error{ErrorCode::BadArgument,
-                   LessonText::tr("Your earlier answers cannot be read, and are now in %1. New ones are kept as usual.").arg(QDir::toNativeSeparators(aside)),
+                   LessonText::tr("Your earlier answers could not be read and were moved to %1. New answers are saved as usual.").arg(QDir::toNativeSeparators(aside)),
                    progress.error().text()};
     return Progress();
 }

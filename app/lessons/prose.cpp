@@ -72,28 +72,28 @@ Result<Prose> Prose::fromText(const QString &text, const QString &file)
         const Heading heading(inCode ? QString() : line);
         if (inCode || (heading.level == 0 && !line.startsWith(u'#'))) {
             if (!into && !line.isEmpty())
-                return refuse(LessonText::tr("a lesson begins with its title: “# Title”"));
+                return refuse(LessonText::tr("a lesson must begin with a title: “# Title”"));
             if (into)
                 *into += line + u'\n';
             continue;
         }
         if (heading.level == 1) {
             if (!prose.title.isEmpty() || heading.text.isEmpty())
-                return refuse(LessonText::tr("a lesson has one title"));
+                return refuse(LessonText::tr("a lesson must have exactly one title"));
             prose.title = heading.text;
             into = &prose.before;
         } else if (prose.title.isEmpty()) {
-            return refuse(LessonText::tr("a lesson begins with its title: “# Title”"));
+            return refuse(LessonText::tr("a lesson must begin with a title: “# Title”"));
         } else if (heading.level == 2 && heading.text.startsWith(u"question ", Qt::CaseInsensitive)) {
             const QString id = heading.text.mid(9).trimmed();
             if (prose.questions.contains(id))
-                return refuse(LessonText::tr("the question “%1” was there before").arg(id));
+                return refuse(LessonText::tr("duplicate question “%1”").arg(id));
             question = &prose.questions[id];
             mistake = nullptr;
             into = &question->text;
         } else if (heading.level == 2 && heading.says(u"after")) {
             if (std::exchange(hasAfter, true))
-                return refuse(LessonText::tr("“%1” was there before").arg(line));
+                return refuse(LessonText::tr("“%1” is already in use").arg(line));
             question = nullptr;
             mistake = nullptr;
             into = &prose.after;
@@ -107,15 +107,15 @@ Result<Prose> Prose::fromText(const QString &text, const QString &file)
         } else if (question && heading.level == 3 && heading.text.startsWith(u"mistake ", Qt::CaseInsensitive)) {
             const QString answer = heading.text.mid(8).remove(u' ');
             if (question->mistakes.contains(answer))
-                return refuse(LessonText::tr("“%1” was there before").arg(line));
+                return refuse(LessonText::tr("“%1” is already in use").arg(line));
             mistake = &question->mistakes[answer];
             into = &mistake->text;
         } else if (mistake && heading.level == 4 && !heading.text.isEmpty() && mistake->ask.isEmpty()) {
             mistake->ask = heading.text;
             into = &mistake->reply;
         } else {
-            return refuse(LessonText::tr("“%1” is no heading here; there are “## question ID”, in it “### hint”, "
-                                         "“### answer” and “### mistake VALUE”, and “## after”").arg(line.left(80)));
+            return refuse(LessonText::tr("unexpected heading “%1”; expected “## question ID” (with “### hint”, “### answer” or "
+                                         "“### mistake VALUE” under it) or “## after”").arg(line.left(80)));
         }
     }
     if (prose.title.isEmpty())

@@ -23,12 +23,12 @@ QString row(const QStringList &cells, const char *tag)
 
 QStringList columnTitles()
 {
-    return {LessonText::tr("question"), LessonText::tr("your answer"), LessonText::tr("what the run showed"), LessonText::tr("right")};
+    return {LessonText::tr("question"), LessonText::tr("your answer"), LessonText::tr("actual result"), LessonText::tr("correct")};
 }
 
 QString hintsText(const AnswerRecord &record)
 {
-    return LessonText::tr("hints seen before: %1").arg(record.hints);
+    return LessonText::tr("hints used: %1").arg(record.hints);
 }
 
 /// One table row, shared by all formats. Only `question` is Markdown; the rest is plain text.
@@ -91,12 +91,12 @@ Sheet answersSheet(const Lesson &lesson, const Progress &progress)
 
 QString title()
 {
-    return LessonText::tr("Retry Lab: what I predicted, and what happened");
+    return LessonText::tr("Retry Lab: my predictions and results");
 }
 
 QString nothingYet()
 {
-    return LessonText::tr("No lesson has been worked on yet.");
+    return LessonText::tr("No lessons started yet.");
 }
 
 QString scoreOf(const Lesson &lesson, const HandIn &handIn)
@@ -104,7 +104,7 @@ QString scoreOf(const Lesson &lesson, const HandIn &handIn)
     const Score score = totalScore({lesson}, handIn.progress.ofLesson(lesson.id));
     QStringList parts;
     if (score.predictions > 0)
-        parts << LessonText::tr("right: %1 of %2").arg(handIn.progress.right(lesson)).arg(lesson.gradedQuestions());
+        parts << LessonText::tr("correct: %1 of %2").arg(handIn.progress.right(lesson)).arg(lesson.gradedQuestions());
     if (score.solvedTasks > 0)
         parts << LessonText::tr("Task solved");
     return parts.isEmpty() ? LessonText::tr("No graded answers") : parts.join(QStringLiteral(" · "));

@@ -23,12 +23,12 @@ Design designFrom(JsonFields &fields, const char16_t *key)
         if (!own)
             fields.refuse(key, own.error().text().left(300));
         else if (own->id.isEmpty() || own->id.size() > 60)
-            fields.refuse(key, LessonText::tr("the design's id is to have from 1 to 60 characters"));
+            fields.refuse(key, LessonText::tr("the design's id must be 1 to 60 characters long"));
         return own ? *own : usual;
     }
     if (const Design *design = findDesign(value.toString()))
         return *design;
-    fields.refuse(key, LessonText::tr("“%1” is not a design").arg(value.toString().left(80)));
+    fields.refuse(key, LessonText::tr("unknown design “%1”").arg(value.toString().left(80)));
     return usual;
 }
 
@@ -41,7 +41,7 @@ T wordFrom(JsonFields &fields, const char16_t *key, T otherwise, Find find)
         return otherwise;
     if (const std::optional<T> found = find(word))
         return *found;
-    fields.refuse(key, LessonText::tr("“%1” is not known here").arg(word));
+    fields.refuse(key, LessonText::tr("unknown value “%1”").arg(word));
     return otherwise;
 }
 
@@ -58,14 +58,14 @@ void readKill(JsonFields &fields, Experiment &e)
     if (const QString kill = fields.text(u"kill"); !kill.isEmpty()) {
         e.killGap = killPointFromId(e.design, kill);
         if (!e.killGap)
-            fields.refuse(u"kill", LessonText::tr("“%1” is no kill point of %2").arg(kill, e.design.id));
+            fields.refuse(u"kill", LessonText::tr("“%1” is not a kill point of %2").arg(kill, e.design.id));
     }
     if (const QString inside = fields.text(u"killInside"); !inside.isEmpty()) {
         const auto step = stepFromId(inside);
         const qsizetype at = step ? e.design.steps.indexOf(*step) : -1;
         if (at < 0 || e.killGap)
             fields.refuse(u"killInside",
-                          LessonText::tr("“%1” is no step of %2, or there is “kill” too").arg(inside, e.design.id));
+                          LessonText::tr("“%1” is not a step of %2, or “kill” is also set").arg(inside, e.design.id));
         else
             e.killGap = int(at);
         e.killOp = int(fields.number(u"beforeOperation", 1, 1000, 1)) - 1;
@@ -73,7 +73,7 @@ void readKill(JsonFields &fields, Experiment &e)
     if (const QString kill = fields.text(u"killRelay"); !kill.isEmpty()) {
         e.relayKillGap = relayKillPointFromId(e.design, kill);
         if (!e.relayKillGap)
-            fields.refuse(u"killRelay", LessonText::tr("“%1” is no kill point of %2").arg(kill, e.design.id));
+            fields.refuse(u"killRelay", LessonText::tr("“%1” is not a kill point of %2").arg(kill, e.design.id));
     }
 }
 
@@ -108,7 +108,8 @@ void readSchedule(JsonFields &fields, LessonRun &run)
 {
     const auto schedule = scheduleFromText(fields.text(u"schedule"));
     if (run.kind != LessonRun::Kind::Processes || !schedule || schedule->isEmpty())
-        fields.refuse(u"schedule", LessonText::tr("an order in which processes go is wanted here: %1").arg(scheduleSigns()));
+        fields.refuse(u"schedule",
+                      LessonText::tr("expected a schedule for a run with worker processes: %1").arg(scheduleSigns()));
     else
         run.experiment.schedule = *schedule;
     run.experiment.messages = takesMessages(run.experiment.schedule);
@@ -138,12 +139,12 @@ LessonRun readRun(const QJsonValue &value, const QString &place, JsonProblems &p
         readSchedule(fields, run);
     const auto followUps = fields.list(u"then", kMostFollowUps);
     if (!followUps.isEmpty() && run.kind != LessonRun::Kind::Processes)
-        fields.refuse(u"then", LessonText::tr("only processes can go on"));
+        fields.refuse(u"then", LessonText::tr("only a run with worker processes can have follow-up actions"));
     for (const auto &[element, at] : followUps) {
         JsonFields next(element, at, problems);
         LessonRun::FollowUp followUp{next.name(u"id"), {}, next.text(u"payload"), next.number(u"seconds", 0, kHundredYears, 0)};
         if (run.moments().contains(followUp.id) || followUp.id == u"killed")
-            next.refuse(u"id", LessonText::tr("“%1” was there before").arg(followUp.id));
+            next.refuse(u"id", LessonText::tr("“%1” is already in use").arg(followUp.id));
         followUp.kind = wordFrom(next, u"do", followUp.kind, [](const QString &word) -> std::optional<LessonRun::FollowUp::Kind> {
             if (word == u"ask")
                 return LessonRun::FollowUp::Kind::Ask;

@@ -42,12 +42,12 @@ std::optional<Skill> skillFromId(QStringView id)
 QString skillText(Skill skill)
 {
     switch (skill) {
-    case Skill::Commit: return LessonText::tr("What one COMMIT holds");
-    case Skill::Record: return LessonText::tr("Knowing a request again");
-    case Skill::Race: return LessonText::tr("Two at the same time");
-    case Skill::Outside: return LessonText::tr("Mails and payments");
-    case Skill::Retention: return LessonText::tr("How long to remember");
-    case Skill::Power: return LessonText::tr("When the power fails");
+    case Skill::Commit: return LessonText::tr("Atomic commits");
+    case Skill::Record: return LessonText::tr("Detecting duplicates");
+    case Skill::Race: return LessonText::tr("Race conditions");
+    case Skill::Outside: return LessonText::tr("Emails and payments");
+    case Skill::Retention: return LessonText::tr("Record retention");
+    case Skill::Power: return LessonText::tr("Durability");
     }
     return {};
 }

@@ -21,7 +21,7 @@ QList<Step> readSteps(JsonFields &fields, const char16_t *key)
         if (step && stepsToBuildFrom().contains(*step))
             steps << *step;
         else
-            fields.refuse(key, LessonText::tr("“%1” is no step of a design").arg(element.toString().left(80)));
+            fields.refuse(key, LessonText::tr("unknown step “%1”").arg(element.toString().left(80)));
     }
     return steps;
 }
@@ -36,10 +36,10 @@ void readBreak(const Lesson &lesson, const QJsonArray &runs, JsonFields &fields,
         if (const auto means = meansFromId(element.toString()))
             task.means << *means;
         else
-            fields.refuse(u"use", LessonText::tr("“%1” is not known here").arg(element.toString().left(80)));
+            fields.refuse(u"use", LessonText::tr("unknown value “%1”").arg(element.toString().left(80)));
     }
     if (task.means.isEmpty())
-        fields.refuse(u"use", LessonText::tr("a task says what may be used"));
+        fields.refuse(u"use", LessonText::tr("a task must list at least one allowed action"));
     task.fewest = int(fields.number(u"acts", 1, kMostActs, 0));
     const QJsonObject solution = fields.value(u"solution").toObject();
     if (solution.isEmpty())
@@ -68,7 +68,7 @@ void readMend(const Lesson &lesson, JsonFields &fields, Question &question)
         return;
     const auto repaired = repairedRun(*given, question, solution);
     if (!repaired)
-        fields.refuse(u"solution", LessonText::tr("this cannot run, or takes more moves than are allowed"));
+        fields.refuse(u"solution", LessonText::tr("this design is invalid or exceeds the move limit"));
     task.solution = repaired.value_or(LessonRun());
     task.fewest = movesBetween(given->experiment.design.steps, solution, kMostMoves).value_or(kMostMoves);
 }

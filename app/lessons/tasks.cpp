@@ -32,13 +32,13 @@ QString whyNotBroken(const Lesson &lesson, const Question &question, const Recor
     Experiment titled = run.experiment;
     titled.design.ownTitle = given.design.ownTitle; // The language may have changed.
     if (!isOfSameServer(titled, given) || run.experiment.powerCut)
-        return LessonText::tr("This is another server, or one with other settings.");
+        return LessonText::tr("This run uses a different server or different settings.");
     for (Means means : actsOf(run, given)) {
         if (!question.task.means.contains(means))
             return LessonText::tr("Not allowed here: %1.").arg(meansText(means));
     }
     if (!isReached(question.wanted, end)) {
-        return LessonText::tr("Not yet: %1 %2.")
+        return LessonText::tr("Not broken yet (%1: %2).")
             .arg(factText(question.wanted.fact),
                  valueText(question.wanted.fact, factAt(end, question.wanted.fact.fact).value_or(QString())));
     }
@@ -107,7 +107,7 @@ bool isBetter(const Lesson &lesson, const Question &question, const AnswerRecord
 QString effortText(const Question &question, int effort)
 {
     return LessonText::tr("Moves: %1").arg(effort) +
-           (question.task.fewest > 0 ? u' ' + LessonText::tr("(fewest known: %1)").arg(question.task.fewest) : QString());
+           (question.task.fewest > 0 ? u' ' + LessonText::tr("(best known: %1)").arg(question.task.fewest) : QString());
 }
 
 } // namespace retrylab

@@ -50,7 +50,7 @@ QJsonObject solutionOf(const Attempt &attempt, const Experiment &given)
 
 QString tooFewText(const Question &question, int moves)
 {
-    return LessonText::tr("the task “%1” cannot be solved with so few moves: %2").arg(question.id).arg(moves);
+    return LessonText::tr("task “%1” cannot be solved within the move limit of %2").arg(question.id).arg(moves);
 }
 
 } // namespace
@@ -96,17 +96,18 @@ void TaskSearch::takeActs(const ActReport &report)
     if (!report.shortest && known > 0 && report.complete)
         return Q_EMIT finished(tooFewText(m_question, known), {});
     if (!report.shortest) {
-        const QString why = report.complete ? LessonText::tr("the task “%1” cannot be solved by what may be used; runs tried: %2")
-                                            : LessonText::tr("no way to solve the task “%1” was found; runs tried: %2");
+        const QString why = report.complete
+                                ? LessonText::tr("task “%1” cannot be solved with the allowed actions; runs tried: %2")
+                                : LessonText::tr("no solution found for task “%1”; runs tried: %2");
         return Q_EMIT finished(why.arg(m_question.id).arg(report.runs), {});
     }
     if (report.shortest->acts == 0)
-        return Q_EMIT finished(LessonText::tr("the task “%1” is solved before anything was done").arg(m_question.id), {});
+        return Q_EMIT finished(LessonText::tr("task “%1” is already solved at the start").arg(m_question.id), {});
     const QString shortest = LessonText::tr("“acts”: %1, “solution”: %2")
                                  .arg(report.shortest->acts)
                                  .arg(textOf(solutionOf(*report.shortest, givenFor(m_lesson, m_question))));
     const QString
-        wrong = LessonText::tr("the task “%1” can be solved with fewer acts: %2").arg(m_question.id).arg(report.shortest->acts);
+        wrong = LessonText::tr("task “%1” can be solved with fewer actions: %2").arg(m_question.id).arg(report.shortest->acts);
     Q_EMIT finished(report.shortest->acts < known ? wrong : QString(), shortest);
 }
 
@@ -159,14 +160,14 @@ void TaskSearch::takeRepair(const Mended &result, const std::optional<Error> &er
     if (result.end != Mended::End::Holds)
         return tryNextRepair();
     if (m_moves == 0)
-        return Q_EMIT finished(LessonText::tr("the task “%1” is solved before anything was done").arg(m_question.id), {});
+        return Q_EMIT finished(LessonText::tr("task “%1” is already solved at the start").arg(m_question.id), {});
     QJsonArray steps;
     for (Step step : result.shown.experiment.design.steps)
         steps.append(stepId(step));
     const QString shortest = LessonText::tr("“solution”: %1")
                                  .arg(QString::fromUtf8(QJsonDocument(steps).toJson(QJsonDocument::Compact)));
     const int known = m_question.task.fewest;
-    const QString wrong = LessonText::tr("the task “%1” can be solved with fewer moves: %2").arg(m_question.id).arg(m_moves);
+    const QString wrong = LessonText::tr("task “%1” can be solved with fewer moves: %2").arg(m_question.id).arg(m_moves);
     Q_EMIT finished(known > 0 ? wrong : QString(), shortest);
 }
 

@@ -24,7 +24,7 @@ void Service::obey(const Command &command)
     else if (std::holds_alternative<Close>(command))
         m_file.reset();
     else if (!m_file)
-        m_say(disorder(QStringLiteral("no file of the services is open")));
+        m_say(disorder(QStringLiteral("no service database is open")));
     else if (const auto *serve = std::get_if<Serve>(&command))
         this->serve(*serve);
     else if (const auto *refund = std::get_if<Refund>(&command))
@@ -75,7 +75,7 @@ bool Service::passes(Serve::Stop point, Serve::Stop stop)
     m_say(At{int(point)});
     const auto command = m_await();
     if (command && !std::holds_alternative<Go>(*command))
-        m_say(disorder(QStringLiteral("the service waits for go")));
+        m_say(disorder(QStringLiteral("expected a go message")));
     return command && std::holds_alternative<Go>(*command);
 }
 

@@ -20,11 +20,12 @@ Result<QString> programCalled(const QString &name)
     const QFileInfo info(name.contains(u'/') ? pathFromText(name) : QStandardPaths::findExecutable(name));
     if (info.isFile() && info.isExecutable())
         return info.absoluteFilePath();
-    return Error{ErrorCode::BadArgument,
-                 QFileInfo(pathFromText(name)).isFile()
-                     ? ProgramText::tr("“%1” cannot be run by itself: name what runs it too, as in “python3 %1”.").arg(name)
-                     : ProgramText::tr("There is no program “%1”.").arg(name),
-                 {}};
+    return Error{
+        ErrorCode::BadArgument,
+        QFileInfo(pathFromText(name)).isFile()
+            ? ProgramText::tr("“%1” is not executable. Add its interpreter to the command, for example “python3 %1”.").arg(name)
+            : ProgramText::tr("Program “%1” was not found. Check the name and path.").arg(name),
+        {}};
 }
 
 /// What runs a source that does not say so itself.
@@ -46,7 +47,7 @@ Result<ProgramCommand> ProgramCommand::fromText(const QString &text)
         return fromFile(path);
     QStringList words = QProcess::splitCommand(text);
     if (words.isEmpty())
-        return Error{ErrorCode::BadArgument, ProgramText::tr("No program was named."), {}};
+        return Error{ErrorCode::BadArgument, ProgramText::tr("No program was specified. Enter the command that starts it."), {}};
     const auto program = programCalled(words.constFirst());
     if (!program)
         return program.error();

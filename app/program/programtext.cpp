@@ -40,7 +40,7 @@ QString lineOf(const SourceLine &source)
 
 QString replyText(const std::optional<Reply> &reply)
 {
-    return reply ? reply->text() : ProgramText::tr("no answer");
+    return reply ? reply->text() : ProgramText::tr("no reply");
 }
 
 /// The last line that is not empty: there most programs say what went wrong.
@@ -72,22 +72,22 @@ QString endText(const ProgramEnd &end)
     using How = ProgramEnd::How;
     switch (end.how) {
     case How::Exited:
-        return end.number == 0 ? ProgramText::tr("It ended without an answer.")
-                               : ProgramText::tr("It ended with exit code %1 and without an answer.").arg(end.number);
-    case How::Signal: return ProgramText::tr("It crashed (%1).").arg(deathText(end.number));
+        return end.number == 0 ? ProgramText::tr("The program exited without replying.")
+                               : ProgramText::tr("The program exited with code %1 without replying.").arg(end.number);
+    case How::Signal: return ProgramText::tr("The program crashed (%1).").arg(deathText(end.number));
     case How::Silent:
         return end.listens
                    ? ProgramText::tr(
-                         "It is a server: it waits for others to connect. What can be attacked answers one request and ends.")
-                   : ProgramText::tr("It does not end: for %1 seconds it gave no sign of life.").arg(end.number);
-    case How::Endless: return ProgramText::tr("It does not end: after %1 seconds it was still at work.").arg(end.number);
-    case How::WroteTooMuch: return ProgramText::tr("It writes more than one request can need.");
-    case How::SaidTooMuch: return ProgramText::tr("It prints more than one request can need.");
-    case How::TooManyProcesses: return ProgramText::tr("It starts one process after the other.");
+                         "The program is a server listening for connections. To be tested, it must handle one request and exit.")
+                   : ProgramText::tr("The program timed out after %1 s of inactivity.").arg(end.number);
+    case How::Endless: return ProgramText::tr("The program timed out: it was still running after %1 s.").arg(end.number);
+    case How::WroteTooMuch: return ProgramText::tr("The program wrote too much data for a single request.");
+    case How::SaidTooMuch: return ProgramText::tr("The program printed too much output for a single request.");
+    case How::TooManyProcesses: return ProgramText::tr("The program started too many processes.");
     case How::OtherProcessor:
-        return ProgramText::tr("It is made for another kind of processor than Retry Lab, as a 32-bit program is.");
+        return ProgramText::tr("The program was built for a different architecture than Retry Lab (32-bit, for example).");
     case How::Held:
-    case How::Stopped: return ProgramText::tr("It was stopped.");
+    case How::Stopped: return ProgramText::tr("The program was stopped.");
     }
     return {};
 }
@@ -95,34 +95,34 @@ QString endText(const ProgramEnd &end)
 QString killLabel(const ProgramWeakness &weakness)
 {
     if (weakness.told)
-        return weakness.before ? ProgramText::tr("killed after its answer, before its COMMIT")
-                               : ProgramText::tr("answered, but there is no job");
+        return weakness.before ? ProgramText::tr("killed after replying, before COMMIT")
+                               : ProgramText::tr("replied, but no job exists");
     switch (weakness.phase) {
-    case ProgramPhase::Untouched: return ProgramText::tr("killed before it changed anything in the file");
-    case ProgramPhase::Midway: return ProgramText::tr("killed in the middle of its changes, before their COMMIT");
-    case ProgramPhase::Committing: return ProgramText::tr("killed during its COMMIT, before it took effect");
-    case ProgramPhase::Between: return ProgramText::tr("killed after one COMMIT, before its next change");
+    case ProgramPhase::Untouched: return ProgramText::tr("killed before modifying the file");
+    case ProgramPhase::Midway: return ProgramText::tr("killed while writing, before COMMIT");
+    case ProgramPhase::Committing: return ProgramText::tr("killed during COMMIT, before it took effect");
+    case ProgramPhase::Between: return ProgramText::tr("killed after a COMMIT, before the next write");
     case ProgramPhase::Ended: break;
     }
-    return ProgramText::tr("its answer is lost");
+    return ProgramText::tr("reply lost");
 }
 
 /// The same as a sentence.
 QString killText(const ProgramWeakness &weakness)
 {
     switch (weakness.phase) {
-    case ProgramPhase::Untouched: return ProgramText::tr("The program dies before it has changed anything in the file.");
+    case ProgramPhase::Untouched: return ProgramText::tr("The program is killed before it modifies the file.");
     case ProgramPhase::Midway:
-        return weakness.told ? ProgramText::tr("The program dies before its COMMIT.")
-                             : ProgramText::tr("The program dies in the middle of its changes, before their COMMIT.");
-    case ProgramPhase::Committing: return ProgramText::tr("The program dies during its COMMIT, before it takes effect.");
+        return weakness.told ? ProgramText::tr("The program is killed before COMMIT.")
+                             : ProgramText::tr("The program is killed partway through its writes, before COMMIT.");
+    case ProgramPhase::Committing: return ProgramText::tr("The program is killed during COMMIT, before the commit takes effect.");
     case ProgramPhase::Between:
-        return ProgramText::tr("The program dies after one COMMIT, which stays, and before its next change.");
+        return ProgramText::tr("The program is killed between a COMMIT and its next write. The committed changes remain.");
     case ProgramPhase::Ended: break;
     }
     if (weakness.told)
-        return ProgramText::tr("The program ends, and there is no job: it was not inserted, or not committed.");
-    return ProgramText::tr("The program dies with all done that it would do; its answer reaches nobody.");
+        return ProgramText::tr("The program exits, but no job exists: it was either not inserted or not committed.");
+    return ProgramText::tr("The program is killed after finishing its work, and the reply is lost.");
 }
 
 /// What the client was told, what of the program's work was on the disk, and what SQLite makes of it.
@@ -131,29 +131,28 @@ QStringList powerCutStory(const ProgramWeakness &weakness)
     const auto &[trace, story] = *weakness.power;
     QStringList lines;
     if (weakness.told)
-        lines << ProgramText::tr("The client asks and is told %1.").arg(weakness.told->text());
+        lines << ProgramText::tr("The client sends a request and receives %1.").arg(weakness.told->text());
     const bool isSynced = std::any_of(trace.ops.begin(), trace.ops.end(),
                                       [](const FileOp &op) { return op.kind == FileOpKind::Sync; });
     const bool usesWal = std::any_of(trace.ops.begin(), trace.ops.end(),
                                      [](const FileOp &op) { return op.role == FileRole::Wal; });
-    lines << ProgramText::tr("The power goes, and the whole machine stops.") + u' ' + storySummary(trace, story);
+    lines << ProgramText::tr("The power fails and the whole machine stops.") + u' ' + storySummary(trace, story);
     if (!isSynced) {
         lines << ProgramText::tr(
-            "The program never asks for its changes to be made safe on the disk. PRAGMA synchronous=OFF leaves that out.");
+            "The program never calls fsync, so its changes are not durable. SQLite skips fsync with PRAGMA synchronous=OFF.");
     } else if (weakness.told && usesWal) {
         lines << ProgramText::tr(
-            "The program answers before its last changes are safe on the disk. In WAL mode, PRAGMA synchronous=NORMAL leaves "
-            "that until later.");
+            "The program replies before its last changes are durable. In WAL mode, PRAGMA synchronous=NORMAL defers the fsync.");
     }
     if (weakness.fault == ProgramFault::Corrupt) {
-        lines << ProgramText::tr("After the restart SQLite finds the file corrupt.");
+        lines << ProgramText::tr("After the restart, SQLite reports that the file is corrupt.");
         return lines;
     }
-    lines << ProgramText::tr("After the restart (jobs, records) are %1.").arg(countsText(weakness.left));
+    lines << ProgramText::tr("After the restart, (jobs, records) = %1.").arg(countsText(weakness.left));
     if (weakness.told)
         lines << (weakness.left.jobs == 0
-                      ? ProgramText::tr("The client has its answer and never asks again, but there is no job.")
-                      : ProgramText::tr("The client has its answer and never asks again, but a part of it is missing."));
+                      ? ProgramText::tr("The client received a reply and does not retry, but no job exists.")
+                      : ProgramText::tr("The client received a reply and does not retry, but some of the data is missing."));
     return lines;
 }
 
@@ -178,12 +177,12 @@ QString programTryLabel(const ProgramWeakness &weakness)
     switch (weakness.kind) {
     case ProgramTry::First: return ProgramText::tr("a new request");
     case ProgramTry::Kill: return killLabel(weakness);
-    case ProgramTry::OtherPayload: return ProgramText::tr("same number, another payload");
-    case ProgramTry::OtherScope: return ProgramText::tr("same number, another scope");
-    case ProgramTry::FullDisk: return ProgramText::tr("the disk is full");
-    case ProgramTry::Race: return ProgramText::tr("two at the same time");
+    case ProgramTry::OtherPayload: return ProgramText::tr("same ID, different payload");
+    case ProgramTry::OtherScope: return ProgramText::tr("same ID, different scope");
+    case ProgramTry::FullDisk: return ProgramText::tr("disk full");
+    case ProgramTry::Race: return ProgramText::tr("concurrent requests");
     case ProgramTry::PowerCut:
-        return weakness.told ? ProgramText::tr("power cut after its answer") : ProgramText::tr("power cut before its answer");
+        return weakness.told ? ProgramText::tr("power cut after the reply") : ProgramText::tr("power cut before the reply");
     }
     return {};
 }
@@ -200,22 +199,22 @@ QString programFaultWord(ProgramFault fault)
 {
     const auto verdict = verdictOf(fault);
     return verdict                              ? verdictSign(*verdict) + u' ' + verdictWord(*verdict)
-           : fault == ProgramFault::WrongAnswer ? QStringLiteral("≠ ") + ProgramText::tr("wrong answer")
-                                                : QStringLiteral("… ") + ProgramText::tr("no answer");
+           : fault == ProgramFault::WrongAnswer ? QStringLiteral("≠ ") + ProgramText::tr("wrong reply")
+                                                : QStringLiteral("… ") + ProgramText::tr("no reply");
 }
 
 QStringList storyOf(const ProgramWeakness &weakness)
 {
     const auto left = [](const QString &text, const Counts &counts) {
-        return text + u' ' + ProgramText::tr("(jobs, records) are %1.").arg(countsText(counts));
+        return text + u' ' + ProgramText::tr("(jobs, records) = %1.").arg(countsText(counts));
     };
     QStringList lines;
     if (weakness.told && weakness.kind == ProgramTry::Kill)
-        lines << ProgramText::tr("The client asks and is told %1.").arg(weakness.told->text());
+        lines << ProgramText::tr("The client sends a request and receives %1.").arg(weakness.told->text());
     if (weakness.kind == ProgramTry::Kill) {
         lines << left(killText(weakness), weakness.left);
         if (weakness.before)
-            lines << ProgramText::tr("Next it would have done this: %1.").arg(fileOpLabel(*weakness.before));
+            lines << ProgramText::tr("Its next operation would have been: %1.").arg(fileOpLabel(*weakness.before));
         if (weakness.source)
             lines << lineOf(*weakness.source);
     }
@@ -223,40 +222,42 @@ QStringList storyOf(const ProgramWeakness &weakness)
     switch (weakness.kind) {
     case ProgramTry::Race:
         lines << ProgramText::tr(
-            "Two clients send the same request at the same time. One of the two runs is held before it asks for a lock.");
+            "Two clients send the same request concurrently. One process is paused just before it requests a lock.");
         if (weakness.source)
             lines << lineOf(*weakness.source);
-        lines << ProgramText::tr("The other runs on: %1.").arg(replyText(weakness.told))
+        lines << ProgramText::tr("The other process continues: %1.").arg(replyText(weakness.told))
               << left((weakness.isRetried
-                           ? ProgramText::tr("Then the first goes on, has no answer in the end, and asks again: %1.")
-                           : ProgramText::tr("Then the first goes on: %1."))
+                           ? ProgramText::tr("The first process resumes but does not reply, so its client retries: %1.")
+                           : ProgramText::tr("The first process resumes: %1."))
                           .arg(answer),
                       weakness.end);
         break;
     case ProgramTry::PowerCut:
         lines = powerCutStory(weakness);
         if (!weakness.told && weakness.fault != ProgramFault::Corrupt)
-            lines << left(ProgramText::tr("The client asks again: %1.").arg(answer), weakness.end);
+            lines << left(ProgramText::tr("The client retries: %1.").arg(answer), weakness.end);
         break;
     case ProgramTry::First:
-        lines << left(ProgramText::tr("Nobody has asked before, and it answers %1.").arg(answer), weakness.end);
+        lines << left(ProgramText::tr("The request is new, and the program returns %1.").arg(answer), weakness.end);
         break;
     case ProgramTry::Kill:
-        lines << (weakness.told ? ProgramText::tr("The client has its answer and never asks again, but there is no job.")
-                                : left(ProgramText::tr("The client asks again: %1.").arg(answer), weakness.end));
+        lines << (weakness.told ? ProgramText::tr("The client received a reply and does not retry, but no job exists.")
+                                : left(ProgramText::tr("The client retries: %1.").arg(answer), weakness.end));
         break;
     case ProgramTry::OtherPayload:
-        lines << left(ProgramText::tr("A request was done. Another payload comes with its number: %1.").arg(answer), weakness.end)
-              << ProgramText::tr("PAYLOAD_CONFLICT would be right, and no job more.");
+        lines << left(ProgramText::tr("After a request completes, its ID is reused with a different payload: %1.").arg(answer),
+                      weakness.end)
+              << ProgramText::tr("Expected PAYLOAD_CONFLICT and no new job.");
         break;
     case ProgramTry::OtherScope:
-        lines << left(ProgramText::tr("A request was done. Somebody else, from another scope, uses the same number: %1.")
+        lines << left(ProgramText::tr("After a request completes, a client in a different scope uses the same request ID: %1.")
                           .arg(answer),
                       weakness.end)
-              << ProgramText::tr("NEW would be right, and a job more: numbers are told apart by their scopes.");
+              << ProgramText::tr("Expected NEW and one more job: request IDs are unique only within a scope.");
         break;
     case ProgramTry::FullDisk:
-        lines << left(ProgramText::tr("The disk is full, nothing can be stored, and it answers %1.").arg(answer), weakness.end);
+        lines << left(ProgramText::tr("The disk is full and nothing can be stored, but the program returns %1.").arg(answer),
+                      weakness.end);
         break;
     }
     return lines;
@@ -267,7 +268,7 @@ namespace {
 QString powerText(const ProgramPower &power)
 {
     const QLocale locale;
-    return ProgramText::tr("Simulated under a model of the disk: a power cut at each of %1 moments, %2 states of the disk.")
+    return ProgramText::tr("Power cuts were simulated with a disk model (cut points: %1, disk states: %2).")
         .arg(locale.toString(power.moments), locale.toString(power.states));
 }
 
@@ -279,32 +280,31 @@ QStringList programSummary(const ProgramReport &report)
     const bool isCut = report.power && report.power->fits;
     QStringList lines;
     if (report.complete) {
-        lines << (report.weaknesses.isEmpty() ? ProgramText::tr("Nothing broke it.")
-                                              : ProgramText::tr("Weaknesses: %1.").arg(report.weaknesses.size()))
-              << ProgramText::tr("Tried: a kill at each of %1 moments between changes of its files, another payload, another "
-                                 "scope, a full disk, two at the same time in %2 orders.")
+        lines << (report.weaknesses.isEmpty() ? ProgramText::tr("No failures found.")
+                                              : ProgramText::tr("Failures: %1.").arg(report.weaknesses.size()))
+              << ProgramText::tr("Tested: a kill between file changes (kill points: %1), a different payload, a different "
+                                 "scope, a full disk, and two concurrent requests (interleavings: %2).")
                      .arg(locale.toString(report.moments), locale.toString(report.orders));
         if (isCut)
             lines << powerText(*report.power);
-        lines << (isCut ? ProgramText::tr("Not tried: a second death.")
-                        : ProgramText::tr("Not tried: a second death, a power cut."));
+        lines << (isCut ? ProgramText::tr("Not tested: a second crash.")
+                        : ProgramText::tr("Not tested: a second crash, a power cut."));
     }
     if (report.power && !report.power->fits)
         lines << ProgramText::tr(
-            "A power cut was not tried: the program also keeps other files beside FILE, or uses it in a way that "
-            "the model of the disk does not know.");
+            "Power cuts were not tested: the program stores other files next to FILE, or uses FILE in a way that the disk "
+            "model does not support.");
     if (report.power && report.power->mayUndo)
         lines << ProgramText::tr(
-            "SQLite’s default, no weakness of the program: without PRAGMA synchronous=EXTRA, a power cut right after the answer "
-            "can undo the last COMMIT.");
+            "Without PRAGMA synchronous=EXTRA, a power cut just after the reply can undo the last COMMIT (SQLite’s default "
+            "behaviour, not a bug in the program).");
     if (report.withoutRecords) {
         lines << ProgramText::tr(
-                     "Keep its records for as long as clients may ask again: without them, a retry is answered %1, and (jobs, "
-                     "records) are %2.")
+                     "Keep records for as long as clients may retry: without them, a retry returns %1 and (jobs, records) = %2.")
                      .arg(report.withoutRecords->text(), countsText(report.afterRecords));
     }
     if (!report.logs.isEmpty())
-        lines << ProgramText::tr("It also adds to these files, which were left as they are: %1")
+        lines << ProgramText::tr("The program also appends to these files, which were not restored: %1")
                      .arg(report.logs.join(QStringLiteral(", ")));
     return lines;
 }
@@ -315,24 +315,23 @@ QString troubleText(const ProgramTrouble &trouble)
     switch (trouble.what) {
     case ProgramTrouble::What::Ended: text = endText(trouble.end); break;
     case ProgramTrouble::What::NoAnswer:
-        text = endText(trouble.end) + u' ' + ProgramText::tr("An answer is a line NEW n, REPLAY n or PAYLOAD_CONFLICT.");
+        text = endText(trouble.end) + u' ' + ProgramText::tr("It must print a line with NEW n, REPLAY n or PAYLOAD_CONFLICT.");
         if (!trouble.end.said.trimmed().isEmpty())
-            text += u' ' + ProgramText::tr("It printed: “%1”").arg(lastLine(trouble.end.said));
+            text += u' ' + ProgramText::tr("Output: “%1”").arg(lastLine(trouble.end.said));
         break;
     case ProgramTrouble::What::NeverWrote:
-        text = ProgramText::tr("It answered, but never changed the SQLite file whose path is its first argument.");
+        text = ProgramText::tr("The program replied but never modified the SQLite file passed as its first argument.");
         break;
     case ProgramTrouble::What::OtherFiles:
-        text = ProgramText::tr("It keeps something elsewhere too, where no kill can be undone: %1. Have it keep all in the file "
-                               "whose path is its "
-                               "first argument, or beside it.")
+        text = ProgramText::tr("The program also writes to files that cannot be restored after a kill: %1. Store all state in "
+                               "the file passed as the first argument, or in the same directory.")
                    .arg(trouble.end.otherFiles.join(QStringLiteral(", ")));
         break;
     }
     if (trouble.isRetry)
-        text = ProgramText::tr("When it was asked again:") + u' ' + text;
+        text = ProgramText::tr("On retry:") + u' ' + text;
     if (!trouble.end.complained.trimmed().isEmpty())
-        text += u' ' + ProgramText::tr("It complained: “%1”").arg(complaint(trouble.end.complained));
+        text += u' ' + ProgramText::tr("Error output: “%1”").arg(complaint(trouble.end.complained));
     return text;
 }
 
@@ -342,18 +341,18 @@ Sheet programSheet(const ProgramReport &report, const ProgramCommand &command)
     Sheet sheet;
     sheet.name = QStringLiteral("attack program");
     sheet.columns = {{QStringLiteral("attack"), {}, For::Machines},
-                     {QStringLiteral("label"), ProgramText::tr("attack"), For::People},
+                     {QStringLiteral("label"), ProgramText::tr("test"), For::People},
                      {QStringLiteral("before"), {}, For::Machines},
                      {QStringLiteral("moments"), {}, For::Machines},
                      {QStringLiteral("place"), ProgramText::tr("line"), For::People},
                      {QStringLiteral("file"), {}, For::Machines},
                      {QStringLiteral("line"), {}, For::Machines},
-                     {QStringLiteral("left"), ProgramText::tr("(jobs, records) then"), For::People},
+                     {QStringLiteral("left"), ProgramText::tr("(jobs, records) left"), For::People},
                      {QStringLiteral("jobs_left"), {}, For::Machines},
                      {QStringLiteral("records_left"), {}, For::Machines},
-                     {QStringLiteral("answer_text"), ProgramText::tr("answer"), For::People},
+                     {QStringLiteral("answer_text"), ProgramText::tr("reply"), For::People},
                      {QStringLiteral("answer"), {}, For::Machines},
-                     {QStringLiteral("end"), ProgramText::tr("in the end"), For::People},
+                     {QStringLiteral("end"), ProgramText::tr("final"), For::People},
                      {QStringLiteral("jobs"), {}, For::Machines},
                      {QStringLiteral("records"), {}, For::Machines},
                      {QStringLiteral("verdict_text"), ProgramText::tr("verdict"), For::People},

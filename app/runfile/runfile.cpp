@@ -35,7 +35,7 @@ constexpr qsizetype kMaxParts = maxRunFileBytes / kPart;
 
 Error refusal(const QString &path, const QString &why)
 {
-    return {ErrorCode::BadArgument, RunFileText::tr("%1 has no runs that can be shown: %2").arg(path, why), {}};
+    return {ErrorCode::BadArgument, RunFileText::tr("Cannot load runs from %1: %2").arg(path, why), {}};
 }
 
 QString sizeLimitText(qsizetype bytes)
@@ -98,7 +98,7 @@ Result<QByteArray> unpacked(QByteArrayView rest, const QString &path)
     const auto prefixOf = [](QByteArrayView bytes) -> qsizetype {
         return bytes.size() < kPrefix ? 0 : qFromBigEndian<quint32>(bytes.data());
     };
-    const Error damaged = refusal(path, RunFileText::tr("it is damaged"));
+    const Error damaged = refusal(path, RunFileText::tr("the file is corrupt"));
     QList<QByteArrayView> parts;
     qsizetype total = 0;
     while (const qsizetype length = prefixOf(rest)) { // Zero padding ends the file.
@@ -183,7 +183,7 @@ Result<QList<KeptRun>> readRuns(const QByteArray &bytes, const QString &path)
     try {
         const Found found = isPage ? foundInPage(bytes) : foundInFile(bytes);
         if (found.version < 1)
-            return refusal(path, RunFileText::tr("it is no file of runs"));
+            return refusal(path, RunFileText::tr("not a file of saved runs"));
         if (found.version > runFileVersion)
             return Error{ErrorCode::NewerLabFile, path, {}};
         Result<QByteArray> json = isPage ? Result<QByteArray>(found.data) : unpacked(found.data, path);
@@ -212,7 +212,7 @@ Result<QList<KeptRun>> loadRuns(const QString &path)
     if (!QFileInfo::exists(path))
         return Error{ErrorCode::FileMissing, path, {}};
     if (!isRunFile(path))
-        return refusal(path, RunFileText::tr("it is no file of runs"));
+        return refusal(path, RunFileText::tr("not a file of saved runs"));
     QFile file(path);
     if (!file.open(QIODevice::ReadOnly))
         return Error{ErrorCode::FileNotReadable, path, file.errorString()};

@@ -93,7 +93,7 @@ Result<QList<KeptRun>> runsFromJson(QByteArray json)
     const QJsonArray stored = QJsonDocument::fromJson(json)[u"runs"].toArray();
     json.clear(); // Frees the text before the runs are built.
     if (stored.isEmpty())
-        return invalidRuns(RunJsonText::tr("it is damaged"));
+        return invalidRuns(RunJsonText::tr("the file is corrupt"));
     QList<KeptRun> runs;
     for (const auto &entry : stored) {
         const auto run = runFromJson(entry.toObject(), runs.size() + 1);

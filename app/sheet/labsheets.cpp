@@ -45,7 +45,7 @@ Sheet tableSheet(const char *name, std::initializer_list<const char *> columns)
     for (const char *column : columns)
         sheet.columns.append({QString::fromLatin1(column), QString::fromLatin1(column), For::All});
     sheet.columns.append({{QStringLiteral("worker"), CommandLineText::tr("worker"), For::All},
-                          {QStringLiteral("try"), CommandLineText::tr("try"), For::All}});
+                          {QStringLiteral("try"), CommandLineText::tr("attempt"), For::All}});
     return sheet;
 }
 
@@ -167,7 +167,7 @@ Sheet casesSheet(const QString &name, const QList<Case> &cases, const QHash<int,
         {QStringLiteral("after_retry"), CommandLineText::tr("after the retry"), For::People},
         {QStringLiteral("jobs_after_retry"), {}, For::Machines},
         {QStringLiteral("records_after_retry"), {}, For::Machines},
-        {QStringLiteral("mails"), CommandLineText::tr("mails"), mails ? For::All : For::Machines},
+        {QStringLiteral("mails"), CommandLineText::tr("emails"), mails ? For::All : For::Machines},
         {QStringLiteral("charges"), CommandLineText::tr("charges"), charges ? For::All : For::Machines},
         {QStringLiteral("reply"), CommandLineText::tr("reply"), For::All},
         {QStringLiteral("verdict_text"), CommandLineText::tr("verdict"), For::People},
@@ -186,11 +186,11 @@ Sheet casesSheet(const QString &name, const QList<Case> &cases, const QHash<int,
                    {QStringLiteral("synchronous"), synchronousWord(file.synchronous)},
                    {QStringLiteral("sqlite"), sqliteVersion()},
                    {QStringLiteral("fault"), killWord()}};
-    sheet.notes << CommandLineText::tr("(jobs, records); journal %1, synchronous %2, SQLite %3. The worker process was killed, "
-                            "not the machine: a killed process shows no difference between the synchronous levels.")
+    sheet.notes << CommandLineText::tr("(jobs, records); journal %1, synchronous %2, SQLite %3. Only the worker process was "
+                                       "killed, not the machine, so the synchronous level makes no difference.")
                        .arg(journalWord(file.journal), synchronousWord(file.synchronous), sqliteVersion());
     if (std::any_of(cases.begin(), cases.end(), losesReply))
-        sheet.notes << CommandLineText::tr("A worker that dies after its reply takes the reply along: the client has heard nothing, and asks again.");
+        sheet.notes << CommandLineText::tr("When a worker is killed after its reply step, the reply is lost too, so the client retries.");
     for (int i = 0; i < cases.size(); ++i) {
         const Experiment &experiment = cases[i].experiment;
         if (!experiment.receiverRecognises || experiment.design.hasOutbox() || outcomes.value(i).outside.mails.value_or(0) < 2)

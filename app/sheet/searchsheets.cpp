@@ -37,10 +37,10 @@ Sheet attackSheet(const AttackReport &report, const Experiment &base)
     Sheet sheet;
     sheet.name = QStringLiteral("attack");
     sheet.columns = {{QStringLiteral("attack"), {}, For::Machines},
-                     {QStringLiteral("label"), CommandLineText::tr("attack"), For::People},
+                     {QStringLiteral("label"), CommandLineText::tr("fault"), For::People},
                      {QStringLiteral("kill_point"), {}, For::Machines},
                      {QStringLiteral("schedule"), {}, For::Machines},
-                     {QStringLiteral("attacks"), CommandLineText::tr("how many end so"), For::All},
+                     {QStringLiteral("attacks"), CommandLineText::tr("cases"), For::All},
                      {QStringLiteral("turns"), CommandLineText::tr("turns"), For::All},
                      {QStringLiteral("verdict_text"), CommandLineText::tr("verdict"), For::People},
                      {QStringLiteral("verdict"), {}, For::Machines}};
@@ -80,9 +80,9 @@ Sheet chaosSheet(const ChaosReport &report, const Experiment &base)
     sheet.columns = {{QStringLiteral("verdict_text"), CommandLineText::tr("verdict"), For::People},
                      {QStringLiteral("verdict"), {}, For::Machines},
                      {QStringLiteral("requests"), CommandLineText::tr("requests"), For::All},
-                     {QStringLiteral("first_after_kills"), CommandLineText::tr("first after kills"), For::All},
+                     {QStringLiteral("first_after_kills"), CommandLineText::tr("first seen (kills)"), For::All},
                      {QStringLiteral("seed"), CommandLineText::tr("seed"), For::All},
-                     {QStringLiteral("schedule"), CommandLineText::tr("shortest story"), For::All}};
+                     {QStringLiteral("schedule"), CommandLineText::tr("shortest schedule"), For::All}};
     for (int i = 0; i < kVerdicts; ++i) {
         const auto verdict = Verdict(i);
         const auto found = std::find_if(report.findings.begin(), report.findings.end(),
@@ -124,11 +124,11 @@ Sheet schedulesSheet(const ScheduleReport &report, const Experiment &race)
     sheet.columns = {{QStringLiteral("verdict_text"), CommandLineText::tr("verdict"), For::People},
                      {QStringLiteral("verdict"), {}, For::Machines},
                      {QStringLiteral("left"), CommandLineText::tr("(jobs, records)"), For::All},
-                     {QStringLiteral("busy_text"), CommandLineText::tr("told BUSY"), For::People},
+                     {QStringLiteral("busy_text"), CommandLineText::tr("got BUSY"), For::People},
                      {QStringLiteral("busy"), {}, For::Machines},
                      {QStringLiteral("deadlock_text"), CommandLineText::tr("deadlock"), For::People},
                      {QStringLiteral("deadlock"), {}, For::Machines},
-                     {QStringLiteral("schedules"), CommandLineText::tr("schedules"), For::All},
+                     {QStringLiteral("schedules"), CommandLineText::tr("interleavings"), For::All},
                      {QStringLiteral("shortest"), CommandLineText::tr("shortest"), For::All}};
     const auto flag = [](bool set) { return set ? CommandLineText::tr("yes") : QStringLiteral("–"); };
     for (const ScheduleClass &one : report.classes) {

@@ -15,7 +15,7 @@ QStringList storyOf(const Recording &told)
         switch (e.kind) {
         case EventKind::RequestReceived:
             if (e.client >= 0) // Else a round of the relay.
-                lines << CommandLineText::tr("worker %1: has the request of client %2, try %3")
+                lines << CommandLineText::tr("worker %1: receives client %2's request, attempt %3")
                              .arg(e.worker + 1)
                              .arg(e.client + 1)
                              .arg(ordinal(e.tryNo));
@@ -81,7 +81,7 @@ QString endingOf(const Moment &end)
         parts = {verdictSign(end.verdict()) + u' ' + verdictWord(end.verdict())};
     const Count count = decisive(end.worstEvidence());
     if (isBad(end.verdict()) && count.what == Counted::Mails)
-        parts << CommandLineText::tr("mails %1").arg(count.number);
+        parts << CommandLineText::tr("emails %1").arg(count.number);
     else if (isBad(end.verdict()) && count.what == Counted::Charges)
         parts << CommandLineText::tr("charges %1").arg(count.number);
     return CommandLineText::tr("(jobs, records) %1: %2").arg(countsText(end.counts()), parts.join(QStringLiteral(", ")));

@@ -127,10 +127,11 @@ QJsonObject wordsOf(const Recording &run, Texts &texts)
         Headline headline = headlineAt(timeline, count, now);
         Why why = explain(now);
         if (!last) { // There they speak to whoever can run something.
-            headline.detail = WebPageText::tr("Press ▶ and see.");
-            why = {WebPageText::tr("This has really happened"),
+            headline.detail = WebPageText::tr("Press ▶ to start.");
+            why = {WebPageText::tr("A recording of a real run"),
                    {WebPageText::tr(
-                       "Real processes have handled these requests on a real SQLite file. All that you see was kept then.")},
+                       "Real processes handled these requests on a real SQLite file. Everything shown here was recorded during "
+                       "that run.")},
                    {}};
         }
         moments.append(QJsonArray{texts(headline.said()), texts(headline.detail), toneOf(headline), texts(why.title),
@@ -180,41 +181,42 @@ QJsonObject pageWords(const QList<KeptRun> &runs)
         told.append(wordsOf(run.recording, texts));
     const QJsonObject page{
         {QStringLiteral("language"), WebPageText::tr("English", "the name of this language")},
-        {QStringLiteral("every"), WebPageText::tr("Kill it in every gap")},
+        {QStringLiteral("every"), WebPageText::tr("Try every kill point")},
         {QStringLiteral("back"), WebPageText::tr("Back")},
         {QStringLiteral("next"), WebPageText::tr("Next")},
         {QStringLiteral("play"), WebPageText::tr("Play")},
         {QStringLiteral("pause"), WebPageText::tr("Pause")},
-        {QStringLiteral("moment"), WebPageText::tr("Moment of the run")},
+        {QStringLiteral("moment"), WebPageText::tr("Position in the run")},
         {QStringLiteral("of"), WebPageText::tr("%1 of %2")},
         {QStringLiteral("run"), WebPageText::tr("Run")},
-        {QStringLiteral("rail"), WebPageText::tr("The steps. Press a sign between two of them to see what a kill there does.")},
+        {QStringLiteral("rail"), WebPageText::tr("Step diagram. Select a marker between two steps to see the result of a kill "
+                                                 "at that point.")},
         {QStringLiteral("killHere"), WebPageText::tr("Killed: %1")},
         {QStringLiteral("flag"), WebPageText::tr("✕ kill here")},
-        {QStringLiteral("unseen"), WebPageText::tr("not seen yet")},
-        {QStringLiteral("alone"), WebPageText::tr("commits alone")},
+        {QStringLiteral("unseen"), WebPageText::tr("not viewed yet")},
+        {QStringLiteral("alone"), WebPageText::tr("autocommit")},
         {QStringLiteral("together"), WebPageText::tr("one COMMIT")},
         {QStringLiteral("relay"), WebPageText::tr("relay")},
-        {QStringLiteral("handledBy"), WebPageText::tr("This try is handled by: %1")},
+        {QStringLiteral("handledBy"), WebPageText::tr("This attempt uses: %1")},
         {QStringLiteral("client"), WebPageText::tr("client %1")},
         {QStringLiteral("server"), WebPageText::tr("worker %1")},
         {QStringLiteral("outside"), WebPageText::tr("services")},
         {QStringLiteral("file"), WebPageText::tr("file")},
         {QStringLiteral("happened"), WebPageText::tr("What happened")},
         {QStringLiteral("why"), WebPageText::tr("Why")},
-        {QStringLiteral("goOn"), WebPageText::tr("Just go on")},
+        {QStringLiteral("goOn"), WebPageText::tr("Skip")},
         {QStringLiteral("answers"), QJsonArray{Prediction::choice(0), Prediction::choice(1), Prediction::choice(2)}},
         {QStringLiteral("noRows"), WebPageText::tr("no rows")},
         {QStringLiteral("isNew"), WebPageText::tr("new")},
         {QStringLiteral("uncommitted"), WebPageText::tr("not committed")},
         {QStringLiteral("times"), WebPageText::tr("%1 times")},
         {QStringLiteral("worker"), WebPageText::tr("worker")},
-        {QStringLiteral("try"), WebPageText::tr("try")},
+        {QStringLiteral("try"), WebPageText::tr("attempt")},
         {QStringLiteral("noReply"), WebPageText::tr("no reply")},
         {QStringLiteral("dark"), WebPageText::tr("Dark")},
         {QStringLiteral("light"), WebPageText::tr("Light")},
-        {QStringLiteral("embed"), WebPageText::tr("Put it into a page of yours")},
-        {QStringLiteral("again"), WebPageText::tr("Dropped onto the window of Retry Lab, this page is the run again.")},
+        {QStringLiteral("embed"), WebPageText::tr("Embed this page")},
+        {QStringLiteral("again"), WebPageText::tr("Drop this file onto the Retry Lab window to open the run.")},
     };
     QJsonObject words{{QStringLiteral("page"), page}, {QStringLiteral("runs"), told}};
     if (const auto sum = sumOf(runs))

@@ -61,7 +61,7 @@ QByteArray dataElement(const char *id, const QJsonObject &json)
 Error tooLong()
 {
     return {ErrorCode::BadArgument,
-            WebPageText::tr("These runs are too long for a web page, which may have %1. Keep them as a file of runs instead.")
+            WebPageText::tr("These runs exceed the %1 limit for a web page. Save them as a .retrylab file instead.")
                 .arg(QLocale().formattedDataSize(maxWebPageBytes, 0, QLocale::DataSizeSIFormat)),
             {}};
 }

@@ -40,7 +40,7 @@ void Interpreter::obey(const Command &command)
             QSqlDatabase::removeDatabase(connectionName());
         }
     } else {
-        m_say(Trouble{{ErrorCode::Protocol, {}, QStringLiteral("nothing waits for that")}});
+        m_say(Trouble{{ErrorCode::Protocol, {}, QStringLiteral("unexpected message")}});
     }
 }
 

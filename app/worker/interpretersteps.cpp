@@ -226,7 +226,7 @@ StepDone Interpreter::perform(Handling &h)
     case Step::Reply: break;
     }
     if (fenced) {
-        done.error = QStringLiteral("no row changed: another handling has taken the key over");
+        done.error = QStringLiteral("no row updated: another attempt took over the key");
         h.reply = Reply{ReplyKind::KeyTaken, std::nullopt, done.error};
     } else if (done.called && !done.called->error.isEmpty()) {
         ok = false;

@@ -137,9 +137,9 @@ private Q_SLOTS:
             notes.insert(note.file, note.text);
         QCOMPARE(notes.size(), 6);
         QVERIFY(notes.contains("picture.png"));
-        QCOMPARE(notes["1.md"], "handed in again: 2.md counts");
+        QCOMPARE(notes["1.md"], "handed in more than once; using 2.md");
         QVERIFY(notes["4.md"].contains("3.md") || notes["3.md"].contains("4.md"));
-        QVERIFY(notes["5.html"].contains("changed"));
+        QVERIFY(notes["5.html"].contains("modified after hand-in"));
         QVERIFY(notes["6.pdf"].contains("no answers in it"));
         QVERIFY(notes["7.md"].contains("no answers in it"));
     }

@@ -146,7 +146,7 @@ private Q_SLOTS:
         QVERIFY(broken.waitForFinished(60'000));
         QCOMPARE(broken.exitCode(), 2);
         const QByteArray said = broken.readAllStandardError();
-        QVERIFY2(said.contains("no text in UTF-8") && said.count('\n') == 1, said.constData());
+        QVERIFY2(said.contains("not valid UTF-8") && said.count('\n') == 1, said.constData());
     }
 
     /// The window's program without a display: a sentence, not a crash; what needs no display works.

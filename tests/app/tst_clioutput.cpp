@@ -77,7 +77,7 @@ private Q_SLOTS:
             terminal.start("script", {"-qec", command, "/dev/null"});
             QVERIFY(terminal.waitForFinished(120'000));
             const QString said = QString::fromUtf8(terminal.readAllStandardOutput());
-            QVERIFY2(said.contains(QRegularExpression("\r.*[1-9][0-9]* runs done, at least [0-9]+ to go")), qPrintable(said));
+            QVERIFY2(said.contains(QRegularExpression("\r.*runs: [1-9][0-9]* done, at least [0-9]+ to go")), qPrintable(said));
             QVERIFY(said.endsWith(" \r"));
             QCOMPARE(retrylabRun({verb, "effect-only"}).err, QString());
         }
@@ -155,7 +155,7 @@ private Q_SLOTS:
         QVERIFY(markdown.contains(QStringLiteral("| effect only, then one COMMIT | (1, 0) | (2, 1) |")));
         const QString table = retrylabRun(words("run kill-points --lang en")).out;
         QVERIFY(table.contains(QRegularExpression(QStringLiteral("effect only, then one COMMIT +\\(1, 0\\) +\\(2, 1\\)"))));
-        QVERIFY(table.contains(QStringLiteral("not the machine")));
+        QVERIFY(table.contains(QStringLiteral("while the machine kept running")));
         const QString korean = retrylabRun(words("run kill-points --lang ko")).out;
         QVERIFY(korean.contains(QRegularExpression(QStringLiteral("\\(1, 0\\) +\\(2, 1\\)"))));
         QVERIFY(korean != table);

@@ -85,7 +85,7 @@ private Q_SLOTS:
                                                   {words("check effect-only --save-run") + QStringList{page}, 3}};
         for (const auto &[arguments, count] : pages) {
             const Ended ended = retrylabRun(arguments);
-            QVERIFY2(ended.code == 0 && ended.err.contains("web page"), qPrintable(ended.err));
+            QVERIFY2(ended.code == 0 && ended.err.contains("Web page saved"), qPrintable(ended.err));
             const auto runs = loadRuns(page);
             QVERIFY2(runs && runs->size() == count, qPrintable(arguments.join(' ')));
             QVERIFY(saveRuns(*runs, kept));
@@ -121,7 +121,7 @@ private Q_SLOTS:
     {
         for (const Design &design : builtInDesigns()) {
             const Ended ended = retrylabRun({"check", design.id});
-            QVERIFY(ended.out.contains("One client asked"));
+            QVERIFY(ended.out.contains("This test used one client"));
         }
     }
 
@@ -168,11 +168,11 @@ private Q_SLOTS:
         QVERIFY(retrylabRun(words("schedules effect-only --format csv")).out.contains("duplicate,\"(2, 0)\",false,false,6,"));
         QVERIFY(retrylabRun(words("schedules effect-only --format markdown")).out.contains(" duplicate | (2, 0) | – | – | 6 |"));
         const QString table = retrylabRun(words("schedules effect-only")).out;
-        QVERIFY2(table.contains("The shortest that breaks the design: 1 "), qPrintable(table));
-        QVERIFY(retrylabRun(words("schedules one-commit --kills")).out.contains("None of them breaks the design."));
+        QVERIFY2(table.contains("Shortest failing schedule: 1 "), qPrintable(table));
+        QVERIFY(retrylabRun(words("schedules one-commit --kills")).out.contains("No interleaving breaks the design."));
         const Ended cut = retrylabRun(words("schedules one-commit --max-runs 2"));
         QCOMPARE(cut.code, 3);
-        QVERIFY2(cut.out.contains("Not complete") && cut.out.contains("It stopped there"), qPrintable(cut.out));
+        QVERIFY2(cut.out.contains("Incomplete.") && cut.out.contains("The search stopped at the run limit"), qPrintable(cut.out));
         for (const char *wrong : {"--workers 4", "--workers 1", "--max-runs 0", "--max-runs x", "--expect 1,1"})
             QCOMPARE(retrylabRun(words("schedules one-commit") + words(wrong)).code, 2);
     }
@@ -180,7 +180,7 @@ private Q_SLOTS:
     /// Why a receiver that knows numbers again has taken the same mail twice.
     void mailWithoutNumber()
     {
-        const QString why = "The mail carried no number";
+        const QString why = "The email had no message ID";
         QVERIFY(retrylabRun(words("check mail-before-commit --kill before-commit --receiver-recognises")).out.contains(why));
         QVERIFY(!retrylabRun(words("check mail-before-commit --kill before-reply --receiver-recognises")).out.contains(why));
     }
@@ -189,7 +189,7 @@ private Q_SLOTS:
     {
         for (const QStringList &arguments :
              {QStringList{"powercut"}, {"powercut", "--journal", "WAL", "--synchronous", "NORMAL"}})
-            QVERIFY(retrylabRun(arguments).out.contains("are no frequencies"));
+            QVERIFY(retrylabRun(arguments).out.contains("are not probabilities"));
     }
 
     void killPoints_data()
@@ -255,7 +255,7 @@ private Q_SLOTS:
         QCOMPARE(retrylabRun({"lessons", "new", mine}).code, 3); // It is there.
         const Ended good = retrylabRun({"lessons", "check", mine});
         QCOMPARE(good.code, 0);
-        QVERIFY(good.out.contains("in order"));
+        QVERIFY(good.out.contains(": OK"));
         QFile json(mine + "/lesson.json");
         QVERIFY(json.open(QIODevice::ReadWrite));
         const QByteArray text = json.readAll();
@@ -264,7 +264,7 @@ private Q_SLOTS:
         json.close();
         const Ended wrong = retrylabRun({"lessons", "check", mine});
         QCOMPARE(wrong.code, 1);
-        QVERIFY2(wrong.err.contains("main.end.reply is BUSY; the run showed NEW"), qPrintable(wrong.err));
+        QVERIFY2(wrong.err.contains("main.end.reply is BUSY, but the run showed NEW"), qPrintable(wrong.err));
         QCOMPARE(retrylabRun({"lessons", "check", folder.filePath("none")}).code, 1);
         for (const QStringList &bad : {QStringList{"lessons"}, QStringList{"lessons", "learn"}, QStringList{"lessons", "new"}})
             QCOMPARE(retrylabRun(bad).code, 2);

@@ -385,7 +385,7 @@ private Q_SLOTS:
         const QString own = folder.filePath("own.json");
         QVERIFY(bool(saveDesign(madeOf(words("insert-job insert-record look-up insert-job reply")), own)));
         const Ended never = retrylabRun({"code", own, "--kill", "3", "-o", file});
-        QVERIFY2(never.code == 2 && never.err.contains("No first try"), qPrintable(never.err));
+        QVERIFY2(never.code == 2 && never.err.contains("The first attempt never reaches"), qPrintable(never.err));
     }
 };
 

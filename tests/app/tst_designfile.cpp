@@ -69,32 +69,32 @@ private Q_SLOTS:
         QTest::addColumn<QString>("place"); // What the complaint must name.
         const auto change = [](const char *name, const QJsonValue &value) { return own({{QString::fromLatin1(name), value}}); };
         QTest::newRow("empty") << QByteArray() << "The file is empty";
-        QTest::newRow("no JSON") << QByteArray("{\n\"format\": \"retrylab-design\",\n\"version\": }") << "Line 3";
+        QTest::newRow("no JSON") << QByteArray("{\n\"format\": \"retrylab-design\",\n\"version\": }") << "line 3";
         QTest::newRow("a list") << QByteArray("[1, 2]") << "format";
         QTest::newRow("another format") << change("format", "recipe") << "format";
-        QTest::newRow("newer") << change("version", 2) << "newer Retry Lab (version 2";
+        QTest::newRow("newer") << change("version", 2) << "newer Retry Lab (file version 2";
         QTest::newRow("version 0") << change("version", 0) << "version";
         QTest::newRow("version by halves") << change("version", 1.5) << "version";
         QTest::newRow("no title") << own({}, {"title"}) << "title";
         QTest::newRow("title a number") << change("title", 7) << "title";
         QTest::newRow("empty title") << change("title", "  ") << "title";
         QTest::newRow("long title") << change("title", QString(61, 'x')) << "60 characters";
-        QTest::newRow("newline in the title") << change("title", "one\ntwo") << "one line";
-        QTest::newRow("bell in the title") << change("title", "\a") << "one line";
-        QTest::newRow("title from right to left") << change("title", QString("a") + QChar(0x202e) + "b") << "one line";
-        QTest::newRow("half a character in the title") << own().replace("My design", "\\ud800") << "one line";
+        QTest::newRow("newline in the title") << change("title", "one\ntwo") << "a line break or a non-printable character";
+        QTest::newRow("bell in the title") << change("title", "\a") << "a line break or a non-printable character";
+        QTest::newRow("title from right to left") << change("title", QString("a") + QChar(0x202e) + "b") << "a line break or a non-printable character";
+        QTest::newRow("half a character in the title") << own().replace("My design", "\\ud800") << "a line break or a non-printable character";
         QTest::newRow("no steps") << own({}, {"steps"}) << "steps";
         QTest::newRow("steps a text") << change("steps", "reply") << "steps";
-        QTest::newRow("unknown step") << change("steps", QJsonArray{"look-up", "drop-everything"}) << "steps, number 2: “drop-everything”";
-        QTest::newRow("a number for a step") << change("steps", QJsonArray{"look-up", 7}) << "steps, number 2";
-        QTest::newRow("a list for a step") << change("steps", QJsonArray{QJsonArray{"reply"}}) << "steps, number 1";
+        QTest::newRow("unknown step") << change("steps", QJsonArray{"look-up", "drop-everything"}) << "steps, item 2: unknown step “drop-everything”";
+        QTest::newRow("a number for a step") << change("steps", QJsonArray{"look-up", 7}) << "steps, item 2";
+        QTest::newRow("a list for a step") << change("steps", QJsonArray{QJsonArray{"reply"}}) << "steps, item 1";
         QTest::newRow("very many steps") << change("steps", QJsonArray::fromStringList(QStringList(65, "look-up"))) << "64 steps";
         QTest::newRow("key a number") << change("recordKey", 1) << "recordKey";
         QTest::newRow("lease a text") << change("leaseSeconds", "15") << "leaseSeconds";
         QTest::newRow("relay a text") << change("relay", "mark-sent") << "relay";
         QTest::newRow("misspelt field") << change("leaseSecs", 15) << "leaseSecs";
         QTest::newRow("hostile field") << change("<img src=x>\x1b[2J", 1) << "<img src=x>";
-        QTest::newRow("nested deeply") << QByteArray(20'000, '[') << "Line 1";
+        QTest::newRow("nested deeply") << QByteArray(20'000, '[') << "line 1";
         QTest::newRow("huge") << own() + QByteArray(maxDesignFileBytes, ' ') << "64 KiB";
     }
     void refusals()

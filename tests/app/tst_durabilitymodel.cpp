@@ -288,7 +288,7 @@ private Q_SLOTS:
         const Trace safe = recorded(Journal::Wal, Synchronous::Full);
         const Exploration all = explore(safe, {cutAfterCommit(safe, 2)});
         QVERIFY(all.exhaustive());
-        QCOMPARE(coverageText(all), QStringLiteral("all possible disk states tried: 1"));
+        QCOMPARE(coverageText(all), QStringLiteral("all possible disk states tested: 1"));
     }
 
     /// Whoever adds up the list comes to the number that is said of all.

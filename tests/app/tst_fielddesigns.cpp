@@ -212,7 +212,7 @@ private Q_SLOTS:
                 experiment.receiverRecognises = needs.knowsNumbers;
                 worst = worse(worst, LabTest().run(experiment).latest().verdict());
             }
-            QCOMPARE(worst, cautionsFor(needs).join(u' ').contains("twice") ? Verdict::Duplicate : Verdict::Once);
+            QCOMPARE(worst, cautionsFor(needs).join(u' ').contains("at-least-once") ? Verdict::Duplicate : Verdict::Once);
             QCOMPARE(cautionsFor(needs).join(u' ').contains("24 hours"), needs.isOutside && needs.knowsNumbers);
         }
         for (const NeedsQuestion &question : questions) {

@@ -152,7 +152,7 @@ class TestHeadline : public QObject
                                         .arg(headline.text)
                                         .toUtf8();
             QVERIFY2(isTrue(headline, timeline, seen, now), said);
-            if (headline.isDeath() && headline.detail == QStringLiteral("Nothing of this request is committed."))
+            if (headline.isDeath() && headline.detail == QStringLiteral("Nothing is committed for this request."))
                 QVERIFY2(seen.isLeft(0, 0), said);
         }
     }
@@ -272,7 +272,7 @@ private Q_SLOTS:
             if (const auto question = questionNow(run.at(i + 1), run.events()[i]))
                 said << wordsOf(*question).second;
         }
-        QCOMPARE(said, QStringList{"The client asks again after 3 h. Records are kept for 1 h."});
+        QCOMPARE(said, QStringList{"The client will retry after 3 h. Records are kept for 1 h."});
         QVERIFY(headlineAt(run, run.events().size(), run.latest()).detail.startsWith("The record had been deleted"));
     }
 

@@ -104,7 +104,7 @@ private Q_SLOTS:
         const auto opened = openConnection("other", at("lab.sqlite"), {}, "vfs=that-is-registered-elsewhere");
         QSqlDatabase::removeDatabase("other");
         QVERIFY(!opened);
-        QVERIFY2(opened.error().text().startsWith("This Qt has an SQLite of its own."), qPrintable(opened.error().text()));
+        QVERIFY2(opened.error().text().startsWith("This Qt build bundles its own SQLite."), qPrintable(opened.error().text()));
     }
 
     void madeFileIsALabFile()

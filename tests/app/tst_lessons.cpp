@@ -150,52 +150,52 @@ private Q_SLOTS:
         const auto json = [](const char *name, const QByteArray &text, const char *place) { QTest::newRow(name) << text << kProse << QString(place); };
         const auto changed = [](QByteArray from, const char *before, const char *after) { return from.replace(before, after); };
         json("no JSON", "{\"format\": 1,\n \"runs\": [}", "lesson.json, line 2, column ");
-        json("no object", "[]", "lesson.json: an object");
-        json("newer", "{\"format\": 4, \"unheard\": 1}", "lesson.json is for a newer");
+        json("no object", "[]", "lesson.json: expected an object");
+        json("newer", "{\"format\": 4, \"unheard\": 1}", "lesson.json requires a newer");
         json("no format", "{}", "lesson.json, format: ");
         json("nothing to run", "{\"format\": 1}", "lesson.json, runs: ");
-        json("mistyped field", changed(kJson, "\"kill\"", "\"kil\""), "lesson.json, runs[1]: “kil”");
+        json("mistyped field", changed(kJson, "\"kill\"", "\"kil\""), "lesson.json, runs[1]: unexpected field “kil”");
         json("no such kill point", changed(kJson, "before-commit", "before-lunch"), "lesson.json, runs[1].kill: “before-lunch”");
-        json("no such design", changed(kJson, "\"kill\"", "\"design\": \"x\", \"kill\""), "lesson.json, runs[1].design: “x”");
+        json("no such design", changed(kJson, "\"kill\"", "\"design\": \"x\", \"kill\""), "lesson.json, runs[1].design: unknown design “x”");
         json("a number as a name", changed(kJson, "\"main\"", "7"), "lesson.json, runs[1].id: ");
-        json("a path as a name", changed(kJson, "\"id\": \"a\"", "\"id\": \"../a\""), "lesson.json, questions[1].id: a name");
-        json("no such run", changed(kJson, "main.killed", "other.killed"), "lesson.json, questions[1].predict: “other”");
-        json("no such moment", changed(kJson, "main.killed", "main.noon"), "lesson.json, questions[1].predict: “noon”");
+        json("a path as a name", changed(kJson, "\"id\": \"a\"", "\"id\": \"../a\""), "lesson.json, questions[1].id: expected a name");
+        json("no such run", changed(kJson, "main.killed", "other.killed"), "lesson.json, questions[1].predict: this lesson has no run named “other”");
+        json("no such moment", changed(kJson, "main.killed", "main.noon"), "lesson.json, questions[1].predict: run main has no moment named “noon”");
         json("no such fact", changed(kJson, "killed.counts", "killed.weather"), "lesson.json, questions[1].predict: “weather”");
-        json("too much", changed(kJson, "\"kill\"", "\"tries\": 1e9, \"kill\""), "lesson.json, runs[1].tries: a whole number from 1 to 20");
-        json("no schedule", changed(kJson, "\"kill\"", "\"schedule\": \"1 x\", \"kill\""), "lesson.json, runs[1].schedule: an order");
+        json("too much", changed(kJson, "\"kill\"", "\"tries\": 1e9, \"kill\""), "lesson.json, runs[1].tries: expected an integer from 1 to 20");
+        json("no schedule", changed(kJson, "\"kill\"", "\"schedule\": \"1 x\", \"kill\""), "lesson.json, runs[1].schedule: expected a schedule");
         json("a schedule of all orders", changed(kJson, "\"kill\"", "\"schedule\": \"1\", \"kind\": \"schedules\", \"killRelay\""), "lesson.json, runs[1].");
         json("an offer of numbers", changed(kJson, "killed.counts\"", "killed.counts\", \"offer\": [\"0,0\", \"1,1\"]"), "lesson.json, questions[1].offer: “0,0”");
         json("an offer of no reply", changed(kJson, "killed.counts\"", "end.reply\", \"offer\": [\"NEW\", \"OLD\"]"), "lesson.json, questions[1].offer: “OLD”");
-        json("no choice", changed(kJson, "killed.counts\"", "end.reply\", \"offer\": [\"NEW\", \"NEW\"]"), "lesson.json, questions[1].offer: at least two");
-        json("commands to a terminal", changed(kJson, "main.killed", "\\u001b[2J\\nmain.killed"), "lesson.json, questions[1].predict: “␣[2J␣main”");
+        json("no choice", changed(kJson, "killed.counts\"", "end.reply\", \"offer\": [\"NEW\", \"NEW\"]"), "lesson.json, questions[1].offer: expected at least two");
+        json("commands to a terminal", changed(kJson, "main.killed", "\\u001b[2J\\nmain.killed"), "lesson.json, questions[1].predict: this lesson has no run named “␣[2J␣main”");
         json("very long", changed(kJson, "\"id\": \"again\"", "\"id\": \"again\", \"payload\": \"" + QByteArray(5000, 'x') + '"'),
-             "lesson.json, runs[1].then[1].payload: the text is longer");
+             "lesson.json, runs[1].then[1].payload: the string is longer");
         json("a claim without a value", changed(kJson, "{\"format\": 1,", "{\"format\": 1, \"claims\": [\"main.end.verdict = fine\"],"), "lesson.json, claims: “fine”");
         const auto mistake = [&](const char *name, const char *said, const char *place) {
             json(name, changed(kJson, "killed.counts\"", QByteArray("killed.counts\", \"mistakes\": [{").append(said).append("}]")), place);
         };
         mistake("a mistake that is no answer", "\"answer\": \"once\"", "lesson.json, questions[1].mistakes[1].answer: “once”");
         mistake("a mistake against nothing", "\"answer\": \"1,1\", \"see\": \"main.noon\"", "lesson.json, questions[1].mistakes[1].see: ");
-        mistake("a mistake without its answer", "\"answer\": \"1,1\"", "en.md: the question “a” has no answer to the mistake 1,1");
+        mistake("a mistake without its answer", "\"answer\": \"1,1\"", "en.md: question “a” has no feedback for mistake 1,1");
         const auto task = [&](const char *name, const char *said, const char *place) {
             json(name, changed(changed(kJson, "\"predict\": \"main.killed.counts\"", said), "\"format\": 1", "\"format\": 3"), place);
         };
-        task("to break by nothing", R"("break": "main", "wanted": "end.jobs = 2")", "lesson.json, questions[1].use: a task says what may be used");
-        task("to break by magic", R"("break": "main", "wanted": "end.jobs = 2", "use": ["magic"])", "lesson.json, questions[1].use: “magic”");
+        task("to break by nothing", R"("break": "main", "wanted": "end.jobs = 2")", "lesson.json, questions[1].use: a task must list at least one allowed action");
+        task("to break by magic", R"("break": "main", "wanted": "end.jobs = 2", "use": ["magic"])", "lesson.json, questions[1].use: unknown value “magic”");
         task("to break no run", R"("break": "other", "wanted": "end.jobs = 2", "use": ["kill"])", "lesson.json, questions[1].");
-        task("to mend by too much", R"("mend": "main", "moves": 4)", "lesson.json, questions[1].moves: a whole number from 1 to 3");
-        task("to mend by no step", R"("mend": "main", "offer": ["pray"])", "lesson.json, questions[1].offer: “pray” is no step");
+        task("to mend by too much", R"("mend": "main", "moves": 4)", "lesson.json, questions[1].moves: expected an integer from 1 to 3");
+        task("to mend by no step", R"("mend": "main", "offer": ["pray"])", "lesson.json, questions[1].offer: unknown step “pray”");
         task("a repair of too many moves", R"("mend": "main", "moves": 1, "solution": ["insert-job", "reply"])", "lesson.json, questions[1].solution: ");
-        json("no such skill", changed(kJson, "\"runs\"", "\"skill\": \"luck\", \"runs\""), "lesson.json, skill: “luck”");
+        json("no such skill", changed(kJson, "\"runs\"", "\"skill\": \"luck\", \"runs\""), "lesson.json, skill: unknown value “luck”");
         const auto prose = [](const char *name, const QString &text, const char *place) { QTest::newRow(name) << kJson << text << QString(place); };
         prose("empty", QString(), "en.md: the file is empty");
-        prose("no title", QStringLiteral("\nText"), "en.md, line 2: a lesson begins");
-        prose("unknown heading", kProse + QStringLiteral("## afterwards\n"), "en.md, line 9: “## afterwards”");
-        prose("question without text", QStringLiteral("# Title"), "en.md: the text of the question “a” is missing");
-        prose("surplus question", kProse + QStringLiteral("## question b\nWhat?\n"), "en.md: “b” is no question");
-        prose("an answer to no mistake", QStringLiteral("# Title\n## question a\nWhat?\n### mistake 1,1\nNo.\n"), "en.md: “1,1” is no mistake");
-        prose("a small question to none", QStringLiteral("# Title\n## question a\nWhat?\n#### And?\n"), "en.md, line 4: “#### And?”");
+        prose("no title", QStringLiteral("\nText"), "en.md, line 2: a lesson must begin");
+        prose("unknown heading", kProse + QStringLiteral("## afterwards\n"), "en.md, line 9: unexpected heading “## afterwards”");
+        prose("question without text", QStringLiteral("# Title"), "en.md: question “a” has no text");
+        prose("surplus question", kProse + QStringLiteral("## question b\nWhat?\n"), "en.md: this lesson has no question named “b”");
+        prose("an answer to no mistake", QStringLiteral("# Title\n## question a\nWhat?\n### mistake 1,1\nNo.\n"), "en.md: mistake “1,1” is not listed");
+        prose("a small question to none", QStringLiteral("# Title\n## question a\nWhat?\n#### And?\n"), "en.md, line 4: unexpected heading “#### And?”");
         prose("unknown placeholder", kProse + QStringLiteral("{main.end.weather}\n"), "en.md, {main.end.weather}: “weather”");
     }
     void errorsNameFilePlaceAndReason()
@@ -234,7 +234,7 @@ private Q_SLOTS:
         QCOMPARE(killed.mistakes[1].moment, "end");
 
         const Findings findings = run(runsToCheck(*lesson));
-        QCOMPARE(problemsFound(*lesson, findings), QStringList{"the answer to the mistake 1,0 claims that a.killed.counts is 9,9; the run showed 0,0"});
+        QCOMPARE(problemsFound(*lesson, findings), QStringList{"the feedback for mistake 1,0 says that a.killed.counts is 9,9, but the run showed 0,0"});
         QCOMPARE(mistakeIn(killed, "1,1", findings), &killed.mistakes[0]);
         for (const char *other : {"0,0", "1,0", "2,2", ""}) // Right, not borne out, not known, nothing said.
             QVERIFY2(!mistakeIn(killed, other, findings), other);
@@ -378,11 +378,11 @@ private Q_SLOTS:
         const Findings findings = run(runsToCheck(*lesson));
         const QStringList problems = problemsFound(*lesson, findings);
         QCOMPARE(problems.size(), 5);
-        QVERIFY(problems[0].contains("one.end.counts is 2,1; the run showed 1,1"));
+        QVERIFY(problems[0].contains("one.end.counts is 2,1, but the run showed 1,1"));
         QVERIFY(problems[1].contains("every answer"));
-        QVERIFY(problems[2].contains("no right answer"));
-        QVERIFY(problems[3].contains("no right answer"));
-        QVERIFY(problems[4].contains("does not offer what the run showed: NEW"));
+        QVERIFY(problems[2].contains("no correct answer"));
+        QVERIFY(problems[3].contains("no correct answer"));
+        QVERIFY(problems[4].contains("do not include the actual result: NEW"));
         QCOMPARE(brokenClaim(*lesson, findings)->value, "2,1");
         QCOMPARE(problemsFound(*lesson, {}).size(), 5); // Nothing was run: nothing can be known.
     }
@@ -485,7 +485,7 @@ private Q_SLOTS:
         for (const char *part : {"&lt;Ada&gt; &amp; co", "(1, 1)", "(0, 0)", "0 of 1", "What?", "SQLite 3.", RETRYLAB_VERSION, "Title"})
             QVERIFY2(html.contains(part), part);
         const QString markdown = reportMarkdown({*lesson}, handInOf({*lesson}, progress, "<Ada> & co", now));
-        for (const char *part : {"- Name: \\<Ada> & co\n", "## Title\n", "| What? | (1, 1) (hints seen before: 1) | (0, 0) | ✗ |\n"})
+        for (const char *part : {"- Name: \\<Ada> & co\n", "## Title\n", "| What? | (1, 1) (hints used: 1) | (0, 0) | ✗ |\n"})
             QVERIFY2(markdown.contains(part), qPrintable(markdown));
         QCOMPARE(toPlainText("a `b<c` **d**\n\n- \\<e\n- &f"), "a b<c d <e &f");
         Language::use(QStringLiteral("ko"));

@@ -116,7 +116,7 @@ private Q_SLOTS:
         Run run(byHand(), lab.file(), lab.pool());
         begin(run);
         doNext(run, lost(kRequest));
-        QCOMPARE(headline(run), QStringLiteral("The request got lost. The server never saw it."));
+        QCOMPARE(headline(run), QStringLiteral("The request was lost. The server never saw it."));
         QCOMPARE(countOf(run.timeline(), EventKind::RequestReceived), 0);
         finish(run);
         QCOMPARE(countOf(run.timeline(), EventKind::RequestSent), 2);
@@ -138,7 +138,7 @@ private Q_SLOTS:
         Run run(byHand(design), lab.file(), lab.pool());
         begin(run);
         doNext(run, lost(kReply));
-        QCOMPARE(headline(run), QStringLiteral("The reply got lost. The client heard nothing."));
+        QCOMPARE(headline(run), QStringLiteral("The reply was lost. The client got nothing."));
         QVERIFY(!run.timeline().latest().clients()[0].reply);
         finish(run);
         QCOMPARE(run.timeline().latest().verdict(), verdict);
@@ -154,7 +154,7 @@ private Q_SLOTS:
         QVERIFY(!run.choices().contains(doubled(kRequest))); // Once is enough.
         doNext(run, kRequest);
         doNext(run, kRequest);
-        QCOMPARE(headline(run), QStringLiteral("The same request came once more."));
+        QCOMPARE(headline(run), QStringLiteral("A duplicate request arrived."));
         finish(run);
         QCOMPARE(run.timeline().latest().verdict(), Verdict::Once);
         QCOMPARE(repliesOf(run.timeline()).size(), 2);
@@ -173,7 +173,7 @@ private Q_SLOTS:
         qsizetype last = timeline.events().size();
         while (timeline.events()[last - 1].kind != EventKind::Replied)
             --last;
-        QCOMPARE(headlineAt(timeline, last, timeline.at(last)).text, QStringLiteral("The same answer came once more."));
+        QCOMPARE(headlineAt(timeline, last, timeline.at(last)).text, QStringLiteral("A duplicate reply arrived."));
         finish(run);
         QCOMPARE(countsByShell(lab.file()), QStringLiteral("1,1"));
     }
@@ -206,7 +206,7 @@ private Q_SLOTS:
         run.setPace(Run::Paused);
         run.step(kRequest);
         rest(run);
-        QCOMPARE(headline(run), QStringLiteral("A request came whose client has its answer."));
+        QCOMPARE(headline(run), QStringLiteral("A request arrived after its client got a reply."));
         finish(run);
         QCOMPARE(run.timeline().latest().verdict(), verdict);
         QCOMPARE(countsByShell(lab.file()), isForgotten ? QStringLiteral("2,1") : QStringLiteral("1,1"));

@@ -112,11 +112,12 @@ private Q_SLOTS:
             << early << inside << "killed before INSERT requests / killed inside INSERT requests, before file operation 2";
         Experiment other = early;
         other.request.payload = "other";
-        QTest::newRow("another request") << early << other
-                                         << "Client 1 sends request-7 “report”, try 1 / Client 1 sends request-7 “other”, try 1";
+        QTest::newRow("another request")
+            << early << other << "Client 1 sends request-7 “report”, attempt 1 / Client 1 sends request-7 “other”, attempt 1";
         Experiment patient = early;
         patient.policy.tries = 1;
-        QTest::newRow("nobody asks again") << early << patient << "Client 1 sends request-7 “report”, try 2 / Client 1 gives up";
+        QTest::newRow("nobody asks again") << early << patient
+                                           << "Client 1 sends request-7 “report”, attempt 2 / Client 1 gives up";
         Experiment relay = LabTest::experiment(u"outbox");
         relay.countedClock = true;
         Experiment relayKilled = relay;
@@ -168,7 +169,7 @@ private Q_SLOTS:
         part.events = whole.events.first(12);
         const OneClock clock(part, whole);
         QVERIFY(clock.parting());
-        QCOMPARE(clock.partingWords(0), "nothing more");
+        QCOMPARE(clock.partingWords(0), "no more events");
         QCOMPARE(clock.eventsIn(0, *clock.parting()), 12);
         keepTheRule(part, whole);
         const OneClock none(Recording{}, Recording{});

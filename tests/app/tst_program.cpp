@@ -139,7 +139,7 @@ private Q_SLOTS:
         const QString story = storyOf(first).join(u'\n');
         QVERIFY(!story.isEmpty());
         const bool isNever = QByteArray(QTest::currentDataTag()).contains("never-committed"); // No kill is to blame for it.
-        QVERIFY2(story.contains("not inserted, or not committed") == isNever && !(isNever && story.contains("dies")),
+        QVERIFY2(story.contains("not inserted or not committed") == isNever && !(isNever && story.contains("killed")),
                  qPrintable(story));
         const QString text = first.source.value_or(SourceLine()).text;
         QVERIFY2(text.contains(line) && text.isEmpty() == line.isEmpty(), qPrintable(text));
@@ -168,21 +168,22 @@ private Q_SLOTS:
         QTest::addColumn<QString>("text");
         QTest::addColumn<int>("patienceMs");
         const int usual = ProgramAttackOptions().patienceMs;
-        QTest::newRow("hangs") << "gave no sign of life" << 1000;
-        QTest::newRow("serves") << "It is a server" << 5000;
-        QTest::newRow("crashes") << "It crashed (signal 11)" << usual;
-        QTest::newRow("fails") << "exit code 1 and without an answer. An answer is a line NEW n, REPLAY n or PAYLOAD_CONFLICT. "
-                                  "It complained: “no such luck”"
-                               << usual;
-        QTest::newRow("fails-like-node") << "It complained: “Error: no SQLite here”" << usual;
-        QTest::newRow("is-unfinished") << "It complained: “SyntaxError: invalid syntax (mine.py:1)”" << usual;
-        QTest::newRow("babbles") << "It printed: “NEW ideas”" << usual;
-        QTest::newRow("prints-for-ever") << "prints more than" << usual;
-        QTest::newRow("forks") << "one process after the other" << usual;
-        QTest::newRow("never-writes") << "never changed the SQLite file" << usual;
-        QTest::newRow("writes-a-gigabyte") << "writes more than" << usual;
+        QTest::newRow("hangs") << "s of inactivity" << 1000;
+        QTest::newRow("serves") << "The program is a server" << 5000;
+        QTest::newRow("crashes") << "The program crashed (signal 11)" << usual;
+        QTest::newRow("fails")
+            << "exited with code 1 without replying. It must print a line with NEW n, REPLAY n or PAYLOAD_CONFLICT. "
+               "Error output: “no such luck”"
+            << usual;
+        QTest::newRow("fails-like-node") << "Error output: “Error: no SQLite here”" << usual;
+        QTest::newRow("is-unfinished") << "Error output: “SyntaxError: invalid syntax (mine.py:1)”" << usual;
+        QTest::newRow("babbles") << "Output: “NEW ideas”" << usual;
+        QTest::newRow("prints-for-ever") << "printed too much output" << usual;
+        QTest::newRow("forks") << "started too many processes" << usual;
+        QTest::newRow("never-writes") << "never modified the SQLite file" << usual;
+        QTest::newRow("writes-a-gigabyte") << "wrote too much data" << usual;
         QTest::newRow("writes-elsewhere") << "elsewhere.txt" << usual;
-        QTest::newRow("leaves-children") << "It printed: “babble”" << usual;
+        QTest::newRow("leaves-children") << "Output: “babble”" << usual;
     }
     void madOnes()
     {
@@ -237,7 +238,7 @@ private Q_SLOTS:
         QVERIFY(file->words.constFirst().endsWith("/python3"));
         QCOMPARE(ProgramCommand::fromText(file->text())->words, file->words);
         QVERIFY(ProgramCommand::fromText("no-such-program x").error().text().contains("no-such-program"));
-        QVERIFY(ProgramCommand::fromText(kTemplates + "submit.c").error().text().contains("cannot be run by itself"));
+        QVERIFY(ProgramCommand::fromText(kTemplates + "submit.c").error().text().contains("is not executable"));
         QVERIFY(!ProgramCommand::fromText("  "));
     }
 
@@ -271,7 +272,7 @@ private Q_SLOTS:
         QCOMPARE(rowsOf(json)[0].toObject()[u"attack"].toString(), "other-payload");
         const Ended table = run("wrong.py each-alone", "table");
         QVERIFY2(table.out.contains("wrong.py:") && table.out.contains("db.execute(") &&
-                     table.out.contains("The client asks again: NEW: job 2"),
+                     table.out.contains("The client retries: NEW: job 2"),
                  qPrintable(table.out));
         const Ended mad = run("mad.py babbles", "table");
         QCOMPARE(mad.code, 3);

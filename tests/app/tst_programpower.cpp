@@ -137,10 +137,9 @@ private Q_SLOTS:
         QVERIFY2(!report.trouble, report.trouble ? qPrintable(troubleText(*report.trouble)) : "");
         QTEST(faultsOf(report), "faults");
         const QString story = storyOf(report.weaknesses.constFirst()).join(u'\n');
-        QVERIFY2(story.contains("is told NEW: job 1") && story.contains("never asks again, but there is no job"),
-                 qPrintable(story));
+        QVERIFY2(story.contains("receives NEW: job 1") && story.contains("does not retry, but no job exists"), qPrintable(story));
         QVERIFY2(story.contains(pragma), qPrintable(story)); // It says what to change.
-        QVERIFY(programSummary(report).join(u' ').contains("Simulated under a model"));
+        QVERIFY(programSummary(report).join(u' ').contains("simulated with a disk model"));
     }
 
     /// Whoever has everything synced before the answer keeps it, however SQLite is set. Before that, SQLite's order is gone.
@@ -158,7 +157,7 @@ private Q_SLOTS:
             programWith("py", "PRAGMA synchronous=OFF", "open(sys.argv[1] + '.log', 'a').write('done')"));
         QVERIFY(report.complete && report.power && !report.power->fits);
         QCOMPARE(faultsOf(report), "");
-        QVERIFY(programSummary(report).join(u' ').contains("A power cut was not tried"));
+        QVERIFY(programSummary(report).join(u' ').contains("Power cuts were not tested"));
     }
 
     /// What is explored is what the program did: all of it on the disk gives its files.
@@ -199,7 +198,7 @@ private Q_SLOTS:
         QCOMPARE(lost[u"jobs_left"], 0);
         QVERIFY(with.out.contains("\"power_cut\""));
         const Ended table = retrylabRun({"attack", "--program", program, "--power-cut"});
-        QVERIFY2(table.out.contains("power cut after its answer"), qPrintable(table.out));
+        QVERIFY2(table.out.contains("power cut after the reply"), qPrintable(table.out));
         QCOMPARE(retrylabRun({"attack", "one-commit", "--power-cut"}).code, 2);
     }
 };

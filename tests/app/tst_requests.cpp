@@ -76,7 +76,7 @@ private Q_SLOTS:
             return headlineAt(run, last, run.at(last));
         }();
         QCOMPARE(asked.kind, Headline::Kind::SentAgain);
-        QCOMPARE(asked.text.contains(QStringLiteral("another number")), jobs == 2);
+        QCOMPARE(asked.text.contains(QStringLiteral("a different request ID")), jobs == 2);
     }
 
     void numbersAreNew()
@@ -184,9 +184,9 @@ private Q_SLOTS:
             QCOMPARE(end.counts(), ends[gap]);
             QCOMPARE(end.verdict(), repeated[gap] == 0 ? Verdict::Once : Verdict::Duplicate);
             QCOMPARE(end.worstEvidence().itemsRepeated, repeated[gap]);
-            QCOMPARE(endOfStory(run),
-                     repeated[gap] == 0 ? QStringLiteral("1 request, 3 items: each done once.")
-                                        : QStringLiteral("1 request: %1 of its 3 items done more than once.").arg(repeated[gap]));
+            QCOMPARE(endOfStory(run), repeated[gap] == 0
+                                          ? QStringLiteral("1 request, 3 items: each done once.")
+                                          : QStringLiteral("1 request: %1 of 3 items duplicated.").arg(repeated[gap]));
             for (const Moment::Job &job : end.jobs()) {
                 const bool isRepeated = job.origin.item < repeated[gap];
                 QCOMPARE(end.jobsOfSameRequest(job.origin), isRepeated ? 2 : 1);
@@ -205,12 +205,12 @@ private Q_SLOTS:
         experiment.killGap = 3;
         const Timeline run = lab.run(experiment);
         QCOMPARE(run.latest().verdict(), Verdict::Lost);
-        QCOMPARE(endOfStory(run), QStringLiteral("1 request: 1 of its 2 items lost."));
+        QCOMPARE(endOfStory(run), QStringLiteral("1 request: 1 of 2 items lost."));
         QVERIFY(explains(run, Says::ToldButNotAll));
         experiment.policy.tries = 1;
         const Timeline half = lab.run(experiment);
         QCOMPARE(half.latest().verdict(), Verdict::Half);
-        QCOMPARE(endOfStory(half), QStringLiteral("Half done: 1 of its 2 items."));
+        QCOMPARE(endOfStory(half), QStringLiteral("Half done: 1 of 2 items."));
     }
 
     /// Also where the rows are those of an earlier run, and where a worker dies before it can say what it has committed.

@@ -308,14 +308,14 @@ private Q_SLOTS:
         QTest::addColumn<Request>("request");
         QTest::addColumn<QString>("said");
         const QString most(Request::longestText, u'x');
-        QTest::newRow("no scope") << Request{"", "r", "p"} << "scope is empty";
-        QTest::newRow("no request number") << Request{"s", "", "p"} << "request number is empty";
+        QTest::newRow("no scope") << Request{"", "r", "p"} << "scope must not be empty";
+        QTest::newRow("no request number") << Request{"s", "", "p"} << "request ID must not be empty";
         QTest::newRow("scope too long") << Request{most + u'x', "r", "p"} << "scope is too long";
         QTest::newRow("payload too long") << Request{"s", "r", most + u'x'} << "payload is too long";
-        QTest::newRow("half a character") << Request{"s", QString("r") + QChar(0xd83d), "p"} << "rid has a character";
-        QTest::newRow("the other half") << Request{"s", "r", QChar(0xde00) + QString("p")} << "payload has a character";
-        QTest::newRow("no character") << Request{"s", "r", QString("p") + QChar(0xffff)} << "payload has a character";
-        QTest::newRow("byte order mark") << Request{QChar(0xfeff) + QString("s"), "r", "p"} << "scope has a character";
+        QTest::newRow("half a character") << Request{"s", QString("r") + QChar(0xd83d), "p"} << "rid contains a character";
+        QTest::newRow("the other half") << Request{"s", "r", QChar(0xde00) + QString("p")} << "payload contains a character";
+        QTest::newRow("no character") << Request{"s", "r", QString("p") + QChar(0xffff)} << "payload contains a character";
+        QTest::newRow("byte order mark") << Request{QChar(0xfeff) + QString("s"), "r", "p"} << "scope contains a character";
         QTest::newRow("good") << Request{"s", "r", ""} << "";
     }
     void badRequests()
@@ -370,11 +370,11 @@ private Q_SLOTS:
         const Moment good = lab.run(relaxed).latest();
         const QString badWhy = explain(bad).paragraphs.join(u' ');
         const QString goodWhy = explain(good).paragraphs.join(u' ');
-        QVERIFY(badWhy.contains(QStringLiteral("The job had been committed; no record of it had been stored.")));
+        QVERIFY(badWhy.contains(QStringLiteral("The job had been committed without a record.")));
         QVERIFY(badWhy.contains(QStringLiteral("jobs 1, records 0")));
-        QVERIFY(goodWhy.contains(QStringLiteral("never became valid")));
+        QVERIFY(goodWhy.contains(QStringLiteral("never committed, so they had no effect")));
         QVERIFY(goodWhy.contains(QStringLiteral("jobs 0, records 0")));
-        QVERIFY(goodWhy.contains(QStringLiteral("answered NEW")));
+        QVERIFY(goodWhy.contains(QStringLiteral("returned NEW")));
         QVERIFY(explain(good).title != explain(bad).title);
         QVERIFY(explain(bad).note.isEmpty());
         QVERIFY(!explain(good).note.isEmpty()); // That synchronous makes no difference here.

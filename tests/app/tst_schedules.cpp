@@ -402,7 +402,7 @@ private Q_SLOTS:
         QVERIFY(timeline.latest().error());
         QCOMPARE(timeline.latest().error()->code, ErrorCode::ScheduleMismatch);
         const QString said = timeline.latest().error()->text();
-        QVERIFY2(said.contains("choice 2 cannot be made. There it could be one of: 1, 2, k1"), qPrintable(said));
+        QVERIFY2(said.contains("entry 2 is not possible. Expected one of: 1, 2, k1"), qPrintable(said));
         QVERIFY(timeline.latest().hasEnded()); // It goes on by itself.
         QCOMPARE(countsByShell(lab.file()), QStringLiteral("1,1"));
     }

@@ -183,12 +183,12 @@ private Q_SLOTS:
         mails.emptyFirst = false;
         mails.request.rid = "request-8";
         const Timeline second = lab.run(mails);
-        QVERIFY(TakeUp::problemOf({mails, lab.file(), second.events()}, second.events().size()).contains("more than was kept"));
+        QVERIFY(TakeUp::problemOf({mails, lab.file(), second.events()}, second.events().size()).contains("not saved in full"));
         execute(lab, "INSERT INTO jobs(payload) WITH n(i) AS (VALUES(1) UNION ALL SELECT i + 1 FROM n WHERE i < 2500) "
                      "SELECT 'job ' || i FROM n");
         Experiment onTop = LabTest::experiment();
         onTop.emptyFirst = false;
-        QVERIFY(TakeUp::problemOf({onTop, lab.file(), lab.run(onTop).events()}, 5).contains("more than was kept"));
+        QVERIFY(TakeUp::problemOf({onTop, lab.file(), lab.run(onTop).events()}, 5).contains("not saved in full"));
         // Another way than before: it says so, and rests.
         Recording earlier{LabTest::experiment(), lab.file(), lab.run(LabTest::experiment()).events()};
         earlier.events[3].worker = 7;

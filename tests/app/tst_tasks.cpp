@@ -184,17 +184,17 @@ private Q_SLOTS:
         const char
             *late = R"("design": {"id": "s", "recordKey": true, "steps": ["begin-immediate", "insert-job", "commit", "reply"]})";
         row("cannot be broken", right, R"("break": "main", "wanted": "end.jobs = 2", "use": ["kill"])",
-            "cannot be solved by what may be used");
+            "cannot be solved with the allowed actions");
         row("only said to break", right, R"("break": "main", "wanted": "end.jobs = 2", "use": ["kill"], "acts": 1)",
-            "cannot be solved with so few moves: 1");
+            "cannot be solved within the move limit of 1");
         row("takes more than is said", broken, R"("break": "main", "wanted": "end.jobs = 3", "use": ["kill"], "acts": 1)",
-            "cannot be solved with so few moves: 1");
+            "cannot be solved within the move limit of 1");
         row("broken already", broken, R"("break": "main", "wanted": "end.jobs = 1", "use": ["kill"])",
-            "solved before anything was done");
+            "already solved at the start");
         row("broken with less", broken, R"("break": "main", "wanted": "end.jobs = 2", "use": ["kill"], "acts": 2)",
-            "with fewer acts: 1");
-        row("cannot be mended", late, R"("mend": "main", "moves": 1)", "cannot be solved with so few moves: 1");
-        row("whole already", right, R"("mend": "main", "moves": 1)", "solved before anything was done");
+            "with fewer actions: 1");
+        row("cannot be mended", late, R"("mend": "main", "moves": 1)", "cannot be solved within the move limit of 1");
+        row("whole already", right, R"("mend": "main", "moves": 1)", "already solved at the start");
     }
     void badTasksAreNamed()
     {

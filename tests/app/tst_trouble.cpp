@@ -174,7 +174,7 @@ private Q_SLOTS:
         QCOMPARE(last.verdict(), Verdict::Corrupt);
         const Why why = explain(last);
         QVERIFY(why.paragraphs.constFirst().contains("after file operation 7 of 20"));
-        QVERIFY(why.paragraphs.constFirst().contains("A story. SQLite could not open what it left."));
+        QVERIFY(why.paragraphs.constFirst().contains("A story. SQLite could not open the surviving files."));
     }
 
     /// Then no table is empty: it is not known what they hold.

@@ -231,7 +231,7 @@ private Q_SLOTS:
         const Timeline ran = lab.run(experiment);
         const auto page = webPage({KeptRun{{experiment, lab.file(), ran.events()}}});
         QVERIFY(!page);
-        QVERIFY2(page.error().text().contains("too long for a web page"), qPrintable(page.error().text()));
+        QVERIFY2(page.error().text().contains("limit for a web page"), qPrintable(page.error().text()));
     }
 };
 

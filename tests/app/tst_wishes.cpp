@@ -163,7 +163,7 @@ private Q_SLOTS:
         QCOMPARE(end.clients()[0].reply->kind, reply);
         QCOMPARE(end.verdict(), Verdict::Once);
         QVERIFY(end.interfered());
-        QVERIFY(explain(end).paragraphs.constLast().contains("the work of both"));
+        QVERIFY(explain(end).paragraphs.constLast().contains("the result reflects both"));
         const Moment::Job &theirs = end.jobs().constFirst();
         QVERIFY(Moment::isOthers(theirs));
         QCOMPARE(end.jobsOfSameRequest(theirs.origin), reply == ReplyKind::Replay ? 1 : 0);

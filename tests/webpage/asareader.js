@@ -89,7 +89,7 @@ const tests = {
         assert.strictEqual(await page.run(`document.activeElement.className`), 'answer');
         await page.press('1', '1');
         await toEnd(page);
-        assert.match(await said(page), /×2\s+1 request, 2 jobs: done twice\.\s+You said 1, it is 2\./);
+        assert.match(await said(page), /×2\s+1 request, 2 jobs: done twice\.\s+You predicted 1; the result is 2\./);
         assert.strictEqual(await page.run(`document.querySelectorAll('tr.twice').length`), 2);
         assert.strictEqual(await page.run(`document.querySelector('[aria-pressed=true]').innerText`), '×2');
         return page;
@@ -107,7 +107,7 @@ const tests = {
     async everyGapAtOnce() {
         const page = await Page.open(file);
         await page.click('#every');
-        assert.strictEqual(await page.run(`document.querySelector('.sum').innerText`), 'One of 5 gaps is fatal.');
+        assert.strictEqual(await page.run(`document.querySelector('.sum').innerText`), '1 of 5 kill points is unsafe.');
         assert.strictEqual(await page.run(`[...document.querySelectorAll('.gap button')].map(one => one.innerText).join('')`), '✓✓×2✓✓');
         await toQuestion(page); // It is asked all the same; nobody has to answer.
         const asked = await said(page);
@@ -129,7 +129,7 @@ const tests = {
             signs.push(await page.run(`document.getElementById('${point}').innerText`));
         }
         assert.deepStrictEqual(signs, ['✓', '✓', '×2', '✓', '✓']);
-        assert.strictEqual(await page.run(`document.querySelector('.sum').innerText`), 'One of 5 gaps is fatal.');
+        assert.strictEqual(await page.run(`document.querySelector('.sum').innerText`), '1 of 5 kill points is unsafe.');
         return page;
     },
 
@@ -139,7 +139,7 @@ const tests = {
         const dark = await paper();
         await page.click('#theme');
         assert.notStrictEqual(await paper(), dark);
-        assert.match(await said(page), /Is it safe to ask again/);
+        assert.match(await said(page), /Is it safe to retry/);
         await page.click('#language');
         assert.strictEqual(await page.run(`document.documentElement.lang`), 'ko');
         await toQuestion(page);

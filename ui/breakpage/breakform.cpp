@@ -32,13 +32,13 @@ QString coverageOf(const ScheduleReport &report, const SearchQuestion &question)
 {
     const QLocale locale;
     QString text = (report.complete
-                        ? BreakForm::tr("All %1 schedules of %2 workers, from %3 runs with real processes on real files.")
+                        ? BreakForm::tr("All interleavings covered: %1 (workers: %2). Runs with real processes and files: %3.")
                         : BreakForm::tr(
-                              "Not complete: %1 schedules of %2 workers so far, from %3 runs with real processes on real files."))
+                              "Incomplete. Interleavings so far: %1 (workers: %2). Runs with real processes and files: %3."))
                        .arg(locale.toString(report.schedules, 'f', 0))
                        .arg(question.experiment.workers)
                        .arg(locale.toString(report.runs)) +
-                   u' ' + BreakForm::tr("Different states: %1.").arg(locale.toString(report.states));
+                   u' ' + BreakForm::tr("Distinct states: %1.").arg(locale.toString(report.states));
     if (report.outOfRuns)
         text += u' ' + report.advice();
     return text;
@@ -48,10 +48,10 @@ QString coverageOf(const ChaosReport &report, const SearchQuestion &)
 {
     const QLocale locale;
     const ChaosTotals &totals = report.totals;
-    QString text = BreakForm::tr("Rounds with real processes on real files: %1. Kills between two file operations of a step: %2.")
+    QString text = BreakForm::tr("Rounds with real processes and files: %1. Kills between file operations within a step: %2.")
                        .arg(locale.toString(totals.rounds), locale.toString(totals.killsInside));
     if (totals.serviceDeaths > 0)
-        text += u' ' + BreakForm::tr("Deaths of a service: %1.").arg(locale.toString(totals.serviceDeaths));
+        text += u' ' + BreakForm::tr("Service crashes: %1.").arg(locale.toString(totals.serviceDeaths));
     return text;
 }
 
@@ -148,12 +148,12 @@ void BreakForm::showFields()
     showRow(m_recognises, m_shelf.current().sendsMail());
     m_note->setText(
         way() == Way::Orders
-            ? tr("Who goes when is forced, step by step: the same list comes out every time. Who holds a lock and who "
-                 "waits is SQLite's own word.")
+            ? tr("The lab controls the order of steps, so the results are deterministic. Locks and lock waits are reported by "
+                 "SQLite itself.")
         : way() == Way::Chance
-            ? tr("In each round chance decides which worker goes on, which client stops waiting and which process dies. "
-                 "After three tries the clients are left in peace until they are answered. Then every request is "
-                 "looked up in the file.")
+            ? tr("Each round chooses at random which worker runs next, which client times out and which process is killed. "
+                 "After three attempts, clients are left undisturbed until they get a reply. Every request is then checked in "
+                 "the file.")
             : QString()); // What was tried, and what not, is all that there is to say.
     showRow(m_note, way() != Way::Attack);
     Q_EMIT changed();
@@ -180,49 +180,48 @@ QString BreakForm::coverage(const SearchSession &search) const
                                         *search.report());
         return search.last() != AttackKind::Kill
                    ? text
-                   : text + u' ' + tr("These were the kill points alone; “Try to break it” does the rest.");
+                   : text + u' ' + tr("Only kill points were tested. “Try to break it” runs the other tests.");
     }
     if (!search.isRunning() || search.question()->way == Way::Chance)
-        return tr("Not tried yet");
+        return tr("Not tested yet");
     const auto &[runs, open, kind] = search.progress();
     const QLocale locale;
     if (search.question()->way == Way::Orders) {
-        return tr("Really run so far: %1. Places where something else could go next, still to try: %2.")
-            .arg(locale.toString(runs), locale.toString(open));
+        return tr("Runs so far: %1. Branches left to explore: %2.").arg(locale.toString(runs), locale.toString(open));
     }
-    const QString what = kind == AttackKind::Kill       ? tr("Killing it at each point.")
-                         : kind == AttackKind::Race     ? tr("Two workers with the same request, in every order.")
-                         : kind == AttackKind::Messages ? tr("One client, and messages lost, doubled and late.")
-                                                        : tr("The same, with every kill.");
-    return tr("%1 Runs so far: %2, known to be left: %3.").arg(what, locale.toString(runs), locale.toString(open));
+    const QString what = kind == AttackKind::Kill       ? tr("Testing every kill point.")
+                         : kind == AttackKind::Race     ? tr("Testing every interleaving of two workers on one request.")
+                         : kind == AttackKind::Messages ? tr("Testing one client with dropped, duplicated and delayed messages.")
+                                                        : tr("Repeating with every kill point.");
+    return tr("%1 Runs so far: %2; queued: %3.").arg(what, locale.toString(runs), locale.toString(open));
 }
 
 void BreakForm::retranslate()
 {
     DesignForm::retranslate();
-    label(m_ways[int(Way::Attack)], tr("every kill and order"),
-          tr("Kill a worker at every point, and try every order of two workers' steps, with real processes"));
-    label(m_ways[int(Way::Orders)], tr("orders of workers"),
-          tr("Run every order in which the workers can take their steps, with real processes on real files"));
-    label(m_ways[int(Way::Chance)], tr("by chance"),
-          tr("Kill workers, relay and services at random places while the clients retry, round after round"));
-    name(m_workers, tr("Workers"), tr("How many clients send the same request at the same time, each to a worker of its own"));
-    label(m_withKills, tr("with every kill"), tr("Also kill one worker, at every place of every schedule"));
-    label(m_withMessages, tr("with messages lost, doubled and late"),
-          tr("Requests and replies can also be lost, doubled and late. Orders are then those of one client that asks twice at "
-             "most."));
-    label(m_byItself, tr("run each by itself"),
-          tr("Run every schedule from its start to its end, also where it comes to a state that was seen before. "
-             "Without it, schedules that have come to the same state go on together: fewer runs tell the same."));
+    label(m_ways[int(Way::Attack)], tr("all kills and races"),
+          tr("Test every kill point and every interleaving of two workers, using real processes"));
+    label(m_ways[int(Way::Orders)], tr("interleavings"),
+          tr("Run every interleaving of the workers’ steps, using real processes and files"));
+    label(m_ways[int(Way::Chance)], tr("random kills"),
+          tr("Repeatedly kill workers, the relay and services at random points while the clients retry"));
+    name(m_workers, tr("Workers"), tr("Number of clients that send the same request concurrently, each to a separate worker"));
+    label(m_withKills, tr("with kills"), tr("Also kill one worker at each point of every interleaving"));
+    label(m_withMessages, tr("with message faults"),
+          tr("Also drop, duplicate and delay requests and replies. The interleavings then cover one client making at most two "
+             "attempts."));
+    label(m_byItself, tr("run each in full"),
+          tr("Run every interleaving from start to finish, even if it reaches a state already visited. When off, interleavings "
+             "that reach the same state are merged, which gives the same result in fewer runs."));
     name(m_clients, tr("Clients"),
-         tr("How many ask at the same time: sometimes each its own request, sometimes all the same one"));
-    name(m_kills, tr("Kills"), tr("It ends when this many workers have been killed"));
-    name(m_seed, tr("Seed"), tr("All chance follows from it: the same seed, the same kills"));
-    name(m_journal, tr("journal"), tr("PRAGMA journal_mode: it decides what a reader and a writer can do at the same time"));
+         tr("Number of concurrent clients. They send different requests in some rounds and the same request in others."));
+    name(m_kills, tr("Kills"), tr("Stop after this many workers have been killed"));
+    name(m_seed, tr("Seed"), tr("Random seed: the same seed produces the same kills"));
+    name(m_journal, tr("journal"), tr("PRAGMA journal_mode: determines what a reader and a writer can do concurrently"));
     labelReceiver(m_recognises);
-    label(m_ownProgram, tr("A program of my own…"), tr("Attack a program that you have written, in any language"));
+    label(m_ownProgram, tr("Test my program…"), tr("Test your own program, written in any language"));
 #ifndef Q_OS_LINUX
-    m_ownProgram->setText(tr("My own program (Linux only)"));
+    m_ownProgram->setText(tr("Test my program (Linux only)"));
     m_ownProgram->setEnabled(false);
 #endif
     m_start->setText(tr("Try to break it"));

@@ -48,9 +48,9 @@ bool isIncomplete(const SearchSession &search)
 
 QString titleOf(Way way)
 {
-    return way == Way::Attack   ? BreakView::tr("Where it breaks")
-           : way == Way::Orders ? BreakView::tr("How it can end")
-                                : BreakView::tr("How the requests ended");
+    return way == Way::Attack   ? BreakView::tr("Failures")
+           : way == Way::Orders ? BreakView::tr("Possible outcomes")
+                                : BreakView::tr("Request outcomes");
 }
 
 } // namespace
@@ -201,13 +201,13 @@ void BreakView::refresh()
     const auto *attack = now.report() ? std::get_if<AttackReport>(&*now.report()) : nullptr;
     const bool isUnanswered = attack && !attack->unanswered.isEmpty();
     const bool hasAllBeenTried = attack && attack->isComplete() && !isUnanswered;
-    m_list->setPlaceholder(now.isRunning() && isAttack      ? tr("What breaks it appears here as soon as it is found…")
-                           : now.isRunning()                ? tr("One schedule after the other is run…")
-                           : !now.report()                  ? tr("Try to break the design to see how it can end.")
+    m_list->setPlaceholder(now.isRunning() && isAttack      ? tr("Failures appear here as they are found…")
+                           : now.isRunning()                ? tr("Running each interleaving…")
+                           : !now.report()                  ? tr("Click “Try to break it” to see the possible outcomes.")
                            : isUnanswered                   ? tr("After a kill, the client may never receive its result.")
-                           : now.last() == AttackKind::Kill ? tr("No single kill has broken it.")
+                           : now.last() == AttackKind::Kill ? tr("No single kill caused a failure.")
                            : isIncomplete(now)              ? incompleteSearchText()
-                                                            : tr("Nothing has broken it."),
+                                                            : tr("No failures found."),
                            hasAllBeenTried);
     const bool showsTick = hasAllBeenTried && m_list->endings().isEmpty(); // A large one.
     m_list->setMinimumHeight(showsTick ? 9 * m_list->fontMetrics().height() : 0);
@@ -238,12 +238,12 @@ void BreakView::showChosen()
     const Ending *one = m_list->chosen();
     m_story->show(one && one->isTold() ? &one->story : nullptr);
     const auto &endings = m_list->endings();
-    m_story->setPlaceholder(!now.report()            ? tr("Here a story of a few steps will show how each fault comes about.")
-                            : now.isRunning()        ? tr("The first of each fault is made short when the kills are done.")
-                            : one && one->count == 0 ? tr("No request ended so.")
+    m_story->setPlaceholder(!now.report()            ? tr("A short counterexample for each failure will appear here.")
+                            : now.isRunning()        ? tr("After the last kill, the first example of each failure is minimised.")
+                            : one && one->count == 0 ? tr("No request had this outcome.")
                             : std::any_of(endings.begin(), endings.end(), [](const Ending &e) { return e.isTold(); })
-                                ? tr("Choose a fault to see how it comes about.")
-                                : tr("There is no fault to tell of."));
+                                ? tr("Select a failure to see how it happens.")
+                                : tr("No failures to show."));
 }
 
 void BreakView::showCode(bool wanted)
@@ -331,13 +331,12 @@ void BreakView::retranslate()
     m_listTitle->setText(titleOf(way));
     m_list->setTitle(titleOf(way));
     m_list->setWhatsThis(
-        way == Way::Attack
-            ? tr("The ways in which the attacks have broken the design, the shortest first. The chosen one is shown beside.")
+        way == Way::Attack ? tr("Counterexamples found for this design, shortest first. Select one to see its steps.")
         : way == Way::Orders
-            ? tr("The ways in which the schedules end, and how many end so. The chosen one is shown beside, by the "
-                 "shortest schedule that leads there.")
-            : tr("Each request is looked up in the file when its round is over, whatever its client was told."));
-    m_listColumns->setText(way == Way::Orders ? tr("jobs · records, schedules") : QString());
+            ? tr("Each outcome and the number of interleavings that produce it. Select an outcome to see its shortest "
+                 "interleaving.")
+            : tr("After each round, every request is checked in the file, regardless of the reply its client received."));
+    m_listColumns->setText(way == Way::Orders ? tr("jobs · records, interleavings") : QString());
     m_counters->setVisible(way == Way::Chance);
     m_plot->setVisible(way == Way::Chance);
     QPalette dim = palette();

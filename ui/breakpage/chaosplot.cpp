@@ -105,7 +105,7 @@ void ChaosPlot::paintEvent(QPaintEvent *)
     if (m_samples.isEmpty()) {
         p.setPen(c.dim);
         p.drawText(rect().adjusted(24, 12, -24, -12), int(Qt::AlignCenter | Qt::TextWordWrap),
-                   tr("Here the kills and the ends of the requests are counted over time."));
+                   tr("Kills and request outcomes are plotted here over time."));
         return;
     }
     const qreal em = fontMetrics().height();
@@ -191,8 +191,8 @@ void ChaosPlot::changeEvent(QEvent *event)
 
 void ChaosPlot::describe()
 {
-    setAccessibleName(tr("Kills and ends over time"));
-    setWhatsThis(tr("How many workers were killed and how many requests have ended in each way, from the start to now."));
+    setAccessibleName(tr("Kills and outcomes over time"));
+    setWhatsThis(tr("Running totals of workers killed and of requests with each outcome."));
 }
 
 } // namespace retrylab

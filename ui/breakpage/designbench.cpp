@@ -119,15 +119,15 @@ void DesignBench::changeEvent(QEvent *event)
 
 void DesignBench::retranslate()
 {
-    m_title->setText(m_change->isChecked() ? tr("Steps to build from: drag them onto the rail") : m_shelf.current().summary());
+    m_title->setText(m_change->isChecked() ? tr("Available steps: drag them onto the diagram") : m_shelf.current().summary());
     m_title->setToolTip(m_title->text());
     m_undo->defaultAction()->setText(tr("Undo"));
     m_redo->defaultAction()->setText(tr("Redo"));
     m_code->setText(tr("Code"));
-    m_code->setToolTip(tr("The design as the code of a server, which changes with its steps"));
-    m_change->setText(tr("Change steps"));
-    m_change->setToolTip(tr("Build a design of your own: its steps, its title, its file"));
-    m_relayTitle->setText(tr("The relay, which empties the outbox:"));
+    m_code->setToolTip(tr("Show the design as server code, updated as you edit the steps"));
+    m_change->setText(tr("Edit steps"));
+    m_change->setToolTip(tr("Create your own design: edit the steps and title, and save it to a file"));
+    m_relayTitle->setText(tr("Relay (drains the outbox):"));
 }
 
 } // namespace retrylab

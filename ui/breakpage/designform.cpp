@@ -154,7 +154,7 @@ void DesignForm::chooseFile(bool open)
 {
     const QString filter = tr("Designs (*.json)") + QStringLiteral(";;") + tr("All files (*)");
     if (open) {
-        const QString path = QFileDialog::getOpenFileName(this, tr("Open a design"), {}, filter);
+        const QString path = QFileDialog::getOpenFileName(this, tr("Open design"), {}, filter);
         return path.isEmpty() ? void() : openFile(path);
     }
     QString name = m_shelf.current().title();
@@ -162,7 +162,7 @@ void DesignForm::chooseFile(bool open)
         if (!c.isLetterOrNumber() && !c.isMark())
             c = u'-'; // No character means anything to a file system then.
     }
-    const QString path = QFileDialog::getSaveFileName(this, tr("Save the design"), name + QStringLiteral(".json"), filter);
+    const QString path = QFileDialog::getSaveFileName(this, tr("Save design"), name + QStringLiteral(".json"), filter);
     if (!path.isEmpty())
         saveFile(path);
 }
@@ -172,19 +172,19 @@ void DesignForm::chooseFile(bool open)
 void DesignForm::retranslate()
 {
     SearchForm::retranslate();
-    name(m_design, tr("Design"), tr("Any design to start from, or one of your own"));
-    name(m_title, tr("Title"), tr("What your design is called. A built-in one stays as it is: your first change makes a copy."));
-    label(m_key, tr("primary key on requests"), tr("PRIMARY KEY(scope, rid): SQLite refuses a second record with the same key"));
-    label(m_asJson, tr("payloads as JSON"), tr("The same JSON with its fields in another order is the same payload; without it, every letter counts"));
+    name(m_design, tr("Design"), tr("Start from a built-in design or one of your own"));
+    name(m_title, tr("Title"), tr("The name of your design. Editing a built-in design creates a copy and leaves the original unchanged."));
+    label(m_key, tr("primary key on requests"), tr("PRIMARY KEY(scope, rid): SQLite rejects a second record with the same key"));
+    label(m_asJson, tr("payloads as JSON"), tr("Compare payloads as JSON, ignoring field order. When off, payloads must match exactly."));
     label(m_anyPayload, tr("payloads not compared"),
-          tr("A known request number is answered with its result, whatever payload it comes with; without this, another payload is refused"));
-    name(m_lease, tr("Lease"), tr("For how long a reserved key keeps others away, on the lab clock; 0: for ever"));
+          tr("Return the stored result for a known request ID, whatever the payload. When off, a different payload is rejected."));
+    name(m_lease, tr("Lease"), tr("How long a reserved key blocks other attempts, on the lab clock; 0 means the lease never expires"));
     m_lease->setSuffix(QStringLiteral(" s"));
-    name(m_oldest, tr("Refuse after"), tr("How long after its first try a request is refused, on the lab clock"));
+    name(m_oldest, tr("Reject after"), tr("Reject a request once this much time has passed since its first attempt, on the lab clock"));
     m_oldest->setSuffix(QStringLiteral(" h"));
-    label(m_marksFirst, tr("relay marks first"), tr("The relay marks a message as sent before it sends it, not after"));
-    label(m_open, tr("Open…"), tr("Take a design from a file"));
-    label(m_save, tr("Save…"), tr("Save this design as a small JSON file, to share it; retrylab attack FILE takes it too"));
+    label(m_marksFirst, tr("relay marks first"), tr("The relay marks a message as sent before sending it, rather than after"));
+    label(m_open, tr("Open…"), tr("Load a design from a file"));
+    label(m_save, tr("Save…"), tr("Save this design as a JSON file to share, or to test with retrylab attack FILE"));
     label(m_remove, tr("Delete design"), tr("Delete this design with all its steps. Undo restores it."));
     showCurrent();
 }

@@ -64,7 +64,8 @@ void EndingList::tellAttack(const Ending &one, Row &row)
     row.mark = Row::Mark::Cross;
     QStringList lines{row.title, row.note};
     if (one.of > 0)
-        lines << tr("%1 of %2 such attacks end so.").arg(locale.toString(one.count, 'f', 0), locale.toString(one.of, 'f', 0));
+        lines << tr("Tests of this kind with this outcome: %1 of %2.")
+                     .arg(locale.toString(one.count, 'f', 0), locale.toString(one.of, 'f', 0));
     row.toolTip = lines.join(u'\n');
     lines.insert(2, row.amount);
     row.spoken = lines.join(QStringLiteral(", "));
@@ -81,12 +82,13 @@ void EndingList::tellOrders(const Ending &one, Row &row)
     if (one.deadlock)
         notes << tr("deadlock");
     if (one.busy)
-        notes << tr("a client was told BUSY");
+        notes << tr("a client received BUSY");
     row.mark = notes.isEmpty() ? Row::Mark::Tick : Row::Mark::Cross;
-    row.note = notes.isEmpty() ? tr("no deadlock, nobody was told BUSY") : notes.join(QStringLiteral(" · "));
-    QStringList lines{row.title, tr("jobs · records: %1").arg(row.extra), row.note, tr("schedules: %1").arg(row.amount)};
+    row.note = notes.isEmpty() ? tr("no deadlock, no BUSY reply") : notes.join(QStringLiteral(" · "));
+    QStringList lines{row.title, tr("jobs · records: %1").arg(row.extra), row.note, tr("interleavings: %1").arg(row.amount)};
     row.spoken = lines.join(QStringLiteral(", "));
-    lines << tr("How many of the schedules end so. This is not a probability: nobody knows which one a scheduler takes.");
+    lines << tr(
+        "Number of interleavings with this outcome. This is not a probability: a real scheduler may choose any interleaving.");
     row.toolTip = lines.join(u'\n');
 }
 
@@ -94,13 +96,13 @@ void EndingList::tellChance(const Ending &one, Row &row)
 {
     row.amount = QLocale().toString(one.count, 'f', 0);
     if (!isBad(one.verdict)) {
-        row.note = one.verdict == Verdict::Once ? tr("as it should be") : tr("and no client was told otherwise");
+        row.note = one.verdict == Verdict::Once ? tr("correct") : tr("and no success was reported");
     } else if (one.of > 0) {
         row.mark = one.count > 0 ? Row::Mark::Cross : Row::Mark::Tick;
-        row.note = one.afterKills == 0 ? tr("without any kill")
-                   : one.afterKills    ? tr("first after kills: %1").arg(QLocale().toString(*one.afterKills))
-                   : one.count > 0     ? tr("a fault of the design")
-                                       : tr("never so far");
+        row.note = one.afterKills == 0 ? tr("occurs without a kill")
+                   : one.afterKills    ? tr("first seen after kill %1").arg(QLocale().toString(*one.afterKills))
+                   : one.count > 0     ? tr("design flaw")
+                                       : tr("not seen so far");
     }
     row.spoken = QStringList{row.title, row.amount, row.note}.join(QStringLiteral(", "));
     row.toolTip = row.spoken;

@@ -141,9 +141,9 @@ void ProgramWindow::makeNew(const QString &language, const QString &path)
             const QString built = source.absolutePath() + u'/' + source.completeBaseName();
             m_command->setText(command ? command->text() : ProgramCommand{{built}}.text());
             m_command->setFocus();
-            tell(language == u"c" ? tr("%1 is right as it is. Build it first: %2")
+            tell(language == u"c" ? tr("%1 is a correct implementation. Compile it first: %2")
                                         .arg(source.fileName(), QStringLiteral("cc %1 -lsqlite3 -o %2").arg(path, built))
-                                  : tr("%1 is right as it is. Change it in an editor, and attack it.").arg(source.fileName()));
+                                  : tr("%1 is a correct implementation. Edit it, then test it.").arg(source.fileName()));
         });
     });
 }
@@ -204,7 +204,7 @@ void ProgramWindow::take(const ProgramReport &report)
 void ProgramWindow::setWorking(bool working)
 {
     m_isWorking = working;
-    m_start->setText(working ? tr("Cancel") : tr("Attack it"));
+    m_start->setText(working ? tr("Cancel") : tr("Test it"));
     m_start->setEnabled(working || !m_command->text().trimmed().isEmpty());
     m_command->setEnabled(!working);
     for (QWidget *other : std::initializer_list<QWidget *>{m_choose, m_new, m_cutsPower})
@@ -233,8 +233,7 @@ void ProgramWindow::showList()
 void ProgramWindow::showSummary()
 {
     if (!m_report)
-        m_summary->setText(m_isWorking ? tr("What breaks it appears here as soon as it is found… Runs so far: %1").arg(m_runs)
-                                       : QString());
+        m_summary->setText(m_isWorking ? tr("Failures appear here as they are found… Runs so far: %1").arg(m_runs) : QString());
     else if (m_report->error)
         tell(m_report->error->text());
     else if (m_report->trouble)
@@ -265,24 +264,23 @@ void ProgramWindow::changeEvent(QEvent *event)
 
 void ProgramWindow::retranslate()
 {
-    setWindowTitle(tr("Attack a program of your own"));
+    setWindowTitle(tr("Test my program"));
     m_rights->setText(
-        tr("The program runs with your own rights, so attack only what you would start yourself. It is called as COMMAND FILE "
-           "SCOPE RID PAYLOAD, works on FILE, a new SQLite file with the tables jobs and requests, and prints NEW n, REPLAY n or "
+        tr("The program runs with your permissions, so test only programs you trust. It is invoked as COMMAND FILE SCOPE RID "
+           "PAYLOAD. It must use FILE, a new SQLite database with the tables jobs and requests, and print NEW n, REPLAY n or "
            "PAYLOAD_CONFLICT."));
     m_command->setPlaceholderText(tr("for example: %1").arg(QStringLiteral("python3 submit.py")));
     m_command->setAccessibleName(tr("Command"));
-    m_command->setToolTip(tr("What you would type in a terminal to start it, without FILE and what follows"));
+    m_command->setToolTip(tr("The command that starts your program, without FILE and the arguments after it"));
     m_choose->setText(tr("Choose…"));
-    m_choose->setToolTip(tr("Choose the program or its source"));
+    m_choose->setToolTip(tr("Choose an executable or a source file"));
     m_new->setText(tr("New program…"));
-    m_new->setToolTip(tr("Write a right program to begin with"));
-    m_cutsPower->setText(tr("Cut the power, too"));
-    m_cutsPower->setToolTip(
-        tr("Simulated: what the program had written, but not made safe on the disk, may be missing after the restart"));
-    m_start->setToolTip(tr("Kill it before each change of its file and ask again, and run two at the same time"));
-    m_list->setAccessibleName(tr("Where it breaks"));
-    m_story->setAccessibleName(tr("How it comes about"));
+    m_new->setToolTip(tr("Create a correct program to use as a starting point"));
+    m_cutsPower->setText(tr("Test power cuts"));
+    m_cutsPower->setToolTip(tr("Simulate power cuts: data written without an fsync may be missing after the restart"));
+    m_start->setToolTip(tr("Kill the program before each file change and retry; also run two instances concurrently"));
+    m_list->setAccessibleName(tr("Failures"));
+    m_story->setAccessibleName(tr("How it happens"));
     setWorking(m_isWorking);
     showList();
 }

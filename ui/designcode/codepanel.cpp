@@ -129,9 +129,9 @@ void CodePanel::mark()
     m_code->mark(now, death);
     QStringList heard{tr("The design in %1.").arg(codeLanguageName(m_language))};
     if (now.first >= 0)
-        heard << tr("Now line %1: %2").arg(now.first + 1).arg(m_lines[now.first].text.trimmed());
+        heard << tr("Executing line %1: %2").arg(now.first + 1).arg(m_lines[now.first].text.trimmed());
     if (death.first >= 0)
-        heard << tr("The server died at line %1: %2").arg(death.first + 1).arg(m_lines[death.first].text.trimmed());
+        heard << tr("The server was killed at line %1: %2").arg(death.first + 1).arg(m_lines[death.first].text.trimmed());
     m_code->setAccessibleName(heard.join(u' '));
 }
 
@@ -153,20 +153,20 @@ void CodePanel::chooseFile()
     const QString suffix = codeFileSuffix(m_language);
     const QString filter = codeLanguageName(m_language) + QStringLiteral(" (*.%1);;").arg(suffix) + tr("All files (*)");
     const QString path = QFileDialog::getSaveFileName(
-        this, tr("Save a program to take home"), QStringLiteral("retrylab-%1.%2").arg(m_experiment.design.id, suffix), filter);
+        this, tr("Save as a standalone program"), QStringLiteral("retrylab-%1.%2").arg(m_experiment.design.id, suffix), filter);
     if (!path.isEmpty())
         saveFile(path);
 }
 
 void CodePanel::retranslate()
 {
-    m_languages->setAccessibleName(tr("Language of the code"));
-    m_languages->setPurpose(tr("In which language the design is shown and saved"));
+    m_languages->setAccessibleName(tr("Programming language"));
+    m_languages->setPurpose(tr("The language used to show and save the design"));
     m_languages->setToolTip(m_languages->purpose());
     m_save->setText(tr("Save…"));
-    m_save->setToolTip(tr("A program that needs no lab: it starts a server, kills it at the chosen point, and asks again"));
+    m_save->setToolTip(tr("Save a standalone program that starts a server, kills it at the selected kill point and retries"));
     m_code->setWhatsThis(
-        tr("The design as the code of a server. Coloured lines happen now; a cross stands where a server died."));
+        tr("The design as server code. Highlighted lines are executing; a cross marks where a server was killed."));
 }
 
 void CodePanel::changeEvent(QEvent *event)

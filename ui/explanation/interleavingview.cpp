@@ -73,7 +73,7 @@ void InterleavingView::build()
                          : clients[i].isEmpty()    ? tr("worker %1").arg(i + 1)
                                                    : tr("worker %1, client %2").arg(i + 1).arg(clients[i].join(QStringLiteral(" → "))));
     }
-    setAccessibleName(tr("The schedule, step by step"));
+    setAccessibleName(tr("Interleaving, step by step"));
     QStringList texts;
     for (int row = 0; row < rowCount(); ++row)
         texts << rowText(row);
@@ -97,47 +97,47 @@ void InterleavingView::describeTurn(Row &row, const Moment &before, QList<Event>
     switch (row.choice.kind) {
     case Choice::Kind::Step:
         if (worker.phase == Moment::Phase::Blocked)
-            row.result = tr("still waits for the lock"); // Unless something came of it.
+            row.result = tr("still waiting for the lock"); // Unless something came of it.
         break;
     case Choice::Kind::Kill:
         if (row.what.isEmpty())
             row.what = tr("killed"); // It had replied.
         else
-            row.result = worker.op >= 0 ? tr("killed inside it, before file operation %1").arg(worker.op + 1) : tr("killed before it");
+            row.result = worker.op >= 0 ? tr("killed mid-step, before file operation %1").arg(worker.op + 1) : tr("killed just before");
         row.tone = Tone::Bad;
         break;
     case Choice::Kind::Client:
         row.what = before.clients().value(row.choice.index).state == Moment::Client::State::Waiting
-            ? tr("client %1 stops waiting").arg(row.choice.index + 1) : tr("client %1 sends again").arg(row.choice.index + 1);
+            ? tr("client %1 times out").arg(row.choice.index + 1) : tr("client %1 retries").arg(row.choice.index + 1);
         break;
     case Choice::Kind::Arrival:
-        row.what = (row.choice.ofReply ? tr("the reply to client %1 arrives") : tr("the request of client %1 arrives")).arg(row.choice.index + 1);
+        row.what = (row.choice.ofReply ? tr("reply to client %1 arrives") : tr("request from client %1 arrives")).arg(row.choice.index + 1);
         break;
     case Choice::Kind::Loss:
-        row.what = (row.choice.ofReply ? tr("the reply to client %1 is lost") : tr("the request of client %1 is lost")).arg(row.choice.index + 1);
+        row.what = (row.choice.ofReply ? tr("reply to client %1 is dropped") : tr("request from client %1 is dropped")).arg(row.choice.index + 1);
         row.tone = Tone::Bad;
         break;
     case Choice::Kind::Copy:
-        row.what = (row.choice.ofReply ? tr("the reply to client %1 is doubled") : tr("the request of client %1 is doubled")).arg(row.choice.index + 1);
+        row.what = (row.choice.ofReply ? tr("reply to client %1 is duplicated") : tr("request from client %1 is duplicated")).arg(row.choice.index + 1);
         row.tone = Tone::Warn;
         break;
     case Choice::Kind::Lock:
-        row.result = tr("gives the lock up");
+        row.result = tr("lock wait times out");
         row.tone = Tone::Warn;
         break;
     }
     QString service;
     for (auto e = begin; e != end; ++e) {
         if (e->kind == EventKind::ServiceEnded && e->call) // What was asked for may have been done all the same.
-            service = e->outside ? tr("done, but the service died before it answered") : tr("the service died before it did it");
+            service = e->outside ? tr("done, but the service crashed before replying") : tr("not done: the service crashed");
         if (e->kind != EventKind::StepReached && e->kind != EventKind::FilesSeen)
             row.told << describe(*e, experiment);
         if (isClient || e->worker != row.choice.index)
             continue;
         if (e->kind == EventKind::FileOpReached) {
-            row.result = tr("begun, up to file operation %1").arg(e->op + 1);
+            row.result = tr("started, up to file operation %1").arg(e->op + 1);
         } else if (e->kind == EventKind::StepBlocked) {
-            row.result = tr("waits for the lock");
+            row.result = tr("waiting for the lock");
             row.tone = Tone::Warn;
         } else if (e->kind == EventKind::StepDone) {
             const protocol::StepDone &facts = *e->facts;

@@ -83,18 +83,18 @@ void StoryPanel::changeEvent(QEvent *event)
 
 void StoryPanel::retranslate()
 {
-    m_title->setText(tr("How, step by step"));
+    m_title->setText(tr("Step by step"));
     m_scroll->setAccessibleName(m_story->accessibleName());
     m_scroll->setAccessibleDescription(m_story->accessibleDescription());
-    m_scroll->setWhatsThis(tr("The shortest run that ends so, as it really was: a column for each worker."));
-    m_replay->setText(tr("Replay it step by step"));
-    m_replay->setToolTip(tr("Runs this in “Kill a process”, paused: Step goes from choice to choice, Resume plays it"));
+    m_scroll->setWhatsThis(tr("The shortest recorded run with this outcome, with one column per worker."));
+    m_replay->setText(tr("Replay step by step"));
+    m_replay->setToolTip(
+        tr("Open this run in “Kill a process”, paused. Step advances one scheduling choice; Resume plays the rest."));
     m_replay->setIcon(glyphIcon(Glyph::Step, palette()));
-    m_legend->setText(
-        tr("Time goes down. Box: a transaction. Padlock and thick edge: it holds the write lock. Hatching: it waits."));
+    m_legend->setText(tr("Time runs downwards. Box: transaction. Padlock and thick border: write lock held. Hatching: waiting."));
     m_schedule->setToolTip(scheduleSigns());
     m_copy->setText(tr("Copy"));
-    m_copy->setToolTip(tr("Copy the schedule as text, as retrylab run race --schedule takes it"));
+    m_copy->setToolTip(tr("Copy the schedule for use with retrylab run race --schedule"));
     QPalette dim = palette();
     dim.setColor(QPalette::WindowText, colorsOf(palette()).dim);
     m_legend->setPalette(dim);

@@ -66,7 +66,7 @@ void WhyPanel::update()
     const Colors &c = colorsOf(palette());
     m_title->setText(m_why.title);
     const QString text = m_why.paragraphs.join(QStringLiteral("\n\n"));
-    m_text->setWhatsThis(tr("Whether the retry was safe, and why, as far as it can be told at this moment."));
+    m_text->setWhatsThis(tr("Explains whether the retry was safe and why, based on the run up to this point."));
     write(text);
     m_badge->setVisible(m_verdict.has_value());
     const QString verdict = m_verdict ? verdictWord(*m_verdict) + u'.' : QString();

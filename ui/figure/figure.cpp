@@ -106,7 +106,7 @@ Figure::Figure(const FigureContent &content, const FigureOptions &options)
     if (parts.contains(FigurePart::Endings)) {
         auto list = std::make_unique<EndingList>();
         list->setEndings(content.endings);
-        addList(std::move(list), FigureText::tr("How it can end (jobs · records), and how many schedules end so"));
+        addList(std::move(list), FigureText::tr("Possible outcomes (jobs · records) and interleavings for each"));
     }
     addPowerCut(content, parts);
     if (parts.contains(FigurePart::Levels))
@@ -169,7 +169,7 @@ void Figure::addChaos(const QList<ChaosSample> &samples)
     report.totals = samples.constLast().totals;
     auto list = std::make_unique<EndingList>();
     list->setEndings(endingsOf(report));
-    addList(std::move(list), FigureText::tr("How the requests ended"));
+    addList(std::move(list), FigureText::tr("Request outcomes"));
 }
 
 void Figure::addPeriods(const FigureContent &content)
@@ -259,7 +259,7 @@ void Figure::addRails(const FigureContent &content, const Moment &moment)
     addRail(std::move(rail));
     if (experiment.design.relay.isEmpty())
         return;
-    add(std::make_unique<TextBlock>(m_look, FigureText::tr("The relay, a process of its own:"), TextBlock::Rank::Plain));
+    add(std::make_unique<TextBlock>(m_look, FigureText::tr("Relay (a separate process):"), TextBlock::Rank::Plain));
     auto relay = std::make_unique<RailView>();
     relay->setRelayOf(experiment.design);
     relay->setKillGap(experiment.relayKillGap);
@@ -296,7 +296,7 @@ void Figure::addMatrix(const FigureContent &content)
     auto *view = panel->findChild<QTableWidget *>();
     if (content.cases.constFirst().experiment.retryAfterSeconds)
         view->horizontalHeaderItem(0)->setText(FigureText::tr("case")); // They are told apart by the retry, not by the kill.
-    add(std::make_unique<TableBlock>(m_look, std::move(panel), view, FigureText::tr("What is left (jobs · records)")));
+    add(std::make_unique<TableBlock>(m_look, std::move(panel), view, FigureText::tr("Outcome (jobs · records)")));
 }
 
 void Figure::addList(std::unique_ptr<QListWidget> list, const QString &title)

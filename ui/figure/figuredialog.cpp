@@ -23,7 +23,7 @@ namespace retrylab {
 
 FigureDialog::FigureDialog(const FigureContent &content, Scheme scheme, QWidget *parent)
     : ExportDialog(new QScrollArea, parent), m_content(content), m_title(new QLineEdit(content.title)), m_caption(new QLineEdit),
-      m_width(new QDoubleSpinBox), m_scheme(new QComboBox), m_scale(new QComboBox), m_masked(new QCheckBox(tr("Without process ids and times"))),
+      m_width(new QDoubleSpinBox), m_scheme(new QComboBox), m_scale(new QComboBox), m_masked(new QCheckBox(tr("Omit process IDs and times"))),
       m_preview(findChild<QScrollArea *>()), m_soon(new QTimer(this))
 {
     setWindowTitle(tr("Figure"));
@@ -53,13 +53,13 @@ FigureDialog::FigureDialog(const FigureContent &content, Scheme scheme, QWidget 
     m_width->setValue(FigureOptions().widthMm);
     m_scheme->addItem(tr("Light"), int(Scheme::Light));
     m_scheme->addItem(tr("Dark"), int(Scheme::Dark));
-    m_scheme->addItem(tr("For print: greys"), int(Scheme::Print));
+    m_scheme->addItem(tr("Print (greyscale)"), int(Scheme::Print));
     m_scheme->setCurrentIndex(std::max(0, m_scheme->findData(int(scheme))));
     for (int scale = kLeastScale; scale <= kMostScale; ++scale)
         m_scale->addItem(tr("%1× (%2 dpi)").arg(scale).arg(scale * 96), scale);
     m_scale->setCurrentIndex(1);
     m_masked->setChecked(true);
-    m_masked->setToolTip(tr("They differ from run to run; without them, the same experiment gives the same picture."));
+    m_masked->setToolTip(tr("These vary between runs. Omit them to get the same figure every time you run the experiment."));
 
     form().addRow(tr("Parts"), parts);
     form().addRow(tr("Title"), m_title);
@@ -123,7 +123,7 @@ QString FigureDialog::suggestedName() const
 
 QString FigureDialog::filters() const
 {
-    return tr("Pictures (*.png *.pdf *.svg)");
+    return tr("Images (*.png *.pdf *.svg)");
 }
 
 void FigureDialog::saveAs(const QString &path)

@@ -77,8 +77,8 @@ Result<Drawn> runCases(const QList<Case> &cases, int shown, bool isChosen)
     }
     drawn.content.run = recordings[shown];
     drawn.caption = recordings[shown].experiment.relayKillGap
-        ? FigureText::tr("The relay's process was killed with %1, not the machine; then another took its place.").arg(killWord())
-        : FigureText::tr("The worker process was killed with %1, not the machine; then the client asked again.").arg(killWord());
+        ? FigureText::tr("The relay process was killed with %1 while the machine kept running. A new relay then took over.").arg(killWord())
+        : FigureText::tr("The worker process was killed with %1 while the machine kept running. The client then retried.").arg(killWord());
     return drawn;
 }
 
@@ -86,7 +86,7 @@ Result<Drawn> runKillPoints()
 {
     auto drawn = runCases(chapterCases(base()), 0, true);
     if (drawn)
-        drawn->content.title = FigureText::tr("A worker is killed, and the client asks again");
+        drawn->content.title = FigureText::tr("A worker is killed and the client retries");
     return drawn;
 }
 
@@ -136,7 +136,7 @@ Result<Drawn> runRetention()
     auto drawn = runCases(cases, 1, false);
     if (drawn) {
         drawn->content.retention = retention;
-        drawn->content.title = FigureText::tr("A retry that comes when the record is gone");
+        drawn->content.title = FigureText::tr("A retry after the record has expired");
         drawn->caption = FigureText::tr("Completion records are kept for %1, and clients may retry for %2.")
                              .arg(durationText(retention.keepSeconds * 1000), durationText(retention.windowSeconds * 1000));
     }
@@ -164,9 +164,9 @@ Result<Drawn> runSchedules(const Design &design)
     const ScheduleClass *breaking = report.breaking();
     drawn.content.endings = session.endings();
     drawn.content.schedule = (breaking ? *breaking : report.classes.constFirst()).story;
-    drawn.content.title = breaking ? FigureText::tr("%1: the shortest schedule that breaks it").arg(figureTitle(design))
-                                   : FigureText::tr("%1: no schedule breaks it").arg(figureTitle(design));
-    drawn.caption = FigureText::tr("Two workers have the same request at the same time. Every order of their steps was tried.");
+    drawn.content.title = breaking ? FigureText::tr("%1: the shortest failing interleaving").arg(figureTitle(design))
+                                   : FigureText::tr("%1: no interleaving fails").arg(figureTitle(design));
+    drawn.caption = FigureText::tr("Two workers handle the same request concurrently. Every interleaving of their steps was tested.");
     if (!report.complete) {
         drawn.content.title = incompleteSearchText() + u' ' + figureTitle(design);
         drawn.caption = report.advice();
@@ -184,8 +184,8 @@ Result<Drawn> runPowerCutTable(bool timed)
         return cells.error();
     Drawn drawn;
     drawn.content.levels = *cells;
-    drawn.content.title = FigureText::tr("What a power cut can take");
-    drawn.caption = FigureText::tr("Simulated under a stated model: what is written and not synced may be lost, in any part.");
+    drawn.content.title = FigureText::tr("Data at risk in a power cut");
+    drawn.caption = FigureText::tr("Simulated with a disk model in which any part of a write may be lost until fsync.");
     return drawn;
 }
 
@@ -206,7 +206,7 @@ Result<Arguments> read(const QCommandLineParser &parser)
     a.names = parser.positionalArguments();
     a.output = value("output");
     if (a.output.isEmpty())
-        return wrong(FigureText::tr("figure needs a file to write: -o FILE.png, .pdf or .svg"));
+        return wrong(FigureText::tr("figure requires an output file: -o FILE.png, .pdf or .svg"));
     a.format = QFileInfo(a.output).suffix().toLower();
     if (!figureFormats().contains(a.format))
         return Error{ErrorCode::UnknownFormat, a.output, figureFormats().join(QStringLiteral(", "))};
@@ -216,21 +216,21 @@ Result<Arguments> read(const QCommandLineParser &parser)
     bool isNumber = false;
     a.scale = value("scale").toInt(&isNumber);
     if (!isNumber || a.scale < kLeastScale || a.scale > kMostScale)
-        return wrong(FigureText::tr("--scale: “%1” is no whole number from %2 to %3").arg(value("scale")).arg(kLeastScale).arg(kMostScale));
+        return wrong(FigureText::tr("--scale: invalid value “%1”; expected an integer from %2 to %3").arg(value("scale")).arg(kLeastScale).arg(kMostScale));
     a.options.widthMm = value("width").toDouble(&isNumber);
     if (!isNumber || !(a.options.widthMm >= FigureOptions::leastWidthMm && a.options.widthMm <= FigureOptions::mostWidthMm))
-        return wrong(FigureText::tr("--width: “%1” is no number of millimetres from %2 to %3")
+        return wrong(FigureText::tr("--width: invalid value “%1”; expected %2 to %3 millimetres")
                          .arg(value("width")).arg(FigureOptions::leastWidthMm).arg(FigureOptions::mostWidthMm));
     const QStringList themes{QStringLiteral("light"), QStringLiteral("dark"), QStringLiteral("print")};
     const auto theme = themes.indexOf(value("theme"));
     if (theme < 0)
-        return wrong(FigureText::tr("--theme: “%1” is none of light, dark, print").arg(value("theme")));
+        return wrong(FigureText::tr("--theme: invalid value “%1”; expected light, dark or print").arg(value("theme")));
     a.options.scheme = std::array{Scheme::Light, Scheme::Dark, Scheme::Print}[std::size_t(theme)];
     a.options.masked = !parser.isSet(QStringLiteral("unmasked"));
     for (const QString &id : value("parts").split(u',', Qt::SkipEmptyParts)) {
         const auto part = figurePartFromId(id.trimmed());
         if (!part)
-            return wrong(FigureText::tr("--parts: “%1” is no part of a figure").arg(id));
+            return wrong(FigureText::tr("--parts: unknown part “%1”; see retrylab figure --help").arg(id));
         a.options.parts << *part;
     }
     return a;
@@ -241,13 +241,14 @@ Result<Drawn> run(const Arguments &a)
     const QString what = a.names.value(0);
     const qsizetype designs = what == u"compare" ? 2 : what == u"check" || what == u"schedules" ? 1 : 0;
     if (designs == 0 && what != u"kill-points" && what != u"powercut-table" && what != u"retention")
-        return wrong(FigureText::tr("figure: “%1” is none of kill-points, check, compare, schedules, retention, powercut-table").arg(what));
+        return wrong(FigureText::tr("figure: unknown figure “%1”; expected kill-points, check, compare, schedules, retention "
+                                    "or powercut-table").arg(what));
     if (a.names.size() != 1 + designs)
         return wrong(designs == 2   ? FigureText::tr("figure %1 takes two designs").arg(what)
                          : designs == 1 ? FigureText::tr("figure %1 takes one design").arg(what)
-                                        : FigureText::tr("figure %1 takes nothing more").arg(what));
+                                        : FigureText::tr("figure %1 takes no further arguments").arg(what));
     if (!a.killPoint.isEmpty() && what != u"check")
-        return wrong(FigureText::tr("--kill goes with figure check alone"));
+        return wrong(FigureText::tr("--kill can only be used with figure check"));
     if (designs == 0)
         return what == u"kill-points" ? runKillPoints() : what == u"retention" ? runRetention() : runPowerCutTable(!a.options.masked);
     QList<Design> given;
@@ -284,22 +285,23 @@ Result<> draw(const Arguments &a)
 int figureVerb(const QStringList &arguments)
 {
     QCommandLineParser parser;
-    parser.setApplicationDescription(FigureText::tr("Runs an experiment and saves a picture of it for lecture notes."));
+    parser.setApplicationDescription(FigureText::tr("Runs an experiment and saves it as a figure for lecture notes."));
     parser.addPositionalArgument(QStringLiteral("what"), FigureText::tr("kill-points, check DESIGN, compare DESIGN DESIGN, schedules DESIGN, retention or powercut-table"),
                                  QStringLiteral("WHAT"));
     const auto option = [&](const QStringList &names, const QString &description, const char *value, const char *usual = "") {
         parser.addOption({names, description, QString::fromLatin1(value), QString::fromLatin1(usual)});
     };
-    option({QStringLiteral("o"), QStringLiteral("output")}, FigureText::tr("The picture: a name that ends with .png, .pdf or .svg."), "FILE");
+    option({QStringLiteral("o"), QStringLiteral("output")}, FigureText::tr("Output file, with the extension .png, .pdf or .svg."), "FILE");
     option({QStringLiteral("lang")}, CommandLineText::tr("Language: en or ko."), "LANGUAGE");
-    option({QStringLiteral("theme")}, FigureText::tr("light, dark, or print, which is in greys."), "THEME", "light");
+    option({QStringLiteral("theme")}, FigureText::tr("light, dark or print (greyscale)."), "THEME", "light");
     option({QStringLiteral("width")}, FigureText::tr("Width in millimetres."), "MM", "160");
-    option({QStringLiteral("scale")}, FigureText::tr("PNG: how many times 96 pixels an inch, 1 to 4."), "TIMES", "2");
-    option({QStringLiteral("parts")}, FigureText::tr("Only these, with commas: fates, periods, rail, timeline, tables, matrix, why, schedule, endings, levels."), "PARTS");
+    option({QStringLiteral("scale")}, FigureText::tr("PNG resolution as a multiple of 96 dpi, from 1 to 4."), "TIMES", "2");
+    option({QStringLiteral("parts")}, FigureText::tr("Parts to include, separated by commas: fates, periods, rail, timeline, "
+                                                     "tables, matrix, why, schedule, endings, levels."), "PARTS");
     option({QStringLiteral("title")}, FigureText::tr("The title; may be empty."), "TEXT");
-    option({QStringLiteral("caption")}, FigureText::tr("The words below; may be empty."), "TEXT");
-    option({QStringLiteral("kill")}, FigureText::tr("check: the kill point whose run is drawn."), "POINT");
-    parser.addOption({QStringLiteral("unmasked"), FigureText::tr("With process ids and measured times, which differ from run to run.")});
+    option({QStringLiteral("caption")}, FigureText::tr("The caption; may be empty."), "TEXT");
+    option({QStringLiteral("kill")}, FigureText::tr("For check: the kill point to illustrate."), "POINT");
+    parser.addOption({QStringLiteral("unmasked"), FigureText::tr("Include process IDs and measured times, which vary between runs.")});
     const QCommandLineOption help = parser.addHelpOption();
     const auto complain = [](const QString &line) { QTextStream(stderr) << "retrylab: " << line << '\n'; };
     if (!parser.parse(arguments)) {

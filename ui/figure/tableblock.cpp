@@ -25,7 +25,7 @@ TableBlock::TableBlock(const FigureLook &look, std::unique_ptr<QWidget> panel, c
     m_bold.setBold(true);
     if (const int all = m_view->model()->rowCount(); all > kMostRows) {
         m_first = all - kMostRows;
-        m_title += QStringLiteral(": ") + QCoreApplication::translate("retrylab::TablePanel", "the last %1 of %2 rows").arg(kMostRows).arg(all);
+        m_title += QStringLiteral(": ") + QCoreApplication::translate("retrylab::TablePanel", "last %1 of %2 rows").arg(kMostRows).arg(all);
     }
     const QFontMetrics metrics(m_bold);
     const auto widthOf = [&](const QString &text) {

@@ -155,8 +155,8 @@ void ChoiceBar::showDesign()
     mark(m_others, !isLarge);
     m_others->setText(isLarge ? tr("%1 more").arg(builtInDesigns().size() + m_own.size() - qsizetype(kLarge.size()))
                               : m_experiment.design.title());
-    m_others->setToolTip(isLarge ? tr("All designs, in groups")
-                                 : m_experiment.design.title() + u'\n' + tr("All designs, in groups"));
+    m_others->setToolTip(isLarge ? tr("All designs, by category")
+                                 : m_experiment.design.title() + u'\n' + tr("All designs, by category"));
 }
 
 void ChoiceBar::fillMenu()
@@ -177,20 +177,20 @@ void ChoiceBar::retranslate()
         m_large[std::size_t(i)]->setToolTip(design.summary());
     }
     m_clientsTitle->setText(tr("Clients"));
-    m_clients->setToolTip(tr("How many send requests"));
+    m_clients->setToolTip(tr("Number of clients sending requests"));
     m_clients->setAccessibleName(m_clientsTitle->text());
     m_synchronousTitle->setText(QStringLiteral("synchronous"));
-    m_synchronous->setToolTip(tr("PRAGMA synchronous: how much SQLite waits for the disk"));
+    m_synchronous->setToolTip(tr("PRAGMA synchronous: controls when SQLite calls fsync"));
     m_synchronous->setAccessibleName(m_synchronousTitle->text());
     m_more->setText(tr("More"));
     m_more->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
-    m_more->setToolTip(tr("All other settings: the request, tries and pauses, journal, services"));
+    m_more->setToolTip(tr("Other settings: request, attempts, backoff, journal and services"));
     setMoreShown(m_more->isChecked());
     for (QWidget *part : std::initializer_list<QWidget *>{m_borrowed, m_giveBack})
         part->setVisible(!m_place.isEmpty() && !m_presenting);
-    m_borrowed->setText(tr("These settings came from “%1”, for this time only.").arg(m_place));
-    m_giveBack->setText(m_leadsToAdvice ? tr("Back to the questions") : tr("Back to my own settings"));
-    m_giveBack->setToolTip(tr("Everything here as it was before"));
+    m_borrowed->setText(tr("Using temporary settings from “%1”.").arg(m_place));
+    m_giveBack->setText(m_leadsToAdvice ? tr("Back to the questions") : tr("Restore my settings"));
+    m_giveBack->setToolTip(tr("Restore all your previous settings"));
     fillMenu();
 }
 

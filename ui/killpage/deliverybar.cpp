@@ -62,7 +62,7 @@ Choice DeliveryBar::choiceOf(Choice::Kind kind) const
 
 QString DeliveryBar::nameOf(const Moment::OnItsWay &message) const
 {
-    return (message.isReply ? tr("reply to client %1, try %2") : tr("request of client %1, try %2"))
+    return (message.isReply ? tr("reply to client %1, attempt %2") : tr("client %1 request, attempt %2"))
         .arg(message.client + 1)
         .arg(ordinal(message.tryNo));
 }
@@ -71,22 +71,23 @@ void DeliveryBar::retranslate()
 {
     for (int i = 0; i < m_which->count(); ++i)
         m_which->setItemText(i, nameOf(m_messages[i]));
-    m_which->setAccessibleName(tr("Message on its way"));
+    m_which->setAccessibleName(tr("Message in flight"));
     const Moment::OnItsWay one = m_messages.value(std::max(0, m_which->currentIndex()));
     m_hold->setEnabled(!one.isHeld);
-    m_what->setText(m_messages.size() > 1       ? tr("On their way:")
-                    : one.isHeld && one.isReply ? tr("The reply is held back:")
-                    : one.isHeld                ? tr("The request is held back:")
-                    : one.isReply               ? tr("The reply is on its way:")
-                                                : tr("The request is on its way:"));
-    m_lose->setText(tr("Lose it"));
-    m_lose->setToolTip(tr("It never arrives."));
-    m_double->setText(tr("Double it"));
-    m_double->setToolTip(tr("It arrives twice, as a network may deliver it."));
-    m_hold->setText(tr("Hold it back"));
-    m_hold->setToolTip(tr("It stays on its way until you let it arrive: after the retry, or after the record is gone."));
-    m_arrive->setText(tr("Let it arrive"));
-    m_arrive->setToolTip(tr("It arrives now."));
+    m_what->setText(m_messages.size() > 1       ? tr("In flight:")
+                    : one.isHeld && one.isReply ? tr("Reply delayed:")
+                    : one.isHeld                ? tr("Request delayed:")
+                    : one.isReply               ? tr("Reply in flight:")
+                                                : tr("Request in flight:"));
+    m_lose->setText(tr("Drop"));
+    m_lose->setToolTip(tr("The message never arrives."));
+    m_double->setText(tr("Duplicate"));
+    m_double->setToolTip(tr("The message arrives twice, as can happen on a real network."));
+    m_hold->setText(tr("Delay"));
+    m_hold->setToolTip(
+        tr("The message stays in flight until you deliver it, for example after the retry or after the record expires."));
+    m_arrive->setText(tr("Deliver"));
+    m_arrive->setToolTip(tr("The message arrives now."));
     for (QPushButton *button : {m_lose, m_double, m_hold, m_arrive}) // What "it" is.
         button->setAccessibleDescription(m_what->text() + u' ' + button->toolTip());
 }

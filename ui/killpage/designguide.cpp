@@ -70,7 +70,8 @@ void DesignGuide::showAdvice()
         part.doubt->setAccessibleName(doubt);
     }
     const Design &design = designFor(m_needs);
-    m_advice->setText((QStringList{tr("Use: %1").arg(design.title()), design.summary()} + cautionsFor(m_needs)).join(u'\n'));
+    m_advice->setText(
+        (QStringList{tr("Recommended: %1").arg(design.title()), design.summary()} + cautionsFor(m_needs)).join(u'\n'));
 }
 
 void DesignGuide::changeEvent(QEvent *event)
@@ -88,9 +89,9 @@ void DesignGuide::retranslate()
         m_parts[i].box->setTitle(m_questions[i].text);
         for (int answer = 0; answer < int(m_questions[i].answers.size()); ++answer)
             m_parts[i].answers->button(answer)->setText(m_questions[i].answers[std::size_t(answer)].text);
-        m_parts[i].doubt->setToolTip(tr("A doubt about this answer: real processes show what comes of it"));
+        m_parts[i].doubt->setToolTip(tr("Test this answer with a real run"));
     }
-    m_use->setText(tr("Take this design"));
+    m_use->setText(tr("Use this design"));
     showAdvice();
 }
 

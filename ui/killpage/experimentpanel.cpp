@@ -264,7 +264,7 @@ QString ExperimentPanel::problem() const
     for (const QLineEdit *line : {m_keep, m_retryAfter}) {
         const auto seconds = secondsFromText(line->text());
         if (!line->text().isEmpty() && (!seconds || *seconds == 0))
-            return tr("“%1” is no period: write 90s, 15m, 1h or 7d, up to a hundred years.").arg(line->text().left(40));
+            return tr("“%1” is not a valid duration. Examples: 90s, 15m, 1h, 7d (maximum 100 years).").arg(line->text().left(40));
     }
     return {};
 }
@@ -313,46 +313,51 @@ void ExperimentPanel::showWholeChoices()
 void ExperimentPanel::retranslate()
 {
     const bool was = std::exchange(m_filling, true);
-    name(m_design, tr("Design"), tr("The steps with which the server handles a request"));
-    name(m_retryDesign, tr("Retry by"), tr("The design that handles the retry: the same, or another one"));
-    name(m_kill, tr("Kill point"), tr("Where the worker that has the first try is killed"));
-    name(m_synchronous, tr("synchronous"), tr("PRAGMA synchronous: how much SQLite waits for the disk"));
-    name(m_journal, tr("journal"), tr("PRAGMA journal_mode: a rollback journal, or a write-ahead log"));
-    name(m_scope, tr("scope"), tr("Who asks: with the request number it makes the key"));
-    name(m_rid, tr("rid"), tr("The request number (idempotency key): the same for every retry"));
-    name(m_payload, tr("payload"), tr("What is asked for; a known key with another payload is refused"));
-    name(m_clients, tr("Clients"), tr("How many send requests; unless they share one, each further client has a scope of its own"));
-    name(m_tries, tr("Tries"), tr("How often a client sends its request in all"));
-    name(m_requestsEach, tr("Requests"), tr("How many requests each client sends, one after the other"));
-    name(m_firstDelay, tr("First late by"), tr("How long each client's very first try is on its way, on the lab clock; if longer than the timeout, it arrives after a retry was sent"));
-    name(m_keep, tr("Keep records"), tr("How long completion records are kept, on the lab's clock: 90s, 15m, 1h or 7d; empty: for ever"));
-    name(m_retryAfter, tr("Retry after"), tr("How long after the first try the second one comes, on the lab's clock: 3h; empty: after the back-off"));
-    m_keep->setPlaceholderText(tr("for ever"));
-    m_retryAfter->setPlaceholderText(tr("the back-off"));
-    name(m_service, tr("Service"), tr("What becomes of the service outside when it gets its first call"));
-    const QStringList fates{tr("answers"), tr("is down"), tr("dies, nothing done"), tr("dies before it answers")};
+    name(m_design, tr("Design"), tr("The steps the server follows to handle a request"));
+    name(m_retryDesign, tr("Retry with"), tr("The design that handles the retry; it can differ from that of the first attempt"));
+    name(m_kill, tr("Kill point"), tr("Where to kill the worker that handles the first attempt"));
+    name(m_synchronous, tr("synchronous"), tr("PRAGMA synchronous: controls when SQLite calls fsync"));
+    name(m_journal, tr("journal"), tr("PRAGMA journal_mode: rollback journal or write-ahead log"));
+    name(m_scope, tr("scope"), tr("Identifies the caller. The scope and request ID together form the key."));
+    name(m_rid, tr("rid"), tr("The request ID (idempotency key), reused on every retry"));
+    name(m_payload, tr("payload"), tr("The request body. Reusing a key with a different payload is rejected."));
+    name(m_clients, tr("Clients"), tr("Number of clients. Each has its own scope, unless they all send the same request."));
+    name(m_tries, tr("Attempts"), tr("Maximum number of times a client sends a request, including the first attempt"));
+    name(m_requestsEach, tr("Requests"), tr("Number of requests each client sends in sequence"));
+    name(m_firstDelay, tr("Initial delay"), tr("Network delay of each client’s very first attempt, on the lab clock. If it "
+                                               "exceeds the timeout, the attempt arrives after a retry has been sent."));
+    name(m_keep, tr("Keep records"), tr("Retention period for completion records, on the lab clock, such as 90s, 15m, 1h or "
+                                        "7d. Leave empty to keep them indefinitely."));
+    name(m_retryAfter, tr("Retry after"), tr("Time between the first and second attempts, on the lab clock, such as 3h. Leave "
+                                             "empty to use the backoff."));
+    m_keep->setPlaceholderText(tr("forever"));
+    m_retryAfter->setPlaceholderText(tr("use backoff"));
+    name(m_service, tr("Service"), tr("How the external service behaves on its first call"));
+    const QStringList fates{tr("replies"), tr("is down"), tr("crashes before effect"), tr("crashes before reply")};
     for (int i = 0; i < fates.size(); ++i)
         m_service->setItemText(i, fates[i]);
     labelReceiver(m_recognises);
-    name(m_relays, tr("Relays"), tr("How many relays empty the outbox at the same time, as when two copies of the server each have one"));
-    name(m_retryAs, tr("Sends again"), tr("How a client writes a request that it sends again"));
-    const QStringList ways{tr("the same"), tr("with a new number"), tr("number in capitals"), tr("JSON fields reordered")};
+    name(m_relays, tr("Relays"), tr("Number of relays draining the outbox concurrently, as when two server instances each run one"));
+    name(m_retryAs, tr("Retry as"), tr("How the client changes the request when it retries"));
+    const QStringList ways{tr("same request"), tr("new request ID"), tr("upper-case ID"), tr("JSON fields reordered")};
     for (int i = 0; i < ways.size(); ++i)
         m_retryAs->setItemText(i, ways[i]);
-    name(m_jitter, tr("Jitter"), tr("Up to this much of each back-off is left out, by chance, so that the clients do not all come back at once"));
-    name(m_seed, tr("Seed"), tr("Chooses the jitter: with the same seed the pauses are the same again"));
+    name(m_jitter, tr("Jitter"), tr("Shortens each backoff by a random amount, up to this percentage, so that clients do not "
+                                    "all retry at once"));
+    name(m_seed, tr("Seed"), tr("Random seed for jitter: the same seed produces the same delays"));
     name(m_timeout, tr("Timeout"), tr("How long a client waits for the reply, on the lab clock"));
-    name(m_backoff, tr("Back-off"), tr("Pause before the next try; doubles each time"));
-    name(m_lockWait, tr("Lock wait"), tr("How long a worker waits for another's lock before BUSY"));
+    name(m_backoff, tr("Backoff"), tr("Delay before the next attempt; doubles each time (exponential backoff)"));
+    name(m_lockWait, tr("Lock wait"), tr("How long a worker waits for a lock before returning BUSY"));
     for (QSpinBox *number : {m_timeout, m_backoff, m_lockWait, m_firstDelay})
         number->setSuffix(QStringLiteral(" ms"));
     m_jitter->setSuffix(QStringLiteral(" %"));
     m_shared->setText(tr("All send the same request"));
-    m_shared->setToolTip(tr("The same scope and request number for every client, as if one had sent it over several ways at once"));
-    m_more->setToolTip(tr("How a client asks again, several requests for each, a late first try, and chance in the pauses"));
+    m_shared->setToolTip(tr("Every client uses the same scope and request ID, as if one request had been sent over several "
+                            "connections at once"));
+    m_more->setToolTip(tr("Retry format, requests per client, initial delay and jitter"));
     unfold(m_more->isChecked());
     m_empty->setText(tr("Empty the tables first"));
-    m_empty->setToolTip(tr("Each run begins with empty tables; without it, the rows that are there stay"));
+    m_empty->setToolTip(tr("Start each run with empty tables. When off, existing rows are kept."));
     nameDesigns(*m_design, m_designs);
     nameDesigns(*m_retryDesign, m_designs, 1);
     m_retryDesign->setItemText(0, tr("the same design"));

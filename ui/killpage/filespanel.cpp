@@ -107,7 +107,7 @@ bool FilesPanel::eventFilter(QObject *watched, QEvent *event)
 void FilesPanel::keepCaptionHeight()
 {
     int height = 0;
-    for (const QString &caption : {tr("as the kill left them, not opened yet"), tr("at this moment")}) {
+    for (const QString &caption : {tr("after the kill, before reopening"), tr("at this moment")}) {
         height = std::max(height, m_when->fontMetrics().boundingRect(0, 0, width() - 4, 9999, Qt::TextWordWrap, caption).height());
     }
     m_when->setMinimumHeight(height);
@@ -129,10 +129,10 @@ void FilesPanel::update()
         label->setPalette(own);
     };
     m_title->setText(tr("on disk"));
-    setWhatsThis(tr("The files on disk and their sizes at this moment. A journal that a killed worker left tells SQLite what to "
-                    "roll back."));
-    m_when->setText(m_beforeOpening ? tr("as the kill left them, not opened yet") : tr("at this moment"));
-    m_when->setToolTip(tr("Sizes as the file system tells them: the lab file is not opened for this"));
+    setWhatsThis(tr("The files on disk and their sizes at this point in the run. SQLite uses a journal left by a killed worker "
+                    "to roll back its changes."));
+    m_when->setText(m_beforeOpening ? tr("after the kill, before reopening") : tr("at this moment"));
+    m_when->setToolTip(tr("Sizes reported by the file system, without opening the lab file"));
     color(m_when, m_beforeOpening ? c.warn : c.dim);
     for (int i = 0; i < DiskFiles::count; ++i) {
         const qint64 bytes = m_files.bytes[std::size_t(i)];

@@ -139,10 +139,10 @@ void HeadlineBar::showHands()
         m_choices[std::size_t(place)]->setText(isClass ? QStringLiteral("%1\n↑ %2").arg(choice).arg(m_hands[std::size_t(place)])
                                                        : choice);
         m_choices[std::size_t(place)]->setShortcut(Qt::Key(Qt::Key_0 + place)); // After the text, which resets it.
-        m_choices[std::size_t(place)]->setToolTip(isClass ? tr("One more hand for this answer")
-                                                          : tr("Say so, and see what happens"));
+        m_choices[std::size_t(place)]->setToolTip(isClass ? tr("Add one vote for this answer")
+                                                          : tr("Make this prediction and see the result"));
     }
-    m_goOn->setText(isClass ? tr("See what happens") : tr("Just go on"));
+    m_goOn->setText(isClass ? tr("See what happens") : tr("Skip"));
 }
 
 void HeadlineBar::update()
@@ -159,12 +159,12 @@ void HeadlineBar::update()
     m_race->setText(tr("Try a race"));
     m_race->setToolTip(tr("Two clients send the same request at the same time"));
     m_tour->setVisible(m_offersTour && !asks);
-    m_tour->setText(tr("Show me, 3 minutes"));
-    m_tour->setToolTip(tr("The one idea, done by yourself in this window"));
-    m_again->setText(tr("Watch the kill again"));
-    m_again->setToolTip(tr("Every panel goes back to the moment of the death"));
+    m_tour->setText(tr("3-minute tour"));
+    m_tour->setToolTip(tr("A hands-on introduction to safe retries"));
+    m_again->setText(tr("Replay the kill"));
+    m_again->setToolTip(tr("Rewind every panel to the moment of the kill"));
     m_class->setText(tr("Count hands"));
-    m_class->setToolTip(tr("Each click on a number is a hand that went up for it"));
+    m_class->setToolTip(tr("Poll the class: click an answer once for each raised hand"));
     showHands();
 
     const auto [text, detail] = asks ? wordsOf(*m_question)

@@ -178,12 +178,13 @@ void LabView::showWhy(const Moment &moment)
     const bool judged = (moment.hasEnded() && !moment.clients().isEmpty()) || (moment.damage().any() && moment.error()) ||
                         (moment.kill() && moment.kill()->counts && !isAsking());
     if (isToPredict(moment))
-        m_why->show(
-            {tr("How will it end?"), {tr("Click the “?” beside this kill point, and predict. Then it is explained here.")}, {}},
-            {});
+        m_why->show({tr("What will happen?"),
+                     {tr("Click the “?” next to this kill point and make a prediction to see the explanation.")},
+                     {}},
+                    {});
     else if (moment.clients().isEmpty() && m_cases->outcomes().size() == m_cases->cases().size())
         m_why->show(
-            {tr("Every case was run"), {tr("Click a sign between two steps to see that run here, and why it ended so.")}, {}},
+            {tr("All cases have been run"), {tr("Click a marker between two steps to see that run and its explanation.")}, {}},
             {});
     else
         m_why->show(explain(moment), judged ? std::optional(moment.verdict()) : std::nullopt);
@@ -208,17 +209,17 @@ Headline LabView::headlineNow(const Moment &moment) const
         return headlineOf(m_cases->fates());
     Headline now = headlineAt(shown(), m_position, moment);
     if (now.kind == Headline::Kind::Verdict && isToPredict(moment))
-        return {Headline::Kind::Ask, tr("How will it end?"), tr("Click the “?” beside this kill point, and predict.")};
+        return {Headline::Kind::Ask, tr("What will happen?"), tr("Click the “?” next to this kill point to make a prediction.")};
     if (isOutdated(moment))
-        return {Headline::Kind::Ask, tr("The settings have changed. Run it again."), tr("Last run: %1").arg(now.text)};
+        return {Headline::Kind::Ask, tr("The settings have changed. Run again."), tr("Last run: %1").arg(now.text)};
     const bool isOfHand = now.kind == Headline::Kind::Ask || now.kind == Headline::Kind::MessageLost ||
                           now.kind == Headline::Kind::Doubled || now.kind == Headline::Kind::HeldBack;
     if (isOfHand && m_isLive && m_session.state() == LabSession::State::Paused)
-        now.detail = tr("It is paused: Step does one thing after the other, Resume lets it go on.");
+        now.detail = tr("Paused. Click Step to advance one step, or Resume to continue.");
     if (!m_follows)
-        now.detail = tr("You are looking at the past.");
+        now.detail = tr("Viewing an earlier point in the run.");
     else if (m_showsKept && !m_isLive && now.kind == Headline::Kind::Ask)
-        now.detail = m_presenting ? tr("Page Down goes on.") : QString();
+        now.detail = m_presenting ? tr("Press Page Down to continue.") : QString();
     else if (now.kind == Headline::Kind::Verdict && isPredicted(moment))
         now.detail = m_prediction->second.beside(moment) + now.detail;
     return now;
@@ -355,7 +356,7 @@ void LabView::showHeading()
     const bool isOthers = !ran.design.steps.isEmpty() && ran.clients > 0 && ran.design != experiment().design;
     m_story->setHeading(m_showsKept && !m_isLive ? tr("What happened")
                         : !m_isLive              ? tr("Recording: killed %1").arg(m_shownCase.label())
-                        : isOthers               ? tr("What happened with: %1").arg(ran.design.title())
+                        : isOthers               ? tr("What happened: %1").arg(ran.design.title())
                                                  : tr("What happened"),
                         !m_isLive && !(m_showsKept && m_presenting)); // A lecture goes on by its own key.
     m_story->setLeftLecture(m_isLive && m_presenting && m_kept && m_kept->hasLeft());

@@ -78,7 +78,7 @@ void LabView::beginKept()
 /// Who picks one sees how it has ended. A lecture goes on with the beginning of the next one, and gives nothing away.
 void LabView::showKept(const KeptRun &run, bool isNext)
 {
-    borrowSettings(run.recording.experiment, [] { return RunList::tr("Kept runs"); });
+    borrowSettings(run.recording.experiment, [] { return RunList::tr("Saved runs"); });
     const Recording beginning{run.recording.experiment, run.recording.file, run.recording.events.first(1)};
     showCase({}, isNext ? beginning : run.recording);
     m_showsKept = true;
@@ -164,7 +164,7 @@ void LabView::showBeside(QList<KeptRun> runs)
     const Timeline &live = m_session.timeline();
     if (runs.size() == 1 && live.latest().clients().isEmpty())
         return Q_EMIT failed(
-            {ErrorCode::BadArgument, tr("No run was made yet that could stand beside this one: choose two."), {}});
+            {ErrorCode::BadArgument, tr("There is no recent run to compare with. Select two runs in the list."), {}});
     if (runs.size() == 1)
         runs.append(KeptRun{{live.experiment(), m_session.file(), live.events()}});
     if (!m_pair) {

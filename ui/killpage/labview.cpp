@@ -331,11 +331,11 @@ void LabView::retranslate()
 {
     showHeading();
     m_tableButton->setText(tr("Table"));
-    m_tableButton->setToolTip(tr("The outcomes at every kill point as a table, and the chapter’s three cases"));
+    m_tableButton->setToolTip(tr("Show a table of outcomes for every kill point and for the chapter’s three cases"));
     m_codeButton->setText(tr("Code"));
-    m_codeButton->setToolTip(tr("The design as the code of a server: which line happens now, and where it died"));
+    m_codeButton->setToolTip(tr("Show the design as server code, marking the current line and where the server was killed"));
     m_detailsButton->setText(tr("Details"));
-    m_detailsButton->setToolTip(tr("The files on disk, and what SQLite does to them within each step"));
+    m_detailsButton->setToolTip(tr("Show the files on disk and SQLite’s file operations within each step"));
     if (m_own)
         m_choices->setBorrowedFrom(m_own->second());
 }

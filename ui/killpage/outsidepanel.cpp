@@ -93,16 +93,16 @@ void OutsidePanel::changeEvent(QEvent *event)
 
 void OutsidePanel::retranslate()
 {
-    m_differences->setText(m_count > 0 ? tr("differences: %1").arg(m_count)
-                           : m_isOpen  ? tr("a record is in progress: not to be compared yet")
-                                       : tr("charges and records agree"));
+    m_differences->setText(m_count > 0 ? tr("mismatches: %1").arg(m_count)
+                           : m_isOpen  ? tr("cannot compare yet: a record is in progress")
+                                       : tr("charges and records match"));
     QPalette ink = palette();
     ink.setColor(QPalette::WindowText, m_count == 0 ? colorsOf(ink).dim : colorsOf(ink).bad);
     m_differences->setPalette(ink);
     m_reconcile->setText(tr("Reconcile"));
     m_reconcile->setToolTip(
-        tr("Compare the payment service's list with the records, pay back what is not recorded or was charged twice, and "
-           "charge what is missing. Doing it again changes nothing."));
+        tr("Compare the payment service’s charges with the records, refund unrecorded or duplicate charges, and create missing "
+           "ones. Reconciliation is idempotent: repeating it changes nothing."));
     setReconcilable(m_can);
 }
 

@@ -109,7 +109,7 @@ void RaceBar::update()
             updateHand(worker);
         updateClients();
         keepFocus();
-        m_hint->setText(m_choices.isEmpty() ? tr("Nothing to choose here: Step goes on.") : tr("Who goes next?"));
+        m_hint->setText(m_choices.isEmpty() ? tr("No choice here. Click Step to continue.") : tr("Who runs next?"));
         QPalette dim = palette();
         dim.setColor(QPalette::WindowText, colorsOf(palette()).dim);
         m_hint->setPalette(dim);
@@ -131,7 +131,7 @@ void RaceBar::updateHand(int number)
     const bool blocked = worker.phase == Moment::Phase::Blocked;
     const bool canStep = canGo(Choice::Kind::Step, number);
     const QString step = worker.step >= 0 && worker.step < steps.size() ? stepLine(steps[worker.step]) : QString();
-    const QString what = blocked ? canStep ? tr("tries the lock again") : tr("waits for the lock")
+    const QString what = blocked ? canStep ? tr("retries the lock") : tr("waiting for the lock")
         : worker.op >= 0         ? tr("%1, operation %2").arg(step).arg(worker.op + 1)
                                  : step;
     const QString who = worker.relay ? tr("relay (%1)").arg(worker.pid) : tr("worker %1 (%2)").arg(number + 1).arg(worker.pid);
@@ -145,8 +145,8 @@ void RaceBar::updateHand(int number)
     readable.setColor(QPalette::Disabled, QPalette::ButtonText, colorsOf(readable).dim);
     if (hand.step->palette() != readable)
         hand.step->setPalette(readable);
-    QString tip = blocked ? tr("%1 waits for the write lock that another worker holds: %2").arg(who, step)
-                          : tr("%1 does its next step: %2").arg(who, step);
+    QString tip = blocked ? tr("%1 is waiting for another worker to release the write lock: %2").arg(who, step)
+                          : tr("%1 executes its next step: %2").arg(who, step);
     if (holdsLock)
         tip += u'\n' + tr("It holds the write lock.");
     hand.step->setAccessibleName(QStringLiteral("%1: %2").arg(who, what));
@@ -154,26 +154,26 @@ void RaceBar::updateHand(int number)
     const QString key = hand.step->shortcut().toString(QKeySequence::NativeText);
     hand.step->setToolTip(key.isEmpty() ? tip : QStringLiteral("%1 (%2)").arg(tip, key));
     hand.more->setFixedWidth(hand.more->fontMetrics().height() * 3 / 2);
-    hand.more->setToolTip(tr("What else can become of worker %1").arg(number + 1));
+    hand.more->setToolTip(tr("More actions for worker %1").arg(number + 1));
     hand.more->setAccessibleName(hand.more->toolTip());
     hand.kill->setText(tr("Kill worker %1 here").arg(number + 1));
     hand.kill->setIcon(glyphIcon(Glyph::Kill, palette()));
     hand.kill->setEnabled(canGo(Choice::Kind::Kill, number));
-    hand.giveUp->setText(tr("The lock wait is over"));
+    hand.giveUp->setText(tr("Time out the lock wait"));
     hand.giveUp->setEnabled(canGo(Choice::Kind::Lock, number));
 }
 
 void RaceBar::updateClients()
 {
-    m_clients->setText(tr("Clients’ clocks"));
-    m_clients->setToolTip(tr("Let a client stop waiting, or end its pause"));
+    m_clients->setText(tr("Client timers"));
+    m_clients->setToolTip(tr("Trigger a client’s timeout or end its backoff"));
     m_clientMenu->clear();
     for (const Choice &choice : m_choices) {
         if (choice.kind != Choice::Kind::Client)
             continue;
         const bool waits = m_now.clients().value(choice.index).state == Moment::Client::State::Waiting;
-        QAction *ring = m_clientMenu->addAction(waits ? tr("Client %1 stops waiting").arg(choice.index + 1)
-                                                      : tr("Client %1 ends its pause").arg(choice.index + 1));
+        QAction *ring = m_clientMenu->addAction(waits ? tr("Client %1 times out").arg(choice.index + 1)
+                                                      : tr("Client %1 ends its backoff").arg(choice.index + 1));
         connect(ring, &QAction::triggered, this, [this, choice] { Q_EMIT chosen(choice); });
     }
     m_clients->setEnabled(!m_clientMenu->isEmpty());
@@ -197,8 +197,8 @@ void RaceBar::updateSchedule()
     m_scheduleText->setText(m_scheduleText->fontMetrics().elidedText(text, Qt::ElideRight, m_scheduleText->width()));
     m_scheduleText->setToolTip(text + u'\n' + scheduleSigns());
     m_scheduleText->setAccessibleName(text);
-    m_drop->setText(tr("Without it"));
-    m_drop->setToolTip(tr("Run without the schedule from now on"));
+    m_drop->setText(tr("Clear"));
+    m_drop->setToolTip(tr("Stop using this schedule"));
     m_scheduleRow->setVisible(!m_schedule.isEmpty());
 }
 

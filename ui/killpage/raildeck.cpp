@@ -121,21 +121,21 @@ void RailDeck::fillMenu()
 {
     m_menu->clear();
     if (m_hasOther)
-        m_menu->addAction(tr("No other design"), this, [this] { Q_EMIT otherPicked(std::nullopt); });
+        m_menu->addAction(tr("No comparison"), this, [this] { Q_EMIT otherPicked(std::nullopt); });
     addDesigns(*m_menu, m_own, [this](const Design &design) { Q_EMIT otherPicked(design); });
     m_menu->addSeparator();
-    m_menu->addAction(tr("Which should I use?"), this, &RailDeck::adviceWanted);
+    m_menu->addAction(tr("Which design should I use?"), this, &RailDeck::adviceWanted);
 }
 
 void RailDeck::retranslate()
 {
-    m_every->setText(m_running ? tr("Stop") : tr("Kill it in every gap"));
-    m_every->setToolTip(tr("One run for each gap, one after the other: a sign remains where it died"));
+    m_every->setText(m_running ? tr("Stop") : tr("Try every kill point"));
+    m_every->setToolTip(tr("Run the design once for each kill point and mark the outcomes on the diagram"));
     m_compare->setText(tr("Compare with…"));
-    m_compare->setToolTip(tr("Another design below this one, killed in the same way"));
+    m_compare->setToolTip(tr("Show a second design below this one and kill it in the same way"));
     m_present->rail().setWhatsThis(
-        tr("The steps by which a worker handles a request. A box holds what one COMMIT makes valid together. "
-           "Click between two steps, and the worker is killed there. The signs say how it ended when it died there."));
+        tr("The steps a worker follows to handle a request. Steps in one box commit atomically. Click between two steps to set "
+           "the kill point. Each marker shows the outcome of a kill at that point."));
     for (RailRow *row : {m_present, m_second})
         row->retranslate();
     fillMenu();

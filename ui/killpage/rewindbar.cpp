@@ -49,11 +49,11 @@ void RewindBar::updateEnds()
 
 void RewindBar::retranslate()
 {
-    m_earlier->setToolTip(tr("One event back"));
+    m_earlier->setToolTip(tr("Previous event"));
     m_earlier->setAccessibleName(m_earlier->toolTip());
-    m_later->setToolTip(tr("One event on"));
+    m_later->setToolTip(tr("Next event"));
     m_later->setAccessibleName(m_later->toolTip());
-    m_slider->setToolTip(tr("Rewind: every panel shows that moment"));
+    m_slider->setToolTip(tr("Rewind all panels to any point in the run"));
     m_slider->setAccessibleName(tr("Rewind"));
 }
 

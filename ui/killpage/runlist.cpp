@@ -228,7 +228,7 @@ void RunList::updateButtons()
     m_undo->setEnabled(!m_removed.isEmpty());
     m_save->setEnabled(!isEmpty());
     m_saveAs->setEnabled(!isEmpty());
-    m_title->setText(tr("Kept runs") + (isChanged() ? QStringLiteral(" *") : QString()));
+    m_title->setText(tr("Saved runs") + (isChanged() ? QStringLiteral(" *") : QString()));
 }
 
 /// In the order of the lecture, without a mouse.
@@ -284,28 +284,28 @@ void RunList::changeEvent(QEvent *event)
 void RunList::retranslate()
 {
     updateButtons();
-    m_close->setToolTip(tr("Close the list, and have your own settings again"));
+    m_close->setToolTip(tr("Close the list and restore your settings"));
     m_close->setAccessibleName(tr("Close the list of runs"));
-    m_list->setAccessibleName(tr("Kept runs"));
-    m_list->setToolTip(tr("Click a run to see it. Drag it to another place in the lecture, or press Alt+Up and Alt+Down. In a "
-                          "presentation, Page Down goes on to the next."));
-    m_words->setPlaceholderText(tr("Your words for the class"));
-    m_words->setAccessibleName(tr("Your words for the class"));
-    m_words->setToolTip(tr("Stand above the run whenever it is shown"));
+    m_list->setAccessibleName(tr("Saved runs"));
+    m_list->setToolTip(tr("Click a run to view it. To reorder the lecture, drag a run or press Alt+Up or Alt+Down. In a "
+                          "presentation, Page Down advances to the next run."));
+    m_words->setPlaceholderText(tr("Caption for the class"));
+    m_words->setAccessibleName(tr("Caption for the class"));
+    m_words->setToolTip(tr("This caption appears above the run"));
     m_beside->setText(tr("Side by side"));
     m_beside->setToolTip(
-        tr("Two runs on one clock, to see where they part: choose two with Ctrl and a click. With one chosen, the "
-           "other is the run that was made last."));
-    m_add->setText(tr("Add the run on screen"));
-    m_add->setToolTip(tr("It joins the list, below the others"));
+        tr("Compare two runs on one timeline to find the first difference. Ctrl+click to select two. If you select only one, "
+           "it is compared with the most recent run."));
+    m_add->setText(tr("Add current run"));
+    m_add->setToolTip(tr("Add the run on screen to the end of the list"));
     m_remove->setText(tr("Remove"));
-    m_remove->setToolTip(tr("Take the chosen runs out of the list; files stay as they are"));
+    m_remove->setToolTip(tr("Remove the selected runs from the list. No files are changed."));
     m_undo->setText(tr("Undo"));
     m_undo->setToolTip(tr("Restore the runs you removed last"));
     m_saveAs->setText(tr("Save as…"));
     m_saveAs->setToolTip(tr("Save the lecture under another name"));
     m_save->setText(tr("Save"));
-    m_save->setToolTip(tr("All runs of the list as one file, in their order and with your words"));
+    m_save->setToolTip(tr("Save all runs in the list to one file, in order and with their captions"));
     for (int row = 0; row < m_list->count(); ++row)
         m_list->item(row)->setText({});
     for (int row = 0; row < m_list->count(); ++row)

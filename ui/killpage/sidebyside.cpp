@@ -320,7 +320,7 @@ void SideBySide::resizeEvent(QResizeEvent *event)
 void SideBySide::retranslate()
 {
     m_back->setText(tr("Back to the list"));
-    m_back->setToolTip(tr("Each run by itself again"));
+    m_back->setToolTip(tr("Return to viewing one run at a time"));
     if (m_clock.columnCount() > 0)
         showMoment(m_columns);
 }

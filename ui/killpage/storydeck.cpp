@@ -88,12 +88,12 @@ void StoryDeck::setLeftLecture(bool left)
 void StoryDeck::retranslate()
 {
     m_backToLecture->setText(tr("Back to the lecture"));
-    m_backToLecture->setToolTip(tr("The kept run that was shown last, from its beginning"));
+    m_backToLecture->setToolTip(tr("Return to the start of the saved run you last viewed"));
     m_backToLive->setText(tr("Back to the live run"));
-    m_backToLive->setToolTip(tr("The run that was made last, as far as it has come"));
-    m_takeUp->setText(tr("Go on from here"));
-    m_takeUp->setToolTip(
-        tr("Real workers do again what was done up to this moment. Then it is yours: step, kill, or ask for something else."));
+    m_backToLive->setToolTip(tr("Return to the latest point of the most recent run"));
+    m_takeUp->setText(tr("Resume from here"));
+    m_takeUp->setToolTip(tr(
+        "Re-execute the run up to this point with real workers. You can then step, kill a worker or send a different request."));
 }
 
 void StoryDeck::changeEvent(QEvent *event)

@@ -273,7 +273,7 @@ void AnswerField::retranslate()
     if (m_repair)
         m_repair->setAsked(m_asked);
     if (m_lab) {
-        m_lab->setText(tr("Break it in the lab"));
+        m_lab->setText(tr("Break it"));
         m_lab->setAccessibleName(asked(m_lab->text()));
     }
     if (m_choice) {

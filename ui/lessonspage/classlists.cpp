@@ -47,8 +47,8 @@ QList<ShareList::Row> ClassQuestionList::rows() const
         const ClassAnswers::Given *mistake = one.commonestMistake();
         Row row;
         row.title = lessonTitle(one, m_lessons) + QStringLiteral(": ") + questionText(one, m_lessons);
-        row.amount = tr("%1 of %2 right").arg(one.right).arg(one.learners);
-        row.note = mistake ? tr("Commonest mistake: %1, made by %2")
+        row.amount = tr("%1 of %2 correct").arg(one.right).arg(one.learners);
+        row.note = mistake ? tr("Most common mistake: %1 (%2 of the class)")
                                  .arg(givenText(one, mistake->answer, m_lessons))
                                  .arg(mistake->learners)
                            : QString();
@@ -88,7 +88,7 @@ QList<ShareList::Row> ClassAnswerList::rows() const
         Row row;
         row.title = givenText(m_answers, one.answer, m_lessons);
         row.amount = QString::number(one.learners);
-        row.note = one.right ? tr("right") : toPlainText(answerToMistake(m_answers, one.answer, m_lessons)).simplified();
+        row.note = one.right ? tr("correct") : toPlainText(answerToMistake(m_answers, one.answer, m_lessons)).simplified();
         row.share = double(one.learners) / std::max(1, m_answers.learners);
         row.spoken = QStringLiteral("%1: %2. %3").arg(row.title, row.amount, row.note);
         row.toolTip = plainToolTip(row.title);

@@ -77,8 +77,8 @@ ClassWindow::ClassWindow(const QString &folder, const QString &ownLessons, QWidg
     connect(m_tables, &QPushButton::clicked, this, [this] {
         Q_EMIT tablesWanted({{m_tabs->tabText(QuestionsTab), questionsSheet(m_shown, m_lessons)},
                              {m_tabs->tabText(LearnersTab), learnersSheet(m_shown, m_lessons)},
-                             {tr("Every answer"), answersSheet(m_shown, m_lessons)},
-                             {tr("Files to look at"), notesSheet(m_shown)}});
+                             {tr("All answers"), answersSheet(m_shown, m_lessons)},
+                             {tr("Files to review"), notesSheet(m_shown)}});
     });
     retranslate();
     read();
@@ -153,7 +153,7 @@ void ClassWindow::showQuestion(int row)
     m_given->show(answers, m_lessons);
     QString text = questionText(answers, m_lessons);
     if (const QString right = rightText(answers, m_lessons); answers.right == 0 && !right.isEmpty())
-        text += u'\n' + tr("Nobody gave the right answer: %1").arg(right);
+        text += u'\n' + tr("No one gave the correct answer: %1").arg(right);
     m_question->setText(text);
 }
 
@@ -169,12 +169,12 @@ void ClassWindow::changeEvent(QEvent *event)
 QString ClassWindow::summary() const
 {
     if (!m_isRead)
-        return tr("Reading…");
+        return tr("Loading…");
     if (m_error)
         return m_error->text();
     QString text = m_read.learners.isEmpty()
-                       ? tr("No answers are in this folder.")
-                       : tr("Learners: %1 · first answers; of tasks, the best solution").arg(m_read.learners.size());
+                       ? tr("No hand-ins found in this folder.")
+                       : tr("Learners: %1 · first answers and best task solutions").arg(m_read.learners.size());
     if (m_read.skipped > 0)
         text += u'\n' + tr("Skipped files: %1").arg(m_read.skipped);
     return text;
@@ -182,23 +182,23 @@ QString ClassWindow::summary() const
 
 void ClassWindow::retranslate()
 {
-    setWindowTitle(tr("A class's answers: %1").arg(QDir::toNativeSeparators(m_folder)));
+    setWindowTitle(tr("Class results: %1").arg(QDir::toNativeSeparators(m_folder)));
     m_summary->setFont(scaledFont(font(), 1.3));
     m_summary->setText(summary());
     m_question->setFont(scaledFont(font(), 1.2));
     m_hide->setText(tr("Hide names"));
     m_hide->setShortcut(Qt::Key_F2); // A new text takes the shortcut away.
-    m_hide->setToolTip(tr("Numbers in the place of names, for the class to see (%1)")
+    m_hide->setToolTip(tr("Replace names with numbers when showing results to the class (%1)")
                            .arg(m_hide->shortcut().toString(QKeySequence::NativeText)));
     m_tables->setText(tr("Tables…"));
-    m_tables->setToolTip(tr("Copy or save what is shown here, as CSV, JSON, Markdown or LaTeX"));
+    m_tables->setToolTip(tr("Copy or save these results as CSV, JSON, Markdown or LaTeX"));
     m_tabs->setTabText(QuestionsTab, tr("Questions"));
     m_tabs->setTabText(LearnersTab, tr("Learners"));
     m_tabs->setTabText(WrittenTab, tr("Written answers"));
-    m_tabs->setTabText(NotesTab, tr("Files to look at (%1)").arg(m_shown.notes.size()));
-    m_questions->setPlaceholder(m_isRead && !m_error ? tr("No graded answer has been handed in.") : QString());
+    m_tabs->setTabText(NotesTab, tr("Files to review (%1)").arg(m_shown.notes.size()));
+    m_questions->setPlaceholder(m_isRead && !m_error ? tr("The hand-ins contain no graded answers.") : QString());
     m_learners->setAccessibleName(tr("Learners"));
-    m_notes->setAccessibleName(tr("Files to look at"));
+    m_notes->setAccessibleName(tr("Files to review"));
 }
 
 } // namespace retrylab

@@ -22,8 +22,8 @@
 namespace retrylab {
 
 LessonPage::LessonPage(QWidget *parent)
-    : QWidget(parent), m_questions(new QVBoxLayout), m_title(new QLabel), m_before(proseLabel()), m_after(proseLabel()), m_doubt(new QLabel),
-      m_missing(new QLabel), m_run(new QPushButton), m_startOver(new QPushButton), m_next(new QPushButton)
+    : QWidget(parent), m_questions(new QVBoxLayout), m_title(new QLabel), m_before(proseLabel()), m_after(proseLabel()),
+      m_doubt(new QLabel), m_missing(new QLabel), m_run(new QPushButton), m_startOver(new QPushButton), m_next(new QPushButton)
 {
     auto *content = new QWidget;
     content->setBackgroundRole(QPalette::Base);
@@ -190,20 +190,22 @@ void LessonPage::updateRun()
 {
     const auto open = std::count_if(m_boxes.cbegin(), m_boxes.cend(), std::mem_fn(&QuestionBox::isOpen));
     const Question *task = m_lesson ? m_lesson->task() : nullptr;
-    m_run->setText(m_running                                        ? tr("Stop")
-                   : task && task->kind == Question::Kind::Mend  ? tr("Attack it")
-                   : task                                           ? tr("Run it undisturbed")
-                   : m_findings.isEmpty()                           ? tr("Run it and compare")
-                                                                    : tr("Run it again"));
+    m_run->setText(m_running                                    ? tr("Stop")
+                   : task && task->kind == Question::Kind::Mend ? tr("Test it")
+                   : task                                       ? tr("Run without faults")
+                   : m_findings.isEmpty()                       ? tr("Run and compare")
+                                                                : tr("Run again"));
     m_startOver->setVisible(!task); // Practice has no first answer.
     m_run->setIcon(glyphIcon(m_running ? Glyph::Pause : Glyph::Run, palette()));
-    const bool mustMend = task && task->kind == Question::Kind::Mend && m_boxes.size() == 1 && m_boxes.constFirst()->answer().isEmpty();
+    const bool mustMend = task && task->kind == Question::Kind::Mend && m_boxes.size() == 1 &&
+                          m_boxes.constFirst()->answer().isEmpty();
     m_run->setEnabled(m_lesson && (m_running || (!mustMend && (!m_mustPredict || open == 0))));
-    m_missing->setText(m_running        ? tr("Running for real: %1 of %2").arg(std::min(m_done + 1, m_total)).arg(m_total)
-                       : mustMend       ? tr("Repair it first: drag a step to another place, or choose it with the arrow keys and move it with Ctrl and an arrow.")
-                       : open == 0      ? QString()
-                       : m_mustPredict  ? tr("Predict first. Questions without an answer: %1").arg(open)
-                       : m_findings.isEmpty() ? tr("Predict first: what you leave open counts as not known.")
+    m_missing->setText(m_running              ? tr("Running: %1 of %2").arg(std::min(m_done + 1, m_total)).arg(m_total)
+                       : mustMend             ? tr("Repair the design first: drag a step to move it, or select it with the arrow "
+                                                               "keys and press Ctrl+arrow.")
+                       : open == 0            ? QString()
+                       : m_mustPredict        ? tr("Predict first. Unanswered questions: %1").arg(open)
+                       : m_findings.isEmpty() ? tr("Predict first: unanswered questions earn no credit.")
                                               : QString());
     speak(*m_missing, !m_running && m_mustPredict ? m_missing->text() : QString()); // Why it cannot be run.
 }
@@ -233,8 +235,8 @@ void LessonPage::retranslate()
     const auto broken = known ? brokenClaim(*m_lesson, m_findings) : std::nullopt;
     m_doubt->setVisible(broken.has_value());
     if (broken)
-        m_doubt->setText(tr("On this machine the result differs from what the text below says: %1 is not %2.")
-                             .arg(broken->fact.text(), broken->value));
+        m_doubt->setText(
+            tr("The result on this machine differs from the text below: %1 is not %2.").arg(broken->fact.text(), broken->value));
     const auto colour = [this](QLabel *label, const QColor &ink) {
         QPalette own = palette();
         own.setColor(QPalette::Text, ink); // What is on Base is written in Text.
@@ -242,13 +244,13 @@ void LessonPage::retranslate()
     };
     colour(m_doubt, colorsOf(palette()).warn);
     colour(m_missing, colorsOf(palette()).dim);
-    m_run->setToolTip(tr("Run the lesson's experiment with real processes, and compare"));
-    m_startOver->setText(tr("Start this lesson over"));
-    m_startOver->setToolTip(tr("Answer again, for practice: the first answers stay what counts, also in what you hand in"));
+    m_run->setToolTip(tr("Run the experiment with real processes and compare the result with your predictions"));
+    m_startOver->setText(tr("Restart lesson"));
+    m_startOver->setToolTip(tr("Answer again for practice. Only your first answers count towards your score and hand-in."));
     m_next->setText(tr("Next"));
-    m_next->setToolTip(tr("Go on to the next lesson"));
+    m_next->setToolTip(tr("Go to the next lesson"));
     m_column->setAccessibleName(prose.title);
-    m_column->setWhatsThis(tr("What the lesson is about, its questions, and after the run what came of it."));
+    m_column->setWhatsThis(tr("The lesson text, its questions and, after the run, the results."));
     updateRun();
 }
 

@@ -135,13 +135,13 @@ void LessonStage::showPosition(qsizetype count)
     m_requests->show(moment);
     QStringList outside;
     if (moment.wantsMail())
-        outside << tr("mails sent: %1").arg(moment.mails().size());
+        outside << tr("emails sent: %1").arg(moment.mails().size());
     if (moment.experiment().design.hasOutbox())
-        outside << tr("waiting in the outbox: %1").arg(moment.unsent().size());
+        outside << tr("pending in the outbox: %1").arg(moment.unsent().size());
     if (moment.wantsCharge())
         outside << tr("charges: %1").arg(moment.chargeCount());
     if (moment.usesCache())
-        outside << tr("numbers in the cache: %1").arg(moment.numbers().size());
+        outside << tr("keys in the cache: %1").arg(moment.numbers().size());
     m_outside->setText(outside.join(QStringLiteral("  ·  ")));
     m_outside->setVisible(!outside.isEmpty() && !m_timeline.events().isEmpty());
     const int index = m_choice->currentIndex();
@@ -191,15 +191,16 @@ void LessonStage::retranslate()
 {
     const int index = m_choice->currentIndex();
     const bool isCut = index >= 0 && index < m_runs.size() && m_runs[index].kind == LessonRun::Kind::PowerCut;
-    m_choice->setAccessibleName(tr("What the lesson runs"));
-    m_choice->setWhatsThis(tr("The experiments of this lesson: the chosen one is shown below."));
+    m_choice->setAccessibleName(tr("Lesson experiments"));
+    m_choice->setWhatsThis(tr("The experiments in this lesson. The selected one is shown below."));
     m_choice->setToolTip(m_choice->currentText());
     m_lab->setText(tr("Open in “Kill a process”"));
-    m_lab->setToolTip(tr("Set this experiment up on the lab's page, to run it step by step"));
+    m_lab->setToolTip(tr("Open this experiment in “Kill a process” to run it step by step"));
     m_wider->setText(m_wider->isChecked() ? tr("Show the list") : tr("Wider"));
-    m_wider->setToolTip(tr("The run takes the room of the list of lessons; another click brings the list back"));
-    m_nothing->setText(m_findings.isEmpty() ? tr("What happens is shown here once you have run it.")
-                       : isCut              ? tr("A power cut is worked out for many possible disks; there is no single course of events.")
+    m_wider->setToolTip(tr("Hide the lesson list to make room for the run. Click again to show it."));
+    m_nothing->setText(m_findings.isEmpty() ? tr("Run the experiment to see the results here.")
+                       : isCut              ? tr("A power cut is simulated over many possible disk states, so there is no "
+                                                 "single timeline.")
                                             : QString());
     QPalette dim = palette();
     dim.setColor(QPalette::WindowText, colorsOf(palette()).dim);

@@ -274,11 +274,11 @@ void LessonsView::updateScores()
     const QStringList groups{own,
                              tr("%1: exercises").arg(own),
                              tr("%1: break it").arg(own),
-                             tr("%1: mend it").arg(own),
+                             tr("%1: repair it").arg(own),
                              tr("Lessons"),
                              tr("Exercises"),
                              tr("Break it"),
-                             tr("Mend it")};
+                             tr("Repair it")};
     for (QTreeWidgetItemIterator it(m_list); *it; ++it) {
         if (const QVariant group = (*it)->data(0, kGroupRole); group.isValid())
             (*it)->setText(0, groups[group.toInt()]);
@@ -316,7 +316,7 @@ void LessonsView::showScoreOf(QTreeWidgetItem &item, const Lesson &lesson)
                         ? QStringLiteral("%1/%2").arg(right).arg(graded) + (isAgain ? QStringLiteral(" ↻") : QString())
                         : QString());
     item.setForeground(1, right == graded ? c.good : c.warn);
-    item.setToolTip(1, isAgain ? tr("right, after the solution was seen") : tr("right at the first answer"));
+    item.setToolTip(1, isAgain ? tr("correct after viewing the solution") : tr("correct first time"));
 }
 
 /// The tree wraps words, but does not make room for them.
@@ -505,12 +505,12 @@ void LessonsView::retranslate()
 {
     m_columns->setAccessibleName(tr("Lessons"));
     m_list->setAccessibleName(tr("Lessons"));
-    m_list->setWhatsThis(tr("The lessons, and how many of your first answers were right."));
-    m_name->setPlaceholderText(tr("Your name, if you like"));
+    m_list->setWhatsThis(tr("The lessons, with the number of questions you answered correctly first time."));
+    m_name->setPlaceholderText(tr("Your name (optional)"));
     m_name->setAccessibleName(tr("Name"));
-    m_name->setToolTip(tr("Stands on the page that you hand in"));
+    m_name->setToolTip(tr("Appears on your hand-in"));
     m_handIn->setText(tr("Hand in…"));
-    m_handIn->setToolTip(tr("Write a page with your predictions, what really happened and the score, as PDF, HTML or Markdown"));
+    m_handIn->setToolTip(tr("Save your predictions, the actual results and your score as PDF, HTML or Markdown"));
     updateScores();
 }
 

@@ -166,9 +166,9 @@ void QuestionBox::retranslate()
                                                 : m_findings.isEmpty();
     m_nextHint->setVisible(m_hints < prose.hints.size() && isUnsolved);
     m_show->setText(tr("Show it"));
-    m_show->setToolTip(tr("Show beside the text what the run was like at that moment"));
+    m_show->setToolTip(tr("Show that point of the run next to the text"));
     m_reveal->setText(tr("Answer"));
-    m_reveal->setToolTip(tr("Think first, then see the answer to this question"));
+    m_reveal->setToolTip(tr("Reveal the answer once you have thought about the question"));
     compare();
 }
 
@@ -214,7 +214,7 @@ void QuestionBox::compareTask()
                 why += QStringLiteral("<p>%1</p>").arg(paragraph.toHtmlEscaped());
         }
     } else if (m_question.kind == Question::Kind::Mend && !m_findings.isEmpty()) {
-        m_result->setText(line(c.dim, tr("Nothing was repaired, so nothing was attacked.")));
+        m_result->setText(line(c.dim, tr("You have not changed the design, so it was not tested.")));
     }
     const bool isTold = failed || effort || (m_question.kind == Question::Kind::Mend && !m_findings.isEmpty());
     m_result->setVisible(isTold);
@@ -248,22 +248,22 @@ void QuestionBox::compare()
     };
     QString why = toHtml(model, [this](const QString &name) { return fillPlaceholder(name, m_findings); });
     if (!m_question.isGraded()) {
-        m_result->setText(line(c.transaction, tr("An answer to compare yours with:")));
+        m_result->setText(line(c.transaction, tr("Model answer:")));
     } else if (!found) {
         m_result->setText(line(c.dim, m_question.kind == Question::Kind::KillPoint
-                                          ? tr("You picked no kill point, so none was tried.")
-                                          : tr("The run did not show it.")));
+                                          ? tr("You did not select a kill point, so none was tested.")
+                                          : tr("The run gave no result for this question.")));
     } else {
         const bool right = isRight(m_question, m_compared, *found);
         const QString result = foundText(m_lesson, m_question, *found);
         if (right)
-            m_result->setText(line(c.good, QStringLiteral("✓ ") + tr("Right: %1").arg(result)));
+            m_result->setText(line(c.good, QStringLiteral("✓ ") + tr("Correct: %1").arg(result)));
         else if (m_compared.isEmpty())
-            m_result->setText(line(c.warn, tr("You predicted nothing. The run showed: %1").arg(result)));
+            m_result->setText(line(c.warn, tr("No prediction. Result: %1").arg(result)));
         else
-            m_result->setText(line(
-                c.bad, QStringLiteral("✗ ") +
-                           tr("You answered: %1. The run showed: %2").arg(answerText(m_lesson, m_question, m_compared), result)));
+            m_result->setText(
+                line(c.bad, QStringLiteral("✗ ") +
+                                tr("You predicted: %1. Result: %2").arg(answerText(m_lesson, m_question, m_compared), result)));
         if (made)
             why += answerTo(*made);
         // Whoever was right knows why, or finds it beside the text.

@@ -85,13 +85,13 @@ void RepairField::retranslate()
 {
     const auto problem = problemOf(m_now);
     const QString moves = m_moves ? tr("Moves: %1 of %2").arg(*m_moves).arg(m_mostMoves)
-                                  : tr("Too many moves: %1 at most").arg(m_mostMoves);
+                                  : tr("Too many moves (limit: %1)").arg(m_mostMoves);
     m_count->setText(problem ? moves + QStringLiteral(" · ") + problem->text() : moves);
-    m_count->setToolTip(tr("A move takes one step to another place, or adds, removes or replaces one."));
+    m_count->setToolTip(tr("Moving, adding, removing or replacing one step counts as one move."));
     QPalette ink = palette();
     ink.setColor(QPalette::WindowText, m_moves && !problem ? colorsOf(palette()).dim : colorsOf(palette()).bad);
     m_count->setPalette(ink);
-    m_undo->setText(tr("As it was"));
+    m_undo->setText(tr("Revert"));
     m_undo->setEnabled(m_now.steps != m_broken.steps);
 }
 

@@ -24,7 +24,7 @@ SkillTile::SkillTile(Skill skill) : m_skill(skill)
 void SkillTile::setState(const SkillState &state, const QString &next, const QStringList &records)
 {
     m_state = state;
-    const QString open = next.isEmpty() ? tr("All of it done") : tr("Next: %1").arg(next);
+    const QString open = next.isEmpty() ? tr("Complete") : tr("Next: %1").arg(next);
     setAccessibleName(tr("%1: %2 of %3").arg(skillText(m_skill)).arg(state.mastered).arg(state.of));
     setAccessibleDescription(open);
     setToolTip((QStringList{accessibleName(), open} + records).join(u'\n'));
@@ -90,10 +90,10 @@ SkillMap::SkillMap(QWidget *parent) : QWidget(parent), m_title(new QLabel)
 void SkillMap::show(const QList<Lesson> &lessons, const Progress &progress)
 {
     m_states = skillsOf(lessons, progress);
-    m_title->setText(tr("What you can do"));
+    m_title->setText(tr("Your skills"));
     setAccessibleName(m_title->text());
-    setWhatsThis(tr("How much of each you can do: right answers and solved tasks. A click leads to the next lesson; start a "
-                    "lesson over to answer it anew."));
+    setWhatsThis(tr("Your progress in each skill, based on correct answers and solved tasks. Click a skill to open its next "
+                    "lesson. Restart a lesson to answer it again."));
     m_title->setToolTip(whatsThis());
     std::array<QStringList, kSkills> records;
     std::array<QString, kSkills> next;

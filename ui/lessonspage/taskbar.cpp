@@ -63,10 +63,10 @@ QString TaskBar::howTo(Means means)
         switch (means) {
         case Means::Kill: return tr("click between two steps");
         case Means::Clients: return tr("set Clients to 2");
-        case Means::Turns: return tr("run step by step, and pick one");
+        case Means::Turns: return tr("use Step and choose a worker");
         case Means::Messages: return tr("click its arrow");
-        case Means::Clock: return tr("pick it step by step, or in the menu Run");
-        case Means::Deletion: return tr("above the table of records");
+        case Means::Clock: return tr("while stepping, or from the Run menu");
+        case Means::Deletion: return tr("above the requests table");
         }
         return QString();
     };
@@ -129,12 +129,12 @@ void TaskBar::follow()
     const Recording run{timeline.experiment(), m_session.file(), timeline.events()};
     const auto acts = int(isNew ? actsOf(run, givenFor(*m_lesson, asked)).size() : 0);
     if (m_isShown)
-        return tell(tr("This is a way that is known. Start over to do it yourself."), c.transaction);
+        return tell(tr("This is one solution. Start over to try it yourself."), c.transaction);
     if (!isNew || !now.hasEnded() || m_session.state() != LabSession::State::Idle)
         return tell(effortText(asked, acts), c.dim);
     const QString why = whyNotBroken(*m_lesson, asked, run, now);
     if (why.isEmpty())
-        tell(QStringLiteral("✓ ") + tr("Broken!") + u' ' + effortText(asked, acts), c.good);
+        tell(QStringLiteral("✓ ") + tr("You broke it!") + u' ' + effortText(asked, acts), c.good);
     else
         tell(why + u' ' + effortText(asked, acts), c.bad);
     if (std::exchange(m_judged, now.fold()) == now.fold() && why.isEmpty() == m_wasSolved)
@@ -155,8 +155,8 @@ void TaskBar::changeEvent(QEvent *event)
 void TaskBar::retranslate()
 {
     m_again->setText(tr("Start over"));
-    m_again->setToolTip(tr("The server as it was given, with nothing done to it"));
-    m_way->setText(tr("Show a way"));
+    m_again->setToolTip(tr("Undo all your actions and reset the server"));
+    m_way->setText(tr("Show solution"));
     m_way->setToolTip(tr("Run the shortest known solution step by step"));
     m_back->setText(tr("Back to the lesson"));
     if (!isActive())
@@ -166,7 +166,7 @@ void TaskBar::retranslate()
     for (Means one : asked.task.means)
         means << howTo(one);
     m_goal->setText(toPlainText(m_lesson->proseIn(Language::current()).questions.value(m_question).text).simplified());
-    m_rules->setText(tr("You may use: %1.").arg(means.join(QStringLiteral(" · "))));
+    m_rules->setText(tr("Allowed actions: %1.").arg(means.join(QStringLiteral(" · "))));
     m_way->setVisible(!asked.task.solution.id.isEmpty() && asked.task.solution.then.isEmpty());
     follow();
 }

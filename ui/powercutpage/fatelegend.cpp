@@ -71,7 +71,7 @@ void FateLegend::changeEvent(QEvent *event)
 
 void FateLegend::describe()
 {
-    setAccessibleName(tr("Signs"));
+    setAccessibleName(tr("Legend"));
     QStringList all;
     for (Fate fate : kFates)
         all << fateLabel(fate);

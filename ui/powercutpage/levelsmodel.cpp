@@ -154,7 +154,7 @@ QString LevelsModel::timeText(qint64 microseconds)
 
 QString LevelsModel::syncsText(int syncs, int directorySyncs)
 {
-    return directorySyncs == 0 ? tr("syncs: %1").arg(syncs) : tr("syncs: %1, folder: %2").arg(syncs).arg(directorySyncs);
+    return directorySyncs == 0 ? tr("fsyncs: %1").arg(syncs) : tr("fsyncs: %1, dir: %2").arg(syncs).arg(directorySyncs);
 }
 
 QString LevelsModel::syncsText(const LevelCell &cell)
@@ -180,21 +180,21 @@ QStringList LevelsModel::sentences(const QModelIndex &index) const
     const LevelCell *cell = this->cell(index);
     if (!cell)
         return lines << emptyText(index);
-    lines << tr("Syncs per commit: %1 of files, %2 of the folder").arg(cell->syncsPerCommit).arg(cell->directorySyncsPerCommit)
-          << tr("COMMIT: %1, the median of %2; half of them took %3 to %4")
+    lines << tr("fsync calls per commit: %1 on files, %2 on the directory").arg(cell->syncsPerCommit).arg(cell->directorySyncsPerCommit)
+          << tr("COMMIT: %1 (median of %2); interquartile range %3 to %4")
                  .arg(timeText(cell->commitMicroseconds))
                  .arg(cell->timedCommits)
                  .arg(timeText(cell->quickQuarter), timeText(cell->slowQuarter))
-          << tr("A power cut: %1").arg(powerCutRiskLabel(cell->risk));
+          << tr("Power cut: %1").arg(powerCutRiskLabel(cell->risk));
     if (cell->acrossCheckpoint)
-        lines << tr("A power cut, %1").arg(acrossCheckpointText(*cell->acrossCheckpoint));
+        lines << tr("Power cut %1").arg(acrossCheckpointText(*cell->acrossCheckpoint));
     if (cell->half)
-        lines << tr("Half a transaction is possible");
+        lines << tr("A transaction may be partially applied");
     if (cell->corrupt)
-        lines << tr("A corrupt database is possible");
+        lines << tr("The database may be corrupted");
     const QString states = QLocale().toString(cell->states);
-    lines << (cell->exhaustive ? tr("Disk states tried: %1, all that the model allows").arg(states)
-                               : tr("Disk states tried: %1, a sample of what the model allows").arg(states));
+    lines << (cell->exhaustive ? tr("Disk states tested: %1 (all that the model allows)").arg(states)
+                               : tr("Disk states tested: %1 (a sample of those the model allows)").arg(states));
     return lines;
 }
 

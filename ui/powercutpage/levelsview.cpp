@@ -212,7 +212,7 @@ void LevelsView::showState()
 
 QString LevelsView::summary() const
 {
-    const QString invitation = tr("Choose a cell to see which states of the disk are behind it.");
+    const QString invitation = tr("Select a cell to see its possible disk states.");
     if (m_model->measuredCount() == 0)
         return invitation;
     QString text = tr("The longest bar is %1.").arg(LevelsModel::timeText(m_model->longestMicroseconds()));
@@ -225,9 +225,9 @@ QString LevelsView::summary() const
         fastest << QStringLiteral("%1 %2 (%3)").arg(journalWord(cell.settings.journal), synchronousWord(cell.settings.synchronous),
                                                     LevelsModel::timeText(cell.commitMicroseconds));
     if (fastest.size() == 1)
-        text += u' ' + tr("Fastest with nothing lost: %1.").arg(fastest.constFirst());
+        text += u' ' + tr("Fastest with no data loss: %1.").arg(fastest.constFirst());
     else if (!fastest.isEmpty())
-        text += u' ' + tr("Fastest with nothing lost, and too close to tell apart: %1.").arg(fastest.join(QStringLiteral(", ")));
+        text += u' ' + tr("Fastest with no data loss (too close to rank): %1.").arg(fastest.join(QStringLiteral(", ")));
     return text + u' ' + invitation;
 }
 
@@ -241,12 +241,12 @@ QString LevelsView::facts() const
     if (m_model->measuredCount() > 0) {
         const auto [least, most] = m_model->timedCommits();
         const QString commits = least == most ? QString::number(most) : QStringLiteral("%1–%2").arg(least).arg(most);
-        times = tr("Times: the median of %1 commits, on the disk that holds %2, measured at %3. Half of the commits lie within the thin "
-                   "line: where two such lines overlap, the difference may be chance.")
+        times = tr("Times: median of %1 commits on the disk that holds %2, measured at %3. Thin lines show the middle 50% of "
+                   "times; where two overlap, the difference may be noise.")
                     .arg(commits, folder, QLocale().toString(m_timedAt.time(), QLocale::ShortFormat));
     }
     return QStringLiteral("SQLite %1. %2 %3")
-        .arg(sqliteVersion(), times, tr("Power cuts: at any moment of two transactions. %1").arg(powerCutDisclaimer()));
+        .arg(sqliteVersion(), times, tr("Power cuts: at any point during two transactions. %1").arg(powerCutDisclaimer()));
 }
 
 void LevelsView::changeEvent(QEvent *event)
@@ -259,23 +259,23 @@ void LevelsView::changeEvent(QEvent *event)
 
 void LevelsView::retranslate()
 {
-    m_intro->setText(tr("What each setting costs and what it risks: the time of a commit, the syncs that it waits for, and "
-                        "the worst that a power cut can do."));
+    m_intro->setText(tr("The cost and risk of each setting: commit latency, fsync calls per commit, and the worst outcome of a "
+                        "power cut."));
     m_back->setText(tr("Back"));
-    m_back->setToolTip(tr("Back to one setting, and what a power cut can leave there"));
+    m_back->setToolTip(tr("Return to the power-cut outcomes for a single setting"));
     m_measure->setText(tr("Measure"));
-    m_measure->setToolTip(tr("Time real commits on this machine, and try simulated power cuts"));
+    m_measure->setToolTip(tr("Time real commits on this machine and simulate power cuts"));
     m_measure->setIcon(glyphIcon(Glyph::Run, palette()));
     m_cancel->setText(tr("Cancel"));
-    m_cancel->setToolTip(tr("Leave the rest; what is measured stays"));
+    m_cancel->setToolTip(tr("Stop measuring and keep the results so far"));
     m_progress->setFormat(tr("%v of %m"));
     m_progress->setAccessibleName(tr("Cells measured"));
     m_progress->setFixedWidth(m_progress->fontMetrics().horizontalAdvance(QStringLiteral("88 / 88 measured")) + 40);
-    m_table->setAccessibleName(tr("What each journal mode and synchronous level costs and risks"));
-    m_table->setWhatsThis(tr("Above, what a commit costs on this machine; below, the worst that a power cut can do. Enter shows "
-                             "which states of the disk are behind the cell."));
+    m_table->setAccessibleName(tr("Cost and risk of each journal mode and synchronous level"));
+    m_table->setWhatsThis(tr("Each cell shows the commit latency on this machine and, below it, the worst outcome of a power "
+                             "cut. Press Enter to see the cell’s disk states."));
     m_modelLink->setText(tr("The model"));
-    m_modelLink->setToolTip(tr("What is simulated, and what is not"));
+    m_modelLink->setToolTip(tr("What the simulation does and does not cover"));
     QPalette link = palette();
     link.setColor(QPalette::ButtonText, link.color(QPalette::Link));
     m_modelLink->setPalette(link);

@@ -315,7 +315,7 @@ QString OperationsView::laneName(Lane lane) const
 {
     const bool wal = std::any_of(m_trace.ops.begin(), m_trace.ops.end(),
                                  [](const FileOp &op) { return op.role == FileRole::Wal; });
-    return lane == Folder ? tr("folder") : lane == Database ? tr("DB") : wal ? tr("WAL") : tr("journal");
+    return lane == Folder ? tr("dir") : lane == Database ? tr("DB") : wal ? tr("WAL") : tr("journal");
 }
 
 QString OperationsView::words(const Row &row) const
@@ -339,12 +339,12 @@ QString OperationsView::words(const Row &row) const
 void OperationsView::describe()
 {
     setAccessibleName(tr("Operations and power cut"));
-    setWhatsThis(tr("What SQLite asked of the disk, in its order. Click between two operations, and the power is cut there."));
+    setWhatsThis(tr("SQLite’s file operations, in order. Click between two operations to cut the power there."));
     QString text;
     if (!m_hasTrace)
         text = m_placeholder;
     else if (!showsLine())
-        text = tr("The power is cut anywhere.");
+        text = tr("A power cut is simulated at every point.");
     else
         text = sentenceOf(m_cut);
     setAccessibleDescription(text);
@@ -354,38 +354,38 @@ QString OperationsView::sentenceOf(Cut cut) const
 {
     const QString text = tr("The power is cut after operation %1 of %2. Acknowledged commits: %3.")
                              .arg(cut.afterOps).arg(m_trace.ops.size()).arg(cut.acknowledged);
-    return cut.afterOps == 0 ? text : text + u' ' + tr("The last operation: %1.").arg(fileOpLabel(m_trace.ops[cut.afterOps - 1]));
+    return cut.afterOps == 0 ? text : text + u' ' + tr("Last operation: %1.").arg(fileOpLabel(m_trace.ops[cut.afterOps - 1]));
 }
 
 QString OperationsView::toolTipAt(const QPoint &at) const
 {
     const int lane = (at.x() - m_columns.lanes) / m_columns.lane;
     if (m_hasTrace && at.y() < m_columns.top && at.x() >= m_columns.lanes && lane < Lanes) {
-        const QString what = lane == Folder ? tr("Which files there are: created and deleted ones are safe once the folder is synced")
-                                            : tr("What is written to this file is safe once the file is synced");
+        const QString what = lane == Folder ? tr("Directory entries: creating or deleting a file is durable after a directory fsync")
+                                            : tr("Writes to this file are durable after an fsync of the file");
         return laneName(Lane(lane)) + u'\n' + what;
     }
     const Row *row = rowAt(at.y());
     if (!row)
         return {};
     if (row->kind == RowKind::Transaction)
-        return tr("What SQLite asked of the disk for one job and its completion record");
+        return tr("SQLite’s file operations for one job and its completion record");
     if (row->kind == RowKind::Opening)
-        return tr("What SQLite asked of the disk before the first transaction");
+        return tr("SQLite’s file operations before the first transaction");
     if (row->kind == RowKind::Checkpoint)
-        return tr("SQLite copies the pages of the WAL into the database");
+        return tr("SQLite copies pages from the WAL into the database");
     if (row->kind == RowKind::Acknowledged)
-        return tr("COMMIT has returned: from here on the client knows that its request was done");
+        return tr("COMMIT has returned: from this point, the client considers its request complete");
     QStringList lines{QStringLiteral("%1: %2").arg(row->number + 1).arg(words(*row))};
     const FileOp &op = m_trace.ops[row->number];
     if (op.kind == FileOpKind::Sync)
-        lines << tr("Makes safe what was written to this file before");
+        lines << tr("Makes earlier writes to this file durable");
     else if (op.kind == FileOpKind::SyncDirectory)
-        lines << tr("Makes safe which files were created and deleted before");
+        lines << tr("Makes earlier file creations and deletions durable");
     if (m_story && row->number < m_story->lines.size() && !op.isSync())
         lines << fateLabel(m_story->lines[row->number].fate);
     else if (showsLine() && row->number >= m_cut.afterOps)
-        lines << tr("Never asked for: the power was gone");
+        lines << tr("Never executed: the power had already failed");
     return lines.join(u'\n');
 }
 

@@ -66,7 +66,7 @@ void OutcomeList::setOutcomes(const QList<OutcomeClass> &classes)
 QString OutcomeList::label(const PowerCutOutcome &outcome)
 {
     const QString name = outcomeLabel(outcome.kind);
-    return outcome.silent ? tr("%1, unnoticed by SQLite").arg(name) : name;
+    return outcome.silent ? tr("%1, undetected by SQLite").arg(name) : name;
 }
 
 QString OutcomeList::lossText(const PowerCutOutcome &outcome)
@@ -82,7 +82,7 @@ QString OutcomeList::countsText(const PowerCutOutcome &outcome)
 
 QString OutcomeList::title() const
 {
-    return tr("What can be left");
+    return tr("Possible outcomes");
 }
 
 QList<ShareList::Row> OutcomeList::rows() const
@@ -99,10 +99,11 @@ QList<ShareList::Row> OutcomeList::rows() const
         const bool readable = outcome.kind != OutcomeKind::Corrupt || outcome.silent;
         QStringList lines{row.title};
         lines << (readable ? tr("jobs %1, records %2").arg(outcome.counts.jobs).arg(outcome.counts.records)
-                           : tr("SQLite cannot read it"));
+                           : tr("SQLite cannot read the file"));
         lines << row.note << tr("disk states: %1").arg(QLocale().toString(one.states));
         row.spoken = lines.join(QStringLiteral(", "));
-        lines << tr("How many of the states tried end so. This is not a probability: nobody knows which state a disk will be in.");
+        lines << tr("Number of tested disk states with this outcome. This is not a probability: the model does not say how "
+                    "likely each state is.");
         row.toolTip = lines.join(u'\n');
         rows.append(row);
     }

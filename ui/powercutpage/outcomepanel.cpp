@@ -114,8 +114,8 @@ void OutcomePanel::updateStory()
                    .arg(cut.afterOps).arg(m_trace.ops.size()).arg(cut.acknowledged)
             + u'\n' + storyOf(m_trace, *one);
     } else {
-        text = m_found.classes.isEmpty() ? tr("Here you can read what reached the disk then, and what did not.")
-                                         : tr("Choose an outcome to see how it comes about.");
+        text = m_found.classes.isEmpty() ? tr("This panel will show which writes reached the disk and which did not.")
+                                         : tr("Select an outcome to see how it happens.");
     }
     m_story->setAlignment(one ? Qt::AlignLeft | Qt::AlignTop : Qt::AlignCenter);
     m_story->setForegroundRole(one ? QPalette::Text : QPalette::PlaceholderText);
@@ -150,19 +150,19 @@ void OutcomePanel::changeEvent(QEvent *event)
 
 void OutcomePanel::retranslate()
 {
-    m_title->setText(tr("What can be left"));
+    m_title->setText(tr("Possible outcomes"));
     m_columns->setText(tr("jobs · records"));
-    m_storyTitle->setText(tr("How it comes about"));
-    m_list->setWhatsThis(tr("What SQLite makes of the disk after the restart. Every disk state that the model allows is tried."));
+    m_storyTitle->setText(tr("How it happens"));
+    m_list->setWhatsThis(tr("The results of SQLite’s recovery after the restart, for the disk states that the model allows."));
     m_scroll->setAccessibleName(m_storyTitle->text());
-    m_scroll->setWhatsThis(tr("What reached the disk and what did not, in the disk state that stands for the chosen outcome."));
-    m_goOn->setText(tr("Go on from this state"));
-    m_goOn->setToolTip(tr("Opens the state in “Kill a process” as the machine finds it after the restart, and lets the client retry"));
+    m_scroll->setWhatsThis(tr("Which writes reached the disk and which did not, in one example of the selected outcome."));
+    m_goOn->setText(tr("Resume from this state"));
+    m_goOn->setToolTip(tr("Open this disk state in “Kill a process”, as it would be after the restart, and let the client retry"));
     m_save->setText(tr("Save this state…"));
-    m_save->setToolTip(tr("Write the database and its journal or WAL into a folder, not yet recovered"));
+    m_save->setToolTip(tr("Save the database and its journal or WAL to a folder, as they are before recovery"));
     switch (m_empty) {
-    case Empty::NotCut: m_list->setPlaceholder(tr("Cut the power to see what can be left.")); break;
-    case Empty::Exploring: m_list->setPlaceholder(tr("SQLite recovers one disk state after the other…")); break;
+    case Empty::NotCut: m_list->setPlaceholder(tr("Cut the power to see the possible outcomes.")); break;
+    case Empty::Exploring: m_list->setPlaceholder(tr("SQLite is recovering each disk state…")); break;
     }
     QPalette dim = palette();
     dim.setColor(QPalette::WindowText, colorsOf(palette()).dim);

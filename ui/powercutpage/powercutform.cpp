@@ -165,11 +165,11 @@ void PowerCutForm::updateCoverage()
 {
     QString text;
     if (m_exploring)
-        text = tr("Disk states tried so far: %1").arg(QLocale().toString(m_states));
+        text = tr("Disk states tested so far: %1").arg(QLocale().toString(m_states));
     else if (m_found)
         text = coverageText(*m_found);
     else if (m_ready)
-        text = tr("No disk state tried yet");
+        text = tr("No disk states tested yet");
     tellCoverage(text, !m_exploring && m_found);
 }
 
@@ -177,27 +177,27 @@ void PowerCutForm::retranslate()
 {
     SearchForm::retranslate();
     m_all->setText(tr("All %1 settings").arg(LevelsModel::cellCount()));
-    m_all->setToolTip(tr("Journal modes and synchronous levels: what each costs here, and what a power cut can take"));
-    name(m_journal, tr("journal"), tr("PRAGMA journal_mode: a rollback journal and how it ends, or a write-ahead log"));
-    name(m_synchronous, tr("synchronous"), tr("PRAGMA synchronous: how much SQLite waits for the disk"));
-    name(m_transactions, tr("Transactions"), tr("How many requests are handled one after the other, each in a transaction"));
+    m_all->setToolTip(tr("Compare journal modes and synchronous levels by their cost on this machine and their risk in a power cut"));
+    name(m_journal, tr("journal"), tr("PRAGMA journal_mode: a rollback journal (and how it is cleared on commit) or a write-ahead log"));
+    name(m_synchronous, tr("synchronous"), tr("PRAGMA synchronous: controls when SQLite calls fsync"));
+    name(m_transactions, tr("Transactions"), tr("Number of requests handled in sequence, one transaction each"));
     const QString checkpointTip = tr("WAL only: the WAL is copied into the database after this transaction");
     m_checkpoint->setText(tr("Checkpoint after"));
     describe(m_checkpoint, tr("Checkpoint after"), checkpointTip);
     describe(m_checkpointAfter, tr("Checkpoint after transaction"), checkpointTip);
     m_where->setText(tr("Where to cut"));
     m_atMark->setText(tr("at the red line"));
-    m_atMark->setToolTip(tr("Only at the moment of the line among the operations: click there to move it"));
+    m_atMark->setToolTip(tr("Cut the power only at the red line. Click between two operations to move it."));
     m_anywhere->setText(tr("anywhere"));
-    m_anywhere->setToolTip(tr("At every moment: what could be left if the power went at any time"));
+    m_anywhere->setToolTip(tr("Cut the power at every point and collect all possible outcomes"));
     for (QRadioButton *button : {m_atMark, m_anywhere})
         button->setAccessibleDescription(button->toolTip());
     m_start->setText(tr("Cut the power"));
-    m_start->setToolTip(tr("Try the disk states that a power cut can leave: real SQLite opens and recovers each of them"));
+    m_start->setToolTip(tr("Test the disk states that a power cut can leave. SQLite itself opens and recovers each one."));
     m_start->setIcon(glyphIcon(Glyph::Kill, palette()));
     m_note->setText(powerCutDisclaimer());
     m_model->setText(QStringLiteral("<a href=\"model\">%1</a>").arg(tr("The model").toHtmlEscaped()));
-    m_model->setToolTip(tr("What is simulated, by which rules, and what is not"));
+    m_model->setToolTip(tr("The rules of the simulation, and what it does not cover"));
     updateCoverage();
 }
 

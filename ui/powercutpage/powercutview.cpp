@@ -219,14 +219,14 @@ void PowerCutView::goOn()
     const qint64 request = std::min<qint64>(std::min(found.jobs, found.records) + 1, begun);
     PowerCut cut{one->story.cut.afterOps, int(m_trace->ops.size()), one->story.cut.acknowledged, int(request), {}};
     cut.story = [trace = *m_trace, one = *one] {
-        return tr("Of the disks that this could leave, one was chosen (%1): %2").arg(outcomeLabel(one.outcome.kind), storyOf(trace, one));
+        return tr("One possible disk state was selected (%1): %2").arg(outcomeLabel(one.outcome.kind), storyOf(trace, one));
     };
     Q_EMIT goOnRequested(one->example, m_trace->settings, cut);
 }
 
 void PowerCutView::chooseFolder()
 {
-    const QString folder = QFileDialog::getExistingDirectory(this, tr("Folder for this state"));
+    const QString folder = QFileDialog::getExistingDirectory(this, tr("Save this state to a folder"));
     if (!folder.isEmpty())
         saveState(folder);
 }
@@ -246,16 +246,16 @@ void PowerCutView::changeEvent(QEvent *event)
 
 void PowerCutView::retranslate()
 {
-    m_heading->setText(tr("What SQLite asked of the disk"));
+    m_heading->setText(tr("SQLite’s file operations"));
     m_hint->setText(tr("Click to move the cut"));
-    m_hint->setToolTip(tr("Between two operations; or with the keys Up, Down, Home and End"));
+    m_hint->setToolTip(tr("Click between two operations, or press Up, Down, Home or End"));
     QPalette dim = palette();
     dim.setColor(QPalette::WindowText, colorsOf(palette()).dim);
     m_hint->setPalette(dim);
     m_columns->setAccessibleName(tr("Cut the power"));
     // An older recording stays in sight until the new one is there: a moment later.
     m_operations->setPlaceholder(m_failed ? tr("The transactions could not be recorded.")
-                                          : tr("Recording what SQLite asks of the disk…"));
+                                          : tr("Recording SQLite’s file operations…"));
 }
 
 } // namespace retrylab

@@ -18,7 +18,7 @@ void FileOpTrack::paintEvent(QPaintEvent *)
     if (m_marks.isEmpty()) {
         p.setPen(c.dim);
         p.drawText(rect().adjusted(int(g.em), 0, -int(g.em), 0), int(Qt::AlignCenter | Qt::TextWordWrap),
-                   tr("Run once with this design and these levels: what SQLite does to the files is recorded here."));
+                   tr("Run this design once with these settings to record SQLite’s file operations here."));
         return;
     }
     const qreal right = g.x(m_marks.size() - 1) + g.pitch / 2;

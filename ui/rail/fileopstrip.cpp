@@ -117,8 +117,8 @@ void FileOpStrip::changeEvent(QEvent *event)
 void FileOpStrip::retranslate()
 {
     m_toggle->setText(tr("Inside the steps"));
-    m_toggle->setToolTip(tr("The file operations that SQLite performs in each step, as recorded; each is a kill point, and "
-                            "Step stops at each"));
+    m_toggle->setToolTip(
+        tr("The file operations recorded for each step. Each operation is a kill point, and Step pauses at each one."));
     m_track->setAccessibleName(tr("File operations"));
     m_track->update();
     showSentence();
@@ -138,7 +138,7 @@ void FileOpStrip::showSentence()
         else if (m_track->kill())
             text = tr("✕ kill before %1").arg(say(*m_track->kill()));
         else
-            text = tr("■ write   ◆ sync   ◇ sync of the folder   ⊕ create   ⊖ delete or cut");
+            text = tr("■ write   ◆ fsync   ◇ directory fsync   ⊕ create   ⊖ delete/truncate");
     } else if (m_experiment.killOp) {
         text = QStringLiteral("✕ ") + killLabel(m_experiment);
     }

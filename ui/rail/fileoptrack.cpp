@@ -75,7 +75,7 @@ int FileOpTrack::placeReached() const
 
 QString FileOpTrack::placeText(int place) const
 {
-    return place == 0 ? RailView::tr("No kill point is chosen.")
+    return place == 0 ? RailView::tr("No kill point is selected.")
                       : FileOpStrip::tr("✕ kill before %1").arg(sentenceOf(killPlaces()[place - 1]));
 }
 
@@ -264,9 +264,9 @@ bool FileOpTrack::event(QEvent *event)
         QString text;
         if (mark) {
             const Mark &m = m_marks[*mark];
-            text = m.count > 1 ? tr("%1, and %2 more writes").arg(fileOpLabel(m.op)).arg(m.count - 1) : fileOpLabel(m.op);
-            text += u'\n' + (m.place == m_kill ? tr("The worker dies before this. Click to let it live here.")
-                                               : tr("Click to kill the worker before this"));
+            text = m.count > 1 ? tr("%1 (further writes: %2)").arg(fileOpLabel(m.op)).arg(m.count - 1) : fileOpLabel(m.op);
+            text += u'\n' + (m.place == m_kill ? tr("The worker is killed before this operation. Click to clear the kill point.")
+                                               : tr("Click to kill the worker before this operation"));
         }
         QToolTip::showText(help->globalPos(), text, this);
         return true;

@@ -200,8 +200,8 @@ qreal RailEditor::em() const
 void RailEditor::describe()
 {
     setAccessibleName(tr("Steps of the design"));
-    setWhatsThis(tr("The steps with which a worker handles a request; a box is one COMMIT. Drag a step to another place, or off the "
-                    "rail to remove it. With keys: the arrows choose, Ctrl and an arrow moves, Delete removes."));
+    setWhatsThis(tr("The steps a worker follows to handle a request; each box is one transaction. Drag a step to move it, or "
+                    "drag it off the diagram to remove it. Keyboard: arrow keys select, Ctrl+arrow moves, Delete removes."));
     QStringList texts;
     if (m_selected >= 0)
         texts << placeText(m_selected);
@@ -229,7 +229,7 @@ bool RailEditor::event(QEvent *event)
     if (event->type() == QEvent::ToolTip) {
         const auto *help = static_cast<QHelpEvent *>(event);
         const int step = stepAt(help->pos());
-        const QString how = tr("Drag it to another place, or off the rail to remove it.");
+        const QString how = tr("Drag the step to move it, or drag it off the diagram to remove it.");
         QToolTip::showText(help->globalPos(), step < 0 ? QString() : stepSentence(m_draft.steps[step]) + u'\n' + how, this);
         return true;
     }

@@ -43,31 +43,40 @@ QString wrappedInTwo(const QString &text)
 QString stepSentence(Step step)
 {
     switch (step) {
-    case Step::BeginImmediate: return RailViewText::tr("BEGIN IMMEDIATE starts a transaction and takes the write lock at once.");
-    case Step::BeginDeferred: return RailViewText::tr("BEGIN DEFERRED starts a transaction; it takes no lock before it must.");
-    case Step::LookUp: return RailViewText::tr("Looks for the completion record: is this request done already?");
-    case Step::InsertJob: return RailViewText::tr("Stores the job: the effect that must happen once.");
+    case Step::BeginImmediate: return RailViewText::tr("BEGIN IMMEDIATE starts a transaction and acquires the write lock immediately.");
+    case Step::BeginDeferred: return RailViewText::tr("BEGIN DEFERRED starts a transaction but acquires no lock until one is needed.");
+    case Step::LookUp: return RailViewText::tr("Looks up the completion record to check whether the request has already been processed.");
+    case Step::InsertJob: return RailViewText::tr("Inserts the job: the effect that must happen exactly once.");
     case Step::InsertKeyedJob:
-        return RailViewText::tr("Stores the job with the request's own key, which is unique: if it is there already, nothing is done again.");
-    case Step::SetValue: return RailViewText::tr("Sets the client's one value. Done twice, it is the same.");
-    case Step::CheckVersion: return RailViewText::tr("Has another request changed the value since the one that this one follows? Then this one is refused.");
-    case Step::InsertRecord: return RailViewText::tr("Stores the completion record, which a retry will find.");
-    case Step::ReserveRecord: return RailViewText::tr("Stores the record without a result: the request is in progress. Takes over one whose lease has run out. Without a look-up before, it reads a record that is there.");
-    case Step::FinishRecord: return RailViewText::tr("Gives the reserved record its result; fails if another has taken the key over.");
-    case Step::Commit: return RailViewText::tr("COMMIT makes everything since BEGIN valid, all of it or nothing.");
-    case Step::LookUpMemory: return RailViewText::tr("Looks in the worker's own memory: has it done this request?");
-    case Step::Remember: return RailViewText::tr("Keeps the result in the worker's memory, which dies with it.");
-    case Step::LookUpCache: return RailViewText::tr("Asks a cache, another store with a life of its own: does it know this request's number?");
-    case Step::KeepInCache: return RailViewText::tr("Has the cache keep the number. It is outside: no ROLLBACK takes it back.");
-    case Step::CheckAge: return RailViewText::tr("Refuses a request that was first sent so long ago that its record may be gone.");
-    case Step::InsertOutbox: return RailViewText::tr("Stores the message that is to be sent, in the same file as the job.");
-    case Step::SendMail: return RailViewText::tr("Has the mail service send a mail. It is outside: no ROLLBACK takes it back.");
-    case Step::Charge: return RailViewText::tr("Has the payment service charge. Without a key, it cannot tell a second try from a second payment.");
-    case Step::ChargeWithKey: return RailViewText::tr("Has the payment service charge, with the request's own number as the key: it knows a second try again.");
-    case Step::Reply: return RailViewText::tr("Answers the client.");
-    case Step::PickMessage: return RailViewText::tr("The relay looks for the oldest message that is not marked as sent.");
-    case Step::SendMessage: return RailViewText::tr("The relay has the mail service send the message, with the message's number.");
-    case Step::MarkSent: return RailViewText::tr("The relay marks the message as sent, so that it is not picked again.");
+        return RailViewText::tr("Inserts the job with its idempotency key, which must be unique. If the key already exists, "
+                                "nothing is inserted.");
+    case Step::SetValue: return RailViewText::tr("Sets the client’s value. This is idempotent: setting it twice gives the same result.");
+    case Step::CheckVersion: return RailViewText::tr("Checks the version: rejects the request if another request has changed "
+                                                     "the value since the version it is based on.");
+    case Step::InsertRecord: return RailViewText::tr("Inserts the completion record so that a retry can find it.");
+    case Step::ReserveRecord: return RailViewText::tr("Inserts a record with no result to mark the request as in progress, or "
+                                                      "takes over a record whose lease has expired. If no lookup precedes this "
+                                                      "step, it also reads any existing record.");
+    case Step::FinishRecord: return RailViewText::tr("Stores the result in the reserved record. Fails if another attempt has "
+                                                     "taken over the key.");
+    case Step::Commit: return RailViewText::tr("COMMIT applies all changes since BEGIN atomically: either all take effect or none do.");
+    case Step::LookUpMemory: return RailViewText::tr("Checks the worker’s memory to see whether it has already processed this request.");
+    case Step::Remember: return RailViewText::tr("Stores the result in the worker’s memory, which is lost if the worker crashes.");
+    case Step::LookUpCache: return RailViewText::tr("Looks up the request ID in a cache, which is independent of the database.");
+    case Step::KeepInCache: return RailViewText::tr("Stores the request ID in the cache. The cache is external, so ROLLBACK "
+                                                    "cannot undo this.");
+    case Step::CheckAge: return RailViewText::tr("Rejects a request that was first sent so long ago that its record may have expired.");
+    case Step::InsertOutbox: return RailViewText::tr("Inserts the outgoing message into the outbox, in the same database as the job.");
+    case Step::SendMail: return RailViewText::tr("Sends an email through the email service. The service is external, so "
+                                                 "ROLLBACK cannot undo this.");
+    case Step::Charge: return RailViewText::tr("Creates a charge at the payment service. Without an idempotency key, the "
+                                               "service cannot distinguish a retry from a new payment.");
+    case Step::ChargeWithKey: return RailViewText::tr("Creates a charge with the request ID as the idempotency key, so the "
+                                                      "payment service deduplicates retries.");
+    case Step::Reply: return RailViewText::tr("Sends the reply to the client.");
+    case Step::PickMessage: return RailViewText::tr("The relay selects the oldest message that is not marked as sent.");
+    case Step::SendMessage: return RailViewText::tr("The relay sends the message and its ID to the email service.");
+    case Step::MarkSent: return RailViewText::tr("The relay marks the message as sent so that it is not selected again.");
     }
     return {};
 }
@@ -75,13 +84,13 @@ QString stepSentence(Step step)
 QString stateSentence(RailView::State state)
 {
     switch (state) {
-    case RailView::State::Ahead: return RailViewText::tr("Still ahead.");
-    case RailView::State::Current: return RailViewText::tr("This comes next.");
+    case RailView::State::Ahead: return RailViewText::tr("Not reached yet.");
+    case RailView::State::Current: return RailViewText::tr("Next step.");
     case RailView::State::Done: return RailViewText::tr("Done.");
     case RailView::State::Pending: return RailViewText::tr("Done, not committed yet.");
-    case RailView::State::Undone: return RailViewText::tr("Done, and rolled back.");
+    case RailView::State::Undone: return RailViewText::tr("Done, then rolled back.");
     case RailView::State::Failed: return RailViewText::tr("Failed.");
-    case RailView::State::Skipped: return RailViewText::tr("Left out.");
+    case RailView::State::Skipped: return RailViewText::tr("Skipped.");
     }
     return {};
 }
@@ -110,7 +119,7 @@ void RailView::paintEvent(QPaintEvent *)
 /// In the row of the flag, on the side where that is not.
 void RailView::paintTitle(QPainter &p, const Colors &c) const
 {
-    const QString text = m_other ? RailViewText::tr("This try is handled by: %1").arg(m_other->title()) : m_title;
+    const QString text = m_other ? RailViewText::tr("This attempt uses: %1").arg(m_other->title()) : m_title;
     QRectF row(m_layout.em * 0.3, 0, width() - m_layout.em * 0.6, m_layout.pill);
     const QRectF flag = m_gap && !m_other ? flagRect(*m_gap, true) : QRectF();
     const bool isLeft = flag.isNull() || flag.center().x() > row.center().x();

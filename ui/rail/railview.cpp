@@ -213,7 +213,7 @@ void RailView::relayout()
     l.captions.clear();
     qreal captionHeight = 0;
     for (const CommitGroup &group : shownDesign().commitGroups()) {
-        const QString text = group.first == group.last ? tr("commits alone") : tr("one COMMIT");
+        const QString text = group.first == group.last ? tr("autocommit") : tr("one COMMIT");
         l.captions.append(fitted(text, (group.last - group.first + 1) * l.pitch - l.em * 0.8));
         captionHeight = std::max(captionHeight, QFontMetricsF(l.captions.last().font).height() * l.captions.last().lines);
     }
@@ -382,7 +382,7 @@ void RailView::keyPressEvent(QKeyEvent *event)
 
 void RailView::describe()
 {
-    QStringList name{m_title, m_asked, m_isRelay ? tr("The relay's steps and kill point") : tr("Steps and kill point")};
+    QStringList name{m_title, m_asked, m_isRelay ? tr("Relay steps and kill point") : tr("Steps and kill point")};
     name.removeAll(QString());
     setAccessibleName(name.join(u' '));
     const QString place = RailView::placeText(RailView::placeReached()); // The editor, which is one, has other places.
@@ -392,7 +392,7 @@ void RailView::describe()
 QString RailView::placeText(int place) const
 {
     if (place == 0)
-        return tr("No kill point is chosen.");
+        return tr("No kill point is selected.");
     const int gap = place - 1;
     return m_inside && gap == m_gap ? tr("The worker is killed inside %1.").arg(stepLine(m_design.steps[gap]))
         : m_fates                   ? fateSentence(gap)
@@ -414,13 +414,13 @@ QString RailView::toolTipAt(const QPoint &at) const
             return stepSentence(design.steps[i]) + (m_worker ? u'\n' + stateSentence(stateOf(i)) : QString());
     }
     if (m_other)
-        return tr("Another design handles the retry. Click to see your own and choose its kill point.");
+        return tr("A different design handles the retry. Click to return to the selected design and set its kill point.");
     if (const auto sign = signAt(at); sign && fateOf(*sign))
-        return fateSentence(*sign) + u'\n' + tr("Click to see this death.");
+        return fateSentence(*sign) + u'\n' + tr("Click to view this run.");
     const int gap = gapAt(at.x());
     if (m_fates && gap == m_gap)
-        return tr("The worker dies here. Drag the flag to another place; its ✕ takes it away.");
-    return gap == m_gap && !m_inside ? tr("The worker dies here. Click to let it live.")
+        return tr("The worker is killed here. Drag the flag to move the kill point, or click ✕ to clear it.");
+    return gap == m_gap && !m_inside ? tr("The worker is killed here. Click to clear the kill point.")
                         : tr("Kill the worker %1").arg(killPointLabel(m_design, gap));
 }
 

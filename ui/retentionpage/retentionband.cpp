@@ -128,17 +128,17 @@ void RetentionBand::changeEvent(QEvent *event)
 
 void RetentionBand::describe()
 {
-    setAccessibleName(tr("When the client asks again"));
-    setAccessibleDescription(tr("%1 after its first try. Records are kept for %2, clients may retry for %3.")
+    setAccessibleName(tr("Retry time"));
+    setAccessibleDescription(tr("%1 after the first attempt. Records are kept for %2; clients may retry for %3.")
                                  .arg(shortText(m_at), shortText(m_retention.keepSeconds), shortText(m_retention.windowSeconds)));
-    setToolTip(tr("Drag the retry to any time, or use the arrow keys"));
+    setToolTip(tr("Drag the retry to change its time, or use the arrow keys"));
 }
 
 /// The one that is reached need not be a whole number of steps.
 QString RetentionBand::placeText(int place) const
 {
     const qint64 at = place == placeReached() ? m_at : place * step();
-    const QString text = tr("asks again after %1").arg(shortText(at));
+    const QString text = tr("retry after %1").arg(shortText(at));
     const auto found = m_results.constFind(at);
     return found == m_results.cend() ? text : text + QStringLiteral(": ") + verdictWord(*found);
 }
@@ -199,7 +199,7 @@ void RetentionBand::paintAxis(QPainter &p, const Colors &c) const
         ticks << tick;
     QList<QRectF> taken;
     for (const qint64 tick : std::as_const(ticks)) {
-        const QString text = tick == 0 ? tr("first try") : shortText(tick);
+        const QString text = tick == 0 ? tr("attempt 1") : shortText(tick);
         const qreal wide = fontMetrics().horizontalAdvance(text) + em() * 0.5;
         const QRectF words(std::clamp(x(tick) - wide / 2, 0.0, width() - wide), y + em() * 1.15, wide, em() * 1.2);
         if (tick > span() || std::any_of(taken.begin(), taken.end(), [&](const QRectF &other) { return other.intersects(words); }))
@@ -222,7 +222,7 @@ void RetentionBand::paintAxis(QPainter &p, const Colors &c) const
 
 void RetentionBand::paintRetry(QPainter &p, const Colors &c) const
 {
-    const QString text = tr("asks again after %1").arg(shortText(m_at));
+    const QString text = tr("retry after %1").arg(shortText(m_at));
     QFont bold = font();
     bold.setBold(true);
     p.setFont(bold);
@@ -245,10 +245,10 @@ void RetentionBand::paintEvent(QPaintEvent *)
     p.drawLine(QPointF(x(m_at), kPill * em()), QPointF(x(m_at), kAxis * em()));
     paintBand(p, kWindow, m_retention.windowSeconds, tr("clients may retry: %1").arg(shortText(m_retention.windowSeconds)), c.transaction,
               c.transactionFill);
-    paintBand(p, kKeep, m_retention.keepSeconds, tr("records are kept: %1").arg(shortText(m_retention.keepSeconds)), c.good, c.goodFill);
+    paintBand(p, kKeep, m_retention.keepSeconds, tr("records kept: %1").arg(shortText(m_retention.keepSeconds)), c.good, c.goodFill);
     if (const qint64 danger = m_retention.dangerSeconds(); danger > 0) {
         const bool refuses = m_retention.policy == Retention::Policy::Refuse;
-        const QString text = refuses ? tr("refused by age: %1").arg(shortText(danger)) : tr("danger: %1 without a record").arg(shortText(danger));
+        const QString text = refuses ? tr("rejected as old: %1").arg(shortText(danger)) : tr("unsafe: no record for %1").arg(shortText(danger));
         const qreal wide = fontMetrics().horizontalAdvance(text) + em();
         const qreal right = x(m_retention.windowSeconds);
         p.setPen(refuses ? c.warn : c.bad);

@@ -103,7 +103,7 @@ void RetentionView::readFields()
     QString problem;
     for (const QLineEdit *line : {m_keep, m_window, m_at}) {
         if (const auto seconds = secondsFromText(line->text()); problem.isEmpty() && (!seconds || *seconds == 0))
-            problem = tr("“%1” is no period: write 90s, 15m, 1h or 7d, up to a hundred years.").arg(line->text().left(40));
+            problem = tr("“%1” is not a valid duration. Examples: 90s, 15m, 1h, 7d (maximum 100 years).").arg(line->text().left(40));
     }
     m_problem->setText(problem);
     speak(*m_problem, problem);
@@ -123,7 +123,7 @@ void RetentionView::readFields()
     m_retryAt = *at;
     m_band->setRetention(m_retention);
     m_band->setRetryAt(m_retryAt);
-    m_run->setText(tr("Ask again after %1").arg(durationText(m_retryAt * 1000)));
+    m_run->setText(tr("Retry after %1").arg(durationText(m_retryAt * 1000)));
 }
 
 QAbstractButton *RetentionView::startButton() const
@@ -209,19 +209,19 @@ void RetentionView::retranslate()
         field->setAccessibleName(label);
         describeField(*field, tip);
     };
-    name(m_keep, tr("Keep records"), tr("How long completion records are kept: 90s, 15m, 1h or 7d"));
-    name(m_window, tr("Clients may retry"), tr("How long a client may send its request again"));
-    name(m_policy, tr("After the record expires"), tr("What the server does with a request whose record may be gone"));
-    name(m_at, tr("Ask again after"), tr("When the retry comes: on the lab's clock, nothing waits"));
+    name(m_keep, tr("Keep records"), tr("Retention period for completion records, such as 90s, 15m, 1h or 7d"));
+    name(m_window, tr("Clients may retry"), tr("Retry window: how long a client may keep retrying a request"));
+    name(m_policy, tr("After the record expires"), tr("How the server handles a request whose record may have expired"));
+    name(m_at, tr("Retry after"), tr("When the retry is sent. This uses the lab clock, so you do not have to wait."));
     const bool was = std::exchange(m_filling, true);
-    m_policy->setItemText(0, tr("take it as new"));
-    m_policy->setItemText(1, tr("refuse it by its age"));
+    m_policy->setItemText(0, tr("treat as new"));
+    m_policy->setItemText(1, tr("reject as too old"));
     m_filling = was;
-    m_run->setToolTip(tr("Really runs it: the first try is done and its reply lost, then the client asks again"));
+    m_run->setToolTip(tr("Run the experiment: the first attempt completes, its reply is lost, and the client retries"));
     m_replay->setText(tr("Step through it in “Kill a process”"));
-    m_replay->setToolTip(tr("Sets the experiment up on the page “Kill a process”, paused before its first step"));
+    m_replay->setToolTip(tr("Open the experiment in “Kill a process”, paused before the first step"));
     if (!m_recording) {
-        m_outcome->setText(tr("The server does the request and dies before it can answer. Drag the retry to any time, and run."));
+        m_outcome->setText(tr("The server processes the request and crashes before replying. Drag the retry to any time, then run."));
         speak(*m_outcome, {});
         m_why->hide();
         return;
@@ -230,7 +230,7 @@ void RetentionView::retranslate()
     for (const Event &event : m_recording->events)
         moment.apply(event);
     const auto &reply = moment.clients().constFirst().reply;
-    m_outcome->setText(tr("Asked again after %1: %2. Jobs %3, records %4.")
+    m_outcome->setText(tr("Retry after %1: %2. Jobs: %3, records: %4.")
                            .arg(durationText(m_recording->experiment.retryAfterSeconds.value_or(0) * 1000),
                                 reply ? replyWord(reply->kind) : tr("no reply"))
                            .arg(moment.counts().jobs).arg(moment.counts().records));

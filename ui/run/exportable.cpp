@@ -7,20 +7,20 @@ namespace retrylab {
 QString figurePartLabel(FigurePart part)
 {
     switch (part) {
-    case FigurePart::Fates: return FigureText::tr("How it ends after a death in each gap");
-    case FigurePart::Periods: return FigureText::tr("How long records are kept, and clients may retry");
-    case FigurePart::Rail: return FigureText::tr("The steps and the kill point");
-    case FigurePart::Inside: return FigureText::tr("The file operations inside the steps");
+    case FigurePart::Fates: return FigureText::tr("Step diagram with outcomes");
+    case FigurePart::Periods: return FigureText::tr("Retention period and retry window");
+    case FigurePart::Rail: return FigureText::tr("Steps and kill point");
+    case FigurePart::Inside: return FigureText::tr("File operations inside the steps");
     case FigurePart::Timeline: return FigureText::tr("What happened");
-    case FigurePart::Tables: return FigureText::tr("The tables");
-    case FigurePart::Matrix: return FigureText::tr("The outcomes at each kill point");
-    case FigurePart::Why: return FigureText::tr("The explanation");
-    case FigurePart::Order: return FigureText::tr("The schedule, step by step");
-    case FigurePart::Endings: return FigureText::tr("How it can end");
-    case FigurePart::Operations: return FigureText::tr("What SQLite asked of the disk");
-    case FigurePart::Outcomes: return FigureText::tr("What can be left");
+    case FigurePart::Tables: return FigureText::tr("Tables");
+    case FigurePart::Matrix: return FigureText::tr("Outcomes at each kill point");
+    case FigurePart::Why: return FigureText::tr("Explanation");
+    case FigurePart::Order: return FigureText::tr("Interleaving, step by step");
+    case FigurePart::Endings: return FigureText::tr("Possible outcomes");
+    case FigurePart::Operations: return FigureText::tr("SQLite’s file operations");
+    case FigurePart::Outcomes: return FigureText::tr("Power-cut outcomes");
     case FigurePart::Levels: return FigureText::tr("Journal modes and levels");
-    case FigurePart::Chaos: return FigureText::tr("Kills by chance, and how the requests ended");
+    case FigurePart::Chaos: return FigureText::tr("Random kills and request outcomes");
     }
     return {};
 }

@@ -68,7 +68,7 @@ void SearchForm::tellCoverage(const QString &text, bool isNews)
 void SearchForm::retranslate()
 {
     m_cancel->setText(tr("Cancel"));
-    m_cancel->setToolTip(tr("Stop here, and show what has been found so far"));
+    m_cancel->setToolTip(tr("Stop and show the results so far"));
     m_progress->setAccessibleName(tr("Progress"));
     QPalette dim = palette();
     dim.setColor(QPalette::WindowText, colorsOf(palette()).dim);

@@ -27,7 +27,7 @@ QString outsideWords(Verdict verdict, const Counts &counts, const Outcome::Outsi
     const auto tells = [&](const std::optional<qint64> &done) {
         return done && isBad(verdict) && (verdict == Verdict::Duplicate ? *done > 1 : *done != counts.jobs);
     };
-    return tells(outside.mails)   ? MatrixPanel::tr("mails: %1").arg(*outside.mails)
+    return tells(outside.mails)   ? MatrixPanel::tr("emails: %1").arg(*outside.mails)
         : tells(outside.charges) ? MatrixPanel::tr("charges: %1").arg(*outside.charges)
                                  : QString();
 }
@@ -205,7 +205,7 @@ void MatrixPanel::predict(int row)
     auto *menu = new QMenu(this);
     menu->setObjectName(QStringLiteral("predict"));
     menu->setAttribute(Qt::WA_DeleteOnClose);
-    menu->addAction(tr("After the retry it will be:"))->setEnabled(false);
+    menu->addAction(tr("Outcome after the retry:"))->setEnabled(false);
     for (int verdict = 0; verdict < int(Verdict::Corrupt); ++verdict) {
         menu->addAction(verdictSign(Verdict(verdict)) + u' ' + verdictWord(Verdict(verdict)), this, [this, row, verdict] {
             m_predicted[row] = Verdict(verdict);
@@ -225,7 +225,7 @@ void MatrixPanel::tellPredictions()
         right += m_outcomes.value(row).verdict.has_value() && !isWrong(row);
     }
     m_predictions->setVisible(m_hides);
-    m_predictions->setText(known == 0 ? tr("Click a “?” and predict.") : tr("Predicted right: %1 of %2").arg(right).arg(known));
+    m_predictions->setText(known == 0 ? tr("Click a “?” to predict.") : tr("Correct predictions: %1 of %2").arg(right).arg(known));
 }
 
 /// The counts' columns are as wide as their widest possible content, and all rows as high as the highest label, so that
@@ -242,7 +242,7 @@ void MatrixPanel::fitCells()
         for (auto verdict : {Verdict::Nothing, Verdict::Once, Verdict::Half, Verdict::Duplicate, Verdict::Lost, Verdict::Corrupt})
             samples << verdictWord(verdict);
         if (!m_cases.isEmpty() && m_cases.constFirst().experiment.design.sendsMail())
-            samples << tr("mails: %1").arg(2);
+            samples << tr("emails: %1").arg(2);
         if (!m_cases.isEmpty() && m_cases.constFirst().experiment.design.charges())
             samples << tr("charges: %1").arg(2);
         int width = 0;
@@ -313,13 +313,13 @@ void MatrixPanel::fillRow(int row)
         return item;
     };
     const QString label = rowLabel(row);
-    put(0, label, tr("Click: choose this kill point. Double-click: see the run behind the row."))
+    put(0, label, tr("Click to select this kill point. Double-click to view its run."))
         ->setIcon(row == m_current ? m_marker : m_noMarker);
     const Outcome outcome = m_outcomes.value(row);
     const auto cell = [&](int column, const std::optional<Counts> &counts, const std::optional<Verdict> &verdict,
                           const Outcome::Outside &outside) {
         if (isHidden(row)) {
-            put(column, QStringLiteral("?"), tr("Click, and predict how it ends; then it is shown"))->setForeground(c.dim);
+            put(column, QStringLiteral("?"), tr("Click and make a prediction to reveal the outcome"))->setForeground(c.dim);
             return;
         }
         if (!counts || !verdict) {
@@ -353,25 +353,25 @@ void MatrixPanel::retranslate()
 {
     if (!m_table)
         return;
-    m_tabs->setAccessibleName(tr("Which cases"));
+    m_tabs->setAccessibleName(tr("Cases to show"));
     m_tabs->setTabText(0, tr("This design"));
     m_tabs->setTabToolTip(0, tr("Every kill point of the design"));
     m_tabs->setTabText(1, tr("The three basic cases"));
-    m_tabs->setTabToolTip(1, tr("Killed before COMMIT, after COMMIT, and with the effect alone committed"));
+    m_tabs->setTabToolTip(1, tr("Killed before COMMIT, after COMMIT, and after committing only the effect"));
     QStringList titles{tr("killed"), tr("just after\nthe kill"), tr("after\nthe retry")};
     if (m_wide)
         titles.replaceInStrings(QStringLiteral("\n"), QStringLiteral(" "));
     m_table->setHorizontalHeaderLabels(titles);
-    m_table->horizontalHeaderItem(0)->setToolTip(tr("Where the worker dies"));
-    m_table->horizontalHeaderItem(1)->setToolTip(tr("jobs · records, before anyone retried"));
-    m_table->horizontalHeaderItem(2)->setToolTip(tr("jobs · records, when the client has tried once more"));
+    m_table->horizontalHeaderItem(0)->setToolTip(tr("Where the worker is killed"));
+    m_table->horizontalHeaderItem(1)->setToolTip(tr("jobs · records before the retry"));
+    m_table->horizontalHeaderItem(2)->setToolTip(tr("jobs · records after the retry"));
     drawMarkers();
     m_table->setAccessibleName(tr("Outcomes: jobs and records at each kill point"));
-    m_table->setWhatsThis(tr("What is left when the worker dies at each of these points, and what it is after the retry. Enter "
-                             "shows how a row came about."));
+    m_table->setWhatsThis(tr("The state after a kill at each point, and after the retry. Press Enter to view the run for the "
+                             "selected row."));
     fitCells();
     m_runAll->setText(m_running ? tr("Stop") : tr("Run all cases"));
-    m_runAll->setToolTip(m_running ? tr("Leave the rest") : tr("Run every row for real, on files of their own"));
+    m_runAll->setToolTip(m_running ? tr("Skip the remaining cases") : tr("Run every case with real processes, each on a separate file"));
     m_runAll->setIcon(glyphIcon(m_running ? Glyph::Pause : Glyph::RunAll, palette()));
     for (int i = 0; i < m_cases.size(); ++i)
         fillRow(i);

@@ -170,14 +170,14 @@ QString RowsModel::mark(const Row &row) const
 QString RowsModel::remark(const Row &row) const
 {
     if (row.ghostOf >= 0)
-        return tr("Not committed: only this worker's open transaction has the row");
+        return tr("Not committed: this row is visible only inside this worker’s open transaction");
     QStringList remarks;
     if (const QString note = m_table->noteOn(row).words; !note.isEmpty())
         remarks << note;
     if (row.copies > 1)
         remarks << m_table->copiesText(row.copies);
     if (row.fresh)
-        remarks << tr("New with the last change");
+        remarks << tr("Added by the last change");
     return remarks.join(u'\n');
 }
 
@@ -219,7 +219,7 @@ QVariant RowsModel::data(const QModelIndex &index, int role) const
 
 QList<ShownTable::Column> RowsModel::columnsInLanguage() const
 {
-    return QList<ShownTable::Column>{{{}, tr("◌ not committed, + new, ×2 done twice, ∅ no such job, … in progress")}} +
+    return QList<ShownTable::Column>{{{}, tr("◌ not committed, + new, ×2 duplicate, ∅ no such job, … in progress")}} +
            m_table->columns();
 }
 
@@ -230,7 +230,7 @@ QVariant RowsModel::headerData(int section, Qt::Orientation orientation, int rol
     const ShownTable::Column &column = m_columns[section];
     switch (role) {
     case Qt::DisplayRole: return column.name;
-    case Qt::AccessibleTextRole: return section == MarkColumn ? tr("mark") : column.name;
+    case Qt::AccessibleTextRole: return section == MarkColumn ? tr("status") : column.name;
     case Qt::TextAlignmentRole: return int(Qt::AlignLeft | Qt::AlignVCenter);
     case Qt::ToolTipRole: return column.tip;
     }

@@ -11,25 +11,25 @@ namespace {
 
 ShownTable::Column idColumn()
 {
-    return {QStringLiteral("id"), RowsModel::tr("INTEGER PRIMARY KEY: SQLite gives it")};
+    return {QStringLiteral("id"), RowsModel::tr("INTEGER PRIMARY KEY, assigned by SQLite")};
 }
 
 ShownTable::Column workerColumn()
 {
-    return {RowsModel::tr("from worker"),
-            RowsModel::tr("The number of the worker that inserted the row, as on the timeline, and for which try")};
+    return {RowsModel::tr("worker"),
+            RowsModel::tr("The worker that inserted the row (numbered as on the timeline) and the attempt it was handling")};
 }
 
 QString workerText(const ShownTable::Row &row)
 {
     if (row.origin.worker < 0)
         return row.seenAt > 1 ? RowsModel::tr("another program") : RowsModel::tr("earlier");
-    return RowsModel::tr("%1, try %2").arg(row.origin.worker + 1).arg(ordinal(row.origin.tryNo));
+    return RowsModel::tr("%1, attempt %2").arg(row.origin.worker + 1).arg(ordinal(row.origin.tryNo));
 }
 
 ShownTable::Note noSuchJob(qint64 job)
 {
-    return {QStringLiteral("∅"), RowsModel::tr("Names job %1, which does not exist").arg(job)};
+    return {QStringLiteral("∅"), RowsModel::tr("Refers to job %1, which does not exist").arg(job)};
 }
 
 template<typename Entry>
@@ -71,8 +71,8 @@ class JobsTable : public ShownTable
     QList<Column> columns() const override
     {
         return {idColumn(),
-                {QStringLiteral("payload"), RowsModel::tr("What the job is")},
-                {QStringLiteral("rid"), RowsModel::tr("The request number that the job carries")},
+                {QStringLiteral("payload"), RowsModel::tr("The content of the job")},
+                {QStringLiteral("rid"), RowsModel::tr("The request ID stored on the job")},
                 workerColumn()};
     }
     QList<Row> rowsAt(const Moment &moment, qsizetype from) const override
@@ -91,7 +91,7 @@ class JobsTable : public ShownTable
         const auto &job = std::get<JobRow>(row.facts);
         return column == 0 ? QString::number(job.id) : column == 1 ? job.payload : column == 2 ? job.rid : workerText(row);
     }
-    QString copiesText(int copies) const override { return RowsModel::tr("The same request was done %1 times").arg(copies); }
+    QString copiesText(int copies) const override { return RowsModel::tr("The same request was processed %1 times").arg(copies); }
 };
 
 class RequestsTable : public ShownTable
@@ -99,10 +99,11 @@ class RequestsTable : public ShownTable
     QList<Column> columns() const override
     {
         return {
-            {QStringLiteral("scope"), RowsModel::tr("Who asked; with rid it is the key")},
-            {QStringLiteral("rid"), RowsModel::tr("The request number (idempotency key)")},
-            {QStringLiteral("payload"), RowsModel::tr("What was asked, to recognise another payload under the same number")},
-            {QStringLiteral("result"), RowsModel::tr("The id of the job: what a REPLAY answers; in progress while it is NULL")},
+            {QStringLiteral("scope"), RowsModel::tr("The caller; scope and rid together form the key")},
+            {QStringLiteral("rid"), RowsModel::tr("The request ID (idempotency key)")},
+            {QStringLiteral("payload"),
+             RowsModel::tr("The request body, stored to detect a request ID reused with a different payload")},
+            {QStringLiteral("result"), RowsModel::tr("The job ID returned with REPLAY; NULL while the request is in progress")},
             workerColumn()};
     }
     QList<Row> rowsAt(const Moment &moment, qsizetype from) const override
@@ -135,7 +136,7 @@ class RequestsTable : public ShownTable
     {
         const auto &result = std::get<RecordRow>(row.facts).result;
         if (!result)
-            return {QStringLiteral("…"), RowsModel::tr("result is NULL: the key is reserved, and the request not done yet")};
+            return {QStringLiteral("…"), RowsModel::tr("result is NULL: the key is reserved, but the request has not completed")};
         return row.orphan ? noSuchJob(*result) : Note();
     }
     QString copiesText(int copies) const override { return RowsModel::tr("%1 records with the same key").arg(copies); }
@@ -146,7 +147,7 @@ class OutboxTable : public ShownTable
     QList<Column> columns() const override
     {
         return {idColumn(),
-                {QStringLiteral("text"), RowsModel::tr("What is to be sent")},
+                {QStringLiteral("text"), RowsModel::tr("The message to send")},
                 {QStringLiteral("sent_at"), RowsModel::tr("Whether the relay has marked the message as sent")}};
     }
     QList<Row> rowsAt(const Moment &moment, qsizetype) const override
@@ -164,7 +165,7 @@ class OutboxTable : public ShownTable
         return column == 0      ? QString::number(message.id)
                : column == 1    ? message.text
                : message.sentAt ? RowsModel::tr("sent")
-                                : RowsModel::tr("waits");
+                                : RowsModel::tr("pending");
     }
     QString copiesText(int) const override { return {}; }
 };
@@ -174,8 +175,8 @@ class MailsTable : public ShownTable
     QList<Column> columns() const override
     {
         return {idColumn(),
-                {RowsModel::tr("to"), RowsModel::tr("Who got the mail")},
-                {RowsModel::tr("text"), RowsModel::tr("What it says")}};
+                {RowsModel::tr("to"), RowsModel::tr("The recipient of the email")},
+                {RowsModel::tr("text"), RowsModel::tr("The body of the email")}};
     }
     QList<Row> rowsAt(const Moment &moment, qsizetype) const override
     {
@@ -190,7 +191,7 @@ class MailsTable : public ShownTable
         const auto &mail = std::get<MailRow>(row.facts);
         return column == 0 ? QString::number(mail.id) : column == 1 ? mail.recipient : mail.text;
     }
-    QString copiesText(int copies) const override { return RowsModel::tr("%1 mails for the same request").arg(copies); }
+    QString copiesText(int copies) const override { return RowsModel::tr("%1 emails for the same request").arg(copies); }
 };
 
 class ChargesTable : public ShownTable
@@ -198,8 +199,8 @@ class ChargesTable : public ShownTable
     QList<Column> columns() const override
     {
         return {idColumn(),
-                {RowsModel::tr("for"), RowsModel::tr("What the payment was for, as its sender wrote it")},
-                {RowsModel::tr("key"), RowsModel::tr("The number by which the service knows a second try again")}};
+                {RowsModel::tr("for"), RowsModel::tr("The payment reference supplied by the caller")},
+                {RowsModel::tr("key"), RowsModel::tr("The idempotency key that the service uses to deduplicate retries")}};
     }
     QList<Row> rowsAt(const Moment &moment, qsizetype) const override
     {
@@ -215,13 +216,13 @@ class ChargesTable : public ShownTable
         const auto &charge = std::get<ChargeRow>(row.facts);
         return column == 0            ? QString::number(charge.id)
                : column == 1          ? charge.reference
-               : charge.refunded      ? RowsModel::tr("paid back")
+               : charge.refunded      ? RowsModel::tr("refunded")
                : charge.key.isEmpty() ? RowsModel::tr("none")
                                       : charge.key;
     }
     Note noteOn(const Row &row) const override
     {
-        return std::get<ChargeRow>(row.facts).refunded ? Note{QStringLiteral("↩"), RowsModel::tr("Paid back")} : Note();
+        return std::get<ChargeRow>(row.facts).refunded ? Note{QStringLiteral("↩"), RowsModel::tr("Refunded")} : Note();
     }
     QString copiesText(int copies) const override { return RowsModel::tr("%1 charges for the same request").arg(copies); }
 };
@@ -231,8 +232,8 @@ class NumbersTable : public ShownTable
     QList<Column> columns() const override
     {
         return {idColumn(),
-                {RowsModel::tr("number"), RowsModel::tr("The request's number, with its scope")},
-                {QStringLiteral("result"), RowsModel::tr("The id of the job: what a REPLAY answers")}};
+                {RowsModel::tr("key"), RowsModel::tr("The scope and request ID")},
+                {QStringLiteral("result"), RowsModel::tr("The job ID returned with REPLAY")}};
     }
     QList<Row> rowsAt(const Moment &moment, qsizetype) const override
     {

@@ -294,7 +294,7 @@ void TablePanel::resizeEvent(QResizeEvent *event)
 QString TablePanel::countText(qint64 carried, qint64 total)
 {
     return carried == total ? tr("rows: %1").arg(QLocale().toString(total))
-                            : tr("the last %1 of %2 rows").arg(QLocale().toString(carried), QLocale().toString(total));
+                            : tr("last %1 of %2 rows").arg(QLocale().toString(carried), QLocale().toString(total));
 }
 
 void TablePanel::showCount()
@@ -308,8 +308,8 @@ void TablePanel::showCount()
     m_count->setText(text);
     const QString signs = m_model->headerData(RowsModel::MarkColumn, Qt::Horizontal, Qt::ToolTipRole).toString();
     const bool isPart = m_total > m_model->rowCount() - ghosts;
-    const QString part = tr("Of a large table the last %1 rows are kept here, and those that you look at, so that the window "
-                            "needs no more memory however long another program writes. All are counted.")
+    const QString part = tr("For a large table, only the last %1 rows and the rows you view are loaded, so memory use stays "
+                            "bounded while another program keeps writing. The count includes all rows.")
                              .arg(QLocale().toString(Observer::rowLimit));
     m_count->setToolTip(isPart ? part + u'\n' + signs : signs);
 }
@@ -339,17 +339,17 @@ void TablePanel::retranslate()
     showCount();
     m_delete->setIcon(glyphIcon(Glyph::Delete, palette()));
     m_delete->setText(tr("Delete records"));
-    m_delete->setToolTip(tr("Delete all completion records, as when their retention period is over"));
+    m_delete->setToolTip(tr("Delete all completion records, as if their retention period had ended"));
     m_delete->setAccessibleName(m_delete->text());
-    const QHash<RowsModel::Table, QString> names{{RowsModel::Table::Jobs, tr("The table jobs: the effects")},
-                                                 {RowsModel::Table::Requests, tr("The table requests: the completion records")},
-                                                 {RowsModel::Table::Outbox, tr("The table outbox: messages that a relay sends, in the lab file")},
-                                                 {RowsModel::Table::Mails, tr("The mail service's own table: what it has sent")},
-                                                 {RowsModel::Table::Charges, tr("The payment service's own table: what it has charged")},
-                                                 {RowsModel::Table::Numbers, tr("The cache: the numbers that it keeps, until it is restarted")}};
+    const QHash<RowsModel::Table, QString> names{{RowsModel::Table::Jobs, tr("The jobs table: effects")},
+                                                 {RowsModel::Table::Requests, tr("The requests table: completion records")},
+                                                 {RowsModel::Table::Outbox, tr("The outbox table in the lab file: messages for the relay to send")},
+                                                 {RowsModel::Table::Mails, tr("The email service’s table: emails sent")},
+                                                 {RowsModel::Table::Charges, tr("The payment service’s table: charges made")},
+                                                 {RowsModel::Table::Numbers, tr("The cache: keys stored until it restarts")}};
     m_view->setAccessibleName(names.value(m_table));
-    m_view->setWhatsThis(tr("The rows of the lab file at this moment. Dashed ones are not committed yet: they vanish if their "
-                            "worker dies."));
+    m_view->setWhatsThis(tr("The rows in the lab file at this point in the run. Dashed rows are uncommitted and are discarded "
+                            "if their worker crashes."));
     m_title->setToolTip(m_view->accessibleName());
     m_view->verticalHeader()->setDefaultSectionSize(m_view->fontMetrics().height() + 8);
     m_view->setMinimumHeight(m_view->horizontalHeader()->sizeHint().height() + m_view->verticalHeader()->defaultSectionSize()

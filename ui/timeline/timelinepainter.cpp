@@ -441,7 +441,7 @@ QString laneTitle(const TimelineLayout &layout, int lane, const QString &fileNam
     if (worker < layout.workerCount() + layout.outsideCount())
         return layout.experiment().design.charges()     ? TimelineText::tr("payment service")
             : layout.experiment().design.usesCache() ? TimelineText::tr("cache")
-                                                     : TimelineText::tr("mail service");
+                                                     : TimelineText::tr("email service");
     return fileName.isEmpty() ? TimelineText::tr("database file") : fileName;
 }
 

@@ -47,7 +47,7 @@ void reveal(QScrollBar &bar, qreal at, qreal margin, qreal page)
 
 QString TimelineView::invitation() const
 {
-    return m_hasFile ? tr("Press Run: the clients, the workers and the database file appear here.") : Error{ErrorCode::NoLabFile, {}, {}}.text();
+    return m_hasFile ? tr("Press Run to see the clients, workers and database file here.") : Error{ErrorCode::NoLabFile, {}, {}}.text();
 }
 
 void TimelineView::setHasFile(bool has)
@@ -305,7 +305,7 @@ void TimelineView::paintEvent(QPaintEvent *event)
             painter.setFont(smallFont(font()));
             painter.setPen(colors.dim);
             const QRect foot(em / 2, int(height), all.width() - em, all.height() - int(height));
-            const QString note = tr("In order, not to scale: point at a place for its time.");
+            const QString note = tr("In order, not to scale. Hover to see the time.");
             painter.drawText(foot, Qt::AlignRight | Qt::AlignVCenter,
                              painter.fontMetrics().elidedText(note, Qt::ElideRight, foot.width()));
         }
@@ -469,8 +469,8 @@ void TimelineView::wheelEvent(QWheelEvent *event)
 void TimelineView::retranslate()
 {
     setAccessibleName(tr("What happened"));
-    setWhatsThis(tr("What happened, in its order: a lane for each client, for each worker and for the lab file. Click anywhere, "
-                    "and every panel shows that moment."));
+    setWhatsThis(tr("The events in order, with a lane for each client, each worker and the lab file. Click anywhere to show "
+                    "that point in every panel."));
     describePosition();
 }
 
@@ -499,7 +499,7 @@ QString TimelineView::toolTipAt(const QPoint &at) const
     if (slot < 0 || slot >= m_layout.slotCount())
         return {};
     if (sendingAt(at) >= 0)
-        return tr("A message on its way: click it, and you can lose it, double it or hold it back.");
+        return tr("A message in flight. Click to drop, duplicate or delay it.");
     const Event &e = m_layout.event(m_layout.eventOfSlot(slot));
     return describe(e, m_layout.experiment()) + u'\n'
         + tr("%1 ms after the start, lab clock %2 ms")

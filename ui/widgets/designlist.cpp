@@ -88,7 +88,7 @@ void nameDesigns(QComboBox &list, const QList<Design> &designs, int first)
             list.addItem(QString());
         DesignGroup head = heads.value(designs[i].id);
         if (!designs[i].ownTitle.isEmpty() && !std::exchange(isOwn, true))
-            head.title = DesignListText::tr("Your own");
+            head.title = DesignListText::tr("My designs");
         list.setItemText(first + i, designs[i].title());
         list.setItemData(first + i, designs[i].summary(), Qt::ToolTipRole);
         list.setItemData(first + i, head.title, GroupRole);
@@ -126,7 +126,7 @@ void addDesigns(QMenu &menu, const QList<Design> &own, const std::function<void(
     }
     if (own.isEmpty())
         return;
-    QMenu *ours = submenu(DesignListText::tr("Your own"), {});
+    QMenu *ours = submenu(DesignListText::tr("My designs"), {});
     for (const Design &design : own)
         add(*ours, design);
 }

@@ -104,7 +104,7 @@ void FieldForm::label(QAbstractButton *button, const QString &text, const QStrin
 
 void FieldForm::labelReceiver(QAbstractButton *button)
 {
-    label(button, tr("Receiver knows numbers"), tr("The mail service keeps the numbers of messages, and sends none twice"));
+    label(button, tr("Receiver deduplicates"), tr("The email service stores message IDs and never sends the same message twice"));
 }
 
 void FieldForm::describe(QWidget *widget, const QString &name, const QString &tip)

@@ -60,7 +60,7 @@ Appearance::Appearance(QWidget *window)
                               [this] { setTextSize(m_textSize - 10); });
     m_normalSize = m_actions.add(Qt::CTRL | Qt::Key_0, QT_TR_NOOP("Normal text size"), nullptr, [this] { setTextSize(100); });
     // Its name is in the other language, for those who cannot read this one.
-    m_switchLanguage = m_actions.add({}, QT_TR_NOOP("Switch the language"), nullptr, [this] {
+    m_switchLanguage = m_actions.add({}, QT_TR_NOOP("Switch language"), nullptr, [this] {
         setLanguage(Language::current() == u"ko" ? QStringLiteral("en") : QStringLiteral("ko"));
     });
     m_switchLanguage->setObjectName(QStringLiteral("switchLanguage"));
@@ -70,7 +70,7 @@ Appearance::Appearance(QWidget *window)
         one->setCheckable(true);
         m_schemes->addAction(one);
     };
-    scheme(Scheme::System, QT_TR_NOOP("As the desktop"));
+    scheme(Scheme::System, QT_TR_NOOP("System"));
     scheme(Scheme::Light, QT_TR_NOOP("Light"));
     scheme(Scheme::Dark, QT_TR_NOOP("Dark"));
     for (const QString &language : Language::all()) {

@@ -15,17 +15,18 @@ HelpMenu::HelpMenu(QWidget *window) : QMenu(window), m_texts(window, &HelpMenu::
     const auto page = [this](const QKeySequence &key, const char *name, const char *tip, const QString &shown) {
         addAction(m_texts.add(key, name, tip, [this, shown] { showPage(shown); }));
     };
-    addAction(m_texts.add(Qt::SHIFT | Qt::Key_F1, QT_TR_NOOP("What is this?"),
-                          QT_TR_NOOP("Click a control to see what it does"), &QWhatsThis::enterWhatsThisMode));
-    addAction(m_texts.add({}, QT_TR_NOOP("3-minute tour"), QT_TR_NOOP("A guided first experiment"),
-                          [this] { Q_EMIT tourWanted(); }));
+    addAction(m_texts.add(Qt::SHIFT | Qt::Key_F1, QT_TR_NOOP("What is this?"), QT_TR_NOOP("Click a control to see what it does"),
+                          &QWhatsThis::enterWhatsThisMode));
+    addAction(
+        m_texts.add({}, QT_TR_NOOP("3-minute tour"), QT_TR_NOOP("A guided first experiment"), [this] { Q_EMIT tourWanted(); }));
     addAction(m_texts.add({}, QT_TR_NOOP("Which design should I use?"),
                           QT_TR_NOOP("Answer three questions, then test the recommended design"),
                           [this] { Q_EMIT adviceWanted(); }));
     page({}, QT_TR_NOOP("Manual"), QT_TR_NOOP("Read and search the manual"), QStringLiteral("experiments.md"));
     page(Qt::Key_F1, QT_TR_NOOP("Glossary"), QT_TR_NOOP("Definitions of the terms on screen"), QStringLiteral("glossary.md"));
     page(Qt::CTRL | Qt::Key_F1, QT_TR_NOOP("Keyboard shortcuts"), nullptr, HelpWindow::kShortcuts.toString());
-    page({}, QT_TR_NOOP("The failure model"), QT_TR_NOOP("What is real and what is simulated"), QStringLiteral("failure-model.md"));
+    page({}, QT_TR_NOOP("The failure model"), QT_TR_NOOP("What is real and what is simulated"),
+         QStringLiteral("failure-model.md"));
     addAction(m_texts.add({}, QT_TR_NOOP("About Retry Lab"), nullptr, [this] { about(); }));
     setTitle(tr("&Help"));
 }

@@ -35,11 +35,11 @@ QString lockOf(const QString &labFile)
 LabFiles::LabFiles(QWidget *window)
     : QObject(window), m_window(window), m_actions(window, &LabFiles::tr), m_recentMenu(new QMenu(window))
 {
-    m_new = m_actions.add(QKeySequence::New, QT_TR_NOOP("New lab file…"), QT_TR_NOOP("Make an empty lab file where you like"),
+    m_new = m_actions.add(QKeySequence::New, QT_TR_NOOP("New lab file…"), QT_TR_NOOP("Create an empty lab file in a folder of your choice"),
                           [this] { choose(true); });
-    m_open = m_actions.add(QKeySequence::Open, QT_TR_NOOP("Open lab file…"), QT_TR_NOOP("Work on another lab file"),
+    m_open = m_actions.add(QKeySequence::Open, QT_TR_NOOP("Open lab file…"), QT_TR_NOOP("Open a different lab file"),
                            [this] { choose(false); });
-    m_forget = m_actions.add({}, QT_TR_NOOP("Clear this list"), QT_TR_NOOP("Forget these files; they themselves stay"), [this] {
+    m_forget = m_actions.add({}, QT_TR_NOOP("Clear this list"), QT_TR_NOOP("Clear the list of recent files without deleting them"), [this] {
         m_recent.clear();
         fillRecent();
     });
@@ -64,12 +64,12 @@ QString LabFiles::lastOrAsked(QWidget *window)
     const QString folder = QFileInfo(path).absolutePath();
     if (QFileInfo::exists(folder) || path == standard())
         return path;
-    QMessageBox ask(QMessageBox::Question, tr("Make the folder?"), tr("The folder %1 is not there.").arg(QDir::toNativeSeparators(folder)),
+    QMessageBox ask(QMessageBox::Question, tr("Create the folder?"), tr("The folder %1 does not exist.").arg(QDir::toNativeSeparators(folder)),
                     QMessageBox::NoButton, window);
     ask.setTextFormat(Qt::PlainText);
-    ask.setInformativeText(tr("Its disk may not be connected, or its name may be misspelt."));
-    const QPushButton *make = ask.addButton(tr("Make the folder"), QMessageBox::AcceptRole);
-    ask.setDefaultButton(ask.addButton(tr("Open the usual lab file"), QMessageBox::RejectRole));
+    ask.setInformativeText(tr("The drive may be disconnected, or the path may be misspelt."));
+    const QPushButton *make = ask.addButton(tr("Create folder"), QMessageBox::AcceptRole);
+    ask.setDefaultButton(ask.addButton(tr("Open default lab file"), QMessageBox::RejectRole));
     ask.exec();
     return ask.clickedButton() == make ? path : standard();
 }

@@ -33,7 +33,7 @@ LessonsMenu::LessonsMenu(QWidget *parent) : QMenu(parent)
     addSeparator();
     m_handIn = addAction(QString(), this, &LessonsMenu::handInRequested);
     m_class = addAction(QString(), this, [this] {
-        const QString folder = QFileDialog::getExistingDirectory(parentWidget(), tr("A folder with what a class has handed in"));
+        const QString folder = QFileDialog::getExistingDirectory(parentWidget(), tr("Choose the folder of hand-ins"));
         if (!folder.isEmpty())
             Q_EMIT classRequested(folder);
     });
@@ -46,8 +46,8 @@ LessonsMenu::LessonsMenu(QWidget *parent) : QMenu(parent)
     m_classZip->setObjectName(QStringLiteral("classFromZip"));
     m_forget = addAction(QString(), this, [this] {
         const auto sure = QMessageBox::question(
-            parentWidget(), tr("Forget all answers"),
-            tr("Forget the answers to all lessons and exercises? The score starts at nothing again."));
+            parentWidget(), tr("Clear all answers"),
+            tr("Clear your answers to all lessons and exercises? Your score will be reset to zero."));
         if (sure == QMessageBox::Yes)
             Q_EMIT forgetRequested();
     });
@@ -69,14 +69,14 @@ void LessonsMenu::remember(const QString &directory)
 
 void LessonsMenu::choose()
 {
-    const QString directory = QFileDialog::getExistingDirectory(parentWidget(), tr("A folder with lessons"), m_directory);
+    const QString directory = QFileDialog::getExistingDirectory(parentWidget(), tr("Choose a lessons folder"), m_directory);
     if (!directory.isEmpty())
         remember(directory);
 }
 
 void LessonsMenu::makeNew()
 {
-    const QString folder = QFileDialog::getSaveFileName(parentWidget(), tr("A folder for the new lesson"),
+    const QString folder = QFileDialog::getSaveFileName(parentWidget(), tr("Choose a folder for the new lesson"),
                                                         QDir::home().filePath(QStringLiteral("lesson")), QString(), nullptr,
                                                         QFileDialog::DontConfirmOverwrite);
     if (folder.isEmpty())
@@ -99,14 +99,17 @@ void LessonsMenu::retranslate()
         action->setToolTip(tip);
     };
     setTitle(tr("&Lessons"));
-    text(m_new, tr("New lesson from the template…"), tr("Make a folder with a small lesson to be changed, and a guide"));
-    text(m_open, tr("Open lessons of your own…"), tr("A folder with a folder for each lesson: lesson.json, en.md, ko.md"));
-    text(m_close, tr("Close them"), tr("Show only the lessons that come with Retry Lab"));
-    text(m_hide, tr("Hide outcomes until predicted"), tr("Matrix and explanation stay covered, and a lesson does not run, before everything was predicted"));
-    text(m_handIn, tr("Hand in…"), tr("Write a page with your predictions, what really happened and the score, as PDF, HTML or Markdown"));
-    text(m_class, tr("A class's answers…"), tr("Who predicted what, and the commonest mistakes, from a folder of handed-in pages; or drop the folder here"));
+    text(m_new, tr("New lesson from template…"), tr("Create a folder with a short sample lesson to edit and a guide"));
+    text(m_open, tr("Open my lessons…"), tr("Open a folder with one subfolder per lesson, each containing "
+                                                     "lesson.json, en.md and ko.md"));
+    text(m_close, tr("Close my lessons"), tr("Show only the built-in lessons"));
+    text(m_hide, tr("Hide outcomes until predicted"), tr("Require all predictions before showing the outcome table and "
+                                                         "explanation, or running a lesson"));
+    text(m_handIn, tr("Hand in…"), tr("Save your predictions, the actual results and your score as PDF, HTML or Markdown"));
+    text(m_class, tr("Class results…"), tr("Show each learner’s predictions and the most common mistakes from a folder of "
+                                               "hand-ins. You can also drop the folder onto the window."));
     text(m_classZip, tr("Class results from a zip file…"), tr("Read the hand-ins downloaded from a learning platform, without extracting them"));
-    text(m_forget, tr("Forget all answers…"), tr("Start all lessons over"));
+    text(m_forget, tr("Clear all answers…"), tr("Reset your progress in all lessons"));
     m_close->setEnabled(!m_directory.isEmpty());
 }
 

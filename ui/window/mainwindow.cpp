@@ -97,18 +97,20 @@ MainWindow::MainWindow(const QString &workerProgram, QWidget *parent)
         updateStatus();
     });
     connectTask();
-    m_controls = new RunControls(m_session, *m_messages, [this]() -> LabView & { return view(); }, this);
+    m_controls = new RunControls(
+        m_session, *m_messages, [this]() -> LabView & { return view(); }, this);
     connect(m_controls, &RunControls::resetting, this, &MainWindow::leaveCut);
     m_files = new LabFiles(this);
     connect(m_files, &LabFiles::chosen, this, &MainWindow::openGiven);
     m_runFiles = new RunFiles(this, [this] { return m_pages->current() ? m_pages->current()->runs() : QList<Recording>(); });
     connect(m_runFiles, &RunFiles::failed, m_messages, &MessageBar::show);
     connect(m_runFiles, &RunFiles::told, m_messages, &MessageBar::hint);
-    connect(m_runFiles, &RunFiles::opened, this, [this](const QList<KeptRun> &runs, const QString &path, const QDateTime &modified) {
-        m_messages->clear();
-        showPage(Page::Lab);
-        m_runFiles->lecture().noteOpened(view().showRuns(runs, QFileInfo(path).fileName()), path, modified);
-    });
+    connect(m_runFiles, &RunFiles::opened, this,
+            [this](const QList<KeptRun> &runs, const QString &path, const QDateTime &modified) {
+                m_messages->clear();
+                showPage(Page::Lab);
+                m_runFiles->lecture().noteOpened(view().showRuns(runs, QFileInfo(path).fileName()), path, modified);
+            });
     const auto openLab = [this] {
         if (m_session.file().isEmpty()) // The window was started with runs.
             m_session.open(LabFiles::last());
@@ -124,7 +126,7 @@ MainWindow::MainWindow(const QString &workerProgram, QWidget *parent)
 
     m_status = new ElidedLabel;
     m_fileStatus = new QLabel;
-    m_fileStatus->setTextFormat(Qt::PlainText); // A path is not markup.
+    m_fileStatus->setTextFormat(Qt::PlainText);   // A path is not markup.
     m_fileStatus->setContentsMargins(0, 0, 4, 0); // There is no size grip while the window fills the screen.
     m_fileStatus->setTextInteractionFlags(Qt::TextSelectableByMouse);
     statusBar()->addWidget(m_status, 1);
@@ -136,8 +138,8 @@ MainWindow::MainWindow(const QString &workerProgram, QWidget *parent)
         if (path == m_beforeCut) // Back again: the state could not be made.
             leaveCut();
         if (m_beforeCut.isEmpty() && !m_files->setCurrent(path)) // What a power cut left is gone with the window.
-            m_messages->hint(tr("Another window of Retry Lab has this lab file open, too: what one does is seen in both. To try "
-                                "something alone, make a new lab file."));
+            m_messages->hint(tr("This lab file is also open in another Retry Lab window, so changes appear in both. To work "
+                                "independently, create a new lab file."));
         refresh();
     });
     connect(&m_session, &LabSession::stateChanged, this, &MainWindow::refresh);
@@ -165,27 +167,29 @@ MainWindow::~MainWindow() = default;
 
 void MainWindow::makeMenus()
 {
-    QAction *quit = m_actions.add(QKeySequence::Quit, QT_TR_NOOP("Quit"), QT_TR_NOOP("End Retry Lab and every worker"),
+    QAction *quit = m_actions.add(QKeySequence::Quit, QT_TR_NOOP("Quit"), QT_TR_NOOP("Quit Retry Lab and stop all workers"),
                                   [this] { close(); });
     QAction *figure = m_actions.add(Qt::CTRL | Qt::Key_E, QT_TR_NOOP("Figure for lecture notes…"),
-                                    QT_TR_NOOP("What is on the page as PNG, PDF or SVG"), [this] { showFigure(); });
+                                    QT_TR_NOOP("Export this page as PNG, PDF or SVG"), [this] { showFigure(); });
     QAction *tables = m_actions.add(Qt::CTRL | Qt::SHIFT | Qt::Key_E, QT_TR_NOOP("Tables as text…"),
-                                    QT_TR_NOOP("What is on the page as CSV, Markdown, LaTeX or JSON"),
+                                    QT_TR_NOOP("Export this page’s tables as CSV, Markdown, LaTeX or JSON"),
                                     [this] { showSheets(); });
     m_present = m_actions.add(Qt::Key_F11, QT_TR_NOOP("Presentation"),
-                              QT_TR_NOOP("For an audience: large type, strong contrast, few controls, slow motion"),
+                              QT_TR_NOOP("Present with large text, high contrast, fewer controls and slow motion"),
                               [this] { setPresenting(!m_presenting); });
 
-    m_asks = m_actions.add({}, QT_TR_NOOP("Ask at a death"), QT_TR_NOOP("The run stops there, and you say how it will end"),
+    m_asks = m_actions.add({}, QT_TR_NOOP("Pause for a prediction"),
+                           QT_TR_NOOP("Pause the run at the kill so that you can predict the outcome"),
                            [this] { view().setAsks(m_asks->isChecked()); });
     m_asks->setObjectName(QStringLiteral("asks"));
     m_asks->setCheckable(true);
     m_asks->setChecked(QSettings().value(kAsks, true).toBool());
-    m_defaults = m_actions.add({}, QT_TR_NOOP("Default settings"), QT_TR_NOOP("Every setting of the experiment as at the first start"), [this] {
-        showPage(Page::Lab);
-        view().giveBack();
-        view().setExperiment(LabView::usual());
-    });
+    m_defaults = m_actions.add({}, QT_TR_NOOP("Default settings"),
+                               QT_TR_NOOP("Restore all experiment settings to their defaults"), [this] {
+                                   showPage(Page::Lab);
+                                   view().giveBack();
+                                   view().setExperiment(LabView::usual());
+                               });
     m_defaults->setObjectName(QStringLiteral("defaultSettings"));
 
     m_fileMenu = menuBar()->addMenu(QString());
@@ -217,7 +221,8 @@ void MainWindow::makeMenus()
         showPage(Page::Lessons);
         lessons().setOwnLessons(directory);
     });
-    connect(m_lessonsMenu, &LessonsMenu::newLessonRequested, this, [this](const QString &folder) { lessons().makeOwnLesson(folder); });
+    connect(m_lessonsMenu, &LessonsMenu::newLessonRequested, this,
+            [this](const QString &folder) { lessons().makeOwnLesson(folder); });
     connect(m_lessonsMenu, &LessonsMenu::handInRequested, this, [this] { lessons().handIn(); });
     connect(m_lessonsMenu, &LessonsMenu::classRequested, this, &MainWindow::showClass);
     connect(m_lessonsMenu, &LessonsMenu::forgetRequested, this, [this] { lessons().forgetProgress(); });
@@ -275,11 +280,13 @@ void MainWindow::updateStatus()
     };
     const FileSettings &file = now.experiment().file;
     // One that has answered stays for the next request: it must not look like a run that goes on.
-    const QString workers = tr("workers: %1 at work, %2 idle")
-                                .arg(in(Moment::Phase::AtStep, Moment::Phase::Blocked)).arg(in(Moment::Phase::Idle));
+    const QString workers = tr("workers: %1 busy, %2 idle")
+                                .arg(in(Moment::Phase::AtStep, Moment::Phase::Blocked))
+                                .arg(in(Moment::Phase::Idle));
     QStringList status{QStringLiteral("SQLite ") + sqliteVersion()};
     if (m_pages->current() == m_view) // The other pages have settings and workers of their own.
-        status << QStringLiteral("journal ") + journalWord(file.journal) << QStringLiteral("synchronous ") + synchronousWord(file.synchronous) << workers;
+        status << QStringLiteral("journal ") + journalWord(file.journal)
+               << QStringLiteral("synchronous ") + synchronousWord(file.synchronous) << workers;
     m_status->setText(status.join(QStringLiteral("  ·  ")));
     QString path = m_session.file();
     if (path.startsWith(QDir::homePath() + u'/'))
@@ -331,7 +338,8 @@ void MainWindow::dropEvent(QDropEvent *event)
 void MainWindow::showClass(const QString &folder)
 {
     auto *window = new ClassWindow(folder, m_lessonsMenu->ownLessons(), this);
-    connect(window, &ClassWindow::tablesWanted, window, [window](const auto &sheets) { (new SheetDialog(sheets, window))->show(); });
+    connect(window, &ClassWindow::tablesWanted, window,
+            [window](const auto &sheets) { (new SheetDialog(sheets, window))->show(); });
     window->show();
 }
 
@@ -343,7 +351,7 @@ void MainWindow::showFigure()
     const PageView *page = m_pages->current();
     const FigureContent content = page ? page->figureContent() : FigureContent();
     if (content.parts().isEmpty())
-        return m_messages->hint(tr("There is nothing on this page yet that a figure could show."));
+        return m_messages->hint(tr("This page has nothing to export as a figure yet."));
     (new FigureDialog(content, colorsOf(palette()).dark ? Scheme::Dark : Scheme::Light, this))->show();
 }
 
@@ -374,13 +382,13 @@ void MainWindow::setPresenting(bool presenting)
     if (presenting) {
         m_tools->addAction(m_present);
         m_present->setShortcuts({Qt::Key_F11, Qt::Key_Escape});
-        m_actions.reword(m_present, QT_TR_NOOP("End the presentation"), QT_TR_NOOP("Back to the everyday window"));
+        m_actions.reword(m_present, QT_TR_NOOP("Exit presentation"), QT_TR_NOOP("Return to the normal view"));
         m_present->setIconText(QKeySequence(Qt::Key_Escape).toString(QKeySequence::NativeText)); // Short, on the toolbar.
     } else {
         m_tools->removeAction(m_present);
         m_present->setShortcuts({Qt::Key_F11});
         m_actions.reword(m_present, QT_TR_NOOP("Presentation"),
-                         QT_TR_NOOP("For an audience: large type, strong contrast, few controls, slow motion"));
+                         QT_TR_NOOP("Present with large text, high contrast, fewer controls and slow motion"));
     }
     view().setPresenting(presenting);
     m_controls->setPresenting(presenting);
@@ -430,7 +438,8 @@ void MainWindow::closeEvent(QCloseEvent *event)
     settings.setValue(QStringLiteral("geometry"), saveGeometry());
     if (m_view) {
         settings.setValue(QStringLiteral("layout"), m_view->saveLayout());
-        settings.setValue(QStringLiteral("experiment"), QJsonDocument(savedExperiment(m_view->ownExperiment())).toJson(QJsonDocument::Compact));
+        settings.setValue(QStringLiteral("experiment"),
+                          QJsonDocument(savedExperiment(m_view->ownExperiment())).toJson(QJsonDocument::Compact));
     }
     event->setAccepted(saveSettingsOrAsk(this));
 }

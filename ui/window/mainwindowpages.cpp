@@ -34,21 +34,20 @@ MainWindow::Tab MainWindow::tabOf(Page page)
 {
     switch (page) {
     case Page::Lessons:
-        return {QT_TR_NOOP("Lessons"), QT_TR_NOOP("Read, predict, run for real, and compare; with exercises"),
+        return {QT_TR_NOOP("Lessons"), QT_TR_NOOP("Lessons and exercises: read, predict, run and compare"),
                 &MainWindow::makeLessons};
     case Page::Lab:
         return {QT_TR_NOOP("Kill a process"), QT_TR_NOOP("Kill a worker at any step and let the clients retry"),
                 &MainWindow::makeLab};
     case Page::Break:
         return {QT_TR_NOOP("Break a design"),
-                QT_TR_NOOP("Does a design hold? Have it attacked by kills, orders of workers and chance; or build one"),
+                QT_TR_NOOP("Test a design with kills, interleavings and random faults, or build your own"),
                 &MainWindow::makeBreak};
     case Page::PowerCut:
-        return {QT_TR_NOOP("Cut the power"),
-                QT_TR_NOOP("What can be on disk when the machine stops, simulated under a stated model"),
+        return {QT_TR_NOOP("Cut the power"), QT_TR_NOOP("Use a disk model to simulate what a power cut can leave on disk"),
                 &MainWindow::makePowerCut};
     case Page::Retention:
-        return {QT_TR_NOOP("Retention"), QT_TR_NOOP("How long records are kept, against how long clients may retry"),
+        return {QT_TR_NOOP("Retention"), QT_TR_NOOP("Compare how long records are kept with how long clients may retry"),
                 &MainWindow::makeRetention};
     }
     return {};
@@ -142,9 +141,8 @@ PageView *MainWindow::makeLessons()
                 m_tour->end();
                 m_task->begin(lesson, question);
             });
-    connect(m_lessons, &LessonsView::handedIn, this, [this](const QString &path) {
-        m_messages->hint(tr("Saved, ready to be handed in: %1").arg(QDir::toNativeSeparators(path)));
-    });
+    connect(m_lessons, &LessonsView::handedIn, this,
+            [this](const QString &path) { m_messages->hint(tr("Hand-in saved to %1").arg(QDir::toNativeSeparators(path))); });
     return m_lessons;
 }
 
@@ -219,7 +217,8 @@ void MainWindow::goOn(const DiskState &state, const FileSettings &settings, cons
         experiment.madeFor.insert(n, workloadRequest(n));
     experiment.powerCut = cut;
     m_session.goOn(state, experiment, m_controls->pace());
-    m_messages->hint(tr("The lab file is now what the power cut left. Reset leads back to your own file and experiment."));
+    m_messages->hint(
+        tr("The lab file now holds the state left by the power cut. Click Reset to return to your own file and experiment."));
 }
 
 void MainWindow::leaveCut()

@@ -47,7 +47,8 @@ QString manualPage(const QString &name)
 
 QString shortcutsPage(const QList<const QAction *> &actions)
 {
-    QStringList table{QStringLiteral("| %1 | %2 | %3 |").arg(ManualText::tr("Shortcut"), ManualText::tr("Action"), ManualText::tr("Description")),
+    QStringList table{QStringLiteral("| %1 | %2 | %3 |")
+                          .arg(ManualText::tr("Shortcut"), ManualText::tr("Action"), ManualText::tr("Description")),
                       QStringLiteral("|---|---|---|")};
     for (const QAction *action : actions) {
         if (!action->shortcuts().isEmpty())
@@ -57,10 +58,14 @@ QString shortcutsPage(const QList<const QAction *> &actions)
         QStringLiteral("# ") + ManualText::tr("Keyboard shortcuts"),
         table.join(u'\n'),
         ManualText::tr("Press Alt and the underlined letter to open a menu. Tab moves to the next control."),
-        ManualText::tr("The arrow keys move the kill point, step through the timeline, or move between table cells. Enter opens the selected cell."),
-        ManualText::tr("In “Edit steps”, the arrow keys select a step, Ctrl and an arrow key move it, and Delete removes it. Tab moves to the available steps, and Space adds one."),
-        ManualText::tr("When several workers are waiting in a paused run, Alt+1, Alt+2 and so on advance that worker by one step."),
-        ManualText::tr("In this window, Ctrl+F searches the manual, Enter goes to the next match, and Escape closes the window.")};
+        ManualText::tr("The arrow keys move the kill point, step through the timeline, or move between table cells. Enter opens "
+                       "the selected cell."),
+        ManualText::tr("In “Edit steps”, the arrow keys select a step, Ctrl and an arrow key move it, and Delete removes it. Tab "
+                       "moves to the available steps, and Space adds one."),
+        ManualText::tr(
+            "When several workers are waiting in a paused run, Alt+1, Alt+2 and so on advance that worker by one step."),
+        ManualText::tr(
+            "In this window, Ctrl+F searches the manual, Enter goes to the next match, and Escape closes the window.")};
     return blocks.join(QStringLiteral("\n\n"));
 }
 

@@ -130,7 +130,7 @@ void Pages::need(int page)
 void Pages::retranslate()
 {
     m_tabs->setAccessibleName(tr("Pages"));
-    m_name->setToolTip(tr("Turn to another page"));
+    m_name->setToolTip(tr("Switch to another page"));
 }
 
 } // namespace retrylab

@@ -27,7 +27,7 @@ void takePicture(MainWindow &window, const QString &file, QSize size)
                      [giveUp](const Error &error) { giveUp(error.text()); });
     window.session().disconnect(&window.controls()); // Nobody is there to be asked.
     QObject::connect(&window.session(), &LabSession::othersRows, &window, [&window, giveUp] {
-        giveUp(MainWindow::tr("%1 holds rows, which the experiment would delete. Name a new file, or none.").arg(window.session().file()));
+        giveUp(MainWindow::tr("%1 contains rows that the experiment would delete. Specify a new file, or omit the file argument.").arg(window.session().file()));
     });
     auto started = std::make_shared<bool>(false);
     const auto goOn = [&window, file, started, giveUp] {
@@ -47,7 +47,7 @@ void takePicture(MainWindow &window, const QString &file, QSize size)
             QCoreApplication::sendPostedEvents(); // Layouts that follow from longer texts.
             QBuffer image;
             if (!window.grab().save(&image, QFileInfo(file).suffix().toLatin1().constData()))
-                return giveUp(MainWindow::tr("%1 cannot be written.").arg(file));
+                return giveUp(MainWindow::tr("Cannot write to %1.").arg(file));
             if (const auto written = writeWhole(file, image.data()); !written)
                 return giveUp(written.error().text());
             QApplication::exit(0);

@@ -36,8 +36,8 @@ QString paceWords(int pace)
     return pace == Run::Paused        ? RunControls::tr("step by step")
         : pace == Run::Unlimited      ? RunControls::tr("unlimited")
         : pace == kPaces[kSlowMotion] ? RunControls::tr("slow motion")
-        : pace >= 1000                ? RunControls::tr("one in %1 s").arg(pace / 1000)
-                                      : RunControls::tr("%1 a second").arg(1000 / pace);
+        : pace >= 1000                ? RunControls::tr("%1 s/step").arg(pace / 1000)
+                                      : RunControls::tr("%1 steps/s").arg(1000 / pace);
 }
 
 } // namespace
@@ -49,25 +49,26 @@ RunControls::RunControls(LabSession &session, MessageBar &messages, std::functio
 {
     m_run = m_actions.add(Qt::Key_F5, QT_TR_NOOP("Run"), QT_TR_NOOP("Start the experiment"), [this] { runOrPause(); });
     m_step = m_actions.add(Qt::Key_F10, QT_TR_NOOP("Step"),
-                           QT_TR_NOOP("Do the next thing only; starts a run if there is none"), [this] { step(); });
+                           QT_TR_NOOP("Advance one step, starting a run if necessary"), [this] { step(); });
     m_kill = m_actions.add(Qt::Key_F8, QT_TR_NOOP("Kill now"),
-                           QT_TR_NOOP("SIGKILL the workers that have a request in hand, wherever they are"),
+                           QT_TR_NOOP("Send SIGKILL immediately to every worker that is handling a request"),
                            [this] { m_session.onRun([](Run &run) { run.killWorkers(); }); });
     m_retry = m_actions.add(Qt::Key_F6, QT_TR_NOOP("Retry"),
-                            QT_TR_NOOP("The clients send their requests once more, with the payload as it is now"),
+                            QT_TR_NOOP("Resend each client’s request with the current payload"),
                             [this] { retry(); });
     m_reset = m_actions.add(Qt::CTRL | Qt::Key_Backspace, QT_TR_NOOP("Reset"),
                             QT_TR_NOOP("End the run and empty both tables"), [this] { reset(); });
-    m_back = m_actions.add(Qt::SHIFT | Qt::Key_F10, QT_TR_NOOP("Step back"), QT_TR_NOOP("Every panel shows the moment before; nothing is undone"),
+    m_back = m_actions.add(Qt::SHIFT | Qt::Key_F10, QT_TR_NOOP("Step back"), QT_TR_NOOP("Rewind every panel by one step without undoing anything"),
                            [this] { stepBack(); });
     const auto clock = [this](const char *name, const char *object, qint64 seconds) {
-        m_clock << m_actions.add({}, name, QT_TR_NOOP("Moves the clock by which records grow old, as Keep records says; nothing waits"),
+        m_clock << m_actions.add({}, name, QT_TR_NOOP("Instantly move the lab clock, which determines when records expire (see "
+                                                      "“Keep records”)"),
                                  [this, seconds] { m_session.onRun([seconds](Run &run) { run.moveClock(seconds); }); });
         m_clock.constLast()->setObjectName(QString::fromLatin1(object));
     };
-    clock(QT_TR_NOOP("Clock one hour forward"), "clockHour", 3600);
-    clock(QT_TR_NOOP("Clock one day forward"), "clockDay", 86'400);
-    clock(QT_TR_NOOP("Clock one hour back"), "clockBack", -3600);
+    clock(QT_TR_NOOP("Clock forward one hour"), "clockHour", 3600);
+    clock(QT_TR_NOOP("Clock forward one day"), "clockDay", 86'400);
+    clock(QT_TR_NOOP("Clock back one hour"), "clockBack", -3600);
     m_run->setObjectName(QStringLiteral("run"));
     m_step->setObjectName(QStringLiteral("step"));
     m_step->installEventFilter(this);
@@ -107,7 +108,7 @@ void RunControls::retranslate()
 {
     m_actions.retranslate();
     m_speedTitle->setText(tr("Speed"));
-    m_speed->setToolTip(tr("From step by step to as fast as it goes"));
+    m_speed->setToolTip(tr("Run speed, from step by step to unlimited"));
     m_speed->setAccessibleName(tr("Speed"));
     for (const auto &[action, glyph] : {std::pair{m_step, Glyph::Step}, std::pair{m_kill, Glyph::Kill},
                                         std::pair{m_retry, Glyph::Retry}, std::pair{m_reset, Glyph::Reset}})
@@ -143,13 +144,13 @@ void RunControls::update()
     switch (state) {
     case LabSession::State::Idle:
         m_actions.reword(m_run, QT_TR_NOOP("Run"),
-                         m_page ? QT_TR_NOOP("Start what this page does") : QT_TR_NOOP("Start the experiment"));
+                         m_page ? QT_TR_NOOP("Run this page’s experiment") : QT_TR_NOOP("Start the experiment"));
         break;
     case LabSession::State::Running:
-        m_actions.reword(m_run, QT_TR_NOOP("Pause"), QT_TR_NOOP("Stop before the next thing happens"));
+        m_actions.reword(m_run, QT_TR_NOOP("Pause"), QT_TR_NOOP("Pause before the next event"));
         break;
     case LabSession::State::Paused:
-        m_actions.reword(m_run, QT_TR_NOOP("Resume"), QT_TR_NOOP("Let things happen by themselves again"));
+        m_actions.reword(m_run, QT_TR_NOOP("Resume"), QT_TR_NOOP("Continue the run"));
         break;
     }
     m_run->setIcon(glyphIcon(state == LabSession::State::Running ? Glyph::Pause : Glyph::Run, m_window->palette()));
@@ -228,12 +229,12 @@ int RunControls::pace() const
 void RunControls::askBeforeDeleting(const Experiment &experiment, int pace, const Counts &rows)
 {
     QMessageBox ask(QMessageBox::Warning, tr("Empty the tables?"),
-                    tr("%1 holds jobs: %2, records: %3. They would be deleted.")
+                    tr("The rows in %1 will be deleted (jobs: %2, records: %3).")
                         .arg(QFileInfo(m_session.file()).fileName(), QLocale().toString(rows.jobs), QLocale().toString(rows.records)),
                     QMessageBox::Cancel, m_window);
     ask.setTextFormat(Qt::PlainText);
     ask.setInformativeText(tr("To keep the rows, untick “Empty the tables first”, or open another lab file."));
-    const QPushButton *empty = ask.addButton(tr("Empty them"), QMessageBox::DestructiveRole);
+    const QPushButton *empty = ask.addButton(tr("Empty tables"), QMessageBox::DestructiveRole);
     ask.setDefaultButton(QMessageBox::Cancel); // Whoever only presses Enter loses nothing.
     ask.exec();
     if (ask.clickedButton() == empty)

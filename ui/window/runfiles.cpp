@@ -43,20 +43,20 @@ RunFiles::RunFiles(QWidget *window, std::function<QList<Recording>()> shown)
       m_lecture(new LectureFile(window, *this))
 {
     m_open = m_actions.add(
-        Qt::CTRL | Qt::SHIFT | Qt::Key_O, QT_TR_NOOP("Open runs…"), QT_TR_NOOP("See again what a kept run has shown"), [this] {
+        Qt::CTRL | Qt::SHIFT | Qt::Key_O, QT_TR_NOOP("Open runs…"), QT_TR_NOOP("Open saved runs to replay them"), [this] {
             const QString path = QFileDialog::getOpenFileName(m_window, tr("Open runs"), m_folder,
-                                                              tr("Runs and web pages of them (*.retrylab *.html)") +
+                                                              tr("Saved runs and web pages (*.retrylab *.html)") +
                                                                   QStringLiteral(";;") + tr("All files (*)"));
             if (!path.isEmpty())
-                open(path, [this, path] { Q_EMIT failed({ErrorCode::BadArgument, tr("%1 has no runs.").arg(path), {}}); });
+                open(path, [this, path] { Q_EMIT failed({ErrorCode::BadArgument, tr("%1 contains no runs.").arg(path), {}}); });
         });
     m_saveLecture = m_actions.add({}, QT_TR_NOOP("Save lecture"), QT_TR_NOOP("Save all runs in the list, with their captions"),
                                   [this] { m_lecture->save(); });
-    m_save = m_actions.add({}, QT_TR_NOOP("Save run…"), QT_TR_NOOP("Keep the run on this page, with every moment of it"),
+    m_save = m_actions.add({}, QT_TR_NOOP("Save run…"), QT_TR_NOOP("Save the run on this page, including all its events"),
                            [this] { saveShown(false); });
     m_save->setObjectName(QStringLiteral("saveRun"));
     m_page = m_actions.add({}, QT_TR_NOOP("Save as web page…"),
-                           QT_TR_NOOP("The run on this page, to be stepped through in a browser, on a phone too"),
+                           QT_TR_NOOP("Save this run as a web page that you can step through in a desktop or mobile browser"),
                            [this] { saveShown(true); });
     m_page->setObjectName(QStringLiteral("savePage"));
     m_folder = QStandardPaths::writableLocation(QStandardPaths::DocumentsLocation);
@@ -103,7 +103,7 @@ void RunFiles::saveShown(bool asPage)
     for (const Recording &run : m_shown())
         runs.append({run});
     if (runs.isEmpty())
-        return Q_EMIT told(tr("There is no run on this page that could be kept."));
+        return Q_EMIT told(tr("This page has no run to save."));
     const QString path = asPage ? pathFor(tr("Save as web page"), QStringLiteral("run.html"), tr("Web pages (*.html)"))
                                 : askForRunFile(tr("Save run"), QStringLiteral("run.retrylab"));
     if (path.isEmpty())
@@ -151,7 +151,7 @@ void RunFiles::write(const QList<KeptRun> &runs, const QString &path, const Writ
     doBehind(*this, [this, path, runs, done] {
         return [this, path, done, saved = modifiedAfter(saveRuns(runs, path), path)] {
             if (saved)
-                Q_EMIT told(tr("Kept in %1").arg(QDir::toNativeSeparators(path)));
+                Q_EMIT told(tr("Saved to %1").arg(QDir::toNativeSeparators(path)));
             else
                 Q_EMIT failed(saved.error());
             done(saved);
@@ -164,7 +164,7 @@ void RunFiles::writePage(const QList<KeptRun> &runs, const QString &path, const 
 {
     const auto report = [this, path, done](const Result<QDateTime> &saved) {
         if (saved)
-            Q_EMIT told(tr("The web page is written: %1").arg(QDir::toNativeSeparators(path)));
+            Q_EMIT told(tr("Web page saved to %1").arg(QDir::toNativeSeparators(path)));
         else
             Q_EMIT failed(saved.error());
         done(saved);

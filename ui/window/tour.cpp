@@ -25,31 +25,30 @@ struct Stop
 };
 
 constexpr std::array kStops{
-    Stop{QT_TRANSLATE_NOOP("retrylab::Tour", "A client asks a server to make a report. Press Run."), LabView::Parts::Story,
+    Stop{QT_TRANSLATE_NOOP("retrylab::Tour", "A client asks a server to create a report. Press Run."), LabView::Parts::Story,
          "one-commit"},
-    Stop{QT_TRANSLATE_NOOP("retrylab::Tour", "The job is done, and a record says so. One COMMIT has stored both."),
+    Stop{QT_TRANSLATE_NOOP("retrylab::Tour", "The server stored the job and its completion record atomically, in one COMMIT."),
          LabView::Parts::Story},
-    Stop{
-        QT_TRANSLATE_NOOP("retrylab::Tour",
-                          "These are the server’s steps. Now it is to die where the flag stands, just before COMMIT. Press Run."),
-        LabView::Parts::Rail, "one-commit", "before-commit"},
-    Stop{QT_TRANSLATE_NOOP("retrylab::Tour", "What was not committed is gone with the server. So the retry did the work, and did "
-                                             "it once: it was safe to ask again."),
+    Stop{QT_TRANSLATE_NOOP(
+             "retrylab::Tour",
+             "These are the server’s steps. This time it will be killed at the flag, just before COMMIT. Press Run."),
+         LabView::Parts::Rail, "one-commit", "before-commit"},
+    Stop{QT_TRANSLATE_NOOP("retrylab::Tour", "The crash discarded the uncommitted changes. The retry then created the job "
+                                             "exactly once, so retrying was safe."),
          LabView::Parts::Rail},
-    Stop{QT_TRANSLATE_NOOP("retrylab::Tour", "The same server. Now it dies after COMMIT, but before its answer. Press Run."),
+    Stop{QT_TRANSLATE_NOOP("retrylab::Tour", "Now the same server will be killed after COMMIT, before it replies. Press Run."),
          LabView::Parts::Rail, "one-commit", "after-commit"},
     Stop{QT_TRANSLATE_NOOP(
              "retrylab::Tour",
-             "The retry found the record, and was only given the answer again: REPLAY. That is what records are for."),
+             "The retry found the record and returned the stored result: REPLAY. The record makes the request idempotent."),
          LabView::Parts::Rail},
     Stop{QT_TRANSLATE_NOOP("retrylab::Tour",
-                           "This server stores the job first and the record later. It dies between the two. Press Run."),
+                           "This server commits the job first and the record later. It will be killed in between. Press Run."),
          LabView::Parts::Choices, "effect-first", "before-insert-record"},
-    Stop{QT_TRANSLATE_NOOP("retrylab::Tour", "Two jobs for one request: the retry found no record of the first. It is safe to "
-                                             "ask again when job and record come into the "
-                                             "file together."),
+    Stop{QT_TRANSLATE_NOOP("retrylab::Tour", "One request created two jobs, because the first attempt left no record. Retrying "
+                                             "is safe when the job and its record commit atomically."),
          LabView::Parts::Choices},
-    Stop{QT_TRANSLATE_NOOP("retrylab::Tour", "Now it is yours: move the flag, choose another design, or go on with the lessons."),
+    Stop{QT_TRANSLATE_NOOP("retrylab::Tour", "Your turn: move the flag, choose another design or continue with the lessons."),
          LabView::Parts::All},
 };
 
@@ -117,7 +116,7 @@ void Tour::go(int at)
         Experiment experiment = LabView::usual();
         experiment.design = *findDesign(QString::fromLatin1(stop.design));
         experiment.killGap = stop.kill ? killPointFromId(experiment.design, QString::fromLatin1(stop.kill)) : std::nullopt;
-        lab.borrow(experiment, [] { return tr("Show me"); });
+        lab.borrow(experiment, [] { return tr("3-minute tour"); });
         m_session.reset(experiment); // The last run tells of something else.
     }
     if (stop.parts == LabView::Parts::All) {
@@ -149,13 +148,13 @@ void Tour::changeEvent(QEvent *event)
 void Tour::retranslate()
 {
     m_next->setText(tr("Next"));
-    m_lessons->setText(tr("To the lessons"));
+    m_lessons->setText(tr("Go to lessons"));
     const bool isLast = m_at + 1 == int(kStops.size());
-    m_end->setText(isLast ? tr("Close") : tr("Stop showing"));
+    m_end->setText(isLast ? tr("Close") : tr("End tour"));
     if (!isOn())
         return;
     const Stop &stop = kStops[std::size_t(m_at)];
-    m_text->setText(m_hasDied ? tr("The server is dead, and its client has heard nothing. What do you expect?") : tr(stop.text));
+    m_text->setText(m_hasDied ? tr("The server was killed and the client got no reply. What do you predict?") : tr(stop.text));
     m_next->setVisible(!stop.design && !isLast);
     m_lessons->setVisible(isLast);
 }

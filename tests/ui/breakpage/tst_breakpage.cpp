@@ -36,9 +36,9 @@ private Q_SLOTS:
         open();
         chooseDesign(u"record-first");
         turnTo(MainWindow::Page::Break);
-        QTRY_VERIFY(tried().contains("kill points alone"));
+        QTRY_VERIFY(tried().contains("Only kill points were tested"));
         QCOMPARE(figure(), QList{FigurePart::Order});
-        QCOMPARE(tables(), QStringList{"Where it breaks"});
+        QCOMPARE(tables(), QStringList{"Failures"});
         QVERIFY(!find<QPushButton>("copySchedule")->isVisible()); // One kill point is no schedule.
         const QString answer = tried();
 
@@ -46,7 +46,7 @@ private Q_SLOTS:
         QVERIFY(figure().isEmpty());
         tryIt();
         QCOMPARE(figure(), (QList{FigurePart::Order, FigurePart::Endings}));
-        QCOMPARE(tables(), (QStringList{"How it can end", "Where it breaks"}));
+        QCOMPARE(tables(), (QStringList{"Possible outcomes", "Failures"}));
         QVERIFY(find<QPushButton>("copySchedule")->isVisible());
 
         tick("byChance");
@@ -54,7 +54,7 @@ private Q_SLOTS:
         find<QSpinBox>("chaosKills")->setValue(20);
         tryIt();
         QVERIFY(!label("chaosCounters").contains("<b>0</b></big> kills"));
-        QCOMPARE(tables(), (QStringList{"How the requests ended", "Where it breaks", "How it can end"}));
+        QCOMPARE(tables(), (QStringList{"Request outcomes", "Failures", "Possible outcomes"}));
 
         tick("everyKillAndOrder");
         QCOMPARE(tried(), answer);

@@ -75,7 +75,7 @@ private Q_SLOTS:
         letGo(begin, rail(), rail()->gapCentre(0));
         QVERIFY(!find<QLabel>("draggedStep")->isVisible());
         QVERIFY(find<QPushButton>("removeDesign")->isEnabled());
-        QVERIFY(rail()->accessibleDescription().contains("must be committed"));
+        QVERIFY(rail()->accessibleDescription().contains("needs a COMMIT"));
         QVERIFY(!find<QPushButton>("tryToBreak")->isEnabled());
 
         auto *commit = find<QToolButton>("add-commit");
@@ -230,7 +230,7 @@ private Q_SLOTS:
         turnTo(MainWindow::Page::Break);
         QCOMPARE(find<QComboBox>("builtDesign")->currentText(), "Mine");
         QCOMPARE(find<QComboBox>("breakJournal")->currentText(), journalWord(Journal::Wal));
-        QTRY_VERIFY(tried().contains("kill points alone"));
+        QTRY_VERIFY(tried().contains("Only kill points were tested"));
         QVERIFY(tried().contains(journalWord(Journal::Wal)));
         QCOMPARE(endings()->chosen()->verdict, Verdict::Lost);
         QVERIFY(story()->rowCount() > 0);
@@ -284,12 +284,12 @@ private Q_SLOTS:
     {
         openPage();
         click<QPushButton>("tryToBreak");
-        QTRY_VERIFY(tried().contains("Runs so far") && !tried().contains("far: 0,"));
+        QTRY_VERIFY(tried().contains("Runs so far") && !tried().contains("far: 0;"));
         click<QPushButton>("cancelBreaking");
         QTRY_VERIFY(find<QPushButton>("tryToBreak")->isEnabled());
         QVERIFY(tried().startsWith("Search incomplete"));
         click<QPushButton>("tryToBreak");
-        QTRY_VERIFY(tried().contains("Runs so far") && !tried().contains("far: 0,"));
+        QTRY_VERIFY(tried().contains("Runs so far") && !tried().contains("far: 0;"));
         m_window.reset(); // In the middle of it.
     }
 
@@ -363,7 +363,7 @@ private Q_SLOTS:
         std::optional<Error> error;
         connect(form, &DesignForm::failed, this, [&](const Error &e) { error = e; });
         form->openFile(path);
-        QVERIFY(error && error->text().contains("Line 3"));
+        QVERIFY(error && error->text().contains("line 3"));
         QCOMPARE(steps(), saved->steps);
     }
 

@@ -43,15 +43,15 @@ private Q_SLOTS:
     /// Before anything is started it says with whose rights; then the weaknesses come, each with its story.
     void weaknessesAppear()
     {
-        QVERIFY(m_own->findChild<QLabel *>("programRights")->text().contains("your own rights"));
+        QVERIFY(m_own->findChild<QLabel *>("programRights")->text().contains("your permissions"));
         QVERIFY(!startButton()->isEnabled());
         attack("python3 " RETRYLAB_SOURCE_DIR "/tests/programs/wrong.py each-alone");
         auto *list = m_own->findChild<QListWidget *>("programWeaknesses");
         QTRY_VERIFY_WITH_TIMEOUT(list->count() > 0, 120'000);
         QVERIFY2(list->item(0)->text().contains("duplicate") && list->item(0)->text().contains("wrong.py:"),
                  qPrintable(list->item(0)->text()));
-        QVERIFY(m_own->findChild<QPlainTextEdit *>("programStory")->toPlainText().contains("The client asks again"));
-        QTRY_VERIFY_WITH_TIMEOUT(summary().contains("Weaknesses: 2"), 120'000);
+        QVERIFY(m_own->findChild<QPlainTextEdit *>("programStory")->toPlainText().contains("The client retries"));
+        QTRY_VERIFY_WITH_TIMEOUT(summary().contains("Failures: 2"), 120'000);
         attack("no-such-program");
         QVERIFY2(summary().contains("no-such-program"), qPrintable(summary()));
     }
@@ -61,10 +61,10 @@ private Q_SLOTS:
     {
         attack("python3 " RETRYLAB_SOURCE_DIR "/resources/program-template/submit.py");
         QVERIFY2(summary().contains("Runs so far: "), qPrintable(summary()));
-        QTRY_VERIFY_WITH_TIMEOUT(summary().startsWith("✓ Nothing broke it"), 120'000);
+        QTRY_VERIFY_WITH_TIMEOUT(summary().startsWith("✓ No failures found"), 120'000);
         // The verdict stands alone, and then one thing a line.
         const QStringList lines = summary().split(u'\n');
-        QCOMPARE(lines.constFirst(), "✓ Nothing broke it.");
+        QCOMPARE(lines.constFirst(), "✓ No failures found.");
         QVERIFY2(lines.size() >= 4, qPrintable(summary()));
         for (const QString &line : lines.mid(1))
             QVERIFY2(line.startsWith("• ") && line.count(". ") == 0 && line.size() < 170, qPrintable(line));
@@ -75,14 +75,14 @@ private Q_SLOTS:
     {
         const QString program = "python3 " RETRYLAB_SOURCE_DIR "/tests/programs/wrong.py never-synced";
         attack(program);
-        QTRY_VERIFY_WITH_TIMEOUT(startButton()->text() == "Attack it", 120'000);
+        QTRY_VERIFY_WITH_TIMEOUT(startButton()->text() == "Test it", 120'000);
         auto *list = m_own->findChild<QListWidget *>("programWeaknesses");
-        QVERIFY2(list->count() > 0 && list->item(0)->text().contains("power cut after its answer"), qPrintable(summary()));
-        QVERIFY(m_own->findChild<QPlainTextEdit *>("programStory")->toPlainText().contains("The power goes"));
+        QVERIFY2(list->count() > 0 && list->item(0)->text().contains("power cut after the reply"), qPrintable(summary()));
+        QVERIFY(m_own->findChild<QPlainTextEdit *>("programStory")->toPlainText().contains("The power fails"));
         auto *choice = m_own->findChild<QCheckBox *>("cutPower");
         QTest::mouseClick(choice, Qt::LeftButton, {}, QPoint(8, choice->height() / 2));
         attack(program);
-        QTRY_VERIFY_WITH_TIMEOUT(summary().startsWith("✓ Nothing broke it"), 120'000);
+        QTRY_VERIFY_WITH_TIMEOUT(summary().startsWith("✓ No failures found"), 120'000);
         QCOMPARE(list->count(), 0);
     }
 
@@ -101,15 +101,15 @@ private Q_SLOTS:
         };
         make();
         QTRY_VERIFY(m_own->findChild<QLineEdit *>("programCommand")->text().endsWith(path));
-        QTRY_VERIFY2(summary().contains("mine.py is right as it is"), qPrintable(summary()));
+        QTRY_VERIFY2(summary().contains("mine.py is a correct implementation"), qPrintable(summary()));
         QFile file(path);
         QVERIFY(file.open(QIODevice::ReadWrite | QIODevice::Append) && file.write("# mine\n") > 0);
         file.close();
         make(); // Nothing is replaced.
-        QTRY_VERIFY2(!summary().contains("right as it is"), qPrintable(summary()));
+        QTRY_VERIFY2(!summary().contains("a correct implementation"), qPrintable(summary()));
         QVERIFY(file.open(QIODevice::ReadOnly) && file.readAll().endsWith("# mine\n"));
         QTest::mouseClick(startButton(), Qt::LeftButton);
-        QTRY_VERIFY_WITH_TIMEOUT(summary().startsWith("✓ Nothing broke it"), 120'000);
+        QTRY_VERIFY_WITH_TIMEOUT(summary().startsWith("✓ No failures found"), 120'000);
     }
 
     /// Who closes the window ends the program.

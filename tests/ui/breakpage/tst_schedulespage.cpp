@@ -177,7 +177,7 @@ private Q_SLOTS:
             QCOMPARE(view.rowCount(), int(report.classes[i].shortest.size()));
             busy += report.classes[i].busy;
             QCOMPARE(rowsOf(view).contains("BUSY"), report.classes[i].busy);
-            QCOMPARE(list.item(int(i))->data(Qt::AccessibleTextRole).toString().contains("a client was told BUSY"),
+            QCOMPARE(list.item(int(i))->data(Qt::AccessibleTextRole).toString().contains("a client received BUSY"),
                      report.classes[i].busy);
         }
         QVERIFY(busy > 0);
@@ -201,8 +201,8 @@ private Q_SLOTS:
         view.resize(600, 500);
         view.setEnactment(way);
         QCOMPARE(view.rowText(0), "1. worker 1, client 1: BEGIN IMMEDIATE");
-        QCOMPARE(view.rowText(1), "2. worker 2, client 2 → 1: BEGIN IMMEDIATE · waits for the lock");
-        QCOMPARE(view.rowText(4), "5. worker 1, client 1: INSERT requests · killed before it");
+        QCOMPARE(view.rowText(1), "2. worker 2, client 2 → 1: BEGIN IMMEDIATE · waiting for the lock");
+        QCOMPARE(view.rowText(4), "5. worker 1, client 1: INSERT requests · killed just before");
         QCOMPARE(view.rowText(5), "6. worker 2, client 2 → 1: BEGIN IMMEDIATE");
         QCOMPARE(view.rowText(7), "8. worker 2, client 2 → 1: INSERT jobs · job 1");
         QVERIFY(!view.grab().isNull());
@@ -220,7 +220,7 @@ private Q_SLOTS:
         QVERIFY(rowsOf(*story()).contains("BEGIN IMMEDIATE"));
         tick("withKills");
         QCOMPARE(endings()->count(), 0); // That was another question.
-        QVERIFY(tried().startsWith("Not tried"));
+        QVERIFY(tried().startsWith("Not tested"));
     }
 
     void cancelEndsTheWorkers()
@@ -234,15 +234,15 @@ private Q_SLOTS:
         tick("byItself");
         click<QPushButton>("tryToBreak");
         QVERIFY(!find<QPushButton>("tryToBreak")->isEnabled());
-        QTRY_VERIFY(tried().startsWith("Really run so far") && !tried().contains("far: 0."));
+        QTRY_VERIFY(tried().startsWith("Runs so far") && !tried().contains("far: 0."));
         QVERIFY(workers().size() > labs.size());
         click<QPushButton>("cancelBreaking");
         QTRY_VERIFY(find<QPushButton>("tryToBreak")->isEnabled());
-        QVERIFY(tried().startsWith("Not complete"));
+        QVERIFY(tried().startsWith("Incomplete."));
         QTRY_COMPARE(workers(), labs);
         // And when the window goes in the middle of it.
         click<QPushButton>("tryToBreak");
-        QTRY_VERIFY(tried().startsWith("Really run so far") && !tried().contains("far: 0."));
+        QTRY_VERIFY(tried().startsWith("Runs so far") && !tried().contains("far: 0."));
         m_window.reset();
         QCOMPARE(workers(), QSet<qint64>());
     }

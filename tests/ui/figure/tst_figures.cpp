@@ -257,7 +257,7 @@ private Q_SLOTS:
     void outsideWorldIsTold()
     {
         const QStringList words = wordsOf(Figure(m_contents["relay killed"], options()));
-        for (const char *word : {"✕ kill here", "relay 1", "relay 2", "outbox", "mails", "1 · 1  ×2 duplicate, mails: 2"})
+        for (const char *word : {"✕ kill here", "relay 1", "relay 2", "outbox", "mails", "1 · 1  ×2 duplicate, emails: 2"})
             QVERIFY2(words.contains(QString::fromUtf8(word)), word);
         QVERIFY(wordsOf(Figure(m_contents["payment"], options())).contains("charges"));
     }
@@ -266,15 +266,15 @@ private Q_SLOTS:
     void twoRunsAreTold()
     {
         FigureContent content = m_contents["two runs"];
-        const QString parting = "Here they part. A: killed before INSERT requests · B: INSERT requests";
+        const QString parting = "First difference. A: killed before INSERT requests · B: INSERT requests";
         const QStringList words = wordsOf(Figure(content, options()));
         QCOMPARE(words.count(parting), 1);
         QCOMPARE(words.count("killed (SIGKILL)"), 2);
         QCOMPARE(words.count("jobs"), 2);
-        QVERIFY(words.contains("worker 1") && words.contains("1 request, 2 jobs: done twice. The server found no record, so it did the job again."));
+        QVERIFY(words.contains("worker 1") && words.contains("1 request, 2 jobs: done twice. The lookup found no record, so the job was repeated."));
         content.columns = *content.clock->parting();
         const QStringList before = wordsOf(Figure(content, options()));
-        QVERIFY(before.contains("The same so far") && !before.contains(parting) && !before.contains("killed (SIGKILL)"));
+        QVERIFY(before.contains("Identical so far") && !before.contains(parting) && !before.contains("killed (SIGKILL)"));
     }
 
     void printHasNoColour()
@@ -461,7 +461,7 @@ private Q_SLOTS:
         QVERIFY(leadsToEachObject(*pdfs.begin()));
         const QString lecture = folder.filePath("lecture.svg");
         QCOMPARE(runFigure({"compare", "effect-first", "one-commit", "-o", lecture}, bare).code, 0);
-        QVERIFY(contentsOf(lecture).contains("One design has a fatal gap, the other has none."));
+        QVERIFY(contentsOf(lecture).contains("Only one design has an unsafe kill point."));
         const Ended kill = runFigure({"kill-points", "-o", folder.filePath("c.PDF"), "--parts", "matrix"}, bare);
         QCOMPARE(kill.code, 0);
         QVERIFY(contentsOf(folder.filePath("c.PDF")).startsWith("%PDF-"));

@@ -43,12 +43,13 @@ private Q_SLOTS:
         beginKilled();
         QVERIFY2(marked().isEmpty(), qPrintable(heard()));
         press("step");
-        QTRY_VERIFY2(heard().contains("Now line"), qPrintable(heard()));
+        QTRY_VERIFY2(heard().contains("Executing line"), qPrintable(heard()));
         QVERIFY2(heard().contains("SELECT"), qPrintable(heard()));
         fullSpeed();
         press("run");
         settle();
-        QVERIFY2(heard().contains("The server died at line") && heard().contains("INSERT INTO requests"), qPrintable(heard()));
+        QVERIFY2(heard().contains("The server was killed at line") && heard().contains("INSERT INTO requests"),
+                 qPrintable(heard()));
         const QStringList died = marked().keys();
         QVERIFY(!died.isEmpty());
         QVERIFY2(died.filter("INSERT INTO jobs").isEmpty(), qPrintable(died.join('\n')));

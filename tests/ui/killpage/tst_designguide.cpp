@@ -110,9 +110,9 @@ private Q_SLOTS:
     {
         m_window->view().advise();
         choose(0, 1);
-        QVERIFY(label("advice").contains("twice"));
+        QVERIFY(label("advice").contains("at-least-once"));
         choose(1, 1);
-        QVERIFY(!label("advice").contains("twice") && !label("advice").contains("refuse"));
+        QVERIFY(!label("advice").contains("at-least-once") && !label("advice").contains("refuse"));
         choose(2, 1);
         QVERIFY(label("advice").contains("refuse"));
     }

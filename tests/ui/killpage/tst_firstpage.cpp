@@ -67,20 +67,20 @@ private Q_SLOTS:
         runToQuestion();
         click<QPushButton>("predict1");
         settle();
-        QVERIFY2(label("headlineDetail").startsWith("You said 1. That is right!"), qPrintable(label("headlineDetail")));
+        QVERIFY2(label("headlineDetail").startsWith("You predicted 1. Correct!"), qPrintable(label("headlineDetail")));
         click<QToolButton>("deleteRecords");
         QTRY_VERIFY(now().records().isEmpty() && now().numbers().isEmpty());
         press("retry");
         QTRY_COMPARE(now().counts().jobs, 2);
         settle();
-        QVERIFY2(!label("headlineDetail").contains("You said"), qPrintable(label("headlineDetail")));
+        QVERIFY2(!label("headlineDetail").contains("You predicted"), qPrintable(label("headlineDetail")));
         QCOMPARE(rail()->fates()->value(*experiment.killGap), Verdict::Once);
     }
 
     void asksAndAnswers()
     {
         openAsNew();
-        QVERIFY(headline().contains("Is it safe to ask again?"));
+        QVERIFY(headline().contains("Is it safe to retry?"));
         quick();
         runToQuestion();
         QVERIFY(headline().contains("How many jobs"));
@@ -89,14 +89,14 @@ private Q_SLOTS:
         click<QPushButton>("predict1");
         settle();
         QCOMPARE(headline(), "1 request, 2 jobs: done twice.");
-        QVERIFY(label("headlineDetail").startsWith("You said 1, it is 2."));
+        QVERIFY(label("headlineDetail").startsWith("You predicted 1; the result is 2."));
         // The death again, with every panel.
         find<QPushButton>("watchDeath")->setFocus();
         QTest::keyClick(find<QPushButton>("watchDeath"), Qt::Key_Space);
         const auto *focus = qobject_cast<QAbstractButton *>(QApplication::focusWidget());
         QVERIFY(!focus || focus->objectName() == "watchDeath"); // No other button, which the next Space would press.
-        QVERIFY2(!headline().startsWith("The server died"), qPrintable(headline()));    // It begins a little before,
-        QTRY_VERIFY2(headline().startsWith("The server died"), qPrintable(headline())); // and plays up to it.
+        QVERIFY2(!headline().startsWith("The server crashed"), qPrintable(headline()));    // It begins a little before,
+        QTRY_VERIFY2(headline().startsWith("The server crashed"), qPrintable(headline())); // and plays up to it.
         QCOMPARE(column("requests", 1).size(), 0);
         QVERIFY(find<QPushButton>("watchDeath")->isVisible()); // As often as it is asked for.
         QTest::keyClick(find<TimelineView>(), Qt::Key_End);
@@ -167,7 +167,7 @@ private Q_SLOTS:
         openAsNew();
         pickFromMenu("compare", QStringLiteral("one-commit"));
         click<QPushButton>("everyGap");
-        QTRY_COMPARE_WITH_TIMEOUT(headline(), "One design has a fatal gap, the other has none.", 60'000);
+        QTRY_COMPARE_WITH_TIMEOUT(headline(), "Only one design has an unsafe kill point.", 60'000);
         QCOMPARE(m_window->view().runs().size(), 5 + 7); // So that a web page of them has every gap.
         using Fates = QHash<int, Verdict>;
         QCOMPARE(
@@ -178,7 +178,7 @@ private Q_SLOTS:
         QVERIFY(std::all_of(other.begin(), other.end(), [](Verdict one) { return one == Verdict::Once; }));
         // A click on a sign shows that death, beginning at the kill, and leaves the kill point there.
         QTest::mouseClick(rail(), Qt::LeftButton, {}, rail()->gapCentre(3));
-        QVERIFY2(headline().startsWith("The server died"), qPrintable(headline()));
+        QVERIFY2(headline().startsWith("The server committed, then crashed"), qPrintable(headline()));
         QCOMPARE(m_window->view().experiment().killGap, 3);
         // Its flag goes by its own cross only.
         QTest::mouseClick(rail(), Qt::LeftButton, {}, rail()->gapCentre(3));
@@ -208,11 +208,11 @@ private Q_SLOTS:
         openAsNew();
         click<QToolButton>("design-effect-only");
         click<QPushButton>("everyGap");
-        QTRY_VERIFY_WITH_TIMEOUT(headline().contains("gaps"), 60'000);
+        QTRY_VERIFY_WITH_TIMEOUT(headline().contains("kill points"), 60'000);
         auto *level = find<QComboBox>("synchronousInSight");
         level->setFocus();
         QTest::keyClick(level, Qt::Key_Home);
-        QVERIFY2(!headline().contains("gap"), qPrintable(headline()));
+        QVERIFY2(!headline().contains("kill point"), qPrintable(headline()));
     }
 
     /// The keyboard does not jump from the answer to another button, which a presenter's Space would press.
@@ -236,7 +236,7 @@ private Q_SLOTS:
         settle();
         QCOMPARE(headline(), "1 request, 2 jobs: done twice.");
         click<QToolButton>("design-one-commit");
-        QCOMPARE(headline(), "The settings have changed. Run it again.");
+        QCOMPARE(headline(), "The settings have changed. Run again.");
         press("run");
         settle();
         QCOMPARE(headline(), "1 request, 1 job: done once.");

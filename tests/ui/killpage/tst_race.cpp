@@ -109,7 +109,7 @@ private Q_SLOTS:
         step(2, true);
         QCOMPARE(worker(2).phase, Phase::Blocked);
         QTRY_VERIFY(!button(2)->isEnabled());
-        QVERIFY(button(2)->isVisible() && button(2)->text().contains(QStringLiteral("waits for the lock")));
+        QVERIFY(button(2)->isVisible() && button(2)->text().contains(QStringLiteral("waiting for the lock")));
         QVERIFY(drawn().contains(TimelineLayout::Kind::Blocked));
         for (const char *what : {"SELECT requests", "INSERT jobs", "INSERT requests", "COMMIT"}) {
             QTRY_VERIFY(button(1)->text().contains(QString::fromUtf8(what)));
@@ -118,7 +118,7 @@ private Q_SLOTS:
         }
         QCOMPARE(worker(1).txn, protocol::TxnState::None);
         QTRY_VERIFY(isReady(2));
-        QVERIFY(button(2)->text().contains(QStringLiteral("tries the lock again")));
+        QVERIFY(button(2)->text().contains(QStringLiteral("retries the lock")));
         stepToTheEnd(1);
         QTRY_VERIFY(button(1)->isHidden());
         QVERIFY(isReady(2)); // The last one alone is still the user's.

@@ -78,7 +78,7 @@ private Q_SLOTS:
         open();
         openRuns({killed(u"effect-first", "before-insert-record"), killed(u"effect-first", "before-reply")});
         putSideBySide();
-        const QString there = "Here they part. A: killed before INSERT requests · B: INSERT requests";
+        const QString there = "First difference. A: killed before INSERT requests · B: INSERT requests";
         QCOMPARE(parting(), there); // First all that there is.
         QCOMPARE(said(0), "1 request, 2 jobs: done twice.");
         QCOMPARE(said(1), "1 request, 1 job: done once.");
@@ -91,7 +91,7 @@ private Q_SLOTS:
                 all << label->text();
             return all.join(u' ');
         };
-        while (parting() == "The same so far") {
+        while (parting() == "Identical so far") {
             QCOMPARE(said(0), said(1));
             QCOMPARE(rowsOf(0), rowsOf(1));
             QVERIFY2(!texts().contains("killed") && !texts().contains("duplicate"),
@@ -131,7 +131,7 @@ private Q_SLOTS:
         open();
         openRuns({killed(u"effect-first", "before-insert-record"), killed(u"one-commit", "before-insert-record")});
         putSideBySide();
-        QCOMPARE(parting(), "Here they part. A: SELECT requests · B: BEGIN IMMEDIATE");
+        QCOMPARE(parting(), "First difference. A: SELECT requests · B: BEGIN IMMEDIATE");
         QStringList names;
         for (const auto &[name, sheet] : m_window->view().sheets())
             names << name;
@@ -151,20 +151,20 @@ private Q_SLOTS:
         list().setFocus();
         QTest::keyClick(&list(), Qt::Key_Home);
         click<QPushButton>("sideBySideWanted"); // Nothing was run yet.
-        QVERIFY(find<QFrame>("messageBar")->findChild<QLabel *>()->text().contains("choose two"));
+        QVERIFY(find<QFrame>("messageBar")->findChild<QLabel *>()->text().contains("Select two runs"));
         QTest::keyClick(&list(), Qt::Key_Down, Qt::ShiftModifier);
         QCOMPARE(list().selectedItems().size(), 2);
         QTest::keyClick(find<QPushButton>("sideBySideWanted"), Qt::Key_Space);
-        QCOMPARE(parting(), "The same in every step");
+        QCOMPARE(parting(), "Identical at every step");
         key(Qt::Key_Left);
-        QCOMPARE(parting(), "The same so far");
+        QCOMPARE(parting(), "Identical so far");
         fullSpeed();
         press("run"); // Which has the page for itself.
         settle();
         QVERIFY(!pair().isVisible() && find<RailView>()->isVisible());
         choose(0);
         click<QPushButton>("sideBySideWanted");
-        QCOMPARE(parting(), "The same in every step");
+        QCOMPARE(parting(), "Identical at every step");
     }
 
     /// A lecture begins with the beginning, and ends where it ends.
@@ -204,10 +204,10 @@ private Q_SLOTS:
         open();
         openRuns({one, keptOf(experiment)});
         putSideBySide();
-        QVERIFY(parting().startsWith("Here they part."));
+        QVERIFY(parting().startsWith("First difference."));
         const int end = position();
         key(Qt::Key_Home);
-        QCOMPARE(parting(), "The same so far");
+        QCOMPARE(parting(), "Identical so far");
         key(Qt::Key_PageDown);
         key(Qt::Key_End);
         QCOMPARE(position(), end);

@@ -76,7 +76,7 @@ private Q_SLOTS:
         const auto said = [](const QListWidget *list, int row) {
             return list->item(row)->data(Qt::AccessibleTextRole).toString();
         };
-        QVERIFY2(said(questions, 0).contains("1 of 3 right") && said(questions, 0).contains("(1, 1), made by 2"),
+        QVERIFY2(said(questions, 0).contains("1 of 3 correct") && said(questions, 0).contains("(1, 1) (2 of the class)"),
                  qPrintable(said(questions, 0)));
         QCOMPARE(answers->count(), 2);
         QVERIFY2(said(answers, 0).contains("(1, 1): 2") && said(answers, 0).contains("COMMIT"), qPrintable(said(answers, 0)));
@@ -212,7 +212,7 @@ private Q_SLOTS:
                 all += label->text();
             return all;
         };
-        QTRY_VERIFY2(texts().contains("No answers are in this folder."), qPrintable(texts()));
+        QTRY_VERIFY2(texts().contains("No hand-ins found in this folder."), qPrintable(texts()));
     }
 };
 

@@ -153,7 +153,7 @@ private Q_SLOTS:
         auto *killed = find<QuestionBox>("question-killed"), *end = find<QuestionBox>("question-end");
         const auto *timeline = find<LessonStage>()->findChild<TimelineView *>();
         const qsizetype contradicts = timeline->position();
-        QVERIFY(killed->findChild<QLabel *>("more")->text().contains("What is the retry told, then?"));
+        QVERIFY(killed->findChild<QLabel *>("more")->text().contains("Which reply does the retry get?"));
         QVERIFY(!killed->findChild<QLabel *>("more")->text().contains("REPLAY"));
         QTest::mouseClick(killed->findChild<QPushButton *>("reveal"), Qt::LeftButton);
         QVERIFY(killed->findChild<QLabel *>("more")->text().contains("REPLAY"));
@@ -259,7 +259,7 @@ private Q_SLOTS:
             return std::any_of(labels.begin(), labels.end(),
                                [&text](const QLabel *label) { return label->isVisible() && label->text() == text; });
         };
-        QVERIFY(says("Predicted right: 1 of 1"));
+        QVERIFY(says("Correct predictions: 1 of 1"));
         QCOMPARE(matrix->item(3, 2)->text(), "?");
         find<QAction>("hideOutcomes")->trigger();
         QCOMPARE(matrix->item(3, 2)->text(), "–");

@@ -95,12 +95,12 @@ private Q_SLOTS:
         clickGap(0);
         press("run");
         settle();
-        QTRY_VERIFY2(label("taskState").startsWith("Not yet: "), qPrintable(label("taskState")));
+        QTRY_VERIFY2(label("taskState").startsWith("Not broken yet ("), qPrintable(label("taskState")));
         QCOMPARE(scoreOf(id), "");
         clickGap(last);
         press("run");
         settle();
-        QTRY_COMPARE(label("taskState"), QStringLiteral("✓ Broken! Moves: 1 (fewest known: 1)"));
+        QTRY_COMPARE(label("taskState"), QStringLiteral("✓ You broke it! Moves: 1 (best known: 1)"));
         click<QPushButton>("taskBack");
         QVERIFY(!find<TaskBar>()->isVisible());
         QVERIFY(find<LessonPage>()->isVisible());
@@ -118,7 +118,7 @@ private Q_SLOTS:
         press("run");
         settle();
         QCOMPARE(now().verdict(), Verdict::Lost);
-        QVERIFY2(label("taskState").startsWith("This is a way that is known."), qPrintable(label("taskState")));
+        QVERIFY2(label("taskState").startsWith("This is one solution."), qPrintable(label("taskState")));
         click<QPushButton>("taskAgain");
         QVERIFY(!m_window->view().experiment().killGap);
         click<QPushButton>("taskBack");

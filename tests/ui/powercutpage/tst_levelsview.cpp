@@ -127,18 +127,18 @@ private Q_SLOTS:
         const QModelIndex index = model.indexOf(cell.settings);
         QCOMPARE(index, model.index(3, 0));
         const QStringList expected{"journal WAL, synchronous OFF",
-                                   "Syncs per commit: 3 of files, 1 of the folder",
-                                   "COMMIT: 12.3 ms, the median of 25; half of them took 11.1 ms to 13.6 ms",
-                                   "A power cut: last acknowledged commits can be lost",
-                                   "A power cut, across a checkpoint: can damage the database",
-                                   "Half a transaction is possible",
-                                   "A corrupt database is possible",
-                                   "Disk states tried: 1,234, a sample of what the model allows"};
+                                   "fsync calls per commit: 3 on files, 1 on the directory",
+                                   "COMMIT: 12.3 ms (median of 25); interquartile range 11.1 ms to 13.6 ms",
+                                   "Power cut: last acknowledged commits can be lost",
+                                   "Power cut across a checkpoint: can corrupt the database",
+                                   "A transaction may be partially applied",
+                                   "The database may be corrupted",
+                                   "Disk states tested: 1,234 (a sample of those the model allows)"};
         QCOMPARE(index.data(Qt::ToolTipRole).toString().split('\n'), expected);
         QCOMPARE(index.data(Qt::AccessibleTextRole).toString(), expected.join(". "));
         QCOMPARE(index.data().toString(),
-                 "12.3 ms\nsyncs: 3, folder: 1\nlast acknowledged commits can be lost\n"
-                 "across a checkpoint: can damage the database");
+                 "12.3 ms\nfsyncs: 3, dir: 1\nlast acknowledged commits can be lost\n"
+                 "across a checkpoint: can corrupt the database");
         QCOMPARE(model.headerData(0, Qt::Vertical).toString(), "journal\nDELETE");
         QCOMPARE(model.headerData(1, Qt::Horizontal).toString(), "synchronous NORMAL");
         QCOMPARE(LevelsModel::timeText(43), "0.043 ms");

@@ -287,10 +287,10 @@ private Q_SLOTS:
         for (int op = 0; op < story.lines.size(); ++op) {
             const QString tip = tipAbove(cutAfter(*trace, op + 1).acknowledged > 0 ? Cut{op + 1, 0} : cutAfter(*trace, op + 1));
             QVERIFY2(tip.contains(fileOpLabel(trace->ops[op])), qPrintable(tip));
-            QVERIFY(tip.contains(trace->ops[op].isSync() ? QStringLiteral("Makes safe") : fateLabel(story.lines[op].fate)));
+            QVERIFY(tip.contains(trace->ops[op].isSync() ? QStringLiteral("Makes earlier") : fateLabel(story.lines[op].fate)));
         }
-        QVERIFY(tipAbove(page.operations->cut()).contains(u"the client knows"));
-        QVERIFY(tipAbove(cutAfter(*trace, int(story.lines.size()) + 1)).contains(u"Never asked for"));
+        QVERIFY(tipAbove(page.operations->cut()).contains(u"the client considers its request complete"));
+        QVERIFY(tipAbove(cutAfter(*trace, int(story.lines.size()) + 1)).contains(u"Never executed"));
     }
 
     void everyControlHasANameAndIsReachedByKeys()

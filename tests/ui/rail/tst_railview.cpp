@@ -182,7 +182,7 @@ private Q_SLOTS:
         };
         QVERIFY(tipAt(rail.gapCentre(4)).contains(u"before COMMIT"));
         const QPoint commit = (rail.gapCentre(4) + rail.gapCentre(5)) / 2;
-        QVERIFY(tipAt(commit).contains(u"all of it or nothing"));
+        QVERIFY(tipAt(commit).contains(u"either all take effect or none do"));
     }
 
     void whatIsDoneOutsideIsNotRolledBack()

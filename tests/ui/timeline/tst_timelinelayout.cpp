@@ -301,7 +301,7 @@ private Q_SLOTS:
             for (const TimelineLabel &label : labels)
                 words.append(label.text);
             const QString all = words.join(u'|');
-            for (QStringView word : {u"killed", u"no reply", u"timeout: retry", u"try 2", u"NEW", u"never committed",
+            for (QStringView word : {u"killed", u"no reply", u"timeout: retry", u"attempt 2", u"NEW", u"never committed",
                                      u"jobs 1 · records 1", u"transaction"})
                 QVERIFY2(all.contains(word), qPrintable(QStringLiteral("%1 not in %2").arg(word, all)));
             QVERIFY(all.contains(u"2 rows, not committed") || all.contains(u"2 uncommitted"));

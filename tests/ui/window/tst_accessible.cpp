@@ -123,7 +123,7 @@ private:
     /// With the steps folded, and with all that changes them.
     void walkEachWay(QStringList &faults)
     {
-        QTRY_VERIFY(label("tried").contains("kill points alone")); // The first look is over: nothing changes any more.
+        QTRY_VERIFY(label("tried").contains("Only kill points were tested")); // The first look is over: nothing changes any more.
         m_window->activateWindow();
         QVERIFY(QTest::qWaitForWindowActive(m_window.get()));
         for (const char *way : {"byChance", "ordersOfWorkers", "everyKillAndOrder"}) {

@@ -47,7 +47,7 @@ private Q_SLOTS:
         QVERIFY(!find<QPushButton>("loseMessage")->isVisible());
         goBackTo(true);
         click<QPushButton>("loseMessage");
-        QTRY_COMPARE(headline(), "The reply got lost. The client heard nothing.");
+        QTRY_COMPARE(headline(), "The reply was lost. The client got nothing.");
         press("run");
         settle();
         QCOMPARE(headline(), "1 request, 1 job: done once.");
@@ -69,7 +69,7 @@ private Q_SLOTS:
             QTest::keyClick(QApplication::focusWidget(), Qt::Key_Tab);
         QVERIFY(lose->hasFocus() && lose->accessibleDescription().contains("reply"));
         QTest::keyClick(QApplication::focusWidget(), Qt::Key_Space);
-        QTRY_COMPARE(headline(), "The reply got lost. The client heard nothing.");
+        QTRY_COMPARE(headline(), "The reply was lost. The client got nothing.");
     }
 
     /// It comes after the client has its answer.
@@ -80,14 +80,14 @@ private Q_SLOTS:
         run();
         goBackTo(false);
         click<QPushButton>("holdMessage");
-        QTRY_COMPARE(headline(), "The request is held back. The server has not seen it.");
+        QTRY_COMPARE(headline(), "The request is delayed. The server has not seen it.");
         QVERIFY(!find<QPushButton>("holdMessage")->isEnabled());
         press("run");
         settle();
         QCOMPARE(now().counts(), (Counts{1, 1}));
         QTRY_VERIFY(find<QPushButton>("letMessageArrive")->isVisible());
         click<QPushButton>("letMessageArrive");
-        QTRY_COMPARE(headline(), "A request came whose client has its answer.");
+        QTRY_COMPARE(headline(), "A request arrived after its client got a reply.");
         press("run");
         settle();
         QCOMPARE(countsByShell(file()), "1,1");

@@ -89,7 +89,7 @@ private Q_SLOTS:
                 QCOMPARE(theirs(), "from another machine");
             }
             press("run");
-            answer("Empty them");
+            answer("Empty tables");
             QTRY_COMPARE(theirs(), "");
             settle();
             QCOMPARE(now().verdict(), Verdict::Once);
@@ -162,7 +162,7 @@ private Q_SLOTS:
             second.openFile(file());
             const auto *said = second.findChild<MessageBar *>();
             QTRY_VERIFY(said->isVisible());
-            QVERIFY(said->findChild<QLabel *>()->text().startsWith("Another window of Retry Lab"));
+            QVERIFY(said->findChild<QLabel *>()->text().startsWith("This lab file is also open in another Retry Lab window"));
         }
         tidyUp();
         open();

@@ -45,7 +45,7 @@ private Q_SLOTS:
         QCOMPARE(now().clients().constFirst().request, workloadRequest(1));
         QCOMPARE(now().clients().constFirst().reply->kind, ReplyKind::New);
         QCOMPARE(now().verdict(), Verdict::Once);
-        QVERIFY2(label("headlineDetail").contains("had an answer before the power cut"), qPrintable(label("headlineDetail"))); // It would not have asked.
+        QVERIFY2(label("headlineDetail").contains("got a reply before the power cut"), qPrintable(label("headlineDetail"))); // It would not have asked.
         // The user's own file is as it was, and Reset goes back to it.
         QVERIFY(m_window->session().file() != file());
         QCOMPARE(countsByShell(m_window->session().file()), "1,1");
@@ -164,7 +164,7 @@ private Q_SLOTS:
             QVERIFY2(told.contains(QStringLiteral("jobs %1, records %2")
                                        .arg(started.changes->rows.counts.jobs).arg(started.changes->rows.counts.records)), qPrintable(told));
             // What the opening did is what SQLite did: a journal deleted, or no file changed.
-            QCOMPARE(told.contains("It changed no file"), started.ops.isEmpty());
+            QCOMPARE(told.contains("It did not need to modify any file"), started.ops.isEmpty());
             QVERIFY(label("why").startsWith(told));
             Language::use("ko");
             const QString korean = describe(started, now().experiment());
@@ -193,7 +193,7 @@ private Q_SLOTS:
         cutAnywhere();
         pickOutcome("rolled back");
         goOn();
-        QVERIFY2(label("why").contains("Try 1 found no record of the request"), qPrintable(label("why")));
+        QVERIFY2(label("why").contains("Attempt 1 found no record of the request"), qPrintable(label("why")));
     }
 
     /// Every panel says that a file is corrupt, not only the one that met it.

@@ -169,7 +169,7 @@ private Q_SLOTS:
         click<QPushButton>("predict2");
         settle();
         QTRY_COMPARE(timesSpoken("done twice"), 1);
-        QVERIFY2(timesSpoken("died between two commits") <= 1, qPrintable(s_spoken.join(u'\n')));
+        QVERIFY2(timesSpoken("crashed between two commits") <= 1, qPrintable(s_spoken.join(u'\n')));
     }
 
     void hiddenPageIsQuiet()
@@ -213,7 +213,7 @@ private Q_SLOTS:
             QTest::keyClick(QApplication::focusWidget(), Qt::Key_Space);
             QCOMPARE(QApplication::focusWidget(), run);
         }
-        QTRY_COMPARE_WITH_TIMEOUT(timesSpoken("Asked again after"), 2, 30'000);
+        QTRY_COMPARE_WITH_TIMEOUT(timesSpoken("Retry after"), 2, 30'000);
         QCOMPARE(QApplication::focusWidget(), run);
         QVERIFY(run->isVisible());
     }

@@ -201,13 +201,13 @@ private Q_SLOTS:
     {
         qputenv("XDG_DATA_HOME", m_folder->path().toUtf8()); // Where the usual lab file is.
         const QString gone = m_folder->filePath("stick/deep/lab.sqlite");
-        for (const char *choice : {"Open the usual lab file", "Make the folder"}) {
+        for (const char *choice : {"Open default lab file", "Create folder"}) {
             m_window = std::make_unique<MainWindow>(WorkerPool::defaultProgram());
             m_window->show();
             QSettings().setValue("file", gone);
             QTimer::singleShot(0, m_window.get(), [this] { m_window->openFile(LabFiles::lastOrAsked(m_window.get())); });
             answer(choice);
-            const bool isMade = choice == QString("Make the folder");
+            const bool isMade = choice == QString("Create folder");
             QTRY_COMPARE(m_window->session().file(), isMade ? gone : LabFiles::standard());
             QCOMPARE(QFileInfo::exists(gone), isMade);
         }

@@ -67,7 +67,7 @@ private Q_SLOTS:
         QCOMPARE(model->index(model->rowCount() - 1, 1).data().toString(), QString::number(Observer::rowLimit + 300));
         for (const char *table : {"jobs", "requests"}) {
             const QString said = countSaid(table);
-            QVERIFY2(said.startsWith(QStringLiteral("the last 2,000 of 2,300 rows")), qPrintable(said));
+            QVERIFY2(said.startsWith(QStringLiteral("last 2,000 of 2,300 rows")), qPrintable(said));
             QVERIFY2(said.contains(QStringLiteral("the last 2,000 rows")), qPrintable(said));
         }
     }
@@ -127,7 +127,7 @@ private Q_SLOTS:
             QVERIFY(now().counts() == found && found.jobs > 0);
         }
         press("run");
-        answer(QStringLiteral("Empty them"));
+        answer(QStringLiteral("Empty tables"));
         settle();
         QCOMPARE(now().verdict(), Verdict::Once);
         const auto events = m_window->session().timeline().events().size();

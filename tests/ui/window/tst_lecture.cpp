@@ -89,7 +89,7 @@ private Q_SLOTS:
         QCOMPARE(m_window->session().file(), file()); // Which is another file.
         QCOMPARE(m_window->view().experiment().design.id, "effect-first");
         clickGap(3); // Which the run does not show.
-        QCOMPARE(headline(), "The settings have changed. Run it again.");
+        QCOMPARE(headline(), "The settings have changed. Run again.");
         clickGap(2);
         QCOMPARE(headline(), said);
         QVERIFY(m_window->view().goBack());
@@ -201,7 +201,7 @@ private Q_SLOTS:
         click<QPushButton>("predict1");
         for (int i = 0; i < 30 && headline() != twice; ++i)
             key(Qt::Key_PageDown);
-        QVERIFY2(label("headlineDetail").startsWith("You said 1, it is 2."), qPrintable(label("headlineDetail")));
+        QVERIFY2(label("headlineDetail").startsWith("You predicted 1; the result is 2."), qPrintable(label("headlineDetail")));
         // Page Down goes on without an answer.
         key(Qt::Key_Escape);
         key(Qt::Key_F11);
@@ -228,7 +228,7 @@ private Q_SLOTS:
         throughDialog(m_folder->filePath("weakness.retrylab"), [this] { key(Qt::Key_S, Qt::ControlModifier); });
         m_window->showPage(MainWindow::Page::PowerCut);
         key(Qt::Key_S, Qt::ControlModifier);
-        QVERIFY(find<QFrame>("messageBar")->findChild<QLabel *>()->text().contains("no run on this page"));
+        QVERIFY(find<QFrame>("messageBar")->findChild<QLabel *>()->text().contains("This page has no run"));
     }
 
     void aWrongFileTakesNothingAway()

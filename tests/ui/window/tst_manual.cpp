@@ -68,7 +68,8 @@ private Q_SLOTS:
                 const QString target = file.isEmpty() ? path : QFileInfo(path).dir().filePath(file);
                 QVERIFY2(QFile::exists(target), qPrintable(path + ": " + link));
                 const auto matches = [&](const QString &heading) { return headingAnchor(heading) == anchor; };
-                QVERIFY2(anchor.isEmpty() || std::ranges::any_of(captures(read(target), "^#+ (.*)$"), matches), qPrintable(path + ": " + link));
+                QVERIFY2(anchor.isEmpty() || std::ranges::any_of(captures(read(target), "^#+ (.*)$"), matches),
+                         qPrintable(path + ": " + link));
                 ++links;
             }
         }
@@ -117,7 +118,8 @@ private Q_SLOTS:
         const QStringList englishOnly{"commands.md", "formats.md", "architecture.md", "benchmarks.md"};
         Language::use("ko");
         for (const QString &name : manualPages()) {
-            const QString english = m_docs.filePath(name), shown = englishOnly.contains(name) ? english : m_docs.filePath("ko/" + name);
+            const QString english = m_docs.filePath(name),
+                          shown = englishOnly.contains(name) ? english : m_docs.filePath("ko/" + name);
             QCOMPARE(manualPage(name), read(shown));
             QVERIFY2(codeBlocks(shown) == codeBlocks(english), qPrintable(name));
             QVERIFY2(captures(read(shown), R"(^(#+|\|))") == captures(read(english), R"(^(#+|\|))"), qPrintable(name));
@@ -159,10 +161,11 @@ private Q_SLOTS:
                                "race condition,check-then-act,interleaving,durability,page cache,fsync,dual write,"
                                "transactional outbox,deduplication,ack,redelivery,inbox,lease,fencing,timeout,"
                                "exponential backoff,jitter";
-        QTest::newRow("ko") << "ko"
-                            << "멱등,멱등성 키,원자성,자동 커밋,최대 한 번,최소 한 번,정확히 한 번,경쟁 조건,확인 후 행동,"
-                               "실행 순서,지속성,페이지 캐시,fsync,이중 쓰기,아웃박스,중복 제거,확인 응답,재전달,인박스,임대,펜싱,"
-                               "타임아웃,지수 백오프,지터";
+        QTest::newRow("ko")
+            << "ko"
+            << "멱등,멱등성 키,원자성,자동 커밋,최대 한 번,최소 한 번,정확히 한 번,경쟁 조건,확인 후 행동,"
+               "실행 순서,지속성,페이지 캐시,fsync,이중 쓰기,아웃박스,중복 제거,확인 응답,재전달,인박스,임대,펜싱,"
+               "타임아웃,지수 백오프,지터";
     }
 
     void glossaryAndLessonsTeachTheStandardTerms()

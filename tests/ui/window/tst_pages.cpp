@@ -56,7 +56,7 @@ private Q_SLOTS:
         QCOMPARE(kill->counts, Counts());
         QCOMPARE(now().verdict(), Verdict::Once);
         QCOMPARE(countsByShell(file()), "1,1");
-        QVERIFY(label("why").contains(QStringLiteral("hot journal of %1 bytes").arg(QLocale().toString(kill->files->journal()))));
+        QVERIFY(label("why").contains(QStringLiteral("hot journal (%1 bytes)").arg(QLocale().toString(kill->files->journal()))));
         QCOMPARE(column("matrix", 1).join(u'|'), matrix); // Its rows are the places between the steps.
     }
 

@@ -17,7 +17,7 @@ class TestTour : public QObject, WindowTest
         const QString before = said();
         press("run");
         settle();
-        QTRY_VERIFY(said() != before && !said().startsWith("The server is dead"));
+        QTRY_VERIFY(said() != before && !said().startsWith("The server was killed and the client got no reply"));
         QCOMPARE(now().counts().jobs, jobs);
     }
 

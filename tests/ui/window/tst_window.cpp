@@ -290,7 +290,7 @@ private Q_SLOTS:
             };
             QTRY_VERIFY_WITH_TIMEOUT(filled(), 30'000);
         }
-        QTRY_VERIFY(label("why").contains("Click a sign between two steps")); // Not that nothing has been run yet.
+        QTRY_VERIFY(label("why").contains("Click a marker between two steps")); // Not that nothing has been run yet.
         // The recording behind a row can be looked at, and left again.
         const QRect cell = matrix->visualItemRect(matrix->item(1, 1));
         QTest::mouseClick(matrix->viewport(), Qt::LeftButton, {}, cell.center()); // QTest's DClick is the second one only.
