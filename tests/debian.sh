@@ -22,6 +22,8 @@ for suite in "$@"; do
     cp /etc/hosts /etc/resolv.conf "$root/etc/"
     printf '#!/bin/sh\nexit 101\n' >"$root/usr/sbin/policy-rc.d" # Installed packages must not start services.
     chmod +x "$root/usr/sbin/policy-rc.d"
+    # npm needs the host's extra certificates, if it has any.
+    cat "${NODE_EXTRA_CA_CERTS:-/dev/null}" >"$root/etc/extra-ca.pem"
     git init --quiet "$root/retrylab"
     git -C "$root/retrylab" fetch --quiet "$PWD" HEAD
     git -C "$root/retrylab" checkout --quiet --detach FETCH_HEAD
@@ -31,7 +33,7 @@ for suite in "$@"; do
         mount -t proc proc "$1/proc"
         mount --rbind /dev "$1/dev"
         exec chroot "$1" env -i PATH=/usr/sbin:/usr/bin:/sbin:/bin HOME=/root LANG=C.UTF-8 CI=1 \
-            sh -ec "cd /retrylab; sh app/run.sh; sh tests/run.sh"' sh "$root"; then
+            NODE_EXTRA_CA_CERTS=/etc/extra-ca.pem sh -ec "cd /retrylab; sh app/run.sh; sh tests/run.sh"' sh "$root"; then
         echo "$suite: passed"
     else
         echo "$suite: FAILED"
