@@ -14,4 +14,10 @@ find_library(MINIZIP_LIBRARY minizip REQUIRED)
 target_link_libraries(retrylab-lessons PUBLIC ${MINIZIP_LIBRARY} ZLIB::ZLIB)
 target_include_directories(retrylab-lessons SYSTEM PUBLIC ${MINIZIP_INCLUDE_DIR})
 
+# A new lesson gets the manual's page on writing lessons as its README.
+set(docs ${PROJECT_SOURCE_DIR}/resources/docs)
+set_source_files_properties(${docs}/writing-lessons.md PROPERTIES QT_RESOURCE_ALIAS README.md)
+set_source_files_properties(${docs}/ko/writing-lessons.md PROPERTIES QT_RESOURCE_ALIAS README.ko.md)
+qt_add_resources(retrylab-lessons "guide" PREFIX "/lesson-template" ${RETRYLAB_RCC}
+    FILES ${docs}/writing-lessons.md ${docs}/ko/writing-lessons.md)
 qt_add_resources(retrylab-lessons "lessons" PREFIX "/" BASE ${PROJECT_SOURCE_DIR}/resources ${RETRYLAB_RCC} FILES ${lesson_files})
