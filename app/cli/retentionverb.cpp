@@ -64,7 +64,7 @@ int retentionVerb(const QStringList &arguments)
                           .arg(durationText(retention.keepSeconds * 1000), durationText(retention.windowSeconds * 1000))
                    << (retention.coversAllRetries() ? CommandLineText::tr("Every retry within the retry window finds its record.")
                        : retention.policy == Retention::Policy::Refuse
-                           ? CommandLineText::tr("The record expires after %1. A later retry is refused, so the client must "
+                           ? CommandLineText::tr("The record expires after %1. A later retry is rejected, so the client must "
                                                  "check the outcome some other way.")
                                  .arg(durationText(retention.keepSeconds * 1000))
                            : CommandLineText::tr("The record expires after %1. A later retry creates a duplicate job.")

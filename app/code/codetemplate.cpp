@@ -56,7 +56,7 @@ CodeTemplate::CodeTemplate(const Design &design, CodeLanguage language)
     set("known", CodeText::tr("Return the reply for a request already handled."));
     set("serve", CodeText::tr("On any error, roll back uncommitted changes."));
     set("goeson", CodeText::tr("Sends the reply (for a queue, the ack). The server then runs its remaining steps."));
-    set("version", CodeText::tr("Refuse the update if the value has changed since the version that this request expects."));
+    set("version", CodeText::tr("Reject the update if the value has changed since the version that this request expects."));
     set("nothing", CodeText::tr("nothing to roll back"));
     set("reserve", CodeText::tr("Reserve the key, or take it over if its %1 s lease has expired.").arg(design.leaseSeconds));
 }

@@ -115,7 +115,7 @@ QString Design::summary() const
     }
     if (id == u"refuse-old") {
         return DesignText::tr("If there is no record, checks when the request was first sent. A request so old that its record "
-                              "may have expired is refused rather than processed again.");
+                              "may have expired is rejected rather than processed again.");
     }
     if (id == u"queue-done-first")
         return DesignText::tr("The client is a queue and the reply is the ack. A crash between the ack and COMMIT loses the "
@@ -162,7 +162,7 @@ QString Design::summary() const
                               "delayed old request can overwrite a newer value.");
     if (id == u"set-value-version")
         return DesignText::tr(
-            "Each request names its predecessor, and is refused if another request has changed the value since.");
+            "Each request names its predecessor, and is rejected if another request has changed the value since.");
     return {};
 }
 

@@ -266,8 +266,8 @@ QString relayKillPointId(const Design &design, int gap)
 QString relayKillPointLabel(const Design &design, int gap, KillPointBy by)
 {
     if (gap == design.relay.size() || (by == KillPointBy::LastStep && gap > 0))
-        return DesignText::tr("relay, after %1").arg(stepLine(design.relay[gap - 1]));
-    return DesignText::tr("relay, before %1").arg(stepLine(design.relay[gap]));
+        return DesignText::tr("after %1 (relay)").arg(stepLine(design.relay[gap - 1]));
+    return DesignText::tr("before %1 (relay)").arg(stepLine(design.relay[gap]));
 }
 
 std::optional<int> relayKillPointFromId(const Design &design, QStringView id)

@@ -142,11 +142,11 @@ QString sentence(Says says)
         return WhyText::tr("%1 no longer held the key: KEY_TAKEN. Its lease had expired and another attempt had taken over.");
     case Says::JobRolledBack: return WhyText::tr("The server's ROLLBACK removed the job that it had inserted.");
     case Says::TooOld:
-        return WhyText::tr("The request is so old that its record may have been deleted: EXPIRED. It was refused and had no "
+        return WhyText::tr("The request is so old that its record may have been deleted: EXPIRED. It was rejected and had no "
                            "effect. The client must check some other way whether an earlier attempt succeeded.");
     case Says::NewerStands:
         return WhyText::tr(
-            "The version check failed because another request had changed the value: EXPIRED. This request was refused, and "
+            "The version check failed because another request had changed the value: EXPIRED. This request was rejected, and "
             "the newer value remains.");
     case Says::AsHttp:
         return WhyText::tr("This corresponds to HTTP status %1 in the IETF draft “The Idempotency-Key HTTP Header Field”.");
@@ -183,7 +183,7 @@ QString sentence(Says says)
         return WhyText::tr(
             "The client received a success reply, but a job, email or charge is missing. The client has no reason to retry.");
     case Says::RefusedByAge:
-        return WhyText::tr("Exactly one job exists. Its record has been deleted, but a retry this late is refused rather than "
+        return WhyText::tr("Exactly one job exists. Its record has been deleted, but a retry this late is rejected rather than "
                            "processed again.");
     case Says::ItemsMissing: return WhyText::tr("Items without a job: %1 of %2.");
     case Says::JobWithoutRecord:
@@ -265,8 +265,9 @@ QString sentence(Says says)
     case Says::CallHadFailed:
         return WhyText::tr("The service call failed after the request had already been recorded as complete.");
     case Says::SameAtEveryLevel:
-        return WhyText::tr("The synchronous level makes no difference when a process is killed: its writes survive in the "
-                           "operating system's page cache. It matters only in an OS crash or power cut.");
+        return WhyText::tr("When a process is killed, the outcome is the same at every synchronous level: the writes survive "
+                           "in the operating system's page cache. The level affects the outcome only in an OS crash or power "
+                           "cut.");
     }
     return {};
 }

@@ -49,7 +49,7 @@ QStringList cautionsFor(const Needs &needs)
         cautions << AdviceText::tr("Stop retrying before the other service forgets the idempotency key. Some payment services "
                                    "keep keys for only 24 hours.");
     if (needs.isOutside && needs.isLate) {
-        cautions << AdviceText::tr("Also refuse requests so old that their key may have expired, as in “%1”.")
+        cautions << AdviceText::tr("Also reject requests so old that their key may have expired, as in “%1”.")
                         .arg(findDesign(u"refuse-old")->title());
     }
     return cautions;
@@ -79,7 +79,7 @@ QList<NeedsQuestion> needsQuestions()
             AdviceText::tr("Records use space. Why not delete them after an hour?"), late(Retention::Policy::TakeAsNew),
             Duplicate},
            {AdviceText::tr("Yes"),
-            AdviceText::tr("If a late retry is refused, does the client know whether the request succeeded?"),
+            AdviceText::tr("If a late retry is rejected, does the client know whether the request succeeded?"),
             late(Retention::Policy::Refuse), Once}}}},
     };
 }

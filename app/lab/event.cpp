@@ -165,7 +165,7 @@ QString describeRepairs(const QList<FileOp> &ops)
     }
     if (pages > 0)
         words.prepend(EventText::tr("restore database pages (%1)").arg(pages));
-    return words.isEmpty() ? QString() : EventText::tr("To recover, SQLite had to: %1.").arg(words.join(EventText::tr(", ")));
+    return words.isEmpty() ? QString() : EventText::tr("Recovery steps: %1.").arg(words.join(EventText::tr(", ")));
 }
 
 QString describe(const Event &e, const Experiment &experiment)

@@ -31,14 +31,14 @@ std::optional<Headline> headlineOfReply(const Event &event, const Moment &now)
         switch (event.reply->kind) {
         case ReplyKind::New: return didJob ? HeadlineText::tr("NEW: the request was just processed.") : QString();
         case ReplyKind::Replay: return HeadlineText::tr("REPLAY: the stored result was returned.");
-        case ReplyKind::PayloadConflict: return HeadlineText::tr("PAYLOAD_CONFLICT: same ID, different payload. Refused.");
+        case ReplyKind::PayloadConflict: return HeadlineText::tr("PAYLOAD_CONFLICT: same ID, different payload. Rejected.");
         case ReplyKind::Busy:
             return did(Step::SendMail) || did(Step::Charge) || did(Step::ChargeWithKey) || did(Step::KeepInCache)
                        ? QString()
                        : HeadlineText::tr("BUSY: the file was locked. Nothing was done.");
         case ReplyKind::KeyTaken: return HeadlineText::tr("KEY_TAKEN: another attempt holds this key.");
         case ReplyKind::InProgress: return HeadlineText::tr("IN_PROGRESS: another attempt has already started.");
-        case ReplyKind::Expired: return HeadlineText::tr("EXPIRED: the request is too old. Refused.");
+        case ReplyKind::Expired: return HeadlineText::tr("EXPIRED: the request is too old. Rejected.");
         case ReplyKind::Failed: return HeadlineText::tr("FAILED: a step returned an error.");
         }
         return {};
@@ -171,7 +171,7 @@ Headline headlineAt(const Timeline &timeline, qsizetype count, const Moment &now
             return *headline;
         }
     }
-    return {Kind::Ask, HeadlineText::tr("A request got no reply. Is it safe to retry?"),
+    return {Kind::Ask, HeadlineText::tr("If a request gets no reply, is it safe to retry?"),
             HeadlineText::tr("Press Run to find out.")};
 }
 

@@ -49,7 +49,7 @@ QString describe(const Difference &difference)
     case Difference::Kind::ChargedTwice:
         return ReconciliationText::tr("Charge %1 for %2: duplicate charge. Needs a refund.").arg(difference.charge->id).arg(reference);
     case Difference::Kind::RecordedNotCharged:
-        return ReconciliationText::tr("%1: recorded but not charged. Needs a charge with its own key.").arg(reference);
+        return ReconciliationText::tr("%1: recorded but not charged. Needs a charge with the request’s idempotency key.").arg(reference);
     }
     return {};
 }

@@ -39,7 +39,7 @@ QStringList wordsOfCall(const Event &e)
 {
     const protocol::CallAnswer answer = e.callAnswer.value_or(protocol::CallAnswer());
     if (!answer.error.isEmpty())
-        return {TimelineText::tr("no response")};
+        return {TimelineText::tr("no reply")};
     using Kind = protocol::Call::Kind;
     const Kind kind = e.call ? e.call->kind : Kind::Charge;
     if (kind == Kind::Find)

@@ -36,7 +36,7 @@ zlib_filefunc64_def zipCallbacksFor(std::istream &stream)
 
 Error damagedZip()
 {
-    return {ErrorCode::BadArgument, LessonText::tr("The zip file is empty, incomplete or damaged. Get a new copy."), {}};
+    return {ErrorCode::BadArgument, LessonText::tr("The zip file is empty, incomplete or corrupt. Get a new copy."), {}};
 }
 
 } // namespace

@@ -287,8 +287,8 @@ QStringList programSummary(const ProgramReport &report)
                      .arg(locale.toString(report.moments), locale.toString(report.orders));
         if (isCut)
             lines << powerText(*report.power);
-        lines << (isCut ? ProgramText::tr("Not tested: a second crash.")
-                        : ProgramText::tr("Not tested: a second crash, a power cut."));
+        lines << (isCut ? ProgramText::tr("Not tested: a second kill.")
+                        : ProgramText::tr("Not tested: a second kill, a power cut."));
     }
     if (report.power && !report.power->fits)
         lines << ProgramText::tr(

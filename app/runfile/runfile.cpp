@@ -227,7 +227,7 @@ Result<> saveRuns(const QList<KeptRun> &runs, const QString &path)
 {
     const auto notSaved = [&path](const QString &why) {
         return Error{ErrorCode::BadArgument,
-                     RunFileText::tr("%1 was not saved, because it could not be opened again: %2.").arg(path, why),
+                     RunFileText::tr("%1 was not saved, because it would be impossible to reopen: %2.").arg(path, why),
                      {}};
     };
     auto json = runsToJson(runs, maxRunFileBytes);

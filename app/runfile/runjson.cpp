@@ -56,12 +56,12 @@ Result<KeptRun> runFromJson(QJsonObject json, qsizetype number)
     const QJsonArray events = json.take(u"events").toArray();
     KeptRun run;
     if (!readJson(json, run) || !isSound(run.recording.experiment) || events.isEmpty())
-        return invalidRuns(RunJsonText::tr("run %1 is damaged").arg(number));
+        return invalidRuns(RunJsonText::tr("run %1 is corrupt").arg(number));
     EventChecker checker(run.recording.experiment);
     for (const auto &stored : events) {
         Event &event = run.recording.events.emplaceBack();
         if (!readJson(stored, event) || !checker.accept(event))
-            return invalidRuns(RunJsonText::tr("event %1 of run %2 is damaged").arg(run.recording.events.size()).arg(number));
+            return invalidRuns(RunJsonText::tr("event %1 of run %2 is corrupt").arg(run.recording.events.size()).arg(number));
     }
     return run;
 }

@@ -187,7 +187,7 @@ Sheet casesSheet(const QString &name, const QList<Case> &cases, const QHash<int,
                    {QStringLiteral("sqlite"), sqliteVersion()},
                    {QStringLiteral("fault"), killWord()}};
     sheet.notes << CommandLineText::tr("(jobs, records); journal %1, synchronous %2, SQLite %3. Only the worker process was "
-                                       "killed, not the machine, so the synchronous level makes no difference.")
+                                       "killed, not the machine, so the outcome is the same at every synchronous level.")
                        .arg(journalWord(file.journal), synchronousWord(file.synchronous), sqliteVersion());
     if (std::any_of(cases.begin(), cases.end(), losesReply))
         sheet.notes << CommandLineText::tr("When a worker is killed after its reply step, the reply is lost too, so the client retries.");

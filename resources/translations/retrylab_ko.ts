@@ -154,10 +154,6 @@
         <translation>무엇이 잘못되었든 커밋하지 않은 것은 되돌린다.</translation>
     </message>
     <message>
-        <source>Refuse the update if the value has changed since the version that this request expects.</source>
-        <translation>이 요청이 기대하는 버전 이후에 값이 바뀌었으면 거절한다.</translation>
-    </message>
-    <message>
         <source>nothing to roll back</source>
         <translation>되돌릴 것이 없었다</translation>
     </message>
@@ -204,6 +200,10 @@
     <message>
         <source>Advance the clock instead of waiting.</source>
         <translation>기다리지 않고 시계를 앞으로 돌린다.</translation>
+    </message>
+    <message>
+        <source>Reject the update if the value has changed since the version that this request expects.</source>
+        <translation>이 요청이 기대하는 버전 이후에 값이 바뀌었으면 거절한다.</translation>
     </message>
 </context>
 <context>
@@ -506,7 +506,7 @@
     </message>
     <message>
         <source>What collect prints: questions, learners or answers.</source>
-        <translation>collect가 출력할 내용: questions(질문), learners(학습자), answers(답).</translation>
+        <translation>collect가 출력할 내용: questions(문제), learners(학습자), answers(답).</translation>
     </message>
     <message>
         <source>A lesson folder or a folder of lessons (default: the built-in lessons). For collect, a folder or zip file of hand-ins.</source>
@@ -534,7 +534,7 @@
     </message>
     <message>
         <source>Test your own program instead of a design, for example “python3 submit.py”. It is called as COMMAND FILE SCOPE RID PAYLOAD and must print NEW n, REPLAY n or PAYLOAD_CONFLICT. The exit code is 1 if a failure is found.</source>
-        <translation>설계 대신 직접 만든 프로그램. 예: ‘python3 submit.py’. COMMAND FILE SCOPE RID PAYLOAD로 실행되며, NEW n, REPLAY n, PAYLOAD_CONFLICT 가운데 하나를 출력해야 합니다. 약점이 있으면 종료 코드는 1입니다.</translation>
+        <translation>설계 대신 직접 만든 프로그램. 예: ‘python3 submit.py’. COMMAND FILE SCOPE RID PAYLOAD로 실행되며, NEW n, REPLAY n, PAYLOAD_CONFLICT 가운데 하나를 출력해야 합니다. 결함이 발견되면 종료 코드는 1입니다.</translation>
     </message>
     <message>
         <source>Write a correct starter program to the file given in place of DESIGN. LANGUAGE: %1.</source>
@@ -542,7 +542,7 @@
     </message>
     <message>
         <source>With --program: also simulate power cuts. Data that the program wrote but did not fsync may be lost.</source>
-        <translation>--program과 함께: 전원 차단도 시험합니다. 모의 실험입니다. 프로그램이 썼지만 동기화하지 않은 것은 디스크에 없을 수 있습니다.</translation>
+        <translation>--program과 함께: 전원 차단도 시험합니다. 시뮬레이션입니다. 프로그램이 썼지만 동기화하지 않은 것은 디스크에 없을 수 있습니다.</translation>
     </message>
     <message>
         <source>--%1 applies only to designs and cannot be used with --program</source>
@@ -562,7 +562,7 @@
     </message>
     <message>
         <source>%1 is not a design. To test a program, use: retrylab attack --program %2</source>
-        <translation>설계가 아닙니다: %1. 프로그램을 공격하려면: retrylab attack --program %2</translation>
+        <translation>설계가 아닙니다: %1. 프로그램을 시험하려면: retrylab attack --program %2</translation>
     </message>
     <message>
         <source>Run with real processes and real files; SQLite %1.</source>
@@ -754,7 +754,7 @@
     </message>
     <message>
         <source>simulate a power cut under a documented disk model</source>
-        <translation>전원 차단이 남길 수 있는 것(명시한 모델에 따른 모의 실험)</translation>
+        <translation>전원 차단이 남길 수 있는 것(명시한 모델에 따른 시뮬레이션)</translation>
     </message>
     <message>
         <source>run lessons and report any errors in them</source>
@@ -938,7 +938,7 @@
     </message>
     <message>
         <source>check DESIGN, kill-points or schedules DESIGN, with that command&apos;s options; or a file of saved runs</source>
-        <translation>check DESIGN, kill-points, schedules DESIGN(각 명령의 옵션 포함) 또는 저장한 실행 파일</translation>
+        <translation>check DESIGN, kill-points, schedules DESIGN(각 명령의 옵션 포함) 또는 실행을 저장한 파일</translation>
     </message>
     <message>
         <source>Exports runs as a self-contained web page in English and Korean. Step through them as in the window, even on a phone.</source>
@@ -946,7 +946,7 @@
     </message>
     <message>
         <source>page takes check DESIGN, kill-points, schedules DESIGN or a file of saved runs</source>
-        <translation>page 뒤에는 check DESIGN, kill-points, schedules DESIGN 또는 저장한 실행 파일이 와야 합니다</translation>
+        <translation>page 뒤에는 check DESIGN, kill-points, schedules DESIGN 또는 실행을 저장한 파일이 와야 합니다</translation>
     </message>
     <message>
         <source>to export the runs of a design, use: page check %1 -o FILE</source>
@@ -958,7 +958,7 @@
     </message>
     <message>
         <source>page takes only one file of saved runs and -o</source>
-        <translation>page는 저장한 실행 파일 하나와 -o만 받습니다</translation>
+        <translation>page는 실행을 저장한 파일 하나와 -o만 받습니다</translation>
     </message>
     <message>
         <source>Shows the possible outcomes of a power cut during a few transactions. %1</source>
@@ -1107,10 +1107,6 @@
     <message>
         <source>Every retry within the retry window finds its record.</source>
         <translation>허용된 재시도는 언제나 완료 기록을 찾습니다.</translation>
-    </message>
-    <message>
-        <source>The record expires after %1. A later retry is refused, so the client must check the outcome some other way.</source>
-        <translation>%1 뒤에는 완료 기록이 남아 있지 않습니다. 그때 온 재시도는 거절되므로, 처리되었는지는 클라이언트가 다른 방법으로 확인해야 합니다.</translation>
     </message>
     <message>
         <source>The record expires after %1. A later retry creates a duplicate job.</source>
@@ -1270,11 +1266,11 @@
     </message>
     <message>
         <source>fsyncs per commit</source>
-        <translation>커밋당 동기화</translation>
+        <translation>커밋당 fsync</translation>
     </message>
     <message>
         <source>directory fsyncs</source>
-        <translation>디렉터리 동기화(별도)</translation>
+        <translation>디렉터리 fsync(별도)</translation>
     </message>
     <message>
         <source>commit (ms)</source>
@@ -1303,10 +1299,6 @@
     <message>
         <source>emails</source>
         <translation>메일</translation>
-    </message>
-    <message>
-        <source>(jobs, records); journal %1, synchronous %2, SQLite %3. Only the worker process was killed, not the machine, so the synchronous level makes no difference.</source>
-        <translation>(작업, 완료 기록). 저널 %1, synchronous %2, SQLite %3. 컴퓨터가 아니라 worker 프로세스를 강제로 끝냈으므로 synchronous 수준에 따른 차이가 없습니다.</translation>
     </message>
     <message>
         <source>When a worker is killed after its reply step, the reply is lost too, so the client retries.</source>
@@ -1343,6 +1335,14 @@
     <message>
         <source>emails %1</source>
         <translation>메일 %1</translation>
+    </message>
+    <message>
+        <source>The record expires after %1. A later retry is rejected, so the client must check the outcome some other way.</source>
+        <translation>%1 뒤에는 완료 기록이 남아 있지 않습니다. 그때 온 재시도는 거절되므로, 처리되었는지는 클라이언트가 다른 방법으로 확인해야 합니다.</translation>
+    </message>
+    <message>
+        <source>(jobs, records); journal %1, synchronous %2, SQLite %3. Only the worker process was killed, not the machine, so the outcome is the same at every synchronous level.</source>
+        <translation>(작업, 완료 기록). 저널 %1, synchronous %2, SQLite %3. 컴퓨터가 아니라 worker 프로세스를 강제로 끝냈으므로 synchronous 수준과 관계없이 결과가 같습니다.</translation>
     </message>
 </context>
 <context>
@@ -1438,14 +1438,6 @@ with key</source>
 message</source>
         <translation>메시지
 보내기</translation>
-    </message>
-    <message>
-        <source>relay, after %1</source>
-        <translation>전달 프로세스, %1 뒤</translation>
-    </message>
-    <message>
-        <source>relay, before %1</source>
-        <translation>전달 프로세스, %1 전</translation>
     </message>
     <message>
         <source>A design needs a title.</source>
@@ -1620,10 +1612,6 @@ in cache</source>
         <translation>‘처리 중’ 키에 임대 기간 %1초를 둡니다. 기간이 끝나면 다른 시도가 키를 넘겨받을 수 있고, 키를 빼앗긴 쪽은 기록을 완성할 수 없습니다(펜싱).</translation>
     </message>
     <message>
-        <source>If there is no record, checks when the request was first sent. A request so old that its record may have expired is refused rather than processed again.</source>
-        <translation>완료 기록이 없으면 요청을 처음 보낸 때도 확인합니다. 완료 기록이 지워졌을 만큼 오래된 요청은 다시 처리하지 않고 거절합니다.</translation>
-    </message>
-    <message>
         <source>The client is a queue and the reply is the ack. A crash between the ack and COMMIT loses the job, because the queue does not redeliver.</source>
         <translation>클라이언트가 메시지 큐이고, 응답이 확인 응답(ack)입니다. ack와 COMMIT 사이에 죽으면 큐가 재전달하지 않아 작업이 유실됩니다.</translation>
     </message>
@@ -1637,11 +1625,11 @@ in cache</source>
     </message>
     <message>
         <source>Looks up the key in a cache and stores it there before COMMIT. After a crash in between, the cache refers to a job that does not exist.</source>
-        <translation>캐시에서 번호를 확인하고, COMMIT 전에 캐시에 번호를 넣습니다. 그 사이에 죽으면 캐시에는 번호가 있는데 작업은 없습니다.</translation>
+        <translation>캐시에서 키를 확인하고, COMMIT 전에 캐시에 키를 넣습니다. 그 사이에 죽으면 캐시에는 키가 있는데 작업은 없습니다.</translation>
     </message>
     <message>
         <source>Looks up the key in a cache and stores it there after COMMIT. After a crash in between, or a cache restart, the job exists but its key is missing.</source>
-        <translation>캐시에서 번호를 확인하고, COMMIT 뒤에 캐시에 번호를 넣습니다. 그 사이에 죽으면 캐시는 그 작업을 모릅니다. 캐시가 다시 시작되었을 때도 마찬가지입니다.</translation>
+        <translation>캐시에서 키를 확인하고, COMMIT 뒤에 캐시에 키를 넣습니다. 그 사이에 죽으면 캐시는 그 작업을 모릅니다. 캐시가 다시 시작되었을 때도 마찬가지입니다.</translation>
     </message>
     <message>
         <source>Sends the email inside the transaction, before COMMIT. ROLLBACK cannot undo an email.</source>
@@ -1680,10 +1668,6 @@ in cache</source>
         <translation>주소처럼 클라이언트마다 하나뿐인 값을 설정합니다. 완료 기록이 없어도 멱등이지만, 늦게 도착한 옛 요청이 새 값을 덮어쓸 수 있습니다.</translation>
     </message>
     <message>
-        <source>Each request names its predecessor, and is refused if another request has changed the value since.</source>
-        <translation>요청마다 바로 앞 요청의 번호를 함께 보냅니다. 그 뒤에 다른 요청이 값을 바꿨다면 거절합니다.</translation>
-    </message>
-    <message>
         <source>The effect is a row in the same database.</source>
         <translation>효과가 완료 기록과 같은 데이터베이스의 행입니다.</translation>
     </message>
@@ -1717,7 +1701,7 @@ in cache</source>
     </message>
     <message>
         <source>The key is kept in a separate store.</source>
-        <translation>번호를 다른 저장소에 보관합니다.</translation>
+        <translation>키를 다른 저장소에 보관합니다.</translation>
     </message>
     <message>
         <source>Email</source>
@@ -1839,6 +1823,22 @@ email</source>
         <source>The title contains a line break or a non-printable character.</source>
         <translation>제목에 줄 바꿈이나 표시할 수 없는 문자가 있습니다.</translation>
     </message>
+    <message>
+        <source>If there is no record, checks when the request was first sent. A request so old that its record may have expired is rejected rather than processed again.</source>
+        <translation>완료 기록이 없으면 요청을 처음 보낸 때도 확인합니다. 완료 기록이 지워졌을 만큼 오래된 요청은 다시 처리하지 않고 거절합니다.</translation>
+    </message>
+    <message>
+        <source>Each request names its predecessor, and is rejected if another request has changed the value since.</source>
+        <translation>요청마다 바로 앞 요청의 번호를 함께 보냅니다. 그 뒤에 다른 요청이 값을 바꿨다면 거절합니다.</translation>
+    </message>
+    <message>
+        <source>after %1 (relay)</source>
+        <translation>%1 뒤(릴레이)</translation>
+    </message>
+    <message>
+        <source>before %1 (relay)</source>
+        <translation>%1 전(릴레이)</translation>
+    </message>
 </context>
 <context>
     <name>DesignAdvice</name>
@@ -1857,10 +1857,6 @@ email</source>
     <message>
         <source>Delivery is at-least-once: nothing is lost, but only the receiver can prevent duplicates.</source>
         <translation>최소 한 번 전달됩니다. 유실은 없지만 중복은 받는 쪽만 막을 수 있습니다.</translation>
-    </message>
-    <message>
-        <source>Also refuse requests so old that their key may have expired, as in “%1”.</source>
-        <translation>요청 번호를 잊었을 만큼 오래된 요청은 “%1” 설계처럼 거절해야 합니다.</translation>
     </message>
     <message>
         <source>Where does the effect happen?</source>
@@ -1911,7 +1907,11 @@ email</source>
         <translation>기록은 자리를 차지합니다. 한 시간 뒤에 지우면 안 되나요?</translation>
     </message>
     <message>
-        <source>If a late retry is refused, does the client know whether the request succeeded?</source>
+        <source>Also reject requests so old that their key may have expired, as in “%1”.</source>
+        <translation>요청 번호를 잊었을 만큼 오래된 요청은 “%1” 설계처럼 거절해야 합니다.</translation>
+    </message>
+    <message>
+        <source>If a late retry is rejected, does the client know whether the request succeeded?</source>
         <translation>그런 요청은 거절된다는데, 클라이언트는 처리됐는지 알 수 있나요?</translation>
     </message>
 </context>
@@ -2103,7 +2103,7 @@ email</source>
     </message>
     <message>
         <source>To test a program, Retry Lab must pause it before each file change. This requires a Linux system that permits it.</source>
-        <translation>프로그램을 공격하려면 파일이 바뀌기 직전에 프로그램을 멈춰 세워야 하는데, 이를 허용하는 Linux에서만 할 수 있습니다.</translation>
+        <translation>프로그램을 시험하려면 파일이 바뀌기 직전에 프로그램을 멈춰 세워야 하는데, 이를 허용하는 Linux에서만 할 수 있습니다.</translation>
     </message>
     <message>
         <source>%1 is locked by another program. Nothing was changed; try again.</source>
@@ -2268,19 +2268,19 @@ email</source>
     </message>
     <message>
         <source>look up %1 in the cache</source>
-        <translation>캐시에 번호가 있는지 확인: %1</translation>
+        <translation>캐시에 키가 있는지 확인: %1</translation>
     </message>
     <message>
         <source>store %1 in the cache with result %2</source>
-        <translation>캐시에 번호 보관: %1, 결과 %2</translation>
+        <translation>캐시에 키 보관: %1, 결과 %2</translation>
     </message>
     <message>
         <source>charge for %1 without a key</source>
-        <translation>%1 결제, 번호 없음</translation>
+        <translation>%1 결제, 키 없음</translation>
     </message>
     <message>
         <source>charge for %1 with key %2</source>
-        <translation>%1 결제, 번호 %2</translation>
+        <translation>%1 결제, 키 %2</translation>
     </message>
     <message>
         <source>cache hit, result %1</source>
@@ -2292,7 +2292,7 @@ email</source>
     </message>
     <message>
         <source>key cached with result %1</source>
-        <translation>캐시에 번호를 보관함, 결과 %1</translation>
+        <translation>캐시에 키를 보관함, 결과 %1</translation>
     </message>
     <message>
         <source>duplicate of ID %1, ignored</source>
@@ -2345,10 +2345,6 @@ email</source>
     <message>
         <source>restore database pages (%1)</source>
         <translation>원래 페이지를 데이터베이스에 복원(%1)</translation>
-    </message>
-    <message>
-        <source>To recover, SQLite had to: %1.</source>
-        <translation>이때 SQLite가 한 일: %1.</translation>
     </message>
     <message>
         <source>Client %1 sends %2 “%3”, attempt %4.</source>
@@ -2488,7 +2484,7 @@ email</source>
     </message>
     <message>
         <source>The lab clock was set back by %1.</source>
-        <translation>실험 시계를 %1 뒤로 돌렸습니다.</translation>
+        <translation>실험 시계를 %1 전으로 되돌렸습니다.</translation>
     </message>
     <message>
         <source>The lab clock was advanced by %1.</source>
@@ -2517,6 +2513,10 @@ email</source>
     <message>
         <source>The run has finished. The lab file is corrupt.</source>
         <translation>모두 끝났습니다. 실험 파일이 손상되었습니다.</translation>
+    </message>
+    <message>
+        <source>Recovery steps: %1.</source>
+        <translation>SQLite의 복구 과정: %1.</translation>
     </message>
 </context>
 <context>
@@ -2687,7 +2687,7 @@ email</source>
     </message>
     <message>
         <source>Simulated with a disk model in which any part of a write may be lost until fsync.</source>
-        <translation>명시한 모델에 따른 모의 실험입니다. 쓰고 나서 동기화하지 않은 내용은 어느 부분이든 사라질 수 있습니다.</translation>
+        <translation>명시한 모델에 따른 시뮬레이션입니다. 쓰고 나서 동기화하지 않은 내용은 어느 부분이든 사라질 수 있습니다.</translation>
     </message>
     <message>
         <source>figure requires an output file: -o FILE.png, .pdf or .svg</source>
@@ -2834,15 +2834,15 @@ email</source>
     </message>
     <message>
         <source>(fsync of %1 skipped)</source>
-        <translation>(%1 동기화 생략)</translation>
+        <translation>(%1 fsync 생략)</translation>
     </message>
     <message>
         <source>fsync %1</source>
-        <translation>%1 동기화</translation>
+        <translation>%1 fsync</translation>
     </message>
     <message>
         <source>fsync the directory</source>
-        <translation>디렉터리 동기화</translation>
+        <translation>디렉터리 fsync</translation>
     </message>
 </context>
 <context>
@@ -2850,10 +2850,6 @@ email</source>
     <message>
         <source>BUSY: the file was locked. Nothing was done.</source>
         <translation>BUSY: 파일이 잠겨 있어 처리하지 못했습니다.</translation>
-    </message>
-    <message>
-        <source>EXPIRED: the request is too old. Refused.</source>
-        <translation>EXPIRED: 너무 오래된 요청이라 거절됐습니다.</translation>
     </message>
     <message>
         <source>The file is locked. The relay has to wait.</source>
@@ -3033,7 +3029,7 @@ email</source>
     </message>
     <message>
         <source>Race condition: two workers passed the lookup before either had finished.</source>
-        <translation>경쟁 조건: 두 worker 모두 상대가 끝나기 전에 조회를 통과했습니다.</translation>
+        <translation>경쟁 조건: 두 worker 모두 상대가 끝나기 전에 완료 기록 확인을 통과했습니다.</translation>
     </message>
     <message>
         <source>1 request, 1 job, but %1 records.</source>
@@ -3104,12 +3100,8 @@ email</source>
         <translation>REPLAY: 기록해 둔 결과를 돌려받았습니다.</translation>
     </message>
     <message>
-        <source>PAYLOAD_CONFLICT: same ID, different payload. Refused.</source>
-        <translation>PAYLOAD_CONFLICT: 번호는 같은데 내용이 달라 거절됐습니다.</translation>
-    </message>
-    <message>
         <source>KEY_TAKEN: another attempt holds this key.</source>
-        <translation>KEY_TAKEN: 다른 시도가 이 번호를 차지했습니다.</translation>
+        <translation>KEY_TAKEN: 다른 시도가 이 키를 차지했습니다.</translation>
     </message>
     <message>
         <source>IN_PROGRESS: another attempt has already started.</source>
@@ -3212,10 +3204,6 @@ email</source>
         <translation>요청이 두 번 올 것입니다.</translation>
     </message>
     <message>
-        <source>A request got no reply. Is it safe to retry?</source>
-        <translation>응답이 오지 않았습니다. 다시 요청해도 안전할까요?</translation>
-    </message>
-    <message>
         <source>Press Run to find out.</source>
         <translation>실행을 눌러 확인해 보세요.</translation>
     </message>
@@ -3249,7 +3237,7 @@ email</source>
     </message>
     <message>
         <source>The server crashed after caching the key, before COMMIT.</source>
-        <translation>캐시에 번호를 넣은 뒤, 커밋하기 전에 서버가 죽었습니다.</translation>
+        <translation>캐시에 키를 넣은 뒤, 커밋하기 전에 서버가 죽었습니다.</translation>
     </message>
     <message>
         <source>The server crashed before COMMIT.</source>
@@ -3265,7 +3253,7 @@ email</source>
     </message>
     <message>
         <source>The server crashed before caching the key.</source>
-        <translation>캐시에 번호를 넣기 전에 서버가 죽었습니다.</translation>
+        <translation>캐시에 키를 넣기 전에 서버가 죽었습니다.</translation>
     </message>
     <message>
         <source>The server crashed before charging.</source>
@@ -3341,19 +3329,19 @@ email</source>
     </message>
     <message>
         <source>The key is in the cache: already done.</source>
-        <translation>캐시에 이 번호가 있습니다. 이미 처리했습니다.</translation>
+        <translation>캐시에 이 키가 있습니다. 이미 처리했습니다.</translation>
     </message>
     <message>
         <source>The key is not in the cache.</source>
-        <translation>캐시에 이 번호가 없습니다.</translation>
+        <translation>캐시에 이 키가 없습니다.</translation>
     </message>
     <message>
         <source>The key is now in the cache.</source>
-        <translation>캐시에 번호를 넣었습니다.</translation>
+        <translation>캐시에 키를 넣었습니다.</translation>
     </message>
     <message>
         <source>The service recognised the key and ignored the call.</source>
-        <translation>외부 서비스가 아는 번호여서 다시 처리하지 않았습니다.</translation>
+        <translation>외부 서비스가 아는 키여서 다시 처리하지 않았습니다.</translation>
     </message>
     <message>
         <source>The email has been sent.</source>
@@ -3409,7 +3397,7 @@ email</source>
     </message>
     <message>
         <source>Other workers cannot see this yet.</source>
-        <translation>다른 서버에는 아직 보이지 않습니다.</translation>
+        <translation>다른 worker에는 아직 보이지 않습니다.</translation>
     </message>
     <message>
         <source>The server stored the result in memory.</source>
@@ -3456,10 +3444,6 @@ email</source>
         <translation>요청 1개에 메일 %1통, 중복입니다.</translation>
     </message>
     <message>
-        <source>The first one happened before the kill.</source>
-        <translation>죽기 전에 이미 한 번 처리했기 때문입니다.</translation>
-    </message>
-    <message>
         <source>1 request: %1 of %2 items duplicated.</source>
         <translation>요청 1개의 항목 %2개 중 %1개가 중복입니다.</translation>
     </message>
@@ -3469,7 +3453,7 @@ email</source>
     </message>
     <message>
         <source>The record is “in progress”, but no worker is handling it.</source>
-        <translation>기록은 ‘처리 중’인데 처리하는 서버가 없습니다.</translation>
+        <translation>기록은 ‘처리 중’인데 처리하는 worker가 없습니다.</translation>
     </message>
     <message>
         <source>1 request, 0 emails: lost.</source>
@@ -3514,6 +3498,22 @@ email</source>
     <message>
         <source>A message is still delayed. Deliver it to see the effect.</source>
         <translation>붙잡아 둔 메시지가 아직 남았습니다. 도착시켜 보세요.</translation>
+    </message>
+    <message>
+        <source>PAYLOAD_CONFLICT: same ID, different payload. Rejected.</source>
+        <translation>PAYLOAD_CONFLICT: 번호는 같은데 내용이 달라 거절됐습니다.</translation>
+    </message>
+    <message>
+        <source>EXPIRED: the request is too old. Rejected.</source>
+        <translation>EXPIRED: 너무 오래된 요청이라 거절됐습니다.</translation>
+    </message>
+    <message>
+        <source>If a request gets no reply, is it safe to retry?</source>
+        <translation>요청에 응답이 없으면 재시도해도 안전할까요?</translation>
+    </message>
+    <message>
+        <source>The first effect occurred before the kill.</source>
+        <translation>죽기 전에 이미 한 번 처리했기 때문입니다.</translation>
     </message>
 </context>
 <context>
@@ -3636,7 +3636,7 @@ email</source>
     </message>
     <message>
         <source>answered</source>
-        <translation>답한 질문</translation>
+        <translation>답한 문제</translation>
     </message>
     <message>
         <source>not finished</source>
@@ -3787,14 +3787,6 @@ email</source>
         <translation>이 PDF에 첨부된 데이터가 %1 MB 한도를 넘습니다.</translation>
     </message>
     <message>
-        <source>The file has no answers in it that Retry Lab can read. If it is a hand-in, ask for the original file, saved by a current Retry Lab.</source>
-        <translation>Retry Lab이 읽을 수 있는 답이 없습니다. 제출물이라면 최신 Retry Lab에서 저장한 원본 파일을 요청하세요.</translation>
-    </message>
-    <message>
-        <source>The zip file is empty, incomplete or damaged. Get a new copy.</source>
-        <translation>zip 파일이 비어 있거나 불완전하거나 손상되었습니다. 파일을 다시 받으세요.</translation>
-    </message>
-    <message>
         <source>The file is password-protected. Extract it first.</source>
         <translation>암호가 걸린 파일입니다. 먼저 압축을 푸세요.</translation>
     </message>
@@ -3900,7 +3892,7 @@ email</source>
     </message>
     <message>
         <source>fsyncs per commit</source>
-        <translation>커밋당 동기화 횟수</translation>
+        <translation>커밋당 fsync 횟수</translation>
     </message>
     <message>
         <source>an acknowledged commit can be lost</source>
@@ -3912,7 +3904,7 @@ email</source>
     </message>
     <message>
         <source>fsync calls per COMMIT: %1.</source>
-        <translation>COMMIT 하나가 디스크에 요청한 동기화: %1번.</translation>
+        <translation>COMMIT당 fsync 호출: %1번.</translation>
     </message>
     <message>
         <source>Distinct disk states that a power cut can leave, each opened with SQLite: %1.</source>
@@ -3920,7 +3912,7 @@ email</source>
     </message>
     <message>
         <source>The power cut is simulated with a documented disk model; no machine was switched off.</source>
-        <translation>전원 차단은 명시한 모델에 따른 모의 실험이며, 실제로 컴퓨터를 끄지는 않았습니다.</translation>
+        <translation>전원 차단은 명시한 모델에 따른 시뮬레이션이며, 실제로 컴퓨터를 끄지는 않았습니다.</translation>
     </message>
     <message>
         <source>Counterexample: %1.</source>
@@ -4012,11 +4004,11 @@ email</source>
     </message>
     <message>
         <source>“%1” is not a wrong answer to question “%2”</source>
-        <translation>질문 ‘%2’의 오답이 아닙니다: ‘%1’</translation>
+        <translation>문제 ‘%2’의 오답이 아닙니다: ‘%1’</translation>
     </message>
     <message>
         <source>the solution to task “%1” fails testing: %2</source>
-        <translation>과제 ‘%1’의 풀이가 공격을 견디지 못합니다: %2</translation>
+        <translation>과제 ‘%1’의 풀이가 시험을 통과하지 못합니다: %2</translation>
     </message>
     <message>
         <source>the solution to task “%1” does not reach the goal: %2</source>
@@ -4076,7 +4068,7 @@ email</source>
     </message>
     <message>
         <source>“%1” is not a valid answer to this question</source>
-        <translation>이 질문의 답이 될 수 없습니다: ‘%1’</translation>
+        <translation>이 문제의 답이 될 수 없습니다: ‘%1’</translation>
     </message>
     <message>
         <source>expected an existing “run.moment”</source>
@@ -4092,7 +4084,7 @@ email</source>
     </message>
     <message>
         <source>a question needs one of the fields “predict”, “killPointOf”, “choose”, “explain”, “break” or “mend”</source>
-        <translation>질문에는 “predict”, “killPointOf”, “choose”, “explain”, “break”, “mend” 가운데 하나가 있어야 합니다</translation>
+        <translation>문제에는 “predict”, “killPointOf”, “choose”, “explain”, “break”, “mend” 가운데 하나가 있어야 합니다</translation>
     </message>
     <message>
         <source>question “%1” has no text</source>
@@ -4104,7 +4096,7 @@ email</source>
     </message>
     <message>
         <source>question “%1” has no feedback for mistake %2: add “### mistake %2”</source>
-        <translation>질문 ‘%1’에 오답 %2의 설명이 없습니다: ‘### mistake %2’</translation>
+        <translation>문제 ‘%1’에 오답 %2의 설명이 없습니다: ‘### mistake %2’</translation>
     </message>
     <message>
         <source>mistake “%1” is not listed in lesson.json</source>
@@ -4144,7 +4136,7 @@ email</source>
     </message>
     <message>
         <source>no failures found</source>
-        <translation>모든 공격을 견뎌 냈습니다</translation>
+        <translation>결함이 발견되지 않았습니다</translation>
     </message>
     <message>
         <source>the design still fails</source>
@@ -4244,7 +4236,7 @@ email</source>
     </message>
     <message>
         <source>unknown step “%1”</source>
-        <translation>설계에 없는 단계입니다: “%1”</translation>
+        <translation>알 수 없는 단계입니다: “%1”</translation>
     </message>
     <message>
         <source>a task must list at least one allowed action</source>
@@ -4290,6 +4282,14 @@ email</source>
         <source>task “%1” can be solved with fewer moves: %2</source>
         <translation>과제 ‘%1’의 더 짧은 풀이가 있습니다. 옮긴 횟수: %2번</translation>
     </message>
+    <message>
+        <source>The file contains no answers that Retry Lab can read. If it is a hand-in, ask for the original file, saved by the current version.</source>
+        <translation>Retry Lab이 읽을 수 있는 답이 없습니다. 제출물이라면 최신 Retry Lab에서 저장한 원본 파일을 요청하세요.</translation>
+    </message>
+    <message>
+        <source>The zip file is empty, incomplete or corrupt. Get a new copy.</source>
+        <translation>zip 파일이 비어 있거나 불완전하거나 손상되었습니다. 파일을 다시 받으세요.</translation>
+    </message>
 </context>
 <context>
     <name>Manual</name>
@@ -4315,11 +4315,11 @@ email</source>
     </message>
     <message>
         <source>The arrow keys move the kill point, step through the timeline, or move between table cells. Enter opens the selected cell.</source>
-        <translation>방향키로 종료 지점을 옮기거나 타임라인과 표 안에서 이동합니다. Enter를 누르면 선택한 칸이 열립니다.</translation>
+        <translation>화살표 키로 종료 지점을 옮기거나 타임라인과 표 안에서 이동합니다. Enter를 누르면 선택한 칸이 열립니다.</translation>
     </message>
     <message>
         <source>In “Edit steps”, the arrow keys select a step, Ctrl and an arrow key move it, and Delete removes it. Tab moves to the available steps, and Space adds one.</source>
-        <translation>단계를 편집할 때는 방향키로 단계를 고르고, Ctrl+방향키로 옮기고, Delete로 지웁니다. Tab으로 추가할 단계 목록에 가서 Space로 추가합니다.</translation>
+        <translation>‘단계 바꾸기’에서는 화살표 키로 단계를 고르고, Ctrl+화살표 키로 옮기고, Delete로 지웁니다. Tab으로 추가할 단계 목록에 가서 Space로 추가합니다.</translation>
     </message>
     <message>
         <source>When several workers are waiting in a paused run, Alt+1, Alt+2 and so on advance that worker by one step.</source>
@@ -4463,7 +4463,7 @@ email</source>
     </message>
     <message>
         <source>Simulated with a disk model; nothing is switched off. The disk states are possible outcomes, and their counts are not probabilities.</source>
-        <translation>실제로 전원을 끄지 않고 디스크 모델로 모의 실험한 결과입니다. 디스크 상태는 가능한 결과일 뿐이며, 그 개수는 확률이 아닙니다.</translation>
+        <translation>실제로 전원을 끄지 않고 디스크 모델로 시뮬레이션한 결과입니다. 디스크 상태는 가능한 결과일 뿐이며, 그 개수는 확률이 아닙니다.</translation>
     </message>
 </context>
 <context>
@@ -4737,7 +4737,7 @@ email</source>
     </message>
     <message>
         <source>Power cuts were simulated with a disk model (cut points: %1, disk states: %2).</source>
-        <translation>디스크 모델에 따른 모의 실험: 시점 %1곳에서 전원 차단, 디스크 상태 %2가지.</translation>
+        <translation>디스크 모델에 따른 시뮬레이션: 시점 %1곳에서 전원 차단, 디스크 상태 %2가지.</translation>
     </message>
     <message>
         <source>No failures found.</source>
@@ -4750,14 +4750,6 @@ email</source>
     <message>
         <source>Tested: a kill between file changes (kill points: %1), a different payload, a different scope, a full disk, and two concurrent requests (interleavings: %2).</source>
         <translation>시험한 것: 파일 변경 사이의 종료 지점 %1곳, 다른 내용, 다른 scope, 가득 찬 디스크, 동시 요청 두 개의 실행 순서 %2가지.</translation>
-    </message>
-    <message>
-        <source>Not tested: a second crash.</source>
-        <translation>시험하지 않은 것: 두 번째 강제 종료.</translation>
-    </message>
-    <message>
-        <source>Not tested: a second crash, a power cut.</source>
-        <translation>시험하지 않은 것: 두 번째 강제 종료, 전원 차단.</translation>
     </message>
     <message>
         <source>Power cuts were not tested: the program stores other files next to FILE, or uses FILE in a way that the disk model does not support.</source>
@@ -4814,6 +4806,14 @@ email</source>
     <message>
         <source>final</source>
         <translation>마지막</translation>
+    </message>
+    <message>
+        <source>Not tested: a second kill.</source>
+        <translation>시험하지 않은 것: 두 번째 강제 종료.</translation>
+    </message>
+    <message>
+        <source>Not tested: a second kill, a power cut.</source>
+        <translation>시험하지 않은 것: 두 번째 강제 종료, 전원 차단.</translation>
     </message>
 </context>
 <context>
@@ -4896,7 +4896,7 @@ email</source>
     </message>
     <message>
         <source>Inserts the outgoing message into the outbox, in the same database as the job.</source>
-        <translation>보낼 메시지를 작업과 같은 파일에 저장합니다.</translation>
+        <translation>보낼 메시지를 작업과 같은 데이터베이스의 아웃박스에 저장합니다.</translation>
     </message>
     <message>
         <source>Sends an email through the email service. The service is external, so ROLLBACK cannot undo this.</source>
@@ -4958,7 +4958,7 @@ email</source>
         <translation>결제 %1(%2): 한 번 더 결제되었습니다. 환불할 것.</translation>
     </message>
     <message>
-        <source>%1: recorded but not charged. Needs a charge with its own key.</source>
+        <source>%1: recorded but not charged. Needs a charge with the request’s idempotency key.</source>
         <translation>%1: 완료 기록은 있는데 결제가 되지 않았습니다. 요청 번호와 함께 결제할 것.</translation>
     </message>
 </context>
@@ -5015,10 +5015,6 @@ email</source>
         <translation>파일을 열 메모리가 부족합니다</translation>
     </message>
     <message>
-        <source>%1 was not saved, because it could not be opened again: %2.</source>
-        <translation>%1 파일은 다시 열 수 없게 되므로 저장하지 않았습니다: %2.</translation>
-    </message>
-    <message>
         <source>it exceeds the limit of %L1 runs per file</source>
         <translation>파일당 실행 수 한도(%L1개)를 넘습니다</translation>
     </message>
@@ -5031,14 +5027,6 @@ email</source>
         <translation>파일당 JSON 값 수 한도(%L1개)를 넘습니다</translation>
     </message>
     <message>
-        <source>run %1 is damaged</source>
-        <translation>%1번째 실행이 손상되었습니다</translation>
-    </message>
-    <message>
-        <source>event %1 of run %2 is damaged</source>
-        <translation>%2번째 실행의 %1번째 이벤트가 손상되었습니다</translation>
-    </message>
-    <message>
         <source>Cannot load runs from %1: %2</source>
         <translation>%1에는 보여 줄 수 있는 실행이 없습니다: %2</translation>
     </message>
@@ -5049,6 +5037,18 @@ email</source>
     <message>
         <source>not a file of saved runs</source>
         <translation>실행을 저장한 파일이 아닙니다</translation>
+    </message>
+    <message>
+        <source>%1 was not saved, because it would be impossible to reopen: %2.</source>
+        <translation>%1 파일은 다시 열 수 없게 되므로 저장하지 않았습니다: %2.</translation>
+    </message>
+    <message>
+        <source>run %1 is corrupt</source>
+        <translation>%1번째 실행이 손상되었습니다</translation>
+    </message>
+    <message>
+        <source>event %1 of run %2 is corrupt</source>
+        <translation>%2번째 실행의 %1번째 이벤트가 손상되었습니다</translation>
     </message>
 </context>
 <context>
@@ -5308,10 +5308,6 @@ in progress</source>
         <translation>%1 번째 시도</translation>
     </message>
     <message>
-        <source>no response</source>
-        <translation>응답 없음</translation>
-    </message>
-    <message>
         <source>cache hit</source>
         <translation>캐시에 있음</translation>
     </message>
@@ -5321,7 +5317,7 @@ in progress</source>
     </message>
     <message>
         <source>key cached</source>
-        <translation>번호 보관됨</translation>
+        <translation>키 보관됨</translation>
     </message>
     <message>
         <source>charge %1 refunded</source>
@@ -5559,7 +5555,7 @@ in progress</source>
     </message>
     <message>
         <source>%1 is a run file and was not overwritten. Choose another name.</source>
-        <translation>%1: 실행 기록 파일이므로 덮어쓰지 않았습니다. 다른 이름을 지정하세요.</translation>
+        <translation>%1: 실행을 저장한 파일이므로 덮어쓰지 않았습니다. 다른 이름을 지정하세요.</translation>
     </message>
     <message>
         <source>a folder, device or pipe has that name</source>
@@ -5742,7 +5738,7 @@ in progress</source>
     </message>
     <message>
         <source>The job had been committed, and its key was in the cache.</source>
-        <translation>작업은 커밋되었고, 캐시에도 번호가 들어간 뒤였습니다.</translation>
+        <translation>작업은 커밋되었고, 캐시에도 키가 들어간 뒤였습니다.</translation>
     </message>
     <message>
         <source>%1 of %2 jobs (one per item) had been committed, without a record.</source>
@@ -5774,7 +5770,7 @@ in progress</source>
     </message>
     <message>
         <source>The key was already in the cache. A rollback cannot undo an external effect.</source>
-        <translation>캐시에는 번호가 이미 들어갔습니다. 데이터베이스 밖의 일이라 ROLLBACK으로 되돌릴 수 없습니다.</translation>
+        <translation>캐시에는 키가 이미 들어갔습니다. 데이터베이스 밖의 일이라 ROLLBACK으로 되돌릴 수 없습니다.</translation>
     </message>
     <message>
         <source>Its reply was lost in flight.</source>
@@ -5850,7 +5846,7 @@ in progress</source>
     </message>
     <message>
         <source>%1 did not find the key in the cache, so it inserted the job and returned NEW with job ID %2.</source>
-        <translation>%1에서는 캐시에 이 번호가 없어 작업을 처리하고, 작업 번호(%2)와 함께 NEW로 응답했습니다.</translation>
+        <translation>%1에서는 캐시에 이 키가 없어 작업을 처리하고, 작업 번호(%2)와 함께 NEW로 응답했습니다.</translation>
     </message>
     <message>
         <source>%1 returned NEW before its job was committed.</source>
@@ -5874,7 +5870,7 @@ in progress</source>
     </message>
     <message>
         <source>%1 found the key in the cache, so it skipped the job and returned REPLAY with the cached result, %2.</source>
-        <translation>%1에서는 캐시에 이 번호가 있어 작업을 하지 않고, 캐시에 있던 결과(%2)와 함께 REPLAY로 응답했습니다.</translation>
+        <translation>%1에서는 캐시에 이 키가 있어 작업을 하지 않고, 캐시에 있던 결과(%2)와 함께 REPLAY로 응답했습니다.</translation>
     </message>
     <message>
         <source>%1 found that another attempt had already completed the record, and returned REPLAY with job ID %2.</source>
@@ -5913,14 +5909,6 @@ in progress</source>
         <translation>%1에서는 임대 기간이 끝나 다른 시도에 키를 빼앗겼습니다: KEY_TAKEN.</translation>
     </message>
     <message>
-        <source>The request is so old that its record may have been deleted: EXPIRED. It was refused and had no effect. The client must check some other way whether an earlier attempt succeeded.</source>
-        <translation>요청을 처음 보낸 지 너무 오래되어 완료 기록이 지워졌을 수 있습니다: EXPIRED. 거절했고 아무것도 처리하지 않았습니다. 전에 처리되었는지는 클라이언트가 다른 방법으로 확인해야 합니다.</translation>
-    </message>
-    <message>
-        <source>The version check failed because another request had changed the value: EXPIRED. This request was refused, and the newer value remains.</source>
-        <translation>그사이 다른 요청이 값을 바꿔 버전 확인에 실패했습니다: EXPIRED. 요청은 거절되었고 새 값이 그대로 있습니다.</translation>
-    </message>
-    <message>
         <source>This corresponds to HTTP status %1 in the IETF draft “The Idempotency-Key HTTP Header Field”.</source>
         <translation>HTTP에서는 상태 코드 %1에 해당합니다(IETF 초안 “The Idempotency-Key HTTP Header Field”).</translation>
     </message>
@@ -5946,7 +5934,7 @@ in progress</source>
     </message>
     <message>
         <source>The request took effect exactly once: one job exists, and its key is in the cache.</source>
-        <translation>요청은 한 번만 처리되어, 작업이 하나 있고 캐시에 번호가 있습니다.</translation>
+        <translation>요청은 한 번만 처리되어, 작업이 하나 있고 캐시에 키가 있습니다.</translation>
     </message>
     <message>
         <source>Each request took effect exactly once.</source>
@@ -5977,10 +5965,6 @@ in progress</source>
         <translation>다시 요청해도 더 생기는 것은 없습니다.</translation>
     </message>
     <message>
-        <source>Exactly one job exists. Its record has been deleted, but a retry this late is refused rather than processed again.</source>
-        <translation>작업은 하나뿐입니다. 완료 기록은 지워졌지만, 이렇게 늦게 온 요청은 다시 처리하지 않고 거절합니다.</translation>
-    </message>
-    <message>
         <source>The job exists but has no record. A retry will find no record and insert the job again.</source>
         <translation>작업은 있는데 완료 기록이 없습니다. 다시 요청하면 서버는 기록을 찾지 못해 작업을 또 합니다.</translation>
     </message>
@@ -5994,7 +5978,7 @@ in progress</source>
     </message>
     <message>
         <source>The record is in progress, but no worker is handling the request and there is no lease to release the key. Every retry gets IN_PROGRESS.</source>
-        <translation>기록은 ‘처리 중’인데 처리하는 서버가 없고, 임대 기간도 없어 키가 풀리지 않습니다. 재시도할 때마다 나중에 다시 오라는 응답만 받습니다.</translation>
+        <translation>기록은 ‘처리 중’인데 처리하는 worker가 없고, 임대 기간도 없어 키가 풀리지 않습니다. 재시도할 때마다 나중에 다시 오라는 응답만 받습니다.</translation>
     </message>
     <message>
         <source>The job exists, its record is in progress, and no client is still retrying. A retry after the lease expires would take over the key and insert the job again.</source>
@@ -6002,7 +5986,7 @@ in progress</source>
     </message>
     <message>
         <source>The key is in progress, but no worker is handling it and no client is still retrying. A retry after the lease expires would take over the key and insert the job.</source>
-        <translation>키는 ‘처리 중’인데 처리하는 서버가 없고, 더 요청하는 클라이언트도 없습니다. 임대 기간이 끝난 뒤 재시도한다면 키를 넘겨받아 작업을 하게 됩니다.</translation>
+        <translation>키는 ‘처리 중’인데 처리하는 worker가 없고, 더 요청하는 클라이언트도 없습니다. 임대 기간이 끝난 뒤 재시도한다면 키를 넘겨받아 작업을 하게 됩니다.</translation>
     </message>
     <message>
         <source>The job exists, its record is in progress, and no client is still retrying. A retry would resume where the last attempt stopped.</source>
@@ -6121,16 +6105,28 @@ in progress</source>
         <translation>외부 서비스 호출은 실패했는데, 기록에는 이미 모두 처리된 것으로 남아 있었습니다.</translation>
     </message>
     <message>
-        <source>The synchronous level makes no difference when a process is killed: its writes survive in the operating system&apos;s page cache. It matters only in an OS crash or power cut.</source>
-        <translation>프로세스가 강제 종료될 때는 synchronous 수준에 따른 차이가 없습니다. 이미 쓴 내용은 운영체제의 페이지 캐시에 남기 때문입니다. 차이는 운영체제가 멈추거나 전원이 끊길 때만 나타납니다.</translation>
-    </message>
-    <message>
         <source>Attempt %1</source>
         <translation>%1 번째 시도</translation>
     </message>
     <message>
         <source>Client %2&apos;s attempt %1</source>
         <translation>클라이언트 %2의 %1 번째 시도</translation>
+    </message>
+    <message>
+        <source>The request is so old that its record may have been deleted: EXPIRED. It was rejected and had no effect. The client must check some other way whether an earlier attempt succeeded.</source>
+        <translation>요청을 처음 보낸 지 너무 오래되어 완료 기록이 지워졌을 수 있습니다: EXPIRED. 거절했고 아무것도 처리하지 않았습니다. 전에 처리되었는지는 클라이언트가 다른 방법으로 확인해야 합니다.</translation>
+    </message>
+    <message>
+        <source>The version check failed because another request had changed the value: EXPIRED. This request was rejected, and the newer value remains.</source>
+        <translation>그사이 다른 요청이 값을 바꿔 버전 확인에 실패했습니다: EXPIRED. 요청은 거절되었고 새 값이 그대로 있습니다.</translation>
+    </message>
+    <message>
+        <source>Exactly one job exists. Its record has been deleted, but a retry this late is rejected rather than processed again.</source>
+        <translation>작업은 하나뿐입니다. 완료 기록은 지워졌지만, 이렇게 늦게 온 요청은 다시 처리하지 않고 거절합니다.</translation>
+    </message>
+    <message>
+        <source>When a process is killed, the outcome is the same at every synchronous level: the writes survive in the operating system&apos;s page cache. The level affects the outcome only in an OS crash or power cut.</source>
+        <translation>프로세스가 강제 종료될 때는 synchronous 수준과 관계없이 결과가 같습니다. 이미 쓴 내용은 운영체제의 페이지 캐시에 남기 때문입니다. 결과는 운영체제가 멈추거나 전원이 끊길 때만 달라집니다.</translation>
     </message>
 </context>
 <context>
@@ -6453,7 +6449,7 @@ in progress</source>
     </message>
     <message>
         <source>Failures appear here as they are found…</source>
-        <translation>허점이 드러나는 대로 여기에 나타납니다…</translation>
+        <translation>결함이 드러나는 대로 여기에 나타납니다…</translation>
     </message>
     <message>
         <source>Running each interleaving…</source>
@@ -6469,7 +6465,7 @@ in progress</source>
     </message>
     <message>
         <source>No failures found.</source>
-        <translation>아무 허점도 드러나지 않았습니다.</translation>
+        <translation>결함이 발견되지 않았습니다.</translation>
     </message>
     <message>
         <source>A short counterexample for each failure will appear here.</source>
@@ -6601,14 +6597,14 @@ in progress</source>
     <name>retrylab::ClassQuestionList</name>
     <message>
         <source>Questions</source>
-        <translation>질문</translation>
+        <translation>문제</translation>
     </message>
     <message>
         <source>%1 of %2 correct</source>
         <translation>%2명 중 %1명 정답</translation>
     </message>
     <message>
-        <source>Most common mistake: %1 (%2 of the class)</source>
+        <source>Most common mistake: %1 (chosen by %2)</source>
         <translation>가장 흔한 오답: %1 (%2명)</translation>
     </message>
 </context>
@@ -6624,7 +6620,7 @@ in progress</source>
     </message>
     <message>
         <source>Questions</source>
-        <translation>질문</translation>
+        <translation>문제</translation>
     </message>
     <message>
         <source>Learners</source>
@@ -6695,7 +6691,7 @@ in progress</source>
     </message>
     <message>
         <source>Questions</source>
-        <translation>질문</translation>
+        <translation>문제</translation>
     </message>
     <message>
         <source>Written answers</source>
@@ -7021,10 +7017,6 @@ in progress</source>
         <translation>올바른 결과</translation>
     </message>
     <message>
-        <source>and no success was reported</source>
-        <translation>완료했다는 응답도 없었음</translation>
-    </message>
-    <message>
         <source>occurs without a kill</source>
         <translation>강제 종료 없이도 나옴</translation>
     </message>
@@ -7039,6 +7031,10 @@ in progress</source>
     <message>
         <source>not seen so far</source>
         <translation>지금까지 없음</translation>
+    </message>
+    <message>
+        <source>no success was reported</source>
+        <translation>완료했다는 응답은 없었음</translation>
     </message>
 </context>
 <context>
@@ -7197,7 +7193,7 @@ in progress</source>
     </message>
     <message>
         <source>Maximum number of times a client sends a request, including the first attempt</source>
-        <translation>클라이언트가 요청을 모두 몇 번까지 보내는가</translation>
+        <translation>클라이언트가 요청을 모두 몇 번까지 보내는지(첫 시도 포함)</translation>
     </message>
     <message>
         <source>Number of requests each client sends in sequence</source>
@@ -7292,12 +7288,12 @@ in progress</source>
         <translation>모든 클라이언트가 scope와 요청 번호를 똑같이 씁니다. 요청 하나를 여러 길로 동시에 보낸 것과 같습니다</translation>
     </message>
     <message>
-        <source>Retry format, requests per client, initial delay and jitter</source>
-        <translation>재시도 방식, 클라이언트마다 보낼 요청 수, 첫 시도 지연, 지터</translation>
-    </message>
-    <message>
         <source>Start each run with empty tables. When off, existing rows are kept.</source>
         <translation>실행할 때마다 빈 표에서 시작합니다. 끄면 있던 행이 그대로 남습니다</translation>
+    </message>
+    <message>
+        <source>How retries differ, requests per client, initial delay and jitter</source>
+        <translation>재시도 방식, 클라이언트마다 보낼 요청 수, 첫 시도 지연, 지터</translation>
     </message>
 </context>
 <context>
@@ -7637,7 +7633,7 @@ MIT 라이선스로 배포합니다.</translation>
     </message>
     <message>
         <source>Pages</source>
-        <translation>화면</translation>
+        <translation>목차</translation>
     </message>
     <message>
         <source>Search the manual</source>
@@ -7901,16 +7897,16 @@ MIT 라이선스로 배포합니다.</translation>
         <translation>나란히 볼 다른 실행이 아직 없습니다. 목록에서 두 개를 고르세요.</translation>
     </message>
     <message>
-        <source>Show a table of outcomes for every kill point and for the chapter’s three cases</source>
-        <translation>종료 지점별 결과와 교재의 세 가지 경우를 표로 봅니다</translation>
-    </message>
-    <message>
         <source>Show the design as server code, marking the current line and where the server was killed</source>
         <translation>설계를 서버의 코드로 보여 줍니다. 지금 실행되는 줄과 서버가 죽은 줄이 표시됩니다</translation>
     </message>
     <message>
         <source>Show the files on disk and SQLite’s file operations within each step</source>
         <translation>디스크에 있는 파일과, 단계마다 SQLite가 파일에 하는 일을 봅니다</translation>
+    </message>
+    <message>
+        <source>Show a table of outcomes for every kill point and for the three basic cases</source>
+        <translation>종료 지점별 결과와 기본 세 가지 경우를 표로 봅니다</translation>
     </message>
 </context>
 <context>
@@ -7991,10 +7987,6 @@ MIT 라이선스로 배포합니다.</translation>
         <translation>먼저 예측해 보세요. 답하지 않은 문제: %1개</translation>
     </message>
     <message>
-        <source>Predict first: unanswered questions earn no credit.</source>
-        <translation>먼저 예측해 보세요. 비워 둔 문제는 모르는 것으로 칩니다.</translation>
-    </message>
-    <message>
         <source>The result on this machine differs from the text below: %1 is not %2.</source>
         <translation>이 컴퓨터에서는 아래 글과 다른 결과가 나왔습니다. 아래 글의 값: %1 = %2.</translation>
     </message>
@@ -8017,6 +8009,10 @@ MIT 라이선스로 배포합니다.</translation>
     <message>
         <source>The lesson text, its questions and, after the run, the results.</source>
         <translation>수업 내용과 문제, 그리고 실행한 뒤에는 그 결과가 나옵니다.</translation>
+    </message>
+    <message>
+        <source>Predict first: unanswered questions count as wrong.</source>
+        <translation>먼저 예측해 보세요. 비워 둔 문제는 오답으로 기록됩니다.</translation>
     </message>
 </context>
 <context>
@@ -8375,7 +8371,7 @@ MIT 라이선스로 배포합니다.</translation>
     </message>
     <message>
         <source>Time real commits on this machine and simulate power cuts</source>
-        <translation>이 컴퓨터에서 실제 커밋의 시간을 재고, 전원 차단을 모의 실험합니다</translation>
+        <translation>이 컴퓨터에서 실제 커밋의 시간을 재고, 전원 차단을 시뮬레이션합니다</translation>
     </message>
     <message>
         <source>Stop measuring and keep the results so far</source>
@@ -8391,7 +8387,7 @@ MIT 라이선스로 배포합니다.</translation>
     </message>
     <message>
         <source>What the simulation does and does not cover</source>
-        <translation>무엇을 모의 실험하고 무엇을 하지 않는지</translation>
+        <translation>무엇을 시뮬레이션하고 무엇을 하지 않는지</translation>
     </message>
 </context>
 <context>
@@ -8534,7 +8530,7 @@ MIT 라이선스로 배포합니다.</translation>
     </message>
     <message>
         <source>Use a disk model to simulate what a power cut can leave on disk</source>
-        <translation>컴퓨터가 멈추면 디스크에 무엇이 남을 수 있는지, 밝혀 둔 모델에 따라 모의 실험합니다</translation>
+        <translation>컴퓨터가 멈추면 디스크에 무엇이 남을 수 있는지, 밝혀 둔 모델에 따라 시뮬레이션합니다</translation>
     </message>
     <message>
         <source>Compare how long records are kept with how long clients may retry</source>
@@ -9006,7 +9002,7 @@ the retry</source>
     </message>
     <message>
         <source>The rules of the simulation, and what it does not cover</source>
-        <translation>무엇을 어떤 규칙으로 모의 실험하고, 무엇을 하지 않는지</translation>
+        <translation>무엇을 어떤 규칙으로 시뮬레이션하고, 무엇을 하지 않는지</translation>
     </message>
 </context>
 <context>
@@ -9088,7 +9084,7 @@ the retry</source>
     </message>
     <message>
         <source>Failures appear here as they are found… Runs so far: %1</source>
-        <translation>허점이 드러나는 대로 여기에 나타납니다… 지금까지 %1회 실행</translation>
+        <translation>결함이 드러나는 대로 여기에 나타납니다… 지금까지 %1회 실행</translation>
     </message>
     <message>
         <source>Test my program</source>
@@ -9116,7 +9112,7 @@ the retry</source>
     </message>
     <message>
         <source>Simulate power cuts: data written without an fsync may be missing after the restart</source>
-        <translation>모의 실험입니다. 프로그램이 썼지만 디스크에 동기화하지 않은 것은 다시 켠 뒤 없을 수 있습니다</translation>
+        <translation>시뮬레이션입니다. 프로그램이 썼지만 디스크에 동기화하지 않은 것은 다시 켠 뒤 없을 수 있습니다</translation>
     </message>
     <message>
         <source>Kill the program before each file change and retry; also run two instances concurrently</source>
@@ -9159,7 +9155,7 @@ the retry</source>
     </message>
     <message>
         <source>Reveal the answer once you have thought about the question</source>
-        <translation>먼저 생각해 보고 이 질문의 답을 확인하세요</translation>
+        <translation>먼저 생각해 보고 이 문제의 답을 확인하세요</translation>
     </message>
     <message>
         <source>You have not changed the design, so it was not tested.</source>
@@ -9404,6 +9400,10 @@ the retry</source>
         <source>The worker is killed here. Click to clear the kill point.</source>
         <translation>worker가 여기서 죽습니다. 누르면 종료 지점을 없앱니다.</translation>
     </message>
+    <message>
+        <source>auto- commit</source>
+        <translation>자동 커밋</translation>
+    </message>
 </context>
 <context>
     <name>retrylab::RepairField</name>
@@ -9637,7 +9637,7 @@ the retry</source>
     </message>
     <message>
         <source>The worker that inserted the row (numbered as on the timeline) and the attempt it was handling</source>
-        <translation>행을 넣은 worker의 번호(시간 그림과 같음)와 몇 번째 시도인지</translation>
+        <translation>행을 넣은 worker의 번호(타임라인과 같음)와 몇 번째 시도인지</translation>
     </message>
     <message>
         <source>%1, attempt %2</source>
@@ -9796,7 +9796,7 @@ the retry</source>
     </message>
     <message>
         <source>%1 s/step</source>
-        <translation>%1초에 하나</translation>
+        <translation>%1초/단계</translation>
     </message>
     <message>
         <source>%1 steps/s</source>
@@ -9804,7 +9804,7 @@ the retry</source>
     </message>
     <message>
         <source>Advance one step, starting a run if necessary</source>
-        <translation>다음 한 가지만 합니다. 실행 중이 아니면 새로 시작합니다</translation>
+        <translation>한 단계 진행합니다. 실행 중이 아니면 새로 시작합니다</translation>
     </message>
     <message>
         <source>Send SIGKILL immediately to every worker that is handling a request</source>
@@ -9848,7 +9848,7 @@ the retry</source>
     </message>
     <message>
         <source>Continue the run</source>
-        <translation>다시 저절로 진행하게 합니다</translation>
+        <translation>실행을 계속합니다</translation>
     </message>
     <message>
         <source>The rows in %1 will be deleted (jobs: %2, records: %3).</source>
@@ -9986,7 +9986,7 @@ the retry</source>
     </message>
     <message>
         <source>Click a run to view it. To reorder the lecture, drag a run or press Alt+Up or Alt+Down. In a presentation, Page Down advances to the next run.</source>
-        <translation>실행을 누르면 보입니다. 끌거나 Alt+위, Alt+아래를 눌러 수업 순서를 바꿀 수 있습니다. 발표 화면에서는 Page Down으로 다음 실행으로 넘어갑니다.</translation>
+        <translation>실행을 누르면 보입니다. 끌거나 Alt+위, Alt+아래를 눌러 강의 순서를 바꿀 수 있습니다. 발표 화면에서는 Page Down으로 다음 실행으로 넘어갑니다.</translation>
     </message>
     <message>
         <source>Caption for the class</source>
@@ -10123,7 +10123,7 @@ the retry</source>
     </message>
     <message>
         <source>Back to the lecture</source>
-        <translation>수업으로 돌아가기</translation>
+        <translation>강의로 돌아가기</translation>
     </message>
     <message>
         <source>Return to the start of the saved run you last viewed</source>

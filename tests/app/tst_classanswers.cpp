@@ -140,8 +140,8 @@ private Q_SLOTS:
         QCOMPARE(notes["1.md"], "handed in more than once; using 2.md");
         QVERIFY(notes["4.md"].contains("3.md") || notes["3.md"].contains("4.md"));
         QVERIFY(notes["5.html"].contains("modified after hand-in"));
-        QVERIFY(notes["6.pdf"].contains("no answers in it"));
-        QVERIFY(notes["7.md"].contains("no answers in it"));
+        QVERIFY(notes["6.pdf"].contains("contains no answers"));
+        QVERIFY(notes["7.md"].contains("contains no answers"));
     }
 
     /// Unlike a first answer, a task's record changes from one hand-in to the next.

@@ -196,11 +196,11 @@ private Q_SLOTS:
         QTest::newRow("empty zip") << zipOf({{"b/", ""}}) << "a"
                                    << "no files";
         QTest::newRow("truncated zip") << zip.chopped(30) << "a"
-                                       << "damaged";
+                                       << "corrupt";
         QTest::newRow("checksum") << withField(zip, kChecksum, 1) << "a/b"
-                                  << "damaged";
+                                  << "corrupt";
         QTest::newRow("understated size") << withField(zip, kSize, 10) << "a/b"
-                                          << "damaged";
+                                          << "corrupt";
         QTest::newRow("encrypted") << withField(zip, kFlags, quint16(1)) << "a/b"
                                    << "password";
         QTest::newRow("bzip2") << withField(zip, kMethod, quint16(12)) << "a/b"

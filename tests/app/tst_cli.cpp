@@ -38,7 +38,7 @@ private Q_SLOTS:
         const QStringList check{"check", "in-progress-key", "--kill", "after-reserve-record"};
         QVERIFY(retrylabRun(check).out.contains("after reserve key"));
         QCOMPARE(rowsOf(retrylabRun(check + QStringList{"--format", "json"}))[0][u"case"].toString(), "after-reserve-record");
-        QVERIFY(retrylabRun({"check", "outbox", "--kill", "relay-after-send-message"}).out.contains("relay, after send message"));
+        QVERIFY(retrylabRun({"check", "outbox", "--kill", "relay-after-send-message"}).out.contains("after send message (relay)"));
     }
 
     /// As in the terminal, a design may be a file.

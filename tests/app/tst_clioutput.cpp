@@ -155,7 +155,7 @@ private Q_SLOTS:
         QVERIFY(markdown.contains(QStringLiteral("| effect only, then one COMMIT | (1, 0) | (2, 1) |")));
         const QString table = retrylabRun(words("run kill-points --lang en")).out;
         QVERIFY(table.contains(QRegularExpression(QStringLiteral("effect only, then one COMMIT +\\(1, 0\\) +\\(2, 1\\)"))));
-        QVERIFY(table.contains(QStringLiteral("while the machine kept running")));
+        QVERIFY(table.contains(QStringLiteral("was killed, not the machine")));
         const QString korean = retrylabRun(words("run kill-points --lang ko")).out;
         QVERIFY(korean.contains(QRegularExpression(QStringLiteral("\\(1, 0\\) +\\(2, 1\\)"))));
         QVERIFY(korean != table);

@@ -302,7 +302,7 @@ private Q_SLOTS:
         for (const OutcomeClass &one : found.classes)
             sum += one.states;
         QVERIFY(sum > found.states); // Some count for two numbers of commits acknowledged.
-        QVERIFY2(coverageText(found).contains(QLocale().toString(sum) + " disk states"), qPrintable(coverageText(found)));
+        QVERIFY2(coverageText(found).contains("sampled: " + QLocale().toString(sum) + " of"), qPrintable(coverageText(found)));
     }
 
     void manyWritesOfOnePlaceAreNeverCalledExhaustive()

@@ -122,7 +122,7 @@ private Q_SLOTS:
         relay.countedClock = true;
         Experiment relayKilled = relay;
         relayKilled.relayKillGap = int(relay.design.relay.indexOf(Step::MarkSent));
-        QTest::newRow("the relay") << relay << relayKilled << "UPDATE outbox / killed relay, before UPDATE outbox";
+        QTest::newRow("the relay") << relay << relayKilled << "UPDATE outbox / killed before UPDATE outbox (relay)";
     }
 
     void whereTheyPart()

@@ -149,7 +149,7 @@ int hold(const QString &file, bool forks)
 
 } // namespace
 
-static const TestEntry entry(__FILE__, [](int argc, char *argv[]) {
+static const TestEntry orphansEntry(__FILE__, [](int argc, char *argv[]) {
     if (argc > 1 && QByteArray(argv[1]).startsWith("--hold"))
         return hold(argc > 2 ? QString::fromLocal8Bit(argv[2]) : QString(), QByteArray(argv[1]) == "--hold-forked");
     TestOrphans test;

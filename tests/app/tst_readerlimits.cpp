@@ -139,7 +139,7 @@ private Q_SLOTS:
         const auto times = [](const QByteArray &text, qsizetype count) { return text.repeated(count); };
         const QByteArray header = stored::packRuns({}), part = stored::packRuns(times(" ", 256 << 10)).mid(header.size());
         row("uncompressed size", "runs", header + times(part, 1025), "256 MiB");
-        row("understated size", "runs", header + QByteArray(part).replace(4, 4, QByteArray("\0\0\0\1", 4)), "damaged");
+        row("understated size", "runs", header + QByteArray(part).replace(4, 4, QByteArray("\0\0\0\1", 4)), "corrupt");
         row("runs", "runs", stored::packRuns("{\"runs\":[" + times("{},", maxRunFileRuns) + "{}]}"), "10000");
         row("events", "runs", stored::packRuns("{\"runs\":[{\"events\":[" + times("{},", maxRunFileEvents) + "{}]}]}"), "500000");
         row("values", "runs", stored::packRuns('[' + times("0,", maxRunFileValues) + "0]"), "10000000");

@@ -96,7 +96,7 @@ void EndingList::tellChance(const Ending &one, Row &row)
 {
     row.amount = QLocale().toString(one.count, 'f', 0);
     if (!isBad(one.verdict)) {
-        row.note = one.verdict == Verdict::Once ? tr("correct") : tr("and no success was reported");
+        row.note = one.verdict == Verdict::Once ? tr("correct") : tr("no success was reported");
     } else if (one.of > 0) {
         row.mark = one.count > 0 ? Row::Mark::Cross : Row::Mark::Tick;
         row.note = one.afterKills == 0 ? tr("occurs without a kill")

@@ -354,7 +354,7 @@ void ExperimentPanel::retranslate()
     m_shared->setText(tr("All send the same request"));
     m_shared->setToolTip(tr("Every client uses the same scope and request ID, as if one request had been sent over several "
                             "connections at once"));
-    m_more->setToolTip(tr("Retry format, requests per client, initial delay and jitter"));
+    m_more->setToolTip(tr("How retries differ, requests per client, initial delay and jitter"));
     unfold(m_more->isChecked());
     m_empty->setText(tr("Empty the tables first"));
     m_empty->setToolTip(tr("Start each run with empty tables. When off, existing rows are kept."));

@@ -331,7 +331,7 @@ void LabView::retranslate()
 {
     showHeading();
     m_tableButton->setText(tr("Table"));
-    m_tableButton->setToolTip(tr("Show a table of outcomes for every kill point and for the chapter’s three cases"));
+    m_tableButton->setToolTip(tr("Show a table of outcomes for every kill point and for the three basic cases"));
     m_codeButton->setText(tr("Code"));
     m_codeButton->setToolTip(tr("Show the design as server code, marking the current line and where the server was killed"));
     m_detailsButton->setText(tr("Details"));

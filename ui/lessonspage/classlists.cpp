@@ -48,7 +48,7 @@ QList<ShareList::Row> ClassQuestionList::rows() const
         Row row;
         row.title = lessonTitle(one, m_lessons) + QStringLiteral(": ") + questionText(one, m_lessons);
         row.amount = tr("%1 of %2 correct").arg(one.right).arg(one.learners);
-        row.note = mistake ? tr("Most common mistake: %1 (%2 of the class)")
+        row.note = mistake ? tr("Most common mistake: %1 (chosen by %2)")
                                  .arg(givenText(one, mistake->answer, m_lessons))
                                  .arg(mistake->learners)
                            : QString();

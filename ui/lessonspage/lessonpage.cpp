@@ -205,7 +205,7 @@ void LessonPage::updateRun()
                                                                "keys and press Ctrl+arrow.")
                        : open == 0            ? QString()
                        : m_mustPredict        ? tr("Predict first. Unanswered questions: %1").arg(open)
-                       : m_findings.isEmpty() ? tr("Predict first: unanswered questions earn no credit.")
+                       : m_findings.isEmpty() ? tr("Predict first: unanswered questions count as wrong.")
                                               : QString());
     speak(*m_missing, !m_running && m_mustPredict ? m_missing->text() : QString()); // Why it cannot be run.
 }

@@ -213,8 +213,11 @@ void RailView::relayout()
     l.captions.clear();
     qreal captionHeight = 0;
     for (const CommitGroup &group : shownDesign().commitGroups()) {
-        const QString text = group.first == group.last ? tr("autocommit") : tr("one COMMIT");
-        l.captions.append(fitted(text, (group.last - group.first + 1) * l.pitch - l.em * 0.8));
+        const qreal room = (group.last - group.first + 1) * l.pitch - l.em * 0.8;
+        QString text = group.first == group.last ? tr("autocommit") : tr("one COMMIT");
+        if (group.first == group.last && QFontMetricsF(font()).horizontalAdvance(text) > room)
+            text = tr("auto- commit"); // Too wide for one line, so fitted() breaks it at the space.
+        l.captions.append(fitted(text, room));
         captionHeight = std::max(captionHeight, QFontMetricsF(l.captions.last().font).height() * l.captions.last().lines);
     }
     l.pill = l.em * 1.35;

@@ -112,9 +112,9 @@ private Q_SLOTS:
         choose(0, 1);
         QVERIFY(label("advice").contains("at-least-once"));
         choose(1, 1);
-        QVERIFY(!label("advice").contains("at-least-once") && !label("advice").contains("refuse"));
+        QVERIFY(!label("advice").contains("at-least-once") && !label("advice").contains("reject"));
         choose(2, 1);
-        QVERIFY(label("advice").contains("refuse"));
+        QVERIFY(label("advice").contains("reject"));
     }
 
     /// Several differ in their last words only.

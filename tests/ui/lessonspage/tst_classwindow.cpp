@@ -76,7 +76,7 @@ private Q_SLOTS:
         const auto said = [](const QListWidget *list, int row) {
             return list->item(row)->data(Qt::AccessibleTextRole).toString();
         };
-        QVERIFY2(said(questions, 0).contains("1 of 3 correct") && said(questions, 0).contains("(1, 1) (2 of the class)"),
+        QVERIFY2(said(questions, 0).contains("1 of 3 correct") && said(questions, 0).contains("(1, 1) (chosen by 2)"),
                  qPrintable(said(questions, 0)));
         QCOMPARE(answers->count(), 2);
         QVERIFY2(said(answers, 0).contains("(1, 1): 2") && said(answers, 0).contains("COMMIT"), qPrintable(said(answers, 0)));

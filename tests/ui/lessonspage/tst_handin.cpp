@@ -150,11 +150,11 @@ private Q_SLOTS:
         QVERIFY(!readHandIn(QByteArray(html).replace("\"right\":false", "\"right\":true"), kPath)->isAsWritten);
         QVERIFY(errorOf(QByteArray(html).replace("\"version\":1", "\"version\":3")).contains("newer"));
         QVERIFY(errorOf(html.left(html.indexOf("\"sqlite\""))).contains(kPath));
-        QVERIFY(errorOf("<html>Ada</html>").contains("no answers in it"));
+        QVERIFY(errorOf("<html>Ada</html>").contains("contains no answers"));
         QVERIFY(errorOf({}).contains("empty"));
         const QByteArray pdf = reportFile({lessonWithText()}, handIn, ReportFormat::Pdf);
         QCOMPARE(errorOf(QByteArray(pdf).replace(kHandInAttachment, "another")), QString());
-        QVERIFY(errorOf(pdf.left(pdf.indexOf("endstream"))).contains("no answers in it"));
+        QVERIFY(errorOf(pdf.left(pdf.indexOf("endstream"))).contains("contains no answers"));
         for (qsizetype length = pdf.size() - 1; length > 5; length -= 1 + length / 50) { // However much of it has arrived.
             const auto read = readHandIn(pdf.left(length), kPath);
             QVERIFY(!read || *read == handIn);

@@ -26,7 +26,7 @@ class TestDelivery : public QObject, private WindowTest
         for (int i = 0; i < 100; ++i) {
             if (const QWidget *lose = find<QPushButton>("loseMessage"); lose->isVisible()) {
                 const QString what = lose->parentWidget()->findChild<QLabel *>()->text();
-                if (what.contains(isReply ? QStringLiteral("reply") : QStringLiteral("request")))
+                if (what.contains(isReply ? QStringLiteral("Reply") : QStringLiteral("Request")))
                     return;
             }
             QVERIFY(m_window->view().goBack());
@@ -67,7 +67,7 @@ private Q_SLOTS:
             QTest::keyClick(timeline, Qt::Key_Left);
         for (int i = 0; i < 100 && !lose->hasFocus(); ++i)
             QTest::keyClick(QApplication::focusWidget(), Qt::Key_Tab);
-        QVERIFY(lose->hasFocus() && lose->accessibleDescription().contains("reply"));
+        QVERIFY(lose->hasFocus() && lose->accessibleDescription().contains("Reply"));
         QTest::keyClick(QApplication::focusWidget(), Qt::Key_Space);
         QTRY_COMPARE(headline(), "The reply was lost. The client got nothing.");
     }

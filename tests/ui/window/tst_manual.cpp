@@ -62,7 +62,7 @@ private Q_SLOTS:
     void linksResolve()
     {
         int links = 0;
-        for (const QString &path : pagesIn(".") << pagesIn("ko") << m_readme) {
+        for (const QString &path : pagesIn(".") + pagesIn("ko") + QStringList(m_readme)) {
             for (const QString &link : captures(read(path), R"(\]\(([^)]+)\))")) {
                 const QString file = link.section(u'#', 0, 0), anchor = link.section(u'#', 1);
                 const QString target = file.isEmpty() ? path : QFileInfo(path).dir().filePath(file);
@@ -79,7 +79,7 @@ private Q_SLOTS:
     void examplesRun_data()
     {
         QTest::addColumn<QString>("path");
-        for (const QString &path : pagesIn(".") << m_readme) {
+        for (const QString &path : pagesIn(".") + QStringList(m_readme)) {
             if (read(path).contains("\nretrylab "))
                 QTest::newRow(qPrintable(QFileInfo(path).fileName())) << path;
         }
@@ -146,7 +146,11 @@ private Q_SLOTS:
     void everyDesignAndStepIsDocumented()
     {
         for (const Design &design : builtInDesigns()) {
-            QVERIFY2(manualPage("designs.md").contains("| `" + design.id + "` |"), qPrintable(design.id));
+            for (const QString &language : Language::all()) {
+                Language::use(language);
+                const QString cell = "| " + designTitle(design) + " (`" + design.id + "`) |";
+                QVERIFY2(manualPage("designs.md").contains(cell), qPrintable(cell));
+            }
             for (const Step step : design.steps + design.relay)
                 QVERIFY2(manualPage("formats.md").contains("`" + stepId(step) + "`"), qPrintable(stepId(step)));
         }
