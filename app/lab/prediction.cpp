@@ -27,7 +27,9 @@ QString Prediction::beside(const Moment &now) const
                                                 : PredictionText::tr("You predicted %1; the result is %2.")
                                                       .arg(choice(*said))
                                                       .arg(answerTo(question, now));
-    return words + u' ';
+    // The headline above these words may count charges instead.
+    const bool isAmbiguous = question.of == Counted::Mails && now.wantsCharge();
+    return (isAmbiguous ? PredictionText::tr("Emails: %1").arg(words) : words) + u' ';
 }
 
 QString Prediction::votes(const Moment &now) const

@@ -33,10 +33,13 @@ QList<Claim> ofOnce(const Moment &moment, const Evidence &e)
                        : e.elsewhere > 0 ? Claim{carriesKey ? Says::DoneOnceByKey : Says::DoneOnceByCache}
                        : e.items > 1     ? Claim{Says::EachItemOnce, {QString::number(e.items)}}
                                          : Claim{Says::DoneOnce};
-    QList<Claim> claims{once};
+    const bool wasRepaired = correctionsOf(moment).any();
+    QList<Claim> claims;
+    if (!wasRepaired)
+        claims << once;
     if (!areMany && e.wantsMail)
         claims << Claim{e.mails > 0 ? Says::OneMail : Says::MailStillWaits};
-    if (!areMany && e.wantsCharge && !correctionsOf(moment).any())
+    if (!areMany && e.wantsCharge && !wasRepaired)
         claims << Claim{Says::OneCharge};
     if (retryAddsNothing(moment))
         claims << Claim{Says::AddsNothing};

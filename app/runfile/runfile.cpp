@@ -4,6 +4,7 @@
 #include "files/filekind.h"
 #include "files/textfile.h"
 #include "files/wholefile.h"
+#include "lab/runfacts.h"
 #include "runfile/runjson.h"
 
 #include <QCoreApplication>
@@ -155,7 +156,9 @@ QString labelOf(const Moment &moment)
 {
     if (!moment.hasEnded())
         return killedText(moment);
-    const QString end = verdictSign(moment.verdict()) + u' ' + verdictWord(moment.verdict());
+    const bool wasRepaired = moment.verdict() == Verdict::Once && correctionsOf(moment).any();
+    const QString end = wasRepaired ? RunFileText::tr("repaired by reconciliation")
+                                    : verdictSign(moment.verdict()) + u' ' + verdictWord(moment.verdict());
     return moment.kill() ? RunFileText::tr("%1, %2").arg(killedText(moment), end)
                          : RunFileText::tr("%1: %2").arg(killedText(moment), end);
 }

@@ -4488,6 +4488,10 @@ email</source>
         <source>You predicted %1; the result is %2.</source>
         <translation>예측은 %1, 결과는 %2입니다.</translation>
     </message>
+    <message>
+        <source>Emails: %1</source>
+        <translation>메일 수: %1</translation>
+    </message>
 </context>
 <context>
     <name>Program</name>
@@ -5050,6 +5054,10 @@ email</source>
         <source>event %1 of run %2 is corrupt</source>
         <translation>%2번째 실행의 %1번째 이벤트가 손상되었습니다</translation>
     </message>
+    <message>
+        <source>repaired by reconciliation</source>
+        <translation>대사로 바로잡음</translation>
+    </message>
 </context>
 <context>
     <name>Schedules</name>
@@ -5346,6 +5354,10 @@ in progress</source>
     <message>
         <source>email service</source>
         <translation>메일 서비스</translation>
+    </message>
+    <message>
+        <source>services</source>
+        <translation>서비스</translation>
     </message>
 </context>
 <context>
@@ -8891,16 +8903,16 @@ the retry</source>
         <translation>차이: %1</translation>
     </message>
     <message>
-        <source>cannot compare yet: a record is in progress</source>
-        <translation>‘처리 중’인 기록이 있어 아직 맞춰 볼 수 없음</translation>
-    </message>
-    <message>
         <source>charges and records match</source>
         <translation>결제와 완료 기록이 일치함</translation>
     </message>
     <message>
         <source>Compare the payment service’s charges with the records, refund unrecorded or duplicate charges, and create missing ones. Reconciliation is idempotent: repeating it changes nothing.</source>
         <translation>결제 서비스의 목록과 완료 기록을 맞춰 봅니다. 완료 기록이 없거나 두 번 된 결제는 환불하고, 빠진 결제는 합니다. 다시 해도 달라지는 것이 없습니다.</translation>
+    </message>
+    <message>
+        <source>cannot compare yet: a request is in progress</source>
+        <translation>요청이 처리 중이라 아직 비교할 수 없음</translation>
     </message>
 </context>
 <context>

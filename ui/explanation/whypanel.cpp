@@ -50,7 +50,9 @@ WhyPanel::WhyPanel(QWidget *parent) : QWidget(parent), m_title(new QLabel), m_ba
 void WhyPanel::show(const Why &why, std::optional<Verdict> verdict)
 {
     m_why = why;
-    m_verdict = verdict;
+    // After a refund the tables are correct, but a green tick would contradict the title.
+    const bool wasRepaired = !why.claims.isEmpty() && why.claims.constFirst().says == Says::IsRepaired;
+    m_verdict = wasRepaired ? std::nullopt : verdict;
     update();
 }
 

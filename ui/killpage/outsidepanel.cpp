@@ -64,7 +64,9 @@ void OutsidePanel::show(const Moment &moment)
     const QList<Difference> differences = moment.hasEnded() ? reconciliationOf(moment) : QList<Difference>();
     m_count = int(differences.size());
     const auto &records = moment.records();
-    m_isOpen = std::any_of(records.begin(), records.end(), [](const Moment::Record &one) { return !one.row.result; });
+    const bool isRunning = !moment.hasEnded() && !(records.isEmpty() && moment.charges().isEmpty());
+    m_isOpen = isRunning ||
+               std::any_of(records.begin(), records.end(), [](const Moment::Record &one) { return !one.row.result; });
     QStringList lines;
     for (const Difference &difference : differences)
         lines << describe(difference);
@@ -94,7 +96,7 @@ void OutsidePanel::changeEvent(QEvent *event)
 void OutsidePanel::retranslate()
 {
     m_differences->setText(m_count > 0 ? tr("mismatches: %1").arg(m_count)
-                           : m_isOpen  ? tr("cannot compare yet: a record is in progress")
+                           : m_isOpen  ? tr("cannot compare yet: a request is in progress")
                                        : tr("charges and records match"));
     QPalette ink = palette();
     ink.setColor(QPalette::WindowText, m_count == 0 ? colorsOf(ink).dim : colorsOf(ink).bad);

@@ -43,7 +43,7 @@ private:
     QLabel *m_differences = nullptr;
     QPushButton *m_reconcile = nullptr;
     int m_count = 0; ///< Differences at the moment that is shown.
-    bool m_isOpen = false; ///< A record was in progress then.
+    bool m_isOpen = false; ///< A request was in progress then.
     bool m_can = false;
 };
 

@@ -438,10 +438,14 @@ QString laneTitle(const TimelineLayout &layout, int lane, const QString &fileNam
         }
         return isMasked ? TimelineText::tr("worker %1").arg(worker + 1) : TimelineText::tr("worker %1 (%2)").arg(worker + 1).arg(life.pid);
     }
-    if (worker < layout.workerCount() + layout.outsideCount())
-        return layout.experiment().design.charges()     ? TimelineText::tr("payment service")
-            : layout.experiment().design.usesCache() ? TimelineText::tr("cache")
-                                                     : TimelineText::tr("email service");
+    if (worker < layout.workerCount() + layout.outsideCount()) {
+        const Design &design = layout.experiment().design;
+        if (int(design.charges()) + int(design.usesCache()) + int(design.sendsMail()) > 1)
+            return TimelineText::tr("services");
+        return design.charges()  ? TimelineText::tr("payment service")
+            : design.usesCache() ? TimelineText::tr("cache")
+                                 : TimelineText::tr("email service");
+    }
     return fileName.isEmpty() ? TimelineText::tr("database file") : fileName;
 }
 

@@ -1,3 +1,5 @@
+#include "lab/why.h"
+#include "runfile/runfile.h"
 #include "killpage/labview.h"
 #include "killpage/outsidepanel.h"
 #include "retentionpage/retentionband.h"
@@ -45,6 +47,16 @@ private Q_SLOTS:
         QCOMPARE(column("charges", 0).last(), QStringLiteral("↩"));
         QCOMPARE(now().verdict(), Verdict::Once);
         QTRY_VERIFY(!find<QPushButton>("reconcile")->isEnabled());
+        QVERIFY(find<QLabel>("verdict")->isHidden());
+        QVERIFY(!explain(now()).paragraphs.join(u' ').contains("exactly once"));
+        QVERIFY(labelOf(now()).endsWith("repaired by reconciliation"));
+        const auto claimsMatch = [this] {
+            return std::ranges::any_of(find<OutsidePanel>()->findChildren<QLabel *>(),
+                                       [](const QLabel *one) { return one->text() == u"charges and records match"; });
+        };
+        QVERIFY(claimsMatch());
+        for (auto *rewind = find<QSlider>("rewind"); rewind->value() > 1; rewind->setValue(rewind->value() - 1))
+            QVERIFY(!column("charges", 0).contains("×2") || !claimsMatch());
         // Back in time, the second charge stands.
         find<QSlider>("rewind")->setValue(find<QSlider>("rewind")->maximum() - 3);
         QCOMPARE(column("charges", 0).last(), QStringLiteral("×2"));
