@@ -9938,10 +9938,6 @@ the retry</source>
         <translation>이 화면의 실행을 모든 순간과 함께 저장합니다</translation>
     </message>
     <message>
-        <source>Save this run as a web page that you can step through in a desktop or mobile browser</source>
-        <translation>이 화면의 실행을 브라우저와 휴대전화에서 한 단계씩 볼 수 있게 저장합니다</translation>
-    </message>
-    <message>
         <source>This page has no run to save.</source>
         <translation>이 화면에는 저장할 수 있는 실행이 없습니다.</translation>
     </message>
@@ -9952,6 +9948,10 @@ the retry</source>
     <message>
         <source>Web page saved to %1</source>
         <translation>웹 페이지를 저장했습니다: %1</translation>
+    </message>
+    <message>
+        <source>Save this run, or the lecture it belongs to, as an interactive web page</source>
+        <translation>이 실행을 단계별로 볼 수 있는 웹 페이지로 저장합니다. 강의에 속한 실행이면 강의 전체를 저장합니다</translation>
     </message>
 </context>
 <context>
@@ -10027,6 +10027,10 @@ the retry</source>
     <message>
         <source>Save all runs in the list to one file, in order and with their captions</source>
         <translation>목록의 모든 실행을 순서와 설명 그대로 파일 하나로 저장합니다</translation>
+    </message>
+    <message>
+        <source>Select a run to add a caption</source>
+        <translation>설명을 붙일 실행을 고르세요</translation>
     </message>
 </context>
 <context>

@@ -366,7 +366,12 @@ void LabView::showHeading()
 
 QList<Recording> LabView::runs() const
 {
-    return m_sumsUp ? m_cases->recordings() : PageView::runs();
+    if (m_sumsUp)
+        return m_cases->recordings();
+    QList<Recording> all = PageView::runs();
+    if (!m_isLive && !isSideBySide() && !all.isEmpty())
+        all.first().events += m_toCome; // Include what a presentation has not revealed yet.
+    return all;
 }
 
 FigureContent LabView::figureContent() const

@@ -38,8 +38,11 @@ void LabView::makeRunList()
     connect(m_story, &StoryDeck::lectureWanted, m_kept, &RunList::comeBack);
     connect(m_kept, &RunList::besideWanted, this, &LabView::showBeside);
     connect(m_kept, &RunList::addWanted, this, [this] {
-        if (const auto run = figureContent().run)
+        if (auto run = figureContent().run) {
+            if (!m_isLive)
+                run->events += m_toCome;
             m_kept->add({{*run}}, false);
+        }
     });
 }
 

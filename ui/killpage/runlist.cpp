@@ -34,6 +34,7 @@ RunList::RunList(QWidget *parent)
     m_list->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     m_words->setObjectName(QStringLiteral("wordsForClass"));
     m_add->setObjectName(QStringLiteral("addRun"));
+    m_add->setFocusPolicy(Qt::TabFocus); // After a click, Space must not add the run again.
     m_beside->setObjectName(QStringLiteral("sideBySideWanted"));
     m_remove->setObjectName(QStringLiteral("removeRun"));
     m_undo->setObjectName(QStringLiteral("undoRemoveRun"));
@@ -224,6 +225,7 @@ void RunList::updateButtons()
 {
     const qsizetype chosen = m_list->selectedItems().size();
     m_beside->setEnabled(chosen == 1 || chosen == 2);
+    m_words->setPlaceholderText(current() ? tr("Caption for the class") : tr("Select a run to add a caption"));
     m_remove->setEnabled(chosen > 0);
     m_undo->setEnabled(!m_removed.isEmpty());
     m_save->setEnabled(!isEmpty());
@@ -289,7 +291,6 @@ void RunList::retranslate()
     m_list->setAccessibleName(tr("Saved runs"));
     m_list->setToolTip(tr("Click a run to view it. To reorder the lecture, drag a run or press Alt+Up or Alt+Down. In a "
                           "presentation, Page Down advances to the next run."));
-    m_words->setPlaceholderText(tr("Caption for the class"));
     m_words->setAccessibleName(tr("Caption for the class"));
     m_words->setToolTip(tr("This caption appears above the run"));
     m_beside->setText(tr("Side by side"));

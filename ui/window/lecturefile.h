@@ -24,6 +24,8 @@ public:
     /// The runs of this file were added to the list.
     void noteOpened(RunList &list, const QString &path, const QDateTime &modified);
     bool isOpen() const { return m_list != nullptr; }
+    /// Null if no lecture is open.
+    const RunList *list() const { return m_list; }
     /// Empty if no lecture is open.
     const QString &path() const { return m_path; }
     void save();

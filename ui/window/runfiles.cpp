@@ -3,6 +3,7 @@
 #include "files/wholefile.h"
 #include "files/writebehind.h"
 #include "i18n/language.h"
+#include "killpage/runlist.h"
 #include "labfile/scratchfolder.h"
 #include "window/lecturefile.h"
 
@@ -56,7 +57,7 @@ RunFiles::RunFiles(QWidget *window, std::function<QList<Recording>()> shown)
                            [this] { saveShown(false); });
     m_save->setObjectName(QStringLiteral("saveRun"));
     m_page = m_actions.add({}, QT_TR_NOOP("Save as web page…"),
-                           QT_TR_NOOP("Save this run as a web page that you can step through in a desktop or mobile browser"),
+                           QT_TR_NOOP("Save this run, or the lecture it belongs to, as an interactive web page"),
                            [this] { saveShown(true); });
     m_page->setObjectName(QStringLiteral("savePage"));
     m_folder = QStandardPaths::writableLocation(QStandardPaths::DocumentsLocation);
@@ -102,6 +103,9 @@ void RunFiles::saveShown(bool asPage)
     QList<KeptRun> runs;
     for (const Recording &run : m_shown())
         runs.append({run});
+    if (const RunList *lecture = m_lecture->list();
+        asPage && lecture && lecture->current() && lecture->parentWidget()->isVisible())
+        runs = lecture->runs();
     if (runs.isEmpty())
         return Q_EMIT told(tr("This page has no run to save."));
     const QString path = asPage ? pathFor(tr("Save as web page"), QStringLiteral("run.html"), tr("Web pages (*.html)"))

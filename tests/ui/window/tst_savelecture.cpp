@@ -149,6 +149,18 @@ private Q_SLOTS:
         QCOMPARE(captionsIn(path()), "abcd");
     }
 
+    void exportsAreCompleteAfterAnInterruptedPresentation()
+    {
+        const qsizetype events = m_window->view().runs().value(0).events.size();
+        openLecture();
+        for (const Qt::Key one : {Qt::Key_F11, Qt::Key_PageDown, Qt::Key_PageDown, Qt::Key_F11})
+            key(one);
+        QCOMPARE(m_window->view().runs().value(0).events.size(), events);
+        chooseNext(m_folder->filePath("lecture.html"), false);
+        find<QAction>("savePage")->trigger();
+        QTRY_COMPARE_WITH_TIMEOUT(captionsIn(m_folder->filePath("lecture.html")), "abcd", 60'000);
+    }
+
     void removeCanBeUndone()
     {
         openLecture();
