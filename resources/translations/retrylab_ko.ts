@@ -1833,11 +1833,11 @@ email</source>
     </message>
     <message>
         <source>after %1 (relay)</source>
-        <translation>%1 뒤(릴레이)</translation>
+        <translation>전달 프로세스, %1 뒤</translation>
     </message>
     <message>
         <source>before %1 (relay)</source>
-        <translation>%1 전(릴레이)</translation>
+        <translation>전달 프로세스, %1 전</translation>
     </message>
 </context>
 <context>
@@ -8567,6 +8567,10 @@ MIT 라이선스로 배포합니다.</translation>
     <message>
         <source>Cannot write to %1.</source>
         <translation>쓸 수 없습니다: %1</translation>
+    </message>
+    <message>
+        <source>Not included, because these answers have not been run or solved yet: %1.</source>
+        <translation>아직 실행하지 않았거나 해결하지 못해 제출에서 빠진 답이 있습니다: %1.</translation>
     </message>
 </context>
 <context>

@@ -50,7 +50,10 @@ void ExportDialog::chooseFile()
     QSettings settings;
     const QString usual = QStandardPaths::writableLocation(QStandardPaths::DocumentsLocation);
     const QDir folder(settings.value(kFolder, usual).toString());
-    const QString path = QFileDialog::getSaveFileName(this, windowTitle(), folder.filePath(suggestedName()), filters());
+    QFileDialog dialog(this, windowTitle(), folder.filePath(suggestedName()), filters());
+    dialog.setAcceptMode(QFileDialog::AcceptSave);
+    dialog.setDefaultSuffix(QFileInfo(suggestedName()).suffix());
+    const QString path = dialog.exec() == QDialog::Accepted ? dialog.selectedFiles().value(0) : QString();
     if (path.isEmpty())
         return;
     settings.setValue(kFolder, QFileInfo(path).absolutePath());

@@ -133,6 +133,7 @@ void ClassWindow::fillTable(QTreeWidget &table, const Sheet &sheet)
     for (const Sheet::Column &column : sheet.columns)
         titles << column.title;
     table.setHeaderLabels(titles);
+    table.headerItem()->setToolTip(int(titles.size()) - 1, sheet.notes.join(u'\n'));
     for (const QVariantList &row : sheet.rows) {
         auto *item = new QTreeWidgetItem(&table);
         for (int column = 0; column < row.size(); ++column) {

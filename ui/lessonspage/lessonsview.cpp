@@ -153,7 +153,18 @@ LessonsView::LessonsView(const QString &workerProgram, const QString &progressFi
     connect(m_handIn, &QPushButton::clicked, this, &LessonsView::handIn);
     connect(m_name, &QLineEdit::textEdited, this, [this] { QSettings().setValue(kNameSetting, m_name->text()); });
     connect(&m_session, &LessonSession::failed, this, &LessonsView::failed);
-    connect(&m_session, &LessonSession::wrote, this, &LessonsView::handedIn);
+    connect(&m_session, &LessonSession::wrote, this, [this](const QString &path) {
+        QStringList unfinished;
+        for (const Lesson &lesson : allLessons()) {
+            const auto isOnlyDraft = [&](const Question &question) {
+                return !progress().drafts.value(lesson.id).value(question.id).text.isEmpty() &&
+                       !progress().firstAnswers(lesson.id).contains(question.id);
+            };
+            if (std::ranges::any_of(lesson.questions, isOnlyDraft))
+                unfinished << lesson.proseIn(Language::current()).title;
+        }
+        Q_EMIT handedIn(path, unfinished);
+    });
     connect(&m_session, &LessonSession::progressed, this, [this](int done, int total) { m_page->setRunning(true, done, total); });
     connect(&m_session, &LessonSession::finished, this, &LessonsView::takeFindings);
     connect(&m_session, &LessonSession::lessonsRead, this, &LessonsView::takeShelf);

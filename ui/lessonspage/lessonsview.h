@@ -50,7 +50,8 @@ public:
     void takeSolved(const QString &lesson, const QString &question, const AnswerRecord &record);
 
 Q_SIGNALS:
-    void handedIn(const QString &path);
+    /// unfinished: the titles of lessons with draft answers, which a hand-in does not include.
+    void handedIn(const QString &path, const QStringList &unfinished);
     /// A server is to be broken in the lab.
     void taskWanted(std::shared_ptr<const retrylab::Lesson> lesson, const QString &question);
 

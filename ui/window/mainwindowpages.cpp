@@ -102,7 +102,8 @@ PageView *MainWindow::makeLab()
         m_view->offerTour();
     m_view->setAsks(m_asks->isChecked());
     m_view->setHidesOutcomes(m_lessonsMenu->hidesOutcomes());
-    FirstPaint::then(*m_view, [this] { // One is in the other language's letters: another font to load.
+    m_tools->update();                  // This page is not painted if the app resumes on another one.
+    FirstPaint::then(*m_tools, [this] { // One is in the other language's letters: another font to load.
         if (!m_presenting)
             m_tools->addActions(m_appearance->quickActions());
     });
@@ -141,8 +142,13 @@ PageView *MainWindow::makeLessons()
                 m_tour->end();
                 m_task->begin(lesson, question);
             });
-    connect(m_lessons, &LessonsView::handedIn, this,
-            [this](const QString &path) { m_messages->hint(tr("Hand-in saved to %1").arg(QDir::toNativeSeparators(path))); });
+    connect(m_lessons, &LessonsView::handedIn, this, [this](const QString &path, const QStringList &unfinished) {
+        QString message = tr("Hand-in saved to %1").arg(QDir::toNativeSeparators(path));
+        if (!unfinished.isEmpty())
+            message += u'\n' +
+                       tr("Not included, because these answers have not been run or solved yet: %1.").arg(unfinished.join(u"; "));
+        m_messages->hint(message);
+    });
     return m_lessons;
 }
 

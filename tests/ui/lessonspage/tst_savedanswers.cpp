@@ -94,7 +94,9 @@ private Q_SLOTS:
         choose(m_counts);
         QCOMPARE(find<AnswerField>("answer-killed")->draft(), ",0");
         QCOMPARE(onDisk().drafts[m_counts]["killed"].hints, 1);
+        const QSignalSpy saved(find<LessonsView>(), &LessonsView::handedIn);
         QCOMPARE(handedIn().lessons.keys(), QStringList{m_essay});
+        QCOMPARE(saved[0][1].toStringList().size(), 2); // The learner is warned about both drafts.
     }
 
     void resumesWithCustomLessonsOpen()
