@@ -96,6 +96,11 @@ bool retryAddsNothing(const Moment &moment, const Request &request)
     return true;
 }
 
+bool neededRepair(const Moment &moment)
+{
+    return moment.verdict() == Verdict::Once && correctionsOf(moment).any();
+}
+
 bool retryAddsNothing(const Moment &moment)
 {
     return std::ranges::all_of(moment.clients(),

@@ -22,6 +22,8 @@ struct Corrections
     bool any() const { return refunds + addedCharges > 0; }
 };
 Corrections correctionsOf(const Moment &moment);
+/// The verdict is "once" only because reconciliation corrected the charges.
+bool neededRepair(const Moment &moment);
 
 /// With the rows that exist now, one more attempt at this request would add no row, email or charge.
 bool retryAddsNothing(const Moment &moment, const Request &request);

@@ -156,9 +156,8 @@ QString labelOf(const Moment &moment)
 {
     if (!moment.hasEnded())
         return killedText(moment);
-    const bool wasRepaired = moment.verdict() == Verdict::Once && correctionsOf(moment).any();
-    const QString end = wasRepaired ? RunFileText::tr("repaired by reconciliation")
-                                    : verdictSign(moment.verdict()) + u' ' + verdictWord(moment.verdict());
+    const QString end = neededRepair(moment) ? RunFileText::tr("repaired by reconciliation")
+                                             : verdictSign(moment.verdict()) + u' ' + verdictWord(moment.verdict());
     return moment.kill() ? RunFileText::tr("%1, %2").arg(killedText(moment), end)
                          : RunFileText::tr("%1: %2").arg(killedText(moment), end);
 }

@@ -3,6 +3,7 @@
 #include "i18n/contexts.h"
 #include "lab/fates.h"
 #include "lab/prediction.h"
+#include "lab/runfacts.h"
 #include "lab/shortwords.h"
 #include "lab/tellinggap.h"
 #include "lab/why.h"
@@ -146,7 +147,7 @@ QJsonObject wordsOf(const Recording &run, Texts &texts)
     if (const auto &kill = end.kill(); kill && kill->op < 0)
         words[u"kill"] = QJsonObject{{kill->relay ? QStringLiteral("relay") : QStringLiteral("gap"), kill->step}};
     words[u"end"] = QJsonObject{{QStringLiteral("id"), verdictId(end.verdict())},
-                                {QStringLiteral("sign"), verdictSign(end.verdict())},
+                                {QStringLiteral("sign"), neededRepair(end) ? QStringLiteral("↩") : verdictSign(end.verdict())},
                                 {QStringLiteral("word"), texts(verdictWord(end.verdict()))}};
     return words;
 }

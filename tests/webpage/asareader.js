@@ -139,7 +139,7 @@ const tests = {
         const dark = await paper();
         await page.click('#theme');
         assert.notStrictEqual(await paper(), dark);
-        assert.match(await said(page), /Is it safe to retry/);
+        assert.match(await said(page), /is it safe to retry/);
         await page.click('#language');
         assert.strictEqual(await page.run(`document.documentElement.lang`), 'ko');
         await toQuestion(page);

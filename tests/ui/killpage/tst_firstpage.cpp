@@ -80,7 +80,7 @@ private Q_SLOTS:
     void asksAndAnswers()
     {
         openAsNew();
-        QVERIFY(headline().contains("Is it safe to retry?"));
+        QVERIFY(headline().contains("is it safe to retry?"));
         quick();
         runToQuestion();
         QVERIFY(headline().contains("How many jobs"));

@@ -148,7 +148,7 @@ private Q_SLOTS:
         for (const Design &design : builtInDesigns()) {
             for (const QString &language : Language::all()) {
                 Language::use(language);
-                const QString cell = "| " + designTitle(design) + " (`" + design.id + "`) |";
+                const QString cell = "| " + design.title() + " (`" + design.id + "`) |";
                 QVERIFY2(manualPage("designs.md").contains(cell), qPrintable(cell));
             }
             for (const Step step : design.steps + design.relay)
