@@ -30,7 +30,10 @@ void Run::send(int index)
         sent.ms = experiment.firstTryDelayMs;
     say(sent);
     if (sent.ms > 0 || experiment.messages) {
-        m_onTheWay.append({hand, now() + sent.ms});
+        OnItsWay message; // GCC 14 wrongly reports the empty reply of an aggregate temporary as uninitialised.
+        message.of = hand;
+        message.arrival = now() + sent.ms;
+        m_onTheWay.append(message);
         return;
     }
     m_queue.append(hand);

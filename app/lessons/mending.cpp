@@ -111,7 +111,7 @@ void Mending::start()
         return end({}, Error{ErrorCode::CannotCreate, m_folder.path(), m_folder.errorString()});
     QList<Case> cases{{kUndisturbed, m_experiment}};
     cases += killPointCases(m_experiment);
-    cases.append({kRace, raceOf(m_experiment, 2)});
+    cases += QList<Case>{{kRace, raceOf(m_experiment, 2)}};
     m_batch = std::make_unique<Batch>(cases, m_folder.path(), m_pool, runsAtATime);
     const auto first = std::make_shared<std::pair<int, Mended>>(int(cases.size()), Mended());
     connect(m_batch.get(), &Batch::caseEnded, this, [this, first](int index, const Recording &recording) {

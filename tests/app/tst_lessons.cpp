@@ -227,7 +227,7 @@ private Q_SLOTS:
                                                       "## question which\n?\n### mistake a\nNo.\n### mistake -b\nYes.\n"));
         QVERIFY2(lesson, qPrintable(lesson ? QString() : lesson.error().text()));
         const Question &killed = lesson->questions[0], &where = lesson->questions[1], &which = lesson->questions[2];
-        const auto &text = lesson->proseIn("en").questions["killed"].mistakes["1,1"];
+        const auto text = lesson->proseIn("en").questions["killed"].mistakes["1,1"];
         QCOMPARE(text.ask, "And then?");
         QCOMPARE(text.reply.trimmed(), "Nothing.");
         QCOMPARE(killed.mistakes[0].moment, "killed");

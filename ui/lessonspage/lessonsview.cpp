@@ -442,7 +442,10 @@ void LessonsView::takeFindings(const Findings &findings, const std::optional<Err
     m_found[id] = {m_runs, findings};
     m_page->setFindings(findings);
     m_stage->setFindings(m_runs, findings);
-    std::any_of(m_page->boxes().cbegin(), m_page->boxes().cend(), [](QuestionBox *box) { return box->showContradiction(); });
+    for (QuestionBox *box : m_page->boxes()) {
+        if (box->showContradiction())
+            break;
+    }
     updateScores();
     m_page->tellResults(m_score->text());
 }
