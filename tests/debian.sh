@@ -31,6 +31,7 @@ for suite in "$@"; do
     if unshare --mount sh -ec '
         mount --bind "$1" "$1"
         mount -t proc proc "$1/proc"
+        mount -t sysfs -o ro sysfs "$1/sys"
         mount --rbind /dev "$1/dev"
         exec chroot "$1" env -i PATH=/usr/sbin:/usr/bin:/sbin:/bin HOME=/root LANG=C.UTF-8 CI=1 \
             NODE_EXTRA_CA_CERTS=/etc/extra-ca.pem sh -ec "cd /retrylab; sh app/run.sh; sh tests/run.sh"' sh "$root"; then
