@@ -1,6 +1,7 @@
 # The core: everything that needs no window. Qt Core and Qt Sql only.
 add_library(retrylab-core STATIC)
-retrylab_sources(retrylab-core design files i18n labfile platform outside worker lab sheet)
+retrylab_sources(retrylab-core base i18n platform files design labfile durability outside worker experiment history
+    narration engine checker lab sheet)
 retrylab_moc(retrylab-core)
 if(WIN32) # <windows.h> defines words that their neighbours in a group use.
     set_source_files_properties(platform/codepage.cpp platform/console.cpp platform/death.cpp platform/pipes.cpp
@@ -12,7 +13,6 @@ target_link_libraries(retrylab-core PUBLIC Qt6::Core Qt6::Sql SQLite::SQLite3)
 target_compile_definitions(retrylab-core PUBLIC RETRYLAB_VERSION="${PROJECT_VERSION}")
 
 add_subdirectory(code)
-add_subdirectory(durability)
 add_subdirectory(lessons)
 add_subdirectory(program)
 add_subdirectory(runfile)
@@ -28,5 +28,5 @@ target_link_options(retrylab-worker PRIVATE LINKER:$<IF:$<PLATFORM_ID:Darwin>,-d
 add_executable(retrylab cli/main.cpp)
 retrylab_sources(retrylab cli)
 retrylab_moc(retrylab)
-target_link_libraries(retrylab PRIVATE retrylab-core retrylab-code retrylab-durability retrylab-lessons retrylab-program
+target_link_libraries(retrylab PRIVATE retrylab-core retrylab-code retrylab-lessons retrylab-program
     retrylab-runfile retrylab-translations retrylab-webpage)

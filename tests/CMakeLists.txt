@@ -57,7 +57,7 @@ if(WIN32)
         durabilityvfs ending fielddesigns headline killpoints lessons locks messages moment oneclock orphans outside paths
         requests reservedkeys retention run runfile schedules takeup tasks textfile wishes)
 endif()
-retrylab_tests(retrylab-tests app ONLY ${portable} LIBRARIES retrylab-code retrylab-durability retrylab-lessons retrylab-program
+retrylab_tests(retrylab-tests app ONLY ${portable} LIBRARIES retrylab-code retrylab-lessons retrylab-program
     retrylab-runfile retrylab-webpage)
 if(WIN32) # Those with a window look at letters, which differ there; fuzzing and the bench lean on Linux as well.
     return()

@@ -4,7 +4,7 @@ retrylab_sources(retrylab-ui window killpage breakpage powercutpage retentionpag
     tables explanation search run widgets)
 retrylab_moc(retrylab-ui)
 target_include_directories(retrylab-ui PUBLIC ${CMAKE_CURRENT_SOURCE_DIR})
-target_link_libraries(retrylab-ui PUBLIC retrylab-core retrylab-code retrylab-durability retrylab-lessons retrylab-program
+target_link_libraries(retrylab-ui PUBLIC retrylab-core retrylab-code retrylab-lessons retrylab-program
                       retrylab-runfile
                       Qt6::Widgets)
 file(GLOB_RECURSE manual CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/resources/docs/*.md)

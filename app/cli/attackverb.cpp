@@ -1,12 +1,12 @@
 #include "cli/attackverb.h"
 
+#include "checker/attack.h"
 #include "cli/casesverb.h"
 #include "cli/programverb.h"
 #include "cli/progressline.h"
 #include "cli/saverun.h"
 #include "files/typedpath.h"
 #include "i18n/contexts.h"
-#include "lab/attack.h"
 #include "program/newprogram.h"
 #include "program/programcommand.h"
 #include "sheet/searchsheets.h"

@@ -1,8 +1,8 @@
 #include "cli/casesverb.h"
 
 #include "cli/saverun.h"
+#include "engine/batch.h"
 #include "i18n/contexts.h"
-#include "lab/batch.h"
 
 #include <QDir>
 #include <QEventLoop>

@@ -1,10 +1,10 @@
 #include "cli/chaosverb.h"
 
+#include "checker/chaos.h"
 #include "cli/casesverb.h"
 #include "cli/progressline.h"
 #include "files/typedpath.h"
 #include "i18n/contexts.h"
-#include "lab/chaos.h"
 #include "sheet/searchsheets.h"
 #include "sheet/story.h"
 

@@ -2,9 +2,9 @@
 
 #include "cli/exitcode.h"
 #include "design/designfile.h"
-#include "sheet/sheet.h"
-#include "lab/experiment.h"
+#include "experiment/experiment.h"
 #include "labfile/rows.h"
+#include "sheet/sheet.h"
 
 #include <QCommandLineParser>
 

@@ -2,9 +2,9 @@
 
 #include "cli/options.h"
 #include "durability/modeltext.h"
-#include "durability/powercutsheets.h"
 #include "files/typedpath.h"
 #include "i18n/contexts.h"
+#include "sheet/powercutsheets.h"
 
 #include <QCommandLineParser>
 #include <QDir>

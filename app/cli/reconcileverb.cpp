@@ -2,8 +2,8 @@
 
 #include "cli/casesverb.h"
 #include "cli/scratchrun.h"
+#include "history/reconciliation.h"
 #include "i18n/contexts.h"
-#include "lab/reconciliation.h"
 
 namespace retrylab {
 

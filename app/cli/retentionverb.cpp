@@ -1,9 +1,9 @@
 #include "cli/retentionverb.h"
 
 #include "cli/casesverb.h"
+#include "experiment/retention.h"
 #include "i18n/contexts.h"
 #include "i18n/duration.h"
-#include "lab/retention.h"
 
 namespace retrylab {
 

@@ -1,11 +1,11 @@
 #include "cli/schedulesverb.h"
 
+#include "checker/schedules.h"
 #include "cli/casesverb.h"
 #include "cli/progressline.h"
 #include "cli/saverun.h"
+#include "engine/batch.h"
 #include "i18n/contexts.h"
-#include "lab/batch.h"
-#include "lab/schedules.h"
 #include "sheet/searchsheets.h"
 #include "sheet/story.h"
 

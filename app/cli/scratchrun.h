@@ -1,7 +1,7 @@
 #pragma once
 
 #include "cli/casesverb.h"
-#include "lab/run.h"
+#include "engine/run.h"
 
 namespace retrylab {
 

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "code/codelanguage.h"
-#include "lab/experiment.h"
+#include "experiment/experiment.h"
 
 namespace retrylab {
 

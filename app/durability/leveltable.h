@@ -1,6 +1,6 @@
 #pragma once
 
-#include "design/error.h"
+#include "base/error.h"
 #include "durability/exploration.h"
 #include "durability/workload.h"
 #include "labfile/settings.h"

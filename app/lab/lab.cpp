@@ -1,6 +1,6 @@
 #include "lab/lab.h"
 
-#include "lab/takeup.h"
+#include "engine/takeup.h"
 
 #include <QDir>
 #include <QFileInfo>

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "lab/batch.h"
+#include "engine/batch.h"
 #include "lab/ownrows.h"
 #include "labfile/diskstate.h"
 #include "labfile/scratchfolder.h"

@@ -4,7 +4,7 @@ file(GLOB_RECURSE lesson_files CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/resources
 qt_add_library(retrylab-lessons STATIC)
 retrylab_sources(retrylab-lessons ${CMAKE_CURRENT_SOURCE_DIR})
 retrylab_moc(retrylab-lessons)
-target_link_libraries(retrylab-lessons PUBLIC retrylab-core retrylab-durability PRIVATE ${MD4C_LIBRARY})
+target_link_libraries(retrylab-lessons PUBLIC retrylab-core PRIVATE ${MD4C_LIBRARY})
 target_include_directories(retrylab-lessons PRIVATE ${MD4C_INCLUDE_DIR})
 
 find_package(ZLIB REQUIRED)

@@ -1,10 +1,10 @@
 #pragma once
 
+#include "checker/schedules.h"
 #include "durability/leveltable.h"
-#include "lab/schedules.h"
-#include "lab/why.h"
 #include "lessons/lesson.h"
 #include "lessons/mending.h"
+#include "narration/why.h"
 
 #include <QHash>
 

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "design/error.h"
-#include "lab/experiment.h"
+#include "base/error.h"
+#include "experiment/experiment.h"
 
 #include <QDateTime>
 #include <QJsonArray>

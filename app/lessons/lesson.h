@@ -1,6 +1,6 @@
 #pragma once
 
-#include "lab/acts.h"
+#include "history/acts.h"
 #include "lessons/prose.h"
 
 #include <QList>

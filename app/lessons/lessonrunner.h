@@ -1,6 +1,6 @@
 #pragma once
 
-#include "lab/run.h"
+#include "engine/run.h"
 #include "labfile/scratchfolder.h"
 #include "lessons/finding.h"
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "lab/attack.h"
+#include "checker/attack.h"
 #include "labfile/scratchfolder.h"
 
 namespace retrylab {

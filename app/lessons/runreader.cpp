@@ -1,7 +1,7 @@
 #include "lessons/runreader.h"
 
+#include "checker/schedules.h"
 #include "i18n/contexts.h"
-#include "lab/schedules.h"
 
 #include <algorithm>
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "lab/actsearch.h"
+#include "checker/actsearch.h"
 #include "lessons/lesson.h"
 #include "lessons/mending.h"
 

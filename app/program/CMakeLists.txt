@@ -22,6 +22,6 @@ if(CMAKE_SYSTEM_NAME STREQUAL Linux AND CMAKE_SYSTEM_PROCESSOR MATCHES "^(x86_64
 else()
     target_sources(retrylab-program PRIVATE heldrun_none.cpp)
 endif()
-target_link_libraries(retrylab-program PUBLIC retrylab-core retrylab-durability)
+target_link_libraries(retrylab-program PUBLIC retrylab-core)
 file(GLOB templates CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/resources/program-template/submit.*)
 qt_add_resources(retrylab-program "programs" PREFIX "/" BASE ${PROJECT_SOURCE_DIR}/resources ${RETRYLAB_RCC} FILES ${templates})

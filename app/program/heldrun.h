@@ -1,6 +1,6 @@
 #pragma once
 
-#include "design/error.h"
+#include "base/error.h"
 
 #include <QByteArray>
 #include <QList>

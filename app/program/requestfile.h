@@ -1,8 +1,8 @@
 #pragma once
 
+#include "base/error.h"
 #include "labfile/rows.h"
 #include "labfile/settings.h"
-#include "design/error.h"
 
 namespace retrylab {
 

@@ -2,7 +2,7 @@
 
 #include "runfile/twowayjson.h"
 
-#include "lab/event.h"
+#include "history/event.h"
 
 // Every field of a run's events, as they stand in a file. Words and names here are those of files that people have: they stay.
 namespace retrylab {

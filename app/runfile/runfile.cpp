@@ -4,7 +4,7 @@
 #include "files/filekind.h"
 #include "files/textfile.h"
 #include "files/wholefile.h"
-#include "lab/runfacts.h"
+#include "history/runfacts.h"
 #include "runfile/runjson.h"
 
 #include <QCoreApplication>

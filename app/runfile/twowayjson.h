@@ -1,6 +1,6 @@
 #pragma once
 
-#include "lab/boxed.h"
+#include "history/boxed.h"
 
 #include <QJsonArray>
 #include <QJsonObject>

@@ -1,8 +1,8 @@
 #include "sheet/labsheets.h"
 
 #include "i18n/contexts.h"
-#include "lab/claim.h"
 #include "labfile/labfile.h"
+#include "narration/claim.h"
 #include "platform/death.h"
 
 #include <algorithm>

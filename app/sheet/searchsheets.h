@@ -1,8 +1,8 @@
 #pragma once
 
-#include "lab/attack.h"
-#include "lab/chaos.h"
-#include "lab/schedules.h"
+#include "checker/attack.h"
+#include "checker/chaos.h"
+#include "checker/schedules.h"
 #include "sheet/sheet.h"
 
 namespace retrylab {

@@ -1,8 +1,8 @@
 #include "sheet/story.h"
 
+#include "history/masked.h"
 #include "i18n/contexts.h"
 #include "i18n/ordinal.h"
-#include "lab/masked.h"
 #include "sheet/labsheets.h"
 
 namespace retrylab {

@@ -1,12 +1,12 @@
 #include "webpage/pagewords.h"
 
+#include "experiment/tellinggap.h"
+#include "history/runfacts.h"
 #include "i18n/contexts.h"
-#include "lab/fates.h"
-#include "lab/prediction.h"
-#include "lab/runfacts.h"
-#include "lab/shortwords.h"
-#include "lab/tellinggap.h"
-#include "lab/why.h"
+#include "narration/fates.h"
+#include "narration/prediction.h"
+#include "narration/shortwords.h"
+#include "narration/why.h"
 
 #include <QJsonArray>
 

@@ -1,9 +1,9 @@
 #include "webpage/webpage.h"
 
+#include "history/masked.h"
 #include "i18n/contexts.h"
 #include "i18n/language.h"
-#include "lab/masked.h"
-#include "lab/why.h"
+#include "narration/why.h"
 #include "sheet/story.h"
 #include "webpage/pagewords.h"
 

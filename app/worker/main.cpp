@@ -1,8 +1,8 @@
 // retrylab-worker: handles requests for Retry Lab, one at a time, until it is killed or its input ends. The same program
 // is the relay, and the services outside.
 #include "labfile/labfile.h"
-#include "outside/service.h"
 #include "worker/interpreter.h"
+#include "worker/service.h"
 #include "worker/workertemplate.h"
 
 #include <QCoreApplication>

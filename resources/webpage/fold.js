@@ -1,6 +1,6 @@
 'use strict';
 // What a run has come to after some of its events: the tables and what each worker is at, folded from the events alone, as
-// app/lab/moment.h does. In the data, what is as usual is left out.
+// app/history/moment.h does. In the data, what is as usual is left out.
 
 function momentAtStart(experiment) {
     return {experiment, count: 0, lastChange: 0, workers: [], counts: {}, sent: new Set(), asked: new Map(),

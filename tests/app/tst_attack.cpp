@@ -1,4 +1,4 @@
-#include "lab/attack.h"
+#include "checker/attack.h"
 #include "support/labtest.h"
 
 #include <QDir>

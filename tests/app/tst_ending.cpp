@@ -1,4 +1,4 @@
-#include "lab/ending.h"
+#include "checker/ending.h"
 #include "support/labtest.h"
 
 using namespace retrylab;

@@ -1,7 +1,7 @@
-#include "lab/attack.h"
-#include "lab/designadvice.h"
-#include "lab/why.h"
+#include "checker/attack.h"
+#include "experiment/designadvice.h"
 #include "labfile/labfile.h"
+#include "narration/why.h"
 #include "support/history.h"
 #include "support/labtest.h"
 

@@ -1,5 +1,5 @@
-#include "lab/headline.h"
-#include "lab/retention.h"
+#include "experiment/retention.h"
+#include "narration/headline.h"
 #include "support/answerfirst.h"
 #include "support/labtest.h"
 

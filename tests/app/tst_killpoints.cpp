@@ -1,4 +1,4 @@
-#include "lab/why.h"
+#include "narration/why.h"
 #include "platform/death.h"
 #include "support/labtest.h"
 #include "support/theory.h"

@@ -1,5 +1,5 @@
-#include "lab/moment.h"
-#include "lab/why.h"
+#include "history/moment.h"
+#include "narration/why.h"
 #include "support/labtest.h"
 
 #include <QLocale>

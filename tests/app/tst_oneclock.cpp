@@ -1,5 +1,5 @@
 // Two runs side by side: where they part, and what stands beside what.
-#include "lab/oneclock.h"
+#include "narration/oneclock.h"
 #include "support/answerfirst.h"
 #include "support/labtest.h"
 

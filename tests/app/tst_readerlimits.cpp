@@ -1,8 +1,8 @@
 // Damaged, oversized and re-encoded input: it either works or is refused with the cause.
 #include "files/textfile.h"
-#include "lab/why.h"
 #include "lessons/lessonreader.h"
 #include "lessons/markdown.h"
+#include "narration/why.h"
 #include "support/labtest.h"
 #include "support/storedfiles.h"
 #include "support/terminal.h"

@@ -1,5 +1,5 @@
-#include "lab/headline.h"
-#include "lab/why.h"
+#include "narration/headline.h"
+#include "narration/why.h"
 #include "support/labtest.h"
 #include "support/terminal.h"
 

@@ -1,6 +1,6 @@
+#include "experiment/retention.h"
+#include "history/reconciliation.h"
 #include "i18n/duration.h"
-#include "lab/reconciliation.h"
-#include "lab/retention.h"
 #include "support/labtest.h"
 
 #include <QSet>

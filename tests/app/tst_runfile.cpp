@@ -1,6 +1,6 @@
 // Runs as files: what was kept is what is seen again.
-#include "lab/headline.h"
-#include "lab/why.h"
+#include "narration/headline.h"
+#include "narration/why.h"
 #include "runfile/runfile.h"
 #include "support/answerfirst.h"
 #include "support/labtest.h"

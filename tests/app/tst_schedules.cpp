@@ -1,4 +1,4 @@
-#include "lab/schedules.h"
+#include "checker/schedules.h"
 #include "support/labtest.h"
 
 #include <QDir>

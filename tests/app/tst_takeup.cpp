@@ -1,4 +1,4 @@
-#include "lab/takeup.h"
+#include "engine/takeup.h"
 #include "support/answerfirst.h"
 #include "support/labtest.h"
 

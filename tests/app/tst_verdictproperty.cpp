@@ -1,8 +1,8 @@
 // Property test: generated designs and random user actions, checked against the SQLite files and the replies.
 // The lab clock is counted and every choice comes from the seed, so machine load cannot change a run.
 // RETRYLAB_SEEDS=5000 runs more seeds.
-#include "lab/headline.h"
-#include "lab/why.h"
+#include "narration/headline.h"
+#include "narration/why.h"
 #include "support/labtest.h"
 #include "support/verdictoracle.h"
 

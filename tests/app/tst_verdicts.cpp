@@ -1,7 +1,7 @@
-#include "lab/attack.h"
-#include "lab/fates.h"
-#include "lab/tellinggap.h"
-#include "lab/why.h"
+#include "checker/attack.h"
+#include "experiment/tellinggap.h"
+#include "narration/fates.h"
+#include "narration/why.h"
 #include "support/labtest.h"
 #include "support/terminal.h"
 

@@ -1,5 +1,5 @@
 // Runs as a web page: the same as in the app, in a browser.
-#include "lab/moment.h"
+#include "history/moment.h"
 #include "runfile/runfile.h"
 #include "sheet/labsheets.h"
 #include "support/answerfirst.h"

@@ -1,5 +1,5 @@
-#include "lab/retention.h"
-#include "lab/why.h"
+#include "experiment/retention.h"
+#include "narration/why.h"
 #include "support/answerfirst.h"
 #include "support/history.h"
 #include "support/labtest.h"

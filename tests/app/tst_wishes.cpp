@@ -1,4 +1,4 @@
-#include "lab/why.h"
+#include "narration/why.h"
 #include "support/labtest.h"
 
 #include <QMap>

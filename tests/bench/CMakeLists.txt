@@ -10,7 +10,7 @@ target_include_directories(retrylab-bench-barewindow PRIVATE ${PROJECT_SOURCE_DI
 add_dependencies(retrylab-bench retrylab-bench-barewindow)
 
 add_executable(retrylab-bench-powercut bench_powercut.cpp)
-target_link_libraries(retrylab-bench-powercut PRIVATE retrylab-durability)
+target_link_libraries(retrylab-bench-powercut PRIVATE retrylab-core)
 
 add_executable(retrylab-bench-schedules bench_schedules.cpp)
 target_link_libraries(retrylab-bench-schedules PRIVATE retrylab-core)

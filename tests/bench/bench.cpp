@@ -1,6 +1,6 @@
 // retrylab-bench: the figures that are promised, measured here and now, each beside what it is compared with.
+#include "engine/takeup.h"
 #include "figures.h"
-#include "lab/takeup.h"
 #include "run/labsession.h"
 #include "support/labtest.h"
 #include "workers.h"

@@ -1,8 +1,8 @@
 #include "fuzz/mutation.h"
 #include "fuzz/readers.h"
 #include "labfile/labfile.h"
-#include "outside/service.h"
 #include "worker/interpreter.h"
+#include "worker/service.h"
 
 #include <QCoreApplication>
 #include <QJsonDocument>

@@ -1,6 +1,6 @@
 #include "support/history.h"
 
-#include "lab/claim.h"
+#include "narration/claim.h"
 
 #include <algorithm>
 

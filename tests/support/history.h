@@ -1,7 +1,7 @@
 #pragma once
 
-#include "lab/claim.h"
-#include "lab/event.h"
+#include "history/event.h"
+#include "narration/claim.h"
 
 #include <QMap>
 

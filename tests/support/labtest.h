@@ -1,6 +1,6 @@
 #pragma once
 
-#include "lab/run.h"
+#include "engine/run.h"
 #include "support/testprogram.h"
 
 #include <QCoreApplication>

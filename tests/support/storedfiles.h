@@ -1,6 +1,6 @@
 #pragma once
 
-#include "lab/event.h"
+#include "history/event.h"
 
 #include <QJsonObject>
 

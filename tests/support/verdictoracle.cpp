@@ -1,6 +1,6 @@
 #include "support/verdictoracle.h"
 
-#include "lab/run.h"
+#include "engine/run.h"
 
 #include <QFileInfo>
 #include <QRegularExpression>

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "lab/claim.h"
-#include "lab/headline.h"
+#include "narration/claim.h"
+#include "narration/headline.h"
 
 #include <QMap>
 

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "code/servercode.h"
-#include "lab/moment.h"
+#include "history/moment.h"
 
 #include <QWidget>
 

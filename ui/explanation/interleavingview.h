@@ -1,7 +1,7 @@
 #pragma once
 
-#include "lab/enactment.h"
-#include "lab/moment.h"
+#include "engine/enactment.h"
+#include "history/moment.h"
 
 #include <QWidget>
 

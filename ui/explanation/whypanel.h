@@ -1,6 +1,6 @@
 #pragma once
 
-#include "lab/why.h"
+#include "narration/why.h"
 
 #include <QColor>
 #include <QWidget>

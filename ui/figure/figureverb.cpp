@@ -2,11 +2,11 @@
 
 #include "cli/exitcode.h"
 #include "design/designfile.h"
+#include "experiment/retention.h"
 #include "figure/figurefile.h"
 #include "files/wholefile.h"
 #include "i18n/contexts.h"
 #include "i18n/duration.h"
-#include "lab/retention.h"
 #include "platform/death.h"
 #include "run/labsession.h"
 #include "search/searchsession.h"

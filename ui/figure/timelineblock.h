@@ -1,7 +1,7 @@
 #pragma once
 
 #include "figure/figureblock.h"
-#include "lab/oneclock.h"
+#include "narration/oneclock.h"
 #include "timeline/timelinegeometry.h"
 
 #include <QList>

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "lab/fates.h"
+#include "narration/fates.h"
 #include "run/labsession.h"
 
 #include <QHash>

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "lab/experiment.h"
+#include "experiment/experiment.h"
 
 #include <QWidget>
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "lab/designadvice.h"
+#include "experiment/designadvice.h"
 
 #include <QDialog>
 

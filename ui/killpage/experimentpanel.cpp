@@ -1,8 +1,8 @@
 #include "killpage/experimentpanel.h"
 
+#include "experiment/tellinggap.h"
 #include "i18n/duration.h"
 #include "killpage/requiredline.h"
-#include "lab/tellinggap.h"
 #include "widgets/designlist.h"
 #include "widgets/fieldcolumn.h"
 #include "widgets/spoken.h"

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "lab/prediction.h"
+#include "narration/prediction.h"
 
 #include <QWidget>
 

@@ -1,5 +1,6 @@
 // The experiment that the page "Kill a process" is set to: the user's own, or one that is borrowed.
 #include "designcode/codepanel.h"
+#include "experiment/tellinggap.h"
 #include "killpage/choicebar.h"
 #include "killpage/designguide.h"
 #include "killpage/experimentpanel.h"
@@ -7,7 +8,6 @@
 #include "killpage/racebar.h"
 #include "killpage/raildeck.h"
 #include "killpage/storydeck.h"
-#include "lab/tellinggap.h"
 #include "rail/fileopstrip.h"
 
 #include <QVBoxLayout>

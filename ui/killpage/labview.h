@@ -1,7 +1,7 @@
 #pragma once
 
 #include "killpage/caserunner.h"
-#include "lab/prediction.h"
+#include "narration/prediction.h"
 #include "run/labsession.h"
 #include "run/pageview.h"
 #include "runfile/runfile.h"

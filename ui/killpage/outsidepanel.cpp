@@ -1,6 +1,6 @@
 #include "killpage/outsidepanel.h"
 
-#include "lab/reconciliation.h"
+#include "history/reconciliation.h"
 #include "tables/tablepanel.h"
 #include "widgets/theme.h"
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "lab/fates.h"
+#include "narration/fates.h"
 
 #include <QWidget>
 

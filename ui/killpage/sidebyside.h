@@ -1,6 +1,6 @@
 #pragma once
 
-#include "lab/oneclock.h"
+#include "narration/oneclock.h"
 #include "run/exportable.h"
 #include "runfile/runfile.h"
 

@@ -1,10 +1,10 @@
 #include "powercutpage/levelsview.h"
 
 #include "durability/modeltext.h"
-#include "durability/powercutsheets.h"
 #include "labfile/labfile.h"
 #include "powercutpage/levelsdelegate.h"
 #include "powercutpage/levelsmodel.h"
+#include "sheet/powercutsheets.h"
 #include "widgets/theme.h"
 
 #include <QDir>

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "durability/workload.h"
-#include "lab/experiment.h"
+#include "experiment/experiment.h"
 #include "run/pageview.h"
 
 namespace retrylab {

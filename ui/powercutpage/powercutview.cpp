@@ -1,10 +1,10 @@
 #include "powercutpage/powercutview.h"
 
-#include "durability/powercutsheets.h"
 #include "powercutpage/fatelegend.h"
 #include "powercutpage/operationsview.h"
 #include "powercutpage/outcomepanel.h"
 #include "powercutpage/powercutform.h"
+#include "sheet/powercutsheets.h"
 #include "widgets/elidedlabel.h"
 #include "widgets/theme.h"
 

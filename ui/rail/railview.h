@@ -1,6 +1,6 @@
 #pragma once
 
-#include "lab/moment.h"
+#include "history/moment.h"
 #include "widgets/places.h"
 
 #include <QFont>

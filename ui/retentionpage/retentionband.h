@@ -1,7 +1,7 @@
 #pragma once
 
 #include "design/verdict.h"
-#include "lab/retention.h"
+#include "experiment/retention.h"
 #include "widgets/places.h"
 
 #include <QMap>

@@ -1,8 +1,8 @@
 #pragma once
 
-#include "run/pageview.h"
+#include "experiment/retention.h"
 #include "run/labsession.h"
-#include "lab/retention.h"
+#include "run/pageview.h"
 
 #include <QMap>
 

@@ -1,12 +1,12 @@
 #pragma once
 
+#include "checker/ending.h"
 #include "durability/exploration.h"
 #include "durability/leveltable.h"
-#include "lab/ending.h"
-#include "lab/fates.h"
-#include "lab/moment.h"
-#include "lab/oneclock.h"
-#include "lab/retention.h"
+#include "experiment/retention.h"
+#include "history/moment.h"
+#include "narration/fates.h"
+#include "narration/oneclock.h"
 #include "sheet/sheet.h"
 
 #include <QHash>

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "lab/ending.h"
+#include "checker/ending.h"
 
 #include <QThread>
 

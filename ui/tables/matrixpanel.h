@@ -1,6 +1,6 @@
 #pragma once
 
-#include "lab/moment.h"
+#include "history/moment.h"
 
 #include <QHash>
 #include <QIcon>

@@ -1,6 +1,6 @@
 #include "tables/rowsmodel.h"
 
-#include "lab/eraserun.h"
+#include "history/eraserun.h"
 
 #include <QFont>
 

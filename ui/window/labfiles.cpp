@@ -1,6 +1,6 @@
 #include "window/labfiles.h"
 
-#include "design/error.h"
+#include "base/error.h"
 #include "platform/datafolder.h"
 #include "widgets/theme.h"
 

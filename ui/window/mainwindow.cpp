@@ -1,10 +1,10 @@
 #include "window/mainwindow.h"
 
+#include "experiment/savedexperiment.h"
 #include "figure/figuredialog.h"
 #include "figure/sheetdialog.h"
 #include "files/settingsfile.h"
 #include "files/writebehind.h"
-#include "lab/savedexperiment.h"
 #include "killpage/labview.h"
 #include "lessons/classfiles.h"
 #include "lessonspage/classwindow.h"

@@ -3,8 +3,8 @@
 
 #include "breakpage/breakview.h"
 #include "durability/workload.h"
+#include "experiment/savedexperiment.h"
 #include "killpage/labview.h"
-#include "lab/savedexperiment.h"
 #include "lessonspage/lessonsview.h"
 #include "lessonspage/taskbar.h"
 #include "platform/datafolder.h"

@@ -1,4 +1,4 @@
-#include "lab/savedexperiment.h"
+#include "experiment/savedexperiment.h"
 #include "killpage/labview.h"
 #include "ui/window/windowtest.h"
 #include "widgets/theme.h"

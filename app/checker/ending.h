@@ -1,0 +1,42 @@
+#pragma once
+
+#include "checker/attack.h"
+#include "checker/chaos.h"
+#include "checker/schedules.h"
+
+namespace retrylab {
+
+/// One way in which the runs of a search end, whichever search it was: facts without words.
+struct Ending
+{
+    enum class By {
+        Kill,
+        Race,
+        RaceAndKill,
+        Messages, ///< Of an attack: as AttackKind.
+        Orders,   ///< Of all schedules of some workers.
+        Chance,   ///< Of kills by chance.
+    };
+    By by = By::Kill;
+    Verdict verdict = Verdict::Nothing;
+    double count = 0;  ///< So many attacks, schedules or requests end so,
+    double of = 0;     ///< of so many; 0: that is not known yet.
+    bool busy = false; ///< As in ScheduleClass, and so are the next two.
+    bool deadlock = false;
+    QList<Counts> left = {};
+    std::optional<qint64> afterKills = {}; ///< By chance: so many it took until the first.
+    Enactment story = {};                  ///< The shortest that is known, as it was really run; without turns: none is.
+
+    bool isTold() const { return !story.turns.isEmpty(); }
+    /// Runs the story again on another file.
+    Experiment experiment() const;
+};
+
+/// The shortest first.
+QList<Ending> endingsOf(const AttackReport &report);
+/// The worst first.
+QList<Ending> endingsOf(const ScheduleReport &report);
+/// One for each verdict, also for those that never came; what is to be hoped for first.
+QList<Ending> endingsOf(const ChaosReport &report);
+
+} // namespace retrylab

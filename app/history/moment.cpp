@@ -1,0 +1,530 @@
+#include "history/moment.h"
+
+#include <algorithm>
+#include <atomic>
+#include <tuple>
+#include <utility>
+
+namespace retrylab {
+
+Moment::Moment(Experiment experiment)
+    : m_experiment(std::move(experiment)),
+      m_wantsMail(m_experiment.design.sendsMail() || m_experiment.designOfTry(2).sendsMail()),
+      m_wantsCharge(m_experiment.design.charges() || m_experiment.designOfTry(2).charges()),
+      m_knowsJobs(m_experiment.design.hasKeyedJobs() && m_experiment.designOfTry(2).hasKeyedJobs()),
+      m_items(std::max({1, m_experiment.design.itemCount(), m_experiment.designOfTry(2).itemCount()}))
+{
+    static std::atomic<quint64> folds = 0;
+    m_fold = ++folds;
+}
+
+Moment::Worker &Moment::worker(int number)
+{
+    while (m_workers.size() <= number)
+        m_workers.append(Worker());
+    return m_workers[number];
+}
+
+Moment::Client &Moment::client(int number)
+{
+    while (m_clients.size() <= number)
+        m_clients.append(Client());
+    return m_clients[number];
+}
+
+void Moment::apply(const Event &e)
+{
+    m_eventCount += e.times;
+    if (e.files)
+        m_files = *e.files;
+    switch (e.kind) {
+    case EventKind::RunStarted: {
+        const quint64 fold = m_fold;
+        *this = Moment(std::exchange(m_experiment, {}));
+        m_fold = fold;
+        m_eventCount = m_lastRemark = 1;
+        m_files = e.files.value_or(DiskFiles());
+        m_start = e;
+        if (e.error)
+            m_damage = {true, true};
+        for (int i = 0; i < m_experiment.clients; ++i)
+            client(i).request = m_experiment.requestOf(i);
+        break;
+    }
+    case EventKind::RequestSent: {
+        Client &c = client(e.client);
+        c.request = *e.request;
+        c.state = Client::State::Waiting;
+        c.tryNo = e.tryNo;
+        const Key key{e.request->scope, e.request->rid};
+        if (e.wish && !m_tallies.contains(firstOf(key))) // Else the number is another request's, which is what it will get.
+            m_otherKeys.insert(key, firstOf({e.wish->scope, e.wish->rid}));
+        tally(key, [this](Tally &t) {
+            t.sentAt = t.sent ? t.sentAt : m_eventCount;
+            t.sent = true;
+        });
+        m_onTheWay.append({e.client, e.tryNo, *e.request, false, {}});
+        m_ended = false;
+        if (m_kill)
+            m_retried = true;
+        break;
+    }
+    case EventKind::WorkerStarted:
+        worker(e.worker).pid = e.pid;
+        worker(e.worker).relay = e.relay;
+        break;
+    case EventKind::RequestReceived: {
+        Worker &w = worker(e.worker);
+        w.client = e.client;
+        w.tryNo = e.tryNo;
+        w.request = e.request.value_or(Request());
+        w.done = QList<bool>(stepsOf(w).size(), false);
+        w.failed = -1;
+        w.tookOver = w.chargedAgain = false;
+        w.found.reset();
+        w.look = -1;
+        w.replied = false;
+        if (!w.relay)
+            arrived(e, false);
+        break;
+    }
+    case EventKind::RequestQueued:
+    case EventKind::RequestLost:
+        m_befallen.requestsLost += e.kind == EventKind::RequestLost;
+        arrived(e, false);
+        break;
+    case EventKind::MessageHeld:
+        if (const auto message = messageOf(e, e.reply.has_value()); message != m_onTheWay.end())
+            message->isHeld = true;
+        break;
+    case EventKind::MessageDoubled:
+        ++(e.reply ? m_befallen.repliesDoubled : m_befallen.requestsDoubled);
+        if (const auto message = messageOf(e, e.reply.has_value()); message != m_onTheWay.end()) {
+            const OnItsWay copy = *message;
+            m_onTheWay.insert(message + 1, copy);
+        }
+        break;
+    case EventKind::StepReached: {
+        Worker &w = worker(e.worker);
+        w.phase = Phase::AtStep;
+        w.step = e.step;
+        w.op = -1;
+        break;
+    }
+    case EventKind::FileOpReached:
+        worker(e.worker).phase = Phase::AtStep;
+        worker(e.worker).op = e.op;
+        worker(e.worker).nextOp = e.ops.value(0);
+        break;
+    case EventKind::StepBlocked:
+        worker(e.worker).phase = Phase::Blocked;
+        break;
+    case EventKind::StepDone:
+        applyStep(e);
+        break;
+    case EventKind::Replied: {
+        const Worker by = arrived(e, true);
+        Worker &w = worker(e.worker);
+        if (!m_experiment.messages) { // Else it has gone on for long, or is dead.
+            w.replied = !e.lost;
+            if (!isStillAtWork(w))
+                finish(w);
+        } else if (w.client == e.client && w.tryNo == e.tryNo && w.request == *e.request) {
+            w.replied = w.replied || !e.lost;
+        }
+        m_befallen.repliesLost += m_experiment.messages && e.lost;
+        if (e.lost)
+            break;
+        tally({e.request->scope, e.request->rid}, [&e](Tally &t) {
+            t.sent = t.sent || e.reply->acknowledges();
+            t.acknowledged = t.acknowledged || e.reply->acknowledges();
+            t.toldToWait = t.toldToWait || e.reply->kind == ReplyKind::InProgress;
+            t.expired = t.expired || e.reply->kind == ReplyKind::Expired;
+        });
+        if (!e.late) {
+            client(e.client).reply = e.reply;
+            client(e.client).by = by;
+            if (e.reply->isFinal())
+                client(e.client).state = Client::State::Answered;
+        } else {
+            client(e.client).wasAnsweredLate = true;
+        }
+        break;
+    }
+    case EventKind::WorkFinished:
+        finish(worker(e.worker));
+        break;
+    case EventKind::Killed:
+        applyKill(e);
+        break;
+    case EventKind::WorkerEnded: {
+        Worker &w = worker(e.worker);
+        w.phase = Phase::Dead;
+        w.inTransaction = false;
+        w.txn = protocol::TxnState::None;
+        w.ghostJobs.clear();
+        w.ghostRecords.clear();
+        w.ghostMessages.clear();
+        w.call.reset();
+        break;
+    }
+    case EventKind::ServiceStarted:
+        m_service = {e.pid, true};
+        break;
+    case EventKind::ServiceEnded:
+        m_service.up = false;
+        break;
+    case EventKind::CallSent:
+        worker(e.worker).call = e.call;
+        break;
+    case EventKind::CallAnswered:
+        if (e.worker >= 0) // Else the lab itself had asked.
+            worker(e.worker).call.reset();
+        break;
+    case EventKind::ClientTimedOut:
+    case EventKind::ClientBacksOff:
+        client(e.client).state = Client::State::BackingOff;
+        break;
+    case EventKind::ClientGaveUp:
+        client(e.client).state = Client::State::GaveUp;
+        break;
+    case EventKind::RunEnded:
+        m_ended = true;
+        m_intact = e.intact;
+        break;
+    case EventKind::Failed:
+        m_error = e.error;
+        m_errorAt = m_eventCount;
+        if (e.worker >= 0) // It has no answer to give.
+            m_onTheWay.removeIf([&e](const OnItsWay &one) { return one.isReply && one.by.pid == e.pid; });
+        if (!m_start && e.error && (e.error->code == ErrorCode::Corrupt || e.error->code == ErrorCode::NotADatabase))
+            m_damage = {true, true}; // It could not even be opened.
+        break;
+    case EventKind::FilesSeen:
+        if (m_kill && !m_kill->files)
+            m_kill->files = e.files;
+        break;
+    case EventKind::RecordsDeleted:
+    case EventKind::RecordsPurged:
+    case EventKind::FileRead:
+    case EventKind::Refunded:
+    case EventKind::ClockMoved:
+    case EventKind::FileChanged:
+    case EventKind::KillPointMissed:
+        break;
+    }
+    if (e.changes)
+        applyChanges(*e.changes, e.kind);
+    if (e.outside)
+        applyOutside(*e.outside);
+    if (e.kind != EventKind::FileChanged)
+        m_ownCounts = m_counts;
+    if (e.kind == EventKind::FileRead && m_kill && !m_kill->counts) {
+        const Request &request = worker(m_kill->worker).request;
+        const auto isOurs = [this, &request](const auto &entry) {
+            return entry.origin.worker == m_kill->worker && entry.origin.tryNo == m_kill->tryNo
+                && entry.origin.client == m_kill->client && entry.origin.scope == request.scope
+                && entry.origin.rid == request.rid;
+        };
+        m_kill->counts = m_counts;
+        m_kill->mails = m_mails.size();
+        m_kill->charges = chargeCount();
+        m_kill->repairs = e.ops;
+        m_kill->itemsKept = int(std::count_if(m_jobs.cbegin(), m_jobs.cend(), isOurs));
+        m_kill->jobKept = m_kill->itemsKept > 0;
+        const auto record = std::find_if(m_records.cbegin(), m_records.cend(), isOurs);
+        m_kill->recordKept = record != m_records.cend();
+        m_kill->recordInProgress = *m_kill->recordKept && !record->row.result;
+        m_kill->wholeCommit = e.changes && !e.changes->rows.isEmpty();
+        m_kill->verdict = verdict();
+    }
+}
+
+QList<Moment::OnItsWay>::iterator Moment::messageOf(const Event &e, bool isReply)
+{
+    return std::find_if(m_onTheWay.begin(), m_onTheWay.end(), [&](const OnItsWay &one) {
+        return one.isReply == isReply && one.client == e.client && one.tryNo == e.tryNo && one.request == *e.request;
+    });
+}
+
+/// It is not on its way any more. Who has sent it.
+Moment::Worker Moment::arrived(const Event &e, bool isReply)
+{
+    const auto message = messageOf(e, isReply);
+    if (message == m_onTheWay.end())
+        return isReply ? worker(e.worker) : Worker();
+    const Worker by = message->by;
+    m_onTheWay.erase(message);
+    return by;
+}
+
+/// It has said its answer, and more steps follow.
+bool Moment::isStillAtWork(const Worker &w) const
+{
+    const qsizetype reply = stepsOf(w).indexOf(Step::Reply);
+    return w.done.value(reply) && reply + 1 < w.done.size();
+}
+
+void Moment::finish(Worker &w)
+{
+    w.phase = Phase::Idle;
+    w.step = int(w.done.size());
+}
+
+void Moment::applyStep(const Event &e)
+{
+    Worker &w = worker(e.worker);
+    w.phase = Phase::AtStep;
+    w.op = -1;
+    // The relay's round ends with its last step, and with an empty outbox; it has nobody to answer.
+    if (w.relay && (e.step + 1 == w.done.size() || !e.facts->error.isEmpty() || (stepsOf(w).value(e.step) == Step::PickMessage && !e.facts->message)))
+        w.phase = Phase::Idle;
+    if (e.step < w.done.size())
+        w.done[e.step] = e.facts->error.isEmpty() && !e.facts->rolledBack;
+    if (!e.facts->error.isEmpty())
+        w.failed = e.step;
+    w.tookOver = w.tookOver || e.facts->tookOver;
+    if (e.facts->found) {
+        w.found = e.facts->found;
+        w.look = e.step;
+    }
+    m_stepOps.resize(m_experiment.design.steps.size());
+    if (!w.relay && m_experiment.designOfTry(w.tryNo) == m_experiment.design && !e.facts->ops.isEmpty() && e.step >= 0
+        && e.step < m_stepOps.size()) {
+        QList<FileOp> &known = m_stepOps[e.step];
+        if (w.tryNo == 1 || known.isEmpty())
+            known = e.facts->ops;
+    }
+    w.inTransaction = e.facts->inTransaction;
+    w.txn = e.facts->txn;
+    const Request &request = w.request;
+    if (!w.relay && e.facts->called && !e.facts->called->error.isEmpty())
+        tally({request.scope, request.rid}, [](Tally &t) { t.calledInVain = true; });
+    if (e.facts->called && stepsOf(w).value(e.step) == Step::ChargeWithKey)
+        w.chargedAgain = e.facts->called->known;
+    if (e.facts->inTransaction) {
+        const Design &design = m_experiment.designOfTry(w.tryNo);
+        if (e.facts->job) {
+            w.ghostJobs.append({*e.facts->job, design.jobPayload(request.payload, design.itemOf(e.step))});
+            if (stepsOf(w).value(e.step) != Step::InsertJob)
+                std::tie(w.ghostJobs.last().scope, w.ghostJobs.last().rid) = std::tie(request.scope, request.rid);
+        }
+        if (e.facts->record) { // Perhaps the one that this transaction has reserved, now with its result.
+            w.ghostRecords.removeIf([&e](const RecordRow &row) { return row.rowid == *e.facts->record; });
+            w.ghostRecords.append({*e.facts->record, request.scope, request.rid, request.payload,
+                                   e.facts->recordResult, m_experiment.labSeconds});
+        }
+        if (e.facts->message && stepsOf(w).value(e.step) == Step::InsertOutbox)
+            w.ghostMessages.append({*e.facts->message, request.scope, request.payload, {}});
+    } else {
+        // Committed, and then among the changes seen in the file; or rolled back.
+        w.ghostJobs.clear();
+        w.ghostRecords.clear();
+        w.ghostMessages.clear();
+    }
+    const bool hasAnswered = w.done.value(stepsOf(w).indexOf(Step::Reply));
+    if (!w.relay && (stepsOf(w).value(e.step) == Step::Reply || (!e.facts->error.isEmpty() && !hasAnswered))) {
+        m_onTheWay.append({w.client, w.tryNo, w.request, true, w});
+        if (m_experiment.messages && !isStillAtWork(w))
+            finish(w);
+    }
+}
+
+void Moment::applyKill(const Event &e)
+{
+    Worker &w = worker(e.worker);
+    const auto &steps = stepsOf(w);
+    const auto did = [&](Step step) {
+        const auto at = steps.indexOf(step);
+        return at >= 0 && at < w.done.size() && w.done[at];
+    };
+    m_kill = Kill{};
+    m_kill->worker = e.worker;
+    m_kill->client = w.client;
+    m_kill->tryNo = w.tryNo;
+    m_kill->step = e.step;
+    m_kill->op = e.op;
+    m_kill->relay = w.relay;
+    if (e.op >= 0)
+        m_kill->nextOp = w.nextOp;
+    m_kill->pid = e.pid;
+    m_kill->byHand = e.byHand;
+    m_kill->replied = w.replied;
+    m_kill->replyLost = did(Step::Reply) && !w.replied;
+    m_kill->inTransaction = w.inTransaction;
+    m_kill->jobInserted = did(Step::InsertJob) || did(Step::InsertKeyedJob) || did(Step::SetValue);
+    m_kill->recordInserted = did(Step::InsertRecord) || did(Step::ReserveRecord);
+    m_kill->mailSent = did(Step::SendMail) || did(Step::SendMessage);
+    m_kill->charged = did(Step::Charge) || did(Step::ChargeWithKey);
+    m_kill->numberKept = did(Step::KeepInCache);
+    m_retried = false;
+    w.phase = Phase::Dead;
+    w.inTransaction = false;
+    w.txn = protocol::TxnState::None;
+    w.ghostJobs.clear();
+    w.ghostRecords.clear();
+    w.ghostMessages.clear();
+    w.call.reset();
+}
+
+std::optional<Moment::Key> Moment::keyOf(const Origin &origin)
+{
+    return origin.hasKey() ? std::optional(Key{origin.scope, origin.rid}) : std::nullopt;
+}
+
+/// As far as it is a matter of the tables alone.
+Evidence Moment::evidenceOf(const Tally &tally) const
+{
+    // A value that newer requests have changed since was set all the same.
+    const qint64 jobs = tally.jobs.of(0) + (tally.value == Tally::Value::WentOn ? 1 : 0);
+    // A cache entry or a key on the job substitutes for a missing record. It is not a second record.
+    const qint64 elsewhere = tally.records > 0 ? 0 : std::max<qint64>(tally.numbers, m_knowsJobs && jobs > 0 ? 1 : 0);
+    Evidence evidence{.jobs = jobs,
+                      .records = tally.records + elsewhere,
+                      .acknowledged = tally.acknowledged && !tally.robbed,
+                      .inProgress = tally.inProgress,
+                      .toldToWait = tally.toldToWait && !tally.robbed,
+                      .wantsMail = m_wantsMail,
+                      .wantsCharge = m_wantsCharge,
+                      .mails = tally.mails,
+                      .charges = tally.charges,
+                      .unsent = tally.unsent,
+                      .expired = tally.expired,
+                      .calledInVain = tally.calledInVain,
+                      .robbed = tally.acknowledged && tally.robbed,
+                      .undone = tally.value == Tally::Value::Undone,
+                      .elsewhere = elsewhere,
+                      .items = m_items};
+    for (int item = 0; m_items > 1 && item < m_items; ++item) {
+        const qint64 ofItem = tally.jobs.of(item);
+        evidence.jobs = std::max(evidence.jobs, ofItem);
+        evidence.itemsMissing += ofItem == 0;
+        evidence.itemsRepeated += ofItem > 1;
+    }
+    if (evidence.jobs == 0)
+        evidence.itemsMissing = 0;
+    return evidence;
+}
+
+int Moment::mailsOfSameRequest(const Origin &origin) const
+{
+    const auto key = keyOf(origin);
+    return key ? int(known(*key).mails) : 0;
+}
+
+int Moment::chargesOfSameRequest(const Origin &origin) const
+{
+    const auto key = keyOf(origin);
+    return key ? int(known(*key).charges) : 0;
+}
+
+qint64 Moment::chargeCount() const
+{
+    return std::count_if(m_charges.cbegin(), m_charges.cend(), [](const Charge &charge) { return !charge.row.refunded; });
+}
+
+QList<OutboxRow> Moment::unsent() const
+{
+    QList<OutboxRow> rows;
+    for (const Message &message : m_outbox) {
+        if (!message.row.sentAt)
+            rows.append(message.row);
+    }
+    return rows;
+}
+
+/// -1: it is not among those that are carried.
+qsizetype Moment::indexOfJob(qint64 id) const
+{
+    const auto at = std::lower_bound(m_jobs.cbegin(), m_jobs.cend(), id,
+                                     [](const Job &job, qint64 key) { return job.row.id < key; });
+    return at != m_jobs.cend() && at->row.id == id ? at - m_jobs.cbegin() : -1;
+}
+
+const Moment::Job *Moment::lastJobOf(const Request &request) const
+{
+    const Key first = firstOf({request.scope, request.rid});
+    const auto last = std::find_if(m_jobs.crbegin(), m_jobs.crend(), [&](const Job &job) {
+        const auto key = keyOf(job.origin);
+        return key && firstOf(*key) == first;
+    });
+    return last == m_jobs.crend() ? nullptr : &*last;
+}
+
+const Moment::Record *Moment::recordOf(const Request &request) const
+{
+    const auto record = std::find_if(m_records.cbegin(), m_records.cend(), [&request](const Record &one) {
+        return one.row.scope == request.scope && one.row.rid == request.rid;
+    });
+    return record == m_records.cend() ? nullptr : &*record;
+}
+
+int Moment::jobsOfSameRequest(const Origin &origin) const
+{
+    const auto key = keyOf(origin);
+    return key ? int(known(*key).jobs.of(origin.item)) : 0;
+}
+
+Evidence Moment::evidence(const Request &request) const
+{
+    const Key key = firstOf({request.scope, request.rid});
+    Evidence evidence = evidenceOf(m_tallies.value(key));
+    evidence.intact = isIntact();
+    evidence.abandoned = evidence.inProgress > 0 && !isAtWorkOn(key);
+    const Design &again = m_experiment.designOfTry(2); // It is the retry's server that may take over, or go on.
+    evidence.leased = again.leaseSeconds > 0 || again.goesOnFromRecord();
+    return evidence;
+}
+
+bool Moment::isAtWorkOn(const Key &key) const
+{
+    return std::any_of(m_workers.cbegin(), m_workers.cend(), [this, &key](const Worker &w) {
+        return !w.relay && (w.phase == Phase::AtStep || w.phase == Phase::Blocked)
+            && firstOf({w.request.scope, w.request.rid}) == key;
+    });
+}
+
+QList<Evidence> Moment::allEvidence() const
+{
+    QList<Evidence> all;
+    if (m_unfinished.isEmpty() && std::all_of(m_sentBy.begin(), m_sentBy.end(), [](int count) { return count == 0; }))
+        return all; // No request of this run, and perhaps thousands of others.
+    for (auto it = m_tallies.cbegin(); it != m_tallies.cend(); ++it) {
+        if (it->sent)
+            all.append(evidence({it.key().first, it.key().second, {}}));
+    }
+    return all;
+}
+
+Evidence Moment::worstEvidence() const
+{
+    std::optional<Evidence> worst;
+    for (const Evidence &own : allEvidence()) {
+        if (!worst || worse(judge(*worst), judge(own)) != judge(*worst))
+            worst = own;
+    }
+    return worst.value_or(Evidence{.intact = isIntact()});
+}
+
+std::array<int, kVerdicts> Moment::endings() const
+{
+    std::array<int, kVerdicts> endings = m_sentBy;
+    for (const Key &key : m_unfinished) // Few at a time.
+        ++endings[std::size_t(judge(evidence({key.first, key.second, {}})))];
+    return endings;
+}
+
+Verdict Moment::verdict() const
+{
+    if (!isIntact())
+        return Verdict::Corrupt;
+    std::optional<Verdict> worst;
+    const auto ended = endings();
+    for (int i = 0; i < kVerdicts; ++i) {
+        if (ended[std::size_t(i)] > 0)
+            worst = worst ? worse(*worst, Verdict(i)) : Verdict(i);
+    }
+    return worst.value_or(Verdict::Nothing);
+}
+
+} // namespace retrylab

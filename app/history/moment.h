@@ -1,0 +1,402 @@
+#pragma once
+
+#include "design/verdict.h"
+#include "history/event.h"
+
+#include <QHash>
+#include <QSet>
+
+#include <algorithm>
+#include <array>
+
+namespace retrylab {
+
+/// How many jobs there are for each item of a request. Nearly every one has but one.
+class JobCounts
+{
+public:
+    qint64 of(int item) const { return item == 0 ? m_first : m_others.value(item - 1); }
+    /// By so many more or fewer; how many there are then.
+    qint64 add(int item, int by)
+    {
+        if (item == 0)
+            return m_first += by;
+        m_others.resize(std::max<qsizetype>(m_others.size(), item));
+        const qint64 now = m_others[item - 1] += by;
+        while (!m_others.isEmpty() && m_others.constLast() == 0)
+            m_others.removeLast();
+        return now;
+    }
+    bool operator==(const JobCounts &) const = default;
+
+private:
+    qint64 m_first = 0;
+    QList<qint64> m_others;
+};
+
+/// The state of a run after some of its events: what is on screen at one position of the rewind slider.
+/// A value, folded from events alone; copying is cheap until it changes.
+class Moment
+{
+public:
+    /// seenAt: after how many events the row was first seen.
+    struct Job { JobRow row; Origin origin; int seenAt = 0; };
+    struct Record { RecordRow row; Origin origin; int seenAt = 0; };
+    struct Message { OutboxRow row; Origin origin; int seenAt = 0; };
+    struct Mail { MailRow row; Origin origin; int seenAt = 0; };
+    struct Charge { ChargeRow row; Origin origin; int seenAt = 0; };
+    struct Number { NumberRow row; Origin origin; int seenAt = 0; };
+    enum class Phase { Idle, AtStep, Blocked, Dead };
+    struct Worker
+    {
+        qint64 pid = 0;
+        Phase phase = Phase::Idle;
+        int client = -1;
+        int tryNo = 0;
+        Request request;
+        int step = -1;               ///< Announced or being done.
+        int op = -1;                 ///< Inside the step, before this file operation of it.
+        std::optional<FileOp> nextOp; ///< That operation.
+        bool inTransaction = false;
+        protocol::TxnState txn = protocol::TxnState::None; ///< What its connection holds of the file.
+        QList<bool> done;            ///< Which steps of its design this try has done.
+        int failed = -1;             ///< The step of it that failed.
+        bool tookOver = false;       ///< This try has taken over a key whose lease had run out.
+        std::optional<bool> found;   ///< What the last look-up of this try said; none: it has not looked for a record.
+        int look = -1;               ///< That step.
+        bool chargedAgain = false;   ///< This try has asked for a charge whose key the service knew.
+        bool replied = false;        ///< The answer to this try has arrived.
+        QList<JobRow> ghostJobs;     ///< Inserted and not committed: only this worker's connection has them.
+        QList<RecordRow> ghostRecords;
+        QList<OutboxRow> ghostMessages;
+        bool relay = false;          ///< It is the relay: its steps are those of design.relay.
+        std::optional<protocol::Call> call; ///< That it has made and that is not answered.
+        bool operator==(const Worker &) const = default;
+    };
+    /// The services outside, one process.
+    struct Service
+    {
+        qint64 pid = 0;
+        bool up = false;
+    };
+    struct Client
+    {
+        enum class State { Idle, Waiting, BackingOff, Answered, GaveUp };
+        Request request; ///< The last that it sent.
+        State state = State::Idle;
+        int tryNo = 0;
+        std::optional<Reply> reply; ///< The last that it got.
+        bool wasAnsweredLate = false; ///< One came when it waited for none.
+        Worker by;                  ///< Who gave it, as it was then, with that try.
+    };
+    /// A request that no worker has yet, or a reply that its client has not.
+    struct OnItsWay
+    {
+        int client = -1;
+        int tryNo = 0;
+        Request request;
+        bool isReply = false;
+        Worker by;           ///< Who has given the reply, as it was then.
+        bool isHeld = false; ///< Until somebody lets it arrive.
+    };
+    /// What the last kill met, for the explanation.
+    struct Kill
+    {
+        int worker = -1;
+        int client = -1;
+        int tryNo = 0;
+        int step = -1;
+        int op = -1;                  ///< Inside the step, before this file operation; -1: before the step.
+        bool relay = false;           ///< It was the relay, and step one of design.relay.
+        std::optional<FileOp> nextOp; ///< That operation.
+        QList<FileOp> repairs;        ///< What the next opening did to the files.
+        qint64 pid = 0;
+        bool byHand = false;
+        bool replied = false;         ///< The client had its reply already.
+        bool replyLost = false;       ///< It had replied, and the reply was lost on its way.
+        bool inTransaction = false;
+        bool jobInserted = false;     ///< By this try, committed or not.
+        bool recordInserted = false;
+        bool mailSent = false;        ///< By this try; outside, where no rollback reaches.
+        bool charged = false;
+        bool numberKept = false;      ///< In the cache.
+        std::optional<DiskFiles> files;  ///< As left, before the next opening.
+        std::optional<Counts> counts;    ///< At the first look after it.
+        qint64 mails = 0;                ///< That had been sent by then, and
+        qint64 charges = 0;              ///< charged, and not paid back.
+        std::optional<bool> jobKept;     ///< Its job was in the file at that look,
+        int itemsKept = 0;               ///< of so many items.
+        std::optional<bool> recordKept;
+        bool recordInProgress = false; ///< The record that was kept names no job yet.
+        bool wholeCommit = false;     ///< That look found more than the one before: what it was doing was a whole commit.
+        Verdict verdict = Verdict::Nothing; ///< Just after the kill; valid with counts.
+    };
+
+    explicit Moment(Experiment experiment = {});
+
+    void apply(const Event &event);
+
+    const Experiment &experiment() const { return m_experiment; }
+    /// Each of those that are told as one counts.
+    int eventCount() const { return m_eventCount; }
+    /// Rows of the file: of a large one the last, see Observer. counts() has them all.
+    const QList<Job> &jobs() const { return m_jobs; }
+    const QList<Record> &records() const { return m_records; }
+    const QList<Message> &outbox() const { return m_outbox; }
+    const QList<Mail> &mails() const { return m_mails; }
+    const QList<Charge> &charges() const { return m_charges; }
+    const QList<Number> &numbers() const { return m_numbers; } ///< In the cache.
+    const Service &service() const { return m_service; }
+    const Counts &counts() const { return m_counts; }
+    /// The same, without what another program did after the run.
+    const Counts &ownCounts() const { return m_ownCounts; }
+    /// Tables that cannot be read: their rows and counts are not known.
+    const Damage &damage() const { return m_damage; }
+    /// The event that the run began with; nothing before it.
+    const std::optional<Event> &start() const { return m_start; }
+    const DiskFiles &files() const { return m_files; }
+    const QList<Worker> &workers() const { return m_workers; }
+    /// What a worker goes through with the try that it has in hand.
+    const QList<Step> &stepsOf(const Worker &worker) const
+    {
+        return worker.relay ? m_experiment.design.relay : m_experiment.designOfTry(worker.tryNo).steps;
+    }
+    const QList<Client> &clients() const { return m_clients; }
+    /// In the order in which they were sent.
+    const QList<OnItsWay> &onTheWay() const { return m_onTheWay; }
+    /// What somebody, or a search, did to them.
+    struct Befallen
+    {
+        int requestsLost = 0, repliesLost = 0;
+        int requestsDoubled = 0, repliesDoubled = 0;
+    };
+    const Befallen &befallen() const { return m_befallen; }
+    const std::optional<Kill> &kill() const { return m_kill; }
+    /// Another program has changed the file since the run began. Its rows count like all others, so that what became of the
+    /// requests is the work of both.
+    bool interfered() const { return m_interfered; }
+    /// This job, record or message is another program's, stored since the run began.
+    template<typename Entry>
+    static bool isOthers(const Entry &entry) { return entry.origin.worker < 0 && entry.seenAt > 1; }
+    /// After how many events a record of this request was deleted, by hand or after its time; 0: never.
+    int forgottenAt(const Request &request) const { return known({request.scope, request.rid}).forgottenAt; }
+    /// To send a mail is part of the requests of this run; to charge.
+    bool wantsMail() const { return m_wantsMail; }
+    bool wantsCharge() const { return m_wantsCharge; }
+    bool usesCache() const { return m_experiment.design.usesCache() || m_experiment.designOfTry(2).usesCache(); }
+    bool reachesOutside() const { return m_wantsMail || m_wantsCharge || usesCache(); }
+    /// Jobs carry the key of their request.
+    bool hasKeyedJobs() const { return m_experiment.design.hasKeyedJobs() || m_experiment.designOfTry(2).hasKeyedJobs(); }
+    /// Messages for the relay are part of the requests of this run.
+    bool hasOutbox() const { return m_experiment.design.hasOutbox() || m_experiment.designOfTry(2).hasOutbox(); }
+    const std::optional<Error> &error() const { return m_error; }
+    int errorAt() const { return m_errorAt; } ///< After how many events it was said.
+    /// After how many events rows were last seen to come or go; 0: never in this run.
+    int lastChange() const { return m_lastChange; }
+    /// The same number in every copy and every later state of one fold, and in no other.
+    quint64 fold() const { return m_fold; }
+    /// After how many events anything became different for a row that was there before: another row of its request or
+    /// before it, its job, its being deleted.
+    int lastRemark() const { return m_lastRemark; }
+    bool hasEnded() const { return m_ended; }
+    bool retriedAfterKill() const { return m_retried; }
+    /// The file operations of each step of the experiment's design, where a run has shown them: those of a first try
+    /// if it came that far, else of a later one. Empty lists for steps that have changed no file yet.
+    const QList<QList<FileOp>> &stepOps() const { return m_stepOps; }
+    qint64 chargeCount() const; ///< Not paid back.
+    int mailsOfSameRequest(const Origin &origin) const; ///< 0 if unknown.
+    int chargesOfSameRequest(const Origin &origin) const; ///< Not paid back; 0 if unknown.
+    /// Messages in the outbox that the relay has not marked as sent, oldest first.
+    QList<OutboxRow> unsent() const;
+    /// Jobs in the file for the same item of the request which this one stems from; 0 if unknown.
+    int jobsOfSameRequest(const Origin &origin) const;
+
+    qint64 recordsOf(const QString &scope, const QString &rid) const { return known({scope, rid}).records; }
+    bool hasJob(qint64 id) const { return indexOfJob(id) >= 0; }
+    /// The last job of the same request: its origin tells which try did it, and whether that had looked for a record. Null: none.
+    const Job *lastJobOf(const Request &request) const;
+    /// The record with this very key: its origin tells whose try has reserved or stored it. Null: none.
+    const Record *recordOf(const Request &request) const;
+
+    // A request is what a client wants done, by whatever keys it asks for it: who asks again by another number wants the same.
+    // Several clients that send the same key want the same too.
+    Evidence evidence(const Request &request) const;
+    /// That of each request of this run, in no order. decisive() tells the count that makes the verdict of one.
+    QList<Evidence> allEvidence() const;
+    /// That of the request which the verdict is about.
+    Evidence worstEvidence() const;
+    /// The worst over the requests of this run.
+    Verdict verdict() const;
+    /// How many of them have ended so, by verdict.
+    std::array<int, kVerdicts> endings() const;
+
+private:
+    using Key = QPair<QString, QString>;
+    Worker &worker(int number);
+    Client &client(int number);
+    /// What is known of one request.
+    struct Tally
+    {
+        JobCounts jobs;
+        qint64 records = 0;
+        qint64 inProgress = 0;    ///< Those of the records that name no job yet.
+        qint64 mails = 0;
+        qint64 charges = 0;       ///< Not paid back.
+        qint64 unsent = 0;        ///< Messages in the outbox, not marked as sent.
+        qint64 numbers = 0;       ///< In the cache.
+        int sentAt = 0;           ///< After how many events a client had first sent it.
+        /// Another request has changed the value that it had set.
+        enum class Value { Stands, WentOn, Undone } value = Value::Stands;
+        bool sent = false;
+        bool acknowledged = false;
+        bool toldToWait = false;
+        bool expired = false;
+        bool calledInVain = false;
+        int forgottenAt = 0;      ///< Its record was deleted, by hand or after its time.
+        bool robbed = false;      ///< Another program has deleted a row of it: nobody here broke the promise then.
+        bool operator==(const Tally &) const = default;
+    };
+    /// The key by which the same was first asked for: all that is known of a request is kept by that one.
+    Key firstOf(const Key &key) const { return m_otherKeys.value(key, key); }
+    Tally known(const Key &key) const { return m_tallies.value(firstOf(key)); }
+    bool isIntact() const { return m_intact && !m_damage.any(); }
+    bool isAtWorkOn(const Key &key) const;
+    static std::optional<Key> keyOf(const Origin &origin);
+    Evidence evidenceOf(const Tally &tally) const;
+    template<typename Change> void tally(const Key &anyKey, Change change);
+    void applyChanges(const SeenChanges &changes, EventKind kind);
+    qsizetype indexOfJob(qint64 id) const;
+    void followToJob(const Record &record);
+    void followToItems(const Record &record, qsizetype first);
+    void giveJob(Job &job, const Key &key, int item);
+    void countAfresh();
+    void replaceValue(const Key &before, const Key &by);
+    void applyOutbox(const SeenChanges &changes);
+    void applyOutside(const SeenOutside &outside);
+    bool isStillAtWork(const Worker &worker) const;
+    static void finish(Worker &worker);
+    QList<OnItsWay>::iterator messageOf(const Event &event, bool isReply);
+    Worker arrived(const Event &event, bool isReply);
+    void applyStep(const Event &event);
+    void applyKill(const Event &event);
+
+    Experiment m_experiment;
+    bool m_wantsMail;   ///< To send one is part of the request,
+    bool m_wantsCharge; ///< and to charge.
+    bool m_knowsJobs;   ///< Who asks again finds the job by its key.
+    int m_items;        ///< Of each request.
+    int m_eventCount = 0;
+    int m_lastChange = 0;
+    int m_lastRemark = 0;
+    quint64 m_fold;
+    QList<Job> m_jobs;
+    QList<Record> m_records;
+    QList<Message> m_outbox;
+    QList<Mail> m_mails;
+    QList<Charge> m_charges;
+    QList<Number> m_numbers;
+    Service m_service;
+    Counts m_counts, m_ownCounts;
+    Damage m_damage;
+    std::optional<Event> m_start;
+    DiskFiles m_files;
+    QList<Worker> m_workers;
+    QList<Client> m_clients;
+    QList<OnItsWay> m_onTheWay;
+    Befallen m_befallen;
+    std::optional<Kill> m_kill;
+    QList<QList<FileOp>> m_stepOps;
+    std::optional<Error> m_error;
+    int m_errorAt = 0;
+    QHash<Key, Tally> m_tallies;
+    QHash<Key, Key> m_otherKeys; ///< By which clients have asked again, with the first one.
+    QSet<Key> m_unfinished;     ///< Sent, and with a record in progress.
+    QSet<qint64> m_missingJobs; ///< That records name.
+    std::array<int, kVerdicts> m_sentBy{}; ///< How many of the other requests of this run are so, if the file is intact.
+    bool m_ended = false;
+    bool m_intact = true;
+    bool m_retried = false;
+    bool m_interfered = false;
+};
+
+template<typename Change>
+void Moment::tally(const Key &anyKey, Change change)
+{
+    const Key key = firstOf(anyKey);
+    Tally &own = m_tallies[key];
+    // What becomes of a record in progress is also a matter of who is at work on it: judged when asked.
+    if (own.sent && own.inProgress == 0)
+        --m_sentBy[std::size_t(judge(evidenceOf(own)))];
+    change(own);
+    if (own.sent && own.inProgress == 0)
+        ++m_sentBy[std::size_t(judge(evidenceOf(own)))];
+    if (own.sent && own.inProgress > 0)
+        m_unfinished.insert(key);
+    else
+        m_unfinished.remove(key);
+    if (own == Tally()) // Other programs' requests come and go.
+        m_tallies.remove(key);
+}
+
+/// Moments of a growing list of events, at any index, without folding from the start each time. Not thread-safe.
+/// Keeps a moment now and then, and no more than kMostKept: each holds all rows.
+class Timeline
+{
+public:
+    /// Without rewinding, it keeps none: at() is slow then.
+    explicit Timeline(bool rewinds = true) : m_rewinds(rewinds) {}
+    void start(const Experiment &experiment);
+    void append(const Event &event);
+    /// Another program may change the file for ever. Its first kMostWatched changes in a row are events of their own; each
+    /// later one is to be told as one with the last, which the event that is returned says.
+    Event folded(Event event) const;
+    static constexpr qsizetype kMostWatched = 50;
+    const QList<Event> &events() const { return m_events; }
+    const Experiment &experiment() const { return m_experiment; }
+    /// After the first count events; count within 0 and events().size().
+    Moment at(qsizetype count) const;
+    /// The timeline as it was then.
+    Timeline until(qsizetype count) const;
+    const Moment &latest() const { return m_latest; }
+
+private:
+    static constexpr qsizetype kFirstStride = 512;
+    static constexpr qsizetype kMostKept = 16; ///< Even: when there are more to come, every other one goes.
+    bool m_rewinds;
+    Experiment m_experiment;
+    QList<Event> m_events;
+    QList<Moment> m_kept; ///< After 0, m_stride, 2 * m_stride, … events.
+    qsizetype m_stride = kFirstStride;
+    Moment m_latest;
+};
+
+/// What all of it came to.
+Moment endOf(const Recording &recording);
+
+/// The two columns of the outcome matrix.
+struct Outcome
+{
+    std::optional<Counts> afterKill;
+    std::optional<Verdict> verdictAfterKill;
+    std::optional<Counts> afterRetry;
+    std::optional<Verdict> verdict; ///< At the end, also where nobody has tried again.
+    std::optional<Reply> lastReply; ///< What the first client was told last.
+    /// Of all requests; only with designs that send mails, or charge. Those paid back do not count.
+    struct Outside
+    {
+        std::optional<qint64> mails;
+        std::optional<qint64> charges;
+        bool operator==(const Outside &) const = default;
+    };
+    Outside outsideAfterKill = {};
+    Outside outside = {}; ///< At the end.
+
+    /// What it came to: a client that had its answer when the worker died does not try again.
+    std::optional<Counts> atEnd() const { return afterRetry || !verdict ? afterRetry : afterKill; }
+    bool operator==(const Outcome &) const = default;
+};
+
+/// afterRetry is set once a client has tried again and the run has ended.
+Outcome outcomeOf(const Moment &moment);
+
+} // namespace retrylab

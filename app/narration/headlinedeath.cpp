@@ -1,0 +1,182 @@
+// What a death has met, and the question that it raises.
+#include "i18n/duration.h"
+#include "narration/headlineparts.h"
+
+#include <algorithm>
+
+namespace retrylab {
+
+namespace {
+
+using Kind = Headline::Kind;
+
+bool changesFile(Step step)
+{
+    return storesJob(step) || step == Step::InsertRecord || step == Step::ReserveRecord || step == Step::FinishRecord ||
+           step == Step::InsertOutbox;
+}
+
+bool isOutside(Step step)
+{
+    return step == Step::SendMail || step == Step::Charge || step == Step::ChargeWithKey || step == Step::KeepInCache;
+}
+
+/// What the dead try had done and what it had still before it, by its design.
+struct Way
+{
+    bool committed = false;    ///< A COMMIT or a step that commits alone was done.
+    bool commitsAhead = false; ///< Another was to come.
+    std::optional<Step> outsideAhead;
+    bool began = false; ///< An insert, a mail or a charge.
+};
+
+Way wayOf(const Moment &now, const Moment::Kill &kill)
+{
+    const Moment::Worker &worker = now.workers()[kill.worker];
+    const Design &design = now.experiment().designOfTry(kill.tryNo);
+    const QList<Step> &steps = design.steps;
+    Way way;
+    for (int i = 0; i < steps.size(); ++i) {
+        const bool done = worker.done.value(i);
+        way.began = way.began || (done && (changesFile(steps[i]) || isOutside(steps[i])));
+        if (!done && i >= kill.step && isOutside(steps[i]) && !way.outsideAhead)
+            way.outsideAhead = steps[i];
+    }
+    const auto groups = design.commitGroups();
+    for (const CommitGroup &group : groups) {
+        const bool wrote = std::any_of(steps.begin() + group.first, steps.begin() + group.last + 1, changesFile);
+        if (!wrote)
+            continue;
+        if (worker.done.value(group.last))
+            way.committed = true;
+        else if (group.first >= kill.step)
+            way.commitsAhead = true;
+    }
+    return way;
+}
+
+/// It was to do more than to end a transaction in which it had found the record.
+bool isWorkLeft(const Moment::Worker &worker, const Moment::Kill &kill, const Way &way)
+{
+    return worker.found != true && (kill.inTransaction || way.commitsAhead || way.outsideAhead);
+}
+
+Headline ofServer(const Moment &now, const Moment::Kill &kill)
+{
+    if (kill.replyLost)
+        return {Kind::ReplyLost, HeadlineText::tr("The server crashed and its reply was lost."), {}};
+    const Way way = wayOf(now, kill);
+    if (kill.replied && isWorkLeft(now.workers()[kill.worker], kill, way))
+        return {Kind::DiedAtWork, HeadlineText::tr("The server replied, then crashed before finishing."), {}};
+    if (kill.replied)
+        return {Kind::ReplyArrived, HeadlineText::tr("The server crashed after the client got its reply."), {}};
+    const Step step = now.stepsOf(now.workers()[kill.worker]).value(kill.step);
+    if (kill.op >= 0)
+        return {Kind::DiedInside, HeadlineText::tr("The server crashed during %1.").arg(stepLine(step)), {}};
+    if (!way.began)
+        return {Kind::DiedUnwritten, HeadlineText::tr("The server crashed before writing anything."), {}};
+    if (kill.inTransaction && kill.mailSent)
+        return {Kind::DiedOutsideFirst, HeadlineText::tr("The server crashed after the email, before COMMIT."), {}};
+    if (kill.inTransaction && kill.charged)
+        return {Kind::DiedOutsideFirst, HeadlineText::tr("The server crashed after the charge, before COMMIT."), {}};
+    if (kill.inTransaction && kill.numberKept)
+        return {Kind::DiedOutsideFirst, HeadlineText::tr("The server crashed after caching the key, before COMMIT."), {}};
+    if (kill.inTransaction)
+        return {Kind::DiedInTransaction, HeadlineText::tr("The server crashed before COMMIT."), {}};
+    if (way.committed && way.commitsAhead)
+        return {Kind::DiedBetween, HeadlineText::tr("The server crashed between two commits."), {}};
+    if (way.committed && way.outsideAhead) {
+        return {Kind::DiedBeforeOutside,
+                *way.outsideAhead == Step::SendMail      ? HeadlineText::tr("The server crashed before sending the email.")
+                : *way.outsideAhead == Step::KeepInCache ? HeadlineText::tr("The server crashed before caching the key.")
+                                                         : HeadlineText::tr("The server crashed before charging."),
+                {}};
+    }
+    if (way.committed)
+        return {Kind::DiedAfterCommit, HeadlineText::tr("The server committed, then crashed before replying."), {}};
+    return {Kind::Died, HeadlineText::tr("The server crashed."), {}};
+}
+
+} // namespace
+
+std::optional<Headline> headlineOfDeath(const Event &event, const Moment &now)
+{
+    const auto &kill = now.kill();
+    if (!kill || event.kind != EventKind::Killed || kill->worker != event.worker) {
+        if (event.kind == EventKind::WorkerEnded && event.tryNo > 0)
+            return Headline{Kind::Died, HeadlineText::tr("The server crashed."), {}};
+        return std::nullopt;
+    }
+    if (event.relay)
+        return Headline{Kind::RelayDied, HeadlineText::tr("The relay crashed."), {}};
+    if (event.tryNo == 0)
+        return std::nullopt; // It had nothing in hand.
+    Headline headline = ofServer(now, *kill);
+    if (kill->counts && headline.kind != Kind::ReplyArrived) {
+        const Committed left = committedOf(now.workers()[kill->worker].request, now);
+        headline.detail = left.jobs == 0 && left.records == 0 ? HeadlineText::tr("Nothing is committed for this request.")
+                                                              : stateInFile(left).text;
+    }
+    return headline;
+}
+
+std::optional<DeathQuestion> questionNow(const Moment &now, const Event &last)
+{
+    const auto &kill = now.kill();
+    if (last.kind != EventKind::FileRead || !kill)
+        return std::nullopt;
+    const auto isAtWork = [](const Moment::Worker &worker) {
+        return worker.phase == Moment::Phase::AtStep || worker.phase == Moment::Phase::Blocked;
+    };
+    if (std::any_of(now.workers().begin(), now.workers().end(), isAtWork))
+        return std::nullopt; // It would answer the question by the way.
+    const Design &design = now.experiment().design;
+    if (kill->relay) {
+        const bool isOne = now.outbox().size() == 1;
+        return isOne ? std::optional(DeathQuestion{Counted::Mails, now.clients().value(0).request, true}) : std::nullopt;
+    }
+    if (kill->client < 0 || now.clients()[kill->client].tryNo >= now.experiment().policy.tries)
+        return std::nullopt;
+    if (kill->replied)
+        return std::nullopt; // It will not ask again.
+    if (design.itemCount() > 1 && !design.sendsMail() && !design.charges())
+        return std::nullopt; // Each item has a number of its own.
+    const Counted of = design.sendsMail() ? Counted::Mails : design.charges() ? Counted::Charges : Counted::Jobs;
+    DeathQuestion question{of, now.workers()[kill->worker].request, false};
+    if (const Experiment &e = now.experiment(); e.retryAfterSeconds && e.keepSeconds && kill->tryNo == 1)
+        question.late = {*e.retryAfterSeconds, *e.keepSeconds};
+    return question;
+}
+
+std::pair<QString, QString> wordsOf(const DeathQuestion &question)
+{
+    const auto text = [&question] {
+        switch (question.of) {
+        case Counted::Mails:
+            return question.relay ? HeadlineText::tr("The relay crashed. How many emails in total for this request?")
+                                  : HeadlineText::tr("The server crashed. How many emails in total for this request?");
+        case Counted::Charges: return HeadlineText::tr("The server crashed. How many charges in total for this request?");
+        case Counted::Jobs: break;
+        }
+        return HeadlineText::tr("The server crashed. How many jobs in total for this request?");
+    };
+    if (question.late) {
+        return {text(), HeadlineText::tr("The client will retry after %1. Records are kept for %2.")
+                            .arg(durationText(question.late->first * 1000), durationText(question.late->second * 1000))};
+    }
+    return {text(), question.relay ? HeadlineText::tr("Another relay will take over.")
+                                   : HeadlineText::tr("The client got no reply and will retry.")};
+}
+
+qint64 answerTo(const DeathQuestion &question, const Moment &now)
+{
+    const Evidence evidence = now.evidence(question.request);
+    switch (question.of) {
+    case Counted::Jobs: return evidence.jobs;
+    case Counted::Mails: return evidence.mails;
+    case Counted::Charges: return evidence.charges;
+    }
+    return 0;
+}
+
+} // namespace retrylab

@@ -1,0 +1,192 @@
+// What a step has come to, in a sentence for a class.
+#include "narration/headlineparts.h"
+
+#include <algorithm>
+
+namespace retrylab {
+
+namespace {
+
+using Kind = Headline::Kind;
+
+QString notCommitted(const Moment::Worker &worker)
+{
+    const bool job = !worker.ghostJobs.isEmpty();
+    const bool record = !worker.ghostRecords.isEmpty();
+    const bool mail = !worker.ghostMessages.isEmpty();
+    if (job && record)
+        return mail ? HeadlineText::tr("Job, record and email are inserted but not committed.")
+                    : HeadlineText::tr("Job and record are inserted but not committed.");
+    if (mail)
+        return HeadlineText::tr("The email is inserted but not committed.");
+    return job ? HeadlineText::tr("The job is inserted but not committed.")
+               : HeadlineText::tr("The record is inserted but not committed.");
+}
+
+std::optional<Headline> lookedUp(const Event &event, const Moment &now, const Request &request)
+{
+    if (!event.facts->found)
+        return std::nullopt;
+    if (!*event.facts->found)
+        return Headline{Kind::NoRecord, HeadlineText::tr("The server found no record of this request."), {}};
+    const auto &records = now.records();
+    const auto known = std::find_if(records.begin(), records.end(), [&request](const Moment::Record &record) {
+        return record.row.scope == request.scope && record.row.rid == request.rid;
+    });
+    if (known != records.end() && !now.experiment().designOfTry(event.tryNo).isSamePayload(known->row.payload, request.payload))
+        return std::nullopt; // The reply will say what is wrong.
+    if (event.facts->foundResult)
+        return Headline{Kind::Finished, HeadlineText::tr("The server found a record: already done."), {}};
+    const bool goesOn = now.experiment().designOfTry(event.tryNo).goesOnFromRecord();
+    return Headline{Kind::Unfinished, HeadlineText::tr("The server found a record: in progress."),
+                    goesOn ? HeadlineText::tr("It resumes where the last attempt stopped.") : QString()};
+}
+
+/// The job itself tells that it was done.
+std::optional<Headline> foundJob(const protocol::StepDone &facts)
+{
+    if (!facts.found.value_or(false))
+        return std::nullopt;
+    return Headline{Kind::Finished, HeadlineText::tr("The server found this request's job: already done."), {}};
+}
+
+std::optional<Headline> askedCache(const protocol::StepDone &facts)
+{
+    if (!facts.found)
+        return std::nullopt;
+    return *facts.found ? Headline{Kind::Finished, HeadlineText::tr("The key is in the cache: already done."), {}}
+                        : Headline{Kind::NoRecord, HeadlineText::tr("The key is not in the cache."), {}};
+}
+
+std::optional<Headline> called(Step step, const protocol::StepDone &facts)
+{
+    if (!facts.called)
+        return std::nullopt;
+    if (step == Step::KeepInCache)
+        return Headline{Kind::Remembered, HeadlineText::tr("The key is now in the cache."), {}};
+    if (facts.called->known)
+        return Headline{Kind::Known, HeadlineText::tr("The service recognised the key and ignored the call."), {}};
+    return Headline{Kind::Outside,
+                    step == Step::SendMail ? HeadlineText::tr("The email has been sent.")
+                                           : HeadlineText::tr("The charge has been made."),
+                    {}};
+}
+
+std::optional<Headline> relayed(const Event &event, const Moment &now)
+{
+    const protocol::StepDone &facts = *event.facts;
+    if (facts.called && facts.called->known)
+        return called(Step::SendMessage, facts);
+    if (!facts.called && !facts.message)
+        return std::nullopt;
+    if (now.stepsOf(now.workers()[event.worker]).value(event.step) == Step::PickMessage) {
+        return Headline{Kind::RelayPicked, HeadlineText::tr("The relay found an email to send."),
+                        HeadlineText::tr("It sends the messages in the outbox.")};
+    }
+    const auto &outbox = now.outbox();
+    const auto row = std::find_if(outbox.begin(), outbox.end(), [&](const Moment::Message &one) {
+        return facts.message ? one.row.id == facts.message
+                             : !now.mails().isEmpty() && one.origin == now.mails().constLast().origin;
+    });
+    if (row == outbox.end())
+        return std::nullopt;
+    const bool sent = now.mailsOfSameRequest(row->origin) > 0;
+    if (sent && row->row.sentAt)
+        return Headline{Kind::RelayDone, HeadlineText::tr("The email is sent and marked as sent."), {}};
+    if (sent)
+        return Headline{Kind::RelaySent, HeadlineText::tr("The email is sent but not yet marked as sent."), {}};
+    if (row->row.sentAt)
+        return Headline{Kind::RelayMarked, HeadlineText::tr("The email is marked as sent but not yet sent."), {}};
+    return std::nullopt;
+}
+
+std::optional<Headline> committed(const Event &event, const Moment &now, const Request &request)
+{
+    const Committed state = committedOf(request, now);
+    if (state.jobs > 1 && state.isOfItems)
+        return Headline{Kind::TooMany, HeadlineText::tr("1 item now has %1 jobs.").arg(state.jobs), {}};
+    if (state.jobs > 1)
+        return Headline{Kind::TooMany, HeadlineText::tr("1 request now has %1 jobs.").arg(state.jobs), {}};
+    const bool together = !event.changes->rows.jobsAdded.isEmpty() && !event.changes->rows.recordsAdded.isEmpty();
+    if (together && state.jobs == 1 && state.records == 1 && !state.inProgress)
+        return Headline{Kind::Together, HeadlineText::tr("Job and record were committed atomically."), {}};
+    if (const Headline found = stateInFile(state); !found.text.isEmpty())
+        return found;
+    return Headline{Kind::Committed, HeadlineText::tr("The change is committed."), {}};
+}
+
+} // namespace
+
+Committed committedOf(const Request &request, const Moment &now)
+{
+    const Evidence evidence = now.evidence(request);
+    const bool carriesKey = now.hasKeyedJobs() && evidence.elsewhere > 0;
+    return {evidence.jobs, evidence.records - evidence.elsewhere, evidence.inProgress > 0, evidence.items > 1, carriesKey};
+}
+
+Headline stateInFile(const Committed &state)
+{
+    if (state.jobs == 1 && state.records == 1 && !state.inProgress)
+        return {Kind::Both, HeadlineText::tr("Job and record are both committed."), {}};
+    if (state.jobs == 1 && state.records == 0 && state.carriesKey)
+        return {Kind::JobAlone, HeadlineText::tr("The job is committed with its request ID."), {}};
+    if (state.jobs == 1 && state.records == 0)
+        return {Kind::JobAlone, HeadlineText::tr("The job is committed. There is no record."), {}};
+    if (state.jobs == 0 && state.records == 1) {
+        return state.inProgress
+                   ? Headline{Kind::Reserved, HeadlineText::tr("The record says “in progress”. There is no job."), {}}
+                   : Headline{Kind::RecordAlone, HeadlineText::tr("The record is committed. There is no job."), {}};
+    }
+    return {Kind::Committed, {}, {}};
+}
+
+std::optional<Headline> headlineOfStep(const Event &event, const Moment &now)
+{
+    const protocol::StepDone &facts = *event.facts;
+    if (!facts.error.isEmpty()) {
+        return facts.rolledBack
+                   ? Headline{Kind::RolledBack, HeadlineText::tr("A step failed. The transaction was rolled back."), {}}
+                   : Headline{Kind::Failed, HeadlineText::tr("A step failed."), {}};
+    }
+    if (event.relay)
+        return relayed(event, now);
+    const Moment::Worker &worker = now.workers()[event.worker];
+    const Step step = now.stepsOf(worker).value(event.step);
+    if (!facts.inTransaction && event.changes && !event.changes->rows.isEmpty())
+        return committed(event, now, worker.request);
+    switch (step) {
+    case Step::BeginImmediate: return Headline{Kind::Locked, HeadlineText::tr("The server holds the write lock."), {}};
+    case Step::BeginDeferred: return Headline{Kind::Opened, HeadlineText::tr("A transaction is open, with no lock yet."), {}};
+    case Step::LookUp:
+    case Step::LookUpMemory: return lookedUp(event, now, worker.request);
+    case Step::LookUpCache: return askedCache(facts);
+    case Step::CheckVersion: return foundJob(facts);
+    case Step::InsertKeyedJob:
+    case Step::ReserveRecord:
+        if (facts.found)
+            return step == Step::ReserveRecord ? lookedUp(event, now, worker.request) : foundJob(facts);
+        [[fallthrough]];
+    case Step::InsertJob:
+    case Step::SetValue:
+    case Step::InsertRecord:
+    case Step::InsertOutbox:
+        if (!facts.inTransaction)
+            return std::nullopt;
+        return Headline{Kind::Inserted, notCommitted(worker), HeadlineText::tr("Other workers cannot see this yet.")};
+    case Step::KeepInCache:
+    case Step::SendMail:
+    case Step::Charge:
+    case Step::ChargeWithKey: return called(step, facts);
+    case Step::Remember: return Headline{Kind::Remembered, HeadlineText::tr("The server stored the result in memory."), {}};
+    case Step::Reply: return Headline{Kind::Replying, HeadlineText::tr("The reply is in flight."), {}};
+    case Step::FinishRecord:
+    case Step::Commit:
+    case Step::CheckAge:
+    case Step::PickMessage:
+    case Step::SendMessage:
+    case Step::MarkSent: return std::nullopt;
+    }
+    return std::nullopt;
+}
+
+} // namespace retrylab
