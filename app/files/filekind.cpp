@@ -1,7 +1,7 @@
 #include "files/filekind.h"
 
 #include "files/textfile.h"
-#include "labfile/sqlitefile.h"
+#include "files/sqliteheader.h"
 
 #include <QFile>
 #include <QFileInfo>

@@ -1,5 +1,6 @@
 #include "labfile/labfile.h"
 
+#include "files/sqliteheader.h"
 #include "files/wholefile.h"
 
 #include <QSqlError>

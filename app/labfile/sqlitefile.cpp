@@ -1,5 +1,6 @@
 #include "labfile/sqlitefile.h"
 
+#include "files/sqliteheader.h"
 #include "labfile/diskfiles.h"
 #include "platform/nativepath.h"
 
@@ -14,9 +15,6 @@
 #include <QtEndian>
 
 #include <sqlite3.h>
-
-#include <cstddef>
-#include <vector>
 
 namespace retrylab {
 
@@ -144,26 +142,6 @@ Result<QSqlDatabase> openConnection(const QString &name, const QString &path, co
             return set.error();
     }
     return db;
-}
-
-QByteArray headerOf(const QString &path)
-{
-    sqlite3_vfs *vfs = sqlite3_vfs_find(nullptr);
-    const QByteArray absolute = nativePath(QFileInfo(path).absoluteFilePath()).toUtf8();
-    auto *name = sqlite3_create_filename(absolute.constData(), "", "", 0, nullptr);
-    std::vector<std::max_align_t> room(std::size_t(vfs->szOsFile) / sizeof(std::max_align_t) + 1);
-    auto *file = reinterpret_cast<sqlite3_file *>(room.data());
-    QByteArray header;
-    if (name && vfs->xOpen(vfs, name, file, SQLITE_OPEN_MAIN_DB | SQLITE_OPEN_READONLY, nullptr) == SQLITE_OK) {
-        header.resize(sqliteHeaderSize);
-        const int read = file->pMethods->xRead(file, header.data(), int(sqliteHeaderSize), 0);
-        if (read != SQLITE_OK)
-            header = read == SQLITE_IOERR_SHORT_READ ? QByteArray("") : QByteArray();
-    }
-    if (file->pMethods)
-        file->pMethods->xClose(file);
-    sqlite3_free_filename(name);
-    return header;
 }
 
 Result<> inspectFile(const QString &path, FileMark mark)

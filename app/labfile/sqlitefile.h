@@ -19,13 +19,6 @@ struct FileMark
     quint32 formatVersion = 0; ///< The newest that this program knows; user_version in the header.
 };
 
-constexpr qint64 sqliteHeaderSize = 100; ///< Bytes (sqlite.org/fileformat2.html#the_database_header).
-
-/// The first sqliteHeaderSize bytes of a file; empty if it is shorter, null if it cannot be read. SQLite reads them, so that
-/// any connections of this process to the file keep their locks: closing a descriptor of one's own would drop them all
-/// (sqlite.org/howtocorrupt.html, section 2.2).
-QByteArray headerOf(const QString &path);
-
 /// Is this a file of that kind? Reads its header and changes not one byte.
 Result<> inspectFile(const QString &path, FileMark mark);
 

@@ -1,0 +1,34 @@
+#include "files/sqliteheader.h"
+
+#include "platform/nativepath.h"
+
+#include <QFileInfo>
+
+#include <sqlite3.h>
+
+#include <cstddef>
+#include <vector>
+
+namespace retrylab {
+
+QByteArray headerOf(const QString &path)
+{
+    sqlite3_vfs *vfs = sqlite3_vfs_find(nullptr);
+    const QByteArray absolute = nativePath(QFileInfo(path).absoluteFilePath()).toUtf8();
+    auto *name = sqlite3_create_filename(absolute.constData(), "", "", 0, nullptr);
+    std::vector<std::max_align_t> room(std::size_t(vfs->szOsFile) / sizeof(std::max_align_t) + 1);
+    auto *file = reinterpret_cast<sqlite3_file *>(room.data());
+    QByteArray header;
+    if (name && vfs->xOpen(vfs, name, file, SQLITE_OPEN_MAIN_DB | SQLITE_OPEN_READONLY, nullptr) == SQLITE_OK) {
+        header.resize(sqliteHeaderSize);
+        const int read = file->pMethods->xRead(file, header.data(), int(sqliteHeaderSize), 0);
+        if (read != SQLITE_OK)
+            header = read == SQLITE_IOERR_SHORT_READ ? QByteArray("") : QByteArray();
+    }
+    if (file->pMethods)
+        file->pMethods->xClose(file);
+    sqlite3_free_filename(name);
+    return header;
+}
+
+} // namespace retrylab
