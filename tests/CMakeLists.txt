@@ -54,8 +54,8 @@ endfunction()
 # Linux runs every tst_*.cpp. The tests not listed here need signals, fork, /proc, resource limits or Linux tools.
 if(WIN32)
     set(portable answerfirst attack chaos classanswers clients cliverbs design durabilitycli durabilitylevels durabilitymodel
-        durabilityvfs ending fielddesigns headline killpoints lessons locks messages moment oneclock orphans outside paths
-        requests reservedkeys retention run runfile schedules takeup tasks textfile wishes)
+        durabilityvfs searchoutcome fielddesigns headline killpoints lessons locks messages moment tracealignment orphans outside paths
+        requests reservedkeys retention run runfile schedules replayer tasks textfile wishes)
 endif()
 retrylab_tests(retrylab-tests app ONLY ${portable} LIBRARIES retrylab-code retrylab-lessons retrylab-program
     retrylab-runfile retrylab-webpage)
@@ -76,7 +76,7 @@ add_test(NAME session-of-1000-runs COMMAND retrylab-tests tst_session)
 set_tests_properties(session-of-1000-runs PROPERTIES LABELS bench ENVIRONMENT RETRYLAB_RUNS=1000)
 
 retrylab_tests(retrylab-ui-tests ui LIBRARIES retrylab-ui)
-target_compile_definitions(retrylab-ui-tests PRIVATE QT_STATICPLUGIN) # The ear of tst_heard.
+target_compile_definitions(retrylab-ui-tests PRIVATE QT_STATICPLUGIN) # The ear of tst_screenreader.
 
 add_subdirectory(fuzz)
 add_subdirectory(bench EXCLUDE_FROM_ALL) # Built by the target that runs it, and by CI.

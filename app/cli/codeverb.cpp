@@ -3,8 +3,8 @@
 #include "cli/casesverb.h"
 #include "cli/options.h"
 #include "code/savedprogram.h"
+#include "files/atomicwrite.h"
 #include "files/typedpath.h"
-#include "files/wholefile.h"
 #include "i18n/contexts.h"
 
 #include <QTextStream>

@@ -1,8 +1,8 @@
 #include "cli/saverun.h"
 
 #include "cli/casesverb.h"
+#include "files/atomicwrite.h"
 #include "files/typedpath.h"
-#include "files/wholefile.h"
 #include "i18n/contexts.h"
 #include "webpage/webpage.h"
 

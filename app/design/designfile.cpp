@@ -1,9 +1,9 @@
 #include "design/designfile.h"
 
+#include "files/atomicwrite.h"
 #include "files/filekind.h"
 #include "files/textfile.h"
 #include "files/typedpath.h"
-#include "files/wholefile.h"
 #include "i18n/contexts.h"
 
 #include <QCoreApplication>

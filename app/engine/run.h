@@ -3,8 +3,8 @@
 #include "engine/filewatcher.h"
 #include "engine/footprint.h"
 #include "engine/labclock.h"
-#include "engine/naming.h"
-#include "engine/servicedesk.h"
+#include "engine/servicedispatcher.h"
+#include "engine/symmetrypermutation.h"
 #include "history/moment.h"
 
 #include <QObject>

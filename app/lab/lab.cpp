@@ -1,6 +1,6 @@
 #include "lab/lab.h"
 
-#include "engine/takeup.h"
+#include "engine/replayer.h"
 
 #include <QDir>
 #include <QFileInfo>

@@ -1,7 +1,7 @@
 #include "labfile/labfile.h"
 
+#include "files/atomicwrite.h"
 #include "files/sqliteheader.h"
-#include "files/wholefile.h"
 
 #include <QSqlError>
 #include <QUuid>

@@ -3,7 +3,7 @@
 #include "checker/schedules.h"
 #include "durability/leveltable.h"
 #include "lessons/lesson.h"
-#include "lessons/mending.h"
+#include "lessons/repairchecker.h"
 #include "narration/why.h"
 
 #include <QHash>

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "history/acts.h"
+#include "history/faultkind.h"
 #include "lessons/prose.h"
 
 #include <QList>

@@ -1,7 +1,7 @@
 #include "lessons/lessonreader.h"
 
+#include "files/atomicwrite.h"
 #include "files/textfile.h"
-#include "files/wholefile.h"
 #include "i18n/contexts.h"
 #include "i18n/language.h"
 #include "lessons/grading.h"

@@ -1,6 +1,6 @@
 #include "lessons/progress.h"
 
-#include "files/wholefile.h"
+#include "files/atomicwrite.h"
 #include "i18n/contexts.h"
 #include "lessons/jsonfields.h"
 

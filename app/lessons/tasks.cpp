@@ -2,7 +2,7 @@
 
 #include "i18n/contexts.h"
 #include "i18n/language.h"
-#include "lessons/mending.h"
+#include "lessons/repairchecker.h"
 
 #include <algorithm>
 

@@ -1,8 +1,8 @@
 #pragma once
 
-#include "checker/actsearch.h"
+#include "checker/minimalfaultsearch.h"
 #include "lessons/lesson.h"
-#include "lessons/mending.h"
+#include "lessons/repairchecker.h"
 
 #include <QStringList>
 

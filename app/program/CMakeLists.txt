@@ -1,16 +1,16 @@
 # A program of the user's own under attack: held before each change of its files, killed there, and asked again.
 qt_add_library(retrylab-program STATIC
-    alikemoments.cpp alikemoments.h
+    crashstateclass.cpp crashstateclass.h
     disktrace.cpp disktrace.h
     folderstate.cpp folderstate.h
-    heldrun.h
+    tracedcommand.h
     newprogram.cpp newprogram.h
     observedrun.cpp observedrun.h
-    ordercrew.cpp ordercrew.h
+    racethreadpool.cpp racethreadpool.h
     programattack.cpp programattack.h
     programcommand.cpp programcommand.h
     programfault.cpp programfault.h
-    programground.cpp programground.h
+    programworkspace.cpp programworkspace.h
     programpowercut.cpp programpowercut.h
     programrace.cpp programrace.h
     programtext.cpp programtext.h
@@ -18,9 +18,9 @@ qt_add_library(retrylab-program STATIC
     sourceline.cpp sourceline.h
 )
 if(CMAKE_SYSTEM_NAME STREQUAL Linux AND CMAKE_SYSTEM_PROCESSOR MATCHES "^(x86_64|aarch64)$")
-    target_sources(retrylab-program PRIVATE callfilter.cpp callfilter.h heldrun.cpp keeper.cpp keeper.h)
+    target_sources(retrylab-program PRIVATE syscallfilter.cpp syscallfilter.h tracedcommand.cpp processsupervisor.cpp processsupervisor.h)
 else()
-    target_sources(retrylab-program PRIVATE heldrun_none.cpp)
+    target_sources(retrylab-program PRIVATE tracedcommand_none.cpp)
 endif()
 target_link_libraries(retrylab-program PUBLIC retrylab-core)
 file(GLOB templates CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/resources/program-template/submit.*)

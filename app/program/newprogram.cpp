@@ -1,6 +1,6 @@
 #include "program/newprogram.h"
 
-#include "files/wholefile.h"
+#include "files/atomicwrite.h"
 
 #include <QFile>
 #include <QFileInfo>

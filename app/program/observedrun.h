@@ -2,7 +2,7 @@
 
 #include "labfile/fileop.h"
 #include "program/folderstate.h"
-#include "program/heldrun.h"
+#include "program/tracedcommand.h"
 
 #include <vector>
 

@@ -1,9 +1,9 @@
 #include "program/programattack.h"
 
 #include "program/observedrun.h"
-#include "program/ordercrew.h"
 #include "program/programfault.h"
 #include "program/programpowercut.h"
+#include "program/racethreadpool.h"
 #include "program/requestfile.h"
 #include "program/sourceline.h"
 

@@ -3,12 +3,12 @@
 #include "labfile/fileop.h"
 #include "labfile/rows.h"
 #include "labfile/settings.h"
-#include "program/alikemoments.h"
-#include "program/heldrun.h"
+#include "program/crashstateclass.h"
 #include "program/programcommand.h"
 #include "program/programfault.h"
 #include "program/programpowercut.h"
 #include "program/sourceline.h"
+#include "program/tracedcommand.h"
 
 #include <functional>
 #include <optional>

@@ -1,6 +1,6 @@
 #include "program/programfault.h"
 
-#include "program/alikemoments.h"
+#include "program/crashstateclass.h"
 
 namespace retrylab {
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "program/programground.h"
+#include "program/programworkspace.h"
 
 #include <optional>
 

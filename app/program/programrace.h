@@ -1,6 +1,6 @@
 #pragma once
 
-#include "program/heldrun.h"
+#include "program/tracedcommand.h"
 
 #include <array>
 

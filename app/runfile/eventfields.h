@@ -1,13 +1,13 @@
 #pragma once
 
-#include "runfile/twowayjson.h"
+#include "runfile/jsonserializer.h"
 
 #include "history/event.h"
 
 // Every field of a run's events, as they stand in a file. Words and names here are those of files that people have: they stay.
 namespace retrylab {
 
-/// Of those that have no words anywhere else: eventwords.cpp.
+/// Of those that have no words anywhere else: enumnames.cpp.
 template<typename E>
 struct TableWords
 {

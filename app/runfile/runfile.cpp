@@ -1,9 +1,9 @@
 #include "runfile/runfile.h"
 
 #include "design/verdict.h"
+#include "files/atomicwrite.h"
 #include "files/filekind.h"
 #include "files/textfile.h"
-#include "files/wholefile.h"
 #include "history/runfacts.h"
 #include "runfile/runjson.h"
 

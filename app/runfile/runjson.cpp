@@ -2,7 +2,7 @@
 
 #include "files/jsonsize.h"
 #include "runfile/experimentfields.h"
-#include "runfile/soundness.h"
+#include "runfile/validation.h"
 
 #include <QCoreApplication>
 #include <QFileInfo>

@@ -1,6 +1,6 @@
 # Runs as a web page: what it shows and does is in resources/webpage, its words come from here.
 qt_add_library(retrylab-webpage STATIC
-    pagewords.cpp pagewords.h
+    pagedata.cpp pagedata.h
     webpage.cpp webpage.h
 )
 target_link_libraries(retrylab-webpage PUBLIC retrylab-runfile)

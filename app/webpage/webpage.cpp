@@ -5,7 +5,7 @@
 #include "i18n/language.h"
 #include "narration/why.h"
 #include "sheet/story.h"
-#include "webpage/pagewords.h"
+#include "webpage/pagedata.h"
 
 #include <QCryptographicHash>
 #include <QFile>

@@ -1,7 +1,7 @@
 #include "code/savedprogram.h"
 #include "code/servercode.h"
 #include "design/designfile.h"
-#include "files/wholefile.h"
+#include "files/atomicwrite.h"
 #include "support/answerfirst.h"
 #include "support/labtest.h"
 #include "support/nodesetup.h"

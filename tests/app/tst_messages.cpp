@@ -1,6 +1,6 @@
 #include "checker/chaos.h"
 #include "checker/schedules.h"
-#include "engine/takeup.h"
+#include "engine/replayer.h"
 #include "narration/headline.h"
 #include "narration/why.h"
 #include "runfile/runfile.h"

@@ -1,6 +1,6 @@
 // Output never replaces an input file or a database.
 #include "design/designfile.h"
-#include "files/wholefile.h"
+#include "files/atomicwrite.h"
 #include "runfile/runfile.h"
 #include "support/labtest.h"
 #include "support/storedfiles.h"

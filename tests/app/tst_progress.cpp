@@ -1,4 +1,4 @@
-#include "files/wholefile.h"
+#include "files/atomicwrite.h"
 #include "lessons/jsonfields.h"
 #include "lessons/lessonreader.h"
 #include "lessons/progressfile.h"

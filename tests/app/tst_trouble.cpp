@@ -1,5 +1,5 @@
 #include "design/designfile.h"
-#include "files/wholefile.h"
+#include "files/atomicwrite.h"
 #include "labfile/diskstate.h"
 #include "lessons/classroom.h"
 #include "lessons/lessonreader.h"

@@ -1,6 +1,6 @@
 #include "checker/attack.h"
 #include "experiment/tellinggap.h"
-#include "narration/fates.h"
+#include "narration/killpointresults.h"
 #include "narration/why.h"
 #include "support/labtest.h"
 #include "support/terminal.h"

@@ -1,5 +1,5 @@
 // retrylab-bench: the figures that are promised, measured here and now, each beside what it is compared with.
-#include "engine/takeup.h"
+#include "engine/replayer.h"
 #include "figures.h"
 #include "run/labsession.h"
 #include "support/labtest.h"

@@ -2,7 +2,7 @@
 
 #include "code/savedprogram.h"
 #include "design/designfile.h"
-#include "engine/takeup.h"
+#include "engine/replayer.h"
 #include "fuzz/corpus.h"
 #include "fuzz/mutation.h"
 #include "lab/lab.h"
@@ -12,7 +12,7 @@
 #include "lessons/markdown.h"
 #include "lessons/progress.h"
 #include "lessons/report.h"
-#include "narration/oneclock.h"
+#include "narration/tracealignment.h"
 #include "narration/why.h"
 #include "outside/outsidefile.h"
 #include "runfile/runfile.h"

@@ -3,7 +3,7 @@
 #include "breakpage/breakform.h"
 #include "breakpage/chaosplot.h"
 #include "breakpage/designbench.h"
-#include "breakpage/endinglist.h"
+#include "breakpage/searchoutcomelist.h"
 #include "designcode/codepanel.h"
 #include "explanation/storypanel.h"
 #include "sheet/searchsheets.h"

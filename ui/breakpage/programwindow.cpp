@@ -3,7 +3,7 @@
 #include "labfile/scratchfolder.h"
 #include "program/newprogram.h"
 #include "program/programtext.h"
-#include "widgets/spoken.h"
+#include "widgets/screenreader.h"
 
 #include <QCheckBox>
 #include <QEvent>

@@ -1,8 +1,8 @@
 #include "designcode/codepanel.h"
 
 #include "code/savedprogram.h"
-#include "files/writebehind.h"
 #include "designcode/markedcode.h"
+#include "files/asyncwrite.h"
 #include "widgets/plaincombo.h"
 
 #include <QEvent>

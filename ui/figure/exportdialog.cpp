@@ -1,6 +1,6 @@
 #include "figure/exportdialog.h"
 
-#include "files/writebehind.h"
+#include "files/asyncwrite.h"
 
 #include <QDir>
 #include <QFileDialog>

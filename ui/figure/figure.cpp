@@ -1,7 +1,7 @@
 #include "figure/figure.h"
 
 #include "breakpage/chaosplot.h"
-#include "breakpage/endinglist.h"
+#include "breakpage/searchoutcomelist.h"
 #include "explanation/interleavingview.h"
 #include "figure/tableblock.h"
 #include "figure/textprobe.h"

@@ -4,7 +4,7 @@
 #include "design/designfile.h"
 #include "experiment/retention.h"
 #include "figure/figurefile.h"
-#include "files/wholefile.h"
+#include "files/atomicwrite.h"
 #include "i18n/contexts.h"
 #include "i18n/duration.h"
 #include "platform/death.h"

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "figure/figureblock.h"
-#include "narration/oneclock.h"
+#include "narration/tracealignment.h"
 #include "timeline/timelinegeometry.h"
 
 #include <QList>

@@ -5,7 +5,7 @@
 #include "killpage/requiredline.h"
 #include "widgets/designlist.h"
 #include "widgets/fieldcolumn.h"
-#include "widgets/spoken.h"
+#include "widgets/screenreader.h"
 #include "widgets/theme.h"
 
 #include <QCheckBox>

@@ -1,7 +1,7 @@
 #include "killpage/headlinebar.h"
 
 #include "widgets/fittedlabel.h"
-#include "widgets/spoken.h"
+#include "widgets/screenreader.h"
 #include "widgets/theme.h"
 #include "widgets/verdictpainting.h"
 

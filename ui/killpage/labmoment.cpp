@@ -1,5 +1,6 @@
 // The page "Kill a process" at one moment of one run.
 #include "designcode/codepanel.h"
+#include "explanation/whypanel.h"
 #include "killpage/filespanel.h"
 #include "killpage/headlinebar.h"
 #include "killpage/labview.h"
@@ -8,14 +9,13 @@
 #include "killpage/raildeck.h"
 #include "killpage/runlist.h"
 #include "killpage/sidebyside.h"
-#include "killpage/storydeck.h"
+#include "killpage/timelinepanel.h"
 #include "rail/fileopstrip.h"
+#include "sheet/labsheets.h"
 #include "tables/matrixpanel.h"
 #include "tables/tablepanel.h"
 #include "timeline/timelineview.h"
 #include "widgets/elidedlabel.h"
-#include "explanation/whypanel.h"
-#include "sheet/labsheets.h"
 
 #include <QFileInfo>
 #include <QSplitter>

@@ -1,11 +1,11 @@
 // Kept and earlier runs on the page "Kill a process".
-#include "killpage/labview.h"
 #include "killpage/choicebar.h"
-#include "killpage/headlinebar.h"
 #include "killpage/deliverybar.h"
+#include "killpage/headlinebar.h"
+#include "killpage/labview.h"
 #include "killpage/runlist.h"
 #include "killpage/sidebyside.h"
-#include "killpage/storydeck.h"
+#include "killpage/timelinepanel.h"
 #include "widgets/elidedlabel.h"
 #include "widgets/scaledfont.h"
 

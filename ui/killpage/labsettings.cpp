@@ -7,7 +7,7 @@
 #include "killpage/labview.h"
 #include "killpage/racebar.h"
 #include "killpage/raildeck.h"
-#include "killpage/storydeck.h"
+#include "killpage/timelinepanel.h"
 #include "rail/fileopstrip.h"
 
 #include <QVBoxLayout>

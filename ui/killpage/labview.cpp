@@ -12,7 +12,7 @@
 #include "killpage/racebar.h"
 #include "killpage/raildeck.h"
 #include "killpage/runlist.h"
-#include "killpage/storydeck.h"
+#include "killpage/timelinepanel.h"
 #include "rail/fileopstrip.h"
 #include "tables/matrixpanel.h"
 #include "tables/tablepanel.h"

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "narration/fates.h"
+#include "narration/killpointresults.h"
 
 #include <QWidget>
 

@@ -8,7 +8,7 @@
 #include "timeline/timelineview.h"
 #include "widgets/fittedlabel.h"
 #include "widgets/scaledfont.h"
-#include "widgets/spoken.h"
+#include "widgets/screenreader.h"
 #include "widgets/taborder.h"
 #include "widgets/theme.h"
 

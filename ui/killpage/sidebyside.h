@@ -1,6 +1,6 @@
 #pragma once
 
-#include "narration/oneclock.h"
+#include "narration/tracealignment.h"
 #include "run/exportable.h"
 #include "runfile/runfile.h"
 

@@ -1,6 +1,6 @@
 #include "lessonspage/classwindow.h"
 
-#include "files/writebehind.h"
+#include "files/asyncwrite.h"
 #include "lessons/lessonreader.h"
 #include "lessonspage/classlists.h"
 #include "lessonspage/classtexts.h"

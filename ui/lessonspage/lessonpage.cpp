@@ -5,7 +5,7 @@
 #include "lessonspage/answerfield.h"
 #include "lessonspage/questionbox.h"
 #include "widgets/fieldcolumn.h"
-#include "widgets/spoken.h"
+#include "widgets/screenreader.h"
 #include "widgets/taborder.h"
 #include "widgets/theme.h"
 

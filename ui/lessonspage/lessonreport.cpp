@@ -1,6 +1,6 @@
 #include "lessonspage/lessonreport.h"
 
-#include "files/wholefile.h"
+#include "files/atomicwrite.h"
 #include "i18n/contexts.h"
 #include "lessons/handinfile.h"
 #include "lessons/report.h"

@@ -3,7 +3,7 @@
 #include "i18n/language.h"
 #include "lessons/markdown.h"
 #include "lessons/tasks.h"
-#include "widgets/spoken.h"
+#include "widgets/screenreader.h"
 #include "widgets/theme.h"
 
 #include <QEvent>

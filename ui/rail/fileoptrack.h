@@ -1,7 +1,7 @@
 #pragma once
 
 #include "history/moment.h"
-#include "widgets/places.h"
+#include "widgets/accessibleitemlist.h"
 
 #include <QWidget>
 

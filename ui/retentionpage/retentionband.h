@@ -2,7 +2,7 @@
 
 #include "design/verdict.h"
 #include "experiment/retention.h"
-#include "widgets/places.h"
+#include "widgets/accessibleitemlist.h"
 
 #include <QMap>
 #include <QWidget>

@@ -1,12 +1,12 @@
 #include "retentionpage/retentionview.h"
 
+#include "explanation/whypanel.h"
 #include "i18n/duration.h"
 #include "retentionpage/retentionband.h"
-#include "explanation/whypanel.h"
 #include "sheet/labsheets.h"
 #include "widgets/fieldcolumn.h"
 #include "widgets/plaincombo.h"
-#include "widgets/spoken.h"
+#include "widgets/screenreader.h"
 #include "widgets/theme.h"
 
 #include <QEvent>

@@ -1,12 +1,12 @@
 #pragma once
 
-#include "checker/ending.h"
+#include "checker/outcomeclass.h"
 #include "durability/exploration.h"
 #include "durability/leveltable.h"
 #include "experiment/retention.h"
 #include "history/moment.h"
-#include "narration/fates.h"
-#include "narration/oneclock.h"
+#include "narration/killpointresults.h"
+#include "narration/tracealignment.h"
 #include "sheet/sheet.h"
 
 #include <QHash>

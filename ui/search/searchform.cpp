@@ -1,6 +1,6 @@
 #include "search/searchform.h"
 
-#include "widgets/spoken.h"
+#include "widgets/screenreader.h"
 #include "widgets/theme.h"
 
 #include <QFormLayout>

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "checker/ending.h"
+#include "checker/outcomeclass.h"
 
 #include <QThread>
 

@@ -1,7 +1,7 @@
 #include "timeline/timelinelabels.h"
 
 #include "i18n/contexts.h"
-#include "narration/shortwords.h"
+#include "narration/shortlabels.h"
 #include "timeline/labelplaces.h"
 #include "widgets/scaledfont.h"
 

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "timeline/timelinegeometry.h"
-#include "widgets/places.h"
+#include "widgets/accessibleitemlist.h"
 
 #include <QAbstractScrollArea>
 #include <QTimer>

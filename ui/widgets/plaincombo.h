@@ -1,6 +1,6 @@
 #pragma once
 
-#include "widgets/spoken.h"
+#include "widgets/screenreader.h"
 
 #include <QAbstractItemView>
 #include <QComboBox>

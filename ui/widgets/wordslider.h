@@ -1,6 +1,6 @@
 #pragma once
 
-#include "widgets/places.h"
+#include "widgets/accessibleitemlist.h"
 
 #include <QKeyEvent>
 #include <QSlider>

@@ -1,6 +1,6 @@
 #include "window/lecturefile.h"
 
-#include "files/writebehind.h"
+#include "files/asyncwrite.h"
 #include "killpage/runlist.h"
 #include "window/runfiles.h"
 

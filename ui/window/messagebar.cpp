@@ -1,6 +1,6 @@
 #include "window/messagebar.h"
 
-#include "widgets/spoken.h"
+#include "widgets/screenreader.h"
 
 #include <QAbstractButton>
 #include <QApplication>

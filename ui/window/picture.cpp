@@ -1,6 +1,6 @@
 #include "window/picture.h"
 
-#include "files/wholefile.h"
+#include "files/atomicwrite.h"
 #include "killpage/labview.h"
 #include "window/mainwindow.h"
 #include "window/runcontrols.h"

@@ -1,7 +1,7 @@
 #include "window/runfiles.h"
 
-#include "files/wholefile.h"
-#include "files/writebehind.h"
+#include "files/asyncwrite.h"
+#include "files/atomicwrite.h"
 #include "i18n/language.h"
 #include "killpage/runlist.h"
 #include "labfile/scratchfolder.h"

@@ -1,6 +1,6 @@
 #include "window/tour.h"
 
-#include "widgets/spoken.h"
+#include "widgets/screenreader.h"
 
 #include <QAction>
 #include <QEvent>

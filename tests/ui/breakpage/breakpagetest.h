@@ -1,8 +1,8 @@
 #pragma once
 
-#include "breakpage/endinglist.h"
-#include "killpage/labview.h"
+#include "breakpage/searchoutcomelist.h"
 #include "explanation/interleavingview.h"
+#include "killpage/labview.h"
 #include "ui/window/windowtest.h"
 
 #include <QPushButton>

@@ -1,5 +1,5 @@
 #include "figure/sheetdialog.h"
-#include "files/wholefile.h"
+#include "files/atomicwrite.h"
 #include "lessons/jsonfields.h"
 #include "lessons/lessonreader.h"
 #include "lessons/report.h"

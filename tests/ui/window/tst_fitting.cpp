@@ -1,4 +1,4 @@
-#include "breakpage/endinglist.h"
+#include "breakpage/searchoutcomelist.h"
 #include "killpage/runlist.h"
 #include "ui/window/pagestest.h"
 #include "widgets/elidedlabel.h"

@@ -1,7 +1,7 @@
 #include "design/designfile.h"
 #include "experiment/savedexperiment.h"
+#include "files/atomicwrite.h"
 #include "files/initext.h"
-#include "files/wholefile.h"
 #include "ui/window/windowtest.h"
 #include "window/messagebar.h"
 

@@ -1,0 +1,190 @@
+#include "engine/servicedispatcher.h"
+
+#include <QFileInfo>
+
+#include <utility>
+
+namespace retrylab {
+
+using namespace protocol;
+
+namespace {
+bool changesSomething(const Command &command)
+{
+    const auto *serve = std::get_if<Serve>(&command);
+    return serve && serve->call.kind != Call::Kind::Find;
+}
+} // namespace
+
+ServiceDesk::ServiceDesk(const Experiment &experiment, QString path, WorkerPool &pool, const LabClock &clock)
+    : m_experiment(experiment), m_path(std::move(path)), m_pool(pool), m_clock(clock)
+{
+}
+
+ServiceDesk::~ServiceDesk()
+{
+    if (!m_process)
+        return;
+    m_process->disconnect(this);
+    if (m_isOpen && !m_isBusy)
+        m_pool.giveBack(std::move(m_process));
+}
+
+Result<> ServiceDesk::open(bool isUsed)
+{
+    // The world outside is there for as long as the lab file, and emptied with it.
+    if (!isUsed && (m_experiment.clients > 0 || !QFileInfo::exists(m_path)))
+        return Done{};
+    auto file = OutsideFile::open(m_path);
+    if (!file)
+        return file.error();
+    m_file = std::move(*file);
+    return m_experiment.emptyFirst ? m_file->clear() : Done{};
+}
+
+std::shared_ptr<const SeenOutside> ServiceDesk::look(const Origin &origin)
+{
+    if (!m_file)
+        return nullptr;
+    auto rows = m_file->look();
+    if (!rows) {
+        tell(rows.error());
+        return nullptr;
+    }
+    if (rows->isEmpty())
+        return nullptr;
+    auto seen = std::make_shared<SeenOutside>();
+    seen->mailOrigins = QList<Origin>(rows->added.mails.size(), origin);
+    seen->chargeOrigins = QList<Origin>(rows->added.charges.size(), origin);
+    seen->numberOrigins = QList<Origin>(rows->added.numbers.size(), origin);
+    seen->rows = std::move(*rows);
+    return seen;
+}
+
+void ServiceDesk::forget()
+{
+    if (!m_file)
+        return;
+    if (const auto forgotten = m_file->forget(); !forgotten)
+        tell(forgotten.error());
+}
+
+void ServiceDesk::tell(const Error &error)
+{
+    Event failure = m_clock.event(EventKind::Failed);
+    failure.error = error;
+    Q_EMIT happened(failure);
+}
+
+void ServiceDesk::order(const Order &order)
+{
+    m_orders.append(order);
+    serveNext();
+}
+
+void ServiceDesk::endBusy()
+{
+    if (m_isBusy && m_process)
+        m_process->kill();
+}
+
+void ServiceDesk::serveNext()
+{
+    if (m_isBusy || m_orders.isEmpty())
+        return;
+    m_order = m_orders.takeFirst();
+    m_isBusy = true;
+    if (m_experiment.service == ServiceFate::Down)
+        answer({0, false, QStringLiteral("connection refused"), false});
+    else if (!m_process)
+        startProcess();
+    else if (m_isOpen)
+        giveOrder();
+    else
+        openFile(); // The last time it could not.
+}
+
+/// Its first order waits until it has opened its file.
+void ServiceDesk::startProcess()
+{
+    m_process = m_pool.take();
+    connect(m_process.get(), &WorkerProcess::message, this, &ServiceDesk::onMessage);
+    connect(m_process.get(), &WorkerProcess::ended, this, &ServiceDesk::onEnded);
+    connect(m_process.get(), &WorkerProcess::failed, this, [this](const Error &error) {
+        if (error.code != ErrorCode::Protocol)
+            Q_EMIT failed(error);
+    });
+    const auto open = [this] {
+        Event started = m_clock.event(EventKind::ServiceStarted);
+        started.pid = m_process->pid();
+        Q_EMIT happened(started);
+        openFile();
+    };
+    if (m_process->isReady())
+        open();
+    else
+        connect(m_process.get(), &WorkerProcess::ready, this, open);
+}
+
+void ServiceDesk::openFile()
+{
+    m_process->send(OpenOutside{m_path, m_experiment.receiverRecognises});
+}
+
+void ServiceDesk::giveOrder()
+{
+    Command command = m_order.command;
+    if (auto *serve = std::get_if<Serve>(&command);
+        serve && changesSomething(command) && m_callsServed == m_experiment.fatefulCall) {
+        if (m_experiment.service == ServiceFate::DiesBeforeStoring)
+            serve->stop = Serve::Stop::BeforeStoring;
+        else if (m_experiment.service == ServiceFate::DiesBeforeAnswering)
+            serve->stop = Serve::Stop::BeforeAnswering;
+    }
+    m_process->send(command);
+}
+
+void ServiceDesk::onMessage(const Message &message)
+{
+    Q_EMIT heard();
+    if (!m_isBusy || std::holds_alternative<At>(message)) { // It answers what nobody has asked, or is where it is to die.
+        m_process->kill();
+    } else if (std::holds_alternative<Opened>(message)) {
+        m_isOpen = true;
+        giveOrder();
+    } else if (const auto *done = std::get_if<Served>(&message)) {
+        answer({done->id, done->known, {}, false});
+    } else if (const auto *trouble = std::get_if<Trouble>(&message)) {
+        if (!m_isOpen)
+            tell(trouble->error);
+        answer({0, false, trouble->error.detail.isEmpty() ? trouble->error.text() : trouble->error.detail, false});
+    }
+}
+
+void ServiceDesk::onEnded(int signal)
+{
+    Event ended = m_clock.event(EventKind::ServiceEnded);
+    ended.pid = m_process->pid();
+    ended.signal = signal;
+    if (const auto *serve = std::get_if<Serve>(&m_order.command); serve && m_isBusy)
+        ended.call = serve->call;
+    forget(); // A cache has its numbers in memory.
+    // What else it had stored is outside, whether it could say so or not.
+    ended.outside = look(m_order.origin);
+    Q_EMIT happened(ended);
+    m_process.release()->deleteLater(); // It is its own signal that led here.
+    m_isOpen = false;
+    if (m_isBusy)
+        answer({0, false, QStringLiteral("connection lost"), true});
+}
+
+void ServiceDesk::answer(const CallAnswer &answer)
+{
+    m_isBusy = false;
+    m_callsServed += changesSomething(m_order.command) ? 1 : 0;
+    Q_EMIT served(Order(m_order), answer); // Whoever hears it may give the next.
+    serveNext();
+    Q_EMIT wentOn();
+}
+
+} // namespace retrylab

@@ -1,0 +1,76 @@
+#include "files/atomicwrite.h"
+
+#include "files/filekind.h"
+
+#include <QCoreApplication>
+#include <QFile>
+#include <QFileInfo>
+#include <QSaveFile>
+
+#ifdef Q_OS_UNIX
+#include <fcntl.h>
+#include <unistd.h>
+#endif
+
+namespace retrylab {
+
+namespace {
+
+struct WholeFileText
+{
+    Q_DECLARE_TR_FUNCTIONS(WholeFile)
+};
+
+/// A message with %1 for the path; empty if the data may replace the file.
+QString overwriteRefusal(const QString &path, const QByteArray &data)
+{
+    const FileKind kind = kindOfFile(path);
+    if (kind == FileKind::Database)
+        return WholeFileText::tr("%1 belongs to a lab or another SQLite database and was not overwritten. Choose another name.");
+    if (kind == FileKind::Other || kind == kindOfContent(data))
+        return {};
+    return kind == FileKind::Design ? WholeFileText::tr("%1 is a design file and was not overwritten. Choose another name.")
+                                    : WholeFileText::tr("%1 is a run file and was not overwritten. Choose another name.");
+}
+
+/// A short write sets no error. The next write fails and reports the cause.
+bool writeEveryByte(QSaveFile &file, QByteArrayView rest)
+{
+    while (!rest.isEmpty()) {
+        const qint64 written = file.write(rest.data(), rest.size());
+        if (written <= 0)
+            return false;
+        rest = rest.sliced(written);
+    }
+    return true;
+}
+
+} // namespace
+
+Result<> writeWhole(const QString &path, const QByteArray &data)
+{
+    if (const QFileInfo info(path); info.exists() && !info.isFile())
+        return Error{ErrorCode::CannotCreate, path, WholeFileText::tr("a folder, device or pipe has that name")};
+    if (const QString why = overwriteRefusal(path, data); !why.isEmpty())
+        return Error{ErrorCode::BadArgument, why.arg(path), {}};
+    QSaveFile file(path);
+    // Unbuffered, because commit() ignores a failure to flush the last bytes.
+    if (!file.open(QIODevice::WriteOnly | QIODevice::Unbuffered) || !writeEveryByte(file, data) || !file.commit())
+        return Error{ErrorCode::CannotCreate, path, file.errorString()};
+    return Done{};
+}
+
+void syncFolderOf(const QString &path)
+{
+#ifdef Q_OS_UNIX
+    const int folder = open(QFile::encodeName(QFileInfo(path).absolutePath()).constData(), O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+    if (folder < 0)
+        return;
+    fsync(folder); // Some file systems cannot, and need not.
+    close(folder);
+#else
+    Q_UNUSED(path)
+#endif
+}
+
+} // namespace retrylab

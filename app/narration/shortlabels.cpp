@@ -1,0 +1,127 @@
+#include "narration/shortlabels.h"
+
+#include "i18n/contexts.h"
+#include "i18n/ordinal.h"
+#include "platform/death.h"
+
+#include <tuple>
+
+namespace retrylab {
+
+namespace {
+
+constexpr int kLongestWord = 24; ///< Of what the user typed.
+
+QString shortened(const QString &text)
+{
+    return text.size() > kLongestWord ? text.left(kLongestWord - 1) + QChar(0x2026) : text;
+}
+
+QStringList wordsOfRequest(const Event &e)
+{
+    const QString rid = shortened(e.request->rid);
+    if (e.tryNo < 2)
+        return {QStringLiteral("%1 “%2”").arg(rid, shortened(e.request->payload)), rid};
+    const QString no = ordinal(e.tryNo);
+    return {TimelineText::tr("%1, attempt %2").arg(rid, no), TimelineText::tr("attempt %1").arg(no)};
+}
+
+QStringList wordsOfReply(const Event &e)
+{
+    QStringList words;
+    for (const QString &word : {e.reply->text(), replyWord(e.reply->kind)})
+        words << (e.lost ? TimelineText::tr("%1, lost").arg(word) : e.late ? TimelineText::tr("%1, late").arg(word) : word);
+    return words;
+}
+
+/// What a service outside has done.
+QStringList wordsOfCall(const Event &e)
+{
+    const protocol::CallAnswer answer = e.callAnswer.value_or(protocol::CallAnswer());
+    if (!answer.error.isEmpty())
+        return {TimelineText::tr("no reply")};
+    using Kind = protocol::Call::Kind;
+    const Kind kind = e.call ? e.call->kind : Kind::Charge;
+    if (kind == Kind::Find)
+        return {answer.known ? TimelineText::tr("cache hit") : TimelineText::tr("cache miss")};
+    if (kind == Kind::Keep)
+        return {TimelineText::tr("key cached")};
+    const bool isMail = kind == Kind::Mail;
+    return {(e.kind == EventKind::Refunded ? TimelineText::tr("charge %1 refunded")
+             : answer.known                ? TimelineText::tr("duplicate of %1, ignored")
+             : isMail                      ? TimelineText::tr("email %1 sent")
+                                           : TimelineText::tr("charge %1 made"))
+                .arg(answer.id),
+            (e.kind == EventKind::Refunded ? QStringLiteral("↩ ") : QString()) + QString::number(answer.id)};
+}
+
+QStringList wordsOfStep(const Event &e, const Experiment &experiment)
+{
+    const QList<Step> &steps = e.relay ? experiment.design.relay : experiment.designOfTry(e.tryNo).steps;
+    if (e.step < 0 || e.step >= steps.size())
+        return {};
+    const QString label = stepLabel(steps[e.step]);
+    const QString line = stepLine(steps[e.step]);
+    if (!e.facts->error.isEmpty())
+        return {TimelineText::tr("%1\nfailed").arg(line), label};
+    if (e.facts->found.value_or(false) && !e.relay)
+        return {(e.facts->foundResult ? TimelineText::tr("%1\nfound") : TimelineText::tr("%1\nin progress")).arg(line), label};
+    return {label};
+}
+
+} // namespace
+
+QStringList shortWords(const Event &event, const Experiment &experiment)
+{
+    switch (event.kind) {
+    case EventKind::RequestSent: return wordsOfRequest(event);
+    case EventKind::RequestQueued: return {TimelineText::tr("waits for a worker"), TimelineText::tr("waits")};
+    case EventKind::RequestLost: return {TimelineText::tr("request lost"), TimelineText::tr("lost")};
+    case EventKind::MessageHeld: return {TimelineText::tr("delayed")};
+    case EventKind::MessageDoubled: return {TimelineText::tr("duplicated")};
+    case EventKind::StepBlocked: return {TimelineText::tr("waits for the lock"), TimelineText::tr("waits")};
+    case EventKind::StepDone: return wordsOfStep(event, experiment);
+    case EventKind::Replied: return wordsOfReply(event);
+    case EventKind::Killed:
+        return {event.signal == 9 ? TimelineText::tr("killed (SIGKILL)")
+                                  : TimelineText::tr("killed (%1)").arg(deathText(event.signal)),
+                TimelineText::tr("killed")};
+    case EventKind::WorkerEnded: return {TimelineText::tr("exited")};
+    case EventKind::ClientTimedOut: return {TimelineText::tr("timeout: retry"), TimelineText::tr("timeout")};
+    case EventKind::ClientGaveUp: return {TimelineText::tr("gives up")};
+    case EventKind::CallAnswered:
+    case EventKind::Refunded: return wordsOfCall(event);
+    case EventKind::ServiceEnded: return {TimelineText::tr("killed")};
+    case EventKind::RecordsDeleted: return {TimelineText::tr("records deleted")};
+    case EventKind::RecordsPurged: return {TimelineText::tr("old records deleted")};
+    case EventKind::FileChanged: return {TimelineText::tr("changed by another program")};
+    case EventKind::Failed: return {shortened(event.error ? event.error->text() : QString()), TimelineText::tr("error")};
+    case EventKind::RunStarted:
+    case EventKind::WorkerStarted:
+    case EventKind::RequestReceived:
+    case EventKind::StepReached:
+    case EventKind::FileOpReached:
+    case EventKind::FilesSeen:
+    case EventKind::FileRead:
+    case EventKind::ClientBacksOff:
+    case EventKind::ServiceStarted:
+    case EventKind::CallSent:
+    case EventKind::ClockMoved:
+    case EventKind::KillPointMissed:
+    case EventKind::WorkFinished:
+    case EventKind::RunEnded: break;
+    }
+    return {};
+}
+
+QStringList countsWords(const Event &event)
+{
+    if (!event.changes)
+        return {};
+    const auto &[counts, damage] = std::tie(event.changes->rows.counts, event.changes->rows.damage);
+    const QString jobs = damage.jobs ? QStringLiteral("?") : QString::number(counts.jobs);
+    const QString records = damage.records ? QStringLiteral("?") : QString::number(counts.records);
+    return {TimelineText::tr("jobs %1 · records %2").arg(jobs, records), QStringLiteral("%1 · %2").arg(jobs, records)};
+}
+
+} // namespace retrylab

@@ -1,0 +1,160 @@
+#include "narration/tracealignment.h"
+
+#include "history/masked.h"
+#include "i18n/contexts.h"
+
+#include <algorithm>
+#include <tuple>
+
+namespace retrylab {
+
+namespace {
+
+struct OneClockText
+{
+    Q_DECLARE_TR_FUNCTIONS(OneClock)
+};
+
+const QList<Step> &stepsOf(const Event &event, const Experiment &experiment)
+{
+    return event.relay ? experiment.design.relay : experiment.designOfTry(event.tryNo).steps;
+}
+
+/// What it says of the rows in the file. After a step that says itself what it has stored, it depends on the pace whether
+/// anybody has looked.
+std::optional<Counts> rowsOf(const Event &event)
+{
+    return event.changes && event.kind != EventKind::StepDone ? std::optional(event.changes->rows.counts) : std::nullopt;
+}
+
+/// The same was done by the same, with the same result.
+bool isSame(const Event &a, const Experiment &runA, const Event &b, const Experiment &runB)
+{
+    const auto who = [](const Event &e) { return std::tuple(e.kind, e.client, e.worker, e.tryNo, e.relay, e.late, e.lost); };
+    const auto where = [](const Event &e, const Experiment &run) {
+        const bool isDeath = e.kind == EventKind::Killed; // Inside a step is elsewhere than before it.
+        return std::tuple(stepsOf(e, run).value(e.step, Step::Reply), isDeath ? e.op : -1,
+                          isDeath && e.step >= stepsOf(e, run).size());
+    };
+    const auto did = [](const Event &e) {
+        const protocol::StepDone &facts = *e.facts;
+        return std::tuple(facts.inTransaction, facts.job, facts.record, facts.recordResult, facts.tookOver, facts.found,
+                          facts.foundResult, facts.message, facts.rolledBack, facts.error);
+    };
+    const auto said = [](const Event &e) { return std::tuple(e.reply->kind, e.reply->result, e.error->code); };
+    const auto called = [](const Event &e) {
+        return std::tuple(e.callAnswer->id, e.callAnswer->known, e.callAnswer->error, e.callAnswer->mayBeDone);
+    };
+    return who(a) == who(b) && where(a, runA) == where(b, runB) && *a.request == *b.request && did(a) == did(b) &&
+           said(a) == said(b) && called(a) == called(b) && rowsOf(a) == rowsOf(b);
+}
+
+QString wordsOf(const Event &event, const Experiment &experiment)
+{
+    if (event.kind == EventKind::Killed)
+        return OneClockText::tr("killed %1").arg(killLabel(killedWhere(experiment, event.step, event.op, event.relay)));
+    if (const auto rows = rowsOf(event))
+        return rowsLeftText(*rows, event.changes->rows.damage);
+    const QString sentence = describe(masked({experiment, {}, {event}}).events.constFirst(), experiment);
+    return sentence.endsWith(u'.') ? sentence.chopped(1) : sentence;
+}
+
+} // namespace
+
+OneClock::OneClock(const Recording &a, const Recording &b)
+{
+    for (int number : {0, 1}) {
+        const Recording &run = number == 0 ? a : b;
+        Side &side = m_sides[std::size_t(number)];
+        side.run.start(run.experiment);
+        for (const Event &event : run.events) {
+            if (hasPlace(event.kind))
+                side.places.append(int(side.run.events().size()));
+            side.run.append(event);
+        }
+    }
+    const QList<int> &places = m_sides[0].places, &others = m_sides[1].places;
+    const auto difference = std::mismatch(
+        places.cbegin(), places.cend(), others.cbegin(), others.cend(),
+        [&](int one, int other) { return isSame(a.events[one], a.experiment, b.events[other], b.experiment); });
+    const int same = int(difference.first - places.cbegin());
+    share(same);
+    if (same < m_columnCount)
+        m_parting = same;
+}
+
+/// Gives each event its column; so many from the beginning on are the same.
+void OneClock::share(int same)
+{
+    for (Side &side : m_sides) {
+        for (int column = 0; column < same; ++column)
+            side.columns.append(column);
+    }
+    m_columnCount = same;
+    const auto isOver = [](const Side &side) { return side.columns.size() == side.places.size(); };
+    const auto timeOfNext = [same](const Side &side) {
+        const auto at = [&side](qsizetype place) { return side.run.events()[side.places[place]].labMs; };
+        return at(side.columns.size()) - (same > 0 ? at(same - 1) : 0);
+    };
+    auto &[a, b] = m_sides;
+    for (; !isOver(a) || !isOver(b); ++m_columnCount) {
+        const bool both = !isOver(a) && !isOver(b);
+        const qint64 lead = both ? timeOfNext(b) - timeOfNext(a) : 0; // So much earlier is what a does next.
+        const bool isTurnOfA = both ? lead >= -atOnce : !isOver(a), isTurnOfB = both ? lead <= atOnce : !isOver(b);
+        if (isTurnOfA)
+            a.columns.append(m_columnCount);
+        if (isTurnOfB)
+            b.columns.append(m_columnCount);
+    }
+}
+
+const Event *OneClock::eventAt(int run, int column) const
+{
+    const Side &side = m_sides[std::size_t(run)];
+    const auto at = std::lower_bound(side.columns.cbegin(), side.columns.cend(), column);
+    return at == side.columns.cend() || *at != column ? nullptr : &side.run.events()[side.places[at - side.columns.cbegin()]];
+}
+
+qsizetype OneClock::eventsIn(int run, int columns) const
+{
+    const Side &side = m_sides[std::size_t(run)];
+    const auto next = std::lower_bound(side.columns.cbegin(), side.columns.cend(), columns) - side.columns.cbegin();
+    return next == 0 ? 0 : next < side.places.size() ? side.places[next] : side.run.events().size();
+}
+
+QString OneClock::partingWords(int run) const
+{
+    if (!m_parting)
+        return {};
+    const auto eventOf = [this](const Side &side) {
+        return *m_parting < side.places.size() ? &side.run.events()[side.places[*m_parting]] : nullptr;
+    };
+    const Side &side = m_sides[std::size_t(run)], &other = m_sides[std::size_t(1 - run)];
+    const Event *event = eventOf(side), *opposite = eventOf(other);
+    if (!event)
+        return OneClockText::tr("no more events");
+    const Experiment &experiment = side.run.experiment();
+    const auto stepOf = [](const Event &e, const Experiment &ran) { return stepName(stepsOf(e, ran), e.step); };
+    const bool isStep = event->kind == EventKind::StepDone && event->facts->error.isEmpty();
+    // The step alone says enough where the other run does something else.
+    const QString words = isStep && (!opposite || opposite->kind != EventKind::StepDone ||
+                                     stepOf(*opposite, other.run.experiment()) != stepOf(*event, experiment))
+                              ? stepOf(*event, experiment)
+                              : wordsOf(*event, experiment);
+    const bool isAnothers = opposite && event->worker >= 0 && opposite->worker >= 0 && event->worker != opposite->worker;
+    return isAnothers ? TimelineText::tr("worker %1").arg(event->worker + 1) + QStringLiteral(": ") + words : words;
+}
+
+QString OneClock::sentenceIn(int columns) const
+{
+    if (!m_parting && columns >= m_columnCount)
+        return OneClockText::tr("Identical at every step");
+    if (!m_parting || columns <= *m_parting)
+        return OneClockText::tr("Identical so far");
+    const auto words = [&](int run) { // One of them may still wait.
+        return m_sides[std::size_t(run)].columns.value(*m_parting, -1) < columns ? partingWords(run) : QStringLiteral("…");
+    };
+    return OneClockText::tr("First difference. A: %1 · B: %2").arg(words(0), words(1));
+}
+
+} // namespace retrylab

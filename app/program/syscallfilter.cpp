@@ -1,0 +1,165 @@
+#include "program/syscallfilter.h"
+
+#include <cerrno>
+#include <cstddef>
+#include <fcntl.h>
+#include <iterator>
+#include <linux/audit.h>
+#include <linux/seccomp.h>
+#include <sys/syscall.h>
+
+namespace retrylab {
+
+namespace {
+
+#if defined(__x86_64__)
+constexpr unsigned kArchitecture = AUDIT_ARCH_X86_64;
+#elif defined(__aarch64__)
+constexpr unsigned kArchitecture = AUDIT_ARCH_AARCH64;
+#else
+#error "Name the architecture, as linux/audit.h does."
+#endif
+
+struct Held
+{
+    long number;
+    CallKind kind;
+};
+
+constexpr Held kHeld[] = {
+    {__NR_write, CallKind::Write},      {__NR_pwrite64, CallKind::Write},        {__NR_writev, CallKind::Write},
+    {__NR_pwritev, CallKind::Write},    {__NR_pwritev2, CallKind::Write},        {__NR_sendfile, CallKind::Write},
+    {__NR_splice, CallKind::Write},     {__NR_copy_file_range, CallKind::Write}, {__NR_ftruncate, CallKind::Resize},
+    {__NR_fallocate, CallKind::Resize}, {__NR_truncate, CallKind::Names},        {__NR_openat2, CallKind::Names},
+    {__NR_unlinkat, CallKind::Names},   {__NR_renameat2, CallKind::Names},       {__NR_mkdirat, CallKind::Names},
+    {__NR_linkat, CallKind::Names},     {__NR_symlinkat, CallKind::Names},       {__NR_fsync, CallKind::Sync},
+    {__NR_fdatasync, CallKind::Sync},   {__NR_listen, CallKind::Listen},         {__NR_sync, CallKind::SyncAll},
+    {__NR_syncfs, CallKind::SyncAll},
+#ifdef __NR_renameat
+    {__NR_renameat, CallKind::Names},
+#endif
+#ifdef __NR_open // The older ones, which newer processors never had.
+    {__NR_creat, CallKind::Names},      {__NR_unlink, CallKind::Names},          {__NR_rename, CallKind::Names},
+    {__NR_mkdir, CallKind::Names},      {__NR_rmdir, CallKind::Names},           {__NR_link, CallKind::Names},
+    {__NR_symlink, CallKind::Names},
+#endif
+};
+
+constexpr Held kLocking[] = {
+    {__NR_flock, CallKind::Lock},
+    {__NR_nanosleep, CallKind::Sleep},
+    {__NR_clock_nanosleep, CallKind::Sleep},
+};
+
+constexpr int kLockCommands[] = {F_GETLK, F_SETLK, F_SETLKW, F_OFD_GETLK, F_OFD_SETLK, F_OFD_SETLKW};
+
+/// Those that are held only with one of these bits in an argument.
+struct HeldWith
+{
+    long number;
+    int argument;
+    unsigned bits;
+    CallKind kind;
+};
+
+constexpr HeldWith kHeldWith[] = {
+    {__NR_openat, 2, O_CREAT | O_TRUNC, CallKind::Names},
+#ifdef __NR_open
+    {__NR_open, 1, O_CREAT | O_TRUNC, CallKind::Names},
+#endif
+};
+
+constexpr unsigned argumentAt(int index)
+{
+    return unsigned(offsetof(seccomp_data, args) + sizeof(__u64) * std::size_t(index)); // Its lower half.
+}
+
+} // namespace
+
+std::vector<sock_filter> callFilter(bool withLocks)
+{
+    const sock_filter hold = BPF_STMT(BPF_RET | BPF_K, SECCOMP_RET_USER_NOTIF);
+    const sock_filter pass = BPF_STMT(BPF_RET | BPF_K, SECCOMP_RET_ALLOW);
+    const sock_filter unknown = BPF_STMT(BPF_RET | BPF_K, SECCOMP_RET_ERRNO | ENOSYS);
+    std::vector<sock_filter> filter{
+        BPF_STMT(BPF_LD | BPF_W | BPF_ABS, unsigned(offsetof(seccomp_data, arch))),
+        BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, kArchitecture, 1, 0),
+        hold,
+        BPF_STMT(BPF_LD | BPF_W | BPF_ABS, unsigned(offsetof(seccomp_data, nr))),
+        // What goes through a ring is no call, and would not be seen. Programs do without where there is none.
+        BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, unsigned(__NR_io_uring_setup), 0, 1),
+        unknown,
+#ifdef __X32_SYSCALL_BIT
+        BPF_JUMP(BPF_JMP | BPF_JGE | BPF_K, __X32_SYSCALL_BIT, 0, 1),
+        unknown,
+#endif
+    };
+    const auto holdAll = [&filter, &hold](const auto &calls) {
+        for (const Held &one : calls) {
+            filter.push_back(BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, unsigned(one.number), 0, 1));
+            filter.push_back(hold);
+        }
+    };
+    holdAll(kHeld);
+    for (const HeldWith &one : kHeldWith) {
+        filter.push_back(BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, unsigned(one.number), 0, 4));
+        filter.push_back(BPF_STMT(BPF_LD | BPF_W | BPF_ABS, argumentAt(one.argument)));
+        filter.push_back(BPF_JUMP(BPF_JMP | BPF_JSET | BPF_K, one.bits, 0, 1));
+        filter.push_back(hold);
+        filter.push_back(pass);
+    }
+    if (withLocks) {
+        holdAll(kLocking);
+        filter.push_back(BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, unsigned(__NR_fcntl), 0, 1 + 2 * std::size(kLockCommands)));
+        filter.push_back(BPF_STMT(BPF_LD | BPF_W | BPF_ABS, argumentAt(1)));
+        for (const int command : kLockCommands) {
+            filter.push_back(BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, unsigned(command), 0, 1));
+            filter.push_back(hold);
+        }
+    }
+    filter.push_back(pass);
+    return filter;
+}
+
+CallKind kindOf(const seccomp_data &call)
+{
+    if (call.arch != kArchitecture)
+        return CallKind::Alien;
+    for (const Held &one : kHeld) {
+        if (one.number == call.nr)
+            return one.kind;
+    }
+    for (const HeldWith &one : kHeldWith) {
+        if (one.number == call.nr)
+            return one.kind;
+    }
+    for (const Held &one : kLocking) {
+        if (one.number == call.nr)
+            return one.kind;
+    }
+    return call.nr == __NR_fcntl ? CallKind::Lock : CallKind::Alien;
+}
+
+int descriptorOf(const seccomp_data &call)
+{
+    return int(call.args[call.nr == __NR_splice || call.nr == __NR_copy_file_range ? 2 : 0]);
+}
+
+long long bytesOf(const seccomp_data &call)
+{
+    switch (call.nr) {
+    case __NR_write:
+    case __NR_pwrite64: return (long long)(call.args[2]);
+    case __NR_sendfile: return (long long)(call.args[3]);
+    case __NR_splice:
+    case __NR_copy_file_range: return (long long)(call.args[4]);
+    default: return 0;
+    }
+}
+
+long long offsetOf(const seccomp_data &call)
+{
+    return call.nr == __NR_pwrite64 ? (long long)(call.args[3]) : -1;
+}
+
+} // namespace retrylab

@@ -1,0 +1,229 @@
+#include "webpage/pagedata.h"
+
+#include "experiment/tellinggap.h"
+#include "history/runfacts.h"
+#include "i18n/contexts.h"
+#include "narration/killpointresults.h"
+#include "narration/prediction.h"
+#include "narration/shortlabels.h"
+#include "narration/why.h"
+
+#include <QJsonArray>
+
+namespace retrylab {
+
+namespace {
+
+/// Each text once, by its place: most sentences are true for many moments.
+class Texts
+{
+public:
+    int operator()(const QString &text)
+    {
+        const auto known = m_places.constFind(text);
+        if (known != m_places.cend())
+            return *known;
+        const int place = int(m_all.size());
+        m_places.insert(text, place);
+        m_all.append(text);
+        return place;
+    }
+    QJsonArray operator()(const QStringList &texts)
+    {
+        QJsonArray places;
+        for (const QString &text : texts)
+            places.append((*this)(text));
+        return places;
+    }
+    const QJsonArray &all() const { return m_all; }
+
+private:
+    QHash<QString, int> m_places;
+    QJsonArray m_all;
+};
+
+QStringList labelsOf(const QList<Step> &steps)
+{
+    QStringList labels;
+    for (const Step step : steps)
+        labels << stepLine(step);
+    return labels;
+}
+
+/// Of each its ends, and the steps between them that no rollback takes back.
+QJsonArray placesOf(const QList<CommitGroup> &groups, const QList<Step> &steps)
+{
+    QJsonArray places;
+    for (const CommitGroup &group : groups) {
+        QJsonArray outside;
+        for (int at = group.first; at <= group.last; ++at) {
+            if (!usesFile(steps.value(at)))
+                outside.append(at);
+        }
+        places.append(QJsonArray{group.first, group.last, outside});
+    }
+    return places;
+}
+
+QStringList gapsOf(const Design &design, int count, QString (*label)(const Design &, int, KillPointBy))
+{
+    QStringList labels;
+    for (int gap = 0; gap < count; ++gap)
+        labels << label(design, gap, KillPointBy::NextStep);
+    return labels;
+}
+
+QString toneOf(const Headline &headline)
+{
+    return headline.verdict                       ? verdictId(*headline.verdict)
+           : headline.kind == Headline::Kind::Ask ? QStringLiteral("ask")
+           : headline.isDeath()                   ? QStringLiteral("death")
+                                                  : QString();
+}
+
+QJsonObject askedAt(qsizetype at, const DeathQuestion &question, const Moment &end, Texts &texts)
+{
+    QStringList said;
+    for (int answer = 0; answer < 3; ++answer) {
+        Prediction prediction{question};
+        prediction.said = answer;
+        said << prediction.beside(end);
+    }
+    const auto [text, detail] = wordsOf(question);
+    return {{QStringLiteral("at"), at},
+            {QStringLiteral("text"), texts(text)},
+            {QStringLiteral("detail"), texts(detail)},
+            {QStringLiteral("said"), texts(said)}};
+}
+
+QJsonObject wordsOf(const Recording &run, Texts &texts)
+{
+    const Design &design = run.experiment.design, &retry = run.experiment.designOfTry(2);
+    QJsonObject words{{QStringLiteral("name"), texts(nameOf(run))},
+                      {QStringLiteral("title"), texts(design.title())},
+                      {QStringLiteral("steps"), texts(labelsOf(design.steps))},
+                      {QStringLiteral("retrySteps"), texts(labelsOf(retry.steps))},
+                      {QStringLiteral("relay"), texts(labelsOf(design.relay))},
+                      {QStringLiteral("tellingGap"), tellingGap(design)},
+                      {QStringLiteral("groups"), placesOf(design.commitGroups(), design.steps)},
+                      {QStringLiteral("retryGroups"), placesOf(retry.commitGroups(), retry.steps)},
+                      {QStringLiteral("relayGroups"), placesOf(design.relayGroups(), design.relay)},
+                      {QStringLiteral("gaps"), texts(gapsOf(design, design.killPointCount(), killPointLabel))},
+                      {QStringLiteral("relayGaps"), texts(gapsOf(design, design.relayKillPointCount(), relayKillPointLabel))}};
+    if (retry != design)
+        words[u"retryTitle"] = texts(retry.title());
+    Timeline timeline;
+    timeline.start(run.experiment);
+    for (const Event &event : run.events)
+        timeline.append(event);
+    const Moment &end = timeline.latest();
+    Moment now(run.experiment);
+    QJsonArray moments, marks;
+    for (qsizetype count = 0; count <= run.events.size(); ++count) {
+        const Event *last = count > 0 ? &run.events[count - 1] : nullptr;
+        if (last) {
+            now.apply(*last);
+            marks.append(QJsonArray{texts(shortWords(*last, run.experiment).value(0)), texts(countsWords(*last).value(0))});
+        }
+        Headline headline = headlineAt(timeline, count, now);
+        Why why = explain(now);
+        if (!last) { // There they speak to whoever can run something.
+            headline.detail = WebPageText::tr("Press ▶ to start.");
+            why = {WebPageText::tr("A recording of a real run"),
+                   {WebPageText::tr(
+                       "Real processes handled these requests on a real SQLite file. Everything shown here was recorded during "
+                       "that run.")},
+                   {}};
+        }
+        moments.append(QJsonArray{texts(headline.said()), texts(headline.detail), toneOf(headline), texts(why.title),
+                                  texts(why.paragraphs), texts(last ? describe(*last, run.experiment) : QString())});
+        if (last && !words.contains(u"ask")) {
+            if (const auto question = questionNow(now, *last))
+                words[u"ask"] = askedAt(count, *question, end, texts);
+        }
+    }
+    words[u"moments"] = moments;
+    words[u"marks"] = marks;
+    if (const auto &kill = end.kill(); kill && kill->op < 0)
+        words[u"kill"] = QJsonObject{{kill->relay ? QStringLiteral("relay") : QStringLiteral("gap"), kill->step}};
+    words[u"end"] = QJsonObject{{QStringLiteral("id"), verdictId(end.verdict())},
+                                {QStringLiteral("sign"), neededRepair(end) ? QStringLiteral("↩") : verdictSign(end.verdict())},
+                                {QStringLiteral("word"), texts(verdictWord(end.verdict()))}};
+    return words;
+}
+
+/// What they come to where they are one design, killed at each of its points.
+std::optional<Headline> sumOf(const QList<KeptRun> &runs)
+{
+    const auto alive = [](Experiment experiment) {
+        experiment.killGap.reset();
+        experiment.relayKillGap.reset();
+        return experiment;
+    };
+    const Experiment base = alive(runs.constFirst().recording.experiment);
+    Fates fates{killPointCases(base)};
+    for (const KeptRun &run : runs) {
+        const Moment end = endOf(run.recording);
+        const auto &kill = end.kill();
+        if (!kill || kill->op >= 0 || alive(run.recording.experiment) != base)
+            return std::nullopt;
+        fates.outcomes[kill->relay ? base.design.killPointCount() + kill->step : kill->step] = outcomeOf(end);
+    }
+    return fates.isWhole() ? std::optional(headlineOf({fates})) : std::nullopt;
+}
+
+} // namespace
+
+QJsonObject pageWords(const QList<KeptRun> &runs)
+{
+    Texts texts;
+    QJsonArray told;
+    for (const KeptRun &run : runs)
+        told.append(wordsOf(run.recording, texts));
+    const QJsonObject page{
+        {QStringLiteral("language"), WebPageText::tr("English", "the name of this language")},
+        {QStringLiteral("every"), WebPageText::tr("Try every kill point")},
+        {QStringLiteral("back"), WebPageText::tr("Back")},
+        {QStringLiteral("next"), WebPageText::tr("Next")},
+        {QStringLiteral("play"), WebPageText::tr("Play")},
+        {QStringLiteral("pause"), WebPageText::tr("Pause")},
+        {QStringLiteral("moment"), WebPageText::tr("Position in the run")},
+        {QStringLiteral("of"), WebPageText::tr("%1 of %2")},
+        {QStringLiteral("run"), WebPageText::tr("Run")},
+        {QStringLiteral("rail"), WebPageText::tr("Step diagram. Select a marker between two steps to see the result of a kill "
+                                                 "at that point.")},
+        {QStringLiteral("killHere"), WebPageText::tr("Killed: %1")},
+        {QStringLiteral("flag"), WebPageText::tr("✕ kill here")},
+        {QStringLiteral("unseen"), WebPageText::tr("not viewed yet")},
+        {QStringLiteral("alone"), WebPageText::tr("autocommit")},
+        {QStringLiteral("together"), WebPageText::tr("one COMMIT")},
+        {QStringLiteral("relay"), WebPageText::tr("relay")},
+        {QStringLiteral("handledBy"), WebPageText::tr("This attempt uses: %1")},
+        {QStringLiteral("client"), WebPageText::tr("client %1")},
+        {QStringLiteral("server"), WebPageText::tr("worker %1")},
+        {QStringLiteral("outside"), WebPageText::tr("services")},
+        {QStringLiteral("file"), WebPageText::tr("file")},
+        {QStringLiteral("happened"), WebPageText::tr("What happened")},
+        {QStringLiteral("why"), WebPageText::tr("Why")},
+        {QStringLiteral("goOn"), WebPageText::tr("Skip")},
+        {QStringLiteral("answers"), QJsonArray{Prediction::choice(0), Prediction::choice(1), Prediction::choice(2)}},
+        {QStringLiteral("noRows"), WebPageText::tr("no rows")},
+        {QStringLiteral("isNew"), WebPageText::tr("new")},
+        {QStringLiteral("uncommitted"), WebPageText::tr("not committed")},
+        {QStringLiteral("times"), WebPageText::tr("%1 times")},
+        {QStringLiteral("worker"), WebPageText::tr("worker")},
+        {QStringLiteral("try"), WebPageText::tr("attempt")},
+        {QStringLiteral("noReply"), WebPageText::tr("no reply")},
+        {QStringLiteral("dark"), WebPageText::tr("Dark")},
+        {QStringLiteral("light"), WebPageText::tr("Light")},
+        {QStringLiteral("embed"), WebPageText::tr("Embed this page")},
+        {QStringLiteral("again"), WebPageText::tr("Drop this file onto the Retry Lab window to open the run.")},
+    };
+    QJsonObject words{{QStringLiteral("page"), page}, {QStringLiteral("runs"), told}};
+    if (const auto sum = sumOf(runs))
+        words[u"every"] = QJsonObject{{QStringLiteral("text"), texts(sum->said())}, {QStringLiteral("tone"), toneOf(*sum)}};
+    words[u"texts"] = texts.all();
+    return words;
+}
+
+} // namespace retrylab

@@ -1,0 +1,369 @@
+#include "breakpage/searchoutcomelist.h"
+#include "lessonspage/lessonpage.h"
+#include "lessonspage/questionbox.h"
+#include "powercutpage/operationsview.h"
+#include "powercutpage/powercutview.h"
+#include "rail/fileopstrip.h"
+#include "rail/fileoptrack.h"
+#include "rail/raileditor.h"
+#include "retentionpage/retentionband.h"
+#include "timeline/timelineview.h"
+#include "ui/window/windowtest.h"
+#include "widgets/plaincombo.h"
+#include "window/messagebar.h"
+
+#include <QAccessible>
+#include <QAccessibleBridge>
+#include <QLineEdit>
+#include <QPushButton>
+#include <QSpinBox>
+
+#include <QtPlugin>
+
+#include <utility>
+
+using namespace retrylab;
+
+/// Stands where the system's bridge to a screen reader would: offscreen there is none, and without one Qt keeps its events.
+class Ear : public QAccessibleBridgePlugin
+{
+    Q_OBJECT
+    Q_PLUGIN_METADATA(IID "org.qt-project.Qt.QAccessibleBridgeFactoryInterface" FILE "ear.json")
+public:
+    static inline void (*s_hear)(QAccessibleEvent *) = nullptr;
+
+    QAccessibleBridge *create(const QString &) override
+    {
+        struct Bridge : QAccessibleBridge
+        {
+            void setRootObject(QAccessibleInterface *) override {}
+            void notifyAccessibilityUpdate(QAccessibleEvent *event) override
+            {
+                if (s_hear)
+                    s_hear(event);
+            }
+        };
+        return new Bridge;
+    }
+};
+Q_IMPORT_PLUGIN(Ear)
+
+/// What a screen reader is told while the window is used: it speaks notifications when they come, and what gets the focus.
+class TestHeard : public QObject, private WindowTest
+{
+    Q_OBJECT
+
+    static inline QStringList s_spoken; ///< Notifications.
+    static inline QStringList s_places; ///< Within a widget that paints itself.
+    static inline QStringList s_wrong;  ///< What was said to have the focus, and had it not.
+
+    static void hear(QAccessibleEvent *event)
+    {
+        QAccessibleInterface *one = event->accessibleInterface();
+        if (!one)
+            return;
+        const QString name = one->text(QAccessible::Name);
+        if (event->type() == QAccessible::ObjectShow && one->role() == QAccessible::Notification)
+            s_spoken << name;
+        if (event->type() != QAccessible::Focus)
+            return;
+        if (!one->object() && one->role() == QAccessible::ListItem)
+            s_places << name;
+        const auto *widget = qobject_cast<QWidget *>(one->object() ? one->object() : one->parent()->object());
+        if (widget && !widget->hasFocus())
+            s_wrong << QString::fromLatin1(widget->metaObject()->className()) + u' ' + widget->objectName();
+    }
+    /// On Linux a list's name is its choice, and what it is for is said by its label.
+    static QString titleOf(const QWidget *field)
+    {
+        QAccessibleInterface *one = QAccessible::queryAccessibleInterface(const_cast<QWidget *>(field));
+        const auto labels = one->relations(QAccessible::Label);
+        return labels.isEmpty() ? one->text(QAccessible::Name) : labels.constFirst().first->text(QAccessible::Name);
+    }
+    static qsizetype timesSpoken(const QString &words) { return s_spoken.filter(words).size(); }
+    void turnTo(MainWindow::Page page)
+    {
+        m_window->showPage(page);
+        QCoreApplication::processEvents();
+    }
+    void reach(QWidget *widget)
+    {
+        m_window->activateWindow();
+        QVERIFY(QTest::qWaitForWindowActive(m_window.get()));
+        QVERIFY(widget && widget->isVisible());
+        widget->setFocus(Qt::TabFocusReason);
+        QVERIFY(widget->hasFocus());
+    }
+    /// Each key leads to a place that is heard, and all are in the list.
+    void hearPlaces(QWidget *widget, const QList<Qt::Key> &keys)
+    {
+        const QByteArray name = widget->metaObject()->className();
+        s_places.clear();
+        reach(widget);
+        for (Qt::Key key : keys) {
+            const qsizetype before = s_places.size();
+            QTest::keyClick(widget, key);
+            QTRY_VERIFY2(s_places.size() > before, name);
+            QVERIFY2(!s_places.constLast().isEmpty(), name);
+        }
+        QVERIFY2(s_places.constLast() != s_places[s_places.size() - 2], name);
+        QAccessibleInterface *list = QAccessible::queryAccessibleInterface(widget);
+        QCOMPARE(list->role(), QAccessible::List);
+        QVERIFY2(list->childCount() > 1, name);
+        for (int i = 0; i < list->childCount(); ++i) {
+            QVERIFY2(!list->child(i)->text(QAccessible::Name).isEmpty(), name);
+            QCOMPARE(list->indexOfChild(list->child(i)), i);
+        }
+        QCOMPARE(list->focusChild()->text(QAccessible::Name), s_places.constLast());
+    }
+
+private Q_SLOTS:
+    void initTestCase()
+    {
+        nameTheTest();
+        Ear::s_hear = hear;
+    }
+    void cleanupTestCase() { Ear::s_hear = nullptr; }
+    void init()
+    {
+        prepare();
+        qputenv("XDG_DATA_HOME", m_folder->path().toUtf8());
+        s_spoken.clear();
+        s_places.clear();
+        s_wrong.clear();
+    }
+    void cleanup()
+    {
+        tidyUp();
+        QVERIFY2(s_wrong.isEmpty(), qPrintable(s_wrong.join(u'\n')));
+    }
+
+    void runIsHeard()
+    {
+        open();
+        chooseDesign(u"effect-first");
+        clickGap(2);
+        fullSpeed();
+        s_spoken.clear();
+        press("run");
+        settle();
+        QTRY_COMPARE(timesSpoken("done twice"), 1);
+        QTest::keyClick(m_window.get(), Qt::Key_3, Qt::ControlModifier);
+        s_spoken.clear();
+        turnTo(MainWindow::Page::Lab);
+        QCOMPARE(timesSpoken("done twice"), 0); // Old news.
+    }
+
+    /// The question comes between the death and what follows from it: the death is no news after the answer.
+    void questionIsHeard()
+    {
+        QSettings().setValue("asksAtDeath", true);
+        open();
+        chooseDesign(u"effect-first");
+        clickGap(2);
+        fullSpeed();
+        QTest::keyClick(find<QToolBar>("tools")->findChild<QSlider *>(), Qt::Key_Left); // As fast as it goes, nobody is asked.
+        s_spoken.clear();
+        press("run");
+        QTRY_COMPARE(timesSpoken("How many jobs"), 1);
+        click<QPushButton>("predict2");
+        settle();
+        QTRY_COMPARE(timesSpoken("done twice"), 1);
+        QVERIFY2(timesSpoken("crashed between two commits") <= 1, qPrintable(s_spoken.join(u'\n')));
+    }
+
+    void hiddenPageIsQuiet()
+    {
+        open();
+        chooseDesign(u"effect-first");
+        clickGap(2);
+        fullSpeed();
+        press("run");
+        turnTo(MainWindow::Page::Retention);
+        s_spoken.clear();
+        settle();
+        QCOMPARE(timesSpoken("done twice"), 0);
+        turnTo(MainWindow::Page::Lab);
+        QTRY_COMPARE(timesSpoken("done twice"), 1); // It is there to be seen now.
+    }
+
+    void whatGoesWrongIsHeard()
+    {
+        open();
+        for (int time = 1; time <= 2; ++time) {
+            find<MessageBar>()->show(Error{ErrorCode::NoLabFile, {}, {}});
+            QCOMPARE(timesSpoken(Error{ErrorCode::NoLabFile, {}, {}}.text()), time);
+        }
+        find<QLineEdit>("rid")->clear();
+        QCOMPARE(s_spoken.constLast(), m_window->view().problem());
+        turnTo(MainWindow::Page::Retention);
+        find<QLineEdit>("keepPeriod")->setText("soon");
+        QVERIFY(s_spoken.constLast().contains("soon"));
+    }
+
+    /// Pressed twice by Space, the button runs twice, and no other is pressed.
+    void retentionByKeys()
+    {
+        open();
+        turnTo(MainWindow::Page::Retention);
+        QCOMPARE(titleOf(find<QComboBox>("policy")), "After the record expires");
+        auto *run = find<QPushButton>("runRetention");
+        reach(run);
+        for (int time = 1; time <= 2; ++time) {
+            QTest::keyClick(QApplication::focusWidget(), Qt::Key_Space);
+            QCOMPARE(QApplication::focusWidget(), run);
+        }
+        QTRY_COMPARE_WITH_TIMEOUT(timesSpoken("Retry after"), 2, 30'000);
+        QCOMPARE(QApplication::focusWidget(), run);
+        QVERIFY(run->isVisible());
+    }
+
+    void placesAreHeard()
+    {
+        open();
+        fullSpeed();
+        press("run");
+        settle();
+        hearPlaces(find<RailView>(), {Qt::Key_Home, Qt::Key_Right, Qt::Key_Right, Qt::Key_Delete});
+        hearPlaces(find<TimelineView>(), {Qt::Key_Home, Qt::Key_Right, Qt::Key_Right, Qt::Key_End});
+        hearPlaces(find<QSlider>("rewind"), {Qt::Key_Home, Qt::Key_Right, Qt::Key_Right});
+        hearPlaces(find<QToolBar>("tools")->findChild<QSlider *>(), {Qt::Key_Home, Qt::Key_Right, Qt::Key_End});
+        if (!find<FileOpTrack>()->isVisible())
+            QTest::mouseClick(find<FileOpStrip>()->findChild<QToolButton *>(), Qt::LeftButton);
+        hearPlaces(find<FileOpTrack>(), {Qt::Key_Home, Qt::Key_Right, Qt::Key_Right, Qt::Key_Delete});
+        turnTo(MainWindow::Page::Retention);
+        hearPlaces(find<RetentionBand>(), {Qt::Key_Home, Qt::Key_Right, Qt::Key_PageUp});
+        turnTo(MainWindow::Page::PowerCut);
+        QTRY_VERIFY_WITH_TIMEOUT(find<PowerCutView>()->findChild<QPushButton *>("cut")->isEnabled(), 30'000);
+        hearPlaces(find<OperationsView>(), {Qt::Key_Home, Qt::Key_Down, Qt::Key_Down});
+        turnTo(MainWindow::Page::Break);
+        find<QAbstractButton>("changeSteps")->click();
+        QCoreApplication::processEvents();
+        hearPlaces(find<RailEditor>(), {Qt::Key_Home, Qt::Key_Right, Qt::Key_Right});
+    }
+
+    /// A run moves the slider, the timeline and the rail: their words would drown what the run says.
+    void runLeavesPlacesQuiet()
+    {
+        open();
+        fullSpeed();
+        for (QWidget *widget : std::initializer_list<QWidget *>{find<QSlider>("rewind"), find<TimelineView>()}) {
+            reach(widget);
+            QTRY_VERIFY(!s_places.isEmpty());
+            s_places.clear();
+            QTest::keyClick(m_window.get(), Qt::Key_F5);
+            settle();
+            QCoreApplication::processEvents();
+            QVERIFY2(s_places.isEmpty(), qPrintable(s_places.join(u'\n')));
+            QVERIFY(!QAccessible::queryAccessibleInterface(widget)->valueInterface()); // So its numbers are no news, either.
+        }
+    }
+
+    void searchIsHeard()
+    {
+        open();
+        turnTo(MainWindow::Page::Break);
+        QTRY_VERIFY(timesSpoken("kill points") > 0); // The first look, with nothing to press.
+    }
+
+    void designThatCannotRunIsHeard()
+    {
+        open();
+        turnTo(MainWindow::Page::Break);
+        find<QAbstractButton>("changeSteps")->click();
+        QCoreApplication::processEvents();
+        auto *rail = find<RailEditor>();
+        reach(rail);
+        QTest::keyClick(rail, Qt::Key_Home);
+        while (find<QPushButton>("tryToBreak")->isEnabled())
+            QTest::keyClick(rail, Qt::Key_Delete);
+        QVERIFY(rail->accessibleDescription().endsWith(s_spoken.constLast()));
+    }
+
+    void explanationIsReadByKeys()
+    {
+        open();
+        fullSpeed();
+        press("run");
+        settle();
+        auto *why = find<QTextEdit>("why");
+        QVERIFY(why->focusPolicy() & Qt::TabFocus);
+        reach(why);
+        QAccessibleInterface *text = QAccessible::queryAccessibleInterface(why);
+        const QString heard = text->text(QAccessible::Name);
+        QVERIFY2(heard.contains(why->toPlainText()) && heard.contains(verdictWord(now().verdict())), qPrintable(heard));
+        QVERIFY(text->state().readOnly);
+        // Its caret goes line by line, and a screen reader knows where it is.
+        const int before = text->textInterface()->cursorPosition();
+        QTest::keyClick(why, Qt::Key_Down);
+        QVERIFY(text->textInterface()->cursorPosition() > before);
+    }
+
+    void lessonByKeys()
+    {
+        open();
+        turnTo(MainWindow::Page::Lessons);
+        auto *page = find<LessonPage>();
+        QTRY_VERIFY(page->lesson());
+        m_window->activateWindow();
+        QVERIFY(QTest::qWaitForWindowActive(m_window.get()));
+        auto *run = find<QPushButton>("runLesson");
+        run->setFocus();
+        QList<QWidget *> before; // From the last to the first.
+        for (int i = 0; i < 40 && page->isAncestorOf(QApplication::focusWidget()); ++i) {
+            QTest::keyClick(m_window.get(), Qt::Key_Backtab);
+            before << QApplication::focusWidget();
+        }
+        before.removeLast();                                 // It is outside.
+        QVERIFY(qobject_cast<QLabel *>(before.constLast())); // The text.
+        for (const QuestionBox *box : page->boxes()) {
+            const QString question = plainProse(box->findChild<QLabel *>()->text());
+            bool isReached = false;
+            for (const QWidget *field : std::as_const(before)) {
+                if (!box->isAncestorOf(field) || qobject_cast<const QPushButton *>(field))
+                    continue;
+                isReached = true;
+                QVERIFY2(titleOf(field).startsWith(question), qPrintable(titleOf(field)));
+            }
+            QVERIFY(isReached);
+        }
+        s_spoken.clear();
+        QTest::mouseClick(run, Qt::LeftButton);
+        click<QPushButton>("runAnyway");
+        QTRY_COMPARE_WITH_TIMEOUT(timesSpoken(label("score")), 1, 60'000);
+        for (const QuestionBox *box : page->boxes())
+            QVERIFY(s_spoken.constLast().contains(box->resultText()));
+    }
+
+    void comboSaysItsChoice()
+    {
+        open();
+        auto *kill = static_cast<PlainCombo *>(find<QComboBox>("killPoint"));
+        reach(kill);
+        QTest::keyClick(kill, Qt::Key_Home);
+        QTest::keyClick(kill, Qt::Key_Down);
+        QCOMPARE(s_spoken.constLast(), kill->currentText());
+        for (int i = 0; i < kill->count(); ++i) {
+            kill->setCurrentIndex(i);
+            QVERIFY2(kill->accessibleDescription().startsWith(kill->currentText()), qPrintable(kill->accessibleDescription()));
+        }
+    }
+
+    /// In a narrow box.
+    void choicesAreToldApart()
+    {
+        PlainCombo combo;
+        combo.addItems({"before INSERT jobs", "before INSERT requests", "after INSERT requests"});
+        combo.resize(combo.fontMetrics().horizontalAdvance("before INSERT") + 40, 30);
+        QSet<QString> shown;
+        for (int i = 0; i < combo.count(); ++i) {
+            combo.setCurrentIndex(i);
+            shown << combo.shownChoice();
+        }
+        QCOMPARE(shown.size(), combo.count());
+        QVERIFY(!shown.contains(combo.currentText())); // They had no room.
+    }
+};
+
+RETRYLAB_TEST(TestHeard)
+#include "tst_screenreader.moc"

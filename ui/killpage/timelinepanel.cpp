@@ -1,0 +1,106 @@
+#include "killpage/timelinepanel.h"
+
+#include "killpage/deliverybar.h"
+#include "killpage/racebar.h"
+#include "killpage/rewindbar.h"
+#include "timeline/timelineview.h"
+#include "widgets/elidedlabel.h"
+
+#include <QEvent>
+#include <QHBoxLayout>
+#include <QPushButton>
+#include <QSlider>
+
+namespace retrylab {
+
+StoryDeck::StoryDeck(QWidget *parent)
+    : QWidget(parent), m_heading(new QLabel), m_what(new ElidedLabel), // A long sentence must not widen the window.
+      m_backToLive(new QPushButton), m_backToLecture(new QPushButton), m_takeUp(new QPushButton), m_race(new RaceBar),
+      m_messages(new DeliveryBar), m_timeline(new TimelineView),
+      m_rewind(new RewindBar([this](int moment) { return m_timeline->placeText(moment); }))
+{
+    QFont bold = m_heading->font();
+    bold.setBold(true);
+    m_heading->setFont(bold);
+    m_what->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
+    m_backToLive->hide();
+    m_backToLecture->hide();
+    m_backToLecture->setObjectName(QStringLiteral("backToLecture"));
+    m_takeUp->hide();
+    m_takeUp->setObjectName(QStringLiteral("takeUp"));
+    m_rewind->slider().setObjectName(QStringLiteral("rewind"));
+
+    auto *heading = new QHBoxLayout;
+    heading->addWidget(m_heading);
+    heading->addWidget(m_backToLive);
+    heading->addWidget(m_backToLecture);
+    heading->addWidget(m_takeUp);
+    heading->addWidget(m_messages);
+    heading->addWidget(m_what, 1);
+    auto *layout = new QVBoxLayout(this);
+    layout->setContentsMargins(0, 0, 0, 0);
+    layout->setSpacing(3);
+    layout->addLayout(heading);
+    layout->addWidget(m_race);
+    layout->addWidget(m_timeline, 1);
+    layout->addWidget(m_rewind);
+
+    connect(m_backToLive, &QPushButton::clicked, this, &StoryDeck::liveWanted);
+    connect(m_backToLecture, &QPushButton::clicked, this, &StoryDeck::lectureWanted);
+    connect(m_takeUp, &QPushButton::clicked, this, &StoryDeck::takeUpWanted);
+    connect(m_timeline, &TimelineView::positionPicked, this, &StoryDeck::positionPicked);
+    connect(m_rewind, &RewindBar::picked, this, &StoryDeck::positionPicked);
+    retranslate();
+}
+
+void StoryDeck::setTimeline(const Timeline &timeline)
+{
+    m_timeline->setTimeline(&timeline);
+}
+
+void StoryDeck::grow(qsizetype count)
+{
+    m_timeline->eventsAppended();
+    m_rewind->setCount(int(count));
+}
+
+void StoryDeck::setPosition(qsizetype position, qsizetype count, const QString &what)
+{
+    m_rewind->setPosition(int(position));
+    m_timeline->setPosition(position);
+    m_takeUp->setVisible(position > 0 && (position < count || m_backToLive->isVisibleTo(this)));
+    const QString text = what.isEmpty() ? QString() : tr("%1 of %2").arg(position).arg(count) + QStringLiteral("  ·  ") + what;
+    m_what->setText(text);
+    m_what->setToolTip(text);
+}
+
+void StoryDeck::setHeading(const QString &heading, bool isRecording)
+{
+    m_heading->setText(heading);
+    m_backToLive->setVisible(isRecording);
+}
+
+void StoryDeck::setLeftLecture(bool left)
+{
+    m_backToLecture->setVisible(left);
+}
+
+void StoryDeck::retranslate()
+{
+    m_backToLecture->setText(tr("Back to the lecture"));
+    m_backToLecture->setToolTip(tr("Return to the start of the saved run you last viewed"));
+    m_backToLive->setText(tr("Back to the live run"));
+    m_backToLive->setToolTip(tr("Return to the latest point of the most recent run"));
+    m_takeUp->setText(tr("Resume from here"));
+    m_takeUp->setToolTip(tr(
+        "Re-execute the run up to this point with real workers. You can then step, kill a worker or send a different request."));
+}
+
+void StoryDeck::changeEvent(QEvent *event)
+{
+    if (event->type() == QEvent::LanguageChange)
+        retranslate();
+    QWidget::changeEvent(event);
+}
+
+} // namespace retrylab
