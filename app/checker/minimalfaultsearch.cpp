@@ -26,9 +26,9 @@ QByteArray placeOf(const Experiment &experiment, const Run::Decision &decision)
 
 } // namespace
 
-ActSearch::ActSearch(const Experiment &given, const QList<Means> &means, Goal goal, QString folder, WorkerPool &pool,
-                     QObject *parent)
-    : QObject(parent), m_means(means), m_goal(std::move(goal)), m_folder(std::move(folder)), m_pool(pool),
+MinimalFaultSearch::MinimalFaultSearch(const Experiment &given, const QList<FaultKind> &means, Goal goal, QString folder,
+                                       WorkerPool &pool, QObject *parent)
+    : QObject(parent), m_faultKinds(means), m_goal(std::move(goal)), m_folder(std::move(folder)), m_pool(pool),
       m_lanes(std::size_t(runsAtATime))
 {
     Experiment base = given;
@@ -39,14 +39,14 @@ ActSearch::ActSearch(const Experiment &given, const QList<Means> &means, Goal go
     m_now.append({base, 0, 0});
 }
 
-ActSearch::~ActSearch()
+MinimalFaultSearch::~MinimalFaultSearch()
 {
     for (Lane &lane : m_lanes)
         removeLabFiles(lane.file);
 }
 
 /// What can be done before the run begins, or when it is over; in this order, so that no two come twice.
-void ActSearch::openSettings(const Attempt &before)
+void MinimalFaultSearch::openSettings(const Attempt &before)
 {
     const auto open = [&](auto change) {
         Attempt next = before;
@@ -55,22 +55,22 @@ void ActSearch::openSettings(const Attempt &before)
         m_next.append(next);
     };
     const bool isLate = before.experiment.firstTryDelayMs > m_given.firstTryDelayMs;
-    if (m_means.contains(Means::Clients) && before.experiment.clients == m_given.clients && !isLate) {
+    if (m_faultKinds.contains(FaultKind::Clients) && before.experiment.clients == m_given.clients && !isLate) {
         open([](Attempt &next) {
             next.experiment.clients += 1;
             next.experiment.sharedRequest = true;
             next.experiment.workers = std::max(next.experiment.workers, next.experiment.clients);
         });
     }
-    if (m_means.contains(Means::Messages) && !isLate)
+    if (m_faultKinds.contains(FaultKind::Messages) && !isLate)
         open([](Attempt &next) { next.experiment.firstTryDelayMs += kLateMs; });
-    if (m_means.contains(Means::Clock) && m_given.keepSeconds)
+    if (m_faultKinds.contains(FaultKind::Clock) && m_given.keepSeconds)
         open([this](Attempt &next) { next.waitSeconds = *m_given.keepSeconds; });
 }
 
-void ActSearch::openDeletion(const Attempt &before)
+void MinimalFaultSearch::openDeletion(const Attempt &before)
 {
-    if (!m_means.contains(Means::Deletion) || before.acts >= m_mostActs)
+    if (!m_faultKinds.contains(FaultKind::Deletion) || before.acts >= m_maxFaults)
         return;
     if (before.deletions == kMostDeletions) {
         m_pruned = true;
@@ -82,18 +82,18 @@ void ActSearch::openDeletion(const Attempt &before)
     m_next.append(next);
 }
 
-void ActSearch::start()
+void MinimalFaultSearch::start()
 {
     startNext();
 }
 
-void ActSearch::startNext()
+void MinimalFaultSearch::startNext()
 {
     if (m_ended)
         return;
     if (m_now.isEmpty()) {
         m_now = std::exchange(m_next, {});
-        if (m_now.isEmpty() || m_now.constFirst().acts > m_mostActs)
+        if (m_now.isEmpty() || m_now.constFirst().acts > m_maxFaults)
             return end({}, {}, !m_pruned);
     }
     Q_EMIT progressed(m_runs, m_now.constFirst().acts);
@@ -120,7 +120,7 @@ void ActSearch::startNext()
     }
 }
 
-void ActSearch::settled(std::size_t index)
+void MinimalFaultSearch::settled(std::size_t index)
 {
     Lane &lane = m_lanes[index];
     if (m_ended || !lane.run || !lane.run->isSettled() || lane.hasEnded)
@@ -143,7 +143,7 @@ void ActSearch::settled(std::size_t index)
 }
 
 /// In order, however fast each was: so the search goes the same way every time.
-void ActSearch::takeAll()
+void MinimalFaultSearch::takeAll()
 {
     for (Lane &lane : m_lanes) {
         if (!lane.run)
@@ -166,7 +166,7 @@ void ActSearch::takeAll()
 }
 
 /// Everything else that could have been done since its last act.
-void ActSearch::branch(const Lane &lane)
+void MinimalFaultSearch::branch(const Lane &lane)
 {
     const QList<Run::Decision> &decisions = lane.run->decisions();
     Schedule path;
@@ -177,8 +177,8 @@ void ActSearch::branch(const Lane &lane)
                 return; // From here on it went as another did.
             m_seen.insert(place);
             for (const Choice &other : decision.choices) {
-                const auto means = meansOf(other.kind);
-                if (other == decision.chosen || !means || !m_means.contains(*means))
+                const auto means = faultKindOf(other.kind);
+                if (other == decision.chosen || !means || !m_faultKinds.contains(*means))
                     continue;
                 Attempt next = lane.attempt;
                 next.experiment.schedule = path + Schedule{other};
@@ -190,7 +190,7 @@ void ActSearch::branch(const Lane &lane)
     }
 }
 
-void ActSearch::end(const std::optional<Attempt> &shortest, const std::optional<Error> &error, bool complete)
+void MinimalFaultSearch::end(const std::optional<Attempt> &shortest, const std::optional<Error> &error, bool complete)
 {
     if (std::exchange(m_ended, true))
         return;

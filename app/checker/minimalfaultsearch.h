@@ -22,7 +22,7 @@ struct Attempt
     bool hasFollowUp() const { return waitSeconds > 0 || deletions > 0; }
 };
 
-struct ActReport
+struct FaultSearchReport
 {
     std::optional<Attempt> shortest; ///< That leads to the goal. Without any act if that is reached by itself.
     int runs = 0;
@@ -32,23 +32,23 @@ struct ActReport
 
 /// Looks for the fewest acts after which a run ends in a certain way: first each single one, then each two, and so on, by real
 /// processes on files of their own. Same thread as its pool; needs an event loop.
-class ActSearch : public QObject
+class MinimalFaultSearch : public QObject
 {
     Q_OBJECT
 public:
     using Goal = std::function<bool(const Moment &end)>;
     /// Files are made in folder, which must exist, and removed again. The pool must outlive the search.
-    ActSearch(const Experiment &given, const QList<Means> &means, Goal goal, QString folder, WorkerPool &pool,
-              QObject *parent = nullptr);
-    ~ActSearch() override;
+    MinimalFaultSearch(const Experiment &given, const QList<FaultKind> &means, Goal goal, QString folder, WorkerPool &pool,
+                       QObject *parent = nullptr);
+    ~MinimalFaultSearch() override;
 
     /// It looks for no way that takes more.
-    void setMostActs(int acts) { m_mostActs = acts; }
+    void setMaxFaults(int acts) { m_maxFaults = acts; }
     void start();
 
 Q_SIGNALS:
     void progressed(int runs, int acts);
-    void finished(const retrylab::ActReport &report);
+    void finished(const retrylab::FaultSearchReport &report);
 
 private:
     struct Lane
@@ -69,14 +69,14 @@ private:
     void end(const std::optional<Attempt> &shortest, const std::optional<Error> &error, bool complete);
 
     Experiment m_given;
-    QList<Means> m_means;
+    QList<FaultKind> m_faultKinds;
     Goal m_goal;
     QString m_folder;
     WorkerPool &m_pool;
     std::vector<Lane> m_lanes;
     QList<Attempt> m_now, m_next; ///< With as many acts as are tried at present, and with one more.
     QSet<QByteArray> m_seen;      ///< Places where everything else has been opened.
-    int m_mostActs = 20;
+    int m_maxFaults = 20;
     int m_runs = 0;
     int m_files = 0;
     bool m_pruned = false; ///< An attempt within the action limit was left out.

@@ -5,9 +5,9 @@
 
 namespace retrylab {
 
-static_assert(int(Ending::By::Messages) == int(AttackKind::Messages));
+static_assert(int(SearchOutcome::By::Messages) == int(AttackKind::Messages));
 
-Experiment Ending::experiment() const
+Experiment SearchOutcome::experiment() const
 {
     Experiment again = story.recording.experiment;
     again.emptyFirst = true;
@@ -16,11 +16,12 @@ Experiment Ending::experiment() const
     return again;
 }
 
-QList<Ending> endingsOf(const AttackReport &report)
+QList<SearchOutcome> outcomesOf(const AttackReport &report)
 {
-    QList<Ending> endings;
+    QList<SearchOutcome> endings;
     for (const Weakness &one : report.weaknesses) {
-        Ending ending{.by = Ending::By(one.kind), .verdict = one.verdict, .count = one.attacks, .story = one.shortest};
+        SearchOutcome ending{
+            .by = SearchOutcome::By(one.kind), .verdict = one.verdict, .count = one.attacks, .story = one.shortest};
         for (const AttackPart &part : report.parts) {
             if (part.kind == one.kind)
                 ending.of = std::max(part.attacks, one.attacks);
@@ -30,11 +31,11 @@ QList<Ending> endingsOf(const AttackReport &report)
     return endings;
 }
 
-QList<Ending> endingsOf(const ScheduleReport &report)
+QList<SearchOutcome> outcomesOf(const ScheduleReport &report)
 {
-    QList<Ending> endings;
+    QList<SearchOutcome> endings;
     for (const ScheduleClass &one : report.classes) {
-        endings.append({.by = Ending::By::Orders,
+        endings.append({.by = SearchOutcome::By::Orders,
                         .verdict = one.verdict,
                         .count = one.schedules,
                         .of = report.schedules,
@@ -46,17 +47,17 @@ QList<Ending> endingsOf(const ScheduleReport &report)
     return endings;
 }
 
-QList<Ending> endingsOf(const ChaosReport &report)
+QList<SearchOutcome> outcomesOf(const ChaosReport &report)
 {
     constexpr std::array order{Verdict::Once,      Verdict::Nothing, Verdict::Half,
                                Verdict::Duplicate, Verdict::Lost,    Verdict::Corrupt};
     static_assert(order.size() == kVerdicts);
-    QList<Ending> endings;
+    QList<SearchOutcome> endings;
     for (Verdict verdict : order) {
-        Ending ending{.by = Ending::By::Chance,
-                      .verdict = verdict,
-                      .count = double(report.totals.of(verdict)),
-                      .of = double(report.totals.requests)};
+        SearchOutcome ending{.by = SearchOutcome::By::Chance,
+                             .verdict = verdict,
+                             .count = double(report.totals.of(verdict)),
+                             .of = double(report.totals.requests)};
         for (const ChaosFinding &found : report.findings) {
             if (found.verdict == verdict) {
                 ending.afterKills = found.kills;

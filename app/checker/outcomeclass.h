@@ -7,7 +7,7 @@
 namespace retrylab {
 
 /// One way in which the runs of a search end, whichever search it was: facts without words.
-struct Ending
+struct SearchOutcome
 {
     enum class By {
         Kill,
@@ -33,10 +33,10 @@ struct Ending
 };
 
 /// The shortest first.
-QList<Ending> endingsOf(const AttackReport &report);
+QList<SearchOutcome> outcomesOf(const AttackReport &report);
 /// The worst first.
-QList<Ending> endingsOf(const ScheduleReport &report);
+QList<SearchOutcome> outcomesOf(const ScheduleReport &report);
 /// One for each verdict, also for those that never came; what is to be hoped for first.
-QList<Ending> endingsOf(const ChaosReport &report);
+QList<SearchOutcome> outcomesOf(const ChaosReport &report);
 
 } // namespace retrylab

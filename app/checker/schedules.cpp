@@ -244,7 +244,7 @@ void ScheduleSearch::takeDetours()
         const Edge *first = before.edge(detour.other), *by = before.edge(detour.by);
         if (!first)
             return false;
-        if (first->state < 0 || !first->footprint.canSwap(by->footprint)) {
+        if (first->state < 0 || !first->footprint.commutesWith(by->footprint)) {
             m_open.append(detour.path);
             return true;
         }
@@ -381,7 +381,7 @@ ScheduleReport ScheduleSearch::report() const
     {
         int state = 0;
         int before = -1; ///< The worker that went before.
-        Naming naming;
+        SymmetryPermutation naming;
         bool operator==(const Place &) const = default;
     };
     const auto hashOf = [](const Place &place) { return qHashMulti(0, place.state, place.before, place.naming); };

@@ -91,7 +91,7 @@ private:
     struct Edge
     {
         int state = -1; ///< -1: the end.
-        Naming naming;  ///< Of the places there by those here.
+        SymmetryPermutation naming;  ///< Of the places there by those here.
         Verdict verdict = Verdict::Nothing;
         bool busy = false;
         Footprint footprint;
@@ -142,7 +142,7 @@ private:
     std::unique_ptr<Batch> m_shortest;
     QHash<QByteArray, int> m_stateOfKey;
     QList<State> m_states;
-    Naming m_naming; ///< Of the first.
+    SymmetryPermutation m_naming; ///< Of the first.
     int m_runs = 0;
     int m_files = 0;
     bool m_stopped = false;

@@ -35,14 +35,14 @@ int attackProgramVerb(const QString &program, bool cutsPower, const Options &opt
         return ExitCouldNotRun;
     }
     Sheet sheet = programSheet(report, *command);
-    for (const ProgramWeakness &one : std::as_const(report.weaknesses))
+    for (const ProgramFailure &one : std::as_const(report.weaknesses))
         sheet.notes << programFaultWord(one.fault) + u'\n' + storyOf(one).join(u'\n');
     sheet.notes << programSummary(report);
     QTextStream out(stdout);
     print(sheet, options.format, out);
     out.flush();
     if (report.trouble) {
-        complain(troubleText(*report.trouble));
+        complain(programErrorText(*report.trouble));
         return ExitCouldNotRun;
     }
     return report.weaknesses.isEmpty() ? ExitOk : ExitUnexpected;

@@ -36,7 +36,7 @@ bool isPageName(const QString &typedPath)
     return typedPath.endsWith(u".html", Qt::CaseInsensitive) || typedPath.endsWith(u".htm", Qt::CaseInsensitive);
 }
 
-bool saveRuns(const QString &typedPath, const QList<KeptRun> &runs)
+bool saveRuns(const QString &typedPath, const QList<SavedRun> &runs)
 {
     if (typedPath.isEmpty() || runs.isEmpty())
         return true;
@@ -55,7 +55,7 @@ bool saveRuns(const QString &typedPath, const QList<KeptRun> &runs)
 
 bool saveRuns(const QString &typedPath, const QList<Recording> &runs)
 {
-    QList<KeptRun> kept;
+    QList<SavedRun> kept;
     for (const Recording &run : runs)
         kept.append({run});
     return saveRuns(typedPath, kept);

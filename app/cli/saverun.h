@@ -12,7 +12,7 @@ QCommandLineOption saveRunOption();
 QString problemOfSaveRun(const QString &typedPath);
 /// Into one file, under exactly the name that was given; nothing where none was. A web page if it is called so. False, and it
 /// has said why: they could not be kept.
-bool saveRuns(const QString &typedPath, const QList<KeptRun> &runs);
+bool saveRuns(const QString &typedPath, const QList<SavedRun> &runs);
 bool saveRuns(const QString &typedPath, const QList<Recording> &runs);
 bool isPageName(const QString &typedPath);
 

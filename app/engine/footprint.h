@@ -24,7 +24,7 @@ struct Footprint
     Parts needs = All;
     Parts changes = All;
 
-    bool canSwap(const Footprint &other) const { return !(changes & other.needs) && !(other.changes & needs); }
+    bool commutesWith(const Footprint &other) const { return !(changes & other.needs) && !(other.changes & needs); }
 };
 
 } // namespace retrylab

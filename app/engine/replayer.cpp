@@ -9,9 +9,9 @@ namespace retrylab {
 
 namespace {
 
-struct TakeUpText
+struct ReplayerText
 {
-    Q_DECLARE_TR_FUNCTIONS(TakeUp)
+    Q_DECLARE_TR_FUNCTIONS(Replayer)
 };
 
 /// As far as it decides what can come next. When the file was looked at depends on the pace.
@@ -63,7 +63,7 @@ bool isActOfTheLab(const Event &event)
 
 } // namespace
 
-TakeUp::TakeUp(Run &run, Recording earlier, qsizetype after, QObject *parent)
+Replayer::Replayer(Run &run, Recording earlier, qsizetype after, QObject *parent)
     : QObject(parent), m_run(run), m_earlier(std::move(earlier)), m_after(std::min(after, m_earlier.events.size()))
 {
     const auto isInside = [](const Event &event) { return event.kind == EventKind::FileOpReached; };
@@ -71,30 +71,30 @@ TakeUp::TakeUp(Run &run, Recording earlier, qsizetype after, QObject *parent)
     run.setAsks(false);
     run.holdClock();
     run.beginWith(rowsAtStart(m_earlier));
-    connect(&run, &Run::rested, this, &TakeUp::rest);
+    connect(&run, &Run::rested, this, &Replayer::rest);
 }
 
-QString TakeUp::problemOf(const Recording &earlier, qsizetype after)
+QString Replayer::problemOf(const Recording &earlier, qsizetype after)
 {
     const QList<Event> happened = earlier.events.first(std::clamp<qsizetype>(after, 0, earlier.events.size()));
     if (earlier.experiment.powerCut)
-        return TakeUpText::tr(
+        return ReplayerText::tr(
             "This run can be viewed but not resumed: it started from files left by a power cut, which no longer exist.");
     if (!isWhole(rowsAtStart(earlier)) || wereServicesUsedBefore(happened))
-        return TakeUpText::tr("This run can be viewed but not resumed: its initial state was not saved in full.");
+        return ReplayerText::tr("This run can be viewed but not resumed: its initial state was not saved in full.");
     if (std::any_of(happened.begin(), happened.end(), [](const Event &event) { return event.kind == EventKind::FileChanged; }))
-        return TakeUpText::tr("This run can be viewed but not resumed: another program wrote to the file before this point.");
+        return ReplayerText::tr("This run can be viewed but not resumed: another program wrote to the file before this point.");
     return {};
 }
 
 /// The run may still be on its way out of the function that has told this.
-void TakeUp::rest()
+void Replayer::rest()
 {
     if (!std::exchange(m_isWaiting, true))
-        QMetaObject::invokeMethod(this, &TakeUp::goOn, Qt::QueuedConnection);
+        QMetaObject::invokeMethod(this, &Replayer::goOn, Qt::QueuedConnection);
 }
 
-void TakeUp::goOn()
+void Replayer::goOn()
 {
     m_isWaiting = false;
     if (m_isDone || m_run.isBusy())
@@ -110,7 +110,7 @@ void TakeUp::goOn()
     Q_EMIT arrived();
 }
 
-void TakeUp::doNext(const Event &next)
+void Replayer::doNext(const Event &next)
 {
     const bool isFated = next.kind == EventKind::Killed && !next.byHand; // By the experiment, or its schedule.
     const auto choice = isFated ? std::nullopt : choiceFor(next);
@@ -136,7 +136,7 @@ void TakeUp::doNext(const Event &next)
     }
 }
 
-std::optional<Choice> TakeUp::choiceFor(const Event &next) const
+std::optional<Choice> Replayer::choiceFor(const Event &next) const
 {
     using Kind = Choice::Kind;
     const QList<Choice> among = m_run.choices();
@@ -163,7 +163,7 @@ std::optional<Choice> TakeUp::choiceFor(const Event &next) const
 }
 
 /// The message that this is about, among those on their way.
-Choice TakeUp::ofMessage(Choice::Kind kind, const Event &next, bool isReply) const
+Choice Replayer::ofMessage(Choice::Kind kind, const Event &next, bool isReply) const
 {
     Choice choice{kind, next.client, -1, isReply};
     for (const Moment::OnItsWay &one : m_run.timeline().latest().onTheWay()) {
@@ -176,13 +176,14 @@ Choice TakeUp::ofMessage(Choice::Kind kind, const Event &next, bool isReply) con
     return choice;
 }
 
-void TakeUp::giveUp()
+void Replayer::giveUp()
 {
     m_isDone = true;
-    Q_EMIT failed(
-        {ErrorCode::BadArgument,
-         TakeUpText::tr("The run diverged from the original after %1 of %2 events and is paused there.").arg(m_seen).arg(m_after),
-         {}});
+    Q_EMIT failed({ErrorCode::BadArgument,
+                   ReplayerText::tr("The run diverged from the original after %1 of %2 events and is paused there.")
+                       .arg(m_seen)
+                       .arg(m_after),
+                   {}});
 }
 
 } // namespace retrylab

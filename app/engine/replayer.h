@@ -6,12 +6,12 @@ namespace retrylab {
 
 /// Brings a new run to a moment of an earlier one, by doing the same things in the same order: real workers, real steps. From
 /// there on it is a run like any other, paused, and may go another way.
-class TakeUp : public QObject
+class Replayer : public QObject
 {
     Q_OBJECT
 public:
     /// The run must outlive it, must not have started yet, and is to start paused. after: so many events of the earlier one.
-    TakeUp(Run &run, Recording earlier, qsizetype after, QObject *parent = nullptr);
+    Replayer(Run &run, Recording earlier, qsizetype after, QObject *parent = nullptr);
 
     /// Why this moment of it cannot be taken up; empty if it can.
     static QString problemOf(const Recording &earlier, qsizetype after);

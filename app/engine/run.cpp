@@ -32,11 +32,11 @@ Run::Run(Experiment experiment, QString file, WorkerPool &pool, QObject *parent)
         m_broken = true;
         sayFailed(error);
     });
-    connect(&m_services, &ServiceDesk::happened, this, &Run::say);
-    connect(&m_services, &ServiceDesk::heard, this, &Run::hear);
-    connect(&m_services, &ServiceDesk::served, this, &Run::onServed);
-    connect(&m_services, &ServiceDesk::wentOn, this, &Run::advance);
-    connect(&m_services, &ServiceDesk::failed, this, &Run::fail);
+    connect(&m_services, &ServiceDispatcher::happened, this, &Run::say);
+    connect(&m_services, &ServiceDispatcher::heard, this, &Run::hear);
+    connect(&m_services, &ServiceDispatcher::served, this, &Run::onServed);
+    connect(&m_services, &ServiceDispatcher::wentOn, this, &Run::advance);
+    connect(&m_services, &ServiceDispatcher::failed, this, &Run::fail);
     connect(&m_patience, &QTimer::timeout, this, [this] {
         if (const auto timer = earliestTimer(); timer && isBusy()) // Else it is chosen.
             ring(*timer);

@@ -76,7 +76,7 @@ public:
         /// All that the rest of the run depends on: equal states have equal futures, with the workers and clients in the
         /// places that naming says.
         QByteArray state;
-        Naming naming;
+        SymmetryPermutation naming;
         qsizetype events = 0;  ///< Had happened before.
         Footprint footprint = {}; ///< Of what was chosen; known when it has been done.
     };
@@ -221,8 +221,8 @@ private:
     Footprint footprintOfSending() const;
     Footprint footprintOfMessage(const Choice &choice) const;
     bool isFree(const Choice &choice) const;
-    QByteArray state(Naming &naming) const;
-    QByteArray stateOfHands(Naming &naming, bool haveWorkersNumbers) const;
+    QByteArray state(SymmetryPermutation &naming) const;
+    QByteArray stateOfHands(SymmetryPermutation &naming, bool haveWorkersNumbers) const;
     bool canPausesMakeASecond() const;
     qint64 now() const { return m_clock.now(); }
     qint64 clockSeconds() const { return m_clock.seconds(); }
@@ -257,7 +257,7 @@ private:
     void wakeRelay();
     void endRound(int slot, const Reply &reply);
     void onCall(int slot, const protocol::Call &call);
-    void onServed(const ServiceDesk::Order &order, const protocol::CallAnswer &answer);
+    void onServed(const ServiceDispatcher::Order &order, const protocol::CallAnswer &answer);
     void purge();
 
     Origin originOf(const Slot &slot, int index) const;
@@ -275,7 +275,7 @@ private:
     Timeline m_timeline{false};
     LabClock m_clock;
     FileWatcher m_watcher;
-    ServiceDesk m_services;
+    ServiceDispatcher m_services;
     std::vector<Client> m_clients;
     std::vector<Slot> m_slots;
     QList<OnItsWay> m_onTheWay; ///< In the order in which they were sent.

@@ -189,7 +189,7 @@ void Run::releaseLocks(const Slot &by)
 
 void Run::noteDecision(const QList<Choice> &among, const Choice &chosen)
 {
-    Naming naming;
+    SymmetryPermutation naming;
     const QByteArray now = state(naming);
     Decision decision{among, {}, chosen, now, naming, m_timeline.events().size()};
     std::copy_if(among.begin(), among.end(), std::back_inserter(decision.free), [this](const Choice &c) { return isFree(c); });
@@ -221,7 +221,7 @@ int Run::vainClient() const
     return -1;
 }
 
-QByteArray Run::state(Naming &naming) const
+QByteArray Run::state(SymmetryPermutation &naming) const
 {
     QByteArray rows;
     QDataStream s(&rows, QIODevice::WriteOnly);
@@ -250,7 +250,7 @@ QByteArray Run::state(Naming &naming) const
         || experiment.policy.retryAs == RetryAs::NewNumber || has(Step::BeginDeferred);
     const bool haveWorkersNumbers = has(Step::Remember)
         || std::any_of(m_slots.begin(), m_slots.end(), [](const Slot &slot) { return slot.isUnread; });
-    Naming one;
+    SymmetryPermutation one;
     one.clients.resize(qsizetype(m_clients.size()));
     std::iota(one.clients.begin(), one.clients.end(), 0);
     QByteArray least;
@@ -265,7 +265,7 @@ QByteArray Run::state(Naming &naming) const
 }
 
 /// What is under way, with the clients in the places that naming has for them. It puts the workers in theirs.
-QByteArray Run::stateOfHands(Naming &naming, bool haveWorkersNumbers) const
+QByteArray Run::stateOfHands(SymmetryPermutation &naming, bool haveWorkersNumbers) const
 {
     const Experiment &experiment = m_timeline.experiment();
     // With a lease it also matters what the clock says, and how far it will jump when the clients come back.

@@ -40,7 +40,7 @@ void Run::onCall(int index, const Call &call)
 }
 
 /// Whoever asked is told.
-void Run::onServed(const ServiceDesk::Order &order, const CallAnswer &answer)
+void Run::onServed(const ServiceDispatcher::Order &order, const CallAnswer &answer)
 {
     const auto *serve = std::get_if<Serve>(&order.command);
     const EventKind kind = serve ? EventKind::CallAnswered : EventKind::Refunded;

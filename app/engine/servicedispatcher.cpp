@@ -16,12 +16,12 @@ bool changesSomething(const Command &command)
 }
 } // namespace
 
-ServiceDesk::ServiceDesk(const Experiment &experiment, QString path, WorkerPool &pool, const LabClock &clock)
+ServiceDispatcher::ServiceDispatcher(const Experiment &experiment, QString path, WorkerPool &pool, const LabClock &clock)
     : m_experiment(experiment), m_path(std::move(path)), m_pool(pool), m_clock(clock)
 {
 }
 
-ServiceDesk::~ServiceDesk()
+ServiceDispatcher::~ServiceDispatcher()
 {
     if (!m_process)
         return;
@@ -30,7 +30,7 @@ ServiceDesk::~ServiceDesk()
         m_pool.giveBack(std::move(m_process));
 }
 
-Result<> ServiceDesk::open(bool isUsed)
+Result<> ServiceDispatcher::open(bool isUsed)
 {
     // The world outside is there for as long as the lab file, and emptied with it.
     if (!isUsed && (m_experiment.clients > 0 || !QFileInfo::exists(m_path)))
@@ -42,7 +42,7 @@ Result<> ServiceDesk::open(bool isUsed)
     return m_experiment.emptyFirst ? m_file->clear() : Done{};
 }
 
-std::shared_ptr<const SeenOutside> ServiceDesk::look(const Origin &origin)
+std::shared_ptr<const SeenOutside> ServiceDispatcher::look(const Origin &origin)
 {
     if (!m_file)
         return nullptr;
@@ -61,7 +61,7 @@ std::shared_ptr<const SeenOutside> ServiceDesk::look(const Origin &origin)
     return seen;
 }
 
-void ServiceDesk::forget()
+void ServiceDispatcher::forget()
 {
     if (!m_file)
         return;
@@ -69,26 +69,26 @@ void ServiceDesk::forget()
         tell(forgotten.error());
 }
 
-void ServiceDesk::tell(const Error &error)
+void ServiceDispatcher::tell(const Error &error)
 {
     Event failure = m_clock.event(EventKind::Failed);
     failure.error = error;
     Q_EMIT happened(failure);
 }
 
-void ServiceDesk::order(const Order &order)
+void ServiceDispatcher::order(const Order &order)
 {
     m_orders.append(order);
     serveNext();
 }
 
-void ServiceDesk::endBusy()
+void ServiceDispatcher::endBusy()
 {
     if (m_isBusy && m_process)
         m_process->kill();
 }
 
-void ServiceDesk::serveNext()
+void ServiceDispatcher::serveNext()
 {
     if (m_isBusy || m_orders.isEmpty())
         return;
@@ -105,11 +105,11 @@ void ServiceDesk::serveNext()
 }
 
 /// Its first order waits until it has opened its file.
-void ServiceDesk::startProcess()
+void ServiceDispatcher::startProcess()
 {
     m_process = m_pool.take();
-    connect(m_process.get(), &WorkerProcess::message, this, &ServiceDesk::onMessage);
-    connect(m_process.get(), &WorkerProcess::ended, this, &ServiceDesk::onEnded);
+    connect(m_process.get(), &WorkerProcess::message, this, &ServiceDispatcher::onMessage);
+    connect(m_process.get(), &WorkerProcess::ended, this, &ServiceDispatcher::onEnded);
     connect(m_process.get(), &WorkerProcess::failed, this, [this](const Error &error) {
         if (error.code != ErrorCode::Protocol)
             Q_EMIT failed(error);
@@ -126,12 +126,12 @@ void ServiceDesk::startProcess()
         connect(m_process.get(), &WorkerProcess::ready, this, open);
 }
 
-void ServiceDesk::openFile()
+void ServiceDispatcher::openFile()
 {
     m_process->send(OpenOutside{m_path, m_experiment.receiverRecognises});
 }
 
-void ServiceDesk::giveOrder()
+void ServiceDispatcher::giveOrder()
 {
     Command command = m_order.command;
     if (auto *serve = std::get_if<Serve>(&command);
@@ -144,7 +144,7 @@ void ServiceDesk::giveOrder()
     m_process->send(command);
 }
 
-void ServiceDesk::onMessage(const Message &message)
+void ServiceDispatcher::onMessage(const Message &message)
 {
     Q_EMIT heard();
     if (!m_isBusy || std::holds_alternative<At>(message)) { // It answers what nobody has asked, or is where it is to die.
@@ -161,7 +161,7 @@ void ServiceDesk::onMessage(const Message &message)
     }
 }
 
-void ServiceDesk::onEnded(int signal)
+void ServiceDispatcher::onEnded(int signal)
 {
     Event ended = m_clock.event(EventKind::ServiceEnded);
     ended.pid = m_process->pid();
@@ -178,7 +178,7 @@ void ServiceDesk::onEnded(int signal)
         answer({0, false, QStringLiteral("connection lost"), true});
 }
 
-void ServiceDesk::answer(const CallAnswer &answer)
+void ServiceDispatcher::answer(const CallAnswer &answer)
 {
     m_isBusy = false;
     m_callsServed += changesSomething(m_order.command) ? 1 : 0;

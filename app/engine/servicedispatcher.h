@@ -10,7 +10,7 @@
 namespace retrylab {
 
 /// Serves the calls to the services outside, one after the other, through a process of their own.
-class ServiceDesk : public QObject
+class ServiceDispatcher : public QObject
 {
     Q_OBJECT
 public:
@@ -22,8 +22,8 @@ public:
     };
 
     /// path: where the services keep what they have done. The other three must outlive the desk.
-    ServiceDesk(const Experiment &experiment, QString path, WorkerPool &pool, const LabClock &clock);
-    ~ServiceDesk() override;
+    ServiceDispatcher(const Experiment &experiment, QString path, WorkerPool &pool, const LabClock &clock);
+    ~ServiceDispatcher() override;
 
     /// Opens that file, and makes it if the requests will use it. Without one there is nothing to see, and no error.
     Result<> open(bool isUsed);
@@ -42,7 +42,7 @@ Q_SIGNALS:
     void happened(const retrylab::Event &event);
     /// The process gave a sign of life.
     void heard();
-    void served(const retrylab::ServiceDesk::Order &order, const retrylab::protocol::CallAnswer &answer);
+    void served(const retrylab::ServiceDispatcher::Order &order, const retrylab::protocol::CallAnswer &answer);
     /// After served(), and after the next order has begun, if there is one.
     void wentOn();
     /// No other process will do better.

@@ -8,7 +8,7 @@ namespace retrylab {
 
 /// What the workers and clients of a run are called by somebody who looks only at what they do: place i is worker (or client)
 /// workers[i] of the run. Two runs in the same state can have come there with different ones in the same parts.
-struct Naming
+struct SymmetryPermutation
 {
     QList<int> workers;
     QList<int> clients;
@@ -26,7 +26,7 @@ struct Naming
         return choice;
     }
     /// With the numbers that the places of this one have in another. Who is new there keeps the number: the next free one.
-    Naming in(const Naming &other) const
+    SymmetryPermutation in(const SymmetryPermutation &other) const
     {
         const auto renamed = [](QList<int> numbers, const QList<int> &by) {
             for (int &number : numbers)
@@ -36,7 +36,7 @@ struct Naming
         return {renamed(workers, other.workers), renamed(clients, other.clients)};
     }
     /// The places that its numbers have in another; who is new keeps the number.
-    Naming from(const Naming &other) const
+    SymmetryPermutation from(const SymmetryPermutation &other) const
     {
         const auto places = [](QList<int> numbers, const QList<int> &in) {
             for (int &number : numbers)
@@ -45,10 +45,10 @@ struct Naming
         };
         return {places(workers, other.workers), places(clients, other.clients)};
     }
-    bool operator==(const Naming &) const = default;
+    bool operator==(const SymmetryPermutation &) const = default;
 };
 
-inline size_t qHash(const Naming &naming, size_t seed = 0)
+inline size_t qHash(const SymmetryPermutation &naming, size_t seed = 0)
 {
     return qHashMulti(seed, naming.workers, naming.clients);
 }

@@ -33,19 +33,19 @@ Experiment late(Retention::Policy policy)
 
 } // namespace
 
-const Design &designFor(const Needs &needs)
+const Design &designFor(const Requirements &needs)
 {
     if (!needs.isOutside)
         return *findDesign(needs.isLate ? u"refuse-old" : u"one-commit");
-    return *findDesign(needs.knowsNumbers ? u"payment-phases" : u"outbox");
+    return *findDesign(needs.deduplicates ? u"payment-phases" : u"outbox");
 }
 
-QStringList cautionsFor(const Needs &needs)
+QStringList cautionsFor(const Requirements &needs)
 {
     QStringList cautions;
-    if (needs.isOutside && !needs.knowsNumbers)
+    if (needs.isOutside && !needs.deduplicates)
         cautions << AdviceText::tr("Delivery is at-least-once: nothing is lost, but only the receiver can prevent duplicates.");
-    if (needs.isOutside && needs.knowsNumbers)
+    if (needs.isOutside && needs.deduplicates)
         cautions << AdviceText::tr("Stop retrying before the other service forgets the idempotency key. Some payment services "
                                    "keep keys for only 24 hours.");
     if (needs.isOutside && needs.isLate) {
@@ -55,25 +55,25 @@ QStringList cautionsFor(const Needs &needs)
     return cautions;
 }
 
-QList<NeedsQuestion> needsQuestions()
+QList<RequirementQuestion> requirementQuestions()
 {
     using enum Verdict;
     return {
-        {&Needs::isOutside,
+        {&Requirements::isOutside,
          AdviceText::tr("Where does the effect happen?"),
          {{{AdviceText::tr("In the same database as the records"), AdviceText::tr("What if I also send an email before COMMIT?"),
             killed(u"mail-before-commit", u"before-commit"), Duplicate},
            {AdviceText::tr("Elsewhere: email, payment or another service"),
             AdviceText::tr("Why not charge before COMMIT and roll back if something fails?"),
             killed(u"payment-no-key", u"before-commit"), Duplicate}}}},
-        {&Needs::knowsNumbers,
+        {&Requirements::deduplicates,
          AdviceText::tr("Does the other service deduplicate by request ID?"),
          {{{AdviceText::tr("No: it processes every call"),
             AdviceText::tr("Is it safe if I mark each message as sent before sending it?"),
             killed(u"outbox-mark-first", u"relay-before-send-message"), Lost},
            {AdviceText::tr("Yes: a repeated ID has no effect"), AdviceText::tr("Then can I simply call it after COMMIT?"),
             killed(u"payment-after-commit", u"before-charge-with-key"), Lost}}}},
-        {&Needs::isLate,
+        {&Requirements::isLate,
          AdviceText::tr("Can clients retry after the record is deleted?"),
          {{{AdviceText::tr("No: records outlast the retry window"),
             AdviceText::tr("Records use space. Why not delete them after an hour?"), late(Retention::Policy::TakeAsNew),

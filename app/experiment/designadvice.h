@@ -8,19 +8,19 @@
 namespace retrylab {
 
 /// What decides which design to use.
-struct Needs
+struct Requirements
 {
     bool isOutside = false;    ///< The effect is elsewhere than the records: a mail, a payment.
-    bool knowsNumbers = false; ///< Whoever is asked there does nothing twice for a number that it knows.
+    bool deduplicates = false; ///< Whoever is asked there does nothing twice for a number that it knows.
     bool isLate = false;       ///< Clients may ask again after the record was deleted.
-    bool operator==(const Needs &) const = default;
+    bool operator==(const Requirements &) const = default;
 };
-const Design &designFor(const Needs &needs);
+const Design &designFor(const Requirements &needs);
 /// What that design alone does not settle, in the present language.
-QStringList cautionsFor(const Needs &needs);
+QStringList cautionsFor(const Requirements &needs);
 
 /// A question that leads there. Each answer can be doubted, and then there is a run that tells.
-struct NeedsQuestion
+struct RequirementQuestion
 {
     struct Answer
     {
@@ -29,11 +29,11 @@ struct NeedsQuestion
         Experiment against;
         Verdict end = Verdict::Once; ///< What that run comes to.
     };
-    bool Needs::*about = nullptr;
+    bool Requirements::*about = nullptr;
     QString text;
     std::array<Answer, 2> answers; ///< No and yes.
 };
 /// In the present language.
-QList<NeedsQuestion> needsQuestions();
+QList<RequirementQuestion> requirementQuestions();
 
 } // namespace retrylab

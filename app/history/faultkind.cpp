@@ -17,73 +17,73 @@ struct ActsText
 
 constexpr std::array<QStringView, 6> kIds{u"kill", u"clients", u"turns", u"messages", u"clock", u"deletion"}; ///< By Means.
 
-std::optional<Means> meansOf(const Event &event)
+std::optional<FaultKind> faultKindOf(const Event &event)
 {
     switch (event.kind) {
-    case EventKind::Killed: return Means::Kill;
-    case EventKind::ServiceEnded: return event.signal != 0 ? std::optional(Means::Kill) : std::nullopt;
-    case EventKind::MessageHeld: return Means::Messages;
-    case EventKind::ClockMoved: return Means::Clock;
-    case EventKind::RecordsDeleted: return Means::Deletion;
+    case EventKind::Killed: return FaultKind::Kill;
+    case EventKind::ServiceEnded: return event.signal != 0 ? std::optional(FaultKind::Kill) : std::nullopt;
+    case EventKind::MessageHeld: return FaultKind::Messages;
+    case EventKind::ClockMoved: return FaultKind::Clock;
+    case EventKind::RecordsDeleted: return FaultKind::Deletion;
     default: break;
     }
     const bool isDeath = event.instead == Choice::Kind::Kill; // Told by an event of its own.
-    return event.instead && !isDeath ? meansOf(*event.instead) : std::nullopt;
+    return event.instead && !isDeath ? faultKindOf(*event.instead) : std::nullopt;
 }
 
 } // namespace
 
-std::optional<Means> meansOf(Choice::Kind kind)
+std::optional<FaultKind> faultKindOf(Choice::Kind kind)
 {
     switch (kind) {
-    case Choice::Kind::Step: return Means::Turns;
-    case Choice::Kind::Kill: return Means::Kill;
+    case Choice::Kind::Step: return FaultKind::Turns;
+    case Choice::Kind::Kill: return FaultKind::Kill;
     case Choice::Kind::Client:
-    case Choice::Kind::Lock: return Means::Clock;
+    case Choice::Kind::Lock: return FaultKind::Clock;
     case Choice::Kind::Loss:
-    case Choice::Kind::Copy: return Means::Messages;
+    case Choice::Kind::Copy: return FaultKind::Messages;
     case Choice::Kind::Arrival: break;
     }
     return std::nullopt;
 }
 
-QString meansId(Means means)
+QString faultKindId(FaultKind means)
 {
     return kIds[std::size_t(means)].toString();
 }
 
-std::optional<Means> meansFromId(QStringView id)
+std::optional<FaultKind> faultKindFromId(QStringView id)
 {
     const auto found = std::find(kIds.begin(), kIds.end(), id);
-    return found == kIds.end() ? std::nullopt : std::optional(Means(found - kIds.begin()));
+    return found == kIds.end() ? std::nullopt : std::optional(FaultKind(found - kIds.begin()));
 }
 
-QString meansText(Means means)
+QString faultKindText(FaultKind means)
 {
     switch (means) {
-    case Means::Kill: return ActsText::tr("kill a process");
-    case Means::Clients: return ActsText::tr("add a second client");
-    case Means::Turns: return ActsText::tr("choose who runs next");
-    case Means::Messages: return ActsText::tr("delay, drop or duplicate a message");
-    case Means::Clock: return ActsText::tr("end a wait, move the clock");
-    case Means::Deletion: return ActsText::tr("delete the records");
+    case FaultKind::Kill: return ActsText::tr("kill a process");
+    case FaultKind::Clients: return ActsText::tr("add a second client");
+    case FaultKind::Turns: return ActsText::tr("choose who runs next");
+    case FaultKind::Messages: return ActsText::tr("delay, drop or duplicate a message");
+    case FaultKind::Clock: return ActsText::tr("end a wait, move the clock");
+    case FaultKind::Deletion: return ActsText::tr("delete the records");
     }
     return {};
 }
 
-QString meansIds(const QList<Means> &acts)
+QString faultKindIds(const QList<FaultKind> &acts)
 {
     QStringList ids;
-    for (Means one : acts)
-        ids << meansId(one);
+    for (FaultKind one : acts)
+        ids << faultKindId(one);
     return ids.join(u',');
 }
 
-std::optional<QList<Means>> meansFromIds(const QString &ids)
+std::optional<QList<FaultKind>> faultKindsFromIds(const QString &ids)
 {
-    QList<Means> acts;
+    QList<FaultKind> acts;
     for (const QString &id : ids.split(u',', Qt::SkipEmptyParts)) {
-        const auto means = meansFromId(id.trimmed());
+        const auto means = faultKindFromId(id.trimmed());
         if (!means)
             return std::nullopt;
         acts << *means;
@@ -91,28 +91,28 @@ std::optional<QList<Means>> meansFromIds(const QString &ids)
     return acts;
 }
 
-QString actsText(const QList<Means> &acts)
+QString faultsText(const QList<FaultKind> &acts)
 {
     QStringList parts;
     for (std::size_t i = 0; i < kIds.size(); ++i) {
-        const Means means{int(i)};
+        const FaultKind means{int(i)};
         if (const qsizetype count = acts.count(means); count > 0)
-            parts << (count > 1 ? QStringLiteral("%1 × ").arg(count) : QString()) + meansText(means);
+            parts << (count > 1 ? QStringLiteral("%1 × ").arg(count) : QString()) + faultKindText(means);
     }
     return parts.join(QStringLiteral(", "));
 }
 
-QList<Means> actsOf(const Recording &run, const Experiment &given)
+QList<FaultKind> faultsOf(const Recording &run, const Experiment &given)
 {
-    QList<Means> acts;
+    QList<FaultKind> acts;
     if (run.experiment.clients > given.clients)
-        acts << Means::Clients;
+        acts << FaultKind::Clients;
     if (run.experiment.firstTryDelayMs > given.firstTryDelayMs)
-        acts << Means::Messages;
+        acts << FaultKind::Messages;
     if (run.experiment.service == ServiceFate::Down && given.service != ServiceFate::Down)
-        acts << Means::Kill;
+        acts << FaultKind::Kill;
     for (const Event &event : run.events) {
-        if (const auto means = meansOf(event))
+        if (const auto means = faultKindOf(event))
             acts << *means;
     }
     return acts;

@@ -5,7 +5,7 @@
 namespace retrylab {
 
 /// What somebody can do to a run, so that it goes otherwise than by itself.
-enum class Means {
+enum class FaultKind {
     Kill,     ///< A process dies: a worker, the relay or the service outside.
     Clients,  ///< A second client sends the same request at the same time.
     Turns,    ///< Another worker goes next than the one that has waited longest.
@@ -15,21 +15,21 @@ enum class Means {
 };
 
 /// What it takes to choose this where the run would go on otherwise; nothing for a message that arrives: it may.
-std::optional<Means> meansOf(Choice::Kind kind);
+std::optional<FaultKind> faultKindOf(Choice::Kind kind);
 
 /// "kill", "clients", …: the word of files, the same in every language.
-QString meansId(Means means);
-std::optional<Means> meansFromId(QStringView id);
+QString faultKindId(FaultKind means);
+std::optional<FaultKind> faultKindFromId(QStringView id);
 /// What it is, for people: "kill a process".
-QString meansText(Means means);
+QString faultKindText(FaultKind means);
 /// "kill, clock, clock" and back. Nothing if a word is none.
-QString meansIds(const QList<Means> &acts);
-std::optional<QList<Means>> meansFromIds(const QString &ids);
+QString faultKindIds(const QList<FaultKind> &acts);
+std::optional<QList<FaultKind>> faultKindsFromIds(const QString &ids);
 /// "kill a process, 2 × end a wait"
-QString actsText(const QList<Means> &acts);
+QString faultsText(const QList<FaultKind> &acts);
 
 /// What was done to this run, one entry for each act, where given is the experiment as it was handed over.
-QList<Means> actsOf(const Recording &run, const Experiment &given);
+QList<FaultKind> faultsOf(const Recording &run, const Experiment &given);
 /// Whether one is the other with nothing but such acts done to it: the same server with the same file settings.
 bool isOfSameServer(const Experiment &one, const Experiment &given);
 

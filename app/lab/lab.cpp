@@ -169,9 +169,9 @@ void Lab::goOn(const DiskState &state, const Experiment &experiment, int pace)
     begin(experiment, pace);
 }
 
-void Lab::takeUp(const Recording &earlier, qsizetype after, const std::function<void(Run &)> &then)
+void Lab::resume(const Recording &earlier, qsizetype after, const std::function<void(Run &)> &then)
 {
-    if (const QString problem = TakeUp::problemOf(earlier, after); !problem.isEmpty()) {
+    if (const QString problem = Replayer::problemOf(earlier, after); !problem.isEmpty()) {
         Q_EMIT failed({ErrorCode::BadArgument, problem, {}});
         Q_EMIT settled(m_mark);
         return;
@@ -184,18 +184,18 @@ void Lab::takeUp(const Recording &earlier, qsizetype after, const std::function<
 
 void Lab::lead(Run &run, const Earlier &earlier)
 {
-    auto *leader = new TakeUp(run, earlier.recording, earlier.after, &run);
-    connect(leader, &TakeUp::failed, this, &Lab::failed);
+    auto *leader = new Replayer(run, earlier.recording, earlier.after, &run);
+    connect(leader, &Replayer::failed, this, &Lab::failed);
     const auto letGo = [this, &run] {
         run.setStepsInto(m_stepsInto);
         run.setAsks(m_asks);
     };
-    connect(leader, &TakeUp::arrived, this, [letGo, &run, then = earlier.then] {
+    connect(leader, &Replayer::arrived, this, [letGo, &run, then = earlier.then] {
         letGo();
         if (then)
             then(run);
     });
-    connect(leader, &TakeUp::failed, this, letGo);
+    connect(leader, &Replayer::failed, this, letGo);
 }
 
 void Lab::takenIn()

@@ -31,8 +31,8 @@ public Q_SLOTS:
     /// Ends the run, makes a lab file of this state beside the present one, and starts a run on what SQLite makes of it.
     /// The file before stays as it is; reset() goes back to it.
     void goOn(const retrylab::DiskState &state, const retrylab::Experiment &experiment, int pace);
-    /// Starts a run that does the same as this earlier one up to there, then this, and then pauses. See TakeUp.
-    void takeUp(const retrylab::Recording &earlier, qsizetype after, const std::function<void(retrylab::Run &)> &then);
+    /// Starts a run that does the same as this earlier one up to there, then this, and then pauses. See Replayer.
+    void resume(const retrylab::Recording &earlier, qsizetype after, const std::function<void(retrylab::Run &)> &then);
     /// The receiver has taken in the last happened(), and may be sent more.
     void takenIn();
     /// Has the run do something, if there is one.

@@ -245,9 +245,9 @@ Why explainFinding(const Finding &finding, const QString &moment)
                 LessonText::tr("The power cut is simulated with a documented disk model; no machine was switched off.")};
     }
     if (finding.mended) {
-        const Mended &mended = *finding.mended;
-        if (mended.end == Mended::End::Holds)
-            return {mendedText(mendedId(mended.end)), {attackSummary(mended.search)}, {}};
+        const RepairResult &mended = *finding.mended;
+        if (mended.end == RepairResult::End::Holds)
+            return {repairResultText(repairResultId(mended.end)), {attackSummary(mended.search)}, {}};
         Why why = explain(finding.moments.value(moment));
         if (!mended.weakness.isEmpty())
             why.paragraphs.prepend(LessonText::tr("Counterexample: %1.").arg(mended.weakness));

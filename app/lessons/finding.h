@@ -18,7 +18,7 @@ struct Finding
     QMap<QString, Moment> moments;
     std::optional<ScheduleReport> schedules;
     std::optional<LevelCell> cut;
-    std::optional<Mended> mended; ///< Of an attack.
+    std::optional<RepairResult> mended; ///< Of an attack.
 };
 using Findings = QHash<QString, Finding>; ///< By the run's name.
 

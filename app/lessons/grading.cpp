@@ -38,7 +38,7 @@ std::optional<QString> foundFor(const Question &question, const Findings &findin
     case Question::Kind::KillPoint: return factValue(findings, ofRun(question.wanted.fact, question.id));
     case Question::Kind::Mend: {
         const auto mended = findings.value(question.id).mended;
-        return mended ? std::optional(mendedId(mended->end)) : std::nullopt;
+        return mended ? std::optional(repairResultId(mended->end)) : std::nullopt;
     }
     case Question::Kind::Break: // Judged where it is done.
     case Question::Kind::Explain: return std::nullopt;
@@ -58,7 +58,7 @@ std::optional<QString> foundFor(const Question &question, const Findings &findin
 bool isRight(const Question &question, const QString &answer, const QString &found)
 {
     if (question.kind == Question::Kind::Mend)
-        return found == mendedId(Mended::End::Holds);
+        return found == repairResultId(RepairResult::End::Holds);
     return question.kind == Question::Kind::KillPoint ? found == question.wanted.value : !answer.isEmpty() && answer == found;
 }
 
@@ -89,7 +89,7 @@ QString answerText(const Lesson &lesson, const Question &question, const QString
     if (question.kind == Question::Kind::Explain)
         return answer;
     if (question.kind == Question::Kind::Break)
-        return actsText(meansFromIds(answer).value_or(QList<Means>()));
+        return faultsText(faultKindsFromIds(answer).value_or(QList<FaultKind>()));
     if (question.kind == Question::Kind::Mend) {
         QStringList steps;
         for (Step step : stepsFromText(answer))
@@ -113,7 +113,7 @@ QString foundText(const Lesson &lesson, const Question &question, const QString 
     if (question.kind == Question::Kind::KillPoint)
         return valueText(question.wanted.fact, found);
     if (question.kind == Question::Kind::Mend)
-        return mendedText(found);
+        return repairResultText(found);
     if (question.kind == Question::Kind::Break)
         return effortText(question, found.toInt());
     if (found.isEmpty())

@@ -80,7 +80,7 @@ struct Mistake
 /// Something to do, instead of something to say.
 struct Task
 {
-    QList<Means> means;   ///< Break: all that may be done to the run.
+    QList<FaultKind> means;   ///< Break: all that may be done to the run.
     LessonRun solution;   ///< Break: the run with it. Mend: its design.
     int fewest = 0;       ///< Acts or moves that it takes: the shortest way known.
     int mostMoves = 0;    ///< Mend.

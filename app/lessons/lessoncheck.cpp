@@ -61,7 +61,7 @@ QString problemOfTask(const Lesson &lesson, const Question &question, const Find
     if (question.task.solution.id.isEmpty())
         return {};
     if (question.kind == Question::Kind::Mend) {
-        return found.mended && found.mended->end == Mended::End::Holds
+        return found.mended && found.mended->end == RepairResult::End::Holds
             ? QString()
             : LessonText::tr("the solution to task “%1” fails testing: %2").arg(question.id, explainFinding(found, QStringLiteral("end")).title);
     }

@@ -185,7 +185,7 @@ Question readQuestion(const Lesson &lesson, const QJsonArray &runs, const QJsonV
             question.wanted = conditionFrom(lesson, run + u'.' + wanted, fields, u"wanted");
             readBreak(lesson, runs, fields, question);
         } else {
-            readMend(lesson, fields, question);
+            readRepair(lesson, fields, question);
         }
     } else if (fields.flag(u"explain")) {
         question.kind = Question::Kind::Explain;

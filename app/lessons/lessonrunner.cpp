@@ -33,7 +33,7 @@ void LessonRunner::cancel()
 {
     m_run.reset();
     m_search.reset();
-    m_mending.reset();
+    m_repairChecker.reset();
     m_pool.clear(); // They may have a file of the folder open.
     m_folder.reset();
     m_findings.clear();
@@ -69,9 +69,9 @@ void LessonRunner::startNext()
         return;
     }
     if (run.kind == LessonRun::Kind::Attack) {
-        m_mending = std::make_unique<Mending>(run.experiment, run.mends.value_or(run.experiment.design), m_pool);
-        connect(m_mending.get(), &Mending::finished, this, &LessonRunner::attacked, Qt::QueuedConnection);
-        return m_mending->start();
+        m_repairChecker = std::make_unique<RepairChecker>(run.experiment, run.mends.value_or(run.experiment.design), m_pool);
+        connect(m_repairChecker.get(), &RepairChecker::finished, this, &LessonRunner::attacked, Qt::QueuedConnection);
+        return m_repairChecker->start();
     }
     m_search = std::make_unique<ScheduleSearch>(run.experiment, ScheduleOptions{.maxRuns = kMaxScheduleRuns}, m_folder->path(), m_pool, runsAtATime);
     // Queued, here and below: the sender must have left its own code before it is deleted.
@@ -79,11 +79,11 @@ void LessonRunner::startNext()
     m_search->start();
 }
 
-void LessonRunner::attacked(const Mended &result, const std::optional<Error> &error)
+void LessonRunner::attacked(const RepairResult &result, const std::optional<Error> &error)
 {
-    if (!m_mending || sender() != m_mending.get())
+    if (!m_repairChecker || sender() != m_repairChecker.get())
         return;
-    m_mending.reset();
+    m_repairChecker.reset();
     if (error)
         return end(error);
     const QString moment = present().moments().constFirst();

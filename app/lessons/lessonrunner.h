@@ -35,7 +35,7 @@ private:
     void settled();
     void note(const QString &moment);
     void searched(const ScheduleReport &report);
-    void attacked(const Mended &result, const std::optional<Error> &error);
+    void attacked(const RepairResult &result, const std::optional<Error> &error);
     void end(const std::optional<Error> &error);
     const LessonRun &present() const { return m_runs[m_at]; }
 
@@ -48,7 +48,7 @@ private:
     Findings m_findings;
     std::unique_ptr<ScratchFolder> m_folder;
     std::unique_ptr<ScheduleSearch> m_search;
-    std::unique_ptr<Mending> m_mending;
+    std::unique_ptr<RepairChecker> m_repairChecker;
     std::unique_ptr<Run> m_run;
 };
 

@@ -77,35 +77,35 @@ std::optional<int> movesBetween(const QList<Step> &from, const QList<Step> &to, 
     }
 }
 
-QString mendedId(Mended::End end)
+QString repairResultId(RepairResult::End end)
 {
     return kEndIds[std::size_t(end)].toString();
 }
 
-QString mendedText(const QString &id)
+QString repairResultText(const QString &id)
 {
     const auto found = std::find(kEndIds.begin(), kEndIds.end(), id);
     if (found == kEndIds.end())
         return {};
-    switch (Mended::End(found - kEndIds.begin())) {
-    case Mended::End::Holds: return LessonText::tr("no failures found");
-    case Mended::End::Breaks: return LessonText::tr("the design still fails");
-    case Mended::End::DropsWork: return LessonText::tr("some required work is now skipped");
-    case Mended::End::Refuses: return LessonText::tr("a client never receives a success reply");
+    switch (RepairResult::End(found - kEndIds.begin())) {
+    case RepairResult::End::Holds: return LessonText::tr("no failures found");
+    case RepairResult::End::Breaks: return LessonText::tr("the design still fails");
+    case RepairResult::End::DropsWork: return LessonText::tr("some required work is now skipped");
+    case RepairResult::End::Refuses: return LessonText::tr("a client never receives a success reply");
     }
     return {};
 }
 
-Mending::Mending(const Experiment &mended, const Design &before, WorkerPool &pool, QObject *parent)
+RepairChecker::RepairChecker(const Experiment &mended, const Design &before, WorkerPool &pool, QObject *parent)
     : QObject(parent), m_experiment(mended), m_before(before), m_pool(pool)
 {
     m_experiment.countedClock = true;
 }
 
-Mending::~Mending() = default;
+RepairChecker::~RepairChecker() = default;
 
 /// The first run tells whether it works at all; the others are told by what they show.
-void Mending::start()
+void RepairChecker::start()
 {
     if (!m_folder.isValid() || !QDir(m_folder.path()).mkdir(kAttack))
         return end({}, Error{ErrorCode::CannotCreate, m_folder.path(), m_folder.errorString()});
@@ -113,7 +113,7 @@ void Mending::start()
     cases += killPointCases(m_experiment);
     cases += QList<Case>{{kRace, raceOf(m_experiment, 2)}};
     m_batch = std::make_unique<Batch>(cases, m_folder.path(), m_pool, runsAtATime);
-    const auto first = std::make_shared<std::pair<int, Mended>>(int(cases.size()), Mended());
+    const auto first = std::make_shared<std::pair<int, RepairResult>>(int(cases.size()), RepairResult());
     connect(m_batch.get(), &Batch::caseEnded, this, [this, first](int index, const Recording &recording) {
         if (index == 0)
             m_undisturbed = recording;
@@ -136,38 +136,38 @@ void Mending::start()
     m_batch->start();
 }
 
-std::optional<Mended::End> Mending::faultIn(const Moment &end, bool isUndisturbed) const
+std::optional<RepairResult::End> RepairChecker::faultIn(const Moment &end, bool isUndisturbed) const
 {
     if (isUndisturbed && !doesTheWorkOf(m_before, end))
-        return Mended::End::DropsWork;
+        return RepairResult::End::DropsWork;
     if (isBad(end.verdict()))
-        return Mended::End::Breaks;
+        return RepairResult::End::Breaks;
     const bool isTold = std::all_of(end.clients().cbegin(), end.clients().cend(), [](const Moment::Client &client) {
         return client.reply && (client.reply->kind == ReplyKind::New || client.reply->kind == ReplyKind::Replay);
     });
-    return isTold ? std::nullopt : std::optional(Mended::End::Refuses);
+    return isTold ? std::nullopt : std::optional(RepairResult::End::Refuses);
 }
 
 /// With everything that the lab has, up to the first weakness.
-void Mending::attack()
+void RepairChecker::attack()
 {
     m_attack = std::make_unique<Attack>(m_experiment, AttackOptions(), m_folder.filePath(kAttack), m_pool);
     connect(
         m_attack.get(), &Attack::found, this,
         [this](const Weakness &weakness) {
-            end({Mended::End::Breaks, weakness.shortest.recording, {}, attackLabel(weakness)});
+            end({RepairResult::End::Breaks, weakness.shortest.recording, {}, attackLabel(weakness)});
         },
         Qt::QueuedConnection);
     connect(
         m_attack.get(), &Attack::finished, this,
         [this](const AttackReport &report) {
-            end({Mended::End::Holds, m_undisturbed.value_or(Recording()), report, {}}, report.error);
+            end({RepairResult::End::Holds, m_undisturbed.value_or(Recording()), report, {}}, report.error);
         },
         Qt::QueuedConnection);
     m_attack->start();
 }
 
-void Mending::end(const Mended &result, const std::optional<Error> &error)
+void RepairChecker::end(const RepairResult &result, const std::optional<Error> &error)
 {
     if (std::exchange(m_ended, true))
         return;

@@ -12,7 +12,7 @@ std::optional<int> movesBetween(const QList<Step> &from, const QList<Step> &to, 
 QList<QList<Step>> movedOnce(const QList<Step> &from, const QList<Step> &offered);
 
 /// What came of a repaired server.
-struct Mended
+struct RepairResult
 {
     enum class End {
         Holds, ///< Nothing broke it.
@@ -27,29 +27,29 @@ struct Mended
 };
 
 /// "holds", "breaks", …: the same in every language.
-QString mendedId(Mended::End end);
+QString repairResultId(RepairResult::End end);
 /// "It holds", …, in the present language; empty for an unknown word.
-QString mendedText(const QString &id);
+QString repairResultText(const QString &id);
 
 /// Tries a repaired server with real processes: undisturbed, killed at every point, with two clients at a time, and then by the
 /// whole attack. It ends with the first fault. Same thread as its pool; needs an event loop.
-class Mending : public QObject
+class RepairChecker : public QObject
 {
     Q_OBJECT
 public:
     /// mended: with the repaired design. The pool must outlive it.
-    Mending(const Experiment &mended, const Design &before, WorkerPool &pool, QObject *parent = nullptr);
-    ~Mending() override;
+    RepairChecker(const Experiment &mended, const Design &before, WorkerPool &pool, QObject *parent = nullptr);
+    ~RepairChecker() override;
 
     void start();
 
 Q_SIGNALS:
-    void finished(const retrylab::Mended &result, const std::optional<retrylab::Error> &error);
+    void finished(const retrylab::RepairResult &result, const std::optional<retrylab::Error> &error);
 
 private:
-    std::optional<Mended::End> faultIn(const Moment &end, bool isUndisturbed) const;
+    std::optional<RepairResult::End> faultIn(const Moment &end, bool isUndisturbed) const;
     void attack();
-    void end(const Mended &result, const std::optional<Error> &error = {});
+    void end(const RepairResult &result, const std::optional<Error> &error = {});
 
     Experiment m_experiment;
     Design m_before;

@@ -33,7 +33,7 @@ void readBreak(const Lesson &lesson, const QJsonArray &runs, JsonFields &fields,
 {
     Task &task = question.task;
     for (const auto &[element, at] : fields.list(u"use", kMostActs)) {
-        if (const auto means = meansFromId(element.toString()))
+        if (const auto means = faultKindFromId(element.toString()))
             task.means << *means;
         else
             fields.refuse(u"use", LessonText::tr("unknown value “%1”").arg(element.toString().left(80)));
@@ -57,7 +57,7 @@ void readBreak(const Lesson &lesson, const QJsonArray &runs, JsonFields &fields,
 }
 
 /// "moves": 1, "offer": ["charge-with-key"], "solution": ["begin-immediate", …]
-void readMend(const Lesson &lesson, JsonFields &fields, Question &question)
+void readRepair(const Lesson &lesson, JsonFields &fields, Question &question)
 {
     Task &task = question.task;
     task.mostMoves = int(fields.number(u"moves", 1, kMostMoves, 1));

@@ -33,9 +33,9 @@ QString whyNotBroken(const Lesson &lesson, const Question &question, const Recor
     titled.design.ownTitle = given.design.ownTitle; // The language may have changed.
     if (!isOfSameServer(titled, given) || run.experiment.powerCut)
         return LessonText::tr("This run uses a different server or different settings.");
-    for (Means means : actsOf(run, given)) {
+    for (FaultKind means : faultsOf(run, given)) {
         if (!question.task.means.contains(means))
-            return LessonText::tr("Not allowed here: %1.").arg(meansText(means));
+            return LessonText::tr("Not allowed here: %1.").arg(faultKindText(means));
     }
     if (!isReached(question.wanted, end)) {
         return LessonText::tr("Not broken yet (%1: %2).")
@@ -47,8 +47,8 @@ QString whyNotBroken(const Lesson &lesson, const Question &question, const Recor
 
 AnswerRecord recordOfBreak(const Lesson &lesson, const Question &question, const Recording &run)
 {
-    const QList<Means> acts = actsOf(run, givenFor(lesson, question));
-    return {meansIds(acts), QString::number(acts.size()), true, 0, QDateTime::currentDateTimeUtc()};
+    const QList<FaultKind> acts = faultsOf(run, givenFor(lesson, question));
+    return {faultKindIds(acts), QString::number(acts.size()), true, 0, QDateTime::currentDateTimeUtc()};
 }
 
 std::optional<LessonRun> repairedRun(const LessonRun &given, const Question &question, const QList<Step> &steps)
@@ -89,8 +89,8 @@ std::optional<int> effortOf(const Lesson &lesson, const Question &question, cons
     if (!record.right)
         return std::nullopt;
     if (question.kind == Question::Kind::Break) {
-        const auto acts = meansFromIds(record.answer);
-        const auto isAllowed = [&question](Means one) { return question.task.means.contains(one); };
+        const auto acts = faultKindsFromIds(record.answer);
+        const auto isAllowed = [&question](FaultKind one) { return question.task.means.contains(one); };
         return acts && std::all_of(acts->cbegin(), acts->cend(), isAllowed) ? std::optional(int(acts->size())) : std::nullopt;
     }
     const LessonRun *given = lesson.run(question.wanted.fact.run);

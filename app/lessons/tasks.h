@@ -5,8 +5,8 @@
 
 namespace retrylab {
 
-/// How a task is answered and judged. The answer to Break is the acts, as meansIds(), and what was found is their number; the
-/// answer to Mend is the steps, with commas between them, and what was found is mendedId().
+/// How a task is answered and judged. The answer to Break is the acts, as faultKindIds(), and what was found is their number; the
+/// answer to Mend is the steps, with commas between them, and what was found is repairResultId().
 
 /// What the learner is given: nothing was done to it yet.
 Experiment givenFor(const Lesson &lesson, const Question &question);

@@ -65,27 +65,27 @@ TaskSearch::~TaskSearch() = default;
 void TaskSearch::start()
 {
     if (m_question.kind == Question::Kind::Break)
-        breakIt();
+        searchFaults();
     else
-        mendIt();
+        searchRepairs();
 }
 
 // ---- break it ----
 
-void TaskSearch::breakIt()
+void TaskSearch::searchFaults()
 {
     const auto isBroken = [this](const Moment &end) { return isReached(m_question.wanted, end); };
-    m_acts = std::make_unique<ActSearch>(givenFor(m_lesson, m_question), m_question.task.means, isBroken, m_folder.path(),
-                                         m_pool);
+    m_acts = std::make_unique<MinimalFaultSearch>(givenFor(m_lesson, m_question), m_question.task.means, isBroken,
+                                                  m_folder.path(), m_pool);
     // A known way is tried when it is checked; here, whether there is a shorter one. A number alone is only a claim.
     if (const Task &task = m_question.task; task.fewest > 0)
-        m_acts->setMostActs(task.solution.id.isEmpty() ? task.fewest : task.fewest - 1);
+        m_acts->setMaxFaults(task.solution.id.isEmpty() ? task.fewest : task.fewest - 1);
     // Queued: the search must have left its own code before it is deleted.
-    connect(m_acts.get(), &ActSearch::finished, this, &TaskSearch::takeActs, Qt::QueuedConnection);
+    connect(m_acts.get(), &MinimalFaultSearch::finished, this, &TaskSearch::onFaultSearchFinished, Qt::QueuedConnection);
     m_acts->start();
 }
 
-void TaskSearch::takeActs(const ActReport &report)
+void TaskSearch::onFaultSearchFinished(const FaultSearchReport &report)
 {
     m_acts.reset();
     const int known = m_question.task.fewest;
@@ -113,7 +113,7 @@ void TaskSearch::takeActs(const ActReport &report)
 
 // ---- mend it ----
 
-void TaskSearch::mendIt()
+void TaskSearch::searchRepairs()
 {
     m_seen = {m_lesson.run(m_question.wanted.fact.run)->experiment.design.steps};
     m_repairs = m_seen; // Without a move it must be broken.
@@ -147,17 +147,17 @@ void TaskSearch::tryNextRepair()
         if (!problemOf(run.experiment.design))
             break;
     }
-    m_mending = std::make_unique<Mending>(run.experiment, given.experiment.design, m_pool);
-    connect(m_mending.get(), &Mending::finished, this, &TaskSearch::takeRepair, Qt::QueuedConnection);
-    m_mending->start();
+    m_repairChecker = std::make_unique<RepairChecker>(run.experiment, given.experiment.design, m_pool);
+    connect(m_repairChecker.get(), &RepairChecker::finished, this, &TaskSearch::takeRepair, Qt::QueuedConnection);
+    m_repairChecker->start();
 }
 
-void TaskSearch::takeRepair(const Mended &result, const std::optional<Error> &error)
+void TaskSearch::takeRepair(const RepairResult &result, const std::optional<Error> &error)
 {
-    m_mending.reset();
+    m_repairChecker.reset();
     if (error)
         return Q_EMIT finished(error->text(), {});
-    if (result.end != Mended::End::Holds)
+    if (result.end != RepairResult::End::Holds)
         return tryNextRepair();
     if (m_moves == 0)
         return Q_EMIT finished(LessonText::tr("task “%1” is already solved at the start").arg(m_question.id), {});

@@ -26,18 +26,18 @@ Q_SIGNALS:
     void finished(const QString &problem, const QString &shortest);
 
 private:
-    void breakIt();
-    void takeActs(const ActReport &report);
-    void mendIt();
+    void searchFaults();
+    void onFaultSearchFinished(const FaultSearchReport &report);
+    void searchRepairs();
     void tryNextRepair();
-    void takeRepair(const Mended &result, const std::optional<Error> &error);
+    void takeRepair(const RepairResult &result, const std::optional<Error> &error);
 
     const Lesson &m_lesson;
     const Question &m_question;
     WorkerPool &m_pool;
     ScratchFolder m_folder;
-    std::unique_ptr<ActSearch> m_acts;
-    std::unique_ptr<Mending> m_mending;
+    std::unique_ptr<MinimalFaultSearch> m_acts;
+    std::unique_ptr<RepairChecker> m_repairChecker;
     QList<QList<Step>> m_repairs, m_seen; ///< With as many moves as are tried at present: to try, and all of them.
     int m_moves = 0;
 };

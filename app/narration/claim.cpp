@@ -13,258 +13,264 @@ struct WhyText
     Q_DECLARE_TR_FUNCTIONS(Why)
 };
 
-QString sentence(Says says)
+QString sentence(SentenceId says)
 {
     switch (says) {
-    case Says::NotRunYet: return WhyText::tr("Nothing has been run yet");
-    case Says::IsCorrupt: return WhyText::tr("The lab file is corrupt");
-    case Says::RelayIsDead: return WhyText::tr("The relay was killed");
-    case Says::WillAskAgain: return WhyText::tr("A worker was killed; the client will retry");
-    case Says::StillWaits: return WhyText::tr("A worker was killed; the client is still waiting");
-    case Says::WorkerIsDead: return WhyText::tr("A worker was killed");
-    case Says::AsksAgain: return WhyText::tr("The client retries");
-    case Says::OnItsWay: return WhyText::tr("The run is in progress");
-    case Says::LeaseRuns: return WhyText::tr("Not done: no retry after the lease expired");
-    case Says::KeyIsStuck: return WhyText::tr("The key is stuck in progress");
-    case Says::OthersToo: return WhyText::tr("Another program also changed the file");
-    case Says::IsUndone: return WhyText::tr("Nothing was done");
-    case Says::IsSafe: return WhyText::tr("Retrying is safe here");
-    case Says::IsOnceInThisOrder: return WhyText::tr("Done once in this interleaving");
-    case Says::IsRepaired: return WhyText::tr("Not safe here: reconciliation had to repair it");
-    case Says::IsOnce: return WhyText::tr("Processed exactly once");
-    case Says::IsUnrecorded: return WhyText::tr("Processed, but there is no record");
-    case Says::IsHalf: return WhyText::tr("Only partly processed");
-    case Says::IsTwice: return WhyText::tr("Not safe here: an effect was duplicated");
-    case Says::IsLost: return WhyText::tr("Not safe here: an effect was lost");
-    case Says::HowToBegin:
+    case SentenceId::NotRunYet: return WhyText::tr("Nothing has been run yet");
+    case SentenceId::IsCorrupt: return WhyText::tr("The lab file is corrupt");
+    case SentenceId::RelayIsDead: return WhyText::tr("The relay was killed");
+    case SentenceId::WillAskAgain: return WhyText::tr("A worker was killed; the client will retry");
+    case SentenceId::StillWaits: return WhyText::tr("A worker was killed; the client is still waiting");
+    case SentenceId::WorkerIsDead: return WhyText::tr("A worker was killed");
+    case SentenceId::AsksAgain: return WhyText::tr("The client retries");
+    case SentenceId::OnItsWay: return WhyText::tr("The run is in progress");
+    case SentenceId::LeaseRuns: return WhyText::tr("Not done: no retry after the lease expired");
+    case SentenceId::KeyIsStuck: return WhyText::tr("The key is stuck in progress");
+    case SentenceId::OthersToo: return WhyText::tr("Another program also changed the file");
+    case SentenceId::IsUndone: return WhyText::tr("Nothing was done");
+    case SentenceId::IsSafe: return WhyText::tr("Retrying is safe here");
+    case SentenceId::IsOnceInThisOrder: return WhyText::tr("Done once in this interleaving");
+    case SentenceId::IsRepaired: return WhyText::tr("Not safe here: reconciliation had to repair it");
+    case SentenceId::IsOnce: return WhyText::tr("Processed exactly once");
+    case SentenceId::IsUnrecorded: return WhyText::tr("Processed, but there is no record");
+    case SentenceId::IsHalf: return WhyText::tr("Only partly processed");
+    case SentenceId::IsTwice: return WhyText::tr("Not safe here: an effect was duplicated");
+    case SentenceId::IsLost: return WhyText::tr("Not safe here: an effect was lost");
+    case SentenceId::HowToBegin:
         return WhyText::tr("Choose a design, click a kill point in the step diagram, and press Run. A real worker process is "
                            "killed there, and the client retries.");
-    case Says::CutBefore: return QStringLiteral("%1");
-    case Says::Killed: return WhyText::tr("Worker %1 was killed %2.");
-    case Says::KilledInside: return WhyText::tr("Worker %1 was killed during %2, before file operation %3: %4.");
-    case Says::RelayKilled: return WhyText::tr("Process %1 was killed (%2).");
-    case Says::CommitWasWhole: return WhyText::tr("It had already written a complete commit, so its changes survived.");
-    case Says::CommitWasNotWhole: return WhyText::tr("It had not written a complete commit, so those changes were discarded.");
-    case Says::CommitWasOverlooked:
+    case SentenceId::CutBefore: return QStringLiteral("%1");
+    case SentenceId::Killed: return WhyText::tr("Worker %1 was killed %2.");
+    case SentenceId::KilledInside: return WhyText::tr("Worker %1 was killed during %2, before file operation %3: %4.");
+    case SentenceId::RelayKilled: return WhyText::tr("Process %1 was killed (%2).");
+    case SentenceId::CommitWasWhole: return WhyText::tr("It had already written a complete commit, so its changes survived.");
+    case SentenceId::CommitWasNotWhole:
+        return WhyText::tr("It had not written a complete commit, so those changes were discarded.");
+    case SentenceId::CommitWasOverlooked:
         return WhyText::tr("The WAL contained the complete commit, but the shared-memory index had not been updated. Because "
                            "another connection was open, SQLite used that index instead of rereading the WAL, and did not see "
                            "the commit.");
-    case Says::NeverCommitted: return WhyText::tr("Its inserts were never committed, so they had no effect.");
-    case Says::NothingStored: return WhyText::tr("It had not stored anything.");
-    case Says::JobAndRecordKept: return WhyText::tr("Both the job and the record had been committed.");
-    case Says::JobKept: return WhyText::tr("The job had been committed without a record.");
-    case Says::JobKeptWithKey: return WhyText::tr("The job had been committed together with its request ID.");
-    case Says::JobKeptInCache: return WhyText::tr("The job had been committed, and its key was in the cache.");
-    case Says::ItemsKept: return WhyText::tr("%1 of %2 jobs (one per item) had been committed, without a record.");
-    case Says::RecordKept: return WhyText::tr("The record had been committed, but the job had not.");
-    case Says::KeyReserved:
+    case SentenceId::NeverCommitted: return WhyText::tr("Its inserts were never committed, so they had no effect.");
+    case SentenceId::NothingStored: return WhyText::tr("It had not stored anything.");
+    case SentenceId::JobAndRecordKept: return WhyText::tr("Both the job and the record had been committed.");
+    case SentenceId::JobKept: return WhyText::tr("The job had been committed without a record.");
+    case SentenceId::JobKeptWithKey: return WhyText::tr("The job had been committed together with its request ID.");
+    case SentenceId::JobKeptInCache: return WhyText::tr("The job had been committed, and its key was in the cache.");
+    case SentenceId::ItemsKept: return WhyText::tr("%1 of %2 jobs (one per item) had been committed, without a record.");
+    case SentenceId::RecordKept: return WhyText::tr("The record had been committed, but the job had not.");
+    case SentenceId::KeyReserved:
         return WhyText::tr("It had reserved the key: an in-progress record had been committed, but the job had not.");
-    case Says::JobKeptInProgress: return WhyText::tr("The job had been committed; its record was still in progress.");
-    case Says::HotJournal:
+    case SentenceId::JobKeptInProgress: return WhyText::tr("The job had been committed; its record was still in progress.");
+    case SentenceId::HotJournal:
         return WhyText::tr("It left a hot journal (%1 bytes), which the next reader used to roll back the transaction.");
-    case Says::ColdJournal:
+    case SentenceId::ColdJournal:
         return WhyText::tr("The journal (%1 bytes) still had a zeroed header. Nothing had been written to the database yet, so "
                            "SQLite ignored the journal.");
-    case Says::Repairs: return QStringLiteral("%1");
-    case Says::MailIsOut: return WhyText::tr("The email had been sent. A rollback cannot undo an external effect.");
-    case Says::ChargeIsOut: return WhyText::tr("The charge had been made. A rollback cannot undo an external effect.");
-    case Says::NumberIsOut: return WhyText::tr("The key was already in the cache. A rollback cannot undo an external effect.");
-    case Says::ReplyWasLost: return WhyText::tr("Its reply was lost in flight.");
-    case Says::ReplyHadCome: return WhyText::tr("The client had already received the reply.");
-    case Says::MessageWaits: return WhyText::tr("The message was still waiting in the outbox.");
-    case Says::MessageSent:
+    case SentenceId::Repairs: return QStringLiteral("%1");
+    case SentenceId::MailIsOut: return WhyText::tr("The email had been sent. A rollback cannot undo an external effect.");
+    case SentenceId::ChargeIsOut: return WhyText::tr("The charge had been made. A rollback cannot undo an external effect.");
+    case SentenceId::NumberIsOut:
+        return WhyText::tr("The key was already in the cache. A rollback cannot undo an external effect.");
+    case SentenceId::ReplyWasLost: return WhyText::tr("Its reply was lost in flight.");
+    case SentenceId::ReplyHadCome: return WhyText::tr("The client had already received the reply.");
+    case SentenceId::MessageWaits: return WhyText::tr("The message was still waiting in the outbox.");
+    case SentenceId::MessageSent:
         return WhyText::tr("The message had been sent but not marked as sent, so the next relay sees it as unsent.");
-    case Says::MessageMarked:
+    case SentenceId::MessageMarked:
         return WhyText::tr("The message had been marked as sent but never sent, so the next relay skips it.");
-    case Says::MessageDone: return WhyText::tr("The message had been sent and marked as sent, so no work remained.");
-    case Says::LeftInFile: return WhyText::tr("Left in the file: %1.");
-    case Says::MessagesLost: return WhyText::tr("Requests lost: %1. Replies lost: %2.");
-    case Says::MessagesDoubled: return WhyText::tr("Requests duplicated: %1. Replies duplicated: %2.");
-    case Says::MessagesHeld: return WhyText::tr("Delayed messages still in flight: %1.");
-    case Says::NoAnswer: return WhyText::tr("The client has not received a reply.");
-    case Says::AnsweredLate: return WhyText::tr("A reply arrived after the client had stopped waiting.");
-    case Says::TookOver:
+    case SentenceId::MessageDone: return WhyText::tr("The message had been sent and marked as sent, so no work remained.");
+    case SentenceId::LeftInFile: return WhyText::tr("Left in the file: %1.");
+    case SentenceId::MessagesLost: return WhyText::tr("Requests lost: %1. Replies lost: %2.");
+    case SentenceId::MessagesDoubled: return WhyText::tr("Requests duplicated: %1. Replies duplicated: %2.");
+    case SentenceId::MessagesHeld: return WhyText::tr("Delayed messages still in flight: %1.");
+    case SentenceId::NoAnswer: return WhyText::tr("The client has not received a reply.");
+    case SentenceId::AnsweredLate: return WhyText::tr("A reply arrived after the client had stopped waiting.");
+    case SentenceId::TookOver:
         return WhyText::tr(
             "%1 took over the key because its lease had expired, inserted the job, and returned NEW with job ID %2.");
-    case Says::FoundNone:
+    case SentenceId::FoundNone:
         return WhyText::tr("%1 found no record of the request, so it inserted the job and returned NEW with job ID %2.");
-    case Says::RememberedNone:
+    case SentenceId::RememberedNone:
         return WhyText::tr(
             "%1 did not find the request in the worker's memory, so it inserted the job and returned NEW with job ID %2.");
-    case Says::NeverLooked:
+    case SentenceId::NeverLooked:
         return WhyText::tr("%1 did not check for a record. It inserted the job and returned NEW with job ID %2.");
-    case Says::WentOn:
+    case SentenceId::WentOn:
         return WhyText::tr(
             "%1 found the in-progress record and its job. It resumed where the last attempt had stopped and returned NEW with "
             "job ID %2.");
-    case Says::ServiceKnewKey:
+    case SentenceId::ServiceKnewKey:
         return WhyText::tr(
             "%1 called the payment service again. The service recognised the idempotency key and did not charge again.");
-    case Says::NumberWasFree:
+    case SentenceId::NumberWasFree:
         return WhyText::tr(
             "%1 inserted the job with its idempotency key. No other job had that key, so it returned NEW with job ID %2.");
-    case Says::ValueWasSet: return WhyText::tr("%1 set the value and returned NEW with row ID %2.");
-    case Says::CacheKnewNone:
+    case SentenceId::ValueWasSet: return WhyText::tr("%1 set the value and returned NEW with row ID %2.");
+    case SentenceId::CacheKnewNone:
         return WhyText::tr("%1 did not find the key in the cache, so it inserted the job and returned NEW with job ID %2.");
-    case Says::AnsweredFirst: return WhyText::tr("%1 returned NEW before its job was committed.");
-    case Says::LookedTooLate: return WhyText::tr("%1 inserted the job before checking for a duplicate, then returned %2.");
-    case Says::Replayed:
+    case SentenceId::AnsweredFirst: return WhyText::tr("%1 returned NEW before its job was committed.");
+    case SentenceId::LookedTooLate: return WhyText::tr("%1 inserted the job before checking for a duplicate, then returned %2.");
+    case SentenceId::Replayed:
         return WhyText::tr("%1 found the record, so it skipped the job and returned REPLAY with the stored job ID, %2.");
-    case Says::ReplayedFromMemory:
+    case SentenceId::ReplayedFromMemory:
         return WhyText::tr("%1 found the result in the worker's memory, so it skipped the job and returned REPLAY with the "
                            "original job ID, %2.");
-    case Says::ReplayedFromJob:
+    case SentenceId::ReplayedFromJob:
         return WhyText::tr("%1 found a job with the same key, so it added no job and returned REPLAY with job ID %2.");
-    case Says::ReplayedFromCache:
+    case SentenceId::ReplayedFromCache:
         return WhyText::tr(
             "%1 found the key in the cache, so it skipped the job and returned REPLAY with the cached result, %2.");
-    case Says::FinishedMeanwhile:
+    case SentenceId::FinishedMeanwhile:
         return WhyText::tr("%1 found that another attempt had already completed the record, and returned REPLAY with job ID %2.");
-    case Says::OtherPayload:
+    case SentenceId::OtherPayload:
         return WhyText::tr("%1 reused a request ID with a different payload: PAYLOAD_CONFLICT. It added no job and did not "
                            "reveal the stored result.");
-    case Says::SameAsJson:
+    case SentenceId::SameAsJson:
         return WhyText::tr(
             "The two payloads are equivalent as JSON, but this design compares them as text, character by character.");
-    case Says::FileWasLocked:
+    case SentenceId::FileWasLocked:
         return WhyText::tr("%1 found the database locked: BUSY. Nothing was done, and the client can retry.");
-    case Says::KeyInProgress:
+    case SentenceId::KeyInProgress:
         return WhyText::tr("%1 found the key still reserved: IN_PROGRESS. It added no job. The client should retry later.");
-    case Says::KeyInProgressFor:
+    case SentenceId::KeyInProgressFor:
         return WhyText::tr("%1 found the key still reserved: IN_PROGRESS. It added no job. The client should retry when the "
                            "lease expires in %2 s.");
-    case Says::KeyJustReserved:
+    case SentenceId::KeyJustReserved:
         return WhyText::tr("%1 lost the race to reserve the key: IN_PROGRESS. It added no job. The client should retry later.");
-    case Says::KeyRefused:
+    case SentenceId::KeyRefused:
         return WhyText::tr("%1 tried to insert a record whose key already existed. The primary key rejected it: KEY_TAKEN. "
                            "SQLite undid only that INSERT.");
-    case Says::LeaseWasLost:
+    case SentenceId::LeaseWasLost:
         return WhyText::tr("%1 no longer held the key: KEY_TAKEN. Its lease had expired and another attempt had taken over.");
-    case Says::JobRolledBack: return WhyText::tr("The server's ROLLBACK removed the job that it had inserted.");
-    case Says::TooOld:
+    case SentenceId::JobRolledBack: return WhyText::tr("The server's ROLLBACK removed the job that it had inserted.");
+    case SentenceId::TooOld:
         return WhyText::tr("The request is so old that its record may have been deleted: EXPIRED. It was rejected and had no "
                            "effect. The client must check some other way whether an earlier attempt succeeded.");
-    case Says::NewerStands:
+    case SentenceId::NewerStands:
         return WhyText::tr(
             "The version check failed because another request had changed the value: EXPIRED. This request was rejected, and "
             "the newer value remains.");
-    case Says::AsHttp:
+    case SentenceId::AsHttp:
         return WhyText::tr("This corresponds to HTTP status %1 in the IETF draft “The Idempotency-Key HTTP Header Field”.");
-    case Says::StepFailed: return WhyText::tr("A step failed, and any uncommitted changes were rolled back: %1");
-    case Says::OthersWrote:
+    case SentenceId::StepFailed: return WhyText::tr("A step failed, and any uncommitted changes were rolled back: %1");
+    case SentenceId::OthersWrote:
         return WhyText::tr(
             "Another program changed the file during the run. Its rows are counted too, so the result reflects both.");
-    case Says::OthersDeleted:
+    case SentenceId::OthersDeleted:
         return WhyText::tr("The client received a success reply, but another program has since deleted the request's rows.");
-    case Says::NothingLeft: return WhyText::tr("No job or record is stored, and no client received a success reply.");
-    case Says::DoneOnce: return WhyText::tr("The request took effect exactly once: one job and one record.");
-    case Says::DoneOnceByKey:
+    case SentenceId::NothingLeft: return WhyText::tr("No job or record is stored, and no client received a success reply.");
+    case SentenceId::DoneOnce: return WhyText::tr("The request took effect exactly once: one job and one record.");
+    case SentenceId::DoneOnceByKey:
         return WhyText::tr("The request took effect exactly once: one job exists, and a retry finds or replaces that row.");
-    case Says::DoneOnceByCache:
+    case SentenceId::DoneOnceByCache:
         return WhyText::tr("The request took effect exactly once: one job exists, and its key is in the cache.");
-    case Says::EachOnce: return WhyText::tr("Each request took effect exactly once.");
-    case Says::EachDoneOnce: return WhyText::tr("Each request took effect exactly once, with one job and one record.");
-    case Says::EachItemOnce:
+    case SentenceId::EachOnce: return WhyText::tr("Each request took effect exactly once.");
+    case SentenceId::EachDoneOnce: return WhyText::tr("Each request took effect exactly once, with one job and one record.");
+    case SentenceId::EachItemOnce:
         return WhyText::tr("Each of the %1 items was processed once: one job per item and one record for "
                            "the request.");
-    case Says::OneMail: return WhyText::tr("One email was sent.");
-    case Says::OneCharge: return WhyText::tr("One charge was made.");
-    case Says::MailStillWaits: return WhyText::tr("Its message is still waiting in the outbox.");
-    case Says::AddsNothing: return WhyText::tr("Retrying has no further effect.");
-    case Says::NoFault:
+    case SentenceId::OneMail: return WhyText::tr("One email was sent.");
+    case SentenceId::OneCharge: return WhyText::tr("One charge was made.");
+    case SentenceId::MailStillWaits: return WhyText::tr("Its message is still waiting in the outbox.");
+    case SentenceId::AddsNothing: return WhyText::tr("Retrying has no further effect.");
+    case SentenceId::NoFault:
         return WhyText::tr(
             "No process was killed and no message was dropped or duplicated, so this run does not test those faults.");
-    case Says::Refunded:
+    case SentenceId::Refunded:
         return WhyText::tr(
             "Charges refunded by reconciliation: %1. A refund compensates for a wrong charge; it does not prevent one.");
-    case Says::ChargedLater: return WhyText::tr("Missing charges made by reconciliation: %1.");
-    case Says::ExtraRecords: return WhyText::tr("The request has one job but %1 records.");
-    case Says::ToldButIncomplete:
+    case SentenceId::ChargedLater: return WhyText::tr("Missing charges made by reconciliation: %1.");
+    case SentenceId::ExtraRecords: return WhyText::tr("The request has one job but %1 records.");
+    case SentenceId::ToldButIncomplete:
         return WhyText::tr(
             "The client received a success reply, but a job, email or charge is missing. The client has no reason to retry.");
-    case Says::RefusedByAge:
+    case SentenceId::RefusedByAge:
         return WhyText::tr("Exactly one job exists. Its record has been deleted, but a retry this late is rejected rather than "
                            "processed again.");
-    case Says::ItemsMissing: return WhyText::tr("Items without a job: %1 of %2.");
-    case Says::JobWithoutRecord:
+    case SentenceId::ItemsMissing: return WhyText::tr("Items without a job: %1 of %2.");
+    case SentenceId::JobWithoutRecord:
         return WhyText::tr("The job exists but has no record. A retry will find no record and insert the job again.");
-    case Says::RecordWithoutJob:
+    case SentenceId::RecordWithoutJob:
         return WhyText::tr("The record exists but its job does not. A retry will find the record and never insert the job.");
-    case Says::StuckWithJob:
+    case SentenceId::StuckWithJob:
         return WhyText::tr("The job exists, but its record is stuck in progress. Every retry gets IN_PROGRESS, so the client "
                            "never learns the result.");
-    case Says::StuckWithoutJob:
+    case SentenceId::StuckWithoutJob:
         return WhyText::tr("The record is in progress, but no worker is handling the request and there is no lease to release "
                            "the key. Every retry gets IN_PROGRESS.");
-    case Says::LeaseFreesWithJob:
+    case SentenceId::LeaseFreesWithJob:
         return WhyText::tr("The job exists, its record is in progress, and no client is still retrying. A retry after the "
                            "lease expires would take over the key and insert the job again.");
-    case Says::LeaseFrees:
+    case SentenceId::LeaseFrees:
         return WhyText::tr("The key is in progress, but no worker is handling it and no client is still retrying. A retry "
                            "after the lease expires would take over the key and insert the job.");
-    case Says::RetryGoesOn:
+    case SentenceId::RetryGoesOn:
         return WhyText::tr(
             "The job exists, its record is in progress, and no client is still retrying. A retry would resume where the last "
             "attempt stopped.");
-    case Says::MailWithoutJob: return WhyText::tr("An email was sent for a job that does not exist.");
-    case Says::ChargeWithoutRecord:
+    case SentenceId::MailWithoutJob: return WhyText::tr("An email was sent for a job that does not exist.");
+    case SentenceId::ChargeWithoutRecord:
         return WhyText::tr("The charge was made, but the database has no record of it. Reconciling the service's charges with "
                            "the records would reveal it.");
-    case Says::MailIsMissing:
+    case SentenceId::MailIsMissing:
         return WhyText::tr("The job and record exist, but no email was sent. A retry replays the stored result and does not "
                            "send the email either.");
-    case Says::ChargeIsMissing:
+    case SentenceId::ChargeIsMissing:
         return WhyText::tr("The job and record exist, but no charge was made. A retry replays the stored result and does not "
                            "make the charge either.");
-    case Says::DoneAgain: return WhyText::tr("The same request was processed %1 times.");
-    case Says::ItemsDoneAgain: return WhyText::tr("Items processed more than once: %1 of %2.");
-    case Says::CameAsAnother: return WhyText::tr("%1 used a different request ID, so the server treated it as a new request.");
-    case Says::NeverLookedAgain: return WhyText::tr("%1 inserted the job again without first checking for a record.");
-    case Says::NothingTold: return WhyText::tr("%1 found no record of the first job, so it inserted the job again.");
-    case Says::RecordWasDeleted:
+    case SentenceId::DoneAgain: return WhyText::tr("The same request was processed %1 times.");
+    case SentenceId::ItemsDoneAgain: return WhyText::tr("Items processed more than once: %1 of %2.");
+    case SentenceId::CameAsAnother:
+        return WhyText::tr("%1 used a different request ID, so the server treated it as a new request.");
+    case SentenceId::NeverLookedAgain: return WhyText::tr("%1 inserted the job again without first checking for a record.");
+    case SentenceId::NothingTold: return WhyText::tr("%1 found no record of the first job, so it inserted the job again.");
+    case SentenceId::RecordWasDeleted:
         return WhyText::tr("The record had been deleted in the meantime, so the server could not detect the duplicate. A "
                            "request is idempotent only while its record is retained.");
-    case Says::LookedTooEarly:
+    case SentenceId::LookedTooEarly:
         return WhyText::tr("%1 checked for a record before the other attempt had stored one: a "
                            "check-then-act race condition.");
-    case Says::NoKeyRefused: return WhyText::tr("There was no primary key to reject the second record, so both jobs remained.");
-    case Says::KeyCameTooLate:
+    case SentenceId::NoKeyRefused:
+        return WhyText::tr("There was no primary key to reject the second record, so both jobs remained.");
+    case SentenceId::KeyCameTooLate:
         return WhyText::tr("It committed its job before its record, so the primary key could not prevent the duplicate.");
-    case Says::MessageTwice:
+    case SentenceId::MessageTwice:
         return WhyText::tr("The same message was sent %1 times. The outbox delivers at least once, and the receiver did not "
                            "deduplicate.");
-    case Says::RelaysPickedSame: return WhyText::tr("Two relays read it from the outbox before either had marked it as sent.");
-    case Says::MailedTwice: return WhyText::tr("The email was sent %1 times, each time by a different attempt.");
-    case Says::MailHadNoNumber: return WhyText::tr("The email had no message ID, so the receiver could not deduplicate it.");
-    case Says::ChargedTwice: return WhyText::tr("The charge was made %1 times, each time by a different attempt.");
-    case Says::ServiceHadNoKey:
+    case SentenceId::RelaysPickedSame:
+        return WhyText::tr("Two relays read it from the outbox before either had marked it as sent.");
+    case SentenceId::MailedTwice: return WhyText::tr("The email was sent %1 times, each time by a different attempt.");
+    case SentenceId::MailHadNoNumber:
+        return WhyText::tr("The email had no message ID, so the receiver could not deduplicate it.");
+    case SentenceId::ChargedTwice: return WhyText::tr("The charge was made %1 times, each time by a different attempt.");
+    case SentenceId::ServiceHadNoKey:
         return WhyText::tr("The payment service received no idempotency key, so it could not detect the duplicate.");
-    case Says::ToldTooEarly:
+    case SentenceId::ToldTooEarly:
         return WhyText::tr("The server reported success before it had finished, and the remaining work was never done. A "
                            "client that got a reply does not retry.");
-    case Says::UndoneByOlder:
+    case SentenceId::UndoneByOlder:
         return WhyText::tr("The client received a success reply, but an older request arrived later and overwrote the value.");
-    case Says::ToldButNoJob:
+    case SentenceId::ToldButNoJob:
         return WhyText::tr("The client received a success reply, but the job does not exist. Retrying cannot fix this while "
                            "the server remembers the request ID.");
-    case Says::ToldButNotAll:
+    case SentenceId::ToldButNotAll:
         return WhyText::tr("The client received a success reply, but the job is missing for %1 of %2 items. Retrying cannot "
                            "fix this while the record exists.");
-    case Says::ToldButOnlyMarked:
+    case SentenceId::ToldButOnlyMarked:
         return WhyText::tr("The client received a success reply, but no email was sent. The message is marked as sent, so no "
                            "relay will send it.");
-    case Says::ToldButNoMail:
+    case SentenceId::ToldButNoMail:
         return WhyText::tr("The client received a success reply, but no email was sent. Every retry replays the stored result, "
                            "so the email will never be sent.");
-    case Says::ToldButNoCharge:
+    case SentenceId::ToldButNoCharge:
         return WhyText::tr("The client received a success reply, but no charge was made. Every retry replays the stored "
                            "result; only reconciliation with the payment service reveals the missing charge.");
-    case Says::ToldButPaidBack:
+    case SentenceId::ToldButPaidBack:
         return WhyText::tr(
             "The client received a success reply, but reconciliation found no record for the charge and refunded it.");
-    case Says::CallHadFailed:
+    case SentenceId::CallHadFailed:
         return WhyText::tr("The service call failed after the request had already been recorded as complete.");
-    case Says::SameAtEveryLevel:
+    case SentenceId::SameAtEveryLevel:
         return WhyText::tr("When a process is killed, the outcome is the same at every synchronous level: the writes survive "
                            "in the operating system's page cache. The level affects the outcome only in an OS crash or power "
                            "cut.");
@@ -286,7 +292,7 @@ QString Claim::text() const
     }
 }
 
-QString nameOfTry(int tryNo, int client)
+QString attemptName(int tryNo, int client)
 {
     return client < 0 ? WhyText::tr("Attempt %1").arg(ordinal(tryNo))
                       : WhyText::tr("Client %2's attempt %1").arg(ordinal(tryNo)).arg(client + 1);

@@ -6,7 +6,7 @@ namespace retrylab {
 
 /// The sentences of an explanation. why.cpp decides by what happened which of them are said; tst_why holds each against the
 /// events of the run and the rows in the file.
-enum class Says {
+enum class SentenceId {
     // Above the text.
     NotRunYet,
     IsCorrupt,
@@ -154,12 +154,12 @@ enum class Says {
     CallHadFailed,
     SameAtEveryLevel, ///< The note below.
 };
-constexpr int kSentences = int(Says::SameAtEveryLevel) + 1;
+constexpr int kSentences = int(SentenceId::SameAtEveryLevel) + 1;
 
 /// A sentence, and what it names.
 struct Claim
 {
-    Says says = Says::NotRunYet;
+    SentenceId says = SentenceId::NotRunYet;
     QStringList values = {}; ///< For %1, %2, …
 
     QString text() const; ///< In the present language.
@@ -167,6 +167,6 @@ struct Claim
 };
 
 /// The subject of a sentence: "Try 2", or "Try 2 of client 1"; from 0, -1 where there is but one.
-QString nameOfTry(int tryNo, int client);
+QString attemptName(int tryNo, int client);
 
 } // namespace retrylab

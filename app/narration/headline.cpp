@@ -133,7 +133,7 @@ std::optional<Headline> headlineOfEvent(const Timeline &timeline, qsizetype inde
     case EventKind::StepDone: return headlineOfStep(event, now);
     case EventKind::Replied: return headlineOfReply(event, now);
     case EventKind::Killed:
-    case EventKind::WorkerEnded: return headlineOfDeath(event, now);
+    case EventKind::WorkerEnded: return headlineOfCrash(event, now);
     case EventKind::RecordsDeleted:
     case EventKind::RecordsPurged:
         if (!event.changes || event.changes->rows.recordsRemoved.isEmpty())

@@ -5,19 +5,19 @@
 namespace retrylab {
 
 /// "How many will there be in the end?", asked when a server has died and somebody is about to go on.
-struct DeathQuestion
+struct CrashQuestion
 {
     Counted of = Counted::Jobs;
     Request request;    ///< Of which request.
     bool relay = false; ///< It was the relay that died.
     /// The client asks again after so many seconds, and records are kept for so many.
     std::optional<std::pair<qint64, qint64>> late = {};
-    bool operator==(const DeathQuestion &) const = default;
+    bool operator==(const CrashQuestion &) const = default;
 };
 
 /// Nothing unless the last thing that happened is the first look at the file after a death, the death is to have
 /// consequences, and nothing else goes on that would answer the question by the way.
-std::optional<DeathQuestion> questionNow(const Moment &now, const Event &last);
+std::optional<CrashQuestion> questionNow(const Moment &now, const Event &last);
 
 /// What is true now, in one sentence that can be read from the back row and repeated.
 struct Headline
@@ -76,7 +76,7 @@ struct Headline
         FileChanged,
         RecordsGone,
         Verdict,
-        Fates,
+        KillPointResults,
     };
     Kind kind = Kind::Ask;
     QString text;
@@ -93,8 +93,8 @@ struct Headline
 /// After the first count events; now is the moment then.
 Headline headlineAt(const Timeline &timeline, qsizetype count, const Moment &now);
 /// The question in words, and the second line below it.
-std::pair<QString, QString> wordsOf(const DeathQuestion &question);
+std::pair<QString, QString> wordsOf(const CrashQuestion &question);
 /// How many there are now of what is asked for.
-qint64 answerTo(const DeathQuestion &question, const Moment &now);
+qint64 answerTo(const CrashQuestion &question, const Moment &now);
 
 } // namespace retrylab

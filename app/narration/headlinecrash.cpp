@@ -99,7 +99,7 @@ Headline ofServer(const Moment &now, const Moment::Kill &kill)
 
 } // namespace
 
-std::optional<Headline> headlineOfDeath(const Event &event, const Moment &now)
+std::optional<Headline> headlineOfCrash(const Event &event, const Moment &now)
 {
     const auto &kill = now.kill();
     if (!kill || event.kind != EventKind::Killed || kill->worker != event.worker) {
@@ -120,7 +120,7 @@ std::optional<Headline> headlineOfDeath(const Event &event, const Moment &now)
     return headline;
 }
 
-std::optional<DeathQuestion> questionNow(const Moment &now, const Event &last)
+std::optional<CrashQuestion> questionNow(const Moment &now, const Event &last)
 {
     const auto &kill = now.kill();
     if (last.kind != EventKind::FileRead || !kill)
@@ -133,7 +133,7 @@ std::optional<DeathQuestion> questionNow(const Moment &now, const Event &last)
     const Design &design = now.experiment().design;
     if (kill->relay) {
         const bool isOne = now.outbox().size() == 1;
-        return isOne ? std::optional(DeathQuestion{Counted::Mails, now.clients().value(0).request, true}) : std::nullopt;
+        return isOne ? std::optional(CrashQuestion{Counted::Mails, now.clients().value(0).request, true}) : std::nullopt;
     }
     if (kill->client < 0 || now.clients()[kill->client].tryNo >= now.experiment().policy.tries)
         return std::nullopt;
@@ -142,13 +142,13 @@ std::optional<DeathQuestion> questionNow(const Moment &now, const Event &last)
     if (design.itemCount() > 1 && !design.sendsMail() && !design.charges())
         return std::nullopt; // Each item has a number of its own.
     const Counted of = design.sendsMail() ? Counted::Mails : design.charges() ? Counted::Charges : Counted::Jobs;
-    DeathQuestion question{of, now.workers()[kill->worker].request, false};
+    CrashQuestion question{of, now.workers()[kill->worker].request, false};
     if (const Experiment &e = now.experiment(); e.retryAfterSeconds && e.keepSeconds && kill->tryNo == 1)
         question.late = {*e.retryAfterSeconds, *e.keepSeconds};
     return question;
 }
 
-std::pair<QString, QString> wordsOf(const DeathQuestion &question)
+std::pair<QString, QString> wordsOf(const CrashQuestion &question)
 {
     const auto text = [&question] {
         switch (question.of) {
@@ -168,7 +168,7 @@ std::pair<QString, QString> wordsOf(const DeathQuestion &question)
                                    : HeadlineText::tr("The client got no reply and will retry.")};
 }
 
-qint64 answerTo(const DeathQuestion &question, const Moment &now)
+qint64 answerTo(const CrashQuestion &question, const Moment &now)
 {
     const Evidence evidence = now.evidence(question.request);
     switch (question.of) {

@@ -30,7 +30,7 @@ Headline stateInFile(const Committed &committed);
 /// Each nothing where the event changes nothing that a class should hear of. now: after the event, or after later ones that
 /// have no headline.
 std::optional<Headline> headlineOfStep(const Event &event, const Moment &now);
-std::optional<Headline> headlineOfDeath(const Event &event, const Moment &now);
+std::optional<Headline> headlineOfCrash(const Event &event, const Moment &now);
 /// events: those before the end of the run.
 Headline headlineOfVerdict(std::span<const Event> events, const Moment &now);
 

@@ -10,7 +10,7 @@ namespace {
 
 using Kind = Headline::Kind;
 
-QString countOf(const Fates &fates)
+QString countOf(const KillPointResults &fates)
 {
     const qsizetype fatal = fates.fatal().size();
     return fatal == 0
@@ -23,24 +23,26 @@ QString killsOnlyText()
     return HeadlineText::tr("Only kills were tested. A race or a message fault may still cause a failure.");
 }
 
-Headline ofNoFailure(const Fates &fates)
+Headline ofNoFailure(const KillPointResults &fates)
 {
     const auto count = [&fates](auto matches) { return std::count_if(fates.outcomes.begin(), fates.outcomes.end(), matches); };
     const qsizetype all = fates.cases.size();
     if (const auto tested = count([](const Outcome &one) { return one.verdict.has_value(); }); tested < all)
-        return {Kind::Fates, HeadlineText::tr("Incomplete: %1 of %2 kill points tested.").arg(tested).arg(all), killsOnlyText()};
+        return {Kind::KillPointResults, HeadlineText::tr("Incomplete: %1 of %2 kill points tested.").arg(tested).arg(all),
+                killsOnlyText()};
     if (const auto undone = count([](const Outcome &one) { return one.verdict == Verdict::Nothing; }); undone > 0)
-        return {Kind::Fates, HeadlineText::tr("Not done at %1 of %2 kill points.").arg(undone).arg(all), killsOnlyText(),
-                Verdict::Nothing};
+        return {Kind::KillPointResults, HeadlineText::tr("Not done at %1 of %2 kill points.").arg(undone).arg(all),
+                killsOnlyText(), Verdict::Nothing};
     if (const auto refused = count([](const Outcome &one) { return one.lastReply && !one.lastReply->acknowledges(); });
         refused > 0)
-        return {Kind::Fates,
+        return {Kind::KillPointResults,
                 HeadlineText::tr("Done once, but the client gets no result at %1 of %2 kill points.").arg(refused).arg(all),
                 killsOnlyText()};
-    return {Kind::Fates, HeadlineText::tr("Done once at each of the %1 kill points.").arg(all), killsOnlyText(), Verdict::Once};
+    return {Kind::KillPointResults, HeadlineText::tr("Done once at each of the %1 kill points.").arg(all), killsOnlyText(),
+            Verdict::Once};
 }
 
-Headline ofOne(const Fates &fates)
+Headline ofOne(const KillPointResults &fates)
 {
     const QList<int> fatal = fates.fatal();
     if (fatal.isEmpty())
@@ -48,17 +50,17 @@ Headline ofOne(const Fates &fates)
     const int first = fatal.constFirst();
     const Verdict worst = *fates.outcomes[first].verdict;
     if (fatal.size() > 1)
-        return {Kind::Fates,
+        return {Kind::KillPointResults,
                 HeadlineText::tr("%1 of %2 kill points are unsafe.").arg(fatal.size()).arg(fates.cases.size()),
                 {},
                 worst};
-    return {Kind::Fates, HeadlineText::tr("1 of %1 kill points is unsafe.").arg(fates.cases.size()),
+    return {Kind::KillPointResults, HeadlineText::tr("1 of %1 kill points is unsafe.").arg(fates.cases.size()),
             HeadlineText::tr("Killed %1: %2.").arg(fates.cases[first].label(), verdictWord(worst)), worst};
 }
 
 } // namespace
 
-QList<int> Fates::fatal() const
+QList<int> KillPointResults::fatal() const
 {
     QList<int> fatal;
     for (int i = 0; i < cases.size(); ++i) {
@@ -68,7 +70,7 @@ QList<int> Fates::fatal() const
     return fatal;
 }
 
-QHash<int, Verdict> Fates::from(int first, int count) const
+QHash<int, Verdict> KillPointResults::from(int first, int count) const
 {
     QHash<int, Verdict> gaps;
     for (auto it = outcomes.cbegin(); it != outcomes.cend(); ++it) {
@@ -78,14 +80,14 @@ QHash<int, Verdict> Fates::from(int first, int count) const
     return gaps;
 }
 
-Headline headlineOf(const QList<Fates> &designs)
+Headline headlineOf(const QList<KillPointResults> &designs)
 {
     if (designs.size() == 1)
         return ofOne(designs.constFirst());
     QStringList counts;
     std::optional<Verdict> worst;
     qsizetype bad = 0;
-    for (const Fates &one : designs) {
+    for (const KillPointResults &one : designs) {
         counts << countOf(one);
         if (const QList<int> fatal = one.fatal(); !fatal.isEmpty()) {
             ++bad;
@@ -93,10 +95,11 @@ Headline headlineOf(const QList<Fates> &designs)
         }
     }
     if (bad == 0)
-        return {Kind::Fates, HeadlineText::tr("Neither design has an unsafe kill point."), killsOnlyText(), Verdict::Once};
+        return {Kind::KillPointResults, HeadlineText::tr("Neither design has an unsafe kill point."), killsOnlyText(),
+                Verdict::Once};
     const QString text = bad == designs.size() ? HeadlineText::tr("Both designs have unsafe kill points.")
                                                : HeadlineText::tr("Only one design has an unsafe kill point.");
-    return {Kind::Fates, text, counts.join(QStringLiteral("  ·  ")), worst};
+    return {Kind::KillPointResults, text, counts.join(QStringLiteral("  ·  ")), worst};
 }
 
 } // namespace retrylab

@@ -7,7 +7,7 @@
 namespace retrylab {
 
 /// A design whose worker died in every gap between its steps, and what became of the request each time.
-struct Fates
+struct KillPointResults
 {
     QList<Case> cases;                 ///< As killPointCases() has them: those of the relay last.
     QHash<int, Outcome> outcomes = {}; ///< By number of the case; what has not been run is not there.
@@ -23,6 +23,6 @@ private:
 };
 
 /// Which gaps are fatal, of one design or of two that stand one above the other.
-Headline headlineOf(const QList<Fates> &designs);
+Headline headlineOf(const QList<KillPointResults> &designs);
 
 } // namespace retrylab

@@ -9,7 +9,7 @@ namespace retrylab {
 /// What was said at a death about its end, by one person or by a class that put its hands up.
 struct Prediction
 {
-    DeathQuestion question;
+    CrashQuestion question;
     std::optional<int> said = {};  ///< 2 stands for two or more.
     std::array<int, 3> hands = {}; ///< For 0, 1, and two or more.
 

@@ -71,7 +71,7 @@ QStringList wordsOfStep(const Event &e, const Experiment &experiment)
 
 } // namespace
 
-QStringList shortWords(const Event &event, const Experiment &experiment)
+QStringList shortLabels(const Event &event, const Experiment &experiment)
 {
     switch (event.kind) {
     case EventKind::RequestSent: return wordsOfRequest(event);
@@ -114,7 +114,7 @@ QStringList shortWords(const Event &event, const Experiment &experiment)
     return {};
 }
 
-QStringList countsWords(const Event &event)
+QStringList countLabels(const Event &event)
 {
     if (!event.changes)
         return {};

@@ -10,9 +10,9 @@ namespace retrylab {
 
 namespace {
 
-struct OneClockText
+struct TraceAlignmentText
 {
-    Q_DECLARE_TR_FUNCTIONS(OneClock)
+    Q_DECLARE_TR_FUNCTIONS(TraceAlignment)
 };
 
 const QList<Step> &stepsOf(const Event &event, const Experiment &experiment)
@@ -52,7 +52,7 @@ bool isSame(const Event &a, const Experiment &runA, const Event &b, const Experi
 QString wordsOf(const Event &event, const Experiment &experiment)
 {
     if (event.kind == EventKind::Killed)
-        return OneClockText::tr("killed %1").arg(killLabel(killedWhere(experiment, event.step, event.op, event.relay)));
+        return TraceAlignmentText::tr("killed %1").arg(killLabel(killedWhere(experiment, event.step, event.op, event.relay)));
     if (const auto rows = rowsOf(event))
         return rowsLeftText(*rows, event.changes->rows.damage);
     const QString sentence = describe(masked({experiment, {}, {event}}).events.constFirst(), experiment);
@@ -61,7 +61,7 @@ QString wordsOf(const Event &event, const Experiment &experiment)
 
 } // namespace
 
-OneClock::OneClock(const Recording &a, const Recording &b)
+TraceAlignment::TraceAlignment(const Recording &a, const Recording &b)
 {
     for (int number : {0, 1}) {
         const Recording &run = number == 0 ? a : b;
@@ -80,11 +80,11 @@ OneClock::OneClock(const Recording &a, const Recording &b)
     const int same = int(difference.first - places.cbegin());
     share(same);
     if (same < m_columnCount)
-        m_parting = same;
+        m_divergence = same;
 }
 
 /// Gives each event its column; so many from the beginning on are the same.
-void OneClock::share(int same)
+void TraceAlignment::share(int same)
 {
     for (Side &side : m_sides) {
         for (int column = 0; column < same; ++column)
@@ -108,31 +108,31 @@ void OneClock::share(int same)
     }
 }
 
-const Event *OneClock::eventAt(int run, int column) const
+const Event *TraceAlignment::eventAt(int run, int column) const
 {
     const Side &side = m_sides[std::size_t(run)];
     const auto at = std::lower_bound(side.columns.cbegin(), side.columns.cend(), column);
     return at == side.columns.cend() || *at != column ? nullptr : &side.run.events()[side.places[at - side.columns.cbegin()]];
 }
 
-qsizetype OneClock::eventsIn(int run, int columns) const
+qsizetype TraceAlignment::eventsIn(int run, int columns) const
 {
     const Side &side = m_sides[std::size_t(run)];
     const auto next = std::lower_bound(side.columns.cbegin(), side.columns.cend(), columns) - side.columns.cbegin();
     return next == 0 ? 0 : next < side.places.size() ? side.places[next] : side.run.events().size();
 }
 
-QString OneClock::partingWords(int run) const
+QString TraceAlignment::divergenceLabel(int run) const
 {
-    if (!m_parting)
+    if (!m_divergence)
         return {};
     const auto eventOf = [this](const Side &side) {
-        return *m_parting < side.places.size() ? &side.run.events()[side.places[*m_parting]] : nullptr;
+        return *m_divergence < side.places.size() ? &side.run.events()[side.places[*m_divergence]] : nullptr;
     };
     const Side &side = m_sides[std::size_t(run)], &other = m_sides[std::size_t(1 - run)];
     const Event *event = eventOf(side), *opposite = eventOf(other);
     if (!event)
-        return OneClockText::tr("no more events");
+        return TraceAlignmentText::tr("no more events");
     const Experiment &experiment = side.run.experiment();
     const auto stepOf = [](const Event &e, const Experiment &ran) { return stepName(stepsOf(e, ran), e.step); };
     const bool isStep = event->kind == EventKind::StepDone && event->facts->error.isEmpty();
@@ -145,16 +145,16 @@ QString OneClock::partingWords(int run) const
     return isAnothers ? TimelineText::tr("worker %1").arg(event->worker + 1) + QStringLiteral(": ") + words : words;
 }
 
-QString OneClock::sentenceIn(int columns) const
+QString TraceAlignment::sentenceIn(int columns) const
 {
-    if (!m_parting && columns >= m_columnCount)
-        return OneClockText::tr("Identical at every step");
-    if (!m_parting || columns <= *m_parting)
-        return OneClockText::tr("Identical so far");
+    if (!m_divergence && columns >= m_columnCount)
+        return TraceAlignmentText::tr("Identical at every step");
+    if (!m_divergence || columns <= *m_divergence)
+        return TraceAlignmentText::tr("Identical so far");
     const auto words = [&](int run) { // One of them may still wait.
-        return m_sides[std::size_t(run)].columns.value(*m_parting, -1) < columns ? partingWords(run) : QStringLiteral("…");
+        return m_sides[std::size_t(run)].columns.value(*m_divergence, -1) < columns ? divergenceLabel(run) : QStringLiteral("…");
     };
-    return OneClockText::tr("First difference. A: %1 · B: %2").arg(words(0), words(1));
+    return TraceAlignmentText::tr("First difference. A: %1 · B: %2").arg(words(0), words(1));
 }
 
 } // namespace retrylab

@@ -11,14 +11,14 @@ namespace retrylab {
 ///
 /// Up to the first difference the same events share a column. From there on each run's lab clock counts anew, and what happens at
 /// about the same time shares a column; else what happens earlier stands further left. Within a run the order is always its own.
-class OneClock
+class TraceAlignment
 {
 public:
     /// Steps that take as long on one disk take so much longer on another, in milliseconds. Who waits does so for longer.
     static constexpr qint64 atOnce = 50;
 
-    OneClock() = default;
-    OneClock(const Recording &a, const Recording &b);
+    TraceAlignment() = default;
+    TraceAlignment(const Recording &a, const Recording &b);
 
     /// What the runs are called: "A", "B".
     static QString nameOf(int run) { return run == 0 ? QStringLiteral("A") : QStringLiteral("B"); }
@@ -37,9 +37,9 @@ public:
 
     /// The column of the first difference; nothing if they are the same in every step. Process numbers and real times are no
     /// difference, and neither is how closely somebody watched.
-    std::optional<int> parting() const { return m_parting; }
+    std::optional<int> divergence() const { return m_divergence; }
     /// What a run does there, in a few words of the present language: "killed before COMMIT".
-    QString partingWords(int run) const;
+    QString divergenceLabel(int run) const;
     /// Where they part, or that they have not yet: as much as is known when the first so many columns are over.
     QString sentenceIn(int columns) const;
 
@@ -54,7 +54,7 @@ private:
 
     std::array<Side, 2> m_sides;
     int m_columnCount = 0;
-    std::optional<int> m_parting;
+    std::optional<int> m_divergence;
 };
 
 } // namespace retrylab

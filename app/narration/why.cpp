@@ -13,74 +13,74 @@ QList<Claim> whatTheAnswerSaid(const Moment &moment, int index)
 {
     const Moment::Client &client = moment.clients()[index];
     if (!client.reply)
-        return {{client.wasAnsweredLate ? Says::AnsweredLate : Says::NoAnswer}};
+        return {{client.wasAnsweredLate ? SentenceId::AnsweredLate : SentenceId::NoAnswer}};
     const Reply &reply = *client.reply;
     const Moment::Worker &by = client.by;
     const Design &design = moment.experiment().designOfTry(by.tryNo);
     const auto did = [&](Step step) { return by.done.value(design.steps.indexOf(step)); };
-    const QString name = nameOfTry(by.tryNo, moment.clients().size() > 1 ? index : -1);
+    const QString name = attemptName(by.tryNo, moment.clients().size() > 1 ? index : -1);
     const QString result = QString::number(reply.result.value_or(0));
     const bool hasLooked = by.look >= 0;
     const Step look = design.steps.value(by.look); // If it has.
-    const auto said = [&](Says says, const QString &value = {}) { return QList<Claim>{{says, value.isNull() ? QStringList{name} : QStringList{name, value}}}; };
+    const auto said = [&](SentenceId says, const QString &value = {}) { return QList<Claim>{{says, value.isNull() ? QStringList{name} : QStringList{name, value}}}; };
     const bool looksForRecord = look == Step::LookUp || look == Step::LookUpMemory || look == Step::LookUpCache;
     if (hasLooked && looksForRecord && reply.kind != ReplyKind::Failed && did(Step::InsertJob) && by.look > design.steps.indexOf(Step::InsertJob))
-        return said(Says::LookedTooLate, replyWord(reply.kind));
+        return said(SentenceId::LookedTooLate, replyWord(reply.kind));
     switch (reply.kind) {
     case ReplyKind::New:
         if (design.promisesFirst())
-            return {{Says::AnsweredFirst, {name}}};
+            return {{SentenceId::AnsweredFirst, {name}}};
         if (by.tookOver)
-            return said(Says::TookOver, result);
+            return said(SentenceId::TookOver, result);
         if (by.found == true)
-            return said(Says::WentOn, result);
+            return said(SentenceId::WentOn, result);
         if (design.steps.contains(Step::SetValue))
-            return said(Says::ValueWasSet, result);
+            return said(SentenceId::ValueWasSet, result);
         if (look == Step::LookUpCache)
-            return said(Says::CacheKnewNone, result);
+            return said(SentenceId::CacheKnewNone, result);
         if (!hasLooked && did(Step::InsertKeyedJob))
-            return said(Says::NumberWasFree, result);
+            return said(SentenceId::NumberWasFree, result);
         if (!hasLooked && !did(Step::ReserveRecord))
-            return said(Says::NeverLooked, result);
-        return said(look == Step::LookUpMemory ? Says::RememberedNone : Says::FoundNone, result);
+            return said(SentenceId::NeverLooked, result);
+        return said(look == Step::LookUpMemory ? SentenceId::RememberedNone : SentenceId::FoundNone, result);
     case ReplyKind::Replay:
         if (look == Step::LookUpCache)
-            return said(Says::ReplayedFromCache, result);
+            return said(SentenceId::ReplayedFromCache, result);
         if (look == Step::InsertKeyedJob || look == Step::CheckVersion)
-            return said(Says::ReplayedFromJob, result);
+            return said(SentenceId::ReplayedFromJob, result);
         if (look == Step::FinishRecord)
-            return said(Says::FinishedMeanwhile, result);
-        return said(look == Step::LookUpMemory ? Says::ReplayedFromMemory : Says::Replayed, result);
+            return said(SentenceId::FinishedMeanwhile, result);
+        return said(look == Step::LookUpMemory ? SentenceId::ReplayedFromMemory : SentenceId::Replayed, result);
     case ReplyKind::PayloadConflict: {
         Design asJson = design;
         asJson.payloadAsJson = true;
         const Moment::Record *record = moment.recordOf(client.request);
         const bool isSame = record && asJson.isSamePayload(record->row.payload, client.request.payload);
-        return said(Says::OtherPayload) << (isSame ? Claim{Says::SameAsJson} : Claim{Says::AsHttp, {httpStatus(reply.kind)}});
+        return said(SentenceId::OtherPayload) << (isSame ? Claim{SentenceId::SameAsJson} : Claim{SentenceId::AsHttp, {httpStatus(reply.kind)}});
     }
     case ReplyKind::Busy:
-        return said(Says::FileWasLocked);
+        return said(SentenceId::FileWasLocked);
     case ReplyKind::InProgress: {
         const bool knowsWhen = reply.retryAfterSeconds > 0;
-        auto claims = look == Step::ReserveRecord ? said(Says::KeyJustReserved)
-            : knowsWhen                           ? said(Says::KeyInProgressFor, QString::number(reply.retryAfterSeconds))
-                                                  : said(Says::KeyInProgress);
-        return claims << Claim{Says::AsHttp, {httpStatus(reply.kind)}};
+        auto claims = look == Step::ReserveRecord ? said(SentenceId::KeyJustReserved)
+            : knowsWhen                           ? said(SentenceId::KeyInProgressFor, QString::number(reply.retryAfterSeconds))
+                                                  : said(SentenceId::KeyInProgress);
+        return claims << Claim{SentenceId::AsHttp, {httpStatus(reply.kind)}};
     }
     case ReplyKind::KeyTaken: {
-        auto claims = said(design.steps.value(by.failed) == Step::FinishRecord ? Says::LeaseWasLost : Says::KeyRefused);
+        auto claims = said(design.steps.value(by.failed) == Step::FinishRecord ? SentenceId::LeaseWasLost : SentenceId::KeyRefused);
         const auto groups = design.commitGroups();
         const int job = design.firstJob();
         if (std::any_of(groups.begin(), groups.end(), [&](const CommitGroup &one) {
                 return one.first <= job && job < by.failed && by.failed <= one.last;
             }))
-            claims << Claim{Says::JobRolledBack};
+            claims << Claim{SentenceId::JobRolledBack};
         return claims;
     }
     case ReplyKind::Expired:
-        return {{look == Step::CheckVersion ? Says::NewerStands : Says::TooOld}};
+        return {{look == Step::CheckVersion ? SentenceId::NewerStands : SentenceId::TooOld}};
     case ReplyKind::Failed:
-        return {{Says::StepFailed, {reply.detail}}};
+        return {{SentenceId::StepFailed, {reply.detail}}};
     }
     return {};
 }
@@ -90,7 +90,7 @@ QList<Claim> whatTheServiceSaid(const Moment &moment, int index)
     const Moment::Client &client = moment.clients()[index];
     if (!client.reply || !client.by.chargedAgain)
         return {};
-    return {{Says::ServiceKnewKey, {nameOfTry(client.by.tryNo, moment.clients().size() > 1 ? index : -1)}}};
+    return {{SentenceId::ServiceKnewKey, {attemptName(client.by.tryNo, moment.clients().size() > 1 ? index : -1)}}};
 }
 
 QList<Claim> whatBefellMessages(const Moment &moment)
@@ -98,57 +98,57 @@ QList<Claim> whatBefellMessages(const Moment &moment)
     const Moment::Befallen &all = moment.befallen();
     QList<Claim> claims;
     if (all.requestsLost + all.repliesLost > 0)
-        claims << Claim{Says::MessagesLost, {QString::number(all.requestsLost), QString::number(all.repliesLost)}};
+        claims << Claim{SentenceId::MessagesLost, {QString::number(all.requestsLost), QString::number(all.repliesLost)}};
     if (all.requestsDoubled + all.repliesDoubled > 0)
-        claims << Claim{Says::MessagesDoubled, {QString::number(all.requestsDoubled), QString::number(all.repliesDoubled)}};
+        claims << Claim{SentenceId::MessagesDoubled, {QString::number(all.requestsDoubled), QString::number(all.repliesDoubled)}};
     const auto &onTheWay = moment.onTheWay();
     if (const auto held = std::count_if(onTheWay.begin(), onTheWay.end(), [](const Moment::OnItsWay &one) { return one.isHeld; }))
-        claims << Claim{Says::MessagesHeld, {QString::number(held)}};
+        claims << Claim{SentenceId::MessagesHeld, {QString::number(held)}};
     return claims;
 }
 
-Says titleOfEnd(const Moment &moment, const Evidence &evidence)
+SentenceId titleOfEnd(const Moment &moment, const Evidence &evidence)
 {
     if (evidence.jobs == 0 && evidence.abandoned)
-        return evidence.leased ? Says::LeaseRuns : Says::KeyIsStuck;
+        return evidence.leased ? SentenceId::LeaseRuns : SentenceId::KeyIsStuck;
     if (moment.interfered() && isBad(judge(evidence)))
-        return Says::OthersToo;
+        return SentenceId::OthersToo;
     switch (judge(evidence)) {
-    case Verdict::Nothing: return evidence.robbed ? Says::OthersToo : Says::IsUndone;
+    case Verdict::Nothing: return evidence.robbed ? SentenceId::OthersToo : SentenceId::IsUndone;
     case Verdict::Once: break;
-    case Verdict::Half: return evidence.hasEveryJob() && evidence.records == 0 && !evidence.lacksOutside() ? Says::IsUnrecorded : Says::IsHalf;
-    case Verdict::Duplicate: return Says::IsTwice;
-    case Verdict::Lost: return Says::IsLost;
-    case Verdict::Corrupt: return Says::IsCorrupt;
+    case Verdict::Half: return evidence.hasEveryJob() && evidence.records == 0 && !evidence.lacksOutside() ? SentenceId::IsUnrecorded : SentenceId::IsHalf;
+    case Verdict::Duplicate: return SentenceId::IsTwice;
+    case Verdict::Lost: return SentenceId::IsLost;
+    case Verdict::Corrupt: return SentenceId::IsCorrupt;
     }
     if (correctionsOf(moment).any())
-        return Says::IsRepaired;
+        return SentenceId::IsRepaired;
     if (moment.experiment().sharedRequest && moment.clients().size() > 1)
-        return Says::IsOnceInThisOrder; // One of many.
+        return SentenceId::IsOnceInThisOrder; // One of many.
     const bool recovered = hadFault(moment) && hadRetry(moment) && allClientsHaveResult(moment) && !hasDelayedMessage(moment);
-    return recovered && retryAddsNothing(moment) ? Says::IsSafe : Says::IsOnce;
+    return recovered && retryAddsNothing(moment) ? SentenceId::IsSafe : SentenceId::IsOnce;
 }
 
-Says titleOf(const Moment &moment, const Evidence &evidence)
+SentenceId titleOf(const Moment &moment, const Evidence &evidence)
 {
     if (moment.damage().any() && (moment.hasEnded() || moment.error()))
-        return Says::IsCorrupt;
+        return SentenceId::IsCorrupt;
     if (moment.clients().isEmpty())
-        return Says::NotRunYet;
+        return SentenceId::NotRunYet;
     if (moment.hasEnded())
         return titleOfEnd(moment, evidence);
     const auto &kill = moment.kill();
     if (!kill)
-        return Says::OnItsWay;
+        return SentenceId::OnItsWay;
     if (kill->relay)
-        return Says::RelayIsDead;
+        return SentenceId::RelayIsDead;
     if (moment.retriedAfterKill())
-        return Says::AsksAgain;
+        return SentenceId::AsksAgain;
     switch (moment.clients().value(kill->client).state) {
     case Moment::Client::State::BackingOff:
-        return moment.clients()[kill->client].tryNo < moment.experiment().policy.tries ? Says::WillAskAgain : Says::WorkerIsDead;
-    case Moment::Client::State::Waiting: return Says::StillWaits;
-    default: return Says::WorkerIsDead;
+        return moment.clients()[kill->client].tryNo < moment.experiment().policy.tries ? SentenceId::WillAskAgain : SentenceId::WorkerIsDead;
+    case Moment::Client::State::Waiting: return SentenceId::StillWaits;
+    default: return SentenceId::WorkerIsDead;
     }
 }
 
@@ -175,14 +175,14 @@ Why explain(const Moment &moment)
         return sentences.join(u' ');
     };
     const Evidence evidence = moment.worstEvidence();
-    const Says title = titleOf(moment, evidence);
+    const SentenceId title = titleOf(moment, evidence);
     why.title = say({{title}});
-    if (title == Says::NotRunYet) {
-        why.paragraphs << say({{Says::HowToBegin}});
+    if (title == SentenceId::NotRunYet) {
+        why.paragraphs << say({{SentenceId::HowToBegin}});
         return why;
     }
     if (moment.start() && moment.experiment().powerCut)
-        why.paragraphs << say({{Says::CutBefore, {describePowerCut(*moment.start(), moment.experiment())}}});
+        why.paragraphs << say({{SentenceId::CutBefore, {describePowerCut(*moment.start(), moment.experiment())}}});
     if (const auto &kill = moment.kill())
         why.paragraphs << say(whatTheKillMet(moment, *kill));
     if (const auto befallen = whatBefellMessages(moment); !befallen.isEmpty())
@@ -193,7 +193,7 @@ Why explain(const Moment &moment)
         if (const QString outcome = say(whatCameOfIt(moment, evidence, moment.clients()[client].request)); !outcome.isEmpty())
             why.paragraphs << outcome;
         if (moment.kill() && moment.experiment().file.synchronous != FileSettings().synchronous) // Who has changed it wants to know.
-            why.note = say({{Says::SameAtEveryLevel}});
+            why.note = say({{SentenceId::SameAtEveryLevel}});
     }
     if (moment.error())
         why.paragraphs << moment.error()->text();

@@ -12,23 +12,25 @@ bool hadWrittenCommitToWal(const Moment::Kill &kill)
     return kill.nextOp && kill.nextOp->kind == FileOpKind::Sync && kill.nextOp->role == FileRole::Wal && kill.op > 1;
 }
 
-Says stateOfMessage(const Design &design, const Moment::Kill &kill)
+SentenceId stateOfMessage(const Design &design, const Moment::Kill &kill)
 {
     const auto did = [&](Step step) { return kill.step > design.relay.indexOf(step); };
     if (did(Step::SendMessage))
-        return did(Step::MarkSent) ? Says::MessageDone : Says::MessageSent;
-    return did(Step::MarkSent) ? Says::MessageMarked : Says::MessageWaits;
+        return did(Step::MarkSent) ? SentenceId::MessageDone : SentenceId::MessageSent;
+    return did(Step::MarkSent) ? SentenceId::MessageMarked : SentenceId::MessageWaits;
 }
 
 /// What of this try the file held afterwards.
-std::optional<Says> kept(const Moment::Kill &kill, bool carriesKey)
+std::optional<SentenceId> kept(const Moment::Kill &kill, bool carriesKey)
 {
     if (*kill.jobKept && !*kill.recordKept && (carriesKey || kill.numberKept))
-        return carriesKey ? Says::JobKeptWithKey : Says::JobKeptInCache;
+        return carriesKey ? SentenceId::JobKeptWithKey : SentenceId::JobKeptInCache;
     if (*kill.jobKept)
-        return kill.recordInProgress ? Says::JobKeptInProgress : *kill.recordKept ? Says::JobAndRecordKept : Says::JobKept;
+        return kill.recordInProgress ? SentenceId::JobKeptInProgress
+               : *kill.recordKept    ? SentenceId::JobAndRecordKept
+                                     : SentenceId::JobKept;
     if (*kill.recordKept)
-        return kill.recordInProgress ? Says::KeyReserved : Says::RecordKept;
+        return kill.recordInProgress ? SentenceId::KeyReserved : SentenceId::RecordKept;
     return std::nullopt;
 }
 
@@ -41,8 +43,8 @@ QList<Claim> ofJournal(const Moment &moment, const Moment::Kill &kill, bool hasW
     if (kill.repairs.isEmpty() && kill.op < 0 && moment.experiment().file.synchronous == Synchronous::Off)
         return {}; // With OFF the journal is hot at once, so a reader must have blocked the rollback.
     if (kill.repairs.isEmpty())
-        return {{Says::ColdJournal, {bytes}}};
-    return {{Says::HotJournal, {bytes}}, {Says::Repairs, {describeRepairs(kill.repairs)}}};
+        return {{SentenceId::ColdJournal, {bytes}}};
+    return {{SentenceId::HotJournal, {bytes}}, {SentenceId::Repairs, {describeRepairs(kill.repairs)}}};
 }
 
 } // namespace
@@ -53,41 +55,41 @@ QList<Claim> whatTheKillMet(const Moment &moment, const Moment::Kill &kill)
     const Design &design = moment.experiment().designOfTry(kill.tryNo);
     if (kill.relay) {
         const Design &relayed = moment.experiment().design;
-        return {{Says::RelayKilled, {pid, relayKillPointLabel(relayed, kill.step)}}, {stateOfMessage(relayed, kill)}};
+        return {{SentenceId::RelayKilled, {pid, relayKillPointLabel(relayed, kill.step)}}, {stateOfMessage(relayed, kill)}};
     }
     const bool inside = kill.op >= 0 && kill.step < design.steps.size();
     QList<Claim> claims;
     if (inside) {
-        claims << Claim{Says::KilledInside,
+        claims << Claim{SentenceId::KilledInside,
                         {pid, stepLine(design.steps[kill.step]), QString::number(kill.op + 1),
                          kill.nextOp ? fileOpLabel(*kill.nextOp) : QString()}};
     } else {
-        claims << Claim{Says::Killed, {pid, killPointLabel(design, std::clamp(kill.step, 0, int(design.steps.size())))}};
+        claims << Claim{SentenceId::Killed, {pid, killPointLabel(design, std::clamp(kill.step, 0, int(design.steps.size())))}};
     }
     if (!kill.counts)
         return claims;
     const auto left = kept(kill, design.hasKeyedJobs());
     const bool inserted = (kill.jobInserted && !*kill.jobKept) || (kill.recordInserted && !*kill.recordKept);
     if (inside)
-        claims << Claim{kill.wholeCommit              ? Says::CommitWasWhole
-                        : hadWrittenCommitToWal(kill) ? Says::CommitWasOverlooked
-                                                      : Says::CommitWasNotWhole};
-    if (left == Says::JobKept && design.itemCount() > 1)
-        claims << Claim{Says::ItemsKept, {QString::number(kill.itemsKept), QString::number(design.itemCount())}};
+        claims << Claim{kill.wholeCommit              ? SentenceId::CommitWasWhole
+                        : hadWrittenCommitToWal(kill) ? SentenceId::CommitWasOverlooked
+                                                      : SentenceId::CommitWasNotWhole};
+    if (left == SentenceId::JobKept && design.itemCount() > 1)
+        claims << Claim{SentenceId::ItemsKept, {QString::number(kill.itemsKept), QString::number(design.itemCount())}};
     else if (left)
         claims << Claim{*left};
     else if (!inside)
-        claims << Claim{inserted ? Says::NeverCommitted : Says::NothingStored};
+        claims << Claim{inserted ? SentenceId::NeverCommitted : SentenceId::NothingStored};
     claims << ofJournal(moment, kill, inside || (kill.inTransaction && inserted));
     if (kill.mailSent)
-        claims << Claim{Says::MailIsOut};
+        claims << Claim{SentenceId::MailIsOut};
     if (kill.charged)
-        claims << Claim{Says::ChargeIsOut};
-    if (kill.numberKept && left != Says::JobKeptInCache)
-        claims << Claim{Says::NumberIsOut};
+        claims << Claim{SentenceId::ChargeIsOut};
+    if (kill.numberKept && left != SentenceId::JobKeptInCache)
+        claims << Claim{SentenceId::NumberIsOut};
     if (kill.replyLost || kill.replied)
-        claims << Claim{kill.replyLost ? Says::ReplyWasLost : Says::ReplyHadCome};
-    return claims << Claim{Says::LeftInFile, {rowsLeftText(*kill.counts)}};
+        claims << Claim{kill.replyLost ? SentenceId::ReplyWasLost : SentenceId::ReplyHadCome};
+    return claims << Claim{SentenceId::LeftInFile, {rowsLeftText(*kill.counts)}};
 }
 
 } // namespace retrylab

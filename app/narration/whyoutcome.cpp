@@ -14,57 +14,57 @@ QList<Claim> ofCorrections(const Moment &moment)
     const Corrections corrections = correctionsOf(moment);
     QList<Claim> claims;
     if (corrections.refunds > 0)
-        claims << Claim{Says::Refunded, {QString::number(corrections.refunds)}};
+        claims << Claim{SentenceId::Refunded, {QString::number(corrections.refunds)}};
     if (corrections.addedCharges > 0)
-        claims << Claim{Says::ChargedLater, {QString::number(corrections.addedCharges)}};
+        claims << Claim{SentenceId::ChargedLater, {QString::number(corrections.addedCharges)}};
     return claims;
 }
 
 QList<Claim> ofOnce(const Moment &moment, const Evidence &e)
 {
     if (e.records == 0)
-        return {{Says::RefusedByAge}};
+        return {{SentenceId::RefusedByAge}};
     const Experiment &experiment = moment.experiment();
     const bool areMany = experiment.requestsEach > 1 || (experiment.clients > 1 && !experiment.sharedRequest);
     const bool carriesKey = moment.hasKeyedJobs();
     const bool lacksRecord = areMany && std::ranges::any_of(moment.allEvidence(),
                                                             [](const Evidence &one) { return one.records == one.elsewhere; });
-    const Claim once = areMany           ? Claim{lacksRecord ? Says::EachOnce : Says::EachDoneOnce}
-                       : e.elsewhere > 0 ? Claim{carriesKey ? Says::DoneOnceByKey : Says::DoneOnceByCache}
-                       : e.items > 1     ? Claim{Says::EachItemOnce, {QString::number(e.items)}}
-                                         : Claim{Says::DoneOnce};
+    const Claim once = areMany           ? Claim{lacksRecord ? SentenceId::EachOnce : SentenceId::EachDoneOnce}
+                       : e.elsewhere > 0 ? Claim{carriesKey ? SentenceId::DoneOnceByKey : SentenceId::DoneOnceByCache}
+                       : e.items > 1     ? Claim{SentenceId::EachItemOnce, {QString::number(e.items)}}
+                                         : Claim{SentenceId::DoneOnce};
     const bool wasRepaired = correctionsOf(moment).any();
     QList<Claim> claims;
     if (!wasRepaired)
         claims << once;
     if (!areMany && e.wantsMail)
-        claims << Claim{e.mails > 0 ? Says::OneMail : Says::MailStillWaits};
+        claims << Claim{e.mails > 0 ? SentenceId::OneMail : SentenceId::MailStillWaits};
     if (!areMany && e.wantsCharge && !wasRepaired)
-        claims << Claim{Says::OneCharge};
+        claims << Claim{SentenceId::OneCharge};
     if (retryAddsNothing(moment))
-        claims << Claim{Says::AddsNothing};
+        claims << Claim{SentenceId::AddsNothing};
     if (!hadFault(moment))
-        claims << Claim{Says::NoFault};
+        claims << Claim{SentenceId::NoFault};
     return claims;
 }
 
-std::optional<Says> ofHalf(const Moment &moment, const Evidence &e, const Request &request)
+std::optional<SentenceId> ofHalf(const Moment &moment, const Evidence &e, const Request &request)
 {
     if (e.abandoned && e.jobs > 0 && moment.experiment().designOfTry(2).goesOnFromRecord())
-        return Says::RetryGoesOn;
+        return SentenceId::RetryGoesOn;
     if (e.abandoned && e.jobs > 0)
-        return e.leased ? Says::LeaseFreesWithJob : Says::StuckWithJob;
+        return e.leased ? SentenceId::LeaseFreesWithJob : SentenceId::StuckWithJob;
     if (e.abandoned)
-        return e.leased ? Says::LeaseFrees : Says::StuckWithoutJob;
+        return e.leased ? SentenceId::LeaseFrees : SentenceId::StuckWithoutJob;
     if (e.jobs == 0 && e.mails > 0)
-        return Says::MailWithoutJob;
+        return SentenceId::MailWithoutJob;
     if (e.records == 0 && e.charges > 0)
-        return Says::ChargeWithoutRecord;
+        return SentenceId::ChargeWithoutRecord;
     if ((e.jobs == 0) != (e.records == 0))
-        return e.jobs > e.records ? Says::JobWithoutRecord : Says::RecordWithoutJob;
+        return e.jobs > e.records ? SentenceId::JobWithoutRecord : SentenceId::RecordWithoutJob;
     if (!retryAddsNothing(moment, request) || !e.lacksOutside() || correctionsOf(moment).refunds > 0)
         return std::nullopt;
-    return e.wantsMail && e.mails + e.unsent == 0 ? Says::MailIsMissing : Says::ChargeIsMissing;
+    return e.wantsMail && e.mails + e.unsent == 0 ? SentenceId::MailIsMissing : SentenceId::ChargeIsMissing;
 }
 
 /// So many of its items.
@@ -87,19 +87,19 @@ bool cameAsAnother(const Moment &moment, const Moment::Job &last)
 /// Why the last job was done although there was one.
 QList<Claim> ofDoneAgain(const Moment &moment, const Evidence &e, const Request &request)
 {
-    const Claim again = e.items > 1 ? Claim{Says::ItemsDoneAgain, outOfItems(e.itemsRepeated, e)}
-                                    : Claim{Says::DoneAgain, {QString::number(e.jobs)}};
+    const Claim again = e.items > 1 ? Claim{SentenceId::ItemsDoneAgain, outOfItems(e.itemsRepeated, e)}
+                                    : Claim{SentenceId::DoneAgain, {QString::number(e.jobs)}};
     const Moment::Job *last = moment.lastJobOf(request);
     if (!last || last->origin.worker < 0)
         return {again};
     const Origin &by = last->origin;
-    const QString name = nameOfTry(by.tryNo, moment.clients().size() > 1 ? by.client : -1);
+    const QString name = attemptName(by.tryNo, moment.clients().size() > 1 ? by.client : -1);
     if (cameAsAnother(moment, *last))
-        return {again, {Says::CameAsAnother, {name}}};
+        return {again, {SentenceId::CameAsAnother, {name}}};
     if (!by.found)
-        return {again, {Says::NeverLookedAgain, {name}}};
+        return {again, {SentenceId::NeverLookedAgain, {name}}};
     if (const int deleted = moment.forgottenAt(request); deleted > 0 && deleted < last->seenAt)
-        return {again, {Says::RecordWasDeleted}};
+        return {again, {SentenceId::RecordWasDeleted}};
     const auto &records = moment.records();
     const bool wasTold = std::any_of(records.begin(), records.end(), [&](const Moment::Record &record) {
         const bool isOwn = record.origin.worker == by.worker && record.origin.client == by.client &&
@@ -107,15 +107,15 @@ QList<Claim> ofDoneAgain(const Moment &moment, const Evidence &e, const Request 
         return !isOwn && record.row.scope == request.scope && record.row.rid == request.rid && record.seenAt < last->seenAt;
     });
     if (!wasTold)
-        return {again, {Says::NothingTold, {name}}};
+        return {again, {SentenceId::NothingTold, {name}}};
     const Design &design = moment.experiment().designOfTry(by.tryNo);
     if (!design.steps.mid(0, design.firstJob()).contains(Step::LookUp)) // It only checked its memory or the cache.
         return {again};
-    QList<Claim> claims{again, {Says::LookedTooEarly, {name}}};
+    QList<Claim> claims{again, {SentenceId::LookedTooEarly, {name}}};
     if (design.recordKey && design.steps.indexOf(Step::InsertRecord) > design.firstJob())
-        claims << Claim{Says::KeyCameTooLate};
+        claims << Claim{SentenceId::KeyCameTooLate};
     else if (!design.recordKey && e.records > 1)
-        claims << Claim{Says::NoKeyRefused};
+        claims << Claim{SentenceId::NoKeyRefused};
     return claims;
 }
 
@@ -125,48 +125,50 @@ QList<Claim> ofDuplicate(const Moment &moment, const Evidence &e, const Request 
         return ofDoneAgain(moment, e, request);
     const QString mails = QString::number(e.mails);
     if (e.mails > 1 && moment.hasOutbox()) {
-        QList<Claim> claims{{Says::MessageTwice, {mails}}};
+        QList<Claim> claims{{SentenceId::MessageTwice, {mails}}};
         const bool hasRelayDied = moment.kill() && moment.kill()->relay;
         if (moment.experiment().relays > 1 && moment.experiment().service == ServiceFate::Up && !hasRelayDied)
-            claims << Claim{Says::RelaysPickedSame};
+            claims << Claim{SentenceId::RelaysPickedSame};
         return claims;
     }
     if (e.mails > 1)
-        return {{Says::MailedTwice, {mails}}, {Says::MailHadNoNumber}};
-    QList<Claim> claims{{Says::ChargedTwice, {QString::number(e.charges)}}};
+        return {{SentenceId::MailedTwice, {mails}}, {SentenceId::MailHadNoNumber}};
+    QList<Claim> claims{{SentenceId::ChargedTwice, {QString::number(e.charges)}}};
     if (!moment.experiment().design.steps.contains(Step::ChargeWithKey) &&
         !moment.experiment().designOfTry(2).steps.contains(Step::ChargeWithKey))
-        claims << Claim{Says::ServiceHadNoKey};
+        claims << Claim{SentenceId::ServiceHadNoKey};
     return claims;
 }
 
 QList<Claim> ofLost(const Moment &moment, const Evidence &e, const Request &request)
 {
     if (e.undone)
-        return {{Says::UndoneByOlder}};
+        return {{SentenceId::UndoneByOlder}};
     if (e.isWedged() && !e.acknowledged)
-        return {{Says::StuckWithoutJob}};
+        return {{SentenceId::StuckWithoutJob}};
     const auto wasPaidBack = [&request](const Moment::Charge &charge) {
         return charge.row.refunded && charge.row.reference == request.reference();
     };
     if (e.jobs > 0 && e.charges == 0 && std::ranges::any_of(moment.charges(), wasPaidBack))
-        return {{Says::ToldButPaidBack}};
+        return {{SentenceId::ToldButPaidBack}};
     if (e.records == 0)
-        return {{Says::ToldTooEarly}};
+        return {{SentenceId::ToldTooEarly}};
     if (!retryAddsNothing(moment, request)) // The sentences below all say that a retry would not help.
-        return {{Says::ToldButIncomplete}};
+        return {{SentenceId::ToldButIncomplete}};
     if (e.jobs == 0)
-        return {{Says::ToldButNoJob}};
+        return {{SentenceId::ToldButNoJob}};
     if (e.itemsMissing > 0)
-        return {{Says::ToldButNotAll, outOfItems(e.itemsMissing, e)}};
+        return {{SentenceId::ToldButNotAll, outOfItems(e.itemsMissing, e)}};
     const bool isMail = e.wantsMail && e.mails + e.unsent == 0;
     const bool wasMarked = std::ranges::any_of(moment.outbox(), [&request](const Moment::Message &message) {
         return message.row.sentAt && message.row.recipient == request.scope;
     });
-    const Says told = !isMail ? Says::ToldButNoCharge : wasMarked ? Says::ToldButOnlyMarked : Says::ToldButNoMail;
+    const SentenceId told = !isMail     ? SentenceId::ToldButNoCharge
+                            : wasMarked ? SentenceId::ToldButOnlyMarked
+                                        : SentenceId::ToldButNoMail;
     QList<Claim> claims{Claim{told}};
     if (e.calledInVain)
-        claims << Claim{Says::CallHadFailed};
+        claims << Claim{SentenceId::CallHadFailed};
     return claims;
 }
 
@@ -176,16 +178,16 @@ QList<Claim> whatCameOfIt(const Moment &moment, const Evidence &evidence, const 
 {
     QList<Claim> claims;
     if (moment.interfered())
-        claims << Claim{Says::OthersWrote};
+        claims << Claim{SentenceId::OthersWrote};
     switch (judge(evidence)) {
     case Verdict::Nothing:
-        return claims << Claim{evidence.robbed ? Says::OthersDeleted : Says::NothingLeft} << ofCorrections(moment);
+        return claims << Claim{evidence.robbed ? SentenceId::OthersDeleted : SentenceId::NothingLeft} << ofCorrections(moment);
     case Verdict::Once: return claims << ofCorrections(moment) << ofOnce(moment, evidence);
     case Verdict::Half:
         if (evidence.itemsMissing > 0)
-            claims << Claim{Says::ItemsMissing, outOfItems(evidence.itemsMissing, evidence)};
+            claims << Claim{SentenceId::ItemsMissing, outOfItems(evidence.itemsMissing, evidence)};
         if (evidence.jobs > 0 && evidence.records > 1)
-            claims << Claim{Says::ExtraRecords, {QString::number(evidence.records)}};
+            claims << Claim{SentenceId::ExtraRecords, {QString::number(evidence.records)}};
         if (const auto half = ofHalf(moment, evidence, request))
             claims << Claim{*half};
         return claims << ofCorrections(moment);

@@ -11,7 +11,7 @@ namespace retrylab {
 
 // QProcess begins each read in a thread of the system's pool. Wine 8 ends such a thread after five idle seconds and cancels its
 // read, after which Qt reads that pipe no more. The threads take work in turn, so a timer that does nothing keeps them all.
-void keepPipesHeard()
+void keepPipeNotifiersActive()
 {
 #ifdef Q_OS_WIN
     static std::once_flag once;

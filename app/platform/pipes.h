@@ -3,6 +3,6 @@
 namespace retrylab {
 
 /// Sees to it that a process which has long been silent is still heard. Only Wine needs that.
-void keepPipesHeard();
+void keepPipeNotifiersActive();
 
 } // namespace retrylab

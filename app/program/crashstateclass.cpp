@@ -4,7 +4,7 @@
 
 namespace retrylab {
 
-ProgramPhase AlikeMoments::phaseAt(std::size_t moment) const
+ProgramPhase CrashStateClass::phaseAt(std::size_t moment) const
 {
     return moment == 0                 ? ProgramPhase::Untouched
            : moment == moments.front() ? ProgramPhase::Between // What it left is new, so a COMMIT has just come to its end.
@@ -12,13 +12,13 @@ ProgramPhase AlikeMoments::phaseAt(std::size_t moment) const
                                        : ProgramPhase::Midway;
 }
 
-Result<std::vector<AlikeMoments>> sortOut(const ObservedRun &run, const QString &folder)
+Result<std::vector<CrashStateClass>> classifyCrashStates(const ObservedRun &run, const QString &folder)
 {
-    std::vector<AlikeMoments> all;
+    std::vector<CrashStateClass> all;
     const auto &moments = run.moments();
     for (std::size_t i = 0; i < moments.size(); ++i) {
         if (i > 0 && moments[i].files == moments[i - 1].files) {
-            std::find_if(all.begin(), all.end(), [i](const AlikeMoments &one) {
+            std::find_if(all.begin(), all.end(), [i](const CrashStateClass &one) {
                 return one.moments.back() == i - 1;
             })->moments.push_back(i);
             continue;
@@ -28,7 +28,7 @@ Result<std::vector<AlikeMoments>> sortOut(const ObservedRun &run, const QString 
         const auto contents = requestfile::look(folder + u'/' + requestfile::name);
         const FolderState recovered = FolderState::read(folder).without({requestfile::journalName, requestfile::walName});
         const auto known = std::find_if(all.begin(), all.end(),
-                                        [&](const AlikeMoments &one) { return one.recovered == recovered; });
+                                        [&](const CrashStateClass &one) { return one.recovered == recovered; });
         if (known == all.end())
             all.push_back({recovered, contents, {i}});
         else

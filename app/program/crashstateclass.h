@@ -19,7 +19,7 @@ enum class ProgramPhase {
 };
 
 /// Moments of a run whose files are the same to SQLite, and so to any program.
-struct AlikeMoments
+struct CrashStateClass
 {
     FolderState recovered;
     requestfile::Contents contents;
@@ -30,6 +30,6 @@ struct AlikeMoments
 };
 
 /// By what SQLite makes of them; it does so in this folder, of which nothing else is left.
-Result<std::vector<AlikeMoments>> sortOut(const ObservedRun &run, const QString &folder);
+Result<std::vector<CrashStateClass>> classifyCrashStates(const ObservedRun &run, const QString &folder);
 
 } // namespace retrylab

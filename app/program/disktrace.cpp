@@ -30,19 +30,19 @@ public:
         }
     }
 
-    void see(const HeldCall &call, const FolderState &after)
+    void see(const InterceptedSyscall &call, const FolderState &after)
     {
         const auto named = std::find(names().begin(), names().end(), call.file);
         const auto role = std::size_t(named - names().begin());
-        if (call.kind == HeldCall::Kind::SyncAll) {
+        if (call.kind == InterceptedSyscall::Kind::SyncAll) {
             for (std::size_t one = 0; one < names().size(); ++one)
                 sync(one);
             add(FileOpKind::SyncDirectory, 0);
-        } else if (call.kind == HeldCall::Kind::Sync && call.file.isEmpty()) {
+        } else if (call.kind == InterceptedSyscall::Kind::Sync && call.file.isEmpty()) {
             add(FileOpKind::SyncDirectory, 0);
-        } else if (call.kind == HeldCall::Kind::Sync && named != names().end()) {
+        } else if (call.kind == InterceptedSyscall::Kind::Sync && named != names().end()) {
             sync(role);
-        } else if (call.kind == HeldCall::Kind::Write && named != names().end() && !m_now[role].isNull()) {
+        } else if (call.kind == InterceptedSyscall::Kind::Write && named != names().end() && !m_now[role].isNull()) {
             // Also where it changes nothing: together with what is not on disk yet it may.
             const QByteArray data = after.file(call.file).mid(call.offset, call.bytes);
             if (data.size() == call.bytes && call.bytes > 0)

@@ -46,7 +46,7 @@ ProgramMoment &ObservedRun::now()
     return m_moments.back();
 }
 
-bool ObservedRun::see(const HeldCall &call)
+bool ObservedRun::see(const InterceptedSyscall &call)
 {
     ProgramMoment &moment = now();
     moment.next = call;
@@ -72,7 +72,7 @@ std::optional<FileOp> ObservedRun::change(std::size_t moment) const
     const ProgramMoment &now = m_moments[moment];
     if (!now.next || moment + 1 == m_moments.size())
         return std::nullopt;
-    if (now.next->kind == HeldCall::Kind::Write) {
+    if (now.next->kind == InterceptedSyscall::Kind::Write) {
         const auto role = roleOf(now.next->file);
         return role ? std::optional(opOn(*role, FileOpKind::Write, now.next->offset, now.next->bytes)) : std::nullopt;
     }

@@ -12,15 +12,16 @@ namespace retrylab {
 struct ProgramMoment
 {
     FolderState files;
-    std::optional<HeldCall> next = {}; ///< The last call that was held in it: it is what ends it. None: the program had ended.
-    int calls = 0;                     ///< So many were held.
-    qsizetype said = 0;                ///< The output by then.
+    std::optional<InterceptedSyscall> next =
+        {};             ///< The last call that was held in it: it is what ends it. None: the program had ended.
+    int calls = 0;      ///< So many were held.
+    qsizetype said = 0; ///< The output by then.
 };
 
 /// A call that was held, and the moment that it found.
 struct ProgramCall
 {
-    HeldCall call;
+    InterceptedSyscall call;
     std::size_t moment = 0;
 };
 
@@ -30,7 +31,7 @@ class ObservedRun
 public:
     explicit ObservedRun(QString folder);
     /// False if there is too much to keep.
-    bool see(const HeldCall &call);
+    bool see(const InterceptedSyscall &call);
     void ended(const ProgramEnd &end);
 
     const std::vector<ProgramMoment> &moments() const { return m_moments; }

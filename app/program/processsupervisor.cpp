@@ -70,7 +70,7 @@ struct Channel
         head.msg_iovlen = 1;
         head.msg_control = room;
         head.msg_controllen = sizeof room;
-        if (unbroken([&] { return recvmsg(fd, &head, MSG_CMSG_CLOEXEC); }) != ssize_t(sizeof message))
+        if (retryOnEintr([&] { return recvmsg(fd, &head, MSG_CMSG_CLOEXEC); }) != ssize_t(sizeof message))
             return false;
         if (const cmsghdr *with = CMSG_FIRSTHDR(&head); with && with->cmsg_type == SCM_RIGHTS)
             std::memcpy(&passed, CMSG_DATA(with), sizeof passed);
@@ -210,9 +210,10 @@ Error cannotHold(int number)
 
 } // namespace
 
-Result<std::unique_ptr<Keeper>> Keeper::start(const QList<QByteArray> &words, const QList<QByteArray> &settings, bool withLocks)
+Result<std::unique_ptr<ProcessSupervisor>> ProcessSupervisor::start(const QList<QByteArray> &words,
+                                                                    const QList<QByteArray> &settings, bool withLocks)
 {
-    std::unique_ptr<Keeper> keeper(new Keeper);
+    std::unique_ptr<ProcessSupervisor> keeper(new ProcessSupervisor);
     keeper->m_terminal = aside(posix_openpt(O_RDWR | O_NOCTTY | O_CLOEXEC | O_NONBLOCK));
     std::array<char, 64> name{};
     if (keeper->m_terminal < 0 || grantpt(keeper->m_terminal) != 0 || unlockpt(keeper->m_terminal) != 0 ||
@@ -239,7 +240,7 @@ Result<std::unique_ptr<Keeper>> Keeper::start(const QList<QByteArray> &words, co
     for (char **one = environ; *one; ++one)
         environmentTexts << *one;
     const std::vector<char *> arguments = pointersTo(argumentTexts), environment = pointersTo(environmentTexts);
-    std::vector<sock_filter> filter = callFilter(withLocks);
+    std::vector<sock_filter> filter = syscallFilter(withLocks);
     const Start start{arguments.data(), environment.data(), {static_cast<unsigned short>(filter.size()), filter.data()},
                       keeper->m_slave,  keeper->m_errorsIn, {channel[1]}};
     const pid_t parent = getpid();
@@ -256,7 +257,7 @@ Result<std::unique_ptr<Keeper>> Keeper::start(const QList<QByteArray> &words, co
     return keeper;
 }
 
-Keeper::~Keeper()
+ProcessSupervisor::~ProcessSupervisor()
 {
     endAll();
     for (int fd : {m_calls, m_terminal, m_slave, m_errors, m_errorsIn, m_channel}) {
@@ -265,7 +266,7 @@ Keeper::~Keeper()
     }
 }
 
-std::optional<int> Keeper::takeStatus(int &notStarted)
+std::optional<int> ProcessSupervisor::takeStatus(int &notStarted)
 {
     Message message;
     int none = -1;
@@ -276,7 +277,7 @@ std::optional<int> Keeper::takeStatus(int &notStarted)
     return message.news == News::Ended ? std::optional(message.value) : std::nullopt;
 }
 
-std::vector<pid_t> Keeper::processes() const
+std::vector<pid_t> ProcessSupervisor::processes() const
 {
     std::vector<pid_t> all{m_pid};
     for (std::size_t i = 0; i < all.size(); ++i) {
@@ -295,7 +296,7 @@ std::vector<pid_t> Keeper::processes() const
     return all;
 }
 
-void Keeper::endAll()
+void ProcessSupervisor::endAll()
 {
     if (m_pid <= 0)
         return;
@@ -306,7 +307,7 @@ void Keeper::endAll()
         usleep(500);
     }
     kill(m_pid, SIGTERM);
-    unbroken([this] { return waitpid(m_pid, nullptr, 0); });
+    retryOnEintr([this] { return waitpid(m_pid, nullptr, 0); });
     m_pid = 0;
 }
 

@@ -30,46 +30,46 @@ public:
     }
 
 private:
-    using Attempt = std::function<std::optional<ProgramWeakness>()>;
+    using Attempt = std::function<std::optional<ProgramFailure>()>;
     using Where = std::function<std::optional<SourceLine>()>;
 
-    ProgramGround groundNamed(int number) const
+    ProgramWorkspace groundNamed(int number) const
     {
-        return {m_options.folder + u'/' + QString::number(number), m_command, m_options.stop, m_options.patienceMs};
+        return {m_options.folder + u'/' + QString::number(number), m_command, m_options.stop, m_options.timeoutMs};
     }
     bool isGoing() const { return !m_report.error && !m_report.trouble; }
     bool begin(const Result<> &prepared);
-    bool take(const Result<AskedProgram> &asked, bool isRetry = true);
+    bool take(const Result<ProgramResult> &asked, bool isRetry = true);
     void count(int runs);
-    void tell(const ProgramWeakness &weakness);
+    void tell(const ProgramFailure &weakness);
     bool surely(const Attempt &attempt, const Where &where = {});
 
     bool observe();
-    void noteWhatIsLeft(const std::vector<AlikeMoments> &all);
-    void findEarlyAnswer(const std::vector<AlikeMoments> &all);
+    void noteWhatIsLeft(const std::vector<CrashStateClass> &all);
+    void findEarlyAnswer(const std::vector<CrashStateClass> &all);
     bool retry();
-    std::optional<ProgramWeakness> retryAt(const AlikeMoments &one, std::size_t moment);
+    std::optional<ProgramFailure> retryAt(const CrashStateClass &one, std::size_t moment);
     void startRaces();
     bool askOtherwise();
-    std::optional<ProgramWeakness> askWithOtherPayload();
-    std::optional<ProgramWeakness> askFromOtherScope();
-    std::optional<ProgramWeakness> fillDisk();
+    std::optional<ProgramFailure> askWithOtherPayload();
+    std::optional<ProgramFailure> askFromOtherScope();
+    std::optional<ProgramFailure> fillDisk();
     bool race();
     bool losePower();
-    std::optional<ProgramWeakness> retryAfterPowerCut(const PowerLeftover &left);
+    std::optional<ProgramFailure> retryAfterPowerCut(const PowerLeftover &left);
     std::optional<SourceLine> lineAt(std::size_t moment);
-    std::optional<SourceLine> lineWhere(const std::function<bool(const HeldCall &)> &isThere);
+    std::optional<SourceLine> lineWhere(const std::function<bool(const InterceptedSyscall &)> &isThere);
 
     const ProgramAttackOptions &m_options;
     const ProgramCommand m_command;
-    const ProgramGround m_ground;
+    const ProgramWorkspace m_ground;
     FolderState m_fresh;
     ObservedRun m_observed;
     int m_locks = 0; ///< So often does the first run ask for one.
-    AskedProgram m_first;
+    ProgramResult m_first;
     QList<Counts> m_left, m_leftAfterAnswer; ///< By kills.
     ProgramReport m_report;
-    OrderCrew m_crew;
+    RaceThreadPool m_crew;
 };
 
 bool Attacker::begin(const Result<> &prepared)
@@ -80,12 +80,12 @@ bool Attacker::begin(const Result<> &prepared)
 }
 
 /// False if it cannot go on.
-bool Attacker::take(const Result<AskedProgram> &asked, bool isRetry)
+bool Attacker::take(const Result<ProgramResult> &asked, bool isRetry)
 {
     if (!asked)
         m_report.error = asked.error();
     else if (!asked->isOver())
-        m_report.trouble = {ProgramTrouble::What::Ended, asked->end, isRetry};
+        m_report.trouble = {ProgramError::What::Ended, asked->end, isRetry};
     if (asked)
         count(1);
     return isGoing();
@@ -98,7 +98,7 @@ void Attacker::count(int runs)
         m_options.progressed(m_report.runs);
 }
 
-void Attacker::tell(const ProgramWeakness &weakness)
+void Attacker::tell(const ProgramFailure &weakness)
 {
     m_report.weaknesses.append(weakness);
     if (m_options.found)
@@ -110,7 +110,7 @@ void Attacker::tell(const ProgramWeakness &weakness)
 bool Attacker::surely(const Attempt &attempt, const Where &where)
 {
     const bool isBusy = m_crew.isBusy();
-    std::optional<ProgramWeakness> weakness = attempt();
+    std::optional<ProgramFailure> weakness = attempt();
     const auto finish = [&] {
         if (weakness && where)
             weakness->source = where();
@@ -138,14 +138,14 @@ bool Attacker::observe()
     m_fresh = FolderState::read(m_ground.folder());
     m_observed = ObservedRun(m_ground.folder());
     bool isTooMuch = false;
-    HeldRun run = m_ground.runOf(m_options.request);
+    TracedCommand run = m_ground.runOf(m_options.request);
     run.withLocks = true;
-    run.hold = [&](const HeldCall &call) {
+    run.hold = [&](const InterceptedSyscall &call) {
         m_locks += call.takes;
         isTooMuch = !m_observed.see(call);
-        return isTooMuch ? Holding::End : Holding::Pass;
+        return isTooMuch ? SyscallAction::End : SyscallAction::Pass;
     };
-    Result<ProgramEnd> end = runHeld(run);
+    Result<ProgramEnd> end = runTraced(run);
     if (end) {
         if (isTooMuch)
             end->how = ProgramEnd::How::WroteTooMuch;
@@ -156,7 +156,7 @@ bool Attacker::observe()
         return false;
     m_first = *first;
     m_report.logs = m_first.end.logs;
-    using What = ProgramTrouble::What;
+    using What = ProgramError::What;
     const auto trouble = !m_first.end.otherFiles.isEmpty() ? std::optional(What::OtherFiles)
                          : !m_first.answer                 ? std::optional(What::NoAnswer)
                          : m_observed.moments().size() <= 2 && m_observed.moments().back().files == m_fresh
@@ -168,9 +168,9 @@ bool Attacker::observe()
 }
 
 /// Of that a power cut shows nothing new.
-void Attacker::noteWhatIsLeft(const std::vector<AlikeMoments> &all)
+void Attacker::noteWhatIsLeft(const std::vector<CrashStateClass> &all)
 {
-    for (const AlikeMoments &one : all) {
+    for (const CrashStateClass &one : all) {
         if (!one.contents.intact)
             continue;
         m_left << one.contents.counts;
@@ -180,13 +180,13 @@ void Attacker::noteWhatIsLeft(const std::vector<AlikeMoments> &all)
 }
 
 /// Who has an answer does not ask again: what is not there then never will be.
-void Attacker::findEarlyAnswer(const std::vector<AlikeMoments> &all)
+void Attacker::findEarlyAnswer(const std::vector<CrashStateClass> &all)
 {
     if (!m_first.acknowledges())
         return;
-    ProgramWeakness early{.kind = ProgramTry::Kill, .fault = ProgramFault::Lost, .told = m_first.reply()};
+    ProgramFailure early{.kind = ProgramAttempt::Kill, .fault = ProgramFault::Lost, .told = m_first.reply()};
     std::size_t first = m_observed.moments().size();
-    for (const AlikeMoments &one : all) {
+    for (const CrashStateClass &one : all) {
         for (std::size_t moment : one.moments) {
             if (m_observed.moments()[moment].said < m_first.answer->end || !one.contents.intact || one.contents.counts.jobs > 0)
                 continue;
@@ -210,25 +210,25 @@ void Attacker::findEarlyAnswer(const std::vector<AlikeMoments> &all)
 bool Attacker::retry()
 {
     if (m_first.answer->reply.kind != ReplyKind::New) {
-        tell({.kind = ProgramTry::First,
+        tell({.kind = ProgramAttempt::First,
               .fault = ProgramFault::WrongAnswer,
               .reply = m_first.reply(),
               .end = m_first.contents.counts});
     }
-    auto sorted = sortOut(m_observed, m_ground.folder());
+    auto sorted = classifyCrashStates(m_observed, m_ground.folder());
     if (!sorted) {
         m_report.error = sorted.error();
         return false;
     }
-    std::vector<AlikeMoments> &all = *sorted;
+    std::vector<CrashStateClass> &all = *sorted;
     m_report.moments = int(m_observed.moments().size());
     m_report.states = int(all.size());
     noteWhatIsLeft(all);
     findEarlyAnswer(all);
     if (m_first.contents.counts.jobs == 0) // It does nothing at all: whatever else it is asked, nothing more comes out.
         return false;
-    std::stable_partition(all.begin(), all.end(), [](const AlikeMoments &one) { return !one.isWhole(); });
-    for (const AlikeMoments &one : all) {
+    std::stable_partition(all.begin(), all.end(), [](const CrashStateClass &one) { return !one.isWhole(); });
+    for (const CrashStateClass &one : all) {
         if (one.isWhole()) // What looks bad is told soonest if nothing else goes on.
             startRaces();
         // A transaction that is under way leaves most to bring in order at its end; a bad state is plainest at its beginning.
@@ -239,7 +239,7 @@ bool Attacker::retry()
     return true;
 }
 
-std::optional<ProgramWeakness> Attacker::retryAt(const AlikeMoments &one, std::size_t moment)
+std::optional<ProgramFailure> Attacker::retryAt(const CrashStateClass &one, std::size_t moment)
 {
     const auto again = m_ground.askAt(m_observed.moments()[moment].files, m_options.request);
     if (!take(again))
@@ -250,14 +250,14 @@ std::optional<ProgramWeakness> Attacker::retryAt(const AlikeMoments &one, std::s
                            again->reply() == m_first.reply();
     if (!fault || isAsFirst)
         return std::nullopt;
-    return ProgramWeakness{.kind = ProgramTry::Kill,
-                           .fault = *fault,
-                           .moments = int(one.moments.size()),
-                           .phase = m_observed.change(moment) ? one.phaseAt(moment) : ProgramPhase::Ended,
-                           .before = m_observed.change(moment),
-                           .left = one.contents.counts,
-                           .reply = again->reply(),
-                           .end = again->contents.counts};
+    return ProgramFailure{.kind = ProgramAttempt::Kill,
+                          .fault = *fault,
+                          .moments = int(one.moments.size()),
+                          .phase = m_observed.change(moment) ? one.phaseAt(moment) : ProgramPhase::Ended,
+                          .before = m_observed.change(moment),
+                          .left = one.contents.counts,
+                          .reply = again->reply(),
+                          .end = again->contents.counts};
 }
 
 /// Other requests with the same number, and what no program can know.
@@ -266,7 +266,7 @@ bool Attacker::askOtherwise()
     if (!surely([this] { return askWithOtherPayload(); }) || !surely([this] { return askFromOtherScope(); }) ||
         !surely([this] { return fillDisk(); }))
         return false;
-    return surely([this]() -> std::optional<ProgramWeakness> {
+    return surely([this]() -> std::optional<ProgramFailure> {
         if (!begin(m_observed.moments().back().files.write(m_ground.folder())) ||
             !begin(requestfile::deleteRecords(m_ground.file())))
             return std::nullopt;
@@ -278,7 +278,7 @@ bool Attacker::askOtherwise()
     });
 }
 
-std::optional<ProgramWeakness> Attacker::askWithOtherPayload()
+std::optional<ProgramFailure> Attacker::askWithOtherPayload()
 {
     Request other = m_options.request;
     other.payload += QStringLiteral(" 2");
@@ -286,7 +286,7 @@ std::optional<ProgramWeakness> Attacker::askWithOtherPayload()
     if (!take(asked))
         return std::nullopt;
     const Counts left = m_first.contents.counts, end = asked->contents.counts;
-    ProgramWeakness one{.kind = ProgramTry::OtherPayload, .left = left, .reply = asked->reply(), .end = end};
+    ProgramFailure one{.kind = ProgramAttempt::OtherPayload, .left = left, .reply = asked->reply(), .end = end};
     if (end.jobs > left.jobs)
         one.fault = ProgramFault::Duplicate;
     else if (!asked->answer || asked->answer->reply.kind != ReplyKind::PayloadConflict)
@@ -296,7 +296,7 @@ std::optional<ProgramWeakness> Attacker::askWithOtherPayload()
     return one;
 }
 
-std::optional<ProgramWeakness> Attacker::askFromOtherScope()
+std::optional<ProgramFailure> Attacker::askFromOtherScope()
 {
     Request other = m_options.request;
     other.scope += QStringLiteral("-2");
@@ -304,7 +304,7 @@ std::optional<ProgramWeakness> Attacker::askFromOtherScope()
     if (!take(asked))
         return std::nullopt;
     const Counts left = m_first.contents.counts, end = asked->contents.counts;
-    ProgramWeakness one{.kind = ProgramTry::OtherScope, .left = left, .reply = asked->reply(), .end = end};
+    ProgramFailure one{.kind = ProgramAttempt::OtherScope, .left = left, .reply = asked->reply(), .end = end};
     if (end.jobs <= left.jobs)
         one.fault = asked->acknowledges() ? ProgramFault::Lost : ProgramFault::Undone;
     else if (!asked->answer || asked->answer->reply.kind != ReplyKind::New)
@@ -315,19 +315,19 @@ std::optional<ProgramWeakness> Attacker::askFromOtherScope()
 }
 
 /// Whoever believes that all went well says so now. One that tries for ever is left alone: it has promised nothing.
-std::optional<ProgramWeakness> Attacker::fillDisk()
+std::optional<ProgramFailure> Attacker::fillDisk()
 {
     constexpr int kMostRefused = 200;
     int refused = 0;
-    HeldRun run = m_ground.runOf(m_options.request);
-    run.patienceMs = std::min(run.patienceMs, 2000);
-    run.hold = [&refused](const HeldCall &call) {
-        const bool writes = call.kind == HeldCall::Kind::Write || call.kind == HeldCall::Kind::Resize;
-        return !writes ? Holding::Pass : ++refused > kMostRefused ? Holding::End : Holding::Refuse;
+    TracedCommand run = m_ground.runOf(m_options.request);
+    run.timeoutMs = std::min(run.timeoutMs, 2000);
+    run.hold = [&refused](const InterceptedSyscall &call) {
+        const bool writes = call.kind == InterceptedSyscall::Kind::Write || call.kind == InterceptedSyscall::Kind::Resize;
+        return !writes ? SyscallAction::Pass : ++refused > kMostRefused ? SyscallAction::End : SyscallAction::Refuse;
     };
     if (!begin(m_fresh.write(m_ground.folder())))
         return std::nullopt;
-    const auto asked = m_ground.take(runHeld(run));
+    const auto asked = m_ground.take(runTraced(run));
     if (!asked || asked->end.how == ProgramEnd::How::Stopped) {
         take(asked);
         return std::nullopt;
@@ -335,7 +335,7 @@ std::optional<ProgramWeakness> Attacker::fillDisk()
     count(1);
     if (!asked->acknowledges() || !asked->contents.intact || asked->contents.counts.jobs > 0)
         return std::nullopt;
-    return ProgramWeakness{.kind = ProgramTry::FullDisk, .fault = ProgramFault::Lost, .reply = asked->reply()};
+    return ProgramFailure{.kind = ProgramAttempt::FullDisk, .fault = ProgramFault::Lost, .reply = asked->reply()};
 }
 
 /// Only once. They go on beside everything else.
@@ -344,10 +344,10 @@ void Attacker::startRaces()
     if (!m_options.withOrders || m_crew.hasStarted())
         return;
     constexpr int kMost = 4;
-    std::vector<ProgramGround> grounds;
+    std::vector<ProgramWorkspace> grounds;
     for (int i = 1; i < std::min(int(std::thread::hardware_concurrency()), kMost); ++i)
         grounds.push_back(groundNamed(i));
-    m_crew.start([this](const ProgramGround &ground, int lock) { return ground.askTogether(m_fresh, m_options.request, lock); },
+    m_crew.start([this](const ProgramWorkspace &ground, int lock) { return ground.runRace(m_fresh, m_options.request, lock); },
                  m_locks, grounds);
 }
 
@@ -366,9 +366,9 @@ bool Attacker::race()
                 return std::nullopt;
             }
             count(together->runs);
-            for (const AskedProgram &one : together->both) {
+            for (const ProgramResult &one : together->both) {
                 if (!one.isOver())
-                    m_report.trouble = {ProgramTrouble::What::Ended, one.end, true};
+                    m_report.trouble = {ProgramError::What::Ended, one.end, true};
             }
             return isGoing() ? faultAfterRace(*together) : std::nullopt;
         };
@@ -381,11 +381,11 @@ bool Attacker::race()
         std::optional<SourceLine> source;
         if (found || !isGoing()) {
             m_crew.alone([&] { // As in surely().
-                together = m_ground.askTogether(m_fresh, m_options.request, lock);
+                together = m_ground.runRace(m_fresh, m_options.request, lock);
                 found = fault();
                 int before = lock;
                 if (found && !known.contains(*found))
-                    source = lineWhere([&before](const HeldCall &call) { return call.takes && before-- == 0; });
+                    source = lineWhere([&before](const InterceptedSyscall &call) { return call.takes && before-- == 0; });
             });
         }
         if (!isGoing())
@@ -398,7 +398,7 @@ bool Attacker::race()
             continue;
         }
         known.insert(*found, m_report.weaknesses.size());
-        tell({.kind = ProgramTry::Race,
+        tell({.kind = ProgramAttempt::Race,
               .fault = *found,
               .moments = 1,
               .source = source,
@@ -436,17 +436,17 @@ bool Attacker::losePower()
 }
 
 /// Whoever has an answer does not ask again.
-std::optional<ProgramWeakness> Attacker::retryAfterPowerCut(const PowerLeftover &left)
+std::optional<ProgramFailure> Attacker::retryAfterPowerCut(const PowerLeftover &left)
 {
     const Counts counts = left.contents.counts;
-    ProgramWeakness weakness{.kind = ProgramTry::PowerCut,
-                             .fault = !left.contents.intact ? ProgramFault::Corrupt
-                                      : counts.jobs == 0    ? ProgramFault::Lost
-                                                            : ProgramFault::Half,
-                             .told = left.answered ? m_first.reply() : std::nullopt,
-                             .left = counts,
-                             .end = counts,
-                             .power = left.loss};
+    ProgramFailure weakness{.kind = ProgramAttempt::PowerCut,
+                            .fault = !left.contents.intact ? ProgramFault::Corrupt
+                                     : counts.jobs == 0    ? ProgramFault::Lost
+                                                           : ProgramFault::Half,
+                            .told = left.answered ? m_first.reply() : std::nullopt,
+                            .left = counts,
+                            .end = counts,
+                            .power = left.loss};
     if (left.answered || !left.contents.intact)
         return weakness;
     const auto written = writeState(left.disk, m_ground.folder(), requestfile::name);
@@ -469,23 +469,23 @@ std::optional<SourceLine> Attacker::lineAt(std::size_t moment)
     if (!m_observed.moments()[moment].next)
         return std::nullopt;
     auto before = std::count_if(calls.begin(), calls.end(), [moment](const ProgramCall &one) { return one.moment <= moment; });
-    return lineWhere([&before](const HeldCall &) { return --before == 0; });
+    return lineWhere([&before](const InterceptedSyscall &) { return --before == 0; });
 }
 
 /// The same run again on a new file, which is aborted there: Python then tells where it is.
-std::optional<SourceLine> Attacker::lineWhere(const std::function<bool(const HeldCall &)> &isThere)
+std::optional<SourceLine> Attacker::lineWhere(const std::function<bool(const InterceptedSyscall &)> &isThere)
 {
     const bool isPython = std::any_of(m_observed.moments().begin(), m_observed.moments().end(),
                                       [](const ProgramMoment &one) { return one.next && one.next->program.contains(u"python"); });
     if (!isPython || !begin(m_fresh.write(m_ground.folder())))
         return std::nullopt;
-    HeldRun run = m_ground.runOf(m_options.request);
+    TracedCommand run = m_ground.runOf(m_options.request);
     run.withLocks = true;
     run.settings = {QByteArrayLiteral("PYTHONFAULTHANDLER=1")};
-    run.hold = [&](const HeldCall &call) { return isThere(call) ? Holding::Abort : Holding::Pass; };
-    const auto end = runHeld(run);
+    run.hold = [&](const InterceptedSyscall &call) { return isThere(call) ? SyscallAction::Abort : SyscallAction::Pass; };
+    const auto end = runTraced(run);
     ++m_report.runs;
-    return end && end->how == ProgramEnd::How::Held ? pythonLine(end->complained) : std::nullopt;
+    return end && end->how == ProgramEnd::How::Held ? pythonLine(end->errorOutput) : std::nullopt;
 }
 
 } // namespace

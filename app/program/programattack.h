@@ -16,7 +16,7 @@
 namespace retrylab {
 
 /// The ways to attack a program of the user's own.
-enum class ProgramTry {
+enum class ProgramAttempt {
     First,        ///< A new request, and nothing happens to it.
     Kill,         ///< It is killed before one of its changes, or when it has ended; and the client asks again.
     OtherPayload, ///< The same number comes with another payload,
@@ -26,9 +26,9 @@ enum class ProgramTry {
     PowerCut,     ///< The whole machine stops, under a stated model.
 };
 
-struct ProgramWeakness
+struct ProgramFailure
 {
-    ProgramTry kind = ProgramTry::Kill;
+    ProgramAttempt kind = ProgramAttempt::Kill;
     ProgramFault fault = ProgramFault::Half;
     int moments = 0;                          ///< Of Kill and Race: at so many it ends so; what follows is about the first.
     ProgramPhase phase = ProgramPhase::Ended; ///< Of Kill.
@@ -45,7 +45,7 @@ struct ProgramWeakness
 };
 
 /// Why a program cannot be attacked, or not any further.
-struct ProgramTrouble
+struct ProgramError
 {
     enum class What { Ended, NoAnswer, NeverWrote, OtherFiles };
     What what = What::Ended;
@@ -65,18 +65,18 @@ struct ProgramPower
 
 struct ProgramReport
 {
-    QList<ProgramWeakness> weaknesses; ///< In the order in which they were found.
-    int moments = 0;                   ///< States in which a kill could leave the files,
-    int states = 0;                    ///< and what SQLite makes of them.
-    int orders = 0;                    ///< Of two at the same time.
-    int runs = 0;                      ///< Of the program.
+    QList<ProgramFailure> weaknesses; ///< In the order in which they were found.
+    int moments = 0;                  ///< States in which a kill could leave the files,
+    int states = 0;                   ///< and what SQLite makes of them.
+    int orders = 0;                   ///< Of two at the same time.
+    int runs = 0;                     ///< Of the program.
     bool complete = false;
     /// What it answers when its records are gone, and what is there then: no program can know better.
     std::optional<Reply> withoutRecords;
     Counts afterRecords;
     std::optional<ProgramPower> power; ///< If it was asked for, and came to that.
     QStringList logs;                  ///< Files to which it adds, and which were left alone.
-    std::optional<ProgramTrouble> trouble;
+    std::optional<ProgramError> trouble;
     std::optional<Error> error; ///< Of the lab's own.
 };
 
@@ -88,9 +88,9 @@ struct ProgramAttackOptions
     QString folder;                    ///< Empty, and for this attack alone.
     bool withOrders = true;            ///< Two at the same time, too.
     bool cutsPower = false;
-    int patienceMs = HeldRun().patienceMs;
+    int timeoutMs = TracedCommand().timeoutMs;
     std::stop_token stop = {};
-    std::function<void(const ProgramWeakness &)> found = {}; ///< As soon as it is; from the thread of the attack.
+    std::function<void(const ProgramFailure &)> found = {}; ///< As soon as it is; from the thread of the attack.
     std::function<void(int runs)> progressed = {};
 };
 

@@ -5,7 +5,7 @@
 namespace retrylab {
 
 std::optional<ProgramFault> faultAfterRetry(const requestfile::Contents &left, const std::optional<Reply> &first,
-                                            const AskedProgram &again)
+                                            const ProgramResult &again)
 {
     const Counts &end = again.contents.counts;
     if (!again.contents.intact)
@@ -25,7 +25,7 @@ std::optional<ProgramFault> faultAfterRetry(const requestfile::Contents &left, c
     return isRight ? std::nullopt : std::optional(ProgramFault::WrongAnswer);
 }
 
-std::optional<ProgramFault> faultAfterRace(const AskedTogether &together)
+std::optional<ProgramFault> faultAfterRace(const RaceResult &together)
 {
     const auto &[first, second] = together.both;
     const auto &[isIntact, counts] = together.end;

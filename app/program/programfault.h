@@ -11,7 +11,7 @@ enum class ProgramFault {
     Duplicate,   ///< More than one job for one request.
     Lost,        ///< The client was told that the job is done, and it is not.
     Half,        ///< A job without a record, or the reverse.
-    Undone,      ///< AskedProgram again, and still nothing is done.
+    Undone,      ///< ProgramResult again, and still nothing is done.
     Corrupt,     ///< SQLite cannot read the file any more.
     WrongAnswer, ///< All is there, but the client is told otherwise: NEW for an old request, or the reverse.
     NoAnswer,    ///< All is there, but whoever asks again is never told.
@@ -19,7 +19,7 @@ enum class ProgramFault {
 
 /// Of a request that came again. left: what was there before; first: what was answered when nothing happened.
 std::optional<ProgramFault> faultAfterRetry(const requestfile::Contents &left, const std::optional<Reply> &first,
-                                            const AskedProgram &again);
-std::optional<ProgramFault> faultAfterRace(const AskedTogether &together);
+                                            const ProgramResult &again);
+std::optional<ProgramFault> faultAfterRace(const RaceResult &together);
 
 } // namespace retrylab

@@ -14,11 +14,11 @@ class Turns
 public:
     explicit Turns(int lock) : m_locksLeft(lock) {}
 
-    Holding hold(int who, const HeldCall &call)
+    SyscallAction hold(int who, const InterceptedSyscall &call)
     {
-        using Kind = HeldCall::Kind;
-        if (call.kind == Kind::Says || call.kind == Kind::Sync || call.kind == Kind::SyncAll)
-            return Holding::Pass;
+        using Kind = InterceptedSyscall::Kind;
+        if (call.kind == Kind::Output || call.kind == Kind::Sync || call.kind == Kind::SyncAll)
+            return SyscallAction::Pass;
         std::unique_lock lock(m_mutex);
         ++m_calls;
         waitForTurn(who, lock);
@@ -27,9 +27,9 @@ public:
             letOther(who, lock);
         }
         if (call.kind != Kind::Waits)
-            return Holding::Pass;
+            return SyscallAction::Pass;
         letOther(who, lock);
-        return Holding::Skip;
+        return SyscallAction::Skip;
     }
     void ended(int who)
     {
@@ -70,14 +70,14 @@ private:
 
 } // namespace
 
-ProgramRace race(HeldRun first, HeldRun second, int lock)
+ProgramRace race(TracedCommand first, TracedCommand second, int lock)
 {
     Turns turns(lock);
     ProgramRace race{{ProgramEnd(), ProgramEnd()}};
-    const auto run = [&](int who, HeldRun &one) {
+    const auto run = [&](int who, TracedCommand &one) {
         one.withLocks = true;
-        one.hold = [&turns, who](const HeldCall &call) { return turns.hold(who, call); };
-        race.ends[std::size_t(who)] = runHeld(one);
+        one.hold = [&turns, who](const InterceptedSyscall &call) { return turns.hold(who, call); };
+        race.ends[std::size_t(who)] = runTraced(one);
         turns.ended(who);
     };
     std::thread other(run, 1, std::ref(second));

@@ -15,6 +15,6 @@ struct ProgramRace
 
 /// The first is held before it asks for a lock the n-th time, from 0, while the second runs on. Who has to wait for the
 /// other's lock, waits until the other has ended or waits too; no time passes for it.
-ProgramRace race(HeldRun first, HeldRun second, int lock);
+ProgramRace race(TracedCommand first, TracedCommand second, int lock);
 
 } // namespace retrylab

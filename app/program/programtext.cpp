@@ -82,7 +82,7 @@ QString endText(const ProgramEnd &end)
                    : ProgramText::tr("The program timed out after %1 s of inactivity.").arg(end.number);
     case How::Endless: return ProgramText::tr("The program timed out: it was still running after %1 s.").arg(end.number);
     case How::WroteTooMuch: return ProgramText::tr("The program wrote too much data for a single request.");
-    case How::SaidTooMuch: return ProgramText::tr("The program printed too much output for a single request.");
+    case How::TooMuchOutput: return ProgramText::tr("The program printed too much output for a single request.");
     case How::TooManyProcesses: return ProgramText::tr("The program started too many processes.");
     case How::OtherProcessor:
         return ProgramText::tr("The program was built for a different architecture than Retry Lab (32-bit, for example).");
@@ -92,7 +92,7 @@ QString endText(const ProgramEnd &end)
     return {};
 }
 
-QString killLabel(const ProgramWeakness &weakness)
+QString killLabel(const ProgramFailure &weakness)
 {
     if (weakness.told)
         return weakness.before ? ProgramText::tr("killed after replying, before COMMIT")
@@ -108,7 +108,7 @@ QString killLabel(const ProgramWeakness &weakness)
 }
 
 /// The same as a sentence.
-QString killText(const ProgramWeakness &weakness)
+QString killText(const ProgramFailure &weakness)
 {
     switch (weakness.phase) {
     case ProgramPhase::Untouched: return ProgramText::tr("The program is killed before it modifies the file.");
@@ -126,7 +126,7 @@ QString killText(const ProgramWeakness &weakness)
 }
 
 /// What the client was told, what of the program's work was on the disk, and what SQLite makes of it.
-QStringList powerCutStory(const ProgramWeakness &weakness)
+QStringList powerCutStory(const ProgramFailure &weakness)
 {
     const auto &[trace, story] = *weakness.power;
     QStringList lines;
@@ -158,30 +158,30 @@ QStringList powerCutStory(const ProgramWeakness &weakness)
 
 } // namespace
 
-QString programTryId(ProgramTry kind)
+QString programAttemptId(ProgramAttempt kind)
 {
     switch (kind) {
-    case ProgramTry::First: return QStringLiteral("first");
-    case ProgramTry::Kill: return QStringLiteral("kill");
-    case ProgramTry::OtherPayload: return QStringLiteral("other-payload");
-    case ProgramTry::OtherScope: return QStringLiteral("other-scope");
-    case ProgramTry::FullDisk: return QStringLiteral("full-disk");
-    case ProgramTry::Race: return QStringLiteral("race");
-    case ProgramTry::PowerCut: return QStringLiteral("power-cut");
+    case ProgramAttempt::First: return QStringLiteral("first");
+    case ProgramAttempt::Kill: return QStringLiteral("kill");
+    case ProgramAttempt::OtherPayload: return QStringLiteral("other-payload");
+    case ProgramAttempt::OtherScope: return QStringLiteral("other-scope");
+    case ProgramAttempt::FullDisk: return QStringLiteral("full-disk");
+    case ProgramAttempt::Race: return QStringLiteral("race");
+    case ProgramAttempt::PowerCut: return QStringLiteral("power-cut");
     }
     return {};
 }
 
-QString programTryLabel(const ProgramWeakness &weakness)
+QString programAttemptLabel(const ProgramFailure &weakness)
 {
     switch (weakness.kind) {
-    case ProgramTry::First: return ProgramText::tr("a new request");
-    case ProgramTry::Kill: return killLabel(weakness);
-    case ProgramTry::OtherPayload: return ProgramText::tr("same ID, different payload");
-    case ProgramTry::OtherScope: return ProgramText::tr("same ID, different scope");
-    case ProgramTry::FullDisk: return ProgramText::tr("disk full");
-    case ProgramTry::Race: return ProgramText::tr("concurrent requests");
-    case ProgramTry::PowerCut:
+    case ProgramAttempt::First: return ProgramText::tr("a new request");
+    case ProgramAttempt::Kill: return killLabel(weakness);
+    case ProgramAttempt::OtherPayload: return ProgramText::tr("same ID, different payload");
+    case ProgramAttempt::OtherScope: return ProgramText::tr("same ID, different scope");
+    case ProgramAttempt::FullDisk: return ProgramText::tr("disk full");
+    case ProgramAttempt::Race: return ProgramText::tr("concurrent requests");
+    case ProgramAttempt::PowerCut:
         return weakness.told ? ProgramText::tr("power cut after the reply") : ProgramText::tr("power cut before the reply");
     }
     return {};
@@ -203,15 +203,15 @@ QString programFaultWord(ProgramFault fault)
                                                 : QStringLiteral("… ") + ProgramText::tr("no reply");
 }
 
-QStringList storyOf(const ProgramWeakness &weakness)
+QStringList storyOf(const ProgramFailure &weakness)
 {
     const auto left = [](const QString &text, const Counts &counts) {
         return text + u' ' + ProgramText::tr("(jobs, records) = %1.").arg(countsText(counts));
     };
     QStringList lines;
-    if (weakness.told && weakness.kind == ProgramTry::Kill)
+    if (weakness.told && weakness.kind == ProgramAttempt::Kill)
         lines << ProgramText::tr("The client sends a request and receives %1.").arg(weakness.told->text());
-    if (weakness.kind == ProgramTry::Kill) {
+    if (weakness.kind == ProgramAttempt::Kill) {
         lines << left(killText(weakness), weakness.left);
         if (weakness.before)
             lines << ProgramText::tr("Its next operation would have been: %1.").arg(fileOpLabel(*weakness.before));
@@ -220,7 +220,7 @@ QStringList storyOf(const ProgramWeakness &weakness)
     }
     const QString answer = replyText(weakness.reply);
     switch (weakness.kind) {
-    case ProgramTry::Race:
+    case ProgramAttempt::Race:
         lines << ProgramText::tr(
             "Two clients send the same request concurrently. One process is paused just before it requests a lock.");
         if (weakness.source)
@@ -232,30 +232,30 @@ QStringList storyOf(const ProgramWeakness &weakness)
                           .arg(answer),
                       weakness.end);
         break;
-    case ProgramTry::PowerCut:
+    case ProgramAttempt::PowerCut:
         lines = powerCutStory(weakness);
         if (!weakness.told && weakness.fault != ProgramFault::Corrupt)
             lines << left(ProgramText::tr("The client retries: %1.").arg(answer), weakness.end);
         break;
-    case ProgramTry::First:
+    case ProgramAttempt::First:
         lines << left(ProgramText::tr("The request is new, and the program returns %1.").arg(answer), weakness.end);
         break;
-    case ProgramTry::Kill:
+    case ProgramAttempt::Kill:
         lines << (weakness.told ? ProgramText::tr("The client received a reply and does not retry, but no job exists.")
                                 : left(ProgramText::tr("The client retries: %1.").arg(answer), weakness.end));
         break;
-    case ProgramTry::OtherPayload:
+    case ProgramAttempt::OtherPayload:
         lines << left(ProgramText::tr("After a request completes, its ID is reused with a different payload: %1.").arg(answer),
                       weakness.end)
               << ProgramText::tr("Expected PAYLOAD_CONFLICT and no new job.");
         break;
-    case ProgramTry::OtherScope:
+    case ProgramAttempt::OtherScope:
         lines << left(ProgramText::tr("After a request completes, a client in a different scope uses the same request ID: %1.")
                           .arg(answer),
                       weakness.end)
               << ProgramText::tr("Expected NEW and one more job: request IDs are unique only within a scope.");
         break;
-    case ProgramTry::FullDisk:
+    case ProgramAttempt::FullDisk:
         lines << left(ProgramText::tr("The disk is full and nothing can be stored, but the program returns %1.").arg(answer),
                       weakness.end);
         break;
@@ -309,20 +309,20 @@ QStringList programSummary(const ProgramReport &report)
     return lines;
 }
 
-QString troubleText(const ProgramTrouble &trouble)
+QString programErrorText(const ProgramError &trouble)
 {
     QString text;
     switch (trouble.what) {
-    case ProgramTrouble::What::Ended: text = endText(trouble.end); break;
-    case ProgramTrouble::What::NoAnswer:
+    case ProgramError::What::Ended: text = endText(trouble.end); break;
+    case ProgramError::What::NoAnswer:
         text = endText(trouble.end) + u' ' + ProgramText::tr("It must print a line with NEW n, REPLAY n or PAYLOAD_CONFLICT.");
         if (!trouble.end.said.trimmed().isEmpty())
             text += u' ' + ProgramText::tr("Output: “%1”").arg(lastLine(trouble.end.said));
         break;
-    case ProgramTrouble::What::NeverWrote:
+    case ProgramError::What::NeverWrote:
         text = ProgramText::tr("The program replied but never modified the SQLite file passed as its first argument.");
         break;
-    case ProgramTrouble::What::OtherFiles:
+    case ProgramError::What::OtherFiles:
         text = ProgramText::tr("The program also writes to files that cannot be restored after a kill: %1. Store all state in "
                                "the file passed as the first argument, or in the same directory.")
                    .arg(trouble.end.otherFiles.join(QStringLiteral(", ")));
@@ -330,8 +330,8 @@ QString troubleText(const ProgramTrouble &trouble)
     }
     if (trouble.isRetry)
         text = ProgramText::tr("On retry:") + u' ' + text;
-    if (!trouble.end.complained.trimmed().isEmpty())
-        text += u' ' + ProgramText::tr("Error output: “%1”").arg(complaint(trouble.end.complained));
+    if (!trouble.end.errorOutput.trimmed().isEmpty())
+        text += u' ' + ProgramText::tr("Error output: “%1”").arg(complaint(trouble.end.errorOutput));
     return text;
 }
 
@@ -357,13 +357,13 @@ Sheet programSheet(const ProgramReport &report, const ProgramCommand &command)
                      {QStringLiteral("records"), {}, For::Machines},
                      {QStringLiteral("verdict_text"), ProgramText::tr("verdict"), For::People},
                      {QStringLiteral("verdict"), {}, For::Machines}};
-    for (const ProgramWeakness &one : report.weaknesses) {
-        const bool isReadable = one.kind != ProgramTry::PowerCut || one.fault != ProgramFault::Corrupt;
+    for (const ProgramFailure &one : report.weaknesses) {
+        const bool isReadable = one.kind != ProgramAttempt::PowerCut || one.fault != ProgramFault::Corrupt;
         const auto number = [isReadable](qint64 count) { return isReadable ? QVariant(count) : QVariant(); };
         const auto counts = [isReadable](const Counts &both) { return isReadable ? countsText(both) : QStringLiteral("–"); };
-        const std::optional<Reply> reply = one.told && one.kind != ProgramTry::Race ? one.told : one.reply;
+        const std::optional<Reply> reply = one.told && one.kind != ProgramAttempt::Race ? one.told : one.reply;
         sheet.rows.append(
-            {programTryId(one.kind), programTryLabel(one),
+            {programAttemptId(one.kind), programAttemptLabel(one),
              one.before ? QVariant(fileOpId(one.before->kind) + u'-' + fileRoleId(one.before->role)) : QVariant(),
              one.moments > 0 ? QVariant(one.moments) : QVariant(), one.source ? placeOf(*one.source) : QStringLiteral("–"),
              one.source ? QVariant(one.source->file) : QVariant(), one.source ? QVariant(one.source->line) : QVariant(),

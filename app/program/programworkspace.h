@@ -11,7 +11,7 @@
 namespace retrylab {
 
 /// What came of one request.
-struct AskedProgram
+struct ProgramResult
 {
     ProgramEnd end;
     std::optional<ProgramAnswer> answer;
@@ -24,38 +24,38 @@ struct AskedProgram
 };
 
 /// Two that came at the same time.
-struct AskedTogether
+struct RaceResult
 {
-    std::array<AskedProgram, 2> both;
+    std::array<ProgramResult, 2> both;
     bool isRetried = false; ///< The first had no answer, and asked again.
     requestfile::Contents end;
     int runs = 0;
 };
 
 /// A folder with the SQLite file in which a program is asked. One at a time may use it; several work side by side.
-class ProgramGround
+class ProgramWorkspace
 {
 public:
-    ProgramGround() = default;
+    ProgramWorkspace() = default;
     /// Makes the folder.
-    ProgramGround(const QString &folder, ProgramCommand command, std::stop_token stop, int patienceMs);
+    ProgramWorkspace(const QString &folder, ProgramCommand command, std::stop_token stop, int timeoutMs);
 
     const QString &folder() const { return m_folder; }
     const QString &file() const { return m_file; }
-    HeldRun runOf(const Request &request) const;
-    Result<AskedProgram> take(const Result<ProgramEnd> &end) const;
-    Result<AskedProgram> ask(const Request &request) const { return take(runHeld(runOf(request))); }
+    TracedCommand runOf(const Request &request) const;
+    Result<ProgramResult> take(const Result<ProgramEnd> &end) const;
+    Result<ProgramResult> ask(const Request &request) const { return take(runTraced(runOf(request))); }
     /// On these files, and on nothing else.
-    Result<AskedProgram> askAt(const FolderState &files, const Request &request) const;
+    Result<ProgramResult> askAt(const FolderState &files, const Request &request) const;
     /// The same twice; the first is held before its n-th lock while the second runs on. Who has no answer asks again, as
     /// clients do.
-    Result<AskedTogether> askTogether(const FolderState &files, const Request &request, int lock) const;
+    Result<RaceResult> runRace(const FolderState &files, const Request &request, int lock) const;
 
 private:
     QString m_folder, m_file;
     ProgramCommand m_command;
     std::stop_token m_stop;
-    int m_patienceMs = 0;
+    int m_timeoutMs = 0;
 };
 
 } // namespace retrylab

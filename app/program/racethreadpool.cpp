@@ -2,7 +2,7 @@
 
 namespace retrylab {
 
-OrderCrew::~OrderCrew()
+RaceThreadPool::~RaceThreadPool()
 {
     {
         const std::lock_guard lock(m_mutex);
@@ -12,15 +12,15 @@ OrderCrew::~OrderCrew()
     m_threads.clear();
 }
 
-void OrderCrew::start(const Work &work, int orders, const std::vector<ProgramGround> &grounds)
+void RaceThreadPool::start(const Work &work, int orders, const std::vector<ProgramWorkspace> &grounds)
 {
     m_work = work;
     m_done.resize(std::size_t(orders));
-    for (const ProgramGround &ground : grounds)
+    for (const ProgramWorkspace &ground : grounds)
         m_threads.emplace_back([this, ground] { workOn(ground); });
 }
 
-void OrderCrew::workOn(const ProgramGround &ground)
+void RaceThreadPool::workOn(const ProgramWorkspace &ground)
 {
     std::unique_lock lock(m_mutex);
     while (true) {
@@ -38,13 +38,13 @@ void OrderCrew::workOn(const ProgramGround &ground)
     }
 }
 
-bool OrderCrew::isBusy()
+bool RaceThreadPool::isBusy()
 {
     const std::lock_guard lock(m_mutex);
     return m_atWork > 0 || (!m_threads.empty() && m_next < m_done.size());
 }
 
-Result<AskedTogether> OrderCrew::take(int order, const ProgramGround &ground)
+Result<RaceResult> RaceThreadPool::take(int order, const ProgramWorkspace &ground)
 {
     std::unique_lock lock(m_mutex);
     if (m_next == std::size_t(order)) {
@@ -56,7 +56,7 @@ Result<AskedTogether> OrderCrew::take(int order, const ProgramGround &ground)
     return *m_done[std::size_t(order)];
 }
 
-void OrderCrew::alone(const std::function<void()> &action)
+void RaceThreadPool::alone(const std::function<void()> &action)
 {
     {
         std::unique_lock lock(m_mutex);

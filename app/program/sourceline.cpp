@@ -5,11 +5,11 @@
 
 namespace retrylab {
 
-std::optional<SourceLine> pythonLine(const QByteArray &complained)
+std::optional<SourceLine> pythonLine(const QByteArray &errorOutput)
 {
     static const QRegularExpression frame(QStringLiteral("^  File \"(.*)\", line (\\d+) in "),
                                           QRegularExpression::MultilineOption);
-    const QString told = QFile::decodeName(complained);
+    const QString told = QFile::decodeName(errorOutput);
     const qsizetype current = told.indexOf(u"\nCurrent thread "); // The others come before it.
     std::optional<SourceLine> found;
     for (auto frames = frame.globalMatch(told, std::max<qsizetype>(current, 0)); frames.hasNext();) {

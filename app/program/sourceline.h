@@ -16,6 +16,6 @@ struct SourceLine
 };
 
 /// From what Python's faulthandler wrote at the end of a process: the innermost line that is the user's own and no library's.
-std::optional<SourceLine> pythonLine(const QByteArray &complained);
+std::optional<SourceLine> pythonLine(const QByteArray &errorOutput);
 
 } // namespace retrylab

@@ -23,32 +23,32 @@ constexpr unsigned kArchitecture = AUDIT_ARCH_AARCH64;
 struct Held
 {
     long number;
-    CallKind kind;
+    SyscallKind kind;
 };
 
 constexpr Held kHeld[] = {
-    {__NR_write, CallKind::Write},      {__NR_pwrite64, CallKind::Write},        {__NR_writev, CallKind::Write},
-    {__NR_pwritev, CallKind::Write},    {__NR_pwritev2, CallKind::Write},        {__NR_sendfile, CallKind::Write},
-    {__NR_splice, CallKind::Write},     {__NR_copy_file_range, CallKind::Write}, {__NR_ftruncate, CallKind::Resize},
-    {__NR_fallocate, CallKind::Resize}, {__NR_truncate, CallKind::Names},        {__NR_openat2, CallKind::Names},
-    {__NR_unlinkat, CallKind::Names},   {__NR_renameat2, CallKind::Names},       {__NR_mkdirat, CallKind::Names},
-    {__NR_linkat, CallKind::Names},     {__NR_symlinkat, CallKind::Names},       {__NR_fsync, CallKind::Sync},
-    {__NR_fdatasync, CallKind::Sync},   {__NR_listen, CallKind::Listen},         {__NR_sync, CallKind::SyncAll},
-    {__NR_syncfs, CallKind::SyncAll},
+    {__NR_write, SyscallKind::Write},      {__NR_pwrite64, SyscallKind::Write},        {__NR_writev, SyscallKind::Write},
+    {__NR_pwritev, SyscallKind::Write},    {__NR_pwritev2, SyscallKind::Write},        {__NR_sendfile, SyscallKind::Write},
+    {__NR_splice, SyscallKind::Write},     {__NR_copy_file_range, SyscallKind::Write}, {__NR_ftruncate, SyscallKind::Resize},
+    {__NR_fallocate, SyscallKind::Resize}, {__NR_truncate, SyscallKind::Names},        {__NR_openat2, SyscallKind::Names},
+    {__NR_unlinkat, SyscallKind::Names},   {__NR_renameat2, SyscallKind::Names},       {__NR_mkdirat, SyscallKind::Names},
+    {__NR_linkat, SyscallKind::Names},     {__NR_symlinkat, SyscallKind::Names},       {__NR_fsync, SyscallKind::Sync},
+    {__NR_fdatasync, SyscallKind::Sync},   {__NR_listen, SyscallKind::Listen},         {__NR_sync, SyscallKind::SyncAll},
+    {__NR_syncfs, SyscallKind::SyncAll},
 #ifdef __NR_renameat
-    {__NR_renameat, CallKind::Names},
+    {__NR_renameat, SyscallKind::Names},
 #endif
 #ifdef __NR_open // The older ones, which newer processors never had.
-    {__NR_creat, CallKind::Names},      {__NR_unlink, CallKind::Names},          {__NR_rename, CallKind::Names},
-    {__NR_mkdir, CallKind::Names},      {__NR_rmdir, CallKind::Names},           {__NR_link, CallKind::Names},
-    {__NR_symlink, CallKind::Names},
+    {__NR_creat, SyscallKind::Names},      {__NR_unlink, SyscallKind::Names},          {__NR_rename, SyscallKind::Names},
+    {__NR_mkdir, SyscallKind::Names},      {__NR_rmdir, SyscallKind::Names},           {__NR_link, SyscallKind::Names},
+    {__NR_symlink, SyscallKind::Names},
 #endif
 };
 
 constexpr Held kLocking[] = {
-    {__NR_flock, CallKind::Lock},
-    {__NR_nanosleep, CallKind::Sleep},
-    {__NR_clock_nanosleep, CallKind::Sleep},
+    {__NR_flock, SyscallKind::Lock},
+    {__NR_nanosleep, SyscallKind::Sleep},
+    {__NR_clock_nanosleep, SyscallKind::Sleep},
 };
 
 constexpr int kLockCommands[] = {F_GETLK, F_SETLK, F_SETLKW, F_OFD_GETLK, F_OFD_SETLK, F_OFD_SETLKW};
@@ -59,13 +59,13 @@ struct HeldWith
     long number;
     int argument;
     unsigned bits;
-    CallKind kind;
+    SyscallKind kind;
 };
 
 constexpr HeldWith kHeldWith[] = {
-    {__NR_openat, 2, O_CREAT | O_TRUNC, CallKind::Names},
+    {__NR_openat, 2, O_CREAT | O_TRUNC, SyscallKind::Names},
 #ifdef __NR_open
-    {__NR_open, 1, O_CREAT | O_TRUNC, CallKind::Names},
+    {__NR_open, 1, O_CREAT | O_TRUNC, SyscallKind::Names},
 #endif
 };
 
@@ -76,7 +76,7 @@ constexpr unsigned argumentAt(int index)
 
 } // namespace
 
-std::vector<sock_filter> callFilter(bool withLocks)
+std::vector<sock_filter> syscallFilter(bool withLocks)
 {
     const sock_filter hold = BPF_STMT(BPF_RET | BPF_K, SECCOMP_RET_USER_NOTIF);
     const sock_filter pass = BPF_STMT(BPF_RET | BPF_K, SECCOMP_RET_ALLOW);
@@ -121,10 +121,10 @@ std::vector<sock_filter> callFilter(bool withLocks)
     return filter;
 }
 
-CallKind kindOf(const seccomp_data &call)
+SyscallKind kindOf(const seccomp_data &call)
 {
     if (call.arch != kArchitecture)
-        return CallKind::Alien;
+        return SyscallKind::Alien;
     for (const Held &one : kHeld) {
         if (one.number == call.nr)
             return one.kind;
@@ -137,7 +137,7 @@ CallKind kindOf(const seccomp_data &call)
         if (one.number == call.nr)
             return one.kind;
     }
-    return call.nr == __NR_fcntl ? CallKind::Lock : CallKind::Alien;
+    return call.nr == __NR_fcntl ? SyscallKind::Lock : SyscallKind::Alien;
 }
 
 int descriptorOf(const seccomp_data &call)

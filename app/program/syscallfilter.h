@@ -9,7 +9,7 @@ struct seccomp_data;
 namespace retrylab {
 
 /// What a held system call does, as far as its number tells.
-enum class CallKind {
+enum class SyscallKind {
     Write,  ///< Into an open file, a pipe, a terminal.
     Resize, ///< Of an open file.
     Names,  ///< Makes, empties, renames or removes a file by its path.
@@ -25,9 +25,9 @@ enum class CallKind {
 /// and no shell expects that of fork().
 ///
 /// The filter for seccomp(2) that holds all of these, locks and sleeps only if asked, and lets everything else pass.
-std::vector<sock_filter> callFilter(bool withLocks);
+std::vector<sock_filter> syscallFilter(bool withLocks);
 
-CallKind kindOf(const seccomp_data &call);
+SyscallKind kindOf(const seccomp_data &call);
 /// Which file a Write, Resize, Sync or Lock is about.
 int descriptorOf(const seccomp_data &call);
 /// How many bytes a Write brings, as far as its arguments say; else 0.

@@ -117,7 +117,10 @@ struct Roomy
 class Watch
 {
 public:
-    Watch(const HeldRun &run, Keeper &keeper) : m_run(run), m_keeper(keeper), m_folder(QFile::encodeName(run.folder)) {}
+    Watch(const TracedCommand &run, ProcessSupervisor &keeper)
+        : m_run(run), m_keeper(keeper), m_folder(QFile::encodeName(run.folder))
+    {
+    }
 
     Result<ProgramEnd> toTheEnd();
 
@@ -128,18 +131,18 @@ private:
     void takeNews();
     void readAll(int fd, QByteArray &to);
     void takeCall();
-    Holding askAbout(const seccomp_notif &held, CallKind kind);
-    HeldCall describe(const seccomp_notif &held, CallKind kind);
+    SyscallAction askAbout(const seccomp_notif &held, SyscallKind kind);
+    InterceptedSyscall describe(const seccomp_notif &held, SyscallKind kind);
     void answer(const seccomp_notif &held, int error = 0, bool pass = true) const;
     void abort(const seccomp_notif &held);
     bool takesLock(const seccomp_notif &held) const;
 
-    const HeldRun &m_run;
-    Keeper &m_keeper;
+    const TracedCommand &m_run;
+    ProcessSupervisor &m_keeper;
     const QByteArray m_folder;
     ProgramEnd m_end;
     OtherFiles m_others;
-    QHash<quint32, CallKind> m_lastOf; ///< What each thread did last, as far as it was held.
+    QHash<quint32, SyscallKind> m_lastOf; ///< What each thread did last, as far as it was held.
     qint64 m_written = 0;
     int m_notStarted = 0;
     bool m_isAborted = false;
@@ -159,17 +162,17 @@ Result<ProgramEnd> Watch::toTheEnd()
 {
     constexpr int kLookAroundMs = 100;
     const QDeadlineTimer longest(kLongestMs);
-    QDeadlineTimer patience(m_run.patienceMs), lookAround(kLookAroundMs);
+    QDeadlineTimer patience(m_run.timeoutMs), lookAround(kLookAroundMs);
     while (!m_isOver) {
         std::array<pollfd, 4> all{{{m_keeper.calls(), POLLIN, 0},
                                    {m_keeper.said(), POLLIN, 0},
-                                   {m_keeper.complained(), POLLIN, 0},
+                                   {m_keeper.errorOutput(), POLLIN, 0},
                                    {m_keeper.news(), POLLIN, 0}}};
-        const int ready = unbroken([&] { return poll(all.data(), all.size(), kLookAroundMs); });
+        const int ready = retryOnEintr([&] { return poll(all.data(), all.size(), kLookAroundMs); });
         if (ready > 0)
-            patience.setRemainingTime(m_run.patienceMs);
+            patience.setRemainingTime(m_run.timeoutMs);
         else if (patience.hasExpired())
-            end(How::Silent, m_run.patienceMs / 1000);
+            end(How::Silent, m_run.timeoutMs / 1000);
         if (longest.hasExpired())
             end(How::Endless, kLongestMs / 1000);
         if (m_run.stop.stop_requested())
@@ -180,7 +183,7 @@ Result<ProgramEnd> Watch::toTheEnd()
                 end(How::TooManyProcesses);
         }
         readAll(m_keeper.said(), m_end.said);
-        readAll(m_keeper.complained(), m_end.complained);
+        readAll(m_keeper.errorOutput(), m_end.errorOutput);
         if (all[0].revents & POLLIN && !m_isOver)
             takeCall();
         else if (all[3].revents)
@@ -188,7 +191,7 @@ Result<ProgramEnd> Watch::toTheEnd()
     }
     m_keeper.endAll();
     readAll(m_keeper.said(), m_end.said);
-    readAll(m_keeper.complained(), m_end.complained);
+    readAll(m_keeper.errorOutput(), m_end.errorOutput);
     if (m_notStarted != 0)
         return Error{ErrorCode::CannotStart, QFile::decodeName(m_run.words.constFirst()), qt_error_string(m_notStarted)};
     m_others.tell(m_end);
@@ -214,11 +217,11 @@ void Watch::readAll(int fd, QByteArray &to)
 {
     std::array<char, 16 * 1024> some;
     for (ssize_t length = 1; length > 0 && to.size() <= kMostSaid;) {
-        length = unbroken([&] { return read(fd, some.data(), some.size()); });
+        length = retryOnEintr([&] { return read(fd, some.data(), some.size()); });
         to.append(some.data(), std::max<ssize_t>(length, 0));
     }
     if (to.size() > kMostSaid)
-        end(How::SaidTooMuch);
+        end(How::TooMuchOutput);
 }
 
 void Watch::takeCall()
@@ -227,48 +230,48 @@ void Watch::takeCall()
     const seccomp_notif &held = roomy.known;
     if (ioctl(m_keeper.calls(), SECCOMP_IOCTL_NOTIF_RECV, &roomy) != 0)
         return; // It was ended meanwhile.
-    const CallKind kind = kindOf(held.data);
-    Holding holding = Holding::Pass;
-    if (kind == CallKind::Alien)
+    const SyscallKind kind = kindOf(held.data);
+    SyscallAction holding = SyscallAction::Pass;
+    if (kind == SyscallKind::Alien)
         end(How::OtherProcessor);
-    else if (kind == CallKind::Listen)
+    else if (kind == SyscallKind::Listen)
         m_end.listens = true;
     else if (!m_isAborted)
         holding = askAbout(held, kind);
     if (m_isOver) // It waits for an answer until it is ended.
         return;
     switch (holding) {
-    case Holding::Pass: return answer(held);
-    case Holding::Skip: return answer(held, 0, false);
-    case Holding::Refuse: return answer(held, ENOSPC, false);
-    case Holding::End: return end(How::Held);
-    case Holding::Abort: return abort(held);
+    case SyscallAction::Pass: return answer(held);
+    case SyscallAction::Skip: return answer(held, 0, false);
+    case SyscallAction::Refuse: return answer(held, ENOSPC, false);
+    case SyscallAction::End: return end(How::Held);
+    case SyscallAction::Abort: return abort(held);
     }
 }
 
-Holding Watch::askAbout(const seccomp_notif &held, CallKind kind)
+SyscallAction Watch::askAbout(const seccomp_notif &held, SyscallKind kind)
 {
-    const CallKind last = std::exchange(m_lastOf[held.pid], kind);
-    if (kind == CallKind::Sleep && last != CallKind::Lock && last != CallKind::Names)
-        return Holding::Pass;
-    const HeldCall call = describe(held, kind);
+    const SyscallKind last = std::exchange(m_lastOf[held.pid], kind);
+    if (kind == SyscallKind::Sleep && last != SyscallKind::Lock && last != SyscallKind::Names)
+        return SyscallAction::Pass;
+    const InterceptedSyscall call = describe(held, kind);
     if (m_written > kMostWritten)
         end(How::WroteTooMuch);
     if (m_isOver)
-        return Holding::End;
-    const Holding holding = m_run.hold ? m_run.hold(call) : Holding::Pass;
+        return SyscallAction::End;
+    const SyscallAction holding = m_run.hold ? m_run.hold(call) : SyscallAction::Pass;
     // No machine stops here: what it has written is there for every process, and the disk can be left out.
-    const bool isSync = call.kind == HeldCall::Kind::Sync || call.kind == HeldCall::Kind::SyncAll;
-    return holding == Holding::Pass && isSync ? Holding::Skip : holding;
+    const bool isSync = call.kind == InterceptedSyscall::Kind::Sync || call.kind == InterceptedSyscall::Kind::SyncAll;
+    return holding == SyscallAction::Pass && isSync ? SyscallAction::Skip : holding;
 }
 
-HeldCall Watch::describe(const seccomp_notif &held, CallKind kind)
+InterceptedSyscall Watch::describe(const seccomp_notif &held, SyscallKind kind)
 {
-    HeldCall call{.said = m_end.said.size()};
-    if (kind == CallKind::Names || kind == CallKind::Sleep || kind == CallKind::SyncAll) {
-        call.kind = kind == CallKind::Names   ? HeldCall::Kind::Names
-                    : kind == CallKind::Sleep ? HeldCall::Kind::Waits
-                                              : HeldCall::Kind::SyncAll;
+    InterceptedSyscall call{.said = m_end.said.size()};
+    if (kind == SyscallKind::Names || kind == SyscallKind::Sleep || kind == SyscallKind::SyncAll) {
+        call.kind = kind == SyscallKind::Names   ? InterceptedSyscall::Kind::Names
+                    : kind == SyscallKind::Sleep ? InterceptedSyscall::Kind::Waits
+                                                 : InterceptedSyscall::Kind::SyncAll;
         return call;
     }
     const QByteArray process = "/proc/" + QByteArray::number(held.pid);
@@ -277,22 +280,22 @@ HeldCall Watch::describe(const seccomp_notif &held, CallKind kind)
     if (!path.startsWith('/') || path.endsWith(" (deleted)")) // A pipe, or a file that nobody else will ever see.
         return call;
     const bool isInside = path.startsWith(m_folder) && (path.size() == m_folder.size() || path[m_folder.size()] == '/');
-    const qint64 bytes = kind == CallKind::Write ? bytesOf(held.data) : 0;
-    if (!isInside && kind != CallKind::Sync && kind != CallKind::Lock && m_others.add(process, number, path))
+    const qint64 bytes = kind == SyscallKind::Write ? bytesOf(held.data) : 0;
+    if (!isInside && kind != SyscallKind::Sync && kind != SyscallKind::Lock && m_others.add(process, number, path))
         m_written += bytes;
     if (!isInside)
         return call;
     m_written += bytes;
-    call.kind = kind == CallKind::Write    ? HeldCall::Kind::Write
-                : kind == CallKind::Resize ? HeldCall::Kind::Resize
-                : kind == CallKind::Lock   ? HeldCall::Kind::Lock
-                                           : HeldCall::Kind::Sync;
+    call.kind = kind == SyscallKind::Write    ? InterceptedSyscall::Kind::Write
+                : kind == SyscallKind::Resize ? InterceptedSyscall::Kind::Resize
+                : kind == SyscallKind::Lock   ? InterceptedSyscall::Kind::Lock
+                                              : InterceptedSyscall::Kind::Sync;
     call.file = QFile::decodeName(path.mid(m_folder.size() + 1));
     call.offset = offsetOf(held.data);
-    if (call.offset < 0 && kind == CallKind::Write) // It goes to where the file stands.
+    if (call.offset < 0 && kind == SyscallKind::Write) // It goes to where the file stands.
         call.offset = lineOf(process + "/fdinfo/" + number, "pos:").toLongLong();
     call.bytes = bytes;
-    call.takes = kind == CallKind::Lock && takesLock(held);
+    call.takes = kind == SyscallKind::Lock && takesLock(held);
     call.program = QFile::decodeName(linkAt(process + "/exe"));
     return call;
 }
@@ -334,9 +337,9 @@ void Watch::abort(const seccomp_notif &held)
 
 } // namespace
 
-Result<ProgramEnd> runHeld(const HeldRun &run)
+Result<ProgramEnd> runTraced(const TracedCommand &run)
 {
-    const auto keeper = Keeper::start(run.words, run.settings, run.withLocks);
+    const auto keeper = ProcessSupervisor::start(run.words, run.settings, run.withLocks);
     if (!keeper)
         return keeper.error();
     return Watch(run, **keeper).toTheEnd();

@@ -2,7 +2,7 @@
 
 namespace retrylab {
 
-Result<ProgramEnd> runHeld(const HeldRun &)
+Result<ProgramEnd> runTraced(const TracedCommand &)
 {
     return Error{ErrorCode::CannotHold, {}, QStringLiteral("seccomp: Linux")};
 }

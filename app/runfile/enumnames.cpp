@@ -107,7 +107,7 @@ constexpr auto table<RetryAs> = std::to_array<std::pair<RetryAs, const char16_t 
 } // namespace
 
 template<typename E>
-QString TableWords<E>::of(E value)
+QString TableNames<E>::of(E value)
 {
     for (const auto &[known, word] : table<E>) {
         if (known == value)
@@ -117,7 +117,7 @@ QString TableWords<E>::of(E value)
 }
 
 template<typename E>
-std::optional<E> TableWords<E>::from(QStringView word)
+std::optional<E> TableNames<E>::from(QStringView word)
 {
     for (const auto &[known, its] : table<E>) {
         if (word == its)
@@ -126,11 +126,11 @@ std::optional<E> TableWords<E>::from(QStringView word)
     return std::nullopt;
 }
 
-template struct TableWords<EventKind>;
-template struct TableWords<ErrorCode>;
-template struct TableWords<protocol::TxnState>;
-template struct TableWords<protocol::Call::Kind>;
-template struct TableWords<ServiceFate>;
-template struct TableWords<RetryAs>;
+template struct TableNames<EventKind>;
+template struct TableNames<ErrorCode>;
+template struct TableNames<protocol::TxnState>;
+template struct TableNames<protocol::Call::Kind>;
+template struct TableNames<ServiceFate>;
+template struct TableNames<RetryAs>;
 
 } // namespace retrylab

@@ -9,33 +9,33 @@ namespace retrylab {
 
 /// Of those that have no words anywhere else: enumnames.cpp.
 template<typename E>
-struct TableWords
+struct TableNames
 {
     static QString of(E value);
     static std::optional<E> from(QStringView word);
 };
 template<>
-struct Words<EventKind> : TableWords<EventKind>
+struct Words<EventKind> : TableNames<EventKind>
 {
 };
 template<>
-struct Words<ErrorCode> : TableWords<ErrorCode>
+struct Words<ErrorCode> : TableNames<ErrorCode>
 {
 };
 template<>
-struct Words<protocol::TxnState> : TableWords<protocol::TxnState>
+struct Words<protocol::TxnState> : TableNames<protocol::TxnState>
 {
 };
 template<>
-struct Words<protocol::Call::Kind> : TableWords<protocol::Call::Kind>
+struct Words<protocol::Call::Kind> : TableNames<protocol::Call::Kind>
 {
 };
 template<>
-struct Words<ServiceFate> : TableWords<ServiceFate>
+struct Words<ServiceFate> : TableNames<ServiceFate>
 {
 };
 template<>
-struct Words<RetryAs> : TableWords<RetryAs>
+struct Words<RetryAs> : TableNames<RetryAs>
 {
 };
 template<>

@@ -162,12 +162,12 @@ QString labelOf(const Moment &moment)
                          : RunFileText::tr("%1: %2").arg(killedText(moment), end);
 }
 
-QByteArray writeRuns(const QList<KeptRun> &runs)
+QByteArray writeRuns(const QList<SavedRun> &runs)
 {
     return packedFile(runsToJson(runs, std::numeric_limits<qsizetype>::max()).value_or(QByteArray()));
 }
 
-std::optional<QByteArray> runsElement(const QList<KeptRun> &runs, qsizetype maxBytes)
+std::optional<QByteArray> runsElement(const QList<SavedRun> &runs, qsizetype maxBytes)
 {
     auto json = runsToJson(runs, maxBytes);
     if (!json)
@@ -177,7 +177,7 @@ std::optional<QByteArray> runsElement(const QList<KeptRun> &runs, qsizetype maxB
            kElementEnd.toByteArray();
 }
 
-Result<QList<KeptRun>> readRuns(const QByteArray &bytes, const QString &path)
+Result<QList<SavedRun>> readRuns(const QByteArray &bytes, const QString &path)
 {
     const bool isPage = !bytes.startsWith(runFileMark);
     if (isPage && bytes.size() > maxOpenedPageBytes)
@@ -209,7 +209,7 @@ bool isRunFile(const QString &path)
            foundInPage(page.read(maxOpenedPageBytes)).version > 0;
 }
 
-Result<QList<KeptRun>> loadRuns(const QString &path)
+Result<QList<SavedRun>> loadRuns(const QString &path)
 {
     if (!QFileInfo::exists(path))
         return Error{ErrorCode::FileMissing, path, {}};
@@ -225,7 +225,7 @@ Result<QList<KeptRun>> loadRuns(const QString &path)
     return readRuns(file.read(size), path);
 }
 
-Result<> saveRuns(const QList<KeptRun> &runs, const QString &path)
+Result<> saveRuns(const QList<SavedRun> &runs, const QString &path)
 {
     const auto notSaved = [&path](const QString &why) {
         return Error{ErrorCode::BadArgument,

@@ -21,7 +21,7 @@ inline constexpr qsizetype maxRunFileRuns = 10'000, maxRunFileEvents = 500'000, 
 inline constexpr qsizetype maxOpenedPageBytes = qsizetype(16) << 20;
 
 /// A run that is kept, with a line of words for whoever sees it.
-struct KeptRun
+struct SavedRun
 {
     Recording recording;
     QString words = {};
@@ -35,17 +35,17 @@ QString labelOf(const Recording &run);
 QString labelOf(const Moment &moment);
 
 /// Of the lab file only the name is kept: the folders are nobody's business.
-QByteArray writeRuns(const QList<KeptRun> &runs);
+QByteArray writeRuns(const QList<SavedRun> &runs);
 /// As an element of a web page; nothing if the JSON is longer than maxBytes.
-std::optional<QByteArray> runsElement(const QList<KeptRun> &runs, qsizetype maxBytes);
+std::optional<QByteArray> runsElement(const QList<SavedRun> &runs, qsizetype maxBytes);
 /// Refuses what is no such file. path: for the complaint.
-Result<QList<KeptRun>> readRuns(const QByteArray &bytes, const QString &path);
+Result<QList<SavedRun>> readRuns(const QByteArray &bytes, const QString &path);
 
 /// By its first bytes, which SQLite reads: closing a lab file that is open here would let go of its locks.
 bool isRunFile(const QString &path);
 /// The same from and to a file.
-Result<QList<KeptRun>> loadRuns(const QString &path);
+Result<QList<SavedRun>> loadRuns(const QString &path);
 /// Writes nothing unless loadRuns() would accept the file.
-Result<> saveRuns(const QList<KeptRun> &runs, const QString &path);
+Result<> saveRuns(const QList<SavedRun> &runs, const QString &path);
 
 } // namespace retrylab

@@ -14,7 +14,7 @@ namespace retrylab {
 
 /// Without "events", which are read and written one at a time.
 template<typename Way>
-void fields(Way &way, KeptRun &run)
+void fields(Way &way, SavedRun &run)
 {
     way(u"words", run.words);
     way(u"file", run.recording.file);
@@ -51,11 +51,11 @@ Result<> checkRunLimits(const QByteArray &json)
     return Done{};
 }
 
-Result<KeptRun> runFromJson(QJsonObject json, qsizetype number)
+Result<SavedRun> runFromJson(QJsonObject json, qsizetype number)
 {
     const QJsonArray events = json.take(u"events").toArray();
-    KeptRun run;
-    if (!readJson(json, run) || !isSound(run.recording.experiment) || events.isEmpty())
+    SavedRun run;
+    if (!readJson(json, run) || !isValid(run.recording.experiment) || events.isEmpty())
         return invalidRuns(RunJsonText::tr("run %1 is corrupt").arg(number));
     EventChecker checker(run.recording.experiment);
     for (const auto &stored : events) {
@@ -68,11 +68,11 @@ Result<KeptRun> runFromJson(QJsonObject json, qsizetype number)
 
 } // namespace
 
-std::optional<QByteArray> runsToJson(const QList<KeptRun> &runs, qsizetype maxBytes)
+std::optional<QByteArray> runsToJson(const QList<SavedRun> &runs, qsizetype maxBytes)
 {
     QByteArray text = R"({"runs":[)";
     const auto addEntry = [&text](const QByteArray &entry) { text.append(text.endsWith('[') ? "" : ",").append(entry); };
-    for (KeptRun run : runs) {
+    for (SavedRun run : runs) {
         addEntry(R"({"events":[)");
         for (const Event &event : std::as_const(run.recording.events)) {
             addEntry(compactText(jsonOf(event)));
@@ -86,7 +86,7 @@ std::optional<QByteArray> runsToJson(const QList<KeptRun> &runs, qsizetype maxBy
     return text.size() > maxBytes ? std::nullopt : std::optional(text);
 }
 
-Result<QList<KeptRun>> runsFromJson(QByteArray json)
+Result<QList<SavedRun>> runsFromJson(QByteArray json)
 {
     if (const auto fits = checkRunLimits(json); !fits)
         return fits.error();
@@ -94,7 +94,7 @@ Result<QList<KeptRun>> runsFromJson(QByteArray json)
     json.clear(); // Frees the text before the runs are built.
     if (stored.isEmpty())
         return invalidRuns(RunJsonText::tr("the file is corrupt"));
-    QList<KeptRun> runs;
+    QList<SavedRun> runs;
     for (const auto &entry : stored) {
         const auto run = runFromJson(entry.toObject(), runs.size() + 1);
         if (!run)

@@ -6,8 +6,8 @@
 namespace retrylab {
 
 /// Stops and returns nothing as soon as the text is longer than maxBytes.
-std::optional<QByteArray> runsToJson(const QList<KeptRun> &runs, qsizetype maxBytes);
+std::optional<QByteArray> runsToJson(const QList<SavedRun> &runs, qsizetype maxBytes);
 /// Checks the limits before parsing, and returns only runs that are safe to display.
-Result<QList<KeptRun>> runsFromJson(QByteArray json);
+Result<QList<SavedRun>> runsFromJson(QByteArray json);
 
 } // namespace retrylab

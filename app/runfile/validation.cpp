@@ -103,7 +103,7 @@ bool hasSoundRows(const Event &event)
 
 } // namespace
 
-bool isSound(const Experiment &e)
+bool isValid(const Experiment &e)
 {
     const auto areUpTo = [](qint64 high, std::initializer_list<qint64> values) {
         return std::min(values) >= 0 && std::max(values) <= high;

@@ -7,7 +7,7 @@
 // Code that displays or resumes a run relies on what the engine guarantees. A run from a file is checked for the same.
 namespace retrylab {
 
-bool isSound(const Experiment &experiment);
+bool isValid(const Experiment &experiment);
 
 /// Checks the events of one run, in order: required fields, ranges, and references to workers, clients and steps.
 class EventChecker

@@ -195,7 +195,7 @@ Sheet casesSheet(const QString &name, const QList<Case> &cases, const QHash<int,
         const Experiment &experiment = cases[i].experiment;
         if (!experiment.receiverRecognises || experiment.design.hasOutbox() || outcomes.value(i).outside.mails.value_or(0) < 2)
             continue;
-        sheet.notes << Claim{Says::MailHadNoNumber}.text();
+        sheet.notes << Claim{SentenceId::MailHadNoNumber}.text();
         break;
     }
     return sheet;

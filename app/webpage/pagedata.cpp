@@ -81,7 +81,7 @@ QString toneOf(const Headline &headline)
                                                   : QString();
 }
 
-QJsonObject askedAt(qsizetype at, const DeathQuestion &question, const Moment &end, Texts &texts)
+QJsonObject askedAt(qsizetype at, const CrashQuestion &question, const Moment &end, Texts &texts)
 {
     QStringList said;
     for (int answer = 0; answer < 3; ++answer) {
@@ -123,7 +123,7 @@ QJsonObject wordsOf(const Recording &run, Texts &texts)
         const Event *last = count > 0 ? &run.events[count - 1] : nullptr;
         if (last) {
             now.apply(*last);
-            marks.append(QJsonArray{texts(shortWords(*last, run.experiment).value(0)), texts(countsWords(*last).value(0))});
+            marks.append(QJsonArray{texts(shortLabels(*last, run.experiment).value(0)), texts(countLabels(*last).value(0))});
         }
         Headline headline = headlineAt(timeline, count, now);
         Why why = explain(now);
@@ -153,7 +153,7 @@ QJsonObject wordsOf(const Recording &run, Texts &texts)
 }
 
 /// What they come to where they are one design, killed at each of its points.
-std::optional<Headline> sumOf(const QList<KeptRun> &runs)
+std::optional<Headline> sumOf(const QList<SavedRun> &runs)
 {
     const auto alive = [](Experiment experiment) {
         experiment.killGap.reset();
@@ -161,8 +161,8 @@ std::optional<Headline> sumOf(const QList<KeptRun> &runs)
         return experiment;
     };
     const Experiment base = alive(runs.constFirst().recording.experiment);
-    Fates fates{killPointCases(base)};
-    for (const KeptRun &run : runs) {
+    KillPointResults fates{killPointCases(base)};
+    for (const SavedRun &run : runs) {
         const Moment end = endOf(run.recording);
         const auto &kill = end.kill();
         if (!kill || kill->op >= 0 || alive(run.recording.experiment) != base)
@@ -174,11 +174,11 @@ std::optional<Headline> sumOf(const QList<KeptRun> &runs)
 
 } // namespace
 
-QJsonObject pageWords(const QList<KeptRun> &runs)
+QJsonObject pageData(const QList<SavedRun> &runs)
 {
     Texts texts;
     QJsonArray told;
-    for (const KeptRun &run : runs)
+    for (const SavedRun &run : runs)
         told.append(wordsOf(run.recording, texts));
     const QJsonObject page{
         {QStringLiteral("language"), WebPageText::tr("English", "the name of this language")},

@@ -22,6 +22,6 @@ namespace retrylab {
 ///     moments           after 0, 1, 2, … events: [headline, detail, its tone, why: title, [paragraphs], the event in a sentence]
 ///     marks             for each event: [words in the diagram, what the file held]
 ///     ask               {at, text, detail, said}: the question at a death, and what is said at the end to each answer
-QJsonObject pageWords(const QList<KeptRun> &runs);
+QJsonObject pageData(const QList<SavedRun> &runs);
 
 } // namespace retrylab

@@ -34,7 +34,7 @@ QByteArray element(const char *tag, const QString &text)
 }
 
 /// For those without scripts, and for search.
-QByteArray storyOf(const KeptRun &run)
+QByteArray storyOf(const SavedRun &run)
 {
     const Recording recording = masked(run.recording); // The story has numbers for processes, too.
     const Moment end = endOf(recording);
@@ -68,7 +68,7 @@ Error tooLong()
 
 } // namespace
 
-Result<QByteArray> webPage(const QList<KeptRun> &runs)
+Result<QByteArray> webPage(const QList<SavedRun> &runs)
 {
     const auto kept = runsElement(runs, maxWebPageBytes);
     if (!kept) // Before every moment of them is put into words.
@@ -81,7 +81,7 @@ Result<QByteArray> webPage(const QList<KeptRun> &runs)
     QByteArray stories;
     for (const QString &language : std::as_const(languages)) {
         Language::use(language);
-        words[language] = pageWords(runs);
+        words[language] = pageData(runs);
         stories += "<section lang=\"" + language.toLatin1() + "\">\n";
         stories += element("h1", WebPageText::tr("When is it safe to retry?"));
         stories += "<p role=\"note\">" +
@@ -89,7 +89,7 @@ Result<QByteArray> webPage(const QList<KeptRun> &runs)
                            WebPageText::tr("Scripts are blocked here, so this page shows only text, including the answers. To "
                                            "step through the runs, download the file and open it in a browser.")) +
                    "</p>\n";
-        for (const KeptRun &run : runs)
+        for (const SavedRun &run : runs)
             stories += storyOf(run);
         stories += "</section>\n";
     }

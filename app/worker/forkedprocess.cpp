@@ -17,14 +17,14 @@
 
 namespace retrylab {
 
-std::unique_ptr<ForkedProcess> ForkedProcess::from(const std::shared_ptr<WorkerTemplate> &mother)
+std::unique_ptr<ForkedProcess> ForkedProcess::from(const std::shared_ptr<WorkerTemplate> &parentTemplate)
 {
-    const int channel = mother ? mother->fork() : -1;
-    return std::unique_ptr<ForkedProcess>(channel >= 0 ? new ForkedProcess(channel, mother) : nullptr);
+    const int channel = parentTemplate ? parentTemplate->fork() : -1;
+    return std::unique_ptr<ForkedProcess>(channel >= 0 ? new ForkedProcess(channel, parentTemplate) : nullptr);
 }
 
-ForkedProcess::ForkedProcess(int channel, const std::shared_ptr<WorkerTemplate> &mother)
-    : m_mother(mother), m_channel(channel), m_readable(channel, QSocketNotifier::Read),
+ForkedProcess::ForkedProcess(int channel, const std::shared_ptr<WorkerTemplate> &parentTemplate)
+    : m_template(parentTemplate), m_channel(channel), m_readable(channel, QSocketNotifier::Read),
       m_writable(channel, QSocketNotifier::Write)
 {
     m_writable.setEnabled(false);
@@ -57,8 +57,8 @@ ForkedProcess::~ForkedProcess()
         pollfd born{m_channel, POLLIN, 0};
         if (finished([&] { return poll(&born, 1, kLongestBirthMs); }) == 1)
             read();
-        else if (const auto mother = m_mother.lock())
-            mother->end();
+        else if (const auto parentTemplate = m_template.lock())
+            parentTemplate->end();
     }
     reap();
     m_readable.setEnabled(false);
@@ -98,11 +98,11 @@ void ForkedProcess::listen()
         m_writable.setEnabled(false);
         if (m_pid)
             Q_EMIT ended(reap());
-        else if (m_isToDie)
+        else if (m_killPending)
             Q_EMIT ended(SIGKILL); // As its template was, which had not come to forking it.
         else
-            Q_EMIT neverBorn();
-    } else if (m_isToDie) {
+            Q_EMIT forkFailed();
+    } else if (m_killPending) {
         kill(); // Now that it can be.
     } else if (!bytes.isEmpty()) {
         Q_EMIT heard(bytes);
@@ -132,11 +132,11 @@ void ForkedProcess::send()
 
 void ForkedProcess::kill()
 {
-    m_isToDie = true;
+    m_killPending = true;
     if (m_pid)
         ::kill(pid_t(m_pid), SIGKILL);
-    else if (const auto mother = m_mother.lock(); mother && !m_isOver)
-        mother->end();
+    else if (const auto parentTemplate = m_template.lock(); parentTemplate && !m_isOver)
+        parentTemplate->end();
 }
 
 /// One that has closed its channel is ending; if it is not, it is of no use.

@@ -65,13 +65,13 @@ WorkerProcess::~WorkerProcess()
     }
 }
 
-void WorkerProcess::start(const std::shared_ptr<WorkerTemplate> &mother)
+void WorkerProcess::start(const std::shared_ptr<WorkerTemplate> &parentTemplate)
 {
-    m_forked = ForkedProcess::from(mother);
+    m_forked = ForkedProcess::from(parentTemplate);
     if (!m_forked)
         return startProgram();
     connect(m_forked.get(), &ForkedProcess::heard, this, &WorkerProcess::hear);
-    connect(m_forked.get(), &ForkedProcess::neverBorn, this, [this] {
+    connect(m_forked.get(), &ForkedProcess::forkFailed, this, [this] {
         m_forked.release()->deleteLater(); // It is its own signal that led here.
         startProgram();
     });
@@ -84,7 +84,7 @@ void WorkerProcess::start(const std::shared_ptr<WorkerTemplate> &mother)
 void WorkerProcess::startProgram()
 {
     ++m_starts;
-    keepPipesHeard();
+    keepPipeNotifiersActive();
     bindToThisProcess(m_process);
     errno = 0; // QProcess does not always report why pipe() or fork() failed.
     m_process.start();

@@ -23,7 +23,7 @@ public:
     ~WorkerProcess() override;
 
     /// With a template it is forked, where that can be; otherwise, and without a word, the program is started.
-    void start(const std::shared_ptr<WorkerTemplate> &mother = {});
+    void start(const std::shared_ptr<WorkerTemplate> &parentTemplate = {});
     bool isReady() const { return m_ready; }
     bool hasEnded() const { return m_ended; } ///< Or is of no use and ending.
     qint64 pid() const { return m_hello.pid; } ///< As the worker says itself; 0 before ready().

@@ -4331,7 +4331,7 @@ email</source>
     </message>
 </context>
 <context>
-    <name>OneClock</name>
+    <name>TraceAlignment</name>
     <message>
         <source>killed %1</source>
         <translation>%1 종료</translation>
@@ -5086,7 +5086,7 @@ email</source>
     </message>
 </context>
 <context>
-    <name>TakeUp</name>
+    <name>Replayer</name>
     <message>
         <source>This run can be viewed but not resumed: it started from files left by a power cut, which no longer exist.</source>
         <translation>이 실행은 전원 차단 뒤의 파일로 시작했고 그 파일은 이제 없습니다. 볼 수는 있지만 이어서 할 수는 없습니다.</translation>
@@ -6989,7 +6989,7 @@ in progress</source>
     </message>
 </context>
 <context>
-    <name>retrylab::EndingList</name>
+    <name>retrylab::SearchOutcomeList</name>
     <message numerus="yes">
         <source>%n turns</source>
         <translation>
@@ -10132,7 +10132,7 @@ the retry</source>
     </message>
 </context>
 <context>
-    <name>retrylab::StoryDeck</name>
+    <name>retrylab::TimelinePanel</name>
     <message>
         <source>%1 of %2</source>
         <translation>%1 / %2</translation>

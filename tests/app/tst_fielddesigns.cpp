@@ -11,7 +11,7 @@ using namespace retrylab;
 
 namespace {
 
-bool isSaid(const Moment &moment, Says says)
+bool isSaid(const Moment &moment, SentenceId says)
 {
     const QList<Claim> claims = explain(moment).claims;
     return std::any_of(claims.begin(), claims.end(), [says](const Claim &one) { return one.says == says; });
@@ -121,7 +121,7 @@ private Q_SLOTS:
             history.add(event, false);
         for (const Claim &claim : explain(end).claims) // Two requests have a first try: which one is meant, no name tells.
             QVERIFY2(!claim.values.isEmpty() || isTrue(claim, history), qPrintable(claim.text()));
-        QCOMPARE(isSaid(end, Says::UndoneByOlder), end.verdict() == Verdict::Lost);
+        QCOMPARE(isSaid(end, SentenceId::UndoneByOlder), end.verdict() == Verdict::Lost);
     }
 
     /// A cache that is restarted has lost its numbers, and so it has when somebody deletes them.
@@ -156,8 +156,8 @@ private Q_SLOTS:
         const Timeline run = lab.run(LabTest::experiment(u"payment-phases", QStringLiteral("before-finish-record")));
         const QList<bool> done = run.latest().clients().constFirst().by.done;
         QCOMPARE(done, (QList<bool>{true, true, false, false, true, true, true, true}));
-        QVERIFY(isSaid(run.latest(), Says::WentOn));
-        QVERIFY(isSaid(run.latest(), Says::ServiceKnewKey));
+        QVERIFY(isSaid(run.latest(), SentenceId::WentOn));
+        QVERIFY(isSaid(run.latest(), SentenceId::ServiceKnewKey));
         QCOMPARE(run.latest().charges().size(), 1);
     }
 
@@ -190,16 +190,16 @@ private Q_SLOTS:
         LabTest::settle(run);
         QTEST(run.timeline().latest().clients().constFirst().reply->kind, "reply");
         QCOMPARE(run.timeline().latest().counts().jobs, 1);
-        QCOMPARE(isSaid(run.timeline().latest(), Says::AsHttp), !any);
+        QCOMPARE(isSaid(run.timeline().latest(), SentenceId::AsHttp), !any);
     }
 
     /// Each answer leads to a design that holds at every kill point; and each doubt has a run that ends as is said.
     void advice()
     {
-        const QList<NeedsQuestion> questions = needsQuestions();
+        const QList<RequirementQuestion> questions = requirementQuestions();
         QCOMPARE(questions.size(), 3);
         for (int answers = 0; answers < 8; ++answers) {
-            Needs needs;
+            Requirements needs;
             for (int i = 0; i < 3; ++i)
                 needs.*questions[i].about = answers >> i & 1;
             const Design &design = designFor(needs);
@@ -209,14 +209,14 @@ private Q_SLOTS:
                 Experiment experiment = one.experiment;
                 experiment.receiverRecognises = true; // Else an outbox sends at least once.
                 QVERIFY2(lab.run(experiment).latest().verdict() == Verdict::Once, qPrintable(design.id + u' ' + one.id));
-                experiment.receiverRecognises = needs.knowsNumbers;
+                experiment.receiverRecognises = needs.deduplicates;
                 worst = worse(worst, LabTest().run(experiment).latest().verdict());
             }
             QCOMPARE(worst, cautionsFor(needs).join(u' ').contains("at-least-once") ? Verdict::Duplicate : Verdict::Once);
-            QCOMPARE(cautionsFor(needs).join(u' ').contains("24 hours"), needs.isOutside && needs.knowsNumbers);
+            QCOMPARE(cautionsFor(needs).join(u' ').contains("24 hours"), needs.isOutside && needs.deduplicates);
         }
-        for (const NeedsQuestion &question : questions) {
-            for (const NeedsQuestion::Answer &answer : question.answers) {
+        for (const RequirementQuestion &question : questions) {
+            for (const RequirementQuestion::Answer &answer : question.answers) {
                 LabTest lab;
                 Experiment against = answer.against;
                 against.countedClock = true;

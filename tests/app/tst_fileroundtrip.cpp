@@ -146,7 +146,7 @@ private Q_SLOTS:
             LessonRun run;
             run.id = "a";
             const int level = any.count(), n = any.between(1, 3);
-            const Means means = any.upTo(Means::Deletion);
+            const FaultKind means = any.upTo(FaultKind::Deletion);
             const Step offered = any.oneOf(stepsToBuildFrom());
             const QString json = QString(
                                      R"({"format": 3, "skill": "race", "level": %1, "claims": ["a.end.jobs = %2"], "questions": [
@@ -159,7 +159,8 @@ private Q_SLOTS:
                 {"id": "e", "explain": true}], "runs": [%5, {"id": "b", "design": "effect-first"}]})")
                                      .arg(level)
                                      .arg(n)
-                                     .arg(meansId(means), stepId(offered), QJsonDocument(generateLessonRun(any, run)).toJson());
+                                     .arg(faultKindId(means), stepId(offered),
+                                          QJsonDocument(generateLessonRun(any, run)).toJson());
             QString markdown;
             QStringList texts;
             for (const char *before :

@@ -124,7 +124,7 @@ bool isTrue(const Headline &headline, const Timeline &timeline, const Seen &seen
     case Kind::CameLate:
     case Kind::FileChanged:
     case Kind::RecordsGone:
-    case Kind::Fates: break;
+    case Kind::KillPointResults: break;
     }
     return false;
 }
@@ -240,7 +240,7 @@ private Q_SLOTS:
         Run run(experiment, lab.file(), lab.pool());
         run.setAsks(true);
         run.setPace(1);
-        std::optional<DeathQuestion> question;
+        std::optional<CrashQuestion> question;
         connect(
             &run, &Run::questionRaised, this,
             [&] {

@@ -326,7 +326,7 @@ private Q_SLOTS:
         const Moment &moment = timeline.latest();
         QCOMPARE(moment.clients().constFirst().reply, std::optional(Reply{ReplyKind::New, 1, {}}));
         QVERIFY(moment.clients().constFirst().by.tookOver);
-        QVERIFY(explain(moment).claims.contains(Claim{Says::TookOver, {nameOfTry(moment.clients().constFirst().by.tryNo, -1), "1"}}));
+        QVERIFY(explain(moment).claims.contains(Claim{SentenceId::TookOver, {attemptName(moment.clients().constFirst().by.tryNo, -1), "1"}}));
         // With too few tries the lease still runs at the end: not done, and not lost either.
         Experiment hasty = timeline.experiment();
         hasty.policy.tries = 2;

@@ -227,8 +227,8 @@ private Q_SLOTS:
             Recording earlier{usual, lab.file(), before.events()};
             earlier.experiment.messages = true;
             Run run(earlier.experiment, lab.file(), lab.pool());
-            TakeUp leader(run, earlier, after);
-            QSignalSpy arrived(&leader, &TakeUp::arrived), failed(&leader, &TakeUp::failed);
+            Replayer leader(run, earlier, after);
+            QSignalSpy arrived(&leader, &Replayer::arrived), failed(&leader, &Replayer::failed);
             run.setPace(Run::Paused);
             run.start();
             QTRY_COMPARE(arrived.size() + failed.size(), 1);
@@ -267,8 +267,8 @@ private Q_SLOTS:
             const Recording &earlier = kept->constFirst().recording;
             QCOMPARE(earlier.events.size(), first.timeline().events().size());
             Run again(experiment, lab.file(), lab.pool());
-            TakeUp leader(again, earlier, earlier.events.size());
-            QSignalSpy arrived(&leader, &TakeUp::arrived), failed(&leader, &TakeUp::failed);
+            Replayer leader(again, earlier, earlier.events.size());
+            QSignalSpy arrived(&leader, &Replayer::arrived), failed(&leader, &Replayer::failed);
             again.setPace(Run::Paused);
             again.start();
             QTRY_COMPARE(arrived.size() + failed.size(), 1);
@@ -366,7 +366,7 @@ private Q_SLOTS:
             if (moment.error())
                 continue;
             for (const Claim &claim : explain(moment).claims) {
-                const bool isOfJournal = claim.says == Says::HotJournal || claim.says == Says::ColdJournal;
+                const bool isOfJournal = claim.says == SentenceId::HotJournal || claim.says == SentenceId::ColdJournal;
                 QVERIFY2(isOfJournal || isTrue(claim, history), qPrintable(QString::number(seed) + u' ' + claim.text()));
             }
         }

@@ -20,8 +20,8 @@ const QString kTemplates = QStringLiteral(RETRYLAB_SOURCE_DIR "/resources/progra
 QString faultsOf(const ProgramReport &report)
 {
     QStringList all;
-    for (const ProgramWeakness &one : report.weaknesses)
-        all << programTryId(one.kind) + u' ' + programFaultId(one.fault);
+    for (const ProgramFailure &one : report.weaknesses)
+        all << programAttemptId(one.kind) + u' ' + programFaultId(one.fault);
     return all.join(QStringLiteral(", "));
 }
 
@@ -45,7 +45,7 @@ class TestProgram : public QObject
             qFatal("%s", qPrintable(command.error().text()));
         return *command;
     }
-    ProgramReport attack(const QString &command, int patienceMs = ProgramAttackOptions().patienceMs,
+    ProgramReport attack(const QString &command, int timeoutMs = ProgramAttackOptions().timeoutMs,
                          Journal journal = Journal::Delete) const
     {
         QTemporaryDir folder;
@@ -53,7 +53,7 @@ class TestProgram : public QObject
                               .request = {"reader-1", "request-7", "it's a \"report\""},
                               .journal = journal,
                               .folder = folder.path(),
-                              .patienceMs = patienceMs});
+                              .timeoutMs = timeoutMs});
     }
     void build(const QString &name, const QStringList &options) const
     {
@@ -86,9 +86,9 @@ private Q_SLOTS:
     void rightOnes()
     {
         QFETCH(Journal, journal);
-        const ProgramReport report = attack(QTest::currentDataTag(), ProgramAttackOptions().patienceMs, journal);
+        const ProgramReport report = attack(QTest::currentDataTag(), ProgramAttackOptions().timeoutMs, journal);
         QVERIFY2(!report.error, report.error ? qPrintable(report.error->text()) : "");
-        QVERIFY2(!report.trouble, report.trouble ? qPrintable(troubleText(*report.trouble)) : "");
+        QVERIFY2(!report.trouble, report.trouble ? qPrintable(programErrorText(*report.trouble)) : "");
         QCOMPARE(faultsOf(report), "");
         QVERIFY(report.complete);
         QVERIFY(report.moments > 5 && report.orders > 2);
@@ -133,9 +133,9 @@ private Q_SLOTS:
         QFETCH(QString, faults);
         QFETCH(QString, line);
         const ProgramReport report = attack(QTest::currentDataTag());
-        QVERIFY2(!report.trouble, report.trouble ? qPrintable(troubleText(*report.trouble)) : "");
+        QVERIFY2(!report.trouble, report.trouble ? qPrintable(programErrorText(*report.trouble)) : "");
         QCOMPARE(faultsOf(report), faults);
-        const ProgramWeakness &first = report.weaknesses.constFirst();
+        const ProgramFailure &first = report.weaknesses.constFirst();
         const QString story = storyOf(first).join(u'\n');
         QVERIFY(!story.isEmpty());
         const bool isNever = QByteArray(QTest::currentDataTag()).contains("never-committed"); // No kill is to blame for it.
@@ -158,7 +158,7 @@ private Q_SLOTS:
     {
         setUpNodeWithSqlite(RETRYLAB_SOURCE_DIR);
         const ProgramReport report = attack(QTest::currentDataTag());
-        QVERIFY2(!report.trouble, report.trouble ? qPrintable(troubleText(*report.trouble)) : "");
+        QVERIFY2(!report.trouble, report.trouble ? qPrintable(programErrorText(*report.trouble)) : "");
         QVERIFY(report.complete);
         QTEST(faultsOf(report), "faults");
     }
@@ -166,8 +166,8 @@ private Q_SLOTS:
     void madOnes_data()
     {
         QTest::addColumn<QString>("text");
-        QTest::addColumn<int>("patienceMs");
-        const int usual = ProgramAttackOptions().patienceMs;
+        QTest::addColumn<int>("timeoutMs");
+        const int usual = ProgramAttackOptions().timeoutMs;
         QTest::newRow("hangs") << "s of inactivity" << 1000;
         QTest::newRow("serves") << "The program is a server" << 5000;
         QTest::newRow("crashes") << "The program crashed (signal 11)" << usual;
@@ -188,14 +188,14 @@ private Q_SLOTS:
     void madOnes()
     {
         QFETCH(QString, text);
-        QFETCH(int, patienceMs);
+        QFETCH(int, timeoutMs);
         const QString mark = m_built.path() + u'/' + QTest::currentDataTag(); // Names its processes.
         qputenv("ELSEWHERE", QFile::encodeName(m_built.filePath("elsewhere.txt")));
         QVERIFY(QFile::copy(kPrograms + "mad.py", mark));
-        const ProgramReport report = attack("python3 " + mark + u' ' + QTest::currentDataTag(), patienceMs);
+        const ProgramReport report = attack("python3 " + mark + u' ' + QTest::currentDataTag(), timeoutMs);
         QVERIFY(!report.error);
         QVERIFY(report.trouble);
-        QVERIFY2(troubleText(*report.trouble).contains(text), qPrintable(troubleText(*report.trouble)));
+        QVERIFY2(programErrorText(*report.trouble).contains(text), qPrintable(programErrorText(*report.trouble)));
         QCOMPARE(report.weaknesses.size(), 0);
         QVERIFY(!report.complete);
         for (const QString &process : QDir("/proc").entryList(QDir::Dirs)) {

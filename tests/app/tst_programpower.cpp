@@ -67,8 +67,8 @@ class TestProgramPower : public QObject
     static QString faultsOf(const ProgramReport &report)
     {
         QStringList all;
-        for (const ProgramWeakness &one : report.weaknesses)
-            all << programTryId(one.kind) + u' ' + programFaultId(one.fault) + (one.told ? " told" : "");
+        for (const ProgramFailure &one : report.weaknesses)
+            all << programAttemptId(one.kind) + u' ' + programFaultId(one.fault) + (one.told ? " told" : "");
         return all.join(QStringLiteral(", "));
     }
 
@@ -104,7 +104,7 @@ private Q_SLOTS:
         QFETCH(QString, pragma);
         QFETCH(Journal, journal);
         const ProgramReport report = attack(programWith(language, pragma), journal);
-        QVERIFY2(!report.trouble, report.trouble ? qPrintable(troubleText(*report.trouble)) : "");
+        QVERIFY2(!report.trouble, report.trouble ? qPrintable(programErrorText(*report.trouble)) : "");
         QCOMPARE(faultsOf(report), "");
         QVERIFY(report.complete && report.power && report.power->fits);
         QVERIFY(report.power->states > 100 && report.power->moments > 3);
@@ -134,7 +134,7 @@ private Q_SLOTS:
         QFETCH(QString, pragma);
         QFETCH(Journal, journal);
         const ProgramReport report = attack(programWith(language, pragma), journal);
-        QVERIFY2(!report.trouble, report.trouble ? qPrintable(troubleText(*report.trouble)) : "");
+        QVERIFY2(!report.trouble, report.trouble ? qPrintable(programErrorText(*report.trouble)) : "");
         QTEST(faultsOf(report), "faults");
         const QString story = storyOf(report.weaknesses.constFirst()).join(u'\n');
         QVERIFY2(story.contains("receives NEW: job 1") && story.contains("does not retry, but no job exists"), qPrintable(story));
@@ -168,10 +168,10 @@ private Q_SLOTS:
         QVERIFY(requestfile::create(file, Journal::Delete));
         ObservedRun observed(folder.path());
         const auto command = ProgramCommand::fromText(programWith("py", {}));
-        const auto end = runHeld(
-            {.words = command->with(file, kAsked), .folder = folder.path(), .hold = [&](const HeldCall &call) {
+        const auto end = runTraced(
+            {.words = command->with(file, kAsked), .folder = folder.path(), .hold = [&](const InterceptedSyscall &call) {
                  observed.see(call);
-                 return Holding::Pass;
+                 return SyscallAction::Pass;
              }});
         QVERIFY(end);
         observed.ended(*end);

@@ -169,7 +169,7 @@ private Q_SLOTS:
 
     void filesSavedByOtherPrograms()
     {
-        const QList<KeptRun> runs{{m_runs[0], "한글"}};
+        const QList<SavedRun> runs{{m_runs[0], "한글"}};
         const QByteArray page = *webPage(runs);
         QList<QByteArray> files{writeRuns(runs) + QByteArray(4096, '\0'), "\r\n \n" + page};
         for (const char *encoding : {"UTF-16", "UTF-16BE", "UTF-32", "CP949"}) {

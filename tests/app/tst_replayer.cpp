@@ -7,7 +7,7 @@
 using namespace retrylab;
 
 /// Earlier runs taken up at a moment of theirs: real workers go the same way again.
-class TestTakeUp : public QObject
+class TestReplayer : public QObject
 {
     Q_OBJECT
 
@@ -33,8 +33,8 @@ class TestTakeUp : public QObject
     /// Paused at that moment; on a file of its own.
     static void lead(Run &run, const Recording &earlier, qsizetype after)
     {
-        TakeUp leader(run, earlier, after);
-        QSignalSpy arrived(&leader, &TakeUp::arrived), failed(&leader, &TakeUp::failed);
+        Replayer leader(run, earlier, after);
+        QSignalSpy arrived(&leader, &Replayer::arrived), failed(&leader, &Replayer::failed);
         run.setPace(Run::Paused);
         run.start();
         QTRY_VERIFY2_WITH_TIMEOUT(arrived.size() + failed.size() == 1,
@@ -174,27 +174,27 @@ private Q_SLOTS:
     {
         LabTest lab;
         Recording cut{LabTest::experiment(), lab.file(), lab.run(LabTest::experiment()).events()};
-        QVERIFY(TakeUp::problemOf(cut, 5).isEmpty());
+        QVERIFY(Replayer::problemOf(cut, 5).isEmpty());
         cut.experiment.powerCut = PowerCut();
-        QVERIFY(TakeUp::problemOf(cut, 5).contains("power cut"));
+        QVERIFY(Replayer::problemOf(cut, 5).contains("power cut"));
         // Mails of an earlier run, and more rows than a run keeps.
         Experiment mails = LabTest::experiment(u"mail-before-commit");
         (void)lab.run(mails);
         mails.emptyFirst = false;
         mails.request.rid = "request-8";
         const Timeline second = lab.run(mails);
-        QVERIFY(TakeUp::problemOf({mails, lab.file(), second.events()}, second.events().size()).contains("not saved in full"));
+        QVERIFY(Replayer::problemOf({mails, lab.file(), second.events()}, second.events().size()).contains("not saved in full"));
         execute(lab, "INSERT INTO jobs(payload) WITH n(i) AS (VALUES(1) UNION ALL SELECT i + 1 FROM n WHERE i < 2500) "
                      "SELECT 'job ' || i FROM n");
         Experiment onTop = LabTest::experiment();
         onTop.emptyFirst = false;
-        QVERIFY(TakeUp::problemOf({onTop, lab.file(), lab.run(onTop).events()}, 5).contains("not saved in full"));
+        QVERIFY(Replayer::problemOf({onTop, lab.file(), lab.run(onTop).events()}, 5).contains("not saved in full"));
         // Another way than before: it says so, and rests.
         Recording earlier{LabTest::experiment(), lab.file(), lab.run(LabTest::experiment()).events()};
         earlier.events[3].worker = 7;
         Run run(earlier.experiment, lab.file(), lab.pool());
-        TakeUp leader(run, earlier, 10);
-        QSignalSpy failed(&leader, &TakeUp::failed);
+        Replayer leader(run, earlier, 10);
+        QSignalSpy failed(&leader, &Replayer::failed);
         run.setPace(Run::Paused);
         run.start();
         QTRY_COMPARE(failed.size(), 1);
@@ -202,5 +202,5 @@ private Q_SLOTS:
     }
 };
 
-RETRYLAB_TEST(TestTakeUp)
+RETRYLAB_TEST(TestReplayer)
 #include "tst_replayer.moc"

@@ -17,7 +17,7 @@ QString endOfStory(const Timeline &run)
     return headlineAt(run, run.events().size(), run.latest()).text;
 }
 
-bool explains(const Timeline &run, Says says)
+bool explains(const Timeline &run, SentenceId says)
 {
     const auto claims = explain(run.latest()).claims;
     return std::any_of(claims.begin(), claims.end(), [says](const Claim &claim) { return claim.says == says; });
@@ -44,12 +44,12 @@ private Q_SLOTS:
         QTest::addColumn<ReplyKind>("reply");
         QTest::addColumn<int>("jobs");
         QTest::addColumn<int>("why");
-        QTest::newRow("unchanged") << RetryAs::Same << false << ReplyKind::Replay << 1 << int(Says::IsSafe);
-        QTest::newRow("a new number") << RetryAs::NewNumber << false << ReplyKind::New << 2 << int(Says::CameAsAnother);
-        QTest::newRow("in capitals") << RetryAs::UpperCase << false << ReplyKind::New << 2 << int(Says::CameAsAnother);
+        QTest::newRow("unchanged") << RetryAs::Same << false << ReplyKind::Replay << 1 << int(SentenceId::IsSafe);
+        QTest::newRow("a new number") << RetryAs::NewNumber << false << ReplyKind::New << 2 << int(SentenceId::CameAsAnother);
+        QTest::newRow("in capitals") << RetryAs::UpperCase << false << ReplyKind::New << 2 << int(SentenceId::CameAsAnother);
         QTest::newRow("fields moved, text") << RetryAs::OtherOrder << false << ReplyKind::PayloadConflict << 1
-                                            << int(Says::SameAsJson);
-        QTest::newRow("fields moved, JSON") << RetryAs::OtherOrder << true << ReplyKind::Replay << 1 << int(Says::IsSafe);
+                                            << int(SentenceId::SameAsJson);
+        QTest::newRow("fields moved, JSON") << RetryAs::OtherOrder << true << ReplyKind::Replay << 1 << int(SentenceId::IsSafe);
     }
     /// The job was done and the reply lost: what comes of asking again depends on how the client writes it.
     void retriesAreWrittenAnew()
@@ -68,7 +68,7 @@ private Q_SLOTS:
         QCOMPARE(run.latest().clients()[0].reply->kind, reply);
         QCOMPARE(run.latest().verdict(), jobs == 1 ? Verdict::Once : Verdict::Duplicate);
         QCOMPARE(run.latest().counts(), (Counts{jobs, jobs}));
-        QVERIFY(explains(run, Says(why)));
+        QVERIFY(explains(run, SentenceId(why)));
         const Headline asked = [&run] {
             qsizetype last = 0;
             for (qsizetype i = 0; i < run.events().size(); ++i)
@@ -206,7 +206,7 @@ private Q_SLOTS:
         const Timeline run = lab.run(experiment);
         QCOMPARE(run.latest().verdict(), Verdict::Lost);
         QCOMPARE(endOfStory(run), QStringLiteral("1 request: 1 of 2 items lost."));
-        QVERIFY(explains(run, Says::ToldButNotAll));
+        QVERIFY(explains(run, SentenceId::ToldButNotAll));
         experiment.policy.tries = 1;
         const Timeline half = lab.run(experiment);
         QCOMPARE(half.latest().verdict(), Verdict::Half);
@@ -247,7 +247,7 @@ private Q_SLOTS:
             const Timeline run = lab.run(experiment);
             QCOMPARE(run.latest().mails().size(), recognises ? 1 : 2);
             QCOMPARE(run.latest().verdict(), recognises ? Verdict::Once : Verdict::Duplicate);
-            QCOMPARE(explains(run, Says::RelaysPickedSame), !recognises);
+            QCOMPARE(explains(run, SentenceId::RelaysPickedSame), !recognises);
         }
     }
 
@@ -262,7 +262,7 @@ private Q_SLOTS:
         QCOMPARE(run.latest().verdict(), Verdict::Lost);
         QCOMPARE(run.latest().chargeCount(), 0);
         QCOMPARE(endOfStory(run), QStringLiteral("1 request, 0 charges: lost."));
-        QVERIFY(explains(run, Says::CallHadFailed));
+        QVERIFY(explains(run, SentenceId::CallHadFailed));
     }
 
     void inTheTerminal_data()

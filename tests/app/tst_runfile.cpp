@@ -62,7 +62,7 @@ private Q_SLOTS:
         const auto read = readRuns(bytes, QStringLiteral("x"));
         QVERIFY2(read, read ? "" : qPrintable(read.error().text()));
         QCOMPARE(read->size(), 1);
-        const KeptRun &kept = read->constFirst();
+        const SavedRun &kept = read->constFirst();
         QCOMPARE(kept.words, "Look at \"jobs\" <b>한글</b> 🙂");
         QCOMPARE(kept.recording.file, "lab.sqlite"); // Not the folder.
         QCOMPARE(kept.recording.experiment, experiment);
@@ -79,7 +79,7 @@ private Q_SLOTS:
         const auto runs = loadRuns(QStringLiteral(RETRYLAB_SOURCE_DIR "/tests/support/runs-of-format-1.retrylab"));
         QVERIFY2(runs, runs ? "" : qPrintable(runs.error().text()));
         QStringList ends;
-        for (const KeptRun &run : *runs)
+        for (const SavedRun &run : *runs)
             ends << killPointId(run.recording.experiment.design, *run.recording.experiment.killGap) + u' ' +
                         verdictId(endOf(run.recording).verdict());
         QCOMPARE(ends, (QStringList{"before-look-up once", "before-insert-job once", "before-insert-record duplicate",

@@ -15,9 +15,9 @@ class RunGenerator : public Generator
 public:
     using Generator::Generator;
 
-    KeptRun run()
+    SavedRun run()
     {
-        KeptRun made{{experiment(), "lab 한글.sqlite", {}}, text()};
+        SavedRun made{{experiment(), "lab 한글.sqlite", {}}, text()};
         const Experiment &e = made.recording.experiment;
         Event who;
         who.worker = count();
@@ -192,7 +192,7 @@ private Q_SLOTS:
     {
         QFETCH(int, seed);
         RunGenerator generate{quint32(seed)};
-        const QList<KeptRun> runs{generate.run(), generate.run()};
+        const QList<SavedRun> runs{generate.run(), generate.run()};
         const auto page = webPage(runs);
         QVERIFY(page);
         for (const QByteArray &bytes : {writeRuns(runs), *page}) {

@@ -13,7 +13,7 @@ Enactment storyOf(const Experiment &experiment, qsizetype turns)
 } // namespace
 
 /// What every search finds is told in the same facts, and can be run again.
-class TestEnding : public QObject
+class TestSearchOutcome : public QObject
 {
     Q_OBJECT
 private Q_SLOTS:
@@ -26,9 +26,9 @@ private Q_SLOTS:
         report.weaknesses = {{AttackKind::Kill, Verdict::Lost, 1, storyOf({}, 4)},
                              {AttackKind::Race, Verdict::Duplicate, 10, storyOf({}, 9)},
                              {AttackKind::RaceAndKill, Verdict::Half, 3, storyOf({}, 11)}};
-        const QList<Ending> endings = endingsOf(report);
+        const QList<SearchOutcome> endings = outcomesOf(report);
         QCOMPARE(endings.size(), 3);
-        QCOMPARE(endings[0].by, Ending::By::Kill);
+        QCOMPARE(endings[0].by, SearchOutcome::By::Kill);
         QCOMPARE(endings[0].of, 7);
         QCOMPARE(endings[1].verdict, Verdict::Duplicate);
         QCOMPARE(endings[1].count, 10);
@@ -43,7 +43,7 @@ private Q_SLOTS:
         report.schedules = 20;
         report.classes = {{Verdict::Duplicate, false, true, 5, {{2, 1}}, {}, storyOf({}, 8)},
                           {Verdict::Once, true, false, 15, {{1, 1}}, {}, {}}};
-        const QList<Ending> endings = endingsOf(report);
+        const QList<SearchOutcome> endings = outcomesOf(report);
         QCOMPARE(endings.size(), 2);
         QVERIFY(endings[0].deadlock && !endings[0].busy && endings[0].isTold());
         QCOMPARE(endings[0].left, (QList<Counts>{{2, 1}}));
@@ -59,11 +59,11 @@ private Q_SLOTS:
         report.totals.ended[std::size_t(Verdict::Once)] = 88;
         report.totals.ended[std::size_t(Verdict::Half)] = 2;
         report.findings = {{Verdict::Half, 1, 13, storyOf({}, 5)}};
-        const QList<Ending> endings = endingsOf(report);
+        const QList<SearchOutcome> endings = outcomesOf(report);
         QCOMPARE(endings.size(), int(kVerdicts));
         QCOMPARE(endings[0].verdict, Verdict::Once);
         QCOMPARE(endings[0].count, 88);
-        for (const Ending &one : endings) {
+        for (const SearchOutcome &one : endings) {
             QCOMPARE(one.of, 90);
             QCOMPARE(one.isTold(), one.verdict == Verdict::Half);
             QCOMPARE(one.afterKills, one.verdict == Verdict::Half ? std::optional<qint64>(13) : std::nullopt);
@@ -75,8 +75,8 @@ private Q_SLOTS:
     {
         QTemporaryDir folder;
         LabTest lab(false);
-        QList<Ending> endings;
-        const auto take = [&](const auto &report) { endings = endingsOf(report); };
+        QList<SearchOutcome> endings;
+        const auto take = [&](const auto &report) { endings = outcomesOf(report); };
         Attack attack(LabTest::experiment(u"record-first"), AttackOptions{.last = AttackKind::Kill}, folder.path(), lab.pool());
         connect(&attack, &Attack::finished, this, take);
         attack.start();
@@ -94,5 +94,5 @@ private Q_SLOTS:
     }
 };
 
-RETRYLAB_TEST(TestEnding)
+RETRYLAB_TEST(TestSearchOutcome)
 #include "tst_searchoutcome.moc"

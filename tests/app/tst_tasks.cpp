@@ -120,7 +120,7 @@ private Q_SLOTS:
         LabTest lab;
         const Timeline timeline = lab.run(done);
         const Recording run{timeline.experiment(), lab.file(), timeline.events()};
-        QCOMPARE(meansIds(actsOf(run, given)), acts);
+        QCOMPARE(faultKindIds(faultsOf(run, given)), acts);
         QVERIFY(isOfSameServer(done, given));
         done.design = *findDesign(u"effect-first");
         QVERIFY(!isOfSameServer(done, given));

@@ -5,7 +5,7 @@
 
 using namespace retrylab;
 
-class TestOneClock : public QObject
+class TestTraceAlignment : public QObject
 {
     Q_OBJECT
 
@@ -26,7 +26,7 @@ class TestOneClock : public QObject
         experiment.countedClock = true;
         return experiment;
     }
-    static int columnOf(const OneClock &clock, int side, EventKind kind, int tryNo)
+    static int columnOf(const TraceAlignment &clock, int side, EventKind kind, int tryNo)
     {
         for (int column = 0; column < clock.columnCount(); ++column) {
             const Event *event = clock.eventAt(side, column);
@@ -37,9 +37,9 @@ class TestOneClock : public QObject
     }
     static void keepTheRule(const Recording &a, const Recording &b)
     {
-        const OneClock clock(a, b);
+        const TraceAlignment clock(a, b);
         const std::array runs{&a, &b};
-        const int parting = clock.parting().value_or(clock.columnCount());
+        const int divergence = clock.divergence().value_or(clock.columnCount());
         std::array<qint64, 2> since{};
         std::array<QList<qint64>, 2> times;
         for (int side : {0, 1}) {
@@ -49,20 +49,20 @@ class TestOneClock : public QObject
             QVERIFY(std::adjacent_find(columns.begin(), columns.end(), std::greater_equal<>()) == columns.end());
             for (int column = 0; column < clock.columnCount(); ++column) {
                 const Event *event = clock.eventAt(side, column);
-                QVERIFY(event || column >= parting); // Up to there they have the same.
-                if (event && column < parting)
+                QVERIFY(event || column >= divergence); // Up to there they have the same.
+                if (event && column < divergence)
                     since[side] = event->labMs;
                 times[side] << (event ? event->labMs - since[side] : -1);
             }
         }
-        for (int i = parting; i < clock.columnCount(); ++i) {
+        for (int i = divergence; i < clock.columnCount(); ++i) {
             QVERIFY(times[0][i] >= 0 || times[1][i] >= 0);
             if (times[0][i] >= 0 && times[1][i] >= 0)
-                QVERIFY(std::abs(times[0][i] - times[1][i]) <= OneClock::atOnce);
+                QVERIFY(std::abs(times[0][i] - times[1][i]) <= TraceAlignment::atOnce);
             for (int side : {0, 1}) {
-                for (int j = parting; j <= i; ++j) // What is clearly earlier stands further left.
+                for (int j = divergence; j <= i; ++j) // What is clearly earlier stands further left.
                     QVERIFY(times[side][j] < 0 || times[1 - side][i] < 0 ||
-                            times[side][j] <= times[1 - side][i] + OneClock::atOnce);
+                            times[side][j] <= times[1 - side][i] + TraceAlignment::atOnce);
             }
         }
         for (int side : {0, 1}) {
@@ -90,10 +90,10 @@ private Q_SLOTS:
         experiment.countedClock = true; // On a busy machine a client would ask again in one of them.
         const Recording quick = recordingOf(experiment), slow = recordingOf(experiment, 1);
         QVERIFY(quick.events.size() <= slow.events.size());
-        const OneClock clock(quick, slow);
-        QVERIFY2(!clock.parting(), qPrintable(clock.partingWords(0) + " / " + clock.partingWords(1)));
+        const TraceAlignment clock(quick, slow);
+        QVERIFY2(!clock.divergence(), qPrintable(clock.divergenceLabel(0) + " / " + clock.divergenceLabel(1)));
         QCOMPARE(clock.columns(0), clock.columns(1));
-        QCOMPARE(clock.partingWords(0), QString());
+        QCOMPARE(clock.divergenceLabel(0), QString());
     }
 
     void whereTheyPart_data()
@@ -131,9 +131,9 @@ private Q_SLOTS:
         QFETCH(Experiment, b);
         QFETCH(QString, words);
         const Recording one = recordingOf(a), other = recordingOf(b);
-        const OneClock clock(one, other);
-        QVERIFY(clock.parting());
-        QCOMPARE(clock.partingWords(0) + " / " + clock.partingWords(1), words);
+        const TraceAlignment clock(one, other);
+        QVERIFY(clock.divergence());
+        QCOMPARE(clock.divergenceLabel(0) + " / " + clock.divergenceLabel(1), words);
         keepTheRule(one, other);
     }
 
@@ -142,9 +142,9 @@ private Q_SLOTS:
     {
         const Recording early = recordingOf(killed(u"effect-first", "before-insert-record"));
         const Recording late = recordingOf(killed(u"effect-first", "before-reply"));
-        const OneClock clock(early, late);
+        const TraceAlignment clock(early, late);
         const int again = columnOf(clock, 0, EventKind::RequestSent, 2);
-        QVERIFY(again > *clock.parting());
+        QVERIFY(again > *clock.divergence());
         QCOMPARE(columnOf(clock, 1, EventKind::RequestSent, 2), again);
         QVERIFY(!clock.eventAt(0, again - 1)); // It has waited for the other.
     }
@@ -157,9 +157,9 @@ private Q_SLOTS:
         const Timeline first = lab.run(experiment);
         experiment.emptyFirst = false;
         const Timeline second = lab.run(experiment);
-        const OneClock clock({first.experiment(), {}, first.events()}, {second.experiment(), {}, second.events()});
-        QCOMPARE(clock.parting(), std::optional(0));
-        QCOMPARE(clock.partingWords(0) + " / " + clock.partingWords(1), "jobs 0, records 0 / jobs 1, records 1");
+        const TraceAlignment clock({first.experiment(), {}, first.events()}, {second.experiment(), {}, second.events()});
+        QCOMPARE(clock.divergence(), std::optional(0));
+        QCOMPARE(clock.divergenceLabel(0) + " / " + clock.divergenceLabel(1), "jobs 0, records 0 / jobs 1, records 1");
     }
 
     void oneIsOverSooner()
@@ -167,13 +167,13 @@ private Q_SLOTS:
         const Recording whole = recordingOf(killed(u"one-commit", "before-commit"));
         Recording part = whole;
         part.events = whole.events.first(12);
-        const OneClock clock(part, whole);
-        QVERIFY(clock.parting());
-        QCOMPARE(clock.partingWords(0), "no more events");
-        QCOMPARE(clock.eventsIn(0, *clock.parting()), 12);
+        const TraceAlignment clock(part, whole);
+        QVERIFY(clock.divergence());
+        QCOMPARE(clock.divergenceLabel(0), "no more events");
+        QCOMPARE(clock.eventsIn(0, *clock.divergence()), 12);
         keepTheRule(part, whole);
-        const OneClock none(Recording{}, Recording{});
-        QVERIFY(none.columnCount() == 0 && !none.parting());
+        const TraceAlignment none(Recording{}, Recording{});
+        QVERIFY(none.columnCount() == 0 && !none.divergence());
     }
 
     /// Many clients with real locks between them, on the real clock: ten thousand events and more.
@@ -186,9 +186,9 @@ private Q_SLOTS:
         QVERIFY2(one.events.size() >= 10'000, qPrintable(QString::number(one.events.size())));
         experiment.killGap = 2;
         const Recording other = recordingOf(experiment);
-        const OneClock clock(one, other);
-        QVERIFY(clock.parting());
-        QVERIFY(clock.partingWords(0) != clock.partingWords(1));
+        const TraceAlignment clock(one, other);
+        QVERIFY(clock.divergence());
+        QVERIFY(clock.divergenceLabel(0) != clock.divergenceLabel(1));
         QVERIFY(clock.columnCount() >= std::max(clock.columns(0).size(), clock.columns(1).size()));
     }
 
@@ -221,5 +221,5 @@ private Q_SLOTS:
     }
 };
 
-RETRYLAB_TEST(TestOneClock)
+RETRYLAB_TEST(TestTraceAlignment)
 #include "tst_tracealignment.moc"

@@ -102,7 +102,7 @@ class TestVerdictProperty : public QObject
     int m_files = 0;
     std::unique_ptr<WorkerPool> m_pool;
     QSet<Verdict> m_verdicts;
-    QSet<Says> m_claims;
+    QSet<SentenceId> m_claims;
 
     /// The first thing that the app says and the oracle contradicts; empty if there is none.
     QString falseClaim(const Run &run)
@@ -127,12 +127,12 @@ class TestVerdictProperty : public QObject
     /// Tests a prediction about the next retry by sending that retry.
     static QString falsePrediction(Run &run)
     {
-        static const QSet<Says> ofOneRequest{Says::MailIsMissing,    Says::ChargeIsMissing, Says::ToldButNoJob,
-                                             Says::ToldButNotAll,    Says::ToldButNoMail,   Says::ToldButNoCharge,
-                                             Says::ToldButOnlyMarked};
+        static const QSet<SentenceId> ofOneRequest{
+            SentenceId::MailIsMissing, SentenceId::ChargeIsMissing, SentenceId::ToldButNoJob,     SentenceId::ToldButNotAll,
+            SentenceId::ToldButNoMail, SentenceId::ToldButNoCharge, SentenceId::ToldButOnlyMarked};
         const auto before = VerdictOracle(run.recording()).rows();
         for (const Claim &claim : explain(run.timeline().latest()).claims) {
-            if (claim.says != Says::IsSafe && claim.says != Says::AddsNothing &&
+            if (claim.says != SentenceId::IsSafe && claim.says != SentenceId::AddsNothing &&
                 !(before.size() == 1 && ofOneRequest.contains(claim.says)))
                 continue;
             run.setDirector({});
@@ -206,8 +206,9 @@ private Q_SLOTS:
     void generatorReachesEveryVerdict()
     {
         const QSet<Verdict> verdicts{Verdict::Nothing, Verdict::Once, Verdict::Half, Verdict::Duplicate, Verdict::Lost};
-        const QSet<Says> claims{Says::IsSafe,           Says::IsRepaired,   Says::NoFault,        Says::Refunded,
-                                Says::RecordWasDeleted, Says::MessagesLost, Says::MessagesDoubled};
+        const QSet<SentenceId> claims{SentenceId::IsSafe,         SentenceId::IsRepaired,       SentenceId::NoFault,
+                                      SentenceId::Refunded,       SentenceId::RecordWasDeleted, SentenceId::MessagesLost,
+                                      SentenceId::MessagesDoubled};
         for (int seed = 0; !m_verdicts.contains(verdicts) || !m_claims.contains(claims); ++seed) {
             QVERIFY(seed < 300);
             play(seed);

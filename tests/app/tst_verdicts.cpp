@@ -20,11 +20,11 @@ class TestVerdicts : public QObject
         return experiment;
     }
     static Headline lastHeadline(const Timeline &run) { return headlineAt(run, run.events().size(), run.latest()); }
-    static Says title(const Timeline &run) { return explain(run.latest()).claims.constFirst().says; }
-    static Fates killEverywhere(const Experiment &base)
+    static SentenceId title(const Timeline &run) { return explain(run.latest()).claims.constFirst().says; }
+    static KillPointResults killEverywhere(const Experiment &base)
     {
         LabTest lab;
-        Fates fates{killPointCases(base)};
+        KillPointResults fates{killPointCases(base)};
         for (int i = 0; i < fates.cases.size(); ++i)
             fates.outcomes[i] = outcomeOf(lab.run(fates.cases[i].experiment).latest());
         return fates;
@@ -37,12 +37,12 @@ private Q_SLOTS:
     {
         LabTest lab;
         const Timeline undisturbed = lab.run(setUp(u"payment-no-key"));
-        QCOMPARE(title(undisturbed), Says::IsOnce);
-        QVERIFY(explain(undisturbed.latest()).claims.contains(Claim{Says::NoFault}));
+        QCOMPARE(title(undisturbed), SentenceId::IsOnce);
+        QVERIFY(explain(undisturbed.latest()).claims.contains(Claim{SentenceId::NoFault}));
         Experiment killed = setUp(u"one-commit", QStringLiteral("after-commit"));
-        QCOMPARE(title(lab.run(killed)), Says::IsSafe);
+        QCOMPARE(title(lab.run(killed)), SentenceId::IsSafe);
         killed.policy.tries = 1;
-        QCOMPARE(title(lab.run(killed)), Says::IsOnce);
+        QCOMPARE(title(lab.run(killed)), SentenceId::IsOnce);
     }
 
     void aRefundIsNotSafe()
@@ -53,8 +53,8 @@ private Q_SLOTS:
         LabTest::settle(run);
         run.reconcile();
         LabTest::settle(run);
-        QCOMPARE(title(run.timeline()), Says::IsRepaired);
-        QVERIFY(!explain(run.timeline().latest()).claims.contains(Claim{Says::OneCharge}));
+        QCOMPARE(title(run.timeline()), SentenceId::IsRepaired);
+        QVERIFY(!explain(run.timeline().latest()).claims.contains(Claim{SentenceId::OneCharge}));
         QVERIFY(!lastHeadline(run.timeline()).verdict);
         QVERIFY(lastHeadline(run.timeline()).text.contains(QStringLiteral("2 charges")));
     }
@@ -76,7 +76,7 @@ private Q_SLOTS:
         Experiment cached = setUp(u"one-commit");
         cached.design.steps.insert(cached.design.steps.indexOf(Step::Reply), Step::KeepInCache);
         cached.design.steps.prepend(Step::LookUpCache);
-        Fates fates = killEverywhere(cached);
+        KillPointResults fates = killEverywhere(cached);
         QCOMPARE(fates.ofSteps().values(), QList<Verdict>(9, Verdict::Once));
         QCOMPARE(headlineOf({fates}).verdict, Verdict::Once);
         fates.outcomes[0].verdict.reset(); // A run that failed to start is not a pass.

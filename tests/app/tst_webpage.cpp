@@ -100,7 +100,7 @@ class TestWebPage : public QObject
         }
         return process.readAllStandardOutput();
     }
-    static QByteArray pageOf(const QList<KeptRun> &runs)
+    static QByteArray pageOf(const QList<SavedRun> &runs)
     {
         const auto page = webPage(runs);
         if (!page)
@@ -126,11 +126,11 @@ private Q_SLOTS:
     {
         QFETCH(QString, design);
         LabTest lab;
-        QList<KeptRun> runs;
+        QList<SavedRun> runs;
         QJsonArray expected;
         const auto run = [&](const Experiment &experiment) {
             const Timeline ran = lab.run(experiment);
-            runs.append(KeptRun{{experiment, lab.file(), ran.events()}});
+            runs.append(SavedRun{{experiment, lab.file(), ran.events()}});
             QJsonArray states;
             for (qsizetype count = 1; count <= ran.events().size(); ++count)
                 states.append(stateOf(ran.at(count)));
@@ -178,7 +178,7 @@ private Q_SLOTS:
         experiment.design.id = QStringLiteral("own");
         experiment.design.ownTitle = QStringLiteral("<img src=x onerror=alert(1)>");
         const Timeline ran = lab.run(experiment);
-        const KeptRun kept{{experiment, lab.file(), ran.events()}, hostile};
+        const SavedRun kept{{experiment, lab.file(), ran.events()}, hostile};
         const QByteArray bytes = pageOf({kept});
         const QString page = write("hostile.html", bytes);
         const QByteArray
@@ -204,7 +204,7 @@ private Q_SLOTS:
     {
         LabTest lab;
         const Timeline ran = lab.run(LabTest::experiment(u"effect-first", QStringLiteral("before-insert-record")));
-        const QList<KeptRun> runs{{{ran.experiment(), lab.file(), ran.events()}, QStringLiteral("Look")}};
+        const QList<SavedRun> runs{{{ran.experiment(), lab.file(), ran.events()}, QStringLiteral("Look")}};
         const QByteArray page = pageOf(runs);
         const QByteArray saved = QByteArray(page).replace(
             "<!doctype html>", "\xef\xbb\xbf<!DOCTYPE html>\r\n<!-- saved from url=(0017)file:///C:/x.html -->");
@@ -229,7 +229,7 @@ private Q_SLOTS:
         experiment.requestsEach = 16;
         experiment.countedClock = true;
         const Timeline ran = lab.run(experiment);
-        const auto page = webPage({KeptRun{{experiment, lab.file(), ran.events()}}});
+        const auto page = webPage({SavedRun{{experiment, lab.file(), ran.events()}}});
         QVERIFY(!page);
         QVERIFY2(page.error().text().contains("limit for a web page"), qPrintable(page.error().text()));
     }

@@ -65,8 +65,8 @@ class TestWhy : public QObject
         }
         if (!moment.error())
             QCOMPARE(countsByShell(lab.file()), QStringLiteral("%1,%2").arg(history.jobs.size()).arg(history.records.size()));
-        QVERIFY(!last.contains(Claim{Says::IsSafe}) || last.contains(Claim{Says::AddsNothing}));
-        if (last.contains(Claim{Says::AddsNothing})) {
+        QVERIFY(!last.contains(Claim{SentenceId::IsSafe}) || last.contains(Claim{SentenceId::AddsNothing}));
+        if (last.contains(Claim{SentenceId::AddsNothing})) {
             const Counts before = moment.counts();
             run.askAgain(moment.clients().constFirst().request);
             LabTest::settle(run);
@@ -214,7 +214,7 @@ class TestWhy : public QObject
                 LabTest::settle(run);
                 run.reconcile();
                 LabTest::settle(run);
-                QVERIFY(explain(run.timeline().latest()).claims.contains(Claim{Says::ToldButPaidBack}));
+                QVERIFY(explain(run.timeline().latest()).claims.contains(Claim{SentenceId::ToldButPaidBack}));
             });
         }
         follow(lab, plain, [&lab](Run &run) {
@@ -386,7 +386,7 @@ private Q_SLOTS:
         QStringList never;
         for (int says = 0; says < kSentences; ++says) {
             if (!m_said.contains(says))
-                never << Claim{Says(says)}.text();
+                never << Claim{SentenceId(says)}.text();
         }
         QVERIFY2(never.isEmpty(), qPrintable(never.join(u'\n')));
     }

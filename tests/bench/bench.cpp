@@ -96,7 +96,7 @@ double firstStep(LabSession &session, const Experiment &experiment)
 }
 
 /// So long does it take to bring real workers to the middle of an earlier run of a thousand events.
-double takeUp()
+double resume()
 {
     LabTest lab;
     Experiment experiment = LabTest::experiment();
@@ -107,12 +107,12 @@ double takeUp()
     if (events.size() < 1000)
         return -1;
     Run run(experiment, lab.file(), lab.pool());
-    TakeUp leader(run, {experiment, lab.file(), events}, events.size() / 2);
+    Replayer leader(run, {experiment, lab.file(), events}, events.size() / 2);
     QEventLoop loop;
     double took = -1;
     QElapsedTimer timer;
-    QObject::connect(&leader, &TakeUp::failed, &loop, &QEventLoop::quit);
-    QObject::connect(&leader, &TakeUp::arrived, &loop, [&] {
+    QObject::connect(&leader, &Replayer::failed, &loop, &QEventLoop::quit);
+    QObject::connect(&leader, &Replayer::arrived, &loop, [&] {
         took = double(timer.nsecsElapsed()) / 1e6;
         loop.quit();
     });
@@ -166,7 +166,7 @@ int main(int argc, char *argv[])
         all = all && took >= 0 && took < 3;
     }
 
-    const double taken = takeUp();
+    const double taken = resume();
     line("1,000 events taken up from the middle", ms(taken), "-", "under 1 s", taken >= 0 && taken < 1000);
     all = all && taken >= 0 && taken < 1000;
 

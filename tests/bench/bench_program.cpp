@@ -54,7 +54,7 @@ double timeToFirstWeakness(const ProgramCommand &command)
                    .request = kAsked,
                    .folder = folder.path(),
                    .stop = enough.get_token(),
-                   .found = [&](const ProgramWeakness &) {
+                   .found = [&](const ProgramFailure &) {
                        first = first < 0 ? elapsed(timer) : first;
                        enough.request_stop();
                    }});
@@ -72,11 +72,13 @@ double timeOfKills(const ProgramCommand &command, int kills)
     QElapsedTimer timer;
     timer.start();
     for (int kill = 0; kill < kills; ++kill) {
-        HeldRun run{.words = command.with(file, kAsked), .folder = folder.path()};
-        HeldRun again = run;
-        run.hold = [left = kill](const HeldCall &) mutable { return left-- == 0 ? Holding::End : Holding::Pass; };
-        const auto killed = runHeld(run);
-        const auto asked = runHeld(again);
+        TracedCommand run{.words = command.with(file, kAsked), .folder = folder.path()};
+        TracedCommand again = run;
+        run.hold = [left = kill](const InterceptedSyscall &) mutable {
+            return left-- == 0 ? SyscallAction::End : SyscallAction::Pass;
+        };
+        const auto killed = runTraced(run);
+        const auto asked = runTraced(again);
         if (!killed || killed->how != ProgramEnd::How::Held || !asked || !requestfile::look(file).intact ||
             !fresh.write(folder.path()))
             return -1;

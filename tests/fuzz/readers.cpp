@@ -270,15 +270,15 @@ void readRunFile(Chance &chance)
     if (!runs)
         return demandSentence(runs.error(), json);
     demand(bool(webPage(*runs)), "no web page", json); // Describes and explains every moment.
-    for (const KeptRun &run : *runs) {
+    for (const SavedRun &run : *runs) {
         Moment moment(run.recording.experiment);
         for (const Event &event : run.recording.events) {
             moment.apply(event);
             demand(!explain(moment).title.isEmpty(), "nothing to say", json);
         }
-        const OneClock clock(run.recording, chance.oneOf(samples));
+        const TraceAlignment clock(run.recording, chance.oneOf(samples));
         clock.sentenceIn(clock.columnCount());
-        TakeUp::problemOf(run.recording, run.recording.events.size());
+        Replayer::problemOf(run.recording, run.recording.events.size());
         demand(!labelOf(run.recording).isEmpty(), "a run without a name", json);
     }
     const auto again = readRuns(writeRuns(*runs), "r");

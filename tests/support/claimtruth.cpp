@@ -151,82 +151,83 @@ bool isTrue(const Claim &claim, const History &h)
     const auto relayDid = [&](Step step) { return dead && dead->has(step); };
     const auto chargedLater = std::count_if(h.charges.begin(), h.charges.end(), [](const Origin &one) { return one.worker < 0; });
     switch (claim.says) {
-    case Says::NotRunYet:
-    case Says::HowToBegin: return h.count == 0;
-    case Says::IsCorrupt: return h.isDamaged;
-    case Says::RelayIsDead: return h.killed && h.killed->relay && !h.hasEnded;
-    case Says::WillAskAgain:
+    case SentenceId::NotRunYet:
+    case SentenceId::HowToBegin: return h.count == 0;
+    case SentenceId::IsCorrupt: return h.isDamaged;
+    case SentenceId::RelayIsDead: return h.killed && h.killed->relay && !h.hasEnded;
+    case SentenceId::WillAskAgain:
         return h.killed && dead->no < h.experiment.policy.tries && h.lastOf[dead->client] != EventKind::RequestSent;
-    case Says::StillWaits: return h.killed && h.lastOf[dead->client] == EventKind::RequestSent;
-    case Says::WorkerIsDead: return h.killed && !h.killed->relay;
-    case Says::AsksAgain: return h.killed && !h.hasEnded;
-    case Says::OnItsWay: return !h.killed && !h.hasEnded;
-    case Says::LeaseRuns: return isStuck && design.leaseSeconds > 0 && hasNobodyLeft();
-    case Says::KeyIsStuck: return isStuck && design.leaseSeconds == 0;
-    case Says::IsUndone:
-    case Says::NothingLeft: return any(h, isBare) && !any(h, isTwice) && !isStuck;
-    case Says::IsRepaired: return h.hasPaidBack || chargedLater > 0;
-    case Says::Refunded: return h.hasPaidBack;
-    case Says::ChargedLater: return chargedLater == value.toInt();
-    case Says::NoFault: return !h.killed && h.requestsLost + h.repliesLost + h.requestsDoubled + h.repliesDoubled == 0;
-    case Says::ExtraRecords: return isThereSoOften(&Sum::records);
-    case Says::ToldButIncomplete: return any(h, [&](const Sum &s) { return s.toldDone && !isWhole(s); });
-    case Says::IsSafe:
-    case Says::IsOnceInThisOrder:
-    case Says::IsOnce:
-    case Says::EachOnce:
-    case Says::DoneOnce:
-    case Says::EachDoneOnce: return !any(h, [&](const Sum &s) { return !isWhole(s); });
-    case Says::IsUnrecorded: return any(h, [](const Sum &s) { return s.jobs == 1 && s.records == 0; }) && !any(h, isTwice);
-    case Says::IsHalf: return any(h, [&](const Sum &s) { return !isWhole(s) && !isBare(s); }) && !any(h, isTwice);
-    case Says::IsTwice: return any(h, isTwice);
-    case Says::IsLost:
+    case SentenceId::StillWaits: return h.killed && h.lastOf[dead->client] == EventKind::RequestSent;
+    case SentenceId::WorkerIsDead: return h.killed && !h.killed->relay;
+    case SentenceId::AsksAgain: return h.killed && !h.hasEnded;
+    case SentenceId::OnItsWay: return !h.killed && !h.hasEnded;
+    case SentenceId::LeaseRuns: return isStuck && design.leaseSeconds > 0 && hasNobodyLeft();
+    case SentenceId::KeyIsStuck: return isStuck && design.leaseSeconds == 0;
+    case SentenceId::IsUndone:
+    case SentenceId::NothingLeft: return any(h, isBare) && !any(h, isTwice) && !isStuck;
+    case SentenceId::IsRepaired: return h.hasPaidBack || chargedLater > 0;
+    case SentenceId::Refunded: return h.hasPaidBack;
+    case SentenceId::ChargedLater: return chargedLater == value.toInt();
+    case SentenceId::NoFault: return !h.killed && h.requestsLost + h.repliesLost + h.requestsDoubled + h.repliesDoubled == 0;
+    case SentenceId::ExtraRecords: return isThereSoOften(&Sum::records);
+    case SentenceId::ToldButIncomplete: return any(h, [&](const Sum &s) { return s.toldDone && !isWhole(s); });
+    case SentenceId::IsSafe:
+    case SentenceId::IsOnceInThisOrder:
+    case SentenceId::IsOnce:
+    case SentenceId::EachOnce:
+    case SentenceId::DoneOnce:
+    case SentenceId::EachDoneOnce: return !any(h, [&](const Sum &s) { return !isWhole(s); });
+    case SentenceId::IsUnrecorded: return any(h, [](const Sum &s) { return s.jobs == 1 && s.records == 0; }) && !any(h, isTwice);
+    case SentenceId::IsHalf: return any(h, [&](const Sum &s) { return !isWhole(s) && !isBare(s); }) && !any(h, isTwice);
+    case SentenceId::IsTwice: return any(h, isTwice);
+    case SentenceId::IsLost:
         return any(h, [](const Sum &s) { return (s.toldDone || s.toldToWait) && (s.jobs == 0 || s.mails + s.charges == 0); });
-    case Says::CutBefore:
+    case SentenceId::CutBefore:
         return value.contains(QString::number(h.experiment.powerCut->afterOps)) && value.contains(h.experiment.powerCut->story());
 
-    case Says::Killed:
+    case SentenceId::Killed:
         return QString::number(h.killed->pid) == value && !isInside &&
                killPointLabel(h.experiment.designOfTry(dead->no), h.killed->step) == second;
-    case Says::KilledInside:
+    case SentenceId::KilledInside:
         return QString::number(h.killed->pid) == value && QString::number(h.killed->op + 1) == claim.values[2];
-    case Says::RelayKilled: return QString::number(h.killed->pid) == value && h.killed->relay;
-    case Says::CommitWasWhole: return isInside && hasChanged;
-    case Says::CommitWasNotWhole: return isInside && !hasChanged;
-    case Says::CommitWasOverlooked: return isInside && !hasChanged && isWal;
-    case Says::NeverCommitted: return dead->hasInserted() && h.kept == Kept{};
-    case Says::NothingStored: return !dead->hasInserted() && h.kept == Kept{};
-    case Says::JobAndRecordKept: return h.kept == Kept{true, true};
-    case Says::JobKept: return h.kept == Kept{true};
-    case Says::JobKeptWithKey: return h.kept == Kept{true} && h.experiment.designOfTry(dead->no).hasKeyedJobs();
-    case Says::JobKeptInCache: return h.kept == Kept{true} && dead->has(Step::KeepInCache);
-    case Says::ItemsKept: {
+    case SentenceId::RelayKilled: return QString::number(h.killed->pid) == value && h.killed->relay;
+    case SentenceId::CommitWasWhole: return isInside && hasChanged;
+    case SentenceId::CommitWasNotWhole: return isInside && !hasChanged;
+    case SentenceId::CommitWasOverlooked: return isInside && !hasChanged && isWal;
+    case SentenceId::NeverCommitted: return dead->hasInserted() && h.kept == Kept{};
+    case SentenceId::NothingStored: return !dead->hasInserted() && h.kept == Kept{};
+    case SentenceId::JobAndRecordKept: return h.kept == Kept{true, true};
+    case SentenceId::JobKept: return h.kept == Kept{true};
+    case SentenceId::JobKeptWithKey: return h.kept == Kept{true} && h.experiment.designOfTry(dead->no).hasKeyedJobs();
+    case SentenceId::JobKeptInCache: return h.kept == Kept{true} && dead->has(Step::KeepInCache);
+    case SentenceId::ItemsKept: {
         const auto kept = std::count_if(h.jobs.begin(), h.jobs.end(), [&h](const History::Job &job) { return job.by == h.dead; });
         return h.kept == Kept{true} && claim.values == QStringList{QString::number(kept), QString::number(design.itemCount())};
     }
-    case Says::RecordKept: return h.kept == Kept{false, true};
-    case Says::KeyReserved: return h.kept == Kept{false, true, true};
-    case Says::JobKeptInProgress: return h.kept == Kept{true, true, true};
-    case Says::HotJournal: return h.isHot && !isWal && !hasChanged;
-    case Says::ColdJournal: return !h.isHot && !isWal && !hasChanged && h.read->ops.isEmpty();
-    case Says::Repairs:
+    case SentenceId::RecordKept: return h.kept == Kept{false, true};
+    case SentenceId::KeyReserved: return h.kept == Kept{false, true, true};
+    case SentenceId::JobKeptInProgress: return h.kept == Kept{true, true, true};
+    case SentenceId::HotJournal: return h.isHot && !isWal && !hasChanged;
+    case SentenceId::ColdJournal: return !h.isHot && !isWal && !hasChanged && h.read->ops.isEmpty();
+    case SentenceId::Repairs:
         return std::any_of(h.read->ops.begin(), h.read->ops.end(), [](const FileOp &op) { return op.role == FileRole::Journal; });
-    case Says::MailIsOut: return dead->has(Step::SendMail) && !h.mails.isEmpty();
-    case Says::ChargeIsOut: return (dead->has(Step::Charge) || dead->has(Step::ChargeWithKey)) && !h.charges.isEmpty();
-    case Says::NumberIsOut: return dead->has(Step::KeepInCache) && !h.numbers.isEmpty();
-    case Says::ReplyWasLost: return dead->replied && dead->replied->lost;
-    case Says::ReplyHadCome: return dead->replied && !dead->replied->lost;
-    case Says::MessageWaits: return !relayDid(Step::SendMessage) && !relayDid(Step::MarkSent);
-    case Says::MessageSent: return relayDid(Step::SendMessage) && !relayDid(Step::MarkSent);
-    case Says::MessageMarked: return !relayDid(Step::SendMessage) && relayDid(Step::MarkSent);
-    case Says::MessageDone: return relayDid(Step::SendMessage) && relayDid(Step::MarkSent);
-    case Says::LeftInFile: return h.read->changes && value == rowsLeftText(h.read->changes->rows.counts);
+    case SentenceId::MailIsOut: return dead->has(Step::SendMail) && !h.mails.isEmpty();
+    case SentenceId::ChargeIsOut: return (dead->has(Step::Charge) || dead->has(Step::ChargeWithKey)) && !h.charges.isEmpty();
+    case SentenceId::NumberIsOut: return dead->has(Step::KeepInCache) && !h.numbers.isEmpty();
+    case SentenceId::ReplyWasLost: return dead->replied && dead->replied->lost;
+    case SentenceId::ReplyHadCome: return dead->replied && !dead->replied->lost;
+    case SentenceId::MessageWaits: return !relayDid(Step::SendMessage) && !relayDid(Step::MarkSent);
+    case SentenceId::MessageSent: return relayDid(Step::SendMessage) && !relayDid(Step::MarkSent);
+    case SentenceId::MessageMarked: return !relayDid(Step::SendMessage) && relayDid(Step::MarkSent);
+    case SentenceId::MessageDone: return relayDid(Step::SendMessage) && relayDid(Step::MarkSent);
+    case SentenceId::LeftInFile: return h.read->changes && value == rowsLeftText(h.read->changes->rows.counts);
 
-    case Says::MessagesLost: return claim.values == QStringList{QString::number(h.requestsLost), QString::number(h.repliesLost)};
-    case Says::MessagesHeld: return value.toInt() == h.held;
-    case Says::MessagesDoubled:
+    case SentenceId::MessagesLost:
+        return claim.values == QStringList{QString::number(h.requestsLost), QString::number(h.repliesLost)};
+    case SentenceId::MessagesHeld: return value.toInt() == h.held;
+    case SentenceId::MessagesDoubled:
         return claim.values == QStringList{QString::number(h.requestsDoubled), QString::number(h.repliesDoubled)};
-    case Says::NoAnswer: {
+    case SentenceId::NoAnswer: {
         const auto hasNone = [&h](int client) {
             return std::none_of(h.tries.begin(), h.tries.end(), [client](const Try &one) {
                 return one.client == client && one.replied && !one.replied->lost && !one.replied->late;
@@ -234,126 +235,126 @@ bool isTrue(const Claim &claim, const History &h)
         };
         return std::any_of(h.lastOf.keyBegin(), h.lastOf.keyEnd(), hasNone);
     }
-    case Says::AnsweredLate:
+    case SentenceId::AnsweredLate:
         return std::any_of(h.tries.begin(), h.tries.end(), [](const Try &one) { return one.replied && one.replied->late; });
-    case Says::TookOver:
+    case SentenceId::TookOver:
         return said(by, ReplyKind::New, second) && by->has(Step::ReserveRecord) && by->after(Step::ReserveRecord)->tookOver;
-    case Says::FoundNone:
+    case SentenceId::FoundNone:
         return said(by, ReplyKind::New, second) && (by->has(Step::InsertJob) || by->has(Step::InsertKeyedJob)) &&
                (looked(by, false, {Step::LookUp}) || (!by->look() && by->has(Step::ReserveRecord)));
-    case Says::RememberedNone: return said(by, ReplyKind::New, second) && looked(by, false, {Step::LookUpMemory});
-    case Says::WentOn:
+    case SentenceId::RememberedNone: return said(by, ReplyKind::New, second) && looked(by, false, {Step::LookUpMemory});
+    case SentenceId::WentOn:
         return said(by, ReplyKind::New, second) && looked(by, true, {Step::LookUp}) && !by->has(Step::InsertKeyedJob) &&
                h.jobs.contains(second.toLongLong());
-    case Says::ServiceKnewKey: return by && by->has(Step::ChargeWithKey) && by->after(Step::ChargeWithKey)->called->known;
-    case Says::NumberWasFree: return said(by, ReplyKind::New, second) && by->has(Step::InsertKeyedJob) && !by->look();
-    case Says::ValueWasSet: return said(by, ReplyKind::New, second) && by->has(Step::SetValue);
-    case Says::CacheKnewNone:
+    case SentenceId::ServiceKnewKey: return by && by->has(Step::ChargeWithKey) && by->after(Step::ChargeWithKey)->called->known;
+    case SentenceId::NumberWasFree: return said(by, ReplyKind::New, second) && by->has(Step::InsertKeyedJob) && !by->look();
+    case SentenceId::ValueWasSet: return said(by, ReplyKind::New, second) && by->has(Step::SetValue);
+    case SentenceId::CacheKnewNone:
         return said(by, ReplyKind::New, second) && looked(by, false, {Step::LookUpCache}) && by->has(Step::InsertJob);
-    case Says::NeverLooked: return said(by, ReplyKind::New, second) && !by->look() && by->has(Step::InsertJob);
-    case Says::AnsweredFirst: return said(by, ReplyKind::New) && !hadCommittedBeforeItsReply(*by);
-    case Says::LookedTooLate:
+    case SentenceId::NeverLooked: return said(by, ReplyKind::New, second) && !by->look() && by->has(Step::InsertJob);
+    case SentenceId::AnsweredFirst: return said(by, ReplyKind::New) && !hadCommittedBeforeItsReply(*by);
+    case SentenceId::LookedTooLate:
         return by && by->replied && replyWord(by->replied->reply->kind) == second && by->look() && !hasLookedFirst(*by);
-    case Says::Replayed:
+    case SentenceId::Replayed:
         return said(by, ReplyKind::Replay, second) && looked(by, true, {Step::LookUp, Step::ReserveRecord}) &&
                !by->has(Step::InsertJob);
-    case Says::ReplayedFromMemory:
+    case SentenceId::ReplayedFromMemory:
         return said(by, ReplyKind::Replay, second) && looked(by, true, {Step::LookUpMemory}) && !by->has(Step::InsertJob);
-    case Says::ReplayedFromJob:
+    case SentenceId::ReplayedFromJob:
         return said(by, ReplyKind::Replay, second) && looked(by, true, {Step::InsertKeyedJob, Step::CheckVersion}) &&
                h.jobs.contains(second.toLongLong());
-    case Says::ReplayedFromCache:
+    case SentenceId::ReplayedFromCache:
         return said(by, ReplyKind::Replay, second) && looked(by, true, {Step::LookUpCache}) && !by->has(Step::InsertJob);
-    case Says::FinishedMeanwhile: return said(by, ReplyKind::Replay, second) && looked(by, true, {Step::FinishRecord});
-    case Says::OtherPayload: return said(by, ReplyKind::PayloadConflict) && by->look() && !by->has(Step::InsertJob);
-    case Says::SameAsJson:
+    case SentenceId::FinishedMeanwhile: return said(by, ReplyKind::Replay, second) && looked(by, true, {Step::FinishRecord});
+    case SentenceId::OtherPayload: return said(by, ReplyKind::PayloadConflict) && by->look() && !by->has(Step::InsertJob);
+    case SentenceId::SameAsJson:
         return std::any_of(h.tries.begin(), h.tries.end(), [&h](const Try &one) {
             return said(&one, ReplyKind::PayloadConflict) &&
                    std::any_of(h.records.begin(), h.records.end(), [&one](const auto &record) {
                        return record.row.rid == one.request.rid && isSameJson(record.row.payload, one.request.payload);
                    });
         });
-    case Says::FileWasLocked: return said(by, ReplyKind::Busy);
-    case Says::KeyInProgress:
-    case Says::KeyInProgressFor:
+    case SentenceId::FileWasLocked: return said(by, ReplyKind::Busy);
+    case SentenceId::KeyInProgress:
+    case SentenceId::KeyInProgressFor:
         return said(by, ReplyKind::InProgress) && looked(by, true, {Step::LookUp}) && !by->has(Step::InsertJob) &&
-               (claim.says == Says::KeyInProgress || by->replied->reply->retryAfterSeconds == second.toInt());
-    case Says::KeyJustReserved: return said(by, ReplyKind::InProgress) && looked(by, true, {Step::ReserveRecord});
-    case Says::KeyRefused: return said(by, ReplyKind::KeyTaken) && by->hasFailedAt(Step::InsertRecord);
-    case Says::LeaseWasLost: return said(by, ReplyKind::KeyTaken) && by->hasFailedAt(Step::FinishRecord);
-    case Says::JobRolledBack:
+               (claim.says == SentenceId::KeyInProgress || by->replied->reply->retryAfterSeconds == second.toInt());
+    case SentenceId::KeyJustReserved: return said(by, ReplyKind::InProgress) && looked(by, true, {Step::ReserveRecord});
+    case SentenceId::KeyRefused: return said(by, ReplyKind::KeyTaken) && by->hasFailedAt(Step::InsertRecord);
+    case SentenceId::LeaseWasLost: return said(by, ReplyKind::KeyTaken) && by->hasFailedAt(Step::FinishRecord);
+    case SentenceId::JobRolledBack:
         return std::any_of(h.tries.begin(), h.tries.end(), [&h](const Try &one) {
             return said(&one, ReplyKind::KeyTaken) && one.has(Step::InsertJob) && one.did.constLast().rolledBack &&
                    !h.isKeptJobOf(int(&one - h.tries.constData()));
         });
-    case Says::TooOld:
+    case SentenceId::TooOld:
         return std::any_of(h.tries.begin(), h.tries.end(), [](const Try &one) { return said(&one, ReplyKind::Expired); });
-    case Says::NewerStands:
+    case SentenceId::NewerStands:
         return std::any_of(h.tries.begin(), h.tries.end(), [](const Try &one) {
             return said(&one, ReplyKind::Expired) && one.has(Step::CheckVersion) && !one.has(Step::SetValue);
         });
-    case Says::AsHttp:
+    case SentenceId::AsHttp:
         return std::any_of(h.tries.begin(), h.tries.end(), [&value](const Try &one) {
             return said(&one, value == u"422" ? ReplyKind::PayloadConflict : ReplyKind::InProgress);
         });
-    case Says::StepFailed:
+    case SentenceId::StepFailed:
         return std::any_of(h.tries.begin(), h.tries.end(),
                            [&](const Try &one) { return said(&one, ReplyKind::Failed) && one.did.constLast().error == value; });
 
-    case Says::OthersToo:
-    case Says::OthersWrote: return h.haveOthersWritten;
-    case Says::OthersDeleted:
+    case SentenceId::OthersToo:
+    case SentenceId::OthersWrote: return h.haveOthersWritten;
+    case SentenceId::OthersDeleted:
         return h.haveOthersWritten &&
                any(h, [](const Sum &s) { return s.jobs + s.records + s.mails + s.charges == 0 && s.toldDone; });
-    case Says::DoneOnceByKey: return design.hasKeyedJobs() && !any(h, [&](const Sum &s) { return !isWhole(s); });
-    case Says::DoneOnceByCache: return !h.numbers.isEmpty() && !any(h, [&](const Sum &s) { return !isWhole(s); });
-    case Says::EachItemOnce: return !any(h, [&](const Sum &s) { return !isWhole(s) || s.items.size() != value.toInt(); });
-    case Says::ItemsMissing: return areItems(h, claim, [](int jobs) { return jobs == 0; });
-    case Says::ItemsDoneAgain: return areItems(h, claim, [](int jobs) { return jobs > 1; });
-    case Says::ToldButNotAll:
+    case SentenceId::DoneOnceByKey: return design.hasKeyedJobs() && !any(h, [&](const Sum &s) { return !isWhole(s); });
+    case SentenceId::DoneOnceByCache: return !h.numbers.isEmpty() && !any(h, [&](const Sum &s) { return !isWhole(s); });
+    case SentenceId::EachItemOnce: return !any(h, [&](const Sum &s) { return !isWhole(s) || s.items.size() != value.toInt(); });
+    case SentenceId::ItemsMissing: return areItems(h, claim, [](int jobs) { return jobs == 0; });
+    case SentenceId::ItemsDoneAgain: return areItems(h, claim, [](int jobs) { return jobs > 1; });
+    case SentenceId::ToldButNotAll:
         return any(h, [](const Sum &s) { return s.toldDone; }) && areItems(h, claim, [](int jobs) { return jobs == 0; });
-    case Says::OneMail: return any(h, [](const Sum &s) { return s.mails == 1; });
-    case Says::OneCharge: return any(h, [](const Sum &s) { return s.charges == 1; });
-    case Says::MailStillWaits: return any(h, [](const Sum &s) { return s.mails == 0 && s.waiting > 0; });
-    case Says::RefusedByAge: return any(h, [](const Sum &s) { return s.jobs == 1 && s.records == 0; }) && h.deletedAt > 0;
-    case Says::AddsNothing: return any(h, isWhole); // And asked again: tst_why.
-    case Says::JobWithoutRecord: return any(h, [](const Sum &s) { return s.jobs == 1 && s.records == 0; });
-    case Says::RecordWithoutJob: return any(h, [](const Sum &s) { return s.jobs == 0 && s.records == 1; });
-    case Says::StuckWithJob:
+    case SentenceId::OneMail: return any(h, [](const Sum &s) { return s.mails == 1; });
+    case SentenceId::OneCharge: return any(h, [](const Sum &s) { return s.charges == 1; });
+    case SentenceId::MailStillWaits: return any(h, [](const Sum &s) { return s.mails == 0 && s.waiting > 0; });
+    case SentenceId::RefusedByAge: return any(h, [](const Sum &s) { return s.jobs == 1 && s.records == 0; }) && h.deletedAt > 0;
+    case SentenceId::AddsNothing: return any(h, isWhole); // And asked again: tst_why.
+    case SentenceId::JobWithoutRecord: return any(h, [](const Sum &s) { return s.jobs == 1 && s.records == 0; });
+    case SentenceId::RecordWithoutJob: return any(h, [](const Sum &s) { return s.jobs == 0 && s.records == 1; });
+    case SentenceId::StuckWithJob:
         return design.leaseSeconds == 0 && any(h, [](const Sum &s) { return s.jobs == 1 && s.inProgress == 1; });
-    case Says::StuckWithoutJob:
+    case SentenceId::StuckWithoutJob:
         return design.leaseSeconds == 0 && any(h, [](const Sum &s) { return s.jobs == 0 && s.inProgress == 1; });
-    case Says::LeaseFreesWithJob:
+    case SentenceId::LeaseFreesWithJob:
         return hasNobodyLeft() && design.leaseSeconds > 0 &&
                any(h, [](const Sum &s) { return s.jobs == 1 && s.inProgress == 1; });
-    case Says::LeaseFrees:
+    case SentenceId::LeaseFrees:
         return hasNobodyLeft() && design.leaseSeconds > 0 &&
                any(h, [](const Sum &s) { return s.jobs == 0 && s.inProgress == 1; });
-    case Says::RetryGoesOn:
+    case SentenceId::RetryGoesOn:
         return hasNobodyLeft() && design.goesOnFromRecord() &&
                any(h, [](const Sum &s) { return s.jobs == 1 && s.inProgress == 1; });
-    case Says::MailWithoutJob: return any(h, [](const Sum &s) { return s.jobs == 0 && s.mails > 0; });
-    case Says::ChargeWithoutRecord: return any(h, [](const Sum &s) { return s.records == 0 && s.charges > 0; });
-    case Says::MailIsMissing:
+    case SentenceId::MailWithoutJob: return any(h, [](const Sum &s) { return s.jobs == 0 && s.mails > 0; });
+    case SentenceId::ChargeWithoutRecord: return any(h, [](const Sum &s) { return s.records == 0 && s.charges > 0; });
+    case SentenceId::MailIsMissing:
         return any(h, [](const Sum &s) { return s.jobs == 1 && s.records == 1 && s.mails + s.waiting == 0; });
-    case Says::ChargeIsMissing: return any(h, [](const Sum &s) { return s.jobs == 1 && s.records == 1 && s.charges == 0; });
-    case Says::DoneAgain: return isThereSoOften(&Sum::jobs);
-    case Says::CameAsAnother:
+    case SentenceId::ChargeIsMissing: return any(h, [](const Sum &s) { return s.jobs == 1 && s.records == 1 && s.charges == 0; });
+    case SentenceId::DoneAgain: return isThereSoOften(&Sum::jobs);
+    case SentenceId::CameAsAnother:
         return isSecond(h, by) && std::any_of(h.tries.begin(), h.tries.end(), [by](const Try &one) {
                    return one.client == by->client && !one.request.hasSameKey(by->request);
                });
-    case Says::NeverLookedAgain: return isSecond(h, by) && !hasLookedFirst(*by);
-    case Says::NothingTold: return isSecond(h, by) && by->look() && !hasOthersRecordBefore(h, by);
-    case Says::RecordWasDeleted: return any(h, isTwice) && h.deletedAt > 0;
-    case Says::LookedTooEarly: return isSecond(h, by) && looked(by, false, {Step::LookUp}) && hasOthersRecordBefore(h, by);
-    case Says::NoKeyRefused: return !design.recordKey && any(h, [](const Sum &s) { return s.jobs > 1 && s.records > 1; });
-    case Says::KeyCameTooLate:
+    case SentenceId::NeverLookedAgain: return isSecond(h, by) && !hasLookedFirst(*by);
+    case SentenceId::NothingTold: return isSecond(h, by) && by->look() && !hasOthersRecordBefore(h, by);
+    case SentenceId::RecordWasDeleted: return any(h, isTwice) && h.deletedAt > 0;
+    case SentenceId::LookedTooEarly: return isSecond(h, by) && looked(by, false, {Step::LookUp}) && hasOthersRecordBefore(h, by);
+    case SentenceId::NoKeyRefused: return !design.recordKey && any(h, [](const Sum &s) { return s.jobs > 1 && s.records > 1; });
+    case SentenceId::KeyCameTooLate:
         return std::any_of(h.tries.begin(), h.tries.end(), [&h](const Try &one) {
             return one.hasFailedAt(Step::InsertRecord) && !one.did.constLast().rolledBack &&
                    h.isKeptJobOf(int(&one - h.tries.constData()));
         });
-    case Says::MessageTwice: return !h.experiment.receiverRecognises && isThereSoOften(&Sum::mails);
-    case Says::RelaysPickedSame: {
+    case SentenceId::MessageTwice: return !h.experiment.receiverRecognises && isThereSoOften(&Sum::mails);
+    case SentenceId::RelaysPickedSame: {
         QSet<int> relays;
         for (const Try &one : h.tries) {
             if (one.client < 0 && one.has(Step::PickMessage) && one.has(Step::SendMessage))
@@ -361,16 +362,16 @@ bool isTrue(const Claim &claim, const History &h)
         }
         return relays.size() > 1 && h.outbox.size() == 1;
     }
-    case Says::MailedTwice: return isThereSoOften(&Sum::mails) && areOfDifferentTries(h.mails);
-    case Says::MailHadNoNumber:
+    case SentenceId::MailedTwice: return isThereSoOften(&Sum::mails) && areOfDifferentTries(h.mails);
+    case SentenceId::MailHadNoNumber:
         return !h.mails.isEmpty() &&
                std::none_of(h.tries.begin(), h.tries.end(), [](const Try &one) { return one.has(Step::SendMessage); });
-    case Says::ChargedTwice: return isThereSoOften(&Sum::charges) && areOfDifferentTries(h.charges.values());
-    case Says::ServiceHadNoKey:
+    case SentenceId::ChargedTwice: return isThereSoOften(&Sum::charges) && areOfDifferentTries(h.charges.values());
+    case SentenceId::ServiceHadNoKey:
         return std::none_of(h.tries.begin(), h.tries.end(), [](const Try &one) { return one.has(Step::ChargeWithKey); });
-    case Says::ToldTooEarly:
+    case SentenceId::ToldTooEarly:
         return h.hasEnded && any(h, [&](const Sum &s) { return s.toldDone && s.records == 0 && !isWhole(s); });
-    case Says::UndoneByOlder: {
+    case SentenceId::UndoneByOlder: {
         // The last that has set the value had been sent before another that was told that its own is set.
         const auto last = std::find_if(h.tries.crbegin(), h.tries.crend(),
                                        [](const Try &one) { return one.has(Step::SetValue); });
@@ -379,18 +380,18 @@ bool isTrue(const Claim &claim, const History &h)
                           one.request.rid.size() > last->request.rid.size(); // "request-7/2"
                });
     }
-    case Says::ToldButNoJob:
+    case SentenceId::ToldButNoJob:
         return any(h, [&h](const Sum &s) { return s.toldDone && s.jobs == 0 && (s.records > 0 || !h.numbers.isEmpty()); });
-    case Says::ToldButOnlyMarked:
-    case Says::ToldButNoMail: return any(h, [](const Sum &s) { return s.toldDone && s.mails + s.waiting == 0; });
-    case Says::ToldButPaidBack: return h.hasPaidBack && any(h, [](const Sum &s) { return s.toldDone && s.charges == 0; });
-    case Says::ToldButNoCharge: return !h.hasPaidBack && any(h, [](const Sum &s) { return s.toldDone && s.charges == 0; });
-    case Says::CallHadFailed:
+    case SentenceId::ToldButOnlyMarked:
+    case SentenceId::ToldButNoMail: return any(h, [](const Sum &s) { return s.toldDone && s.mails + s.waiting == 0; });
+    case SentenceId::ToldButPaidBack: return h.hasPaidBack && any(h, [](const Sum &s) { return s.toldDone && s.charges == 0; });
+    case SentenceId::ToldButNoCharge: return !h.hasPaidBack && any(h, [](const Sum &s) { return s.toldDone && s.charges == 0; });
+    case SentenceId::CallHadFailed:
         return std::any_of(h.tries.begin(), h.tries.end(), [](const Try &one) {
             return !one.did.isEmpty() && one.did.constLast().called && !one.did.constLast().error.isEmpty() &&
                    (one.has(Step::InsertRecord) || one.has(Step::FinishRecord));
         });
-    case Says::SameAtEveryLevel: return h.killed.has_value();
+    case SentenceId::SameAtEveryLevel: return h.killed.has_value();
     }
     return false;
 }

@@ -184,7 +184,7 @@ QList<History::Sum> History::sums() const
 const History::Try *History::named(const QString &name) const
 {
     const auto last = std::find_if(tries.crbegin(), tries.crend(), [&name](const Try &one) {
-        return one.client >= 0 && (nameOfTry(one.no, -1) == name || nameOfTry(one.no, one.client) == name);
+        return one.client >= 0 && (attemptName(one.no, -1) == name || attemptName(one.no, one.client) == name);
     });
     return last == tries.crend() ? nullptr : &*last;
 }

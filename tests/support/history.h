@@ -90,7 +90,7 @@ struct History
     /// isHot: the journal on disk has a header.
     void add(const Event &event, bool isHot);
     QList<Sum> sums() const;
-    /// The latest that goes by this name, as nameOfTry() has it.
+    /// The latest that goes by this name, as attemptName() has it.
     const Try *named(const QString &name) const;
     bool isKeptJobOf(int which) const;
     const Record *recordOf(int which) const;

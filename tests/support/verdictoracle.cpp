@@ -134,43 +134,43 @@ bool VerdictOracle::allows(const Claim &claim) const
     const auto holdsFor = [&](const QString &scope) {
         const Rows r = m_rows[scope];
         switch (claim.says) {
-        case Says::IsSafe:
+        case SentenceId::IsSafe:
             return isOnce() && m_fault && m_retried && !m_reconciled &&
                    std::all_of(m_rows.keyBegin(), m_rows.keyEnd(), acknowledged);
-        case Says::IsOnce:
-        case Says::IsOnceInThisOrder: return isOnce() && !m_reconciled;
-        case Says::IsRepaired:
-        case Says::ChargedLater: return m_reconciled;
-        case Says::Refunded: return refunds == n;
-        case Says::NoFault: return !m_fault;
-        case Says::OthersToo:
-        case Says::OthersWrote: return false;
-        case Says::IsTwice: return verdictOf(scope) == Verdict::Duplicate;
-        case Says::IsLost: return verdictOf(scope) == Verdict::Lost;
-        case Says::NothingLeft: return r.jobs() + r.records == 0 && !acknowledged(scope);
-        case Says::DoneOnce: return r.jobs() == 1 && r.records == 1;
-        case Says::EachDoneOnce:
+        case SentenceId::IsOnce:
+        case SentenceId::IsOnceInThisOrder: return isOnce() && !m_reconciled;
+        case SentenceId::IsRepaired:
+        case SentenceId::ChargedLater: return m_reconciled;
+        case SentenceId::Refunded: return refunds == n;
+        case SentenceId::NoFault: return !m_fault;
+        case SentenceId::OthersToo:
+        case SentenceId::OthersWrote: return false;
+        case SentenceId::IsTwice: return verdictOf(scope) == Verdict::Duplicate;
+        case SentenceId::IsLost: return verdictOf(scope) == Verdict::Lost;
+        case SentenceId::NothingLeft: return r.jobs() + r.records == 0 && !acknowledged(scope);
+        case SentenceId::DoneOnce: return r.jobs() == 1 && r.records == 1;
+        case SentenceId::EachDoneOnce:
             return std::all_of(m_rows.begin(), m_rows.end(), [](const Rows &each) { return each.records == 1; });
-        case Says::DoneOnceByCache: return r.jobs() == 1 && r.cached == 1;
-        case Says::OneMail: return r.emails == 1;
-        case Says::OneCharge: return r.charges == 1 && r.refunds == 0;
-        case Says::DoneAgain: return r.jobs() == n;
-        case Says::MailedTwice:
-        case Says::MessageTwice: return r.emails == n;
-        case Says::ChargedTwice: return r.charges == n;
-        case Says::ExtraRecords: return r.jobs() == 1 && r.records == n;
-        case Says::NoKeyRefused: return r.records > 1;
-        case Says::JobWithoutRecord: return r.jobs() > 0 && r.records == 0;
-        case Says::RecordWithoutJob: return r.jobs() == 0 && r.records + r.cached > 0;
-        case Says::MailWithoutJob: return r.jobs() == 0 && r.emails > 0;
-        case Says::ChargeWithoutRecord: return r.records == 0 && r.charges > 0;
-        case Says::MailIsMissing: return r.jobs() > 0 && m_design.sendsMail() && r.emails == 0;
-        case Says::ChargeIsMissing: return r.jobs() > 0 && m_design.charges() && r.charges + r.refunds == 0;
-        case Says::ToldButNoJob: return acknowledged(scope) && r.jobs() == 0;
-        case Says::ToldButNoMail: return acknowledged(scope) && r.emails == 0;
-        case Says::ToldButOnlyMarked: return acknowledged(scope) && r.emails == 0 && r.marked > 0;
-        case Says::ToldButNoCharge: return acknowledged(scope) && r.charges + r.refunds == 0;
-        case Says::ToldButPaidBack: return acknowledged(scope) && r.charges == 0 && r.refunds > 0;
+        case SentenceId::DoneOnceByCache: return r.jobs() == 1 && r.cached == 1;
+        case SentenceId::OneMail: return r.emails == 1;
+        case SentenceId::OneCharge: return r.charges == 1 && r.refunds == 0;
+        case SentenceId::DoneAgain: return r.jobs() == n;
+        case SentenceId::MailedTwice:
+        case SentenceId::MessageTwice: return r.emails == n;
+        case SentenceId::ChargedTwice: return r.charges == n;
+        case SentenceId::ExtraRecords: return r.jobs() == 1 && r.records == n;
+        case SentenceId::NoKeyRefused: return r.records > 1;
+        case SentenceId::JobWithoutRecord: return r.jobs() > 0 && r.records == 0;
+        case SentenceId::RecordWithoutJob: return r.jobs() == 0 && r.records + r.cached > 0;
+        case SentenceId::MailWithoutJob: return r.jobs() == 0 && r.emails > 0;
+        case SentenceId::ChargeWithoutRecord: return r.records == 0 && r.charges > 0;
+        case SentenceId::MailIsMissing: return r.jobs() > 0 && m_design.sendsMail() && r.emails == 0;
+        case SentenceId::ChargeIsMissing: return r.jobs() > 0 && m_design.charges() && r.charges + r.refunds == 0;
+        case SentenceId::ToldButNoJob: return acknowledged(scope) && r.jobs() == 0;
+        case SentenceId::ToldButNoMail: return acknowledged(scope) && r.emails == 0;
+        case SentenceId::ToldButOnlyMarked: return acknowledged(scope) && r.emails == 0 && r.marked > 0;
+        case SentenceId::ToldButNoCharge: return acknowledged(scope) && r.charges + r.refunds == 0;
+        case SentenceId::ToldButPaidBack: return acknowledged(scope) && r.charges == 0 && r.refunds > 0;
         default: return true;
         }
     };

@@ -110,7 +110,7 @@ QWidget *BreakView::makeFindings()
     m_counters = new QLabel;
     m_listTitle = new QLabel;
     m_listColumns = new QLabel;
-    m_list = new EndingList;
+    m_list = new SearchOutcomeList;
     m_plot = new ChaosPlot;
     m_counters->setObjectName(QStringLiteral("chaosCounters"));
     m_counters->setWordWrap(true);
@@ -195,7 +195,7 @@ void BreakView::refresh()
     m_form->showState(now);
     {
         const QSignalBlocker quiet(m_list);
-        m_list->setEndings(isChance && !now.report() ? endingsOf(ChaosReport()) : now.endings());
+        m_list->setSearchOutcomes(isChance && !now.report() ? outcomesOf(ChaosReport()) : now.endings());
     }
     const bool isAttack = m_form->way() == Way::Attack;
     const auto *attack = now.report() ? std::get_if<AttackReport>(&*now.report()) : nullptr;
@@ -235,13 +235,13 @@ void BreakView::count()
 void BreakView::showChosen()
 {
     const SearchSession &now = search();
-    const Ending *one = m_list->chosen();
+    const SearchOutcome *one = m_list->chosen();
     m_story->show(one && one->isTold() ? &one->story : nullptr);
     const auto &endings = m_list->endings();
     m_story->setPlaceholder(!now.report()            ? tr("A short counterexample for each failure will appear here.")
                             : now.isRunning()        ? tr("After the last kill, the first example of each failure is minimised.")
                             : one && one->count == 0 ? tr("No request had this outcome.")
-                            : std::any_of(endings.begin(), endings.end(), [](const Ending &e) { return e.isTold(); })
+                            : std::any_of(endings.begin(), endings.end(), [](const SearchOutcome &e) { return e.isTold(); })
                                 ? tr("Select a failure to see how it happens.")
                                 : tr("No failures to show."));
 }
@@ -294,7 +294,7 @@ FigureContent BreakView::figureContent() const
 {
     FigureContent content;
     content.title = figureTitle(m_form->question(m_form->way()).experiment.design);
-    if (const Ending *one = m_list->chosen(); one && one->isTold())
+    if (const SearchOutcome *one = m_list->chosen(); one && one->isTold())
         content.schedule = one->story;
     if (m_form->way() == Way::Orders)
         content.endings = m_list->endings();

@@ -14,7 +14,7 @@ class BreakForm;
 class ChaosPlot;
 class CodePanel;
 class DesignShelf;
-class EndingList;
+class SearchOutcomeList;
 class StoryPanel;
 
 /// The page "Break a design": a design, built from steps if one likes, is attacked with real processes in one of three ways.
@@ -60,7 +60,7 @@ private:
     BreakForm *m_form;
     QList<SearchSession *> m_searches; ///< By Way.
     QLabel *m_counters, *m_listTitle, *m_listColumns;
-    EndingList *m_list;
+    SearchOutcomeList *m_list;
     ChaosPlot *m_plot;
     StoryPanel *m_story;
     QSplitter *m_answer, *m_beside; ///< What was found, with its story; and the code beside both.

@@ -174,7 +174,7 @@ void ProgramWindow::start()
                                            .cutsPower = cutsPower,
                                            .stop = stop,
                                            .found =
-                                               [this](const ProgramWeakness &one) {
+                                               [this](const ProgramFailure &one) {
                                                    QMetaObject::invokeMethod(this, [this, one] {
                                                        m_weaknesses.append(one);
                                                        showList();
@@ -217,11 +217,11 @@ void ProgramWindow::showList()
     {
         const QSignalBlocker quiet(m_list);
         m_list->clear();
-        for (const ProgramWeakness &one : std::as_const(m_weaknesses)) {
+        for (const ProgramFailure &one : std::as_const(m_weaknesses)) {
             QString text = programFaultWord(one.fault);
             if (one.source)
                 text += QStringLiteral(" · %1:%2").arg(QFileInfo(one.source->file).fileName()).arg(one.source->line);
-            text += u'\n' + programTryLabel(one);
+            text += u'\n' + programAttemptLabel(one);
             m_list->addItem(text);
         }
         m_list->setCurrentRow(before >= 0 && before < m_list->count() ? before : m_list->count() > 0 ? 0 : -1);
@@ -237,7 +237,7 @@ void ProgramWindow::showSummary()
     else if (m_report->error)
         tell(m_report->error->text());
     else if (m_report->trouble)
-        tell(troubleText(*m_report->trouble));
+        tell(programErrorText(*m_report->trouble));
     else
         tell((m_report->complete && m_weaknesses.isEmpty() ? QStringLiteral("✓ ") : QString()) +
              programSummary(*m_report).join(QStringLiteral("\n• "))); // The verdict, and what it rests on.

@@ -46,7 +46,7 @@ private:
     QCheckBox *m_cutsPower;
     QListWidget *m_list;
     QPlainTextEdit *m_story;
-    QList<ProgramWeakness> m_weaknesses;
+    QList<ProgramFailure> m_weaknesses;
     std::optional<ProgramReport> m_report;
     bool m_isWorking = false;
     int m_runs = 0;        ///< Of the program, in this attack.

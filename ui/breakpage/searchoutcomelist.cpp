@@ -9,54 +9,56 @@
 
 namespace retrylab {
 
-EndingList::EndingList(QWidget *parent) : ShareList(parent) {}
+SearchOutcomeList::SearchOutcomeList(QWidget *parent) : ShareList(parent) {}
 
-void EndingList::setEndings(const QList<Ending> &endings)
+void SearchOutcomeList::setSearchOutcomes(const QList<SearchOutcome> &endings)
 {
-    const std::optional<Ending> before = chosen() && currentRow() != usualRow() ? std::optional(*chosen()) : std::nullopt;
-    if (endings.size() != m_endings.size())
+    const std::optional<SearchOutcome> before = chosen() && currentRow() != usualRow() ? std::optional(*chosen()) : std::nullopt;
+    if (endings.size() != m_outcomes.size())
         setRows({}); // While items go, nobody is to look for them.
-    m_endings = endings;
+    m_outcomes = endings;
     setRows(rows());
-    const auto same = std::find_if(endings.begin(), endings.end(), [&](const Ending &one) {
+    const auto same = std::find_if(endings.begin(), endings.end(), [&](const SearchOutcome &one) {
         return before && one.by == before->by && one.verdict == before->verdict &&
-               (one.by != Ending::By::Kill || one.story.recording.experiment == before->story.recording.experiment);
+               (one.by != SearchOutcome::By::Kill || one.story.recording.experiment == before->story.recording.experiment);
     });
     setCurrentRow(same != endings.end() ? int(same - endings.begin()) : usualRow());
 }
 
-int EndingList::usualRow() const
+int SearchOutcomeList::usualRow() const
 {
-    const auto told = std::find_if(m_endings.begin(), m_endings.end(), [](const Ending &one) { return one.isTold(); });
-    return told != m_endings.end() ? int(told - m_endings.begin()) : -1;
+    const auto told = std::find_if(m_outcomes.begin(), m_outcomes.end(), [](const SearchOutcome &one) { return one.isTold(); });
+    return told != m_outcomes.end() ? int(told - m_outcomes.begin()) : -1;
 }
 
-const Ending *EndingList::chosen() const
+const SearchOutcome *SearchOutcomeList::chosen() const
 {
-    return currentRow() >= 0 && currentRow() < m_endings.size() ? &m_endings[currentRow()] : nullptr;
+    return currentRow() >= 0 && currentRow() < m_outcomes.size() ? &m_outcomes[currentRow()] : nullptr;
 }
 
-void EndingList::setTitle(const QString &title)
+void SearchOutcomeList::setTitle(const QString &title)
 {
     m_title = title;
     setAccessibleName(title);
 }
 
-QList<ShareList::Row> EndingList::rows() const
+QList<ShareList::Row> SearchOutcomeList::rows() const
 {
     QList<Row> rows;
-    for (const Ending &one : m_endings) {
+    for (const SearchOutcome &one : m_outcomes) {
         Row row;
         row.title = verdictWord(one.verdict);
         row.share = one.of > 0 ? one.count / one.of : 0;
-        const auto tell = one.by == Ending::By::Orders ? tellOrders : one.by == Ending::By::Chance ? tellChance : tellAttack;
+        const auto tell = one.by == SearchOutcome::By::Orders   ? describeInterleavings
+                          : one.by == SearchOutcome::By::Chance ? describeRandom
+                                                                : describeAttack;
         tell(one, row);
         rows.append(row);
     }
     return rows;
 }
 
-void EndingList::tellAttack(const Ending &one, Row &row)
+void SearchOutcomeList::describeAttack(const SearchOutcome &one, Row &row)
 {
     const QLocale locale;
     row.amount = tr("%n turns", nullptr, int(one.story.turns.size()));
@@ -71,7 +73,7 @@ void EndingList::tellAttack(const Ending &one, Row &row)
     row.spoken = lines.join(QStringLiteral(", "));
 }
 
-void EndingList::tellOrders(const Ending &one, Row &row)
+void SearchOutcomeList::describeInterleavings(const SearchOutcome &one, Row &row)
 {
     QStringList left;
     for (const Counts &counts : one.left)
@@ -92,7 +94,7 @@ void EndingList::tellOrders(const Ending &one, Row &row)
     row.toolTip = lines.join(u'\n');
 }
 
-void EndingList::tellChance(const Ending &one, Row &row)
+void SearchOutcomeList::describeRandom(const SearchOutcome &one, Row &row)
 {
     row.amount = QLocale().toString(one.count, 'f', 0);
     if (!isBad(one.verdict)) {
@@ -108,14 +110,14 @@ void EndingList::tellChance(const Ending &one, Row &row)
     row.toolTip = row.spoken;
 }
 
-void EndingList::paintSign(QPainter &painter, const Colors &colors, int row, const QPointF &at, qreal r) const
+void SearchOutcomeList::paintSign(QPainter &painter, const Colors &colors, int row, const QPointF &at, qreal r) const
 {
-    paintVerdict(painter, m_endings[row].verdict, colors, at, r, font());
+    paintVerdict(painter, m_outcomes[row].verdict, colors, at, r, font());
 }
 
-QColor EndingList::inkOf(int row, const Colors &colors) const
+QColor SearchOutcomeList::inkOf(int row, const Colors &colors) const
 {
-    return m_endings[row].count > 0 ? verdictColors(m_endings[row].verdict, colors).first : colors.line;
+    return m_outcomes[row].count > 0 ? verdictColors(m_outcomes[row].verdict, colors).first : colors.line;
 }
 
 } // namespace retrylab

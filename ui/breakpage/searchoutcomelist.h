@@ -6,17 +6,17 @@
 namespace retrylab {
 
 /// What a search has found, a row for each way to end.
-class EndingList : public ShareList
+class SearchOutcomeList : public ShareList
 {
     Q_OBJECT
 public:
-    explicit EndingList(QWidget *parent = nullptr);
+    explicit SearchOutcomeList(QWidget *parent = nullptr);
 
     /// What a user has chosen stays chosen, wherever it is among the new ones. Else it is the first that has a story.
-    void setEndings(const QList<Ending> &endings);
-    const QList<Ending> &endings() const { return m_endings; }
+    void setSearchOutcomes(const QList<SearchOutcome> &endings);
+    const QList<SearchOutcome> &endings() const { return m_outcomes; }
     /// Nullptr: none is.
-    const Ending *chosen() const;
+    const SearchOutcome *chosen() const;
     void setTitle(const QString &title);
 
 protected:
@@ -27,11 +27,11 @@ protected:
 
 private:
     int usualRow() const; ///< -1: none has a story.
-    static void tellAttack(const Ending &one, Row &row);
-    static void tellOrders(const Ending &one, Row &row);
-    static void tellChance(const Ending &one, Row &row);
+    static void describeAttack(const SearchOutcome &one, Row &row);
+    static void describeInterleavings(const SearchOutcome &one, Row &row);
+    static void describeRandom(const SearchOutcome &one, Row &row);
 
-    QList<Ending> m_endings;
+    QList<SearchOutcome> m_outcomes;
     QString m_title;
 };
 

@@ -207,7 +207,7 @@ void InterleavingView::paintEvent(QPaintEvent *)
     p.setRenderHint(QPainter::Antialiasing);
     const Colors &c = colorsOf(palette());
     p.fillRect(rect(), c.base);
-    fitLetters();
+    fitFont();
     for (int row = 0; row < rowCount(); ++row) {
         p.setPen(QPen(c.line, 0.6));
         const QRect line = rowRect(row);
@@ -264,7 +264,7 @@ void InterleavingView::paintColumn(QPainter &p, const Colors &c, int worker) con
     }
 }
 
-void InterleavingView::fitLetters()
+void InterleavingView::fitFont()
 {
     m_letters = font();
     for (const Row &row : m_rows) {

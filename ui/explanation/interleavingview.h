@@ -55,7 +55,7 @@ private:
     void describeTurn(Row &row, const Moment &before, QList<Event>::const_iterator begin, QList<Event>::const_iterator end) const;
     QRectF cellRect(int row, int worker) const;
     void paintColumn(QPainter &p, const Colors &c, int worker) const;
-    void fitLetters();
+    void fitFont();
     void paintRow(QPainter &p, const Colors &c, int row) const;
     State stateBefore(int row, int worker) const;
     qreal em() const { return fontMetrics().height(); }

@@ -51,7 +51,7 @@ void WhyPanel::show(const Why &why, std::optional<Verdict> verdict)
 {
     m_why = why;
     // After a refund the tables are correct, but a green tick would contradict the title.
-    const bool wasRepaired = !why.claims.isEmpty() && why.claims.constFirst().says == Says::IsRepaired;
+    const bool wasRepaired = !why.claims.isEmpty() && why.claims.constFirst().says == SentenceId::IsRepaired;
     m_verdict = wasRepaired ? std::nullopt : verdict;
     update();
 }

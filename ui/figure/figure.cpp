@@ -39,7 +39,7 @@ namespace {
 
 constexpr double kPixelsPerMm = 96 / 25.4;
 constexpr qreal kStillReadable = 0.6; ///< Times the usual size.
-constexpr std::array kParts{FigurePart::Fates, FigurePart::Chaos, FigurePart::Periods, FigurePart::Rail, FigurePart::Inside, FigurePart::Timeline, FigurePart::Tables, FigurePart::Matrix,
+constexpr std::array kParts{FigurePart::KillPointResults, FigurePart::Chaos, FigurePart::Periods, FigurePart::Rail, FigurePart::Inside, FigurePart::Timeline, FigurePart::Tables, FigurePart::Matrix,
                             FigurePart::Why, FigurePart::Order, FigurePart::Endings, FigurePart::Operations,
                             FigurePart::Outcomes, FigurePart::Levels};
 
@@ -48,7 +48,7 @@ constexpr std::array kParts{FigurePart::Fates, FigurePart::Chaos, FigurePart::Pe
 QString figurePartId(FigurePart part)
 {
     switch (part) {
-    case FigurePart::Fates: return QStringLiteral("fates");
+    case FigurePart::KillPointResults: return QStringLiteral("fates");
     case FigurePart::Periods: return QStringLiteral("periods");
     case FigurePart::Rail: return QStringLiteral("rail");
     case FigurePart::Inside: return QStringLiteral("inside");
@@ -88,8 +88,8 @@ Figure::Figure(const FigureContent &content, const FigureOptions &options)
     parts.removeIf([&](FigurePart part) { return options.parts.isEmpty() ? !isUsualPart(part) : !options.parts.contains(part); });
     if (!m_title.isEmpty())
         add(std::make_unique<TextBlock>(m_look, m_title, TextBlock::Rank::Title));
-    if (parts.contains(FigurePart::Fates))
-        addFates(content.fates);
+    if (parts.contains(FigurePart::KillPointResults))
+        addKillPointResults(content.fates);
     if (parts.contains(FigurePart::Chaos))
         addChaos(content.chaos);
     if (parts.contains(FigurePart::Periods))
@@ -104,8 +104,8 @@ Figure::Figure(const FigureContent &content, const FigureOptions &options)
         add(std::make_unique<PanelBlock>(m_look, std::move(view)));
     }
     if (parts.contains(FigurePart::Endings)) {
-        auto list = std::make_unique<EndingList>();
-        list->setEndings(content.endings);
+        auto list = std::make_unique<SearchOutcomeList>();
+        list->setSearchOutcomes(content.endings);
         addList(std::move(list), FigureText::tr("Possible outcomes (jobs · records) and interleavings for each"));
     }
     addPowerCut(content, parts);
@@ -145,15 +145,15 @@ void Figure::layOut(double width)
     }
 }
 
-void Figure::addFates(const QList<Fates> &fates)
+void Figure::addKillPointResults(const QList<KillPointResults> &fates)
 {
-    for (const Fates &one : fates) {
+    for (const KillPointResults &one : fates) {
         if (fates.size() > 1)
             add(std::make_unique<TextBlock>(m_look, figureTitle(one.design()), TextBlock::Rank::Heading));
         auto row = std::make_unique<RailRow>();
         row->setDesign(one.design());
         row->setTitleShown(false);
-        row->setFates(one);
+        row->setKillPointResults(one);
         row->layout()->setSizeConstraint(QLayout::SetNoConstraint); // It is no window.
         add(std::make_unique<PanelBlock>(m_look, std::move(row)));
         add(std::make_unique<TextBlock>(m_look, headlineOf({one}).whole(), TextBlock::Rank::Plain));
@@ -167,8 +167,8 @@ void Figure::addChaos(const QList<ChaosSample> &samples)
     add(std::make_unique<PanelBlock>(m_look, std::move(plot)));
     ChaosReport report;
     report.totals = samples.constLast().totals;
-    auto list = std::make_unique<EndingList>();
-    list->setEndings(endingsOf(report));
+    auto list = std::make_unique<SearchOutcomeList>();
+    list->setSearchOutcomes(outcomesOf(report));
     addList(std::move(list), FigureText::tr("Request outcomes"));
 }
 
@@ -222,11 +222,11 @@ void Figure::addTwoRuns(const FigureContent &content, const QList<FigurePart> &p
         const Recording recording = content.clock->recordingOf(number);
         return isMasked ? masked(recording) : recording;
     };
-    const OneClock clock(runOf(0), runOf(1));
+    const TraceAlignment clock(runOf(0), runOf(1));
     const std::array shown{clock.runIn(0, content.columns), clock.runIn(1, content.columns)};
     const auto addWords = [&](int number) {
         const Timeline &run = shown[std::size_t(number)];
-        add(std::make_unique<TextBlock>(m_look, OneClock::nameOf(number) + QStringLiteral(": ") + labelOf(run.latest()), TextBlock::Rank::Heading));
+        add(std::make_unique<TextBlock>(m_look, TraceAlignment::nameOf(number) + QStringLiteral(": ") + labelOf(run.latest()), TextBlock::Rank::Heading));
         add(std::make_unique<TextBlock>(m_look, headlineAt(run, run.events().size(), run.latest()).whole(), TextBlock::Rank::Plain));
     };
     if (parts.contains(FigurePart::Timeline)) {
@@ -236,7 +236,7 @@ void Figure::addTwoRuns(const FigureContent &content, const QList<FigurePart> &p
     }
     for (int number : {0, 1}) {
         if (parts.contains(FigurePart::Tables)) {
-            add(std::make_unique<TextBlock>(m_look, OneClock::nameOf(number) + QStringLiteral(": ") + shown[std::size_t(number)].experiment().design.title(),
+            add(std::make_unique<TextBlock>(m_look, TraceAlignment::nameOf(number) + QStringLiteral(": ") + shown[std::size_t(number)].experiment().design.title(),
                                             TextBlock::Rank::Heading));
             addTables(shown[std::size_t(number)].latest());
         }

@@ -40,7 +40,7 @@ public:
 private:
     void add(std::unique_ptr<FigureBlock> block);
     void layOut(double width);
-    void addFates(const QList<Fates> &fates);
+    void addKillPointResults(const QList<KillPointResults> &fates);
     void addChaos(const QList<ChaosSample> &samples);
     void addPeriods(const FigureContent &content);
     void addRun(const FigureContent &content, const QList<FigurePart> &parts, bool isMasked);

@@ -119,7 +119,7 @@ Result<Drawn> runComparison(const QList<Design> &designs)
         auto drawn = runCases(cases, 0, true);
         if (!drawn)
             return drawn;
-        whole.content.fates << Fates{cases, drawn->content.outcomes};
+        whole.content.fates << KillPointResults{cases, drawn->content.outcomes};
         whole.caption = drawn->caption;
     }
     whole.content.title = headlineOf(whole.content.fates).text;

@@ -30,16 +30,16 @@ TimelineBlock::TimelineBlock(const FigureLook &look, const Recording &recording,
     only.layout.setTimeline(&only.timeline);
 }
 
-TimelineBlock::TimelineBlock(const FigureLook &look, const OneClock &clock, int columns, const QString &fileName)
+TimelineBlock::TimelineBlock(const FigureLook &look, const TraceAlignment &clock, int columns, const QString &fileName)
     : m_look(look), m_parts(2), m_position(kNoPosition), m_fileName(fileName), m_sentence(clock.sentenceIn(columns)),
       m_gap(look.em() * 0.8)
 {
-    if (clock.parting().value_or(columns) < columns)
-        m_parting = *clock.parting();
+    if (clock.divergence().value_or(columns) < columns)
+        m_divergence = *clock.divergence();
     for (int run : {0, 1}) {
         Part &part = m_parts[std::size_t(run)];
         part.timeline = clock.runIn(run, columns);
-        part.columns = {clock.columns(run), columns, columns, m_parting}; // What is still to come needs no room.
+        part.columns = {clock.columns(run), columns, columns, m_divergence}; // What is still to come needs no room.
         part.layout.setTimeline(&part.timeline);
     }
 }
@@ -59,7 +59,7 @@ qreal TimelineBlock::wantedWidth() const
     for (const Part &part : m_parts)
         whole = std::max(whole, laneTitleWidth(part.layout, m_look.font, m_fileName));
     whole += columnCount() * em * kSlot + TimelineGeometry::fit(m_parts.front().layout, m_look.font, {}).trail() + 2;
-    return std::max(partingWordsWidth(m_sentence, m_look.font) + 2, whole <= em * kWidest ? whole : 0);
+    return std::max(divergenceLabelWidth(m_sentence, m_look.font) + 2, whole <= em * kWidest ? whole : 0);
 }
 
 qreal TimelineBlock::heightFor(qreal width)
@@ -91,7 +91,7 @@ qreal TimelineBlock::heightFor(qreal width)
     const int most = std::clamp(int(width * kPage / m_height), 1, kLinesOfAPage);
     // Of a run too long for a page, the lines up to the moment that is marked; without one, the first. Of two, those round the
     // place where they part.
-    const int last = m_parting >= 0              ? m_parting / each + most / 2
+    const int last = m_divergence >= 0           ? m_divergence / each + most / 2
                      : m_position == kNoPosition ? 0
                                                  : std::max(0, m_parts.front().layout.slotsIn(m_position) - 1) / each;
     const int from = std::clamp(last - most + 1, 0, std::max(0, lines - most));
@@ -104,8 +104,8 @@ void TimelineBlock::paint(QPainter &painter, const QRectF &area)
 {
     qreal y = area.top();
     for (const Line &line : m_lines) {
-        const bool parts = m_parting >= line.first && m_parting <= line.last;
-        const qreal parting = area.left() + m_titles + (m_parting - line.first) * m_parts.front().geometry.slotWidth;
+        const bool parts = m_divergence >= line.first && m_divergence <= line.last;
+        const qreal divergence = area.left() + m_titles + (m_divergence - line.first) * m_parts.front().geometry.slotWidth;
         QRectF strip;
         for (const Part &part : m_parts) {
             if (&part != &m_parts.front()) {
@@ -116,9 +116,9 @@ void TimelineBlock::paint(QPainter &painter, const QRectF &area)
             y += part.height;
         }
         if (parts)
-            paintParting(painter, parting, strip.top(), strip.bottom(), m_look.colors());
-        if (parts || (m_parting < 0 && !m_sentence.isEmpty() && line.first == m_lines.constFirst().first))
-            paintPartingWords(painter, strip, parts ? parting : -1, m_sentence, m_look.colors(), m_look.font);
+            paintDivergence(painter, divergence, strip.top(), strip.bottom(), m_look.colors());
+        if (parts || (m_divergence < 0 && !m_sentence.isEmpty() && line.first == m_lines.constFirst().first))
+            paintDivergenceLabel(painter, strip, parts ? divergence : -1, m_sentence, m_look.colors(), m_look.font);
         y += m_gap;
     }
 }

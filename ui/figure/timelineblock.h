@@ -17,7 +17,7 @@ public:
     /// position: the moment that is marked, or kNoPosition.
     TimelineBlock(const FigureLook &look, const Recording &recording, qsizetype position, const QString &fileName);
     /// As they are when the first so many columns are over, with a line where they part.
-    TimelineBlock(const FigureLook &look, const OneClock &clock, int columns, const QString &fileName);
+    TimelineBlock(const FigureLook &look, const TraceAlignment &clock, int columns, const QString &fileName);
     qreal heightFor(qreal width) override;
     qreal wantedWidth() const override;
     void paint(QPainter &painter, const QRectF &area) override;
@@ -44,8 +44,8 @@ private:
     std::vector<Part> m_parts; ///< Never moved: each layout looks at the timeline beside it.
     qsizetype m_position;
     QString m_fileName;
-    int m_parting = -1; ///< The column before which two part.
-    QString m_sentence; ///< What is said of that, between them.
+    int m_divergence = -1; ///< The column before which two part.
+    QString m_sentence;    ///< What is said of that, between them.
     qreal m_titles = 0;
     qreal m_height = 0; ///< Of one line, of all runs.
     qreal m_gap = 0;

@@ -92,12 +92,12 @@ void CaseRunner::setOther(const std::optional<Design> &other)
     Q_EMIT fatesChanged();
 }
 
-QList<Fates> CaseRunner::fates() const
+QList<KillPointResults> CaseRunner::fates() const
 {
-    QList<Fates> fates{{m_sets[kOwn].cases, m_sets[kOwn].outcomes}};
+    QList<KillPointResults> fates{{m_sets[kOwn].cases, m_sets[kOwn].outcomes}};
     if (m_other)
-        fates << Fates{m_sets[kOther].cases, m_sets[kOther].outcomes};
-    for (Fates &one : fates)
+        fates << KillPointResults{m_sets[kOther].cases, m_sets[kOther].outcomes};
+    for (KillPointResults &one : fates)
         one.outcomes.removeIf([this](const auto &row) { return m_matrix.isHidden(row.key()); });
     return fates;
 }

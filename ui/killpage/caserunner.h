@@ -28,7 +28,7 @@ public:
     /// Killed in every gap beside the base's own design; none: it is alone.
     void setOther(const std::optional<Design> &other);
     /// Of the base's design, and of the one to compare with; without those that are still to be predicted.
-    QList<Fates> fates() const;
+    QList<KillPointResults> fates() const;
     /// The runs behind them, row by row.
     QList<Recording> recordings() const;
     /// Runs each kill point and shows it, one after the other, slowly enough to be watched.

@@ -11,12 +11,12 @@
 namespace retrylab {
 
 DesignGuide::DesignGuide(QWidget *parent)
-    : QDialog(parent), m_questions(needsQuestions()), m_advice(new QLabel), m_use(new QPushButton)
+    : QDialog(parent), m_questions(requirementQuestions()), m_advice(new QLabel), m_use(new QPushButton)
 {
     setAttribute(Qt::WA_DeleteOnClose);
     setObjectName(QStringLiteral("designGuide"));
     auto *layout = new QVBoxLayout(this);
-    for (const NeedsQuestion &question : std::as_const(m_questions)) {
+    for (const RequirementQuestion &question : std::as_const(m_questions)) {
         const Part part{new QGroupBox, new QButtonGroup(this), new QPushButton};
         auto *rows = new QVBoxLayout(part.box);
         for (int answer = 0; answer < int(question.answers.size()); ++answer) {
@@ -64,7 +64,7 @@ void DesignGuide::showAdvice()
 {
     for (qsizetype i = 0; i < m_parts.size(); ++i) {
         const Part &part = m_parts[i];
-        part.box->setEnabled(m_questions[i].about != &Needs::knowsNumbers || m_needs.isOutside);
+        part.box->setEnabled(m_questions[i].about != &Requirements::deduplicates || m_needs.isOutside);
         const QString doubt = m_questions[i].answers[std::size_t(answerOf(part))].doubt;
         part.doubt->setText(QStringLiteral("▶ ") + doubt);
         part.doubt->setAccessibleName(doubt);
@@ -84,7 +84,7 @@ void DesignGuide::changeEvent(QEvent *event)
 void DesignGuide::retranslate()
 {
     setWindowTitle(tr("Which design should I use?"));
-    m_questions = needsQuestions();
+    m_questions = requirementQuestions();
     for (qsizetype i = 0; i < m_parts.size(); ++i) {
         m_parts[i].box->setTitle(m_questions[i].text);
         for (int answer = 0; answer < int(m_questions[i].answers.size()); ++answer)

@@ -39,8 +39,8 @@ private:
     void showAdvice();
     void retranslate();
 
-    Needs m_needs;
-    QList<NeedsQuestion> m_questions;
+    Requirements m_needs;
+    QList<RequirementQuestion> m_questions;
     QList<Part> m_parts;
     QLabel *m_advice;
     QPushButton *m_use;

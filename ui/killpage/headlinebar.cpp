@@ -62,9 +62,9 @@ HeadlineBar::HeadlineBar(QWidget *parent)
     layout->addWidget(m_race);
     layout->addWidget(m_tour);
     connect(m_race, &QPushButton::clicked, this, &HeadlineBar::raceWanted);
-    connect(m_class, &QCheckBox::toggled, this, &HeadlineBar::showHands);
+    connect(m_class, &QCheckBox::toggled, this, &HeadlineBar::showVotes);
     connect(m_goOn, &QPushButton::clicked, this, &HeadlineBar::goOn);
-    connect(m_again, &QPushButton::clicked, this, &HeadlineBar::deathWanted);
+    connect(m_again, &QPushButton::clicked, this, &HeadlineBar::crashReplayRequested);
     connect(m_tour, &QPushButton::clicked, this, [this] {
         setOffersTour(false);
         Q_EMIT tourWanted();
@@ -81,7 +81,7 @@ void HeadlineBar::tell(const Headline &headline, const QString &votes)
     update();
 }
 
-void HeadlineBar::ask(const DeathQuestion &question)
+void HeadlineBar::ask(const CrashQuestion &question)
 {
     if (m_question == question)
         return;
@@ -90,9 +90,9 @@ void HeadlineBar::ask(const DeathQuestion &question)
     update();
 }
 
-void HeadlineBar::setHasDeath(bool has)
+void HeadlineBar::setHasCrash(bool has)
 {
-    if (std::exchange(m_hasDeath, has) != has)
+    if (std::exchange(m_hasCrash, has) != has)
         update();
 }
 
@@ -117,7 +117,7 @@ void HeadlineBar::choose(int place)
 {
     if (m_class->isChecked()) {
         ++m_hands[std::size_t(place)];
-        return showHands();
+        return showVotes();
     }
     Prediction prediction{*m_question};
     prediction.said = place;
@@ -131,7 +131,7 @@ void HeadlineBar::goOn()
     Q_EMIT answered(prediction);
 }
 
-void HeadlineBar::showHands()
+void HeadlineBar::showVotes()
 {
     const bool isClass = m_class->isChecked();
     for (int place = 0; place < int(m_choices.size()); ++place) {
@@ -149,7 +149,7 @@ void HeadlineBar::update()
 {
     const bool asks = m_question.has_value();
     // Or the focus would jump from the answer to the next button, which Space would then press.
-    const bool hasAgain = m_hasDeath && !asks;
+    const bool hasAgain = m_hasCrash && !asks;
     if (const QWidget *focus = focusWidget(); focus && focus->hasFocus() && !(focus == m_again ? hasAgain : asks))
         window()->setFocus();
     for (QWidget *part : std::initializer_list<QWidget *>{m_choices[0], m_choices[1], m_choices[2], m_class, m_goOn})
@@ -165,7 +165,7 @@ void HeadlineBar::update()
     m_again->setToolTip(tr("Rewind every panel to the moment of the kill"));
     m_class->setText(tr("Count hands"));
     m_class->setToolTip(tr("Poll the class: click an answer once for each raised hand"));
-    showHands();
+    showVotes();
 
     const auto [text, detail] = asks ? wordsOf(*m_question)
                                      : std::pair(m_whose + m_headline.said(), m_votes.isEmpty() ? m_headline.detail : m_votes);
@@ -179,13 +179,13 @@ void HeadlineBar::update()
         if (label->palette().color(QPalette::WindowText) != ink)
             label->setPalette(colours);
     }
-    fitLetters();
+    fitFont();
     m_text->setText(text);
     m_detail->setText(detail);
     m_detail->setVisible(!detail.isEmpty());
-    const bool isTurningPoint = asks || m_headline.kind == Headline::Kind::Verdict || m_headline.kind == Headline::Kind::Fates ||
-                                (m_headline.isDeath() && !m_wasAsking);
-    speak(*this, detail.isEmpty() ? text : text + u' ' + detail, isTurningPoint ? Speak::AtOnce : Speak::WhenItStays);
+    const bool isTurningPoint = asks || m_headline.kind == Headline::Kind::Verdict ||
+                                m_headline.kind == Headline::Kind::KillPointResults || (m_headline.isDeath() && !m_wasAsking);
+    speak(*this, detail.isEmpty() ? text : text + u' ' + detail, isTurningPoint ? Speak::AtOnce : Speak::Debounced);
     QWidget::update();
 }
 
@@ -213,7 +213,7 @@ void HeadlineBar::paintEvent(QPaintEvent *)
 }
 
 /// A class's own votes are to be read from the back row, too.
-void HeadlineBar::fitLetters()
+void HeadlineBar::fitFont()
 {
     const bool isVote = !m_question && !m_votes.isEmpty();
     m_words->setStretch(0, isVote ? 6 : 8);
@@ -225,7 +225,7 @@ void HeadlineBar::fitLetters()
 void HeadlineBar::resizeEvent(QResizeEvent *event)
 {
     QWidget::resizeEvent(event);
-    fitLetters();
+    fitFont();
     QFont sign = m_sign->font();
     sign.setPixelSize(std::max(10, height() * 9 / 20));
     m_sign->setFont(sign);

@@ -23,12 +23,12 @@ public:
 
     /// What a class voted stands in its second line, nearly as large as the first.
     void tell(const Headline &headline, const QString &votes = {});
-    void ask(const DeathQuestion &question);
+    void ask(const CrashQuestion &question);
     /// Before the sentence, where there are two of them: "A: ".
     void setWhose(const QString &whose) { m_whose = whose; }
     bool isAsking() const { return m_question.has_value(); }
     /// There is a death to look at again.
-    void setHasDeath(bool has);
+    void setHasCrash(bool has);
     /// Whoever is here for the first time can be led round. The offer goes with the first run.
     void setOffersTour(bool offers);
     /// Shows the button that runs a race, for a design that survived every kill point.
@@ -39,7 +39,7 @@ public:
 Q_SIGNALS:
     /// By the user; nothing was said if the prediction is not made.
     void answered(const retrylab::Prediction &prediction);
-    void deathWanted();
+    void crashReplayRequested();
     void tourWanted();
     void raceWanted();
 
@@ -52,8 +52,8 @@ private:
     void choose(int place);
     void goOn();
     void update();
-    void fitLetters();
-    void showHands();
+    void fitFont();
+    void showVotes();
     std::pair<QColor, QColor> colours() const;
 
     QLabel *m_sign;
@@ -64,9 +64,9 @@ private:
     QVBoxLayout *m_words;
     Headline m_headline;
     QString m_votes, m_whose;
-    std::optional<DeathQuestion> m_question;
+    std::optional<CrashQuestion> m_question;
     std::array<int, 3> m_hands{};
-    bool m_hasDeath = false;
+    bool m_hasCrash = false;
     bool m_offersTour = false;
     bool m_offersRace = false;
     bool m_wasAsking = false; ///< Before this headline, which was heard before the question then.

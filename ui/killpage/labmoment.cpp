@@ -144,7 +144,7 @@ bool LabView::isPredicted(const Moment &moment) const
 {
     if (!m_prediction || m_prediction->first != moment.fold())
         return false;
-    const DeathQuestion &question = m_prediction->second.question;
+    const CrashQuestion &question = m_prediction->second.question;
     const QList<Event> &events = shown().events();
     for (qsizetype i = m_predictedAt; i < events.size(); ++i) {
         if (events[i].kind == EventKind::RunEnded)
@@ -199,7 +199,7 @@ void LabView::showHeadline(const Moment &moment)
     const bool isFinal = m_follows && isPredicted(moment);
     const Headline now = headlineNow(moment);
     m_headline->tell(now, isFinal && now.kind == Headline::Kind::Verdict ? m_prediction->second.votes(moment) : QString());
-    m_headline->setHasDeath(shown().latest().hasEnded() && deathAt() > 0 && !m_sumsUp);
+    m_headline->setHasCrash(shown().latest().hasEnded() && deathAt() > 0 && !m_sumsUp);
     m_headline->setOffersRace(m_sumsUp && m_cases->fates().constFirst().fatal().isEmpty());
 }
 
@@ -259,8 +259,8 @@ void LabView::playOn()
 /// Every gap was watched. The one that is fatal stays on screen.
 void LabView::sumUp()
 {
-    const QList<Fates> fates = m_cases->fates();
-    if (m_isLive || !std::all_of(fates.begin(), fates.end(), [](const Fates &one) { return one.isWhole(); }))
+    const QList<KillPointResults> fates = m_cases->fates();
+    if (m_isLive || !std::all_of(fates.begin(), fates.end(), [](const KillPointResults &one) { return one.isWhole(); }))
         return;
     for (qsizetype i = 0; i < fates.size(); ++i) {
         if (const QList<int> fatal = fates[i].fatal(); !fatal.isEmpty()) {

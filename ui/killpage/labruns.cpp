@@ -32,10 +32,10 @@ void LabView::makeRunList()
         m_keptWords->setVisible(!words.isEmpty());
     };
     connect(m_kept, &RunList::picked, this, &LabView::showKept);
-    connect(m_kept, &RunList::picked, m_keptWords, [tell](const KeptRun &run) { tell(run.words); });
+    connect(m_kept, &RunList::picked, m_keptWords, [tell](const SavedRun &run) { tell(run.words); });
     connect(m_kept, &RunList::wordsChanged, m_keptWords, tell);
     connect(m_kept, &RunList::cleared, this, &LabView::leaveRuns);
-    connect(m_story, &StoryDeck::lectureWanted, m_kept, &RunList::comeBack);
+    connect(m_story, &TimelinePanel::lectureWanted, m_kept, &RunList::comeBack);
     connect(m_kept, &RunList::besideWanted, this, &LabView::showBeside);
     connect(m_kept, &RunList::addWanted, this, [this] {
         if (auto run = figureContent().run) {
@@ -56,7 +56,7 @@ void LabView::showRunParts()
         m_kept->setVisible(isOne && !m_presenting && !m_keptFrom.isEmpty());
 }
 
-RunList &LabView::showRuns(const QList<KeptRun> &runs, const QString &from)
+RunList &LabView::showRuns(const QList<SavedRun> &runs, const QString &from)
 {
     if (!m_kept)
         makeRunList();
@@ -79,7 +79,7 @@ void LabView::beginKept()
 }
 
 /// Who picks one sees how it has ended. A lecture goes on with the beginning of the next one, and gives nothing away.
-void LabView::showKept(const KeptRun &run, bool isNext)
+void LabView::showKept(const SavedRun &run, bool isNext)
 {
     borrowSettings(run.recording.experiment, [] { return RunList::tr("Saved runs"); });
     const Recording beginning{run.recording.experiment, run.recording.file, run.recording.events.first(1)};
@@ -108,7 +108,7 @@ bool LabView::tellMore()
 }
 
 /// From the moment that is shown. Who has chosen another kill point since means what comes after it.
-void LabView::takeUp(bool withMessages, const std::function<void(Run &)> &then)
+void LabView::resume(bool withMessages, const std::function<void(Run &)> &then)
 {
     Recording earlier{shown().experiment(), m_session.file(), shown().events() + (m_isLive ? QList<Event>() : m_toCome)};
     const Experiment &chosen = experiment();
@@ -121,7 +121,7 @@ void LabView::takeUp(bool withMessages, const std::function<void(Run &)> &then)
     qsizetype after = m_position;
     while (withMessages && after > 1 && earlier.events[after - 1].kind == EventKind::WorkerStarted)
         --after; // A worker starts when the request has arrived.
-    m_session.takeUp(earlier, after, then);
+    m_session.resume(earlier, after, then);
     showLive();
 }
 
@@ -142,7 +142,7 @@ void LabView::onMessage(const std::function<void(Run &)> &what)
     if (m_isLive && m_follows)
         m_session.onPausedRun(what);
     else
-        takeUp(true, what);
+        resume(true, what);
 }
 
 void LabView::leaveRuns()
@@ -162,14 +162,14 @@ bool LabView::isSideBySide() const
 }
 
 /// Instead of all else on the page. One alone is shown with the live run.
-void LabView::showBeside(QList<KeptRun> runs)
+void LabView::showBeside(QList<SavedRun> runs)
 {
     const Timeline &live = m_session.timeline();
     if (runs.size() == 1 && live.latest().clients().isEmpty())
         return Q_EMIT failed(
             {ErrorCode::BadArgument, tr("There is no recent run to compare with. Select two runs in the list."), {}});
     if (runs.size() == 1)
-        runs.append(KeptRun{{live.experiment(), m_session.file(), live.events()}});
+        runs.append(SavedRun{{live.experiment(), m_session.file(), live.events()}});
     if (!m_pair) {
         m_pair = new SideBySide;
         m_wide->addWidget(m_pair, 1);

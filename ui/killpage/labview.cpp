@@ -72,7 +72,7 @@ QWidget *LabView::makeCentre()
 {
     m_rails = new RailDeck;
     m_fileOps = new FileOpStrip;
-    m_story = new StoryDeck;
+    m_story = new TimelinePanel;
     m_jobs = new TablePanel(RowsModel::Table::Jobs);
     m_requests = new TablePanel(RowsModel::Table::Requests);
     m_outside = new OutsidePanel;
@@ -138,7 +138,7 @@ QWidget *LabView::makeRight()
 void LabView::connectPanels()
 {
     connect(m_headline, &HeadlineBar::answered, this, &LabView::takeAnswer);
-    connect(m_headline, &HeadlineBar::deathWanted, this, &LabView::playDeath);
+    connect(m_headline, &HeadlineBar::crashReplayRequested, this, &LabView::playDeath);
     connect(m_headline, &HeadlineBar::tourWanted, this, &LabView::tourWanted);
     connect(m_headline, &HeadlineBar::raceWanted, this, [this] {
         Experiment race = raceOf(experiment(), 2);
@@ -178,13 +178,13 @@ void LabView::connectPanels()
         showLive();
         m_session.onRun([choice](Run &run) { run.step(choice); });
     });
-    connect(m_story, &StoryDeck::liveWanted, this, &LabView::showLive);
-    connect(m_story, &StoryDeck::takeUpWanted, this, [this] { takeUp(); });
+    connect(m_story, &TimelinePanel::liveWanted, this, &LabView::showLive);
+    connect(m_story, &TimelinePanel::resumeRequested, this, [this] { resume(); });
     connect(&m_story->messages(), &DeliveryBar::chosen, this,
             [this](const Choice &choice) { onMessage([choice](Run &run) { run.step(choice); }); });
     connect(&m_story->messages(), &DeliveryBar::heldBack, this,
             [this](const Choice &arrival) { onMessage([arrival](Run &run) { run.holdBack(arrival); }); });
-    connect(m_story, &StoryDeck::positionPicked, this, &LabView::showPosition);
+    connect(m_story, &TimelinePanel::positionPicked, this, &LabView::showPosition);
     connect(m_requests, &TablePanel::deleteRequested, this, [this] {
         showLive();
         m_session.onRun([](Run &run) { run.deleteRecords(); });
@@ -208,17 +208,17 @@ void LabView::connectCases()
         else
             setKillPoint(one.killGap, {});
     });
-    connect(m_cases, &CaseRunner::fatesChanged, this, [this] { m_rails->setFates(m_cases->fates()); });
+    connect(m_cases, &CaseRunner::fatesChanged, this, [this] { m_rails->setKillPointResults(m_cases->fates()); });
     connect(m_cases, &CaseRunner::watchingChanged, this, [this](bool watching) {
         m_rails->setRunning(watching);
         if (!watching)
             sumUp();
     });
-    connect(m_rails, &RailDeck::everyGapWanted, m_cases, &CaseRunner::watchAll);
+    connect(m_rails, &RailDeck::everyKillPointRequested, m_cases, &CaseRunner::watchAll);
     connect(m_rails, &RailDeck::stopWanted, m_cases, &CaseRunner::stop);
     connect(m_rails, &RailDeck::otherPicked, this, &LabView::compareWith);
     connect(m_rails, &RailDeck::adviceWanted, this, &LabView::advise);
-    connect(m_rails, &RailDeck::fatePicked, this, [this](int row, bool isOther) {
+    connect(m_rails, &RailDeck::resultPicked, this, [this](int row, bool isOther) {
         m_cases->showCase(row, isOther);
         showDeath();
     });
@@ -254,7 +254,7 @@ void LabView::setHidesOutcomes(bool hides)
 {
     m_matrix->setHidesOutcomes(hides);
     m_tableButton->setChecked(m_tableButton->isChecked() || hides); // There one predicts.
-    m_rails->setFates(m_cases->fates());
+    m_rails->setKillPointResults(m_cases->fates());
     showPosition(m_position);
 }
 

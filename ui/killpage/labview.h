@@ -28,7 +28,7 @@ class OutsidePanel;
 class RailDeck;
 class RunList;
 class SideBySide;
-class StoryDeck;
+class TimelinePanel;
 class TablePanel;
 class WhyPanel;
 
@@ -64,7 +64,7 @@ public:
     /// The matrix shows an outcome only once it was predicted.
     void setHidesOutcomes(bool hides);
     /// Kept runs stand in a list beside the page, and are shown on it with the settings that they had. from: their file.
-    RunList &showRuns(const QList<KeptRun> &runs, const QString &from);
+    RunList &showRuns(const QList<SavedRun> &runs, const QString &from);
     /// Two kept runs are on the page instead of one.
     bool isSideBySide() const;
     /// Shows the live run and follows its newest event.
@@ -114,13 +114,13 @@ private:
     void showCase(const Case &one, const Recording &recording);
     void makeRunList();
     void showRunParts();
-    void showKept(const KeptRun &run, bool isNext);
+    void showKept(const SavedRun &run, bool isNext);
     void beginKept();
     void leaveRuns();
-    void showBeside(QList<KeptRun> runs);
+    void showBeside(QList<SavedRun> runs);
     void endBeside();
     bool tellMore();
-    void takeUp(bool withMessages = false, const std::function<void(Run &)> &then = {});
+    void resume(bool withMessages = false, const std::function<void(Run &)> &then = {});
     void showMessages(const Moment &moment);
     void onMessage(const std::function<void(Run &)> &what);
     qsizetype deathAt() const;
@@ -161,13 +161,13 @@ private:
     QString m_keptFrom;
     bool m_showsKept = false;
     QList<Event> m_toCome;                       ///< In a lecture: what has not been told yet of the run that is shown,
-    std::optional<DeathQuestion> m_toldQuestion; ///< and what is asked before that.
+    std::optional<CrashQuestion> m_toldQuestion; ///< and what is asked before that.
     bool m_asks = false;
     Parts m_parts = Parts::All;
     ExperimentPanel *m_fields = nullptr; ///< In the drawer, once it was opened: all settings.
     RailDeck *m_rails;
     FileOpStrip *m_fileOps;
-    StoryDeck *m_story;
+    TimelinePanel *m_story;
     TablePanel *m_jobs;
     TablePanel *m_requests;
     OutsidePanel *m_outside;
@@ -187,7 +187,7 @@ private:
     Timeline m_case; ///< The recording that is looked at when not live.
     Case m_shownCase;
     std::optional<std::pair<Experiment, std::function<QString()>>> m_own; ///< While others are borrowed, and from where.
-    std::optional<DeathQuestion> m_question;                              ///< Open: the run waits for an answer,
+    std::optional<CrashQuestion> m_question;                              ///< Open: the run waits for an answer,
     qsizetype m_askedAt = 0;                                              ///< after so many events.
     std::optional<std::pair<quint64, Prediction>> m_prediction;           ///< Of which run,
     qsizetype m_predictedAt = 0;                                          ///< after so many events.

@@ -41,12 +41,12 @@ RailDeck::RailDeck(QWidget *parent)
 
     connect(m_present, &RailRow::killGapPicked, this, &RailDeck::killGapPicked);
     connect(m_present, &RailRow::relayKillGapPicked, this, &RailDeck::relayKillGapPicked);
-    connect(m_present, &RailRow::fatePicked, this, [this](int row) { Q_EMIT fatePicked(row, false); });
-    connect(m_second, &RailRow::fatePicked, this, [this](int row) { Q_EMIT fatePicked(row, true); });
+    connect(m_present, &RailRow::resultPicked, this, [this](int row) { Q_EMIT resultPicked(row, false); });
+    connect(m_second, &RailRow::resultPicked, this, [this](int row) { Q_EMIT resultPicked(row, true); });
     const auto keepWithoutKill = [this] { m_second->setKill({}); }; // It is not what Run runs.
     connect(m_second, &RailRow::killGapPicked, this, keepWithoutKill);
     connect(m_second, &RailRow::relayKillGapPicked, this, keepWithoutKill);
-    connect(m_every, &QPushButton::clicked, this, [this] { m_running ? Q_EMIT stopWanted() : Q_EMIT everyGapWanted(); });
+    connect(m_every, &QPushButton::clicked, this, [this] { m_running ? Q_EMIT stopWanted() : Q_EMIT everyKillPointRequested(); });
     setOther({});
     retranslate();
 }
@@ -73,16 +73,17 @@ void RailDeck::setOther(const std::optional<Design> &other)
     fillMenu();
 }
 
-void RailDeck::setFates(const QList<Fates> &fates)
+void RailDeck::setKillPointResults(const QList<KillPointResults> &fates)
 {
-    m_fates = fates;
-    showFates();
+    m_killPointResults = fates;
+    showKillPointResults();
 }
 
-void RailDeck::showFates()
+void RailDeck::showKillPointResults()
 {
-    for (qsizetype i = 0; i < m_fates.size(); ++i)
-        (i == 0 ? m_present : m_second)->setFates(m_hidesFates ? Fates{m_fates[i].cases} : m_fates[i]);
+    for (qsizetype i = 0; i < m_killPointResults.size(); ++i)
+        (i == 0 ? m_present : m_second)
+            ->setKillPointResults(m_hidesResults ? KillPointResults{m_killPointResults[i].cases} : m_killPointResults[i]);
 }
 
 void RailDeck::setCovered(bool covered)
@@ -98,8 +99,8 @@ void RailDeck::setMoment(const Moment &moment, int activeWorker)
     const Experiment &ran = moment.experiment();
     const bool hasOtherFault = (ran.sharedRequest && ran.clients > 1) || ran.messages || ran.firstTryDelayMs > 0;
     const bool hides = hasOtherFault && ran.design == m_present->design();
-    if (std::exchange(m_hidesFates, hides) != hides)
-        showFates();
+    if (std::exchange(m_hidesResults, hides) != hides)
+        showKillPointResults();
     const Moment nothing;
     m_present->setMoment(isOthers ? nothing : moment, isOthers ? -1 : activeWorker);
     m_second->setMoment(isOthers ? moment : nothing, isOthers ? activeWorker : -1);

@@ -26,7 +26,7 @@ public:
     void setOther(const std::optional<Design> &other);
     bool hasOther() const { return m_hasOther; }
     /// Of the experiment's design, and of the other one.
-    void setFates(const QList<Fates> &fates);
+    void setKillPointResults(const QList<KillPointResults> &fates);
     /// A question is open: no sign is read.
     void setCovered(bool covered);
     void setMoment(const Moment &moment, int activeWorker);
@@ -37,8 +37,8 @@ Q_SIGNALS:
     void killGapPicked(std::optional<int> gap);
     void relayKillGapPicked(std::optional<int> gap);
     /// The sign of this case was clicked; isOther: it is one of the other design.
-    void fatePicked(int row, bool isOther);
-    void everyGapWanted();
+    void resultPicked(int row, bool isOther);
+    void everyKillPointRequested();
     void stopWanted();
     void otherPicked(const std::optional<retrylab::Design> &other);
     /// Somebody does not know which design to use.
@@ -50,7 +50,7 @@ protected:
 private:
     void retranslate();
     void fillMenu();
-    void showFates();
+    void showKillPointResults();
 
     RailRow *m_present, *m_second;
     QPushButton *m_every;
@@ -58,8 +58,8 @@ private:
     QMenu *m_menu;
     bool m_hasOther = false;
     QList<Design> m_own;
-    QList<Fates> m_fates;
-    bool m_hidesFates = false; ///< The run on screen has a fault that the kill point results do not cover.
+    QList<KillPointResults> m_killPointResults;
+    bool m_hidesResults = false; ///< The run on screen has a fault that the kill point results do not cover.
     bool m_running = false;
 };
 

@@ -11,7 +11,7 @@ RailRow::RailRow(QWidget *parent) : QWidget(parent), m_rail(new RailView), m_rel
 {
     m_relay->setObjectName(QStringLiteral("labRelayRail"));
     for (RailView *rail : {m_rail, m_relay})
-        rail->setFates({});
+        rail->setKillPointResults({});
     auto *grid = new QGridLayout(this);
     grid->setContentsMargins(0, 0, 0, 0);
     grid->setVerticalSpacing(0);
@@ -21,8 +21,8 @@ RailRow::RailRow(QWidget *parent) : QWidget(parent), m_rail(new RailView), m_rel
     grid->setColumnStretch(0, 7);
     connect(m_rail, &RailView::killGapPicked, this, &RailRow::killGapPicked);
     connect(m_relay, &RailView::killGapPicked, this, &RailRow::relayKillGapPicked);
-    connect(m_rail, &RailView::fatePicked, this, &RailRow::fatePicked);
-    connect(m_relay, &RailView::fatePicked, this, [this](int gap) { Q_EMIT fatePicked(m_design.killPointCount() + gap); });
+    connect(m_rail, &RailView::resultPicked, this, &RailRow::resultPicked);
+    connect(m_relay, &RailView::resultPicked, this, [this](int gap) { Q_EMIT resultPicked(m_design.killPointCount() + gap); });
     retranslate();
 }
 
@@ -49,10 +49,10 @@ void RailRow::setKill(const Experiment &experiment)
     m_relay->setKillGap(experiment.relayKillGap);
 }
 
-void RailRow::setFates(const Fates &fates)
+void RailRow::setKillPointResults(const KillPointResults &fates)
 {
-    m_rail->setFates(fates.ofSteps());
-    m_relay->setFates(fates.ofRelay());
+    m_rail->setKillPointResults(fates.ofSteps());
+    m_relay->setKillPointResults(fates.ofRelay());
 }
 
 void RailRow::setCovered(bool covered)

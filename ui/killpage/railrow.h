@@ -21,7 +21,7 @@ public:
     const Design &design() const { return m_design; }
     void setTitleShown(bool shown);
     void setKill(const Experiment &experiment);
-    void setFates(const Fates &fates);
+    void setKillPointResults(const KillPointResults &fates);
     void setCovered(bool covered);
     void setMoment(const Moment &moment, int activeWorker);
     void setPresenting(bool presenting);
@@ -32,7 +32,7 @@ Q_SIGNALS:
     void killGapPicked(std::optional<int> gap);
     void relayKillGapPicked(std::optional<int> gap);
     /// The sign of this case of killPointCases() was clicked.
-    void fatePicked(int row);
+    void resultPicked(int row);
 
 private:
     RailView *m_rail;

@@ -86,10 +86,10 @@ RunList::RunList(QWidget *parent)
     retranslate();
 }
 
-void RunList::add(const QList<KeptRun> &runs, bool areSaved)
+void RunList::add(const QList<SavedRun> &runs, bool areSaved)
 {
     const int first = m_list->count();
-    for (const KeptRun &run : runs)
+    for (const SavedRun &run : runs)
         insert(m_list->count(), run);
     if (!areSaved)
         noteEdit();
@@ -100,7 +100,7 @@ void RunList::add(const QList<KeptRun> &runs, bool areSaved)
     pick(false);
 }
 
-void RunList::insert(int row, const KeptRun &run)
+void RunList::insert(int row, const SavedRun &run)
 {
     auto *line = new QListWidgetItem(freshName(run));
     line->setData(Qt::UserRole, ++m_last);
@@ -109,7 +109,7 @@ void RunList::insert(int row, const KeptRun &run)
 }
 
 /// No two lines bear the same: an attack can find several runs that end alike.
-QString RunList::freshName(const KeptRun &run) const
+QString RunList::freshName(const SavedRun &run) const
 {
     const QString label = labelOf(run.recording);
     QString name = label;
@@ -173,17 +173,17 @@ void RunList::letGo()
     pick(false);
 }
 
-QList<KeptRun> RunList::runs() const
+QList<SavedRun> RunList::runs() const
 {
-    QList<KeptRun> runs;
+    QList<SavedRun> runs;
     for (int row = 0; row < m_list->count(); ++row)
         runs.append(m_runs[m_list->item(row)->data(Qt::UserRole).toInt()]);
     return runs;
 }
 
-QList<KeptRun> RunList::chosen() const
+QList<SavedRun> RunList::chosen() const
 {
-    QList<KeptRun> runs;
+    QList<SavedRun> runs;
     for (int row = 0; row < m_list->count(); ++row) {
         if (const QListWidgetItem *line = m_list->item(row); line->isSelected())
             runs.append(m_runs[line->data(Qt::UserRole).toInt()]);
@@ -191,7 +191,7 @@ QList<KeptRun> RunList::chosen() const
     return runs;
 }
 
-const KeptRun *RunList::current() const
+const SavedRun *RunList::current() const
 {
     const QListWidgetItem *line = m_list->currentItem();
     const auto run = line ? m_runs.constFind(line->data(Qt::UserRole).toInt()) : m_runs.constEnd();
@@ -213,7 +213,7 @@ bool RunList::go(int by)
 
 void RunList::pick(bool isNext)
 {
-    const KeptRun *run = current();
+    const SavedRun *run = current();
     m_words->setText(run ? run->words : QString());
     m_words->setEnabled(run);
     updateButtons();
@@ -250,7 +250,7 @@ void RunList::remove()
     const QList<QListWidgetItem *> lines = m_list->selectedItems();
     if (lines.isEmpty())
         return;
-    QMap<int, KeptRun> removed;
+    QMap<int, SavedRun> removed;
     for (const QListWidgetItem *line : lines)
         removed.insert(m_list->row(line), m_runs.take(line->data(Qt::UserRole).toInt()));
     m_removed.append(removed);
@@ -265,7 +265,7 @@ void RunList::remove()
 
 void RunList::undoRemove()
 {
-    const QMap<int, KeptRun> removed = m_removed.takeLast();
+    const QMap<int, SavedRun> removed = m_removed.takeLast();
     {
         const QSignalBlocker quiet(m_list);
         for (auto run = removed.cbegin(); run != removed.cend(); ++run)

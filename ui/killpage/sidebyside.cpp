@@ -43,10 +43,10 @@ public:
     explicit Strip(const TimelineView &beside) : m_beside(beside) { setObjectName(QStringLiteral("parting")); }
 
     /// parting: the column; -1: they have not parted.
-    void tell(const QString &sentence, int parting)
+    void tell(const QString &sentence, int divergence)
     {
         m_sentence = sentence;
-        m_parting = parting;
+        m_divergence = divergence;
         setToolTip(sentence);
         speak(*this, sentence);
         update();
@@ -59,16 +59,16 @@ protected:
     {
         QPainter painter(this);
         const Colors &colors = colorsOf(palette());
-        const qreal x = m_parting < 0 ? -1 : std::max(0.0, m_beside.viewport()->x() + m_beside.xOfColumn(m_parting));
+        const qreal x = m_divergence < 0 ? -1 : std::max(0.0, m_beside.viewport()->x() + m_beside.xOfColumn(m_divergence));
         if (x >= 0)
-            paintParting(painter, x, 0, height(), colors);
-        paintPartingWords(painter, rect(), x, m_sentence, colors, font());
+            paintDivergence(painter, x, 0, height(), colors);
+        paintDivergenceLabel(painter, rect(), x, m_sentence, colors, font());
     }
 
 private:
     const TimelineView &m_beside;
     QString m_sentence;
-    int m_parting = -1;
+    int m_divergence = -1;
 };
 
 SideBySide::SideBySide(QWidget *parent)
@@ -96,7 +96,7 @@ SideBySide::SideBySide(QWidget *parent)
     tables->setContentsMargins(0, 0, 0, 0);
     tables->setSpacing(14);
     for (int run : {0, 1}) {
-        auto *letter = new QLabel(OneClock::nameOf(run));
+        auto *letter = new QLabel(TraceAlignment::nameOf(run));
         QFont bold = letter->font();
         bold.setBold(true);
         letter->setFont(bold);
@@ -115,7 +115,7 @@ SideBySide::SideBySide(QWidget *parent)
         connect(bar, &QScrollBar::valueChanged, m_sides[std::size_t(1 - run)].timeline->horizontalScrollBar(),
                 &QScrollBar::setValue);
         connect(bar, &QScrollBar::valueChanged, m_strip, qOverload<>(&QWidget::update));
-        m_sides[std::size_t(run)].headline->setWhose(OneClock::nameOf(run) + QStringLiteral(": "));
+        m_sides[std::size_t(run)].headline->setWhose(TraceAlignment::nameOf(run) + QStringLiteral(": "));
     }
     m_rewind->slider().setObjectName(QStringLiteral("rewindBoth"));
     m_back->setObjectName(QStringLiteral("endSideBySide"));
@@ -146,11 +146,11 @@ void SideBySide::makeTimeline(Side &side)
     side.timeline->viewport()->installEventFilter(this);
 }
 
-void SideBySide::setRuns(const KeptRun &a, const KeptRun &b)
+void SideBySide::setRuns(const SavedRun &a, const SavedRun &b)
 {
-    m_clock = OneClock(a.recording, b.recording);
+    m_clock = TraceAlignment(a.recording, b.recording);
     for (int run : {0, 1}) {
-        const KeptRun &kept = run == 0 ? a : b;
+        const SavedRun &kept = run == 0 ? a : b;
         Side &side = m_sides[std::size_t(run)];
         side.words = kept.words;
         side.shown = m_clock.runIn(run, 1);
@@ -203,15 +203,15 @@ void SideBySide::showMoment(int columns)
         side.shown = m_clock.runIn(run, m_columns);
         side.timeline->eventsAppended();
     }
-    const int parting = m_clock.parting().value_or(m_columns) < m_columns ? *m_clock.parting() : -1;
+    const int divergence = m_clock.divergence().value_or(m_columns) < m_columns ? *m_clock.divergence() : -1;
     const auto &[upper, lower] = m_sides;
     const qreal titles = std::max(upper.timeline->wantedTitles(), lower.timeline->wantedTitles());
     for (int run : {0, 1}) {
         Side &side = m_sides[std::size_t(run)];
-        side.timeline->share({m_clock.columns(run), m_clock.columnCount(), m_columns, parting}, titles);
+        side.timeline->share({m_clock.columns(run), m_clock.columnCount(), m_columns, divergence}, titles);
         showSide(side);
     }
-    m_strip->tell(m_clock.sentenceIn(m_columns), parting);
+    m_strip->tell(m_clock.sentenceIn(m_columns), divergence);
     m_rewind->setPosition(m_columns - 1);
 }
 
@@ -236,7 +236,7 @@ QString SideBySide::wordsAt(int column) const
     QStringList words;
     for (int run : {0, 1}) {
         if (const Event *event = m_clock.eventAt(run, column))
-            words << OneClock::nameOf(run) + QStringLiteral(": ") + describe(*event, m_clock.run(run).experiment());
+            words << TraceAlignment::nameOf(run) + QStringLiteral(": ") + describe(*event, m_clock.run(run).experiment());
     }
     return words.join(u' ');
 }
@@ -283,7 +283,7 @@ QList<std::pair<QString, Sheet>> SideBySide::sheets() const
     QList<std::pair<QString, Sheet>> sheets;
     for (int run : {0, 1}) {
         for (const Sheet &table : tableSheets(m_sides[std::size_t(run)].shown.latest()))
-            sheets.append({OneClock::nameOf(run) + QStringLiteral(": ") + table.name, table});
+            sheets.append({TraceAlignment::nameOf(run) + QStringLiteral(": ") + table.name, table});
     }
     return sheets;
 }

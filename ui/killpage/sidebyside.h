@@ -27,7 +27,7 @@ public:
     explicit SideBySide(QWidget *parent = nullptr);
 
     /// At their end; before an audience at their beginning.
-    void setRuns(const KeptRun &a, const KeptRun &b);
+    void setRuns(const SavedRun &a, const SavedRun &b);
     void setPresenting(bool presenting);
     /// One moment on, or with -1 one back, as far as there are any.
     void step(int by);
@@ -64,7 +64,7 @@ private:
     void fit();
     QString wordsAt(int column) const;
 
-    OneClock m_clock;
+    TraceAlignment m_clock;
     int m_columns = 0; ///< So many are over.
     std::array<Side, 2> m_sides;
     Strip *m_strip;

@@ -13,11 +13,11 @@
 
 namespace retrylab {
 
-StoryDeck::StoryDeck(QWidget *parent)
+TimelinePanel::TimelinePanel(QWidget *parent)
     : QWidget(parent), m_heading(new QLabel), m_what(new ElidedLabel), // A long sentence must not widen the window.
-      m_backToLive(new QPushButton), m_backToLecture(new QPushButton), m_takeUp(new QPushButton), m_race(new RaceBar),
+      m_backToLive(new QPushButton), m_backToLecture(new QPushButton), m_resume(new QPushButton), m_race(new RaceBar),
       m_messages(new DeliveryBar), m_timeline(new TimelineView),
-      m_rewind(new RewindBar([this](int moment) { return m_timeline->placeText(moment); }))
+      m_rewind(new RewindBar([this](int moment) { return m_timeline->itemText(moment); }))
 {
     QFont bold = m_heading->font();
     bold.setBold(true);
@@ -26,15 +26,15 @@ StoryDeck::StoryDeck(QWidget *parent)
     m_backToLive->hide();
     m_backToLecture->hide();
     m_backToLecture->setObjectName(QStringLiteral("backToLecture"));
-    m_takeUp->hide();
-    m_takeUp->setObjectName(QStringLiteral("takeUp"));
+    m_resume->hide();
+    m_resume->setObjectName(QStringLiteral("resume"));
     m_rewind->slider().setObjectName(QStringLiteral("rewind"));
 
     auto *heading = new QHBoxLayout;
     heading->addWidget(m_heading);
     heading->addWidget(m_backToLive);
     heading->addWidget(m_backToLecture);
-    heading->addWidget(m_takeUp);
+    heading->addWidget(m_resume);
     heading->addWidget(m_messages);
     heading->addWidget(m_what, 1);
     auto *layout = new QVBoxLayout(this);
@@ -45,58 +45,58 @@ StoryDeck::StoryDeck(QWidget *parent)
     layout->addWidget(m_timeline, 1);
     layout->addWidget(m_rewind);
 
-    connect(m_backToLive, &QPushButton::clicked, this, &StoryDeck::liveWanted);
-    connect(m_backToLecture, &QPushButton::clicked, this, &StoryDeck::lectureWanted);
-    connect(m_takeUp, &QPushButton::clicked, this, &StoryDeck::takeUpWanted);
-    connect(m_timeline, &TimelineView::positionPicked, this, &StoryDeck::positionPicked);
-    connect(m_rewind, &RewindBar::picked, this, &StoryDeck::positionPicked);
+    connect(m_backToLive, &QPushButton::clicked, this, &TimelinePanel::liveWanted);
+    connect(m_backToLecture, &QPushButton::clicked, this, &TimelinePanel::lectureWanted);
+    connect(m_resume, &QPushButton::clicked, this, &TimelinePanel::resumeRequested);
+    connect(m_timeline, &TimelineView::positionPicked, this, &TimelinePanel::positionPicked);
+    connect(m_rewind, &RewindBar::picked, this, &TimelinePanel::positionPicked);
     retranslate();
 }
 
-void StoryDeck::setTimeline(const Timeline &timeline)
+void TimelinePanel::setTimeline(const Timeline &timeline)
 {
     m_timeline->setTimeline(&timeline);
 }
 
-void StoryDeck::grow(qsizetype count)
+void TimelinePanel::grow(qsizetype count)
 {
     m_timeline->eventsAppended();
     m_rewind->setCount(int(count));
 }
 
-void StoryDeck::setPosition(qsizetype position, qsizetype count, const QString &what)
+void TimelinePanel::setPosition(qsizetype position, qsizetype count, const QString &what)
 {
     m_rewind->setPosition(int(position));
     m_timeline->setPosition(position);
-    m_takeUp->setVisible(position > 0 && (position < count || m_backToLive->isVisibleTo(this)));
+    m_resume->setVisible(position > 0 && (position < count || m_backToLive->isVisibleTo(this)));
     const QString text = what.isEmpty() ? QString() : tr("%1 of %2").arg(position).arg(count) + QStringLiteral("  ·  ") + what;
     m_what->setText(text);
     m_what->setToolTip(text);
 }
 
-void StoryDeck::setHeading(const QString &heading, bool isRecording)
+void TimelinePanel::setHeading(const QString &heading, bool isRecording)
 {
     m_heading->setText(heading);
     m_backToLive->setVisible(isRecording);
 }
 
-void StoryDeck::setLeftLecture(bool left)
+void TimelinePanel::setLeftLecture(bool left)
 {
     m_backToLecture->setVisible(left);
 }
 
-void StoryDeck::retranslate()
+void TimelinePanel::retranslate()
 {
     m_backToLecture->setText(tr("Back to the lecture"));
     m_backToLecture->setToolTip(tr("Return to the start of the saved run you last viewed"));
     m_backToLive->setText(tr("Back to the live run"));
     m_backToLive->setToolTip(tr("Return to the latest point of the most recent run"));
-    m_takeUp->setText(tr("Resume from here"));
-    m_takeUp->setToolTip(tr(
+    m_resume->setText(tr("Resume from here"));
+    m_resume->setToolTip(tr(
         "Re-execute the run up to this point with real workers. You can then step, kill a worker or send a different request."));
 }
 
-void StoryDeck::changeEvent(QEvent *event)
+void TimelinePanel::changeEvent(QEvent *event)
 {
     if (event->type() == QEvent::LanguageChange)
         retranslate();

@@ -16,11 +16,11 @@ class RewindBar;
 class TimelineView;
 
 /// What happened: the timeline of a run, and the slider that goes back in it.
-class StoryDeck : public QWidget
+class TimelinePanel : public QWidget
 {
     Q_OBJECT
 public:
-    explicit StoryDeck(QWidget *parent = nullptr);
+    explicit TimelinePanel(QWidget *parent = nullptr);
 
     TimelineView &timeline() { return *m_timeline; }
     RaceBar &race() { return *m_race; }
@@ -39,7 +39,7 @@ Q_SIGNALS:
     void liveWanted();
     void lectureWanted();
     /// From the moment that is shown.
-    void takeUpWanted();
+    void resumeRequested();
 
 protected:
     void changeEvent(QEvent *event) override;
@@ -50,7 +50,7 @@ private:
     QLabel *m_heading;
     ElidedLabel *m_what; ///< The event at the present position, in words.
     QPushButton *m_backToLive, *m_backToLecture;
-    QPushButton *m_takeUp; ///< There is more than the present to go on from.
+    QPushButton *m_resume; ///< There is more than the present to go on from.
     RaceBar *m_race;
     DeliveryBar *m_messages;
     TimelineView *m_timeline;

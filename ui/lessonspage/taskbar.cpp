@@ -57,20 +57,20 @@ TaskBar::TaskBar(LabSession &session, QWidget *parent)
 }
 
 /// "kill a process (click between two steps)"
-QString TaskBar::howTo(Means means)
+QString TaskBar::howTo(FaultKind means)
 {
     const auto how = [means] {
         switch (means) {
-        case Means::Kill: return tr("click between two steps");
-        case Means::Clients: return tr("set Clients to 2");
-        case Means::Turns: return tr("use Step and choose a worker");
-        case Means::Messages: return tr("click its arrow");
-        case Means::Clock: return tr("while stepping, or from the Run menu");
-        case Means::Deletion: return tr("above the requests table");
+        case FaultKind::Kill: return tr("click between two steps");
+        case FaultKind::Clients: return tr("set Clients to 2");
+        case FaultKind::Turns: return tr("use Step and choose a worker");
+        case FaultKind::Messages: return tr("click its arrow");
+        case FaultKind::Clock: return tr("while stepping, or from the Run menu");
+        case FaultKind::Deletion: return tr("above the requests table");
         }
         return QString();
     };
-    return QStringLiteral("%1 (%2)").arg(meansText(means), how());
+    return QStringLiteral("%1 (%2)").arg(faultKindText(means), how());
 }
 
 const Question &TaskBar::question() const
@@ -127,7 +127,7 @@ void TaskBar::follow()
     };
     const bool isNew = now.fold() != m_before && !now.clients().isEmpty();
     const Recording run{timeline.experiment(), m_session.file(), timeline.events()};
-    const auto acts = int(isNew ? actsOf(run, givenFor(*m_lesson, asked)).size() : 0);
+    const auto acts = int(isNew ? faultsOf(run, givenFor(*m_lesson, asked)).size() : 0);
     if (m_isShown)
         return tell(tr("This is one solution. Start over to try it yourself."), c.transaction);
     if (!isNew || !now.hasEnded() || m_session.state() != LabSession::State::Idle)
@@ -163,7 +163,7 @@ void TaskBar::retranslate()
         return;
     const Question &asked = question();
     QStringList means;
-    for (Means one : asked.task.means)
+    for (FaultKind one : asked.task.means)
         means << howTo(one);
     m_goal->setText(toPlainText(m_lesson->proseIn(Language::current()).questions.value(m_question).text).simplified());
     m_rules->setText(tr("Allowed actions: %1.").arg(means.join(QStringLiteral(" · "))));

@@ -37,7 +37,7 @@ protected:
 
 private:
     const Question &question() const;
-    static QString howTo(Means means);
+    static QString howTo(FaultKind means);
     void beginAgain();
     void showWay();
     void follow();

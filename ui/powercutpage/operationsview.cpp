@@ -249,7 +249,7 @@ void OperationsView::pick(int place)
         return;
     m_cut = m_places[place].cut;
     showPlace();
-    tellPlace();
+    announceCurrentItem();
     Q_EMIT cutPicked(m_cut);
 }
 

@@ -17,7 +17,7 @@ struct Colors;
 
 /// The operations of a recording, one a row, each in the lane of what it changes: the folder, the journal or WAL, the
 /// database. A sync is a bar across its lane: what is above it in the lane is safe. A red line is the power cut.
-class OperationsView : public QAbstractScrollArea, public Places
+class OperationsView : public QAbstractScrollArea, public AccessibleItemList
 {
     Q_OBJECT
 public:
@@ -41,9 +41,9 @@ public:
     /// Where a click picks this cut; scrolls there.
     QPoint pointOf(Cut cut);
 
-    int placeCount() const override { return int(m_places.size()); }
-    int placeReached() const override { return showsLine() ? placeOf(m_cut) : -1; }
-    QString placeText(int place) const override { return sentenceOf(m_places[place].cut); }
+    int itemCount() const override { return int(m_places.size()); }
+    int currentItem() const override { return showsLine() ? placeOf(m_cut) : -1; }
+    QString itemText(int place) const override { return sentenceOf(m_places[place].cut); }
 
     /// In which every row is seen.
     int wholeHeight() const { return m_columns.top + m_contentHeight; }

@@ -37,7 +37,7 @@ void FileOpTrack::show(const Design &design, const QList<QList<FileOp>> &ops)
 void FileOpTrack::setKill(std::optional<Place> kill)
 {
     m_kill = kill;
-    tellPlace();
+    announceCurrentItem();
     update();
 }
 
@@ -63,7 +63,7 @@ QList<FileOpTrack::Place> FileOpTrack::killPlaces() const
     return places;
 }
 
-int FileOpTrack::placeReached() const
+int FileOpTrack::currentItem() const
 {
     if (!m_kill)
         return 0;
@@ -73,7 +73,7 @@ int FileOpTrack::placeReached() const
     }));
 }
 
-QString FileOpTrack::placeText(int place) const
+QString FileOpTrack::itemText(int place) const
 {
     return place == 0 ? RailView::tr("No kill point is selected.")
                       : FileOpStrip::tr("✕ kill before %1").arg(sentenceOf(killPlaces()[place - 1]));

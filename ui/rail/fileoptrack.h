@@ -10,7 +10,7 @@
 namespace retrylab {
 
 /// The drawing in a FileOpStrip: one lane for each file, time from left to right, a mark for each operation.
-class FileOpTrack : public QWidget, public Places
+class FileOpTrack : public QWidget, public AccessibleItemList
 {
     Q_OBJECT
 public:
@@ -40,9 +40,9 @@ public:
     QString sentenceOf(const Place &place) const;
 
     /// No kill point, then each.
-    int placeCount() const override { return int(killPlaces().size()) + 1; }
-    int placeReached() const override;
-    QString placeText(int place) const override;
+    int itemCount() const override { return int(killPlaces().size()) + 1; }
+    int currentItem() const override;
+    QString itemText(int place) const override;
 
     QSize sizeHint() const override;
     QSize minimumSizeHint() const override;

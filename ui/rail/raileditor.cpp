@@ -30,7 +30,7 @@ void RailEditor::setDraft(const Design &design)
     m_selected = std::min(m_selected, int(design.steps.size()) - 1);
     setDesign(design);
     describe();
-    tellPlace();
+    announceCurrentItem();
     update();
 }
 
@@ -38,7 +38,7 @@ void RailEditor::select(int step)
 {
     m_selected = std::clamp(step, -1, int(m_draft.steps.size()) - 1);
     describe();
-    tellPlace();
+    announceCurrentItem();
     update();
 }
 
@@ -204,13 +204,13 @@ void RailEditor::describe()
                     "drag it off the diagram to remove it. Keyboard: arrow keys select, Ctrl+arrow moves, Delete removes."));
     QStringList texts;
     if (m_selected >= 0)
-        texts << placeText(m_selected);
+        texts << itemText(m_selected);
     if (m_problem)
         texts << m_problem->text();
     setAccessibleDescription(texts.join(QStringLiteral(". ")));
 }
 
-QString RailEditor::placeText(int place) const
+QString RailEditor::itemText(int place) const
 {
     return tr("%1 of %2: %3").arg(place + 1).arg(m_draft.steps.size()).arg(stepLine(m_draft.steps[place]));
 }

@@ -27,9 +27,9 @@ public:
     QPoint stepCentre(int step) const; ///< For clicks.
 
     /// The steps: this rail has no kill points.
-    int placeCount() const override { return int(m_draft.steps.size()); }
-    int placeReached() const override { return m_selected; }
-    QString placeText(int place) const override;
+    int itemCount() const override { return int(m_draft.steps.size()); }
+    int currentItem() const override { return m_selected; }
+    QString itemText(int place) const override;
 
 Q_SIGNALS:
     /// The user wants these steps.

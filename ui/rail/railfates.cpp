@@ -11,12 +11,12 @@
 
 namespace retrylab {
 
-void RailView::setFates(const QHash<int, Verdict> &fates)
+void RailView::setKillPointResults(const QHash<int, Verdict> &fates)
 {
-    if (m_fates == fates)
+    if (m_killPointResults == fates)
         return;
-    const bool isFirst = !m_fates;
-    m_fates = fates;
+    const bool isFirst = !m_killPointResults;
+    m_killPointResults = fates;
     if (isFirst)
         relayout();
     describe();
@@ -34,9 +34,9 @@ void RailView::setFatesCovered(bool covered)
 
 std::optional<Verdict> RailView::fateOf(int gap) const
 {
-    if (!m_fates || m_covered || !m_fates->contains(gap))
+    if (!m_killPointResults || m_covered || !m_killPointResults->contains(gap))
         return std::nullopt;
-    return m_fates->value(gap);
+    return m_killPointResults->value(gap);
 }
 
 QPointF RailView::signCentre(int gap) const
@@ -47,7 +47,7 @@ QPointF RailView::signCentre(int gap) const
 
 std::optional<int> RailView::signAt(const QPointF &at) const
 {
-    if (!m_fates || m_other)
+    if (!m_killPointResults || m_other)
         return std::nullopt;
     const int gap = gapAt(at.x());
     const QPointF off = at - signCentre(gap);
@@ -86,7 +86,7 @@ void RailView::pressWithFates(const QPointF &at)
     const auto sign = signAt(at);
     pick(gapAt(at.x()));
     if (sign && fateOf(*sign))
-        Q_EMIT fatePicked(*sign);
+        Q_EMIT resultPicked(*sign);
 }
 
 QString RailView::fateSentence(int gap) const

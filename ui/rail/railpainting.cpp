@@ -107,7 +107,7 @@ void RailView::paintEvent(QPaintEvent *)
     if (!m_other)
         paintKillPoint(p, c);
     paintSteps(p, c);
-    if (m_fates && !m_other)
+    if (m_killPointResults && !m_other)
         paintFates(p, c);
     if (m_focusRing) {
         p.setPen(QPen(palette().color(QPalette::Highlight), 2));
@@ -275,7 +275,7 @@ void RailView::paintSteps(QPainter &p, const Colors &c) const
         p.drawText(area, int(Qt::AlignHCenter | Qt::AlignTop | Qt::TextDontClip), text);
     }
     if (m_worker && m_worker->phase == Moment::Phase::Dead && m_worker->step >= 0) {
-        const bool isOverSign = m_fates && m_worker->op < 0;
+        const bool isOverSign = m_killPointResults && m_worker->op < 0;
         if (isOverSign && m_gap == m_worker->step && !m_other)
             return; // The flag stands there.
         paintCross(p, QPointF(std::clamp(killX(std::min(m_worker->step, count), m_worker->op >= 0), l.em * 0.5, width() - l.em * 0.5), l.line - (isOverSign ? l.em * 1.05 : 0)),

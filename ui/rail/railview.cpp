@@ -207,7 +207,7 @@ void RailView::relayout()
     const qreal before = l.height;
     const int steps = std::max(1, int(shownDesign().steps.size()));
     l.em = QFontMetricsF(font()).height();
-    l.margin = std::round(l.em * (m_fates ? 1.1 : 0.7));
+    l.margin = std::round(l.em * (m_killPointResults ? 1.1 : 0.7));
     l.pitch = (width() - 2 * l.margin) / steps;
     fitLabels();
     l.captions.clear();
@@ -311,7 +311,7 @@ void RailView::mousePressEvent(QMouseEvent *event)
         return QWidget::mousePressEvent(event);
     if (m_other)
         return showOwnDesign();
-    if (m_fates)
+    if (m_killPointResults)
         return pressWithFates(event->position());
     const int gap = gapAt(event->position().x());
     pick(gap == m_gap && !m_inside ? std::nullopt : std::optional(gap));
@@ -378,7 +378,7 @@ void RailView::keyPressEvent(QKeyEvent *event)
     }
     showOwnDesign();
     pick(gap);
-    tellPlace();
+    announceCurrentItem();
 }
 
 // ---- words ----
@@ -388,17 +388,17 @@ void RailView::describe()
     QStringList name{m_title, m_asked, m_isRelay ? tr("Relay steps and kill point") : tr("Steps and kill point")};
     name.removeAll(QString());
     setAccessibleName(name.join(u' '));
-    const QString place = RailView::placeText(RailView::placeReached()); // The editor, which is one, has other places.
-    setAccessibleDescription(m_fates && m_gap && !m_inside ? tr("The worker is killed %1.").arg(killPointLabel(m_design, *m_gap)) + u' ' + place : place);
+    const QString place = RailView::itemText(RailView::currentItem()); // The editor, which is one, has other places.
+    setAccessibleDescription(m_killPointResults && m_gap && !m_inside ? tr("The worker is killed %1.").arg(killPointLabel(m_design, *m_gap)) + u' ' + place : place);
 }
 
-QString RailView::placeText(int place) const
+QString RailView::itemText(int place) const
 {
     if (place == 0)
         return tr("No kill point is selected.");
     const int gap = place - 1;
     return m_inside && gap == m_gap ? tr("The worker is killed inside %1.").arg(stepLine(m_design.steps[gap]))
-        : m_fates                   ? fateSentence(gap)
+        : m_killPointResults                   ? fateSentence(gap)
                                     : tr("The worker is killed %1.").arg(killPointLabel(m_design, gap));
 }
 
@@ -421,7 +421,7 @@ QString RailView::toolTipAt(const QPoint &at) const
     if (const auto sign = signAt(at); sign && fateOf(*sign))
         return fateSentence(*sign) + u'\n' + tr("Click to view this run.");
     const int gap = gapAt(at.x());
-    if (m_fates && gap == m_gap)
+    if (m_killPointResults && gap == m_gap)
         return tr("The worker is killed here. Drag the flag to move the kill point, or click ✕ to clear it.");
     return gap == m_gap && !m_inside ? tr("The worker is killed here. Click to clear the kill point.")
                         : tr("Kill the worker %1").arg(killPointLabel(m_design, gap));

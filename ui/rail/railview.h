@@ -17,7 +17,7 @@ namespace retrylab {
 struct Colors;
 
 /// The steps of a design on a line, what shares a COMMIT in boxes behind them, and the kill point between them.
-class RailView : public QWidget, public Places
+class RailView : public QWidget, public AccessibleItemList
 {
     Q_OBJECT
 public:
@@ -34,10 +34,10 @@ public:
 
     /// A sign in each gap from now on: what became of the request when the worker died there, or a question mark. The flag of
     /// the kill point is then dragged, and only its own cross takes it away.
-    void setFates(const QHash<int, Verdict> &fates);
+    void setKillPointResults(const QHash<int, Verdict> &fates);
     /// They are there and must not be read yet: question marks in their place.
     void setFatesCovered(bool covered);
-    const std::optional<QHash<int, Verdict>> &fates() const { return m_fates; }
+    const std::optional<QHash<int, Verdict>> &fates() const { return m_killPointResults; }
 
     /// Marks the present step as with a pointer, for an audience.
     void setPointing(bool pointing);
@@ -63,9 +63,9 @@ public:
     QPoint gapCentre(int gap) const;
 
     /// No kill point, then each.
-    int placeCount() const override { return int(m_design.steps.size()) + 2; }
-    int placeReached() const override { return m_gap ? *m_gap + 1 : 0; }
-    QString placeText(int place) const override;
+    int itemCount() const override { return int(m_design.steps.size()) + 2; }
+    int currentItem() const override { return m_gap ? *m_gap + 1 : 0; }
+    QString itemText(int place) const override;
 
     QSize sizeHint() const override;
     QSize minimumSizeHint() const override;
@@ -73,7 +73,7 @@ public:
 Q_SIGNALS:
     void killGapPicked(std::optional<int> gap);
     /// The sign in a gap was clicked: the user wants to see that death.
-    void fatePicked(int gap);
+    void resultPicked(int gap);
 
 protected:
     bool event(QEvent *event) override;
@@ -136,7 +136,7 @@ private:
     bool m_inside = false;
     std::optional<int> m_hovered;
     std::optional<int> m_lastGap; ///< Brought back by Space.
-    std::optional<QHash<int, Verdict>> m_fates;
+    std::optional<QHash<int, Verdict>> m_killPointResults;
     bool m_covered = false;
     enum class Flag { Free, Held, Dragged } m_flag = Flag::Free;
     std::optional<Moment::Worker> m_worker;

@@ -85,7 +85,7 @@ void RetentionBand::move(qint64 seconds)
     if (to == m_at)
         return;
     setRetryAt(to);
-    tellPlace();
+    announceCurrentItem();
     Q_EMIT retryMoved(to);
 }
 
@@ -135,9 +135,9 @@ void RetentionBand::describe()
 }
 
 /// The one that is reached need not be a whole number of steps.
-QString RetentionBand::placeText(int place) const
+QString RetentionBand::itemText(int place) const
 {
-    const qint64 at = place == placeReached() ? m_at : place * step();
+    const qint64 at = place == currentItem() ? m_at : place * step();
     const QString text = tr("retry after %1").arg(shortText(at));
     const auto found = m_results.constFind(at);
     return found == m_results.cend() ? text : text + QStringLiteral(": ") + verdictWord(*found);

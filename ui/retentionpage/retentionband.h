@@ -15,7 +15,7 @@ struct Colors;
 
 /// For how long records are kept and clients may retry, as bands over one axis; what lies beyond the first and within the
 /// second is marked. The retry is dragged along it, and each run leaves its sign where it had asked.
-class RetentionBand : public QWidget, public Places
+class RetentionBand : public QWidget, public AccessibleItemList
 {
     Q_OBJECT
 public:
@@ -32,9 +32,9 @@ public:
     /// Where a time lies, for clicks.
     QPoint placeOf(qint64 seconds) const;
 
-    int placeCount() const override { return int(span() / step()) + 1; }
-    int placeReached() const override { return int(std::min(m_at, span()) / step()); }
-    QString placeText(int place) const override;
+    int itemCount() const override { return int(span() / step()) + 1; }
+    int currentItem() const override { return int(std::min(m_at, span()) / step()); }
+    QString itemText(int place) const override;
 
     QSize sizeHint() const override;
     QSize minimumSizeHint() const override;

@@ -7,7 +7,7 @@ namespace retrylab {
 QString figurePartLabel(FigurePart part)
 {
     switch (part) {
-    case FigurePart::Fates: return FigureText::tr("Step diagram with outcomes");
+    case FigurePart::KillPointResults: return FigureText::tr("Step diagram with outcomes");
     case FigurePart::Periods: return FigureText::tr("Retention period and retry window");
     case FigurePart::Rail: return FigureText::tr("Steps and kill point");
     case FigurePart::Inside: return FigureText::tr("File operations inside the steps");
@@ -35,7 +35,7 @@ QList<FigurePart> FigureContent::parts() const
 {
     QList<FigurePart> parts;
     if (!fates.isEmpty())
-        parts << FigurePart::Fates;
+        parts << FigurePart::KillPointResults;
     if (!chaos.isEmpty())
         parts << FigurePart::Chaos;
     if (retention)

@@ -15,7 +15,7 @@ namespace retrylab {
 
 /// What a figure can be made of, from top to bottom.
 enum class FigurePart {
-    Fates,
+    KillPointResults,
     Chaos,
     Periods,
     Rail,
@@ -50,15 +50,15 @@ struct FigureContent
     std::optional<Recording> run;     ///< Rail, timeline, tables and explanation.
     qsizetype position = kNoPosition; ///< The moment that they show; kNoPosition: the end, and it is not marked.
     QString fileName;
-    std::optional<OneClock> clock;      ///< Two runs instead of one: timelines and tables,
-    int columns = 0;                    ///< when the first so many columns are over.
-    QList<Fates> fates;                 ///< Each design with a sign in each gap, one below the other.
-    QList<Case> cases;                  ///< The outcome matrix.
-    QHash<int, Outcome> outcomes;       ///< By number of the case.
-    std::optional<Retention> retention; ///< What the cases and their outcomes are about.
-    qint64 retryAtSeconds = 0;          ///< With retention: when the client of the run, or of one to come, asks again.
+    std::optional<TraceAlignment> clock; ///< Two runs instead of one: timelines and tables,
+    int columns = 0;                     ///< when the first so many columns are over.
+    QList<KillPointResults> fates;       ///< Each design with a sign in each gap, one below the other.
+    QList<Case> cases;                   ///< The outcome matrix.
+    QHash<int, Outcome> outcomes;        ///< By number of the case.
+    std::optional<Retention> retention;  ///< What the cases and their outcomes are about.
+    qint64 retryAtSeconds = 0;           ///< With retention: when the client of the run, or of one to come, asks again.
     std::optional<Enactment> schedule;
-    QList<Ending> endings;
+    QList<SearchOutcome> endings;
     std::optional<Trace> trace; ///< File operations, and a power cut among them.
     std::optional<Cut> cut;
     std::optional<Story> story; ///< What became of each operation then.

@@ -79,11 +79,11 @@ void LabSession::goOn(const DiskState &state, const Experiment &experiment, int 
     tell(&Lab::goOn, state, experiment, pace);
 }
 
-void LabSession::takeUp(const Recording &earlier, qsizetype after, const std::function<void(Run &)> &then)
+void LabSession::resume(const Recording &earlier, qsizetype after, const std::function<void(Run &)> &then)
 {
     setState(State::Paused);
     tell(&Lab::mark, ++m_mark);
-    tell(&Lab::takeUp, earlier, after, then);
+    tell(&Lab::resume, earlier, after, then);
 }
 
 void LabSession::setPace(int ms)

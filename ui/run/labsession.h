@@ -33,8 +33,8 @@ public:
     void open(const QString &path, bool mayMake = true);
     void start(const Experiment &experiment, int pace, bool mayDelete = false);
     void goOn(const DiskState &state, const Experiment &experiment, int pace);
-    /// As Lab::takeUp(): paused at that moment.
-    void takeUp(const Recording &earlier, qsizetype after, const std::function<void(Run &)> &then = {});
+    /// As Lab::resume(): paused at that moment.
+    void resume(const Recording &earlier, qsizetype after, const std::function<void(Run &)> &then = {});
     void setPace(int ms);
     void setStepsInto(bool into);
     void setAsks(bool asks);

@@ -178,7 +178,7 @@ void SearchSession::drop()
     m_isRunning = false;
     m_progress = {};
     m_report.reset();
-    m_endings.clear();
+    m_outcomes.clear();
     Q_EMIT changed();
 }
 
@@ -187,16 +187,16 @@ void SearchSession::take(const Weakness &weakness)
 {
     AttackReport report;
     report.weaknesses.append(weakness);
-    m_endings << endingsOf(report);
-    std::stable_sort(m_endings.begin(), m_endings.end(),
-                     [](const Ending &a, const Ending &b) { return a.story.turns.size() < b.story.turns.size(); });
+    m_outcomes << outcomesOf(report);
+    std::stable_sort(m_outcomes.begin(), m_outcomes.end(),
+                     [](const SearchOutcome &a, const SearchOutcome &b) { return a.story.turns.size() < b.story.turns.size(); });
     Q_EMIT changed();
 }
 
 void SearchSession::take(const SearchReport &report)
 {
     m_report = report;
-    m_endings = std::visit([](const auto &one) { return endingsOf(one); }, report);
+    m_outcomes = std::visit([](const auto &one) { return outcomesOf(one); }, report);
 }
 
 void SearchSession::end(const std::optional<Error> &error)

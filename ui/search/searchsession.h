@@ -61,7 +61,7 @@ public:
     const Progress &progress() const { return m_progress; }
     /// Nothing before the end, but for kills by chance, which are counted as they come.
     const std::optional<SearchReport> &report() const { return m_report; }
-    const QList<Ending> &endings() const { return m_endings; }
+    const QList<SearchOutcome> &endings() const { return m_outcomes; }
     AttackKind last() const { return m_last; }
 
 Q_SIGNALS:
@@ -86,7 +86,7 @@ private:
     bool m_isRunning = false;
     Progress m_progress;
     std::optional<SearchReport> m_report;
-    QList<Ending> m_endings;
+    QList<SearchOutcome> m_outcomes;
 };
 
 } // namespace retrylab

@@ -12,14 +12,14 @@ class QFont;
 
 namespace retrylab {
 
-/// The columns in which the slots of a run stand that shares a clock with another: see OneClock. Without any, one slot stands
+/// The columns in which the slots of a run stand that shares a clock with another: see TraceAlignment. Without any, one slot stands
 /// beside the other.
 struct SlotColumns
 {
     QList<int> ofSlots; ///< Also of those that are still to come.
     int count = 0;      ///< In all.
     int now = 0;        ///< So many are over.
-    int parting = -1;   ///< Before this one a line says that the two part; -1: none.
+    int divergence = -1;   ///< Before this one a line says that the two part; -1: none.
 };
 
 /// Where slots and lanes lie, in pixels; the origin is the upper left corner of the first slot.

@@ -75,7 +75,7 @@ private:
         LabelWish w;
         w.label.item = index;
         w.label.slot = item.first;
-        w.texts = shortWords(e, m_layout.experiment());
+        w.texts = shortLabels(e, m_layout.experiment());
         switch (item.kind) {
         case Kind::Call:
             return askCall(w, item, e);
@@ -236,7 +236,7 @@ private:
     void askCounts(LabelWish &w, const Item &item, const Event &e)
     {
         const QString reason = w.texts.value(0); // Where somebody meant them to change.
-        w.texts = countsWords(e);
+        w.texts = countLabels(e);
         const QString full = w.texts.value(0), brief = w.texts.value(1);
         const auto with = [&](const QString &title) {
             const QString longest = full.isEmpty() ? title : TimelineText::tr("%1: %2").arg(title, full);

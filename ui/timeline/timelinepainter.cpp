@@ -70,8 +70,8 @@ public:
         m_p.setRenderHint(QPainter::Antialiasing);
         m_p.setFont(m_font);
         paintLanes(part);
-        if (m_g.columns.parting >= 0)
-            paintParting(m_p, m_g.columns.parting * m_g.slotWidth, visible.top(), visible.bottom(), m_past);
+        if (m_g.columns.divergence >= 0)
+            paintDivergence(m_p, m_g.columns.divergence * m_g.slotWidth, visible.top(), visible.bottom(), m_past);
         QRectF past = part, future = part;
         past.setRight(std::clamp(cursor, part.left(), part.right()));
         future.setLeft(past.right());
@@ -380,7 +380,7 @@ void paintTimeline(QPainter &painter, const TimelineLayout &layout, const Timeli
         Canvas(painter, layout, geometry, colors, font).paint(visible, position);
 }
 
-void paintParting(QPainter &painter, qreal x, qreal top, qreal bottom, const Colors &colors)
+void paintDivergence(QPainter &painter, qreal x, qreal top, qreal bottom, const Colors &colors)
 {
     painter.save();
     painter.setRenderHint(QPainter::Antialiasing);
@@ -389,19 +389,19 @@ void paintParting(QPainter &painter, qreal x, qreal top, qreal bottom, const Col
     painter.restore();
 }
 
-qreal partingWordsWidth(const QString &words, const QFont &font)
+qreal divergenceLabelWidth(const QString &words, const QFont &font)
 {
     QFont bold = font;
     bold.setBold(true);
     return std::ceil(QFontMetricsF(bold).horizontalAdvance(words) + QFontMetricsF(bold).height());
 }
 
-void paintPartingWords(QPainter &painter, const QRectF &strip, qreal x, const QString &words, const Colors &colors, const QFont &font)
+void paintDivergenceLabel(QPainter &painter, const QRectF &strip, qreal x, const QString &words, const Colors &colors, const QFont &font)
 {
     QFont bold = font;
     bold.setBold(true);
     const QFontMetricsF metrics(bold);
-    const qreal width = std::min(partingWordsWidth(words, font), strip.width() - 2);
+    const qreal width = std::min(divergenceLabelWidth(words, font), strip.width() - 2);
     const qreal left = x < 0 ? strip.center().x() - width / 2 : std::clamp(x - width / 2, strip.left() + 1, strip.right() - 1 - width);
     const QRectF box(left, strip.top() + 1, width, strip.height() - 2);
     painter.save();

@@ -19,12 +19,12 @@ void paintTimeline(QPainter &painter, const TimelineLayout &layout, const Timeli
                    const Colors &colors, const QFont &font, qsizetype position);
 
 /// Where two runs part: a line down through what is drawn.
-void paintParting(QPainter &painter, qreal x, qreal top, qreal bottom, const Colors &colors);
+void paintDivergence(QPainter &painter, qreal x, qreal top, qreal bottom, const Colors &colors);
 /// What is said of it, in a strip between the two: at the line, or as near to it as there is room. x below 0: there is no line.
-void paintPartingWords(QPainter &painter, const QRectF &strip, qreal x, const QString &words, const Colors &colors,
-                       const QFont &font);
+void paintDivergenceLabel(QPainter &painter, const QRectF &strip, qreal x, const QString &words, const Colors &colors,
+                          const QFont &font);
 /// The width that these words want.
-qreal partingWordsWidth(const QString &words, const QFont &font);
+qreal divergenceLabelWidth(const QString &words, const QFont &font);
 
 /// "client reader-1", "worker 4121", the file's name.
 QString laneTitle(const TimelineLayout &layout, int lane, const QString &fileName);

@@ -385,7 +385,7 @@ void TimelineView::pick(qsizetype count)
     if (count == m_position)
         return;
     setPosition(count);
-    tellPlace();
+    announceCurrentItem();
     Q_EMIT positionPicked(m_position);
 }
 
@@ -476,10 +476,10 @@ void TimelineView::retranslate()
 
 void TimelineView::describePosition()
 {
-    setAccessibleDescription(placeText(int(m_position)));
+    setAccessibleDescription(itemText(int(m_position)));
 }
 
-QString TimelineView::placeText(int place) const
+QString TimelineView::itemText(int place) const
 {
     return m_known == 0 ? invitation()
         : place == 0    ? tr("Before the run.")

@@ -11,7 +11,7 @@
 namespace retrylab {
 
 /// The space-time diagram of a run: who sent what to whom in which order, what died and what the file held.
-class TimelineView : public QAbstractScrollArea, public Places
+class TimelineView : public QAbstractScrollArea, public AccessibleItemList
 {
     Q_OBJECT
 public:
@@ -48,9 +48,9 @@ public:
     void zoomToFit();
 
     /// Before the run, then after each event.
-    int placeCount() const override { return int(m_known) + 1; }
-    int placeReached() const override { return int(m_position); }
-    QString placeText(int place) const override;
+    int itemCount() const override { return int(m_known) + 1; }
+    int currentItem() const override { return int(m_position); }
+    QString itemText(int place) const override;
 
     QSize sizeHint() const override { return QSize(40, 20) * fontMetrics().height(); }
     /// A client, two workers and the file are in view together, and so is a service.

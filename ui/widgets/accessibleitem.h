@@ -6,10 +6,10 @@
 namespace retrylab {
 
 /// Something that a screen reader is told of and that is no widget: it lies within one.
-class HeardPart : public QAccessibleInterface
+class AccessibleItem : public QAccessibleInterface
 {
 public:
-    HeardPart(QWidget &in, QAccessible::Role role) : m_in(in), m_role(role) {}
+    AccessibleItem(QWidget &in, QAccessible::Role role) : m_in(in), m_role(role) {}
 
     bool isValid() const override { return true; }
     QObject *object() const override { return nullptr; }

@@ -13,45 +13,47 @@ namespace retrylab {
 namespace {
 
 /// One place. Nothing on screen is behind it but the widget that paints them all.
-class PlaceEntry : public HeardPart
+class PlaceEntry : public AccessibleItem
 {
 public:
-    PlaceEntry(QWidget &in, const Places &places, int place)
-        : HeardPart(in, QAccessible::ListItem), m_in(in), m_places(places), m_place(place)
+    PlaceEntry(QWidget &in, const AccessibleItemList &places, int place)
+        : AccessibleItem(in, QAccessible::ListItem), m_in(in), m_places(places), m_place(place)
     {
     }
 
     int place() const { return m_place; }
     QString text(QAccessible::Text what) const override
     {
-        return what == QAccessible::Name && m_place < m_places.placeCount() ? m_places.placeText(m_place) : QString();
+        return what == QAccessible::Name && m_place < m_places.itemCount() ? m_places.itemText(m_place) : QString();
     }
     QAccessible::State state() const override
     {
-        QAccessible::State state = HeardPart::state();
+        QAccessible::State state = AccessibleItem::state();
         state.selectable = state.focusable = true;
-        state.selected = m_place == m_places.placeReached();
+        state.selected = m_place == m_places.currentItem();
         state.focused = state.selected && m_in.hasFocus();
         return state;
     }
 
 private:
     QWidget &m_in;
-    const Places &m_places;
+    const AccessibleItemList &m_places;
     int m_place;
 };
 
 class PlaceList : public QAccessibleWidget
 {
 public:
-    PlaceList(QWidget *widget, const Places &places) : QAccessibleWidget(widget, QAccessible::List), m_places(places) {}
+    PlaceList(QWidget *widget, const AccessibleItemList &places) : QAccessibleWidget(widget, QAccessible::List), m_places(places)
+    {
+    }
     ~PlaceList() override
     {
         for (const QAccessible::Id entry : std::as_const(m_entries))
             QAccessible::deleteAccessibleInterface(entry);
     }
 
-    int childCount() const override { return m_places.placeCount(); }
+    int childCount() const override { return m_places.itemCount(); }
     QAccessibleInterface *child(int place) const override
     {
         if (place < 0 || place >= childCount())
@@ -66,16 +68,16 @@ public:
         return entry ? entry->place() : -1;
     }
     QAccessibleInterface *childAt(int, int) const override { return nullptr; }
-    QAccessibleInterface *focusChild() const override { return widget()->hasFocus() ? child(m_places.placeReached()) : nullptr; }
+    QAccessibleInterface *focusChild() const override { return widget()->hasFocus() ? child(m_places.currentItem()) : nullptr; }
 
     /// Whoever comes back to the widget wants to hear where it stands.
     void forgetTold() { m_told = -1; }
     void tell()
     {
-        const int place = m_places.placeReached();
+        const int place = m_places.currentItem();
         if (!widget()->hasFocus() || place < 0 || place >= childCount())
             return;
-        const QString text = m_places.placeText(place);
+        const QString text = m_places.itemText(place);
         if (place == m_told && text == m_toldText)
             return;
         if (place == m_told) // A screen reader takes the same entry for old news, whatever it says now.
@@ -87,7 +89,7 @@ public:
     }
 
 private:
-    const Places &m_places;
+    const AccessibleItemList &m_places;
     mutable QHash<int, QAccessible::Id> m_entries; ///< Of those that were asked for.
     int m_told = -1;
     QString m_toldText;
@@ -128,7 +130,7 @@ private:
 
 QAccessibleInterface *placeListOf(const QString &, QObject *object)
 {
-    const auto *places = dynamic_cast<const Places *>(object);
+    const auto *places = dynamic_cast<const AccessibleItemList *>(object);
     auto *widget = qobject_cast<QWidget *>(object);
     if (!places || !widget)
         return nullptr;
@@ -140,7 +142,7 @@ QAccessibleInterface *placeListOf(const QString &, QObject *object)
 
 } // namespace
 
-Places::Places()
+AccessibleItemList::AccessibleItemList()
 {
     static const bool isInstalled = [] {
         QAccessible::installFactory(placeListOf);
@@ -149,9 +151,9 @@ Places::Places()
     Q_UNUSED(isInstalled)
 }
 
-void Places::tellPlace() const
+void AccessibleItemList::announceCurrentItem() const
 {
-    auto *widget = dynamic_cast<QWidget *>(const_cast<Places *>(this));
+    auto *widget = dynamic_cast<QWidget *>(const_cast<AccessibleItemList *>(this));
     if (widget && widget->hasFocus())
         tellSoon(*widget, false);
 }

@@ -15,10 +15,10 @@ constexpr int kStaysMs = 600;
 constexpr int kRecent = 4;
 
 /// Screen readers speak a notification when it is shown. The widget itself is none: it is shown whenever its page is.
-class Notification : public HeardPart
+class Notification : public AccessibleItem
 {
 public:
-    Notification(QWidget &in, QString text) : HeardPart(in, QAccessible::Notification), m_text(std::move(text)) {}
+    Notification(QWidget &in, QString text) : AccessibleItem(in, QAccessible::Notification), m_text(std::move(text)) {}
     QString text(QAccessible::Text what) const override { return what == QAccessible::Name ? m_text : QString(); }
 
 private:
@@ -59,7 +59,7 @@ public:
         m_stays.stop();
         if (text.isEmpty())
             m_said.clear();
-        else if (when == Speak::WhenItStays)
+        else if (when == Speak::Debounced)
             m_stays.start();
         else
             say();

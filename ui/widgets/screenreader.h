@@ -6,7 +6,7 @@ namespace retrylab {
 
 enum class Speak {
     AtOnce,
-    WhenItStays, ///< What is gone in a moment, as each step of a fast run, would be cut off by the next.
+    Debounced, ///< What is gone in a moment, as each step of a fast run, would be cut off by the next.
 };
 /// Makes a screen reader say by itself what is new in a widget: for what happens elsewhere than where the keyboard is. It is
 /// the widget's accessible name, too.

@@ -11,7 +11,7 @@
 namespace retrylab {
 
 /// A slider whose values are words. A screen reader hears those, no numbers, and nothing while others than the user move it.
-class WordSlider : public QSlider, public Places
+class WordSlider : public QSlider, public AccessibleItemList
 {
 public:
     /// words: those of a value.
@@ -20,15 +20,15 @@ public:
     {
     }
 
-    int placeCount() const override { return maximum() - minimum() + 1; }
-    int placeReached() const override { return value() - minimum(); }
-    QString placeText(int place) const override { return m_words(minimum() + place); }
+    int itemCount() const override { return maximum() - minimum() + 1; }
+    int currentItem() const override { return value() - minimum(); }
+    QString itemText(int place) const override { return m_words(minimum() + place); }
 
 protected:
     void keyPressEvent(QKeyEvent *event) override
     {
         QSlider::keyPressEvent(event);
-        tellPlace();
+        announceCurrentItem();
     }
 
 private:

@@ -106,7 +106,7 @@ MainWindow::MainWindow(const QString &workerProgram, QWidget *parent)
     connect(m_runFiles, &RunFiles::failed, m_messages, &MessageBar::show);
     connect(m_runFiles, &RunFiles::told, m_messages, &MessageBar::hint);
     connect(m_runFiles, &RunFiles::opened, this,
-            [this](const QList<KeptRun> &runs, const QString &path, const QDateTime &modified) {
+            [this](const QList<SavedRun> &runs, const QString &path, const QDateTime &modified) {
                 m_messages->clear();
                 showPage(Page::Lab);
                 m_runFiles->lecture().noteOpened(view().showRuns(runs, QFileInfo(path).fileName()), path, modified);

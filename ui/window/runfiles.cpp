@@ -100,7 +100,7 @@ void RunFiles::open(const QString &path, const std::function<void()> &otherwise)
 
 void RunFiles::saveShown(bool asPage)
 {
-    QList<KeptRun> runs;
+    QList<SavedRun> runs;
     for (const Recording &run : m_shown())
         runs.append({run});
     if (const RunList *lecture = m_lecture->list();
@@ -148,7 +148,7 @@ QString RunFiles::askForRunFile(const QString &title, const QString &suggestion)
     return pathFor(title, suggestion, tr("Runs (*.retrylab)"));
 }
 
-void RunFiles::write(const QList<KeptRun> &runs, const QString &path, const Written &done)
+void RunFiles::write(const QList<SavedRun> &runs, const QString &path, const Written &done)
 {
     if (path.endsWith(u".html", Qt::CaseInsensitive)) // No browser could show anything else.
         return writePage(runs, path, done);
@@ -164,7 +164,7 @@ void RunFiles::write(const QList<KeptRun> &runs, const QString &path, const Writ
 }
 
 /// The command-line program builds the page, because that needs the texts in every language.
-void RunFiles::writePage(const QList<KeptRun> &runs, const QString &path, const Written &done)
+void RunFiles::writePage(const QList<SavedRun> &runs, const QString &path, const Written &done)
 {
     const auto report = [this, path, done](const Result<QDateTime> &saved) {
         if (saved)

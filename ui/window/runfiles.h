@@ -30,17 +30,17 @@ public:
     /// Receives the modification time of the new file.
     using Written = std::function<void(const Result<QDateTime> &)>;
     /// Writes a run file, or a web page if the name ends in .html, and reports the result to the user.
-    void write(const QList<KeptRun> &runs, const QString &path, const Written &done);
+    void write(const QList<SavedRun> &runs, const QString &path, const Written &done);
 
 Q_SIGNALS:
-    void opened(const QList<retrylab::KeptRun> &runs, const QString &path, const QDateTime &modified);
+    void opened(const QList<retrylab::SavedRun> &runs, const QString &path, const QDateTime &modified);
     void told(const QString &hint);
     void failed(const retrylab::Error &error);
 
 private:
     void saveShown(bool asPage);
     void updateActions();
-    void writePage(const QList<KeptRun> &runs, const QString &path, const Written &done);
+    void writePage(const QList<SavedRun> &runs, const QString &path, const Written &done);
     QString pathFor(const QString &title, const QString &name, const QString &filter);
 
     QWidget *m_window;

@@ -17,7 +17,7 @@ namespace retrylab {
 class BreakPageTest : public WindowTest
 {
 protected:
-    EndingList *endings() const { return find<EndingList>("endings"); }
+    SearchOutcomeList *endings() const { return find<SearchOutcomeList>("endings"); }
     InterleavingView *story() const { return find<InterleavingView>("story"); }
     QString tried() const { return label("tried"); }
     bool isTrying() const { return find<QPushButton>("cancelBreaking")->isEnabled(); }

@@ -110,7 +110,8 @@ private Q_SLOTS:
         find<QSpinBox>("chaosKills")->setValue(60);
         const auto duplicates = [this] {
             const auto &all = endings()->endings();
-            return std::find_if(all.begin(), all.end(), [](const Ending &one) { return one.verdict == Verdict::Duplicate; })
+            return std::find_if(all.begin(), all.end(),
+                                [](const SearchOutcome &one) { return one.verdict == Verdict::Duplicate; })
                 ->count;
         };
         tryIt();

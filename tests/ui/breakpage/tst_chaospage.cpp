@@ -17,7 +17,7 @@ class TestChaosPage : public QObject, private BreakPageTest
     QString amount(Verdict verdict) const
     {
         const auto &all = endings()->endings();
-        const auto row = std::find_if(all.begin(), all.end(), [=](const Ending &one) { return one.verdict == verdict; }) - all.begin();
+        const auto row = std::find_if(all.begin(), all.end(), [=](const SearchOutcome &one) { return one.verdict == verdict; }) - all.begin();
         return endings()->item(int(row))->data(Qt::AccessibleTextRole).toString().section(QStringLiteral(", "), 1, 1);
     }
 

@@ -35,7 +35,7 @@ class TestSchedulesPage : public QObject, private BreakPageTest
             rows << view.rowText(row);
         return rows.join(u'\n');
     }
-    static Schedule scheduleOf(const Ending &ending) { return ending.story.recording.experiment.schedule; }
+    static Schedule scheduleOf(const SearchOutcome &ending) { return ending.story.recording.experiment.schedule; }
     /// The workers of this program, which each was started with its number.
     static QSet<qint64> workers()
     {
@@ -69,7 +69,7 @@ private Q_SLOTS:
         QAbstractItemModelTester tester(endings()->model());
         searchOf(u"lookup-outside-no-key");
         QVERIFY(tried().startsWith("All "));
-        const Ending worst = endings()->endings().constFirst();
+        const SearchOutcome worst = endings()->endings().constFirst();
         QCOMPARE(worst.verdict, Verdict::Duplicate);
         QCOMPARE(endings()->currentRow(), 0);
         QCOMPARE(story()->rowCount(), int(scheduleOf(worst).size()));
@@ -168,8 +168,8 @@ private Q_SLOTS:
         const auto &report = std::get<ScheduleReport>(*session.report());
         QVERIFY(report.complete && !report.error);
         QCOMPARE(session.endings().size(), report.classes.size());
-        EndingList list;
-        list.setEndings(session.endings());
+        SearchOutcomeList list;
+        list.setSearchOutcomes(session.endings());
         InterleavingView view;
         int busy = 0;
         for (qsizetype i = 0; i < report.classes.size(); ++i) {
@@ -215,7 +215,7 @@ private Q_SLOTS:
         open();
         turnToPage();
         searchOf(u"one-commit");
-        for (const Ending &one : endings()->endings())
+        for (const SearchOutcome &one : endings()->endings())
             QVERIFY(!isBad(one.verdict));
         QVERIFY(rowsOf(*story()).contains("BEGIN IMMEDIATE"));
         tick("withKills");

@@ -109,7 +109,7 @@ class TestFigures : public QObject
     {
         FigureContent content;
         for (const char *design : {"effect-first", "outbox-mark-first"}) {
-            Fates fates{killPointCases(LabTest::experiment(QString::fromLatin1(design)))};
+            KillPointResults fates{killPointCases(LabTest::experiment(QString::fromLatin1(design)))};
             LabTest lab;
             for (int i = 0; i < fates.cases.size(); ++i)
                 fates.outcomes[i] = outcomeOf(lab.run(fates.cases[i].experiment).latest());
@@ -120,7 +120,7 @@ class TestFigures : public QObject
     static FigureContent twoRuns(const Experiment &a, const Experiment &b)
     {
         FigureContent content;
-        content.clock = OneClock(*contentOf(a).run, *contentOf(b).run);
+        content.clock = TraceAlignment(*contentOf(a).run, *contentOf(b).run);
         content.columns = content.clock->columnCount();
         content.fileName = "lab.sqlite";
         return content;
@@ -266,15 +266,15 @@ private Q_SLOTS:
     void twoRunsAreTold()
     {
         FigureContent content = m_contents["two runs"];
-        const QString parting = "First difference. A: killed before INSERT requests · B: INSERT requests";
+        const QString divergence = "First difference. A: killed before INSERT requests · B: INSERT requests";
         const QStringList words = wordsOf(Figure(content, options()));
-        QCOMPARE(words.count(parting), 1);
+        QCOMPARE(words.count(divergence), 1);
         QCOMPARE(words.count("killed (SIGKILL)"), 2);
         QCOMPARE(words.count("jobs"), 2);
         QVERIFY(words.contains("worker 1") && words.contains("1 request, 2 jobs: done twice. The lookup found no record, so the job was repeated."));
-        content.columns = *content.clock->parting();
+        content.columns = *content.clock->divergence();
         const QStringList before = wordsOf(Figure(content, options()));
-        QVERIFY(before.contains("Identical so far") && !before.contains(parting) && !before.contains("killed (SIGKILL)"));
+        QVERIFY(before.contains("Identical so far") && !before.contains(divergence) && !before.contains("killed (SIGKILL)"));
     }
 
     void printHasNoColour()

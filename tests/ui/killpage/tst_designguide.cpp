@@ -36,11 +36,11 @@ private Q_SLOTS:
     void everyDoubtIsRunInPlainSight()
     {
         const Experiment own = m_window->view().experiment();
-        const QList<NeedsQuestion> questions = needsQuestions();
+        const QList<RequirementQuestion> questions = requirementQuestions();
         m_window->view().advise();
         for (int question = 0; question < questions.size(); ++question) {
             for (const int answer : {0, 1}) {
-                const NeedsQuestion::Answer &doubted = questions[question].answers[std::size_t(answer)];
+                const RequirementQuestion::Answer &doubted = questions[question].answers[std::size_t(answer)];
                 choose(question, answer);
                 click<QPushButton>(qPrintable(QString("doubt%1").arg(question + 1)));
                 QVERIFY(!find<DesignGuide>()->isVisible());

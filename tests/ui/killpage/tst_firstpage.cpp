@@ -169,11 +169,11 @@ private Q_SLOTS:
         click<QPushButton>("everyGap");
         QTRY_COMPARE_WITH_TIMEOUT(headline(), "Only one design has an unsafe kill point.", 60'000);
         QCOMPARE(m_window->view().runs().size(), 5 + 7); // So that a web page of them has every gap.
-        using Fates = QHash<int, Verdict>;
-        QCOMPARE(
-            rail()->fates(),
-            (Fates{{0, Verdict::Once}, {1, Verdict::Once}, {2, Verdict::Duplicate}, {3, Verdict::Once}, {4, Verdict::Once}}));
-        const Fates other = *find<RailView>("otherRail")->fates();
+        using KillPointResults = QHash<int, Verdict>;
+        QCOMPARE(rail()->fates(),
+                 (KillPointResults{
+                     {0, Verdict::Once}, {1, Verdict::Once}, {2, Verdict::Duplicate}, {3, Verdict::Once}, {4, Verdict::Once}}));
+        const KillPointResults other = *find<RailView>("otherRail")->fates();
         QCOMPARE(other.size(), 7);
         QVERIFY(std::all_of(other.begin(), other.end(), [](Verdict one) { return one == Verdict::Once; }));
         // A click on a sign shows that death, beginning at the kill, and leaves the kill point there.

@@ -13,20 +13,20 @@ class TestSideBySide : public QObject, private WindowTest
 {
     Q_OBJECT
 
-    static KeptRun keptOf(const Experiment &experiment)
+    static SavedRun keptOf(const Experiment &experiment)
     {
         LabTest lab;
         const Timeline run = lab.run(experiment);
         return {{run.experiment(), lab.file(), run.events()}};
     }
-    static KeptRun killed(QStringView design, const char *point)
+    static SavedRun killed(QStringView design, const char *point)
     {
         Experiment experiment = LabTest::experiment(design, QString::fromLatin1(point));
         experiment.countedClock = true;
         return keptOf(experiment);
     }
     /// Opened as somebody's file.
-    void openRuns(const QList<KeptRun> &runs)
+    void openRuns(const QList<SavedRun> &runs)
     {
         const QString path = m_folder->filePath("lecture.retrylab");
         QVERIFY(saveRuns(runs, path));
@@ -53,7 +53,7 @@ class TestSideBySide : public QObject, private WindowTest
         const QString text = pair().findChildren<QLabel *>("headlineText").at(run)->text();
         return text.mid(text.indexOf(u' ') + 1);
     }
-    QString parting() const { return pair().findChild<QWidget *>("parting")->accessibleName(); }
+    QString divergence() const { return pair().findChild<QWidget *>("parting")->accessibleName(); }
     QStringList rowsOf(int run) const
     {
         QStringList rows;
@@ -79,7 +79,7 @@ private Q_SLOTS:
         openRuns({killed(u"effect-first", "before-insert-record"), killed(u"effect-first", "before-reply")});
         putSideBySide();
         const QString there = "First difference. A: killed before INSERT requests · B: INSERT requests";
-        QCOMPARE(parting(), there); // First all that there is.
+        QCOMPARE(divergence(), there); // First all that there is.
         QCOMPARE(said(0), "1 request, 2 jobs: done twice.");
         QCOMPARE(said(1), "1 request, 1 job: done once.");
         const int end = position();
@@ -91,7 +91,7 @@ private Q_SLOTS:
                 all << label->text();
             return all.join(u' ');
         };
-        while (parting() == "Identical so far") {
+        while (divergence() == "Identical so far") {
             QCOMPARE(said(0), said(1));
             QCOMPARE(rowsOf(0), rowsOf(1));
             QVERIFY2(!texts().contains("killed") && !texts().contains("duplicate"),
@@ -99,13 +99,13 @@ private Q_SLOTS:
             QVERIFY(position() < end);
             key(Qt::Key_Right);
         }
-        QCOMPARE(parting(), there);
+        QCOMPARE(divergence(), there);
         QVERIFY(said(0) != said(1) && rowsOf(0) != rowsOf(1));
         QVERIFY(texts().contains("killed before INSERT requests") && !texts().contains("killed before reply"));
         // The line stands at the same place in both, after what was the same.
         const auto timelines = pair().findChildren<TimelineView *>();
-        const int parted = timelines[0]->geometryOfSlots().columns.parting;
-        QCOMPARE(timelines[1]->geometryOfSlots().columns.parting, parted);
+        const int parted = timelines[0]->geometryOfSlots().columns.divergence;
+        QCOMPARE(timelines[1]->geometryOfSlots().columns.divergence, parted);
         QCOMPARE(timelines[0]->xOfColumn(parted), timelines[1]->xOfColumn(parted));
         QCOMPARE(position(), parted);
         // The toolbar's Step goes on here, and begins no run.
@@ -131,7 +131,7 @@ private Q_SLOTS:
         open();
         openRuns({killed(u"effect-first", "before-insert-record"), killed(u"one-commit", "before-insert-record")});
         putSideBySide();
-        QCOMPARE(parting(), "First difference. A: SELECT requests · B: BEGIN IMMEDIATE");
+        QCOMPARE(divergence(), "First difference. A: SELECT requests · B: BEGIN IMMEDIATE");
         QStringList names;
         for (const auto &[name, sheet] : m_window->view().sheets())
             names << name;
@@ -155,23 +155,23 @@ private Q_SLOTS:
         QTest::keyClick(&list(), Qt::Key_Down, Qt::ShiftModifier);
         QCOMPARE(list().selectedItems().size(), 2);
         QTest::keyClick(find<QPushButton>("sideBySideWanted"), Qt::Key_Space);
-        QCOMPARE(parting(), "Identical at every step");
+        QCOMPARE(divergence(), "Identical at every step");
         key(Qt::Key_Left);
-        QCOMPARE(parting(), "Identical so far");
+        QCOMPARE(divergence(), "Identical so far");
         fullSpeed();
         press("run"); // Which has the page for itself.
         settle();
         QVERIFY(!pair().isVisible() && find<RailView>()->isVisible());
         choose(0);
         click<QPushButton>("sideBySideWanted");
-        QCOMPARE(parting(), "Identical at every step");
+        QCOMPARE(divergence(), "Identical at every step");
     }
 
     /// A lecture begins with the beginning, and ends where it ends.
     void beforeAClass()
     {
         open();
-        KeptRun early = killed(u"effect-first", "before-insert-record");
+        SavedRun early = killed(u"effect-first", "before-insert-record");
         early.words = "Dead too early";
         openRuns({early, killed(u"effect-first", "before-reply")});
         putSideBySide();
@@ -198,16 +198,16 @@ private Q_SLOTS:
         experiment.clients = 24;
         experiment.requestsEach = 16;
         experiment.countedClock = true; // As many on every computer.
-        const KeptRun one = keptOf(experiment);
+        const SavedRun one = keptOf(experiment);
         QVERIFY2(one.recording.events.size() >= 10'000, qPrintable(QString::number(one.recording.events.size())));
         experiment.killGap = 3;
         open();
         openRuns({one, keptOf(experiment)});
         putSideBySide();
-        QVERIFY(parting().startsWith("First difference."));
+        QVERIFY(divergence().startsWith("First difference."));
         const int end = position();
         key(Qt::Key_Home);
-        QCOMPARE(parting(), "Identical so far");
+        QCOMPARE(divergence(), "Identical so far");
         key(Qt::Key_PageDown);
         key(Qt::Key_End);
         QCOMPARE(position(), end);

@@ -40,7 +40,7 @@ class TestTasksInLab : public QObject, WindowTest
         }
         return {};
     }
-    void breakIt()
+    void searchFaults()
     {
         QTRY_VERIFY(find<QPushButton>("breakIt")->isVisible());
         click<QPushButton>("breakIt");
@@ -88,7 +88,7 @@ private Q_SLOTS:
         settle();
         openLesson(id);
         QCOMPARE(scoreOf(id), "");
-        breakIt();
+        searchFaults();
         QTRY_VERIFY(now().clients().isEmpty() && column("jobs", 1).isEmpty()); // Nor its result.
         const int last = m_window->view().experiment().design.killPointCount() - 1;
         clickGap(last);
@@ -113,7 +113,7 @@ private Q_SLOTS:
     {
         const QString id = QStringLiteral("42-a-record-of-nothing");
         openLesson(id);
-        breakIt();
+        searchFaults();
         click<QPushButton>("taskWay");
         press("run");
         settle();
@@ -128,7 +128,7 @@ private Q_SLOTS:
     void otherMeansDoNotCount()
     {
         openLesson(QStringLiteral("43-the-slow-letter"));
-        breakIt();
+        searchFaults();
         clickGap(m_window->view().experiment().design.killPointCount() - 1);
         press("run");
         settle();
@@ -197,7 +197,7 @@ private Q_SLOTS:
     void bannersFollowTheTheme()
     {
         openLesson(QStringLiteral("41-one-kill-two-jobs"));
-        breakIt();
+        searchFaults();
         for (const Scheme scheme : {Scheme::Dark, Scheme::Light}) {
             applyScheme(scheme);
             for (const char *name : {"taskBar", "tour", "messageBar"})

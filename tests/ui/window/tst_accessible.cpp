@@ -106,7 +106,7 @@ private Q_SLOTS:
         press("run");
         settle();
         const Timeline &live = m_window->session().timeline();
-        const KeptRun run{{live.experiment(), file(), live.events()}};
+        const SavedRun run{{live.experiment(), file(), live.events()}};
         m_window->view().showRuns({run, run}, "x.retrylab");
         QStringList faults;
         m_window->activateWindow();

@@ -205,8 +205,8 @@ class TestFitting : public QObject, private PagesTest
     void sideBySide()
     {
         const Timeline &live = m_window->session().timeline();
-        KeptRun other{{live.experiment(), file(), live.events().first(live.events().size() / 2)},
-                      QStringLiteral("Words for the class")};
+        SavedRun other{{live.experiment(), file(), live.events().first(live.events().size() / 2)},
+                       QStringLiteral("Words for the class")};
         m_window->view().showRuns({{{live.experiment(), file(), live.events()}}, other}, QStringLiteral("x.retrylab"));
         auto *runs = find<QListWidget>("runs");
         runs->selectAll();
@@ -271,7 +271,7 @@ private Q_SLOTS:
         }
         chooseIn("builtDesign", findDesign(u"effect-only")->title());
         click<QAbstractButton>("tryToBreak");
-        QTRY_VERIFY_WITH_TIMEOUT(find<EndingList>("endings")->count() > 0, 60'000);
+        QTRY_VERIFY_WITH_TIMEOUT(find<SearchOutcomeList>("endings")->count() > 0, 60'000);
         look("break, something broke it");
         turnTo(MainWindow::Page::PowerCut);
         look("power cut, at first");

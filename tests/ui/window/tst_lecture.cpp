@@ -303,7 +303,7 @@ private Q_SLOTS:
             for (int i = 0; i < 18; ++i)
                 QVERIFY(m_window->view().goBack());
             clickGap(3);
-            click<QPushButton>("takeUp");
+            click<QPushButton>("resume");
             QTRY_VERIFY(m_window->session().state() == LabSession::State::Paused && !m_window->session().choices().isEmpty());
             QVERIFY(!now().hasEnded() && now().workers().constFirst().pid != first);
             press("run");

@@ -16,10 +16,10 @@ class TestSaveLecture : public QObject, private WindowTest
     Q_OBJECT
 
     QString path() const { return m_folder->filePath("course/lecture.retrylab"); }
-    static QString captions(const QList<KeptRun> &runs)
+    static QString captions(const QList<SavedRun> &runs)
     {
         QString text;
-        for (const KeptRun &run : runs)
+        for (const SavedRun &run : runs)
             text += run.words;
         return text;
     }

@@ -49,7 +49,7 @@ public:
 Q_IMPORT_PLUGIN(Ear)
 
 /// What a screen reader is told while the window is used: it speaks notifications when they come, and what gets the focus.
-class TestHeard : public QObject, private WindowTest
+class TestScreenReader : public QObject, private WindowTest
 {
     Q_OBJECT
 
@@ -365,5 +365,5 @@ private Q_SLOTS:
     }
 };
 
-RETRYLAB_TEST(TestHeard)
+RETRYLAB_TEST(TestScreenReader)
 #include "tst_screenreader.moc"
