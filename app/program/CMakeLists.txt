@@ -1,4 +1,4 @@
-# A program of the user's own under attack: held before each change of its files, killed there, and asked again.
+# The checker for users' programs: intercepts system calls, snapshots the files before each change, and retries from there.
 qt_add_library(retrylab-program STATIC
     crashstateclass.cpp crashstateclass.h
     disktrace.cpp disktrace.h

@@ -7,29 +7,29 @@
 
 namespace retrylab {
 
-constexpr Counts kNothing{0, 0}, kOnce{1, 1};
+constexpr Counts kNoRows{0, 0}, kOneEach{1, 1};
 
-/// How far the program was when it was killed.
+/// Where the program was, relative to its transactions, when it was killed.
 enum class ProgramPhase {
-    Untouched,  ///< It had changed nothing,
-    Midway,     ///< was in the middle of a transaction,
-    Committing, ///< about to do what makes its COMMIT count,
-    Between,    ///< had committed, and begun nothing new,
+    BeforeFirstWrite,
+    InTransaction,
+    Committing,  ///< Just before the operation that makes the COMMIT take effect.
+    AfterCommit, ///< After a COMMIT, before the next write.
     Ended,
 };
 
-/// Moments of a run whose files are the same to SQLite, and so to any program.
+/// An equivalence class of crash states: snapshots that SQLite recovers to identical files, so one retry covers them all.
 struct CrashStateClass
 {
     FolderState recovered;
     requestfile::Contents contents;
-    std::vector<std::size_t> moments; ///< Ascending.
+    std::vector<std::size_t> snapshots; ///< Indices into ObservedRun::snapshots(), ascending.
 
-    bool isWhole() const { return contents.intact && (contents.counts == kNothing || contents.counts == kOnce); }
-    ProgramPhase phaseAt(std::size_t moment) const;
+    bool isConsistent() const { return contents.intact && (contents.counts == kNoRows || contents.counts == kOneEach); }
+    ProgramPhase phaseAt(std::size_t snapshot) const;
 };
 
-/// By what SQLite makes of them; it does so in this folder, of which nothing else is left.
+/// Groups the run's snapshots by their contents after SQLite's crash recovery. Uses `folder` as scratch space and erases it.
 Result<std::vector<CrashStateClass>> classifyCrashStates(const ObservedRun &run, const QString &folder);
 
 } // namespace retrylab

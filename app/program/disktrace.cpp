@@ -11,45 +11,45 @@ namespace {
 
 constexpr qint64 kSector = 512;
 
-const std::array<QString, kFileRoles> &names()
+const std::array<QString, kFileRoles> &tracedFileNames()
 {
     static const std::array<QString, kFileRoles> all{requestfile::name, requestfile::journalName, requestfile::walName};
     return all;
 }
 
-/// The files as far as the operations explain them; what they do not explain becomes an operation.
-class Recorder
+/// Builds a Trace while replaying it on a shadow copy of the files. Any other difference from a snapshot becomes an operation.
+class DiskTraceBuilder
 {
 public:
-    explicit Recorder(const FolderState &files)
+    explicit DiskTraceBuilder(const FolderState &files)
     {
-        for (std::size_t role = 0; role < names().size(); ++role) {
-            m_now[role] = files.file(names()[role]);
-            if (!m_now[role].isNull())
-                m_trace.initial.append({m_ids[role] = m_nextId++, FileRole(role), m_now[role]});
+        for (std::size_t role = 0; role < tracedFileNames().size(); ++role) {
+            m_shadow[role] = files.file(tracedFileNames()[role]);
+            if (!m_shadow[role].isNull())
+                m_trace.initial.append({m_ids[role] = m_nextId++, FileRole(role), m_shadow[role]});
         }
     }
 
-    void see(const InterceptedSyscall &call, const FolderState &after)
+    void record(const InterceptedSyscall &call, const FolderState &after)
     {
-        const auto named = std::find(names().begin(), names().end(), call.file);
-        const auto role = std::size_t(named - names().begin());
+        const auto named = std::find(tracedFileNames().begin(), tracedFileNames().end(), call.file);
+        const auto role = std::size_t(named - tracedFileNames().begin());
         if (call.kind == InterceptedSyscall::Kind::SyncAll) {
-            for (std::size_t one = 0; one < names().size(); ++one)
+            for (std::size_t one = 0; one < tracedFileNames().size(); ++one)
                 sync(one);
             add(FileOpKind::SyncDirectory, 0);
         } else if (call.kind == InterceptedSyscall::Kind::Sync && call.file.isEmpty()) {
             add(FileOpKind::SyncDirectory, 0);
-        } else if (call.kind == InterceptedSyscall::Kind::Sync && named != names().end()) {
+        } else if (call.kind == InterceptedSyscall::Kind::Sync && named != tracedFileNames().end()) {
             sync(role);
-        } else if (call.kind == InterceptedSyscall::Kind::Write && named != names().end() && !m_now[role].isNull()) {
-            // Also where it changes nothing: together with what is not on disk yet it may.
+        } else if (call.kind == InterceptedSyscall::Kind::Write && named != tracedFileNames().end() && !m_shadow[role].isNull()) {
+            // Record even a write that changes nothing: it can matter if an earlier unsynced write is lost.
             const QByteArray data = after.file(call.file).mid(call.offset, call.bytes);
             if (data.size() == call.bytes && call.bytes > 0)
                 write(role, call.offset, data);
         }
-        for (std::size_t one = 0; one < names().size(); ++one)
-            catchUp(one, after.file(names()[one]));
+        for (std::size_t one = 0; one < tracedFileNames().size(); ++one)
+            recordDifferences(one, after.file(tracedFileNames()[one]));
     }
 
     Trace &trace() { return m_trace; }
@@ -66,7 +66,7 @@ private:
     }
     void sync(std::size_t role)
     {
-        if (!m_now[role].isNull())
+        if (!m_shadow[role].isNull())
             add(FileOpKind::Sync, role);
     }
     void write(std::size_t role, qint64 offset, const QByteArray &data)
@@ -75,55 +75,55 @@ private:
         op.offset = offset;
         op.bytes = data.size();
         op.data = data;
-        QByteArray &now = m_now[role];
-        if (now.size() < offset + data.size())
-            now.append(offset + data.size() - now.size(), '\0');
-        std::copy(data.begin(), data.end(), now.begin() + offset);
+        QByteArray &shadow = m_shadow[role];
+        if (shadow.size() < offset + data.size())
+            shadow.append(offset + data.size() - shadow.size(), '\0');
+        std::copy(data.begin(), data.end(), shadow.begin() + offset);
     }
     void resize(std::size_t role, qint64 size)
     {
         add(FileOpKind::Truncate, role).offset = size;
-        QByteArray &now = m_now[role];
-        if (size < now.size())
-            now.truncate(size);
+        QByteArray &shadow = m_shadow[role];
+        if (size < shadow.size())
+            shadow.truncate(size);
         else
-            now.append(size - now.size(), '\0');
+            shadow.append(size - shadow.size(), '\0');
     }
-    void catchUp(std::size_t role, const QByteArray &after)
+    void recordDifferences(std::size_t role, const QByteArray &after)
     {
-        QByteArray &now = m_now[role];
-        if (now.isNull() && after.isNull())
+        QByteArray &shadow = m_shadow[role];
+        if (shadow.isNull() && after.isNull())
             return;
         if (after.isNull()) {
             add(FileOpKind::Delete, role);
             add(FileOpKind::SyncDirectory, role);
-            now = {};
+            shadow = {};
             return;
         }
-        if (now.isNull()) {
+        if (shadow.isNull()) {
             m_ids[role] = m_nextId++;
             add(FileOpKind::Create, role);
-            now = QByteArray("");
+            shadow = QByteArray("");
         }
-        if (now.size() != after.size())
+        if (shadow.size() != after.size())
             resize(role, after.size());
         for (qint64 begin = 0; begin < after.size(); begin += kSector) {
-            if (isAlike(now, after, begin))
+            if (isSameSector(shadow, after, begin))
                 continue;
             qint64 end = begin + kSector;
-            while (end < after.size() && !isAlike(now, after, end))
+            while (end < after.size() && !isSameSector(shadow, after, end))
                 end += kSector;
             write(role, begin, after.mid(begin, end - begin));
             begin = end;
         }
     }
-    static bool isAlike(const QByteArray &a, const QByteArray &b, qint64 sector)
+    static bool isSameSector(const QByteArray &a, const QByteArray &b, qint64 sector)
     {
         return QByteArrayView(a).sliced(sector, std::min(kSector, a.size() - sector)) ==
                QByteArrayView(b).sliced(sector, std::min(kSector, b.size() - sector));
     }
 
-    std::array<QByteArray, kFileRoles> m_now; ///< Null: no such file.
+    std::array<QByteArray, kFileRoles> m_shadow; ///< The shadow copy; null if the file does not exist.
     std::array<int, kFileRoles> m_ids{-1, -1, -1};
     int m_nextId = 0;
     Trace m_trace;
@@ -131,20 +131,20 @@ private:
 
 } // namespace
 
-Trace diskTraceOf(const ObservedRun &run, std::optional<qsizetype> answered, const Counts &end)
+Trace diskTraceOf(const ObservedRun &run, std::optional<qsizetype> replyEnd, const Counts &end)
 {
-    const auto &moments = run.moments();
+    const auto &snapshots = run.snapshots();
     const auto &calls = run.calls();
-    Recorder recorder(moments.front().files);
-    std::optional<int> told;
+    DiskTraceBuilder builder(snapshots.front().files);
+    std::optional<int> opsBeforeReply;
     for (std::size_t i = 0; i < calls.size(); ++i) {
-        if (!told && answered && calls[i].call.said >= *answered)
-            told = int(recorder.trace().ops.size());
-        recorder.see(calls[i].call, i + 1 < calls.size() ? moments[calls[i + 1].moment].files : moments.back().files);
+        if (!opsBeforeReply && replyEnd && calls[i].call.outputSize >= *replyEnd)
+            opsBeforeReply = int(builder.trace().ops.size());
+        builder.record(calls[i].call, i + 1 < calls.size() ? snapshots[calls[i + 1].snapshot].files : snapshots.back().files);
     }
-    Trace trace = std::move(recorder.trace());
-    if (answered)
-        trace.commits.append({0, told.value_or(int(trace.ops.size())), end});
+    Trace trace = std::move(builder.trace());
+    if (replyEnd)
+        trace.commits.append({0, opsBeforeReply.value_or(int(trace.ops.size())), end});
     return trace;
 }
 

@@ -5,13 +5,13 @@
 
 namespace retrylab {
 
-/// What a program asked of the disk, as power cuts are explored: what it wrote, and what it had synced, in order. Its one
-/// commit is its answer, which was there with so much output, and then these rows; none: it gave none. Deleting a file counts as
-/// safe at once: by default SQLite leaves it to luck whether a deleted journal stays away, and no program is to be blamed for
-/// that.
-Trace diskTraceOf(const ObservedRun &run, std::optional<qsizetype> answered, const Counts &end);
+/// Converts a run into the ordered writes and syncs that the power-cut model explores. The trace's only commit is the reply,
+/// which was complete after `replyEnd` bytes of output and promised the rows in `end`. Without `replyEnd` there is no commit.
+/// Deletions count as durable at once: by default SQLite does not fsync the directory after deleting a journal, and that is not
+/// the program's fault.
+Trace diskTraceOf(const ObservedRun &run, std::optional<qsizetype> replyEnd, const Counts &end);
 
-/// The same without that favour.
+/// The same trace without the assumption that deletions are durable at once.
 Trace withUnsafeDeletions(const Trace &trace);
 
 } // namespace retrylab

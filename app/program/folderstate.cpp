@@ -21,7 +21,7 @@ FolderState FolderState::read(const QString &folder, const FolderState &before)
             continue;
         }
         QFile file(path);
-        if (name.endsWith(u"-shm") || !file.open(QIODevice::ReadOnly | QIODevice::Unbuffered)) // Gone meanwhile.
+        if (name.endsWith(u"-shm") || !file.open(QIODevice::ReadOnly | QIODevice::Unbuffered)) // Deleted since listing.
             continue;
         QByteArray bytes = file.readAll();
         const QByteArray known = before.file(name);
@@ -39,7 +39,7 @@ Result<> FolderState::write(const QString &folder) const
         else
             QFile::remove(old.filePath());
     }
-    for (auto one = m_files.cbegin(); one != m_files.cend(); ++one) { // A folder comes before what is in it.
+    for (auto one = m_files.cbegin(); one != m_files.cend(); ++one) { // Sorted, so a folder precedes its contents.
         const QString path = folder + u'/' + one.key();
         if (path.endsWith(u'/')) {
             QDir().mkpath(path);

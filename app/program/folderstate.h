@@ -10,14 +10,14 @@
 
 namespace retrylab {
 
-/// All that lies in a folder at one moment, but for what SQLite builds anew when it opens a database. What did not change
-/// from one state to the next is there only once.
+/// An in-memory copy of a folder, except the -shm files, which SQLite rebuilds when it opens a database. Successive states share
+/// the data of unchanged files (implicit sharing).
 class FolderState
 {
 public:
-    /// before: of the same folder, a moment earlier.
+    /// `before` is an earlier state of the same folder to share data with.
     static FolderState read(const QString &folder, const FolderState &before = {});
-    /// The folder then has this, and nothing else.
+    /// Replaces the entire contents of the folder.
     Result<> write(const QString &folder) const;
 
     /// Null if there is no such file.
@@ -28,7 +28,7 @@ public:
     bool operator==(const FolderState &) const = default;
 
 private:
-    QMap<QString, QByteArray> m_files; ///< By their paths inside; folders have a "/" at the end.
+    QMap<QString, QByteArray> m_files; ///< By relative path. Folder paths end in "/".
 };
 
 } // namespace retrylab

@@ -10,7 +10,7 @@ namespace retrylab {
 
 namespace {
 
-const QMap<QString, QString> &endings()
+const QMap<QString, QString> &templateExtensions()
 {
     static const QMap<QString, QString> all{{QStringLiteral("c"), QStringLiteral("c")},
                                             {QStringLiteral("javascript"), QStringLiteral("js")},
@@ -23,23 +23,23 @@ const QMap<QString, QString> &endings()
 
 QStringList programLanguages()
 {
-    return endings().keys();
+    return templateExtensions().keys();
 }
 
 QString programSuffix(const QString &language)
 {
-    return endings().value(language);
+    return templateExtensions().value(language);
 }
 
 Result<> makeProgram(const QString &language, const QString &path)
 {
-    const QFileInfo there(path);
-    if (there.exists() || there.isSymLink())
+    const QFileInfo existing(path);
+    if (existing.exists() || existing.isSymLink())
         return Error{ErrorCode::FileExists, path, {}};
-    QFile original(QStringLiteral(":/program-template/submit.") + programSuffix(language));
-    if (!original.open(QIODevice::ReadOnly))
-        return Error{ErrorCode::FileMissing, original.fileName(), {}};
-    return writeWhole(path, original.readAll());
+    QFile source(QStringLiteral(":/program-template/submit.") + programSuffix(language));
+    if (!source.open(QIODevice::ReadOnly))
+        return Error{ErrorCode::FileMissing, source.fileName(), {}};
+    return writeWhole(path, source.readAll());
 }
 
 } // namespace retrylab

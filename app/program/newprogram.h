@@ -6,10 +6,10 @@
 
 namespace retrylab {
 
-/// What --new-program can write: "c", "javascript", …
+/// The languages that --new-program accepts: "c", "javascript", …
 QStringList programLanguages();
-QString programSuffix(const QString &language); ///< "py", …
-/// Writes a right program to begin with. Refuses to replace anything.
+QString programSuffix(const QString &language); ///< The file extension: "py", …
+/// Writes a correct starter program. Fails if the path already exists.
 Result<> makeProgram(const QString &language, const QString &path);
 
 } // namespace retrylab

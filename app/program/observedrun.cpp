@@ -8,8 +8,8 @@ namespace retrylab {
 
 namespace {
 
-constexpr qint64 kMostRead = qint64(2) << 30; ///< Bytes: a second or two.
-constexpr qint64 kPerFile = 4096;             ///< What it costs to look at one, as bytes.
+constexpr qint64 kMaxSnapshotBytes = qint64(2) << 30; ///< For all snapshots of a run; takes a second or two to read.
+constexpr qint64 kBytesPerFileOpen = 4096;            ///< The cost of opening a file, charged against that limit.
 
 std::optional<FileRole> roleOf(const QString &file)
 {
@@ -34,51 +34,51 @@ FileOp opOn(FileRole role, FileOpKind kind, qint64 offset = 0, qint64 bytes = 0)
 
 ObservedRun::ObservedRun(QString folder) : m_folder(std::move(folder))
 {
-    m_moments.push_back({FolderState::read(m_folder)});
+    m_snapshots.push_back({FolderState::read(m_folder)});
 }
 
-ProgramMoment &ObservedRun::now()
+FolderSnapshot &ObservedRun::takeSnapshot()
 {
-    FolderState files = FolderState::read(m_folder, m_moments.back().files);
-    m_read += files.bytes() + kPerFile * files.files().size();
-    if (files != m_moments.back().files)
-        m_moments.push_back({std::move(files)});
-    return m_moments.back();
+    FolderState files = FolderState::read(m_folder, m_snapshots.back().files);
+    m_bytesRead += files.bytes() + kBytesPerFileOpen * files.files().size();
+    if (files != m_snapshots.back().files)
+        m_snapshots.push_back({std::move(files)});
+    return m_snapshots.back();
 }
 
-bool ObservedRun::see(const InterceptedSyscall &call)
+bool ObservedRun::record(const InterceptedSyscall &call)
 {
-    ProgramMoment &moment = now();
-    moment.next = call;
-    moment.said = call.said;
-    ++moment.calls;
-    m_calls.push_back({call, m_moments.size() - 1});
-    return m_read <= kMostRead;
+    FolderSnapshot &snapshot = takeSnapshot();
+    snapshot.next = call;
+    snapshot.outputSize = call.outputSize;
+    ++snapshot.calls;
+    m_calls.push_back({call, m_snapshots.size() - 1});
+    return m_bytesRead <= kMaxSnapshotBytes;
 }
 
-void ObservedRun::ended(const ProgramEnd &end)
+void ObservedRun::finish(const ProgramEnd &end)
 {
-    ProgramMoment last = now();
+    FolderSnapshot last = takeSnapshot();
     last.next.reset();
-    last.said = end.said.size();
-    if (m_moments.back().calls > 0) // Something may still come between its last call and its end.
-        m_moments.push_back(last);
+    last.outputSize = end.output.size();
+    if (m_snapshots.back().calls > 0) // A kill can still occur between the last system call and the exit.
+        m_snapshots.push_back(last);
     else
-        m_moments.back() = last;
+        m_snapshots.back() = last;
 }
 
-std::optional<FileOp> ObservedRun::change(std::size_t moment) const
+std::optional<FileOp> ObservedRun::nextOperation(std::size_t snapshot) const
 {
-    const ProgramMoment &now = m_moments[moment];
-    if (!now.next || moment + 1 == m_moments.size())
+    const FolderSnapshot &current = m_snapshots[snapshot];
+    if (!current.next || snapshot + 1 == m_snapshots.size())
         return std::nullopt;
-    if (now.next->kind == InterceptedSyscall::Kind::Write) {
-        const auto role = roleOf(now.next->file);
-        return role ? std::optional(opOn(*role, FileOpKind::Write, now.next->offset, now.next->bytes)) : std::nullopt;
+    if (current.next->kind == InterceptedSyscall::Kind::Write) {
+        const auto role = roleOf(current.next->file);
+        return role ? std::optional(opOn(*role, FileOpKind::Write, current.next->offset, current.next->bytes)) : std::nullopt;
     }
-    const FolderState &then = m_moments[moment + 1].files;
+    const FolderState &following = m_snapshots[snapshot + 1].files;
     for (const QString &file : {requestfile::journalName, requestfile::walName, requestfile::name}) {
-        const QByteArray before = now.files.file(file), after = then.file(file);
+        const QByteArray before = current.files.file(file), after = following.file(file);
         const FileRole role = *roleOf(file);
         if (before.isNull() && !after.isNull())
             return opOn(role, FileOpKind::Create);

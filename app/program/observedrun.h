@@ -8,44 +8,43 @@
 
 namespace retrylab {
 
-/// A state of the lab's files that a kill can leave.
-struct ProgramMoment
+/// A crash state: the files as a kill would leave them.
+struct FolderSnapshot
 {
     FolderState files;
-    std::optional<InterceptedSyscall> next =
-        {};             ///< The last call that was held in it: it is what ends it. None: the program had ended.
-    int calls = 0;      ///< So many were held.
-    qsizetype said = 0; ///< The output by then.
+    std::optional<InterceptedSyscall> next = {}; ///< The last call intercepted in this state, which ends it. None after the exit.
+    int calls = 0;                               ///< Calls intercepted in this state.
+    qsizetype outputSize = 0;                    ///< Bytes of standard output by then.
 };
 
-/// A call that was held, and the moment that it found.
+/// An intercepted system call and the index of the snapshot taken just before it.
 struct ProgramCall
 {
     InterceptedSyscall call;
-    std::size_t moment = 0;
+    std::size_t snapshot = 0;
 };
 
-/// Follows a run from one state of its files to the next.
+/// Records a snapshot of a folder each time a traced program changes it.
 class ObservedRun
 {
 public:
     explicit ObservedRun(QString folder);
-    /// False if there is too much to keep.
-    bool see(const InterceptedSyscall &call);
-    void ended(const ProgramEnd &end);
+    /// Returns false once the run has exceeded the limit on snapshot data.
+    bool record(const InterceptedSyscall &call);
+    void finish(const ProgramEnd &end);
 
-    const std::vector<ProgramMoment> &moments() const { return m_moments; }
+    const std::vector<FolderSnapshot> &snapshots() const { return m_snapshots; }
     const std::vector<ProgramCall> &calls() const { return m_calls; }
-    /// What the program was about to do at the end of a moment, told by what came of it.
-    std::optional<FileOp> change(std::size_t moment) const;
+    /// The file operation that ends a snapshot, inferred from the system call or by comparison with the next snapshot.
+    std::optional<FileOp> nextOperation(std::size_t snapshot) const;
 
 private:
-    ProgramMoment &now();
+    FolderSnapshot &takeSnapshot();
 
     QString m_folder;
-    std::vector<ProgramMoment> m_moments;
+    std::vector<FolderSnapshot> m_snapshots;
     std::vector<ProgramCall> m_calls;
-    qint64 m_read = 0;
+    qint64 m_bytesRead = 0;
 };
 
 } // namespace retrylab

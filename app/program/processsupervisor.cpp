@@ -30,58 +30,58 @@ namespace retrylab {
 
 namespace {
 
-/// On the channel. Held comes with a descriptor.
-enum class News { Held, NotHeld, NotStarted, Ended };
+/// Sent to the parent over the socket pair. FilterInstalled carries the seccomp listener descriptor (SCM_RIGHTS).
+enum class MessageKind { FilterInstalled, FilterFailed, StartFailed, Exited };
 struct Message
 {
-    News news = News::Held;
-    int value = 0; ///< errno, or a status as of waitpid(2).
+    MessageKind kind = MessageKind::FilterInstalled;
+    int value = 0; ///< An errno value or a waitpid(2) status.
 };
 
 struct Channel
 {
     int fd;
 
-    void send(Message message, int passed = -1) const
+    void send(Message message, int descriptor = -1) const
     {
-        iovec part{&message, sizeof message};
-        alignas(cmsghdr) char room[CMSG_SPACE(sizeof(int))] = {};
-        msghdr head{};
-        head.msg_iov = &part;
-        head.msg_iovlen = 1;
-        if (passed >= 0) {
-            head.msg_control = room;
-            head.msg_controllen = sizeof room;
-            cmsghdr *with = CMSG_FIRSTHDR(&head);
-            with->cmsg_level = SOL_SOCKET;
-            with->cmsg_type = SCM_RIGHTS;
-            with->cmsg_len = CMSG_LEN(sizeof passed);
-            std::memcpy(CMSG_DATA(with), &passed, sizeof passed);
+        iovec payload{&message, sizeof message};
+        alignas(cmsghdr) char control[CMSG_SPACE(sizeof(int))] = {};
+        msghdr header{};
+        header.msg_iov = &payload;
+        header.msg_iovlen = 1;
+        if (descriptor >= 0) {
+            header.msg_control = control;
+            header.msg_controllen = sizeof control;
+            cmsghdr *controlHeader = CMSG_FIRSTHDR(&header);
+            controlHeader->cmsg_level = SOL_SOCKET;
+            controlHeader->cmsg_type = SCM_RIGHTS;
+            controlHeader->cmsg_len = CMSG_LEN(sizeof descriptor);
+            std::memcpy(CMSG_DATA(controlHeader), &descriptor, sizeof descriptor);
         }
-        sendmsg(fd, &head, MSG_NOSIGNAL);
+        sendmsg(fd, &header, MSG_NOSIGNAL);
     }
-    /// False if nobody is left to say anything.
-    bool receive(Message &message, int &passed) const
+    /// Returns false if all senders have exited.
+    bool receive(Message &message, int &descriptor) const
     {
-        iovec part{&message, sizeof message};
-        alignas(cmsghdr) char room[CMSG_SPACE(sizeof(int))] = {};
-        msghdr head{};
-        head.msg_iov = &part;
-        head.msg_iovlen = 1;
-        head.msg_control = room;
-        head.msg_controllen = sizeof room;
-        if (retryOnEintr([&] { return recvmsg(fd, &head, MSG_CMSG_CLOEXEC); }) != ssize_t(sizeof message))
+        iovec payload{&message, sizeof message};
+        alignas(cmsghdr) char control[CMSG_SPACE(sizeof(int))] = {};
+        msghdr header{};
+        header.msg_iov = &payload;
+        header.msg_iovlen = 1;
+        header.msg_control = control;
+        header.msg_controllen = sizeof control;
+        if (retryOnEintr([&] { return recvmsg(fd, &header, MSG_CMSG_CLOEXEC); }) != ssize_t(sizeof message))
             return false;
-        if (const cmsghdr *with = CMSG_FIRSTHDR(&head); with && with->cmsg_type == SCM_RIGHTS)
-            std::memcpy(&passed, CMSG_DATA(with), sizeof passed);
+        if (const cmsghdr *controlHeader = CMSG_FIRSTHDR(&header); controlHeader && controlHeader->cmsg_type == SCM_RIGHTS)
+            std::memcpy(&descriptor, CMSG_DATA(controlHeader), sizeof descriptor);
         return true;
     }
 };
 
-/// All that the new process needs, made before it is there: between fork() and execve() nothing may ask for memory.
-struct Start
+/// Everything the child needs, prepared in advance because allocating between fork() and execve() is unsafe.
+struct LaunchParameters
 {
-    char *const *words;
+    char *const *argv;
     char *const *environment;
     sock_fprog filter;
     int terminal;
@@ -89,50 +89,50 @@ struct Start
     Channel channel;
 };
 
-constexpr rlim_t kLargestFile = 256 << 20; // One that is larger is stopped before; this is for writes that do not say how much.
+constexpr rlim_t kMaxFileBytes = 256 << 20; // A backstop for writes whose size the tracer cannot see.
 
-[[noreturn]] void becomeProgram(const Start &start)
+[[noreturn]] void execProgram(const LaunchParameters &launch)
 {
     setsid();
-    const int nothing = open("/dev/null", O_RDONLY);
-    dup2(nothing, STDIN_FILENO);
-    dup2(start.terminal, STDOUT_FILENO);
-    dup2(start.errors, STDERR_FILENO);
-    if (nothing > STDERR_FILENO)
-        close(nothing);
+    const int devNull = open("/dev/null", O_RDONLY);
+    dup2(devNull, STDIN_FILENO);
+    dup2(launch.terminal, STDOUT_FILENO);
+    dup2(launch.errors, STDERR_FILENO);
+    if (devNull > STDERR_FILENO)
+        close(devNull);
     for (int signal = 1; signal < NSIG; ++signal)
         std::signal(signal, SIG_DFL);
     sigset_t none;
     sigemptyset(&none);
     sigprocmask(SIG_SETMASK, &none, nullptr);
-    const rlimit noCore{0, 0}, file{kLargestFile, kLargestFile};
+    const rlimit noCore{0, 0}, file{kMaxFileBytes, kMaxFileBytes};
     setrlimit(RLIMIT_CORE, &noCore);
     setrlimit(RLIMIT_FSIZE, &file);
     prctl(PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0);
-    const auto hold = [&](unsigned flags) {
-        return int(syscall(__NR_seccomp, SECCOMP_SET_MODE_FILTER, SECCOMP_FILTER_FLAG_NEW_LISTENER | flags, &start.filter));
+    const auto installFilter = [&](unsigned flags) {
+        return int(syscall(__NR_seccomp, SECCOMP_SET_MODE_FILTER, SECCOMP_FILTER_FLAG_NEW_LISTENER | flags, &launch.filter));
     };
-    int calls = hold(SECCOMP_FILTER_FLAG_WAIT_KILLABLE_RECV);
-    if (calls < 0 && errno == EINVAL) // Linux before 5.19: there a signal sends a call anew, which is then held once more.
-        calls = hold(0);
-    if (calls < 0) {
-        start.channel.send({News::NotHeld, errno});
+    int listener = installFilter(SECCOMP_FILTER_FLAG_WAIT_KILLABLE_RECV);
+    if (listener < 0 && errno == EINVAL) // Linux before 5.19: a call restarted by a signal is intercepted a second time.
+        listener = installFilter(0);
+    if (listener < 0) {
+        launch.channel.send({MessageKind::FilterFailed, errno});
         _exit(1);
     }
-    start.channel.send({News::Held, 0}, calls);
-    execve(start.words[0], start.words, start.environment);
-    start.channel.send({News::NotStarted, errno});
+    launch.channel.send({MessageKind::FilterInstalled, 0}, listener);
+    execve(launch.argv[0], launch.argv, launch.environment);
+    launch.channel.send({MessageKind::StartFailed, errno});
     _exit(1);
 }
 
-/// Its children, and those that are left to it when these die, until there is none. For when nobody else is there to do it.
-void endChildren(pid_t program)
+/// Kills this subreaper's children, and the orphans it then inherits, until none remain. Needed if the parent has died.
+void killChildren(pid_t program)
 {
     char path[64];
     std::snprintf(path, sizeof path, "/proc/self/task/%d/children", int(getpid()));
     do {
         const int file = open(path, O_RDONLY | O_CLOEXEC);
-        if (file < 0) { // A kernel without such lists.
+        if (file < 0) { // This kernel has no child lists, so kill the process group.
             kill(-program, SIGKILL);
             return;
         }
@@ -152,9 +152,9 @@ void closeAllBut(int one)
     close_range(unsigned(one) + 1, ~0u, 0);
 }
 
-[[noreturn]] void keep(const Start &start, pid_t parent)
+[[noreturn]] void superviseProgram(const LaunchParameters &launch, pid_t parent)
 {
-    setsid(); // Ctrl+C in the terminal is for the lab.
+    setsid(); // Detach from the terminal, so that Ctrl+C reaches only Retry Lab.
     prctl(PR_SET_CHILD_SUBREAPER, 1);
     prctl(PR_SET_PDEATHSIG, SIGTERM);
     sigset_t signals;
@@ -165,10 +165,10 @@ void closeAllBut(int one)
         _exit(1);
     const pid_t program = fork();
     if (program == 0)
-        becomeProgram(start);
+        execProgram(launch);
     if (program < 0)
-        start.channel.send({News::NotStarted, errno});
-    closeAllBut(start.channel.fd);
+        launch.channel.send({MessageKind::StartFailed, errno});
+    closeAllBut(launch.channel.fd);
     sigemptyset(&signals);
     sigaddset(&signals, SIGCHLD);
     sigaddset(&signals, SIGTERM);
@@ -177,10 +177,10 @@ void closeAllBut(int one)
         int status = 0;
         for (pid_t ended = waitpid(-1, &status, WNOHANG); ended > 0; ended = waitpid(-1, &status, WNOHANG)) {
             if (ended == program)
-                start.channel.send({News::Ended, status});
+                launch.channel.send({MessageKind::Exited, status});
         }
     }
-    endChildren(program);
+    killChildren(program);
     _exit(0);
 }
 
@@ -193,8 +193,8 @@ std::vector<char *> pointersTo(QList<QByteArray> &texts)
     return all;
 }
 
-/// Where this process was started without standard input or output, their numbers are free, and the program gets them.
-int aside(int fd)
+/// Descriptors 0 to 2 are free if this process started with them closed, but the child needs them for its standard streams.
+int moveAboveStdio(int fd)
 {
     if (fd < 0 || fd > STDERR_FILENO)
         return fd;
@@ -203,78 +203,79 @@ int aside(int fd)
     return other;
 }
 
-Error cannotHold(int number)
+Error tracingError(int number)
 {
     return {ErrorCode::CannotHold, {}, qt_error_string(number)};
 }
 
 } // namespace
 
-Result<std::unique_ptr<ProcessSupervisor>> ProcessSupervisor::start(const QList<QByteArray> &words,
-                                                                    const QList<QByteArray> &settings, bool withLocks)
+Result<std::unique_ptr<ProcessSupervisor>> ProcessSupervisor::start(const QList<QByteArray> &argv,
+                                                                    const QList<QByteArray> &extraEnvironment, bool withLocks)
 {
-    std::unique_ptr<ProcessSupervisor> keeper(new ProcessSupervisor);
-    keeper->m_terminal = aside(posix_openpt(O_RDWR | O_NOCTTY | O_CLOEXEC | O_NONBLOCK));
+    std::unique_ptr<ProcessSupervisor> supervisor(new ProcessSupervisor);
+    supervisor->m_terminal = moveAboveStdio(posix_openpt(O_RDWR | O_NOCTTY | O_CLOEXEC | O_NONBLOCK));
     std::array<char, 64> name{};
-    if (keeper->m_terminal < 0 || grantpt(keeper->m_terminal) != 0 || unlockpt(keeper->m_terminal) != 0 ||
-        ptsname_r(keeper->m_terminal, name.data(), name.size()) != 0)
-        return cannotHold(errno);
-    keeper->m_slave = aside(open(name.data(), O_RDWR | O_NOCTTY | O_CLOEXEC));
+    if (supervisor->m_terminal < 0 || grantpt(supervisor->m_terminal) != 0 || unlockpt(supervisor->m_terminal) != 0 ||
+        ptsname_r(supervisor->m_terminal, name.data(), name.size()) != 0)
+        return tracingError(errno);
+    supervisor->m_slave = moveAboveStdio(open(name.data(), O_RDWR | O_NOCTTY | O_CLOEXEC));
     termios mode{};
-    if (keeper->m_slave < 0 || tcgetattr(keeper->m_slave, &mode) != 0)
-        return cannotHold(errno);
-    cfmakeraw(&mode); // Bytes come as they were written.
-    tcsetattr(keeper->m_slave, TCSANOW, &mode);
+    if (supervisor->m_slave < 0 || tcgetattr(supervisor->m_slave, &mode) != 0)
+        return tracingError(errno);
+    cfmakeraw(&mode); // Pass the output through unchanged.
+    tcsetattr(supervisor->m_slave, TCSANOW, &mode);
     std::array<int, 2> errors{-1, -1}, channel{-1, -1};
     if (pipe2(errors.data(), O_CLOEXEC) != 0)
-        return cannotHold(errno);
-    keeper->m_errors = aside(errors[0]);
-    keeper->m_errorsIn = aside(errors[1]);
-    fcntl(keeper->m_errors, F_SETFL, O_NONBLOCK);
+        return tracingError(errno);
+    supervisor->m_errors = moveAboveStdio(errors[0]);
+    supervisor->m_errorsWriteEnd = moveAboveStdio(errors[1]);
+    fcntl(supervisor->m_errors, F_SETFL, O_NONBLOCK);
     if (socketpair(AF_UNIX, SOCK_SEQPACKET | SOCK_CLOEXEC, 0, channel.data()) != 0)
-        return cannotHold(errno);
-    keeper->m_channel = aside(channel[0]);
-    channel[1] = aside(channel[1]);
+        return tracingError(errno);
+    supervisor->m_channel = moveAboveStdio(channel[0]);
+    channel[1] = moveAboveStdio(channel[1]);
 
-    QList<QByteArray> argumentTexts = words, environmentTexts = settings;
+    QList<QByteArray> argumentTexts = argv, environmentTexts = extraEnvironment;
     for (char **one = environ; *one; ++one)
         environmentTexts << *one;
     const std::vector<char *> arguments = pointersTo(argumentTexts), environment = pointersTo(environmentTexts);
     std::vector<sock_filter> filter = syscallFilter(withLocks);
-    const Start start{arguments.data(), environment.data(), {static_cast<unsigned short>(filter.size()), filter.data()},
-                      keeper->m_slave,  keeper->m_errorsIn, {channel[1]}};
+    const LaunchParameters launch{
+        arguments.data(),    environment.data(),           {static_cast<unsigned short>(filter.size()), filter.data()},
+        supervisor->m_slave, supervisor->m_errorsWriteEnd, {channel[1]}};
     const pid_t parent = getpid();
-    keeper->m_pid = fork();
-    if (keeper->m_pid == 0)
-        keep(start, parent);
+    supervisor->m_pid = fork();
+    if (supervisor->m_pid == 0)
+        superviseProgram(launch, parent);
     const int number = errno;
     close(channel[1]);
-    if (keeper->m_pid < 0)
-        return cannotHold(number);
+    if (supervisor->m_pid < 0)
+        return tracingError(number);
     Message message;
-    if (!Channel{keeper->m_channel}.receive(message, keeper->m_calls) || message.news != News::Held)
-        return cannotHold(message.value);
-    return keeper;
+    if (!Channel{supervisor->m_channel}.receive(message, supervisor->m_listener) || message.kind != MessageKind::FilterInstalled)
+        return tracingError(message.value);
+    return supervisor;
 }
 
 ProcessSupervisor::~ProcessSupervisor()
 {
-    endAll();
-    for (int fd : {m_calls, m_terminal, m_slave, m_errors, m_errorsIn, m_channel}) {
+    killAll();
+    for (int fd : {m_listener, m_terminal, m_slave, m_errors, m_errorsWriteEnd, m_channel}) {
         if (fd >= 0)
             close(fd);
     }
 }
 
-std::optional<int> ProcessSupervisor::takeStatus(int &notStarted)
+std::optional<int> ProcessSupervisor::readStatus(int &startErrno)
 {
     Message message;
     int none = -1;
     if (!Channel{m_channel}.receive(message, none))
-        return SIGKILL; // Somebody has ended the keeper.
-    if (message.news == News::NotStarted)
-        notStarted = message.value;
-    return message.news == News::Ended ? std::optional(message.value) : std::nullopt;
+        return SIGKILL; // The supervisor itself was killed.
+    if (message.kind == MessageKind::StartFailed)
+        startErrno = message.value;
+    return message.kind == MessageKind::Exited ? std::optional(message.value) : std::nullopt;
 }
 
 std::vector<pid_t> ProcessSupervisor::processes() const
@@ -296,11 +297,11 @@ std::vector<pid_t> ProcessSupervisor::processes() const
     return all;
 }
 
-void ProcessSupervisor::endAll()
+void ProcessSupervisor::killAll()
 {
     if (m_pid <= 0)
         return;
-    // All at once, again and again: who is killed starts nothing more, and few get to it meanwhile.
+    // Kill the whole tree in rounds. A killed process cannot fork, and few forks succeed between rounds.
     for (std::vector<pid_t> left = processes(); !left.empty(); left = processes()) {
         for (const pid_t one : left)
             kill(one, SIGKILL);

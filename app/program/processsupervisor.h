@@ -13,42 +13,42 @@
 
 namespace retrylab {
 
-/// Starts a program under the filter of syscallfilter.h, and ends it with everything that it has started: a process between
-/// it and this one, to which its orphans come. It ends them too when this process dies, or the thread that started it.
+/// Starts a program under syscallFilter() and kills its whole process tree. An intermediate process is the subreaper
+/// (PR_SET_CHILD_SUBREAPER) for orphans. It also kills the tree if this process or the starting thread dies (PR_SET_PDEATHSIG).
 class ProcessSupervisor
 {
 public:
-    /// words: the program's path and its arguments; settings: "NAME=VALUE", besides the environment of this process; withLocks:
-    /// as of syscallFilter().
-    static Result<std::unique_ptr<ProcessSupervisor>> start(const QList<QByteArray> &words, const QList<QByteArray> &settings,
-                                                            bool withLocks);
-    /// Ends what is left of it.
+    /// `argv` begins with the program's path. `extraEnvironment` ("NAME=VALUE") is added to this process's environment. For
+    /// `withLocks`, see syscallFilter().
+    static Result<std::unique_ptr<ProcessSupervisor>> start(const QList<QByteArray> &argv,
+                                                            const QList<QByteArray> &extraEnvironment, bool withLocks);
+    /// Kills any remaining processes.
     ~ProcessSupervisor();
     ProcessSupervisor(const ProcessSupervisor &) = delete;
     ProcessSupervisor &operator=(const ProcessSupervisor &) = delete;
 
-    int calls() const { return m_calls; }        ///< Tells of held calls: seccomp_unotify(2).
-    int said() const { return m_terminal; }      ///< What it prints: it believes in a terminal, so that it keeps no line back.
-    int errorOutput() const { return m_errors; } ///< Its standard error.
-    int news() const { return m_channel; }       ///< Readable when the program itself has ended.
-    /// Waits for news. Nothing if the program could not even be started: errno is in notStarted, and its end follows.
-    std::optional<int> takeStatus(int &notStarted); ///< As of waitpid(2).
-    /// All processes that stem from the program, and are still there.
+    int listenerFd() const { return m_listener; } ///< Reports intercepted calls; see seccomp_unotify(2).
+    int outputFd() const { return m_terminal; }   ///< Standard output: a pseudoterminal, so that it is line-buffered.
+    int errorFd() const { return m_errors; }      ///< Standard error.
+    int statusFd() const { return m_channel; }    ///< Readable once the main process has exited.
+    /// Blocks for the next message. If the program could not start, returns nothing and sets `startErrno`; its exit follows.
+    std::optional<int> readStatus(int &startErrno); ///< A waitpid(2) status.
+    /// The program and all its descendants that still exist.
     std::vector<pid_t> processes() const;
-    void endAll();
+    void killAll();
 
 private:
     ProcessSupervisor() = default;
     pid_t m_pid = 0;
-    int m_calls = -1;
+    int m_listener = -1;
     int m_terminal = -1;
-    int m_slave = -1; ///< Open here too, so that the terminal is there until the end.
+    int m_slave = -1; ///< Kept open so that the pseudoterminal does not hang up early.
     int m_errors = -1;
-    int m_errorsIn = -1; ///< Open here for the same reason.
+    int m_errorsWriteEnd = -1; ///< Kept open for the same reason.
     int m_channel = -1;
 };
 
-/// Calls again when a signal came between.
+/// Repeats a system call that a signal interrupted.
 template<typename Call>
 auto retryOnEintr(const Call &call)
 {

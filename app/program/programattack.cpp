@@ -16,483 +16,487 @@ namespace retrylab {
 
 namespace {
 
-class Attacker
+class ProgramChecker
 {
 public:
-    explicit Attacker(const ProgramAttackOptions &options)
-        : m_options(options), m_command(options.command.withoutShim()), m_ground(groundNamed(0)), m_observed(m_ground.folder())
+    explicit ProgramChecker(const ProgramAttackOptions &options)
+        : m_options(options), m_command(options.command.withoutShim()), m_workspace(makeWorkspace(0)),
+          m_observed(m_workspace.folder())
     {
     }
     ProgramReport attack()
     {
-        m_report.complete = observe() && retry() && askOtherwise() && race() && (!m_options.cutsPower || losePower());
+        m_report.complete = observe() && testKills() && testEdgeCases() && testRaces() &&
+                            (!m_options.cutsPower || testPowerCuts());
         return m_report;
     }
 
 private:
-    using Attempt = std::function<std::optional<ProgramFailure>()>;
-    using Where = std::function<std::optional<SourceLine>()>;
+    using Test = std::function<std::optional<ProgramFailure>()>;
+    using Locator = std::function<std::optional<SourceLine>()>;
 
-    ProgramWorkspace groundNamed(int number) const
+    ProgramWorkspace makeWorkspace(int number) const
     {
         return {m_options.folder + u'/' + QString::number(number), m_command, m_options.stop, m_options.timeoutMs};
     }
-    bool isGoing() const { return !m_report.error && !m_report.trouble; }
-    bool begin(const Result<> &prepared);
-    bool take(const Result<ProgramResult> &asked, bool isRetry = true);
+    bool canContinue() const { return !m_report.error && !m_report.trouble; }
+    bool checkSetup(const Result<> &prepared);
+    bool checkRun(const Result<ProgramResult> &result, bool isRetry = true);
     void count(int runs);
-    void tell(const ProgramFailure &weakness);
-    bool surely(const Attempt &attempt, const Where &where = {});
+    void report(const ProgramFailure &failure);
+    bool runConfirmed(const Test &test, const Locator &locate = {});
 
     bool observe();
-    void noteWhatIsLeft(const std::vector<CrashStateClass> &all);
-    void findEarlyAnswer(const std::vector<CrashStateClass> &all);
-    bool retry();
-    std::optional<ProgramFailure> retryAt(const CrashStateClass &one, std::size_t moment);
+    void collectKillCounts(const std::vector<CrashStateClass> &all);
+    void findEarlyReply(const std::vector<CrashStateClass> &all);
+    bool testKills();
+    std::optional<ProgramFailure> retryAt(const CrashStateClass &one, std::size_t snapshot);
     void startRaces();
-    bool askOtherwise();
-    std::optional<ProgramFailure> askWithOtherPayload();
-    std::optional<ProgramFailure> askFromOtherScope();
-    std::optional<ProgramFailure> fillDisk();
-    bool race();
-    bool losePower();
-    std::optional<ProgramFailure> retryAfterPowerCut(const PowerLeftover &left);
-    std::optional<SourceLine> lineAt(std::size_t moment);
-    std::optional<SourceLine> lineWhere(const std::function<bool(const InterceptedSyscall &)> &isThere);
+    bool testEdgeCases();
+    std::optional<ProgramFailure> testOtherPayload();
+    std::optional<ProgramFailure> testOtherScope();
+    std::optional<ProgramFailure> testFullDisk();
+    bool testRaces();
+    bool testPowerCuts();
+    std::optional<ProgramFailure> retryAfterPowerCut(const PowerCutFinding &finding);
+    std::optional<SourceLine> lineAt(std::size_t snapshot);
+    std::optional<SourceLine> lineWhere(const std::function<bool(const InterceptedSyscall &)> &isTarget);
 
     const ProgramAttackOptions &m_options;
     const ProgramCommand m_command;
-    const ProgramWorkspace m_ground;
+    const ProgramWorkspace m_workspace;
     FolderState m_fresh;
     ObservedRun m_observed;
-    int m_locks = 0; ///< So often does the first run ask for one.
+    int m_locks = 0; ///< Lock requests in the first run. Each is a preemption point for one race.
     ProgramResult m_first;
-    QList<Counts> m_left, m_leftAfterAnswer; ///< By kills.
+    QList<Counts> m_killCounts, m_killCountsAfterReply; ///< The row counts that kills can leave.
     ProgramReport m_report;
-    RaceThreadPool m_crew;
+    RaceThreadPool m_racePool;
 };
 
-bool Attacker::begin(const Result<> &prepared)
+bool ProgramChecker::checkSetup(const Result<> &prepared)
 {
     if (!prepared)
         m_report.error = prepared.error();
     return bool(prepared);
 }
 
-/// False if it cannot go on.
-bool Attacker::take(const Result<ProgramResult> &asked, bool isRetry)
+/// Counts the run and records any error. Returns false if the attack cannot continue.
+bool ProgramChecker::checkRun(const Result<ProgramResult> &result, bool isRetry)
 {
-    if (!asked)
-        m_report.error = asked.error();
-    else if (!asked->isOver())
-        m_report.trouble = {ProgramError::What::Ended, asked->end, isRetry};
-    if (asked)
+    if (!result)
+        m_report.error = result.error();
+    else if (!result->endedByItself())
+        m_report.trouble = {ProgramError::Kind::Ended, result->end, isRetry};
+    if (result)
         count(1);
-    return isGoing();
+    return canContinue();
 }
 
-void Attacker::count(int runs)
+void ProgramChecker::count(int runs)
 {
     m_report.runs += runs;
     if (m_options.progressed)
         m_options.progressed(m_report.runs);
 }
 
-void Attacker::tell(const ProgramFailure &weakness)
+void ProgramChecker::report(const ProgramFailure &failure)
 {
-    m_report.weaknesses.append(weakness);
+    m_report.weaknesses.append(failure);
     if (m_options.found)
-        m_options.found(weakness);
+        m_options.found(failure);
 }
 
-/// Others of the program may be running, and it may share something with them that the lab does not know, as a port. So
-/// what looks bad then is tried once more alone before the program is blamed for it.
-bool Attacker::surely(const Attempt &attempt, const Where &where)
+/// Races run in the background and may compete for a resource that the checker cannot see, such as a port. So a test that fails
+/// while they run is repeated in isolation before it is reported.
+bool ProgramChecker::runConfirmed(const Test &test, const Locator &locate)
 {
-    const bool isBusy = m_crew.isBusy();
-    std::optional<ProgramFailure> weakness = attempt();
+    const bool isBusy = m_racePool.isBusy();
+    std::optional<ProgramFailure> failure = test();
     const auto finish = [&] {
-        if (weakness && where)
-            weakness->source = where();
+        if (failure && locate)
+            failure->source = locate();
     };
-    if (isBusy && (weakness || !isGoing())) {
+    if (isBusy && (failure || !canContinue())) {
         m_report.error.reset();
         m_report.trouble.reset();
-        m_crew.alone([&] {
-            weakness = attempt();
+        m_racePool.runExclusively([&] {
+            failure = test();
             finish();
         });
     } else {
         finish();
     }
-    if (weakness)
-        tell(*weakness);
-    return isGoing();
+    if (failure)
+        report(*failure);
+    return canContinue();
 }
 
-/// The one run that is watched.
-bool Attacker::observe()
+/// Runs the program once without faults and records its snapshots.
+bool ProgramChecker::observe()
 {
-    if (!begin(requestfile::create(m_ground.file(), m_options.journal)))
+    if (!checkSetup(requestfile::create(m_workspace.file(), m_options.journal)))
         return false;
-    m_fresh = FolderState::read(m_ground.folder());
-    m_observed = ObservedRun(m_ground.folder());
-    bool isTooMuch = false;
-    TracedCommand run = m_ground.runOf(m_options.request);
+    m_fresh = FolderState::read(m_workspace.folder());
+    m_observed = ObservedRun(m_workspace.folder());
+    bool isOverLimit = false;
+    TracedCommand run = m_workspace.commandFor(m_options.request);
     run.withLocks = true;
-    run.hold = [&](const InterceptedSyscall &call) {
-        m_locks += call.takes;
-        isTooMuch = !m_observed.see(call);
-        return isTooMuch ? SyscallAction::End : SyscallAction::Pass;
+    run.onSyscall = [&](const InterceptedSyscall &call) {
+        m_locks += call.acquiresLock;
+        isOverLimit = !m_observed.record(call);
+        return isOverLimit ? SyscallAction::Kill : SyscallAction::Allow;
     };
     Result<ProgramEnd> end = runTraced(run);
     if (end) {
-        if (isTooMuch)
-            end->how = ProgramEnd::How::WroteTooMuch;
-        m_observed.ended(*end);
+        if (isOverLimit)
+            end->reason = ProgramEnd::Reason::WroteTooMuch;
+        m_observed.finish(*end);
     }
-    const auto first = m_ground.take(end);
-    if (!take(first, false))
+    const auto first = m_workspace.resultOf(end);
+    if (!checkRun(first, false))
         return false;
     m_first = *first;
     m_report.logs = m_first.end.logs;
-    using What = ProgramError::What;
-    const auto trouble = !m_first.end.otherFiles.isEmpty() ? std::optional(What::OtherFiles)
-                         : !m_first.answer                 ? std::optional(What::NoAnswer)
-                         : m_observed.moments().size() <= 2 && m_observed.moments().back().files == m_fresh
-                             ? std::optional(What::NeverWrote)
+    using Kind = ProgramError::Kind;
+    const auto trouble = !m_first.end.otherFiles.isEmpty() ? std::optional(Kind::OtherFiles)
+                         : !m_first.answer                 ? std::optional(Kind::NoAnswer)
+                         : m_observed.snapshots().size() <= 2 && m_observed.snapshots().back().files == m_fresh
+                             ? std::optional(Kind::NeverWrote)
                              : std::nullopt;
     if (trouble)
         m_report.trouble = {*trouble, m_first.end, false};
     return !trouble;
 }
 
-/// Of that a power cut shows nothing new.
-void Attacker::noteWhatIsLeft(const std::vector<CrashStateClass> &all)
+/// Kills already cover these row counts, so the power-cut test skips them.
+void ProgramChecker::collectKillCounts(const std::vector<CrashStateClass> &all)
 {
     for (const CrashStateClass &one : all) {
         if (!one.contents.intact)
             continue;
-        m_left << one.contents.counts;
-        if (m_observed.moments()[one.moments.back()].said >= m_first.answer->end)
-            m_leftAfterAnswer << one.contents.counts;
+        m_killCounts << one.contents.counts;
+        if (m_observed.snapshots()[one.snapshots.back()].outputSize >= m_first.answer->end)
+            m_killCountsAfterReply << one.contents.counts;
     }
 }
 
-/// Who has an answer does not ask again: what is not there then never will be.
-void Attacker::findEarlyAnswer(const std::vector<CrashStateClass> &all)
+/// Finds a reply sent before the commit. An acknowledged client does not retry, so a kill at that point loses the job.
+void ProgramChecker::findEarlyReply(const std::vector<CrashStateClass> &all)
 {
     if (!m_first.acknowledges())
         return;
-    ProgramFailure early{.kind = ProgramAttempt::Kill, .fault = ProgramFault::Lost, .told = m_first.reply()};
-    std::size_t first = m_observed.moments().size();
+    ProgramFailure early{.kind = ProgramAttempt::Kill, .fault = ProgramFault::Lost, .earlierReply = m_first.reply()};
+    std::size_t first = m_observed.snapshots().size();
     for (const CrashStateClass &one : all) {
-        for (std::size_t moment : one.moments) {
-            if (m_observed.moments()[moment].said < m_first.answer->end || !one.contents.intact || one.contents.counts.jobs > 0)
+        for (std::size_t snapshot : one.snapshots) {
+            if (m_observed.snapshots()[snapshot].outputSize < m_first.answer->end || !one.contents.intact ||
+                one.contents.counts.jobs > 0)
                 continue;
-            ++early.moments;
-            if (moment < first) {
-                first = moment;
+            ++early.occurrences;
+            if (snapshot < first) {
+                first = snapshot;
                 early.left = early.end = one.contents.counts;
             }
         }
     }
-    if (early.moments == 0)
+    if (early.occurrences == 0)
         return;
-    if (m_first.contents.counts.jobs > 0) // Else no kill is to blame.
-        early.before = m_observed.change(first);
-    early.phase = early.before ? ProgramPhase::Midway : ProgramPhase::Ended;
+    if (m_first.contents.counts.jobs > 0) // Otherwise the job is missing even without a kill.
+        early.nextOp = m_observed.nextOperation(first);
+    early.phase = early.nextOp ? ProgramPhase::InTransaction : ProgramPhase::Ended;
     early.source = lineAt(first);
-    tell(early);
+    report(early);
 }
 
-/// Asks again at each state that a kill can leave; where it looks bad, first.
-bool Attacker::retry()
+/// Retries the request once per crash-state equivalence class, inconsistent classes first.
+bool ProgramChecker::testKills()
 {
     if (m_first.answer->reply.kind != ReplyKind::New) {
-        tell({.kind = ProgramAttempt::First,
-              .fault = ProgramFault::WrongAnswer,
-              .reply = m_first.reply(),
-              .end = m_first.contents.counts});
+        report({.kind = ProgramAttempt::First,
+                .fault = ProgramFault::WrongAnswer,
+                .reply = m_first.reply(),
+                .end = m_first.contents.counts});
     }
-    auto sorted = classifyCrashStates(m_observed, m_ground.folder());
-    if (!sorted) {
-        m_report.error = sorted.error();
+    auto classes = classifyCrashStates(m_observed, m_workspace.folder());
+    if (!classes) {
+        m_report.error = classes.error();
         return false;
     }
-    std::vector<CrashStateClass> &all = *sorted;
-    m_report.moments = int(m_observed.moments().size());
+    std::vector<CrashStateClass> &all = *classes;
+    m_report.killPoints = int(m_observed.snapshots().size());
     m_report.states = int(all.size());
-    noteWhatIsLeft(all);
-    findEarlyAnswer(all);
-    if (m_first.contents.counts.jobs == 0) // It does nothing at all: whatever else it is asked, nothing more comes out.
+    collectKillCounts(all);
+    findEarlyReply(all);
+    if (m_first.contents.counts.jobs == 0) // The program never creates a job, so further tests would show nothing new.
         return false;
-    std::stable_partition(all.begin(), all.end(), [](const CrashStateClass &one) { return !one.isWhole(); });
+    std::stable_partition(all.begin(), all.end(), [](const CrashStateClass &one) { return !one.isConsistent(); });
     for (const CrashStateClass &one : all) {
-        if (one.isWhole()) // What looks bad is told soonest if nothing else goes on.
+        if (one.isConsistent()) // Start the races only now, so that they do not delay reporting the likely failures.
             startRaces();
-        // A transaction that is under way leaves most to bring in order at its end; a bad state is plainest at its beginning.
-        const std::size_t moment = one.isWhole() ? one.moments.back() : one.moments.front();
-        if (!surely([&] { return retryAt(one, moment); }, [&] { return lineAt(moment); }))
+        // A consistent class needs the most recovery at its last snapshot; an inconsistent one is clearest at its first.
+        const std::size_t snapshot = one.isConsistent() ? one.snapshots.back() : one.snapshots.front();
+        if (!runConfirmed([&] { return retryAt(one, snapshot); }, [&] { return lineAt(snapshot); }))
             return false;
     }
     return true;
 }
 
-std::optional<ProgramFailure> Attacker::retryAt(const CrashStateClass &one, std::size_t moment)
+std::optional<ProgramFailure> ProgramChecker::retryAt(const CrashStateClass &one, std::size_t snapshot)
 {
-    const auto again = m_ground.askAt(m_observed.moments()[moment].files, m_options.request);
-    if (!take(again))
+    const auto retry = m_workspace.restoreAndSend(m_observed.snapshots()[snapshot].files, m_options.request);
+    if (!checkRun(retry))
         return std::nullopt;
-    const auto fault = faultAfterRetry(one.contents, m_first.reply(), *again);
-    // What it does to every new request shows at the end of the first.
-    const bool isAsFirst = one.contents.counts == kNothing && again->contents == m_first.contents &&
-                           again->reply() == m_first.reply();
-    if (!fault || isAsFirst)
+    const auto fault = faultAfterRetry(one.contents, m_first.reply(), *retry);
+    // A fault that affects every new request is already reported for the first run's final state.
+    const bool matchesFirstRun = one.contents.counts == kNoRows && retry->contents == m_first.contents &&
+                                 retry->reply() == m_first.reply();
+    if (!fault || matchesFirstRun)
         return std::nullopt;
     return ProgramFailure{.kind = ProgramAttempt::Kill,
                           .fault = *fault,
-                          .moments = int(one.moments.size()),
-                          .phase = m_observed.change(moment) ? one.phaseAt(moment) : ProgramPhase::Ended,
-                          .before = m_observed.change(moment),
+                          .occurrences = int(one.snapshots.size()),
+                          .phase = m_observed.nextOperation(snapshot) ? one.phaseAt(snapshot) : ProgramPhase::Ended,
+                          .nextOp = m_observed.nextOperation(snapshot),
                           .left = one.contents.counts,
-                          .reply = again->reply(),
-                          .end = again->contents.counts};
+                          .reply = retry->reply(),
+                          .end = retry->contents.counts};
 }
 
-/// Other requests with the same number, and what no program can know.
-bool Attacker::askOtherwise()
+/// Reuses the ID with another payload or scope, fills the disk, and retries without the records (reported, never a failure).
+bool ProgramChecker::testEdgeCases()
 {
-    if (!surely([this] { return askWithOtherPayload(); }) || !surely([this] { return askFromOtherScope(); }) ||
-        !surely([this] { return fillDisk(); }))
+    if (!runConfirmed([this] { return testOtherPayload(); }) || !runConfirmed([this] { return testOtherScope(); }) ||
+        !runConfirmed([this] { return testFullDisk(); }))
         return false;
-    return surely([this]() -> std::optional<ProgramFailure> {
-        if (!begin(m_observed.moments().back().files.write(m_ground.folder())) ||
-            !begin(requestfile::deleteRecords(m_ground.file())))
+    return runConfirmed([this]() -> std::optional<ProgramFailure> {
+        if (!checkSetup(m_observed.snapshots().back().files.write(m_workspace.folder())) ||
+            !checkSetup(requestfile::deleteRecords(m_workspace.file())))
             return std::nullopt;
-        if (const auto asked = m_ground.ask(m_options.request); take(asked)) {
-            m_report.withoutRecords = asked->reply();
-            m_report.afterRecords = asked->contents.counts;
+        if (const auto result = m_workspace.send(m_options.request); checkRun(result)) {
+            m_report.withoutRecords = result->reply();
+            m_report.afterRecords = result->contents.counts;
         }
         return std::nullopt;
     });
 }
 
-std::optional<ProgramFailure> Attacker::askWithOtherPayload()
+std::optional<ProgramFailure> ProgramChecker::testOtherPayload()
 {
     Request other = m_options.request;
     other.payload += QStringLiteral(" 2");
-    const auto asked = m_ground.askAt(m_observed.moments().back().files, other);
-    if (!take(asked))
+    const auto result = m_workspace.restoreAndSend(m_observed.snapshots().back().files, other);
+    if (!checkRun(result))
         return std::nullopt;
-    const Counts left = m_first.contents.counts, end = asked->contents.counts;
-    ProgramFailure one{.kind = ProgramAttempt::OtherPayload, .left = left, .reply = asked->reply(), .end = end};
+    const Counts left = m_first.contents.counts, end = result->contents.counts;
+    ProgramFailure one{.kind = ProgramAttempt::OtherPayload, .left = left, .reply = result->reply(), .end = end};
     if (end.jobs > left.jobs)
         one.fault = ProgramFault::Duplicate;
-    else if (!asked->answer || asked->answer->reply.kind != ReplyKind::PayloadConflict)
-        one.fault = asked->acknowledges() ? ProgramFault::Lost : ProgramFault::NoAnswer;
+    else if (!result->answer || result->answer->reply.kind != ReplyKind::PayloadConflict)
+        one.fault = result->acknowledges() ? ProgramFault::Lost : ProgramFault::NoAnswer;
     else
         return std::nullopt;
     return one;
 }
 
-std::optional<ProgramFailure> Attacker::askFromOtherScope()
+std::optional<ProgramFailure> ProgramChecker::testOtherScope()
 {
     Request other = m_options.request;
     other.scope += QStringLiteral("-2");
-    const auto asked = m_ground.askAt(m_observed.moments().back().files, other);
-    if (!take(asked))
+    const auto result = m_workspace.restoreAndSend(m_observed.snapshots().back().files, other);
+    if (!checkRun(result))
         return std::nullopt;
-    const Counts left = m_first.contents.counts, end = asked->contents.counts;
-    ProgramFailure one{.kind = ProgramAttempt::OtherScope, .left = left, .reply = asked->reply(), .end = end};
+    const Counts left = m_first.contents.counts, end = result->contents.counts;
+    ProgramFailure one{.kind = ProgramAttempt::OtherScope, .left = left, .reply = result->reply(), .end = end};
     if (end.jobs <= left.jobs)
-        one.fault = asked->acknowledges() ? ProgramFault::Lost : ProgramFault::Undone;
-    else if (!asked->answer || asked->answer->reply.kind != ReplyKind::New)
-        one.fault = asked->answer ? ProgramFault::WrongAnswer : ProgramFault::NoAnswer;
+        one.fault = result->acknowledges() ? ProgramFault::Lost : ProgramFault::NotApplied;
+    else if (!result->answer || result->answer->reply.kind != ReplyKind::New)
+        one.fault = result->answer ? ProgramFault::WrongAnswer : ProgramFault::NoAnswer;
     else
         return std::nullopt;
     return one;
 }
 
-/// Whoever believes that all went well says so now. One that tries for ever is left alone: it has promised nothing.
-std::optional<ProgramFailure> Attacker::fillDisk()
+/// Fails every write with ENOSPC to catch a false acknowledgement. Retrying forever is not a failure: it promises nothing.
+std::optional<ProgramFailure> ProgramChecker::testFullDisk()
 {
-    constexpr int kMostRefused = 200;
+    constexpr int kMaxRefusedWrites = 200;
     int refused = 0;
-    TracedCommand run = m_ground.runOf(m_options.request);
+    TracedCommand run = m_workspace.commandFor(m_options.request);
     run.timeoutMs = std::min(run.timeoutMs, 2000);
-    run.hold = [&refused](const InterceptedSyscall &call) {
+    run.onSyscall = [&refused](const InterceptedSyscall &call) {
         const bool writes = call.kind == InterceptedSyscall::Kind::Write || call.kind == InterceptedSyscall::Kind::Resize;
-        return !writes ? SyscallAction::Pass : ++refused > kMostRefused ? SyscallAction::End : SyscallAction::Refuse;
+        return !writes ? SyscallAction::Allow : ++refused > kMaxRefusedWrites ? SyscallAction::Kill : SyscallAction::NoSpace;
     };
-    if (!begin(m_fresh.write(m_ground.folder())))
+    if (!checkSetup(m_fresh.write(m_workspace.folder())))
         return std::nullopt;
-    const auto asked = m_ground.take(runTraced(run));
-    if (!asked || asked->end.how == ProgramEnd::How::Stopped) {
-        take(asked);
+    const auto result = m_workspace.resultOf(runTraced(run));
+    if (!result || result->end.reason == ProgramEnd::Reason::Stopped) {
+        checkRun(result);
         return std::nullopt;
     }
     count(1);
-    if (!asked->acknowledges() || !asked->contents.intact || asked->contents.counts.jobs > 0)
+    if (!result->acknowledges() || !result->contents.intact || result->contents.counts.jobs > 0)
         return std::nullopt;
-    return ProgramFailure{.kind = ProgramAttempt::FullDisk, .fault = ProgramFault::Lost, .reply = asked->reply()};
+    return ProgramFailure{.kind = ProgramAttempt::FullDisk, .fault = ProgramFault::Lost, .reply = result->reply()};
 }
 
-/// Only once. They go on beside everything else.
-void Attacker::startRaces()
+/// Starts the races in the background, unless they have already started.
+void ProgramChecker::startRaces()
 {
-    if (!m_options.withOrders || m_crew.hasStarted())
+    if (!m_options.withRaces || m_racePool.hasStarted())
         return;
-    constexpr int kMost = 4;
-    std::vector<ProgramWorkspace> grounds;
-    for (int i = 1; i < std::min(int(std::thread::hardware_concurrency()), kMost); ++i)
-        grounds.push_back(groundNamed(i));
-    m_crew.start([this](const ProgramWorkspace &ground, int lock) { return ground.runRace(m_fresh, m_options.request, lock); },
-                 m_locks, grounds);
+    constexpr int kMaxThreads = 4;
+    std::vector<ProgramWorkspace> workspaces;
+    for (int i = 1; i < std::min(int(std::thread::hardware_concurrency()), kMaxThreads); ++i)
+        workspaces.push_back(makeWorkspace(i));
+    m_racePool.start(
+        [this](const ProgramWorkspace &workspace, int lock) { return workspace.runRace(m_fresh, m_options.request, lock); },
+        m_locks, workspaces);
 }
 
-/// The first is held before each of its locks in turn, while the second runs on.
-bool Attacker::race()
+/// Tests one interleaving per lock request: the first process is paused before that request while the second runs.
+bool ProgramChecker::testRaces()
 {
     startRaces();
     QMap<ProgramFault, qsizetype> known;
-    for (int lock = 0; m_options.withOrders && lock < m_locks; ++lock) {
-        auto together = m_crew.take(lock, m_ground);
+    for (int lock = 0; m_options.withRaces && lock < m_locks; ++lock) {
+        auto outcome = m_racePool.resultOf(lock, m_workspace);
         const auto fault = [&]() -> std::optional<ProgramFault> {
             m_report.error.reset();
             m_report.trouble.reset();
-            if (!together) {
-                m_report.error = together.error();
+            if (!outcome) {
+                m_report.error = outcome.error();
                 return std::nullopt;
             }
-            count(together->runs);
-            for (const ProgramResult &one : together->both) {
-                if (!one.isOver())
-                    m_report.trouble = {ProgramError::What::Ended, one.end, true};
+            count(outcome->runs);
+            for (const ProgramResult &one : outcome->both) {
+                if (!one.endedByItself())
+                    m_report.trouble = {ProgramError::Kind::Ended, one.end, true};
             }
-            return isGoing() ? faultAfterRace(*together) : std::nullopt;
+            return canContinue() ? faultAfterRace(*outcome) : std::nullopt;
         };
         std::optional<ProgramFault> found = fault();
         if (const auto same = found ? known.constFind(*found) : known.cend(); same != known.cend()) {
-            ++m_report.weaknesses[*same].moments;
-            ++m_report.orders;
+            ++m_report.weaknesses[*same].occurrences;
+            ++m_report.interleavings;
             continue;
         }
         std::optional<SourceLine> source;
-        if (found || !isGoing()) {
-            m_crew.alone([&] { // As in surely().
-                together = m_ground.runRace(m_fresh, m_options.request, lock);
+        if (found || !canContinue()) {
+            m_racePool.runExclusively([&] { // Confirm in isolation, as in runConfirmed().
+                outcome = m_workspace.runRace(m_fresh, m_options.request, lock);
                 found = fault();
                 int before = lock;
                 if (found && !known.contains(*found))
-                    source = lineWhere([&before](const InterceptedSyscall &call) { return call.takes && before-- == 0; });
+                    source = lineWhere([&before](const InterceptedSyscall &call) { return call.acquiresLock && before-- == 0; });
             });
         }
-        if (!isGoing())
+        if (!canContinue())
             return false;
-        ++m_report.orders;
+        ++m_report.interleavings;
         if (!found)
             continue;
         if (known.contains(*found)) {
-            ++m_report.weaknesses[known[*found]].moments;
+            ++m_report.weaknesses[known[*found]].occurrences;
             continue;
         }
         known.insert(*found, m_report.weaknesses.size());
-        tell({.kind = ProgramAttempt::Race,
-              .fault = *found,
-              .moments = 1,
-              .source = source,
-              .told = together->both[1].reply(),
-              .reply = together->both[0].reply(),
-              .isRetried = together->isRetried,
-              .end = together->end.counts});
+        report({.kind = ProgramAttempt::Race,
+                .fault = *found,
+                .occurrences = 1,
+                .source = source,
+                .earlierReply = outcome->both[1].reply(),
+                .reply = outcome->both[0].reply(),
+                .isRetried = outcome->isRetried,
+                .end = outcome->end.counts});
     }
     return true;
 }
 
-/// What the first run had asked of the disk, and what of it would be there if the machine had stopped.
-bool Attacker::losePower()
+/// Replays the first run's file operations in the disk model and tests the states that a power cut can leave.
+bool ProgramChecker::testPowerCuts()
 {
-    const PowerCuts cuts = cutPower({.run = m_observed,
-                                     .answered = m_first.acknowledges() ? std::optional(m_first.answer->end) : std::nullopt,
-                                     .end = m_first.contents,
-                                     .left = m_left,
-                                     .leftAfterAnswer = m_leftAfterAnswer,
-                                     .stop = m_options.stop});
-    m_report.power = {cuts.fits, cuts.moments, cuts.states, cuts.mayUndo};
+    const PowerCuts cuts = simulatePowerCuts(
+        {.run = m_observed,
+         .replyEnd = m_first.acknowledges() ? std::optional(m_first.answer->end) : std::nullopt,
+         .end = m_first.contents,
+         .killCounts = m_killCounts,
+         .killCountsAfterReply = m_killCountsAfterReply,
+         .stop = m_options.stop});
+    m_report.power = {cuts.isSupported, cuts.cutPoints, cuts.states, cuts.mayUndo};
     if (cuts.stopped)
-        m_report.trouble.emplace().end.how = ProgramEnd::How::Stopped;
-    for (const PowerLeftover &left : cuts.leftovers) {
-        const auto weakness = isGoing() ? retryAfterPowerCut(left) : std::nullopt;
-        const bool isTold = weakness &&
-                            std::any_of(m_report.weaknesses.begin(), m_report.weaknesses.end(), [&](const auto &other) {
-                                return other.kind == weakness->kind && other.fault == weakness->fault &&
-                                       other.told == weakness->told;
-                            });
-        if (weakness && !isTold)
-            tell(*weakness);
+        m_report.trouble.emplace().end.reason = ProgramEnd::Reason::Stopped;
+    for (const PowerCutFinding &finding : cuts.findings) {
+        const auto failure = canContinue() ? retryAfterPowerCut(finding) : std::nullopt;
+        const bool isReported = failure && std::ranges::any_of(m_report.weaknesses, [&](const auto &other) {
+                                    return other.kind == failure->kind && other.fault == failure->fault &&
+                                           other.earlierReply == failure->earlierReply;
+                                });
+        if (failure && !isReported)
+            report(*failure);
     }
-    return isGoing();
+    return canContinue();
 }
 
-/// Whoever has an answer does not ask again.
-std::optional<ProgramFailure> Attacker::retryAfterPowerCut(const PowerLeftover &left)
+/// Retries only if the file is intact and the client had no reply.
+std::optional<ProgramFailure> ProgramChecker::retryAfterPowerCut(const PowerCutFinding &finding)
 {
-    const Counts counts = left.contents.counts;
-    ProgramFailure weakness{.kind = ProgramAttempt::PowerCut,
-                            .fault = !left.contents.intact ? ProgramFault::Corrupt
-                                     : counts.jobs == 0    ? ProgramFault::Lost
-                                                           : ProgramFault::Half,
-                            .told = left.answered ? m_first.reply() : std::nullopt,
-                            .left = counts,
-                            .end = counts,
-                            .power = left.loss};
-    if (left.answered || !left.contents.intact)
-        return weakness;
-    const auto written = writeState(left.disk, m_ground.folder(), requestfile::name);
-    if (!begin(written ? Result<>(Done{}) : written.error()))
+    const Counts counts = finding.contents.counts;
+    ProgramFailure failure{.kind = ProgramAttempt::PowerCut,
+                           .fault = !finding.contents.intact ? ProgramFault::Corrupt
+                                    : counts.jobs == 0       ? ProgramFault::Lost
+                                                             : ProgramFault::Half,
+                           .earlierReply = finding.afterReply ? m_first.reply() : std::nullopt,
+                           .left = counts,
+                           .end = counts,
+                           .power = finding.loss};
+    if (finding.afterReply || !finding.contents.intact)
+        return failure;
+    const auto written = writeState(finding.disk, m_workspace.folder(), requestfile::name);
+    if (!checkSetup(written ? Result<>(Done{}) : written.error()))
         return std::nullopt;
-    const auto again = m_ground.ask(m_options.request);
-    const auto fault = take(again) ? faultAfterRetry(left.contents, m_first.reply(), *again) : std::nullopt;
+    const auto retry = m_workspace.send(m_options.request);
+    const auto fault = checkRun(retry) ? faultAfterRetry(finding.contents, m_first.reply(), *retry) : std::nullopt;
     if (!fault)
         return std::nullopt;
-    weakness.fault = *fault;
-    weakness.reply = again->reply();
-    weakness.end = again->contents.counts;
-    return weakness;
+    failure.fault = *fault;
+    failure.reply = retry->reply();
+    failure.end = retry->contents.counts;
+    return failure;
 }
 
-/// At the last call that found this moment.
-std::optional<SourceLine> Attacker::lineAt(std::size_t moment)
+/// The source line of the last system call made in this snapshot.
+std::optional<SourceLine> ProgramChecker::lineAt(std::size_t snapshot)
 {
     const auto &calls = m_observed.calls();
-    if (!m_observed.moments()[moment].next)
+    if (!m_observed.snapshots()[snapshot].next)
         return std::nullopt;
-    auto before = std::count_if(calls.begin(), calls.end(), [moment](const ProgramCall &one) { return one.moment <= moment; });
+    auto before = std::ranges::count_if(calls, [snapshot](const ProgramCall &one) { return one.snapshot <= snapshot; });
     return lineWhere([&before](const InterceptedSyscall &) { return --before == 0; });
 }
 
-/// The same run again on a new file, which is aborted there: Python then tells where it is.
-std::optional<SourceLine> Attacker::lineWhere(const std::function<bool(const InterceptedSyscall &)> &isThere)
+/// Repeats the run on a new file and sends SIGABRT at the matching call, so that Python's faulthandler prints a traceback.
+std::optional<SourceLine> ProgramChecker::lineWhere(const std::function<bool(const InterceptedSyscall &)> &isTarget)
 {
-    const bool isPython = std::any_of(m_observed.moments().begin(), m_observed.moments().end(),
-                                      [](const ProgramMoment &one) { return one.next && one.next->program.contains(u"python"); });
-    if (!isPython || !begin(m_fresh.write(m_ground.folder())))
+    const bool isPython = std::ranges::any_of(
+        m_observed.snapshots(), [](const FolderSnapshot &one) { return one.next && one.next->executable.contains(u"python"); });
+    if (!isPython || !checkSetup(m_fresh.write(m_workspace.folder())))
         return std::nullopt;
-    TracedCommand run = m_ground.runOf(m_options.request);
+    TracedCommand run = m_workspace.commandFor(m_options.request);
     run.withLocks = true;
-    run.settings = {QByteArrayLiteral("PYTHONFAULTHANDLER=1")};
-    run.hold = [&](const InterceptedSyscall &call) { return isThere(call) ? SyscallAction::Abort : SyscallAction::Pass; };
+    run.extraEnvironment = {QByteArrayLiteral("PYTHONFAULTHANDLER=1")};
+    run.onSyscall = [&](const InterceptedSyscall &call) { return isTarget(call) ? SyscallAction::Abort : SyscallAction::Allow; };
     const auto end = runTraced(run);
     ++m_report.runs;
-    return end && end->how == ProgramEnd::How::Held ? pythonLine(end->errorOutput) : std::nullopt;
+    return end && end->reason == ProgramEnd::Reason::Killed ? pythonLine(end->errorOutput) : std::nullopt;
 }
 
 } // namespace
 
 ProgramReport attackProgram(const ProgramAttackOptions &options)
 {
-    return Attacker(options).attack();
+    return ProgramChecker(options).attack();
 }
 
 } // namespace retrylab

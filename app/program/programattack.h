@@ -15,87 +15,86 @@
 
 namespace retrylab {
 
-/// The ways to attack a program of the user's own.
+/// The tests that are run on a user's program.
 enum class ProgramAttempt {
-    First,        ///< A new request, and nothing happens to it.
-    Kill,         ///< It is killed before one of its changes, or when it has ended; and the client asks again.
-    OtherPayload, ///< The same number comes with another payload,
-    OtherScope,   ///< or from another scope.
-    FullDisk,     ///< Nothing can be written.
-    Race,         ///< Two clients send the same request at the same time.
-    PowerCut,     ///< The whole machine stops, under a stated model.
+    First,        ///< A new request, without faults.
+    Kill,         ///< A kill before a file change or at the exit, followed by a retry.
+    OtherPayload, ///< The same request ID with a different payload.
+    OtherScope,   ///< The same request ID in a different scope.
+    FullDisk,     ///< Every write fails.
+    Race,         ///< Two clients send the same request concurrently.
+    PowerCut,     ///< A power cut, simulated with the disk model.
 };
 
 struct ProgramFailure
 {
     ProgramAttempt kind = ProgramAttempt::Kill;
     ProgramFault fault = ProgramFault::Half;
-    int moments = 0;                          ///< Of Kill and Race: at so many it ends so; what follows is about the first.
-    ProgramPhase phase = ProgramPhase::Ended; ///< Of Kill.
-    /// What it was about to do when it was killed; none: it had ended, or it works on another file.
-    std::optional<FileOp> before = {};
+    int occurrences = 0; ///< Kill, Race: kill points or interleavings that fail this way. The first is described.
+    ProgramPhase phase = ProgramPhase::Ended; ///< Kill only.
+    /// The operation that the kill prevented. None if the program had exited or was changing another file.
+    std::optional<FileOp> nextOp = {};
     std::optional<SourceLine> source = {};
-    std::optional<Reply> told =
-        {};           ///< The client had this answer already, and does not ask again. Of Race: what the other was told.
-    Counts left = {}; ///< When it was killed, or asked once more.
-    std::optional<Reply> reply = {}; ///< To the last request.
-    bool isRetried = false;          ///< Of Race: the first had no answer, and asked again.
+    std::optional<Reply> earlierReply = {}; ///< Received before the fault, so the client does not retry. Race: the other's reply.
+    Counts left = {};                       ///< Rows after the fault, before the last request.
+    std::optional<Reply> reply = {};        ///< The reply to the last request.
+    bool isRetried = false;                 ///< Race: the first client got no reply and retried.
     Counts end = {};
-    std::optional<PowerLoss> power = {}; ///< Of PowerCut: what was on the disk.
+    std::optional<PowerLoss> power = {}; ///< PowerCut: what reached the disk.
 };
 
-/// Why a program cannot be attacked, or not any further.
+/// Why testing could not start or continue.
 struct ProgramError
 {
-    enum class What { Ended, NoAnswer, NeverWrote, OtherFiles };
-    What what = What::Ended;
+    enum class Kind { Ended, NoAnswer, NeverWrote, OtherFiles };
+    Kind kind = Kind::Ended;
     ProgramEnd end;
     bool isRetry = false;
 };
 
-/// What was tried of power cuts.
+/// The coverage of the power-cut test.
 struct ProgramPower
 {
-    bool fits = false; ///< The model knows what the program did to its files; else nothing was tried.
-    int moments = 0;
+    bool isSupported = false; ///< False if the disk model cannot represent the program's file use; nothing was tested.
+    int cutPoints = 0;
     quint64 states = 0;
-    /// It is right, and yet its last answer can be undone, whole: SQLite leaves that open unless it is asked for more.
+    /// The program is correct, but its last acknowledged commit can be rolled back: SQLite needs synchronous=EXTRA to prevent it.
     bool mayUndo = false;
 };
 
 struct ProgramReport
 {
-    QList<ProgramFailure> weaknesses; ///< In the order in which they were found.
-    int moments = 0;                  ///< States in which a kill could leave the files,
-    int states = 0;                   ///< and what SQLite makes of them.
-    int orders = 0;                   ///< Of two at the same time.
-    int runs = 0;                     ///< Of the program.
+    QList<ProgramFailure> weaknesses; ///< In the order found.
+    int killPoints = 0;               ///< Snapshots that a kill can leave.
+    int states = 0;                   ///< Their equivalence classes after recovery.
+    int interleavings = 0;            ///< Races of two concurrent requests.
+    int runs = 0;                     ///< Executions of the program.
     bool complete = false;
-    /// What it answers when its records are gone, and what is there then: no program can know better.
+    /// The reply and the rows after a retry with the records deleted. Not a failure: no program can detect that duplicate.
     std::optional<Reply> withoutRecords;
     Counts afterRecords;
-    std::optional<ProgramPower> power; ///< If it was asked for, and came to that.
-    QStringList logs;                  ///< Files to which it adds, and which were left alone.
+    std::optional<ProgramPower> power; ///< Set if the test was requested and reached.
+    QStringList logs;                  ///< Files that the program only appends to. They were not restored.
     std::optional<ProgramError> trouble;
-    std::optional<Error> error; ///< Of the lab's own.
+    std::optional<Error> error; ///< An error in the checker, not in the program.
 };
 
 struct ProgramAttackOptions
 {
     ProgramCommand command;
     Request request;
-    Journal journal = Journal::Delete; ///< Wal: the file is in that mode from the beginning.
-    QString folder;                    ///< Empty, and for this attack alone.
-    bool withOrders = true;            ///< Two at the same time, too.
+    Journal journal = Journal::Delete; ///< With Wal, the file is created in WAL mode.
+    QString folder;                    ///< Must be empty and used by nothing else.
+    bool withRaces = true;             ///< Also test two concurrent requests.
     bool cutsPower = false;
     int timeoutMs = TracedCommand().timeoutMs;
     std::stop_token stop = {};
-    std::function<void(const ProgramFailure &)> found = {}; ///< As soon as it is; from the thread of the attack.
+    std::function<void(const ProgramFailure &)> found = {}; ///< Called on the attack's thread for each new failure.
     std::function<void(int runs)> progressed = {};
 };
 
-/// One run is held before each change of its files, and what a kill would leave there is copied. Each copy that SQLite
-/// tells from the others is asked again. Blocks; call it from any thread.
+/// Crash-consistency testing. Traces one run and snapshots the files before each change, then retries the request from each
+/// equivalence class of snapshots and runs the other tests in ProgramAttempt. Blocks; callable from any thread.
 ProgramReport attackProgram(const ProgramAttackOptions &options);
 
 } // namespace retrylab

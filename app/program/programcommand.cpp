@@ -14,8 +14,8 @@ namespace retrylab {
 
 namespace {
 
-/// Where a terminal would find it.
-Result<QString> programCalled(const QString &name)
+/// Resolves a name as a shell does: as a path if it contains a slash, otherwise through PATH.
+Result<QString> resolveProgram(const QString &name)
 {
     const QFileInfo info(name.contains(u'/') ? pathFromText(name) : QStandardPaths::findExecutable(name));
     if (info.isFile() && info.isExecutable())
@@ -28,7 +28,7 @@ Result<QString> programCalled(const QString &name)
         {}};
 }
 
-/// What runs a source that does not say so itself.
+/// The interpreter for a source file that is not itself executable; empty if unknown.
 QString interpreterOf(const QString &suffix)
 {
     static const QHash<QString, QString> all{
@@ -45,54 +45,54 @@ Result<ProgramCommand> ProgramCommand::fromText(const QString &text)
 {
     if (const QString path = pathFromText(text.trimmed()); path.contains(u' ') && QFileInfo(path).isFile())
         return fromFile(path);
-    QStringList words = QProcess::splitCommand(text);
-    if (words.isEmpty())
+    QStringList argv = QProcess::splitCommand(text);
+    if (argv.isEmpty())
         return Error{ErrorCode::BadArgument, ProgramText::tr("No program was specified. Enter the command that starts it."), {}};
-    const auto program = programCalled(words.constFirst());
+    const auto program = resolveProgram(argv.constFirst());
     if (!program)
         return program.error();
-    words.first() = *program;
-    return ProgramCommand{words};
+    argv.first() = *program;
+    return ProgramCommand{argv};
 }
 
 Result<ProgramCommand> ProgramCommand::fromFile(const QString &path)
 {
     const QFileInfo info(path);
-    const QString whole = info.absoluteFilePath();
+    const QString absolutePath = info.absoluteFilePath();
     if (info.isFile() && info.isExecutable())
-        return ProgramCommand{{whole}};
+        return ProgramCommand{{absolutePath}};
     const QString interpreter = interpreterOf(info.suffix());
-    const auto program = programCalled(info.isFile() && !interpreter.isEmpty() ? interpreter : whole);
+    const auto program = resolveProgram(info.isFile() && !interpreter.isEmpty() ? interpreter : absolutePath);
     if (!program)
         return program.error();
-    return ProgramCommand{{*program, whole}};
+    return ProgramCommand{{*program, absolutePath}};
 }
 
 ProgramCommand ProgramCommand::withoutShim() const
 {
     static const QRegularExpression python(QStringLiteral("/python[\\d.]*$")), node(QStringLiteral("/node$"));
-    const QString program = words.value(0);
-    const QStringList question = program.contains(python)
-                                     ? QStringList{QStringLiteral("-c"), QStringLiteral("import sys; print(sys.executable)")}
-                                 : program.contains(node) ? QStringList{QStringLiteral("-p"), QStringLiteral("process.execPath")}
-                                                          : QStringList();
+    const QString program = argv.value(0);
+    const QStringList query = program.contains(python)
+                                  ? QStringList{QStringLiteral("-c"), QStringLiteral("import sys; print(sys.executable)")}
+                              : program.contains(node) ? QStringList{QStringLiteral("-p"), QStringLiteral("process.execPath")}
+                                                       : QStringList();
     QFile file(program);
-    if (question.isEmpty() || !file.open(QIODevice::ReadOnly) || file.read(2) != "#!")
+    if (query.isEmpty() || !file.open(QIODevice::ReadOnly) || file.read(2) != "#!")
         return *this;
     QProcess interpreter;
-    interpreter.start(program, question);
-    const bool isTold = interpreter.waitForFinished() && interpreter.exitStatus() == QProcess::NormalExit;
-    const QString told = QFile::decodeName(interpreter.readAllStandardOutput().trimmed());
+    interpreter.start(program, query);
+    const bool hasFinished = interpreter.waitForFinished() && interpreter.exitStatus() == QProcess::NormalExit;
+    const QString realPath = QFile::decodeName(interpreter.readAllStandardOutput().trimmed());
     ProgramCommand direct = *this;
-    if (isTold && QFileInfo(told).isAbsolute() && QFileInfo(told).isExecutable())
-        direct.words.first() = told;
+    if (hasFinished && QFileInfo(realPath).isAbsolute() && QFileInfo(realPath).isExecutable())
+        direct.argv.first() = realPath;
     return direct;
 }
 
-QList<QByteArray> ProgramCommand::with(const QString &file, const Request &request) const
+QList<QByteArray> ProgramCommand::argumentsFor(const QString &file, const Request &request) const
 {
     QList<QByteArray> all;
-    for (const QString &word : words + QStringList{file})
+    for (const QString &word : argv + QStringList{file})
         all << QFile::encodeName(word);
     return all << request.scope.toUtf8() << request.rid.toUtf8() << request.payload.toUtf8();
 }
@@ -100,22 +100,22 @@ QList<QByteArray> ProgramCommand::with(const QString &file, const Request &reque
 QString ProgramCommand::text() const
 {
     QStringList typed;
-    for (QString word : words) {
+    for (QString word : argv) {
         if (word.isEmpty() || word.contains(QRegularExpression(QStringLiteral("[\\s\"]"))))
-            word = u'"' + word.replace(u'"', QStringLiteral("\"\"\"")) + u'"'; // As QProcess::splitCommand() reads it.
+            word = u'"' + word.replace(u'"', QStringLiteral("\"\"\"")) + u'"'; // QProcess::splitCommand() syntax.
         typed << word;
     }
     return typed.join(u' ');
 }
 
-std::optional<ProgramAnswer> ProgramAnswer::in(const QByteArray &said)
+std::optional<ProgramAnswer> ProgramAnswer::parse(const QByteArray &output)
 {
-    // Bytes stand for letters, so that places are those in the output.
+    // The output is decoded as Latin-1, so match positions are byte offsets.
     static const QRegularExpression line(QStringLiteral("^[^\\w\\n]*(?:[^\\n]*:[^\\w\\n]*)?(NEW|REPLAY|PAYLOAD_CONFLICT)(?:[^"
                                                         "\\w\\n]+(\\d{1,18}|None|null|undefined))?[^\\w\\n]*$"),
                                          QRegularExpression::MultilineOption);
     std::optional<ProgramAnswer> answer;
-    for (auto all = line.globalMatch(QString::fromLatin1(said)); all.hasNext();) {
+    for (auto all = line.globalMatch(QString::fromLatin1(output)); all.hasNext();) {
         const auto one = all.next();
         Reply reply;
         reply.kind = *replyFromWord(one.captured(1));

@@ -8,31 +8,31 @@
 
 namespace retrylab {
 
-/// How a program of the user's own is called: COMMAND FILE SCOPE RID PAYLOAD.
+/// The command line of a user's program, which is run as COMMAND FILE SCOPE RID PAYLOAD.
 struct ProgramCommand
 {
-    QStringList words; ///< The program's path, and the arguments that it always gets.
+    QStringList argv; ///< The program's path and its fixed arguments.
 
-    /// As one types it in a terminal; quotation marks hold words together, and no shell reads it. The program must be there.
+    /// Splits a typed command, honouring double quotes, without a shell. Fails if the program does not exist.
     static Result<ProgramCommand> fromText(const QString &text);
-    /// A program, or a source that an interpreter runs: which one, its name or first line says.
+    /// An executable, or a script whose extension or #! line selects the interpreter.
     static Result<ProgramCommand> fromFile(const QString &path);
 
-    /// What a version manager as pyenv puts before an interpreter takes ten times as long as the interpreter to start. The same
-    /// without it, as the interpreter itself says where it is. Blocks.
+    /// Bypasses the shim of a version manager such as pyenv, which takes ten times as long to start as the interpreter. Runs the
+    /// interpreter once to get its real path, so it blocks.
     ProgramCommand withoutShim() const;
 
-    QList<QByteArray> with(const QString &file, const Request &request) const;
-    QString text() const; ///< To be typed.
+    QList<QByteArray> argumentsFor(const QString &file, const Request &request) const;
+    QString text() const; ///< Quoted so that fromText() can parse it.
 };
 
-/// What it has answered: the last line that is an answer, however it is dressed, as in ('NEW', 1).
+/// The last line of the output that parses as a reply. Surrounding punctuation is ignored, as in ('NEW', 1).
 struct ProgramAnswer
 {
     Reply reply;
-    qsizetype end = 0; ///< Of it, in what the program has said.
+    qsizetype end = 0; ///< The byte offset just past the reply in the output.
 
-    static std::optional<ProgramAnswer> in(const QByteArray &said);
+    static std::optional<ProgramAnswer> parse(const QByteArray &output);
 };
 
 } // namespace retrylab

@@ -5,36 +5,36 @@
 namespace retrylab {
 
 std::optional<ProgramFault> faultAfterRetry(const requestfile::Contents &left, const std::optional<Reply> &first,
-                                            const ProgramResult &again)
+                                            const ProgramResult &retry)
 {
-    const Counts &end = again.contents.counts;
-    if (!again.contents.intact)
+    const Counts &end = retry.contents.counts;
+    if (!retry.contents.intact)
         return ProgramFault::Corrupt;
     if (end.jobs > 1)
         return ProgramFault::Duplicate;
     if (end.jobs == 0)
-        return again.acknowledges() ? ProgramFault::Lost : end.records > 0 ? ProgramFault::Half : ProgramFault::Undone;
+        return retry.acknowledges() ? ProgramFault::Lost : end.records > 0 ? ProgramFault::Half : ProgramFault::NotApplied;
     if (end.records != 1)
         return ProgramFault::Half;
-    if (!again.answer)
+    if (!retry.answer)
         return ProgramFault::NoAnswer;
-    const Reply &reply = again.answer->reply;
-    const bool isRight = left.counts == kOnce      ? reply.kind == ReplyKind::Replay && (!first || reply.result == first->result)
-                         : left.counts == kNothing ? reply.kind == ReplyKind::New
-                                                   : reply.acknowledges(); // Whoever completes it may call it either.
-    return isRight ? std::nullopt : std::optional(ProgramFault::WrongAnswer);
+    const Reply &reply = retry.answer->reply;
+    const bool isValid = left.counts == kOneEach  ? reply.kind == ReplyKind::Replay && (!first || reply.result == first->result)
+                         : left.counts == kNoRows ? reply.kind == ReplyKind::New
+                                                  : reply.acknowledges(); // Completing partial work may be NEW or REPLAY.
+    return isValid ? std::nullopt : std::optional(ProgramFault::WrongAnswer);
 }
 
-std::optional<ProgramFault> faultAfterRace(const RaceResult &together)
+std::optional<ProgramFault> faultAfterRace(const RaceResult &race)
 {
-    const auto &[first, second] = together.both;
-    const auto &[isIntact, counts] = together.end;
+    const auto &[first, second] = race.both;
+    const auto &[isIntact, counts] = race.end;
     if (!isIntact)
         return ProgramFault::Corrupt;
     if (counts.jobs > 1)
         return ProgramFault::Duplicate;
     if (counts.jobs == 0)
-        return first.acknowledges() || second.acknowledges() ? ProgramFault::Lost : ProgramFault::Undone;
+        return first.acknowledges() || second.acknowledges() ? ProgramFault::Lost : ProgramFault::NotApplied;
     if (counts.records != 1)
         return ProgramFault::Half;
     if (!first.acknowledges() || !second.acknowledges())

@@ -6,20 +6,20 @@
 
 namespace retrylab {
 
-/// What is wrong in the end.
+/// The property that a test's final state violates.
 enum class ProgramFault {
     Duplicate,   ///< More than one job for one request.
-    Lost,        ///< The client was told that the job is done, and it is not.
+    Lost,        ///< The request was acknowledged, but no job exists.
     Half,        ///< A job without a record, or the reverse.
-    Undone,      ///< ProgramResult again, and still nothing is done.
-    Corrupt,     ///< SQLite cannot read the file any more.
-    WrongAnswer, ///< All is there, but the client is told otherwise: NEW for an old request, or the reverse.
-    NoAnswer,    ///< All is there, but whoever asks again is never told.
+    NotApplied,  ///< No job exists even after the retry.
+    Corrupt,     ///< SQLite can no longer read the file.
+    WrongAnswer, ///< The rows are correct but the reply is not: NEW for a duplicate, or the reverse.
+    NoAnswer,    ///< The rows are correct, but the retry gets no reply.
 };
 
-/// Of a request that came again. left: what was there before; first: what was answered when nothing happened.
+/// Judges a retry. `left` is the state before it, and `first` is the reply of the run without faults.
 std::optional<ProgramFault> faultAfterRetry(const requestfile::Contents &left, const std::optional<Reply> &first,
-                                            const ProgramResult &again);
-std::optional<ProgramFault> faultAfterRace(const RaceResult &together);
+                                            const ProgramResult &retry);
+std::optional<ProgramFault> faultAfterRace(const RaceResult &race);
 
 } // namespace retrylab

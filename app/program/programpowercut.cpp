@@ -13,13 +13,13 @@ namespace {
 
 using requestfile::Contents;
 
-/// The simplest stories come first, and tell of nearly everything; the others would take seconds.
+/// The simplest disk states come first and show nearly every outcome. Exploring the rest would take seconds.
 constexpr quint64 kStatesPerCut = 2000;
 
-/// Something else lies beside the SQLite file, and may be needed to put it in order.
-bool keepsMore(const ObservedRun &run)
+/// Whether the program stores other files beside the database. Recovery might need them, and the model omits them.
+bool usesExtraFiles(const ObservedRun &run)
 {
-    return std::any_of(run.moments().begin(), run.moments().end(), [](const ProgramMoment &one) {
+    return std::any_of(run.snapshots().begin(), run.snapshots().end(), [](const FolderSnapshot &one) {
         return !one.files.without({requestfile::name, requestfile::journalName, requestfile::walName}).files().isEmpty();
     });
 }
@@ -33,29 +33,29 @@ QList<Cut> cutsOf(const Trace &trace, int acknowledged)
 
 } // namespace
 
-PowerCuts cutPower(const PowerCutQuestion &question)
+PowerCuts simulatePowerCuts(const ProgramPowerCutInput &input)
 {
     PowerCuts result;
-    const Trace trace = diskTraceOf(question.run, question.answered, question.end.counts);
+    const Trace trace = diskTraceOf(input.run, input.replyEnd, input.end.counts);
     const Recovered atEnd = Recovery().recover(replay(trace));
-    result.fits = !keepsMore(question.run) && atEnd.intact && Contents{true, atEnd.counts} == question.end;
-    if (!result.fits)
+    result.isSupported = !usesExtraFiles(input.run) && atEnd.intact && Contents{true, atEnd.counts} == input.end;
+    if (!result.isSupported)
         return result;
-    const auto tryOut = [&](const Trace &asked, int acknowledged) {
-        Exploration found = explore(asked, cutsOf(asked, acknowledged),
-                                    {.statesPerCut = kStatesPerCut, .stop = question.stop, .progress = {}});
-        result.moments += int(found.cuts.size());
+    const auto exploreCuts = [&](const Trace &operations, int acknowledged) {
+        Exploration found = explore(operations, cutsOf(operations, acknowledged),
+                                    {.statesPerCut = kStatesPerCut, .stop = input.stop, .progress = {}});
+        result.cutPoints += int(found.cuts.size());
         result.states += found.states;
         result.stopped = result.stopped || found.cancelled;
         return found;
     };
-    // Whoever has the answer never asks again: that is where most can be lost, and it comes first.
-    for (const bool answered : {true, false}) {
-        if (answered && !question.answered)
+    // Test cuts after the reply first: an acknowledged client never retries, so they can lose the most.
+    for (const bool afterReply : {true, false}) {
+        if (afterReply && !input.replyEnd)
             continue;
-        const QList<Counts> &known = answered ? question.leftAfterAnswer : question.left;
-        QList<OutcomeClass> classes = tryOut(trace, answered).classes;
-        // What is gone is plainer than what is broken.
+        const QList<Counts> &known = afterReply ? input.killCountsAfterReply : input.killCounts;
+        QList<OutcomeClass> classes = exploreCuts(trace, afterReply).classes;
+        // Report missing rows before corruption, because they are easier to understand.
         std::stable_sort(classes.begin(), classes.end(), [](const OutcomeClass &a, const OutcomeClass &b) {
             const auto rank = [](const PowerCutOutcome &one) {
                 return std::tuple(one.kind == OutcomeKind::Corrupt, one.counts.jobs, one.counts.records);
@@ -63,19 +63,19 @@ PowerCuts cutPower(const PowerCutQuestion &question)
             return rank(a.outcome) < rank(b.outcome);
         });
         for (const OutcomeClass &one : std::as_const(classes)) {
-            // Rows that never match in this program say nothing about the disk.
+            // A job and record that disagree indicate corruption only if they agree without a power cut.
             const bool isCorrupt = one.outcome.kind == OutcomeKind::Corrupt &&
-                                   (!one.outcome.silent || (answered && !atEnd.altered));
+                                   (!one.outcome.silent || (afterReply && !atEnd.altered));
             const Contents contents = isCorrupt ? Contents() : Contents{true, one.outcome.counts};
-            const bool isTold = std::any_of(result.leftovers.begin(), result.leftovers.end(),
-                                            [&](const PowerLeftover &other) { return other.contents == contents; });
-            if (!isTold && (isCorrupt || !known.contains(contents.counts)))
-                result.leftovers.append({answered, contents, {trace, one.story}, one.example});
+            const bool isListed = std::any_of(result.findings.begin(), result.findings.end(),
+                                              [&](const PowerCutFinding &other) { return other.contents == contents; });
+            if (!isListed && (isCorrupt || !known.contains(contents.counts)))
+                result.findings.append({afterReply, contents, {trace, one.story}, one.example});
         }
     }
-    if (question.answered && result.leftovers.isEmpty()) {
+    if (input.replyEnd && result.findings.isEmpty()) {
         const Trace unsafe = withUnsafeDeletions(trace);
-        result.mayUndo = tryOut(unsafe, 1).anyLost();
+        result.mayUndo = exploreCuts(unsafe, 1).anyLost();
     }
     return result;
 }

@@ -9,42 +9,42 @@
 
 namespace retrylab {
 
-/// How a power cut left the disk, under the stated model.
+/// How a power cut produced a disk state, according to the disk model.
 struct PowerLoss
 {
-    Trace trace; ///< What the program had asked of the disk,
-    Story story; ///< and what of it was there.
+    Trace trace; ///< The operations that the program issued.
+    Story story; ///< Which of them reached the disk.
 };
 
-/// What a power cut can leave and no kill does.
-struct PowerLeftover
+/// A state that a power cut can leave but a kill cannot.
+struct PowerCutFinding
 {
-    bool answered = false; ///< The client had its answer by then.
+    bool afterReply = false; ///< The client had already received its reply.
     requestfile::Contents contents;
     PowerLoss loss;
-    DiskState disk; ///< As the machine finds it.
+    DiskState disk; ///< The files after the restart, before recovery.
 };
 
 struct PowerCuts
 {
-    bool fits = false; ///< The model knows all that the program did to its files; else nothing was tried.
-    QList<PowerLeftover> leftovers;
-    int moments = 0;
-    quint64 states = 0;   ///< Of the disk.
-    bool mayUndo = false; ///< What was answered last can be undone, whole, where its deleted journal comes back.
+    bool isSupported = false; ///< False if the disk model cannot represent the program's file use; nothing was tested.
+    QList<PowerCutFinding> findings;
+    int cutPoints = 0;
+    quint64 states = 0;   ///< Disk states explored.
+    bool mayUndo = false; ///< A deleted journal can reappear and roll back the last acknowledged commit.
     bool stopped = false;
 };
 
-struct PowerCutQuestion
+struct ProgramPowerCutInput
 {
     const ObservedRun &run;
-    std::optional<qsizetype> answered; ///< With so much output, if the client was told that the job is done.
-    requestfile::Contents end;         ///< When nothing happened.
-    QList<Counts> left;                ///< By kills: it is known how those end.
-    QList<Counts> leftAfterAnswer;
+    std::optional<qsizetype> replyEnd; ///< The reply's end offset in the output, if it acknowledged the request.
+    requestfile::Contents end;         ///< The final state without faults.
+    QList<Counts> killCounts;          ///< Row counts that kills can leave, which are already tested.
+    QList<Counts> killCountsAfterReply;
     std::stop_token stop;
 };
 
-PowerCuts cutPower(const PowerCutQuestion &question);
+PowerCuts simulatePowerCuts(const ProgramPowerCutInput &input);
 
 } // namespace retrylab

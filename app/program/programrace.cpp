@@ -9,53 +9,53 @@ namespace retrylab {
 
 namespace {
 
-class Turns
+class RaceScheduler
 {
 public:
-    explicit Turns(int lock) : m_locksLeft(lock) {}
+    explicit RaceScheduler(int lock) : m_locksLeft(lock) {}
 
-    SyscallAction hold(int who, const InterceptedSyscall &call)
+    SyscallAction onSyscall(int process, const InterceptedSyscall &call)
     {
         using Kind = InterceptedSyscall::Kind;
         if (call.kind == Kind::Output || call.kind == Kind::Sync || call.kind == Kind::SyncAll)
-            return SyscallAction::Pass;
+            return SyscallAction::Allow;
         std::unique_lock lock(m_mutex);
         ++m_calls;
-        waitForTurn(who, lock);
-        if (who == 0 && call.kind == Kind::Lock && call.takes && m_locksLeft-- == 0) {
-            m_wasHeld = true;
-            letOther(who, lock);
+        waitForTurn(process, lock);
+        if (process == 0 && call.kind == Kind::Lock && call.acquiresLock && m_locksLeft-- == 0) {
+            m_wasPreempted = true;
+            yield(process, lock);
         }
-        if (call.kind != Kind::Waits)
-            return SyscallAction::Pass;
-        letOther(who, lock);
+        if (call.kind != Kind::LockWait)
+            return SyscallAction::Allow;
+        yield(process, lock);
         return SyscallAction::Skip;
     }
-    void ended(int who)
+    void onExit(int process)
     {
         const std::lock_guard lock(m_mutex);
-        m_hasEnded[std::size_t(who)] = true;
-        m_turn = 1 - who;
+        m_hasEnded[std::size_t(process)] = true;
+        m_turn = 1 - process;
         m_changed.notify_all();
     }
-    bool wasHeld() const { return m_wasHeld; }
+    bool wasPreempted() const { return m_wasPreempted; }
 
 private:
-    void letOther(int who, std::unique_lock<std::mutex> &lock)
+    void yield(int process, std::unique_lock<std::mutex> &lock)
     {
-        m_turn = 1 - who;
+        m_turn = 1 - process;
         m_changed.notify_all();
-        waitForTurn(who, lock);
+        waitForTurn(process, lock);
     }
-    /// The other may wait in a way that cannot be seen, as in the kernel for a lock. Then both go on as they would without
-    /// the lab: that too is an order that can happen.
-    void waitForTurn(int who, std::unique_lock<std::mutex> &lock)
+    /// The other process may block where the tracer cannot see it, such as on a lock in the kernel. After a timeout both run
+    /// freely, which is also a valid interleaving.
+    void waitForTurn(int process, std::unique_lock<std::mutex> &lock)
     {
-        constexpr std::chrono::seconds kLongest{2};
-        const auto isMine = [&] { return m_turn == who || m_hasEnded[std::size_t(1 - who)]; };
-        for (int calls = m_calls; !m_changed.wait_for(lock, kLongest, isMine); calls = m_calls) {
+        constexpr std::chrono::seconds kStallTimeout{2};
+        const auto mayProceed = [&] { return m_turn == process || m_hasEnded[std::size_t(1 - process)]; };
+        for (int calls = m_calls; !m_changed.wait_for(lock, kStallTimeout, mayProceed); calls = m_calls) {
             if (calls == m_calls)
-                m_turn = who;
+                m_turn = process;
         }
     }
 
@@ -65,25 +65,25 @@ private:
     int m_calls = 0;
     int m_locksLeft;
     std::array<bool, 2> m_hasEnded{};
-    bool m_wasHeld = false;
+    bool m_wasPreempted = false;
 };
 
 } // namespace
 
 ProgramRace race(TracedCommand first, TracedCommand second, int lock)
 {
-    Turns turns(lock);
+    RaceScheduler scheduler(lock);
     ProgramRace race{{ProgramEnd(), ProgramEnd()}};
-    const auto run = [&](int who, TracedCommand &one) {
+    const auto run = [&](int process, TracedCommand &one) {
         one.withLocks = true;
-        one.hold = [&turns, who](const InterceptedSyscall &call) { return turns.hold(who, call); };
-        race.ends[std::size_t(who)] = runTraced(one);
-        turns.ended(who);
+        one.onSyscall = [&scheduler, process](const InterceptedSyscall &call) { return scheduler.onSyscall(process, call); };
+        race.ends[std::size_t(process)] = runTraced(one);
+        scheduler.onExit(process);
     };
     std::thread other(run, 1, std::ref(second));
     run(0, first);
     other.join();
-    race.wasHeld = turns.wasHeld();
+    race.wasPreempted = scheduler.wasPreempted();
     return race;
 }
 

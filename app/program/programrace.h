@@ -6,15 +6,15 @@
 
 namespace retrylab {
 
-/// Two runs of a program at the same time, of which only one goes on at a time.
+/// The result of two concurrent runs under a cooperative scheduler, which lets only one proceed at a time.
 struct ProgramRace
 {
     std::array<Result<ProgramEnd>, 2> ends;
-    bool wasHeld = false; ///< The first came to its lock, and was held there.
+    bool wasPreempted = false; ///< The first run reached the chosen lock request and was paused.
 };
 
-/// The first is held before it asks for a lock the n-th time, from 0, while the second runs on. Who has to wait for the
-/// other's lock, waits until the other has ended or waits too; no time passes for it.
+/// Preempts the first run before lock request number `lock` (from 0) and runs the second. A run that sleeps waiting for the
+/// other's lock yields until the other exits or waits too. The sleep itself is skipped.
 ProgramRace race(TracedCommand first, TracedCommand second, int lock);
 
 } // namespace retrylab

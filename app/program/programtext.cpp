@@ -20,7 +20,7 @@ std::optional<Verdict> verdictOf(ProgramFault fault)
     case ProgramFault::Duplicate: return Verdict::Duplicate;
     case ProgramFault::Lost: return Verdict::Lost;
     case ProgramFault::Half: return Verdict::Half;
-    case ProgramFault::Undone: return Verdict::Nothing;
+    case ProgramFault::NotApplied: return Verdict::Nothing;
     case ProgramFault::Corrupt: return Verdict::Corrupt;
     case ProgramFault::WrongAnswer:
     case ProgramFault::NoAnswer: break;
@@ -43,24 +43,24 @@ QString replyText(const std::optional<Reply> &reply)
     return reply ? reply->text() : ProgramText::tr("no reply");
 }
 
-/// The last line that is not empty: there most programs say what went wrong.
+/// The last non-empty line, where most programs print their error.
 QString lastLine(const QByteArray &text)
 {
     return inOneLine(QString::fromUtf8(text.trimmed().split('\n').constLast()));
 }
 
-/// What went wrong, of all that stands round it: Node tells its version last, and indents where it was.
-QString complaint(const QByteArray &text)
+/// Extracts the error message from standard error. Node prints an indented stack trace and its version after the message.
+QString errorMessageIn(const QByteArray &text)
 {
     static const QRegularExpression error(QStringLiteral("^(?=\\S).*error.*$"),
                                           QRegularExpression::MultilineOption | QRegularExpression::CaseInsensitiveOption);
     static const QRegularExpression place(QStringLiteral("^  File \"(.*)\", line (\\d+)"), QRegularExpression::MultilineOption);
-    const QString told = QString::fromUtf8(text);
+    const QString decoded = QString::fromUtf8(text);
     QString line = lastLine(text);
-    for (auto errors = error.globalMatch(told); errors.hasNext();)
+    for (auto errors = error.globalMatch(decoded); errors.hasNext();)
         line = inOneLine(errors.next().captured());
     QString where;
-    for (auto places = place.globalMatch(told); places.hasNext();) { // Python's innermost comes last.
+    for (auto places = place.globalMatch(decoded); places.hasNext();) { // Python lists the innermost frame last.
         const auto one = places.next();
         where = QStringLiteral(" (%1:%2)").arg(QFileInfo(one.captured(1)).fileName(), one.captured(2));
     }
@@ -69,69 +69,69 @@ QString complaint(const QByteArray &text)
 
 QString endText(const ProgramEnd &end)
 {
-    using How = ProgramEnd::How;
-    switch (end.how) {
-    case How::Exited:
-        return end.number == 0 ? ProgramText::tr("The program exited without replying.")
-                               : ProgramText::tr("The program exited with code %1 without replying.").arg(end.number);
-    case How::Signal: return ProgramText::tr("The program crashed (%1).").arg(deathText(end.number));
-    case How::Silent:
+    using Reason = ProgramEnd::Reason;
+    switch (end.reason) {
+    case Reason::Exited:
+        return end.code == 0 ? ProgramText::tr("The program exited without replying.")
+                             : ProgramText::tr("The program exited with code %1 without replying.").arg(end.code);
+    case Reason::Signal: return ProgramText::tr("The program crashed (%1).").arg(deathText(end.code));
+    case Reason::IdleTimeout:
         return end.listens
                    ? ProgramText::tr(
                          "The program is a server listening for connections. To be tested, it must handle one request and exit.")
-                   : ProgramText::tr("The program timed out after %1 s of inactivity.").arg(end.number);
-    case How::Endless: return ProgramText::tr("The program timed out: it was still running after %1 s.").arg(end.number);
-    case How::WroteTooMuch: return ProgramText::tr("The program wrote too much data for a single request.");
-    case How::TooMuchOutput: return ProgramText::tr("The program printed too much output for a single request.");
-    case How::TooManyProcesses: return ProgramText::tr("The program started too many processes.");
-    case How::OtherProcessor:
+                   : ProgramText::tr("The program timed out after %1 s of inactivity.").arg(end.code);
+    case Reason::TotalTimeout: return ProgramText::tr("The program timed out: it was still running after %1 s.").arg(end.code);
+    case Reason::WroteTooMuch: return ProgramText::tr("The program wrote too much data for a single request.");
+    case Reason::TooMuchOutput: return ProgramText::tr("The program printed too much output for a single request.");
+    case Reason::TooManyProcesses: return ProgramText::tr("The program started too many processes.");
+    case Reason::WrongArchitecture:
         return ProgramText::tr("The program was built for a different architecture than Retry Lab (32-bit, for example).");
-    case How::Held:
-    case How::Stopped: return ProgramText::tr("The program was stopped.");
+    case Reason::Killed:
+    case Reason::Stopped: return ProgramText::tr("The program was stopped.");
     }
     return {};
 }
 
-QString killLabel(const ProgramFailure &weakness)
+QString killLabel(const ProgramFailure &failure)
 {
-    if (weakness.told)
-        return weakness.before ? ProgramText::tr("killed after replying, before COMMIT")
-                               : ProgramText::tr("replied, but no job exists");
-    switch (weakness.phase) {
-    case ProgramPhase::Untouched: return ProgramText::tr("killed before modifying the file");
-    case ProgramPhase::Midway: return ProgramText::tr("killed while writing, before COMMIT");
+    if (failure.earlierReply)
+        return failure.nextOp ? ProgramText::tr("killed after replying, before COMMIT")
+                              : ProgramText::tr("replied, but no job exists");
+    switch (failure.phase) {
+    case ProgramPhase::BeforeFirstWrite: return ProgramText::tr("killed before modifying the file");
+    case ProgramPhase::InTransaction: return ProgramText::tr("killed while writing, before COMMIT");
     case ProgramPhase::Committing: return ProgramText::tr("killed during COMMIT, before it took effect");
-    case ProgramPhase::Between: return ProgramText::tr("killed after a COMMIT, before the next write");
+    case ProgramPhase::AfterCommit: return ProgramText::tr("killed after a COMMIT, before the next write");
     case ProgramPhase::Ended: break;
     }
     return ProgramText::tr("reply lost");
 }
 
-/// The same as a sentence.
-QString killText(const ProgramFailure &weakness)
+/// killLabel() as a full sentence.
+QString killText(const ProgramFailure &failure)
 {
-    switch (weakness.phase) {
-    case ProgramPhase::Untouched: return ProgramText::tr("The program is killed before it modifies the file.");
-    case ProgramPhase::Midway:
-        return weakness.told ? ProgramText::tr("The program is killed before COMMIT.")
-                             : ProgramText::tr("The program is killed partway through its writes, before COMMIT.");
+    switch (failure.phase) {
+    case ProgramPhase::BeforeFirstWrite: return ProgramText::tr("The program is killed before it modifies the file.");
+    case ProgramPhase::InTransaction:
+        return failure.earlierReply ? ProgramText::tr("The program is killed before COMMIT.")
+                                    : ProgramText::tr("The program is killed partway through its writes, before COMMIT.");
     case ProgramPhase::Committing: return ProgramText::tr("The program is killed during COMMIT, before the commit takes effect.");
-    case ProgramPhase::Between:
+    case ProgramPhase::AfterCommit:
         return ProgramText::tr("The program is killed between a COMMIT and its next write. The committed changes remain.");
     case ProgramPhase::Ended: break;
     }
-    if (weakness.told)
+    if (failure.earlierReply)
         return ProgramText::tr("The program exits, but no job exists: it was either not inserted or not committed.");
     return ProgramText::tr("The program is killed after finishing its work, and the reply is lost.");
 }
 
-/// What the client was told, what of the program's work was on the disk, and what SQLite makes of it.
-QStringList powerCutStory(const ProgramFailure &weakness)
+/// Describes the reply, the writes that reached the disk, and the state after recovery.
+QStringList powerCutStory(const ProgramFailure &failure)
 {
-    const auto &[trace, story] = *weakness.power;
+    const auto &[trace, story] = *failure.power;
     QStringList lines;
-    if (weakness.told)
-        lines << ProgramText::tr("The client sends a request and receives %1.").arg(weakness.told->text());
+    if (failure.earlierReply)
+        lines << ProgramText::tr("The client sends a request and receives %1.").arg(failure.earlierReply->text());
     const bool isSynced = std::any_of(trace.ops.begin(), trace.ops.end(),
                                       [](const FileOp &op) { return op.kind == FileOpKind::Sync; });
     const bool usesWal = std::any_of(trace.ops.begin(), trace.ops.end(),
@@ -140,17 +140,17 @@ QStringList powerCutStory(const ProgramFailure &weakness)
     if (!isSynced) {
         lines << ProgramText::tr(
             "The program never calls fsync, so its changes are not durable. SQLite skips fsync with PRAGMA synchronous=OFF.");
-    } else if (weakness.told && usesWal) {
+    } else if (failure.earlierReply && usesWal) {
         lines << ProgramText::tr(
             "The program replies before its last changes are durable. In WAL mode, PRAGMA synchronous=NORMAL defers the fsync.");
     }
-    if (weakness.fault == ProgramFault::Corrupt) {
+    if (failure.fault == ProgramFault::Corrupt) {
         lines << ProgramText::tr("After the restart, SQLite reports that the file is corrupt.");
         return lines;
     }
-    lines << ProgramText::tr("After the restart, (jobs, records) = %1.").arg(countsText(weakness.left));
-    if (weakness.told)
-        lines << (weakness.left.jobs == 0
+    lines << ProgramText::tr("After the restart, (jobs, records) = %1.").arg(countsText(failure.left));
+    if (failure.earlierReply)
+        lines << (failure.left.jobs == 0
                       ? ProgramText::tr("The client received a reply and does not retry, but no job exists.")
                       : ProgramText::tr("The client received a reply and does not retry, but some of the data is missing."));
     return lines;
@@ -172,17 +172,18 @@ QString programAttemptId(ProgramAttempt kind)
     return {};
 }
 
-QString programAttemptLabel(const ProgramFailure &weakness)
+QString programAttemptLabel(const ProgramFailure &failure)
 {
-    switch (weakness.kind) {
+    switch (failure.kind) {
     case ProgramAttempt::First: return ProgramText::tr("a new request");
-    case ProgramAttempt::Kill: return killLabel(weakness);
+    case ProgramAttempt::Kill: return killLabel(failure);
     case ProgramAttempt::OtherPayload: return ProgramText::tr("same ID, different payload");
     case ProgramAttempt::OtherScope: return ProgramText::tr("same ID, different scope");
     case ProgramAttempt::FullDisk: return ProgramText::tr("disk full");
     case ProgramAttempt::Race: return ProgramText::tr("concurrent requests");
     case ProgramAttempt::PowerCut:
-        return weakness.told ? ProgramText::tr("power cut after the reply") : ProgramText::tr("power cut before the reply");
+        return failure.earlierReply ? ProgramText::tr("power cut after the reply")
+                                    : ProgramText::tr("power cut before the reply");
     }
     return {};
 }
@@ -203,61 +204,61 @@ QString programFaultWord(ProgramFault fault)
                                                 : QStringLiteral("… ") + ProgramText::tr("no reply");
 }
 
-QStringList storyOf(const ProgramFailure &weakness)
+QStringList storyOf(const ProgramFailure &failure)
 {
     const auto left = [](const QString &text, const Counts &counts) {
         return text + u' ' + ProgramText::tr("(jobs, records) = %1.").arg(countsText(counts));
     };
     QStringList lines;
-    if (weakness.told && weakness.kind == ProgramAttempt::Kill)
-        lines << ProgramText::tr("The client sends a request and receives %1.").arg(weakness.told->text());
-    if (weakness.kind == ProgramAttempt::Kill) {
-        lines << left(killText(weakness), weakness.left);
-        if (weakness.before)
-            lines << ProgramText::tr("Its next operation would have been: %1.").arg(fileOpLabel(*weakness.before));
-        if (weakness.source)
-            lines << lineOf(*weakness.source);
+    if (failure.earlierReply && failure.kind == ProgramAttempt::Kill)
+        lines << ProgramText::tr("The client sends a request and receives %1.").arg(failure.earlierReply->text());
+    if (failure.kind == ProgramAttempt::Kill) {
+        lines << left(killText(failure), failure.left);
+        if (failure.nextOp)
+            lines << ProgramText::tr("Its next operation would have been: %1.").arg(fileOpLabel(*failure.nextOp));
+        if (failure.source)
+            lines << lineOf(*failure.source);
     }
-    const QString answer = replyText(weakness.reply);
-    switch (weakness.kind) {
+    const QString answer = replyText(failure.reply);
+    switch (failure.kind) {
     case ProgramAttempt::Race:
         lines << ProgramText::tr(
             "Two clients send the same request concurrently. One process is paused just before it requests a lock.");
-        if (weakness.source)
-            lines << lineOf(*weakness.source);
-        lines << ProgramText::tr("The other process continues: %1.").arg(replyText(weakness.told))
-              << left((weakness.isRetried
+        if (failure.source)
+            lines << lineOf(*failure.source);
+        lines << ProgramText::tr("The other process continues: %1.").arg(replyText(failure.earlierReply))
+              << left((failure.isRetried
                            ? ProgramText::tr("The first process resumes but does not reply, so its client retries: %1.")
                            : ProgramText::tr("The first process resumes: %1."))
                           .arg(answer),
-                      weakness.end);
+                      failure.end);
         break;
     case ProgramAttempt::PowerCut:
-        lines = powerCutStory(weakness);
-        if (!weakness.told && weakness.fault != ProgramFault::Corrupt)
-            lines << left(ProgramText::tr("The client retries: %1.").arg(answer), weakness.end);
+        lines = powerCutStory(failure);
+        if (!failure.earlierReply && failure.fault != ProgramFault::Corrupt)
+            lines << left(ProgramText::tr("The client retries: %1.").arg(answer), failure.end);
         break;
     case ProgramAttempt::First:
-        lines << left(ProgramText::tr("The request is new, and the program returns %1.").arg(answer), weakness.end);
+        lines << left(ProgramText::tr("The request is new, and the program returns %1.").arg(answer), failure.end);
         break;
     case ProgramAttempt::Kill:
-        lines << (weakness.told ? ProgramText::tr("The client received a reply and does not retry, but no job exists.")
-                                : left(ProgramText::tr("The client retries: %1.").arg(answer), weakness.end));
+        lines << (failure.earlierReply ? ProgramText::tr("The client received a reply and does not retry, but no job exists.")
+                                       : left(ProgramText::tr("The client retries: %1.").arg(answer), failure.end));
         break;
     case ProgramAttempt::OtherPayload:
         lines << left(ProgramText::tr("After a request completes, its ID is reused with a different payload: %1.").arg(answer),
-                      weakness.end)
+                      failure.end)
               << ProgramText::tr("Expected PAYLOAD_CONFLICT and no new job.");
         break;
     case ProgramAttempt::OtherScope:
         lines << left(ProgramText::tr("After a request completes, a client in a different scope uses the same request ID: %1.")
                           .arg(answer),
-                      weakness.end)
+                      failure.end)
               << ProgramText::tr("Expected NEW and one more job: request IDs are unique only within a scope.");
         break;
     case ProgramAttempt::FullDisk:
         lines << left(ProgramText::tr("The disk is full and nothing can be stored, but the program returns %1.").arg(answer),
-                      weakness.end);
+                      failure.end);
         break;
     }
     return lines;
@@ -269,7 +270,7 @@ QString powerText(const ProgramPower &power)
 {
     const QLocale locale;
     return ProgramText::tr("Power cuts were simulated with a disk model (cut points: %1, disk states: %2).")
-        .arg(locale.toString(power.moments), locale.toString(power.states));
+        .arg(locale.toString(power.cutPoints), locale.toString(power.states));
 }
 
 } // namespace
@@ -277,20 +278,20 @@ QString powerText(const ProgramPower &power)
 QStringList programSummary(const ProgramReport &report)
 {
     const QLocale locale;
-    const bool isCut = report.power && report.power->fits;
+    const bool testedPowerCuts = report.power && report.power->isSupported;
     QStringList lines;
     if (report.complete) {
         lines << (report.weaknesses.isEmpty() ? ProgramText::tr("No failures found.")
                                               : ProgramText::tr("Failures: %1.").arg(report.weaknesses.size()))
               << ProgramText::tr("Tested: a kill between file changes (kill points: %1), a different payload, a different "
                                  "scope, a full disk, and two concurrent requests (interleavings: %2).")
-                     .arg(locale.toString(report.moments), locale.toString(report.orders));
-        if (isCut)
+                     .arg(locale.toString(report.killPoints), locale.toString(report.interleavings));
+        if (testedPowerCuts)
             lines << powerText(*report.power);
-        lines << (isCut ? ProgramText::tr("Not tested: a second kill.")
-                        : ProgramText::tr("Not tested: a second kill, a power cut."));
+        lines << (testedPowerCuts ? ProgramText::tr("Not tested: a second kill.")
+                                  : ProgramText::tr("Not tested: a second kill, a power cut."));
     }
-    if (report.power && !report.power->fits)
+    if (report.power && !report.power->isSupported)
         lines << ProgramText::tr(
             "Power cuts were not tested: the program stores other files next to FILE, or uses FILE in a way that the disk "
             "model does not support.");
@@ -309,29 +310,29 @@ QStringList programSummary(const ProgramReport &report)
     return lines;
 }
 
-QString programErrorText(const ProgramError &trouble)
+QString programErrorText(const ProgramError &error)
 {
     QString text;
-    switch (trouble.what) {
-    case ProgramError::What::Ended: text = endText(trouble.end); break;
-    case ProgramError::What::NoAnswer:
-        text = endText(trouble.end) + u' ' + ProgramText::tr("It must print a line with NEW n, REPLAY n or PAYLOAD_CONFLICT.");
-        if (!trouble.end.said.trimmed().isEmpty())
-            text += u' ' + ProgramText::tr("Output: “%1”").arg(lastLine(trouble.end.said));
+    switch (error.kind) {
+    case ProgramError::Kind::Ended: text = endText(error.end); break;
+    case ProgramError::Kind::NoAnswer:
+        text = endText(error.end) + u' ' + ProgramText::tr("It must print a line with NEW n, REPLAY n or PAYLOAD_CONFLICT.");
+        if (!error.end.output.trimmed().isEmpty())
+            text += u' ' + ProgramText::tr("Output: “%1”").arg(lastLine(error.end.output));
         break;
-    case ProgramError::What::NeverWrote:
+    case ProgramError::Kind::NeverWrote:
         text = ProgramText::tr("The program replied but never modified the SQLite file passed as its first argument.");
         break;
-    case ProgramError::What::OtherFiles:
+    case ProgramError::Kind::OtherFiles:
         text = ProgramText::tr("The program also writes to files that cannot be restored after a kill: %1. Store all state in "
                                "the file passed as the first argument, or in the same directory.")
-                   .arg(trouble.end.otherFiles.join(QStringLiteral(", ")));
+                   .arg(error.end.otherFiles.join(QStringLiteral(", ")));
         break;
     }
-    if (trouble.isRetry)
+    if (error.isRetry)
         text = ProgramText::tr("On retry:") + u' ' + text;
-    if (!trouble.end.errorOutput.trimmed().isEmpty())
-        text += u' ' + ProgramText::tr("Error output: “%1”").arg(complaint(trouble.end.errorOutput));
+    if (!error.end.errorOutput.trimmed().isEmpty())
+        text += u' ' + ProgramText::tr("Error output: “%1”").arg(errorMessageIn(error.end.errorOutput));
     return text;
 }
 
@@ -361,18 +362,18 @@ Sheet programSheet(const ProgramReport &report, const ProgramCommand &command)
         const bool isReadable = one.kind != ProgramAttempt::PowerCut || one.fault != ProgramFault::Corrupt;
         const auto number = [isReadable](qint64 count) { return isReadable ? QVariant(count) : QVariant(); };
         const auto counts = [isReadable](const Counts &both) { return isReadable ? countsText(both) : QStringLiteral("–"); };
-        const std::optional<Reply> reply = one.told && one.kind != ProgramAttempt::Race ? one.told : one.reply;
+        const std::optional<Reply> reply = one.earlierReply && one.kind != ProgramAttempt::Race ? one.earlierReply : one.reply;
         sheet.rows.append(
             {programAttemptId(one.kind), programAttemptLabel(one),
-             one.before ? QVariant(fileOpId(one.before->kind) + u'-' + fileRoleId(one.before->role)) : QVariant(),
-             one.moments > 0 ? QVariant(one.moments) : QVariant(), one.source ? placeOf(*one.source) : QStringLiteral("–"),
-             one.source ? QVariant(one.source->file) : QVariant(), one.source ? QVariant(one.source->line) : QVariant(),
-             counts(one.left), number(one.left.jobs), number(one.left.records), replyText(reply),
-             reply ? QVariant(replyWord(reply->kind)) : QVariant(), counts(one.end), number(one.end.jobs),
-             number(one.end.records), programFaultWord(one.fault), programFaultId(one.fault)});
+             one.nextOp ? QVariant(fileOpId(one.nextOp->kind) + u'-' + fileRoleId(one.nextOp->role)) : QVariant(),
+             one.occurrences > 0 ? QVariant(one.occurrences) : QVariant(),
+             one.source ? placeOf(*one.source) : QStringLiteral("–"), one.source ? QVariant(one.source->file) : QVariant(),
+             one.source ? QVariant(one.source->line) : QVariant(), counts(one.left), number(one.left.jobs),
+             number(one.left.records), replyText(reply), reply ? QVariant(replyWord(reply->kind)) : QVariant(), counts(one.end),
+             number(one.end.jobs), number(one.end.records), programFaultWord(one.fault), programFaultId(one.fault)});
     }
-    sheet.facts = {{QStringLiteral("program"), command.text()}, {QStringLiteral("moments"), report.moments},
-                   {QStringLiteral("states"), report.states},   {QStringLiteral("orders"), report.orders},
+    sheet.facts = {{QStringLiteral("program"), command.text()}, {QStringLiteral("moments"), report.killPoints},
+                   {QStringLiteral("states"), report.states},   {QStringLiteral("orders"), report.interleavings},
                    {QStringLiteral("runs"), report.runs},       {QStringLiteral("complete"), report.complete},
                    {QStringLiteral("sqlite"), sqliteVersion()}};
     if (report.withoutRecords) {
@@ -382,8 +383,8 @@ Sheet programSheet(const ProgramReport &report, const ProgramCommand &command)
             {QStringLiteral("records"), report.afterRecords.records}};
     }
     if (report.power) {
-        sheet.facts[QStringLiteral("power_cut")] = QVariantMap{{QStringLiteral("tried"), report.power->fits},
-                                                               {QStringLiteral("moments"), report.power->moments},
+        sheet.facts[QStringLiteral("power_cut")] = QVariantMap{{QStringLiteral("tried"), report.power->isSupported},
+                                                               {QStringLiteral("moments"), report.power->cutPoints},
                                                                {QStringLiteral("disk_states"), report.power->states},
                                                                {QStringLiteral("may_undo_last"), report.power->mayUndo}};
     }

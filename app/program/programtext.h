@@ -5,20 +5,20 @@
 
 namespace retrylab {
 
-/// What was done to the program: "killed before: create the journal", "another payload", …
-QString programAttemptLabel(const ProgramFailure &weakness);
-QString programAttemptId(ProgramAttempt kind); ///< The same in every language, as is
-QString programFaultId(ProgramFault fault);    ///< "duplicate", "wrong-answer", …
-QString programFaultWord(ProgramFault fault);  ///< With its sign, for people.
+/// A short description of the test that failed: "reply lost", "disk full", …
+QString programAttemptLabel(const ProgramFailure &failure);
+QString programAttemptId(ProgramAttempt kind); ///< Not translated: "kill", "race", …
+QString programFaultId(ProgramFault fault);    ///< Not translated: "duplicate", "wrong-answer", …
+QString programFaultWord(ProgramFault fault);  ///< Translated, with the verdict's symbol.
 
-/// What happened, a line for each event.
-QStringList storyOf(const ProgramFailure &weakness);
-/// What was tried and what was not; and what is a fact and no weakness. Some sentences, each a line.
+/// The counterexample, one line per event.
+QStringList storyOf(const ProgramFailure &failure);
+/// What was and was not tested, followed by findings that are not failures. One statement per line.
 QStringList programSummary(const ProgramReport &report);
-/// Why it could not be attacked, or not any further.
-QString programErrorText(const ProgramError &trouble);
+/// Why testing could not start or continue.
+QString programErrorText(const ProgramError &error);
 
-/// A row for each weakness.
+/// One row per failure.
 Sheet programSheet(const ProgramReport &report, const ProgramCommand &command);
 
 } // namespace retrylab

@@ -4,7 +4,6 @@
 
 #include <QDir>
 
-#include <algorithm>
 #include <utility>
 
 namespace retrylab {
@@ -17,52 +16,50 @@ ProgramWorkspace::ProgramWorkspace(const QString &folder, ProgramCommand command
     m_file = m_folder + u'/' + requestfile::name;
 }
 
-TracedCommand ProgramWorkspace::runOf(const Request &request) const
+TracedCommand ProgramWorkspace::commandFor(const Request &request) const
 {
-    return {.words = m_command.with(m_file, request), .folder = m_folder, .stop = m_stop, .timeoutMs = m_timeoutMs};
+    return {.argv = m_command.argumentsFor(m_file, request), .folder = m_folder, .stop = m_stop, .timeoutMs = m_timeoutMs};
 }
 
-Result<ProgramResult> ProgramWorkspace::take(const Result<ProgramEnd> &end) const
+Result<ProgramResult> ProgramWorkspace::resultOf(const Result<ProgramEnd> &end) const
 {
     if (!end)
         return end.error();
-    return ProgramResult{*end, ProgramAnswer::in(end->said), requestfile::look(m_file)};
+    return ProgramResult{*end, ProgramAnswer::parse(end->output), requestfile::inspect(m_file)};
 }
 
-Result<ProgramResult> ProgramWorkspace::askAt(const FolderState &files, const Request &request) const
+Result<ProgramResult> ProgramWorkspace::restoreAndSend(const FolderState &files, const Request &request) const
 {
     const auto written = files.write(m_folder);
-    return written ? ask(request) : written.error();
+    return written ? send(request) : written.error();
 }
 
 Result<RaceResult> ProgramWorkspace::runRace(const FolderState &files, const Request &request, int lock) const
 {
     if (const auto written = files.write(m_folder); !written)
         return written.error();
-    const ProgramRace raced = race(runOf(request), runOf(request), lock);
-    RaceResult together;
-    together.runs = 2;
+    const ProgramRace raced = race(commandFor(request), commandFor(request), lock);
+    RaceResult outcome;
+    outcome.runs = 2;
     for (std::size_t i = 0; i < raced.ends.size(); ++i) {
-        const auto asked = take(raced.ends[i]);
-        if (!asked)
-            return asked.error();
-        together.both[i] = *asked;
+        const auto result = resultOf(raced.ends[i]);
+        if (!result)
+            return result.error();
+        outcome.both[i] = *result;
     }
-    const auto areOver = [&together] {
-        return std::all_of(together.both.begin(), together.both.end(), [](const ProgramResult &one) { return one.isOver(); });
-    };
-    together.isRetried = !together.both[0].answer;
-    for (ProgramResult &one : together.both) {
-        if (!areOver() || one.answer || !together.both[0].contents.intact)
+    const auto bothEnded = [&outcome] { return outcome.both[0].endedByItself() && outcome.both[1].endedByItself(); };
+    outcome.isRetried = !outcome.both[0].answer;
+    for (ProgramResult &one : outcome.both) {
+        if (!bothEnded() || one.answer || !outcome.both[0].contents.intact)
             continue;
-        const auto again = ask(request);
-        if (!again)
-            return again.error();
-        one = *again;
-        ++together.runs;
+        const auto retry = send(request);
+        if (!retry)
+            return retry.error();
+        one = *retry;
+        ++outcome.runs;
     }
-    together.end = requestfile::look(m_file);
-    return together;
+    outcome.end = requestfile::inspect(m_file);
+    return outcome;
 }
 
 } // namespace retrylab

@@ -10,7 +10,7 @@
 
 namespace retrylab {
 
-/// What came of one request.
+/// The result of running the program on one request.
 struct ProgramResult
 {
     ProgramEnd end;
@@ -19,36 +19,36 @@ struct ProgramResult
 
     std::optional<Reply> reply() const { return answer ? std::optional(answer->reply) : std::nullopt; }
     bool acknowledges() const { return answer && answer->reply.acknowledges(); }
-    /// A program that had to be ended says nothing about its retries: on a busy machine it may just have been slow.
-    bool isOver() const { return end.how == ProgramEnd::How::Exited || end.how == ProgramEnd::How::Signal; }
+    /// A run that the checker had to kill is inconclusive: on a busy machine it may only have been slow.
+    bool endedByItself() const { return end.reason == ProgramEnd::Reason::Exited || end.reason == ProgramEnd::Reason::Signal; }
 };
 
-/// Two that came at the same time.
+/// The result of two concurrent requests.
 struct RaceResult
 {
     std::array<ProgramResult, 2> both;
-    bool isRetried = false; ///< The first had no answer, and asked again.
+    bool isRetried = false; ///< The first client got no reply and retried.
     requestfile::Contents end;
     int runs = 0;
 };
 
-/// A folder with the SQLite file in which a program is asked. One at a time may use it; several work side by side.
+/// A folder with the SQLite file that a program runs on. Use each from one thread at a time; several can run in parallel.
 class ProgramWorkspace
 {
 public:
     ProgramWorkspace() = default;
-    /// Makes the folder.
+    /// Creates the folder.
     ProgramWorkspace(const QString &folder, ProgramCommand command, std::stop_token stop, int timeoutMs);
 
     const QString &folder() const { return m_folder; }
     const QString &file() const { return m_file; }
-    TracedCommand runOf(const Request &request) const;
-    Result<ProgramResult> take(const Result<ProgramEnd> &end) const;
-    Result<ProgramResult> ask(const Request &request) const { return take(runTraced(runOf(request))); }
-    /// On these files, and on nothing else.
-    Result<ProgramResult> askAt(const FolderState &files, const Request &request) const;
-    /// The same twice; the first is held before its n-th lock while the second runs on. Who has no answer asks again, as
-    /// clients do.
+    TracedCommand commandFor(const Request &request) const;
+    Result<ProgramResult> resultOf(const Result<ProgramEnd> &end) const;
+    Result<ProgramResult> send(const Request &request) const { return resultOf(runTraced(commandFor(request))); }
+    /// Replaces the folder's contents with `files` first.
+    Result<ProgramResult> restoreAndSend(const FolderState &files, const Request &request) const;
+    /// Sends the request twice concurrently, with the first run preempted before lock request number `lock`. A client that gets
+    /// no reply then retries.
     Result<RaceResult> runRace(const FolderState &files, const Request &request, int lock) const;
 
 private:

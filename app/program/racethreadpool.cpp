@@ -6,34 +6,34 @@ RaceThreadPool::~RaceThreadPool()
 {
     {
         const std::lock_guard lock(m_mutex);
-        m_isOver = true;
+        m_isStopping = true;
     }
     m_changed.notify_all();
     m_threads.clear();
 }
 
-void RaceThreadPool::start(const Work &work, int orders, const std::vector<ProgramWorkspace> &grounds)
+void RaceThreadPool::start(const Work &work, int count, const std::vector<ProgramWorkspace> &workspaces)
 {
     m_work = work;
-    m_done.resize(std::size_t(orders));
-    for (const ProgramWorkspace &ground : grounds)
-        m_threads.emplace_back([this, ground] { workOn(ground); });
+    m_results.resize(std::size_t(count));
+    for (const ProgramWorkspace &workspace : workspaces)
+        m_threads.emplace_back([this, workspace] { runTasks(workspace); });
 }
 
-void RaceThreadPool::workOn(const ProgramWorkspace &ground)
+void RaceThreadPool::runTasks(const ProgramWorkspace &workspace)
 {
     std::unique_lock lock(m_mutex);
     while (true) {
-        m_changed.wait(lock, [this] { return m_isOver || !m_isPaused; });
-        if (m_isOver || m_next == m_done.size())
+        m_changed.wait(lock, [this] { return m_isStopping || !m_isPaused; });
+        if (m_isStopping || m_next == m_results.size())
             return;
-        const std::size_t order = m_next++;
-        ++m_atWork;
+        const std::size_t index = m_next++;
+        ++m_activeTasks;
         lock.unlock();
-        auto done = m_work(ground, int(order));
+        auto result = m_work(workspace, int(index));
         lock.lock();
-        m_done[order] = std::move(done);
-        --m_atWork;
+        m_results[index] = std::move(result);
+        --m_activeTasks;
         m_changed.notify_all();
     }
 }
@@ -41,27 +41,27 @@ void RaceThreadPool::workOn(const ProgramWorkspace &ground)
 bool RaceThreadPool::isBusy()
 {
     const std::lock_guard lock(m_mutex);
-    return m_atWork > 0 || (!m_threads.empty() && m_next < m_done.size());
+    return m_activeTasks > 0 || (!m_threads.empty() && m_next < m_results.size());
 }
 
-Result<RaceResult> RaceThreadPool::take(int order, const ProgramWorkspace &ground)
+Result<RaceResult> RaceThreadPool::resultOf(int index, const ProgramWorkspace &workspace)
 {
     std::unique_lock lock(m_mutex);
-    if (m_next == std::size_t(order)) {
+    if (m_next == std::size_t(index)) {
         ++m_next;
         lock.unlock();
-        return m_work(ground, order);
+        return m_work(workspace, index);
     }
-    m_changed.wait(lock, [&] { return m_done[std::size_t(order)].has_value(); });
-    return *m_done[std::size_t(order)];
+    m_changed.wait(lock, [&] { return m_results[std::size_t(index)].has_value(); });
+    return *m_results[std::size_t(index)];
 }
 
-void RaceThreadPool::alone(const std::function<void()> &action)
+void RaceThreadPool::runExclusively(const std::function<void()> &action)
 {
     {
         std::unique_lock lock(m_mutex);
         m_isPaused = true;
-        m_changed.wait(lock, [this] { return m_atWork == 0; });
+        m_changed.wait(lock, [this] { return m_activeTasks == 0; });
     }
     action();
     {

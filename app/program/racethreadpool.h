@@ -10,37 +10,37 @@
 
 namespace retrylab {
 
-/// Tries the orders of two that come at the same time, several side by side, while its owner does something else.
+/// Runs the interleavings of a race on background threads while the owner runs other tests.
 class RaceThreadPool
 {
 public:
-    using Work = std::function<Result<RaceResult>(const ProgramWorkspace &, int order)>;
+    using Work = std::function<Result<RaceResult>(const ProgramWorkspace &, int index)>;
 
     RaceThreadPool() = default;
-    ~RaceThreadPool(); ///< Begins no more, and waits for those that are under way.
+    ~RaceThreadPool(); ///< Waits for running tasks and discards the rest.
     RaceThreadPool(const RaceThreadPool &) = delete;
     RaceThreadPool &operator=(const RaceThreadPool &) = delete;
 
-    /// A thread for each of these grounds.
-    void start(const Work &work, int orders, const std::vector<ProgramWorkspace> &grounds);
+    /// Starts one thread per workspace.
+    void start(const Work &work, int count, const std::vector<ProgramWorkspace> &workspaces);
     bool hasStarted() const { return bool(m_work); }
     bool isBusy();
-    /// One order after the other, from 0. Does it here if nobody has begun with it.
-    Result<RaceResult> take(int order, const ProgramWorkspace &ground);
-    /// With nothing else going on at the same time.
-    void alone(const std::function<void()> &action);
+    /// Call with ascending indices from 0. Runs the task on the calling thread if no other thread has started it.
+    Result<RaceResult> resultOf(int index, const ProgramWorkspace &workspace);
+    /// Pauses the pool, waits for running tasks, and then runs the action.
+    void runExclusively(const std::function<void()> &action);
 
 private:
-    void workOn(const ProgramWorkspace &ground);
+    void runTasks(const ProgramWorkspace &workspace);
 
     std::mutex m_mutex;
     std::condition_variable m_changed;
     Work m_work;
-    std::vector<std::optional<Result<RaceResult>>> m_done;
+    std::vector<std::optional<Result<RaceResult>>> m_results;
     std::size_t m_next = 0;
-    int m_atWork = 0;
+    int m_activeTasks = 0;
     bool m_isPaused = false;
-    bool m_isOver = false;
+    bool m_isStopping = false;
     std::vector<std::jthread> m_threads;
 };
 

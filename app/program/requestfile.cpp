@@ -8,7 +8,7 @@ namespace retrylab::requestfile {
 
 namespace {
 
-/// A connection that leaves the disk alone: the file is there for a moment.
+/// A connection that never calls fsync, because the file is temporary.
 class Connection
 {
 public:
@@ -22,7 +22,7 @@ public:
     Connection &operator=(const Connection &) = delete;
 
     bool run(const char *sql) const { return sqlite3_exec(m_handle, sql, nullptr, nullptr, nullptr) == SQLITE_OK; }
-    /// The first column of its only row; null if there is none.
+    /// The first column of the first row; null if there is none.
     QByteArray value(const char *sql) const
     {
         sqlite3_stmt *statement = nullptr;
@@ -31,9 +31,9 @@ public:
             text = reinterpret_cast<const char *>(sqlite3_column_text(statement, 0));
         return sqlite3_finalize(statement) == SQLITE_OK ? text : QByteArray();
     }
-    Result<> done(bool isDone) const
+    Result<> toResult(bool succeeded) const
     {
-        if (isDone)
+        if (succeeded)
             return Done{};
         const bool isFull = sqlite3_errcode(m_handle) == SQLITE_FULL;
         return Error{isFull ? ErrorCode::DiskFull : ErrorCode::CannotCreate, m_path, QString::fromUtf8(sqlite3_errmsg(m_handle))};
@@ -49,15 +49,15 @@ private:
 Result<> create(const QString &path, Journal journal)
 {
     const Connection file(path, SQLITE_OPEN_READWRITE | SQLITE_OPEN_CREATE);
-    return file.done((journal != Journal::Wal || file.run("PRAGMA journal_mode=WAL")) // The other modes are no part of a file.
-                     && file.run("BEGIN;"
-                                 "CREATE TABLE jobs(id INTEGER PRIMARY KEY, payload TEXT NOT NULL);"
-                                 "CREATE TABLE requests(scope TEXT NOT NULL, rid TEXT NOT NULL, payload TEXT NOT NULL,"
-                                 " result INTEGER NOT NULL, PRIMARY KEY(scope, rid));"
-                                 "COMMIT"));
+    return file.toResult((journal != Journal::Wal || file.run("PRAGMA journal_mode=WAL")) // Only WAL mode is persistent.
+                         && file.run("BEGIN;"
+                                     "CREATE TABLE jobs(id INTEGER PRIMARY KEY, payload TEXT NOT NULL);"
+                                     "CREATE TABLE requests(scope TEXT NOT NULL, rid TEXT NOT NULL, payload TEXT NOT NULL,"
+                                     " result INTEGER NOT NULL, PRIMARY KEY(scope, rid));"
+                                     "COMMIT"));
 }
 
-Contents look(const QString &path)
+Contents inspect(const QString &path)
 {
     const Connection file(path);
     const QByteArray jobs = file.value("SELECT COUNT(*) FROM jobs"), records = file.value("SELECT COUNT(*) FROM requests");
@@ -69,7 +69,7 @@ Contents look(const QString &path)
 Result<> deleteRecords(const QString &path)
 {
     const Connection file(path);
-    return file.done(file.run("DELETE FROM requests"));
+    return file.toResult(file.run("DELETE FROM requests"));
 }
 
 } // namespace retrylab::requestfile

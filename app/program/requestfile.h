@@ -6,25 +6,25 @@
 
 namespace retrylab {
 
-/// The SQLite file that a program of the user's own works on: the tables jobs and requests, as the textbook makes them,
-/// and nothing more. All of this blocks, and nobody else may use the file meanwhile.
+/// The SQLite file passed to a user's program. It has only the textbook's `jobs` and `requests` tables. These functions block and
+/// need exclusive use of the file.
 namespace requestfile {
 
-/// In the folder that it is given.
+/// File names within a workspace folder.
 inline const QString name = QStringLiteral("lab.sqlite");
 inline const QString journalName = name + QStringLiteral("-journal");
 inline const QString walName = name + QStringLiteral("-wal");
 
 Result<> create(const QString &path, Journal journal);
 
-/// What is in it after SQLite has brought it in order, as anybody's next look does.
+/// The contents after SQLite's crash recovery, which any connection performs on its first read.
 struct Contents
 {
     bool intact = false;
-    Counts counts; ///< Zeros where it is not.
+    Counts counts; ///< Zero unless intact.
     bool operator==(const Contents &) const = default;
 };
-Contents look(const QString &path);
+Contents inspect(const QString &path);
 
 Result<> deleteRecords(const QString &path);
 

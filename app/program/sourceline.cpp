@@ -9,17 +9,17 @@ std::optional<SourceLine> pythonLine(const QByteArray &errorOutput)
 {
     static const QRegularExpression frame(QStringLiteral("^  File \"(.*)\", line (\\d+) in "),
                                           QRegularExpression::MultilineOption);
-    const QString told = QFile::decodeName(errorOutput);
-    const qsizetype current = told.indexOf(u"\nCurrent thread "); // The others come before it.
+    const QString traceback = QFile::decodeName(errorOutput);
+    const qsizetype current = traceback.indexOf(u"\nCurrent thread "); // Other threads are listed before it.
     std::optional<SourceLine> found;
-    for (auto frames = frame.globalMatch(told, std::max<qsizetype>(current, 0)); frames.hasNext();) {
+    for (auto frames = frame.globalMatch(traceback, std::max<qsizetype>(current, 0)); frames.hasNext();) {
         const auto one = frames.next();
-        const SourceLine here{one.captured(1), one.captured(2).toInt(), {}};
-        const bool isOwn = !here.file.contains(u"/lib/python") && !here.file.contains(u"/site-packages/") &&
-                           !here.file.startsWith(u'<');
-        if (!found || isOwn)
-            found = here;
-        if (isOwn)
+        const SourceLine candidate{one.captured(1), one.captured(2).toInt(), {}};
+        const bool isUserCode = !candidate.file.contains(u"/lib/python") && !candidate.file.contains(u"/site-packages/") &&
+                                !candidate.file.startsWith(u'<');
+        if (!found || isUserCode)
+            found = candidate;
+        if (isUserCode)
             break;
     }
     if (!found)

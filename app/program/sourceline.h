@@ -7,7 +7,7 @@
 
 namespace retrylab {
 
-/// Where a program was, as far as its interpreter says it.
+/// A source location reported by the program's interpreter.
 struct SourceLine
 {
     QString file;
@@ -15,7 +15,7 @@ struct SourceLine
     QString text; ///< Empty if the file cannot be read.
 };
 
-/// From what Python's faulthandler wrote at the end of a process: the innermost line that is the user's own and no library's.
+/// Parses a traceback from Python's faulthandler. Returns the innermost frame, preferring the user's code to libraries.
 std::optional<SourceLine> pythonLine(const QByteArray &errorOutput);
 
 } // namespace retrylab

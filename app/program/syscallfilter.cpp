@@ -20,32 +20,32 @@ constexpr unsigned kArchitecture = AUDIT_ARCH_AARCH64;
 #error "Name the architecture, as linux/audit.h does."
 #endif
 
-struct Held
+struct SyscallRule
 {
     long number;
     SyscallKind kind;
 };
 
-constexpr Held kHeld[] = {
-    {__NR_write, SyscallKind::Write},      {__NR_pwrite64, SyscallKind::Write},        {__NR_writev, SyscallKind::Write},
-    {__NR_pwritev, SyscallKind::Write},    {__NR_pwritev2, SyscallKind::Write},        {__NR_sendfile, SyscallKind::Write},
-    {__NR_splice, SyscallKind::Write},     {__NR_copy_file_range, SyscallKind::Write}, {__NR_ftruncate, SyscallKind::Resize},
-    {__NR_fallocate, SyscallKind::Resize}, {__NR_truncate, SyscallKind::Names},        {__NR_openat2, SyscallKind::Names},
-    {__NR_unlinkat, SyscallKind::Names},   {__NR_renameat2, SyscallKind::Names},       {__NR_mkdirat, SyscallKind::Names},
-    {__NR_linkat, SyscallKind::Names},     {__NR_symlinkat, SyscallKind::Names},       {__NR_fsync, SyscallKind::Sync},
-    {__NR_fdatasync, SyscallKind::Sync},   {__NR_listen, SyscallKind::Listen},         {__NR_sync, SyscallKind::SyncAll},
+constexpr SyscallRule kFileRules[] = {
+    {__NR_write, SyscallKind::Write},         {__NR_pwrite64, SyscallKind::Write},        {__NR_writev, SyscallKind::Write},
+    {__NR_pwritev, SyscallKind::Write},       {__NR_pwritev2, SyscallKind::Write},        {__NR_sendfile, SyscallKind::Write},
+    {__NR_splice, SyscallKind::Write},        {__NR_copy_file_range, SyscallKind::Write}, {__NR_ftruncate, SyscallKind::Resize},
+    {__NR_fallocate, SyscallKind::Resize},    {__NR_truncate, SyscallKind::PathChange},   {__NR_openat2, SyscallKind::PathChange},
+    {__NR_unlinkat, SyscallKind::PathChange}, {__NR_renameat2, SyscallKind::PathChange},  {__NR_mkdirat, SyscallKind::PathChange},
+    {__NR_linkat, SyscallKind::PathChange},   {__NR_symlinkat, SyscallKind::PathChange},  {__NR_fsync, SyscallKind::Sync},
+    {__NR_fdatasync, SyscallKind::Sync},      {__NR_listen, SyscallKind::Listen},         {__NR_sync, SyscallKind::SyncAll},
     {__NR_syncfs, SyscallKind::SyncAll},
 #ifdef __NR_renameat
-    {__NR_renameat, SyscallKind::Names},
+    {__NR_renameat, SyscallKind::PathChange},
 #endif
-#ifdef __NR_open // The older ones, which newer processors never had.
-    {__NR_creat, SyscallKind::Names},      {__NR_unlink, SyscallKind::Names},          {__NR_rename, SyscallKind::Names},
-    {__NR_mkdir, SyscallKind::Names},      {__NR_rmdir, SyscallKind::Names},           {__NR_link, SyscallKind::Names},
-    {__NR_symlink, SyscallKind::Names},
+#ifdef __NR_open // Legacy calls that newer architectures do not have.
+    {__NR_creat, SyscallKind::PathChange},    {__NR_unlink, SyscallKind::PathChange},     {__NR_rename, SyscallKind::PathChange},
+    {__NR_mkdir, SyscallKind::PathChange},    {__NR_rmdir, SyscallKind::PathChange},      {__NR_link, SyscallKind::PathChange},
+    {__NR_symlink, SyscallKind::PathChange},
 #endif
 };
 
-constexpr Held kLocking[] = {
+constexpr SyscallRule kLockRules[] = {
     {__NR_flock, SyscallKind::Lock},
     {__NR_nanosleep, SyscallKind::Sleep},
     {__NR_clock_nanosleep, SyscallKind::Sleep},
@@ -53,8 +53,8 @@ constexpr Held kLocking[] = {
 
 constexpr int kLockCommands[] = {F_GETLK, F_SETLK, F_SETLKW, F_OFD_GETLK, F_OFD_SETLK, F_OFD_SETLKW};
 
-/// Those that are held only with one of these bits in an argument.
-struct HeldWith
+/// A call that is intercepted only if an argument has one of these bits set.
+struct FlagRule
 {
     long number;
     int argument;
@@ -62,82 +62,82 @@ struct HeldWith
     SyscallKind kind;
 };
 
-constexpr HeldWith kHeldWith[] = {
-    {__NR_openat, 2, O_CREAT | O_TRUNC, SyscallKind::Names},
+constexpr FlagRule kFlagRules[] = {
+    {__NR_openat, 2, O_CREAT | O_TRUNC, SyscallKind::PathChange},
 #ifdef __NR_open
-    {__NR_open, 1, O_CREAT | O_TRUNC, SyscallKind::Names},
+    {__NR_open, 1, O_CREAT | O_TRUNC, SyscallKind::PathChange},
 #endif
 };
 
 constexpr unsigned argumentAt(int index)
 {
-    return unsigned(offsetof(seccomp_data, args) + sizeof(__u64) * std::size_t(index)); // Its lower half.
+    return unsigned(offsetof(seccomp_data, args) + sizeof(__u64) * std::size_t(index)); // The low 32 bits (little-endian).
 }
 
 } // namespace
 
 std::vector<sock_filter> syscallFilter(bool withLocks)
 {
-    const sock_filter hold = BPF_STMT(BPF_RET | BPF_K, SECCOMP_RET_USER_NOTIF);
-    const sock_filter pass = BPF_STMT(BPF_RET | BPF_K, SECCOMP_RET_ALLOW);
-    const sock_filter unknown = BPF_STMT(BPF_RET | BPF_K, SECCOMP_RET_ERRNO | ENOSYS);
+    const sock_filter notify = BPF_STMT(BPF_RET | BPF_K, SECCOMP_RET_USER_NOTIF);
+    const sock_filter allow = BPF_STMT(BPF_RET | BPF_K, SECCOMP_RET_ALLOW);
+    const sock_filter unsupported = BPF_STMT(BPF_RET | BPF_K, SECCOMP_RET_ERRNO | ENOSYS);
     std::vector<sock_filter> filter{
         BPF_STMT(BPF_LD | BPF_W | BPF_ABS, unsigned(offsetof(seccomp_data, arch))),
         BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, kArchitecture, 1, 0),
-        hold,
+        notify,
         BPF_STMT(BPF_LD | BPF_W | BPF_ABS, unsigned(offsetof(seccomp_data, nr))),
-        // What goes through a ring is no call, and would not be seen. Programs do without where there is none.
+        // I/O through io_uring would bypass the filter. Programs fall back to ordinary calls on ENOSYS.
         BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, unsigned(__NR_io_uring_setup), 0, 1),
-        unknown,
+        unsupported,
 #ifdef __X32_SYSCALL_BIT
         BPF_JUMP(BPF_JMP | BPF_JGE | BPF_K, __X32_SYSCALL_BIT, 0, 1),
-        unknown,
+        unsupported,
 #endif
     };
-    const auto holdAll = [&filter, &hold](const auto &calls) {
-        for (const Held &one : calls) {
+    const auto notifyOnAll = [&filter, &notify](const auto &calls) {
+        for (const SyscallRule &one : calls) {
             filter.push_back(BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, unsigned(one.number), 0, 1));
-            filter.push_back(hold);
+            filter.push_back(notify);
         }
     };
-    holdAll(kHeld);
-    for (const HeldWith &one : kHeldWith) {
+    notifyOnAll(kFileRules);
+    for (const FlagRule &one : kFlagRules) {
         filter.push_back(BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, unsigned(one.number), 0, 4));
         filter.push_back(BPF_STMT(BPF_LD | BPF_W | BPF_ABS, argumentAt(one.argument)));
         filter.push_back(BPF_JUMP(BPF_JMP | BPF_JSET | BPF_K, one.bits, 0, 1));
-        filter.push_back(hold);
-        filter.push_back(pass);
+        filter.push_back(notify);
+        filter.push_back(allow);
     }
     if (withLocks) {
-        holdAll(kLocking);
+        notifyOnAll(kLockRules);
         filter.push_back(BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, unsigned(__NR_fcntl), 0, 1 + 2 * std::size(kLockCommands)));
         filter.push_back(BPF_STMT(BPF_LD | BPF_W | BPF_ABS, argumentAt(1)));
         for (const int command : kLockCommands) {
             filter.push_back(BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, unsigned(command), 0, 1));
-            filter.push_back(hold);
+            filter.push_back(notify);
         }
     }
-    filter.push_back(pass);
+    filter.push_back(allow);
     return filter;
 }
 
 SyscallKind kindOf(const seccomp_data &call)
 {
     if (call.arch != kArchitecture)
-        return SyscallKind::Alien;
-    for (const Held &one : kHeld) {
+        return SyscallKind::Foreign;
+    for (const SyscallRule &one : kFileRules) {
         if (one.number == call.nr)
             return one.kind;
     }
-    for (const HeldWith &one : kHeldWith) {
+    for (const FlagRule &one : kFlagRules) {
         if (one.number == call.nr)
             return one.kind;
     }
-    for (const Held &one : kLocking) {
+    for (const SyscallRule &one : kLockRules) {
         if (one.number == call.nr)
             return one.kind;
     }
-    return call.nr == __NR_fcntl ? SyscallKind::Lock : SyscallKind::Alien;
+    return call.nr == __NR_fcntl ? SyscallKind::Lock : SyscallKind::Foreign;
 }
 
 int descriptorOf(const seccomp_data &call)

@@ -8,31 +8,30 @@ struct seccomp_data;
 
 namespace retrylab {
 
-/// What a held system call does, as far as its number tells.
+/// Classifies an intercepted system call by its number.
 enum class SyscallKind {
-    Write,  ///< Into an open file, a pipe, a terminal.
-    Resize, ///< Of an open file.
-    Names,  ///< Makes, empties, renames or removes a file by its path.
+    Write,      ///< To a file, pipe or terminal.
+    Resize,     ///< Of an open file.
+    PathChange, ///< Creates, truncates, renames or removes a file by path.
     Sync,
-    SyncAll, ///< Of a whole disk, or of all of them.
-    Listen,  ///< For others to connect.
-    Lock,    ///< Of a file: asks for it, gives it back, or looks who has it.
+    SyncAll, ///< Of one file system or all of them.
+    Listen,  ///< On a socket.
+    Lock,    ///< Acquires, releases or queries a file lock.
     Sleep,
-    Alien, ///< From a program for another kind of processor, whose calls have other numbers.
+    Foreign, ///< From another architecture, whose system call numbers differ.
 };
 
-/// Nothing that starts a process is among them: a signal that comes before the lab has looked at a call fails it with EINTR,
-/// and no shell expects that of fork().
-///
-/// The filter for seccomp(2) that holds all of these, locks and sleeps only if asked, and lets everything else pass.
+/// A seccomp BPF filter that sends these calls to the tracer (SECCOMP_RET_USER_NOTIF) and allows the rest. Lock and Sleep are
+/// included only with `withLocks`. Process creation is never intercepted: a signal that arrives before the tracer receives a call
+/// fails it with EINTR, and no shell expects that from fork().
 std::vector<sock_filter> syscallFilter(bool withLocks);
 
 SyscallKind kindOf(const seccomp_data &call);
-/// Which file a Write, Resize, Sync or Lock is about.
+/// The file descriptor of a Write, Resize, Sync or Lock.
 int descriptorOf(const seccomp_data &call);
-/// How many bytes a Write brings, as far as its arguments say; else 0.
+/// The size of a Write; 0 if its arguments do not give it directly.
 long long bytesOf(const seccomp_data &call);
-/// Where it brings them; -1: to where the file stands.
+/// The offset of a Write; -1 for the current file position.
 long long offsetOf(const seccomp_data &call);
 
 } // namespace retrylab

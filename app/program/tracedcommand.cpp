@@ -27,21 +27,21 @@ namespace retrylab {
 
 namespace {
 
-constexpr int kLongestMs = 120'000;
-constexpr std::size_t kMostProcesses = 100; ///< At the same time.
-constexpr qint64 kMostWritten = 64 << 20;
-constexpr qsizetype kMostSaid = 1 << 20;
-constexpr int kMostOthers = 100;
+constexpr int kMaxRunMs = 120'000;
+constexpr std::size_t kMaxProcesses = 100; ///< Running at once.
+constexpr qint64 kMaxWrittenBytes = 64 << 20;
+constexpr qsizetype kMaxOutputBytes = 1 << 20;
+constexpr int kMaxExternalFiles = 100;
 
-QByteArray linkAt(const QByteArray &path)
+QByteArray symlinkTarget(const QByteArray &path)
 {
     std::array<char, PATH_MAX> target;
     const ssize_t length = readlink(path.constData(), target.data(), target.size());
     return {target.data(), std::max<ssize_t>(length, 0)};
 }
 
-/// A line of a file in /proc that begins so, without its beginning.
-QByteArray lineOf(const QByteArray &path, const QByteArray &name)
+/// The rest of the line that starts with `name` in a /proc file.
+QByteArray procField(const QByteArray &path, const QByteArray &name)
 {
     QFile file(QFile::decodeName(path));
     if (!file.open(QIODevice::ReadOnly | QIODevice::Unbuffered))
@@ -53,20 +53,20 @@ QByteArray lineOf(const QByteArray &path, const QByteArray &name)
     return {};
 }
 
-/// Files elsewhere that the program writes. Each is kept by a handle, which knows its name also when it was renamed, and
-/// whether it is still there.
-class OtherFiles
+/// Files that the program writes outside its folder. An O_PATH descriptor for each one tracks it across renames and shows whether
+/// it was deleted.
+class ExternalFiles
 {
 public:
-    OtherFiles() = default;
-    OtherFiles(const OtherFiles &) = delete;
-    OtherFiles &operator=(const OtherFiles &) = delete;
-    ~OtherFiles()
+    ExternalFiles() = default;
+    ExternalFiles(const ExternalFiles &) = delete;
+    ExternalFiles &operator=(const ExternalFiles &) = delete;
+    ~ExternalFiles()
     {
-        for (const Other &one : std::as_const(m_all))
+        for (const Entry &one : std::as_const(m_all))
             close(one.handle);
     }
-    /// False if it is none that matters: kept by the system, or for speed alone.
+    /// Returns false for system files and caches, which are ignored.
     bool add(const QByteArray &process, const QByteArray &descriptor, const QByteArray &path)
     {
         for (const char *part : {"/dev/", "/proc/", "/sys/"}) {
@@ -75,213 +75,213 @@ public:
         }
         if (path.contains("/__pycache__/") || path.contains("/.cache/"))
             return false;
-        if (m_all.contains(path) || m_all.size() >= kMostOthers)
+        if (m_all.contains(path) || m_all.size() >= kMaxExternalFiles)
             return true;
-        const bool appends = lineOf(process + "/fdinfo/" + descriptor, "flags:").toInt(nullptr, 8) & O_APPEND;
+        const bool appends = procField(process + "/fdinfo/" + descriptor, "flags:").toInt(nullptr, 8) & O_APPEND;
         if (const int handle = open((process + "/fd/" + descriptor).constData(), O_PATH | O_CLOEXEC); handle >= 0)
             m_all.insert(path, {handle, appends});
         return true;
     }
-    void tell(ProgramEnd &end) const
+    void addTo(ProgramEnd &end) const
     {
-        for (const Other &one : m_all) {
+        for (const Entry &one : m_all) {
             struct stat now
             {
             };
             if (fstat(one.handle, &now) != 0 || !S_ISREG(now.st_mode) || now.st_nlink == 0)
                 continue;
             (one.appends ? end.logs : end.otherFiles)
-                << QFile::decodeName(linkAt("/proc/self/fd/" + QByteArray::number(one.handle)));
+                << QFile::decodeName(symlinkTarget("/proc/self/fd/" + QByteArray::number(one.handle)));
         }
         end.logs.sort();
         end.otherFiles.sort();
     }
 
 private:
-    struct Other
+    struct Entry
     {
         int handle;
         bool appends;
     };
-    QHash<QByteArray, Other> m_all;
+    QHash<QByteArray, Entry> m_all;
 };
 
-/// The kernel copies what it knows, which may be more than these headers do.
-template<typename Known>
-struct Roomy
+/// Leaves room for a kernel whose version of the struct is larger than the one in our headers.
+template<typename Struct>
+struct KernelBuffer
 {
-    Known known{};
-    std::array<char, 256> more{};
+    Struct value{};
+    std::array<char, 256> padding{};
 };
 
-class Watch
+class SyscallTracer
 {
 public:
-    Watch(const TracedCommand &run, ProcessSupervisor &keeper)
-        : m_run(run), m_keeper(keeper), m_folder(QFile::encodeName(run.folder))
+    SyscallTracer(const TracedCommand &command, ProcessSupervisor &supervisor)
+        : m_command(command), m_supervisor(supervisor), m_folder(QFile::encodeName(command.folder))
     {
     }
 
-    Result<ProgramEnd> toTheEnd();
+    Result<ProgramEnd> runToEnd();
 
 private:
-    using How = ProgramEnd::How;
+    using Reason = ProgramEnd::Reason;
 
-    void end(How how, int number = 0);
-    void takeNews();
+    void finish(Reason reason, int code = 0);
+    void handleStatus();
     void readAll(int fd, QByteArray &to);
-    void takeCall();
-    SyscallAction askAbout(const seccomp_notif &held, SyscallKind kind);
-    InterceptedSyscall describe(const seccomp_notif &held, SyscallKind kind);
-    void answer(const seccomp_notif &held, int error = 0, bool pass = true) const;
-    void abort(const seccomp_notif &held);
-    bool takesLock(const seccomp_notif &held) const;
+    void handleSyscall();
+    SyscallAction chooseAction(const seccomp_notif &notification, SyscallKind kind);
+    InterceptedSyscall describe(const seccomp_notif &notification, SyscallKind kind);
+    void respond(const seccomp_notif &notification, int error = 0, bool execute = true) const;
+    void abort(const seccomp_notif &notification);
+    bool acquiresLock(const seccomp_notif &notification) const;
 
-    const TracedCommand &m_run;
-    ProcessSupervisor &m_keeper;
+    const TracedCommand &m_command;
+    ProcessSupervisor &m_supervisor;
     const QByteArray m_folder;
     ProgramEnd m_end;
-    OtherFiles m_others;
-    QHash<quint32, SyscallKind> m_lastOf; ///< What each thread did last, as far as it was held.
+    ExternalFiles m_externalFiles;
+    QHash<quint32, SyscallKind> m_lastKindByThread; ///< The last intercepted call of each thread.
     qint64 m_written = 0;
-    int m_notStarted = 0;
+    int m_startErrno = 0;
     bool m_isAborted = false;
-    bool m_isOver = false;
+    bool m_isFinished = false;
 };
 
-/// The first reason stays.
-void Watch::end(How how, int number)
+/// Only the first reason is recorded.
+void SyscallTracer::finish(Reason reason, int code)
 {
-    if (!std::exchange(m_isOver, true)) {
-        m_end.how = how;
-        m_end.number = number;
+    if (!std::exchange(m_isFinished, true)) {
+        m_end.reason = reason;
+        m_end.code = code;
     }
 }
 
-Result<ProgramEnd> Watch::toTheEnd()
+Result<ProgramEnd> SyscallTracer::runToEnd()
 {
-    constexpr int kLookAroundMs = 100;
-    const QDeadlineTimer longest(kLongestMs);
-    QDeadlineTimer patience(m_run.timeoutMs), lookAround(kLookAroundMs);
-    while (!m_isOver) {
-        std::array<pollfd, 4> all{{{m_keeper.calls(), POLLIN, 0},
-                                   {m_keeper.said(), POLLIN, 0},
-                                   {m_keeper.errorOutput(), POLLIN, 0},
-                                   {m_keeper.news(), POLLIN, 0}}};
-        const int ready = retryOnEintr([&] { return poll(all.data(), all.size(), kLookAroundMs); });
+    constexpr int kPollIntervalMs = 100;
+    const QDeadlineTimer runDeadline(kMaxRunMs);
+    QDeadlineTimer idleDeadline(m_command.timeoutMs), processCheck(kPollIntervalMs);
+    while (!m_isFinished) {
+        std::array<pollfd, 4> all{{{m_supervisor.listenerFd(), POLLIN, 0},
+                                   {m_supervisor.outputFd(), POLLIN, 0},
+                                   {m_supervisor.errorFd(), POLLIN, 0},
+                                   {m_supervisor.statusFd(), POLLIN, 0}}};
+        const int ready = retryOnEintr([&] { return poll(all.data(), all.size(), kPollIntervalMs); });
         if (ready > 0)
-            patience.setRemainingTime(m_run.timeoutMs);
-        else if (patience.hasExpired())
-            end(How::Silent, m_run.timeoutMs / 1000);
-        if (longest.hasExpired())
-            end(How::Endless, kLongestMs / 1000);
-        if (m_run.stop.stop_requested())
-            end(How::Stopped);
-        if (lookAround.hasExpired()) {
-            lookAround.setRemainingTime(kLookAroundMs);
-            if (m_keeper.processes().size() > kMostProcesses)
-                end(How::TooManyProcesses);
+            idleDeadline.setRemainingTime(m_command.timeoutMs);
+        else if (idleDeadline.hasExpired())
+            finish(Reason::IdleTimeout, m_command.timeoutMs / 1000);
+        if (runDeadline.hasExpired())
+            finish(Reason::TotalTimeout, kMaxRunMs / 1000);
+        if (m_command.stop.stop_requested())
+            finish(Reason::Stopped);
+        if (processCheck.hasExpired()) {
+            processCheck.setRemainingTime(kPollIntervalMs);
+            if (m_supervisor.processes().size() > kMaxProcesses)
+                finish(Reason::TooManyProcesses);
         }
-        readAll(m_keeper.said(), m_end.said);
-        readAll(m_keeper.errorOutput(), m_end.errorOutput);
-        if (all[0].revents & POLLIN && !m_isOver)
-            takeCall();
+        readAll(m_supervisor.outputFd(), m_end.output);
+        readAll(m_supervisor.errorFd(), m_end.errorOutput);
+        if (all[0].revents & POLLIN && !m_isFinished)
+            handleSyscall();
         else if (all[3].revents)
-            takeNews();
+            handleStatus();
     }
-    m_keeper.endAll();
-    readAll(m_keeper.said(), m_end.said);
-    readAll(m_keeper.errorOutput(), m_end.errorOutput);
-    if (m_notStarted != 0)
-        return Error{ErrorCode::CannotStart, QFile::decodeName(m_run.words.constFirst()), qt_error_string(m_notStarted)};
-    m_others.tell(m_end);
+    m_supervisor.killAll();
+    readAll(m_supervisor.outputFd(), m_end.output);
+    readAll(m_supervisor.errorFd(), m_end.errorOutput);
+    if (m_startErrno != 0)
+        return Error{ErrorCode::CannotStart, QFile::decodeName(m_command.argv.constFirst()), qt_error_string(m_startErrno)};
+    m_externalFiles.addTo(m_end);
     return m_end;
 }
 
-void Watch::takeNews()
+void SyscallTracer::handleStatus()
 {
-    const std::optional<int> status = m_keeper.takeStatus(m_notStarted);
+    const std::optional<int> status = m_supervisor.readStatus(m_startErrno);
     if (!status)
         return;
     if (m_isAborted)
-        end(How::Held);
+        finish(Reason::Killed);
     else if (WIFSIGNALED(*status) && WTERMSIG(*status) == SIGXFSZ)
-        end(How::WroteTooMuch);
+        finish(Reason::WroteTooMuch);
     else if (WIFSIGNALED(*status))
-        end(How::Signal, WTERMSIG(*status));
+        finish(Reason::Signal, WTERMSIG(*status));
     else
-        end(How::Exited, WEXITSTATUS(*status));
+        finish(Reason::Exited, WEXITSTATUS(*status));
 }
 
-void Watch::readAll(int fd, QByteArray &to)
+void SyscallTracer::readAll(int fd, QByteArray &to)
 {
-    std::array<char, 16 * 1024> some;
-    for (ssize_t length = 1; length > 0 && to.size() <= kMostSaid;) {
-        length = retryOnEintr([&] { return read(fd, some.data(), some.size()); });
-        to.append(some.data(), std::max<ssize_t>(length, 0));
+    std::array<char, 16 * 1024> chunk;
+    for (ssize_t length = 1; length > 0 && to.size() <= kMaxOutputBytes;) {
+        length = retryOnEintr([&] { return read(fd, chunk.data(), chunk.size()); });
+        to.append(chunk.data(), std::max<ssize_t>(length, 0));
     }
-    if (to.size() > kMostSaid)
-        end(How::TooMuchOutput);
+    if (to.size() > kMaxOutputBytes)
+        finish(Reason::TooMuchOutput);
 }
 
-void Watch::takeCall()
+void SyscallTracer::handleSyscall()
 {
-    Roomy<seccomp_notif> roomy;
-    const seccomp_notif &held = roomy.known;
-    if (ioctl(m_keeper.calls(), SECCOMP_IOCTL_NOTIF_RECV, &roomy) != 0)
-        return; // It was ended meanwhile.
-    const SyscallKind kind = kindOf(held.data);
-    SyscallAction holding = SyscallAction::Pass;
-    if (kind == SyscallKind::Alien)
-        end(How::OtherProcessor);
+    KernelBuffer<seccomp_notif> buffer;
+    const seccomp_notif &notification = buffer.value;
+    if (ioctl(m_supervisor.listenerFd(), SECCOMP_IOCTL_NOTIF_RECV, &buffer) != 0)
+        return; // The calling thread has been killed or interrupted.
+    const SyscallKind kind = kindOf(notification.data);
+    SyscallAction action = SyscallAction::Allow;
+    if (kind == SyscallKind::Foreign)
+        finish(Reason::WrongArchitecture);
     else if (kind == SyscallKind::Listen)
         m_end.listens = true;
     else if (!m_isAborted)
-        holding = askAbout(held, kind);
-    if (m_isOver) // It waits for an answer until it is ended.
+        action = chooseAction(notification, kind);
+    if (m_isFinished) // Leave the call blocked until the process is killed.
         return;
-    switch (holding) {
-    case SyscallAction::Pass: return answer(held);
-    case SyscallAction::Skip: return answer(held, 0, false);
-    case SyscallAction::Refuse: return answer(held, ENOSPC, false);
-    case SyscallAction::End: return end(How::Held);
-    case SyscallAction::Abort: return abort(held);
+    switch (action) {
+    case SyscallAction::Allow: return respond(notification);
+    case SyscallAction::Skip: return respond(notification, 0, false);
+    case SyscallAction::NoSpace: return respond(notification, ENOSPC, false);
+    case SyscallAction::Kill: return finish(Reason::Killed);
+    case SyscallAction::Abort: return abort(notification);
     }
 }
 
-SyscallAction Watch::askAbout(const seccomp_notif &held, SyscallKind kind)
+SyscallAction SyscallTracer::chooseAction(const seccomp_notif &notification, SyscallKind kind)
 {
-    const SyscallKind last = std::exchange(m_lastOf[held.pid], kind);
-    if (kind == SyscallKind::Sleep && last != SyscallKind::Lock && last != SyscallKind::Names)
-        return SyscallAction::Pass;
-    const InterceptedSyscall call = describe(held, kind);
-    if (m_written > kMostWritten)
-        end(How::WroteTooMuch);
-    if (m_isOver)
-        return SyscallAction::End;
-    const SyscallAction holding = m_run.hold ? m_run.hold(call) : SyscallAction::Pass;
-    // No machine stops here: what it has written is there for every process, and the disk can be left out.
+    const SyscallKind last = std::exchange(m_lastKindByThread[notification.pid], kind);
+    if (kind == SyscallKind::Sleep && last != SyscallKind::Lock && last != SyscallKind::PathChange)
+        return SyscallAction::Allow;
+    const InterceptedSyscall call = describe(notification, kind);
+    if (m_written > kMaxWrittenBytes)
+        finish(Reason::WroteTooMuch);
+    if (m_isFinished)
+        return SyscallAction::Kill;
+    const SyscallAction action = m_command.onSyscall ? m_command.onSyscall(call) : SyscallAction::Allow;
+    // Skip fsync for speed: the page cache survives a kill, and power cuts are only simulated.
     const bool isSync = call.kind == InterceptedSyscall::Kind::Sync || call.kind == InterceptedSyscall::Kind::SyncAll;
-    return holding == SyscallAction::Pass && isSync ? SyscallAction::Skip : holding;
+    return action == SyscallAction::Allow && isSync ? SyscallAction::Skip : action;
 }
 
-InterceptedSyscall Watch::describe(const seccomp_notif &held, SyscallKind kind)
+InterceptedSyscall SyscallTracer::describe(const seccomp_notif &notification, SyscallKind kind)
 {
-    InterceptedSyscall call{.said = m_end.said.size()};
-    if (kind == SyscallKind::Names || kind == SyscallKind::Sleep || kind == SyscallKind::SyncAll) {
-        call.kind = kind == SyscallKind::Names   ? InterceptedSyscall::Kind::Names
-                    : kind == SyscallKind::Sleep ? InterceptedSyscall::Kind::Waits
-                                                 : InterceptedSyscall::Kind::SyncAll;
+    InterceptedSyscall call{.outputSize = m_end.output.size()};
+    if (kind == SyscallKind::PathChange || kind == SyscallKind::Sleep || kind == SyscallKind::SyncAll) {
+        call.kind = kind == SyscallKind::PathChange ? InterceptedSyscall::Kind::PathChange
+                    : kind == SyscallKind::Sleep    ? InterceptedSyscall::Kind::LockWait
+                                                    : InterceptedSyscall::Kind::SyncAll;
         return call;
     }
-    const QByteArray process = "/proc/" + QByteArray::number(held.pid);
-    const QByteArray number = QByteArray::number(descriptorOf(held.data));
-    const QByteArray path = linkAt(process + "/fd/" + number);
-    if (!path.startsWith('/') || path.endsWith(" (deleted)")) // A pipe, or a file that nobody else will ever see.
+    const QByteArray process = "/proc/" + QByteArray::number(notification.pid);
+    const QByteArray number = QByteArray::number(descriptorOf(notification.data));
+    const QByteArray path = symlinkTarget(process + "/fd/" + number);
+    if (!path.startsWith('/') || path.endsWith(" (deleted)")) // A pipe or an unlinked file.
         return call;
     const bool isInside = path.startsWith(m_folder) && (path.size() == m_folder.size() || path[m_folder.size()] == '/');
-    const qint64 bytes = kind == SyscallKind::Write ? bytesOf(held.data) : 0;
-    if (!isInside && kind != SyscallKind::Sync && kind != SyscallKind::Lock && m_others.add(process, number, path))
+    const qint64 bytes = kind == SyscallKind::Write ? bytesOf(notification.data) : 0;
+    if (!isInside && kind != SyscallKind::Sync && kind != SyscallKind::Lock && m_externalFiles.add(process, number, path))
         m_written += bytes;
     if (!isInside)
         return call;
@@ -291,58 +291,58 @@ InterceptedSyscall Watch::describe(const seccomp_notif &held, SyscallKind kind)
                 : kind == SyscallKind::Lock   ? InterceptedSyscall::Kind::Lock
                                               : InterceptedSyscall::Kind::Sync;
     call.file = QFile::decodeName(path.mid(m_folder.size() + 1));
-    call.offset = offsetOf(held.data);
-    if (call.offset < 0 && kind == SyscallKind::Write) // It goes to where the file stands.
-        call.offset = lineOf(process + "/fdinfo/" + number, "pos:").toLongLong();
+    call.offset = offsetOf(notification.data);
+    if (call.offset < 0 && kind == SyscallKind::Write) // Use the current file position.
+        call.offset = procField(process + "/fdinfo/" + number, "pos:").toLongLong();
     call.bytes = bytes;
-    call.takes = kind == SyscallKind::Lock && takesLock(held);
-    call.program = QFile::decodeName(linkAt(process + "/exe"));
+    call.acquiresLock = kind == SyscallKind::Lock && acquiresLock(notification);
+    call.executable = QFile::decodeName(symlinkTarget(process + "/exe"));
     return call;
 }
 
-/// What kind of lock it is lies in the program's own memory. Where that cannot be read, it may be any.
-bool Watch::takesLock(const seccomp_notif &held) const
+/// Reads the struct flock from the tracee's memory. If that fails, assumes that the call acquires a lock.
+bool SyscallTracer::acquiresLock(const seccomp_notif &notification) const
 {
-    if (held.data.nr == __NR_flock)
-        return !(held.data.args[1] & LOCK_UN);
-    if (held.data.args[1] == F_GETLK || held.data.args[1] == F_OFD_GETLK)
+    if (notification.data.nr == __NR_flock)
+        return !(notification.data.args[1] & LOCK_UN);
+    if (notification.data.args[1] == F_GETLK || notification.data.args[1] == F_OFD_GETLK)
         return false;
     struct flock lock
     {
     };
-    const iovec here{&lock, sizeof lock}, there{reinterpret_cast<void *>(held.data.args[2]), sizeof lock};
-    if (process_vm_readv(pid_t(held.pid), &here, 1, &there, 1, 0) != ssize_t(sizeof lock))
+    const iovec local{&lock, sizeof lock}, remote{reinterpret_cast<void *>(notification.data.args[2]), sizeof lock};
+    if (process_vm_readv(pid_t(notification.pid), &local, 1, &remote, 1, 0) != ssize_t(sizeof lock))
         return true;
-    // SQLite asks for this one in the same breath as for the one before it.
-    constexpr off_t kShared = 0x40000002;
-    return lock.l_type != F_UNLCK && !(lock.l_type == F_RDLCK && lock.l_start == kShared);
+    // SQLite locks its SHARED byte range directly after the PENDING byte, so the two count as one request.
+    constexpr off_t kSqliteSharedFirst = 0x40000002;
+    return lock.l_type != F_UNLCK && !(lock.l_type == F_RDLCK && lock.l_start == kSqliteSharedFirst);
 }
 
-void Watch::answer(const seccomp_notif &held, int error, bool pass) const
+void SyscallTracer::respond(const seccomp_notif &notification, int error, bool execute) const
 {
-    Roomy<seccomp_notif_resp> roomy;
-    roomy.known.id = held.id;
-    roomy.known.error = -error;
-    roomy.known.flags = pass ? SECCOMP_USER_NOTIF_FLAG_CONTINUE : 0;
-    ioctl(m_keeper.calls(), SECCOMP_IOCTL_NOTIF_SEND, &roomy); // Fails if it was ended meanwhile.
+    KernelBuffer<seccomp_notif_resp> buffer;
+    buffer.value.id = notification.id;
+    buffer.value.error = -error;
+    buffer.value.flags = execute ? SECCOMP_USER_NOTIF_FLAG_CONTINUE : 0;
+    ioctl(m_supervisor.listenerFd(), SECCOMP_IOCTL_NOTIF_SEND, &buffer); // Fails harmlessly if the tracee has been killed.
 }
 
-void Watch::abort(const seccomp_notif &held)
+void SyscallTracer::abort(const seccomp_notif &notification)
 {
     m_isAborted = true;
-    const QByteArray process = lineOf("/proc/" + QByteArray::number(held.pid) + "/status", "Tgid:");
-    syscall(__NR_tgkill, process.toInt(), held.pid, SIGABRT);
-    answer(held, EINTR, false);
+    const QByteArray process = procField("/proc/" + QByteArray::number(notification.pid) + "/status", "Tgid:");
+    syscall(__NR_tgkill, process.toInt(), notification.pid, SIGABRT);
+    respond(notification, EINTR, false);
 }
 
 } // namespace
 
-Result<ProgramEnd> runTraced(const TracedCommand &run)
+Result<ProgramEnd> runTraced(const TracedCommand &command)
 {
-    const auto keeper = ProcessSupervisor::start(run.words, run.settings, run.withLocks);
-    if (!keeper)
-        return keeper.error();
-    return Watch(run, **keeper).toTheEnd();
+    const auto supervisor = ProcessSupervisor::start(command.argv, command.extraEnvironment, command.withLocks);
+    if (!supervisor)
+        return supervisor.error();
+    return SyscallTracer(command, **supervisor).runToEnd();
 }
 
 } // namespace retrylab

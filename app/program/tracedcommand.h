@@ -11,74 +11,74 @@
 
 namespace retrylab {
 
-/// What a program is about to do when it is held. Files are told by their names in the watched folder.
+/// A system call that the program is blocked in, before it takes effect. File names are relative to the watched folder.
 struct InterceptedSyscall
 {
     enum class Kind {
-        Output, ///< Writes to its standard output, or to anything else that is no file.
-        Write,  ///< Into a file of the folder,
+        Output, ///< A write to standard output, or a call on any other descriptor outside the folder.
+        Write,  ///< To a file in the folder.
         Resize,
-        Sync,    ///< or has it written to the disk; without a file: the folder itself.
-        SyncAll, ///< The same of all files that there are.
-        Lock,    ///< Asks for a lock on a file, gives it back, or looks who has it. This and the next only if asked.
-        Waits,   ///< Sleeps, after it was about locks or names: somebody else has what it needs.
-        Names,   ///< Makes, empties, renames or removes a file: which one only its path says.
+        Sync,       ///< fsync of a file, or of the folder itself if `file` is empty.
+        SyncAll,    ///< sync or syncfs.
+        Lock,       ///< Acquires, releases or queries a file lock. Only with `withLocks`.
+        LockWait,   ///< A sleep after a Lock or PathChange, taken as waiting for another process. Only with `withLocks`.
+        PathChange, ///< Creates, truncates, renames or removes a file by path. `file` is not set.
     };
     Kind kind = Kind::Output;
     QString file = {};
-    qint64 offset = -1;   ///< Of Write, where it is known,
-    qint64 bytes = 0;     ///< with how many.
-    qsizetype said = 0;   ///< So many bytes of output have come so far.
-    bool takes = false;   ///< Of Lock: it asks for one.
-    QString program = {}; ///< The file that is running, where one of the folder is concerned.
+    qint64 offset = -1;        ///< Write: the offset, if known.
+    qint64 bytes = 0;          ///< Write: the size, if known.
+    qsizetype outputSize = 0;  ///< Bytes of standard output so far.
+    bool acquiresLock = false; ///< Lock: not a release or query.
+    QString executable = {};   ///< The caller's executable. Set only for calls on the folder or its files.
 };
 
-/// What the lab does with a held call.
+/// The tracer's response to an intercepted call.
 enum class SyscallAction {
-    Pass,
-    Skip,   ///< Says that it was done.
-    Refuse, ///< The disk is full.
-    End,    ///< Ends the program with all that it has started, before the call.
-    Abort,  ///< The same with SIGABRT, at which some interpreters tell where they were. What follows is not asked about.
+    Allow,
+    Skip,    ///< Report success without executing it.
+    NoSpace, ///< Fail with ENOSPC.
+    Kill,    ///< Kill the process tree before the call executes.
+    Abort,   ///< Send SIGABRT, on which some interpreters print a traceback. Later calls are not reported.
 };
 
 struct TracedCommand
 {
-    QList<QByteArray> words;         ///< The program's path, and its arguments.
-    QString folder;                  ///< Canonical. What the program changes there is asked about.
-    QList<QByteArray> settings = {}; ///< "NAME=VALUE", for its environment.
-    std::function<SyscallAction(const InterceptedSyscall &)> hold = {}; ///< Pass if there is none; a sync is skipped then.
-    bool withLocks = false;                                             ///< Hold it there too.
+    QList<QByteArray> argv;                                                  ///< Begins with the program's path.
+    QString folder;                                                          ///< The watched folder, as a canonical path.
+    QList<QByteArray> extraEnvironment = {};                                 ///< "NAME=VALUE" entries.
+    std::function<SyscallAction(const InterceptedSyscall &)> onSyscall = {}; ///< Default: Allow. Allowed syncs are skipped.
+    bool withLocks = false;                                                  ///< Also intercept locks and sleeps.
     std::stop_token stop = {};
-    int timeoutMs = 20'000; ///< So long it may give no sign of life.
+    int timeoutMs = 20'000; ///< The longest time without output or an intercepted call.
 };
 
-/// How a run came to its end.
+/// How a traced run ended.
 struct ProgramEnd
 {
-    enum class How {
+    enum class Reason {
         Exited,
-        Signal, ///< It crashed.
-        Held,   ///< By Holding::End or Holding::Abort.
-        Silent, ///< It neither ended nor did anything that can be seen.
-        Endless,
+        Signal,      ///< Crashed.
+        Killed,      ///< By SyscallAction::Kill or SyscallAction::Abort.
+        IdleTimeout, ///< No visible activity for TracedCommand::timeoutMs.
+        TotalTimeout,
         WroteTooMuch,
         TooMuchOutput,
         TooManyProcesses,
-        OtherProcessor, ///< It is made for another one, as a 32-bit program is.
-        Stopped,        ///< As the caller asked.
+        WrongArchitecture, ///< A 32-bit program, for example.
+        Stopped,           ///< Through the stop token.
     };
-    How how = How::Exited;
-    int number = 0;         ///< Exit code or signal.
-    QByteArray said;        ///< Standard output,
-    QByteArray errorOutput; ///< standard error.
-    bool listens = false;   ///< It waited for others to connect, as servers do.
-    QStringList otherFiles; ///< Outside the folder, which it changed and left there.
-    QStringList logs;       ///< The same, but it only added at their end.
+    Reason reason = Reason::Exited;
+    int code = 0;           ///< The exit code, the signal number, or the timeout in seconds.
+    QByteArray output;      ///< Standard output.
+    QByteArray errorOutput; ///< Standard error.
+    bool listens = false;   ///< It called listen(2), as a server does.
+    QStringList otherFiles; ///< Files outside the folder that it changed and that still exist.
+    QStringList logs;       ///< Like otherFiles, but opened for appending.
 };
 
-/// Runs a program to its end, and then ends whatever it has left behind. Linux only: elsewhere, and where the kernel does
-/// not allow it, the error says so. Blocks; call it from any thread.
-Result<ProgramEnd> runTraced(const TracedCommand &run);
+/// Runs a program under seccomp user notification (seccomp_unotify(2)), then kills any processes it left behind. Fails on systems
+/// other than Linux and where the kernel forbids it. Blocks; callable from any thread.
+Result<ProgramEnd> runTraced(const TracedCommand &command);
 
 } // namespace retrylab

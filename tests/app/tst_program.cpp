@@ -91,7 +91,7 @@ private Q_SLOTS:
         QVERIFY2(!report.trouble, report.trouble ? qPrintable(programErrorText(*report.trouble)) : "");
         QCOMPARE(faultsOf(report), "");
         QVERIFY(report.complete);
-        QVERIFY(report.moments > 5 && report.orders > 2);
+        QVERIFY(report.killPoints > 5 && report.interleavings > 2);
         QVERIFY(report.withoutRecords);
         QCOMPARE(report.withoutRecords->kind, ReplyKind::New); // Told, and no weakness.
         QCOMPARE(report.afterRecords, (Counts{2, 1}));
@@ -224,7 +224,7 @@ private Q_SLOTS:
     void answers()
     {
         QFETCH(QString, answer);
-        const auto found = ProgramAnswer::in(QTest::currentDataTag());
+        const auto found = ProgramAnswer::parse(QTest::currentDataTag());
         QCOMPARE(found ? found->reply.text() : QString(), answer);
     }
 
@@ -235,8 +235,8 @@ private Q_SLOTS:
         QVERIFY(QFile::copy(kTemplates + "submit.py", spaced + "/right one.py"));
         const auto file = ProgramCommand::fromText(spaced + "/right one.py");
         QVERIFY(file);
-        QVERIFY(file->words.constFirst().endsWith("/python3"));
-        QCOMPARE(ProgramCommand::fromText(file->text())->words, file->words);
+        QVERIFY(file->argv.constFirst().endsWith("/python3"));
+        QCOMPARE(ProgramCommand::fromText(file->text())->argv, file->argv);
         QVERIFY(ProgramCommand::fromText("no-such-program x").error().text().contains("no-such-program"));
         QVERIFY(ProgramCommand::fromText(kTemplates + "submit.c").error().text().contains("is not executable"));
         QVERIFY(!ProgramCommand::fromText("  "));

@@ -68,7 +68,7 @@ class TestProgramPower : public QObject
     {
         QStringList all;
         for (const ProgramFailure &one : report.weaknesses)
-            all << programAttemptId(one.kind) + u' ' + programFaultId(one.fault) + (one.told ? " told" : "");
+            all << programAttemptId(one.kind) + u' ' + programFaultId(one.fault) + (one.earlierReply ? " told" : "");
         return all.join(QStringLiteral(", "));
     }
 
@@ -106,8 +106,8 @@ private Q_SLOTS:
         const ProgramReport report = attack(programWith(language, pragma), journal);
         QVERIFY2(!report.trouble, report.trouble ? qPrintable(programErrorText(*report.trouble)) : "");
         QCOMPARE(faultsOf(report), "");
-        QVERIFY(report.complete && report.power && report.power->fits);
-        QVERIFY(report.power->states > 100 && report.power->moments > 3);
+        QVERIFY(report.complete && report.power && report.power->isSupported);
+        QVERIFY(report.power->states > 100 && report.power->cutPoints > 3);
         QTEST(report.power->mayUndo, "mayUndo");
     }
 
@@ -155,7 +155,7 @@ private Q_SLOTS:
     {
         const ProgramReport report = attack(
             programWith("py", "PRAGMA synchronous=OFF", "open(sys.argv[1] + '.log', 'a').write('done')"));
-        QVERIFY(report.complete && report.power && !report.power->fits);
+        QVERIFY(report.complete && report.power && !report.power->isSupported);
         QCOMPARE(faultsOf(report), "");
         QVERIFY(programSummary(report).join(u' ').contains("Power cuts were not tested"));
     }
@@ -168,14 +168,15 @@ private Q_SLOTS:
         QVERIFY(requestfile::create(file, Journal::Delete));
         ObservedRun observed(folder.path());
         const auto command = ProgramCommand::fromText(programWith("py", {}));
-        const auto end = runTraced(
-            {.words = command->with(file, kAsked), .folder = folder.path(), .hold = [&](const InterceptedSyscall &call) {
-                 observed.see(call);
-                 return SyscallAction::Pass;
-             }});
+        const auto end = runTraced({.argv = command->argumentsFor(file, kAsked),
+                                    .folder = folder.path(),
+                                    .onSyscall = [&](const InterceptedSyscall &call) {
+                                        observed.record(call);
+                                        return SyscallAction::Allow;
+                                    }});
         QVERIFY(end);
-        observed.ended(*end);
-        const Trace trace = diskTraceOf(observed, ProgramAnswer::in(end->said)->end, {1, 1});
+        observed.finish(*end);
+        const Trace trace = diskTraceOf(observed, ProgramAnswer::parse(end->output)->end, {1, 1});
         QCOMPARE(replay(trace), readState(file));
         QCOMPARE(trace.commits.size(), 1);
         QCOMPARE(trace.commits[0].end, trace.ops.size()); // Nothing comes after its answer.

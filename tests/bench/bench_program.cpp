@@ -33,13 +33,13 @@ double elapsed(const QElapsedTimer &timer)
 }
 
 /// Milliseconds. As many weaknesses as expected, or it is negative: another result is no figure.
-double timeOfAttack(const ProgramCommand &command, bool withOrders, bool cutsPower, int weaknesses, ProgramReport &report)
+double timeOfAttack(const ProgramCommand &command, bool withRaces, bool cutsPower, int weaknesses, ProgramReport &report)
 {
     const QTemporaryDir folder;
     QElapsedTimer timer;
     timer.start();
     report = attackProgram(
-        {.command = command, .request = kAsked, .folder = folder.path(), .withOrders = withOrders, .cutsPower = cutsPower});
+        {.command = command, .request = kAsked, .folder = folder.path(), .withRaces = withRaces, .cutsPower = cutsPower});
     return report.complete && report.weaknesses.size() == weaknesses ? elapsed(timer) : -1;
 }
 
@@ -72,14 +72,14 @@ double timeOfKills(const ProgramCommand &command, int kills)
     QElapsedTimer timer;
     timer.start();
     for (int kill = 0; kill < kills; ++kill) {
-        TracedCommand run{.words = command.with(file, kAsked), .folder = folder.path()};
+        TracedCommand run{.argv = command.argumentsFor(file, kAsked), .folder = folder.path()};
         TracedCommand again = run;
-        run.hold = [left = kill](const InterceptedSyscall &) mutable {
-            return left-- == 0 ? SyscallAction::End : SyscallAction::Pass;
+        run.onSyscall = [left = kill](const InterceptedSyscall &) mutable {
+            return left-- == 0 ? SyscallAction::Kill : SyscallAction::Allow;
         };
         const auto killed = runTraced(run);
         const auto asked = runTraced(again);
-        if (!killed || killed->how != ProgramEnd::How::Held || !asked || !requestfile::look(file).intact ||
+        if (!killed || killed->reason != ProgramEnd::Reason::Killed || !asked || !requestfile::inspect(file).intact ||
             !fresh.write(folder.path()))
             return -1;
     }
@@ -102,8 +102,8 @@ int main(int argc, char *argv[])
     const auto told = [&all](bool met) { all = all && met; };
     if (pairs(
             runs, [&] { return timeOfAttack(right, false, false, 0, report); },
-            [&] { return timeOfKills(right, report.moments); }, a, b, ratio)) {
-        told(line("a right program, without orders", ms(a), ms(b) + QStringLiteral(" (%1 real kills)").arg(report.moments),
+            [&] { return timeOfKills(right, report.killPoints); }, a, b, ratio)) {
+        told(line("a right program, without orders", ms(a), ms(b) + QStringLiteral(" (%1 real kills)").arg(report.killPoints),
                   QStringLiteral("%1 x as fast; 500 ms").arg(ratio, 0, 'f', 1), a <= 500));
     } else {
         told(line("a right program", "failed", "-", "-", false));
