@@ -66,7 +66,7 @@ void syncFolderOf(const QString &path)
     const int folder = open(QFile::encodeName(QFileInfo(path).absolutePath()).constData(), O_RDONLY | O_DIRECTORY | O_CLOEXEC);
     if (folder < 0)
         return;
-    fsync(folder); // Some file systems cannot, and need not.
+    fsync(folder); // Some file systems neither support nor need this, so errors are ignored.
     close(folder);
 #else
     Q_UNUSED(path)

@@ -6,10 +6,10 @@
 
 namespace retrylab {
 
-/// A file that is there is replaced, whole or not at all. Waits for the disk.
+/// Writes a file atomically: writes a temporary file, syncs it and renames it over the target. Blocks on the disk.
 /// Never replaces a database, and replaces a design or run file only with another of its kind (ErrorCode::BadArgument).
 Result<> writeWhole(const QString &path, const QByteArray &data);
-/// A file's name is kept in its folder: a new one outlives a power cut only when that has been synced too.
+/// Calls fsync on the parent directory, without which a new directory entry may not survive a power cut.
 void syncFolderOf(const QString &path);
 
 } // namespace retrylab

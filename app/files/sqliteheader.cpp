@@ -16,8 +16,8 @@ QByteArray headerOf(const QString &path)
     sqlite3_vfs *vfs = sqlite3_vfs_find(nullptr);
     const QByteArray absolute = nativePath(QFileInfo(path).absoluteFilePath()).toUtf8();
     auto *name = sqlite3_create_filename(absolute.constData(), "", "", 0, nullptr);
-    std::vector<std::max_align_t> room(std::size_t(vfs->szOsFile) / sizeof(std::max_align_t) + 1);
-    auto *file = reinterpret_cast<sqlite3_file *>(room.data());
+    std::vector<std::max_align_t> storage(std::size_t(vfs->szOsFile) / sizeof(std::max_align_t) + 1);
+    auto *file = reinterpret_cast<sqlite3_file *>(storage.data());
     QByteArray header;
     if (name && vfs->xOpen(vfs, name, file, SQLITE_OPEN_MAIN_DB | SQLITE_OPEN_READONLY, nullptr) == SQLITE_OK) {
         header.resize(sqliteHeaderSize);

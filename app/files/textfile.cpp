@@ -21,14 +21,14 @@ struct TextFileText
 
 QStringConverter::Encoding encodingOf(const QByteArray &bytes)
 {
-    // Without a mark, the zeros round the first letter tell.
+    // Without a byte-order mark, the zero bytes around the first character identify UTF-16 and UTF-32.
     const auto letter = std::find_if(bytes.begin(), bytes.end(), [](char c) { return c != 0; });
     const char16_t first = letter == bytes.end() ? u'\0' : char16_t(uchar(*letter));
     return QStringConverter::encodingForData(bytes, first).value_or(QStringConverter::Utf8);
 }
 
-/// Text in other code pages is often valid here too, and nonsense: so nearly every letter must be Korean, and of those two
-/// bytes that were in the standard before Windows had more.
+/// Text in other code pages often decodes as CP949 too, giving nonsense. So require that nearly all non-ASCII letters are Hangul,
+/// and that nearly all have the high bit set in both bytes, as in EUC-KR, the standard that CP949 extends.
 bool isKorean(const QByteArray &bytes, const QString &text)
 {
     const auto letters = std::count_if(text.begin(), text.end(), [](QChar c) { return c.unicode() > 0x7f && c.isLetter(); });
@@ -38,11 +38,11 @@ bool isKorean(const QByteArray &bytes, const QString &text)
     return korean > 0 && !text.contains(QChar::ReplacementCharacter) && korean * 10 >= letters * 9 && high * 10 >= others * 19;
 }
 
-/// Word processors put them where JSON wants straight ones.
+/// Word processors substitute curly quotes for the straight ones that JSON requires.
 bool isCurlyQuoteNear(const QByteArray &utf8, qsizetype offset)
 {
-    const QString near = QString::fromUtf8(utf8.mid(std::max<qsizetype>(0, offset - 4), 8));
-    return std::any_of(near.begin(), near.end(), [](QChar c) { return c.unicode() >= 0x2018 && c.unicode() <= 0x201f; });
+    const QString nearby = QString::fromUtf8(utf8.mid(std::max<qsizetype>(0, offset - 4), 8));
+    return std::any_of(nearby.begin(), nearby.end(), [](QChar c) { return c.unicode() >= 0x2018 && c.unicode() <= 0x201f; });
 }
 
 /// Names the usual causes, which Qt reports as "illegal value" or "unterminated object".
@@ -51,9 +51,9 @@ QString causeOfParseError(const QByteArray &utf8, const QJsonParseError &error)
     if (isCurlyQuoteNear(utf8, error.offset))
         return TextFileText::tr("use straight quotes (\") instead of curly quotes (“ ”)");
     // The offset is at the unexpected character or just after it.
-    const QString there = QString::fromUtf8(utf8.mid(std::max(0, error.offset - 1), 200));
+    const QString context = QString::fromUtf8(utf8.mid(std::max(0, error.offset - 1), 200));
     static const QRegularExpression comment(QStringLiteral(R"(^[^"]?\s*(//|/\*|#))"));
-    if (there.contains(comment))
+    if (context.contains(comment))
         return TextFileText::tr("JSON does not allow comments; remove the comment");
     if (utf8.startsWith("```") || utf8.contains("\n```"))
         return TextFileText::tr("the file contains a Markdown code fence (```); keep only the JSON inside it");

@@ -10,16 +10,16 @@
 
 namespace retrylab {
 
-/// The text of a file as people save it: UTF-8, or UTF-16 and UTF-32, with a byte-order mark or without, or Korean in the
-/// code page that Notepad calls ANSI. Lines end with LF. Any other encoding is refused, and why is all that the error says.
+/// Decodes UTF-8, UTF-16 or UTF-32, with or without a byte-order mark, or Korean in CP949 (Notepad's "ANSI"), and converts line
+/// endings to LF. Rejects other encodings. An error gives only the reason; the caller names the file.
 Result<QString> textOf(const QByteArray &bytes);
 
-/// What the text of such a file is in JSON, or why it is none.
+/// Decodes a file with textOf() and parses it as JSON. On failure, `trouble` describes the error.
 struct JsonText
 {
     struct Trouble
     {
-        qsizetype line = 0; ///< From 1; 0: it is about the whole file.
+        qsizetype line = 0; ///< 1-based; 0 if the error concerns the whole file.
         qsizetype column = 0;
         QString why;
     };

@@ -7,8 +7,8 @@ namespace retrylab {
 
 QString pathFromText(const QString &typed)
 {
-    const bool isAtHome = typed == u"~" || QDir::fromNativeSeparators(typed).startsWith(u"~/");
-    return QDir::cleanPath(QDir(isAtHome ? QDir::homePath() + typed.mid(1) : typed).absolutePath());
+    const bool startsWithTilde = typed == u"~" || QDir::fromNativeSeparators(typed).startsWith(u"~/");
+    return QDir::cleanPath(QDir(startsWithTilde ? QDir::homePath() + typed.mid(1) : typed).absolutePath());
 }
 
 QString shellWord(const QString &word)
@@ -17,7 +17,7 @@ QString shellWord(const QString &word)
     if (plain.match(word).hasMatch())
         return word;
 #ifdef Q_OS_WIN
-    return u'"' + word + u'"'; // Which no file's name has there.
+    return u'"' + word + u'"'; // Windows file names cannot contain double quotes.
 #else
     return u'\'' + QString(word).replace(u'\'', QStringLiteral("'\\''")) + u'\'';
 #endif

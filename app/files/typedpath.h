@@ -4,10 +4,10 @@
 
 namespace retrylab {
 
-/// What a person typed, as an absolute path. "~" is the home, also where no shell has seen it: --keep=~/lab.
+/// Makes a typed path absolute. Expands a leading "~", which a shell does not do in --keep=~/lab.
 QString pathFromText(const QString &typed);
 
-/// A word of a command line as a shell reads it, quoted where it must be.
+/// Quotes a command-line argument for the shell, if necessary.
 QString shellWord(const QString &word);
 
 } // namespace retrylab

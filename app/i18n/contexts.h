@@ -2,8 +2,8 @@
 
 #include <QCoreApplication>
 
-// The contexts of translation that several files share. What a class says has the class as its context, and what one file
-// alone says has one there.
+// Translation contexts shared by several files. A class's own strings use the class as their context, and strings used in only
+// one file use a context declared there.
 namespace retrylab {
 
 struct CodeText

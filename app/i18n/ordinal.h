@@ -4,7 +4,7 @@
 
 namespace retrylab {
 
-/// The number in "try 2", for languages that say it by a word of its own: 두 번째.
+/// The number in "attempt 2". English uses the digit, but some languages need an ordinal word: 두 번째.
 QString ordinal(int number);
 
 } // namespace retrylab

@@ -1,4 +1,4 @@
-# Lessons: read, run for real, graded by what the runs showed. The built-in ones are embedded, every folder there is.
+# Reads and runs lessons, and grades answers against real runs. Every folder in resources/lessons is embedded.
 file(GLOB_RECURSE lesson_files CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/resources/lessons/*
      ${PROJECT_SOURCE_DIR}/resources/lesson-template/*)
 qt_add_library(retrylab-lessons STATIC)

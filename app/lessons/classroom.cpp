@@ -31,14 +31,14 @@ const Question *questionOf(const Lesson *lesson, const QString &id)
     return found == lesson->questions.cend() ? nullptr : &*found;
 }
 
-template<typename Take>
-void forEachAnswer(const Classroom &classroom, Take take)
+template<typename Visitor>
+void forEachAnswer(const Classroom &classroom, Visitor visit)
 {
     for (const Classroom::Learner &learner : classroom.learners) {
         const auto &lessons = learner.handIn.progress.lessons;
         for (auto lesson = lessons.cbegin(); lesson != lessons.cend(); ++lesson) {
             for (auto question = lesson->cbegin(); question != lesson->cend(); ++question)
-                take(learner, lesson.key(), question.key(), *question);
+                visit(learner, lesson.key(), question.key(), *question);
         }
     }
 }
@@ -47,18 +47,18 @@ void forEachAnswer(const Classroom &classroom, Take take)
 
 Classroom Classroom::withoutNames() const
 {
-    Classroom hidden = *this;
-    // In an order that tells nothing: neither of the names, nor of who was first.
-    std::sort(hidden.learners.begin(), hidden.learners.end(),
+    Classroom anonymous = *this;
+    // Sort by hash, so that the order reveals neither the names nor who submitted first.
+    std::sort(anonymous.learners.begin(), anonymous.learners.end(),
               [](const Learner &a, const Learner &b) { return qHash(a.file) < qHash(b.file); });
     int number = 0;
-    for (Learner &learner : hidden.learners) {
+    for (Learner &learner : anonymous.learners) {
         learner.name = LessonText::tr("learner %1").arg(++number);
         learner.file.clear();
         learner.handIn.name.clear();
     }
-    hidden.notes.clear();
-    return hidden;
+    anonymous.notes.clear();
+    return anonymous;
 }
 
 Result<Classroom> readClassroom(const QString &path, const QList<Lesson> &lessons, const std::stop_token &stop)
@@ -128,7 +128,7 @@ QList<ClassAnswers> answersOf(const Classroom &classroom, const QList<Lesson> &l
                       ++tally.given[{record.answer, record.right}];
                   });
     QList<ClassAnswers> ordered;
-    const auto take = [&](const std::pair<QString, QString> &ids, const Tally &tally) {
+    const auto append = [&](const std::pair<QString, QString> &ids, const Tally &tally) {
         ClassAnswers all;
         all.lesson = ids.first;
         all.question = ids.second;
@@ -154,13 +154,13 @@ QList<ClassAnswers> answersOf(const Classroom &classroom, const QList<Lesson> &l
     for (const Lesson &lesson : lessons) {
         for (const Question &question : lesson.questions) {
             if (const auto found = byQuestion.constFind({lesson.id, question.id}); found != byQuestion.cend()) {
-                take(found.key(), *found);
+                append(found.key(), *found);
                 byQuestion.remove({lesson.id, question.id});
             }
         }
     }
     for (auto other = byQuestion.cbegin(); other != byQuestion.cend(); ++other)
-        take(other.key(), *other);
+        append(other.key(), *other);
     return ordered;
 }
 
@@ -186,7 +186,7 @@ QString rightText(const ClassAnswers &answers, const QList<Lesson> &lessons)
                                     [](const ClassAnswers::Given &one) { return one.right; });
     if (right != answers.given.cend())
         return givenText(answers, right->answer, lessons);
-    if (!question || question->kind == Question::Kind::KillPoint) // What each kill comes to is no answer.
+    if (!question || question->kind == Question::Kind::KillPoint) // The outcomes of the kill points are not an answer.
         return question ? QString() : answers.found;
     return foundText(*lesson, *question, answers.found);
 }

@@ -6,7 +6,7 @@
 
 namespace retrylab {
 
-/// What a class has handed in: the first answers of each learner.
+/// A class's hand-ins, with each learner's first answers.
 struct Classroom
 {
     struct Learner
@@ -20,13 +20,13 @@ struct Classroom
         QString file;
         QString text;
     };
-    QList<Learner> learners; ///< By name.
-    QList<Note> notes;       ///< What a teacher should know of a file: changed, handed in twice, or without answers.
+    QList<Learner> learners; ///< Sorted by name.
+    QList<Note> notes;       ///< Files that need the teacher's attention: modified, resubmitted or without answers.
 
-    int files = 0;   ///< That were looked at.
+    int files = 0;   ///< All files examined.
     int skipped = 0; ///< Files that could not be read as hand-ins. Each has a note.
 
-    /// The names become numbers, and the notes lose those that tell of somebody.
+    /// Anonymises the class: numbers the learners and removes the file names and notes, which could identify them.
     Classroom withoutNames() const;
 };
 
@@ -54,30 +54,30 @@ struct WrittenAnswers : ClassQuestion
 /// Sorted by lesson ID and question ID.
 QList<WrittenAnswers> writtenAnswersOf(const Classroom &classroom);
 
-/// What a class has answered to one question, most of all first.
+/// The distribution of a class's answers to one question.
 struct ClassAnswers : ClassQuestion
 {
     struct Given
     {
-        QString answer; ///< Empty: the run was made without a prediction.
+        QString answer; ///< Empty if the run was made without a prediction.
         int learners = 0;
         bool right = false;
     };
-    QString found; ///< What the runs showed, as most had it.
+    QString found; ///< The most common actual result of the learners' runs.
     int learners = 0, right = 0;
-    QList<Given> given;
+    QList<Given> given; ///< Most common first.
 
-    /// The wrong answer that most have given; null: none.
+    /// The most common wrong answer; null if there is none.
     const Given *commonestMistake() const;
 };
-/// Of all graded questions that anybody has answered, in the order of these lessons; those of others follow.
+/// One entry per graded question that has answers, in the order of `lessons`. Questions from other lessons come last.
 QList<ClassAnswers> answersOf(const Classroom &classroom, const QList<Lesson> &lessons);
 
-/// For people, in the present language. Of a lesson that is not here, what the file says.
+/// Display texts in the current language. For a lesson that is not installed, they fall back to the hand-in's values.
 QString lessonTitle(const ClassQuestion &answers, const QList<Lesson> &lessons);
 QString questionText(const ClassQuestion &answers, const QList<Lesson> &lessons);
 QString rightText(const ClassAnswers &answers, const QList<Lesson> &lessons);
-/// The lesson's answer to a mistake, in Markdown; empty: it has none.
+/// The lesson's feedback on a wrong answer, in Markdown; empty if it has none.
 QString answerToMistake(const ClassAnswers &answers, const QString &answer, const QList<Lesson> &lessons);
 QString givenText(const ClassAnswers &answers, const QString &answer, const QList<Lesson> &lessons);
 

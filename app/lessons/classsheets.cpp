@@ -22,18 +22,18 @@ Sheet sheetOf(const QString &name, const QList<Sheet::Column> &columns)
     return sheet;
 }
 
-/// Nobody is behind in what only a few have looked at.
-QList<Lesson> begunByMost(const Classroom &classroom, const QList<Lesson> &lessons)
+/// The lessons that at least half the class has started. Only these can count as unfinished.
+QList<Lesson> startedByHalfTheClass(const Classroom &classroom, const QList<Lesson> &lessons)
 {
-    QList<Lesson> begun;
+    QList<Lesson> started;
     for (const Lesson &lesson : lessons) {
-        const auto by = std::count_if(
+        const auto learners = std::count_if(
             classroom.learners.cbegin(), classroom.learners.cend(),
             [&lesson](const Classroom::Learner &one) { return !one.handIn.progress.lessons.value(lesson.id).isEmpty(); });
-        if (2 * by >= classroom.learners.size() && by > 0)
-            begun << lesson;
+        if (2 * learners >= classroom.learners.size() && learners > 0)
+            started << lesson;
     }
-    return begun;
+    return started;
 }
 
 } // namespace
@@ -74,11 +74,11 @@ Sheet learnersSheet(const Classroom &classroom, const QList<Lesson> &lessons)
                                                              {QStringLiteral("answered"), LessonText::tr("answered")},
                                                              {QStringLiteral("right"), LessonText::tr("correct answers")},
                                                              {QStringLiteral("unfinished"), LessonText::tr("not finished")}});
-    const QList<Lesson> begun = begunByMost(classroom, lessons);
+    const QList<Lesson> started = startedByHalfTheClass(classroom, lessons);
     for (const Classroom::Learner &learner : classroom.learners) {
         const Score score = totalScore(lessons, learner.handIn.progress);
         QStringList unfinished;
-        for (const Lesson &lesson : begun) {
+        for (const Lesson &lesson : started) {
             const auto answers = learner.handIn.progress.lessons.value(lesson.id);
             if (std::any_of(lesson.questions.cbegin(), lesson.questions.cend(), [&answers](const Question &one) {
                     return one.isTask() ? !answers.value(one.id).right : one.isGraded() && !answers.contains(one.id);

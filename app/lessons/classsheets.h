@@ -5,13 +5,13 @@
 
 namespace retrylab {
 
-/// What a class was asked, what is right, and what most have said instead.
+/// One row per question, with the correct answer and the most common mistake.
 Sheet questionsSheet(const Classroom &classroom, const QList<Lesson> &lessons);
-/// Each with what is not finished of the lessons that at least half of the class has begun.
+/// One row per learner, listing unfinished lessons among those that at least half the class has started.
 Sheet learnersSheet(const Classroom &classroom, const QList<Lesson> &lessons);
-/// A row for each answer of each learner.
+/// One row per answer of each learner.
 Sheet answersSheet(const Classroom &classroom, const QList<Lesson> &lessons);
-/// The files that a teacher should look at.
+/// The files that need the teacher's attention.
 Sheet notesSheet(const Classroom &classroom);
 
 } // namespace retrylab

@@ -14,7 +14,7 @@ namespace {
 /// 2 added "written". A hand-in without revised text is still written as version 1, which older releases can collect.
 constexpr int kVersion = 2;
 
-QString sumOf(QJsonObject object)
+QString handInChecksum(QJsonObject object)
 {
     object.remove(u"sum");
     const QByteArray json = QJsonDocument(object).toJson(QJsonDocument::Compact);
@@ -40,7 +40,7 @@ Result<HandIn> HandIn::fromJson(const QByteArray &json, const QString &path)
     handIn.progress = Progress::fromLessonsOf(fields);
     for (const QJsonValue lesson : fields.value(u"lessons").toArray())
         handIn.sums.insert(lesson[u"lesson"].toString(), lesson[u"sum"].toString());
-    handIn.isAsWritten = fields.text(u"sum") == sumOf(*object);
+    handIn.isAsWritten = fields.text(u"sum") == handInChecksum(*object);
     if (problems.first())
         return *problems.first();
     return handIn;
@@ -62,7 +62,7 @@ QByteArray HandIn::toJson() const
         if (!text->isEmpty())
             object[QStringView(key)] = *text;
     }
-    object[u"sum"] = sumOf(object);
+    object[u"sum"] = handInChecksum(object);
     QByteArray safe;
     for (const QChar c : QString::fromUtf8(QJsonDocument(object).toJson(QJsonDocument::Compact))) {
         if (c.unicode() < 0x7f && c != u'<' && c != u'>')

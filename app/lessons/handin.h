@@ -4,30 +4,30 @@
 
 namespace retrylab {
 
-/// What a learner hands in. The page for people has it as data, too, so that a class can be collected.
+/// A learner's submission. The readable report embeds it as JSON, so that a class's results can be collected.
 struct HandIn
 {
-    QString name; ///< As it was typed; may be empty.
+    QString name; ///< As typed; may be empty.
     QDateTime at; ///< In UTC.
     QString program;
     QString sqlite;
-    Progress progress;           ///< Of the lessons that were handed in.
-    QMap<QString, QString> sums; ///< Of these, as they were then: Lesson::sum by the lesson's id.
-    bool isAsWritten = true;     ///< Read back: nobody has changed the data. No seal: whoever knows how can make a new sum.
+    Progress progress;           ///< Only the submitted lessons.
+    QMap<QString, QString> sums; ///< Each lesson's checksum (Lesson::sum) at that time, by lesson ID.
+    bool isAsWritten = true;     ///< The SHA-256 checksum matched on reading. Not a signature: anyone can recompute it.
 
-    /// Letters that could end the place where it stands, or that another encoding would spoil, are escaped.
+    /// Escapes angle brackets and non-ASCII characters, so that the JSON survives embedding in HTML and re-encoding.
     QByteArray toJson() const;
-    /// path is named in errors.
+    /// `path` is used only in error messages.
     static Result<HandIn> fromJson(const QByteArray &json, const QString &path);
     bool operator==(const HandIn &) const = default;
 };
 
 HandIn handInOf(const QList<Lesson> &lessons, const Progress &progress, const QString &name, const QDateTime &when);
 
-/// From a file of any of the formats that are handed in: HTML, Markdown, PDF. path is named in errors.
+/// Reads a hand-in from an HTML, Markdown or PDF file. `path` is used only in error messages.
 Result<HandIn> readHandIn(const QByteArray &file, const QString &path);
 
-/// What the file is called that a PDF has in it.
+/// The name of the JSON attachment in a PDF hand-in.
 inline constexpr char kHandInAttachment[] = "retrylab-hand-in.json";
 
 } // namespace retrylab

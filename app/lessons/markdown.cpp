@@ -16,18 +16,18 @@ namespace retrylab {
 
 namespace {
 
-/// Behind a bracket or a quotation mark, CommonMark ends strong text only before a space or another such sign. Korean has a
-/// particle there: **(0, 0)**이고. This one is no sign and cannot be seen.
+/// After punctuation, CommonMark closes emphasis only before a space or more punctuation (the right-flanking rule), but Korean
+/// puts a particle there: **(0, 0)**이고. Inserting this invisible non-punctuation character makes the emphasis close.
 constexpr char16_t kWordJoiner = u'\u2060';
 
-QString withEndsBeforeParticles(QString markdown)
+QString withJoinersBeforeParticles(QString markdown)
 {
     static const QRegularExpression end(QStringLiteral(R"(([^\P{P}*])(\*+)(?=[\p{Hangul}\p{Han}]))"));
     markdown.remove(kWordJoiner);
     return markdown.replace(end, QStringLiteral("\\1%1\\2").arg(QChar(kWordJoiner)));
 }
 
-/// What md4c reads, written as HTML that Qt shows.
+/// Renders md4c's callbacks as the HTML subset that Qt supports.
 class HtmlWriter
 {
 public:
@@ -52,7 +52,7 @@ public:
                                },
                                nullptr,
                                nullptr};
-        const QByteArray utf8 = withEndsBeforeParticles(markdown).toUtf8();
+        const QByteArray utf8 = withJoinersBeforeParticles(markdown).toUtf8();
         md_parse(utf8.constData(), MD_SIZE(utf8.size()), &parser, this);
         return m_html.remove(kWordJoiner);
     }
@@ -92,7 +92,7 @@ private:
 
     int item(bool begins)
     {
-        writeItemNumber(); // Of an item without text.
+        writeItemNumber(); // In case the previous item had no text.
         auto &next = m_nextNumbers.last();
         if (!begins || !next)
             return tag("li", begins);
@@ -118,12 +118,12 @@ private:
         case MD_BLOCK_TR: return tag("tr", begins);
         case MD_BLOCK_TH:
         case MD_BLOCK_TD: {
-            constexpr std::array kAligned{"", " align=\"left\"", " align=\"center\"",
-                                          " align=\"right\""}; // As MD_ALIGN has them.
+            constexpr std::array kAlignments{"", " align=\"left\"", " align=\"center\"",
+                                             " align=\"right\""}; // Indexed by MD_ALIGN.
             return tag(type == MD_BLOCK_TH ? "th" : "td", begins,
-                       kAligned.at(std::size_t(static_cast<MD_BLOCK_TD_DETAIL *>(detail)->align)));
+                       kAlignments.at(std::size_t(static_cast<MD_BLOCK_TD_DETAIL *>(detail)->align)));
         }
-        default: // The document, and the parts of a table.
+        default: // The document, table head and table body need no tag.
             flush();
             return 0;
         }
@@ -147,7 +147,7 @@ private:
                     m_html += QStringLiteral(" (%1)").arg(address);
             }
             return status();
-        default: // Of a picture, the words that stand for it.
+        default: // An image is reduced to its alt text.
             flush();
             return 0;
         }
@@ -176,7 +176,7 @@ private:
         return 0;
     }
 
-    /// After the markup, so that no value is taken for some.
+    /// Fills placeholders after parsing, so that their values are never interpreted as Markdown.
     void flush()
     {
         static const QRegularExpression placeholder(QStringLiteral(R"(\{([^{}\s]{1,200})\})"));
@@ -193,7 +193,7 @@ private:
 
     const std::function<QString(const QString &)> &m_fill;
     QString m_html;
-    QString m_text;         ///< Plain, and perhaps not whole yet.
+    QString m_text;         ///< Plain text buffered until the next flush().
     qsizetype m_linkAt = 0; ///< Where the text of the last link begins.
     int m_depth = 0, m_deepest = 0;
     QList<std::optional<unsigned>> m_nextNumbers; ///< For each open list; none if Qt draws its markers.
@@ -236,12 +236,12 @@ QString toHtml(const QString &markdown, const std::function<QString(const QStrin
 
 QString toPlainText(const QString &markdown)
 {
-    static const QRegularExpression ending(QStringLiteral("</(p|li|h4|pre|td|th|blockquote)>|<br>|<hr>")),
+    static const QRegularExpression separator(QStringLiteral("</(p|li|h4|pre|td|th|blockquote)>|<br>|<hr>")),
         tag(QStringLiteral("<[^>]*>"));
-    QString text = toHtml(markdown).replace(ending, QStringLiteral(" ")).remove(tag).simplified();
-    for (const auto &[escaped, sign] :
+    QString text = toHtml(markdown).replace(separator, QStringLiteral(" ")).remove(tag).simplified();
+    for (const auto &[escaped, character] :
          {std::pair(u"&lt;", u'<'), std::pair(u"&gt;", u'>'), std::pair(u"&quot;", u'"'), std::pair(u"&amp;", u'&')})
-        text.replace(QString::fromUtf16(escaped), QString(sign));
+        text.replace(QString::fromUtf16(escaped), QString(character));
     return text;
 }
 

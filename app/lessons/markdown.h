@@ -14,14 +14,14 @@ inline constexpr qsizetype maxMarkdownHtml = 1'000'000;
 /// Describes the limit that the parts of a lesson text exceed; empty if none. toHtml() stops at these limits.
 QString exceededMarkdownLimit(const QStringList &parts);
 
-/// The names in braces, in order. Braces in code are no placeholders.
+/// The names of the {placeholders}, in order. Braces inside code are ignored.
 QStringList placeholdersOf(const QString &markdown);
 
-/// HTML of CommonMark with tables. HTML and pictures in it are text, so that a lesson from elsewhere can load and run nothing;
-/// a link is its text and its address. fill gives the plain text for a placeholder; none: it stays as it is.
+/// Renders CommonMark with tables. Raw HTML, images and links (with their addresses) become plain text, so an untrusted lesson
+/// cannot load or run anything. `fill` returns a placeholder's plain text; without it, placeholders are left unchanged.
 QString toHtml(const QString &markdown, const std::function<QString(const QString &)> &fill = {});
 
-/// Its words in one line.
+/// The text without markup, on one line.
 QString toPlainText(const QString &markdown);
 
 } // namespace retrylab

@@ -9,7 +9,7 @@ namespace retrylab {
 
 namespace {
 constexpr std::array<QStringView, kSkills> kSkillIds{u"commit",  u"record",    u"race",
-                                                     u"outside", u"retention", u"power"}; ///< By Skill.
+                                                     u"outside", u"retention", u"power"}; ///< Indexed by Skill.
 }
 
 std::array<SkillState, kSkills> skillsOf(const QList<Lesson> &lessons, const Progress &progress)

@@ -6,20 +6,20 @@
 
 namespace retrylab {
 
-/// How far somebody is with one of the things to learn.
+/// A learner's progress in one skill.
 struct SkillState
 {
-    int mastered = 0; ///< Questions answered rightly, at first or in practice, and tasks solved,
-    int of = 0;       ///< of so many.
-    QString next;     ///< The first lesson with one that is not; empty: none is left.
+    int mastered = 0; ///< Questions answered correctly, at first or in practice, plus tasks solved.
+    int of = 0;       ///< All graded questions and tasks.
+    QString next;     ///< The ID of the first lesson with one not yet mastered; empty if there is none.
 };
 
-/// By Skill. Lessons that name none are left out.
+/// Indexed by Skill. Lessons without a skill are ignored.
 std::array<SkillState, kSkills> skillsOf(const QList<Lesson> &lessons, const Progress &progress);
 
-/// "commit", "record", …: the word of files.
+/// Parses the ID used in lesson files: "commit", "record", …
 std::optional<Skill> skillFromId(QStringView id);
-/// For people.
+/// The translated name.
 QString skillText(Skill skill);
 
 } // namespace retrylab

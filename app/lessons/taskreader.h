@@ -5,7 +5,7 @@
 
 namespace retrylab {
 
-/// The rest of a question "break" or "mend", whose run is known. runs: those of the lesson, as they were written.
+/// Read the task fields of a "break" or "mend" question whose run is already set. `runs` is the lesson's raw JSON array.
 void readBreak(const Lesson &lesson, const QJsonArray &runs, JsonFields &fields, Question &question);
 void readRepair(const Lesson &lesson, JsonFields &fields, Question &question);
 

@@ -19,8 +19,8 @@ Experiment givenFor(const Lesson &lesson, const Question &question)
 {
     const LessonRun *run = lesson.run(question.wanted.fact.run);
     Experiment given = run ? run->experiment : Experiment();
-    given.sharedRequest = true; // A second client is to ask for the same.
-    given.countedClock = true;  // So that nobody gives up because somebody thinks.
+    given.sharedRequest = true; // A second client sends the same request.
+    given.countedClock = true;  // So that no client times out while the learner thinks.
     if (!findDesign(given.design.id))
         given.design.ownTitle = lesson.proseIn(Language::current()).title.left(Design::maxTitleLength);
     return given;
@@ -33,9 +33,9 @@ QString whyNotBroken(const Lesson &lesson, const Question &question, const Recor
     titled.design.ownTitle = given.design.ownTitle; // The language may have changed.
     if (!isOfSameServer(titled, given) || run.experiment.powerCut)
         return LessonText::tr("This run uses a different server or different settings.");
-    for (FaultKind means : faultsOf(run, given)) {
-        if (!question.task.means.contains(means))
-            return LessonText::tr("Not allowed here: %1.").arg(faultKindText(means));
+    for (FaultKind fault : faultsOf(run, given)) {
+        if (!question.task.means.contains(fault))
+            return LessonText::tr("Not allowed here: %1.").arg(faultKindText(fault));
     }
     if (!isReached(question.wanted, end)) {
         return LessonText::tr("Not broken yet (%1: %2).")
@@ -47,8 +47,8 @@ QString whyNotBroken(const Lesson &lesson, const Question &question, const Recor
 
 AnswerRecord recordOfBreak(const Lesson &lesson, const Question &question, const Recording &run)
 {
-    const QList<FaultKind> acts = faultsOf(run, givenFor(lesson, question));
-    return {faultKindIds(acts), QString::number(acts.size()), true, 0, QDateTime::currentDateTimeUtc()};
+    const QList<FaultKind> faults = faultsOf(run, givenFor(lesson, question));
+    return {faultKindIds(faults), QString::number(faults.size()), true, 0, QDateTime::currentDateTimeUtc()};
 }
 
 std::optional<LessonRun> repairedRun(const LessonRun &given, const Question &question, const QList<Step> &steps)
@@ -89,9 +89,9 @@ std::optional<int> effortOf(const Lesson &lesson, const Question &question, cons
     if (!record.right)
         return std::nullopt;
     if (question.kind == Question::Kind::Break) {
-        const auto acts = faultKindsFromIds(record.answer);
+        const auto used = faultKindsFromIds(record.answer);
         const auto isAllowed = [&question](FaultKind one) { return question.task.means.contains(one); };
-        return acts && std::all_of(acts->cbegin(), acts->cend(), isAllowed) ? std::optional(int(acts->size())) : std::nullopt;
+        return used && std::all_of(used->cbegin(), used->cend(), isAllowed) ? std::optional(int(used->size())) : std::nullopt;
     }
     const LessonRun *given = lesson.run(question.wanted.fact.run);
     return given ? movesBetween(given->experiment.design.steps, stepsFromText(record.answer), question.task.mostMoves)
@@ -100,8 +100,8 @@ std::optional<int> effortOf(const Lesson &lesson, const Question &question, cons
 
 bool isBetter(const Lesson &lesson, const Question &question, const AnswerRecord &now, const AnswerRecord &before)
 {
-    const auto less = effortOf(lesson, question, now), more = effortOf(lesson, question, before);
-    return !more || (less && *less < *more);
+    const auto newEffort = effortOf(lesson, question, now), oldEffort = effortOf(lesson, question, before);
+    return !oldEffort || (newEffort && *newEffort < *oldEffort);
 }
 
 QString effortText(const Question &question, int effort)

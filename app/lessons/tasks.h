@@ -5,29 +5,29 @@
 
 namespace retrylab {
 
-/// How a task is answered and judged. The answer to Break is the acts, as faultKindIds(), and what was found is their number; the
-/// answer to Mend is the steps, with commas between them, and what was found is repairResultId().
+/// Grading of tasks. A break task's AnswerRecord holds the injected faults (faultKindIds()) in `answer` and their count in
+/// `found`. A repair task's holds the comma-separated steps in `answer` and repairResultId() in `found`.
 
-/// What the learner is given: nothing was done to it yet.
+/// The experiment that the learner starts from.
 Experiment givenFor(const Lesson &lesson, const Question &question);
 
-/// Break: whether a run has ended as it should. Of a number, more is enough too.
+/// Break: whether the final state meets the goal. For a numeric goal, a larger value also counts.
 bool isReached(const Condition &wanted, const Moment &end);
-/// Break: why this run does not solve it, in the present language; empty: it does.
+/// Break: why the run does not solve the task, in the current language; empty if it does.
 QString whyNotBroken(const Lesson &lesson, const Question &question, const Recording &run, const Moment &end);
-/// Break: the record of a run that solves it.
+/// Break: the record for a run that solves the task.
 AnswerRecord recordOfBreak(const Lesson &lesson, const Question &question, const Recording &run);
 
-/// Mend: the attack on a server with these steps. Nothing if it cannot run, or takes too many moves.
+/// Repair: the run that attacks a design with these steps. Nothing if the design is invalid, unchanged or over the move limit.
 std::optional<LessonRun> repairedRun(const LessonRun &given, const Question &question, const QList<Step> &steps);
 QString stepsText(const QList<Step> &steps);
 QList<Step> stepsFromText(const QString &text);
 
-/// So many acts or moves it took; nothing if it does not solve the task.
+/// The number of faults (break) or the edit distance from the given design (repair); nothing if the task is not solved.
 std::optional<int> effortOf(const Lesson &lesson, const Question &question, const AnswerRecord &record);
-/// Solved where it was not, or by less.
+/// Whether `before` is not a solution, or `now` is one with less effort.
 bool isBetter(const Lesson &lesson, const Question &question, const AnswerRecord &now, const AnswerRecord &before);
-/// "Acts: 2 (fewest known: 1)"
+/// "Moves: 2 (best known: 1)"
 QString effortText(const Question &question, int effort);
 
 } // namespace retrylab

@@ -23,7 +23,7 @@ QString fromKoreanCodePage(const QByteArray &bytes)
 
 QString fromKoreanCodePage(const QByteArray &bytes)
 {
-    QStringDecoder korean("windows-949"); // Qt knows it where it was built with ICU.
+    QStringDecoder korean("windows-949"); // Available only if Qt was built with ICU.
     return korean.isValid() ? QString(korean(bytes)) : QString();
 }
 

@@ -4,7 +4,7 @@
 
 namespace retrylab {
 
-/// Text in the code page of Korean Windows. Empty where the system does not know it, or it is none.
+/// Decodes CP949, the code page of Korean Windows. Empty if the system lacks the codec or rejects the bytes.
 QString fromKoreanCodePage(const QByteArray &bytes);
 
 } // namespace retrylab

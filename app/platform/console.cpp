@@ -17,10 +17,10 @@ namespace retrylab {
 void useUtf8Console()
 {
     static const UINT before = GetConsoleOutputCP();
-    if (before == 0) // There is none.
+    if (before == 0) // No console is attached.
         return;
     SetConsoleOutputCP(CP_UTF8);
-    // As text and unbuffered, as they are on a console, each byte would come alone and be taken for a letter.
+    // By default, console streams are unbuffered and in text mode, so each byte would be decoded as a separate character.
     for (FILE *stream : {stdout, stderr}) {
         if (_isatty(_fileno(stream))) {
             _setmode(_fileno(stream), _O_BINARY);

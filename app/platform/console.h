@@ -2,7 +2,7 @@
 
 namespace retrylab {
 
-/// Tells the terminal that what it gets until the program ends is UTF-8. Only that of Windows asks.
+/// Switches the Windows console's output to UTF-8 until the program exits. Does nothing on other systems.
 void useUtf8Console();
 
 } // namespace retrylab

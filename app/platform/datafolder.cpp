@@ -10,10 +10,10 @@ namespace retrylab {
 
 namespace {
 
-/// Empty if the app is not to carry its files along, or cannot: the folder may be one that a class shares and only reads.
-QString carriedFolder()
+/// The data folder in portable mode. Empty if that mode is off or the folder is read-only, as a class's network share may be.
+QString portableFolder()
 {
-    static const QString carried = [] {
+    static const QString portable = [] {
         const QDir programs(QCoreApplication::applicationDirPath());
         const QString folder = programs.filePath(QStringLiteral("data"));
         // Explorer hides extensions, so a text file named "portable.txt" there is really portable.txt.txt.
@@ -21,28 +21,28 @@ QString carriedFolder()
                                 programs.exists(QStringLiteral("portable.txt.txt"));
         return isPortable && QDir().mkpath(folder) &&
                        QTemporaryFile(folder + QStringLiteral("/XXXXXX"))
-                           .open() // What Windows says of rights holds for files alone.
+                           .open() // Windows reports permissions reliably only for files, so try a write.
                    ? folder
                    : QString();
     }();
-    return carried;
+    return portable;
 }
 
 } // namespace
 
 QString dataFolder()
 {
-    const QString carried = carriedFolder();
-    return carried.isEmpty() ? QStandardPaths::writableLocation(QStandardPaths::AppLocalDataLocation) : carried;
+    const QString portable = portableFolder();
+    return portable.isEmpty() ? QStandardPaths::writableLocation(QStandardPaths::AppLocalDataLocation) : portable;
 }
 
 void keepSettingsWithData()
 {
-    const QString carried = carriedFolder();
-    if (carried.isEmpty())
+    const QString portable = portableFolder();
+    if (portable.isEmpty())
         return;
     QSettings::setDefaultFormat(QSettings::IniFormat);
-    QSettings::setPath(QSettings::IniFormat, QSettings::UserScope, carried);
+    QSettings::setPath(QSettings::IniFormat, QSettings::UserScope, portable);
 }
 
 } // namespace retrylab

@@ -4,10 +4,10 @@
 
 namespace retrylab {
 
-/// Where the app keeps its files: where the system has them, or beside the program if portable.txt stands there, as on a stick,
-/// and it may write there.
+/// The folder for the app's files. Normally the system's standard location. In portable mode (portable.txt is beside the program,
+/// on a USB drive for example) it is a folder next to the program, if that is writable.
 QString dataFolder();
-/// Settings, too. Call it when the application is made and before any are read.
+/// In portable mode, stores the settings there too. Call after creating the application and before reading any setting.
 void keepSettingsWithData();
 
 } // namespace retrylab

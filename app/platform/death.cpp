@@ -14,7 +14,7 @@
 namespace retrylab {
 
 namespace {
-constexpr int kEndedByQt = 0xf291; ///< The exit code that QProcess::kill() hands to TerminateProcess.
+constexpr int kQtKillExitCode = 0xf291; ///< The exit code that QProcess::kill() hands to TerminateProcess.
 }
 
 QString killWord()
@@ -29,7 +29,7 @@ QString killWord()
 int killNumber()
 {
 #ifdef Q_OS_WIN
-    return kEndedByQt;
+    return kQtKillExitCode;
 #else
     return 9;
 #endif
@@ -37,17 +37,17 @@ int killNumber()
 
 QString deathText(int number)
 {
-    return number == kEndedByQt ? PlatformText::tr("ended by TerminateProcess") : PlatformText::tr("signal %1").arg(number);
+    return number == kQtKillExitCode ? PlatformText::tr("ended by TerminateProcess") : PlatformText::tr("signal %1").arg(number);
 }
 
 #ifdef Q_OS_WIN
 
 namespace {
 
-/// What a process is started with to be in a job that ends with this process.
-LPPROC_THREAD_ATTRIBUTE_LIST attributesOfBound()
+/// Process attributes that start a child in a job object, which kills it when this process exits.
+LPPROC_THREAD_ATTRIBUTE_LIST killOnExitAttributes()
 {
-    // Never closed here: that is what the end of this process does, and the job ends with its last handle.
+    // Never closed explicitly: the system closes this last handle when the process exits, which terminates the job.
     static HANDLE job = CreateJobObjectW(nullptr, nullptr);
     JOBOBJECT_EXTENDED_LIMIT_INFORMATION limits = {};
     limits.BasicLimitInformation.LimitFlags = JOB_OBJECT_LIMIT_KILL_ON_JOB_CLOSE;
@@ -64,22 +64,22 @@ LPPROC_THREAD_ATTRIBUTE_LIST attributesOfBound()
 
 void bindToThisProcess(QProcess &process)
 {
-    // From its beginning: put into the job afterwards, it would stay for ever where this process is ended in between.
+    // Join the job at creation. If it were assigned afterwards, a parent killed in between would leave an orphan.
     const auto info = std::make_shared<STARTUPINFOEXW>();
-    process.setCreateProcessArgumentsModifier([info](QProcess::CreateProcessArguments *with) {
-        static const LPPROC_THREAD_ATTRIBUTE_LIST attributes = attributesOfBound();
-        info->StartupInfo = *with->startupInfo;
+    process.setCreateProcessArgumentsModifier([info](QProcess::CreateProcessArguments *arguments) {
+        static const LPPROC_THREAD_ATTRIBUTE_LIST attributes = killOnExitAttributes();
+        info->StartupInfo = *arguments->startupInfo;
         info->StartupInfo.cb = sizeof *info;
         info->lpAttributeList = attributes;
-        with->startupInfo = &info->StartupInfo;
-        with->flags |= EXTENDED_STARTUPINFO_PRESENT;
+        arguments->startupInfo = &info->StartupInfo;
+        arguments->flags |= EXTENDED_STARTUPINFO_PRESENT;
     });
 }
 
 int leaveWith(int exitCode)
 {
     std::fflush(nullptr);
-    TerminateProcess(GetCurrentProcess(), UINT(exitCode)); // Wine 8 does not come back from unloading the window's libraries.
+    TerminateProcess(GetCurrentProcess(), UINT(exitCode)); // Wine 8 hangs while unloading the GUI libraries.
     return exitCode;
 }
 

@@ -6,18 +6,18 @@ class QProcess;
 
 namespace retrylab {
 
-/// What the lab kills a process with: "SIGKILL", or "TerminateProcess" on Windows.
+/// The name of the kill mechanism: "SIGKILL", or "TerminateProcess" on Windows.
 QString killWord();
-/// The number that a process leaves which was killed so.
+/// The signal number or exit code of a process killed that way.
 int killNumber();
-/// What ended a process, given the number that it left: "signal 9".
+/// Describes a terminated process's signal number or exit code: "signal 9".
 QString deathText(int number);
 
-/// However this process ends, the system then ends that one with it. Call before it is started. On Linux a worker asks for
-/// this itself.
+/// Makes Windows kill the child when this process ends for any reason. Call before starting it. Does nothing on Linux, where the
+/// worker sets PR_SET_PDEATHSIG itself.
 void bindToThisProcess(QProcess &process);
 
-/// For the end of main(): gives the exit code back, or ends the process with it at once where unloading Qt may hang.
+/// Call at the end of main(). Returns the exit code, or exits at once on Windows, where unloading Qt can hang under Wine.
 int leaveWith(int exitCode);
 
 } // namespace retrylab

@@ -15,8 +15,8 @@ namespace retrylab {
 QString nativePath(const QString &path)
 {
     const QString native = QDir::toNativeSeparators(QDir::cleanPath(QDir(path).absolutePath()));
-    constexpr int mostOfDos = 259 - 8; // SQLite adds "-journal".
-    if (native.size() <= mostOfDos || native.startsWith(QStringLiteral(R"(\\?\)")))
+    constexpr int maxPlainLength = 259 - 8; // SQLite adds "-journal".
+    if (native.size() <= maxPlainLength || native.startsWith(QStringLiteral(R"(\\?\)")))
         return native;
     return native.startsWith(QStringLiteral(R"(\\)")) ? QStringLiteral(R"(\\?\UNC)") + native.mid(1)
                                                       : QStringLiteral(R"(\\?\)") + native;
@@ -24,10 +24,10 @@ QString nativePath(const QString &path)
 
 void removeFile(const QString &path)
 {
-    constexpr int longestMs = 5000; // Whoever has it open for longer is not closing it.
+    constexpr int timeoutMs = 5000; // A process that holds the file longer is not about to close it.
     QElapsedTimer waiting;
     waiting.start();
-    while (!QFile::remove(path) && QFile::exists(path) && waiting.elapsed() < longestMs)
+    while (!QFile::remove(path) && QFile::exists(path) && waiting.elapsed() < timeoutMs)
         Sleep(1);
 }
 

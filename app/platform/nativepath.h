@@ -4,10 +4,10 @@
 
 namespace retrylab {
 
-/// A file's path as SQLite hands it to the system. Windows takes one of more than 260 characters only in a form of its own.
+/// The path to pass to SQLite. On Windows, one that could exceed MAX_PATH (260) gets the extended-length prefix.
 QString nativePath(const QString &path);
 
-/// Removes a file, if it is there. Windows keeps one that a process has open: those that are closing it are waited for.
+/// Removes a file if it exists. Windows cannot delete an open file, so this waits for processes that are closing it.
 void removeFile(const QString &path);
 
 } // namespace retrylab

@@ -9,8 +9,8 @@
 
 namespace retrylab {
 
-// QProcess begins each read in a thread of the system's pool. Wine 8 ends such a thread after five idle seconds and cancels its
-// read, after which Qt reads that pipe no more. The threads take work in turn, so a timer that does nothing keeps them all.
+// QProcess starts each read on a system thread-pool thread. Wine 8 ends such a thread after five idle seconds and cancels its
+// read, and Qt then stops reading that pipe. The threads take work in turn, so a no-op timer keeps them all alive.
 void keepPipeNotifiersActive()
 {
 #ifdef Q_OS_WIN
@@ -18,10 +18,10 @@ void keepPipeNotifiersActive()
     std::call_once(once, [] {
         if (!GetProcAddress(GetModuleHandleW(L"ntdll.dll"), "wine_get_version"))
             return;
-        constexpr DWORD everyMs = 50;
-        FILETIME atOnce = {};
+        constexpr DWORD periodMs = 50;
+        FILETIME dueNow = {};
         if (const PTP_TIMER timer = CreateThreadpoolTimer([](PTP_CALLBACK_INSTANCE, void *, PTP_TIMER) {}, nullptr, nullptr))
-            SetThreadpoolTimer(timer, &atOnce, everyMs, 0);
+            SetThreadpoolTimer(timer, &dueNow, periodMs, 0);
     });
 #endif
 }

@@ -2,7 +2,7 @@
 
 namespace retrylab {
 
-/// Sees to it that a process which has long been silent is still heard. Only Wine needs that.
+/// Works around a Wine bug that stops QProcess from reading a child's output after a long idle period.
 void keepPipeNotifiersActive();
 
 } // namespace retrylab
