@@ -6,7 +6,7 @@
 
 namespace retrylab {
 
-/// Designs as a user may build them, whose server answers while it still has work to do.
+/// Custom designs whose server replies before it has finished its work.
 inline const QList<Design> &designsThatAnswerFirst()
 {
     using enum Step;
@@ -20,7 +20,7 @@ inline const QList<Design> &designsThatAnswerFirst()
     return designs;
 }
 
-/// A built-in one, or one of those.
+/// Finds a built-in design or one of the above by ID.
 inline Design anyDesign(const QString &id)
 {
     const QList<Design> all = builtInDesigns() + designsThatAnswerFirst();

@@ -1,4 +1,4 @@
-// When each sentence of an explanation is true.
+// A test oracle: the condition under which each sentence of an explanation is true.
 #include "support/history.h"
 
 #include "design/design.h"
@@ -14,38 +14,44 @@ namespace retrylab {
 
 namespace {
 
-using Try = History::Try;
-using Sum = History::Sum;
+using Attempt = History::Attempt;
+using Totals = History::Totals;
 using Kept = History::Kept;
 
 template<typename Is>
 bool any(const History &h, Is is)
 {
-    const auto sums = h.sums();
-    return std::any_of(sums.begin(), sums.end(), is);
+    const auto totals = h.totals();
+    return std::any_of(totals.begin(), totals.end(), is);
 }
 
-bool isTwice(const Sum &s)
+template<typename Is>
+bool anyAttempt(const History &h, Is is)
+{
+    return std::any_of(h.attempts.begin(), h.attempts.end(), is);
+}
+
+bool isTwice(const Totals &s)
 {
     return s.jobs > 1 || s.mails > 1 || s.charges > 1;
 }
-bool isOnce(const Sum &s)
+bool isOnce(const Totals &s)
 {
     return s.jobs == 1 && s.itemsMissing == 0 && s.records <= 1 && s.inProgress == 0 && !isTwice(s);
 }
-bool isBare(const Sum &s)
+bool isEmpty(const Totals &s)
 {
-    return s.jobs + s.records + s.mails + s.charges == 0 && !s.toldDone;
+    return s.jobs + s.records + s.mails + s.charges == 0 && !s.acked;
 }
 
-bool looked(const Try *by, bool found, std::initializer_list<Step> where)
+bool looked(const Attempt *by, bool found, std::initializer_list<Step> where)
 {
-    return by && by->look() && std::find(where.begin(), where.end(), *by->look()) != where.end() &&
+    return by && by->lookup() && std::find(where.begin(), where.end(), *by->lookup()) != where.end() &&
            std::any_of(by->did.begin(), by->did.end(), [found](const auto &did) { return did.found == found; });
 }
 
-/// Before it did the job.
-bool hasLookedFirst(const Try &by)
+/// Whether the attempt looked up the record before inserting the job.
+bool hasLookedFirst(const Attempt &by)
 {
     for (const auto &one : by.did) {
         if (one.found)
@@ -56,32 +62,32 @@ bool hasLookedFirst(const Try &by)
     return false;
 }
 
-bool said(const Try *by, ReplyKind kind, const QString &result = {})
+bool replied(const Attempt *by, ReplyKind kind, const QString &result = {})
 {
     if (!by || !by->replied || by->replied->reply->kind != kind)
         return false;
     return result.isNull() || by->replied->reply->result == result.toLongLong();
 }
 
-/// Of a try that did a job when there was one of the same request.
-bool isSecond(const History &h, const Try *by)
+/// Whether the attempt's job was stored and a request has duplicate jobs.
+bool isDuplicateJob(const History &h, const Attempt *by)
 {
-    const int which = int(by - h.tries.constData());
-    return by && h.isKeptJobOf(which) && any(h, [](const Sum &s) { return s.jobs > 1; });
+    const int which = int(by - h.attempts.constData());
+    return by && h.isKeptJobOf(which) && any(h, [](const Totals &s) { return s.jobs > 1; });
 }
 
-/// So many items of one request are so, of so many.
+/// Whether the claim's values, "n of total", count the items of some request whose number of jobs satisfies `is`.
 template<typename Is>
-bool areItems(const History &h, const Claim &claim, Is is)
+bool matchesItemCount(const History &h, const Claim &claim, Is is)
 {
-    return any(h, [&](const Sum &s) {
+    return any(h, [&](const Totals &s) {
         const auto are = std::count_if(s.items.begin(), s.items.end(), [&](int jobs) { return is(jobs); });
         return claim.values ==
                QStringList{QString::number(is(0) ? s.itemsMissing : are), QString::number(s.items.size() + s.itemsMissing)};
     });
 }
 
-bool hadCommittedBeforeItsReply(const Try &one)
+bool hadCommittedBeforeItsReply(const Attempt &one)
 {
     bool hasJob = false;
     for (const protocol::StepDone &done : one.did) {
@@ -100,27 +106,27 @@ bool isSameJson(const QString &one, const QString &other)
     return one != other && json.isObject() && json.object() == QJsonDocument::fromJson(other.toUtf8()).object();
 }
 
-/// When the rows of this try came into the file.
-int storedAt(const History &h, const Try *by)
+/// The event count when this attempt's job was stored; 0 if it was not.
+int storedAt(const History &h, const Attempt *by)
 {
-    const int which = int(by - h.tries.constData());
+    const int which = int(by - h.attempts.constData());
     const auto job = std::find_if(h.jobs.begin(), h.jobs.end(), [which](const History::Job &one) { return one.by == which; });
     return job == h.jobs.end() ? 0 : job->at;
 }
 
-bool hasOthersRecordBefore(const History &h, const Try *by)
+bool hasOthersRecordBefore(const History &h, const Attempt *by)
 {
     return std::any_of(h.records.begin(), h.records.end(), [&](const History::Record &one) {
         return one.row.rid == by->request.rid && one.row.scope == by->request.scope && one.at < storedAt(h, by);
     });
 }
 
-bool areOfDifferentTries(const QList<Origin> &origins)
+bool areFromDifferentAttempts(const QList<Origin> &origins)
 {
-    QSet<std::pair<int, int>> tries;
+    QSet<std::pair<int, int>> attempts;
     for (const Origin &origin : origins)
-        tries.insert({origin.client, origin.tryNo});
-    return tries.size() == origins.size();
+        attempts.insert({origin.client, origin.tryNo});
+    return attempts.size() == origins.size();
 }
 
 } // namespace
@@ -129,24 +135,25 @@ bool isTrue(const Claim &claim, const History &h)
 {
     const QString value = claim.values.value(0);
     const QString second = claim.values.value(1);
-    const Try *by = h.named(value);
-    const Try *dead = h.dead < 0 ? nullptr : &h.tries[h.dead];
+    const Attempt *by = h.named(value);
+    const Attempt *dead = h.dead < 0 ? nullptr : &h.attempts[h.dead];
     const Design &design = h.experiment.designOfTry(2);
     const bool isInside = h.killed && h.killed->op >= 0;
     const bool hasChanged = h.read && h.read->changes && !h.read->changes->rows.isEmpty();
     const bool isWal = h.experiment.file.journal == Journal::Wal;
-    const bool isStuck = any(h, [](const Sum &s) { return s.inProgress > 0; });
-    const auto isWhole = [&](const Sum &s) {
+    const bool isStuck = any(h, [](const Totals &s) { return s.inProgress > 0; });
+    const auto isWhole = [&](const Totals &s) {
         return isOnce(s) && (!(h.experiment.design.sendsMail() || design.sendsMail()) || s.mails + s.waiting > 0) &&
                (!(h.experiment.design.charges() || design.charges()) || s.charges > 0);
     };
-    const auto hasNobodyLeft = [&h] {
-        return h.hasEnded &&
-               std::none_of(h.lastOf.begin(), h.lastOf.end(), [](EventKind last) { return last == EventKind::RequestSent; });
+    const auto noClientWaits = [&h] {
+        return h.hasEnded && std::none_of(h.lastEventOf.begin(), h.lastEventOf.end(),
+                                          [](EventKind last) { return last == EventKind::RequestSent; });
     };
-    const auto isThereSoOften = [&](qint64 Sum::*what) {
-        const auto sums = h.sums();
-        return value.toInt() > 1 && std::any_of(sums.begin(), sums.end(), [&](const Sum &s) { return s.*what == value.toInt(); });
+    const auto hasCount = [&](qint64 Totals::*what) {
+        const auto totals = h.totals();
+        return value.toInt() > 1 &&
+               std::any_of(totals.begin(), totals.end(), [&](const Totals &s) { return s.*what == value.toInt(); });
     };
     const auto relayDid = [&](Step step) { return dead && dead->has(step); };
     const auto chargedLater = std::count_if(h.charges.begin(), h.charges.end(), [](const Origin &one) { return one.worker < 0; });
@@ -156,32 +163,33 @@ bool isTrue(const Claim &claim, const History &h)
     case SentenceId::IsCorrupt: return h.isDamaged;
     case SentenceId::RelayIsDead: return h.killed && h.killed->relay && !h.hasEnded;
     case SentenceId::WillAskAgain:
-        return h.killed && dead->no < h.experiment.policy.tries && h.lastOf[dead->client] != EventKind::RequestSent;
-    case SentenceId::StillWaits: return h.killed && h.lastOf[dead->client] == EventKind::RequestSent;
+        return h.killed && dead->no < h.experiment.policy.tries && h.lastEventOf[dead->client] != EventKind::RequestSent;
+    case SentenceId::StillWaits: return h.killed && h.lastEventOf[dead->client] == EventKind::RequestSent;
     case SentenceId::WorkerIsDead: return h.killed && !h.killed->relay;
     case SentenceId::AsksAgain: return h.killed && !h.hasEnded;
     case SentenceId::OnItsWay: return !h.killed && !h.hasEnded;
-    case SentenceId::LeaseRuns: return isStuck && design.leaseSeconds > 0 && hasNobodyLeft();
+    case SentenceId::LeaseRuns: return isStuck && design.leaseSeconds > 0 && noClientWaits();
     case SentenceId::KeyIsStuck: return isStuck && design.leaseSeconds == 0;
     case SentenceId::IsUndone:
-    case SentenceId::NothingLeft: return any(h, isBare) && !any(h, isTwice) && !isStuck;
-    case SentenceId::IsRepaired: return h.hasPaidBack || chargedLater > 0;
-    case SentenceId::Refunded: return h.hasPaidBack;
+    case SentenceId::NothingLeft: return any(h, isEmpty) && !any(h, isTwice) && !isStuck;
+    case SentenceId::IsRepaired: return h.hasRefund || chargedLater > 0;
+    case SentenceId::Refunded: return h.hasRefund;
     case SentenceId::ChargedLater: return chargedLater == value.toInt();
     case SentenceId::NoFault: return !h.killed && h.requestsLost + h.repliesLost + h.requestsDoubled + h.repliesDoubled == 0;
-    case SentenceId::ExtraRecords: return isThereSoOften(&Sum::records);
-    case SentenceId::ToldButIncomplete: return any(h, [&](const Sum &s) { return s.toldDone && !isWhole(s); });
+    case SentenceId::ExtraRecords: return hasCount(&Totals::records);
+    case SentenceId::ToldButIncomplete: return any(h, [&](const Totals &s) { return s.acked && !isWhole(s); });
     case SentenceId::IsSafe:
     case SentenceId::IsOnceInThisOrder:
     case SentenceId::IsOnce:
     case SentenceId::EachOnce:
     case SentenceId::DoneOnce:
-    case SentenceId::EachDoneOnce: return !any(h, [&](const Sum &s) { return !isWhole(s); });
-    case SentenceId::IsUnrecorded: return any(h, [](const Sum &s) { return s.jobs == 1 && s.records == 0; }) && !any(h, isTwice);
-    case SentenceId::IsHalf: return any(h, [&](const Sum &s) { return !isWhole(s) && !isBare(s); }) && !any(h, isTwice);
+    case SentenceId::EachDoneOnce: return !any(h, [&](const Totals &s) { return !isWhole(s); });
+    case SentenceId::IsUnrecorded:
+        return any(h, [](const Totals &s) { return s.jobs == 1 && s.records == 0; }) && !any(h, isTwice);
+    case SentenceId::IsHalf: return any(h, [&](const Totals &s) { return !isWhole(s) && !isEmpty(s); }) && !any(h, isTwice);
     case SentenceId::IsTwice: return any(h, isTwice);
     case SentenceId::IsLost:
-        return any(h, [](const Sum &s) { return (s.toldDone || s.toldToWait) && (s.jobs == 0 || s.mails + s.charges == 0); });
+        return any(h, [](const Totals &s) { return (s.acked || s.gotInProgress) && (s.jobs == 0 || s.mails + s.charges == 0); });
     case SentenceId::CutBefore:
         return value.contains(QString::number(h.experiment.powerCut->afterOps)) && value.contains(h.experiment.powerCut->story());
 
@@ -229,165 +237,167 @@ bool isTrue(const Claim &claim, const History &h)
         return claim.values == QStringList{QString::number(h.requestsDoubled), QString::number(h.repliesDoubled)};
     case SentenceId::NoAnswer: {
         const auto hasNone = [&h](int client) {
-            return std::none_of(h.tries.begin(), h.tries.end(), [client](const Try &one) {
+            return !anyAttempt(h, [client](const Attempt &one) {
                 return one.client == client && one.replied && !one.replied->lost && !one.replied->late;
             });
         };
-        return std::any_of(h.lastOf.keyBegin(), h.lastOf.keyEnd(), hasNone);
+        return std::any_of(h.lastEventOf.keyBegin(), h.lastEventOf.keyEnd(), hasNone);
     }
-    case SentenceId::AnsweredLate:
-        return std::any_of(h.tries.begin(), h.tries.end(), [](const Try &one) { return one.replied && one.replied->late; });
+    case SentenceId::AnsweredLate: return anyAttempt(h, [](const Attempt &one) { return one.replied && one.replied->late; });
     case SentenceId::TookOver:
-        return said(by, ReplyKind::New, second) && by->has(Step::ReserveRecord) && by->after(Step::ReserveRecord)->tookOver;
+        return replied(by, ReplyKind::New, second) && by->has(Step::ReserveRecord) && by->resultOf(Step::ReserveRecord)->tookOver;
     case SentenceId::FoundNone:
-        return said(by, ReplyKind::New, second) && (by->has(Step::InsertJob) || by->has(Step::InsertKeyedJob)) &&
-               (looked(by, false, {Step::LookUp}) || (!by->look() && by->has(Step::ReserveRecord)));
-    case SentenceId::RememberedNone: return said(by, ReplyKind::New, second) && looked(by, false, {Step::LookUpMemory});
+        return replied(by, ReplyKind::New, second) && (by->has(Step::InsertJob) || by->has(Step::InsertKeyedJob)) &&
+               (looked(by, false, {Step::LookUp}) || (!by->lookup() && by->has(Step::ReserveRecord)));
+    case SentenceId::RememberedNone: return replied(by, ReplyKind::New, second) && looked(by, false, {Step::LookUpMemory});
     case SentenceId::WentOn:
-        return said(by, ReplyKind::New, second) && looked(by, true, {Step::LookUp}) && !by->has(Step::InsertKeyedJob) &&
+        return replied(by, ReplyKind::New, second) && looked(by, true, {Step::LookUp}) && !by->has(Step::InsertKeyedJob) &&
                h.jobs.contains(second.toLongLong());
-    case SentenceId::ServiceKnewKey: return by && by->has(Step::ChargeWithKey) && by->after(Step::ChargeWithKey)->called->known;
-    case SentenceId::NumberWasFree: return said(by, ReplyKind::New, second) && by->has(Step::InsertKeyedJob) && !by->look();
-    case SentenceId::ValueWasSet: return said(by, ReplyKind::New, second) && by->has(Step::SetValue);
+    case SentenceId::ServiceKnewKey:
+        return by && by->has(Step::ChargeWithKey) && by->resultOf(Step::ChargeWithKey)->called->known;
+    case SentenceId::NumberWasFree: return replied(by, ReplyKind::New, second) && by->has(Step::InsertKeyedJob) && !by->lookup();
+    case SentenceId::ValueWasSet: return replied(by, ReplyKind::New, second) && by->has(Step::SetValue);
     case SentenceId::CacheKnewNone:
-        return said(by, ReplyKind::New, second) && looked(by, false, {Step::LookUpCache}) && by->has(Step::InsertJob);
-    case SentenceId::NeverLooked: return said(by, ReplyKind::New, second) && !by->look() && by->has(Step::InsertJob);
-    case SentenceId::AnsweredFirst: return said(by, ReplyKind::New) && !hadCommittedBeforeItsReply(*by);
+        return replied(by, ReplyKind::New, second) && looked(by, false, {Step::LookUpCache}) && by->has(Step::InsertJob);
+    case SentenceId::NeverLooked: return replied(by, ReplyKind::New, second) && !by->lookup() && by->has(Step::InsertJob);
+    case SentenceId::AnsweredFirst: return replied(by, ReplyKind::New) && !hadCommittedBeforeItsReply(*by);
     case SentenceId::LookedTooLate:
-        return by && by->replied && replyWord(by->replied->reply->kind) == second && by->look() && !hasLookedFirst(*by);
+        return by && by->replied && replyWord(by->replied->reply->kind) == second && by->lookup() && !hasLookedFirst(*by);
     case SentenceId::Replayed:
-        return said(by, ReplyKind::Replay, second) && looked(by, true, {Step::LookUp, Step::ReserveRecord}) &&
+        return replied(by, ReplyKind::Replay, second) && looked(by, true, {Step::LookUp, Step::ReserveRecord}) &&
                !by->has(Step::InsertJob);
     case SentenceId::ReplayedFromMemory:
-        return said(by, ReplyKind::Replay, second) && looked(by, true, {Step::LookUpMemory}) && !by->has(Step::InsertJob);
+        return replied(by, ReplyKind::Replay, second) && looked(by, true, {Step::LookUpMemory}) && !by->has(Step::InsertJob);
     case SentenceId::ReplayedFromJob:
-        return said(by, ReplyKind::Replay, second) && looked(by, true, {Step::InsertKeyedJob, Step::CheckVersion}) &&
+        return replied(by, ReplyKind::Replay, second) && looked(by, true, {Step::InsertKeyedJob, Step::CheckVersion}) &&
                h.jobs.contains(second.toLongLong());
     case SentenceId::ReplayedFromCache:
-        return said(by, ReplyKind::Replay, second) && looked(by, true, {Step::LookUpCache}) && !by->has(Step::InsertJob);
-    case SentenceId::FinishedMeanwhile: return said(by, ReplyKind::Replay, second) && looked(by, true, {Step::FinishRecord});
-    case SentenceId::OtherPayload: return said(by, ReplyKind::PayloadConflict) && by->look() && !by->has(Step::InsertJob);
+        return replied(by, ReplyKind::Replay, second) && looked(by, true, {Step::LookUpCache}) && !by->has(Step::InsertJob);
+    case SentenceId::FinishedMeanwhile: return replied(by, ReplyKind::Replay, second) && looked(by, true, {Step::FinishRecord});
+    case SentenceId::OtherPayload: return replied(by, ReplyKind::PayloadConflict) && by->lookup() && !by->has(Step::InsertJob);
     case SentenceId::SameAsJson:
-        return std::any_of(h.tries.begin(), h.tries.end(), [&h](const Try &one) {
-            return said(&one, ReplyKind::PayloadConflict) &&
+        return anyAttempt(h, [&h](const Attempt &one) {
+            return replied(&one, ReplyKind::PayloadConflict) &&
                    std::any_of(h.records.begin(), h.records.end(), [&one](const auto &record) {
                        return record.row.rid == one.request.rid && isSameJson(record.row.payload, one.request.payload);
                    });
         });
-    case SentenceId::FileWasLocked: return said(by, ReplyKind::Busy);
+    case SentenceId::FileWasLocked: return replied(by, ReplyKind::Busy);
     case SentenceId::KeyInProgress:
     case SentenceId::KeyInProgressFor:
-        return said(by, ReplyKind::InProgress) && looked(by, true, {Step::LookUp}) && !by->has(Step::InsertJob) &&
+        return replied(by, ReplyKind::InProgress) && looked(by, true, {Step::LookUp}) && !by->has(Step::InsertJob) &&
                (claim.says == SentenceId::KeyInProgress || by->replied->reply->retryAfterSeconds == second.toInt());
-    case SentenceId::KeyJustReserved: return said(by, ReplyKind::InProgress) && looked(by, true, {Step::ReserveRecord});
-    case SentenceId::KeyRefused: return said(by, ReplyKind::KeyTaken) && by->hasFailedAt(Step::InsertRecord);
-    case SentenceId::LeaseWasLost: return said(by, ReplyKind::KeyTaken) && by->hasFailedAt(Step::FinishRecord);
+    case SentenceId::KeyJustReserved: return replied(by, ReplyKind::InProgress) && looked(by, true, {Step::ReserveRecord});
+    case SentenceId::KeyRefused: return replied(by, ReplyKind::KeyTaken) && by->hasFailedAt(Step::InsertRecord);
+    case SentenceId::LeaseWasLost: return replied(by, ReplyKind::KeyTaken) && by->hasFailedAt(Step::FinishRecord);
     case SentenceId::JobRolledBack:
-        return std::any_of(h.tries.begin(), h.tries.end(), [&h](const Try &one) {
-            return said(&one, ReplyKind::KeyTaken) && one.has(Step::InsertJob) && one.did.constLast().rolledBack &&
-                   !h.isKeptJobOf(int(&one - h.tries.constData()));
+        return anyAttempt(h, [&h](const Attempt &one) {
+            return replied(&one, ReplyKind::KeyTaken) && one.has(Step::InsertJob) && one.did.constLast().rolledBack &&
+                   !h.isKeptJobOf(int(&one - h.attempts.constData()));
         });
-    case SentenceId::TooOld:
-        return std::any_of(h.tries.begin(), h.tries.end(), [](const Try &one) { return said(&one, ReplyKind::Expired); });
+    case SentenceId::TooOld: return anyAttempt(h, [](const Attempt &one) { return replied(&one, ReplyKind::Expired); });
     case SentenceId::NewerStands:
-        return std::any_of(h.tries.begin(), h.tries.end(), [](const Try &one) {
-            return said(&one, ReplyKind::Expired) && one.has(Step::CheckVersion) && !one.has(Step::SetValue);
+        return anyAttempt(h, [](const Attempt &one) {
+            return replied(&one, ReplyKind::Expired) && one.has(Step::CheckVersion) && !one.has(Step::SetValue);
         });
     case SentenceId::AsHttp:
-        return std::any_of(h.tries.begin(), h.tries.end(), [&value](const Try &one) {
-            return said(&one, value == u"422" ? ReplyKind::PayloadConflict : ReplyKind::InProgress);
+        return anyAttempt(h, [&value](const Attempt &one) {
+            return replied(&one, value == u"422" ? ReplyKind::PayloadConflict : ReplyKind::InProgress);
         });
     case SentenceId::StepFailed:
-        return std::any_of(h.tries.begin(), h.tries.end(),
-                           [&](const Try &one) { return said(&one, ReplyKind::Failed) && one.did.constLast().error == value; });
+        return anyAttempt(
+            h, [&](const Attempt &one) { return replied(&one, ReplyKind::Failed) && one.did.constLast().error == value; });
 
     case SentenceId::OthersToo:
     case SentenceId::OthersWrote: return h.haveOthersWritten;
     case SentenceId::OthersDeleted:
         return h.haveOthersWritten &&
-               any(h, [](const Sum &s) { return s.jobs + s.records + s.mails + s.charges == 0 && s.toldDone; });
-    case SentenceId::DoneOnceByKey: return design.hasKeyedJobs() && !any(h, [&](const Sum &s) { return !isWhole(s); });
-    case SentenceId::DoneOnceByCache: return !h.numbers.isEmpty() && !any(h, [&](const Sum &s) { return !isWhole(s); });
-    case SentenceId::EachItemOnce: return !any(h, [&](const Sum &s) { return !isWhole(s) || s.items.size() != value.toInt(); });
-    case SentenceId::ItemsMissing: return areItems(h, claim, [](int jobs) { return jobs == 0; });
-    case SentenceId::ItemsDoneAgain: return areItems(h, claim, [](int jobs) { return jobs > 1; });
+               any(h, [](const Totals &s) { return s.jobs + s.records + s.mails + s.charges == 0 && s.acked; });
+    case SentenceId::DoneOnceByKey: return design.hasKeyedJobs() && !any(h, [&](const Totals &s) { return !isWhole(s); });
+    case SentenceId::DoneOnceByCache: return !h.numbers.isEmpty() && !any(h, [&](const Totals &s) { return !isWhole(s); });
+    case SentenceId::EachItemOnce:
+        return !any(h, [&](const Totals &s) { return !isWhole(s) || s.items.size() != value.toInt(); });
+    case SentenceId::ItemsMissing: return matchesItemCount(h, claim, [](int jobs) { return jobs == 0; });
+    case SentenceId::ItemsDoneAgain: return matchesItemCount(h, claim, [](int jobs) { return jobs > 1; });
     case SentenceId::ToldButNotAll:
-        return any(h, [](const Sum &s) { return s.toldDone; }) && areItems(h, claim, [](int jobs) { return jobs == 0; });
-    case SentenceId::OneMail: return any(h, [](const Sum &s) { return s.mails == 1; });
-    case SentenceId::OneCharge: return any(h, [](const Sum &s) { return s.charges == 1; });
-    case SentenceId::MailStillWaits: return any(h, [](const Sum &s) { return s.mails == 0 && s.waiting > 0; });
-    case SentenceId::RefusedByAge: return any(h, [](const Sum &s) { return s.jobs == 1 && s.records == 0; }) && h.deletedAt > 0;
-    case SentenceId::AddsNothing: return any(h, isWhole); // And asked again: tst_why.
-    case SentenceId::JobWithoutRecord: return any(h, [](const Sum &s) { return s.jobs == 1 && s.records == 0; });
-    case SentenceId::RecordWithoutJob: return any(h, [](const Sum &s) { return s.jobs == 0 && s.records == 1; });
+        return any(h, [](const Totals &s) { return s.acked; }) && matchesItemCount(h, claim, [](int jobs) { return jobs == 0; });
+    case SentenceId::OneMail: return any(h, [](const Totals &s) { return s.mails == 1; });
+    case SentenceId::OneCharge: return any(h, [](const Totals &s) { return s.charges == 1; });
+    case SentenceId::MailStillWaits: return any(h, [](const Totals &s) { return s.mails == 0 && s.waiting > 0; });
+    case SentenceId::RefusedByAge:
+        return any(h, [](const Totals &s) { return s.jobs == 1 && s.records == 0; }) && h.deletedAt > 0;
+    case SentenceId::AddsNothing: return any(h, isWhole); // tst_why checks the retry itself.
+    case SentenceId::JobWithoutRecord: return any(h, [](const Totals &s) { return s.jobs == 1 && s.records == 0; });
+    case SentenceId::RecordWithoutJob: return any(h, [](const Totals &s) { return s.jobs == 0 && s.records == 1; });
     case SentenceId::StuckWithJob:
-        return design.leaseSeconds == 0 && any(h, [](const Sum &s) { return s.jobs == 1 && s.inProgress == 1; });
+        return design.leaseSeconds == 0 && any(h, [](const Totals &s) { return s.jobs == 1 && s.inProgress == 1; });
     case SentenceId::StuckWithoutJob:
-        return design.leaseSeconds == 0 && any(h, [](const Sum &s) { return s.jobs == 0 && s.inProgress == 1; });
+        return design.leaseSeconds == 0 && any(h, [](const Totals &s) { return s.jobs == 0 && s.inProgress == 1; });
     case SentenceId::LeaseFreesWithJob:
-        return hasNobodyLeft() && design.leaseSeconds > 0 &&
-               any(h, [](const Sum &s) { return s.jobs == 1 && s.inProgress == 1; });
+        return noClientWaits() && design.leaseSeconds > 0 &&
+               any(h, [](const Totals &s) { return s.jobs == 1 && s.inProgress == 1; });
     case SentenceId::LeaseFrees:
-        return hasNobodyLeft() && design.leaseSeconds > 0 &&
-               any(h, [](const Sum &s) { return s.jobs == 0 && s.inProgress == 1; });
+        return noClientWaits() && design.leaseSeconds > 0 &&
+               any(h, [](const Totals &s) { return s.jobs == 0 && s.inProgress == 1; });
     case SentenceId::RetryGoesOn:
-        return hasNobodyLeft() && design.goesOnFromRecord() &&
-               any(h, [](const Sum &s) { return s.jobs == 1 && s.inProgress == 1; });
-    case SentenceId::MailWithoutJob: return any(h, [](const Sum &s) { return s.jobs == 0 && s.mails > 0; });
-    case SentenceId::ChargeWithoutRecord: return any(h, [](const Sum &s) { return s.records == 0 && s.charges > 0; });
+        return noClientWaits() && design.goesOnFromRecord() &&
+               any(h, [](const Totals &s) { return s.jobs == 1 && s.inProgress == 1; });
+    case SentenceId::MailWithoutJob: return any(h, [](const Totals &s) { return s.jobs == 0 && s.mails > 0; });
+    case SentenceId::ChargeWithoutRecord: return any(h, [](const Totals &s) { return s.records == 0 && s.charges > 0; });
     case SentenceId::MailIsMissing:
-        return any(h, [](const Sum &s) { return s.jobs == 1 && s.records == 1 && s.mails + s.waiting == 0; });
-    case SentenceId::ChargeIsMissing: return any(h, [](const Sum &s) { return s.jobs == 1 && s.records == 1 && s.charges == 0; });
-    case SentenceId::DoneAgain: return isThereSoOften(&Sum::jobs);
+        return any(h, [](const Totals &s) { return s.jobs == 1 && s.records == 1 && s.mails + s.waiting == 0; });
+    case SentenceId::ChargeIsMissing:
+        return any(h, [](const Totals &s) { return s.jobs == 1 && s.records == 1 && s.charges == 0; });
+    case SentenceId::DoneAgain: return hasCount(&Totals::jobs);
     case SentenceId::CameAsAnother:
-        return isSecond(h, by) && std::any_of(h.tries.begin(), h.tries.end(), [by](const Try &one) {
+        return isDuplicateJob(h, by) && anyAttempt(h, [by](const Attempt &one) {
                    return one.client == by->client && !one.request.hasSameKey(by->request);
                });
-    case SentenceId::NeverLookedAgain: return isSecond(h, by) && !hasLookedFirst(*by);
-    case SentenceId::NothingTold: return isSecond(h, by) && by->look() && !hasOthersRecordBefore(h, by);
+    case SentenceId::NeverLookedAgain: return isDuplicateJob(h, by) && !hasLookedFirst(*by);
+    case SentenceId::NothingTold: return isDuplicateJob(h, by) && by->lookup() && !hasOthersRecordBefore(h, by);
     case SentenceId::RecordWasDeleted: return any(h, isTwice) && h.deletedAt > 0;
-    case SentenceId::LookedTooEarly: return isSecond(h, by) && looked(by, false, {Step::LookUp}) && hasOthersRecordBefore(h, by);
-    case SentenceId::NoKeyRefused: return !design.recordKey && any(h, [](const Sum &s) { return s.jobs > 1 && s.records > 1; });
+    case SentenceId::LookedTooEarly:
+        return isDuplicateJob(h, by) && looked(by, false, {Step::LookUp}) && hasOthersRecordBefore(h, by);
+    case SentenceId::NoKeyRefused:
+        return !design.recordKey && any(h, [](const Totals &s) { return s.jobs > 1 && s.records > 1; });
     case SentenceId::KeyCameTooLate:
-        return std::any_of(h.tries.begin(), h.tries.end(), [&h](const Try &one) {
+        return anyAttempt(h, [&h](const Attempt &one) {
             return one.hasFailedAt(Step::InsertRecord) && !one.did.constLast().rolledBack &&
-                   h.isKeptJobOf(int(&one - h.tries.constData()));
+                   h.isKeptJobOf(int(&one - h.attempts.constData()));
         });
-    case SentenceId::MessageTwice: return !h.experiment.receiverRecognises && isThereSoOften(&Sum::mails);
+    case SentenceId::MessageTwice: return !h.experiment.receiverRecognises && hasCount(&Totals::mails);
     case SentenceId::RelaysPickedSame: {
         QSet<int> relays;
-        for (const Try &one : h.tries) {
+        for (const Attempt &one : h.attempts) {
             if (one.client < 0 && one.has(Step::PickMessage) && one.has(Step::SendMessage))
                 relays << one.worker;
         }
         return relays.size() > 1 && h.outbox.size() == 1;
     }
-    case SentenceId::MailedTwice: return isThereSoOften(&Sum::mails) && areOfDifferentTries(h.mails);
+    case SentenceId::MailedTwice: return hasCount(&Totals::mails) && areFromDifferentAttempts(h.mails);
     case SentenceId::MailHadNoNumber:
-        return !h.mails.isEmpty() &&
-               std::none_of(h.tries.begin(), h.tries.end(), [](const Try &one) { return one.has(Step::SendMessage); });
-    case SentenceId::ChargedTwice: return isThereSoOften(&Sum::charges) && areOfDifferentTries(h.charges.values());
-    case SentenceId::ServiceHadNoKey:
-        return std::none_of(h.tries.begin(), h.tries.end(), [](const Try &one) { return one.has(Step::ChargeWithKey); });
+        return !h.mails.isEmpty() && !anyAttempt(h, [](const Attempt &one) { return one.has(Step::SendMessage); });
+    case SentenceId::ChargedTwice: return hasCount(&Totals::charges) && areFromDifferentAttempts(h.charges.values());
+    case SentenceId::ServiceHadNoKey: return !anyAttempt(h, [](const Attempt &one) { return one.has(Step::ChargeWithKey); });
     case SentenceId::ToldTooEarly:
-        return h.hasEnded && any(h, [&](const Sum &s) { return s.toldDone && s.records == 0 && !isWhole(s); });
+        return h.hasEnded && any(h, [&](const Totals &s) { return s.acked && s.records == 0 && !isWhole(s); });
     case SentenceId::UndoneByOlder: {
-        // The last that has set the value had been sent before another that was told that its own is set.
-        const auto last = std::find_if(h.tries.crbegin(), h.tries.crend(),
-                                       [](const Try &one) { return one.has(Step::SetValue); });
-        return last != h.tries.crend() && std::any_of(h.tries.begin(), h.tries.end(), [&](const Try &one) {
+        // The last request to set the value is older than another request that was acked.
+        const auto last = std::find_if(h.attempts.crbegin(), h.attempts.crend(),
+                                       [](const Attempt &one) { return one.has(Step::SetValue); });
+        return last != h.attempts.crend() && anyAttempt(h, [&](const Attempt &one) {
                    return one.replied && one.replied->reply->acknowledges() && !one.request.hasSameKey(last->request) &&
                           one.request.rid.size() > last->request.rid.size(); // "request-7/2"
                });
     }
     case SentenceId::ToldButNoJob:
-        return any(h, [&h](const Sum &s) { return s.toldDone && s.jobs == 0 && (s.records > 0 || !h.numbers.isEmpty()); });
+        return any(h, [&h](const Totals &s) { return s.acked && s.jobs == 0 && (s.records > 0 || !h.numbers.isEmpty()); });
     case SentenceId::ToldButOnlyMarked:
-    case SentenceId::ToldButNoMail: return any(h, [](const Sum &s) { return s.toldDone && s.mails + s.waiting == 0; });
-    case SentenceId::ToldButPaidBack: return h.hasPaidBack && any(h, [](const Sum &s) { return s.toldDone && s.charges == 0; });
-    case SentenceId::ToldButNoCharge: return !h.hasPaidBack && any(h, [](const Sum &s) { return s.toldDone && s.charges == 0; });
+    case SentenceId::ToldButNoMail: return any(h, [](const Totals &s) { return s.acked && s.mails + s.waiting == 0; });
+    case SentenceId::ToldButPaidBack: return h.hasRefund && any(h, [](const Totals &s) { return s.acked && s.charges == 0; });
+    case SentenceId::ToldButNoCharge: return !h.hasRefund && any(h, [](const Totals &s) { return s.acked && s.charges == 0; });
     case SentenceId::CallHadFailed:
-        return std::any_of(h.tries.begin(), h.tries.end(), [](const Try &one) {
+        return anyAttempt(h, [](const Attempt &one) {
             return !one.did.isEmpty() && one.did.constLast().called && !one.did.constLast().error.isEmpty() &&
                    (one.has(Step::InsertRecord) || one.has(Step::FinishRecord));
         });

@@ -6,7 +6,7 @@
 
 namespace retrylab {
 
-const protocol::StepDone *History::Try::after(Step step) const
+const protocol::StepDone *History::Attempt::resultOf(Step step) const
 {
     const auto done = std::find_if(did.begin(), did.end(), [&](const protocol::StepDone &one) {
         return steps.value(one.step) == step && one.error.isEmpty();
@@ -14,7 +14,7 @@ const protocol::StepDone *History::Try::after(Step step) const
     return done == did.end() ? nullptr : &*done;
 }
 
-std::optional<Step> History::Try::look() const
+std::optional<Step> History::Attempt::lookup() const
 {
     std::optional<Step> last;
     for (const protocol::StepDone &one : did) {
@@ -28,39 +28,40 @@ void History::add(const Event &e, bool hot)
 {
     ++count;
     const auto current = [this](int worker) {
-        const auto last = std::find_if(tries.crbegin(), tries.crend(), [worker](const Try &one) { return one.worker == worker; });
-        return last == tries.crend() ? -1 : int(tries.size() - 1 - (last - tries.crbegin()));
+        const auto last = std::find_if(attempts.crbegin(), attempts.crend(),
+                                       [worker](const Attempt &one) { return one.worker == worker; });
+        return last == attempts.crend() ? -1 : int(attempts.size() - 1 - (last - attempts.crbegin()));
     };
     const bool isOfClient = e.kind == EventKind::RequestSent || e.kind == EventKind::ClientTimedOut ||
                             e.kind == EventKind::ClientBacksOff || e.kind == EventKind::ClientGaveUp ||
                             (e.kind == EventKind::Replied && !e.late && !e.lost);
     if (isOfClient)
-        lastOf[e.client] = e.kind;
+        lastEventOf[e.client] = e.kind;
     switch (e.kind) {
     case EventKind::RequestSent:
         hasEnded = false;
         m_sentAt.insert(e.request->reference(), m_sentAt.value(e.request->reference(), count));
         if (e.wish)
-            m_wishes[e.request->reference()] = e.wish->reference();
+            m_originalOf[e.request->reference()] = e.wish->reference();
         break;
     case EventKind::RequestReceived: {
         const Design &design = e.relay ? experiment.design : experiment.designOfTry(e.tryNo);
-        tries.append({e.client, e.tryNo, e.worker, *e.request, e.relay ? design.relay : design.steps, {}, {}});
+        attempts.append({e.client, e.tryNo, e.worker, *e.request, e.relay ? design.relay : design.steps, {}, {}});
         break;
     }
-    case EventKind::StepDone: tries[current(e.worker)].did << *e.facts; break;
+    case EventKind::StepDone: attempts[current(e.worker)].did << *e.facts; break;
     case EventKind::Replied: {
-        const auto of = std::find_if(tries.begin(), tries.end(), [&e](const Try &one) {
+        const auto of = std::find_if(attempts.begin(), attempts.end(), [&e](const Attempt &one) {
             return one.worker == e.worker && one.client == e.client && one.no == e.tryNo && one.request == *e.request &&
                    !one.replied;
         });
-        if (of != tries.end()) // Else it is the second of two.
+        if (of != attempts.end()) // Otherwise this is a duplicate reply.
             of->replied = e;
         repliesLost += experiment.messages && e.lost;
         break;
     }
     case EventKind::RequestLost: ++requestsLost; break;
-    case EventKind::MessageHeld: ++held; break; // No test that looks here lets one go.
+    case EventKind::MessageHeld: ++held; break; // No test that uses History releases a delayed message.
     case EventKind::MessageDoubled: ++(e.reply ? repliesDoubled : requestsDoubled); break;
     case EventKind::Killed:
         killed = e;
@@ -78,10 +79,10 @@ void History::add(const Event &e, bool hot)
     case EventKind::Failed: isDamaged = e.error->code == ErrorCode::Corrupt || e.error->code == ErrorCode::NotADatabase; break;
     default: break;
     }
-    // A worker that dies inside a step cannot tell what it has stored.
+    // A worker killed during a step cannot report what it stored, so such rows are attributed to the killed attempt.
     const auto whoStored = [&](const auto &isIt) {
-        for (int i = int(tries.size()) - 1; i >= 0; --i) {
-            if (std::any_of(tries[i].did.begin(), tries[i].did.end(), isIt))
+        for (int i = int(attempts.size()) - 1; i >= 0; --i) {
+            if (std::any_of(attempts[i].did.begin(), attempts[i].did.end(), isIt))
                 return i;
         }
         return e.kind == EventKind::FileRead ? dead : -1;
@@ -98,12 +99,12 @@ void History::add(const Event &e, bool hot)
             outbox.remove(id);
         for (const JobRow &row : rows.jobsAdded) {
             int by = whoStored([&](const auto &did) { return did.job == row.id; });
-            if (by >= 0 && row.hasKey() && row.rid != tries[by].request.rid)
-                by = -1; // Another program's value stands where the try's stood.
+            if (by >= 0 && row.hasKey() && row.rid != attempts[by].request.rid)
+                by = -1; // Another program overwrote this attempt's value.
             if (jobsBefore.contains(row.id) && jobsBefore[row.id].by >= 0 && by >= 0) {
-                const QString old = tries[jobsBefore[row.id].by].request.reference(), now = tries[by].request.reference();
-                m_set[now] = false;
-                m_set[old] = old != now && m_sentAt[now] > m_sentAt[old];
+                const QString old = attempts[jobsBefore[row.id].by].request.reference(), now = attempts[by].request.reference();
+                m_superseded[now] = false;
+                m_superseded[old] = old != now && m_sentAt[now] > m_sentAt[old];
             }
             jobs[row.id] = {by, count, row.payload};
         }
@@ -136,57 +137,57 @@ void History::add(const Event &e, bool hot)
         for (qsizetype i = 0; i < e.outside->rows.added.charges.size(); ++i)
             charges[e.outside->rows.added.charges[i].id] = e.outside->chargeOrigins[i];
         for (const qint64 id : e.outside->rows.refunded)
-            hasPaidBack = charges.remove(id) > 0 || hasPaidBack;
+            hasRefund = charges.remove(id) > 0 || hasRefund;
     }
 }
 
-QList<History::Sum> History::sums() const
+QList<History::Totals> History::totals() const
 {
-    QMap<QString, Sum> sums;
-    const auto of = [&](const Request &request) -> Sum & {
+    QMap<QString, Totals> totals;
+    const auto of = [&](const Request &request) -> Totals & {
         const QString reference = request.reference();
-        return sums[m_wishes.value(reference, reference)];
+        return totals[m_originalOf.value(reference, reference)];
     };
     const int items = std::max(experiment.design.itemCount(), experiment.designOfTry(2).itemCount());
     for (const Job &job : jobs) {
         if (job.by < 0)
             continue;
-        Sum &sum = of(tries[job.by].request);
-        sum.jobs = std::max<qint64>(sum.jobs, ++sum.items[items > 1 ? job.payload : QString()]);
-        sum.itemsMissing = std::max(0, items - int(sum.items.size()));
+        Totals &total = of(attempts[job.by].request);
+        total.jobs = std::max<qint64>(total.jobs, ++total.items[items > 1 ? job.payload : QString()]);
+        total.itemsMissing = std::max(0, items - int(total.items.size()));
     }
     for (const Record &record : records) {
-        Sum &sum = of({record.row.scope, record.row.rid, {}});
-        ++sum.records;
-        sum.inProgress += record.row.result ? 0 : 1;
+        Totals &total = of({record.row.scope, record.row.rid, {}});
+        ++total.records;
+        total.inProgress += record.row.result ? 0 : 1;
     }
-    for (auto set = m_set.begin(); set != m_set.end(); ++set)
-        sums[set.key()].jobs += set.value();
+    for (auto set = m_superseded.begin(); set != m_superseded.end(); ++set)
+        totals[set.key()].jobs += set.value();
     for (const QString &number : numbers)
-        ++sums[m_wishes.value(number, number)].records;
+        ++totals[m_originalOf.value(number, number)].records;
     for (const Origin &mail : mails)
         ++of({mail.scope, mail.rid, {}}).mails;
     for (const Origin &charge : charges)
         ++of({charge.scope, charge.rid, {}}).charges;
-    for (const Try &one : tries) {
+    for (const Attempt &one : attempts) {
         if (one.client < 0)
             continue;
-        Sum &sum = of(one.request);
-        if (const auto *stored = one.after(Step::InsertOutbox))
-            sum.waiting += outbox.contains(*stored->message) && !outbox[*stored->message].sentAt ? 1 : 0;
+        Totals &total = of(one.request);
+        if (const auto *stored = one.resultOf(Step::InsertOutbox))
+            total.waiting += outbox.contains(*stored->message) && !outbox[*stored->message].sentAt ? 1 : 0;
         const bool hasArrived = one.replied && !one.replied->lost;
-        sum.toldDone = sum.toldDone || (hasArrived && one.replied->reply->acknowledges());
-        sum.toldToWait = sum.toldToWait || (hasArrived && one.replied->reply->kind == ReplyKind::InProgress);
+        total.acked = total.acked || (hasArrived && one.replied->reply->acknowledges());
+        total.gotInProgress = total.gotInProgress || (hasArrived && one.replied->reply->kind == ReplyKind::InProgress);
     }
-    return sums.values();
+    return totals.values();
 }
 
-const History::Try *History::named(const QString &name) const
+const History::Attempt *History::named(const QString &name) const
 {
-    const auto last = std::find_if(tries.crbegin(), tries.crend(), [&name](const Try &one) {
+    const auto last = std::find_if(attempts.crbegin(), attempts.crend(), [&name](const Attempt &one) {
         return one.client >= 0 && (attemptName(one.no, -1) == name || attemptName(one.no, one.client) == name);
     });
-    return last == tries.crend() ? nullptr : &*last;
+    return last == attempts.crend() ? nullptr : &*last;
 }
 
 bool History::isKeptJobOf(int which) const

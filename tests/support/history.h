@@ -7,25 +7,25 @@
 
 namespace retrylab {
 
-/// What a run's events say, put together here and not by the app: to hold its explanations against.
+/// A run's state, folded from its events independently of the app, as an oracle for the app's explanations.
 struct History
 {
-    /// One try in the hands of one worker, or one round of the relay.
-    struct Try
+    /// One attempt handled by one worker, or one pass of the relay.
+    struct Attempt
     {
         int client = -1;
         int no = 0;
         int worker = -1;
         Request request;
-        QList<Step> steps;             ///< Of its design.
-        QList<protocol::StepDone> did; ///< Also in vain.
+        QList<Step> steps;             ///< The design's steps.
+        QList<protocol::StepDone> did; ///< Includes failed steps.
         std::optional<Event> replied;
 
-        /// What this step said, if it worked and was not rolled back with it.
-        const protocol::StepDone *after(Step step) const;
-        /// The last that looked for a record, in file or memory.
-        std::optional<Step> look() const;
-        bool has(Step step) const { return after(step); }
+        /// The step's result; null if it did not run or failed.
+        const protocol::StepDone *resultOf(Step step) const;
+        /// The last step that looked up a record, in the file or in memory.
+        std::optional<Step> lookup() const;
+        bool has(Step step) const { return resultOf(step); }
         bool hasInserted() const
         {
             return has(Step::InsertJob) || has(Step::InsertKeyedJob) || has(Step::SetValue) || has(Step::InsertRecord) ||
@@ -41,20 +41,20 @@ struct History
         int by = -1;
         int at = 0;
         QString payload;
-    }; ///< Which of tries, after how many events.
+    }; ///< `by` indexes `attempts`; `at` is the event count when the row was stored.
     struct Record
     {
         RecordRow row;
         int by = -1;
         int at = 0;
     };
-    /// All that there is for one thing that a client wants.
-    struct Sum
+    /// The totals for one logical request, even if it was sent with several IDs.
+    struct Totals
     {
         qint64 jobs = 0, records = 0, inProgress = 0, mails = 0, charges = 0, waiting = 0;
-        bool toldDone = false, toldToWait = false;
-        QMap<QString, int> items; ///< Jobs by payload; then jobs is the most of one.
-        int itemsMissing = 0;     ///< Where there are others.
+        bool acked = false, gotInProgress = false;
+        QMap<QString, int> items; ///< Job counts by payload; `jobs` is their maximum.
+        int itemsMissing = 0;     ///< Counted only if at least one item has a job.
     };
 
     struct Kept
@@ -66,42 +66,42 @@ struct History
     };
 
     Experiment experiment;
-    int count = 0; ///< Of events.
-    QList<Try> tries;
+    int count = 0; ///< Events added so far.
+    QList<Attempt> attempts;
     QMap<qint64, Job> jobs;
     QMap<qint64, Record> records;
     QMap<qint64, OutboxRow> outbox;
     QList<Origin> mails;
-    QList<QString> numbers;                                                                   ///< In the cache.
-    QMap<qint64, Origin> charges;                                                             ///< Not paid back.
-    QMap<int, EventKind> lastOf;                                                              ///< Of each client.
-    std::optional<Event> killed;                                                              ///< The last one,
-    int dead = -1;                                                                            ///< with this one of tries,
-    bool isHot = false;                                                                       ///< a journal with a header,
-    std::optional<Event> read;                                                                ///< and the first look after it,
-    Kept kept;                                                                                ///< which found this of that try.
-    int requestsLost = 0, repliesLost = 0, requestsDoubled = 0, repliesDoubled = 0, held = 0; ///< By a hand.
-    int deletedAt = 0;                                                                        ///< When records were last deleted.
-    bool hasPaidBack = false;
+    QList<QString> numbers;           ///< Request IDs in the cache.
+    QMap<qint64, Origin> charges;     ///< Excludes refunded charges.
+    QMap<int, EventKind> lastEventOf; ///< Each client's last event.
+    std::optional<Event> killed;      ///< The last kill.
+    int dead = -1;                    ///< The attempt that it ended.
+    bool isHot = false;               ///< It left a journal with a header.
+    std::optional<Event> read;        ///< The first read of the file after it.
+    Kept kept;                        ///< What that read found of the attempt.
+    int requestsLost = 0, repliesLost = 0, requestsDoubled = 0, repliesDoubled = 0, held = 0; ///< Injected message faults.
+    int deletedAt = 0; ///< The event count when records were last deleted.
+    bool hasRefund = false;
     bool hasEnded = false;
     bool isDamaged = false;
     bool haveOthersWritten = false;
 
-    /// isHot: the journal on disk has a header.
+    /// `isHot` means that the journal on disk has a header.
     void add(const Event &event, bool isHot);
-    QList<Sum> sums() const;
-    /// The latest that goes by this name, as attemptName() has it.
-    const Try *named(const QString &name) const;
+    QList<Totals> totals() const;
+    /// The latest attempt with this attemptName().
+    const Attempt *named(const QString &name) const;
     bool isKeptJobOf(int which) const;
     const Record *recordOf(int which) const;
 
 private:
-    QMap<QString, int> m_sentAt;     ///< By the reference: when it was first asked for.
-    QMap<QString, bool> m_set;       ///< Whose value a newer request has changed since.
-    QMap<QString, QString> m_wishes; ///< By the reference of another request for the same.
+    QMap<QString, int> m_sentAt;         ///< The event count when each request was first sent, by reference.
+    QMap<QString, bool> m_superseded;    ///< Whether a newer request has overwritten this request's value.
+    QMap<QString, QString> m_originalOf; ///< Maps a retry with a new ID to the original request's reference.
 };
 
-/// Whether events and rows bear this sentence out. Without a case here a new one does not compile.
+/// Whether the events and rows support the claim. A new SentenceId does not compile until it has a case here.
 bool isTrue(const Claim &claim, const History &history);
 
 } // namespace retrylab

@@ -6,7 +6,7 @@
 
 namespace retrylab {
 
-/// What SQLite really did, or the test ends.
+/// Records SQLite's real file operations. Aborts the test on failure.
 inline Trace recorded(const Workload &workload)
 {
     const auto trace = record(workload);

@@ -15,11 +15,11 @@ namespace retrylab {
 
 namespace {
 
-constexpr int kLongestMs = 120'000;
+constexpr int kProcessTimeoutMs = 120'000;
 
 Ended ended(QProcess &process)
 {
-    if (!process.waitForFinished(kLongestMs))
+    if (!process.waitForFinished(kProcessTimeoutMs))
         qFatal("%s did not end", qPrintable(process.program()));
     return {process.exitStatus() == QProcess::NormalExit ? process.exitCode() : -1,
             QString::fromUtf8(process.readAllStandardOutput()), QString::fromUtf8(process.readAllStandardError())};
@@ -76,7 +76,7 @@ Ended sqliteShell(const QString &file, const QString &sql)
 Ended limitedRun(int resource, int limit, const QString &program, const QStringList &arguments)
 {
     QProcess process;
-    process.setChildProcessModifier([resource, limit] { // Not every shell's ulimit knows every limit.
+    process.setChildProcessModifier([resource, limit] { // Some shells' ulimit lacks some of the limits.
         const rlimit both{rlim_t(limit), rlim_t(limit)};
         setrlimit(__rlimit_resource(resource), &both);
     });

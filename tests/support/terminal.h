@@ -7,7 +7,7 @@
 
 namespace retrylab {
 
-/// A program that has ended. The code is -1 where a signal ended it.
+/// The result of a finished process. `code` is -1 if a signal terminated it.
 struct Ended
 {
     int code = -1;
@@ -15,18 +15,18 @@ struct Ended
     QString err;
 };
 
-/// The program retrylab as a terminal calls it.
+/// Runs the retrylab executable and waits for it.
 Ended retrylabRun(const QStringList &arguments, const QHash<QString, QString> &environment = {});
 
-/// What it has printed with --format json.
+/// The rows printed with --format json.
 QJsonArray rowsOf(const Ended &ended);
-/// Arguments as one types them, where none has a space in it.
+/// Splits a command line at spaces. Quoting is not supported.
 QStringList words(const char *text);
 
-/// The program of that path under a limit as of setrlimit(2).
+/// Runs a program under a setrlimit(2) resource limit.
 Ended limitedRun(int resource, int limit, const QString &program, const QStringList &arguments);
 
-/// SQLite's own shell; on Windows, where there is none, a connection beside the app's.
+/// Runs SQL in the sqlite3 shell. Windows has no such shell, so a separate connection is used there.
 Ended sqliteShell(const QString &file, const QString &sql);
 
 } // namespace retrylab

@@ -8,7 +8,7 @@ namespace retrylab {
 
 namespace {
 
-/// In a function: the entries add themselves before main(), in any order.
+/// A function-local static, because entries register themselves during static initialisation, in any order.
 std::map<std::string, TestEntry::Main> &entries()
 {
     static std::map<std::string, TestEntry::Main> all;

@@ -4,21 +4,21 @@
 
 namespace retrylab {
 
-/// A test by the name of its file. One program holds many, since most of the time that a test takes to build goes into
-/// reading Qt's headers: PROGRAM tst_run [FUNCTION…] runs one of them.
+/// Registers a test suite under its file name. One executable holds many suites, because parsing Qt's headers dominates the build
+/// time of each. PROGRAM tst_run [FUNCTION…] runs one of them.
 class TestEntry
 {
 public:
     using Main = int (*)(int argc, char *argv[]);
 
     TestEntry(const char *sourceFile, Main main);
-    /// Runs the test that the first argument names; it gets the others.
+    /// Runs the suite named by the first argument and passes it the remaining arguments.
     static int run(int argc, char *argv[]);
 };
 
 } // namespace retrylab
 
-/// Stands where Qt Test's own QTEST_MAIN would.
+/// Use instead of QTEST_MAIN.
 #define RETRYLAB_TEST(Class)                                                               \
     static const retrylab::TestEntry entryOf##Class(__FILE__, [](int argc, char *argv[]) { \
         Class test;                                                                        \

@@ -20,7 +20,7 @@ public:
         QMap<QString, int> jobsByItem;
         int records = 0, inProgress = 0, cached = 0, emails = 0, unsent = 0, marked = 0, charges = 0, refunds = 0;
 
-        int jobs() const; ///< Of the item that has most.
+        int jobs() const; ///< The maximum over all items.
         bool operator==(const Rows &) const = default;
     };
 
