@@ -64,6 +64,7 @@ function(retrylab_sources target)
         file(GLOB files CONFIGURE_DEPENDS ${folder}/*.cpp ${folder}/*.h)
         list(FILTER files EXCLUDE REGEX "/main\\.cpp$")
         target_sources(${target} PRIVATE ${files})
+        set_source_files_properties(${files} PROPERTIES UNITY_GROUP ${ARGV1})
     endforeach()
 endfunction()
 

@@ -1,7 +1,13 @@
 # The core: everything that needs no window. Qt Core and Qt Sql only.
 add_library(retrylab-core STATIC)
-retrylab_sources(retrylab-core base i18n platform files design labfile durability outside worker experiment history
-    narration engine checker lab sheet)
+# Each line is one unity group, so adding a file does not change which files are compiled together.
+set_target_properties(retrylab-core PROPERTIES UNITY_BUILD_MODE GROUP)
+retrylab_sources(retrylab-core base i18n platform files design)
+retrylab_sources(retrylab-core labfile outside worker)
+retrylab_sources(retrylab-core durability)
+retrylab_sources(retrylab-core experiment history sheet)
+retrylab_sources(retrylab-core narration)
+retrylab_sources(retrylab-core engine checker lab)
 retrylab_moc(retrylab-core)
 if(WIN32) # <windows.h> defines words that their neighbours in a group use.
     set_source_files_properties(platform/codepage.cpp platform/console.cpp platform/death.cpp platform/pipes.cpp

@@ -40,13 +40,13 @@ QStringList wordsOfCall(const Event &e)
     const protocol::CallAnswer answer = e.callAnswer.value_or(protocol::CallAnswer());
     if (!answer.error.isEmpty())
         return {TimelineText::tr("no reply")};
-    using Kind = protocol::Call::Kind;
-    const Kind kind = e.call ? e.call->kind : Kind::Charge;
-    if (kind == Kind::Find)
+    using CallKind = protocol::Call::Kind;
+    const CallKind kind = e.call ? e.call->kind : CallKind::Charge;
+    if (kind == CallKind::Find)
         return {answer.known ? TimelineText::tr("cache hit") : TimelineText::tr("cache miss")};
-    if (kind == Kind::Keep)
+    if (kind == CallKind::Keep)
         return {TimelineText::tr("key cached")};
-    const bool isMail = kind == Kind::Mail;
+    const bool isMail = kind == CallKind::Mail;
     return {(e.kind == EventKind::Refunded ? TimelineText::tr("charge %1 refunded")
              : answer.known                ? TimelineText::tr("duplicate of %1, ignored")
              : isMail                      ? TimelineText::tr("email %1 sent")
