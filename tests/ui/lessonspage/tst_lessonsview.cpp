@@ -128,7 +128,7 @@ private Q_SLOTS:
         m_window->findChild<QAction *>("switchLanguage")->trigger();
         QCOMPARE(field("killed").answer(), "0,0");
         QVERIFY(label("lessonAfter").contains("<b>(0, 0)</b>"));
-        QTRY_VERIFY(label("lessonTitle").contains(QStringLiteral("죽으면")));
+        QTRY_VERIFY(label("lessonTitle").contains(QStringLiteral("COMMIT 전의 강제 종료")));
 
         // Kept for the next time; and it can be forgotten.
         m_window.reset();
