@@ -16,6 +16,7 @@
 
 namespace retrylab {
 
+/// Each kind has a row in history/eventkinds.h. Failed stays last.
 enum class EventKind {
     RunStarted,     ///< changes: the rows that were there; ops: what opening did to the files. Or error: it failed.
     RequestSent,    ///< client, tryNo, request; wish, if its client has asked for the same by another key before; ms: so
@@ -141,18 +142,5 @@ struct Recording
     QString file;
     QList<Event> events;
 };
-
-/// What happened is worth a place of its own where a run is drawn; the others say nothing that it would make clearer.
-bool hasPlace(EventKind kind);
-
-/// The simulated power cut before the run, what it left, and what SQLite made of that when it opened it. Empty where
-/// there was none.
-QString describePowerCut(const Event &started, const Experiment &experiment);
-/// "jobs 1, records 2", or which table cannot be read, in the present language.
-QString rowsLeftText(const Counts &counts, const Damage &damage = {});
-/// What SQLite did to the files when it first read them after a kill, in the present language.
-QString describeRepairs(const QList<FileOp> &ops);
-/// One sentence for a tooltip, a list or a screen reader, in the present language.
-QString describe(const Event &event, const Experiment &experiment);
 
 } // namespace retrylab

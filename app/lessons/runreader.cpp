@@ -1,15 +1,30 @@
 #include "lessons/runreader.h"
 
 #include "checker/schedules.h"
+#include "experiment/experimentfields.h"
 #include "i18n/contexts.h"
 
 #include <algorithm>
 
 namespace retrylab {
 
+template<>
+inline constexpr auto enumNames<LessonRun::Kind> = nameTable<LessonRun::Kind>({
+    {LessonRun::Kind::Processes, u"processes"},
+    {LessonRun::Kind::Schedules, u"schedules"},
+    {LessonRun::Kind::PowerCut, u"power-cut"},
+});
+template<>
+inline constexpr auto enumNames<LessonRun::FollowUp::Kind> = nameTable<LessonRun::FollowUp::Kind>({
+    {LessonRun::FollowUp::Kind::Ask, u"ask"},
+    {LessonRun::FollowUp::Kind::DeleteRecords, u"delete-records"},
+    {LessonRun::FollowUp::Kind::Wait, u"wait"},
+    {LessonRun::FollowUp::Kind::Reconcile, u"reconcile"},
+});
+
 namespace {
 
-constexpr qsizetype kMostFollowUps = 10;
+constexpr qsizetype kMaxFollowUps = 10;
 constexpr qint64 kHundredYears = Design::longestAgeSeconds;
 
 Design designFrom(JsonFields &fields, const char16_t *key)
@@ -32,25 +47,29 @@ Design designFrom(JsonFields &fields, const char16_t *key)
     return usual;
 }
 
-/// A word that some function knows.
-template<typename T, typename Find>
-T wordFrom(JsonFields &fields, const char16_t *key, T otherwise, Find find)
+template<typename T>
+void readName(JsonFields &fields, const char16_t *key, T &value)
 {
-    const QString word = fields.text(key);
-    if (word.isEmpty())
-        return otherwise;
-    if (const std::optional<T> found = find(word))
-        return *found;
-    fields.refuse(key, LessonText::tr("unknown value “%1”").arg(word));
-    return otherwise;
+    const QString name = fields.text(key);
+    if (const std::optional<T> found = enumNames<T>.from(name))
+        value = *found;
+    else if (!name.isEmpty())
+        fields.refuse(key, LessonText::tr("unknown value “%1”").arg(name));
 }
 
-std::optional<ServiceFate> fateFromWord(const QString &word)
+template<typename T>
+void readField(JsonFields &fields, const ExperimentField &field, T &value)
 {
-    const QStringList words{QStringLiteral("up"), QStringLiteral("down"), QStringLiteral("dies-before-storing"),
-                            QStringLiteral("dies-before-answering")}; // As ServiceFate has them.
-    const qsizetype at = words.indexOf(word);
-    return at < 0 ? std::nullopt : std::optional(ServiceFate(at));
+    if constexpr (std::is_enum_v<T>)
+        readName(fields, field.lessonKey, value);
+    else if constexpr (std::is_same_v<T, int>)
+        value = fields.number(field.lessonKey, field.lessonRange.value_or(field.range), value);
+    else if constexpr (std::is_same_v<T, bool>)
+        value = fields.flag(field.lessonKey);
+    else if constexpr (std::is_same_v<T, QString>)
+        value = fields.text(field.lessonKey);
+    else
+        value = fields.number(field.lessonKey, 0, kHundredYears, 0);
 }
 
 void readKill(JsonFields &fields, Experiment &e)
@@ -84,26 +103,16 @@ Experiment readExperiment(JsonFields &fields)
     if (fields.has(u"retryDesign"))
         e.retryDesign = designFrom(fields, u"retryDesign");
     readKill(fields, e);
-    e.clients = fields.number(u"clients", {1, 10}, e.clients);
-    e.sharedRequest = fields.flag(u"sameRequest");
-    e.workers = fields.number(u"workers", {1, 10}, std::max(e.workers, e.clients));
-    e.policy.tries = fields.number(u"tries", limits::tries, e.policy.tries);
-    e.policy.timeoutMs = fields.number(u"timeoutMs", limits::timeoutMs, e.policy.timeoutMs);
-    e.policy.backoffMs = fields.number(u"backoffMs", limits::backoffMs, e.policy.backoffMs);
-    e.firstTryDelayMs = fields.number(u"firstTryDelayMs", limits::firstTryDelayMs, e.firstTryDelayMs);
-    e.file.journal = wordFrom(fields, u"journal", e.file.journal, [](const QString &word) { return journalFromWord(word); });
-    e.file.synchronous = wordFrom(fields, u"synchronous", e.file.synchronous,
-                                  [](const QString &word) { return synchronousFromWord(word); });
-    e.service = wordFrom(fields, u"service", e.service, fateFromWord);
-    e.receiverRecognises = fields.flag(u"receiverRecognises");
-    if (fields.has(u"keepSeconds"))
-        e.keepSeconds = fields.number(u"keepSeconds", 0, kHundredYears, 0);
-    if (fields.has(u"retryAfterSeconds"))
-        e.retryAfterSeconds = fields.number(u"retryAfterSeconds", 0, kHundredYears, 0);
+    for (const ExperimentField &field : experimentFields()) {
+        if (field.lessonKey && fields.has(field.lessonKey))
+            field.visit(e, [&](auto &value) { readField(fields, field, value); });
+    }
+    if (!fields.has(u"workers"))
+        e.workers = std::max(e.workers, e.clients);
     return e;
 }
 
-/// "2 1 w1": who goes when, as the terminal has it.
+/// The schedule has the same syntax as on the command line: "2 1 w1".
 void readSchedule(JsonFields &fields, LessonRun &run)
 {
     const auto schedule = scheduleFromText(fields.text(u"schedule"));
@@ -124,20 +133,14 @@ LessonRun readRun(const QJsonValue &value, const QString &place, JsonProblems &p
     JsonFields fields(value, place, problems);
     LessonRun run;
     run.id = fields.name(u"id");
-    run.kind = wordFrom(fields, u"kind", run.kind, [](const QString &word) -> std::optional<LessonRun::Kind> {
-        if (word == u"processes")
-            return LessonRun::Kind::Processes;
-        if (word == u"schedules")
-            return LessonRun::Kind::Schedules;
-        return word == u"power-cut" ? std::optional(LessonRun::Kind::PowerCut) : std::nullopt;
-    });
+    readName(fields, u"kind", run.kind);
     run.experiment = readExperiment(fields);
     if (run.kind == LessonRun::Kind::Schedules)
         run.experiment = raceOf(run.experiment,
                                 std::clamp(run.experiment.workers, limits::searchedWorkers.low, limits::searchedWorkers.high));
     if (fields.has(u"schedule"))
         readSchedule(fields, run);
-    const auto followUps = fields.list(u"then", kMostFollowUps);
+    const auto followUps = fields.list(u"then", kMaxFollowUps);
     if (!followUps.isEmpty() && run.kind != LessonRun::Kind::Processes)
         fields.refuse(u"then", LessonText::tr("only a run with worker processes can have follow-up actions"));
     for (const auto &[element, at] : followUps) {
@@ -145,15 +148,7 @@ LessonRun readRun(const QJsonValue &value, const QString &place, JsonProblems &p
         LessonRun::FollowUp followUp{next.name(u"id"), {}, next.text(u"payload"), next.number(u"seconds", 0, kHundredYears, 0)};
         if (run.moments().contains(followUp.id) || followUp.id == u"killed")
             next.refuse(u"id", LessonText::tr("“%1” is already in use").arg(followUp.id));
-        followUp.kind = wordFrom(next, u"do", followUp.kind, [](const QString &word) -> std::optional<LessonRun::FollowUp::Kind> {
-            if (word == u"ask")
-                return LessonRun::FollowUp::Kind::Ask;
-            if (word == u"delete-records")
-                return LessonRun::FollowUp::Kind::DeleteRecords;
-            if (word == u"wait")
-                return LessonRun::FollowUp::Kind::Wait;
-            return word == u"reconcile" ? std::optional(LessonRun::FollowUp::Kind::Reconcile) : std::nullopt;
-        });
+        readName(next, u"do", followUp.kind);
         next.refuseOthers();
         run.then.append(followUp);
     }

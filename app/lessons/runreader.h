@@ -5,7 +5,7 @@
 
 namespace retrylab {
 
-/// An element of "runs" in lesson.json. place: where it stands.
+/// Reads an element of "runs" in lesson.json. place is its JSON path, for error messages.
 LessonRun readRun(const QJsonValue &value, const QString &place, JsonProblems &problems);
 
 } // namespace retrylab

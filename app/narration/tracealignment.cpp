@@ -1,7 +1,9 @@
 #include "narration/tracealignment.h"
 
+#include "history/eventkinds.h"
 #include "history/masked.h"
 #include "i18n/contexts.h"
+#include "narration/eventtext.h"
 
 #include <algorithm>
 #include <tuple>
@@ -68,7 +70,7 @@ TraceAlignment::TraceAlignment(const Recording &a, const Recording &b)
         Side &side = m_sides[std::size_t(number)];
         side.run.start(run.experiment);
         for (const Event &event : run.events) {
-            if (hasPlace(event.kind))
+            if (isShownInDiagram(event.kind))
                 side.places.append(int(side.run.events().size()));
             side.run.append(event);
         }

@@ -7,7 +7,7 @@
 namespace retrylab {
 
 /// Two runs on one clock, and where they part: columns from left to right, each with one event of each run at the most. Those are
-/// the events that have a place of their own, see hasPlace().
+/// the events that have a place of their own, see isShownInDiagram().
 ///
 /// Up to the first difference the same events share a column. From there on each run's lab clock counts anew, and what happens at
 /// about the same time shares a column; else what happens earlier stands further left. Within a run the order is always its own.

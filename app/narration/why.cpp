@@ -1,6 +1,7 @@
 #include "narration/why.h"
 
 #include "history/runfacts.h"
+#include "narration/eventtext.h"
 
 #include <algorithm>
 

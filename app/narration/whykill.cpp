@@ -1,4 +1,5 @@
 // What a death has met and left, from the steps that were done and from what the next reader did.
+#include "narration/eventtext.h"
 #include "narration/why.h"
 
 namespace retrylab {

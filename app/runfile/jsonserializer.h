@@ -1,5 +1,6 @@
 #pragma once
 
+#include "base/enumnames.h"
 #include "history/boxed.h"
 
 #include <QJsonArray>
@@ -11,21 +12,16 @@
 #include <type_traits>
 #include <utility>
 
-// Values as JSON and back, from one list of the fields that a type has:
+// Serializes a type to JSON and back from one list of its fields:
 //
-//   template<typename Way> void fields(Way &way, Thing &thing)
+//   template<typename Archive> void fields(Archive &archive, Thing &thing)
 //   {
-//       way(u"name", thing.name);
-//       way(u"worker", thing.worker, -1); // -1 is what it usually is
+//       archive(u"name", thing.name);
+//       archive(u"worker", thing.worker, -1); // -1 is the default
 //   }
 //
-// What is as usual is not written. Reading refuses what it does not know: a misspelt field, another type, a number that does
-// not fit.
+// Default values are omitted. Reading rejects unknown fields, wrong types and numbers that overflow.
 namespace retrylab {
-
-/// The words that stand for the values of an enumeration, in files that outlive the order in which it lists them.
-template<typename E>
-struct Words;
 
 template<typename T>
 QJsonValue jsonOf(const T &value);
@@ -36,10 +32,10 @@ class JsonWriter
 {
 public:
     template<typename T>
-    void operator()(const char16_t *key, const T &value, const std::type_identity_t<T> &usual = {})
+    void operator()(const char16_t *key, const T &value, const std::type_identity_t<T> &defaultValue = {})
     {
-        if constexpr (requires { value == usual; }) {
-            if (value == usual)
+        if constexpr (requires { value == defaultValue; }) {
+            if (value == defaultValue)
                 return;
         }
         m_json[QStringView(key)] = jsonOf(value);
@@ -62,14 +58,14 @@ public:
     explicit JsonReader(const QJsonObject &json) : m_json(json) {}
 
     template<typename T>
-    void operator()(const char16_t *key, T &value, const std::type_identity_t<T> &usual = {})
+    void operator()(const char16_t *key, T &value, const std::type_identity_t<T> &defaultValue = {})
     {
-        value = usual;
+        value = defaultValue;
         const auto at = m_json.constFind(QStringView(key));
         if (at == m_json.constEnd())
             return;
-        ++m_known;
-        m_isGood = readJson(*at, value) && m_isGood;
+        ++m_fieldsRead;
+        m_isValid = readJson(*at, value) && m_isValid;
     }
     template<typename T>
     void operator()(const char16_t *key, Boxed<T> &value)
@@ -78,13 +74,13 @@ public:
         (*this)(key, read);
         value = read;
     }
-    /// Every field could be read, and there are no others.
-    bool isWhole() const { return m_isGood && m_known == m_json.size(); }
+    /// True if all fields were valid and none was unknown.
+    bool succeeded() const { return m_isValid && m_fieldsRead == m_json.size(); }
 
 private:
     const QJsonObject &m_json;
-    qsizetype m_known = 0;
-    bool m_isGood = true;
+    qsizetype m_fieldsRead = 0;
+    bool m_isValid = true;
 };
 
 namespace jsonfields {
@@ -113,7 +109,7 @@ QJsonValue jsonOf(const T &value)
     } else if constexpr (std::is_integral_v<T>) {
         return qint64(value);
     } else if constexpr (std::is_enum_v<T>) {
-        return Words<T>::of(value);
+        return enumNames<T>.of(value);
     } else if constexpr (isOptional<T> || isShared<T>) {
         return jsonOf(*value);
     } else if constexpr (isList<T>) {
@@ -144,7 +140,7 @@ bool readJson(const QJsonValue &json, T &value)
         value = T(number);
         return number == json.toInteger(1) && qint64(value) == number; // Anything but an integer gives the default.
     } else if constexpr (std::is_enum_v<T>) {
-        const std::optional<T> known = Words<T>::from(json.toString());
+        const std::optional<T> known = enumNames<T>.from(json.toString());
         value = known.value_or(value);
         return known.has_value();
     } else if constexpr (isOptional<T>) {
@@ -167,7 +163,7 @@ bool readJson(const QJsonValue &json, T &value)
         const QJsonObject object = json.toObject();
         JsonReader reader(object);
         fields(reader, value);
-        return json.isObject() && reader.isWhole();
+        return json.isObject() && reader.succeeded();
     }
 }
 

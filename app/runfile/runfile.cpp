@@ -34,7 +34,7 @@ constexpr QByteArrayView kElement{"<script type=\"application/json\" id=\"retryl
 constexpr qsizetype kPart = 256 * 1024, kLongestPart = kPart + 1024;
 constexpr qsizetype kMaxParts = maxRunFileBytes / kPart;
 
-Error refusal(const QString &path, const QString &why)
+Error loadError(const QString &path, const QString &why)
 {
     return {ErrorCode::BadArgument, RunFileText::tr("Cannot load runs from %1: %2").arg(path, why), {}};
 }
@@ -45,13 +45,13 @@ QString sizeLimitText(qsizetype bytes)
 }
 
 /// The format version, and the data that follows it.
-struct Found
+struct RunPayload
 {
     int version = 0;
     QByteArray data = {};
 };
 
-Found foundInPage(const QByteArray &page)
+RunPayload payloadOfPage(const QByteArray &page)
 {
     const auto decoded = textOf(page);
     const QByteArray bytes = decoded ? decoded->toUtf8() : page; // The invalid bytes may be outside the element.
@@ -62,7 +62,7 @@ Found foundInPage(const QByteArray &page)
     return {bytes.mid(from, text - from).toInt(), bytes.mid(text + 2, to - text - 2)};
 }
 
-Found foundInFile(const QByteArray &bytes)
+RunPayload payloadOfFile(const QByteArray &bytes)
 {
     const qsizetype end = bytes.left(runFileMark.size() + 10).indexOf('\n');
     if (end < 0)
@@ -99,7 +99,7 @@ Result<QByteArray> unpacked(QByteArrayView rest, const QString &path)
     const auto prefixOf = [](QByteArrayView bytes) -> qsizetype {
         return bytes.size() < kPrefix ? 0 : qFromBigEndian<quint32>(bytes.data());
     };
-    const Error damaged = refusal(path, RunFileText::tr("the file is corrupt"));
+    const Error damaged = loadError(path, RunFileText::tr("the file is corrupt"));
     QList<QByteArrayView> parts;
     qsizetype total = 0;
     while (const qsizetype length = prefixOf(rest)) { // Zero padding ends the file.
@@ -109,7 +109,7 @@ Result<QByteArray> unpacked(QByteArrayView rest, const QString &path)
         rest = rest.sliced(kPrefix + length);
         total += prefixOf(parts.constLast());
         if (total > maxRunFileBytes || parts.size() > kMaxParts)
-            return refusal(path, sizeLimitText(maxRunFileBytes));
+            return loadError(path, sizeLimitText(maxRunFileBytes));
     }
     QByteArray json(total, Qt::Uninitialized);
     char *into = json.data();
@@ -121,7 +121,7 @@ Result<QByteArray> unpacked(QByteArrayView rest, const QString &path)
     return json;
 }
 
-/// The design, and where somebody died: perhaps elsewhere than planned, by hand.
+/// The design and the actual kill point, which differs from the planned one after a manual kill.
 QString killedText(const Moment &moment)
 {
     const Experiment &ran = moment.experiment();
@@ -172,7 +172,7 @@ std::optional<QByteArray> runsElement(const QList<SavedRun> &runs, qsizetype max
     auto json = runsToJson(runs, maxBytes);
     if (!json)
         return std::nullopt;
-    // What is text in JSON cannot end the element then.
+    // Escaping "<" prevents a JSON string from closing the element.
     return kElement.toByteArray() + QByteArray::number(runFileVersion) + "\">" + json->replace('<', "\\u003c") +
            kElementEnd.toByteArray();
 }
@@ -181,11 +181,11 @@ Result<QList<SavedRun>> readRuns(const QByteArray &bytes, const QString &path)
 {
     const bool isPage = !bytes.startsWith(runFileMark);
     if (isPage && bytes.size() > maxOpenedPageBytes)
-        return refusal(path, sizeLimitText(maxOpenedPageBytes));
+        return loadError(path, sizeLimitText(maxOpenedPageBytes));
     try {
-        const Found found = isPage ? foundInPage(bytes) : foundInFile(bytes);
+        const RunPayload found = isPage ? payloadOfPage(bytes) : payloadOfFile(bytes);
         if (found.version < 1)
-            return refusal(path, RunFileText::tr("not a file of saved runs"));
+            return loadError(path, RunFileText::tr("not a file of saved runs"));
         if (found.version > runFileVersion)
             return Error{ErrorCode::NewerLabFile, path, {}};
         Result<QByteArray> json = isPage ? Result<QByteArray>(found.data) : unpacked(found.data, path);
@@ -193,10 +193,10 @@ Result<QList<SavedRun>> readRuns(const QByteArray &bytes, const QString &path)
             return json.error();
         auto runs = runsFromJson(std::move(*json));
         if (!runs)
-            return refusal(path, runs.error().text());
+            return loadError(path, runs.error().text());
         return runs;
     } catch (const std::bad_alloc &) { // A file close to the limits can need more than 1 GB.
-        return refusal(path, RunFileText::tr("there is not enough memory to open it"));
+        return loadError(path, RunFileText::tr("there is not enough memory to open it"));
     }
 }
 
@@ -206,7 +206,7 @@ bool isRunFile(const QString &path)
         return kind == FileKind::Runs;
     QFile page(path);
     return QFileInfo(path).isFile() && page.open(QIODevice::ReadOnly) && mayBePage(page.peek(4096)) &&
-           foundInPage(page.read(maxOpenedPageBytes)).version > 0;
+           payloadOfPage(page.read(maxOpenedPageBytes)).version > 0;
 }
 
 Result<QList<SavedRun>> loadRuns(const QString &path)
@@ -214,14 +214,14 @@ Result<QList<SavedRun>> loadRuns(const QString &path)
     if (!QFileInfo::exists(path))
         return Error{ErrorCode::FileMissing, path, {}};
     if (!isRunFile(path))
-        return refusal(path, RunFileText::tr("not a file of saved runs"));
+        return loadError(path, RunFileText::tr("not a file of saved runs"));
     QFile file(path);
     if (!file.open(QIODevice::ReadOnly))
         return Error{ErrorCode::FileNotReadable, path, file.errorString()};
     const qsizetype limit = file.peek(runFileMark.size()).startsWith(runFileMark) ? maxRunFileBytes : maxOpenedPageBytes;
     const qint64 size = file.size();
     if (size > limit)
-        return refusal(path, sizeLimitText(limit));
+        return loadError(path, sizeLimitText(limit));
     return readRuns(file.read(size), path);
 }
 

@@ -4,13 +4,13 @@
 
 #include <QByteArray>
 
-// Runs as a file, to be kept, shown again and given on: a line that says so, then JSON, compressed in parts.
+// The file format of saved runs: a header line, then JSON, compressed in parts.
 //
 //   retrylab-runs 1
 //   {"runs": [{"words": "…", "file": "lab.sqlite", "experiment": {…}, "events": [{"kind": "run-started", …}, …]}, …]}
 //
-// The fields are those of experimentfields.h and eventfields.h; what is as usual is left out. A web page of runs (webpage/) has
-// the same JSON in it, and is read as well.
+// experimentjson.h and eventjson.h list the fields; default values are omitted. A web page (webpage/) embeds the same JSON
+// and can be opened too.
 namespace retrylab {
 
 inline constexpr int runFileVersion = 1;
@@ -20,30 +20,29 @@ inline constexpr qsizetype maxRunFileRuns = 10'000, maxRunFileEvents = 500'000, 
 /// The largest web page that is read. A browser or editor may have saved it in a longer form.
 inline constexpr qsizetype maxOpenedPageBytes = qsizetype(16) << 20;
 
-/// A run that is kept, with a line of words for whoever sees it.
+/// A recorded run and its caption.
 struct SavedRun
 {
     Recording recording;
     QString words = {};
 };
 
-/// "effect first, record later: killed before INSERT requests", in the present language.
+/// "effect first, record later: killed before INSERT requests", in the current language.
 QString nameOf(const Recording &run);
-/// The same with how it ended: "…, ×2 duplicate".
+/// The name and the outcome: "…, ×2 duplicate".
 QString labelOf(const Recording &run);
-/// As much of it as this moment shows.
+/// The part of the label that is known at this moment.
 QString labelOf(const Moment &moment);
 
-/// Of the lab file only the name is kept: the folders are nobody's business.
+/// For privacy, stores the lab file's name without its folder.
 QByteArray writeRuns(const QList<SavedRun> &runs);
-/// As an element of a web page; nothing if the JSON is longer than maxBytes.
+/// The runs as a script element for a web page. Returns nothing if the JSON is longer than maxBytes.
 std::optional<QByteArray> runsElement(const QList<SavedRun> &runs, qsizetype maxBytes);
-/// Refuses what is no such file. path: for the complaint.
+/// Accepts a run file or a web page. path is used only in error messages.
 Result<QList<SavedRun>> readRuns(const QByteArray &bytes, const QString &path);
 
-/// By its first bytes, which SQLite reads: closing a lab file that is open here would let go of its locks.
+/// Reads the first bytes through SQLite, because closing a descriptor of an open lab file would release its POSIX locks.
 bool isRunFile(const QString &path);
-/// The same from and to a file.
 Result<QList<SavedRun>> loadRuns(const QString &path);
 /// Writes nothing unless loadRuns() would accept the file.
 Result<> saveRuns(const QList<SavedRun> &runs, const QString &path);

@@ -1,7 +1,7 @@
 #include "runfile/runjson.h"
 
 #include "files/jsonsize.h"
-#include "runfile/experimentfields.h"
+#include "runfile/experimentjson.h"
 #include "runfile/validation.h"
 
 #include <QCoreApplication>
@@ -13,12 +13,12 @@
 namespace retrylab {
 
 /// Without "events", which are read and written one at a time.
-template<typename Way>
-void fields(Way &way, SavedRun &run)
+template<typename Archive>
+void fields(Archive &archive, SavedRun &run)
 {
-    way(u"words", run.words);
-    way(u"file", run.recording.file);
-    way(u"experiment", run.recording.experiment);
+    archive(u"words", run.words);
+    archive(u"file", run.recording.file);
+    archive(u"experiment", run.recording.experiment);
 }
 
 namespace {

@@ -3,6 +3,7 @@
 #include "history/masked.h"
 #include "i18n/contexts.h"
 #include "i18n/ordinal.h"
+#include "narration/eventtext.h"
 #include "sheet/labsheets.h"
 
 namespace retrylab {

@@ -3,6 +3,7 @@
 #include "experiment/tellinggap.h"
 #include "history/runfacts.h"
 #include "i18n/contexts.h"
+#include "narration/eventtext.h"
 #include "narration/killpointresults.h"
 #include "narration/prediction.h"
 #include "narration/shortlabels.h"

@@ -1,3 +1,4 @@
+#include "narration/eventtext.h"
 #include "support/labtest.h"
 #include "support/ordinaryuser.h"
 #include "support/terminal.h"

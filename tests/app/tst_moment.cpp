@@ -1,4 +1,5 @@
 #include "history/moment.h"
+#include "narration/eventtext.h"
 #include "narration/why.h"
 #include "support/labtest.h"
 

@@ -1,4 +1,5 @@
 #include "engine/replayer.h"
+#include "narration/eventtext.h"
 #include "support/answerfirst.h"
 #include "support/labtest.h"
 

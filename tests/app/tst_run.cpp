@@ -1,3 +1,4 @@
+#include "narration/eventtext.h"
 #include "narration/why.h"
 #include "support/labtest.h"
 #include "support/terminal.h"

@@ -1,4 +1,5 @@
 // Runs as files: what was kept is what is seen again.
+#include "narration/eventtext.h"
 #include "narration/headline.h"
 #include "narration/why.h"
 #include "runfile/runfile.h"

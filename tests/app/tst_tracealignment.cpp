@@ -1,4 +1,5 @@
 // Two runs side by side: where they part, and what stands beside what.
+#include "history/eventkinds.h"
 #include "narration/tracealignment.h"
 #include "support/answerfirst.h"
 #include "support/labtest.h"
@@ -45,7 +46,7 @@ class TestTraceAlignment : public QObject
         for (int side : {0, 1}) {
             const QList<int> &columns = clock.columns(side);
             QCOMPARE(columns.size(), std::count_if(runs[side]->events.begin(), runs[side]->events.end(),
-                                                   [](const Event &e) { return hasPlace(e.kind); }));
+                                                   [](const Event &e) { return isShownInDiagram(e.kind); }));
             QVERIFY(std::adjacent_find(columns.begin(), columns.end(), std::greater_equal<>()) == columns.end());
             for (int column = 0; column < clock.columnCount(); ++column) {
                 const Event *event = clock.eventAt(side, column);

@@ -1,4 +1,5 @@
 #include "experiment/retention.h"
+#include "narration/eventtext.h"
 #include "narration/why.h"
 #include "support/answerfirst.h"
 #include "support/history.h"

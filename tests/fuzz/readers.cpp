@@ -12,6 +12,7 @@
 #include "lessons/markdown.h"
 #include "lessons/progress.h"
 #include "lessons/report.h"
+#include "narration/eventtext.h"
 #include "narration/tracealignment.h"
 #include "narration/why.h"
 #include "outside/outsidefile.h"

@@ -2,6 +2,7 @@
 #include "support/history.h"
 
 #include "design/design.h"
+#include "narration/eventtext.h"
 
 #include <QJsonDocument>
 #include <QJsonObject>

@@ -1,5 +1,6 @@
 #include "explanation/interleavingview.h"
 
+#include "narration/eventtext.h"
 #include "widgets/scaledfont.h"
 #include "widgets/signpainting.h"
 #include "widgets/theme.h"

@@ -10,6 +10,7 @@
 #include "killpage/runlist.h"
 #include "killpage/sidebyside.h"
 #include "killpage/timelinepanel.h"
+#include "narration/eventtext.h"
 #include "rail/fileopstrip.h"
 #include "sheet/labsheets.h"
 #include "tables/matrixpanel.h"

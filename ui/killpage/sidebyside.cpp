@@ -2,6 +2,7 @@
 
 #include "killpage/headlinebar.h"
 #include "killpage/rewindbar.h"
+#include "narration/eventtext.h"
 #include "sheet/labsheets.h"
 #include "tables/tablepanel.h"
 #include "timeline/timelinepainter.h"

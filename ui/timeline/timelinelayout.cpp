@@ -1,5 +1,7 @@
 #include "timeline/timelinelayout.h"
 
+#include "history/eventkinds.h"
+
 #include <algorithm>
 #include <utility>
 
@@ -119,7 +121,7 @@ TimelineLayout::Worker &TimelineLayout::worker(int number)
 
 void TimelineLayout::take(const Event &e, int index)
 {
-    if (hasPlace(e.kind))
+    if (isShownInDiagram(e.kind))
         m_eventOfSlot.append(index);
     const int slot = std::max(0, slotCount() - 1);
     m_clients = std::max(m_clients, e.client + 1);

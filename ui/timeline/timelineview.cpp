@@ -1,5 +1,6 @@
 #include "timeline/timelineview.h"
 
+#include "narration/eventtext.h"
 #include "timeline/timelinelabels.h"
 #include "timeline/timelinepainter.h"
 #include "widgets/theme.h"

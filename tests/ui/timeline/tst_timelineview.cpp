@@ -1,3 +1,4 @@
+#include "narration/eventtext.h"
 #include "ui/timeline/writtenrun.h"
 #include "widgets/theme.h"
 #include "timeline/timelinepainter.h"

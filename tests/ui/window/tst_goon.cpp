@@ -1,5 +1,6 @@
 #include "durability/workload.h"
 #include "killpage/labview.h"
+#include "narration/eventtext.h"
 #include "timeline/timelinelayout.h"
 #include "ui/window/pagestest.h"
 #include "window/messagebar.h"

@@ -1,4 +1,4 @@
-#include "history/event.h"
+#include "narration/eventtext.h"
 
 #include "i18n/duration.h"
 #include "i18n/ordinal.h"
@@ -86,48 +86,6 @@ QString describeStep(const Event &e, const QList<Step> &steps)
 }
 
 } // namespace
-
-bool hasPlace(EventKind kind)
-{
-    switch (kind) {
-    case EventKind::WorkerStarted:
-    case EventKind::StepReached:
-    case EventKind::FileOpReached:
-    case EventKind::FilesSeen:
-    case EventKind::ClientBacksOff:
-    case EventKind::KillPointMissed:
-    case EventKind::RunEnded:
-    case EventKind::ServiceStarted:
-    case EventKind::CallSent:
-    case EventKind::ClockMoved:
-    case EventKind::WorkFinished:
-        return false;
-    case EventKind::RequestQueued:
-    case EventKind::RequestLost:
-    case EventKind::MessageHeld:
-    case EventKind::MessageDoubled:
-    case EventKind::RunStarted:
-    case EventKind::RequestSent:
-    case EventKind::RequestReceived:
-    case EventKind::StepBlocked:
-    case EventKind::StepDone:
-    case EventKind::Replied:
-    case EventKind::Killed:
-    case EventKind::WorkerEnded:
-    case EventKind::FileRead:
-    case EventKind::ClientTimedOut:
-    case EventKind::ClientGaveUp:
-    case EventKind::RecordsDeleted:
-    case EventKind::RecordsPurged:
-    case EventKind::CallAnswered:
-    case EventKind::ServiceEnded:
-    case EventKind::Refunded:
-    case EventKind::FileChanged:
-    case EventKind::Failed:
-        break;
-    }
-    return true;
-}
 
 QString rowsLeftText(const Counts &counts, const Damage &damage)
 {

@@ -1,0 +1,17 @@
+#pragma once
+
+#include "history/event.h"
+
+// Descriptions of single events, in the current language.
+namespace retrylab {
+
+/// One sentence for a tooltip, a list or a screen reader.
+QString describe(const Event &event, const Experiment &experiment);
+/// The simulated power cut before the run, the files it left, and how SQLite recovered them. Empty if there was no power cut.
+QString describePowerCut(const Event &started, const Experiment &experiment);
+/// What SQLite did to the files when it first read them after a kill.
+QString describeRepairs(const QList<FileOp> &ops);
+/// "jobs 1, records 2", or which table is unreadable.
+QString rowsLeftText(const Counts &counts, const Damage &damage = {});
+
+} // namespace retrylab

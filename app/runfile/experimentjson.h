@@ -1,0 +1,124 @@
+#pragma once
+
+#include "experiment/experimentfields.h"
+#include "runfile/eventjson.h"
+
+#include <QHash>
+
+#include <algorithm>
+
+// The JSON fields of an experiment in run files. Unlike savedExperiment(), these include everything that affects a run.
+namespace retrylab {
+
+/// The format of design files. It includes the ID, from which a built-in design gets its translated title.
+template<>
+inline QJsonValue jsonOf(const Design &design)
+{
+    return design.toJson();
+}
+template<>
+inline bool readJson(const QJsonValue &json, Design &design)
+{
+    const auto read = Design::draftFromJson(json.toObject());
+    if (read)
+        design = *read;
+    return bool(read);
+}
+
+template<>
+inline QJsonValue jsonOf(const Schedule &schedule)
+{
+    return scheduleText(schedule);
+}
+template<>
+inline bool readJson(const QJsonValue &json, Schedule &schedule)
+{
+    const auto read = scheduleFromText(json.toString());
+    schedule = read.value_or(Schedule());
+    return json.isString() && read;
+}
+
+/// The description stays in the language in which the run was saved.
+template<typename Archive>
+void fields(Archive &archive, PowerCut &cut)
+{
+    archive(u"afterOps", cut.afterOps);
+    archive(u"ops", cut.ops);
+    archive(u"acknowledged", cut.acknowledged);
+    archive(u"request", cut.request);
+    QString story = cut.story ? cut.story() : QString();
+    archive(u"story", story);
+    cut.story = [story] { return story; };
+}
+
+/// The fields in experimentFields() that are direct members of owner.
+template<typename Archive, typename Owner>
+void tableFields(Archive &archive, Owner &owner)
+{
+    const Owner defaults;
+    for (const ExperimentField &field : experimentFields()) {
+        const auto serialize = [&]<typename T, typename Class>([[maybe_unused]] T Class::*member) {
+            if constexpr (std::is_same_v<Class, Owner>)
+                archive(field.key, owner.*member, defaults.*member);
+        };
+        std::visit(serialize, field.member);
+    }
+}
+
+template<typename Archive>
+void fields(Archive &archive, ClientPolicy &policy)
+{
+    tableFields(archive, policy);
+}
+
+template<typename Archive>
+void fields(Archive &archive, FileSettings &file)
+{
+    tableFields(archive, file);
+}
+
+/// An entry of Experiment::madeFor.
+struct JobOfRequest
+{
+    qint64 job = 0;
+    Request request;
+    bool operator==(const JobOfRequest &) const = default;
+};
+
+template<typename Archive>
+void fields(Archive &archive, JobOfRequest &one)
+{
+    archive(u"job", one.job);
+    archive(u"request", one.request);
+}
+
+template<typename Archive>
+void fields(Archive &archive, Experiment &e)
+{
+    tableFields(archive, e);
+    archive(u"design", e.design);
+    archive(u"retryDesign", e.retryDesign);
+    archive(u"killGap", e.killGap);
+    archive(u"killOp", e.killOp);
+    archive(u"relayKillGap", e.relayKillGap);
+    archive(u"fatefulCall", e.fatefulCall);
+    archive(u"request", e.request);
+    archive(u"messages", e.messages);
+    archive(u"policy", e.policy);
+    archive(u"file", e.file);
+    QList<JobOfRequest> madeFor;
+    for (auto it = e.madeFor.cbegin(); it != e.madeFor.cend(); ++it)
+        madeFor.append({it.key(), it.value()});
+    std::sort(madeFor.begin(), madeFor.end(), [](const JobOfRequest &a, const JobOfRequest &b) { return a.job < b.job; });
+    archive(u"madeFor", madeFor);
+    e.madeFor.clear();
+    for (const JobOfRequest &one : std::as_const(madeFor))
+        e.madeFor.insert(one.job, one.request);
+    archive(u"powerCut", e.powerCut);
+    archive(u"askAgain", e.askAgain, true);
+    archive(u"labSeconds", e.labSeconds);
+    archive(u"schedule", e.schedule);
+    archive(u"countedClock", e.countedClock);
+}
+
+} // namespace retrylab
