@@ -24,7 +24,7 @@ CodeTemplate::CodeTemplate(const Design &design, CodeLanguage language)
         {"reserve", has(Step::ReserveRecord)},
         {"lease", hasLease},
         {"key", design.recordKey},
-        {"memory", has(Step::LookUpMemory) || has(Step::Remember)},
+        {"memory", design.uses(StepTarget::Memory)},
         {"age", has(Step::CheckAge)},
         {"clock", hasLease || has(Step::CheckAge)},
         {"json", design.payloadAsJson && !design.anyPayload},

@@ -8,24 +8,23 @@ namespace retrylab {
 
 namespace {
 
-/// A first try that finds the record that it has stored itself has its answer, and leaves out what comes after that.
+/// False if the first attempt skips this kill point, because a lookup finds the result that the attempt itself stored.
 bool isReached(const Design &design, int gap)
 {
-    bool isRecorded = false, isRemembered = false, isCached = false, isStored = false, isAnswered = false, hasBegun = false;
+    QList<StepTarget> withResult;
+    bool isAnswered = false, hasBegun = false;
     for (int i = 0; i < design.steps.size(); ++i) {
         const Step step = design.steps[i];
-        const bool isLeftOut = isAnswered && step != Step::Reply && !(step == Step::Commit && hasBegun);
+        const bool isSkipped = isAnswered && step != Step::Reply && !(step == Step::Commit && hasBegun);
         if (i == gap)
-            return !isLeftOut;
-        if (isLeftOut)
+            return !isSkipped;
+        if (isSkipped)
             continue;
         hasBegun = beginsTransaction(step) || (hasBegun && step != Step::Commit);
-        isRecorded = isRecorded || step == Step::InsertRecord || step == Step::FinishRecord;
-        isRemembered = isRemembered || step == Step::Remember;
-        isCached = isCached || step == Step::KeepInCache;
-        isAnswered = isAnswered || (step == Step::LookUpCache && isCached) || (step == Step::CheckVersion && isStored);
-        isStored = isStored || (storesJob(step) && step != Step::InsertJob);
-        isAnswered = isAnswered || (step == Step::LookUp && isRecorded) || (step == Step::LookUpMemory && isRemembered);
+        isAnswered = isAnswered || (isRead(step) && withResult.contains(targetOf(step)));
+        // A reservation has no result yet, and a job without a key cannot be looked up.
+        if (isWrite(step) && step != Step::ReserveRecord && (!storesJob(step) || usesJobKey(step)))
+            withResult.append(targetOf(step));
     }
     return true;
 }

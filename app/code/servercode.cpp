@@ -14,14 +14,9 @@ constexpr int kLongestLine = 104;
 bool mayAnswer(const Design &design, Step step)
 {
     switch (step) {
-    case Step::LookUp:
-    case Step::LookUpMemory:
-    case Step::LookUpCache:
-    case Step::CheckVersion:
-    case Step::CheckAge: return true;
     case Step::ReserveRecord: return design.claimsFirst();
     case Step::InsertKeyedJob: return !design.goesOnFromRecord();
-    default: return false;
+    default: return isRead(step);
     }
 }
 

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "base/error.h"
+#include "design/step.h"
 
 #include <QJsonObject>
 #include <QList>
@@ -11,50 +12,8 @@
 
 namespace retrylab {
 
-/// One thing that a server does on its way to an answer. A worker announces each before doing it.
-enum class Step {
-    BeginImmediate, ///< BEGIN IMMEDIATE: takes the write lock at once.
-    BeginDeferred,  ///< BEGIN: takes no lock before it must.
-    LookUp,         ///< SELECT the record; when there is one, nothing more is inserted.
-    InsertJob,      ///< The effect.
-    InsertKeyedJob, ///< The effect with the request's own key in its row, unique there: if it is there already, nothing is done.
-    SetValue,       ///< An effect that is the same when repeated: each scope has one row, and it is replaced.
-    CheckVersion,   ///< Refuse to change that row if another request has changed it since the one that this request follows.
-    InsertRecord,   ///< The completion record.
-    ReserveRecord,  ///< The record without a result: in progress. Takes over one whose lease has run out. If nobody has looked for it
-                    ///< before and it is there already, it is read now.
-    FinishRecord,   ///< Gives the reserved record its result, unless another has taken it over.
-    Commit,
-    LookUpMemory,   ///< Look in the worker's own dictionary, which dies with the worker.
-    Remember,       ///< Put the result into that dictionary.
-    LookUpCache,    ///< Ask another store, with a life of its own, for the request's number.
-    KeepInCache,    ///< Have it keep the number: no rollback takes that back.
-    CheckAge,       ///< Refuse a request that was first sent Design::maxAgeSeconds ago or earlier.
-    InsertOutbox,   ///< The message that is to be sent, into the outbox of the lab file.
-    SendMail,       ///< Has the mail service outside send a mail: no rollback takes it back.
-    Charge,         ///< Has the payment service outside charge; it cannot tell one charge of a request from another.
-    ChargeWithKey,  ///< The same with the request's own number passed on, by which the service knows it again.
-    Reply,
-    // Of the relay, a process of its own that empties the outbox.
-    PickMessage,    ///< SELECT the oldest message that is not marked as sent; when there is none, the round is over.
-    SendMessage,    ///< Has the mail service send it, with the message's number.
-    MarkSent,       ///< UPDATE: it is sent.
-};
-
 /// So much of a text that may be anybody's as can be shown in a complaint: its beginning, without control characters.
 QString quotable(QString text);
-
-/// The word of protocol, files and command line: "begin-immediate".
-QString stepId(Step step);
-std::optional<Step> stepFromId(QStringView id);
-/// What the rail shows, one or two lines: SQL as it is, other words in the present language.
-QString stepLabel(Step step);
-QString stepLine(Step step); ///< The same on one line.
-/// That of one of these steps: with its number where it stands twice. Empty if there is none at that place.
-QString stepName(const QList<Step> &steps, int at);
-bool beginsTransaction(Step step);
-bool usesFile(Step step); ///< The lab file.
-bool storesJob(Step step);
 
 /// Neighbouring steps whose changes one COMMIT makes durable; both ends included.
 struct CommitGroup
@@ -97,10 +56,12 @@ struct Design
     int itemOf(int step) const { return int(std::count_if(steps.begin(), steps.begin() + step, storesJob)); }
     /// The first step that stores one; -1: none does.
     int firstJob() const;
+    /// Some step of the worker acts on this target.
+    bool uses(StepTarget target) const { return std::ranges::any_of(steps, [target](Step step) { return targetOf(step) == target; }); }
     /// Jobs carry the number of their request.
     bool hasKeyedJobs() const;
     /// The request's number is kept in another store than the lab file.
-    bool usesCache() const { return steps.contains(Step::LookUpCache) || steps.contains(Step::KeepInCache); }
+    bool usesCache() const { return uses(StepTarget::Cache); }
     /// A retry that finds the record in progress goes on after the COMMIT that has stored it together with its job.
     bool goesOnFromRecord() const;
     /// It stores the record without having looked for it.
@@ -121,9 +82,9 @@ struct Design
     int killPointCount() const { return int(steps.size()) + 1; }
     int relayKillPointCount() const { return relay.isEmpty() ? 0 : int(relay.size()) + 1; }
 
-    bool sendsMail() const { return steps.contains(Step::SendMail) || hasOutbox(); }
-    bool charges() const { return steps.contains(Step::Charge) || steps.contains(Step::ChargeWithKey); }
-    bool hasOutbox() const { return steps.contains(Step::InsertOutbox); }
+    bool sendsMail() const { return uses(StepTarget::Email) || hasOutbox(); }
+    bool charges() const { return uses(StepTarget::Payments); }
+    bool hasOutbox() const { return uses(StepTarget::Outbox); }
     /// It reaches beyond the lab file, so that it needs the services.
     bool goesOutside() const { return sendsMail() || charges() || usesCache(); }
 
@@ -146,8 +107,6 @@ struct DesignProblem : Error
 std::optional<DesignProblem> problemOf(const Design &design);
 /// Why this cannot be the title of a user's design: empty, too long, or not plain text on one line.
 std::optional<Error> problemOfTitle(const QString &title);
-/// The steps to build a design from, in the order in which to offer them: those that a worker can do.
-const QList<Step> &stepsToBuildFrom();
 
 /// All of them, in the order of their groups.
 const QList<Design> &builtInDesigns();

@@ -59,8 +59,16 @@ std::optional<DesignProblem> problemOf(const Design &design)
     const auto at = [&design](Step step) { return design.steps.indexOf(step); };
     const auto last = [&design](Step step) { return design.steps.lastIndexOf(step); };
     const auto count = [&design](Step step) { return design.steps.count(step); };
-    for (Step ofRelay : {Step::PickMessage, Step::SendMessage, Step::MarkSent}) {
-        if (design.steps.contains(ofRelay))
+    const auto placesWhere = [&design](auto matches) {
+        QList<qsizetype> places;
+        for (qsizetype i = 0; i < design.steps.size(); ++i) {
+            if (matches(design.steps[i]))
+                places.append(i);
+        }
+        return places;
+    };
+    for (Step ofRelay : allSteps()) {
+        if (isRelayStep(ofRelay) && design.steps.contains(ofRelay))
             return problem(DesignText::tr("Only the relay can use the step “%1”.").arg(stepId(ofRelay)), at(ofRelay));
     }
     if (count(Step::Reply) != 1)
@@ -96,20 +104,21 @@ std::optional<DesignProblem> problemOf(const Design &design)
     // It is the look-up that sees whether another's lease has run out.
     if (design.leaseSeconds > 0 && (at(Step::LookUp) < 0 || at(Step::LookUp) > at(Step::ReserveRecord)))
         return problem(DesignText::tr("With a lease, the lookup must come before reserving the key."), at(Step::ReserveRecord));
-    if (count(Step::InsertKeyedJob) + count(Step::SetValue) > 0 && design.itemCount() > 1)
-        return problem(DesignText::tr("If the key is stored on the job, a request can have only one job."), std::max(last(Step::InsertKeyedJob), last(Step::SetValue)));
+    if (const auto keyed = placesWhere([](Step step) { return storesJob(step) && usesJobKey(step); }); !keyed.isEmpty() && design.itemCount() > 1)
+        return problem(DesignText::tr("If the key is stored on the job, a request can have only one job."), keyed.last());
     if (count(Step::CheckAge) > 0 && (design.maxAgeSeconds < 0 || design.maxAgeSeconds > Design::longestAgeSeconds))
         return problem(DesignText::tr("The maximum age must be a whole number of seconds from 0 to %1.").arg(Design::longestAgeSeconds), at(Step::CheckAge));
-    if (count(Step::SendMail) + count(Step::InsertOutbox) > 1)
-        return problem(DesignText::tr("A design can have at most one email and one charge."), std::max(last(Step::SendMail), last(Step::InsertOutbox)));
-    if (count(Step::Charge) + count(Step::ChargeWithKey) > 1)
-        return problem(DesignText::tr("A design can have at most one email and one charge."), std::max(last(Step::Charge), last(Step::ChargeWithKey)));
+    const auto emails = placesWhere([](Step step) { return writesTo(step, StepTarget::Email) || writesTo(step, StepTarget::Outbox); });
+    const auto charges = placesWhere([](Step step) { return writesTo(step, StepTarget::Payments); });
+    if (emails.size() > 1 || charges.size() > 1)
+        return problem(DesignText::tr("A design can have at most one email and one charge."), (emails.size() > 1 ? emails : charges).last());
     if (count(Step::InsertOutbox) > 0 && (job < 0 || job > at(Step::InsertOutbox)))
         return problem(DesignText::tr("Insert the job before its outbox message."), at(Step::InsertOutbox));
     if (auto problem = problemOfRelay(design))
         return problem;
-    for (Step keeps : {Step::Remember, Step::KeepInCache}) {
-        if (count(keeps) > 0 && (job < 0 || at(keeps) < job))
+    for (Step keeps : allSteps()) {
+        const bool storesResult = writesTo(keeps, StepTarget::Memory) || writesTo(keeps, StepTarget::Cache);
+        if (storesResult && count(keeps) > 0 && (job < 0 || at(keeps) < job))
             return problem(DesignText::tr("Insert the job before storing its result."), at(keeps));
     }
     return std::nullopt;

@@ -306,7 +306,7 @@ void Moment::applyStep(const Event &e)
         const Design &design = m_experiment.designOfTry(w.tryNo);
         if (e.facts->job) {
             w.ghostJobs.append({*e.facts->job, design.jobPayload(request.payload, design.itemOf(e.step))});
-            if (stepsOf(w).value(e.step) != Step::InsertJob)
+            if (usesJobKey(stepsOf(w).value(e.step)))
                 std::tie(w.ghostJobs.last().scope, w.ghostJobs.last().rid) = std::tie(request.scope, request.rid);
         }
         if (e.facts->record) { // Perhaps the one that this transaction has reserved, now with its result.
@@ -334,10 +334,8 @@ void Moment::applyKill(const Event &e)
 {
     Worker &w = worker(e.worker);
     const auto &steps = stepsOf(w);
-    const auto did = [&](Step step) {
-        const auto at = steps.indexOf(step);
-        return at >= 0 && at < w.done.size() && w.done[at];
-    };
+    const auto did = [&](Step wanted) { return hasDone(w, [wanted](Step step) { return step == wanted; }); };
+    const auto wrote = [&](StepTarget target) { return hasDone(w, [target](Step step) { return writesTo(step, target); }); };
     m_kill = Kill{};
     m_kill->worker = e.worker;
     m_kill->client = w.client;
@@ -352,11 +350,25 @@ void Moment::applyKill(const Event &e)
     m_kill->replied = w.replied;
     m_kill->replyLost = did(Step::Reply) && !w.replied;
     m_kill->inTransaction = w.inTransaction;
-    m_kill->jobInserted = did(Step::InsertJob) || did(Step::InsertKeyedJob) || did(Step::SetValue);
+    m_kill->jobInserted = wrote(StepTarget::Jobs);
     m_kill->recordInserted = did(Step::InsertRecord) || did(Step::ReserveRecord);
-    m_kill->mailSent = did(Step::SendMail) || did(Step::SendMessage);
-    m_kill->charged = did(Step::Charge) || did(Step::ChargeWithKey);
-    m_kill->numberKept = did(Step::KeepInCache);
+    m_kill->mailSent = wrote(StepTarget::Email);
+    m_kill->charged = wrote(StepTarget::Payments);
+    m_kill->numberKept = wrote(StepTarget::Cache);
+    m_kill->hadWritten = hasDone(w, writesFile) || hasDone(w, hasExternalEffect);
+    for (qsizetype i = std::max(0, e.step); i < steps.size() && !m_kill->externalEffectAhead; ++i) {
+        if (!w.done.value(i) && hasExternalEffect(steps[i]))
+            m_kill->externalEffectAhead = steps[i];
+    }
+    const auto groups = w.relay ? m_experiment.design.relayGroups() : m_experiment.designOfTry(w.tryNo).commitGroups();
+    for (const CommitGroup &group : groups) {
+        if (std::ranges::none_of(steps.mid(group.first, group.last + 1 - group.first), writesFile))
+            continue;
+        if (w.done.value(group.last))
+            m_kill->hadCommitted = true;
+        else if (group.first >= e.step)
+            m_kill->commitsAhead = true;
+    }
     m_retried = false;
     w.phase = Phase::Dead;
     w.inTransaction = false;

@@ -120,6 +120,10 @@ public:
         bool mailSent = false;        ///< By this try; outside, where no rollback reaches.
         bool charged = false;
         bool numberKept = false;      ///< In the cache.
+        bool hadWritten = false;      ///< To the file, committed or not, or to an external service.
+        bool hadCommitted = false;    ///< A transaction with a write, or a write in autocommit mode.
+        bool commitsAhead = false;    ///< Another such commit had not begun yet.
+        std::optional<Step> externalEffectAhead; ///< The next step with an external effect.
         std::optional<DiskFiles> files;  ///< As left, before the next opening.
         std::optional<Counts> counts;    ///< At the first look after it.
         qint64 mails = 0;                ///< That had been sent by then, and
@@ -160,6 +164,17 @@ public:
     const QList<Step> &stepsOf(const Worker &worker) const
     {
         return worker.relay ? m_experiment.design.relay : m_experiment.designOfTry(worker.tryNo).steps;
+    }
+    /// Whether the worker's current attempt has completed a step for which matches(step) is true.
+    template<typename Predicate>
+    bool hasDone(const Worker &worker, Predicate matches) const
+    {
+        const QList<Step> &steps = stepsOf(worker);
+        for (qsizetype i = 0; i < steps.size(); ++i) {
+            if (worker.done.value(i) && matches(steps[i]))
+                return true;
+        }
+        return false;
     }
     const QList<Client> &clients() const { return m_clients; }
     /// In the order in which they were sent.

@@ -84,13 +84,10 @@ bool retryAddsNothing(const Moment &moment, const Request &request)
             break;
         case Step::ReserveRecord: return hasRecord && !mayResume;
         case Step::InsertKeyedJob: return hasKeyedJob;
-        case Step::InsertJob:
-        case Step::InsertRecord:
-        case Step::InsertOutbox:
-        case Step::KeepInCache:
-        case Step::SendMail:
-        case Step::Charge: return false;
-        default: break;
+        case Step::FinishRecord: break;
+        default:
+            if (writesFile(step) || hasExternalEffect(step))
+                return false;
         }
     }
     return true;

@@ -52,7 +52,7 @@ QString describeStep(const Event &e, const QList<Step> &steps)
     const bool reserves = kind == Step::ReserveRecord;
     const auto &facts = *e.facts;
     using Call = protocol::Call::Kind;
-    const Call call = kind == Step::LookUpCache ? Call::Find : kind == Step::KeepInCache ? Call::Keep : Call::Mail;
+    const Call call = targetOf(kind) != StepTarget::Cache ? Call::Mail : isRead(kind) ? Call::Find : Call::Keep;
     if (facts.called && !facts.called->error.isEmpty())
         return EventText::tr("%1 failed: %2").arg(step, calledWords(*facts.called, call));
     if (!facts.error.isEmpty()) {

@@ -25,15 +25,14 @@ std::optional<Headline> headlineOfReply(const Event &event, const Moment &now)
     if (event.late)
         return Headline{Kind::Late, HeadlineText::tr("The reply arrived too late."), {}};
     const Moment::Worker &worker = now.workers()[event.worker];
-    const auto did = [&](Step step) { return worker.done.value(now.stepsOf(worker).indexOf(step)); };
-    const bool didJob = did(Step::InsertJob) || did(Step::InsertKeyedJob) || did(Step::SetValue);
+    const bool didJob = now.hasDone(worker, storesJob);
     const auto text = [&]() -> QString {
         switch (event.reply->kind) {
         case ReplyKind::New: return didJob ? HeadlineText::tr("NEW: the request was just processed.") : QString();
         case ReplyKind::Replay: return HeadlineText::tr("REPLAY: the stored result was returned.");
         case ReplyKind::PayloadConflict: return HeadlineText::tr("PAYLOAD_CONFLICT: same ID, different payload. Rejected.");
         case ReplyKind::Busy:
-            return did(Step::SendMail) || did(Step::Charge) || did(Step::ChargeWithKey) || did(Step::KeepInCache)
+            return now.hasDone(worker, hasExternalEffect)
                        ? QString()
                        : HeadlineText::tr("BUSY: the file was locked. Nothing was done.");
         case ReplyKind::KeyTaken: return HeadlineText::tr("KEY_TAKEN: another attempt holds this key.");

@@ -10,70 +10,24 @@ namespace {
 
 using Kind = Headline::Kind;
 
-bool changesFile(Step step)
-{
-    return storesJob(step) || step == Step::InsertRecord || step == Step::ReserveRecord || step == Step::FinishRecord ||
-           step == Step::InsertOutbox;
-}
-
-bool isOutside(Step step)
-{
-    return step == Step::SendMail || step == Step::Charge || step == Step::ChargeWithKey || step == Step::KeepInCache;
-}
-
-/// What the dead try had done and what it had still before it, by its design.
-struct Way
-{
-    bool committed = false;    ///< A COMMIT or a step that commits alone was done.
-    bool commitsAhead = false; ///< Another was to come.
-    std::optional<Step> outsideAhead;
-    bool began = false; ///< An insert, a mail or a charge.
-};
-
-Way wayOf(const Moment &now, const Moment::Kill &kill)
-{
-    const Moment::Worker &worker = now.workers()[kill.worker];
-    const Design &design = now.experiment().designOfTry(kill.tryNo);
-    const QList<Step> &steps = design.steps;
-    Way way;
-    for (int i = 0; i < steps.size(); ++i) {
-        const bool done = worker.done.value(i);
-        way.began = way.began || (done && (changesFile(steps[i]) || isOutside(steps[i])));
-        if (!done && i >= kill.step && isOutside(steps[i]) && !way.outsideAhead)
-            way.outsideAhead = steps[i];
-    }
-    const auto groups = design.commitGroups();
-    for (const CommitGroup &group : groups) {
-        const bool wrote = std::any_of(steps.begin() + group.first, steps.begin() + group.last + 1, changesFile);
-        if (!wrote)
-            continue;
-        if (worker.done.value(group.last))
-            way.committed = true;
-        else if (group.first >= kill.step)
-            way.commitsAhead = true;
-    }
-    return way;
-}
-
 /// It was to do more than to end a transaction in which it had found the record.
-bool isWorkLeft(const Moment::Worker &worker, const Moment::Kill &kill, const Way &way)
+bool isWorkLeft(const Moment::Worker &worker, const Moment::Kill &kill)
 {
-    return worker.found != true && (kill.inTransaction || way.commitsAhead || way.outsideAhead);
+    return worker.found != true && (kill.inTransaction || kill.commitsAhead || kill.externalEffectAhead);
 }
 
 Headline ofServer(const Moment &now, const Moment::Kill &kill)
 {
     if (kill.replyLost)
         return {Kind::ReplyLost, HeadlineText::tr("The server crashed and its reply was lost."), {}};
-    const Way way = wayOf(now, kill);
-    if (kill.replied && isWorkLeft(now.workers()[kill.worker], kill, way))
+    if (kill.replied && isWorkLeft(now.workers()[kill.worker], kill))
         return {Kind::DiedAtWork, HeadlineText::tr("The server replied, then crashed before finishing."), {}};
     if (kill.replied)
         return {Kind::ReplyArrived, HeadlineText::tr("The server crashed after the client got its reply."), {}};
     const Step step = now.stepsOf(now.workers()[kill.worker]).value(kill.step);
     if (kill.op >= 0)
         return {Kind::DiedInside, HeadlineText::tr("The server crashed during %1.").arg(stepLine(step)), {}};
-    if (!way.began)
+    if (!kill.hadWritten)
         return {Kind::DiedUnwritten, HeadlineText::tr("The server crashed before writing anything."), {}};
     if (kill.inTransaction && kill.mailSent)
         return {Kind::DiedOutsideFirst, HeadlineText::tr("The server crashed after the email, before COMMIT."), {}};
@@ -83,16 +37,17 @@ Headline ofServer(const Moment &now, const Moment::Kill &kill)
         return {Kind::DiedOutsideFirst, HeadlineText::tr("The server crashed after caching the key, before COMMIT."), {}};
     if (kill.inTransaction)
         return {Kind::DiedInTransaction, HeadlineText::tr("The server crashed before COMMIT."), {}};
-    if (way.committed && way.commitsAhead)
+    if (kill.hadCommitted && kill.commitsAhead)
         return {Kind::DiedBetween, HeadlineText::tr("The server crashed between two commits."), {}};
-    if (way.committed && way.outsideAhead) {
+    if (kill.hadCommitted && kill.externalEffectAhead) {
+        const StepTarget ahead = targetOf(*kill.externalEffectAhead);
         return {Kind::DiedBeforeOutside,
-                *way.outsideAhead == Step::SendMail      ? HeadlineText::tr("The server crashed before sending the email.")
-                : *way.outsideAhead == Step::KeepInCache ? HeadlineText::tr("The server crashed before caching the key.")
+                ahead == StepTarget::Email ? HeadlineText::tr("The server crashed before sending the email.")
+                : ahead == StepTarget::Cache ? HeadlineText::tr("The server crashed before caching the key.")
                                                          : HeadlineText::tr("The server crashed before charging."),
                 {}};
     }
-    if (way.committed)
+    if (kill.hadCommitted)
         return {Kind::DiedAfterCommit, HeadlineText::tr("The server committed, then crashed before replying."), {}};
     return {Kind::Died, HeadlineText::tr("The server crashed."), {}};
 }

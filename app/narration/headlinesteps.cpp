@@ -62,12 +62,12 @@ std::optional<Headline> called(Step step, const protocol::StepDone &facts)
 {
     if (!facts.called)
         return std::nullopt;
-    if (step == Step::KeepInCache)
+    if (targetOf(step) == StepTarget::Cache)
         return Headline{Kind::Remembered, HeadlineText::tr("The key is now in the cache."), {}};
     if (facts.called->known)
         return Headline{Kind::Known, HeadlineText::tr("The service recognised the key and ignored the call."), {}};
     return Headline{Kind::Outside,
-                    step == Step::SendMail ? HeadlineText::tr("The email has been sent.")
+                    targetOf(step) == StepTarget::Email ? HeadlineText::tr("The email has been sent.")
                                            : HeadlineText::tr("The charge has been made."),
                     {}};
 }
@@ -165,27 +165,16 @@ std::optional<Headline> headlineOfStep(const Event &event, const Moment &now)
     case Step::ReserveRecord:
         if (facts.found)
             return step == Step::ReserveRecord ? lookedUp(event, now, worker.request) : foundJob(facts);
-        [[fallthrough]];
-    case Step::InsertJob:
-    case Step::SetValue:
-    case Step::InsertRecord:
-    case Step::InsertOutbox:
-        if (!facts.inTransaction)
-            return std::nullopt;
-        return Headline{Kind::Inserted, notCommitted(worker), HeadlineText::tr("Other workers cannot see this yet.")};
-    case Step::KeepInCache:
-    case Step::SendMail:
-    case Step::Charge:
-    case Step::ChargeWithKey: return called(step, facts);
+        break;
     case Step::Remember: return Headline{Kind::Remembered, HeadlineText::tr("The server stored the result in memory."), {}};
     case Step::Reply: return Headline{Kind::Replying, HeadlineText::tr("The reply is in flight."), {}};
-    case Step::FinishRecord:
-    case Step::Commit:
-    case Step::CheckAge:
-    case Step::PickMessage:
-    case Step::SendMessage:
-    case Step::MarkSent: return std::nullopt;
+    case Step::FinishRecord: return std::nullopt;
+    default: break;
     }
+    if (hasExternalEffect(step))
+        return called(step, facts);
+    if (writesFile(step) && facts.inTransaction)
+        return Headline{Kind::Inserted, notCommitted(worker), HeadlineText::tr("Other workers cannot see this yet.")};
     return std::nullopt;
 }
 

@@ -70,20 +70,6 @@ struct Interpreter::Handling
         return command.labSeconds > command.firstSentSeconds &&
                quint64(command.labSeconds) - quint64(command.firstSentSeconds) >= quint64(command.design.maxAgeSeconds);
     }
-    /// What a step that goes outside asks for. A mail sent without an outbox has no number: nobody could know it again.
-    protocol::Call call() const
-    {
-        using Kind = protocol::Call::Kind;
-        const QString reference = request().reference();
-        switch (steps()[step]) {
-        case Step::Charge: return {step, Kind::Charge, {}, {}, reference};
-        case Step::ChargeWithKey: return {step, Kind::Charge, reference, {}, reference};
-        case Step::LookUpCache: return {step, Kind::Find, reference, {}, {}};
-        case Step::KeepInCache: return {step, Kind::Keep, reference, {}, QString::number(job.value_or(0))};
-        case Step::SendMessage: return {step, Kind::Mail, QString::number(message.id), message.recipient, message.text};
-        default: return {step, Kind::Mail, {}, request().scope, request().payload};
-        }
-    }
 
     void foundInProgress(const QString &payload, const Reservation &found)
     {

@@ -65,6 +65,11 @@ StepDone Interpreter::perform(Handling &h)
     bool fenced = false;    ///< The lease ran out and another has the key: what this try did must not be committed.
     const Request &request = h.request();
     const Step step = h.steps()[h.step];
+    const auto call = [&](Call::Kind kind, const QString &key, const QString &recipient, const QString &text) {
+        done.called = ask({h.step, kind, key, recipient, text});
+        if (isWrite(step) && (done.called->error.isEmpty() || done.called->mayBeDone))
+            h.committed = true;
+    };
     switch (step) {
     case Step::BeginImmediate:
         used = &s.prepared(u"BEGIN IMMEDIATE");
@@ -184,7 +189,7 @@ StepDone Interpreter::perform(Handling &h)
         }
         break;
     case Step::LookUpCache:
-        done.called = ask(h.call());
+        call(Call::Kind::Find, request.reference(), {}, {});
         if (done.called->error.isEmpty())
             done.found = done.called->known;
         if (done.found.value_or(false)) {
@@ -192,14 +197,12 @@ StepDone Interpreter::perform(Handling &h)
             h.reply = Reply{ReplyKind::Replay, done.called->id, {}};
         }
         break;
-    case Step::KeepInCache:
-    case Step::SendMail:
-    case Step::Charge:
-    case Step::ChargeWithKey:
-    case Step::SendMessage:
-        done.called = ask(h.call());
-        h.committed = h.committed || done.called->error.isEmpty() || done.called->mayBeDone;
-        break;
+    case Step::KeepInCache: call(Call::Kind::Keep, request.reference(), {}, QString::number(h.job.value_or(0))); break;
+    // Without an outbox an email has no message ID, so the service cannot deduplicate it.
+    case Step::SendMail: call(Call::Kind::Mail, {}, request.scope, request.payload); break;
+    case Step::Charge: call(Call::Kind::Charge, {}, {}, request.reference()); break;
+    case Step::ChargeWithKey: call(Call::Kind::Charge, request.reference(), {}, request.reference()); break;
+    case Step::SendMessage: call(Call::Kind::Mail, QString::number(h.message.id), h.message.recipient, h.message.text); break;
     case Step::PickMessage:
         used = &s.prepared(kPickMessage);
         ok = used->exec();

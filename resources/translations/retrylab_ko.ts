@@ -1348,6 +1348,102 @@
 <context>
     <name>Design</name>
     <message>
+        <source>BEGIN IMMEDIATE starts a transaction and acquires the write lock immediately.</source>
+        <translation>BEGIN IMMEDIATE: 트랜잭션을 시작하면서 쓰기 잠금을 바로 잡습니다.</translation>
+    </message>
+    <message>
+        <source>BEGIN DEFERRED starts a transaction but acquires no lock until one is needed.</source>
+        <translation>BEGIN DEFERRED: 트랜잭션을 시작하되, 필요할 때까지 잠금을 잡지 않습니다.</translation>
+    </message>
+    <message>
+        <source>Looks up the completion record to check whether the request has already been processed.</source>
+        <translation>완료 기록이 있는지 확인합니다. 이미 처리한 요청일까요?</translation>
+    </message>
+    <message>
+        <source>Inserts the job: the effect that must happen exactly once.</source>
+        <translation>작업을 저장합니다. 한 번만 일어나야 하는 효과입니다.</translation>
+    </message>
+    <message>
+        <source>Inserts the job with its idempotency key, which must be unique. If the key already exists, nothing is inserted.</source>
+        <translation>작업을 요청의 키와 함께 저장합니다. 키는 고유하므로, 이미 있으면 다시 하지 않습니다.</translation>
+    </message>
+    <message>
+        <source>Sets the client’s value. This is idempotent: setting it twice gives the same result.</source>
+        <translation>클라이언트의 값을 설정합니다. 두 번 해도 결과가 같은 멱등 연산입니다.</translation>
+    </message>
+    <message>
+        <source>Checks the version: rejects the request if another request has changed the value since the version it is based on.</source>
+        <translation>버전을 확인합니다. 이 요청이 기준으로 삼은 버전 이후에 다른 요청이 값을 바꿨다면 거절합니다.</translation>
+    </message>
+    <message>
+        <source>Inserts the completion record so that a retry can find it.</source>
+        <translation>완료 기록을 저장합니다. 재시도가 이 기록을 찾게 됩니다.</translation>
+    </message>
+    <message>
+        <source>Inserts a record with no result to mark the request as in progress, or takes over a record whose lease has expired. If no lookup precedes this step, it also reads any existing record.</source>
+        <translation>결과가 빈 완료 기록을 저장해 ‘처리 중’임을 알립니다. 임대 기간이 끝난 기록은 넘겨받습니다. 앞에 확인 단계가 없으면, 이미 있는 기록을 여기서 읽습니다.</translation>
+    </message>
+    <message>
+        <source>Stores the result in the reserved record. Fails if another attempt has taken over the key.</source>
+        <translation>예약해 둔 완료 기록에 결과를 넣습니다. 다른 시도가 키를 넘겨받았으면 실패합니다.</translation>
+    </message>
+    <message>
+        <source>COMMIT applies all changes since BEGIN atomically: either all take effect or none do.</source>
+        <translation>COMMIT: BEGIN 뒤의 변경을 모두 함께 확정합니다. 일부만 확정되는 일은 없습니다.</translation>
+    </message>
+    <message>
+        <source>Checks the worker’s memory to see whether it has already processed this request.</source>
+        <translation>worker의 메모리를 확인합니다. 이미 처리한 요청일까요?</translation>
+    </message>
+    <message>
+        <source>Stores the result in the worker’s memory, which is lost if the worker crashes.</source>
+        <translation>결과를 worker의 메모리에 적어 둡니다. worker와 함께 사라집니다.</translation>
+    </message>
+    <message>
+        <source>Looks up the request ID in a cache, which is independent of the database.</source>
+        <translation>데이터베이스와 따로 움직이는 저장소인 캐시에 이 요청 번호가 있는지 확인합니다.</translation>
+    </message>
+    <message>
+        <source>Stores the request ID in the cache. The cache is external, so ROLLBACK cannot undo this.</source>
+        <translation>캐시에 번호를 넣습니다. 데이터베이스 밖의 일이라 ROLLBACK으로 되돌릴 수 없습니다.</translation>
+    </message>
+    <message>
+        <source>Rejects a request that was first sent so long ago that its record may have expired.</source>
+        <translation>처음 보낸 지 너무 오래되어 완료 기록이 지워졌을 수 있는 요청을 거절합니다.</translation>
+    </message>
+    <message>
+        <source>Inserts the outgoing message into the outbox, in the same database as the job.</source>
+        <translation>보낼 메시지를 작업과 같은 데이터베이스의 아웃박스에 저장합니다.</translation>
+    </message>
+    <message>
+        <source>Sends an email through the email service. The service is external, so ROLLBACK cannot undo this.</source>
+        <translation>메일 서비스에 메일을 맡깁니다. 데이터베이스 밖의 일이라 ROLLBACK으로 되돌릴 수 없습니다.</translation>
+    </message>
+    <message>
+        <source>Creates a charge at the payment service. Without an idempotency key, the service cannot distinguish a retry from a new payment.</source>
+        <translation>결제 서비스에 결제를 요청합니다. 멱등성 키가 없으면 서비스는 재시도와 새 결제를 구별하지 못합니다.</translation>
+    </message>
+    <message>
+        <source>Creates a charge with the request ID as the idempotency key, so the payment service deduplicates retries.</source>
+        <translation>요청 번호를 멱등성 키로 넘겨 결제를 요청합니다. 서비스는 이 키로 중복을 제거합니다.</translation>
+    </message>
+    <message>
+        <source>Sends the reply to the client.</source>
+        <translation>클라이언트에 응답합니다.</translation>
+    </message>
+    <message>
+        <source>The relay selects the oldest message that is not marked as sent.</source>
+        <translation>전달 프로세스가 보낸 것으로 표시되지 않은 가장 오래된 메시지를 찾습니다.</translation>
+    </message>
+    <message>
+        <source>The relay sends the message and its ID to the email service.</source>
+        <translation>전달 프로세스가 메시지 번호와 함께 메일 서비스에 메시지를 맡깁니다.</translation>
+    </message>
+    <message>
+        <source>The relay marks the message as sent so that it is not selected again.</source>
+        <translation>전달 프로세스가 메시지를 보낸 것으로 표시해, 다시 고르지 않게 합니다.</translation>
+    </message>
+    <message>
         <source>look up
 in memory</source>
         <translation>메모리
@@ -4331,29 +4427,6 @@ email</source>
     </message>
 </context>
 <context>
-    <name>TraceAlignment</name>
-    <message>
-        <source>killed %1</source>
-        <translation>%1 종료</translation>
-    </message>
-    <message>
-        <source>no more events</source>
-        <translation>더 없음</translation>
-    </message>
-    <message>
-        <source>Identical at every step</source>
-        <translation>모든 단계가 똑같습니다</translation>
-    </message>
-    <message>
-        <source>Identical so far</source>
-        <translation>여기까지는 똑같습니다</translation>
-    </message>
-    <message>
-        <source>First difference. A: %1 · B: %2</source>
-        <translation>여기서 갈라집니다. A: %1 · B: %2</translation>
-    </message>
-</context>
-<context>
     <name>Ordinal</name>
     <message>
         <source>1</source>
@@ -4835,102 +4908,6 @@ email</source>
         <translation>실패했습니다.</translation>
     </message>
     <message>
-        <source>BEGIN IMMEDIATE starts a transaction and acquires the write lock immediately.</source>
-        <translation>BEGIN IMMEDIATE: 트랜잭션을 시작하면서 쓰기 잠금을 바로 잡습니다.</translation>
-    </message>
-    <message>
-        <source>BEGIN DEFERRED starts a transaction but acquires no lock until one is needed.</source>
-        <translation>BEGIN DEFERRED: 트랜잭션을 시작하되, 필요할 때까지 잠금을 잡지 않습니다.</translation>
-    </message>
-    <message>
-        <source>Looks up the completion record to check whether the request has already been processed.</source>
-        <translation>완료 기록이 있는지 확인합니다. 이미 처리한 요청일까요?</translation>
-    </message>
-    <message>
-        <source>Inserts the job: the effect that must happen exactly once.</source>
-        <translation>작업을 저장합니다. 한 번만 일어나야 하는 효과입니다.</translation>
-    </message>
-    <message>
-        <source>Inserts the job with its idempotency key, which must be unique. If the key already exists, nothing is inserted.</source>
-        <translation>작업을 요청의 키와 함께 저장합니다. 키는 고유하므로, 이미 있으면 다시 하지 않습니다.</translation>
-    </message>
-    <message>
-        <source>Sets the client’s value. This is idempotent: setting it twice gives the same result.</source>
-        <translation>클라이언트의 값을 설정합니다. 두 번 해도 결과가 같은 멱등 연산입니다.</translation>
-    </message>
-    <message>
-        <source>Checks the version: rejects the request if another request has changed the value since the version it is based on.</source>
-        <translation>버전을 확인합니다. 이 요청이 기준으로 삼은 버전 이후에 다른 요청이 값을 바꿨다면 거절합니다.</translation>
-    </message>
-    <message>
-        <source>Inserts the completion record so that a retry can find it.</source>
-        <translation>완료 기록을 저장합니다. 재시도가 이 기록을 찾게 됩니다.</translation>
-    </message>
-    <message>
-        <source>Inserts a record with no result to mark the request as in progress, or takes over a record whose lease has expired. If no lookup precedes this step, it also reads any existing record.</source>
-        <translation>결과가 빈 완료 기록을 저장해 ‘처리 중’임을 알립니다. 임대 기간이 끝난 기록은 넘겨받습니다. 앞에 확인 단계가 없으면, 이미 있는 기록을 여기서 읽습니다.</translation>
-    </message>
-    <message>
-        <source>Stores the result in the reserved record. Fails if another attempt has taken over the key.</source>
-        <translation>예약해 둔 완료 기록에 결과를 넣습니다. 다른 시도가 키를 넘겨받았으면 실패합니다.</translation>
-    </message>
-    <message>
-        <source>COMMIT applies all changes since BEGIN atomically: either all take effect or none do.</source>
-        <translation>COMMIT: BEGIN 뒤의 변경을 모두 함께 확정합니다. 일부만 확정되는 일은 없습니다.</translation>
-    </message>
-    <message>
-        <source>Checks the worker’s memory to see whether it has already processed this request.</source>
-        <translation>worker의 메모리를 확인합니다. 이미 처리한 요청일까요?</translation>
-    </message>
-    <message>
-        <source>Stores the result in the worker’s memory, which is lost if the worker crashes.</source>
-        <translation>결과를 worker의 메모리에 적어 둡니다. worker와 함께 사라집니다.</translation>
-    </message>
-    <message>
-        <source>Looks up the request ID in a cache, which is independent of the database.</source>
-        <translation>데이터베이스와 따로 움직이는 저장소인 캐시에 이 요청 번호가 있는지 확인합니다.</translation>
-    </message>
-    <message>
-        <source>Stores the request ID in the cache. The cache is external, so ROLLBACK cannot undo this.</source>
-        <translation>캐시에 번호를 넣습니다. 데이터베이스 밖의 일이라 ROLLBACK으로 되돌릴 수 없습니다.</translation>
-    </message>
-    <message>
-        <source>Rejects a request that was first sent so long ago that its record may have expired.</source>
-        <translation>처음 보낸 지 너무 오래되어 완료 기록이 지워졌을 수 있는 요청을 거절합니다.</translation>
-    </message>
-    <message>
-        <source>Inserts the outgoing message into the outbox, in the same database as the job.</source>
-        <translation>보낼 메시지를 작업과 같은 데이터베이스의 아웃박스에 저장합니다.</translation>
-    </message>
-    <message>
-        <source>Sends an email through the email service. The service is external, so ROLLBACK cannot undo this.</source>
-        <translation>메일 서비스에 메일을 맡깁니다. 데이터베이스 밖의 일이라 ROLLBACK으로 되돌릴 수 없습니다.</translation>
-    </message>
-    <message>
-        <source>Creates a charge at the payment service. Without an idempotency key, the service cannot distinguish a retry from a new payment.</source>
-        <translation>결제 서비스에 결제를 요청합니다. 멱등성 키가 없으면 서비스는 재시도와 새 결제를 구별하지 못합니다.</translation>
-    </message>
-    <message>
-        <source>Creates a charge with the request ID as the idempotency key, so the payment service deduplicates retries.</source>
-        <translation>요청 번호를 멱등성 키로 넘겨 결제를 요청합니다. 서비스는 이 키로 중복을 제거합니다.</translation>
-    </message>
-    <message>
-        <source>Sends the reply to the client.</source>
-        <translation>클라이언트에 응답합니다.</translation>
-    </message>
-    <message>
-        <source>The relay selects the oldest message that is not marked as sent.</source>
-        <translation>전달 프로세스가 보낸 것으로 표시되지 않은 가장 오래된 메시지를 찾습니다.</translation>
-    </message>
-    <message>
-        <source>The relay sends the message and its ID to the email service.</source>
-        <translation>전달 프로세스가 메시지 번호와 함께 메일 서비스에 메시지를 맡깁니다.</translation>
-    </message>
-    <message>
-        <source>The relay marks the message as sent so that it is not selected again.</source>
-        <translation>전달 프로세스가 메시지를 보낸 것으로 표시해, 다시 고르지 않게 합니다.</translation>
-    </message>
-    <message>
         <source>Not reached yet.</source>
         <translation>아직 남았습니다.</translation>
     </message>
@@ -4964,6 +4941,25 @@ email</source>
     <message>
         <source>%1: recorded but not charged. Needs a charge with the request’s idempotency key.</source>
         <translation>%1: 완료 기록은 있는데 결제가 되지 않았습니다. 요청 번호와 함께 결제할 것.</translation>
+    </message>
+</context>
+<context>
+    <name>Replayer</name>
+    <message>
+        <source>This run can be viewed but not resumed: it started from files left by a power cut, which no longer exist.</source>
+        <translation>이 실행은 전원 차단 뒤의 파일로 시작했고 그 파일은 이제 없습니다. 볼 수는 있지만 이어서 할 수는 없습니다.</translation>
+    </message>
+    <message>
+        <source>This run can be viewed but not resumed: its initial state was not saved in full.</source>
+        <translation>이 실행을 시작할 때 파일에 있던 내용이 모두 저장되지 않았습니다. 볼 수는 있지만 이어서 할 수는 없습니다.</translation>
+    </message>
+    <message>
+        <source>This run can be viewed but not resumed: another program wrote to the file before this point.</source>
+        <translation>이 순간 전에 다른 프로그램이 파일을 바꿨습니다. 다시 볼 수는 있지만 이어서 실행할 수는 없습니다.</translation>
+    </message>
+    <message>
+        <source>The run diverged from the original after %1 of %2 events and is paused there.</source>
+        <translation>이벤트 %2개 가운데 %1개 뒤에 전과 다르게 진행됐습니다. 그 자리에 멈춰 있습니다.</translation>
     </message>
 </context>
 <context>
@@ -5083,25 +5079,6 @@ email</source>
     <message>
         <source>Cannot save settings and your own designs to %1. The file is unchanged. Check that the disk has free space, the folder is writable and the file is not near its %2 MiB limit.</source>
         <translation>설정과 내 설계를 저장할 수 없습니다: %1. 기존 파일은 그대로입니다. 디스크 여유 공간, 폴더의 쓰기 권한, 파일 크기 제한(%2 MiB)을 확인하세요.</translation>
-    </message>
-</context>
-<context>
-    <name>Replayer</name>
-    <message>
-        <source>This run can be viewed but not resumed: it started from files left by a power cut, which no longer exist.</source>
-        <translation>이 실행은 전원 차단 뒤의 파일로 시작했고 그 파일은 이제 없습니다. 볼 수는 있지만 이어서 할 수는 없습니다.</translation>
-    </message>
-    <message>
-        <source>This run can be viewed but not resumed: its initial state was not saved in full.</source>
-        <translation>이 실행을 시작할 때 파일에 있던 내용이 모두 저장되지 않았습니다. 볼 수는 있지만 이어서 할 수는 없습니다.</translation>
-    </message>
-    <message>
-        <source>This run can be viewed but not resumed: another program wrote to the file before this point.</source>
-        <translation>이 순간 전에 다른 프로그램이 파일을 바꿨습니다. 다시 볼 수는 있지만 이어서 실행할 수는 없습니다.</translation>
-    </message>
-    <message>
-        <source>The run diverged from the original after %1 of %2 events and is paused there.</source>
-        <translation>이벤트 %2개 가운데 %1개 뒤에 전과 다르게 진행됐습니다. 그 자리에 멈춰 있습니다.</translation>
     </message>
 </context>
 <context>
@@ -5358,6 +5335,29 @@ in progress</source>
     <message>
         <source>services</source>
         <translation>서비스</translation>
+    </message>
+</context>
+<context>
+    <name>TraceAlignment</name>
+    <message>
+        <source>killed %1</source>
+        <translation>%1 종료</translation>
+    </message>
+    <message>
+        <source>no more events</source>
+        <translation>더 없음</translation>
+    </message>
+    <message>
+        <source>Identical at every step</source>
+        <translation>모든 단계가 똑같습니다</translation>
+    </message>
+    <message>
+        <source>Identical so far</source>
+        <translation>여기까지는 똑같습니다</translation>
+    </message>
+    <message>
+        <source>First difference. A: %1 · B: %2</source>
+        <translation>여기서 갈라집니다. A: %1 · B: %2</translation>
     </message>
 </context>
 <context>
@@ -6986,67 +6986,6 @@ in progress</source>
     <message>
         <source>My design</source>
         <translation>내 설계</translation>
-    </message>
-</context>
-<context>
-    <name>retrylab::SearchOutcomeList</name>
-    <message numerus="yes">
-        <source>%n turns</source>
-        <translation>
-            <numerusform>%n차례</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>deadlock</source>
-        <translation>교착 상태</translation>
-    </message>
-    <message>
-        <source>jobs · records: %1</source>
-        <translation>작업 · 완료 기록: %1</translation>
-    </message>
-    <message>
-        <source>Tests of this kind with this outcome: %1 of %2.</source>
-        <translation>이런 시험 %2번 가운데 %1번이 이렇게 끝납니다.</translation>
-    </message>
-    <message>
-        <source>a client received BUSY</source>
-        <translation>BUSY를 받은 클라이언트가 있음</translation>
-    </message>
-    <message>
-        <source>no deadlock, no BUSY reply</source>
-        <translation>교착 상태 없음, BUSY를 받은 클라이언트 없음</translation>
-    </message>
-    <message>
-        <source>interleavings: %1</source>
-        <translation>실행 순서 %1가지</translation>
-    </message>
-    <message>
-        <source>Number of interleavings with this outcome. This is not a probability: a real scheduler may choose any interleaving.</source>
-        <translation>실행 순서 가운데 몇 가지가 이렇게 끝났는지입니다. 확률은 아닙니다. 스케줄러가 어느 순서를 택할지는 아무도 모릅니다.</translation>
-    </message>
-    <message>
-        <source>correct</source>
-        <translation>올바른 결과</translation>
-    </message>
-    <message>
-        <source>occurs without a kill</source>
-        <translation>강제 종료 없이도 나옴</translation>
-    </message>
-    <message>
-        <source>first seen after kill %1</source>
-        <translation>%1번 종료했을 때 처음 나옴</translation>
-    </message>
-    <message>
-        <source>design flaw</source>
-        <translation>설계의 결함</translation>
-    </message>
-    <message>
-        <source>not seen so far</source>
-        <translation>지금까지 없음</translation>
-    </message>
-    <message>
-        <source>no success was reported</source>
-        <translation>완료했다는 응답은 없었음</translation>
     </message>
 </context>
 <context>
@@ -10053,6 +9992,67 @@ the retry</source>
     </message>
 </context>
 <context>
+    <name>retrylab::SearchOutcomeList</name>
+    <message numerus="yes">
+        <source>%n turns</source>
+        <translation>
+            <numerusform>%n차례</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>deadlock</source>
+        <translation>교착 상태</translation>
+    </message>
+    <message>
+        <source>jobs · records: %1</source>
+        <translation>작업 · 완료 기록: %1</translation>
+    </message>
+    <message>
+        <source>Tests of this kind with this outcome: %1 of %2.</source>
+        <translation>이런 시험 %2번 가운데 %1번이 이렇게 끝납니다.</translation>
+    </message>
+    <message>
+        <source>a client received BUSY</source>
+        <translation>BUSY를 받은 클라이언트가 있음</translation>
+    </message>
+    <message>
+        <source>no deadlock, no BUSY reply</source>
+        <translation>교착 상태 없음, BUSY를 받은 클라이언트 없음</translation>
+    </message>
+    <message>
+        <source>interleavings: %1</source>
+        <translation>실행 순서 %1가지</translation>
+    </message>
+    <message>
+        <source>Number of interleavings with this outcome. This is not a probability: a real scheduler may choose any interleaving.</source>
+        <translation>실행 순서 가운데 몇 가지가 이렇게 끝났는지입니다. 확률은 아닙니다. 스케줄러가 어느 순서를 택할지는 아무도 모릅니다.</translation>
+    </message>
+    <message>
+        <source>correct</source>
+        <translation>올바른 결과</translation>
+    </message>
+    <message>
+        <source>occurs without a kill</source>
+        <translation>강제 종료 없이도 나옴</translation>
+    </message>
+    <message>
+        <source>first seen after kill %1</source>
+        <translation>%1번 종료했을 때 처음 나옴</translation>
+    </message>
+    <message>
+        <source>design flaw</source>
+        <translation>설계의 결함</translation>
+    </message>
+    <message>
+        <source>not seen so far</source>
+        <translation>지금까지 없음</translation>
+    </message>
+    <message>
+        <source>no success was reported</source>
+        <translation>완료했다는 응답은 없었음</translation>
+    </message>
+</context>
+<context>
     <name>retrylab::SheetDialog</name>
     <message>
         <source>Tables as text</source>
@@ -10129,37 +10129,6 @@ the retry</source>
     <message>
         <source>Drag this step onto the diagram, or click to add it after the selected step.</source>
         <translation>단계 그림으로 끌어 놓거나, 눌러서 고른 단계 뒤에 넣습니다.</translation>
-    </message>
-</context>
-<context>
-    <name>retrylab::TimelinePanel</name>
-    <message>
-        <source>%1 of %2</source>
-        <translation>%1 / %2</translation>
-    </message>
-    <message>
-        <source>Back to the live run</source>
-        <translation>지금 실행으로 돌아가기</translation>
-    </message>
-    <message>
-        <source>Back to the lecture</source>
-        <translation>강의로 돌아가기</translation>
-    </message>
-    <message>
-        <source>Return to the start of the saved run you last viewed</source>
-        <translation>마지막으로 보던 저장한 실행을 처음부터 다시 봅니다</translation>
-    </message>
-    <message>
-        <source>Return to the latest point of the most recent run</source>
-        <translation>마지막으로 한 실행을 지금까지 진행된 데까지 봅니다</translation>
-    </message>
-    <message>
-        <source>Resume from here</source>
-        <translation>여기서부터 이어서 실행</translation>
-    </message>
-    <message>
-        <source>Re-execute the run up to this point with real workers. You can then step, kill a worker or send a different request.</source>
-        <translation>실제 worker가 이 순간까지 한 일을 다시 합니다. 그다음은 마음대로 하세요. 한 단계씩 진행하거나, 종료하거나, 다른 요청을 보낼 수 있습니다.</translation>
     </message>
 </context>
 <context>
@@ -10313,6 +10282,37 @@ the retry</source>
     <message>
         <source>Allowed actions: %1.</source>
         <translation>쓸 수 있는 수단: %1.</translation>
+    </message>
+</context>
+<context>
+    <name>retrylab::TimelinePanel</name>
+    <message>
+        <source>%1 of %2</source>
+        <translation>%1 / %2</translation>
+    </message>
+    <message>
+        <source>Back to the live run</source>
+        <translation>지금 실행으로 돌아가기</translation>
+    </message>
+    <message>
+        <source>Back to the lecture</source>
+        <translation>강의로 돌아가기</translation>
+    </message>
+    <message>
+        <source>Return to the start of the saved run you last viewed</source>
+        <translation>마지막으로 보던 저장한 실행을 처음부터 다시 봅니다</translation>
+    </message>
+    <message>
+        <source>Return to the latest point of the most recent run</source>
+        <translation>마지막으로 한 실행을 지금까지 진행된 데까지 봅니다</translation>
+    </message>
+    <message>
+        <source>Resume from here</source>
+        <translation>여기서부터 이어서 실행</translation>
+    </message>
+    <message>
+        <source>Re-execute the run up to this point with real workers. You can then step, kill a worker or send a different request.</source>
+        <translation>실제 worker가 이 순간까지 한 일을 다시 합니다. 그다음은 마음대로 하세요. 한 단계씩 진행하거나, 종료하거나, 다른 요청을 보낼 수 있습니다.</translation>
     </message>
 </context>
 <context>

@@ -9,7 +9,7 @@ class TestExperimentFields : public QObject
 {
     Q_OBJECT
 
-private slots:
+private Q_SLOTS:
     void textRoundTrips()
     {
         for (const ExperimentField &field : experimentFields()) {

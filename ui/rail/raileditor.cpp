@@ -230,7 +230,7 @@ bool RailEditor::event(QEvent *event)
         const auto *help = static_cast<QHelpEvent *>(event);
         const int step = stepAt(help->pos());
         const QString how = tr("Drag the step to move it, or drag it off the diagram to remove it.");
-        QToolTip::showText(help->globalPos(), step < 0 ? QString() : stepSentence(m_draft.steps[step]) + u'\n' + how, this);
+        QToolTip::showText(help->globalPos(), step < 0 ? QString() : stepDescription(m_draft.steps[step]) + u'\n' + how, this);
         return true;
     }
     return RailView::event(event);

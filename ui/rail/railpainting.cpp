@@ -40,47 +40,6 @@ QString wrappedInTwo(const QString &text)
     return wrapped;
 }
 
-QString stepSentence(Step step)
-{
-    switch (step) {
-    case Step::BeginImmediate: return RailViewText::tr("BEGIN IMMEDIATE starts a transaction and acquires the write lock immediately.");
-    case Step::BeginDeferred: return RailViewText::tr("BEGIN DEFERRED starts a transaction but acquires no lock until one is needed.");
-    case Step::LookUp: return RailViewText::tr("Looks up the completion record to check whether the request has already been processed.");
-    case Step::InsertJob: return RailViewText::tr("Inserts the job: the effect that must happen exactly once.");
-    case Step::InsertKeyedJob:
-        return RailViewText::tr("Inserts the job with its idempotency key, which must be unique. If the key already exists, "
-                                "nothing is inserted.");
-    case Step::SetValue: return RailViewText::tr("Sets the client’s value. This is idempotent: setting it twice gives the same result.");
-    case Step::CheckVersion: return RailViewText::tr("Checks the version: rejects the request if another request has changed "
-                                                     "the value since the version it is based on.");
-    case Step::InsertRecord: return RailViewText::tr("Inserts the completion record so that a retry can find it.");
-    case Step::ReserveRecord: return RailViewText::tr("Inserts a record with no result to mark the request as in progress, or "
-                                                      "takes over a record whose lease has expired. If no lookup precedes this "
-                                                      "step, it also reads any existing record.");
-    case Step::FinishRecord: return RailViewText::tr("Stores the result in the reserved record. Fails if another attempt has "
-                                                     "taken over the key.");
-    case Step::Commit: return RailViewText::tr("COMMIT applies all changes since BEGIN atomically: either all take effect or none do.");
-    case Step::LookUpMemory: return RailViewText::tr("Checks the worker’s memory to see whether it has already processed this request.");
-    case Step::Remember: return RailViewText::tr("Stores the result in the worker’s memory, which is lost if the worker crashes.");
-    case Step::LookUpCache: return RailViewText::tr("Looks up the request ID in a cache, which is independent of the database.");
-    case Step::KeepInCache: return RailViewText::tr("Stores the request ID in the cache. The cache is external, so ROLLBACK "
-                                                    "cannot undo this.");
-    case Step::CheckAge: return RailViewText::tr("Rejects a request that was first sent so long ago that its record may have expired.");
-    case Step::InsertOutbox: return RailViewText::tr("Inserts the outgoing message into the outbox, in the same database as the job.");
-    case Step::SendMail: return RailViewText::tr("Sends an email through the email service. The service is external, so "
-                                                 "ROLLBACK cannot undo this.");
-    case Step::Charge: return RailViewText::tr("Creates a charge at the payment service. Without an idempotency key, the "
-                                               "service cannot distinguish a retry from a new payment.");
-    case Step::ChargeWithKey: return RailViewText::tr("Creates a charge with the request ID as the idempotency key, so the "
-                                                      "payment service deduplicates retries.");
-    case Step::Reply: return RailViewText::tr("Sends the reply to the client.");
-    case Step::PickMessage: return RailViewText::tr("The relay selects the oldest message that is not marked as sent.");
-    case Step::SendMessage: return RailViewText::tr("The relay sends the message and its ID to the email service.");
-    case Step::MarkSent: return RailViewText::tr("The relay marks the message as sent so that it is not selected again.");
-    }
-    return {};
-}
-
 QString stateSentence(RailView::State state)
 {
     switch (state) {

@@ -6,8 +6,6 @@ namespace retrylab {
 
 /// With a line break at the space nearest to the middle, if there is one.
 QString wrappedInTwo(const QString &text);
-/// What a step does, for a tooltip.
-QString stepSentence(Step step);
 QString stateSentence(RailView::State state);
 
 } // namespace retrylab

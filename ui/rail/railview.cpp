@@ -414,7 +414,7 @@ QString RailView::toolTipAt(const QPoint &at) const
     for (int i = 0; i < design.steps.size(); ++i) {
         const qreal reach = at.y() < m_layout.labels ? m_layout.em * 0.6 : m_layout.pitch * 0.3;
         if (std::abs(at.x() - m_layout.stepX(i)) <= reach && at.y() > m_layout.line - m_layout.em * 0.6)
-            return stepSentence(design.steps[i]) + (m_worker ? u'\n' + stateSentence(stateOf(i)) : QString());
+            return stepDescription(design.steps[i]) + (m_worker ? u'\n' + stateSentence(stateOf(i)) : QString());
     }
     if (m_other)
         return tr("A different design handles the retry. Click to return to the selected design and set its kill point.");

@@ -116,7 +116,7 @@ void StepPalette::retranslate()
 {
     for (StepChip *chip : std::as_const(m_chips)) {
         chip->setText(stepLabel(chip->step()));
-        chip->setToolTip(stepSentence(chip->step()) + u'\n' + tr("Drag this step onto the diagram, or click to add it after "
+        chip->setToolTip(stepDescription(chip->step()) + u'\n' + tr("Drag this step onto the diagram, or click to add it after "
                                                                  "the selected step."));
         chip->setAccessibleName(tr("Add %1").arg(stepLine(chip->step())));
     }
