@@ -6,20 +6,20 @@
 
 namespace retrylab {
 
-/// What the code of a design can be written in.
+/// The languages in which the code of a design can be generated.
 enum class CodeLanguage { Python, JavaScript };
 inline constexpr CodeLanguage codeLanguages[]{CodeLanguage::Python, CodeLanguage::JavaScript};
 
-/// "python": the word of command line and settings.
+/// The name on the command line and in the settings: "python".
 QString codeLanguageId(CodeLanguage language);
 std::optional<CodeLanguage> codeLanguageFromId(QStringView id);
 /// "Python".
 QString codeLanguageName(CodeLanguage language);
-/// Of its files, without the dot.
+/// The file extension, without the dot.
 QString codeFileSuffix(CodeLanguage language);
 std::optional<CodeLanguage> codeLanguageOfFile(const QString &path);
 
-/// The text as a literal of either language. What cannot be seen is written as a number.
+/// The text as a string literal. Unprintable characters are escaped.
 QString codeLiteral(const QString &text, CodeLanguage language);
 
 } // namespace retrylab

@@ -66,7 +66,7 @@ QStringList CodeTemplate::filled(const char *text) const
     static const QRegularExpression need(QStringLiteral("^\\[(!?)([a-z]+)\\]"));
     static const QRegularExpression word(QStringLiteral("@([a-z]+)@"));
     QStringList lines;
-    for (QString line : QString::fromLatin1(text).sliced(1).chopped(1).split(u'\n')) { // It begins and ends with a line break.
+    for (QString line : QString::fromLatin1(text).sliced(1).chopped(1).split(u'\n')) { // Strip the outer line breaks.
         bool isWanted = true;
         for (auto found = need.match(line); found.hasMatch(); found = need.match(line)) {
             isWanted = isWanted && m_needs.contains(found.captured(2)) == found.captured(1).isEmpty();
@@ -74,7 +74,7 @@ QStringList CodeTemplate::filled(const char *text) const
         }
         if (!isWanted)
             continue;
-        // Once through: what a user has written is no word to be replaced.
+        // Substitute in one pass, so that placeholders in the user's text stay as they are.
         QString whole;
         qsizetype from = 0;
         for (auto words = word.globalMatch(line); words.hasNext();) {

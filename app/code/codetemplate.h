@@ -9,17 +9,17 @@
 
 namespace retrylab {
 
-/// Code that is the same for many designs.
+/// Code templates that all designs share.
 struct CodeTexts
 {
-    const char *helpers; ///< What the server's steps call.
-    const char *program; ///< The file round the server, which stands at @server@.
+    const char *helpers; ///< Functions that the steps call.
+    const char *program; ///< The standalone program. The server's code replaces @server@.
 };
 const CodeTexts &pythonTexts();
 const CodeTexts &javaScriptTexts();
 
-/// Fills such a text. A line that begins with [word] is for designs that need what the word names, one with [!word] for the
-/// others; @word@ stands for a value.
+/// Expands a template. A line that starts with [word] is kept only if the design needs that feature, and one that starts with
+/// [!word] only if it does not. @word@ is replaced by a value.
 class CodeTemplate
 {
 public:

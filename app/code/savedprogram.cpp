@@ -72,7 +72,7 @@ Result<QString> savedProgram(const Experiment &experiment, CodeLanguage language
     const bool hasAge = code.needs("age");
     const QString heading = CodeText::tr("Kill point, last reply, and (jobs, records) after the kill and after the retry:");
     if (isPython && std::any_of(heading.begin(), heading.end(), [](QChar c) { return c.unicode() > 127; }))
-        code.need("letters"); // Not every terminal has them.
+        code.need("letters"); // Some terminals cannot print non-ASCII text.
     const QString
         needs = isPython
                     ? CodeText::tr("Requires only Python 3.8 or later.")

@@ -5,9 +5,9 @@
 
 namespace retrylab {
 
-/// One file that needs only its language with SQLite: a server of experiment.design that handles experiment.request in a process
-/// of its own, is killed at the experiment's kill point, or at one after the other if it has none, and is asked again. It
-/// prints what the lab finds. Refuses a kill point to which no first try ever comes.
+/// A standalone program that needs only the language and SQLite. It handles experiment.request with experiment.design in a child
+/// process, kills the child at the experiment's kill point (at each in turn if none is set), retries, and prints the same
+/// results as the lab. Fails if the first attempt never reaches the kill point.
 Result<QString> savedProgram(const Experiment &experiment, CodeLanguage language);
 
 } // namespace retrylab

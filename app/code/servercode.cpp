@@ -10,7 +10,7 @@ namespace {
 
 constexpr int kLongestLine = 104;
 
-/// It can find out that there is nothing more to do.
+/// The step can determine the reply, so that later steps are skipped.
 bool mayAnswer(const Design &design, Step step)
 {
     switch (step) {
@@ -20,11 +20,11 @@ bool mayAnswer(const Design &design, Step step)
     }
 }
 
-/// What a statement of SQL is asked for.
-enum class Gives { Nothing, Id, Row, Next, Changes };
+/// Which result of an SQL statement the code uses.
+enum class QueryResult { Nothing, Id, Row, Next, Changes };
 
-/// Writes steps as nested blocks: once a step may know the answer, what comes after it stands in an if, up to the COMMIT of
-/// its transaction or the reply.
+/// Generates steps as nested blocks. After a step that can determine the reply, the following steps go inside an if, up to the
+/// COMMIT of its transaction or the reply.
 class ServerWriter
 {
 public:
@@ -33,7 +33,7 @@ public:
     {
     }
 
-    QList<CodeLine> written()
+    QList<CodeLine> generate()
     {
         writeSubmit();
         if (!m_design.relay.isEmpty())
@@ -47,7 +47,7 @@ private:
     void writeSubmit();
     void writeStep(Step step);
     void writeRelay();
-    void lookedUp();
+    void writeLookupResult();
     void reserve();
     void insertJob();
     void insertKeyedJob();
@@ -57,8 +57,8 @@ private:
     {
         return QString::fromLatin1(m_isPython ? python : javaScript);
     }
-    void add(const QString &text) { m_lines.append({QString(m_depth * (m_isPython ? 4 : 2), u' ') + text, m_step, m_ofRelay}); }
-    void say(const QString &statement) { add(m_isPython ? statement : statement + u';'); }
+    void add(const QString &text) { m_lines.append({QString(m_depth * (m_isPython ? 4 : 2), u' ') + text, m_step, m_inRelay}); }
+    void addStatement(const QString &statement) { add(m_isPython ? statement : statement + u';'); }
     void open(const QString &head)
     {
         add(head);
@@ -69,24 +69,24 @@ private:
         for (; m_depth > depth;) {
             --m_depth;
             if (!m_isPython)
-                m_lines.append({QString(m_depth * 2, u' ') + u'}', -1, m_ofRelay});
+                m_lines.append({QString(m_depth * 2, u' ') + u'}', -1, m_inRelay});
         }
     }
     void gap(const QString &killPoint)
     {
         if (m_killPoints.contains(killPoint))
-            say(either("kill_point(\"%1\")", "killPoint(\"%1\")").arg(killPoint));
+            addStatement(either("kill_point(\"%1\")", "killPoint(\"%1\")").arg(killPoint));
     }
-    /// The values are names with commas between them. On two lines if it is too long for one.
-    void query(const char *into, const char *sql, const QString &values = {}, Gives gives = Gives::Nothing);
+    /// values is a comma-separated list of names. Wraps a long statement onto two lines.
+    void query(const char *into, const char *sql, const QString &values = {}, QueryResult result = QueryResult::Nothing);
     /// The call that sends a reply, for designs that continue after replying.
     QString sendReply(const QString &reply) const
     {
         const bool isBareTuple = reply.startsWith(u'"');
         return either(isBareTuple ? "send_reply((%1))" : "send_reply(%1)", "sendReply(%1)").arg(reply);
     }
-    /// What the query before it has changed, if not what it should.
-    void refuseUnless(const char *changed, const char *word, const char *result = nullptr)
+    /// Generates an early return for the case that the previous statement changed no row.
+    void returnUnless(const char *changed, const char *word, const char *result = nullptr)
     {
         const bool hasAnswered = m_step > m_design.steps.indexOf(Step::Reply);
         const QString with = result ? QString::fromLatin1(result) : either("None", "null");
@@ -107,11 +107,11 @@ private:
     QList<CodeLine> m_lines;
     int m_depth = 0;
     int m_step = -1;
-    bool m_ofRelay = false;
-    bool m_mayKnow = false; ///< The answer may be known here.
+    bool m_inRelay = false;
+    bool m_mayHaveReply = false; ///< The reply may already be determined at this point.
 };
 
-void ServerWriter::query(const char *into, const char *sql, const QString &values, Gives gives)
+void ServerWriter::query(const char *into, const char *sql, const QString &values, QueryResult result)
 {
     const QString before = QString::fromLatin1(into);
     const QString text = QString::fromLatin1(sql);
@@ -123,19 +123,19 @@ void ServerWriter::query(const char *into, const char *sql, const QString &value
             first += u',';
             second = (values.contains(u',') ? QStringLiteral("(%1)") : QStringLiteral("(%1,)")).arg(values);
         }
-        second += u')' + QString::fromLatin1(wanted[int(gives)]);
-    } else if (gives == Gives::Nothing && values.isEmpty()) {
+        second += u')' + QString::fromLatin1(wanted[int(result)]);
+    } else if (result == QueryResult::Nothing && values.isEmpty()) {
         second = QStringLiteral("db.exec(\"%1\")").arg(text);
     } else {
         static constexpr const char *wanted[]{"run(%1)", "run(%1).lastInsertRowid", "get(%1)", "get(%1).next", "run(%1).changes"};
         first = QStringLiteral("%1db.prepare(\"%2\")").arg(before, text);
-        second = u'.' + QString::fromLatin1(wanted[int(gives)]).arg(values);
+        second = u'.' + QString::fromLatin1(wanted[int(result)]).arg(values);
     }
     const QString between = m_isPython && !values.isEmpty() ? QStringLiteral(" ") : QString();
     if (m_depth * 4 + first.size() + second.size() < kLongestLine)
-        return say(first + between + second);
+        return addStatement(first + between + second);
     add(first);
-    say(QString(m_isPython ? before.size() + QStringLiteral("db.execute(").size() : 2, u' ') + second);
+    addStatement(QString(m_isPython ? before.size() + QStringLiteral("db.execute(").size() : 2, u' ') + second);
 }
 
 void ServerWriter::writeSubmit()
@@ -143,29 +143,29 @@ void ServerWriter::writeSubmit()
     const QList<Step> &steps = m_design.steps;
     open(either("def submit(db, %1%2):", "function submit(db, %1%2) {").arg(m_template.value("fields"), m_template.value("now")));
     if (!m_isPython) {
-        QStringList known; // In every block.
+        QStringList known; // Variables with function scope.
         if (std::any_of(steps.begin(), steps.end(), [this](Step step) { return mayAnswer(m_design, step); }))
             known << QStringLiteral("answer");
         if (m_design.firstJob() >= 0 || steps.contains(Step::InsertRecord))
             known << QStringLiteral("job");
         if (!known.isEmpty())
-            say(QStringLiteral("let ") + known.join(QStringLiteral(", ")));
+            addStatement(QStringLiteral("let ") + known.join(QStringLiteral(", ")));
     }
-    int begun = 1; // So deep stands the last BEGIN.
+    int begun = 1; // The nesting depth of the last BEGIN.
     for (m_step = 0; m_step < steps.size(); ++m_step) {
         const Step step = steps[m_step];
         if (step == Step::Commit || step == Step::Reply) {
             const int depth = step == Step::Commit ? begun : 1;
-            m_mayKnow = m_mayKnow || m_depth > depth;
+            m_mayHaveReply = m_mayHaveReply || m_depth > depth;
             closeTo(depth);
-            if (m_depth < depth) // It has begun where the answer was not known, and answered since.
+            if (m_depth < depth) // BEGIN was inside a block that the reply has since closed.
                 open(either("if answer is None:", "if (!answer) {"));
-        } else if (m_mayKnow) {
-            const int own = m_step; // The question belongs to the step that may have found the answer.
+        } else if (m_mayHaveReply) {
+            const int own = m_step; // The condition belongs to the step that can determine the reply.
             m_step = mayAnswer(m_design, steps[own - 1]) ? own - 1 : -1;
             open(either("if answer is None:", "if (!answer) {"));
             m_step = own;
-            m_mayKnow = false;
+            m_mayHaveReply = false;
         }
         gap(killPointId(m_design, m_step));
         if (beginsTransaction(step))
@@ -176,10 +176,11 @@ void ServerWriter::writeSubmit()
     closeTo(0);
 }
 
-void ServerWriter::lookedUp()
+void ServerWriter::writeLookupResult()
 {
-    say(QStringLiteral("answer = known(old, payload%1)").arg(m_design.leaseSeconds > 0 ? QStringLiteral(", now") : QString()));
-    m_mayKnow = true;
+    addStatement(
+        QStringLiteral("answer = known(old, payload%1)").arg(m_design.leaseSeconds > 0 ? QStringLiteral(", now") : QString()));
+    m_mayHaveReply = true;
 }
 
 void ServerWriter::insertJob()
@@ -191,10 +192,10 @@ void ServerWriter::insertJob()
     const auto record = m_design.steps.indexOf(Step::InsertRecord);
     if (item > 0)
         query("", "INSERT INTO jobs(payload) VALUES(?)", payload);
-    else if (record >= 0 && record < m_step) // It has named the job that is to come.
+    else if (record >= 0 && record < m_step) // The record already contains the job's ID.
         query("", "INSERT INTO jobs(id, payload) VALUES(?, ?)", QStringLiteral("job, ") + payload);
     else
-        query("job = ", "INSERT INTO jobs(payload) VALUES(?)", payload, Gives::Id);
+        query("job = ", "INSERT INTO jobs(payload) VALUES(?)", payload, QueryResult::Id);
 }
 
 void ServerWriter::insertKeyedJob()
@@ -203,35 +204,36 @@ void ServerWriter::insertKeyedJob()
     const QString declare = m_isPython ? QString() : QStringLiteral("const ");
     query(goesOn ? "" : qPrintable(declare + QStringLiteral("stored = ")),
           "INSERT OR IGNORE INTO jobs(payload, scope, rid) VALUES(?, ?, ?)", QStringLiteral("payload, scope, rid"),
-          goesOn ? Gives::Nothing : Gives::Changes);
+          goesOn ? QueryResult::Nothing : QueryResult::Changes);
     query(qPrintable(declare + QStringLiteral("own = ")), "SELECT payload, id AS result FROM jobs WHERE scope=? AND rid=?",
-          QStringLiteral("scope, rid"), Gives::Row);
-    say(either("job = own[\"result\"]", "job = own.result"));
+          QStringLiteral("scope, rid"), QueryResult::Row);
+    addStatement(either("job = own[\"result\"]", "job = own.result"));
     if (goesOn)
         return;
-    say(either("answer = None if stored else known(own, payload)", "answer = stored ? null : known(own, payload)"));
-    m_mayKnow = true;
+    addStatement(either("answer = None if stored else known(own, payload)", "answer = stored ? null : known(own, payload)"));
+    m_mayHaveReply = true;
 }
 
 void ServerWriter::reserve()
 {
-    const bool goesOn = m_design.goesOnFromRecord(); // Whoever has stored the record: what follows is to be done.
+    const bool goesOn = m_design.goesOnFromRecord(); // The remaining steps run no matter which attempt stored the record.
     const char *into = goesOn ? "" : m_isPython ? "reserved = " : "const reserved = ";
-    if (m_design.leaseSeconds > 0) { // Too long for a line: it stands by itself.
+    if (m_design.leaseSeconds > 0) { // The statement is long, so it is a named constant.
         const QString values = QStringLiteral("scope, rid, payload, now");
-        say(m_isPython ? QStringLiteral("reserved = db.execute(RESERVE, (%1)).rowcount").arg(values)
-                       : QStringLiteral("const reserved = db.prepare(RESERVE).run(%1).changes").arg(values));
+        addStatement(m_isPython ? QStringLiteral("reserved = db.execute(RESERVE, (%1)).rowcount").arg(values)
+                                : QStringLiteral("const reserved = db.prepare(RESERVE).run(%1).changes").arg(values));
     } else {
         query(into, "INSERT OR IGNORE INTO requests(scope, rid, payload) VALUES(?, ?, ?)", QStringLiteral("scope, rid, payload"),
-              goesOn ? Gives::Nothing : Gives::Changes);
+              goesOn ? QueryResult::Nothing : QueryResult::Changes);
     }
     if (m_design.claimsFirst()) {
         query(m_isPython ? "old = " : "const old = ", "SELECT payload, result FROM requests WHERE scope=? AND rid=?",
-              QStringLiteral("scope, rid"), Gives::Row);
-        say(either("answer = None if reserved else known(old, payload)", "answer = reserved ? null : known(old, payload)"));
-        m_mayKnow = true;
+              QStringLiteral("scope, rid"), QueryResult::Row);
+        addStatement(
+            either("answer = None if reserved else known(old, payload)", "answer = reserved ? null : known(old, payload)"));
+        m_mayHaveReply = true;
     } else if (!goesOn) {
-        refuseUnless("reserved", "IN_PROGRESS");
+        returnUnless("reserved", "IN_PROGRESS");
     }
 }
 
@@ -244,44 +246,46 @@ void ServerWriter::writeStep(Step step)
     case Step::Commit: return query("", "COMMIT");
     case Step::LookUp: {
         const auto reserved = m_design.steps.indexOf(Step::ReserveRecord);
-        const char *sql = reserved >= 0 && reserved < m_step // What is in progress by then is this handling's own.
+        const char *sql = reserved >= 0 && reserved < m_step // A record in progress can only be this attempt's own.
                               ? "SELECT payload, result FROM requests WHERE scope=? AND rid=? AND result IS NOT NULL"
                               : hasLease ? "SELECT payload, result, stored_at FROM requests WHERE scope=? AND rid=?"
                                          : "SELECT payload, result FROM requests WHERE scope=? AND rid=?";
-        query(m_isPython ? "old = " : "const old = ", sql, QStringLiteral("scope, rid"), Gives::Row);
-        return lookedUp();
+        query(m_isPython ? "old = " : "const old = ", sql, QStringLiteral("scope, rid"), QueryResult::Row);
+        return writeLookupResult();
     }
     case Step::LookUpMemory:
-        say(either("old = memory.get((scope, rid))", "const old = memory.get(JSON.stringify([scope, rid]))"));
-        return lookedUp();
+        addStatement(either("old = memory.get((scope, rid))", "const old = memory.get(JSON.stringify([scope, rid]))"));
+        return writeLookupResult();
     case Step::LookUpCache:
-        say(either("cached = cache_get(json.dumps([scope, rid]))", "const cached = cacheGet(JSON.stringify([scope, rid]))"));
-        m_mayKnow = true;
-        return say(either("answer = (\"REPLAY\", cached) if cached else None", "answer = cached ? [\"REPLAY\", cached] : null"));
+        addStatement(
+            either("cached = cache_get(json.dumps([scope, rid]))", "const cached = cacheGet(JSON.stringify([scope, rid]))"));
+        m_mayHaveReply = true;
+        return addStatement(
+            either("answer = (\"REPLAY\", cached) if cached else None", "answer = cached ? [\"REPLAY\", cached] : null"));
     case Step::KeepInCache:
-        return say(either("cache_set(json.dumps([scope, rid]), job)", "cacheSet(JSON.stringify([scope, rid]), job)"));
+        return addStatement(either("cache_set(json.dumps([scope, rid]), job)", "cacheSet(JSON.stringify([scope, rid]), job)"));
     case Step::CheckVersion:
         query(m_isPython ? "last = " : "const last = ", "SELECT payload, id AS result, rid FROM jobs WHERE scope=?",
-              QStringLiteral("scope"), Gives::Row);
-        m_mayKnow = true;
-        return say(
+              QStringLiteral("scope"), QueryResult::Row);
+        m_mayHaveReply = true;
+        return addStatement(
             either("answer = check_version(last, rid, payload, follows)", "answer = checkVersion(last, rid, payload, follows)"));
     case Step::Remember:
-        return say(either("memory[scope, rid] = {\"payload\": payload, \"result\": job}",
-                          "memory.set(JSON.stringify([scope, rid]), { payload, result: job })"));
+        return addStatement(either("memory[scope, rid] = {\"payload\": payload, \"result\": job}",
+                                   "memory.set(JSON.stringify([scope, rid]), { payload, result: job })"));
     case Step::CheckAge:
-        m_mayKnow = true;
-        return say(either("answer = (\"EXPIRED\", None) if now - first_sent >= MAX_AGE_SECONDS else None",
-                          "answer = now - firstSent >= MAX_AGE_SECONDS ? [\"EXPIRED\", null] : null"));
+        m_mayHaveReply = true;
+        return addStatement(either("answer = (\"EXPIRED\", None) if now - first_sent >= MAX_AGE_SECONDS else None",
+                                   "answer = now - firstSent >= MAX_AGE_SECONDS ? [\"EXPIRED\", null] : null"));
     case Step::InsertJob: return insertJob();
     case Step::InsertKeyedJob: return insertKeyedJob();
     case Step::SetValue:
         return query(
             "job = ", "INSERT OR REPLACE INTO jobs(id, payload, scope, rid) VALUES((SELECT id FROM jobs WHERE scope=?), ?, ?, ?)",
-            QStringLiteral("scope, payload, scope, rid"), Gives::Id);
+            QStringLiteral("scope, payload, scope, rid"), QueryResult::Id);
     case Step::InsertRecord:
         if (m_design.itemOf(m_step) == 0)
-            query("job = ", "SELECT IFNULL(MAX(id), 0) + 1 AS next FROM jobs", {}, Gives::Next);
+            query("job = ", "SELECT IFNULL(MAX(id), 0) + 1 AS next FROM jobs", {}, QueryResult::Next);
         return query("", "INSERT INTO requests(scope, rid, payload, result) VALUES(?, ?, ?, ?)",
                      QStringLiteral("scope, rid, payload, job"));
     case Step::ReserveRecord: return reserve();
@@ -289,27 +293,28 @@ void ServerWriter::writeStep(Step step)
         query(m_isPython ? "finished = " : "const finished = ",
               hasLease ? "UPDATE requests SET result=? WHERE scope=? AND rid=? AND result IS NULL AND stored_at=?"
                        : "UPDATE requests SET result=? WHERE scope=? AND rid=? AND result IS NULL",
-              hasLease ? QStringLiteral("job, scope, rid, now") : QStringLiteral("job, scope, rid"), Gives::Changes);
-        return m_design.goesOnFromRecord() ? refuseUnless("finished", "REPLAY", "job") : refuseUnless("finished", "KEY_TAKEN");
+              hasLease ? QStringLiteral("job, scope, rid, now") : QStringLiteral("job, scope, rid"), QueryResult::Changes);
+        return m_design.goesOnFromRecord() ? returnUnless("finished", "REPLAY", "job") : returnUnless("finished", "KEY_TAKEN");
     case Step::InsertOutbox:
         return query("", "INSERT INTO outbox(recipient, text) VALUES(?, ?)", QStringLiteral("scope, payload"));
-    case Step::SendMail: return say(either("send_email(scope, payload)", "sendEmail(scope, payload)"));
-    case Step::Charge: return say(QStringLiteral("charge(payload)"));
+    case Step::SendMail: return addStatement(either("send_email(scope, payload)", "sendEmail(scope, payload)"));
+    case Step::Charge: return addStatement(QStringLiteral("charge(payload)"));
     case Step::ChargeWithKey:
-        return say(either("charge(payload, json.dumps([scope, rid]))", "charge(payload, JSON.stringify([scope, rid]))"));
+        return addStatement(either("charge(payload, json.dumps([scope, rid]))", "charge(payload, JSON.stringify([scope, rid]))"));
     case Step::Reply: {
         const int stored = m_design.firstJob();
         const QString job = stored >= 0 && stored < m_step ? QStringLiteral("job") : either("None", "null");
-        const QString reply = m_mayKnow ? either("answer or (\"NEW\", %1)", "answer ?? [\"NEW\", %1]").arg(job)
-                                        : either("\"NEW\", %1", "[\"NEW\", %1]").arg(job);
-        return say(m_design.worksAfterReply() ? sendReply(reply) : QStringLiteral("return ") + reply);
+        const QString reply = m_mayHaveReply ? either("answer or (\"NEW\", %1)", "answer ?? [\"NEW\", %1]").arg(job)
+                                             : either("\"NEW\", %1", "[\"NEW\", %1]").arg(job);
+        return addStatement(m_design.worksAfterReply() ? sendReply(reply) : QStringLiteral("return ") + reply);
     }
     case Step::PickMessage:
         query(m_isPython ? "message = " : "const message = ", "SELECT * FROM outbox WHERE sent_at IS NULL ORDER BY id LIMIT 1",
-              {}, Gives::Row);
+              {}, QueryResult::Row);
         return open(either("if message:", "if (message) {"));
     case Step::SendMessage:
-        return say(either("send_email(message[\"recipient\"], message[\"text\"])", "sendEmail(message.recipient, message.text)"));
+        return addStatement(
+            either("send_email(message[\"recipient\"], message[\"text\"])", "sendEmail(message.recipient, message.text)"));
     case Step::MarkSent:
         return query("", "UPDATE outbox SET sent_at=CURRENT_TIMESTAMP WHERE id=?", either("message[\"id\"]", "message.id"));
     }
@@ -317,7 +322,7 @@ void ServerWriter::writeStep(Step step)
 
 void ServerWriter::writeRelay()
 {
-    m_ofRelay = true;
+    m_inRelay = true;
     for (int blank = m_isPython ? 2 : 1; blank > 0; --blank)
         m_lines.append(CodeLine());
     open(either("def relay(db):", "function relay(db) {"));
@@ -328,7 +333,7 @@ void ServerWriter::writeRelay()
     gap(relayKillPointId(m_design, m_step));
     m_step = -1;
     closeTo(1);
-    say(QStringLiteral("return message"));
+    addStatement(QStringLiteral("return message"));
     closeTo(0);
 }
 
@@ -336,7 +341,7 @@ void ServerWriter::writeRelay()
 
 QList<CodeLine> serverCode(const Design &design, CodeLanguage language, const QStringList &killPoints)
 {
-    return ServerWriter(design, language, killPoints).written();
+    return ServerWriter(design, language, killPoints).generate();
 }
 
 } // namespace retrylab

@@ -5,17 +5,16 @@
 
 namespace retrylab {
 
-/// A line of code, and whose it is.
+/// A line of generated code and the step it belongs to.
 struct CodeLine
 {
     QString text;
-    int step = -1;      ///< Of the design, or of its relay: the line does that step, or a part of it. -1: none.
-    bool relay = false; ///< A step of the relay.
+    int step = -1;      ///< Index into the design's steps or its relay's; -1 if none.
+    bool relay = false; ///< step is an index into the relay's steps.
     bool operator==(const CodeLine &) const = default;
 };
 
-/// What the server does with a request, and what its relay does with a message: the design, step by step.
-/// Where one of the kill points lies, by its id, the code calls gap().
+/// The code of the request handler and of the relay. It calls kill_point() at each kill point whose ID is in killPoints.
 QList<CodeLine> serverCode(const Design &design, CodeLanguage language, const QStringList &killPoints = {});
 
 } // namespace retrylab

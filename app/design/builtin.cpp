@@ -1,4 +1,4 @@
-// The designs that are there from the beginning, with their words.
+// The built-in designs, with their titles and summaries.
 #include "design/design.h"
 
 #include "i18n/contexts.h"

@@ -22,7 +22,7 @@ Experiment killed(QStringView design, QStringView killPoint)
     return killedAt(experiment, killPoint).value_or(experiment);
 }
 
-/// The record is kept for an hour, and the client asks again after three.
+/// Records are kept for one hour, and the client retries after three.
 Experiment late(Retention::Policy policy)
 {
     Retention retention;

@@ -7,19 +7,19 @@
 
 namespace retrylab {
 
-/// What decides which design to use.
+/// The requirements that determine which design to recommend.
 struct Requirements
 {
-    bool isOutside = false;    ///< The effect is elsewhere than the records: a mail, a payment.
-    bool deduplicates = false; ///< Whoever is asked there does nothing twice for a number that it knows.
-    bool isLate = false;       ///< Clients may ask again after the record was deleted.
+    bool isOutside = false;    ///< The effect is external to the database, such as an email or a payment.
+    bool deduplicates = false; ///< The external service deduplicates calls by key.
+    bool isLate = false;       ///< Clients may retry after the record has expired.
     bool operator==(const Requirements &) const = default;
 };
 const Design &designFor(const Requirements &needs);
-/// What that design alone does not settle, in the present language.
+/// Risks that the recommended design does not cover, in the current language.
 QStringList cautionsFor(const Requirements &needs);
 
-/// A question that leads there. Each answer can be doubted, and then there is a run that tells.
+/// A question about one requirement. Each answer comes with an experiment that tests it.
 struct RequirementQuestion
 {
     struct Answer
@@ -27,13 +27,13 @@ struct RequirementQuestion
         QString text;
         QString doubt;
         Experiment against;
-        Verdict end = Verdict::Once; ///< What that run comes to.
+        Verdict end = Verdict::Once; ///< The expected verdict of that experiment.
     };
     bool Requirements::*about = nullptr;
     QString text;
     std::array<Answer, 2> answers; ///< No and yes.
 };
-/// In the present language.
+/// In the current language.
 QList<RequirementQuestion> requirementQuestions();
 
 } // namespace retrylab

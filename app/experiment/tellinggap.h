@@ -4,8 +4,7 @@
 
 namespace retrylab {
 
-/// Where a worker most tellingly dies: inside the first transaction just before COMMIT, or behind the first change
-/// that commits alone.
+/// The most instructive kill point: just before the first COMMIT, or just after the first write in autocommit mode.
 inline int tellingGap(const Design &design)
 {
     const QList<CommitGroup> groups = design.commitGroups();
@@ -15,21 +14,21 @@ inline int tellingGap(const Design &design)
     return first.first == first.last ? first.last + 1 : first.last;
 }
 
-/// The kill point to keep when another design is chosen: the same step where it is there too, else the telling one.
-/// A telling gap leads to a telling gap, since nobody may have meant its step.
+/// The kill point to use after switching designs: the same step if the new design has it, otherwise the default from
+/// tellingGap(). The default maps to the default, because the user may not have chosen its step.
 inline int gapInOther(const Design &before, int gap, const Design &after)
 {
     const QString id = killPointId(before, gap);
-    const bool isByNumber = id.front().isDigit(); // Of a step that stands twice: a number says nothing elsewhere.
+    const bool isByNumber = id.front().isDigit(); // The step occurs twice, and its index means nothing in another design.
     if (gap == tellingGap(before) || isByNumber)
         return tellingGap(after);
     return killPointFromId(after, id).value_or(tellingGap(after));
 }
 
-/// Handled by another design, and killed at the place that answers to the one before.
+/// Switches the design and moves the kill point to the corresponding position.
 inline void changeDesign(Experiment &experiment, const Design &design)
 {
-    if (experiment.killGap) // The old one may lie beyond the new design.
+    if (experiment.killGap) // The old index may be out of range.
         experiment.killGap = gapInOther(experiment.design, *experiment.killGap, design);
     experiment.killOp.reset();
     if (experiment.relayKillGap && design.relay.isEmpty()) { // Kill the worker instead, so that the run still has a fault.
@@ -39,7 +38,7 @@ inline void changeDesign(Experiment &experiment, const Design &design)
     experiment.design = design;
 }
 
-/// Where one of these is chosen and has changed since, it is that of now.
+/// Replaces the experiment's designs with the current versions in own, matched by ID.
 inline void updateDesigns(Experiment &experiment, const QList<Design> &own)
 {
     for (const Design &design : own) {

@@ -10,12 +10,13 @@ namespace retrylab {
 
 namespace {
 
-struct ActsText
+struct FaultKindText
 {
     Q_DECLARE_TR_FUNCTIONS(Acts)
 };
 
-constexpr std::array<QStringView, 6> kIds{u"kill", u"clients", u"turns", u"messages", u"clock", u"deletion"}; ///< By Means.
+constexpr std::array<QStringView, 6> kIds{u"kill",     u"clients", u"turns",
+                                          u"messages", u"clock",   u"deletion"}; ///< Indexed by FaultKind.
 
 std::optional<FaultKind> faultKindOf(const Event &event)
 {
@@ -27,8 +28,8 @@ std::optional<FaultKind> faultKindOf(const Event &event)
     case EventKind::RecordsDeleted: return FaultKind::Deletion;
     default: break;
     }
-    const bool isDeath = event.instead == Choice::Kind::Kill; // Told by an event of its own.
-    return event.instead && !isDeath ? faultKindOf(*event.instead) : std::nullopt;
+    const bool isKill = event.instead == Choice::Kind::Kill; // Counted at its Killed event.
+    return event.instead && !isKill ? faultKindOf(*event.instead) : std::nullopt;
 }
 
 } // namespace
@@ -47,9 +48,9 @@ std::optional<FaultKind> faultKindOf(Choice::Kind kind)
     return std::nullopt;
 }
 
-QString faultKindId(FaultKind means)
+QString faultKindId(FaultKind kind)
 {
-    return kIds[std::size_t(means)].toString();
+    return kIds[std::size_t(kind)].toString();
 }
 
 std::optional<FaultKind> faultKindFromId(QStringView id)
@@ -58,64 +59,64 @@ std::optional<FaultKind> faultKindFromId(QStringView id)
     return found == kIds.end() ? std::nullopt : std::optional(FaultKind(found - kIds.begin()));
 }
 
-QString faultKindText(FaultKind means)
+QString faultKindText(FaultKind kind)
 {
-    switch (means) {
-    case FaultKind::Kill: return ActsText::tr("kill a process");
-    case FaultKind::Clients: return ActsText::tr("add a second client");
-    case FaultKind::Turns: return ActsText::tr("choose who runs next");
-    case FaultKind::Messages: return ActsText::tr("delay, drop or duplicate a message");
-    case FaultKind::Clock: return ActsText::tr("end a wait, move the clock");
-    case FaultKind::Deletion: return ActsText::tr("delete the records");
+    switch (kind) {
+    case FaultKind::Kill: return FaultKindText::tr("kill a process");
+    case FaultKind::Clients: return FaultKindText::tr("add a second client");
+    case FaultKind::Turns: return FaultKindText::tr("choose who runs next");
+    case FaultKind::Messages: return FaultKindText::tr("delay, drop or duplicate a message");
+    case FaultKind::Clock: return FaultKindText::tr("end a wait, move the clock");
+    case FaultKind::Deletion: return FaultKindText::tr("delete the records");
     }
     return {};
 }
 
-QString faultKindIds(const QList<FaultKind> &acts)
+QString faultKindIds(const QList<FaultKind> &faults)
 {
     QStringList ids;
-    for (FaultKind one : acts)
+    for (FaultKind one : faults)
         ids << faultKindId(one);
     return ids.join(u',');
 }
 
 std::optional<QList<FaultKind>> faultKindsFromIds(const QString &ids)
 {
-    QList<FaultKind> acts;
+    QList<FaultKind> faults;
     for (const QString &id : ids.split(u',', Qt::SkipEmptyParts)) {
-        const auto means = faultKindFromId(id.trimmed());
-        if (!means)
+        const auto kind = faultKindFromId(id.trimmed());
+        if (!kind)
             return std::nullopt;
-        acts << *means;
+        faults << *kind;
     }
-    return acts;
+    return faults;
 }
 
-QString faultsText(const QList<FaultKind> &acts)
+QString faultsText(const QList<FaultKind> &faults)
 {
     QStringList parts;
     for (std::size_t i = 0; i < kIds.size(); ++i) {
-        const FaultKind means{int(i)};
-        if (const qsizetype count = acts.count(means); count > 0)
-            parts << (count > 1 ? QStringLiteral("%1 × ").arg(count) : QString()) + faultKindText(means);
+        const FaultKind kind{int(i)};
+        if (const qsizetype count = faults.count(kind); count > 0)
+            parts << (count > 1 ? QStringLiteral("%1 × ").arg(count) : QString()) + faultKindText(kind);
     }
     return parts.join(QStringLiteral(", "));
 }
 
 QList<FaultKind> faultsOf(const Recording &run, const Experiment &given)
 {
-    QList<FaultKind> acts;
+    QList<FaultKind> faults;
     if (run.experiment.clients > given.clients)
-        acts << FaultKind::Clients;
+        faults << FaultKind::Clients;
     if (run.experiment.firstTryDelayMs > given.firstTryDelayMs)
-        acts << FaultKind::Messages;
+        faults << FaultKind::Messages;
     if (run.experiment.service == ServiceFate::Down && given.service != ServiceFate::Down)
-        acts << FaultKind::Kill;
+        faults << FaultKind::Kill;
     for (const Event &event : run.events) {
-        if (const auto means = faultKindOf(event))
-            acts << *means;
+        if (const auto kind = faultKindOf(event))
+            faults << *kind;
     }
-    return acts;
+    return faults;
 }
 
 bool isOfSameServer(const Experiment &one, const Experiment &given)

@@ -4,33 +4,33 @@
 
 namespace retrylab {
 
-/// What somebody can do to a run, so that it goes otherwise than by itself.
+/// The kinds of fault that a user or a search can inject into a run.
 enum class FaultKind {
-    Kill,     ///< A process dies: a worker, the relay or the service outside.
+    Kill,     ///< A worker, the relay or the external service is killed.
     Clients,  ///< A second client sends the same request at the same time.
-    Turns,    ///< Another worker goes next than the one that has waited longest.
-    Messages, ///< A message comes late, twice or never.
-    Clock,    ///< A wait ends sooner, or the lab's clock jumps.
-    Deletion, ///< Somebody deletes the records.
+    Turns,    ///< A worker other than the one that has waited longest runs next.
+    Messages, ///< A message is delayed, duplicated or dropped.
+    Clock,    ///< A timer fires early, or the lab clock jumps.
+    Deletion, ///< The completion records are deleted.
 };
 
-/// What it takes to choose this where the run would go on otherwise; nothing for a message that arrives: it may.
+/// The fault needed to make this choice instead of the default one. Delivering a message is not a fault.
 std::optional<FaultKind> faultKindOf(Choice::Kind kind);
 
-/// "kill", "clients", …: the word of files, the same in every language.
-QString faultKindId(FaultKind means);
+/// The name in files, which is not translated: "kill", "clients", …
+QString faultKindId(FaultKind kind);
 std::optional<FaultKind> faultKindFromId(QStringView id);
-/// What it is, for people: "kill a process".
-QString faultKindText(FaultKind means);
-/// "kill, clock, clock" and back. Nothing if a word is none.
-QString faultKindIds(const QList<FaultKind> &acts);
+/// The translated description: "kill a process".
+QString faultKindText(FaultKind kind);
+/// Converts to and from "kill, clock, clock". Parsing fails on an unknown name.
+QString faultKindIds(const QList<FaultKind> &faults);
 std::optional<QList<FaultKind>> faultKindsFromIds(const QString &ids);
 /// "kill a process, 2 × end a wait"
-QString faultsText(const QList<FaultKind> &acts);
+QString faultsText(const QList<FaultKind> &faults);
 
-/// What was done to this run, one entry for each act, where given is the experiment as it was handed over.
+/// The faults injected into a run, one entry each. given is the experiment before the user changed anything.
 QList<FaultKind> faultsOf(const Recording &run, const Experiment &given);
-/// Whether one is the other with nothing but such acts done to it: the same server with the same file settings.
+/// True if the experiments differ only in injected faults: they have the same server and file settings.
 bool isOfSameServer(const Experiment &one, const Experiment &given);
 
 } // namespace retrylab

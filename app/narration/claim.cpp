@@ -283,7 +283,7 @@ QString sentence(SentenceId says)
 QString Claim::text() const
 {
     QString text = sentence(says);
-    switch (values.size()) { // At once: a value may hold "%2" itself.
+    switch (values.size()) { // Substitute in one pass, because a value may contain "%2".
     case 0: return text;
     case 1: return text.arg(values[0]);
     case 2: return text.arg(values[0], values[1]);

@@ -4,10 +4,10 @@
 
 namespace retrylab {
 
-/// The sentences of an explanation. why.cpp decides by what happened which of them are said; tst_why holds each against the
-/// events of the run and the rows in the file.
+/// The sentences of an explanation. why.cpp selects them from the state of the run. tst_why checks each against the run's events
+/// and the rows in the file.
 enum class SentenceId {
-    // Above the text.
+    // Titles.
     NotRunYet,
     IsCorrupt,
     RelayIsDead,
@@ -29,8 +29,8 @@ enum class SentenceId {
     IsTwice,
     IsLost,
     HowToBegin,
-    CutBefore, ///< What describePowerCut() says.
-    // What the last kill met.
+    CutBefore, ///< The text of describePowerCut().
+    // The state at the last kill.
     Killed,
     KilledInside,
     RelayKilled,
@@ -60,11 +60,11 @@ enum class SentenceId {
     MessageMarked,
     MessageDone,
     LeftInFile,
-    // What befell messages on their way.
+    // Message faults.
     MessagesLost,
     MessagesDoubled,
     MessagesHeld,
-    // What the client was told, by the steps of the try that answered it.
+    // The reply, explained by the steps of the attempt that sent it.
     NoAnswer,
     AnsweredLate,
     TookOver,
@@ -94,9 +94,9 @@ enum class SentenceId {
     JobRolledBack,
     TooOld,
     NewerStands,
-    AsHttp, ///< The status code of an answer that refuses.
+    AsHttp, ///< The HTTP status code of a rejection.
     StepFailed,
-    // What has come of it.
+    // The outcome.
     OthersWrote,
     OthersDeleted,
     NothingLeft,
@@ -152,21 +152,21 @@ enum class SentenceId {
     ToldButNoCharge,
     ToldButPaidBack,
     CallHadFailed,
-    SameAtEveryLevel, ///< The note below.
+    SameAtEveryLevel, ///< The footnote.
 };
 constexpr int kSentences = int(SentenceId::SameAtEveryLevel) + 1;
 
-/// A sentence, and what it names.
+/// A sentence and its arguments.
 struct Claim
 {
     SentenceId says = SentenceId::NotRunYet;
     QStringList values = {}; ///< For %1, %2, …
 
-    QString text() const; ///< In the present language.
+    QString text() const; ///< In the current language.
     bool operator==(const Claim &) const = default;
 };
 
-/// The subject of a sentence: "Try 2", or "Try 2 of client 1"; from 0, -1 where there is but one.
+/// The subject of a sentence: "Attempt 2", with the client's number if there are several. client counts from 0, or is -1.
 QString attemptName(int tryNo, int client);
 
 } // namespace retrylab

@@ -8,18 +8,18 @@ namespace {
 
 using Kind = Headline::Kind;
 
-/// What the server says as it dies, it takes along.
-bool isDeathsWork(const Event &event, const Moment &now)
+/// The reply was lost because its worker was killed.
+bool wasLostInCrash(const Event &event, const Moment &now)
 {
     return now.kill() && now.kill()->replyLost && now.kill()->worker == event.worker;
 }
 
 std::optional<Headline> headlineOfReply(const Event &event, const Moment &now)
 {
-    if (event.lost && now.experiment().messages && !isDeathsWork(event, now))
+    if (event.lost && now.experiment().messages && !wasLostInCrash(event, now))
         return Headline{Kind::MessageLost, HeadlineText::tr("The reply was lost. The client got nothing."), {}};
     if (event.lost)
-        return std::nullopt; // Its death follows, and says it.
+        return std::nullopt; // The headline of the kill that follows covers it.
     if (event.late && now.clients().value(event.client).reply == *event.reply)
         return Headline{Kind::Late, HeadlineText::tr("A duplicate reply arrived."), {}};
     if (event.late)
@@ -32,9 +32,8 @@ std::optional<Headline> headlineOfReply(const Event &event, const Moment &now)
         case ReplyKind::Replay: return HeadlineText::tr("REPLAY: the stored result was returned.");
         case ReplyKind::PayloadConflict: return HeadlineText::tr("PAYLOAD_CONFLICT: same ID, different payload. Rejected.");
         case ReplyKind::Busy:
-            return now.hasDone(worker, hasExternalEffect)
-                       ? QString()
-                       : HeadlineText::tr("BUSY: the file was locked. Nothing was done.");
+            return now.hasDone(worker, hasExternalEffect) ? QString()
+                                                          : HeadlineText::tr("BUSY: the file was locked. Nothing was done.");
         case ReplyKind::KeyTaken: return HeadlineText::tr("KEY_TAKEN: another attempt holds this key.");
         case ReplyKind::InProgress: return HeadlineText::tr("IN_PROGRESS: another attempt has already started.");
         case ReplyKind::Expired: return HeadlineText::tr("EXPIRED: the request is too old. Rejected.");
@@ -51,15 +50,15 @@ std::optional<Headline> headlineOfReply(const Event &event, const Moment &now)
     return said.isEmpty() ? Headline{Kind::Answered, answered, {}} : Headline{Kind::Answered, said, answered};
 }
 
-/// A request that reaches a server when nobody waits for it any more, or for another like it.
+/// A headline for a request that arrives late or as a duplicate.
 std::optional<Headline> headlineOfArrival(const Event &event, const Moment &now)
 {
     if (!now.experiment().messages || event.client < 0)
         return std::nullopt;
     const auto &workers = now.workers();
     for (qsizetype i = 0; i < workers.size(); ++i) {
-        const bool isAtWork = workers[i].phase == Moment::Phase::AtStep || workers[i].phase == Moment::Phase::Blocked;
-        if (i != event.worker && isAtWork && !workers[i].relay && workers[i].request.hasSameKey(*event.request))
+        const bool isBusy = workers[i].phase == Moment::Phase::AtStep || workers[i].phase == Moment::Phase::Blocked;
+        if (i != event.worker && isBusy && !workers[i].relay && workers[i].request.hasSameKey(*event.request))
             return Headline{Kind::CameAgain, HeadlineText::tr("A duplicate request arrived."),
                             HeadlineText::tr("Another worker is handling it.")};
     }

@@ -4,25 +4,25 @@
 
 namespace retrylab {
 
-/// "How many will there be in the end?", asked when a server has died and somebody is about to go on.
+/// The question "How many will there be in the end?", asked after a crash and before the retry.
 struct CrashQuestion
 {
     Counted of = Counted::Jobs;
-    Request request;    ///< Of which request.
-    bool relay = false; ///< It was the relay that died.
-    /// The client asks again after so many seconds, and records are kept for so many.
+    Request request;    ///< The request that the question is about.
+    bool relay = false; ///< The relay crashed, not a worker.
+    /// The retry delay and the retention period, in seconds.
     std::optional<std::pair<qint64, qint64>> late = {};
     bool operator==(const CrashQuestion &) const = default;
 };
 
-/// Nothing unless the last thing that happened is the first look at the file after a death, the death is to have
-/// consequences, and nothing else goes on that would answer the question by the way.
+/// Returns a question only if the last event is the first read of the file after a crash, a retry will follow, and no running
+/// worker could give the answer away.
 std::optional<CrashQuestion> questionNow(const Moment &now, const Event &last);
 
-/// What is true now, in one sentence that can be read from the back row and repeated.
+/// The current state in one short sentence, for a projector.
 struct Headline
 {
-    /// When a sentence is true: headline.cpp says it, and tst_headline holds every run to it.
+    /// headline*.cpp has the condition for each kind, and tst_headline checks it against real runs.
     enum class Kind {
         Ask,
         Sent,
@@ -81,20 +81,20 @@ struct Headline
     Kind kind = Kind::Ask;
     QString text;
     QString detail;                      ///< A second, smaller line; may be empty.
-    std::optional<Verdict> verdict = {}; ///< With Kind::Verdict and Kind::Fates.
-    int client = -1;                     ///< Whose try it is about, where there are several; from 0.
+    std::optional<Verdict> verdict = {}; ///< Set for Kind::Verdict and Kind::KillPointResults.
+    int client = -1;                     ///< The client concerned, from 0, if there are several.
 
-    /// The first line, with that client's name where it is needed.
+    /// The first line, prefixed with the client's name if needed.
     QString said() const;
     QString whole() const { return detail.isEmpty() ? text : text + u' ' + detail; }
     bool isDeath() const { return kind >= Kind::RelayDied && kind <= Kind::Died; }
 };
 
-/// After the first count events; now is the moment then.
+/// The headline after the first count events. now is the state at that point.
 Headline headlineAt(const Timeline &timeline, qsizetype count, const Moment &now);
-/// The question in words, and the second line below it.
+/// The text of the question, and its second line.
 std::pair<QString, QString> wordsOf(const CrashQuestion &question);
-/// How many there are now of what is asked for.
+/// The current value of the count that the question asks for.
 qint64 answerTo(const CrashQuestion &question, const Moment &now);
 
 } // namespace retrylab

@@ -1,4 +1,4 @@
-// What a death has met, and the question that it raises.
+// The headline for a crash, from the analysis in Moment::Kill, and the question that follows it.
 #include "i18n/duration.h"
 #include "narration/headlineparts.h"
 
@@ -10,13 +10,13 @@ namespace {
 
 using Kind = Headline::Kind;
 
-/// It was to do more than to end a transaction in which it had found the record.
+/// The worker had more to do than close a transaction in which it had found the record.
 bool isWorkLeft(const Moment::Worker &worker, const Moment::Kill &kill)
 {
     return worker.found != true && (kill.inTransaction || kill.commitsAhead || kill.externalEffectAhead);
 }
 
-Headline ofServer(const Moment &now, const Moment::Kill &kill)
+Headline headlineOfWorkerCrash(const Moment &now, const Moment::Kill &kill)
 {
     if (kill.replyLost)
         return {Kind::ReplyLost, HeadlineText::tr("The server crashed and its reply was lost."), {}};
@@ -42,9 +42,9 @@ Headline ofServer(const Moment &now, const Moment::Kill &kill)
     if (kill.hadCommitted && kill.externalEffectAhead) {
         const StepTarget ahead = targetOf(*kill.externalEffectAhead);
         return {Kind::DiedBeforeOutside,
-                ahead == StepTarget::Email ? HeadlineText::tr("The server crashed before sending the email.")
+                ahead == StepTarget::Email   ? HeadlineText::tr("The server crashed before sending the email.")
                 : ahead == StepTarget::Cache ? HeadlineText::tr("The server crashed before caching the key.")
-                                                         : HeadlineText::tr("The server crashed before charging."),
+                                             : HeadlineText::tr("The server crashed before charging."),
                 {}};
     }
     if (kill.hadCommitted)
@@ -65,8 +65,8 @@ std::optional<Headline> headlineOfCrash(const Event &event, const Moment &now)
     if (event.relay)
         return Headline{Kind::RelayDied, HeadlineText::tr("The relay crashed."), {}};
     if (event.tryNo == 0)
-        return std::nullopt; // It had nothing in hand.
-    Headline headline = ofServer(now, *kill);
+        return std::nullopt; // The worker was idle.
+    Headline headline = headlineOfWorkerCrash(now, *kill);
     if (kill->counts && headline.kind != Kind::ReplyArrived) {
         const Committed left = committedOf(now.workers()[kill->worker].request, now);
         headline.detail = left.jobs == 0 && left.records == 0 ? HeadlineText::tr("Nothing is committed for this request.")
@@ -80,11 +80,11 @@ std::optional<CrashQuestion> questionNow(const Moment &now, const Event &last)
     const auto &kill = now.kill();
     if (last.kind != EventKind::FileRead || !kill)
         return std::nullopt;
-    const auto isAtWork = [](const Moment::Worker &worker) {
+    const auto isBusy = [](const Moment::Worker &worker) {
         return worker.phase == Moment::Phase::AtStep || worker.phase == Moment::Phase::Blocked;
     };
-    if (std::any_of(now.workers().begin(), now.workers().end(), isAtWork))
-        return std::nullopt; // It would answer the question by the way.
+    if (std::any_of(now.workers().begin(), now.workers().end(), isBusy))
+        return std::nullopt; // A running worker would give the answer away.
     const Design &design = now.experiment().design;
     if (kill->relay) {
         const bool isOne = now.outbox().size() == 1;
@@ -93,9 +93,9 @@ std::optional<CrashQuestion> questionNow(const Moment &now, const Event &last)
     if (kill->client < 0 || now.clients()[kill->client].tryNo >= now.experiment().policy.tries)
         return std::nullopt;
     if (kill->replied)
-        return std::nullopt; // It will not ask again.
+        return std::nullopt; // The client will not retry.
     if (design.itemCount() > 1 && !design.sendsMail() && !design.charges())
-        return std::nullopt; // Each item has a number of its own.
+        return std::nullopt; // Each item has its own count.
     const Counted of = design.sendsMail() ? Counted::Mails : design.charges() ? Counted::Charges : Counted::Jobs;
     CrashQuestion question{of, now.workers()[kill->worker].request, false};
     if (const Experiment &e = now.experiment(); e.retryAfterSeconds && e.keepSeconds && kill->tryNo == 1)

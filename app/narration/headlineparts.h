@@ -1,6 +1,6 @@
 #pragma once
 
-// Within headline*.cpp: each kind of event has its sentence in one of them.
+// Internal to headline*.cpp.
 #include "narration/headline.h"
 
 #include <QCoreApplication>
@@ -14,24 +14,24 @@ struct HeadlineText
     Q_DECLARE_TR_FUNCTIONS(Headline)
 };
 
-/// What is committed of a request.
+/// The committed rows of one request.
 struct Committed
 {
     qint64 jobs = 0;
     qint64 records = 0;
-    bool inProgress = false; ///< The record names no job yet.
-    bool isOfItems = false;  ///< jobs is the number for one item of several.
-    bool carriesKey = false; ///< The job tells itself which request it is of.
+    bool inProgress = false; ///< The record has no result yet.
+    bool isOfItems = false;  ///< The request has several items, and jobs counts one of them.
+    bool carriesKey = false; ///< The job contains the request's key.
 };
 Committed committedOf(const Request &request, const Moment &now);
-/// Empty where no short sentence is true of it.
+/// The text is empty if no short sentence describes the state.
 Headline stateInFile(const Committed &committed);
 
-/// Each nothing where the event changes nothing that a class should hear of. now: after the event, or after later ones that
-/// have no headline.
+/// These return nothing if the event needs no headline. now is the state after the event, or after later events that have no
+/// headline.
 std::optional<Headline> headlineOfStep(const Event &event, const Moment &now);
 std::optional<Headline> headlineOfCrash(const Event &event, const Moment &now);
-/// events: those before the end of the run.
+/// events are the events before RunEnded.
 Headline headlineOfVerdict(std::span<const Event> events, const Moment &now);
 
 } // namespace retrylab

@@ -1,4 +1,4 @@
-// What a step has come to, in a sentence for a class.
+// The headline for a completed step.
 #include "narration/headlineparts.h"
 
 #include <algorithm>
@@ -23,7 +23,7 @@ QString notCommitted(const Moment::Worker &worker)
                : HeadlineText::tr("The record is inserted but not committed.");
 }
 
-std::optional<Headline> lookedUp(const Event &event, const Moment &now, const Request &request)
+std::optional<Headline> headlineOfLookup(const Event &event, const Moment &now, const Request &request)
 {
     if (!event.facts->found)
         return std::nullopt;
@@ -34,7 +34,7 @@ std::optional<Headline> lookedUp(const Event &event, const Moment &now, const Re
         return record.row.scope == request.scope && record.row.rid == request.rid;
     });
     if (known != records.end() && !now.experiment().designOfTry(event.tryNo).isSamePayload(known->row.payload, request.payload))
-        return std::nullopt; // The reply will say what is wrong.
+        return std::nullopt; // The reply reports the conflict.
     if (event.facts->foundResult)
         return Headline{Kind::Finished, HeadlineText::tr("The server found a record: already done."), {}};
     const bool goesOn = now.experiment().designOfTry(event.tryNo).goesOnFromRecord();
@@ -42,15 +42,15 @@ std::optional<Headline> lookedUp(const Event &event, const Moment &now, const Re
                     goesOn ? HeadlineText::tr("It resumes where the last attempt stopped.") : QString()};
 }
 
-/// The job itself tells that it was done.
-std::optional<Headline> foundJob(const protocol::StepDone &facts)
+/// The key on the job shows that the request was already handled.
+std::optional<Headline> headlineOfJobLookup(const protocol::StepDone &facts)
 {
     if (!facts.found.value_or(false))
         return std::nullopt;
     return Headline{Kind::Finished, HeadlineText::tr("The server found this request's job: already done."), {}};
 }
 
-std::optional<Headline> askedCache(const protocol::StepDone &facts)
+std::optional<Headline> headlineOfCacheLookup(const protocol::StepDone &facts)
 {
     if (!facts.found)
         return std::nullopt;
@@ -68,11 +68,11 @@ std::optional<Headline> called(Step step, const protocol::StepDone &facts)
         return Headline{Kind::Known, HeadlineText::tr("The service recognised the key and ignored the call."), {}};
     return Headline{Kind::Outside,
                     targetOf(step) == StepTarget::Email ? HeadlineText::tr("The email has been sent.")
-                                           : HeadlineText::tr("The charge has been made."),
+                                                        : HeadlineText::tr("The charge has been made."),
                     {}};
 }
 
-std::optional<Headline> relayed(const Event &event, const Moment &now)
+std::optional<Headline> headlineOfRelayStep(const Event &event, const Moment &now)
 {
     const protocol::StepDone &facts = *event.facts;
     if (facts.called && facts.called->known)
@@ -149,7 +149,7 @@ std::optional<Headline> headlineOfStep(const Event &event, const Moment &now)
                    : Headline{Kind::Failed, HeadlineText::tr("A step failed."), {}};
     }
     if (event.relay)
-        return relayed(event, now);
+        return headlineOfRelayStep(event, now);
     const Moment::Worker &worker = now.workers()[event.worker];
     const Step step = now.stepsOf(worker).value(event.step);
     if (!facts.inTransaction && event.changes && !event.changes->rows.isEmpty())
@@ -158,13 +158,13 @@ std::optional<Headline> headlineOfStep(const Event &event, const Moment &now)
     case Step::BeginImmediate: return Headline{Kind::Locked, HeadlineText::tr("The server holds the write lock."), {}};
     case Step::BeginDeferred: return Headline{Kind::Opened, HeadlineText::tr("A transaction is open, with no lock yet."), {}};
     case Step::LookUp:
-    case Step::LookUpMemory: return lookedUp(event, now, worker.request);
-    case Step::LookUpCache: return askedCache(facts);
-    case Step::CheckVersion: return foundJob(facts);
+    case Step::LookUpMemory: return headlineOfLookup(event, now, worker.request);
+    case Step::LookUpCache: return headlineOfCacheLookup(facts);
+    case Step::CheckVersion: return headlineOfJobLookup(facts);
     case Step::InsertKeyedJob:
     case Step::ReserveRecord:
         if (facts.found)
-            return step == Step::ReserveRecord ? lookedUp(event, now, worker.request) : foundJob(facts);
+            return step == Step::ReserveRecord ? headlineOfLookup(event, now, worker.request) : headlineOfJobLookup(facts);
         break;
     case Step::Remember: return Headline{Kind::Remembered, HeadlineText::tr("The server stored the result in memory."), {}};
     case Step::Reply: return Headline{Kind::Replying, HeadlineText::tr("The reply is in flight."), {}};

@@ -1,4 +1,4 @@
-// The end of a run in words that a class can repeat.
+// The headline for the end of a run.
 #include "narration/headlineparts.h"
 
 #include "history/runfacts.h"
@@ -57,8 +57,8 @@ bool wasRace(std::span<const Event> events, const Moment &now, const Origin &las
     });
 }
 
-/// Why the last job was stored although there was one: by what its own try did.
-QString whyAgain(std::span<const Event> events, const Moment &now)
+/// Explains the duplicate job from the steps of the attempt that inserted it.
+QString duplicateCause(std::span<const Event> events, const Moment &now)
 {
     const Moment::Job *last = now.lastJobOf(now.clients().constFirst().request);
     if (!last || last->origin.worker < 0 || last->origin.found == true)
@@ -91,10 +91,10 @@ Text duplicate(std::span<const Event> events, const Moment &now, const Evidence 
     }
     if (e.items > 1)
         return {HeadlineText::tr("1 request: %1 of %2 items duplicated.").arg(e.itemsRepeated).arg(e.items),
-                whyAgain(events, now)};
+                duplicateCause(events, now)};
     return {
         text(e.jobs, HeadlineText::tr("1 request, 2 jobs: done twice."), HeadlineText::tr("1 request, %1 jobs: done %1 times.")),
-        whyAgain(events, now)};
+        duplicateCause(events, now)};
 }
 
 Text lost(const Evidence &e)
@@ -168,18 +168,18 @@ QString ofMany(const Evidence &worst, Verdict verdict, int count, int all)
     return text().replace(QStringLiteral("%1"), QString::number(count)).replace(QStringLiteral("%2"), QString::number(all));
 }
 
-/// After a power cut, a client asks again that had been told that its job is done: in earnest it would not.
-bool hadItsAnswer(const Moment &now)
+/// After a power cut, the lab retries even an acknowledged request, which a real client would not.
+bool wasAcknowledgedBeforeCut(const Moment &now)
 {
     const auto &cut = now.experiment().powerCut;
     const Event *start = now.start() ? &*now.start() : nullptr;
     return cut && start && start->changes && cut->request <= cut->acknowledged && start->changes->rows.counts.jobs < cut->request;
 }
 
-/// What the verdict "once" leaves out; empty if nothing.
+/// A caveat to the verdict "once"; empty if there is none.
 QString caveatOfOnce(const Moment &now)
 {
-    if (hadItsAnswer(now))
+    if (wasAcknowledgedBeforeCut(now))
         return HeadlineText::tr("But the client got a reply before the power cut. If it does not retry, the job is lost.");
     const auto gaveUp = [](const Moment::Client &client) {
         return client.state == Moment::Client::State::GaveUp && !(client.reply && client.reply->isFinal());

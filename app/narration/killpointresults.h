@@ -6,23 +6,23 @@
 
 namespace retrylab {
 
-/// A design whose worker died in every gap between its steps, and what became of the request each time.
+/// The outcome of killing one design at each of its kill points.
 struct KillPointResults
 {
-    QList<Case> cases;                 ///< As killPointCases() has them: those of the relay last.
-    QHash<int, Outcome> outcomes = {}; ///< By number of the case; what has not been run is not there.
+    QList<Case> cases;                 ///< In the order of killPointCases(), with the relay's last.
+    QHash<int, Outcome> outcomes = {}; ///< By case index. Cases that have not run yet are missing.
 
     const Design &design() const { return cases.constFirst().experiment.design; }
     bool isWhole() const { return !cases.isEmpty() && outcomes.size() == cases.size(); }
     QHash<int, Verdict> ofSteps() const { return from(0, design().killPointCount()); }
     QHash<int, Verdict> ofRelay() const { return from(design().killPointCount(), design().relayKillPointCount()); }
-    QList<int> fatal() const; ///< Numbers of the cases that ended badly.
+    QList<int> fatal() const; ///< Indices of the cases with a bad verdict.
 
 private:
-    QHash<int, Verdict> from(int first, int count) const; ///< By gap.
+    QHash<int, Verdict> from(int first, int count) const; ///< By kill point.
 };
 
-/// Which gaps are fatal, of one design or of two that stand one above the other.
+/// Summarizes the unsafe kill points of one design, or of two that are compared.
 Headline headlineOf(const QList<KillPointResults> &designs);
 
 } // namespace retrylab

@@ -23,10 +23,10 @@ QString Prediction::beside(const Moment &now) const
 {
     if (!said)
         return {};
-    const QString words = *said == placeOf(now) ? PredictionText::tr("You predicted %1. Correct!").arg(choice(*said))
-                                                : PredictionText::tr("You predicted %1; the result is %2.")
-                                                      .arg(choice(*said))
-                                                      .arg(answerTo(question, now));
+    const QString words = *said == correctAnswer(now) ? PredictionText::tr("You predicted %1. Correct!").arg(choice(*said))
+                                                      : PredictionText::tr("You predicted %1; the result is %2.")
+                                                            .arg(choice(*said))
+                                                            .arg(answerTo(question, now));
     // The headline above these words may count charges instead.
     const bool isAmbiguous = question.of == Counted::Mails && now.wantsCharge();
     return (isAmbiguous ? PredictionText::tr("Emails: %1").arg(words) : words) + u' ';
@@ -39,14 +39,14 @@ QString Prediction::votes(const Moment &now) const
     QStringList votes;
     for (int place = 0; place < int(hands.size()); ++place) {
         const QString count = QString::number(hands[std::size_t(place)]) +
-                              (place == placeOf(now) ? QStringLiteral(" ✓") : QString());
+                              (place == correctAnswer(now) ? QStringLiteral(" ✓") : QString());
         votes
             << (place == 0 ? PredictionText::tr("Hands for %1: %2") : PredictionText::tr("for %1: %2")).arg(choice(place), count);
     }
     return votes.join(QStringLiteral("  ·  "));
 }
 
-int Prediction::placeOf(const Moment &now) const
+int Prediction::correctAnswer(const Moment &now) const
 {
     return int(std::min<qint64>(answerTo(question, now), 2));
 }

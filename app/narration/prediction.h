@@ -6,23 +6,23 @@
 
 namespace retrylab {
 
-/// What was said at a death about its end, by one person or by a class that put its hands up.
+/// A prediction of the outcome, made after a crash by one person or by a show of hands.
 struct Prediction
 {
     CrashQuestion question;
-    std::optional<int> said = {};  ///< 2 stands for two or more.
+    std::optional<int> said = {};  ///< 2 means two or more.
     std::array<int, 3> hands = {}; ///< For 0, 1, and two or more.
 
     bool isMade() const { return said || hands != std::array<int, 3>{}; }
-    /// What one person said, before what the run says now; in the present language.
+    /// Compares one person's prediction with the current state, in the current language.
     QString beside(const Moment &now) const;
-    /// How a class voted, with a tick at what came; empty if it did not.
+    /// The votes, with a check mark at the actual outcome. Empty if there was no vote.
     QString votes(const Moment &now) const;
-    /// "2 or more" is the last of the three.
+    /// The label of answer 0, 1 or 2. The last is "2 or more".
     static QString choice(int place);
 
 private:
-    int placeOf(const Moment &now) const; ///< Of the answer that is right now, among the three.
+    int correctAnswer(const Moment &now) const; ///< The index of the answer that is currently correct.
 };
 
 } // namespace retrylab

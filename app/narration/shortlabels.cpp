@@ -34,8 +34,8 @@ QStringList wordsOfReply(const Event &e)
     return words;
 }
 
-/// What a service outside has done.
-QStringList wordsOfCall(const Event &e)
+/// Labels for the result of a service call.
+QStringList callLabels(const Event &e)
 {
     const protocol::CallAnswer answer = e.callAnswer.value_or(protocol::CallAnswer());
     if (!answer.error.isEmpty())
@@ -90,7 +90,7 @@ QStringList shortLabels(const Event &event, const Experiment &experiment)
     case EventKind::ClientTimedOut: return {TimelineText::tr("timeout: retry"), TimelineText::tr("timeout")};
     case EventKind::ClientGaveUp: return {TimelineText::tr("gives up")};
     case EventKind::CallAnswered:
-    case EventKind::Refunded: return wordsOfCall(event);
+    case EventKind::Refunded: return callLabels(event);
     case EventKind::ServiceEnded: return {TimelineText::tr("killed")};
     case EventKind::RecordsDeleted: return {TimelineText::tr("records deleted")};
     case EventKind::RecordsPurged: return {TimelineText::tr("old records deleted")};

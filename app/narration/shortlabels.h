@@ -6,10 +6,9 @@
 
 namespace retrylab {
 
-/// What a mark in a diagram says of its event, in the present language: one or a few words, the longest first. Empty for events
-/// that have no words of their own.
+/// Alternative labels for an event in a diagram, longest first, in the current language. Empty if the event has no label.
 QStringList shortLabels(const Event &event, const Experiment &experiment);
-/// What the file held after it: "jobs 1 · records 0", and shorter. Empty where nobody has looked.
+/// The row counts after the event, such as "jobs 1 · records 0", longest first. Empty if the file was not read.
 QStringList countLabels(const Event &event);
 
 } // namespace retrylab

@@ -22,21 +22,20 @@ const QList<Step> &stepsOf(const Event &event, const Experiment &experiment)
     return event.relay ? experiment.design.relay : experiment.designOfTry(event.tryNo).steps;
 }
 
-/// What it says of the rows in the file. After a step that says itself what it has stored, it depends on the pace whether
-/// anybody has looked.
+/// The row counts to compare. After a step that reports its own writes, whether the file was read depends on the pace.
 std::optional<Counts> rowsOf(const Event &event)
 {
     return event.changes && event.kind != EventKind::StepDone ? std::optional(event.changes->rows.counts) : std::nullopt;
 }
 
-/// The same was done by the same, with the same result.
+/// True if the same process did the same thing with the same result.
 bool isSame(const Event &a, const Experiment &runA, const Event &b, const Experiment &runB)
 {
     const auto who = [](const Event &e) { return std::tuple(e.kind, e.client, e.worker, e.tryNo, e.relay, e.late, e.lost); };
     const auto where = [](const Event &e, const Experiment &run) {
-        const bool isDeath = e.kind == EventKind::Killed; // Inside a step is elsewhere than before it.
-        return std::tuple(stepsOf(e, run).value(e.step, Step::Reply), isDeath ? e.op : -1,
-                          isDeath && e.step >= stepsOf(e, run).size());
+        const bool isKill = e.kind == EventKind::Killed; // A kill inside a step differs from one before it.
+        return std::tuple(stepsOf(e, run).value(e.step, Step::Reply), isKill ? e.op : -1,
+                          isKill && e.step >= stepsOf(e, run).size());
     };
     const auto did = [](const Event &e) {
         const protocol::StepDone &facts = *e.facts;
@@ -71,37 +70,37 @@ TraceAlignment::TraceAlignment(const Recording &a, const Recording &b)
         side.run.start(run.experiment);
         for (const Event &event : run.events) {
             if (isShownInDiagram(event.kind))
-                side.places.append(int(side.run.events().size()));
+                side.eventIndices.append(int(side.run.events().size()));
             side.run.append(event);
         }
     }
-    const QList<int> &places = m_sides[0].places, &others = m_sides[1].places;
+    const QList<int> &eventIndices = m_sides[0].eventIndices, &others = m_sides[1].eventIndices;
     const auto difference = std::mismatch(
-        places.cbegin(), places.cend(), others.cbegin(), others.cend(),
+        eventIndices.cbegin(), eventIndices.cend(), others.cbegin(), others.cend(),
         [&](int one, int other) { return isSame(a.events[one], a.experiment, b.events[other], b.experiment); });
-    const int same = int(difference.first - places.cbegin());
-    share(same);
+    const int same = int(difference.first - eventIndices.cbegin());
+    assignColumns(same);
     if (same < m_columnCount)
         m_divergence = same;
 }
 
-/// Gives each event its column; so many from the beginning on are the same.
-void TraceAlignment::share(int same)
+/// Assigns the columns. same is the length of the common prefix.
+void TraceAlignment::assignColumns(int same)
 {
     for (Side &side : m_sides) {
         for (int column = 0; column < same; ++column)
             side.columns.append(column);
     }
     m_columnCount = same;
-    const auto isOver = [](const Side &side) { return side.columns.size() == side.places.size(); };
+    const auto isOver = [](const Side &side) { return side.columns.size() == side.eventIndices.size(); };
     const auto timeOfNext = [same](const Side &side) {
-        const auto at = [&side](qsizetype place) { return side.run.events()[side.places[place]].labMs; };
+        const auto at = [&side](qsizetype place) { return side.run.events()[side.eventIndices[place]].labMs; };
         return at(side.columns.size()) - (same > 0 ? at(same - 1) : 0);
     };
     auto &[a, b] = m_sides;
     for (; !isOver(a) || !isOver(b); ++m_columnCount) {
         const bool both = !isOver(a) && !isOver(b);
-        const qint64 lead = both ? timeOfNext(b) - timeOfNext(a) : 0; // So much earlier is what a does next.
+        const qint64 lead = both ? timeOfNext(b) - timeOfNext(a) : 0; // How much earlier a's next event is.
         const bool isTurnOfA = both ? lead >= -atOnce : !isOver(a), isTurnOfB = both ? lead <= atOnce : !isOver(b);
         if (isTurnOfA)
             a.columns.append(m_columnCount);
@@ -114,14 +113,15 @@ const Event *TraceAlignment::eventAt(int run, int column) const
 {
     const Side &side = m_sides[std::size_t(run)];
     const auto at = std::lower_bound(side.columns.cbegin(), side.columns.cend(), column);
-    return at == side.columns.cend() || *at != column ? nullptr : &side.run.events()[side.places[at - side.columns.cbegin()]];
+    return at == side.columns.cend() || *at != column ? nullptr
+                                                      : &side.run.events()[side.eventIndices[at - side.columns.cbegin()]];
 }
 
 qsizetype TraceAlignment::eventsIn(int run, int columns) const
 {
     const Side &side = m_sides[std::size_t(run)];
     const auto next = std::lower_bound(side.columns.cbegin(), side.columns.cend(), columns) - side.columns.cbegin();
-    return next == 0 ? 0 : next < side.places.size() ? side.places[next] : side.run.events().size();
+    return next == 0 ? 0 : next < side.eventIndices.size() ? side.eventIndices[next] : side.run.events().size();
 }
 
 QString TraceAlignment::divergenceLabel(int run) const
@@ -129,7 +129,7 @@ QString TraceAlignment::divergenceLabel(int run) const
     if (!m_divergence)
         return {};
     const auto eventOf = [this](const Side &side) {
-        return *m_divergence < side.places.size() ? &side.run.events()[side.places[*m_divergence]] : nullptr;
+        return *m_divergence < side.eventIndices.size() ? &side.run.events()[side.eventIndices[*m_divergence]] : nullptr;
     };
     const Side &side = m_sides[std::size_t(run)], &other = m_sides[std::size_t(1 - run)];
     const Event *event = eventOf(side), *opposite = eventOf(other);
@@ -153,7 +153,7 @@ QString TraceAlignment::sentenceIn(int columns) const
         return TraceAlignmentText::tr("Identical at every step");
     if (!m_divergence || columns <= *m_divergence)
         return TraceAlignmentText::tr("Identical so far");
-    const auto words = [&](int run) { // One of them may still wait.
+    const auto words = [&](int run) { // One run may still be waiting.
         return m_sides[std::size_t(run)].columns.value(*m_divergence, -1) < columns ? divergenceLabel(run) : QStringLiteral("…");
     };
     return TraceAlignmentText::tr("First difference. A: %1 · B: %2").arg(words(0), words(1));

@@ -1,4 +1,4 @@
-// What a death has met and left, from the steps that were done and from what the next reader did.
+// The explanation of a kill, from the analysis in Moment::Kill.
 #include "narration/eventtext.h"
 #include "narration/why.h"
 
@@ -6,8 +6,7 @@ namespace retrylab {
 
 namespace {
 
-/// SQLite syncs the WAL when the last page of a commit stands there. One more sync follows the header of a new WAL, as the
-/// second operation.
+/// SQLite syncs the WAL after writing the last page of a commit. It also syncs the header of a new WAL, as the second operation.
 bool hadWrittenCommitToWal(const Moment::Kill &kill)
 {
     return kill.nextOp && kill.nextOp->kind == FileOpKind::Sync && kill.nextOp->role == FileRole::Wal && kill.op > 1;
@@ -21,8 +20,8 @@ SentenceId stateOfMessage(const Design &design, const Moment::Kill &kill)
     return did(Step::MarkSent) ? SentenceId::MessageMarked : SentenceId::MessageWaits;
 }
 
-/// What of this try the file held afterwards.
-std::optional<SentenceId> kept(const Moment::Kill &kill, bool carriesKey)
+/// Which rows of the killed attempt survived.
+std::optional<SentenceId> survivingRows(const Moment::Kill &kill, bool carriesKey)
 {
     if (*kill.jobKept && !*kill.recordKept && (carriesKey || kill.numberKept))
         return carriesKey ? SentenceId::JobKeptWithKey : SentenceId::JobKeptInCache;
@@ -35,7 +34,7 @@ std::optional<SentenceId> kept(const Moment::Kill &kill, bool carriesKey)
     return std::nullopt;
 }
 
-QList<Claim> ofJournal(const Moment &moment, const Moment::Kill &kill, bool hasWritten)
+QList<Claim> journalClaims(const Moment &moment, const Moment::Kill &kill, bool hasWritten)
 {
     if (moment.experiment().file.journal == Journal::Wal || !hasWritten || kill.wholeCommit || !kill.files ||
         kill.files->journal() <= 0)
@@ -69,7 +68,7 @@ QList<Claim> whatTheKillMet(const Moment &moment, const Moment::Kill &kill)
     }
     if (!kill.counts)
         return claims;
-    const auto left = kept(kill, design.hasKeyedJobs());
+    const auto left = survivingRows(kill, design.hasKeyedJobs());
     const bool inserted = (kill.jobInserted && !*kill.jobKept) || (kill.recordInserted && !*kill.recordKept);
     if (inside)
         claims << Claim{kill.wholeCommit              ? SentenceId::CommitWasWhole
@@ -81,7 +80,7 @@ QList<Claim> whatTheKillMet(const Moment &moment, const Moment::Kill &kill)
         claims << Claim{*left};
     else if (!inside)
         claims << Claim{inserted ? SentenceId::NeverCommitted : SentenceId::NothingStored};
-    claims << ofJournal(moment, kill, inside || (kill.inTransaction && inserted));
+    claims << journalClaims(moment, kill, inside || (kill.inTransaction && inserted));
     if (kill.mailSent)
         claims << Claim{SentenceId::MailIsOut};
     if (kill.charged)

@@ -1,4 +1,4 @@
-// What has become of the requests in the end, and by what.
+// The explanation of the final outcome.
 #include "narration/why.h"
 
 #include "history/runfacts.h"
@@ -67,14 +67,14 @@ std::optional<SentenceId> ofHalf(const Moment &moment, const Evidence &e, const 
     return e.wantsMail && e.mails + e.unsent == 0 ? SentenceId::MailIsMissing : SentenceId::ChargeIsMissing;
 }
 
-/// So many of its items.
+/// The arguments for "N of M items".
 QStringList outOfItems(int items, const Evidence &e)
 {
     return {QString::number(items), QString::number(e.items)};
 }
 
-/// Its client had asked for the same by another number before.
-bool cameAsAnother(const Moment &moment, const Moment::Job &last)
+/// The client had sent the same request before with another request ID.
+bool wasRetriedWithNewId(const Moment &moment, const Moment::Job &last)
 {
     const auto &jobs = moment.jobs();
     return std::any_of(jobs.begin(), jobs.end(), [&](const Moment::Job &job) {
@@ -84,8 +84,8 @@ bool cameAsAnother(const Moment &moment, const Moment::Job &last)
     });
 }
 
-/// Why the last job was done although there was one.
-QList<Claim> ofDoneAgain(const Moment &moment, const Evidence &e, const Request &request)
+/// Explains the duplicate job.
+QList<Claim> duplicateClaims(const Moment &moment, const Evidence &e, const Request &request)
 {
     const Claim again = e.items > 1 ? Claim{SentenceId::ItemsDoneAgain, outOfItems(e.itemsRepeated, e)}
                                     : Claim{SentenceId::DoneAgain, {QString::number(e.jobs)}};
@@ -94,7 +94,7 @@ QList<Claim> ofDoneAgain(const Moment &moment, const Evidence &e, const Request 
         return {again};
     const Origin &by = last->origin;
     const QString name = attemptName(by.tryNo, moment.clients().size() > 1 ? by.client : -1);
-    if (cameAsAnother(moment, *last))
+    if (wasRetriedWithNewId(moment, *last))
         return {again, {SentenceId::CameAsAnother, {name}}};
     if (!by.found)
         return {again, {SentenceId::NeverLookedAgain, {name}}};
@@ -122,7 +122,7 @@ QList<Claim> ofDoneAgain(const Moment &moment, const Evidence &e, const Request 
 QList<Claim> ofDuplicate(const Moment &moment, const Evidence &e, const Request &request)
 {
     if (e.jobs > 1)
-        return ofDoneAgain(moment, e, request);
+        return duplicateClaims(moment, e, request);
     const QString mails = QString::number(e.mails);
     if (e.mails > 1 && moment.hasOutbox()) {
         QList<Claim> claims{{SentenceId::MessageTwice, {mails}}};

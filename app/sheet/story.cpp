@@ -10,12 +10,12 @@ namespace retrylab {
 
 QStringList storyOf(const Recording &told)
 {
-    const Recording recording = masked(told); // One name for a process: the number that its steps have.
+    const Recording recording = masked(told); // Identify processes by worker number instead of PID.
     QStringList lines;
     for (const Event &e : recording.events) {
         switch (e.kind) {
         case EventKind::RequestReceived:
-            if (e.client >= 0) // Else a round of the relay.
+            if (e.client >= 0) // Otherwise it is a pass of the relay.
                 lines << CommandLineText::tr("worker %1: receives client %2's request, attempt %3")
                              .arg(e.worker + 1)
                              .arg(e.client + 1)
@@ -58,7 +58,7 @@ QStringList storyOf(const Recording &told)
         case EventKind::FileChanged:
         case EventKind::KillPointMissed:
         case EventKind::WorkFinished:
-        case EventKind::RunEnded: // Told by what comes before or after.
+        case EventKind::RunEnded: // Covered by neighboring events.
             break;
         }
     }
@@ -78,7 +78,7 @@ QString endingOf(const Moment &end)
         if (const int count = endings[std::size_t(verdict)]; count > 0)
             parts << word.arg(count);
     }
-    if (parts.size() < 2 || end.verdict() == Verdict::Corrupt) // All the same.
+    if (parts.size() < 2 || end.verdict() == Verdict::Corrupt) // All requests have the same verdict.
         parts = {verdictSign(end.verdict()) + u' ' + verdictWord(end.verdict())};
     const Count count = decisive(end.worstEvidence());
     if (isBad(end.verdict()) && count.what == Counted::Mails)

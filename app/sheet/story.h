@@ -4,10 +4,10 @@
 
 namespace retrylab {
 
-/// One line for each thing that a worker or a client did, in order.
+/// One line for each action of a worker or a client, in order.
 QStringList storyOf(const Recording &recording);
-/// What it came to, on one line: the counts, the verdict or how many requests ended in which way, and the count at fault where
-/// it is neither that of jobs nor that of records.
+/// The outcome on one line: the counts, the verdict (or the number of requests per verdict), and the count that is wrong if it
+/// is not jobs or records.
 QString endingOf(const Moment &end);
 
 } // namespace retrylab

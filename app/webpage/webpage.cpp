@@ -22,8 +22,8 @@ QByteArray part(const char *name)
     return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
 }
 
-/// So that a page allows this and nothing else.
-QByteArray sourceOf(const QByteArray &text)
+/// The Content-Security-Policy hash source that allows exactly this text.
+QByteArray cspSourceOf(const QByteArray &text)
 {
     return "'sha256-" + QCryptographicHash::hash(text, QCryptographicHash::Sha256).toBase64() + '\'';
 }
@@ -33,10 +33,10 @@ QByteArray element(const char *tag, const QString &text)
     return QByteArrayLiteral("<") + tag + '>' + text.toHtmlEscaped().toUtf8() + "</" + tag + ">\n";
 }
 
-/// For those without scripts, and for search.
+/// The text version, for readers without scripts and for search engines.
 QByteArray storyOf(const SavedRun &run)
 {
-    const Recording recording = masked(run.recording); // The story has numbers for processes, too.
+    const Recording recording = masked(run.recording); // Worker numbers instead of PIDs, as in storyOf().
     const Moment end = endOf(recording);
     QByteArray html = element("h2", nameOf(recording));
     if (!run.words.isEmpty())
@@ -71,12 +71,12 @@ Error tooLong()
 Result<QByteArray> webPage(const QList<SavedRun> &runs)
 {
     const auto kept = runsElement(runs, maxWebPageBytes);
-    if (!kept) // Before every moment of them is put into words.
+    if (!kept) // Fail early, before generating the text of every moment.
         return tooLong();
-    const QString present = Language::current();
+    const QString current = Language::current();
     QStringList languages = Language::all();
-    languages.removeOne(present);
-    languages.prepend(present); // Whose page it is, reads it first.
+    languages.removeOne(current);
+    languages.prepend(current); // The author's language comes first.
     QJsonObject words;
     QByteArray stories;
     for (const QString &language : std::as_const(languages)) {
@@ -93,14 +93,14 @@ Result<QByteArray> webPage(const QList<SavedRun> &runs)
             stories += storyOf(run);
         stories += "</section>\n";
     }
-    Language::use(present);
+    Language::use(current);
 
     const QByteArray style = part("style.css");
     const QByteArray script = part("fold.js") + part("diagram.js") + part("page.js");
-    const QByteArray page = "<!doctype html>\n<html lang=\"" + present.toLatin1() + "\">\n<head>\n<meta charset=\"utf-8\">\n" +
+    const QByteArray page = "<!doctype html>\n<html lang=\"" + current.toLatin1() + "\">\n<head>\n<meta charset=\"utf-8\">\n" +
                             "<meta http-equiv=\"Content-Security-Policy\" content=\"default-src 'none'; base-uri 'none'; " +
-                            "form-action 'none'; style-src " + sourceOf(style) + "; script-src " + sourceOf(script) + "\">\n" +
-                            "<meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n" +
+                            "form-action 'none'; style-src " + cspSourceOf(style) + "; script-src " + cspSourceOf(script) +
+                            "\">\n" + "<meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n" +
                             "<meta name=\"generator\" content=\"Retry Lab\">\n" +
                             element("title", nameOf(runs.constFirst().recording)) + "<style>" + style + "</style>\n</head>\n" +
                             "<body>\n<main id=\"story\">\n" + stories + "</main>\n" + *kept + '\n' + dataElement("words", words) +

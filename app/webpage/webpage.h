@@ -6,9 +6,10 @@ namespace retrylab {
 
 inline constexpr qsizetype maxWebPageBytes = 2'000'000;
 
-/// Runs as one web page that needs nothing else and asks nobody for anything: stepped as in the app, in every language, and
-/// without scripts still the story in words. It is a file of runs, too: readRuns() takes it.
-/// Refuses what would be longer than maxWebPageBytes. Goes through all languages: not for a process with a window.
+/// Exports runs as one self-contained web page in every language. It steps through them like the app, shows them as text if
+/// scripts are blocked, and can be opened with readRuns(). Fails if the page would exceed maxWebPageBytes.
+///
+/// It switches the application's language while it works, so do not call it in a process with a window.
 Result<QByteArray> webPage(const QList<SavedRun> &runs);
 
 } // namespace retrylab

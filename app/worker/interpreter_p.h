@@ -1,6 +1,6 @@
 #pragma once
 
-// What a worker has in hand, for the files of Interpreter alone.
+// The state of a worker. Internal to interpreter*.cpp.
 #include "labfile/rows.h"
 #include "labfile/sqlitefile.h"
 #include "worker/interpreter.h"
@@ -21,52 +21,52 @@ struct Interpreter::Session
     QString file;
     sqlite3 *handle;
     std::optional<protocol::Open>
-        unread; ///< It was locked when it was opened: its settings wait for the first step that needs it.
+        unread; ///< Set if the file was locked at open. The first step that uses the file applies the settings.
 
     Session(const QSqlDatabase &opened, QString path) : db(opened), file(std::move(path)), handle(handleOf(db)) {}
-    /// Prepared when first needed, so that a worker announces its first step the sooner, and kept.
+    /// Prepares statements lazily, so that a worker announces its first step sooner, and caches them.
     QSqlQuery &prepared(const char16_t *sql)
     {
         const auto [known, isNew] = m_prepared.try_emplace(sql, db);
         if (isNew) {
             known->second.setForwardOnly(true);
-            known->second.prepare(QString::fromUtf16(sql)); // An error shows when it is executed.
+            known->second.prepare(QString::fromUtf16(sql)); // exec() reports any error.
         }
         return known->second;
     }
     bool inTransaction() const { return sqlite3_get_autocommit(handle) == 0; }
 
 private:
-    std::unordered_map<const char16_t *, QSqlQuery> m_prepared; ///< By the literal, not its text: every step looks here.
+    std::unordered_map<const char16_t *, QSqlQuery> m_prepared; ///< Keyed by address, for speed.
 };
 
-/// One request on its way through the steps, or one message on its way through the relay's.
+/// The state of one attempt at a request, or of one pass of the relay.
 struct Interpreter::Handling
 {
     const protocol::Handle &command;
     int step = 0;
-    std::optional<Reply> reply = {};     ///< Known as soon as a look-up finds a record or a step fails.
-    std::optional<qint64> job = {};      ///< Inserted by us; of several the first, which the record names.
-    std::optional<qint64> promised = {}; ///< The id that a record stored before its job has named.
+    std::optional<Reply> reply = {};     ///< Set when a lookup finds a record or a step fails.
+    std::optional<qint64> job = {};      ///< The first job that this attempt inserted.
+    std::optional<qint64> promised = {}; ///< The job ID in a record that was stored before its job.
     struct Reservation
     {
         qint64 record = 0;
         qint64 storedAt = 0;
     };
-    std::optional<Reservation> expired = {};  ///< Another's, found with its lease run out.
-    std::optional<Reservation> reserved = {}; ///< Ours.
-    bool stored = false;                      ///< Has changed the file, committed or not.
-    bool committed = false;                   ///< Or had something done outside: no rollback takes it back.
-    OutboxRow message = {};                   ///< That the relay has picked.
-    bool goesOn = false;                      ///< An earlier try has stored the record with its job: what follows is left to do.
+    std::optional<Reservation> expired = {};  ///< Another attempt's reservation whose lease has expired.
+    std::optional<Reservation> reserved = {}; ///< This attempt's reservation.
+    bool stored = false;                      ///< Wrote to the file, committed or not.
+    bool committed = false;                   ///< Committed a write, or had an external effect.
+    OutboxRow message = {};                   ///< The message that the relay selected.
+    bool goesOn = false;                      ///< An earlier attempt stored the record and the job; resume after them.
 
     const Request &request() const { return command.request; }
     const QList<Step> &steps() const { return command.relay ? command.design.relay : command.design.steps; }
 
     bool isTooOld() const
     {
-        // Unsigned, the difference has room for any two clocks. One that was set back makes no request old. A record goes
-        // when it is as old as this, and not a second later.
+        // The unsigned difference cannot overflow. Setting the clock back never expires a request. The comparison is >= because
+        // a record is purged at exactly this age.
         return command.labSeconds > command.firstSentSeconds &&
                quint64(command.labSeconds) - quint64(command.firstSentSeconds) >= quint64(command.design.maxAgeSeconds);
     }
@@ -74,7 +74,7 @@ struct Interpreter::Handling
     void foundInProgress(const QString &payload, const Reservation &found)
     {
         if (reserved && reserved->record == found.record && reserved->storedAt == found.storedAt)
-            return; // Looked up twice: it is our own.
+            return; // This attempt's own reservation.
         const qint64 lease = command.design.leaseSeconds;
         const qint64 left = found.storedAt + lease - command.labSeconds;
         if (!command.design.isSamePayload(payload, request().payload))
@@ -83,7 +83,7 @@ struct Interpreter::Handling
             goesOn = (reserved = found).has_value();
         else if (lease > 0 && left <= 0)
             expired = found;
-        else // A lab clock that was set back must keep nobody waiting for longer than a lease.
+        else // Cap the wait at one lease, in case the lab clock was set back.
             reply = Reply{ReplyKind::InProgress, std::nullopt, {}, lease > 0 ? int(std::min(left, lease)) : 0};
     }
     void found(const QString &payload, qint64 result)
@@ -91,7 +91,7 @@ struct Interpreter::Handling
         reply = command.design.isSamePayload(payload, request().payload) ? Reply{ReplyKind::Replay, result, {}}
                                                                          : Reply{ReplyKind::PayloadConflict, std::nullopt, {}};
     }
-    /// With the answer known, all that is left is to end an open transaction and to reply.
+    /// Once the reply is known, only COMMIT of an open transaction and the reply step still run.
     bool skips(Step next, bool inTransaction) const
     {
         if (goesOn && ((next == Step::InsertKeyedJob && job) || next == Step::ReserveRecord))

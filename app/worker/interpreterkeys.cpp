@@ -1,4 +1,4 @@
-// What a worker does by the key of a request: it looks its record up, or finds the job that carries the key itself.
+// The steps that use a request's key to find its record or its job.
 #include "worker/interpreter_p.h"
 
 #include <QVariant>

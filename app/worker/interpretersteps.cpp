@@ -1,4 +1,4 @@
-// What each step of a design does with the lab file, and what it says of it.
+// Executes a step and reports its result.
 #include "worker/interpreter_p.h"
 
 #include <QSqlError>
@@ -9,14 +9,13 @@ namespace retrylab {
 using namespace protocol;
 
 namespace {
-/// BUSY promises that nothing was done, so it is no answer for a try that has committed something before, or has had
-/// something done outside.
+/// BUSY guarantees that nothing was done, so it is wrong for an attempt that has already committed or had an external effect.
 ReplyKind replyToFailure(const QSqlError &error, Step step, bool committed)
 {
     const int code = sqliteCode(error);
     if (code == SQLITE_BUSY || code == SQLITE_LOCKED)
         return committed ? ReplyKind::Failed : ReplyKind::Busy;
-    // Lost a race: the job is undone here and done elsewhere, so this is no failure but the way to a REPLAY.
+    // This attempt lost a race. Its job is rolled back and the winner's remains, so a retry gets REPLAY.
     if (step == Step::InsertRecord && error.nativeErrorCode().toInt() == SQLITE_CONSTRAINT_PRIMARYKEY)
         return ReplyKind::KeyTaken;
     return ReplyKind::Failed;
@@ -27,7 +26,7 @@ constexpr char16_t kInsertRecord
 constexpr char16_t
     kReserve[] = u"INSERT INTO requests(scope, rid, payload, result, stored_at) VALUES(:scope, :rid, :payload, NULL, :now) "
                  u"ON CONFLICT DO NOTHING";
-// Both change the record only if it still is the one that was seen: stored_at tells one reservation from the next.
+// Both are compare-and-swap updates: stored_at identifies the reservation.
 constexpr char16_t
     kTakeOver[] = u"UPDATE requests SET stored_at=:now WHERE scope=:scope AND rid=:rid AND result IS NULL AND stored_at=:seen";
 constexpr char16_t
@@ -35,7 +34,7 @@ constexpr char16_t
 constexpr char16_t kPickMessage[] = u"SELECT id, recipient, text FROM outbox WHERE sent_at IS NULL ORDER BY id LIMIT 1";
 }
 
-/// Does what opening the file could not, if the step needs it. What it answers is how the step has failed.
+/// Applies the settings that a lock prevented at open, if the step uses the file. Returns a result only on failure.
 std::optional<StepDone> Interpreter::readAtLast(Handling &h)
 {
     Session &s = *m_session;
@@ -59,10 +58,10 @@ StepDone Interpreter::perform(Handling &h)
     Session &s = *m_session;
     StepDone done;
     done.step = h.step;
-    QSqlQuery *used = nullptr; ///< None if the step is none of SQL's.
+    QSqlQuery *used = nullptr; ///< Null if the step runs no SQL.
     bool ok = true;
-    bool isTooLate = false; ///< Another has reserved the key meanwhile.
-    bool fenced = false;    ///< The lease ran out and another has the key: what this try did must not be committed.
+    bool isTooLate = false; ///< Another attempt reserved the key first.
+    bool fenced = false;    ///< The lease expired and another attempt has the key, so this one must not commit.
     const Request &request = h.request();
     const Step step = h.steps()[h.step];
     const auto call = [&](Call::Kind kind, const QString &key, const QString &recipient, const QString &text) {
@@ -103,13 +102,13 @@ StepDone Interpreter::perform(Handling &h)
     case Step::SetValue: ok = setValue(h, done, used); break;
     case Step::CheckVersion: ok = checkVersion(h, done, used); break;
     case Step::InsertRecord:
-        if (!h.job) { // Record first: it names the job that is to come.
+        if (!h.job) { // Record first: predict the ID of the job.
             used = &s.prepared(u"SELECT IFNULL(MAX(id), 0) + 1 FROM jobs");
             ok = used->exec() && used->next();
             if (!ok)
                 break;
             h.promised = used->value(0).toLongLong();
-            used->finish(); // Else it would keep its read lock.
+            used->finish(); // Release the read lock.
         }
         used = &s.prepared(kInsertRecord);
         used->bindValue(QStringLiteral(":scope"), request.scope);
@@ -134,9 +133,9 @@ StepDone Interpreter::perform(Handling &h)
             used->bindValue(QStringLiteral(":payload"), request.payload);
         ok = used->exec();
         const bool taken = ok && used->numRowsAffected() != 1;
-        if (taken && h.command.design.claimsFirst()) { // Nobody knows yet what the record says.
+        if (taken && h.command.design.claimsFirst()) { // The existing record has not been read yet.
             ok = lookUp(h, done, used);
-        } else if (taken) { // Another was quicker. It has the key, or is done already: in either case the client is to come back.
+        } else if (taken) { // Another attempt holds the key or has finished. In both cases the client should retry.
             done.found = isTooLate = true;
             h.reply = Reply{ReplyKind::InProgress, std::nullopt, {}};
         } else if (ok) {
@@ -156,7 +155,7 @@ StepDone Interpreter::perform(Handling &h)
         if (ok && used->numRowsAffected() > 0) {
             done.record = h.reserved->record;
             done.recordResult = h.job;
-        } else if (ok && h.command.design.goesOnFromRecord()) { // Another try has come this way, too, and was quicker.
+        } else if (ok && h.command.design.goesOnFromRecord()) { // Another attempt resumed too, and finished first.
             done.found = true;
             done.foundResult = h.job;
             h.reply = Reply{ReplyKind::Replay, h.job, {}};
@@ -221,7 +220,7 @@ StepDone Interpreter::perform(Handling &h)
         used->bindValue(QStringLiteral(":now"), h.command.labSeconds);
         used->bindValue(QStringLiteral(":id"), h.message.id);
         ok = used->exec();
-        if (ok && used->numRowsAffected() > 0) { // Else somebody has emptied the outbox meanwhile.
+        if (ok && used->numRowsAffected() > 0) { // Otherwise the outbox was emptied in the meantime.
             done.message = h.message.id;
             h.stored = true;
         }
