@@ -8,6 +8,7 @@
 #include "narration/prediction.h"
 #include "narration/shortlabels.h"
 #include "narration/why.h"
+#include "webpage/jsonpool.h"
 
 #include <QJsonArray>
 
@@ -15,33 +16,15 @@ namespace retrylab {
 
 namespace {
 
-/// Each text once, by its place: most sentences are true for many moments.
-class Texts
-{
-public:
-    int operator()(const QString &text)
-    {
-        const auto known = m_places.constFind(text);
-        if (known != m_places.cend())
-            return *known;
-        const int place = int(m_all.size());
-        m_places.insert(text, place);
-        m_all.append(text);
-        return place;
-    }
-    QJsonArray operator()(const QStringList &texts)
-    {
-        QJsonArray places;
-        for (const QString &text : texts)
-            places.append((*this)(text));
-        return places;
-    }
-    const QJsonArray &all() const { return m_all; }
+using Texts = JsonPool<QString>;
 
-private:
-    QHash<QString, int> m_places;
-    QJsonArray m_all;
-};
+/// Most fields stay the same from one moment to the next. page.js restores the omitted ones.
+QJsonArray withoutRepeatedTail(QJsonArray fields, const QJsonArray &previous)
+{
+    while (!fields.isEmpty() && fields.last() == previous.at(fields.size() - 1))
+        fields.removeLast();
+    return fields;
+}
 
 QStringList labelsOf(const QList<Step> &steps)
 {
@@ -51,22 +34,22 @@ QStringList labelsOf(const QList<Step> &steps)
     return labels;
 }
 
-/// Of each its ends, and the steps between them that no rollback takes back.
-QJsonArray placesOf(const QList<CommitGroup> &groups, const QList<Step> &steps)
+/// For each group: its first and last step, and the steps in it that a rollback does not undo.
+QJsonArray groupsJson(const QList<CommitGroup> &groups, const QList<Step> &steps)
 {
-    QJsonArray places;
+    QJsonArray json;
     for (const CommitGroup &group : groups) {
         QJsonArray outside;
         for (int at = group.first; at <= group.last; ++at) {
             if (!usesFile(steps.value(at)))
                 outside.append(at);
         }
-        places.append(QJsonArray{group.first, group.last, outside});
+        json.append(QJsonArray{group.first, group.last, outside});
     }
-    return places;
+    return json;
 }
 
-QStringList gapsOf(const Design &design, int count, QString (*label)(const Design &, int, KillPointBy))
+QStringList killPointLabels(const Design &design, int count, QString (*label)(const Design &, int, KillPointBy))
 {
     QStringList labels;
     for (int gap = 0; gap < count; ++gap)
@@ -82,7 +65,7 @@ QString toneOf(const Headline &headline)
                                                   : QString();
 }
 
-QJsonObject askedAt(qsizetype at, const CrashQuestion &question, const Moment &end, Texts &texts)
+QJsonObject questionJson(qsizetype at, const CrashQuestion &question, const Moment &end, Texts &texts)
 {
     QStringList said;
     for (int answer = 0; answer < 3; ++answer) {
@@ -97,20 +80,21 @@ QJsonObject askedAt(qsizetype at, const CrashQuestion &question, const Moment &e
             {QStringLiteral("said"), texts(said)}};
 }
 
-QJsonObject wordsOf(const Recording &run, Texts &texts)
+QJsonObject textsOfRun(const Recording &run, Texts &texts)
 {
     const Design &design = run.experiment.design, &retry = run.experiment.designOfTry(2);
-    QJsonObject words{{QStringLiteral("name"), texts(nameOf(run))},
-                      {QStringLiteral("title"), texts(design.title())},
-                      {QStringLiteral("steps"), texts(labelsOf(design.steps))},
-                      {QStringLiteral("retrySteps"), texts(labelsOf(retry.steps))},
-                      {QStringLiteral("relay"), texts(labelsOf(design.relay))},
-                      {QStringLiteral("tellingGap"), tellingGap(design)},
-                      {QStringLiteral("groups"), placesOf(design.commitGroups(), design.steps)},
-                      {QStringLiteral("retryGroups"), placesOf(retry.commitGroups(), retry.steps)},
-                      {QStringLiteral("relayGroups"), placesOf(design.relayGroups(), design.relay)},
-                      {QStringLiteral("gaps"), texts(gapsOf(design, design.killPointCount(), killPointLabel))},
-                      {QStringLiteral("relayGaps"), texts(gapsOf(design, design.relayKillPointCount(), relayKillPointLabel))}};
+    QJsonObject words{
+        {QStringLiteral("name"), texts(nameOf(run))},
+        {QStringLiteral("title"), texts(design.title())},
+        {QStringLiteral("steps"), texts(labelsOf(design.steps))},
+        {QStringLiteral("retrySteps"), texts(labelsOf(retry.steps))},
+        {QStringLiteral("relay"), texts(labelsOf(design.relay))},
+        {QStringLiteral("tellingGap"), tellingGap(design)},
+        {QStringLiteral("groups"), groupsJson(design.commitGroups(), design.steps)},
+        {QStringLiteral("retryGroups"), groupsJson(retry.commitGroups(), retry.steps)},
+        {QStringLiteral("relayGroups"), groupsJson(design.relayGroups(), design.relay)},
+        {QStringLiteral("gaps"), texts(killPointLabels(design, design.killPointCount(), killPointLabel))},
+        {QStringLiteral("relayGaps"), texts(killPointLabels(design, design.relayKillPointCount(), relayKillPointLabel))}};
     if (retry != design)
         words[u"retryTitle"] = texts(retry.title());
     Timeline timeline;
@@ -119,7 +103,7 @@ QJsonObject wordsOf(const Recording &run, Texts &texts)
         timeline.append(event);
     const Moment &end = timeline.latest();
     Moment now(run.experiment);
-    QJsonArray moments, marks;
+    QJsonArray moments, marks, previous;
     for (qsizetype count = 0; count <= run.events.size(); ++count) {
         const Event *last = count > 0 ? &run.events[count - 1] : nullptr;
         if (last) {
@@ -128,7 +112,7 @@ QJsonObject wordsOf(const Recording &run, Texts &texts)
         }
         Headline headline = headlineAt(timeline, count, now);
         Why why = explain(now);
-        if (!last) { // There they speak to whoever can run something.
+        if (!last) { // The app's texts for this moment ask the user to start a run.
             headline.detail = WebPageText::tr("Press ▶ to start.");
             why = {WebPageText::tr("A recording of a real run"),
                    {WebPageText::tr(
@@ -136,11 +120,17 @@ QJsonObject wordsOf(const Recording &run, Texts &texts)
                        "that run.")},
                    {}};
         }
-        moments.append(QJsonArray{texts(headline.said()), texts(headline.detail), toneOf(headline), texts(why.title),
-                                  texts(why.paragraphs), texts(last ? describe(*last, run.experiment) : QString())});
+        const QJsonArray fields{texts(last ? describe(*last, run.experiment) : QString()),
+                                texts(headline.said()),
+                                texts(headline.detail),
+                                texts(why.paragraphs),
+                                texts(why.title),
+                                toneOf(headline)};
+        moments.append(withoutRepeatedTail(fields, previous));
+        previous = fields;
         if (last && !words.contains(u"ask")) {
             if (const auto question = questionNow(now, *last))
-                words[u"ask"] = askedAt(count, *question, end, texts);
+                words[u"ask"] = questionJson(count, *question, end, texts);
         }
     }
     words[u"moments"] = moments;
@@ -153,8 +143,8 @@ QJsonObject wordsOf(const Recording &run, Texts &texts)
     return words;
 }
 
-/// What they come to where they are one design, killed at each of its points.
-std::optional<Headline> sumOf(const QList<SavedRun> &runs)
+/// The summary, if the runs are one design killed at each of its kill points.
+std::optional<Headline> summaryOf(const QList<SavedRun> &runs)
 {
     const auto alive = [](Experiment experiment) {
         experiment.killGap.reset();
@@ -162,15 +152,15 @@ std::optional<Headline> sumOf(const QList<SavedRun> &runs)
         return experiment;
     };
     const Experiment base = alive(runs.constFirst().recording.experiment);
-    KillPointResults fates{killPointCases(base)};
+    KillPointResults results{killPointCases(base)};
     for (const SavedRun &run : runs) {
         const Moment end = endOf(run.recording);
         const auto &kill = end.kill();
         if (!kill || kill->op >= 0 || alive(run.recording.experiment) != base)
             return std::nullopt;
-        fates.outcomes[kill->relay ? base.design.killPointCount() + kill->step : kill->step] = outcomeOf(end);
+        results.outcomes[kill->relay ? base.design.killPointCount() + kill->step : kill->step] = outcomeOf(end);
     }
-    return fates.isWhole() ? std::optional(headlineOf({fates})) : std::nullopt;
+    return results.isWhole() ? std::optional(headlineOf({results})) : std::nullopt;
 }
 
 } // namespace
@@ -178,9 +168,9 @@ std::optional<Headline> sumOf(const QList<SavedRun> &runs)
 QJsonObject pageData(const QList<SavedRun> &runs)
 {
     Texts texts;
-    QJsonArray told;
+    QJsonArray runTexts;
     for (const SavedRun &run : runs)
-        told.append(wordsOf(run.recording, texts));
+        runTexts.append(textsOfRun(run.recording, texts));
     const QJsonObject page{
         {QStringLiteral("language"), WebPageText::tr("English", "the name of this language")},
         {QStringLiteral("every"), WebPageText::tr("Try every kill point")},
@@ -220,8 +210,8 @@ QJsonObject pageData(const QList<SavedRun> &runs)
         {QStringLiteral("embed"), WebPageText::tr("Embed this page")},
         {QStringLiteral("again"), WebPageText::tr("Drop this file onto the Retry Lab window to open the run.")},
     };
-    QJsonObject words{{QStringLiteral("page"), page}, {QStringLiteral("runs"), told}};
-    if (const auto sum = sumOf(runs))
+    QJsonObject words{{QStringLiteral("page"), page}, {QStringLiteral("runs"), runTexts}};
+    if (const auto sum = summaryOf(runs))
         words[u"every"] = QJsonObject{{QStringLiteral("text"), texts(sum->said())}, {QStringLiteral("tone"), toneOf(*sum)}};
     words[u"texts"] = texts.all();
     return words;

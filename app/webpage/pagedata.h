@@ -6,22 +6,23 @@
 
 namespace retrylab {
 
-/// All that a web page says of these runs, at every moment of them, in the present language:
+/// All the text that a web page shows for these runs, at every moment, in the current language:
 ///
-///   texts    each sentence once; the numbers below are places in this list
-///   page     what stands on its buttons
-///   every    {text, tone}: what the runs come to, where they are one design killed at each of its points
+///   texts    each distinct text once; the texts below are indices into this list
+///   page     the labels of the controls
+///   every    {text, tone}: the summary, if the runs are one design killed at each of its kill points
 ///   runs     for each run:
 ///     name, title, steps, relay
-///     retryTitle, retrySteps            where another design handles the second try
-///     groups, retryGroups, relayGroups   [first, last]: steps whose changes one COMMIT makes valid
-///     gaps, relayGaps   the kill points
-///     tellingGap        where a worker most tellingly dies
-///     kill              {gap} or {relay}, where a worker died
+///     retryTitle, retrySteps             if another design handles the retries
+///     groups, retryGroups, relayGroups   [first, last, steps that a rollback does not undo] for each commit
+///     gaps, relayGaps   the labels of the kill points
+///     tellingGap        the kill point to show first
+///     kill              {gap} or {relay}: where a process was killed
 ///     end               {id, sign, word}: the verdict
-///     moments           after 0, 1, 2, … events: [headline, detail, its tone, why: title, [paragraphs], the event in a sentence]
-///     marks             for each event: [words in the diagram, what the file held]
-///     ask               {at, text, detail, said}: the question at a death, and what is said at the end to each answer
+///     moments           after 0, 1, 2, … events: [last event, headline, detail, [explanation], its title, tone of the headline];
+///                       trailing fields that equal those of the previous moment are omitted
+///     marks             for each event: [label in the diagram, row counts]
+///     ask               {at, text, detail, said}: the question after a crash, and the feedback for each answer
 QJsonObject pageData(const QList<SavedRun> &runs);
 
 } // namespace retrylab

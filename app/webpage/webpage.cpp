@@ -6,6 +6,7 @@
 #include "narration/why.h"
 #include "sheet/story.h"
 #include "webpage/pagedata.h"
+#include "webpage/pagestates.h"
 
 #include <QCryptographicHash>
 #include <QFile>
@@ -95,16 +96,17 @@ Result<QByteArray> webPage(const QList<SavedRun> &runs)
     }
     Language::use(current);
 
+    const QJsonObject display{{QStringLiteral("languages"), words}, {QStringLiteral("states"), pageStates(runs)}};
     const QByteArray style = part("style.css");
-    const QByteArray script = part("fold.js") + part("diagram.js") + part("page.js");
+    const QByteArray script = part("states.js") + part("diagram.js") + part("page.js");
     const QByteArray page = "<!doctype html>\n<html lang=\"" + current.toLatin1() + "\">\n<head>\n<meta charset=\"utf-8\">\n" +
                             "<meta http-equiv=\"Content-Security-Policy\" content=\"default-src 'none'; base-uri 'none'; " +
                             "form-action 'none'; style-src " + cspSourceOf(style) + "; script-src " + cspSourceOf(script) +
                             "\">\n" + "<meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n" +
                             "<meta name=\"generator\" content=\"Retry Lab\">\n" +
                             element("title", nameOf(runs.constFirst().recording)) + "<style>" + style + "</style>\n</head>\n" +
-                            "<body>\n<main id=\"story\">\n" + stories + "</main>\n" + *kept + '\n' + dataElement("words", words) +
-                            "<script>" + script + "</script>\n</body>\n</html>\n";
+                            "<body>\n<main id=\"story\">\n" + stories + "</main>\n" + *kept + '\n' +
+                            dataElement("display", display) + "<script>" + script + "</script>\n</body>\n</html>\n";
     if (page.size() > maxWebPageBytes)
         return tooLong();
     return page;

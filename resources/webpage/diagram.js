@@ -1,4 +1,4 @@
-// What happened, as a diagram: a column for each client, worker and service, and one for the file; time goes down.
+// The sequence diagram: one lane for each client and worker, one for the services and one for the file. Time runs downward.
 
 function lanesOf(run, words) {
     const clients = run.experiment.clients === undefined ? 1 : run.experiment.clients;
@@ -13,8 +13,7 @@ function lanesOf(run, words) {
     return lanes;
 }
 
-/// What stands in the row of an event: marks on a lane, or arrows from lane to lane. None for events that say nothing that a place
-/// of their own would make clearer.
+/// The marks and arrows in the row of an event. Empty if the diagram does not show the event.
 function marksOf(event, before, label, counts, lanes) {
     const lane = (is, number) => lanes.findIndex(one => one.is === is && (number === undefined || one.number === number));
     const client = lane('client', event.client), worker = lane('worker', event.worker);
@@ -59,21 +58,22 @@ function marksOf(event, before, label, counts, lanes) {
     }
 }
 
-/// Of a whole run, drawn once: show(count) uncovers what its first events did. pick: somebody wants to see that moment.
-function diagram(run, told, texts, words, pick) {
-    const lanes = lanesOf(run, words), moment = momentAtStart(run.experiment);
-    const began = new Map(), rows = []; // Workers, and the rows of events.
+/// Builds the diagram of a whole run once. show(count) reveals the first count events. A click on a row calls pick(count).
+function diagram(number, told, texts, words, pick) {
+    const run = runs[number], lanes = lanesOf(run, words), workers = [];
+    const began = new Map(), rows = []; // began: the event count at which each worker started.
     run.events.forEach((event, i) => {
-        const before = event.worker === undefined ? {} : {...moment.workers[event.worker]};
-        apply(moment, event);
+        const before = workers[event.worker] || {};
+        if (event.worker !== undefined)
+            workers[event.worker] = workerAfter(number, i);
         if (event.kind === 'worker-started')
             began.set(event.worker, i + 1);
         const marks = marksOf(event, before, texts[told.marks[i][0]], texts[told.marks[i][1]], lanes);
         if (marks.length === 0)
             return;
-        const row = el('li', {hidden: true, onclick: () => pick(i + 1)}, el('span', {className: 'heard'}, texts[told.moments[i + 1][5]]));
+        const row = el('li', {hidden: true, onclick: () => pick(i + 1)}, el('span', {className: 'heard'}, texts[told.moments[i + 1].event]));
         lanes.forEach((lane, at) => {
-            const worker = lane.is === 'worker' ? moment.workers[lane.number] : undefined;
+            const worker = lane.is === 'worker' ? workers[lane.number] : undefined;
             if (lane.is !== 'worker' || worker && began.has(lane.number) && worker.phase !== 'dead')
                 row.append(placed(el('i', {className: worker && worker.inTransaction ? 'life busy' : 'life'}), at, at));
         });
@@ -110,7 +110,7 @@ function diagram(run, told, texts, words, pick) {
     return {drawing, show};
 }
 
-/// On the lanes from the first to the last. An arrow begins and ends in the middle of one.
+/// Spans the lanes from first to last. An arrow starts and ends in the middle of a lane.
 function placed(element, first, last) {
     element.style.gridColumn = `${first + 1} / ${last + 2}`;
     element.style.setProperty('--span', last - first + 1);

@@ -1,8 +1,8 @@
-// The page: one run at one moment, and what leads to others.
+// The page: shows one run at one moment, with controls to move between moments and runs.
 
 const fill = (text, ...values) => values.reduce((all, value, i) => all.replace(`%${i + 1}`, () => value), text);
 
-/// Whatever users have written stays text.
+/// Creates an element. Strings become text nodes, so user text is never parsed as HTML.
 function el(tag, properties, ...children) {
     const element = document.createElement(tag);
     for (const [name, value] of Object.entries(properties)) {
@@ -15,21 +15,28 @@ function el(tag, properties, ...children) {
     return element;
 }
 
-const runs = JSON.parse(document.querySelector('[id^=retrylab-runs-]').textContent).runs;
-const languages = JSON.parse(document.getElementById('words').textContent);
+// Restore the fields that a moment shares with the previous one (see app/webpage/pagedata.h).
+for (const run of Object.values(languages).flatMap(language => language.runs)) {
+    const fields = [];
+    run.moments = run.moments.map(changed => {
+        const [event, headline, detail, why, whyTitle, tone] = Object.assign(fields, changed);
+        return {event, headline, detail, why, whyTitle, tone};
+    });
+}
+
 const prefersDark = window.matchMedia('(prefers-color-scheme: dark)');
 const shown = {run: 0, at: 0, language: document.documentElement.lang, isDark: prefersDark.matches, timer: 0,
-               seen: new Set(), said: new Map()}; // By run: its end was seen; what was said about it at the death.
+               seen: new Set(), said: new Map()}; // By run: whether its end was viewed, and the reader's prediction.
 
 const spoken = () => languages[shown.language];
 const told = () => spoken().runs[shown.run];
 const last = () => runs[shown.run].events.length;
 const isAsking = () => told().ask !== undefined && told().ask.at === shown.at && !shown.said.has(shown.run);
 
-/// All of their experiments but where somebody dies.
+/// Each run's experiment without its kill point.
 const settings = runs.map(({experiment: {killGap, killOp, relayKillGap, ...others}}) => JSON.stringify(others));
 
-/// Runs that differ from the one shown only in where somebody died: by kill point, which is where they are chosen.
+/// The runs that differ from the current one only in their kill point, by kill point.
 function siblings() {
     const found = {gap: new Map(), relay: new Map()};
     runs.forEach((_, i) => {
@@ -40,7 +47,7 @@ function siblings() {
     return found;
 }
 
-// ---- going through it ----
+// ---- navigation ----
 
 function go(at = shown.at) {
     shown.at = at;
@@ -49,11 +56,11 @@ function go(at = shown.at) {
     draw();
 }
 
-/// Kill points are chosen on the rail; other runs come one after the other, as in a lecture.
+/// Runs that differ by kill point are selected in the step diagram. Other runs follow one another like slides.
 const hasMore = by => by > 0 ? shown.at < last() || !areOnRail() && shown.run + 1 < runs.length
     : shown.at > 0 || !areOnRail() && shown.run > 0;
 
-/// To where the sentence at the top is another one, or somebody is asked.
+/// Moves to the next or previous moment that has a different headline or a question.
 function step(by) {
     if (!hasMore(by))
         return;
@@ -63,8 +70,8 @@ function step(by) {
     }
     const {moments, ask} = told();
     if (by > 0 && isAsking())
-        shown.said.set(shown.run, null); // Whoever goes on has no answer.
-    const isStop = (_, at) => at === 0 || at === last() || moments[at][0] !== moments[at - 1][0] || ask && ask.at === at;
+        shown.said.set(shown.run, null); // Moving on skips the question.
+    const isStop = (_, at) => at === 0 || at === last() || moments[at].headline !== moments[at - 1].headline || ask && ask.at === at;
     const stops = [...moments.keys()].filter(isStop);
     go(by > 0 ? stops.find(at => at > shown.at) : stops.reverse().find(at => at < shown.at));
 }
@@ -81,7 +88,7 @@ function play() {
     const next = () => {
         step(1);
         const goesOn = shown.at < last() && !isAsking();
-        shown.timer = goesOn ? setTimeout(next, 900 + 35 * spoken().texts[told().moments[shown.at][0]].length) : 0;
+        shown.timer = goesOn ? setTimeout(next, 900 + 35 * spoken().texts[told().moments[shown.at].headline].length) : 0;
         draw();
     };
     next();
@@ -98,10 +105,10 @@ function answer(place) {
     play();
 }
 
-// ---- what stands on it ----
+// ---- rendering ----
 
 function headline(texts, words) {
-    const [text, detail, tone] = told().moments[shown.at];
+    const {headline: text, detail, tone} = told().moments[shown.at];
     if (isAsking()) {
         const {ask} = told();
         const choices = words.answers.map((choice, i) => el('button', {type: 'button', className: 'answer', onclick: () => answer(i)}, choice));
@@ -123,7 +130,7 @@ function headline(texts, words) {
               el('div', {}, el('p', {className: 'said'}, texts[text]), el('p', {}, beside + texts[detail])));
 }
 
-/// What all kill points come to: a button until every one was seen.
+/// The summary of all kill points, or a button that reveals it until every run has been viewed.
 function sum(texts, words) {
     const {every} = spoken();
     if (!every)
@@ -149,12 +156,11 @@ function stateOf(worker, at, groups) {
     return at < worker.step ? 'skipped' : 'ahead';
 }
 
-/// The steps with the kill points between them. A sign tells how the run ended that died there.
-function rail(texts, words, moment, isRelay) {
-    const active = runs[shown.run].events.slice(0, shown.at).reverse()
-        .find(event => event.worker !== undefined && (moment.workers[event.worker] || {}).relay === isRelay);
-    const worker = active && moment.workers[active.worker];
-    const isOther = !isRelay && worker && worker.tryNo > 1 && told().retryTitle !== undefined;
+/// The step diagram. The marker at each kill point shows the verdict of the run that was killed there.
+function rail(texts, words, isRelay) {
+    const worker = Array.from({length: shown.at}, (_, i) => workerAfter(shown.run, shown.at - 1 - i)) // The latest first.
+        .find(state => state && state.relay === isRelay);
+    const isOther = !isRelay && worker && worker.isRetry && told().retryTitle !== undefined;
     const [names, groups] = isRelay ? [told().relay, told().relayGroups]
         : isOther ? [told().retrySteps, told().retryGroups] : [told().steps, told().groups];
     const kind = isRelay ? 'relay' : 'gap', points = isRelay ? told().relayGaps : told().gaps;
@@ -199,7 +205,7 @@ function table({name, columns, rows}, words) {
         el('tbody', {}, ...lines.length > 0 ? lines : [none])));
 }
 
-/// Stays what it is while all around it is made anew: somebody may be moving it.
+/// These elements survive a redraw, because the reader may be dragging the slider.
 const controls = {
     back: el('button', {type: 'button', id: 'back', onclick: () => { pause(); step(-1); }}, '‹'),
     play: el('button', {type: 'button', id: 'play', onclick: () => { shown.timer ? pause() : play(); draw(); }}),
@@ -208,7 +214,7 @@ const controls = {
     now: el('p', {className: 'now'}),
 
     show(texts, words) {
-        const now = [fill(words.of, shown.at, last()), texts[told().moments[shown.at][5]]].filter(Boolean).join(' · ');
+        const now = [fill(words.of, shown.at, last()), texts[told().moments[shown.at].event]].filter(Boolean).join(' · ');
         const names = {back: words.back, play: shown.timer ? words.pause : words.play, next: words.next, slider: words.moment};
         for (const [part, name] of Object.entries(names)) {
             this[part].setAttribute('aria-label', name);
@@ -258,11 +264,11 @@ function foot(words) {
 const part = className => el('div', {className});
 const parts = {head: part('head'), rails: part('rails'), happened: el('section', {className: 'happened'}), beside: part('beside'),
                foot: el('footer', {})};
-const drawn = {}; // The diagram, and of which run in which language it is.
+const drawn = {}; // The cached diagram, with its run and language.
 
 function draw() {
-    const {texts, page: words} = spoken(), run = runs[shown.run], moment = momentAfter(run, shown.at);
-    const [sentence, , , whyTitle, why] = told().moments[shown.at];
+    const {texts, page: words} = spoken(), run = runs[shown.run];
+    const {headline: sentence, whyTitle, why} = told().moments[shown.at];
     const focus = document.activeElement.id;
     document.documentElement.lang = shown.language;
     document.documentElement.dataset.theme = shown.isDark ? 'dark' : 'light';
@@ -270,15 +276,15 @@ function draw() {
     const show = (where, ...what) => where.replaceChildren(...what.filter(one => one !== null));
     show(parts.head, el('header', {}, el('h1', {}, texts[told().title]), tools(words)), chooser(texts, words),
          headline(texts, words), run.words ? el('p', {className: 'words'}, run.words) : null);
-    show(parts.rails, rail(texts, words, moment, false), told().relay.length > 0 ? rail(texts, words, moment, true) : null,
+    show(parts.rails, rail(texts, words, false), told().relay.length > 0 ? rail(texts, words, true) : null,
          sum(texts, words));
     controls.show(texts, words);
     if (drawn.run !== run || drawn.language !== shown.language) {
-        Object.assign(drawn, {run, language: shown.language}, diagram(run, told(), texts, words, at => { pause(); go(at); }));
+        Object.assign(drawn, {run, language: shown.language}, diagram(shown.run, told(), texts, words, at => { pause(); go(at); }));
         show(parts.happened, el('h2', {}, words.happened), drawn.drawing);
     }
     drawn.show(shown.at);
-    show(parts.beside, el('div', {className: 'tables'}, ...tablesOf(moment).map(one => table(one, words))),
+    show(parts.beside, el('div', {className: 'tables'}, ...tablesAt(shown.run, shown.at).map(one => table(one, words))),
          el('section', {className: 'why'}, el('h2', {}, words.why), el('h3', {}, texts[whyTitle]), ...why.map(i => el('p', {}, texts[i]))));
     show(parts.foot, ...foot(words));
     hear(isAsking() ? `${texts[told().ask.text]} ${texts[told().ask.detail]}` : texts[sentence]);
@@ -287,7 +293,7 @@ function draw() {
         wanted.focus({preventScroll: true});
 }
 
-/// For those who do not see it. The place stays while everything else is made anew, or nothing would be read out.
+/// Announces a sentence to screen readers. The live region must survive a redraw, or they would not announce it.
 function hear(sentence) {
     const live = document.getElementById('live');
     if (live.textContent !== sentence)
@@ -303,7 +309,7 @@ document.addEventListener('keydown', event => {
     pause();
     step(by);
 });
-/// On paper a run that nobody has begun is as it ended.
+/// Print a run that has not been started in its final state.
 window.addEventListener('beforeprint', () => {
     if (shown.at > 0)
         return;
@@ -320,7 +326,7 @@ const buttons = el('nav', {className: 'controls'}, controls.back, controls.play,
 document.body.prepend(el('main', {}, parts.head, buttons, parts.rails,
                          el('div', {className: 'columns'}, parts.happened, parts.beside), parts.foot),
                       el('div', {id: 'live', className: 'heard', 'aria-live': 'polite'}));
-if (areOnRail()) { // The kill point that a class should see first.
+if (areOnRail()) { // Start with the most instructive kill point.
     const {runs: all} = spoken();
     const bad = all.findIndex(run => /duplicate|lost|half|corrupt/.test(run.end.id));
     shown.run = bad >= 0 ? bad : Math.max(0, all.findIndex(run => run.kill.gap === run.tellingGap));

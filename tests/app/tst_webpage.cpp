@@ -69,7 +69,7 @@ QJsonObject stateOf(const Moment &moment)
                                    {"failed", worker.failed},
                                    {"done", done},
                                    {"inTransaction", worker.inTransaction},
-                                   {"tryNo", worker.tryNo}});
+                                   {"isRetry", worker.tryNo > 1}});
     }
     return {{"tables", tables}, {"workers", workers}};
 }
@@ -116,13 +116,13 @@ private Q_SLOTS:
     }
     void init() { failOnWarnings(); }
 
-    void foldsAsTheCoreAtEveryEventOfEveryDesign_data()
+    void matchesTheCoreAtEveryEventOfEveryDesign_data()
     {
         QTest::addColumn<QString>("design");
         for (const Design &design : builtInDesigns() + designsThatAnswerFirst())
             QTest::addRow("%s", qPrintable(design.id)) << design.id;
     }
-    void foldsAsTheCoreAtEveryEventOfEveryDesign()
+    void matchesTheCoreAtEveryEventOfEveryDesign()
     {
         QFETCH(QString, design);
         LabTest lab;
@@ -149,7 +149,7 @@ private Q_SLOTS:
         race.policy.retryAs = RetryAs::NewNumber;
         race.retryDesign = *findDesign(u"one-commit");
         run(race);
-        const QByteArray compared = node({kScripts + "foldsalike.js", write("page.html", pageOf(runs)),
+        const QByteArray compared = node({kScripts + "samestates.js", write("page.html", pageOf(runs)),
                                           write("expected.json", QJsonDocument(expected).toJson())});
         QVERIFY2(compared.toInt() > 100, compared);
     }
