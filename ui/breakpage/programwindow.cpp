@@ -92,11 +92,6 @@ ProgramWindow::ProgramWindow(QWidget *parent)
     setWorking(false);
 }
 
-ProgramWindow::~ProgramWindow()
-{
-    m_attack = {}; // Stops it, and waits until the program is gone.
-}
-
 void ProgramWindow::choose()
 {
     const QString path = QFileDialog::getOpenFileName(this, tr("Choose a program"));
@@ -131,10 +126,10 @@ void ProgramWindow::chooseNew()
 
 void ProgramWindow::makeNew(const QString &language, const QString &path)
 {
-    m_attack = std::jthread([this, language, path] {
+    m_task.queueAlways([this, language, path](const BackgroundTask::Context &context) {
         const auto made = makeProgram(language, path);
         const auto command = made ? ProgramCommand::fromFile(path) : made.error();
-        QMetaObject::invokeMethod(this, [this, language, path, made, command] {
+        context.post([this, language, path, made, command] {
             if (!made)
                 return tell(made.error().text());
             const QFileInfo source(path);
@@ -152,7 +147,7 @@ void ProgramWindow::makeNew(const QString &language, const QString &path)
 void ProgramWindow::start()
 {
     if (m_isWorking) {
-        m_attack.request_stop();
+        m_task.requestStop();
         return;
     }
     const auto command = ProgramCommand::fromText(m_command->text());
@@ -166,28 +161,23 @@ void ProgramWindow::start()
     QSettings().setValue(kSetting, m_command->text());
     setWorking(true);
     showList();
-    m_attack = std::jthread([this, command = *command, cutsPower = m_cutsPower->isChecked()](const std::stop_token &stop) {
+    m_task.restart([this, command = *command, cutsPower = m_cutsPower->isChecked()](const BackgroundTask::Context &context) {
+        const auto found = [this, context](const ProgramFailure &failure) {
+            context.post([this, failure] {
+                m_weaknesses.append(failure);
+                showList();
+            });
+        };
+        const auto progressed = [this, context](int runs) {
+            context.post([this, runs] {
+                m_runs = runs;
+                showSummary();
+            });
+        };
         const ScratchFolder folder;
-        const auto report = attackProgram({.command = command,
-                                           .request = kRequest,
-                                           .folder = folder.path(),
-                                           .cutsPower = cutsPower,
-                                           .stop = stop,
-                                           .found =
-                                               [this](const ProgramFailure &one) {
-                                                   QMetaObject::invokeMethod(this, [this, one] {
-                                                       m_weaknesses.append(one);
-                                                       showList();
-                                                   });
-                                               },
-                                           .progressed =
-                                               [this](int runs) {
-                                                   QMetaObject::invokeMethod(this, [this, runs] {
-                                                       m_runs = runs;
-                                                       showSummary();
-                                                   });
-                                               }});
-        QMetaObject::invokeMethod(this, [this, report] { take(report); });
+        const auto report = attackProgram({.command = command, .request = kRequest, .folder = folder.path(), .cutsPower = cutsPower,
+                                           .stop = context.stopToken(), .found = found, .progressed = progressed});
+        context.post([this, report] { take(report); });
     });
 }
 

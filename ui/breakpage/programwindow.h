@@ -1,10 +1,9 @@
 #pragma once
 
 #include "program/programattack.h"
+#include "run/backgroundtask.h"
 
 #include <QDialog>
-
-#include <thread>
 
 class QCheckBox;
 class QLabel;
@@ -22,7 +21,6 @@ class ProgramWindow : public QDialog
     Q_OBJECT
 public:
     explicit ProgramWindow(QWidget *parent = nullptr);
-    ~ProgramWindow() override;
 
 protected:
     void changeEvent(QEvent *event) override;
@@ -49,8 +47,8 @@ private:
     QList<ProgramFailure> m_weaknesses;
     std::optional<ProgramReport> m_report;
     bool m_isWorking = false;
-    int m_runs = 0;        ///< Of the program, in this attack.
-    std::jthread m_attack; ///< Or what writes a new program.
+    int m_runs = 0; ///< Runs of the program in the current test.
+    BackgroundTask m_task{QStringLiteral("program")}; ///< Its destructor stops the test and waits for the program to exit.
 };
 
 } // namespace retrylab

@@ -2,7 +2,8 @@
 
 #include "code/savedprogram.h"
 #include "designcode/markedcode.h"
-#include "files/asyncwrite.h"
+#include "files/atomicwrite.h"
+#include "run/backgroundtask.h"
 #include "widgets/plaincombo.h"
 
 #include <QEvent>
@@ -142,7 +143,7 @@ void CodePanel::saveFile(const QString &path)
     const auto program = savedProgram(m_experiment, m_language);
     if (!program)
         return Q_EMIT failed(program.error());
-    writeBehind(*this, path, program->toUtf8(), [this](const Result<> &saved) {
+    BackgroundTask::run(*this, [path, bytes = program->toUtf8()] { return writeWhole(path, bytes); }, [this](const Result<> &saved) {
         if (!saved)
             Q_EMIT failed(saved.error());
     });

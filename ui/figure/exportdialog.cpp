@@ -1,6 +1,7 @@
 #include "figure/exportdialog.h"
 
-#include "files/asyncwrite.h"
+#include "files/atomicwrite.h"
+#include "run/backgroundtask.h"
 
 #include <QDir>
 #include <QFileDialog>
@@ -62,7 +63,7 @@ void ExportDialog::chooseFile()
 
 void ExportDialog::write(const QString &path, const QByteArray &bytes)
 {
-    writeBehind(*this, path, bytes, [this, path](const Result<> &result) {
+    BackgroundTask::run(*this, [path, bytes] { return writeWhole(path, bytes); }, [this, path](const Result<> &result) {
         tell(result ? tr("Saved: %1").arg(QDir::toNativeSeparators(path)) : result.error().text());
     });
 }

@@ -1,9 +1,9 @@
 #include "lessonspage/classwindow.h"
 
-#include "files/asyncwrite.h"
 #include "lessons/lessonreader.h"
 #include "lessonspage/classlists.h"
 #include "lessonspage/classtexts.h"
+#include "run/backgroundtask.h"
 #include "widgets/quietview.h"
 #include "widgets/scaledfont.h"
 
@@ -19,6 +19,7 @@
 #include <QVBoxLayout>
 
 #include <algorithm>
+#include <utility>
 
 namespace retrylab {
 
@@ -91,11 +92,13 @@ ClassWindow::~ClassWindow()
 
 void ClassWindow::read()
 {
-    doBehind(*this, [this, folder = m_folder, own = m_ownLessons, stop = m_stop.get_token()]() -> std::function<void()> {
+    const auto load = [folder = m_folder, own = m_ownLessons, stop = m_stop.get_token()] {
         QList<Lesson> lessons = own.isEmpty() ? QList<Lesson>() : readLessons(own).lessons;
         lessons += readLessons(builtInLessons()).lessons;
-        const auto classroom = readClassroom(folder, lessons, stop);
-        return [this, lessons, classroom] {
+        return std::pair(lessons, readClassroom(folder, lessons, stop));
+    };
+    BackgroundTask::run(*this, load, [this](const auto &loaded) {
+        const auto &[lessons, classroom] = loaded;
             m_isRead = true;
             m_lessons = lessons;
             if (classroom)
@@ -105,7 +108,6 @@ void ClassWindow::read()
             fill();
             m_questions->setCurrentRow(0);
             m_tabs->setCurrentIndex(m_answers.isEmpty() && !m_read.notes.isEmpty() ? NotesTab : QuestionsTab);
-        };
     });
 }
 

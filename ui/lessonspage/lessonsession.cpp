@@ -3,74 +3,59 @@
 namespace retrylab {
 
 LessonSession::LessonSession(const QString &workerProgram, QObject *parent)
-    : QObject(parent), m_runner(new LessonRunner(workerProgram))
+    : QObject(parent), m_runner(new LessonRunner(workerProgram)), m_task(QStringLiteral("lessons"), m_runner)
 {
-    m_thread.setObjectName(QStringLiteral("lessons"));
-    m_runner->moveToThread(&m_thread);
-    connect(&m_thread, &QThread::finished, m_runner, &QObject::deleteLater);
-    const auto tell = [this](auto what) {
-        QMetaObject::invokeMethod(this, [this, request = m_answering, what] {
-            if (request == m_request)
-                what();
-        }, Qt::QueuedConnection);
-    };
-    // In the runner's thread, which knows what it is answering.
-    connect(m_runner, &LessonRunner::progressed, m_runner, [this, tell](int done, int total) {
-        tell([this, done, total] { Q_EMIT progressed(done, total); });
+    connect(m_runner, &LessonRunner::progressed, m_runner, [this](int done, int total) {
+        m_running.post([this, done, total] { Q_EMIT progressed(done, total); });
     });
-    connect(m_runner, &LessonRunner::finished, m_runner, [this, tell](const Findings &findings, const std::optional<Error> &error) {
-        tell([this, findings, error] { Q_EMIT finished(findings, error); });
+    connect(m_runner, &LessonRunner::finished, m_runner, [this](const Findings &findings, const std::optional<Error> &error) {
+        m_running.post([this, findings, error] { Q_EMIT finished(findings, error); });
     });
-    m_thread.start();
 }
 
 LessonSession::~LessonSession()
 {
     m_runner->interrupt();
-    queue([this] { m_thread.quit(); }); // Behind what is to be saved.
-    m_thread.wait();
-}
-
-void LessonSession::queue(std::function<void()> job)
-{
-    QMetaObject::invokeMethod(m_runner, std::move(job), Qt::QueuedConnection);
 }
 
 void LessonSession::read(const QString &directory)
 {
-    queue([this, directory] { Q_EMIT lessonsRead(directory, readLessons(directory)); });
+    m_task.queueAlways([this, directory](const BackgroundTask::Context &context) {
+        context.post([this, directory, shelf = readLessons(directory)] { Q_EMIT lessonsRead(directory, shelf); });
+    });
 }
 
 void LessonSession::make(const QString &folder)
 {
-    queue([this, folder] {
+    m_task.queueAlways([this, folder](const BackgroundTask::Context &context) {
         if (const auto made = makeLesson(folder); !made)
-            Q_EMIT failed(made.error());
+            context.post([this, error = made.error()] { Q_EMIT failed(error); });
     });
 }
 
 void LessonSession::write(const QString &path, ReportFormat format, const QByteArray &bytes)
 {
-    queue([this, path, format, bytes] {
-        if (const auto written = saveReport(path, format, bytes); !written)
-            Q_EMIT failed(written.error());
-        else
-            Q_EMIT wrote(*written);
+    m_task.queueAlways([this, path, format, bytes](const BackgroundTask::Context &context) {
+        context.post([this, written = saveReport(path, format, bytes)] {
+            if (written)
+                Q_EMIT wrote(*written);
+            else
+                Q_EMIT failed(written.error());
+        });
     });
 }
 
 void LessonSession::run(const QList<LessonRun> &runs)
 {
-    queue([this, runs, request = ++m_request] {
-        m_answering = request;
+    m_task.restart([this, runs](const BackgroundTask::Context &context) {
+        m_running = context;
         m_runner->start(runs);
     });
 }
 
 void LessonSession::cancel()
 {
-    ++m_request;
-    queue([this] { m_runner->cancel(); });
+    m_task.restart([this](const BackgroundTask::Context &) { m_runner->cancel(); });
 }
 
 } // namespace retrylab

@@ -3,10 +3,7 @@
 #include "lessons/lessonreader.h"
 #include "lessons/lessonrunner.h"
 #include "lessonspage/lessonreport.h"
-
-#include <QThread>
-
-#include <functional>
+#include "run/backgroundtask.h"
 
 namespace retrylab {
 
@@ -37,12 +34,9 @@ Q_SIGNALS:
     void finished(const retrylab::Findings &findings, const std::optional<retrylab::Error> &error);
 
 private:
-    void queue(std::function<void()> job);
-
-    QThread m_thread;
-    LessonRunner *m_runner; ///< Lives in m_thread and is deleted there.
-    int m_request = 0;      ///< The latest run: answers to others are not told.
-    int m_answering = 0;    ///< What m_runner is at; of its thread.
+    LessonRunner *m_runner;            ///< Owned by m_task.
+    BackgroundTask::Context m_running; ///< The job that last started m_runner. Used only in the background thread.
+    BackgroundTask m_task;
 };
 
 } // namespace retrylab

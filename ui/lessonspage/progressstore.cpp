@@ -6,14 +6,12 @@ namespace retrylab {
 
 ProgressStore::ProgressStore(const QString &path, QObject *parent) : QObject(parent), m_file(path)
 {
-    m_background.setMaxThreadCount(1);
     refresh();
 }
 
 ProgressStore::~ProgressStore()
 {
-    m_background.waitForDone();
-    m_file.sync(m_pending);
+    m_task.queueAlways([this](const BackgroundTask::Context &) { m_file.sync(m_pending); });
 }
 
 void ProgressStore::edit(const ProgressEdit &change)
@@ -36,13 +34,12 @@ void ProgressStore::startSync()
     if (m_isSyncing || (m_pending.isEmpty() && m_waiting.isEmpty()))
         return;
     m_isSyncing = true;
-    m_background.start([this, edits = std::exchange(m_pending, {}), waiting = std::exchange(m_waiting, {})] {
-        const auto finish = [this, waiting, state = m_file.sync(edits)] {
+    m_task.queueAlways([this, edits = std::exchange(m_pending, {}), waiting = std::exchange(m_waiting, {})](const BackgroundTask::Context &context) {
+        context.post([this, waiting, state = m_file.sync(edits)] {
             finishSync(state);
             for (const auto &done : waiting)
                 done();
-        };
-        QMetaObject::invokeMethod(this, finish, Qt::QueuedConnection);
+        });
     });
 }
 

@@ -1,9 +1,9 @@
 #pragma once
 
 #include "lessons/progressfile.h"
+#include "run/backgroundtask.h"
 
 #include <QObject>
-#include <QThreadPool>
 
 #include <functional>
 #include <optional>
@@ -39,7 +39,7 @@ private:
     std::optional<Error> m_reported; ///< Prevents the same error from being reported for every keystroke.
     bool m_isSyncing = false;
     ProgressFile m_file; ///< Belongs to the background thread while m_isSyncing is set.
-    QThreadPool m_background;
+    BackgroundTask m_task{QStringLiteral("progress")};
 };
 
 } // namespace retrylab

@@ -1,10 +1,9 @@
 #pragma once
 
 #include "durability/leveltable.h"
+#include "run/backgroundtask.h"
 
 #include <QObject>
-
-#include <thread>
 
 namespace retrylab {
 
@@ -15,13 +14,11 @@ class LevelsSession : public QObject
     Q_OBJECT
 public:
     using QObject::QObject;
-    /// Cancels, and waits until the commit or disk state in hand is done with.
-    ~LevelsSession() override;
 
     /// Does nothing while it measures. stop and progress of the options are not used.
     void start(const LevelTableOptions &options);
     /// ended() follows, when the thread has noticed.
-    void cancel() { m_thread.request_stop(); }
+    void cancel() { m_task.requestStop(); }
     bool isMeasuring() const { return m_measuring; }
 
 Q_SIGNALS:
@@ -33,8 +30,8 @@ Q_SIGNALS:
     void ended();
 
 private:
-    std::jthread m_thread; ///< What it has posted and nobody has seen goes with this object.
     bool m_measuring = false;
+    BackgroundTask m_task{QStringLiteral("levels")};
 };
 
 } // namespace retrylab

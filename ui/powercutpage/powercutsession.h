@@ -2,12 +2,9 @@
 
 #include "durability/exploration.h"
 #include "durability/workload.h"
+#include "run/backgroundtask.h"
 
 #include <QObject>
-#include <QThread>
-
-#include <atomic>
-#include <stop_token>
 
 namespace retrylab {
 
@@ -17,17 +14,15 @@ class PowerCutSession : public QObject
 {
     Q_OBJECT
 public:
-    explicit PowerCutSession(QObject *parent = nullptr);
-    /// Cancels what can be cancelled, lets what is being saved be saved, and waits for the thread.
-    ~PowerCutSession() override;
+    using QObject::QObject;
 
     /// Recording and exploring: a later request cancels the one before it, which then gives no answer any more.
     void record(const Workload &workload);
     void explore(const Trace &trace, const QList<Cut> &cuts);
     /// Ends an exploration, which answers with what it has found so far.
-    void cancel();
+    void cancel() { m_task.requestStop(); }
     /// Ends what is under way without an answer.
-    void drop();
+    void drop() { m_task.discard(); }
     /// Makes real files of a state in this folder, under a name that nothing there has. Is never cancelled.
     void save(const DiskState &state, const QString &folder);
 
@@ -44,16 +39,7 @@ Q_SIGNALS:
     void savingFailed(const retrylab::Error &error);
 
 private:
-    template<typename Job>
-    void queue(Job job);
-    template<typename Signal, typename... Values>
-    void answer(quint64 request, Signal signal, Values... values);
-    quint64 begin();
-
-    QThread m_thread;
-    QObject *m_context; ///< Lives in m_thread and is deleted there: what is queued to it runs there.
-    std::stop_source m_stop;
-    std::atomic<quint64> m_request = 0; ///< The latest one: answers to others are not told.
+    BackgroundTask m_task{QStringLiteral("powercut")};
 };
 
 } // namespace retrylab

@@ -1,14 +1,10 @@
 #include "run/labsession.h"
 
-#include <QMetaObject>
-
 namespace retrylab {
 
-LabSession::LabSession(const QString &workerProgram, QObject *parent) : QObject(parent), m_lab(new Lab(workerProgram))
+LabSession::LabSession(const QString &workerProgram, QObject *parent)
+    : QObject(parent), m_lab(new Lab(workerProgram)), m_task(QStringLiteral("lab"), m_lab)
 {
-    m_thread.setObjectName(QStringLiteral("lab"));
-    m_lab->moveToThread(&m_thread);
-    connect(&m_thread, &QThread::finished, m_lab, &QObject::deleteLater);
     connect(m_lab, &Lab::opened, this, [this](const QString &path) {
         m_file = path;
         Q_EMIT opened(path);
@@ -28,7 +24,7 @@ LabSession::LabSession(const QString &workerProgram, QObject *parent) : QObject(
             m_timeline.append(event);
         Q_EMIT timelineGrew();
         // If it was replaced by one that tells of more, the lab's thread lets go of its thousands of rows.
-        QMetaObject::invokeMethod(m_lab, [lab = m_lab, last = std::move(last)] { lab->takenIn(); }, Qt::QueuedConnection);
+        m_task.queue([lab = m_lab, last = std::move(last)](const BackgroundTask::Context &) { lab->takenIn(); });
     });
     connect(m_lab, &Lab::settled, this, [this](int mark) {
         if (mark == m_mark) // Else something was begun since.
@@ -42,21 +38,17 @@ LabSession::LabSession(const QString &workerProgram, QObject *parent) : QObject(
     connect(m_lab, &Lab::caseEnded, this, &LabSession::caseEnded);
     connect(m_lab, &Lab::caseFailed, this, &LabSession::caseFailed);
     connect(m_lab, &Lab::casesEnded, this, &LabSession::casesEnded);
-    m_thread.start();
 }
 
 LabSession::~LabSession()
 {
     m_lab->disconnect(this);
-    m_thread.quit();
-    m_thread.wait();
 }
 
 template<typename... Parameters, typename... Arguments>
 void LabSession::tell(void (Lab::*method)(Parameters...), Arguments... arguments)
 {
-    QMetaObject::invokeMethod(m_lab, [lab = m_lab, method, arguments...] { (lab->*method)(arguments...); },
-                              Qt::QueuedConnection);
+    m_task.queue([lab = m_lab, method, arguments...](const BackgroundTask::Context &) { (lab->*method)(arguments...); });
 }
 
 void LabSession::open(const QString &path, bool mayMake)

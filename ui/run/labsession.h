@@ -1,9 +1,9 @@
 #pragma once
 
 #include "lab/lab.h"
+#include "run/backgroundtask.h"
 
 #include <QObject>
-#include <QThread>
 
 namespace retrylab {
 
@@ -69,8 +69,8 @@ private:
     void setState(State state);
     void setChoices(const QList<Choice> &choices);
 
-    QThread m_thread;
-    Lab *m_lab; ///< Lives in m_thread and is deleted there.
+    Lab *m_lab; ///< Owned by m_task, and used only in its thread.
+    BackgroundTask m_task;
     Timeline m_timeline;
     QString m_file;
     State m_state = State::Idle;

@@ -18,13 +18,13 @@ class SearchSession::Searcher : public QObject
 public:
     Searcher(SearchSession &session, QString workerProgram) : m_session(session), m_program(std::move(workerProgram)) {}
 
-    void start(quint64 request, const SearchQuestion &question, AttackKind last)
+    void start(const BackgroundTask::Context &context, const SearchQuestion &question, AttackKind last)
     {
-        m_request = request;
+        m_context = context;
         m_folder = std::make_unique<ScratchFolder>();
         if (!m_folder->isValid()) {
             const Error error{ErrorCode::CannotCreate, m_folder->path(), m_folder->errorString()};
-            return tell([this, error] { m_session.end(error); });
+            return m_context.post([this, error] { m_session.end(error); });
         }
         const Experiment &experiment = question.experiment;
         const int warm = question.way == Way::Chance ? 3 : 0;
@@ -68,19 +68,19 @@ private:
             if (m_lastNews.isValid() && m_lastNews.elapsed() < kNewsEveryMs)
                 return;
             m_lastNews.start();
-            tell([this, news...] { hear(news...); });
+            m_context.post([this, news...] { hear(news...); });
         });
         if constexpr (std::is_same_v<Search, Attack>)
             connect(search.get(), &Attack::found, this,
-                    [this](const Weakness &one) { tell([this, one] { m_session.take(one); }); });
+                    [this](const Weakness &one) { m_context.post([this, one] { m_session.take(one); }); });
         // Queued: the search must have left its own code before it is deleted.
         connect(
             search.get(), &Search::finished, this,
-            [this, request = m_request](const auto &report) {
-                if (request != m_request || !m_search) // Given up since.
+            [this, context = m_context](const auto &report) {
+                if (context.isStale() || !m_search)
                     return;
                 clear();
-                tell([this, report] {
+                m_context.post([this, report] {
                     m_session.take(report);
                     m_session.end(report.error);
                 });
@@ -92,18 +92,6 @@ private:
         started.start();
     }
 
-    /// Does this in the session's thread, unless another search has been asked for by then.
-    template<typename What>
-    void tell(What what)
-    {
-        QMetaObject::invokeMethod(
-            &m_session,
-            [this, request = m_request, what] {
-                if (request == m_session.m_request)
-                    what();
-            },
-            Qt::QueuedConnection);
-    }
     // In the session's thread.
     void hear(AttackKind kind, int runs, int open)
     {
@@ -121,7 +109,7 @@ private:
 
     SearchSession &m_session; ///< Outlives the thread.
     QString m_program;
-    quint64 m_request = 0;
+    BackgroundTask::Context m_context;
     QElapsedTimer m_lastNews;
     std::unique_ptr<ScratchFolder> m_folder; // The workers end before it goes.
     std::unique_ptr<WorkerPool> m_pool;
@@ -130,29 +118,8 @@ private:
 };
 
 SearchSession::SearchSession(const QString &workerProgram, QObject *parent)
-    : QObject(parent), m_searcher(new Searcher(*this, workerProgram))
-{
-    m_thread.setObjectName(QStringLiteral("search"));
-    m_searcher->moveToThread(&m_thread);
-    connect(&m_thread, &QThread::finished, m_searcher, &QObject::deleteLater);
-}
-
-SearchSession::~SearchSession()
-{
-    if (!m_thread.isRunning()) {
-        delete m_searcher; // Never used.
-        return;
-    }
-    m_thread.quit();
-    m_thread.wait();
-}
-
-template<typename Job>
-void SearchSession::queue(Job job)
-{
-    if (m_thread.isRunning())
-        QMetaObject::invokeMethod(m_searcher, std::move(job), Qt::QueuedConnection);
-}
+    : QObject(parent), m_searcher(new Searcher(*this, workerProgram)), m_task(QStringLiteral("search"), m_searcher)
+{}
 
 void SearchSession::start(const SearchQuestion &question, AttackKind last)
 {
@@ -160,20 +127,20 @@ void SearchSession::start(const SearchQuestion &question, AttackKind last)
     m_question = question;
     m_last = last;
     m_isRunning = true;
-    m_thread.start();
-    queue([searcher = m_searcher, request = m_request.load(), question, last] { searcher->start(request, question, last); });
+    m_task.queue([this, question, last](const BackgroundTask::Context &context) { m_searcher->start(context, question, last); });
     Q_EMIT changed();
 }
 
 void SearchSession::cancel()
 {
-    queue([searcher = m_searcher] { searcher->cancel(); });
+    if (m_isRunning)
+        m_task.queue([this](const BackgroundTask::Context &) { m_searcher->cancel(); });
 }
 
 void SearchSession::drop()
 {
-    ++m_request;
-    queue([searcher = m_searcher] { searcher->clear(); });
+    if (m_question)
+        m_task.restart([this](const BackgroundTask::Context &) { m_searcher->clear(); });
     m_question.reset();
     m_isRunning = false;
     m_progress = {};

@@ -1,10 +1,8 @@
 #pragma once
 
 #include "checker/outcomeclass.h"
+#include "run/backgroundtask.h"
 
-#include <QThread>
-
-#include <atomic>
 #include <variant>
 
 namespace retrylab {
@@ -37,8 +35,6 @@ class SearchSession : public QObject
     Q_OBJECT
 public:
     explicit SearchSession(const QString &workerProgram, QObject *parent = nullptr);
-    /// Ends every worker and waits until they are gone.
-    ~SearchSession() override;
 
     /// The answer to the question before it goes. last: after these an attack is over.
     void start(const SearchQuestion &question, AttackKind last = AttackKind::RaceAndKill);
@@ -72,21 +68,18 @@ Q_SIGNALS:
 
 private:
     class Searcher;
-    template<typename Job>
-    void queue(Job job);
     void take(const Weakness &weakness);
     void take(const SearchReport &report);
     void end(const std::optional<Error> &error);
 
-    QThread m_thread;
-    Searcher *m_searcher;
-    std::atomic<quint64> m_request = 0; ///< The latest one: answers to others are not told.
     std::optional<SearchQuestion> m_question;
     AttackKind m_last = AttackKind::RaceAndKill;
     bool m_isRunning = false;
     Progress m_progress;
     std::optional<SearchReport> m_report;
     QList<SearchOutcome> m_outcomes;
+    Searcher *m_searcher; ///< Owned by m_task.
+    BackgroundTask m_task;
 };
 
 } // namespace retrylab

@@ -1,7 +1,7 @@
 #include "window/lecturefile.h"
 
-#include "files/asyncwrite.h"
 #include "killpage/runlist.h"
+#include "run/backgroundtask.h"
 #include "window/runfiles.h"
 
 #include <QDir>
@@ -40,17 +40,19 @@ void LectureFile::save()
     if (!m_modified.isValid())
         return saveAs();
     m_isSaving = true;
-    doBehind(*this, [this, path = m_path, expected = m_modified]() -> std::function<void()> {
-        if (const QFileInfo file(path); !file.exists() || file.lastModified() == expected)
-            return [this, path] { write(path); };
-        return [this, path] {
+    const auto isUnchanged = [path = m_path, expected = m_modified] {
+        const QFileInfo file(path);
+        return !file.exists() || file.lastModified() == expected;
+    };
+    BackgroundTask::run(*this, isUnchanged, [this, path = m_path](bool mayOverwrite) {
+        if (mayOverwrite)
+            return write(path);
             finish(false);
             Q_EMIT m_files.failed({ErrorCode::BadArgument,
                                    tr("The lecture was not saved: %1 has changed since you opened it. Use “Save as…” to "
                                       "replace that file or choose another name.")
                                        .arg(QDir::toNativeSeparators(path)),
                                    {}});
-        };
     });
 }
 

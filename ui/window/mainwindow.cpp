@@ -3,13 +3,13 @@
 #include "experiment/savedexperiment.h"
 #include "figure/figuredialog.h"
 #include "figure/sheetdialog.h"
-#include "files/asyncwrite.h"
 #include "files/settingsfile.h"
 #include "killpage/labview.h"
 #include "lessons/classfiles.h"
 #include "lessonspage/classwindow.h"
 #include "lessonspage/lessonsview.h"
 #include "lessonspage/taskbar.h"
+#include "run/backgroundtask.h"
 #include "widgets/elidedlabel.h"
 #include "window/appearance.h"
 #include "window/contexthelp.h"
@@ -328,11 +328,8 @@ void MainWindow::dragEnterEvent(QDragEnterEvent *event)
 void MainWindow::dropEvent(QDropEvent *event)
 {
     const QString path = LabFiles::dragged(*event->mimeData());
-    doBehind(*this, [this, path]() -> std::function<void()> {
-        if (isFolderOrZip(path))
-            return [this, path] { showClass(path); };
-        return [this, path] { openGiven(path, false); };
-    });
+    BackgroundTask::run(*this, [path] { return isFolderOrZip(path); },
+        [this, path](bool isClass) { isClass ? showClass(path) : openGiven(path, false); });
 }
 
 void MainWindow::showClass(const QString &folder)

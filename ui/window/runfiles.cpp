@@ -1,10 +1,10 @@
 #include "window/runfiles.h"
 
-#include "files/asyncwrite.h"
 #include "files/atomicwrite.h"
 #include "i18n/language.h"
 #include "killpage/runlist.h"
 #include "labfile/scratchfolder.h"
+#include "run/backgroundtask.h"
 #include "window/lecturefile.h"
 
 #include <QAction>
@@ -82,19 +82,25 @@ void RunFiles::addTo(QMenu &menu)
 
 void RunFiles::open(const QString &path, const std::function<void()> &otherwise)
 {
-    doBehind(*this, [this, path, otherwise]() -> std::function<void()> {
+    struct Loaded
+    {
+        QDateTime modified;
+        Result<QList<SavedRun>> runs;
+    };
+    const auto load = [path]() -> std::optional<Loaded> {
         if (path.endsWith(u".retrylab", Qt::CaseInsensitive) && !QFileInfo::exists(path)) // It must not become a lab file.
-            return [this, path] { Q_EMIT failed({ErrorCode::FileMissing, path, {}}); };
+            return Loaded{{}, Error{ErrorCode::FileMissing, path, {}}};
         if (!isRunFile(path))
-            return otherwise;
-        const QDateTime modified = QFileInfo(path).lastModified();
-        const auto runs = loadRuns(path);
-        return [this, path, runs, modified] {
-            if (!runs)
-                return Q_EMIT failed(runs.error());
-            m_folder = QFileInfo(path).absolutePath();
-            Q_EMIT opened(*runs, path, modified);
-        };
+            return std::nullopt;
+        return Loaded{QFileInfo(path).lastModified(), loadRuns(path)};
+    };
+    BackgroundTask::run(*this, load, [this, path, otherwise](const std::optional<Loaded> &loaded) {
+        if (!loaded)
+            return otherwise();
+        if (!loaded->runs)
+            return Q_EMIT failed(loaded->runs.error());
+        m_folder = QFileInfo(path).absolutePath();
+        Q_EMIT opened(*loaded->runs, path, loaded->modified);
     });
 }
 
@@ -112,9 +118,10 @@ void RunFiles::saveShown(bool asPage)
                                 : askForRunFile(tr("Save run"), QStringLiteral("run.retrylab"));
     if (path.isEmpty())
         return;
-    doBehind(*this, [this, runs, path, asPage, lecturePath = m_lecture->path()] {
-        const bool isLecture = QFileInfo::exists(path) && QFileInfo(path) == QFileInfo(lecturePath);
-        return [this, runs, path, asPage, isLecture] {
+    const auto isLectureFile = [path, lecturePath = m_lecture->path()] {
+        return QFileInfo::exists(path) && QFileInfo(path) == QFileInfo(lecturePath);
+    };
+    BackgroundTask::run(*this, isLectureFile, [this, runs, path, asPage](bool isLecture) {
             const auto ignore = [](const Result<QDateTime> &) {};
             if (isLecture)
                 Q_EMIT failed(
@@ -126,7 +133,6 @@ void RunFiles::saveShown(bool asPage)
                 writePage(runs, path, ignore);
             else
                 write(runs, path, ignore);
-        };
     });
 }
 
@@ -152,14 +158,13 @@ void RunFiles::write(const QList<SavedRun> &runs, const QString &path, const Wri
 {
     if (path.endsWith(u".html", Qt::CaseInsensitive)) // No browser could show anything else.
         return writePage(runs, path, done);
-    doBehind(*this, [this, path, runs, done] {
-        return [this, path, done, saved = modifiedAfter(saveRuns(runs, path), path)] {
+    const auto save = [path, runs] { return modifiedAfter(saveRuns(runs, path), path); };
+    BackgroundTask::run(*this, save, [this, path, done](const Result<QDateTime> &saved) {
             if (saved)
                 Q_EMIT told(tr("Saved to %1").arg(QDir::toNativeSeparators(path)));
             else
                 Q_EMIT failed(saved.error());
             done(saved);
-        };
     });
 }
 
@@ -174,20 +179,20 @@ void RunFiles::writePage(const QList<SavedRun> &runs, const QString &path, const
         done(saved);
     };
     const auto folder = std::make_shared<ScratchFolder>();
-    const QString kept = folder->filePath(QStringLiteral("run.retrylab")), page = folder->filePath(QStringLiteral("run.html"));
-    const auto make = [this, folder, kept, page, path, report] {
+    const QString runFile = folder->filePath(QStringLiteral("run.retrylab")), page = folder->filePath(QStringLiteral("run.html"));
+    const auto make = [this, folder, runFile, page, path, report] {
         auto *maker = new QProcess(this);
         const auto end = [this, maker, folder, page, path, report](bool isMade) {
             maker->deleteLater();
             if (!isMade)
                 return report(errorOf(*maker, path));
-            doBehind(*this, [folder, page, path, report]() -> std::function<void()> {
+            const auto copy = [folder, page, path]() -> Result<QDateTime> {
                 QFile made(page);
-                const auto saved = made.open(QIODevice::ReadOnly)
-                                       ? writeWhole(path, made.readAll())
-                                       : Result<>(Error{ErrorCode::CannotCreate, path, made.errorString()});
-                return [report, modified = modifiedAfter(saved, path)] { report(modified); };
-            });
+                if (!made.open(QIODevice::ReadOnly))
+                    return Error{ErrorCode::CannotCreate, path, made.errorString()};
+                return modifiedAfter(writeWhole(path, made.readAll()), path);
+            };
+            BackgroundTask::run(*this, copy, report);
         };
         connect(maker, &QProcess::finished, this, [end](int code) { end(code == 0); });
         connect(maker, &QProcess::errorOccurred, this, [end](QProcess::ProcessError error) {
@@ -195,13 +200,10 @@ void RunFiles::writePage(const QList<SavedRun> &runs, const QString &path, const
                 end(false);
         });
         maker->start(QDir(QCoreApplication::applicationDirPath()).filePath(QStringLiteral("retrylab")),
-                     {QStringLiteral("page"), kept, QStringLiteral("-o"), page, QStringLiteral("--lang"), Language::current()});
+                     {QStringLiteral("page"), runFile, QStringLiteral("-o"), page, QStringLiteral("--lang"), Language::current()});
     };
-    doBehind(*this, [folder, kept, runs, make, report]() -> std::function<void()> {
-        if (const auto saved = saveRuns(runs, kept); !saved)
-            return [report, saved] { report(saved.error()); };
-        return make;
-    });
+    BackgroundTask::run(*this, [folder, runFile, runs] { return saveRuns(runs, runFile); },
+        [make, report](const Result<> &saved) { saved ? make() : report(saved.error()); });
 }
 
 } // namespace retrylab
