@@ -7598,32 +7598,8 @@ MIT 라이선스로 배포합니다.</translation>
 <context>
     <name>retrylab::InterleavingView</name>
     <message>
-        <source>failed, rolled back</source>
-        <translation>실패, 되돌림</translation>
-    </message>
-    <message>
-        <source>failed</source>
-        <translation>실패</translation>
-    </message>
-    <message>
-        <source>found</source>
-        <translation>기록 있음</translation>
-    </message>
-    <message>
-        <source>no record</source>
-        <translation>기록 없음</translation>
-    </message>
-    <message>
-        <source>job %1</source>
-        <translation>작업 %1</translation>
-    </message>
-    <message>
         <source>worker %1</source>
         <translation>worker %1</translation>
-    </message>
-    <message>
-        <source>killed</source>
-        <translation>강제 종료</translation>
     </message>
     <message>
         <source>relay</source>
@@ -7636,70 +7612,6 @@ MIT 라이선스로 배포합니다.</translation>
     <message>
         <source>Interleaving, step by step</source>
         <translation>실행 순서, 한 단계씩</translation>
-    </message>
-    <message>
-        <source>still waiting for the lock</source>
-        <translation>아직 잠금을 기다림</translation>
-    </message>
-    <message>
-        <source>killed mid-step, before file operation %1</source>
-        <translation>단계 안에서, 파일 연산 %1 직전에 강제 종료</translation>
-    </message>
-    <message>
-        <source>killed just before</source>
-        <translation>직전에 종료</translation>
-    </message>
-    <message>
-        <source>client %1 times out</source>
-        <translation>클라이언트 %1: 타임아웃</translation>
-    </message>
-    <message>
-        <source>client %1 retries</source>
-        <translation>클라이언트 %1: 재시도</translation>
-    </message>
-    <message>
-        <source>reply to client %1 arrives</source>
-        <translation>클라이언트 %1에 보낸 응답이 도착</translation>
-    </message>
-    <message>
-        <source>request from client %1 arrives</source>
-        <translation>클라이언트 %1의 요청이 도착</translation>
-    </message>
-    <message>
-        <source>reply to client %1 is dropped</source>
-        <translation>클라이언트 %1에 보낸 응답이 사라짐</translation>
-    </message>
-    <message>
-        <source>request from client %1 is dropped</source>
-        <translation>클라이언트 %1의 요청이 사라짐</translation>
-    </message>
-    <message>
-        <source>reply to client %1 is duplicated</source>
-        <translation>클라이언트 %1에 보낸 응답이 중복됨</translation>
-    </message>
-    <message>
-        <source>request from client %1 is duplicated</source>
-        <translation>클라이언트 %1의 요청이 중복됨</translation>
-    </message>
-    <message>
-        <source>lock wait times out</source>
-        <translation>잠금 대기 타임아웃</translation>
-    </message>
-    <message>
-        <source>done, but the service crashed before replying</source>
-        <translation>처리했지만 응답하기 전에 외부 서비스가 죽음</translation>
-    </message>
-    <message>
-        <source>not done: the service crashed</source>
-        <translation>처리하기 전에 외부 서비스가 죽음</translation>
-    </message>
-    <message>
-        <source>started, up to file operation %1</source>
-        <translation>시작함, 파일 연산 %1 직전까지</translation>
-    </message>
-    <message>
-        <source>waiting for the lock</source>
-        <translation>잠금을 기다림</translation>
     </message>
 </context>
 <context>
@@ -10407,6 +10319,97 @@ the retry</source>
     <message>
         <source>The server was killed and the client got no reply. What do you predict?</source>
         <translation>서버가 죽어서 클라이언트는 아무 답도 듣지 못했습니다. 어떻게 될까요?</translation>
+    </message>
+</context>
+<context>
+    <name>retrylab::TurnDescription</name>
+    <message>
+        <source>still waiting for the lock</source>
+        <translation>아직 잠금을 기다림</translation>
+    </message>
+    <message>
+        <source>killed</source>
+        <translation>강제 종료</translation>
+    </message>
+    <message>
+        <source>killed mid-step, before file operation %1</source>
+        <translation>단계 안에서, 파일 연산 %1 직전에 강제 종료</translation>
+    </message>
+    <message>
+        <source>killed just before</source>
+        <translation>직전에 종료</translation>
+    </message>
+    <message>
+        <source>client %1 times out</source>
+        <translation>클라이언트 %1: 타임아웃</translation>
+    </message>
+    <message>
+        <source>client %1 retries</source>
+        <translation>클라이언트 %1: 재시도</translation>
+    </message>
+    <message>
+        <source>reply to client %1 arrives</source>
+        <translation>클라이언트 %1에 보낸 응답이 도착</translation>
+    </message>
+    <message>
+        <source>request from client %1 arrives</source>
+        <translation>클라이언트 %1의 요청이 도착</translation>
+    </message>
+    <message>
+        <source>reply to client %1 is dropped</source>
+        <translation>클라이언트 %1에 보낸 응답이 사라짐</translation>
+    </message>
+    <message>
+        <source>request from client %1 is dropped</source>
+        <translation>클라이언트 %1의 요청이 사라짐</translation>
+    </message>
+    <message>
+        <source>reply to client %1 is duplicated</source>
+        <translation>클라이언트 %1에 보낸 응답이 중복됨</translation>
+    </message>
+    <message>
+        <source>request from client %1 is duplicated</source>
+        <translation>클라이언트 %1의 요청이 중복됨</translation>
+    </message>
+    <message>
+        <source>lock wait times out</source>
+        <translation>잠금 대기 타임아웃</translation>
+    </message>
+    <message>
+        <source>done, but the service crashed before replying</source>
+        <translation>처리했지만 응답하기 전에 외부 서비스가 죽음</translation>
+    </message>
+    <message>
+        <source>not done: the service crashed</source>
+        <translation>처리하기 전에 외부 서비스가 죽음</translation>
+    </message>
+    <message>
+        <source>started, up to file operation %1</source>
+        <translation>시작함, 파일 연산 %1 직전까지</translation>
+    </message>
+    <message>
+        <source>waiting for the lock</source>
+        <translation>잠금을 기다림</translation>
+    </message>
+    <message>
+        <source>failed, rolled back</source>
+        <translation>실패, 되돌림</translation>
+    </message>
+    <message>
+        <source>failed</source>
+        <translation>실패</translation>
+    </message>
+    <message>
+        <source>found</source>
+        <translation>기록 있음</translation>
+    </message>
+    <message>
+        <source>no record</source>
+        <translation>기록 없음</translation>
+    </message>
+    <message>
+        <source>job %1</source>
+        <translation>작업 %1</translation>
     </message>
 </context>
 <context>

@@ -1,6 +1,5 @@
 #include "explanation/interleavingview.h"
 
-#include "narration/eventtext.h"
 #include "widgets/scaledfont.h"
 #include "widgets/signpainting.h"
 #include "widgets/theme.h"
@@ -54,9 +53,8 @@ void InterleavingView::build()
         const auto &turn = m_enactment.turns[i];
         const qsizetype end = i + 1 < m_enactment.turns.size() ? m_enactment.turns[i + 1].event : events.size();
         applyUntil(turn.event);
-        Row row;
-        row.choice = turn.choice;
-        describeTurn(row, moment, events.begin() + turn.event, events.begin() + end);
+        const std::span<const Event> results(events.constData() + turn.event, events.constData() + end);
+        Row row{TurnDescription::of(turn.choice, moment, results, m_enactment.recording.experiment), turn.choice, {}};
         applyUntil(end);
         for (const Moment::Worker &worker : moment.workers()) {
             row.after.append({worker.inTransaction, worker.txn == protocol::TxnState::Write,
@@ -81,86 +79,6 @@ void InterleavingView::build()
     setAccessibleDescription(texts.isEmpty() ? m_placeholder : texts.join(u'\n'));
     updateGeometry();
     update();
-}
-
-void InterleavingView::describeTurn(Row &row, const Moment &before, QList<Event>::const_iterator begin,
-                                    QList<Event>::const_iterator end) const
-{
-    const Experiment &experiment = m_enactment.recording.experiment;
-    using Tone = Row::Tone;
-    const bool isClient = row.choice.isOfClient();
-    const Moment::Worker worker = isClient ? Moment::Worker() : before.workers().value(row.choice.index);
-    if (!isClient) {
-        const QList<Step> &steps = before.stepsOf(worker);
-        if (worker.step >= 0 && worker.step < steps.size())
-            row.what = stepLine(steps[worker.step]);
-    }
-    switch (row.choice.kind) {
-    case Choice::Kind::Step:
-        if (worker.phase == Moment::Phase::Blocked)
-            row.result = tr("still waiting for the lock"); // Unless something came of it.
-        break;
-    case Choice::Kind::Kill:
-        if (row.what.isEmpty())
-            row.what = tr("killed"); // It had replied.
-        else
-            row.result = worker.op >= 0 ? tr("killed mid-step, before file operation %1").arg(worker.op + 1) : tr("killed just before");
-        row.tone = Tone::Bad;
-        break;
-    case Choice::Kind::Client:
-        row.what = before.clients().value(row.choice.index).state == Moment::Client::State::Waiting
-            ? tr("client %1 times out").arg(row.choice.index + 1) : tr("client %1 retries").arg(row.choice.index + 1);
-        break;
-    case Choice::Kind::Arrival:
-        row.what = (row.choice.ofReply ? tr("reply to client %1 arrives") : tr("request from client %1 arrives")).arg(row.choice.index + 1);
-        break;
-    case Choice::Kind::Loss:
-        row.what = (row.choice.ofReply ? tr("reply to client %1 is dropped") : tr("request from client %1 is dropped")).arg(row.choice.index + 1);
-        row.tone = Tone::Bad;
-        break;
-    case Choice::Kind::Copy:
-        row.what = (row.choice.ofReply ? tr("reply to client %1 is duplicated") : tr("request from client %1 is duplicated")).arg(row.choice.index + 1);
-        row.tone = Tone::Warn;
-        break;
-    case Choice::Kind::Lock:
-        row.result = tr("lock wait times out");
-        row.tone = Tone::Warn;
-        break;
-    }
-    QString service;
-    for (auto e = begin; e != end; ++e) {
-        if (e->kind == EventKind::ServiceEnded && e->call) // What was asked for may have been done all the same.
-            service = e->outside ? tr("done, but the service crashed before replying") : tr("not done: the service crashed");
-        if (e->kind != EventKind::StepReached && e->kind != EventKind::FilesSeen)
-            row.told << describe(*e, experiment);
-        if (isClient || e->worker != row.choice.index)
-            continue;
-        if (e->kind == EventKind::FileOpReached) {
-            row.result = tr("started, up to file operation %1").arg(e->op + 1);
-        } else if (e->kind == EventKind::StepBlocked) {
-            row.result = tr("waiting for the lock");
-            row.tone = Tone::Warn;
-        } else if (e->kind == EventKind::StepDone) {
-            const protocol::StepDone &facts = *e->facts;
-            if (!facts.error.isEmpty()) {
-                row.result = !service.isEmpty() ? service : facts.rolledBack ? tr("failed, rolled back") : tr("failed");
-                row.tone = Tone::Bad;
-            } else if (facts.found) {
-                row.result = *facts.found ? tr("found") : tr("no record");
-            } else if (facts.job) {
-                row.result = tr("job %1").arg(*facts.job);
-            } else if (row.choice.kind == Choice::Kind::Step) {
-                row.result.clear();
-            }
-            if (e->changes && !e->changes->rows.isEmpty())
-                row.tone = Tone::Good; // It is in the file now.
-        } else if (e->kind == EventKind::Replied) {
-            const QString reply = e->reply->text();
-            row.result = row.result.isEmpty() ? reply : row.result + QStringLiteral(": ") + reply;
-            if (!e->reply->acknowledges())
-                row.tone = e->reply->kind == ReplyKind::Failed ? Tone::Bad : Tone::Warn;
-        }
-    }
 }
 
 QString InterleavingView::rowText(int row) const
@@ -334,7 +252,7 @@ bool InterleavingView::event(QEvent *event)
         QString text;
         for (int row = 0; row < rowCount() && text.isEmpty(); ++row) {
             if (rowRect(row).contains(help->pos()))
-                text = (QStringList{rowText(row)} + m_rows[row].told).join(u'\n');
+                text = (QStringList{rowText(row)} + m_rows[row].details).join(u'\n');
         }
         QToolTip::showText(help->globalPos(), text, this);
         return true;

@@ -2,6 +2,7 @@
 
 #include "engine/enactment.h"
 #include "history/moment.h"
+#include "narration/turndescription.h"
 
 #include <QWidget>
 
@@ -42,17 +43,12 @@ private:
         bool isBlocked = false;
         bool operator==(const State &) const = default;
     };
-    struct Row
+    struct Row : TurnDescription
     {
         Choice choice;
-        QString what;   ///< "INSERT jobs"
-        QString result; ///< "job 1"
-        enum class Tone { Plain, Good, Warn, Bad } tone = Tone::Plain;
         QList<State> after; ///< By worker.
-        QStringList told;   ///< All that came of it, in sentences.
     };
     void build();
-    void describeTurn(Row &row, const Moment &before, QList<Event>::const_iterator begin, QList<Event>::const_iterator end) const;
     QRectF cellRect(int row, int worker) const;
     void paintColumn(QPainter &p, const Colors &c, int worker) const;
     void fitFont();

@@ -1,0 +1,86 @@
+#include "narration/turndescription.h"
+
+#include "narration/eventtext.h"
+
+namespace retrylab {
+
+TurnDescription TurnDescription::of(const Choice &choice, const Moment &before, std::span<const Event> events, const Experiment &experiment)
+{
+    TurnDescription turn;
+    const bool isClient = choice.isOfClient();
+    const Moment::Worker worker = isClient ? Moment::Worker() : before.workers().value(choice.index);
+    if (!isClient) {
+        const QList<Step> &steps = before.stepsOf(worker);
+        if (worker.step >= 0 && worker.step < steps.size())
+            turn.what = stepLine(steps[worker.step]);
+    }
+    switch (choice.kind) {
+    case Choice::Kind::Step:
+        if (worker.phase == Moment::Phase::Blocked)
+            turn.result = tr("still waiting for the lock"); // Replaced below if the step completed.
+        break;
+    case Choice::Kind::Kill:
+        if (turn.what.isEmpty())
+            turn.what = tr("killed"); // The worker had already replied.
+        else
+            turn.result = worker.op >= 0 ? tr("killed mid-step, before file operation %1").arg(worker.op + 1) : tr("killed just before");
+        turn.tone = Tone::Bad;
+        break;
+    case Choice::Kind::Client:
+        turn.what = before.clients().value(choice.index).state == Moment::Client::State::Waiting
+            ? tr("client %1 times out").arg(choice.index + 1) : tr("client %1 retries").arg(choice.index + 1);
+        break;
+    case Choice::Kind::Arrival:
+        turn.what = (choice.ofReply ? tr("reply to client %1 arrives") : tr("request from client %1 arrives")).arg(choice.index + 1);
+        break;
+    case Choice::Kind::Loss:
+        turn.what = (choice.ofReply ? tr("reply to client %1 is dropped") : tr("request from client %1 is dropped")).arg(choice.index + 1);
+        turn.tone = Tone::Bad;
+        break;
+    case Choice::Kind::Copy:
+        turn.what = (choice.ofReply ? tr("reply to client %1 is duplicated") : tr("request from client %1 is duplicated")).arg(choice.index + 1);
+        turn.tone = Tone::Warn;
+        break;
+    case Choice::Kind::Lock:
+        turn.result = tr("lock wait times out");
+        turn.tone = Tone::Warn;
+        break;
+    }
+    QString service;
+    for (const Event &event : events) {
+        if (event.kind == EventKind::ServiceEnded && event.call) // The service may have performed the call before it crashed.
+            service = event.outside ? tr("done, but the service crashed before replying") : tr("not done: the service crashed");
+        if (event.kind != EventKind::StepReached && event.kind != EventKind::FilesSeen)
+            turn.details << describe(event, experiment);
+        if (isClient || event.worker != choice.index)
+            continue;
+        if (event.kind == EventKind::FileOpReached) {
+            turn.result = tr("started, up to file operation %1").arg(event.op + 1);
+        } else if (event.kind == EventKind::StepBlocked) {
+            turn.result = tr("waiting for the lock");
+            turn.tone = Tone::Warn;
+        } else if (event.kind == EventKind::StepDone) {
+            const protocol::StepDone &facts = *event.facts;
+            if (!facts.error.isEmpty()) {
+                turn.result = !service.isEmpty() ? service : facts.rolledBack ? tr("failed, rolled back") : tr("failed");
+                turn.tone = Tone::Bad;
+            } else if (facts.found) {
+                turn.result = *facts.found ? tr("found") : tr("no record");
+            } else if (facts.job) {
+                turn.result = tr("job %1").arg(*facts.job);
+            } else if (choice.kind == Choice::Kind::Step) {
+                turn.result.clear();
+            }
+            if (event.changes && !event.changes->rows.isEmpty())
+                turn.tone = Tone::Good; // The step committed rows.
+        } else if (event.kind == EventKind::Replied) {
+            const QString reply = event.reply->text();
+            turn.result = turn.result.isEmpty() ? reply : turn.result + QStringLiteral(": ") + reply;
+            if (!event.reply->acknowledges())
+                turn.tone = event.reply->kind == ReplyKind::Failed ? Tone::Bad : Tone::Warn;
+        }
+    }
+    return turn;
+}
+
+} // namespace retrylab
