@@ -4,7 +4,8 @@
 
 namespace retrylab {
 
-TurnDescription TurnDescription::of(const Choice &choice, const Moment &before, std::span<const Event> events, const Experiment &experiment)
+TurnDescription TurnDescription::of(const Choice &choice, const Moment &before, std::span<const Event> events,
+                                    const Experiment &experiment)
 {
     TurnDescription turn;
     const bool isClient = choice.isOfClient();
@@ -23,22 +24,27 @@ TurnDescription TurnDescription::of(const Choice &choice, const Moment &before, 
         if (turn.what.isEmpty())
             turn.what = tr("killed"); // The worker had already replied.
         else
-            turn.result = worker.op >= 0 ? tr("killed mid-step, before file operation %1").arg(worker.op + 1) : tr("killed just before");
+            turn.result = worker.op >= 0 ? tr("killed mid-step, before file operation %1").arg(worker.op + 1)
+                                         : tr("killed just before");
         turn.tone = Tone::Bad;
         break;
     case Choice::Kind::Client:
         turn.what = before.clients().value(choice.index).state == Moment::Client::State::Waiting
-            ? tr("client %1 times out").arg(choice.index + 1) : tr("client %1 retries").arg(choice.index + 1);
+                        ? tr("client %1 times out").arg(choice.index + 1)
+                        : tr("client %1 retries").arg(choice.index + 1);
         break;
     case Choice::Kind::Arrival:
-        turn.what = (choice.ofReply ? tr("reply to client %1 arrives") : tr("request from client %1 arrives")).arg(choice.index + 1);
+        turn.what = (choice.ofReply ? tr("reply to client %1 arrives") : tr("request from client %1 arrives"))
+                        .arg(choice.index + 1);
         break;
     case Choice::Kind::Loss:
-        turn.what = (choice.ofReply ? tr("reply to client %1 is dropped") : tr("request from client %1 is dropped")).arg(choice.index + 1);
+        turn.what = (choice.ofReply ? tr("reply to client %1 is dropped") : tr("request from client %1 is dropped"))
+                        .arg(choice.index + 1);
         turn.tone = Tone::Bad;
         break;
     case Choice::Kind::Copy:
-        turn.what = (choice.ofReply ? tr("reply to client %1 is duplicated") : tr("request from client %1 is duplicated")).arg(choice.index + 1);
+        turn.what = (choice.ofReply ? tr("reply to client %1 is duplicated") : tr("request from client %1 is duplicated"))
+                        .arg(choice.index + 1);
         turn.tone = Tone::Warn;
         break;
     case Choice::Kind::Lock:

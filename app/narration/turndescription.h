@@ -20,7 +20,8 @@ struct TurnDescription
     QStringList details; ///< One sentence per event.
 
     /// `before` is the state before the turn, and `events` are those that it caused.
-    static TurnDescription of(const Choice &choice, const Moment &before, std::span<const Event> events, const Experiment &experiment);
+    static TurnDescription of(const Choice &choice, const Moment &before, std::span<const Event> events,
+                              const Experiment &experiment);
 
     Q_DECLARE_TR_FUNCTIONS(retrylab::TurnDescription)
 };

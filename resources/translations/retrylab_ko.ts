@@ -7682,6 +7682,76 @@ MIT 라이선스로 배포합니다.</translation>
     </message>
 </context>
 <context>
+    <name>retrylab::LabLayout</name>
+    <message>
+        <source>Table</source>
+        <translation>표</translation>
+    </message>
+    <message>
+        <source>Show a table of outcomes for every kill point and for the three basic cases</source>
+        <translation>종료 지점별 결과와 기본 세 가지 경우를 표로 봅니다</translation>
+    </message>
+    <message>
+        <source>Code</source>
+        <translation>코드</translation>
+    </message>
+    <message>
+        <source>Show the design as server code, marking the current line and where the server was killed</source>
+        <translation>설계를 서버의 코드로 보여 줍니다. 지금 실행되는 줄과 서버가 죽은 줄이 표시됩니다</translation>
+    </message>
+    <message>
+        <source>Details</source>
+        <translation>자세히</translation>
+    </message>
+    <message>
+        <source>Show the files on disk and SQLite’s file operations within each step</source>
+        <translation>디스크에 있는 파일과, 단계마다 SQLite가 파일에 하는 일을 봅니다</translation>
+    </message>
+</context>
+<context>
+    <name>retrylab::LabNarrator</name>
+    <message>
+        <source>What will happen?</source>
+        <translation>어떻게 끝날까요?</translation>
+    </message>
+    <message>
+        <source>Click the “?” next to this kill point to make a prediction.</source>
+        <translation>이 종료 지점 옆의 ‘?’를 눌러 결과를 예측해 보세요.</translation>
+    </message>
+    <message>
+        <source>The settings have changed. Run again.</source>
+        <translation>설정이 바뀌었습니다. 다시 실행해 보세요.</translation>
+    </message>
+    <message>
+        <source>Last run: %1</source>
+        <translation>지난 실행: %1</translation>
+    </message>
+    <message>
+        <source>Viewing an earlier point in the run.</source>
+        <translation>지난 순간을 보고 있습니다.</translation>
+    </message>
+    <message>
+        <source>Paused. Click Step to advance one step, or Resume to continue.</source>
+        <translation>잠시 멈춰 있습니다. ‘한 단계’로 하나씩 보거나 ‘계속’을 누르세요.</translation>
+    </message>
+    <message>
+        <source>Press Page Down to continue.</source>
+        <translation>Page Down을 누르면 이어집니다.</translation>
+    </message>
+    <message>
+        <source>Click the “?” next to this kill point and make a prediction to see the explanation.</source>
+        <translation>이 종료 지점 옆의 ‘?’를 눌러 결과를 예측해 보세요. 그러면 여기에 설명이 나옵니다.</translation>
+    </message>
+    <message>
+        <source>All cases have been run</source>
+        <translation>모든 경우를 실행했습니다</translation>
+    </message>
+    <message>
+        <source>Click a marker between two steps to see that run and its explanation.</source>
+        <translation>단계 사이의 표시를 누르면 그 실행과, 왜 그렇게 끝났는지를 볼 수 있습니다.</translation>
+    </message>
+</context>
+<context>
     <name>retrylab::LabView</name>
     <message>
         <source>What happened</source>
@@ -7696,80 +7766,19 @@ MIT 라이선스로 배포합니다.</translation>
         <translation>종료 지점별 결과</translation>
     </message>
     <message>
-        <source>Last run: %1</source>
-        <translation>지난 실행: %1</translation>
-    </message>
-    <message>
-        <source>Table</source>
-        <translation>표</translation>
-    </message>
-    <message>
-        <source>Details</source>
-        <translation>자세히</translation>
-    </message>
-    <message>
-        <source>Code</source>
-        <translation>코드</translation>
-    </message>
-    <message>
         <source>Which design should I use?</source>
         <translation>어떤 설계를 써야 할까요?</translation>
-    </message>
-    <message>
-        <source>What will happen?</source>
-        <translation>어떻게 끝날까요?</translation>
-    </message>
-    <message>
-        <source>Click the “?” next to this kill point and make a prediction to see the explanation.</source>
-        <translation>이 종료 지점 옆의 ‘?’를 눌러 결과를 예측해 보세요. 그러면 여기에 설명이 나옵니다.</translation>
-    </message>
-    <message>
-        <source>All cases have been run</source>
-        <translation>모든 경우를 실행했습니다</translation>
-    </message>
-    <message>
-        <source>Click a marker between two steps to see that run and its explanation.</source>
-        <translation>단계 사이의 표시를 누르면 그 실행과, 왜 그렇게 끝났는지를 볼 수 있습니다.</translation>
-    </message>
-    <message>
-        <source>Click the “?” next to this kill point to make a prediction.</source>
-        <translation>이 종료 지점 옆의 ‘?’를 눌러 결과를 예측해 보세요.</translation>
-    </message>
-    <message>
-        <source>The settings have changed. Run again.</source>
-        <translation>설정이 바뀌었습니다. 다시 실행해 보세요.</translation>
-    </message>
-    <message>
-        <source>Paused. Click Step to advance one step, or Resume to continue.</source>
-        <translation>잠시 멈춰 있습니다. ‘한 단계’로 하나씩 보거나 ‘계속’을 누르세요.</translation>
-    </message>
-    <message>
-        <source>Viewing an earlier point in the run.</source>
-        <translation>지난 순간을 보고 있습니다.</translation>
-    </message>
-    <message>
-        <source>Press Page Down to continue.</source>
-        <translation>Page Down을 누르면 이어집니다.</translation>
     </message>
     <message>
         <source>What happened: %1</source>
         <translation>일어난 일: %1</translation>
     </message>
+</context>
+<context>
+    <name>retrylab::LectureController</name>
     <message>
         <source>There is no recent run to compare with. Select two runs in the list.</source>
         <translation>나란히 볼 다른 실행이 아직 없습니다. 목록에서 두 개를 고르세요.</translation>
-    </message>
-    <message>
-        <source>Show the design as server code, marking the current line and where the server was killed</source>
-        <translation>설계를 서버의 코드로 보여 줍니다. 지금 실행되는 줄과 서버가 죽은 줄이 표시됩니다</translation>
-    </message>
-    <message>
-        <source>Show the files on disk and SQLite’s file operations within each step</source>
-        <translation>디스크에 있는 파일과, 단계마다 SQLite가 파일에 하는 일을 봅니다</translation>
-    </message>
-    <message>
-        <source>Show a table of outcomes for every kill point and for the three basic cases</source>
-        <translation>종료 지점별 결과와 기본 세 가지 경우를 표로 봅니다</translation>
     </message>
 </context>
 <context>

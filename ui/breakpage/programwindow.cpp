@@ -175,8 +175,13 @@ void ProgramWindow::start()
             });
         };
         const ScratchFolder folder;
-        const auto report = attackProgram({.command = command, .request = kRequest, .folder = folder.path(), .cutsPower = cutsPower,
-                                           .stop = context.stopToken(), .found = found, .progressed = progressed});
+        const auto report = attackProgram({.command = command,
+                                           .request = kRequest,
+                                           .folder = folder.path(),
+                                           .cutsPower = cutsPower,
+                                           .stop = context.stopToken(),
+                                           .found = found,
+                                           .progressed = progressed});
         context.post([this, report] { take(report); });
     });
 }

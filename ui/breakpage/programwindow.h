@@ -47,7 +47,7 @@ private:
     QList<ProgramFailure> m_weaknesses;
     std::optional<ProgramReport> m_report;
     bool m_isWorking = false;
-    int m_runs = 0; ///< Runs of the program in the current test.
+    int m_runs = 0;                                   ///< Runs of the program in the current test.
     BackgroundTask m_task{QStringLiteral("program")}; ///< Its destructor stops the test and waits for the program to exit.
 };
 

@@ -143,10 +143,12 @@ void CodePanel::saveFile(const QString &path)
     const auto program = savedProgram(m_experiment, m_language);
     if (!program)
         return Q_EMIT failed(program.error());
-    BackgroundTask::run(*this, [path, bytes = program->toUtf8()] { return writeWhole(path, bytes); }, [this](const Result<> &saved) {
-        if (!saved)
-            Q_EMIT failed(saved.error());
-    });
+    BackgroundTask::run(
+        *this, [path, bytes = program->toUtf8()] { return writeWhole(path, bytes); },
+        [this](const Result<> &saved) {
+            if (!saved)
+                Q_EMIT failed(saved.error());
+        });
 }
 
 void CodePanel::chooseFile()

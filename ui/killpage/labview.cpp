@@ -2,319 +2,361 @@
 
 #include "checker/schedules.h"
 #include "designcode/codepanel.h"
-#include "experiment/tellinggap.h"
 #include "explanation/whypanel.h"
 #include "killpage/choicebar.h"
 #include "killpage/deliverybar.h"
-#include "killpage/filespanel.h"
+#include "killpage/designguide.h"
 #include "killpage/headlinebar.h"
-#include "killpage/outsidepanel.h"
 #include "killpage/racebar.h"
 #include "killpage/raildeck.h"
-#include "killpage/runlist.h"
+#include "killpage/settingsdrawer.h"
+#include "killpage/sidebyside.h"
+#include "killpage/storagepanel.h"
 #include "killpage/timelinepanel.h"
 #include "rail/fileopstrip.h"
+#include "sheet/labsheets.h"
 #include "tables/matrixpanel.h"
-#include "tables/tablepanel.h"
 #include "timeline/timelineview.h"
-#include "widgets/fieldcolumn.h"
 
-#include <QDataStream>
 #include <QEvent>
-#include <QHBoxLayout>
-#include <QSplitter>
-#include <QToolButton>
-#include <QVBoxLayout>
+#include <QFileInfo>
 
 #include <algorithm>
-#include <utility>
 
 namespace retrylab {
 
-namespace {
-constexpr int kReplayMs = 700, kReplaySlowMs = 1400; ///< From event to event: each headline can be read.
-}
-
 LabView::LabView(LabSession &session, QWidget *parent)
-    : PageView(parent), m_session(session), m_headline(new HeadlineBar), m_choices(new ChoiceBar), m_drawer(new QWidget),
-      m_matrix(new MatrixPanel), m_code(new CodePanel), m_why(new WhyPanel), m_columns(new QSplitter(Qt::Horizontal)),
-      m_rows(new QSplitter(Qt::Vertical)), m_tables(new QSplitter(Qt::Horizontal))
+    : PageView(parent), m_session(session), m_playback(session.timeline(), this),
+      m_predictions(m_playback, [this] { return m_panels.matrix->hidesPresent(); }),
+      m_panels{.headline = new HeadlineBar,
+               .choices = new ChoiceBar,
+               .drawer = new SettingsDrawer(m_settings),
+               .rails = new RailDeck,
+               .fileOps = new FileOpStrip,
+               .timeline = new TimelinePanel(m_playback),
+               .storage = new StoragePanel(session, m_playback, m_predictions),
+               .matrix = new MatrixPanel,
+               .code = new CodePanel,
+               .why = new WhyPanel},
+      m_layout(*this, m_panels), m_cases(session, *m_panels.matrix),
+      m_narrator(session, m_settings, m_playback, m_predictions, m_cases, *m_panels.headline, *m_panels.why),
+      m_lecture(session, m_settings, m_playback, m_predictions, m_narrator, m_layout)
 {
-    m_columns->addWidget(m_drawer);
-    m_columns->addWidget(makeCentre());
-    m_columns->addWidget(makeRight());
-    m_columns->setChildrenCollapsible(false);
-    m_columns->setStretchFactor(1, 1);
-    m_columns->setSizes({240, 850, 280});
-
-    auto *layout = new QVBoxLayout(this);
-    layout->setContentsMargins(6, 4, 6, 2);
-    layout->setSpacing(4);
-    layout->addWidget(m_headline);
-    layout->addWidget(m_choices);
-    m_wide = new QHBoxLayout;
-    m_wide->addWidget(m_columns, 1);
-    layout->addLayout(m_wide, 1);
-
-    m_replay.setObjectName(QStringLiteral("replay"));
-    m_replay.setInterval(kReplayMs);
-    m_drawer->hide();
-    m_cases = new CaseRunner(m_session, *m_matrix, this);
-    connectPanels();
-    connectCases();
+    connectSettings();
+    connectPlayback();
     connectSession();
+    connectRunControls();
+    connectCases();
+    m_narrator.subscribe();
+    connect(m_panels.headline, &HeadlineBar::tourWanted, this, &LabView::tourWanted);
+    connect(m_panels.code, &CodePanel::failed, this, &LabView::failed);
+    connect(&m_lecture, &LectureController::failed, this, &LabView::failed);
     retranslate();
-    showParts();
-    setExperiment(usual());
+    m_settings.set(ExperimentModel::defaults());
 }
 
-QWidget *LabView::makeCentre()
+void LabView::connectSettings()
 {
-    m_rails = new RailDeck;
-    m_fileOps = new FileOpStrip;
-    m_story = new TimelinePanel;
-    m_jobs = new TablePanel(RowsModel::Table::Jobs);
-    m_requests = new TablePanel(RowsModel::Table::Requests);
-    m_outside = new OutsidePanel;
-    m_files = new FilesPanel;
+    ChoiceBar *choices = m_panels.choices;
+    RailDeck *rails = m_panels.rails;
+    connect(&m_settings, &ExperimentModel::changed, this, [this](const Experiment &experiment) {
+        m_panels.timeline->race().setSchedule(experiment.schedule);
+        m_panels.choices->setExperiment(experiment);
+        m_panels.rails->setExperiment(experiment);
+        m_panels.fileOps->setExperiment(experiment);
+        m_panels.code->setExperiment(experiment);
+        m_cases.setBase(experiment);
+        updateHeading();
+    });
+    connect(&m_settings, &ExperimentModel::ownDesignsChanged, choices, &ChoiceBar::setOwnDesigns);
+    connect(&m_settings, &ExperimentModel::ownDesignsChanged, rails, &RailDeck::setOwnDesigns);
+    connect(&m_settings, &ExperimentModel::originChanged, this, [this, choices] {
+        choices->setBorrowedFrom(m_settings.origin());
+        if (m_settings.isBorrowed()) {
+            compareWith({}); // The comparison belonged to the previous experiment.
+            choices->setLeadsToAdvice(false);
+        }
+    });
 
-    auto *upper = new QWidget;
-    auto *upperLayout = new QVBoxLayout(upper);
-    upperLayout->setContentsMargins(0, 0, 0, 0);
-    upperLayout->setSpacing(3);
-    upperLayout->addWidget(m_rails);
-    upperLayout->addWidget(m_fileOps);
-    upperLayout->addWidget(m_story, 1);
-
-    m_tables->addWidget(m_jobs);
-    m_tables->addWidget(m_requests);
-    m_tables->addWidget(m_outside);
-    m_filesColumn = new FieldColumn(m_files);
-    m_tables->addWidget(m_filesColumn);
-    m_tables->setChildrenCollapsible(false);
-    m_tables->setSizes({224, 382, 0, 175});
-
-    m_rows->addWidget(upper);
-    m_rows->addWidget(m_tables);
-    m_rows->setChildrenCollapsible(false);
-    m_rows->setStretchFactor(0, 1);
-    m_rows->setSizes({470, 150});
-    return m_rows;
+    connect(choices, &ChoiceBar::designPicked, this, [this, choices](const Design &picked) {
+        const Design design = picked; // A copy, because the menu that owns it may be rebuilt.
+        if (choices->leadsToAdvice())
+            m_settings.giveBack(); // A test from the design guide has hidden settings that apply only to its own design.
+        m_settings.setDesign(design);
+    });
+    connect(choices, &ChoiceBar::clientsPicked, this,
+            [this](int clients) { m_settings.edit([clients](Experiment &e) { e.clients = clients; }); });
+    connect(choices, &ChoiceBar::synchronousPicked, this,
+            [this](Synchronous level) { m_settings.edit([level](Experiment &e) { e.file.synchronous = level; }); });
+    connect(choices, &ChoiceBar::ownSettingsWanted, &m_settings, &ExperimentModel::giveBack);
+    connect(choices, &ChoiceBar::adviceWanted, this, &LabView::showDesignGuide);
+    connect(rails, &RailDeck::adviceWanted, this, &LabView::showDesignGuide);
+    connect(rails, &RailDeck::killGapPicked, this, [this](std::optional<int> gap) { m_settings.setKillPoint(gap); });
+    connect(rails, &RailDeck::relayKillGapPicked, &m_settings, &ExperimentModel::setRelayKillPoint);
+    connect(m_panels.fileOps, &FileOpStrip::killOpPicked, &m_settings, &ExperimentModel::setKillPoint);
+    connect(&m_panels.timeline->race(), &RaceBar::scheduleDropped, &m_settings, &ExperimentModel::dropSchedule);
 }
 
-QWidget *LabView::makeRight()
+void LabView::connectPlayback()
 {
-    auto *panels = new QSplitter(Qt::Vertical);
-    m_code->hide(); // Before the columns get their widths, of which it would take some.
-    panels->addWidget(m_matrix);
-    panels->addWidget(m_code);
-    panels->addWidget(m_why);
-    panels->setChildrenCollapsible(false);
-    panels->setStretchFactor(2, 1);
-    panels->setSizes({385, 385, 300});
-    m_tableButton = new QToolButton;
-    m_tableButton->setObjectName(QStringLiteral("outcomeTable"));
-    m_codeButton = new QToolButton;
-    m_codeButton->setObjectName(QStringLiteral("showCode"));
-    m_detailsButton = new QToolButton;
-    m_detailsButton->setObjectName(QStringLiteral("details"));
-    auto *buttons = new QHBoxLayout;
-    for (QToolButton *button : {m_tableButton, m_codeButton, m_detailsButton}) {
-        button->setCheckable(true);
-        button->setFocusPolicy(Qt::StrongFocus);
-        buttons->addWidget(button);
-        connect(button, &QToolButton::toggled, this, &LabView::showParts);
-    }
-    connect(m_codeButton, &QToolButton::toggled, this, &LabView::showCode);
-    buttons->addStretch();
-    auto *right = new QWidget;
-    auto *layout = new QVBoxLayout(right);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->addWidget(panels, 1);
-    layout->addLayout(buttons);
-    return right;
+    connect(&m_playback, &PlaybackModel::timelineReplaced, this, &LabView::updateHeading);
+    connect(&m_playback, &PlaybackModel::eventsAdded, this, [this] {
+        if (m_playback.isLive() && !m_playback.live().latest().clients().isEmpty())
+            m_panels.headline->setOffersTour(false);
+        updateRaceBar();
+    });
+    connect(&m_playback, &PlaybackModel::momentChanged, m_panels.rails, &RailDeck::setMoment);
+    connect(&m_playback, &PlaybackModel::momentChanged, m_panels.fileOps, &FileOpStrip::setMoment);
+    connect(&m_playback, &PlaybackModel::momentChanged, m_panels.code, &CodePanel::setMoment);
+    connect(&m_playback, &PlaybackModel::momentChanged, this, [this](const Moment &moment) {
+        updateDeliveryBar(moment);
+        m_panels.timeline->timeline().setFileName(QFileInfo(m_session.file()).fileName());
+    });
+    connect(m_panels.headline, &HeadlineBar::crashReplayRequested, &m_playback, &PlaybackModel::replayCrash);
+    connect(m_panels.timeline, &TimelinePanel::lectureWanted, &m_lecture, &LectureController::returnToLecture);
+
+    connect(m_panels.headline, &HeadlineBar::answered, &m_predictions, &PredictionController::answer);
+    connect(&m_predictions, &PredictionController::continueLive, this, &LabView::goOnWanted);
+    connect(&m_predictions, &PredictionController::liveQuestionChanged, this, [this](bool isOpen) {
+        m_panels.rails->setCovered(isOpen);
+        m_panels.matrix->setCovered(isOpen);
+        updateRaceBar();
+    });
 }
 
-void LabView::connectPanels()
+void LabView::connectSession()
 {
-    connect(m_headline, &HeadlineBar::answered, this, &LabView::takeAnswer);
-    connect(m_headline, &HeadlineBar::crashReplayRequested, this, &LabView::playDeath);
-    connect(m_headline, &HeadlineBar::tourWanted, this, &LabView::tourWanted);
-    connect(m_headline, &HeadlineBar::raceWanted, this, [this] {
+    const auto updateHasFile = [this] { m_panels.timeline->timeline().setHasFile(!m_session.file().isEmpty()); };
+    connect(&m_session, &LabSession::opened, this, updateHasFile);
+    connect(&m_session, &LabSession::failed, this, updateHasFile); // The first file may have been rejected.
+    connect(&m_session, &LabSession::choicesChanged, this, &LabView::updateRaceBar);
+    connect(&m_session, &LabSession::asked, this, [this] {
+        if (m_session.state() == LabSession::State::Paused)
+            m_predictions.askAboutLiveRun();
+    });
+    connect(&m_session, &LabSession::timelineReset, this, [this] {
+        m_predictions.closeLiveQuestion();
+        updateRaceBar();
+        m_playback.liveRestarted();
+    });
+    connect(&m_session, &LabSession::timelineGrew, &m_playback, &PlaybackModel::sync);
+    connect(&m_session, &LabSession::stateChanged, this, [this](LabSession::State state) {
+        if (state != LabSession::State::Paused)
+            m_predictions.closeLiveQuestion();
+        updateRaceBar();
+        m_playback.refresh();
+    });
+}
+
+/// The controls on the page that start a run or act on one.
+void LabView::connectRunControls()
+{
+    TimelinePanel *timeline = m_panels.timeline;
+    connect(m_panels.headline, &HeadlineBar::raceWanted, this, [this] {
         Experiment race = raceOf(experiment(), 2);
         race.relayKillGap.reset();
         race.schedule.clear();
         race.emptyFirst = true;
         Q_EMIT caseWanted(race, [] { return HeadlineBar::tr("Try a race"); });
     });
-    connect(&m_replay, &QTimer::timeout, this, &LabView::playOn);
-    connect(m_choices, &ChoiceBar::adviceWanted, this, &LabView::advise);
-    connect(m_choices, &ChoiceBar::designPicked, this, [this](const Design &picked) {
-        const Design design = picked; // It may be its menu's, which is filled anew.
-        if (m_choices->leadsToAdvice())
-            giveBack(); // A doubt is about one design, and has settings that are out of sight.
-        change([&design](Experiment &experiment) { changeDesign(experiment, design); });
-    });
-    connect(m_choices, &ChoiceBar::clientsPicked, this,
-            [this](int clients) { change([clients](Experiment &e) { e.clients = clients; }); });
-    connect(m_choices, &ChoiceBar::synchronousPicked, this,
-            [this](Synchronous level) { change([level](Experiment &e) { e.file.synchronous = level; }); });
-    connect(m_choices, &ChoiceBar::moreToggled, this, [this](bool shown) {
-        m_choices->setMoreShown(shown);
-        showParts();
-    });
-    connect(m_choices, &ChoiceBar::ownSettingsWanted, this, &LabView::giveBack);
-    connect(m_rails, &RailDeck::killGapPicked, this, [this](std::optional<int> gap) { setKillPoint(gap, {}); });
-    connect(m_rails, &RailDeck::relayKillGapPicked, this, &LabView::setRelayKillPoint);
-    connect(m_code, &CodePanel::failed, this, &LabView::failed);
-    connect(m_outside, &OutsidePanel::reconcileRequested, this, [this] {
-        showLive();
-        m_session.reconcile();
-    });
-    connect(m_fileOps, &FileOpStrip::killOpPicked, this, [this](int step, std::optional<int> op) { setKillPoint(step, op); });
-    connect(m_fileOps, &FileOpStrip::unfolded, &m_session, &LabSession::setStepsInto);
-    connect(&m_story->race(), &RaceBar::scheduleDropped, this, &LabView::dropSchedule);
-    connect(&m_story->race(), &RaceBar::chosen, this, [this](const Choice &choice) {
+    connect(m_panels.fileOps, &FileOpStrip::unfolded, &m_session, &LabSession::setStepsInto);
+    connect(&timeline->race(), &RaceBar::chosen, this, [this](const Choice &choice) {
         showLive();
         m_session.onRun([choice](Run &run) { run.step(choice); });
     });
-    connect(m_story, &TimelinePanel::liveWanted, this, &LabView::showLive);
-    connect(m_story, &TimelinePanel::resumeRequested, this, [this] { resume(); });
-    connect(&m_story->messages(), &DeliveryBar::chosen, this,
-            [this](const Choice &choice) { onMessage([choice](Run &run) { run.step(choice); }); });
-    connect(&m_story->messages(), &DeliveryBar::heldBack, this,
-            [this](const Choice &arrival) { onMessage([arrival](Run &run) { run.holdBack(arrival); }); });
-    connect(m_story, &TimelinePanel::positionPicked, this, &LabView::showPosition);
-    connect(m_requests, &TablePanel::deleteRequested, this, [this] {
-        showLive();
-        m_session.onRun([](Run &run) { run.deleteRecords(); });
-    });
-    for (const TablePanel *table : {m_jobs, m_requests}) {
-        connect(table, &TablePanel::lookedAtChanged, this, [this] {
-            if (m_isLive)
-                m_session.onRun(
-                    [jobs = m_jobs->lookedAt(), records = m_requests->lookedAt()](Run &run) { run.hold(jobs, records); });
-        });
-    }
+    connect(timeline, &TimelinePanel::resumeRequested, this, [this] { resumeHere(); });
+    connect(&timeline->messages(), &DeliveryBar::chosen, this,
+            [this](const Choice &choice) { actOnMessage([choice](Run &run) { run.step(choice); }); });
+    connect(&timeline->messages(), &DeliveryBar::heldBack, this,
+            [this](const Choice &arrival) { actOnMessage([arrival](Run &run) { run.holdBack(arrival); }); });
 }
 
 void LabView::connectCases()
 {
-    connect(m_cases, &CaseRunner::failed, this, &LabView::failed);
-    connect(m_cases, &CaseRunner::caseShown, this, &LabView::showCase);
-    connect(m_cases, &CaseRunner::killPointPicked, this, [this](const Experiment &one) {
-        if (one.relayKillGap)
-            setRelayKillPoint(one.relayKillGap);
+    RailDeck *rails = m_panels.rails;
+    connect(&m_playback, &PlaybackModel::aboutToShowLive, &m_cases, &CaseRunner::stop);
+    connect(&m_playback, &PlaybackModel::eventsAdded, this, [this] { m_cases.noteLive(m_playback.live()); });
+    connect(&m_cases, &CaseRunner::failed, this, &LabView::failed);
+    connect(&m_cases, &CaseRunner::caseShown, &m_playback, &PlaybackModel::showCase);
+    connect(&m_cases, &CaseRunner::killPointPicked, this, [this](const Experiment &picked) {
+        if (picked.relayKillGap)
+            m_settings.setRelayKillPoint(picked.relayKillGap);
         else
-            setKillPoint(one.killGap, {});
+            m_settings.setKillPoint(picked.killGap);
     });
-    connect(m_cases, &CaseRunner::fatesChanged, this, [this] { m_rails->setKillPointResults(m_cases->fates()); });
-    connect(m_cases, &CaseRunner::watchingChanged, this, [this](bool watching) {
-        m_rails->setRunning(watching);
-        if (!watching)
-            sumUp();
+    connect(&m_cases, &CaseRunner::fatesChanged, this, [this, rails] { rails->setKillPointResults(m_cases.fates()); });
+    connect(&m_cases, &CaseRunner::watchingChanged, rails, &RailDeck::setRunning);
+    connect(rails, &RailDeck::everyKillPointRequested, &m_cases, &CaseRunner::watchAll);
+    connect(rails, &RailDeck::stopWanted, &m_cases, &CaseRunner::stop);
+    connect(rails, &RailDeck::otherPicked, this, &LabView::compareWith);
+    connect(rails, &RailDeck::resultPicked, this, [this](int row, bool isOther) {
+        m_cases.showCase(row, isOther);
+        m_playback.seekToCrash();
     });
-    connect(m_rails, &RailDeck::everyKillPointRequested, m_cases, &CaseRunner::watchAll);
-    connect(m_rails, &RailDeck::stopWanted, m_cases, &CaseRunner::stop);
-    connect(m_rails, &RailDeck::otherPicked, this, &LabView::compareWith);
-    connect(m_rails, &RailDeck::adviceWanted, this, &LabView::advise);
-    connect(m_rails, &RailDeck::resultPicked, this, [this](int row, bool isOther) {
-        m_cases->showCase(row, isOther);
-        showDeath();
-    });
-    connect(m_matrix, &MatrixPanel::predicted, this, [this] { showPosition(m_position); });
+    connect(m_panels.matrix, &MatrixPanel::predicted, &m_playback, &PlaybackModel::refresh);
 }
 
-void LabView::connectSession()
+// ---- settings ----
+
+void LabView::borrow(const Experiment &experiment, const ExperimentModel::Origin &origin)
 {
-    const auto noteFile = [this] { m_story->timeline().setHasFile(!m_session.file().isEmpty()); };
-    connect(&m_session, &LabSession::opened, this, noteFile);
-    connect(&m_session, &LabSession::failed, this, noteFile); // Refused, and there was none before.
-    connect(&m_session, &LabSession::choicesChanged, this, &LabView::updateRace);
-    connect(&m_session, &LabSession::asked, this, &LabView::ask);
-    connect(&m_session, &LabSession::casesEnded, this, [this] { showWhy(shown().at(m_position)); });
-    connect(&m_session, &LabSession::timelineReset, this, [this] {
-        closeQuestion();
-        updateRace();
-        if (m_isLive)
-            showTimeline(m_session.timeline());
-    });
-    connect(&m_session, &LabSession::timelineGrew, this, &LabView::grow);
-    connect(&m_session, &LabSession::stateChanged, this, [this](LabSession::State state) {
-        if (state != LabSession::State::Paused)
-            closeQuestion();
-        updateRace();
-        showPosition(m_position);
-    });
+    showLive(); // First, so that the rail ends up with the steps of this experiment and not those of the last run.
+    m_settings.borrow(experiment, origin);
 }
 
-// ---- the page ----
+QString LabView::problem() const
+{
+    return m_panels.drawer->problem();
+}
+
+void LabView::showDesignGuide()
+{
+    auto *guide = findChild<DesignGuide *>();
+    if (!guide) {
+        guide = new DesignGuide(this);
+        connect(guide, &DesignGuide::designWanted, this, [this](const Design &design) {
+            m_settings.giveBack();
+            m_settings.setDesign(design);
+        });
+        connect(guide, &DesignGuide::caseWanted, this, [this, guide](const Experiment &experiment) {
+            guide->hide(); // It would cover the run. Hiding keeps its answers.
+            Q_EMIT caseWanted(experiment, [] { return tr("Which design should I use?"); });
+            m_panels.choices->setLeadsToAdvice(true);
+        });
+    }
+    guide->show();
+    guide->raise();
+    guide->activateWindow();
+}
+
+void LabView::compareWith(const std::optional<Design> &other)
+{
+    m_panels.rails->setOther(other);
+    m_cases.setOther(other);
+    m_layout.updateVisibility();
+}
+
+// ---- moving through a run ----
+
+bool LabView::goBack()
+{
+    if (SideBySide *comparison = m_lecture.comparison())
+        comparison->step(-1);
+    else if (m_playback.position() > 0)
+        m_playback.seek(m_playback.position() - 1);
+    else
+        return m_playback.source() == PlaybackModel::Source::Saved && m_lecture.showPreviousRun();
+    return true;
+}
+
+bool LabView::goForward()
+{
+    if (SideBySide *comparison = m_lecture.comparison())
+        comparison->step(1);
+    else if (!m_playback.isAtEnd())
+        m_playback.seek(m_playback.position() + 1);
+    else if (m_playback.source() == PlaybackModel::Source::Saved)
+        m_lecture.advance(); // Counts as a move even after the last run, so that the key does not start a live run.
+    else
+        return false;
+    return true;
+}
+
+/// Re-executes the shown run up to the playback position as the live run. A kill point that the user has chosen since then
+/// applies to the rest of it. With `messageAction`, messages are delivered manually, starting with that action.
+void LabView::resumeHere(const std::function<void(Run &)> &messageAction)
+{
+    Recording earlier = m_playback.recording(m_session.file());
+    const Experiment &chosen = experiment();
+    if (!m_playback.moment().kill() && chosen.design == earlier.experiment.design) {
+        earlier.experiment.killGap = chosen.killGap;
+        earlier.experiment.killOp = chosen.killOp;
+        earlier.experiment.relayKillGap = chosen.relayKillGap;
+    }
+    qsizetype position = m_playback.position();
+    if (messageAction) {
+        earlier.experiment.messages = true;
+        while (position > 1 && earlier.events[position - 1].kind == EventKind::WorkerStarted)
+            --position; // A worker starts only after the request has arrived.
+    }
+    m_session.resume(earlier, position, messageAction);
+    showLive();
+}
+
+void LabView::actOnMessage(const std::function<void(Run &)> &action)
+{
+    if (m_playback.isLive() && m_playback.isAtEnd())
+        m_session.onPausedRun(action);
+    else
+        resumeHere(action);
+}
+
+void LabView::updateHeading()
+{
+    const Experiment &used = m_playback.timeline().experiment();
+    const bool isLive = m_playback.isLive(), isPresenting = m_playback.isPresenting();
+    QString heading = tr("What happened");
+    if (m_playback.source() == PlaybackModel::Source::Case)
+        heading = tr("Recording: killed %1").arg(m_playback.shownCase().label());
+    else if (isLive && !used.design.steps.isEmpty() && used.clients > 0 && used.design != experiment().design)
+        heading = tr("What happened: %1").arg(used.design.title()); // The run stays when the user picks another design.
+    const bool isLecture = isPresenting && m_playback.source() == PlaybackModel::Source::Saved;
+    m_panels.timeline->setHeading(heading, !isLive && !isLecture);
+    m_panels.timeline->setLeftLecture(isLive && isPresenting && m_lecture.canReturn());
+}
+
+void LabView::updateRaceBar()
+{
+    const bool isPaused = m_session.state() == LabSession::State::Paused && !m_predictions.hasLiveQuestion();
+    m_panels.timeline->race().setRun(m_playback.live().latest(), m_session.choices(), isPaused);
+}
+
+/// Offers the messages that are in flight, unless the run delivers them automatically.
+void LabView::updateDeliveryBar(const Moment &moment)
+{
+    const bool isCurrent = m_playback.isLive() && m_playback.isAtEnd();
+    const bool isAutomatic = isCurrent && (m_session.state() == LabSession::State::Running || !moment.experiment().messages);
+    const bool isHidden = isAutomatic || (m_playback.isPresenting() && !isCurrent) || m_predictions.isAsking();
+    m_panels.timeline->messages().setMessages(isHidden ? QList<Moment::OnItsWay>() : moment.onTheWay(), isCurrent);
+}
+
+// ---- modes ----
+
+void LabView::setAsks(bool asks)
+{
+    m_session.setAsks(asks);
+    m_predictions.setEnabled(asks);
+}
 
 void LabView::setHidesOutcomes(bool hides)
 {
-    m_matrix->setHidesOutcomes(hides);
-    m_tableButton->setChecked(m_tableButton->isChecked() || hides); // There one predicts.
-    m_rails->setKillPointResults(m_cases->fates());
-    showPosition(m_position);
+    m_panels.matrix->setHidesOutcomes(hides);
+    if (hides)
+        m_layout.showOutcomeTable(); // Predictions are made there.
+    m_panels.rails->setKillPointResults(m_cases.fates());
+    m_playback.refresh();
 }
 
 void LabView::setPresenting(bool presenting)
 {
-    m_presenting = presenting;
-    m_choices->setPresenting(presenting);
-    m_rails->setPresenting(presenting);
-    m_story->timeline().setPointing(presenting);
-    m_replay.setInterval(presenting ? kReplaySlowMs : kReplayMs);
-    beginKept();
-    showHeading();
-    showParts();
-    showPosition(m_position);
-}
-
-void LabView::setParts(Parts parts)
-{
-    m_parts = parts;
-    showParts();
+    m_playback.setPresenting(presenting);
+    m_panels.choices->setPresenting(presenting);
+    m_panels.rails->setPresenting(presenting);
+    m_panels.timeline->timeline().setPointing(presenting);
+    m_layout.setPresenting(presenting);
+    m_lecture.updatePresenting();
+    updateHeading();
+    m_playback.refresh();
 }
 
 void LabView::offerTour()
 {
-    m_headline->setOffersTour(true);
-}
-
-/// What is a click away, and nothing of it before an audience.
-void LabView::showParts()
-{
-    const bool needsFields = !m_presenting && m_choices->isMoreShown();
-    if (needsFields && !m_fields)
-        fillDrawer();
-    m_drawer->setVisible(needsFields);
-    showRunParts();
-    m_matrix->setVisible(!m_presenting && m_tableButton->isChecked());
-    m_code->setVisible(!m_presenting && m_codeButton->isChecked());
-    m_fileOps->setVisible(!m_presenting && m_detailsButton->isChecked());
-    m_filesColumn->setVisible(!m_presenting && m_detailsButton->isChecked());
-    m_tableButton->setVisible(!m_presenting);
-    m_codeButton->setVisible(!m_presenting);
-    m_detailsButton->setVisible(!m_presenting);
-    m_rails->setVisible(m_parts >= Parts::Rail);
-    m_columns->widget(2)->setVisible(m_parts == Parts::All);
-    m_tables->setVisible(!m_presenting ||
-                         !m_rails->hasOther()); // Two rails and the timeline fill the screen; it counts the rows, too.
-}
-
-/// The timeline gets back the room that the code has taken.
-void LabView::showCode()
-{
-    if (m_codeButton->isChecked())
-        m_columnsBefore = m_columns->sizes();
-    else if (!m_columnsBefore.isEmpty())
-        m_columns->setSizes(std::exchange(m_columnsBefore, {}));
+    m_panels.headline->setOffersTour(true);
 }
 
 void LabView::resizeEvent(QResizeEvent *event)
 {
-    m_headline->setFixedHeight(std::clamp(window()->height() / 9, 56, 220)); // To be read from the back row.
+    m_panels.headline->setFixedHeight(std::clamp(window()->height() / 9, 56, 220)); // Readable from the back of a room.
     PageView::resizeEvent(event);
 }
 
@@ -323,63 +365,62 @@ void LabView::changeEvent(QEvent *event)
     if (event->type() == QEvent::LanguageChange)
         retranslate();
     if (event->type() == QEvent::LanguageChange || event->type() == QEvent::FontChange)
-        showPosition(m_position);
-    QWidget::changeEvent(event);
+        m_playback.refresh();
+    PageView::changeEvent(event);
 }
 
 void LabView::retranslate()
 {
-    showHeading();
-    m_tableButton->setText(tr("Table"));
-    m_tableButton->setToolTip(tr("Show a table of outcomes for every kill point and for the three basic cases"));
-    m_codeButton->setText(tr("Code"));
-    m_codeButton->setToolTip(tr("Show the design as server code, marking the current line and where the server was killed"));
-    m_detailsButton->setText(tr("Details"));
-    m_detailsButton->setToolTip(tr("Show the files on disk and SQLite’s file operations within each step"));
-    if (m_own)
-        m_choices->setBorrowedFrom(m_own->second());
+    updateHeading();
+    m_layout.retranslate();
+    if (m_settings.isBorrowed())
+        m_panels.choices->setBorrowedFrom(m_settings.origin());
 }
 
-QByteArray LabView::saveLayout() const
+// ---- export ----
+
+QList<Recording> LabView::runs() const
 {
-    QByteArray bytes;
-    QDataStream out(&bytes, QIODevice::WriteOnly);
-    out << m_columns->saveState() << m_rows->saveState() << m_tables->saveState();
-    out << m_choices->isMoreShown() << m_tableButton->isChecked() << m_detailsButton->isChecked() << fontMetrics().height();
-    out << m_codeButton->isChecked() << codeLanguageId(m_code->language());
-    return bytes;
+    if (m_playback.showsSummary())
+        return m_cases.recordings();
+    if (!isSideBySide() && m_playback.hasRun())
+        return {m_playback.recording(m_session.file())};
+    return PageView::runs();
 }
 
-/// What was saved before there was anything to unfold ends after the sizes. Those belong to a size of text: large letters make
-/// the columns take room from each other, which is not to stay when they are gone.
-void LabView::restoreLayout(const QByteArray &state)
+FigureContent LabView::figureContent() const
 {
-    QByteArray columns, rows, tables;
-    QDataStream in(state);
-    in >> columns >> rows >> tables;
-    if (in.status() != QDataStream::Ok)
-        return;
-    bool more = false, table = false, details = false;
-    in >> more >> table >> details;
-    const bool hasParts = in.status() == QDataStream::Ok;
-    int textHeight = 0;
-    in >> textHeight;
-    if (in.status() != QDataStream::Ok || textHeight == fontMetrics().height()) {
-        m_columns->restoreState(columns);
-        m_rows->restoreState(rows);
-        m_tables->restoreState(tables);
+    if (const SideBySide *comparison = m_lecture.comparison())
+        return comparison->figureContent();
+    const Timeline &timeline = m_playback.timeline();
+    const Experiment &used = timeline.experiment();
+    const bool hasRun = m_playback.hasRun();
+    FigureContent content;
+    content.title = figureTitle(hasRun ? used.design : experiment().design);
+    if (hasRun)
+        content.run = Recording{used, m_session.file(), timeline.events()};
+    content.position = m_playback.isAtEnd() && timeline.latest().hasEnded() ? kNoPosition : m_playback.position();
+    content.fileName = QFileInfo(m_session.file()).fileName();
+    if (m_playback.showsSummary())
+        content.fates = m_cases.fates();
+    // Leave out the outcomes if they belong to a design that was picked after this run.
+    if (!m_cases.outcomes().isEmpty() && (!hasRun || m_cases.cases().constFirst().experiment.design == used.design)) {
+        content.cases = m_cases.cases();
+        content.outcomes = m_cases.outcomes();
     }
-    if (!hasParts)
-        return;
-    m_choices->setMoreShown(more);
-    m_tableButton->setChecked(table);
-    m_detailsButton->setChecked(details);
-    bool code = false;
-    QString language;
-    in >> code >> language;
-    m_code->setLanguage(codeLanguageFromId(language).value_or(CodeLanguage::Python));
-    m_codeButton->setChecked(code);
-    showParts();
+    return content;
+}
+
+QList<std::pair<QString, Sheet>> LabView::sheets() const
+{
+    if (const SideBySide *comparison = m_lecture.comparison())
+        return comparison->sheets();
+    QList<std::pair<QString, Sheet>> sheets;
+    for (const Sheet &table : tableSheets(m_playback.moment()))
+        sheets.append({table.name, table});
+    sheets.append({tr("Outcomes at each kill point"),
+                   casesSheet(QStringLiteral("outcomes"), m_cases.cases(), m_cases.outcomes(), experiment().file)});
+    return sheets;
 }
 
 } // namespace retrylab

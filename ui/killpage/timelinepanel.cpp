@@ -1,8 +1,10 @@
 #include "killpage/timelinepanel.h"
 
 #include "killpage/deliverybar.h"
+#include "killpage/playbackmodel.h"
 #include "killpage/racebar.h"
 #include "killpage/rewindbar.h"
+#include "narration/eventtext.h"
 #include "timeline/timelineview.h"
 #include "widgets/elidedlabel.h"
 
@@ -13,8 +15,9 @@
 
 namespace retrylab {
 
-TimelinePanel::TimelinePanel(QWidget *parent)
-    : QWidget(parent), m_heading(new QLabel), m_what(new ElidedLabel), // A long sentence must not widen the window.
+TimelinePanel::TimelinePanel(PlaybackModel &playback, QWidget *parent)
+    : QWidget(parent), m_playback(playback), m_heading(new QLabel),
+      m_what(new ElidedLabel), // A long sentence must not widen the window.
       m_backToLive(new QPushButton), m_backToLecture(new QPushButton), m_resume(new QPushButton), m_race(new RaceBar),
       m_messages(new DeliveryBar), m_timeline(new TimelineView),
       m_rewind(new RewindBar([this](int moment) { return m_timeline->itemText(moment); }))
@@ -45,27 +48,28 @@ TimelinePanel::TimelinePanel(QWidget *parent)
     layout->addWidget(m_timeline, 1);
     layout->addWidget(m_rewind);
 
-    connect(m_backToLive, &QPushButton::clicked, this, &TimelinePanel::liveWanted);
+    connect(m_backToLive, &QPushButton::clicked, &playback, &PlaybackModel::showLive);
     connect(m_backToLecture, &QPushButton::clicked, this, &TimelinePanel::lectureWanted);
     connect(m_resume, &QPushButton::clicked, this, &TimelinePanel::resumeRequested);
-    connect(m_timeline, &TimelineView::positionPicked, this, &TimelinePanel::positionPicked);
-    connect(m_rewind, &RewindBar::picked, this, &TimelinePanel::positionPicked);
+    connect(m_timeline, &TimelineView::positionPicked, &playback, &PlaybackModel::seek);
+    connect(m_rewind, &RewindBar::picked, &playback, &PlaybackModel::seek);
+    // This must be the first widget to hear of a new timeline: a resize would otherwise read events that no longer exist.
+    connect(&playback, &PlaybackModel::timelineReplaced, this, [this] { m_timeline->setTimeline(&m_playback.timeline()); });
+    connect(&playback, &PlaybackModel::eventsAdded, this, [this] {
+        m_timeline->eventsAppended();
+        m_rewind->setCount(int(m_playback.timeline().events().size()));
+    });
+    connect(&playback, &PlaybackModel::momentChanged, this, &TimelinePanel::showPosition);
     retranslate();
 }
 
-void TimelinePanel::setTimeline(const Timeline &timeline)
+void TimelinePanel::showPosition(const Moment &moment)
 {
-    m_timeline->setTimeline(&timeline);
-}
-
-void TimelinePanel::grow(qsizetype count)
-{
-    m_timeline->eventsAppended();
-    m_rewind->setCount(int(count));
-}
-
-void TimelinePanel::setPosition(qsizetype position, qsizetype count, const QString &what)
-{
+    const Timeline &timeline = m_playback.timeline();
+    const qsizetype position = m_playback.position(), count = timeline.events().size();
+    const Event *last = m_playback.lastEvent();
+    const bool onlyOpenedFile = last && last->kind == EventKind::RunEnded && moment.clients().isEmpty();
+    const QString what = last && !onlyOpenedFile ? describe(*last, timeline.experiment()) : QString();
     m_rewind->setPosition(int(position));
     m_timeline->setPosition(position);
     m_resume->setVisible(position > 0 && (position < count || m_backToLive->isVisibleTo(this)));
@@ -74,10 +78,10 @@ void TimelinePanel::setPosition(qsizetype position, qsizetype count, const QStri
     m_what->setToolTip(text);
 }
 
-void TimelinePanel::setHeading(const QString &heading, bool isRecording)
+void TimelinePanel::setHeading(const QString &heading, bool offersLiveRun)
 {
     m_heading->setText(heading);
-    m_backToLive->setVisible(isRecording);
+    m_backToLive->setVisible(offersLiveRun);
 }
 
 void TimelinePanel::setLeftLecture(bool left)

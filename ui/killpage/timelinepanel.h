@@ -11,46 +11,43 @@ namespace retrylab {
 
 class ElidedLabel;
 class DeliveryBar;
+class PlaybackModel;
 class RaceBar;
 class RewindBar;
 class TimelineView;
 
-/// What happened: the timeline of a run, and the slider that goes back in it.
+/// The "What happened" panel: the timeline of the run that is shown, and a slider for the playback position.
 class TimelinePanel : public QWidget
 {
     Q_OBJECT
 public:
-    explicit TimelinePanel(QWidget *parent = nullptr);
+    explicit TimelinePanel(PlaybackModel &playback, QWidget *parent = nullptr);
 
     TimelineView &timeline() { return *m_timeline; }
     RaceBar &race() { return *m_race; }
     DeliveryBar &messages() { return *m_messages; }
-    void setTimeline(const Timeline &timeline);
-    /// The timeline has grown.
-    void grow(qsizetype count);
-    void setPosition(qsizetype position, qsizetype count, const QString &what);
-    /// isRecording: not of the live run, to which a button leads back.
-    void setHeading(const QString &heading, bool isRecording);
-    /// A lecture was left for the live run, and a button leads back to it.
+    /// `offersLiveRun` shows the button that returns to the live run.
+    void setHeading(const QString &heading, bool offersLiveRun);
+    /// Shows or hides the button that returns from the live run to the lecture.
     void setLeftLecture(bool left);
 
 Q_SIGNALS:
-    void positionPicked(qsizetype position);
-    void liveWanted();
     void lectureWanted();
-    /// From the moment that is shown.
+    /// The user wants to resume the run from the playback position.
     void resumeRequested();
 
 protected:
     void changeEvent(QEvent *event) override;
 
 private:
+    void showPosition(const Moment &moment);
     void retranslate();
 
+    PlaybackModel &m_playback;
     QLabel *m_heading;
-    ElidedLabel *m_what; ///< The event at the present position, in words.
+    ElidedLabel *m_what; ///< Describes the last event.
     QPushButton *m_backToLive, *m_backToLecture;
-    QPushButton *m_resume; ///< There is more than the present to go on from.
+    QPushButton *m_resume;
     RaceBar *m_race;
     DeliveryBar *m_messages;
     TimelineView *m_timeline;

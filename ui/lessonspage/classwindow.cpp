@@ -99,15 +99,15 @@ void ClassWindow::read()
     };
     BackgroundTask::run(*this, load, [this](const auto &loaded) {
         const auto &[lessons, classroom] = loaded;
-            m_isRead = true;
-            m_lessons = lessons;
-            if (classroom)
-                m_read = *classroom;
-            else
-                m_error = classroom.error();
-            fill();
-            m_questions->setCurrentRow(0);
-            m_tabs->setCurrentIndex(m_answers.isEmpty() && !m_read.notes.isEmpty() ? NotesTab : QuestionsTab);
+        m_isRead = true;
+        m_lessons = lessons;
+        if (classroom)
+            m_read = *classroom;
+        else
+            m_error = classroom.error();
+        fill();
+        m_questions->setCurrentRow(0);
+        m_tabs->setCurrentIndex(m_answers.isEmpty() && !m_read.notes.isEmpty() ? NotesTab : QuestionsTab);
     });
 }
 

@@ -34,7 +34,8 @@ void ProgressStore::startSync()
     if (m_isSyncing || (m_pending.isEmpty() && m_waiting.isEmpty()))
         return;
     m_isSyncing = true;
-    m_task.queueAlways([this, edits = std::exchange(m_pending, {}), waiting = std::exchange(m_waiting, {})](const BackgroundTask::Context &context) {
+    m_task.queueAlways([this, edits = std::exchange(m_pending, {}),
+                        waiting = std::exchange(m_waiting, {})](const BackgroundTask::Context &context) {
         context.post([this, waiting, state = m_file.sync(edits)] {
             finishSync(state);
             for (const auto &done : waiting)

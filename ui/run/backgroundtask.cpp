@@ -6,7 +6,8 @@ namespace retrylab {
 
 BackgroundTask::Context::Context(QObject *owner, std::stop_token stop, std::stop_token stale)
     : m_owner(owner), m_stop(std::move(stop)), m_stale(std::move(stale))
-{}
+{
+}
 
 void BackgroundTask::Context::post(std::function<void()> callback) const
 {

@@ -119,7 +119,8 @@ private:
 
 SearchSession::SearchSession(const QString &workerProgram, QObject *parent)
     : QObject(parent), m_searcher(new Searcher(*this, workerProgram)), m_task(QStringLiteral("search"), m_searcher)
-{}
+{
+}
 
 void SearchSession::start(const SearchQuestion &question, AttackKind last)
 {

@@ -47,12 +47,12 @@ void LectureFile::save()
     BackgroundTask::run(*this, isUnchanged, [this, path = m_path](bool mayOverwrite) {
         if (mayOverwrite)
             return write(path);
-            finish(false);
-            Q_EMIT m_files.failed({ErrorCode::BadArgument,
-                                   tr("The lecture was not saved: %1 has changed since you opened it. Use “Save as…” to "
-                                      "replace that file or choose another name.")
-                                       .arg(QDir::toNativeSeparators(path)),
-                                   {}});
+        finish(false);
+        Q_EMIT m_files.failed({ErrorCode::BadArgument,
+                               tr("The lecture was not saved: %1 has changed since you opened it. Use “Save as…” to "
+                                  "replace that file or choose another name.")
+                                   .arg(QDir::toNativeSeparators(path)),
+                               {}});
     });
 }
 

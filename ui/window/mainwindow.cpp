@@ -109,7 +109,7 @@ MainWindow::MainWindow(const QString &workerProgram, QWidget *parent)
             [this](const QList<SavedRun> &runs, const QString &path, const QDateTime &modified) {
                 m_messages->clear();
                 showPage(Page::Lab);
-                m_runFiles->lecture().noteOpened(view().showRuns(runs, QFileInfo(path).fileName()), path, modified);
+                m_runFiles->lecture().noteOpened(view().showRuns(runs), path, modified);
             });
     const auto openLab = [this] {
         if (m_session.file().isEmpty()) // The window was started with runs.
@@ -157,7 +157,7 @@ MainWindow::MainWindow(const QString &workerProgram, QWidget *parent)
     connect(&m_designs, &DesignShelf::failed, m_messages, &MessageBar::show);
     connect(&m_designs, &DesignShelf::changed, this, [this] {
         if (m_view)
-            m_view->setOwnDesigns(m_designs.runnable());
+            m_view->settings().setOwnDesigns(m_designs.runnable());
     });
     retranslate();
     resize(QSize(1366, 768).boundedTo(screen()->availableSize()));
@@ -187,8 +187,8 @@ void MainWindow::makeMenus()
     m_defaults = m_actions.add({}, QT_TR_NOOP("Default settings"),
                                QT_TR_NOOP("Restore all experiment settings to their defaults"), [this] {
                                    showPage(Page::Lab);
-                                   view().giveBack();
-                                   view().setExperiment(LabView::usual());
+                                   view().settings().giveBack();
+                                   view().setExperiment(ExperimentModel::defaults());
                                });
     m_defaults->setObjectName(QStringLiteral("defaultSettings"));
 
@@ -230,7 +230,7 @@ void MainWindow::makeMenus()
     connect(m_helpMenu, &HelpMenu::tourWanted, this, &MainWindow::showRound);
     connect(m_helpMenu, &HelpMenu::adviceWanted, this, [this] {
         showPage(Page::Lab);
-        view().advise();
+        view().showDesignGuide();
     });
     menuBar()->addMenu(m_helpMenu);
 
@@ -328,7 +328,8 @@ void MainWindow::dragEnterEvent(QDragEnterEvent *event)
 void MainWindow::dropEvent(QDropEvent *event)
 {
     const QString path = LabFiles::dragged(*event->mimeData());
-    BackgroundTask::run(*this, [path] { return isFolderOrZip(path); },
+    BackgroundTask::run(
+        *this, [path] { return isFolderOrZip(path); },
         [this, path](bool isClass) { isClass ? showClass(path) : openGiven(path, false); });
 }
 
@@ -436,7 +437,7 @@ void MainWindow::closeEvent(QCloseEvent *event)
     if (m_view) {
         settings.setValue(QStringLiteral("layout"), m_view->saveLayout());
         settings.setValue(QStringLiteral("experiment"),
-                          QJsonDocument(savedExperiment(m_view->ownExperiment())).toJson(QJsonDocument::Compact));
+                          QJsonDocument(savedExperiment(m_view->settings().own())).toJson(QJsonDocument::Compact));
     }
     event->setAccepted(saveSettingsOrAsk(this));
 }

@@ -90,8 +90,8 @@ PageView *MainWindow::makeLab()
     const QByteArray saved = QSettings().value(QStringLiteral("experiment")).toByteArray();
     if (const QJsonDocument json = QJsonDocument::fromJson(saved); json.isObject())
         m_view->setExperiment(experimentFromSaved(json.object(), m_view->experiment()));
-    m_view->setOwnDesigns(m_designs.runnable());
-    connect(m_view, &LabView::experimentChanged, this, &MainWindow::refresh);
+    m_view->settings().setOwnDesigns(m_designs.runnable());
+    connect(&m_view->settings(), &ExperimentModel::edited, this, &MainWindow::refresh);
     connect(m_view, &LabView::goOnWanted, m_controls, &RunControls::goOn);
     connect(m_view, &LabView::caseWanted, this, [this](const Experiment &experiment, const std::function<QString()> &from) {
         view().borrow(experiment, from);
@@ -176,7 +176,7 @@ void MainWindow::connectTask()
     });
     connect(m_task, &TaskBar::left, this, [this] {
         m_task->end();
-        view().giveBack();
+        view().settings().giveBack();
         showPage(Page::Lessons);
     });
 }
@@ -232,7 +232,7 @@ void MainWindow::leaveCut()
     if (m_beforeCut.isEmpty())
         return;
     m_beforeCut.clear();
-    view().giveBack();
+    view().settings().giveBack();
 }
 
 QString MainWindow::nameOf(Page page) const

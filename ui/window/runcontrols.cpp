@@ -243,10 +243,10 @@ void RunControls::askBeforeDeleting(const Experiment &experiment, int pace, cons
 
 bool RunControls::canRun()
 {
-    const LabView &lab = m_lab();
-    if (!lab.isValid())
-        m_messages.show({ErrorCode::BadArgument, lab.problem(), {}});
-    return lab.isValid();
+    const QString problem = m_lab().problem();
+    if (!problem.isEmpty())
+        m_messages.show({ErrorCode::BadArgument, problem, {}});
+    return problem.isEmpty();
 }
 
 void RunControls::runOrPause()

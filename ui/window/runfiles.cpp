@@ -122,17 +122,17 @@ void RunFiles::saveShown(bool asPage)
         return QFileInfo::exists(path) && QFileInfo(path) == QFileInfo(lecturePath);
     };
     BackgroundTask::run(*this, isLectureFile, [this, runs, path, asPage](bool isLecture) {
-            const auto ignore = [](const Result<QDateTime> &) {};
-            if (isLecture)
-                Q_EMIT failed(
-                    {ErrorCode::BadArgument,
-                     tr("Not saved: this run would replace the open lecture %1. Choose another name, or use “Save lecture”.")
-                         .arg(QDir::toNativeSeparators(path)),
-                     {}});
-            else if (asPage)
-                writePage(runs, path, ignore);
-            else
-                write(runs, path, ignore);
+        const auto ignore = [](const Result<QDateTime> &) {};
+        if (isLecture)
+            Q_EMIT failed(
+                {ErrorCode::BadArgument,
+                 tr("Not saved: this run would replace the open lecture %1. Choose another name, or use “Save lecture”.")
+                     .arg(QDir::toNativeSeparators(path)),
+                 {}});
+        else if (asPage)
+            writePage(runs, path, ignore);
+        else
+            write(runs, path, ignore);
     });
 }
 
@@ -160,11 +160,11 @@ void RunFiles::write(const QList<SavedRun> &runs, const QString &path, const Wri
         return writePage(runs, path, done);
     const auto save = [path, runs] { return modifiedAfter(saveRuns(runs, path), path); };
     BackgroundTask::run(*this, save, [this, path, done](const Result<QDateTime> &saved) {
-            if (saved)
-                Q_EMIT told(tr("Saved to %1").arg(QDir::toNativeSeparators(path)));
-            else
-                Q_EMIT failed(saved.error());
-            done(saved);
+        if (saved)
+            Q_EMIT told(tr("Saved to %1").arg(QDir::toNativeSeparators(path)));
+        else
+            Q_EMIT failed(saved.error());
+        done(saved);
     });
 }
 
@@ -199,10 +199,12 @@ void RunFiles::writePage(const QList<SavedRun> &runs, const QString &path, const
             if (error == QProcess::FailedToStart)
                 end(false);
         });
-        maker->start(QDir(QCoreApplication::applicationDirPath()).filePath(QStringLiteral("retrylab")),
-                     {QStringLiteral("page"), runFile, QStringLiteral("-o"), page, QStringLiteral("--lang"), Language::current()});
+        maker->start(
+            QDir(QCoreApplication::applicationDirPath()).filePath(QStringLiteral("retrylab")),
+            {QStringLiteral("page"), runFile, QStringLiteral("-o"), page, QStringLiteral("--lang"), Language::current()});
     };
-    BackgroundTask::run(*this, [folder, runFile, runs] { return saveRuns(runs, runFile); },
+    BackgroundTask::run(
+        *this, [folder, runFile, runs] { return saveRuns(runs, runFile); },
         [make, report](const Result<> &saved) { saved ? make() : report(saved.error()); });
 }
 

@@ -19,37 +19,37 @@ namespace {
 struct Stop
 {
     const char *text;
-    LabView::Parts parts;
+    LabLayout::Parts parts;
     const char *design = nullptr; ///< To be run; the next stop comes when that is over. None: somebody reads, and goes on.
     const char *kill = nullptr;   ///< Where it dies.
 };
 
 constexpr std::array kStops{
-    Stop{QT_TRANSLATE_NOOP("retrylab::Tour", "A client asks a server to create a report. Press Run."), LabView::Parts::Story,
+    Stop{QT_TRANSLATE_NOOP("retrylab::Tour", "A client asks a server to create a report. Press Run."), LabLayout::Parts::Timeline,
          "one-commit"},
     Stop{QT_TRANSLATE_NOOP("retrylab::Tour", "The server stored the job and its completion record atomically, in one COMMIT."),
-         LabView::Parts::Story},
+         LabLayout::Parts::Timeline},
     Stop{QT_TRANSLATE_NOOP(
              "retrylab::Tour",
              "These are the server’s steps. This time it will be killed at the flag, just before COMMIT. Press Run."),
-         LabView::Parts::Rail, "one-commit", "before-commit"},
+         LabLayout::Parts::Rail, "one-commit", "before-commit"},
     Stop{QT_TRANSLATE_NOOP("retrylab::Tour", "The crash discarded the uncommitted changes. The retry then created the job "
                                              "exactly once, so retrying was safe."),
-         LabView::Parts::Rail},
+         LabLayout::Parts::Rail},
     Stop{QT_TRANSLATE_NOOP("retrylab::Tour", "Now the same server will be killed after COMMIT, before it replies. Press Run."),
-         LabView::Parts::Rail, "one-commit", "after-commit"},
+         LabLayout::Parts::Rail, "one-commit", "after-commit"},
     Stop{QT_TRANSLATE_NOOP(
              "retrylab::Tour",
              "The retry found the record and returned the stored result: REPLAY. The record makes the request idempotent."),
-         LabView::Parts::Rail},
+         LabLayout::Parts::Rail},
     Stop{QT_TRANSLATE_NOOP("retrylab::Tour",
                            "This server commits the job first and the record later. It will be killed in between. Press Run."),
-         LabView::Parts::Choices, "effect-first", "before-insert-record"},
+         LabLayout::Parts::Choices, "effect-first", "before-insert-record"},
     Stop{QT_TRANSLATE_NOOP("retrylab::Tour", "One request created two jobs, because the first attempt left no record. Retrying "
                                              "is safe when the job and its record commit atomically."),
-         LabView::Parts::Choices},
+         LabLayout::Parts::Choices},
     Stop{QT_TRANSLATE_NOOP("retrylab::Tour", "Your turn: move the flag, choose another design or continue with the lessons."),
-         LabView::Parts::All},
+         LabLayout::Parts::All},
 };
 
 } // namespace
@@ -100,8 +100,8 @@ void Tour::end()
     hide();
     for (QAction *action : std::as_const(m_later))
         action->setVisible(true);
-    m_lab().setParts(LabView::Parts::All);
-    m_lab().giveBack();
+    m_lab().setParts(LabLayout::Parts::All);
+    m_lab().settings().giveBack();
 }
 
 void Tour::go(int at)
@@ -113,13 +113,13 @@ void Tour::go(int at)
     m_hasDied = false;
     lab.setParts(stop.parts);
     if (stop.design) {
-        Experiment experiment = LabView::usual();
+        Experiment experiment = ExperimentModel::defaults();
         experiment.design = *findDesign(QString::fromLatin1(stop.design));
         experiment.killGap = stop.kill ? killPointFromId(experiment.design, QString::fromLatin1(stop.kill)) : std::nullopt;
         lab.borrow(experiment, [] { return tr("3-minute tour"); });
         m_session.reset(experiment); // The last run tells of something else.
     }
-    if (stop.parts == LabView::Parts::All) {
+    if (stop.parts == LabLayout::Parts::All) {
         for (QAction *action : std::as_const(m_later))
             action->setVisible(true);
     }

@@ -37,7 +37,7 @@ private Q_SLOTS:
     {
         const Experiment own = m_window->view().experiment();
         const QList<RequirementQuestion> questions = requirementQuestions();
-        m_window->view().advise();
+        m_window->view().showDesignGuide();
         for (int question = 0; question < questions.size(); ++question) {
             for (const int answer : {0, 1}) {
                 const RequirementQuestion::Answer &doubted = questions[question].answers[std::size_t(answer)];
@@ -53,20 +53,20 @@ private Q_SLOTS:
             }
         }
         click<QPushButton>("doubt3");
-        m_window->view().advise();
+        m_window->view().showDesignGuide();
         click<QPushButton>("useDesign"); // With the answers of before, and nothing of the doubt.
-        QCOMPARE(m_window->view().ownExperiment().design.id, "payment-phases");
+        QCOMPARE(m_window->view().settings().own().design.id, "payment-phases");
         QCOMPARE(m_window->view().experiment().keepSeconds, own.keepSeconds);
     }
 
     void anotherDesignEndsTheDoubt()
     {
-        m_window->view().advise();
+        m_window->view().showDesignGuide();
         click<QPushButton>("doubt3");
         QTRY_VERIFY(now().experiment().keepSeconds && now().kill());
         settle();
         click<QToolButton>("design-effect-only");
-        QCOMPARE(m_window->view().ownExperiment().design.id, "effect-only");
+        QCOMPARE(m_window->view().settings().own().design.id, "effect-only");
         QVERIFY(!m_window->view().experiment().keepSeconds);
     }
 
@@ -108,7 +108,7 @@ private Q_SLOTS:
 
     void saysWhatItsAdviceLeavesOpen()
     {
-        m_window->view().advise();
+        m_window->view().showDesignGuide();
         choose(0, 1);
         QVERIFY(label("advice").contains("at-least-once"));
         choose(1, 1);
@@ -122,7 +122,7 @@ private Q_SLOTS:
     {
         for (const QString &language : Language::all()) {
             Language::use(language);
-            take(LabView::usual().design); // Then there is room for all three.
+            take(ExperimentModel::defaults().design); // Then there is room for all three.
             const auto *longest = find<QToolButton>("design-one-commit");
             QTRY_VERIFY(longest->width() >= longest->sizeHint().width());
             for (const Design &design : builtInDesigns()) {

@@ -250,13 +250,13 @@ private Q_SLOTS:
         other.keepSeconds = 60;
         m_window->view().borrow(other, [] { return QStringLiteral("Retention"); });
         QVERIFY(find<QToolButton>("ownSettings")->isVisible());
-        QCOMPARE(m_window->view().ownExperiment(), own);
+        QCOMPARE(m_window->view().settings().own(), own);
         QTest::mouseClick(find<QToolButton>("ownSettings"), Qt::LeftButton);
         QCOMPARE(m_window->view().experiment(), own);
         QVERIFY(!find<QToolButton>("ownSettings")->isVisible());
         click<QToolButton>("design-effect-only");
         find<QAction>("defaultSettings")->trigger();
-        QCOMPARE(m_window->view().experiment(), LabView::usual());
+        QCOMPARE(m_window->view().experiment(), ExperimentModel::defaults());
     }
 
     /// The whole run is in view, also beside another design and before an audience.

@@ -207,7 +207,7 @@ class TestFitting : public QObject, private PagesTest
         const Timeline &live = m_window->session().timeline();
         SavedRun other{{live.experiment(), file(), live.events().first(live.events().size() / 2)},
                        QStringLiteral("Words for the class")};
-        m_window->view().showRuns({{{live.experiment(), file(), live.events()}}, other}, QStringLiteral("x.retrylab"));
+        m_window->view().showRuns({{{live.experiment(), file(), live.events()}}, other});
         auto *runs = find<QListWidget>("runs");
         runs->selectAll();
         for (const auto *button : find<RunList>()->findChildren<QPushButton *>())

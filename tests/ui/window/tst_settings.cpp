@@ -169,7 +169,8 @@ private Q_SLOTS:
             const Experiment saved = experiment();
             const QByteArray json = QJsonDocument(savedExperiment(saved)).toJson(QJsonDocument::Compact);
             const QByteArray read = parseIni(formatIni({{"experiment", json}})).value("experiment").toByteArray();
-            QVERIFY2(experimentFromSaved(QJsonDocument::fromJson(read).object(), LabView::usual()) == saved, json.constData());
+            QVERIFY2(experimentFromSaved(QJsonDocument::fromJson(read).object(), ExperimentModel::defaults()) == saved,
+                     json.constData());
         }
     }
 

@@ -77,7 +77,7 @@ protected:
             if (auto *button = find<QToolButton>(part); !button->isChecked())
                 QTest::mouseClick(button, Qt::LeftButton);
         }
-        if (m_window->view().experiment() == LabView::usual())
+        if (m_window->view().experiment() == ExperimentModel::defaults())
             chooseDesign(u"one-commit");
         QCoreApplication::processEvents(); // The layout's own requests are posted events.
     }

@@ -1,0 +1,73 @@
+#pragma once
+
+#include "experiment/experiment.h"
+
+#include <QObject>
+
+#include <functional>
+#include <optional>
+
+namespace retrylab {
+
+/// The experiment that Run would start. Panels subscribe to changed() and report edits with edit(); there are no widgets here.
+///
+/// A lesson, a saved run or another page can lend it an experiment. The user's own one is then set aside until giveBack().
+class ExperimentModel : public QObject
+{
+    Q_OBJECT
+public:
+    /// Returns the name of the lender in the current language.
+    using Origin = std::function<QString()>;
+
+    using QObject::QObject;
+
+    /// The settings at the first start.
+    static Experiment defaults();
+
+    const Experiment &current() const { return m_current; }
+    /// The user's own experiment, which is the one that is saved between sessions.
+    const Experiment &own() const { return m_loan ? m_loan->own : m_current; }
+    /// Replaces the experiment without checking its schedule, and without emitting edited().
+    void set(const Experiment &experiment);
+
+    /// Applies a change by the user. Drops the recorded schedule if it no longer fits.
+    void edit(const std::function<void(Experiment &)> &change);
+    void setDesign(const Design &design);
+    /// A run has at most one kill, so each of these clears the other's kill point.
+    void setKillPoint(std::optional<int> gap, std::optional<int> fileOp = {});
+    void setRelayKillPoint(std::optional<int> gap);
+    void dropSchedule();
+
+    const QList<Design> &ownDesigns() const { return m_ownDesigns; }
+    /// If the experiment uses one of these designs, it gets the new version.
+    void setOwnDesigns(const QList<Design> &designs);
+
+    void borrow(const Experiment &experiment, const Origin &origin);
+    void giveBack();
+    bool isBorrowed() const { return m_loan.has_value(); }
+    /// Empty unless the experiment is borrowed.
+    QString origin() const { return m_loan ? m_loan->origin() : QString(); }
+
+Q_SIGNALS:
+    void aboutToBeEdited();
+    /// Emitted for every change.
+    void changed(const retrylab::Experiment &experiment);
+    /// Follows changed() after an edit and after giveBack().
+    void edited(const retrylab::Experiment &experiment);
+    /// Precedes changed() in borrow() and giveBack().
+    void originChanged();
+    void ownDesignsChanged(const QList<retrylab::Design> &designs);
+
+private:
+    struct Loan
+    {
+        Experiment own;
+        Origin origin;
+    };
+
+    Experiment m_current;
+    std::optional<Loan> m_loan;
+    QList<Design> m_ownDesigns;
+};
+
+} // namespace retrylab

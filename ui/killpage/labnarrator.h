@@ -1,0 +1,46 @@
+#pragma once
+
+#include "narration/headline.h"
+
+#include <QObject>
+
+namespace retrylab {
+
+class CaseRunner;
+class ExperimentModel;
+class HeadlineBar;
+class LabSession;
+class PlaybackModel;
+class PredictionController;
+class WhyPanel;
+
+/// Chooses the headline and the explanation of the lab page. The sentences about a run come from app/narration; this class
+/// adapts them to the state of the page, such as an open question, a hidden outcome or changed settings.
+class LabNarrator : public QObject
+{
+    Q_OBJECT
+public:
+    LabNarrator(const LabSession &session, const ExperimentModel &experiment, PlaybackModel &playback,
+                const PredictionController &predictions, CaseRunner &cases, HeadlineBar &headline, WhyPanel &why);
+
+    /// Starts following the models. Call it last: the texts depend on the other subscribers being up to date.
+    void subscribe();
+    /// `moment` is the state at the playback position.
+    Headline headlineFor(const Moment &moment) const;
+
+private:
+    void showHeadline(const Moment &moment);
+    void showExplanation(const Moment &moment);
+    void summarise();
+    bool haveSettingsChanged(const Moment &moment) const;
+
+    const LabSession &m_session;
+    const ExperimentModel &m_experiment;
+    PlaybackModel &m_playback;
+    const PredictionController &m_predictions;
+    CaseRunner &m_cases;
+    HeadlineBar &m_headline;
+    WhyPanel &m_why;
+};
+
+} // namespace retrylab

@@ -1,0 +1,135 @@
+#include "killpage/playbackmodel.h"
+
+#include <algorithm>
+
+namespace retrylab {
+
+namespace {
+constexpr qsizetype kEventsBeforeCrash = 6;
+constexpr int kReplayMs = 700, kReplaySlowMs = 1400; ///< Per event: long enough to read each headline.
+} // namespace
+
+PlaybackModel::PlaybackModel(const Timeline &live, QObject *parent) : QObject(parent), m_live(live)
+{
+    m_replay.setObjectName(QStringLiteral("replay"));
+    m_replay.setInterval(kReplayMs);
+    connect(&m_replay, &QTimer::timeout, this, &PlaybackModel::advanceReplay);
+}
+
+Recording PlaybackModel::recording(const QString &file) const
+{
+    return {timeline().experiment(), file, timeline().events() + m_unrevealed};
+}
+
+const Event *PlaybackModel::lastEvent() const
+{
+    return m_position > 0 ? &timeline().events()[m_position - 1] : nullptr;
+}
+
+void PlaybackModel::showLive()
+{
+    Q_EMIT aboutToShowLive();
+    m_showsSummary = false;
+    if (isLive())
+        seek(m_live.events().size());
+    else
+        load(Source::Live, {}, 0);
+}
+
+void PlaybackModel::showCase(const Case &one, const Recording &recording)
+{
+    m_case = one;
+    load(Source::Case, recording, recording.events.size());
+}
+
+void PlaybackModel::showSaved(const Recording &recording, bool fromStart)
+{
+    load(Source::Saved, recording, fromStart ? 1 : recording.events.size());
+}
+
+void PlaybackModel::load(Source source, const Recording &recording, qsizetype revealed)
+{
+    m_source = source;
+    m_recorded.start(recording.experiment);
+    for (const Event &event : recording.events.mid(0, revealed))
+        m_recorded.append(event);
+    m_unrevealed = recording.events.mid(revealed);
+    announceTimeline();
+}
+
+void PlaybackModel::reveal(const std::function<bool()> &isDone)
+{
+    do {
+        m_recorded.append(m_unrevealed.takeFirst());
+        m_position = m_recorded.events().size();
+    } while (!isDone() && hasUnrevealed());
+    sync();
+}
+
+void PlaybackModel::seek(qsizetype position)
+{
+    const qsizetype count = timeline().events().size();
+    position = std::clamp<qsizetype>(position, 0, count);
+    m_showsSummary = m_showsSummary && position == m_position;
+    m_position = position;
+    m_isAtEnd = position == count;
+    const Event *last = lastEvent();
+    Q_EMIT momentChanged(moment(), last ? last->worker : -1);
+}
+
+void PlaybackModel::liveRestarted()
+{
+    if (isLive())
+        announceTimeline();
+}
+
+void PlaybackModel::announceTimeline()
+{
+    m_isAtEnd = true;
+    m_replay.stop();
+    Q_EMIT timelineReplaced();
+    sync();
+}
+
+void PlaybackModel::sync()
+{
+    Q_EMIT eventsAdded();
+    seek(m_isAtEnd ? timeline().events().size() : m_position);
+}
+
+qsizetype PlaybackModel::crashPosition() const
+{
+    const QList<Event> &events = timeline().events();
+    const auto kill = std::find_if(events.crbegin(), events.crend(),
+                                   [](const Event &event) { return event.kind == EventKind::Killed; });
+    return std::distance(kill, events.crend());
+}
+
+void PlaybackModel::seekToCrash()
+{
+    if (const qsizetype crash = crashPosition(); crash > 0)
+        seek(crash);
+}
+
+void PlaybackModel::replayCrash()
+{
+    m_replayPosition = std::max<qsizetype>(1, crashPosition() - kEventsBeforeCrash);
+    seek(m_replayPosition);
+    m_replay.start();
+}
+
+void PlaybackModel::advanceReplay()
+{
+    if (m_position != m_replayPosition || m_position >= crashPosition())
+        m_replay.stop();
+    else
+        seek(++m_replayPosition);
+}
+
+void PlaybackModel::setPresenting(bool presenting)
+{
+    m_isPresenting = presenting;
+    m_replay.setInterval(presenting ? kReplaySlowMs : kReplayMs);
+}
+
+} // namespace retrylab

@@ -1,0 +1,107 @@
+#pragma once
+
+#include "history/moment.h"
+
+#include <QObject>
+#include <QTimer>
+
+#include <functional>
+
+namespace retrylab {
+
+/// Which run the lab page shows, and the position in it. Panels subscribe to the signals; there are no widgets here.
+///
+/// The position is a number of events. While it is at the end of the run, it follows new events.
+class PlaybackModel : public QObject
+{
+    Q_OBJECT
+public:
+    enum class Source {
+        Live,  ///< The session's current run.
+        Case,  ///< The recording of one kill point case.
+        Saved, ///< A run from a file, which a lecture reveals step by step.
+    };
+
+    /// `live` must outlive the model. Report its changes with liveRestarted() and sync().
+    explicit PlaybackModel(const Timeline &live, QObject *parent = nullptr);
+
+    Source source() const { return m_source; }
+    bool isLive() const { return m_source == Source::Live; }
+    const Timeline &live() const { return m_live; }
+    /// The run that is shown, without its unrevealed events.
+    const Timeline &timeline() const { return isLive() ? m_live : m_recorded; }
+    /// The run that is shown, including its unrevealed events.
+    Recording recording(const QString &file) const;
+    /// Meaningful only with Source::Case.
+    const Case &shownCase() const { return m_case; }
+
+    qsizetype position() const { return m_position; }
+    bool isAtEnd() const { return m_isAtEnd; }
+    /// The state at the current position.
+    Moment moment() const { return timeline().at(m_position); }
+    /// The event just before the position; nullptr at the start.
+    const Event *lastEvent() const;
+    /// False at position 0, and if the timeline only records that a file was opened or reset.
+    bool hasRun() const { return m_position > 0 && timeline().experiment().clients > 0; }
+
+    /// Each of these switches the source and moves to its end.
+    void showLive();
+    void showCase(const Case &one, const Recording &recording);
+    /// With `fromStart`, only the first event is shown, and reveal() adds the others.
+    void showSaved(const Recording &recording, bool fromStart);
+
+    bool hasUnrevealed() const { return !m_unrevealed.isEmpty(); }
+    /// Appends unrevealed events until `isDone`, which is called after each one, returns true. Requires hasUnrevealed().
+    void reveal(const std::function<bool()> &isDone);
+
+    /// Clamps the position to the timeline. Always emits momentChanged().
+    void seek(qsizetype position);
+    /// Makes the panels redraw the current moment.
+    void refresh() { seek(m_position); }
+    /// Call when the live timeline has started a new run.
+    void liveRestarted();
+    /// Call when the live timeline has new events.
+    void sync();
+
+    /// The position just after the last kill; 0 if there was none.
+    qsizetype crashPosition() const;
+    void seekToCrash();
+    /// Plays the last few events up to the crash. Seeking elsewhere stops it.
+    void replayCrash();
+
+    /// While this is set, the page summarises all kill points instead of describing the moment. Moving or going live clears it.
+    bool showsSummary() const { return m_showsSummary; }
+    void showSummary() { m_showsSummary = true; }
+
+    bool isPresenting() const { return m_isPresenting; }
+    void setPresenting(bool presenting);
+
+Q_SIGNALS:
+    /// Emitted by every showLive() before anything changes, even if the source is already live.
+    void aboutToShowLive();
+    /// timeline() is a different run. Indices into the old one are invalid. eventsAdded() follows.
+    void timelineReplaced();
+    /// The shown or the live timeline may have new events. momentChanged() follows.
+    void eventsAdded();
+    /// `activeWorker` is the worker of lastEvent(), or -1.
+    void momentChanged(const retrylab::Moment &moment, int activeWorker);
+
+private:
+    void load(Source source, const Recording &recording, qsizetype revealed);
+    void announceTimeline();
+    void advanceReplay();
+
+    const Timeline &m_live;
+    Source m_source = Source::Live;
+    Timeline m_recorded; ///< Shown unless the source is live.
+    QList<Event> m_unrevealed;
+    Case m_case;
+    qsizetype m_position = 0;
+    bool m_isAtEnd = true;
+    bool m_showsSummary = false;
+    bool m_isPresenting = false;
+    QTimer m_replay{this};
+    qsizetype m_replayPosition = 0; ///< Where the crash replay last moved to.
+};
+
+} // namespace retrylab

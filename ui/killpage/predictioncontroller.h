@@ -1,0 +1,66 @@
+#pragma once
+
+#include "narration/prediction.h"
+
+#include <QObject>
+
+#include <functional>
+#include <optional>
+
+namespace retrylab {
+
+class PlaybackModel;
+
+/// Asks after a crash how the run will end, and remembers the answer. Has no widgets.
+///
+/// The live run and a saved run each have their own question: the live run stays paused while the user views something else.
+class PredictionController : public QObject
+{
+    Q_OBJECT
+public:
+    /// `isOutcomeHidden` returns whether the outcome table still hides the result of the selected kill point.
+    PredictionController(PlaybackModel &playback, std::function<bool()> isOutcomeHidden, QObject *parent = nullptr);
+
+    /// Disabling it withdraws the open questions.
+    void setEnabled(bool enabled);
+
+    /// Call when the live run has paused after a crash. Opens a question, or emits continueLive() if there is nothing to ask.
+    void askAboutLiveRun();
+    /// Call when the live run has resumed or been replaced.
+    void closeLiveQuestion();
+    /// Call after each revealed event of a saved run. Opens or closes its question, and returns whether it is open.
+    bool askAboutSavedRun();
+    /// An empty prediction skips the question.
+    void answer(const Prediction &prediction);
+
+    bool hasLiveQuestion() const { return m_liveQuestion.has_value(); }
+    bool isAsking() const { return m_liveQuestion || m_savedQuestion; }
+    /// The question for the run that is shown; none while the user views an earlier point.
+    std::optional<CrashQuestion> visibleQuestion() const;
+    /// The prediction to compare with `moment`, or nullptr.
+    const Prediction *predictionFor(const Moment &moment) const;
+    /// Whether the outcome at `moment` stays hidden until the user makes a prediction in the outcome table.
+    bool awaitsTablePrediction(const Moment &moment) const;
+
+Q_SIGNALS:
+    void liveQuestionChanged(bool isOpen);
+    void continueLive();
+    void continueSaved();
+
+private:
+    struct Answer
+    {
+        Prediction prediction;
+        quint64 run = 0;        ///< Moment::fold() of the run.
+        qsizetype position = 0; ///< The number of events when it was given.
+    };
+
+    PlaybackModel &m_playback;
+    std::function<bool()> m_isOutcomeHidden;
+    bool m_isEnabled = false;
+    std::optional<CrashQuestion> m_liveQuestion, m_savedQuestion;
+    qsizetype m_askedAt = 0; ///< The number of live events when m_liveQuestion was opened.
+    std::optional<Answer> m_answer;
+};
+
+} // namespace retrylab
