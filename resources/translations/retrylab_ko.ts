@@ -8289,28 +8289,8 @@ MIT 라이선스로 배포합니다.</translation>
         <translation>Retry Lab</translation>
     </message>
     <message>
-        <source>Kill a process</source>
-        <translation>프로세스 종료</translation>
-    </message>
-    <message>
-        <source>Kill a worker at any step and let the clients retry</source>
-        <translation>아무 단계에서나 worker를 종료하고 클라이언트가 재시도하게 합니다</translation>
-    </message>
-    <message>
-        <source>Cut the power</source>
-        <translation>전원 차단</translation>
-    </message>
-    <message>
         <source>no lab file is open</source>
         <translation>열린 실험 파일 없음</translation>
-    </message>
-    <message>
-        <source>Lessons</source>
-        <translation>수업</translation>
-    </message>
-    <message>
-        <source>Retention</source>
-        <translation>보관 기간</translation>
     </message>
     <message>
         <source>Figure for lecture notes…</source>
@@ -8327,10 +8307,6 @@ MIT 라이선스로 배포합니다.</translation>
     <message>
         <source>There is no table on this page yet.</source>
         <translation>이 화면에는 아직 표가 없습니다.</translation>
-    </message>
-    <message>
-        <source>Break a design</source>
-        <translation>설계 허점 찾기</translation>
     </message>
     <message>
         <source>Default settings</source>
@@ -8393,44 +8369,12 @@ MIT 라이선스로 배포합니다.</translation>
         <translation>평소의 창으로 돌아갑니다</translation>
     </message>
     <message>
-        <source>Lessons and exercises: read, predict, run and compare</source>
-        <translation>읽고, 예측하고, 실제로 실행해 비교합니다. 연습 문제도 있습니다</translation>
-    </message>
-    <message>
-        <source>Test a design with kills, interleavings and random faults, or build your own</source>
-        <translation>설계에 허점이 있는지 강제 종료, 실행 순서, 무작위 종료로 시험합니다. 설계를 직접 만들 수도 있습니다</translation>
-    </message>
-    <message>
-        <source>Use a disk model to simulate what a power cut can leave on disk</source>
-        <translation>컴퓨터가 멈추면 디스크에 무엇이 남을 수 있는지, 밝혀 둔 모델에 따라 시뮬레이션합니다</translation>
-    </message>
-    <message>
-        <source>Compare how long records are kept with how long clients may retry</source>
-        <translation>완료 기록의 보관 기간과 클라이언트의 재시도 허용 기간</translation>
-    </message>
-    <message>
-        <source>Power cuts</source>
-        <translation>전원 차단</translation>
-    </message>
-    <message>
-        <source>Hand-in saved to %1</source>
-        <translation>제출할 문서를 저장했습니다: %1</translation>
-    </message>
-    <message>
-        <source>The lab file now holds the state left by the power cut. Click Reset to return to your own file and experiment.</source>
-        <translation>지금 실험 파일은 전원 차단이 남긴 상태입니다. 초기화를 누르면 원래 파일과 실험으로 돌아갑니다.</translation>
-    </message>
-    <message>
         <source>%1 contains rows that the experiment would delete. Specify a new file, or omit the file argument.</source>
         <translation>%1에 행이 들어 있는데, 실험을 하면 지워집니다. 새 파일을 지정하거나 파일 없이 시작하세요.</translation>
     </message>
     <message>
         <source>Cannot write to %1.</source>
         <translation>쓸 수 없습니다: %1</translation>
-    </message>
-    <message>
-        <source>Not included, because these answers have not been run or solved yet: %1.</source>
-        <translation>아직 실행하지 않았거나 해결하지 못해 제출에서 빠진 답이 있습니다: %1.</translation>
     </message>
 </context>
 <context>
@@ -8777,6 +8721,65 @@ the retry</source>
     <message>
         <source>cannot compare yet: a request is in progress</source>
         <translation>요청이 처리 중이라 아직 비교할 수 없음</translation>
+    </message>
+</context>
+<context>
+    <name>retrylab::PageRouter</name>
+    <message>
+        <source>Lessons</source>
+        <translation>수업</translation>
+    </message>
+    <message>
+        <source>Lessons and exercises: read, predict, run and compare</source>
+        <translation>읽고, 예측하고, 실제로 실행해 비교합니다. 연습 문제도 있습니다</translation>
+    </message>
+    <message>
+        <source>Kill a process</source>
+        <translation>프로세스 종료</translation>
+    </message>
+    <message>
+        <source>Kill a worker at any step and let the clients retry</source>
+        <translation>아무 단계에서나 worker를 종료하고 클라이언트가 재시도하게 합니다</translation>
+    </message>
+    <message>
+        <source>Break a design</source>
+        <translation>설계 허점 찾기</translation>
+    </message>
+    <message>
+        <source>Test a design with kills, interleavings and random faults, or build your own</source>
+        <translation>설계에 허점이 있는지 강제 종료, 실행 순서, 무작위 종료로 시험합니다. 설계를 직접 만들 수도 있습니다</translation>
+    </message>
+    <message>
+        <source>Cut the power</source>
+        <translation>전원 차단</translation>
+    </message>
+    <message>
+        <source>Use a disk model to simulate what a power cut can leave on disk</source>
+        <translation>컴퓨터가 멈추면 디스크에 무엇이 남을 수 있는지, 밝혀 둔 모델에 따라 시뮬레이션합니다</translation>
+    </message>
+    <message>
+        <source>Retention</source>
+        <translation>보관 기간</translation>
+    </message>
+    <message>
+        <source>Compare how long records are kept with how long clients may retry</source>
+        <translation>완료 기록의 보관 기간과 클라이언트의 재시도 허용 기간</translation>
+    </message>
+    <message>
+        <source>Power cuts</source>
+        <translation>전원 차단</translation>
+    </message>
+    <message>
+        <source>Hand-in saved to %1</source>
+        <translation>제출할 문서를 저장했습니다: %1</translation>
+    </message>
+    <message>
+        <source>Not included, because these answers have not been run or solved yet: %1.</source>
+        <translation>아직 실행하지 않았거나 해결하지 못해 제출에서 빠진 답이 있습니다: %1.</translation>
+    </message>
+    <message>
+        <source>The lab file now holds the state left by the power cut. Click Reset to return to your own file and experiment.</source>
+        <translation>지금 실험 파일은 전원 차단이 남긴 상태입니다. 초기화를 누르면 원래 파일과 실험으로 돌아갑니다.</translation>
     </message>
 </context>
 <context>

@@ -1,6 +1,5 @@
 #include "window/mainwindow.h"
 
-#include "experiment/savedexperiment.h"
 #include "figure/figuredialog.h"
 #include "figure/sheetdialog.h"
 #include "files/settingsfile.h"
@@ -8,11 +7,11 @@
 #include "lessons/classfiles.h"
 #include "lessonspage/classwindow.h"
 #include "lessonspage/lessonsview.h"
-#include "lessonspage/taskbar.h"
 #include "run/backgroundtask.h"
 #include "widgets/elidedlabel.h"
 #include "window/appearance.h"
 #include "window/contexthelp.h"
+#include "window/firstpaint.h"
 #include "window/helpmenu.h"
 #include "window/labfiles.h"
 #include "window/lecturefile.h"
@@ -21,7 +20,6 @@
 #include "window/pages.h"
 #include "window/runcontrols.h"
 #include "window/runfiles.h"
-#include "window/tour.h"
 
 #include <QAction>
 #include <QCloseEvent>
@@ -29,7 +27,6 @@
 #include <QDragEnterEvent>
 #include <QFileInfo>
 #include <QKeyEvent>
-#include <QJsonDocument>
 #include <QLabel>
 #include <QMenuBar>
 #include <QMessageBox>
@@ -50,17 +47,6 @@ namespace retrylab {
 namespace {
 constexpr QStringView kAsks = u"asksAtDeath";
 
-QWidget *oneAboveTheOther(const QList<QWidget *> &parts)
-{
-    auto *all = new QWidget;
-    auto *layout = new QVBoxLayout(all);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(0);
-    for (QWidget *part : parts)
-        layout->addWidget(part);
-    return all;
-}
-
 /// False if the settings cannot be saved and the user chooses to keep the window open.
 bool saveSettingsOrAsk(QWidget *window)
 {
@@ -78,31 +64,19 @@ bool saveSettingsOrAsk(QWidget *window)
 }
 
 MainWindow::MainWindow(const QString &workerProgram, QWidget *parent)
-    : QMainWindow(parent), m_workerProgram(workerProgram), m_session(workerProgram), m_messages(new MessageBar),
-      m_task(new TaskBar(m_session)), m_tour(new Tour(m_session, [this]() -> LabView & { return view(); })),
-      m_pages(new Pages(oneAboveTheOther({m_messages, m_task, m_tour}))), m_actions(this, &MainWindow::tr)
+    : QMainWindow(parent), m_session(workerProgram), m_messages(new MessageBar),
+      m_router(*this, m_session, *m_messages, workerProgram, [this] { return m_controls->pace(); }),
+      m_actions(this, &MainWindow::tr)
 {
-    setCentralWidget(m_pages);
-    connect(m_pages, &Pages::turned, this, [this](int index) {
-        QSettings().setValue(QStringLiteral("page"), index);
-        m_messages->clear();
-        PageView *page = m_pages->current();
-        m_controls->setPage(page == m_view ? nullptr : page);
-        m_task->setVisible(m_task->isActive() && page == m_view);
-        m_tour->setVisible(m_tour->isOn() && page == m_view);
-        if (m_presenting)
-            setFocus(); // No field has a use for the presenter's keys until somebody goes there.
-        if (m_view)
-            page->follow(m_view->experiment());
-        updateStatus();
-    });
-    connectTask();
     m_controls = new RunControls(
         m_session, *m_messages, [this]() -> LabView & { return view(); }, this);
-    connect(m_controls, &RunControls::resetting, this, &MainWindow::leaveCut);
+    connect(m_controls, &RunControls::resetting, &m_router, &PageRouter::leavePowerCut);
     m_files = new LabFiles(this);
     connect(m_files, &LabFiles::chosen, this, &MainWindow::openGiven);
-    m_runFiles = new RunFiles(this, [this] { return m_pages->current() ? m_pages->current()->runs() : QList<Recording>(); });
+    m_runFiles = new RunFiles(this, [this] {
+        const PageView *page = m_router.pages().current();
+        return page ? page->runs() : QList<Recording>();
+    });
     connect(m_runFiles, &RunFiles::failed, m_messages, &MessageBar::show);
     connect(m_runFiles, &RunFiles::told, m_messages, &MessageBar::hint);
     connect(m_runFiles, &RunFiles::opened, this,
@@ -117,12 +91,11 @@ MainWindow::MainWindow(const QString &workerProgram, QWidget *parent)
     };
     connect(m_runFiles, &RunFiles::opened, this, openLab);
     connect(m_runFiles, &RunFiles::failed, this, openLab);
-    for (int page = 0; page <= int(Page::Retention); ++page)
-        addTab(Page(page));
-    m_pages->beginWith(int(Page::Lab));
+    m_router.addTabs();
     m_appearance = new Appearance(this);
     connect(m_appearance, &Appearance::textSizeChanged, this, &MainWindow::retranslate);
     makeMenus();
+    connectPages();
 
     m_status = new ElidedLabel;
     m_fileStatus = new QLabel;
@@ -135,9 +108,10 @@ MainWindow::MainWindow(const QString &workerProgram, QWidget *parent)
     connect(&m_session, &LabSession::failed, m_messages, &MessageBar::show);
     connect(&m_session, &LabSession::failed, m_files, &LabFiles::noteFailure);
     connect(&m_session, &LabSession::opened, this, [this](const QString &path) {
-        if (path == m_beforeCut) // Back again: the state could not be made.
-            leaveCut();
-        if (m_beforeCut.isEmpty() && !m_files->setCurrent(path)) // What a power cut left is gone with the window.
+        if (path == m_router.fileBeforePowerCut()) // Back again: the state could not be made.
+            m_router.leavePowerCut();
+        if (m_router.fileBeforePowerCut().isEmpty() &&
+            !m_files->setCurrent(path)) // What a power cut left is gone with the window.
             m_messages->hint(tr("This lab file is also open in another Retry Lab window, so changes appear in both. To work "
                                 "independently, create a new lab file."));
         refresh();
@@ -154,16 +128,49 @@ MainWindow::MainWindow(const QString &workerProgram, QWidget *parent)
     });
     setAcceptDrops(true);
     new ContextHelp(this);
-    connect(&m_designs, &DesignShelf::failed, m_messages, &MessageBar::show);
-    connect(&m_designs, &DesignShelf::changed, this, [this] {
-        if (m_view)
-            m_view->settings().setOwnDesigns(m_designs.runnable());
-    });
     retranslate();
     resize(QSize(1366, 768).boundedTo(screen()->availableSize()));
 }
 
 MainWindow::~MainWindow() = default;
+
+/// Connects the pages to the menus and the toolbar.
+void MainWindow::connectPages()
+{
+    connect(&m_router, &PageRouter::pageShown, this, [this](PageView *page) {
+        m_controls->setPage(m_router.isLabShown() ? nullptr : page);
+        if (m_presenting)
+            setFocus(); // Keeps the presenter's keys away from the fields until one is clicked.
+        updateStatus();
+    });
+    connect(&m_router, &PageRouter::labCreated, this, [this](LabView *lab) {
+        connect(&lab->settings(), &ExperimentModel::edited, this, &MainWindow::refresh);
+        connect(lab, &LabView::goOnWanted, m_controls, &RunControls::goOn);
+        connect(lab, &LabView::tourWanted, this, &MainWindow::startTour);
+        lab->setAsks(m_asks->isChecked());
+        lab->setHidesOutcomes(m_lessonsMenu->hidesOutcomes());
+        m_tools->update();                  // The lab page is not painted if the app resumes on another one.
+        FirstPaint::then(*m_tools, [this] { // Deferred, because the language button loads another font.
+            if (!m_presenting)
+                m_tools->addActions(m_appearance->quickActions());
+        });
+    });
+    connect(&m_router, &PageRouter::lessonsCreated, this, [this](LessonsView *lessons) {
+        lessons->setHidesOutcomes(m_lessonsMenu->hidesOutcomes());
+        lessons->setOwnLessons(m_lessonsMenu->ownLessons());
+    });
+    connect(&m_router, &PageRouter::manualWanted, m_helpMenu, &HelpMenu::showPage);
+}
+
+void MainWindow::startTour()
+{
+    m_router.startTour(m_controls->actions().sliced(1)); // All except Run.
+}
+
+void MainWindow::useLessons(const QString &directory)
+{
+    m_lessonsMenu->useLessons(directory);
+}
 
 void MainWindow::makeMenus()
 {
@@ -207,7 +214,7 @@ void MainWindow::makeMenus()
     m_runMenu->addSeparator();
     m_runMenu->addActions({m_asks, m_defaults});
     m_viewMenu = menuBar()->addMenu(QString());
-    m_viewMenu->addActions(m_pageActions);
+    m_viewMenu->addActions(m_router.actions());
     m_viewMenu->addSeparator();
     m_appearance->addTo(*m_viewMenu);
     m_viewMenu->addAction(m_present);
@@ -215,19 +222,19 @@ void MainWindow::makeMenus()
     menuBar()->addMenu(m_lessonsMenu);
     connect(m_lessonsMenu, &LessonsMenu::hideChanged, this, [this](bool hides) {
         view().setHidesOutcomes(hides);
-        lessons().setHidesOutcomes(hides);
+        m_router.lessons().setHidesOutcomes(hides);
     });
     connect(m_lessonsMenu, &LessonsMenu::ownLessonsChanged, this, [this](const QString &directory) {
         showPage(Page::Lessons);
-        lessons().setOwnLessons(directory);
+        m_router.lessons().setOwnLessons(directory);
     });
     connect(m_lessonsMenu, &LessonsMenu::newLessonRequested, this,
-            [this](const QString &folder) { lessons().makeOwnLesson(folder); });
-    connect(m_lessonsMenu, &LessonsMenu::handInRequested, this, [this] { lessons().handIn(); });
+            [this](const QString &folder) { m_router.lessons().makeOwnLesson(folder); });
+    connect(m_lessonsMenu, &LessonsMenu::handInRequested, this, [this] { m_router.lessons().handIn(); });
     connect(m_lessonsMenu, &LessonsMenu::classRequested, this, &MainWindow::showClass);
-    connect(m_lessonsMenu, &LessonsMenu::forgetRequested, this, [this] { lessons().forgetProgress(); });
+    connect(m_lessonsMenu, &LessonsMenu::forgetRequested, this, [this] { m_router.lessons().forgetProgress(); });
     m_helpMenu = new HelpMenu(this);
-    connect(m_helpMenu, &HelpMenu::tourWanted, this, &MainWindow::showRound);
+    connect(m_helpMenu, &HelpMenu::tourWanted, this, &MainWindow::startTour);
     connect(m_helpMenu, &HelpMenu::adviceWanted, this, [this] {
         showPage(Page::Lab);
         view().showDesignGuide();
@@ -243,7 +250,7 @@ void MainWindow::makeMenus()
     auto *gap = new QWidget;
     gap->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Preferred);
     m_tools->addWidget(gap);
-    m_pageName = m_tools->addWidget(m_pages->nameButton());
+    m_pageName = m_tools->addWidget(m_router.pages().nameButton());
     m_pageName->setVisible(false);
     addActions(findChildren<QAction *>(Qt::FindDirectChildrenOnly)); // Their keys work while the menus are hidden, too.
 }
@@ -257,7 +264,7 @@ void MainWindow::retranslate()
     m_files->retranslate();
     m_runFiles->retranslate();
     m_appearance->retranslate();
-    m_pages->retranslate();
+    m_router.retranslate();
     m_fileMenu->setTitle(tr("&File"));
     m_runMenu->setTitle(tr("&Run"));
     m_viewMenu->setTitle(tr("&View"));
@@ -284,7 +291,7 @@ void MainWindow::updateStatus()
                                 .arg(in(Moment::Phase::AtStep, Moment::Phase::Blocked))
                                 .arg(in(Moment::Phase::Idle));
     QStringList status{QStringLiteral("SQLite ") + sqliteVersion()};
-    if (m_pages->current() == m_view) // The other pages have settings and workers of their own.
+    if (m_router.isLabShown()) // The other pages have settings and workers of their own.
         status << QStringLiteral("journal ") + journalWord(file.journal)
                << QStringLiteral("synchronous ") + synchronousWord(file.synchronous) << workers;
     m_status->setText(status.join(QStringLiteral("  ·  ")));
@@ -310,7 +317,7 @@ void MainWindow::openFile(const QString &path, bool mayMake)
 {
     m_messages->clear();
     view(); // It follows the session from its first event on.
-    leaveCut();
+    m_router.leavePowerCut();
     m_session.open(path, mayMake);
 }
 
@@ -346,7 +353,7 @@ void MainWindow::showClass(const QString &folder)
 /// Of the page that is shown.
 void MainWindow::showFigure()
 {
-    const PageView *page = m_pages->current();
+    const PageView *page = m_router.pages().current();
     const FigureContent content = page ? page->figureContent() : FigureContent();
     if (content.parts().isEmpty())
         return m_messages->hint(tr("This page has nothing to export as a figure yet."));
@@ -355,7 +362,7 @@ void MainWindow::showFigure()
 
 void MainWindow::showSheets()
 {
-    const PageView *page = m_pages->current();
+    const PageView *page = m_router.pages().current();
     const auto sheets = page ? page->sheets() : QList<std::pair<QString, Sheet>>();
     if (sheets.isEmpty())
         return m_messages->hint(tr("There is no table on this page yet."));
@@ -369,7 +376,7 @@ void MainWindow::setPresenting(bool presenting)
     m_presenting = presenting;
     menuBar()->setVisible(!presenting);
     statusBar()->setVisible(!presenting);
-    m_pages->setPresenting(presenting);
+    m_router.pages().setPresenting(presenting);
     m_pageName->setVisible(presenting);
     for (QAction *action : m_appearance->quickActions()) {
         if (presenting)
@@ -403,10 +410,10 @@ void MainWindow::restoreSettings()
     m_controls->restore(settings);
     m_files->restore(settings);
     restoreGeometry(settings.value(QStringLiteral("geometry")).toByteArray());
-    m_layout = settings.value(QStringLiteral("layout")).toByteArray();
+    m_router.restore(settings);
 
     const auto readable = checkSettingsFile();
-    if (const QString problem = readable ? m_designs.loadProblem() : readable.error().text(); !problem.isEmpty()) {
+    if (const QString problem = readable ? m_router.designs().loadProblem() : readable.error().text(); !problem.isEmpty()) {
         auto *warning = new MessageBar; // The usual bar is cleared when the first file or page opens.
         warning->setObjectName(QStringLiteral("settingsWarning"));
         m_messages->parentWidget()->layout()->addWidget(warning);
@@ -419,7 +426,7 @@ void MainWindow::keyPressEvent(QKeyEvent *event)
 {
     if (!m_presenting || event->key() != Qt::Key_Space || event->isAutoRepeat())
         return QMainWindow::keyPressEvent(event);
-    if (m_pages->current() != m_lessons || !m_lessons->asksFirst()) // One page is always shown.
+    if (!m_router.isLessonAsking())
         m_controls->actions().constFirst()->trigger();
 }
 
@@ -434,11 +441,7 @@ void MainWindow::closeEvent(QCloseEvent *event)
     m_files->save(settings);
     settings.setValue(kAsks, m_asks->isChecked());
     settings.setValue(QStringLiteral("geometry"), saveGeometry());
-    if (m_view) {
-        settings.setValue(QStringLiteral("layout"), m_view->saveLayout());
-        settings.setValue(QStringLiteral("experiment"),
-                          QJsonDocument(savedExperiment(m_view->settings().own())).toJson(QJsonDocument::Compact));
-    }
+    m_router.save(settings);
     event->setAccepted(saveSettingsOrAsk(this));
 }
 

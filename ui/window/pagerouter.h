@@ -1,0 +1,103 @@
+#pragma once
+
+#include "breakpage/designshelf.h"
+#include "run/labsession.h"
+#include "window/actions.h"
+
+#include <QObject>
+
+#include <functional>
+
+class QMainWindow;
+class QSettings;
+
+namespace retrylab {
+
+class LabView;
+class LessonsView;
+class MessageBar;
+class Pages;
+class PageView;
+class TaskBar;
+class Tour;
+
+/// Creates each page of the window on first use, and carries experiments from the other pages, a lesson task or the tour to the
+/// lab page. It knows nothing about menus or the toolbar.
+///
+/// To add a page, extend Page and tabOf(), and write its make function.
+class PageRouter : public QObject
+{
+    Q_OBJECT
+public:
+    enum class Page { Lessons, Lab, Break, PowerCut, Retention }; ///< In the order of the tabs.
+
+    /// Sets the central widget of `window`. `pace` returns the speed for the runs that the router starts.
+    PageRouter(QMainWindow &window, LabSession &session, MessageBar &messages, QString workerProgram, std::function<int()> pace);
+
+    /// Adds the tabs, and one action for each to the window.
+    void addTabs();
+    const QList<QAction *> &actions() const { return m_pageActions; }
+    Pages &pages() const { return *m_pages; }
+    const DesignShelf &designs() const { return m_designs; }
+
+    void showPage(Page page);
+    /// Shows the page that the user last chose, in this or an earlier session.
+    void showLastPage();
+    /// Each of these creates its page if necessary.
+    LabView &lab();
+    LessonsView &lessons();
+    bool isLabShown() const;
+    /// Whether the lessons page is shown and waits for a prediction.
+    bool isLessonAsking() const;
+
+    /// `advanced` are the actions that stay hidden until the last stop.
+    void startTour(const QList<QAction *> &advanced);
+    /// The user's lab file while the state left by a power cut replaces it. Otherwise empty.
+    const QString &fileBeforePowerCut() const { return m_fileBeforePowerCut; }
+    void leavePowerCut();
+
+    void restore(const QSettings &settings);
+    void save(QSettings &settings) const;
+    void retranslate();
+
+Q_SIGNALS:
+    void labCreated(retrylab::LabView *lab);
+    void lessonsCreated(retrylab::LessonsView *lessons);
+    void pageShown(retrylab::PageView *page);
+    void manualWanted(const QString &link);
+
+private:
+    struct Tab
+    {
+        const char *name;
+        const char *tip;
+        PageView *(PageRouter::*makePage)();
+    };
+    static Tab tabOf(Page page);
+    PageView *makeLab();
+    PageView *makeBreak();
+    PageView *makePowerCut();
+    PageView *makeRetention();
+    PageView *makeLessons();
+    void connectTask();
+    void lend(const Experiment &experiment, Page from);
+    void replay(const Experiment &experiment, Page from);
+    void retryAfterPowerCut(const DiskState &state, const FileSettings &settings, const PowerCut &cut);
+
+    LabSession &m_session;
+    MessageBar &m_messages;
+    QString m_workerProgram;
+    std::function<int()> m_pace;
+    DesignShelf m_designs;
+    TaskBar *m_task;
+    Tour *m_tour;
+    Pages *m_pages;
+    Actions m_actions;
+    QList<QAction *> m_pageActions; ///< Indexed by Page.
+    LabView *m_lab = nullptr;
+    LessonsView *m_lessons = nullptr;
+    QByteArray m_labLayout; ///< From the settings, until the lab page is created.
+    QString m_fileBeforePowerCut;
+};
+
+} // namespace retrylab
