@@ -137,12 +137,12 @@ void BreakForm::follow(const Experiment &lab)
         m_shelf.choose(lab.design);
 }
 
-/// Those of a way are there while it is chosen. The words about the answer are new with them.
+/// Shows the fields and the note for the selected search mode.
 void BreakForm::showFields()
 {
     for (QWidget *field : {m_withKills, m_byItself})
         showRow(field, way() == Way::Orders);
-    showRow(m_workers, way() == Way::Orders && !m_withMessages->isChecked()); // Then it is about one client.
+    showRow(m_workers, way() == Way::Orders && !m_withMessages->isChecked()); // Message faults use one client.
     for (QWidget *field : {m_clients, m_kills, m_seed})
         showRow(field, way() == Way::Chance);
     showRow(m_recognises, m_shelf.current().sendsMail());
@@ -154,7 +154,7 @@ void BreakForm::showFields()
             ? tr("Each round chooses at random which worker runs next, which client times out and which process is killed. "
                  "After three attempts, clients are left undisturbed until they get a reply. Every request is then checked in "
                  "the file.")
-            : QString()); // What was tried, and what not, is all that there is to say.
+            : QString()); // The coverage text is enough here.
     showRow(m_note, way() != Way::Attack);
     Q_EMIT changed();
 }
@@ -162,7 +162,7 @@ void BreakForm::showFields()
 void BreakForm::showState(const SearchSession &search)
 {
     const auto problem = problemOf(m_shelf.current());
-    // The first look at the kill points is over in a moment, and keeps nobody from asking for more.
+    // The initial kill point scan is brief, so it does not lock the form.
     setWorking(search.isRunning() && search.last() != AttackKind::Kill, !problem);
     m_start->setToolTip(problem ? problem->text() : m_ways[int(way())]->toolTip());
     if (const auto *report = search.report() ? std::get_if<ChaosReport>(&*search.report()) : nullptr) {

@@ -7,8 +7,7 @@ class QRadioButton;
 
 namespace retrylab {
 
-/// The left column of the page that tries to break a design: which one, in which way, how far that has come, and how much
-/// was tried.
+/// The left column of "Break a design": the design, the search mode, the progress and the coverage.
 class BreakForm final : public DesignForm
 {
     Q_OBJECT
@@ -17,12 +16,12 @@ public:
 
     Way way() const;
     SearchQuestion question(Way way) const;
-    /// Takes over from the lab what is not still as it was the last time.
+    /// Copies the lab settings that have changed since the last call.
     void follow(const Experiment &lab);
     void showState(const SearchSession &search);
 
 Q_SIGNALS:
-    /// Another way was chosen, or something that a question depends on.
+    /// The search mode or one of its parameters has changed.
     void changed();
 
 private:
@@ -31,14 +30,14 @@ private:
     QString coverage(const SearchSession &search) const;
     void retranslate() override;
 
-    QList<QRadioButton *> m_ways; ///< By Way.
+    QList<QRadioButton *> m_ways; ///< Indexed by search mode.
     QSpinBox *m_workers;
     QCheckBox *m_withKills, *m_byItself, *m_withMessages;
     QSpinBox *m_clients, *m_kills, *m_seed;
     PlainCombo *m_journal;
     QCheckBox *m_recognises;
     QPushButton *m_ownProgram;
-    Experiment m_lab; ///< As it was taken over.
+    Experiment m_lab; ///< The lab settings at the last follow().
 };
 
 } // namespace retrylab

@@ -67,7 +67,7 @@ BreakView::BreakView(DesignShelf &shelf, const QString &workerProgram, QWidget *
     }
     connect(m_searches.constLast(), &SearchSession::changed, this, &BreakView::count);
     auto *bench = new DesignBench(shelf);
-    addActions(bench->actions()); // Their keys work on the whole page.
+    addActions(bench->actions()); // Their shortcuts work on the whole page.
     m_answer->addWidget(makeFindings());
     m_answer->addWidget(m_story);
     m_answer->setChildrenCollapsible(false);
@@ -94,7 +94,7 @@ BreakView::BreakView(DesignShelf &shelf, const QString &workerProgram, QWidget *
     m_beside->installEventFilter(this);
     connect(bench, &DesignBench::codeWanted, this, &BreakView::showCode);
     connect(bench, &DesignBench::unfolded, m_form, &BreakForm::setEditing);
-    connect(m_form, &BreakForm::changed, this, &BreakView::dropOldAnswers);
+    connect(m_form, &BreakForm::changed, this, &BreakView::dropStaleResults);
     connect(m_form, &BreakForm::startRequested, this, &BreakView::start);
     connect(m_form, &BreakForm::cancelRequested, this, [this] { search().cancel(); });
     connect(m_form, &BreakForm::failed, this, &BreakView::failed);
@@ -115,7 +115,7 @@ QWidget *BreakView::makeFindings()
     m_counters->setObjectName(QStringLiteral("chaosCounters"));
     m_counters->setWordWrap(true);
     m_list->setObjectName(QStringLiteral("endings"));
-    m_list->setSizeAdjustPolicy(QAbstractScrollArea::AdjustToContents); // The plot has what is left.
+    m_list->setSizeAdjustPolicy(QAbstractScrollArea::AdjustToContents); // The plot gets the remaining space.
     m_plot->setObjectName(QStringLiteral("chaosPlot"));
     m_listColumns->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
     QFont bold = font();
@@ -175,8 +175,8 @@ void BreakView::showExample()
         m_searches[int(Way::Attack)]->start(question, AttackKind::Kill);
 }
 
-/// The answers belong to a question: when that changes, they go.
-void BreakView::dropOldAnswers()
+/// Discards the results whose search parameters have changed.
+void BreakView::dropStaleResults()
 {
     writeCode();
     for (int way = 0; way < m_searches.size(); ++way) {
@@ -187,7 +187,7 @@ void BreakView::dropOldAnswers()
     retranslate();
 }
 
-/// Everything of the way that is chosen.
+/// Updates everything that depends on the selected search mode.
 void BreakView::refresh()
 {
     const SearchSession &now = search();
@@ -209,12 +209,12 @@ void BreakView::refresh()
                            : isIncomplete(now)              ? incompleteSearchText()
                                                             : tr("No failures found."),
                            hasAllBeenTried);
-    const bool showsTick = hasAllBeenTried && m_list->endings().isEmpty(); // A large one.
+    const bool showsTick = hasAllBeenTried && m_list->endings().isEmpty(); // Shown as a large tick.
     m_list->setMinimumHeight(showsTick ? 9 * m_list->fontMetrics().height() : 0);
     showChosen();
 }
 
-/// Also while another way is shown.
+/// Updates the plot and the counters of the random search, even while another mode is shown.
 void BreakView::count()
 {
     const auto &report = m_searches[int(Way::Chance)]->report();
@@ -261,17 +261,16 @@ void BreakView::showCode(bool wanted)
     arrange();
 }
 
-/// The code stands beside findings and story, which are then above each other; or below them, where the steps of the story
-/// would be cut else.
+/// If there is room, puts the code beside the findings and the trace, which are then stacked. Otherwise it goes below them.
 void BreakView::arrange()
 {
     const bool hasCode = m_code && !m_code->isHidden();
-    const int story = 30 * fontMetrics().height(); // In which its letters need not be small.
+    const int story = 30 * fontMetrics().height(); // The width at which the trace needs no smaller font.
     const bool isWide = hasCode && m_beside->width() >= m_code->minimumSizeHint().width() + story;
     m_answer->setOrientation(isWide ? Qt::Vertical : Qt::Horizontal);
     const Qt::Orientation way = isWide || !hasCode ? Qt::Horizontal : Qt::Vertical;
     if (way == m_beside->orientation() && m_arranged == hasCode)
-        return; // As the user has drawn it.
+        return; // Keep the sizes that the user chose.
     m_arranged = hasCode;
     m_beside->setOrientation(way);
     m_beside->setSizes(isWide ? QList<int>{1000, 1000} : QList<int>{1500, 1000});

@@ -17,27 +17,27 @@ class DesignShelf;
 class SearchOutcomeList;
 class StoryPanel;
 
-/// The page "Break a design": a design, built from steps if one likes, is attacked with real processes in one of three ways.
-/// Each way keeps its answer while its question stays the same. Cheap to make: the workers start with a search.
+/// The page "Break a design": tests a built-in or custom design with real processes, in one of three search modes. Each mode
+/// keeps its result until its parameters change. Cheap to create, because workers start only with a search.
 class BreakView : public PageView
 {
     Q_OBJECT
 public:
     /// The shelf must outlive the page.
     BreakView(DesignShelf &shelf, const QString &workerProgram, QWidget *parent = nullptr);
-    /// Ends every search and waits until its workers are gone.
+    /// Stops every search and waits for its workers to exit.
     ~BreakView() override;
 
     void follow(const Experiment &lab) override;
     QAbstractButton *startButton() const override;
     QWidget *choices() const override;
     void step(int by) override;
-    /// The first look at a design costs a second, and is for free.
+    /// Scans the kill points, which takes about a second.
     void showExample() override;
 
-    /// Of the way that is chosen.
+    /// For the selected search mode.
     FigureContent figureContent() const override;
-    /// One for each way that has an answer, first that of the chosen one.
+    /// One for each search mode that has a result, starting with the selected mode.
     QList<std::pair<QString, Sheet>> sheets() const override;
 
 protected:
@@ -48,7 +48,7 @@ private:
     QWidget *makeFindings();
     SearchSession &search() const;
     void start();
-    void dropOldAnswers();
+    void dropStaleResults();
     void refresh();
     void count();
     void showChosen();
@@ -58,15 +58,15 @@ private:
     void retranslate();
 
     BreakForm *m_form;
-    QList<SearchSession *> m_searches; ///< By Way.
+    QList<SearchSession *> m_searches; ///< Indexed by search mode.
     QLabel *m_counters, *m_listTitle, *m_listColumns;
     SearchOutcomeList *m_list;
     ChaosPlot *m_plot;
     StoryPanel *m_story;
-    QSplitter *m_answer, *m_beside; ///< What was found, with its story; and the code beside both.
-    CodePanel *m_code = nullptr;    ///< Made when it is wanted first.
-    bool m_arranged = false;        ///< For the code.
-    QElapsedTimer m_sinceStart;     ///< Of the kills by chance.
+    QSplitter *m_answer, *m_beside; ///< The findings and their trace; those two and the code.
+    CodePanel *m_code = nullptr;    ///< Created on first use.
+    bool m_arranged = false;        ///< Whether the splitters were last sized with the code visible.
+    QElapsedTimer m_sinceStart;     ///< Times the random search.
 };
 
 } // namespace retrylab

@@ -26,13 +26,13 @@ DesignBench::DesignBench(DesignShelf &shelf, QWidget *parent)
     m_code->setCheckable(true);
     m_code->setFocusPolicy(Qt::StrongFocus);
     m_relay->setObjectName(QStringLiteral("relayRail"));
-    m_relay->setFocusPolicy(Qt::NoFocus); // It comes with the outbox, and is as it is.
+    m_relay->setFocusPolicy(Qt::NoFocus); // The relay comes with the outbox and cannot be edited.
     m_relay->setAttribute(Qt::WA_TransparentForMouseEvents);
     auto *head = new QHBoxLayout;
     head->addWidget(m_title, 1);
     for (QToolButton *button : {m_undo, m_redo, m_code, m_change})
         head->addWidget(button);
-    auto *relay = new QHBoxLayout; // Its few steps need less than the whole width.
+    auto *relay = new QHBoxLayout; // Its few steps do not need the full width.
     relay->addWidget(m_relayTitle);
     relay->addWidget(m_relay, 1);
     relay->addStretch(1);
@@ -67,7 +67,7 @@ DesignBench::DesignBench(DesignShelf &shelf, QWidget *parent)
     showCurrent();
 }
 
-/// Its key works on the whole page.
+/// The shortcut works on the whole page.
 QToolButton *DesignBench::addButton(const char *name, const QKeySequence &key)
 {
     auto *button = new QToolButton;
@@ -98,7 +98,7 @@ void DesignBench::showCurrent()
 void DesignBench::unfold(bool open)
 {
     for (QToolButton *button : {m_undo, m_redo}) {
-        button->defaultAction()->setVisible(open); // Else its key would work on.
+        button->defaultAction()->setVisible(open); // Otherwise its shortcut would still work.
         button->setVisible(open);
     }
     m_palette->setVisible(open);

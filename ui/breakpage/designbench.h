@@ -13,8 +13,7 @@ class RailEditor;
 class RailView;
 class StepPalette;
 
-/// The rails of the design that is current on the shelf. Its steps can be changed while that is unfolded: a click on the
-/// folded ones does nothing.
+/// The step diagrams of the shelf's current design. The steps can be edited only while the editor is expanded.
 class DesignBench : public QWidget
 {
     Q_OBJECT
@@ -22,7 +21,7 @@ public:
     /// The shelf must outlive it.
     explicit DesignBench(DesignShelf &shelf, QWidget *parent = nullptr);
 
-    /// As a click on "Code" does.
+    /// Has the same effect as clicking "Code".
     void wantCode(bool wanted);
 
 Q_SIGNALS:

@@ -11,8 +11,7 @@ namespace retrylab {
 
 class PlainCombo;
 
-/// The fields of a page about one design of the shelf: which one, and, while it is being edited, its title, what belongs to
-/// it beside its steps, and its file.
+/// The fields for one design on the shelf: a selector and, during editing, its title, its options and its file.
 class DesignForm : public SearchForm
 {
     Q_OBJECT
@@ -44,7 +43,7 @@ private:
     QSpinBox *m_lease, *m_oldest;
     QWidget *m_files;
     QPushButton *m_open, *m_save, *m_remove;
-    QList<Design> m_designs; ///< As m_design lists them.
+    QList<Design> m_designs; ///< In the order of m_design.
     bool m_isEditing = false;
 };
 

@@ -44,7 +44,7 @@ ProgramWindow::ProgramWindow(QWidget *parent)
 {
     setAttribute(Qt::WA_DeleteOnClose);
     m_command->setObjectName(QStringLiteral("programCommand"));
-    m_command->setText(QSettings().value(kSetting).toString()); // The one that was attacked last.
+    m_command->setText(QSettings().value(kSetting).toString()); // The last command that was tested.
     m_choose->setObjectName(QStringLiteral("chooseProgram"));
     m_new->setObjectName(QStringLiteral("newProgram"));
     m_cutsPower->setObjectName(QStringLiteral("cutPower"));
@@ -101,7 +101,7 @@ void ProgramWindow::choose()
     if (command)
         m_command->setText(command->text());
     else
-        tell(command.error().text());
+        showMessage(command.error().text());
 }
 
 void ProgramWindow::chooseNew()
@@ -110,7 +110,7 @@ void ProgramWindow::chooseNew()
     for (const QString &language : programLanguages())
         filters << QStringLiteral("%1 (*.%2)").arg(nameOf(language), programSuffix(language));
     QString chosen = filters[programLanguages().indexOf(u"python")];
-    // What is there is never replaced, so that nobody has to be asked.
+    // An existing file is never replaced, so no confirmation is needed.
     QString path = QFileDialog::getSaveFileName(this, tr("New program"), QStringLiteral("submit.py"),
                                                 filters.join(QStringLiteral(";;")), &chosen, QFileDialog::DontConfirmOverwrite);
     if (path.isEmpty())
@@ -131,19 +131,19 @@ void ProgramWindow::makeNew(const QString &language, const QString &path)
         const auto command = made ? ProgramCommand::fromFile(path) : made.error();
         context.post([this, language, path, made, command] {
             if (!made)
-                return tell(made.error().text());
+                return showMessage(made.error().text());
             const QFileInfo source(path);
             const QString built = source.absolutePath() + u'/' + source.completeBaseName();
             m_command->setText(command ? command->text() : ProgramCommand{{built}}.text());
             m_command->setFocus();
-            tell(language == u"c" ? tr("%1 is a correct implementation. Compile it first: %2")
-                                        .arg(source.fileName(), QStringLiteral("cc %1 -lsqlite3 -o %2").arg(path, built))
-                                  : tr("%1 is a correct implementation. Edit it, then test it.").arg(source.fileName()));
+            showMessage(language == u"c" ? tr("%1 is a correct implementation. Compile it first: %2")
+                                               .arg(source.fileName(), QStringLiteral("cc %1 -lsqlite3 -o %2").arg(path, built))
+                                         : tr("%1 is a correct implementation. Edit it, then test it.").arg(source.fileName()));
         });
     });
 }
 
-/// Or cancels, while it is at work.
+/// Starts a test, or cancels the running one.
 void ProgramWindow::start()
 {
     if (m_isWorking) {
@@ -152,10 +152,10 @@ void ProgramWindow::start()
     }
     const auto command = ProgramCommand::fromText(m_command->text());
     if (!command) {
-        tell(command.error().text());
+        showMessage(command.error().text());
         return;
     }
-    m_weaknesses.clear();
+    m_failures.clear();
     m_report.reset();
     m_runs = 0;
     QSettings().setValue(kSetting, m_command->text());
@@ -164,7 +164,7 @@ void ProgramWindow::start()
     m_task.restart([this, command = *command, cutsPower = m_cutsPower->isChecked()](const BackgroundTask::Context &context) {
         const auto found = [this, context](const ProgramFailure &failure) {
             context.post([this, failure] {
-                m_weaknesses.append(failure);
+                m_failures.append(failure);
                 showList();
             });
         };
@@ -189,11 +189,11 @@ void ProgramWindow::start()
 void ProgramWindow::take(const ProgramReport &report)
 {
     m_report = report;
-    m_weaknesses = report.weaknesses;
+    m_failures = report.weaknesses;
     showList();
     setWorking(false);
-    if (m_weaknesses.isEmpty())
-        m_command->setFocus(); // The list has nothing to read, and the command may have to be mended.
+    if (m_failures.isEmpty())
+        m_command->setFocus(); // The list is empty, and the command may need fixing.
 }
 
 void ProgramWindow::setWorking(bool working)
@@ -212,7 +212,7 @@ void ProgramWindow::showList()
     {
         const QSignalBlocker quiet(m_list);
         m_list->clear();
-        for (const ProgramFailure &one : std::as_const(m_weaknesses)) {
+        for (const ProgramFailure &one : std::as_const(m_failures)) {
             QString text = programFaultWord(one.fault);
             if (one.source)
                 text += QStringLiteral(" · %1:%2").arg(QFileInfo(one.source->file).fileName()).arg(one.source->line);
@@ -230,21 +230,21 @@ void ProgramWindow::showSummary()
     if (!m_report)
         m_summary->setText(m_isWorking ? tr("Failures appear here as they are found… Runs so far: %1").arg(m_runs) : QString());
     else if (m_report->error)
-        tell(m_report->error->text());
+        showMessage(m_report->error->text());
     else if (m_report->trouble)
-        tell(programErrorText(*m_report->trouble));
+        showMessage(programErrorText(*m_report->trouble));
     else
-        tell((m_report->complete && m_weaknesses.isEmpty() ? QStringLiteral("✓ ") : QString()) +
-             programSummary(*m_report).join(QStringLiteral("\n• "))); // The verdict, and what it rests on.
+        showMessage((m_report->complete && m_failures.isEmpty() ? QStringLiteral("✓ ") : QString()) +
+                    programSummary(*m_report).join(QStringLiteral("\n• "))); // The verdict and the evidence for it.
 }
 
 void ProgramWindow::showChosen()
 {
     const int row = m_list->currentRow();
-    m_story->setPlainText(row >= 0 && row < m_weaknesses.size() ? storyOf(m_weaknesses[row]).join(u'\n') : QString());
+    m_story->setPlainText(row >= 0 && row < m_failures.size() ? storyOf(m_failures[row]).join(u'\n') : QString());
 }
 
-void ProgramWindow::tell(const QString &text)
+void ProgramWindow::showMessage(const QString &text)
 {
     m_summary->setText(text);
     speak(*m_summary, text);

@@ -14,8 +14,8 @@ class QPushButton;
 
 namespace retrylab {
 
-/// Attacks a program of the user's own: its weaknesses appear as they are found, each with its story. Not modal; deletes
-/// itself when it is closed, and the program ends with it.
+/// Tests the user's own program, and lists each failure with its trace as soon as it is found. Not modal. Closing the dialog
+/// deletes it and terminates the program.
 class ProgramWindow : public QDialog
 {
     Q_OBJECT
@@ -35,7 +35,7 @@ private:
     void showList();
     void showSummary();
     void showChosen();
-    void tell(const QString &text);
+    void showMessage(const QString &text);
     void retranslate();
 
     QLabel *m_rights, *m_summary;
@@ -44,7 +44,7 @@ private:
     QCheckBox *m_cutsPower;
     QListWidget *m_list;
     QPlainTextEdit *m_story;
-    QList<ProgramFailure> m_weaknesses;
+    QList<ProgramFailure> m_failures;
     std::optional<ProgramReport> m_report;
     bool m_isWorking = false;
     int m_runs = 0;                                   ///< Runs of the program in the current test.

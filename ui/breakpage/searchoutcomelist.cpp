@@ -13,19 +13,20 @@ SearchOutcomeList::SearchOutcomeList(QWidget *parent) : ShareList(parent) {}
 
 void SearchOutcomeList::setSearchOutcomes(const QList<SearchOutcome> &endings)
 {
-    const std::optional<SearchOutcome> before = chosen() && currentRow() != usualRow() ? std::optional(*chosen()) : std::nullopt;
+    const std::optional<SearchOutcome> before = chosen() && currentRow() != defaultRow() ? std::optional(*chosen())
+                                                                                         : std::nullopt;
     if (endings.size() != m_outcomes.size())
-        setRows({}); // While items go, nobody is to look for them.
+        setRows({}); // Prevents lookups of items while they are being removed.
     m_outcomes = endings;
     setRows(rows());
     const auto same = std::find_if(endings.begin(), endings.end(), [&](const SearchOutcome &one) {
         return before && one.by == before->by && one.verdict == before->verdict &&
                (one.by != SearchOutcome::By::Kill || one.story.recording.experiment == before->story.recording.experiment);
     });
-    setCurrentRow(same != endings.end() ? int(same - endings.begin()) : usualRow());
+    setCurrentRow(same != endings.end() ? int(same - endings.begin()) : defaultRow());
 }
 
-int SearchOutcomeList::usualRow() const
+int SearchOutcomeList::defaultRow() const
 {
     const auto told = std::find_if(m_outcomes.begin(), m_outcomes.end(), [](const SearchOutcome &one) { return one.isTold(); });
     return told != m_outcomes.end() ? int(told - m_outcomes.begin()) : -1;

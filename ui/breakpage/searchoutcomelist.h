@@ -5,17 +5,17 @@
 
 namespace retrylab {
 
-/// What a search has found, a row for each way to end.
+/// The results of a search, with one row for each class of outcome.
 class SearchOutcomeList : public ShareList
 {
     Q_OBJECT
 public:
     explicit SearchOutcomeList(QWidget *parent = nullptr);
 
-    /// What a user has chosen stays chosen, wherever it is among the new ones. Else it is the first that has a story.
+    /// Keeps the user's selection, even if its row moves. Otherwise selects the first outcome that has a trace.
     void setSearchOutcomes(const QList<SearchOutcome> &endings);
     const QList<SearchOutcome> &endings() const { return m_outcomes; }
-    /// Nullptr: none is.
+    /// Returns nullptr if nothing is selected.
     const SearchOutcome *chosen() const;
     void setTitle(const QString &title);
 
@@ -26,7 +26,7 @@ protected:
     QColor inkOf(int row, const Colors &colors) const override;
 
 private:
-    int usualRow() const; ///< -1: none has a story.
+    int defaultRow() const; ///< The first row with a trace, or -1.
     static void describeAttack(const SearchOutcome &one, Row &row);
     static void describeInterleavings(const SearchOutcome &one, Row &row);
     static void describeRandom(const SearchOutcome &one, Row &row);

@@ -60,7 +60,7 @@ void CodePanel::setExperiment(const Experiment &experiment)
     m_experiment = experiment;
     if (!isOther)
         return;
-    m_now = m_death = {}; // They were places in the other one.
+    m_now = m_crash = {}; // They referred to the previous design.
     write();
 }
 
@@ -84,17 +84,17 @@ void CodePanel::setMoment(const Moment &moment, int activeWorker)
         return (worker.phase == Moment::Phase::AtStep || worker.phase == Moment::Phase::Blocked) &&
                isShown(worker.tryNo, worker.relay);
     };
-    Place now, death;
+    Place now, crash;
     if (activeWorker >= 0 && activeWorker < workers.size() && isAtWork(workers[activeWorker]))
         now = {workers[activeWorker].step, workers[activeWorker].relay};
     else if (const auto one = std::find_if(workers.begin(), workers.end(), isAtWork); one != workers.end())
         now = {one->step, one->relay};
     if (const auto &kill = moment.kill(); kill && isShown(kill->tryNo, kill->relay))
-        death = {kill->step, kill->relay};
-    if (std::pair(now, death) == std::pair(m_now, m_death))
+        crash = {kill->step, kill->relay};
+    if (std::pair(now, crash) == std::pair(m_now, m_crash))
         return;
     m_now = now;
-    m_death = death;
+    m_crash = crash;
     mark();
 }
 
@@ -117,7 +117,8 @@ void CodePanel::mark()
     const auto linesOf = [this](const Place &place) {
         MarkedCode::Lines lines;
         const auto &steps = place.relay ? m_experiment.design.relay : m_experiment.design.steps;
-        const int step = std::min(place.step, int(steps.size()) - 1); // Who died after the last step died at its end.
+        const int step = std::min(place.step,
+                                  int(steps.size()) - 1); // A crash after the last step is shown at the end of that step.
         for (int i = 0; i < m_lines.size(); ++i) {
             if (place.step < 0 || m_lines[i].step != step || m_lines[i].relay != place.relay)
                 continue;
@@ -126,13 +127,13 @@ void CodePanel::mark()
         }
         return lines;
     };
-    const auto now = linesOf(m_now), death = linesOf(m_death);
-    m_code->mark(now, death);
+    const auto now = linesOf(m_now), crash = linesOf(m_crash);
+    m_code->mark(now, crash);
     QStringList heard{tr("The design in %1.").arg(codeLanguageName(m_language))};
     if (now.first >= 0)
         heard << tr("Executing line %1: %2").arg(now.first + 1).arg(m_lines[now.first].text.trimmed());
-    if (death.first >= 0)
-        heard << tr("The server was killed at line %1: %2").arg(death.first + 1).arg(m_lines[death.first].text.trimmed());
+    if (crash.first >= 0)
+        heard << tr("The server was killed at line %1: %2").arg(crash.first + 1).arg(m_lines[crash.first].text.trimmed());
     m_code->setAccessibleName(heard.join(u' '));
 }
 
@@ -176,7 +177,7 @@ void CodePanel::changeEvent(QEvent *event)
 {
     if (event->type() == QEvent::LanguageChange && m_code) {
         retranslate();
-        write(); // With its comments.
+        write(); // The comments in the code are translated too.
     }
     QWidget::changeEvent(event);
 }

@@ -14,21 +14,21 @@ namespace retrylab {
 class MarkedCode;
 class PlainCombo;
 
-/// The design as the code of a server, with the lines that happen now, and those where a server died.
-/// Its parts are made when it is shown first: at the start of the window there is nothing of it but what it was told.
+/// Shows the design as server code, marking the current lines and those where a server crashed. Its widgets are created when it
+/// is first shown; until then it only stores what it is given.
 class CodePanel : public QWidget
 {
     Q_OBJECT
 public:
     using QWidget::QWidget;
 
-    /// Whose code it is.
+    /// Shows the code for this experiment's design.
     void setExperiment(const Experiment &experiment);
-    /// activeWorker: whose step happens now; -1 leaves the choice to the panel.
+    /// `activeWorker` is the worker whose step is marked. With -1, the panel chooses one.
     void setMoment(const Moment &moment, int activeWorker);
     CodeLanguage language() const { return m_language; }
     void setLanguage(CodeLanguage language);
-    /// The program to take home.
+    /// Saves the code as a standalone program.
     void saveFile(const QString &path);
     void setVisible(bool visible) override;
 
@@ -41,7 +41,7 @@ protected:
 private:
     struct Place
     {
-        int step = -1; ///< -1: nowhere.
+        int step = -1; ///< -1 if there is no position.
         bool relay = false;
         bool operator==(const Place &) const = default;
     };
@@ -53,11 +53,11 @@ private:
 
     PlainCombo *m_languages = nullptr;
     QToolButton *m_save = nullptr;
-    MarkedCode *m_code = nullptr; ///< None of the three is there yet.
+    MarkedCode *m_code = nullptr; ///< These three are created on first show.
     Experiment m_experiment;
     CodeLanguage m_language = CodeLanguage::Python;
     QList<CodeLine> m_lines;
-    Place m_now, m_death;
+    Place m_now, m_crash;
 };
 
 } // namespace retrylab

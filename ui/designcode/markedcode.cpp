@@ -14,8 +14,8 @@
 namespace retrylab {
 
 namespace {
-constexpr int kLeastColumns = 50; ///< So much of each line can be read without scrolling.
-constexpr int kFurtherIn = 4;     ///< Columns.
+constexpr int kMinCodeColumns = 50; ///< Visible without scrolling.
+constexpr int kHangingIndent = 4;   ///< Extra indentation of a wrapped line, in columns.
 }
 
 MarkedCode::MarkedCode(QWidget *parent) : QTextEdit(parent)
@@ -30,7 +30,7 @@ MarkedCode::MarkedCode(QWidget *parent) : QTextEdit(parent)
 
 void MarkedCode::setCode(const QString &code)
 {
-    const int place = verticalScrollBar()->value(); // Who changes a step keeps seeing where he was.
+    const int place = verticalScrollBar()->value(); // Keep the scroll position when a step is edited.
     setPlainText(code);
     indent();
     verticalScrollBar()->setValue(place);
@@ -42,7 +42,7 @@ void MarkedCode::indent()
     for (QTextBlock line = document()->begin(); line.isValid(); line = line.next()) {
         const QString text = line.text();
         const auto first = std::find_if(text.begin(), text.end(), [](QChar c) { return c != u' '; });
-        const double further = column * double(first - text.begin() + kFurtherIn);
+        const double further = column * double(first - text.begin() + kHangingIndent);
         QTextBlockFormat format;
         format.setLeftMargin(further);
         format.setTextIndent(-further);
@@ -50,13 +50,13 @@ void MarkedCode::indent()
     }
 }
 
-void MarkedCode::mark(const Lines &now, const Lines &death)
+void MarkedCode::mark(const Lines &now, const Lines &crash)
 {
     m_now = now;
-    m_death = death;
+    m_crash = crash;
     colour();
-    const int shown = now.first >= 0 ? now.first : death.first;
-    if (shown < 0 || hasFocus()) // Who reads it is left where he is.
+    const int shown = now.first >= 0 ? now.first : crash.first;
+    if (shown < 0 || hasFocus()) // Do not scroll while the user is reading.
         return;
     setTextCursor(QTextCursor(document()->findBlockByNumber(shown)));
     ensureCursorVisible();
@@ -65,7 +65,7 @@ void MarkedCode::mark(const Lines &now, const Lines &death)
 QSize MarkedCode::minimumSizeHint() const
 {
     const int margins = int(document()->documentMargin() * 2) + verticalScrollBar()->sizeHint().width();
-    return {fontMetrics().averageCharWidth() * kLeastColumns + margins, fontMetrics().lineSpacing() * 7};
+    return {fontMetrics().averageCharWidth() * kMinCodeColumns + margins, fontMetrics().lineSpacing() * 7};
 }
 
 void MarkedCode::colour()
@@ -76,20 +76,20 @@ void MarkedCode::colour()
         for (int i = lines.first; i >= 0 && i <= lines.last; ++i) {
             QTextEdit::ExtraSelection line;
             line.cursor = QTextCursor(document()->findBlockByNumber(i));
-            line.cursor.movePosition(QTextCursor::EndOfBlock, QTextCursor::KeepAnchor); // All of it, if it is wrapped.
+            line.cursor.movePosition(QTextCursor::EndOfBlock, QTextCursor::KeepAnchor); // Covers wrapped lines too.
             line.format.setBackground(fill);
             line.format.setForeground(c.text);
             line.format.setProperty(QTextFormat::FullWidthSelection, true);
             marked << line;
         }
     };
-    paint(m_death, c.badFill);
-    paint(m_now, c.transactionFill); // On the same lines, the sign still tells of the death.
+    paint(m_crash, c.badFill);
+    paint(m_now, c.transactionFill); // If both are on the same lines, the margin icon still marks the crash.
     setExtraSelections(marked);
     viewport()->update();
 }
 
-/// The signs stand in the margin.
+/// Leaves a margin for the icons.
 void MarkedCode::fit()
 {
     document()->setDocumentMargin(fontMetrics().height() * 1.2);
@@ -106,7 +106,7 @@ void MarkedCode::changeEvent(QEvent *event)
     }
 }
 
-/// While it had no size, it was scrolled to its caret.
+/// Before it had a size, it was scrolled to the caret.
 void MarkedCode::showEvent(QShowEvent *event)
 {
     QTextEdit::showEvent(event);
@@ -125,9 +125,9 @@ void MarkedCode::paintEvent(QPaintEvent *event)
         const int size = fontMetrics().height();
         glyphIcon(glyph, palette()).paint(&painter, QRect(1, int(line.top()) - verticalScrollBar()->value(), size, size));
     };
-    if (m_now.first != m_death.first)
+    if (m_now.first != m_crash.first)
         sign(m_now, Glyph::Run);
-    sign(m_death, Glyph::Kill);
+    sign(m_crash, Glyph::Kill);
 }
 
 } // namespace retrylab

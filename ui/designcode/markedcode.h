@@ -4,14 +4,14 @@
 
 namespace retrylab {
 
-/// Code to be read, with a caret, and with marks beside some of its lines. What is too long for a line goes on further in.
+/// Read-only code with a caret, and markers beside some lines. Long lines wrap with a hanging indent.
 class MarkedCode : public QTextEdit
 {
     Q_OBJECT
 public:
     struct Lines
     {
-        int first = -1; ///< -1: none.
+        int first = -1; ///< -1 if the range is empty.
         int last = -1;
         bool operator==(const Lines &) const = default;
     };
@@ -19,8 +19,8 @@ public:
     explicit MarkedCode(QWidget *parent = nullptr);
 
     void setCode(const QString &code);
-    /// What happens now, which is kept in sight, and where somebody died.
-    void mark(const Lines &now, const Lines &death);
+    /// Marks the current lines, which are kept in view, and those of the crash.
+    void mark(const Lines &now, const Lines &crash);
     QSize minimumSizeHint() const override;
 
 protected:
@@ -33,7 +33,7 @@ private:
     void indent();
     void fit();
 
-    Lines m_now, m_death;
+    Lines m_now, m_crash;
 };
 
 } // namespace retrylab

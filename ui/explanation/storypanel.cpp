@@ -56,7 +56,7 @@ void StoryPanel::show(const Enactment *story)
 {
     const auto run = story ? std::optional(story->recording.experiment) : std::nullopt;
     if (run && run == m_shown)
-        return; // The same once more must not scroll away from where one reads.
+        return; // Keep the scroll position if nothing has changed.
     m_shown = run;
     m_story->setEnactment(story ? *story : Enactment());
     m_scroll->setAccessibleDescription(m_story->accessibleDescription());

@@ -23,7 +23,7 @@ WhyPanel::WhyPanel(QWidget *parent) : QWidget(parent), m_title(new QLabel), m_ba
     m_badge->setMargin(4);
     m_badge->setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);
     for (QLabel *label : {m_title, m_badge}) {
-        label->setTextFormat(Qt::PlainText); // Payloads and SQLite's words are not markup.
+        label->setTextFormat(Qt::PlainText); // Payloads and SQLite's messages are not markup.
         label->setTextInteractionFlags(Qt::TextSelectableByMouse);
     }
     m_title->setWordWrap(true);
@@ -85,7 +85,7 @@ void WhyPanel::update()
     }
 }
 
-/// The same text stays where it was scrolled to.
+/// Keeps the scroll position if the text is unchanged.
 void WhyPanel::write(const QString &text)
 {
     const QColor ink = colorsOf(palette()).dim;

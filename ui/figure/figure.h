@@ -7,24 +7,24 @@ class QListWidget;
 
 namespace retrylab {
 
-QString figurePartId(FigurePart part); ///< "timeline": of the command line.
+QString figurePartId(FigurePart part); ///< The command-line name, such as "timeline".
 std::optional<FigurePart> figurePartFromId(QStringView id);
-bool isUsualPart(FigurePart part); ///< Drawn unless one asks otherwise.
+bool isUsualPart(FigurePart part); ///< Whether it is drawn by default.
 
 struct FigureOptions
 {
-    QList<FigurePart> parts; ///< Empty: the usual ones.
+    QList<FigurePart> parts; ///< If empty, the default parts are drawn.
     QString title, caption;
-    double widthMm = 160;                       ///< Between the margins of an A4 page,
-    static constexpr double pageHeightMm = 247; ///< and what they leave of its height.
+    double widthMm = 160;                       ///< The width of an A4 page without margins.
+    static constexpr double pageHeightMm = 247; ///< The height of an A4 page without margins.
     Scheme scheme = Scheme::Light;
-    bool masked = true; ///< Without process ids and measured times, which differ from run to run.
+    bool masked = true; ///< Omits process IDs and measured times, which differ between runs.
     static constexpr double leastWidthMm = 80, mostWidthMm = 400;
 };
 
-/// A picture for lecture notes: parts of the window, one below the other, drawn by the window's own painters. Lengths are
-/// pixels of 1/96 inch, so that it can be drawn at any resolution. Lives in the window's thread, where it needs some
-/// milliseconds: of long tables and runs it shows as much as a page holds.
+/// A figure for lecture notes: parts of the window, stacked vertically and drawn by the window's own painters. Lengths are in
+/// pixels of 1/96 inch, so it can be drawn at any resolution. Use it in the GUI thread. Drawing takes a few milliseconds, because
+/// long tables and runs are cut to one page.
 class Figure
 {
 public:
@@ -34,7 +34,7 @@ public:
     const QString &title() const { return m_title; }
     const QString &caption() const { return m_caption; }
     void paint(QPainter &painter) const;
-    /// Letters in it that no font here has; they would be drawn as boxes.
+    /// The characters that no installed font has. They would be drawn as boxes.
     QString missingLetters() const;
 
 private:
@@ -61,7 +61,7 @@ private:
     QString m_title, m_caption;
     std::vector<Placed> m_blocks;
     QSizeF m_size;
-    qreal m_scale = 1; ///< Of the blocks.
+    qreal m_scale = 1; ///< Applied to all blocks.
 };
 
 } // namespace retrylab

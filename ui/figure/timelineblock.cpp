@@ -11,13 +11,13 @@
 namespace retrylab {
 
 namespace {
-constexpr qreal kSlot = 1.75; ///< Lines of text: narrower slots lose words.
+constexpr qreal kSlot = 1.75; ///< In line heights. Narrower slots lose their labels.
 constexpr qreal kWidestSlot = 3.4;
 constexpr qreal kFigureTitlesShare = 0.25;
-constexpr int kLinesOfAPage = 12; ///< More would fill more than a page.
-constexpr qreal kPage = 1.4;      ///< Its height, as a part of its width.
-constexpr qreal kStrip = 1.5;     ///< Lines of text: between two runs.
-constexpr qreal kWidest = 66;     ///< Lines of text: two runs that need no more stand in one line, with smaller letters.
+constexpr int kLinesOfAPage = 12; ///< The most that fit on a page.
+constexpr qreal kPage = 1.4;      ///< Page height divided by page width.
+constexpr qreal kStrip = 1.5;     ///< The gap between two runs, in line heights.
+constexpr qreal kWidest = 66;     ///< In line heights. Two runs up to this width are scaled down instead of wrapped.
 }
 
 TimelineBlock::TimelineBlock(const FigureLook &look, const Recording &recording, qsizetype position, const QString &fileName)
@@ -39,7 +39,7 @@ TimelineBlock::TimelineBlock(const FigureLook &look, const TraceAlignment &clock
     for (int run : {0, 1}) {
         Part &part = m_parts[std::size_t(run)];
         part.timeline = clock.runIn(run, columns);
-        part.columns = {clock.columns(run), columns, columns, m_divergence}; // What is still to come needs no room.
+        part.columns = {clock.columns(run), columns, columns, m_divergence}; // Later columns need no space.
         part.layout.setTimeline(&part.timeline);
     }
 }
@@ -74,13 +74,13 @@ qreal TimelineBlock::heightFor(qreal width)
         m_titles = std::max(m_titles, std::min(laneTitleWidth(part.layout, m_look.font, m_fileName), width * kFigureTitlesShare));
     const qreal room = width - m_titles;
     const qreal trail = TimelineGeometry::fit(m_parts.front().layout, m_look.font, {room, 0}).trail();
-    // Only the last line needs room for the words beside its last slot.
+    // Only the last line needs space for the labels after its last slot.
     const int lines = std::max(1, int(std::ceil((count * em * kSlot + trail) / room)));
     const int each = lines == 1 ? count : int(std::ceil((count + trail / (em * kSlot)) / lines));
     const qreal slotWidth = std::min((room - (lines == 1 ? trail : 0)) / each, em * kWidestSlot);
     m_height = m_sentence.isEmpty() ? 0 : em * kStrip;
     for (Part &part : m_parts) {
-        // As high as its lanes are comfortable, but many share a page.
+        // The preferred lane height, reduced if many lanes must share a page.
         const qreal height = std::min(em * (5.2 + 2.8 * part.layout.clientCount() + 4.1 * part.layout.workerCount()),
                                       width * kPage / qreal(m_parts.size()));
         const qreal outside = part.layout.outsideCount() * em * 2.1;
@@ -89,8 +89,8 @@ qreal TimelineBlock::heightFor(qreal width)
         m_height += part.height;
     }
     const int most = std::clamp(int(width * kPage / m_height), 1, kLinesOfAPage);
-    // Of a run too long for a page, the lines up to the moment that is marked; without one, the first. Of two, those round the
-    // place where they part.
+    // If the run is too long for a page, show the lines up to the marked moment, or else the first lines. For two runs, show the
+    // lines around the point where they diverge.
     const int last = m_divergence >= 0           ? m_divergence / each + most / 2
                      : m_position == kNoPosition ? 0
                                                  : std::max(0, m_parts.front().layout.slotsIn(m_position) - 1) / each;
@@ -127,7 +127,7 @@ void TimelineBlock::paintPart(QPainter &painter, const Part &part, const QRectF 
 {
     TimelineGeometry geometry = part.geometry;
     const qreal left = line.first * geometry.slotWidth;
-    // Beside the last slot there is room for the words of its marks.
+    // Leave space after the last slot for its labels.
     const qreal right = line.last + 1 == columnCount() ? left + room.width() - m_titles : (line.last + 1) * geometry.slotWidth;
     geometry.wordsFrom = left;
     geometry.wordsTo = right;

@@ -10,13 +10,13 @@
 
 namespace retrylab {
 
-/// The space-time diagram of a whole run, or of two on one clock. One too long for the width goes on below, like lines of music.
+/// The space-time diagram of one run, or of two aligned runs. A diagram that is too wide wraps onto further lines.
 class TimelineBlock : public FigureBlock
 {
 public:
-    /// position: the moment that is marked, or kNoPosition.
+    /// `position` is the moment to mark, or kNoPosition.
     TimelineBlock(const FigureLook &look, const Recording &recording, qsizetype position, const QString &fileName);
-    /// As they are when the first so many columns are over, with a line where they part.
+    /// Shows the first `columns` columns of both runs, with a line where they diverge.
     TimelineBlock(const FigureLook &look, const TraceAlignment &clock, int columns, const QString &fileName);
     qreal heightFor(qreal width) override;
     qreal wantedWidth() const override;
@@ -27,7 +27,7 @@ private:
     {
         int first = 0;
         int last = 0;
-    }; ///< Columns.
+    }; ///< A range of columns.
     /// One run.
     struct Part
     {
@@ -35,19 +35,19 @@ private:
         TimelineLayout layout;
         SlotColumns columns;
         TimelineGeometry geometry;
-        qreal height = 0; ///< Of one line.
+        qreal height = 0; ///< The height of one line.
     };
     void paintPart(QPainter &painter, const Part &part, const QRectF &room, const Line &line) const;
     int columnCount() const;
 
     FigureLook m_look;
-    std::vector<Part> m_parts; ///< Never moved: each layout looks at the timeline beside it.
+    std::vector<Part> m_parts; ///< Never reallocated, because each layout refers to the timeline in its Part.
     qsizetype m_position;
     QString m_fileName;
-    int m_divergence = -1; ///< The column before which two part.
-    QString m_sentence;    ///< What is said of that, between them.
+    int m_divergence = -1; ///< The first column in which the two runs differ.
+    QString m_sentence;    ///< Describes the divergence. Drawn between the runs.
     qreal m_titles = 0;
-    qreal m_height = 0; ///< Of one line, of all runs.
+    qreal m_height = 0; ///< The height of one line, summed over the runs.
     qreal m_gap = 0;
     QList<Line> m_lines;
 };

@@ -17,7 +17,7 @@ namespace retrylab {
 
 namespace {
 
-/// Between them lies the whole idea: no record, a record too late, and both at once.
+/// These three show the main idea: no record, a late record, and an atomic commit.
 constexpr std::array<QStringView, 3> kLarge{u"effect-only", u"effect-first", u"one-commit"};
 
 } // namespace
@@ -44,7 +44,7 @@ ChoiceBar::ChoiceBar(QWidget *parent)
         button->setCheckable(true);
         button->setFocusPolicy(Qt::TabFocus);
         connect(button, &QToolButton::clicked, this, [this, i] {
-            showDesign(); // A click on the chosen one does not let it go.
+            showDesign(); // Clicking the selected button must not uncheck it.
             Q_EMIT designPicked(*findDesign(kLarge[std::size_t(i)]));
         });
         row->addWidget(button);
@@ -69,7 +69,7 @@ ChoiceBar::ChoiceBar(QWidget *parent)
     m_more->setCheckable(true);
     m_giveBack->setObjectName(QStringLiteral("ownSettings"));
     for (QToolButton *button : std::initializer_list<QToolButton *>{m_others, m_more, m_giveBack})
-        button->setFocusPolicy(Qt::TabFocus); // After a click Space is the presenter's again.
+        button->setFocusPolicy(Qt::TabFocus); // After a click, Space must still reach the presentation.
     for (QWidget *part : std::initializer_list<QWidget *>{m_clientsTitle, m_clients, m_synchronousTitle, m_synchronous, m_more})
         row->addWidget(part);
     connect(m_clients, &QSpinBox::valueChanged, this, [this](int clients) {
@@ -118,7 +118,7 @@ void ChoiceBar::setLeadsToAdvice(bool leads)
 void ChoiceBar::setMoreShown(bool shown)
 {
     for (QWidget *part : std::initializer_list<QWidget *>{m_clientsTitle, m_clients, m_synchronousTitle, m_synchronous})
-        part->setVisible(!shown && !m_presenting); // They stand among the others then.
+        part->setVisible(!shown && !m_presenting); // The drawer has the same fields.
     m_more->setChecked(shown);
     m_more->setArrowType(shown ? Qt::LeftArrow : Qt::RightArrow);
 }
@@ -133,16 +133,16 @@ void ChoiceBar::setPresenting(bool presenting)
     m_presenting = presenting;
     m_designTitle->setVisible(!presenting);
     m_more->setVisible(!presenting);
-    retranslate(); // Where the settings came from is nothing to a class.
+    retranslate(); // A presentation does not show where the settings came from.
 }
 
 void ChoiceBar::showDesign()
 {
-    QPalette marked = palette(); // Seen from the back row, too.
+    QPalette marked = palette(); // Visible from the back of a room.
     marked.setColor(QPalette::Button, marked.color(QPalette::Highlight));
     marked.setColor(QPalette::ButtonText, marked.color(QPalette::HighlightedText));
     const auto mark = [&marked](ElidedButton *button, bool isChosen) {
-        button->setWholeUpTo(isChosen ? 20 : 5); // In a narrow window, the others give way.
+        button->setUnelidedWidth(isChosen ? 20 : 5); // In a narrow window, the other buttons shrink first.
         button->setChecked(isChosen);
         button->setPalette(isChosen ? marked : QPalette());
     };

@@ -16,24 +16,24 @@ namespace retrylab {
 class ElidedButton;
 class PlainCombo;
 
-/// What a class chooses, always in sight: the design, how many clients, and the synchronous level. All the rest is a click away.
+/// The settings that are always visible: the design, the number of clients and the synchronous level. A button shows the rest.
 class ChoiceBar : public QWidget
 {
     Q_OBJECT
 public:
     explicit ChoiceBar(QWidget *parent = nullptr);
 
-    /// Emits nothing.
+    /// Emits no signals.
     void setExperiment(const Experiment &experiment);
     void setOwnDesigns(const QList<Design> &own);
-    /// The settings were brought along from there, for this time; empty: they are the user's own.
+    /// Names the origin of borrowed settings. Empty if they are the user's own.
     void setBorrowedFrom(const QString &place);
-    /// They came from a doubt about the advice: the way back leads to its questions.
+    /// Set if the settings came from a test in the design guide. The return button then reopens the guide.
     void setLeadsToAdvice(bool leads);
     bool leadsToAdvice() const { return m_leadsToAdvice; }
     void setMoreShown(bool shown);
     bool isMoreShown() const;
-    /// Only the designs, for an audience.
+    /// A presentation shows only the designs.
     void setPresenting(bool presenting);
 
 Q_SIGNALS:

@@ -13,23 +13,23 @@
 namespace retrylab {
 
 DeliveryBar::DeliveryBar(QWidget *parent)
-    : QWidget(parent), m_what(new QLabel), m_which(new QComboBox), m_lose(new QPushButton), m_double(new QPushButton),
-      m_hold(new QPushButton), m_arrive(new QPushButton)
+    : QWidget(parent), m_what(new QLabel), m_which(new QComboBox), m_drop(new QPushButton), m_duplicate(new QPushButton),
+      m_delay(new QPushButton), m_deliver(new QPushButton)
 {
     m_which->setObjectName(QStringLiteral("whichMessage"));
-    m_lose->setObjectName(QStringLiteral("loseMessage"));
-    m_double->setObjectName(QStringLiteral("doubleMessage"));
-    m_hold->setObjectName(QStringLiteral("holdMessage"));
-    m_arrive->setObjectName(QStringLiteral("letMessageArrive"));
+    m_drop->setObjectName(QStringLiteral("loseMessage"));
+    m_duplicate->setObjectName(QStringLiteral("doubleMessage"));
+    m_delay->setObjectName(QStringLiteral("holdMessage"));
+    m_deliver->setObjectName(QStringLiteral("letMessageArrive"));
     auto *row = new QHBoxLayout(this);
     row->setContentsMargins(0, 0, 0, 0);
-    for (QWidget *part : std::initializer_list<QWidget *>{m_what, m_which, m_lose, m_double, m_hold, m_arrive})
+    for (QWidget *part : std::initializer_list<QWidget *>{m_what, m_which, m_drop, m_duplicate, m_delay, m_deliver})
         row->addWidget(part);
     connect(m_which, &QComboBox::currentIndexChanged, this, &DeliveryBar::retranslate);
-    connect(m_lose, &QPushButton::clicked, this, [this] { Q_EMIT chosen(choiceOf(Choice::Kind::Loss)); });
-    connect(m_double, &QPushButton::clicked, this, [this] { Q_EMIT chosen(choiceOf(Choice::Kind::Copy)); });
-    connect(m_arrive, &QPushButton::clicked, this, [this] { Q_EMIT chosen(choiceOf(Choice::Kind::Arrival)); });
-    connect(m_hold, &QPushButton::clicked, this, [this] { Q_EMIT heldBack(choiceOf(Choice::Kind::Arrival)); });
+    connect(m_drop, &QPushButton::clicked, this, [this] { Q_EMIT chosen(choiceOf(Choice::Kind::Loss)); });
+    connect(m_duplicate, &QPushButton::clicked, this, [this] { Q_EMIT chosen(choiceOf(Choice::Kind::Copy)); });
+    connect(m_deliver, &QPushButton::clicked, this, [this] { Q_EMIT chosen(choiceOf(Choice::Kind::Arrival)); });
+    connect(m_delay, &QPushButton::clicked, this, [this] { Q_EMIT heldBack(choiceOf(Choice::Kind::Arrival)); });
     hide();
     retranslate();
 }
@@ -43,13 +43,13 @@ void DeliveryBar::setMessages(const QList<Moment::OnItsWay> &messages, bool canA
         m_which->addItem(nameOf(message));
     m_which->setCurrentIndex(chosen);
     m_which->setVisible(messages.size() > 1);
-    m_what->setVisible(messages.size() < 2); // Both have no room in a small window.
-    m_arrive->setVisible(canArrive);
+    m_what->setVisible(messages.size() < 2); // A small window has no room for both the label and the list.
+    m_deliver->setVisible(canArrive);
     retranslate();
     setVisible(!messages.isEmpty());
 }
 
-/// By its place among those of its kind, as a run counts them.
+/// Identifies the selected message as Run does: by its index among the messages of its kind.
 Choice DeliveryBar::choiceOf(Choice::Kind kind) const
 {
     const Moment::OnItsWay message = m_messages.value(std::max(0, m_which->currentIndex()));
@@ -73,22 +73,22 @@ void DeliveryBar::retranslate()
         m_which->setItemText(i, nameOf(m_messages[i]));
     m_which->setAccessibleName(tr("Message in flight"));
     const Moment::OnItsWay one = m_messages.value(std::max(0, m_which->currentIndex()));
-    m_hold->setEnabled(!one.isHeld);
+    m_delay->setEnabled(!one.isHeld);
     m_what->setText(m_messages.size() > 1       ? tr("In flight:")
                     : one.isHeld && one.isReply ? tr("Reply delayed:")
                     : one.isHeld                ? tr("Request delayed:")
                     : one.isReply               ? tr("Reply in flight:")
                                                 : tr("Request in flight:"));
-    m_lose->setText(tr("Drop"));
-    m_lose->setToolTip(tr("The message never arrives."));
-    m_double->setText(tr("Duplicate"));
-    m_double->setToolTip(tr("The message arrives twice, as can happen on a real network."));
-    m_hold->setText(tr("Delay"));
-    m_hold->setToolTip(
+    m_drop->setText(tr("Drop"));
+    m_drop->setToolTip(tr("The message never arrives."));
+    m_duplicate->setText(tr("Duplicate"));
+    m_duplicate->setToolTip(tr("The message arrives twice, as can happen on a real network."));
+    m_delay->setText(tr("Delay"));
+    m_delay->setToolTip(
         tr("The message stays in flight until you deliver it, for example after the retry or after the record expires."));
-    m_arrive->setText(tr("Deliver"));
-    m_arrive->setToolTip(tr("The message arrives now."));
-    for (QPushButton *button : {m_lose, m_double, m_hold, m_arrive}) // What "it" is.
+    m_deliver->setText(tr("Deliver"));
+    m_deliver->setToolTip(tr("The message arrives now."));
+    for (QPushButton *button : {m_drop, m_duplicate, m_delay, m_deliver}) // Each button names the message that it acts on.
         button->setAccessibleDescription(m_what->text() + u' ' + button->toolTip());
 }
 

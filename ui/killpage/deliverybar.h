@@ -10,21 +10,20 @@ class QPushButton;
 
 namespace retrylab {
 
-/// What can become of a message that is on its way at the moment which is shown.
+/// Buttons that drop, duplicate, delay or deliver a message that is in flight at the playback position.
 class DeliveryBar : public QWidget
 {
     Q_OBJECT
 public:
     explicit DeliveryBar(QWidget *parent = nullptr);
 
-    /// Nothing on the way: it hides. canArrive: the moment is the present one of a run that waits, so that the message can be let
-    /// go.
+    /// Hides the bar if `messages` is empty. `canArrive` enables delivery, which needs the latest moment of a paused run.
     void setMessages(const QList<Moment::OnItsWay> &messages, bool canArrive);
 
 Q_SIGNALS:
-    /// It is to arrive, to be lost or to be doubled.
+    /// The user has chosen to deliver, drop or duplicate the message.
     void chosen(const retrylab::Choice &choice);
-    /// It stays on its way until somebody lets it arrive; the arrival is given.
+    /// The message is to stay in flight until the user delivers it. `arrival` is the choice that would deliver it.
     void heldBack(const retrylab::Choice &arrival);
 
 protected:
@@ -37,8 +36,8 @@ private:
 
     QList<Moment::OnItsWay> m_messages;
     QLabel *m_what;
-    QComboBox *m_which; ///< Where there are several.
-    QPushButton *m_lose, *m_double, *m_hold, *m_arrive;
+    QComboBox *m_which; ///< Shown if there are several messages.
+    QPushButton *m_drop, *m_duplicate, *m_delay, *m_deliver;
 };
 
 } // namespace retrylab

@@ -11,8 +11,8 @@ class QPushButton;
 
 namespace retrylab {
 
-/// "Which design should I use?": three questions lead to one. Each answer can be doubted, and a run tells. Not modal; deletes
-/// itself when it is closed.
+/// "Which design should I use?": recommends a design from three questions. Each answer can be tested with a real run. Not modal.
+/// Closing the dialog deletes it.
 class DesignGuide : public QDialog
 {
     Q_OBJECT
@@ -21,25 +21,25 @@ public:
 
 Q_SIGNALS:
     void designWanted(const retrylab::Design &design);
-    /// The case against an answer.
+    /// Asks to run the experiment that tests an answer.
     void caseWanted(const retrylab::Experiment &experiment);
 
 protected:
     void changeEvent(QEvent *event) override;
 
 private:
-    /// What is on screen of one question.
+    /// The widgets of one question.
     struct Part
     {
         QGroupBox *box;
-        QButtonGroup *answers; ///< By their places.
-        QPushButton *doubt;
+        QButtonGroup *answers; ///< Button IDs are answer indices.
+        QPushButton *test;
     };
     int answerOf(const Part &part) const;
     void showAdvice();
     void retranslate();
 
-    Requirements m_needs;
+    Requirements m_requirements;
     QList<RequirementQuestion> m_questions;
     QList<Part> m_parts;
     QLabel *m_advice;

@@ -18,7 +18,7 @@ namespace retrylab {
 
 HeadlineBar::HeadlineBar(QWidget *parent)
     : QWidget(parent), m_sign(new QLabel), m_text(new FittedLabel), m_detail(new FittedLabel), m_class(new QCheckBox),
-      m_goOn(new QPushButton), m_again(new QPushButton), m_tour(new QPushButton), m_race(new QPushButton),
+      m_continue(new QPushButton), m_replay(new QPushButton), m_tour(new QPushButton), m_race(new QPushButton),
       m_words(new QVBoxLayout)
 {
     setObjectName(QStringLiteral("headline"));
@@ -48,23 +48,23 @@ HeadlineBar::HeadlineBar(QWidget *parent)
         m_choices[std::size_t(place)] = button;
     }
     m_class->setObjectName(QStringLiteral("countHands"));
-    m_goOn->setObjectName(QStringLiteral("goOnUnasked"));
-    m_again->setObjectName(QStringLiteral("watchDeath"));
+    m_continue->setObjectName(QStringLiteral("goOnUnasked"));
+    m_replay->setObjectName(QStringLiteral("watchDeath"));
     m_tour->setObjectName(QStringLiteral("showMe"));
     m_race->setObjectName(QStringLiteral("tryRace"));
     m_tour->setFont(bold);
     auto *others = new QVBoxLayout;
     others->setSpacing(2);
-    others->addWidget(m_goOn);
+    others->addWidget(m_continue);
     others->addWidget(m_class);
     layout->addLayout(others);
-    layout->addWidget(m_again);
+    layout->addWidget(m_replay);
     layout->addWidget(m_race);
     layout->addWidget(m_tour);
     connect(m_race, &QPushButton::clicked, this, &HeadlineBar::raceWanted);
     connect(m_class, &QCheckBox::toggled, this, &HeadlineBar::showVotes);
-    connect(m_goOn, &QPushButton::clicked, this, &HeadlineBar::goOn);
-    connect(m_again, &QPushButton::clicked, this, &HeadlineBar::crashReplayRequested);
+    connect(m_continue, &QPushButton::clicked, this, &HeadlineBar::submit);
+    connect(m_replay, &QPushButton::clicked, this, &HeadlineBar::crashReplayRequested);
     connect(m_tour, &QPushButton::clicked, this, [this] {
         setOffersTour(false);
         Q_EMIT tourWanted();
@@ -72,7 +72,7 @@ HeadlineBar::HeadlineBar(QWidget *parent)
     update();
 }
 
-void HeadlineBar::tell(const Headline &headline, const QString &votes)
+void HeadlineBar::showHeadline(const Headline &headline, const QString &votes)
 {
     m_wasAsking = m_question.has_value();
     m_question.reset();
@@ -124,7 +124,7 @@ void HeadlineBar::choose(int place)
     Q_EMIT answered(prediction);
 }
 
-void HeadlineBar::goOn()
+void HeadlineBar::submit()
 {
     Prediction prediction{*m_question};
     prediction.hands = m_hands;
@@ -138,37 +138,37 @@ void HeadlineBar::showVotes()
         const QString choice = Prediction::choice(place);
         m_choices[std::size_t(place)]->setText(isClass ? QStringLiteral("%1\n↑ %2").arg(choice).arg(m_hands[std::size_t(place)])
                                                        : choice);
-        m_choices[std::size_t(place)]->setShortcut(Qt::Key(Qt::Key_0 + place)); // After the text, which resets it.
+        m_choices[std::size_t(place)]->setShortcut(Qt::Key(Qt::Key_0 + place)); // After setText(), which resets the shortcut.
         m_choices[std::size_t(place)]->setToolTip(isClass ? tr("Add one vote for this answer")
                                                           : tr("Make this prediction and see the result"));
     }
-    m_goOn->setText(isClass ? tr("See what happens") : tr("Skip"));
+    m_continue->setText(isClass ? tr("See what happens") : tr("Skip"));
 }
 
 void HeadlineBar::update()
 {
     const bool asks = m_question.has_value();
-    // Or the focus would jump from the answer to the next button, which Space would then press.
-    const bool hasAgain = m_hasCrash && !asks;
-    if (const QWidget *focus = focusWidget(); focus && focus->hasFocus() && !(focus == m_again ? hasAgain : asks))
+    // Otherwise the focus would move from the answer to the next button, and Space would press it.
+    const bool offersReplay = m_hasCrash && !asks;
+    if (const QWidget *focus = focusWidget(); focus && focus->hasFocus() && !(focus == m_replay ? offersReplay : asks))
         window()->setFocus();
-    for (QWidget *part : std::initializer_list<QWidget *>{m_choices[0], m_choices[1], m_choices[2], m_class, m_goOn})
+    for (QWidget *part : std::initializer_list<QWidget *>{m_choices[0], m_choices[1], m_choices[2], m_class, m_continue})
         part->setVisible(asks);
-    m_again->setVisible(hasAgain);
+    m_replay->setVisible(offersReplay);
     m_race->setVisible(m_offersRace && !asks);
     m_race->setText(tr("Try a race"));
     m_race->setToolTip(tr("Two clients send the same request at the same time"));
     m_tour->setVisible(m_offersTour && !asks);
     m_tour->setText(tr("3-minute tour"));
     m_tour->setToolTip(tr("A hands-on introduction to safe retries"));
-    m_again->setText(tr("Replay the kill"));
-    m_again->setToolTip(tr("Rewind every panel to the moment of the kill"));
+    m_replay->setText(tr("Replay the kill"));
+    m_replay->setToolTip(tr("Rewind every panel to the moment of the kill"));
     m_class->setText(tr("Count hands"));
     m_class->setToolTip(tr("Poll the class: click an answer once for each raised hand"));
     showVotes();
 
     const auto [text, detail] = asks ? wordsOf(*m_question)
-                                     : std::pair(m_whose + m_headline.said(), m_votes.isEmpty() ? m_headline.detail : m_votes);
+                                     : std::pair(m_prefix + m_headline.said(), m_votes.isEmpty() ? m_headline.detail : m_votes);
     m_sign->setVisible(!asks && m_headline.verdict);
     if (m_headline.verdict)
         m_sign->setText(verdictSign(*m_headline.verdict));
@@ -189,7 +189,7 @@ void HeadlineBar::update()
     QWidget::update();
 }
 
-/// Ink and paper, by what kind of sentence it is.
+/// The foreground and background colours for the kind of headline.
 std::pair<QColor, QColor> HeadlineBar::colours() const
 {
     const Colors &c = colorsOf(palette());
@@ -208,18 +208,18 @@ void HeadlineBar::paintEvent(QPaintEvent *)
     painter.setPen(QPen(ink, 1.6));
     painter.setBrush(paper);
     painter.drawRoundedRect(QRectF(rect()).adjusted(1, 1, -1, -1), 6, 6);
-    if (!m_sign->isHidden()) // Or "×2" and "1 request" would read as one number.
+    if (!m_sign->isHidden()) // Otherwise "×2" and "1 request" would read as one number.
         painter.drawLine(m_sign->geometry().right(), 2, m_sign->geometry().right(), height() - 2);
 }
 
-/// A class's own votes are to be read from the back row, too.
+/// Class votes use a larger font, to be readable from the back of a room.
 void HeadlineBar::fitFont()
 {
     const bool isVote = !m_question && !m_votes.isEmpty();
     m_words->setStretch(0, isVote ? 6 : 8);
     m_words->setStretch(1, isVote ? 5 : 3);
-    m_text->setMost(height() * 9 / 20);
-    m_detail->setMost(isVote ? height() / 3 : height() / 5);
+    m_text->setMaxPixelSize(height() * 9 / 20);
+    m_detail->setMaxPixelSize(isVote ? height() / 3 : height() / 5);
 }
 
 void HeadlineBar::resizeEvent(QResizeEvent *event)

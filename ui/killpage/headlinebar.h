@@ -13,31 +13,31 @@ namespace retrylab {
 
 class FittedLabel;
 
-/// The sentence across the page that tells what is true now, to be read from the back row. At a death it asks instead, and takes
-/// the answers of a person or of a class.
+/// The large sentence at the top of the page that describes the current moment. After a crash it can ask a question instead, and
+/// take one person's answer or the votes of a class.
 class HeadlineBar : public QWidget
 {
     Q_OBJECT
 public:
     explicit HeadlineBar(QWidget *parent = nullptr);
 
-    /// What a class voted stands in its second line, nearly as large as the first.
-    void tell(const Headline &headline, const QString &votes = {});
+    /// `votes` is shown in the second line, in a font almost as large as the first.
+    void showHeadline(const Headline &headline, const QString &votes = {});
     void ask(const CrashQuestion &question);
-    /// Before the sentence, where there are two of them: "A: ".
-    void setWhose(const QString &whose) { m_whose = whose; }
+    /// Text before the headline, such as "A: ", for when two are shown.
+    void setPrefix(const QString &whose) { m_prefix = whose; }
     bool isAsking() const { return m_question.has_value(); }
-    /// There is a death to look at again.
+    /// Shows the button that replays the crash.
     void setHasCrash(bool has);
-    /// Whoever is here for the first time can be led round. The offer goes with the first run.
+    /// Shows the button that starts the tour. It is meant for new users, until their first run.
     void setOffersTour(bool offers);
     /// Shows the button that runs a race, for a design that survived every kill point.
     void setOffersRace(bool offers);
-    /// No word is cut.
+    /// Whether the text fits without being cut off.
     bool isWhole() const;
 
 Q_SIGNALS:
-    /// By the user; nothing was said if the prediction is not made.
+    /// The user has answered. Prediction::isMade() is false if the question was skipped.
     void answered(const retrylab::Prediction &prediction);
     void crashReplayRequested();
     void tourWanted();
@@ -50,7 +50,7 @@ protected:
 
 private:
     void choose(int place);
-    void goOn();
+    void submit();
     void update();
     void fitFont();
     void showVotes();
@@ -60,16 +60,16 @@ private:
     FittedLabel *m_text, *m_detail;
     std::array<QPushButton *, 3> m_choices;
     QCheckBox *m_class;
-    QPushButton *m_goOn, *m_again, *m_tour, *m_race;
+    QPushButton *m_continue, *m_replay, *m_tour, *m_race;
     QVBoxLayout *m_words;
     Headline m_headline;
-    QString m_votes, m_whose;
+    QString m_votes, m_prefix;
     std::optional<CrashQuestion> m_question;
     std::array<int, 3> m_hands{};
     bool m_hasCrash = false;
     bool m_offersTour = false;
     bool m_offersRace = false;
-    bool m_wasAsking = false; ///< Before this headline, which was heard before the question then.
+    bool m_wasAsking = false; ///< A question preceded this headline, so screen readers have already announced the crash.
 };
 
 } // namespace retrylab

@@ -72,7 +72,7 @@ void LabNarrator::showHeadline(const Moment &moment)
     const Headline headline = headlineFor(moment);
     const bool isFinal = m_playback.isAtEnd() && headline.kind == Headline::Kind::Verdict;
     const Prediction *prediction = isFinal ? m_predictions.predictionFor(moment) : nullptr;
-    m_headline.tell(headline, prediction ? prediction->votes(moment) : QString());
+    m_headline.showHeadline(headline, prediction ? prediction->votes(moment) : QString());
     const bool isSummary = m_playback.showsSummary();
     m_headline.setHasCrash(m_playback.timeline().latest().hasEnded() && m_playback.crashPosition() > 0 && !isSummary);
     m_headline.setOffersRace(isSummary && m_cases.fates().constFirst().fatal().isEmpty());

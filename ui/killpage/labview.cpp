@@ -116,7 +116,7 @@ void LabView::connectPlayback()
     connect(m_panels.timeline, &TimelinePanel::lectureWanted, &m_lecture, &LectureController::returnToLecture);
 
     connect(m_panels.headline, &HeadlineBar::answered, &m_predictions, &PredictionController::answer);
-    connect(&m_predictions, &PredictionController::continueLive, this, &LabView::goOnWanted);
+    connect(&m_predictions, &PredictionController::continueLive, this, &LabView::continueWanted);
     connect(&m_predictions, &PredictionController::liveQuestionChanged, this, [this](bool isOpen) {
         m_panels.rails->setCovered(isOpen);
         m_panels.matrix->setCovered(isOpen);

@@ -70,7 +70,7 @@ Q_SIGNALS:
     /// Asks the window to borrow and run this experiment.
     void caseWanted(const retrylab::Experiment &experiment, const retrylab::ExperimentModel::Origin &origin);
     /// The question after a crash is closed, so the live run may continue.
-    void goOnWanted();
+    void continueWanted();
 
 protected:
     void resizeEvent(QResizeEvent *event) override;

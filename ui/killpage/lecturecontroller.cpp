@@ -31,9 +31,9 @@ void LectureController::createList()
     m_layout.addRunList(m_list, m_caption);
 
     connect(m_list, &RunList::picked, this, &LectureController::showRun);
-    connect(m_list, &RunList::wordsChanged, this, &LectureController::showCaption);
+    connect(m_list, &RunList::captionChanged, this, &LectureController::showCaption);
     connect(m_list, &RunList::cleared, this, &LectureController::close);
-    connect(m_list, &RunList::besideWanted, this, &LectureController::compare);
+    connect(m_list, &RunList::comparisonWanted, this, &LectureController::compare);
     connect(m_list, &RunList::addWanted, this, [this] {
         if (m_playback.hasRun())
             m_list->add({{m_playback.recording(m_session.file())}}, false);
@@ -41,7 +41,7 @@ void LectureController::createList()
     connect(&m_playback, &PlaybackModel::aboutToShowLive, this, [this] {
         endComparison();
         m_caption->hide();
-        m_list->letGo();
+        m_list->deselect();
     });
 }
 
@@ -108,13 +108,13 @@ bool LectureController::showPreviousRun()
 
 bool LectureController::canReturn() const
 {
-    return m_list && m_list->hasLeft();
+    return m_list && m_list->canReturn();
 }
 
 void LectureController::returnToLecture()
 {
     if (m_list)
-        m_list->comeBack();
+        m_list->returnToLastRun();
 }
 
 SideBySide *LectureController::comparison() const
@@ -137,7 +137,7 @@ void LectureController::compare(QList<SavedRun> runs)
         m_layout.addFullPageView(m_comparison);
         connect(m_comparison, &SideBySide::closed, this, [this] {
             endComparison();
-            m_list->takeKeys();
+            m_list->focusList();
         });
     }
     m_comparison->show();

@@ -20,7 +20,7 @@ OutsidePanel::OutsidePanel(QWidget *parent) : QWidget(parent), m_layout(new QVBo
     hide();
 }
 
-/// Once they are needed: most designs reach nothing outside, and tables cost a start of the window a twentieth of its time.
+/// Called on first use. Most designs call no external service, and the tables would add 5% to the start-up time.
 void OutsidePanel::makeTables()
 {
     m_outbox = new TablePanel(RowsModel::Table::Outbox);
@@ -60,7 +60,7 @@ void OutsidePanel::show(const Moment &moment)
     m_reconcile->setVisible(moment.wantsCharge());
     if (!moment.wantsCharge())
         return;
-    // While a request is under way the two lists may well differ.
+    // The two lists may differ while a request is in progress.
     const QList<Difference> differences = moment.hasEnded() ? reconciliationOf(moment) : QList<Difference>();
     m_count = int(differences.size());
     const auto &records = moment.records();

@@ -43,7 +43,7 @@ RailDeck::RailDeck(QWidget *parent)
     connect(m_present, &RailRow::relayKillGapPicked, this, &RailDeck::relayKillGapPicked);
     connect(m_present, &RailRow::resultPicked, this, [this](int row) { Q_EMIT resultPicked(row, false); });
     connect(m_second, &RailRow::resultPicked, this, [this](int row) { Q_EMIT resultPicked(row, true); });
-    const auto keepWithoutKill = [this] { m_second->setKill({}); }; // It is not what Run runs.
+    const auto keepWithoutKill = [this] { m_second->setKill({}); }; // Run does not use the second design.
     connect(m_second, &RailRow::killGapPicked, this, keepWithoutKill);
     connect(m_second, &RailRow::relayKillGapPicked, this, keepWithoutKill);
     connect(m_every, &QPushButton::clicked, this, [this] { m_running ? Q_EMIT stopWanted() : Q_EMIT everyKillPointRequested(); });

@@ -12,8 +12,8 @@ namespace retrylab {
 
 class RailRow;
 
-/// The design as a table of fates: its steps, the kill point among them, and in each gap what became of the request when the
-/// worker died there. Below it, if wanted, another design for comparison.
+/// The steps of the design with the selected kill point, and a marker at each kill point for the outcome of a crash there. A
+/// second design can be shown below it for comparison.
 class RailDeck : public QWidget
 {
     Q_OBJECT
@@ -22,12 +22,12 @@ public:
 
     void setExperiment(const Experiment &experiment);
     void setOwnDesigns(const QList<Design> &own);
-    /// The design to compare with; none: the deck has one rail.
+    /// The design to compare with. Without one, a single rail is shown.
     void setOther(const std::optional<Design> &other);
     bool hasOther() const { return m_hasOther; }
-    /// Of the experiment's design, and of the other one.
+    /// The results for the experiment's design, then those for the compared design.
     void setKillPointResults(const QList<KillPointResults> &fates);
-    /// A question is open: no sign is read.
+    /// Hides the markers while a prediction question is open.
     void setCovered(bool covered);
     void setMoment(const Moment &moment, int activeWorker);
     void setRunning(bool running);
@@ -36,12 +36,12 @@ public:
 Q_SIGNALS:
     void killGapPicked(std::optional<int> gap);
     void relayKillGapPicked(std::optional<int> gap);
-    /// The sign of this case was clicked; isOther: it is one of the other design.
+    /// The marker of this case was clicked. `isOther` is true for the compared design.
     void resultPicked(int row, bool isOther);
     void everyKillPointRequested();
     void stopWanted();
     void otherPicked(const std::optional<retrylab::Design> &other);
-    /// Somebody does not know which design to use.
+    /// The user asks for the design guide.
     void adviceWanted();
 
 protected:

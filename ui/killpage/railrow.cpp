@@ -72,7 +72,7 @@ void RailRow::setPresenting(bool presenting)
     m_presenting = presenting;
     m_rail->setPointing(presenting);
     m_relay->setPointing(presenting);
-    m_relayTitle->setVisible(!m_design.relay.isEmpty() && !presenting); // Large letters need the room.
+    m_relayTitle->setVisible(!m_design.relay.isEmpty() && !presenting); // The large font needs the space.
 }
 
 void RailRow::retranslate()

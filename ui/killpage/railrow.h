@@ -10,7 +10,7 @@ namespace retrylab {
 
 class RailView;
 
-/// One design in a row: its steps, and beside them those of its relay, if it has one.
+/// The steps of one design in a row, followed by those of its relay, if it has one.
 class RailRow : public QWidget
 {
     Q_OBJECT
@@ -31,7 +31,7 @@ public:
 Q_SIGNALS:
     void killGapPicked(std::optional<int> gap);
     void relayKillGapPicked(std::optional<int> gap);
-    /// The sign of this case of killPointCases() was clicked.
+    /// A marker was clicked. `row` is an index into killPointCases().
     void resultPicked(int row);
 
 private:

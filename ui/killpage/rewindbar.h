@@ -9,16 +9,16 @@ class QToolButton;
 
 namespace retrylab {
 
-/// Goes back and on in what happened: a slider with a button at each end.
+/// A slider for the playback position, with a step button at each end.
 class RewindBar : public QWidget
 {
     Q_OBJECT
 public:
-    /// words: those of a moment, for who hears the slider.
+    /// `words` describes a position for screen readers.
     explicit RewindBar(std::function<QString(int)> words, QWidget *parent = nullptr);
 
     QSlider &slider() { return *m_slider; }
-    /// Moments from 0 on. Neither this nor the next is told as picked.
+    /// Positions start at 0. Neither setCount() nor setPosition() emits picked().
     void setCount(int count);
     void setPosition(int position);
 

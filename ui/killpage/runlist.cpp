@@ -16,8 +16,8 @@
 namespace retrylab {
 
 RunList::RunList(QWidget *parent)
-    : QWidget(parent), m_title(new QLabel), m_close(new QToolButton), m_list(new QListWidget), m_words(new QLineEdit),
-      m_add(new QPushButton), m_beside(new QPushButton), m_remove(new QPushButton), m_undo(new QPushButton),
+    : QWidget(parent), m_title(new QLabel), m_close(new QToolButton), m_list(new QListWidget), m_caption(new QLineEdit),
+      m_add(new QPushButton), m_compare(new QPushButton), m_remove(new QPushButton), m_undo(new QPushButton),
       m_save(new QPushButton), m_saveAs(new QPushButton)
 {
     QFont bold = m_title->font();
@@ -28,14 +28,14 @@ RunList::RunList(QWidget *parent)
     m_close->setObjectName(QStringLiteral("closeRuns"));
     m_list->setObjectName(QStringLiteral("runs"));
     m_list->setWordWrap(true);
-    m_list->setAlternatingRowColors(true); // With gaps between them, what is dropped there would go to the end.
+    m_list->setAlternatingRowColors(true); // Instead of spacing: a run dropped into a gap between rows would move to the end.
     m_list->setDragDropMode(QAbstractItemView::InternalMove);
     m_list->setSelectionMode(QAbstractItemView::ExtendedSelection);
     m_list->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    m_words->setObjectName(QStringLiteral("wordsForClass"));
+    m_caption->setObjectName(QStringLiteral("wordsForClass"));
     m_add->setObjectName(QStringLiteral("addRun"));
     m_add->setFocusPolicy(Qt::TabFocus); // After a click, Space must not add the run again.
-    m_beside->setObjectName(QStringLiteral("sideBySideWanted"));
+    m_compare->setObjectName(QStringLiteral("sideBySideWanted"));
     m_remove->setObjectName(QStringLiteral("removeRun"));
     m_undo->setObjectName(QStringLiteral("undoRemoveRun"));
     m_save->setObjectName(QStringLiteral("saveLecture"));
@@ -54,13 +54,13 @@ RunList::RunList(QWidget *parent)
     layout->setSpacing(3);
     layout->addLayout(title);
     layout->addWidget(m_list, 1);
-    layout->addWidget(m_words);
-    layout->addWidget(m_beside);
+    layout->addWidget(m_caption);
+    layout->addWidget(m_compare);
     layout->addWidget(m_add);
     layout->addLayout(buttons);
 
     connect(m_list, &QListWidget::currentRowChanged, this, [this] { pick(false); });
-    connect(m_list, &QListWidget::itemClicked, this, [this] { pick(false); }); // Something else may be on the page since.
+    connect(m_list, &QListWidget::itemClicked, this, [this] { pick(false); }); // The page may have switched to another run.
     connect(m_list, &QListWidget::itemSelectionChanged, this, &RunList::updateButtons);
     connect(m_list->model(), &QAbstractItemModel::rowsMoved, this, &RunList::noteEdit);
     for (const int by : {-1, 1}) {
@@ -68,15 +68,15 @@ RunList::RunList(QWidget *parent)
         key->setContext(Qt::WidgetShortcut);
         connect(key, &QShortcut::activated, this, [this, by] { move(by); });
     }
-    connect(m_words, &QLineEdit::textEdited, this, [this](const QString &words) {
+    connect(m_caption, &QLineEdit::textEdited, this, [this](const QString &words) {
         if (const auto *line = m_list->currentItem()) {
             m_runs[line->data(Qt::UserRole).toInt()].words = words;
             noteEdit();
-            Q_EMIT wordsChanged(words);
+            Q_EMIT captionChanged(words);
         }
     });
     connect(m_add, &QPushButton::clicked, this, &RunList::addWanted);
-    connect(m_beside, &QPushButton::clicked, this, [this] { Q_EMIT besideWanted(chosen()); });
+    connect(m_compare, &QPushButton::clicked, this, [this] { Q_EMIT comparisonWanted(chosen()); });
     connect(m_remove, &QPushButton::clicked, this, &RunList::remove);
     connect(m_save, &QPushButton::clicked, this, &RunList::saveWanted);
     connect(m_saveAs, &QPushButton::clicked, this, &RunList::saveAsWanted);
@@ -102,14 +102,14 @@ void RunList::add(const QList<SavedRun> &runs, bool areSaved)
 
 void RunList::insert(int row, const SavedRun &run)
 {
-    auto *line = new QListWidgetItem(freshName(run));
-    line->setData(Qt::UserRole, ++m_last);
-    m_runs.insert(m_last, run);
+    auto *line = new QListWidgetItem(uniqueName(run));
+    line->setData(Qt::UserRole, ++m_lastId);
+    m_runs.insert(m_lastId, run);
     m_list->insertItem(row, line);
 }
 
-/// No two lines bear the same: an attack can find several runs that end alike.
-QString RunList::freshName(const SavedRun &run) const
+/// Adds a number if needed, because a search can find several runs with the same label.
+QString RunList::uniqueName(const SavedRun &run) const
 {
     const QString label = labelOf(run.recording);
     QString name = label;
@@ -140,7 +140,7 @@ void RunList::markSaved(int saved)
     updateButtons();
 }
 
-QListWidgetItem *RunList::lineOf(int number) const
+QListWidgetItem *RunList::itemFor(int number) const
 {
     for (int row = 0; row < m_list->count(); ++row) {
         if (m_list->item(row)->data(Qt::UserRole).toInt() == number)
@@ -149,25 +149,25 @@ QListWidgetItem *RunList::lineOf(int number) const
     return nullptr;
 }
 
-void RunList::comeBack()
+void RunList::returnToLastRun()
 {
     {
         const QSignalBlocker quiet(m_list);
-        m_list->setCurrentItem(lineOf(m_left), QItemSelectionModel::ClearAndSelect);
+        m_list->setCurrentItem(itemFor(m_lastShownId), QItemSelectionModel::ClearAndSelect);
     }
     pick(true);
 }
 
-void RunList::takeKeys()
+void RunList::focusList()
 {
     m_list->setFocus();
 }
 
-void RunList::letGo()
+void RunList::deselect()
 {
     const QSignalBlocker quiet(m_list);
     if (const QListWidgetItem *line = m_list->currentItem())
-        m_left = line->data(Qt::UserRole).toInt();
+        m_lastShownId = line->data(Qt::UserRole).toInt();
     m_list->setCurrentRow(-1);
     m_list->clearSelection();
     pick(false);
@@ -214,8 +214,8 @@ bool RunList::go(int by)
 void RunList::pick(bool isNext)
 {
     const SavedRun *run = current();
-    m_words->setText(run ? run->words : QString());
-    m_words->setEnabled(run);
+    m_caption->setText(run ? run->words : QString());
+    m_caption->setEnabled(run);
     updateButtons();
     if (run)
         Q_EMIT picked(*run, isNext);
@@ -224,8 +224,8 @@ void RunList::pick(bool isNext)
 void RunList::updateButtons()
 {
     const qsizetype chosen = m_list->selectedItems().size();
-    m_beside->setEnabled(chosen == 1 || chosen == 2);
-    m_words->setPlaceholderText(current() ? tr("Caption for the class") : tr("Select a run to add a caption"));
+    m_compare->setEnabled(chosen == 1 || chosen == 2);
+    m_caption->setPlaceholderText(current() ? tr("Caption for the class") : tr("Select a run to add a caption"));
     m_remove->setEnabled(chosen > 0);
     m_undo->setEnabled(!m_removed.isEmpty());
     m_save->setEnabled(!isEmpty());
@@ -233,7 +233,7 @@ void RunList::updateButtons()
     m_title->setText(tr("Saved runs") + (isChanged() ? QStringLiteral(" *") : QString()));
 }
 
-/// In the order of the lecture, without a mouse.
+/// Reorders the lecture from the keyboard.
 void RunList::move(int by)
 {
     const int row = m_list->currentRow(), to = row + by;
@@ -291,10 +291,10 @@ void RunList::retranslate()
     m_list->setAccessibleName(tr("Saved runs"));
     m_list->setToolTip(tr("Click a run to view it. To reorder the lecture, drag a run or press Alt+Up or Alt+Down. In a "
                           "presentation, Page Down advances to the next run."));
-    m_words->setAccessibleName(tr("Caption for the class"));
-    m_words->setToolTip(tr("This caption appears above the run"));
-    m_beside->setText(tr("Side by side"));
-    m_beside->setToolTip(
+    m_caption->setAccessibleName(tr("Caption for the class"));
+    m_caption->setToolTip(tr("This caption appears above the run"));
+    m_compare->setText(tr("Side by side"));
+    m_compare->setToolTip(
         tr("Compare two runs on one timeline to find the first difference. Ctrl+click to select two. If you select only one, "
            "it is compared with the most recent run."));
     m_add->setText(tr("Add current run"));
@@ -310,7 +310,7 @@ void RunList::retranslate()
     for (int row = 0; row < m_list->count(); ++row)
         m_list->item(row)->setText({});
     for (int row = 0; row < m_list->count(); ++row)
-        m_list->item(row)->setText(freshName(m_runs[m_list->item(row)->data(Qt::UserRole).toInt()]));
+        m_list->item(row)->setText(uniqueName(m_runs[m_list->item(row)->data(Qt::UserRole).toInt()]));
 }
 
 } // namespace retrylab

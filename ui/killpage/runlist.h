@@ -14,14 +14,14 @@ class QToolButton;
 
 namespace retrylab {
 
-/// Kept runs in a list, in the order in which a lecture shows them, each with a line of words for the class.
+/// The list of saved runs in lecture order, each with a caption for the class.
 class RunList : public QWidget
 {
     Q_OBJECT
 public:
     explicit RunList(QWidget *parent = nullptr);
 
-    /// Below the others. areSaved: they come from a file, and nothing else is in the list. Shows the first of those that do.
+    /// Appends the runs and shows the first of them. `areSaved` means that they come from a file and the list was empty.
     void add(const QList<SavedRun> &runs, bool areSaved);
     void clear();
     bool isEmpty() const { return m_runs.isEmpty(); }
@@ -29,26 +29,26 @@ public:
     int revision() const { return m_revision; }
     void markSaved(int saved);
     bool isChanged() const { return m_revision != m_savedRevision; }
-    void takeKeys();
-    /// Something else is on the page.
-    void letGo();
-    /// A run was shown before that, and is still in the list.
-    bool hasLeft() const { return !current() && lineOf(m_left); }
-    /// Its turn comes again.
-    void comeBack();
+    void focusList();
+    /// Call when the page switches to a run that is not in the list.
+    void deselect();
+    /// Whether the run that was shown before deselect() is still in the list.
+    bool canReturn() const { return !current() && itemFor(m_lastShownId); }
+    /// Shows that run again from its start.
+    void returnToLastRun();
     QList<SavedRun> runs() const;
-    /// The one that is shown; nullptr: none is.
+    /// The run that is shown, or nullptr.
     const SavedRun *current() const;
-    /// To the next one, or with -1 to the one before; false: there is none.
+    /// Selects the next run (1) or the previous one (-1). Returns false if there is none.
     bool go(int by);
 
 Q_SIGNALS:
-    /// isNext: it was the turn of this one.
+    /// `isNext` is true if the lecture has advanced to this run, which is then shown from its start.
     void picked(const retrylab::SavedRun &run, bool isNext);
-    void wordsChanged(const QString &words);
+    void captionChanged(const QString &words);
     void addWanted();
-    /// These two; or this one and another that is not in the list.
-    void besideWanted(const QList<retrylab::SavedRun> &runs);
+    /// Two runs to compare, or one to compare with the live run.
+    void comparisonWanted(const QList<retrylab::SavedRun> &runs);
     void saveWanted();
     void saveAsWanted();
     void closeWanted();
@@ -61,8 +61,8 @@ private:
     void retranslate();
     void pick(bool isNext);
     void updateButtons();
-    QListWidgetItem *lineOf(int number) const;
-    QString freshName(const SavedRun &run) const;
+    QListWidgetItem *itemFor(int number) const;
+    QString uniqueName(const SavedRun &run) const;
     QList<SavedRun> chosen() const;
     void remove();
     void undoRemove();
@@ -73,11 +73,11 @@ private:
     QLabel *m_title;
     QToolButton *m_close;
     QListWidget *m_list;
-    QLineEdit *m_words;
-    QPushButton *m_add, *m_beside, *m_remove, *m_undo, *m_save, *m_saveAs;
-    QHash<int, SavedRun> m_runs;          ///< By the number that its line carries, which can be dragged elsewhere.
-    int m_last = 0;                       ///< Of these numbers.
-    int m_left = 0;                       ///< The one that was shown last; 0: none.
+    QLineEdit *m_caption;
+    QPushButton *m_add, *m_compare, *m_remove, *m_undo, *m_save, *m_saveAs;
+    QHash<int, SavedRun> m_runs;          ///< By the ID stored in each item, because rows can be dragged.
+    int m_lastId = 0;                     ///< The highest ID so far.
+    int m_lastShownId = 0;                ///< 0 if no run has been shown.
     QList<QMap<int, SavedRun>> m_removed; ///< For each Remove, the runs by their former row.
     int m_revision = 0;
     int m_savedRevision = 0;

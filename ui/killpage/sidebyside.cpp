@@ -31,20 +31,20 @@ namespace retrylab {
 
 namespace {
 // Heights in lines of text.
-constexpr qreal kTables = 7;                       ///< Title, columns and three rows: a third job is one too many, too.
-constexpr qreal kLanes = 10.6, kMoreLanes = 15;    ///< Of the usual run; with services and a relay.
-constexpr qreal kRest = 13, kRestPresenting = 5.5; ///< Of the window: menus, tabs, slider.
-constexpr qreal kSmallest = 0.75;                  ///< Times the usual letters.
+constexpr qreal kTables = 7;                       ///< Title, header and three rows, so that a third job is visible.
+constexpr qreal kLanes = 10.6, kMoreLanes = 15;    ///< Without and with external services and a relay.
+constexpr qreal kRest = 13, kRestPresenting = 5.5; ///< The rest of the window: menus, tabs and slider.
+constexpr qreal kSmallest = 0.75;                  ///< The smallest font scale.
 }
 
-/// Between the two timelines: what parts them, at the line that goes through both.
+/// The strip between the two timelines. It describes their divergence next to the line that marks it.
 class SideBySide::Strip : public QWidget
 {
 public:
     explicit Strip(const TimelineView &beside) : m_beside(beside) { setObjectName(QStringLiteral("parting")); }
 
-    /// parting: the column; -1: they have not parted.
-    void tell(const QString &sentence, int divergence)
+    /// `divergence` is a column, or -1 if the runs have not diverged.
+    void setDivergence(const QString &sentence, int divergence)
     {
         m_sentence = sentence;
         m_divergence = divergence;
@@ -73,7 +73,7 @@ private:
 };
 
 SideBySide::SideBySide(QWidget *parent)
-    : QWidget(parent), m_rewind(new RewindBar([this](int moment) { return wordsAt(moment); })), m_back(new QPushButton),
+    : QWidget(parent), m_rewind(new RewindBar([this](int moment) { return describeColumn(moment); })), m_back(new QPushButton),
       m_tables(new QWidget), m_escape(new QShortcut(Qt::Key_Escape, this))
 {
     setObjectName(QStringLiteral("sideBySide"));
@@ -101,7 +101,7 @@ SideBySide::SideBySide(QWidget *parent)
         QFont bold = letter->font();
         bold.setBold(true);
         letter->setFont(bold);
-        letter->setContentsMargins(0, 4, 0, 0); // On a line with the tables' names.
+        letter->setContentsMargins(0, 4, 0, 0); // Aligns it with the table titles.
         QHBoxLayout *&row = m_sides[std::size_t(run)].tableRow;
         row = new QHBoxLayout;
         row->setSpacing(6);
@@ -110,13 +110,13 @@ SideBySide::SideBySide(QWidget *parent)
     }
     layout->addWidget(m_tables, 1);
 
-    // Both are as wide and have as many columns, so that one scrolls as the other.
+    // Both timelines have the same width and column count, so they scroll together.
     for (int run : {0, 1}) {
         QScrollBar *bar = m_sides[std::size_t(run)].timeline->horizontalScrollBar();
         connect(bar, &QScrollBar::valueChanged, m_sides[std::size_t(1 - run)].timeline->horizontalScrollBar(),
                 &QScrollBar::setValue);
         connect(bar, &QScrollBar::valueChanged, m_strip, qOverload<>(&QWidget::update));
-        m_sides[std::size_t(run)].headline->setWhose(TraceAlignment::nameOf(run) + QStringLiteral(": "));
+        m_sides[std::size_t(run)].headline->setPrefix(TraceAlignment::nameOf(run) + QStringLiteral(": "));
     }
     m_rewind->slider().setObjectName(QStringLiteral("rewindBoth"));
     m_back->setObjectName(QStringLiteral("endSideBySide"));
@@ -138,29 +138,29 @@ QWidget *SideBySide::makeHead(Side &side)
     return head;
 }
 
-/// The slider has the keys: it moves both.
+/// The timeline takes no keyboard focus, because the slider moves both.
 void SideBySide::makeTimeline(Side &side)
 {
     side.timeline = new TimelineView;
     side.timeline->setFocusPolicy(Qt::NoFocus);
-    side.timeline->setVerticalScrollBarPolicy(Qt::ScrollBarAlwaysOff); // It would take the width of one of them.
+    side.timeline->setVerticalScrollBarPolicy(Qt::ScrollBarAlwaysOff); // A scroll bar would make one timeline narrower.
     side.timeline->viewport()->installEventFilter(this);
 }
 
 void SideBySide::setRuns(const SavedRun &a, const SavedRun &b)
 {
-    m_clock = TraceAlignment(a.recording, b.recording);
+    m_alignment = TraceAlignment(a.recording, b.recording);
     for (int run : {0, 1}) {
         const SavedRun &kept = run == 0 ? a : b;
         Side &side = m_sides[std::size_t(run)];
         side.words = kept.words;
-        side.shown = m_clock.runIn(run, 1);
+        side.shown = m_alignment.runIn(run, 1);
         side.timeline->setTimeline(&side.shown);
         makeTables(side);
     }
     tabThrough(*layout());
-    m_rewind->setCount(m_clock.columnCount() - 1);
-    m_columns = m_presenting ? 1 : m_clock.columnCount();
+    m_rewind->setCount(m_alignment.columnCount() - 1);
+    m_columns = m_presenting ? 1 : m_alignment.columnCount();
     fit();
     m_rewind->slider().setFocus();
 }
@@ -181,11 +181,11 @@ void SideBySide::makeTables(Side &side)
 void SideBySide::setPresenting(bool presenting)
 {
     m_presenting = presenting;
-    m_escape->setEnabled(!presenting); // There it ends the presentation.
+    m_escape->setEnabled(!presenting); // In a presentation, Escape exits the presentation.
     for (Side &side : m_sides)
         side.timeline->setPointing(presenting);
     fit();
-    if (presenting && m_clock.columnCount() > 0)
+    if (presenting && m_alignment.columnCount() > 0)
         showMoment(1);
 }
 
@@ -196,23 +196,23 @@ void SideBySide::step(int by)
 
 void SideBySide::showMoment(int columns)
 {
-    m_columns = std::clamp(columns, 1, m_clock.columnCount());
+    m_columns = std::clamp(columns, 1, m_alignment.columnCount());
     for (int run : {0, 1}) {
         Side &side = m_sides[std::size_t(run)];
-        if (m_clock.eventsIn(run, m_columns) == side.shown.events().size())
+        if (m_alignment.eventsIn(run, m_columns) == side.shown.events().size())
             continue;
-        side.shown = m_clock.runIn(run, m_columns);
+        side.shown = m_alignment.runIn(run, m_columns);
         side.timeline->eventsAppended();
     }
-    const int divergence = m_clock.divergence().value_or(m_columns) < m_columns ? *m_clock.divergence() : -1;
+    const int divergence = m_alignment.divergence().value_or(m_columns) < m_columns ? *m_alignment.divergence() : -1;
     const auto &[upper, lower] = m_sides;
     const qreal titles = std::max(upper.timeline->wantedTitles(), lower.timeline->wantedTitles());
     for (int run : {0, 1}) {
         Side &side = m_sides[std::size_t(run)];
-        side.timeline->share({m_clock.columns(run), m_clock.columnCount(), m_columns, divergence}, titles);
+        side.timeline->share({m_alignment.columns(run), m_alignment.columnCount(), m_columns, divergence}, titles);
         showSide(side);
     }
-    m_strip->tell(m_clock.sentenceIn(m_columns), divergence);
+    m_strip->setDivergence(m_alignment.sentenceIn(m_columns), divergence);
     m_rewind->setPosition(m_columns - 1);
 }
 
@@ -221,8 +221,8 @@ void SideBySide::showSide(Side &side)
     const Moment &now = side.shown.latest();
     Headline headline = headlineAt(side.shown, side.shown.events().size(), now);
     if (headline.kind == Headline::Kind::Ask || m_presenting)
-        headline.detail.clear(); // Here nothing is run; and from the back row two small lines cannot be read.
-    side.headline->tell(headline);
+        headline.detail.clear(); // Nothing can be run here, and a small second line is unreadable on a projector.
+    side.headline->showHeadline(headline);
     const QString name = labelOf(now);
     side.name->setText(side.words.isEmpty() ? name : side.words + QStringLiteral(" – ") + name);
     for (TablePanel *table : std::as_const(side.tables)) {
@@ -231,20 +231,20 @@ void SideBySide::showSide(Side &side)
     }
 }
 
-/// What has happened in this column, for who hears the slider.
-QString SideBySide::wordsAt(int column) const
+/// Describes the events in this column for screen readers.
+QString SideBySide::describeColumn(int column) const
 {
     QStringList words;
     for (int run : {0, 1}) {
-        if (const Event *event = m_clock.eventAt(run, column))
-            words << TraceAlignment::nameOf(run) + QStringLiteral(": ") + describe(*event, m_clock.run(run).experiment());
+        if (const Event *event = m_alignment.eventAt(run, column))
+            words << TraceAlignment::nameOf(run) + QStringLiteral(": ") + describe(*event, m_alignment.run(run).experiment());
     }
     return words.join(u' ');
 }
 
 // ---- by mouse ----
 
-/// In both timelines at once.
+/// Applies the event to both timelines.
 bool SideBySide::eventFilter(QObject *watched, QEvent *event)
 {
     const auto own = std::find_if(m_sides.cbegin(), m_sides.cend(),
@@ -272,9 +272,9 @@ bool SideBySide::eventFilter(QObject *watched, QEvent *event)
 FigureContent SideBySide::figureContent() const
 {
     FigureContent content;
-    const auto titleOf = [this](int run) { return figureTitle(m_clock.run(run).experiment().design); };
+    const auto titleOf = [this](int run) { return figureTitle(m_alignment.run(run).experiment().design); };
     content.title = titleOf(0) == titleOf(1) ? titleOf(0) : titleOf(0) + QStringLiteral(" / ") + titleOf(1);
-    content.clock = m_clock;
+    content.clock = m_alignment;
     content.columns = m_columns;
     return content;
 }
@@ -291,24 +291,23 @@ QList<std::pair<QString, Sheet>> SideBySide::sheets() const
 
 // ---- looks ----
 
-/// In a low window the tables make room for the timelines, which count the rows; and more lanes come into view by smaller
-/// letters.
+/// In a short window, hides the tables, since the timelines also show row counts, and shrinks the font to fit more lanes.
 void SideBySide::fit()
 {
     const int em = fontMetrics().height(), head = std::clamp(window()->height() / 15, 44, 110);
     const qreal room = window()->height() - 2 * head - em * (m_presenting ? kRestPresenting : kRest);
     const bool hasTables = room >= em * (kTables + 2 * kLanes);
-    const bool hasMoreLanes = m_clock.run(0).experiment().design.goesOutside() ||
-                              m_clock.run(1).experiment().design.goesOutside();
+    const bool hasMoreLanes = m_alignment.run(0).experiment().design.goesOutside() ||
+                              m_alignment.run(1).experiment().design.goesOutside();
     const qreal scale = (room - (hasTables ? em * kTables : 0)) / (em * 2 * (hasMoreLanes ? kMoreLanes : kLanes));
     m_tables->setVisible(hasTables);
     m_tables->setMinimumHeight(int(em * kTables));
     for (Side &side : m_sides) {
         side.timeline->setFont(scaledFont(font(), std::clamp(scale, kSmallest, 1.0)));
         side.headline->parentWidget()->setFixedHeight(head);
-        side.name->setMost(head * 3 / 10);
+        side.name->setMaxPixelSize(head * 3 / 10);
     }
-    if (m_clock.columnCount() > 0) // The lanes' titles have another width with other letters.
+    if (m_alignment.columnCount() > 0) // The width of the lane titles depends on the font.
         showMoment(m_columns);
 }
 
@@ -322,7 +321,7 @@ void SideBySide::retranslate()
 {
     m_back->setText(tr("Back to the list"));
     m_back->setToolTip(tr("Return to viewing one run at a time"));
-    if (m_clock.columnCount() > 0)
+    if (m_alignment.columnCount() > 0)
         showMoment(m_columns);
 }
 

@@ -18,18 +18,18 @@ class RewindBar;
 class TablePanel;
 class TimelineView;
 
-/// Two runs on one clock, one above the other: what each says and has at the moment that the slider chooses, and where they part.
-/// Of what comes later nothing is shown.
+/// Two aligned runs, one above the other. Shows the headline and tables of each at the slider's position, and where the runs
+/// diverge. Later events are hidden.
 class SideBySide : public QWidget, public Exportable
 {
     Q_OBJECT
 public:
     explicit SideBySide(QWidget *parent = nullptr);
 
-    /// At their end; before an audience at their beginning.
+    /// Shows their end, or their start in a presentation.
     void setRuns(const SavedRun &a, const SavedRun &b);
     void setPresenting(bool presenting);
-    /// One moment on, or with -1 one back, as far as there are any.
+    /// Moves one column forward (1) or back (-1), stopping at either end.
     void step(int by);
 
     FigureContent figureContent() const override;
@@ -47,8 +47,8 @@ private:
     class Strip;
     struct Side
     {
-        Timeline shown; ///< As it was at the moment that is looked at.
-        QString words;  ///< For the class.
+        Timeline shown; ///< The run up to the slider's position.
+        QString words;  ///< The caption.
         FittedLabel *name = nullptr;
         HeadlineBar *headline = nullptr;
         TimelineView *timeline = nullptr;
@@ -62,10 +62,10 @@ private:
     void showSide(Side &side);
     void retranslate();
     void fit();
-    QString wordsAt(int column) const;
+    QString describeColumn(int column) const;
 
-    TraceAlignment m_clock;
-    int m_columns = 0; ///< So many are over.
+    TraceAlignment m_alignment;
+    int m_columns = 0; ///< The number of columns shown.
     std::array<Side, 2> m_sides;
     Strip *m_strip;
     RewindBar *m_rewind;

@@ -12,7 +12,7 @@ namespace retrylab {
 
 namespace {
 
-/// A tick, a cross, or a dash for what nobody predicted.
+/// A tick, a cross, or a dash if there was no prediction.
 void paintMark(QPainter &painter, const Colors &colors, std::optional<bool> right, const QPointF &at, qreal r)
 {
     painter.setPen(roundPen(!right ? colors.dim : *right ? colors.good : colors.bad, r * 0.35));

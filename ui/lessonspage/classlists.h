@@ -8,7 +8,7 @@ namespace retrylab {
 /// A tooltip that shows a learner's text literally, even if it looks like HTML.
 QString plainToolTip(const QString &text);
 
-/// The questions that a class was asked, each with the share that answered it rightly at first, and the commonest mistake.
+/// The questions that a class answered, each with the share of correct first answers and the most common mistake.
 class ClassQuestionList : public ShareList
 {
     Q_OBJECT
@@ -28,7 +28,7 @@ private:
     QList<Lesson> m_lessons;
 };
 
-/// What was answered to one of them, the commonest answer first, and what there is to say to a mistake.
+/// The answers to one question, most common first, with the feedback for each mistake.
 class ClassAnswerList : public ShareList
 {
     Q_OBJECT

@@ -139,7 +139,7 @@ void ClassWindow::fillTable(QTreeWidget &table, const Sheet &sheet)
     for (const QVariantList &row : sheet.rows) {
         auto *item = new QTreeWidgetItem(&table);
         for (int column = 0; column < row.size(); ++column) {
-            item->setData(column, Qt::DisplayRole, row[column]); // A number is sorted as one.
+            item->setData(column, Qt::DisplayRole, row[column]); // Keeps numbers as numbers, for sorting.
             item->setToolTip(column, plainToolTip(row[column].toString()));
         }
     }
@@ -190,7 +190,7 @@ void ClassWindow::retranslate()
     m_summary->setText(summary());
     m_question->setFont(scaledFont(font(), 1.2));
     m_hide->setText(tr("Hide names"));
-    m_hide->setShortcut(Qt::Key_F2); // A new text takes the shortcut away.
+    m_hide->setShortcut(Qt::Key_F2); // setText() resets the shortcut.
     m_hide->setToolTip(tr("Replace names with numbers when showing results to the class (%1)")
                            .arg(m_hide->shortcut().toString(QKeySequence::NativeText)));
     m_tables->setText(tr("Tables…"));

@@ -19,20 +19,20 @@ class ClassQuestionList;
 class ClassTextList;
 class ClassWrittenView;
 
-/// What a class has handed in to a folder or zip file, at a glance: which question was hard, what most said instead, who is not
-/// done. Made to be shown to the class itself: the names hide at a key. It deletes itself when closed.
+/// Summarises the hand-ins in a folder or zip file: the hard questions, the common mistakes, and who has not finished. F2 hides
+/// the names, so it can be shown to the class. Closing the dialog deletes it.
 class ClassWindow : public QDialog
 {
     Q_OBJECT
 public:
-    /// ownLessons: a teacher's, beside the built-in ones; empty: none. Both folders are read behind the window.
+    /// `ownLessons` is a folder of custom lessons, or empty. Both folders are read in the background.
     ClassWindow(const QString &folder, const QString &ownLessons, QWidget *parent = nullptr);
     ~ClassWindow() override;
 
     const Classroom &classroom() const { return m_shown; }
 
 Q_SIGNALS:
-    /// To be copied or saved. Each with its name for people.
+    /// Asks to export these tables. Each has a display name.
     void tablesWanted(const QList<std::pair<QString, retrylab::Sheet>> &sheets);
 
 protected:
@@ -50,7 +50,7 @@ private:
 
     QString m_folder, m_ownLessons;
     std::stop_source m_stop;
-    Classroom m_read, m_shown; ///< As the files have it; with or without names.
+    Classroom m_read, m_shown; ///< As read from the files; as shown, possibly without names.
     QList<Lesson> m_lessons;
     QList<ClassAnswers> m_answers;
     std::optional<Error> m_error;

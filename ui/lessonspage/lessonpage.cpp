@@ -41,7 +41,7 @@ LessonPage::LessonPage(QWidget *parent)
     }
     m_missing->setObjectName(QStringLiteral("missing"));
     for (QLabel *text : {m_before, m_after})
-        text->setFocusPolicy(Qt::TabFocus); // To be read.
+        text->setFocusPolicy(Qt::TabFocus); // For screen readers.
     auto *buttons = new QHBoxLayout;
     buttons->addWidget(m_run);
     buttons->addWidget(m_missing, 1);
@@ -73,7 +73,7 @@ LessonPage::LessonPage(QWidget *parent)
     connect(m_startOver, &QPushButton::clicked, this, &LessonPage::startOverRequested);
     connect(m_next, &QPushButton::clicked, this, [this] {
         Q_EMIT nextRequested();
-        m_before->setFocus(); // The keys go on from the top of the new lesson.
+        m_before->setFocus(); // Keyboard navigation starts at the top of the new lesson.
     });
     retranslate();
 }
@@ -94,7 +94,7 @@ void LessonPage::setLesson(std::shared_ptr<const Lesson> lesson, const Progress 
         connect(box, &QuestionBox::shown, this, &LessonPage::shown);
         connect(box, &QuestionBox::labWanted, this, &LessonPage::labWanted);
         m_questions->addWidget(box);
-        box->show(); // The layout would do it later, and a key that comes before that would pass it by.
+        box->show(); // The layout would show it later, and an earlier key press would skip it.
         m_boxes << box;
     }
     tabThrough(*m_layout);
@@ -125,7 +125,7 @@ void LessonPage::setRunning(bool running, int done, int total)
     m_running = running;
     m_done = done;
     m_total = total;
-    for (QuestionBox *box : m_boxes) // What is being graded stays as it is.
+    for (QuestionBox *box : m_boxes) // Answers cannot change while they are graded.
         box->setAnswerable(!running);
     updateRun();
 }
@@ -207,7 +207,7 @@ void LessonPage::updateRun()
                        : m_mustPredict        ? tr("Predict first. Unanswered questions: %1").arg(open)
                        : m_findings.isEmpty() ? tr("Predict first: unanswered questions count as wrong.")
                                               : QString());
-    speak(*m_missing, !m_running && m_mustPredict ? m_missing->text() : QString()); // Why it cannot be run.
+    speak(*m_missing, !m_running && m_mustPredict ? m_missing->text() : QString()); // Explains why the lesson cannot be run.
 }
 
 void LessonPage::changeEvent(QEvent *event)
@@ -239,7 +239,7 @@ void LessonPage::retranslate()
             tr("The result on this machine differs from the text below: %1 is not %2.").arg(broken->fact.text(), broken->value));
     const auto colour = [this](QLabel *label, const QColor &ink) {
         QPalette own = palette();
-        own.setColor(QPalette::Text, ink); // What is on Base is written in Text.
+        own.setColor(QPalette::Text, ink); // Text on a Base background uses the Text role.
         label->setPalette(own);
     };
     colour(m_doubt, colorsOf(palette()).warn);

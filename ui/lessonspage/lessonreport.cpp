@@ -38,7 +38,7 @@ QByteArray pdfOf(const QString &html, const HandIn &handIn)
     writer.setCreator(QStringLiteral("Retry Lab"));
     writer.addFileAttachment(QString::fromLatin1(kHandInAttachment), handIn.toJson(), QStringLiteral("application/json"));
     QTextDocument document;
-    document.setDefaultStyleSheet(QStringLiteral("body, td, th, p { color: black }")); // Whatever the theme.
+    document.setDefaultStyleSheet(QStringLiteral("body, td, th, p { color: black }")); // Independent of the theme.
     document.setHtml(html);
     document.print(&writer);
     return buffer.data();

@@ -35,11 +35,11 @@ namespace retrylab {
 namespace {
 constexpr int kIdRole = Qt::UserRole;
 constexpr int kGroupRole = Qt::UserRole + 1;
-constexpr int kIndent = 10; ///< For a group's arrow; a lesson lies twice as deep.
+constexpr int kIndent = 10; ///< Room for a group's arrow. Lessons are indented twice as far.
 const QString kNameSetting = QStringLiteral("learner");
 const QString kLastLessonSetting = QStringLiteral("lastLesson"), kLastFolderSetting = QStringLiteral("lastLessonFolder");
 
-/// As the style lays it out: a line is taller where letters of another font stand in it.
+/// Matches the style's layout, in which a line with a fallback font is taller.
 int wrappedHeight(const QString &text, const QFont &font, int width)
 {
     QTextLayout layout(text, font);
@@ -66,7 +66,7 @@ LessonsView::LessonsView(const QString &workerProgram, const QString &progressFi
     m_list->setColumnCount(2);
     m_list->setHeaderHidden(true);
     m_list->setIndentation(kIndent);
-    m_list->setExpandsOnDoubleClick(false); // One click does it.
+    m_list->setExpandsOnDoubleClick(false); // A single click expands a group.
     m_list->setWordWrap(true);
     m_list->header()->setStretchLastSection(false);
     m_list->header()->setSectionResizeMode(0, QHeaderView::Stretch);
@@ -99,14 +99,14 @@ LessonsView::LessonsView(const QString &workerProgram, const QString &progressFi
 
     connect(m_list->header(), &QHeaderView::sectionResized, this, [this](int section, int, int width) {
         if (section == 0)
-            fitRows(width); // The header itself says the old one until later.
+            fitRows(width); // The header still reports the old width.
     });
     connect(m_list, &QTreeWidget::currentItemChanged, this, &LessonsView::openLesson);
     connect(m_list, &QTreeWidget::itemClicked, this, [this](QTreeWidgetItem *item) {
         if (item->childCount() > 0 && std::exchange(m_justOpened, nullptr) != item)
             item->setExpanded(!item->isExpanded());
     });
-    // Queued: only then the list knows how far it can scroll.
+    // Queued, because the list updates its scroll range later.
     connect(
         m_list, &QTreeWidget::expanded, this,
         [this](const QModelIndex &group) {
@@ -146,7 +146,7 @@ LessonsView::LessonsView(const QString &workerProgram, const QString &progressFi
             before = m_columns->sizes();
         left->setVisible(!isWide);
         m_columns->refresh();
-        const int text = before[1]; // It stays, so that no line breaks anew.
+        const int text = before[1]; // Keep this width, so the text does not reflow.
         m_columns->setSizes(isWide ? QList<int>{0, text, m_columns->width() - m_columns->handleWidth() - text} : before);
     });
     connect(m_skills, &SkillMap::lessonWanted, this, &LessonsView::openById);
@@ -181,7 +181,7 @@ void LessonsView::takeShelf(const QString &directory, const LessonShelf &shelf)
 {
     Shelf &into = directory == builtInLessons() ? m_builtIn : m_own;
     if (into.directory != directory)
-        return; // Another one was chosen since.
+        return; // Another folder has been chosen since.
     if (&into == &m_own && directory != m_lastFolder && !shelf.lessons.isEmpty())
         m_lastLesson = shelf.lessons.constFirst().id;
     into = {directory, shelf, false};
@@ -244,7 +244,7 @@ void LessonsView::addGroup(const Shelf &from, Group wanted)
         item->setFirstColumnSpanned(true);
         item->setToolTip(0, error.text());
     }
-    group->setExpanded(&from == &m_own || wanted == Group::Lessons); // So all groups are in sight.
+    group->setExpanded(&from == &m_own || wanted == Group::Lessons); // Collapsing the rest keeps all groups visible.
     if (group->childCount() == 0)
         delete group;
 }
@@ -266,7 +266,7 @@ void LessonsView::fillList()
     openById(m_lastLesson);
 }
 
-/// The first lesson, where there is none of that name.
+/// Opens the first lesson if the ID is unknown.
 void LessonsView::openById(const QString &wanted)
 {
     QTreeWidgetItem *chosen = nullptr;
@@ -278,7 +278,7 @@ void LessonsView::openById(const QString &wanted)
     m_list->setCurrentItem(chosen);
 }
 
-/// The list's texts, too: the titles are of the present language.
+/// Also updates the titles in the list to the current language.
 void LessonsView::updateScores()
 {
     const QString own = QDir(m_own.directory).dirName();
@@ -309,7 +309,7 @@ void LessonsView::updateScores()
     m_score->setText(totalScore(lessons, handInOf(lessons, progress(), {}, {}).progress).text());
 }
 
-/// Of a task, what it took at best.
+/// For a task, shows the best solution so far.
 void LessonsView::showScoreOf(QTreeWidgetItem &item, const Lesson &lesson)
 {
     const Colors &c = colorsOf(palette());
@@ -330,12 +330,12 @@ void LessonsView::showScoreOf(QTreeWidgetItem &item, const Lesson &lesson)
     item.setToolTip(1, isAgain ? tr("correct after viewing the solution") : tr("correct first time"));
 }
 
-/// The tree wraps words, but does not make room for them.
+/// QTreeWidget wraps text but does not adjust the row heights.
 void LessonsView::fitRows(int width)
 {
     const int margins = 2 * (m_list->style()->pixelMetric(QStyle::PM_FocusFrameHMargin, nullptr, m_list) + 1);
     const int room = width - 2 * kIndent - margins;
-    int longest = 0; // Of their words.
+    int longest = 0; // The width of the longest word.
     for (QTreeWidgetItemIterator it(m_list); *it; ++it) {
         (*it)->setSizeHint(0, {0, wrappedHeight((*it)->text(0), m_list->font(), room) + 6});
         const bool isLesson = (*it)->data(0, kIdRole).isValid();
@@ -351,7 +351,7 @@ void LessonsView::openLesson(QTreeWidgetItem *item)
 {
     m_justOpened = item && item->childCount() > 0 && !item->isExpanded() ? item : nullptr;
     if (m_justOpened)
-        item->setExpanded(true); // Whoever comes by with the arrow keys goes on into it.
+        item->setExpanded(true); // Lets the arrow keys continue into the group.
     const QString id = item ? item->data(0, kIdRole).toString() : QString();
     if (id.isEmpty())
         return;
@@ -412,7 +412,7 @@ bool LessonsView::asksFirst()
 
 void LessonsView::openNext()
 {
-    for (QTreeWidgetItemIterator it(m_list->currentItem()); *++it;) { // Also into a group that is closed.
+    for (QTreeWidgetItemIterator it(m_list->currentItem()); *++it;) { // Includes collapsed groups.
         if (!(*it)->data(0, kIdRole).toString().isEmpty())
             return m_list->setCurrentItem(*it);
     }
@@ -481,9 +481,9 @@ void LessonsView::forgetProgress()
 
 void LessonsView::handIn()
 {
-    const QStringList filters{tr("PDF (*.pdf)"), tr("HTML (*.html)"), tr("Markdown (*.md)")}; // As ReportFormat has them.
+    const QStringList filters{tr("PDF (*.pdf)"), tr("HTML (*.html)"), tr("Markdown (*.md)")}; // In the order of ReportFormat.
     QString chosen = filters.constFirst();
-    QString name = QStringLiteral("retry-lab ") + m_name->text().left(40); // A whole class hands in to one folder.
+    QString name = QStringLiteral("retry-lab ") + m_name->text().left(40); // A whole class saves into one folder.
     name.removeIf([](QChar c) { return !c.isLetterOrNumber() && c != u' ' && c != u'-'; });
     const QString path = QFileDialog::getSaveFileName(this, tr("Hand in"),
                                                       QDir::home().filePath(name.simplified() + QStringLiteral(".pdf")),

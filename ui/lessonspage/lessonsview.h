@@ -22,37 +22,37 @@ class LessonPage;
 class LessonStage;
 class SkillMap;
 
-/// The page "Lessons": their list with the score of each, the one that is read, and what it runs.
+/// The page "Lessons": the list of lessons with their scores, the open lesson, and its runs.
 class LessonsView : public PageView
 {
     Q_OBJECT
 public:
-    /// progressFile: where the answers are kept.
+    /// `progressFile` stores the answers.
     LessonsView(const QString &workerProgram, const QString &progressFile, QWidget *parent = nullptr);
 
     QAbstractButton *startButton() const override;
     void step(int by) override;
-    /// Whoever presses the presenter's Space before anything was predicted is led to the first question. False: it may run.
+    /// If a prediction is still required, focuses the first question and returns true. Otherwise the lesson may run.
     bool asksFirst();
 
-    /// A teacher's own, above those that come with Retry Lab; empty: none.
+    /// Lists the custom lessons in this folder above the built-in ones. An empty path removes them.
     void setOwnLessons(const QString &directory);
-    /// Makes a lesson from the template, and opens it.
+    /// Creates a lesson from the template and opens it.
     void makeOwnLesson(const QString &folder);
     /// Results stay hidden until they have been predicted.
     void setHidesOutcomes(bool hides);
-    /// Of all lessons. Also the way out where the file cannot be read.
+    /// Resets all lessons. Also recovers from an unreadable progress file.
     void forgetProgress();
-    /// Asks for a file.
+    /// Asks for a file name and saves the hand-in.
     void handIn();
     void writeReport(const QString &path, ReportFormat chosen = ReportFormat::Pdf);
-    /// A task was solved in the lab.
+    /// Records a task that was solved on the lab page.
     void takeSolved(const QString &lesson, const QString &question, const AnswerRecord &record);
 
 Q_SIGNALS:
     /// unfinished: the titles of lessons with draft answers, which a hand-in does not include.
     void handedIn(const QString &path, const QStringList &unfinished);
-    /// A server is to be broken in the lab.
+    /// Asks to start this task on the lab page.
     void taskWanted(std::shared_ptr<const retrylab::Lesson> lesson, const QString &question);
 
 protected:
@@ -95,15 +95,15 @@ private:
     QString m_lastLesson; ///< Where to resume.
     QString m_lastFolder; ///< The folder of custom lessons that was open at the time.
     Shelf m_own, m_builtIn;
-    QHash<QString, std::shared_ptr<const Lesson>> m_lessons; ///< By id.
-    QHash<QString, Results> m_found;                         ///< Of those that were run since the start.
-    QList<LessonRun> m_runs;                                 ///< Under way.
+    QHash<QString, std::shared_ptr<const Lesson>> m_lessons; ///< By ID.
+    QHash<QString, Results> m_found;                         ///< For the lessons that were run in this session.
+    QList<LessonRun> m_runs;                                 ///< In progress.
     SkillMap *m_skills;
     QLabel *m_score;
     QLineEdit *m_name;
     QPushButton *m_handIn;
     QTreeWidget *m_list;
-    QTreeWidgetItem *m_justOpened = nullptr; ///< A group, by becoming the current item: the click that did it is not to close it.
+    QTreeWidgetItem *m_justOpened = nullptr; ///< A group that expanded on becoming current. The same click must not collapse it.
     LessonPage *m_page;
     LessonStage *m_stage;
     QSplitter *m_columns;

@@ -37,12 +37,12 @@ QuestionBox::QuestionBox(const Lesson &lesson, const Question &question, FieldCo
 {
     setObjectName(QStringLiteral("question-") + question.id);
     m_result->setObjectName(QStringLiteral("result"));
-    m_result->setFocusPolicy(Qt::TabFocus); // To be read.
+    m_result->setFocusPolicy(Qt::TabFocus); // For screen readers.
     m_hint->setFocusPolicy(Qt::TabFocus);
     m_nextHint->setObjectName(QStringLiteral("hint"));
     m_show->setObjectName(QStringLiteral("show"));
     auto *row = new QHBoxLayout;
-    const bool isWide = question.kind == Question::Kind::Mend; // The steps of a server take the whole line.
+    const bool isWide = question.kind == Question::Kind::Mend; // The step editor needs the full width.
     if (isWide)
         row->addStretch();
     else
@@ -64,7 +64,8 @@ QuestionBox::QuestionBox(const Lesson &lesson, const Question &question, FieldCo
     more->addWidget(m_more, 1);
     more->addWidget(m_reveal, 0, Qt::AlignTop);
     layout->addLayout(more);
-    // A card on the page's paper, so that the fields stand out from it. Only now: a new palette shows parts, which need a parent.
+    // Draw the box as a card, so its fields stand out. This comes last, because a palette change shows widgets, which need a
+    // parent by then.
     setBackgroundRole(QPalette::Window);
     setAutoFillBackground(true);
     connect(m_answer, &AnswerField::changed, this, [this] {
@@ -124,7 +125,7 @@ void QuestionBox::showMoment()
 bool QuestionBox::showContradiction()
 {
     const bool wasAttacked = m_question.isTask() &&
-                             foundFor(m_question, m_findings); // Then that is shown, not the server before it.
+                             foundFor(m_question, m_findings); // Then show that result, not the original server.
     if (!mistake() && !wasAttacked)
         return false;
     showMoment();
@@ -172,7 +173,7 @@ void QuestionBox::retranslate()
     compare();
 }
 
-/// In words, and beside it the small question.
+/// Returns the feedback for a mistake, and shows its follow-up question.
 QString QuestionBox::answerTo(const Mistake &mistake)
 {
     const auto text = m_lesson.proseIn(Language::current()).questions.value(m_question.id).mistakes.value(mistake.answer);
@@ -186,7 +187,7 @@ QString QuestionBox::answerTo(const Mistake &mistake)
     return html(text.text);
 }
 
-/// Whether it is solved, and by how much; of a repair also what broke it.
+/// Shows whether the task is solved and in how many moves. For a failed repair, also shows the counterexample.
 void QuestionBox::compareTask()
 {
     const auto mended = foundFor(m_question, m_findings);
@@ -200,7 +201,7 @@ void QuestionBox::compareTask()
     if (failed) {
         m_result->setText(line(c.bad, QStringLiteral("✗ ") + foundText(m_lesson, m_question, *mended)));
         const QStringList story = explainFor(m_lesson, m_question, m_findings).paragraphs;
-        why = story.value(story.size() - 1).toHtmlEscaped(); // What came of it; the whole story stands beside the text.
+        why = story.value(story.size() - 1).toHtmlEscaped(); // Only the outcome; the full trace is beside the text.
     } else if (effort) {
         const bool isEdited = m_question.kind == Question::Kind::Mend && answer() != m_solution;
         const QString how = held       ? foundText(m_lesson, m_question, *mended) + QStringLiteral(". ")
@@ -226,7 +227,7 @@ void QuestionBox::compareTask()
     m_result->setAccessibleName(plainProse(m_result->text()) + u' ' + plainProse(why));
 }
 
-/// What was predicted, what came out, and why.
+/// Shows the prediction, the result and the explanation.
 void QuestionBox::compare()
 {
     if (m_question.isTask())
@@ -266,7 +267,7 @@ void QuestionBox::compare()
                                 tr("You predicted: %1. Result: %2").arg(answerText(m_lesson, m_question, m_compared), result)));
         if (made)
             why += answerTo(*made);
-        // Whoever was right knows why, or finds it beside the text.
+        // A correct answer needs no explanation here; it is also beside the text.
         for (const QString &paragraph : right || made ? QStringList() : explainFor(m_lesson, m_question, m_findings).paragraphs)
             why += QStringLiteral("<p>%1</p>").arg(paragraph.toHtmlEscaped());
     }

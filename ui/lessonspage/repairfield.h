@@ -12,14 +12,14 @@ namespace retrylab {
 class RailEditor;
 class StepPalette;
 
-/// Where a server is repaired: its steps are moved, and the moves are counted.
+/// The answer field of a repair task: the learner rearranges a server's steps, and the moves are counted.
 class RepairField : public QWidget
 {
     Q_OBJECT
 public:
     RepairField(const Design &broken, const Task &task, QWidget *parent = nullptr);
 
-    /// The steps, as stepsText(); empty while nothing was moved, or too much, or where it cannot run.
+    /// The steps in stepsText() form. Empty if nothing was moved, there were too many moves, or the design cannot run.
     QString answer() const;
     /// The steps even if they are not a valid answer yet; empty if they are unchanged. setAnswer() restores them.
     QString draft() const;
@@ -38,7 +38,7 @@ private:
 
     Design m_broken, m_now;
     int m_mostMoves;
-    std::optional<int> m_moves = 0; ///< Nothing: more than there may be.
+    std::optional<int> m_moves = 0; ///< Empty if the limit is exceeded.
     StepPalette *m_palette = nullptr;
     RailEditor *m_rail;
     QLabel *m_count;

@@ -39,7 +39,7 @@ QSize SkillTile::sizeHint() const
     return {12 * line, line + 6};
 }
 
-/// The bar lies behind the words: it needs no room of its own.
+/// The progress bar is drawn behind the text, so it needs no extra space.
 void SkillTile::paintEvent(QPaintEvent *)
 {
     QPainter p(this);

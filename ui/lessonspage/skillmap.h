@@ -8,14 +8,14 @@ class QLabel;
 
 namespace retrylab {
 
-/// One thing to learn, and how much of it a learner can do.
+/// One skill and the learner's progress in it.
 class SkillTile : public QAbstractButton
 {
     Q_OBJECT
 public:
     explicit SkillTile(Skill skill);
 
-    /// records: what tasks took at best, a line each.
+    /// `records` has one line for the best solution of each task.
     void setState(const SkillState &state, const QString &next, const QStringList &records);
     QSize sizeHint() const override;
     QSize minimumSizeHint() const override { return {0, sizeHint().height()}; }
@@ -28,14 +28,14 @@ private:
     SkillState m_state;
 };
 
-/// What a learner can do, as a map: a click leads to what is still open there.
+/// An overview of the learner's skills. Clicking one opens its next unfinished lesson.
 class SkillMap : public QWidget
 {
     Q_OBJECT
 public:
     explicit SkillMap(QWidget *parent = nullptr);
 
-    /// All in the present language.
+    /// Uses the current language.
     void show(const QList<Lesson> &lessons, const Progress &progress);
     using QWidget::show;
 

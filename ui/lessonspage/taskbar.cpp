@@ -56,7 +56,7 @@ TaskBar::TaskBar(LabSession &session, QWidget *parent)
     retranslate();
 }
 
-/// "kill a process (click between two steps)"
+/// For example "kill a process (click between two steps)".
 QString TaskBar::howTo(FaultKind means)
 {
     const auto how = [means] {
@@ -95,7 +95,7 @@ void TaskBar::end()
 
 void TaskBar::beginAgain()
 {
-    m_isShown = false;
+    m_showsSolution = false;
     m_before = m_session.timeline().latest().fold();
     Q_EMIT experimentWanted(givenFor(*m_lesson, question()));
     retranslate();
@@ -103,14 +103,14 @@ void TaskBar::beginAgain()
 
 void TaskBar::showWay()
 {
-    m_isShown = true;
+    m_showsSolution = true;
     Experiment way = question().task.solution.experiment;
-    way.design = givenFor(*m_lesson, question()).design; // With its title.
+    way.design = givenFor(*m_lesson, question()).design; // Includes the design's title.
     Q_EMIT experimentWanted(way);
     retranslate();
 }
 
-/// Counts what has been done, and judges a run that is over.
+/// Counts the user's actions, and grades the run once it has ended.
 void TaskBar::follow()
 {
     if (!isActive())
@@ -128,7 +128,7 @@ void TaskBar::follow()
     const bool isNew = now.fold() != m_before && !now.clients().isEmpty();
     const Recording run{timeline.experiment(), m_session.file(), timeline.events()};
     const auto acts = int(isNew ? faultsOf(run, givenFor(*m_lesson, asked)).size() : 0);
-    if (m_isShown)
+    if (m_showsSolution)
         return tell(tr("This is one solution. Start over to try it yourself."), c.transaction);
     if (!isNew || !now.hasEnded() || m_session.state() != LabSession::State::Idle)
         return tell(effortText(asked, acts), c.dim);
@@ -137,7 +137,7 @@ void TaskBar::follow()
         tell(QStringLiteral("✓ ") + tr("You broke it!") + u' ' + effortText(asked, acts), c.good);
     else
         tell(why + u' ' + effortText(asked, acts), c.bad);
-    if (std::exchange(m_judged, now.fold()) == now.fold() && why.isEmpty() == m_wasSolved)
+    if (std::exchange(m_lastGraded, now.fold()) == now.fold() && why.isEmpty() == m_wasSolved)
         return;
     m_wasSolved = why.isEmpty();
     speak(*m_state, m_state->text());

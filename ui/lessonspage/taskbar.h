@@ -11,8 +11,8 @@ class QPushButton;
 
 namespace retrylab {
 
-/// Above the lab, while a server is to be broken there: what is wanted, what may be done, how much was, and after each run
-/// whether that was it.
+/// The banner above the lab page during a task. Shows the goal, the allowed actions, the number used, and whether each run solved
+/// the task.
 class TaskBar : public Banner
 {
     Q_OBJECT
@@ -20,16 +20,16 @@ public:
     /// The session must outlive it.
     explicit TaskBar(LabSession &session, QWidget *parent = nullptr);
 
-    /// Asks for the experiment.
+    /// Emits experimentWanted().
     void begin(std::shared_ptr<const Lesson> lesson, const QString &question);
     bool isActive() const { return m_lesson != nullptr; }
     void end();
 
 Q_SIGNALS:
-    /// To be set up, and run step by step if it has a schedule.
+    /// Asks to load the experiment, and to run it step by step if it has a schedule.
     void experimentWanted(const retrylab::Experiment &experiment);
     void solved(const QString &lesson, const QString &question, const retrylab::AnswerRecord &record);
-    /// The user goes back to the lesson.
+    /// The user returns to the lesson.
     void left();
 
 protected:
@@ -44,12 +44,12 @@ private:
     void retranslate();
 
     LabSession &m_session;
-    std::shared_ptr<const Lesson> m_lesson; ///< None: there is no task.
+    std::shared_ptr<const Lesson> m_lesson; ///< Null if no task is active.
     QString m_question;
-    quint64 m_before = 0; ///< The run that was there when it began, which counts for nothing.
-    quint64 m_judged = 0; ///< The last that was.
+    quint64 m_before = 0;     ///< The run that preceded the task. It is not graded.
+    quint64 m_lastGraded = 0; ///< The last run that was graded.
     bool m_wasSolved = false;
-    bool m_isShown = false; ///< The known way: no feat of the learner's.
+    bool m_showsSolution = false; ///< The known solution is being shown, which earns no credit.
     QLabel *m_goal, *m_rules, *m_state;
     QPushButton *m_again, *m_way, *m_back;
 };

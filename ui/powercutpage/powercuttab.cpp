@@ -26,9 +26,9 @@ PowerCutTab::PowerCutTab(const Workload &workload, QWidget *parent)
     });
     connect(m_all, &LevelsView::backRequested, this, &PowerCutTab::showOne);
     connect(m_all, &LevelsView::cellChosen, this, [this](const Workload &chosen) {
-        m_one->setWorkload(chosen); // Before it is seen, as it would record the old one first.
+        m_one->setWorkload(chosen); // Before it is shown, or it would record the old workload first.
         showOne();
-        m_one->cutAnywhere(); // As the cell does.
+        m_one->cutAnywhere(); // Matches the table cell.
     });
     connect(m_one, &PowerCutView::goOnRequested, this, &PowerCutTab::goOnRequested);
     connect(m_one, &PowerCutView::failed, this, &PowerCutTab::failed);
@@ -41,7 +41,7 @@ void PowerCutTab::showOne()
 {
     m_all->hide();
     m_one->show();
-    m_one->setFocus(); // Or the keyboard's would jump away from what is hidden.
+    m_one->setFocus(); // Otherwise the focus would jump away from the hidden view.
     Q_EMIT startButtonChanged();
 }
 
@@ -55,7 +55,7 @@ QWidget *PowerCutTab::choices() const
     return m_one->choices();
 }
 
-/// From one operation to the next; in the table there is no order to follow.
+/// Moves between file operations. The table has no order to step through.
 void PowerCutTab::step(int by)
 {
     if (m_all->isHidden())

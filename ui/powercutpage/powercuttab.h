@@ -9,25 +9,25 @@ namespace retrylab {
 class LevelsView;
 class PowerCutView;
 
-/// The tab "Cut the power" with its two views: one setting and what a cut can leave there, or all settings side by side.
+/// The page "Cut the power". One view shows what a power cut can leave with one setting; the other compares all settings.
 class PowerCutTab : public PageView
 {
     Q_OBJECT
 public:
-    /// Opens with one setting.
+    /// Opens with the view for one setting.
     explicit PowerCutTab(const Workload &workload, QWidget *parent = nullptr);
 
     QAbstractButton *startButton() const override;
     QWidget *choices() const override;
     void step(int by) override;
     void showExample() override;
-    /// Of the view that is shown.
+    /// For the visible view.
     FigureContent figureContent() const override;
     QList<std::pair<QString, Sheet>> sheets() const override;
 
 Q_SIGNALS:
     void modelRequested();
-    /// As PowerCutView::goOnRequested().
+    /// See PowerCutView::goOnRequested().
     void goOnRequested(const retrylab::DiskState &state, const retrylab::FileSettings &settings, const retrylab::PowerCut &cut);
 
 private:

@@ -1,4 +1,4 @@
-// How a FileOpTrack is drawn.
+// Painting of FileOpTrack.
 #include "rail/fileoptrack.h"
 #include "widgets/theme.h"
 
@@ -30,7 +30,7 @@ void FileOpTrack::paintEvent(QPaintEvent *)
         p.setPen(QPen(c.line, 1));
         p.drawLine(QPointF(g.left, g.y(role)), QPointF(right, g.y(role)));
     }
-    // The steps they belong to.
+    // Label each group of operations with its step.
     for (qsizetype first = 0; first < m_marks.size();) {
         qsizetype end = first + 1;
         while (end < m_marks.size() && m_marks[end].place.step == m_marks[first].place.step)

@@ -124,7 +124,7 @@ void FileOpStrip::retranslate()
     showSentence();
 }
 
-/// The operation under the mouse, else where the worker is, else the kill point: in words beside the button.
+/// Describes the operation under the mouse, or else the worker's current one, or else the kill point.
 void FileOpStrip::showSentence()
 {
     QString text;

@@ -15,23 +15,23 @@ namespace retrylab {
 class ElidedLabel;
 class FileOpTrack;
 
-/// What the rail's steps are from inside: the file operations that SQLite really performed, recorded from the runs of
-/// the present design with the present journal and synchronous. Folded away at first. Any operation is a kill point.
+/// The file operations that SQLite performed within each step, recorded from runs with the current design, journal mode and
+/// synchronous level. Collapsed at first. Every operation can be a kill point.
 class FileOpStrip : public QWidget
 {
     Q_OBJECT
 public:
     explicit FileOpStrip(QWidget *parent = nullptr);
 
-    /// Whose operations to show, and where the kill point is.
+    /// Selects the operations to show, and the kill point.
     void setExperiment(const Experiment &experiment);
-    /// Learns the operations that the moment knows, and shows how far its request has come.
+    /// Records the operations in `moment`, and marks the progress of its request.
     void setMoment(const Moment &moment, int activeWorker);
     bool isUnfolded() const;
     FileOpTrack &track() { return *m_track; }
 
 Q_SIGNALS:
-    /// An operation of a step; none takes the kill point back to the place before the step.
+    /// The user picked a file operation as the kill point. Without `op`, the kill point is before the step.
     void killOpPicked(int step, std::optional<int> op);
     void unfolded(bool unfolded);
 

@@ -14,7 +14,7 @@
 namespace retrylab {
 
 namespace {
-constexpr qreal kSmallestPitch = 7; ///< Pixels; more marks than that leaves room for are drawn together.
+constexpr qreal kSmallestPitch = 7; ///< In pixels. Marks that would be closer are merged.
 }
 
 FileOpTrack::FileOpTrack(QWidget *parent) : QWidget(parent)
@@ -51,7 +51,7 @@ QString FileOpTrack::sentenceOf(const Place &place) const
               : QString();
 }
 
-/// Those where a worker can be killed, as they are drawn.
+/// The operations at which a worker can be killed, in drawing order.
 QList<FileOpTrack::Place> FileOpTrack::killPlaces() const
 {
     const_cast<FileOpTrack *>(this)->gather();
@@ -67,7 +67,7 @@ int FileOpTrack::currentItem() const
 {
     if (!m_kill)
         return 0;
-    const QList<Place> places = killPlaces(); // Writes that are drawn as one have only the first.
+    const QList<Place> places = killPlaces(); // Merged writes offer only their first operation.
     return int(std::count_if(places.begin(), places.end(), [this](const Place &one) {
         return one.step < m_kill->step || (one.step == m_kill->step && one.op <= m_kill->op);
     }));
@@ -149,7 +149,7 @@ QString FileOpTrack::laneName(FileRole role) const
 
 QSize FileOpTrack::sizeHint() const
 {
-    // Room for two files always, so that nothing jumps when the first run has shown them.
+    // Always leave room for two files, so the layout does not shift after the first run.
     return {480, int(std::ceil(QFontMetricsF(font()).height() * 3.9))};
 }
 
@@ -178,7 +178,7 @@ std::optional<qsizetype> FileOpTrack::markAt(const QPointF &at) const
     if (mark >= m_marks.size())
         return std::nullopt;
     if (mark > 0 && !m_marks[mark].op.isOwnCall())
-        --mark; // The folder's sync belongs to the call before it.
+        --mark; // The directory fsync belongs to the preceding call.
     return mark;
 }
 

@@ -1,4 +1,4 @@
-// The signs in the gaps of a rail, and the flag of the kill point beside them.
+// Paints the outcome markers between the steps of a rail, and the kill point flag.
 #include "rail/railpainting.h"
 #include "widgets/scaledfont.h"
 #include "widgets/theme.h"

@@ -13,7 +13,7 @@
 
 namespace retrylab {
 
-/// What a figure can be made of, from top to bottom.
+/// The parts of a figure, from top to bottom.
 enum class FigurePart {
     KillPointResults,
     Chaos,
@@ -33,49 +33,49 @@ enum class FigurePart {
 QString figurePartLabel(FigurePart part);
 QString figureTitle(const Design &design);
 
-/// The position of a picture of the whole run, in which no moment is the present one.
+/// The position for a figure of a whole run, with no moment marked.
 inline constexpr qsizetype kNoPosition = -1;
 
-/// What had been counted so long after the start.
+/// The totals of a random search at one point in time.
 struct ChaosSample
 {
     double seconds = 0;
     ChaosTotals totals;
 };
 
-/// What there is to draw; what is empty has no part.
+/// The data for a figure. Empty members are not drawn.
 struct FigureContent
 {
-    QString title;                    ///< Whose it is, for a figure that is given no other; may be empty.
-    std::optional<Recording> run;     ///< Rail, timeline, tables and explanation.
-    qsizetype position = kNoPosition; ///< The moment that they show; kNoPosition: the end, and it is not marked.
+    QString title;                    ///< The default title. May be empty.
+    std::optional<Recording> run;     ///< For the rail, timeline, tables and explanation.
+    qsizetype position = kNoPosition; ///< The moment that they show. kNoPosition is the end, unmarked.
     QString fileName;
-    std::optional<TraceAlignment> clock; ///< Two runs instead of one: timelines and tables,
-    int columns = 0;                     ///< when the first so many columns are over.
-    QList<KillPointResults> fates;       ///< Each design with a sign in each gap, one below the other.
-    QList<Case> cases;                   ///< The outcome matrix.
-    QHash<int, Outcome> outcomes;        ///< By number of the case.
-    std::optional<Retention> retention;  ///< What the cases and their outcomes are about.
-    qint64 retryAtSeconds = 0;           ///< With retention: when the client of the run, or of one to come, asks again.
+    std::optional<TraceAlignment> clock; ///< Two runs instead of one, as timelines and tables.
+    int columns = 0;                     ///< The number of columns of `clock` to show.
+    QList<KillPointResults> fates;       ///< One rail with outcome markers for each design.
+    QList<Case> cases;                   ///< For the outcome table.
+    QHash<int, Outcome> outcomes;        ///< By index into `cases`.
+    std::optional<Retention> retention;  ///< Set if the cases are about record retention.
+    qint64 retryAtSeconds = 0;           ///< With `retention`: when the client of this or the next run retries.
     std::optional<Enactment> schedule;
     QList<SearchOutcome> endings;
-    std::optional<Trace> trace; ///< File operations, and a power cut among them.
+    std::optional<Trace> trace; ///< File operations with a power cut among them.
     std::optional<Cut> cut;
-    std::optional<Story> story; ///< What became of each operation then.
+    std::optional<Story> story; ///< What the power cut did to each operation.
     QList<OutcomeClass> leftovers;
     QList<LevelCell> levels;
-    QList<ChaosSample> chaos; ///< Of one series of kills by chance. Its times are measured, and never masked.
+    QList<ChaosSample> chaos; ///< One random search. Its times are measured, and never masked.
 
     QList<FigurePart> parts() const;
 };
 
-/// A page of the window that can be taken along, as it is now: as a figure and as text. What is empty cannot.
+/// Something whose current content can be exported as a figure and as text. An empty result means there is nothing to export.
 class Exportable
 {
 public:
     virtual ~Exportable() = default;
     virtual FigureContent figureContent() const = 0;
-    /// Its tables, each with its name for people.
+    /// Its tables, each with a display name.
     virtual QList<std::pair<QString, Sheet>> sheets() const = 0;
 };
 

@@ -10,24 +10,24 @@ class QAbstractButton;
 
 namespace retrylab {
 
-/// A page of the window, as the frame round it knows each. What a page does not have, it leaves as it is here.
+/// The base class of the window's pages. A page overrides only the features that it has.
 class PageView : public QWidget, public Exportable
 {
     Q_OBJECT
 public:
     using QWidget::QWidget;
 
-    /// Takes over from the lab what is not still as it was the last time.
+    /// Copies the lab settings that have changed since the last call.
     virtual void follow(const Experiment &) {}
-    /// For what the page does; the toolbar's Run clicks it.
+    /// The button that starts the page's work. The toolbar's Run clicks it.
     virtual QAbstractButton *startButton() const { return nullptr; }
-    /// Its fields, which a presentation on a narrow screen does without.
+    /// The page's form, which a presentation hides on a narrow screen.
     virtual QWidget *choices() const { return nullptr; }
-    /// A presenter goes one on, or one back: with by 1 or -1.
+    /// Moves a presentation forward (1) or back (-1).
     virtual void step(int by) { Q_UNUSED(by) }
-    /// Runs something by itself when the page is first seen, so that there is something to see.
+    /// Runs an example when the page is created, so that it does not start empty.
     virtual void showExample() {}
-    /// What it shows, to be kept: none, one, or several that belong together.
+    /// The runs to save: none, one, or several that belong together.
     virtual QList<Recording> runs() const
     {
         const FigureContent content = figureContent();
@@ -40,14 +40,14 @@ public:
     QList<std::pair<QString, Sheet>> sheets() const override { return {}; }
 
 Q_SIGNALS:
-    /// Another button is the start button now.
+    /// startButton() now returns another button.
     void startButtonChanged();
     void failed(const retrylab::Error &error);
-    /// To be looked at step by step in the lab.
+    /// Asks to replay the experiment step by step on the lab page.
     void replayRequested(const retrylab::Experiment &experiment);
 
 protected:
-    /// As if the user had pressed it there.
+    /// Sends a key press to the widget.
     static void press(QWidget *where, Qt::Key key)
     {
         QKeyEvent event(QEvent::KeyPress, key, Qt::NoModifier);

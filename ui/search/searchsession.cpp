@@ -12,7 +12,7 @@
 
 namespace retrylab {
 
-/// The other thread's side.
+/// Runs the searches in the background thread.
 class SearchSession::Searcher : public QObject
 {
 public:
@@ -47,33 +47,33 @@ public:
         if (m_cancel)
             m_cancel();
     }
-    /// Waits until the workers are gone.
+    /// Waits for the workers to exit.
     void clear()
     {
         m_cancel = {};
         m_search.reset();
         m_pool.reset();
         m_folder.reset();
-        m_lastNews.invalidate();
+        m_lastProgress.invalidate();
     }
 
 private:
-    static constexpr int kNewsEveryMs = 100;
+    static constexpr int kProgressEveryMs = 100;
 
-    template<typename Search, typename... Asked>
-    void run(Asked &&...asked)
+    template<typename Search, typename... Arguments>
+    void run(Arguments &&...arguments)
     {
-        auto search = std::make_unique<Search>(std::forward<Asked>(asked)...);
-        connect(search.get(), &Search::progressed, this, [this](const auto &...news) {
-            if (m_lastNews.isValid() && m_lastNews.elapsed() < kNewsEveryMs)
+        auto search = std::make_unique<Search>(std::forward<Arguments>(arguments)...);
+        connect(search.get(), &Search::progressed, this, [this](const auto &...values) {
+            if (m_lastProgress.isValid() && m_lastProgress.elapsed() < kProgressEveryMs)
                 return;
-            m_lastNews.start();
-            m_context.post([this, news...] { hear(news...); });
+            m_lastProgress.start();
+            m_context.post([this, values...] { updateProgress(values...); });
         });
         if constexpr (std::is_same_v<Search, Attack>)
             connect(search.get(), &Attack::found, this,
                     [this](const Weakness &one) { m_context.post([this, one] { m_session.take(one); }); });
-        // Queued: the search must have left its own code before it is deleted.
+        // Queued, so that the search is not deleted while its own code is on the stack.
         connect(
             search.get(), &Search::finished, this,
             [this, context = m_context](const auto &report) {
@@ -92,14 +92,14 @@ private:
         started.start();
     }
 
-    // In the session's thread.
-    void hear(AttackKind kind, int runs, int open)
+    // These run in the GUI thread.
+    void updateProgress(AttackKind kind, int runs, int open)
     {
         m_session.m_progress = {runs, open, kind};
         Q_EMIT m_session.changed();
     }
-    void hear(int runs, int open) { hear(AttackKind::Kill, runs, open); }
-    void hear(const ChaosTotals &totals)
+    void updateProgress(int runs, int open) { updateProgress(AttackKind::Kill, runs, open); }
+    void updateProgress(const ChaosTotals &totals)
     {
         ChaosReport soFar;
         soFar.totals = totals;
@@ -110,8 +110,8 @@ private:
     SearchSession &m_session; ///< Outlives the thread.
     QString m_program;
     BackgroundTask::Context m_context;
-    QElapsedTimer m_lastNews;
-    std::unique_ptr<ScratchFolder> m_folder; // The workers end before it goes.
+    QElapsedTimer m_lastProgress;
+    std::unique_ptr<ScratchFolder> m_folder; // Declared first, so that the workers exit before it is removed.
     std::unique_ptr<WorkerPool> m_pool;
     std::unique_ptr<QObject> m_search;
     std::function<void()> m_cancel;
@@ -150,7 +150,7 @@ void SearchSession::drop()
     Q_EMIT changed();
 }
 
-/// Among the others, the shortest first.
+/// Inserts the counterexample, keeping the shortest traces first.
 void SearchSession::take(const Weakness &weakness)
 {
     AttackReport report;

@@ -7,43 +7,42 @@
 
 namespace retrylab {
 
-/// The ways to try to break a design.
+/// The search modes.
 enum class Way {
-    Attack, ///< Every kill point, then every order of two workers' steps, then the same with every kill.
-    Orders, ///< Every order of the steps of some workers.
-    Chance, ///< Kills by chance, many of them.
+    Attack, ///< Every kill point, then every interleaving of two workers, then both combined.
+    Orders, ///< Every interleaving of several workers.
+    Chance, ///< Many random kills.
 };
 
-/// What a search is asked.
+/// The parameters of a search.
 struct SearchQuestion
 {
     Way way = Way::Attack;
-    Experiment experiment = {}; ///< Orders: the race. Chance: with clients and the first seed.
-    bool killsToo = false;      ///< Orders: as ScheduleOptions::kills.
-    bool eachByItself = false;  ///< Orders: not ScheduleOptions::merge.
-    int kills = 0;              ///< Chance.
+    Experiment experiment = {}; ///< For interleavings, the race. For random kills, it includes the clients and the first seed.
+    bool killsToo = false;      ///< For interleavings: ScheduleOptions::kills.
+    bool eachByItself = false;  ///< For interleavings: the opposite of ScheduleOptions::merge.
+    int kills = 0;              ///< The number of random kills.
     bool operator==(const SearchQuestion &) const = default;
 };
 
 using SearchReport = std::variant<AttackReport, ScheduleReport, ChaosReport>;
 
-/// A search with real processes, for the window: what it was asked, and what is known of the answer. It runs in a thread of
-/// its own, with its own workers and folder, and every call returns at once. The thread starts with the first search, the
-/// workers with each, and they end with it.
+/// Runs a search with real processes for the window, and holds its parameters and the results so far. No call blocks. The thread
+/// starts with the first search. Each search has its own workers and scratch folder.
 class SearchSession : public QObject
 {
     Q_OBJECT
 public:
     explicit SearchSession(const QString &workerProgram, QObject *parent = nullptr);
 
-    /// The answer to the question before it goes. last: after these an attack is over.
+    /// Discards the previous results. An attack stops after the phase `last`.
     void start(const SearchQuestion &question, AttackKind last = AttackKind::RaceAndKill);
-    /// Ends the search, which answers with what it has found so far.
+    /// Stops the search, which reports what it has found so far.
     void cancel();
-    /// Ends it without an answer, and forgets what there was.
+    /// Stops the search without a report, and clears all results.
     void drop();
 
-    /// How far a search has come: as the signals progressed() of the core say.
+    /// The values of the search's last progressed() signal.
     struct Progress
     {
         int runs = 0;
@@ -51,19 +50,19 @@ public:
         AttackKind kind = AttackKind::Kill;
     };
 
-    /// None: nothing has been asked.
+    /// Empty before start() and after drop().
     const std::optional<SearchQuestion> &question() const { return m_question; }
     bool isRunning() const { return m_isRunning; }
     const Progress &progress() const { return m_progress; }
-    /// Nothing before the end, but for kills by chance, which are counted as they come.
+    /// Empty until the search ends, except that a random search reports its running totals.
     const std::optional<SearchReport> &report() const { return m_report; }
     const QList<SearchOutcome> &endings() const { return m_outcomes; }
     AttackKind last() const { return m_last; }
 
 Q_SIGNALS:
-    /// Any of this. While it runs, not more often than one can see.
+    /// Emitted after any change. Progress updates are rate-limited.
     void changed();
-    /// After changed(): it has ended, and not because it was done.
+    /// Follows changed() if the search ended with an error.
     void failed(const retrylab::Error &error);
 
 private:

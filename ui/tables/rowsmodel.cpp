@@ -14,8 +14,8 @@ RowsModel::RowsModel(Table table, QObject *parent)
 {
 }
 
-/// Leaves the rows at the top that are the same as before, but for being new, and lets go of those that are there no more;
-/// says how many stay. With many rows nearly all do, and even to look at each would take longer than a frame.
+/// Keeps the leading rows that are unchanged apart from their "new" mark, removes those that are gone, and returns how many
+/// remain. In a large table almost all rows stay, and comparing each one would take longer than a frame.
 int RowsModel::keepUnchanged(const Moment &moment)
 {
     if (m_which != Table::Jobs && m_which != Table::Requests)
@@ -23,7 +23,8 @@ int RowsModel::keepUnchanged(const Moment &moment)
     const bool forward = moment.eventCount() >= m_eventCount;
     if (moment.fold() != m_fold || (forward ? moment.lastRemark() > m_eventCount : m_lastRemark > moment.eventCount()))
         return 0;
-    // Without a remark, rows came only behind the others, and went only for others' sake. So must the new ones have come.
+    // Without a remark, rows were only appended, and removed only to make room for others. The newest rows must have arrived that
+    // way too.
     const auto isPlain = [](int lastChange, int lastRemark) { return lastChange == 0 || lastRemark < lastChange; };
     if (!isPlain(m_lastChange, m_lastRemark) || !isPlain(moment.lastChange(), moment.lastRemark()))
         return 0;
@@ -40,7 +41,7 @@ int RowsModel::keepUnchanged(const Moment &moment)
                                   [&keyOf](qint64 key, const auto &entry) { return key < keyOf(entry); });
         const int same = int(theirs - entries.cbegin());
         int gone = int(ours - m_rows.cbegin()) - same;
-        if (gone < 0) // Back to where some still were.
+        if (gone < 0) // Rewound to a point where the removed rows still existed.
             return 0;
         for (int row = 0; gone > 0; ++row) {
             if (row < same && m_rows[row].key == keyOf(entries[row]))
@@ -71,7 +72,7 @@ void RowsModel::removeRun(int first, int last)
     endRemoveRows();
 }
 
-/// The rows from this one on, one for each key and in order; what workers report is not bound to it.
+/// The rows starting at `from`, sorted and with unique keys, which the workers' reports do not guarantee.
 QList<RowsModel::Row> RowsModel::rowsAt(const Moment &moment, qsizetype from) const
 {
     QList<Row> rows = m_table->rowsAt(moment, from);
@@ -89,7 +90,7 @@ void RowsModel::show(const Moment &moment)
     m_eventCount = moment.eventCount();
     m_lastChange = moment.lastChange();
     m_lastRemark = moment.lastRemark();
-    // Both lists are in the same order, so that one walk tells what is missing on either side.
+    // Both lists are sorted the same way, so one merge pass finds the differences.
     int w = int(wanted.size()) - 1;
     int removeLast = -1;
     const auto removeFrom = [&](int first) {

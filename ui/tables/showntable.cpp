@@ -38,7 +38,7 @@ ShownTable::Row rowOf(const Entry &entry, qint64 key, qint64 copies, bool fresh)
     return {entry.row, key, -1, entry.origin, entry.seenAt, int(std::max<qint64>(1, copies)), fresh};
 }
 
-/// What workers have inserted and not committed.
+/// The rows that workers have inserted but not committed.
 template<typename Fact>
 void addGhosts(QList<ShownTable::Row> &rows, const Moment &moment, QList<Fact> Moment::Worker::*ghosts)
 {
@@ -56,7 +56,7 @@ bool cameLast(const Entry &entry, const Moment &moment)
     return entry.seenAt == moment.lastChange() && entry.seenAt > 1;
 }
 
-/// When the newest came; what was there at the start is not news.
+/// When the newest row appeared. Rows that existed at the start do not count as new.
 template<typename Entry>
 int newestOf(const QList<Entry> &entries)
 {
@@ -108,7 +108,7 @@ class RequestsTable : public ShownTable
     }
     QList<Row> rowsAt(const Moment &moment, qsizetype from) const override
     {
-        // With fewer rows carried than there are, a job that is not carried may exist.
+        // If the moment holds only some of the rows, a job that it lacks may still exist.
         const bool knowsAllJobs = moment.counts().jobs == moment.jobs().size();
         QList<Row> rows;
         rows.reserve(moment.records().size() - from);

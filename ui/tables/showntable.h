@@ -7,25 +7,25 @@
 
 namespace retrylab {
 
-/// One of the tables that the window shows: its columns, the rows that it has at a moment, and their values in words.
+/// Describes one table in the window: its columns, its rows at a given moment, and their display text.
 class ShownTable
 {
 public:
     enum class Which { Jobs, Requests, Outbox, Mails, Charges, Numbers };
     static std::unique_ptr<const ShownTable> make(Which which);
-    /// Those beside jobs and requests that the designs of a run reach.
+    /// The tables other than jobs and requests that the run's designs use.
     static QList<Which> outsideOf(const Moment &moment);
     virtual ~ShownTable() = default;
 
-    /// Facts and no words, which another language would change.
+    /// Holds data, not text, so it does not depend on the language.
     struct Row
     {
         std::variant<JobRow, RecordRow, OutboxRow, MailRow, ChargeRow, NumberRow> facts;
         qint64 key = 0;
-        int ghostOf = -1; ///< The worker whose open transaction has it; -1: committed.
+        int ghostOf = -1; ///< The worker whose open transaction contains the row; -1 if it is committed.
         Origin origin;
         int seenAt = 0;
-        int copies = 1; ///< Of the same request.
+        int copies = 1; ///< The number of rows for the same request.
         bool fresh = false;
         bool orphan = false; ///< A record whose job does not exist.
         bool operator==(const Row &) const = default;
@@ -43,12 +43,12 @@ public:
     };
 
     virtual QList<Column> columns() const = 0;
-    /// From this one on; those that are not committed come last.
+    /// The rows starting at `from`. Uncommitted rows come last.
     virtual QList<Row> rowsAt(const Moment &moment, qsizetype from) const = 0;
     virtual QString value(const Row &row, int column) const = 0;
-    /// What is odd about the values of a row.
+    /// A note on anything unusual in the row.
     virtual Note noteOn(const Row &row) const;
-    /// copies: more than one.
+    /// `copies` is at least 2.
     virtual QString copiesText(int copies) const = 0;
 };
 

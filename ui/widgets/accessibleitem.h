@@ -5,7 +5,7 @@
 
 namespace retrylab {
 
-/// Something that a screen reader is told of and that is no widget: it lies within one.
+/// An accessible object that is part of a widget, not a widget itself.
 class AccessibleItem : public QAccessibleInterface
 {
 public:

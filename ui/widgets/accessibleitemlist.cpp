@@ -12,11 +12,11 @@ namespace retrylab {
 
 namespace {
 
-/// One place. Nothing on screen is behind it but the widget that paints them all.
-class PlaceEntry : public AccessibleItem
+/// The accessible object for one item. It has no widget of its own.
+class ItemInterface : public AccessibleItem
 {
 public:
-    PlaceEntry(QWidget &in, const AccessibleItemList &places, int place)
+    ItemInterface(QWidget &in, const AccessibleItemList &places, int place)
         : AccessibleItem(in, QAccessible::ListItem), m_in(in), m_places(places), m_place(place)
     {
     }
@@ -41,13 +41,14 @@ private:
     int m_place;
 };
 
-class PlaceList : public QAccessibleWidget
+class ItemListInterface : public QAccessibleWidget
 {
 public:
-    PlaceList(QWidget *widget, const AccessibleItemList &places) : QAccessibleWidget(widget, QAccessible::List), m_places(places)
+    ItemListInterface(QWidget *widget, const AccessibleItemList &places)
+        : QAccessibleWidget(widget, QAccessible::List), m_places(places)
     {
     }
-    ~PlaceList() override
+    ~ItemListInterface() override
     {
         for (const QAccessible::Id entry : std::as_const(m_entries))
             QAccessible::deleteAccessibleInterface(entry);
@@ -59,30 +60,30 @@ public:
         if (place < 0 || place >= childCount())
             return nullptr;
         if (!m_entries.contains(place))
-            m_entries.insert(place, QAccessible::registerAccessibleInterface(new PlaceEntry(*widget(), m_places, place)));
+            m_entries.insert(place, QAccessible::registerAccessibleInterface(new ItemInterface(*widget(), m_places, place)));
         return QAccessible::accessibleInterface(m_entries.value(place));
     }
     int indexOfChild(const QAccessibleInterface *child) const override
     {
-        const auto *entry = dynamic_cast<const PlaceEntry *>(child);
+        const auto *entry = dynamic_cast<const ItemInterface *>(child);
         return entry ? entry->place() : -1;
     }
     QAccessibleInterface *childAt(int, int) const override { return nullptr; }
     QAccessibleInterface *focusChild() const override { return widget()->hasFocus() ? child(m_places.currentItem()) : nullptr; }
 
-    /// Whoever comes back to the widget wants to hear where it stands.
-    void forgetTold() { m_told = -1; }
+    /// Makes the current item be announced again when the focus returns.
+    void resetAnnounced() { m_announced = -1; }
     void tell()
     {
         const int place = m_places.currentItem();
         if (!widget()->hasFocus() || place < 0 || place >= childCount())
             return;
         const QString text = m_places.itemText(place);
-        if (place == m_told && text == m_toldText)
+        if (place == m_announced && text == m_toldText)
             return;
-        if (place == m_told) // A screen reader takes the same entry for old news, whatever it says now.
+        if (place == m_announced) // Screen readers ignore a repeated event for the same item, even if its text has changed.
             QAccessible::deleteAccessibleInterface(m_entries.take(place));
-        m_told = place;
+        m_announced = place;
         m_toldText = text;
         QAccessibleEvent reached(child(place), QAccessible::Focus);
         QAccessible::updateAccessibility(&reached);
@@ -90,22 +91,22 @@ public:
 
 private:
     const AccessibleItemList &m_places;
-    mutable QHash<int, QAccessible::Id> m_entries; ///< Of those that were asked for.
-    int m_told = -1;
+    mutable QHash<int, QAccessible::Id> m_entries; ///< Created on demand.
+    int m_announced = -1;
     QString m_toldText;
 };
 
-/// Qt speaks of the widget after it has got the keyboard; the place is to be heard after that.
-void tellSoon(QWidget &widget, bool isAnew)
+/// Deferred, because Qt announces the widget after it gets the focus, and the item must come after that.
+void announceSoon(QWidget &widget, bool isNewFocus)
 {
     QMetaObject::invokeMethod(
         &widget,
-        [&widget, isAnew] {
-            auto *list = dynamic_cast<PlaceList *>(QAccessible::queryAccessibleInterface(&widget));
+        [&widget, isNewFocus] {
+            auto *list = dynamic_cast<ItemListInterface *>(QAccessible::queryAccessibleInterface(&widget));
             if (!list)
                 return;
-            if (isAnew)
-                list->forgetTold();
+            if (isNewFocus)
+                list->resetAnnounced();
             list->tell();
         },
         Qt::QueuedConnection);
@@ -120,7 +121,7 @@ protected:
     bool eventFilter(QObject *watched, QEvent *event) override
     {
         if (event->type() == QEvent::FocusIn)
-            tellSoon(m_widget, true);
+            announceSoon(m_widget, true);
         return QObject::eventFilter(watched, event);
     }
 
@@ -135,9 +136,9 @@ QAccessibleInterface *placeListOf(const QString &, QObject *object)
     if (!places || !widget)
         return nullptr;
     new KeyboardWatch(*widget);
-    if (widget->hasFocus()) // It is asked for because it has just got it.
-        tellSoon(*widget, true);
-    return new PlaceList(widget, *places);
+    if (widget->hasFocus()) // Qt asks for the interface because the widget has just got the focus.
+        announceSoon(*widget, true);
+    return new ItemListInterface(widget, *places);
 }
 
 } // namespace
@@ -155,7 +156,7 @@ void AccessibleItemList::announceCurrentItem() const
 {
     auto *widget = dynamic_cast<QWidget *>(const_cast<AccessibleItemList *>(this));
     if (widget && widget->hasFocus())
-        tellSoon(*widget, false);
+        announceSoon(*widget, false);
 }
 
 } // namespace retrylab

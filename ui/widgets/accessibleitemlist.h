@@ -4,8 +4,8 @@
 
 namespace retrylab {
 
-/// What a widget that paints itself, and whose arrow keys go from place to place, is to those who cannot see it: a list with
-/// an entry for each place. To be inherited beside QWidget.
+/// Presents a custom-painted widget to screen readers as a list, with one item for each position that the arrow keys can reach.
+/// Inherit from it in addition to QWidget.
 class AccessibleItemList
 {
 public:
@@ -14,11 +14,11 @@ public:
     Q_DISABLE_COPY_MOVE(AccessibleItemList)
 
     virtual int itemCount() const = 0;
-    /// Where the keys have come to; -1: nowhere.
+    /// The item that has the keyboard cursor, or -1.
     virtual int currentItem() const = 0;
     virtual QString itemText(int place) const = 0;
 
-    /// To be called when the user has come to another place, or changed this one. It is said if the keyboard is here, once.
+    /// Call when the user has moved to another item or changed the current one. Announces it once if the widget has the focus.
     void announceCurrentItem() const;
 };
 

@@ -7,7 +7,7 @@
 
 namespace retrylab {
 
-/// A tinted strip above a page. It is painted: under a style sheet it would keep the colours of the theme before.
+/// A tinted strip above a page. It paints itself, because a style sheet would keep the colours of the previous theme.
 class Banner : public QFrame
 {
 public:

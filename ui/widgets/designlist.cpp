@@ -20,11 +20,11 @@ struct DesignListText
 };
 
 enum Role {
-    GroupRole = Qt::UserRole + 1, ///< The title of the group that begins with this entry.
-    UseRole,                      ///< When to look there.
+    GroupRole = Qt::UserRole + 1, ///< The title of the group that starts at this entry.
+    UseRole,                      ///< When to use that group.
 };
 
-/// Draws the title of a group above the first of its entries: so each entry keeps its place in the list.
+/// Draws a group's title as part of its first entry, so that titles do not shift the indices.
 class GroupedDelegate : public QStyledItemDelegate
 {
 public:
@@ -75,7 +75,7 @@ void nameDesigns(QComboBox &list, const QList<Design> &designs, int first)
 {
     if (!dynamic_cast<GroupedDelegate *>(list.itemDelegate())) {
         list.setItemDelegate(new GroupedDelegate(&list));
-        list.setMaxVisibleItems(100); // As many as the screen has room for.
+        list.setMaxVisibleItems(100); // Limited only by the screen.
     }
     while (list.count() > first + designs.size())
         list.removeItem(list.count() - 1);
@@ -99,7 +99,7 @@ void nameDesigns(QComboBox &list, const QList<Design> &designs, int first)
 void addDesigns(QMenu &menu, const QList<Design> &own, const std::function<void(const Design &)> &pick)
 {
     for (QMenu *old : menu.findChildren<QMenu *>(QString(), Qt::FindDirectChildrenOnly))
-        old->deleteLater(); // clear() leaves them; and one of them may have led here.
+        old->deleteLater(); // clear() does not delete submenus, and one of them may have triggered this call.
     const auto escaped = [](QString text) { return text.replace(u'&', QStringLiteral("&&")); };
     const auto add = [&](QMenu &to, const Design &design) {
         QAction *action = to.addAction(escaped(design.title()), &menu, [pick, design] { pick(design); });
@@ -111,7 +111,7 @@ void addDesigns(QMenu &menu, const QList<Design> &own, const std::function<void(
         sub->menuAction()->setToolTip(use);
         sub->setToolTipsVisible(true);
         if (!use.isEmpty())
-            sub->addAction(escaped(use))->setEnabled(false); // A section's title would be cut off.
+            sub->addAction(escaped(use))->setEnabled(false); // A section title would be cut off.
         return sub;
     };
     menu.setToolTipsVisible(true);

@@ -9,12 +9,12 @@ class QMenu;
 
 namespace retrylab {
 
-/// Names the designs in a list, from this entry on: as many entries as designs, and the choice stays at its place. Where a group
-/// of them begins, its title stands above, with a line on when to look there.
+/// Fills the list with one entry per design, starting at index `first`, and keeps the current index. Each group is headed by its
+/// title and a line on when to use it.
 void nameDesigns(QComboBox &list, const QList<Design> &designs, int first = 0);
 
-/// For a menu that was cleared, an entry for each of these: the first group at once, the others a menu each. Their data is the
-/// design's id.
+/// Adds the designs to an empty menu: the first group directly, and each other group as a submenu. The data of each action is the
+/// design's ID.
 void addDesigns(QMenu &menu, const QList<Design> &own, const std::function<void(const Design &)> &pick);
 
 } // namespace retrylab

@@ -9,20 +9,20 @@
 
 namespace retrylab {
 
-/// Takes the room that its words need, where there is some; else they are elided, and do not widen the window.
+/// A button that takes its full width if there is room, and otherwise elides its text instead of widening the window.
 class ElidedButton : public QToolButton
 {
 public:
     ElidedButton() { setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Fixed); }
 
-    /// Words up to this width, in heights of a line, are never elided.
-    void setWholeUpTo(int heights)
+    /// Text up to this width, in line heights, is never elided.
+    void setUnelidedWidth(int heights)
     {
-        m_wholeUpTo = heights;
+        m_unelidedWidth = heights;
         updateGeometry();
     }
 
-    /// Without a menu's arrow, the words need no spaces around them.
+    /// Without a menu arrow, the text needs no padding.
     QSize sizeHint() const override
     {
         return QToolButton::sizeHint() - QSize(menu() ? 0 : 2 * fontMetrics().horizontalAdvance(u' '), 0);
@@ -31,7 +31,7 @@ public:
     QSize minimumSizeHint() const override
     {
         const QSize whole = sizeHint();
-        return {std::min(whole.width(), m_wholeUpTo * fontMetrics().height()), whole.height()};
+        return {std::min(whole.width(), m_unelidedWidth * fontMetrics().height()), whole.height()};
     }
 
 protected:
@@ -48,7 +48,7 @@ protected:
     }
 
 private:
-    int m_wholeUpTo = 6;
+    int m_unelidedWidth = 6;
 };
 
 } // namespace retrylab

@@ -8,7 +8,7 @@
 namespace retrylab {
 
 namespace {
-constexpr int kLeast = 8; ///< Pixels: smaller letters nobody reads.
+constexpr int kMinPixels = 8; ///< The smallest readable font size, in pixels.
 }
 
 FittedLabel::FittedLabel(QWidget *parent) : QLabel(parent)
@@ -19,11 +19,11 @@ FittedLabel::FittedLabel(QWidget *parent) : QLabel(parent)
     setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
 }
 
-void FittedLabel::setMost(int pixels)
+void FittedLabel::setMaxPixelSize(int pixels)
 {
-    if (pixels == m_most)
+    if (pixels == m_maxPixels)
         return;
-    m_most = pixels;
+    m_maxPixels = pixels;
     fit();
 }
 
@@ -47,32 +47,32 @@ void FittedLabel::showEvent(QShowEvent *event)
     fit();
 }
 
-/// Letters of another size are another font to load. So the widest that may fit are found with one font, in a room that grows
-/// as they would shrink; only those are tried.
+/// Each font size has to be loaded separately. So first estimate the size with one font, by scaling the box instead of the text,
+/// and then try only the real sizes from there down.
 void FittedLabel::fit()
 {
     const QRect room = contentsRect();
-    if (!isVisible()) // It has no room yet.
+    if (!isVisible()) // It has no size yet.
         return;
-    const int most = std::max(m_most, kLeast);
-    QFont letters = font();
-    letters.setPixelSize(most);
+    const int most = std::max(m_maxPixels, kMinPixels);
+    QFont candidate = font();
+    candidate.setPixelSize(most);
     const auto fits = [&](qreal scale) {
         const QRect place(0, 0, qCeil(room.width() * scale), 100'000);
-        const QRect needed = QFontMetrics(letters).boundingRect(place, Qt::TextWordWrap, text());
+        const QRect needed = QFontMetrics(candidate).boundingRect(place, Qt::TextWordWrap, text());
         return needed.width() <= place.width() && needed.height() <= qCeil(room.height() * scale);
     };
     int pixels = most;
-    while (pixels > kLeast && !fits(qreal(most) / pixels))
+    while (pixels > kMinPixels && !fits(qreal(most) / pixels))
         --pixels;
-    for (; pixels >= kLeast; --pixels) {
-        letters.setPixelSize(pixels);
+    for (; pixels >= kMinPixels; --pixels) {
+        candidate.setPixelSize(pixels);
         m_isWhole = fits(1);
         if (m_isWhole)
             break;
     }
-    if (letters != font())
-        setFont(letters);
+    if (candidate != font())
+        setFont(candidate);
 }
 
 } // namespace retrylab

@@ -4,19 +4,19 @@
 
 namespace retrylab {
 
-/// Plain text as large as its room allows, on as many lines as make it largest. It never asks for room, so that nothing round
-/// it moves when the words change.
+/// Plain text in the largest font that fits, wrapped if that helps. It never requests space, so the layout does not shift when
+/// the text changes.
 class FittedLabel : public QLabel
 {
     Q_OBJECT
 public:
-    /// most: the height of its letters in pixels, at the most.
     explicit FittedLabel(QWidget *parent = nullptr);
 
-    void setMost(int pixels);
-    /// Hides that of QLabel, which is not virtual: call it by this type.
+    /// The largest font size to use.
+    void setMaxPixelSize(int pixels);
+    /// Hides QLabel::setText(), which is not virtual. Call it through this type.
     void setText(const QString &text);
-    /// Every word is seen.
+    /// Whether all the text is visible.
     bool isWhole() const { return m_isWhole; }
 
     bool hasHeightForWidth() const override { return false; }
@@ -30,7 +30,7 @@ protected:
 private:
     void fit();
 
-    int m_most = 40;
+    int m_maxPixels = 40;
     bool m_isWhole = true;
 };
 

@@ -12,8 +12,7 @@
 
 namespace retrylab {
 
-/// A combo box for a narrow column: what does not fit is elided instead of cut, and its list is as wide as its longest
-/// entry all the same.
+/// A combo box for a narrow column. It elides text that does not fit, and its popup is as wide as the longest entry.
 class PlainCombo : public QComboBox
 {
 public:
@@ -24,7 +23,7 @@ public:
         connect(this, &QComboBox::currentTextChanged, this, [this] { describe(); });
     }
 
-    /// Its least width is that of the longest of its first entries, so that none of them is elided.
+    /// Sets the minimum width so that the first `entries` entries are never elided.
     void showWhole(int entries = std::numeric_limits<int>::max()) { m_whole = entries; }
     QSize minimumSizeHint() const override
     {
@@ -38,7 +37,7 @@ public:
         return size;
     }
 
-    /// What is shown for a choice that the list does not offer. (QComboBox's placeholder would widen the box.)
+    /// The text for a value that is not in the list. QComboBox's placeholder would widen the box.
     void setOther(const QString &other)
     {
         m_other = other;
@@ -46,7 +45,7 @@ public:
     }
     QString choice() const { return currentIndex() < 0 ? m_other : currentText(); }
 
-    /// What it is for. A screen reader hears the choice before it, which Qt 6.4 keeps to itself.
+    /// Sets the accessible description. The current choice is put before it, because Qt 6.4 does not report that.
     void setPurpose(const QString &purpose)
     {
         m_purpose = purpose;
@@ -54,7 +53,7 @@ public:
     }
     const QString &purpose() const { return m_purpose; }
 
-    /// The choice as it is shown: elided where that leaves it unlike the other entries.
+    /// The current text, elided in a way that keeps it distinct from the other entries.
     QString shownChoice() const
     {
         QStyleOptionComboBox option;
@@ -77,7 +76,7 @@ protected:
         describe(); // It may have been filled without a signal.
         QComboBox::focusInEvent(event);
     }
-    /// Arrow keys choose in the closed list, of which Qt 6.4 tells nobody.
+    /// Announces changes made with the arrow keys while the popup is closed, which Qt 6.4 does not do.
     void keyPressEvent(QKeyEvent *event) override
     {
         const QString before = choice();
@@ -114,7 +113,7 @@ private:
     QString m_other, m_purpose;
 };
 
-/// What a field is for, whatever it is.
+/// Describes the purpose of any kind of field to screen readers.
 inline void describeField(QWidget &field, const QString &purpose)
 {
     if (auto *combo = dynamic_cast<PlainCombo *>(&field))

@@ -4,8 +4,8 @@
 
 namespace retrylab {
 
-/// A list, tree or table that is quiet while the keyboard is elsewhere: Qt 6.4 tells screen readers that its current row has the
-/// focus whenever that changes.
+/// A list, tree or table that sends no accessibility events while it lacks the focus. Qt 6.4 otherwise reports the current row as
+/// focused whenever it changes.
 template<typename View>
 class QuietView : public View
 {

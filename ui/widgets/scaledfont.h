@@ -7,7 +7,7 @@
 
 namespace retrylab {
 
-/// Whether it is given in pixels or in points.
+/// Works with both pixel and point sizes.
 inline QFont scaledFont(const QFont &font, qreal scale)
 {
     QFont scaled = font;
@@ -18,7 +18,7 @@ inline QFont scaledFont(const QFont &font, qreal scale)
     return scaled;
 }
 
-/// Smaller letters before cut words: the largest in which a text of one line has room, down to a third less.
+/// The largest font in which the text fits on one line, shrinking by at most a third.
 inline QFont fittingFont(const QFont &font, const QString &text, qreal room)
 {
     QFont fitting = font;

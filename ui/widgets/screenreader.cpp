@@ -14,7 +14,8 @@ namespace {
 constexpr int kStaysMs = 600;
 constexpr int kRecent = 4;
 
-/// Screen readers speak a notification when it is shown. The widget itself is none: it is shown whenever its page is.
+/// Screen readers speak a notification when it is shown. The widget cannot have that role itself, because it is shown whenever
+/// its page is.
 class Notification : public AccessibleItem
 {
 public:
@@ -25,7 +26,7 @@ private:
     QString m_text;
 };
 
-/// Knows what its widget has said.
+/// Remembers what a widget has announced.
 class Voice : public QObject
 {
 public:
@@ -97,7 +98,7 @@ private:
     QWidget &m_widget;
     QString m_text, m_said;
     QTimer m_stays;
-    QList<QAccessible::Id> m_recent; ///< A screen reader asks for the words after it was told that there are some.
+    QList<QAccessible::Id> m_recent; ///< Kept alive, because a screen reader fetches the text after the event.
 };
 
 } // namespace

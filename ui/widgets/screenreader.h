@@ -6,15 +6,14 @@ namespace retrylab {
 
 enum class Speak {
     AtOnce,
-    Debounced, ///< What is gone in a moment, as each step of a fast run, would be cut off by the next.
+    Debounced, ///< For short-lived text, such as the steps of a fast run, which would interrupt each other.
 };
-/// Makes a screen reader say by itself what is new in a widget: for what happens elsewhere than where the keyboard is. It is
-/// the widget's accessible name, too.
-/// Once: nothing if it is what the widget has said last. What is not on screen is said when it comes there. Without a text
-/// there is nothing to say, and the next is said even if it is the last once more.
+/// Sets the widget's accessible name and makes screen readers announce it, for changes away from the keyboard focus. The same
+/// text is not announced twice in a row. A hidden widget announces its text when it is shown. An empty text announces nothing,
+/// and allows the previous text to be announced again.
 void speak(QWidget &widget, const QString &text, Speak when = Speak::AtOnce);
 
-/// Says it whatever was said before, and leaves the widget its name.
+/// Announces the text even if it is a repeat, without changing the accessible name.
 void announce(QWidget &widget, const QString &text);
 
 } // namespace retrylab

@@ -7,12 +7,12 @@ class QPointF;
 
 namespace retrylab {
 
-/// What every sign is drawn with.
+/// The pen for all icons.
 QPen roundPen(const QColor &ink, qreal width, Qt::PenStyle style = Qt::SolidLine);
-/// A tick of the painter's pen.
+/// Draws a tick with the painter's current pen.
 void paintTick(QPainter &painter, const QPointF &centre, qreal radius);
 void paintCross(QPainter &painter, const QPointF &centre, qreal radius);
-/// Apart from whatever lies under it.
+/// Draws a cross with a halo that separates it from the background.
 void paintCross(QPainter &painter, const QPointF &centre, qreal radius, const QPen &ink, const QPen &halo);
 
 } // namespace retrylab

@@ -5,8 +5,8 @@
 
 namespace retrylab {
 
-/// Tab goes through what a layout holds as one reads it, whenever its widgets were made. after: what comes before it.
-/// Returns the last.
+/// Sets the tab order to the layout's reading order, whatever the order of creation. It starts after `after`. Returns the last
+/// widget.
 inline QWidget *tabThrough(const QLayout &layout, QWidget *after = nullptr)
 {
     for (int i = 0; i < layout.count(); ++i) {

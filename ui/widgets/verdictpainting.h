@@ -14,9 +14,9 @@ namespace retrylab {
 
 struct Colors;
 
-/// Ink and paper of a verdict.
+/// The foreground and background colours of a verdict.
 std::pair<QColor, QColor> verdictColors(Verdict verdict, const Colors &colors);
-/// Its sign in a small box, for a list: 2 r high.
+/// Draws the verdict's icon in a small box, 2 r high, for a list.
 void paintVerdict(QPainter &painter, Verdict verdict, const Colors &colors, const QPointF &at, qreal r, QFont font);
 
 } // namespace retrylab

@@ -10,11 +10,11 @@
 
 namespace retrylab {
 
-/// A slider whose values are words. A screen reader hears those, no numbers, and nothing while others than the user move it.
+/// A slider whose values have names. Screen readers announce the name instead of the number, and only when the user moves it.
 class WordSlider : public QSlider, public AccessibleItemList
 {
 public:
-    /// words: those of a value.
+    /// `words` returns the name of a value.
     explicit WordSlider(std::function<QString(int)> words, QWidget *parent = nullptr)
         : QSlider(Qt::Horizontal, parent), m_words(std::move(words))
     {

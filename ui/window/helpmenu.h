@@ -7,20 +7,19 @@
 
 namespace retrylab {
 
-/// What explains: the help's pages, "What is this?", and what the program is.
+/// The Help menu: the manual, "What is this?" and the About box.
 class HelpMenu : public QMenu
 {
     Q_OBJECT
 public:
-    /// Its actions belong to the window, so that their keys work while the menus are hidden.
+    /// Its actions belong to the window, so that their shortcuts work while the menus are hidden.
     explicit HelpMenu(QWidget *window);
 
     void showPage(const QString &link);
 
 Q_SIGNALS:
-    /// Somebody wants to be led round.
     void tourWanted();
-    /// Somebody does not know which design to use.
+    /// The user asks for the design guide.
     void adviceWanted();
 
 protected:

@@ -36,7 +36,7 @@ void LectureFile::save()
         return;
     }
     if (m_list->isEmpty())
-        return Q_EMIT m_files.told(tr("The lecture is empty, so it was not saved."));
+        return Q_EMIT m_files.hintWanted(tr("The lecture is empty, so it was not saved."));
     if (!m_modified.isValid())
         return saveAs();
     m_isSaving = true;

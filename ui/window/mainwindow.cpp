@@ -78,7 +78,7 @@ MainWindow::MainWindow(const QString &workerProgram, QWidget *parent)
         return page ? page->runs() : QList<Recording>();
     });
     connect(m_runFiles, &RunFiles::failed, m_messages, &MessageBar::show);
-    connect(m_runFiles, &RunFiles::told, m_messages, &MessageBar::hint);
+    connect(m_runFiles, &RunFiles::hintWanted, m_messages, &MessageBar::hint);
     connect(m_runFiles, &RunFiles::opened, this,
             [this](const QList<SavedRun> &runs, const QString &path, const QDateTime &modified) {
                 m_messages->clear();
@@ -86,7 +86,7 @@ MainWindow::MainWindow(const QString &workerProgram, QWidget *parent)
                 m_runFiles->lecture().noteOpened(view().showRuns(runs), path, modified);
             });
     const auto openLab = [this] {
-        if (m_session.file().isEmpty()) // The window was started with runs.
+        if (m_session.file().isEmpty()) // The app was started with a run file.
             m_session.open(LabFiles::last());
     };
     connect(m_runFiles, &RunFiles::opened, this, openLab);
@@ -108,22 +108,22 @@ MainWindow::MainWindow(const QString &workerProgram, QWidget *parent)
     connect(&m_session, &LabSession::failed, m_messages, &MessageBar::show);
     connect(&m_session, &LabSession::failed, m_files, &LabFiles::noteFailure);
     connect(&m_session, &LabSession::opened, this, [this](const QString &path) {
-        if (path == m_router.fileBeforePowerCut()) // Back again: the state could not be made.
+        if (path == m_router.fileBeforePowerCut()) // The power cut state could not be created.
             m_router.leavePowerCut();
         if (m_router.fileBeforePowerCut().isEmpty() &&
-            !m_files->setCurrent(path)) // What a power cut left is gone with the window.
+            !m_files->setCurrent(path)) // The file left by a power cut is temporary, so it is not remembered.
             m_messages->hint(tr("This lab file is also open in another Retry Lab window, so changes appear in both. To work "
                                 "independently, create a new lab file."));
         refresh();
     });
     connect(&m_session, &LabSession::stateChanged, this, &MainWindow::refresh);
     connect(&m_session, &LabSession::timelineGrew, this, [this] {
-        // What goes wrong within a run is part of its story, and is told above it too.
+        // An error within a run appears in its timeline, and also in the message bar.
         const Moment &now = m_session.timeline().latest();
         const std::pair said(now.fold(), now.errorAt());
-        if (now.error() && std::exchange(m_toldInRun, said) != said) // Once: something else may have to be told since.
+        if (now.error() && std::exchange(m_toldInRun, said) != said) // Only once, so that it does not replace a later message.
             m_messages->show(*now.error());
-        m_controls->updateEnabled(); // No more, 30 times a second.
+        m_controls->updateEnabled(); // Not a full update, because this runs 30 times a second.
         updateStatus();
     });
     setAcceptDrops(true);
@@ -145,7 +145,7 @@ void MainWindow::connectPages()
     });
     connect(&m_router, &PageRouter::labCreated, this, [this](LabView *lab) {
         connect(&lab->settings(), &ExperimentModel::edited, this, &MainWindow::refresh);
-        connect(lab, &LabView::goOnWanted, m_controls, &RunControls::goOn);
+        connect(lab, &LabView::continueWanted, m_controls, &RunControls::goOn);
         connect(lab, &LabView::tourWanted, this, &MainWindow::startTour);
         lab->setAsks(m_asks->isChecked());
         lab->setHidesOutcomes(m_lessonsMenu->hidesOutcomes());
@@ -252,7 +252,7 @@ void MainWindow::makeMenus()
     m_tools->addWidget(gap);
     m_pageName = m_tools->addWidget(m_router.pages().nameButton());
     m_pageName->setVisible(false);
-    addActions(findChildren<QAction *>(Qt::FindDirectChildrenOnly)); // Their keys work while the menus are hidden, too.
+    addActions(findChildren<QAction *>(Qt::FindDirectChildrenOnly)); // Their shortcuts also work while the menus are hidden.
 }
 
 // ---- texts and state ----
@@ -286,7 +286,7 @@ void MainWindow::updateStatus()
                              [=](const Moment::Worker &worker) { return ((worker.phase == phases) || ...); });
     };
     const FileSettings &file = now.experiment().file;
-    // One that has answered stays for the next request: it must not look like a run that goes on.
+    // A worker that has replied waits for the next request. Count it as idle, so the run does not look unfinished.
     const QString workers = tr("workers: %1 busy, %2 idle")
                                 .arg(in(Moment::Phase::AtStep, Moment::Phase::Blocked))
                                 .arg(in(Moment::Phase::Idle));
@@ -297,7 +297,7 @@ void MainWindow::updateStatus()
     m_status->setText(status.join(QStringLiteral("  ·  ")));
     QString path = m_session.file();
     if (path.startsWith(QDir::homePath() + u'/'))
-        path.replace(0, QDir::homePath().size(), u'~'); // What is short enough for the status bar, and for a picture of it.
+        path.replace(0, QDir::homePath().size(), u'~'); // Shorter, for the status bar and screenshots.
     m_fileStatus->setText(path.isEmpty() ? tr("no lab file is open") : QDir::toNativeSeparators(path));
     setWindowTitle(m_session.file().isEmpty()
                        ? tr("Retry Lab")
@@ -316,7 +316,7 @@ void MainWindow::changeEvent(QEvent *event)
 void MainWindow::openFile(const QString &path, bool mayMake)
 {
     m_messages->clear();
-    view(); // It follows the session from its first event on.
+    view(); // The lab page must exist before the session's first event.
     m_router.leavePowerCut();
     m_session.open(path, mayMake);
 }
@@ -350,7 +350,7 @@ void MainWindow::showClass(const QString &folder)
 
 // ---- for a lecture ----
 
-/// Of the page that is shown.
+/// Exports the current page.
 void MainWindow::showFigure()
 {
     const PageView *page = m_router.pages().current();
@@ -421,7 +421,7 @@ void MainWindow::restoreSettings()
     }
 }
 
-/// What the control in focus has no use for. A presenter's remote control sends it.
+/// Receives the keys that the focused widget ignores. A presenter's remote control sends Space.
 void MainWindow::keyPressEvent(QKeyEvent *event)
 {
     if (!m_presenting || event->key() != Qt::Key_Space || event->isAutoRepeat())
@@ -434,7 +434,7 @@ void MainWindow::closeEvent(QCloseEvent *event)
 {
     if (!m_runFiles->lecture().mayClose([this] { close(); }))
         return event->ignore();
-    setPresenting(false); // What is kept is the everyday window.
+    setPresenting(false); // Save the normal window state.
     QSettings settings;
     m_appearance->save(settings);
     m_controls->save(settings);

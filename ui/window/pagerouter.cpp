@@ -144,7 +144,7 @@ PageView *PageRouter::makeLab()
         lab().borrow(experiment, from);
         m_session.start(experiment, m_pace());
     });
-    if (!QSettings().contains(QStringLiteral("geometry"))) // The very first start.
+    if (!QSettings().contains(QStringLiteral("geometry"))) // This is the first start.
         m_lab->offerTour();
     Q_EMIT labCreated(m_lab);
     return m_lab;
@@ -199,7 +199,7 @@ void PageRouter::startTour(const QList<QAction *> &advanced)
     m_tour->begin(advanced);
 }
 
-/// What the learner is to break is lent to the lab, like everything that comes from another page.
+/// A task's experiment is lent to the lab page, like those of the other pages.
 void PageRouter::connectTask()
 {
     connect(m_task, &TaskBar::experimentWanted, this, [this](const Experiment &experiment) {
@@ -207,7 +207,7 @@ void PageRouter::connectTask()
         if (!experiment.schedule.isEmpty())
             return replay(experiment, Page::Lessons);
         lend(experiment, Page::Lessons);
-        m_session.reset(experiment); // With the last run on the page, it could look solved.
+        m_session.reset(experiment); // Otherwise the previous run could make the task look solved.
     });
     connect(m_task, &TaskBar::solved, this, [this](const QString &lesson, const QString &question, const AnswerRecord &record) {
         lessons().takeSolved(lesson, question, record);
@@ -225,13 +225,13 @@ LessonsView &PageRouter::lessons()
     return *m_lessons;
 }
 
-/// The lab shows another page's experiment. The design that the user's own was compared with has no part in it.
+/// Shows another page's experiment on the lab page. This ends any comparison with a second design.
 void PageRouter::lend(const Experiment &experiment, Page from)
 {
     lab().borrow(experiment, [this, from] { return m_pageActions[int(from)]->text(); });
 }
 
-/// The state becomes the lab file, and the client whose request was under way asks again. Reset leads back.
+/// Makes the disk state the lab file, and retries the request that was in progress. Reset returns to the user's file.
 void PageRouter::retryAfterPowerCut(const DiskState &state, const FileSettings &settings, const PowerCut &cut)
 {
     if (m_session.file().isEmpty())
@@ -268,7 +268,7 @@ void PageRouter::leavePowerCut()
     lab().settings().giveBack();
 }
 
-/// Paused at the start of the schedule that the experiment has.
+/// Starts the experiment paused at the beginning of its schedule.
 void PageRouter::replay(const Experiment &experiment, Page from)
 {
     showPage(Page::Lab);

@@ -20,7 +20,7 @@ namespace retrylab {
 
 namespace {
 
-/// It says why for a terminal: with the program's name before it. Nothing where it could not even be started.
+/// The error that the command printed, without its program name prefix. There is no output if it failed to start.
 Error errorOf(QProcess &maker, const QString &path)
 {
     QString why = QString::fromUtf8(maker.readAllStandardError()).trimmed();
@@ -113,7 +113,7 @@ void RunFiles::saveShown(bool asPage)
         asPage && lecture && lecture->current() && lecture->parentWidget()->isVisible())
         runs = lecture->runs();
     if (runs.isEmpty())
-        return Q_EMIT told(tr("This page has no run to save."));
+        return Q_EMIT hintWanted(tr("This page has no run to save."));
     const QString path = asPage ? pathFor(tr("Save as web page"), QStringLiteral("run.html"), tr("Web pages (*.html)"))
                                 : askForRunFile(tr("Save run"), QStringLiteral("run.retrylab"));
     if (path.isEmpty())
@@ -156,12 +156,12 @@ QString RunFiles::askForRunFile(const QString &title, const QString &suggestion)
 
 void RunFiles::write(const QList<SavedRun> &runs, const QString &path, const Written &done)
 {
-    if (path.endsWith(u".html", Qt::CaseInsensitive)) // No browser could show anything else.
+    if (path.endsWith(u".html", Qt::CaseInsensitive)) // A browser could not show a run file.
         return writePage(runs, path, done);
     const auto save = [path, runs] { return modifiedAfter(saveRuns(runs, path), path); };
     BackgroundTask::run(*this, save, [this, path, done](const Result<QDateTime> &saved) {
         if (saved)
-            Q_EMIT told(tr("Saved to %1").arg(QDir::toNativeSeparators(path)));
+            Q_EMIT hintWanted(tr("Saved to %1").arg(QDir::toNativeSeparators(path)));
         else
             Q_EMIT failed(saved.error());
         done(saved);
@@ -173,7 +173,7 @@ void RunFiles::writePage(const QList<SavedRun> &runs, const QString &path, const
 {
     const auto report = [this, path, done](const Result<QDateTime> &saved) {
         if (saved)
-            Q_EMIT told(tr("Web page saved to %1").arg(QDir::toNativeSeparators(path)));
+            Q_EMIT hintWanted(tr("Web page saved to %1").arg(QDir::toNativeSeparators(path)));
         else
             Q_EMIT failed(saved.error());
         done(saved);

@@ -12,17 +12,17 @@ namespace retrylab {
 
 class LectureFile;
 
-/// Files of kept runs: what opens and saves them, without the window waiting for the disk.
+/// Opens and saves run files without blocking the window.
 class RunFiles : public QObject
 {
     Q_OBJECT
 public:
-    /// shown: what is on the page of the moment; none, one or two.
+    /// `shown` returns the runs on the current page.
     RunFiles(QWidget *window, std::function<QList<Recording>()> shown);
 
     void addTo(QMenu &menu);
     void retranslate() { m_actions.retranslate(); }
-    /// otherwise: for what is no such file.
+    /// Calls `otherwise` if the file is not a run file.
     void open(const QString &path, const std::function<void()> &otherwise);
     LectureFile &lecture() { return *m_lecture; }
     /// Empty if the user cancels.
@@ -34,7 +34,7 @@ public:
 
 Q_SIGNALS:
     void opened(const QList<retrylab::SavedRun> &runs, const QString &path, const QDateTime &modified);
-    void told(const QString &hint);
+    void hintWanted(const QString &hint);
     void failed(const retrylab::Error &error);
 
 private:
@@ -48,7 +48,7 @@ private:
     Actions m_actions;
     LectureFile *m_lecture;
     QAction *m_open, *m_saveLecture, *m_save, *m_page;
-    QString m_folder; ///< Of the last file.
+    QString m_folder; ///< The folder of the last file.
 };
 
 } // namespace retrylab

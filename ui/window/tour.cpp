@@ -15,13 +15,13 @@ namespace retrylab {
 
 namespace {
 
-/// One thing to do or to read.
+/// One step of the tour.
 struct Stop
 {
     const char *text;
     LabLayout::Parts parts;
-    const char *design = nullptr; ///< To be run; the next stop comes when that is over. None: somebody reads, and goes on.
-    const char *kill = nullptr;   ///< Where it dies.
+    const char *design = nullptr; ///< The design to run; the tour advances when the run ends. If null, the user clicks Next.
+    const char *kill = nullptr;   ///< The kill point ID.
 };
 
 constexpr std::array kStops{
@@ -110,14 +110,14 @@ void Tour::go(int at)
     const Stop &stop = kStops[std::size_t(at)];
     LabView &lab = m_lab();
     m_before = m_session.timeline().latest().fold();
-    m_hasDied = false;
+    m_hasCrashed = false;
     lab.setParts(stop.parts);
     if (stop.design) {
         Experiment experiment = ExperimentModel::defaults();
         experiment.design = *findDesign(QString::fromLatin1(stop.design));
         experiment.killGap = stop.kill ? killPointFromId(experiment.design, QString::fromLatin1(stop.kill)) : std::nullopt;
         lab.borrow(experiment, [] { return tr("3-minute tour"); });
-        m_session.reset(experiment); // The last run tells of something else.
+        m_session.reset(experiment); // Clears the previous run.
     }
     if (stop.parts == LabLayout::Parts::All) {
         for (QAction *action : std::as_const(m_later))
@@ -127,11 +127,11 @@ void Tour::go(int at)
     speak(*m_text, m_text->text());
 }
 
-/// The run that was asked for is over.
+/// Advances the tour when the requested run has ended.
 void Tour::follow()
 {
     const Moment &now = m_session.timeline().latest();
-    if (isOn() && now.fold() != m_before && !now.hasEnded() && now.kill() && !std::exchange(m_hasDied, true))
+    if (isOn() && now.fold() != m_before && !now.hasEnded() && now.kill() && !std::exchange(m_hasCrashed, true))
         retranslate();
     if (isOn() && kStops[std::size_t(m_at)].design && now.fold() != m_before && now.hasEnded() && !now.clients().isEmpty() &&
         m_session.state() == LabSession::State::Idle)
@@ -154,7 +154,7 @@ void Tour::retranslate()
     if (!isOn())
         return;
     const Stop &stop = kStops[std::size_t(m_at)];
-    m_text->setText(m_hasDied ? tr("The server was killed and the client got no reply. What do you predict?") : tr(stop.text));
+    m_text->setText(m_hasCrashed ? tr("The server was killed and the client got no reply. What do you predict?") : tr(stop.text));
     m_next->setVisible(!stop.design && !isLast);
     m_lessons->setVisible(isLast);
 }

@@ -9,15 +9,14 @@ class QPushButton;
 
 namespace retrylab {
 
-/// "Show me, 3 minutes": the one idea, done by the learner in the lab itself. What the lab has appears one after the other, when
-/// it is needed.
+/// The 3-minute tour: teaches the main idea on the lab page, revealing each part of the page when it is needed.
 class Tour : public Banner
 {
     Q_OBJECT
 public:
     Tour(LabSession &session, std::function<LabView &()> lab, QWidget *parent = nullptr);
 
-    /// later: what is hidden until the last stop.
+    /// `later` are the actions that stay hidden until the last stop.
     void begin(const QList<QAction *> &later);
     bool isOn() const { return m_at >= 0; }
     void end();
@@ -37,8 +36,8 @@ private:
     std::function<LabView &()> m_lab;
     QList<QAction *> m_later;
     int m_at = -1;
-    quint64 m_before = 0;   ///< The run that was there when this stop began.
-    bool m_hasDied = false; ///< The server, in the run of this stop.
+    quint64 m_before = 0;      ///< The run that preceded this stop.
+    bool m_hasCrashed = false; ///< The server has crashed in this stop's run.
     QLabel *m_text;
     QPushButton *m_next, *m_lessons, *m_end;
 };
