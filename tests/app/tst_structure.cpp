@@ -14,15 +14,41 @@ namespace {
 
 const QString kSources = QStringLiteral(RETRYLAB_SOURCE_DIR "/");
 
-/// From the top down: a folder of ui/ knows those on the floors below it, and none beside it, so that there is no loop.
-int floorOf(const QString &folder)
+using Layers = QList<QStringList>;
+
+/// From the top down. A folder may include only folders in lower layers, so there are no cycles.
+const Layers kUiLayers{
+    {"main.cpp"}, {"window"}, {"figure"}, {"*page"}, {"rail", "timeline", "tables", "explanation", "designcode", "search"},
+    {"run"},      {"widgets"}};
+const Layers kAppLayers{{"cli"},
+                        {"program", "lessons", "webpage"},
+                        {"code", "runfile", "sheet"},
+                        {"lab"},
+                        {"checker"},
+                        {"narration", "engine"},
+                        {"history"},
+                        {"experiment"},
+                        {"worker"},
+                        {"durability", "outside"},
+                        {"labfile"},
+                        {"design"},
+                        {"files"},
+                        {"platform"},
+                        {"base", "i18n"}};
+
+/// -1 for a folder that has no layer yet.
+qsizetype layerOf(const Layers &layers, const QString &folder)
 {
-    static const QList<QStringList> floors{
-        {"main.cpp"}, {"window"}, {"figure"}, {"a page"}, {"rail", "timeline", "tables", "explanation", "designcode", "search"},
-        {"run"},      {"widgets"}};
-    const QString name = folder.endsWith(u"page") ? QStringLiteral("a page") : folder;
-    return int(std::find_if(floors.begin(), floors.end(), [&](const QStringList &floor) { return floor.contains(name); }) -
-               floors.begin());
+    const auto found = std::ranges::find_if(layers, [&](const QStringList &layer) {
+        return layer.contains(folder) || (layer.contains("*page") && folder.endsWith(u"page"));
+    });
+    return found == layers.end() ? -1 : found - layers.begin();
+}
+
+bool isAllowedBy(const Layers &layers, const QString &folder, const QString &header)
+{
+    const QString other = header.section(u'/', 0, 0);
+    return layerOf(layers, folder) >= 0 && (other == folder || layerOf(layers, folder) < layerOf(layers, other));
 }
 
 bool isThere(const QString &folder, const QString &header)
@@ -30,13 +56,10 @@ bool isThere(const QString &folder, const QString &header)
     return QFile::exists(folder + u'/' + header);
 }
 
-/// "run/x.h" in ui/.
+/// For an include in ui/.
 bool mayInclude(const QString &folder, const QString &header)
 {
-    if (isThere(kSources + "app", header))
-        return true;
-    const QString other = header.section(u'/', 0, 0);
-    return isThere(kSources + "ui", header) && (other == folder || floorOf(folder) < floorOf(other));
+    return isThere(kSources + "app", header) || (isThere(kSources + "ui", header) && isAllowedBy(kUiLayers, folder, header));
 }
 
 /// Qt Core and Qt Sql: what the programs without a window are linked with.
@@ -90,6 +113,14 @@ private Q_SLOTS:
     {
         const QString wrong = wrongIncludes("app", [](const QString &, const QString &header, bool isOfSystem) {
             return isOfSystem ? !header.startsWith(u'Q') || isOfCore(header) : isThere(kSources + "app", header);
+        });
+        QVERIFY2(wrong.isEmpty(), qPrintable(wrong));
+    }
+
+    void coreFoldersFormLayers()
+    {
+        const QString wrong = wrongIncludes("app", [](const QString &folder, const QString &header, bool isOfSystem) {
+            return isOfSystem || isAllowedBy(kAppLayers, folder, header);
         });
         QVERIFY2(wrong.isEmpty(), qPrintable(wrong));
     }
