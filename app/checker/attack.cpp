@@ -39,15 +39,6 @@ QMap<Verdict, ScheduleClass> badOf(const ScheduleReport &report)
     return bad;
 }
 
-std::optional<Error> errorIn(const Recording &recording)
-{
-    for (const Event &event : recording.events) {
-        if (event.error)
-            return event.error;
-    }
-    return std::nullopt;
-}
-
 } // namespace
 
 Experiment Weakness::experiment() const
@@ -155,7 +146,7 @@ QString attackSummary(const AttackReport &report)
 }
 
 Attack::Attack(const Experiment &base, const AttackOptions &options, QString folder, WorkerPool &pool)
-    : m_options(options), m_folder(std::move(folder)), m_pool(pool)
+    : m_options(options), m_folder(std::move(folder)), m_pool(pool), m_executor(m_folder, pool)
 {
     m_base.design = base.design;
     m_base.file = base.file;
@@ -205,32 +196,26 @@ void Attack::cancel()
         return;
     if (m_search)
         m_search->cancel(); // And go on to show what it has found.
-    else if (m_batch)
+    else
         end();
 }
 
 /// Runs the cases with take() after each, and then the rest of the attack.
 void Attack::run(const QList<Case> &cases, const Take &take, const std::function<void()> &then)
 {
-    m_batch = std::make_unique<Batch>(cases, m_folder, m_pool, runsAtATime);
-    connect(m_batch.get(), &Batch::caseEnded, this, [this, take](int index, const Recording &recording, const Outcome &outcome) {
-        if (outcome.verdict)
-            take(index, recording, *outcome.verdict);
-        else if (!m_report.error)
-            m_report.error = errorIn(recording);
-    });
-    connect(m_batch.get(), &Batch::caseFailed, this, [this](int, const Error &error) { m_report.error = error; });
-    // Queued: the batch must have left its own code before it is deleted.
-    connect(m_batch.get(), &Batch::finished, this, [this, then] {
-        if (m_ended)
-            return;
-        m_batch.reset();
-        if (m_report.error)
-            end();
-        else
-            then();
-    }, Qt::QueuedConnection);
-    m_batch->start();
+    const auto next = [this, then] { m_report.error ? end() : then(); };
+    for (int index = 0; index < cases.size(); ++index) {
+        m_executor.submit({cases[index].experiment, [this, take, next, index](const RunResult &run) {
+            if (const auto verdict = outcomeOf(run.end).verdict; verdict && !run.recording.events.isEmpty())
+                take(index, run.recording, *verdict);
+            else if (!m_report.error)
+                m_report.error = run.error;
+            if (m_executor.isIdle() && !m_ended)
+                next();
+        }});
+    }
+    if (cases.isEmpty())
+        next();
 }
 
 /// One search for both kinds: what can happen without a kill is known when the kills begin.
@@ -333,7 +318,7 @@ void Attack::end()
 {
     if (std::exchange(m_ended, true))
         return;
-    m_batch.reset();
+    m_executor.cancel();
     std::stable_sort(m_report.weaknesses.begin(), m_report.weaknesses.end(), [](const Weakness &a, const Weakness &b) {
         const auto rank = [](const Weakness &one) {
             const Experiment &how = one.shortest.recording.experiment;

@@ -1,7 +1,6 @@
 #pragma once
 
 #include "checker/schedules.h"
-#include "engine/batch.h"
 #include "engine/enactment.h"
 
 #include <QMap>
@@ -116,7 +115,7 @@ private:
     AttackOptions m_options;
     QString m_folder;
     WorkerPool &m_pool;
-    std::unique_ptr<Batch> m_batch;
+    RunExecutor m_executor;
     std::unique_ptr<ScheduleSearch> m_search;
     AttackReport m_report;
     std::optional<ScheduleReport> m_races; ///< Of all schedules without a kill, when they have been tried.

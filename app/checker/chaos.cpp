@@ -1,6 +1,5 @@
 #include "checker/chaos.h"
 
-#include <QDir>
 #include <QRandomGenerator>
 
 #include <algorithm>
@@ -128,7 +127,7 @@ private:
 };
 
 Chaos::Chaos(const Experiment &base, int kills, QString folder, WorkerPool &pool, QObject *parent)
-    : QObject(parent), m_base(base), m_kills(kills), m_folder(std::move(folder)), m_pool(pool), m_lanes(runsAtATime),
+    : QObject(parent), m_base(base), m_kills(kills), m_folder(std::move(folder)), m_pool(pool), m_executor(m_folder, pool),
       m_seed(base.policy.seed)
 {
     m_base.requestsEach = 1;
@@ -136,20 +135,13 @@ Chaos::Chaos(const Experiment &base, int kills, QString folder, WorkerPool &pool
     m_base.countedClock = true;
     m_base.policy.tries = kStormTries + kCalmTries;
     m_base.askAgain = false;
-    m_base.emptyFirst = false;
     m_base.killGap.reset();
     m_base.killOp.reset();
     m_base.relayKillGap.reset();
     m_base.schedule.clear();
 }
 
-Chaos::~Chaos()
-{
-    for (Lane &lane : m_lanes) {
-        lane.run.reset();
-        removeLabFiles(lane.file);
-    }
-}
+Chaos::~Chaos() = default;
 
 int Chaos::seedAfter(int seed)
 {
@@ -161,7 +153,9 @@ int Chaos::seedAfter(int seed)
 
 void Chaos::start()
 {
-    fill();
+    // More than can run at once, so that a slow round does not hold up the others.
+    for (int i = 0; i < 2 * m_executor.concurrency(); ++i)
+        startRound();
 }
 
 void Chaos::cancel()
@@ -169,79 +163,40 @@ void Chaos::cancel()
     if (m_over)
         return;
     m_over = true;
-    for (Lane &lane : m_lanes)
-        lane.run.reset();
+    m_executor.cancel();
     // Queued: this may be called from a run's own code.
     QMetaObject::invokeMethod(this, &Chaos::shrinkNext, Qt::QueuedConnection);
 }
 
-void Chaos::fill()
+void Chaos::startRound()
 {
-    for (Lane &lane : m_lanes) {
-        if (m_over || lane.run)
-            continue;
-        removeLabFiles(lane.file);
-        // Never the same name again: a worker that still closes the last file would remove this one's WAL.
-        lane.file = QDir(m_folder).filePath(QStringLiteral("chaos-%1.sqlite").arg(++m_files));
-        lane.round = m_begun++;
-        lane.seed = m_seed;
-        m_seed = seedAfter(m_seed);
-        if (const auto made = LabFile::create(lane.file, m_base.design.recordKey, LabFile::Care::Scratch); !made) {
-            m_report.error = made.error();
-            return cancel();
-        }
-        lane.dice = std::make_unique<Dice>(lane.seed);
-        lane.run = std::make_unique<Run>(lane.dice->roundOf(m_base), lane.file, m_pool);
-        lane.run->setDirector([&lane](const QList<Choice> &among) {
-            return lane.dice->choose(among, lane.run->timeline().latest());
-        });
-        // Queued: the run must have left its own code before it is deleted.
-        connect(lane.run.get(), &Run::settled, this, [this, &lane, round = lane.round] {
-            if (lane.run && lane.round == round)
-                end(lane);
-        }, Qt::QueuedConnection);
-        lane.run->start();
-    }
+    const int seed = std::exchange(m_seed, seedAfter(m_seed));
+    const auto dice = std::make_shared<Dice>(seed);
+    const auto direct = [dice](Run &run) {
+        run.setDirector([dice, &run](const QList<Choice> &among) { return dice->choose(among, run.timeline().latest()); });
+    };
+    m_executor.submit({dice->roundOf(m_base), [this, seed, dice](const RunResult &run) { take(run, seed, dice->acts()); }, direct});
 }
 
-/// Rounds are taken in their order, however fast each was: so the totals are the same every time.
-void Chaos::end(Lane &lane)
+void Chaos::take(const RunResult &run, int seed, const QList<Act> &acts)
 {
-    auto run = std::move(lane.run);
-    const Moment &now = run->timeline().latest();
-    Round round{lane.seed, totalsOf(now, run->timeline().events()), {}, now.error()};
-    if (const Verdict verdict = now.verdict(); isBad(verdict))
-        round.fault = std::pair(verdict, Scenario{run->timeline().experiment(), lane.dice->acts()});
-    m_ended.emplace(lane.round, std::move(round));
-    for (auto next = m_ended.find(m_report.totals.rounds); next != m_ended.end() && !m_over;
-         next = m_ended.find(m_report.totals.rounds)) {
-        take(next->second);
-        m_ended.erase(next);
-    }
-    run.reset(); // It has the file open, which is removed now.
-    fill();
-}
-
-void Chaos::take(const Round &round)
-{
-    if (round.error) {
-        m_report.error = round.error;
+    if (run.error) {
+        m_report.error = run.error;
         return cancel();
     }
-    m_report.totals.add(round.totals);
-    if (round.fault) {
-        const auto &[verdict, story] = *round.fault;
-        const auto isSame = [v = verdict](const ChaosFinding &known) { return known.verdict == v; };
-        if (std::none_of(m_report.findings.begin(), m_report.findings.end(), isSame)) {
-            m_report.findings.append({verdict, round.seed, m_report.totals.kills, {}});
-            m_scenarios.append(story);
-        }
+    m_report.totals.add(totalsOf(run.end, run.recording.events));
+    const Verdict verdict = run.end.verdict();
+    if (isBad(verdict) && std::ranges::find(m_report.findings, verdict, &ChaosFinding::verdict) == m_report.findings.end()) {
+        m_report.findings.append({verdict, seed, m_report.totals.kills, {}});
+        m_scenarios.append({run.recording.experiment, acts});
     }
     Q_EMIT progressed(m_report.totals);
     if (m_report.totals.kills >= m_kills) {
         m_report.complete = true;
         cancel();
     }
+    if (!m_over)
+        startRound();
 }
 
 void Chaos::shrinkNext()

@@ -3,9 +3,7 @@
 #include "checker/shrinker.h"
 
 #include <array>
-#include <map>
 #include <memory>
-#include <vector>
 
 namespace retrylab {
 
@@ -72,36 +70,17 @@ Q_SIGNALS:
 
 private:
     class Dice;
-    struct Round
-    {
-        int seed = 0;
-        ChaosTotals totals;
-        std::optional<std::pair<Verdict, Scenario>> fault; ///< The worst of it.
-        std::optional<Error> error;
-    };
-    struct Lane
-    {
-        std::unique_ptr<Run> run;
-        std::unique_ptr<Dice> dice;
-        QString file;
-        int round = 0;
-        int seed = 0;
-    };
 
-    void fill();
-    void end(Lane &lane);
-    void take(const Round &round);
+    void startRound();
+    void take(const RunResult &run, int seed, const QList<Act> &acts);
     void shrinkNext();
 
     Experiment m_base;
     int m_kills;
     QString m_folder;
     WorkerPool &m_pool;
-    std::vector<Lane> m_lanes;
-    std::map<int, Round> m_ended; ///< Not taken yet, since one before them goes on.
-    int m_seed;       ///< Of the next round.
-    int m_begun = 0;  ///< Rounds.
-    int m_files = 0;
+    RunExecutor m_executor;
+    int m_seed; ///< Of the next round.
     bool m_over = false;
     QList<Scenario> m_scenarios; ///< One for each of the report's findings.
     std::unique_ptr<Shrinker> m_shrinker;

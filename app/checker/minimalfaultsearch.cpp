@@ -1,7 +1,6 @@
 #include "checker/minimalfaultsearch.h"
 
 #include <QCryptographicHash>
-#include <QDir>
 
 #include <algorithm>
 #include <utility>
@@ -10,12 +9,12 @@ namespace retrylab {
 
 namespace {
 
-constexpr int kLateMs = 1000; ///< After the first retry.
-constexpr int kMostRuns = 30'000;
-constexpr int kMostDeletions = 3; ///< Each can add a job, so the states never repeat.
+constexpr int kLateMs = 1000; ///< Long enough for a request to arrive after the first retry.
+constexpr int kMaxRuns = 30'000;
+constexpr int kMaxDeletions = 3; ///< Each can add a job, so the states never repeat.
 
-/// Equal places go on in the same way: what is not chosen there is what would come next by itself.
-QByteArray placeOf(const Experiment &experiment, const Run::Decision &decision)
+/// Runs with equal keys continue in the same way under the default schedule.
+QByteArray expansionKey(const Experiment &experiment, const Decision &decision)
 {
     QCryptographicHash hash(QCryptographicHash::Sha1);
     hash.addData(decision.state);
@@ -26,176 +25,137 @@ QByteArray placeOf(const Experiment &experiment, const Run::Decision &decision)
 
 } // namespace
 
-MinimalFaultSearch::MinimalFaultSearch(const Experiment &given, const QList<FaultKind> &means, Goal goal, QString folder,
+MinimalFaultSearch::MinimalFaultSearch(const Experiment &given, const QList<FaultKind> &faultKinds, Goal goal, QString folder,
                                        WorkerPool &pool, QObject *parent)
-    : QObject(parent), m_faultKinds(means), m_goal(std::move(goal)), m_folder(std::move(folder)), m_pool(pool),
-      m_lanes(std::size_t(runsAtATime))
+    : QObject(parent), m_given(given), m_faultKinds(faultKinds), m_goal(std::move(goal)), m_executor(std::move(folder), pool)
 {
-    Experiment base = given;
-    base.countedClock = true;
-    base.emptyFirst = false;
-    base.askAgain = false;
-    m_given = base;
-    m_now.append({base, 0, 0});
+    m_given.countedClock = true;
+    m_given.emptyFirst = false;
+    m_given.askAgain = false;
+    m_level.append({m_given, 0, 0});
 }
 
-MinimalFaultSearch::~MinimalFaultSearch()
+void MinimalFaultSearch::startWave()
 {
-    for (Lane &lane : m_lanes)
-        removeLabFiles(lane.file);
-}
-
-/// What can be done before the run begins, or when it is over; in this order, so that no two come twice.
-void MinimalFaultSearch::openSettings(const Attempt &before)
-{
-    const auto open = [&](auto change) {
-        Attempt next = before;
-        ++next.acts;
-        change(next);
-        m_next.append(next);
-    };
-    const bool isLate = before.experiment.firstTryDelayMs > m_given.firstTryDelayMs;
-    if (m_faultKinds.contains(FaultKind::Clients) && before.experiment.clients == m_given.clients && !isLate) {
-        open([](Attempt &next) {
-            next.experiment.clients += 1;
-            next.experiment.sharedRequest = true;
-            next.experiment.workers = std::max(next.experiment.workers, next.experiment.clients);
-        });
-    }
-    if (m_faultKinds.contains(FaultKind::Messages) && !isLate)
-        open([](Attempt &next) { next.experiment.firstTryDelayMs += kLateMs; });
-    if (m_faultKinds.contains(FaultKind::Clock) && m_given.keepSeconds)
-        open([this](Attempt &next) { next.waitSeconds = *m_given.keepSeconds; });
-}
-
-void MinimalFaultSearch::openDeletion(const Attempt &before)
-{
-    if (!m_faultKinds.contains(FaultKind::Deletion) || before.acts >= m_maxFaults)
-        return;
-    if (before.deletions == kMostDeletions) {
-        m_pruned = true;
-        return;
-    }
-    Attempt next = before;
-    ++next.acts;
-    ++next.deletions;
-    m_next.append(next);
-}
-
-void MinimalFaultSearch::start()
-{
-    startNext();
-}
-
-void MinimalFaultSearch::startNext()
-{
-    if (m_ended)
-        return;
-    if (m_now.isEmpty()) {
-        m_now = std::exchange(m_next, {});
-        if (m_now.isEmpty() || m_now.constFirst().acts > m_maxFaults)
+    if (m_level.isEmpty()) {
+        m_level = std::exchange(m_nextLevel, {});
+        if (m_level.isEmpty() || m_level.constFirst().faults > m_maxFaults)
             return end({}, {}, !m_pruned);
     }
-    Q_EMIT progressed(m_runs, m_now.constFirst().acts);
-    if (m_runs >= kMostRuns)
+    Q_EMIT progressed(m_runs, m_level.constFirst().faults);
+    if (m_runs >= kMaxRuns)
         return end({}, {}, false);
-    for (std::size_t i = 0; i < m_lanes.size() && !m_now.isEmpty(); ++i) {
-        Lane &lane = m_lanes[i];
-        ++m_runs;
-        removeLabFiles(lane.file);
-        lane = Lane{m_now.takeFirst(), nullptr, QDir(m_folder).filePath(QStringLiteral("attempt-%1.sqlite").arg(++m_files))};
-        if (const auto made = LabFile::create(lane.file, lane.attempt.experiment.design.recordKey, LabFile::Care::Scratch); !made)
-            return end({}, made.error(), false);
-        lane.run = std::make_unique<Run>(lane.attempt.experiment, lane.file, m_pool);
-        lane.run->keepDecisions();
-        // Where it has come to a place that was seen, it ends as that run did: not as it should.
-        lane.run->endWhere([this, &lane](const QByteArray &) {
-            return !lane.attempt.hasFollowUp() &&
-                   m_seen.contains(placeOf(lane.attempt.experiment, lane.run->decisions().constLast()));
-        });
-        // Queued: the run must have left its own code before it is deleted.
-        connect(
-            lane.run.get(), &Run::settled, this, [this, i] { settled(i); }, Qt::QueuedConnection);
-        lane.run->start();
-    }
+    for (int i = 0; i < m_executor.concurrency() && !m_level.isEmpty(); ++i)
+        submit(m_level.takeFirst());
 }
 
-void MinimalFaultSearch::settled(std::size_t index)
+void MinimalFaultSearch::submit(const FaultPlan &plan)
 {
-    Lane &lane = m_lanes[index];
-    if (m_ended || !lane.run || !lane.run->isSettled() || lane.hasEnded)
-        return;
-    if (lane.attempt.waitSeconds > 0 && !std::exchange(lane.hasWaited, true)) {
-        lane.run->moveClock(lane.attempt.waitSeconds);
-        return lane.run->askAgain(lane.attempt.experiment.request);
-    }
-    if (lane.deletionsDone < lane.attempt.deletions) {
-        ++lane.deletionsDone;
-        lane.run->deleteRecords();
-        const Moment &now = lane.run->timeline().latest();
-        lane.attempt.endsWithDeletion = m_goal(now);
-        if (!lane.attempt.endsWithDeletion && !now.error())
-            return lane.run->askAgain(lane.attempt.experiment.request);
-    }
-    lane.hasEnded = true;
-    if (std::none_of(m_lanes.begin(), m_lanes.end(), [](const Lane &one) { return one.run && !one.hasEnded; }))
-        takeAll();
-}
-
-/// In order, however fast each was: so the search goes the same way every time.
-void MinimalFaultSearch::takeAll()
-{
-    for (Lane &lane : m_lanes) {
-        if (!lane.run)
-            continue;
-        const Moment &now = lane.run->timeline().latest();
-        if (const auto &error = now.error())
-            return end({}, error, false);
-        if (!lane.run->isCutShort() && m_goal(now))
-            return end(lane.attempt, {}, true);
-        if (!lane.attempt.hasFollowUp()) {
-            if (lane.attempt.experiment.schedule.isEmpty())
-                openSettings(lane.attempt);
-            branch(lane);
+    ++m_runs;
+    const auto shared = std::make_shared<FaultPlan>(plan);
+    const auto collect = [this, shared](const RunResult &result) {
+        m_wave.append({*shared, result});
+        if (m_executor.isIdle())
+            takeWave();
+    };
+    // From an expanded state, the run would end like an earlier one, which missed the goal.
+    const auto isKnown = [this, shared](const Decision &decision) {
+        return !shared->hasFollowUp() && m_expanded.contains(expansionKey(shared->experiment, decision));
+    };
+    const auto followUp = [this, shared, wait = plan.waitSeconds, deletions = plan.deletions](Run &run) mutable {
+        if (wait > 0) {
+            run.moveClock(std::exchange(wait, 0));
+        } else if (deletions-- > 0) {
+            run.deleteRecords();
+            shared->endsWithDeletion = m_goal(run.timeline().latest());
+        } else {
+            return false;
         }
-        if (!lane.run->isCutShort())
-            openDeletion(lane.attempt);
-        lane.run.reset();
-    }
-    startNext();
+        if (shared->endsWithDeletion || run.timeline().latest().error())
+            return false;
+        run.askAgain(shared->experiment.request);
+        return true;
+    };
+    m_executor.submit({plan.experiment, collect, [isKnown](Run &run) { run.keepDecisions(isKnown); }, followUp});
 }
 
-/// Everything else that could have been done since its last act.
-void MinimalFaultSearch::branch(const Lane &lane)
+void MinimalFaultSearch::takeWave()
 {
-    const QList<Run::Decision> &decisions = lane.run->decisions();
+    for (const auto &[plan, run] : std::exchange(m_wave, {})) {
+        if (run.error)
+            return end({}, run.error, false);
+        if (!run.isCutShort && m_goal(run.end))
+            return end(plan, {}, true);
+        if (!plan.hasFollowUp()) {
+            if (plan.experiment.schedule.isEmpty())
+                addSettingFaults(plan);
+            addScheduleFaults(plan, run.decisions);
+        }
+        if (!run.isCutShort)
+            addDeletion(plan);
+    }
+    startWave();
+}
+
+/// Faults that apply before or after the run. They are added in a fixed order, so that no combination appears twice.
+void MinimalFaultSearch::addSettingFaults(const FaultPlan &plan)
+{
+    const auto add = [&]() -> FaultPlan & {
+        FaultPlan &next = m_nextLevel.emplaceBack(plan);
+        ++next.faults;
+        return next;
+    };
+    const bool isLate = plan.experiment.firstTryDelayMs > m_given.firstTryDelayMs;
+    if (m_faultKinds.contains(FaultKind::Clients) && plan.experiment.clients == m_given.clients && !isLate) {
+        Experiment &race = add().experiment;
+        race.clients += 1;
+        race.sharedRequest = true;
+        race.workers = std::max(race.workers, race.clients);
+    }
+    if (m_faultKinds.contains(FaultKind::Messages) && !isLate)
+        add().experiment.firstTryDelayMs += kLateMs;
+    if (m_faultKinds.contains(FaultKind::Clock) && m_given.keepSeconds)
+        add().waitSeconds = *m_given.keepSeconds;
+}
+
+/// Every allowed alternative at each decision after the plan's last fault.
+void MinimalFaultSearch::addScheduleFaults(const FaultPlan &plan, const QList<Decision> &decisions)
+{
     Schedule path;
-    for (const Run::Decision &decision : decisions) {
-        if (path.size() >= lane.attempt.experiment.schedule.size()) {
-            const QByteArray place = placeOf(lane.attempt.experiment, decision);
-            if (m_seen.contains(place))
-                return; // From here on it went as another did.
-            m_seen.insert(place);
+    for (const Decision &decision : decisions) {
+        if (path.size() >= plan.experiment.schedule.size()) {
+            const QByteArray key = expansionKey(plan.experiment, decision);
+            if (m_expanded.contains(key))
+                return;
+            m_expanded.insert(key);
             for (const Choice &other : decision.choices) {
-                const auto means = faultKindOf(other.kind);
-                if (other == decision.chosen || !means || !m_faultKinds.contains(*means))
+                const auto kind = faultKindOf(other.kind);
+                if (other == decision.chosen || !kind || !m_faultKinds.contains(*kind))
                     continue;
-                Attempt next = lane.attempt;
+                FaultPlan &next = m_nextLevel.emplaceBack(plan);
                 next.experiment.schedule = path + Schedule{other};
-                ++next.acts;
-                m_next.append(next);
+                ++next.faults;
             }
         }
         path.append(decision.chosen);
     }
 }
 
-void MinimalFaultSearch::end(const std::optional<Attempt> &shortest, const std::optional<Error> &error, bool complete)
+void MinimalFaultSearch::addDeletion(const FaultPlan &plan)
 {
-    if (std::exchange(m_ended, true))
+    if (!m_faultKinds.contains(FaultKind::Deletion) || plan.faults >= m_maxFaults)
         return;
-    for (Lane &lane : m_lanes)
-        lane.run.reset();
+    if (plan.deletions == kMaxDeletions) {
+        m_pruned = true;
+        return;
+    }
+    FaultPlan &next = m_nextLevel.emplaceBack(plan);
+    ++next.faults;
+    ++next.deletions;
+}
+
+void MinimalFaultSearch::end(const std::optional<FaultPlan> &shortest, const std::optional<Error> &error, bool complete)
+{
     Q_EMIT finished({shortest, m_runs, complete, error});
 }
 

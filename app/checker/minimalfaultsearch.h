@@ -1,21 +1,20 @@
 #pragma once
 
-#include "engine/run.h"
+#include "engine/runexecutor.h"
 #include "history/faultkind.h"
 
 #include <QSet>
 
-#include <memory>
-#include <vector>
+#include <functional>
 
 namespace retrylab {
 
-/// A run with something done to it.
-struct Attempt
+/// An experiment with injected faults.
+struct FaultPlan
 {
-    Experiment experiment;  ///< With the schedule up to the last act: from there it goes on by itself.
-    qint64 waitSeconds = 0; ///< When it has settled, the clock moves by so much, and every client asks again.
-    int acts = 0;
+    Experiment experiment;  ///< Its schedule ends with the last fault; the default schedule follows.
+    qint64 waitSeconds = 0; ///< After the run has settled, the clock advances this far and every client retries.
+    int faults = 0;
     int deletions = 0;             ///< After that, the records are deleted this many times, each followed by a retry.
     bool endsWithDeletion = false; ///< The goal was reached without the last retry.
 
@@ -24,63 +23,51 @@ struct Attempt
 
 struct FaultSearchReport
 {
-    std::optional<Attempt> shortest; ///< That leads to the goal. Without any act if that is reached by itself.
+    std::optional<FaultPlan> shortest; ///< Reaches the goal; it has no faults if the given run already does.
     int runs = 0;
-    bool complete = false; ///< Without one: there is none with so many acts. Else it was given up.
+    bool complete = false; ///< If true and there is no plan, none exists within the fault limit.
     std::optional<Error> error;
 };
 
-/// Looks for the fewest acts after which a run ends in a certain way: first each single one, then each two, and so on, by real
-/// processes on files of their own. Same thread as its pool; needs an event loop.
+/// Finds the fewest faults that make a run reach a goal: a breadth-first search over the number of faults, with state caching.
+/// It needs an event loop in the thread of its pool.
 class MinimalFaultSearch : public QObject
 {
     Q_OBJECT
 public:
     using Goal = std::function<bool(const Moment &end)>;
-    /// Files are made in folder, which must exist, and removed again. The pool must outlive the search.
-    MinimalFaultSearch(const Experiment &given, const QList<FaultKind> &means, Goal goal, QString folder, WorkerPool &pool,
-                       QObject *parent = nullptr);
-    ~MinimalFaultSearch() override;
 
-    /// It looks for no way that takes more.
-    void setMaxFaults(int acts) { m_maxFaults = acts; }
-    void start();
+    /// The folder must exist. The pool must outlive the search.
+    MinimalFaultSearch(const Experiment &given, const QList<FaultKind> &faultKinds, Goal goal, QString folder, WorkerPool &pool,
+                       QObject *parent = nullptr);
+
+    void setMaxFaults(int faults) { m_maxFaults = faults; }
+    void start() { startWave(); }
 
 Q_SIGNALS:
-    void progressed(int runs, int acts);
+    void progressed(int runs, int faults);
     void finished(const retrylab::FaultSearchReport &report);
 
 private:
-    struct Lane
-    {
-        Attempt attempt;
-        std::unique_ptr<Run> run;
-        QString file;
-        bool hasWaited = false;
-        bool hasEnded = false;
-        int deletionsDone = 0;
-    };
-    void openSettings(const Attempt &before);
-    void openDeletion(const Attempt &before);
-    void startNext();
-    void settled(std::size_t lane);
-    void takeAll();
-    void branch(const Lane &lane);
-    void end(const std::optional<Attempt> &shortest, const std::optional<Error> &error, bool complete);
+    void startWave();
+    void submit(const FaultPlan &plan);
+    void takeWave();
+    void addSettingFaults(const FaultPlan &plan);
+    void addScheduleFaults(const FaultPlan &plan, const QList<Decision> &decisions);
+    void addDeletion(const FaultPlan &plan);
+    void end(const std::optional<FaultPlan> &shortest, const std::optional<Error> &error, bool complete);
 
     Experiment m_given;
     QList<FaultKind> m_faultKinds;
     Goal m_goal;
-    QString m_folder;
-    WorkerPool &m_pool;
-    std::vector<Lane> m_lanes;
-    QList<Attempt> m_now, m_next; ///< With as many acts as are tried at present, and with one more.
-    QSet<QByteArray> m_seen;      ///< Places where everything else has been opened.
+    RunExecutor m_executor;
+    /// Results are processed when all concurrent runs have ended, which keeps the search deterministic.
+    QList<std::pair<FaultPlan, RunResult>> m_wave;
+    QList<FaultPlan> m_level, m_nextLevel;
+    QSet<QByteArray> m_expanded;
     int m_maxFaults = 20;
     int m_runs = 0;
-    int m_files = 0;
-    bool m_pruned = false; ///< An attempt within the action limit was left out.
-    bool m_ended = false;
+    bool m_pruned = false; ///< A plan within the fault limit was left out.
 };
 
 } // namespace retrylab

@@ -2,7 +2,6 @@
 
 #include <QCoreApplication>
 #include <QCryptographicHash>
-#include <QDir>
 
 #include <algorithm>
 #include <tuple>
@@ -27,7 +26,7 @@ bool isSame(const Choice &a, const Choice &b)
 
 /// Who went goes on, and a wait ends only when nobody can take a step: so what can follow a state depends on it alone, not
 /// on what the clock says by then.
-std::optional<Choice> usualNext(const QList<Run::Decision> &before, const QList<Choice> &among)
+std::optional<Choice> usualNext(const QList<Decision> &before, const QList<Choice> &among)
 {
     const auto isStep = [](const Choice &choice) { return choice.kind == Choice::Kind::Step; };
     if (!before.isEmpty() && isStep(before.constLast().chosen) && among.contains(before.constLast().chosen.whole()))
@@ -82,17 +81,10 @@ QString ScheduleReport::advice() const
 
 ScheduleSearch::ScheduleSearch(const Experiment &experiment, const ScheduleOptions &options, QString folder,
                                WorkerPool &pool, int atATime, QObject *parent)
-    : QObject(parent), m_experiment(experiment), m_options(options), m_folder(std::move(folder)), m_pool(pool),
-      m_lanes(std::size_t(atATime)), m_open{experiment.schedule}
+    : QObject(parent), m_experiment(experiment), m_options(options), m_executor(std::move(folder), pool, atATime),
+      m_open{experiment.schedule}
 {
     m_experiment.countedClock = true;
-    m_experiment.emptyFirst = false;
-}
-
-ScheduleSearch::~ScheduleSearch()
-{
-    for (Lane &lane : m_lanes)
-        removeLabFiles(lane.file);
 }
 
 void ScheduleSearch::start()
@@ -109,44 +101,31 @@ void ScheduleSearch::startNext()
 {
     if (m_stopped)
         return;
-    for (int i = 0; i < int(m_lanes.size()) && !m_open.isEmpty() && m_runs < m_options.maxRuns; ++i) {
-        Lane &lane = m_lanes[std::size_t(i)];
+    const auto collect = [this](const RunResult &result) {
+        m_wave.append(result);
+        if (m_executor.isIdle())
+            takeWave();
+    };
+    const auto prepare = [this](Run &run) {
+        run.keepDecisions([this](const Decision &at) { return m_options.merge && m_stateOfKey.contains(digestOf(at.state)); });
+        run.setDirector([&run](const auto &among) { return usualNext(run.decisions(), among); });
+    };
+    for (int i = 0; i < m_executor.concurrency() && !m_open.isEmpty() && m_runs < m_options.maxRuns; ++i) {
         ++m_runs;
-        removeLabFiles(lane.file);
-        // Never the same name again: a worker that still closes the last file would remove this one's WAL.
-        lane.file = QDir(m_folder).filePath(QStringLiteral("schedule-%1.sqlite").arg(++m_files));
-        if (const auto made = LabFile::create(lane.file, m_experiment.design.recordKey, LabFile::Care::Scratch); !made)
-            return stop(made.error());
         Experiment experiment = m_experiment;
         experiment.schedule = m_options.usualFirst ? m_open.takeFirst() : m_open.takeLast();
-        lane.hasEnded = false;
-        lane.run = std::make_unique<Run>(experiment, lane.file, m_pool);
-        lane.run->keepDecisions();
-        lane.run->setDirector([run = lane.run.get()](const auto &among) { return usualNext(run->decisions(), among); });
-        if (m_options.merge)
-            lane.run->endWhere([this](const QByteArray &state) { return m_stateOfKey.contains(digestOf(state)); });
-        // Queued: the run must have left its own code before it is deleted.
-        connect(lane.run.get(), &Run::settled, this, [this, i] { end(i); }, Qt::QueuedConnection);
-        lane.run->start();
+        m_executor.submit({experiment, collect, prepare});
     }
-    if (std::none_of(m_lanes.begin(), m_lanes.end(), [](const Lane &lane) { return lane.run != nullptr; }))
+    if (m_executor.isIdle())
         stop(std::nullopt);
 }
 
-void ScheduleSearch::end(int index)
+void ScheduleSearch::takeWave()
 {
-    m_lanes[std::size_t(index)].hasEnded = true;
-    const auto isRunning = [](const Lane &lane) { return lane.run && !lane.hasEnded; };
-    if (m_stopped || std::any_of(m_lanes.begin(), m_lanes.end(), isRunning))
-        return;
-    // Taken in order, however fast each was: so the search goes the same way every time.
-    for (Lane &lane : m_lanes) {
-        const auto run = std::move(lane.run);
-        if (!run)
-            continue;
-        if (const auto error = run->timeline().latest().error())
-            return stop(error);
-        take(*run);
+    for (const RunResult &run : std::exchange(m_wave, {})) {
+        if (run.error)
+            return stop(run.error);
+        take(run);
     }
     takeDetours();
     openMore();
@@ -161,28 +140,28 @@ const ScheduleSearch::Edge *ScheduleSearch::State::edge(const Choice &by) const
 }
 
 /// Notes where a run came by, and what else could have been chosen there.
-void ScheduleSearch::take(const Run &run)
+void ScheduleSearch::take(const RunResult &run)
 {
-    const QList<Run::Decision> &decisions = run.decisions();
-    const QList<Event> &events = run.timeline().events();
+    const QList<Decision> &decisions = run.decisions;
+    const QList<Event> &events = run.recording.events;
     Schedule path;
     bool killed = false;
     int from = -1;
-    const Run::Decision *before = nullptr;
+    const Decision *before = nullptr;
     Edge edge;
     for (qsizetype i = 0; i < decisions.size(); ++i) {
-        const Run::Decision &decision = decisions[i];
+        const Decision &decision = decisions[i];
         bool isNew = false;
         edge.state = stateOf(m_options.merge ? decision.state : scheduleText(path).toUtf8(), isNew);
         if (before) {
-            edge.naming = decision.naming.from(before->naming);
-            note(from, before->naming.placed(before->chosen), edge);
+            edge.naming = decision.permutation.relativeTo(before->permutation);
+            note(from, before->permutation.toCanonical(before->chosen), edge);
         }
         if (m_states.size() == 1 && isNew)
-            m_naming = decision.naming;
+            m_naming = decision.permutation;
         if (isNew) // Else an earlier run has seen to the alternatives.
             branch(edge.state, decision, before, from, path, killed);
-        if (run.isCutShort() && i + 1 == decisions.size())
+        if (run.isCutShort && i + 1 == decisions.size())
             return;
         from = edge.state;
         before = &decision;
@@ -195,13 +174,13 @@ void ScheduleSearch::take(const Run &run)
         edge.footprint = decision.footprint;
     }
     edge.state = -1;
-    edge.verdict = run.timeline().latest().verdict();
-    edge.left = run.timeline().latest().counts();
+    edge.verdict = run.end.verdict();
+    edge.left = run.end.counts();
     if (before)
-        note(from, before->naming.placed(before->chosen), edge);
+        note(from, before->permutation.toCanonical(before->chosen), edge);
     if (isBad(edge.verdict) && !m_bad.contains({edge.verdict, killed})) {
         m_bad.append({edge.verdict, killed});
-        Q_EMIT broke(enactmentOf(run), edge.verdict, killed);
+        Q_EMIT broke(enactmentOf(run.recording, decisions), edge.verdict, killed);
     }
 }
 
@@ -212,7 +191,7 @@ void ScheduleSearch::note(int from, const Choice &by, const Edge &edge)
 }
 
 /// Sees to it that all that can be chosen at a new state is tried.
-void ScheduleSearch::branch(int index, const Run::Decision &decision, const Run::Decision *before, int from, const Schedule &path,
+void ScheduleSearch::branch(int index, const Decision &decision, const Decision *before, int from, const Schedule &path,
                             bool killed)
 {
     State &state = m_states[index];
@@ -220,17 +199,17 @@ void ScheduleSearch::branch(int index, const Run::Decision &decision, const Run:
         return std::any_of(decision.choices.begin(), decision.choices.end(), [kind](const Choice &c) { return c.kind == kind; });
     };
     state.deadlock = has(Choice::Kind::Lock) && !has(Choice::Kind::Step);
-    state.choices.append(decision.naming.placed(decision.chosen));
+    state.choices.append(decision.permutation.toCanonical(decision.chosen));
     for (const Choice &other : decision.free) {
         if (other == decision.chosen || (other.kind == Choice::Kind::Kill && (killed || !m_options.kills)))
             continue;
-        const Choice choice = decision.naming.placed(other);
+        const Choice choice = decision.permutation.toCanonical(other);
         state.choices.append(choice);
         const Schedule way = path + Schedule{other};
         const bool couldBeEarlier = m_options.merge && m_options.swap && before && !isSame(other, before->chosen)
-            && m_states[from].choices.contains(before->naming.placed(other));
+            && m_states[from].choices.contains(before->permutation.toCanonical(other));
         if (couldBeEarlier)
-            m_detours.append({from, before->naming.placed(before->chosen), before->naming.placed(other), index, choice, way});
+            m_detours.append({from, before->permutation.toCanonical(before->chosen), before->permutation.toCanonical(other), index, choice, way});
         else
             (other.kind == Choice::Kind::Kill ? m_kills : m_open).append(way);
     }
@@ -248,11 +227,11 @@ void ScheduleSearch::takeDetours()
             m_open.append(detour.path);
             return true;
         }
-        const Edge *second = m_states[first->state].edge(first->naming.placed(detour.by));
+        const Edge *second = m_states[first->state].edge(first->naming.toCanonical(detour.by));
         if (!second)
             return false;
         Edge same = *second;
-        same.naming = second->naming.in(first->naming).from(by->naming);
+        same.naming = second->naming.followedBy(first->naming).relativeTo(by->naming);
         same.busy = first->busy;
         same.footprint = first->footprint;
         note(detour.state, detour.choice, same);
@@ -265,7 +244,7 @@ void ScheduleSearch::takeDetours()
 void ScheduleSearch::openMore()
 {
     const auto openDetours = [this](bool kills) {
-        for (qsizetype i = 0; i < m_detours.size() && m_open.size() < qsizetype(m_lanes.size());) {
+        for (qsizetype i = 0; i < m_detours.size() && m_open.size() < m_executor.concurrency();) {
             if ((m_detours[i].choice.kind == Choice::Kind::Kill) == kills)
                 m_open.append(m_detours.takeAt(i).path);
             else
@@ -299,9 +278,8 @@ void ScheduleSearch::stop(const std::optional<Error> &error)
     if (std::exchange(m_stopped, true))
         return;
     m_error = error;
-    const bool isAtRest = std::none_of(m_lanes.begin(), m_lanes.end(), [](const Lane &lane) { return lane.run != nullptr; });
-    for (Lane &lane : m_lanes)
-        lane.run.reset();
+    const bool isAtRest = m_executor.isIdle();
+    m_executor.cancel();
     ScheduleReport found = report();
     const bool isDone = m_open.isEmpty() && m_kills.isEmpty() && m_detours.isEmpty();
     found.complete = isAtRest && !error && isDone;
@@ -314,21 +292,19 @@ void ScheduleSearch::stop(const std::optional<Error> &error)
 
 void ScheduleSearch::tell(const ScheduleReport &report)
 {
-    QList<Case> cases;
-    for (const ScheduleClass &one : report.classes) {
-        Case example{QStringLiteral("shortest-%1").arg(cases.size() + 1), m_experiment};
-        example.experiment.schedule = one.shortest;
-        cases.append(example);
-    }
     const auto told = std::make_shared<ScheduleReport>(report);
-    m_shortest = std::make_unique<Batch>(cases, m_folder, m_pool, int(m_lanes.size()));
-    m_shortest->keepDecisions();
-    connect(m_shortest.get(), &Batch::enacted, this, [told](int index, const Enactment &how) { told->classes[index].story = how; });
-    connect(m_shortest.get(), &Batch::caseEnded, this, [this, cases](int index) {
-        removeLabFiles(QDir(m_folder).filePath(cases[index].id + QStringLiteral(".sqlite")));
-    });
-    connect(m_shortest.get(), &Batch::finished, this, [this, told] { Q_EMIT finished(*told); });
-    m_shortest->start();
+    for (qsizetype i = 0; i < report.classes.size(); ++i) {
+        Experiment experiment = m_experiment;
+        experiment.schedule = report.classes[i].shortest;
+        const auto keep = [this, told, i](const RunResult &run) {
+            told->classes[i].story = enactmentOf(run.recording, run.decisions);
+            if (m_executor.isIdle())
+                Q_EMIT finished(*told);
+        };
+        m_executor.submit({experiment, keep, [](Run &run) { run.keepDecisions(); }});
+    }
+    if (report.classes.isEmpty())
+        Q_EMIT finished(report);
 }
 
 /// Counts the ways through the states, from the end backwards, and finds the shortest of each class.
@@ -392,12 +368,12 @@ ScheduleReport ScheduleSearch::report() const
         QMap<ClassKey, Best> own;
         const State &state = m_states[place.state];
         for (const auto &[placed, edge] : state.to) {
-            const Choice choice = place.naming.numbered(placed);
+            const Choice choice = place.naming.fromCanonical(placed);
             const bool isStep = choice.kind == Choice::Kind::Step;
             const int who = isStep ? choice.index : place.before;
             QMap<ClassKey, Best> rest{{ClassKey{edge.verdict, false, false}, Best()}};
             if (edge.state >= 0)
-                rest = self(self, {edge.state, who, edge.naming.in(place.naming)});
+                rest = self(self, {edge.state, who, edge.naming.followedBy(place.naming)});
             for (auto it = rest.begin(); it != rest.end(); ++it) {
                 Best way = it.value();
                 way.switches += isStep && place.before >= 0 && who != place.before;

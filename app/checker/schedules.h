@@ -1,12 +1,10 @@
 #pragma once
 
-#include "engine/batch.h"
+#include "engine/enactment.h"
+#include "engine/runexecutor.h"
 
 #include <QHash>
 #include <QMap>
-
-#include <memory>
-#include <vector>
 
 namespace retrylab {
 
@@ -70,7 +68,6 @@ public:
     /// Files are made in folder, which must exist, and removed again. The pool must outlive the search.
     ScheduleSearch(const Experiment &experiment, const ScheduleOptions &options, QString folder, WorkerPool &pool,
                    int atATime, QObject *parent = nullptr);
-    ~ScheduleSearch() override;
 
     void start();
     /// finished() follows with what has been found so far.
@@ -87,7 +84,7 @@ Q_SIGNALS:
 
 private:
     /// What a choice at a state leads to: another state, or the end of the run. Workers and clients are named by their
-    /// places in the state (Naming).
+    /// places in the state (SymmetryPermutation).
     struct Edge
     {
         int state = -1; ///< -1: the end.
@@ -115,14 +112,13 @@ private:
         Choice choice;
         Schedule path;   ///< To its end, if it must be run.
     };
-    struct Lane { std::unique_ptr<Run> run; QString file; bool hasEnded = false; };
 
     void startNext();
-    void end(int lane);
-    void take(const Run &run);
+    void takeWave();
+    void take(const RunResult &run);
     int stateOf(const QByteArray &key, bool &isNew);
     void note(int from, const Choice &by, const Edge &edge);
-    void branch(int index, const Run::Decision &decision, const Run::Decision *before, int from, const Schedule &path, bool killed);
+    void branch(int index, const Decision &decision, const Decision *before, int from, const Schedule &path, bool killed);
     void takeDetours();
     void openMore();
     void tell(const ScheduleReport &report);
@@ -131,20 +127,17 @@ private:
 
     Experiment m_experiment;
     ScheduleOptions m_options;
-    QString m_folder;
-    WorkerPool &m_pool;
-    std::vector<Lane> m_lanes;
+    RunExecutor m_executor;
+    QList<RunResult> m_wave; ///< Results are processed when all concurrent runs have ended, which keeps the search deterministic.
     QList<Schedule> m_open; ///< Prefixes whose last choice has not been tried yet.
     QList<Schedule> m_kills; ///< The same that end with a kill, until there is nothing else to try.
     QList<Detour> m_detours; ///< Not taken yet: what they lead to may still come out by itself.
     QList<std::pair<Verdict, bool>> m_bad; ///< Ends of broke().
     bool m_isKilling = false; ///< All without a kill has been tried.
-    std::unique_ptr<Batch> m_shortest;
     QHash<QByteArray, int> m_stateOfKey;
     QList<State> m_states;
     SymmetryPermutation m_naming; ///< Of the first.
     int m_runs = 0;
-    int m_files = 0;
     bool m_stopped = false;
     std::optional<Error> m_error;
 };

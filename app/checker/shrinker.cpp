@@ -1,9 +1,5 @@
 #include "checker/shrinker.h"
 
-#include "labfile/labfile.h"
-
-#include <QDir>
-
 #include <algorithm>
 
 namespace retrylab {
@@ -95,11 +91,9 @@ bool Shrinker::Cut::next(bool wentWell)
 }
 
 Shrinker::Shrinker(Scenario story, Verdict verdict, QString folder, WorkerPool &pool, QObject *parent)
-    : QObject(parent), m_scenario(std::move(story)), m_verdict(verdict), m_folder(std::move(folder)), m_pool(pool)
+    : QObject(parent), m_scenario(std::move(story)), m_verdict(verdict), m_executor(std::move(folder), pool)
 {
 }
-
-Shrinker::~Shrinker() = default;
 
 void Shrinker::start()
 {
@@ -140,16 +134,26 @@ void Shrinker::tryNext()
     if (!less) // Queued: many in a row must not grow the stack.
         return void(QMetaObject::invokeMethod(this, [this] { end(false); }, Qt::QueuedConnection));
     m_tried = *less;
-    const QString file = QDir(m_folder).filePath(QStringLiteral("shrink-%1.sqlite").arg(++m_runs));
-    if (!LabFile::create(file, m_tried.experiment.design.recordKey, LabFile::Care::Scratch)) {
-        Q_EMIT finished(m_shortest); // What was found so far is true as well.
-        return;
-    }
-    m_run = std::make_unique<Run>(m_tried.experiment, file, m_pool);
-    m_run->keepDecisions();
-    m_run->setDirector([this, at = qsizetype(0)](const QList<Choice> &among) mutable -> std::optional<Choice> {
+    ++m_runs;
+    const auto judge = [this](const RunResult &run) {
+        if (run.recording.events.isEmpty()) { // No file could be created. What was found so far is true as well.
+            Q_EMIT finished(m_shortest);
+            return;
+        }
+        const bool same = !run.error && run.end.verdict() == m_verdict;
+        if (same)
+            m_shortest = enactmentOf(run.recording, run.decisions);
+        end(same);
+    };
+    m_executor.submit({m_tried.experiment, judge, [this](Run &run) { direct(run); }});
+}
+
+void Shrinker::direct(Run &run) const
+{
+    run.keepDecisions();
+    run.setDirector([this, &run, at = qsizetype(0)](const QList<Choice> &among) mutable -> std::optional<Choice> {
         while (at < m_tried.acts.size()) {
-            const Moment &now = m_run->timeline().latest();
+            const Moment &now = run.timeline().latest();
             const Act &act = m_tried.acts[at];
             // A step that waited for a lock then may find none now, and would lead past the place where its worker is to die.
             const auto ends = std::find_if(m_tried.acts.cbegin() + at, m_tried.acts.cend(), [&act](const Act &later) {
@@ -163,19 +167,6 @@ void Shrinker::tryNext()
         }
         return std::nullopt;
     });
-    // Queued: the run must have left its own code before it is deleted.
-    connect(m_run.get(), &Run::settled, this, [this, file] {
-        if (!m_run)
-            return;
-        const Moment &now = m_run->timeline().latest();
-        const bool same = !now.error() && now.verdict() == m_verdict;
-        if (same)
-            m_shortest = enactmentOf(*m_run);
-        m_run.reset();
-        removeLabFiles(file);
-        end(same);
-    }, Qt::QueuedConnection);
-    m_run->start();
 }
 
 bool Shrinker::goesOn(bool same)

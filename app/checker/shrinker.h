@@ -1,9 +1,7 @@
 #pragma once
 
 #include "engine/enactment.h"
-#include "engine/run.h"
-
-#include <memory>
+#include "engine/runexecutor.h"
 
 namespace retrylab {
 
@@ -54,7 +52,6 @@ class Shrinker : public QObject
 public:
     /// The folder must exist. The pool must outlive it.
     Shrinker(Scenario story, Verdict verdict, QString folder, WorkerPool &pool, QObject *parent = nullptr);
-    ~Shrinker() override;
 
     void start();
     int runs() const { return m_runs; }
@@ -80,18 +77,17 @@ private:
 
     std::optional<Scenario> attempt() const;
     void tryNext();
+    void direct(Run &run) const;
     void end(bool same);
     bool goesOn(bool same); ///< There may be more to leave out in this part.
 
     Scenario m_scenario;
     Scenario m_tried;
     Verdict m_verdict;
-    QString m_folder;
-    WorkerPool &m_pool;
+    RunExecutor m_executor;
     Part m_part = Part::Whole;
     Cut m_cut;
     int m_runs = 0;
-    std::unique_ptr<Run> m_run;
     Enactment m_shortest;
 };
 

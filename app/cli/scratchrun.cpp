@@ -17,11 +17,10 @@ Result<std::unique_ptr<ScratchRun>> ScratchRun::make(const Experiment &experimen
         return folder.error();
     scratch->m_folder = *folder;
     const QString file = QDir((*folder)->path()).filePath(name + QStringLiteral(".sqlite"));
-    if (const auto made = LabFile::create(file, experiment.design.recordKey, LabFile::Care::Scratch); !made)
-        return made.error();
-    Experiment fresh = experiment;
-    fresh.emptyFirst = false;
-    scratch->m_run = std::make_unique<Run>(fresh, file, scratch->m_pool);
+    auto run = makeScratchRun(experiment, file, scratch->m_pool);
+    if (!run)
+        return run.error();
+    scratch->m_run = std::move(*run);
     return scratch;
 }
 

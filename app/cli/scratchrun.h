@@ -1,7 +1,7 @@
 #pragma once
 
 #include "cli/casesverb.h"
-#include "engine/run.h"
+#include "engine/runexecutor.h"
 
 namespace retrylab {
 

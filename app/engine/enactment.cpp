@@ -1,7 +1,5 @@
 #include "engine/enactment.h"
 
-#include "engine/run.h"
-
 namespace retrylab {
 
 Enactment enactmentOf(const Recording &recording)
@@ -39,42 +37,19 @@ Enactment enactmentOf(const Recording &recording)
         case EventKind::MessageDoubled:
             enactment.turns.append({{Kind::Copy, event.client, -1, event.reply.has_value()}, i});
             break;
-        case EventKind::RunStarted:
-        case EventKind::RequestQueued:
-        case EventKind::MessageHeld:
-        case EventKind::WorkerStarted:
-        case EventKind::StepReached:
-        case EventKind::FileOpReached:
-        case EventKind::WorkerEnded:
-        case EventKind::FilesSeen:
-        case EventKind::FileRead:
-        case EventKind::ClientBacksOff:
-        case EventKind::ClientGaveUp:
-        case EventKind::RecordsDeleted:
-        case EventKind::RecordsPurged:
-        case EventKind::ServiceStarted:
-        case EventKind::CallSent:
-        case EventKind::CallAnswered:
-        case EventKind::ServiceEnded:
-        case EventKind::Refunded:
-        case EventKind::ClockMoved:
-        case EventKind::FileChanged:
-        case EventKind::KillPointMissed:
-        case EventKind::WorkFinished:
-        case EventKind::RunEnded:
-        case EventKind::Failed: // Nobody's turn.
+        default: // Nobody's turn.
             break;
         }
     }
     return enactment;
 }
 
-Enactment enactmentOf(const Run &run)
+Enactment enactmentOf(const Recording &recording, const QList<Decision> &decisions)
 {
-    Enactment enactment{run.recording(), {}};
+    Enactment enactment{recording, {}};
     Schedule &schedule = enactment.recording.experiment.schedule;
     schedule.clear();
-    for (const Run::Decision &decision : run.decisions()) {
+    for (const Decision &decision : decisions) {
         enactment.turns.append({decision.chosen, decision.events});
         schedule.append(decision.chosen);
     }

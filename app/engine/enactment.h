@@ -1,10 +1,9 @@
 #pragma once
 
+#include "engine/decisionlog.h"
 #include "history/event.h"
 
 namespace retrylab {
-
-class Run;
 
 /// A run as a list of turns: who did something, one after the other.
 struct Enactment
@@ -17,6 +16,6 @@ struct Enactment
 /// The turns of a run that nobody has directed, read off its events.
 Enactment enactmentOf(const Recording &recording);
 /// Those of one that keeps its decisions. Its experiment has them as its schedule: it can be run again as it was.
-Enactment enactmentOf(const Run &run);
+Enactment enactmentOf(const Recording &recording, const QList<Decision> &decisions);
 
 } // namespace retrylab

@@ -14,11 +14,16 @@ bool isGone(const Result<> &there)
 }
 }
 
+TableKeys tableKeysOf(const Experiment &experiment)
+{
+    return {experiment.design.recordKey, experiment.design.hasKeyedJobs() || experiment.designOfTry(2).hasKeyedJobs()};
+}
+
 Origin RowOrigins::seen(qint64 key, const Origin &otherwise)
 {
-    if (const auto said = m_said.constFind(key); said != m_said.cend()) {
-        m_seen.insert(key, *said);
-        m_said.erase(said);
+    if (const auto reported = m_reported.constFind(key); reported != m_reported.cend()) {
+        m_seen.insert(key, *reported);
+        m_reported.erase(reported);
     } else if (!m_seen.contains(key) && otherwise.worker >= 0) {
         m_seen.insert(key, otherwise);
     }
@@ -29,14 +34,14 @@ FileWatcher::FileWatcher(const Experiment &experiment, QString path, const LabCl
     : m_experiment(experiment), m_path(std::move(path)), m_clock(clock)
 {
     m_timer.setInterval(kWatchMs);
-    connect(&m_timer, &QTimer::timeout, this, &FileWatcher::lookAgain);
+    connect(&m_timer, &QTimer::timeout, this, &FileWatcher::poll);
 }
 
 Result<> FileWatcher::open(Event &started)
 {
     FileSettings settings = m_experiment.file;
     settings.lockWaitMs = std::min(settings.lockWaitMs, longestLookMs);
-    auto file = LabFile::open(m_path, settings);
+    auto file = LabFile::open(m_path, settings, m_skipsSyncs);
     if (!file) {
         started = m_clock.event(EventKind::RunStarted);
         started.error = file.error();
@@ -44,12 +49,11 @@ Result<> FileWatcher::open(Event &started)
         return file.error();
     }
     const QList<FileOp> opening = (*file)->recorder().ops();
-    const TableKeys keys{m_experiment.design.recordKey,
-                         m_experiment.design.hasKeyedJobs() || m_experiment.designOfTry(2).hasKeyedJobs()};
+    const TableKeys keys = tableKeysOf(m_experiment);
     Result<> ready = Done{};
     if (m_experiment.emptyFirst || m_atStart)
         ready = (*file)->reset(keys);
-    else if (m_experiment.clients > 0) // Else it is a mere look.
+    else if (m_experiment.clients > 0) // Without clients, the file is only shown.
         ready = (*file)->setKeys(keys);
     if (ready && m_atStart)
         ready = (*file)->fill(*m_atStart);
@@ -84,17 +88,17 @@ void FileWatcher::leave()
 
 void FileWatcher::expect(const QString &payload, const Design &design, Origin origin)
 {
-    m_unheard.insert(payload, origin);
+    m_unreported.insert(payload, origin);
     for (; origin.item < design.itemCount(); ++origin.item)
-        m_unheard.insert(design.jobPayload(payload, origin.item), origin);
+        m_unreported.insert(design.jobPayload(payload, origin.item), origin);
 }
 
 Result<> FileWatcher::look(Event &event, bool isWaitedFor)
 {
     if (event.kind == EventKind::FileRead)
         m_observer->mistrustAfterKill();
-    // A writer that waits for readers to end lets no new one in (PENDING, sqlite.org/lockingv3.html): then there is no
-    // point in waiting, and the next look sees the rows.
+    // A writer that waits for readers blocks new ones (PENDING, sqlite.org/lockingv3.html). Do not wait for it; the next
+    // read will see the rows.
     m_observer->file().setLockWait(isWaitedFor ? 0 : std::min(m_experiment.file.lockWaitMs, longestLookMs));
     const auto rows = m_observer->look();
     const bool isLocked = !rows && isWaitedFor && rows.error().code == ErrorCode::Locked;
@@ -102,13 +106,13 @@ Result<> FileWatcher::look(Event &event, bool isWaitedFor)
         add(event, *rows);
     else if (isLocked)
         m_observer->mistrust();
-    for (const Origin &dead : std::as_const(m_unheard)) {
-        if (rows) { // Else it may be there all the same.
+    for (const Origin &dead : std::as_const(m_unreported)) {
+        if (rows) { // After a failed read, its rows may still turn up.
             m_jobOrigins.rollBack(dead.worker);
             m_recordOrigins.rollBack(dead.worker);
         }
     }
-    m_unheard.clear();
+    m_unreported.clear();
     return rows || isLocked ? Result<>(Done{}) : rows.error();
 }
 
@@ -125,17 +129,17 @@ void FileWatcher::add(Event &event, const TableChanges &rows)
     m_jobOrigins.forget(rows.jobsRemoved);
     m_recordOrigins.forget(rows.recordsRemoved);
     for (const JobRow &job : rows.jobsAdded)
-        changes->jobOrigins.append(m_jobOrigins.seen(job.id, m_unheard.value(job.payload)));
+        changes->jobOrigins.append(m_jobOrigins.seen(job.id, m_unreported.value(job.payload)));
     for (const RecordRow &record : rows.recordsAdded)
-        changes->recordOrigins.append(m_recordOrigins.seen(record.rowid, m_unheard.value(record.payload)));
+        changes->recordOrigins.append(m_recordOrigins.seen(record.rowid, m_unreported.value(record.payload)));
     for (const OutboxRow &message : rows.outboxAdded)
-        changes->outboxOrigins.append(m_messageOrigins.value(message.id, m_unheard.value(message.text)));
+        changes->outboxOrigins.append(m_messageOrigins.value(message.id, m_unreported.value(message.text)));
     event.changes = changes;
 }
 
 void FileWatcher::note(const protocol::StepDone &done, const Origin &origin)
 {
-    if (done.message && origin.client >= 0) // The relay only sends what others have stored.
+    if (done.message && origin.client >= 0) // The relay only updates messages.
         m_messageOrigins.insert(*done.message, origin);
     if (done.job)
         m_jobOrigins.note(*done.job, origin);
@@ -157,7 +161,7 @@ Result<qint64> FileWatcher::deleteRecords(std::optional<qint64> storedUpTo)
     return deleted;
 }
 
-void FileWatcher::lookAgain()
+void FileWatcher::poll()
 {
     const auto rows = m_observer->look(Observer::Carry::Last);
     if (rows && !rows->isEmpty()) {
@@ -165,7 +169,7 @@ void FileWatcher::lookAgain()
         add(event, *rows);
         Q_EMIT changed(event);
     }
-    // Another error is told by the next run; a lock that another program holds may be gone by then.
+    // The next run reports any other error, unless it was a lock that has been released by then.
     if (rows || !isGone(rows.error()))
         return;
     m_timer.stop();

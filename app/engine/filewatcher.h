@@ -11,20 +11,23 @@
 
 namespace retrylab {
 
-/// Which try each row of a table stems from, by its key.
+/// The unique keys that the experiment's designs need.
+TableKeys tableKeysOf(const Experiment &experiment);
+
+/// Maps the row IDs of a table to the attempts that inserted them.
 class RowOrigins
 {
 public:
-    /// A worker says that it has inserted this row, committed or not.
-    void note(qint64 key, const Origin &origin) { m_said.insert(key, origin); }
-    /// What this worker has said and nobody has seen was rolled back.
+    /// A worker reported this insert, which may be uncommitted.
+    void note(qint64 key, const Origin &origin) { m_reported.insert(key, origin); }
+    /// Drops the worker's reported inserts that have not appeared in the file.
     void rollBack(int worker)
     {
-        m_said.removeIf([worker](const auto &said) { return said.value().worker == worker; });
+        m_reported.removeIf([worker](const auto &entry) { return entry.value().worker == worker; });
     }
-    /// The row is in the file.
+    /// The row has appeared in the file. otherwise applies if no worker reported it.
     Origin seen(qint64 key, const Origin &otherwise);
-    /// These are no longer: others may get their numbers.
+    /// These rows were deleted, so their IDs can be reused.
     void forget(const QList<qint64> &keys)
     {
         for (qint64 key : keys)
@@ -32,62 +35,66 @@ public:
     }
 
 private:
-    QHash<qint64, Origin> m_said, m_seen;
+    QHash<qint64, Origin> m_reported, m_seen;
 };
 
-/// Sees what becomes of the lab file, and which try each of its rows stems from.
+/// Reads the changes to a run's lab file, and attributes each new row to an attempt.
 class FileWatcher : public QObject
 {
     Q_OBJECT
 public:
-    static constexpr int longestLookMs = 1000; ///< The lab's own looks must not hang for as long as a worker may wait for a lock.
+    static constexpr int longestLookMs = 1000; ///< Our own reads wait less for a lock than a worker may.
 
     /// The experiment and the clock must outlive it.
     FileWatcher(const Experiment &experiment, QString path, const LabClock &clock);
 
-    /// The tables are to hold this at the start, and nothing else.
+    const QString &path() const { return m_path; }
+    /// open() replaces the contents of the tables with these rows.
     void beginWith(Tables rows) { m_atStart = std::move(rows); }
-    /// Opens the file as the experiment wants it, and adds to the event what is in it, or why SQLite cannot open it.
+    void skipSyncs() { m_skipsSyncs = true; }
+    bool skipsSyncs() const { return m_skipsSyncs; }
+    /// Prepares the file for the experiment. Adds its rows to the event, or the reason why SQLite cannot open it.
     Result<> open(Event &started);
-    /// None before the file is open.
+    /// Null until the file is open.
     Observer *observer() const { return m_observer.get(); }
-    /// Whether its name still leads to the file that was opened. What else may be wrong with it, its readers tell.
+    /// Fails only if the path no longer refers to the file that was opened.
     Result<> isStillThere() const;
-    /// After that: another file of that name must not take the WAL for its own.
+    /// Empties the WAL, so that it is not applied to another file with the same name.
     void leave();
     bool hasSeenAll() const { return m_observer && m_observer->isUpToDate(); }
-    /// Adds to the event what the file shows now. Where somebody waits for readers to end, it may show nothing.
+    /// Adds the new changes to the event. With isWaitedFor, a locked file is skipped without an error.
     Result<> look(Event &event, bool isWaitedFor);
-    /// A worker has reported what it did: rows that may still be uncommitted.
+    /// Notes the rows that a worker reports for a step.
     void note(const protocol::StepDone &done, const Origin &origin);
-    /// Of a worker that died in the middle: what it committed last it could not report. Only for the next look.
+    /// For the next look(): a killed worker may have committed rows that it could not report.
     void expect(const QString &payload, const Design &design, Origin origin);
     Origin originOfMessage(qint64 id) const { return m_messageOrigins.value(id); }
-    /// As LabFile::deleteRecords(); those up to a second only if no lock is in the way.
+    /// See LabFile::deleteRecords(). With storedUpTo, it does not wait for a lock.
     Result<qint64> deleteRecords(std::optional<qint64> storedUpTo = {});
-    /// While nothing runs, another program may still change the file.
+    /// Polls for changes by other programs.
     void watch() { m_timer.start(); }
     void stopWatching() { m_timer.stop(); }
 
 Q_SIGNALS:
     /// Another program has changed the file.
     void changed(const retrylab::Event &event);
-    /// The file is gone; nobody watches any more.
+    /// The file was removed or replaced, and polling has stopped.
     void lost(const retrylab::Error &error);
 
 private:
-    void lookAgain();
+    void poll();
     void add(Event &event, const TableChanges &rows);
 
     const Experiment &m_experiment;
     std::optional<Tables> m_atStart;
     QString m_path;
+    bool m_skipsSyncs = false;
     const LabClock &m_clock;
     std::unique_ptr<Observer> m_observer;
     RowOrigins m_jobOrigins;
     RowOrigins m_recordOrigins;
     QHash<qint64, Origin> m_messageOrigins;
-    QHash<QString, Origin> m_unheard; ///< By payload.
+    QHash<QString, Origin> m_unreported; ///< By payload.
     QTimer m_timer;
 };
 

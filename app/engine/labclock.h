@@ -8,19 +8,19 @@
 
 namespace retrylab {
 
-/// The lab's clock: it runs while something is under way, and jumps where there is nothing to do but wait.
+/// The virtual clock of a run. It follows real time while a process is working, and jumps to the next timer otherwise.
 class LabClock
 {
 public:
-    /// The experiment must outlive it.
+    /// The experiment must outlive the clock.
     explicit LabClock(const Experiment &experiment) : m_experiment(experiment) {}
 
     void start() { m_real.start(); }
     /// Milliseconds since the start.
     qint64 now() const { return m_ms + (isRunning() ? m_sinceRun.elapsed() : 0); }
-    /// The clock that stored_at goes by.
+    /// The time that is written to stored_at.
     qint64 seconds() const { return m_experiment.labSeconds + m_movedSeconds + now() / 1000; }
-    /// Something that happens now.
+    /// An event with the current timestamps.
     Event event(EventKind kind) const
     {
         Event event;
@@ -30,10 +30,10 @@ public:
         return event;
     }
 
-    /// A counted clock only jumps; one that is held runs while another program keeps us waiting.
-    void run(bool forAnother)
+    /// Follows real time. A counted clock never does, and a held one only while waiting for another program's lock.
+    void run(bool waitsForOtherProgram)
     {
-        if (!m_experiment.countedClock && (!m_isHeld || forAnother))
+        if (!m_experiment.countedClock && (!m_isHeld || waitsForOtherProgram))
             m_sinceRun.start();
     }
     bool isRunning() const { return m_sinceRun.isValid(); }
@@ -44,14 +44,14 @@ public:
     }
     void jumpTo(qint64 ms) { m_ms = std::max(m_ms, ms); }
     void hold() { m_isHeld = true; }
-    /// By hand.
+    /// Shifts seconds() without affecting timers.
     void move(qint64 seconds) { m_movedSeconds += seconds; }
 
 private:
     const Experiment &m_experiment;
     QElapsedTimer m_real;
-    QElapsedTimer m_sinceRun; ///< Valid while it runs.
-    qint64 m_ms = 0;          ///< When it stood last.
+    QElapsedTimer m_sinceRun; ///< Valid while the clock runs.
+    qint64 m_ms = 0;          ///< The time at the last stop.
     qint64 m_movedSeconds = 0;
     bool m_isHeld = false;
 };

@@ -68,7 +68,7 @@ Replayer::Replayer(Run &run, Recording earlier, qsizetype after, QObject *parent
 {
     const auto isInside = [](const Event &event) { return event.kind == EventKind::FileOpReached; };
     run.setStepsInto(std::any_of(m_earlier.events.cbegin(), m_earlier.events.cbegin() + m_after, isInside));
-    run.setAsks(false);
+    run.pauseAfterCrash({});
     run.holdClock();
     run.beginWith(rowsAtStart(m_earlier));
     connect(&run, &Run::rested, this, &Replayer::rest);

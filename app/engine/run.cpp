@@ -1,94 +1,86 @@
 #include "engine/run.h"
 
+#include "engine/statekey.h"
+#include "history/reconciliation.h"
+
 #include <algorithm>
 #include <utility>
 
 namespace retrylab {
 
-using namespace protocol;
-
-namespace {
-constexpr int kLockPollMs = 5;
-constexpr int kLongestSilenceMs = 30'000; ///< Even a busy disk has synced by then.
-}
-
-Run::Run(Experiment experiment, QString file, WorkerPool &pool, QObject *parent)
-    : QObject(parent), m_pool(pool), m_file(std::move(file)), m_clock(m_timeline.experiment()),
-      m_watcher(m_timeline.experiment(), m_file, m_clock),
-      m_services(m_timeline.experiment(), outsidePathOf(m_file), pool, m_clock)
+Run::Run(const Experiment &experiment, const QString &file, WorkerPool &pool, QObject *parent)
+    : QObject(parent), m_log(experiment, [this](const Event &event) { Q_EMIT happened(event); }),
+      m_watcher(m_log.experiment(), file, m_log.clock()),
+      m_services(m_log.experiment(), outsidePathOf(file), pool, m_log.clock()), m_clients(m_log), m_network(m_log),
+      m_workers(m_log, m_decisions, m_watcher, m_services, pool),
+      m_scheduler(m_log, m_clients, m_network, m_workers, [this] { advance(); }), m_watchdog([this] {
+          m_workers.killHung(m_watchdog.timeoutMs());
+          m_services.killIfBusy();
+      })
 {
-    m_timeline.start(experiment);
-    m_paceTimer.setSingleShot(true);
-    m_patience.setSingleShot(true);
-    m_patience.setTimerType(Qt::PreciseTimer);
-    m_lockPoll.setSingleShot(true);
-    m_lockPoll.setInterval(kLockPollMs);
-    setLongestSilence(kLongestSilenceMs);
-    connect(&m_silence, &QTimer::timeout, this, &Run::endSilent);
-    connect(&m_paceTimer, &QTimer::timeout, this, &Run::advance);
-    connect(&m_lockPoll, &QTimer::timeout, this, &Run::advance);
-    connect(&m_watcher, &FileWatcher::changed, this, &Run::say);
+    const auto record = [this](const Event &event) { m_log.record(event); };
+    const auto heartbeat = [this] { m_watchdog.heartbeat(); };
+    connect(&m_watcher, &FileWatcher::changed, this, record);
     connect(&m_watcher, &FileWatcher::lost, this, [this](const Error &error) {
-        m_broken = true;
-        sayFailed(error);
+        m_hasFailed = true;
+        m_log.recordError(error);
     });
-    connect(&m_services, &ServiceDispatcher::happened, this, &Run::say);
-    connect(&m_services, &ServiceDispatcher::heard, this, &Run::hear);
-    connect(&m_services, &ServiceDispatcher::served, this, &Run::onServed);
-    connect(&m_services, &ServiceDispatcher::wentOn, this, &Run::advance);
+    connect(&m_services, &ServiceDispatcher::happened, this, record);
+    connect(&m_services, &ServiceDispatcher::heartbeat, this, heartbeat);
+    connect(&m_services, &ServiceDispatcher::changed, this, &Run::advance);
     connect(&m_services, &ServiceDispatcher::failed, this, &Run::fail);
-    connect(&m_patience, &QTimer::timeout, this, [this] {
-        if (const auto timer = earliestTimer(); timer && isBusy()) // Else it is chosen.
-            ring(*timer);
-        advance();
-        if (!m_patience.isActive())
-            startPatience(); // What was under way still is, and others wait too.
+    connect(&m_workers, &Workers::heartbeat, this, heartbeat);
+    connect(&m_workers, &Workers::changed, this, &Run::advance);
+    connect(&m_workers, &Workers::failed, this, &Run::fail);
+    connect(&m_workers, &Workers::replied, this, &Run::onReplied);
+    connect(&m_workers, &Workers::died, this, &Run::onDied);
+    connect(&m_workers, &Workers::killPointMissed, this, [this](int client) { m_clients.startNextRequest(client); });
+    connect(&m_workers, &Workers::blockedByOtherProgram, this, [this] {
+        if (m_pace == Unlimited)
+            m_scheduler.startPolling();
     });
-}
-
-Run::~Run()
-{
-    for (Slot &slot : m_slots) {
-        slot.process->disconnect(this);
-        // One that holds a lock is killed: whoever looks at the file next must not wait for it. After a cut nobody looks.
-        if (slot.phase == Slot::Phase::AtStep && slot.op < 0 && (slot.txn == TxnState::None || m_cutShort))
-            slot.process->send(GiveUp{});
-        else if (slot.phase != Slot::Phase::Idle)
-            continue;
-        m_pool.giveBack(std::move(slot.process));
-    }
+    m_paceTimer.setSingleShot(true);
+    m_paceTimer.callOnTimeout(this, &Run::advance);
+    m_realTimer.setSingleShot(true);
+    m_realTimer.setTimerType(Qt::PreciseTimer);
+    m_realTimer.callOnTimeout(this, [this] {
+        if (const auto timer = m_scheduler.earliestTimer(false); timer && isBusy()) // Otherwise the scheduler selects it.
+            execute(*timer, false);
+        advance();
+        if (!m_realTimer.isActive())
+            startRealTimer();
+    });
 }
 
 void Run::start()
 {
-    const Experiment &experiment = m_timeline.experiment();
-    m_clock.start();
+    const Experiment &experiment = m_log.experiment();
+    m_log.clock().start();
     if (const QString problem = experiment.problem(); !problem.isEmpty())
         return fail({ErrorCode::BadArgument, problem, {}});
     Event started;
     if (const auto opened = m_watcher.open(started); !opened) {
-        // What the cut left is part of the story, all the more where SQLite cannot open it.
-        if (experiment.powerCut && started.error)
-            say(started);
+        if (experiment.powerCut && started.error) // Show what the power cut left, even though SQLite cannot open it.
+            m_log.record(started);
         return fail(opened.error());
     }
-    const Moment &before = m_timeline.latest();
-    const auto outside = m_services.open(before.reachesOutside());
+    const auto outside = m_services.open(m_log.latest().reachesOutside());
     if (outside)
         started.outside = m_services.look({});
-    m_settled = false;
-    say(started);
+    m_isSettled = false;
+    m_log.record(started);
     if (!outside && experiment.clients > 0)
         return fail(outside.error());
-    if (!outside) // The lab file is there to be seen all the same.
-        sayFailed(outside.error());
-    m_clients.resize(std::size_t(experiment.clients));
-    for (int i = 0; i < experiment.clients; ++i) {
-        Client &client = m_clients[std::size_t(i)];
-        client.asked = client.wish = experiment.requestOf(i);
-        client.triesLeft = experiment.policy.tries;
-    }
+    if (!outside) // The lab file can still be shown.
+        m_log.recordError(outside.error());
+    m_clients.start();
     advance();
+}
+
+void Run::skipSyncs()
+{
+    m_watcher.skipSyncs();
+    m_services.skipSyncs();
 }
 
 void Run::setPace(int ms)
@@ -96,37 +88,93 @@ void Run::setPace(int ms)
     m_pace = ms;
     m_paceTimer.stop();
     if (ms == Paused)
-        m_patience.stop();
+        m_realTimer.stop();
     advance();
 }
 
 void Run::step()
 {
-    m_stepWanted = true;
+    m_isStepRequested = true;
     advance();
 }
 
 void Run::step(const Choice &choice)
 {
-    if (m_settled && choices().contains(choice)) { // A message that was held back.
-        m_settled = false;
+    if (m_isSettled && choices().contains(choice)) { // A delayed message.
+        m_isSettled = false;
         m_watcher.stopWatching();
     }
-    m_wanted = choice;
+    m_scheduler.setUserChoice(choice);
     step();
+}
+
+QList<Choice> Run::choices() const
+{
+    if (m_hasFailed || isBusy())
+        return {};
+    if (m_isSettled)
+        return m_network.choices(Choice::Kind::Arrival, true) + m_network.choices(Choice::Kind::Loss, true);
+    return m_scheduler.choices();
+}
+
+void Run::keepDecisions(DecisionLog::Predicate stopAt)
+{
+    m_decisions.enable(m_log.experiment().schedule.size(), std::move(stopAt));
+    m_network.omitRedundantChoices();
+}
+
+void Run::killWorkers()
+{
+    for (int i = 0; i < m_workers.count(); ++i) {
+        if (m_workers[i].attempt)
+            m_workers.kill(i, true);
+    }
+}
+
+void Run::askAgain(const Request &request)
+{
+    if (m_hasFailed || m_clients.count() == 0)
+        return;
+    m_clients.retryAll(request);
+    resume();
 }
 
 void Run::deleteRecords()
 {
-    if (m_broken || !m_watcher.observer())
+    if (m_hasFailed || !m_watcher.observer())
         return;
-    const auto deleted = m_watcher.deleteRecords();
-    if (!deleted)
-        return sayFailed(deleted.error());
-    m_services.forget();
-    Event gone = event(EventKind::RecordsDeleted);
-    gone.outside = m_services.look({});
-    lookAtFile(gone);
+    if (const auto deleted = m_watcher.deleteRecords(); !deleted)
+        return m_log.recordError(deleted.error());
+    m_services.clearCache();
+    Event event = m_log.event(EventKind::RecordsDeleted);
+    event.outside = m_services.look({});
+    m_workers.recordWithRows(event);
+}
+
+void Run::moveClock(qint64 seconds)
+{
+    m_log.clock().move(seconds);
+    Event moved = m_log.event(EventKind::ClockMoved);
+    moved.ms = seconds * 1000;
+    m_log.record(moved);
+}
+
+void Run::reconcile()
+{
+    using namespace protocol;
+    if (!m_isSettled || m_hasFailed)
+        return;
+    const QList<Difference> differences = reconciliationOf(m_log.latest());
+    for (const Difference &difference : differences) {
+        const Request &request = difference.request;
+        const Origin origin{-1, 0, -1, 0, request.scope, request.rid};
+        if (difference.charge)
+            m_services.order({Refund{difference.charge->id}, -1, origin});
+        else // With an idempotency key, in case the charge was made after all.
+            m_services.order({Serve{{0, Call::Kind::Charge, request.reference(), {}, request.reference()}}, -1, origin});
+    }
+    if (!differences.isEmpty())
+        resume();
 }
 
 void Run::hold(const QList<qint64> &jobs, const QList<qint64> &records)
@@ -135,308 +183,243 @@ void Run::hold(const QList<qint64> &jobs, const QList<qint64> &records)
         observer->hold(jobs, records);
 }
 
-void Run::killWorkers()
+void Run::holdBack(const Choice &arrival)
 {
-    for (std::size_t i = 0; i < m_slots.size(); ++i) {
-        if (m_slots[i].hand)
-            kill(int(i), true);
-    }
+    m_network.delay(arrival);
+    advance();
 }
 
-void Run::askAgain(const Request &request)
+bool Run::isBusy() const
 {
-    if (m_broken || m_clients.empty())
-        return;
-    for (std::size_t i = 0; i < m_clients.size(); ++i) {
-        Client &client = m_clients[i];
-        Experiment scoped = m_timeline.experiment();
-        scoped.request = request;
-        const Request asked = scoped.requestOf(int(i));
-        if (!asked.hasSameKey(client.asked)) {
-            client.firstSent.reset();
-            client.follows = client.asked.rid;
-        }
-        client.asked = asked;
-        client.triesLeft = scoped.policy.tries;
-        client.state = Client::State::Due;
-    }
-    goOn();
+    return m_services.isBusy() || std::ranges::any_of(m_workers.states(), &WorkerState::isBusy);
 }
 
-/// After it had settled.
-void Run::goOn()
+void Run::resume()
 {
-    m_settled = false;
+    m_isSettled = false;
     m_watcher.stopWatching();
     advance();
 }
 
-// ---- what happens next ----
-
-bool Run::isBusy() const
-{
-    return m_services.isBusy() || std::any_of(m_slots.begin(), m_slots.end(), [](const Slot &slot) {
-        switch (slot.phase) {
-        case Slot::Phase::Starting:
-        case Slot::Phase::Opening:
-        case Slot::Phase::Running:
-        case Slot::Phase::Calling:
-        case Slot::Phase::Closing:
-        case Slot::Phase::Dying:
-            return true;
-        default:
-            return false;
-        }
-    });
-}
-
 void Run::advance()
 {
-    doWhatIsNext();
-    watchPatience();
-    watchSilence();
+    runTransitions();
+    if (std::ranges::any_of(m_workers.states(), &WorkerState::isStarting)) { // Process start-up does not count towards timeouts.
+        m_log.clock().stop();
+        m_realTimer.stop();
+    } else if (!m_isSettled && !m_log.clock().isRunning() && isBusy()) {
+        runClock();
+    }
+    m_watchdog.setEnabled(!m_isSettled && isBusy());
     offerChoices();
     if (m_pace == Paused && !isBusy())
         Q_EMIT rested();
 }
 
-/// While something is under way, what was offered stays: a step is done before anybody could choose again.
-void Run::offerChoices()
+/// The main loop. Returns when it has to wait for a process, a timer or the user.
+void Run::runTransitions()
 {
-    if (m_pace == Paused && isBusy())
-        return;
-    const QList<Choice> now = m_pace == Paused || m_settled ? choices() : QList<Choice>();
-    if (now == m_offered)
-        return;
-    m_offered = now;
-    Q_EMIT choicesChanged(now);
-}
-
-void Run::doWhatIsNext()
-{
-    while (!m_settled && !isBusy()) {
-        m_clock.stop(); // What was begun is done. The pause between two things, for the spectators, is no lab time.
-        m_patience.stop();
-        if (const auto there = m_watcher.isStillThere(); !there)
-            return leaveFile(there.error());
+    while (!m_isSettled && !isBusy()) {
+        m_log.clock().stop(); // The pause between transitions is not lab time.
+        m_realTimer.stop();
+        if (const auto there = m_watcher.isStillThere(); !there) {
+            // The file was removed or replaced. A killed worker's journal would be applied to the new file, so end cleanly.
+            m_workers.leaveFile();
+            if (isBusy())
+                return;
+            m_watcher.leave();
+            return fail(there.error());
+        }
         if (m_paceTimer.isActive())
             return;
-        const bool isForced = isNextForced();
+        const bool isForced = m_scheduler.isNextForced();
         if (!isForced)
-            wakeRelay();
-        if (isBusy()) // It starts, or opens the file.
-            return passTime();
+            m_workers.wakeRelay();
+        if (isBusy())
+            return runClock();
         const QList<Choice> among = choices();
-        if (!isForced && !m_wanted && !goesOnByItself(among))
+        const bool byUser = m_scheduler.hasUserChoice();
+        if (!isForced && !byUser && !m_scheduler.hasWork(among))
             return settle();
-        if (m_pace == Paused && !m_stepWanted)
+        if (m_pace == Paused && !m_isStepRequested)
             return;
-        m_stepWanted = false;
+        m_isStepRequested = false;
         if (isForced) {
-            m_wanted.reset();
-            doForced();
+            m_scheduler.setUserChoice(std::nullopt);
+            executeForced();
         } else {
-            const bool byHand = m_wanted.has_value();
-            const auto chosen = choose(among);
+            const auto chosen = m_scheduler.choose(among);
             if (!chosen)
                 continue;
-            if (isPolling(*chosen))
-                return passTime();
-            if (chosen->whole() != usual(among))
-                m_instead = chosen->kind;
-            if (m_keepsDecisions)
-                noteDecision(among, *chosen);
-            if (m_isKnown && m_decisions.size() > m_timeline.experiment().schedule.size() && m_isKnown(m_decisions.constLast().state)) {
-                m_cutShort = m_settled = true;
+            if (m_scheduler.mustWaitForPoll(*chosen))
+                return runClock();
+            if (chosen->whole() != m_scheduler.defaultChoice(among))
+                m_log.markDeviation(chosen->kind);
+            if (m_decisions.isEnabled()) {
+                const auto [state, permutation] = stateKey({m_log, m_clients, m_network, m_workers, m_services, m_scheduler});
+                m_decisions.append(
+                    {among, m_scheduler.freeChoices(among), *chosen, state, permutation, timeline().events().size()});
+            }
+            if (m_decisions.isCutShort()) {
+                m_isSettled = true;
                 Q_EMIT settled();
                 return;
             }
-            perform(*chosen, byHand);
+            if (chosen->isOfClient() || chosen->kind == Choice::Kind::Lock) {
+                m_decisions.setLastFootprint(m_workers.footprints().ofMessageOrTimer(*chosen));
+                m_log.clock().jumpTo(m_scheduler.deadlineOf(*chosen));
+            }
+            execute(*chosen, byUser);
         }
         if (m_pace > 0)
             m_paceTimer.start(m_pace);
-        if (isBusy()) // What was begun takes real time.
-            return passTime();
+        if (isBusy())
+            return runClock();
     }
 }
 
-/// What is next whatever anybody would choose.
-void Run::doForced()
+void Run::executeForced()
 {
-    if (const int dying = dyingSlot(); dying >= 0)
-        kill(dying, false);
-    else if (const int due = dueClient(); due >= 0)
-        send(due);
-    else if (const qsizetype vain = vainReply(); vain >= 0)
-        arrive(m_onTheWay.takeAt(vain));
+    if (const int worker = m_workers.atKillPoint(); worker >= 0)
+        m_workers.kill(worker, false);
+    else if (const int client = m_clients.due(); client >= 0)
+        send(client);
+    else if (const qsizetype reply = m_scheduler.obsoleteReply(); reply >= 0)
+        deliver(m_network.takeAt(reply));
     else
-        patienceEnds(vainClient());
+        m_clients.timeOut(m_scheduler.abandonedClient());
 }
 
-void Run::perform(const Choice &choice, bool byHand)
+void Run::execute(const Choice &choice, bool byUser)
 {
     switch (choice.kind) {
-    case Choice::Kind::Step: {
-        Slot &slot = m_slots[std::size_t(choice.index)];
-        slot.phase = Slot::Phase::Running;
-        slot.released = false;
-        slot.lastTurn = ++m_turn;
-        const Go go = choice.untilOp >= 0 ? Go{slot.step + 1, choice.untilOp} : goOn(slot);
-        slot.until = go.until;
-        slot.process->send(go);
-        break;
-    }
-    case Choice::Kind::Kill:
-        kill(choice.index, byHand);
-        break;
+    case Choice::Kind::Step: return m_workers.step(choice, stride());
+    case Choice::Kind::Kill: return m_workers.kill(choice.index, byUser);
+    case Choice::Kind::Lock: return m_workers.stopWaitingForLock(choice.index);
+    case Choice::Kind::Client:
+        return m_clients[choice.index].phase == ClientState::Phase::BackingOff ? send(choice.index)
+                                                                               : m_clients.timeOut(choice.index);
+    case Choice::Kind::Arrival:
     case Choice::Kind::Loss:
     case Choice::Kind::Copy:
-        noteFootprint(footprintOfMessage(choice));
-        befall(choice);
-        break;
-    default:
-        if (m_timeline.experiment().messages)
-            noteFootprint(footprintOfMessage(choice));
-        else if (choice.kind == Choice::Kind::Client)
-            noteFootprint(footprintOfSending());
-        m_clock.jumpTo(deadlineOf(choice)); // Nothing else is to happen before.
-        ring(choice);
-        break;
+        if (const auto message = m_network.apply(choice))
+            deliver(*message);
     }
 }
 
-/// A time has come.
-void Run::ring(const Choice &timer)
+Workers::Stride Run::stride() const
 {
-    if (timer.kind == Choice::Kind::Client) {
-        patienceEnds(timer.index);
-    } else if (timer.kind == Choice::Kind::Arrival) {
-        befall(timer);
-    } else {
-        m_slots[std::size_t(timer.index)].phase = Slot::Phase::Running;
-        m_slots[std::size_t(timer.index)].process->send(GiveUp{});
-    }
+    if (m_pace != Unlimited)
+        return m_stepsInto ? Workers::Stride::FileOperation : Workers::Stride::Step;
+    const bool isEachStepChosen = m_log.experiment().countedClock && (m_decisions.isEnabled() || m_scheduler.isDirected());
+    return isEachStepChosen ? Workers::Stride::Step : Workers::Stride::UntilVisible;
 }
 
-void Run::passTime()
+void Run::offerChoices()
 {
-    m_clock.run(m_lockPoll.isActive());
-    startPatience();
-}
-
-/// How long this computer takes to start a process is none of the clients' business: they wait for one that is there.
-void Run::watchPatience()
-{
-    const bool isStarting = std::any_of(m_slots.begin(), m_slots.end(), [](const Slot &slot) {
-        return slot.phase == Slot::Phase::Starting || slot.phase == Slot::Phase::Opening;
-    });
-    if (isStarting) {
-        m_clock.stop();
-        m_patience.stop();
-    } else if (!m_settled && !m_clock.isRunning() && isBusy()) {
-        passTime();
-    }
-}
-
-void Run::startPatience()
-{
-    if (m_pace == Paused || !m_clock.isRunning())
-        return; // The user thinks, or the clock is counted: nobody's patience wears out.
-    if (const auto timer = earliestTimer())
-        m_patience.start(int(std::clamp<qint64>(deadlineOf(*timer) - now(), 0, 3'600'000)));
-}
-
-// ---- the stream ----
-
-Event Run::event(EventKind kind, int index) const
-{
-    Event e = m_clock.event(kind);
-    if (index < 0)
-        return e;
-    const Slot &slot = m_slots[std::size_t(index)];
-    e.relay = slot.relay;
-    e.worker = index;
-    e.pid = slot.process->pid();
-    e.step = slot.step;
-    e.op = slot.op;
-    if (slot.hand) {
-        e.client = slot.hand->client;
-        e.tryNo = slot.hand->no;
-    }
-    return e;
-}
-
-void Run::say(Event event)
-{
-    event.instead = std::exchange(m_instead, std::nullopt);
-    event = m_timeline.folded(std::move(event));
-    m_timeline.append(event);
-    Q_EMIT happened(event);
-}
-
-void Run::sayFailed(const Error &error, int index)
-{
-    Event failed = event(EventKind::Failed, index);
-    failed.error = error;
-    say(failed);
-}
-
-/// Says the event with what the file shows now.
-void Run::lookAtFile(Event event)
-{
-    // Rolling back a killed worker's hot journal needs the exclusive lock, which one of our own readers can block.
-    const bool hasReader = std::any_of(m_slots.begin(), m_slots.end(), [](const Slot &slot) { return slot.txn == TxnState::Read; });
-    const auto seen = m_watcher.look(event, isAnyBlocked() || (hasReader && m_timeline.latest().kill()));
-    say(event);
-    if (!seen && m_watcher.isStillThere()) // Else the run ends by that.
-        sayFailed(seen.error());
-}
-
-/// Another file has the name of the one that the run began with, or none has. Nothing more is done to either. But a worker
-/// that dies in the middle leaves a journal that SQLite would take for the other file's: each ends what it has begun.
-void Run::leaveFile(const Error &error)
-{
-    for (Slot &slot : m_slots) {
-        if (slot.phase == Slot::Phase::Blocked) {
-            slot.phase = Slot::Phase::Running;
-            slot.process->send(GiveUp{});
-        } else if (slot.phase == Slot::Phase::AtStep && slot.op >= 0) {
-            slot.phase = Slot::Phase::Running;
-            slot.until = slot.step + 1;
-            slot.process->send(Go{slot.until, {}});
-        } else if (slot.phase == Slot::Phase::AtStep) {
-            slot.phase = Slot::Phase::Closing;
-            slot.process->send(GiveUp{});
-            slot.process->send(Close{});
-        }
-    }
-    if (isBusy())
+    if (m_pace == Paused && isBusy()) // A step ends before the user could choose again, so avoid flicker.
         return;
-    m_watcher.leave();
-    fail(error);
+    const QList<Choice> current = m_pace == Paused || m_isSettled ? choices() : QList<Choice>();
+    if (std::exchange(m_offered, current) != current)
+        Q_EMIT choicesChanged(current);
+}
+
+void Run::runClock()
+{
+    m_log.clock().run(m_scheduler.isPolling());
+    startRealTimer();
+}
+
+void Run::startRealTimer()
+{
+    if (m_pace == Paused || !m_log.clock().isRunning())
+        return;
+    // A blocked worker is not told to give up while another transition is executing.
+    if (const auto timer = m_scheduler.earliestTimer(!isBusy()))
+        m_realTimer.start(int(std::clamp<qint64>(m_scheduler.deadlineOf(*timer) - m_log.clock().now(), 0, 3'600'000)));
+}
+
+void Run::send(int client)
+{
+    purgeExpiredRecords();
+    NetworkMessage message; // GCC 14 wrongly reports the empty reply of an aggregate temporary as uninitialised.
+    message.attempt = m_clients.send(client);
+    const int delayMs = message.attempt.isVeryFirst() ? m_log.experiment().firstTryDelayMs : 0;
+    message.arrival = m_log.clock().now() + delayMs;
+    if (delayMs > 0 || m_log.experiment().messages)
+        m_network.send(message);
+    else
+        deliver(message);
+}
+
+void Run::deliver(const NetworkMessage &message)
+{
+    if (message.reply)
+        return m_clients.receive(message.attempt, m_network.eventOf(EventKind::Replied, message), message.senderDies);
+    m_workers.enqueue(message.attempt);
+    if (m_log.experiment().messages && !m_workers.queue().isEmpty())
+        m_log.record(m_network.eventOf(EventKind::RequestQueued, message));
+}
+
+void Run::onReplied(NetworkMessage reply, bool diesFirst)
+{
+    const Experiment &experiment = m_log.experiment();
+    reply.reply->lost = diesFirst && experiment.askAgain && !m_clients.isLate(reply.attempt) &&
+                        m_clients[reply.attempt.client].attemptsLeft > 0;
+    if (experiment.messages && !reply.reply->lost)
+        m_network.send(reply);
+    else
+        deliver(reply);
+}
+
+void Run::onDied(const std::optional<Attempt> &attempt)
+{
+    const bool hadReplied = attempt && attempt->client >= 0 && m_clients[attempt->client].phase == ClientState::Phase::Done &&
+                            m_clients[attempt->client].requestIndex == attempt->requestIndex;
+    if (m_pausesAfterCrash && m_pace != Unlimited && m_pausesAfterCrash(timeline())) {
+        setPace(Paused);
+        if (!m_isSettled) // The relay's crash can be the last event, and then there is nothing to predict.
+            Q_EMIT questionRaised();
+    }
+    if (hadReplied)
+        m_clients.startNextRequest(attempt->client);
+}
+
+/// A real server purges periodically. Here it happens just before each request, when it matters.
+void Run::purgeExpiredRecords()
+{
+    const auto &keep = m_log.experiment().keepSeconds;
+    const qint64 upTo = m_log.clock().seconds() - keep.value_or(0);
+    const auto isExpired = [upTo](const Moment::Record &record) { return record.row.storedAt <= upTo; };
+    if (!keep || std::ranges::none_of(m_log.latest().records(), isExpired))
+        return;
+    if (const auto deleted = m_watcher.deleteRecords(upTo))
+        m_workers.recordWithRows(m_log.event(EventKind::RecordsPurged));
+    else if (deleted.error().code != ErrorCode::Locked)
+        m_log.recordError(deleted.error());
 }
 
 void Run::fail(const Error &error)
 {
-    m_broken = true;
-    sayFailed(error);
-    m_settled = true;
+    m_hasFailed = true;
+    m_log.recordError(error);
+    m_isSettled = true;
     m_paceTimer.stop();
-    m_patience.stop();
+    m_realTimer.stop();
     m_watcher.stopWatching();
     Q_EMIT settled();
 }
 
 void Run::settle()
 {
-    m_settled = true;
-    Event ended = event(EventKind::RunEnded);
+    m_isSettled = true;
+    Event ended = m_log.event(EventKind::RunEnded);
     const auto intact = m_watcher.observer()->file().isIntact();
     ended.intact = intact ? *intact : intact.error().code != ErrorCode::Corrupt && intact.error().code != ErrorCode::NotADatabase;
     if (!intact)
-        sayFailed(intact.error());
+        m_log.recordError(intact.error());
     m_watcher.watch();
-    say(ended);
+    m_log.record(ended);
     Q_EMIT settled();
 }
 

@@ -16,6 +16,11 @@ bool changesSomething(const Command &command)
 }
 } // namespace
 
+QString outsidePathOf(const QString &labFile)
+{
+    return labFile + QStringLiteral("-outside");
+}
+
 ServiceDispatcher::ServiceDispatcher(const Experiment &experiment, QString path, WorkerPool &pool, const LabClock &clock)
     : m_experiment(experiment), m_path(std::move(path)), m_pool(pool), m_clock(clock)
 {
@@ -32,10 +37,10 @@ ServiceDispatcher::~ServiceDispatcher()
 
 Result<> ServiceDispatcher::open(bool isUsed)
 {
-    // The world outside is there for as long as the lab file, and emptied with it.
+    // The services' database lasts as long as the lab file and is emptied with it.
     if (!isUsed && (m_experiment.clients > 0 || !QFileInfo::exists(m_path)))
         return Done{};
-    auto file = OutsideFile::open(m_path);
+    auto file = OutsideFile::open(m_path, m_skipsSyncs);
     if (!file)
         return file.error();
     m_file = std::move(*file);
@@ -48,7 +53,7 @@ std::shared_ptr<const SeenOutside> ServiceDispatcher::look(const Origin &origin)
         return nullptr;
     auto rows = m_file->look();
     if (!rows) {
-        tell(rows.error());
+        reportError(rows.error());
         return nullptr;
     }
     if (rows->isEmpty())
@@ -61,15 +66,15 @@ std::shared_ptr<const SeenOutside> ServiceDispatcher::look(const Origin &origin)
     return seen;
 }
 
-void ServiceDispatcher::forget()
+void ServiceDispatcher::clearCache()
 {
     if (!m_file)
         return;
     if (const auto forgotten = m_file->forget(); !forgotten)
-        tell(forgotten.error());
+        reportError(forgotten.error());
 }
 
-void ServiceDispatcher::tell(const Error &error)
+void ServiceDispatcher::reportError(const Error &error)
 {
     Event failure = m_clock.event(EventKind::Failed);
     failure.error = error;
@@ -82,7 +87,7 @@ void ServiceDispatcher::order(const Order &order)
     serveNext();
 }
 
-void ServiceDispatcher::endBusy()
+void ServiceDispatcher::killIfBusy()
 {
     if (m_isBusy && m_process)
         m_process->kill();
@@ -99,9 +104,9 @@ void ServiceDispatcher::serveNext()
     else if (!m_process)
         startProcess();
     else if (m_isOpen)
-        giveOrder();
+        sendOrder();
     else
-        openFile(); // The last time it could not.
+        openFile(); // The previous attempt to open it failed.
 }
 
 /// Its first order waits until it has opened its file.
@@ -128,10 +133,10 @@ void ServiceDispatcher::startProcess()
 
 void ServiceDispatcher::openFile()
 {
-    m_process->send(OpenOutside{m_path, m_experiment.receiverRecognises});
+    m_process->send(OpenOutside{m_path, m_experiment.receiverRecognises, m_skipsSyncs});
 }
 
-void ServiceDispatcher::giveOrder()
+void ServiceDispatcher::sendOrder()
 {
     Command command = m_order.command;
     if (auto *serve = std::get_if<Serve>(&command);
@@ -146,17 +151,17 @@ void ServiceDispatcher::giveOrder()
 
 void ServiceDispatcher::onMessage(const Message &message)
 {
-    Q_EMIT heard();
-    if (!m_isBusy || std::holds_alternative<At>(message)) { // It answers what nobody has asked, or is where it is to die.
+    Q_EMIT heartbeat();
+    if (!m_isBusy || std::holds_alternative<At>(message)) { // An unsolicited message, or its kill point.
         m_process->kill();
     } else if (std::holds_alternative<Opened>(message)) {
         m_isOpen = true;
-        giveOrder();
+        sendOrder();
     } else if (const auto *done = std::get_if<Served>(&message)) {
         answer({done->id, done->known, {}, false});
     } else if (const auto *trouble = std::get_if<Trouble>(&message)) {
         if (!m_isOpen)
-            tell(trouble->error);
+            reportError(trouble->error);
         answer({0, false, trouble->error.detail.isEmpty() ? trouble->error.text() : trouble->error.detail, false});
     }
 }
@@ -168,11 +173,11 @@ void ServiceDispatcher::onEnded(int signal)
     ended.signal = signal;
     if (const auto *serve = std::get_if<Serve>(&m_order.command); serve && m_isBusy)
         ended.call = serve->call;
-    forget(); // A cache has its numbers in memory.
-    // What else it had stored is outside, whether it could say so or not.
+    clearCache(); // A real cache keeps its keys in memory.
+    // It may have committed a row without replying.
     ended.outside = look(m_order.origin);
     Q_EMIT happened(ended);
-    m_process.release()->deleteLater(); // It is its own signal that led here.
+    m_process.release()->deleteLater(); // We are inside its signal.
     m_isOpen = false;
     if (m_isBusy)
         answer({0, false, QStringLiteral("connection lost"), true});
@@ -182,9 +187,9 @@ void ServiceDispatcher::answer(const CallAnswer &answer)
 {
     m_isBusy = false;
     m_callsServed += changesSomething(m_order.command) ? 1 : 0;
-    Q_EMIT served(Order(m_order), answer); // Whoever hears it may give the next.
+    Q_EMIT served(Order(m_order), answer); // A copy, since the receiver may place the next order.
     serveNext();
-    Q_EMIT wentOn();
+    Q_EMIT changed();
 }
 
 } // namespace retrylab

@@ -9,7 +9,10 @@
 
 namespace retrylab {
 
-/// Serves the calls to the services outside, one after the other, through a process of their own.
+/// The database of the external services, next to the lab file.
+QString outsidePathOf(const QString &labFile);
+
+/// Passes calls to the process that simulates the external services, one at a time, and injects that process's crashes.
 class ServiceDispatcher : public QObject
 {
     Q_OBJECT
@@ -17,57 +20,58 @@ public:
     struct Order
     {
         protocol::Command command; ///< Serve or Refund.
-        int caller = -1;           ///< The worker that waits for the answer; -1: the lab itself.
-        Origin origin;             ///< Of what will be stored.
+        int caller = -1;           ///< The waiting worker, or -1 for reconciliation.
+        Origin origin;             ///< Of the rows that the call inserts.
     };
 
-    /// path: where the services keep what they have done. The other three must outlive the desk.
+    /// path is the services' database. The other arguments must outlive the dispatcher.
     ServiceDispatcher(const Experiment &experiment, QString path, WorkerPool &pool, const LabClock &clock);
     ~ServiceDispatcher() override;
 
-    /// Opens that file, and makes it if the requests will use it. Without one there is nothing to see, and no error.
+    void skipSyncs() { m_skipsSyncs = true; }
+    /// Opens the database, and creates it if the experiment uses it.
     Result<> open(bool isUsed);
-    /// What they have done since the last look, if anything; it stems from origin.
+    /// The changes since the last call, attributed to origin; null if there are none.
     std::shared_ptr<const SeenOutside> look(const Origin &origin);
-    /// The cache loses its numbers.
-    void forget();
+    void clearCache();
+
     void order(const Order &order);
     bool isBusy() const { return m_isBusy; }
-    /// Without the questions that change nothing.
+    /// Excludes read-only calls.
     int callsServed() const { return m_callsServed; }
-    /// Ends the process, if it has an order in hand: whoever asked is told so.
-    void endBusy();
+    /// The caller gets a connection error.
+    void killIfBusy();
 
 Q_SIGNALS:
     void happened(const retrylab::Event &event);
-    /// The process gave a sign of life.
-    void heard();
+    void heartbeat();
     void served(const retrylab::ServiceDispatcher::Order &order, const retrylab::protocol::CallAnswer &answer);
-    /// After served(), and after the next order has begun, if there is one.
-    void wentOn();
-    /// No other process will do better.
+    /// Emitted after served(), once any next order has started.
+    void changed();
+    /// The process cannot be started.
     void failed(const retrylab::Error &error);
 
 private:
     void serveNext();
     void startProcess();
     void openFile();
-    void tell(const Error &error);
-    void giveOrder();
+    void reportError(const Error &error);
+    void sendOrder();
     void onMessage(const protocol::Message &message);
     void onEnded(int signal);
     void answer(const protocol::CallAnswer &answer);
 
     const Experiment &m_experiment;
     QString m_path;
+    bool m_skipsSyncs = false;
     WorkerPool &m_pool;
     const LabClock &m_clock;
-    std::unique_ptr<OutsideFile> m_file; ///< None: nothing of this run reaches beyond the lab file.
+    std::unique_ptr<OutsideFile> m_file; ///< Null if the run uses no service.
     std::unique_ptr<WorkerProcess> m_process;
     bool m_isOpen = false; ///< The process has opened the file.
-    QList<Order> m_orders; ///< Not begun yet.
-    Order m_order;         ///< The last that was begun.
-    bool m_isBusy = false; ///< With that one.
+    QList<Order> m_orders; ///< Not started yet.
+    Order m_order;         ///< The latest one started.
+    bool m_isBusy = false; ///< With m_order.
     int m_callsServed = 0;
 };
 

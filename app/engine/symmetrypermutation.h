@@ -2,55 +2,57 @@
 
 #include "experiment/choice.h"
 
-#include <QHash>
+#include <QHashFunctions>
 
 namespace retrylab {
 
-/// What the workers and clients of a run are called by somebody who looks only at what they do: place i is worker (or client)
-/// workers[i] of the run. Two runs in the same state can have come there with different ones in the same parts.
+/// A permutation of worker and client indices, for symmetry reduction (Ip and Dill, "Better verification through symmetry").
+/// Position i of the canonical state holds worker workers[i] or client clients[i] of the run.
 struct SymmetryPermutation
 {
     QList<int> workers;
     QList<int> clients;
 
-    const QList<int> &of(const Choice &choice) const { return choice.isOfClient() ? clients : workers; }
-    /// From the run's number to the place, and back.
-    Choice placed(Choice choice) const
+    /// Maps a choice from the run's indices to canonical positions.
+    Choice toCanonical(Choice choice) const
     {
-        choice.index = int(of(choice).indexOf(choice.index));
+        choice.index = int(indicesFor(choice).indexOf(choice.index));
         return choice;
     }
-    Choice numbered(Choice choice) const
+    Choice fromCanonical(Choice choice) const
     {
-        choice.index = of(choice)[choice.index];
+        choice.index = indicesFor(choice)[choice.index];
         return choice;
     }
-    /// With the numbers that the places of this one have in another. Who is new there keeps the number: the next free one.
-    SymmetryPermutation in(const SymmetryPermutation &other) const
+    /// This permutation followed by the other. An index that the other lacks belongs to a new worker and is unchanged.
+    SymmetryPermutation followedBy(const SymmetryPermutation &other) const
     {
-        const auto renamed = [](QList<int> numbers, const QList<int> &by) {
-            for (int &number : numbers)
-                number = number < by.size() ? by[number] : number;
-            return numbers;
+        const auto mapped = [](QList<int> indices, const QList<int> &by) {
+            for (int &index : indices)
+                index = index < by.size() ? by[index] : index;
+            return indices;
         };
-        return {renamed(workers, other.workers), renamed(clients, other.clients)};
+        return {mapped(workers, other.workers), mapped(clients, other.clients)};
     }
-    /// The places that its numbers have in another; who is new keeps the number.
-    SymmetryPermutation from(const SymmetryPermutation &other) const
+    /// This permutation followed by the inverse of the other.
+    SymmetryPermutation relativeTo(const SymmetryPermutation &other) const
     {
-        const auto places = [](QList<int> numbers, const QList<int> &in) {
-            for (int &number : numbers)
-                number = in.contains(number) ? int(in.indexOf(number)) : number;
-            return numbers;
+        const auto mapped = [](QList<int> indices, const QList<int> &by) {
+            for (int &index : indices)
+                index = by.contains(index) ? int(by.indexOf(index)) : index;
+            return indices;
         };
-        return {places(workers, other.workers), places(clients, other.clients)};
+        return {mapped(workers, other.workers), mapped(clients, other.clients)};
     }
     bool operator==(const SymmetryPermutation &) const = default;
+
+private:
+    const QList<int> &indicesFor(const Choice &choice) const { return choice.isOfClient() ? clients : workers; }
 };
 
-inline size_t qHash(const SymmetryPermutation &naming, size_t seed = 0)
+inline size_t qHash(const SymmetryPermutation &permutation, size_t seed = 0)
 {
-    return qHashMulti(seed, naming.workers, naming.clients);
+    return qHashMulti(seed, permutation.workers, permutation.clients);
 }
 
 } // namespace retrylab

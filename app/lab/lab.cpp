@@ -1,6 +1,7 @@
 #include "lab/lab.h"
 
 #include "engine/replayer.h"
+#include "narration/headline.h"
 
 #include <QDir>
 #include <QFileInfo>
@@ -14,6 +15,11 @@ namespace {
 constexpr int kFlushMs = 33;
 constexpr int kPromptFlushes = 8;
 constexpr int kWarmWorkers = 2; // The one that is killed and the one that takes the retry.
+}
+
+bool raisesQuestion(const Timeline &timeline)
+{
+    return questionNow(timeline.latest(), timeline.events().constLast()).has_value();
 }
 
 Lab::Lab(const QString &workerProgram, QObject *parent)
@@ -141,7 +147,7 @@ void Lab::begin(const Experiment &wanted, int pace)
     });
     m_run->holdClock();
     m_run->setStepsInto(m_stepsInto);
-    m_run->setAsks(m_asks);
+    setAsks(m_asks);
     if (const auto earlier = std::exchange(m_toTakeUp, std::nullopt); earlier && earlier->recording.experiment == experiment)
         lead(*m_run, *earlier);
     m_run->setPace(pace);
@@ -188,7 +194,7 @@ void Lab::lead(Run &run, const Earlier &earlier)
     connect(leader, &Replayer::failed, this, &Lab::failed);
     const auto letGo = [this, &run] {
         run.setStepsInto(m_stepsInto);
-        run.setAsks(m_asks);
+        setAsks(m_asks);
     };
     connect(leader, &Replayer::arrived, this, [letGo, &run, then = earlier.then] {
         letGo();
@@ -241,7 +247,7 @@ void Lab::setAsks(bool asks)
 {
     m_asks = asks;
     if (m_run)
-        m_run->setAsks(asks);
+        m_run->pauseAfterCrash(asks ? raisesQuestion : Run::PausePredicate());
 }
 
 void Lab::reconcile()

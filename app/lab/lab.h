@@ -11,6 +11,9 @@
 
 namespace retrylab {
 
+/// Whether the crash that ends this timeline is one after which the user is asked for a prediction.
+bool raisesQuestion(const Timeline &timeline);
+
 /// The lab of the window: one lab file, the present run on it, and a batch of cases on files of their own.
 /// Lives in a thread of its own, since it waits for files; call its slots through queued connections.
 class Lab : public QObject
@@ -41,7 +44,7 @@ public Q_SLOTS:
     void onPausedRun(const std::function<void(retrylab::Run &)> &what);
     /// As Run::setStepsInto, for this run and those to come.
     void setStepsInto(bool into);
-    /// As Run::setAsks, for this run and those to come.
+    /// Whether to pause for a prediction after a crash, in this run and those to come.
     void setAsks(bool asks);
     /// As Run::reconcile(), with an answer also when there is nothing to mend.
     void reconcile();

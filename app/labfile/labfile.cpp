@@ -32,8 +32,6 @@ QString jobsTable(const QString &name, bool jobKey)
         .arg(name, jobKey ? QStringLiteral(", scope TEXT, rid TEXT, UNIQUE(scope, rid)") : QString());
 }
 
-const QString kHasJobKey = QStringLiteral("(SELECT COUNT(*) = 2 FROM pragma_table_info('jobs') WHERE name IN ('scope', 'rid'))");
-
 /// An older lab file has none.
 QString outboxTable()
 {
@@ -54,14 +52,16 @@ struct Beyond
 };
 
 /// The first of the columns is the key.
-QString selection(const QString &table, const QString &columns, const Beyond &beyond)
+QString selection(const QString &table, const QString &columns, const Beyond &beyond, qint64 /*rowCount*/)
 {
     return QStringLiteral("SELECT %1 FROM %2 WHERE %3 > %4 ORDER BY %3 LIMIT %5")
         .arg(columns, table, columns.section(u',', 0, 0)).arg(beyond.key).arg(beyond.limit);
 }
 
-QString selection(const QString &table, const QString &columns, const LabFile::Wanted &wanted)
+QString selection(const QString &table, const QString &columns, const LabFile::Wanted &wanted, qint64 rowCount)
 {
+    if (rowCount < wanted.last) // Much quicker to prepare.
+        return QStringLiteral("SELECT %1 FROM %2 ORDER BY 1 LIMIT %3").arg(columns, table).arg(wanted.last);
     const QString key = columns.section(u',', 0, 0);
     const QString select = QStringLiteral("SELECT %1 FROM %2 WHERE %3 ").arg(columns, table, key);
     // With fewer rows than are wanted there is no such key, and all are read.
@@ -132,13 +132,14 @@ QStringList LabFile::tables(TableKeys keys)
     return {jobsTable(QStringLiteral("jobs"), keys.job), requestsTable(QStringLiteral("requests"), keys.record), outboxTable()};
 }
 
-Result<std::unique_ptr<LabFile>> LabFile::open(const QString &path, const FileSettings &settings)
+Result<std::unique_ptr<LabFile>> LabFile::open(const QString &path, const FileSettings &settings, bool skipsSyncs)
 {
     if (const Result<> lab = inspect(path); !lab)
         return lab.error();
     const QString name = QUuid::createUuid().toString();
     // From here on the object removes the connection, also when opening fails.
     std::unique_ptr<LabFile> file(new LabFile(path, name, settings));
+    file->recorder().setSkipsSyncs(skipsSyncs);
     file->recorder().start();
     const auto db = openConnection(name, path, settings, file->m_vfs.uriQuery());
     file->recorder().stop();
@@ -229,14 +230,15 @@ Result<Tables> LabFile::readAfter(qint64 job, qint64 record, qint64 message, int
 }
 
 /// One table's rows and how many there are in all. A damaged one counts as empty: the others may still be read.
-template<typename Row>
-Result<> LabFile::readTable(const QString &name, const QString &select, QList<Row> &rows, qint64 &count, bool &damaged) const
+template<typename Row, typename Which>
+Result<> LabFile::readTable(const QString &name, const QString &columns, const Which &which, QList<Row> &rows, qint64 &count,
+                            bool &damaged) const
 {
     QSqlQuery query(database());
     query.setForwardOnly(true);
     if (query.exec(QStringLiteral("SELECT COUNT(*) FROM ") + name) && query.next()) {
         count = query.value(0).toLongLong();
-        if (query.exec(select)) {
+        if (query.exec(selection(name, columns, which, count))) {
             while (query.next())
                 rows.append(rowOf<Row>(query));
         }
@@ -260,22 +262,22 @@ Result<Tables> LabFile::readRows(const Which &jobs, const Which &records, const 
         return begun.error();
     const auto rows = [&]() -> Result<Tables> {
         Tables tables;
-        const auto schema = run(QStringLiteral("SELECT (SELECT COUNT(*) FROM sqlite_master WHERE name='outbox'), ") + kHasJobKey);
+        const auto schema = number(QStringLiteral("SELECT COUNT(*) FROM sqlite_master WHERE name='outbox'"));
         tables.damage.outbox = !schema && schema.error().code == ErrorCode::Corrupt;
         if (!schema && !tables.damage.outbox)
             return schema.error();
-        const bool hasOutbox = schema && schema->value(0).toInt() > 0;
-        const bool haveJobsKeys = schema && schema->value(1).toBool();
-        const QString ofJobs = haveJobsKeys ? QStringLiteral("id, payload, scope, rid") : QStringLiteral("id, payload, NULL, NULL");
-        if (auto done = readTable(QStringLiteral("jobs"), selection(QStringLiteral("jobs"), ofJobs, jobs),
+        const bool hasOutbox = schema && *schema > 0;
+        const auto jobKeys = hasJobKeys();
+        const QString ofJobs = jobKeys && *jobKeys ? QStringLiteral("id, payload, scope, rid") : QStringLiteral("id, payload, NULL, NULL");
+        if (auto done = readTable(QStringLiteral("jobs"), ofJobs, jobs,
                                   tables.jobs, tables.counts.jobs, tables.damage.jobs); !done)
             return done.error();
-        if (auto done = readTable(requests, selection(requests, QStringLiteral("rowid, scope, rid, payload, result, stored_at"), records),
+        if (auto done = readTable(requests, QStringLiteral("rowid, scope, rid, payload, result, stored_at"), records,
                                   tables.records, tables.counts.records, tables.damage.records); !done)
             return done.error();
         if (!hasOutbox)
             return tables;
-        if (auto done = readTable(outbox, selection(outbox, QStringLiteral("id, recipient, text, sent_at"), messages),
+        if (auto done = readTable(outbox, QStringLiteral("id, recipient, text, sent_at"), messages,
                                   tables.outbox, tables.messages, tables.damage.outbox); !done)
             return done.error();
         return tables;
@@ -301,11 +303,28 @@ Result<qint64> LabFile::dataVersion() const
 
 Result<LabFile::State> LabFile::state() const
 {
-    const auto row = run(QStringLiteral("SELECT (SELECT COUNT(*) FROM pragma_index_list('requests')), "
-                                        "user_version, ") + kHasJobKey + QStringLiteral(" FROM pragma_user_version"));
-    if (!row)
-        return row.error();
-    return State{{row->value(0).toInt() > 0, row->value(2).toBool()}, row->value(1).toUInt() == formatVersion};
+    const auto index = run(QStringLiteral("PRAGMA index_list(requests)"));
+    if (!index)
+        return index.error();
+    const auto version = number(QStringLiteral("PRAGMA user_version"));
+    const auto jobKeys = version ? hasJobKeys() : version.error();
+    if (!jobKeys)
+        return jobKeys.error();
+    return State{{index->isValid(), *jobKeys}, *version == formatVersion};
+}
+
+/// A plain PRAGMA is several times faster than its table-valued function.
+Result<bool> LabFile::hasJobKeys() const
+{
+    auto columns = run(QStringLiteral("PRAGMA table_info(jobs)"));
+    if (!columns)
+        return columns.error();
+    int keyColumns = 0;
+    for (; columns->isValid(); columns->next()) {
+        const QString name = columns->value(1).toString();
+        keyColumns += name == u"scope" || name == u"rid";
+    }
+    return keyColumns == 2;
 }
 
 Result<> LabFile::reset(TableKeys keys)

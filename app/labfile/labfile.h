@@ -35,7 +35,7 @@ public:
     /// The journal mode that the header of a lab file names: Wal, or else Delete, the default of the other modes.
     static std::optional<Journal> journalOf(const QString &path);
     /// Inspects first; never creates.
-    static Result<std::unique_ptr<LabFile>> open(const QString &path, const FileSettings &settings);
+    static Result<std::unique_ptr<LabFile>> open(const QString &path, const FileSettings &settings, bool skipsSyncs = false);
 
     ~LabFile();
     LabFile(const LabFile &) = delete;
@@ -93,10 +93,12 @@ private:
         bool isUpToDate = false;
     };
     Result<State> state() const;
+    Result<bool> hasJobKeys() const;
     template<typename Which>
     Result<Tables> readRows(const Which &jobs, const Which &records, const Which &messages) const;
-    template<typename Row>
-    Result<> readTable(const QString &name, const QString &select, QList<Row> &rows, qint64 &count, bool &damaged) const;
+    template<typename Row, typename Which>
+    Result<> readTable(const QString &name, const QString &columns, const Which &which, QList<Row> &rows, qint64 &count,
+                       bool &damaged) const;
     /// A statement that is done, and at its first row if it has one.
     Result<QSqlQuery> run(const QString &sql) const;
     Result<qint64> number(const QString &sql) const; ///< The first value of the first row.

@@ -22,6 +22,7 @@ struct RecordingVfs::State
     bool registered = false;
     bool keepData = true;
     bool running = false;
+    bool skipsSyncs = false;
     Gate gate;
     QList<FileOp> ops;
     QList<FileImage> initial;
@@ -148,8 +149,9 @@ int truncateFile(sqlite3_file *file, sqlite3_int64 size)
 int syncFile(sqlite3_file *file, int flags)
 {
     WatchedFile *self = watched(file);
+    const auto sync = [&] { return self->state->skipsSyncs ? SQLITE_OK : self->real()->pMethods->xSync(self->real(), flags); };
     if (!self->recorded)
-        return self->real()->pMethods->xSync(self->real(), flags);
+        return sync();
     FileOp op = self->op(FileOpKind::Sync);
     op.flags = flags;
     self->state->before(op);
@@ -158,7 +160,7 @@ int syncFile(sqlite3_file *file, int flags)
         self->state->done(std::move(op));
         return SQLITE_OK;
     }
-    const int rc = self->real()->pMethods->xSync(self->real(), flags);
+    const int rc = sync();
     if (rc != SQLITE_OK)
         return rc;
     self->state->done(std::move(op));
@@ -264,7 +266,7 @@ int deleteFile(sqlite3_vfs *vfs, const char *path, int syncDirectory)
     State *state = stateOf(vfs);
     const auto known = state->identities.find(path);
     if (known == state->identities.end())
-        return state->real->xDelete(state->real, path, syncDirectory);
+        return state->real->xDelete(state->real, path, syncDirectory && !state->skipsSyncs);
     FileOp op;
     op.kind = FileOpKind::Delete;
     op.file = known->second;
@@ -273,7 +275,7 @@ int deleteFile(sqlite3_vfs *vfs, const char *path, int syncDirectory)
     FileOp directory = op;
     directory.kind = FileOpKind::SyncDirectory;
     state->before(op);
-    const int rc = state->real->xDelete(state->real, path, syncDirectory);
+    const int rc = state->real->xDelete(state->real, path, syncDirectory && !state->skipsSyncs);
     if (rc != SQLITE_OK)
         return rc;
     state->identities.erase(path);
@@ -370,6 +372,7 @@ RecordingVfs::~RecordingVfs()
 bool RecordingVfs::isValid() const { return m->registered; }
 QString RecordingVfs::uriQuery() const { return QStringLiteral("vfs=") + QString::fromUtf8(m->name); }
 void RecordingVfs::setGate(Gate gate) { m->gate = std::move(gate); }
+void RecordingVfs::setSkipsSyncs(bool skips) { m->skipsSyncs = skips; }
 void RecordingVfs::stop() { m->running = false; }
 const QList<FileOp> &RecordingVfs::ops() const { return m->ops; }
 const QList<FileImage> &RecordingVfs::initial() const { return m->initial; }

@@ -6,6 +6,8 @@
 
 #include <QFile>
 #include <QFileInfo>
+#include <QHash>
+#include <QMutex>
 #include <QSqlDriver>
 #include <QSqlError>
 #include <QSqlQuery>
@@ -49,6 +51,27 @@ Result<> fill(const QString &path, FileMark mark, const QStringList &tables, Fil
     QSqlDatabase::removeDatabase(name);
     return result;
 }
+
+/// The bytes of each kind of empty scratch file. A search needs thousands, and copying is much faster than running the DDL.
+class EmptyFileCache
+{
+public:
+    QByteArray find(const QString &schema)
+    {
+        const QMutexLocker lock(&m_mutex);
+        return m_images.value(schema);
+    }
+    void insert(const QString &schema, const QString &path)
+    {
+        const QMutexLocker lock(&m_mutex);
+        if (QFile file(path); file.open(QIODevice::ReadOnly))
+            m_images.insert(schema, file.readAll());
+    }
+
+private:
+    QMutex m_mutex;
+    QHash<QString, QByteArray> m_images;
+};
 
 } // namespace
 
@@ -176,12 +199,24 @@ Result<> createFile(const QString &path, FileMark mark, const QStringList &table
         return Error{ErrorCode::DanglingLink, path, {}};
     if (info.exists())
         return Error{ErrorCode::FileExists, path, {}};
+    static EmptyFileCache cache;
+    const QString schema = QStringLiteral("%1 %2 ").arg(mark.applicationId).arg(mark.formatVersion) + tables.join(u';');
+    if (const QByteArray image = care == FileCare::Scratch ? cache.find(schema) : QByteArray(); !image.isEmpty()) {
+        QFile copy(path);
+        if (copy.open(QIODevice::WriteOnly | QIODevice::NewOnly | QIODevice::Unbuffered)) {
+            if (copy.write(image) == image.size())
+                return Done{};
+            copy.remove(); // SQLite will report the cause below.
+        }
+    }
     const QString draft = path + QStringLiteral(".new-") + QUuid::createUuid().toString(QUuid::Id128);
     QFile file(draft);
     if (!file.open(QIODevice::WriteOnly | QIODevice::NewOnly))
         return Error{ErrorCode::CannotCreate, path, file.errorString()};
     file.close();
     Result<> filled = fill(draft, mark, tables, care);
+    if (filled && care == FileCare::Scratch)
+        cache.insert(schema, draft);
     if (filled && !QFile::rename(draft, path))
         filled = Error{ErrorCode::CannotCreate, path, {}};
     if (!filled) {

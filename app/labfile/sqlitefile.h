@@ -22,7 +22,7 @@ struct FileMark
 /// Is this a file of that kind? Reads its header and changes not one byte.
 Result<> inspectFile(const QString &path, FileMark mark);
 
-/// Scratch skips the syncs: for a file that need not outlive a power cut.
+/// Scratch is for a private file that need not outlive a power cut: it is not synced, and may be written without a rename.
 enum class FileCare { Durable, Scratch };
 /// Makes a file with these tables in one rename, so that no half-made file is ever seen. Refuses to replace anything.
 /// Its folder must be there: one that a signal has just removed must not come back.

@@ -25,13 +25,14 @@ void LessonRunner::start(const QList<LessonRun> &runs)
     m_folder = std::make_unique<ScratchFolder>();
     if (!m_folder->isValid())
         return end(Error{ErrorCode::CannotCreate, m_folder->path(), m_folder->errorString()});
+    m_executor = std::make_unique<RunExecutor>(m_folder->path(), m_pool);
     m_pool.replenish();
     startNext();
 }
 
 void LessonRunner::cancel()
 {
-    m_run.reset();
+    m_executor.reset();
     m_search.reset();
     m_repairChecker.reset();
     m_pool.clear(); // They may have a file of the folder open.
@@ -39,7 +40,6 @@ void LessonRunner::cancel()
     m_findings.clear();
     m_runs.clear();
     m_at = 0;
-    m_files = 0;
 }
 
 void LessonRunner::startNext()
@@ -112,26 +112,26 @@ void LessonRunner::searched(const ScheduleReport &report)
 
 void LessonRunner::startProcesses(const Experiment &wanted)
 {
-    const QString file = m_folder->filePath(QStringLiteral("lesson-%1.sqlite").arg(++m_files));
-    if (const auto made = LabFile::create(file, wanted.design.recordKey, LabFile::Care::Scratch); !made)
-        return end(made.error());
     Experiment experiment = wanted;
-    experiment.emptyFirst = false;
     experiment.countedClock = true; // What a lesson says holds on a slow machine, too: nobody gives up there sooner.
-    m_run = std::make_unique<Run>(experiment, file, m_pool);
-    connect(m_run.get(), &Run::settled, this, &LessonRunner::settled, Qt::QueuedConnection);
-    m_run->start();
+    const auto keep = [this](const RunResult &result) {
+        if (result.error)
+            return end(result.error);
+        m_findings[present().id].recording = result.recording;
+        ++m_at;
+        startNext();
+    };
+    m_executor->submit({.experiment = experiment, .finished = keep, .followUp = [this](Run &run) { return followUp(run); }});
 }
 
-void LessonRunner::settled()
+/// Notes the moment at which the run has settled, and starts the lesson's next action on it, if there is one.
+bool LessonRunner::followUp(Run &live)
 {
-    if (!m_run || sender() != m_run.get() || !m_run->isSettled())
-        return;
-    const Timeline &timeline = m_run->timeline();
+    const Timeline &timeline = live.timeline();
     const LessonRun &run = present();
     Finding &finding = m_findings[run.id];
     if (run.kind == LessonRun::Kind::Schedules) {
-        note(QStringLiteral("shortest"));
+        note(live, QStringLiteral("shortest"));
     } else if (m_followUp == 0) {
         // Just after the kill: the first event that knows what it left.
         for (qsizetype at = 1; at <= timeline.events().size() && timeline.latest().kill(); ++at) {
@@ -145,40 +145,30 @@ void LessonRunner::settled()
                 break;
             }
         }
-        note(QStringLiteral("end"));
+        note(live, QStringLiteral("end"));
     } else {
-        note(run.then[m_followUp - 1].id);
+        note(live, run.then[m_followUp - 1].id);
     }
-    if (const auto error = timeline.latest().error())
-        return end(error);
-    while (run.kind == LessonRun::Kind::Processes && m_followUp < run.then.size()) {
-        const LessonRun::FollowUp &next = run.then[m_followUp++];
-        Request request = run.experiment.request;
-        if (!next.payload.isEmpty())
-            request.payload = next.payload;
-        switch (next.kind) {
-        case LessonRun::FollowUp::Kind::Ask: m_run->askAgain(request); break;
-        case LessonRun::FollowUp::Kind::DeleteRecords: m_run->deleteRecords(); break;
-        case LessonRun::FollowUp::Kind::Wait: m_run->moveClock(next.seconds); break;
-        case LessonRun::FollowUp::Kind::Reconcile: m_run->reconcile(); break;
-        }
-        if (!m_run->isSettled())
-            return; // It will be.
-        note(next.id);
-        if (const auto error = timeline.latest().error())
-            return end(error);
+    if (run.kind != LessonRun::Kind::Processes || m_followUp == run.then.size())
+        return false;
+    const LessonRun::FollowUp &next = run.then[m_followUp++];
+    Request request = run.experiment.request;
+    if (!next.payload.isEmpty())
+        request.payload = next.payload;
+    switch (next.kind) {
+    case LessonRun::FollowUp::Kind::Ask: live.askAgain(request); break;
+    case LessonRun::FollowUp::Kind::DeleteRecords: live.deleteRecords(); break;
+    case LessonRun::FollowUp::Kind::Wait: live.moveClock(next.seconds); break;
+    case LessonRun::FollowUp::Kind::Reconcile: live.reconcile(); break;
     }
-    finding.recording = m_run->recording();
-    m_run.reset();
-    ++m_at;
-    startNext();
+    return true;
 }
 
-void LessonRunner::note(const QString &moment)
+void LessonRunner::note(const Run &run, const QString &moment)
 {
     Finding &finding = m_findings[present().id];
-    finding.events.insert(moment, m_run->timeline().events().size());
-    finding.moments.insert(moment, m_run->timeline().latest());
+    finding.events.insert(moment, run.timeline().events().size());
+    finding.moments.insert(moment, run.timeline().latest());
 }
 
 void LessonRunner::end(const std::optional<Error> &error)

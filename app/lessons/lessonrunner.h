@@ -1,6 +1,6 @@
 #pragma once
 
-#include "engine/run.h"
+#include "engine/runexecutor.h"
 #include "labfile/scratchfolder.h"
 #include "lessons/finding.h"
 
@@ -32,8 +32,8 @@ Q_SIGNALS:
 private:
     void startNext();
     void startProcesses(const Experiment &experiment);
-    void settled();
-    void note(const QString &moment);
+    bool followUp(Run &run);
+    void note(const Run &run, const QString &moment);
     void searched(const ScheduleReport &report);
     void attacked(const RepairResult &result, const std::optional<Error> &error);
     void end(const std::optional<Error> &error);
@@ -44,12 +44,11 @@ private:
     QList<LessonRun> m_runs;
     int m_at = 0;
     int m_followUp = 0; ///< Of the present run, the next one to do.
-    int m_files = 0;
     Findings m_findings;
     std::unique_ptr<ScratchFolder> m_folder;
     std::unique_ptr<ScheduleSearch> m_search;
     std::unique_ptr<RepairChecker> m_repairChecker;
-    std::unique_ptr<Run> m_run;
+    std::unique_ptr<RunExecutor> m_executor;
 };
 
 } // namespace retrylab

@@ -14,9 +14,9 @@ namespace retrylab {
 namespace {
 
 const QString kUndisturbed = QStringLiteral("undisturbed"), kRace = QStringLiteral("race"), kAttack = QStringLiteral("attack");
-constexpr std::array<QStringView, 4> kEndIds{u"holds", u"breaks", u"drops", u"refuses"}; ///< By Mended::End.
+constexpr std::array<QStringView, 4> kEndIds{u"holds", u"breaks", u"drops", u"refuses"}; ///< Indexed by RepairResult::End.
 
-/// Whether a run does all that the steps before the repair were to do.
+/// Whether the run has every kind of effect that the original design had.
 bool doesTheWorkOf(const Design &before, const Moment &end)
 {
     return (before.itemCount() == 0 || end.counts().jobs > 0) && (!before.charges() || end.chargeCount() > 0) &&
@@ -58,7 +58,7 @@ QList<QList<Step>> movedOnce(const QList<Step> &from, const QList<Step> &offered
     return all;
 }
 
-/// From both ends: what a move has done, another one undoes.
+/// Bidirectional breadth-first search; every move has an inverse.
 std::optional<int> movesBetween(const QList<Step> &from, const QList<Step> &to, int most)
 {
     if (qAbs(from.size() - to.size()) > most) // A move changes the length by at most one.
@@ -96,15 +96,15 @@ QString repairResultText(const QString &id)
     return {};
 }
 
-RepairChecker::RepairChecker(const Experiment &mended, const Design &before, WorkerPool &pool, QObject *parent)
-    : QObject(parent), m_experiment(mended), m_before(before), m_pool(pool)
+RepairChecker::RepairChecker(const Experiment &repaired, const Design &before, WorkerPool &pool, QObject *parent)
+    : QObject(parent), m_experiment(repaired), m_before(before), m_pool(pool)
 {
     m_experiment.countedClock = true;
 }
 
 RepairChecker::~RepairChecker() = default;
 
-/// The first run tells whether it works at all; the others are told by what they show.
+/// Quick checks first: no fault, every kill point and one race. The first failing case in that order is reported.
 void RepairChecker::start()
 {
     if (!m_folder.isValid() || !QDir(m_folder.path()).mkdir(kAttack))
@@ -120,7 +120,7 @@ void RepairChecker::start()
         if (const auto fault = faultIn(endOf(recording), index == 0); fault && index < first->first)
             *first = {index, {*fault, recording, {}, {}}};
     });
-    // Queued: the batch must have left its own code before it is deleted.
+    // Queued, because the batch is deleted in response.
     connect(
         m_batch.get(), &Batch::caseFailed, this, [this](int, const Error &error) { end({}, error); }, Qt::QueuedConnection);
     connect(
@@ -142,13 +142,13 @@ std::optional<RepairResult::End> RepairChecker::faultIn(const Moment &end, bool 
         return RepairResult::End::DropsWork;
     if (isBad(end.verdict()))
         return RepairResult::End::Breaks;
-    const bool isTold = std::all_of(end.clients().cbegin(), end.clients().cend(), [](const Moment::Client &client) {
+    const bool allSucceeded = std::all_of(end.clients().cbegin(), end.clients().cend(), [](const Moment::Client &client) {
         return client.reply && (client.reply->kind == ReplyKind::New || client.reply->kind == ReplyKind::Replay);
     });
-    return isTold ? std::nullopt : std::optional(RepairResult::End::Refuses);
+    return allSucceeded ? std::nullopt : std::optional(RepairResult::End::Refuses);
 }
 
-/// With everything that the lab has, up to the first weakness.
+/// The full search, stopped at the first counterexample.
 void RepairChecker::attack()
 {
     m_attack = std::make_unique<Attack>(m_experiment, AttackOptions(), m_folder.filePath(kAttack), m_pool);

@@ -1,44 +1,44 @@
 #pragma once
 
 #include "checker/attack.h"
+#include "engine/batch.h"
 #include "labfile/scratchfolder.h"
 
 namespace retrylab {
 
-/// How many moves lead from these steps to those. A move takes one step to another place, or adds, removes or replaces one.
-/// Nothing if it takes more than most.
+/// The edit distance between two step lists, where one move relocates, adds, removes or replaces a step.
+/// Nothing if it exceeds most.
 std::optional<int> movesBetween(const QList<Step> &from, const QList<Step> &to, int most);
-/// All that one move makes of them, with these steps to add; each once.
+/// Every distinct list that is one move away, using the offered steps.
 QList<QList<Step>> movedOnce(const QList<Step> &from, const QList<Step> &offered);
 
-/// What came of a repaired server.
 struct RepairResult
 {
     enum class End {
-        Holds, ///< Nothing broke it.
+        Holds, ///< No failure was found.
         Breaks,
-        DropsWork, ///< It does not do any more what it did before the repair.
+        DropsWork, ///< An effect of the original design is missing.
         Refuses,   ///< Some client is never answered NEW or REPLAY.
     };
     End end = End::Holds;
-    Recording shown;     ///< The run that shows it.
+    Recording shown;     ///< The run that demonstrates the result.
     AttackReport search; ///< What was tested, if the repair holds.
-    QString weakness;    ///< What broke it, in the language of that time; empty: nothing did.
+    QString weakness;    ///< The translated name of the counterexample, if any.
 };
 
 /// "holds", "breaks", …: the same in every language.
 QString repairResultId(RepairResult::End end);
-/// "It holds", …, in the present language; empty for an unknown word.
+/// The translated text of such an ID; empty if it is unknown.
 QString repairResultText(const QString &id);
 
-/// Tries a repaired server with real processes: undisturbed, killed at every point, with two clients at a time, and then by the
-/// whole attack. It ends with the first fault. Same thread as its pool; needs an event loop.
+/// Tests a repaired design: without faults, at every kill point, in one race, and then with the full attack. Stops at the first
+/// failure. It needs an event loop in the thread of its pool.
 class RepairChecker : public QObject
 {
     Q_OBJECT
 public:
-    /// mended: with the repaired design. The pool must outlive it.
-    RepairChecker(const Experiment &mended, const Design &before, WorkerPool &pool, QObject *parent = nullptr);
+    /// The pool must outlive it.
+    RepairChecker(const Experiment &repaired, const Design &before, WorkerPool &pool, QObject *parent = nullptr);
     ~RepairChecker() override;
 
     void start();

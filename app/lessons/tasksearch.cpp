@@ -19,28 +19,28 @@ QString textOf(const QJsonObject &solution)
     return QString::fromUtf8(QJsonDocument(solution).toJson(QJsonDocument::Compact));
 }
 
-/// What is to be written over the run that was given.
-QJsonObject solutionOf(const Attempt &attempt, const Experiment &given)
+/// The fields of a lesson's "solution": what differs from the given run.
+QJsonObject solutionOf(const FaultPlan &plan, const Experiment &given)
 {
     QJsonObject solution;
-    if (attempt.experiment.clients > given.clients)
-        solution[u"clients"] = attempt.experiment.clients;
-    if (attempt.experiment.firstTryDelayMs > given.firstTryDelayMs)
-        solution[u"firstTryDelayMs"] = attempt.experiment.firstTryDelayMs;
-    if (!attempt.experiment.schedule.isEmpty())
-        solution[u"schedule"] = scheduleText(attempt.experiment.schedule);
+    if (plan.experiment.clients > given.clients)
+        solution[u"clients"] = plan.experiment.clients;
+    if (plan.experiment.firstTryDelayMs > given.firstTryDelayMs)
+        solution[u"firstTryDelayMs"] = plan.experiment.firstTryDelayMs;
+    if (!plan.experiment.schedule.isEmpty())
+        solution[u"schedule"] = scheduleText(plan.experiment.schedule);
     const auto followUp = [](const QString &id, const QString &action) {
         return QJsonObject{{QStringLiteral("id"), id}, {QStringLiteral("do"), action}};
     };
     QJsonArray then;
-    if (attempt.waitSeconds > 0) {
+    if (plan.waitSeconds > 0) {
         QJsonObject wait = followUp(QStringLiteral("later"), QStringLiteral("wait"));
-        wait[u"seconds"] = attempt.waitSeconds;
+        wait[u"seconds"] = plan.waitSeconds;
         then << wait << followUp(QStringLiteral("again"), QStringLiteral("ask"));
     }
-    for (int i = 1; i <= attempt.deletions; ++i) {
+    for (int i = 1; i <= plan.deletions; ++i) {
         then << followUp(QStringLiteral("deleted-%1").arg(i), QStringLiteral("delete-records"));
-        if (i < attempt.deletions || !attempt.endsWithDeletion)
+        if (i < plan.deletions || !plan.endsWithDeletion)
             then << followUp(QStringLiteral("retried-%1").arg(i), QStringLiteral("ask"));
     }
     if (!then.isEmpty())
@@ -70,24 +70,22 @@ void TaskSearch::start()
         searchRepairs();
 }
 
-// ---- break it ----
-
 void TaskSearch::searchFaults()
 {
     const auto isBroken = [this](const Moment &end) { return isReached(m_question.wanted, end); };
-    m_acts = std::make_unique<MinimalFaultSearch>(givenFor(m_lesson, m_question), m_question.task.means, isBroken,
-                                                  m_folder.path(), m_pool);
-    // A known way is tried when it is checked; here, whether there is a shorter one. A number alone is only a claim.
+    m_faultSearch = std::make_unique<MinimalFaultSearch>(givenFor(m_lesson, m_question), m_question.task.means, isBroken,
+                                                         m_folder.path(), m_pool);
+    // A stated solution is verified elsewhere, so look only for a shorter one. A count without a solution must be reached.
     if (const Task &task = m_question.task; task.fewest > 0)
-        m_acts->setMaxFaults(task.solution.id.isEmpty() ? task.fewest : task.fewest - 1);
-    // Queued: the search must have left its own code before it is deleted.
-    connect(m_acts.get(), &MinimalFaultSearch::finished, this, &TaskSearch::onFaultSearchFinished, Qt::QueuedConnection);
-    m_acts->start();
+        m_faultSearch->setMaxFaults(task.solution.id.isEmpty() ? task.fewest : task.fewest - 1);
+    // Queued, because the search is deleted in response.
+    connect(m_faultSearch.get(), &MinimalFaultSearch::finished, this, &TaskSearch::onFaultSearchFinished, Qt::QueuedConnection);
+    m_faultSearch->start();
 }
 
 void TaskSearch::onFaultSearchFinished(const FaultSearchReport &report)
 {
-    m_acts.reset();
+    m_faultSearch.reset();
     const int known = m_question.task.fewest;
     if (report.error)
         return Q_EMIT finished(report.error->text(), {});
@@ -101,26 +99,24 @@ void TaskSearch::onFaultSearchFinished(const FaultSearchReport &report)
                                 : LessonText::tr("no solution found for task “%1”; runs tried: %2");
         return Q_EMIT finished(why.arg(m_question.id).arg(report.runs), {});
     }
-    if (report.shortest->acts == 0)
+    if (report.shortest->faults == 0)
         return Q_EMIT finished(LessonText::tr("task “%1” is already solved at the start").arg(m_question.id), {});
     const QString shortest = LessonText::tr("“acts”: %1, “solution”: %2")
-                                 .arg(report.shortest->acts)
+                                 .arg(report.shortest->faults)
                                  .arg(textOf(solutionOf(*report.shortest, givenFor(m_lesson, m_question))));
     const QString
-        wrong = LessonText::tr("task “%1” can be solved with fewer actions: %2").arg(m_question.id).arg(report.shortest->acts);
-    Q_EMIT finished(report.shortest->acts < known ? wrong : QString(), shortest);
+        wrong = LessonText::tr("task “%1” can be solved with fewer actions: %2").arg(m_question.id).arg(report.shortest->faults);
+    Q_EMIT finished(report.shortest->faults < known ? wrong : QString(), shortest);
 }
-
-// ---- mend it ----
 
 void TaskSearch::searchRepairs()
 {
     m_seen = {m_lesson.run(m_question.wanted.fact.run)->experiment.design.steps};
-    m_repairs = m_seen; // Without a move it must be broken.
+    m_repairs = m_seen; // The unchanged design must fail.
     tryNextRepair();
 }
 
-/// Those of a known solution are tried when it is checked; here, whether fewer moves do.
+/// Breadth-first search over edits. A stated solution is verified elsewhere, so it looks only for a shorter one.
 void TaskSearch::tryNextRepair()
 {
     const LessonRun &given = *m_lesson.run(m_question.wanted.fact.run);

@@ -36,7 +36,7 @@ private:
     const Question &m_question;
     WorkerPool &m_pool;
     ScratchFolder m_folder;
-    std::unique_ptr<MinimalFaultSearch> m_acts;
+    std::unique_ptr<MinimalFaultSearch> m_faultSearch;
     std::unique_ptr<RepairChecker> m_repairChecker;
     QList<QList<Step>> m_repairs, m_seen; ///< With as many moves as are tried at present: to try, and all of them.
     int m_moves = 0;

@@ -37,10 +37,10 @@ QStringList tables()
 
 } // namespace
 
-Result<std::unique_ptr<OutsideFile>> OutsideFile::open(const QString &path)
+Result<std::unique_ptr<OutsideFile>> OutsideFile::open(const QString &path, bool skipsSyncs)
 {
     if (!QFileInfo::exists(path)) {
-        const auto made = createFile(path, mark, tables());
+        const auto made = createFile(path, mark, tables(), skipsSyncs ? FileCare::Scratch : FileCare::Durable);
         if (!made && !QFileInfo::exists(path)) // Else another process was quicker.
             return made.error();
     }
@@ -50,8 +50,14 @@ Result<std::unique_ptr<OutsideFile>> OutsideFile::open(const QString &path)
     std::unique_ptr<OutsideFile> file(new OutsideFile(path, QUuid::createUuid().toString()));
     // WAL with NORMAL never waits for the disk, and neither does who looks for who writes: what was committed outlives
     // any process, if not a power cut.
-    if (const auto db = openConnection(file->m_connection, path, {Journal::Wal, Synchronous::Normal}); !db)
+    const FileSettings settings{Journal::Wal, skipsSyncs ? Synchronous::Off : Synchronous::Normal};
+    const auto db = openUnread(file->m_connection, path, settings.lockWaitMs);
+    if (!db)
         return db.error();
+    if (skipsSyncs) // Also while switching to WAL.
+        QSqlQuery(*db).exec(QStringLiteral("PRAGMA synchronous=0"));
+    if (const auto applied = applySettings(*db, path, settings); !applied)
+        return applied.error();
     if (const auto ready = file->bringUpToDate(); !ready)
         return ready.error();
     return file;

@@ -32,7 +32,7 @@ public:
     static constexpr FileMark mark{0x52744f75, 2};
 
     /// Makes the file if there is none. Refuses, and never changes, what is no such file; see inspectFile().
-    static Result<std::unique_ptr<OutsideFile>> open(const QString &path);
+    static Result<std::unique_ptr<OutsideFile>> open(const QString &path, bool skipsSyncs = false);
     ~OutsideFile();
     OutsideFile(const OutsideFile &) = delete;
     OutsideFile &operator=(const OutsideFile &) = delete;

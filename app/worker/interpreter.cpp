@@ -48,6 +48,7 @@ void Interpreter::open(const Open &command)
 {
     obey(Close{});
     m_memory.clear();
+    m_files.setSkipsSyncs(command.skipsSyncs);
     Result<> lab = LabFile::inspect(command.file);
     if (lab) {
         if (const auto db = openUnread(connectionName(), command.file, 0, m_files.uriQuery())) {

@@ -205,7 +205,8 @@ QByteArray encode(const Command &command)
                              {QStringLiteral("file"), c.file},
                              {QStringLiteral("journal"), journalWord(c.settings.journal)},
                              {QStringLiteral("synchronous"), synchronousWord(c.settings.synchronous)},
-                             {QStringLiteral("lockWaitMs"), c.settings.lockWaitMs}});
+                             {QStringLiteral("lockWaitMs"), c.settings.lockWaitMs},
+                             {QStringLiteral("skipsSyncs"), c.skipsSyncs}});
             },
             [](const Handle &c) {
                 return line({{kDo, QStringLiteral("handle")},
@@ -230,7 +231,8 @@ QByteArray encode(const Command &command)
             [](const OpenOutside &c) {
                 return line({{kDo, QStringLiteral("openOutside")},
                              {QStringLiteral("file"), c.file},
-                             {QStringLiteral("recognises"), c.recognises}});
+                             {QStringLiteral("recognises"), c.recognises},
+                             {QStringLiteral("skipsSyncs"), c.skipsSyncs}});
             },
             [](const Serve &c) {
                 return line({{kDo, QStringLiteral("serve")},
@@ -252,7 +254,7 @@ Result<Command> decodeCommand(QByteArrayView bytes)
     Reader in(*json);
     const QString verb = in.text(kDo);
     if (verb == u"open") {
-        Open open{in.text(QLatin1StringView("file")), {}};
+        Open open{in.text(QLatin1StringView("file")), {}, in.optionalFlag(QLatin1StringView("skipsSyncs")).value_or(false)};
         const auto journal = journalFromWord(in.text(QLatin1StringView("journal")));
         const auto synchronous = synchronousFromWord(in.text(QLatin1StringView("synchronous")));
         in.need(journal.has_value(), QLatin1StringView("journal"));
@@ -288,7 +290,8 @@ Result<Command> decodeCommand(QByteArrayView bytes)
         return checked<CallAnswer, Command>(in, read);
     }
     if (verb == u"openOutside")
-        return checked<OpenOutside, Command>(in, {in.text(QLatin1StringView("file")), in.flag(QLatin1StringView("recognises"))});
+        return checked<OpenOutside, Command>(in, {in.text(QLatin1StringView("file")), in.flag(QLatin1StringView("recognises")),
+                                                  in.optionalFlag(QLatin1StringView("skipsSyncs")).value_or(false)});
     if (verb == u"serve") {
         Reader call(in.object(QLatin1StringView("call")));
         const Serve serve{callFrom(call), Serve::Stop(in.number(QLatin1StringView("stop"), -1, 1))};

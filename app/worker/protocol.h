@@ -24,6 +24,7 @@ struct Open
 {
     QString file;
     FileSettings settings;
+    bool skipsSyncs = false; ///< See RecordingVfs::setSkipsSyncs().
     bool operator==(const Open &) const = default;
 };
 
@@ -92,6 +93,7 @@ struct OpenOutside
 {
     QString file;
     bool recognises = false;
+    bool skipsSyncs = false;
     bool operator==(const OpenOutside &) const = default;
 };
 

@@ -34,7 +34,7 @@ void Service::obey(const Command &command)
 void Service::open(const OpenOutside &command)
 {
     m_file.reset(); // Its locks would go with the look into the new one, if that is the same.
-    auto opened = OutsideFile::open(command.file);
+    auto opened = OutsideFile::open(command.file, command.skipsSyncs);
     if (!opened)
         return m_say(Trouble{opened.error()});
     m_file = std::move(*opened);

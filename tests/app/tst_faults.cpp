@@ -1,4 +1,5 @@
 #include "narration/eventtext.h"
+#include "lab/lab.h"
 #include "support/labtest.h"
 #include "support/ordinaryuser.h"
 #include "support/terminal.h"
@@ -189,7 +190,7 @@ private Q_SLOTS:
             Run run(experiment, file, lab.pool());
             bool isAsked = false;
             connect(&run, &Run::questionRaised, this, [&isAsked] { isAsked = true; });
-            run.setAsks(way.isEmpty());
+            run.pauseAfterCrash(way.isEmpty() ? raisesQuestion : Run::PausePredicate());
             run.setPace(way.isEmpty() ? 1 : int(Run::Paused));
             run.start();
             if (!way.isEmpty())

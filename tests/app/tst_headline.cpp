@@ -1,4 +1,5 @@
 #include "experiment/retention.h"
+#include "lab/lab.h"
 #include "narration/headline.h"
 #include "support/answerfirst.h"
 #include "support/labtest.h"
@@ -238,7 +239,7 @@ private Q_SLOTS:
         experiment
             .countedClock = true; // On a busy machine a client may ask again before the relay dies, and then nobody is asked.
         Run run(experiment, lab.file(), lab.pool());
-        run.setAsks(true);
+        run.pauseAfterCrash(raisesQuestion);
         run.setPace(1);
         std::optional<CrashQuestion> question;
         connect(
@@ -280,7 +281,7 @@ private Q_SLOTS:
     {
         LabTest lab;
         Run run(*killedAt(LabTest::experiment(u"effect-first"), u"before-insert-record"), lab.file(), lab.pool());
-        run.setAsks(true);
+        run.pauseAfterCrash(raisesQuestion);
         connect(&run, &Run::questionRaised, this, [] { QFAIL("asked"); });
         run.start();
         LabTest::settle(run);

@@ -1,4 +1,4 @@
-#include "checker/outcomeclass.h"
+#include "checker/searchoutcome.h"
 #include "support/labtest.h"
 
 using namespace retrylab;

@@ -67,7 +67,7 @@ Experiment generateExperiment(QRandomGenerator &random)
 }
 
 /// Interleaves the workers at random, and injects up to three kills, timeouts or message faults.
-Run::Director randomFaults(QRandomGenerator &random)
+Scheduler::Director randomFaults(QRandomGenerator &random)
 {
     return [&random, faults = random.bounded(4)](const QList<Choice> &among) mutable -> std::optional<Choice> {
         const Choice choice = pickOne(random, among);

@@ -15,7 +15,7 @@ namespace retrylab {
 
 namespace {
 
-using Attempt = History::Attempt;
+using SeenAttempt = History::Attempt;
 using Totals = History::Totals;
 using Kept = History::Kept;
 
@@ -45,14 +45,14 @@ bool isEmpty(const Totals &s)
     return s.jobs + s.records + s.mails + s.charges == 0 && !s.acked;
 }
 
-bool looked(const Attempt *by, bool found, std::initializer_list<Step> where)
+bool looked(const SeenAttempt *by, bool found, std::initializer_list<Step> where)
 {
     return by && by->lookup() && std::find(where.begin(), where.end(), *by->lookup()) != where.end() &&
            std::any_of(by->did.begin(), by->did.end(), [found](const auto &did) { return did.found == found; });
 }
 
 /// Whether the attempt looked up the record before inserting the job.
-bool hasLookedFirst(const Attempt &by)
+bool hasLookedFirst(const SeenAttempt &by)
 {
     for (const auto &one : by.did) {
         if (one.found)
@@ -63,7 +63,7 @@ bool hasLookedFirst(const Attempt &by)
     return false;
 }
 
-bool replied(const Attempt *by, ReplyKind kind, const QString &result = {})
+bool replied(const SeenAttempt *by, ReplyKind kind, const QString &result = {})
 {
     if (!by || !by->replied || by->replied->reply->kind != kind)
         return false;
@@ -71,7 +71,7 @@ bool replied(const Attempt *by, ReplyKind kind, const QString &result = {})
 }
 
 /// Whether the attempt's job was stored and a request has duplicate jobs.
-bool isDuplicateJob(const History &h, const Attempt *by)
+bool isDuplicateJob(const History &h, const SeenAttempt *by)
 {
     const int which = int(by - h.attempts.constData());
     return by && h.isKeptJobOf(which) && any(h, [](const Totals &s) { return s.jobs > 1; });
@@ -88,7 +88,7 @@ bool matchesItemCount(const History &h, const Claim &claim, Is is)
     });
 }
 
-bool hadCommittedBeforeItsReply(const Attempt &one)
+bool hadCommittedBeforeItsReply(const SeenAttempt &one)
 {
     bool hasJob = false;
     for (const protocol::StepDone &done : one.did) {
@@ -108,14 +108,14 @@ bool isSameJson(const QString &one, const QString &other)
 }
 
 /// The event count when this attempt's job was stored; 0 if it was not.
-int storedAt(const History &h, const Attempt *by)
+int storedAt(const History &h, const SeenAttempt *by)
 {
     const int which = int(by - h.attempts.constData());
     const auto job = std::find_if(h.jobs.begin(), h.jobs.end(), [which](const History::Job &one) { return one.by == which; });
     return job == h.jobs.end() ? 0 : job->at;
 }
 
-bool hasOthersRecordBefore(const History &h, const Attempt *by)
+bool hasOthersRecordBefore(const History &h, const SeenAttempt *by)
 {
     return std::any_of(h.records.begin(), h.records.end(), [&](const History::Record &one) {
         return one.row.rid == by->request.rid && one.row.scope == by->request.scope && one.at < storedAt(h, by);
@@ -136,8 +136,8 @@ bool isTrue(const Claim &claim, const History &h)
 {
     const QString value = claim.values.value(0);
     const QString second = claim.values.value(1);
-    const Attempt *by = h.named(value);
-    const Attempt *dead = h.dead < 0 ? nullptr : &h.attempts[h.dead];
+    const SeenAttempt *by = h.named(value);
+    const SeenAttempt *dead = h.dead < 0 ? nullptr : &h.attempts[h.dead];
     const Design &design = h.experiment.designOfTry(2);
     const bool isInside = h.killed && h.killed->op >= 0;
     const bool hasChanged = h.read && h.read->changes && !h.read->changes->rows.isEmpty();
@@ -238,13 +238,13 @@ bool isTrue(const Claim &claim, const History &h)
         return claim.values == QStringList{QString::number(h.requestsDoubled), QString::number(h.repliesDoubled)};
     case SentenceId::NoAnswer: {
         const auto hasNone = [&h](int client) {
-            return !anyAttempt(h, [client](const Attempt &one) {
+            return !anyAttempt(h, [client](const SeenAttempt &one) {
                 return one.client == client && one.replied && !one.replied->lost && !one.replied->late;
             });
         };
         return std::any_of(h.lastEventOf.keyBegin(), h.lastEventOf.keyEnd(), hasNone);
     }
-    case SentenceId::AnsweredLate: return anyAttempt(h, [](const Attempt &one) { return one.replied && one.replied->late; });
+    case SentenceId::AnsweredLate: return anyAttempt(h, [](const SeenAttempt &one) { return one.replied && one.replied->late; });
     case SentenceId::TookOver:
         return replied(by, ReplyKind::New, second) && by->has(Step::ReserveRecord) && by->resultOf(Step::ReserveRecord)->tookOver;
     case SentenceId::FoundNone:
@@ -277,7 +277,7 @@ bool isTrue(const Claim &claim, const History &h)
     case SentenceId::FinishedMeanwhile: return replied(by, ReplyKind::Replay, second) && looked(by, true, {Step::FinishRecord});
     case SentenceId::OtherPayload: return replied(by, ReplyKind::PayloadConflict) && by->lookup() && !by->has(Step::InsertJob);
     case SentenceId::SameAsJson:
-        return anyAttempt(h, [&h](const Attempt &one) {
+        return anyAttempt(h, [&h](const SeenAttempt &one) {
             return replied(&one, ReplyKind::PayloadConflict) &&
                    std::any_of(h.records.begin(), h.records.end(), [&one](const auto &record) {
                        return record.row.rid == one.request.rid && isSameJson(record.row.payload, one.request.payload);
@@ -292,22 +292,22 @@ bool isTrue(const Claim &claim, const History &h)
     case SentenceId::KeyRefused: return replied(by, ReplyKind::KeyTaken) && by->hasFailedAt(Step::InsertRecord);
     case SentenceId::LeaseWasLost: return replied(by, ReplyKind::KeyTaken) && by->hasFailedAt(Step::FinishRecord);
     case SentenceId::JobRolledBack:
-        return anyAttempt(h, [&h](const Attempt &one) {
+        return anyAttempt(h, [&h](const SeenAttempt &one) {
             return replied(&one, ReplyKind::KeyTaken) && one.has(Step::InsertJob) && one.did.constLast().rolledBack &&
                    !h.isKeptJobOf(int(&one - h.attempts.constData()));
         });
-    case SentenceId::TooOld: return anyAttempt(h, [](const Attempt &one) { return replied(&one, ReplyKind::Expired); });
+    case SentenceId::TooOld: return anyAttempt(h, [](const SeenAttempt &one) { return replied(&one, ReplyKind::Expired); });
     case SentenceId::NewerStands:
-        return anyAttempt(h, [](const Attempt &one) {
+        return anyAttempt(h, [](const SeenAttempt &one) {
             return replied(&one, ReplyKind::Expired) && one.has(Step::CheckVersion) && !one.has(Step::SetValue);
         });
     case SentenceId::AsHttp:
-        return anyAttempt(h, [&value](const Attempt &one) {
+        return anyAttempt(h, [&value](const SeenAttempt &one) {
             return replied(&one, value == u"422" ? ReplyKind::PayloadConflict : ReplyKind::InProgress);
         });
     case SentenceId::StepFailed:
         return anyAttempt(
-            h, [&](const Attempt &one) { return replied(&one, ReplyKind::Failed) && one.did.constLast().error == value; });
+            h, [&](const SeenAttempt &one) { return replied(&one, ReplyKind::Failed) && one.did.constLast().error == value; });
 
     case SentenceId::OthersToo:
     case SentenceId::OthersWrote: return h.haveOthersWritten;
@@ -351,7 +351,7 @@ bool isTrue(const Claim &claim, const History &h)
         return any(h, [](const Totals &s) { return s.jobs == 1 && s.records == 1 && s.charges == 0; });
     case SentenceId::DoneAgain: return hasCount(&Totals::jobs);
     case SentenceId::CameAsAnother:
-        return isDuplicateJob(h, by) && anyAttempt(h, [by](const Attempt &one) {
+        return isDuplicateJob(h, by) && anyAttempt(h, [by](const SeenAttempt &one) {
                    return one.client == by->client && !one.request.hasSameKey(by->request);
                });
     case SentenceId::NeverLookedAgain: return isDuplicateJob(h, by) && !hasLookedFirst(*by);
@@ -362,14 +362,14 @@ bool isTrue(const Claim &claim, const History &h)
     case SentenceId::NoKeyRefused:
         return !design.recordKey && any(h, [](const Totals &s) { return s.jobs > 1 && s.records > 1; });
     case SentenceId::KeyCameTooLate:
-        return anyAttempt(h, [&h](const Attempt &one) {
+        return anyAttempt(h, [&h](const SeenAttempt &one) {
             return one.hasFailedAt(Step::InsertRecord) && !one.did.constLast().rolledBack &&
                    h.isKeptJobOf(int(&one - h.attempts.constData()));
         });
     case SentenceId::MessageTwice: return !h.experiment.receiverRecognises && hasCount(&Totals::mails);
     case SentenceId::RelaysPickedSame: {
         QSet<int> relays;
-        for (const Attempt &one : h.attempts) {
+        for (const SeenAttempt &one : h.attempts) {
             if (one.client < 0 && one.has(Step::PickMessage) && one.has(Step::SendMessage))
                 relays << one.worker;
         }
@@ -377,16 +377,16 @@ bool isTrue(const Claim &claim, const History &h)
     }
     case SentenceId::MailedTwice: return hasCount(&Totals::mails) && areFromDifferentAttempts(h.mails);
     case SentenceId::MailHadNoNumber:
-        return !h.mails.isEmpty() && !anyAttempt(h, [](const Attempt &one) { return one.has(Step::SendMessage); });
+        return !h.mails.isEmpty() && !anyAttempt(h, [](const SeenAttempt &one) { return one.has(Step::SendMessage); });
     case SentenceId::ChargedTwice: return hasCount(&Totals::charges) && areFromDifferentAttempts(h.charges.values());
-    case SentenceId::ServiceHadNoKey: return !anyAttempt(h, [](const Attempt &one) { return one.has(Step::ChargeWithKey); });
+    case SentenceId::ServiceHadNoKey: return !anyAttempt(h, [](const SeenAttempt &one) { return one.has(Step::ChargeWithKey); });
     case SentenceId::ToldTooEarly:
         return h.hasEnded && any(h, [&](const Totals &s) { return s.acked && s.records == 0 && !isWhole(s); });
     case SentenceId::UndoneByOlder: {
         // The last request to set the value is older than another request that was acked.
         const auto last = std::find_if(h.attempts.crbegin(), h.attempts.crend(),
-                                       [](const Attempt &one) { return one.has(Step::SetValue); });
-        return last != h.attempts.crend() && anyAttempt(h, [&](const Attempt &one) {
+                                       [](const SeenAttempt &one) { return one.has(Step::SetValue); });
+        return last != h.attempts.crend() && anyAttempt(h, [&](const SeenAttempt &one) {
                    return one.replied && one.replied->reply->acknowledges() && !one.request.hasSameKey(last->request) &&
                           one.request.rid.size() > last->request.rid.size(); // "request-7/2"
                });
@@ -398,7 +398,7 @@ bool isTrue(const Claim &claim, const History &h)
     case SentenceId::ToldButPaidBack: return h.hasRefund && any(h, [](const Totals &s) { return s.acked && s.charges == 0; });
     case SentenceId::ToldButNoCharge: return !h.hasRefund && any(h, [](const Totals &s) { return s.acked && s.charges == 0; });
     case SentenceId::CallHadFailed:
-        return anyAttempt(h, [](const Attempt &one) {
+        return anyAttempt(h, [](const SeenAttempt &one) {
             return !one.did.isEmpty() && one.did.constLast().called && !one.did.constLast().error.isEmpty() &&
                    (one.has(Step::InsertRecord) || one.has(Step::FinishRecord));
         });

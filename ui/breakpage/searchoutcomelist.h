@@ -1,6 +1,6 @@
 #pragma once
 
-#include "checker/outcomeclass.h"
+#include "checker/searchoutcome.h"
 #include "search/sharelist.h"
 
 namespace retrylab {

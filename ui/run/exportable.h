@@ -1,6 +1,6 @@
 #pragma once
 
-#include "checker/outcomeclass.h"
+#include "checker/searchoutcome.h"
 #include "durability/exploration.h"
 #include "durability/leveltable.h"
 #include "experiment/retention.h"

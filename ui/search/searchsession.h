@@ -1,7 +1,7 @@
 #pragma once
 
-#include "checker/outcomeclass.h"
 #include "run/backgroundtask.h"
+#include "checker/searchoutcome.h"
 
 #include <variant>
 

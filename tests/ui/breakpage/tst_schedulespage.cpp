@@ -195,7 +195,7 @@ private Q_SLOTS:
         LabTest::settle(run);
         QVERIFY(!run.timeline().latest().error());
         Enactment way{run.recording(), {}};
-        for (const Run::Decision &decision : run.decisions())
+        for (const Decision &decision : run.decisions())
             way.turns.append({decision.chosen, decision.events});
         InterleavingView view;
         view.resize(600, 500);

@@ -1,4 +1,4 @@
-#include "checker/outcomeclass.h"
+#include "checker/searchoutcome.h"
 
 #include <algorithm>
 #include <array>
