@@ -80,6 +80,10 @@ Error inFile(const QString &path, const Error &error)
 
 Result<Design> readDesign(const QByteArray &bytes)
 {
+    if (const FileKind kind = kindOfContent(bytes); kind == FileKind::Database)
+        return refusal(DesignFileText::tr("This is an SQLite database, not a design."));
+    else if (kind == FileKind::Runs || kind == FileKind::Page)
+        return refusal(DesignFileText::tr("This is a file of saved runs, not a design."));
     if (bytes.size() > maxDesignFileBytes)
         return refusal(DesignFileText::tr("The file is too large for a design (limit: %1 KiB).").arg(maxDesignFileBytes / 1024));
     const JsonText text(bytes);

@@ -29,6 +29,8 @@ QString overwriteRefusal(const QString &path, const QByteArray &data)
         return WholeFileText::tr("%1 belongs to a lab or another SQLite database and was not overwritten. Choose another name.");
     if (kind == FileKind::Other || kind == kindOfContent(data))
         return {};
+    if (kind == FileKind::Page)
+        return WholeFileText::tr("%1 is a web page with saved runs and was not overwritten. Choose another name.");
     return kind == FileKind::Design ? WholeFileText::tr("%1 is a design file and was not overwritten. Choose another name.")
                                     : WholeFileText::tr("%1 is a run file and was not overwritten. Choose another name.");
 }

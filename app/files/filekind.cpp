@@ -30,7 +30,7 @@ FileKind kindOfContent(const QByteArray &bytes)
         return FileKind::Runs;
     if (bytes.size() < kBytesToRecognise && JsonText(bytes).document[u"format"].toString() == designFormatName)
         return FileKind::Design;
-    return FileKind::Other;
+    return bytes.contains(pageRunsMark) ? FileKind::Page : FileKind::Other;
 }
 
 FileKind kindOfFile(const QString &path)
@@ -42,7 +42,10 @@ FileKind kindOfFile(const QString &path)
             return FileKind::Database;
     }
     QFile file(path);
-    return info.isFile() && file.open(QIODevice::ReadOnly) ? kindOfContent(file.read(kBytesToRecognise)) : FileKind::Other;
+    if (!info.isFile() || !file.open(QIODevice::ReadOnly))
+        return FileKind::Other;
+    const bool isHtml = file.peek(4096).toLower().contains("<html"); // A page has its runs near the end.
+    return kindOfContent(file.read(isHtml ? maxOpenedPageBytes : kBytesToRecognise));
 }
 
 } // namespace retrylab

@@ -29,7 +29,7 @@ struct RunFileText
     Q_DECLARE_TR_FUNCTIONS(RunFile)
 };
 
-constexpr QByteArrayView kElement{"<script type=\"application/json\" id=\"retrylab-runs-"}, kElementEnd{"</script>"};
+constexpr QByteArrayView kElement = pageRunsMark, kElementEnd{"</script>"};
 /// Bytes in one part, before and after compression.
 constexpr qsizetype kPart = 256 * 1024, kLongestPart = kPart + 1024;
 constexpr qsizetype kMaxParts = maxRunFileBytes / kPart;
@@ -202,7 +202,7 @@ Result<QList<SavedRun>> readRuns(const QByteArray &bytes, const QString &path)
 
 bool isRunFile(const QString &path)
 {
-    if (const FileKind kind = kindOfFile(path); kind != FileKind::Other)
+    if (const FileKind kind = kindOfFile(path); kind != FileKind::Other && kind != FileKind::Page)
         return kind == FileKind::Runs;
     QFile page(path);
     return QFileInfo(path).isFile() && page.open(QIODevice::ReadOnly) && mayBePage(page.peek(4096)) &&

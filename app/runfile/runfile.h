@@ -1,5 +1,6 @@
 #pragma once
 
+#include "files/filekind.h"
 #include "history/moment.h"
 
 #include <QByteArray>
@@ -17,8 +18,6 @@ inline constexpr int runFileVersion = 1;
 /// Limits for one file, applied when saving and when opening. The size limit also applies after decompression.
 inline constexpr qsizetype maxRunFileBytes = qsizetype(256) << 20;
 inline constexpr qsizetype maxRunFileRuns = 10'000, maxRunFileEvents = 500'000, maxRunFileValues = 10'000'000;
-/// The largest web page that is read. A browser or editor may have saved it in a longer form.
-inline constexpr qsizetype maxOpenedPageBytes = qsizetype(16) << 20;
 
 /// A recorded run and its caption.
 struct SavedRun

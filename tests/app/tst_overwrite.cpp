@@ -45,6 +45,12 @@ private Q_SLOTS:
         const QString page = lab.folder() + "/page.html";
         QCOMPARE(retrylabRun({"page", runs, "-o", page}).code, 0);
         QCOMPARE(retrylabRun({"page", page, "-o", lab.folder() + "/./page.html"}).code, 2);
+        const QByteArray saved = stored::read(page);
+        QCOMPARE(retrylabRun({"code", design, "-o", page}).code, 2);
+        QCOMPARE(stored::read(page), saved);
+        QCOMPARE(retrylabRun({"page", runs, "-o", page}).code, 0);
+        QVERIFY(loadDesign(runs).error().text().contains("saved runs, not a design"));
+        QVERIFY(loadDesign(lab.file()).error().text().contains("database, not a design"));
     }
 
     void pipeIsNotReplaced()

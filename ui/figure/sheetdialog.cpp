@@ -15,9 +15,9 @@ namespace retrylab {
 
 namespace {
 
-struct FileKind { Format format; const char *name; const char *suffix; };
-constexpr std::array kKinds{FileKind{Format::Csv, "CSV", "csv"}, FileKind{Format::Markdown, "Markdown", "md"},
-                            FileKind{Format::Latex, "LaTeX (booktabs)", "tex"}, FileKind{Format::Json, "JSON", "json"}};
+struct SheetFileType { Format format; const char *name; const char *suffix; };
+constexpr std::array kKinds{SheetFileType{Format::Csv, "CSV", "csv"}, SheetFileType{Format::Markdown, "Markdown", "md"},
+                            SheetFileType{Format::Latex, "LaTeX (booktabs)", "tex"}, SheetFileType{Format::Json, "JSON", "json"}};
 
 }
 
@@ -35,7 +35,7 @@ SheetDialog::SheetDialog(const QList<std::pair<QString, Sheet>> &sheets, QWidget
     m_format->setObjectName(QStringLiteral("format"));
     for (const auto &sheet : m_sheets)
         m_which->addItem(sheet.first);
-    for (const FileKind &kind : kKinds)
+    for (const SheetFileType &kind : kKinds)
         m_format->addItem(QString::fromLatin1(kind.name));
     form().addRow(tr("Table"), m_which);
     form().addRow(tr("Format"), m_format);
@@ -71,7 +71,7 @@ QString SheetDialog::suggestedName() const
 
 QString SheetDialog::filters() const
 {
-    const FileKind &kind = kKinds[std::size_t(m_format->currentIndex())];
+    const SheetFileType &kind = kKinds[std::size_t(m_format->currentIndex())];
     return QStringLiteral("%1 (*.%2)").arg(QString::fromLatin1(kind.name), QString::fromLatin1(kind.suffix));
 }
 
