@@ -248,6 +248,12 @@ Why explainFinding(const Finding &finding, const QString &moment)
         const RepairResult &mended = *finding.mended;
         if (mended.end == RepairResult::End::Holds)
             return {repairResultText(repairResultId(mended.end)), {attackSummary(mended.search)}, {}};
+        if (mended.end == RepairResult::End::DropsWork) { // The run's own verdict does not know what the original design did.
+            return {repairResultText(repairResultId(mended.end)),
+                    {LessonText::tr("Even without a fault, this design skips a job, email or charge that the original design "
+                                    "produced. A repair must keep every effect.")},
+                    {}};
+        }
         Why why = explain(finding.moments.value(moment));
         if (!mended.weakness.isEmpty())
             why.paragraphs.prepend(LessonText::tr("Counterexample: %1.").arg(mended.weakness));
