@@ -130,6 +130,8 @@ QString attackSummary(const AttackReport &report)
         : report.unanswered.isEmpty() ? AttackText::tr("No failure in %1 runs.")
                                       : AttackText::tr("No duplicate or lost effect in %1 runs.");
     sentences << result.arg(QLocale().toString(report.runs()));
+    if (report.isServiceDown)
+        sentences << AttackText::tr("The external service was down in every run, so delivery was not tested.");
     if (!report.unanswered.isEmpty()) {
         const Unanswered &first = report.unanswered.first();
         sentences << AttackText::tr("With a kill %1, the client never receives a result: its last attempt gets %2.")
@@ -159,6 +161,7 @@ Attack::Attack(const Experiment &base, const AttackOptions &options, QString fol
     m_report.attempts = base.policy.tries;
     m_report.journal = base.file.journal;
     m_report.goesOutside = base.design.goesOutside() && (base.service == ServiceFate::Up || base.service == ServiceFate::Down);
+    m_report.isServiceDown = base.design.goesOutside() && base.service == ServiceFate::Down;
     m_base.countedClock = true; // So that it comes out the same on every machine.
 }
 

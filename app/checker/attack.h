@@ -53,6 +53,7 @@ struct AttackReport
     QList<Weakness> weaknesses;  ///< The shortest first: one for each kill point, and for each bad end of a race.
     Journal journal = Journal::Delete; ///< Of all files on which it was tried.
     bool goesOutside = false;          ///< The design needs the services, which nobody has killed.
+    bool isServiceDown = false;        ///< The design needs the services, which refused every call.
     QMap<int, Unanswered> unanswered;  ///< By index in killPointCases().
     int attempts = 0;                  ///< Per client, at most.
     bool cancelled = false;

@@ -84,4 +84,17 @@ QString Request::reference() const
     return escaped + u':' + rid;
 }
 
+std::optional<Request> Request::fromReference(QStringView reference)
+{
+    QString scope = QStringLiteral("");
+    for (qsizetype i = 0; i < reference.size(); ++i) {
+        if (reference[i] == u':')
+            return Request{scope, reference.sliced(i + 1).toString(), {}};
+        if (reference[i] == u'\\' && i + 1 < reference.size())
+            ++i;
+        scope += reference[i];
+    }
+    return std::nullopt;
+}
+
 } // namespace retrylab

@@ -20,6 +20,8 @@ struct Request
     QString problem() const;
     /// "scope:rid", the key in one word for services outside: no two keys have the same. A colon in scope is written "\:".
     QString reference() const;
+    /// The scope and ID in a reference(); the payload is empty.
+    static std::optional<Request> fromReference(QStringView reference);
     bool hasSameKey(const Request &other) const { return scope == other.scope && rid == other.rid; }
     bool operator==(const Request &) const = default;
 };

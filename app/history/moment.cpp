@@ -217,6 +217,8 @@ void Moment::apply(const Event &e)
         applyChanges(*e.changes, e.kind);
     if (e.outside)
         applyOutside(*e.outside);
+    if (e.kind == EventKind::RunStarted)
+        attributeEarlierRows();
     if (e.kind != EventKind::FileChanged)
         m_ownCounts = m_counts;
     if (e.kind == EventKind::FileRead && m_kill && !m_kill->counts) {

@@ -288,6 +288,7 @@ private:
     void replaceValue(const Key &before, const Key &by);
     void applyOutbox(const SeenChanges &changes);
     void applyOutside(const SeenOutside &outside);
+    void attributeEarlierRows();
     bool isStillAtWork(const Worker &worker) const;
     static void finish(Worker &worker);
     QList<OnItsWay>::iterator messageOf(const Event &event, bool isReply);

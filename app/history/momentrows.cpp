@@ -246,6 +246,57 @@ void Moment::applyOutbox(const SeenChanges &changes)
     }
 }
 
+/// Rows left by earlier runs have no recorded origin, but a retry of their request must still count them.
+void Moment::attributeEarlierRows()
+{
+    const auto attribute = [this](Origin &origin, const Key &key, qint64 Tally::*which, int count = 1) {
+        origin.scope = key.first;
+        origin.rid = key.second;
+        tally(key, [which, count](Tally &t) { t.*which += count; });
+    };
+    for (Job &job : m_jobs) {
+        if (!job.origin.hasKey() && job.row.hasKey())
+            giveJob(job, {job.row.scope, job.row.rid}, 0);
+    }
+    for (Charge &charge : m_charges) {
+        if (const auto request = Request::fromReference(charge.row.reference); request && !charge.origin.hasKey())
+            attribute(charge.origin, {request->scope, request->rid}, &Tally::charges, charge.row.refunded ? 0 : 1);
+    }
+    for (Number &number : m_numbers) {
+        const auto request = Request::fromReference(number.row.key);
+        if (!request || number.origin.hasKey())
+            continue;
+        attribute(number.origin, {request->scope, request->rid}, &Tally::numbers);
+        if (const qsizetype at = indexOfJob(number.row.result); at >= 0 && !m_jobs[at].origin.hasKey())
+            giveJob(m_jobs[at], {request->scope, request->rid}, 0);
+    }
+    // An email has no request ID. Each known request gets at most one with its scope and payload.
+    QHash<Key, QList<Key>> requests;
+    QSet<Key> listed;
+    const auto list = [&](const Key &key, const QString &payload) {
+        if (!listed.contains(key))
+            requests[{key.first, payload}].append(key);
+        listed.insert(key);
+    };
+    if (m_mails.isEmpty() && m_outbox.isEmpty())
+        return;
+    for (const Record &record : std::as_const(m_records))
+        list({record.row.scope, record.row.rid}, record.row.payload);
+    for (const Job &job : std::as_const(m_jobs)) {
+        if (const auto key = keyOf(job.origin))
+            list(*key, job.row.payload);
+    }
+    for (Mail &mail : m_mails) {
+        if (QList<Key> &keys = requests[{mail.row.recipient, mail.row.text}]; !keys.isEmpty() && !mail.origin.hasKey())
+            attribute(mail.origin, keys.takeFirst(), &Tally::mails);
+    }
+    for (Message &message : m_outbox) {
+        QList<Key> &keys = requests[{message.row.recipient, message.row.text}];
+        if (!keys.isEmpty() && !message.row.sentAt && !message.origin.hasKey())
+            attribute(message.origin, keys.takeFirst(), &Tally::unsent);
+    }
+}
+
 void Moment::applyOutside(const SeenOutside &outside)
 {
     const auto count = [this](const Origin &origin, qint64 Tally::*which, int by) {
@@ -270,8 +321,16 @@ void Moment::applyOutside(const SeenOutside &outside)
         count(m_numbers.constLast().origin, &Tally::numbers, 1);
     }
     for (qsizetype i = 0; i < outside.rows.added.mails.size(); ++i) {
-        m_mails.append({outside.rows.added.mails[i], outside.mailOrigins.value(i), m_eventCount});
-        count(m_mails.constLast().origin, &Tally::mails, 1);
+        Mail mail{outside.rows.added.mails[i], outside.mailOrigins.value(i), m_eventCount};
+        if (!mail.origin.hasKey() && m_eventCount > 1) { // The relay has sent a message that an earlier run left.
+            const auto message = std::ranges::find_if(std::as_const(m_outbox), [&mail](const Message &one) {
+                return !one.row.sentAt && one.row.recipient == mail.row.recipient && one.row.text == mail.row.text;
+            });
+            if (message != m_outbox.cend())
+                mail.origin = message->origin;
+        }
+        count(mail.origin, &Tally::mails, 1);
+        m_mails.append(mail);
     }
     for (qsizetype i = 0; i < outside.rows.added.charges.size(); ++i) {
         m_charges.append({outside.rows.added.charges[i], outside.chargeOrigins.value(i), m_eventCount});

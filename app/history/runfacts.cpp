@@ -29,6 +29,31 @@ bool hasDelayedMessage(const Moment &moment)
     return std::ranges::any_of(moment.onTheWay(), [](const Moment::OnItsWay &message) { return message.isHeld; });
 }
 
+qsizetype unattributedRows(const Moment &moment, const Request &request)
+{
+    const QString payload = moment.experiment().design.jobPayload(request.payload, 0);
+    const auto isEarlier = [](const auto &entry) { return entry.seenAt <= 1 && !entry.origin.hasKey(); };
+    const auto isJob = [&](const Moment::Job &job) { return isEarlier(job) && job.row.payload == payload; };
+    const auto isMail = [&](const Moment::Mail &mail) {
+        return isEarlier(mail) && mail.row.recipient == request.scope && mail.row.text == request.payload;
+    };
+    return std::ranges::count_if(moment.jobs(), isJob) + std::ranges::count_if(moment.mails(), isMail);
+}
+
+Experiment experimentToRepeat(const Recording &run)
+{
+    Experiment experiment = run.experiment;
+    if (!run.events.isEmpty() && !experiment.powerCut) {
+        const Event &started = run.events.constFirst();
+        const bool hadOutsideRows = started.outside && !(started.outside->rows.added.mails.isEmpty() &&
+                                                         started.outside->rows.added.charges.isEmpty() &&
+                                                         started.outside->rows.added.numbers.isEmpty());
+        if (!hadOutsideRows && (!started.changes || started.changes->rows.counts == Counts{0, 0}))
+            experiment.emptyFirst = true;
+    }
+    return experiment;
+}
+
 Corrections correctionsOf(const Moment &moment)
 {
     Corrections corrections;

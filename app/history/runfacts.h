@@ -13,6 +13,11 @@ bool hadRetry(const Moment &moment);
 bool allClientsHaveResult(const Moment &moment);
 bool hasDelayedMessage(const Moment &moment);
 
+/// Jobs and emails left by earlier runs that look like this request's, but cannot be attributed to any request.
+qsizetype unattributedRows(const Moment &moment, const Request &request);
+/// The experiment that repeats a run. One that began with empty tables, as on a scratch file, empties them first.
+Experiment experimentToRepeat(const Recording &run);
+
 /// What reconciliation changed for the requests of this run.
 struct Corrections
 {

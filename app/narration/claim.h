@@ -99,6 +99,7 @@ enum class SentenceId {
     // The outcome.
     OthersWrote,
     OthersDeleted,
+    EarlierRowsNotCounted,
     NothingLeft,
     DoneOnce,
     DoneOnceByKey,

@@ -127,7 +127,10 @@ SentenceId titleOfEnd(const Moment &moment, const Evidence &evidence)
     if (moment.experiment().sharedRequest && moment.clients().size() > 1)
         return SentenceId::IsOnceInThisOrder; // One of many.
     const bool recovered = hadFault(moment) && hadRetry(moment) && allClientsHaveResult(moment) && !hasDelayedMessage(moment);
-    return recovered && retryAddsNothing(moment) ? SentenceId::IsSafe : SentenceId::IsOnce;
+    const bool isUncertain = std::ranges::any_of(moment.clients(), [&moment](const Moment::Client &client) {
+        return unattributedRows(moment, client.request) > 0;
+    });
+    return recovered && !isUncertain && retryAddsNothing(moment) ? SentenceId::IsSafe : SentenceId::IsOnce;
 }
 
 SentenceId titleOf(const Moment &moment, const Evidence &evidence)

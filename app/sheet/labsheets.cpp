@@ -189,6 +189,16 @@ Sheet casesSheet(const QString &name, const QList<Case> &cases, const QHash<int,
     sheet.notes << CommandLineText::tr("(jobs, records); journal %1, synchronous %2, SQLite %3. Only the worker process was "
                                        "killed, not the machine, so the outcome is the same at every synchronous level.")
                        .arg(journalWord(file.journal), synchronousWord(file.synchronous), sqliteVersion());
+    if ((mails || charges) && cases.constFirst().experiment.service == ServiceFate::Down)
+        sheet.notes << CommandLineText::tr("The external service was down, so no email or charge was made. An email waiting in the outbox counts as once.");
+    QStringList unreached;
+    for (int i = 0; i < cases.size(); ++i) {
+        const Experiment &experiment = cases[i].experiment;
+        if ((experiment.killGap || experiment.relayKillGap) && outcomes.value(i).verdict && !outcomes.value(i).afterKill)
+            unreached << cases[i].label();
+    }
+    if (!unreached.isEmpty())
+        sheet.notes << CommandLineText::tr("These kill points were not reached, so nothing was killed: %1.").arg(unreached.join(QStringLiteral(", ")));
     if (std::any_of(cases.begin(), cases.end(), losesReply))
         sheet.notes << CommandLineText::tr("When a worker is killed after its reply step, the reply is lost too, so the client retries.");
     for (int i = 0; i < cases.size(); ++i) {

@@ -1,5 +1,6 @@
 #include "checker/attack.h"
 #include "experiment/tellinggap.h"
+#include "history/runfacts.h"
 #include "narration/killpointresults.h"
 #include "narration/why.h"
 #include "support/labtest.h"
@@ -43,6 +44,76 @@ private Q_SLOTS:
         QCOMPARE(title(lab.run(killed)), SentenceId::IsSafe);
         killed.policy.tries = 1;
         QCOMPARE(title(lab.run(killed)), SentenceId::IsOnce);
+    }
+
+    /// The second run knows nothing of the first but its rows, as after a restart.
+    void aSecondRunCountsTheRowsOfTheFirst_data()
+    {
+        QTest::addColumn<QString>("design");
+        for (const Design &design : builtInDesigns())
+            QTest::newRow(qPrintable(design.id)) << design.id;
+    }
+    void aSecondRunCountsTheRowsOfTheFirst()
+    {
+        QFETCH(QString, design);
+        LabTest lab;
+        QList<Case> firstRuns = killPointCases(setUp(design));
+        firstRuns.append({"no fault", setUp(design)});
+        for (const Case &first : std::as_const(firstRuns)) {
+            const Verdict before = lab.run(first.experiment).latest().verdict();
+            Experiment again = setUp(design);
+            again.emptyFirst = false;
+            again.labSeconds = 3600;
+            const Moment end = lab.run(again).latest();
+            const Evidence evidence = end.evidence(again.request);
+            const QByteArray where = first.id.toUtf8();
+            QVERIFY2(end.verdict() != Verdict::Lost || before == Verdict::Lost, where);
+            QCOMPARE(evidence.charges, end.chargeCount());
+            // Every row is either counted or declared as not counted.
+            const bool hasMore = end.counts().jobs > evidence.items || end.mails().size() > 1;
+            const bool isDeclared = std::ranges::any_of(
+                explain(end).claims, [](const Claim &claim) { return claim.says == SentenceId::EarlierRowsNotCounted; });
+            QVERIFY2(!hasMore || end.verdict() == Verdict::Duplicate || isDeclared, where);
+        }
+    }
+
+    void theRelayDeliversAMessageOfAnEarlierRun()
+    {
+        LabTest lab;
+        Experiment experiment = setUp(u"outbox");
+        experiment.service = ServiceFate::Down;
+        lab.run(experiment);
+        experiment.service = ServiceFate::Up;
+        experiment.emptyFirst = false;
+        const Moment end = lab.run(experiment).latest();
+        QCOMPARE(end.evidence(experiment.request).mails, 1);
+        QCOMPARE(end.verdict(), Verdict::Once);
+    }
+
+    void aReferenceNamesItsRequest()
+    {
+        for (const Request &request : {Request{"a", "b", {}}, Request{"a:b\\", ":c\\:", {}}, Request{"\\:", "", {}}})
+            QVERIFY(Request::fromReference(request.reference()).value_or(Request()).hasSameKey(request));
+        QVERIFY(!Request::fromReference(u"no separator\\"));
+    }
+
+    void aRunOnEmptyTablesIsRepeatedOnEmptyTables()
+    {
+        LabTest lab;
+        Experiment experiment = setUp(u"payment-no-key");
+        experiment.emptyFirst = false;
+        QVERIFY(experimentToRepeat({experiment, {}, lab.run(experiment).events()}).emptyFirst);
+        QVERIFY(!experimentToRepeat({experiment, {}, lab.run(experiment).events()}).emptyFirst);
+    }
+
+    void anUnavailableServiceIsReported()
+    {
+        const Ended check = retrylabRun({"check", "outbox", "--service", "down", "--synchronous", "OFF"});
+        QVERIFY2(check.out.simplified().contains("service was down"), qPrintable(check.out));
+        QVERIFY2(check.out.simplified().contains("not reached"), qPrintable(check.out));
+        AttackReport report;
+        report.isServiceDown = true;
+        QVERIFY(attackSummary(report).contains("service was down"));
     }
 
     void aRefundIsNotSafe()

@@ -384,6 +384,11 @@ private Q_SLOTS:
     {
         for (const char *name : {"kill points", "file operations", "races", "values", "others"})
             walk(QString::fromLatin1(name));
+        LabTest lab;
+        Experiment second = quick(LabTest::experiment(u"effect-only"));
+        lab.run(second);
+        second.emptyFirst = false;
+        follow(lab, second);
         QStringList never;
         for (int says = 0; says < kSentences; ++says) {
             if (!m_said.contains(says))
