@@ -97,7 +97,9 @@ QString coverageText(const AttackReport &report, AttackKind kind)
     case AttackKind::Kill: return AttackText::tr("Kills: %1.").arg(state);
     case AttackKind::Race: return AttackText::tr("Races: %1.").arg(state);
     case AttackKind::RaceAndKill: return AttackText::tr("Races with a kill: %1.").arg(state);
-    case AttackKind::Messages: return AttackText::tr("Message faults: %1.").arg(state);
+    case AttackKind::Messages:
+        return (report.omitsDuplicates ? AttackText::tr("Lost and delayed messages: %1. Duplicated messages: not tested.")
+                                       : AttackText::tr("Message faults: %1.")).arg(state);
     }
     return {};
 }
@@ -285,8 +287,9 @@ void Attack::takeRaces(const ScheduleReport &all)
 
 void Attack::loseMessages()
 {
-    const int mostRuns = m_options.messages ? m_options.mostRuns : m_options.mostRuns / 4; // Nobody has asked for it: a shorter wait.
-    const ScheduleOptions options{.usualFirst = true, .maxRuns = mostRuns};
+    // Unless message faults were asked for, leave out duplicates: they multiply the states, and a retry is a duplicate too.
+    const ScheduleOptions options{.duplicates = m_options.messages, .usualFirst = true, .maxRuns = m_options.mostRuns};
+    m_report.omitsDuplicates = !options.duplicates;
     m_search = std::make_unique<ScheduleSearch>(lossyOf(m_base), options, m_folder, m_pool, runsAtATime);
     connect(m_search.get(), &ScheduleSearch::progressed, this, [this](int runs, int open) { Q_EMIT progressed(AttackKind::Messages, runs, open); });
     connect(m_search.get(), &ScheduleSearch::broke, this, [this](const Enactment &how, Verdict verdict) {

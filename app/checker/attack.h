@@ -54,6 +54,7 @@ struct AttackReport
     Journal journal = Journal::Delete; ///< Of all files on which it was tried.
     bool goesOutside = false;          ///< The design needs the services, which nobody has killed.
     bool isServiceDown = false;        ///< The design needs the services, which refused every call.
+    bool omitsDuplicates = false;      ///< AttackKind::Messages covered only loss and delay.
     QMap<int, Unanswered> unanswered;  ///< By index in killPointCases().
     int attempts = 0;                  ///< Per client, at most.
     bool cancelled = false;

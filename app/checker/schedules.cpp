@@ -201,7 +201,8 @@ void ScheduleSearch::branch(int index, const Decision &decision, const Decision 
     state.deadlock = has(Choice::Kind::Lock) && !has(Choice::Kind::Step);
     state.choices.append(decision.permutation.toCanonical(decision.chosen));
     for (const Choice &other : decision.free) {
-        if (other == decision.chosen || (other.kind == Choice::Kind::Kill && (killed || !m_options.kills)))
+        if (other == decision.chosen || (other.kind == Choice::Kind::Kill && (killed || !m_options.kills))
+            || (other.kind == Choice::Kind::Copy && !m_options.duplicates))
             continue;
         const Choice choice = decision.permutation.toCanonical(other);
         state.choices.append(choice);

@@ -19,6 +19,7 @@ struct ScheduleOptions
     /// With merge: where two do something that neither can tell from the other (Footprint), run one order of the two.
     /// What is counted and found stays the same here too.
     bool swap = true;
+    bool duplicates = true; ///< Where there are message faults, these include duplication.
     bool usualFirst = false; ///< Those first that differ least from the usual one: where not all can be tried, the plainest are.
     bool tellsShortest = false; ///< Runs the shortest schedule of each class again, for ScheduleClass::story.
     int maxRuns = 10'000; ///< Then it stops, and says so. Every built-in design needs fewer with two workers.

@@ -21,7 +21,7 @@ Footprint databaseFootprint(Step step, TxnState before, TxnState after)
             footprint.reads |= Part::Rows;
     } else if (before == TxnState::None) {
         footprint.reads |= Part::Rows | Part::Waits; // A writer waiting to commit blocks new readers.
-        if (step != Step::LookUp && step != Step::CheckVersion && step != Step::PickMessage) {
+        if (!isRead(step)) {
             footprint.reads |= Part::Lock | Part::Readers;
             footprint.writes |= Part::Rows;
         }
@@ -47,8 +47,7 @@ Footprint FootprintContext::ofStep(const WorkerState &worker, const protocol::St
         footprint.writes |= Part::IdleWorkers;
         if (experiment.messages)
             footprint.update(Part::Messages);
-    } else if (step == Step::LookUpCache || step == Step::KeepInCache || step == Step::SendMail || step == Step::SendMessage ||
-               step == Step::Charge || step == Step::ChargeWithKey) {
+    } else if (callsService(step)) {
         footprint.update(Part::Outside);
     } else if (usesFile(step) && step != Step::BeginDeferred) { // BEGIN DEFERRED takes no lock yet.
         footprint = databaseFootprint(step, worker.txn, done.txn);

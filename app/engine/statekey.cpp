@@ -98,9 +98,10 @@ QByteArray volatileState(const RunState &run, SymmetryPermutation &permutation, 
     }
     out << run.workers.queue().size();
     for (const Attempt &queued : run.workers.queue())
-        out << positionOf(queued.client) << queued.number;
+        out << positionOf(queued.client) << queued.requestIndex << queued.number;
     for (const NetworkMessage &message : run.network.inFlight()) {
-        out << positionOf(message.attempt.client) << message.attempt.number << message.isDuplicated << message.reply.has_value();
+        out << positionOf(message.attempt.client) << message.attempt.requestIndex << message.attempt.number
+            << message.isDuplicated << message.reply.has_value();
         if (message.reply)
             out << int(message.reply->reply->kind) << message.reply->reply->retryAfterSeconds;
     }
