@@ -96,20 +96,7 @@ QStringList shortLabels(const Event &event, const Experiment &experiment)
     case EventKind::RecordsPurged: return {TimelineText::tr("old records deleted")};
     case EventKind::FileChanged: return {TimelineText::tr("changed by another program")};
     case EventKind::Failed: return {shortened(event.error ? event.error->text() : QString()), TimelineText::tr("error")};
-    case EventKind::RunStarted:
-    case EventKind::WorkerStarted:
-    case EventKind::RequestReceived:
-    case EventKind::StepReached:
-    case EventKind::FileOpReached:
-    case EventKind::FilesSeen:
-    case EventKind::FileRead:
-    case EventKind::ClientBacksOff:
-    case EventKind::ServiceStarted:
-    case EventKind::CallSent:
-    case EventKind::ClockMoved:
-    case EventKind::KillPointMissed:
-    case EventKind::WorkFinished:
-    case EventKind::RunEnded: break;
+    default: break;
     }
     return {};
 }

@@ -39,27 +39,7 @@ QStringList storyOf(const Recording &told)
                       : e.relay ? CommandLineText::tr("relay: %1").arg(describe(e, recording.experiment))
                                 : CommandLineText::tr("worker %1: %2").arg(e.worker + 1).arg(describe(e, recording.experiment)));
             break;
-        case EventKind::RunStarted:
-        case EventKind::RequestSent:
-        case EventKind::WorkerStarted:
-        case EventKind::StepReached:
-        case EventKind::FileOpReached:
-        case EventKind::WorkerEnded:
-        case EventKind::FilesSeen:
-        case EventKind::FileRead:
-        case EventKind::ClientTimedOut:
-        case EventKind::RecordsDeleted:
-        case EventKind::RecordsPurged:
-        case EventKind::ServiceStarted:
-        case EventKind::CallSent:
-        case EventKind::CallAnswered:
-        case EventKind::Refunded:
-        case EventKind::ClockMoved:
-        case EventKind::FileChanged:
-        case EventKind::KillPointMissed:
-        case EventKind::WorkFinished:
-        case EventKind::RunEnded: // Covered by neighboring events.
-            break;
+        default: break; // Covered by neighboring events.
         }
     }
     return lines;
