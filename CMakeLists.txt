@@ -35,6 +35,8 @@ add_compile_definitions(
     QT_NO_CAST_FROM_ASCII QT_NO_CAST_TO_ASCII QT_NO_FOREACH QT_NO_KEYWORDS
     QT_DISABLE_DEPRECATED_BEFORE=0x060400)
 add_compile_options(-Wall -Wextra -Wpedantic -Wshadow -Wnon-virtual-dtor -Woverloaded-virtual)
+# Run time is spent in Qt, SQLite and the kernel, so higher levels mostly add compile time. Targets with hot loops override this.
+add_compile_options($<$<CONFIG:Release>:-Og>)
 if(RETRYLAB_WERROR)
     add_compile_options(-Werror)
 endif()

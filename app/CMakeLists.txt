@@ -13,7 +13,7 @@ if(WIN32) # <windows.h> defines words that their neighbours in a group use.
     set_source_files_properties(platform/codepage.cpp platform/console.cpp platform/death.cpp platform/pipes.cpp
         labfile/scratchfolder.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 endif()
-target_compile_options(retrylab-core PRIVATE -ffunction-sections -fdata-sections)
+target_compile_options(retrylab-core PRIVATE $<$<CONFIG:Release>:-O1> -ffunction-sections -fdata-sections)
 target_include_directories(retrylab-core PUBLIC ${CMAKE_CURRENT_SOURCE_DIR})
 target_link_libraries(retrylab-core PUBLIC Qt6::Core Qt6::Sql SQLite::SQLite3)
 target_compile_definitions(retrylab-core PUBLIC RETRYLAB_VERSION="${PROJECT_VERSION}")

@@ -41,7 +41,6 @@ function(retrylab_tests program folder)
     target_include_directories(${program} PRIVATE ${CMAKE_CURRENT_BINARY_DIR}/moc)
     target_link_libraries(${program} PRIVATE retrylab-testsupport retrylab-translations ${arg_LIBRARIES})
     target_compile_definitions(${program} PRIVATE RETRYLAB_SOURCE_DIR="${PROJECT_SOURCE_DIR}")
-    target_compile_options(${program} PRIVATE $<$<CONFIG:Release>:-O1>) # What is tested is optimised; this builds sooner.
     add_dependencies(${program} ${program}-mocs retrylab-worker retrylab retrylab-window)
     foreach(name IN LISTS names)
         add_test(NAME ${name} COMMAND ${program} ${name})
