@@ -1,5 +1,6 @@
 #include "killpage/lecturecontroller.h"
 
+#include "history/runfacts.h"
 #include "killpage/experimentmodel.h"
 #include "killpage/lablayout.h"
 #include "killpage/labnarrator.h"
@@ -76,7 +77,7 @@ void LectureController::updatePresenting()
 
 void LectureController::showRun(const SavedRun &run, bool fromStart)
 {
-    m_experiment.borrow(run.recording.experiment, [] { return RunList::tr("Saved runs"); });
+    m_experiment.borrow(experimentToRepeat(run.recording), [] { return RunList::tr("Saved runs"); });
     m_playback.showSaved(run.recording, fromStart);
     showCaption(run.words);
 }

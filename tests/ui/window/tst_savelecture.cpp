@@ -81,6 +81,15 @@ private Q_SLOTS:
     }
     void cleanup() { tidyUp(); }
 
+    void aRunFromAScratchFileIsRepeatedOnEmptyTables()
+    {
+        Recording run = m_window->view().runs().value(0);
+        run.experiment.emptyFirst = false; // As saved by the command line.
+        m_window->view().showRuns({{run, "a"}});
+        QVERIFY(m_window->view().settings().isBorrowed());
+        QVERIFY(m_window->view().experiment().emptyFirst);
+    }
+
     void shortcutSavesEveryRun()
     {
         openLecture();
