@@ -8,11 +8,26 @@
 #include <QGridLayout>
 #include <QLineEdit>
 #include <QListWidget>
+#include <QRegularExpression>
 #include <QScreen>
 #include <QScrollBar>
 #include <QShortcut>
 
 namespace retrylab {
+
+namespace {
+
+/// Ignores case, and treats spaces and hyphens alike, so that "at most once" finds "at-most-once".
+QRegularExpression searchPattern(const QString &query)
+{
+    QStringList words = query.simplified().replace(u'-', u' ').split(u' ');
+    for (QString &word : words)
+        word = QRegularExpression::escape(word);
+    const QString pattern = query.trimmed().isEmpty() ? QStringLiteral("(?!)") : words.join(QStringLiteral("[- ]"));
+    return QRegularExpression(pattern, QRegularExpression::CaseInsensitiveOption);
+}
+
+} // namespace
 
 HelpWindow::HelpWindow(QWidget *parent)
     : QDialog(parent), m_names(manualPages() << kShortcuts.toString()), m_search(new QLineEdit), m_pages(new QListWidget),
@@ -125,7 +140,7 @@ void HelpWindow::loadPage()
         m_text->setPage(tr("No page contains this text. Try a shorter or different term."));
         return;
     }
-    const QString query = m_search->text().simplified();
+    const QRegularExpression query = searchPattern(m_search->text());
     m_text->setPage(markdownOf(page()));
     m_text->setAccessibleName(item->text());
     m_text->highlight(query);
@@ -158,7 +173,7 @@ void HelpWindow::filterPages()
     }
     QList<int> matches;
     for (int row = 0; row < m_names.size(); ++row) {
-        const bool isMatch = query.isEmpty() || m_searchIndex[row].contains(query, Qt::CaseInsensitive);
+        const bool isMatch = query.isEmpty() || m_searchIndex[row].contains(searchPattern(query));
         m_pages->setRowHidden(row, !isMatch);
         if (isMatch)
             matches << row;
@@ -170,7 +185,7 @@ void HelpWindow::filterPages()
 void HelpWindow::findNext()
 {
     const QString query = m_search->text().simplified();
-    if (query.isEmpty() || m_text->find(query))
+    if (query.isEmpty() || m_text->find(searchPattern(query)))
         return;
     for (int offset = 1; offset < m_pages->count(); ++offset) {
         const int row = (m_pages->currentRow() + offset) % m_pages->count();

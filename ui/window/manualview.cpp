@@ -89,13 +89,13 @@ void ManualView::scrollToHeading(const QString &anchor)
     }
 }
 
-void ManualView::highlight(const QString &text)
+void ManualView::highlight(const QRegularExpression &pattern)
 {
     QTextCharFormat format;
     format.setBackground(colorsOf(palette()).warnFill);
     format.setFontUnderline(true);
     QList<ExtraSelection> matches;
-    for (QTextCursor match = document()->find(text); !match.isNull(); match = document()->find(text, match))
+    for (QTextCursor match = document()->find(pattern); !match.isNull(); match = document()->find(pattern, match))
         matches.append({match, format});
     setExtraSelections(matches);
 }

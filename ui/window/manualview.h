@@ -13,7 +13,7 @@ public:
     void setPage(const QString &markdown);
     /// Takes a link fragment; see headingAnchor().
     void scrollToHeading(const QString &anchor);
-    void highlight(const QString &text);
+    void highlight(const QRegularExpression &pattern);
 };
 
 } // namespace retrylab

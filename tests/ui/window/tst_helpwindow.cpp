@@ -80,6 +80,8 @@ private Q_SLOTS:
         QVERIFY(text(window).startsWith("No page contains"));
         search->clear();
         QVERIFY(text(window).size() > 500);
+        QTest::keyClicks(search, "at most once");
+        QVERIFY(text(window).contains("at-most-once", Qt::CaseInsensitive));
     }
 
     void clickingALinkOpensItsSection()
