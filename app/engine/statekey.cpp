@@ -63,6 +63,13 @@ QByteArray volatileState(const RunState &run, SymmetryPermutation &permutation, 
     };
     const auto positionOf = [&permutation](int client) { return int(permutation.clients.indexOf(client)); };
 
+    // Message faults leave many attempts that no client waits for. They differ only in their number, which is then irrelevant.
+    const bool areAttemptsAlike = experiment.messages && !experiment.retryDesign && !experiment.killGap &&
+                                  experiment.policy.retryAs == RetryAs::Same;
+    const auto numberOf = [&](const Attempt &attempt) {
+        return areAttemptsAlike && attempt.client >= 0 && run.clients.isLate(attempt) ? 0 : attempt.number;
+    };
+
     qint64 oldestRequestAge = 0;
     std::vector<std::pair<QByteArray, int>> workers;
     for (const WorkerState &worker : run.workers.states()) {
@@ -73,7 +80,7 @@ QByteArray volatileState(const RunState &run, SymmetryPermutation &permutation, 
             out << worker.hasUnreadFile << worker.history;
         if (worker.phase != WorkerState::Phase::Dead && worker.attempt) {
             out << worker.step << int(worker.txn) << worker.isStale << worker.isLockReleased << positionOf(worker.attempt->client)
-                << worker.attempt->requestIndex << worker.attempt->number;
+                << worker.attempt->requestIndex << numberOf(*worker.attempt);
             if (lease > 0) {
                 out << clock.seconds() - worker.startSeconds << isStored(worker.seenStoredAt);
                 oldestRequestAge = std::max(oldestRequestAge, clock.seconds() - worker.startSeconds);
@@ -92,18 +99,26 @@ QByteArray volatileState(const RunState &run, SymmetryPermutation &permutation, 
     }
     for (const int index : std::as_const(permutation.clients)) {
         const ClientState &client = run.clients[index];
-        out << int(client.phase) << client.requestIndex << client.attemptNumber << client.attemptsLeft;
+        out << int(client.phase) << client.requestIndex;
+        if (!areAttemptsAlike || client.phase != ClientState::Phase::Done)
+            out << client.attemptNumber << client.attemptsLeft;
+        if (experiment.messages) // A reply can be lost, and the verdict depends on whether one arrived.
+            out << run.log.latest().evidence(client.lastSent).acknowledged;
         if (lease > 0 && client.phase == ClientState::Phase::BackingOff)
             out << std::max<qint64>(countsMs ? client.deadline - clock.now() : client.deadline / 1000 - clock.now() / 1000, 0);
     }
     out << run.workers.queue().size();
     for (const Attempt &queued : run.workers.queue())
-        out << positionOf(queued.client) << queued.requestIndex << queued.number;
-    for (const NetworkMessage &message : run.network.inFlight()) {
-        out << positionOf(message.attempt.client) << message.attempt.requestIndex << message.attempt.number
-            << message.isDuplicated << message.reply.has_value();
-        if (message.reply)
-            out << int(message.reply->reply->kind) << message.reply->reply->retryAfterSeconds;
+        out << positionOf(queued.client) << queued.requestIndex << numberOf(queued);
+    for (const bool isReply : {false, true}) { // The order between a request and a reply is irrelevant.
+        for (const NetworkMessage &message : run.network.inFlight()) {
+            if (message.reply.has_value() != isReply)
+                continue;
+            out << isReply << positionOf(message.attempt.client) << message.attempt.requestIndex << message.isDuplicated
+                << (message.isDuplicated ? message.attempt.number : numberOf(message.attempt));
+            if (isReply)
+                out << int(message.reply->reply->kind) << message.reply->reply->retryAfterSeconds;
+        }
     }
     if (lease > 0) {
         out << (countsMs ? clock.now() % 1000 : -1);
