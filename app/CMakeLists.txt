@@ -31,8 +31,14 @@ target_link_libraries(retrylab-worker PRIVATE retrylab-core)
 # Unity builds link whole groups of files, so discard the unused code.
 target_link_options(retrylab-worker PRIVATE LINKER:$<IF:$<PLATFORM_ID:Darwin>,-dead_strip,--gc-sections>)
 
+# The command table and its handlers. The window program parses its arguments with the same table.
+add_library(retrylab-cli STATIC)
+retrylab_sources(retrylab-cli cli)
+if(WIN32) # It includes <windows.h>.
+    set_source_files_properties(cli/textlayout.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
+endif()
+target_link_libraries(retrylab-cli PUBLIC retrylab-core retrylab-code retrylab-lessons retrylab-program
+    retrylab-runfile retrylab-webpage)
+
 add_executable(retrylab cli/main.cpp)
-retrylab_sources(retrylab cli)
-retrylab_moc(retrylab)
-target_link_libraries(retrylab PRIVATE retrylab-core retrylab-code retrylab-lessons retrylab-program
-    retrylab-runfile retrylab-translations retrylab-webpage)
+target_link_libraries(retrylab PRIVATE retrylab-cli retrylab-translations)

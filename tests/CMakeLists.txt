@@ -52,12 +52,12 @@ endfunction()
 
 # Linux runs every tst_*.cpp. The tests not listed here need signals, fork, /proc, resource limits or Linux tools.
 if(WIN32)
-    set(portable answerfirst attack chaos classanswers clients cliverbs design durabilitycli durabilitylevels durabilitymodel
+    set(portable answerfirst attack chaos classanswers clients clicommands commandtable design durabilitycli durabilitylevels durabilitymodel
         durabilityvfs searchoutcome fielddesigns headline killpoints lessons locks messages moment tracealignment orphans outside paths
         requests reservedkeys retention run runfile schedules replayer tasks textfile wishes)
 endif()
 retrylab_tests(retrylab-tests app ONLY ${portable} LIBRARIES retrylab-code retrylab-lessons retrylab-program
-    retrylab-runfile retrylab-webpage)
+    retrylab-runfile retrylab-webpage retrylab-cli)
 if(WIN32) # Those with a window look at letters, which differ there; fuzzing and the bench lean on Linux as well.
     return()
 endif()

@@ -5,7 +5,7 @@ retrylab_sources(retrylab-ui window killpage breakpage powercutpage retentionpag
 retrylab_moc(retrylab-ui)
 target_include_directories(retrylab-ui PUBLIC ${CMAKE_CURRENT_SOURCE_DIR})
 target_link_libraries(retrylab-ui PUBLIC retrylab-core retrylab-code retrylab-lessons retrylab-program
-                      retrylab-runfile
+                      retrylab-runfile retrylab-cli
                       Qt6::Widgets)
 file(GLOB_RECURSE manual CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/resources/docs/*.md)
 qt_add_resources(retrylab-ui "manual" PREFIX "/" BASE ${PROJECT_SOURCE_DIR}/resources ${RETRYLAB_RCC} FILES ${manual})

@@ -1,59 +1,41 @@
 #pragma once
 
 #include "cli/exitcode.h"
-#include "design/designfile.h"
 #include "experiment/experiment.h"
 #include "labfile/rows.h"
 #include "sheet/sheet.h"
-
-#include <QCommandLineParser>
 
 #include <optional>
 
 namespace retrylab {
 
-/// A name or a value of an option, as Qt's parser takes it.
-QString option(const char16_t *name);
+class Invocation;
 
-/// An option that is a whole number, and where it goes.
-struct NumberOption
-{
-    const char16_t *name;
-    limits::Range range;
-    int Experiment::*field = nullptr;
-    int ClientPolicy::*policy = nullptr; ///< Instead of field.
-    int FileSettings::*file = nullptr;   ///< Instead of both.
-
-    int &in(Experiment &experiment) const;
-};
-
-void declareNumber(QCommandLineParser &parser, const NumberOption &option, const QString &description, const QString &unit);
-/// Leaves the experiment as it is where the option was not given. The first thing wrong, as one line.
-Result<> readNumber(const QCommandLineParser &parser, const NumberOption &option, Experiment &experiment);
-
-/// What every verb that runs something understands.
+/// The values of the options that many commands have. An option that a command lacks keeps its default.
 struct Options
 {
     Format format = Format::Table;
-    Experiment base; ///< The right design, with the settings asked for.
-    QString keep;    ///< Folder for the lab files; empty: they are removed.
-    QString saveRun; ///< File for the runs; empty: none. Only of verbs with saveRunOption().
+    Experiment base; ///< The design (one-commit if the command takes none) and the settings.
+    QString keep;    ///< Folder for the lab files; if empty, they are removed.
+    QString saveRun; ///< File for the runs, as typed; may be empty.
+    QString page;    ///< The output of a page command, as typed; may be empty.
+    bool masksPage = false;
     std::optional<Counts> expect;
-    QStringList notes; ///< To stand below the table, first.
 
-    /// keepOption: the name of the option for keep, where "keep" means something else.
-    /// unlisted: options that the command refuses, which are left out of its help.
-    static void declare(QCommandLineParser &parser, const QString &keepOption = QStringLiteral("keep"), const QStringList &unlisted = {});
-    /// The first thing wrong, as one line.
-    static Result<Options> read(const QCommandLineParser &parser, const QString &keepOption = QStringLiteral("keep"));
+    static Result<Options> read(const Invocation &call);
+
+    /// Prints in the chosen format, on standard error if a file goes to standard output. isSearch: see printSearch().
+    void print(Sheet sheet, bool isSearch = false) const;
+    /// Reports a difference from --expect.
+    bool meetsExpectation(const QString &name, const std::optional<Counts> &counts) const;
 };
 
-/// For verbs that search: messages take their way.
-QCommandLineOption messagesOption();
-/// The parser's help for a verb that is called so, as “run race”.
-QString helpOf(const QCommandLineParser &parser, const QString &verb);
 Error badArgument(const QString &why);
-/// What may stand where a design is asked for, for help.
-QString designArgumentText();
+
+/// Like designOfArgument(), but also reads a pipe or "-", and suggests what a wrong argument may have meant.
+Result<Design> readDesignArgument(const QString &argument);
+
+/// The experiment with the kill point of --kill, if there is one.
+Result<Experiment> withKillOption(const Experiment &experiment, const Invocation &call);
 
 } // namespace retrylab

@@ -3,6 +3,7 @@
 #include "i18n/contexts.h"
 #include "sheet/sheet.h"
 
+#include <QElapsedTimer>
 #include <QLocale>
 
 #include <algorithm>
@@ -27,8 +28,29 @@ ProgressLine::ProgressLine()
 
 ProgressLine::~ProgressLine()
 {
-    if (m_width > 0) // Else nothing stands there.
+    clear();
+}
+
+void ProgressLine::clear()
+{
+    m_clock.stop();
+    if (m_width > 0)
         write({});
+}
+
+void ProgressLine::showSettings(int done, int total)
+{
+    write(CommandLineText::tr("settings measured: %1 of %2").arg(done).arg(total));
+}
+
+void ProgressLine::showElapsedTime()
+{
+    QElapsedTimer elapsed;
+    elapsed.start();
+    const auto update = [this, elapsed] { write(CommandLineText::tr("running for %1 s").arg((elapsed.elapsed() + 500) / 1000)); };
+    update();
+    QObject::connect(&m_clock, &QTimer::timeout, &m_clock, update);
+    m_clock.start(1000);
 }
 
 void ProgressLine::show(int runs, int open, int part, int parts)

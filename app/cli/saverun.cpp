@@ -1,28 +1,50 @@
 #include "cli/saverun.h"
 
-#include "cli/casesverb.h"
-#include "files/atomicwrite.h"
+#include "cli/handlers.h"
 #include "files/typedpath.h"
+#include "history/masked.h"
 #include "i18n/contexts.h"
+#include "runfile/runfile.h"
 #include "webpage/webpage.h"
 
 #include <QFileInfo>
 
 namespace retrylab {
 
-QCommandLineOption saveRunOption()
+namespace {
+
+Result<> writeRunsAs(bool isPage, const QString &typedPath, const QList<SavedRun> &runs)
 {
-    return {QStringLiteral("save-run"),
-            CommandLineText::tr("Save the runs in the table to this file, for step-by-step replay in the window. Use the "
-                                "extension .html to save a web page."),
-            QStringLiteral("FILE")};
+    if (!isPage)
+        return typedPath == u"-" ? writeOutput(typedPath, writeRuns(runs)) : saveRuns(runs, pathFromText(typedPath));
+    const auto page = webPage(runs);
+    return page ? writeOutput(typedPath, *page) : page.error();
 }
+
+bool saveAndReport(bool isPage, const QString &typedPath, const QList<SavedRun> &runs)
+{
+    if (typedPath.isEmpty())
+        return true;
+    if (runs.isEmpty()) {
+        complain(CommandLineText::tr("%1 was not written, because there is no run to save.").arg(typedPath));
+        return true;
+    }
+    const auto saved = writeRunsAs(isPage, typedPath, runs);
+    if (!saved)
+        complain(saved.error().text());
+    else if (typedPath != u"-")
+        complain(isPage ? CommandLineText::tr("Web page saved. Open it in a browser: %1").arg(typedPath)
+                        : CommandLineText::tr("Runs saved. To view them: retrylab %1").arg(shellWord(typedPath)));
+    return bool(saved);
+}
+
+} // namespace
 
 QString problemOfSaveRun(const QString &typedPath)
 {
-    const QFileInfo file(pathFromText(typedPath));
-    if (typedPath.isEmpty())
+    if (typedPath.isEmpty() || typedPath == u"-")
         return {};
+    const QFileInfo file(pathFromText(typedPath));
     if (!QFileInfo(file.absolutePath()).isDir())
         return CommandLineText::tr("the folder for “%1” does not exist").arg(typedPath);
     if (file.exists() && !isRunFile(file.filePath()))
@@ -36,29 +58,28 @@ bool isPageName(const QString &typedPath)
     return typedPath.endsWith(u".html", Qt::CaseInsensitive) || typedPath.endsWith(u".htm", Qt::CaseInsensitive);
 }
 
-bool saveRuns(const QString &typedPath, const QList<SavedRun> &runs)
+bool saveRequestedRuns(const Options &options, const QList<Recording> &runs)
 {
-    if (typedPath.isEmpty() || runs.isEmpty())
-        return true;
-    const QString path = pathFromText(typedPath);
-    if (!isPageName(typedPath)) {
-        const auto saved = retrylab::saveRuns(runs, path);
-        complain(saved ? CommandLineText::tr("Runs saved. To view them: retrylab %1").arg(shellWord(typedPath))
-                       : saved.error().text());
-        return bool(saved);
+    QList<SavedRun> recorded, forPage;
+    for (const Recording &run : runs) {
+        recorded.append({run});
+        forPage.append({options.masksPage ? masked(run) : run});
     }
-    const auto page = webPage(runs);
-    const auto saved = page ? writeWhole(path, *page) : page.error();
-    complain(saved ? CommandLineText::tr("Web page saved. Open it in a browser: %1").arg(typedPath) : saved.error().text());
-    return bool(saved);
+    const bool isSaved = saveAndReport(isPageName(options.saveRun), options.saveRun, recorded);
+    return saveAndReport(true, options.page, forPage) && isSaved;
 }
 
-bool saveRuns(const QString &typedPath, const QList<Recording> &runs)
+int pageCommand(const Invocation &call, const Options &options)
 {
-    QList<SavedRun> kept;
-    for (const Recording &run : runs)
-        kept.append({run});
-    return saveRuns(typedPath, kept);
+    const QString path = pathFromText(call.value(u"file"));
+    // The only command whose input and output can be the same kind of file, which writeWhole() allows.
+    if (const QFileInfo input(path); input.exists() && input == QFileInfo(pathFromText(options.page)))
+        return usageError(
+            CommandLineText::tr("%1 is the input file and was not overwritten. Choose another name.").arg(options.page));
+    const auto runs = loadRuns(path);
+    if (!runs)
+        return usageError(runs.error().text());
+    return saveAndReport(true, options.page, *runs) ? ExitOk : ExitCouldNotRun;
 }
 
 } // namespace retrylab

@@ -1,19 +1,15 @@
 #pragma once
 
-#include "runfile/runfile.h"
-
-#include <QCommandLineOption>
+#include "cli/options.h"
+#include "history/event.h"
 
 namespace retrylab {
 
-/// --save-run: the runs behind the rows that a verb prints.
-QCommandLineOption saveRunOption();
-/// Why nothing can be kept there, before anything is run; empty if it can, or where no file was given.
+/// Why runs cannot be saved to this path, checked before anything runs. Empty if they can, or if the path is empty.
 QString problemOfSaveRun(const QString &typedPath);
-/// Into one file, under exactly the name that was given; nothing where none was. A web page if it is called so. False, and it
-/// has said why: they could not be kept.
-bool saveRuns(const QString &typedPath, const QList<SavedRun> &runs);
-bool saveRuns(const QString &typedPath, const QList<Recording> &runs);
 bool isPageName(const QString &typedPath);
+
+/// Writes the files that --save-run and `page -o` ask for, and says so on standard error. Returns false after reporting an error.
+bool saveRequestedRuns(const Options &options, const QList<Recording> &runs);
 
 } // namespace retrylab

@@ -1,6 +1,7 @@
 #pragma once
 
-#include "cli/casesverb.h"
+#include "cli/options.h"
+#include "cli/workfolder.h"
 #include "engine/runexecutor.h"
 
 namespace retrylab {

@@ -241,14 +241,6 @@
         <translation>단계</translation>
     </message>
     <message>
-        <source>Language: en or ko.</source>
-        <translation>언어: en 또는 ko.</translation>
-    </message>
-    <message>
-        <source>check takes one design: %1</source>
-        <translation>check 명령에는 설계 하나가 필요합니다: %1</translation>
-    </message>
-    <message>
         <source>result</source>
         <translation>결과</translation>
     </message>
@@ -259,18 +251,6 @@
     <message>
         <source>first request</source>
         <translation>첫 요청</translation>
-    </message>
-    <message>
-        <source>Journal mode: DELETE, TRUNCATE, PERSIST or WAL.</source>
-        <translation>저널 모드: DELETE, TRUNCATE, PERSIST, WAL.</translation>
-    </message>
-    <message>
-        <source>PRAGMA synchronous: OFF, NORMAL, FULL or EXTRA.</source>
-        <translation>PRAGMA synchronous: OFF, NORMAL, FULL, EXTRA.</translation>
-    </message>
-    <message>
-        <source>--keep-state: “%1” is not a folder</source>
-        <translation>--keep-state: ‘%1’: 폴더가 아닙니다</translation>
     </message>
     <message>
         <source>no.</source>
@@ -357,20 +337,8 @@
         <translation>(작업, 완료 기록) %1: %2</translation>
     </message>
     <message>
-        <source>schedules takes one design: %1</source>
-        <translation>schedules에는 설계 하나를 지정합니다: %1</translation>
-    </message>
-    <message>
         <source>turns</source>
         <translation>차례 수</translation>
-    </message>
-    <message>
-        <source>attack takes one design: %1</source>
-        <translation>attack에는 설계 하나를 지정합니다: %1</translation>
-    </message>
-    <message>
-        <source>A design file, or one of: %1</source>
-        <translation>설계 파일, 또는 다음 중 하나: %1</translation>
     </message>
     <message>
         <source>lesson</source>
@@ -387,10 +355,6 @@
     <message>
         <source>charges</source>
         <translation>결제</translation>
-    </message>
-    <message>
-        <source>run takes one experiment: kill-points, submit, race, retention or reconcile</source>
-        <translation>run에는 실험 하나를 적습니다: kill-points, submit, race, retention, reconcile 가운데 하나</translation>
     </message>
     <message>
         <source>--%1: “%2” is not a folder</source>
@@ -453,14 +417,6 @@
         <translation>시드</translation>
     </message>
     <message>
-        <source>Runs one experiment.</source>
-        <translation>실험 하나를 실행합니다.</translation>
-    </message>
-    <message>
-        <source>kill-points, submit, race, retention or reconcile</source>
-        <translation>kill-points, submit, race, retention, reconcile 중 하나</translation>
-    </message>
-    <message>
         <source>relay: %1</source>
         <translation>전달 프로세스: %1</translation>
     </message>
@@ -493,24 +449,8 @@
         <translation>전달 프로세스 %1: %2</translation>
     </message>
     <message>
-        <source>code takes one design: %1</source>
-        <translation>code에는 설계 하나를 지정합니다: %1</translation>
-    </message>
-    <message>
         <source>HTTP</source>
         <translation>HTTP</translation>
-    </message>
-    <message>
-        <source>list, check, new or collect</source>
-        <translation>list, check, new, collect 가운데 하나</translation>
-    </message>
-    <message>
-        <source>What collect prints: questions, learners or answers.</source>
-        <translation>collect가 출력할 내용: questions(문제), learners(학습자), answers(답).</translation>
-    </message>
-    <message>
-        <source>A lesson folder or a folder of lessons (default: the built-in lessons). For collect, a folder or zip file of hand-ins.</source>
-        <translation>수업 폴더 또는 여러 수업이 든 폴더(기본값: 내장 수업). collect에서는 제출물이 든 폴더나 zip 파일.</translation>
     </message>
     <message>
         <source>Starts the CSV output of collect with a UTF-8 byte-order mark, for Excel.</source>
@@ -537,28 +477,8 @@
         <translation>설계 대신 직접 만든 프로그램. 예: ‘python3 submit.py’. COMMAND FILE SCOPE RID PAYLOAD로 실행되며, NEW n, REPLAY n, PAYLOAD_CONFLICT 가운데 하나를 출력해야 합니다. 결함이 발견되면 종료 코드는 1입니다.</translation>
     </message>
     <message>
-        <source>Write a correct starter program to the file given in place of DESIGN. LANGUAGE: %1.</source>
-        <translation>설계 이름 자리에 적은 파일에 출발점이 될 올바른 프로그램을 만듭니다. LANGUAGE: %1.</translation>
-    </message>
-    <message>
         <source>With --program: also simulate power cuts. Data that the program wrote but did not fsync may be lost.</source>
         <translation>--program과 함께: 전원 차단도 시험합니다. 시뮬레이션입니다. 프로그램이 썼지만 동기화하지 않은 것은 디스크에 없을 수 있습니다.</translation>
-    </message>
-    <message>
-        <source>--%1 applies only to designs and cannot be used with --program</source>
-        <translation>--%1: 설계에만 쓰는 옵션이라 --program과 함께 쓸 수 없습니다</translation>
-    </message>
-    <message>
-        <source>attack takes a design or --program, not both; put quotes around a command that contains spaces</source>
-        <translation>attack에는 설계나 --program 가운데 하나만 줍니다. 여러 단어로 된 명령은 따옴표로 묶어야 합니다</translation>
-    </message>
-    <message>
-        <source>--power-cut requires --program; to test SQLite&apos;s own settings, use: retrylab powercut</source>
-        <translation>--power-cut은 --program과 함께 씁니다. SQLite 설정별로 보려면: retrylab powercut</translation>
-    </message>
-    <message>
-        <source>attack has multiple outcomes; use --expect with run or check</source>
-        <translation>attack은 결과가 여러 가지입니다. --expect는 run과 check에만 씁니다</translation>
     </message>
     <message>
         <source>%1 is not a design. To test a program, use: retrylab attack --program %2</source>
@@ -609,14 +529,6 @@
         <translation>--%1: ‘%2’: %3부터 %4까지의 정수여야 합니다</translation>
     </message>
     <message>
-        <source>chaos takes only options; select the design with --design</source>
-        <translation>chaos에는 옵션만 씁니다. 설계는 --design으로 고릅니다</translation>
-    </message>
-    <message>
-        <source>chaos does not support --%1</source>
-        <translation>chaos에 쓸 수 없는 옵션입니다: --%1</translation>
-    </message>
-    <message>
         <source>Kills: %1 (%2 between the file operations of a step); service crashes: %3; requests: %4; retries: %5; rounds with real processes and files: %6.</source>
         <translation>강제 종료 %1번(그중 단계 안의 파일 연산 사이에서 %2번), 외부 서비스 종료 %3번, 요청 %4건, 재시도 %5번. 실제 프로세스와 실제 파일로 %6회 실행했습니다.</translation>
     </message>
@@ -641,20 +553,8 @@
         <translation>이 종료 지점만: before-단계, after-단계 또는 0부터 세는 번호.</translation>
     </message>
     <message>
-        <source>Programming language: %1. Default: inferred from the extension of FILE, otherwise %2.</source>
-        <translation>코드의 언어: %1. 주지 않으면 FILE의 확장자를 따르고, 확장자로도 알 수 없으면 %2입니다.</translation>
-    </message>
-    <message>
         <source>Output file.</source>
         <translation>저장할 파일.</translation>
-    </message>
-    <message>
-        <source>code requires an output file: -o FILE</source>
-        <translation>code에는 저장할 파일을 -o FILE로 지정해야 합니다</translation>
-    </message>
-    <message>
-        <source>--%1: invalid value “%2”; expected one of: %3</source>
-        <translation>--%1: ‘%2’: %3 가운데 하나여야 합니다</translation>
     </message>
     <message>
         <source>description</source>
@@ -677,32 +577,12 @@
         <translation>살펴볼 파일(--hide-names 없이 실행하면 이름이 나옵니다): %1개</translation>
     </message>
     <message>
-        <source>Lists the lessons, validates your own lessons by running them, or collects the hand-ins of a class.</source>
-        <translation>수업 목록을 보여 주거나, 직접 만든 수업을 읽고 실제로 실행해 확인하거나, 학급이 제출한 답을 모읍니다.</translation>
-    </message>
-    <message>
-        <source>Output format: table, json, csv or markdown.</source>
-        <translation>목록의 출력 형식: table, json, csv, markdown.</translation>
-    </message>
-    <message>
         <source>Replace names with numbers.</source>
         <translation>이름 대신 번호를 출력합니다.</translation>
     </message>
     <message>
         <source>Folder from which collect reads the text of your own lessons.</source>
         <translation>collect가 직접 만든 수업의 글을 읽을 폴더.</translation>
-    </message>
-    <message>
-        <source>--format: invalid value “%1”; expected table, json, csv or markdown</source>
-        <translation>--format: ‘%1’: table, json, csv, markdown 가운데 하나여야 합니다</translation>
-    </message>
-    <message>
-        <source>lessons takes list, check, new or collect, followed by a folder</source>
-        <translation>lessons 뒤에는 list, check, new, collect 가운데 하나와 폴더가 옵니다</translation>
-    </message>
-    <message>
-        <source>--what: invalid value “%1”; expected questions, learners or answers</source>
-        <translation>--what: questions, learners, answers 가운데 하나가 아닙니다: ‘%1’</translation>
     </message>
     <message>
         <source>open the window (with a lab file or saved runs)</source>
@@ -793,20 +673,8 @@
         <translation>종료 코드: 0 완료, 1 --expect와 다른 결과, 2 잘못된 인수, 3 실행할 수 없음.</translation>
     </message>
     <message>
-        <source>--lang: invalid value “%1”; expected en or ko</source>
-        <translation>--lang: ‘%1’: en, ko 가운데 하나여야 합니다</translation>
-    </message>
-    <message>
         <source>could not start the window program %1</source>
         <translation>창 프로그램을 시작할 수 없습니다: %1</translation>
-    </message>
-    <message>
-        <source>Output format: %1.</source>
-        <translation>출력 형식: %1.</translation>
-    </message>
-    <message>
-        <source>designs accepts only --format with a valid output format</source>
-        <translation>designs 명령에는 --format과 올바른 출력 형식만 지정할 수 있습니다</translation>
     </message>
     <message>
         <source>Kills a worker at every kill point of a design and reports what remains in the database.</source>
@@ -815,22 +683,6 @@
     <message>
         <source>Handle the retry with a different design.</source>
         <translation>재시도는 다른 설계로 처리합니다.</translation>
-    </message>
-    <message>
-        <source>Run only this case of kill-points: before-commit, after-commit or effect-only.</source>
-        <translation>kill-points의 이 경우만: before-commit, after-commit, effect-only.</translation>
-    </message>
-    <message>
-        <source>submit does not support --case or --save-run</source>
-        <translation>submit에는 --case도 --save-run도 없습니다</translation>
-    </message>
-    <message>
-        <source>unknown experiment “%1”; expected kill-points, submit, race, retention or reconcile</source>
-        <translation>‘%1’: kill-points, submit, race, retention, reconcile 가운데 하나여야 합니다</translation>
-    </message>
-    <message>
-        <source>--case: invalid value “%1”; expected before-commit, after-commit or effect-only</source>
-        <translation>--case: ‘%1’: before-commit, after-commit, effect-only 가운데 하나여야 합니다</translation>
     </message>
     <message>
         <source>--inside and --kill cannot be used together</source>
@@ -843,10 +695,6 @@
     <message>
         <source>“%1” is not valid UTF-8</source>
         <translation>UTF-8 텍스트가 아닙니다: ‘%1’</translation>
-    </message>
-    <message>
-        <source>unknown command “%1”; see retrylab --help</source>
-        <translation>‘%1’ 명령은 없습니다. retrylab --help를 보세요</translation>
     </message>
     <message>
         <source>Also drop, duplicate and delay requests and replies.</source>
@@ -873,14 +721,6 @@
         <translation>메일 서비스가 메시지 번호로 중복을 제거합니다.</translation>
     </message>
     <message>
-        <source>How the client sends a retry: %1 (the variants use a new request ID for each attempt, an upper-case ID, or reordered JSON fields).</source>
-        <translation>클라이언트가 다시 보낼 때 쓰는 방식: %1 (시도마다 새 요청 번호, 번호를 대문자로, JSON 필드 순서를 바꿔서).</translation>
-    </message>
-    <message>
-        <source>What happens to the external service on its first call: %1.</source>
-        <translation>외부 서비스가 첫 요청을 받았을 때 어떻게 되는지: %1.</translation>
-    </message>
-    <message>
         <source>Keep the lab files in this folder for inspection with sqlite3.</source>
         <translation>실험 파일을 이 폴더에 남겨 sqlite3로 볼 수 있게 합니다.</translation>
     </message>
@@ -901,10 +741,6 @@
         <translation>지터: 백오프를 무작위로 줄이는 최대 비율(퍼센트).</translation>
     </message>
     <message>
-        <source>Random seed for the jitter; the same seed gives the same delays.</source>
-        <translation>지터의 난수 시드. 시드가 같으면 재시도 간격도 같습니다.</translation>
-    </message>
-    <message>
         <source>How long a worker waits for a lock before it returns BUSY.</source>
         <translation>BUSY로 응답하기 전에 worker가 다른 쪽의 잠금을 기다리는 시간.</translation>
     </message>
@@ -917,18 +753,6 @@
         <translation>클라이언트마다 맨 처음 시도가 서버에 닿기까지 걸리는 시간.</translation>
     </message>
     <message>
-        <source>--format: invalid value “%1”; expected one of: %2</source>
-        <translation>--format: ‘%1’: %2 가운데 하나여야 합니다</translation>
-    </message>
-    <message>
-        <source>--journal: invalid value “%1”; expected DELETE, TRUNCATE, PERSIST or WAL</source>
-        <translation>--journal: ‘%1’: DELETE, TRUNCATE, PERSIST, WAL 가운데 하나여야 합니다</translation>
-    </message>
-    <message>
-        <source>--synchronous: invalid value “%1”; expected OFF, NORMAL, FULL or EXTRA</source>
-        <translation>--synchronous: ‘%1’: OFF, NORMAL, FULL, EXTRA 가운데 하나여야 합니다</translation>
-    </message>
-    <message>
         <source>--expect: invalid value “%1”; expected JOBS,RECORDS, such as 1,1</source>
         <translation>--expect: ‘%1’: 1,1처럼 작업 수,완료 기록 수여야 합니다</translation>
     </message>
@@ -937,36 +761,16 @@
         <translation>저장할 웹 페이지. 이름은 .html로 끝납니다.</translation>
     </message>
     <message>
-        <source>check DESIGN, kill-points or schedules DESIGN, with that command&apos;s options; or a file of saved runs</source>
-        <translation>check DESIGN, kill-points, schedules DESIGN(각 명령의 옵션 포함) 또는 실행을 저장한 파일</translation>
-    </message>
-    <message>
         <source>Exports runs as a self-contained web page in English and Korean. Step through them as in the window, even on a phone.</source>
         <translation>실행을 다른 파일이 필요 없는 웹 페이지 하나로 저장합니다. 휴대전화에서도 창에서처럼 넘겨 볼 수 있고, 영어와 한국어로 나옵니다.</translation>
-    </message>
-    <message>
-        <source>page takes check DESIGN, kill-points, schedules DESIGN or a file of saved runs</source>
-        <translation>page 뒤에는 check DESIGN, kill-points, schedules DESIGN 또는 실행을 저장한 파일이 와야 합니다</translation>
-    </message>
-    <message>
-        <source>to export the runs of a design, use: page check %1 -o FILE</source>
-        <translation>설계는 먼저 실행해야 합니다: page check %1 -o FILE</translation>
     </message>
     <message>
         <source>page requires -o FILE, with the extension .html</source>
         <translation>page에는 -o FILE이 필요하며, 웹 페이지 이름은 .html로 끝나야 합니다</translation>
     </message>
     <message>
-        <source>page takes only one file of saved runs and -o</source>
-        <translation>page는 실행을 저장한 파일 하나와 -o만 받습니다</translation>
-    </message>
-    <message>
         <source>Shows the possible outcomes of a power cut during a few transactions. %1</source>
         <translation>트랜잭션 몇 개를 실행하다 전원이 끊기면 어떤 결과가 가능한지 보여 줍니다. %1</translation>
-    </message>
-    <message>
-        <source>Number of transactions, 1 to %1.</source>
-        <translation>트랜잭션 수, 1부터 %1까지.</translation>
     </message>
     <message>
         <source>WAL only: run a checkpoint after this many transactions.</source>
@@ -1017,14 +821,6 @@
         <translation>--keep-state: ‘%1’ 폴더에 lab.sqlite가 이미 있습니다. 다른 폴더를 고르세요</translation>
     </message>
     <message>
-        <source>powercut: unexpected argument “%1”</source>
-        <translation>powercut이 이해하지 못하는 인수입니다: ‘%1’</translation>
-    </message>
-    <message>
-        <source>--table measures all settings and cannot be used with --%1</source>
-        <translation>--table은 모든 설정을 측정하므로 함께 쓸 수 없는 옵션입니다: --%1</translation>
-    </message>
-    <message>
         <source>--cut: invalid value “%1”; expected all, ack1 to ack%2, or 0 to %3</source>
         <translation>--cut: ‘%1’: all, ack1~ack%2, 0~%3 가운데 하나여야 합니다</translation>
     </message>
@@ -1037,32 +833,12 @@
         <translation>%1행의 상태를 저장했습니다: %2</translation>
     </message>
     <message>
-        <source>--new-program: invalid value “%1”; expected one of: %2</source>
-        <translation>--new-program: ‘%1’ 대신 다음 가운데 하나를 쓰세요: %2</translation>
-    </message>
-    <message>
-        <source>--new-program takes a language and an output file</source>
-        <translation>--new-program에는 언어와 저장할 파일을 하나씩 지정합니다</translation>
-    </message>
-    <message>
         <source>runs: %1 done, at least %2 to go</source>
         <translation>%1번 실행함, 적어도 %2번 남음</translation>
     </message>
     <message>
         <source>Kills a worker that is processing a payment, compares the payment service&apos;s charges with the records, and fixes the differences.</source>
         <translation>결제를 맡긴 worker를 강제로 종료한 뒤, 결제 서비스의 목록과 완료 기록을 맞춰 보고 다른 점을 바로잡습니다(대사).</translation>
-    </message>
-    <message>
-        <source>A payment design: payment-no-key, payment-with-key or payment-after-commit.</source>
-        <translation>결제하는 설계: payment-no-key, payment-with-key, payment-after-commit 가운데 하나.</translation>
-    </message>
-    <message>
-        <source>reconcile takes only options</source>
-        <translation>reconcile에는 옵션만 줄 수 있습니다</translation>
-    </message>
-    <message>
-        <source>--design: “%1” is not a payment design</source>
-        <translation>--design: ‘%1’: 결제하는 설계가 아닙니다</translation>
     </message>
     <message>
         <source>event</source>
@@ -1089,20 +865,8 @@
         <translation>클라이언트가 다시 요청하는 때. 여러 번 줄 수 있습니다. 주지 않으면 완료 기록이 지워지기 직전, 지워질 때, 재시도 허용 기간의 끝에 다시 요청합니다.</translation>
     </message>
     <message>
-        <source>How to handle a request whose record has expired: new or refuse.</source>
-        <translation>완료 기록이 지워진 요청을 어떻게 할지: new(새 요청으로 처리) 또는 refuse(거절).</translation>
-    </message>
-    <message>
-        <source>retention takes only options</source>
-        <translation>retention에는 옵션만 줄 수 있습니다</translation>
-    </message>
-    <message>
         <source>“%1” is not a valid duration; use a value such as 90s, 15m, 1h or 7d, up to 100 years</source>
         <translation>‘%1’: 기간이 아닙니다. 90s, 15m, 1h, 7d처럼, 백 년까지 적을 수 있습니다</translation>
-    </message>
-    <message>
-        <source>--policy: invalid value “%1”; expected new or refuse</source>
-        <translation>--policy: ‘%1’: new, refuse 가운데 하나여야 합니다</translation>
     </message>
     <message>
         <source>Every retry within the retry window finds its record.</source>
@@ -1157,10 +921,6 @@
         <translation>시도 횟수</translation>
     </message>
     <message>
-        <source>expected %1, got %2</source>
-        <translation>기대한 값은 %1, 실제 결과는 %2</translation>
-    </message>
-    <message>
         <source>Also kill one worker at every point of every interleaving.</source>
         <translation>모든 실행 순서의 모든 자리에서 worker 하나를 강제 종료하는 경우까지 시험합니다.</translation>
     </message>
@@ -1173,24 +933,12 @@
         <translation>누가 언제 진행하는지, 예: ‘1 2 2 1’. 그다음은 가장 오래 기다린 쪽이 진행합니다. 표기: %1</translation>
     </message>
     <message>
-        <source>Number of clients that send the same request concurrently, each to its own worker: 2 or 3.</source>
-        <translation>같은 요청을 동시에 보내는 클라이언트 수. 저마다 다른 worker가 처리합니다: 2 또는 3.</translation>
-    </message>
-    <message>
         <source>Tries every interleaving of workers that handle the same request.</source>
         <translation>같은 요청을 동시에 처리하는 worker들의 단계를 가능한 모든 순서로 실행합니다.</translation>
     </message>
     <message>
         <source>Stop after this many runs and show the results so far.</source>
         <translation>이만큼 실행한 뒤 멈추고 지금까지 찾은 것을 보여 줍니다.</translation>
-    </message>
-    <message>
-        <source>schedules has multiple outcomes; use --expect with run or check</source>
-        <translation>schedules는 결과가 여러 가지입니다. --expect는 run과 check에만 씁니다</translation>
-    </message>
-    <message>
-        <source>--max-runs: expected a positive integer, got “%1”</source>
-        <translation>--max-runs: ‘%1’: 1 이상의 정수여야 합니다</translation>
     </message>
     <message>
         <source>--messages tests a single client and cannot be used with --workers</source>
@@ -1211,14 +959,6 @@
     <message>
         <source>Number of requests that each client sends in sequence.</source>
         <translation>클라이언트마다 차례로 보내는 요청 수.</translation>
-    </message>
-    <message>
-        <source>Sends the same request from several clients concurrently.</source>
-        <translation>여러 클라이언트가 같은 요청을 동시에 보냅니다.</translation>
-    </message>
-    <message>
-        <source>race takes only options</source>
-        <translation>race에는 옵션 말고는 인수가 없습니다</translation>
     </message>
     <message>
         <source>--schedule: “%1” is not a valid schedule; example: 1 2 2 1</source>
@@ -1343,6 +1083,350 @@
     <message>
         <source>(jobs, records); journal %1, synchronous %2, SQLite %3. Only the worker process was killed, not the machine, so the outcome is the same at every synchronous level.</source>
         <translation>(작업, 완료 기록). 저널 %1, synchronous %2, SQLite %3. 컴퓨터가 아니라 worker 프로세스를 강제로 끝냈으므로 synchronous 수준과 관계없이 결과가 같습니다.</translation>
+    </message>
+    <message>
+        <source>runs: %1 of %2</source>
+        <translation>실행 %1/%2</translation>
+    </message>
+    <message>
+        <source>%1: code writes only Python (.py) or JavaScript (.js); change the extension or use --language</source>
+        <translation>%1: code 명령은 Python(.py)과 JavaScript(.js)만 만듭니다. 확장자를 바꾸거나 --language를 지정하세요</translation>
+    </message>
+    <message>
+        <source>A built-in design (see retrylab designs), a design file, or - for standard input.</source>
+        <translation>내장 설계(retrylab designs 참고) 또는 설계 파일. -를 쓰면 표준 입력에서 읽습니다.</translation>
+    </message>
+    <message>
+        <source>Use - for standard output.</source>
+        <translation>-를 쓰면 표준 출력으로 내보냅니다.</translation>
+    </message>
+    <message>
+        <source>Output format. JSON and CSV field names are stable; prose may change.</source>
+        <translation>출력 형식. JSON과 CSV의 필드 이름은 바뀌지 않지만 설명 문장은 바뀔 수 있습니다.</translation>
+    </message>
+    <message>
+        <source>Include process IDs and measured times, which vary between runs.</source>
+        <translation>실행할 때마다 달라지는 프로세스 번호와 측정 시간도 넣습니다.</translation>
+    </message>
+    <message>
+        <source>SQLite&apos;s journal mode.</source>
+        <translation>SQLite의 저널 모드.</translation>
+    </message>
+    <message>
+        <source>SQLite&apos;s synchronous level.</source>
+        <translation>SQLite의 synchronous 수준.</translation>
+    </message>
+    <message>
+        <source>Random seed; the same seed gives the same result.</source>
+        <translation>난수 시드. 시드가 같으면 결과도 같습니다.</translation>
+    </message>
+    <message>
+        <source>How the client sends a retry: unchanged, with a new request ID, with an upper-case ID, or with reordered JSON fields.</source>
+        <translation>클라이언트가 재시도를 보내는 방식: 그대로, 새 요청 번호로, 번호를 대문자로 바꿔서, JSON 필드 순서를 바꿔서.</translation>
+    </message>
+    <message>
+        <source>What happens to the external service on its first call.</source>
+        <translation>외부 서비스가 첫 호출을 받았을 때 일어나는 일.</translation>
+    </message>
+    <message>
+        <source>Initial design: a built-in design or a design file.</source>
+        <translation>처음에 고를 설계: 내장 설계 또는 설계 파일.</translation>
+    </message>
+    <message>
+        <source>The lab file to open; created if it does not exist.</source>
+        <translation>작업할 실험 파일. 없으면 만듭니다.</translation>
+    </message>
+    <message>
+        <source>Initial kill point.</source>
+        <translation>처음에 고를 종료 지점.</translation>
+    </message>
+    <message>
+        <source>Colour theme.</source>
+        <translation>색 테마.</translation>
+    </message>
+    <message>
+        <source>A folder containing your own lessons.</source>
+        <translation>직접 만든 수업이 들어 있는 폴더.</translation>
+    </message>
+    <message>
+        <source>Run the experiment, save a screenshot of the window and exit.</source>
+        <translation>실험을 실행하고 창의 그림을 저장한 뒤 끝냅니다.</translation>
+    </message>
+    <message>
+        <source>Size of the screenshot.</source>
+        <translation>그 그림의 크기.</translation>
+    </message>
+    <message>
+        <source>Show the version.</source>
+        <translation>버전을 보여 줍니다.</translation>
+    </message>
+    <message>
+        <source>Run only this case.</source>
+        <translation>이 경우만 실행합니다.</translation>
+    </message>
+    <message>
+        <source>A payment design.</source>
+        <translation>결제하는 설계.</translation>
+    </message>
+    <message>
+        <source>run one experiment</source>
+        <translation>실험 하나를 실행합니다</translation>
+    </message>
+    <message>
+        <source>How to handle a request whose record has expired.</source>
+        <translation>완료 기록이 만료된 요청을 처리하는 방법.</translation>
+    </message>
+    <message>
+        <source>Number of clients that send the same request concurrently, each to its own worker.</source>
+        <translation>같은 요청을 동시에 보내는 클라이언트 수. 저마다 다른 worker가 처리합니다.</translation>
+    </message>
+    <message>
+        <source>write a correct starter program</source>
+        <translation>출발점이 될 올바른 프로그램을 만듭니다</translation>
+    </message>
+    <message>
+        <source>Programming language.</source>
+        <translation>프로그래밍 언어.</translation>
+    </message>
+    <message>
+        <source>The file to create.</source>
+        <translation>만들 파일.</translation>
+    </message>
+    <message>
+        <source>Number of transactions.</source>
+        <translation>트랜잭션 수.</translation>
+    </message>
+    <message>
+        <source>list the file operations of the transactions</source>
+        <translation>트랜잭션의 파일 연산을 보여 줍니다</translation>
+    </message>
+    <message>
+        <source>compare all journal modes and synchronous levels</source>
+        <translation>모든 저널 모드와 synchronous 수준을 비교합니다</translation>
+    </message>
+    <message>
+        <source>Programming language. Default: inferred from the extension of FILE, otherwise Python.</source>
+        <translation>프로그래밍 언어. 지정하지 않으면 FILE의 확장자를 따르고, 확장자로 알 수 없으면 Python입니다.</translation>
+    </message>
+    <message>
+        <source>A lesson folder or a folder of lessons (default: the built-in lessons).</source>
+        <translation>수업 폴더 또는 여러 수업이 든 폴더(기본값: 내장 수업).</translation>
+    </message>
+    <message>
+        <source>What the rows of the table are.</source>
+        <translation>표의 행에 나열할 대상.</translation>
+    </message>
+    <message>
+        <source>list, create or check lessons, or collect hand-ins</source>
+        <translation>수업을 나열하거나 만들거나 검사하고, 제출물을 모읍니다</translation>
+    </message>
+    <message>
+        <source>The folder to create.</source>
+        <translation>만들 폴더.</translation>
+    </message>
+    <message>
+        <source>A folder or zip file of hand-ins.</source>
+        <translation>제출물이 든 폴더나 zip 파일.</translation>
+    </message>
+    <message>
+        <source>A file of saved runs, or one of the subcommands.</source>
+        <translation>실행을 저장한 파일 또는 하위 명령.</translation>
+    </message>
+    <message>
+        <source>Output file, with the extension .png, .pdf or .svg.</source>
+        <translation>출력 파일. 확장자는 .png, .pdf, .svg 가운데 하나여야 합니다.</translation>
+    </message>
+    <message>
+        <source>Image format. Default: the extension of FILE, or SVG for standard output.</source>
+        <translation>그림 형식. 지정하지 않으면 FILE의 확장자를 따르고, 표준 출력에는 SVG를 씁니다.</translation>
+    </message>
+    <message>
+        <source>Colour theme; print is greyscale.</source>
+        <translation>색 테마. print는 회색조입니다.</translation>
+    </message>
+    <message>
+        <source>Width in millimetres.</source>
+        <translation>너비(밀리미터).</translation>
+    </message>
+    <message>
+        <source>PNG resolution as a multiple of 96 dpi.</source>
+        <translation>PNG 해상도(96 dpi의 배수).</translation>
+    </message>
+    <message>
+        <source>Parts to include, separated by commas.</source>
+        <translation>그림에 넣을 부분(쉼표로 구분).</translation>
+    </message>
+    <message>
+        <source>The title; may be empty.</source>
+        <translation>제목. 비워도 됩니다.</translation>
+    </message>
+    <message>
+        <source>The caption; may be empty.</source>
+        <translation>그림 아래의 설명. 비워도 됩니다.</translation>
+    </message>
+    <message>
+        <source>The design to compare it with.</source>
+        <translation>비교할 설계.</translation>
+    </message>
+    <message>
+        <source>Which of the saved runs to draw.</source>
+        <translation>저장한 실행 가운데 몇 번째를 그릴지 지정합니다.</translation>
+    </message>
+    <message>
+        <source>draw the three cases of run kill-points</source>
+        <translation>run kill-points의 세 가지 경우를 그립니다</translation>
+    </message>
+    <message>
+        <source>draw every kill point of a design</source>
+        <translation>설계의 모든 종료 지점을 그립니다</translation>
+    </message>
+    <message>
+        <source>The kill point to illustrate.</source>
+        <translation>실행 과정을 그릴 종료 지점.</translation>
+    </message>
+    <message>
+        <source>draw the kill points of two designs</source>
+        <translation>두 설계의 종료 지점을 그립니다</translation>
+    </message>
+    <message>
+        <source>draw the shortest failing interleaving</source>
+        <translation>문제가 드러나는 가장 짧은 실행 순서를 그립니다</translation>
+    </message>
+    <message>
+        <source>draw a retry after the record has expired</source>
+        <translation>완료 기록이 만료된 뒤의 재시도를 그립니다</translation>
+    </message>
+    <message>
+        <source>draw the data at risk in a power cut</source>
+        <translation>전원 차단으로 잃을 수 있는 데이터를 그립니다</translation>
+    </message>
+    <message>
+        <source>export the runs of %1 as a web page</source>
+        <translation>%1 명령의 실행을 웹 페이지로 저장합니다</translation>
+    </message>
+    <message>
+        <source>The command to describe.</source>
+        <translation>설명을 볼 명령.</translation>
+    </message>
+    <message>
+        <source>Language of the output.</source>
+        <translation>출력 언어.</translation>
+    </message>
+    <message>
+        <source>Show the help for the command.</source>
+        <translation>명령의 도움말을 보여 줍니다.</translation>
+    </message>
+    <message>
+        <source>One of: %1.</source>
+        <translation>쓸 수 있는 값: %1.</translation>
+    </message>
+    <message>
+        <source>For example: %1.</source>
+        <translation>예: %1.</translation>
+    </message>
+    <message>
+        <source>Minimum: %1.</source>
+        <translation>최솟값: %1.</translation>
+    </message>
+    <message>
+        <source>Range: %1 to %2.</source>
+        <translation>범위: %1~%2.</translation>
+    </message>
+    <message>
+        <source>Default: %1.</source>
+        <translation>기본값: %1.</translation>
+    </message>
+    <message>
+        <source>Usage: retrylab %1</source>
+        <translation>사용법: retrylab %1</translation>
+    </message>
+    <message>
+        <source>Commands:</source>
+        <translation>명령:</translation>
+    </message>
+    <message>
+        <source>Options:</source>
+        <translation>옵션:</translation>
+    </message>
+    <message>
+        <source>Shared options:</source>
+        <translation>공통 옵션:</translation>
+    </message>
+    <message>
+        <source>Example:</source>
+        <translation>예:</translation>
+    </message>
+    <message>
+        <source>unknown option “%1”</source>
+        <translation>‘%1’ 옵션은 없습니다</translation>
+    </message>
+    <message>
+        <source>expected one of: %1</source>
+        <translation>쓸 수 있는 값: %1</translation>
+    </message>
+    <message>
+        <source>%1 requires %2</source>
+        <translation>%1에 필요한 인수가 없습니다: %2</translation>
+    </message>
+    <message>
+        <source>unknown command “%1”</source>
+        <translation>‘%1’ 명령은 없습니다</translation>
+    </message>
+    <message>
+        <source>%1 does not support %2</source>
+        <translation>%1 명령에는 %2 옵션을 쓸 수 없습니다</translation>
+    </message>
+    <message>
+        <source>see retrylab %1</source>
+        <translation>참고: retrylab %1</translation>
+    </message>
+    <message>
+        <source>%1 does not take a value</source>
+        <translation>%1 옵션에는 값을 지정할 수 없습니다</translation>
+    </message>
+    <message>
+        <source>unexpected argument “%1”</source>
+        <translation>필요 없는 인수입니다: ‘%1’</translation>
+    </message>
+    <message>
+        <source>put quotes around a value that contains spaces</source>
+        <translation>공백이 든 값은 따옴표로 묶으세요</translation>
+    </message>
+    <message>
+        <source>--%1: invalid value “%2”</source>
+        <translation>--%1: ‘%2’ 값은 쓸 수 없습니다</translation>
+    </message>
+    <message>
+        <source>unknown design “%1”</source>
+        <translation>‘%1’ 설계는 없습니다</translation>
+    </message>
+    <message>
+        <source>only one file can go to standard output</source>
+        <translation>표준 출력으로는 파일 하나만 내보낼 수 있습니다</translation>
+    </message>
+    <message>
+        <source>warning: --%1 has no effect on %2</source>
+        <translation>경고: --%1 옵션은 %2에 영향을 주지 않습니다</translation>
+    </message>
+    <message>
+        <source>cuts: %1 of %2, disk states: %L3</source>
+        <translation>차단 시점 %1/%2, 디스크 상태 %L3개</translation>
+    </message>
+    <message>
+        <source>settings measured: %1 of %2</source>
+        <translation>측정한 설정 %1/%2</translation>
+    </message>
+    <message>
+        <source>running for %1 s</source>
+        <translation>%1초째 실행 중</translation>
+    </message>
+    <message>
+        <source>%1 was not written, because there is no run to save.</source>
+        <translation>저장할 실행이 없어 %1 파일을 만들지 않았습니다.</translation>
+    </message>
+    <message>
+        <source>did you mean “%1”?</source>
+        <translation>혹시 ‘%1’인가요?</translation>
     </message>
 </context>
 <context>
@@ -2698,20 +2782,8 @@ email</source>
         <translation>저널 모드와 synchronous 수준</translation>
     </message>
     <message>
-        <source>figure %1 takes one design</source>
-        <translation>figure %1 명령은 설계 하나를 받습니다</translation>
-    </message>
-    <message>
         <source>--parts: figure %1 has no part “%2”</source>
         <translation>--parts: figure %1에는 ‘%2’ 부분이 없습니다</translation>
-    </message>
-    <message>
-        <source>Width in millimetres.</source>
-        <translation>너비(밀리미터).</translation>
-    </message>
-    <message>
-        <source>The title; may be empty.</source>
-        <translation>제목. 비워도 됩니다.</translation>
     </message>
     <message>
         <source>Completion records are kept for %1, and clients may retry for %2.</source>
@@ -2720,14 +2792,6 @@ email</source>
     <message>
         <source>case</source>
         <translation>경우</translation>
-    </message>
-    <message>
-        <source>figure %1 takes two designs</source>
-        <translation>figure %1 명령은 설계 둘을 받습니다</translation>
-    </message>
-    <message>
-        <source>kill-points, check DESIGN, compare DESIGN DESIGN, schedules DESIGN, retention or powercut-table</source>
-        <translation>kill-points, check DESIGN, compare DESIGN DESIGN, schedules DESIGN, retention 또는 powercut-table</translation>
     </message>
     <message>
         <source>Possible outcomes (jobs · records)</source>
@@ -2786,68 +2850,8 @@ email</source>
         <translation>명시한 모델에 따른 시뮬레이션입니다. 쓰고 나서 동기화하지 않은 내용은 어느 부분이든 사라질 수 있습니다.</translation>
     </message>
     <message>
-        <source>figure requires an output file: -o FILE.png, .pdf or .svg</source>
-        <translation>figure 명령에는 저장할 파일이 필요합니다: -o FILE.png, .pdf 또는 .svg</translation>
-    </message>
-    <message>
-        <source>--scale: invalid value “%1”; expected an integer from %2 to %3</source>
-        <translation>--scale: ‘%1’: %2에서 %3까지의 정수여야 합니다</translation>
-    </message>
-    <message>
-        <source>--width: invalid value “%1”; expected %2 to %3 millimetres</source>
-        <translation>--width: ‘%1’: %2에서 %3까지의 밀리미터 값이어야 합니다</translation>
-    </message>
-    <message>
-        <source>--theme: invalid value “%1”; expected light, dark or print</source>
-        <translation>--theme: ‘%1’: light, dark, print 가운데 하나여야 합니다</translation>
-    </message>
-    <message>
         <source>--parts: unknown part “%1”; see retrylab figure --help</source>
         <translation>--parts: ‘%1’: 그림에 없는 부분입니다. retrylab figure --help를 참고하세요</translation>
-    </message>
-    <message>
-        <source>figure: unknown figure “%1”; expected kill-points, check, compare, schedules, retention or powercut-table</source>
-        <translation>figure: ‘%1’: kill-points, check, compare, schedules, retention, powercut-table 가운데 하나여야 합니다</translation>
-    </message>
-    <message>
-        <source>figure %1 takes no further arguments</source>
-        <translation>figure %1 명령은 다른 인수를 받지 않습니다</translation>
-    </message>
-    <message>
-        <source>--kill can only be used with figure check</source>
-        <translation>--kill은 figure check에만 쓸 수 있습니다</translation>
-    </message>
-    <message>
-        <source>Runs an experiment and saves it as a figure for lecture notes.</source>
-        <translation>실험을 실행하고 강의 자료용 그림으로 저장합니다.</translation>
-    </message>
-    <message>
-        <source>Output file, with the extension .png, .pdf or .svg.</source>
-        <translation>출력 파일. 확장자는 .png, .pdf, .svg 가운데 하나여야 합니다.</translation>
-    </message>
-    <message>
-        <source>light, dark or print (greyscale).</source>
-        <translation>light, dark 또는 회색조인 print.</translation>
-    </message>
-    <message>
-        <source>PNG resolution as a multiple of 96 dpi, from 1 to 4.</source>
-        <translation>PNG: 인치당 96픽셀의 배수, 1에서 4까지.</translation>
-    </message>
-    <message>
-        <source>Parts to include, separated by commas: fates, periods, rail, timeline, tables, matrix, why, schedule, endings, levels.</source>
-        <translation>이 부분만(쉼표로 구분): fates, periods, rail, timeline, tables, matrix, why, schedule, endings, levels.</translation>
-    </message>
-    <message>
-        <source>The caption; may be empty.</source>
-        <translation>그림 아래의 설명. 비워도 됩니다.</translation>
-    </message>
-    <message>
-        <source>For check: the kill point to illustrate.</source>
-        <translation>check: 실행 과정을 그릴 종료 지점.</translation>
-    </message>
-    <message>
-        <source>Include process IDs and measured times, which vary between runs.</source>
-        <translation>실행할 때마다 달라지는 프로세스 번호와 측정 시간도 넣습니다.</translation>
     </message>
     <message>
         <source>Step diagram with outcomes</source>
@@ -6144,52 +6148,16 @@ in progress</source>
 <context>
     <name>Window</name>
     <message>
-        <source>Theme: light or dark.</source>
-        <translation>테마: light 또는 dark.</translation>
-    </message>
-    <message>
-        <source>--lessons: “%1” is not a folder</source>
-        <translation>--lessons: ‘%1’: 폴더가 아닙니다</translation>
-    </message>
-    <message>
-        <source>Initial design: a built-in design or a design file.</source>
-        <translation>처음에 고를 설계: 내장 설계 또는 설계 파일.</translation>
-    </message>
-    <message>
-        <source>Initial kill point.</source>
-        <translation>처음에 고를 종료 지점.</translation>
-    </message>
-    <message>
-        <source>Run the experiment, save a screenshot of the window and exit.</source>
-        <translation>실험을 실행하고 창의 그림을 저장한 뒤 끝냅니다.</translation>
-    </message>
-    <message>
-        <source>Size of the screenshot.</source>
-        <translation>그 그림의 크기.</translation>
-    </message>
-    <message>
-        <source>A folder containing your own lessons.</source>
-        <translation>직접 만든 수업이 들어 있는 폴더.</translation>
-    </message>
-    <message>
-        <source>The lab file to open; created if it does not exist.</source>
-        <translation>작업할 실험 파일. 없으면 만듭니다.</translation>
-    </message>
-    <message>
-        <source>--theme: invalid value “%1”; expected light or dark</source>
-        <translation>--theme: ‘%1’: light, dark 가운데 하나여야 합니다</translation>
-    </message>
-    <message>
         <source>--size: invalid value “%1”; expected WIDTHxHEIGHT, for example 1366x768</source>
         <translation>--size: ‘%1’: 1366x768처럼 너비x높이여야 합니다</translation>
     </message>
     <message>
-        <source>The window can open only one lab file at a time.</source>
-        <translation>창은 한 번에 실험 파일 하나만 다룹니다.</translation>
-    </message>
-    <message>
         <source>cannot open the window: no display is available; see retrylab --help for terminal commands</source>
         <translation>창을 띄울 디스플레이가 없습니다. 터미널에서 되는 일은 retrylab --help에 있습니다</translation>
+    </message>
+    <message>
+        <source>warning: --size has no effect without --picture</source>
+        <translation>경고: --size 옵션은 --picture와 함께 써야 적용됩니다</translation>
     </message>
 </context>
 <context>

@@ -58,6 +58,50 @@ private Q_SLOTS:
         QVERIFY2(refused.code == 1 && refused.err.contains(kept), qPrintable(refused.err));
     }
 
+    void designFromAPipe()
+    {
+        const QTemporaryDir folder;
+        const QString design = folder.filePath("mine.json");
+        QVERIFY(saveDesign(*findDesign(u"effect-first"), design));
+        const auto run = [&](const QString &arguments) {
+            QProcess shell;
+            shell.start("bash", {"-c", "\"$0\" check --format csv " + arguments, QCoreApplication::applicationDirPath() + "/retrylab", design});
+            shell.waitForFinished(60'000);
+            return std::pair(shell.exitCode(), shell.readAllStandardOutput());
+        };
+        const auto fromFile = run("\"$1\"");
+        QVERIFY(fromFile.first == 0 && fromFile.second.contains("duplicate"));
+        QVERIFY(run("<(cat \"$1\")") == fromFile);
+        QVERIFY(run("- <\"$1\"") == fromFile);
+        for (const char *invalid : {"<(echo nonsense)", "<(true)", "<(yes)"})
+            QCOMPARE(run(invalid).first, 2);
+    }
+
+    void windowProgramPrintsNoQtWarnings()
+    {
+        const QTemporaryDir folder;
+        const QHash<QString, QString> server{{"XDG_CONFIG_HOME", folder.path()}, {"XDG_DATA_HOME", folder.path()}, {"TMPDIR", folder.path()},
+                                             {"XDG_RUNTIME_DIR", ""}, {"QT_QPA_PLATFORM", "offscreen"}};
+        for (const char *command : {"window -style fusion --picture", "figure kill-points -o"}) {
+            const Ended ended = retrylabRun(words(command) << folder.filePath("a.png"), server);
+            QCOMPARE(ended.err, "");
+            QCOMPARE(ended.code, 0);
+        }
+    }
+
+    void figureOfSavedRuns()
+    {
+        const QTemporaryDir folder;
+        const QString runs = folder.filePath("runs");
+        QCOMPARE(retrylabRun({"check", "effect-only", "--save-run", runs}).code, 0);
+        const Ended first = retrylabRun({"figure", runs, "-o", "-"}), last = retrylabRun({"-o", "-", "--run", "3", "figure", runs});
+        QVERIFY2(first.out.contains("<svg") && last.out.contains("<svg") && first.out != last.out, qPrintable(first.err + last.err));
+        const Ended pdf = retrylabRun({"figure", runs, "-o", "-", "--format", "pdf", "--scale", "3"});
+        QVERIFY(pdf.out.startsWith("%PDF-") && pdf.err.contains("--scale has no effect"));
+        QCOMPARE(retrylabRun({"figure", runs, "-o", "-", "--run", "4"}).code, 2);
+        QCOMPARE(retrylabRun({"figure", folder.filePath("missing"), "-o", "-"}).code, 2);
+    }
+
     /// The help of a verb begins with how it is called.
     void helpNamesItsVerb()
     {

@@ -70,30 +70,52 @@ private Q_SLOTS:
     void progressIsToldToATerminal()
     {
         const QString program = QCoreApplication::applicationDirPath() + "/retrylab";
-        for (const char *verb : {"schedules", "attack"}) {
+        for (const char *name : {"schedules", "attack"}) {
             const QString command = QStringLiteral("%1 %2 effect-only --format csv 2>&1 >/dev/null")
-                                        .arg(program, QString::fromLatin1(verb));
+                                        .arg(program, QString::fromLatin1(name));
             QProcess terminal;
             terminal.start("script", {"-qec", command, "/dev/null"});
             QVERIFY(terminal.waitForFinished(120'000));
             const QString said = QString::fromUtf8(terminal.readAllStandardOutput());
             QVERIFY2(said.contains(QRegularExpression("\r.*runs: [1-9][0-9]* done, at least [0-9]+ to go")), qPrintable(said));
             QVERIFY(said.endsWith(" \r"));
-            QCOMPARE(retrylabRun({verb, "effect-only"}).err, QString());
+            QCOMPARE(retrylabRun({name, "effect-only"}).err, QString());
         }
+    }
+
+    void longWorkShowsProgress_data()
+    {
+        QTest::addColumn<QString>("progress");
+        QTest::newRow("check effect-only") << "runs: 3 of 3";
+        QTest::newRow("run race") << "running for ";
+        QTest::newRow("powercut --transactions 1") << "cuts: ";
+        QTest::newRow("powercut --table --states 1") << "settings measured: 1 of 16";
+        QTest::newRow("figure powercut-table -o -") << "settings measured: 1 of 16";
+    }
+    void longWorkShowsProgress()
+    {
+        QFETCH(QString, progress);
+        QProcess terminal;
+        terminal.start("script",
+                       {"-qec",
+                        QCoreApplication::applicationDirPath() + "/retrylab " + QTest::currentDataTag() + " 2>&1 >/dev/null",
+                        "/dev/null"});
+        QVERIFY(terminal.waitForFinished(120'000));
+        const QString said = QString::fromUtf8(terminal.readAllStandardOutput());
+        QVERIFY2(said.contains('\r' + progress) && said.endsWith(" \r"), qPrintable(said));
     }
 
     /// Where the output cannot be written, that is an error, whatever was printed.
     void fullOutput_data()
     {
         QTest::addColumn<QString>("arguments");
-        for (const char *verb : {"run kill-points", "run submit", "check effect-only", "designs", "lessons list", "powercut",
-                                 "powercut --operations"}) {
+        for (const char *command : {"run kill-points", "run submit", "check effect-only", "designs", "lessons list", "powercut",
+                                    "powercut --operations"}) {
             for (const char *format : {"table", "json", "csv", "markdown", "latex"})
-                QTest::addRow("%s %s", verb, format) << QStringLiteral("%1 --format %2").arg(verb, format);
+                QTest::addRow("%s %s", command, format) << QStringLiteral("%1 --format %2").arg(command, format);
         }
-        for (const char *text :
-             {"--help", "--version", "run --help", "check --help", "designs --help", "powercut --help", "window --help"})
+        for (const char *text : {"--help", "--version", "run --help", "check --help", "designs --help", "powercut --help",
+                                 "window --help", "code one-commit -o -", "figure retention -o -"})
             QTest::newRow(text) << QString(text);
     }
     void fullOutput()

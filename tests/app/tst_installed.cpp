@@ -1,3 +1,4 @@
+#include "cli/commandtable.h"
 #include "support/labtest.h"
 
 #include <QDirIterator>
@@ -125,18 +126,23 @@ private Q_SLOTS:
         QVERIFY(read("share/metainfo/" RETRYLAB_ID ".metainfo.xml").contains("<project_license>MIT</project_license>"));
     }
 
-    /// The manual and the completion are made from what the program says of itself.
+    /// Both come from the command table.
     void manualAndCompletion()
     {
-        QVERIFY(run(installed("bin/retrylab"), {"--lang", "en", "--help"}));
-        QSet<QString> verbs{"window"};
-        for (const auto &match : QRegularExpression("^  retrylab ([a-z]+)", QRegularExpression::MultilineOption).globalMatch(m_output))
-            verbs << match.captured(1);
-        QVERIFY(verbs.size() > 4);
-        const QString manual = read("share/man/man1/retrylab.1");
+        const QString manual = read("share/man/man1/retrylab.1").remove('\\');
         QVERIFY(!manual.contains('@'));
-        for (const QString &verb : verbs)
-            QVERIFY2(manual.contains("\n.SS " + verb + "\n.nf\nUsage: retrylab"), qPrintable(verb));
+        QSet<QString> commands;
+        for (const CommandSpec &command : commandTable()) {
+            if (command.summary.isEmpty() || command.isGroup())
+                continue;
+            commands << command.words().constFirst();
+            const QString section = manual.section("\n.SS " + command.name + '\n', 1).section("\n.S", 0, 0);
+            for (const Option &option : command.options) {
+                if (option.isListed() && option.isNamed())
+                    QVERIFY2(section.contains("--" + option.name), qPrintable(command.name + ' ' + option.name));
+            }
+        }
+        QVERIFY(commands.size() > 4);
 
         const auto complete = [&](const QStringList &words) {
             const QString script = ". %1; COMP_WORDS=(%2); COMP_CWORD=%3; _retrylab; echo \"${COMPREPLY[*]}\"";
@@ -146,10 +152,11 @@ private Q_SLOTS:
             const QStringList found = m_output.simplified().split(' ');
             return QSet<QString>(found.begin(), found.end());
         };
-        QCOMPARE(complete({"''"}), verbs);
+        QCOMPARE(complete({"''"}), commands);
         QCOMPARE(complete({"run", "su"}), QSet<QString>{"submit"});
         QCOMPARE(complete({"check", "one-c"}), QSet<QString>{"one-commit"});
         QCOMPARE(complete({"schedules", "--kil"}), QSet<QString>{"--kills"});
+        QCOMPARE(complete({"run", "race", "--format", "j"}), QSet<QString>{"json"});
     }
 
     /// Only what was brought: the user's own file stays.

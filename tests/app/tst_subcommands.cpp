@@ -9,23 +9,9 @@ class TestSubcommands : public QObject
 {
     Q_OBJECT
 private Q_SLOTS:
-    void everyListedOptionMayComeFirst()
+    /// tst_commandtable parses every option in every position.
+    void optionsMayComeFirst()
     {
-        const QRegularExpression listed(R"(\n  (--[a-z-]+)( <)?)");
-        for (const char *text : {"run race", "run retention", "run reconcile", "page check", "page schedules"}) {
-            const QStringList command = words(text);
-            const QString help = retrylabRun(command + words("--help")).out;
-            QVERIFY(help.contains(listed));
-            QStringList withValues;
-            for (auto options = listed.globalMatch(help); options.hasNext();) {
-                const auto option = options.next();
-                if (option.capturedLength(2) > 0)
-                    withValues << option.captured(1) << "en";
-                else
-                    QCOMPARE(retrylabRun({command[0], option.captured(1), command[1], "--help"}).out, help);
-            }
-            QCOMPARE(retrylabRun(command.first(1) + withValues + command.last(1) + words("--help")).out, help);
-        }
         const Ended first = retrylabRun(words("run --format csv --payload retention race"));
         QCOMPARE(first.code, 0);
         QCOMPARE(first.out, retrylabRun(words("run race --format csv --payload retention")).out);

@@ -32,6 +32,7 @@ Ended retrylabRun(const QStringList &arguments, const QHash<QString, QString> &e
     QProcess process;
     QProcessEnvironment env = QProcessEnvironment::systemEnvironment();
     env.remove(QStringLiteral("LANGUAGE"));
+    env.insert(QStringLiteral("COLUMNS"), QStringLiteral("10000")); // No wrapping, so that tests can search for sentences.
     for (auto it = environment.cbegin(); it != environment.cend(); ++it)
         env.insert(it.key(), it.value());
     process.setProcessEnvironment(env);

@@ -33,9 +33,7 @@ Ended runFigure(const QStringList &arguments, const QProcessEnvironment &environ
     process.setProcessEnvironment(environment);
     process.start(QCoreApplication::applicationDirPath() + "/retrylab", QStringList{"figure"} + arguments);
     process.waitForFinished(120'000);
-    QStringList lines = QString::fromUtf8(process.readAllStandardError()).split(u'\n');
-    lines.removeIf([](const QString &line) { return line.startsWith(u"QStandardPaths: XDG_RUNTIME_DIR"); }); // Of the machine.
-    return {process.exitStatus() == QProcess::NormalExit ? process.exitCode() : -1, lines.join(u'\n')};
+    return {process.exitStatus() == QProcess::NormalExit ? process.exitCode() : -1, QString::fromUtf8(process.readAllStandardError())};
 }
 
 QByteArray contentsOf(const QString &path)

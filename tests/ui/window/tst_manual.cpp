@@ -130,15 +130,15 @@ private Q_SLOTS:
     {
         const QString reference = manualPage("commands.md"), option = "(--[a-z][a-z-]+)";
         QStringList known;
-        for (const QString &row : captures(reference.section("## Shared", 0, 0), R"(^\| `(.*)$)")) {
-            const QString command = captures(row, "^([a-z]+(?: [a-z][a-z-]+)?)").first();
+        for (const QString &section : reference.section("## Shared", 0, 0).split("\n### ").sliced(1)) {
+            const QString command = section.section(u'\n', 0, 0);
             const QStringList options = captures(retrylabRun(command.split(u' ') << "--help").out, option);
-            for (const QString &documented : captures(row, option))
+            for (const QString &documented : captures(section, option))
                 QVERIFY2(options.contains(documented), qPrintable(command + " " + documented));
             known << options;
         }
         QVERIFY(known.size() > 50);
-        const QStringList documented = captures(reference, option) << "--help-all";
+        const QStringList documented = captures(reference, option);
         for (const QString &name : known)
             QVERIFY2(documented.contains(name), qPrintable(name));
     }

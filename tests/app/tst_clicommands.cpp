@@ -10,8 +10,8 @@
 
 using namespace retrylab;
 
-/// What the verbs come to.
-class TestCliVerbs : public QObject
+/// The results of the commands.
+class TestCliCommands : public QObject
 {
     Q_OBJECT
 private Q_SLOTS:
@@ -58,14 +58,15 @@ private Q_SLOTS:
     {
         const QTemporaryDir folder;
         const QString kept = folder.filePath("a.b"), notes = folder.filePath("notes.txt");
-        const std::pair<const char *, int> verbs[]{{"check effect-first", 5},     {"check effect-first --kill 2", 1},
-                                                   {"run kill-points", 3},        {"run race", 1},
-                                                   {"schedules effect-first", 2}, {"attack effect-first", 3}};
-        for (const auto &[verb, count] : verbs) {
-            const Ended ended = retrylabRun(words(verb) + QStringList{"--save-run", kept});
+        const std::pair<const char *, int> commands[]{
+            {"check effect-first", 5},     {"check effect-first --kill 2", 1},  {"run kill-points", 3}, {"run race", 1},
+            {"schedules effect-first", 2}, {"attack effect-first", 3},          {"run submit", 1},      {"run retention", 3},
+            {"run reconcile", 1},          {"chaos effect-first --kills 20", 1}};
+        for (const auto &[command, count] : commands) {
+            const Ended ended = retrylabRun(words(command) + QStringList{"--save-run", kept});
             QCOMPARE(ended.code, 0);
-            const auto runs = loadRuns(kept); // Those of the verb before are replaced.
-            QVERIFY2(runs && runs->size() == count, verb);
+            const auto runs = loadRuns(kept); // Those of the command before are replaced.
+            QVERIFY2(runs && runs->size() == count, command);
         }
         QFile file(notes);
         QVERIFY(file.open(QIODevice::WriteOnly) && file.write("mine") == 4);
@@ -73,6 +74,49 @@ private Q_SLOTS:
         for (const QString &wrong : {notes, folder.path(), folder.filePath("no/such")})
             QCOMPARE(retrylabRun({"check", "effect-first", "--save-run", wrong}).code, 2);
         QVERIFY(file.open(QIODevice::ReadOnly) && file.readAll() == "mine");
+    }
+
+    void nothingToSaveIsReported()
+    {
+        const QTemporaryDir folder;
+        for (const char *command : {"attack job-with-key", "chaos --kills 1"}) {
+            const Ended ended = retrylabRun(words(command) + QStringList{"--save-run", folder.filePath("runs")});
+            QCOMPARE(ended.code, 0);
+            QVERIFY2(ended.err.contains("no run to save") && !QFile::exists(folder.filePath("runs")), qPrintable(ended.err));
+        }
+    }
+
+    void dashIsStandardOutput()
+    {
+        const QTemporaryDir folder;
+        QFile file(folder.filePath("lab.py"));
+        QCOMPARE(retrylabRun({"code", "one-commit", "-o", file.fileName()}).code, 0);
+        QVERIFY(file.open(QIODevice::ReadOnly));
+        QCOMPARE(retrylabRun(words("code one-commit -o -")).out.toUtf8(), file.readAll());
+        const Ended page = retrylabRun(words("page check effect-only -o -"));
+        QVERIFY(page.out.startsWith("<!doctype html>") && page.out.endsWith("</html>\n") && page.err.contains("verdict"));
+        QVERIFY(retrylabRun(words("run race --save-run -")).out.startsWith("retrylab-runs "));
+        QVERIFY(!QFile::exists("-"));
+    }
+
+    void pagesAreReproducible()
+    {
+        for (const char *command :
+             {"page check effect-first", "page kill-points", "page schedules effect-first", "page check outbox"}) {
+            const QString page = retrylabRun(words(command) + words("-o -")).out;
+            QVERIFY2(readRuns(page.toUtf8(), {}), command);
+            QVERIFY2(page == retrylabRun(words(command) + words("-o -")).out, command);
+        }
+        const QStringList unmasked = words("page check effect-only --unmasked -o -");
+        QVERIFY(retrylabRun(unmasked).out != retrylabRun(unmasked).out);
+    }
+
+    void chaosSaysHowToReproduceAFailure()
+    {
+        const QString found = retrylabRun(words("chaos effect-first --kills 20 --timeout 200"), {{"COLUMNS", "60"}}).out;
+        const QString again = QRegularExpression("retrylab (chaos .*)\\):").match(found).captured(1);
+        QVERIFY2(again.contains("--timeout 200"), qPrintable(found));
+        QVERIFY(retrylabRun(again.split(' ')).out.contains("shortest counterexample"));
     }
 
     void runsBecomeWebPages()
@@ -107,11 +151,11 @@ private Q_SLOTS:
         QVERIFY(file.open(QIODevice::ReadOnly) && file.readAll() == "<p>mine");
     }
 
-    /// Under "(jobs, records)" there are two numbers, whichever verb says it.
+    /// Under "(jobs, records)" there are two numbers, whichever command says it.
     void countsAreAPairEverywhere()
     {
-        for (const char *verb : {"run submit", "run kill-points", "run race", "check one-commit", "schedules one-commit"}) {
-            const Ended ended = retrylabRun(words(verb));
+        for (const char *command : {"run submit", "run kill-points", "run race", "check one-commit", "schedules one-commit"}) {
+            const Ended ended = retrylabRun(words(command));
             QVERIFY2(ended.out.contains("(1, 1)") && !ended.out.contains("jobs 1, "), qPrintable(ended.out));
         }
     }
@@ -271,5 +315,5 @@ private Q_SLOTS:
     }
 };
 
-RETRYLAB_TEST(TestCliVerbs)
-#include "tst_cliverbs.moc"
+RETRYLAB_TEST(TestCliCommands)
+#include "tst_clicommands.moc"

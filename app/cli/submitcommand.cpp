@@ -1,18 +1,16 @@
-#include "cli/submitverb.h"
-
-#include "cli/casesverb.h"
+#include "cli/handlers.h"
+#include "cli/saverun.h"
 #include "cli/scratchrun.h"
 #include "i18n/contexts.h"
+#include "sheet/labsheets.h"
 
 namespace retrylab {
 
-int runSubmit(const Options &options)
+int submitCommand(const Invocation &, const Options &options)
 {
     const auto scratch = ScratchRun::make(options.base, QStringLiteral("submit"), options);
-    if (!scratch) {
-        complain(scratch.error().text());
-        return ExitCouldNotRun;
-    }
+    if (!scratch)
+        return runError(scratch.error());
     Run &run = (*scratch)->run();
     using For = Sheet::For;
     Sheet sheet;
@@ -63,19 +61,13 @@ int runSubmit(const Options &options)
         ok = row(QStringLiteral("delete-records"), CommandLineText::tr("records deleted"), false);
     }
     ask(request, QStringLiteral("after-delete"), CommandLineText::tr("retry after deletion"));
-    if (!ok) {
-        complain(run.timeline().latest().error()->text());
-        return ExitCouldNotRun;
-    }
-    QTextStream out(stdout);
-    print(sheet, options.format, out);
-    out.flush();
-    if (options.expect && last != *options.expect) {
-        complain(CommandLineText::tr("%1: expected %2, got %3")
-                     .arg(sheet.name, countsText(options.expect), countsText(last)));
+    if (!ok)
+        return runError(*run.timeline().latest().error());
+    options.print(sheet);
+    const bool isSaved = saveRequestedRuns(options, {run.recording()});
+    if (!options.meetsExpectation(sheet.name, last))
         return ExitUnexpected;
-    }
-    return ExitOk;
+    return isSaved ? ExitOk : ExitCouldNotRun;
 }
 
 } // namespace retrylab

@@ -1,0 +1,14 @@
+#pragma once
+
+#include "cli/commandtable.h"
+
+// Renders the command table as --help, as the man page and as the command reference.
+namespace retrylab {
+
+/// How an option appears in a usage line: "DESIGN", "-o FILE".
+QString usageOf(const Option &option);
+
+/// Wrapped for the terminal. For the default command, this is the list of all commands.
+QString helpText(const CommandSpec &command);
+
+} // namespace retrylab

@@ -1,0 +1,151 @@
+#include "cli/handlers.h"
+#include "i18n/contexts.h"
+#include "i18n/language.h"
+#include "lessons/classsheets.h"
+#include "lessons/lessoncheck.h"
+#include "lessons/lessonreader.h"
+#include "lessons/lessonrunner.h"
+#include "lessons/tasksearch.h"
+
+#include <QDir>
+#include <QEventLoop>
+
+namespace retrylab {
+
+namespace {
+
+LessonShelf shelfOf(const Invocation &call)
+{
+    LessonShelf shelf = readLessons(call.has(u"path") ? QDir(call.value(u"path")).absolutePath() : builtInLessons());
+    for (const Error &error : std::as_const(shelf.errors))
+        complain(error.text());
+    return shelf;
+}
+
+/// What a search says against the lesson's tasks. What it finds goes to out, to be written into the lesson.
+QStringList searchTasks(const Lesson &lesson, WorkerPool &pool, QTextStream &out)
+{
+    QStringList problems;
+    for (const Question &question : lesson.questions) {
+        if (!question.isTask())
+            continue;
+        TaskSearch search(lesson, question, pool);
+        QEventLoop loop;
+        QObject::connect(&search, &TaskSearch::finished, &loop, [&](const QString &problem, const QString &shortest) {
+            if (!problem.isEmpty())
+                problems << problem;
+            if (!shortest.isEmpty())
+                out << CommandLineText::tr("%1: shortest solution to “%2”: %3").arg(printableText(lesson.id), question.id, shortest) << Qt::endl;
+            loop.quit();
+        }, Qt::QueuedConnection);
+        search.start();
+        loop.exec();
+    }
+    return problems;
+}
+
+/// In a terminal, a question is known by its beginning.
+Sheet withShortTexts(Sheet sheet)
+{
+    constexpr qsizetype kMost = 48;
+    for (QVariantList &row : sheet.rows) {
+        for (qsizetype column = 0; column < row.size(); ++column) {
+            if (const QString &key = sheet.columns[column].key; key == u"learner" || key == u"file")
+                continue; // These may differ only at the end.
+            QVariant &cell = row[column];
+            if (const QString text = cell.toString(); text.size() > kMost)
+                cell = text.left(kMost - 1).trimmed() + u'…';
+        }
+    }
+    return sheet;
+}
+
+} // namespace
+
+int lessonsListCommand(const Invocation &call, const Options &options)
+{
+    const LessonShelf shelf = shelfOf(call);
+    using For = Sheet::For;
+    Sheet sheet;
+    sheet.name = QStringLiteral("lessons");
+    sheet.columns = {{QStringLiteral("id"), CommandLineText::tr("lesson"), For::All},
+                     {QStringLiteral("title"), CommandLineText::tr("description"), For::All},
+                     {QStringLiteral("level"), CommandLineText::tr("level"), For::All},
+                     {QStringLiteral("questions"), CommandLineText::tr("questions"), For::All}};
+    for (const Lesson &lesson : shelf.lessons) {
+        sheet.rows.append({lesson.id, lesson.proseIn(Language::current()).title, lesson.level, int(lesson.questions.size())});
+    }
+    sheet.notes << CommandLineText::tr("Level 0 is a lesson; levels 1 to 3 are exercises, from easy to hard.");
+    options.print(sheet);
+    return shelf.errors.isEmpty() ? ExitOk : ExitUnexpected;
+}
+
+/// Runs every lesson as a learner would, with every kill point that can be picked, and solves its tasks.
+int lessonsCheckCommand(const Invocation &call, const Options &)
+{
+    const LessonShelf shelf = shelfOf(call);
+    QTextStream out(stdout);
+    int exit = shelf.errors.isEmpty() ? ExitOk : ExitUnexpected;
+    LessonRunner runner(WorkerPool::defaultProgram());
+    WorkerPool pool(WorkerPool::defaultProgram(), 1, true);
+    pool.forkWorkers();
+    for (const Lesson &lesson : shelf.lessons) {
+        QEventLoop loop;
+        Findings findings;
+        std::optional<Error> error;
+        QObject::connect(&runner, &LessonRunner::finished, &loop, [&](const Findings &found, const std::optional<Error> &why) {
+            findings = found;
+            error = why;
+            loop.quit();
+        }, Qt::QueuedConnection);
+        runner.start(runsToCheck(lesson));
+        loop.exec();
+        if (error) {
+            complain(QStringLiteral("%1: %2").arg(lesson.id, error->text()));
+            return ExitCouldNotRun;
+        }
+        const QStringList problems = problemsFound(lesson, findings) + searchTasks(lesson, pool, out);
+        for (const QString &problem : problems)
+            complain(QStringLiteral("%1: %2").arg(lesson.id, problem));
+        if (problems.isEmpty())
+            out << printableText(CommandLineText::tr("%1: OK").arg(lesson.id)) << Qt::endl;
+        else
+            exit = ExitUnexpected;
+    }
+    return exit;
+}
+
+int lessonsNewCommand(const Invocation &call, const Options &)
+{
+    const auto made = makeLesson(QDir(call.value(u"path")).absolutePath());
+    return made ? ExitOk : runError(made.error());
+}
+
+/// Files that a teacher should review are listed on standard error, whatever the output format.
+int lessonsCollectCommand(const Invocation &call, const Options &options)
+{
+    if (call.has(u"bom") && options.format != Format::Csv)
+        return usageError(CommandLineText::tr("--bom requires collect with --format csv"));
+    const bool hidesNames = call.has(u"hide-names");
+    QList<Lesson> lessons = readLessons(builtInLessons()).lessons;
+    if (call.has(u"lessons"))
+        lessons = readLessons(QDir(call.value(u"lessons")).absolutePath()).lessons + lessons;
+    const auto read = readClassroom(QDir(call.value(u"path")).absolutePath(), lessons);
+    if (!read)
+        return runError(read.error());
+    const Classroom classroom = hidesNames ? read->withoutNames() : *read;
+    for (const Classroom::Note &note : classroom.notes)
+        complain(printableText(QStringLiteral("%1: %2").arg(note.file, note.text)).replace(u'\n', QChar::ReplacementCharacter));
+    if (hidesNames && !read->notes.isEmpty())
+        complain(CommandLineText::tr("Files to review (omit --hide-names to list them): %1").arg(read->notes.size()));
+    const QString what = call.value(u"what");
+    const Sheet sheet = what == u"learners" ? learnersSheet(classroom, lessons)
+                      : what == u"answers"  ? answersSheet(classroom, lessons)
+                                            : questionsSheet(classroom, lessons);
+    if (call.has(u"bom"))
+        QTextStream(stdout) << QChar(QChar::ByteOrderMark);
+    options.print(options.format == Format::Table ? withShortTexts(sheet) : options.format == Format::Csv ? forSpreadsheet(sheet) : sheet);
+    return classroom.learners.isEmpty() ? ExitUnexpected : ExitOk;
+}
+
+} // namespace retrylab

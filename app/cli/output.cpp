@@ -1,0 +1,81 @@
+#include "cli/output.h"
+
+#include "files/atomicwrite.h"
+#include "files/typedpath.h"
+#include "i18n/contexts.h"
+#include "sheet/sheet.h"
+
+#include <cerrno>
+#include <cstdio>
+
+#ifdef Q_OS_WIN
+#include <fcntl.h>
+#include <io.h>
+#else
+#include <poll.h>
+#include <unistd.h>
+#endif
+
+namespace retrylab {
+
+namespace {
+
+/// A reader such as `head` closes the pipe when it has enough, which is not an error.
+bool isReaderGone()
+{
+#ifdef Q_OS_WIN
+    return false;
+#else
+    pollfd out{STDOUT_FILENO, POLLOUT, 0};
+    return poll(&out, 1, 0) == 1 && (out.revents & POLLERR);
+#endif
+}
+
+} // namespace
+
+void complain(const QString &line)
+{
+    QTextStream(stderr) << "retrylab: " << printableText(line) << '\n';
+}
+
+ExitCode usageError(const QString &line)
+{
+    complain(line);
+    return ExitBadArguments;
+}
+
+ExitCode runError(const Error &error)
+{
+    complain(error.text());
+    return ExitCouldNotRun;
+}
+
+void warnIgnored(const QString &optionName, const QString &context)
+{
+    complain(CommandLineText::tr("warning: --%1 has no effect on %2").arg(optionName, context));
+}
+
+Result<> writeOutput(const QString &typedPath, const QByteArray &bytes)
+{
+    if (typedPath != u"-")
+        return writeWhole(pathFromText(typedPath), bytes);
+#ifdef Q_OS_WIN
+    _setmode(_fileno(stdout), _O_BINARY);
+#endif
+    std::fwrite(bytes.constData(), 1, std::size_t(bytes.size()), stdout); // flushOutput() reports a failure.
+    return Done{};
+}
+
+int flushOutput(int exitCode)
+{
+    errno = 0;
+    if (std::fflush(stdout) == 0 && !std::ferror(stdout))
+        return exitCode;
+    const QString why = errno != 0 ? qt_error_string(errno) : QString();
+    if (isReaderGone())
+        return exitCode;
+    complain(Error{ErrorCode::CannotPrint, {}, why}.text());
+    return exitCode == ExitOk ? int(ExitCouldNotRun) : exitCode;
+}
+
+} // namespace retrylab

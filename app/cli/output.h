@@ -1,0 +1,23 @@
+#pragma once
+
+#include "base/error.h"
+#include "cli/exitcode.h"
+
+#include <QByteArray>
+
+namespace retrylab {
+
+/// Prints one line on standard error, after the program's name.
+void complain(const QString &line);
+/// These print the problem and return its exit code.
+ExitCode usageError(const QString &line);
+ExitCode runError(const Error &error);
+void warnIgnored(const QString &optionName, const QString &context);
+
+/// Writes a file atomically, or writes to standard output if the path is "-".
+Result<> writeOutput(const QString &typedPath, const QByteArray &bytes);
+
+/// For the end of main(): on a full disk, printing only fails here. Returns the final exit code.
+int flushOutput(int exitCode);
+
+} // namespace retrylab

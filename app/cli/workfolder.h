@@ -1,0 +1,22 @@
+#pragma once
+
+#include "base/error.h"
+#include "labfile/scratchfolder.h"
+
+#include <memory>
+
+namespace retrylab {
+
+/// The folder for a command's lab files: the one to keep, or a temporary one that is removed with this object.
+class WorkFolder
+{
+public:
+    static Result<std::shared_ptr<WorkFolder>> make(const QString &keep);
+    QString path() const { return m_path; }
+
+private:
+    QString m_path;
+    std::unique_ptr<ScratchFolder> m_temporary;
+};
+
+} // namespace retrylab
