@@ -195,7 +195,7 @@ QString helpText(const CommandSpec &command)
 
 int helpCommand(const Invocation &call, const Options &)
 {
-    const Invocation described(QStringList{u"--help"_s} + call.values(u"words"));
+    const Invocation described(QStringList{u"--help"_s} + call.rest());
     return execute(described, described.command().run);
 }
 

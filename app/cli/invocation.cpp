@@ -72,7 +72,8 @@ struct Invocation::Tokens
             } else {
                 Named one = split(argument);
                 const Option *own = command.findNamed(one.name), *option = own ? own : findInAnyCommand(table, one.name);
-                if (option && option->takesValue() && !one.value && i + 1 < arguments.size()) {
+                const bool asksForHelp = one.name == command.selector() && arguments.value(i + 1) == u"--help";
+                if (option && option->takesValue() && !one.value && !asksForHelp && i + 1 < arguments.size()) {
                     one.value = arguments[++i];
                     rest << arguments[i];
                 }
@@ -271,7 +272,7 @@ int execute(const Invocation &call, CommandHandler handler)
         QTextStream(stdout) << helpText(call.command());
         return ExitOk;
     }
-    if (!call.error().isEmpty())
+    if (!call.error().isEmpty() && call.command().name != u"help") // Its options belong to the command that it describes.
         return usageError(call.error());
     const auto options = Options::read(call);
     if (!options)

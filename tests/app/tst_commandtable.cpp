@@ -224,6 +224,8 @@ private Q_SLOTS:
             QCOMPARE(ended.code, 0);
             QCOMPARE(ended.out, help);
         }
+        for (const char *typed : {"help attack --program", "attack --program --help"})
+            QVERIFY2(retrylabRun(words(typed)).out.startsWith("Usage: retrylab attack --program CMD"), typed);
         QCOMPARE(retrylabRun({"help"}).out, retrylabRun({"--help"}).out);
         QVERIFY(retrylabRun(words("help chek")).err.contains("“check”"));
         QVERIFY(!retrylabRun(words("help attack")).out.contains("--expect"));
