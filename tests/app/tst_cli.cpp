@@ -82,7 +82,7 @@ private Q_SLOTS:
         const QTemporaryDir folder;
         const QHash<QString, QString> server{{"XDG_CONFIG_HOME", folder.path()}, {"XDG_DATA_HOME", folder.path()}, {"TMPDIR", folder.path()},
                                              {"XDG_RUNTIME_DIR", ""}, {"QT_QPA_PLATFORM", "offscreen"}};
-        for (const char *command : {"window -style fusion --picture", "figure kill-points -o"}) {
+        for (const char *command : {"window -style fusion --picture", "figure kill-points -o", "figure schedules effect-only -o"}) {
             const Ended ended = retrylabRun(words(command) << folder.filePath("a.png"), server);
             QCOMPARE(ended.err, "");
             QCOMPARE(ended.code, 0);

@@ -149,13 +149,13 @@ Result<Drawn> runSchedules(const Design &design)
     SearchSession session(WorkerPool::defaultProgram());
     QEventLoop loop;
     QObject::connect(&session, &SearchSession::failed, &loop, [&](const Error &why) { error = why; });
+    session.start({Way::Orders, raceOf(experiment, 2)}); // Before connecting: it first emits changed() while not running.
     QObject::connect(&session, &SearchSession::changed, &loop, [&] {
         if (!session.isRunning())
             QMetaObject::invokeMethod(&loop, &QEventLoop::quit, Qt::QueuedConnection);
     });
     ProgressLine progress;
     progress.showElapsedTime();
-    session.start({Way::Orders, raceOf(experiment, 2)});
     loop.exec();
     if (error)
         return *error;
