@@ -9,11 +9,11 @@
     </message>
     <message>
         <source>end a wait, move the clock</source>
-        <translation>대기 끝내기, 시계 옮기기</translation>
+        <translation>대기 끝내기, 시계 조정</translation>
     </message>
     <message>
         <source>delete the records</source>
-        <translation>완료 기록 지우기</translation>
+        <translation>완료 기록 삭제</translation>
     </message>
     <message>
         <source>add a second client</source>
@@ -21,11 +21,11 @@
     </message>
     <message>
         <source>choose who runs next</source>
-        <translation>다음에 진행할 worker 정하기</translation>
+        <translation>다음에 실행할 worker 선택</translation>
     </message>
     <message>
         <source>delay, drop or duplicate a message</source>
-        <translation>메시지를 늦추거나 잃거나 두 번 보내기</translation>
+        <translation>메시지 지연, 유실 또는 중복</translation>
     </message>
 </context>
 <context>
@@ -92,39 +92,47 @@
     </message>
     <message>
         <source>request lost</source>
-        <translation>요청이 사라짐</translation>
+        <translation>요청 유실</translation>
     </message>
     <message>
         <source>reply lost</source>
-        <translation>응답이 사라짐</translation>
+        <translation>응답 유실</translation>
     </message>
     <message>
         <source>reply duplicated</source>
-        <translation>응답이 두 번 옴</translation>
+        <translation>응답 중복</translation>
     </message>
     <message>
         <source>request duplicated</source>
-        <translation>요청이 두 번 옴</translation>
+        <translation>요청 중복</translation>
     </message>
     <message>
         <source>message delayed</source>
-        <translation>메시지가 너무 늦음</translation>
+        <translation>메시지 지연</translation>
     </message>
     <message>
         <source>two concurrent requests</source>
-        <translation>둘이 동시에 요청</translation>
+        <translation>동시 요청 2개</translation>
     </message>
     <message>
         <source>two concurrent requests, one kill</source>
-        <translation>둘이 동시에 요청, 하나는 강제 종료</translation>
+        <translation>동시 요청 2개, 강제 종료 1번</translation>
     </message>
     <message>
         <source>Not tested: a third worker, a second kill, a service crash, a client timeout while the worker is still running, a power cut.</source>
-        <translation>시험하지 않은 것: 세 번째 worker, 두 번째 강제 종료, 외부 서비스의 종료, 처리 중인 worker를 기다리다 포기하는 클라이언트, 전원 차단.</translation>
+        <translation>시험하지 않은 항목: 세 번째 worker, 두 번째 강제 종료, 외부 서비스의 비정상 종료, worker 실행 중의 클라이언트 타임아웃, 전원 차단.</translation>
     </message>
     <message>
         <source>Not tested: a third worker, a second kill, a client timeout while the worker is still running, a power cut.</source>
-        <translation>시험하지 않은 것: 세 번째 worker, 두 번째 강제 종료, 처리 중인 worker를 기다리다 포기하는 클라이언트, 전원 차단.</translation>
+        <translation>시험하지 않은 항목: 세 번째 worker, 두 번째 강제 종료, worker 실행 중의 클라이언트 타임아웃, 전원 차단.</translation>
+    </message>
+    <message>
+        <source>Lost and delayed messages: %1. Duplicated messages: not tested.</source>
+        <translation>메시지 유실과 지연: %1. 메시지 중복: 시험하지 않음.</translation>
+    </message>
+    <message>
+        <source>The external service was down in every run, so delivery was not tested.</source>
+        <translation>모든 실행에서 외부 서비스가 중단된 상태였으므로 전달 과정은 시험하지 않았습니다.</translation>
     </message>
 </context>
 <context>
@@ -139,23 +147,23 @@
     </message>
     <message>
         <source>Sends the reply (for a queue, the ack). The server then runs its remaining steps.</source>
-        <translation>응답을 보냅니다(큐에서는 ack). 서버는 이어서 남은 단계를 실행합니다.</translation>
+        <translation>응답을 보낸다(큐에서는 ack). 서버는 이어서 남은 단계를 실행한다.</translation>
     </message>
     <message>
         <source>Loading modules this way works both in CommonJS and in an ES module.</source>
-        <translation>모듈을 이렇게 불러오면 CommonJS와 ES 모듈에서 모두 동작합니다.</translation>
+        <translation>모듈을 이렇게 불러오면 CommonJS와 ES 모듈에서 모두 동작한다.</translation>
     </message>
     <message>
         <source>Return the reply for a request already handled.</source>
-        <translation>이미 처리한 요청이면 무엇으로 응답할지 정한다.</translation>
+        <translation>이미 처리한 요청에 대한 응답을 반환한다.</translation>
     </message>
     <message>
         <source>On any error, roll back uncommitted changes.</source>
-        <translation>무엇이 잘못되었든 커밋하지 않은 것은 되돌린다.</translation>
+        <translation>오류가 나면 커밋하지 않은 변경을 롤백한다.</translation>
     </message>
     <message>
         <source>nothing to roll back</source>
-        <translation>되돌릴 것이 없었다</translation>
+        <translation>롤백할 변경이 없다</translation>
     </message>
     <message>
         <source>Reserve the key, or take it over if its %1 s lease has expired.</source>
@@ -163,11 +171,11 @@
     </message>
     <message>
         <source>The first attempt never reaches that kill point, because it finds the record that it has just stored.</source>
-        <translation>첫 시도는 이 종료 지점에 이르지 않습니다. 자기가 저장한 완료 기록을 먼저 찾기 때문입니다.</translation>
+        <translation>첫 시도는 방금 저장한 완료 기록을 찾게 되므로 이 종료 지점에 도달하지 않습니다.</translation>
     </message>
     <message>
         <source>Kill point, last reply, and (jobs, records) after the kill and after the retry:</source>
-        <translation>종료 지점, 마지막 응답, 종료한 뒤와 재시도한 뒤의 (작업, 완료 기록):</translation>
+        <translation>종료 지점, 마지막 응답, 강제 종료 후와 재시도 후의 (작업, 완료 기록):</translation>
     </message>
     <message>
         <source>Requires only Python 3.8 or later.</source>
@@ -175,15 +183,15 @@
     </message>
     <message>
         <source>Requires Node 22.13 or later, which includes SQLite. On older versions: npm install better-sqlite3</source>
-        <translation>SQLite가 들어 있는 Node 22.13 이상이 필요하다. 더 낮은 버전에서는 한 번만: npm install better-sqlite3</translation>
+        <translation>SQLite가 내장된 Node 22.13 이상이 필요하다. 이전 버전에서는: npm install better-sqlite3</translation>
     </message>
     <message>
         <source>A worker process handles a request and is killed with SIGKILL between two steps. The client then retries.</source>
-        <translation>worker 프로세스가 요청을 처리하다 두 단계 사이에서 SIGKILL로 강제 종료된다. 그 뒤 클라이언트가 다시 요청한다.</translation>
+        <translation>worker 프로세스가 요청을 처리하다 두 단계 사이에서 SIGKILL로 강제 종료된다. 그 뒤 클라이언트가 재시도한다.</translation>
     </message>
     <message>
         <source>External services: a ROLLBACK on the server cannot undo their effects.</source>
-        <translation>외부 서비스: 서버가 ROLLBACK해도 여기서 한 일은 되돌아가지 않는다.</translation>
+        <translation>외부 서비스: 서버가 ROLLBACK해도 그 효과는 취소되지 않는다.</translation>
     </message>
     <message>
         <source>Kill point: if selected, the worker reports it and waits to be killed.</source>
@@ -191,11 +199,11 @@
     </message>
     <message>
         <source>The killed server&apos;s in-memory state is lost.</source>
-        <translation>종료된 서버가 메모리에 두었던 것은 사라졌다.</translation>
+        <translation>강제 종료된 서버의 메모리 상태는 사라진다.</translation>
     </message>
     <message>
         <source>The client gets its reply; only the relay is killed.</source>
-        <translation>클라이언트는 응답을 받았고, 전달 프로세스만 죽는다.</translation>
+        <translation>클라이언트는 응답을 받고, 전달 프로세스만 강제 종료된다.</translation>
     </message>
     <message>
         <source>Advance the clock instead of waiting.</source>
@@ -282,7 +290,7 @@
     </message>
     <message>
         <source>what was on disk</source>
-        <translation>디스크에 있던 것</translation>
+        <translation>디스크 내용</translation>
     </message>
     <message>
         <source>lost</source>
@@ -310,7 +318,7 @@
     </message>
     <message>
         <source>Kill before every file operation of this step, such as commit.</source>
-        <translation>이 단계(예: commit)의 파일 연산마다 그 직전에 종료합니다.</translation>
+        <translation>이 단계(예: commit)의 각 파일 연산 직전에 강제 종료합니다.</translation>
     </message>
     <message>
         <source>worker %1: %2</source>
@@ -322,7 +330,7 @@
     </message>
     <message>
         <source>shortest</source>
-        <translation>가장 짧은 것</translation>
+        <translation>최단 순서</translation>
     </message>
     <message>
         <source>yes</source>
@@ -378,7 +386,7 @@
     </message>
     <message>
         <source>How long clients may retry.</source>
-        <translation>클라이언트가 재시도해도 되는 기간.</translation>
+        <translation>클라이언트의 재시도 허용 기간.</translation>
     </message>
     <message>
         <source>Records are kept for %1, and clients may retry for %2.</source>
@@ -390,7 +398,7 @@
     </message>
     <message>
         <source>Retry Lab: when is it safe to retry?</source>
-        <translation>Retry Lab: 언제 다시 요청해도 안전할까요?</translation>
+        <translation>Retry Lab: 언제 재시도해도 안전할까요?</translation>
     </message>
     <message>
         <source>list the lessons and exercises</source>
@@ -470,15 +478,15 @@
     </message>
     <message>
         <source>Tests a design at every kill point and in every interleaving of two workers, with and without a kill.</source>
-        <translation>설계를 모든 지점에서 강제 종료해 보고, 두 worker의 단계가 섞이는 모든 순서를 강제 종료까지 더해 시험합니다.</translation>
+        <translation>설계를 모든 종료 지점과 두 worker의 모든 실행 순서에서 시험합니다. 실행 순서는 강제 종료가 있는 경우와 없는 경우를 모두 확인합니다.</translation>
     </message>
     <message>
         <source>Test your own program instead of a design, for example “python3 submit.py”. It is called as COMMAND FILE SCOPE RID PAYLOAD and must print NEW n, REPLAY n or PAYLOAD_CONFLICT. The exit code is 1 if a failure is found.</source>
-        <translation>설계 대신 직접 만든 프로그램. 예: ‘python3 submit.py’. COMMAND FILE SCOPE RID PAYLOAD로 실행되며, NEW n, REPLAY n, PAYLOAD_CONFLICT 가운데 하나를 출력해야 합니다. 결함이 발견되면 종료 코드는 1입니다.</translation>
+        <translation>설계 대신 직접 만든 프로그램을 시험합니다. 예: ‘python3 submit.py’. 프로그램은 COMMAND FILE SCOPE RID PAYLOAD 형식으로 호출되며, NEW n, REPLAY n, PAYLOAD_CONFLICT 중 하나를 출력해야 합니다. 실패가 발견되면 종료 코드는 1입니다.</translation>
     </message>
     <message>
         <source>With --program: also simulate power cuts. Data that the program wrote but did not fsync may be lost.</source>
-        <translation>--program과 함께: 전원 차단도 시험합니다. 시뮬레이션입니다. 프로그램이 썼지만 동기화하지 않은 것은 디스크에 없을 수 있습니다.</translation>
+        <translation>--program과 함께 쓰면 전원 차단도 시뮬레이션합니다. 프로그램이 쓴 뒤 fsync하지 않은 데이터는 유실될 수 있습니다.</translation>
     </message>
     <message>
         <source>%1 is not a design. To test a program, use: retrylab attack --program %2</source>
@@ -486,7 +494,7 @@
     </message>
     <message>
         <source>Run with real processes and real files; SQLite %1.</source>
-        <translation>실제 파일에서 실제 프로세스로 실행했습니다. SQLite %1.</translation>
+        <translation>실제 프로세스와 파일로 실행했습니다. SQLite %1.</translation>
     </message>
     <message>
         <source>Shortest counterexample: %1</source>
@@ -498,27 +506,27 @@
     </message>
     <message>
         <source>The retry used request ID %2 instead of %1, so the server treats it as a different request.</source>
-        <translation>재시도의 요청 번호: %2(첫 시도: %1). 서버에는 다른 요청으로 보입니다.</translation>
+        <translation>재시도의 요청 번호(%2)가 첫 시도(%1)와 달라 서버는 별개의 요청으로 처리합니다.</translation>
     </message>
     <message>
         <source>This test used one client and its retries. It does not cover race conditions, which need two concurrent requests.</source>
-        <translation>한 클라이언트가 요청하고 다시 요청했습니다. 경쟁 조건은 두 요청이 동시에 올 때 생기는데, 이 설계에서 그럴 때 어떻게 되는지는 여기서 시험하지 않았습니다.</translation>
+        <translation>이 시험은 클라이언트 하나의 요청과 재시도만 다룹니다. 동시 요청 두 개가 있어야 생기는 경쟁 조건은 시험하지 않았습니다.</translation>
     </message>
     <message>
         <source>%1: expected %2, got %3</source>
-        <translation>%1: 기대한 값은 %2, 실제 결과는 %3</translation>
+        <translation>%1: 기댓값 %2, 실제 결과 %3</translation>
     </message>
     <message>
         <source>kills: %1 of %2, retries: %3, requests: %4, failures: %5</source>
-        <translation>강제 종료 %1/%2, 재시도 %3, 요청 %4, 잘못 끝남 %5</translation>
+        <translation>강제 종료 %1/%2, 재시도 %3, 요청 %4, 실패 %5</translation>
     </message>
     <message>
         <source>Kills workers, the relay and services at random while clients retry, and counts the outcomes of the requests.</source>
-        <translation>클라이언트가 재시도하는 동안 worker, 전달 프로세스, 외부 서비스를 무작위로 강제 종료하고, 요청이 어떻게 끝나는지 셉니다.</translation>
+        <translation>클라이언트가 재시도하는 동안 worker, 전달 프로세스, 외부 서비스를 무작위로 강제 종료하고 요청의 결과를 집계합니다.</translation>
     </message>
     <message>
         <source>Stop after the round that reaches this number of worker kills.</source>
-        <translation>worker를 이만큼 종료한 회에서 끝냅니다.</translation>
+        <translation>worker 강제 종료 횟수가 이 값에 도달하면 그 라운드까지만 실행합니다.</translation>
     </message>
     <message>
         <source>Number of concurrent clients.</source>
@@ -530,15 +538,15 @@
     </message>
     <message>
         <source>Kills: %1 (%2 between the file operations of a step); service crashes: %3; requests: %4; retries: %5; rounds with real processes and files: %6.</source>
-        <translation>강제 종료 %1번(그중 단계 안의 파일 연산 사이에서 %2번), 외부 서비스 종료 %3번, 요청 %4건, 재시도 %5번. 실제 프로세스와 실제 파일로 %6회 실행했습니다.</translation>
+        <translation>강제 종료 %1번(그중 단계 내부의 파일 연산 사이에서 %2번), 외부 서비스 비정상 종료 %3번, 요청 %4건, 재시도 %5번. 실제 프로세스와 파일로 %6라운드 실행했습니다.</translation>
     </message>
     <message>
         <source>%1, shortest counterexample (to reproduce: %2):</source>
-        <translation>%1에 이르는 가장 짧은 반례(재현하기: %2):</translation>
+        <translation>%1, 가장 짧은 반례(재현 방법: %2):</translation>
     </message>
     <message>
         <source>No failures found.</source>
-        <translation>잘못 끝난 요청이 없습니다.</translation>
+        <translation>실패가 발견되지 않았습니다.</translation>
     </message>
     <message>
         <source>Schedule notation: %1</source>
@@ -546,23 +554,23 @@
     </message>
     <message>
         <source>Exports a design as a standalone program that starts a server, kills it and retries. It needs only the language runtime and SQLite.</source>
-        <translation>설계를 프로그램으로 저장합니다. 이 프로그램은 서버를 직접 띄워 강제 종료하고 다시 요청합니다. 해당 언어와 SQLite만 있으면 됩니다.</translation>
+        <translation>서버를 시작해 강제 종료하고 재시도하는 독립 실행 프로그램으로 설계를 내보냅니다. 해당 언어의 런타임과 SQLite만 있으면 됩니다.</translation>
     </message>
     <message>
         <source>Use only this kill point: before-STEP, after-STEP or an index starting at 0.</source>
-        <translation>이 종료 지점만: before-단계, after-단계 또는 0부터 세는 번호.</translation>
+        <translation>이 종료 지점만 사용합니다: before-STEP, after-STEP 또는 0부터 시작하는 인덱스.</translation>
     </message>
     <message>
         <source>Output file.</source>
-        <translation>저장할 파일.</translation>
+        <translation>출력 파일.</translation>
     </message>
     <message>
         <source>description</source>
         <translation>설명</translation>
     </message>
     <message>
-        <source>Level 0 is a lesson; levels 1 to 3 are exercises, from easy to hard.</source>
-        <translation>난이도 0은 수업, 1부터 3까지는 쉬운 것부터 어려운 것까지의 연습 문제입니다.</translation>
+        <source>Levels 1 to 3 are exercises, from easy to hard. Lessons and tasks have level 0.</source>
+        <translation>난이도 1~3은 연습 문제이며 숫자가 클수록 어렵습니다. 수업과 과제는 난이도 0입니다.</translation>
     </message>
     <message>
         <source>%1: shortest solution to “%2”: %3</source>
@@ -574,7 +582,7 @@
     </message>
     <message>
         <source>Files to review (omit --hide-names to list them): %1</source>
-        <translation>살펴볼 파일(--hide-names 없이 실행하면 이름이 나옵니다): %1개</translation>
+        <translation>검토할 파일(--hide-names 없이 실행하면 목록이 나옵니다): %1개</translation>
     </message>
     <message>
         <source>Replace names with numbers.</source>
@@ -582,23 +590,23 @@
     </message>
     <message>
         <source>Folder from which collect reads the text of your own lessons.</source>
-        <translation>collect가 직접 만든 수업의 글을 읽을 폴더.</translation>
+        <translation>collect가 직접 만든 수업의 본문을 읽을 폴더.</translation>
     </message>
     <message>
         <source>open the window (with a lab file or saved runs)</source>
-        <translation>창을 엽니다(실험 파일이나 저장한 실행으로)</translation>
+        <translation>창을 엽니다(실험 파일이나 저장한 실행 지정 가능)</translation>
     </message>
     <message>
         <source>kill before COMMIT, after COMMIT, and after the effect only</source>
-        <translation>COMMIT 전, COMMIT 뒤, 효과만 커밋한 뒤에 종료해 봅니다</translation>
+        <translation>COMMIT 전, COMMIT 뒤, 효과만 커밋한 뒤에 강제 종료합니다</translation>
     </message>
     <message>
         <source>NEW, REPLAY, PAYLOAD_CONFLICT, then NEW after deleting records</source>
-        <translation>NEW, REPLAY, PAYLOAD_CONFLICT, 완료 기록을 지운 뒤의 NEW</translation>
+        <translation>NEW, REPLAY, PAYLOAD_CONFLICT, 완료 기록 삭제 후의 NEW</translation>
     </message>
     <message>
         <source>try every kill point of a design and show each verdict</source>
-        <translation>설계의 모든 종료 지점을 실행하고 각각 판정합니다</translation>
+        <translation>설계의 모든 종료 지점을 시험하고 각각 판정합니다</translation>
     </message>
     <message>
         <source>send the same request from several clients concurrently</source>
@@ -606,7 +614,7 @@
     </message>
     <message>
         <source>try every interleaving of two workers, optionally with kills</source>
-        <translation>두 worker의 단계를 가능한 모든 순서로 실행합니다. 원하면 강제 종료도 모두 더합니다</translation>
+        <translation>두 worker의 모든 실행 순서를 시험합니다(강제 종료 추가 가능)</translation>
     </message>
     <message>
         <source>try every kill and interleaving; show the shortest counterexample</source>
@@ -614,7 +622,7 @@
     </message>
     <message>
         <source>test your own program by killing it before each file change</source>
-        <translation>직접 만든 프로그램을 파일이 바뀌기 직전마다 강제로 종료해 봅니다</translation>
+        <translation>직접 만든 프로그램을 각 파일 변경 직전에 강제 종료해 시험합니다</translation>
     </message>
     <message>
         <source>kill at random thousands of times; show counterexamples</source>
@@ -622,55 +630,55 @@
     </message>
     <message>
         <source>retry after the record may have expired</source>
-        <translation>완료 기록이 지워졌을 만큼 늦게 다시 요청합니다</translation>
+        <translation>완료 기록이 만료되었을 수 있는 시점에 재시도합니다</translation>
     </message>
     <message>
         <source>reconcile payments with records after a kill</source>
-        <translation>종료 뒤 결제와 완료 기록을 맞춰 보고 바로잡습니다(대사)</translation>
+        <translation>강제 종료 후 결제와 완료 기록을 대사합니다</translation>
     </message>
     <message>
         <source>export a design as a standalone kill-and-retry program</source>
-        <translation>설계를 따로 실행할 수 있는 프로그램으로 저장: 강제 종료하고 다시 요청</translation>
+        <translation>설계를 강제 종료·재시도 실험용 독립 프로그램으로 내보냅니다</translation>
     </message>
     <message>
         <source>simulate a power cut under a documented disk model</source>
-        <translation>전원 차단이 남길 수 있는 것(명시한 모델에 따른 시뮬레이션)</translation>
+        <translation>문서화된 디스크 모델로 전원 차단을 시뮬레이션합니다</translation>
     </message>
     <message>
         <source>run lessons and report any errors in them</source>
-        <translation>수업을 실제로 실행하고 잘못된 곳을 알려 줍니다</translation>
+        <translation>수업을 실행하고 오류를 보고합니다</translation>
     </message>
     <message>
         <source>summarise the hand-ins of a class in one table</source>
-        <translation>학급이 제출한 답을 한 표로</translation>
+        <translation>학급의 제출물을 표 하나로 집계합니다</translation>
     </message>
     <message>
         <source>create your own lesson from a template, with a guide</source>
-        <translation>본보기와 안내문으로 나만의 수업을 만듭니다</translation>
+        <translation>템플릿으로 새 수업을 만듭니다(안내서 포함)</translation>
     </message>
     <message>
         <source>export a figure of a run for lecture notes</source>
-        <translation>실행을 강의 자료용 그림으로 저장합니다</translation>
+        <translation>실행을 강의 자료용 그림으로 내보냅니다</translation>
     </message>
     <message>
         <source>export runs as a web page to step through on any device</source>
-        <translation>실행을 어느 기기에서나 넘겨 볼 수 있는 웹 페이지로 저장</translation>
+        <translation>실행을 어느 기기에서나 단계별로 보는 웹 페이지로 내보냅니다</translation>
     </message>
     <message>
         <source>show the options of a command</source>
-        <translation>명령의 옵션</translation>
+        <translation>명령의 옵션을 보여 줍니다</translation>
     </message>
     <message>
         <source>show the Retry Lab and SQLite versions</source>
-        <translation>Retry Lab과 SQLite의 버전</translation>
+        <translation>Retry Lab과 SQLite의 버전을 보여 줍니다</translation>
     </message>
     <message>
         <source>Designs: %1; or a design file saved from the window</source>
-        <translation>설계: %1. 창에서 저장한 설계 파일도 됩니다</translation>
+        <translation>설계: %1 또는 창에서 저장한 설계 파일</translation>
     </message>
     <message>
         <source>Exit codes: 0 success, 1 result differs from --expect, 2 invalid arguments, 3 could not run.</source>
-        <translation>종료 코드: 0 완료, 1 --expect와 다른 결과, 2 잘못된 인수, 3 실행할 수 없음.</translation>
+        <translation>종료 코드: 0 성공, 1 --expect와 다른 결과, 2 잘못된 인수, 3 실행할 수 없음.</translation>
     </message>
     <message>
         <source>could not start the window program %1</source>
@@ -678,11 +686,11 @@
     </message>
     <message>
         <source>Kills a worker at every kill point of a design and reports what remains in the database.</source>
-        <translation>설계의 모든 지점에서 worker를 종료하고 무엇이 남는지 보여 줍니다.</translation>
+        <translation>설계의 모든 종료 지점에서 worker를 강제 종료하고 데이터베이스에 남은 내용을 보고합니다.</translation>
     </message>
     <message>
         <source>Handle the retry with a different design.</source>
-        <translation>재시도는 다른 설계로 처리합니다.</translation>
+        <translation>재시도를 다른 설계로 처리합니다.</translation>
     </message>
     <message>
         <source>--inside and --kill cannot be used together</source>
@@ -690,19 +698,19 @@
     </message>
     <message>
         <source>--inside: step %1 of %2 does not modify any file</source>
-        <translation>--inside: %1 단계는 %2 설계에서 파일을 바꾸지 않습니다</translation>
+        <translation>--inside: %2 설계의 %1 단계는 파일을 변경하지 않습니다</translation>
     </message>
     <message>
         <source>“%1” is not valid UTF-8</source>
-        <translation>UTF-8 텍스트가 아닙니다: ‘%1’</translation>
+        <translation>올바른 UTF-8이 아닙니다: ‘%1’</translation>
     </message>
     <message>
         <source>Also drop, duplicate and delay requests and replies.</source>
-        <translation>요청과 응답이 사라지거나 두 번 오거나 늦을 수도 있습니다.</translation>
+        <translation>요청과 응답의 유실, 중복, 지연도 시험합니다.</translation>
     </message>
     <message>
         <source>Scope of the request ID; identifies the caller.</source>
-        <translation>호출한 쪽을 나타내는 이름(scope).</translation>
+        <translation>요청 번호의 scope. 호출자를 식별합니다.</translation>
     </message>
     <message>
         <source>Request ID (idempotency key).</source>
@@ -714,7 +722,7 @@
     </message>
     <message>
         <source>Expected final job and record counts, such as 1,1. The exit code is 1 if any run differs.</source>
-        <translation>끝났을 때의 작업 수와 완료 기록 수, 예: 1,1. 결과가 다르면 종료 코드는 1입니다.</translation>
+        <translation>기대하는 최종 작업 수와 완료 기록 수(예: 1,1). 결과가 다른 실행이 있으면 종료 코드는 1입니다.</translation>
     </message>
     <message>
         <source>Make the email service deduplicate messages by ID.</source>
@@ -722,11 +730,11 @@
     </message>
     <message>
         <source>Keep the lab files in this folder for inspection with sqlite3.</source>
-        <translation>실험 파일을 이 폴더에 남겨 sqlite3로 볼 수 있게 합니다.</translation>
+        <translation>sqlite3로 살펴볼 수 있도록 실험 파일을 이 폴더에 남깁니다.</translation>
     </message>
     <message>
         <source>Maximum number of attempts per request.</source>
-        <translation>클라이언트가 요청을 모두 몇 번까지 보내는지.</translation>
+        <translation>요청당 최대 시도 횟수.</translation>
     </message>
     <message>
         <source>Client timeout, in milliseconds on the lab clock.</source>
@@ -742,31 +750,31 @@
     </message>
     <message>
         <source>How long a worker waits for a lock before it returns BUSY.</source>
-        <translation>BUSY로 응답하기 전에 worker가 다른 쪽의 잠금을 기다리는 시간.</translation>
+        <translation>worker가 BUSY를 반환하기 전에 잠금을 기다리는 시간.</translation>
     </message>
     <message>
         <source>Number of relays that process the outbox concurrently.</source>
-        <translation>아웃박스를 동시에 비우는 전달 프로세스의 수.</translation>
+        <translation>아웃박스를 동시에 처리하는 전달 프로세스 수.</translation>
     </message>
     <message>
         <source>Network delay of each client&apos;s very first attempt.</source>
-        <translation>클라이언트마다 맨 처음 시도가 서버에 닿기까지 걸리는 시간.</translation>
+        <translation>각 클라이언트의 첫 시도에 적용할 네트워크 지연.</translation>
     </message>
     <message>
         <source>--expect: invalid value “%1”; expected JOBS,RECORDS, such as 1,1</source>
-        <translation>--expect: ‘%1’: 1,1처럼 작업 수,완료 기록 수여야 합니다</translation>
+        <translation>--expect: 잘못된 값 ‘%1’. 1,1처럼 ‘작업 수,완료 기록 수’ 형식이어야 합니다</translation>
     </message>
     <message>
         <source>Output file, with the extension .html.</source>
-        <translation>저장할 웹 페이지. 이름은 .html로 끝납니다.</translation>
+        <translation>출력 파일. 확장자는 .html이어야 합니다.</translation>
     </message>
     <message>
         <source>Exports runs as a self-contained web page in English and Korean. Step through them as in the window, even on a phone.</source>
-        <translation>실행을 다른 파일이 필요 없는 웹 페이지 하나로 저장합니다. 휴대전화에서도 창에서처럼 넘겨 볼 수 있고, 영어와 한국어로 나옵니다.</translation>
+        <translation>실행을 영어와 한국어를 지원하는 단일 파일 웹 페이지로 내보냅니다. 휴대전화에서도 창에서처럼 한 단계씩 볼 수 있습니다.</translation>
     </message>
     <message>
         <source>page requires -o FILE, with the extension .html</source>
-        <translation>page에는 -o FILE이 필요하며, 웹 페이지 이름은 .html로 끝나야 합니다</translation>
+        <translation>page에는 -o FILE이 필요하며, 확장자는 .html이어야 합니다</translation>
     </message>
     <message>
         <source>Shows the possible outcomes of a power cut during a few transactions. %1</source>
@@ -774,27 +782,27 @@
     </message>
     <message>
         <source>WAL only: run a checkpoint after this many transactions.</source>
-        <translation>WAL: 이만큼의 트랜잭션 뒤에 체크포인트.</translation>
+        <translation>WAL 전용: 트랜잭션을 이 수만큼 실행한 뒤 체크포인트를 수행합니다.</translation>
     </message>
     <message>
         <source>When to cut the power: all, ackN (just after the Nth acknowledgement), or a number of file operations.</source>
-        <translation>차단 시점: all, ackN(N번째 응답 직후), 또는 이만큼의 파일 연산 뒤.</translation>
+        <translation>전원 차단 시점: all, ackN(N번째 응답 직후) 또는 파일 연산 수.</translation>
     </message>
     <message>
         <source>If a cut has more disk states than this, test a sample of about this size.</source>
-        <translation>가능한 디스크 상태가 이보다 많으면 이만큼쯤만 표본으로 시험합니다.</translation>
+        <translation>차단 시점의 디스크 상태가 이 수보다 많으면 대략 이 크기의 표본만 시험합니다.</translation>
     </message>
     <message>
         <source>Random seed for the sample.</source>
-        <translation>표본의 시드.</translation>
+        <translation>표본 추출의 난수 시드.</translation>
     </message>
     <message>
         <source>Save the example in row N as a lab file in the folder DIR, for further experiments.</source>
-        <translation>N행의 예를 DIR 폴더에 실험 파일로 저장하여 이어서 쓸 수 있게 합니다.</translation>
+        <translation>후속 실험에 쓸 수 있도록 N행의 예를 DIR 폴더에 실험 파일로 저장합니다.</translation>
     </message>
     <message>
         <source>Only print a numbered list of the file operations.</source>
-        <translation>파일 연산을 번호와 함께 보여 주기만 합니다.</translation>
+        <translation>번호를 붙인 파일 연산 목록만 출력합니다.</translation>
     </message>
     <message>
         <source>Measure every journal mode and synchronous level instead.</source>
@@ -802,7 +810,7 @@
     </message>
     <message>
         <source>Output folder for --keep-state.</source>
-        <translation>--keep-state의 폴더.</translation>
+        <translation>--keep-state의 출력 폴더.</translation>
     </message>
     <message>
         <source>--%1: expected a number from %3 to %4, got “%2”</source>
@@ -822,11 +830,11 @@
     </message>
     <message>
         <source>--cut: invalid value “%1”; expected all, ack1 to ack%2, or 0 to %3</source>
-        <translation>--cut: ‘%1’: all, ack1~ack%2, 0~%3 가운데 하나여야 합니다</translation>
+        <translation>--cut: 잘못된 값 ‘%1’. all, ack1~ack%2, 0~%3 중 하나여야 합니다</translation>
     </message>
     <message>
         <source>--keep-state: no such row; the last row is %1</source>
-        <translation>--keep-state: 행은 %1개뿐입니다</translation>
+        <translation>--keep-state: 없는 행입니다. 마지막 행은 %1행입니다</translation>
     </message>
     <message>
         <source>Saved row %1 to %2.</source>
@@ -838,11 +846,11 @@
     </message>
     <message>
         <source>Kills a worker that is processing a payment, compares the payment service&apos;s charges with the records, and fixes the differences.</source>
-        <translation>결제를 맡긴 worker를 강제로 종료한 뒤, 결제 서비스의 목록과 완료 기록을 맞춰 보고 다른 점을 바로잡습니다(대사).</translation>
+        <translation>결제를 처리 중인 worker를 강제 종료한 뒤, 결제 서비스의 내역과 완료 기록을 대조해 차이를 바로잡습니다(대사).</translation>
     </message>
     <message>
         <source>event</source>
-        <translation>한 일</translation>
+        <translation>이벤트</translation>
     </message>
     <message>
         <source>after reconciliation</source>
@@ -854,39 +862,39 @@
     </message>
     <message>
         <source>A request is processed but its reply is lost, and the client retries after the given delay. Time passes only on the lab clock, so there is no real wait.</source>
-        <translation>요청은 처리되었지만 응답이 사라졌습니다. 클라이언트는 정한 시간이 지난 뒤 다시 요청합니다. 실험 시계로만 흐르므로 실제로 기다리지는 않습니다.</translation>
+        <translation>요청은 처리되지만 응답이 유실되고, 클라이언트가 지정한 시간 뒤에 재시도합니다. 시간은 실험 시계에서만 흐르므로 실제로 기다리지는 않습니다.</translation>
     </message>
     <message>
         <source>Retention period for records, such as 90s, 15m, 1h or 7d.</source>
-        <translation>완료 기록을 보관하는 기간: 90s, 15m, 1h, 7d처럼 적습니다.</translation>
+        <translation>완료 기록의 보관 기간. 예: 90s, 15m, 1h, 7d.</translation>
     </message>
     <message>
         <source>When the client retries; can be repeated. Default: just before the record expires, when it expires, and at the end of the retry window.</source>
-        <translation>클라이언트가 다시 요청하는 때. 여러 번 줄 수 있습니다. 주지 않으면 완료 기록이 지워지기 직전, 지워질 때, 재시도 허용 기간의 끝에 다시 요청합니다.</translation>
+        <translation>클라이언트의 재시도 시각. 여러 번 지정할 수 있습니다. 기본값: 완료 기록의 만료 직전, 만료 시점, 재시도 허용 기간의 끝.</translation>
     </message>
     <message>
         <source>“%1” is not a valid duration; use a value such as 90s, 15m, 1h or 7d, up to 100 years</source>
-        <translation>‘%1’: 기간이 아닙니다. 90s, 15m, 1h, 7d처럼, 백 년까지 적을 수 있습니다</translation>
+        <translation>‘%1’: 올바른 기간이 아닙니다. 예: 90s, 15m, 1h, 7d(최대 100년)</translation>
     </message>
     <message>
         <source>Every retry within the retry window finds its record.</source>
-        <translation>허용된 재시도는 언제나 완료 기록을 찾습니다.</translation>
+        <translation>재시도 허용 기간 안의 재시도는 모두 완료 기록을 찾습니다.</translation>
     </message>
     <message>
         <source>The record expires after %1. A later retry creates a duplicate job.</source>
-        <translation>%1 뒤에는 완료 기록이 남아 있지 않습니다. 그때 온 재시도는 작업을 또 합니다.</translation>
+        <translation>완료 기록은 %1 뒤에 만료됩니다. 그 뒤에 재시도하면 작업이 중복됩니다.</translation>
     </message>
     <message>
         <source>Save the runs in the table to this file, for step-by-step replay in the window. Use the extension .html to save a web page.</source>
-        <translation>이 행들의 실행을 이 파일에 저장합니다. 창에서 한 단계씩 다시 볼 수 있습니다. 이름이 .html로 끝나면 웹 페이지가 됩니다.</translation>
+        <translation>표의 실행을 이 파일에 저장합니다. 창에서 한 단계씩 재생할 수 있습니다. 확장자가 .html이면 웹 페이지로 저장합니다.</translation>
     </message>
     <message>
         <source>the folder for “%1” does not exist</source>
-        <translation>‘%1’ 파일을 둘 폴더가 없습니다</translation>
+        <translation>‘%1’ 파일을 저장할 폴더가 없습니다</translation>
     </message>
     <message>
         <source>“%1” already exists and is not a file of saved runs, so it was not overwritten</source>
-        <translation>‘%1’ 파일이 이미 있는데 실행을 저장한 파일이 아니어서 덮어쓰지 않습니다</translation>
+        <translation>‘%1’ 파일이 이미 있으며, 실행을 저장한 파일이 아니므로 덮어쓰지 않았습니다</translation>
     </message>
     <message>
         <source>Runs saved. To view them: retrylab %1</source>
@@ -898,7 +906,7 @@
     </message>
     <message>
         <source>Interleavings: %1, workers: %2, runs with real processes and files: %3; journal %4, SQLite %5.</source>
-        <translation>worker %2개의 실행 순서 %1가지. 실제 파일에서 실제 프로세스로 %3번 실행했습니다. 저널 %4, SQLite %5.</translation>
+        <translation>worker %2개의 실행 순서 %1가지. 실제 프로세스와 파일로 %3번 실행했습니다. 저널 %4, SQLite %5.</translation>
     </message>
     <message>
         <source>Incomplete. Interleavings so far: %1, workers: %2, runs: %3; journal %4, SQLite %5.</source>
@@ -906,15 +914,15 @@
     </message>
     <message>
         <source>Interleavings that reach the same state are merged, which gives the same result in fewer runs (distinct states: %1). Use --all to run each one separately.</source>
-        <translation>상태 %1가지 가운데 같은 상태에 이른 실행 순서는 함께 이어 가므로, 더 적은 실행으로 같은 결과를 얻습니다. --all은 하나하나 따로 실행합니다.</translation>
+        <translation>같은 상태에 도달한 실행 순서는 병합하므로 더 적은 실행으로 같은 결과를 얻습니다(서로 다른 상태: %1가지). 각각 따로 실행하려면 --all을 지정하세요.</translation>
     </message>
     <message>
         <source>Shortest failing schedule: %1</source>
-        <translation>문제가 드러나는 가장 짧은 실행 순서: %1</translation>
+        <translation>실패하는 가장 짧은 실행 순서: %1</translation>
     </message>
     <message>
         <source>No interleaving breaks the design.</source>
-        <translation>어떤 실행 순서에서도 문제가 생기지 않습니다.</translation>
+        <translation>어떤 실행 순서에서도 실패하지 않습니다.</translation>
     </message>
     <message>
         <source>attempts</source>
@@ -922,39 +930,39 @@
     </message>
     <message>
         <source>Also kill one worker at every point of every interleaving.</source>
-        <translation>모든 실행 순서의 모든 자리에서 worker 하나를 강제 종료하는 경우까지 시험합니다.</translation>
+        <translation>각 실행 순서의 모든 지점에서 worker 하나를 강제 종료하는 경우도 시험합니다.</translation>
     </message>
     <message>
         <source>Run each interleaving separately, even if it reaches a state already seen.</source>
-        <translation>이미 본 상태에 이르더라도 실행 순서를 하나하나 따로 실행합니다.</translation>
+        <translation>이미 탐색한 상태에 도달하더라도 실행 순서를 각각 따로 실행합니다.</translation>
     </message>
     <message>
         <source>Order in which workers run, such as “1 2 2 1”. After that, the one that has waited longest runs next. Notation: %1</source>
-        <translation>누가 언제 진행하는지, 예: ‘1 2 2 1’. 그다음은 가장 오래 기다린 쪽이 진행합니다. 표기: %1</translation>
+        <translation>worker의 실행 순서. 예: ‘1 2 2 1’. 그 뒤에는 가장 오래 기다린 worker부터 실행합니다. 표기: %1</translation>
     </message>
     <message>
         <source>Tries every interleaving of workers that handle the same request.</source>
-        <translation>같은 요청을 동시에 처리하는 worker들의 단계를 가능한 모든 순서로 실행합니다.</translation>
+        <translation>같은 요청을 처리하는 worker들의 모든 실행 순서를 시험합니다.</translation>
     </message>
     <message>
         <source>Stop after this many runs and show the results so far.</source>
-        <translation>이만큼 실행한 뒤 멈추고 지금까지 찾은 것을 보여 줍니다.</translation>
+        <translation>실행 횟수가 이 값에 도달하면 중단하고 그때까지의 결과를 보여 줍니다.</translation>
     </message>
     <message>
         <source>--messages tests a single client and cannot be used with --workers</source>
-        <translation>--messages는 클라이언트 하나에 대한 옵션이라 --workers와 함께 쓸 수 없습니다</translation>
+        <translation>--messages는 클라이언트 하나만 시험하므로 --workers와 함께 쓸 수 없습니다</translation>
     </message>
     <message>
         <source>Number of requests handled concurrently.</source>
-        <translation>한 번에 처리하는 요청 수.</translation>
+        <translation>동시에 처리하는 요청 수.</translation>
     </message>
     <message>
         <source>Give each client its own scope, so that their requests are distinct.</source>
-        <translation>클라이언트마다 scope를 다르게 하여 서로 다른 요청이 되게 합니다.</translation>
+        <translation>클라이언트마다 다른 scope를 부여해 요청을 서로 구별합니다.</translation>
     </message>
     <message>
         <source>Number of clients (default: the number of workers).</source>
-        <translation>요청하는 클라이언트 수. 지정하지 않으면 worker 수와 같습니다.</translation>
+        <translation>클라이언트 수(기본값: worker 수).</translation>
     </message>
     <message>
         <source>Number of requests that each client sends in sequence.</source>
@@ -962,7 +970,7 @@
     </message>
     <message>
         <source>--schedule: “%1” is not a valid schedule; example: 1 2 2 1</source>
-        <translation>--schedule: 실행 순서가 아닙니다: ‘%1’. 예: 1 2 2 1</translation>
+        <translation>--schedule: 올바른 실행 순서 표기가 아닙니다: ‘%1’. 예: 1 2 2 1</translation>
     </message>
     <message>
         <source>HTTP status codes follow the IETF draft “The Idempotency-Key HTTP Header Field”. A request without an idempotency key gets 400.</source>
@@ -978,15 +986,15 @@
     </message>
     <message>
         <source>records deleted</source>
-        <translation>완료 기록을 지움</translation>
+        <translation>완료 기록 삭제</translation>
     </message>
     <message>
         <source>retry after deletion</source>
-        <translation>기록을 지운 뒤 재시도</translation>
+        <translation>기록 삭제 후 재시도</translation>
     </message>
     <message>
         <source>%1; expected one of: %2</source>
-        <translation>%1. 쓸 수 있는 값: %2</translation>
+        <translation>%1. 사용할 수 있는 값: %2</translation>
     </message>
     <message>
         <source>--kill: “%1” is not a kill point of %2</source>
@@ -998,11 +1006,11 @@
     </message>
     <message>
         <source>then acknowledged</source>
-        <translation>그 뒤의 응답</translation>
+        <translation>직후 응답</translation>
     </message>
     <message>
         <source>%1, undetected by SQLite</source>
-        <translation>%1(SQLite는 모름)</translation>
+        <translation>%1(SQLite 미감지)</translation>
     </message>
     <message>
         <source>fsyncs per commit</source>
@@ -1014,7 +1022,7 @@
     </message>
     <message>
         <source>commit (ms)</source>
-        <translation>커밋, ms</translation>
+        <translation>커밋(ms)</translation>
     </message>
     <message>
         <source>power cut</source>
@@ -1026,11 +1034,11 @@
     </message>
     <message>
         <source>upper bound</source>
-        <translation>최대</translation>
+        <translation>상한</translation>
     </message>
     <message>
         <source>SQLite %1; two transactions, with a power cut at any point. Commit times were just measured on the disk that holds %2. %3</source>
-        <translation>SQLite %1. 트랜잭션 두 개, 전원 차단은 모든 순간. 커밋 시간은 %2 폴더가 있는 디스크에서 지금 잰 값입니다. %3</translation>
+        <translation>SQLite %1. 트랜잭션 두 개를 실행하는 동안 모든 시점에서 전원을 차단했습니다. 커밋 시간은 %2 폴더가 있는 디스크에서 방금 측정했습니다. %3</translation>
     </message>
     <message>
         <source>attempt</source>
@@ -1042,7 +1050,7 @@
     </message>
     <message>
         <source>When a worker is killed after its reply step, the reply is lost too, so the client retries.</source>
-        <translation>응답 뒤에 죽은 worker의 응답은 도중에 함께 사라집니다. 클라이언트는 응답을 받지 못해 다시 요청합니다.</translation>
+        <translation>worker가 응답 단계 뒤에 강제 종료되면 응답도 함께 유실되므로 클라이언트가 재시도합니다.</translation>
     </message>
     <message>
         <source>fault</source>
@@ -1070,7 +1078,7 @@
     </message>
     <message>
         <source>worker %1: receives client %2&apos;s request, attempt %3</source>
-        <translation>worker %1: 클라이언트 %2의 요청을 받음, %3 번째 시도</translation>
+        <translation>worker %1: 클라이언트 %2의 요청 수신, %3 번째 시도</translation>
     </message>
     <message>
         <source>emails %1</source>
@@ -1078,11 +1086,11 @@
     </message>
     <message>
         <source>The record expires after %1. A later retry is rejected, so the client must check the outcome some other way.</source>
-        <translation>%1 뒤에는 완료 기록이 남아 있지 않습니다. 그때 온 재시도는 거절되므로, 처리되었는지는 클라이언트가 다른 방법으로 확인해야 합니다.</translation>
+        <translation>완료 기록은 %1 뒤에 만료됩니다. 그 뒤의 재시도는 거절되므로 클라이언트는 다른 방법으로 결과를 확인해야 합니다.</translation>
     </message>
     <message>
         <source>(jobs, records); journal %1, synchronous %2, SQLite %3. Only the worker process was killed, not the machine, so the outcome is the same at every synchronous level.</source>
-        <translation>(작업, 완료 기록). 저널 %1, synchronous %2, SQLite %3. 컴퓨터가 아니라 worker 프로세스를 강제로 끝냈으므로 synchronous 수준과 관계없이 결과가 같습니다.</translation>
+        <translation>(작업, 완료 기록). 저널 %1, synchronous %2, SQLite %3. 컴퓨터는 그대로 두고 worker 프로세스만 강제 종료했으므로 synchronous 수준과 관계없이 결과가 같습니다.</translation>
     </message>
     <message>
         <source>runs: %1 of %2</source>
@@ -1106,7 +1114,7 @@
     </message>
     <message>
         <source>Include process IDs and measured times, which vary between runs.</source>
-        <translation>실행할 때마다 달라지는 프로세스 번호와 측정 시간도 넣습니다.</translation>
+        <translation>실행마다 달라지는 프로세스 ID와 측정 시간을 포함합니다.</translation>
     </message>
     <message>
         <source>SQLite&apos;s journal mode.</source>
@@ -1130,15 +1138,15 @@
     </message>
     <message>
         <source>Initial design: a built-in design or a design file.</source>
-        <translation>처음에 고를 설계: 내장 설계 또는 설계 파일.</translation>
+        <translation>초기 설계: 내장 설계 또는 설계 파일.</translation>
     </message>
     <message>
         <source>The lab file to open; created if it does not exist.</source>
-        <translation>작업할 실험 파일. 없으면 만듭니다.</translation>
+        <translation>열 실험 파일. 없으면 새로 만듭니다.</translation>
     </message>
     <message>
         <source>Initial kill point.</source>
-        <translation>처음에 고를 종료 지점.</translation>
+        <translation>초기 종료 지점.</translation>
     </message>
     <message>
         <source>Colour theme.</source>
@@ -1150,11 +1158,11 @@
     </message>
     <message>
         <source>Run the experiment, save a screenshot of the window and exit.</source>
-        <translation>실험을 실행하고 창의 그림을 저장한 뒤 끝냅니다.</translation>
+        <translation>실험을 실행하고 창의 스크린샷을 저장한 뒤 종료합니다.</translation>
     </message>
     <message>
         <source>Size of the screenshot.</source>
-        <translation>그 그림의 크기.</translation>
+        <translation>스크린샷 크기.</translation>
     </message>
     <message>
         <source>Show the version.</source>
@@ -1234,7 +1242,7 @@
     </message>
     <message>
         <source>Output file, with the extension .png, .pdf or .svg.</source>
-        <translation>출력 파일. 확장자는 .png, .pdf, .svg 가운데 하나여야 합니다.</translation>
+        <translation>출력 파일. 확장자는 .png, .pdf, .svg 중 하나여야 합니다.</translation>
     </message>
     <message>
         <source>Image format. Default: the extension of FILE, or SVG for standard output.</source>
@@ -1428,6 +1436,14 @@
         <source>did you mean “%1”?</source>
         <translation>혹시 ‘%1’인가요?</translation>
     </message>
+    <message>
+        <source>The external service was down, so no email or charge was made. An email waiting in the outbox counts as once.</source>
+        <translation>외부 서비스가 중단되어 메일 발송이나 결제는 없었습니다. 아웃박스에서 대기 중인 메일은 한 번으로 판정합니다.</translation>
+    </message>
+    <message>
+        <source>These kill points were not reached, so nothing was killed: %1.</source>
+        <translation>다음 종료 지점에는 도달하지 않아 강제 종료가 없었습니다: %1.</translation>
+    </message>
 </context>
 <context>
     <name>Design</name>
@@ -1441,15 +1457,15 @@
     </message>
     <message>
         <source>Looks up the completion record to check whether the request has already been processed.</source>
-        <translation>완료 기록이 있는지 확인합니다. 이미 처리한 요청일까요?</translation>
+        <translation>완료 기록을 조회해 이미 처리한 요청인지 확인합니다.</translation>
     </message>
     <message>
         <source>Inserts the job: the effect that must happen exactly once.</source>
-        <translation>작업을 저장합니다. 한 번만 일어나야 하는 효과입니다.</translation>
+        <translation>작업을 삽입합니다. 정확히 한 번 일어나야 하는 효과입니다.</translation>
     </message>
     <message>
         <source>Inserts the job with its idempotency key, which must be unique. If the key already exists, nothing is inserted.</source>
-        <translation>작업을 요청의 키와 함께 저장합니다. 키는 고유하므로, 이미 있으면 다시 하지 않습니다.</translation>
+        <translation>작업을 고유한 멱등성 키와 함께 삽입합니다. 키가 이미 있으면 삽입하지 않습니다.</translation>
     </message>
     <message>
         <source>Sets the client’s value. This is idempotent: setting it twice gives the same result.</source>
@@ -1461,39 +1477,39 @@
     </message>
     <message>
         <source>Inserts the completion record so that a retry can find it.</source>
-        <translation>완료 기록을 저장합니다. 재시도가 이 기록을 찾게 됩니다.</translation>
+        <translation>재시도가 찾을 수 있도록 완료 기록을 삽입합니다.</translation>
     </message>
     <message>
         <source>Inserts a record with no result to mark the request as in progress, or takes over a record whose lease has expired. If no lookup precedes this step, it also reads any existing record.</source>
-        <translation>결과가 빈 완료 기록을 저장해 ‘처리 중’임을 알립니다. 임대 기간이 끝난 기록은 넘겨받습니다. 앞에 확인 단계가 없으면, 이미 있는 기록을 여기서 읽습니다.</translation>
+        <translation>결과가 없는 기록을 삽입해 요청을 ‘처리 중’으로 표시하거나, 임대 기간이 끝난 기록을 넘겨받습니다. 앞에 확인 단계가 없으면 기존 기록도 여기서 읽습니다.</translation>
     </message>
     <message>
         <source>Stores the result in the reserved record. Fails if another attempt has taken over the key.</source>
-        <translation>예약해 둔 완료 기록에 결과를 넣습니다. 다른 시도가 키를 넘겨받았으면 실패합니다.</translation>
+        <translation>예약한 기록에 결과를 저장합니다. 다른 시도가 키를 넘겨받았으면 실패합니다.</translation>
     </message>
     <message>
         <source>COMMIT applies all changes since BEGIN atomically: either all take effect or none do.</source>
-        <translation>COMMIT: BEGIN 뒤의 변경을 모두 함께 확정합니다. 일부만 확정되는 일은 없습니다.</translation>
+        <translation>COMMIT: BEGIN 이후의 변경을 원자적으로 반영합니다. 모두 반영되거나 전혀 반영되지 않습니다.</translation>
     </message>
     <message>
         <source>Checks the worker’s memory to see whether it has already processed this request.</source>
-        <translation>worker의 메모리를 확인합니다. 이미 처리한 요청일까요?</translation>
+        <translation>worker의 메모리를 조회해 이미 처리한 요청인지 확인합니다.</translation>
     </message>
     <message>
         <source>Stores the result in the worker’s memory, which is lost if the worker crashes.</source>
-        <translation>결과를 worker의 메모리에 적어 둡니다. worker와 함께 사라집니다.</translation>
+        <translation>결과를 worker의 메모리에 저장합니다. worker가 비정상 종료되면 사라집니다.</translation>
     </message>
     <message>
         <source>Looks up the request ID in a cache, which is independent of the database.</source>
-        <translation>데이터베이스와 따로 움직이는 저장소인 캐시에 이 요청 번호가 있는지 확인합니다.</translation>
+        <translation>데이터베이스와 독립된 캐시에서 요청 번호를 조회합니다.</translation>
     </message>
     <message>
         <source>Stores the request ID in the cache. The cache is external, so ROLLBACK cannot undo this.</source>
-        <translation>캐시에 번호를 넣습니다. 데이터베이스 밖의 일이라 ROLLBACK으로 되돌릴 수 없습니다.</translation>
+        <translation>캐시에 요청 번호를 저장합니다. 캐시는 외부 저장소이므로 ROLLBACK으로 되돌릴 수 없습니다.</translation>
     </message>
     <message>
         <source>Rejects a request that was first sent so long ago that its record may have expired.</source>
-        <translation>처음 보낸 지 너무 오래되어 완료 기록이 지워졌을 수 있는 요청을 거절합니다.</translation>
+        <translation>처음 보낸 지 오래되어 완료 기록이 만료되었을 수 있는 요청을 거절합니다.</translation>
     </message>
     <message>
         <source>Inserts the outgoing message into the outbox, in the same database as the job.</source>
@@ -1501,7 +1517,7 @@
     </message>
     <message>
         <source>Sends an email through the email service. The service is external, so ROLLBACK cannot undo this.</source>
-        <translation>메일 서비스에 메일을 맡깁니다. 데이터베이스 밖의 일이라 ROLLBACK으로 되돌릴 수 없습니다.</translation>
+        <translation>메일 서비스로 메일을 보냅니다. 외부 서비스이므로 ROLLBACK으로 되돌릴 수 없습니다.</translation>
     </message>
     <message>
         <source>Creates a charge at the payment service. Without an idempotency key, the service cannot distinguish a retry from a new payment.</source>
@@ -1517,15 +1533,15 @@
     </message>
     <message>
         <source>The relay selects the oldest message that is not marked as sent.</source>
-        <translation>전달 프로세스가 보낸 것으로 표시되지 않은 가장 오래된 메시지를 찾습니다.</translation>
+        <translation>전달 프로세스가 발송 완료로 표시되지 않은 가장 오래된 메시지를 선택합니다.</translation>
     </message>
     <message>
         <source>The relay sends the message and its ID to the email service.</source>
-        <translation>전달 프로세스가 메시지 번호와 함께 메일 서비스에 메시지를 맡깁니다.</translation>
+        <translation>전달 프로세스가 메시지와 메시지 번호를 메일 서비스에 보냅니다.</translation>
     </message>
     <message>
         <source>The relay marks the message as sent so that it is not selected again.</source>
-        <translation>전달 프로세스가 메시지를 보낸 것으로 표시해, 다시 고르지 않게 합니다.</translation>
+        <translation>메시지가 다시 선택되지 않도록 전달 프로세스가 발송 완료로 표시합니다.</translation>
     </message>
     <message>
         <source>look up
@@ -1604,20 +1620,20 @@ age</source>
     <message>
         <source>charge
 no key</source>
-        <translation>번호 없는
+        <translation>키 없는
 결제</translation>
     </message>
     <message>
         <source>charge
 with key</source>
-        <translation>번호 있는
+        <translation>키 있는
 결제</translation>
     </message>
     <message>
         <source>send
 message</source>
         <translation>메시지
-보내기</translation>
+발송</translation>
     </message>
     <message>
         <source>A design needs a title.</source>
@@ -1626,7 +1642,7 @@ message</source>
     <message numerus="yes">
         <source>The title is longer than %n characters.</source>
         <translation>
-            <numerusform>제목이 %n자보다 깁니다.</numerusform>
+            <numerusform>제목이 %n자를 넘습니다.</numerusform>
         </translation>
     </message>
     <message>
@@ -1643,7 +1659,7 @@ message</source>
     </message>
     <message>
         <source>payment without a key</source>
-        <translation>번호 없는 결제</translation>
+        <translation>멱등성 키 없는 결제</translation>
     </message>
     <message>
         <source>payment after COMMIT</source>
@@ -1651,7 +1667,7 @@ message</source>
     </message>
     <message>
         <source>claim the key first, one COMMIT</source>
-        <translation>키 먼저 차지, 한 COMMIT으로</translation>
+        <translation>키 선점 후 한 COMMIT</translation>
     </message>
     <message>
         <source>queue with an inbox</source>
@@ -1667,7 +1683,7 @@ message</source>
     </message>
     <message>
         <source>All in one database</source>
-        <translation>모두 한 데이터베이스에</translation>
+        <translation>단일 데이터베이스</translation>
     </message>
     <message>
         <source>Each leaves something out. Does it matter?</source>
@@ -1721,11 +1737,11 @@ in cache</source>
     </message>
     <message>
         <source>key in a cache, before COMMIT</source>
-        <translation>캐시에 번호 보관, COMMIT 전</translation>
+        <translation>캐시에 키 저장, COMMIT 전</translation>
     </message>
     <message>
         <source>key in a cache, after COMMIT</source>
-        <translation>캐시에 번호 보관, COMMIT 뒤</translation>
+        <translation>캐시에 키 저장, COMMIT 뒤</translation>
     </message>
     <message>
         <source>email before COMMIT</source>
@@ -1737,11 +1753,11 @@ in cache</source>
     </message>
     <message>
         <source>payment with an idempotency key</source>
-        <translation>요청 번호를 넘기는 결제</translation>
+        <translation>멱등성 키를 쓰는 결제</translation>
     </message>
     <message>
         <source>set a value with a version check</source>
-        <translation>값 설정, 버전 비교</translation>
+        <translation>값 설정, 버전 확인</translation>
     </message>
     <message>
         <source>Takes the write lock, looks up the record, and stores the job and the record atomically in one COMMIT.</source>
@@ -1749,11 +1765,11 @@ in cache</source>
     </message>
     <message>
         <source>Takes locks only when needed. If a reader tries to write after another worker has started writing, it gets BUSY at once, regardless of the lock wait. It rolls back, and the retry starts over.</source>
-        <translation>꼭 필요할 때까지 잠금을 잡지 않습니다. 읽던 쪽이 쓰려 할 때 다른 쪽이 이미 쓰기 시작했다면, 잠금 대기 시간과 상관없이 바로 BUSY를 받습니다. 트랜잭션은 되돌려지고, 재시도는 처음부터 다시 시작합니다.</translation>
+        <translation>필요할 때만 잠금을 획득합니다. 다른 worker가 쓰기를 시작한 뒤에 읽기 트랜잭션이 쓰기를 시도하면, 잠금 대기 시간과 관계없이 즉시 BUSY를 받습니다. 트랜잭션은 롤백되고 재시도는 처음부터 시작합니다.</translation>
     </message>
     <message>
         <source>Claims the key with INSERT … ON CONFLICT DO NOTHING, without a lookup first. If the key exists, replies from the record. Key, job and result commit atomically; a key committed separately would be an in-progress key.</source>
-        <translation>먼저 확인하지 않고 INSERT … ON CONFLICT DO NOTHING으로 키를 차지합니다. 이미 다른 시도가 차지했으면 완료 기록대로 응답합니다. 키, 작업, 결과는 한 COMMIT으로 함께 확정됩니다. 키만 따로 커밋하면 ‘처리 중’ 키가 됩니다.</translation>
+        <translation>먼저 확인하지 않고 INSERT … ON CONFLICT DO NOTHING으로 키를 선점합니다. 키가 이미 있으면 완료 기록의 결과로 응답합니다. 키, 작업, 결과는 원자적으로 커밋됩니다. 키만 따로 커밋하면 ‘처리 중’ 키가 됩니다.</translation>
     </message>
     <message>
         <source>Stores the scope and request ID in the job row under a unique constraint, with no separate record. One INSERT stores both job and key.</source>
@@ -1761,43 +1777,43 @@ in cache</source>
     </message>
     <message>
         <source>Inserts the job but never records the request. Like “add 10 to the balance”, this is not idempotent: every retry repeats the effect.</source>
-        <translation>작업만 저장하고 완료 기록은 남기지 않습니다. ‘잔액에 10 더하기’처럼 멱등이 아니어서 재시도할 때마다 효과가 되풀이됩니다.</translation>
+        <translation>작업만 삽입하고 완료 기록은 남기지 않습니다. ‘잔액에 10 더하기’처럼 멱등하지 않아 재시도할 때마다 효과가 반복됩니다.</translation>
     </message>
     <message>
         <source>Commits the job, then the record. In between, the job has no record.</source>
-        <translation>작업을 커밋한 다음 완료 기록을 커밋합니다. 둘 사이에는 작업만 있습니다.</translation>
+        <translation>작업을 커밋한 다음 완료 기록을 커밋합니다. 그 사이에는 완료 기록 없이 작업만 있습니다.</translation>
     </message>
     <message>
         <source>Commits the record, then the job. In between, the record refers to a job that does not exist.</source>
-        <translation>완료 기록을 커밋한 다음 작업을 커밋합니다. 둘 사이에는 작업 없이 완료 기록만 있습니다.</translation>
+        <translation>완료 기록을 커밋한 다음 작업을 커밋합니다. 그 사이에는 완료 기록이 존재하지 않는 작업을 가리킵니다.</translation>
     </message>
     <message>
         <source>Looks up the record before the transaction begins. The primary key is the last line of defence.</source>
-        <translation>트랜잭션을 시작하기 전에 완료 기록이 있는지 확인합니다. 기본 키라는 고유 제약이 마지막 안전장치입니다.</translation>
+        <translation>트랜잭션을 시작하기 전에 완료 기록을 확인합니다. 기본 키가 마지막 안전장치입니다.</translation>
     </message>
     <message>
         <source>Looks up the record before the transaction begins, with no primary key to reject a duplicate record.</source>
-        <translation>트랜잭션을 시작하기 전에 완료 기록이 있는지 확인합니다. 두 번째 완료 기록을 막을 기본 키가 없습니다.</translation>
+        <translation>트랜잭션을 시작하기 전에 완료 기록을 확인합니다. 중복된 완료 기록을 거절할 기본 키가 없습니다.</translation>
     </message>
     <message>
         <source>Stores completed requests in an in-memory dictionary, which is lost when the worker crashes.</source>
-        <translation>끝난 요청을 worker 메모리의 딕셔너리에만 저장하므로 worker가 죽으면 사라집니다.</translation>
+        <translation>완료된 요청을 메모리의 딕셔너리에 저장하므로 worker가 비정상 종료되면 기록이 사라집니다.</translation>
     </message>
     <message>
         <source>Commits the key as in progress, then commits the job with the completed record. While the key is in progress, other attempts are told to retry later.</source>
-        <translation>키를 먼저 ‘처리 중’으로 커밋하고, 그다음 작업과 완성된 완료 기록을 함께 커밋합니다. 키가 ‘처리 중’인 동안 온 요청은 나중에 다시 오라는 응답을 받습니다.</translation>
+        <translation>키를 ‘처리 중’으로 커밋한 다음, 작업과 완료 기록을 함께 커밋합니다. 키가 ‘처리 중’인 동안 다른 시도는 IN_PROGRESS 응답을 받습니다.</translation>
     </message>
     <message>
         <source>Adds a %1 s lease to the in-progress key. Once it expires, another attempt can take over, and the old holder cannot complete the record (fencing).</source>
-        <translation>‘처리 중’ 키에 임대 기간 %1초를 둡니다. 기간이 끝나면 다른 시도가 키를 넘겨받을 수 있고, 키를 빼앗긴 쪽은 기록을 완성할 수 없습니다(펜싱).</translation>
+        <translation>‘처리 중’ 키에 임대 기간 %1초를 둡니다. 기간이 끝나면 다른 시도가 키를 넘겨받을 수 있고, 이전 시도는 기록을 완료할 수 없습니다(펜싱).</translation>
     </message>
     <message>
         <source>The client is a queue and the reply is the ack. A crash between the ack and COMMIT loses the job, because the queue does not redeliver.</source>
-        <translation>클라이언트가 메시지 큐이고, 응답이 확인 응답(ack)입니다. ack와 COMMIT 사이에 죽으면 큐가 재전달하지 않아 작업이 유실됩니다.</translation>
+        <translation>클라이언트가 메시지 큐이고, 응답이 확인 응답(ack)입니다. ack와 COMMIT 사이에 비정상 종료되면 큐가 재전달하지 않아 작업이 유실됩니다.</translation>
     </message>
     <message>
         <source>The client is a queue and the reply is the ack. After a crash between COMMIT and the ack, the queue redelivers the message and the duplicate goes undetected.</source>
-        <translation>클라이언트가 메시지 큐이고, 응답이 확인 응답(ack)입니다. COMMIT과 ack 사이에 죽으면 큐가 메시지를 재전달하는데, 서버는 중복인지 알지 못합니다.</translation>
+        <translation>클라이언트가 메시지 큐이고, 응답이 확인 응답(ack)입니다. COMMIT과 ack 사이에 비정상 종료되면 큐가 메시지를 재전달하고, 서버는 중복을 감지하지 못합니다.</translation>
     </message>
     <message>
         <source>Commits each message ID to an inbox together with its job. A redelivered message is acknowledged without being processed again.</source>
@@ -1805,11 +1821,11 @@ in cache</source>
     </message>
     <message>
         <source>Looks up the key in a cache and stores it there before COMMIT. After a crash in between, the cache refers to a job that does not exist.</source>
-        <translation>캐시에서 키를 확인하고, COMMIT 전에 캐시에 키를 넣습니다. 그 사이에 죽으면 캐시에는 키가 있는데 작업은 없습니다.</translation>
+        <translation>캐시에서 키를 확인하고 COMMIT 전에 캐시에 저장합니다. 그 사이에 비정상 종료되면 캐시가 존재하지 않는 작업을 가리킵니다.</translation>
     </message>
     <message>
         <source>Looks up the key in a cache and stores it there after COMMIT. After a crash in between, or a cache restart, the job exists but its key is missing.</source>
-        <translation>캐시에서 키를 확인하고, COMMIT 뒤에 캐시에 키를 넣습니다. 그 사이에 죽으면 캐시는 그 작업을 모릅니다. 캐시가 다시 시작되었을 때도 마찬가지입니다.</translation>
+        <translation>캐시에서 키를 확인하고 COMMIT 뒤에 캐시에 저장합니다. 그 사이에 비정상 종료되거나 캐시가 재시작되면 작업만 있고 키는 없습니다.</translation>
     </message>
     <message>
         <source>Sends the email inside the transaction, before COMMIT. ROLLBACK cannot undo an email.</source>
@@ -1817,35 +1833,35 @@ in cache</source>
     </message>
     <message>
         <source>Commits the job and record, then sends the email. After a crash in between, the retry finds the record and sends nothing.</source>
-        <translation>작업과 완료 기록을 커밋한 뒤 메일을 보냅니다. 그 사이에 죽으면, 재시도는 완료 기록을 보고 메일을 보내지 않습니다.</translation>
+        <translation>작업과 완료 기록을 커밋한 뒤 메일을 보냅니다. 그 사이에 비정상 종료되면 재시도는 완료 기록을 찾고 메일을 보내지 않습니다.</translation>
     </message>
     <message>
         <source>Transactional outbox: commits the message, job and record atomically. A separate relay process sends each message, then marks it as sent.</source>
-        <translation>보낼 메시지를 작업, 완료 기록과 함께 한 COMMIT으로 저장합니다. 별도의 전달 프로세스가 아웃박스의 메시지를 보낸 다음, 보냈다고 표시합니다.</translation>
+        <translation>트랜잭션 아웃박스: 메시지, 작업, 완료 기록을 원자적으로 커밋합니다. 별도의 전달 프로세스가 각 메시지를 보낸 다음 발송 완료로 표시합니다.</translation>
     </message>
     <message>
         <source>Uses an outbox, but the relay marks each message as sent before sending it. After a crash in between, it is never sent.</source>
-        <translation>아웃박스와 같지만, 전달 프로세스가 메시지를 보내기 전에 보냈다고 표시합니다. 그 사이에 죽으면 그 메시지는 끝내 나가지 않습니다.</translation>
+        <translation>아웃박스를 쓰지만 전달 프로세스가 메시지를 보내기 전에 발송 완료로 표시합니다. 그 사이에 비정상 종료되면 메시지가 발송되지 않습니다.</translation>
     </message>
     <message>
         <source>Calls the payment service before COMMIT, with no idempotency key to identify a retry.</source>
-        <translation>COMMIT 전에 결제 서비스를 호출하지만, 재시도를 알아볼 멱등성 키는 넘기지 않습니다.</translation>
+        <translation>COMMIT 전에 결제 서비스를 호출합니다. 재시도를 식별할 멱등성 키는 전달하지 않습니다.</translation>
     </message>
     <message>
         <source>Passes the request ID to the payment service as an idempotency key, so the service deduplicates retries.</source>
-        <translation>요청 번호를 결제 서비스에 멱등성 키로 넘깁니다. 서비스는 이 키로 중복을 제거합니다.</translation>
+        <translation>요청 번호를 결제 서비스에 멱등성 키로 전달하므로 서비스가 재시도의 중복을 제거합니다.</translation>
     </message>
     <message>
         <source>Commits the job and record, then calls the payment service. After a crash in between, no charge is ever made.</source>
-        <translation>작업과 완료 기록을 커밋한 뒤 결제를 맡깁니다. 그 사이에 죽으면 결제는 끝내 되지 않습니다.</translation>
+        <translation>작업과 완료 기록을 커밋한 뒤 결제 서비스를 호출합니다. 그 사이에 비정상 종료되면 결제가 누락됩니다.</translation>
     </message>
     <message>
         <source>Commits the job with an in-progress record, charges with the request ID as the key, then stores the result. A retry resumes where the last attempt stopped.</source>
-        <translation>작업을 ‘처리 중’ 기록과 함께 커밋하고, 요청 번호를 넘겨 결제한 다음, 기록에 결과를 넣습니다. 재시도는 지난 시도가 멈춘 곳부터 이어서 합니다.</translation>
+        <translation>작업을 ‘처리 중’ 기록과 함께 커밋하고, 요청 번호를 키로 삼아 결제한 다음 결과를 저장합니다. 재시도는 이전 시도가 중단된 지점부터 이어서 처리합니다.</translation>
     </message>
     <message>
         <source>Sets one value per client, such as an address. This is idempotent even without a record, but a delayed old request can overwrite a newer value.</source>
-        <translation>주소처럼 클라이언트마다 하나뿐인 값을 설정합니다. 완료 기록이 없어도 멱등이지만, 늦게 도착한 옛 요청이 새 값을 덮어쓸 수 있습니다.</translation>
+        <translation>주소처럼 클라이언트마다 하나뿐인 값을 설정합니다. 완료 기록이 없어도 멱등하지만, 지연된 이전 요청이 새 값을 덮어쓸 수 있습니다.</translation>
     </message>
     <message>
         <source>The effect is a row in the same database.</source>
@@ -1853,7 +1869,7 @@ in cache</source>
     </message>
     <message>
         <source>Cutting corners</source>
-        <translation>그럴듯하지만</translation>
+        <translation>흔한 편법</translation>
     </message>
     <message>
         <source>Long jobs</source>
@@ -1861,11 +1877,11 @@ in cache</source>
     </message>
     <message>
         <source>Retries see that the job is in progress.</source>
-        <translation>처리 중에 온 다른 요청에는 아직 처리 중이라고 알립니다.</translation>
+        <translation>재시도에는 작업이 처리 중임을 알립니다.</translation>
     </message>
     <message>
         <source>A retry may arrive after the record expires.</source>
-        <translation>완료 기록을 지운 뒤에 올 수도 있습니다.</translation>
+        <translation>완료 기록이 만료된 뒤에 재시도가 올 수 있습니다.</translation>
     </message>
     <message>
         <source>Queues</source>
@@ -1881,7 +1897,7 @@ in cache</source>
     </message>
     <message>
         <source>The key is kept in a separate store.</source>
-        <translation>키를 다른 저장소에 보관합니다.</translation>
+        <translation>키를 별도 저장소에 보관합니다.</translation>
     </message>
     <message>
         <source>Email</source>
@@ -1901,59 +1917,59 @@ in cache</source>
     </message>
     <message>
         <source>Naturally idempotent.</source>
-        <translation>두 번 해도 결과가 같습니다(멱등).</translation>
+        <translation>연산 자체가 멱등합니다.</translation>
     </message>
     <message>
         <source>store
 in memory</source>
         <translation>메모리에
-기록</translation>
+저장</translation>
     </message>
     <message>
         <source>store
 in cache</source>
         <translation>캐시에
-보관</translation>
+저장</translation>
     </message>
     <message>
         <source>send
 email</source>
         <translation>메일
-보내기</translation>
+발송</translation>
     </message>
     <message>
         <source>An outbox and a relay must be used together.</source>
-        <translation>아웃박스에는 전달 프로세스가, 전달 프로세스에는 아웃박스가 있어야 합니다.</translation>
+        <translation>아웃박스와 전달 프로세스는 함께 사용해야 합니다.</translation>
     </message>
     <message>
         <source>A relay must select a message first, then send it and mark it, in either order.</source>
-        <translation>전달 프로세스는 메시지를 고른 다음, 보내기와 표시를 한 번씩 합니다. 둘의 순서는 자유입니다.</translation>
+        <translation>전달 프로세스는 먼저 메시지를 선택한 뒤 발송과 표시를 해야 합니다. 발송과 표시의 순서는 상관없습니다.</translation>
     </message>
     <message numerus="yes">
         <source>A design can have at most %n steps.</source>
         <translation>
-            <numerusform>설계의 단계는 %n개까지입니다.</numerusform>
+            <numerusform>설계의 단계는 최대 %n개입니다.</numerusform>
         </translation>
     </message>
     <message>
         <source>Only the relay can use the step “%1”.</source>
-        <translation>전달 프로세스의 단계입니다: ‘%1’.</translation>
+        <translation>‘%1’ 단계는 전달 프로세스에서만 쓸 수 있습니다.</translation>
     </message>
     <message>
         <source>A design must have exactly one reply.</source>
-        <translation>설계에는 응답이 하나 있어야 합니다.</translation>
+        <translation>설계에는 응답 단계가 정확히 하나 있어야 합니다.</translation>
     </message>
     <message>
         <source>A design can store its record only once.</source>
-        <translation>완료 기록을 저장하는 단계는 한 번만 들어갈 수 있습니다.</translation>
+        <translation>완료 기록은 한 번만 저장할 수 있습니다.</translation>
     </message>
     <message>
         <source>Transactions cannot be nested.</source>
-        <translation>트랜잭션 안에서 다른 트랜잭션을 시작할 수 없습니다.</translation>
+        <translation>트랜잭션은 중첩할 수 없습니다.</translation>
     </message>
     <message>
         <source>BEGIN needs a COMMIT after it.</source>
-        <translation>시작한 트랜잭션은 커밋해야 합니다.</translation>
+        <translation>BEGIN 뒤에는 COMMIT이 있어야 합니다.</translation>
     </message>
     <message>
         <source>Reserving a key requires a primary key.</source>
@@ -1961,7 +1977,7 @@ email</source>
     </message>
     <message>
         <source>Reserve the key and insert the job before completing the record.</source>
-        <translation>완료 기록은 키를 예약하고 작업을 저장한 뒤에만 완성할 수 있습니다.</translation>
+        <translation>기록을 완료하기 전에 키를 예약하고 작업을 삽입해야 합니다.</translation>
     </message>
     <message>
         <source>The lease must be a whole number of seconds from 0 to %1.</source>
@@ -1969,7 +1985,7 @@ email</source>
     </message>
     <message>
         <source>With a lease, the lookup must come before reserving the key.</source>
-        <translation>임대 기간을 두면 완료 기록을 확인한 뒤에만 키를 예약할 수 있습니다.</translation>
+        <translation>임대를 사용하면 키를 예약하기 전에 완료 기록을 확인해야 합니다.</translation>
     </message>
     <message>
         <source>If the key is stored on the job, a request can have only one job.</source>
@@ -1977,27 +1993,27 @@ email</source>
     </message>
     <message>
         <source>The maximum age must be a whole number of seconds from 0 to %1.</source>
-        <translation>경과 시간은 0부터 %1까지의 정수(초)입니다.</translation>
+        <translation>최대 경과 시간은 0에서 %1까지의 정수(초)여야 합니다.</translation>
     </message>
     <message>
         <source>A design can have at most one email and one charge.</source>
-        <translation>한 설계는 메일을 한 번만 보내고 결제를 한 번만 합니다.</translation>
+        <translation>설계에는 메일과 결제를 각각 하나까지만 넣을 수 있습니다.</translation>
     </message>
     <message>
         <source>Insert the job before its outbox message.</source>
-        <translation>메시지는 작업을 넣은 뒤에만 저장할 수 있습니다.</translation>
+        <translation>아웃박스 메시지보다 작업을 먼저 삽입해야 합니다.</translation>
     </message>
     <message>
         <source>Insert the job before storing its result.</source>
-        <translation>결과는 작업을 넣은 뒤에만 보관할 수 있습니다.</translation>
+        <translation>결과를 저장하기 전에 작업을 삽입해야 합니다.</translation>
     </message>
     <message>
         <source>“%1” must be a list of steps.</source>
-        <translation>단계 목록이 아닙니다: ‘%1’.</translation>
+        <translation>‘%1’ 필드는 단계 목록이어야 합니다.</translation>
     </message>
     <message>
         <source>%1, item %2: unknown step “%3”.</source>
-        <translation>%1의 %2번째 항목은 단계가 아닙니다: ‘%3’.</translation>
+        <translation>%1의 %2번째 항목: 알 수 없는 단계 ‘%3’.</translation>
     </message>
     <message>
         <source>The title contains a line break or a non-printable character.</source>
@@ -2005,11 +2021,11 @@ email</source>
     </message>
     <message>
         <source>If there is no record, checks when the request was first sent. A request so old that its record may have expired is rejected rather than processed again.</source>
-        <translation>완료 기록이 없으면 요청을 처음 보낸 때도 확인합니다. 완료 기록이 지워졌을 만큼 오래된 요청은 다시 처리하지 않고 거절합니다.</translation>
+        <translation>완료 기록이 없으면 요청을 처음 보낸 시각을 확인합니다. 완료 기록이 만료되었을 수 있을 만큼 오래된 요청은 다시 처리하지 않고 거절합니다.</translation>
     </message>
     <message>
         <source>Each request names its predecessor, and is rejected if another request has changed the value since.</source>
-        <translation>요청마다 바로 앞 요청의 번호를 함께 보냅니다. 그 뒤에 다른 요청이 값을 바꿨다면 거절합니다.</translation>
+        <translation>요청마다 직전 요청의 번호를 지정합니다. 그 뒤에 다른 요청이 값을 바꿨으면 거절합니다.</translation>
     </message>
     <message>
         <source>after %1 (relay)</source>
@@ -2040,11 +2056,11 @@ email</source>
     </message>
     <message>
         <source>Where does the effect happen?</source>
-        <translation>효과가 어디에 남습니까?</translation>
+        <translation>효과가 어디에서 일어납니까?</translation>
     </message>
     <message>
         <source>What if I also send an email before COMMIT?</source>
-        <translation>COMMIT 전에 메일도 나간다면요?</translation>
+        <translation>COMMIT 전에 메일도 보내면 어떻게 되나요?</translation>
     </message>
     <message>
         <source>Elsewhere: email, payment or another service</source>
@@ -2060,39 +2076,39 @@ email</source>
     </message>
     <message>
         <source>No: it processes every call</source>
-        <translation>아니요, 요청받은 대로 매번 처리합니다</translation>
+        <translation>아니요, 호출할 때마다 처리합니다</translation>
     </message>
     <message>
         <source>Is it safe if I mark each message as sent before sending it?</source>
-        <translation>그럼 메시지를 보내기 전에 보냈다고 표시하면 안전하지 않나요?</translation>
+        <translation>메시지를 보내기 전에 발송 완료로 표시하면 안전한가요?</translation>
     </message>
     <message>
         <source>Yes: a repeated ID has no effect</source>
-        <translation>예, 아는 번호가 오면 아무것도 바꾸지 않습니다</translation>
+        <translation>예, 같은 요청 번호는 다시 처리하지 않습니다</translation>
     </message>
     <message>
         <source>Then can I simply call it after COMMIT?</source>
-        <translation>그럼 COMMIT 뒤에 요청하면 충분하지 않나요?</translation>
+        <translation>그럼 COMMIT 뒤에 호출하기만 하면 되나요?</translation>
     </message>
     <message>
         <source>Can clients retry after the record is deleted?</source>
-        <translation>완료 기록을 지운 뒤에도 클라이언트가 다시 요청할 수 있습니까?</translation>
+        <translation>완료 기록이 삭제된 뒤에도 클라이언트가 재시도할 수 있습니까?</translation>
     </message>
     <message>
         <source>No: records outlast the retry window</source>
-        <translation>아니요, 완료 기록을 더 오래 보관합니다</translation>
+        <translation>아니요, 재시도 허용 기간보다 오래 보관합니다</translation>
     </message>
     <message>
         <source>Records use space. Why not delete them after an hour?</source>
-        <translation>기록은 자리를 차지합니다. 한 시간 뒤에 지우면 안 되나요?</translation>
+        <translation>완료 기록은 공간을 차지합니다. 한 시간 뒤에 삭제하면 안 되나요?</translation>
     </message>
     <message>
         <source>Also reject requests so old that their key may have expired, as in “%1”.</source>
-        <translation>요청 번호를 잊었을 만큼 오래된 요청은 “%1” 설계처럼 거절해야 합니다.</translation>
+        <translation>키가 만료되었을 수 있을 만큼 오래된 요청은 ‘%1’ 설계처럼 거절하세요.</translation>
     </message>
     <message>
         <source>If a late retry is rejected, does the client know whether the request succeeded?</source>
-        <translation>그런 요청은 거절된다는데, 클라이언트는 처리됐는지 알 수 있나요?</translation>
+        <translation>늦은 재시도가 거절되면 클라이언트는 요청의 성공 여부를 알 수 있나요?</translation>
     </message>
 </context>
 <context>
@@ -2107,11 +2123,11 @@ email</source>
     </message>
     <message>
         <source>The field “%1” is missing.</source>
-        <translation>‘%1’ 항목이 없습니다.</translation>
+        <translation>‘%1’ 필드가 없습니다.</translation>
     </message>
     <message>
         <source>The field “%1” must be %2.</source>
-        <translation>‘%1’ 항목에는 다른 값이 필요합니다: %2.</translation>
+        <translation>‘%1’ 필드의 값이 잘못되었습니다. 필요한 형식: %2.</translation>
     </message>
     <message>
         <source>%1: %2</source>
@@ -2131,27 +2147,27 @@ email</source>
     </message>
     <message>
         <source>Unknown field “%1”.</source>
-        <translation>설계에는 ‘%1’ 항목이 없습니다.</translation>
+        <translation>알 수 없는 필드입니다: ‘%1’.</translation>
     </message>
     <message>
         <source>The file is too large for a design (limit: %1 KiB).</source>
-        <translation>설계 파일로는 너무 큽니다. %1 KiB가 넘습니다.</translation>
+        <translation>설계 파일이 너무 큽니다(한도: %1 KiB).</translation>
     </message>
     <message>
         <source>Invalid JSON on line %1: %2.</source>
-        <translation>%1행이 JSON이 아닙니다: %2.</translation>
+        <translation>%1행의 JSON이 올바르지 않습니다: %2.</translation>
     </message>
     <message>
         <source>Not a Retry Lab design: the field “format” must be “%1”.</source>
-        <translation>Retry Lab의 설계가 아닙니다. ‘format’ 항목의 값이 다릅니다. 있어야 할 값: ‘%1’.</translation>
+        <translation>Retry Lab 설계 파일이 아닙니다. ‘format’ 필드에 필요한 값: ‘%1’.</translation>
     </message>
     <message>
         <source>The file was created by a newer Retry Lab (file version %1; supported version: %2).</source>
-        <translation>더 새로운 Retry Lab에서 만든 파일입니다(파일 버전 %1, 여기서 읽는 버전 %2).</translation>
+        <translation>더 새로운 버전의 Retry Lab에서 만든 파일입니다(파일 버전 %1, 지원 버전 %2).</translation>
     </message>
     <message>
         <source>This is a folder, not a file.</source>
-        <translation>폴더입니다.</translation>
+        <translation>파일이 아니라 폴더입니다.</translation>
     </message>
     <message>
         <source>This is not a regular file.</source>
@@ -2159,7 +2175,15 @@ email</source>
     </message>
     <message>
         <source>unknown design “%1”; expected one of: %2</source>
-        <translation>‘%1’ 설계는 없습니다. 있는 설계: %2</translation>
+        <translation>알 수 없는 설계 ‘%1’. 사용할 수 있는 설계: %2</translation>
+    </message>
+    <message>
+        <source>This is an SQLite database, not a design.</source>
+        <translation>설계 파일이 아니라 SQLite 데이터베이스입니다.</translation>
+    </message>
+    <message>
+        <source>This is a file of saved runs, not a design.</source>
+        <translation>설계 파일이 아니라 실행을 저장한 파일입니다.</translation>
     </message>
 </context>
 <context>
@@ -2173,7 +2197,7 @@ email</source>
     <name>DesignStore</name>
     <message>
         <source>%1 of your designs could not be read. Nothing was deleted: you can repair or remove each entry in %2.</source>
-        <translation>내 설계 중 %1개를 읽을 수 없습니다. 삭제된 것은 없습니다. %2에서 해당 항목을 고치거나 지울 수 있습니다.</translation>
+        <translation>직접 만든 설계 중 %1개를 읽을 수 없습니다. 삭제된 것은 없으며, %2에서 해당 항목을 고치거나 삭제할 수 있습니다.</translation>
     </message>
 </context>
 <context>
@@ -2275,7 +2299,7 @@ email</source>
     </message>
     <message>
         <source>%1 was created by a newer Retry Lab. It was not changed.</source>
-        <translation>더 새로운 Retry Lab이 만든 파일입니다. 파일은 바꾸지 않았습니다: %1</translation>
+        <translation>더 새로운 버전의 Retry Lab에서 만든 파일입니다. 파일은 바꾸지 않았습니다: %1</translation>
     </message>
     <message>
         <source>%1 is corrupt and SQLite cannot read it. Open another lab file or create a new one.</source>
@@ -2283,15 +2307,15 @@ email</source>
     </message>
     <message>
         <source>To test a program, Retry Lab must pause it before each file change. This requires a Linux system that permits it.</source>
-        <translation>프로그램을 시험하려면 파일이 바뀌기 직전에 프로그램을 멈춰 세워야 하는데, 이를 허용하는 Linux에서만 할 수 있습니다.</translation>
+        <translation>프로그램을 시험하려면 각 파일 변경 직전에 프로그램을 일시 정지해야 합니다. 이를 허용하는 Linux 시스템이 필요합니다.</translation>
     </message>
     <message>
         <source>%1 is locked by another program. Nothing was changed; try again.</source>
-        <translation>다른 프로그램이 파일을 잠그고 있습니다. 아무것도 하지 않았으니 다시 시도하세요: %1</translation>
+        <translation>다른 프로그램이 파일을 잠그고 있습니다. 변경된 내용은 없으니 다시 시도하세요: %1</translation>
     </message>
     <message>
         <source>This Qt build bundles its own SQLite. Retry Lab requires a build that uses the system SQLite, such as Debian&apos;s.</source>
-        <translation>이 Qt에는 SQLite가 따로 들어 있습니다. Retry Lab에는 Debian의 Qt처럼 시스템의 SQLite를 쓰는 Qt가 필요합니다.</translation>
+        <translation>이 Qt 빌드에는 자체 SQLite가 내장되어 있습니다. Retry Lab에는 Debian의 Qt처럼 시스템 SQLite를 사용하는 빌드가 필요합니다.</translation>
     </message>
     <message>
         <source>SQLite reported an error for %1.</source>
@@ -2299,7 +2323,7 @@ email</source>
     </message>
     <message>
         <source>Cannot add a primary key: the requests table contains duplicate keys. Empty the tables first.</source>
-        <translation>requests 표에 키가 같은 완료 기록이 둘 있어 기본 키를 둘 수 없습니다. 먼저 표를 비우세요.</translation>
+        <translation>requests 테이블에 중복된 키가 있어 기본 키를 추가할 수 없습니다. 먼저 테이블을 비우세요.</translation>
     </message>
     <message>
         <source>The worker program %1 could not be started. It must be in the same folder as Retry Lab.</source>
@@ -2307,29 +2331,29 @@ email</source>
     </message>
     <message>
         <source>The worker program %1 is from a different version of Retry Lab. Install both from the same version.</source>
-        <translation>worker 프로그램의 버전이 Retry Lab과 다릅니다. 함께 설치하세요: %1</translation>
+        <translation>worker 프로그램의 버전이 Retry Lab과 다릅니다. 둘을 같은 버전으로 설치하세요: %1</translation>
     </message>
     <message numerus="yes">
         <source>A worker did not respond for %n s and was killed.</source>
         <translation>
-            <numerusform>worker가 %n초 동안 아무 응답이 없어 종료했습니다.</numerusform>
+            <numerusform>worker가 %n초 동안 응답하지 않아 강제 종료했습니다.</numerusform>
         </translation>
     </message>
     <message>
         <source>Worker %1 sent an invalid message.</source>
-        <translation>worker %1: 이해할 수 없는 메시지를 보냈습니다.</translation>
+        <translation>worker %1: 잘못된 메시지를 보냈습니다.</translation>
     </message>
     <message>
         <source>The schedule %1 is not valid for this experiment: entry %2 is not possible. Expected one of: %3.</source>
-        <translation>이 실험에 맞지 않는 실행 순서입니다: %1. %2번째 선택을 할 수 없습니다. 그 자리에서 할 수 있는 선택: %3.</translation>
+        <translation>이 실험에 맞지 않는 실행 순서입니다: %1. %2번째 항목을 실행할 수 없습니다. 사용할 수 있는 항목: %3.</translation>
     </message>
     <message>
         <source>%1: the file extension must be one of: %2.</source>
-        <translation>%1: 확장자는 다음 가운데 하나여야 합니다: %2.</translation>
+        <translation>%1: 확장자는 다음 중 하나여야 합니다: %2.</translation>
     </message>
     <message>
         <source>No installed font has these characters: %1 (for Korean on Debian, install fonts-noto-cjk). The figure was not created.</source>
-        <translation>이 글자가 있는 글꼴이 없습니다: %1 (한글 글꼴은 Debian의 fonts-noto-cjk 패키지에 있습니다). 그림을 만들지 않았습니다.</translation>
+        <translation>다음 문자를 지원하는 글꼴이 설치되어 있지 않습니다: %1 (Debian에서 한글을 쓰려면 fonts-noto-cjk를 설치하세요). 그림을 만들지 않았습니다.</translation>
     </message>
 </context>
 <context>
@@ -2380,11 +2404,11 @@ email</source>
     </message>
     <message>
         <source>The completion records were deleted.</source>
-        <translation>완료 기록을 지웠습니다.</translation>
+        <translation>완료 기록이 삭제되었습니다.</translation>
     </message>
     <message>
         <source>Another program changed the lab file.</source>
-        <translation>다른 프로그램이 실험 파일을 바꾸었습니다.</translation>
+        <translation>다른 프로그램이 실험 파일을 변경했습니다.</translation>
     </message>
     <message>
         <source>, </source>
@@ -2392,7 +2416,7 @@ email</source>
     </message>
     <message>
         <source>Worker %1, inside %2, before file operation %3: %4.</source>
-        <translation>worker %1: %2 안, 파일 연산 %3 직전: %4.</translation>
+        <translation>worker %1: %2 도중, 파일 연산 %3 직전: %4.</translation>
     </message>
     <message>
         <source>%1 cannot be read: corrupt</source>
@@ -2412,7 +2436,7 @@ email</source>
     </message>
     <message>
         <source>send message %1 to %2</source>
-        <translation>%2에게 메시지 %1 보내기</translation>
+        <translation>%2에게 메시지 %1 발송</translation>
     </message>
     <message>
         <source>%1; nothing was done</source>
@@ -2436,7 +2460,7 @@ email</source>
     </message>
     <message>
         <source>%1 is lost on its way to client %2.</source>
-        <translation>%1: 클라이언트 %2에 가는 도중 사라짐.</translation>
+        <translation>%1: 클라이언트 %2에 전송 중 유실됨.</translation>
     </message>
     <message>
         <source>Worker %1 was killed at the kill point (%2).</source>
@@ -2444,15 +2468,15 @@ email</source>
     </message>
     <message>
         <source>send an email to %1</source>
-        <translation>%1에게 메일 보내기</translation>
+        <translation>%1에게 메일 발송</translation>
     </message>
     <message>
         <source>look up %1 in the cache</source>
-        <translation>캐시에 키가 있는지 확인: %1</translation>
+        <translation>캐시에서 키 확인: %1</translation>
     </message>
     <message>
         <source>store %1 in the cache with result %2</source>
-        <translation>캐시에 키 보관: %1, 결과 %2</translation>
+        <translation>캐시에 키 저장: %1, 결과 %2</translation>
     </message>
     <message>
         <source>charge for %1 without a key</source>
@@ -2472,27 +2496,27 @@ email</source>
     </message>
     <message>
         <source>key cached with result %1</source>
-        <translation>캐시에 키를 보관함, 결과 %1</translation>
+        <translation>캐시에 키 저장됨, 결과 %1</translation>
     </message>
     <message>
         <source>duplicate of ID %1, ignored</source>
-        <translation>이미 아는 요청(%1번), 다시 하지 않음</translation>
+        <translation>%1번과 중복, 무시됨</translation>
     </message>
     <message>
         <source>processed, ID %1</source>
-        <translation>처리함(%1번)</translation>
+        <translation>처리됨(%1번)</translation>
     </message>
     <message>
         <source>%1; outcome unknown</source>
-        <translation>%1. 처리되었는지는 알 수 없음</translation>
+        <translation>%1. 처리 여부 알 수 없음</translation>
     </message>
     <message>
         <source>%1 failed: %2. The server rolled back the whole transaction.</source>
-        <translation>%1 실패: %2. 서버가 ROLLBACK으로 트랜잭션 전체를 되돌렸습니다.</translation>
+        <translation>%1 실패: %2. 서버가 트랜잭션 전체를 롤백했습니다.</translation>
     </message>
     <message>
         <source>%1: no pending message</source>
-        <translation>%1: 기다리는 메시지 없음</translation>
+        <translation>%1: 대기 중인 메시지 없음</translation>
     </message>
     <message>
         <source>%1: lease expired, key taken over</source>
@@ -2508,23 +2532,23 @@ email</source>
     </message>
     <message>
         <source>This run follows a simulated power cut after file operation %1 of %2. Commits acknowledged before the cut: %3.</source>
-        <translation>그 전에 모의 전원 차단이 있었습니다. 파일 연산 %2개 중 %1개를 마친 뒤이며, 그때까지 완료했다고 응답한 커밋은 %3건입니다.</translation>
+        <translation>전원 차단 시뮬레이션에 이어지는 실행입니다. 파일 연산 %2개 중 %1개를 마친 뒤 차단되었으며, 그때까지 성공 응답을 보낸 커밋은 %3건입니다.</translation>
     </message>
     <message>
         <source>SQLite could not open the surviving files.</source>
-        <translation>SQLite는 전원 차단이 남긴 파일을 열지 못했습니다.</translation>
+        <translation>SQLite가 남은 파일을 열지 못했습니다.</translation>
     </message>
     <message>
         <source>SQLite opened the surviving files and found: %1.</source>
-        <translation>SQLite가 전원 차단이 남긴 파일을 열어 읽은 내용: %1.</translation>
+        <translation>SQLite가 남은 파일을 열어 읽은 내용: %1.</translation>
     </message>
     <message>
         <source>It did not need to modify any file.</source>
-        <translation>이때 바꾼 파일은 없습니다.</translation>
+        <translation>파일을 변경할 필요는 없었습니다.</translation>
     </message>
     <message>
         <source>restore database pages (%1)</source>
-        <translation>원래 페이지를 데이터베이스에 복원(%1)</translation>
+        <translation>데이터베이스 페이지 복원(%1)</translation>
     </message>
     <message>
         <source>Client %1 sends %2 “%3”, attempt %4.</source>
@@ -2532,7 +2556,7 @@ email</source>
     </message>
     <message>
         <source>It will be in flight for %1 ms.</source>
-        <translation>가는 데 %1 ms가 걸립니다.</translation>
+        <translation>전송에 %1 ms가 걸립니다.</translation>
     </message>
     <message>
         <source>Client %1&apos;s request (attempt %2) is waiting for a worker.</source>
@@ -2540,23 +2564,23 @@ email</source>
     </message>
     <message>
         <source>Client %1&apos;s request (attempt %2) is lost in flight.</source>
-        <translation>클라이언트 %1의 요청(%2 번째 시도)이 가는 도중 사라졌습니다.</translation>
+        <translation>클라이언트 %1의 요청(%2 번째 시도)이 전송 중에 유실되었습니다.</translation>
     </message>
     <message>
         <source>The reply to client %1 (attempt %2) is delayed.</source>
-        <translation>클라이언트 %1에 보낸 응답(%2 번째 시도)을 붙잡아 두었습니다.</translation>
+        <translation>클라이언트 %1에 보낸 응답(%2 번째 시도)이 지연됩니다.</translation>
     </message>
     <message>
         <source>Client %1&apos;s request (attempt %2) is delayed.</source>
-        <translation>클라이언트 %1의 요청(%2 번째 시도)을 붙잡아 두었습니다.</translation>
+        <translation>클라이언트 %1의 요청(%2 번째 시도)이 지연됩니다.</translation>
     </message>
     <message>
         <source>The reply to client %1 (attempt %2) is duplicated and will arrive twice.</source>
-        <translation>클라이언트 %1에 보낸 응답(%2 번째 시도)이 둘로 늘었습니다. 두 번 도착합니다.</translation>
+        <translation>클라이언트 %1에 보낸 응답(%2 번째 시도)이 중복되어 두 번 도착합니다.</translation>
     </message>
     <message>
         <source>Client %1&apos;s request (attempt %2) is duplicated and will arrive twice.</source>
-        <translation>클라이언트 %1의 요청(%2 번째 시도)이 둘로 늘었습니다. 두 번 도착합니다.</translation>
+        <translation>클라이언트 %1의 요청(%2 번째 시도)이 중복되어 두 번 도착합니다.</translation>
     </message>
     <message>
         <source>Relay process %1 is ready.</source>
@@ -2568,7 +2592,7 @@ email</source>
     </message>
     <message>
         <source>Worker %1 receives client %2&apos;s request.</source>
-        <translation>worker %1: 클라이언트 %2의 요청을 받음.</translation>
+        <translation>worker %1: 클라이언트 %2의 요청 수신.</translation>
     </message>
     <message>
         <source>Relay %1, next step: %2.</source>
@@ -2580,11 +2604,11 @@ email</source>
     </message>
     <message>
         <source>Relay %1 is waiting for the write lock: %2.</source>
-        <translation>전달 프로세스 %1: 쓰기 잠금을 기다림: %2.</translation>
+        <translation>전달 프로세스 %1: 쓰기 잠금 대기 중(%2).</translation>
     </message>
     <message>
         <source>Worker %1 is waiting for the write lock: %2.</source>
-        <translation>worker %1: 쓰기 잠금을 기다림: %2.</translation>
+        <translation>worker %1: 쓰기 잠금 대기 중(%2).</translation>
     </message>
     <message>
         <source> (lease expires in %1 s)</source>
@@ -2592,11 +2616,11 @@ email</source>
     </message>
     <message>
         <source>%1 reaches client %2 after it has stopped waiting.</source>
-        <translation>%1: 클라이언트 %2에 늦게 도착. 더는 기다리지 않습니다.</translation>
+        <translation>%1: 클라이언트 %2의 대기가 끝난 뒤에 도착.</translation>
     </message>
     <message>
         <source>Worker %1 finished the steps that follow its reply.</source>
-        <translation>worker %1: 응답한 뒤에 할 일까지 마쳤습니다.</translation>
+        <translation>worker %1: 응답 이후의 단계를 마침.</translation>
     </message>
     <message>
         <source>Relay %1 was killed (%2).</source>
@@ -2612,11 +2636,11 @@ email</source>
     </message>
     <message>
         <source>Worker %1 exited on its own.</source>
-        <translation>worker %1: 스스로 끝남.</translation>
+        <translation>worker %1: 스스로 종료함.</translation>
     </message>
     <message>
         <source>The files on disk just after the kill, before any process opened them.</source>
-        <translation>강제 종료 직후의 디스크 파일. 아직 아무도 열지 않았습니다.</translation>
+        <translation>강제 종료 직후, 어떤 프로세스도 열기 전의 디스크 파일입니다.</translation>
     </message>
     <message>
         <source>The lab file contains: %1.</source>
@@ -2632,7 +2656,7 @@ email</source>
     </message>
     <message>
         <source>Expired records deleted: %1.</source>
-        <translation>보관 기간이 지난 완료 기록을 지웠습니다: %1개.</translation>
+        <translation>만료된 완료 기록 %1개를 삭제했습니다.</translation>
     </message>
     <message>
         <source>The external services (process %1) are ready.</source>
@@ -2640,15 +2664,15 @@ email</source>
     </message>
     <message>
         <source>Relay %1 calls the service: %2.</source>
-        <translation>전달 프로세스 %1: 외부 서비스에 요청함: %2.</translation>
+        <translation>전달 프로세스 %1: 외부 서비스 호출(%2).</translation>
     </message>
     <message>
         <source>Worker %1 calls the service: %2.</source>
-        <translation>worker %1: 외부 서비스에 요청함: %2.</translation>
+        <translation>worker %1: 외부 서비스 호출(%2).</translation>
     </message>
     <message>
         <source>Service call result: %1.</source>
-        <translation>외부 서비스의 응답: %1.</translation>
+        <translation>외부 서비스 호출 결과: %1.</translation>
     </message>
     <message>
         <source>The external services (process %1) were killed (%2).</source>
@@ -2656,11 +2680,11 @@ email</source>
     </message>
     <message>
         <source>The external services (process %1) exited on their own.</source>
-        <translation>외부 서비스(프로세스 %1): 스스로 끝남.</translation>
+        <translation>외부 서비스(프로세스 %1): 스스로 종료함.</translation>
     </message>
     <message>
         <source>A charge was refunded.</source>
-        <translation>결제 하나를 환불했습니다.</translation>
+        <translation>결제 한 건을 환불했습니다.</translation>
     </message>
     <message>
         <source>The lab clock was set back by %1.</source>
@@ -2672,27 +2696,27 @@ email</source>
     </message>
     <message>
         <source>Another program changed the lab file %1 times. Only the final state is recorded.</source>
-        <translation>다른 프로그램이 실험 파일을 %1번 바꾸었습니다. 그 결과만 남아 있습니다.</translation>
+        <translation>다른 프로그램이 실험 파일을 %1번 변경했습니다. 최종 상태만 기록됩니다.</translation>
     </message>
     <message>
         <source>The relay finished its pass without reaching the kill point.</source>
-        <translation>전달 프로세스가 종료 지점에 이르지 않았습니다. 그 전에 한 차례가 끝났습니다.</translation>
+        <translation>전달 프로세스가 종료 지점에 도달하지 않고 처리를 마쳤습니다.</translation>
     </message>
     <message>
         <source>The worker never reached the kill point: it returned early, or the step had fewer file operations.</source>
-        <translation>worker가 종료 지점에 이르지 않았습니다. 그 전에 응답이 정해졌거나, 그 단계의 파일 연산이 더 적었습니다.</translation>
+        <translation>worker가 종료 지점에 도달하지 않았습니다. 그 전에 반환했거나 해당 단계의 파일 연산 수가 더 적었습니다.</translation>
     </message>
     <message>
         <source>The worker returned early and never reached the kill point.</source>
-        <translation>worker가 종료 지점에 이르지 않았습니다. 그 전에 응답이 정해졌습니다.</translation>
+        <translation>worker가 일찍 반환해 종료 지점에 도달하지 않았습니다.</translation>
     </message>
     <message>
         <source>The run has finished.</source>
-        <translation>모두 끝났습니다.</translation>
+        <translation>실행이 끝났습니다.</translation>
     </message>
     <message>
         <source>The run has finished. The lab file is corrupt.</source>
-        <translation>모두 끝났습니다. 실험 파일이 손상되었습니다.</translation>
+        <translation>실행이 끝났습니다. 실험 파일이 손상되었습니다.</translation>
     </message>
     <message>
         <source>Recovery steps: %1.</source>
@@ -2703,7 +2727,7 @@ email</source>
     <name>Experiment</name>
     <message>
         <source>inside %1, before file operation %2</source>
-        <translation>%1 안, 파일 연산 %2 직전</translation>
+        <translation>%1 도중, 파일 연산 %2 직전</translation>
     </message>
     <message>
         <source>effect only, then one COMMIT</source>
@@ -2711,11 +2735,11 @@ email</source>
     </message>
     <message>
         <source>Reordering fields requires a JSON payload with at least two fields, such as %1.</source>
-        <translation>필드가 둘 이상인 JSON이어야 순서를 바꿔 보낼 수 있습니다. 예: %1</translation>
+        <translation>필드 순서를 바꾸려면 요청 내용이 필드가 둘 이상인 JSON이어야 합니다. 예: %1</translation>
     </message>
     <message>
         <source>retried after %1</source>
-        <translation>%1 뒤에 다시 요청</translation>
+        <translation>%1 뒤에 재시도</translation>
     </message>
 </context>
 <context>
@@ -2732,15 +2756,15 @@ email</source>
     </message>
     <message>
         <source>Everything had reached the disk.</source>
-        <translation>모두 디스크에 쓰였습니다.</translation>
+        <translation>모든 변경이 디스크에 반영되었습니다.</translation>
     </message>
     <message>
         <source>on disk, durable (fsync)</source>
-        <translation>동기화하여 디스크에 있음</translation>
+        <translation>디스크에 있음(fsync 완료)</translation>
     </message>
     <message>
         <source>on disk, no fsync</source>
-        <translation>동기화 전이지만 디스크에 있음</translation>
+        <translation>디스크에 있음(fsync 전)</translation>
     </message>
     <message>
         <source>torn: partly on disk</source>
@@ -2748,7 +2772,7 @@ email</source>
     </message>
     <message>
         <source>file does not exist</source>
-        <translation>파일 자체가 없음</translation>
+        <translation>파일 없음</translation>
     </message>
     <message>
         <source>part of: %1</source>
@@ -2756,26 +2780,26 @@ email</source>
     </message>
     <message>
         <source>Every change was durable (fsync).</source>
-        <translation>모두 동기화해 둔 상태였습니다.</translation>
+        <translation>모든 변경의 지속성이 보장된 상태였습니다(fsync).</translation>
     </message>
     <message>
         <source>Only synced changes had reached the disk.</source>
-        <translation>동기화한 것만 디스크에 쓰였습니다.</translation>
+        <translation>동기화한 변경만 디스크에 반영되었습니다.</translation>
     </message>
     <message>
         <source>Everything had reached the disk except: %1.</source>
-        <translation>다음을 빼고 모두 디스크에 쓰였습니다: %1.</translation>
+        <translation>다음을 제외한 모든 변경이 디스크에 반영되었습니다: %1.</translation>
     </message>
     <message>
         <source>Of the unsynced changes, only the following had reached the disk: %1.</source>
-        <translation>동기화하지 않은 것 가운데 다음만 디스크에 쓰였습니다: %1.</translation>
+        <translation>동기화하지 않은 변경 중 다음만 디스크에 반영되었습니다: %1.</translation>
     </message>
 </context>
 <context>
     <name>Figure</name>
     <message>
         <source>What happened</source>
-        <translation>일어난 일</translation>
+        <translation>실행 과정</translation>
     </message>
     <message>
         <source>Journal modes and levels</source>
@@ -2799,7 +2823,7 @@ email</source>
     </message>
     <message>
         <source>Possible outcomes (jobs · records) and interleavings for each</source>
-        <translation>나올 수 있는 결과(작업 · 완료 기록)와 그렇게 끝나는 실행 순서의 수</translation>
+        <translation>가능한 결과(작업 · 완료 기록)와 결과별 실행 순서 수</translation>
     </message>
     <message>
         <source>Request outcomes</source>
@@ -2811,47 +2835,47 @@ email</source>
     </message>
     <message>
         <source>Outcome (jobs · records)</source>
-        <translation>남는 것(작업 · 완료 기록)</translation>
+        <translation>결과(작업 · 완료 기록)</translation>
     </message>
     <message>
         <source>The relay process was killed with %1 while the machine kept running. A new relay then took over.</source>
-        <translation>컴퓨터가 아니라 전달 프로세스를 강제 종료했고(%1), 그 뒤 다른 전달 프로세스가 이어받았습니다.</translation>
+        <translation>컴퓨터는 그대로 두고 전달 프로세스만 강제 종료했습니다(%1). 그 뒤 새 전달 프로세스가 이어받았습니다.</translation>
     </message>
     <message>
         <source>The worker process was killed with %1 while the machine kept running. The client then retried.</source>
-        <translation>컴퓨터가 아니라 worker 프로세스를 강제 종료했고(%1), 그 뒤 클라이언트가 재시도했습니다.</translation>
+        <translation>컴퓨터는 그대로 두고 worker 프로세스만 강제 종료했습니다(%1). 그 뒤 클라이언트가 재시도했습니다.</translation>
     </message>
     <message>
         <source>A worker is killed and the client retries</source>
-        <translation>worker가 강제 종료되고 클라이언트가 재시도할 때</translation>
+        <translation>worker 강제 종료와 클라이언트의 재시도</translation>
     </message>
     <message>
         <source>A retry after the record has expired</source>
-        <translation>완료 기록이 지워진 뒤에 온 재시도</translation>
+        <translation>완료 기록 만료 후의 재시도</translation>
     </message>
     <message>
         <source>%1: the shortest failing interleaving</source>
-        <translation>%1: 문제가 드러나는 가장 짧은 실행 순서</translation>
+        <translation>%1: 실패하는 가장 짧은 실행 순서</translation>
     </message>
     <message>
         <source>%1: no interleaving fails</source>
-        <translation>%1: 어떤 실행 순서에서도 문제가 없음</translation>
+        <translation>%1: 실패하는 실행 순서 없음</translation>
     </message>
     <message>
         <source>Two workers handle the same request concurrently. Every interleaving of their steps was tested.</source>
-        <translation>두 worker가 같은 요청을 동시에 처리합니다. 두 worker의 단계를 가능한 모든 순서로 실행했습니다.</translation>
+        <translation>두 worker가 같은 요청을 동시에 처리합니다. 가능한 모든 실행 순서를 시험했습니다.</translation>
     </message>
     <message>
         <source>Data at risk in a power cut</source>
-        <translation>전원 차단으로 잃을 수 있는 것</translation>
+        <translation>전원 차단 시 유실될 수 있는 데이터</translation>
     </message>
     <message>
         <source>Simulated with a disk model in which any part of a write may be lost until fsync.</source>
-        <translation>명시한 모델에 따른 시뮬레이션입니다. 쓰고 나서 동기화하지 않은 내용은 어느 부분이든 사라질 수 있습니다.</translation>
+        <translation>fsync 전에는 쓰기의 어느 부분이든 유실될 수 있다고 가정한 디스크 모델로 시뮬레이션했습니다.</translation>
     </message>
     <message>
         <source>--parts: unknown part “%1”; see retrylab figure --help</source>
-        <translation>--parts: ‘%1’: 그림에 없는 부분입니다. retrylab figure --help를 참고하세요</translation>
+        <translation>--parts: 알 수 없는 부분 ‘%1’. retrylab figure --help를 참고하세요</translation>
     </message>
     <message>
         <source>Step diagram with outcomes</source>
@@ -2867,11 +2891,11 @@ email</source>
     </message>
     <message>
         <source>File operations inside the steps</source>
-        <translation>단계 안의 파일 연산</translation>
+        <translation>단계 내부의 파일 연산</translation>
     </message>
     <message>
         <source>Tables</source>
-        <translation>표</translation>
+        <translation>테이블</translation>
     </message>
     <message>
         <source>Outcomes at each kill point</source>
@@ -2887,15 +2911,15 @@ email</source>
     </message>
     <message>
         <source>Possible outcomes</source>
-        <translation>나올 수 있는 결과</translation>
+        <translation>가능한 결과</translation>
     </message>
     <message>
         <source>SQLite’s file operations</source>
-        <translation>SQLite가 디스크에 요청한 연산</translation>
+        <translation>SQLite가 수행한 파일 연산</translation>
     </message>
     <message>
         <source>Power-cut outcomes</source>
-        <translation>남을 수 있는 상태</translation>
+        <translation>전원 차단 결과</translation>
     </message>
     <message>
         <source>Random kills and request outcomes</source>
@@ -2930,7 +2954,7 @@ email</source>
     </message>
     <message>
         <source>truncate %1 to %2 bytes</source>
-        <translation>%1 크기를 %2바이트로 줄이기</translation>
+        <translation>%1 크기를 %2바이트로 자르기</translation>
     </message>
     <message>
         <source>(fsync of %1 skipped)</source>
@@ -2961,15 +2985,15 @@ email</source>
     </message>
     <message>
         <source>Completion records were deleted.</source>
-        <translation>완료 기록을 지웠습니다.</translation>
+        <translation>완료 기록이 삭제됐습니다.</translation>
     </message>
     <message>
         <source>Another program changed the file.</source>
-        <translation>다른 프로그램이 파일을 바꿨습니다.</translation>
+        <translation>다른 프로그램이 파일을 변경했습니다.</translation>
     </message>
     <message>
         <source>Its rows are counted too.</source>
-        <translation>그 프로그램이 넣은 행도 함께 셉니다.</translation>
+        <translation>그 프로그램이 삽입한 행도 집계됩니다.</translation>
     </message>
     <message>
         <source>The server found no record of this request.</source>
@@ -2985,11 +3009,11 @@ email</source>
     </message>
     <message>
         <source>The charge has been made.</source>
-        <translation>결제가 됐습니다.</translation>
+        <translation>결제가 처리됐습니다.</translation>
     </message>
     <message>
         <source>The change is committed.</source>
-        <translation>바뀐 내용을 커밋했습니다.</translation>
+        <translation>변경이 커밋됐습니다.</translation>
     </message>
     <message>
         <source>Job and record are both committed.</source>
@@ -3017,11 +3041,11 @@ email</source>
     </message>
     <message>
         <source>1 request, 2 charges: charged twice.</source>
-        <translation>요청 1개에 결제 2번, 중복입니다.</translation>
+        <translation>요청 1개에 결제 2건, 중복입니다.</translation>
     </message>
     <message>
         <source>1 request, %1 charges: charged %1 times.</source>
-        <translation>요청 1개에 결제 %1번, 중복입니다.</translation>
+        <translation>요청 1개에 결제 %1건, 중복입니다.</translation>
     </message>
     <message>
         <source>1 request, 2 jobs: done twice.</source>
@@ -3033,7 +3057,7 @@ email</source>
     </message>
     <message>
         <source>1 request, 0 charges: lost.</source>
-        <translation>요청 1개에 결제 0번, 유실입니다.</translation>
+        <translation>요청 1개에 결제 0건, 유실입니다.</translation>
     </message>
     <message>
         <source>1 request, 0 jobs: lost.</source>
@@ -3041,7 +3065,7 @@ email</source>
     </message>
     <message>
         <source>Half done: the record still says “in progress”.</source>
-        <translation>기록이 아직 ‘처리 중’에 머물러 있습니다.</translation>
+        <translation>기록이 아직 ‘처리 중’ 상태입니다.</translation>
     </message>
     <message>
         <source>Half done: a charge, but no job.</source>
@@ -3065,19 +3089,19 @@ email</source>
     </message>
     <message>
         <source>%1 of %2 requests: charged more than once.</source>
-        <translation>요청 %2개 중 %1개에서 결제 중복이 생겼습니다.</translation>
+        <translation>요청 %2개 중 %1개에서 결제가 중복됐습니다.</translation>
     </message>
     <message>
         <source>%1 of %2 requests: done more than once.</source>
-        <translation>요청 %2개 중 %1개에서 작업 중복이 생겼습니다.</translation>
+        <translation>요청 %2개 중 %1개에서 작업이 중복됐습니다.</translation>
     </message>
     <message>
         <source>%1 of %2 requests: charge lost.</source>
-        <translation>요청 %2개 중 %1개에서 결제 유실이 생겼습니다.</translation>
+        <translation>요청 %2개 중 %1개에서 결제가 유실됐습니다.</translation>
     </message>
     <message>
         <source>%1 of %2 requests: job lost.</source>
-        <translation>요청 %2개 중 %1개에서 작업 유실이 생겼습니다.</translation>
+        <translation>요청 %2개 중 %1개에서 작업이 유실됐습니다.</translation>
     </message>
     <message>
         <source>%1 of %2 requests: only half done.</source>
@@ -3101,11 +3125,11 @@ email</source>
     </message>
     <message>
         <source>The server found this request&apos;s job: already done.</source>
-        <translation>이 요청의 작업이 있습니다. 이미 처리했습니다.</translation>
+        <translation>이 요청의 작업이 있습니다. 이미 처리된 요청입니다.</translation>
     </message>
     <message>
         <source>Only kills were tested. A race or a message fault may still cause a failure.</source>
-        <translation>종료만 시험했습니다. 경쟁 조건이나 메시지 장애로는 실패할 수도 있습니다.</translation>
+        <translation>강제 종료만 시험했습니다. 경쟁 조건이나 메시지 장애로는 실패할 수도 있습니다.</translation>
     </message>
     <message>
         <source>Incomplete: %1 of %2 kill points tested.</source>
@@ -3145,7 +3169,7 @@ email</source>
     </message>
     <message>
         <source>No process was killed, so this run does not test recovery.</source>
-        <translation>종료된 프로세스가 없으므로 이 실행은 복구를 시험하지 않았습니다.</translation>
+        <translation>강제 종료된 프로세스가 없으므로 이 실행은 복구를 시험하지 않았습니다.</translation>
     </message>
     <message>
         <source>Not safe: reconciliation had to correct the charges.</source>
@@ -3153,43 +3177,43 @@ email</source>
     </message>
     <message>
         <source>%1: no unsafe kill point</source>
-        <translation>%1: 문제가 생기는 종료 지점 없음</translation>
+        <translation>%1: 실패하는 종료 지점 없음</translation>
     </message>
     <message>
         <source>%1: unsafe at %2 of %3 points</source>
-        <translation>%1: 종료 지점 %3곳 중 %2곳에서 문제</translation>
+        <translation>%1: 종료 지점 %3개 중 %2개에서 실패</translation>
     </message>
     <message>
         <source>%1 of %2 kill points are unsafe.</source>
-        <translation>종료 지점 %2곳 중 %1곳에서 문제가 생깁니다.</translation>
+        <translation>종료 지점 %2개 중 %1개가 안전하지 않습니다.</translation>
     </message>
     <message>
         <source>1 of %1 kill points is unsafe.</source>
-        <translation>종료 지점 %1곳 중 1곳에서 문제가 생깁니다.</translation>
+        <translation>종료 지점 %1개 중 1개가 안전하지 않습니다.</translation>
     </message>
     <message>
         <source>Neither design has an unsafe kill point.</source>
-        <translation>두 설계 모두 문제가 생기는 종료 지점이 없습니다.</translation>
+        <translation>두 설계 모두 실패하는 종료 지점이 없습니다.</translation>
     </message>
     <message>
         <source>Both designs have unsafe kill points.</source>
-        <translation>두 설계 모두 문제가 생기는 종료 지점이 있습니다.</translation>
+        <translation>두 설계 모두 실패하는 종료 지점이 있습니다.</translation>
     </message>
     <message>
         <source>Only one design has an unsafe kill point.</source>
-        <translation>한 설계에만 문제가 생기는 종료 지점이 있습니다.</translation>
+        <translation>한 설계에만 실패하는 종료 지점이 있습니다.</translation>
     </message>
     <message>
         <source>The reply was lost. The client got nothing.</source>
-        <translation>응답이 사라졌습니다. 클라이언트는 아무것도 받지 못했습니다.</translation>
+        <translation>응답이 유실되어 클라이언트가 받지 못했습니다.</translation>
     </message>
     <message>
         <source>A duplicate reply arrived.</source>
-        <translation>같은 응답이 한 번 더 왔습니다.</translation>
+        <translation>중복 응답이 도착했습니다.</translation>
     </message>
     <message>
         <source>The reply arrived too late.</source>
-        <translation>응답이 너무 늦게 왔습니다.</translation>
+        <translation>응답이 너무 늦게 도착했습니다.</translation>
     </message>
     <message>
         <source>NEW: the request was just processed.</source>
@@ -3197,11 +3221,11 @@ email</source>
     </message>
     <message>
         <source>REPLAY: the stored result was returned.</source>
-        <translation>REPLAY: 기록해 둔 결과를 돌려받았습니다.</translation>
+        <translation>REPLAY: 저장된 결과를 반환했습니다.</translation>
     </message>
     <message>
         <source>KEY_TAKEN: another attempt holds this key.</source>
-        <translation>KEY_TAKEN: 다른 시도가 이 키를 차지했습니다.</translation>
+        <translation>KEY_TAKEN: 다른 시도가 이 키를 선점했습니다.</translation>
     </message>
     <message>
         <source>IN_PROGRESS: another attempt has already started.</source>
@@ -3209,7 +3233,7 @@ email</source>
     </message>
     <message>
         <source>FAILED: a step returned an error.</source>
-        <translation>FAILED: 한 단계가 실패했습니다.</translation>
+        <translation>FAILED: 단계에서 오류가 발생했습니다.</translation>
     </message>
     <message>
         <source>The client received a reply.</source>
@@ -3217,11 +3241,11 @@ email</source>
     </message>
     <message>
         <source>NEW: the server reported success before committing the job.</source>
-        <translation>NEW: 서버는 처리했다고 답했습니다. 작업은 아직 커밋되지 않았습니다.</translation>
+        <translation>NEW: 서버가 작업을 커밋하기 전에 성공 응답을 보냈습니다.</translation>
     </message>
     <message>
         <source>A duplicate request arrived.</source>
-        <translation>같은 요청이 한 번 더 왔습니다.</translation>
+        <translation>중복 요청이 도착했습니다.</translation>
     </message>
     <message>
         <source>Another worker is handling it.</source>
@@ -3229,35 +3253,35 @@ email</source>
     </message>
     <message>
         <source>A request arrived after its client got a reply.</source>
-        <translation>클라이언트가 이미 응답을 받은 요청이 이제야 왔습니다.</translation>
+        <translation>클라이언트가 응답을 받은 뒤에 요청이 도착했습니다.</translation>
     </message>
     <message>
         <source>A request arrived after its client gave up.</source>
-        <translation>클라이언트가 포기한 요청이 이제야 왔습니다.</translation>
+        <translation>클라이언트가 포기한 뒤에 요청이 도착했습니다.</translation>
     </message>
     <message>
         <source>The client retried the same request.</source>
-        <translation>클라이언트가 같은 요청을 다시 보냈습니다.</translation>
+        <translation>클라이언트가 같은 요청을 재시도했습니다.</translation>
     </message>
     <message>
         <source>Client %1 retried the same request.</source>
-        <translation>클라이언트 %1: 같은 요청을 다시 보냈습니다.</translation>
+        <translation>클라이언트 %1: 같은 요청을 재시도했습니다.</translation>
     </message>
     <message>
         <source>The client retried with a different request ID.</source>
-        <translation>클라이언트가 다른 번호로 다시 요청했습니다.</translation>
+        <translation>클라이언트가 다른 요청 번호로 재시도했습니다.</translation>
     </message>
     <message>
         <source>Client %1 retried with a different request ID.</source>
-        <translation>클라이언트 %1: 다른 번호로 다시 요청했습니다.</translation>
+        <translation>클라이언트 %1: 다른 요청 번호로 재시도했습니다.</translation>
     </message>
     <message>
         <source>The client retried with the same ID but different payload text.</source>
-        <translation>클라이언트가 같은 번호로, 다르게 적은 내용을 다시 보냈습니다.</translation>
+        <translation>클라이언트가 같은 번호, 다른 내용 문자열로 재시도했습니다.</translation>
     </message>
     <message>
         <source>Client %1 retried with the same ID but different payload text.</source>
-        <translation>클라이언트 %1: 같은 번호로, 다르게 적은 내용을 다시 보냈습니다.</translation>
+        <translation>클라이언트 %1: 같은 번호, 다른 내용 문자열로 재시도했습니다.</translation>
     </message>
     <message>
         <source>The client sent a request.</source>
@@ -3269,11 +3293,11 @@ email</source>
     </message>
     <message>
         <source>The request timed out.</source>
-        <translation>제때 응답이 오지 않았습니다.</translation>
+        <translation>요청이 타임아웃됐습니다.</translation>
     </message>
     <message>
         <source>The client is about to retry.</source>
-        <translation>클라이언트가 다시 요청하려고 합니다.</translation>
+        <translation>클라이언트가 곧 재시도합니다.</translation>
     </message>
     <message>
         <source>Client %1 gave up.</source>
@@ -3285,91 +3309,91 @@ email</source>
     </message>
     <message>
         <source>The request was lost. The server never saw it.</source>
-        <translation>요청이 사라졌습니다. 서버는 요청을 보지 못했습니다.</translation>
+        <translation>요청이 유실되어 서버에 도착하지 않았습니다.</translation>
     </message>
     <message>
         <source>The reply is delayed. The client has not seen it.</source>
-        <translation>응답을 붙잡아 두었습니다. 클라이언트는 아무것도 받지 못합니다.</translation>
+        <translation>응답이 지연되어 클라이언트가 아직 받지 못했습니다.</translation>
     </message>
     <message>
         <source>The request is delayed. The server has not seen it.</source>
-        <translation>요청을 붙잡아 두었습니다. 서버는 아직 요청을 보지 못했습니다.</translation>
+        <translation>요청이 지연되어 서버가 아직 받지 못했습니다.</translation>
     </message>
     <message>
         <source>The reply will arrive twice.</source>
-        <translation>응답이 두 번 올 것입니다.</translation>
+        <translation>응답이 두 번 도착합니다.</translation>
     </message>
     <message>
         <source>The request will arrive twice.</source>
-        <translation>요청이 두 번 올 것입니다.</translation>
+        <translation>요청이 두 번 도착합니다.</translation>
     </message>
     <message>
         <source>Press Run to find out.</source>
-        <translation>실행을 눌러 확인해 보세요.</translation>
+        <translation>‘실행’을 눌러 확인해 보세요.</translation>
     </message>
     <message>
         <source>The server crashed and its reply was lost.</source>
-        <translation>서버가 죽었고, 응답도 도중에 사라졌습니다.</translation>
+        <translation>서버가 비정상 종료되어 응답이 유실됐습니다.</translation>
     </message>
     <message>
         <source>The server replied, then crashed before finishing.</source>
-        <translation>서버는 이미 응답했지만, 일을 다 마치기 전에 죽었습니다.</translation>
+        <translation>서버가 응답 후 처리 도중에 비정상 종료됐습니다.</translation>
     </message>
     <message>
         <source>The server crashed after the client got its reply.</source>
-        <translation>서버가 죽었지만 클라이언트는 이미 응답을 받았습니다.</translation>
+        <translation>클라이언트가 응답을 받은 뒤 서버가 비정상 종료됐습니다.</translation>
     </message>
     <message>
         <source>The server crashed during %1.</source>
-        <translation>%1 도중에 서버가 죽었습니다.</translation>
+        <translation>%1 도중에 서버가 비정상 종료됐습니다.</translation>
     </message>
     <message>
         <source>The server crashed before writing anything.</source>
-        <translation>아무것도 넣지 못하고 서버가 죽었습니다.</translation>
+        <translation>아무것도 쓰기 전에 서버가 비정상 종료됐습니다.</translation>
     </message>
     <message>
         <source>The server crashed after the email, before COMMIT.</source>
-        <translation>메일이 나간 뒤, 커밋하기 전에 서버가 죽었습니다.</translation>
+        <translation>메일 발송 후, 커밋 전에 서버가 비정상 종료됐습니다.</translation>
     </message>
     <message>
         <source>The server crashed after the charge, before COMMIT.</source>
-        <translation>결제가 된 뒤, 커밋하기 전에 서버가 죽었습니다.</translation>
+        <translation>결제 후, 커밋 전에 서버가 비정상 종료됐습니다.</translation>
     </message>
     <message>
         <source>The server crashed after caching the key, before COMMIT.</source>
-        <translation>캐시에 키를 넣은 뒤, 커밋하기 전에 서버가 죽었습니다.</translation>
+        <translation>캐시에 키 저장 후, 커밋 전에 서버가 비정상 종료됐습니다.</translation>
     </message>
     <message>
         <source>The server crashed before COMMIT.</source>
-        <translation>커밋하기 전에 서버가 죽었습니다.</translation>
+        <translation>커밋 전에 서버가 비정상 종료됐습니다.</translation>
     </message>
     <message>
         <source>The server crashed between two commits.</source>
-        <translation>두 커밋 사이에 서버가 죽었습니다.</translation>
+        <translation>두 커밋 사이에 서버가 비정상 종료됐습니다.</translation>
     </message>
     <message>
         <source>The server crashed before sending the email.</source>
-        <translation>메일을 보내기 전에 서버가 죽었습니다.</translation>
+        <translation>메일 발송 전에 서버가 비정상 종료됐습니다.</translation>
     </message>
     <message>
         <source>The server crashed before caching the key.</source>
-        <translation>캐시에 키를 넣기 전에 서버가 죽었습니다.</translation>
+        <translation>캐시에 키를 저장하기 전에 서버가 비정상 종료됐습니다.</translation>
     </message>
     <message>
         <source>The server crashed before charging.</source>
-        <translation>결제하기 전에 서버가 죽었습니다.</translation>
+        <translation>결제 전에 서버가 비정상 종료됐습니다.</translation>
     </message>
     <message>
         <source>The server committed, then crashed before replying.</source>
-        <translation>커밋한 뒤, 응답하기 전에 서버가 죽었습니다.</translation>
+        <translation>커밋 후, 응답 전에 서버가 비정상 종료됐습니다.</translation>
     </message>
     <message>
         <source>The server crashed.</source>
-        <translation>서버가 죽었습니다.</translation>
+        <translation>서버가 비정상 종료됐습니다.</translation>
     </message>
     <message>
         <source>The relay crashed.</source>
-        <translation>전달 프로세스가 죽었습니다.</translation>
+        <translation>전달 프로세스가 비정상 종료됐습니다.</translation>
     </message>
     <message>
         <source>Nothing is committed for this request.</source>
@@ -3377,23 +3401,23 @@ email</source>
     </message>
     <message>
         <source>The relay crashed. How many emails in total for this request?</source>
-        <translation>전달 프로세스가 죽었습니다. 이 요청의 메일은 모두 몇 통이 될까요?</translation>
+        <translation>전달 프로세스가 비정상 종료됐습니다. 이 요청의 메일은 총 몇 통일까요?</translation>
     </message>
     <message>
         <source>The server crashed. How many emails in total for this request?</source>
-        <translation>서버가 죽었습니다. 이 요청의 메일은 모두 몇 통이 될까요?</translation>
+        <translation>서버가 비정상 종료됐습니다. 이 요청의 메일은 총 몇 통일까요?</translation>
     </message>
     <message>
         <source>The server crashed. How many charges in total for this request?</source>
-        <translation>서버가 죽었습니다. 이 요청의 결제는 모두 몇 번이 될까요?</translation>
+        <translation>서버가 비정상 종료됐습니다. 이 요청의 결제는 총 몇 건일까요?</translation>
     </message>
     <message>
         <source>The server crashed. How many jobs in total for this request?</source>
-        <translation>서버가 죽었습니다. 이 요청의 작업은 모두 몇 개가 될까요?</translation>
+        <translation>서버가 비정상 종료됐습니다. 이 요청의 작업은 총 몇 개일까요?</translation>
     </message>
     <message>
         <source>The client will retry after %1. Records are kept for %2.</source>
-        <translation>클라이언트는 %1 뒤에 다시 요청합니다. 기록은 %2 동안 보관됩니다.</translation>
+        <translation>클라이언트는 %1 뒤에 재시도합니다. 기록은 %2 동안 보관됩니다.</translation>
     </message>
     <message>
         <source>Another relay will take over.</source>
@@ -3401,35 +3425,35 @@ email</source>
     </message>
     <message>
         <source>The client got no reply and will retry.</source>
-        <translation>클라이언트는 응답을 받지 못해 다시 요청합니다.</translation>
+        <translation>클라이언트는 응답을 받지 못해 재시도합니다.</translation>
     </message>
     <message>
         <source>Job, record and email are inserted but not committed.</source>
-        <translation>작업, 완료 기록, 메일을 넣었지만 아직 커밋 전입니다.</translation>
+        <translation>작업, 완료 기록, 메일을 삽입했지만 커밋 전입니다.</translation>
     </message>
     <message>
         <source>Job and record are inserted but not committed.</source>
-        <translation>작업과 완료 기록을 넣었지만 아직 커밋 전입니다.</translation>
+        <translation>작업과 완료 기록을 삽입했지만 커밋 전입니다.</translation>
     </message>
     <message>
         <source>The email is inserted but not committed.</source>
-        <translation>보낼 메일을 넣었지만 아직 커밋 전입니다.</translation>
+        <translation>보낼 메일을 삽입했지만 커밋 전입니다.</translation>
     </message>
     <message>
         <source>The job is inserted but not committed.</source>
-        <translation>작업을 넣었지만 아직 커밋 전입니다.</translation>
+        <translation>작업을 삽입했지만 커밋 전입니다.</translation>
     </message>
     <message>
         <source>The record is inserted but not committed.</source>
-        <translation>완료 기록을 넣었지만 아직 커밋 전입니다.</translation>
+        <translation>완료 기록을 삽입했지만 커밋 전입니다.</translation>
     </message>
     <message>
         <source>It resumes where the last attempt stopped.</source>
-        <translation>지난 시도가 멈춘 곳부터 이어서 합니다.</translation>
+        <translation>이전 시도가 중단된 지점부터 이어서 처리합니다.</translation>
     </message>
     <message>
         <source>The key is in the cache: already done.</source>
-        <translation>캐시에 이 키가 있습니다. 이미 처리했습니다.</translation>
+        <translation>캐시에 키가 있습니다. 이미 처리된 요청입니다.</translation>
     </message>
     <message>
         <source>The key is not in the cache.</source>
@@ -3437,35 +3461,35 @@ email</source>
     </message>
     <message>
         <source>The key is now in the cache.</source>
-        <translation>캐시에 키를 넣었습니다.</translation>
+        <translation>캐시에 키를 저장했습니다.</translation>
     </message>
     <message>
         <source>The service recognised the key and ignored the call.</source>
-        <translation>외부 서비스가 아는 키여서 다시 처리하지 않았습니다.</translation>
+        <translation>외부 서비스가 중복된 키를 감지해 호출을 무시했습니다.</translation>
     </message>
     <message>
         <source>The email has been sent.</source>
-        <translation>메일이 나갔습니다.</translation>
+        <translation>메일이 발송됐습니다.</translation>
     </message>
     <message>
         <source>The relay found an email to send.</source>
         <translation>전달 프로세스가 보낼 메일을 찾았습니다.</translation>
     </message>
     <message>
-        <source>It sends the messages in the outbox.</source>
-        <translation>서버가 아웃박스에 남긴 메일을 대신 보냅니다.</translation>
+        <source>The relay sends messages from the outbox.</source>
+        <translation>아웃박스의 메시지를 발송합니다.</translation>
     </message>
     <message>
         <source>The email is sent and marked as sent.</source>
-        <translation>메일을 보냈고, 보냈다는 표시도 했습니다.</translation>
+        <translation>메일을 보내고 발송 완료로 표시했습니다.</translation>
     </message>
     <message>
         <source>The email is sent but not yet marked as sent.</source>
-        <translation>메일은 나갔고, 보냈다는 표시는 아직 없습니다.</translation>
+        <translation>메일은 보냈지만 발송 완료 표시 전입니다.</translation>
     </message>
     <message>
         <source>The email is marked as sent but not yet sent.</source>
-        <translation>보냈다고 표시했지만, 메일은 아직 나가지 않았습니다.</translation>
+        <translation>발송 완료로 표시했지만 메일은 아직 보내지 않았습니다.</translation>
     </message>
     <message>
         <source>1 item now has %1 jobs.</source>
@@ -3485,11 +3509,11 @@ email</source>
     </message>
     <message>
         <source>A step failed. The transaction was rolled back.</source>
-        <translation>한 단계가 실패해 트랜잭션을 되돌렸습니다.</translation>
+        <translation>단계가 실패해 트랜잭션이 롤백됐습니다.</translation>
     </message>
     <message>
         <source>A step failed.</source>
-        <translation>한 단계가 실패했습니다.</translation>
+        <translation>단계가 실패했습니다.</translation>
     </message>
     <message>
         <source>The server holds the write lock.</source>
@@ -3501,15 +3525,15 @@ email</source>
     </message>
     <message>
         <source>The server stored the result in memory.</source>
-        <translation>서버가 결과를 메모리에 적어 두었습니다.</translation>
+        <translation>서버가 결과를 메모리에 저장했습니다.</translation>
     </message>
     <message>
         <source>The reply is in flight.</source>
-        <translation>서버가 응답을 보냈습니다.</translation>
+        <translation>응답이 전송 중입니다.</translation>
     </message>
     <message>
         <source>The client retried without causing a duplicate.</source>
-        <translation>다시 요청했는데도 하나뿐입니다.</translation>
+        <translation>재시도했지만 중복은 생기지 않았습니다.</translation>
     </message>
     <message>
         <source>1 request, 1 job. The email is still in the outbox.</source>
@@ -3517,19 +3541,19 @@ email</source>
     </message>
     <message>
         <source>1 request, 1 email: sent once.</source>
-        <translation>요청 1개에 메일 1통, 한 번만 처리됐습니다.</translation>
+        <translation>요청 1개에 메일 1통, 한 번만 발송됐습니다.</translation>
     </message>
     <message>
         <source>1 request, 1 charge: charged once.</source>
-        <translation>요청 1개에 결제 1번, 한 번만 처리됐습니다.</translation>
+        <translation>요청 1개에 결제 1건, 한 번만 결제됐습니다.</translation>
     </message>
     <message>
         <source>The record had been deleted, so the server repeated the job.</source>
-        <translation>완료 기록이 지워진 뒤여서 작업을 또 처리했습니다.</translation>
+        <translation>완료 기록이 삭제된 뒤여서 작업을 다시 처리했습니다.</translation>
     </message>
     <message>
         <source>The lookup found no record, so the job was repeated.</source>
-        <translation>확인한 시점에는 완료 기록이 없어 작업을 또 처리했습니다.</translation>
+        <translation>확인 시점에 완료 기록이 없어 작업을 다시 처리했습니다.</translation>
     </message>
     <message>
         <source>The server never checked for a record.</source>
@@ -3549,7 +3573,7 @@ email</source>
     </message>
     <message>
         <source>The client received a success reply.</source>
-        <translation>클라이언트는 처리됐다는 응답을 받았습니다.</translation>
+        <translation>클라이언트는 성공 응답을 받았습니다.</translation>
     </message>
     <message>
         <source>The record is “in progress”, but no worker is handling it.</source>
@@ -3569,15 +3593,15 @@ email</source>
     </message>
     <message>
         <source>Half done: an email, but no job.</source>
-        <translation>메일은 나갔는데 작업이 없습니다.</translation>
+        <translation>메일은 발송됐는데 작업이 없습니다.</translation>
     </message>
     <message>
         <source>A retry could create a duplicate.</source>
-        <translation>다시 요청하면 또 처리될 수 있습니다.</translation>
+        <translation>재시도하면 중복이 생길 수 있습니다.</translation>
     </message>
     <message>
         <source>Half done: a job, but no email.</source>
-        <translation>작업은 있는데 메일이 나가지 않았습니다.</translation>
+        <translation>작업은 있는데 메일이 발송되지 않았습니다.</translation>
     </message>
     <message>
         <source>The lab file is corrupt.</source>
@@ -3585,19 +3609,19 @@ email</source>
     </message>
     <message>
         <source>%1 of %2 requests: email sent more than once.</source>
-        <translation>요청 %2개 중 %1개에서 메일 중복이 생겼습니다.</translation>
+        <translation>요청 %2개 중 %1개에서 메일이 중복됐습니다.</translation>
     </message>
     <message>
         <source>%1 of %2 requests: email lost.</source>
-        <translation>요청 %2개 중 %1개에서 메일 유실이 생겼습니다.</translation>
+        <translation>요청 %2개 중 %1개에서 메일이 유실됐습니다.</translation>
     </message>
     <message>
         <source>But the client got a reply before the power cut. If it does not retry, the job is lost.</source>
-        <translation>하지만 이 클라이언트는 전원이 끊기기 전에 이미 응답을 받았습니다. 다시 요청하지 않으면 작업은 유실됩니다.</translation>
+        <translation>하지만 클라이언트는 전원 차단 전에 응답을 받았습니다. 재시도하지 않으면 작업이 유실됩니다.</translation>
     </message>
     <message>
         <source>A message is still delayed. Deliver it to see the effect.</source>
-        <translation>붙잡아 둔 메시지가 아직 남았습니다. 도착시켜 보세요.</translation>
+        <translation>지연된 메시지가 남아 있습니다. 전달해서 결과를 확인하세요.</translation>
     </message>
     <message>
         <source>PAYLOAD_CONFLICT: same ID, different payload. Rejected.</source>
@@ -3612,8 +3636,8 @@ email</source>
         <translation>요청에 응답이 없으면 재시도해도 안전할까요?</translation>
     </message>
     <message>
-        <source>The first effect occurred before the kill.</source>
-        <translation>죽기 전에 이미 한 번 처리했기 때문입니다.</translation>
+        <source>The first attempt took effect before the kill.</source>
+        <translation>첫 효과는 강제 종료 전에 이미 일어났습니다.</translation>
     </message>
 </context>
 <context>
@@ -3644,7 +3668,7 @@ email</source>
     </message>
     <message>
         <source>charges made</source>
-        <translation>이루어진 결제</translation>
+        <translation>결제 건수</translation>
     </message>
     <message>
         <source>verdict</source>
@@ -3660,7 +3684,7 @@ email</source>
     </message>
     <message>
         <source>none of them</source>
-        <translation>해당하는 것 없음</translation>
+        <translation>해당 없음</translation>
     </message>
     <message>
         <source>journal %1, synchronous %2</source>
@@ -3692,7 +3716,7 @@ email</source>
     </message>
     <message>
         <source>prediction</source>
-        <translation>내 예측</translation>
+        <translation>예측</translation>
     </message>
     <message>
         <source>Name: %1</source>
@@ -3716,11 +3740,11 @@ email</source>
     </message>
     <message>
         <source>the service is down</source>
-        <translation>외부 서비스가 멈춰 있음</translation>
+        <translation>외부 서비스 중단</translation>
     </message>
     <message>
         <source>learner %1</source>
-        <translation>학습자 %1</translation>
+        <translation>학생 %1</translation>
     </message>
     <message>
         <source>lesson</source>
@@ -3728,7 +3752,7 @@ email</source>
     </message>
     <message>
         <source>learner</source>
-        <translation>학습자</translation>
+        <translation>학생</translation>
     </message>
     <message>
         <source>file</source>
@@ -3752,7 +3776,7 @@ email</source>
     </message>
     <message>
         <source>Not allowed here: %1.</source>
-        <translation>여기서는 쓸 수 없습니다: %1.</translation>
+        <translation>여기서는 허용되지 않습니다: %1.</translation>
     </message>
     <message>
         <source>Moves: %1</source>
@@ -3792,7 +3816,7 @@ email</source>
     </message>
     <message>
         <source>text deleted</source>
-        <translation>내용을 지움</translation>
+        <translation>내용 삭제됨</translation>
     </message>
     <message>
         <source>Task solved</source>
@@ -3876,7 +3900,7 @@ email</source>
     </message>
     <message>
         <source>The file is empty. Ask the learner to submit it again.</source>
-        <translation>빈 파일입니다. 학습자에게 다시 제출하도록 요청하세요.</translation>
+        <translation>빈 파일입니다. 학생에게 다시 제출하도록 요청하세요.</translation>
     </message>
     <message>
         <source>This archive is not a zip file. Extract it first.</source>
@@ -3904,15 +3928,15 @@ email</source>
     </message>
     <message>
         <source>answers were modified after hand-in; they are still counted</source>
-        <translation>제출한 뒤에 답이 바뀌었습니다. 결과에는 포함했습니다</translation>
+        <translation>제출 후 답이 수정되었습니다. 집계에는 포함합니다</translation>
     </message>
     <message>
         <source>handed in more than once; using %1</source>
-        <translation>다시 제출함. 반영된 파일: %1</translation>
+        <translation>재제출됨. 집계한 파일: %1</translation>
     </message>
     <message>
         <source>responses</source>
-        <translation>답한 사람</translation>
+        <translation>응답자 수</translation>
     </message>
     <message>
         <source>correct answers</source>
@@ -3928,15 +3952,15 @@ email</source>
     </message>
     <message>
         <source>chosen by</source>
-        <translation>그렇게 답한 사람</translation>
+        <translation>선택한 학생</translation>
     </message>
     <message>
         <source>Counts the first answer to each question and the best solution to each task. Learners: %1. Files: %2.</source>
-        <translation>문제는 첫 답을, 과제는 가장 좋은 풀이를 셉니다. 학습자 %1명, 파일 %2개.</translation>
+        <translation>문제는 첫 답을, 과제는 가장 좋은 풀이를 집계합니다. 학생 %1명, 파일 %2개.</translation>
     </message>
     <message>
         <source>“Not finished” covers only lessons that at least half the class has started.</source>
-        <translation>끝내지 않은 수업: 학급의 절반 이상이 시작한 수업 가운데서 셉니다.</translation>
+        <translation>‘끝내지 않은 수업’에는 학급의 절반 이상이 시작한 수업만 나옵니다.</translation>
     </message>
     <message>
         <source>actual result</source>
@@ -3952,7 +3976,7 @@ email</source>
     </message>
     <message>
         <source>note</source>
-        <translation>알아 둘 점</translation>
+        <translation>참고</translation>
     </message>
     <message>
         <source>emails sent</source>
@@ -3960,23 +3984,23 @@ email</source>
     </message>
     <message>
         <source>charges refunded</source>
-        <translation>환불한 결제</translation>
+        <translation>환불 건수</translation>
     </message>
     <message>
         <source>messages pending in the outbox</source>
-        <translation>아웃박스에서 기다리는 메시지</translation>
+        <translation>아웃박스에 대기 중인 메시지</translation>
     </message>
     <message>
         <source>clients that got NEW</source>
-        <translation>NEW로 응답받은 클라이언트</translation>
+        <translation>NEW를 받은 클라이언트</translation>
     </message>
     <message>
         <source>clients that got REPLAY</source>
-        <translation>REPLAY로 응답받은 클라이언트</translation>
+        <translation>REPLAY를 받은 클라이언트</translation>
     </message>
     <message>
         <source>clients that got BUSY</source>
-        <translation>BUSY로 응답받은 클라이언트</translation>
+        <translation>BUSY를 받은 클라이언트</translation>
     </message>
     <message>
         <source>possible interleavings</source>
@@ -3984,7 +4008,7 @@ email</source>
     </message>
     <message>
         <source>failing interleavings</source>
-        <translation>잘못 끝나는 실행 순서</translation>
+        <translation>실패하는 실행 순서</translation>
     </message>
     <message>
         <source>interleavings where a client gets BUSY</source>
@@ -3996,11 +4020,11 @@ email</source>
     </message>
     <message>
         <source>an acknowledged commit can be lost</source>
-        <translation>완료했다고 응답한 커밋을 잃을 수 있는지</translation>
+        <translation>성공 응답한 커밋의 유실 가능 여부</translation>
     </message>
     <message>
         <source>the database can be corrupted</source>
-        <translation>데이터베이스가 손상될 수 있는지</translation>
+        <translation>데이터베이스 손상 가능 여부</translation>
     </message>
     <message>
         <source>fsync calls per COMMIT: %1.</source>
@@ -4008,11 +4032,11 @@ email</source>
     </message>
     <message>
         <source>Distinct disk states that a power cut can leave, each opened with SQLite: %1.</source>
-        <translation>전원이 꺼질 때 남을 수 있는 서로 다른 디스크 상태를 SQLite로 하나씩 열어 보았습니다: %1가지.</translation>
+        <translation>전원 차단 후 가능한 디스크 상태 %1가지를 각각 SQLite로 열어 확인했습니다.</translation>
     </message>
     <message>
         <source>The power cut is simulated with a documented disk model; no machine was switched off.</source>
-        <translation>전원 차단은 명시한 모델에 따른 시뮬레이션이며, 실제로 컴퓨터를 끄지는 않았습니다.</translation>
+        <translation>전원 차단은 문서화된 디스크 모델로 시뮬레이션했으며, 실제로 컴퓨터를 끄지는 않았습니다.</translation>
     </message>
     <message>
         <source>Counterexample: %1.</source>
@@ -4020,27 +4044,27 @@ email</source>
     </message>
     <message>
         <source>Some interleavings fail</source>
-        <translation>잘못 끝나는 순서가 있습니다</translation>
+        <translation>실패하는 실행 순서가 있습니다</translation>
     </message>
     <message>
         <source>No interleaving fails</source>
-        <translation>어떤 순서로도 잘못되지 않습니다</translation>
+        <translation>실패하는 실행 순서가 없습니다</translation>
     </message>
     <message>
         <source>Possible interleavings of the workers&apos; steps: %1. Failing interleavings: %2.</source>
-        <translation>worker들의 단계가 섞일 수 있는 순서는 %1가지이고, 그 가운데 %2가지가 잘못 끝납니다.</translation>
+        <translation>가능한 worker 실행 순서 %1가지 중 %2가지가 실패합니다.</translation>
     </message>
     <message>
         <source>%1 requires a newer Retry Lab.</source>
-        <translation>더 새로운 Retry Lab에서 쓰는 파일입니다: %1</translation>
+        <translation>더 새로운 버전의 Retry Lab이 필요합니다: %1</translation>
     </message>
     <message>
         <source>expected an object in braces</source>
-        <translation>여기에는 중괄호로 묶은 객체가 있어야 합니다</translation>
+        <translation>중괄호로 묶은 객체가 필요합니다</translation>
     </message>
     <message>
         <source>expected a non-empty string</source>
-        <translation>여기에는 비어 있지 않은 문자열이 있어야 합니다</translation>
+        <translation>비어 있지 않은 문자열이 필요합니다</translation>
     </message>
     <message>
         <source>the string is longer than %1 characters</source>
@@ -4048,27 +4072,27 @@ email</source>
     </message>
     <message>
         <source>expected a name made of letters, digits, “-” and “_”</source>
-        <translation>여기에는 영문자, 숫자, ‘-’, ‘_’로 된 이름이 있어야 합니다</translation>
+        <translation>영문자, 숫자, ‘-’, ‘_’로 된 이름이 필요합니다</translation>
     </message>
     <message>
         <source>expected an integer from %1 to %2</source>
-        <translation>여기에는 %1부터 %2까지의 정수가 있어야 합니다</translation>
+        <translation>%1부터 %2까지의 정수가 필요합니다</translation>
     </message>
     <message>
         <source>expected true or false</source>
-        <translation>여기에는 true나 false가 있어야 합니다</translation>
+        <translation>true 또는 false가 필요합니다</translation>
     </message>
     <message>
         <source>expected a timestamp such as 2026-01-31T12:00:00Z</source>
-        <translation>여기에는 2026-01-31T12:00:00Z처럼 적은 시각이 있어야 합니다</translation>
+        <translation>2026-01-31T12:00:00Z 형식의 타임스탬프가 필요합니다</translation>
     </message>
     <message>
         <source>expected a list in brackets</source>
-        <translation>여기에는 대괄호로 묶은 목록이 있어야 합니다</translation>
+        <translation>대괄호로 묶은 목록이 필요합니다</translation>
     </message>
     <message>
         <source>unexpected field “%1”</source>
-        <translation>‘%1’: 여기에 쓸 수 없는 항목입니다</translation>
+        <translation>허용되지 않는 필드입니다: ‘%1’</translation>
     </message>
     <message>
         <source>%1 is not a regular file.</source>
@@ -4076,11 +4100,11 @@ email</source>
     </message>
     <message>
         <source>%1 is too large (limit: %2 kB).</source>
-        <translation>%1: %2kB를 넘어 너무 큽니다.</translation>
+        <translation>%1: 파일이 너무 큽니다(한도: %2 kB).</translation>
     </message>
     <message>
         <source>%1, line %2, column %3: invalid JSON</source>
-        <translation>%1, %2행 %3열: JSON이 아닙니다</translation>
+        <translation>%1, %2행 %3열: 올바른 JSON이 아닙니다</translation>
     </message>
     <message>
         <source>all interleavings of %1 workers</source>
@@ -4092,15 +4116,15 @@ email</source>
     </message>
     <message>
         <source>the service crashes before processing the call</source>
-        <translation>외부 서비스가 처리하기 전에 죽음</translation>
+        <translation>외부 서비스가 처리 전에 비정상 종료됨</translation>
     </message>
     <message>
         <source>the service crashes before replying</source>
-        <translation>외부 서비스가 응답하기 전에 죽음</translation>
+        <translation>외부 서비스가 응답 전에 비정상 종료됨</translation>
     </message>
     <message>
         <source>the feedback for mistake %1 says that %2 is %3, but the run showed %4</source>
-        <translation>오답 %1의 설명이 실행 결과와 다릅니다. 설명: %2 = %3, 결과: %4</translation>
+        <translation>오답 %1의 해설이 실행 결과와 다릅니다. 해설: %2 = %3, 결과: %4</translation>
     </message>
     <message>
         <source>“%1” is not a wrong answer to question “%2”</source>
@@ -4112,27 +4136,27 @@ email</source>
     </message>
     <message>
         <source>the solution to task “%1” does not reach the goal: %2</source>
-        <translation>과제 ‘%1’의 풀이로는 풀리지 않습니다: %2</translation>
+        <translation>과제 ‘%1’의 풀이가 목표를 달성하지 못합니다: %2</translation>
     </message>
     <message>
         <source>the solution to task “%1” has the wrong number of actions: expected %2, got %3</source>
-        <translation>과제 ‘%1’의 풀이에 필요한 조작이 %2번이 아닙니다: %3</translation>
+        <translation>과제 ‘%1’의 풀이는 조작 횟수가 맞지 않습니다. 기댓값 %2, 실제 %3</translation>
     </message>
     <message>
         <source>question “%1” cannot be graded: the runs do not produce the value it asks for</source>
-        <translation>채점할 수 없는 문제입니다: ‘%1’. 묻는 것이 실행 결과에 나타나지 않습니다</translation>
+        <translation>채점할 수 없는 문제입니다: ‘%1’. 묻는 값이 실행 결과에 없습니다</translation>
     </message>
     <message>
         <source>the choices for question “%1” do not include the actual result: %2</source>
-        <translation>문제 ‘%1’의 보기에 실행에서 나온 답이 없습니다: %2</translation>
+        <translation>문제 ‘%1’의 보기에 실제 결과가 없습니다: %2</translation>
     </message>
     <message>
         <source>question “%1” has no correct answer</source>
-        <translation>문제 ‘%1’: 맞는 답이 없습니다</translation>
+        <translation>문제 ‘%1’: 정답이 없습니다</translation>
     </message>
     <message>
         <source>every answer to question “%1” is correct</source>
-        <translation>문제 ‘%1’: 어떤 답을 해도 맞습니다</translation>
+        <translation>문제 ‘%1’: 모든 답이 정답입니다</translation>
     </message>
     <message>
         <source>the lesson text says that %1 is %2, but the run showed %3</source>
@@ -4148,23 +4172,23 @@ email</source>
     </message>
     <message>
         <source>run %2 has no moment named “%1”; expected one of: %3</source>
-        <translation>‘%1’: 실행 %2에 없는 시점입니다. 쓸 수 있는 시점은 %3입니다</translation>
+        <translation>‘%1’: 실행 %2에 없는 시점입니다. 사용할 수 있는 시점: %3</translation>
     </message>
     <message>
         <source>“%1” is not available at that moment; expected one of: %2</source>
-        <translation>‘%1’: 거기서는 알 수 없습니다. 알 수 있는 것은 %2입니다</translation>
+        <translation>‘%1’: 그 시점에는 사용할 수 없습니다. 사용할 수 있는 항목: %2</translation>
     </message>
     <message>
         <source>expected the form “run.moment.fact”</source>
-        <translation>여기에는 ‘실행.시점.항목’ 꼴의 이름이 있어야 합니다</translation>
+        <translation>‘run.moment.fact’(실행.시점.항목) 형식이어야 합니다</translation>
     </message>
     <message>
         <source>“%1” is not a valid value for %2</source>
-        <translation>‘%1’: %2의 값이 될 수 없습니다</translation>
+        <translation>‘%1’: %2의 올바른 값이 아닙니다</translation>
     </message>
     <message>
         <source>expected at least two different values</source>
-        <translation>여기에는 서로 다른 값이 둘 이상 있어야 합니다</translation>
+        <translation>서로 다른 값이 둘 이상 필요합니다</translation>
     </message>
     <message>
         <source>“%1” is not a valid answer to this question</source>
@@ -4172,23 +4196,23 @@ email</source>
     </message>
     <message>
         <source>expected an existing “run.moment”</source>
-        <translation>여기에는 이 수업에 있는 ‘실행.시점’을 적어야 합니다</translation>
+        <translation>이 수업에 있는 ‘run.moment’(실행.시점)를 지정해야 합니다</translation>
     </message>
     <message>
         <source>this lesson has no run named “%1” in which a process can be killed</source>
-        <translation>‘%1’: 프로세스를 종료할 수 있는 실행이 이 수업에 없습니다</translation>
+        <translation>‘%1’: 프로세스를 강제 종료할 수 있는 실행 중에 이 이름이 없습니다</translation>
     </message>
     <message>
         <source>expected at least two different runs</source>
-        <translation>여기에는 서로 다른 실행이 둘 이상 있어야 합니다</translation>
+        <translation>서로 다른 실행이 둘 이상 필요합니다</translation>
     </message>
     <message>
         <source>a question needs one of the fields “predict”, “killPointOf”, “choose”, “explain”, “break” or “mend”</source>
-        <translation>문제에는 “predict”, “killPointOf”, “choose”, “explain”, “break”, “mend” 가운데 하나가 있어야 합니다</translation>
+        <translation>문제에는 “predict”, “killPointOf”, “choose”, “explain”, “break”, “mend” 필드 중 하나가 필요합니다</translation>
     </message>
     <message>
         <source>question “%1” has no text</source>
-        <translation>문제 ‘%1’의 글이 없습니다</translation>
+        <translation>문제 ‘%1’의 본문이 없습니다</translation>
     </message>
     <message>
         <source>question “%1” needs a model answer: add “### answer”</source>
@@ -4196,7 +4220,7 @@ email</source>
     </message>
     <message>
         <source>question “%1” has no feedback for mistake %2: add “### mistake %2”</source>
-        <translation>문제 ‘%1’에 오답 %2의 설명이 없습니다: ‘### mistake %2’</translation>
+        <translation>문제 ‘%1’에 오답 %2의 해설이 없습니다. ‘### mistake %2’ 절을 추가하세요</translation>
     </message>
     <message>
         <source>mistake “%1” is not listed in lesson.json</source>
@@ -4208,19 +4232,19 @@ email</source>
     </message>
     <message>
         <source>expected format version %1</source>
-        <translation>여기에는 형식 번호가 있어야 합니다: %1</translation>
+        <translation>형식 버전이 맞지 않습니다. 필요한 버전: %1</translation>
     </message>
     <message>
         <source>unknown value “%1”</source>
-        <translation>‘%1’: 여기에 쓸 수 없는 값입니다</translation>
+        <translation>알 수 없는 값입니다: ‘%1’</translation>
     </message>
     <message>
         <source>“%1” is already in use</source>
-        <translation>‘%1’: 앞에 이미 나왔습니다</translation>
+        <translation>이미 사용 중입니다: ‘%1’</translation>
     </message>
     <message>
         <source>a lesson needs at least one run</source>
-        <translation>수업에는 실행할 것이 있어야 합니다</translation>
+        <translation>수업에는 실행이 하나 이상 필요합니다</translation>
     </message>
     <message>
         <source>%1 is not a folder.</source>
@@ -4232,23 +4256,23 @@ email</source>
     </message>
     <message>
         <source>%1 contains %2 lessons; only the first %3 are shown.</source>
-        <translation>%1: 수업 %2개 중 앞의 %3개만 보입니다.</translation>
+        <translation>%1: 수업 %2개 중 처음 %3개만 표시합니다.</translation>
     </message>
     <message>
         <source>no failures found</source>
-        <translation>결함이 발견되지 않았습니다</translation>
+        <translation>실패가 발견되지 않았습니다</translation>
     </message>
     <message>
         <source>the design still fails</source>
-        <translation>아직 깨뜨릴 수 있습니다</translation>
+        <translation>설계가 여전히 실패합니다</translation>
     </message>
     <message>
         <source>some required work is now skipped</source>
-        <translation>원래 하던 일 가운데 일부가 빠졌습니다</translation>
+        <translation>필요한 처리 중 일부가 누락되었습니다</translation>
     </message>
     <message>
         <source>a client never receives a success reply</source>
-        <translation>요청이 처리되었다는 응답을 끝내 받지 못하는 클라이언트가 있습니다</translation>
+        <translation>성공 응답을 끝내 받지 못하는 클라이언트가 있습니다</translation>
     </message>
     <message>
         <source>Your earlier answers could not be read and were moved to %1. New answers are saved as usual.</source>
@@ -4256,35 +4280,35 @@ email</source>
     </message>
     <message>
         <source>a lesson must begin with a title: “# Title”</source>
-        <translation>수업은 제목으로 시작합니다: “# 제목”</translation>
+        <translation>수업은 제목으로 시작해야 합니다: “# 제목”</translation>
     </message>
     <message>
         <source>a lesson must have exactly one title</source>
-        <translation>수업의 제목은 하나입니다</translation>
+        <translation>수업에는 제목이 정확히 하나 있어야 합니다</translation>
     </message>
     <message>
         <source>duplicate question “%1”</source>
-        <translation>앞에 이미 나온 문제입니다: ‘%1’</translation>
+        <translation>중복된 문제입니다: ‘%1’</translation>
     </message>
     <message>
         <source>unexpected heading “%1”; expected “## question ID” (with “### hint”, “### answer” or “### mistake VALUE” under it) or “## after”</source>
-        <translation>여기에 쓸 수 없는 제목입니다: ‘%1’. 쓸 수 있는 제목은 ‘## question ID’, 그 안의 ‘### hint’, ‘### answer’, ‘### mistake 값’, 그리고 ‘## after’입니다</translation>
+        <translation>허용되지 않는 제목입니다: ‘%1’. ‘## question ID’(그 아래에 ‘### hint’, ‘### answer’, ‘### mistake VALUE’) 또는 ‘## after’를 사용하세요</translation>
     </message>
     <message>
         <source>hints used: %1</source>
-        <translation>미리 본 힌트: %1</translation>
+        <translation>사용한 힌트: %1</translation>
     </message>
     <message>
         <source>Retry Lab: my predictions and results</source>
-        <translation>Retry Lab: 내가 예측한 것과 실제로 일어난 일</translation>
+        <translation>Retry Lab: 나의 예측과 결과</translation>
     </message>
     <message>
         <source>No lessons started yet.</source>
-        <translation>아직 공부한 수업이 없습니다.</translation>
+        <translation>아직 시작한 수업이 없습니다.</translation>
     </message>
     <message>
         <source>correct: %1 of %2</source>
-        <translation>맞힌 문제: %2개 가운데 %1개</translation>
+        <translation>정답: %2개 중 %1개</translation>
     </message>
     <message>
         <source>the design&apos;s id must be 1 to 60 characters long</source>
@@ -4292,7 +4316,7 @@ email</source>
     </message>
     <message>
         <source>unknown design “%1”</source>
-        <translation>‘%1’: 그런 설계가 없습니다</translation>
+        <translation>알 수 없는 설계입니다: ‘%1’</translation>
     </message>
     <message>
         <source>“%1” is not a kill point of %2</source>
@@ -4304,11 +4328,11 @@ email</source>
     </message>
     <message>
         <source>expected a schedule for a run with worker processes: %1</source>
-        <translation>여기에는 프로세스가 실행될 순서가 있어야 합니다: %1</translation>
+        <translation>worker 프로세스를 쓰는 실행의 실행 순서 표기가 필요합니다: %1</translation>
     </message>
     <message>
         <source>only a run with worker processes can have follow-up actions</source>
-        <translation>이어서 할 일은 프로세스 실행에만 정할 수 있습니다</translation>
+        <translation>후속 동작은 worker 프로세스를 쓰는 실행에만 지정할 수 있습니다</translation>
     </message>
     <message>
         <source>Atomic commits</source>
@@ -4316,7 +4340,7 @@ email</source>
     </message>
     <message>
         <source>Detecting duplicates</source>
-        <translation>같은 요청 알아보기</translation>
+        <translation>중복 감지</translation>
     </message>
     <message>
         <source>Race conditions</source>
@@ -4340,15 +4364,15 @@ email</source>
     </message>
     <message>
         <source>a task must list at least one allowed action</source>
-        <translation>과제에는 사용할 수 있는 수단이 적혀 있어야 합니다</translation>
+        <translation>과제에는 허용되는 조작을 하나 이상 지정해야 합니다</translation>
     </message>
     <message>
         <source>this design is invalid or exceeds the move limit</source>
-        <translation>실행할 수 없거나, 허용된 횟수보다 많이 옮겼습니다</translation>
+        <translation>설계가 올바르지 않거나 조작 횟수 한도를 넘습니다</translation>
     </message>
     <message>
         <source>This run uses a different server or different settings.</source>
-        <translation>다른 서버이거나 설정이 다릅니다.</translation>
+        <translation>이 실행은 서버나 설정이 과제와 다릅니다.</translation>
     </message>
     <message>
         <source>Not broken yet (%1: %2).</source>
@@ -4360,11 +4384,11 @@ email</source>
     </message>
     <message>
         <source>task “%1” cannot be solved within the move limit of %2</source>
-        <translation>과제 ‘%1’: 단계를 %2번 옮겨서는 풀 수 없습니다</translation>
+        <translation>과제 ‘%1’: 조작 횟수 한도(%2번) 안에서 풀 수 없습니다</translation>
     </message>
     <message>
         <source>task “%1” cannot be solved with the allowed actions; runs tried: %2</source>
-        <translation>허용된 수단으로 풀 수 없는 과제입니다: ‘%1’. 시도한 실행: %2</translation>
+        <translation>허용된 조작으로 풀 수 없는 과제입니다: ‘%1’. 시도한 실행: %2</translation>
     </message>
     <message>
         <source>no solution found for task “%1”; runs tried: %2</source>
@@ -4372,7 +4396,7 @@ email</source>
     </message>
     <message>
         <source>task “%1” is already solved at the start</source>
-        <translation>아무것도 하지 않아도 이미 풀려 있는 과제입니다: ‘%1’</translation>
+        <translation>처음부터 풀려 있는 과제입니다: ‘%1’</translation>
     </message>
     <message>
         <source>task “%1” can be solved with fewer actions: %2</source>
@@ -4380,7 +4404,7 @@ email</source>
     </message>
     <message>
         <source>task “%1” can be solved with fewer moves: %2</source>
-        <translation>과제 ‘%1’의 더 짧은 풀이가 있습니다. 옮긴 횟수: %2번</translation>
+        <translation>과제 ‘%1’의 더 짧은 풀이가 있습니다. 조작: %2번</translation>
     </message>
     <message>
         <source>The file contains no answers that Retry Lab can read. If it is a hand-in, ask for the original file, saved by the current version.</source>
@@ -4389,6 +4413,10 @@ email</source>
     <message>
         <source>The zip file is empty, incomplete or corrupt. Get a new copy.</source>
         <translation>zip 파일이 비어 있거나 불완전하거나 손상되었습니다. 파일을 다시 받으세요.</translation>
+    </message>
+    <message>
+        <source>Even without a fault, this design skips a job, email or charge that the original design produced. A repair must keep every effect.</source>
+        <translation>이 설계는 장애가 없어도 원래 설계가 만들던 작업, 메일 또는 결제를 빠뜨립니다. 고친 뒤에도 모든 효과가 유지되어야 합니다.</translation>
     </message>
 </context>
 <context>
@@ -4419,7 +4447,7 @@ email</source>
     </message>
     <message>
         <source>In “Edit steps”, the arrow keys select a step, Ctrl and an arrow key move it, and Delete removes it. Tab moves to the available steps, and Space adds one.</source>
-        <translation>‘단계 바꾸기’에서는 화살표 키로 단계를 고르고, Ctrl+화살표 키로 옮기고, Delete로 지웁니다. Tab으로 추가할 단계 목록에 가서 Space로 추가합니다.</translation>
+        <translation>‘단계 편집’에서는 화살표 키로 단계를 선택하고, Ctrl+화살표 키로 옮기고, Delete로 삭제합니다. Tab을 눌러 단계 목록으로 이동한 뒤 Space로 추가합니다.</translation>
     </message>
     <message>
         <source>When several workers are waiting in a paused run, Alt+1, Alt+2 and so on advance that worker by one step.</source>
@@ -4427,7 +4455,7 @@ email</source>
     </message>
     <message>
         <source>In this window, Ctrl+F searches the manual, Enter goes to the next match, and Escape closes the window.</source>
-        <translation>이 창에서는 Ctrl+F로 설명서를 검색하고, Enter로 다음 결과에 가고, Escape로 창을 닫습니다.</translation>
+        <translation>이 창에서는 Ctrl+F로 설명서를 검색하고, Enter로 다음 결과로 이동하고, Escape로 창을 닫습니다.</translation>
     </message>
 </context>
 <context>
@@ -4488,11 +4516,11 @@ email</source>
     <name>PowerCut</name>
     <message>
         <source>kept</source>
-        <translation>남음</translation>
+        <translation>유지</translation>
     </message>
     <message>
         <source>rolled back</source>
-        <translation>되돌림</translation>
+        <translation>롤백</translation>
     </message>
     <message>
         <source>half</source>
@@ -4508,31 +4536,31 @@ email</source>
     </message>
     <message>
         <source>last acknowledged commits can be lost</source>
-        <translation>완료했다고 응답한 마지막 커밋을 잃을 수 있음</translation>
+        <translation>성공 응답한 마지막 커밋이 유실될 수 있음</translation>
     </message>
     <message>
         <source>These times are unreliable: with journal %1, %2 measured faster than %3 although it does at least as much work. Measure again when the computer is idle.</source>
-        <translation>측정값을 신뢰할 수 없습니다. journal %1에서 %2 수준이 하는 일이 더 적지 않은데도 %3 수준보다 빠르게 측정되었습니다. 컴퓨터가 한가할 때 다시 측정하세요.</translation>
+        <translation>측정값을 신뢰할 수 없습니다. 저널 %1에서 %2 수준은 작업량이 %3 수준 이상인데도 더 빠르게 측정되었습니다. 컴퓨터가 유휴 상태일 때 다시 측정하세요.</translation>
     </message>
     <message>
         <source>The journal still exists because its deletion had not reached the disk, so SQLite rolls back the transaction.</source>
-        <translation>저널을 지운 것이 아직 디스크에 반영되지 않아 저널이 남아 있습니다. 그래서 SQLite가 트랜잭션을 되돌립니다.</translation>
+        <translation>저널 삭제가 디스크에 반영되지 않아 저널이 남아 있으므로 SQLite가 트랜잭션을 롤백합니다.</translation>
     </message>
     <message>
         <source>synchronous=EXTRA prevents this: COMMIT returns only after the deletion is durable too.</source>
-        <translation>synchronous=EXTRA이면 이런 일이 없습니다. 저널을 지운 것까지 디스크에 안전하게 반영된 뒤에야 COMMIT이 끝나기 때문입니다.</translation>
+        <translation>synchronous=EXTRA로 이를 막을 수 있습니다. 저널 삭제의 지속성까지 보장된 뒤에 COMMIT이 반환되기 때문입니다.</translation>
     </message>
     <message>
         <source>cancelled; disk states tested: %1</source>
-        <translation>디스크 상태 %1개 뒤에 취소됨</translation>
+        <translation>취소됨(시험한 디스크 상태 %1개)</translation>
     </message>
     <message>
         <source>all possible disk states tested: %1</source>
-        <translation>가능한 디스크 상태를 모두 확인(%1개)</translation>
+        <translation>가능한 디스크 상태를 모두 시험(%1개)</translation>
     </message>
     <message>
         <source>sampled: %1 of at most %2 disk states (seed %3)</source>
-        <translation>표본: 최대 %2개 가운데 디스크 상태 %1개(시드 %3)</translation>
+        <translation>표본: 디스크 상태 최대 %2개 중 %1개(시드 %3)</translation>
     </message>
     <message>
         <source>can corrupt the database</source>
@@ -4550,8 +4578,8 @@ email</source>
         <translation>2 이상</translation>
     </message>
     <message>
-        <source>Hands for %1: %2</source>
-        <translation>손 든 사람 – %1: %2</translation>
+        <source>Votes for %1: %2</source>
+        <translation>거수 – %1: %2</translation>
     </message>
     <message>
         <source>for %1: %2</source>
@@ -4590,7 +4618,7 @@ email</source>
     </message>
     <message>
         <source>“%1” is not executable. Add its interpreter to the command, for example “python3 %1”.</source>
-        <translation>‘%1’: 그 자체로는 실행할 수 없는 파일입니다. ‘python3 %1’처럼 무엇으로 실행할지도 적으세요.</translation>
+        <translation>‘%1’: 실행 파일이 아닙니다. ‘python3 %1’처럼 명령에 인터프리터를 추가하세요.</translation>
     </message>
     <message>
         <source>Program “%1” was not found. Check the name and path.</source>
@@ -4606,47 +4634,47 @@ email</source>
     </message>
     <message>
         <source>The program exited without replying.</source>
-        <translation>응답 없이 끝났습니다.</translation>
+        <translation>프로그램이 응답 없이 종료되었습니다.</translation>
     </message>
     <message>
         <source>The program exited with code %1 without replying.</source>
-        <translation>응답 없이 끝났습니다(종료 코드 %1).</translation>
+        <translation>프로그램이 응답 없이 종료되었습니다(종료 코드 %1).</translation>
     </message>
     <message>
         <source>The program crashed (%1).</source>
-        <translation>비정상 종료되었습니다(%1).</translation>
+        <translation>프로그램이 비정상 종료되었습니다(%1).</translation>
     </message>
     <message>
         <source>The program is a server listening for connections. To be tested, it must handle one request and exit.</source>
-        <translation>접속을 기다리는 서버 프로그램입니다. 요청 하나에 응답하고 끝나는 프로그램만 시험할 수 있습니다.</translation>
+        <translation>연결을 기다리는 서버 프로그램입니다. 요청 하나를 처리하고 종료하는 프로그램만 시험할 수 있습니다.</translation>
     </message>
     <message>
         <source>The program timed out after %1 s of inactivity.</source>
-        <translation>끝나지 않습니다. %1초 동안 아무 움직임이 없었습니다.</translation>
+        <translation>타임아웃: 프로그램이 %1초 동안 아무 동작도 하지 않았습니다.</translation>
     </message>
     <message>
         <source>The program timed out: it was still running after %1 s.</source>
-        <translation>끝나지 않습니다. %1초가 지나도 계속 실행 중이었습니다.</translation>
+        <translation>타임아웃: 프로그램이 %1초가 지나도 종료되지 않았습니다.</translation>
     </message>
     <message>
         <source>The program wrote too much data for a single request.</source>
-        <translation>요청 하나에 필요한 것보다 훨씬 많이 파일에 씁니다.</translation>
+        <translation>프로그램이 요청 하나에 너무 많은 데이터를 썼습니다.</translation>
     </message>
     <message>
         <source>The program printed too much output for a single request.</source>
-        <translation>요청 하나에 필요한 것보다 훨씬 많이 출력합니다.</translation>
+        <translation>프로그램이 요청 하나에 너무 많은 내용을 출력했습니다.</translation>
     </message>
     <message>
         <source>The program started too many processes.</source>
-        <translation>프로세스를 너무 많이 만들었습니다.</translation>
+        <translation>프로그램이 프로세스를 너무 많이 만들었습니다.</translation>
     </message>
     <message>
         <source>The program was built for a different architecture than Retry Lab (32-bit, for example).</source>
-        <translation>32비트 프로그램처럼 Retry Lab과 다른 종류의 프로세서용으로 만든 프로그램입니다.</translation>
+        <translation>Retry Lab과 다른 아키텍처(예: 32비트)용으로 빌드된 프로그램입니다.</translation>
     </message>
     <message>
         <source>The program was stopped.</source>
-        <translation>중단되었습니다.</translation>
+        <translation>프로그램이 중단되었습니다.</translation>
     </message>
     <message>
         <source>killed after replying, before COMMIT</source>
@@ -4658,27 +4686,27 @@ email</source>
     </message>
     <message>
         <source>killed before modifying the file</source>
-        <translation>파일을 바꾸기 전에 강제 종료</translation>
+        <translation>파일 변경 전에 강제 종료</translation>
     </message>
     <message>
         <source>killed while writing, before COMMIT</source>
-        <translation>파일을 바꾸는 도중, COMMIT 전에 강제 종료</translation>
+        <translation>쓰기 도중, COMMIT 전에 강제 종료</translation>
     </message>
     <message>
         <source>killed during COMMIT, before it took effect</source>
-        <translation>COMMIT 도중, 효력이 생기기 전에 강제 종료</translation>
+        <translation>COMMIT 도중, 반영되기 전에 강제 종료</translation>
     </message>
     <message>
         <source>killed after a COMMIT, before the next write</source>
-        <translation>COMMIT 하나를 마치고 다음 변경을 하기 전에 강제 종료</translation>
+        <translation>COMMIT 뒤, 다음 쓰기 전에 강제 종료</translation>
     </message>
     <message>
         <source>reply lost</source>
-        <translation>응답이 사라짐</translation>
+        <translation>응답 유실</translation>
     </message>
     <message>
         <source>The program is killed before it modifies the file.</source>
-        <translation>프로그램이 파일을 바꾸기 전에 강제 종료됩니다.</translation>
+        <translation>프로그램이 파일을 변경하기 전에 강제 종료됩니다.</translation>
     </message>
     <message>
         <source>The program is killed before COMMIT.</source>
@@ -4686,15 +4714,15 @@ email</source>
     </message>
     <message>
         <source>The program is killed partway through its writes, before COMMIT.</source>
-        <translation>프로그램이 파일을 바꾸는 도중, COMMIT 전에 강제 종료됩니다.</translation>
+        <translation>프로그램이 쓰기 도중, COMMIT 전에 강제 종료됩니다.</translation>
     </message>
     <message>
         <source>The program is killed during COMMIT, before the commit takes effect.</source>
-        <translation>프로그램이 COMMIT 도중, 효력이 생기기 전에 강제 종료됩니다.</translation>
+        <translation>프로그램이 COMMIT 도중, 커밋이 반영되기 전에 강제 종료됩니다.</translation>
     </message>
     <message>
         <source>The program is killed between a COMMIT and its next write. The committed changes remain.</source>
-        <translation>프로그램이 COMMIT 하나를 마치고 다음 변경을 하기 전에 강제 종료됩니다. 마친 COMMIT은 그대로 남습니다.</translation>
+        <translation>프로그램이 COMMIT과 다음 쓰기 사이에서 강제 종료됩니다. 커밋된 변경은 유지됩니다.</translation>
     </message>
     <message>
         <source>The program exits, but no job exists: it was either not inserted or not committed.</source>
@@ -4702,15 +4730,15 @@ email</source>
     </message>
     <message>
         <source>The program is killed after finishing its work, and the reply is lost.</source>
-        <translation>프로그램이 처리를 마친 뒤 강제 종료되어 응답이 사라집니다.</translation>
+        <translation>프로그램이 처리를 마친 뒤 강제 종료되어 응답이 유실됩니다.</translation>
     </message>
     <message>
         <source>The client sends a request and receives %1.</source>
-        <translation>클라이언트가 요청하고 받은 응답: %1.</translation>
+        <translation>클라이언트가 요청을 보내고 응답을 받습니다: %1.</translation>
     </message>
     <message>
         <source>The power fails and the whole machine stops.</source>
-        <translation>전원이 나가 컴퓨터 전체가 멈춥니다.</translation>
+        <translation>전원이 끊겨 컴퓨터 전체가 멈춥니다.</translation>
     </message>
     <message>
         <source>The program never calls fsync, so its changes are not durable. SQLite skips fsync with PRAGMA synchronous=OFF.</source>
@@ -4718,23 +4746,23 @@ email</source>
     </message>
     <message>
         <source>The program replies before its last changes are durable. In WAL mode, PRAGMA synchronous=NORMAL defers the fsync.</source>
-        <translation>프로그램은 마지막으로 바꾼 내용을 디스크에 동기화하기 전에 응답합니다. WAL 모드에서 PRAGMA synchronous=NORMAL이면 동기화를 나중으로 미룹니다.</translation>
+        <translation>프로그램이 마지막 변경의 지속성이 보장되기 전에 응답합니다. WAL 모드에서 PRAGMA synchronous=NORMAL은 fsync를 뒤로 미룹니다.</translation>
     </message>
     <message>
         <source>After the restart, SQLite reports that the file is corrupt.</source>
-        <translation>다시 켜고 보면 파일이 손상되어 SQLite가 읽지 못합니다.</translation>
+        <translation>재시작 후 SQLite가 파일 손상을 보고합니다.</translation>
     </message>
     <message>
         <source>After the restart, (jobs, records) = %1.</source>
-        <translation>다시 켠 뒤 (작업, 완료 기록): %1.</translation>
+        <translation>재시작 후 (작업, 완료 기록): %1.</translation>
     </message>
     <message>
         <source>The client received a reply and does not retry, but no job exists.</source>
-        <translation>클라이언트는 응답을 받았으니 재시도하지 않습니다. 그러나 작업은 없습니다.</translation>
+        <translation>클라이언트는 응답을 받았으므로 재시도하지 않지만, 작업은 없습니다.</translation>
     </message>
     <message>
         <source>The client received a reply and does not retry, but some of the data is missing.</source>
-        <translation>클라이언트는 응답을 받았으니 재시도하지 않습니다. 그러나 데이터 일부가 없어졌습니다.</translation>
+        <translation>클라이언트는 응답을 받았으므로 재시도하지 않지만, 데이터 일부가 유실되었습니다.</translation>
     </message>
     <message>
         <source>same ID, different payload</source>
@@ -4746,11 +4774,11 @@ email</source>
     </message>
     <message>
         <source>disk full</source>
-        <translation>디스크가 가득 참</translation>
+        <translation>디스크 공간 부족</translation>
     </message>
     <message>
         <source>concurrent requests</source>
-        <translation>둘이 동시에 요청</translation>
+        <translation>동시 요청</translation>
     </message>
     <message>
         <source>power cut after the reply</source>
@@ -4762,7 +4790,7 @@ email</source>
     </message>
     <message>
         <source>wrong reply</source>
-        <translation>틀린 응답</translation>
+        <translation>잘못된 응답</translation>
     </message>
     <message>
         <source>(jobs, records) = %1.</source>
@@ -4770,23 +4798,23 @@ email</source>
     </message>
     <message>
         <source>Its next operation would have been: %1.</source>
-        <translation>다음에 하려던 일: %1.</translation>
+        <translation>다음에 수행할 예정이던 연산: %1.</translation>
     </message>
     <message>
         <source>Two clients send the same request concurrently. One process is paused just before it requests a lock.</source>
-        <translation>두 클라이언트가 같은 요청을 동시에 보냅니다. 한쪽 실행을 잠금을 요청하기 직전에 멈춰 세웁니다.</translation>
+        <translation>두 클라이언트가 같은 요청을 동시에 보냅니다. 한 프로세스를 잠금 요청 직전에 일시 정지합니다.</translation>
     </message>
     <message>
         <source>The other process continues: %1.</source>
-        <translation>다른 쪽은 계속 실행됩니다: %1.</translation>
+        <translation>다른 프로세스는 계속 실행됩니다: %1.</translation>
     </message>
     <message>
         <source>The first process resumes but does not reply, so its client retries: %1.</source>
-        <translation>멈췄던 쪽이 이어서 실행되지만 응답이 없어 클라이언트가 재시도합니다: %1.</translation>
+        <translation>첫 프로세스가 재개되지만 응답하지 않아 클라이언트가 재시도합니다: %1.</translation>
     </message>
     <message>
         <source>The first process resumes: %1.</source>
-        <translation>그 뒤 멈췄던 쪽이 이어서 실행됩니다: %1.</translation>
+        <translation>첫 프로세스가 재개됩니다: %1.</translation>
     </message>
     <message>
         <source>The client retries: %1.</source>
@@ -4794,51 +4822,51 @@ email</source>
     </message>
     <message>
         <source>The request is new, and the program returns %1.</source>
-        <translation>처음 온 요청인데 이렇게 응답합니다: %1.</translation>
+        <translation>새 요청에 대한 프로그램의 응답: %1.</translation>
     </message>
     <message>
         <source>After a request completes, its ID is reused with a different payload: %1.</source>
-        <translation>요청 하나가 처리되었습니다. 같은 번호로 다른 내용이 옵니다: %1.</translation>
+        <translation>요청이 완료된 뒤 같은 요청 번호를 다른 내용으로 재사용합니다: %1.</translation>
     </message>
     <message>
         <source>Expected PAYLOAD_CONFLICT and no new job.</source>
-        <translation>새 작업 없이 PAYLOAD_CONFLICT로 거절해야 맞습니다.</translation>
+        <translation>새 작업 없이 PAYLOAD_CONFLICT로 응답해야 합니다.</translation>
     </message>
     <message>
         <source>After a request completes, a client in a different scope uses the same request ID: %1.</source>
-        <translation>요청 하나가 처리되었습니다. scope가 다른 클라이언트가 같은 번호를 씁니다: %1.</translation>
+        <translation>요청이 완료된 뒤 scope가 다른 클라이언트가 같은 요청 번호를 사용합니다: %1.</translation>
     </message>
     <message>
         <source>Expected NEW and one more job: request IDs are unique only within a scope.</source>
-        <translation>작업을 하나 더 넣고 NEW로 응답해야 맞습니다. 번호가 같아도 scope가 다르면 다른 요청입니다.</translation>
+        <translation>작업을 하나 더 만들고 NEW로 응답해야 합니다. 요청 번호는 scope 안에서만 고유합니다.</translation>
     </message>
     <message>
         <source>The disk is full and nothing can be stored, but the program returns %1.</source>
-        <translation>디스크가 가득 차 아무것도 저장할 수 없는데 이렇게 응답합니다: %1.</translation>
+        <translation>디스크가 가득 차 아무것도 저장할 수 없는데도 프로그램이 응답합니다: %1.</translation>
     </message>
     <message>
         <source>Power cuts were simulated with a disk model (cut points: %1, disk states: %2).</source>
-        <translation>디스크 모델에 따른 시뮬레이션: 시점 %1곳에서 전원 차단, 디스크 상태 %2가지.</translation>
+        <translation>디스크 모델로 전원 차단을 시뮬레이션했습니다(차단 시점 %1개, 디스크 상태 %2가지).</translation>
     </message>
     <message>
         <source>No failures found.</source>
-        <translation>문제가 생기지 않았습니다.</translation>
+        <translation>실패가 발견되지 않았습니다.</translation>
     </message>
     <message>
         <source>Failures: %1.</source>
-        <translation>결함: %1개.</translation>
+        <translation>실패: %1건.</translation>
     </message>
     <message>
         <source>Tested: a kill between file changes (kill points: %1), a different payload, a different scope, a full disk, and two concurrent requests (interleavings: %2).</source>
-        <translation>시험한 것: 파일 변경 사이의 종료 지점 %1곳, 다른 내용, 다른 scope, 가득 찬 디스크, 동시 요청 두 개의 실행 순서 %2가지.</translation>
+        <translation>시험한 항목: 파일 변경 사이의 강제 종료(종료 지점 %1개), 다른 요청 내용, 다른 scope, 디스크 공간 부족, 동시 요청 두 개(실행 순서 %2가지).</translation>
     </message>
     <message>
         <source>Power cuts were not tested: the program stores other files next to FILE, or uses FILE in a way that the disk model does not support.</source>
-        <translation>전원 차단은 시험하지 않았습니다. 프로그램이 FILE 옆에 다른 파일을 두거나, 디스크 모델에 없는 방식으로 FILE을 씁니다.</translation>
+        <translation>전원 차단은 시험하지 않았습니다. 프로그램이 FILE과 같은 디렉터리에 다른 파일을 저장하거나, 디스크 모델이 지원하지 않는 방식으로 FILE을 사용합니다.</translation>
     </message>
     <message>
         <source>Without PRAGMA synchronous=EXTRA, a power cut just after the reply can undo the last COMMIT (SQLite’s default behaviour, not a bug in the program).</source>
-        <translation>PRAGMA synchronous=EXTRA가 아니면 응답한 직후 전원이 나갈 때 마지막 COMMIT이 취소될 수 있습니다. 프로그램의 결함이 아니라 SQLite의 기본 동작입니다.</translation>
+        <translation>PRAGMA synchronous=EXTRA가 아니면 응답 직후의 전원 차단으로 마지막 COMMIT이 취소될 수 있습니다. 프로그램의 버그가 아니라 SQLite의 기본 동작입니다.</translation>
     </message>
     <message>
         <source>Keep records for as long as clients may retry: without them, a retry returns %1 and (jobs, records) = %2.</source>
@@ -4846,27 +4874,27 @@ email</source>
     </message>
     <message>
         <source>The program also appends to these files, which were not restored: %1</source>
-        <translation>다음 파일 끝에도 내용을 덧붙입니다. 이 파일들은 그대로 두었습니다: %1</translation>
+        <translation>프로그램이 다음 파일에도 내용을 덧붙입니다. 이 파일들은 복원하지 않았습니다: %1</translation>
     </message>
     <message>
         <source>It must print a line with NEW n, REPLAY n or PAYLOAD_CONFLICT.</source>
-        <translation>응답은 NEW n, REPLAY n, PAYLOAD_CONFLICT 가운데 하나인 줄입니다.</translation>
+        <translation>NEW n, REPLAY n, PAYLOAD_CONFLICT 중 하나를 한 줄로 출력해야 합니다.</translation>
     </message>
     <message>
         <source>Output: “%1”</source>
-        <translation>출력한 내용: ‘%1’</translation>
+        <translation>출력: ‘%1’</translation>
     </message>
     <message>
         <source>The program replied but never modified the SQLite file passed as its first argument.</source>
-        <translation>응답은 했지만, 첫 번째 인수로 받은 SQLite 파일을 한 번도 바꾸지 않았습니다.</translation>
+        <translation>프로그램이 응답했지만 첫 번째 인수로 받은 SQLite 파일을 변경하지 않았습니다.</translation>
     </message>
     <message>
         <source>The program also writes to files that cannot be restored after a kill: %1. Store all state in the file passed as the first argument, or in the same directory.</source>
-        <translation>다른 곳에도 내용을 저장하는데, 그곳은 강제 종료 전으로 되돌릴 수 없습니다: %1. 첫 번째 인수로 받은 파일이나 그 옆에만 저장하게 하세요.</translation>
+        <translation>프로그램이 강제 종료 후 복원할 수 없는 파일에도 씁니다: %1. 모든 상태를 첫 번째 인수로 받은 파일이나 같은 디렉터리에 저장하세요.</translation>
     </message>
     <message>
         <source>On retry:</source>
-        <translation>재시도했을 때:</translation>
+        <translation>재시도 시:</translation>
     </message>
     <message>
         <source>Error output: “%1”</source>
@@ -4877,8 +4905,8 @@ email</source>
         <translation>시험</translation>
     </message>
     <message>
-        <source>(jobs, records) left</source>
-        <translation>그때 (작업, 완료 기록)</translation>
+        <source>(jobs, records) before retry</source>
+        <translation>재시도 전 (작업, 완료 기록)</translation>
     </message>
     <message>
         <source>reply</source>
@@ -4886,26 +4914,26 @@ email</source>
     </message>
     <message>
         <source>final</source>
-        <translation>마지막</translation>
+        <translation>최종</translation>
     </message>
     <message>
         <source>Not tested: a second kill.</source>
-        <translation>시험하지 않은 것: 두 번째 강제 종료.</translation>
+        <translation>시험하지 않은 항목: 두 번째 강제 종료.</translation>
     </message>
     <message>
         <source>Not tested: a second kill, a power cut.</source>
-        <translation>시험하지 않은 것: 두 번째 강제 종료, 전원 차단.</translation>
+        <translation>시험하지 않은 항목: 두 번째 강제 종료, 전원 차단.</translation>
     </message>
 </context>
 <context>
     <name>RailView</name>
     <message>
         <source>Done.</source>
-        <translation>마쳤습니다.</translation>
+        <translation>완료했습니다.</translation>
     </message>
     <message>
         <source>Done, not committed yet.</source>
-        <translation>마쳤지만 아직 커밋 전입니다.</translation>
+        <translation>완료했지만 아직 커밋 전입니다.</translation>
     </message>
     <message>
         <source>Failed.</source>
@@ -4913,15 +4941,15 @@ email</source>
     </message>
     <message>
         <source>Not reached yet.</source>
-        <translation>아직 남았습니다.</translation>
+        <translation>아직 도달하지 않았습니다.</translation>
     </message>
     <message>
         <source>Next step.</source>
-        <translation>다음 차례입니다.</translation>
+        <translation>다음 단계입니다.</translation>
     </message>
     <message>
         <source>Done, then rolled back.</source>
-        <translation>마쳤지만 되돌려졌습니다.</translation>
+        <translation>완료했지만 롤백되었습니다.</translation>
     </message>
     <message>
         <source>Skipped.</source>
@@ -4936,34 +4964,34 @@ email</source>
     <name>Reconciliation</name>
     <message>
         <source>Charge %1 for %2: no matching record. Needs a refund.</source>
-        <translation>결제 %1(%2): 결제는 되었는데 완료 기록이 없습니다. 환불할 것.</translation>
+        <translation>결제 %1(%2): 대응하는 완료 기록이 없습니다. 환불이 필요합니다.</translation>
     </message>
     <message>
         <source>Charge %1 for %2: duplicate charge. Needs a refund.</source>
-        <translation>결제 %1(%2): 한 번 더 결제되었습니다. 환불할 것.</translation>
+        <translation>결제 %1(%2): 중복 결제입니다. 환불이 필요합니다.</translation>
     </message>
     <message>
         <source>%1: recorded but not charged. Needs a charge with the request’s idempotency key.</source>
-        <translation>%1: 완료 기록은 있는데 결제가 되지 않았습니다. 요청 번호와 함께 결제할 것.</translation>
+        <translation>%1: 완료 기록은 있지만 결제되지 않았습니다. 요청의 멱등성 키로 결제해야 합니다.</translation>
     </message>
 </context>
 <context>
     <name>Replayer</name>
     <message>
         <source>This run can be viewed but not resumed: it started from files left by a power cut, which no longer exist.</source>
-        <translation>이 실행은 전원 차단 뒤의 파일로 시작했고 그 파일은 이제 없습니다. 볼 수는 있지만 이어서 할 수는 없습니다.</translation>
+        <translation>이 실행은 볼 수만 있고 이어서 실행할 수는 없습니다. 시작할 때 사용한 전원 차단 후의 파일이 더 이상 없습니다.</translation>
     </message>
     <message>
         <source>This run can be viewed but not resumed: its initial state was not saved in full.</source>
-        <translation>이 실행을 시작할 때 파일에 있던 내용이 모두 저장되지 않았습니다. 볼 수는 있지만 이어서 할 수는 없습니다.</translation>
+        <translation>이 실행은 볼 수만 있고 이어서 실행할 수는 없습니다. 초기 상태가 일부만 저장되었습니다.</translation>
     </message>
     <message>
         <source>This run can be viewed but not resumed: another program wrote to the file before this point.</source>
-        <translation>이 순간 전에 다른 프로그램이 파일을 바꿨습니다. 다시 볼 수는 있지만 이어서 실행할 수는 없습니다.</translation>
+        <translation>이 실행은 볼 수만 있고 이어서 실행할 수는 없습니다. 이 시점 전에 다른 프로그램이 파일을 변경했습니다.</translation>
     </message>
     <message>
         <source>The run diverged from the original after %1 of %2 events and is paused there.</source>
-        <translation>이벤트 %2개 가운데 %1개 뒤에 전과 다르게 진행됐습니다. 그 자리에 멈춰 있습니다.</translation>
+        <translation>이벤트 %2개 중 %1개를 재현한 뒤 원래 실행과 달라져 그 지점에서 일시 정지했습니다.</translation>
     </message>
 </context>
 <context>
@@ -4974,26 +5002,26 @@ email</source>
     </message>
     <message>
         <source>The scope must not be empty.</source>
-        <translation>scope가 비어 있습니다. 요청에는 호출한 쪽을 나타내는 scope가 있어야 합니다.</translation>
+        <translation>scope는 비워 둘 수 없습니다.</translation>
     </message>
     <message>
         <source>The request ID must not be empty. (Under the IETF draft, an HTTP API returns 400 for this.)</source>
-        <translation>요청 번호가 비어 있습니다. 요청에는 번호가 있어야 합니다. (IETF 초안에 따르면 HTTP API는 이때 400으로 응답합니다.)</translation>
+        <translation>요청 번호는 비워 둘 수 없습니다. (IETF 초안에 따르면 HTTP API는 이때 400을 반환합니다.)</translation>
     </message>
     <message>
         <source>%1 is too long: the limit is %L2 characters.</source>
-        <translation>너무 긴 값입니다: %1. %L2자까지 쓸 수 있습니다.</translation>
+        <translation>값이 너무 깁니다: %1. 최대 %L2자입니다.</translation>
     </message>
     <message>
         <source>%1 contains a character that SQLite would alter: an unpaired surrogate, U+FFFE, U+FFFF or a leading U+FEFF.</source>
-        <translation>SQLite가 그대로 보관하지 못하는 문자가 있습니다: %1. 깨진 문자, U+FFFE, U+FFFF, 또는 맨 앞의 U+FEFF입니다.</translation>
+        <translation>%1: SQLite가 그대로 저장하지 못하는 문자가 있습니다(짝이 없는 서로게이트, U+FFFE, U+FFFF 또는 맨 앞의 U+FEFF).</translation>
     </message>
 </context>
 <context>
     <name>Retention</name>
     <message>
         <source>The duration must be between 1 second and 100 years.</source>
-        <translation>기간은 1초에서 백 년 사이여야 합니다.</translation>
+        <translation>기간은 1초에서 100년 사이여야 합니다.</translation>
     </message>
 </context>
 <context>
@@ -5032,7 +5060,7 @@ email</source>
     </message>
     <message>
         <source>Cannot load runs from %1: %2</source>
-        <translation>%1에는 보여 줄 수 있는 실행이 없습니다: %2</translation>
+        <translation>%1에서 실행을 불러올 수 없습니다: %2</translation>
     </message>
     <message>
         <source>the file is corrupt</source>
@@ -5063,11 +5091,11 @@ email</source>
     <name>Schedules</name>
     <message>
         <source>1 runs one step of worker 1; 1.9 stops that step before file operation 9; k1 kills worker 1; c1 ends client 1&apos;s wait; w1 ends worker 1&apos;s lock wait; a1 delivers client 1&apos;s request, x1 drops it and d1 duplicates it; ar1, xr1 and dr1 do the same to the reply.</source>
-        <translation>1은 worker 1의 한 단계, 1.9는 그 단계에서 9번째 파일 연산 전까지, k1은 그 worker의 강제 종료, c1은 클라이언트 1의 대기 끝, w1은 worker 1의 잠금 대기 끝, a1은 클라이언트 1의 요청 도착, x1은 그 요청이 사라짐, d1은 그 요청이 두 번 옴입니다. ar1, xr1, dr1은 응답의 도착, 사라짐, 두 번 옴입니다.</translation>
+        <translation>1은 worker 1의 한 단계 실행, 1.9는 그 단계를 파일 연산 9 직전까지 실행, k1은 worker 1 강제 종료, c1은 클라이언트 1의 대기 끝내기, w1은 worker 1의 잠금 대기 끝내기입니다. a1, x1, d1은 각각 클라이언트 1의 요청 전달, 유실, 중복이고, ar1, xr1, dr1은 응답의 전달, 유실, 중복입니다.</translation>
     </message>
     <message>
         <source>The search stopped at the run limit and is incomplete. To shorten it, use two workers, turn off kills, or do not run each interleaving separately.</source>
-        <translation>시험할 것이 더 남아 있지만 여기서 멈췄습니다. worker를 둘로 하거나, 강제 종료를 빼거나, 순서마다 따로 실행하지 않으면 실행 횟수가 줄어듭니다.</translation>
+        <translation>실행 한도에 도달해 탐색이 완료되지 않았습니다. 실행 횟수를 줄이려면 worker를 둘로 하거나, 강제 종료를 제외하거나, 실행 순서를 각각 따로 실행하는 옵션을 끄세요.</translation>
     </message>
 </context>
 <context>
@@ -5078,11 +5106,11 @@ email</source>
     </message>
     <message>
         <source>Cannot read the settings file %1. %2 Settings and your own designs will not be saved until you repair or delete this file.</source>
-        <translation>설정 파일을 읽을 수 없습니다: %1. %2 이 파일을 고치거나 삭제할 때까지 설정과 내 설계가 저장되지 않습니다.</translation>
+        <translation>설정 파일을 읽을 수 없습니다: %1. %2 이 파일을 고치거나 삭제할 때까지 설정과 직접 만든 설계가 저장되지 않습니다.</translation>
     </message>
     <message>
         <source>Cannot save settings and your own designs to %1. The file is unchanged. Check that the disk has free space, the folder is writable and the file is not near its %2 MiB limit.</source>
-        <translation>설정과 내 설계를 저장할 수 없습니다: %1. 기존 파일은 그대로입니다. 디스크 여유 공간, 폴더의 쓰기 권한, 파일 크기 제한(%2 MiB)을 확인하세요.</translation>
+        <translation>설정과 직접 만든 설계를 저장할 수 없습니다: %1. 기존 파일은 그대로입니다. 디스크 여유 공간, 폴더의 쓰기 권한, 파일 크기 제한(%2 MiB)을 확인하세요.</translation>
     </message>
 </context>
 <context>
@@ -5109,11 +5137,11 @@ email</source>
     </message>
     <message>
         <source>use straight quotes (&quot;) instead of curly quotes (“ ”)</source>
-        <translation>곧은 따옴표(&quot;)가 있어야 할 곳에 둥근 따옴표(“ ”)가 있습니다</translation>
+        <translation>둥근 따옴표(“ ”) 대신 곧은 따옴표(&quot;)를 사용하세요</translation>
     </message>
     <message>
         <source>The file is not valid UTF-8. Save it again with UTF-8 encoding.</source>
-        <translation>UTF-8로 저장된 파일이 아닙니다. 인코딩을 UTF-8로 골라 다시 저장하세요.</translation>
+        <translation>올바른 UTF-8 파일이 아닙니다. UTF-8 인코딩으로 다시 저장하세요.</translation>
     </message>
 </context>
 <context>
@@ -5152,7 +5180,7 @@ email</source>
     </message>
     <message>
         <source>waits for the lock</source>
-        <translation>잠금을 기다림</translation>
+        <translation>잠금 대기</translation>
     </message>
     <message>
         <source>waits</source>
@@ -5176,7 +5204,7 @@ email</source>
     </message>
     <message>
         <source>rolled back</source>
-        <translation>되돌림</translation>
+        <translation>롤백</translation>
     </message>
     <message>
         <source>records deleted</source>
@@ -5266,7 +5294,7 @@ in progress</source>
     </message>
     <message>
         <source>%1, lost</source>
-        <translation>%1, 사라짐</translation>
+        <translation>%1, 유실</translation>
     </message>
     <message>
         <source>killed (%1)</source>
@@ -5274,15 +5302,15 @@ in progress</source>
     </message>
     <message>
         <source>waits for a worker</source>
-        <translation>worker를 기다림</translation>
+        <translation>worker 대기</translation>
     </message>
     <message>
         <source>request lost</source>
-        <translation>요청 사라짐</translation>
+        <translation>요청 유실</translation>
     </message>
     <message>
         <source>lost</source>
-        <translation>사라짐</translation>
+        <translation>유실</translation>
     </message>
     <message>
         <source>cache</source>
@@ -5306,7 +5334,7 @@ in progress</source>
     </message>
     <message>
         <source>key cached</source>
-        <translation>키 보관됨</translation>
+        <translation>키 저장됨</translation>
     </message>
     <message>
         <source>charge %1 refunded</source>
@@ -5314,23 +5342,23 @@ in progress</source>
     </message>
     <message>
         <source>duplicate of %1, ignored</source>
-        <translation>%1번: 이미 처리됨</translation>
+        <translation>%1번과 중복, 무시</translation>
     </message>
     <message>
         <source>email %1 sent</source>
-        <translation>메일 %1 보냄</translation>
+        <translation>메일 %1 발송</translation>
     </message>
     <message>
         <source>delayed</source>
-        <translation>붙잡아 둠</translation>
+        <translation>지연</translation>
     </message>
     <message>
         <source>duplicated</source>
-        <translation>두 번</translation>
+        <translation>중복</translation>
     </message>
     <message>
         <source>exited</source>
-        <translation>끝남</translation>
+        <translation>종료</translation>
     </message>
     <message>
         <source>email service</source>
@@ -5349,19 +5377,19 @@ in progress</source>
     </message>
     <message>
         <source>no more events</source>
-        <translation>더 없음</translation>
+        <translation>이벤트 없음</translation>
     </message>
     <message>
         <source>Identical at every step</source>
-        <translation>모든 단계가 똑같습니다</translation>
+        <translation>모든 단계가 같습니다</translation>
     </message>
     <message>
         <source>Identical so far</source>
-        <translation>여기까지는 똑같습니다</translation>
+        <translation>여기까지 같습니다</translation>
     </message>
     <message>
         <source>First difference. A: %1 · B: %2</source>
-        <translation>여기서 갈라집니다. A: %1 · B: %2</translation>
+        <translation>첫 차이. A: %1 · B: %2</translation>
     </message>
 </context>
 <context>
@@ -5412,7 +5440,7 @@ in progress</source>
     </message>
     <message>
         <source>Pause</source>
-        <translation>멈춤</translation>
+        <translation>일시 정지</translation>
     </message>
     <message>
         <source>%1 of %2</source>
@@ -5452,7 +5480,7 @@ in progress</source>
     </message>
     <message>
         <source>What happened</source>
-        <translation>일어난 일</translation>
+        <translation>실행 과정</translation>
     </message>
     <message>
         <source>Why</source>
@@ -5492,7 +5520,7 @@ in progress</source>
     </message>
     <message>
         <source>When is it safe to retry?</source>
-        <translation>언제 다시 요청해도 안전할까요?</translation>
+        <translation>언제 재시도해도 안전할까요?</translation>
     </message>
     <message>
         <source>✕ kill here</source>
@@ -5504,15 +5532,15 @@ in progress</source>
     </message>
     <message>
         <source>Press ▶ to start.</source>
-        <translation>▶를 눌러 확인해 보세요.</translation>
+        <translation>▶를 눌러 시작하세요.</translation>
     </message>
     <message>
         <source>A recording of a real run</source>
-        <translation>실제 실행을 기록한 것입니다</translation>
+        <translation>실제 실행의 기록</translation>
     </message>
     <message>
         <source>Real processes handled these requests on a real SQLite file. Everything shown here was recorded during that run.</source>
-        <translation>실제 프로세스가 실제 SQLite 파일에서 이 요청들을 처리했습니다. 여기 보이는 것은 모두 그때 기록한 것입니다.</translation>
+        <translation>실제 프로세스가 실제 SQLite 파일로 이 요청들을 처리했습니다. 여기에 표시되는 내용은 모두 그 실행에서 기록한 것입니다.</translation>
     </message>
     <message>
         <source>Try every kill point</source>
@@ -5520,11 +5548,11 @@ in progress</source>
     </message>
     <message>
         <source>Position in the run</source>
-        <translation>실행의 시점</translation>
+        <translation>실행 위치</translation>
     </message>
     <message>
         <source>Step diagram. Select a marker between two steps to see the result of a kill at that point.</source>
-        <translation>처리 단계. 단계 사이의 표시를 누르면 그곳에서 종료했을 때의 결과를 볼 수 있습니다.</translation>
+        <translation>단계 그림. 두 단계 사이의 표시를 선택하면 그 지점에서 강제 종료했을 때의 결과를 볼 수 있습니다.</translation>
     </message>
     <message>
         <source>not viewed yet</source>
@@ -5540,7 +5568,7 @@ in progress</source>
     </message>
     <message>
         <source>Skip</source>
-        <translation>그냥 계속 보기</translation>
+        <translation>건너뛰기</translation>
     </message>
     <message>
         <source>attempt</source>
@@ -5548,7 +5576,7 @@ in progress</source>
     </message>
     <message>
         <source>Embed this page</source>
-        <translation>내 페이지에 넣기</translation>
+        <translation>페이지 삽입</translation>
     </message>
     <message>
         <source>Drop this file onto the Retry Lab window to open the run.</source>
@@ -5556,7 +5584,7 @@ in progress</source>
     </message>
     <message>
         <source>These runs exceed the %1 limit for a web page. Save them as a .retrylab file instead.</source>
-        <translation>실행이 너무 길어 웹 페이지로 만들 수 없습니다(최대 %1). 대신 .retrylab 파일로 저장하세요.</translation>
+        <translation>실행이 웹 페이지의 크기 한도(%1)를 넘습니다. 대신 .retrylab 파일로 저장하세요.</translation>
     </message>
 </context>
 <context>
@@ -5577,12 +5605,16 @@ in progress</source>
         <source>a folder, device or pipe has that name</source>
         <translation>같은 이름의 폴더, 장치 또는 파이프가 있습니다</translation>
     </message>
+    <message>
+        <source>%1 is a web page with saved runs and was not overwritten. Choose another name.</source>
+        <translation>%1 파일은 실행을 저장한 웹 페이지여서 덮어쓰지 않았습니다. 다른 이름을 지정하세요.</translation>
+    </message>
 </context>
 <context>
     <name>Why</name>
     <message>
-        <source>Worker %1 was killed %2.</source>
-        <translation>worker 프로세스(%1)가 %2에 강제 종료되었습니다.</translation>
+        <source>The worker with PID %1 was killed %2.</source>
+        <translation>worker(PID %1)가 %2에 강제 종료되었습니다.</translation>
     </message>
     <message>
         <source>It had not stored anything.</source>
@@ -5590,7 +5622,7 @@ in progress</source>
     </message>
     <message>
         <source>Left in the file: %1.</source>
-        <translation>파일에 남은 것: %1.</translation>
+        <translation>파일에 남은 내용: %1.</translation>
     </message>
     <message>
         <source>Nothing has been run yet</source>
@@ -5598,7 +5630,7 @@ in progress</source>
     </message>
     <message>
         <source>A worker was killed; the client is still waiting</source>
-        <translation>worker가 강제 종료되었고 클라이언트는 아직 기다립니다</translation>
+        <translation>worker가 강제 종료되었고 클라이언트는 아직 대기 중입니다</translation>
     </message>
     <message>
         <source>Nothing was done</source>
@@ -5626,7 +5658,7 @@ in progress</source>
     </message>
     <message>
         <source>The server&apos;s ROLLBACK removed the job that it had inserted.</source>
-        <translation>먼저 넣은 작업은 서버의 ROLLBACK으로 취소되었습니다.</translation>
+        <translation>서버가 ROLLBACK하여 앞서 삽입한 작업이 취소되었습니다.</translation>
     </message>
     <message>
         <source>Items without a job: %1 of %2.</source>
@@ -5634,7 +5666,7 @@ in progress</source>
     </message>
     <message>
         <source>Process %1 was killed (%2).</source>
-        <translation>강제 종료된 곳: %2(프로세스 %1).</translation>
+        <translation>프로세스(%1)가 강제 종료되었습니다(%2).</translation>
     </message>
     <message>
         <source>Done once in this interleaving</source>
@@ -5650,7 +5682,7 @@ in progress</source>
     </message>
     <message>
         <source>No process was killed and no message was dropped or duplicated, so this run does not test those faults.</source>
-        <translation>종료된 프로세스도, 유실되거나 중복된 메시지도 없었으므로 이 실행은 그런 장애를 시험하지 않았습니다.</translation>
+        <translation>강제 종료된 프로세스도, 유실되거나 중복된 메시지도 없었으므로 이 실행은 그런 장애를 시험하지 않았습니다.</translation>
     </message>
     <message>
         <source>Charges refunded by reconciliation: %1. A refund compensates for a wrong charge; it does not prevent one.</source>
@@ -5670,11 +5702,11 @@ in progress</source>
     </message>
     <message>
         <source>A worker was killed; the client will retry</source>
-        <translation>worker가 강제 종료되었고 클라이언트가 곧 다시 시도합니다</translation>
+        <translation>worker가 강제 종료되었고 클라이언트가 곧 재시도합니다</translation>
     </message>
     <message>
         <source>The client retries</source>
-        <translation>클라이언트가 다시 시도합니다</translation>
+        <translation>클라이언트가 재시도합니다</translation>
     </message>
     <message>
         <source>The run is in progress</source>
@@ -5682,23 +5714,23 @@ in progress</source>
     </message>
     <message>
         <source>Not done: no retry after the lease expired</source>
-        <translation>처리되지 않았습니다: 임대 기간이 끝난 뒤 다시 온 요청이 없습니다</translation>
+        <translation>처리되지 않았습니다: 임대 기간이 끝난 뒤 재시도가 없었습니다</translation>
     </message>
     <message>
         <source>The key is stuck in progress</source>
-        <translation>키가 ‘처리 중’에 묶였습니다</translation>
+        <translation>키가 ‘처리 중’ 상태로 막혔습니다</translation>
     </message>
     <message>
         <source>Another program also changed the file</source>
-        <translation>다른 프로그램도 파일을 바꿨습니다</translation>
+        <translation>다른 프로그램도 파일을 변경했습니다</translation>
     </message>
     <message>
         <source>Retrying is safe here</source>
-        <translation>이 경우 다시 요청해도 안전합니다</translation>
+        <translation>이 경우에는 재시도해도 안전합니다</translation>
     </message>
     <message>
         <source>Processed exactly once</source>
-        <translation>한 번만 처리되었습니다</translation>
+        <translation>정확히 한 번 처리되었습니다</translation>
     </message>
     <message>
         <source>Processed, but there is no record</source>
@@ -5710,35 +5742,35 @@ in progress</source>
     </message>
     <message>
         <source>Not safe here: an effect was duplicated</source>
-        <translation>안전하지 않습니다: 중복이 생겼습니다</translation>
+        <translation>안전하지 않습니다: 효과가 중복되었습니다</translation>
     </message>
     <message>
         <source>Not safe here: an effect was lost</source>
-        <translation>안전하지 않습니다: 유실이 생겼습니다</translation>
+        <translation>안전하지 않습니다: 효과가 유실되었습니다</translation>
     </message>
     <message>
         <source>Choose a design, click a kill point in the step diagram, and press Run. A real worker process is killed there, and the client retries.</source>
-        <translation>설계를 고르고 단계 사이의 종료 지점을 누른 뒤 실행하세요. worker 프로세스가 그 자리에서 실제로 강제 종료되고 클라이언트가 다시 시도합니다.</translation>
+        <translation>설계를 고르고 단계 그림에서 종료 지점을 클릭한 뒤 ‘실행’을 누르세요. 실제 worker 프로세스가 그 지점에서 강제 종료되고 클라이언트가 재시도합니다.</translation>
     </message>
     <message>
-        <source>Worker %1 was killed during %2, before file operation %3: %4.</source>
-        <translation>worker 프로세스(%1)가 %2 도중에 강제 종료되었습니다. 파일 연산 %3 직전이었습니다: %4.</translation>
+        <source>The worker with PID %1 was killed during %2, before file operation %3: %4.</source>
+        <translation>worker(PID %1)가 %2 도중에 강제 종료되었습니다. 파일 연산 %3 직전이었습니다: %4.</translation>
     </message>
     <message>
         <source>It had already written a complete commit, so its changes survived.</source>
-        <translation>그때까지 쓴 내용만으로 커밋이 완성되어 그대로 남았습니다.</translation>
+        <translation>커밋을 끝까지 기록한 뒤여서 변경이 유지되었습니다.</translation>
     </message>
     <message>
         <source>It had not written a complete commit, so those changes were discarded.</source>
-        <translation>그때까지 쓴 내용으로는 커밋이 완성되지 않아 아무것도 남지 않았습니다.</translation>
+        <translation>커밋을 끝까지 기록하지 못해 해당 변경은 폐기되었습니다.</translation>
     </message>
     <message>
         <source>The WAL contained the complete commit, but the shared-memory index had not been updated. Because another connection was open, SQLite used that index instead of rereading the WAL, and did not see the commit.</source>
-        <translation>그때 WAL에는 커밋이 모두 쓰여 있었지만, 공유 메모리의 색인에는 아직 반영되지 않았습니다. 다른 연결이 열려 있어서 SQLite는 WAL을 새로 읽지 않고 이 색인을 따랐고, 그래서 커밋을 알아보지 못했습니다.</translation>
+        <translation>WAL에는 커밋이 모두 기록되었지만 공유 메모리 인덱스는 갱신되지 않았습니다. 다른 연결이 열려 있어 SQLite가 WAL을 다시 읽지 않고 이 인덱스를 사용했으므로 커밋이 보이지 않았습니다.</translation>
     </message>
     <message>
         <source>Its inserts were never committed, so they had no effect.</source>
-        <translation>넣은 내용은 커밋하지 않아 확정되지 않았습니다.</translation>
+        <translation>삽입한 행은 커밋되지 않아 반영되지 않았습니다.</translation>
     </message>
     <message>
         <source>Both the job and the record had been committed.</source>
@@ -5750,11 +5782,11 @@ in progress</source>
     </message>
     <message>
         <source>The job had been committed together with its request ID.</source>
-        <translation>작업은 커밋되었고, 요청 번호가 함께 저장되어 있습니다.</translation>
+        <translation>작업이 요청 번호와 함께 커밋된 뒤였습니다.</translation>
     </message>
     <message>
         <source>The job had been committed, and its key was in the cache.</source>
-        <translation>작업은 커밋되었고, 캐시에도 키가 들어간 뒤였습니다.</translation>
+        <translation>작업은 커밋되었고 캐시에도 키가 저장된 뒤였습니다.</translation>
     </message>
     <message>
         <source>%1 of %2 jobs (one per item) had been committed, without a record.</source>
@@ -5770,27 +5802,27 @@ in progress</source>
     </message>
     <message>
         <source>It left a hot journal (%1 bytes), which the next reader used to roll back the transaction.</source>
-        <translation>파일 옆에 %1바이트의 핫 저널이 남았고, 다음에 파일을 연 쪽이 이 저널로 트랜잭션을 되돌렸습니다.</translation>
+        <translation>핫 저널(%1바이트)이 남았고, 다음에 파일을 읽은 연결이 이 저널로 트랜잭션을 롤백했습니다.</translation>
     </message>
     <message>
         <source>The journal (%1 bytes) still had a zeroed header. Nothing had been written to the database yet, so SQLite ignored the journal.</source>
-        <translation>파일 옆에 남은 저널(%1바이트)의 헤더는 아직 0이었습니다. 데이터베이스에는 아무것도 쓰기 전이어서, SQLite는 이 저널을 사용하지 않았습니다.</translation>
+        <translation>저널(%1바이트)의 헤더는 아직 0으로 채워져 있었습니다. 데이터베이스에 아무것도 쓰기 전이어서 SQLite는 저널을 무시했습니다.</translation>
     </message>
     <message>
         <source>The email had been sent. A rollback cannot undo an external effect.</source>
-        <translation>메일은 이미 나갔습니다. 데이터베이스 밖의 일이라 ROLLBACK으로 되돌릴 수 없습니다.</translation>
+        <translation>메일은 이미 발송되었습니다. 외부 효과는 롤백으로 되돌릴 수 없습니다.</translation>
     </message>
     <message>
         <source>The charge had been made. A rollback cannot undo an external effect.</source>
-        <translation>결제는 이미 되었습니다. 데이터베이스 밖의 일이라 ROLLBACK으로 되돌릴 수 없습니다.</translation>
+        <translation>결제는 이미 처리되었습니다. 외부 효과는 롤백으로 되돌릴 수 없습니다.</translation>
     </message>
     <message>
         <source>The key was already in the cache. A rollback cannot undo an external effect.</source>
-        <translation>캐시에는 키가 이미 들어갔습니다. 데이터베이스 밖의 일이라 ROLLBACK으로 되돌릴 수 없습니다.</translation>
+        <translation>키는 이미 캐시에 저장되었습니다. 외부 효과는 롤백으로 되돌릴 수 없습니다.</translation>
     </message>
     <message>
         <source>Its reply was lost in flight.</source>
-        <translation>응답은 도중에 사라졌습니다.</translation>
+        <translation>응답은 전송 중에 유실되었습니다.</translation>
     </message>
     <message>
         <source>The client had already received the reply.</source>
@@ -5798,27 +5830,27 @@ in progress</source>
     </message>
     <message>
         <source>The message had been sent but not marked as sent, so the next relay sees it as unsent.</source>
-        <translation>메시지는 보냈지만, 보냈다는 표시는 하지 못했습니다. 다음 전달 프로세스는 이미 보낸 줄 모릅니다.</translation>
+        <translation>메시지를 보냈지만 발송 완료로 표시하지 못해, 다음 전달 프로세스는 미발송 메시지로 취급합니다.</translation>
     </message>
     <message>
         <source>The message had been marked as sent but never sent, so the next relay skips it.</source>
-        <translation>메시지를 보냈다고 표시했지만 실제로는 보내지 못했습니다. 다음 전달 프로세스는 이 메시지를 건너뜁니다.</translation>
+        <translation>메시지를 발송 완료로 표시했지만 보내지는 못해, 다음 전달 프로세스는 이 메시지를 건너뜁니다.</translation>
     </message>
     <message>
         <source>The message had been sent and marked as sent, so no work remained.</source>
-        <translation>메시지를 보내고 표시까지 마쳐, 남은 일이 없었습니다.</translation>
+        <translation>메시지 발송과 발송 완료 표시를 모두 마쳐 남은 처리가 없었습니다.</translation>
     </message>
     <message>
         <source>Requests lost: %1. Replies lost: %2.</source>
-        <translation>가는 도중 사라진 메시지: 요청 %1개, 응답 %2개.</translation>
+        <translation>유실된 메시지: 요청 %1개, 응답 %2개.</translation>
     </message>
     <message>
         <source>Requests duplicated: %1. Replies duplicated: %2.</source>
-        <translation>가는 도중 둘로 늘어난 메시지: 요청 %1개, 응답 %2개.</translation>
+        <translation>중복된 메시지: 요청 %1개, 응답 %2개.</translation>
     </message>
     <message>
         <source>Delayed messages still in flight: %1.</source>
-        <translation>붙잡아 두어 아직 도착하지 않은 메시지: %1개.</translation>
+        <translation>지연되어 아직 전송 중인 메시지: %1개.</translation>
     </message>
     <message>
         <source>The client has not received a reply.</source>
@@ -5826,7 +5858,7 @@ in progress</source>
     </message>
     <message>
         <source>A reply arrived after the client had stopped waiting.</source>
-        <translation>클라이언트가 더는 기다리지 않을 때 응답이 왔습니다.</translation>
+        <translation>클라이언트의 대기가 끝난 뒤에 응답이 도착했습니다.</translation>
     </message>
     <message>
         <source>%1 took over the key because its lease had expired, inserted the job, and returned NEW with job ID %2.</source>
@@ -5846,15 +5878,15 @@ in progress</source>
     </message>
     <message>
         <source>%1 found the in-progress record and its job. It resumed where the last attempt had stopped and returned NEW with job ID %2.</source>
-        <translation>%1에서는 ‘처리 중’인 기록과 그 작업을 찾아, 지난 시도가 멈춘 곳부터 이어서 하고 작업 번호(%2)와 함께 NEW로 응답했습니다.</translation>
+        <translation>%1에서는 ‘처리 중’ 기록과 그 작업을 찾아, 이전 시도가 중단된 지점부터 이어서 처리하고 작업 번호(%2)와 함께 NEW로 응답했습니다.</translation>
     </message>
     <message>
         <source>%1 called the payment service again. The service recognised the idempotency key and did not charge again.</source>
-        <translation>%1에서는 결제 서비스를 다시 호출했습니다. 서비스가 멱등성 키를 알아보아 다시 결제되지는 않았습니다.</translation>
+        <translation>%1에서는 결제 서비스를 다시 호출했습니다. 서비스가 같은 멱등성 키를 감지해 다시 결제하지 않았습니다.</translation>
     </message>
     <message>
         <source>%1 inserted the job with its idempotency key. No other job had that key, so it returned NEW with job ID %2.</source>
-        <translation>%1에서는 작업을 요청의 키와 함께 저장했습니다. 같은 키의 작업이 없었으므로 작업 번호(%2)와 함께 NEW로 응답했습니다.</translation>
+        <translation>%1에서는 작업을 멱등성 키와 함께 삽입했습니다. 같은 키의 작업이 없었으므로 작업 번호(%2)와 함께 NEW로 응답했습니다.</translation>
     </message>
     <message>
         <source>%1 set the value and returned NEW with row ID %2.</source>
@@ -5870,59 +5902,59 @@ in progress</source>
     </message>
     <message>
         <source>%1 inserted the job before checking for a duplicate, then returned %2.</source>
-        <translation>%1에서는 이미 처리한 요청인지 확인하기 전에 작업부터 했습니다. 그다음에 보낸 응답: %2.</translation>
+        <translation>%1에서는 중복을 확인하기 전에 작업을 삽입했습니다. 그 뒤의 응답: %2.</translation>
     </message>
     <message>
         <source>%1 found the record, so it skipped the job and returned REPLAY with the stored job ID, %2.</source>
-        <translation>%1에서는 완료 기록이 있어 작업을 다시 하지 않고, 기록된 작업 번호(%2)와 함께 REPLAY로 응답했습니다.</translation>
+        <translation>%1에서는 완료 기록이 있어 작업을 건너뛰고, 저장된 작업 번호(%2)와 함께 REPLAY로 응답했습니다.</translation>
     </message>
     <message>
         <source>%1 found the result in the worker&apos;s memory, so it skipped the job and returned REPLAY with the original job ID, %2.</source>
-        <translation>%1에서는 worker의 메모리에 결과가 있어 작업을 다시 하지 않고, 첫 작업의 번호(%2)와 함께 REPLAY로 응답했습니다.</translation>
+        <translation>%1에서는 worker의 메모리에 결과가 있어 작업을 건너뛰고, 원래 작업 번호(%2)와 함께 REPLAY로 응답했습니다.</translation>
     </message>
     <message>
         <source>%1 found a job with the same key, so it added no job and returned REPLAY with job ID %2.</source>
-        <translation>%1에서는 같은 키의 작업이 이미 있어 다시 하지 않고, 그 작업 번호(%2)와 함께 REPLAY로 응답했습니다.</translation>
+        <translation>%1에서는 같은 키의 작업이 있어 작업을 추가하지 않고, 그 작업 번호(%2)와 함께 REPLAY로 응답했습니다.</translation>
     </message>
     <message>
         <source>%1 found the key in the cache, so it skipped the job and returned REPLAY with the cached result, %2.</source>
-        <translation>%1에서는 캐시에 이 키가 있어 작업을 하지 않고, 캐시에 있던 결과(%2)와 함께 REPLAY로 응답했습니다.</translation>
+        <translation>%1에서는 캐시에 키가 있어 작업을 건너뛰고, 캐시된 결과(%2)와 함께 REPLAY로 응답했습니다.</translation>
     </message>
     <message>
         <source>%1 found that another attempt had already completed the record, and returned REPLAY with job ID %2.</source>
-        <translation>%1에서 완료 기록을 완성하려 할 때는 다른 시도가 이미 완성한 뒤였습니다. 작업 번호(%2)와 함께 REPLAY로 응답했습니다.</translation>
+        <translation>%1에서는 다른 시도가 이미 기록을 완료한 것을 확인하고, 작업 번호(%2)와 함께 REPLAY로 응답했습니다.</translation>
     </message>
     <message>
         <source>%1 reused a request ID with a different payload: PAYLOAD_CONFLICT. It added no job and did not reveal the stored result.</source>
-        <translation>%1에서 쓴 요청 번호는 이미 다른 내용에 쓰인 번호였습니다: PAYLOAD_CONFLICT. 새 작업을 넣지도, 기존 결과를 돌려주지도 않았습니다.</translation>
+        <translation>%1에서는 같은 요청 번호를 다른 내용으로 재사용했습니다: PAYLOAD_CONFLICT. 작업을 추가하지 않았고 저장된 결과도 반환하지 않았습니다.</translation>
     </message>
     <message>
         <source>The two payloads are equivalent as JSON, but this design compares them as text, character by character.</source>
-        <translation>JSON으로 보면 두 내용은 같습니다. 하지만 이 설계는 내용을 글자 그대로 비교하므로 한 글자만 달라도 다른 내용입니다.</translation>
+        <translation>두 요청 내용은 JSON으로는 같지만, 이 설계는 문자열로 한 글자씩 비교합니다.</translation>
     </message>
     <message>
         <source>%1 found the database locked: BUSY. Nothing was done, and the client can retry.</source>
-        <translation>%1에서는 파일이 잠겨 있었습니다: BUSY. 처리된 것이 없으므로 클라이언트는 다시 요청해도 됩니다.</translation>
+        <translation>%1에서는 데이터베이스가 잠겨 있었습니다: BUSY. 처리된 것이 없으므로 클라이언트는 재시도할 수 있습니다.</translation>
     </message>
     <message>
         <source>%1 found the key still reserved: IN_PROGRESS. It added no job. The client should retry later.</source>
-        <translation>%1에서는 키가 아직 ‘처리 중’이었습니다: IN_PROGRESS. 작업은 하지 않았고, 클라이언트는 나중에 다시 요청해야 합니다.</translation>
+        <translation>%1에서는 키가 아직 예약된 상태였습니다: IN_PROGRESS. 작업은 추가하지 않았으며, 클라이언트는 나중에 재시도해야 합니다.</translation>
     </message>
     <message>
         <source>%1 found the key still reserved: IN_PROGRESS. It added no job. The client should retry when the lease expires in %2 s.</source>
-        <translation>%1에서는 키가 아직 ‘처리 중’이었습니다: IN_PROGRESS. 작업은 하지 않았고, 클라이언트는 임대 기간이 끝나는 %2초 뒤에 다시 요청해야 합니다.</translation>
+        <translation>%1에서는 키가 아직 예약된 상태였습니다: IN_PROGRESS. 작업은 추가하지 않았으며, 클라이언트는 임대 기간이 끝나는 %2초 뒤에 재시도해야 합니다.</translation>
     </message>
     <message>
         <source>%1 lost the race to reserve the key: IN_PROGRESS. It added no job. The client should retry later.</source>
-        <translation>%1에서는 다른 시도가 키를 먼저 예약했습니다: IN_PROGRESS. 작업은 하지 않았고, 클라이언트는 나중에 다시 요청해야 합니다.</translation>
+        <translation>%1에서는 다른 시도가 키를 먼저 예약했습니다: IN_PROGRESS. 작업은 추가하지 않았으며, 클라이언트는 나중에 재시도해야 합니다.</translation>
     </message>
     <message>
         <source>%1 tried to insert a record whose key already existed. The primary key rejected it: KEY_TAKEN. SQLite undid only that INSERT.</source>
-        <translation>%1에서 완료 기록을 저장하려 할 때는 같은 키의 기록이 이미 있었습니다. 기본 키가 두 번째 기록을 거절했습니다: KEY_TAKEN. SQLite는 실패한 INSERT 문만 되돌렸습니다.</translation>
+        <translation>%1에서는 키가 이미 있는 완료 기록을 삽입하려다 기본 키 제약으로 거절되었습니다: KEY_TAKEN. SQLite는 그 INSERT 문만 취소했습니다.</translation>
     </message>
     <message>
         <source>%1 no longer held the key: KEY_TAKEN. Its lease had expired and another attempt had taken over.</source>
-        <translation>%1에서는 임대 기간이 끝나 다른 시도에 키를 빼앗겼습니다: KEY_TAKEN.</translation>
+        <translation>%1에서는 임대 기간이 끝나 키가 다른 시도로 넘어간 뒤였습니다: KEY_TAKEN.</translation>
     </message>
     <message>
         <source>This corresponds to HTTP status %1 in the IETF draft “The Idempotency-Key HTTP Header Field”.</source>
@@ -5930,47 +5962,47 @@ in progress</source>
     </message>
     <message>
         <source>A step failed, and any uncommitted changes were rolled back: %1</source>
-        <translation>단계 하나가 실패했고, 커밋하지 않은 내용은 되돌려졌습니다: %1</translation>
+        <translation>단계가 실패해 커밋하지 않은 변경이 롤백되었습니다: %1</translation>
     </message>
     <message>
         <source>Another program changed the file during the run. Its rows are counted too, so the result reflects both.</source>
-        <translation>그사이 다른 프로그램도 파일을 바꿨습니다. 그 프로그램이 넣은 행도 함께 세므로, 양쪽이 함께 만든 결과입니다.</translation>
+        <translation>실행 중에 다른 프로그램이 파일을 변경했습니다. 그 프로그램의 행도 집계되므로 결과에는 양쪽의 변경이 모두 반영됩니다.</translation>
     </message>
     <message>
         <source>The client received a success reply, but another program has since deleted the request&apos;s rows.</source>
-        <translation>클라이언트는 처리되었다는 응답을 받았지만 지금은 아무것도 남아 있지 않습니다. 다른 프로그램이 지웠습니다.</translation>
+        <translation>클라이언트는 성공 응답을 받았지만, 그 뒤 다른 프로그램이 이 요청의 행을 삭제했습니다.</translation>
     </message>
     <message>
         <source>The request took effect exactly once: one job and one record.</source>
-        <translation>요청은 한 번만 처리되어 작업과 완료 기록이 하나씩 있습니다.</translation>
+        <translation>요청이 정확히 한 번 반영되어 작업과 완료 기록이 하나씩 있습니다.</translation>
     </message>
     <message>
         <source>The request took effect exactly once: one job exists, and a retry finds or replaces that row.</source>
-        <translation>요청의 효과는 한 번만 남았습니다. 작업은 하나이고, 재시도는 같은 행을 찾거나 덮어쓸 뿐입니다.</translation>
+        <translation>요청이 정확히 한 번 반영되었습니다. 작업은 하나이고, 재시도는 그 행을 찾거나 덮어씁니다.</translation>
     </message>
     <message>
         <source>The request took effect exactly once: one job exists, and its key is in the cache.</source>
-        <translation>요청은 한 번만 처리되어, 작업이 하나 있고 캐시에 키가 있습니다.</translation>
+        <translation>요청이 정확히 한 번 반영되어 작업이 하나 있고 캐시에 키가 있습니다.</translation>
     </message>
     <message>
         <source>Each request took effect exactly once.</source>
-        <translation>요청마다 한 번만 처리되었습니다.</translation>
+        <translation>각 요청이 정확히 한 번 반영되었습니다.</translation>
     </message>
     <message>
         <source>Each request took effect exactly once, with one job and one record.</source>
-        <translation>요청마다 한 번만 처리되어 작업과 완료 기록이 하나씩 있습니다.</translation>
+        <translation>각 요청이 정확히 한 번 반영되어 작업과 완료 기록이 하나씩 있습니다.</translation>
     </message>
     <message>
         <source>Each of the %1 items was processed once: one job per item and one record for the request.</source>
-        <translation>항목 %1개가 모두 한 번씩 처리되어 작업이 항목마다 하나씩, 완료 기록은 전체에 하나 있습니다.</translation>
+        <translation>항목 %1개가 한 번씩 처리되었습니다. 작업은 항목마다 하나, 완료 기록은 요청에 하나입니다.</translation>
     </message>
     <message>
         <source>One email was sent.</source>
-        <translation>메일은 한 통 나갔습니다.</translation>
+        <translation>메일은 한 통 발송되었습니다.</translation>
     </message>
     <message>
         <source>One charge was made.</source>
-        <translation>결제는 한 번 되었습니다.</translation>
+        <translation>결제는 한 건 처리되었습니다.</translation>
     </message>
     <message>
         <source>Its message is still waiting in the outbox.</source>
@@ -5978,51 +6010,51 @@ in progress</source>
     </message>
     <message>
         <source>Retrying has no further effect.</source>
-        <translation>다시 요청해도 더 생기는 것은 없습니다.</translation>
+        <translation>재시도해도 추가 효과는 없습니다.</translation>
     </message>
     <message>
         <source>The job exists but has no record. A retry will find no record and insert the job again.</source>
-        <translation>작업은 있는데 완료 기록이 없습니다. 다시 요청하면 서버는 기록을 찾지 못해 작업을 또 합니다.</translation>
+        <translation>작업은 있지만 완료 기록이 없습니다. 재시도하면 기록을 찾지 못해 작업을 다시 삽입합니다.</translation>
     </message>
     <message>
         <source>The record exists but its job does not. A retry will find the record and never insert the job.</source>
-        <translation>완료 기록은 있는데 작업이 없습니다. 다시 요청해도 서버는 기록을 보고 작업을 하지 않습니다.</translation>
+        <translation>완료 기록은 있지만 작업이 없습니다. 재시도해도 기록이 있으므로 작업을 삽입하지 않습니다.</translation>
     </message>
     <message>
         <source>The job exists, but its record is stuck in progress. Every retry gets IN_PROGRESS, so the client never learns the result.</source>
-        <translation>작업은 있는데 기록은 계속 ‘처리 중’입니다. 재시도할 때마다 나중에 다시 오라는 응답만 받고, 아무도 결과를 알 수 없습니다.</translation>
+        <translation>작업은 있지만 기록이 ‘처리 중’ 상태로 막혀 있습니다. 재시도할 때마다 IN_PROGRESS 응답을 받으므로 클라이언트는 결과를 알 수 없습니다.</translation>
     </message>
     <message>
         <source>The record is in progress, but no worker is handling the request and there is no lease to release the key. Every retry gets IN_PROGRESS.</source>
-        <translation>기록은 ‘처리 중’인데 처리하는 worker가 없고, 임대 기간도 없어 키가 풀리지 않습니다. 재시도할 때마다 나중에 다시 오라는 응답만 받습니다.</translation>
+        <translation>기록은 ‘처리 중’이지만 처리하는 worker가 없고, 임대가 없어 키도 해제되지 않습니다. 재시도할 때마다 IN_PROGRESS 응답을 받습니다.</translation>
     </message>
     <message>
         <source>The job exists, its record is in progress, and no client is still retrying. A retry after the lease expires would take over the key and insert the job again.</source>
-        <translation>작업은 있는데 기록은 ‘처리 중’이고, 더 요청하는 클라이언트도 없습니다. 임대 기간이 끝난 뒤 재시도한다면 키를 넘겨받아 작업을 또 하게 됩니다.</translation>
+        <translation>작업은 있고 기록은 ‘처리 중’이며, 재시도 중인 클라이언트는 없습니다. 임대 기간이 끝난 뒤 재시도하면 키를 넘겨받아 작업을 다시 삽입합니다.</translation>
     </message>
     <message>
         <source>The key is in progress, but no worker is handling it and no client is still retrying. A retry after the lease expires would take over the key and insert the job.</source>
-        <translation>키는 ‘처리 중’인데 처리하는 worker가 없고, 더 요청하는 클라이언트도 없습니다. 임대 기간이 끝난 뒤 재시도한다면 키를 넘겨받아 작업을 하게 됩니다.</translation>
+        <translation>키는 ‘처리 중’이지만 처리하는 worker도, 재시도 중인 클라이언트도 없습니다. 임대 기간이 끝난 뒤 재시도하면 키를 넘겨받아 작업을 삽입합니다.</translation>
     </message>
     <message>
         <source>The job exists, its record is in progress, and no client is still retrying. A retry would resume where the last attempt stopped.</source>
-        <translation>작업은 있는데 기록은 ‘처리 중’이고, 더 요청하는 클라이언트도 없습니다. 재시도한다면 지난 시도가 멈춘 곳부터 이어서 하게 됩니다.</translation>
+        <translation>작업은 있고 기록은 ‘처리 중’이며, 재시도 중인 클라이언트는 없습니다. 재시도하면 이전 시도가 중단된 지점부터 이어서 처리합니다.</translation>
     </message>
     <message>
         <source>An email was sent for a job that does not exist.</source>
-        <translation>메일은 나갔는데, 메일에서 알린 작업은 없습니다.</translation>
+        <translation>존재하지 않는 작업에 대한 메일이 발송되었습니다.</translation>
     </message>
     <message>
         <source>The charge was made, but the database has no record of it. Reconciling the service&apos;s charges with the records would reveal it.</source>
-        <translation>결제는 되었는데 완료 기록이 없습니다. 결제 서비스의 목록과 완료 기록을 맞춰 보면(대사) 드러납니다.</translation>
+        <translation>결제는 처리되었지만 데이터베이스에 기록이 없습니다. 결제 서비스의 내역과 완료 기록을 대사하면 찾을 수 있습니다.</translation>
     </message>
     <message>
         <source>The job and record exist, but no email was sent. A retry replays the stored result and does not send the email either.</source>
-        <translation>작업과 완료 기록은 있는데 메일이 나가지 않았습니다. 다시 요청하면 기록에 있는 결과만 돌려받고, 메일은 그때도 나가지 않습니다.</translation>
+        <translation>작업과 완료 기록은 있지만 메일이 발송되지 않았습니다. 재시도해도 저장된 결과만 반환할 뿐 메일은 보내지 않습니다.</translation>
     </message>
     <message>
         <source>The job and record exist, but no charge was made. A retry replays the stored result and does not make the charge either.</source>
-        <translation>작업과 완료 기록은 있는데 결제가 되지 않았습니다. 다시 요청하면 기록에 있는 결과만 돌려받고, 결제는 그때도 되지 않습니다.</translation>
+        <translation>작업과 완료 기록은 있지만 결제되지 않았습니다. 재시도해도 저장된 결과만 반환할 뿐 결제하지는 않습니다.</translation>
     </message>
     <message>
         <source>The same request was processed %1 times.</source>
@@ -6034,19 +6066,19 @@ in progress</source>
     </message>
     <message>
         <source>%1 used a different request ID, so the server treated it as a new request.</source>
-        <translation>%1에서는 요청 번호가 달라, 서버가 새 요청으로 여겼습니다.</translation>
+        <translation>%1에서는 요청 번호가 달라 서버가 새 요청으로 처리했습니다.</translation>
     </message>
     <message>
         <source>%1 inserted the job again without first checking for a record.</source>
-        <translation>%1에서 완료 기록을 먼저 확인하지 않고 작업을 또 했습니다.</translation>
+        <translation>%1에서는 완료 기록을 먼저 확인하지 않고 작업을 다시 삽입했습니다.</translation>
     </message>
     <message>
         <source>%1 found no record of the first job, so it inserted the job again.</source>
-        <translation>%1에서는 첫 작업의 완료 기록이 없어 작업을 또 했습니다.</translation>
+        <translation>%1에서는 첫 작업의 완료 기록이 없어 작업을 다시 삽입했습니다.</translation>
     </message>
     <message>
         <source>The record had been deleted in the meantime, so the server could not detect the duplicate. A request is idempotent only while its record is retained.</source>
-        <translation>그사이 완료 기록이 지워져, 이미 처리했는지 알 수 없었습니다. 멱등성은 완료 기록을 보관하는 동안만 보장됩니다.</translation>
+        <translation>그사이 완료 기록이 삭제되어 서버가 중복을 감지하지 못했습니다. 멱등성은 완료 기록을 보관하는 동안만 보장됩니다.</translation>
     </message>
     <message>
         <source>%1 checked for a record before the other attempt had stored one: a check-then-act race condition.</source>
@@ -6058,67 +6090,67 @@ in progress</source>
     </message>
     <message>
         <source>It committed its job before its record, so the primary key could not prevent the duplicate.</source>
-        <translation>작업을 완료 기록보다 먼저 커밋했으므로, 기본 키로 막기에는 이미 늦었습니다.</translation>
+        <translation>작업을 완료 기록보다 먼저 커밋했으므로 기본 키로도 중복을 막을 수 없었습니다.</translation>
     </message>
     <message>
         <source>The same message was sent %1 times. The outbox delivers at least once, and the receiver did not deduplicate.</source>
-        <translation>같은 메시지가 %1번 나갔습니다. 아웃박스는 최소 한 번 전달하는데, 받는 쪽이 중복을 제거하지 않았습니다.</translation>
+        <translation>같은 메시지가 %1번 발송되었습니다. 아웃박스는 최소 한 번 전달하는데, 받는 쪽이 중복을 제거하지 않았습니다.</translation>
     </message>
     <message>
         <source>Two relays read it from the outbox before either had marked it as sent.</source>
-        <translation>전달 프로세스 둘이 같은 메시지를 골랐고, 그때까지 어느 쪽도 보냈다고 표시하지 않았습니다.</translation>
+        <translation>발송 완료로 표시되기 전에 두 전달 프로세스가 모두 아웃박스에서 이 메시지를 읽었습니다.</translation>
     </message>
     <message>
         <source>The email was sent %1 times, each time by a different attempt.</source>
-        <translation>메일이 %1번 나갔습니다. 시도마다 메일을 보냈기 때문입니다.</translation>
+        <translation>메일이 서로 다른 시도에서 %1번 발송되었습니다.</translation>
     </message>
     <message>
         <source>The email had no message ID, so the receiver could not deduplicate it.</source>
-        <translation>메일에 번호가 없어, 받는 쪽은 같은 메일인지 알 수 없었습니다.</translation>
+        <translation>메일에 메시지 번호가 없어 받는 쪽이 중복을 제거할 수 없었습니다.</translation>
     </message>
     <message>
         <source>The charge was made %1 times, each time by a different attempt.</source>
-        <translation>결제가 %1번 되었습니다. 각각 다른 시도에서 결제했습니다.</translation>
+        <translation>서로 다른 시도에서 %1번 결제되었습니다.</translation>
     </message>
     <message>
         <source>The payment service received no idempotency key, so it could not detect the duplicate.</source>
-        <translation>결제 서비스에 멱등성 키를 넘기지 않아, 서비스는 같은 요청인지 알 수 없었습니다.</translation>
+        <translation>결제 서비스가 멱등성 키를 받지 못해 중복을 감지할 수 없었습니다.</translation>
     </message>
     <message>
         <source>The server reported success before it had finished, and the remaining work was never done. A client that got a reply does not retry.</source>
-        <translation>아직 다 처리하지 않았는데 클라이언트는 처리됐다는 응답을 받았고, 남은 단계는 끝내 실행되지 않았습니다. 응답을 받은 클라이언트는 다시 요청하지 않습니다.</translation>
+        <translation>서버가 처리를 마치기 전에 성공 응답을 보냈고, 남은 단계는 실행되지 않았습니다. 응답을 받은 클라이언트는 재시도하지 않습니다.</translation>
     </message>
     <message>
         <source>The client received a success reply, but an older request arrived later and overwrote the value.</source>
-        <translation>클라이언트는 값을 설정했다는 응답을 받았습니다. 그 뒤에 더 오래된 요청이 늦게 와서 자기 값으로 바꿔 놓았습니다.</translation>
+        <translation>클라이언트는 성공 응답을 받았지만, 이전 요청이 뒤늦게 도착해 값을 덮어썼습니다.</translation>
     </message>
     <message>
         <source>The client received a success reply, but the job does not exist. Retrying cannot fix this while the server remembers the request ID.</source>
-        <translation>클라이언트는 처리되었다는 응답을 받았지만 파일에 그 작업이 없습니다. 서버가 이 요청 번호를 기억하는 한 다시 요청해도 작업은 생기지 않습니다.</translation>
+        <translation>클라이언트는 성공 응답을 받았지만 작업이 없습니다. 서버에 요청 번호가 남아 있는 한 재시도로는 복구되지 않습니다.</translation>
     </message>
     <message>
         <source>The client received a success reply, but the job is missing for %1 of %2 items. Retrying cannot fix this while the record exists.</source>
-        <translation>클라이언트는 모두 처리됐다는 응답을 받았습니다. 하지만 항목 %2개 중 %1개에는 작업이 없습니다. 기록이 남아 있는 한 다시 요청해도 채워지지 않습니다.</translation>
+        <translation>클라이언트는 성공 응답을 받았지만 항목 %2개 중 %1개의 작업이 없습니다. 완료 기록이 남아 있는 한 재시도로는 복구되지 않습니다.</translation>
     </message>
     <message>
         <source>The client received a success reply, but no email was sent. The message is marked as sent, so no relay will send it.</source>
-        <translation>클라이언트는 처리되었다는 응답을 받았습니다. 그러나 메시지에는 보냈다는 표시만 있고 메일은 나가지 않았으며, 이제 보낼 프로세스도 없습니다.</translation>
+        <translation>클라이언트는 성공 응답을 받았지만 메일은 발송되지 않았습니다. 메시지가 발송 완료로 표시되어 있어 어떤 전달 프로세스도 보내지 않습니다.</translation>
     </message>
     <message>
         <source>The client received a success reply, but no email was sent. Every retry replays the stored result, so the email will never be sent.</source>
-        <translation>클라이언트는 처리되었다는 응답을 받았지만 메일은 나가지 않았습니다. 다시 요청해도 기록에 있는 결과만 돌려받으므로, 메일은 끝내 나가지 않습니다.</translation>
+        <translation>클라이언트는 성공 응답을 받았지만 메일은 발송되지 않았습니다. 재시도해도 저장된 결과만 반환하므로 메일은 끝내 발송되지 않습니다.</translation>
     </message>
     <message>
         <source>The client received a success reply, but no charge was made. Every retry replays the stored result; only reconciliation with the payment service reveals the missing charge.</source>
-        <translation>클라이언트는 처리되었다는 응답을 받았지만 결제는 되지 않았습니다. 다시 요청해도 기록에 있는 결과만 돌려받으므로, 결제 서비스의 목록과 맞춰 보아야(대사) 빠진 결제가 드러납니다.</translation>
+        <translation>클라이언트는 성공 응답을 받았지만 결제되지 않았습니다. 재시도해도 저장된 결과만 반환하므로, 누락된 결제는 결제 서비스와 대사해야만 찾을 수 있습니다.</translation>
     </message>
     <message>
         <source>The client received a success reply, but reconciliation found no record for the charge and refunded it.</source>
-        <translation>클라이언트는 모두 끝났다는 응답을 받았지만, 결제 기록을 맞춰 볼 때 그 결제의 완료 기록이 없어 환불되었습니다.</translation>
+        <translation>클라이언트는 성공 응답을 받았지만, 대사에서 그 결제의 완료 기록을 찾지 못해 환불했습니다.</translation>
     </message>
     <message>
         <source>The service call failed after the request had already been recorded as complete.</source>
-        <translation>외부 서비스 호출은 실패했는데, 기록에는 이미 모두 처리된 것으로 남아 있었습니다.</translation>
+        <translation>요청이 이미 완료로 기록된 뒤에 외부 서비스 호출이 실패했습니다.</translation>
     </message>
     <message>
         <source>Attempt %1</source>
@@ -6130,7 +6162,7 @@ in progress</source>
     </message>
     <message>
         <source>The request is so old that its record may have been deleted: EXPIRED. It was rejected and had no effect. The client must check some other way whether an earlier attempt succeeded.</source>
-        <translation>요청을 처음 보낸 지 너무 오래되어 완료 기록이 지워졌을 수 있습니다: EXPIRED. 거절했고 아무것도 처리하지 않았습니다. 전에 처리되었는지는 클라이언트가 다른 방법으로 확인해야 합니다.</translation>
+        <translation>요청이 너무 오래되어 완료 기록이 삭제되었을 수 있습니다: EXPIRED. 요청은 거절되었고 효과는 없습니다. 이전 시도의 성공 여부는 클라이언트가 다른 방법으로 확인해야 합니다.</translation>
     </message>
     <message>
         <source>The version check failed because another request had changed the value: EXPIRED. This request was rejected, and the newer value remains.</source>
@@ -6138,22 +6170,26 @@ in progress</source>
     </message>
     <message>
         <source>Exactly one job exists. Its record has been deleted, but a retry this late is rejected rather than processed again.</source>
-        <translation>작업은 하나뿐입니다. 완료 기록은 지워졌지만, 이렇게 늦게 온 요청은 다시 처리하지 않고 거절합니다.</translation>
+        <translation>작업은 정확히 하나입니다. 완료 기록은 삭제되었지만, 이렇게 늦은 재시도는 다시 처리하지 않고 거절합니다.</translation>
     </message>
     <message>
         <source>When a process is killed, the outcome is the same at every synchronous level: the writes survive in the operating system&apos;s page cache. The level affects the outcome only in an OS crash or power cut.</source>
-        <translation>프로세스가 강제 종료될 때는 synchronous 수준과 관계없이 결과가 같습니다. 이미 쓴 내용은 운영체제의 페이지 캐시에 남기 때문입니다. 결과는 운영체제가 멈추거나 전원이 끊길 때만 달라집니다.</translation>
+        <translation>프로세스가 강제 종료될 때는 synchronous 수준과 관계없이 결과가 같습니다. 이미 쓴 내용은 운영체제의 페이지 캐시에 남기 때문입니다. 이 수준은 운영체제가 비정상 종료되거나 전원이 끊길 때만 결과에 영향을 줍니다.</translation>
+    </message>
+    <message>
+        <source>Jobs or emails from an earlier run that may belong to this request: %1. They have no request ID, so the verdict does not count them.</source>
+        <translation>이전 실행이 남긴 작업이나 메일 중 이 요청의 것일 수 있는 것이 %1건 있습니다. 요청 번호가 없어 판정에는 넣지 않았습니다.</translation>
     </message>
 </context>
 <context>
     <name>Window</name>
     <message>
         <source>--size: invalid value “%1”; expected WIDTHxHEIGHT, for example 1366x768</source>
-        <translation>--size: ‘%1’: 1366x768처럼 너비x높이여야 합니다</translation>
+        <translation>--size: 잘못된 값 ‘%1’. 1366x768처럼 ‘너비x높이’ 형식이어야 합니다</translation>
     </message>
     <message>
         <source>cannot open the window: no display is available; see retrylab --help for terminal commands</source>
-        <translation>창을 띄울 디스플레이가 없습니다. 터미널에서 되는 일은 retrylab --help에 있습니다</translation>
+        <translation>디스플레이가 없어 창을 열 수 없습니다. 터미널 명령은 retrylab --help를 참고하세요</translation>
     </message>
     <message>
         <source>warning: --size has no effect without --picture</source>
@@ -6219,11 +6255,11 @@ in progress</source>
     </message>
     <message>
         <source>Switch language</source>
-        <translation>언어를 바꿉니다</translation>
+        <translation>언어 전환</translation>
     </message>
     <message>
         <source>System</source>
-        <translation>데스크톱을 따름</translation>
+        <translation>시스템 설정</translation>
     </message>
 </context>
 <context>
@@ -6254,11 +6290,11 @@ in progress</source>
     </message>
     <message>
         <source>All interleavings covered: %1 (workers: %2). Runs with real processes and files: %3.</source>
-        <translation>worker %2개의 실행 순서 %1가지 전부. 실제 파일에서 실제 프로세스로 %3번 실행했습니다.</translation>
+        <translation>worker %2개의 실행 순서 %1가지를 모두 확인했습니다. 실제 프로세스와 파일로 %3번 실행했습니다.</translation>
     </message>
     <message>
         <source>Incomplete. Interleavings so far: %1 (workers: %2). Runs with real processes and files: %3.</source>
-        <translation>미완료: 지금까지 worker %2개의 실행 순서 %1가지. 실제 파일에서 실제 프로세스로 %3번 실행했습니다.</translation>
+        <translation>미완료: 지금까지 worker %2개의 실행 순서 %1가지. 실제 프로세스와 파일로 %3번 실행했습니다.</translation>
     </message>
     <message>
         <source>Distinct states: %1.</source>
@@ -6266,23 +6302,23 @@ in progress</source>
     </message>
     <message>
         <source>Rounds with real processes and files: %1. Kills between file operations within a step: %2.</source>
-        <translation>실제 파일에서 실제 프로세스로 돌린 횟수: %1. 단계 안의 파일 연산 사이에서 종료한 횟수: %2.</translation>
+        <translation>실제 프로세스와 파일로 실행한 라운드: %1회. 단계 내부의 파일 연산 사이에서 강제 종료: %2번.</translation>
     </message>
     <message>
         <source>Service crashes: %1.</source>
-        <translation>외부 서비스가 종료된 횟수: %1.</translation>
+        <translation>외부 서비스 비정상 종료: %1번.</translation>
     </message>
     <message>
         <source>The lab controls the order of steps, so the results are deterministic. Locks and lock waits are reported by SQLite itself.</source>
-        <translation>누가 언제 진행할지는 한 단계씩 정해 주므로 언제나 같은 목록이 나옵니다. 누가 잠금을 잡고 누가 기다리는지는 SQLite가 알려 준 그대로입니다.</translation>
+        <translation>Retry Lab이 단계의 실행 순서를 제어하므로 결과는 항상 같습니다. 잠금과 잠금 대기는 SQLite가 직접 보고한 것입니다.</translation>
     </message>
     <message>
         <source>Each round chooses at random which worker runs next, which client times out and which process is killed. After three attempts, clients are left undisturbed until they get a reply. Every request is then checked in the file.</source>
-        <translation>매번 어느 worker가 진행하고, 어느 클라이언트가 타임아웃되고, 어느 프로세스가 종료될지를 무작위로 정합니다. 세 번 시도한 뒤에는 응답을 받을 때까지 방해하지 않습니다. 그런 다음 요청마다 파일에 무엇이 남았는지 확인합니다.</translation>
+        <translation>라운드마다 다음에 실행할 worker, 타임아웃될 클라이언트, 강제 종료할 프로세스를 무작위로 정합니다. 세 번 시도한 클라이언트에는 응답을 받을 때까지 장애를 주입하지 않습니다. 그런 다음 모든 요청의 결과를 파일에서 확인합니다.</translation>
     </message>
     <message>
         <source>Only kill points were tested. “Try to break it” runs the other tests.</source>
-        <translation>여기까지는 종료 지점만 시험했습니다. 나머지는 ‘허점 찾기’를 누르면 시험합니다.</translation>
+        <translation>종료 지점만 시험했습니다. 나머지 시험은 ‘허점 찾기’로 실행합니다.</translation>
     </message>
     <message>
         <source>Not tested yet</source>
@@ -6294,19 +6330,19 @@ in progress</source>
     </message>
     <message>
         <source>Testing every kill point.</source>
-        <translation>지점마다 강제 종료하고 있습니다.</translation>
+        <translation>모든 종료 지점을 시험하고 있습니다.</translation>
     </message>
     <message>
         <source>Testing every interleaving of two workers on one request.</source>
-        <translation>같은 요청을 동시에 처리하는 두 worker를 모든 순서로 실행하고 있습니다.</translation>
+        <translation>같은 요청을 처리하는 두 worker의 모든 실행 순서를 시험하고 있습니다.</translation>
     </message>
     <message>
         <source>Testing one client with dropped, duplicated and delayed messages.</source>
         <translation>클라이언트 하나로 메시지 유실, 중복, 지연을 시험하고 있습니다.</translation>
     </message>
     <message>
-        <source>Repeating with every kill point.</source>
-        <translation>여기에 모든 강제 종료를 더해 실행하고 있습니다.</translation>
+        <source>Testing every interleaving with a kill at each point.</source>
+        <translation>모든 종료 지점을 추가해 다시 시험하고 있습니다.</translation>
     </message>
     <message>
         <source>%1 Runs so far: %2; queued: %3.</source>
@@ -6314,19 +6350,19 @@ in progress</source>
     </message>
     <message>
         <source>all kills and races</source>
-        <translation>모든 종료 지점과 순서</translation>
+        <translation>모든 종료 지점과 경쟁</translation>
     </message>
     <message>
         <source>Test every kill point and every interleaving of two workers, using real processes</source>
-        <translation>실제 프로세스로, worker를 모든 지점에서 강제 종료하고 두 worker의 단계가 섞이는 모든 순서를 시험합니다</translation>
+        <translation>모든 종료 지점과 두 worker의 모든 실행 순서를 실제 프로세스로 시험합니다</translation>
     </message>
     <message>
         <source>interleavings</source>
-        <translation>worker들의 실행 순서</translation>
+        <translation>실행 순서</translation>
     </message>
     <message>
         <source>Run every interleaving of the workers’ steps, using real processes and files</source>
-        <translation>worker들의 단계가 섞일 수 있는 모든 순서를 실제 파일에서 실제 프로세스로 실행합니다</translation>
+        <translation>worker들의 모든 실행 순서를 실제 프로세스와 파일로 시험합니다</translation>
     </message>
     <message>
         <source>random kills</source>
@@ -6334,51 +6370,51 @@ in progress</source>
     </message>
     <message>
         <source>Repeatedly kill workers, the relay and services at random points while the clients retry</source>
-        <translation>클라이언트가 재시도하는 동안 worker, 전달 프로세스, 외부 서비스를 아무 지점에서나 강제 종료하기를 되풀이합니다</translation>
+        <translation>클라이언트가 재시도하는 동안 worker, 전달 프로세스, 외부 서비스를 무작위 지점에서 반복해 강제 종료합니다</translation>
     </message>
     <message>
         <source>Number of clients that send the same request concurrently, each to a separate worker</source>
-        <translation>이만큼의 클라이언트가 같은 요청을 동시에, 저마다 다른 worker에게 보냅니다</translation>
+        <translation>같은 요청을 각자 다른 worker에 동시에 보내는 클라이언트 수</translation>
     </message>
     <message>
         <source>with kills</source>
-        <translation>모든 강제 종료까지</translation>
+        <translation>강제 종료 포함</translation>
     </message>
     <message>
         <source>Also kill one worker at each point of every interleaving</source>
-        <translation>모든 실행 순서의 모든 자리에서 worker 하나를 강제 종료하는 경우까지 시험합니다</translation>
+        <translation>각 실행 순서의 모든 지점에서 worker 하나를 강제 종료하는 경우도 시험합니다</translation>
     </message>
     <message>
         <source>with message faults</source>
-        <translation>메시지가 사라지거나 두 번 오거나 늦는 경우도</translation>
+        <translation>메시지 장애 포함</translation>
     </message>
     <message>
         <source>Also drop, duplicate and delay requests and replies. The interleavings then cover one client making at most two attempts.</source>
-        <translation>요청과 응답이 사라지거나 두 번 오거나 늦을 수도 있습니다. 이때 실행 순서는 많아야 두 번 요청하는 클라이언트 하나에 대한 것입니다.</translation>
+        <translation>요청과 응답의 유실, 중복, 지연도 시험합니다. 이때 실행 순서는 클라이언트 하나가 최대 두 번 시도하는 경우를 다룹니다.</translation>
     </message>
     <message>
-        <source>run each in full</source>
-        <translation>하나하나 따로 실행</translation>
+        <source>do not merge states</source>
+        <translation>상태 병합 안 함</translation>
     </message>
     <message>
         <source>Run every interleaving from start to finish, even if it reaches a state already visited. When off, interleavings that reach the same state are merged, which gives the same result in fewer runs.</source>
-        <translation>이미 본 상태에 이르더라도 모든 실행 순서를 처음부터 끝까지 실행합니다. 끄면 같은 상태에 이른 실행 순서는 함께 이어 가므로, 더 적은 실행으로 같은 결과를 얻습니다.</translation>
+        <translation>이미 탐색한 상태에 도달하더라도 모든 실행 순서를 처음부터 끝까지 실행합니다. 끄면 같은 상태에 도달한 실행 순서를 병합하므로 더 적은 실행으로 같은 결과를 얻습니다.</translation>
     </message>
     <message>
         <source>Number of concurrent clients. They send different requests in some rounds and the same request in others.</source>
-        <translation>동시에 요청하는 클라이언트 수. 저마다 다른 요청을 보낼 때도 있고, 모두 같은 요청을 보낼 때도 있습니다</translation>
+        <translation>동시에 요청하는 클라이언트 수. 라운드에 따라 서로 다른 요청이나 같은 요청을 보냅니다.</translation>
     </message>
     <message>
         <source>Stop after this many workers have been killed</source>
-        <translation>worker를 이만큼 강제 종료하면 끝납니다</translation>
+        <translation>worker 강제 종료 횟수가 이 값에 도달하면 중지합니다</translation>
     </message>
     <message>
         <source>Random seed: the same seed produces the same kills</source>
-        <translation>무작위 선택은 모두 이 수에서 나옵니다. 시드가 같으면 종료되는 자리도 같습니다</translation>
+        <translation>난수 시드. 시드가 같으면 같은 지점에서 강제 종료됩니다</translation>
     </message>
     <message>
         <source>PRAGMA journal_mode: determines what a reader and a writer can do concurrently</source>
-        <translation>PRAGMA journal_mode: 읽는 쪽과 쓰는 쪽이 동시에 할 수 있는 일을 정합니다</translation>
+        <translation>PRAGMA journal_mode: 읽기와 쓰기를 어디까지 동시에 할 수 있는지 정합니다</translation>
     </message>
     <message>
         <source>Test my program…</source>
@@ -6386,7 +6422,7 @@ in progress</source>
     </message>
     <message>
         <source>Test your own program, written in any language</source>
-        <translation>직접 만든 프로그램을 시험합니다. 어떤 언어로 만들었든 됩니다</translation>
+        <translation>직접 만든 프로그램을 시험합니다. 작성한 언어는 상관없습니다</translation>
     </message>
     <message>
         <source>Test my program (Linux only)</source>
@@ -6413,15 +6449,15 @@ in progress</source>
     </message>
     <message>
         <source>After a kill, the client may never receive its result.</source>
-        <translation>종료 뒤에 클라이언트가 결과를 끝내 받지 못할 수 있습니다.</translation>
+        <translation>강제 종료 후 클라이언트가 결과를 끝내 받지 못할 수 있습니다.</translation>
     </message>
     <message>
         <source>Failures</source>
-        <translation>문제가 생기는 경우</translation>
+        <translation>실패 사례</translation>
     </message>
     <message>
         <source>Possible outcomes</source>
-        <translation>나올 수 있는 결과</translation>
+        <translation>가능한 결과</translation>
     </message>
     <message>
         <source>Request outcomes</source>
@@ -6429,7 +6465,7 @@ in progress</source>
     </message>
     <message>
         <source>Failures appear here as they are found…</source>
-        <translation>결함이 드러나는 대로 여기에 나타납니다…</translation>
+        <translation>실패가 발견되면 여기에 표시됩니다…</translation>
     </message>
     <message>
         <source>Running each interleaving…</source>
@@ -6437,47 +6473,47 @@ in progress</source>
     </message>
     <message>
         <source>Click “Try to break it” to see the possible outcomes.</source>
-        <translation>‘허점 찾기’를 누르면 어떻게 끝날 수 있는지 여기에 나옵니다.</translation>
+        <translation>‘허점 찾기’를 누르면 가능한 결과가 표시됩니다.</translation>
     </message>
     <message>
         <source>No single kill caused a failure.</source>
-        <translation>프로세스 하나를 종료하는 것만으로는 문제가 생기지 않았습니다.</translation>
+        <translation>강제 종료 한 번으로는 실패하지 않았습니다.</translation>
     </message>
     <message>
         <source>No failures found.</source>
-        <translation>결함이 발견되지 않았습니다.</translation>
+        <translation>실패가 발견되지 않았습니다.</translation>
     </message>
     <message>
         <source>A short counterexample for each failure will appear here.</source>
-        <translation>결함이 어떻게 생기는지 몇 단계의 과정으로 여기에 보여 줍니다.</translation>
+        <translation>실패마다 짧은 반례가 여기에 표시됩니다.</translation>
     </message>
     <message>
         <source>After the last kill, the first example of each failure is minimised.</source>
-        <translation>강제 종료가 끝나면 결함마다 처음 나온 과정을 짧게 간추립니다.</translation>
+        <translation>마지막 강제 종료가 끝나면 각 실패의 첫 사례를 최소화합니다.</translation>
     </message>
     <message>
         <source>No request had this outcome.</source>
-        <translation>이렇게 끝난 요청은 없습니다.</translation>
+        <translation>이 결과가 나온 요청은 없습니다.</translation>
     </message>
     <message>
         <source>Select a failure to see how it happens.</source>
-        <translation>결함을 고르면 어떻게 생기는지 보여 줍니다.</translation>
+        <translation>실패를 선택하면 발생 과정을 볼 수 있습니다.</translation>
     </message>
     <message>
         <source>No failures to show.</source>
-        <translation>보여 줄 결함이 없습니다.</translation>
+        <translation>표시할 실패가 없습니다.</translation>
     </message>
     <message>
         <source>Counterexamples found for this design, shortest first. Select one to see its steps.</source>
-        <translation>이 설계에서 찾은 반례를 짧은 것부터 보여 줍니다. 고른 것은 옆에 자세히 나옵니다.</translation>
+        <translation>이 설계에서 찾은 반례를 짧은 것부터 보여 줍니다. 반례를 선택하면 그 단계를 볼 수 있습니다.</translation>
     </message>
     <message>
         <source>Each outcome and the number of interleavings that produce it. Select an outcome to see its shortest interleaving.</source>
-        <translation>실행 순서들이 끝나는 방식과 그렇게 끝나는 실행 순서의 수입니다. 고른 방식으로 끝나는 가장 짧은 실행 순서를 옆에 보여 줍니다.</translation>
+        <translation>가능한 결과와 결과별 실행 순서 수입니다. 결과를 선택하면 그 결과가 나오는 가장 짧은 실행 순서를 볼 수 있습니다.</translation>
     </message>
     <message>
         <source>After each round, every request is checked in the file, regardless of the reply its client received.</source>
-        <translation>한 회가 끝날 때마다, 클라이언트가 무슨 응답을 받았든 요청별로 파일을 직접 확인합니다.</translation>
+        <translation>라운드가 끝날 때마다 클라이언트가 받은 응답과 관계없이 모든 요청의 결과를 파일에서 확인합니다.</translation>
     </message>
     <message>
         <source>jobs · records, interleavings</source>
@@ -6504,7 +6540,7 @@ in progress</source>
     </message>
     <message>
         <source>Running totals of workers killed and of requests with each outcome.</source>
-        <translation>시작부터 지금까지 worker를 몇 번 종료했고, 요청이 각각 몇 개씩 어떻게 끝났는지 보여 줍니다.</translation>
+        <translation>worker 강제 종료 횟수와 결과별 요청 수의 누계입니다.</translation>
     </message>
 </context>
 <context>
@@ -6551,15 +6587,15 @@ in progress</source>
     </message>
     <message>
         <source>Using temporary settings from “%1”.</source>
-        <translation>‘%1’에서 가져온 설정이며, 이번에만 씁니다.</translation>
+        <translation>‘%1’의 설정을 임시로 사용 중입니다.</translation>
     </message>
     <message>
         <source>Restore my settings</source>
-        <translation>원래 설정으로 돌아가기</translation>
+        <translation>원래 설정 복원</translation>
     </message>
     <message>
         <source>Restore all your previous settings</source>
-        <translation>가져오기 전의 설정으로 모두 되돌립니다</translation>
+        <translation>모든 설정을 이전 값으로 복원합니다</translation>
     </message>
 </context>
 <context>
@@ -6604,7 +6640,7 @@ in progress</source>
     </message>
     <message>
         <source>Learners</source>
-        <translation>학습자</translation>
+        <translation>학생</translation>
     </message>
     <message>
         <source>Skipped files: %1</source>
@@ -6620,7 +6656,7 @@ in progress</source>
     </message>
     <message>
         <source>Files to review</source>
-        <translation>살펴볼 파일</translation>
+        <translation>검토할 파일</translation>
     </message>
     <message>
         <source>No one gave the correct answer: %1</source>
@@ -6632,15 +6668,15 @@ in progress</source>
     </message>
     <message>
         <source>No hand-ins found in this folder.</source>
-        <translation>이 폴더에는 제출한 답이 없습니다.</translation>
+        <translation>이 폴더에는 제출물이 없습니다.</translation>
     </message>
     <message>
         <source>Learners: %1 · first answers and best task solutions</source>
-        <translation>학습자 %1명 · 문제는 첫 답, 과제는 가장 좋은 풀이</translation>
+        <translation>학생 %1명 · 문제는 첫 답, 과제는 가장 좋은 풀이</translation>
     </message>
     <message>
         <source>Class results: %1</source>
-        <translation>학급의 답: %1</translation>
+        <translation>학급 결과: %1</translation>
     </message>
     <message>
         <source>Replace names with numbers when showing results to the class (%1)</source>
@@ -6648,15 +6684,15 @@ in progress</source>
     </message>
     <message>
         <source>Copy or save these results as CSV, JSON, Markdown or LaTeX</source>
-        <translation>여기 보이는 내용을 CSV, JSON, Markdown, LaTeX로 복사하거나 저장합니다</translation>
+        <translation>이 결과를 CSV, JSON, Markdown, LaTeX로 복사하거나 저장합니다</translation>
     </message>
     <message>
         <source>Files to review (%1)</source>
-        <translation>살펴볼 파일(%1)</translation>
+        <translation>검토할 파일(%1)</translation>
     </message>
     <message>
         <source>The hand-ins contain no graded answers.</source>
-        <translation>채점할 답이 제출되지 않았습니다.</translation>
+        <translation>제출물에 채점된 답이 없습니다.</translation>
     </message>
 </context>
 <context>
@@ -6694,19 +6730,19 @@ in progress</source>
     </message>
     <message>
         <source>Executing line %1: %2</source>
-        <translation>지금 %1번째 줄: %2</translation>
+        <translation>%1행 실행 중: %2</translation>
     </message>
     <message>
         <source>The server was killed at line %1: %2</source>
-        <translation>서버가 죽은 곳, %1번째 줄: %2</translation>
+        <translation>서버가 %1행에서 강제 종료됨: %2</translation>
     </message>
     <message>
         <source>Save as a standalone program</source>
-        <translation>따로 실행할 프로그램으로 저장</translation>
+        <translation>독립 실행 프로그램으로 저장</translation>
     </message>
     <message>
         <source>Programming language</source>
-        <translation>코드의 언어</translation>
+        <translation>코드 언어</translation>
     </message>
     <message>
         <source>The language used to show and save the design</source>
@@ -6714,11 +6750,11 @@ in progress</source>
     </message>
     <message>
         <source>Save a standalone program that starts a server, kills it at the selected kill point and retries</source>
-        <translation>Retry Lab 없이 실행되는 프로그램으로 저장합니다. 서버를 띄우고, 고른 지점에서 강제 종료한 뒤 재시도합니다</translation>
+        <translation>서버를 시작해 선택한 종료 지점에서 강제 종료하고 재시도하는 독립 실행 프로그램을 저장합니다</translation>
     </message>
     <message>
         <source>The design as server code. Highlighted lines are executing; a cross marks where a server was killed.</source>
-        <translation>설계를 서버의 코드로 보여 줍니다. 색칠된 줄이 지금 실행되는 곳이고, ×표는 서버가 죽은 곳입니다.</translation>
+        <translation>설계를 서버 코드로 보여 줍니다. 강조된 줄은 실행 중인 위치이고, × 표시는 서버가 강제 종료된 위치입니다.</translation>
     </message>
 </context>
 <context>
@@ -6741,11 +6777,11 @@ in progress</source>
     </message>
     <message>
         <source>Reply delayed:</source>
-        <translation>붙잡아 둔 응답:</translation>
+        <translation>지연된 응답:</translation>
     </message>
     <message>
         <source>Request delayed:</source>
-        <translation>붙잡아 둔 요청:</translation>
+        <translation>지연된 요청:</translation>
     </message>
     <message>
         <source>Reply in flight:</source>
@@ -6757,35 +6793,35 @@ in progress</source>
     </message>
     <message>
         <source>Drop</source>
-        <translation>없애기</translation>
+        <translation>유실</translation>
     </message>
     <message>
         <source>The message never arrives.</source>
-        <translation>끝내 도착하지 않습니다.</translation>
+        <translation>메시지가 도착하지 않습니다.</translation>
     </message>
     <message>
         <source>Duplicate</source>
-        <translation>두 번 보내기</translation>
+        <translation>중복</translation>
     </message>
     <message>
         <source>The message arrives twice, as can happen on a real network.</source>
-        <translation>네트워크에서 그럴 수 있듯이 두 번 도착합니다.</translation>
+        <translation>실제 네트워크에서 일어날 수 있듯이 메시지가 두 번 도착합니다.</translation>
     </message>
     <message>
         <source>Delay</source>
-        <translation>붙잡아 두기</translation>
+        <translation>지연</translation>
     </message>
     <message>
         <source>The message stays in flight until you deliver it, for example after the retry or after the record expires.</source>
-        <translation>재시도가 끝난 뒤든 기록이 지워진 뒤든, 도착시킬 때까지 도중에 머뭅니다.</translation>
+        <translation>직접 전달할 때까지 메시지가 전송 중 상태로 남습니다. 재시도 후나 완료 기록 만료 후에 전달해 볼 수 있습니다.</translation>
     </message>
     <message>
         <source>Deliver</source>
-        <translation>도착시키기</translation>
+        <translation>전달</translation>
     </message>
     <message>
         <source>The message arrives now.</source>
-        <translation>지금 도착합니다.</translation>
+        <translation>메시지가 지금 도착합니다.</translation>
     </message>
 </context>
 <context>
@@ -6804,19 +6840,19 @@ in progress</source>
     </message>
     <message>
         <source>Available steps: drag them onto the diagram</source>
-        <translation>쓸 수 있는 단계: 아래 단계 그림으로 끌어 놓으세요</translation>
+        <translation>사용할 수 있는 단계: 그림으로 끌어 놓으세요</translation>
     </message>
     <message>
         <source>Show the design as server code, updated as you edit the steps</source>
-        <translation>설계를 서버의 코드로 보여 줍니다. 단계를 바꾸면 코드도 바뀝니다</translation>
+        <translation>설계를 서버 코드로 보여 줍니다. 단계를 편집하면 코드도 갱신됩니다</translation>
     </message>
     <message>
         <source>Edit steps</source>
-        <translation>단계 바꾸기</translation>
+        <translation>단계 편집</translation>
     </message>
     <message>
         <source>Create your own design: edit the steps and title, and save it to a file</source>
-        <translation>설계를 직접 만듭니다. 단계와 제목을 바꾸고 파일로 저장할 수 있습니다</translation>
+        <translation>설계를 직접 만듭니다. 단계와 제목을 편집하고 파일로 저장할 수 있습니다</translation>
     </message>
     <message>
         <source>Relay (drains the outbox):</source>
@@ -6887,11 +6923,11 @@ in progress</source>
     </message>
     <message>
         <source>Start from a built-in design or one of your own</source>
-        <translation>출발점으로 삼을 설계, 또는 직접 만든 설계</translation>
+        <translation>내장 설계나 직접 만든 설계에서 시작합니다</translation>
     </message>
     <message>
         <source>The name of your design. Editing a built-in design creates a copy and leaves the original unchanged.</source>
-        <translation>내 설계의 이름입니다. 기본 설계는 그대로 남고, 처음 고칠 때 사본이 생깁니다.</translation>
+        <translation>설계의 이름입니다. 내장 설계를 편집하면 사본이 만들어지고 원본은 그대로 남습니다.</translation>
     </message>
     <message>
         <source>PRIMARY KEY(scope, rid): SQLite rejects a second record with the same key</source>
@@ -6899,15 +6935,15 @@ in progress</source>
     </message>
     <message>
         <source>Compare payloads as JSON, ignoring field order. When off, payloads must match exactly.</source>
-        <translation>필드 순서만 다른 JSON은 같은 내용으로 봅니다. 선택하지 않으면 글자 그대로 비교합니다</translation>
+        <translation>요청 내용을 필드 순서와 관계없이 JSON으로 비교합니다. 끄면 문자열이 정확히 일치해야 합니다.</translation>
     </message>
     <message>
         <source>Return the stored result for a known request ID, whatever the payload. When off, a different payload is rejected.</source>
-        <translation>아는 요청 번호가 오면 내용이 달라도 기록된 결과로 응답합니다. 끄면 내용이 다른 요청은 거절합니다</translation>
+        <translation>이미 처리한 요청 번호에는 내용과 관계없이 저장된 결과를 반환합니다. 끄면 내용이 다른 요청은 거절합니다.</translation>
     </message>
     <message>
         <source>How long a reserved key blocks other attempts, on the lab clock; 0 means the lease never expires</source>
-        <translation>예약한 키가 다른 시도를 막는 시간(실험 시계 기준). 0이면 끝없이 막습니다</translation>
+        <translation>예약한 키가 다른 시도를 막는 시간(실험 시계 기준). 0이면 임대가 만료되지 않습니다</translation>
     </message>
     <message>
         <source>Reject after</source>
@@ -6919,7 +6955,7 @@ in progress</source>
     </message>
     <message>
         <source>The relay marks a message as sent before sending it, rather than after</source>
-        <translation>전달 프로세스가 메시지를 보내기 전에 보냄으로 표시합니다(보낸 뒤가 아니라)</translation>
+        <translation>전달 프로세스가 메시지를 보낸 뒤가 아니라 보내기 전에 발송 완료로 표시합니다</translation>
     </message>
     <message>
         <source>Load a design from a file</source>
@@ -6927,7 +6963,7 @@ in progress</source>
     </message>
     <message>
         <source>Save this design as a JSON file to share, or to test with retrylab attack FILE</source>
-        <translation>이 설계를 나눌 수 있게 작은 JSON 파일로 저장합니다. retrylab attack FILE도 이 파일을 받습니다</translation>
+        <translation>이 설계를 JSON 파일로 저장합니다. 공유하거나 retrylab attack FILE로 시험할 수 있습니다</translation>
     </message>
 </context>
 <context>
@@ -6938,7 +6974,7 @@ in progress</source>
     </message>
     <message>
         <source>Recommended: %1</source>
-        <translation>알맞은 설계: %1</translation>
+        <translation>추천 설계: %1</translation>
     </message>
     <message>
         <source>Test this answer with a real run</source>
@@ -6946,7 +6982,7 @@ in progress</source>
     </message>
     <message>
         <source>Use this design</source>
-        <translation>이 설계 쓰기</translation>
+        <translation>이 설계 사용</translation>
     </message>
 </context>
 <context>
@@ -6980,7 +7016,7 @@ in progress</source>
     </message>
     <message>
         <source>scope</source>
-        <translation>호출한 쪽(scope)</translation>
+        <translation>호출자(scope)</translation>
     </message>
     <message>
         <source>rid</source>
@@ -7008,7 +7044,7 @@ in progress</source>
     </message>
     <message>
         <source>Empty the tables first</source>
-        <translation>먼저 표를 비움</translation>
+        <translation>먼저 테이블 비움</translation>
     </message>
     <message>
         <source>the same design</source>
@@ -7052,7 +7088,7 @@ in progress</source>
     </message>
     <message>
         <source>is down</source>
-        <translation>멈춰 있음</translation>
+        <translation>중단됨</translation>
     </message>
     <message>
         <source>Relays</source>
@@ -7060,11 +7096,11 @@ in progress</source>
     </message>
     <message>
         <source>JSON fields reordered</source>
-        <translation>JSON 필드 순서를 바꿔서</translation>
+        <translation>JSON 필드 순서 변경</translation>
     </message>
     <message>
         <source>“%1” is not a valid duration. Examples: 90s, 15m, 1h, 7d (maximum 100 years).</source>
-        <translation>‘%1’: 기간이 아닙니다. 90s, 15m, 1h, 7d처럼, 백 년까지 적을 수 있습니다.</translation>
+        <translation>‘%1’: 올바른 기간이 아닙니다. 예: 90s, 15m, 1h, 7d(최대 100년).</translation>
     </message>
     <message>
         <source>The steps the server follows to handle a request</source>
@@ -7072,15 +7108,15 @@ in progress</source>
     </message>
     <message>
         <source>Retry with</source>
-        <translation>재시도 처리</translation>
+        <translation>재시도 설계</translation>
     </message>
     <message>
         <source>The design that handles the retry; it can differ from that of the first attempt</source>
-        <translation>재시도를 처리하는 설계: 같은 설계 또는 다른 설계</translation>
+        <translation>재시도를 처리하는 설계. 첫 시도의 설계와 달라도 됩니다</translation>
     </message>
     <message>
         <source>Where to kill the worker that handles the first attempt</source>
-        <translation>첫 시도를 처리하는 worker가 강제로 종료되는 곳</translation>
+        <translation>첫 시도를 처리하는 worker를 강제 종료할 지점</translation>
     </message>
     <message>
         <source>PRAGMA synchronous: controls when SQLite calls fsync</source>
@@ -7092,7 +7128,7 @@ in progress</source>
     </message>
     <message>
         <source>Identifies the caller. The scope and request ID together form the key.</source>
-        <translation>호출한 쪽을 나타내는 이름입니다. 요청 번호와 짝을 이루어 키가 됩니다</translation>
+        <translation>호출자를 식별합니다. scope와 요청 번호의 조합이 키가 됩니다.</translation>
     </message>
     <message>
         <source>The request ID (idempotency key), reused on every retry</source>
@@ -7100,7 +7136,7 @@ in progress</source>
     </message>
     <message>
         <source>The request body. Reusing a key with a different payload is rejected.</source>
-        <translation>요청 내용. 같은 번호에 다른 내용이 오면 거절합니다</translation>
+        <translation>요청 본문. 같은 키를 다른 내용으로 재사용하면 거절됩니다.</translation>
     </message>
     <message>
         <source>Number of clients. Each has its own scope, unless they all send the same request.</source>
@@ -7112,7 +7148,7 @@ in progress</source>
     </message>
     <message>
         <source>Maximum number of times a client sends a request, including the first attempt</source>
-        <translation>클라이언트가 요청을 모두 몇 번까지 보내는지(첫 시도 포함)</translation>
+        <translation>요청당 최대 시도 횟수(첫 시도 포함)</translation>
     </message>
     <message>
         <source>Number of requests each client sends in sequence</source>
@@ -7124,19 +7160,19 @@ in progress</source>
     </message>
     <message>
         <source>Network delay of each client’s very first attempt, on the lab clock. If it exceeds the timeout, the attempt arrives after a retry has been sent.</source>
-        <translation>각 클라이언트의 맨 처음 시도가 서버에 닿기까지 걸리는 시간(실험 시계 기준). 타임아웃보다 길면 재시도를 보낸 뒤에 도착합니다</translation>
+        <translation>각 클라이언트의 첫 시도에 적용할 네트워크 지연(실험 시계 기준). 타임아웃보다 길면 재시도를 보낸 뒤에 도착합니다.</translation>
     </message>
     <message>
         <source>Retention period for completion records, on the lab clock, such as 90s, 15m, 1h or 7d. Leave empty to keep them indefinitely.</source>
-        <translation>실험 시계로 완료 기록을 보관하는 기간: 90s, 15m, 1h, 7d처럼 적습니다. 비워 두면 계속 보관합니다</translation>
+        <translation>완료 기록의 보관 기간(실험 시계 기준). 예: 90s, 15m, 1h, 7d. 비워 두면 무기한 보관합니다.</translation>
     </message>
     <message>
         <source>Time between the first and second attempts, on the lab clock, such as 3h. Leave empty to use the backoff.</source>
-        <translation>첫 시도와 두 번째 시도 사이의 시간(실험 시계). 3h처럼 적고, 비워 두면 백오프를 따릅니다</translation>
+        <translation>첫 시도와 두 번째 시도의 간격(실험 시계 기준). 예: 3h. 비워 두면 백오프를 적용합니다.</translation>
     </message>
     <message>
         <source>forever</source>
-        <translation>계속</translation>
+        <translation>무기한</translation>
     </message>
     <message>
         <source>use backoff</source>
@@ -7144,7 +7180,7 @@ in progress</source>
     </message>
     <message>
         <source>How the external service behaves on its first call</source>
-        <translation>외부 서비스가 첫 요청을 받았을 때 어떻게 되는지</translation>
+        <translation>첫 호출에서 외부 서비스의 동작</translation>
     </message>
     <message>
         <source>replies</source>
@@ -7152,15 +7188,15 @@ in progress</source>
     </message>
     <message>
         <source>crashes before effect</source>
-        <translation>처리 전에 죽음</translation>
+        <translation>처리 전 종료</translation>
     </message>
     <message>
         <source>crashes before reply</source>
-        <translation>응답 전에 죽음</translation>
+        <translation>응답 전 종료</translation>
     </message>
     <message>
         <source>Number of relays draining the outbox concurrently, as when two server instances each run one</source>
-        <translation>아웃박스를 동시에 비우는 전달 프로세스의 수. 서버를 두 벌 띄워 저마다 하나씩 둔 경우와 같습니다</translation>
+        <translation>아웃박스를 동시에 처리하는 전달 프로세스 수. 서버 인스턴스 두 개가 하나씩 실행하는 경우가 그 예입니다</translation>
     </message>
     <message>
         <source>Retry as</source>
@@ -7172,15 +7208,15 @@ in progress</source>
     </message>
     <message>
         <source>same request</source>
-        <translation>그대로</translation>
+        <translation>동일</translation>
     </message>
     <message>
         <source>new request ID</source>
-        <translation>새 번호로</translation>
+        <translation>새 번호</translation>
     </message>
     <message>
         <source>upper-case ID</source>
-        <translation>번호를 대문자로</translation>
+        <translation>대문자 번호</translation>
     </message>
     <message>
         <source>Shortens each backoff by a random amount, up to this percentage, so that clients do not all retry at once</source>
@@ -7200,15 +7236,15 @@ in progress</source>
     </message>
     <message>
         <source>How long a worker waits for a lock before returning BUSY</source>
-        <translation>BUSY가 되기 전에 다른 쪽의 잠금을 기다리는 시간</translation>
+        <translation>worker가 BUSY를 반환하기 전에 잠금을 기다리는 시간</translation>
     </message>
     <message>
         <source>Every client uses the same scope and request ID, as if one request had been sent over several connections at once</source>
-        <translation>모든 클라이언트가 scope와 요청 번호를 똑같이 씁니다. 요청 하나를 여러 길로 동시에 보낸 것과 같습니다</translation>
+        <translation>모든 클라이언트가 같은 scope와 요청 번호를 사용합니다. 요청 하나를 여러 연결로 동시에 보낸 것과 같습니다</translation>
     </message>
     <message>
         <source>Start each run with empty tables. When off, existing rows are kept.</source>
-        <translation>실행할 때마다 빈 표에서 시작합니다. 끄면 있던 행이 그대로 남습니다</translation>
+        <translation>실행할 때마다 빈 테이블에서 시작합니다. 끄면 기존 행이 유지됩니다.</translation>
     </message>
     <message>
         <source>How retries differ, requests per client, initial delay and jitter</source>
@@ -7234,7 +7270,7 @@ in progress</source>
     <name>retrylab::FateLegend</name>
     <message>
         <source>Legend</source>
-        <translation>기호</translation>
+        <translation>범례</translation>
     </message>
 </context>
 <context>
@@ -7245,7 +7281,7 @@ in progress</source>
     </message>
     <message>
         <source>The email service stores message IDs and never sends the same message twice</source>
-        <translation>메일 서비스가 메시지 번호를 기억해 두 번 보내지 않습니다</translation>
+        <translation>메일 서비스가 메시지 번호를 저장해 같은 메시지를 두 번 보내지 않습니다</translation>
     </message>
 </context>
 <context>
@@ -7304,7 +7340,7 @@ in progress</source>
     </message>
     <message>
         <source>Omit process IDs and times</source>
-        <translation>프로세스 번호와 시간 빼기</translation>
+        <translation>프로세스 ID와 시간 제외</translation>
     </message>
     <message>
         <source>Print (greyscale)</source>
@@ -7312,7 +7348,7 @@ in progress</source>
     </message>
     <message>
         <source>These vary between runs. Omit them to get the same figure every time you run the experiment.</source>
-        <translation>실행할 때마다 달라지는 값입니다. 빼면 같은 실험에서 언제나 같은 그림이 나옵니다.</translation>
+        <translation>실행마다 달라지는 값입니다. 제외하면 같은 실험에서 항상 같은 그림이 나옵니다.</translation>
     </message>
     <message>
         <source>Images (*.png *.pdf *.svg)</source>
@@ -7323,7 +7359,7 @@ in progress</source>
     <name>retrylab::FileOpStrip</name>
     <message>
         <source>Inside the steps</source>
-        <translation>단계 안에서 하는 일</translation>
+        <translation>단계 내부</translation>
     </message>
     <message>
         <source>File operations</source>
@@ -7339,11 +7375,11 @@ in progress</source>
     </message>
     <message>
         <source>The file operations recorded for each step. Each operation is a kill point, and Step pauses at each one.</source>
-        <translation>SQLite가 각 단계에서 하는 파일 연산을 기록한 것입니다. 하나하나가 종료 지점이며, ‘한 단계’는 연산마다 멈춥니다</translation>
+        <translation>단계별로 기록한 파일 연산입니다. 각 연산이 종료 지점이며, ‘한 단계’는 연산마다 일시 정지합니다.</translation>
     </message>
     <message>
         <source>■ write   ◆ fsync   ◇ directory fsync   ⊕ create   ⊖ delete/truncate</source>
-        <translation>■ 쓰기   ◆ fsync   ◇ 디렉터리 fsync   ⊕ 생성   ⊖ 삭제 또는 줄이기</translation>
+        <translation>■ 쓰기   ◆ fsync   ◇ 디렉터리 fsync   ⊕ 생성   ⊖ 삭제/자르기</translation>
     </message>
 </context>
 <context>
@@ -7362,15 +7398,15 @@ in progress</source>
     </message>
     <message>
         <source>%1 (further writes: %2)</source>
-        <translation>%1, 그리고 쓰기 %2번 더</translation>
+        <translation>%1(추가 쓰기 %2번)</translation>
     </message>
     <message>
         <source>The worker is killed before this operation. Click to clear the kill point.</source>
-        <translation>worker가 이 직전에 종료됩니다. 누르면 여기서 종료하지 않습니다.</translation>
+        <translation>worker가 이 연산 직전에 강제 종료됩니다. 클릭하면 종료 지점을 해제합니다.</translation>
     </message>
     <message>
         <source>Click to kill the worker before this operation</source>
-        <translation>누르면 worker를 이 직전에 종료합니다</translation>
+        <translation>클릭하면 이 연산 직전에 worker를 강제 종료합니다</translation>
     </message>
 </context>
 <context>
@@ -7381,7 +7417,7 @@ in progress</source>
     </message>
     <message>
         <source>at this moment</source>
-        <translation>이 순간</translation>
+        <translation>이 시점</translation>
     </message>
     <message>
         <source>%1 does not exist</source>
@@ -7405,15 +7441,15 @@ in progress</source>
     </message>
     <message>
         <source>after the kill, before reopening</source>
-        <translation>강제 종료 직후 그대로, 열기 전</translation>
+        <translation>강제 종료 직후, 다시 열기 전</translation>
     </message>
     <message>
         <source>The files on disk and their sizes at this point in the run. SQLite uses a journal left by a killed worker to roll back its changes.</source>
-        <translation>이 순간 디스크에 있는 파일과 그 크기입니다. 종료된 worker가 남긴 저널을 보고 SQLite는 무엇을 되돌릴지 압니다.</translation>
+        <translation>이 시점에 디스크에 있는 파일과 그 크기입니다. SQLite는 강제 종료된 worker가 남긴 저널로 그 변경을 롤백합니다.</translation>
     </message>
     <message>
         <source>Sizes reported by the file system, without opening the lab file</source>
-        <translation>파일 시스템이 알려 주는 크기입니다. 이를 위해 실험 파일을 열지 않습니다</translation>
+        <translation>실험 파일을 열지 않고 파일 시스템에서 조회한 크기입니다</translation>
     </message>
 </context>
 <context>
@@ -7424,7 +7460,7 @@ in progress</source>
     </message>
     <message>
         <source>Count hands</source>
-        <translation>손 든 수 세기</translation>
+        <translation>거수 집계</translation>
     </message>
     <message>
         <source>Try a race</source>
@@ -7436,7 +7472,7 @@ in progress</source>
     </message>
     <message>
         <source>Add one vote for this answer</source>
-        <translation>이 답에 손 든 사람을 한 명 더 셉니다</translation>
+        <translation>이 답에 한 표를 더합니다</translation>
     </message>
     <message>
         <source>Make this prediction and see the result</source>
@@ -7444,7 +7480,7 @@ in progress</source>
     </message>
     <message>
         <source>Skip</source>
-        <translation>그냥 계속 보기</translation>
+        <translation>건너뛰기</translation>
     </message>
     <message>
         <source>3-minute tour</source>
@@ -7456,15 +7492,15 @@ in progress</source>
     </message>
     <message>
         <source>Replay the kill</source>
-        <translation>죽는 순간 다시 보기</translation>
+        <translation>종료 순간 다시 보기</translation>
     </message>
     <message>
         <source>Rewind every panel to the moment of the kill</source>
-        <translation>모든 패널이 죽는 순간으로 돌아갑니다</translation>
+        <translation>모든 패널을 강제 종료 시점으로 되감습니다</translation>
     </message>
     <message>
         <source>Poll the class: click an answer once for each raised hand</source>
-        <translation>답을 누를 때마다 손 든 사람을 한 명씩 셉니다</translation>
+        <translation>학생들의 예측을 집계합니다. 손을 든 학생 수만큼 답을 클릭하세요</translation>
     </message>
 </context>
 <context>
@@ -7622,11 +7658,11 @@ MIT 라이선스로 배포합니다.</translation>
     </message>
     <message>
         <source>Open a different lab file</source>
-        <translation>다른 실험 파일로 작업합니다</translation>
+        <translation>다른 실험 파일을 엽니다</translation>
     </message>
     <message>
         <source>Clear the list of recent files without deleting them</source>
-        <translation>목록에서만 지웁니다. 파일은 그대로 남습니다</translation>
+        <translation>최근 파일 목록을 비웁니다. 파일은 삭제하지 않습니다</translation>
     </message>
     <message>
         <source>Create the folder?</source>
@@ -7638,7 +7674,7 @@ MIT 라이선스로 배포합니다.</translation>
     </message>
     <message>
         <source>The drive may be disconnected, or the path may be misspelt.</source>
-        <translation>디스크가 연결되지 않았거나 이름이 잘못되었을 수 있습니다.</translation>
+        <translation>드라이브가 연결되지 않았거나 경로가 잘못되었을 수 있습니다.</translation>
     </message>
     <message>
         <source>Create folder</source>
@@ -7657,7 +7693,7 @@ MIT 라이선스로 배포합니다.</translation>
     </message>
     <message>
         <source>Show a table of outcomes for every kill point and for the three basic cases</source>
-        <translation>종료 지점별 결과와 기본 세 가지 경우를 표로 봅니다</translation>
+        <translation>모든 종료 지점과 기본 사례 3개의 결과를 표로 보여 줍니다</translation>
     </message>
     <message>
         <source>Code</source>
@@ -7665,7 +7701,7 @@ MIT 라이선스로 배포합니다.</translation>
     </message>
     <message>
         <source>Show the design as server code, marking the current line and where the server was killed</source>
-        <translation>설계를 서버의 코드로 보여 줍니다. 지금 실행되는 줄과 서버가 죽은 줄이 표시됩니다</translation>
+        <translation>설계를 서버 코드로 보여 주고, 실행 중인 줄과 서버가 강제 종료된 줄을 표시합니다</translation>
     </message>
     <message>
         <source>Details</source>
@@ -7673,7 +7709,7 @@ MIT 라이선스로 배포합니다.</translation>
     </message>
     <message>
         <source>Show the files on disk and SQLite’s file operations within each step</source>
-        <translation>디스크에 있는 파일과, 단계마다 SQLite가 파일에 하는 일을 봅니다</translation>
+        <translation>디스크의 파일과 각 단계에서 SQLite가 수행한 파일 연산을 보여 줍니다</translation>
     </message>
 </context>
 <context>
@@ -7696,15 +7732,15 @@ MIT 라이선스로 배포합니다.</translation>
     </message>
     <message>
         <source>Viewing an earlier point in the run.</source>
-        <translation>지난 순간을 보고 있습니다.</translation>
+        <translation>실행의 이전 시점을 보고 있습니다.</translation>
     </message>
     <message>
         <source>Paused. Click Step to advance one step, or Resume to continue.</source>
-        <translation>잠시 멈춰 있습니다. ‘한 단계’로 하나씩 보거나 ‘계속’을 누르세요.</translation>
+        <translation>일시 정지 상태입니다. ‘한 단계’나 ‘계속’을 누르세요.</translation>
     </message>
     <message>
         <source>Press Page Down to continue.</source>
-        <translation>Page Down을 누르면 이어집니다.</translation>
+        <translation>계속하려면 Page Down을 누르세요.</translation>
     </message>
     <message>
         <source>Click the “?” next to this kill point and make a prediction to see the explanation.</source>
@@ -7716,18 +7752,18 @@ MIT 라이선스로 배포합니다.</translation>
     </message>
     <message>
         <source>Click a marker between two steps to see that run and its explanation.</source>
-        <translation>단계 사이의 표시를 누르면 그 실행과, 왜 그렇게 끝났는지를 볼 수 있습니다.</translation>
+        <translation>두 단계 사이의 표시를 클릭하면 해당 실행과 설명을 볼 수 있습니다.</translation>
     </message>
 </context>
 <context>
     <name>retrylab::LabView</name>
     <message>
         <source>What happened</source>
-        <translation>일어난 일</translation>
+        <translation>실행 과정</translation>
     </message>
     <message>
         <source>Recording: killed %1</source>
-        <translation>다시 보는 실행: %1에 종료</translation>
+        <translation>기록된 실행: %1에 종료</translation>
     </message>
     <message>
         <source>Outcomes at each kill point</source>
@@ -7739,14 +7775,14 @@ MIT 라이선스로 배포합니다.</translation>
     </message>
     <message>
         <source>What happened: %1</source>
-        <translation>일어난 일: %1</translation>
+        <translation>실행 과정: %1</translation>
     </message>
 </context>
 <context>
     <name>retrylab::LectureController</name>
     <message>
         <source>There is no recent run to compare with. Select two runs in the list.</source>
-        <translation>나란히 볼 다른 실행이 아직 없습니다. 목록에서 두 개를 고르세요.</translation>
+        <translation>비교할 최근 실행이 없습니다. 목록에서 실행 두 개를 선택하세요.</translation>
     </message>
 </context>
 <context>
@@ -7800,11 +7836,11 @@ MIT 라이선스로 배포합니다.</translation>
     </message>
     <message>
         <source>Test it</source>
-        <translation>공격하기</translation>
+        <translation>시험하기</translation>
     </message>
     <message>
         <source>Run without faults</source>
-        <translation>방해 없이 실행하기</translation>
+        <translation>장애 없이 실행</translation>
     </message>
     <message>
         <source>Run and compare</source>
@@ -7816,19 +7852,19 @@ MIT 라이선스로 배포합니다.</translation>
     </message>
     <message>
         <source>Running: %1 of %2</source>
-        <translation>실제로 실행하는 중: %1/%2</translation>
+        <translation>실행 중: %1/%2</translation>
     </message>
     <message>
         <source>Repair the design first: drag a step to move it, or select it with the arrow keys and press Ctrl+arrow.</source>
-        <translation>먼저 고쳐 보세요. 단계를 끌어서 옮기거나, 화살표 키로 고른 뒤 Ctrl과 화살표 키로 옮깁니다.</translation>
+        <translation>먼저 설계를 고치세요. 단계를 끌어서 옮기거나, 화살표 키로 선택한 뒤 Ctrl+화살표 키로 옮깁니다.</translation>
     </message>
     <message>
         <source>Predict first. Unanswered questions: %1</source>
         <translation>먼저 예측해 보세요. 답하지 않은 문제: %1개</translation>
     </message>
     <message>
-        <source>The result on this machine differs from the text below: %1 is not %2.</source>
-        <translation>이 컴퓨터에서는 아래 글과 다른 결과가 나왔습니다. 아래 글의 값: %1 = %2.</translation>
+        <source>The text below assumes %1 = %2, but the result on this machine differs.</source>
+        <translation>이 컴퓨터의 실행 결과가 아래 본문과 다릅니다. 본문의 값: %1 = %2.</translation>
     </message>
     <message>
         <source>Run the experiment with real processes and compare the result with your predictions</source>
@@ -7844,11 +7880,11 @@ MIT 라이선스로 배포합니다.</translation>
     </message>
     <message>
         <source>Go to the next lesson</source>
-        <translation>다음 수업으로 갑니다</translation>
+        <translation>다음 수업으로 이동합니다</translation>
     </message>
     <message>
         <source>The lesson text, its questions and, after the run, the results.</source>
-        <translation>수업 내용과 문제, 그리고 실행한 뒤에는 그 결과가 나옵니다.</translation>
+        <translation>수업 본문과 문제입니다. 실행한 뒤에는 결과도 표시됩니다.</translation>
     </message>
     <message>
         <source>Predict first: unanswered questions count as wrong.</source>
@@ -7879,7 +7915,7 @@ MIT 라이선스로 배포합니다.</translation>
     </message>
     <message>
         <source>pending in the outbox: %1</source>
-        <translation>아웃박스에서 기다리는 메시지: %1</translation>
+        <translation>아웃박스에 대기 중: %1</translation>
     </message>
     <message>
         <source>keys in the cache: %1</source>
@@ -7887,7 +7923,7 @@ MIT 라이선스로 배포합니다.</translation>
     </message>
     <message>
         <source>Lesson experiments</source>
-        <translation>수업에서 실행하는 것</translation>
+        <translation>수업의 실험</translation>
     </message>
     <message>
         <source>The experiments in this lesson. The selected one is shown below.</source>
@@ -7895,19 +7931,19 @@ MIT 라이선스로 배포합니다.</translation>
     </message>
     <message>
         <source>Open this experiment in “Kill a process” to run it step by step</source>
-        <translation>‘프로세스 종료’ 화면에 이 실험을 준비해 한 단계씩 실행합니다</translation>
+        <translation>이 실험을 ‘프로세스 종료’ 화면에서 열어 한 단계씩 실행합니다</translation>
     </message>
     <message>
         <source>Hide the lesson list to make room for the run. Click again to show it.</source>
-        <translation>수업 목록 자리까지 넓혀 실행을 보여 줍니다. 다시 누르면 목록이 돌아옵니다</translation>
+        <translation>수업 목록을 숨겨 실행을 넓게 보여 줍니다. 다시 클릭하면 목록이 나타납니다.</translation>
     </message>
     <message>
         <source>Run the experiment to see the results here.</source>
-        <translation>실행하면 일어난 일을 여기에 보여 줍니다.</translation>
+        <translation>실험을 실행하면 여기에 결과가 표시됩니다.</translation>
     </message>
     <message>
         <source>A power cut is simulated over many possible disk states, so there is no single timeline.</source>
-        <translation>전원 차단은 남을 수 있는 여러 디스크 상태를 따져 보는 것이라, 순서대로 보여 줄 이벤트가 없습니다.</translation>
+        <translation>전원 차단은 가능한 여러 디스크 상태를 시뮬레이션하므로 타임라인이 없습니다.</translation>
     </message>
 </context>
 <context>
@@ -7934,7 +7970,7 @@ MIT 라이선스로 배포합니다.</translation>
     </message>
     <message>
         <source>Class results from a zip file…</source>
-        <translation>zip 파일에서 학급의 답 보기…</translation>
+        <translation>zip 파일에서 학급 결과 보기…</translation>
     </message>
     <message>
         <source>Read the hand-ins downloaded from a learning platform, without extracting them</source>
@@ -7942,7 +7978,7 @@ MIT 라이선스로 배포합니다.</translation>
     </message>
     <message>
         <source>Choose the folder of hand-ins</source>
-        <translation>학급이 제출한 파일이 있는 폴더</translation>
+        <translation>제출물 폴더 선택</translation>
     </message>
     <message>
         <source>Clear all answers</source>
@@ -7950,23 +7986,23 @@ MIT 라이선스로 배포합니다.</translation>
     </message>
     <message>
         <source>Clear your answers to all lessons and exercises? Your score will be reset to zero.</source>
-        <translation>모든 수업과 연습 문제의 답을 지울까요? 점수는 처음부터 다시 셉니다.</translation>
+        <translation>모든 수업과 연습 문제의 답을 지울까요? 점수는 0으로 초기화됩니다.</translation>
     </message>
     <message>
         <source>Choose a lessons folder</source>
-        <translation>수업이 들어 있는 폴더</translation>
+        <translation>수업 폴더 선택</translation>
     </message>
     <message>
         <source>Choose a folder for the new lesson</source>
-        <translation>새 수업을 넣을 폴더</translation>
+        <translation>새 수업을 저장할 폴더 선택</translation>
     </message>
     <message>
         <source>New lesson from template…</source>
-        <translation>본보기로 새 수업 만들기…</translation>
+        <translation>템플릿으로 새 수업 만들기…</translation>
     </message>
     <message>
         <source>Create a folder with a short sample lesson to edit and a guide</source>
-        <translation>고쳐 쓸 작은 수업과 안내문이 든 폴더를 만듭니다</translation>
+        <translation>편집할 수 있는 짧은 예제 수업과 안내서가 든 폴더를 만듭니다</translation>
     </message>
     <message>
         <source>Open my lessons…</source>
@@ -7974,7 +8010,7 @@ MIT 라이선스로 배포합니다.</translation>
     </message>
     <message>
         <source>Open a folder with one subfolder per lesson, each containing lesson.json, en.md and ko.md</source>
-        <translation>수업마다 폴더가 하나씩 들어 있는 폴더: lesson.json, en.md, ko.md</translation>
+        <translation>수업별 하위 폴더가 있는 폴더를 엽니다. 각 하위 폴더에는 lesson.json, en.md, ko.md가 들어 있습니다</translation>
     </message>
     <message>
         <source>Close my lessons</source>
@@ -7982,11 +8018,11 @@ MIT 라이선스로 배포합니다.</translation>
     </message>
     <message>
         <source>Show only the built-in lessons</source>
-        <translation>Retry Lab에 들어 있는 수업만 보여 줍니다</translation>
+        <translation>내장 수업만 보여 줍니다</translation>
     </message>
     <message>
         <source>Require all predictions before showing the outcome table and explanation, or running a lesson</source>
-        <translation>예측하기 전에는 결과표와 설명을 가려 두고 수업의 실험도 실행하지 않습니다</translation>
+        <translation>예측을 모두 마쳐야 결과표와 설명을 보거나 수업을 실행할 수 있게 합니다</translation>
     </message>
     <message>
         <source>Save your predictions, the actual results and your score as PDF, HTML or Markdown</source>
@@ -7994,11 +8030,11 @@ MIT 라이선스로 배포합니다.</translation>
     </message>
     <message>
         <source>Class results…</source>
-        <translation>학급의 답…</translation>
+        <translation>학급 결과…</translation>
     </message>
     <message>
         <source>Show each learner’s predictions and the most common mistakes from a folder of hand-ins. You can also drop the folder onto the window.</source>
-        <translation>제출한 파일이 있는 폴더에서 누가 어떻게 예측했는지, 어떤 오답이 가장 흔한지 보여 줍니다. 폴더를 창에 끌어다 놓아도 됩니다</translation>
+        <translation>제출물 폴더를 읽어 학생별 예측과 가장 흔한 오답을 보여 줍니다. 폴더를 창에 끌어다 놓아도 됩니다.</translation>
     </message>
     <message>
         <source>Clear all answers…</source>
@@ -8006,7 +8042,7 @@ MIT 라이선스로 배포합니다.</translation>
     </message>
     <message>
         <source>Reset your progress in all lessons</source>
-        <translation>모든 수업을 처음부터 시작합니다</translation>
+        <translation>모든 수업의 진도를 초기화합니다</translation>
     </message>
 </context>
 <context>
@@ -8073,15 +8109,15 @@ MIT 라이선스로 배포합니다.</translation>
     </message>
     <message>
         <source>The lessons, with the number of questions you answered correctly first time.</source>
-        <translation>수업 목록과, 첫 답이 맞은 개수입니다.</translation>
+        <translation>수업 목록과 첫 답으로 맞힌 문제 수입니다.</translation>
     </message>
     <message>
         <source>Your name (optional)</source>
-        <translation>이름(적지 않아도 됩니다)</translation>
+        <translation>이름(선택 사항)</translation>
     </message>
     <message>
         <source>Appears on your hand-in</source>
-        <translation>제출용 문서에 적힙니다</translation>
+        <translation>제출용 문서에 표시됩니다</translation>
     </message>
     <message>
         <source>Save your predictions, the actual results and your score as PDF, HTML or Markdown</source>
@@ -8120,7 +8156,7 @@ MIT 라이선스로 배포합니다.</translation>
     </message>
     <message>
         <source>COMMIT: %1 (median of %2); interquartile range %3 to %4</source>
-        <translation>COMMIT: %1(%2번 잰 중앙값, 그중 절반은 %3~%4)</translation>
+        <translation>COMMIT: %1(%2회 측정의 중앙값), 사분위 범위 %3~%4</translation>
     </message>
     <message>
         <source>Power cut: %1</source>
@@ -8132,7 +8168,7 @@ MIT 라이선스로 배포합니다.</translation>
     </message>
     <message>
         <source>A transaction may be partially applied</source>
-        <translation>트랜잭션의 일부만 남을 수 있음</translation>
+        <translation>트랜잭션이 일부만 반영될 수 있음</translation>
     </message>
     <message>
         <source>The database may be corrupted</source>
@@ -8140,11 +8176,11 @@ MIT 라이선스로 배포합니다.</translation>
     </message>
     <message>
         <source>Disk states tested: %1 (all that the model allows)</source>
-        <translation>시험한 디스크 상태: %1개, 모델이 허용하는 전부</translation>
+        <translation>시험한 디스크 상태: %1개(모델이 허용하는 상태 전체)</translation>
     </message>
     <message>
         <source>Disk states tested: %1 (a sample of those the model allows)</source>
-        <translation>시험한 디스크 상태: %1개, 모델이 허용하는 것의 표본</translation>
+        <translation>시험한 디스크 상태: %1개(모델이 허용하는 상태의 표본)</translation>
     </message>
 </context>
 <context>
@@ -8155,7 +8191,7 @@ MIT 라이선스로 배포합니다.</translation>
     </message>
     <message>
         <source>Commits will be timed on the disk that holds %1.</source>
-        <translation>커밋 시간은 %1 폴더가 있는 디스크에서 잽니다.</translation>
+        <translation>커밋 시간은 %1 폴더가 있는 디스크에서 측정합니다.</translation>
     </message>
     <message>
         <source>Measure</source>
@@ -8187,35 +8223,35 @@ MIT 라이선스로 배포합니다.</translation>
     </message>
     <message>
         <source>Fastest with no data loss: %1.</source>
-        <translation>잃는 것이 없는 설정 가운데 가장 빠른 것: %1.</translation>
+        <translation>데이터 유실이 없는 가장 빠른 설정: %1.</translation>
     </message>
     <message>
         <source>Fastest with no data loss (too close to rank): %1.</source>
-        <translation>아무것도 잃지 않으면서 가장 빠르고, 시간 차이를 가릴 수 없는 설정: %1.</translation>
+        <translation>데이터 유실이 없는 가장 빠른 설정(차이가 작아 순위 없음): %1.</translation>
     </message>
     <message>
         <source>Times: median of %1 commits on the disk that holds %2, measured at %3. Thin lines show the middle 50% of times; where two overlap, the difference may be noise.</source>
-        <translation>시간: %2 폴더가 있는 디스크에서 %3에 커밋을 %1번씩 잰 중앙값입니다. 가는 선은 측정값의 절반이 들어가는 범위입니다. 두 설정의 선이 겹치면 우연한 차이일 수 있습니다.</translation>
+        <translation>시간: %2 폴더가 있는 디스크에서 %3에 측정한 커밋 %1회의 중앙값입니다. 가는 선은 사분위 범위이며, 두 선이 겹치면 그 차이는 측정 오차일 수 있습니다.</translation>
     </message>
     <message>
         <source>Power cuts: at any point during two transactions. %1</source>
-        <translation>전원 차단: 트랜잭션 두 개의 모든 순간. %1</translation>
+        <translation>전원 차단: 트랜잭션 두 개를 실행하는 동안의 모든 시점. %1</translation>
     </message>
     <message>
         <source>The cost and risk of each setting: commit latency, fsync calls per commit, and the worst outcome of a power cut.</source>
-        <translation>설정별 비용과 위험: 커밋에 걸리는 시간, 커밋당 fsync 횟수, 전원이 끊길 때 생길 수 있는 최악의 결과.</translation>
+        <translation>설정별 비용과 위험: 커밋 지연 시간, 커밋당 fsync 횟수, 전원 차단 시 최악의 결과.</translation>
     </message>
     <message>
         <source>Return to the power-cut outcomes for a single setting</source>
-        <translation>설정 하나를 골라 전원을 끊어 보는 화면으로 돌아갑니다</translation>
+        <translation>설정 하나의 전원 차단 결과로 돌아갑니다</translation>
     </message>
     <message>
         <source>Time real commits on this machine and simulate power cuts</source>
-        <translation>이 컴퓨터에서 실제 커밋의 시간을 재고, 전원 차단을 시뮬레이션합니다</translation>
+        <translation>이 컴퓨터에서 실제 커밋 시간을 측정하고 전원 차단을 시뮬레이션합니다</translation>
     </message>
     <message>
         <source>Stop measuring and keep the results so far</source>
-        <translation>나머지는 측정하지 않습니다. 이미 측정한 것은 남습니다</translation>
+        <translation>측정을 중지하고 지금까지의 결과를 유지합니다</translation>
     </message>
     <message>
         <source>Cost and risk of each journal mode and synchronous level</source>
@@ -8223,11 +8259,11 @@ MIT 라이선스로 배포합니다.</translation>
     </message>
     <message>
         <source>Each cell shows the commit latency on this machine and, below it, the worst outcome of a power cut. Press Enter to see the cell’s disk states.</source>
-        <translation>각 칸의 위는 이 컴퓨터에서 커밋 한 번에 드는 시간, 아래는 전원 차단이 일으킬 수 있는 최악의 결과입니다. Enter를 누르면 그 칸의 디스크 상태를 볼 수 있습니다.</translation>
+        <translation>각 칸의 위쪽은 이 컴퓨터의 커밋 지연 시간, 아래쪽은 전원 차단 시 최악의 결과입니다. Enter를 누르면 그 칸의 디스크 상태를 볼 수 있습니다.</translation>
     </message>
     <message>
         <source>What the simulation does and does not cover</source>
-        <translation>무엇을 시뮬레이션하고 무엇을 하지 않는지</translation>
+        <translation>시뮬레이션의 범위와 한계</translation>
     </message>
 </context>
 <context>
@@ -8290,35 +8326,35 @@ MIT 라이선스로 배포합니다.</translation>
     </message>
     <message>
         <source>This lab file is also open in another Retry Lab window, so changes appear in both. To work independently, create a new lab file.</source>
-        <translation>다른 Retry Lab 창에서도 이 실험 파일을 열어 놓았습니다. 한쪽에서 한 일이 양쪽에 모두 보입니다. 따로 실험하려면 새 실험 파일을 만드세요.</translation>
+        <translation>이 실험 파일은 다른 Retry Lab 창에도 열려 있어 변경이 양쪽에 모두 나타납니다. 따로 실험하려면 새 실험 파일을 만드세요.</translation>
     </message>
     <message>
         <source>Quit Retry Lab and stop all workers</source>
-        <translation>Retry Lab과 모든 worker를 끝냅니다</translation>
+        <translation>Retry Lab과 모든 worker를 종료합니다</translation>
     </message>
     <message>
         <source>Export this page as PNG, PDF or SVG</source>
-        <translation>지금 화면의 내용을 PNG, PDF, SVG로 만듭니다</translation>
+        <translation>이 화면을 PNG, PDF, SVG로 내보냅니다</translation>
     </message>
     <message>
         <source>Export this page’s tables as CSV, Markdown, LaTeX or JSON</source>
-        <translation>이 화면의 내용을 CSV, Markdown, LaTeX, JSON으로</translation>
+        <translation>이 화면의 표를 CSV, Markdown, LaTeX, JSON으로 내보냅니다</translation>
     </message>
     <message>
         <source>Present with large text, high contrast, fewer controls and slow motion</source>
-        <translation>청중에게 보여 줄 때: 큰 글자, 강한 대비, 꼭 필요한 단추, 느린 속도</translation>
+        <translation>큰 글자, 높은 대비, 간소한 컨트롤, 느린 속도로 발표합니다</translation>
     </message>
     <message>
         <source>Pause for a prediction</source>
-        <translation>죽는 순간에 질문하기</translation>
+        <translation>예측할 때 일시 정지</translation>
     </message>
     <message>
         <source>Pause the run at the kill so that you can predict the outcome</source>
-        <translation>그 순간 실행을 멈추고, 어떻게 끝날지 예측하게 합니다</translation>
+        <translation>결과를 예측할 수 있도록 강제 종료 시점에 실행을 일시 정지합니다</translation>
     </message>
     <message>
         <source>Restore all experiment settings to their defaults</source>
-        <translation>실험의 모든 설정을 처음 시작했을 때로 되돌립니다</translation>
+        <translation>모든 실험 설정을 기본값으로 복원합니다</translation>
     </message>
     <message>
         <source>workers: %1 busy, %2 idle</source>
@@ -8326,7 +8362,7 @@ MIT 라이선스로 배포합니다.</translation>
     </message>
     <message>
         <source>This page has nothing to export as a figure yet.</source>
-        <translation>이 화면에는 아직 그림으로 만들 내용이 없습니다.</translation>
+        <translation>이 화면에는 아직 그림으로 내보낼 내용이 없습니다.</translation>
     </message>
     <message>
         <source>Exit presentation</source>
@@ -8334,11 +8370,11 @@ MIT 라이선스로 배포합니다.</translation>
     </message>
     <message>
         <source>Return to the normal view</source>
-        <translation>평소의 창으로 돌아갑니다</translation>
+        <translation>일반 화면으로 돌아갑니다</translation>
     </message>
     <message>
         <source>%1 contains rows that the experiment would delete. Specify a new file, or omit the file argument.</source>
-        <translation>%1에 행이 들어 있는데, 실험을 하면 지워집니다. 새 파일을 지정하거나 파일 없이 시작하세요.</translation>
+        <translation>%1에 있는 행은 실험을 실행하면 삭제됩니다. 새 파일을 지정하거나 파일 인수를 생략하세요.</translation>
     </message>
     <message>
         <source>Cannot write to %1.</source>
@@ -8381,7 +8417,7 @@ the retry</source>
     </message>
     <message>
         <source>Outcomes: jobs and records at each kill point</source>
-        <translation>결과: 종료 지점마다의 작업과 완료 기록</translation>
+        <translation>결과: 종료 지점별 작업과 완료 기록</translation>
     </message>
     <message>
         <source>Stop</source>
@@ -8401,7 +8437,7 @@ the retry</source>
     </message>
     <message>
         <source>The three basic cases</source>
-        <translation>기본 세 가지</translation>
+        <translation>기본 사례 3개</translation>
     </message>
     <message>
         <source>emails: %1</source>
@@ -8417,19 +8453,19 @@ the retry</source>
     </message>
     <message>
         <source>Correct predictions: %1 of %2</source>
-        <translation>맞힌 예측: %2개 가운데 %1개</translation>
+        <translation>맞힌 예측: %2개 중 %1개</translation>
     </message>
     <message>
         <source>Click to select this kill point. Double-click to view its run.</source>
-        <translation>누르면 이 종료 지점을 고릅니다. 두 번 누르면 그 실행을 봅니다.</translation>
+        <translation>클릭하면 이 종료 지점을 선택하고, 두 번 클릭하면 해당 실행을 보여 줍니다.</translation>
     </message>
     <message>
         <source>Click and make a prediction to reveal the outcome</source>
-        <translation>눌러서 결과를 예측하면 보여 줍니다</translation>
+        <translation>클릭해 예측하면 결과가 표시됩니다</translation>
     </message>
     <message>
         <source>Cases to show</source>
-        <translation>어느 경우</translation>
+        <translation>표시 범위</translation>
     </message>
     <message>
         <source>Killed before COMMIT, after COMMIT, and after committing only the effect</source>
@@ -8437,27 +8473,27 @@ the retry</source>
     </message>
     <message>
         <source>Where the worker is killed</source>
-        <translation>worker가 죽는 곳</translation>
+        <translation>worker 종료 지점</translation>
     </message>
     <message>
         <source>jobs · records before the retry</source>
-        <translation>재시도하기 전의 작업 · 완료 기록</translation>
+        <translation>재시도 전의 작업 · 완료 기록</translation>
     </message>
     <message>
         <source>jobs · records after the retry</source>
-        <translation>클라이언트가 다시 시도한 뒤의 작업 · 완료 기록</translation>
+        <translation>재시도 후의 작업 · 완료 기록</translation>
     </message>
     <message>
         <source>The state after a kill at each point, and after the retry. Press Enter to view the run for the selected row.</source>
-        <translation>worker가 각 종료 지점에서 종료되었을 때 남은 것과 재시도한 뒤의 결과입니다. Enter를 누르면 그 행의 결과가 나온 과정을 보여 줍니다.</translation>
+        <translation>각 지점에서 강제 종료한 직후와 재시도한 뒤의 상태입니다. Enter를 누르면 선택한 행의 실행을 볼 수 있습니다.</translation>
     </message>
     <message>
         <source>Skip the remaining cases</source>
-        <translation>나머지는 그만둡니다</translation>
+        <translation>남은 경우를 건너뜁니다</translation>
     </message>
     <message>
         <source>Run every case with real processes, each on a separate file</source>
-        <translation>모든 행을 각자의 파일에서 실제로 실행합니다</translation>
+        <translation>모든 경우를 각각 별도의 파일에서 실제 프로세스로 실행합니다</translation>
     </message>
 </context>
 <context>
@@ -8499,7 +8535,7 @@ the retry</source>
     </message>
     <message>
         <source>%1 of %2 sectors</source>
-        <translation>섹터 %2개 가운데 %1개</translation>
+        <translation>섹터 %2개 중 %1개</translation>
     </message>
     <message>
         <source>Operations and power cut</source>
@@ -8507,7 +8543,7 @@ the retry</source>
     </message>
     <message>
         <source>The power is cut after operation %1 of %2. Acknowledged commits: %3.</source>
-        <translation>파일 연산 %2개 가운데 %1개 뒤에 전원이 끊깁니다. 응답한 커밋: %3개.</translation>
+        <translation>파일 연산 %2개 중 %1개를 마친 뒤 전원이 차단됩니다. 성공 응답한 커밋: %3개.</translation>
     </message>
     <message>
         <source>DB</source>
@@ -8519,11 +8555,11 @@ the retry</source>
     </message>
     <message>
         <source>SQLite’s file operations, in order. Click between two operations to cut the power there.</source>
-        <translation>SQLite가 디스크에 요청한 연산을 순서대로 보여 줍니다. 두 연산 사이를 클릭하면 그 자리에서 전원이 차단됩니다.</translation>
+        <translation>SQLite가 수행한 파일 연산을 순서대로 보여 줍니다. 두 연산 사이를 클릭하면 그 지점에서 전원을 차단합니다.</translation>
     </message>
     <message>
         <source>A power cut is simulated at every point.</source>
-        <translation>모든 순간의 전원 차단을 시험합니다.</translation>
+        <translation>모든 시점에서 전원 차단을 시뮬레이션합니다.</translation>
     </message>
     <message>
         <source>Last operation: %1.</source>
@@ -8539,19 +8575,19 @@ the retry</source>
     </message>
     <message>
         <source>SQLite’s file operations for one job and its completion record</source>
-        <translation>작업 하나와 그 완료 기록을 위해 SQLite가 디스크에 요청한 것</translation>
+        <translation>작업 하나와 그 완료 기록을 저장할 때 SQLite가 수행한 파일 연산</translation>
     </message>
     <message>
         <source>SQLite’s file operations before the first transaction</source>
-        <translation>첫 트랜잭션 전에 SQLite가 디스크에 요청한 것</translation>
+        <translation>첫 트랜잭션 전에 SQLite가 수행한 파일 연산</translation>
     </message>
     <message>
         <source>SQLite copies pages from the WAL into the database</source>
-        <translation>SQLite가 WAL의 페이지를 데이터베이스로 옮겨 적습니다</translation>
+        <translation>SQLite가 WAL의 페이지를 데이터베이스에 복사합니다</translation>
     </message>
     <message>
         <source>COMMIT has returned: from this point, the client considers its request complete</source>
-        <translation>COMMIT이 끝났습니다. 여기부터 클라이언트는 요청이 처리된 것을 압니다</translation>
+        <translation>COMMIT이 반환되었습니다. 이 시점부터 클라이언트는 요청이 완료된 것으로 간주합니다</translation>
     </message>
     <message>
         <source>Makes earlier writes to this file durable</source>
@@ -8563,18 +8599,18 @@ the retry</source>
     </message>
     <message>
         <source>Never executed: the power had already failed</source>
-        <translation>요청되지 않음: 이미 전원이 끊겼습니다</translation>
+        <translation>실행되지 않음: 이미 전원이 차단되었습니다</translation>
     </message>
 </context>
 <context>
     <name>retrylab::OutcomeList</name>
     <message>
         <source>an acknowledged request is lost</source>
-        <translation>완료했다고 응답한 요청이 유실됨</translation>
+        <translation>성공 응답한 요청이 유실됨</translation>
     </message>
     <message>
         <source>no acknowledged request is lost</source>
-        <translation>완료했다고 응답한 요청은 유실되지 않음</translation>
+        <translation>성공 응답한 요청은 유실되지 않음</translation>
     </message>
     <message>
         <source>jobs %1, records %2</source>
@@ -8590,11 +8626,11 @@ the retry</source>
     </message>
     <message>
         <source>%1, undetected by SQLite</source>
-        <translation>%1(SQLite는 모름)</translation>
+        <translation>%1(SQLite 미감지)</translation>
     </message>
     <message>
         <source>Possible outcomes</source>
-        <translation>남을 수 있는 것</translation>
+        <translation>가능한 결과</translation>
     </message>
     <message>
         <source>SQLite cannot read the file</source>
@@ -8602,18 +8638,18 @@ the retry</source>
     </message>
     <message>
         <source>Number of tested disk states with this outcome. This is not a probability: the model does not say how likely each state is.</source>
-        <translation>시험한 디스크 상태 가운데 이 결과가 나온 상태의 수입니다. 확률은 아닙니다. 모델은 각 상태가 얼마나 자주 나오는지 알려 주지 않습니다.</translation>
+        <translation>시험한 디스크 상태 중 이 결과가 나온 상태의 수입니다. 모델은 각 상태의 발생 가능성을 다루지 않으므로 확률을 뜻하지는 않습니다.</translation>
     </message>
 </context>
 <context>
     <name>retrylab::OutcomePanel</name>
     <message>
         <source>Power cut after operation %1 of %2. Acknowledged commits: %3.</source>
-        <translation>파일 연산 %2개 가운데 %1개 뒤의 전원 차단. 응답한 커밋: %3개.</translation>
+        <translation>파일 연산 %2개 중 %1개를 마친 뒤 전원 차단. 성공 응답한 커밋: %3개.</translation>
     </message>
     <message>
         <source>Saved: %1</source>
-        <translation>저장함: %1</translation>
+        <translation>저장됨: %1</translation>
     </message>
     <message>
         <source>Save this state…</source>
@@ -8625,19 +8661,19 @@ the retry</source>
     </message>
     <message>
         <source>This panel will show which writes reached the disk and which did not.</source>
-        <translation>무엇이 디스크에 쓰였고 무엇이 쓰이지 않았는지 여기에서 읽을 수 있습니다.</translation>
+        <translation>디스크에 반영된 쓰기와 반영되지 않은 쓰기가 여기에 표시됩니다.</translation>
     </message>
     <message>
         <source>Select an outcome to see how it happens.</source>
-        <translation>결과를 고르면 그렇게 되는 과정을 볼 수 있습니다.</translation>
+        <translation>결과를 선택하면 발생 과정을 볼 수 있습니다.</translation>
     </message>
     <message>
         <source>Possible outcomes</source>
-        <translation>남을 수 있는 것</translation>
+        <translation>가능한 결과</translation>
     </message>
     <message>
         <source>How it happens</source>
-        <translation>이렇게 되는 과정</translation>
+        <translation>발생 과정</translation>
     </message>
     <message>
         <source>The results of SQLite’s recovery after the restart, for the disk states that the model allows.</source>
@@ -8645,15 +8681,15 @@ the retry</source>
     </message>
     <message>
         <source>Which writes reached the disk and which did not, in one example of the selected outcome.</source>
-        <translation>고른 결과를 대표하는 디스크 상태에서 무엇이 디스크에 쓰였고 무엇이 쓰이지 않았는지 보여 줍니다.</translation>
+        <translation>선택한 결과의 한 예에서 디스크에 반영된 쓰기와 반영되지 않은 쓰기를 보여 줍니다.</translation>
     </message>
     <message>
         <source>Resume from this state</source>
-        <translation>이 상태에서 이어서 하기</translation>
+        <translation>이 상태에서 재개</translation>
     </message>
     <message>
         <source>Open this disk state in “Kill a process”, as it would be after the restart, and let the client retry</source>
-        <translation>다시 켠 컴퓨터가 보게 될 이 상태를 ‘프로세스 종료’ 화면에서 열고, 클라이언트가 재시도하게 합니다</translation>
+        <translation>재시작 후의 이 디스크 상태를 ‘프로세스 종료’ 화면에서 열고 클라이언트가 재시도하게 합니다</translation>
     </message>
     <message>
         <source>Save the database and its journal or WAL to a folder, as they are before recovery</source>
@@ -8661,7 +8697,7 @@ the retry</source>
     </message>
     <message>
         <source>Cut the power to see the possible outcomes.</source>
-        <translation>전원을 끊으면 무엇이 남을 수 있는지 볼 수 있습니다.</translation>
+        <translation>전원을 끊으면 가능한 결과가 표시됩니다.</translation>
     </message>
     <message>
         <source>SQLite is recovering each disk state…</source>
@@ -8672,11 +8708,11 @@ the retry</source>
     <name>retrylab::OutsidePanel</name>
     <message>
         <source>Reconcile</source>
-        <translation>결제 기록 맞춰 보기(대사)</translation>
+        <translation>결제 대사</translation>
     </message>
     <message>
         <source>mismatches: %1</source>
-        <translation>차이: %1</translation>
+        <translation>불일치: %1</translation>
     </message>
     <message>
         <source>charges and records match</source>
@@ -8684,7 +8720,7 @@ the retry</source>
     </message>
     <message>
         <source>Compare the payment service’s charges with the records, refund unrecorded or duplicate charges, and create missing ones. Reconciliation is idempotent: repeating it changes nothing.</source>
-        <translation>결제 서비스의 목록과 완료 기록을 맞춰 봅니다. 완료 기록이 없거나 두 번 된 결제는 환불하고, 빠진 결제는 합니다. 다시 해도 달라지는 것이 없습니다.</translation>
+        <translation>결제 서비스의 내역과 완료 기록을 대조해, 기록이 없거나 중복된 결제는 환불하고 누락된 결제는 처리합니다. 대사는 멱등하므로 반복해도 결과가 같습니다.</translation>
     </message>
     <message>
         <source>cannot compare yet: a request is in progress</source>
@@ -8699,7 +8735,7 @@ the retry</source>
     </message>
     <message>
         <source>Lessons and exercises: read, predict, run and compare</source>
-        <translation>읽고, 예측하고, 실제로 실행해 비교합니다. 연습 문제도 있습니다</translation>
+        <translation>수업과 연습 문제: 읽고, 예측하고, 실행해 비교합니다</translation>
     </message>
     <message>
         <source>Kill a process</source>
@@ -8707,7 +8743,7 @@ the retry</source>
     </message>
     <message>
         <source>Kill a worker at any step and let the clients retry</source>
-        <translation>아무 단계에서나 worker를 종료하고 클라이언트가 재시도하게 합니다</translation>
+        <translation>원하는 단계에서 worker를 강제 종료하고 클라이언트가 재시도하게 합니다</translation>
     </message>
     <message>
         <source>Break a design</source>
@@ -8715,7 +8751,7 @@ the retry</source>
     </message>
     <message>
         <source>Test a design with kills, interleavings and random faults, or build your own</source>
-        <translation>설계에 허점이 있는지 강제 종료, 실행 순서, 무작위 종료로 시험합니다. 설계를 직접 만들 수도 있습니다</translation>
+        <translation>강제 종료, 실행 순서, 무작위 장애로 설계를 시험하거나 설계를 직접 만듭니다</translation>
     </message>
     <message>
         <source>Cut the power</source>
@@ -8723,7 +8759,7 @@ the retry</source>
     </message>
     <message>
         <source>Use a disk model to simulate what a power cut can leave on disk</source>
-        <translation>컴퓨터가 멈추면 디스크에 무엇이 남을 수 있는지, 밝혀 둔 모델에 따라 시뮬레이션합니다</translation>
+        <translation>전원 차단 후 디스크에 남을 수 있는 상태를 디스크 모델로 시뮬레이션합니다</translation>
     </message>
     <message>
         <source>Retention</source>
@@ -8731,7 +8767,7 @@ the retry</source>
     </message>
     <message>
         <source>Compare how long records are kept with how long clients may retry</source>
-        <translation>완료 기록의 보관 기간과 클라이언트의 재시도 허용 기간</translation>
+        <translation>완료 기록의 보관 기간과 클라이언트의 재시도 허용 기간을 비교합니다</translation>
     </message>
     <message>
         <source>Power cuts</source>
@@ -8739,7 +8775,7 @@ the retry</source>
     </message>
     <message>
         <source>Hand-in saved to %1</source>
-        <translation>제출할 문서를 저장했습니다: %1</translation>
+        <translation>제출용 문서를 저장했습니다: %1</translation>
     </message>
     <message>
         <source>Not included, because these answers have not been run or solved yet: %1.</source>
@@ -8747,7 +8783,7 @@ the retry</source>
     </message>
     <message>
         <source>The lab file now holds the state left by the power cut. Click Reset to return to your own file and experiment.</source>
-        <translation>지금 실험 파일은 전원 차단이 남긴 상태입니다. 초기화를 누르면 원래 파일과 실험으로 돌아갑니다.</translation>
+        <translation>현재 실험 파일은 전원 차단 후의 상태입니다. ‘초기화’를 누르면 원래 파일과 실험으로 돌아갑니다.</translation>
     </message>
 </context>
 <context>
@@ -8758,7 +8794,7 @@ the retry</source>
     </message>
     <message>
         <source>Switch to another page</source>
-        <translation>다른 화면으로 넘깁니다</translation>
+        <translation>다른 화면으로 전환합니다</translation>
     </message>
 </context>
 <context>
@@ -8777,7 +8813,7 @@ the retry</source>
     </message>
     <message>
         <source>WAL only: the WAL is copied into the database after this transaction</source>
-        <translation>WAL만: 이 트랜잭션 뒤에 WAL을 데이터베이스로 옮겨 적습니다</translation>
+        <translation>WAL 전용: 이 트랜잭션 뒤에 WAL을 데이터베이스에 복사합니다</translation>
     </message>
     <message>
         <source>Checkpoint after</source>
@@ -8789,7 +8825,7 @@ the retry</source>
     </message>
     <message>
         <source>Where to cut</source>
-        <translation>끊는 순간</translation>
+        <translation>차단 시점</translation>
     </message>
     <message>
         <source>at the red line</source>
@@ -8797,7 +8833,7 @@ the retry</source>
     </message>
     <message>
         <source>anywhere</source>
-        <translation>모든 순간</translation>
+        <translation>모든 시점</translation>
     </message>
     <message>
         <source>Cut the power</source>
@@ -8821,11 +8857,11 @@ the retry</source>
     </message>
     <message>
         <source>Compare journal modes and synchronous levels by their cost on this machine and their risk in a power cut</source>
-        <translation>저널 모드와 synchronous 수준: 이 컴퓨터에서 드는 비용과, 전원이 꺼지면 잃을 수 있는 것</translation>
+        <translation>저널 모드와 synchronous 수준별로 이 컴퓨터에서의 비용과 전원 차단 시의 위험을 비교합니다</translation>
     </message>
     <message>
         <source>PRAGMA journal_mode: a rollback journal (and how it is cleared on commit) or a write-ahead log</source>
-        <translation>PRAGMA journal_mode: 롤백 저널과 그것을 끝내는 방식, 또는 write-ahead log</translation>
+        <translation>PRAGMA journal_mode: 롤백 저널(커밋 시 무효화하는 방식 포함) 또는 WAL</translation>
     </message>
     <message>
         <source>PRAGMA synchronous: controls when SQLite calls fsync</source>
@@ -8837,26 +8873,26 @@ the retry</source>
     </message>
     <message>
         <source>Cut the power only at the red line. Click between two operations to move it.</source>
-        <translation>파일 연산 사이에 그은 선의 순간에만. 그림을 누르면 선이 옮겨 갑니다</translation>
+        <translation>빨간 선에서만 전원을 차단합니다. 두 연산 사이를 클릭하면 선이 이동합니다.</translation>
     </message>
     <message>
         <source>Cut the power at every point and collect all possible outcomes</source>
-        <translation>모든 순간에: 전원이 언제든 끊길 수 있다면 무엇이 남을 수 있는지</translation>
+        <translation>모든 시점에서 전원을 차단해 가능한 결과를 모두 수집합니다</translation>
     </message>
     <message>
         <source>Test the disk states that a power cut can leave. SQLite itself opens and recovers each one.</source>
-        <translation>전원 차단이 남길 수 있는 디스크 상태를 시험합니다. SQLite가 각 상태를 실제로 열고 복구합니다</translation>
+        <translation>전원 차단 후 가능한 디스크 상태를 시험합니다. SQLite가 각 상태를 직접 열어 복구합니다.</translation>
     </message>
     <message>
         <source>The rules of the simulation, and what it does not cover</source>
-        <translation>무엇을 어떤 규칙으로 시뮬레이션하고, 무엇을 하지 않는지</translation>
+        <translation>시뮬레이션의 규칙과 한계</translation>
     </message>
 </context>
 <context>
     <name>retrylab::PowerCutView</name>
     <message>
         <source>Click to move the cut</source>
-        <translation>누르면 끊는 순간이 옮겨 갑니다</translation>
+        <translation>클릭하면 차단 시점이 이동합니다</translation>
     </message>
     <message>
         <source>Cut the power</source>
@@ -8868,7 +8904,7 @@ the retry</source>
     </message>
     <message>
         <source>One possible disk state was selected (%1): %2</source>
-        <translation>이 전원 차단이 남길 수 있는 디스크 가운데 고른 것(%1): %2</translation>
+        <translation>가능한 디스크 상태 중 하나를 선택했습니다(%1): %2</translation>
     </message>
     <message>
         <source>Save this state to a folder</source>
@@ -8876,22 +8912,22 @@ the retry</source>
     </message>
     <message>
         <source>SQLite’s file operations</source>
-        <translation>SQLite가 디스크에 요청한 것</translation>
+        <translation>SQLite가 수행한 파일 연산</translation>
     </message>
     <message>
         <source>Click between two operations, or press Up, Down, Home or End</source>
-        <translation>두 파일 연산 사이입니다. 위, 아래, Home, End 키로도 옮길 수 있습니다</translation>
+        <translation>두 연산 사이를 클릭하거나 위, 아래, Home, End 키를 누르세요</translation>
     </message>
     <message>
         <source>Recording SQLite’s file operations…</source>
-        <translation>SQLite가 디스크에 요청하는 것을 기록하고 있습니다…</translation>
+        <translation>SQLite의 파일 연산을 기록하고 있습니다…</translation>
     </message>
 </context>
 <context>
     <name>retrylab::ProgramWindow</name>
     <message>
         <source>Choose a program</source>
-        <translation>프로그램 고르기</translation>
+        <translation>프로그램 선택</translation>
     </message>
     <message>
         <source>Cancel</source>
@@ -8903,7 +8939,7 @@ the retry</source>
     </message>
     <message>
         <source>Choose…</source>
-        <translation>고르기…</translation>
+        <translation>선택…</translation>
     </message>
     <message>
         <source>New program</source>
@@ -8919,19 +8955,19 @@ the retry</source>
     </message>
     <message>
         <source>%1 is a correct implementation. Compile it first: %2</source>
-        <translation>%1: 이대로 올바른 프로그램입니다. 먼저 컴파일하세요: %2</translation>
+        <translation>%1: 올바르게 동작하는 예제입니다. 먼저 컴파일하세요: %2</translation>
     </message>
     <message>
         <source>%1 is a correct implementation. Edit it, then test it.</source>
-        <translation>%1: 이대로 올바른 프로그램입니다. 편집기에서 고친 뒤 시험해 보세요.</translation>
+        <translation>%1: 올바르게 동작하는 예제입니다. 수정한 뒤 시험해 보세요.</translation>
     </message>
     <message>
         <source>Test it</source>
-        <translation>공격하기</translation>
+        <translation>시험하기</translation>
     </message>
     <message>
         <source>Failures appear here as they are found… Runs so far: %1</source>
-        <translation>결함이 드러나는 대로 여기에 나타납니다… 지금까지 %1회 실행</translation>
+        <translation>실패가 발견되면 여기에 표시됩니다… 지금까지 %1번 실행</translation>
     </message>
     <message>
         <source>Test my program</source>
@@ -8939,39 +8975,39 @@ the retry</source>
     </message>
     <message>
         <source>The program runs with your permissions, so test only programs you trust. It is invoked as COMMAND FILE SCOPE RID PAYLOAD. It must use FILE, a new SQLite database with the tables jobs and requests, and print NEW n, REPLAY n or PAYLOAD_CONFLICT.</source>
-        <translation>프로그램은 사용자의 권한으로 실행되므로 믿을 수 있는 프로그램만 시험하세요. COMMAND FILE SCOPE RID PAYLOAD로 실행되며, jobs와 requests 표가 있는 새 SQLite 파일인 FILE에서 작업하고 NEW n, REPLAY n, PAYLOAD_CONFLICT 가운데 하나를 출력해야 합니다.</translation>
+        <translation>프로그램은 사용자의 권한으로 실행되므로 신뢰할 수 있는 프로그램만 시험하세요. COMMAND FILE SCOPE RID PAYLOAD 형식으로 호출됩니다. jobs와 requests 테이블이 있는 새 SQLite 데이터베이스인 FILE을 사용하고, NEW n, REPLAY n, PAYLOAD_CONFLICT 중 하나를 출력해야 합니다.</translation>
     </message>
     <message>
         <source>The command that starts your program, without FILE and the arguments after it</source>
-        <translation>터미널에서 프로그램을 실행할 때 입력하는 명령입니다. FILE부터는 적지 않습니다</translation>
+        <translation>프로그램을 시작하는 명령. FILE과 그 뒤의 인수는 제외합니다</translation>
     </message>
     <message>
         <source>Choose an executable or a source file</source>
-        <translation>프로그램이나 소스 파일을 고릅니다</translation>
+        <translation>실행 파일이나 소스 파일을 선택합니다</translation>
     </message>
     <message>
         <source>Create a correct program to use as a starting point</source>
-        <translation>출발점이 될 올바른 프로그램을 파일로 만듭니다</translation>
+        <translation>출발점으로 쓸 수 있는 올바른 예제 프로그램을 만듭니다</translation>
     </message>
     <message>
         <source>Test power cuts</source>
-        <translation>전원도 끊기</translation>
+        <translation>전원 차단 시험</translation>
     </message>
     <message>
         <source>Simulate power cuts: data written without an fsync may be missing after the restart</source>
-        <translation>시뮬레이션입니다. 프로그램이 썼지만 디스크에 동기화하지 않은 것은 다시 켠 뒤 없을 수 있습니다</translation>
+        <translation>전원 차단을 시뮬레이션합니다. fsync 없이 쓴 데이터는 재시작 후 유실될 수 있습니다</translation>
     </message>
     <message>
         <source>Kill the program before each file change and retry; also run two instances concurrently</source>
-        <translation>파일이 바뀌기 직전마다 강제 종료하고 재시도하며, 동시에 둘을 실행해 봅니다</translation>
+        <translation>각 파일 변경 직전에 프로그램을 강제 종료하고 재시도합니다. 인스턴스 두 개를 동시에 실행하는 경우도 시험합니다</translation>
     </message>
     <message>
         <source>Failures</source>
-        <translation>문제가 생기는 경우</translation>
+        <translation>실패 사례</translation>
     </message>
     <message>
         <source>How it happens</source>
-        <translation>이렇게 되는 과정</translation>
+        <translation>발생 과정</translation>
     </message>
 </context>
 <context>
@@ -8998,7 +9034,7 @@ the retry</source>
     </message>
     <message>
         <source>Show that point of the run next to the text</source>
-        <translation>그 순간의 실행 상태를 글 옆에 보여 줍니다</translation>
+        <translation>실행의 해당 시점을 본문 옆에 보여 줍니다</translation>
     </message>
     <message>
         <source>Reveal the answer once you have thought about the question</source>
@@ -9010,19 +9046,19 @@ the retry</source>
     </message>
     <message>
         <source>Model answer:</source>
-        <translation>비교해 볼 모범 답안:</translation>
+        <translation>모범 답안:</translation>
     </message>
     <message>
         <source>You did not select a kill point, so none was tested.</source>
-        <translation>종료 지점을 고르지 않아 실행해 보지 않았습니다.</translation>
+        <translation>종료 지점을 선택하지 않아 시험하지 않았습니다.</translation>
     </message>
     <message>
         <source>The run gave no result for this question.</source>
-        <translation>실행 결과에 나타나지 않았습니다.</translation>
+        <translation>이 문제에 해당하는 실행 결과가 없습니다.</translation>
     </message>
     <message>
         <source>Correct: %1</source>
-        <translation>맞았습니다: %1</translation>
+        <translation>정답입니다: %1</translation>
     </message>
     <message>
         <source>No prediction. Result: %1</source>
@@ -9060,16 +9096,16 @@ the retry</source>
         <translation>전달 프로세스(%1)</translation>
     </message>
     <message>
-        <source>No choice here. Click Step to continue.</source>
-        <translation>여기서는 고를 것이 없습니다. ‘한 단계’로 나아갑니다.</translation>
+        <source>There is nothing to choose. Click Step to continue.</source>
+        <translation>선택할 것이 없습니다. ‘한 단계’를 눌러 계속하세요.</translation>
     </message>
     <message>
         <source>Who runs next?</source>
-        <translation>다음은 누구 차례인가요?</translation>
+        <translation>다음에 실행할 worker</translation>
     </message>
     <message>
         <source>retries the lock</source>
-        <translation>잠금을 다시 시도</translation>
+        <translation>잠금 재시도</translation>
     </message>
     <message>
         <source>waiting for the lock</source>
@@ -9077,23 +9113,23 @@ the retry</source>
     </message>
     <message>
         <source>%1 is waiting for another worker to release the write lock: %2</source>
-        <translation>%1: 다른 worker가 잡은 쓰기 잠금을 기다림: %2</translation>
+        <translation>%1: 다른 worker의 쓰기 잠금 해제 대기 중(%2)</translation>
     </message>
     <message>
         <source>%1 executes its next step: %2</source>
-        <translation>%1: 다음 단계를 진행: %2</translation>
+        <translation>%1: 다음 단계 실행(%2)</translation>
     </message>
     <message>
         <source>More actions for worker %1</source>
-        <translation>worker %1에 일어날 수 있는 다른 일</translation>
+        <translation>worker %1의 추가 동작</translation>
     </message>
     <message>
         <source>Time out the lock wait</source>
-        <translation>잠금 대기 끝내기</translation>
+        <translation>잠금 대기 타임아웃</translation>
     </message>
     <message>
         <source>Client timers</source>
-        <translation>클라이언트 시계</translation>
+        <translation>클라이언트 대기</translation>
     </message>
     <message>
         <source>Trigger a client’s timeout or end its backoff</source>
@@ -9109,11 +9145,11 @@ the retry</source>
     </message>
     <message>
         <source>Clear</source>
-        <translation>따르지 않기</translation>
+        <translation>해제</translation>
     </message>
     <message>
         <source>Stop using this schedule</source>
-        <translation>앞으로는 이 실행 순서 없이 실행합니다</translation>
+        <translation>이 실행 순서를 더 이상 사용하지 않습니다</translation>
     </message>
 </context>
 <context>
@@ -9140,15 +9176,15 @@ the retry</source>
     </message>
     <message>
         <source>Run the design once for each kill point and mark the outcomes on the diagram</source>
-        <translation>종료 지점마다 한 번씩 차례로 실행하고, 죽은 자리에 결과를 기호로 남깁니다</translation>
+        <translation>종료 지점마다 설계를 한 번씩 실행하고 결과를 그림에 표시합니다</translation>
     </message>
     <message>
         <source>Show a second design below this one and kill it in the same way</source>
-        <translation>다른 설계를 아래에 놓고 똑같이 강제 종료해 봅니다</translation>
+        <translation>다른 설계를 아래에 표시하고 같은 방식으로 강제 종료합니다</translation>
     </message>
     <message>
         <source>The steps a worker follows to handle a request. Steps in one box commit atomically. Click between two steps to set the kill point. Each marker shows the outcome of a kill at that point.</source>
-        <translation>worker가 요청을 처리하는 단계입니다. 상자 하나에 든 단계는 한 COMMIT으로 함께 확정됩니다. 두 단계 사이를 누르면 worker가 그 자리에서 강제 종료됩니다. 기호는 그 자리에서 죽었을 때의 결과입니다.</translation>
+        <translation>worker가 요청을 처리하는 단계입니다. 한 상자 안의 단계는 원자적으로 커밋됩니다. 두 단계 사이를 클릭해 종료 지점을 정합니다. 각 기호는 그 지점에서 강제 종료했을 때의 결과입니다.</translation>
     </message>
 </context>
 <context>
@@ -9167,11 +9203,11 @@ the retry</source>
     </message>
     <message>
         <source>The steps a worker follows to handle a request; each box is one transaction. Drag a step to move it, or drag it off the diagram to remove it. Keyboard: arrow keys select, Ctrl+arrow moves, Delete removes.</source>
-        <translation>worker가 요청을 처리하는 단계입니다. 상자 하나가 COMMIT 하나입니다. 단계를 끌어 자리를 옮기고, 그림 밖으로 끌어내면 지워집니다. 키로는 화살표로 고르고, Ctrl과 화살표로 옮기고, Delete로 지웁니다.</translation>
+        <translation>worker가 요청을 처리하는 단계입니다. 상자 하나가 트랜잭션 하나입니다. 단계를 끌어서 옮기거나 그림 밖으로 끌어내 삭제합니다. 키보드: 화살표 키로 선택, Ctrl+화살표 키로 이동, Delete로 삭제.</translation>
     </message>
     <message>
         <source>Drag the step to move it, or drag it off the diagram to remove it.</source>
-        <translation>끌어서 자리를 옮기고, 그림 밖으로 끌어내면 지워집니다.</translation>
+        <translation>단계를 끌어서 옮기거나 그림 밖으로 끌어내 삭제합니다.</translation>
     </message>
 </context>
 <context>
@@ -9193,7 +9229,7 @@ the retry</source>
     </message>
     <message>
         <source>The worker is killed %1.</source>
-        <translation>%1에 worker를 종료합니다.</translation>
+        <translation>%1에 worker를 강제 종료합니다.</translation>
     </message>
     <message>
         <source>Kill the worker %1</source>
@@ -9201,11 +9237,11 @@ the retry</source>
     </message>
     <message>
         <source>The worker is killed inside %1.</source>
-        <translation>worker가 %1 안에서 종료됩니다.</translation>
+        <translation>worker가 %1 도중에 강제 종료됩니다.</translation>
     </message>
     <message>
         <source>✕ kill inside</source>
-        <translation>× 단계 안에서 종료</translation>
+        <translation>× 단계 도중 종료</translation>
     </message>
     <message>
         <source>✕ kill here</source>
@@ -9233,19 +9269,19 @@ the retry</source>
     </message>
     <message>
         <source>A different design handles the retry. Click to return to the selected design and set its kill point.</source>
-        <translation>재시도는 다른 설계가 처리합니다. 누르면 고른 설계를 보고 종료 지점을 정할 수 있습니다.</translation>
+        <translation>재시도는 다른 설계가 처리합니다. 클릭하면 선택한 설계로 돌아가 종료 지점을 정할 수 있습니다.</translation>
     </message>
     <message>
         <source>Click to view this run.</source>
-        <translation>누르면 이 경우의 실행을 봅니다.</translation>
+        <translation>클릭하면 이 실행을 보여 줍니다.</translation>
     </message>
     <message>
         <source>The worker is killed here. Drag the flag to move the kill point, or click ✕ to clear it.</source>
-        <translation>worker가 여기서 죽습니다. 깃발을 끌면 자리를 옮기고, ×를 누르면 없앱니다.</translation>
+        <translation>worker가 여기서 강제 종료됩니다. 깃발을 끌어 종료 지점을 옮기거나 ×를 클릭해 해제합니다.</translation>
     </message>
     <message>
         <source>The worker is killed here. Click to clear the kill point.</source>
-        <translation>worker가 여기서 죽습니다. 누르면 종료 지점을 없앱니다.</translation>
+        <translation>worker가 여기서 강제 종료됩니다. 클릭하면 종료 지점을 해제합니다.</translation>
     </message>
     <message>
         <source>auto- commit</source>
@@ -9260,15 +9296,15 @@ the retry</source>
     </message>
     <message>
         <source>Too many moves (limit: %1)</source>
-        <translation>너무 많이 옮겼습니다. 최대 %1번</translation>
+        <translation>조작 횟수 초과(최대 %1번)</translation>
     </message>
     <message>
         <source>Moving, adding, removing or replacing one step counts as one move.</source>
-        <translation>단계 하나를 다른 자리로 옮기거나, 넣거나, 빼거나, 바꾸면 한 번입니다.</translation>
+        <translation>단계 하나를 이동, 추가, 삭제, 교체할 때마다 조작 한 번으로 셉니다.</translation>
     </message>
     <message>
         <source>Revert</source>
-        <translation>처음으로</translation>
+        <translation>원래대로</translation>
     </message>
 </context>
 <context>
@@ -9287,7 +9323,7 @@ the retry</source>
     </message>
     <message>
         <source>Drag the retry to change its time, or use the arrow keys</source>
-        <translation>재시도를 원하는 때로 끌거나 화살표 키로 옮깁니다</translation>
+        <translation>재시도를 끌거나 화살표 키를 눌러 시각을 바꿉니다</translation>
     </message>
     <message>
         <source>retry after %1</source>
@@ -9338,7 +9374,7 @@ the retry</source>
     </message>
     <message>
         <source>“%1” is not a valid duration. Examples: 90s, 15m, 1h, 7d (maximum 100 years).</source>
-        <translation>‘%1’: 기간이 아닙니다. 90s, 15m, 1h, 7d처럼, 백 년까지 적을 수 있습니다.</translation>
+        <translation>‘%1’: 올바른 기간이 아닙니다. 예: 90s, 15m, 1h, 7d(최대 100년).</translation>
     </message>
     <message>
         <source>Retry after %1</source>
@@ -9346,15 +9382,15 @@ the retry</source>
     </message>
     <message>
         <source>Retention period for completion records, such as 90s, 15m, 1h or 7d</source>
-        <translation>완료 기록을 보관하는 기간: 90s, 15m, 1h, 7d</translation>
+        <translation>완료 기록의 보관 기간. 예: 90s, 15m, 1h, 7d</translation>
     </message>
     <message>
         <source>Retry window: how long a client may keep retrying a request</source>
-        <translation>클라이언트가 요청을 다시 보낼 수 있는 기간</translation>
+        <translation>재시도 허용 기간: 클라이언트가 요청을 재시도할 수 있는 기간</translation>
     </message>
     <message>
         <source>How the server handles a request whose record may have expired</source>
-        <translation>완료 기록이 지워졌을 수 있는 요청을 서버가 어떻게 하는지</translation>
+        <translation>완료 기록이 만료되었을 수 있는 요청을 서버가 처리하는 방식</translation>
     </message>
     <message>
         <source>Retry after</source>
@@ -9362,7 +9398,7 @@ the retry</source>
     </message>
     <message>
         <source>When the retry is sent. This uses the lab clock, so you do not have to wait.</source>
-        <translation>재시도가 오는 때. 실험 시계이므로 실제로 기다리지 않습니다</translation>
+        <translation>재시도를 보내는 시각. 실험 시계를 사용하므로 실제로 기다리지 않습니다.</translation>
     </message>
     <message>
         <source>treat as new</source>
@@ -9374,15 +9410,15 @@ the retry</source>
     </message>
     <message>
         <source>Run the experiment: the first attempt completes, its reply is lost, and the client retries</source>
-        <translation>실제로 실행합니다. 첫 시도는 처리되지만 응답이 사라지고, 클라이언트가 재시도합니다</translation>
+        <translation>실험을 실행합니다. 첫 시도는 완료되지만 응답이 유실되어 클라이언트가 재시도합니다</translation>
     </message>
     <message>
         <source>Open the experiment in “Kill a process”, paused before the first step</source>
-        <translation>‘프로세스 종료’ 화면에 이 실험을 준비하고 첫 단계 앞에서 멈춥니다</translation>
+        <translation>이 실험을 ‘프로세스 종료’ 화면에서 열고 첫 단계 전에 일시 정지합니다</translation>
     </message>
     <message>
         <source>The server processes the request and crashes before replying. Drag the retry to any time, then run.</source>
-        <translation>서버는 요청을 처리하고 응답하기 전에 죽습니다. 재시도를 원하는 때로 끌어 놓고 실행해 보세요.</translation>
+        <translation>서버가 요청을 처리한 뒤 응답 전에 비정상 종료됩니다. 재시도를 원하는 시각으로 끌고 실행하세요.</translation>
     </message>
     <message>
         <source>Retry after %1: %2. Jobs: %3, records: %4.</source>
@@ -9405,7 +9441,7 @@ the retry</source>
     </message>
     <message>
         <source>Rewind all panels to any point in the run</source>
-        <translation>되감기: 모든 패널이 그 순간을 보여 줍니다</translation>
+        <translation>모든 패널을 실행의 원하는 시점으로 되감습니다</translation>
     </message>
 </context>
 <context>
@@ -9424,7 +9460,7 @@ the retry</source>
     </message>
     <message>
         <source>sent</source>
-        <translation>보냄</translation>
+        <translation>발송</translation>
     </message>
     <message>
         <source>none</source>
@@ -9432,11 +9468,11 @@ the retry</source>
     </message>
     <message>
         <source>%1 charges for the same request</source>
-        <translation>같은 요청에 결제 %1번</translation>
+        <translation>같은 요청에 결제 %1건</translation>
     </message>
     <message>
         <source>Whether the relay has marked the message as sent</source>
-        <translation>전달 프로세스가 메시지를 보낸 것으로 표시했는지</translation>
+        <translation>전달 프로세스가 메시지를 발송 완료로 표시했는지 여부</translation>
     </message>
     <message>
         <source>to</source>
@@ -9460,23 +9496,23 @@ the retry</source>
     </message>
     <message>
         <source>Not committed: this row is visible only inside this worker’s open transaction</source>
-        <translation>커밋 전: 이 worker의 열린 트랜잭션에만 있는 행입니다</translation>
+        <translation>커밋 전: 이 worker의 열린 트랜잭션 안에서만 보이는 행입니다</translation>
     </message>
     <message>
         <source>Added by the last change</source>
-        <translation>마지막 변경으로 생긴 행입니다</translation>
+        <translation>마지막 변경으로 추가된 행입니다</translation>
     </message>
     <message>
         <source>◌ not committed, + new, ×2 duplicate, ∅ no such job, … in progress</source>
-        <translation>◌ 커밋 전, + 새 행, ×2 두 번 처리됨, ∅ 없는 작업, … 처리 중</translation>
+        <translation>◌ 커밋 전, + 새 행, ×2 중복, ∅ 없는 작업, … 처리 중</translation>
     </message>
     <message>
         <source>status</source>
-        <translation>표시</translation>
+        <translation>상태</translation>
     </message>
     <message>
         <source>INTEGER PRIMARY KEY, assigned by SQLite</source>
-        <translation>INTEGER PRIMARY KEY: SQLite가 매깁니다</translation>
+        <translation>INTEGER PRIMARY KEY: SQLite가 할당합니다</translation>
     </message>
     <message>
         <source>worker</source>
@@ -9484,7 +9520,7 @@ the retry</source>
     </message>
     <message>
         <source>The worker that inserted the row (numbered as on the timeline) and the attempt it was handling</source>
-        <translation>행을 넣은 worker의 번호(타임라인과 같음)와 몇 번째 시도인지</translation>
+        <translation>행을 삽입한 worker(타임라인의 번호)와 그때 처리하던 시도</translation>
     </message>
     <message>
         <source>%1, attempt %2</source>
@@ -9492,7 +9528,7 @@ the retry</source>
     </message>
     <message>
         <source>Refers to job %1, which does not exist</source>
-        <translation>이 기록이 가리키는 작업은 없습니다: 작업 %1</translation>
+        <translation>존재하지 않는 작업을 가리킵니다: 작업 %1</translation>
     </message>
     <message>
         <source>The content of the job</source>
@@ -9508,7 +9544,7 @@ the retry</source>
     </message>
     <message>
         <source>The caller; scope and rid together form the key</source>
-        <translation>호출한 쪽. 요청 번호(rid)와 짝을 이루어 키가 됩니다</translation>
+        <translation>호출자. scope와 rid의 조합이 키가 됩니다</translation>
     </message>
     <message>
         <source>The request ID (idempotency key)</source>
@@ -9516,19 +9552,19 @@ the retry</source>
     </message>
     <message>
         <source>The request body, stored to detect a request ID reused with a different payload</source>
-        <translation>요청 내용. 같은 번호에 다른 내용이 오는지 확인하는 데 씁니다</translation>
+        <translation>요청 본문. 요청 번호가 다른 내용으로 재사용되는 것을 감지하려고 저장합니다</translation>
     </message>
     <message>
         <source>The job ID returned with REPLAY; NULL while the request is in progress</source>
-        <translation>작업의 id. REPLAY가 돌려주는 값이며, NULL이면 처리 중입니다</translation>
+        <translation>REPLAY와 함께 반환하는 작업 번호. 요청이 처리 중이면 NULL입니다</translation>
     </message>
     <message>
         <source>result is NULL: the key is reserved, but the request has not completed</source>
-        <translation>result가 NULL입니다. 키만 잡아 두었고 요청은 아직 끝나지 않았습니다</translation>
+        <translation>result가 NULL입니다. 키는 예약되었지만 요청은 아직 완료되지 않았습니다</translation>
     </message>
     <message>
         <source>The message to send</source>
-        <translation>보낼 내용</translation>
+        <translation>보낼 메시지</translation>
     </message>
     <message>
         <source>pending</source>
@@ -9536,11 +9572,11 @@ the retry</source>
     </message>
     <message>
         <source>The recipient of the email</source>
-        <translation>메일을 받은 사람</translation>
+        <translation>메일 수신자</translation>
     </message>
     <message>
         <source>The body of the email</source>
-        <translation>메일의 내용</translation>
+        <translation>메일 본문</translation>
     </message>
     <message>
         <source>%1 emails for the same request</source>
@@ -9548,7 +9584,7 @@ the retry</source>
     </message>
     <message>
         <source>The payment reference supplied by the caller</source>
-        <translation>보낸 쪽이 적은 결제 대상</translation>
+        <translation>호출자가 지정한 결제 참조 값</translation>
     </message>
     <message>
         <source>The idempotency key that the service uses to deduplicate retries</source>
@@ -9568,7 +9604,7 @@ the retry</source>
     </message>
     <message>
         <source>The job ID returned with REPLAY</source>
-        <translation>작업의 id. REPLAY는 이 값으로 응답합니다</translation>
+        <translation>REPLAY와 함께 반환하는 작업 번호</translation>
     </message>
 </context>
 <context>
@@ -9599,7 +9635,7 @@ the retry</source>
     </message>
     <message>
         <source>End the run and empty both tables</source>
-        <translation>실행을 끝내고 두 표를 비웁니다</translation>
+        <translation>실행을 끝내고 두 테이블을 비웁니다</translation>
     </message>
     <message>
         <source>Speed</source>
@@ -9615,7 +9651,7 @@ the retry</source>
     </message>
     <message>
         <source>Pause</source>
-        <translation>멈춤</translation>
+        <translation>일시 정지</translation>
     </message>
     <message>
         <source>Resume</source>
@@ -9623,15 +9659,15 @@ the retry</source>
     </message>
     <message>
         <source>slow motion</source>
-        <translation>느린 동작</translation>
+        <translation>느리게</translation>
     </message>
     <message>
         <source>Empty the tables?</source>
-        <translation>표를 비울까요?</translation>
+        <translation>테이블을 비울까요?</translation>
     </message>
     <message>
         <source>To keep the rows, untick “Empty the tables first”, or open another lab file.</source>
-        <translation>행을 남겨 두려면 ‘먼저 표를 비움’을 끄거나 다른 실험 파일을 여세요.</translation>
+        <translation>행을 유지하려면 ‘먼저 테이블 비움’을 끄거나 다른 실험 파일을 여세요.</translation>
     </message>
     <message>
         <source>Step back</source>
@@ -9639,7 +9675,7 @@ the retry</source>
     </message>
     <message>
         <source>End of the run. Click Run or Step to start a new one.</source>
-        <translation>실행이 끝났습니다. 새로 시작하려면 “실행”이나 “한 단계”를 누르세요.</translation>
+        <translation>실행이 끝났습니다. 새로 시작하려면 ‘실행’이나 ‘한 단계’를 누르세요.</translation>
     </message>
     <message>
         <source>%1 s/step</source>
@@ -9647,7 +9683,7 @@ the retry</source>
     </message>
     <message>
         <source>%1 steps/s</source>
-        <translation>1초에 %1단계</translation>
+        <translation>%1단계/초</translation>
     </message>
     <message>
         <source>Advance one step, starting a run if necessary</source>
@@ -9655,19 +9691,19 @@ the retry</source>
     </message>
     <message>
         <source>Send SIGKILL immediately to every worker that is handling a request</source>
-        <translation>요청을 처리 중인 worker를 그 자리에서 SIGKILL로 종료합니다</translation>
+        <translation>요청을 처리 중인 모든 worker에 즉시 SIGKILL을 보냅니다</translation>
     </message>
     <message>
         <source>Resend each client’s request with the current payload</source>
-        <translation>클라이언트가 지금 적힌 내용으로 요청을 한 번 더 보냅니다</translation>
+        <translation>각 클라이언트의 요청을 현재 요청 내용으로 다시 보냅니다</translation>
     </message>
     <message>
         <source>Rewind every panel by one step without undoing anything</source>
-        <translation>모든 패널이 바로 앞의 순간을 보여 줍니다. 한 일을 취소하지는 않습니다</translation>
+        <translation>모든 패널을 한 단계 되감습니다. 실행한 내용은 취소되지 않습니다</translation>
     </message>
     <message>
         <source>Instantly move the lab clock, which determines when records expire (see “Keep records”)</source>
-        <translation>완료 기록이 얼마나 오래되었는지 재는 시계를 옮깁니다(‘완료 기록 보관’ 참고). 실제로 기다리지는 않습니다</translation>
+        <translation>완료 기록의 만료 기준인 실험 시계를 즉시 조정합니다(‘완료 기록 보관’ 참고)</translation>
     </message>
     <message>
         <source>Clock forward one hour</source>
@@ -9683,15 +9719,15 @@ the retry</source>
     </message>
     <message>
         <source>Run speed, from step by step to unlimited</source>
-        <translation>한 단계씩부터 제한 없음까지</translation>
+        <translation>실행 속도: ‘한 단계씩’부터 ‘제한 없음’까지</translation>
     </message>
     <message>
         <source>Run this page’s experiment</source>
-        <translation>이 화면의 실행을 시작합니다</translation>
+        <translation>이 화면의 실험을 실행합니다</translation>
     </message>
     <message>
         <source>Pause before the next event</source>
-        <translation>다음 일이 일어나기 전에 멈춥니다</translation>
+        <translation>다음 이벤트 전에 일시 정지합니다</translation>
     </message>
     <message>
         <source>Continue the run</source>
@@ -9699,7 +9735,7 @@ the retry</source>
     </message>
     <message>
         <source>The rows in %1 will be deleted (jobs: %2, records: %3).</source>
-        <translation>%1에 작업 %2개, 완료 기록 %3개가 있습니다. 계속하면 모두 지워집니다.</translation>
+        <translation>%1의 행이 삭제됩니다(작업 %2개, 완료 기록 %3개).</translation>
     </message>
     <message>
         <source>Empty tables</source>
@@ -9758,7 +9794,7 @@ the retry</source>
     </message>
     <message>
         <source>Open saved runs to replay them</source>
-        <translation>저장해 둔 실행을 다시 봅니다</translation>
+        <translation>저장한 실행을 열어 재생합니다</translation>
     </message>
     <message>
         <source>Saved runs and web pages (*.retrylab *.html)</source>
@@ -9770,7 +9806,7 @@ the retry</source>
     </message>
     <message>
         <source>Save the run on this page, including all its events</source>
-        <translation>이 화면의 실행을 모든 순간과 함께 저장합니다</translation>
+        <translation>이 화면의 실행을 모든 이벤트와 함께 저장합니다</translation>
     </message>
     <message>
         <source>This page has no run to save.</source>
@@ -9833,19 +9869,19 @@ the retry</source>
     </message>
     <message>
         <source>Click a run to view it. To reorder the lecture, drag a run or press Alt+Up or Alt+Down. In a presentation, Page Down advances to the next run.</source>
-        <translation>실행을 누르면 보입니다. 끌거나 Alt+위, Alt+아래를 눌러 강의 순서를 바꿀 수 있습니다. 발표 화면에서는 Page Down으로 다음 실행으로 넘어갑니다.</translation>
+        <translation>실행을 클릭하면 표시됩니다. 실행을 끌거나 Alt+위, Alt+아래를 눌러 강의 순서를 바꿉니다. 발표 화면에서는 Page Down을 누르면 다음 실행으로 넘어갑니다.</translation>
     </message>
     <message>
         <source>Caption for the class</source>
-        <translation>학생들에게 할 말</translation>
+        <translation>강의용 설명</translation>
     </message>
     <message>
         <source>This caption appears above the run</source>
-        <translation>이 실행을 보여 줄 때마다 위에 나타납니다</translation>
+        <translation>이 설명은 실행 위에 표시됩니다</translation>
     </message>
     <message>
         <source>Compare two runs on one timeline to find the first difference. Ctrl+click to select two. If you select only one, it is compared with the most recent run.</source>
-        <translation>두 실행을 한 시계에 맞춰 놓고 어디서 갈라지는지 봅니다. Ctrl을 누른 채 클릭해 두 개를 고르세요. 하나만 고르면 마지막으로 한 실행과 나란히 놓습니다.</translation>
+        <translation>두 실행을 한 타임라인에서 비교해 처음 달라지는 지점을 찾습니다. Ctrl을 누른 채 클릭해 두 개를 선택하세요. 하나만 선택하면 가장 최근 실행과 비교합니다.</translation>
     </message>
     <message>
         <source>Add current run</source>
@@ -9853,11 +9889,11 @@ the retry</source>
     </message>
     <message>
         <source>Add the run on screen to the end of the list</source>
-        <translation>목록 맨 아래에 더합니다</translation>
+        <translation>화면의 실행을 목록 끝에 추가합니다</translation>
     </message>
     <message>
         <source>Remove the selected runs from the list. No files are changed.</source>
-        <translation>고른 실행을 목록에서 뺍니다. 파일은 그대로 남습니다</translation>
+        <translation>선택한 실행을 목록에서 제거합니다. 파일은 변경되지 않습니다.</translation>
     </message>
     <message>
         <source>Save all runs in the list to one file, in order and with their captions</source>
@@ -9880,15 +9916,15 @@ the retry</source>
     </message>
     <message>
         <source>Stop and show the results so far</source>
-        <translation>여기서 멈추고 지금까지 찾은 것을 보여 줍니다</translation>
+        <translation>중지하고 지금까지의 결과를 보여 줍니다</translation>
     </message>
 </context>
 <context>
     <name>retrylab::SearchOutcomeList</name>
     <message numerus="yes">
-        <source>%n turns</source>
+        <source>%n steps</source>
         <translation>
-            <numerusform>%n차례</numerusform>
+            <numerusform>%n단계</numerusform>
         </translation>
     </message>
     <message>
@@ -9901,7 +9937,7 @@ the retry</source>
     </message>
     <message>
         <source>Tests of this kind with this outcome: %1 of %2.</source>
-        <translation>이런 시험 %2번 가운데 %1번이 이렇게 끝납니다.</translation>
+        <translation>이 종류의 시험 %2번 중 %1번에서 이 결과가 나왔습니다.</translation>
     </message>
     <message>
         <source>a client received BUSY</source>
@@ -9917,7 +9953,7 @@ the retry</source>
     </message>
     <message>
         <source>Number of interleavings with this outcome. This is not a probability: a real scheduler may choose any interleaving.</source>
-        <translation>실행 순서 가운데 몇 가지가 이렇게 끝났는지입니다. 확률은 아닙니다. 스케줄러가 어느 순서를 택할지는 아무도 모릅니다.</translation>
+        <translation>이 결과가 나온 실행 순서의 수입니다. 실제 스케줄러는 어떤 순서든 택할 수 있으므로 확률을 뜻하지는 않습니다.</translation>
     </message>
     <message>
         <source>correct</source>
@@ -9925,15 +9961,15 @@ the retry</source>
     </message>
     <message>
         <source>occurs without a kill</source>
-        <translation>강제 종료 없이도 나옴</translation>
+        <translation>강제 종료 없이도 발생</translation>
     </message>
     <message>
         <source>first seen after kill %1</source>
-        <translation>%1번 종료했을 때 처음 나옴</translation>
+        <translation>강제 종료 %1번 후 처음 발생</translation>
     </message>
     <message>
         <source>design flaw</source>
-        <translation>설계의 결함</translation>
+        <translation>설계 결함</translation>
     </message>
     <message>
         <source>not seen so far</source>
@@ -9941,7 +9977,7 @@ the retry</source>
     </message>
     <message>
         <source>no success was reported</source>
-        <translation>완료했다는 응답은 없었음</translation>
+        <translation>성공 응답 없음</translation>
     </message>
 </context>
 <context>
@@ -9983,18 +10019,18 @@ the retry</source>
     </message>
     <message>
         <source>Return to viewing one run at a time</source>
-        <translation>실행을 다시 하나씩 봅니다</translation>
+        <translation>실행을 하나씩 보는 화면으로 돌아갑니다</translation>
     </message>
 </context>
 <context>
     <name>retrylab::SkillMap</name>
     <message>
         <source>Your skills</source>
-        <translation>할 수 있는 것</translation>
+        <translation>주제별 진도</translation>
     </message>
     <message>
         <source>Your progress in each skill, based on correct answers and solved tasks. Click a skill to open its next lesson. Restart a lesson to answer it again.</source>
-        <translation>주제별로 맞힌 문제와 푼 과제의 수입니다. 누르면 다음에 할 수업으로 갑니다. 틀린 문제는 수업을 처음부터 다시 시작해 풀 수 있습니다.</translation>
+        <translation>맞힌 문제와 해결한 과제로 계산한 주제별 진도입니다. 주제를 클릭하면 다음 수업이 열립니다. 다시 풀려면 수업을 처음부터 시작하세요.</translation>
     </message>
 </context>
 <context>
@@ -10009,18 +10045,18 @@ the retry</source>
     </message>
     <message>
         <source>Complete</source>
-        <translation>모두 마쳤습니다</translation>
+        <translation>완료</translation>
     </message>
 </context>
 <context>
     <name>retrylab::StepPalette</name>
     <message>
         <source>Add %1</source>
-        <translation>%1 넣기</translation>
+        <translation>%1 추가</translation>
     </message>
     <message>
         <source>Drag this step onto the diagram, or click to add it after the selected step.</source>
-        <translation>단계 그림으로 끌어 놓거나, 눌러서 고른 단계 뒤에 넣습니다.</translation>
+        <translation>이 단계를 그림으로 끌어 놓거나, 클릭해 선택한 단계 뒤에 추가합니다.</translation>
     </message>
 </context>
 <context>
@@ -10035,7 +10071,7 @@ the retry</source>
     </message>
     <message>
         <source>The shortest recorded run with this outcome, with one column per worker.</source>
-        <translation>이렇게 끝나는 가장 짧은 실행을 실제로 일어난 그대로 보여 줍니다. worker마다 열이 하나씩 있습니다.</translation>
+        <translation>이 결과가 나온 가장 짧은 실행의 기록입니다. worker마다 열이 하나씩 있습니다.</translation>
     </message>
     <message>
         <source>Replay step by step</source>
@@ -10043,15 +10079,15 @@ the retry</source>
     </message>
     <message>
         <source>Open this run in “Kill a process”, paused. Step advances one scheduling choice; Resume plays the rest.</source>
-        <translation>‘프로세스 종료’ 화면에서 이 과정을 처음부터 멈춘 채로 엽니다. ‘한 단계’로 하나씩 넘기고, ‘계속’으로 이어서 봅니다</translation>
+        <translation>이 실행을 ‘프로세스 종료’ 화면에서 일시 정지 상태로 엽니다. ‘한 단계’는 실행 순서를 하나씩 진행하고, ‘계속’은 나머지를 재생합니다.</translation>
     </message>
     <message>
         <source>Time runs downwards. Box: transaction. Padlock and thick border: write lock held. Hatching: waiting.</source>
-        <translation>시간은 아래로 흐릅니다. 상자: 트랜잭션. 자물쇠와 굵은 선: 쓰기 잠금을 잡고 있음. 빗금: 잠금을 기다림.</translation>
+        <translation>시간은 아래로 흐릅니다. 상자: 트랜잭션. 자물쇠와 굵은 테두리: 쓰기 잠금 보유. 빗금: 대기.</translation>
     </message>
     <message>
         <source>Copy the schedule for use with retrylab run race --schedule</source>
-        <translation>실행 순서를 retrylab run race --schedule에 쓰는 글로 복사합니다</translation>
+        <translation>retrylab run race --schedule에 사용할 실행 순서 표기를 복사합니다</translation>
     </message>
 </context>
 <context>
@@ -10078,43 +10114,43 @@ the retry</source>
     </message>
     <message>
         <source>last %1 of %2 rows</source>
-        <translation>%2행 가운데 마지막 %1행</translation>
+        <translation>%2행 중 마지막 %1행</translation>
     </message>
     <message>
         <source>For a large table, only the last %1 rows and the rows you view are loaded, so memory use stays bounded while another program keeps writing. The count includes all rows.</source>
-        <translation>표가 크면 마지막 %1행과 지금 보고 있는 행만 여기에 둡니다. 그래서 다른 프로그램이 아무리 오래 써도 창이 쓰는 메모리는 늘지 않습니다. 개수는 모든 행을 셉니다.</translation>
+        <translation>테이블이 크면 마지막 %1행과 보고 있는 행만 불러오므로, 다른 프로그램이 계속 써도 메모리 사용량이 일정 수준을 넘지 않습니다. 행 수에는 모든 행이 포함됩니다.</translation>
     </message>
     <message>
         <source>Delete all completion records, as if their retention period had ended</source>
-        <translation>보관 기간이 지난 것처럼 완료 기록을 모두 지웁니다</translation>
+        <translation>보관 기간이 끝난 것처럼 완료 기록을 모두 삭제합니다</translation>
     </message>
     <message>
         <source>The jobs table: effects</source>
-        <translation>jobs 표: 효과</translation>
+        <translation>jobs 테이블: 효과</translation>
     </message>
     <message>
         <source>The requests table: completion records</source>
-        <translation>requests 표: 완료 기록</translation>
+        <translation>requests 테이블: 완료 기록</translation>
     </message>
     <message>
         <source>The outbox table in the lab file: messages for the relay to send</source>
-        <translation>outbox 표: 전달 프로세스가 보낼 메시지(실험 파일 안)</translation>
+        <translation>실험 파일의 outbox 테이블: 전달 프로세스가 보낼 메시지</translation>
     </message>
     <message>
         <source>The email service’s table: emails sent</source>
-        <translation>메일 서비스의 표: 보낸 메일</translation>
+        <translation>메일 서비스의 테이블: 발송된 메일</translation>
     </message>
     <message>
         <source>The payment service’s table: charges made</source>
-        <translation>결제 서비스의 표: 이루어진 결제</translation>
+        <translation>결제 서비스의 테이블: 결제 내역</translation>
     </message>
     <message>
         <source>The cache: keys stored until it restarts</source>
-        <translation>캐시: 다시 시작할 때까지 보관하는 키</translation>
+        <translation>캐시: 재시작할 때까지 유지되는 키</translation>
     </message>
     <message>
         <source>The rows in the lab file at this point in the run. Dashed rows are uncommitted and are discarded if their worker crashes.</source>
-        <translation>이 순간 실험 파일에 있는 행입니다. 점선으로 표시한 행은 아직 커밋되지 않아서 worker가 종료되면 사라집니다.</translation>
+        <translation>이 시점에 실험 파일에 있는 행입니다. 점선으로 표시한 행은 커밋 전이므로 worker가 비정상 종료되면 폐기됩니다.</translation>
     </message>
 </context>
 <context>
@@ -10133,31 +10169,31 @@ the retry</source>
     </message>
     <message>
         <source>click between two steps</source>
-        <translation>두 단계 사이를 누르기</translation>
+        <translation>두 단계 사이 클릭</translation>
     </message>
     <message>
         <source>set Clients to 2</source>
-        <translation>클라이언트를 2로</translation>
+        <translation>클라이언트 수를 2로</translation>
     </message>
     <message>
         <source>click its arrow</source>
-        <translation>화살표 누르기</translation>
+        <translation>화살표 클릭</translation>
     </message>
     <message>
         <source>use Step and choose a worker</source>
-        <translation>한 단계씩 실행하며 고르기</translation>
+        <translation>‘한 단계’로 진행하며 선택</translation>
     </message>
     <message>
         <source>while stepping, or from the Run menu</source>
-        <translation>한 단계씩 실행하며 고르거나 실행 메뉴에서</translation>
+        <translation>한 단계씩 진행하는 중에 또는 ‘실행’ 메뉴에서</translation>
     </message>
     <message>
         <source>above the requests table</source>
-        <translation>완료 기록 표 위에서</translation>
+        <translation>requests 테이블 위에서</translation>
     </message>
     <message>
         <source>This is one solution. Start over to try it yourself.</source>
-        <translation>알려진 풀이입니다. 직접 해 보려면 다시 시작하세요.</translation>
+        <translation>가능한 풀이 중 하나입니다. 직접 해 보려면 다시 시작하세요.</translation>
     </message>
     <message>
         <source>You broke it!</source>
@@ -10165,7 +10201,7 @@ the retry</source>
     </message>
     <message>
         <source>Undo all your actions and reset the server</source>
-        <translation>아무것도 하지 않은, 처음 받은 서버로 돌아갑니다</translation>
+        <translation>모든 조작을 취소하고 서버를 초기화합니다</translation>
     </message>
     <message>
         <source>Show solution</source>
@@ -10173,7 +10209,7 @@ the retry</source>
     </message>
     <message>
         <source>Allowed actions: %1.</source>
-        <translation>쓸 수 있는 수단: %1.</translation>
+        <translation>허용되는 조작: %1.</translation>
     </message>
 </context>
 <context>
@@ -10184,7 +10220,7 @@ the retry</source>
     </message>
     <message>
         <source>Back to the live run</source>
-        <translation>지금 실행으로 돌아가기</translation>
+        <translation>현재 실행으로 돌아가기</translation>
     </message>
     <message>
         <source>Back to the lecture</source>
@@ -10192,11 +10228,11 @@ the retry</source>
     </message>
     <message>
         <source>Return to the start of the saved run you last viewed</source>
-        <translation>마지막으로 보던 저장한 실행을 처음부터 다시 봅니다</translation>
+        <translation>마지막으로 본 저장한 실행의 처음으로 돌아갑니다</translation>
     </message>
     <message>
         <source>Return to the latest point of the most recent run</source>
-        <translation>마지막으로 한 실행을 지금까지 진행된 데까지 봅니다</translation>
+        <translation>가장 최근 실행의 마지막 시점으로 돌아갑니다</translation>
     </message>
     <message>
         <source>Resume from here</source>
@@ -10204,18 +10240,18 @@ the retry</source>
     </message>
     <message>
         <source>Re-execute the run up to this point with real workers. You can then step, kill a worker or send a different request.</source>
-        <translation>실제 worker가 이 순간까지 한 일을 다시 합니다. 그다음은 마음대로 하세요. 한 단계씩 진행하거나, 종료하거나, 다른 요청을 보낼 수 있습니다.</translation>
+        <translation>실제 worker로 이 시점까지 실행을 재현합니다. 그 뒤에는 한 단계씩 진행하거나, worker를 강제 종료하거나, 다른 요청을 보낼 수 있습니다.</translation>
     </message>
 </context>
 <context>
     <name>retrylab::TimelineView</name>
     <message>
         <source>What happened</source>
-        <translation>일어난 일</translation>
+        <translation>실행 과정</translation>
     </message>
     <message>
         <source>%1 ms after the start, lab clock %2 ms</source>
-        <translation>시작한 뒤 %1 ms, 실험 시계 %2 ms</translation>
+        <translation>시작 후 %1 ms, 실험 시계 %2 ms</translation>
     </message>
     <message>
         <source>Before the run.</source>
@@ -10223,7 +10259,7 @@ the retry</source>
     </message>
     <message>
         <source>Press Run to see the clients, workers and database file here.</source>
-        <translation>실행을 누르면 클라이언트, worker, 데이터베이스 파일이 여기에 나타납니다.</translation>
+        <translation>‘실행’을 누르면 클라이언트, worker, 데이터베이스 파일이 여기에 나타납니다.</translation>
     </message>
     <message>
         <source>In order, not to scale. Hover to see the time.</source>
@@ -10231,11 +10267,11 @@ the retry</source>
     </message>
     <message>
         <source>The events in order, with a lane for each client, each worker and the lab file. Click anywhere to show that point in every panel.</source>
-        <translation>일어난 일을 순서대로 보여 줍니다. 클라이언트와 worker, 실험 파일이 한 줄씩 차지합니다. 아무 곳이나 클릭하면 모든 패널이 그 순간을 보여 줍니다.</translation>
+        <translation>이벤트를 순서대로 보여 줍니다. 클라이언트, worker, 실험 파일마다 레인이 하나씩 있습니다. 원하는 곳을 클릭하면 모든 패널이 그 시점을 보여 줍니다.</translation>
     </message>
     <message>
         <source>A message in flight. Click to drop, duplicate or delay it.</source>
-        <translation>전송 중인 메시지입니다. 클릭하면 없애거나, 두 번 보내거나, 붙잡아 둘 수 있습니다.</translation>
+        <translation>전송 중인 메시지입니다. 클릭하면 유실, 중복 또는 지연시킬 수 있습니다.</translation>
     </message>
 </context>
 <context>
@@ -10250,35 +10286,35 @@ the retry</source>
     </message>
     <message>
         <source>A client asks a server to create a report. Press Run.</source>
-        <translation>클라이언트가 서버에 보고서를 만들어 달라고 요청합니다. 실행을 누르세요.</translation>
+        <translation>클라이언트가 서버에 보고서 생성을 요청합니다. ‘실행’을 누르세요.</translation>
     </message>
     <message>
         <source>The server stored the job and its completion record atomically, in one COMMIT.</source>
-        <translation>서버가 작업과 완료 기록을 COMMIT 하나로 함께, 즉 원자적으로 저장했습니다.</translation>
+        <translation>서버가 작업과 완료 기록을 한 COMMIT으로 원자적으로 저장했습니다.</translation>
     </message>
     <message>
         <source>These are the server’s steps. This time it will be killed at the flag, just before COMMIT. Press Run.</source>
-        <translation>서버가 거치는 단계입니다. 이번에는 깃발이 있는 곳, COMMIT 바로 앞에서 서버가 죽습니다. 실행을 누르세요.</translation>
+        <translation>서버의 처리 단계입니다. 이번에는 깃발이 있는 COMMIT 직전에 서버가 강제 종료됩니다. ‘실행’을 누르세요.</translation>
     </message>
     <message>
         <source>The crash discarded the uncommitted changes. The retry then created the job exactly once, so retrying was safe.</source>
-        <translation>커밋하지 않은 변경은 서버와 함께 사라졌습니다. 그 뒤 재시도가 작업을 정확히 한 번 처리했으므로 재시도는 안전했습니다.</translation>
+        <translation>비정상 종료로 커밋하지 않은 변경이 폐기되었습니다. 그 뒤 재시도가 작업을 정확히 한 번 만들었으므로 재시도는 안전했습니다.</translation>
     </message>
     <message>
         <source>Now the same server will be killed after COMMIT, before it replies. Press Run.</source>
-        <translation>같은 서버입니다. 이번에는 COMMIT은 마쳤지만 응답하기 전에 죽습니다. 실행을 누르세요.</translation>
+        <translation>이번에는 같은 서버가 COMMIT 뒤, 응답하기 전에 강제 종료됩니다. ‘실행’을 누르세요.</translation>
     </message>
     <message>
         <source>The retry found the record and returned the stored result: REPLAY. The record makes the request idempotent.</source>
-        <translation>재시도는 완료 기록을 찾아 저장해 둔 결과를 받았습니다(REPLAY). 완료 기록 덕분에 요청이 멱등해집니다.</translation>
+        <translation>재시도는 완료 기록을 찾아 저장된 결과를 반환했습니다(REPLAY). 완료 기록 덕분에 요청이 멱등해집니다.</translation>
     </message>
     <message>
         <source>This server commits the job first and the record later. It will be killed in between. Press Run.</source>
-        <translation>이 서버는 작업을 먼저 저장하고 완료 기록은 나중에 저장합니다. 이번에는 그 사이에서 죽습니다. 실행을 누르세요.</translation>
+        <translation>이 서버는 작업을 먼저 커밋하고 완료 기록은 나중에 커밋합니다. 그 사이에서 강제 종료됩니다. ‘실행’을 누르세요.</translation>
     </message>
     <message>
         <source>One request created two jobs, because the first attempt left no record. Retrying is safe when the job and its record commit atomically.</source>
-        <translation>요청은 하나인데 작업은 둘입니다. 첫 시도가 완료 기록을 남기지 못했기 때문입니다. 작업과 완료 기록을 함께 커밋해야 재시도가 안전합니다.</translation>
+        <translation>첫 시도가 완료 기록을 남기지 못해 요청 하나로 작업이 두 개 생겼습니다. 작업과 완료 기록을 원자적으로 커밋하면 재시도가 안전합니다.</translation>
     </message>
     <message>
         <source>Your turn: move the flag, choose another design or continue with the lessons.</source>
@@ -10298,7 +10334,7 @@ the retry</source>
     </message>
     <message>
         <source>The server was killed and the client got no reply. What do you predict?</source>
-        <translation>서버가 죽어서 클라이언트는 아무 답도 듣지 못했습니다. 어떻게 될까요?</translation>
+        <translation>서버가 강제 종료되어 클라이언트가 응답을 받지 못했습니다. 결과를 예측해 보세요.</translation>
     </message>
 </context>
 <context>
@@ -10313,7 +10349,7 @@ the retry</source>
     </message>
     <message>
         <source>killed mid-step, before file operation %1</source>
-        <translation>단계 안에서, 파일 연산 %1 직전에 강제 종료</translation>
+        <translation>단계 도중, 파일 연산 %1 직전에 강제 종료</translation>
     </message>
     <message>
         <source>killed just before</source>
@@ -10329,27 +10365,27 @@ the retry</source>
     </message>
     <message>
         <source>reply to client %1 arrives</source>
-        <translation>클라이언트 %1에 보낸 응답이 도착</translation>
+        <translation>클라이언트 %1에 보낸 응답 도착</translation>
     </message>
     <message>
         <source>request from client %1 arrives</source>
-        <translation>클라이언트 %1의 요청이 도착</translation>
+        <translation>클라이언트 %1의 요청 도착</translation>
     </message>
     <message>
         <source>reply to client %1 is dropped</source>
-        <translation>클라이언트 %1에 보낸 응답이 사라짐</translation>
+        <translation>클라이언트 %1에 보낸 응답 유실</translation>
     </message>
     <message>
         <source>request from client %1 is dropped</source>
-        <translation>클라이언트 %1의 요청이 사라짐</translation>
+        <translation>클라이언트 %1의 요청 유실</translation>
     </message>
     <message>
         <source>reply to client %1 is duplicated</source>
-        <translation>클라이언트 %1에 보낸 응답이 중복됨</translation>
+        <translation>클라이언트 %1에 보낸 응답 중복</translation>
     </message>
     <message>
         <source>request from client %1 is duplicated</source>
-        <translation>클라이언트 %1의 요청이 중복됨</translation>
+        <translation>클라이언트 %1의 요청 중복</translation>
     </message>
     <message>
         <source>lock wait times out</source>
@@ -10357,11 +10393,11 @@ the retry</source>
     </message>
     <message>
         <source>done, but the service crashed before replying</source>
-        <translation>처리했지만 응답하기 전에 외부 서비스가 죽음</translation>
+        <translation>처리됨, 응답 전에 서비스 비정상 종료</translation>
     </message>
     <message>
         <source>not done: the service crashed</source>
-        <translation>처리하기 전에 외부 서비스가 죽음</translation>
+        <translation>처리 안 됨: 서비스 비정상 종료</translation>
     </message>
     <message>
         <source>started, up to file operation %1</source>
@@ -10373,7 +10409,7 @@ the retry</source>
     </message>
     <message>
         <source>failed, rolled back</source>
-        <translation>실패, 되돌림</translation>
+        <translation>실패, 롤백</translation>
     </message>
     <message>
         <source>failed</source>
@@ -10400,7 +10436,7 @@ the retry</source>
     </message>
     <message>
         <source>Explains whether the retry was safe and why, based on the run up to this point.</source>
-        <translation>재시도가 안전했는지와 그 이유를, 이 순간까지 알 수 있는 만큼 설명합니다.</translation>
+        <translation>이 시점까지의 실행을 바탕으로 재시도가 안전했는지와 그 이유를 설명합니다.</translation>
     </message>
 </context>
 </TS>

@@ -89,7 +89,7 @@ private Q_SLOTS:
         QTRY_COMPARE(learners->topLevelItem(0)->text(0), "learner 1"); // The button is seen to go down.
         QCOMPARE(questions->count(), 1);
         m_window->findChild<QAction *>("switchLanguage")->trigger();
-        QTRY_COMPARE(learners->topLevelItem(0)->text(0), QString::fromUtf8("학습자 1"));
+        QTRY_COMPARE(learners->topLevelItem(0)->text(0), QString::fromUtf8("학생 1"));
     }
 
     /// From the learner's window, through a PDF in a zip in a zip, to the teacher's window and terminal.
