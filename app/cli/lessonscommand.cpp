@@ -75,7 +75,7 @@ int lessonsListCommand(const Invocation &call, const Options &options)
     for (const Lesson &lesson : shelf.lessons) {
         sheet.rows.append({lesson.id, lesson.proseIn(Language::current()).title, lesson.level, int(lesson.questions.size())});
     }
-    sheet.notes << CommandLineText::tr("Level 0 is a lesson; levels 1 to 3 are exercises, from easy to hard.");
+    sheet.notes << CommandLineText::tr("Levels 1 to 3 are exercises, from easy to hard. Lessons and tasks have level 0.");
     options.print(sheet);
     return shelf.errors.isEmpty() ? ExitOk : ExitUnexpected;
 }

@@ -40,8 +40,9 @@ QString sentence(SentenceId says)
         return WhyText::tr("Choose a design, click a kill point in the step diagram, and press Run. A real worker process is "
                            "killed there, and the client retries.");
     case SentenceId::CutBefore: return QStringLiteral("%1");
-    case SentenceId::Killed: return WhyText::tr("Worker %1 was killed %2.");
-    case SentenceId::KilledInside: return WhyText::tr("Worker %1 was killed during %2, before file operation %3: %4.");
+    case SentenceId::Killed: return WhyText::tr("The worker with PID %1 was killed %2.");
+    case SentenceId::KilledInside:
+        return WhyText::tr("The worker with PID %1 was killed during %2, before file operation %3: %4.");
     case SentenceId::RelayKilled: return WhyText::tr("Process %1 was killed (%2).");
     case SentenceId::CommitWasWhole: return WhyText::tr("It had already written a complete commit, so its changes survived.");
     case SentenceId::CommitWasNotWhole:

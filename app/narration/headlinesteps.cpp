@@ -81,7 +81,7 @@ std::optional<Headline> headlineOfRelayStep(const Event &event, const Moment &no
         return std::nullopt;
     if (now.stepsOf(now.workers()[event.worker]).value(event.step) == Step::PickMessage) {
         return Headline{Kind::RelayPicked, HeadlineText::tr("The relay found an email to send."),
-                        HeadlineText::tr("It sends the messages in the outbox.")};
+                        HeadlineText::tr("The relay sends messages from the outbox.")};
     }
     const auto &outbox = now.outbox();
     const auto row = std::find_if(outbox.begin(), outbox.end(), [&](const Moment::Message &one) {

@@ -82,11 +82,11 @@ Text duplicate(std::span<const Event> events, const Moment &now, const Evidence 
     case Counted::Mails:
         return {text(e.mails, HeadlineText::tr("1 request, 2 emails: sent twice."),
                      HeadlineText::tr("1 request, %1 emails: sent %1 times.")),
-                kill && kill->mails > 0 ? HeadlineText::tr("The first effect occurred before the kill.") : QString()};
+                kill && kill->mails > 0 ? HeadlineText::tr("The first attempt took effect before the kill.") : QString()};
     case Counted::Charges:
         return {text(e.charges, HeadlineText::tr("1 request, 2 charges: charged twice."),
                      HeadlineText::tr("1 request, %1 charges: charged %1 times.")),
-                kill && kill->charges > 0 ? HeadlineText::tr("The first effect occurred before the kill.") : QString()};
+                kill && kill->charges > 0 ? HeadlineText::tr("The first attempt took effect before the kill.") : QString()};
     case Counted::Jobs: break;
     }
     if (e.items > 1)

@@ -41,7 +41,7 @@ QString Prediction::votes(const Moment &now) const
         const QString count = QString::number(hands[std::size_t(place)]) +
                               (place == correctAnswer(now) ? QStringLiteral(" ✓") : QString());
         votes
-            << (place == 0 ? PredictionText::tr("Hands for %1: %2") : PredictionText::tr("for %1: %2")).arg(choice(place), count);
+            << (place == 0 ? PredictionText::tr("Votes for %1: %2") : PredictionText::tr("for %1: %2")).arg(choice(place), count);
     }
     return votes.join(QStringLiteral("  ·  "));
 }

@@ -348,7 +348,7 @@ Sheet programSheet(const ProgramReport &report, const ProgramCommand &command)
                      {QStringLiteral("place"), ProgramText::tr("line"), For::People},
                      {QStringLiteral("file"), {}, For::Machines},
                      {QStringLiteral("line"), {}, For::Machines},
-                     {QStringLiteral("left"), ProgramText::tr("(jobs, records) left"), For::People},
+                     {QStringLiteral("left"), ProgramText::tr("(jobs, records) before retry"), For::People},
                      {QStringLiteral("jobs_left"), {}, For::Machines},
                      {QStringLiteral("records_left"), {}, For::Machines},
                      {QStringLiteral("answer_text"), ProgramText::tr("reply"), For::People},

@@ -192,7 +192,7 @@ QString BreakForm::coverage(const SearchSession &search) const
     const QString what = kind == AttackKind::Kill       ? tr("Testing every kill point.")
                          : kind == AttackKind::Race     ? tr("Testing every interleaving of two workers on one request.")
                          : kind == AttackKind::Messages ? tr("Testing one client with dropped, duplicated and delayed messages.")
-                                                        : tr("Repeating with every kill point.");
+                                                        : tr("Testing every interleaving with a kill at each point.");
     return tr("%1 Runs so far: %2; queued: %3.").arg(what, locale.toString(runs), locale.toString(open));
 }
 
@@ -210,7 +210,7 @@ void BreakForm::retranslate()
     label(m_withMessages, tr("with message faults"),
           tr("Also drop, duplicate and delay requests and replies. The interleavings then cover one client making at most two "
              "attempts."));
-    label(m_byItself, tr("run each in full"),
+    label(m_byItself, tr("do not merge states"),
           tr("Run every interleaving from start to finish, even if it reaches a state already visited. When off, interleavings "
              "that reach the same state are merged, which gives the same result in fewer runs."));
     name(m_clients, tr("Clients"),

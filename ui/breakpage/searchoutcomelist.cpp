@@ -62,7 +62,7 @@ QList<ShareList::Row> SearchOutcomeList::rows() const
 void SearchOutcomeList::describeAttack(const SearchOutcome &one, Row &row)
 {
     const QLocale locale;
-    row.amount = tr("%n turns", nullptr, int(one.story.turns.size()));
+    row.amount = tr("%n steps", nullptr, int(one.story.turns.size()));
     row.note = attackLabel({AttackKind(one.by), one.verdict, one.count, one.story});
     row.mark = Row::Mark::Cross;
     QStringList lines{row.title, row.note};

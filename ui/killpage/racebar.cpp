@@ -109,7 +109,7 @@ void RaceBar::update()
             updateHand(worker);
         updateClients();
         keepFocus();
-        m_hint->setText(m_choices.isEmpty() ? tr("No choice here. Click Step to continue.") : tr("Who runs next?"));
+        m_hint->setText(m_choices.isEmpty() ? tr("There is nothing to choose. Click Step to continue.") : tr("Who runs next?"));
         QPalette dim = palette();
         dim.setColor(QPalette::WindowText, colorsOf(palette()).dim);
         m_hint->setPalette(dim);

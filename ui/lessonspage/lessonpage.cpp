@@ -235,8 +235,8 @@ void LessonPage::retranslate()
     const auto broken = known ? brokenClaim(*m_lesson, m_findings) : std::nullopt;
     m_doubt->setVisible(broken.has_value());
     if (broken)
-        m_doubt->setText(
-            tr("The result on this machine differs from the text below: %1 is not %2.").arg(broken->fact.text(), broken->value));
+        m_doubt->setText(tr("The text below assumes %1 = %2, but the result on this machine differs.")
+                             .arg(broken->fact.text(), broken->value));
     const auto colour = [this](QLabel *label, const QColor &ink) {
         QPalette own = palette();
         own.setColor(QPalette::Text, ink); // Text on a Base background uses the Text role.

@@ -157,7 +157,7 @@ private Q_SLOTS:
         QVERIFY(find<HeadlineBar>()->isAsking());
         click<QPushButton>("goOnUnasked");
         settle();
-        QCOMPARE(label("headlineDetail"), "Hands for 0: 0  ·  for 1: 2  ·  for 2 or more: 1 ✓");
+        QCOMPARE(label("headlineDetail"), "Votes for 0: 0  ·  for 1: 2  ·  for 2 or more: 1 ✓");
         QVERIFY(find<FittedLabel>("headlineDetail")->font().pixelSize() >=
                 m_window->height() / 40); // To be read from the back row.
     }
