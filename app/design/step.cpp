@@ -11,7 +11,7 @@ namespace {
 
 struct StepInfo
 {
-    enum Access { NoAccess, Read, Write };
+    enum Access : quint16 { NoAccess, Read, Write };
     /// step.h documents each flag at the function that tests it.
     enum Flag : unsigned {
         BeginsTransaction = 1U << 0,
@@ -24,7 +24,7 @@ struct StepInfo
     QStringView id; ///< A released ID never changes.
     StepTarget target;
     Access access;
-    unsigned flags;
+    quint16 flags;
     const char *label;
     const char *description;
 };
