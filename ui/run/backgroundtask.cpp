@@ -51,11 +51,15 @@ void BackgroundTask::queueAlways(Job job)
     submit(std::move(job), Context(this));
 }
 
+// GCC 12 wrongly reports the constructor of a temporary std::stop_source as reading uninitialised memory.
+QT_WARNING_PUSH
+QT_WARNING_DISABLE_GCC("-Wmaybe-uninitialized")
 void BackgroundTask::discard()
 {
     std::exchange(m_stale, {}).request_stop();
     std::exchange(m_stop, {}).request_stop();
 }
+QT_WARNING_POP
 
 void BackgroundTask::submit(Job job, const Context &context)
 {
