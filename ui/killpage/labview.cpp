@@ -79,7 +79,8 @@ void LabView::connectSettings()
     });
 
     connect(choices, &ChoiceBar::designPicked, this, [this, choices](const Design &picked) {
-        const Design design = picked; // A copy, because the menu that owns it may be rebuilt.
+        // NOLINTNEXTLINE(performance-unnecessary-copy-initialization): the menu that owns it may be rebuilt.
+        const Design design = picked;
         if (choices->leadsToAdvice())
             m_settings.giveBack(); // A test from the design guide has hidden settings that apply only to its own design.
         m_settings.setDesign(design);
