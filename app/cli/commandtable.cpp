@@ -221,7 +221,7 @@ CommandSpec killPointsRow(const CommonOptions &common)
     for (const Case &one : chapterCases({}))
         cases << one.id;
     return {.name = u"run kill-points"_s,
-            .summary = CommandLineText::tr("kill before COMMIT, after COMMIT, and after the effect only"),
+            .summary = CommandLineText::tr("kill before COMMIT, after COMMIT, and after committing only the effect"),
             .example = u"--case effect-only"_s,
             .options = OptionList{choiceOption(u"case"_s, u"CASE"_s, CommandLineText::tr("Run only this case."), cases)} +
                        common.localExperiment,

@@ -52,15 +52,15 @@
     </message>
     <message>
         <source>Kills: %1.</source>
-        <translation>종료: %1.</translation>
+        <translation>강제 종료 시험: %1.</translation>
     </message>
     <message>
         <source>Races: %1.</source>
-        <translation>경쟁: %1.</translation>
+        <translation>경쟁 조건: %1.</translation>
     </message>
     <message>
         <source>Races with a kill: %1.</source>
-        <translation>경쟁 중 종료: %1.</translation>
+        <translation>경쟁 중 강제 종료: %1.</translation>
     </message>
     <message>
         <source>Message faults: %1.</source>
@@ -597,7 +597,7 @@
         <translation>창을 엽니다(실험 파일이나 저장한 실행 지정 가능)</translation>
     </message>
     <message>
-        <source>kill before COMMIT, after COMMIT, and after the effect only</source>
+        <source>kill before COMMIT, after COMMIT, and after committing only the effect</source>
         <translation>COMMIT 전, COMMIT 뒤, 효과만 커밋한 뒤에 강제 종료합니다</translation>
     </message>
     <message>
@@ -1190,7 +1190,7 @@
     </message>
     <message>
         <source>write a correct starter program</source>
-        <translation>출발점이 될 올바른 프로그램을 만듭니다</translation>
+        <translation>올바르게 동작하는 예제 프로그램을 만듭니다</translation>
     </message>
     <message>
         <source>Programming language.</source>
@@ -1655,7 +1655,7 @@ message</source>
     </message>
     <message>
         <source>outbox, relay marks first</source>
-        <translation>아웃박스, 전달 전에 표시</translation>
+        <translation>아웃박스, 발송 전에 완료 표시</translation>
     </message>
     <message>
         <source>payment without a key</source>
@@ -2950,7 +2950,7 @@ email</source>
     </message>
     <message>
         <source>write %1 bytes at offset %2 of %3</source>
-        <translation>%3 %2부터 %1바이트 쓰기</translation>
+        <translation>%3 오프셋 %2에 %1B 쓰기</translation>
     </message>
     <message>
         <source>truncate %1 to %2 bytes</source>
@@ -4998,7 +4998,7 @@ email</source>
     <name>Request</name>
     <message>
         <source>%1: job %2</source>
-        <translation>%1: 작업 %2</translation>
+        <translation>%1: 작업 #%2</translation>
     </message>
     <message>
         <source>The scope must not be empty.</source>
@@ -6895,7 +6895,7 @@ in progress</source>
     </message>
     <message>
         <source>relay marks first</source>
-        <translation>전달 전에 표시</translation>
+        <translation>발송 전에 완료 표시</translation>
     </message>
     <message>
         <source>payloads as JSON</source>
@@ -7793,7 +7793,7 @@ MIT 라이선스로 배포합니다.</translation>
     </message>
     <message>
         <source>The lecture was not saved: %1 has changed since you opened it. Use “Save as…” to replace that file or choose another name.</source>
-        <translation>강의를 저장하지 않았습니다. %1 파일이 연 뒤에 변경되었습니다. “새로 저장…”에서 덮어쓰거나 다른 이름을 고르세요.</translation>
+        <translation>강의를 저장하지 않았습니다. %1 파일을 연 뒤에 파일 내용이 변경되었습니다. “새로 저장…”에서 덮어쓰거나 다른 이름을 고르세요.</translation>
     </message>
     <message>
         <source>Save lecture</source>
@@ -9409,8 +9409,8 @@ the retry</source>
         <translation>오래된 요청은 거절</translation>
     </message>
     <message>
-        <source>Run the experiment: the first attempt completes, its reply is lost, and the client retries</source>
-        <translation>실험을 실행합니다. 첫 시도는 완료되지만 응답이 유실되어 클라이언트가 재시도합니다</translation>
+        <source>Run the experiment: the worker commits, is killed before it replies, and the client retries</source>
+        <translation>실험을 실행합니다. worker가 커밋한 뒤 응답 전에 강제 종료되고 클라이언트가 재시도합니다</translation>
     </message>
     <message>
         <source>Open the experiment in “Kill a process”, paused before the first step</source>
@@ -9528,7 +9528,7 @@ the retry</source>
     </message>
     <message>
         <source>Refers to job %1, which does not exist</source>
-        <translation>존재하지 않는 작업을 가리킵니다: 작업 %1</translation>
+        <translation>존재하지 않는 작업을 가리킵니다: 작업 #%1</translation>
     </message>
     <message>
         <source>The content of the job</source>
@@ -10425,7 +10425,7 @@ the retry</source>
     </message>
     <message>
         <source>job %1</source>
-        <translation>작업 %1</translation>
+        <translation>작업 #%1</translation>
     </message>
 </context>
 <context>

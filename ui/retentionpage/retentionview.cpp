@@ -217,7 +217,7 @@ void RetentionView::retranslate()
     m_policy->setItemText(0, tr("treat as new"));
     m_policy->setItemText(1, tr("reject as too old"));
     m_filling = was;
-    m_run->setToolTip(tr("Run the experiment: the first attempt completes, its reply is lost, and the client retries"));
+    m_run->setToolTip(tr("Run the experiment: the worker commits, is killed before it replies, and the client retries"));
     m_replay->setText(tr("Step through it in “Kill a process”"));
     m_replay->setToolTip(tr("Open the experiment in “Kill a process”, paused before the first step"));
     if (!m_recording) {
