@@ -151,7 +151,7 @@ struct CommonOptions
         .type = Type::Path,
         .valueName = u"FILE"_s,
         .help = CommandLineText::tr("Save the runs in the table to this file, for step-by-step replay in the window. Use the "
-                                    "extension .html to save a web page.") +
+                                    "extension .html to save a web page. An existing file of runs is replaced.") +
                 u' ' + CommandLineText::tr("Use - for standard output."),
         .listing = Listing::Shared};
     Option keepFiles{.name = u"keep-files"_s,
@@ -181,7 +181,8 @@ struct CommonOptions
                                         "or with reordered JSON fields.")),
         fieldOption(u"first-try-delay"_s, u"MS"_s, CommandLineText::tr("Network delay of each client's very first attempt.")),
         fieldOption(u"lock-wait"_s, u"MS"_s, CommandLineText::tr("How long a worker waits for a lock before it returns BUSY.")),
-        fieldOption(u"service"_s, u"FAULT"_s, CommandLineText::tr("What happens to the external service on its first call.")),
+        fieldOption(u"service"_s, u"FAULT"_s,
+                    CommandLineText::tr("How the external service fails: down for the whole run, or a crash on its first call.")),
         fieldOption(u"relays"_s, u"N"_s, CommandLineText::tr("Number of relays that process the outbox concurrently.")),
         fieldOption(u"receiver-recognises"_s, {}, CommandLineText::tr("Make the email service deduplicate messages by ID.")),
     };

@@ -29,15 +29,23 @@ bool hasDelayedMessage(const Moment &moment)
     return std::ranges::any_of(moment.onTheWay(), [](const Moment::OnItsWay &message) { return message.isHeld; });
 }
 
-qsizetype unattributedRows(const Moment &moment, const Request &request)
+bool isVerdictUncertain(const Moment &moment)
 {
-    const QString payload = moment.experiment().design.jobPayload(request.payload, 0);
-    const auto isEarlier = [](const auto &entry) { return entry.seenAt <= 1 && !entry.origin.hasKey(); };
-    const auto isJob = [&](const Moment::Job &job) { return isEarlier(job) && job.row.payload == payload; };
+    const Verdict verdict = moment.verdict();
+    if (verdict == Verdict::Duplicate || verdict == Verdict::Corrupt)
+        return false;
+    QSet<QString> jobs;
+    QSet<std::pair<QString, QString>> mails;
+    for (const Moment::Client &client : moment.clients()) {
+        jobs << moment.experiment().design.jobPayload(client.request.payload, 0);
+        mails << std::pair(client.request.scope, client.request.payload);
+    }
+    const auto isUntraced = [](const auto &entry) { return entry.seenAt <= 1 && !entry.origin.hasKey(); };
+    const auto isJob = [&](const Moment::Job &job) { return isUntraced(job) && jobs.contains(job.row.payload); };
     const auto isMail = [&](const Moment::Mail &mail) {
-        return isEarlier(mail) && mail.row.recipient == request.scope && mail.row.text == request.payload;
+        return isUntraced(mail) && mails.contains({mail.row.recipient, mail.row.text});
     };
-    return std::ranges::count_if(moment.jobs(), isJob) + std::ranges::count_if(moment.mails(), isMail);
+    return std::ranges::any_of(moment.jobs(), isJob) || std::ranges::any_of(moment.mails(), isMail);
 }
 
 Experiment experimentToRepeat(const Recording &run)

@@ -13,8 +13,9 @@ bool hadRetry(const Moment &moment);
 bool allClientsHaveResult(const Moment &moment);
 bool hasDelayedMessage(const Moment &moment);
 
-/// Jobs and emails left by earlier runs that look like this request's, but cannot be attributed to any request.
-qsizetype unattributedRows(const Moment &moment, const Request &request);
+/// An earlier run left a job or email that looks like a client's request but cannot be traced to any. Unless the verdict is
+/// already "duplicate" or "corrupt", it may then be wrong.
+bool isVerdictUncertain(const Moment &moment);
 /// The experiment that repeats a run. One that began with empty tables, as on a scratch file, empties them first.
 Experiment experimentToRepeat(const Recording &run);
 

@@ -158,8 +158,7 @@ QString sentence(SentenceId says)
         return WhyText::tr(
             "Another program changed the file during the run. Its rows are counted too, so the result reflects both.");
     case SentenceId::EarlierRowsNotCounted:
-        return WhyText::tr("Jobs or emails from an earlier run that may belong to this request: %1. They have no request ID, so "
-                           "the verdict does not count them.");
+        return WhyText::tr("Possible duplicate: an earlier run left matching rows without a request ID");
     case SentenceId::OthersDeleted:
         return WhyText::tr("The client received a success reply, but another program has since deleted the request's rows.");
     case SentenceId::NothingLeft: return WhyText::tr("No job or record is stored, and no client received a success reply.");

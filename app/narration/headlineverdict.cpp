@@ -75,6 +75,7 @@ QString duplicateCause(std::span<const Event> events, const Moment &now)
 Text duplicate(std::span<const Event> events, const Moment &now, const Evidence &e)
 {
     const auto &kill = now.kill();
+    const auto earlierRunLeftNone = [](const auto &rows) { return rows.isEmpty() || rows.constFirst().seenAt > 1; };
     const auto text = [](qint64 count, const QString &twice, const QString &more) {
         return count == 2 ? twice : more.arg(count);
     };
@@ -82,11 +83,15 @@ Text duplicate(std::span<const Event> events, const Moment &now, const Evidence 
     case Counted::Mails:
         return {text(e.mails, HeadlineText::tr("1 request, 2 emails: sent twice."),
                      HeadlineText::tr("1 request, %1 emails: sent %1 times.")),
-                kill && kill->mails > 0 ? HeadlineText::tr("The first attempt took effect before the kill.") : QString()};
+                kill && kill->mails > 0 && (kill->mailSent || earlierRunLeftNone(now.mails()))
+                    ? HeadlineText::tr("The first attempt took effect before the kill.")
+                    : QString()};
     case Counted::Charges:
         return {text(e.charges, HeadlineText::tr("1 request, 2 charges: charged twice."),
                      HeadlineText::tr("1 request, %1 charges: charged %1 times.")),
-                kill && kill->charges > 0 ? HeadlineText::tr("The first attempt took effect before the kill.") : QString()};
+                kill && kill->charges > 0 && (kill->charged || earlierRunLeftNone(now.charges()))
+                    ? HeadlineText::tr("The first attempt took effect before the kill.")
+                    : QString()};
     case Counted::Jobs: break;
     }
     if (e.items > 1)
@@ -195,6 +200,10 @@ QString caveatOfOnce(const Moment &now)
 
 Headline headlineOfVerdict(std::span<const Event> events, const Moment &now)
 {
+    if (isVerdictUncertain(now)) {
+        return {Headline::Kind::Verdict, HeadlineText::tr("No verdict: an earlier run left matching rows."),
+                HeadlineText::tr("They have no request ID, so they may be duplicates. Empty the tables and run again.")};
+    }
     const Evidence worst = now.worstEvidence();
     const Verdict verdict = now.verdict();
     const auto endings = now.endings();

@@ -114,6 +114,8 @@ SentenceId titleOfEnd(const Moment &moment, const Evidence &evidence)
         return evidence.leased ? SentenceId::LeaseRuns : SentenceId::KeyIsStuck;
     if (moment.interfered() && isBad(judge(evidence)))
         return SentenceId::OthersToo;
+    if (isVerdictUncertain(moment))
+        return SentenceId::EarlierRowsNotCounted;
     switch (judge(evidence)) {
     case Verdict::Nothing: return evidence.robbed ? SentenceId::OthersToo : SentenceId::IsUndone;
     case Verdict::Once: break;
@@ -127,10 +129,7 @@ SentenceId titleOfEnd(const Moment &moment, const Evidence &evidence)
     if (moment.experiment().sharedRequest && moment.clients().size() > 1)
         return SentenceId::IsOnceInThisOrder; // One of many.
     const bool recovered = hadFault(moment) && hadRetry(moment) && allClientsHaveResult(moment) && !hasDelayedMessage(moment);
-    const bool isUncertain = std::ranges::any_of(moment.clients(), [&moment](const Moment::Client &client) {
-        return unattributedRows(moment, client.request) > 0;
-    });
-    return recovered && !isUncertain && retryAddsNothing(moment) ? SentenceId::IsSafe : SentenceId::IsOnce;
+    return recovered && retryAddsNothing(moment) ? SentenceId::IsSafe : SentenceId::IsOnce;
 }
 
 SentenceId titleOf(const Moment &moment, const Evidence &evidence)

@@ -12,9 +12,9 @@ bool hadWrittenCommitToWal(const Moment::Kill &kill)
     return kill.nextOp && kill.nextOp->kind == FileOpKind::Sync && kill.nextOp->role == FileRole::Wal && kill.op > 1;
 }
 
-SentenceId stateOfMessage(const Design &design, const Moment::Kill &kill)
+SentenceId stateOfMessage(const Design &design, const Moment::Kill &kill, int failedStep)
 {
-    const auto did = [&](Step step) { return kill.step > design.relay.indexOf(step); };
+    const auto did = [&](Step step) { return design.relay.indexOf(step) < (failedStep >= 0 ? failedStep : kill.step); };
     if (did(Step::SendMessage))
         return did(Step::MarkSent) ? SentenceId::MessageDone : SentenceId::MessageSent;
     return did(Step::MarkSent) ? SentenceId::MessageMarked : SentenceId::MessageWaits;
@@ -55,7 +55,8 @@ QList<Claim> whatTheKillMet(const Moment &moment, const Moment::Kill &kill)
     const Design &design = moment.experiment().designOfTry(kill.tryNo);
     if (kill.relay) {
         const Design &relayed = moment.experiment().design;
-        return {{SentenceId::RelayKilled, {pid, relayKillPointLabel(relayed, kill.step)}}, {stateOfMessage(relayed, kill)}};
+        return {{SentenceId::RelayKilled, {pid, relayKillPointLabel(relayed, kill.step)}},
+                {stateOfMessage(relayed, kill, moment.workers()[kill.worker].failed)}};
     }
     const bool inside = kill.op >= 0 && kill.step < design.steps.size();
     QList<Claim> claims;

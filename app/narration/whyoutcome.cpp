@@ -179,8 +179,8 @@ QList<Claim> whatCameOfIt(const Moment &moment, const Evidence &evidence, const 
     QList<Claim> claims;
     if (moment.interfered())
         claims << Claim{SentenceId::OthersWrote};
-    if (const qsizetype earlier = unattributedRows(moment, request); earlier > 0)
-        claims << Claim{SentenceId::EarlierRowsNotCounted, {QString::number(earlier)}};
+    if (isVerdictUncertain(moment))
+        return claims << ofCorrections(moment);
     switch (judge(evidence)) {
     case Verdict::Nothing:
         return claims << Claim{evidence.robbed ? SentenceId::OthersDeleted : SentenceId::NothingLeft} << ofCorrections(moment);

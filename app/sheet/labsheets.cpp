@@ -189,8 +189,12 @@ Sheet casesSheet(const QString &name, const QList<Case> &cases, const QHash<int,
     sheet.notes << CommandLineText::tr("(jobs, records); journal %1, synchronous %2, SQLite %3. Only the worker process was "
                                        "killed, not the machine, so the outcome is the same at every synchronous level.")
                        .arg(journalWord(file.journal), synchronousWord(file.synchronous), sqliteVersion());
-    if ((mails || charges) && cases.constFirst().experiment.service == ServiceFate::Down)
-        sheet.notes << CommandLineText::tr("The external service was down, so no email or charge was made. An email waiting in the outbox counts as once.");
+    if ((mails || charges) && cases.constFirst().experiment.service == ServiceFate::Down) {
+        sheet.facts.insert(QStringLiteral("service"), QStringLiteral("down"));
+        sheet.notes << CommandLineText::tr("The external service was down in every run, so delivery was not tested.");
+        if (cases.constFirst().experiment.design.hasOutbox())
+            sheet.notes.last() += u' ' + CommandLineText::tr("Here “once” only means that the email is waiting in the outbox.");
+    }
     QStringList unreached;
     for (int i = 0; i < cases.size(); ++i) {
         const Experiment &experiment = cases[i].experiment;

@@ -138,7 +138,9 @@ QJsonObject textsOfRun(const Recording &run, Texts &texts)
     if (const auto &kill = end.kill(); kill && kill->op < 0)
         words[u"kill"] = QJsonObject{{kill->relay ? QStringLiteral("relay") : QStringLiteral("gap"), kill->step}};
     words[u"end"] = QJsonObject{{QStringLiteral("id"), verdictId(end.verdict())},
-                                {QStringLiteral("sign"), neededRepair(end) ? QStringLiteral("↩") : verdictSign(end.verdict())},
+                                {QStringLiteral("sign"), neededRepair(end)         ? QStringLiteral("↩")
+                                                         : isVerdictUncertain(end) ? QStringLiteral("?")
+                                                                                   : verdictSign(end.verdict())},
                                 {QStringLiteral("word"), texts(verdictWord(end.verdict()))}};
     return words;
 }

@@ -885,10 +885,6 @@
         <translation>완료 기록은 %1 뒤에 만료됩니다. 그 뒤에 재시도하면 작업이 중복됩니다.</translation>
     </message>
     <message>
-        <source>Save the runs in the table to this file, for step-by-step replay in the window. Use the extension .html to save a web page.</source>
-        <translation>표의 실행을 이 파일에 저장합니다. 창에서 한 단계씩 재생할 수 있습니다. 확장자가 .html이면 웹 페이지로 저장합니다.</translation>
-    </message>
-    <message>
         <source>the folder for “%1” does not exist</source>
         <translation>‘%1’ 파일을 저장할 폴더가 없습니다</translation>
     </message>
@@ -1131,10 +1127,6 @@
     <message>
         <source>How the client sends a retry: unchanged, with a new request ID, with an upper-case ID, or with reordered JSON fields.</source>
         <translation>클라이언트가 재시도를 보내는 방식: 그대로, 새 요청 번호로, 번호를 대문자로 바꿔서, JSON 필드 순서를 바꿔서.</translation>
-    </message>
-    <message>
-        <source>What happens to the external service on its first call.</source>
-        <translation>외부 서비스가 첫 호출을 받았을 때 일어나는 일.</translation>
     </message>
     <message>
         <source>Initial design: a built-in design or a design file.</source>
@@ -1437,12 +1429,24 @@
         <translation>혹시 ‘%1’인가요?</translation>
     </message>
     <message>
-        <source>The external service was down, so no email or charge was made. An email waiting in the outbox counts as once.</source>
-        <translation>외부 서비스가 중단되어 메일 발송이나 결제는 없었습니다. 아웃박스에서 대기 중인 메일은 한 번으로 판정합니다.</translation>
-    </message>
-    <message>
         <source>These kill points were not reached, so nothing was killed: %1.</source>
         <translation>다음 종료 지점에는 도달하지 않아 강제 종료가 없었습니다: %1.</translation>
+    </message>
+    <message>
+        <source>Save the runs in the table to this file, for step-by-step replay in the window. Use the extension .html to save a web page. An existing file of runs is replaced.</source>
+        <translation>표의 실행을 이 파일에 저장합니다. 창에서 한 단계씩 재생할 수 있습니다. 확장자가 .html이면 웹 페이지로 저장합니다. 실행을 저장한 파일이 이미 있으면 덮어씁니다.</translation>
+    </message>
+    <message>
+        <source>How the external service fails: down for the whole run, or a crash on its first call.</source>
+        <translation>외부 서비스의 장애: 실행 내내 중단되거나, 첫 호출에서 비정상 종료됩니다.</translation>
+    </message>
+    <message>
+        <source>The external service was down in every run, so delivery was not tested.</source>
+        <translation>모든 실행에서 외부 서비스가 중단된 상태였으므로 전달 과정은 시험하지 않았습니다.</translation>
+    </message>
+    <message>
+        <source>Here “once” only means that the email is waiting in the outbox.</source>
+        <translation>여기서 ‘한 번’은 메일이 아웃박스에서 대기 중이라는 뜻일 뿐입니다.</translation>
     </message>
 </context>
 <context>
@@ -3639,6 +3643,14 @@ email</source>
         <source>The first attempt took effect before the kill.</source>
         <translation>첫 효과는 강제 종료 전에 이미 일어났습니다.</translation>
     </message>
+    <message>
+        <source>No verdict: an earlier run left matching rows.</source>
+        <translation>판정 불가: 이전 실행이 내용이 같은 행을 남겼습니다.</translation>
+    </message>
+    <message>
+        <source>They have no request ID, so they may be duplicates. Empty the tables and run again.</source>
+        <translation>요청 번호가 없어 중복인지 알 수 없습니다. 테이블을 비우고 다시 실행하세요.</translation>
+    </message>
 </context>
 <context>
     <name>Lesson</name>
@@ -5086,6 +5098,10 @@ email</source>
         <source>repaired by reconciliation</source>
         <translation>대사로 바로잡음</translation>
     </message>
+    <message>
+        <source>no verdict</source>
+        <translation>판정 불가</translation>
+    </message>
 </context>
 <context>
     <name>Schedules</name>
@@ -6177,8 +6193,8 @@ in progress</source>
         <translation>프로세스가 강제 종료될 때는 synchronous 수준과 관계없이 결과가 같습니다. 이미 쓴 내용은 운영체제의 페이지 캐시에 남기 때문입니다. 이 수준은 운영체제가 비정상 종료되거나 전원이 끊길 때만 결과에 영향을 줍니다.</translation>
     </message>
     <message>
-        <source>Jobs or emails from an earlier run that may belong to this request: %1. They have no request ID, so the verdict does not count them.</source>
-        <translation>이전 실행이 남긴 작업이나 메일 중 이 요청의 것일 수 있는 것이 %1건 있습니다. 요청 번호가 없어 판정에는 넣지 않았습니다.</translation>
+        <source>Possible duplicate: an earlier run left matching rows without a request ID</source>
+        <translation>중복 가능성: 이전 실행이 남긴 같은 내용의 행에 요청 번호가 없습니다</translation>
     </message>
 </context>
 <context>

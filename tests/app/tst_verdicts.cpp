@@ -64,16 +64,17 @@ private Q_SLOTS:
             Experiment again = setUp(design);
             again.emptyFirst = false;
             again.labSeconds = 3600;
-            const Moment end = lab.run(again).latest();
+            const Timeline second = lab.run(again);
+            const Moment &end = second.latest();
             const Evidence evidence = end.evidence(again.request);
             const QByteArray where = first.id.toUtf8();
             QVERIFY2(end.verdict() != Verdict::Lost || before == Verdict::Lost, where);
             QCOMPARE(evidence.charges, end.chargeCount());
-            // Every row is either counted or declared as not counted.
-            const bool hasMore = end.counts().jobs > evidence.items || end.mails().size() > 1;
-            const bool isDeclared = std::ranges::any_of(
-                explain(end).claims, [](const Claim &claim) { return claim.says == SentenceId::EarlierRowsNotCounted; });
-            QVERIFY2(!hasMore || end.verdict() == Verdict::Duplicate || isDeclared, where);
+            // Extra rows are either counted or prevent a verdict.
+            if ((end.counts().jobs > evidence.items || end.mails().size() > 1) && end.verdict() != Verdict::Duplicate) {
+                QVERIFY2(title(second) == SentenceId::EarlierRowsNotCounted, where);
+                QVERIFY2(!lastHeadline(second).verdict, where);
+            }
         }
     }
 
@@ -88,6 +89,26 @@ private Q_SLOTS:
         const Moment end = lab.run(experiment).latest();
         QCOMPARE(end.evidence(experiment.request).mails, 1);
         QCOMPARE(end.verdict(), Verdict::Once);
+    }
+
+    void aFailedSendIsNotReportedAsSent()
+    {
+        LabTest lab;
+        Experiment experiment = setUp(u"outbox");
+        experiment.service = ServiceFate::Down;
+        experiment.relayKillGap = int(experiment.design.relay.size());
+        QVERIFY(explain(lab.run(experiment).latest()).claims.contains(Claim{SentenceId::MessageWaits}));
+    }
+
+    void earlierChargesAreNotBlamedOnThisKill()
+    {
+        LabTest lab;
+        Experiment experiment = setUp(u"payment-no-key", QStringLiteral("before-commit"));
+        QVERIFY(lastHeadline(lab.run(experiment)).detail.contains(u"before the kill"));
+        experiment.emptyFirst = false;
+        const Timeline second = lab.run(experiment);
+        QCOMPARE(second.latest().verdict(), Verdict::Duplicate);
+        QVERIFY(!lastHeadline(second).detail.contains(u"before the kill"));
     }
 
     void aReferenceNamesItsRequest()

@@ -312,9 +312,8 @@ bool isTrue(const Claim &claim, const History &h)
     case SentenceId::OthersToo:
     case SentenceId::OthersWrote: return h.haveOthersWritten;
     case SentenceId::EarlierRowsNotCounted:
-        return value.toInt() > 0 && value.toInt() <= std::ranges::count_if(h.jobs, [](const History::Job &job) {
-                                                         return job.at == 1;
-                                                     }) + std::ranges::count(h.mails, -1, &Origin::worker);
+        return std::ranges::any_of(h.jobs, [](const History::Job &job) { return job.at == 1; }) ||
+               std::ranges::count(h.mails, -1, &Origin::worker) > 0;
     case SentenceId::OthersDeleted:
         return h.haveOthersWritten &&
                any(h, [](const Totals &s) { return s.jobs + s.records + s.mails + s.charges == 0 && s.acked; });

@@ -50,9 +50,9 @@ WhyPanel::WhyPanel(QWidget *parent) : QWidget(parent), m_title(new QLabel), m_ba
 void WhyPanel::show(const Why &why, std::optional<Verdict> verdict)
 {
     m_why = why;
-    // After a refund the tables are correct, but a green tick would contradict the title.
-    const bool wasRepaired = !why.claims.isEmpty() && why.claims.constFirst().says == SentenceId::IsRepaired;
-    m_verdict = wasRepaired ? std::nullopt : verdict;
+    // A verdict sign would contradict these titles.
+    const SentenceId title = why.claims.value(0).says;
+    m_verdict = title == SentenceId::IsRepaired || title == SentenceId::EarlierRowsNotCounted ? std::nullopt : verdict;
     update();
 }
 

@@ -146,8 +146,9 @@ void LessonStage::showPosition(qsizetype count)
     m_outside->setVisible(!outside.isEmpty() && !m_timeline.events().isEmpty());
     const int index = m_choice->currentIndex();
     const Finding found = index >= 0 && index < m_runs.size() ? m_findings.value(m_runs[index].id) : Finding();
-    const bool judged = !found.cut && (moment.hasEnded() || (moment.kill() && moment.kill()->counts));
-    const bool named = found.cut || (found.schedules && m_moment == u"all");
+    const bool dropsWork = found.mended && found.mended->end == RepairResult::End::DropsWork; // The run itself looks correct.
+    const bool judged = !found.cut && !dropsWork && (moment.hasEnded() || (moment.kill() && moment.kill()->counts));
+    const bool named = found.cut || dropsWork || (found.schedules && m_moment == u"all");
     m_why->show(named ? explainFinding(found, m_moment) : explain(moment), judged ? std::optional(moment.verdict()) : std::nullopt);
 }
 
