@@ -9723,7 +9723,7 @@ the retry</source>
     </message>
     <message>
         <source>Clock forward one hour</source>
-        <translation>시계를 1시간 앞으로</translation>
+        <translation>시계를 한 시간 앞으로</translation>
     </message>
     <message>
         <source>Clock forward one day</source>
@@ -9731,7 +9731,7 @@ the retry</source>
     </message>
     <message>
         <source>Clock back one hour</source>
-        <translation>시계를 1시간 뒤로</translation>
+        <translation>시계를 한 시간 뒤로</translation>
     </message>
     <message>
         <source>Run speed, from step by step to unlimited</source>
