@@ -106,14 +106,16 @@ LessonsView::LessonsView(const QString &workerProgram, const QString &progressFi
         if (item->childCount() > 0 && std::exchange(m_justOpened, nullptr) != item)
             item->setExpanded(!item->isExpanded());
     });
-    // Queued, because the list updates its scroll range later.
-    connect(
-        m_list, &QTreeWidget::expanded, this,
-        [this](const QModelIndex &group) {
+    connect(m_list, &QTreeWidget::expanded, this, [this](const QModelIndex &index) {
+        // Queued, because the list updates its scroll range later. It may have been refilled by then.
+        const auto reveal = [this, group = QPersistentModelIndex(index)] {
+            if (!group.isValid())
+                return;
             m_list->scrollTo(m_list->model()->index(m_list->model()->rowCount(group) - 1, 0, group));
             m_list->scrollTo(group);
-        },
-        Qt::QueuedConnection);
+        };
+        QMetaObject::invokeMethod(this, reveal, Qt::QueuedConnection);
+    });
     connect(m_page, &LessonPage::runRequested, this, [this] {
         m_page->confirmRun(progress(), [this] {
             m_runs = m_page->runs();

@@ -116,6 +116,16 @@ private Q_SLOTS:
         }
     }
 
+    void theListMayBeRefilledRightAfterAGroupIsExpanded()
+    {
+        choose(m_counts);
+        auto *list = find<QTreeWidget>("lessons");
+        list->topLevelItem(list->topLevelItemCount() - 1)->setExpanded(true);
+        find<LessonsView>()->setOwnLessons({});
+        QCoreApplication::processEvents();
+        QCOMPARE(page().lesson()->id, m_counts);
+    }
+
     void handInHasFirstAndLastText()
     {
         choose(m_essay);
