@@ -45,7 +45,7 @@ Experiment Weakness::experiment() const
 {
     Experiment again = shortest.recording.experiment;
     again.emptyFirst = true;
-    if (kind == AttackKind::Kill)
+    if (kind == AttackKind::Kill || kind == AttackKind::PowerCut)
         again.countedClock = false; // There is no schedule to follow.
     return again;
 }
@@ -100,6 +100,10 @@ QString coverageText(const AttackReport &report, AttackKind kind)
     case AttackKind::Messages:
         return (report.omitsDuplicates ? AttackText::tr("Lost and delayed messages: %1. Duplicated messages: not tested.")
                                        : AttackText::tr("Message faults: %1.")).arg(state);
+    case AttackKind::PowerCut:
+        return AttackText::tr("Simulated power cuts at each kill point, with synchronous=%1: %2.")
+            .arg(synchronousWord(report.cutLevel.value_or(Synchronous::Full)),
+                 report.isCutSampled ? AttackText::tr("disk states sampled") : state);
     }
     return {};
 }
@@ -118,6 +122,8 @@ QString attackLabel(const Weakness &weakness)
     case AttackKind::Race: return AttackText::tr("two concurrent requests");
     case AttackKind::RaceAndKill: return AttackText::tr("two concurrent requests, one kill");
     case AttackKind::Messages: return messagesLabel(weakness.shortest.recording);
+    case AttackKind::PowerCut:
+        return AttackText::tr("simulated power cut %1").arg(killLabel(weakness.shortest.recording.experiment));
     }
     return {};
 }
@@ -141,12 +147,15 @@ QString attackSummary(const AttackReport &report)
     }
     for (const AttackKind kind : {AttackKind::Kill, AttackKind::Race, AttackKind::RaceAndKill, AttackKind::Messages})
         sentences << coverageText(report, kind);
+    if (report.cutLevel)
+        sentences << coverageText(report, AttackKind::PowerCut);
     sentences << AttackText::tr("Journal mode: %1. Attempt limit: %2.").arg(journalWord(report.journal)).arg(report.attempts);
-    return sentences.join(u' ') + u' '
-        + (report.goesOutside ? AttackText::tr("Not tested: a third worker, a second kill, a service crash, a client timeout "
-                                               "while the worker is still running, a power cut.")
-                              : AttackText::tr("Not tested: a third worker, a second kill, a client timeout while the worker "
-                                               "is still running, a power cut."));
+    const QString cut = report.cutLevel ? AttackText::tr("a power cut during a race or inside a step") : AttackText::tr("a power cut");
+    sentences << (report.goesOutside ? AttackText::tr("Not tested: a third worker, a second kill, a service crash, a client timeout "
+                                                      "while the worker is still running, %1.")
+                                     : AttackText::tr("Not tested: a third worker, a second kill, a client timeout while the worker "
+                                                      "is still running, %1.")).arg(cut);
+    return sentences.join(u' ');
 }
 
 Attack::Attack(const Experiment &base, const AttackOptions &options, QString folder, WorkerPool &pool)
@@ -160,6 +169,8 @@ Attack::Attack(const Experiment &base, const AttackOptions &options, QString fol
     m_base.relays = base.relays;
     m_base.policy = base.policy;
     m_base.firstTryDelayMs = base.firstTryDelayMs;
+    if (options.powerCuts)
+        m_report.cutLevel = base.file.synchronous;
     m_report.attempts = base.policy.tries;
     m_report.journal = base.file.journal;
     m_report.goesOutside = base.design.goesOutside() && (base.service == ServiceFate::Up || base.service == ServiceFate::Down);
@@ -281,7 +292,7 @@ void Attack::takeRaces(const ScheduleReport &all)
         if ((m_options.messages || m_base.design.steps.contains(Step::SetValue)) && !m_report.cancelled)
             loseMessages();
         else
-            end();
+            cutPower();
     });
 }
 
@@ -317,6 +328,31 @@ void Attack::takeLosses(const ScheduleReport &all)
     m_report.parts.append(part);
     run(cases, [this, bad](int, const Recording &recording, Verdict verdict) {
         m_report.weaknesses.append({AttackKind::Messages, verdict, bad.value(verdict).schedules, enactmentOf(recording)});
+    }, [this] { cutPower(); });
+}
+
+void Attack::cutPower()
+{
+    if (!m_options.powerCuts || m_report.cancelled)
+        return end();
+    Experiment base = m_base;
+    base.cutsPower = true;
+    const QList<Case> cases = killPointCases(base);
+    m_report.parts.append({.kind = AttackKind::PowerCut});
+    run(cases, [this, count = int(cases.size())](int, const Recording &recording, Verdict verdict) {
+        AttackPart &part = m_report.parts.last();
+        const Moment last = endOf(recording);
+        const int outcomes = int(last.cut()->outcomes.size());
+        part.runs += outcomes > 1 ? 1 + outcomes : 1;
+        part.attacks += 1;
+        part.complete = part.attacks == count;
+        m_report.isCutSampled = m_report.isCutSampled || last.cut()->isSampled;
+        if (isBad(verdict)) {
+            part.broken += 1;
+            m_report.weaknesses.append({AttackKind::PowerCut, verdict, 1, enactmentOf(recording)});
+            Q_EMIT found(m_report.weaknesses.constLast());
+        }
+        Q_EMIT progressed(AttackKind::PowerCut, part.runs, count - int(part.attacks));
     }, [this] { end(); });
 }
 

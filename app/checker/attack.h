@@ -16,6 +16,7 @@ enum class AttackKind {
     Race,        ///< Two clients send the same request at the same time: every schedule of their workers.
     RaceAndKill, ///< The same, and one of the workers dies, at every place of every schedule.
     Messages,    ///< One client, which asks twice at most; messages get lost, doubled and late.
+    PowerCut,    ///< One client; a simulated power cut at each kill point.
 };
 
 /// How much of a kind was tried.
@@ -55,6 +56,8 @@ struct AttackReport
     bool goesOutside = false;          ///< The design needs the services, which nobody has killed.
     bool isServiceDown = false;        ///< The design needs the services, which refused every call.
     bool omitsDuplicates = false;      ///< AttackKind::Messages covered only loss and delay.
+    std::optional<Synchronous> cutLevel; ///< Set if power cuts were asked for.
+    bool isCutSampled = false;           ///< Some power cut had too many disk states to test them all.
     QMap<int, Unanswered> unanswered;  ///< By index in killPointCases().
     int attempts = 0;                  ///< Per client, at most.
     bool cancelled = false;
@@ -80,6 +83,7 @@ struct AttackOptions
     /// A long design has too many schedules: after so many runs of races it is given up, and the report says so.
     int mostRuns = 6000;
     bool messages = false; ///< After all that, AttackKind::Messages.
+    bool powerCuts = false; ///< Last of all, AttackKind::PowerCut.
 };
 
 /// Attacks a design with real processes, and looks for the shortest way to break it. Same thread as its pool; needs an
@@ -111,6 +115,7 @@ private:
     void takeRaces(const ScheduleReport &all);
     void loseMessages();
     void takeLosses(const ScheduleReport &all);
+    void cutPower();
     void end();
 
     Experiment m_base;

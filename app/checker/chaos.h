@@ -82,7 +82,7 @@ private:
     RunExecutor m_executor;
     int m_seed; ///< Of the next round.
     bool m_over = false;
-    QList<Scenario> m_scenarios; ///< One for each of the report's findings.
+    QList<ShrinkCandidate> m_scenarios; ///< One for each of the report's findings.
     std::unique_ptr<Shrinker> m_shrinker;
     qsizetype m_shrunk = 0;
     ChaosReport m_report;

@@ -45,6 +45,7 @@ Experiment raceOf(const Experiment &base, int workers)
     race.requestsEach = 1;
     race.countedClock = true;
     race.askAgain = false;
+    race.script = {};
     race.killGap.reset();
     race.killOp.reset();
     return race;

@@ -52,9 +52,9 @@ Act::Way Act::next(const QList<Choice> &among, const Moment &now) const
     return {among.contains(nearer.whole()) ? std::optional(nearer) : std::nullopt, false};
 }
 
-Scenario Scenario::withoutClients(int first, int count) const
+ShrinkCandidate ShrinkCandidate::withoutClients(int first, int count) const
 {
-    Scenario rest = *this;
+    ShrinkCandidate rest = *this;
     rest.experiment.clients -= count;
     rest.acts.removeIf([&](const Act &act) { return act.client >= first && act.client < first + count; });
     for (Act &act : rest.acts)
@@ -62,9 +62,9 @@ Scenario Scenario::withoutClients(int first, int count) const
     return rest;
 }
 
-Scenario Scenario::withoutTries(int first, int count) const
+ShrinkCandidate ShrinkCandidate::withoutTries(int first, int count) const
 {
-    Scenario rest = *this;
+    ShrinkCandidate rest = *this;
     rest.experiment.policy.tries -= count;
     rest.acts.removeIf([&](const Act &act) { return act.tryNo >= first && act.tryNo < first + count; });
     for (Act &act : rest.acts)
@@ -90,7 +90,7 @@ bool Shrinker::Cut::next(bool wentWell)
     return true;
 }
 
-Shrinker::Shrinker(Scenario story, Verdict verdict, QString folder, WorkerPool &pool, QObject *parent)
+Shrinker::Shrinker(ShrinkCandidate story, Verdict verdict, QString folder, WorkerPool &pool, QObject *parent)
     : QObject(parent), m_scenario(std::move(story)), m_verdict(verdict), m_executor(std::move(folder), pool)
 {
 }
@@ -101,9 +101,9 @@ void Shrinker::start()
 }
 
 /// The story with one thing less; none if that cannot be.
-std::optional<Scenario> Shrinker::attempt() const
+std::optional<ShrinkCandidate> Shrinker::attempt() const
 {
-    Scenario less = m_scenario;
+    ShrinkCandidate less = m_scenario;
     switch (m_part) {
     case Part::Whole:
         return less;

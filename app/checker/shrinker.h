@@ -32,15 +32,15 @@ private:
 };
 
 /// What somebody chose in a run. All else went as usual.
-struct Scenario
+struct ShrinkCandidate
 {
     Experiment experiment; ///< On the counted clock, with one request of each client.
     QList<Act> acts;
 
     /// The same without clients first to first + count - 1, from 0.
-    Scenario withoutClients(int first, int count) const;
+    ShrinkCandidate withoutClients(int first, int count) const;
     /// The same without such tries of each client, from 1: what befell later ones befalls earlier ones.
-    Scenario withoutTries(int first, int count) const;
+    ShrinkCandidate withoutTries(int first, int count) const;
 };
 
 /// Leaves out of a story whatever is not needed for it to end as it does: the service's death, clients, tries, then acts, in
@@ -51,7 +51,7 @@ class Shrinker : public QObject
     Q_OBJECT
 public:
     /// The folder must exist. The pool must outlive it.
-    Shrinker(Scenario story, Verdict verdict, QString folder, WorkerPool &pool, QObject *parent = nullptr);
+    Shrinker(ShrinkCandidate story, Verdict verdict, QString folder, WorkerPool &pool, QObject *parent = nullptr);
 
     void start();
     int runs() const { return m_runs; }
@@ -75,14 +75,14 @@ private:
     };
     enum class Part { Whole, Service, EarlierCalls, Clients, Tries, Acts };
 
-    std::optional<Scenario> attempt() const;
+    std::optional<ShrinkCandidate> attempt() const;
     void tryNext();
     void direct(Run &run) const;
     void end(bool same);
     bool goesOn(bool same); ///< There may be more to leave out in this part.
 
-    Scenario m_scenario;
-    Scenario m_tried;
+    ShrinkCandidate m_scenario;
+    ShrinkCandidate m_tried;
     Verdict m_verdict;
     RunExecutor m_executor;
     Part m_part = Part::Whole;

@@ -24,6 +24,45 @@ bool firstRow(sqlite3 *db, const char *sql, auto take)
     return sqlite3_finalize(statement) == SQLITE_OK && ok;
 }
 
+bool passesIntegrityCheck(sqlite3 *db)
+{
+    bool isOk = false;
+    return firstRow(db, "PRAGMA integrity_check(1)", [&](sqlite3_stmt *row) {
+        const auto *word = reinterpret_cast<const char *>(sqlite3_column_text(row, 0));
+        isOk = word && std::strcmp(word, "ok") == 0;
+    }) && isOk;
+}
+
+std::optional<Tables> readLabTables(sqlite3 *db)
+{
+    sqlite3_stmt *row = nullptr;
+    const auto text = [&row](int column) {
+        const auto *bytes = column < sqlite3_column_count(row) ? sqlite3_column_text(row, column) : nullptr;
+        return bytes ? QString::fromUtf8(reinterpret_cast<const char *>(bytes), sqlite3_column_bytes(row, column)) : QString();
+    };
+    const auto number = [&row](int column) -> qint64 { return sqlite3_column_int64(row, column); };
+    const auto nullable = [&](int column) {
+        return sqlite3_column_type(row, column) == SQLITE_NULL ? std::nullopt : std::optional(number(column));
+    };
+    const auto forEachRow = [&](const char *sql, auto take) {
+        if (sqlite3_prepare_v2(db, sql, -1, &row, nullptr) != SQLITE_OK)
+            return false;
+        while (sqlite3_step(row) == SQLITE_ROW)
+            take();
+        return sqlite3_finalize(row) == SQLITE_OK;
+    };
+    Tables tables;
+    const bool isRead =
+        forEachRow("SELECT * FROM jobs ORDER BY id", [&] { tables.jobs.append({number(0), text(1), text(2), text(3)}); }) &&
+        forEachRow("SELECT rowid, scope, rid, payload, result, stored_at FROM requests ORDER BY rowid",
+                   [&] { tables.records.append({number(0), text(1), text(2), text(3), nullable(4), number(5)}); }) &&
+        forEachRow("SELECT id, recipient, text, sent_at FROM outbox ORDER BY id",
+                   [&] { tables.outbox.append({number(0), text(1), text(2), nullable(3)}); });
+    tables.counts = {tables.jobs.size(), tables.records.size()};
+    tables.messages = tables.outbox.size();
+    return isRead ? std::optional(tables) : std::nullopt;
+}
+
 /// Asks an open database, by its name in the connection.
 Recovered examine(sqlite3 *db)
 {
@@ -40,11 +79,8 @@ Recovered examine(sqlite3 *db)
                                        && sqlite3_column_int64(row, 3) == found.counts.records;
                                    found.altered = sqlite3_column_int64(row, 4) != 0;
                                });
-    const bool checked = read && firstRow(db, "PRAGMA integrity_check(1)", [&](sqlite3_stmt *row) {
-        const auto *word = reinterpret_cast<const char *>(sqlite3_column_text(row, 0));
-        found.intact = word && std::strcmp(word, "ok") == 0;
-    });
-    if (!checked || !found.intact)
+    found.intact = read && passesIntegrityCheck(db);
+    if (!found.intact)
         return {};
     return found;
 }
@@ -82,20 +118,39 @@ void Recovery::disconnect()
 
 MemoryVfs &Recovery::disk() { return *m_disk; }
 
-Recovered Recovery::recover()
+/// An attached database that cannot be read at all is detached again by SQLite.
+bool Recovery::attach()
 {
     m_disk->forgetSharedMemory();
     sqlite3_step(m_attach);
-    // An attached database that cannot be read at all is detached again by SQLite.
-    if (sqlite3_reset(m_attach) != SQLITE_OK)
-        return {};
-    const Recovered found = examine(m_db);
+    return sqlite3_reset(m_attach) == SQLITE_OK;
+}
+
+void Recovery::detach()
+{
     sqlite3_step(m_detach);
     if (sqlite3_reset(m_detach) != SQLITE_OK) {
         disconnect();
         connect();
     }
+}
+
+Recovered Recovery::recover()
+{
+    if (!attach())
+        return {};
+    const Recovered found = examine(m_db);
+    detach();
     return found;
+}
+
+std::optional<Tables> Recovery::recoverRows()
+{
+    if (!attach())
+        return std::nullopt;
+    auto rows = passesIntegrityCheck(m_db) ? readLabTables(m_db) : std::nullopt;
+    detach();
+    return rows;
 }
 
 Recovered Recovery::recover(const DiskState &state)

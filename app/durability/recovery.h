@@ -36,6 +36,8 @@ public:
     MemoryVfs &disk();
     Recovered recover();
     Recovered recover(const DiskState &state);
+    /// Like recover(), but reads every row of a lab file. Nothing if the database is corrupt.
+    std::optional<Tables> recoverRows();
 
     /// The straightforward way, for comparison: real files, opened by SQLite's default VFS. Touches the disk.
     static Recovered recoverFiles(const QString &path);
@@ -43,6 +45,8 @@ public:
 private:
     void connect();
     void disconnect();
+    bool attach();
+    void detach();
 
     std::unique_ptr<MemoryVfs> m_disk;
     sqlite3 *m_db = nullptr;

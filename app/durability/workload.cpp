@@ -10,6 +10,8 @@
 #include <QUuid>
 #include <QVariant>
 
+#include <algorithm>
+
 namespace retrylab {
 
 namespace {
@@ -67,6 +69,14 @@ Result<> submitOnce(QSqlDatabase &database, int n, qint64 *commitNanoseconds)
     return committed;
 }
 
+Result<int> countSyncsPerCommit(const FileSettings &settings)
+{
+    const auto trace = record({.settings = settings, .beforeClose = {}, .skipsSyncs = true});
+    if (!trace)
+        return trace.error();
+    return int(std::ranges::count_if(trace->ops.mid(trace->commits.constLast().begin), &FileOp::isSync));
+}
+
 Result<Trace> record(const Workload &workload)
 {
     const ScratchFolder folder;
@@ -76,9 +86,10 @@ Result<Trace> record(const Workload &workload)
     if (auto made = LabFile::create(path, true, LabFile::Care::Scratch); !made)
         return made.error();
     // Once before, so that the change of the journal mode is not part of what is recorded.
-    if (auto prepared = LabFile::open(path, workload.settings); !prepared)
+    if (auto prepared = LabFile::open(path, workload.settings, workload.skipsSyncs); !prepared)
         return prepared.error();
     RecordingVfs vfs(QStringLiteral("retrylab-") + QUuid::createUuid().toString(QUuid::Id128));
+    vfs.setSkipsSyncs(workload.skipsSyncs);
     vfs.dropSyncAt(workload.dropSyncAt);
     vfs.start();
     const QString name = QUuid::createUuid().toString();

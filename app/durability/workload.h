@@ -19,11 +19,15 @@ struct Workload
     bool throughClose = false; ///< Records the closing of the connection, too.
     /// Called with the database's path when everything is recorded, before the connection closes.
     std::function<void(const QString &path)> beforeClose;
+    bool skipsSyncs = false; ///< Records the syncs without issuing them.
 };
 
 /// Runs BEGIN IMMEDIATE, SELECT, INSERT jobs, INSERT requests, COMMIT through Qt's SQLite driver on a new lab file in
 /// a temporary folder, and records every change of the files. Touches the disk, and waits for its syncs.
 Result<Trace> record(const Workload &workload);
+
+/// The fsync calls of one commit, on files and the directory. The first commit of a file can need more.
+Result<int> countSyncsPerCommit(const FileSettings &settings);
 
 /// What the n-th transaction stores, from 1: for a client that asks for it again.
 Request workloadRequest(int n);

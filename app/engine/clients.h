@@ -38,6 +38,7 @@ public:
 
     /// Creates the experiment's clients, all due to send.
     void start();
+    void continueFrom(const Clients &other) { m_clients = other.m_clients; }
     int count() const { return int(m_clients.size()); }
     const ClientState &operator[](int index) const { return m_clients[std::size_t(index)]; }
     /// The first client that is due to send, or -1.

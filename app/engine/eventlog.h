@@ -27,6 +27,13 @@ public:
     LabClock &clock() { return m_clock; }
     const LabClock &clock() const { return m_clock; }
 
+    /// Takes over the experiment, events and time of another run.
+    void continueFrom(const EventLog &other)
+    {
+        m_timeline = other.m_timeline;
+        m_clock.continueFrom(other.m_clock);
+    }
+
     /// A new event with the current time. It is not recorded yet.
     Event event(EventKind kind) const { return m_clock.event(kind); }
 

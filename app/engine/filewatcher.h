@@ -1,6 +1,8 @@
 #pragma once
 
+#include "durability/tracebuilder.h"
 #include "engine/labclock.h"
+#include "history/moment.h"
 
 #include <QHash>
 #include <QObject>
@@ -13,6 +15,9 @@ namespace retrylab {
 
 /// The unique keys that the experiment's designs need.
 TableKeys tableKeysOf(const Experiment &experiment);
+
+/// Every disk state is recovered and read in full, which limits the size of the file at the start.
+Result<> checkSizeForPowerCut(const QString &path, const Counts &rows = {});
 
 /// Maps the row IDs of a table to the attempts that inserted them.
 class RowOrigins
@@ -53,7 +58,7 @@ public:
     void beginWith(Tables rows) { m_atStart = std::move(rows); }
     void skipSyncs() { m_skipsSyncs = true; }
     bool skipsSyncs() const { return m_skipsSyncs; }
-    /// Prepares the file for the experiment. Adds its rows to the event, or the reason why SQLite cannot open it.
+    /// Prepares the file for the experiment. Adds its rows to the event.
     Result<> open(Event &started);
     /// Null until the file is open.
     Observer *observer() const { return m_observer.get(); }
@@ -69,8 +74,18 @@ public:
     /// For the next look(): a killed worker may have committed rows that it could not report.
     void expect(const QString &payload, const Design &design, Origin origin);
     Origin originOfMessage(qint64 id) const { return m_messageOrigins.value(id); }
-    /// See LabFile::deleteRecords(). With storedUpTo, it does not wait for a lock.
-    Result<qint64> deleteRecords(std::optional<qint64> storedUpTo = {});
+    /// See LabFile::deleteRecords(). With storedUpTo, it does not wait for a lock. Returns the file operations.
+    Result<QList<FileOp>> deleteRecords(std::optional<qint64> storedUpTo = {});
+
+    /// Everything written since open(). Only in an experiment that cuts the power, and only until then.
+    const std::optional<TraceBuilder> &trace() const { return m_trace; }
+    /// Appends the operations starting at from to the trace, and returns all of them without their data.
+    QList<FileOp> traced(QList<FileOp> ops, qsizetype from = 0);
+    /// Takes over what another run's watcher knows about the origins of rows.
+    void continueFrom(const FileWatcher &other);
+    /// Writes the files that a power cut left to a new path, and switches to them. Adds to the event what SQLite recovers.
+    Result<> restart(const DiskState &files, const Timeline &before, Event &event);
+
     /// Polls for changes by other programs.
     void watch() { m_timer.start(); }
     void stopWatching() { m_timer.stop(); }
@@ -84,6 +99,9 @@ Q_SIGNALS:
 private:
     void poll();
     void add(Event &event, const TableChanges &rows);
+    Result<std::unique_ptr<LabFile>> openFile() const;
+    Result<> startTrace(const TableChanges &rows);
+    void forgetDeadWorkers();
 
     const Experiment &m_experiment;
     std::optional<Tables> m_atStart;
@@ -91,6 +109,7 @@ private:
     bool m_skipsSyncs = false;
     const LabClock &m_clock;
     std::unique_ptr<Observer> m_observer;
+    std::optional<TraceBuilder> m_trace;
     RowOrigins m_jobOrigins;
     RowOrigins m_recordOrigins;
     QHash<qint64, Origin> m_messageOrigins;

@@ -43,6 +43,14 @@ public:
         m_sinceRun.invalidate();
     }
     void jumpTo(qint64 ms) { m_ms = std::max(m_ms, ms); }
+    /// Takes over the time of another run's clock, which must be stopped.
+    void continueFrom(const LabClock &other)
+    {
+        m_real = other.m_real;
+        m_ms = other.m_ms;
+        m_movedSeconds = other.m_movedSeconds;
+        m_isHeld = other.m_isHeld;
+    }
     void hold() { m_isHeld = true; }
     /// Shifts seconds() without affecting timers.
     void move(qint64 seconds) { m_movedSeconds += seconds; }

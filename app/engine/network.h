@@ -33,6 +33,7 @@ public:
     /// For searches: omits choices that are equivalent to another one or have no effect.
     void omitRedundantChoices() { m_omitsRedundant = true; }
 
+    void continueFrom(const Network &other) { m_inFlight = other.m_inFlight; }
     void send(const NetworkMessage &message) { m_inFlight.append(message); }
     NetworkMessage takeAt(qsizetype index) { return m_inFlight.takeAt(index); }
     /// Carries out an Arrival, Loss or Copy. Returns the message if it is to be delivered.

@@ -1,5 +1,6 @@
 #include "engine/run.h"
 
+#include "engine/powercutsimulator.h"
 #include "engine/statekey.h"
 #include "history/reconciliation.h"
 
@@ -9,7 +10,7 @@
 namespace retrylab {
 
 Run::Run(const Experiment &experiment, const QString &file, WorkerPool &pool, QObject *parent)
-    : QObject(parent), m_log(experiment, [this](const Event &event) { Q_EMIT happened(event); }),
+    : QObject(parent), m_pool(pool), m_log(experiment, [this](const Event &event) { Q_EMIT happened(event); }),
       m_watcher(m_log.experiment(), file, m_log.clock()),
       m_services(m_log.experiment(), outsidePathOf(file), pool, m_log.clock()), m_clients(m_log), m_network(m_log),
       m_workers(m_log, m_decisions, m_watcher, m_services, pool),
@@ -34,6 +35,7 @@ Run::Run(const Experiment &experiment, const QString &file, WorkerPool &pool, QO
     connect(&m_workers, &Workers::failed, this, &Run::fail);
     connect(&m_workers, &Workers::replied, this, &Run::onReplied);
     connect(&m_workers, &Workers::died, this, &Run::onDied);
+    connect(&m_workers, &Workers::powerLost, this, &Run::onPowerLost);
     connect(&m_workers, &Workers::killPointMissed, this, [this](int client) { m_clients.startNextRequest(client); });
     connect(&m_workers, &Workers::blockedByOtherProgram, this, [this] {
         if (m_pace == Unlimited)
@@ -52,18 +54,33 @@ Run::Run(const Experiment &experiment, const QString &file, WorkerPool &pool, QO
     });
 }
 
+Run::~Run() = default;
+
+void Run::continueFrom(const Run &other, const Restart &restart)
+{
+    m_log.continueFrom(other.m_log);
+    m_watcher.continueFrom(other.m_watcher);
+    m_clients.continueFrom(other.m_clients);
+    m_network.continueFrom(other.m_network);
+    m_workers.continueFrom(other.m_workers);
+    m_scheduler.continueFrom(other.m_scheduler);
+    if (const auto copied = m_services.continueFrom(other.m_services); !copied)
+        m_copyError = copied.error();
+    m_followUpsDone = other.m_followUpsDone;
+    m_restart = restart;
+}
+
 void Run::start()
 {
+    if (m_restart)
+        return m_copyError ? fail(*m_copyError) : resume();
     const Experiment &experiment = m_log.experiment();
     m_log.clock().start();
     if (const QString problem = experiment.problem(); !problem.isEmpty())
         return fail({ErrorCode::BadArgument, problem, {}});
     Event started;
-    if (const auto opened = m_watcher.open(started); !opened) {
-        if (experiment.powerCut && started.error) // Show what the power cut left, even though SQLite cannot open it.
-            m_log.record(started);
+    if (const auto opened = m_watcher.open(started); !opened)
         return fail(opened.error());
-    }
     const auto outside = m_services.open(m_log.latest().reachesOutside());
     if (outside)
         started.outside = m_services.look({});
@@ -87,9 +104,17 @@ void Run::setPace(int ms)
 {
     m_pace = ms;
     m_paceTimer.stop();
-    if (ms == Paused)
+    if (ms == Paused) {
         m_realTimer.stop();
+        m_isAtTarget = {};
+    }
     advance();
+}
+
+void Run::playUntil(int pace, PausePredicate isThere)
+{
+    m_isAtTarget = std::move(isThere);
+    setPace(pace);
 }
 
 void Run::step()
@@ -110,7 +135,7 @@ void Run::step(const Choice &choice)
 
 QList<Choice> Run::choices() const
 {
-    if (m_hasFailed || isBusy())
+    if (m_hasFailed || isBusy() || m_restart)
         return {};
     if (m_isSettled)
         return m_network.choices(Choice::Kind::Arrival, true) + m_network.choices(Choice::Kind::Loss, true);
@@ -125,6 +150,10 @@ void Run::keepDecisions(DecisionLog::Predicate stopAt)
 
 void Run::killWorkers()
 {
+    if (mayCutPower()) { // It waits for the current step, whose writes are not known yet.
+        m_isCutRequested = !m_isSettled;
+        return advance();
+    }
     for (int i = 0; i < m_workers.count(); ++i) {
         if (m_workers[i].attempt)
             m_workers.kill(i, true);
@@ -141,12 +170,16 @@ void Run::askAgain(const Request &request)
 
 void Run::deleteRecords()
 {
-    if (m_hasFailed || !m_watcher.observer())
+    if (nextFollowUp() == FollowUp::DeleteRecords) // Whoever deletes them, the script need not do it again.
+        ++m_followUpsDone;
+    if (m_hasFailed || !m_watcher.observer() || m_isSimulating || m_restart)
         return;
-    if (const auto deleted = m_watcher.deleteRecords(); !deleted)
+    const auto deleted = m_watcher.deleteRecords();
+    if (!deleted)
         return m_log.recordError(deleted.error());
     m_services.clearCache();
     Event event = m_log.event(EventKind::RecordsDeleted);
+    event.ops = *deleted;
     event.outside = m_services.look({});
     m_workers.recordWithRows(event);
 }
@@ -191,7 +224,7 @@ void Run::holdBack(const Choice &arrival)
 
 bool Run::isBusy() const
 {
-    return m_services.isBusy() || std::ranges::any_of(m_workers.states(), &WorkerState::isBusy);
+    return m_isSimulating || m_services.isBusy() || std::ranges::any_of(m_workers.states(), &WorkerState::isBusy);
 }
 
 void Run::resume()
@@ -204,7 +237,8 @@ void Run::resume()
 void Run::advance()
 {
     runTransitions();
-    if (std::ranges::any_of(m_workers.states(), &WorkerState::isStarting)) { // Process start-up does not count towards timeouts.
+    // Process start-up and simulation do not count towards timeouts.
+    if (std::ranges::any_of(m_workers.states(), &WorkerState::isStarting) || m_isSimulating) {
         m_log.clock().stop();
         m_realTimer.stop();
     } else if (!m_isSettled && !m_log.clock().isRunning() && isBusy()) {
@@ -230,21 +264,43 @@ void Run::runTransitions()
             m_watcher.leave();
             return fail(there.error());
         }
+        if (std::exchange(m_isCutRequested, false) && mayCutPower()) {
+            const auto &states = m_workers.states();
+            const auto busy = std::ranges::find_if(states, [](const WorkerState &worker) { return worker.attempt.has_value(); });
+            if (busy != states.end())
+                return kill(int(busy - states.begin()), true);
+        }
         if (m_paceTimer.isActive())
             return;
-        const bool isForced = m_scheduler.isNextForced();
+        const bool isForced = m_restart || m_scheduler.isNextForced();
         if (!isForced)
             m_workers.wakeRelay();
         if (isBusy())
             return runClock();
         const QList<Choice> among = choices();
         const bool byUser = m_scheduler.hasUserChoice();
-        if (!isForced && !byUser && !m_scheduler.hasWork(among))
-            return settle();
+        const bool hasWork = isForced || byUser || m_scheduler.hasWork(among);
+        if (const auto followUp = nextFollowUp(); !hasWork && followUp != FollowUp::DeleteRecords) {
+            if (!followUp)
+                return settle();
+            Request request = m_log.experiment().request;
+            if (followUp == FollowUp::RetryWithOtherPayload)
+                request.payload = request.payload == u"different" ? QStringLiteral("other") : QStringLiteral("different");
+            ++m_followUpsDone;
+            m_clients.retryAll(request);
+            continue;
+        }
+        if (m_isAtTarget && m_isAtTarget(timeline())) {
+            m_isAtTarget = {};
+            m_pace = Paused;
+            Q_EMIT targetReached();
+        }
         if (m_pace == Paused && !m_isStepRequested)
             return;
         m_isStepRequested = false;
-        if (isForced) {
+        if (!hasWork) {
+            deleteRecords();
+        } else if (isForced) {
             m_scheduler.setUserChoice(std::nullopt);
             executeForced();
         } else {
@@ -278,10 +334,18 @@ void Run::runTransitions()
     }
 }
 
+std::optional<FollowUp> Run::nextFollowUp() const
+{
+    const QList<FollowUp> &followUps = m_log.experiment().script.followUps;
+    return m_followUpsDone < followUps.size() ? std::optional(followUps[m_followUpsDone]) : std::nullopt;
+}
+
 void Run::executeForced()
 {
-    if (const int worker = m_workers.atKillPoint(); worker >= 0)
-        m_workers.kill(worker, false);
+    if (m_restart)
+        restart();
+    else if (const int worker = m_workers.atKillPoint(); worker >= 0)
+        kill(worker, false);
     else if (const int client = m_clients.due(); client >= 0)
         send(client);
     else if (const qsizetype reply = m_scheduler.obsoleteReply(); reply >= 0)
@@ -294,7 +358,7 @@ void Run::execute(const Choice &choice, bool byUser)
 {
     switch (choice.kind) {
     case Choice::Kind::Step: return m_workers.step(choice, stride());
-    case Choice::Kind::Kill: return m_workers.kill(choice.index, byUser);
+    case Choice::Kind::Kill: return kill(choice.index, byUser);
     case Choice::Kind::Lock: return m_workers.stopWaitingForLock(choice.index);
     case Choice::Kind::Client:
         return m_clients[choice.index].phase == ClientState::Phase::BackingOff ? send(choice.index)
@@ -364,8 +428,10 @@ void Run::deliver(const NetworkMessage &message)
 void Run::onReplied(NetworkMessage reply, bool diesFirst)
 {
     const Experiment &experiment = m_log.experiment();
-    reply.reply->lost = diesFirst && experiment.askAgain && !m_clients.isLate(reply.attempt) &&
+    // A power cut after the reply tests durability, so that reply is delivered.
+    reply.reply->lost = diesFirst && experiment.askAgain && !mayCutPower() && !m_clients.isLate(reply.attempt) &&
                         m_clients[reply.attempt.client].attemptsLeft > 0;
+    reply.reply->lost |= experiment.script.dropsFirstReply && reply.attempt.isVeryFirst();
     if (experiment.messages && !reply.reply->lost)
         m_network.send(reply);
     else
@@ -376,13 +442,62 @@ void Run::onDied(const std::optional<Attempt> &attempt)
 {
     const bool hadReplied = attempt && attempt->client >= 0 && m_clients[attempt->client].phase == ClientState::Phase::Done &&
                             m_clients[attempt->client].requestIndex == attempt->requestIndex;
+    raiseQuestion();
+    if (hadReplied)
+        m_clients.startNextRequest(attempt->client);
+}
+
+void Run::raiseQuestion()
+{
     if (m_pausesAfterCrash && m_pace != Unlimited && m_pausesAfterCrash(timeline())) {
         setPace(Paused);
         if (!m_isSettled) // The relay's crash can be the last event, and then there is nothing to predict.
             Q_EMIT questionRaised();
     }
-    if (hadReplied)
-        m_clients.startNextRequest(attempt->client);
+}
+
+void Run::kill(int worker, bool byUser)
+{
+    if (mayCutPower())
+        m_workers.cutPower(worker, byUser);
+    else
+        m_workers.kill(worker, byUser);
+}
+
+void Run::onPowerLost()
+{
+    m_isSimulating = true;
+    advance(); // Stops the clock.
+    raiseQuestion();
+    m_simulator = std::make_unique<PowerCutSimulator>(*this, m_pool, [this](const Result<Restart> &restart) {
+        m_isSimulating = false;
+        if (!restart)
+            return fail(restart.error());
+        m_restart = *restart;
+        advance();
+    });
+    if (const auto &trace = m_watcher.trace())
+        m_simulator->start(TraceBuilder(*trace)); // A copy, because the restart discards the trace.
+}
+
+void Run::restart()
+{
+    const Restart restart = std::exchange(m_restart, std::nullopt).value_or(Restart());
+    Event read = m_log.event(EventKind::FileRead);
+    read.cut = restart.report;
+    read.intact = restart.report.effect() != CutEffect::Corrupt;
+    if (const auto restarted = m_watcher.restart(restart.files, timeline(), read); !restarted)
+        return fail(restarted.error());
+    m_log.record(read);
+    if (!read.intact) { // No server would start on this file.
+        m_hasFailed = m_isSettled = true;
+        Event ended = m_log.event(EventKind::RunEnded);
+        ended.intact = false;
+        m_log.record(ended);
+        return Q_EMIT settled();
+    }
+    for (int client = 0; client < m_clients.count(); ++client)
+        m_clients.startNextRequest(client);
 }
 
 /// A real server purges periodically. Here it happens just before each request, when it matters.
@@ -393,10 +508,13 @@ void Run::purgeExpiredRecords()
     const auto isExpired = [upTo](const Moment::Record &record) { return record.row.storedAt <= upTo; };
     if (!keep || std::ranges::none_of(m_log.latest().records(), isExpired))
         return;
-    if (const auto deleted = m_watcher.deleteRecords(upTo))
-        m_workers.recordWithRows(m_log.event(EventKind::RecordsPurged));
-    else if (deleted.error().code != ErrorCode::Locked)
+    if (const auto deleted = m_watcher.deleteRecords(upTo)) {
+        Event purged = m_log.event(EventKind::RecordsPurged);
+        purged.ops = *deleted;
+        m_workers.recordWithRows(purged);
+    } else if (deleted.error().code != ErrorCode::Locked) {
         m_log.recordError(deleted.error());
+    }
 }
 
 void Run::fail(const Error &error)
@@ -412,6 +530,7 @@ void Run::fail(const Error &error)
 
 void Run::settle()
 {
+    m_isAtTarget = {};
     m_isSettled = true;
     Event ended = m_log.event(EventKind::RunEnded);
     const auto intact = m_watcher.observer()->file().isIntact();

@@ -7,8 +7,18 @@
 #include <QTimer>
 
 #include <functional>
+#include <memory>
 
 namespace retrylab {
+
+class PowerCutSimulator;
+
+/// The files from which the server restarts after a power cut.
+struct Restart
+{
+    DiskState files;
+    PowerCutReport report;
+};
 
 /// Runs one experiment on one lab file. It connects the clients, the network and the workers, and executes one transition at
 /// a time, as selected by the Scheduler.
@@ -22,14 +32,19 @@ public:
 
     /// The file must exist. The pool must outlive the run.
     Run(const Experiment &experiment, const QString &file, WorkerPool &pool, QObject *parent = nullptr);
+    ~Run() override;
 
     const Timeline &timeline() const { return m_log.timeline(); }
+    /// After a power cut, this is a new file beside the first one.
+    const QString &file() const { return m_watcher.path(); }
     Recording recording() const { return {m_log.experiment(), m_watcher.path(), timeline().events()}; }
 
     /// Opens the file and begins. On failure there is one Failed event, and settled().
     void start();
     /// Call before start(): replaces the contents of the tables.
     void beginWith(Tables rows) { m_watcher.beginWith(std::move(rows)); }
+    /// Call before start(): makes this a copy of a run that has just lost its power. The file is overwritten.
+    void continueFrom(const Run &other, const Restart &restart);
     /// Call before start(), for a file that is discarded: syncs are recorded but not issued. A kill cannot tell the difference.
     void skipSyncs();
     /// Milliseconds between transitions, or Unlimited, or Paused.
@@ -39,6 +54,8 @@ public:
     /// The run pauses after a crash for which this is true, unless the pace is Unlimited; see questionRaised().
     using PausePredicate = std::function<bool(const Timeline &)>;
     void pauseAfterCrash(PausePredicate predicate) { m_pausesAfterCrash = std::move(predicate); }
+    /// Continues at this pace, and pauses before the first transition at which isThere is true; see targetReached().
+    void playUntil(int pace, PausePredicate isThere);
     /// Executes the next transition while paused. One call during a transition is remembered.
     void step();
     /// Executes this one of choices(), if it is still enabled.
@@ -54,7 +71,7 @@ public:
     const QList<Decision> &decisions() const { return m_decisions.decisions(); }
     bool isCutShort() const { return m_decisions.isCutShort(); }
 
-    /// Kills every worker that is handling a request.
+    /// Kills every worker that is handling a request, or cuts the power if the experiment says so.
     void killWorkers();
     /// Every client sends this request at once, in its own scope. It counts as a retry even under another request ID.
     void askAgain(const Request &request);
@@ -72,7 +89,7 @@ public:
     void holdBack(const Choice &arrival);
 
     bool isSettled() const { return m_isSettled; }
-    /// A process is starting, executing a step or dying.
+    /// A process is starting, executing a step or dying, or the outcomes of a power cut are being worked out.
     bool isBusy() const;
     /// Nobody has changed the file since the latest event.
     bool hasSeenAll() const { return m_watcher.hasSeenAll(); }
@@ -83,6 +100,8 @@ Q_SIGNALS:
     void settled();
     /// The run has paused after a crash, so that the user can predict the outcome.
     void questionRaised();
+    /// The run has paused at the target of playUntil().
+    void targetReached();
     /// The run is paused and no transition is executing.
     void rested();
     /// The choices() of a paused run have changed. Empty when it is no longer paused.
@@ -92,6 +111,7 @@ private:
     void resume();
     void advance();
     void runTransitions();
+    std::optional<FollowUp> nextFollowUp() const;
     void executeForced();
     void execute(const Choice &choice, bool byUser);
     Workers::Stride stride() const;
@@ -103,11 +123,18 @@ private:
     void deliver(const NetworkMessage &message);
     void onReplied(NetworkMessage reply, bool diesFirst);
     void onDied(const std::optional<Attempt> &attempt);
+    void raiseQuestion();
     void purgeExpiredRecords();
+
+    bool mayCutPower() const { return m_log.experiment().cutsPower && !m_workers.hasLostPower(); }
+    void kill(int worker, bool byUser);
+    void onPowerLost();
+    void restart();
 
     void fail(const Error &error);
     void settle();
 
+    WorkerPool &m_pool;
     EventLog m_log;
     DecisionLog m_decisions;
     FileWatcher m_watcher;
@@ -122,10 +149,16 @@ private:
     int m_pace = Unlimited;
     bool m_isStepRequested = false;
     bool m_stepsInto = false;
-    PausePredicate m_pausesAfterCrash;
+    PausePredicate m_pausesAfterCrash, m_isAtTarget;
+    qsizetype m_followUpsDone = 0;
     QList<Choice> m_offered; ///< As last reported by choicesChanged().
     bool m_isSettled = true;
     bool m_hasFailed = false;
+    bool m_isCutRequested = false;
+    bool m_isSimulating = false;
+    std::optional<Restart> m_restart; ///< The next transition.
+    std::optional<Error> m_copyError;
+    std::unique_ptr<PowerCutSimulator> m_simulator;
 };
 
 } // namespace retrylab

@@ -38,9 +38,13 @@ struct RunExecutor::Entry
     {
         if (!run)
             return;
+        const QString afterCut = run->file();
         run.reset();
-        if (job.keepAs.isEmpty())
-            removeLabFiles(file);
+        if (!job.keepAs.isEmpty())
+            return;
+        removeLabFiles(file);
+        if (afterCut != file)
+            removeLabFiles(afterCut);
     }
 };
 

@@ -39,6 +39,7 @@ public:
     /// cases above are forced too, since their timing cannot affect the outcome.
     bool isNextForced() const;
 
+    void continueFrom(const Scheduler &other) { m_position = other.m_position; }
     void setDirector(Director director) { m_director = std::move(director); }
     void setUserChoice(const std::optional<Choice> &choice) { m_userChoice = choice; }
     bool hasUserChoice() const { return m_userChoice.has_value(); }

@@ -47,6 +47,20 @@ Result<> ServiceDispatcher::open(bool isUsed)
     return m_experiment.emptyFirst ? m_file->clear() : Done{};
 }
 
+Result<> ServiceDispatcher::continueFrom(const ServiceDispatcher &other)
+{
+    m_callsServed = other.m_callsServed;
+    if (!other.m_file)
+        return Done{};
+    const auto copied = other.m_file->copyTo(m_path);
+    auto file = copied ? OutsideFile::open(m_path, m_skipsSyncs) : copied.error();
+    if (!file)
+        return file.error();
+    m_file = std::move(*file);
+    const auto known = m_file->look(); // The run has seen these rows already.
+    return known ? Result<>(Done{}) : known.error();
+}
+
 std::shared_ptr<const SeenOutside> ServiceDispatcher::look(const Origin &origin)
 {
     if (!m_file)

@@ -31,6 +31,8 @@ public:
     void skipSyncs() { m_skipsSyncs = true; }
     /// Opens the database, and creates it if the experiment uses it.
     Result<> open(bool isUsed);
+    /// Instead of open(): starts with a copy of another run's database.
+    Result<> continueFrom(const ServiceDispatcher &other);
     /// The changes since the last call, attributed to origin; null if there are none.
     std::shared_ptr<const SeenOutside> look(const Origin &origin);
     void clearCache();

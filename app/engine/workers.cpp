@@ -8,6 +8,30 @@ namespace retrylab {
 using namespace protocol;
 using WorkerPhase = WorkerState::Phase;
 
+namespace {
+
+Handle handleCommandOf(const WorkerState &worker, const Experiment &experiment, qint64 labSeconds)
+{
+    const Attempt &attempt = *worker.attempt;
+    return {worker.design(experiment), attempt.request, labSeconds,
+            attempt.firstSentSeconds,  worker.isRelay,  attempt.previousRid};
+}
+
+/// The total of the clock's moves since this worker received its request; nothing if there was none.
+std::optional<qint64> secondsMovedDuringRequest(const QList<Event> &events, int worker)
+{
+    std::optional<qint64> seconds;
+    for (auto event = events.crbegin(); event != events.crend(); ++event) {
+        if (event->kind == EventKind::RequestReceived && event->worker == worker)
+            break;
+        if (event->kind == EventKind::ClockMoved)
+            seconds = seconds.value_or(0) + event->ms / 1000;
+    }
+    return seconds;
+}
+
+} // namespace
+
 Workers::Workers(EventLog &log, DecisionLog &decisions, FileWatcher &watcher, ServiceDispatcher &services, WorkerPool &pool)
     : m_log(log), m_decisions(decisions), m_watcher(watcher), m_services(services), m_pool(pool)
 {
@@ -18,6 +42,8 @@ Workers::~Workers()
 {
     for (int i = 0; i < count(); ++i) {
         const WorkerState &worker = state(i);
+        if (!m_processes[std::size_t(i)])
+            continue;
         process(i).disconnect(this);
         // A worker that holds a lock is killed, so that the next reader need not wait. A run that was cut short has no reader.
         if (worker.phase == WorkerPhase::AtStep && worker.op < 0 && (worker.txn == TxnState::None || m_decisions.isCutShort()))
@@ -132,19 +158,18 @@ void Workers::handOver(int index)
     const bool opensFile = !std::exchange(worker.hasOpenedFile, true);
     if (opensFile) {
         m_log.record(eventOf(EventKind::WorkerStarted, index));
-        process(index).send(Open{m_watcher.path(), experiment.file, m_watcher.skipsSyncs()});
+        process(index).send(Open{m_watcher.path(), experiment.file, m_watcher.skipsSyncs(), m_watcher.trace().has_value()});
     }
     const Attempt &attempt = *worker.attempt;
     worker.phase = opensFile ? WorkerPhase::Opening : WorkerPhase::Running;
     worker.step = -1;
     worker.op = -1;
     worker.until = 0;
-    worker.dies = (worker.isRelay ? experiment.relayKillGap : experiment.killGap) && attempt.isVeryFirst();
+    worker.dies = (worker.isRelay ? experiment.relayKillGap : experiment.killGap) && attempt.isVeryFirst() && !m_hasLostPower;
     worker.lastTurn = ++m_turn;
     worker.startSeconds = m_log.clock().seconds();
     worker.seenStoredAt = -1;
-    process(index).send(Handle{worker.design(experiment), attempt.request, worker.startSeconds, attempt.firstSentSeconds,
-                               worker.isRelay, attempt.previousRid});
+    process(index).send(handleCommandOf(worker, experiment, worker.startSeconds));
 }
 
 void Workers::resume(int index, const Command &command)
@@ -161,6 +186,10 @@ void Workers::step(const Choice &choice, Stride stride)
     const Experiment &experiment = m_log.experiment();
     worker.isLockReleased = false;
     worker.lastTurn = ++m_turn;
+    if (worker.phase == WorkerPhase::AtStep && worker.op < 0) { // Between steps, a repeated Handle only sets the worker's clock.
+        if (const auto moved = secondsMovedDuringRequest(m_log.timeline().events(), choice.index))
+            process(choice.index).send(handleCommandOf(worker, experiment, worker.startSeconds + *moved));
+    }
     Go go{worker.step + 1, {}};
     if (choice.untilOp >= 0)
         go.untilOp = choice.untilOp;
@@ -201,6 +230,27 @@ void Workers::kill(int index, bool byUser)
     worker.isKilledByUser = byUser;
     worker.phase = WorkerPhase::Dying;
     process(index).kill();
+}
+
+void Workers::cutPower(int index, bool byUser)
+{
+    m_hasLostPower = true;
+    m_queue.clear();
+    m_pendingCut = eventOf(EventKind::Killed, index);
+    m_pendingCut->powerCut = true;
+    m_pendingCut->byHand = byUser;
+    for (int i = 0; i < count(); ++i)
+        kill(i, byUser);
+}
+
+void Workers::continueFrom(const Workers &other)
+{
+    m_states = other.m_states;
+    m_processes.resize(m_states.size());
+    m_hasLostPower = other.m_hasLostPower;
+    m_turn = other.m_turn;
+    m_relayRounds = other.m_relayRounds;
+    m_failedRelayRounds = other.m_failedRelayRounds;
 }
 
 void Workers::killHung(int timeoutMs)
@@ -307,6 +357,9 @@ void Workers::onAt(int index, const At &at)
     Event reached = eventOf(at.file ? EventKind::FileOpReached : EventKind::StepReached, index);
     if (at.file) {
         reached.ops = {*at.file};
+        StepDone soFar;
+        soFar.ops = m_watcher.traced(at.done, std::exchange(worker.opsTraced, at.done.size()));
+        reached.facts = soFar;
         reached.files = DiskFiles::of(m_watcher.path());
     }
     m_log.record(reached);
@@ -363,6 +416,7 @@ void Workers::onStepDone(int index, const StepDone &done)
     Event event = eventOf(EventKind::StepDone, index);
     event.step = done.step;
     event.facts = done;
+    event.facts->ops = m_watcher.traced(done.ops, std::exchange(worker.opsTraced, 0));
     // While the worker is still running, the files would show the effects of later steps.
     const bool waits = done.step + 1 >= worker.until || !done.error.isEmpty();
     if (waits)
@@ -460,25 +514,30 @@ void Workers::onEnded(int index, int signal)
 {
     WorkerState &worker = state(index);
     const bool wasKilled = worker.phase == WorkerPhase::Dying;
+    const bool hadWriteLock = worker.txn == TxnState::Write || worker.op >= 0;
     Q_EMIT heartbeat();
     if (wasKilled)
         m_decisions.setLastFootprint(footprints().ofKill(worker));
     worker.phase = WorkerPhase::Dead;
     worker.txn = TxnState::None;
     markLocksReleased(index);
-    Event ended = eventOf(wasKilled ? EventKind::Killed : EventKind::WorkerEnded, index);
+    Event ended = m_pendingCut.value_or(eventOf(wasKilled ? EventKind::Killed : EventKind::WorkerEnded, index));
     ended.signal = signal;
     ended.byHand = worker.isKilledByUser;
-    m_log.record(ended);
     if (worker.isRelay && !wasKilled)
         ++m_failedRelayRounds; // A relay that always crashes must not be restarted forever.
-    if (worker.attempt && !worker.isRelay)
+    if (worker.attempt && !worker.isRelay && (!m_pendingCut || hadWriteLock))
         m_watcher.expect(worker.attempt->request.payload, worker.design(m_log.experiment()), originOf(index));
     const std::optional<Attempt> attempt = std::exchange(worker.attempt, std::nullopt);
+    if (m_pendingCut && std::ranges::any_of(m_states, &WorkerState::isBusy))
+        return;
+    m_log.record(ended);
     // Record the files before reading the database, because reading rolls back a hot journal.
     Event files = m_log.event(EventKind::FilesSeen);
     files.files = DiskFiles::of(m_watcher.path());
     m_log.record(files);
+    if (std::exchange(m_pendingCut, std::nullopt))
+        return Q_EMIT powerLost();
     recordWithRows(m_log.event(EventKind::FileRead));
     Q_EMIT died(attempt);
     assignQueued();

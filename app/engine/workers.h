@@ -51,6 +51,11 @@ public:
     void step(const Choice &choice, Stride stride);
     void stopWaitingForLock(int index);
     void kill(int index, bool byUser);
+    /// Kills every process and drops the queue. The event names this worker. No kill point applies afterwards.
+    void cutPower(int index, bool byUser);
+    bool hasLostPower() const { return m_hasLostPower; }
+    /// Takes over the state of another run's workers, which must all be dead.
+    void continueFrom(const Workers &other);
     void killHung(int timeoutMs);
     /// Makes every waiting worker roll back and close the file, or first complete the step that it is in.
     void leaveFile();
@@ -66,6 +71,8 @@ Q_SIGNALS:
     void killPointMissed(int client);
     /// Emitted after the file has been read again.
     void died(const std::optional<retrylab::Attempt> &attempt);
+    /// Every process has ended after cutPower().
+    void powerLost();
     void blockedByOtherProgram();
     /// No worker can be started.
     void failed(const retrylab::Error &error);
@@ -103,8 +110,10 @@ private:
     ServiceDispatcher &m_services;
     WorkerPool &m_pool;
     std::vector<WorkerState> m_states;
-    std::vector<std::unique_ptr<WorkerProcess>> m_processes; ///< Same indices as m_states.
+    std::vector<std::unique_ptr<WorkerProcess>> m_processes; ///< Same indices as m_states. May be null for a dead worker.
     QList<Attempt> m_queue;
+    std::optional<Event> m_pendingCut; ///< Recorded when the last process has ended.
+    bool m_hasLostPower = false;
     qint64 m_turn = 0;
     int m_relayRounds = 0;
     int m_failedRelayRounds = 0; ///< Consecutive.

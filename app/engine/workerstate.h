@@ -18,6 +18,7 @@ struct WorkerState
     std::optional<Attempt> attempt;
     int step = 0;
     int op = -1;              ///< The file operation of the step before which it waits.
+    qsizetype opsTraced = 0;  ///< The file operations of the step that it has reported so far.
     int until = 0;            ///< It may run up to this step without waiting.
     qint64 startSeconds = 0;  ///< The time that it was given with its request.
     qint64 seenStoredAt = -1; ///< Of the reserved record that it found or inserted; it can only update that one.

@@ -132,6 +132,7 @@ QString killLabel(const Experiment &experiment)
 static Experiment onCountedClock(Experiment experiment)
 {
     experiment.countedClock = true;
+    experiment.script = {};
     return experiment;
 }
 

@@ -38,7 +38,7 @@ struct ClientPolicy
     bool operator==(const ClientPolicy &) const = default;
 };
 
-/// A simulated power cut that left the disk as an experiment finds it.
+/// In version 1 run files only: a power cut before the run, which left the files that it started from.
 struct PowerCut
 {
     int afterOps = 0;     ///< So many of SQLite's file operations had been issued,
@@ -77,6 +77,17 @@ enum class ServiceFate {
     DiesBeforeAnswering ///< Killed when it has done what it was asked for, and nobody has been told.
 };
 
+/// What happens after all clients have finished, as the next part of the same run.
+enum class FollowUp { Retry, RetryWithOtherPayload, DeleteRecords };
+
+/// The actions of a scenario besides its kill. They belong to one run, so searches leave them out.
+struct Script
+{
+    bool dropsFirstReply = false; ///< The network loses the reply to each client's very first attempt.
+    QList<FollowUp> followUps = {};
+    bool operator==(const Script &) const = default;
+};
+
 /// What to run. A value: two equal experiments on an empty file come out the same.
 struct Experiment
 {
@@ -85,6 +96,9 @@ struct Experiment
     std::optional<int> killGap;        ///< The worker of each client's very first try dies at this gap of the design.
     std::optional<int> killOp;         ///< Within step killGap instead, before this file operation of it (0: the first).
     std::optional<int> relayKillGap;   ///< The relay's very first round ends by its death at this gap of design.relay.
+    /// The first kill is a simulated power cut instead: every worker dies, and unsynced writes may be lost.
+    bool cutsPower = false;
+    int cutOutcome = 0; ///< The outcome of the cut with which the run continues, counted from the worst.
     ServiceFate service = ServiceFate::Up;
     int fatefulCall = 0;               ///< The service dies on this call of the run, from 0.
     bool receiverRecognises = false;   ///< The mail service keeps the numbers of messages, and sends none twice.
@@ -114,6 +128,7 @@ struct Experiment
     /// The lab clock stands still while something is done, and moves only to the time of a clock that rings: so a schedule
     /// comes out the same on every machine.
     bool countedClock = false;
+    Script script;
 
     const Design &designOfTry(int tryNo) const { return tryNo > 1 && retryDesign ? *retryDesign : design; }
     /// Why it cannot be run, in the present language; empty if it can.

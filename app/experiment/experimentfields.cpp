@@ -29,6 +29,7 @@ constexpr ExperimentField kExperimentFields[] = {
     {&FileSettings::journal, u"journal", u"journal", u"journal"},
     {&FileSettings::synchronous, u"synchronous", u"synchronous", u"synchronous"},
     {&FileSettings::lockWaitMs, u"lockWaitMs", u"lock-wait", nullptr, limits::lockWaitMs},
+    {&Experiment::cutsPower, u"cutsPower", u"power-cut"},
     {&Experiment::emptyFirst, u"emptyFirst"},
     {&Experiment::service, u"service", u"service", u"service"},
     {&Experiment::receiverRecognises, u"receiverRecognises", u"receiver-recognises", u"receiverRecognises"},

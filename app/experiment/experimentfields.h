@@ -31,6 +31,12 @@ inline constexpr auto enumNames<RetryAs> = nameTable<RetryAs>({
     {RetryAs::UpperCase, u"upper-case"},
     {RetryAs::OtherOrder, u"other-order"},
 });
+template<>
+inline constexpr auto enumNames<FollowUp> = nameTable<FollowUp>({
+    {FollowUp::Retry, u"retry"},
+    {FollowUp::RetryWithOtherPayload, u"retry-other-payload"},
+    {FollowUp::DeleteRecords, u"delete-records"},
+});
 
 struct ExperimentField
 {

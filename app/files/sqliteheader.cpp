@@ -13,6 +13,11 @@ namespace retrylab {
 
 QByteArray headerOf(const QString &path)
 {
+    return firstBytesOf(path, int(sqliteHeaderSize));
+}
+
+QByteArray firstBytesOf(const QString &path, int count)
+{
     sqlite3_vfs *vfs = sqlite3_vfs_find(nullptr);
     const QByteArray absolute = nativePath(QFileInfo(path).absoluteFilePath()).toUtf8();
     auto *name = sqlite3_create_filename(absolute.constData(), "", "", 0, nullptr);
@@ -20,8 +25,8 @@ QByteArray headerOf(const QString &path)
     auto *file = reinterpret_cast<sqlite3_file *>(storage.data());
     QByteArray header;
     if (name && vfs->xOpen(vfs, name, file, SQLITE_OPEN_MAIN_DB | SQLITE_OPEN_READONLY, nullptr) == SQLITE_OK) {
-        header.resize(sqliteHeaderSize);
-        const int read = file->pMethods->xRead(file, header.data(), int(sqliteHeaderSize), 0);
+        header.resize(count);
+        const int read = file->pMethods->xRead(file, header.data(), count, 0);
         if (read != SQLITE_OK)
             header = read == SQLITE_IOERR_SHORT_READ ? QByteArray("") : QByteArray();
     }

@@ -4,6 +4,7 @@
 #include "design/request.h"
 #include "experiment/experiment.h"
 #include "history/boxed.h"
+#include "history/outcome.h"
 #include "labfile/diskfiles.h"
 #include "labfile/observer.h"
 #include "outside/outsidefile.h"
@@ -28,16 +29,18 @@ enum class EventKind {
     WorkerStarted,  ///< worker, pid: its lane begins.
     RequestReceived,///< worker, client, tryNo, request.
     StepReached,    ///< worker, step: announced, not begun.
-    FileOpReached,  ///< worker, step, op, ops: inside a step, before a file operation; files.
+    FileOpReached,  ///< worker, step, op, ops: inside a step, before a file operation; files; facts, with the earlier ones.
     StepBlocked,    ///< worker, step: waits for another's lock.
     StepDone,       ///< worker, step, facts, files; changes if the file has new committed rows.
     Replied,        ///< worker, client, tryNo, request, reply; late if the client waits for it no longer; lost if it never
                     ///< arrives: the client hears nothing.
     WorkFinished,   ///< worker, client, tryNo: the steps that follow its reply are done, or left out.
     Killed,         ///< worker, pid, step (the one it had announced; the steps' number after the last), op, signal.
+                    ///< With powerCut, all other workers die too, and the queued requests are lost.
     WorkerEnded,    ///< worker, pid: by itself, or by another's hand.
     FilesSeen,      ///< files: the disk as the kill left it, before anything opened the lab file.
     FileRead,       ///< changes, files, ops: the first look after that, and what SQLite did to the files for it.
+                    ///< After a power cut: cut, intact.
     ClientTimedOut, ///< client, tryNo.
     ClientBacksOff, ///< client, tryNo; ms: how long, on the lab clock.
     ClientGaveUp,   ///< client, tryNo.
@@ -111,6 +114,7 @@ struct Event
     bool relay = false; ///< worker is the relay, and step one of design.relay.
     bool intact = true;
     bool byHand = false; ///< Killed: by the user, not by the kill point.
+    bool powerCut = false; ///< Killed: by a simulated power cut.
     /// Somebody chose what led to this, by hand or in a schedule, where the run would have gone on otherwise by itself.
     std::optional<Choice::Kind> instead = {};
     std::optional<DiskFiles> files;
@@ -121,6 +125,7 @@ struct Event
     Boxed<Error> error;
     Boxed<protocol::Call> call;
     Boxed<protocol::CallAnswer> callAnswer;
+    Boxed<PowerCutReport> cut;
     std::shared_ptr<const SeenChanges> changes;
     std::shared_ptr<const SeenOutside> outside;
     int times = 1; ///< So many changes are told as this one.

@@ -65,6 +65,8 @@ void Moment::apply(const Event &e)
         });
         m_onTheWay.append({e.client, e.tryNo, *e.request, false, {}});
         m_ended = false;
+        if (e.tryNo > 1)
+            m_lostRows.onRetry(e.client);
         if (m_kill)
             m_retried = true;
         break;
@@ -115,6 +117,7 @@ void Moment::apply(const Event &e)
         worker(e.worker).phase = Phase::AtStep;
         worker(e.worker).op = e.op;
         worker(e.worker).nextOp = e.ops.value(0);
+        applyFileOps(e.facts->ops, std::exchange(worker(e.worker).opsDone, e.facts->ops).size());
         break;
     case EventKind::StepBlocked:
         worker(e.worker).phase = Phase::Blocked;
@@ -157,17 +160,9 @@ void Moment::apply(const Event &e)
     case EventKind::Killed:
         applyKill(e);
         break;
-    case EventKind::WorkerEnded: {
-        Worker &w = worker(e.worker);
-        w.phase = Phase::Dead;
-        w.inTransaction = false;
-        w.txn = protocol::TxnState::None;
-        w.ghostJobs.clear();
-        w.ghostRecords.clear();
-        w.ghostMessages.clear();
-        w.call.reset();
+    case EventKind::WorkerEnded:
+        applyDeath(e.worker);
         break;
-    }
     case EventKind::ServiceStarted:
         m_service = {e.pid, true};
         break;
@@ -204,9 +199,20 @@ void Moment::apply(const Event &e)
         if (m_kill && !m_kill->files)
             m_kill->files = e.files;
         break;
+    case EventKind::FileRead:
+        if (e.cut) {
+            m_cut = e.cut;
+            m_intact = e.intact;
+            m_sync = {}; // Whatever survived is on disk.
+            m_lastCommitOps.clear();
+        }
+        for (const FileOp &op : e.ops)
+            m_sync.apply(op, m_eventCount);
+        break;
     case EventKind::RecordsDeleted:
     case EventKind::RecordsPurged:
-    case EventKind::FileRead:
+        applyFileOps(e.ops);
+        break;
     case EventKind::Refunded:
     case EventKind::ClockMoved:
     case EventKind::FileChanged:
@@ -214,7 +220,7 @@ void Moment::apply(const Event &e)
         break;
     }
     if (e.changes)
-        applyChanges(*e.changes, e.kind);
+        applyChanges(*e.changes, e.kind, e.cut.has_value());
     if (e.outside)
         applyOutside(*e.outside);
     if (e.kind == EventKind::RunStarted)
@@ -240,6 +246,38 @@ void Moment::apply(const Event &e)
         m_kill->wholeCommit = e.changes && !e.changes->rows.isEmpty();
         m_kill->verdict = verdict();
     }
+}
+
+void Moment::applyFileOps(const QList<FileOp> &ops, qsizetype from)
+{
+    for (qsizetype i = from; i < ops.size(); ++i)
+        m_sync.apply(ops[i], m_eventCount);
+    if (std::ranges::any_of(ops, [](const FileOp &op) { return writesPages(op) || op.isSync(); }))
+        m_lastCommitOps = ops;
+}
+
+void Moment::dropUncommitted(int number, bool isRolledBack)
+{
+    Worker &w = worker(number);
+    const auto drop = [&](auto &rows) {
+        for (const auto &row : std::exchange(rows, {})) {
+            if (isRolledBack)
+                m_lostRows.add(row, {number, w.pid, w.client, w.tryNo, w.request.scope, w.request.rid}, false);
+        }
+    };
+    drop(w.ghostJobs);
+    drop(w.ghostRecords);
+    drop(w.ghostMessages);
+}
+
+void Moment::applyDeath(int number)
+{
+    dropUncommitted(number, true);
+    Worker &w = worker(number);
+    w.phase = Phase::Dead;
+    w.inTransaction = false;
+    w.txn = protocol::TxnState::None;
+    w.call.reset();
 }
 
 QList<Moment::OnItsWay>::iterator Moment::messageOf(const Event &e, bool isReply)
@@ -278,6 +316,7 @@ void Moment::applyStep(const Event &e)
     Worker &w = worker(e.worker);
     w.phase = Phase::AtStep;
     w.op = -1;
+    applyFileOps(e.facts->ops, std::exchange(w.opsDone, {}).size());
     // The relay's round ends with its last step, and with an empty outbox; it has nobody to answer.
     if (w.relay && (e.step + 1 == w.done.size() || !e.facts->error.isEmpty() || (stepsOf(w).value(e.step) == Step::PickMessage && !e.facts->message)))
         w.phase = Phase::Idle;
@@ -319,10 +358,7 @@ void Moment::applyStep(const Event &e)
         if (e.facts->message && stepsOf(w).value(e.step) == Step::InsertOutbox)
             w.ghostMessages.append({*e.facts->message, request.scope, request.payload, {}});
     } else {
-        // Committed, and then among the changes seen in the file; or rolled back.
-        w.ghostJobs.clear();
-        w.ghostRecords.clear();
-        w.ghostMessages.clear();
+        dropUncommitted(e.worker, e.facts->rolledBack);
     }
     const bool hasAnswered = w.done.value(stepsOf(w).indexOf(Step::Reply));
     if (!w.relay && (stepsOf(w).value(e.step) == Step::Reply || (!e.facts->error.isEmpty() && !hasAnswered))) {
@@ -349,6 +385,7 @@ void Moment::applyKill(const Event &e)
         m_kill->nextOp = w.nextOp;
     m_kill->pid = e.pid;
     m_kill->byHand = e.byHand;
+    m_kill->powerCut = e.powerCut;
     m_kill->replied = w.replied;
     m_kill->replyLost = did(Step::Reply) && !w.replied;
     m_kill->inTransaction = w.inTransaction;
@@ -372,13 +409,13 @@ void Moment::applyKill(const Event &e)
             m_kill->commitsAhead = true;
     }
     m_retried = false;
-    w.phase = Phase::Dead;
-    w.inTransaction = false;
-    w.txn = protocol::TxnState::None;
-    w.ghostJobs.clear();
-    w.ghostRecords.clear();
-    w.ghostMessages.clear();
-    w.call.reset();
+    applyDeath(e.worker);
+    if (!e.powerCut)
+        return;
+    for (int other = 0; other < m_workers.size(); ++other)
+        applyDeath(other);
+    if (!m_experiment.messages) // Otherwise the queued requests have already arrived.
+        m_onTheWay.removeIf([](const OnItsWay &message) { return !message.isReply; });
 }
 
 std::optional<Moment::Key> Moment::keyOf(const Origin &origin)

@@ -1,7 +1,9 @@
 #pragma once
 
 #include "design/verdict.h"
+#include "durability/syncstate.h"
 #include "history/event.h"
+#include "history/lostrows.h"
 
 #include <QHash>
 #include <QSet>
@@ -57,6 +59,7 @@ public:
         int step = -1;               ///< Announced or being done.
         int op = -1;                 ///< Inside the step, before this file operation of it.
         std::optional<FileOp> nextOp; ///< That operation.
+        QList<FileOp> opsDone;       ///< The step's earlier file operations.
         bool inTransaction = false;
         protocol::TxnState txn = protocol::TxnState::None; ///< What its connection holds of the file.
         QList<bool> done;            ///< Which steps of its design this try has done.
@@ -112,6 +115,7 @@ public:
         QList<FileOp> repairs;        ///< What the next opening did to the files.
         qint64 pid = 0;
         bool byHand = false;
+        bool powerCut = false;        ///< It was a simulated power cut.
         bool replied = false;         ///< The client had its reply already.
         bool replyLost = false;       ///< It had replied, and the reply was lost on its way.
         bool inTransaction = false;
@@ -187,6 +191,13 @@ public:
     };
     const Befallen &befallen() const { return m_befallen; }
     const std::optional<Kill> &kill() const { return m_kill; }
+    /// Set once the server has restarted after a simulated power cut.
+    const Boxed<PowerCutReport> &cut() const { return m_cut; }
+    /// Its times are event counts, like seenAt.
+    const SyncState &syncState() const { return m_sync; }
+    /// The file operations of the latest step that wrote pages, or of the step in progress.
+    const QList<FileOp> &lastCommitOps() const { return m_lastCommitOps; }
+    const QList<LostRow> &lostRows() const { return m_lostRows.all(); }
     /// Another program has changed the file since the run began. Its rows count like all others, so that what became of the
     /// requests is the work of both.
     bool interfered() const { return m_interfered; }
@@ -279,7 +290,8 @@ private:
     static std::optional<Key> keyOf(const Origin &origin);
     Evidence evidenceOf(const Tally &tally) const;
     template<typename Change> void tally(const Key &anyKey, Change change);
-    void applyChanges(const SeenChanges &changes, EventKind kind);
+    void applyChanges(const SeenChanges &changes, EventKind kind, bool isAfterCut);
+    void applyFileOps(const QList<FileOp> &ops, qsizetype from = 0);
     qsizetype indexOfJob(qint64 id) const;
     void followToJob(const Record &record);
     void followToItems(const Record &record, qsizetype first);
@@ -295,6 +307,8 @@ private:
     Worker arrived(const Event &event, bool isReply);
     void applyStep(const Event &event);
     void applyKill(const Event &event);
+    void applyDeath(int number);
+    void dropUncommitted(int number, bool isRolledBack);
 
     Experiment m_experiment;
     bool m_wantsMail;   ///< To send one is part of the request,
@@ -321,6 +335,10 @@ private:
     QList<OnItsWay> m_onTheWay;
     Befallen m_befallen;
     std::optional<Kill> m_kill;
+    Boxed<PowerCutReport> m_cut;
+    SyncState m_sync;
+    QList<FileOp> m_lastCommitOps;
+    LostRows m_lostRows;
     QList<QList<FileOp>> m_stepOps;
     std::optional<Error> m_error;
     int m_errorAt = 0;
@@ -389,30 +407,9 @@ private:
 /// What all of it came to.
 Moment endOf(const Recording &recording);
 
-/// The two columns of the outcome matrix.
-struct Outcome
-{
-    std::optional<Counts> afterKill;
-    std::optional<Verdict> verdictAfterKill;
-    std::optional<Counts> afterRetry;
-    std::optional<Verdict> verdict; ///< At the end, also where nobody has tried again.
-    std::optional<Reply> lastReply; ///< What the first client was told last.
-    /// Of all requests; only with designs that send mails, or charge. Those paid back do not count.
-    struct Outside
-    {
-        std::optional<qint64> mails;
-        std::optional<qint64> charges;
-        bool operator==(const Outside &) const = default;
-    };
-    Outside outsideAfterKill = {};
-    Outside outside = {}; ///< At the end.
-
-    /// What it came to: a client that had its answer when the worker died does not try again.
-    std::optional<Counts> atEnd() const { return afterRetry || !verdict ? afterRetry : afterKill; }
-    bool operator==(const Outcome &) const = default;
-};
-
 /// afterRetry is set once a client has tried again and the run has ended.
 Outcome outcomeOf(const Moment &moment);
+/// The outcomes of the run's power cut, worst first. Empty if there was none, or if the run has not ended.
+QList<CutOutcome> cutOutcomesOf(const Moment &moment);
 
 } // namespace retrylab

@@ -99,9 +99,22 @@ void Moment::replaceValue(const Key &before, const Key &by)
     tally(before, [at](Tally &t) { t.value = at > t.sentAt ? Tally::Value::WentOn : Tally::Value::Undone; });
 }
 
-void Moment::applyChanges(const SeenChanges &changes, EventKind kind)
+void Moment::applyChanges(const SeenChanges &changes, EventKind kind, bool isAfterCut)
 {
     const TableChanges &rows = changes.rows;
+    const bool wasInterfered = m_interfered;
+    const auto noteLost = [this, isAfterCut](const auto &entries, const QList<qint64> &removed) {
+        for (qsizetype i = 0; isAfterCut && i < entries.size(); ++i) {
+            if (removed.contains(keyOfRow(entries[i])))
+                m_lostRows.add(entries[i].row, entries[i].origin, true);
+        }
+    };
+    if (!rows.damage.any()) {
+        noteLost(std::as_const(m_jobs), rows.jobsRemoved);
+        noteLost(std::as_const(m_records), rows.recordsRemoved);
+        noteLost(std::as_const(m_outbox), rows.outboxRemoved);
+    }
+    m_lostRows.onRowsAdded(changes);
     /// Whose value stands now where this job's stood; none: it is gone, or another program's.
     const auto successorOf = [&](qint64 job) -> std::optional<Key> {
         const auto same = std::find_if(rows.jobsAdded.begin(), rows.jobsAdded.end(), [job](const JobRow &row) { return row.id == job; });
@@ -111,7 +124,9 @@ void Moment::applyChanges(const SeenChanges &changes, EventKind kind)
     const bool areJobsGone = std::any_of(rows.jobsRemoved.begin(), rows.jobsRemoved.end(), [&](qint64 job) { return !successorOf(job); });
     // Here nobody deletes a job, nor a record without a word, and each row has its worker: all else is another program's doing.
     const bool areOursDeleted = kind == EventKind::RecordsDeleted || kind == EventKind::RecordsPurged;
-    const auto rob = [this](const Key &key) {
+    const auto rob = [this, isAfterCut](const Key &key) {
+        if (isAfterCut)
+            return;
         m_interfered = true;
         tally(key, [](Tally &t) { t.robbed = t.sent; });
     };
@@ -200,6 +215,8 @@ void Moment::applyChanges(const SeenChanges &changes, EventKind kind)
     if (remark || carries != carriedAll)
         m_lastRemark = m_eventCount;
     m_damage = rows.damage;
+    if (isAfterCut) // No other program took part.
+        m_interfered = wasInterfered;
     if (!rows.isEmpty() && m_eventCount > 1) // What was there at the start is not news.
         m_lastChange = m_eventCount;
 }

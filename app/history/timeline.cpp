@@ -82,13 +82,14 @@ Outcome outcomeOf(const Moment &moment)
     };
     const auto &kill = moment.kill();
     if (kill && kill->counts) {
-        outcome.afterKill = kill->counts;
+        if (!kill->powerCut || kill->verdict != Verdict::Corrupt)
+            outcome.afterKill = kill->counts;
         outcome.verdictAfterKill = kill->verdict;
         outcome.outsideAfterKill = outside(kill->mails, kill->charges);
     }
     if (moment.hasEnded() && !moment.clients().isEmpty()) {
         // After the relay's death it is the next relay that tries again.
-        if (!kill || kill->relay || moment.retriedAfterKill())
+        if (!kill || (kill->relay && outcome.afterKill) || moment.retriedAfterKill())
             outcome.afterRetry = moment.ownCounts();
         outcome.verdict = moment.verdict();
         outcome.outside = outside(moment.mails().size(), moment.chargeCount());
@@ -96,6 +97,15 @@ Outcome outcomeOf(const Moment &moment)
     if (!moment.clients().isEmpty())
         outcome.lastReply = moment.clients().constFirst().reply;
     return outcome;
+}
+
+QList<CutOutcome> cutOutcomesOf(const Moment &moment)
+{
+    if (!moment.cut() || !moment.hasEnded())
+        return {};
+    QList<CutOutcome> outcomes = moment.cut()->outcomes;
+    outcomes[moment.cut()->shown].result = outcomeOf(moment);
+    return outcomes;
 }
 
 } // namespace retrylab

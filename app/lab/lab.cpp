@@ -45,9 +45,8 @@ void Lab::open(const QString &path, bool mayMake)
     if (!usable)
         return Q_EMIT failed(usable.error()); // What is there stays, with its run.
     m_run.reset();
+    m_jobsInFile.clear();
     m_file = path;
-    m_fileBefore.clear();
-    m_afterCut.clear(); // It may be the very file that is opened now: from here on it is the user's.
     Q_EMIT opened(path);
     m_pool.replenish();
     show();
@@ -73,12 +72,13 @@ void Lab::start(const Experiment &experiment, int pace, bool mayDelete)
 /// Whatever has replaced, moved or changed the file since it was shown.
 bool Lab::asksFirst(const Experiment &experiment, int pace)
 {
-    if (!experiment.emptyFirst || m_file.isEmpty())
+    if (!experiment.emptyFirst || m_file.isEmpty() || WorkingCopy::isNeededFor(experiment))
         return false;
-    const Moment now = m_run ? m_run->timeline().latest() : Moment();
-    const bool isAtWork = m_run && !m_run->isSettled();
+    const Run *run = runOnFile();
+    const Moment now = run ? run->timeline().latest() : Moment();
+    const bool isAtWork = run && !run->isSettled();
     // Its workers are changing the file, or hold its lock; or nobody has touched it since.
-    if (m_own.learn(m_file, now) && (isAtWork ? !now.error() : m_run->hasSeenAll()))
+    if (run && m_own.learn(m_file, now) && (isAtWork ? !now.error() : run->hasSeenAll()))
         return false;
     const Journal present = LabFile::journalOf(m_file).value_or(Journal::Delete);
     const auto file = LabFile::open(m_file, {present, Synchronous::Full, isAtWork ? 0 : FileWatcher::longestLookMs});
@@ -97,9 +97,9 @@ bool Lab::asksFirst(const Experiment &experiment, int pace)
 /// What the run before knows of the jobs that it leaves to this one.
 Experiment Lab::withKnownJobs(Experiment experiment) const
 {
-    if (experiment.emptyFirst || experiment.clients == 0 || !m_run)
+    if (experiment.emptyFirst || experiment.clients == 0)
         return experiment;
-    for (const Moment::Job &job : m_run->timeline().latest().jobs()) {
+    for (const Moment::Job &job : m_jobsInFile) {
         if (job.origin.hasKey() && !experiment.madeFor.contains(job.row.id))
             experiment.madeFor.insert(job.row.id, {job.origin.scope, job.origin.rid, job.row.payload});
     }
@@ -108,33 +108,44 @@ Experiment Lab::withKnownJobs(Experiment experiment) const
 
 void Lab::begin(const Experiment &wanted, int pace)
 {
+    if (const Run *run = runOnFile())
+        m_jobsInFile = run->timeline().latest().jobs();
     const Experiment experiment = withKnownJobs(wanted);
+    const bool usesCopy = WorkingCopy::isNeededFor(experiment);
     const bool otherJournal = m_run && m_run->timeline().experiment().file.journal != experiment.file.journal;
     m_run.reset();
     // Its workers are closing the file; the journal mode cannot change before the last one has.
-    if (otherJournal)
+    if (otherJournal || (usesCopy && !experiment.emptyFirst))
         m_pool.clear();
+    m_copy.discard();
     m_events.clear();
     m_flush.stop();
     m_takenIn = true;
     m_prompt = kPromptFlushes;
     Q_EMIT runStarted(experiment);
-    if (m_file.isEmpty()) {
-        Q_EMIT failed({ErrorCode::NoLabFile, {}, {}});
+    const Result<QString> file = m_file.isEmpty() ? Result<QString>(Error{ErrorCode::NoLabFile, {}, {}})
+        : usesCopy                                ? m_copy.make(m_file, experiment)
+                                                  : Result<QString>(m_file);
+    Q_EMIT copyChanged(file && usesCopy ? *file : QString());
+    if (!file) {
+        Q_EMIT failed(file.error());
         Q_EMIT settled(m_mark);
         return;
     }
-    m_run = std::make_unique<Run>(experiment, m_file, m_pool);
+    m_run = std::make_unique<Run>(experiment, *file, m_pool);
     connect(m_run.get(), &Run::happened, this, [this](const Event &event) {
+        if (event.cut)
+            Q_EMIT copyChanged(m_run->file());
         m_events.append(event);
-        if (event.kind == EventKind::RunStarted)
+        if (event.kind == EventKind::RunStarted || event.powerCut)
             flush(); // What follows at once may take seconds with a large file: to check whether it is intact.
         else
             flushSoon();
     });
     connect(m_run.get(), &Run::settled, this, [this] {
         flush();
-        m_own.learn(m_file, m_run->timeline().latest());
+        if (runOnFile())
+            m_own.learn(m_file, m_run->timeline().latest());
         Q_EMIT settled(m_mark);
     });
     connect(m_run.get(), &Run::choicesChanged, this, [this](const QList<Choice> &choices) {
@@ -145,6 +156,10 @@ void Lab::begin(const Experiment &wanted, int pace)
         flush();
         Q_EMIT questionRaised();
     });
+    connect(m_run.get(), &Run::targetReached, this, [this] {
+        flush();
+        Q_EMIT paused();
+    });
     m_run->holdClock();
     m_run->setStepsInto(m_stepsInto);
     setAsks(m_asks);
@@ -152,27 +167,6 @@ void Lab::begin(const Experiment &wanted, int pace)
         lead(*m_run, *earlier);
     m_run->setPace(pace);
     m_run->start();
-}
-
-void Lab::goOn(const DiskState &state, const Experiment &experiment, int pace)
-{
-    if (m_file.isEmpty())
-        return begin(experiment, pace); // Which says so.
-    m_run.reset();
-    m_pool.clear(); // They must have closed the file.
-    const QFileInfo before(m_fileBefore.isEmpty() ? m_file : m_fileBefore);
-    const QString folder = before.absolutePath();
-    if (m_afterCut.isEmpty())
-        m_afterCut = QDir(folder).filePath(freeName(folder, before.completeBaseName() + QStringLiteral("-power-cut")));
-    if (const auto written = writeState(state, folder, QFileInfo(m_afterCut).fileName()); !written) {
-        Q_EMIT failed(written.error());
-        return open(before.filePath());
-    }
-    m_fileBefore = before.filePath();
-    m_file = m_afterCut;
-    Q_EMIT opened(m_file);
-    m_pool.replenish();
-    begin(experiment, pace);
 }
 
 void Lab::resume(const Recording &earlier, qsizetype after, const std::function<void(Run &)> &then)
@@ -260,20 +254,12 @@ void Lab::reconcile()
 
 void Lab::reset(const Experiment &experiment)
 {
-    const bool isBack = !m_fileBefore.isEmpty();
-    if (isBack) {
-        m_run.reset();
-        m_file = std::exchange(m_fileBefore, QString());
-        m_pool.clear();
-        Q_EMIT opened(m_file);
-        m_pool.replenish();
-    }
     Experiment empty = experiment;
     empty.clients = 0;
     empty.emptyFirst = true;
     if (!asksFirst(empty, Run::Unlimited))
         begin(empty, Run::Unlimited);
-    else if (isBack)
+    else if (m_copy.isInUse())
         show();
 }
 

@@ -2,7 +2,7 @@
 
 #include "engine/batch.h"
 #include "lab/ownrows.h"
-#include "labfile/diskstate.h"
+#include "lab/workingcopy.h"
 #include "labfile/scratchfolder.h"
 
 #include <QElapsedTimer>
@@ -31,9 +31,6 @@ public Q_SLOTS:
     /// Starts a run; the one before ends, its workers with it. pace as in Run::setPace. Where it would delete rows of others,
     /// nothing happens but othersRows(), unless they may go.
     void start(const retrylab::Experiment &experiment, int pace, bool mayDelete = false);
-    /// Ends the run, makes a lab file of this state beside the present one, and starts a run on what SQLite makes of it.
-    /// The file before stays as it is; reset() goes back to it.
-    void goOn(const retrylab::DiskState &state, const retrylab::Experiment &experiment, int pace);
     /// Starts a run that does the same as this earlier one up to there, then this, and then pauses. See Replayer.
     void resume(const retrylab::Recording &earlier, qsizetype after, const std::function<void(retrylab::Run &)> &then);
     /// The receiver has taken in the last happened(), and may be sent more.
@@ -48,7 +45,7 @@ public Q_SLOTS:
     void setAsks(bool asks);
     /// As Run::reconcile(), with an answer also when there is nothing to mend.
     void reconcile();
-    /// Ends the run and empties the tables, as start() would; after goOn(), those of the file before it.
+    /// Ends the run and empties the tables, as start() would.
     void reset(const retrylab::Experiment &experiment);
     /// Runs every case for real; a batch under way is given up. The set number comes back with the answers.
     void runCases(int set, const QList<retrylab::Case> &cases);
@@ -56,6 +53,8 @@ public Q_SLOTS:
 
 Q_SIGNALS:
     void opened(const QString &path);
+    /// The run works on this temporary copy of the lab file. Empty if it uses the lab file itself.
+    void copyChanged(const QString &path);
     void failed(const retrylab::Error &error);
     /// So many rows that no run here has made are in the way of that run.
     void othersRows(const retrylab::Experiment &experiment, int pace, const retrylab::Counts &rows);
@@ -67,6 +66,8 @@ Q_SIGNALS:
     void settled(int mark);
     /// As Run::questionRaised(); what led there has been told by happened() before.
     void questionRaised();
+    /// The run has reached the target of Run::playUntil().
+    void paused();
     /// As Run::choicesChanged(); what led there has been told by happened() before.
     void choicesChanged(const QList<retrylab::Choice> &choices);
     void caseEnded(int set, int index, const retrylab::Recording &recording, const retrylab::Outcome &outcome);
@@ -75,6 +76,7 @@ Q_SIGNALS:
 
 private:
     void show();
+    const Run *runOnFile() const { return m_copy.isInUse() ? nullptr : m_run.get(); }
     bool asksFirst(const Experiment &experiment, int pace);
     Experiment withKnownJobs(Experiment experiment) const;
     void begin(const Experiment &wanted, int pace);
@@ -90,8 +92,8 @@ private:
 
     WorkerPool m_pool;
     QString m_file;
-    QString m_fileBefore; ///< goOn(); empty: m_file is no disk state after a power cut.
-    QString m_afterCut;   ///< The file that goOn() has made, and makes anew.
+    WorkingCopy m_copy; ///< In use while the run is one with a power cut.
+    QList<Moment::Job> m_jobsInFile; ///< As the last run on the lab file left them.
     OwnRows m_own;
     int m_mark = 0;
     bool m_stepsInto = false;

@@ -1,5 +1,6 @@
 #include "labfile/diskstate.h"
 
+#include "files/sqliteheader.h"
 #include "labfile/diskfiles.h"
 
 #include <QDir>
@@ -67,7 +68,9 @@ DiskState readState(const QString &path)
     DiskState state;
     for (size_t role = 0; role < suffixes().size(); ++role) {
         QFile file(path + suffixes()[role]);
-        if (file.open(QIODevice::ReadOnly))
+        if (FileRole(role) == FileRole::Database && file.exists())
+            state.files[role] = firstBytesOf(path, int(file.size()));
+        else if (file.open(QIODevice::ReadOnly))
             state.files[role] = file.readAll();
     }
     return state;

@@ -28,8 +28,7 @@ Result<QString> writeState(const DiskState &state, const QString &folder,
 /// The name of a database of which no file is in this folder: base.sqlite, base-2.sqlite and so on. What lies there may
 /// be somebody's, and nothing is written over. Looks at the disk.
 QString freeName(const QString &folder, const QString &base);
-/// The files of a database as they are now. Nobody in this process may have it open, since closing a descriptor drops
-/// the process's locks (sqlite.org/howtocorrupt.html, section 2.2), unless no other process uses it.
+/// The files of a database as they are now. The database must be smaller than 2 GiB. This process keeps its locks on it.
 DiskState readState(const QString &path);
 
 } // namespace retrylab

@@ -21,6 +21,7 @@ struct RecordingVfs::State
     QByteArray name;
     bool registered = false;
     bool keepData = true;
+    bool keepsWrites = false;
     bool running = false;
     bool skipsSyncs = false;
     Gate gate;
@@ -126,7 +127,7 @@ int writeFile(sqlite3_file *file, const void *data, int bytes, sqlite3_int64 off
     self->state->before(op);
     const int rc = self->real()->pMethods->xWrite(self->real(), data, bytes, offset);
     if (rc == SQLITE_OK) {
-        if (self->state->keepData)
+        if (self->state->keepData || self->state->keepsWrites)
             op.data = QByteArray(static_cast<const char *>(data), bytes);
         self->state->done(std::move(op));
     }
@@ -373,6 +374,7 @@ bool RecordingVfs::isValid() const { return m->registered; }
 QString RecordingVfs::uriQuery() const { return QStringLiteral("vfs=") + QString::fromUtf8(m->name); }
 void RecordingVfs::setGate(Gate gate) { m->gate = std::move(gate); }
 void RecordingVfs::setSkipsSyncs(bool skips) { m->skipsSyncs = skips; }
+void RecordingVfs::setKeepsWrites(bool keeps) { m->keepsWrites = keeps; }
 void RecordingVfs::stop() { m->running = false; }
 const QList<FileOp> &RecordingVfs::ops() const { return m->ops; }
 const QList<FileImage> &RecordingVfs::initial() const { return m->initial; }

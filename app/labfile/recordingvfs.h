@@ -57,6 +57,8 @@ public:
     void setGate(Gate gate); ///< An empty one takes it away.
     /// Syncs are recorded as usual but not issued. For throwaway files: only a real power cut could tell the difference.
     void setSkipsSyncs(bool skips);
+    /// Keeps the bytes of each write even with Capture::Kinds, without reading the files at start().
+    void setKeepsWrites(bool keeps);
     /// Forgets what was noted and begins again at index 0. With Capture::Data it also reads the files as they are now:
     /// initial() has them. Nothing is noted, and no gate called, before the first start() and after stop().
     void start();

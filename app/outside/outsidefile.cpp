@@ -1,5 +1,7 @@
 #include "outside/outsidefile.h"
 
+#include "platform/nativepath.h"
+
 #include <QFileInfo>
 #include <QSqlError>
 #include <QUuid>
@@ -61,6 +63,12 @@ Result<std::unique_ptr<OutsideFile>> OutsideFile::open(const QString &path, bool
     if (const auto ready = file->bringUpToDate(); !ready)
         return ready.error();
     return file;
+}
+
+Result<> OutsideFile::copyTo(const QString &path) const
+{
+    const auto copied = run(QStringLiteral("VACUUM INTO ?"), {nativePath(path)});
+    return copied ? Result<>(Done{}) : copied.error();
 }
 
 /// A file of an older format gets what it lacks, and keeps all that is in it.

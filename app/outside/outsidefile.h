@@ -58,6 +58,9 @@ public:
     /// Forgets everything. Message numbers begin anew with an emptied outbox, so that both must be emptied together.
     Result<> clear();
 
+    /// Writes a consistent copy. The path must not exist.
+    Result<> copyTo(const QString &path) const;
+
     /// What is new since this object's last look. Costs microseconds when nothing is.
     Result<OutsideChanges> look();
 

@@ -49,6 +49,7 @@ void Interpreter::open(const Open &command)
     obey(Close{});
     m_memory.clear();
     m_files.setSkipsSyncs(command.skipsSyncs);
+    m_files.setKeepsWrites(command.reportsData);
     Result<> lab = LabFile::inspect(command.file);
     if (lab) {
         if (const auto db = openUnread(connectionName(), command.file, 0, m_files.uriQuery())) {
@@ -123,7 +124,7 @@ void Interpreter::waitBefore(int index, const FileOp &op)
 {
     if (!m_go.untilOp || index < *m_go.untilOp)
         return;
-    m_say(At{m_step, index, op});
+    m_say(At{m_step, index, op, m_files.ops()});
     const Command command = awaitInStep();
     if (const auto *go = std::get_if<Go>(&command))
         m_go = *go;
@@ -138,7 +139,7 @@ void Interpreter::handle(const Handle &command)
     // What is done in a file that nobody can find any more is no answer to anybody.
     if (const auto there = isStillThere(m_session->db, m_session->file); !there)
         return m_say(Trouble{there.error()});
-    Handling handling{.command = command};
+    Handling handling{.command = command, .now = command.labSeconds};
     const auto &steps = handling.steps();
     const auto answer = [&](bool goesOn) {
         const auto result = command.relay ? std::optional(handling.message.id) : handling.job;
@@ -151,7 +152,9 @@ void Interpreter::handle(const Handle &command)
             continue;
         m_say(At{handling.step});
         if (handling.step >= m_go.until) {
-            const auto next = m_await();
+            auto next = m_await();
+            for (; next && std::holds_alternative<Handle>(*next); next = m_await()) // Repeated after the clock was moved.
+                handling.now = std::get<Handle>(*next).labSeconds;
             const auto *go = next ? std::get_if<Go>(&*next) : nullptr;
             if (!go)
                 return;

@@ -44,6 +44,7 @@ private:
 struct Interpreter::Handling
 {
     const protocol::Handle &command;
+    qint64 now = 0; ///< The lab clock: the time of the request, plus any later move of the clock.
     int step = 0;
     std::optional<Reply> reply = {};     ///< Set when a lookup finds a record or a step fails.
     std::optional<qint64> job = {};      ///< The first job that this attempt inserted.
@@ -67,8 +68,8 @@ struct Interpreter::Handling
     {
         // The unsigned difference cannot overflow. Setting the clock back never expires a request. The comparison is >= because
         // a record is purged at exactly this age.
-        return command.labSeconds > command.firstSentSeconds &&
-               quint64(command.labSeconds) - quint64(command.firstSentSeconds) >= quint64(command.design.maxAgeSeconds);
+        return now > command.firstSentSeconds &&
+               quint64(now) - quint64(command.firstSentSeconds) >= quint64(command.design.maxAgeSeconds);
     }
 
     void foundInProgress(const QString &payload, const Reservation &found)
@@ -76,7 +77,7 @@ struct Interpreter::Handling
         if (reserved && reserved->record == found.record && reserved->storedAt == found.storedAt)
             return; // This attempt's own reservation.
         const qint64 lease = command.design.leaseSeconds;
-        const qint64 left = found.storedAt + lease - command.labSeconds;
+        const qint64 left = found.storedAt + lease - now;
         if (!command.design.isSamePayload(payload, request().payload))
             reply = Reply{ReplyKind::PayloadConflict, std::nullopt, {}};
         else if (command.design.goesOnFromRecord())

@@ -115,7 +115,7 @@ StepDone Interpreter::perform(Handling &h)
         used->bindValue(QStringLiteral(":rid"), request.rid);
         used->bindValue(QStringLiteral(":payload"), request.payload);
         used->bindValue(QStringLiteral(":result"), h.job ? *h.job : *h.promised);
-        used->bindValue(QStringLiteral(":now"), h.command.labSeconds);
+        used->bindValue(QStringLiteral(":now"), h.now);
         ok = used->exec();
         if (ok) {
             done.record = used->lastInsertId().toLongLong();
@@ -124,7 +124,7 @@ StepDone Interpreter::perform(Handling &h)
         break;
     case Step::ReserveRecord: {
         used = &s.prepared(h.expired ? kTakeOver : kReserve);
-        used->bindValue(QStringLiteral(":now"), h.command.labSeconds);
+        used->bindValue(QStringLiteral(":now"), h.now);
         used->bindValue(QStringLiteral(":scope"), request.scope);
         used->bindValue(QStringLiteral(":rid"), request.rid);
         if (h.expired)
@@ -139,7 +139,7 @@ StepDone Interpreter::perform(Handling &h)
             done.found = isTooLate = true;
             h.reply = Reply{ReplyKind::InProgress, std::nullopt, {}};
         } else if (ok) {
-            h.reserved = {h.expired ? h.expired->record : used->lastInsertId().toLongLong(), h.command.labSeconds};
+            h.reserved = {h.expired ? h.expired->record : used->lastInsertId().toLongLong(), h.now};
             done.record = h.reserved->record;
             done.tookOver = h.expired.has_value();
         }
@@ -217,7 +217,7 @@ StepDone Interpreter::perform(Handling &h)
         break;
     case Step::MarkSent:
         used = &s.prepared(u"UPDATE outbox SET sent_at=:now WHERE id=:id");
-        used->bindValue(QStringLiteral(":now"), h.command.labSeconds);
+        used->bindValue(QStringLiteral(":now"), h.now);
         used->bindValue(QStringLiteral(":id"), h.message.id);
         ok = used->exec();
         if (ok && used->numRowsAffected() > 0) { // Otherwise the outbox was emptied in the meantime.

@@ -130,7 +130,19 @@ constexpr int kMaxOp = 1'000'000;
 /// [kind, file, offset, bytes]: there are many, and each is read by this program alone.
 QJsonArray fileOpJson(const FileOp &op)
 {
-    return {fileOpId(op.kind), fileRoleId(op.role), double(op.offset), double(op.bytes)};
+    QJsonArray parts{fileOpId(op.kind), fileRoleId(op.role), double(op.offset), double(op.bytes)};
+    if (!op.data.isEmpty())
+        parts.append(QString::fromLatin1(op.data.toBase64()));
+    return parts;
+}
+
+void addFileOps(QJsonObject &json, const QList<FileOp> &ops)
+{
+    QJsonArray array;
+    for (const FileOp &op : ops)
+        array.append(fileOpJson(op));
+    if (!ops.isEmpty())
+        json[u"ops"] = array;
 }
 
 std::optional<FileOp> fileOpFromJson(const QJsonValue &value)
@@ -142,14 +154,26 @@ std::optional<FileOp> fileOpFromJson(const QJsonValue &value)
     const double offset = parts.at(2).toDouble(-1);
     const double bytes = parts.at(3).toDouble(-1);
     const auto isSize = [](double number) { return number >= 0 && number <= most && std::trunc(number) == number; };
-    if (parts.size() != 4 || !kind || !role || !isSize(offset) || !isSize(bytes))
+    if (parts.size() < 4 || parts.size() > 5 || !kind || !role || !isSize(offset) || !isSize(bytes))
         return std::nullopt;
     FileOp op;
     op.kind = *kind;
     op.role = *role;
     op.offset = qint64(offset);
     op.bytes = qint64(bytes);
-    return op;
+    op.data = QByteArray::fromBase64(parts.at(4).toString().toLatin1());
+    return parts.size() == 4 || (op.bytes > 0 && op.data.size() == op.bytes) ? std::optional(op) : std::nullopt;
+}
+
+QList<FileOp> fileOpsFrom(Reader &in)
+{
+    QList<FileOp> ops;
+    for (const QJsonValue &value : in.optionalArray(QLatin1StringView("ops"))) {
+        const auto op = fileOpFromJson(value);
+        in.need(op.has_value(), QLatin1StringView("ops"));
+        ops.append(op.value_or(FileOp()));
+    }
+    return ops;
 }
 
 QJsonObject requestJson(const Request &request)
@@ -206,6 +230,7 @@ QByteArray encode(const Command &command)
                              {QStringLiteral("journal"), journalWord(c.settings.journal)},
                              {QStringLiteral("synchronous"), synchronousWord(c.settings.synchronous)},
                              {QStringLiteral("lockWaitMs"), c.settings.lockWaitMs},
+                             {QStringLiteral("reportsData"), c.reportsData},
                              {QStringLiteral("skipsSyncs"), c.skipsSyncs}});
             },
             [](const Handle &c) {
@@ -261,6 +286,7 @@ Result<Command> decodeCommand(QByteArrayView bytes)
         in.need(synchronous.has_value(), QLatin1StringView("synchronous"));
         open.settings = {journal.value_or(Journal::Delete), synchronous.value_or(Synchronous::Full),
                          in.number(QLatin1StringView("lockWaitMs"), 0, 3'600'000)};
+        open.reportsData = in.optionalFlag(QLatin1StringView("reportsData")).value_or(false);
         return checked<Open, Command>(in, open);
     }
     if (verb == u"handle") {
@@ -320,6 +346,7 @@ QByteArray encode(const Message &message)
                 if (m.file) {
                     json[u"op"] = m.op;
                     json[u"file"] = fileOpJson(*m.file);
+                    addFileOps(json, m.done);
                 }
                 return line(json);
             },
@@ -350,12 +377,7 @@ QByteArray encode(const Message &message)
                     json[u"called"] = answerJson(*m.called);
                 if (!m.error.isEmpty())
                     json[u"error"] = m.error;
-                if (!m.ops.isEmpty()) {
-                    QJsonArray ops;
-                    for (const FileOp &op : m.ops)
-                        ops.append(fileOpJson(op));
-                    json[u"ops"] = ops;
-                }
+                addFileOps(json, m.ops);
                 return line(json);
             },
             [](const Answer &m) {
@@ -410,6 +432,7 @@ Result<Message> decodeMessage(QByteArrayView bytes)
         if (at.op >= 0) {
             at.file = fileOpFromJson(in.value(QLatin1StringView("file")));
             in.need(at.file.has_value(), QLatin1StringView("file"));
+            at.done = fileOpsFrom(in);
         }
         return checked<At, Message>(in, at);
     }
@@ -434,11 +457,7 @@ Result<Message> decodeMessage(QByteArrayView bytes)
             in.need(called.ok(), QLatin1StringView("called"));
         }
         done.error = in.optionalText(QLatin1StringView("error"));
-        for (const QJsonValue &value : in.optionalArray(QLatin1StringView("ops"))) {
-            const auto op = fileOpFromJson(value);
-            in.need(op.has_value(), QLatin1StringView("ops"));
-            done.ops.append(op.value_or(FileOp()));
-        }
+        done.ops = fileOpsFrom(in);
         return checked<StepDone, Message>(in, done);
     }
     if (verb == u"reply") {

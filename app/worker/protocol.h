@@ -25,6 +25,7 @@ struct Open
     QString file;
     FileSettings settings;
     bool skipsSyncs = false; ///< See RecordingVfs::setSkipsSyncs().
+    bool reportsData = false; ///< Writes are reported with their bytes, for simulating a power cut.
     bool operator==(const Open &) const = default;
 };
 
@@ -145,6 +146,7 @@ struct At
     int step = 0;
     int op = -1;              ///< Number of the file operation within the step; -1: the step itself.
     std::optional<FileOp> file = {}; ///< What that operation is.
+    QList<FileOp> done = {};  ///< The step's earlier file operations.
     bool operator==(const At &) const = default;
 };
 
@@ -175,7 +177,7 @@ struct StepDone
     std::optional<CallAnswer> called;       ///< What the service said.
     bool rolledBack = false;                ///< The step failed or came too late, and its transaction was rolled back.
     QString error;                          ///< SQLite's words (or the worker's), when the step failed.
-    QList<FileOp> ops;                      ///< What SQLite changed in the files meanwhile, without the bytes.
+    QList<FileOp> ops;                      ///< What SQLite changed in the files meanwhile; see Open::reportsData.
     bool operator==(const StepDone &) const = default;
 };
 
