@@ -19,9 +19,9 @@ QString sentence(SentenceId says)
     case SentenceId::NotRunYet: return WhyText::tr("Nothing has been run yet");
     case SentenceId::IsCorrupt: return WhyText::tr("The lab file is corrupt");
     case SentenceId::RelayIsDead: return WhyText::tr("The relay was killed");
-    case SentenceId::WillAskAgain: return WhyText::tr("A worker was killed; the client will retry");
-    case SentenceId::StillWaits: return WhyText::tr("A worker was killed; the client is still waiting");
-    case SentenceId::WorkerIsDead: return WhyText::tr("A worker was killed");
+    case SentenceId::WillAskAgain: return WhyText::tr("A worker crashed; the client will retry");
+    case SentenceId::StillWaits: return WhyText::tr("A worker crashed; the client is still waiting");
+    case SentenceId::WorkerIsDead: return WhyText::tr("A worker crashed");
     case SentenceId::AsksAgain: return WhyText::tr("The client retries");
     case SentenceId::OnItsWay: return WhyText::tr("The run is in progress");
     case SentenceId::LeaseRuns: return WhyText::tr("Not done: no retry after the lease expired");
@@ -40,9 +40,10 @@ QString sentence(SentenceId says)
         return WhyText::tr("Choose a design, click a kill point in the step diagram, and press Run. A real worker process is "
                            "killed there, and the client retries.");
     case SentenceId::CutBefore: return QStringLiteral("%1");
-    case SentenceId::Killed: return WhyText::tr("The worker with PID %1 was killed %2.");
-    case SentenceId::KilledInside:
-        return WhyText::tr("The worker with PID %1 was killed during %2, before file operation %3: %4.");
+    case SentenceId::KilledClient: return WhyText::tr("The last crash hit client %1's request.");
+    case SentenceId::OutcomeClient: return WhyText::tr("For client %1's request:");
+    case SentenceId::Killed: return WhyText::tr("Worker %1 was killed %2.");
+    case SentenceId::KilledInside: return WhyText::tr("Worker %1 was killed during %2, before file operation %3: %4.");
     case SentenceId::RelayKilled: return WhyText::tr("Process %1 was killed (%2).");
     case SentenceId::CommitWasWhole: return WhyText::tr("It had already written a complete commit, so its changes survived.");
     case SentenceId::CommitWasNotWhole:
@@ -81,6 +82,15 @@ QString sentence(SentenceId says)
         return WhyText::tr("The message had been marked as sent but never sent, so the next relay skips it.");
     case SentenceId::MessageDone: return WhyText::tr("The message had been sent and marked as sent, so no work remained.");
     case SentenceId::LeftInFile: return WhyText::tr("Left in the file: %1.");
+    case SentenceId::PowerWasCut:
+        return WhyText::tr("Simulated power cut (%1): every worker died, and the OS page cache was lost.");
+    case SentenceId::CutLostRows:
+    case SentenceId::CutKeptRows:
+    case SentenceId::CutCorrupted:
+    case SentenceId::CutCoverage: return QStringLiteral("%1");
+    case SentenceId::LostForGood:
+        return WhyText::tr("A retry repairs a lost commit only if the client got no reply. This client got one, so it never "
+                           "retries.");
     case SentenceId::MessagesLost: return WhyText::tr("Requests lost: %1. Replies lost: %2.");
     case SentenceId::MessagesDoubled: return WhyText::tr("Requests duplicated: %1. Replies duplicated: %2.");
     case SentenceId::MessagesHeld: return WhyText::tr("Delayed messages still in flight: %1.");
@@ -285,7 +295,11 @@ QString sentence(SentenceId says)
 
 QString Claim::text() const
 {
-    QString text = sentence(says);
+    return fill(sentence(says));
+}
+
+QString Claim::fill(const QString &text) const
+{
     switch (values.size()) { // Substitute in one pass, because a value may contain "%2".
     case 0: return text;
     case 1: return text.arg(values[0]);
@@ -295,8 +309,11 @@ QString Claim::text() const
     }
 }
 
-QString attemptName(int tryNo, int client)
+QString attemptName(int tryNo, int client, bool isQueue)
 {
+    if (isQueue)
+        return client < 0 ? WhyText::tr("Delivery %1").arg(ordinal(tryNo))
+                          : WhyText::tr("Queue %2's delivery %1").arg(ordinal(tryNo)).arg(client + 1);
     return client < 0 ? WhyText::tr("Attempt %1").arg(ordinal(tryNo))
                       : WhyText::tr("Client %2's attempt %1").arg(ordinal(tryNo)).arg(client + 1);
 }

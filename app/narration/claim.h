@@ -31,6 +31,7 @@ enum class SentenceId {
     HowToBegin,
     CutBefore, ///< The text of describePowerCut().
     // The state at the last kill.
+    KilledClient, ///< Whose request it hit, if there are several clients.
     Killed,
     KilledInside,
     RelayKilled,
@@ -60,6 +61,13 @@ enum class SentenceId {
     MessageMarked,
     MessageDone,
     LeftInFile,
+    // A simulated power cut.
+    PowerWasCut,
+    CutLostRows,
+    CutKeptRows,
+    CutCorrupted,
+    LostForGood,
+    CutCoverage, ///< The footnote.
     // Message faults.
     MessagesLost,
     MessagesDoubled,
@@ -97,6 +105,7 @@ enum class SentenceId {
     AsHttp, ///< The HTTP status code of a rejection.
     StepFailed,
     // The outcome.
+    OutcomeClient, ///< Whose request it is about, if there are several clients.
     OthersWrote,
     OthersDeleted,
     EarlierRowsNotCounted,
@@ -164,10 +173,13 @@ struct Claim
     QStringList values = {}; ///< For %1, %2, …
 
     QString text() const; ///< In the current language.
+    /// Substitutes the values into another wording of the sentence.
+    QString fill(const QString &text) const;
     bool operator==(const Claim &) const = default;
 };
 
 /// The subject of a sentence: "Attempt 2", with the client's number if there are several. client counts from 0, or is -1.
-QString attemptName(int tryNo, int client);
+/// In a queue design it is "Delivery 2".
+QString attemptName(int tryNo, int client, bool isQueue = false);
 
 } // namespace retrylab

@@ -2,6 +2,8 @@
 
 #include "i18n/duration.h"
 #include "i18n/ordinal.h"
+#include "narration/queuetext.h"
+#include "narration/subject.h"
 #include "platform/death.h"
 
 #include <QCoreApplication>
@@ -85,6 +87,16 @@ QString describeStep(const Event &e, const QList<Step> &steps)
     return EventText::tr("%1: done").arg(step);
 }
 
+/// A worker has the number of its lane in the timeline, and also its PID when it starts or ends. Relay lanes are numbered
+/// separately, so a relay has only its PID.
+QString processLabel(const Event &e)
+{
+    if (e.relay)
+        return e.pid == e.worker + 1 ? QString::number(e.pid) : QStringLiteral("(PID %1)").arg(e.pid);
+    const bool startsOrEnds = e.kind == EventKind::WorkerStarted || e.kind == EventKind::Killed || e.kind == EventKind::WorkerEnded;
+    return startsOrEnds ? workerLabel(e.worker, e.pid) : QString::number(e.worker + 1);
+}
+
 } // namespace
 
 QString rowsLeftText(const Counts &counts, const Damage &damage)
@@ -126,8 +138,19 @@ QString describeRepairs(const QList<FileOp> &ops)
     return words.isEmpty() ? QString() : EventText::tr("Recovery steps: %1.").arg(words.join(EventText::tr(", ")));
 }
 
+QString workerLabel(int worker, qint64 pid)
+{
+    const QString number = QString::number(worker + 1);
+    return pid == worker + 1 ? number : QStringLiteral("%1 (PID %2)").arg(number).arg(pid); // See masked().
+}
+
 QString describe(const Event &e, const Experiment &experiment)
 {
+    const QString process = processLabel(e);
+    if (isQueueDesign(experiment.design)) {
+        if (QString text = describeInQueueTerms(e, experiment, process); !text.isEmpty())
+            return text;
+    }
     const QString step = stepName(e.relay ? experiment.design.relay : experiment.designOfTry(e.tryNo).steps, e.step);
     const QString client = QString::number(e.client + 1);
     switch (e.kind) {
@@ -150,16 +173,16 @@ QString describe(const Event &e, const Experiment &experiment)
         return (e.reply ? EventText::tr("The reply to client %1 (attempt %2) is duplicated and will arrive twice.")
                         : EventText::tr("Client %1's request (attempt %2) is duplicated and will arrive twice.")).arg(client, ordinal(e.tryNo));
     case EventKind::WorkerStarted:
-        return e.relay ? EventText::tr("Relay process %1 is ready.").arg(e.pid) : EventText::tr("Worker process %1 is ready.").arg(e.pid);
+        return e.relay ? EventText::tr("Relay process %1 is ready.").arg(process) : EventText::tr("Worker %1 is ready.").arg(process);
     case EventKind::RequestReceived:
-        return EventText::tr("Worker %1 receives client %2's request.").arg(e.pid).arg(client);
+        return EventText::tr("Worker %1 receives client %2's request.").arg(process).arg(client);
     case EventKind::StepReached:
-        return (e.relay ? EventText::tr("Relay %1, next step: %2.") : EventText::tr("Worker %1, next step: %2.")).arg(e.pid).arg(step);
+        return (e.relay ? EventText::tr("Relay %1, next step: %2.") : EventText::tr("Worker %1, next step: %2.")).arg(process).arg(step);
     case EventKind::FileOpReached:
         return EventText::tr("Worker %1, inside %2, before file operation %3: %4.")
-            .arg(e.pid).arg(step).arg(e.op + 1).arg(e.ops.isEmpty() ? QString() : fileOpLabel(e.ops.constFirst()));
+            .arg(process).arg(step).arg(e.op + 1).arg(e.ops.isEmpty() ? QString() : fileOpLabel(e.ops.constFirst()));
     case EventKind::StepBlocked:
-        return (e.relay ? EventText::tr("Relay %1 is waiting for the write lock: %2.") : EventText::tr("Worker %1 is waiting for the write lock: %2.")).arg(e.pid).arg(step);
+        return (e.relay ? EventText::tr("Relay %1 is waiting for the write lock: %2.") : EventText::tr("Worker %1 is waiting for the write lock: %2.")).arg(process).arg(step);
     case EventKind::StepDone:
         return describeStep(e, e.relay ? experiment.design.relay : experiment.designOfTry(e.tryNo).steps);
     case EventKind::Replied: {
@@ -174,23 +197,28 @@ QString describe(const Event &e, const Experiment &experiment)
                       : EventText::tr("%1 reaches client %2.").arg(reply, client);
     }
     case EventKind::WorkFinished:
-        return EventText::tr("Worker %1 finished the steps that follow its reply.").arg(e.pid);
+        return EventText::tr("Worker %1 finished the steps that follow its reply.").arg(process);
     case EventKind::Killed:
+        if (e.powerCut)
+            return EventText::tr("Simulated power cut: every worker dies, and unsynced writes may be lost.");
         if (e.relay)
-            return EventText::tr("Relay %1 was killed (%2).").arg(e.pid).arg(deathText(e.signal));
+            return EventText::tr("Relay %1 was killed (%2).").arg(process).arg(deathText(e.signal));
         if (e.byHand)
-            return EventText::tr("Worker %1 was killed manually (%2).").arg(e.pid).arg(deathText(e.signal));
+            return EventText::tr("Worker %1 was killed manually (%2).").arg(process).arg(deathText(e.signal));
         return experiment.killGap == e.step && experiment.killOp.value_or(-1) == e.op
-            ? EventText::tr("Worker %1 was killed at the kill point (%2).").arg(e.pid).arg(deathText(e.signal))
-            : EventText::tr("Worker %1 was killed as scheduled (%2).").arg(e.pid).arg(deathText(e.signal));
+            ? EventText::tr("Worker %1 was killed at the kill point (%2).").arg(process).arg(deathText(e.signal))
+            : EventText::tr("Worker %1 was killed as scheduled (%2).").arg(process).arg(deathText(e.signal));
     case EventKind::WorkerEnded:
-        return EventText::tr("Worker %1 exited on its own.").arg(e.pid);
+        return EventText::tr("Worker %1 exited on its own.").arg(process);
     case EventKind::FilesSeen:
-        return EventText::tr("The files on disk just after the kill, before any process opened them.");
+        return EventText::tr("The files after the crash, before recovery.");
     case EventKind::FileRead: {
         if (!e.changes)
             return EventText::tr("The lab file could not be read.");
-        const QString read = EventText::tr("The lab file contains: %1.").arg(rowsLeftText(e.changes->rows.counts, e.changes->rows.damage));
+        if (!e.intact)
+            return EventText::tr("After the restart, the database is corrupt.");
+        const QString read = (e.cut ? EventText::tr("After the restart, the database contains: %1.") : EventText::tr("The lab file contains: %1."))
+                                 .arg(rowsLeftText(e.changes->rows.counts, e.changes->rows.damage));
         return e.ops.isEmpty() ? read : read + u' ' + describeRepairs(e.ops);
     }
     case EventKind::ClientTimedOut:
@@ -208,8 +236,8 @@ QString describe(const Event &e, const Experiment &experiment)
     case EventKind::ServiceStarted:
         return EventText::tr("The external services (process %1) are ready.").arg(e.pid);
     case EventKind::CallSent:
-        return e.relay ? EventText::tr("Relay %1 calls the service: %2.").arg(e.pid).arg(callWords(*e.call))
-                       : EventText::tr("Worker %1 calls the service: %2.").arg(e.pid).arg(callWords(*e.call));
+        return e.relay ? EventText::tr("Relay %1 calls the service: %2.").arg(process).arg(callWords(*e.call))
+                       : EventText::tr("Worker %1 calls the service: %2.").arg(process).arg(callWords(*e.call));
     case EventKind::CallAnswered:
         return EventText::tr("Service call result: %1.").arg(calledWords(*e.callAnswer, e.call->kind));
     case EventKind::ServiceEnded:

@@ -5,6 +5,8 @@
 // Descriptions of single events, in the current language.
 namespace retrylab {
 
+/// "2 (PID 4711)": the number of a worker's lane in the timeline, and its process ID unless the run is masked.
+QString workerLabel(int worker, qint64 pid);
 /// One sentence for a tooltip, a list or a screen reader.
 QString describe(const Event &event, const Experiment &experiment);
 /// The simulated power cut before the run, the files it left, and how SQLite recovered them. Empty if there was no power cut.

@@ -1,5 +1,7 @@
 #include "narration/headlineparts.h"
 
+#include "narration/subject.h"
+
 #include <algorithm>
 
 namespace retrylab {
@@ -16,7 +18,8 @@ bool wasLostInCrash(const Event &event, const Moment &now)
 
 std::optional<Headline> headlineOfReply(const Event &event, const Moment &now)
 {
-    if (event.lost && now.experiment().messages && !wasLostInCrash(event, now))
+    const bool mayDropReplies = now.experiment().messages || now.experiment().script.dropsFirstReply;
+    if (event.lost && mayDropReplies && !wasLostInCrash(event, now))
         return Headline{Kind::MessageLost, HeadlineText::tr("The reply was lost. The client got nothing."), {}};
     if (event.lost)
         return std::nullopt; // The headline of the kill that follows covers it.
@@ -157,19 +160,24 @@ std::optional<Headline> headlineOfEvent(const Timeline &timeline, qsizetype inde
 
 QString Headline::said() const
 {
+    if (isQueue && client >= 0)
+        return HeadlineText::tr("Queue %1: %2").arg(client + 1).arg(text);
     const bool namesClient = kind == Kind::Sent || kind == Kind::SentAgain || kind == Kind::GaveUp;
     return client < 0 || namesClient ? text : HeadlineText::tr("Client %1: %2").arg(client + 1).arg(text);
 }
 
 Headline headlineAt(const Timeline &timeline, qsizetype count, const Moment &now)
 {
+    const bool isQueue = isQueueDesign(now.experiment().design);
     for (qsizetype i = count - 1; i >= 0; --i) {
         if (auto headline = headlineOfEvent(timeline, i, now)) {
             headline->client = now.clients().size() > 1 ? timeline.events()[i].client : -1;
-            return *headline;
+            return isQueue ? inQueueTerms(*headline, timeline.events()[i], now) : *headline;
         }
     }
-    return {Kind::Ask, HeadlineText::tr("If a request gets no reply, is it safe to retry?"),
+    return {Kind::Ask,
+            isQueue ? HeadlineText::tr("If a message gets no ack, is it safe to redeliver it?")
+                    : HeadlineText::tr("If a request gets no reply, is it safe to retry?"),
             HeadlineText::tr("Press Run to find out.")};
 }
 

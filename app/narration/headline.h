@@ -12,11 +12,16 @@ struct CrashQuestion
     bool relay = false; ///< The relay crashed, not a worker.
     /// The retry delay and the retention period, in seconds.
     std::optional<std::pair<qint64, qint64>> late = {};
+    bool powerCut = false;    ///< The question is about the worst outcome of a simulated power cut.
+    bool wasReplied = false;  ///< The client has its reply, and will not retry.
+    int client = -1;          ///< Whose request it is, from 0, if there are several clients.
+    bool isBeforeRun = false; ///< A scenario asks it before anything has happened.
+    bool isQueue = false;     ///< See isQueueDesign().
     bool operator==(const CrashQuestion &) const = default;
 };
 
 /// Returns a question only if the last event is the first read of the file after a crash, a retry will follow, and no running
-/// worker could give the answer away.
+/// worker could give the answer away. After a power cut, the question comes just before that read, even if nobody will retry.
 std::optional<CrashQuestion> questionNow(const Moment &now, const Event &last);
 
 /// The current state in one short sentence, for a projector.
@@ -62,6 +67,7 @@ struct Headline
         CameAgain,
         CameLate,
         RelayDied,
+        PowerCut,
         ReplyLost,
         ReplyArrived,
         DiedAtWork,
@@ -83,6 +89,7 @@ struct Headline
     QString detail;                      ///< A second, smaller line; may be empty.
     std::optional<Verdict> verdict = {}; ///< Set for Kind::Verdict and Kind::KillPointResults.
     int client = -1;                     ///< The client concerned, from 0, if there are several.
+    bool isQueue = false;                ///< That client is a queue.
 
     /// The first line, prefixed with the client's name if needed.
     QString said() const;

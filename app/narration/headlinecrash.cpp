@@ -1,6 +1,8 @@
 // The headline for a crash, from the analysis in Moment::Kill, and the question that follows it.
 #include "i18n/duration.h"
 #include "narration/headlineparts.h"
+#include "narration/powercuttext.h"
+#include "narration/subject.h"
 
 #include <algorithm>
 
@@ -52,6 +54,15 @@ Headline headlineOfWorkerCrash(const Moment &now, const Moment::Kill &kill)
     return {Kind::Died, HeadlineText::tr("The server crashed."), {}};
 }
 
+Headline headlineOfPowerCut(const Moment &now, const Moment::Kill &kill)
+{
+    const QString text = kill.relay     ? HeadlineText::tr("Simulated power cut while the relay was working.")
+                         : kill.replied ? HeadlineText::tr("Simulated power cut after the client got its reply.")
+                                        : HeadlineText::tr("Simulated power cut before the reply.");
+    return {Kind::PowerCut, text,
+            now.cut() ? cutEffectSentence(now.cut()->effect()) : HeadlineText::tr("Process memory and the page cache are gone.")};
+}
+
 } // namespace
 
 std::optional<Headline> headlineOfCrash(const Event &event, const Moment &now)
@@ -62,6 +73,8 @@ std::optional<Headline> headlineOfCrash(const Event &event, const Moment &now)
             return Headline{Kind::Died, HeadlineText::tr("The server crashed."), {}};
         return std::nullopt;
     }
+    if (kill->powerCut)
+        return headlineOfPowerCut(now, *kill);
     if (event.relay)
         return Headline{Kind::RelayDied, HeadlineText::tr("The relay crashed."), {}};
     if (event.tryNo == 0)
@@ -78,8 +91,10 @@ std::optional<Headline> headlineOfCrash(const Event &event, const Moment &now)
 std::optional<CrashQuestion> questionNow(const Moment &now, const Event &last)
 {
     const auto &kill = now.kill();
-    if (last.kind != EventKind::FileRead || !kill)
+    if (!kill || last.kind != (kill->powerCut ? EventKind::FilesSeen : EventKind::FileRead))
         return std::nullopt;
+    if (kill->powerCut && now.experiment().cutOutcome > 0)
+        return std::nullopt; // The user has chosen the outcome.
     const auto isBusy = [](const Moment::Worker &worker) {
         return worker.phase == Moment::Phase::AtStep || worker.phase == Moment::Phase::Blocked;
     };
@@ -88,16 +103,19 @@ std::optional<CrashQuestion> questionNow(const Moment &now, const Event &last)
     const Design &design = now.experiment().design;
     if (kill->relay) {
         const bool isOne = now.outbox().size() == 1;
-        return isOne ? std::optional(CrashQuestion{Counted::Mails, now.clients().value(0).request, true}) : std::nullopt;
+        const CrashQuestion question{Counted::Mails, now.clients().value(0).request, true, {}, kill->powerCut};
+        return isOne ? std::optional(question) : std::nullopt;
     }
     if (kill->client < 0 || now.clients()[kill->client].tryNo >= now.experiment().policy.tries)
         return std::nullopt;
-    if (kill->replied)
+    if (kill->replied && !kill->powerCut)
         return std::nullopt; // The client will not retry.
     if (design.itemCount() > 1 && !design.sendsMail() && !design.charges())
         return std::nullopt; // Each item has its own count.
     const Counted of = design.sendsMail() ? Counted::Mails : design.charges() ? Counted::Charges : Counted::Jobs;
-    CrashQuestion question{of, now.workers()[kill->worker].request, false};
+    CrashQuestion question{of, now.workers()[kill->worker].request, false, {}, kill->powerCut, kill->replied};
+    question.isQueue = isQueueDesign(design);
+    question.client = now.clients().size() > 1 ? kill->client : -1;
     if (const Experiment &e = now.experiment(); e.retryAfterSeconds && e.keepSeconds && kill->tryNo == 1)
         question.late = {*e.retryAfterSeconds, *e.keepSeconds};
     return question;
@@ -105,7 +123,19 @@ std::optional<CrashQuestion> questionNow(const Moment &now, const Event &last)
 
 std::pair<QString, QString> wordsOf(const CrashQuestion &question)
 {
-    const auto text = [&question] {
+    if (question.isBeforeRun) {
+        const QString text = question.of == Counted::Mails     ? HeadlineText::tr("How many emails will be delivered?")
+                             : question.of == Counted::Charges ? HeadlineText::tr("How many charges will there be?")
+                                                               : HeadlineText::tr("How many jobs will there be in the end?");
+        return {text, question.powerCut ? HeadlineText::tr("Assume the worst outcome of the power cut.") : QString()};
+    }
+    const auto aboutOne = [&question] {
+        if (question.powerCut) {
+            return question.of == Counted::Mails ? HeadlineText::tr("Simulated power cut. How many emails in the worst case?")
+                   : question.of == Counted::Charges
+                       ? HeadlineText::tr("Simulated power cut. How many charges in the worst case?")
+                       : HeadlineText::tr("Simulated power cut. How many jobs in the worst case?");
+        }
         switch (question.of) {
         case Counted::Mails:
             return question.relay ? HeadlineText::tr("The relay crashed. How many emails in total for this request?")
@@ -113,8 +143,22 @@ std::pair<QString, QString> wordsOf(const CrashQuestion &question)
         case Counted::Charges: return HeadlineText::tr("The server crashed. How many charges in total for this request?");
         case Counted::Jobs: break;
         }
-        return HeadlineText::tr("The server crashed. How many jobs in total for this request?");
+        return question.isQueue ? HeadlineText::tr("The consumer crashed. How many jobs in total for this message?")
+                                : HeadlineText::tr("The server crashed. How many jobs in total for this request?");
     };
+    const auto text = [&] {
+        return Headline{.text = aboutOne(), .detail = {}, .client = question.client, .isQueue = question.isQueue}.said();
+    };
+    if (question.isQueue && question.wasReplied)
+        return {text(), HeadlineText::tr("The queue has its ack and will not redeliver.")};
+    if (question.isQueue && question.late) {
+        return {text(), HeadlineText::tr("The queue will redeliver after %1. Records are kept for %2.")
+                            .arg(durationText(question.late->first * 1000), durationText(question.late->second * 1000))};
+    }
+    if (question.isQueue)
+        return {text(), HeadlineText::tr("The queue got no ack and will redeliver.")};
+    if (question.wasReplied)
+        return {text(), HeadlineText::tr("The client has its reply and will not retry.")};
     if (question.late) {
         return {text(), HeadlineText::tr("The client will retry after %1. Records are kept for %2.")
                             .arg(durationText(question.late->first * 1000), durationText(question.late->second * 1000))};

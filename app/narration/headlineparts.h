@@ -31,6 +31,8 @@ Headline stateInFile(const Committed &committed);
 /// headline.
 std::optional<Headline> headlineOfStep(const Event &event, const Moment &now);
 std::optional<Headline> headlineOfCrash(const Event &event, const Moment &now);
+/// Rewords the headline of an event for a queue design. A verdict already has the right terms.
+Headline inQueueTerms(Headline headline, const Event &event, const Moment &now);
 /// events are the events before RunEnded.
 Headline headlineOfVerdict(std::span<const Event> events, const Moment &now);
 

@@ -33,8 +33,11 @@ std::optional<Headline> headlineOfLookup(const Event &event, const Moment &now, 
     const auto known = std::find_if(records.begin(), records.end(), [&request](const Moment::Record &record) {
         return record.row.scope == request.scope && record.row.rid == request.rid;
     });
-    if (known != records.end() && !now.experiment().designOfTry(event.tryNo).isSamePayload(known->row.payload, request.payload))
-        return std::nullopt; // The reply reports the conflict.
+    if (known != records.end() && !now.experiment().designOfTry(event.tryNo).isSamePayload(known->row.payload, request.payload)) {
+        return Headline{event.facts->foundResult ? Kind::Finished : Kind::Unfinished,
+                        HeadlineText::tr("The server found this request ID with another payload."),
+                        {}};
+    }
     if (event.facts->foundResult)
         return Headline{Kind::Finished, HeadlineText::tr("The server found a record: already done."), {}};
     const bool goesOn = now.experiment().designOfTry(event.tryNo).goesOnFromRecord();

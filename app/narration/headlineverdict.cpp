@@ -2,6 +2,8 @@
 #include "narration/headlineparts.h"
 
 #include "history/runfacts.h"
+#include "narration/powercuttext.h"
+#include "narration/subject.h"
 
 #include <algorithm>
 #include <numeric>
@@ -12,10 +14,24 @@ namespace {
 
 using Text = std::pair<QString, QString>;
 
+/// Chooses between the usual sentence and that for a queue design.
+QString unlessQueue(const Moment &now, const QString &usual, const QString &ofQueue)
+{
+    return isQueueDesign(now.experiment().design) ? ofQueue : usual;
+}
+
+bool wasRejected(const Moment &now, ReplyKind kind)
+{
+    return std::ranges::any_of(now.clients(),
+                               [kind](const Moment::Client &client) { return client.reply && client.reply->kind == kind; });
+}
+
 Text once(const Moment &now, const Evidence &e)
 {
     const bool askedAgain = now.clients().constFirst().tryNo > 1;
-    const QString again = askedAgain ? HeadlineText::tr("The client retried without causing a duplicate.") : QString();
+    const QString again = askedAgain ? unlessQueue(now, HeadlineText::tr("The client retried without causing a duplicate."),
+                                                   HeadlineText::tr("The redelivery caused no duplicate."))
+                                     : QString();
     if (e.wantsMail && e.mails == 0)
         return {HeadlineText::tr("1 request, 1 job. The email is still in the outbox."), {}};
     if (e.wantsMail)
@@ -65,11 +81,14 @@ QString duplicateCause(std::span<const Event> events, const Moment &now)
         return {};
     const int deleted = now.forgottenAt(now.clients().constFirst().request);
     if (last->origin.found && deleted > 0 && deleted < last->seenAt)
-        return HeadlineText::tr("The record had been deleted, so the server repeated the job.");
+        return unlessQueue(now, HeadlineText::tr("The record had been deleted, so the server repeated the job."),
+                           HeadlineText::tr("The inbox record had been deleted, so the consumer repeated the job."));
     if (last->origin.found && wasRace(events, now, last->origin))
         return HeadlineText::tr("Race condition: two workers passed the lookup before either had finished.");
-    return last->origin.found ? HeadlineText::tr("The lookup found no record, so the job was repeated.")
-                              : HeadlineText::tr("The server never checked for a record.");
+    return last->origin.found
+               ? HeadlineText::tr("The lookup found no record, so the job was repeated.")
+               : unlessQueue(now, HeadlineText::tr("The server never checked for a record."),
+                             HeadlineText::tr("The message was delivered again, and the consumer has no inbox to detect that."));
 }
 
 Text duplicate(std::span<const Event> events, const Moment &now, const Evidence &e)
@@ -102,9 +121,10 @@ Text duplicate(std::span<const Event> events, const Moment &now, const Evidence 
         duplicateCause(events, now)};
 }
 
-Text lost(const Evidence &e)
+Text lost(const Moment &now, const Evidence &e)
 {
-    const QString told = e.acknowledged ? HeadlineText::tr("The client received a success reply.")
+    const QString told = e.acknowledged ? unlessQueue(now, HeadlineText::tr("The client received a success reply."),
+                                                      HeadlineText::tr("The queue received the ack, so it will not redeliver."))
                                         : HeadlineText::tr("The record is “in progress”, but no worker is handling it.");
     switch (decisive(e).what) {
     case Counted::Mails: return {HeadlineText::tr("1 request, 0 emails: lost."), told};
@@ -116,7 +136,7 @@ Text lost(const Evidence &e)
     return {HeadlineText::tr("1 request, 0 jobs: lost."), told};
 }
 
-Text half(const Evidence &e)
+Text half(const Moment &now, const Evidence &e)
 {
     if (e.inProgress > 0)
         return {HeadlineText::tr("Half done: the record still says “in progress”."), {}};
@@ -127,7 +147,9 @@ Text half(const Evidence &e)
     if (e.jobs == 0 && e.charges > 0)
         return {HeadlineText::tr("Half done: a charge, but no job."), {}};
     if (e.jobs > 0 && e.records == 0)
-        return {HeadlineText::tr("Half done: a job, but no record."), HeadlineText::tr("A retry could create a duplicate.")};
+        return {HeadlineText::tr("Half done: a job, but no record."),
+                unlessQueue(now, HeadlineText::tr("A retry could create a duplicate."),
+                            HeadlineText::tr("A redelivery could create a duplicate."))};
     if (e.jobs == 0)
         return {HeadlineText::tr("Half done: a record, but no job."), {}};
     if (e.records > 1)
@@ -142,8 +164,8 @@ Text ofOne(std::span<const Event> events, const Moment &now, const Evidence &e, 
     switch (verdict) {
     case Verdict::Once: return once(now, e);
     case Verdict::Duplicate: return duplicate(events, now, e);
-    case Verdict::Lost: return lost(e);
-    case Verdict::Half: return half(e);
+    case Verdict::Lost: return lost(now, e);
+    case Verdict::Half: return half(now, e);
     case Verdict::Nothing: return {HeadlineText::tr("1 request, 0 jobs: not done."), {}};
     case Verdict::Corrupt: break;
     }
@@ -190,7 +212,8 @@ QString caveatOfOnce(const Moment &now)
         return client.state == Moment::Client::State::GaveUp && !(client.reply && client.reply->isFinal());
     };
     if (std::ranges::any_of(now.clients(), gaveUp))
-        return HeadlineText::tr("But a client gave up without receiving the result.");
+        return unlessQueue(now, HeadlineText::tr("But a client gave up without receiving the result."),
+                           HeadlineText::tr("But the queue stopped redelivering without receiving an ack."));
     if (!hadFault(now) && !hadRetry(now))
         return HeadlineText::tr("No process was killed, so this run does not test recovery.");
     return {};
@@ -214,6 +237,18 @@ Headline headlineOfVerdict(std::span<const Event> events, const Moment &now)
         return {Headline::Kind::Verdict, text.first, HeadlineText::tr("Not safe: reconciliation had to correct the charges.")};
     if (const QString caveat = verdict == Verdict::Once ? caveatOfOnce(now) : QString(); !caveat.isEmpty())
         text.second = caveat;
+    if (!isBad(verdict) && wasRejected(now, ReplyKind::Expired))
+        text.second = HeadlineText::tr("EXPIRED: the request is too old. Rejected.");
+    if (!isBad(verdict) && wasRejected(now, ReplyKind::PayloadConflict))
+        text = {HeadlineText::tr("Payload conflict: same ID, different payload. Rejected."), text.first};
+    if (now.cut()) {
+        if (verdict == Verdict::Corrupt)
+            text.first = HeadlineText::tr("The database is corrupt after the restart.");
+        else if (all < 2 && verdict == Verdict::Lost && worst.acknowledged && worst.jobs == 0)
+            text.first = unlessQueue(now, HeadlineText::tr("The client was told “done”, but the job is lost."),
+                                     HeadlineText::tr("The queue received the ack, but the job is lost."));
+        text.second = cutSummary(now);
+    }
     if (hasDelayedMessage(now))
         text.second = HeadlineText::tr("A message is still delayed. Deliver it to see the effect.");
     return {Headline::Kind::Verdict, text.first, text.second, verdict};

@@ -1,6 +1,7 @@
 #include "narration/killpointresults.h"
 
 #include "narration/headlineparts.h"
+#include "narration/subject.h"
 
 #include <algorithm>
 
@@ -16,6 +17,16 @@ QString countOf(const KillPointResults &fates)
     return fatal == 0
                ? HeadlineText::tr("%1: no unsafe kill point").arg(fates.design().title())
                : HeadlineText::tr("%1: unsafe at %2 of %3 points").arg(fates.design().title()).arg(fatal).arg(fates.cases.size());
+}
+
+bool cutsPower(const KillPointResults &fates)
+{
+    return fates.cases.constFirst().experiment.cutsPower;
+}
+
+QString powerCutsText()
+{
+    return HeadlineText::tr("Each marker shows the worst outcome of a simulated power cut.");
 }
 
 QString killsOnlyText()
@@ -36,7 +47,11 @@ Headline ofNoFailure(const KillPointResults &fates)
     if (const auto refused = count([](const Outcome &one) { return one.lastReply && !one.lastReply->acknowledges(); });
         refused > 0)
         return {Kind::KillPointResults,
-                HeadlineText::tr("Done once, but the client gets no result at %1 of %2 kill points.").arg(refused).arg(all),
+                (isQueueDesign(fates.design())
+                     ? HeadlineText::tr("Done once, but the queue gets no ack at %1 of %2 kill points.")
+                     : HeadlineText::tr("Done once, but the client gets no result at %1 of %2 kill points."))
+                    .arg(refused)
+                    .arg(all),
                 killsOnlyText()};
     return {Kind::KillPointResults, HeadlineText::tr("Done once at each of the %1 kill points.").arg(all), killsOnlyText(),
             Verdict::Once};
@@ -56,6 +71,26 @@ Headline ofOne(const KillPointResults &fates)
                 worst};
     return {Kind::KillPointResults, HeadlineText::tr("1 of %1 kill points is unsafe.").arg(fates.cases.size()),
             HeadlineText::tr("Killed %1: %2.").arg(fates.cases[first].label(), verdictWord(worst)), worst};
+}
+
+Headline ofTwo(const QList<KillPointResults> &designs)
+{
+    QStringList counts;
+    std::optional<Verdict> worst;
+    qsizetype bad = 0;
+    for (const KillPointResults &one : designs) {
+        counts << countOf(one);
+        if (const QList<int> fatal = one.fatal(); !fatal.isEmpty()) {
+            ++bad;
+            worst = worst ? worst : one.outcomes[fatal.constFirst()].verdict;
+        }
+    }
+    if (bad == 0)
+        return {Kind::KillPointResults, HeadlineText::tr("Neither design has an unsafe kill point."), killsOnlyText(),
+                Verdict::Once};
+    const QString text = bad == designs.size() ? HeadlineText::tr("Both designs have unsafe kill points.")
+                                               : HeadlineText::tr("Only one design has an unsafe kill point.");
+    return {Kind::KillPointResults, text, counts.join(QStringLiteral("  ·  ")), worst};
 }
 
 } // namespace
@@ -82,24 +117,10 @@ QHash<int, Verdict> KillPointResults::from(int first, int count) const
 
 Headline headlineOf(const QList<KillPointResults> &designs)
 {
-    if (designs.size() == 1)
-        return ofOne(designs.constFirst());
-    QStringList counts;
-    std::optional<Verdict> worst;
-    qsizetype bad = 0;
-    for (const KillPointResults &one : designs) {
-        counts << countOf(one);
-        if (const QList<int> fatal = one.fatal(); !fatal.isEmpty()) {
-            ++bad;
-            worst = worst ? worst : one.outcomes[fatal.constFirst()].verdict;
-        }
-    }
-    if (bad == 0)
-        return {Kind::KillPointResults, HeadlineText::tr("Neither design has an unsafe kill point."), killsOnlyText(),
-                Verdict::Once};
-    const QString text = bad == designs.size() ? HeadlineText::tr("Both designs have unsafe kill points.")
-                                               : HeadlineText::tr("Only one design has an unsafe kill point.");
-    return {Kind::KillPointResults, text, counts.join(QStringLiteral("  ·  ")), worst};
+    Headline headline = designs.size() == 1 ? ofOne(designs.constFirst()) : ofTwo(designs);
+    if (cutsPower(designs.constFirst()))
+        headline.detail = powerCutsText();
+    return headline;
 }
 
 } // namespace retrylab

@@ -23,13 +23,16 @@ QString Prediction::beside(const Moment &now) const
 {
     if (!said)
         return {};
+    if (now.verdict() == Verdict::Corrupt) // No count can be trusted.
+        return PredictionText::tr("You predicted %1, but the database is corrupt.").arg(choice(*said)) + u' ';
     const QString words = *said == correctAnswer(now) ? PredictionText::tr("You predicted %1. Correct!").arg(choice(*said))
                                                       : PredictionText::tr("You predicted %1; the result is %2.")
                                                             .arg(choice(*said))
                                                             .arg(answerTo(question, now));
     // The headline above these words may count charges instead.
     const bool isAmbiguous = question.of == Counted::Mails && now.wantsCharge();
-    return (isAmbiguous ? PredictionText::tr("Emails: %1").arg(words) : words) + u' ';
+    const QString what = isAmbiguous ? PredictionText::tr("Emails: %1").arg(words) : words;
+    return (question.client < 0 ? what : PredictionText::tr("Client %1: %2").arg(question.client + 1).arg(what)) + u' ';
 }
 
 QString Prediction::votes(const Moment &now) const

@@ -83,6 +83,8 @@ QStringList shortLabels(const Event &event, const Experiment &experiment)
     case EventKind::StepDone: return wordsOfStep(event, experiment);
     case EventKind::Replied: return wordsOfReply(event);
     case EventKind::Killed:
+        if (event.powerCut)
+            return {TimelineText::tr("power cut (simulated)")};
         return {event.signal == 9 ? TimelineText::tr("killed (SIGKILL)")
                                   : TimelineText::tr("killed (%1)").arg(deathText(event.signal)),
                 TimelineText::tr("killed")};

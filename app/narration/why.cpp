@@ -2,6 +2,9 @@
 
 #include "history/runfacts.h"
 #include "narration/eventtext.h"
+#include "narration/powercuttext.h"
+#include "narration/queuetext.h"
+#include "narration/subject.h"
 
 #include <algorithm>
 
@@ -19,7 +22,7 @@ QList<Claim> whatTheAnswerSaid(const Moment &moment, int index)
     const Moment::Worker &by = client.by;
     const Design &design = moment.experiment().designOfTry(by.tryNo);
     const auto did = [&](Step step) { return by.done.value(design.steps.indexOf(step)); };
-    const QString name = attemptName(by.tryNo, moment.clients().size() > 1 ? index : -1);
+    const QString name = attemptName(by.tryNo, moment.clients().size() > 1 ? index : -1, isQueueDesign(moment.experiment().design));
     const QString result = QString::number(reply.result.value_or(0));
     const bool hasLooked = by.look >= 0;
     const Step look = design.steps.value(by.look); // If it has.
@@ -129,7 +132,7 @@ SentenceId titleOfEnd(const Moment &moment, const Evidence &evidence)
     if (moment.experiment().sharedRequest && moment.clients().size() > 1)
         return SentenceId::IsOnceInThisOrder; // One of many.
     const bool recovered = hadFault(moment) && hadRetry(moment) && allClientsHaveResult(moment) && !hasDelayedMessage(moment);
-    return recovered && retryAddsNothing(moment) ? SentenceId::IsSafe : SentenceId::IsOnce;
+    return recovered && retryAddsNothing(moment) && survivesEveryOutcome(moment) ? SentenceId::IsSafe : SentenceId::IsOnce;
 }
 
 SentenceId titleOf(const Moment &moment, const Evidence &evidence)
@@ -155,10 +158,12 @@ SentenceId titleOf(const Moment &moment, const Evidence &evidence)
     }
 }
 
-/// Whose request the verdict is about: the first that has come to it.
+/// Whose request the verdict is about: the one that the last kill hit if it has this verdict, otherwise the first.
 int clientInQuestion(const Moment &moment, Verdict verdict)
 {
     const auto &clients = moment.clients();
+    if (const auto &kill = moment.kill(); kill && kill->client >= 0 && judge(moment.evidence(clients[kill->client].request)) == verdict)
+        return kill->client;
     const auto found = std::find_if(clients.begin(), clients.end(), [&](const Moment::Client &one) {
         return judge(moment.evidence(one.request)) == verdict;
     });
@@ -167,17 +172,19 @@ int clientInQuestion(const Moment &moment, Verdict verdict)
 
 } // namespace
 
-Why explain(const Moment &moment)
+Why explain(const Moment &moment, int chosenClient)
 {
     Why why;
-    const auto say = [&why](const QList<Claim> &claims) {
+    const bool isQueue = isQueueDesign(moment.experiment().design);
+    const auto say = [&why, isQueue](const QList<Claim> &claims) {
         QStringList sentences;
         for (const Claim &claim : claims)
-            sentences << claim.text();
+            sentences << (isQueue ? textInQueueTerms(claim) : claim.text());
         why.claims << claims;
         return sentences.join(u' ');
     };
-    const Evidence evidence = moment.worstEvidence();
+    const bool isChosen = chosenClient >= 0 && chosenClient < moment.clients().size();
+    const Evidence evidence = isChosen ? moment.evidence(moment.clients()[chosenClient].request) : moment.worstEvidence();
     const SentenceId title = titleOf(moment, evidence);
     why.title = say({{title}});
     if (title == SentenceId::NotRunYet) {
@@ -186,16 +193,21 @@ Why explain(const Moment &moment)
     }
     if (moment.start() && moment.experiment().powerCut)
         why.paragraphs << say({{SentenceId::CutBefore, {describePowerCut(*moment.start(), moment.experiment())}}});
-    if (const auto &kill = moment.kill())
-        why.paragraphs << say(whatTheKillMet(moment, *kill));
+    const auto naming = [&moment](SentenceId says, int client) {
+        return moment.clients().size() > 1 && client >= 0 ? QList<Claim>{{says, {QString::number(client + 1)}}} : QList<Claim>();
+    };
+    if (const auto &kill = moment.kill(); kill && (!isChosen || kill->powerCut || kill->client < 0 || kill->client == chosenClient))
+        why.paragraphs << say(naming(SentenceId::KilledClient, kill->powerCut ? -1 : kill->client) + whatTheKillMet(moment, *kill));
     if (const auto befallen = whatBefellMessages(moment); !befallen.isEmpty())
         why.paragraphs << say(befallen);
     if (moment.hasEnded() && !moment.clients().isEmpty()) { // A corrupt file that was only opened has no clients.
-        const int client = clientInQuestion(moment, judge(evidence));
-        why.paragraphs << say(whatTheAnswerSaid(moment, client) + whatTheServiceSaid(moment, client));
+        const int client = isChosen ? chosenClient : clientInQuestion(moment, judge(evidence));
+        why.paragraphs << say(naming(SentenceId::OutcomeClient, client) + whatTheAnswerSaid(moment, client) + whatTheServiceSaid(moment, client));
         if (const QString outcome = say(whatCameOfIt(moment, evidence, moment.clients()[client].request)); !outcome.isEmpty())
             why.paragraphs << outcome;
-        if (moment.kill() && moment.experiment().file.synchronous != FileSettings().synchronous) // Who has changed it wants to know.
+        if (moment.cut())
+            why.note = say({{SentenceId::CutCoverage, {cutCoverageText(*moment.cut())}}});
+        else if (moment.kill() && moment.experiment().file.synchronous != FileSettings().synchronous) // Who has changed it wants to know.
             why.note = say({{SentenceId::SameAtEveryLevel}});
     }
     if (moment.error())

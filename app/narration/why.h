@@ -15,7 +15,8 @@ struct Why
     QList<Claim> claims = {}; ///< All that is said in them, in order.
 };
 
-Why explain(const Moment &moment);
+/// After a run with several clients, `chosenClient` selects whose request is explained. By default it is the worst one.
+Why explain(const Moment &moment, int chosenClient = -1);
 
 /// Parts of it. What the last kill met, and what it left.
 QList<Claim> whatTheKillMet(const Moment &moment, const Moment::Kill &kill);

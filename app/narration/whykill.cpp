@@ -1,5 +1,6 @@
 // The explanation of a kill, from the analysis in Moment::Kill.
 #include "narration/eventtext.h"
+#include "narration/powercuttext.h"
 #include "narration/why.h"
 
 namespace retrylab {
@@ -47,25 +48,51 @@ QList<Claim> journalClaims(const Moment &moment, const Moment::Kill &kill, bool 
     return {{SentenceId::HotJournal, {bytes}}, {SentenceId::Repairs, {describeRepairs(kill.repairs)}}};
 }
 
+QList<Claim> powerCutClaims(const Moment &moment, const Moment::Kill &kill)
+{
+    const Experiment &experiment = moment.experiment();
+    Experiment killed = killedWhere(experiment, kill.step, kill.op, kill.relay);
+    if (!kill.relay)
+        killed.design = experiment.designOfTry(kill.tryNo);
+    QList<Claim> claims{{SentenceId::PowerWasCut, {killLabel(killed)}}};
+    if (!moment.cut() || !kill.counts)
+        return claims;
+    const CutEffect effect = moment.cut()->effect();
+    if (effect == CutEffect::Corrupt)
+        return claims << Claim{SentenceId::CutCorrupted, {cutEffectSentence(effect)}};
+    claims << Claim{losesRows(effect) ? SentenceId::CutLostRows : SentenceId::CutKeptRows, {cutEffectSentence(effect)}};
+    if (kill.mailSent && !kill.relay)
+        claims << Claim{SentenceId::MailIsOut};
+    if (kill.charged)
+        claims << Claim{SentenceId::ChargeIsOut};
+    if (kill.numberKept && !kill.jobKept.value_or(false))
+        claims << Claim{SentenceId::NumberIsOut};
+    if (kill.replied && moment.clients().size() == 1) // With several, the lost commit may be another client's.
+        claims << Claim{SentenceId::ReplyHadCome};
+    return claims << Claim{SentenceId::LeftInFile, {rowsLeftText(*kill.counts)}};
+}
+
 } // namespace
 
 QList<Claim> whatTheKillMet(const Moment &moment, const Moment::Kill &kill)
 {
-    const QString pid = QString::number(kill.pid);
+    if (kill.powerCut)
+        return powerCutClaims(moment, kill);
+    const QString worker = workerLabel(kill.worker, kill.pid);
     const Design &design = moment.experiment().designOfTry(kill.tryNo);
     if (kill.relay) {
         const Design &relayed = moment.experiment().design;
-        return {{SentenceId::RelayKilled, {pid, relayKillPointLabel(relayed, kill.step)}},
+        return {{SentenceId::RelayKilled, {QString::number(kill.pid), relayKillPointLabel(relayed, kill.step)}},
                 {stateOfMessage(relayed, kill, moment.workers()[kill.worker].failed)}};
     }
     const bool inside = kill.op >= 0 && kill.step < design.steps.size();
     QList<Claim> claims;
     if (inside) {
         claims << Claim{SentenceId::KilledInside,
-                        {pid, stepLine(design.steps[kill.step]), QString::number(kill.op + 1),
+                        {worker, stepLine(design.steps[kill.step]), QString::number(kill.op + 1),
                          kill.nextOp ? fileOpLabel(*kill.nextOp) : QString()}};
     } else {
-        claims << Claim{SentenceId::Killed, {pid, killPointLabel(design, std::clamp(kill.step, 0, int(design.steps.size())))}};
+        claims << Claim{SentenceId::Killed, {worker, killPointLabel(design, std::clamp(kill.step, 0, int(design.steps.size())))}};
     }
     if (!kill.counts)
         return claims;

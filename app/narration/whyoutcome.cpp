@@ -2,6 +2,7 @@
 #include "narration/why.h"
 
 #include "history/runfacts.h"
+#include "narration/subject.h"
 
 #include <algorithm>
 
@@ -93,7 +94,8 @@ QList<Claim> duplicateClaims(const Moment &moment, const Evidence &e, const Requ
     if (!last || last->origin.worker < 0)
         return {again};
     const Origin &by = last->origin;
-    const QString name = attemptName(by.tryNo, moment.clients().size() > 1 ? by.client : -1);
+    const QString name = attemptName(by.tryNo, moment.clients().size() > 1 ? by.client : -1,
+                                     isQueueDesign(moment.experiment().design));
     if (wasRetriedWithNewId(moment, *last))
         return {again, {SentenceId::CameAsAnother, {name}}};
     if (!by.found)
@@ -142,6 +144,11 @@ QList<Claim> ofDuplicate(const Moment &moment, const Evidence &e, const Request 
 
 QList<Claim> ofLost(const Moment &moment, const Evidence &e, const Request &request)
 {
+    const auto isLostInCut = [&request](const LostRow &lost) {
+        return lost.wasCommitted && lost.origin.scope == request.scope && lost.origin.rid == request.rid;
+    };
+    if (e.acknowledged && std::ranges::any_of(moment.lostRows(), isLostInCut))
+        return {{SentenceId::LostForGood}};
     if (e.undone)
         return {{SentenceId::UndoneByOlder}};
     if (e.isWedged() && !e.acknowledged)

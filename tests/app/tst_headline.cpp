@@ -1,9 +1,11 @@
 #include "experiment/retention.h"
 #include "lab/lab.h"
 #include "narration/headline.h"
+#include "narration/subject.h"
 #include "support/answerfirst.h"
 #include "support/labtest.h"
 
+#include <QRegularExpression>
 #include <QSet>
 
 #include <algorithm>
@@ -105,6 +107,7 @@ bool isTrue(const Headline &headline, const Timeline &timeline, const Seen &seen
     case Kind::Late: return seen.replied->late;
     case Kind::Answered: return !seen.replied->late && !seen.replied->lost && now.clients().constFirst().reply;
     case Kind::Promised: return now.clients().constFirst().reply && seen.counts.jobs == 0;
+    case Kind::PowerCut: return now.kill() && now.kill()->powerCut;
     case Kind::RelayDied: return seen.death->relay;
     case Kind::ReplyLost: return seen.replied->lost && !now.clients().constFirst().reply;
     case Kind::ReplyArrived:
@@ -153,6 +156,14 @@ class TestHeadline : public QObject
                                         .arg(headline.text)
                                         .toUtf8();
             QVERIFY2(isTrue(headline, timeline, seen, now), said);
+            if (isQueueDesign(timeline.experiment().design)) {
+                static const QRegularExpression otherTerms("client|server|repl(y|ie)|retr(y|ie)",
+                                                           QRegularExpression::CaseInsensitiveOption);
+                QString words = headline.said() + headline.detail;
+                if (const auto question = questionNow(now, timeline.events()[count - 1]))
+                    words += wordsOf(*question).first + wordsOf(*question).second;
+                QVERIFY2(!words.contains(otherTerms), qPrintable(words));
+            }
             if (headline.isDeath() && headline.detail == QStringLiteral("Nothing is committed for this request."))
                 QVERIFY2(seen.isLeft(0, 0), said);
         }
@@ -181,6 +192,45 @@ private Q_SLOTS:
             if (judge(evidence) == Verdict::Duplicate)
                 QVERIFY2(end.contains(QStringLiteral("1 request, %1 ").arg(decisive(evidence).number)), qPrintable(end));
         }
+    }
+
+    void isTrueAroundAPowerCut()
+    {
+        Experiment experiment = LabTest::experiment(u"one-commit", QStringLiteral("before-reply"));
+        experiment.cutsPower = true;
+        experiment.file.synchronous = Synchronous::Extra;
+        LabTest lab;
+        walk(lab.run(experiment));
+    }
+
+    void queueTermsSurviveAPowerCutAndALostAck()
+    {
+        Experiment experiment = LabTest::experiment(u"queue-inbox", QStringLiteral("before-reply"));
+        experiment.cutsPower = experiment.countedClock = true;
+        experiment.file.synchronous = Synchronous::Extra;
+        walk(LabTest().run(experiment));
+
+        experiment = LabTest::experiment(u"queue-done-last");
+        experiment.script.dropsFirstReply = experiment.countedClock = true;
+        experiment.clients = 2;
+        const Timeline run = LabTest().run(experiment);
+        QStringList said;
+        for (qsizetype count = 1; count <= run.events().size(); ++count)
+            said << headlineAt(run, count, run.at(count)).said();
+        QVERIFY(said.contains("Queue 2: The ack was lost. The queue got nothing."));
+        QVERIFY(said.contains("Queue 2: The queue redelivered the message."));
+        QCOMPARE(said.filter("client", Qt::CaseInsensitive), QStringList());
+    }
+
+    void aRejectionIsTheResult()
+    {
+        Experiment experiment = LabTest::experiment();
+        experiment.script.followUps = {FollowUp::RetryWithOtherPayload};
+        const Timeline conflict = LabTest().run(experiment);
+        QCOMPARE(headlineAt(conflict, conflict.events().size(), conflict.latest()).whole(),
+                 "Payload conflict: same ID, different payload. Rejected. 1 request, 1 job: done once.");
+        const Timeline late = LabTest().run(retentionExperiment({}, {3600, 7200, Retention::Policy::Refuse}, 5000));
+        QVERIFY(headlineAt(late, late.events().size(), late.latest()).detail.startsWith("EXPIRED"));
     }
 
     /// Each kind of sentence is there for a run that exists.

@@ -1,5 +1,6 @@
 #include "experiment/retention.h"
 #include "narration/eventtext.h"
+#include "narration/subject.h"
 #include "narration/why.h"
 #include "support/answerfirst.h"
 #include "support/history.h"
@@ -8,6 +9,7 @@
 #include <QFile>
 #include <QProcess>
 #include <QRandomGenerator>
+#include <QRegularExpression>
 #include <QSet>
 
 #include <functional>
@@ -52,7 +54,15 @@ class TestWhy : public QObject
         Moment moment(experiment);
         QList<Claim> last;
         for (qsizetype i = 0; i <= hot.size(); ++i) {
-            last = explain(moment).claims;
+            const Why why = explain(moment);
+            last = why.claims;
+            if (isQueueDesign(experiment.design)) {
+                static const QRegularExpression usualTerm(R"(\b(client|repl(y|ies)|retr(y|ies|ying)|worker|attempt|server)s?\b)",
+                                                          QRegularExpression::CaseInsensitiveOption);
+                const QString event = i < hot.size() ? describe(run.timeline().events()[i], experiment) : QString();
+                const QString text = (why.paragraphs + QStringList{why.title, event}).join(u'\n');
+                QVERIFY2(!text.contains(usualTerm), qPrintable(text));
+            }
             for (const Claim &claim : std::as_const(last)) {
                 m_said << int(claim.says);
                 if (!isTrue(claim, history))
@@ -64,8 +74,8 @@ class TestWhy : public QObject
             history.add(event, hot[i]);
             moment.apply(event);
         }
-        if (!moment.error())
-            QCOMPARE(countsByShell(lab.file()), QStringLiteral("%1,%2").arg(history.jobs.size()).arg(history.records.size()));
+        if (!moment.error() && moment.verdict() != Verdict::Corrupt)
+            QCOMPARE(countsByShell(run.file()), QStringLiteral("%1,%2").arg(history.jobs.size()).arg(history.records.size()));
         QVERIFY(!last.contains(Claim{SentenceId::IsSafe}) || last.contains(Claim{SentenceId::AddsNothing}));
         if (last.contains(Claim{SentenceId::AddsNothing})) {
             const Counts before = moment.counts();
@@ -240,6 +250,8 @@ class TestWhy : public QObject
         Experiment many = plain;
         many.clients = 2;
         follow(lab, many);
+        many.killGap = 1;
+        follow(lab, many);
         Experiment relaxed = LabTest::experiment(u"one-commit", QStringLiteral("before-commit"));
         relaxed.file.synchronous = Synchronous::Off;
         follow(lab, relaxed);
@@ -249,6 +261,14 @@ class TestWhy : public QObject
         Experiment cut = plain;
         cut.powerCut = PowerCut{7, 20, 1, 1, [] { return QStringLiteral("A story."); }};
         follow(lab, cut);
+        for (const char *design : {"one-commit", "effect-first", "mail-after-commit", "cache-after-commit", "outbox"}) {
+            Experiment base = quick(LabTest::experiment(QString::fromLatin1(design)));
+            base.cutsPower = true;
+            for (Case point : killPointCases(base).mid(base.design.killPointCount() - 3)) {
+                for (point.experiment.cutOutcome = 0; point.experiment.cutOutcome < 4; ++point.experiment.cutOutcome)
+                    follow(lab, point.experiment);
+            }
+        }
         Experiment one = LabTest::experiment(u"memory-only");
         one.workers = 1;
         follow(lab, one, ask(QStringLiteral("request-7"), QStringLiteral("report")));

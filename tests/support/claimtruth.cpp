@@ -101,6 +101,12 @@ bool hadCommittedBeforeItsReply(const SeenAttempt &one)
     return false;
 }
 
+bool removesRows(const Event &event)
+{
+    const TableChanges &rows = event.changes->rows;
+    return !(rows.jobsRemoved.isEmpty() && rows.recordsRemoved.isEmpty() && rows.outboxRemoved.isEmpty());
+}
+
 bool isSameJson(const QString &one, const QString &other)
 {
     const auto json = QJsonDocument::fromJson(one.toUtf8());
@@ -161,7 +167,7 @@ bool isTrue(const Claim &claim, const History &h)
     switch (claim.says) {
     case SentenceId::NotRunYet:
     case SentenceId::HowToBegin: return h.count == 0;
-    case SentenceId::IsCorrupt: return h.isDamaged;
+    case SentenceId::IsCorrupt: return h.isDamaged || (h.read && !h.read->intact);
     case SentenceId::RelayIsDead: return h.killed && h.killed->relay && !h.hasEnded;
     case SentenceId::WillAskAgain:
         return h.killed && dead->no < h.experiment.policy.tries && h.lastEventOf[dead->client] != EventKind::RequestSent;
@@ -191,14 +197,24 @@ bool isTrue(const Claim &claim, const History &h)
     case SentenceId::IsTwice: return any(h, isTwice);
     case SentenceId::IsLost:
         return any(h, [](const Totals &s) { return (s.acked || s.gotInProgress) && (s.jobs == 0 || s.mails + s.charges == 0); });
+    case SentenceId::KilledClient: return h.experiment.clients > 1 && dead && dead->client + 1 == value.toInt();
+    case SentenceId::OutcomeClient: return h.experiment.clients > 1 && h.lastEventOf.contains(value.toInt() - 1);
+    case SentenceId::PowerWasCut: return h.killed && h.killed->powerCut;
+    case SentenceId::CutCorrupted: return h.read && !h.read->intact;
+    case SentenceId::CutLostRows: return h.read && h.read->intact && removesRows(*h.read);
+    case SentenceId::CutKeptRows: return h.read && h.read->intact && (isInside || !removesRows(*h.read));
+    case SentenceId::LostForGood:
+        return h.read && removesRows(*h.read) && any(h, [&](const Totals &s) { return s.acked && !isWhole(s); });
+    case SentenceId::CutCoverage: return h.read && h.read->cut && value.contains("sample") == h.read->cut->isSampled;
     case SentenceId::CutBefore:
         return value.contains(QString::number(h.experiment.powerCut->afterOps)) && value.contains(h.experiment.powerCut->story());
 
     case SentenceId::Killed:
-        return QString::number(h.killed->pid) == value && !isInside &&
+        return QStringLiteral("%1 (PID %2)").arg(h.killed->worker + 1).arg(h.killed->pid) == value && !isInside &&
                killPointLabel(h.experiment.designOfTry(dead->no), h.killed->step) == second;
     case SentenceId::KilledInside:
-        return QString::number(h.killed->pid) == value && QString::number(h.killed->op + 1) == claim.values[2];
+        return QStringLiteral("%1 (PID %2)").arg(h.killed->worker + 1).arg(h.killed->pid) == value &&
+               QString::number(h.killed->op + 1) == claim.values[2];
     case SentenceId::RelayKilled: return QString::number(h.killed->pid) == value && h.killed->relay;
     case SentenceId::CommitWasWhole: return isInside && hasChanged;
     case SentenceId::CommitWasNotWhole: return isInside && !hasChanged;

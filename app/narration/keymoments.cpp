@@ -1,0 +1,52 @@
+#include "narration/keymoments.h"
+
+namespace retrylab {
+
+namespace {
+
+bool isKeyEvent(const Event &event, const Experiment &experiment, bool hasCrashed)
+{
+    switch (event.kind) {
+    case EventKind::StepReached:
+        return !hasCrashed && (event.relay ? experiment.relayKillGap : experiment.killGap) == event.step && event.tryNo <= 1;
+    case EventKind::StepDone: {
+        const bool mayMeetRecord = event.tryNo > 1 || experiment.clients > 1;
+        return (event.facts->found && mayMeetRecord) || event.facts->called || !event.facts->error.isEmpty();
+    }
+    case EventKind::FilesSeen: return experiment.cutsPower; // Before the restart.
+    case EventKind::FileRead:
+    case EventKind::StepBlocked:
+    case EventKind::Replied:
+    case EventKind::RequestLost:
+    case EventKind::RecordsDeleted:
+    case EventKind::RecordsPurged:
+    case EventKind::RunEnded: return true;
+    default: return false;
+    }
+}
+
+} // namespace
+
+QList<qsizetype> keyMomentsOf(const Experiment &experiment, const QList<Event> &events)
+{
+    QList<qsizetype> moments;
+    qsizetype beforeLastEnd = 0; // The user can continue a run that has ended, and the limit then applies anew.
+    bool hasCrashed = false;
+    for (qsizetype i = 0; i < events.size(); ++i) {
+        const EventKind kind = events[i].kind;
+        const bool isEnd = kind == EventKind::RunEnded;
+        // A live run cannot pause before these, so they belong to the moment before.
+        const bool isAttached = isEnd || kind == EventKind::StepReached || kind == EventKind::WorkFinished;
+        const bool hasRoom = moments.size() - beforeLastEnd < maxKeyMoments - 1;
+        if (isAttached && !moments.isEmpty() && moments.constLast() == i)
+            ++moments.last();
+        else if (isEnd || (hasRoom && isKeyEvent(events[i], experiment, hasCrashed)))
+            moments << i + 1;
+        hasCrashed = hasCrashed || kind == EventKind::Killed;
+        if (isEnd)
+            beforeLastEnd = moments.size();
+    }
+    return moments;
+}
+
+} // namespace retrylab

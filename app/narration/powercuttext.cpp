@@ -1,0 +1,114 @@
+#include "narration/powercuttext.h"
+
+#include "narration/subject.h"
+
+#include <QCoreApplication>
+
+#include <algorithm>
+
+namespace retrylab {
+
+namespace {
+struct CutText
+{
+    Q_DECLARE_TR_FUNCTIONS(PowerCutOutcomes)
+};
+} // namespace
+
+QString cutEffectClause(CutEffect effect)
+{
+    switch (effect) {
+    case CutEffect::Durable: return CutText::tr("the cut lost no committed row");
+    case CutEffect::WrittenBack: return CutText::tr("the OS had already written everything back");
+    case CutEffect::CommitSurvived: return CutText::tr("rows of the unfinished commit survived");
+    case CutEffect::NotWritten: return CutText::tr("the writes had not reached the disk");
+    case CutEffect::PartlyWritten: return CutText::tr("only some writes reached the disk");
+    case CutEffect::RolledBack: return CutText::tr("the journal rolled the commit back");
+    case CutEffect::Corrupt: return CutText::tr("partial writes damaged the file");
+    }
+    return {};
+}
+
+QString cutEffectSentence(CutEffect effect)
+{
+    switch (effect) {
+    case CutEffect::Durable: return CutText::tr("No committed row was lost.");
+    case CutEffect::WrittenBack:
+        return CutText::tr("The commit was not durable, but the OS happened to write it back before the cut.");
+    case CutEffect::CommitSurvived: return CutText::tr("Rows of the unfinished commit reached the disk and survived.");
+    case CutEffect::NotWritten:
+        return CutText::tr("The committed rows were only in the page cache, so they never reached the disk.");
+    case CutEffect::PartlyWritten:
+        return CutText::tr("Only some of the unsynced pages reached the disk, so committed rows were lost.");
+    case CutEffect::RolledBack:
+        return CutText::tr("The journal was still on disk after the restart, so SQLite rolled the commit back.");
+    case CutEffect::Corrupt:
+        return CutText::tr("Only part of the unsynced writes reached the disk, which corrupted the database.");
+    }
+    return {};
+}
+
+QString cutOutcomeLabel(const CutOutcome &outcome)
+{
+    return verdictWord(outcome.result.verdict.value_or(Verdict::Nothing)) + QStringLiteral(": ") +
+           cutEffectClause(outcome.effect);
+}
+
+QString cutOutcomeDetail(const CutOutcome &outcome)
+{
+    const auto left = outcome.result.afterKill, end = outcome.result.atEnd();
+    if (!left || !end)
+        return cutEffectSentence(outcome.effect);
+    return CutText::tr("After the restart: jobs %1, records %2. At the end: jobs %3, records %4.")
+        .arg(left->jobs)
+        .arg(left->records)
+        .arg(end->jobs)
+        .arg(end->records);
+}
+
+QString cutOutcomesTitle(const PowerCutReport &report)
+{
+    const qsizetype count = report.outcomes.size();
+    if (report.isSampled)
+        return count == 1 ? CutText::tr("1 outcome found (sampled)") : CutText::tr("%1 outcomes found (sampled)").arg(count);
+    return count == 1 ? CutText::tr("Only 1 outcome is possible") : CutText::tr("%1 outcomes are possible").arg(count);
+}
+
+QString cutCoverageText(const PowerCutReport &report)
+{
+    return (report.isSampled ? CutText::tr("A sample of the possible disk states was tested (%L1); other outcomes may exist.")
+                             : CutText::tr("Every disk state that the model allows was tested (%L1)."))
+               .arg(report.statesExamined) +
+           u' ' + CutText::tr("These are possible outcomes, not probabilities.");
+}
+
+bool survivesEveryOutcome(const Moment &end)
+{
+    return std::ranges::all_of(cutOutcomesOf(end), [](const CutOutcome &one) { return one.result.verdict == Verdict::Once; });
+}
+
+QString cutSummary(const Moment &end)
+{
+    const FileSettings &file = end.experiment().file;
+    const CutEffect effect = end.cut()->effect();
+    const bool isQueue = isQueueDesign(end.experiment().design);
+    const auto say = [&file](const QString &what) {
+        return CutText::tr("Simulated power cut, %1 with synchronous=%2: %3.")
+            .arg(journalWord(file.journal), synchronousWord(file.synchronous), what);
+    };
+    if (end.verdict() == Verdict::Once && !survivesEveryOutcome(end))
+        return say(CutText::tr("this outcome is fine, but a worse one is possible"));
+    if (end.verdict() == Verdict::Once && losesRows(effect) && end.retriedAfterKill())
+        return say(isQueue ? CutText::tr("the commit was lost, and the redelivery repaired it")
+                           : CutText::tr("the commit was lost, and the retry repaired it"));
+    if (end.verdict() == Verdict::Once && effect == CutEffect::Durable && end.retriedAfterKill())
+        return say(isQueue ? CutText::tr("no committed row was lost, and the queue redelivered")
+                           : CutText::tr("no committed row was lost, and the client retried"));
+    if (effect == CutEffect::NotWritten)
+        return say(CutText::tr("COMMIT returned without an fsync"));
+    if (effect == CutEffect::Durable && isBad(end.verdict()))
+        return say(CutText::tr("no committed row was lost, so the level is not the cause"));
+    return say(cutEffectClause(effect));
+}
+
+} // namespace retrylab

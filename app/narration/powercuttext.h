@@ -1,0 +1,24 @@
+#pragma once
+
+// The texts about the outcomes of a simulated power cut, in the current language.
+#include "history/moment.h"
+
+namespace retrylab {
+
+/// A short clause for a list: "the writes had not reached the disk".
+QString cutEffectClause(CutEffect effect);
+QString cutEffectSentence(CutEffect effect);
+/// The verdict and its cause: "lost: the writes had not reached the disk".
+QString cutOutcomeLabel(const CutOutcome &outcome);
+/// The row counts after the restart and at the end.
+QString cutOutcomeDetail(const CutOutcome &outcome);
+/// "This power cut has 2 possible outcomes".
+QString cutOutcomesTitle(const PowerCutReport &report);
+/// How many disk states were examined, and whether that was all of them.
+QString cutCoverageText(const PowerCutReport &report);
+/// The second line of the final headline. The run must have restarted after a power cut.
+QString cutSummary(const Moment &end);
+/// Every outcome that was found ends well.
+bool survivesEveryOutcome(const Moment &end);
+
+} // namespace retrylab

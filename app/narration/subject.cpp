@@ -1,0 +1,110 @@
+#include "narration/subject.h"
+
+#include <QCoreApplication>
+
+#include <algorithm>
+
+namespace retrylab {
+
+namespace {
+
+struct SubjectText
+{
+    Q_DECLARE_TR_FUNCTIONS(Subject)
+};
+
+constexpr qsizetype kMaxSubjectLines = 200;
+
+QString keyText(const QString &scope, const QString &rid, const Moment &now)
+{
+    return now.clients().size() > 1 ? inOneLine(scope, 20) + u' ' + inOneLine(rid, 20) : inOneLine(rid, 20);
+}
+
+QString deliveryText(const Moment::Client &client)
+{
+    using State = Moment::Client::State;
+    if (client.reply && client.reply->acknowledges())
+        return client.tryNo == 1 ? SubjectText::tr("acknowledged and removed")
+                                 : SubjectText::tr("acknowledged and removed after %1 deliveries").arg(client.tryNo);
+    switch (client.state) {
+    case State::Idle: return SubjectText::tr("waiting in the queue");
+    case State::Waiting:
+        return client.tryNo == 1 ? SubjectText::tr("delivered, no ack yet") : SubjectText::tr("redelivered, no ack yet");
+    case State::BackingOff: return SubjectText::tr("no ack, so it will be redelivered");
+    case State::Answered:
+    case State::GaveUp: break;
+    }
+    return SubjectText::tr("never acknowledged; deliveries: %1").arg(client.tryNo);
+}
+
+Subject queueOf(const Moment &now)
+{
+    Subject subject{SubjectText::tr("Queue"), {}};
+    for (const Moment::Client &client : now.clients())
+        subject.lines << keyText(client.request.scope, client.request.rid, now) + QStringLiteral(": ") + deliveryText(client);
+    return subject;
+}
+
+Subject valuesOf(const Moment &now)
+{
+    Subject subject{SubjectText::tr("Current value"), {}};
+    for (const Moment::Job &job : now.jobs().mid(0, kMaxSubjectLines)) {
+        if (job.row.hasKey())
+            subject.lines << SubjectText::tr("%1 = “%2”, set by %3")
+                                 .arg(inOneLine(job.row.scope, 20), inOneLine(job.row.payload, 40), inOneLine(job.row.rid, 20));
+    }
+    if (subject.lines.isEmpty())
+        subject.lines << SubjectText::tr("not set");
+    return subject;
+}
+
+/// The lab clock as it is written to stored_at.
+qint64 labSecondsAt(const Timeline &timeline, qsizetype count)
+{
+    qint64 movedMs = 0;
+    for (qsizetype i = 0; i < count; ++i)
+        movedMs += timeline.events()[i].kind == EventKind::ClockMoved ? timeline.events()[i].ms : 0;
+    return timeline.experiment().labSeconds + movedMs / 1000 + timeline.events()[count - 1].labMs / 1000;
+}
+
+Subject leasesOf(const Timeline &timeline, qsizetype count, const Moment &now)
+{
+    const int length = now.experiment().design.leaseSeconds;
+    Subject subject{SubjectText::tr("Lease (%1 s)").arg(length), {}};
+    std::optional<qint64> seconds;
+    for (const Moment::Record &record : now.records()) {
+        if (record.row.result || subject.lines.size() == kMaxSubjectLines)
+            continue;
+        if (!seconds)
+            seconds = labSecondsAt(timeline, count);
+        const qint64 left = record.row.storedAt + length - *seconds;
+        subject.lines << keyText(record.row.scope, record.row.rid, now) + QStringLiteral(": ") +
+                             (left > 0 ? SubjectText::tr("%1 s left").arg(left)
+                                       : SubjectText::tr("expired; a retry can take over"));
+    }
+    if (subject.lines.isEmpty())
+        subject.lines << SubjectText::tr("no key is in progress");
+    return subject;
+}
+
+} // namespace
+
+bool isQueueDesign(const Design &design)
+{
+    return design.id.startsWith(u"queue-") && findDesign(design.id);
+}
+
+Subject subjectAt(const Timeline &timeline, qsizetype count, const Moment &now)
+{
+    const Design &design = now.experiment().design;
+    count = std::min(count, timeline.events().size());
+    if (now.clients().isEmpty() || count == 0)
+        return {};
+    if (isQueueDesign(design))
+        return queueOf(now);
+    if (design.steps.contains(Step::SetValue))
+        return valuesOf(now);
+    return design.leaseSeconds > 0 ? leasesOf(timeline, count, now) : Subject();
+}
+
+} // namespace retrylab

@@ -1,0 +1,21 @@
+#pragma once
+
+#include "history/moment.h"
+
+namespace retrylab {
+
+/// The thing that a design is about, if no table shows it directly: a queue, a value or a lease.
+struct Subject
+{
+    QString title;     ///< Empty for other designs.
+    QStringList lines; ///< One for each message, value or key.
+    bool operator==(const Subject &) const = default;
+};
+
+/// Whether the clients stand for a message queue, the workers for its consumers, and the replies for acks.
+bool isQueueDesign(const Design &design);
+
+/// In the current language, after count events; now is the state then.
+Subject subjectAt(const Timeline &timeline, qsizetype count, const Moment &now);
+
+} // namespace retrylab
