@@ -1,27 +1,21 @@
-# The checker for users' programs: intercepts system calls, snapshots the files before each change, and retries from there.
-qt_add_library(retrylab-program STATIC
-    crashstateclass.cpp crashstateclass.h
-    disktrace.cpp disktrace.h
-    folderstate.cpp folderstate.h
-    tracedcommand.h
-    newprogram.cpp newprogram.h
-    observedrun.cpp observedrun.h
-    racethreadpool.cpp racethreadpool.h
-    programattack.cpp programattack.h
-    programcommand.cpp programcommand.h
-    programfault.cpp programfault.h
-    programworkspace.cpp programworkspace.h
-    programpowercut.cpp programpowercut.h
-    programrace.cpp programrace.h
-    programtext.cpp programtext.h
-    requestfile.cpp requestfile.h
-    sourceline.cpp sourceline.h
-)
+# The checker for users' programs: runs histories of requests and faults under a system call tracer.
+qt_add_library(retrylab-program STATIC)
+file(GLOB sources CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} *.cpp *.h)
 if(CMAKE_SYSTEM_NAME STREQUAL Linux AND CMAKE_SYSTEM_PROCESSOR MATCHES "^(x86_64|aarch64)$")
-    target_sources(retrylab-program PRIVATE syscallfilter.cpp syscallfilter.h tracedcommand.cpp processsupervisor.cpp processsupervisor.h)
+    list(REMOVE_ITEM sources tracedcommand_none.cpp)
+
+    # Loaded into users' programs, so it needs only the C library. It is embedded, so that packages have nothing to install.
+    add_library(retrylab-clockshift MODULE preload/clockshift.cpp)
+    target_compile_options(retrylab-clockshift PRIVATE -fno-sanitize=all -fno-exceptions -g0)
+    target_link_options(retrylab-clockshift PRIVATE -fno-sanitize=all LINKER:--as-needed)
+    set(library ${CMAKE_CURRENT_BINARY_DIR}/clockshift.so)
+    add_custom_command(OUTPUT ${library} DEPENDS retrylab-clockshift
+        COMMAND ${CMAKE_COMMAND} -E copy $<TARGET_FILE:retrylab-clockshift> ${library})
+    qt_add_resources(retrylab-program "clockshift" PREFIX "/" BASE ${CMAKE_CURRENT_BINARY_DIR} ${RETRYLAB_RCC} FILES ${library})
 else()
-    target_sources(retrylab-program PRIVATE tracedcommand_none.cpp)
+    list(FILTER sources EXCLUDE REGEX "^(lockrequest|syscallfilter|processsupervisor|tracedcommand)\\.cpp$")
 endif()
-target_link_libraries(retrylab-program PUBLIC retrylab-core)
-file(GLOB templates CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/resources/program-template/submit.*)
+target_sources(retrylab-program PRIVATE ${sources})
+target_link_libraries(retrylab-program PUBLIC retrylab-core PRIVATE retrylab-lessons)
+file(GLOB templates CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/resources/program-template/*.*)
 qt_add_resources(retrylab-program "programs" PREFIX "/" BASE ${PROJECT_SOURCE_DIR}/resources ${RETRYLAB_RCC} FILES ${templates})

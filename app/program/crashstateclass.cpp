@@ -4,14 +4,6 @@
 
 namespace retrylab {
 
-ProgramPhase CrashStateClass::phaseAt(std::size_t snapshot) const
-{
-    return snapshot == 0                   ? ProgramPhase::BeforeFirstWrite
-           : snapshot == snapshots.front() ? ProgramPhase::AfterCommit // A new state: a COMMIT just finished.
-           : snapshot == snapshots.back()  ? ProgramPhase::Committing
-                                           : ProgramPhase::InTransaction;
-}
-
 Result<std::vector<CrashStateClass>> classifyCrashStates(const ObservedRun &run, const QString &folder)
 {
     std::vector<CrashStateClass> all;

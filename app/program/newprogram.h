@@ -9,7 +9,12 @@ namespace retrylab {
 /// The languages that --new-program accepts: "c", "javascript", …
 QStringList programLanguages();
 QString programSuffix(const QString &language); ///< The file extension: "py", …
-/// Writes a correct starter program. Fails if the path already exists.
-Result<> makeProgram(const QString &language, const QString &path);
+
+enum class ProgramTemplate {
+    Correct,
+    Starter, ///< Has no deduplication, for homework.
+};
+/// Fails if the path already exists.
+Result<> makeProgram(const QString &language, const QString &path, ProgramTemplate kind = ProgramTemplate::Correct);
 
 } // namespace retrylab

@@ -32,6 +32,16 @@ FileOp opOn(FileRole role, FileOpKind kind, qint64 offset = 0, qint64 bytes = 0)
 
 } // namespace
 
+std::optional<FileOp> fileOpOf(const InterceptedSyscall &call)
+{
+    if (call.kind == InterceptedSyscall::Kind::Sync && call.file.isEmpty())
+        return opOn(FileRole::Database, FileOpKind::SyncDirectory);
+    const auto role = roleOf(call.file);
+    if (role && call.kind == InterceptedSyscall::Kind::Write)
+        return opOn(*role, FileOpKind::Write, call.offset, call.bytes);
+    return role && call.kind == InterceptedSyscall::Kind::Sync ? std::optional(opOn(*role, FileOpKind::Sync)) : std::nullopt;
+}
+
 ObservedRun::ObservedRun(QString folder) : m_folder(std::move(folder))
 {
     m_snapshots.push_back({FolderState::read(m_folder)});
@@ -72,10 +82,8 @@ std::optional<FileOp> ObservedRun::nextOperation(std::size_t snapshot) const
     const FolderSnapshot &current = m_snapshots[snapshot];
     if (!current.next || snapshot + 1 == m_snapshots.size())
         return std::nullopt;
-    if (current.next->kind == InterceptedSyscall::Kind::Write) {
-        const auto role = roleOf(current.next->file);
-        return role ? std::optional(opOn(*role, FileOpKind::Write, current.next->offset, current.next->bytes)) : std::nullopt;
-    }
+    if (current.next->kind == InterceptedSyscall::Kind::Write)
+        return fileOpOf(*current.next);
     const FolderState &following = m_snapshots[snapshot + 1].files;
     for (const QString &file : {requestfile::journalName, requestfile::walName, requestfile::name}) {
         const QByteArray before = current.files.file(file), after = following.file(file);

@@ -24,6 +24,9 @@ struct ProgramCall
     std::size_t snapshot = 0;
 };
 
+/// The operation of a Write or Sync on one of SQLite's files.
+std::optional<FileOp> fileOpOf(const InterceptedSyscall &call);
+
 /// Records a snapshot of a folder each time a traced program changes it.
 class ObservedRun
 {

@@ -6,6 +6,7 @@
 #include <QDir>
 #include <QFile>
 
+#include <algorithm>
 #include <array>
 #include <cerrno>
 #include <csignal>
@@ -205,6 +206,11 @@ int moveAboveStdio(int fd)
 
 Error tracingError(int number)
 {
+    if (number == EBUSY) {
+        return {ErrorCode::CannotHold,
+                {},
+                ProgramText::tr("another seccomp listener is active; on WSL 2, turn off mirrored networking")};
+    }
     return {ErrorCode::CannotHold, {}, qt_error_string(number)};
 }
 
@@ -237,8 +243,11 @@ Result<std::unique_ptr<ProcessSupervisor>> ProcessSupervisor::start(const QList<
     channel[1] = moveAboveStdio(channel[1]);
 
     QList<QByteArray> argumentTexts = argv, environmentTexts = extraEnvironment;
-    for (char **one = environ; *one; ++one)
-        environmentTexts << *one;
+    for (char **one = environ; *one; ++one) {
+        const QByteArray entry(*one), prefix = entry.left(entry.indexOf('=') + 1);
+        if (std::ranges::none_of(extraEnvironment, [&prefix](const QByteArray &extra) { return extra.startsWith(prefix); }))
+            environmentTexts << entry;
+    }
     const std::vector<char *> arguments = pointersTo(argumentTexts), environment = pointersTo(environmentTexts);
     std::vector<sock_filter> filter = syscallFilter(withLocks);
     const LaunchParameters launch{

@@ -18,7 +18,7 @@ namespace retrylab {
 class ProcessSupervisor
 {
 public:
-    /// `argv` begins with the program's path. `extraEnvironment` ("NAME=VALUE") is added to this process's environment. For
+    /// `argv` begins with the program's path. `extraEnvironment` ("NAME=VALUE") overrides this process's environment. For
     /// `withLocks`, see syscallFilter().
     static Result<std::unique_ptr<ProcessSupervisor>> start(const QList<QByteArray> &argv,
                                                             const QList<QByteArray> &extraEnvironment, bool withLocks);

@@ -10,6 +10,8 @@
 #include <QRegularExpression>
 #include <QStandardPaths>
 
+#include <algorithm>
+
 namespace retrylab {
 
 namespace {
@@ -39,13 +41,27 @@ QString interpreterOf(const QString &suffix)
     return all.value(suffix.toLower());
 }
 
+/// QProcess::splitCommand(), plus what people expect from a shell: a word in single quotes, and ~/ at the start of a word.
+QStringList splitWords(const QString &text)
+{
+    static const QRegularExpression token(QStringLiteral(R"re('([^']*)'(?=\s|$)|(?:"""|"(?:"""|[^"])*"?|[^\s"])+)re"));
+    QStringList words;
+    for (auto tokens = token.globalMatch(text); tokens.hasNext();) {
+        const auto one = tokens.next();
+        const QStringList parts = one.hasCaptured(1) ? QStringList{one.captured(1)} : QProcess::splitCommand(one.captured());
+        for (const QString &part : parts)
+            words << (one.captured().startsWith(u"~/") ? pathFromText(part) : part);
+    }
+    return words;
+}
+
 } // namespace
 
 Result<ProgramCommand> ProgramCommand::fromText(const QString &text)
 {
     if (const QString path = pathFromText(text.trimmed()); path.contains(u' ') && QFileInfo(path).isFile())
         return fromFile(path);
-    QStringList argv = QProcess::splitCommand(text);
+    QStringList argv = splitWords(text);
     if (argv.isEmpty())
         return Error{ErrorCode::BadArgument, ProgramText::tr("No program was specified. Enter the command that starts it."), {}};
     const auto program = resolveProgram(argv.constFirst());
@@ -101,7 +117,7 @@ QString ProgramCommand::text() const
 {
     QStringList typed;
     for (QString word : argv) {
-        if (word.isEmpty() || word.contains(QRegularExpression(QStringLiteral("[\\s\"]"))))
+        if (word.isEmpty() || word.contains(QRegularExpression(QStringLiteral("^[~']|[\\s\"]"))))
             word = u'"' + word.replace(u'"', QStringLiteral("\"\"\"")) + u'"'; // QProcess::splitCommand() syntax.
         typed << word;
     }
@@ -114,8 +130,14 @@ std::optional<ProgramAnswer> ProgramAnswer::parse(const QByteArray &output)
     static const QRegularExpression line(QStringLiteral("^[^\\w\\n]*(?:[^\\n]*:[^\\w\\n]*)?(NEW|REPLAY|PAYLOAD_CONFLICT)(?:[^"
                                                         "\\w\\n]+(\\d{1,18}|None|null|undefined))?[^\\w\\n]*$"),
                                          QRegularExpression::MultilineOption);
+    static const QRegularExpression colour(QStringLiteral("\x1b\\[[0-9;]*m"));
+    QString text = QString::fromLatin1(output);
+    for (auto codes = colour.globalMatch(text); codes.hasNext();) {
+        const auto one = codes.next();
+        std::fill_n(text.begin() + one.capturedStart(), one.capturedLength(), u' ');
+    }
     std::optional<ProgramAnswer> answer;
-    for (auto all = line.globalMatch(QString::fromLatin1(output)); all.hasNext();) {
+    for (auto all = line.globalMatch(text); all.hasNext();) {
         const auto one = all.next();
         Reply reply;
         reply.kind = *replyFromWord(one.captured(1));

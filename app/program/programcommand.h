@@ -13,7 +13,7 @@ struct ProgramCommand
 {
     QStringList argv; ///< The program's path and its fixed arguments.
 
-    /// Splits a typed command, honouring double quotes, without a shell. Fails if the program does not exist.
+    /// Splits a typed command, honouring quotes and ~/, without a shell. Fails if the program does not exist.
     static Result<ProgramCommand> fromText(const QString &text);
     /// An executable, or a script whose extension or #! line selects the interpreter.
     static Result<ProgramCommand> fromFile(const QString &path);
@@ -26,7 +26,7 @@ struct ProgramCommand
     QString text() const; ///< Quoted so that fromText() can parse it.
 };
 
-/// The last line of the output that parses as a reply. Surrounding punctuation is ignored, as in ('NEW', 1).
+/// The last line of the output that parses as a reply. Colours and surrounding punctuation are ignored, as in ('NEW', 1).
 struct ProgramAnswer
 {
     Reply reply;

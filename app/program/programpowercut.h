@@ -1,9 +1,9 @@
 #pragma once
 
+#include "design/request.h"
 #include "durability/story.h"
 #include "labfile/diskstate.h"
-#include "program/observedrun.h"
-#include "program/requestfile.h"
+#include "program/crashstateclass.h"
 
 #include <stop_token>
 
@@ -19,8 +19,8 @@ struct PowerLoss
 /// A state that a power cut can leave but a kill cannot.
 struct PowerCutFinding
 {
-    bool afterReply = false; ///< The client had already received its reply.
-    requestfile::Contents contents;
+    std::optional<Reply> reply;   ///< What the client had already received.
+    std::optional<Counts> counts; ///< None if the file is corrupt.
     PowerLoss loss;
     DiskState disk; ///< The files after the restart, before recovery.
 };
@@ -32,19 +32,11 @@ struct PowerCuts
     int cutPoints = 0;
     quint64 states = 0;   ///< Disk states explored.
     bool mayUndo = false; ///< A deleted journal can reappear and roll back the last acknowledged commit.
-    bool stopped = false;
 };
 
-struct ProgramPowerCutInput
-{
-    const ObservedRun &run;
-    std::optional<qsizetype> replyEnd; ///< The reply's end offset in the output, if it acknowledged the request.
-    requestfile::Contents end;         ///< The final state without faults.
-    QList<Counts> killCounts;          ///< Row counts that kills can leave, which are already tested.
-    QList<Counts> killCountsAfterReply;
-    std::stop_token stop;
-};
-
-PowerCuts simulatePowerCuts(const ProgramPowerCutInput &input);
+/// Replays a run without faults in the disk model. `output` is its standard output, and `classes` are the states that kills can
+/// leave; those are left out.
+PowerCuts simulatePowerCuts(const ObservedRun &run, const QByteArray &output, const std::vector<CrashStateClass> &classes,
+                            const std::stop_token &stop);
 
 } // namespace retrylab

@@ -1,5 +1,10 @@
 #include "program/programrace.h"
 
+#include "program/observedrun.h"
+
+#include <QDeadlineTimer>
+#include <QFile>
+
 #include <chrono>
 #include <condition_variable>
 #include <mutex>
@@ -9,82 +14,130 @@ namespace retrylab {
 
 namespace {
 
+/// /proc/locks marks each blocked request with "->".
+bool isBlockedOnLock(int process)
+{
+    QFile locks(QStringLiteral("/proc/locks"));
+    const QByteArray owner = ' ' + QByteArray::number(process) + ' ';
+    for (const QByteArray &line : (locks.open(QIODevice::ReadOnly) ? locks.readAll() : QByteArray()).split('\n')) {
+        if (line.contains("->") && line.contains(owner))
+            return true;
+    }
+    return false;
+}
+
 class RaceScheduler
 {
 public:
-    explicit RaceScheduler(int lock) : m_locksLeft(lock) {}
+    explicit RaceScheduler(const RaceSetup &setup) : m_setup(setup), m_pointsLeft(setup.point) {}
 
-    SyscallAction onSyscall(int process, const InterceptedSyscall &call)
+    SyscallAction onSyscall(std::size_t process, const InterceptedSyscall &call)
     {
         using Kind = InterceptedSyscall::Kind;
+        constexpr int kMaxSleeps = 400; // SQLite's busy handler sleeps about 110 times in 10 s.
+        std::unique_lock lock(m_mutex);
+        Process &self = m_processes[process];
+        ++self.calls;
+        self.blockingThread = 0;
         if (call.kind == Kind::Output || call.kind == Kind::Sync || call.kind == Kind::SyncAll)
             return SyscallAction::Allow;
-        std::unique_lock lock(m_mutex);
-        ++m_calls;
         waitForTurn(process, lock);
-        if (process == 0 && call.kind == Kind::Lock && call.acquiresLock && m_locksLeft-- == 0) {
-            m_wasPreempted = true;
+        if (process == 0 && m_points.includes(call) && m_pointsLeft-- == 0) {
+            m_pausedOp = fileOpOf(call);
+            m_pausedCall = self.calls - 1;
             yield(process, lock);
         }
-        if (call.kind != Kind::LockWait)
+        self.blockingThread = call.mayBlock ? call.thread : 0;
+        if (call.kind != Kind::Sleep)
             return SyscallAction::Allow;
-        yield(process, lock);
+        if (++self.sleeps > m_setup.sleeps + kMaxSleeps)
+            return SyscallAction::Kill;
+        if (self.sleeps > m_setup.sleeps && m_pausedCall && (process == 0 || !m_setup.outlastsWaits))
+            yield(process, lock);
         return SyscallAction::Skip;
     }
-    void onExit(int process)
+    void waitForStart()
+    {
+        std::unique_lock lock(m_mutex);
+        m_changed.wait(lock, [this] { return m_pausedCall || m_processes[0].hasEnded; });
+        if (m_setup.onPause)
+            m_setup.onPause();
+    }
+    void onExit(std::size_t process)
     {
         const std::lock_guard lock(m_mutex);
-        m_hasEnded[std::size_t(process)] = true;
+        m_processes[process].hasEnded = true;
         m_turn = 1 - process;
         m_changed.notify_all();
     }
-    bool wasPreempted() const { return m_wasPreempted; }
+    std::optional<int> pausedCall() const { return m_pausedCall; }
+    std::optional<FileOp> pausedOp() const { return m_pausedOp; }
 
 private:
-    void yield(int process, std::unique_lock<std::mutex> &lock)
+    struct Process
+    {
+        int calls = 0;
+        int sleeps = 0;
+        int blockingThread = 0; ///< Set if its last call was a lock request that waits in the kernel.
+        bool hasEnded = false;
+    };
+
+    void yield(std::size_t process, std::unique_lock<std::mutex> &lock)
     {
         m_turn = 1 - process;
         m_changed.notify_all();
         waitForTurn(process, lock);
     }
-    /// The other process may block where the tracer cannot see it, such as on a lock in the kernel. After a timeout both run
-    /// freely, which is also a valid interleaving.
-    void waitForTurn(int process, std::unique_lock<std::mutex> &lock)
+    /// Takes the turn back if the other process is blocked without sleeping. Taking it too early is still a valid interleaving.
+    void waitForTurn(std::size_t process, std::unique_lock<std::mutex> &lock)
     {
-        constexpr std::chrono::seconds kStallTimeout{2};
-        const auto mayProceed = [&] { return m_turn == process || m_hasEnded[std::size_t(1 - process)]; };
-        for (int calls = m_calls; !m_changed.wait_for(lock, kStallTimeout, mayProceed); calls = m_calls) {
-            if (calls == m_calls)
+        constexpr std::chrono::milliseconds kPollInterval{10};
+        const Process &other = m_processes[1 - process];
+        const QDeadlineTimer stall(m_setup.stallMs);
+        while (!m_changed.wait_for(lock, kPollInterval, [&] { return m_turn == process || other.hasEnded; })) {
+            if (stall.hasExpired() || (other.blockingThread != 0 && isBlockedOnLock(other.blockingThread)))
                 m_turn = process;
         }
     }
 
+    const RaceSetup &m_setup;
     std::mutex m_mutex;
     std::condition_variable m_changed;
-    int m_turn = 0;
-    int m_calls = 0;
-    int m_locksLeft;
-    std::array<bool, 2> m_hasEnded{};
-    bool m_wasPreempted = false;
+    std::array<Process, 2> m_processes;
+    std::size_t m_turn = 0;
+    PreemptionPoints m_points;
+    int m_pointsLeft;
+    std::optional<FileOp> m_pausedOp;
+    std::optional<int> m_pausedCall;
 };
 
 } // namespace
 
-ProgramRace race(TracedCommand first, TracedCommand second, int lock)
+bool PreemptionPoints::includes(const InterceptedSyscall &call)
 {
-    RaceScheduler scheduler(lock);
-    ProgramRace race{{ProgramEnd(), ProgramEnd()}};
-    const auto run = [&](int process, TracedCommand &one) {
-        one.withLocks = true;
-        one.onSyscall = [&scheduler, process](const InterceptedSyscall &call) { return scheduler.onSyscall(process, call); };
-        race.ends[std::size_t(process)] = runTraced(one);
+    m_hasRequestedLock = m_hasRequestedLock || call.acquiresLock;
+    return call.acquiresLock || (!m_hasRequestedLock && call.kind == InterceptedSyscall::Kind::Write && fileOpOf(call));
+}
+
+ProgramRace race(RaceSetup setup)
+{
+    RaceScheduler scheduler(setup);
+    ProgramRace result{{ProgramEnd(), ProgramEnd()}};
+    const auto run = [&](std::size_t process, TracedCommand &command) {
+        command.withLocks = true;
+        command.onSyscall = [&scheduler, process](const InterceptedSyscall &call) { return scheduler.onSyscall(process, call); };
+        result.ends[process] = runTraced(command);
         scheduler.onExit(process);
     };
-    std::thread other(run, 1, std::ref(second));
-    run(0, first);
-    other.join();
-    race.wasPreempted = scheduler.wasPreempted();
-    return race;
+    std::thread second([&] {
+        scheduler.waitForStart();
+        run(1, setup.second);
+    });
+    run(0, setup.first);
+    second.join();
+    result.pausedCall = scheduler.pausedCall();
+    result.pausedOp = scheduler.pausedOp();
+    return result;
 }
 
 } // namespace retrylab

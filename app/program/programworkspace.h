@@ -1,61 +1,72 @@
 #pragma once
 
-#include "labfile/rows.h"
-#include "program/folderstate.h"
+#include "program/crashstateclass.h"
 #include "program/programcommand.h"
-#include "program/requestfile.h"
-#include "program/tracedcommand.h"
-
-#include <array>
+#include "program/programhistory.h"
+#include "program/shiftedclock.h"
 
 namespace retrylab {
 
-/// The result of running the program on one request.
-struct ProgramResult
+/// How long a client waits for the program.
+struct RunLimits
 {
-    ProgramEnd end;
-    std::optional<ProgramAnswer> answer;
-    requestfile::Contents contents;
-
-    std::optional<Reply> reply() const { return answer ? std::optional(answer->reply) : std::nullopt; }
-    bool acknowledges() const { return answer && answer->reply.acknowledges(); }
-    /// A run that the checker had to kill is inconclusive: on a busy machine it may only have been slow.
-    bool endedByItself() const { return end.reason == ProgramEnd::Reason::Exited || end.reason == ProgramEnd::Reason::Signal; }
+    int replyMs = 0;   ///< For a reply that is due. Exceeding it is a hang.
+    int blockedMs = 0; ///< While a fault may be blocking the program. Giving up early is harmless: it is one more kill.
+    int sleeps = 0;    ///< A program that sleeps more often than this is blocked.
 };
 
-/// The result of two concurrent requests.
-struct RaceResult
+/// A run without faults, with the points at which faults can be injected.
+struct Observation
 {
-    std::array<ProgramResult, 2> both;
-    bool isRetried = false; ///< The first client got no reply and retried.
-    requestfile::Contents end;
-    int runs = 0;
+    ObservedRun trace;
+    StepResult result;
+    std::vector<CrashStateClass> classes = {};
+    QList<bool> preemptions = {}; ///< For each preemption point, whether the program already holds SQLite's write lock.
+    int writes = 0;               ///< File operations that can fail.
+    int sleeps = 0;
+    bool readsShiftedClock = false;
+    bool isPython = false;
+
+    /// The result of a kill in this snapshot. A kill loses nothing but the process, so the snapshot is what it leaves.
+    StepResult killedAt(const ProgramStep &kill) const;
 };
 
-/// A folder with the SQLite file that a program runs on. Use each from one thread at a time; several can run in parallel.
+/// Runs a program in a folder of its own. Each call first restores the given state. Use it from one thread at a time.
 class ProgramWorkspace
 {
 public:
-    ProgramWorkspace() = default;
-    /// Creates the folder.
-    ProgramWorkspace(const QString &folder, ProgramCommand command, std::stop_token stop, int timeoutMs);
+    enum class Patience { Unlimited, ReplyDue, MayBeBlocked };
 
-    const QString &folder() const { return m_folder; }
-    const QString &file() const { return m_file; }
-    TracedCommand commandFor(const Request &request) const;
-    Result<ProgramResult> resultOf(const Result<ProgramEnd> &end) const;
-    Result<ProgramResult> send(const Request &request) const { return resultOf(runTraced(commandFor(request))); }
-    /// Replaces the folder's contents with `files` first.
-    Result<ProgramResult> restoreAndSend(const FolderState &files, const Request &request) const;
-    /// Sends the request twice concurrently, with the first run preempted before lock request number `lock`. A client that gets
-    /// no reply then retries.
-    Result<RaceResult> runRace(const FolderState &files, const Request &request, int lock) const;
+    /// Creates the folder, and files next to it.
+    ProgramWorkspace(const QString &folder, ProgramCommand command);
+
+    void setLimits(RunLimits limits) { m_limits = limits; }
+    void setStopToken(std::stop_token stop) { m_stop = std::move(stop); }
+    void disableClock() { m_usesClock = false; }
+
+    Result<FolderState> createDatabase(Journal journal);
+    Result<FolderState> withoutRecords(const FolderState &files);
+    Result<Observation> observe(const ProgramState &state, const Request &request, Patience patience);
+    /// For every kind of step except Wait and Kill.
+    Result<StepResult> execute(const ProgramState &state, const ProgramStep &step, Patience patience);
+    /// Repeats a request and finds the source line of an intercepted call: number `call`, or else the first write or the reply.
+    /// Only for Python, whose faulthandler prints a traceback on SIGABRT.
+    std::optional<SourceLine> locate(const ProgramState &state, const Request &request, std::optional<int> call);
 
 private:
+    Result<> restore(const ProgramState &state);
+    TracedCommand commandFor(const Request &request, Patience patience) const;
+    StepResult resultOf(QList<ProgramRun> runs) const;
+    Result<StepResult> send(const ProgramStep &step, Patience patience);
+    Result<StepResult> runRace(const ProgramStep &step, int hours);
+    Result<StepResult> cutPower(const ProgramStep &step);
+
     QString m_folder, m_file;
     ProgramCommand m_command;
+    ShiftedClock m_clock;
+    bool m_usesClock = true;
+    RunLimits m_limits;
     std::stop_token m_stop;
-    int m_timeoutMs = 0;
 };
 
 } // namespace retrylab

@@ -2,8 +2,6 @@
 
 #include <sqlite3.h>
 
-#include <cstring>
-
 namespace retrylab::requestfile {
 
 namespace {
@@ -30,6 +28,17 @@ public:
         if (sqlite3_prepare_v2(m_handle, sql, -1, &statement, nullptr) == SQLITE_OK && sqlite3_step(statement) == SQLITE_ROW)
             text = reinterpret_cast<const char *>(sqlite3_column_text(statement, 0));
         return sqlite3_finalize(statement) == SQLITE_OK ? text : QByteArray();
+    }
+    /// Returns false if the table cannot be read.
+    bool readJobs(QMap<qint64, QString> &jobs) const
+    {
+        sqlite3_stmt *row = nullptr;
+        if (sqlite3_prepare_v2(m_handle, "SELECT id, payload FROM jobs", -1, &row, nullptr) != SQLITE_OK)
+            return false;
+        while (sqlite3_step(row) == SQLITE_ROW)
+            jobs.insert(sqlite3_column_int64(row, 0),
+                        QString::fromUtf8(reinterpret_cast<const char *>(sqlite3_column_text(row, 1))));
+        return sqlite3_finalize(row) == SQLITE_OK;
     }
     Result<> toResult(bool succeeded) const
     {
@@ -60,10 +69,8 @@ Result<> create(const QString &path, Journal journal)
 Contents inspect(const QString &path)
 {
     const Connection file(path);
-    const QByteArray jobs = file.value("SELECT COUNT(*) FROM jobs"), records = file.value("SELECT COUNT(*) FROM requests");
-    if (jobs.isNull() || records.isNull() || file.value("PRAGMA integrity_check(1)") != "ok")
-        return {};
-    return {true, {jobs.toLongLong(), records.toLongLong()}};
+    Contents contents{.intact = true, .records = file.value("SELECT COUNT(*) FROM requests").toLongLong()};
+    return file.readJobs(contents.jobs) && file.value("PRAGMA integrity_check(1)") == "ok" ? contents : Contents();
 }
 
 Result<> deleteRecords(const QString &path)

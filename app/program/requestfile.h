@@ -4,6 +4,8 @@
 #include "labfile/rows.h"
 #include "labfile/settings.h"
 
+#include <QMap>
+
 namespace retrylab {
 
 /// The SQLite file passed to a user's program. It has only the textbook's `jobs` and `requests` tables. These functions block and
@@ -21,7 +23,10 @@ Result<> create(const QString &path, Journal journal);
 struct Contents
 {
     bool intact = false;
-    Counts counts; ///< Zero unless intact.
+    QMap<qint64, QString> jobs = {}; ///< Payloads by ID.
+    qint64 records = 0;              ///< Rows in `requests`, which a program does not have to use.
+
+    Counts counts() const { return {jobs.size(), records}; }
     bool operator==(const Contents &) const = default;
 };
 Contents inspect(const QString &path);

@@ -16,6 +16,8 @@ struct SourceLine
 };
 
 /// Parses a traceback from Python's faulthandler. Returns the innermost frame, preferring the user's code to libraries.
-std::optional<SourceLine> pythonLine(const QByteArray &errorOutput);
+std::optional<SourceLine> abortedLine(const QByteArray &errorOutput);
+/// The same for an uncaught exception in Python or Node.
+std::optional<SourceLine> exceptionLine(const QByteArray &errorOutput);
 
 } // namespace retrylab

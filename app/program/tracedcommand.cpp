@@ -1,9 +1,12 @@
 #include "program/tracedcommand.h"
 
+#include "i18n/contexts.h"
+#include "program/lockrequest.h"
 #include "program/processsupervisor.h"
 #include "program/syscallfilter.h"
 
 #include <QDeadlineTimer>
+#include <QElapsedTimer>
 #include <QFile>
 #include <QHash>
 
@@ -15,11 +18,9 @@
 #include <fcntl.h>
 #include <linux/seccomp.h>
 #include <poll.h>
-#include <sys/file.h>
 #include <sys/ioctl.h>
 #include <sys/stat.h>
 #include <sys/syscall.h>
-#include <sys/uio.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
@@ -27,7 +28,6 @@ namespace retrylab {
 
 namespace {
 
-constexpr int kMaxRunMs = 120'000;
 constexpr std::size_t kMaxProcesses = 100; ///< Running at once.
 constexpr qint64 kMaxWrittenBytes = 64 << 20;
 constexpr qsizetype kMaxOutputBytes = 1 << 20;
@@ -51,6 +51,11 @@ QByteArray procField(const QByteArray &path, const QByteArray &name)
             return line.mid(name.size()).trimmed();
     }
     return {};
+}
+
+int processOf(const seccomp_notif &notification)
+{
+    return procField("/proc/" + QByteArray::number(notification.pid) + "/status", "Tgid:").toInt();
 }
 
 /// Files that the program writes outside its folder. An O_PATH descriptor for each one tracks it across renames and shows whether
@@ -133,9 +138,8 @@ private:
     void handleSyscall();
     SyscallAction chooseAction(const seccomp_notif &notification, SyscallKind kind);
     InterceptedSyscall describe(const seccomp_notif &notification, SyscallKind kind);
-    void respond(const seccomp_notif &notification, int error = 0, bool execute = true) const;
+    void respond(const seccomp_notif &notification, int error = 0, bool execute = true);
     void abort(const seccomp_notif &notification);
-    bool acquiresLock(const seccomp_notif &notification) const;
 
     const TracedCommand &m_command;
     ProcessSupervisor &m_supervisor;
@@ -144,7 +148,9 @@ private:
     ExternalFiles m_externalFiles;
     QHash<quint32, SyscallKind> m_lastKindByThread; ///< The last intercepted call of each thread.
     qint64 m_written = 0;
+    QDeadlineTimer m_runDeadline;
     int m_startErrno = 0;
+    bool m_cannotContinueCalls = false;
     bool m_isAborted = false;
     bool m_isFinished = false;
 };
@@ -161,7 +167,7 @@ void SyscallTracer::finish(Reason reason, int code)
 Result<ProgramEnd> SyscallTracer::runToEnd()
 {
     constexpr int kPollIntervalMs = 100;
-    const QDeadlineTimer runDeadline(kMaxRunMs);
+    m_runDeadline.setRemainingTime(m_command.totalMs);
     QDeadlineTimer idleDeadline(m_command.timeoutMs), processCheck(kPollIntervalMs);
     while (!m_isFinished) {
         std::array<pollfd, 4> all{{{m_supervisor.listenerFd(), POLLIN, 0},
@@ -169,12 +175,10 @@ Result<ProgramEnd> SyscallTracer::runToEnd()
                                    {m_supervisor.errorFd(), POLLIN, 0},
                                    {m_supervisor.statusFd(), POLLIN, 0}}};
         const int ready = retryOnEintr([&] { return poll(all.data(), all.size(), kPollIntervalMs); });
-        if (ready > 0)
-            idleDeadline.setRemainingTime(m_command.timeoutMs);
-        else if (idleDeadline.hasExpired())
+        if (ready <= 0 && idleDeadline.hasExpired())
             finish(Reason::IdleTimeout, m_command.timeoutMs / 1000);
-        if (runDeadline.hasExpired())
-            finish(Reason::TotalTimeout, kMaxRunMs / 1000);
+        if (m_runDeadline.hasExpired())
+            finish(Reason::TotalTimeout, m_command.totalMs / 1000);
         if (m_command.stop.stop_requested())
             finish(Reason::Stopped);
         if (processCheck.hasExpired()) {
@@ -188,10 +192,14 @@ Result<ProgramEnd> SyscallTracer::runToEnd()
             handleSyscall();
         else if (all[3].revents)
             handleStatus();
+        if (ready > 0)
+            idleDeadline.setRemainingTime(m_command.timeoutMs);
     }
     m_supervisor.killAll();
     readAll(m_supervisor.outputFd(), m_end.output);
     readAll(m_supervisor.errorFd(), m_end.errorOutput);
+    if (m_cannotContinueCalls)
+        return Error{ErrorCode::CannotHold, {}, ProgramText::tr("Linux 5.5 or later is required")};
     if (m_startErrno != 0)
         return Error{ErrorCode::CannotStart, QFile::decodeName(m_command.argv.constFirst()), qt_error_string(m_startErrno)};
     m_externalFiles.addTo(m_end);
@@ -252,14 +260,18 @@ void SyscallTracer::handleSyscall()
 SyscallAction SyscallTracer::chooseAction(const seccomp_notif &notification, SyscallKind kind)
 {
     const SyscallKind last = std::exchange(m_lastKindByThread[notification.pid], kind);
-    if (kind == SyscallKind::Sleep && last != SyscallKind::Lock && last != SyscallKind::PathChange)
-        return SyscallAction::Allow;
+    if (kind == SyscallKind::Sleep && last != SyscallKind::Lock && last != SyscallKind::PathChange &&
+        processOf(notification) != int(notification.pid))
+        return SyscallAction::Allow; // A runtime's background thread.
     const InterceptedSyscall call = describe(notification, kind);
     if (m_written > kMaxWrittenBytes)
         finish(Reason::WroteTooMuch);
     if (m_isFinished)
         return SyscallAction::Kill;
+    QElapsedTimer paused;
+    paused.start();
     const SyscallAction action = m_command.onSyscall ? m_command.onSyscall(call) : SyscallAction::Allow;
+    m_runDeadline += paused.elapsed();
     // Skip fsync for speed: the page cache survives a kill, and power cuts are only simulated.
     const bool isSync = call.kind == InterceptedSyscall::Kind::Sync || call.kind == InterceptedSyscall::Kind::SyncAll;
     return action == SyscallAction::Allow && isSync ? SyscallAction::Skip : action;
@@ -267,16 +279,17 @@ SyscallAction SyscallTracer::chooseAction(const seccomp_notif &notification, Sys
 
 InterceptedSyscall SyscallTracer::describe(const seccomp_notif &notification, SyscallKind kind)
 {
-    InterceptedSyscall call{.outputSize = m_end.output.size()};
+    InterceptedSyscall call{.outputSize = m_end.output.size(), .thread = int(notification.pid)};
     if (kind == SyscallKind::PathChange || kind == SyscallKind::Sleep || kind == SyscallKind::SyncAll) {
         call.kind = kind == SyscallKind::PathChange ? InterceptedSyscall::Kind::PathChange
-                    : kind == SyscallKind::Sleep    ? InterceptedSyscall::Kind::LockWait
+                    : kind == SyscallKind::Sleep    ? InterceptedSyscall::Kind::Sleep
                                                     : InterceptedSyscall::Kind::SyncAll;
         return call;
     }
     const QByteArray process = "/proc/" + QByteArray::number(notification.pid);
     const QByteArray number = QByteArray::number(descriptorOf(notification.data));
     const QByteArray path = symlinkTarget(process + "/fd/" + number);
+    call.isStandardOutput = kind == SyscallKind::Write && path.startsWith("/dev/pts/");
     if (!path.startsWith('/') || path.endsWith(" (deleted)")) // A pipe or an unlinked file.
         return call;
     const bool isInside = path.startsWith(m_folder) && (path.size() == m_folder.size() || path[m_folder.size()] == '/');
@@ -295,43 +308,28 @@ InterceptedSyscall SyscallTracer::describe(const seccomp_notif &notification, Sy
     if (call.offset < 0 && kind == SyscallKind::Write) // Use the current file position.
         call.offset = procField(process + "/fdinfo/" + number, "pos:").toLongLong();
     call.bytes = bytes;
-    call.acquiresLock = kind == SyscallKind::Lock && acquiresLock(notification);
-    call.executable = QFile::decodeName(symlinkTarget(process + "/exe"));
+    if (kind == SyscallKind::Lock)
+        describeLock(notification, call);
     return call;
 }
 
-/// Reads the struct flock from the tracee's memory. If that fails, assumes that the call acquires a lock.
-bool SyscallTracer::acquiresLock(const seccomp_notif &notification) const
-{
-    if (notification.data.nr == __NR_flock)
-        return !(notification.data.args[1] & LOCK_UN);
-    if (notification.data.args[1] == F_GETLK || notification.data.args[1] == F_OFD_GETLK)
-        return false;
-    struct flock lock
-    {
-    };
-    const iovec local{&lock, sizeof lock}, remote{reinterpret_cast<void *>(notification.data.args[2]), sizeof lock};
-    if (process_vm_readv(pid_t(notification.pid), &local, 1, &remote, 1, 0) != ssize_t(sizeof lock))
-        return true;
-    // SQLite locks its SHARED byte range directly after the PENDING byte, so the two count as one request.
-    constexpr off_t kSqliteSharedFirst = 0x40000002;
-    return lock.l_type != F_UNLCK && !(lock.l_type == F_RDLCK && lock.l_start == kSqliteSharedFirst);
-}
-
-void SyscallTracer::respond(const seccomp_notif &notification, int error, bool execute) const
+void SyscallTracer::respond(const seccomp_notif &notification, int error, bool execute)
 {
     KernelBuffer<seccomp_notif_resp> buffer;
     buffer.value.id = notification.id;
     buffer.value.error = -error;
     buffer.value.flags = execute ? SECCOMP_USER_NOTIF_FLAG_CONTINUE : 0;
-    ioctl(m_supervisor.listenerFd(), SECCOMP_IOCTL_NOTIF_SEND, &buffer); // Fails harmlessly if the tracee has been killed.
+    // ENOENT is harmless: the tracee has been killed.
+    if (ioctl(m_supervisor.listenerFd(), SECCOMP_IOCTL_NOTIF_SEND, &buffer) != 0 && errno == EINVAL) {
+        m_cannotContinueCalls = true;
+        finish(Reason::Stopped);
+    }
 }
 
 void SyscallTracer::abort(const seccomp_notif &notification)
 {
     m_isAborted = true;
-    const QByteArray process = procField("/proc/" + QByteArray::number(notification.pid) + "/status", "Tgid:");
-    syscall(__NR_tgkill, process.toInt(), notification.pid, SIGABRT);
+    syscall(__NR_tgkill, processOf(notification), notification.pid, SIGABRT);
     respond(notification, EINTR, false);
 }
 

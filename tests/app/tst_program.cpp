@@ -1,7 +1,7 @@
 #include "program/newprogram.h"
-#include "program/programtext.h"
 #include "support/labtest.h"
 #include "support/nodesetup.h"
+#include "support/programtest.h"
 #include "support/terminal.h"
 
 #include <QDir>
@@ -12,64 +12,40 @@
 
 using namespace retrylab;
 
-namespace {
-
-const QString kPrograms = QStringLiteral(RETRYLAB_SOURCE_DIR "/tests/programs/");
-const QString kTemplates = QStringLiteral(RETRYLAB_SOURCE_DIR "/resources/program-template/");
-
-QString faultsOf(const ProgramReport &report)
-{
-    QStringList all;
-    for (const ProgramFailure &one : report.weaknesses)
-        all << programAttemptId(one.kind) + u' ' + programFaultId(one.fault);
-    return all.join(QStringLiteral(", "));
-}
-
-} // namespace
-
-/// Programs of the user's own under attack: wrong ones are found out, right ones never accused, mad ones named and ended.
+/// The program checker in several languages: wrong programs fail, correct ones pass, and misbehaving ones are stopped.
 class TestProgram : public QObject
 {
     Q_OBJECT
 
     QTemporaryDir m_built;
 
-    /// In tests/programs, or one that was built from there.
-    static ProgramCommand commandOf(QString text, const QString &built)
-    {
-        text.replace(QStringLiteral("BUILT/"), built + u'/')
-            .replace(QStringLiteral("HERE/"), kPrograms)
-            .replace(QStringLiteral("RIGHT/"), kTemplates);
-        const auto command = ProgramCommand::fromText(text);
-        if (!command)
-            qFatal("%s", qPrintable(command.error().text()));
-        return *command;
-    }
-    ProgramReport attack(const QString &command, int timeoutMs = ProgramAttackOptions().timeoutMs,
+    ProgramReport attack(QString command, int timeoutMs = ProgramAttackOptions().timeoutMs,
                          Journal journal = Journal::Delete) const
     {
-        QTemporaryDir folder;
-        return attackProgram({.command = commandOf(command, m_built.path()),
-                              .request = {"reader-1", "request-7", "it's a \"report\""},
-                              .journal = journal,
-                              .folder = folder.path(),
-                              .timeoutMs = timeoutMs});
+        ProgramAttackOptions options;
+        options.request = {"reader-1", "request-7", "it's a \"report\""};
+        options.journal = journal;
+        options.timeoutMs = timeoutMs;
+        // tst_programmutants shows that the other checks fail wrong programs.
+        if (command.contains("wrong.py") || command.contains("EACH_ALONE") || command.contains("shelled.js")) {
+            using enum ProgramCheck;
+            options.checks = {NewRequest, Replay, OtherScope, OtherPayload, Kill, WriteError, Race};
+        }
+        command.replace("BUILT/", m_built.path() + u'/').replace("HERE/", kTestPrograms).replace("RIGHT/", kProgramTemplates);
+        return testProgram(command.replace("python3 ", "python3 -S "), options);
     }
     void build(const QString &name, const QStringList &options) const
     {
-        QProcess compiler;
-        compiler.start("cc", QStringList{"-o", m_built.filePath(name), kTemplates + "submit.c"} + options);
-        QVERIFY(compiler.waitForFinished(120'000));
-        QVERIFY2(compiler.exitCode() == 0, compiler.readAllStandardError().constData());
+        compileWithSqlite(kProgramTemplates + "submit.c", m_built.filePath(name), options);
     }
 
 private Q_SLOTS:
     void initTestCase()
     {
-        build("submit", {"-lsqlite3"});
-        build("submit-static", {"-static", "-lsqlite3", "-lm"});
-        build("each-alone", {"-DEACH_ALONE", "-lsqlite3"});
-        build("each-alone-static", {"-DEACH_ALONE", "-static", "-lsqlite3", "-lm"});
+        build("submit", {});
+        build("submit-static", {"-static"});
+        build("each-alone", {"-DEACH_ALONE"});
+        build("each-alone-static", {"-DEACH_ALONE", "-static"});
     }
     void init() { failOnWarnings(); }
 
@@ -89,66 +65,55 @@ private Q_SLOTS:
         const ProgramReport report = attack(QTest::currentDataTag(), ProgramAttackOptions().timeoutMs, journal);
         QVERIFY2(!report.error, report.error ? qPrintable(report.error->text()) : "");
         QVERIFY2(!report.trouble, report.trouble ? qPrintable(programErrorText(*report.trouble)) : "");
-        QCOMPARE(faultsOf(report), "");
+        QCOMPARE(failureIds(report), "");
         QVERIFY(report.complete);
+        const bool isStatic = QByteArray(QTest::currentDataTag()).contains("static");
+        QCOMPARE(report.count(CheckResult::Status::NotRun), isStatic ? 3 : 1); // The power cut, and those that need the clock.
         QVERIFY(report.killPoints > 5 && report.interleavings > 2);
         QVERIFY(report.withoutRecords);
-        QCOMPARE(report.withoutRecords->kind, ReplyKind::New); // Told, and no weakness.
+        QCOMPARE(report.withoutRecords->kind, ReplyKind::New); // Reported, but not a failure.
         QCOMPARE(report.afterRecords, (Counts{2, 1}));
     }
 
     void wrongOnes_data()
     {
         QTest::addColumn<QString>("faults");
-        QTest::addColumn<QString>("line"); // Where the first was killed; empty: in none, or in no Python.
-        QTest::newRow("python3 HERE/wrong.py each-alone") << "kill duplicate, race duplicate"
-                                                          << "INTO requests";
-        QTest::newRow("python3 HERE/wrong.py answered-early") << "kill lost"
-                                                              << "COMMIT";
-        QTest::newRow("python3 HERE/wrong.py payload-ignored") << "other-payload lost"
-                                                               << "";
-        QTest::newRow("python3 HERE/wrong.py scope-forgotten") << "other-scope lost"
-                                                               << "";
-        QTest::newRow("python3 HERE/wrong.py no-look-up") << "kill no-answer, other-payload no-answer, race no-answer"
-                                                          << "";
-        QTest::newRow("python3 HERE/wrong.py no-record") << "kill duplicate, other-payload duplicate, race duplicate"
-                                                         << "print(";
-        QTest::newRow("python3 HERE/wrong.py record-first") << "kill lost"
-                                                            << "INTO jobs";
-        QTest::newRow("python3 HERE/wrong.py error-hidden") << "full-disk lost"
-                                                            << "";
-        QTest::newRow("python3 HERE/wrong.py never-committed") << "kill lost"
-                                                               << "";
-        QTest::newRow("python3 HERE/wrong.py look-up-outside") << "race duplicate"
-                                                               << "BEGIN";
-        QTest::newRow("BUILT/each-alone") << "kill duplicate, race duplicate"
-                                          << "";
-        QTest::newRow("BUILT/each-alone-static") << "kill duplicate, race duplicate"
-                                                 << "";
-        QTest::newRow("env EACH_ALONE=1 sh RIGHT/submit.sh") << "kill duplicate, race duplicate"
-                                                             << "";
+        QTest::addColumn<QString>("line"); // The source of the first failure. Empty for languages other than Python.
+        const auto row = [](const char *command, const QString &faults, const QString &line) {
+            QTest::newRow(command) << faults << line;
+        };
+        const QString both = "kill duplicate, full-disk duplicate, race duplicate";
+        row("python3 HERE/wrong.py each-alone", both, "INTO requests");
+        row("python3 HERE/wrong.py answered-early", "kill lost, full-disk lost", "COMMIT");
+        row("python3 HERE/wrong.py payload-ignored", "other-payload lost", "print(");
+        row("python3 HERE/wrong.py scope-forgotten", "other-scope lost, other-scope nothing", "print(");
+        row("python3 HERE/wrong.py no-look-up", "replay no-answer, other-payload no-answer, kill no-answer, full-disk no-answer",
+            "INTO requests");
+        row("python3 HERE/wrong.py no-record",
+            "replay duplicate, other-payload duplicate, kill duplicate, full-disk duplicate, race duplicate", "INTO jobs");
+        row("python3 HERE/wrong.py error-hidden", "full-disk lost", "INTO jobs");
+        row("python3 HERE/wrong.py never-committed", "first lost", "INTO jobs");
+        row("python3 HERE/wrong.py look-up-outside", "race duplicate", "BEGIN");
+        row("python3 HERE/wrong.py record-first", "kill lost, full-disk lost", "INTO jobs");
+        row("BUILT/each-alone", both, "");
+        row("BUILT/each-alone-static", both, "");
+        row("env EACH_ALONE=1 sh RIGHT/submit.sh", both, "");
     }
     void wrongOnes()
     {
         QFETCH(QString, faults);
         QFETCH(QString, line);
         const ProgramReport report = attack(QTest::currentDataTag());
-        QVERIFY2(!report.trouble, report.trouble ? qPrintable(programErrorText(*report.trouble)) : "");
-        QCOMPARE(faultsOf(report), faults);
-        const ProgramFailure &first = report.weaknesses.constFirst();
-        const QString story = storyOf(first).join(u'\n');
-        QVERIFY(!story.isEmpty());
-        const bool isNever = QByteArray(QTest::currentDataTag()).contains("never-committed"); // No kill is to blame for it.
-        QVERIFY2(story.contains("not inserted or not committed") == isNever && !(isNever && story.contains("killed")),
-                 qPrintable(story));
-        const QString text = first.source.value_or(SourceLine()).text;
+        QVERIFY2(!report.trouble, qPrintable(problemsOf(report)));
+        QCOMPARE(failureIds(report), faults);
+        const QString text = report.failures().constFirst().cause().source.value_or(SourceLine()).text;
         QVERIFY2(text.contains(line) && text.isEmpty() == line.isEmpty(), qPrintable(text));
     }
 
     void inNode_data()
     {
         QTest::addColumn<QString>("faults");
-        const QString both = "kill duplicate, race duplicate";
+        const QString both = "kill duplicate, full-disk duplicate, race duplicate";
         QTest::newRow("node HERE/shelled.js once") << "";
         QTest::newRow("node HERE/shelled.js each") << both;
         QTest::newRow("node -r HERE/node-sqlite.js RIGHT/submit.js") << "";
@@ -160,7 +125,7 @@ private Q_SLOTS:
         const ProgramReport report = attack(QTest::currentDataTag());
         QVERIFY2(!report.trouble, report.trouble ? qPrintable(programErrorText(*report.trouble)) : "");
         QVERIFY(report.complete);
-        QTEST(faultsOf(report), "faults");
+        QTEST(failureIds(report), "faults");
     }
 
     void madOnes_data()
@@ -191,12 +156,12 @@ private Q_SLOTS:
         QFETCH(int, timeoutMs);
         const QString mark = m_built.path() + u'/' + QTest::currentDataTag(); // Names its processes.
         qputenv("ELSEWHERE", QFile::encodeName(m_built.filePath("elsewhere.txt")));
-        QVERIFY(QFile::copy(kPrograms + "mad.py", mark));
+        QVERIFY(QFile::copy(kTestPrograms + "mad.py", mark));
         const ProgramReport report = attack("python3 " + mark + u' ' + QTest::currentDataTag(), timeoutMs);
         QVERIFY(!report.error);
         QVERIFY(report.trouble);
         QVERIFY2(programErrorText(*report.trouble).contains(text), qPrintable(programErrorText(*report.trouble)));
-        QCOMPARE(report.weaknesses.size(), 0);
+        QCOMPARE(report.failures().size(), 0);
         QVERIFY(!report.complete);
         for (const QString &process : QDir("/proc").entryList(QDir::Dirs)) {
             QFile line("/proc/" + process + "/cmdline");
@@ -215,6 +180,7 @@ private Q_SLOTS:
         QTest::newRow("PAYLOAD_CONFLICT None\n") << "PAYLOAD_CONFLICT";
         QTest::newRow("starting\r\nfirst request: ('REPLAY', 3)\r\ndone\r\n") << "REPLAY: job 3";
         QTest::newRow("첫 요청: ('NEW', 1)\n") << "NEW: job 1";
+        QTest::newRow("REPLAY \x1b[33m12\x1b[39m\n") << "REPLAY: job 12";
         QTest::newRow("NEW\n") << "";
         QTest::newRow("NEW x\n") << "";
         QTest::newRow("RENEW 1\n") << "";
@@ -232,14 +198,18 @@ private Q_SLOTS:
     {
         const QString spaced = m_built.filePath("with space");
         QVERIFY(QDir().mkpath(spaced));
-        QVERIFY(QFile::copy(kTemplates + "submit.py", spaced + "/right one.py"));
+        QVERIFY(QFile::copy(kProgramTemplates + "submit.py", spaced + "/right one.py"));
         const auto file = ProgramCommand::fromText(spaced + "/right one.py");
         QVERIFY(file);
         QVERIFY(file->argv.constFirst().endsWith("/python3"));
         QCOMPARE(ProgramCommand::fromText(file->text())->argv, file->argv);
         QVERIFY(ProgramCommand::fromText("no-such-program x").error().text().contains("no-such-program"));
-        QVERIFY(ProgramCommand::fromText(kTemplates + "submit.c").error().text().contains("is not executable"));
+        QVERIFY(ProgramCommand::fromText(kProgramTemplates + "submit.c").error().text().contains("is not executable"));
         QVERIFY(!ProgramCommand::fromText("  "));
+        const auto quoted = ProgramCommand::fromText("sh 'my work/a.py' ~/b.py \"c d\"e it's '~/f' \"g\"\"\"h\" \"i 'j' k\"");
+        QCOMPARE(quoted->argv.mid(1),
+                 (QStringList{"my work/a.py", QDir::homePath() + "/b.py", "c de", "it's", "~/f", "g\"h", "i 'j' k"}));
+        QCOMPARE(ProgramCommand::fromText(quoted->text())->argv, quoted->argv);
     }
 
     void templates()
@@ -249,35 +219,35 @@ private Q_SLOTS:
         QCOMPARE(retrylabRun({"attack", "--new-program", "python", path}).code, 3); // Nothing is replaced.
         QCOMPARE(retrylabRun({"attack", "--new-program", "cobol", path}).code, 2);
         QCOMPARE(retrylabRun({"attack", "--new-program", "python"}).code, 2);
-        QCOMPARE(retrylabRun({"attack", "--program", "python3 " + path}).code, 0);
+        QCOMPARE(retrylabRun({"attack", "--program", "python3 -S " + path}).code, 0);
         for (const QString &language : programLanguages())
             QVERIFY(makeProgram(language, m_built.filePath("in-" + language)));
     }
 
-    /// A row for each weakness, a header always, and an exit code to stand in tests of one's own.
+    /// CSV has the released header and one row per failure.
     void commandLine()
     {
         const auto run = [](const QString &program, const char *format) {
-            return retrylabRun({"attack", "--program", "python3 " + kPrograms + program, "--format", format});
+            return retrylabRun({"attack", "--program", "python3 -S " + kTestPrograms + program, "--format", format});
         };
         const Ended right = run("../../resources/program-template/submit.py", "csv"), wrong = run("wrong.py each-alone", "csv");
         QCOMPARE(right.code, 0);
         QCOMPARE(wrong.code, 1);
         QCOMPARE(right.out.trimmed().count(u'\n'), 0);
-        QVERIFY2(right.out.startsWith("attack,before,"), qPrintable(right.out));
+        QVERIFY2(right.out.startsWith("attack,before,moments,file,line,jobs_left,records_left,answer,jobs,records,verdict"),
+                 qPrintable(right.out));
         QCOMPARE(wrong.out.trimmed().split(u'\n')[0], right.out.trimmed());
-        QCOMPARE(wrong.out.trimmed().count(u'\n'), 2);
+        QCOMPARE(wrong.out.trimmed().count(u'\n'), 3);
         const Ended json = run("wrong.py payload-ignored", "json");
         QCOMPARE(json.code, 1);
         QCOMPARE(rowsOf(json)[0].toObject()[u"attack"].toString(), "other-payload");
         const Ended table = run("wrong.py each-alone", "table");
-        QVERIFY2(table.out.contains("wrong.py:") && table.out.contains("db.execute(") &&
-                     table.out.contains("The client retries: NEW: job 2"),
+        QVERIFY2(table.out.contains("wrong.py:") && table.out.contains("db.execute(") && table.out.contains("Reply: NEW 2"),
                  qPrintable(table.out));
         const Ended mad = run("mad.py babbles", "table");
         QCOMPARE(mad.code, 3);
         QVERIFY2(mad.err.contains("NEW ideas"), qPrintable(mad.err));
-        const Ended forgotten = retrylabRun({"attack", kTemplates + "submit.py"});
+        const Ended forgotten = retrylabRun({"attack", kProgramTemplates + "submit.py"});
         QVERIFY2(forgotten.code == 2 && forgotten.err.contains("retrylab attack --program '"), qPrintable(forgotten.err));
         QCOMPARE(retrylabRun({"attack", "--program", "no-such-program"}).code, 2);
         QCOMPARE(retrylabRun({"attack", "one-commit", "--program", "true"}).code, 2);

@@ -1,6 +1,6 @@
 #include "program/disktrace.h"
-#include "program/programtext.h"
 #include "support/labtest.h"
+#include "support/programtest.h"
 #include "support/terminal.h"
 
 #include <QFile>
@@ -12,7 +12,6 @@ using namespace retrylab;
 
 namespace {
 
-const QString kRightOnes = QStringLiteral(RETRYLAB_SOURCE_DIR "/resources/program-template/");
 const Request kAsked{"reader-1", "request-7", "report"};
 
 } // namespace
@@ -33,7 +32,7 @@ class TestProgramPower : public QObject
             {"c", {R"(    run("BEGIN IMMEDIATE"))", "    run(\"%1\");\n"}},
             {"sh", {"BEGIN IMMEDIATE", "%1; "}}};
         const auto &[begin, before] = begins[language];
-        QFile original(kRightOnes + "submit." + language);
+        QFile original(kProgramTemplates + "submit." + language);
         if (!original.open(QIODevice::ReadOnly))
             qFatal("%s", qPrintable(original.fileName()));
         QString text = QString::fromUtf8(original.readAll());
@@ -48,27 +47,25 @@ class TestProgramPower : public QObject
             qFatal("%s", qPrintable(path));
         mine.close();
         if (language != "c")
-            return (language == "py" ? "/usr/bin/python3 " : "sh ") + path;
-        QProcess compiler;
-        compiler.start("cc", {"-o", m_folder.filePath("mine"), path, "-lsqlite3"});
-        if (!compiler.waitForFinished(120'000) || compiler.exitCode() != 0)
-            qFatal("%s", compiler.readAllStandardError().constData());
+            return (language == "py" ? "/usr/bin/python3 -S " : "sh ") + path;
+        compileWithSqlite(path, m_folder.filePath("mine"));
         return m_folder.filePath("mine");
     }
     static ProgramReport attack(const QString &program, Journal journal = Journal::Delete)
     {
-        const QTemporaryDir folder;
-        return attackProgram({.command = *ProgramCommand::fromText(program),
-                              .request = kAsked,
-                              .journal = journal,
-                              .folder = folder.path(),
-                              .cutsPower = true});
+        ProgramAttackOptions options;
+        options.journal = journal;
+        options.cutsPower = true;
+        options.checks = {ProgramCheck::NewRequest, ProgramCheck::Replay, ProgramCheck::Kill, ProgramCheck::PowerCut};
+        return testProgram(program, options);
     }
     static QString faultsOf(const ProgramReport &report)
     {
         QStringList all;
-        for (const ProgramFailure &one : report.weaknesses)
-            all << programAttemptId(one.kind) + u' ' + programFaultId(one.fault) + (one.earlierReply ? " told" : "");
+        for (const ProgramFailure &one : report.failures()) {
+            const bool isAcknowledged = one.cause().result.runs.constFirst().exchange.reply.has_value();
+            all << programCheckId(one.check) + u' ' + programFaultId(one.violation.fault) + (isAcknowledged ? " told" : "");
+        }
         return all.join(QStringLiteral(", "));
     }
 
@@ -109,6 +106,7 @@ private Q_SLOTS:
         QVERIFY(report.complete && report.power && report.power->isSupported);
         QVERIFY(report.power->states > 100 && report.power->cutPoints > 3);
         QTEST(report.power->mayUndo, "mayUndo");
+        QVERIFY(checkDetails(report.resultOf(ProgramCheck::PowerCut)).constFirst().contains("the same rows as a kill"));
     }
 
     void wrongOnes_data()
@@ -117,7 +115,7 @@ private Q_SLOTS:
         QTest::addColumn<QString>("pragma");
         QTest::addColumn<Journal>("journal");
         QTest::addColumn<QString>("faults");
-        const QString all = "power-cut lost told, power-cut half told, power-cut corrupt told";
+        const QString all = "power-cut lost told, power-cut duplicate told, power-cut corrupt told";
         QTest::newRow("Python") << "py"
                                 << "PRAGMA synchronous=OFF" << Journal::Delete << all;
         QTest::newRow("C") << "c"
@@ -136,10 +134,10 @@ private Q_SLOTS:
         const ProgramReport report = attack(programWith(language, pragma), journal);
         QVERIFY2(!report.trouble, report.trouble ? qPrintable(programErrorText(*report.trouble)) : "");
         QTEST(faultsOf(report), "faults");
-        const QString story = storyOf(report.weaknesses.constFirst()).join(u'\n');
-        QVERIFY2(story.contains("receives NEW: job 1") && story.contains("does not retry, but no job exists"), qPrintable(story));
+        const QString story = storyOf(report.failures().constFirst()).join(u'\n');
+        QVERIFY2(story.contains("Reply: NEW 1") && story.contains("Actual: no job 1"), qPrintable(story));
         QVERIFY2(story.contains(pragma), qPrintable(story)); // It says what to change.
-        QVERIFY(programSummary(report).join(u' ').contains("simulated with a disk model"));
+        QVERIFY(story.contains("(simulated)"));
     }
 
     /// Whoever has everything synced before the answer keeps it, however SQLite is set. Before that, SQLite's order is gone.
@@ -150,6 +148,22 @@ private Q_SLOTS:
         QCOMPARE(faultsOf(report), "power-cut lost, power-cut duplicate, power-cut corrupt");
     }
 
+    /// A power cut can leave every state that a kill can, so the check cannot pass if a kill breaks the program.
+    void doesNotPassIfKillFails()
+    {
+        const ProgramReport report = attack("python3 -S " + kTestPrograms + "samples/wrong-marker-forever.py");
+        QCOMPARE(report.resultOf(ProgramCheck::Kill).status, CheckResult::Status::Failed);
+        QCOMPARE(report.resultOf(ProgramCheck::PowerCut).status, CheckResult::Status::NotRun);
+        QCOMPARE(report.resultOf(ProgramCheck::PowerCut).reason, CheckResult::Reason::Prerequisite);
+    }
+
+    void hintNamesTheMissingJournal()
+    {
+        const ProgramReport report = attack(programWith("py", "PRAGMA journal_mode=MEMORY"));
+        const QString details = checkDetails(report.resultOf(ProgramCheck::PowerCut)).join(u'\n');
+        QVERIFY2(details.contains("PRAGMA journal_mode") && !details.contains("synchronous"), qPrintable(details));
+    }
+
     /// A journal of its own may be what puts the file in order again: the model does not know, and accuses nobody.
     void moreThanSqlitesFiles()
     {
@@ -157,7 +171,7 @@ private Q_SLOTS:
             programWith("py", "PRAGMA synchronous=OFF", "open(sys.argv[1] + '.log', 'a').write('done')"));
         QVERIFY(report.complete && report.power && !report.power->isSupported);
         QCOMPARE(faultsOf(report), "");
-        QVERIFY(programSummary(report).join(u' ').contains("Power cuts were not tested"));
+        QCOMPARE(report.resultOf(ProgramCheck::PowerCut).reason, CheckResult::Reason::NoDiskModel);
     }
 
     /// What is explored is what the program did: all of it on the disk gives its files.
@@ -186,7 +200,7 @@ private Q_SLOTS:
 
     void commandLine()
     {
-        const QString program = programWith("py", "PRAGMA synchronous=OFF");
+        const QString program = programWith("c", "PRAGMA synchronous=OFF");
         const Ended without = retrylabRun({"attack", "--program", program, "--format", "json"});
         QCOMPARE(without.code, 0);
         QVERIFY(!without.out.contains("power_cut"));
@@ -199,8 +213,7 @@ private Q_SLOTS:
         QCOMPARE(lost[u"jobs_left"], 0);
         QVERIFY(with.out.contains("\"power_cut\""));
         const Ended table = retrylabRun({"attack", "--program", program, "--power-cut"});
-        QVERIFY2(table.out.contains("power cut after the reply"), qPrintable(table.out));
-        QCOMPARE(retrylabRun({"attack", "one-commit", "--power-cut"}).code, 2);
+        QVERIFY2(table.out.contains("The power fails after the reply"), qPrintable(table.out));
     }
 };
 

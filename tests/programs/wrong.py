@@ -23,7 +23,7 @@ def answer():
     if old:
         return ("REPLAY", old[1]) if old[0] == payload or fault == "payload-ignored" else ("PAYLOAD_CONFLICT", None)
     if fault == "record-first":
-        db.execute("INSERT INTO requests VALUES(?, ?, ?, 1)", (scope, rid, payload))
+        db.execute("INSERT INTO requests VALUES(?, ?, ?, (SELECT count(*) + 1 FROM jobs))", (scope, rid, payload))
         db.execute("COMMIT")
         db.execute("BEGIN")
     result = db.execute("INSERT INTO jobs(payload) VALUES(?)", (payload,)).lastrowid

@@ -3,10 +3,15 @@
 #include "breakpage/breakform.h"
 #include "breakpage/chaosplot.h"
 #include "breakpage/designbench.h"
+#include "breakpage/searchexplanation.h"
+#include "breakpage/searchheadline.h"
 #include "breakpage/searchoutcomelist.h"
 #include "designcode/codepanel.h"
+#include "explanation/headlinebar.h"
 #include "explanation/storypanel.h"
+#include "explanation/whypanel.h"
 #include "sheet/searchsheets.h"
+#include "widgets/card.h"
 #include "widgets/theme.h"
 
 #include <QEvent>
@@ -35,15 +40,6 @@ Sheet sheetOf(const SearchReport &report, const Experiment &base)
     if (const auto *orders = std::get_if<ScheduleReport>(&report))
         return schedulesSheet(*orders, base);
     return chaosSheet(std::get<ChaosReport>(report), base);
-}
-
-bool isIncomplete(const SearchSession &search)
-{
-    if (!search.report())
-        return false;
-    const auto *attack = std::get_if<AttackReport>(&*search.report());
-    const auto *schedules = std::get_if<ScheduleReport>(&*search.report());
-    return (attack && !attack->isComplete()) || (schedules && !schedules->complete);
 }
 
 QString titleOf(Way way)
@@ -87,13 +83,19 @@ BreakView::BreakView(DesignShelf &shelf, const QString &workerProgram, QWidget *
     columns->setChildrenCollapsible(false);
     columns->setStretchFactor(1, 1);
     columns->setSizes({270, 1090});
-    auto *layout = new QVBoxLayout(this);
-    layout->setContentsMargins(6, 4, 6, 2);
-    layout->addWidget(columns);
+    m_headline = new HeadlineBar;
+    auto *layout = makePageLayout(*this);
+    layout->addWidget(m_headline);
+    layout->addWidget(columns, 1);
 
     m_beside->installEventFilter(this);
     connect(bench, &DesignBench::codeWanted, this, &BreakView::showCode);
     connect(bench, &DesignBench::unfolded, m_form, &BreakForm::setEditing);
+    connect(bench, &DesignBench::unfolded, m_headline, &QWidget::setHidden); // The editor needs the room.
+    connect(bench, &DesignBench::unfolded, this, [this](bool unfolded) {
+        m_isEditing = unfolded;
+        updatePanels();
+    });
     connect(m_form, &BreakForm::changed, this, &BreakView::dropStaleResults);
     connect(m_form, &BreakForm::startRequested, this, &BreakView::start);
     connect(m_form, &BreakForm::cancelRequested, this, [this] { search().cancel(); });
@@ -112,10 +114,11 @@ QWidget *BreakView::makeFindings()
     m_listColumns = new QLabel;
     m_list = new SearchOutcomeList;
     m_plot = new ChaosPlot;
+    m_why = new WhyPanel;
     m_counters->setObjectName(QStringLiteral("chaosCounters"));
     m_counters->setWordWrap(true);
     m_list->setObjectName(QStringLiteral("endings"));
-    m_list->setSizeAdjustPolicy(QAbstractScrollArea::AdjustToContents); // The plot gets the remaining space.
+    m_list->setSizeAdjustPolicy(QAbstractScrollArea::AdjustToContents); // The plot or the explanation gets the remaining space.
     m_plot->setObjectName(QStringLiteral("chaosPlot"));
     m_listColumns->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
     QFont bold = font();
@@ -132,6 +135,7 @@ QWidget *BreakView::makeFindings()
     layout->addWidget(m_counters);
     layout->addWidget(m_list);
     layout->addWidget(m_plot, 1);
+    layout->addWidget(m_why, 1);
     connect(m_list, &QListWidget::currentRowChanged, this, &BreakView::showChosen);
     return findings;
 }
@@ -141,9 +145,13 @@ SearchSession &BreakView::search() const
     return *m_searches[int(m_form->way())];
 }
 
-void BreakView::follow(const Experiment &lab)
+void BreakView::follow(const Experiment &shown, const Experiment &own)
 {
-    m_form->follow(lab);
+    const auto hasQuestion = [](const SearchSession *search) { return search->question().has_value(); };
+    if (m_hasUserSearched && std::ranges::any_of(m_searches, hasQuestion) && (shown != own || own == m_followedOwn))
+        return;
+    m_followedOwn = own;
+    m_form->follow(shown);
 }
 
 QAbstractButton *BreakView::startButton() const
@@ -158,6 +166,7 @@ QWidget *BreakView::choices() const
 
 void BreakView::start()
 {
+    m_hasUserSearched = true;
     if (m_form->way() == Way::Chance)
         m_sinceStart.start();
     search().start(m_form->question(m_form->way()));
@@ -193,6 +202,7 @@ void BreakView::refresh()
     const SearchSession &now = search();
     const bool isChance = m_form->way() == Way::Chance;
     m_form->showState(now);
+    m_headline->showHeadline(searchHeadline(now));
     {
         const QSignalBlocker quiet(m_list);
         m_list->setSearchOutcomes(isChance && !now.report() ? outcomesOf(ChaosReport()) : now.endings());
@@ -210,7 +220,7 @@ void BreakView::refresh()
                                                             : tr("No failures found."),
                            hasAllBeenTried);
     const bool showsTick = hasAllBeenTried && m_list->endings().isEmpty(); // Shown as a large tick.
-    m_list->setMinimumHeight(showsTick ? 9 * m_list->fontMetrics().height() : 0);
+    m_list->setMinimumHeight((showsTick ? 9 : m_list->endings().isEmpty() ? 6 : 0) * m_list->fontMetrics().height());
     showChosen();
 }
 
@@ -244,6 +254,17 @@ void BreakView::showChosen()
                             : std::any_of(endings.begin(), endings.end(), [](const SearchOutcome &e) { return e.isTold(); })
                                 ? tr("Select a failure to see how it happens.")
                                 : tr("No failures to show."));
+    m_why->show(searchExplanation(m_form->way(), one), std::nullopt);
+    updatePanels();
+}
+
+/// The explanation needs room that the code and the editor also use. Without a run to show, it replaces the trace.
+void BreakView::updatePanels()
+{
+    const bool explains = m_form->way() != Way::Chance && !m_isEditing && (!m_code || m_code->isHidden());
+    m_why->setVisible(explains);
+    m_story->setVisible(!explains || std::ranges::any_of(m_list->endings(), &SearchOutcome::isTold));
+    m_answer->refresh(); // Otherwise the trace would have no size until the next pass of the event loop.
 }
 
 void BreakView::showCode(bool wanted)
@@ -258,6 +279,7 @@ void BreakView::showCode(bool wanted)
     if (m_code)
         m_code->setVisible(wanted);
     QSettings().setValue(kCodeSetting, wanted);
+    updatePanels();
     arrange();
 }
 
@@ -278,8 +300,10 @@ void BreakView::arrange()
 
 bool BreakView::eventFilter(QObject *watched, QEvent *event)
 {
-    if (event->type() == QEvent::Resize || event->type() == QEvent::FontChange)
+    if (event->type() == QEvent::Resize || event->type() == QEvent::FontChange) {
+        m_headline->fitToWindow();
         arrange();
+    }
     return PageView::eventFilter(watched, event);
 }
 

@@ -13,9 +13,11 @@ namespace retrylab {
 class BreakForm;
 class ChaosPlot;
 class CodePanel;
+class HeadlineBar;
 class DesignShelf;
 class SearchOutcomeList;
 class StoryPanel;
+class WhyPanel;
 
 /// The page "Break a design": tests a built-in or custom design with real processes, in one of three search modes. Each mode
 /// keeps its result until its parameters change. Cheap to create, because workers start only with a search.
@@ -28,7 +30,8 @@ public:
     /// Stops every search and waits for its workers to exit.
     ~BreakView() override;
 
-    void follow(const Experiment &lab) override;
+    /// Only a change of the user's own settings can discard a search that the user started.
+    void follow(const Experiment &shown, const Experiment &own) override;
     QAbstractButton *startButton() const override;
     QWidget *choices() const override;
     void step(int by) override;
@@ -52,21 +55,27 @@ private:
     void refresh();
     void count();
     void showChosen();
+    void updatePanels();
     void showCode(bool wanted);
     void arrange();
     void writeCode();
     void retranslate();
 
+    HeadlineBar *m_headline = nullptr;
     BreakForm *m_form;
     QList<SearchSession *> m_searches; ///< Indexed by search mode.
     QLabel *m_counters, *m_listTitle, *m_listColumns;
     SearchOutcomeList *m_list;
     ChaosPlot *m_plot;
+    WhyPanel *m_why; ///< Below the list, where the random search has its plot.
     StoryPanel *m_story;
     QSplitter *m_answer, *m_beside; ///< The findings and their trace; those two and the code.
     CodePanel *m_code = nullptr;    ///< Created on first use.
     bool m_arranged = false;        ///< Whether the splitters were last sized with the code visible.
-    QElapsedTimer m_sinceStart;     ///< Times the random search.
+    bool m_isEditing = false;
+    bool m_hasUserSearched = false;
+    Experiment m_followedOwn;   ///< The user's own lab settings when the form last followed the lab.
+    QElapsedTimer m_sinceStart; ///< Times the random search.
 };
 
 } // namespace retrylab

@@ -1,7 +1,9 @@
 #include "breakpage/programwindow.h"
 
+#include "breakpage/checklistview.h"
+#include "files/typedpath.h"
 #include "labfile/scratchfolder.h"
-#include "program/newprogram.h"
+#include "program/programattack.h"
 #include "program/programtext.h"
 #include "widgets/screenreader.h"
 
@@ -12,12 +14,10 @@
 #include <QHBoxLayout>
 #include <QLabel>
 #include <QLineEdit>
-#include <QListWidget>
-#include <QPlainTextEdit>
+#include <QMenu>
 #include <QPushButton>
 #include <QSettings>
-#include <QSignalBlocker>
-#include <QSplitter>
+#include <QShortcut>
 #include <QVBoxLayout>
 
 namespace retrylab {
@@ -39,8 +39,8 @@ const Request kRequest{QStringLiteral("reader-1"), QStringLiteral("request-7"), 
 
 ProgramWindow::ProgramWindow(QWidget *parent)
     : QDialog(parent), m_rights(new QLabel), m_summary(new QLabel), m_command(new QLineEdit), m_choose(new QPushButton),
-      m_new(new QPushButton), m_start(new QPushButton), m_cutsPower(new QCheckBox), m_list(new QListWidget),
-      m_story(new QPlainTextEdit)
+      m_new(new QPushButton), m_start(new QPushButton), m_cutsPower(new QCheckBox), m_newStarter(new QAction(this)),
+      m_newCorrect(new QAction(this)), m_checks(new CheckListView)
 {
     setAttribute(Qt::WA_DeleteOnClose);
     m_command->setObjectName(QStringLiteral("programCommand"));
@@ -50,17 +50,15 @@ ProgramWindow::ProgramWindow(QWidget *parent)
     m_cutsPower->setObjectName(QStringLiteral("cutPower"));
     m_cutsPower->setChecked(true);
     m_start->setObjectName(QStringLiteral("attackProgram"));
-    m_list->setObjectName(QStringLiteral("programWeaknesses"));
-    m_story->setObjectName(QStringLiteral("programStory"));
+    m_newStarter->setObjectName(QStringLiteral("newStarter"));
+    m_newCorrect->setObjectName(QStringLiteral("newCorrectProgram"));
     m_summary->setObjectName(QStringLiteral("programSummary"));
     m_rights->setObjectName(QStringLiteral("programRights"));
     m_choose->setAutoDefault(false);
     m_new->setAutoDefault(false);
     m_start->setDefault(true);
-    m_list->setWordWrap(true);
-    m_list->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    m_list->setResizeMode(QListView::Adjust);
-    m_story->setReadOnly(true);
+    m_new->setMenu(new QMenu(this));
+    m_new->menu()->addActions({m_newStarter, m_newCorrect});
     for (QLabel *label : {m_rights, m_summary}) {
         label->setWordWrap(true);
         label->setTextFormat(Qt::PlainText);
@@ -71,23 +69,19 @@ ProgramWindow::ProgramWindow(QWidget *parent)
     line->addWidget(m_choose);
     line->addWidget(m_new);
     line->addWidget(m_start);
-    auto *found = new QSplitter(Qt::Horizontal);
-    found->addWidget(m_list);
-    found->addWidget(m_story);
-    found->setChildrenCollapsible(false);
-    found->setSizes({320, 440});
     auto *layout = new QVBoxLayout(this);
     layout->addWidget(m_rights);
     layout->addLayout(line);
     layout->addWidget(m_cutsPower);
-    layout->addWidget(found, 1);
+    layout->addWidget(m_checks, 1);
     layout->addWidget(m_summary);
-    resize(780, 460);
+    resize(980, 560);
     connect(m_choose, &QPushButton::clicked, this, &ProgramWindow::choose);
-    connect(m_new, &QPushButton::clicked, this, &ProgramWindow::chooseNew);
+    connect(m_newStarter, &QAction::triggered, this, [this] { chooseNew(ProgramTemplate::Starter); });
+    connect(m_newCorrect, &QAction::triggered, this, [this] { chooseNew(ProgramTemplate::Correct); });
+    connect(new QShortcut(QKeySequence(Qt::Key_F5), this), &QShortcut::activated, m_start, &QPushButton::click);
     connect(m_start, &QPushButton::clicked, this, &ProgramWindow::start);
     connect(m_command, &QLineEdit::textChanged, this, [this] { setWorking(m_isWorking); });
-    connect(m_list, &QListWidget::currentRowChanged, this, &ProgramWindow::showChosen);
     retranslate();
     setWorking(false);
 }
@@ -104,7 +98,7 @@ void ProgramWindow::choose()
         showMessage(command.error().text());
 }
 
-void ProgramWindow::chooseNew()
+void ProgramWindow::chooseNew(ProgramTemplate kind)
 {
     QStringList filters;
     for (const QString &language : programLanguages())
@@ -121,24 +115,29 @@ void ProgramWindow::chooseNew()
         language = programSuffix(one) == suffix ? one : language;
     if (programSuffix(language) != suffix)
         path += u'.' + programSuffix(language);
-    makeNew(language, path);
+    makeNew(language, path, kind);
 }
 
-void ProgramWindow::makeNew(const QString &language, const QString &path)
+void ProgramWindow::makeNew(const QString &language, const QString &path, ProgramTemplate kind)
 {
-    m_task.queueAlways([this, language, path](const BackgroundTask::Context &context) {
-        const auto made = makeProgram(language, path);
+    m_task.queueAlways([this, language, path, kind](const BackgroundTask::Context &context) {
+        const auto made = makeProgram(language, path, kind);
         const auto command = made ? ProgramCommand::fromFile(path) : made.error();
-        context.post([this, language, path, made, command] {
+        context.post([this, language, path, kind, made, command] {
             if (!made)
                 return showMessage(made.error().text());
             const QFileInfo source(path);
             const QString built = source.absolutePath() + u'/' + source.completeBaseName();
             m_command->setText(command ? command->text() : ProgramCommand{{built}}.text());
             m_command->setFocus();
-            showMessage(language == u"c" ? tr("%1 is a correct implementation. Compile it first: %2")
-                                               .arg(source.fileName(), QStringLiteral("cc %1 -lsqlite3 -o %2").arg(path, built))
-                                         : tr("%1 is a correct implementation. Edit it, then test it.").arg(source.fileName()));
+            QString message = (kind == ProgramTemplate::Starter
+                                   ? tr("%1 is not safe to retry yet. Test it, then fix the first check that fails.")
+                                   : tr("%1 is a correct implementation. Edit it, then test it."))
+                                  .arg(source.fileName());
+            if (language == u"c")
+                message += u' ' + tr("Compile it first: %1")
+                                      .arg(QStringLiteral("cc %1 -lsqlite3 -o %2").arg(shellWord(path), shellWord(built)));
+            showMessage(message);
         });
     });
 }
@@ -155,24 +154,15 @@ void ProgramWindow::start()
         showMessage(command.error().text());
         return;
     }
-    m_failures.clear();
     m_report.reset();
-    m_runs = 0;
-    QSettings().setValue(kSetting, m_command->text());
+    m_testedCommand = m_command->text();
+    QSettings().setValue(kSetting, m_testedCommand);
     setWorking(true);
-    showList();
+    m_checks->clearResults();
+    showSummary();
     m_task.restart([this, command = *command, cutsPower = m_cutsPower->isChecked()](const BackgroundTask::Context &context) {
-        const auto found = [this, context](const ProgramFailure &failure) {
-            context.post([this, failure] {
-                m_failures.append(failure);
-                showList();
-            });
-        };
-        const auto progressed = [this, context](int runs) {
-            context.post([this, runs] {
-                m_runs = runs;
-                showSummary();
-            });
+        const auto checked = [this, context](const CheckResult &result) {
+            context.post([this, result] { m_checks->addResult(result); });
         };
         const ScratchFolder folder;
         const auto report = attackProgram({.command = command,
@@ -180,8 +170,7 @@ void ProgramWindow::start()
                                            .folder = folder.path(),
                                            .cutsPower = cutsPower,
                                            .stop = context.stopToken(),
-                                           .found = found,
-                                           .progressed = progressed});
+                                           .checked = checked});
         context.post([this, report] { take(report); });
     });
 }
@@ -189,59 +178,37 @@ void ProgramWindow::start()
 void ProgramWindow::take(const ProgramReport &report)
 {
     m_report = report;
-    m_failures = report.weaknesses;
-    showList();
+    for (const CheckResult &result : report.checks)
+        m_checks->addResult(result);
     setWorking(false);
-    if (m_failures.isEmpty())
-        m_command->setFocus(); // The list is empty, and the command may need fixing.
+    showSummary();
+    if (report.trouble)
+        m_command->setFocus(); // The command may need fixing.
 }
 
 void ProgramWindow::setWorking(bool working)
 {
     m_isWorking = working;
-    m_start->setText(working ? tr("Cancel") : tr("Test it"));
+    m_start->setText(working                                            ? tr("Cancel")
+                     : m_report && m_command->text() == m_testedCommand ? tr("Test again")
+                                                                        : tr("Test it"));
     m_start->setEnabled(working || !m_command->text().trimmed().isEmpty());
     m_command->setEnabled(!working);
     for (QWidget *other : std::initializer_list<QWidget *>{m_choose, m_new, m_cutsPower})
         other->setEnabled(!working);
 }
 
-void ProgramWindow::showList()
-{
-    const int before = m_list->currentRow();
-    {
-        const QSignalBlocker quiet(m_list);
-        m_list->clear();
-        for (const ProgramFailure &one : std::as_const(m_failures)) {
-            QString text = programFaultWord(one.fault);
-            if (one.source)
-                text += QStringLiteral(" · %1:%2").arg(QFileInfo(one.source->file).fileName()).arg(one.source->line);
-            text += u'\n' + programAttemptLabel(one);
-            m_list->addItem(text);
-        }
-        m_list->setCurrentRow(before >= 0 && before < m_list->count() ? before : m_list->count() > 0 ? 0 : -1);
-    }
-    showChosen();
-    showSummary();
-}
-
 void ProgramWindow::showSummary()
 {
     if (!m_report)
-        m_summary->setText(m_isWorking ? tr("Failures appear here as they are found… Runs so far: %1").arg(m_runs) : QString());
+        m_summary->setText(m_isWorking ? tr("Testing…") : QString());
     else if (m_report->error)
         showMessage(m_report->error->text());
     else if (m_report->trouble)
         showMessage(programErrorText(*m_report->trouble));
     else
-        showMessage((m_report->complete && m_failures.isEmpty() ? QStringLiteral("✓ ") : QString()) +
+        showMessage((m_report->complete && m_report->failures().isEmpty() ? QStringLiteral("✓ ") : QString()) +
                     programSummary(*m_report).join(QStringLiteral("\n• "))); // The verdict and the evidence for it.
-}
-
-void ProgramWindow::showChosen()
-{
-    const int row = m_list->currentRow();
-    m_story->setPlainText(row >= 0 && row < m_failures.size() ? storyOf(m_failures[row]).join(u'\n') : QString());
 }
 
 void ProgramWindow::showMessage(const QString &text)
@@ -269,15 +236,15 @@ void ProgramWindow::retranslate()
     m_command->setToolTip(tr("The command that starts your program, without FILE and the arguments after it"));
     m_choose->setText(tr("Choose…"));
     m_choose->setToolTip(tr("Choose an executable or a source file"));
-    m_new->setText(tr("New program…"));
-    m_new->setToolTip(tr("Create a correct program to use as a starting point"));
+    m_new->setText(tr("New program"));
+    m_new->setToolTip(tr("Create a program to use as a starting point"));
+    m_newStarter->setText(tr("Starter for homework, without deduplication…"));
+    m_newCorrect->setText(tr("Correct example…"));
     m_cutsPower->setText(tr("Test power cuts"));
     m_cutsPower->setToolTip(tr("Simulate power cuts: data written without an fsync may be missing after the restart"));
-    m_start->setToolTip(tr("Kill the program before each file change and retry; also run two instances concurrently"));
-    m_list->setAccessibleName(tr("Failures"));
-    m_story->setAccessibleName(tr("How it happens"));
+    m_start->setToolTip(tr("Run all checks on the program as it is now (F5)"));
     setWorking(m_isWorking);
-    showList();
+    showSummary();
 }
 
 } // namespace retrylab

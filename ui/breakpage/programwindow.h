@@ -1,21 +1,23 @@
 #pragma once
 
-#include "program/programattack.h"
+#include "program/newprogram.h"
+#include "program/programreport.h"
 #include "run/backgroundtask.h"
 
 #include <QDialog>
 
+class QAction;
 class QCheckBox;
 class QLabel;
 class QLineEdit;
-class QListWidget;
-class QPlainTextEdit;
 class QPushButton;
 
 namespace retrylab {
 
-/// Tests the user's own program, and lists each failure with its trace as soon as it is found. Not modal. Closing the dialog
-/// deletes it and terminates the program.
+class CheckListView;
+
+/// Tests the user's own program, and shows the result of each check as soon as it is known. Not modal. Closing the dialog deletes
+/// it and terminates the program.
 class ProgramWindow : public QDialog
 {
     Q_OBJECT
@@ -27,14 +29,12 @@ protected:
 
 private:
     void choose();
-    void chooseNew();
-    void makeNew(const QString &language, const QString &path);
+    void chooseNew(ProgramTemplate kind);
+    void makeNew(const QString &language, const QString &path, ProgramTemplate kind);
     void start();
     void take(const ProgramReport &report);
     void setWorking(bool working);
-    void showList();
     void showSummary();
-    void showChosen();
     void showMessage(const QString &text);
     void retranslate();
 
@@ -42,12 +42,11 @@ private:
     QLineEdit *m_command;
     QPushButton *m_choose, *m_new, *m_start;
     QCheckBox *m_cutsPower;
-    QListWidget *m_list;
-    QPlainTextEdit *m_story;
-    QList<ProgramFailure> m_failures;
+    QAction *m_newStarter, *m_newCorrect;
+    CheckListView *m_checks;
     std::optional<ProgramReport> m_report;
     bool m_isWorking = false;
-    int m_runs = 0;                                   ///< Runs of the program in the current test.
+    QString m_testedCommand;
     BackgroundTask m_task{QStringLiteral("program")}; ///< Its destructor stops the test and waits for the program to exit.
 };
 

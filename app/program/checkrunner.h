@@ -1,0 +1,42 @@
+#pragma once
+
+#include "program/historyplanner.h"
+#include "program/programreport.h"
+
+#include <deque>
+
+namespace retrylab {
+
+/// Runs the histories of a check on several threads, then shrinks and explains the failures.
+class CheckRunner
+{
+public:
+    struct Setup
+    {
+        FolderState empty; ///< The new database.
+        bool canWait = false;
+        bool isPython = false; ///< Source lines can be found by aborting the program.
+        std::stop_token stop = {};
+    };
+    /// One thread runs in each workspace.
+    CheckRunner(std::deque<ProgramWorkspace> &workspaces, StepCache &cache, Setup setup);
+
+    Result<CheckResult> run(ProgramCheck check, const QList<PlannedHistory> &histories);
+    /// After a hang, further checks would only spend their time on the same timeout.
+    bool hasSeenHang() const { return m_hasSeenHang; }
+
+private:
+    HistoryRunner runnerIn(ProgramWorkspace &workspace, StepCache &cache) const;
+    Result<std::vector<HistoryResult>> runAll(const QList<PlannedHistory> &histories);
+    bool isReproducible(const ProgramHistory &history);
+    HistoryResult shrink(ProgramHistory history, HistoryResult result);
+    void addSourceLines(QList<ExecutedStep> &steps);
+
+    std::deque<ProgramWorkspace> &m_workspaces;
+    StepCache &m_cache;
+    Setup m_setup;
+    std::size_t m_threads;
+    bool m_hasSeenHang = false;
+};
+
+} // namespace retrylab

@@ -1,0 +1,313 @@
+#include "program/failuretext.h"
+
+#include "design/verdict.h"
+#include "i18n/contexts.h"
+#include "i18n/language.h"
+#include "lessons/lessonreader.h"
+#include "platform/death.h"
+
+#include <QFileInfo>
+
+#include <algorithm>
+
+namespace retrylab {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+std::optional<Verdict> verdictOf(ProgramFault fault)
+{
+    switch (fault) {
+    case ProgramFault::Duplicate: return Verdict::Duplicate;
+    case ProgramFault::Lost: return Verdict::Lost;
+    case ProgramFault::Half: return Verdict::Half;
+    case ProgramFault::NotApplied: return Verdict::Nothing;
+    case ProgramFault::Corrupt: return Verdict::Corrupt;
+    case ProgramFault::WrongJob:
+    case ProgramFault::WrongAnswer:
+    case ProgramFault::NoAnswer: break;
+    }
+    return std::nullopt;
+}
+
+QString quotedText(const QString &text)
+{
+    constexpr qsizetype kLongest = 60, kKept = 16; // Long texts in a history differ at their end.
+    if (text.size() > kLongest)
+        return ProgramText::tr("“%1…%2” (%3 characters)")
+            .arg(inOneLine(text.first(kKept)), inOneLine(text.last(kKept)), QString::number(text.size()));
+    return u'“' + inOneLine(text) + u'”';
+}
+
+QString requestText(const Request &request)
+{
+    return u"(%1, %2, %3)"_s.arg(quotedText(request.scope), quotedText(request.rid), quotedText(request.payload));
+}
+
+/// As the program prints it.
+QString replyText(const std::optional<Reply> &reply)
+{
+    if (!reply)
+        return ProgramText::tr("no reply");
+    return replyWord(reply->kind) + (reply->result ? u' ' + QString::number(*reply->result) : QString());
+}
+
+QString jobsText(const requestfile::Contents &contents)
+{
+    constexpr int kMaxShown = 6;
+    if (!contents.intact)
+        return ProgramText::tr("Jobs: unreadable");
+    QStringList jobs;
+    for (auto one = contents.jobs.cbegin(); one != contents.jobs.cend(); ++one)
+        jobs << QString::number(one.key()) + u' ' + quotedText(one.value());
+    if (jobs.size() > kMaxShown)
+        jobs = QStringList{u"…"_s} + jobs.last(kMaxShown);
+    return jobs.isEmpty() ? ProgramText::tr("Jobs: none") : ProgramText::tr("Jobs: %1").arg(jobs.join(u", "_s));
+}
+
+/// The end of a program's output, without blank lines.
+QStringList lastLines(const QByteArray &output, qsizetype count)
+{
+    QStringList lines = QString::fromUtf8(output.right(16 << 10)).split(u'\n');
+    lines.removeIf([](const QString &line) { return line.trimmed().isEmpty(); });
+    lines = lines.last(std::min(count, lines.size()));
+    for (QString &line : lines)
+        line = inOneLine(line);
+    return lines;
+}
+
+QStringList powerCutLines(const PowerCutFinding &cut)
+{
+    const auto &[trace, story] = cut.loss;
+    const bool isSynced = std::ranges::any_of(trace.ops, [](const FileOp &op) { return op.kind == FileOpKind::Sync; });
+    const bool usesWal = std::ranges::any_of(trace.ops, [](const FileOp &op) { return op.role == FileRole::Wal; });
+    const bool usesJournal = std::ranges::any_of(trace.ops, [](const FileOp &op) { return op.role == FileRole::Journal; });
+    QStringList lines{cut.reply ? ProgramText::tr("The power fails after the reply (simulated).")
+                                : ProgramText::tr("The power fails before the reply (simulated)."),
+                      storySummary(trace, story)};
+    if (!isSynced) {
+        lines << ProgramText::tr(
+            "The program never calls fsync, so its changes are not durable. SQLite skips fsync with PRAGMA synchronous=OFF.");
+    } else if (cut.reply && usesWal) {
+        lines << ProgramText::tr(
+            "The program replies before its last changes are durable. In WAL mode, PRAGMA synchronous=NORMAL defers the fsync.");
+    } else if (!usesWal && !usesJournal) {
+        lines << ProgramText::tr(
+            "The program writes no journal file, so SQLite cannot roll back a partial commit. Check PRAGMA journal_mode.");
+    } else {
+        lines << ProgramText::tr("A kill cannot leave this state; only writes that were not yet synced can. Check that every "
+                                 "transaction runs with PRAGMA synchronous=FULL.");
+    }
+    return lines;
+}
+
+QStringList faultLines(const ExecutedStep &executed)
+{
+    const StepResult &result = executed.result;
+    switch (executed.step.kind) {
+    case ProgramStep::Kind::Send:
+    case ProgramStep::Kind::Wait: break;
+    case ProgramStep::Kind::Kill:
+        if (result.op)
+            return {ProgramText::tr("The process is killed before this operation: %1.").arg(fileOpLabel(*result.op))};
+        return {result.call ? ProgramText::tr("The process is killed.")
+                            : ProgramText::tr("The process finishes, but its reply is lost.")};
+    case ProgramStep::Kind::WriteError:
+        return {result.op ? ProgramText::tr("This operation fails because the disk is full: %1.").arg(fileOpLabel(*result.op))
+                          : ProgramText::tr("A write fails because the disk is full.")};
+    case ProgramStep::Kind::FullDisk: return {ProgramText::tr("Every write fails because the disk is full.")};
+    case ProgramStep::Kind::Race:
+        return {result.op ? ProgramText::tr("The process holds no file lock, and is paused before this operation: %1.")
+                                .arg(fileOpLabel(*result.op))
+                          : ProgramText::tr("The process is paused just before it requests a lock.")};
+    case ProgramStep::Kind::SlowRace:
+        return {result.op ? ProgramText::tr("The process holds no file lock, and stalls for an hour before this operation: %1.")
+                                .arg(fileOpLabel(*result.op))
+                          : ProgramText::tr("The process stalls for an hour just before it requests a lock.")};
+    case ProgramStep::Kind::PowerCut: return powerCutLines(*executed.step.cut);
+    }
+    return {};
+}
+
+QString runText(const ProgramRun &run)
+{
+    const QStringList output = run.exchange.reply ? QStringList() : lastLines(run.end.output, 1);
+    return output.isEmpty() ? replyText(run.exchange.reply)
+                            : ProgramText::tr("no final reply (output: %1)").arg(quotedText(output[0]));
+}
+
+/// The first line introduces the step, and the others are its details.
+QStringList stepLines(const ExecutedStep &executed)
+{
+    const auto &[step, before, result, source] = executed;
+    if (step.kind == ProgramStep::Kind::Wait)
+        return {step.point == 1 ? ProgramText::tr("An hour passes.") : ProgramText::tr("%1 hours pass.").arg(step.point)};
+    QStringList lines{ProgramText::tr("Request %1").arg(requestText(step.request))};
+    lines += faultLines(executed);
+    if (source)
+        lines << u"%1:%2: %3"_s.arg(inOneLine(QFileInfo(source->file).fileName()), QString::number(source->line),
+                                    inOneLine(source->text));
+    if (step.isRace()) {
+        lines << ProgramText::tr("Meanwhile, a second process handles %1").arg(requestText(step.rival))
+              << ProgramText::tr("The second process replies: %1").arg(runText(result.runs.constFirst()))
+              << ProgramText::tr("The first process resumes and replies: %1").arg(runText(result.runs.constLast()));
+    } else if (step.kind == ProgramStep::Kind::Send && !result.runs.constFirst().endedByItself()) {
+        lines << ProgramText::tr("The program does not finish, and the client times out.");
+    } else if (step.kind != ProgramStep::Kind::Kill || result.runs.constFirst().exchange.reply) {
+        const ProgramRun &run = result.runs.constFirst();
+        const bool isSilent = !run.exchange.reply && run.end.output.trimmed().isEmpty();
+        lines << (isSilent ? ProgramText::tr("Reply: none") : ProgramText::tr("Reply: %1").arg(runText(run)));
+    }
+    return lines << jobsText(result.contents);
+}
+
+/// From the last step that has any.
+QStringList errorOutputOf(const ProgramFailure &failure)
+{
+    constexpr int kMaxLines = 12;
+    for (auto one = failure.steps.crbegin(); one != failure.steps.crend(); ++one) {
+        for (const ProgramRun &run : one->result.runs) {
+            if (QStringList lines = lastLines(run.end.errorOutput, kMaxLines); !lines.isEmpty())
+                return lines;
+        }
+    }
+    return {};
+}
+
+QString wrongReplyText(const Violation &violation, const StepResult &result)
+{
+    using Expected = Violation::Expected;
+    const Exchange exchange = violation.exchange.value_or(Exchange());
+    const Reply reply = exchange.reply.value_or(Reply());
+    QString text = replyText(reply);
+    if (reply.acknowledges() && (violation.expected == Expected::New || violation.expected == Expected::NewOrReplay) &&
+        (reply.kind == ReplyKind::New || violation.fault == ProgramFault::Lost))
+        text = ProgramText::tr("%1, which is not this request’s job").arg(text);
+    if (result.runs.size() == 1)
+        return text;
+    const Exchange &first = result.runs.constLast().exchange;
+    const bool isFirst = first.request == exchange.request && first.reply == reply;
+    return (isFirst ? ProgramText::tr("%1 (first process)") : ProgramText::tr("%1 (second process)")).arg(text);
+}
+
+QString lessonTitle(const QString &id)
+{
+    const auto lesson = readLesson(builtInLessons() + u'/' + id);
+    return lesson ? lesson->proseIn(Language::current()).title : id;
+}
+
+} // namespace
+
+QString programFaultId(ProgramFault fault)
+{
+    const auto verdict = verdictOf(fault);
+    return verdict                              ? verdictId(*verdict)
+           : fault == ProgramFault::WrongAnswer ? u"wrong-answer"_s
+           : fault == ProgramFault::WrongJob    ? u"wrong-job"_s
+                                                : u"no-answer"_s;
+}
+
+QString programFaultWord(ProgramFault fault)
+{
+    switch (fault) {
+    case ProgramFault::Duplicate: return ProgramText::tr("duplicate job");
+    case ProgramFault::Lost: return ProgramText::tr("lost job");
+    case ProgramFault::Half: return ProgramText::tr("blocked by a record without a job");
+    case ProgramFault::NotApplied: return ProgramText::tr("request never completes");
+    case ProgramFault::Corrupt: return ProgramText::tr("corrupt database");
+    case ProgramFault::WrongAnswer: return ProgramText::tr("wrong reply");
+    case ProgramFault::NoAnswer: return ProgramText::tr("no reply");
+    case ProgramFault::WrongJob: return ProgramText::tr("wrong payload in the job");
+    }
+    return {};
+}
+
+QString expectedText(const ProgramFailure &failure)
+{
+    const Violation &violation = failure.violation;
+    switch (violation.expected) {
+    case Violation::Expected::New: return ProgramText::tr("NEW with the ID of a new job");
+    case Violation::Expected::Replay: return replyText(Reply{ReplyKind::Replay, violation.job, {}});
+    case Violation::Expected::NewOrReplay: return ProgramText::tr("NEW or REPLAY with the ID of this request’s job");
+    case Violation::Expected::Conflict: return replyWord(ReplyKind::PayloadConflict);
+    case Violation::Expected::Job:
+        return ProgramText::tr("job %1 with payload %2, as acknowledged").arg(violation.job).arg(quotedText(violation.payload));
+    case Violation::Expected::NoSuchJob: return ProgramText::tr("at most one job per key, with the request’s payload");
+    case Violation::Expected::Readable: return ProgramText::tr("a readable database");
+    }
+    return {};
+}
+
+QString actualText(const ProgramFailure &failure)
+{
+    const Violation &violation = failure.violation;
+    const StepResult &last = failure.steps.constLast().result;
+    if (violation.exchange && !violation.exchange->reply) {
+        const ProgramRun &run = last.runs.constFirst();
+        return run.endedByItself() && !run.end.output.trimmed().isEmpty() ? runText(run) : endText(run.end);
+    }
+    if (violation.exchange)
+        return wrongReplyText(violation, last);
+    if (violation.expected == Violation::Expected::Readable)
+        return ProgramText::tr("SQLite cannot read the jobs table, or its integrity check fails");
+    if (!last.contents.jobs.contains(violation.job))
+        return ProgramText::tr("no job %1").arg(violation.job);
+    const QString payload = quotedText(last.contents.jobs[violation.job]);
+    return (violation.expected == Violation::Expected::Job
+                ? ProgramText::tr("job %1 with payload %2")
+                : ProgramText::tr("job %1 with payload %2, which no reply accounts for"))
+        .arg(QString::number(violation.job), payload);
+}
+
+QStringList storyOf(const ProgramFailure &failure)
+{
+    QStringList lines;
+    for (qsizetype i = 0; i < failure.steps.size(); ++i) {
+        QString prefix = QString::number(i + 1) + u". "_s;
+        for (const QString &line : stepLines(failure.steps[i])) {
+            lines << prefix + line;
+            prefix.fill(u' ');
+        }
+    }
+    lines << ProgramText::tr("Expected: %1").arg(expectedText(failure)) << ProgramText::tr("Actual: %1").arg(actualText(failure));
+    if (failure.check == ProgramCheck::SimilarKeys && failure.steps.size() == 2)
+        lines << ProgramText::tr("These are two different keys. Compare the scope and the request ID separately and exactly.");
+    if (const ProgramStep &last = failure.steps.constLast().step;
+        last.isRace() && last.rival == last.request &&
+        failure.violation.exchange.value_or(Exchange()).reply.value_or(Reply()).kind == ReplyKind::PayloadConflict)
+        lines << ProgramText::tr("A busy database is not a conflict. Exit without a final reply, and the client will retry.");
+    if (const QStringList errors = errorOutputOf(failure); !errors.isEmpty()) {
+        lines << ProgramText::tr("Error output:");
+        for (const QString &line : errors)
+            lines << u"   "_s + line;
+    }
+    return lines << ProgramText::tr("See the lesson “%1”.").arg(lessonTitle(failure.lesson()));
+}
+
+QString endText(const ProgramEnd &end)
+{
+    using Reason = ProgramEnd::Reason;
+    switch (end.reason) {
+    case Reason::Exited:
+        return end.code == 0 ? ProgramText::tr("The program exited without replying.")
+                             : ProgramText::tr("The program exited with code %1 without replying.").arg(end.code);
+    case Reason::Signal: return ProgramText::tr("The program crashed (%1).").arg(deathText(end.code));
+    case Reason::IdleTimeout:
+        return end.listens
+                   ? ProgramText::tr(
+                         "The program is a server listening for connections. To be tested, it must handle one request and exit.")
+                   : ProgramText::tr("The program timed out after %1 s of inactivity.").arg(end.code);
+    case Reason::TotalTimeout: return ProgramText::tr("The program timed out: it was still running after %1 s.").arg(end.code);
+    case Reason::WroteTooMuch: return ProgramText::tr("The program wrote too much data for a single request.");
+    case Reason::TooMuchOutput: return ProgramText::tr("The program printed too much output for a single request.");
+    case Reason::TooManyProcesses: return ProgramText::tr("The program started too many processes.");
+    case Reason::WrongArchitecture:
+        return ProgramText::tr("The program was built for a different architecture than Retry Lab (32-bit, for example).");
+    case Reason::Killed:
+    case Reason::Stopped: return ProgramText::tr("The program was stopped.");
+    }
+    return {};
+}
+
+} // namespace retrylab

@@ -1,0 +1,110 @@
+#include "program/programsheet.h"
+
+#include "i18n/contexts.h"
+#include "labfile/sqlitefile.h"
+#include "program/failuretext.h"
+#include "program/programtext.h"
+
+namespace retrylab {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+QVariantList failureRow(const ProgramFailure &failure)
+{
+    const ExecutedStep &cause = failure.cause(), &last = failure.steps.constLast();
+    // What the fault left, or what the last request found.
+    const bool isAfterCause = cause.step.isFault() && !cause.step.isRace();
+    const requestfile::Contents left = isAfterCause               ? cause.result.contents
+                                       : failure.steps.size() > 1 ? failure.steps[failure.steps.size() - 2].result.contents
+                                                                  : requestfile::Contents{true};
+    const requestfile::Contents &end = last.result.contents;
+    const auto count = [&failure](const requestfile::Contents &contents, qint64 rows) {
+        return contents.intact || failure.check != ProgramCheck::PowerCut ? QVariant(rows) : QVariant();
+    };
+    const auto &op = cause.result.op;
+    const auto &reply = last.result.runs.constLast().exchange.reply;
+    const auto &source = cause.source ? cause.source : last.source;
+    return {programCheckId(failure.check),
+            op ? QVariant(fileOpId(op->kind) + u'-' + fileRoleId(op->role)) : QVariant(),
+            failure.occurrences > 0 ? QVariant(failure.occurrences) : QVariant(),
+            source ? QVariant(source->file) : QVariant(),
+            source ? QVariant(source->line) : QVariant(),
+            count(left, left.jobs.size()),
+            count(left, left.records),
+            reply ? QVariant(replyWord(reply->kind)) : QVariant(),
+            count(end, end.jobs.size()),
+            count(end, end.records),
+            programFaultId(failure.violation.fault)};
+}
+
+QVariantList checkFacts(const ProgramReport &report)
+{
+    QVariantList all;
+    for (const CheckResult &result : report.checks) {
+        QVariantMap facts{{u"id"_s, programCheckId(result.check)},
+                          {u"status"_s, checkStatusId(result.status)},
+                          {u"histories"_s, result.histories},
+                          {u"details"_s, checkDetails(result).join(u'\n')}};
+        if (!result.failures.isEmpty())
+            facts.insert(u"lesson"_s, result.failures.constFirst().lesson());
+        all << facts;
+    }
+    return all;
+}
+
+} // namespace
+
+Sheet checkSheet(const ProgramReport &report)
+{
+    Sheet sheet;
+    sheet.name = u"attack program"_s;
+    sheet.columns = {
+        {u"status"_s, ProgramText::tr("result")}, {u"id"_s, ProgramText::tr("check")}, {u"title"_s, ProgramText::tr("property")}};
+    QStringList reasons;
+    QHash<QString, QStringList> checksByReason;
+    for (const CheckResult &result : report.checks) {
+        const QString id = programCheckId(result.check), title = programCheckTitle(result.check);
+        sheet.rows.append({checkStatusText(result.status), id, title});
+        const QString details = checkDetails(result).join(u'\n');
+        if (result.status == CheckResult::Status::Failed)
+            sheet.notes << u"✗ %1: %2\n%3"_s.arg(id, title, details);
+        if (result.status == CheckResult::Status::NotRun) {
+            reasons << details;
+            checksByReason[details] << id;
+        }
+    }
+    reasons.removeDuplicates();
+    for (const QString &reason : std::as_const(reasons))
+        sheet.notes << ProgramText::tr("Not run: %1. %2").arg(checksByReason[reason].join(u", "_s), reason);
+    sheet.notes << programSummary(report);
+    return sheet;
+}
+
+Sheet failureSheet(const ProgramReport &report, const ProgramCommand &command)
+{
+    Sheet sheet;
+    sheet.name = u"attack program"_s;
+    for (const QString &key : u"attack before moments file line jobs_left records_left answer jobs records verdict"_s.split(u' '))
+        sheet.columns.append({key, {}, Sheet::For::Machines});
+    for (const ProgramFailure &failure : report.failures())
+        sheet.rows.append(failureRow(failure));
+    sheet.facts = {{u"program"_s, command.text()},      {u"moments"_s, report.killPoints}, {u"states"_s, report.states},
+                   {u"orders"_s, report.interleavings}, {u"runs"_s, report.runs},          {u"complete"_s, report.complete},
+                   {u"sqlite"_s, sqliteVersion()},      {u"checks"_s, checkFacts(report)}};
+    if (report.withoutRecords) {
+        sheet.facts[u"without_records"_s] = QVariantMap{{u"answer"_s, replyWord(report.withoutRecords->kind)},
+                                                        {u"jobs"_s, report.afterRecords.jobs},
+                                                        {u"records"_s, report.afterRecords.records}};
+    }
+    if (report.power) {
+        sheet.facts[u"power_cut"_s] = QVariantMap{{u"tried"_s, report.power->isSupported},
+                                                  {u"moments"_s, report.power->cutPoints},
+                                                  {u"disk_states"_s, report.power->states},
+                                                  {u"may_undo_last"_s, report.power->mayUndo}};
+    }
+    return sheet;
+}
+
+} // namespace retrylab

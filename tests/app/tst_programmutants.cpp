@@ -1,0 +1,125 @@
+#include "files/atomicwrite.h"
+#include "support/labtest.h"
+#include "support/programtest.h"
+
+#include <QDir>
+#include <QJsonArray>
+#include <QJsonDocument>
+#include <QJsonObject>
+
+#include <thread>
+
+using namespace retrylab;
+
+/// Mutation testing of the program checker. tests/programs/mutants.json edits three correct programs; each entry names the first
+/// check that must fail, or none if the edit preserves correctness. RETRYLAB_LOAD=N runs everything beside N busy threads.
+class TestProgramMutants : public QObject
+{
+    Q_OBJECT
+
+    QTemporaryDir m_folder;
+    std::vector<std::jthread> m_load;
+
+    static std::vector<std::jthread> busyThreads(int count)
+    {
+        std::vector<std::jthread> threads;
+        threads.reserve(count);
+        for (int i = 0; i < count; ++i) {
+            threads.emplace_back([](const std::stop_token &stop) {
+                while (!stop.stop_requested()) {}
+            });
+        }
+        return threads;
+    }
+    static QByteArray contentsOf(const QString &path)
+    {
+        QFile file(path);
+        return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
+    }
+    /// Returns the command.
+    QString build(const QString &program, const QJsonArray &edits) const
+    {
+        QString source = QString::fromUtf8(contentsOf((program == "submit.py" ? kProgramTemplates : kTestPrograms) + program));
+        for (const auto &edit : edits) {
+            const QString before = edit[0].toString();
+            if (source.count(before) != 1)
+                qFatal("%s must occur once in %s", qPrintable(before), qPrintable(program));
+            source.replace(before, edit[1].toString());
+        }
+        const QString path = m_folder.filePath(program);
+        if (!writeWhole(path, source.toUtf8()))
+            qFatal("cannot write %s", qPrintable(path));
+        if (program.endsWith(".py"))
+            return "python3 -S " + path;
+        compileWithSqlite(path, path + ".out");
+        return path + ".out";
+    }
+    static void verify(const ProgramReport &report, const QString &check)
+    {
+        const QList<ProgramFailure> failures = report.failures();
+        const QString first = failures.isEmpty() ? QString() : programCheckId(failures.constFirst().check);
+        QVERIFY2(first == check, qPrintable(first + u'\n' + problemsOf(report)));
+        if (check.isEmpty()) {
+            QVERIFY2(report.complete, qPrintable(problemsOf(report)));
+            QCOMPARE(report.resultOf(ProgramCheck::Random).status, CheckResult::Status::Passed); // Requires all earlier checks.
+            QCOMPARE(report.resultOf(ProgramCheck::SlowWorker).status, CheckResult::Status::Passed);
+        }
+    }
+
+private Q_SLOTS:
+    void initTestCase() { m_load = busyThreads(qEnvironmentVariableIntValue("RETRYLAB_LOAD")); }
+    void init() { failOnWarnings(); }
+
+    void mutants_data()
+    {
+        QTest::addColumn<QJsonObject>("mutant");
+        int wrong = 0;
+        for (const auto &value : QJsonDocument::fromJson(contentsOf(kTestPrograms + "mutants.json")).array()) {
+            const QJsonObject mutant = value.toObject();
+            QTest::newRow(qPrintable(mutant["program"].toString() + ": " + mutant["name"].toString())) << mutant;
+            wrong += !mutant["fails"].toString().isEmpty();
+        }
+        QVERIFY(wrong >= 40);
+    }
+    void mutants()
+    {
+        QFETCH(const QJsonObject, mutant);
+        ProgramAttackOptions options;
+        options.cutsPower = true;
+        verify(testUntilFailure(build(mutant["program"].toString(), mutant["edits"].toArray()), options),
+               mutant["fails"].toString());
+    }
+
+    void correctProgramPassesUnderLoad()
+    {
+        const QString command = build("lease.c", {});
+        const auto load = busyThreads(4);
+        verify(testProgram(command), {});
+    }
+
+    void samples_data()
+    {
+        QTest::addColumn<QString>("check");
+        const QHash<QString, QString> firstFailure{
+            {"concatenated-key", "similar-keys"}, {"dedup-by-payload", "other-id"},   {"deletes-on-conflict", "other-payload"},
+            {"id-off-by-one", "first"},           {"ignores-rid", "other-id"},        {"lease-unfenced", "slow-worker"},
+            {"lock-file-waits", "kill"},          {"marker-forever", "kill"},         {"race-skips-payload", "race-payload"},
+            {"replay-max-id", "other-id"},        {"sql-formatting", "special-text"}, {"swallows-commit", "full-disk"}};
+        for (const QString &file : QDir(kTestPrograms + "samples").entryList(QDir::Files))
+            QTest::newRow(qPrintable(file)) << (file.startsWith("right-") ? "" : firstFailure.value(file.mid(6).chopped(3), "?"));
+    }
+    void samples()
+    {
+        QFETCH(QString, check);
+        const QString file = QTest::currentDataTag();
+        ProgramAttackOptions options;
+        if (file.contains("json"))
+            options.request = {"reader-1", "request-7", R"({"a":1})"};
+        if (file.contains("lock-file"))
+            options.timeoutMs = 4000;
+        verify(testUntilFailure("python3 -S " + kTestPrograms + "samples/" + file, options), check);
+    }
+};
+
+RETRYLAB_TEST(TestProgramMutants)
+#include "tst_programmutants.moc"

@@ -1,0 +1,15 @@
+"""Treats a new request ID with an earlier payload as a retry."""
+import sqlite3
+import sys
+
+path, scope, rid, payload = sys.argv[1:]
+db = sqlite3.connect(path, timeout=10, isolation_level=None)
+db.execute("BEGIN IMMEDIATE")
+old = db.execute("SELECT payload, result FROM requests WHERE scope=? AND (rid=? OR payload=?)", (scope, rid, payload)).fetchone()
+if old:
+    print(f"REPLAY {old[1]}" if old[0] == payload else "PAYLOAD_CONFLICT")
+    sys.exit()
+job = db.execute("INSERT INTO jobs(payload) VALUES(?)", (payload,)).lastrowid
+db.execute("INSERT INTO requests VALUES(?, ?, ?, ?)", (scope, rid, payload, job))
+db.commit()
+print("NEW", job)

@@ -1,0 +1,18 @@
+"""Deletes the record on a conflict, so the next retry creates a duplicate."""
+import sqlite3
+import sys
+
+path, scope, rid, payload = sys.argv[1:]
+db = sqlite3.connect(path, timeout=10, isolation_level=None)
+db.execute("BEGIN IMMEDIATE")
+old = db.execute("SELECT payload, result FROM requests WHERE scope=? AND rid=?", (scope, rid)).fetchone()
+if old and old[0] != payload:
+    db.execute("DELETE FROM requests WHERE scope=? AND rid=?", (scope, rid))
+    db.commit()
+if old:
+    print(f"REPLAY {old[1]}" if old[0] == payload else "PAYLOAD_CONFLICT")
+    sys.exit()
+job = db.execute("INSERT INTO jobs(payload) VALUES(?)", (payload,)).lastrowid
+db.execute("INSERT INTO requests VALUES(?, ?, ?, ?)", (scope, rid, payload, job))
+db.commit()
+print("NEW", job)

@@ -1,0 +1,15 @@
+"""The lookup ignores the request ID."""
+import sqlite3
+import sys
+
+path, scope, rid, payload = sys.argv[1:]
+db = sqlite3.connect(path, timeout=10, isolation_level=None)
+db.execute("BEGIN IMMEDIATE")
+old = db.execute("SELECT payload, result FROM requests WHERE scope=?", (scope,)).fetchone()
+if old:
+    print(f"REPLAY {old[1]}" if old[0] == payload else "PAYLOAD_CONFLICT")
+    sys.exit()
+job = db.execute("INSERT INTO jobs(payload) VALUES(?)", (payload,)).lastrowid
+db.execute("INSERT INTO requests VALUES(?, ?, ?, ?)", (scope, rid, payload, job))
+db.commit()
+print("NEW", job)

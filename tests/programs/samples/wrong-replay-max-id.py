@@ -1,0 +1,16 @@
+"""Replays the newest job instead of the stored one."""
+import sqlite3
+import sys
+
+path, scope, rid, payload = sys.argv[1:]
+db = sqlite3.connect(path, timeout=10, isolation_level=None)
+db.execute("BEGIN IMMEDIATE")
+old = db.execute("SELECT payload, result FROM requests WHERE scope=? AND rid=?", (scope, rid)).fetchone()
+newest = db.execute("SELECT max(id) FROM jobs").fetchone()[0]
+if old:
+    print(f"REPLAY {newest}" if old[0] == payload else "PAYLOAD_CONFLICT")
+    sys.exit()
+job = db.execute("INSERT INTO jobs(payload) VALUES(?)", (payload,)).lastrowid
+db.execute("INSERT INTO requests VALUES(?, ?, ?, ?)", (scope, rid, payload, job))
+db.commit()
+print("NEW", job)

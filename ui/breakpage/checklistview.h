@@ -1,0 +1,36 @@
+#pragma once
+
+#include "program/programreport.h"
+
+#include <QSplitter>
+
+class QPlainTextEdit;
+class QTreeWidget;
+
+namespace retrylab {
+
+/// The checks of a user's program with their results, beside the details of the selected one.
+class CheckListView : public QSplitter
+{
+    Q_OBJECT
+public:
+    explicit CheckListView(QWidget *parent = nullptr);
+
+    void clearResults();
+    /// The first failure is selected, because it is the one to fix.
+    void addResult(const CheckResult &result);
+
+protected:
+    void changeEvent(QEvent *event) override;
+
+private:
+    void refresh();
+    void showDetails();
+
+    QTreeWidget *m_list;
+    QPlainTextEdit *m_details;
+    QMap<ProgramCheck, CheckResult> m_results;
+    std::optional<ProgramCheck> m_firstFailure;
+};
+
+} // namespace retrylab

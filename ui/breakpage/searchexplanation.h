@@ -1,0 +1,11 @@
+#pragma once
+
+#include "narration/why.h"
+#include "search/searchsession.h"
+
+namespace retrylab {
+
+/// Why the selected outcome occurs. If it has no recorded run, or `chosen` is null, how this kind of search works.
+Why searchExplanation(Way way, const SearchOutcome *chosen);
+
+} // namespace retrylab
