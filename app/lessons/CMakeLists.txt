@@ -1,6 +1,6 @@
 # Reads and runs lessons, and grades answers against real runs. Every folder in resources/lessons is embedded.
 file(GLOB_RECURSE lesson_files CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/resources/lessons/*
-     ${PROJECT_SOURCE_DIR}/resources/lesson-template/*)
+     ${PROJECT_SOURCE_DIR}/resources/lesson-template/* ${PROJECT_SOURCE_DIR}/resources/course/*)
 qt_add_library(retrylab-lessons STATIC)
 retrylab_sources(retrylab-lessons ${CMAKE_CURRENT_SOURCE_DIR})
 retrylab_moc(retrylab-lessons)

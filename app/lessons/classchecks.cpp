@@ -83,11 +83,13 @@ QList<Classroom::Note> lessonVersionNotes(const QList<Classroom::Learner> &learn
         for (auto it = differing.cbegin(); it != differing.cend(); ++it) {
             const QString ids = it->join(QStringLiteral(", "));
             notes.append(
-                {learner.file,
-                 it.key().isEmpty()
-                     ? LessonText::tr("The lesson version differs from the one on this computer: %1. The answers count.").arg(ids)
-                     : LessonText::tr("The lesson version differs from the one in %1: %2. The answers count.")
-                           .arg(it.key(), ids)});
+                {learner.file, it.key().isEmpty()
+                                   ? LessonText::tr("All answers and solved puzzles count. This hand-in and this computer have "
+                                                    "different versions of these lessons, which is normal after an update: %1.")
+                                         .arg(ids)
+                                   : LessonText::tr("All answers and solved puzzles count. This hand-in and %1 have different "
+                                                    "versions of these lessons, which is normal after an update: %2.")
+                                         .arg(it.key(), ids)});
         }
     }
     return notes;

@@ -127,6 +127,15 @@ QList<ClassAnswers> answersOf(const Classroom &classroom, const QList<Lesson> &l
                       ++tally.found[record.found];
                       ++tally.given[{record.answer, record.right}];
                   });
+    for (const Classroom::Learner &learner : classroom.learners) { // A task that was tried but not solved is a blank answer.
+        const Progress &progress = learner.handIn.progress;
+        for (auto lesson = progress.activity.cbegin(); lesson != progress.activity.cend(); ++lesson) {
+            for (auto task = lesson->keyBegin(); task != lesson->keyEnd(); ++task) {
+                if (!progress.lessons.value(lesson.key()).contains(*task))
+                    ++byQuestion[{lesson.key(), *task}].given[{QString(), false}];
+            }
+        }
+    }
     QList<ClassAnswers> ordered;
     const auto append = [&](const std::pair<QString, QString> &ids, const Tally &tally) {
         ClassAnswers all;
@@ -186,7 +195,7 @@ QString rightText(const ClassAnswers &answers, const QList<Lesson> &lessons)
                                     [](const ClassAnswers::Given &one) { return one.right; });
     if (right != answers.given.cend())
         return givenText(answers, right->answer, lessons);
-    if (!question || question->kind == Question::Kind::KillPoint) // The outcomes of the kill points are not an answer.
+    if (!question || question->kind == Question::Kind::KillPoint || question->isTask()) // Their outcomes are not an answer.
         return question ? QString() : answers.found;
     return foundText(*lesson, *question, answers.found);
 }
@@ -195,6 +204,8 @@ QString givenText(const ClassAnswers &answers, const QString &answer, const QLis
 {
     const Lesson *lesson = lessonOf(lessons, answers.lesson);
     const Question *question = questionOf(lesson, answers.question);
+    if (question && question->isTask() && answer.isEmpty())
+        return LessonText::tr("not solved");
     return question ? answerText(*lesson, *question, answer) : answer.isEmpty() ? LessonText::tr("no prediction") : answer;
 }
 

@@ -27,9 +27,11 @@ QList<Lesson> startedByHalfTheClass(const Classroom &classroom, const QList<Less
 {
     QList<Lesson> started;
     for (const Lesson &lesson : lessons) {
-        const auto learners = std::count_if(
-            classroom.learners.cbegin(), classroom.learners.cend(),
-            [&lesson](const Classroom::Learner &one) { return !one.handIn.progress.lessons.value(lesson.id).isEmpty(); });
+        const auto learners = std::count_if(classroom.learners.cbegin(), classroom.learners.cend(),
+                                            [&lesson](const Classroom::Learner &one) {
+                                                return !one.handIn.progress.lessons.value(lesson.id).isEmpty() ||
+                                                       one.handIn.progress.activity.contains(lesson.id);
+                                            });
         if (2 * learners >= classroom.learners.size() && learners > 0)
             started << lesson;
     }
@@ -102,7 +104,9 @@ Sheet answersSheet(const Classroom &classroom, const QList<Lesson> &lessons)
                            {QStringLiteral("right"), LessonText::tr("correct")},
                            {QStringLiteral("hints"), LessonText::tr("hints")},
                            {QStringLiteral("at"), LessonText::tr("time")},
-                           {QStringLiteral("last_answer"), LessonText::tr("last written answer")}});
+                           {QStringLiteral("last_answer"), LessonText::tr("last written answer")},
+                           {QStringLiteral("attempts"), LessonText::tr("task attempts")},
+                           {QStringLiteral("solution_viewed"), LessonText::tr("solution viewed")}});
     QHash<QString, qsizetype> positions;
     for (qsizetype i = lessons.size() - 1; i >= 0; --i)
         positions.insert(lessons[i].id, i);
@@ -114,11 +118,22 @@ Sheet answersSheet(const Classroom &classroom, const QList<Lesson> &lessons)
         });
         for (const QString &id : std::as_const(order)) {
             const auto answers = all.value(id);
+            const auto tasks = learner.handIn.progress.activity.value(id);
             for (auto it = answers.cbegin(); it != answers.cend(); ++it) {
+                const auto task = tasks.constFind(it.key());
+                const bool isTask = task != tasks.cend();
                 sheet.rows.append({learner.name, id, it.key(), it->answer, it->found.isEmpty() ? QVariant() : QVariant(it->found),
-                                   it->found.isEmpty() ? QVariant() : QVariant(it->right), it->hints,
+                                   it->found.isEmpty() ? QVariant() : QVariant(it->right), isTask ? task->hints : it->hints,
                                    it->at.toString(Qt::ISODate),
-                                   it->isScored() ? QVariant() : QVariant(learner.handIn.progress.lastText(id, it.key()))});
+                                   it->isScored() ? QVariant() : QVariant(learner.handIn.progress.lastText(id, it.key())),
+                                   isTask ? QVariant(task->attempts) : QVariant(),
+                                   isTask ? QVariant(task->viewedSolution) : QVariant()});
+            }
+            for (auto task = tasks.cbegin(); task != tasks.cend(); ++task) {
+                if (!answers.contains(task.key())) {
+                    sheet.rows.append({learner.name, id, task.key(), QString(), QVariant(), false, task->hints, QVariant(),
+                                       QVariant(), task->attempts, task->viewedSolution});
+                }
             }
         }
     }

@@ -11,7 +11,7 @@ namespace retrylab {
 
 namespace {
 
-enum class Source { Moment, Schedules, PowerCut };
+enum class Source { Moment, Events, Schedules, PowerCut };
 struct FactRow
 {
     const char16_t *name;
@@ -31,6 +31,8 @@ constexpr std::array kFacts{
     FactRow{u"new", FactKind::Number, Source::Moment},
     FactRow{u"replayed", FactKind::Number, Source::Moment},
     FactRow{u"refused", FactKind::Number, Source::Moment},
+    FactRow{u"backoff", FactKind::Number, Source::Events},
+    FactRow{u"burst", FactKind::Number, Source::Events},
     FactRow{u"schedules", FactKind::Number, Source::Schedules},
     FactRow{u"bad", FactKind::Number, Source::Schedules},
     FactRow{u"busy", FactKind::Number, Source::Schedules},
@@ -74,6 +76,28 @@ qint64 replies(const Moment &moment, ReplyKind kind)
 {
     return std::count_if(moment.clients().cbegin(), moment.clients().cend(),
                          [kind](const Moment::Client &client) { return client.reply && client.reply->kind == kind; });
+}
+
+qint64 longestBackoffMs(const QList<Event> &events)
+{
+    qint64 longest = 0;
+    for (const Event &event : events) {
+        if (event.kind == EventKind::ClientBacksOff)
+            longest = std::max(longest, event.ms);
+    }
+    return longest;
+}
+
+/// The most retries that were sent in the same millisecond of the lab clock.
+qint64 largestRetryBurst(const QList<Event> &events)
+{
+    QHash<qint64, qint64> retries;
+    qint64 largest = 0;
+    for (const Event &event : events) {
+        if (event.kind == EventKind::RequestSent && event.tryNo > 1)
+            largest = std::max(largest, ++retries[event.labMs]);
+    }
+    return largest;
 }
 
 } // namespace
@@ -120,7 +144,7 @@ QStringList factsOf(const LessonRun &run, const QString &moment)
                                                                                      : Source::Moment;
     QStringList names;
     for (const FactRow &row : kFacts) {
-        if (row.source == source)
+        if (row.source == source || (row.source == Source::Events && source == Source::Moment))
             names << QString::fromUtf16(row.name);
     }
     return names;
@@ -173,6 +197,10 @@ std::optional<QString> factValue(const Findings &findings, const FactName &name)
             return QString::number(finding->cut->syncsPerCommit);
         return yesNo(name.fact == u"loses" ? risk != PowerCutRisk::NothingLost : risk == PowerCutRisk::Damage);
     }
+    if (row->source == Source::Events && finding->events.contains(name.moment)) {
+        const QList<Event> events = finding->recording.events.mid(0, finding->events[name.moment]);
+        return QString::number(name.fact == u"backoff" ? longestBackoffMs(events) : largestRetryBurst(events));
+    }
     const auto moment = finding->moments.constFind(name.moment);
     return row->source == Source::Moment && moment != finding->moments.cend() ? factAt(*moment, name.fact) : std::nullopt;
 }
@@ -221,6 +249,10 @@ QString factText(const FactName &name)
         return LessonText::tr("clients that got REPLAY");
     if (fact == u"refused")
         return LessonText::tr("clients that got BUSY");
+    if (fact == u"backoff")
+        return LessonText::tr("longest backoff in ms");
+    if (fact == u"burst")
+        return LessonText::tr("simultaneous retries");
     if (fact == u"schedules")
         return LessonText::tr("possible interleavings");
     if (fact == u"bad")

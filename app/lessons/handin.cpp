@@ -11,8 +11,14 @@ namespace retrylab {
 
 namespace {
 
-/// 2 added "written". A hand-in without revised text is still written as version 1, which older releases can collect.
-constexpr int kVersion = 2;
+/// 2 added "written", and 3 added "activity".
+constexpr int kVersion = 3;
+
+/// The oldest version that can hold the content, so that older releases can collect it.
+int handInVersionFor(const Progress &progress)
+{
+    return !progress.activity.isEmpty() ? kVersion : !progress.written.isEmpty() ? 2 : 1;
+}
 
 QString handInChecksum(QJsonObject object)
 {
@@ -55,7 +61,7 @@ QByteArray HandIn::toJson() const
         value = lesson;
     }
     QJsonObject object{{QStringLiteral("format"), QStringLiteral("retrylab-hand-in")},
-                       {QStringLiteral("version"), progress.written.isEmpty() ? 1 : kVersion},
+                       {QStringLiteral("version"), handInVersionFor(progress)},
                        {QStringLiteral("at"), at.toString(Qt::ISODate)},
                        {QStringLiteral("lessons"), lessons}};
     for (const auto &[key, text] : {std::pair(u"name", &name), std::pair(u"program", &program), std::pair(u"sqlite", &sqlite)}) {
@@ -87,7 +93,9 @@ HandIn handInOf(const QList<Lesson> &lessons, const Progress &progress, const QS
             else if (last.text != answers.value(question.id).answer)
                 handIn.progress.written[lesson.id].insert(question.id, last);
         }
-        if (answers.isEmpty())
+        if (progress.activity.contains(lesson.id))
+            handIn.progress.activity.insert(lesson.id, progress.activity[lesson.id]);
+        else if (answers.isEmpty())
             continue;
         handIn.progress.lessons.insert(lesson.id, answers);
         handIn.sums.insert(lesson.id, lesson.sum);

@@ -7,6 +7,18 @@
 
 namespace retrylab {
 
+Experiment LessonRun::illustration() const
+{
+    if (kind != Kind::PowerCut)
+        return experiment;
+    Experiment cut;
+    cut.design = *findDesign(u"one-commit");
+    cut.file = experiment.file;
+    cut.cutsPower = true;
+    cut.killGap = cut.design.killPointCount() - 1;
+    return cut;
+}
+
 QString LessonRun::title() const
 {
     return titleParts().join(QStringLiteral(" · "));
@@ -21,8 +33,8 @@ QStringList LessonRun::titleParts() const
     const Design &design = experiment.design;
     const bool isNameless = design.id == u"server" && design.ownTitle.isEmpty();
     QStringList parts{isNameless ? LessonText::tr("this server") : design.title()};
-    if (kind == Kind::Attack)
-        return {LessonText::tr("your repaired server")};
+    if (mends)
+        return {mends == design ? LessonText::tr("how the original server fails") : LessonText::tr("your version of the server")};
     if (kind == Kind::Schedules)
         parts << LessonText::tr("all interleavings of %1 workers").arg(experiment.workers);
     if (experiment.killGap)
@@ -33,6 +45,8 @@ QStringList LessonRun::titleParts() const
         parts << LessonText::tr("retry: %1").arg(experiment.retryDesign->title());
     if (experiment.keepSeconds)
         parts << LessonText::tr("records kept for %1").arg(durationText(*experiment.keepSeconds * 1000));
+    if (experiment.policy.jitter > 0)
+        parts << LessonText::tr("with jitter");
     if (experiment.receiverRecognises)
         parts << LessonText::tr("the receiver deduplicates");
     switch (experiment.service) {

@@ -2,6 +2,7 @@
 
 #include "history/faultkind.h"
 #include "lessons/prose.h"
+#include "lessons/puzzlemove.h"
 
 #include <QList>
 #include <QMap>
@@ -41,6 +42,8 @@ struct LessonRun
     std::optional<Design> mends; ///< Attack: what the server was before. Its work is still to be done.
 
     /// What it is, in the present language.
+    /// The experiment to show. For a power cut, that is one commit that is cut off after its reply.
+    Experiment illustration() const;
     QString title() const;
     QStringList titleParts() const;
     /// The moments at which it can be looked at: "killed", "end" and the follow-ups; "all" and "shortest"; "cut".
@@ -83,8 +86,13 @@ struct Task
     QList<FaultKind> means;   ///< Break: all that may be done to the run.
     LessonRun solution;   ///< Break: the run with it. Mend: its design.
     int fewest = 0;       ///< Acts or moves that it takes: the shortest way known.
-    int mostMoves = 0;    ///< Mend.
+    int mostMoves = 0;    ///< Mend: how deep "lessons check" searches for a solution. The learner has no limit.
     QList<Step> offered;  ///< Mend: steps that can be added.
+    QMap<FaultKind, int> limits; ///< Break: how often an action may be used. Others are unlimited.
+    QList<PuzzleMove> play;      ///< Break: the solution, move by move.
+    bool resends = false;        ///< Break: a finished request can be sent again after a clock jump or a deletion.
+    /// Break, before format 4: has `solution` instead of `play`, and `fewest` counts deviations from round-robin order.
+    bool isLegacy = false;
 };
 
 /// What the learner is asked. None carries its answer: a run gives it.
@@ -121,6 +129,7 @@ struct Lesson
     QString id;   ///< The folder's name; that of a teacher's lesson has the name of the folder above before it.
     QString folder;
     QString sum;  ///< Of what lesson.json says, however it is written: tells versions apart.
+    int format = 0;
     std::optional<Skill> skill;
     int level = 0; ///< 0: a lesson; 1 to 3: an exercise, easy to hard.
     QList<LessonRun> runs;

@@ -253,6 +253,7 @@ Result<Lesson> lessonFromTexts(const QString &folder, const QByteArray &json, co
         return Error{ErrorCode::BadArgument, LessonText::tr("%1 requires a newer Retry Lab.").arg(file), {}};
     if (format == 0)
         fields.refuse(u"format", LessonText::tr("expected format version %1").arg(kLessonFormat));
+    lesson.format = int(format);
     lesson.level = fields.number(u"level", {0, 3}, 0);
     if (const QString skill = fields.text(u"skill"); !skill.isEmpty()) {
         lesson.skill = skillFromId(skill);

@@ -1,5 +1,7 @@
 #include "lessons/lessonrunner.h"
 
+#include "lessons/tasks.h"
+
 #include <algorithm>
 
 namespace retrylab {
@@ -51,7 +53,7 @@ void LessonRunner::startNext()
     m_findings[run.id] = {};
     m_followUp = 0;
     if (run.kind == LessonRun::Kind::Processes)
-        return startProcesses(run.experiment);
+        return startProcesses(experimentToShow());
     if (run.kind == LessonRun::Kind::PowerCut) {
         LevelTableOptions options;
         options.folder = m_folder->path();
@@ -61,12 +63,7 @@ void LessonRunner::startNext()
         if (!cell)
             return end(cell.error());
         m_findings[run.id].cut = *cell;
-        ++m_at;
-        QMetaObject::invokeMethod(this, [this, runs = m_runs] { // So that a cancel() can come between.
-            if (runs == m_runs && !m_runs.isEmpty())
-                startNext();
-        }, Qt::QueuedConnection);
-        return;
+        return startProcesses(run.illustration());
     }
     if (run.kind == LessonRun::Kind::Attack) {
         m_repairChecker = std::make_unique<RepairChecker>(run.experiment, run.mends.value_or(run.experiment.design), m_pool);
@@ -89,6 +86,8 @@ void LessonRunner::attacked(const RepairResult &result, const std::optional<Erro
     const QString moment = present().moments().constFirst();
     Finding &finding = m_findings[present().id];
     finding.mended = result;
+    if (result.end == RepairResult::End::Holds)
+        return startProcesses(experimentToShow());
     finding.recording = result.shown;
     finding.events.insert(moment, result.shown.events.size());
     finding.moments.insert(moment, endOf(result.shown));
@@ -108,6 +107,14 @@ void LessonRunner::searched(const ScheduleReport &report)
     Experiment experiment = present().experiment;
     experiment.schedule = report.classes.constFirst().shortest;
     startProcesses(experiment);
+}
+
+/// A repaired design is shown under the fault that broke the original, if an earlier run has found one.
+Experiment LessonRunner::experimentToShow() const
+{
+    const LessonRun &run = present();
+    const auto original = m_findings.constFind(originalRunId(run.id));
+    return original == m_findings.cend() ? run.experiment : underSameFault(run.experiment, original->recording.experiment);
 }
 
 void LessonRunner::startProcesses(const Experiment &wanted)
@@ -130,6 +137,8 @@ bool LessonRunner::followUp(Run &live)
     const Timeline &timeline = live.timeline();
     const LessonRun &run = present();
     Finding &finding = m_findings[run.id];
+    if (run.kind == LessonRun::Kind::PowerCut)
+        return false; // Its facts come from the measurement.
     if (run.kind == LessonRun::Kind::Schedules) {
         note(live, QStringLiteral("shortest"));
     } else if (m_followUp == 0) {

@@ -32,6 +32,7 @@ Q_SIGNALS:
 private:
     void startNext();
     void startProcesses(const Experiment &experiment);
+    Experiment experimentToShow() const;
     bool followUp(Run &run);
     void note(const Run &run, const QString &moment);
     void searched(const ScheduleReport &report);

@@ -16,10 +16,10 @@ namespace retrylab {
 
 namespace {
 
-constexpr int kFormat = 3; ///< 2 added "first"; 3 added "drafts" and "written".
+constexpr int kFormat = 4; ///< 2 added "first"; 3 added "drafts" and "written"; 4 added "activity".
 constexpr qint64 kMostProgressBytes = 10'000'000;
 constexpr qsizetype kMostRecords = 2'000, kMostAnswers = 100;
-constexpr int kMaxStoredHints = 100;
+constexpr int kMaxStoredHints = 100, kMaxStoredAttempts = 1'000'000;
 
 using Answers = QMap<QString, AnswerRecord>;
 using Drafts = QMap<QString, AnswerDraft>;
@@ -101,6 +101,30 @@ Drafts draftsIn(JsonFields &lesson, const char16_t *key)
     return drafts;
 }
 
+QJsonArray arrayOf(const QMap<QString, TaskActivity> &tasks)
+{
+    QJsonArray all;
+    for (auto it = tasks.cbegin(); it != tasks.cend(); ++it) {
+        all.append(QJsonObject{{QStringLiteral("question"), it.key()},
+                               {QStringLiteral("attempts"), it->attempts},
+                               {QStringLiteral("hints"), it->hints},
+                               {QStringLiteral("viewedSolution"), it->viewedSolution}});
+    }
+    return all;
+}
+
+QMap<QString, TaskActivity> activityIn(JsonFields &lesson)
+{
+    QMap<QString, TaskActivity> tasks;
+    for (const auto &[element, at] : lesson.list(u"activity", kMostAnswers)) {
+        JsonFields one(element, at, lesson.problems());
+        const QString question = one.name(u"question");
+        tasks.insert(question, {one.number(u"attempts", {0, kMaxStoredAttempts}, 0), one.number(u"hints", {0, kMaxStoredHints}, 0),
+                                one.flag(u"viewedSolution")});
+    }
+    return tasks;
+}
+
 } // namespace
 
 QString Progress::lastText(const QString &lesson, const QString &question) const
@@ -151,6 +175,16 @@ void Progress::improve(const QString &lesson, const QString &question, const Ans
         drafts.remove(lesson);
 }
 
+void Progress::addActivity(const QString &lesson, const QString &question, const TaskActivity &more)
+{
+    if (lessons[lesson].value(question).right) // Creates the entry: toArray() writes only the lessons listed there.
+        return;
+    TaskActivity &total = activity[lesson][question];
+    total.attempts = std::min(total.attempts + more.attempts, kMaxStoredAttempts);
+    total.hints = std::min(std::max(total.hints, more.hints), kMaxStoredHints);
+    total.viewedSolution = total.viewedSolution || more.viewedSolution;
+}
+
 void Progress::enter(const QString &lesson, const Question &question, const AnswerDraft &draft)
 {
     const Answers &answers = lessons[lesson]; // Creates the entry: toArray() writes only the lessons listed there.
@@ -176,7 +210,8 @@ Progress Progress::ofLesson(const QString &lesson) const
     return {{{lesson, lessons.value(lesson)}},
             {{lesson, firstAnswers(lesson)}},
             {{lesson, drafts.value(lesson)}},
-            {{lesson, written.value(lesson)}}};
+            {{lesson, written.value(lesson)}},
+            {{lesson, activity.value(lesson)}}};
 }
 
 QJsonArray Progress::toArray() const
@@ -190,6 +225,8 @@ QJsonArray Progress::toArray() const
             one[u"drafts"] = arrayOf(drafts[lesson.key()]);
         if (written.contains(lesson.key()))
             one[u"written"] = arrayOf(written[lesson.key()]);
+        if (activity.contains(lesson.key()))
+            one[u"activity"] = arrayOf(activity[lesson.key()]);
         all.append(one);
     }
     return all;
@@ -218,6 +255,8 @@ Progress Progress::fromLessonsOf(JsonFields &fields)
             progress.drafts.insert(id, unfinished);
         if (const Drafts texts = draftsIn(lesson, u"written"); !texts.isEmpty())
             progress.written.insert(id, texts);
+        if (const auto tasks = activityIn(lesson); !tasks.isEmpty())
+            progress.activity.insert(id, tasks);
         if (problems.first())
             break;
     }

@@ -34,6 +34,15 @@ struct AnswerDraft
     bool operator==(const AnswerDraft &) const = default;
 };
 
+/// How a learner has worked on a task, up to the first solution.
+struct TaskActivity
+{
+    int attempts = 0; ///< Plays started, or repairs tested.
+    int hints = 0;
+    bool viewedSolution = false;
+    bool operator==(const TaskActivity &) const = default;
+};
+
 /// What a learner has answered, of all lessons. A value; it opens nothing by itself.
 struct Progress
 {
@@ -44,6 +53,8 @@ struct Progress
     QMap<QString, QMap<QString, AnswerDraft>> drafts;
     /// The latest version of each written answer.
     QMap<QString, QMap<QString, AnswerDraft>> written;
+    /// Also for tasks that are not solved.
+    QMap<QString, QMap<QString, TaskActivity>> activity = {};
 
     /// The latest text of a written answer; the recorded answer if it was never revised.
     QString lastText(const QString &lesson, const QString &question) const;
@@ -57,6 +68,8 @@ struct Progress
     void note(const QString &lesson, const QString &question, const AnswerRecord &record);
     /// Of a task, what it took at best stays.
     void improve(const QString &lesson, const QString &question, const AnswerRecord &record);
+    /// Adds the attempts, and keeps the greater amount of help. Ignored once the task is solved.
+    void addActivity(const QString &lesson, const QString &question, const TaskActivity &more);
     /// Stores what is in an answer field. Ignored for a prediction that has already been graded.
     void enter(const QString &lesson, const Question &question, const AnswerDraft &draft);
     /// What the answer field shows when the lesson is opened.

@@ -6,7 +6,6 @@
 
 #include <algorithm>
 #include <array>
-#include <set>
 #include <utility>
 
 namespace retrylab {
@@ -23,59 +22,25 @@ bool doesTheWorkOf(const Design &before, const Moment &end)
            (!before.sendsMail() || !end.mails().isEmpty() || !end.unsent().isEmpty());
 }
 
+bool didAllClientsSucceed(const Moment &end)
+{
+    return std::ranges::all_of(end.clients(), [](const Moment::Client &client) {
+        return client.reply && (client.reply->kind == ReplyKind::New || client.reply->kind == ReplyKind::Replay);
+    });
+}
+
+/// Ranks failing runs, the lowest first. A missing record is only a risk, so a run that does actual harm explains a bug better.
+/// Harm behind a success reply is the worst.
+int rankOfFailure(RepairResult::End fault, const Moment &end)
+{
+    if (fault == RepairResult::End::DropsWork)
+        return 0;
+    if (end.verdict() == Verdict::Duplicate || end.verdict() == Verdict::Lost)
+        return didAllClientsSucceed(end) ? 1 : 2;
+    return 3;
+}
+
 } // namespace
-
-QList<QList<Step>> movedOnce(const QList<Step> &from, const QList<Step> &offered)
-{
-    QList<QList<Step>> all;
-    std::set<QList<Step>> known{from};
-    const auto add = [&](const QList<Step> &one) {
-        if (known.insert(one).second)
-            all << one;
-    };
-    for (qsizetype at = 0; at < from.size(); ++at) {
-        for (qsizetype to = 0; to < from.size(); ++to) {
-            QList<Step> moved = from;
-            moved.move(at, to);
-            add(moved);
-        }
-        QList<Step> without = from;
-        without.removeAt(at);
-        add(without);
-    }
-    for (Step step : offered) {
-        for (qsizetype at = 0; at <= from.size(); ++at) {
-            QList<Step> more = from;
-            more.insert(at, step);
-            add(more);
-            if (at < from.size()) {
-                QList<Step> other = from;
-                other[at] = step;
-                add(other);
-            }
-        }
-    }
-    return all;
-}
-
-/// Bidirectional breadth-first search; every move has an inverse.
-std::optional<int> movesBetween(const QList<Step> &from, const QList<Step> &to, int most)
-{
-    if (qAbs(from.size() - to.size()) > most) // A move changes the length by at most one.
-        return std::nullopt;
-    std::set<QList<Step>> there{from}, back{to};
-    for (int moves = 0;; ++moves) {
-        if (std::any_of(there.begin(), there.end(), [&back](const QList<Step> &one) { return back.contains(one); }))
-            return moves;
-        if (moves == most)
-            return std::nullopt;
-        std::set<QList<Step>> &fewer = there.size() <= back.size() ? there : back;
-        for (const QList<Step> &one : std::set<QList<Step>>(fewer)) {
-            for (const QList<Step> &next : movedOnce(one, from + to))
-                fewer.insert(next);
-        }
-    }
-}
 
 QString repairResultId(RepairResult::End end)
 {
@@ -104,7 +69,7 @@ RepairChecker::RepairChecker(const Experiment &repaired, const Design &before, W
 
 RepairChecker::~RepairChecker() = default;
 
-/// Quick checks first: no fault, every kill point and one race. The first failing case in that order is reported.
+/// Quick checks first: no fault, every kill point and one race. Of equally bad failures, the first in that order is reported.
 void RepairChecker::start()
 {
     if (!m_folder.isValid() || !QDir(m_folder.path()).mkdir(kAttack))
@@ -113,24 +78,24 @@ void RepairChecker::start()
     cases += killPointCases(m_experiment);
     cases += QList<Case>{{kRace, raceOf(m_experiment, 2)}};
     m_batch = std::make_unique<Batch>(cases, m_folder.path(), m_pool, runsAtATime);
-    const auto first = std::make_shared<std::pair<int, RepairResult>>(int(cases.size()), RepairResult());
-    connect(m_batch.get(), &Batch::caseEnded, this, [this, first](int index, const Recording &recording) {
+    connect(m_batch.get(), &Batch::caseEnded, this, [this](int index, const Recording &recording) {
         if (index == 0)
             m_undisturbed = recording;
-        if (const auto fault = faultIn(endOf(recording), index == 0); fault && index < first->first)
-            *first = {index, {*fault, recording, {}, {}}};
+        const Moment last = endOf(recording);
+        if (const auto fault = faultIn(last, index == 0))
+            m_failures.emplace(std::pair(rankOfFailure(*fault, last), index), RepairResult{*fault, recording, {}, {}});
     });
     // Queued, because the batch is deleted in response.
     connect(
         m_batch.get(), &Batch::caseFailed, this, [this](int, const Error &error) { end({}, error); }, Qt::QueuedConnection);
     connect(
         m_batch.get(), &Batch::finished, this,
-        [this, first, count = int(cases.size())] {
+        [this] {
             m_batch.reset();
-            if (first->first < count)
-                end(first->second);
-            else
+            if (m_failures.empty())
                 attack();
+            else
+                end(m_failures.begin()->second);
         },
         Qt::QueuedConnection);
     m_batch->start();
@@ -142,10 +107,7 @@ std::optional<RepairResult::End> RepairChecker::faultIn(const Moment &end, bool 
         return RepairResult::End::DropsWork;
     if (isBad(end.verdict()))
         return RepairResult::End::Breaks;
-    const bool allSucceeded = std::all_of(end.clients().cbegin(), end.clients().cend(), [](const Moment::Client &client) {
-        return client.reply && (client.reply->kind == ReplyKind::New || client.reply->kind == ReplyKind::Replay);
-    });
-    return allSucceeded ? std::nullopt : std::optional(RepairResult::End::Refuses);
+    return didAllClientsSucceed(end) ? std::nullopt : std::optional(RepairResult::End::Refuses);
 }
 
 /// The full search, stopped at the first counterexample.

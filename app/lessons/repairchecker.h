@@ -4,13 +4,9 @@
 #include "engine/batch.h"
 #include "labfile/scratchfolder.h"
 
-namespace retrylab {
+#include <map>
 
-/// The edit distance between two step lists, where one move relocates, adds, removes or replaces a step.
-/// Nothing if it exceeds most.
-std::optional<int> movesBetween(const QList<Step> &from, const QList<Step> &to, int most);
-/// Every distinct list that is one move away, using the offered steps.
-QList<QList<Step>> movedOnce(const QList<Step> &from, const QList<Step> &offered);
+namespace retrylab {
 
 struct RepairResult
 {
@@ -21,7 +17,7 @@ struct RepairResult
         Refuses,   ///< Some client is never answered NEW or REPLAY.
     };
     End end = End::Holds;
-    Recording shown;     ///< The run that demonstrates the result.
+    Recording shown;     ///< The run that demonstrates the failure; if there is none, a run without faults.
     AttackReport search; ///< What was tested, if the repair holds.
     QString weakness;    ///< The translated name of the counterexample, if any.
 };
@@ -31,8 +27,8 @@ QString repairResultId(RepairResult::End end);
 /// The translated text of such an ID; empty if it is unknown.
 QString repairResultText(const QString &id);
 
-/// Tests a repaired design: without faults, at every kill point, in one race, and then with the full attack. Stops at the first
-/// failure. It needs an event loop in the thread of its pool.
+/// Tests a repaired design: without faults, at every kill point, in one race, and, if all of those pass, with the full
+/// attack. It needs an event loop in the thread of its pool.
 class RepairChecker : public QObject
 {
     Q_OBJECT
@@ -58,6 +54,7 @@ private:
     std::unique_ptr<Batch> m_batch;
     std::unique_ptr<Attack> m_attack;
     std::optional<Recording> m_undisturbed;
+    std::map<std::pair<int, int>, RepairResult> m_failures; ///< Of the quick checks, by rank and then by case.
     bool m_ended = false;
 };
 

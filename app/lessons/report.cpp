@@ -31,6 +31,14 @@ QString hintsText(const AnswerRecord &record)
     return LessonText::tr("hints used: %1").arg(record.hints);
 }
 
+QString activityText(const TaskActivity &activity)
+{
+    QStringList parts{LessonText::tr("attempts: %1").arg(activity.attempts), LessonText::tr("hints used: %1").arg(activity.hints)};
+    if (activity.viewedSolution)
+        parts << LessonText::tr("solution viewed");
+    return parts.join(QStringLiteral(", "));
+}
+
 /// One table row, shared by all formats. Only `question` is Markdown; the rest is plain text.
 struct ReportRow
 {
@@ -43,11 +51,16 @@ QList<ReportRow> reportRows(const Lesson &lesson, const Progress &progress)
     const auto answers = progress.lessons.value(lesson.id);
     for (const Question &question : lesson.questions) {
         const auto record = answers.constFind(question.id);
-        if (record == answers.cend())
-            continue;
         const QString asked = lesson.proseIn(Language::current()).questions.value(question.id).text;
+        const auto tasks = progress.activity.value(lesson.id);
+        const QString activity = tasks.contains(question.id) ? activityText(tasks[question.id]) : QString();
+        if (record == answers.cend()) {
+            if (!activity.isEmpty())
+                rows.append({asked, LessonText::tr("not solved"), activity, {}, {}});
+            continue;
+        }
         const QString answer = answerText(lesson, question, record->answer);
-        const QString hints = record->hints > 0 ? hintsText(*record) : QString();
+        const QString hints = activity.isEmpty() && record->hints > 0 ? hintsText(*record) : activity;
         if (question.kind != Question::Kind::Explain) {
             rows.append({asked, answer, hints, foundText(lesson, question, record->found),
                          record->right ? QStringLiteral("✓") : QStringLiteral("✗")});
@@ -127,7 +140,7 @@ QString reportHtml(const QList<Lesson> &lessons, const HandIn &handIn)
 {
     QString body;
     for (const Lesson &lesson : lessons) {
-        if (const auto answers = handIn.progress.lessons.value(lesson.id); !answers.isEmpty()) {
+        if (!reportRows(lesson, handIn.progress).isEmpty()) {
             body += QStringLiteral("<h2>%1</h2><p>%2</p>%3")
                         .arg(lesson.proseIn(Language::current()).title.toHtmlEscaped(), scoreOf(lesson, handIn),
                              answersHtml(lesson, handIn.progress));
@@ -153,8 +166,7 @@ QString reportMarkdown(const QList<Lesson> &lessons, const HandIn &handIn)
     if (handIn.progress.lessons.isEmpty())
         out << '\n' << nothingYet() << '\n';
     for (const Lesson &lesson : lessons) {
-        const auto answers = handIn.progress.lessons.value(lesson.id);
-        if (answers.isEmpty())
+        if (reportRows(lesson, handIn.progress).isEmpty())
             continue;
         out << "\n## " << markdownText(lesson.proseIn(Language::current()).title) << "\n\n" << scoreOf(lesson, handIn) << "\n\n";
         print(answersSheet(lesson, handIn.progress), Format::Markdown, out);

@@ -25,6 +25,7 @@ inline constexpr auto enumNames<LessonRun::FollowUp::Kind> = nameTable<LessonRun
 namespace {
 
 constexpr qsizetype kMaxFollowUps = 10;
+constexpr limits::Range kRequestsInLessons{1, 10};
 constexpr qint64 kHundredYears = Design::longestAgeSeconds;
 
 Design designFrom(JsonFields &fields, const char16_t *key)
@@ -107,6 +108,10 @@ Experiment readExperiment(JsonFields &fields)
         if (field.lessonKey && fields.has(field.lessonKey))
             field.visit(e, [&](auto &value) { readField(fields, field, value); });
     }
+    e.requestsEach = fields.number(u"requestsEach", kRequestsInLessons, e.requestsEach);
+    e.relays = fields.number(u"relays", limits::relays, e.relays);
+    e.policy.jitter = fields.number(u"jitter", limits::jitter, e.policy.jitter);
+    e.cutsPower = fields.flag(u"cutsPower");
     if (!fields.has(u"workers"))
         e.workers = std::max(e.workers, e.clients);
     return e;

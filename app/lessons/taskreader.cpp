@@ -1,17 +1,20 @@
 #include "lessons/taskreader.h"
 
 #include "i18n/contexts.h"
+#include "lessons/repairmoves.h"
 #include "lessons/runreader.h"
 #include "lessons/tasks.h"
 
 #include <algorithm>
+#include <string>
+#include <utility>
 
 namespace retrylab {
 
 namespace {
 
 constexpr int kMaxTaskFaults = 20, kMaxTaskMoves = 3;
-constexpr qsizetype kMaxTaskSteps = 64;
+constexpr qsizetype kMaxTaskSteps = 64, kMaxPlayText = 1000;
 
 QList<Step> readSteps(JsonFields &fields, const char16_t *key)
 {
@@ -24,6 +27,25 @@ QList<Step> readSteps(JsonFields &fields, const char16_t *key)
             fields.refuse(key, LessonText::tr("unknown step “%1”").arg(element.toString().left(80)));
     }
     return steps;
+}
+
+/// "limit": {"kill": 1}, "resend": true, "play": "1 k1 c1 2"
+void readPuzzleRules(JsonFields &fields, Task &task)
+{
+    if (fields.has(u"limit")) {
+        JsonFields limits(fields.value(u"limit"), fields.place() + QStringLiteral(".limit"), fields.problems());
+        for (const FaultKind kind : std::as_const(task.means)) {
+            const std::u16string key = faultKindId(kind).toStdU16String();
+            if (limits.has(key.c_str()))
+                task.limits.insert(kind, int(limits.number(key.c_str(), 1, kMaxTaskFaults, 1)));
+        }
+        limits.refuseOthers();
+    }
+    task.resends = fields.flag(u"resend");
+    const auto play = puzzleMovesFromText(fields.text(u"play", kMaxPlayText));
+    if (!play)
+        fields.refuse(u"play", LessonText::tr("expected a schedule for a run with worker processes: %1").arg(scheduleSigns()));
+    task.play = play.value_or(QList<PuzzleMove>());
 }
 
 } // namespace
@@ -41,6 +63,9 @@ void readBreak(const Lesson &lesson, const QJsonArray &runs, JsonFields &fields,
     if (task.means.isEmpty())
         fields.refuse(u"use", LessonText::tr("a task must list at least one allowed action"));
     task.fewest = int(fields.number(u"acts", 1, kMaxTaskFaults, 0));
+    if (lesson.format >= 4)
+        return readPuzzleRules(fields, task);
+    task.isLegacy = task.resends = true;
     const QJsonObject solution = fields.value(u"solution").toObject();
     if (solution.isEmpty())
         return; // The solution is optional: a search can find one.
@@ -67,10 +92,10 @@ void readRepair(const Lesson &lesson, JsonFields &fields, Question &question)
     if (solution.isEmpty() || !given)
         return;
     const auto repaired = repairedRun(*given, question, solution);
-    if (!repaired)
+    task.fewest = movesBetween(given->experiment.design.steps, solution);
+    if (!repaired || task.fewest > task.mostMoves)
         fields.refuse(u"solution", LessonText::tr("this design is invalid or exceeds the move limit"));
     task.solution = repaired.value_or(LessonRun());
-    task.fewest = movesBetween(given->experiment.design.steps, solution, kMaxTaskMoves).value_or(kMaxTaskMoves);
 }
 
 } // namespace retrylab

@@ -2,11 +2,31 @@
 
 #include "i18n/contexts.h"
 #include "i18n/language.h"
-#include "lessons/repairchecker.h"
+#include "lessons/repairmoves.h"
 
 #include <algorithm>
 
 namespace retrylab {
+
+namespace {
+
+/// Where `steps` has the step at `index` of `original`, or its variant with an idempotency key; -1 if it was removed.
+qsizetype counterpartOf(const QList<Step> &original, qsizetype index, const QList<Step> &steps)
+{
+    const auto isSame = [wanted = original[index]](Step step) {
+        return step == wanted ||
+               (isWrite(step) && isWrite(wanted) && targetOf(step) == targetOf(wanted) && targetOf(step) != StepTarget::Records);
+    };
+    auto earlier = std::ranges::count_if(original.first(index), isSame);
+    qsizetype found = -1;
+    for (qsizetype i = 0; i < steps.size(); ++i) {
+        if (isSame(steps[i]) && earlier-- >= 0)
+            found = i;
+    }
+    return found;
+}
+
+} // namespace
 
 bool isReached(const Condition &wanted, const Moment &end)
 {
@@ -51,19 +71,45 @@ AnswerRecord recordOfBreak(const Lesson &lesson, const Question &question, const
     return {faultKindIds(faults), QString::number(faults.size()), true, 0, QDateTime::currentDateTimeUtc()};
 }
 
-std::optional<LessonRun> repairedRun(const LessonRun &given, const Question &question, const QList<Step> &steps)
+QString originalRunId(const QString &questionId)
+{
+    return questionId + QStringLiteral("@original");
+}
+
+LessonRun originalRun(const LessonRun &given, const Question &question)
 {
     LessonRun run = given;
-    run.id = question.id;
+    run.id = originalRunId(question.id);
     run.kind = LessonRun::Kind::Attack;
     run.mends = given.experiment.design;
     run.then.clear();
     run.experiment.killGap.reset();
     run.experiment.killOp.reset();
     run.experiment.relayKillGap.reset();
+    return run;
+}
+
+std::optional<LessonRun> repairedRun(const LessonRun &given, const Question &question, const QList<Step> &steps)
+{
+    LessonRun run = originalRun(given, question);
+    run.id = question.id;
     run.experiment.design.setSteps(steps);
-    const auto moves = movesBetween(given.experiment.design.steps, steps, question.task.mostMoves);
-    return moves && *moves > 0 && !problemOf(run.experiment.design) ? std::optional(run) : std::nullopt;
+    return steps != given.experiment.design.steps && !problemOf(run.experiment.design) ? std::optional(run) : std::nullopt;
+}
+
+Experiment underSameFault(Experiment repaired, const Experiment &failure)
+{
+    if (failure.killGap) {
+        qsizetype last = -1;
+        for (qsizetype done = *failure.killGap - 1; done >= 0 && last < 0; --done)
+            last = counterpartOf(failure.design.steps, done, repaired.design.steps);
+        repaired.killGap = int(last + 1);
+    } else if (failure.relayKillGap && *failure.relayKillGap < repaired.design.relayKillPointCount()) {
+        repaired.relayKillGap = failure.relayKillGap;
+    } else if (failure.clients > repaired.clients) {
+        return raceOf(repaired, failure.clients); // The workers take turns, so their requests overlap.
+    }
+    return repaired;
 }
 
 QString stepsText(const QList<Step> &steps)
@@ -90,12 +136,14 @@ std::optional<int> effortOf(const Lesson &lesson, const Question &question, cons
         return std::nullopt;
     if (question.kind == Question::Kind::Break) {
         const auto used = faultKindsFromIds(record.answer);
-        const auto isAllowed = [&question](FaultKind one) { return question.task.means.contains(one); };
+        const auto isAllowed = [&question](FaultKind one) { // Earlier versions of a task may have allowed the first two.
+            return one == FaultKind::Clients || one == FaultKind::Turns || question.task.means.contains(one);
+        };
         return used && std::all_of(used->cbegin(), used->cend(), isAllowed) ? std::optional(int(used->size())) : std::nullopt;
     }
     const LessonRun *given = lesson.run(question.wanted.fact.run);
-    return given ? movesBetween(given->experiment.design.steps, stepsFromText(record.answer), question.task.mostMoves)
-                 : std::nullopt;
+    const QList<Step> steps = stepsFromText(record.answer);
+    return given && !steps.isEmpty() ? std::optional(movesBetween(given->experiment.design.steps, steps)) : std::nullopt;
 }
 
 bool isBetter(const Lesson &lesson, const Question &question, const AnswerRecord &now, const AnswerRecord &before)
@@ -106,8 +154,24 @@ bool isBetter(const Lesson &lesson, const Question &question, const AnswerRecord
 
 QString effortText(const Question &question, int effort)
 {
-    return LessonText::tr("Moves: %1").arg(effort) +
-           (question.task.fewest > 0 ? u' ' + LessonText::tr("(best known: %1)").arg(question.task.fewest) : QString());
+    const QString count = question.kind == Question::Kind::Break ? LessonText::tr("Decisions: %1") : LessonText::tr("Moves: %1");
+    const bool hasBest = question.task.fewest > 0 && !question.task.isLegacy;
+    return count.arg(effort) + (hasBest ? u' ' + LessonText::tr("(best known: %1)").arg(question.task.fewest) : QString());
+}
+
+QString difficultyText(const Question &question)
+{
+    switch (question.task.isLegacy ? 0 : question.task.fewest) {
+    case 0: return {};
+    case 1: return LessonText::tr("easy");
+    case 2: return LessonText::tr("medium");
+    default: return LessonText::tr("hard");
+    }
+}
+
+bool earnsStar(const Question &question, int effort)
+{
+    return !question.task.isLegacy && effort <= question.task.fewest;
 }
 
 } // namespace retrylab

@@ -18,8 +18,15 @@ QString whyNotBroken(const Lesson &lesson, const Question &question, const Recor
 /// Break: the record for a run that solves the task.
 AnswerRecord recordOfBreak(const Lesson &lesson, const Question &question, const Recording &run);
 
-/// Repair: the run that attacks a design with these steps. Nothing if the design is invalid, unchanged or over the move limit.
+/// Repair: the ID of originalRun(). That of repairedRun() is the question's.
+QString originalRunId(const QString &questionId);
+/// Repair: the run that finds the failure of the unchanged design.
+LessonRun originalRun(const LessonRun &given, const Question &question);
+/// Repair: the run that attacks a design with these steps. Nothing if the design is invalid or unchanged.
 std::optional<LessonRun> repairedRun(const LessonRun &given, const Question &question, const QList<Step> &steps);
+/// Repair: `repaired` under the fault that broke the original design in `failure`. That is a race of two workers, or a kill
+/// after the last step that the original's worker completed and the repaired design still has.
+Experiment underSameFault(Experiment repaired, const Experiment &failure);
 QString stepsText(const QList<Step> &steps);
 QList<Step> stepsFromText(const QString &text);
 
@@ -29,5 +36,9 @@ std::optional<int> effortOf(const Lesson &lesson, const Question &question, cons
 bool isBetter(const Lesson &lesson, const Question &question, const AnswerRecord &now, const AnswerRecord &before);
 /// "Moves: 2 (best known: 1)"
 QString effortText(const Question &question, int effort);
+/// "easy", "medium" or "hard", for a best known solution of one, two or more decisions or moves. Empty if there is none.
+QString difficultyText(const Question &question);
+/// The bonus for matching the best known solution.
+bool earnsStar(const Question &question, int effort);
 
 } // namespace retrylab

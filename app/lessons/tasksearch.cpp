@@ -1,13 +1,13 @@
 #include "lessons/tasksearch.h"
 
 #include "i18n/contexts.h"
+#include "lessons/repairmoves.h"
 #include "lessons/tasks.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QJsonObject>
 
-#include <set>
 #include <utility>
 
 namespace retrylab {
@@ -101,7 +101,7 @@ void TaskSearch::onFaultSearchFinished(const FaultSearchReport &report)
     }
     if (report.shortest->faults == 0)
         return Q_EMIT finished(LessonText::tr("task “%1” is already solved at the start").arg(m_question.id), {});
-    const QString shortest = LessonText::tr("“acts”: %1, “solution”: %2")
+    const QString shortest = QStringLiteral("\"acts\": %1, \"solution\": %2")
                                  .arg(report.shortest->faults)
                                  .arg(textOf(solutionOf(*report.shortest, givenFor(m_lesson, m_question))));
     const QString
@@ -111,39 +111,47 @@ void TaskSearch::onFaultSearchFinished(const FaultSearchReport &report)
 
 void TaskSearch::searchRepairs()
 {
-    m_seen = {m_lesson.run(m_question.wanted.fact.run)->experiment.design.steps};
-    m_repairs = m_seen; // The unchanged design must fail.
-    tryNextRepair();
+    const Experiment given = originalRun(*m_lesson.run(m_question.wanted.fact.run), m_question).experiment;
+    m_filter = std::make_unique<RepairFilter>(given, m_pool);
+    connect(m_filter.get(), &RepairFilter::finished, this,
+            [this](const QList<QList<Step>> &remaining, const std::optional<Error> &error) {
+                if (error)
+                    return Q_EMIT finished(error->text(), {});
+                m_repairs = remaining;
+                tryNextRepair();
+            });
+    m_reached = {given.design.steps};
+    m_frontier = {given.design.steps};
+    m_filter->start(m_frontier); // The unchanged design must fail.
 }
 
 /// Breadth-first search over edits. A stated solution is verified elsewhere, so it looks only for a shorter one.
+void TaskSearch::addMove()
+{
+    const Task &task = m_question.task;
+    ++m_moves;
+    if (task.fewest > 0 && m_moves >= task.fewest)
+        return Q_EMIT finished({}, {});
+    if (m_moves > task.mostMoves)
+        return Q_EMIT finished(tooFewText(m_question, task.mostMoves), {});
+    const QList<Step> offered = task.offered + m_lesson.run(m_question.wanted.fact.run)->experiment.design.steps;
+    for (const QList<Step> &one : std::exchange(m_frontier, {})) {
+        for (const QList<Step> &next : movedOnce(one, offered)) {
+            if (m_reached.insert(next).second)
+                m_frontier << next;
+        }
+    }
+    m_filter->start(m_frontier);
+}
+
 void TaskSearch::tryNextRepair()
 {
-    const LessonRun &given = *m_lesson.run(m_question.wanted.fact.run);
-    const int known = m_question.task.fewest;
-    LessonRun run = given;
-    for (;;) {
-        if (m_repairs.isEmpty()) {
-            ++m_moves;
-            if (known > 0 && m_moves >= known)
-                return Q_EMIT finished({}, {});
-            if (m_moves > m_question.task.mostMoves)
-                return Q_EMIT finished(tooFewText(m_question, m_question.task.mostMoves), {});
-            std::set<QList<Step>> reached(m_seen.cbegin(), m_seen.cend());
-            const QList<Step> offered = m_question.task.offered + given.experiment.design.steps;
-            for (const QList<Step> &one : std::exchange(m_seen, {})) {
-                for (const QList<Step> &next : movedOnce(one, offered)) {
-                    if (reached.insert(next).second)
-                        m_seen << next;
-                }
-            }
-            m_repairs = m_seen;
-        }
-        run.experiment.design.setSteps(m_repairs.takeFirst());
-        if (!problemOf(run.experiment.design))
-            break;
-    }
-    m_repairChecker = std::make_unique<RepairChecker>(run.experiment, given.experiment.design, m_pool);
+    if (m_repairs.isEmpty())
+        return addMove();
+    Experiment repaired = originalRun(*m_lesson.run(m_question.wanted.fact.run), m_question).experiment;
+    const Design before = repaired.design;
+    repaired.design.setSteps(m_repairs.takeFirst());
+    m_repairChecker = std::make_unique<RepairChecker>(repaired, before, m_pool);
     connect(m_repairChecker.get(), &RepairChecker::finished, this, &TaskSearch::takeRepair, Qt::QueuedConnection);
     m_repairChecker->start();
 }
@@ -160,7 +168,7 @@ void TaskSearch::takeRepair(const RepairResult &result, const std::optional<Erro
     QJsonArray steps;
     for (Step step : result.shown.experiment.design.steps)
         steps.append(stepId(step));
-    const QString shortest = LessonText::tr("“solution”: %1")
+    const QString shortest = QStringLiteral("\"solution\": %1")
                                  .arg(QString::fromUtf8(QJsonDocument(steps).toJson(QJsonDocument::Compact)));
     const int known = m_question.task.fewest;
     const QString wrong = LessonText::tr("task “%1” can be solved with fewer moves: %2").arg(m_question.id).arg(m_moves);

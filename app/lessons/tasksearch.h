@@ -3,8 +3,11 @@
 #include "checker/minimalfaultsearch.h"
 #include "lessons/lesson.h"
 #include "lessons/repairchecker.h"
+#include "lessons/repairfilter.h"
 
 #include <QStringList>
+
+#include <set>
 
 namespace retrylab {
 
@@ -29,6 +32,7 @@ private:
     void searchFaults();
     void onFaultSearchFinished(const FaultSearchReport &report);
     void searchRepairs();
+    void addMove();
     void tryNextRepair();
     void takeRepair(const RepairResult &result, const std::optional<Error> &error);
 
@@ -38,7 +42,10 @@ private:
     ScratchFolder m_folder;
     std::unique_ptr<MinimalFaultSearch> m_faultSearch;
     std::unique_ptr<RepairChecker> m_repairChecker;
-    QList<QList<Step>> m_repairs, m_seen; ///< With as many moves as are tried at present: to try, and all of them.
+    std::unique_ptr<RepairFilter> m_filter;
+    std::set<QList<Step>> m_reached; ///< Every list of steps within m_moves moves, valid or not.
+    QList<QList<Step>> m_frontier;   ///< Those that take exactly m_moves.
+    QList<QList<Step>> m_repairs;    ///< Those of them that still need the full check.
     int m_moves = 0;
 };
 

@@ -1,4 +1,5 @@
 #include "i18n/language.h"
+#include "lessons/course.h"
 #include "lessons/lessoncheck.h"
 #include "lessons/lessonreader.h"
 #include "lessons/lessonrunner.h"
@@ -21,6 +22,46 @@ const QString kProse = QStringLiteral("# Title\nText.\n## question a\nWhat?\n###
 Result<Lesson> read(const QByteArray &json, const QString &prose = kProse)
 {
     return lessonFromTexts(QStringLiteral("x/01-test"), json, {{QStringLiteral("en"), prose}});
+}
+
+QList<Lesson> lessonsInCourseOrder()
+{
+    QStringList path;
+    for (const CourseUnit &unit : builtInCourse().units)
+        path += unit.lessons;
+    QList<Lesson> lessons = readLessons(builtInLessons()).lessons;
+    std::sort(lessons.begin(), lessons.end(), [&](const Lesson &a, const Lesson &b) { return path.indexOf(a.id) < path.indexOf(b.id); });
+    return lessons;
+}
+
+/// The events that the English feedback on a mistake names, but that the run shown with it lacks.
+QStringList missingEvidence(const Lesson &lesson, const Question &question, const Mistake &mistake, const Findings &findings)
+{
+    const bool isPicked = mistake.run == question.id && question.kind == Question::Kind::KillPoint;
+    const Recording run = findings.value(isPicked ? question.id + u'@' + mistake.answer : mistake.run).recording;
+    const QString text = lesson.proseIn("en").questions[question.id].mistakes[mistake.answer].text;
+    const auto has = [&run](auto matches) { return std::ranges::any_of(run.events, matches); };
+    const auto hasKind = [&has](EventKind kind) { return has([kind](const Event &event) { return event.kind == kind; }); };
+    const bool hasKill = hasKind(EventKind::Killed) || has([](const Event &event) { return event.signal != 0; });
+    QList<std::pair<QString, bool>> evidence{
+        {".", !run.events.isEmpty()},
+        {"(was|is) killed|[Tt]he (kill|crash)\\b|crashed", hasKill},
+        {"`ROLLBACK` removes|(was|were|is) rolled back", hasKill || has([](const Event &event) { return event.facts && event.facts->rolledBack; })},
+        {"primary key rejec", has([](const Event &event) { return event.facts && !event.facts->error.isEmpty(); })},
+        {"worker (waited|has to wait)", hasKind(EventKind::StepBlocked)},
+{"timed out", hasKind(EventKind::ClientTimedOut)},
+        {"[Tt]he retry (found|inserted|got|wrote|did)", has([](const Event &event) { return event.tryNo > 1; })},
+        {"was (deleted|purged)", hasKind(EventKind::RecordsDeleted) || hasKind(EventKind::RecordsPurged)}};
+    for (int kind = 0; kind <= int(ReplyKind::Failed); ++kind) {
+        evidence.append({"(got|gets|received|receives|replied|replies) `" + replyWord(ReplyKind(kind)) + u'`',
+                         has([kind](const Event &event) { return event.reply && event.reply->kind == ReplyKind(kind); })});
+    }
+    QStringList missing;
+    for (const auto &[phrase, isThere] : std::as_const(evidence)) {
+        if (!isThere && text.contains(QRegularExpression(phrase)))
+            missing << question.id + u' ' + mistake.answer + ": " + phrase;
+    }
+    return missing;
 }
 
 Findings run(const QList<LessonRun> &runs)
@@ -66,9 +107,16 @@ private Q_SLOTS:
     {
         QFETCH(Lesson, lesson);
         QCOMPARE(lesson.prose.size(), Language::all().size());
-        QVERIFY(lesson.task() ? !lesson.task()->task.solution.id.isEmpty() : !lesson.claims.isEmpty()); // What is run here.
+        const Question *task = lesson.task(); // tst_puzzles plays the solutions of break tasks.
+        QVERIFY(task ? !task->task.solution.id.isEmpty() || !task->task.play.isEmpty() : !lesson.claims.isEmpty());
         const Findings findings = run(runsToCheck(lesson));
         QCOMPARE(problemsFound(lesson, findings).join(u'\n'), QString());
+        QStringList missing;
+        for (const Question &question : lesson.questions) {
+            for (const Mistake &mistake : question.mistakes)
+                missing += missingEvidence(lesson, question, mistake, findings);
+        }
+        QCOMPARE(missing.join("; "), QString());
         // Only a run may say a number: what is written down could come to be wrong.
         static const QRegularExpression code(QStringLiteral("`[^`]*`|\\{[^}]*\\}|^\\d\\. ")), digit(QStringLiteral("\\d"));
         for (const Prose &prose : lesson.prose) {
@@ -106,7 +154,7 @@ private Q_SLOTS:
     {
         for (const QString &language : Language::all()) {
             QString told;
-            for (const Lesson &lesson : readLessons(retrylab::builtInLessons()).lessons) {
+            for (const Lesson &lesson : lessonsInCourseOrder()) {
                 const Prose &prose = lesson.proseIn(language);
                 told += prose.before;
                 for (const Question &question : lesson.questions) {
@@ -151,7 +199,7 @@ private Q_SLOTS:
         const auto changed = [](QByteArray from, const char *before, const char *after) { return from.replace(before, after); };
         json("no JSON", "{\"format\": 1,\n \"runs\": [}", "lesson.json, line 2, column ");
         json("no object", "[]", "lesson.json: expected an object");
-        json("newer", "{\"format\": 4, \"unheard\": 1}", "lesson.json requires a newer");
+        json("newer", "{\"format\": 5, \"unheard\": 1}", "lesson.json requires a newer");
         json("no format", "{}", "lesson.json, format: ");
         json("nothing to run", "{\"format\": 1}", "lesson.json, runs: ");
         json("mistyped field", changed(kJson, "\"kill\"", "\"kil\""), "lesson.json, runs[1]: unexpected field “kil”");
@@ -434,7 +482,7 @@ private Q_SLOTS:
             const auto read = Progress::fromJson(json, "p.json");
             return read ? QString() : read.error().text();
         };
-        QVERIFY(errorOf("{\"format\": 4}").contains("newer"));
+        QVERIFY(errorOf("{\"format\": 5}").contains("newer"));
         QVERIFY(errorOf("{\"format\": 1, \"lessons\": 3}").contains("p.json, lessons: "));
         QVERIFY(errorOf("{\"format\": 1, \"lessons\": [{\"lesson\": \"x\", \"answers\": [{\"question\": \"a\"}]}]}").contains("lessons[1].answers[1].at"));
         QVERIFY(errorOf("").contains("empty"));

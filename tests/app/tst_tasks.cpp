@@ -1,4 +1,7 @@
 #include "lessons/lessonreader.h"
+#include "lessons/lessonrunner.h"
+#include "lessons/puzzlecheck.h"
+#include "lessons/repairmoves.h"
 #include "lessons/skills.h"
 #include "lessons/tasks.h"
 #include "lessons/tasksearch.h"
@@ -31,6 +34,7 @@ struct Solved
 Solved solve(const Lesson &lesson)
 {
     LabTest lab;
+    lab.pool().forkWorkers();
     TaskSearch search(lesson, *lesson.task(), lab.pool());
     Solved solved;
     QEventLoop loop;
@@ -67,7 +71,7 @@ private Q_SLOTS:
         QTest::newRow("one added") << from + ",commit" << 1;
         QTest::newRow("one replaced") << "begin-immediate,look-up,charge,commit,insert-record,reply" << 1;
         QTest::newRow("two of them") << "look-up,begin-immediate,insert-job,insert-record,commit,reply" << 2;
-        QTest::newRow("too many") << "reply,insert-record,commit,insert-job,look-up,begin-immediate" << -1;
+        QTest::newRow("reversed") << "reply,insert-record,commit,insert-job,look-up,begin-immediate" << 5;
     }
     void movesAreCounted()
     {
@@ -75,8 +79,8 @@ private Q_SLOTS:
         QFETCH(int, moves);
         const QList<Step> from = stepsFromText(QStringLiteral("begin-immediate,look-up,insert-job,commit,insert-record,reply"));
         QCOMPARE(from.size(), 6);
-        QCOMPARE(movesBetween(from, stepsFromText(to), 3).value_or(-1), moves);
-        QCOMPARE(movesBetween(stepsFromText(to), from, 3).value_or(-1), moves); // What a move has done, another one undoes.
+        QCOMPARE(movesBetween(from, stepsFromText(to)), moves);
+        QCOMPARE(movesBetween(stepsFromText(to), from), moves); // What a move has done, another one undoes.
     }
 
     /// Each act counts once, however it was done; what a run does by itself is none.
@@ -131,7 +135,8 @@ private Q_SLOTS:
     {
         QTest::addColumn<QString>("folder");
         for (const Lesson &lesson : readLessons(builtInLessons()).lessons) {
-            if (lesson.task() && lesson.task()->task.fewest == 1) // The others take long; "lessons check" tries them all.
+            // The others take long; "lessons check" tries them all.
+            if (lesson.task() && lesson.task()->task.fewest == 1 && lesson.task()->task.play.size() < 10)
                 QTest::newRow(qPrintable(lesson.id)) << lesson.folder;
         }
     }
@@ -144,17 +149,121 @@ private Q_SLOTS:
         QJsonObject question = json[u"questions"].toArray()[0].toObject();
         question.remove(u"acts");
         question.remove(u"solution");
+        question.remove(u"play");
         json[u"questions"] = QJsonArray{question};
         const auto lesson = lessonFromTexts(
             folder, QJsonDocument(json).toJson(),
             {{QStringLiteral("en"), QString(kText).replace(QStringLiteral("do\n"), question[u"id"].toString() + u'\n')}});
         QVERIFY2(lesson, qPrintable(lesson ? QString() : lesson.error().text()));
         QCOMPARE(lesson->task()->task.fewest, 0);
+        if (lesson->task()->kind == Question::Kind::Break) {
+            LabTest lab;
+            lab.pool().forkWorkers();
+            const PuzzleReport report = checkPuzzle(*lesson, *lesson->task(), lab.pool(), {.randomPlays = 0});
+            QCOMPARE(report.problems, QStringList());
+            QCOMPARE(report.shortest->decisions.size(), 1);
+            return;
+        }
         const Solved solved = solve(*lesson);
         QCOMPARE(solved.problem, QString());
-        QVERIFY2(solved.shortest.startsWith(QStringLiteral("“acts”: 1,")) ||
-                     solved.shortest.startsWith(QStringLiteral("“solution”: [")),
-                 qPrintable(solved.shortest));
+        QVERIFY2(solved.shortest.startsWith(QStringLiteral("\"solution\": [")), qPrintable(solved.shortest));
+    }
+
+    void noRepairIsShorter_data()
+    {
+        QTest::addColumn<Lesson>("lesson");
+        for (const Lesson &lesson : readLessons(builtInLessons()).lessons) {
+            if (lesson.task() && lesson.task()->kind == Question::Kind::Mend && lesson.task()->task.fewest >= 3)
+                QTest::newRow(qPrintable(lesson.id)) << lesson;
+        }
+    }
+    void noRepairIsShorter()
+    {
+        QFETCH(Lesson, lesson);
+        const Solved solved = solve(lesson);
+        QCOMPARE(solved.problem + solved.shortest, QString());
+    }
+
+    /// The two-move repair is among many candidates, of which some differ only in steps without an effect.
+    void searchFindsAShorterRepair()
+    {
+        const auto lesson = read(
+            R"("design": {"id": "s", "recordKey": true, "steps": ["look-up", "insert-job", "insert-record", "reply"]})",
+            R"("mend": "main", "moves": 3, "offer": ["begin-immediate", "commit", "remember"], "solution":
+                                    ["begin-immediate", "look-up", "insert-job", "insert-record", "remember", "commit", "reply"])");
+        QVERIFY(lesson);
+        QCOMPARE(solve(*lesson).problem, QStringLiteral("task “do” can be solved with fewer moves: 2"));
+    }
+
+    /// What each repair's text says about the cause and the harm.
+    void repairsShowTheFailureOfTheirText()
+    {
+        const QMap<int, QString> described{{61, "crash: 2 jobs"},      {62, "race: 2 jobs"},       {63, "crash: 2 jobs"},
+                                           {64, "crash: 2 jobs"},      {65, "crash: 2 jobs"},      {66, "crash: 2 jobs"},
+                                           {67, "crash: 2 charges"},   {68, "crash: 0 charges"},   {69, "crash: 2 charges"},
+                                           {70, "crash: in progress"}, {71, "crash: in progress"}, {72, "crash: 2 jobs"},
+                                           {73, "crash: 0 jobs"},      {74, "crash: 2 jobs"},      {75, "crash: 2 jobs"},
+                                           {76, "crash: 0 jobs"},      {77, "crash: 2 jobs"}};
+        LessonRunner runner(WorkerPool::defaultProgram());
+        for (const Lesson &lesson : readLessons(builtInLessons()).lessons) {
+            if (!lesson.task() || lesson.task()->kind != Question::Kind::Mend)
+                continue;
+            const LessonRun original = originalRun(lesson.runs[0], *lesson.task());
+            Recording shown;
+            QEventLoop loop;
+            connect(
+                &runner, &LessonRunner::finished, &loop,
+                [&](const Findings &findings) {
+                    shown = findings.value(original.id).recording;
+                    loop.quit();
+                },
+                Qt::QueuedConnection);
+            runner.start({original});
+            loop.exec();
+            const Moment end = endOf(shown);
+            const Evidence evidence = end.evidence(shown.experiment.request);
+            const Count count = decisive(evidence);
+            const QString cause = end.kill() ? "crash: " : end.clients().size() > 1 ? "race: " : "no fault: ";
+            const QString harm = evidence.acknowledged ? QString::number(count.number) + u' ' + countedId(count.what)
+                                 : evidence.toldToWait ? "in progress"
+                                                       : "no reply";
+            QCOMPARE(lesson.id + u' ' + cause + harm, lesson.id + u' ' + described.value(lesson.id.left(2).toInt()));
+        }
+    }
+
+    void faultIsMappedToTheRepairedSteps_data()
+    {
+        QTest::addColumn<QString>("repaired");
+        QTest::addColumn<int>("gap");
+        QTest::addColumn<int>("mapped");
+        QTest::newRow("at the start") << "insert-job,reply" << 0 << 0;
+        QTest::newRow("moved") << "begin-immediate,charge,commit,insert-job,reply" << 2 << 4;
+        QTest::newRow("with a key") << "begin-immediate,insert-job,charge-with-key,commit,reply" << 5 << 3;
+        QTest::newRow("removed") << "begin-immediate,insert-job,commit,reply" << 5 << 1;
+        QTest::newRow("first of two") << "begin-immediate,commit,begin-immediate,insert-job,commit,reply" << 3 << 2;
+        QTest::newRow("second of two") << "begin-immediate,commit,begin-immediate,insert-job,commit,reply" << 6 << 5;
+    }
+    void faultIsMappedToTheRepairedSteps()
+    {
+        QFETCH(QString, repaired);
+        QFETCH(int, gap);
+        QFETCH(int, mapped);
+        Experiment failure, experiment;
+        failure.design.steps = stepsFromText("begin-immediate,insert-job,commit,begin-immediate,charge,commit,reply");
+        failure.killGap = gap;
+        experiment.design.steps = stepsFromText(repaired);
+        QCOMPARE(underSameFault(experiment, failure).killGap.value_or(-1), mapped);
+    }
+
+    void searchSolvesTasksOfFormat3()
+    {
+        for (const char *use : {"kill", "messages", "clients"}) {
+            const auto lesson = read(
+                R"("design": "effect-only")",
+                QByteArray(R"("break": "main", "wanted": "end.jobs = 2", "use": ["USE"])").replace("USE", use));
+            QVERIFY(lesson);
+            QVERIFY2(solve(*lesson).shortest.startsWith(QStringLiteral("\"acts\": 1,")), use);
+        }
     }
 
     void searchDeletesRecords()

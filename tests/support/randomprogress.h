@@ -30,7 +30,7 @@ public:
     Progress progress()
     {
         Progress result;
-        auto &[lessons, first, drafts, written] = result;
+        auto &[lessons, first, drafts, written, activity] = result;
         for (int left = m_random.bounded(4); left > 0; --left) {
             const QString id = QString::number(left) + text();
             lessons.insert(id, {});
@@ -38,6 +38,7 @@ public:
             addEntries(first, id);
             addEntries(drafts, id);
             addEntries(written, id);
+            addEntries(activity, id);
         }
         return result;
     }
@@ -57,6 +58,13 @@ private:
         right = m_random.bounded(2) == 1;
         hints = m_random.bounded(101);
         at = time();
+    }
+    void fill(TaskActivity &activity)
+    {
+        auto &[attempts, hints, viewedSolution] = activity;
+        attempts = m_random.bounded(1000);
+        hints = m_random.bounded(101);
+        viewedSolution = m_random.bounded(2) == 1;
     }
     void fill(AnswerDraft &draft)
     {

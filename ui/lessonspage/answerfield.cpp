@@ -5,6 +5,7 @@
 #include "rail/railview.h"
 #include "widgets/fieldcolumn.h"
 #include "widgets/plaincombo.h"
+#include "widgets/theme.h"
 
 #include <QCheckBox>
 #include <QEvent>
@@ -12,11 +13,14 @@
 #include <QLabel>
 #include <QLineEdit>
 #include <QMouseEvent>
+#include <QPainter>
 #include <QPlainTextEdit>
 #include <QPushButton>
 #include <QSignalBlocker>
 #include <QSpinBox>
 #include <QVBoxLayout>
+
+#include <algorithm>
 
 namespace retrylab {
 
@@ -24,6 +28,30 @@ namespace {
 
 constexpr int kNoNumber = -1;
 constexpr int kTextLines = 4;
+
+/// Marks the kill points, so that it is clear where to click.
+class KillPointPicker : public RailView
+{
+protected:
+    void paintEvent(QPaintEvent *event) override
+    {
+        RailView::paintEvent(event);
+        QPainter painter(this);
+        painter.setRenderHint(QPainter::Antialiasing);
+        const Colors &c = colorsOf(palette());
+        const qreal radius = fontMetrics().height() * 0.3;
+        painter.setPen(QPen(c.bad, 1.5));
+        painter.setBrush(c.badFill);
+        for (int gap = 0; gap < shownDesign().killPointCount(); ++gap) {
+            if (gap == killGap())
+                continue;
+            const QPointF at(std::clamp<qreal>(gapCentre(gap).x(), radius + 1, std::max(radius + 1, width() - radius - 1)),
+                             gapCentre(gap).y());
+            const QPointF across(radius, 0), down(0, radius * 1.4);
+            painter.drawPolygon(QPolygonF(QList<QPointF>{at - across, at - down, at + across, at + down}));
+        }
+    }
+};
 
 /// The text of a box, which cannot wrap its own.
 class BoxText : public QLabel
@@ -82,7 +110,7 @@ AnswerField::AnswerField(const Lesson &lesson, const Question &question, FieldCo
         break;
     }
     case Question::Kind::KillPoint:
-        m_rail = new RailView;
+        m_rail = new KillPointPicker;
         m_rail->setDesign(lesson.run(question.wanted.fact.run)->experiment.design);
         layout->addWidget(m_rail);
         connect(m_rail, &RailView::killGapPicked, this, [this](std::optional<int> gap) {
@@ -123,7 +151,7 @@ AnswerField::AnswerField(const Lesson &lesson, const Question &question, FieldCo
             return font;
         }(font()));
         layout->addWidget(m_lab, 0, Qt::AlignLeft);
-        connect(m_lab, &QPushButton::clicked, this, &AnswerField::labWanted);
+        connect(m_lab, &QPushButton::clicked, this, &AnswerField::playRequested);
         break;
     case Question::Kind::Mend:
         m_repair = new RepairField(lesson.run(question.wanted.fact.run)->experiment.design, question.task);
@@ -141,7 +169,7 @@ QSpinBox *AnswerField::addNumber()
     number->setRange(kNoNumber, 999'999);
     number->setSpecialValueText(QStringLiteral("–"));
     number->setValue(kNoNumber);
-    number->setMaximumWidth(number->fontMetrics().averageCharWidth() * 14);
+    number->setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);
     m_column.guard(number);
     number->findChild<QLineEdit *>()->installEventFilter(this);
     layout()->addWidget(title);

@@ -37,8 +37,8 @@ public:
 
 Q_SIGNALS:
     void changed();
-    /// Break: the server is to be set up in the lab.
-    void labWanted();
+    /// Break: the learner opens the puzzle.
+    void playRequested();
 
 protected:
     void changeEvent(QEvent *event) override;

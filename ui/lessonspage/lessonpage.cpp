@@ -2,10 +2,12 @@
 
 #include "i18n/language.h"
 #include "lessons/markdown.h"
+#include "lessons/tasks.h"
 #include "lessonspage/answerfield.h"
 #include "lessonspage/questionbox.h"
 #include "widgets/fieldcolumn.h"
 #include "widgets/screenreader.h"
+#include "widgets/style.h"
 #include "widgets/taborder.h"
 #include "widgets/theme.h"
 
@@ -23,7 +25,8 @@ namespace retrylab {
 
 LessonPage::LessonPage(QWidget *parent)
     : QWidget(parent), m_questions(new QVBoxLayout), m_title(new QLabel), m_before(proseLabel()), m_after(proseLabel()),
-      m_doubt(new QLabel), m_missing(new QLabel), m_run(new QPushButton), m_startOver(new QPushButton), m_next(new QPushButton)
+      m_doubt(new QLabel), m_missing(new QLabel), m_run(new QPushButton), m_startOver(new QPushButton), m_next(new QPushButton),
+      m_nextQuestion(new QPushButton)
 {
     auto *content = new QWidget;
     content->setBackgroundRole(QPalette::Base);
@@ -34,6 +37,7 @@ LessonPage::LessonPage(QWidget *parent)
     m_after->setObjectName(QStringLiteral("lessonAfter"));
     m_run->setObjectName(QStringLiteral("runLesson"));
     m_startOver->setObjectName(QStringLiteral("startOver"));
+    m_nextQuestion->setObjectName(QStringLiteral("nextQuestion"));
     m_next->setObjectName(QStringLiteral("nextLesson"));
     for (QLabel *label : {m_title, m_doubt, m_missing}) {
         label->setWordWrap(true);
@@ -56,14 +60,16 @@ LessonPage::LessonPage(QWidget *parent)
     m_layout->addWidget(m_title);
     m_layout->addWidget(m_before);
     m_layout->addLayout(m_questions);
+    m_layout->addWidget(m_nextQuestion, 0, Qt::AlignLeft);
     m_layout->addLayout(buttons);
     m_layout->addWidget(m_doubt);
     m_layout->addWidget(m_after);
     m_layout->addStretch();
-    m_layout->addLayout(last);
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
+    layout->setSpacing(4);
     layout->addWidget(m_column);
+    layout->addLayout(last); // Stays in view when the text scrolls.
     connect(m_run, &QPushButton::clicked, this, [this] {
         if (m_running)
             Q_EMIT cancelRequested();
@@ -71,9 +77,12 @@ LessonPage::LessonPage(QWidget *parent)
             Q_EMIT runRequested();
     });
     connect(m_startOver, &QPushButton::clicked, this, &LessonPage::startOverRequested);
-    connect(m_next, &QPushButton::clicked, this, [this] {
-        Q_EMIT nextRequested();
-        m_before->setFocus(); // Keyboard navigation starts at the top of the new lesson.
+    connect(m_next, &QPushButton::clicked, this, &LessonPage::nextRequested);
+    connect(m_nextQuestion, &QPushButton::clicked, this, [this] {
+        QuestionBox *next = m_boxes[m_revealed];
+        reveal(m_revealed + 1);
+        next->field().takeFocus();
+        reveal(m_revealed); // A field is not locked while it has the focus.
     });
     retranslate();
 }
@@ -84,22 +93,65 @@ void LessonPage::setLesson(std::shared_ptr<const Lesson> lesson, const Progress 
     m_boxes.clear();
     m_findings.clear();
     m_lesson = std::move(lesson);
-    for (const Question &question : m_lesson ? m_lesson->questions : QList<Question>()) {
+    for (qsizetype i = 0; m_lesson && i < m_lesson->questions.size(); ++i) {
+        const Question &question = m_lesson->questions[i];
         auto *box = new QuestionBox(*m_lesson, question, *m_column);
         box->restore(progress);
         connect(box, &QuestionBox::answerChanged, this, [this, box] {
-            updateRun();
+            revealAnswered();
             Q_EMIT entered(box->question(), {box->field().draft(), box->hintsSeen(), QDateTime::currentDateTimeUtc()});
         });
         connect(box, &QuestionBox::shown, this, &LessonPage::shown);
-        connect(box, &QuestionBox::labWanted, this, &LessonPage::labWanted);
+        connect(box, &QuestionBox::playRequested, this, [this, box] { Q_EMIT playRequested(box->question()); });
+        connect(box, &QuestionBox::worked, this, [this, box](const TaskActivity &more) { Q_EMIT worked(box->question(), more); });
         m_questions->addWidget(box);
-        box->show(); // The layout would show it later, and an earlier key press would skip it.
         m_boxes << box;
     }
-    tabThrough(*m_layout);
+    m_revealed = 0;
+    revealAnswered();
+    tabThrough(*layout(), tabThrough(*m_layout));
     m_column->verticalScrollBar()->setValue(0);
     retranslate();
+}
+
+/// Shows the first `count` questions. One that asks for an explanation gives results away, so it locks the predictions above it
+/// until the run.
+void LessonPage::reveal(qsizetype count)
+{
+    m_revealed = std::min(std::max(m_revealed, count), m_boxes.size());
+    bool isGivenAway = false;
+    for (qsizetype i = m_boxes.size() - 1; i >= 0; --i) {
+        QuestionBox *box = m_boxes[i];
+        const bool isLocked = isGivenAway && m_findings.isEmpty() && box->question().isGraded() && !box->isOpen();
+        box->setVisible(i < m_revealed);
+        box->setAnswerable(!m_running && !(isLocked && !box->field().isAncestorOf(focusWidget())));
+        isGivenAway = isGivenAway || (i < m_revealed && box->question().kind == Question::Kind::Explain);
+    }
+    updateRun();
+}
+
+/// An answer reveals the next prediction. A written question appears only on request, because it locks the others.
+void LessonPage::revealAnswered()
+{
+    qsizetype count = 1;
+    for (qsizetype i = 0; i < m_boxes.size(); ++i) {
+        if (m_boxes[i]->answer().isEmpty())
+            continue;
+        const bool isNextWritten = i + 1 < m_boxes.size() && m_boxes[i + 1]->question().kind == Question::Kind::Explain;
+        count = isNextWritten ? i + 1 : i + 2;
+    }
+    reveal(count);
+}
+
+void LessonPage::focusText()
+{
+    m_before->setFocus();
+}
+
+void LessonPage::setOriginal(const Findings &findings)
+{
+    for (QuestionBox *box : m_boxes)
+        box->setOriginal(findings);
 }
 
 QList<LessonRun> LessonPage::runs() const
@@ -108,6 +160,8 @@ QList<LessonRun> LessonPage::runs() const
     for (const QuestionBox *box : m_boxes) {
         if (const auto run = runForAnswer(*m_lesson, box->question(), box->answer()))
             all << *run;
+        if (const Question &question = box->question(); question.kind == Question::Kind::Mend)
+            all.prepend(originalRun(*m_lesson->run(question.wanted.fact.run), question));
     }
     return all;
 }
@@ -117,6 +171,8 @@ void LessonPage::setFindings(const Findings &findings)
     m_findings = findings;
     for (QuestionBox *box : m_boxes)
         box->setFindings(findings);
+    setOriginal(findings);
+    reveal(m_boxes.size());
     retranslate();
 }
 
@@ -125,9 +181,7 @@ void LessonPage::setRunning(bool running, int done, int total)
     m_running = running;
     m_done = done;
     m_total = total;
-    for (QuestionBox *box : m_boxes) // Answers cannot change while they are graded.
-        box->setAnswerable(!running);
-    updateRun();
+    reveal(m_revealed); // Answers cannot change while they are graded.
 }
 
 void LessonPage::tellResults(const QString &score)
@@ -152,6 +206,7 @@ bool LessonPage::asksFirst()
                                        [](const QuestionBox *box) { return box->question().isGraded() && !box->isOpen(); });
     if (m_running || !m_findings.isEmpty() || open == m_boxes.cend() || (predicted && !m_mustPredict))
         return false;
+    reveal(open - m_boxes.cbegin() + 1);
     (*open)->field().takeFocus();
     m_column->ensureWidgetVisible(*open);
     return true;
@@ -180,6 +235,7 @@ void LessonPage::confirmRun(const Progress &progress, const std::function<void()
     connect(ask, &QDialog::finished, firstBlank, [this, ask, proceed, firstBlank, run] {
         if (ask->clickedButton() == proceed)
             return run();
+        reveal(m_boxes.indexOf(firstBlank) + 1);
         firstBlank->field().takeFocus();
         m_column->ensureWidgetVisible(firstBlank);
     });
@@ -195,18 +251,28 @@ void LessonPage::updateRun()
                    : task                                       ? tr("Run without faults")
                    : m_findings.isEmpty()                       ? tr("Run and compare")
                                                                 : tr("Run again"));
-    m_startOver->setVisible(!task); // Practice has no first answer.
-    m_run->setIcon(glyphIcon(m_running ? Glyph::Pause : Glyph::Run, palette()));
+    const bool isRecap = m_lesson && m_lesson->runs.isEmpty();
+    m_run->setVisible(!isRecap);
+    m_startOver->setVisible(!task && !isRecap); // Practice has no first answer.
+    m_nextQuestion->setVisible(m_revealed < m_boxes.size());
+    m_nextQuestion->setText(tr("Next question (%1 of %2)").arg(m_revealed + 1).arg(m_boxes.size()));
+    const bool locks = m_revealed < m_boxes.size() && m_boxes[m_revealed]->question().kind == Question::Kind::Explain;
+    if (locks)
+        m_nextQuestion->setText(tr("Lock my predictions and continue"));
     const bool mustMend = task && task->kind == Question::Kind::Mend && m_boxes.size() == 1 &&
                           m_boxes.constFirst()->answer().isEmpty();
     m_run->setEnabled(m_lesson && (m_running || (!mustMend && (!m_mustPredict || open == 0))));
     m_missing->setText(m_running              ? tr("Running: %1 of %2").arg(std::min(m_done + 1, m_total)).arg(m_total)
-                       : mustMend             ? tr("Repair the design first: drag a step to move it, or select it with the arrow "
-                                                               "keys and press Ctrl+arrow.")
+                       : mustMend             ? tr("Change the design first.")
                        : open == 0            ? QString()
                        : m_mustPredict        ? tr("Predict first. Unanswered questions: %1").arg(open)
                        : m_findings.isEmpty() ? tr("Predict first: unanswered questions count as wrong.")
                                               : QString());
+    const bool isFinished = isRecap || (task ? std::ranges::any_of(m_boxes, &QuestionBox::isSolved) : !m_findings.isEmpty());
+    for (QPushButton *button : {m_run, m_next}) {
+        button->setProperty(kPrimaryProperty, button == (isFinished ? m_next : m_run));
+        button->update();
+    }
     speak(*m_missing, !m_running && m_mustPredict ? m_missing->text() : QString()); // Explains why the lesson cannot be run.
 }
 

@@ -28,7 +28,12 @@ public:
     /// Null: none.
     void setLesson(std::shared_ptr<const Lesson> lesson, const Progress &progress);
     const Lesson *lesson() const { return m_lesson.get(); }
-    QPushButton *startButton() const { return m_run; }
+    const std::shared_ptr<const Lesson> &sharedLesson() const { return m_lesson; }
+    QPushButton *startButton() const { return m_lesson && m_lesson->runs.isEmpty() ? m_next : m_run; }
+    /// Keyboard navigation starts at the top of the lesson.
+    void focusText();
+    /// Shows how the unchanged design of a repair task fails; see originalRun().
+    void setOriginal(const Findings &findings);
     const QList<QuestionBox *> &boxes() const { return m_boxes; }
     /// The lesson's runs, and those that tell whether the picked kill points are right.
     QList<LessonRun> runs() const;
@@ -49,8 +54,8 @@ Q_SIGNALS:
     void runRequested();
     void cancelRequested();
     void shown(const QString &run, const QString &moment);
-    /// A server is to be broken there.
-    void labWanted(const QString &question);
+    void playRequested(const retrylab::Question &question);
+    void worked(const retrylab::Question &question, const retrylab::TaskActivity &more);
     void startOverRequested();
     void nextRequested();
 
@@ -60,14 +65,17 @@ protected:
 private:
     void retranslate();
     void updateRun();
+    void reveal(qsizetype count);
+    void revealAnswered();
 
     std::shared_ptr<const Lesson> m_lesson; ///< Before the boxes, which refer to it.
     Findings m_findings;
     FieldColumn *m_column;
     QVBoxLayout *m_layout, *m_questions;
     QLabel *m_title, *m_before, *m_after, *m_doubt, *m_missing;
-    QPushButton *m_run, *m_startOver, *m_next;
+    QPushButton *m_run, *m_startOver, *m_next, *m_nextQuestion;
     QList<QuestionBox *> m_boxes;
+    qsizetype m_revealed = 0; ///< Questions appear one at a time.
     bool m_running = false;
     bool m_mustPredict = false;
     int m_done = 0, m_total = 0;

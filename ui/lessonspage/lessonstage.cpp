@@ -1,37 +1,49 @@
 #include "lessonspage/lessonstage.h"
 
+#include "durability/layersview.h"
+#include "lessonspage/puzzletables.h"
+#include "lessonspage/stepguide.h"
 #include "rail/railview.h"
 #include "tables/tablepanel.h"
 #include "timeline/timelineview.h"
 #include "explanation/whypanel.h"
 #include "widgets/plaincombo.h"
-#include "widgets/theme.h"
 
 #include <QEvent>
 #include <QHBoxLayout>
+#include <QHeaderView>
 #include <QLabel>
 #include <QPushButton>
-#include <QScrollBar>
+#include <QSignalBlocker>
+#include <QSlider>
+#include <QStyle>
+#include <QTableView>
 #include <QVBoxLayout>
 
 #include <algorithm>
+#include <utility>
 
 namespace retrylab {
 
+namespace {
+constexpr int kLinesForAllColumns = 48; ///< The width, in line heights, at which both tables fit whole.
+constexpr int kLinesForTwoRows = 44; ///< The height at which the tables reserve a second row.
+constexpr int kRequestResultColumn = 4;
+}
+
 LessonStage::LessonStage(QWidget *parent)
     : QWidget(parent), m_head(new QHBoxLayout), m_choice(new PlainCombo), m_lab(new QPushButton),
-      m_wider(new QPushButton), m_rail(new RailView), m_view(new TimelineView),
-      m_nothing(new QLabel), m_tables(new QWidget), m_outside(new QLabel), m_jobs(new TablePanel(RowsModel::Table::Jobs)),
-      m_requests(new TablePanel(RowsModel::Table::Requests)), m_why(new WhyPanel)
+      m_wider(new QPushButton), m_rail(new RailView), m_view(new TimelineView), m_rewind(new QSlider(Qt::Horizontal)),
+      m_guide(new StepGuide), m_tables(new QWidget), m_outside(new QLabel), m_jobs(new TablePanel(RowsModel::Table::Jobs)),
+      m_requests(new TablePanel(RowsModel::Table::Requests)), m_why(new WhyPanel), m_layers(new LayersView)
 {
     m_choice->setObjectName(QStringLiteral("lessonRuns"));
+    m_rewind->setObjectName(QStringLiteral("lessonRewind"));
     m_lab->setObjectName(QStringLiteral("toTheLab"));
     m_rail->setAttribute(Qt::WA_TransparentForMouseEvents); // It only shows; a question has a rail of its own to click.
     m_rail->setFocusPolicy(Qt::NoFocus);
     m_jobs->showOnly();
     m_requests->showOnly();
-    m_nothing->setAlignment(Qt::AlignCenter);
-    m_nothing->setWordWrap(true);
     m_head->addWidget(m_choice, 1);
     m_wider->setObjectName(QStringLiteral("widerRun"));
     m_wider->setCheckable(true);
@@ -48,20 +60,33 @@ LessonStage::LessonStage(QWidget *parent)
     layout->setSpacing(4);
     layout->addLayout(m_head);
     layout->addWidget(m_rail);
-    layout->addWidget(m_view, 5);
+    layout->addWidget(m_view, 6);
+    layout->addWidget(m_rewind);
+    layout->addWidget(m_layers, 5);
+    m_layers->hide();
     layout->addWidget(m_tables, 3);
     layout->addWidget(m_outside);
-    layout->addWidget(m_nothing, 1);
+    layout->addWidget(m_guide, 1);
     layout->addWidget(m_why, 3);
     connect(m_choice, &QComboBox::activated, this, [this](int index) { showRun(index, {}); });
-    connect(m_view, &TimelineView::positionPicked, this, [this](qsizetype count) {
+    const auto rewind = [this](qsizetype count) {
         m_moment.clear();
         showPosition(count);
-    });
+    };
+    connect(m_view, &TimelineView::positionPicked, this, rewind);
+    connect(m_rewind, &QSlider::valueChanged, this, rewind);
     connect(m_wider, &QPushButton::toggled, this, &LessonStage::retranslate);
     connect(m_wider, &QPushButton::toggled, this, &LessonStage::widened);
-    connect(m_lab, &QPushButton::clicked, this, [this] { Q_EMIT labRequested(m_runs[m_choice->currentIndex()].experiment); });
+    connect(m_lab, &QPushButton::clicked, this, [this] { 
+        const LessonRun &run = m_runs[m_choice->currentIndex()];
+        Q_EMIT labRequested(run.mends ? m_timeline.experiment() : run.illustration());
+    });
     retranslate();
+}
+
+void LessonStage::setWide(bool isWide)
+{
+    m_wider->setChecked(isWide);
 }
 
 void LessonStage::setRuns(const QList<LessonRun> &runs)
@@ -101,36 +126,39 @@ void LessonStage::showRun(int index, const QString &moment)
     for (const Event &event : found.recording.events)
         m_timeline.append(event);
     m_rail->setVisible(isProcess);
-    m_lab->setVisible(isProcess);
+    m_lab->setVisible(index >= 0);
     if (isProcess) {
         m_rail->setDesign(run.experiment.design);
-        m_rail->setKillGap(run.experiment.killGap, run.experiment.killOp.has_value());
+        const Experiment &shown = run.mends ? m_timeline.experiment() : run.experiment;
+        m_rail->setKillGap(shown.killGap, shown.killOp.has_value());
     }
     m_view->setTimeline(&m_timeline);
-    m_view->eventsAppended();
     const qsizetype all = m_timeline.events().size();
     const bool happened = all > 0;
-    m_view->setVisible(happened);
+    m_view->setVisible(happened && isProcess);
+    m_rewind->setVisible(happened && isProcess);
+    m_layers->setVisible(happened && !isProcess);
     m_tables->setVisible(happened);
+    const Design &design = run.experiment.design;
+    m_requests->setVisible(!design.hasKeyedJobs() || design.uses(StepTarget::Records));
+    static_cast<QBoxLayout *>(m_tables->layout())->setStretchFactor(m_jobs, design.hasKeyedJobs() ? 3 : 2);
     m_why->setVisible(happened || found.cut);
-    m_nothing->setVisible(!happened);
+    m_guide->setVisible(!happened && index >= 0);
     retranslate();
-    layout()->activate(); // Only at its real size can the timeline bring the moment into sight.
-    m_view->horizontalScrollBar()->setValue(0); // It is read from its beginning, as far as the moment has room.
     showPosition(found.events.value(m_moment, all));
-    if (moment.isEmpty()) // Nobody asked for this one.
-        m_view->horizontalScrollBar()->setValue(0);
-    else if (m_position == all) // With the last reply, which is often the point.
-        m_view->horizontalScrollBar()->setValue(m_view->horizontalScrollBar()->maximum());
 }
 
 void LessonStage::showPosition(qsizetype count)
 {
     m_position = count;
     m_view->setPosition(count);
+    const QSignalBlocker quiet(m_rewind);
+    m_rewind->setMaximum(int(m_timeline.events().size()));
+    m_rewind->setValue(int(count));
     const Moment moment = m_timeline.at(count);
     const Event *last = count > 0 ? &m_timeline.events()[count - 1] : nullptr;
     m_rail->setMoment(moment, last ? last->worker : -1);
+    m_layers->setLayers(storageLayersAt(m_timeline, count, moment));
     m_jobs->show(moment);
     m_requests->show(moment);
     QStringList outside;
@@ -152,9 +180,28 @@ void LessonStage::showPosition(qsizetype count)
     m_why->show(named ? explainFinding(found, m_moment) : explain(moment), judged ? std::optional(moment.verdict()) : std::nullopt);
 }
 
+/// On a narrow stage, the requests table omits the scope and the payload unless they differ between the run's requests.
+/// The scope then takes the place of the result.
+void LessonStage::chooseColumns()
+{
+    const Request &first = m_timeline.experiment().request;
+    const auto varies = [&](QString Request::*field) {
+        return std::ranges::any_of(m_timeline.events(), [&](const Event &event) {
+            return event.kind == EventKind::RequestSent && event.request && (*event.request).*field != first.*field;
+        });
+    };
+    const bool isNarrow = width() < kLinesForAllColumns * fontMetrics().height();
+    for (const auto &[column, field] : {std::pair(kRequestScopeColumn, &Request::scope), {kRequestPayloadColumn, &Request::payload}})
+        m_requests->view()->setColumnHidden(column, isNarrow && !varies(field));
+    m_requests->view()->setColumnHidden(kRequestResultColumn, isNarrow && varies(&Request::scope));
+    m_requests->setShowsWorker(true); // Changing this fits the columns to the room again.
+    m_requests->setShowsWorker(false);
+}
+
 /// The title is read whole, and a row of the tables too.
 void LessonStage::makeRoom()
 {
+    chooseColumns();
     const QFontMetrics metrics = m_choice->fontMetrics();
     const int arrow = metrics.height() * 3 / 2;
     int widest = 0;
@@ -164,7 +211,9 @@ void LessonStage::makeRoom()
     m_head->setDirection(narrow ? QBoxLayout::TopToBottom : QBoxLayout::LeftToRight);
     m_choice->setMinimumWidth(narrow ? std::min(widest, 16 * metrics.height()) : 0); // The name of a design.
     const int tables = std::max(m_jobs->minimumSizeHint().height(), m_requests->minimumSizeHint().height());
-    m_tables->setMinimumHeight(tables + m_view->horizontalScrollBar()->sizeHint().height()); // Which lies under a row else.
+    const bool fitsDuplicate = height() >= kLinesForTwoRows * metrics.height();
+    m_tables->setMinimumHeight(tables + (fitsDuplicate ? m_jobs->view()->verticalHeader()->defaultSectionSize()
+                                                       : style()->pixelMetric(QStyle::PM_ScrollBarExtent)));
     // The lesson has words of its own: the run gets the room.
     m_why->setMaximumHeight(m_view->isHidden() ? QWIDGETSIZE_MAX : std::max(height() / 4, m_why->minimumSizeHint().height()));
 }
@@ -184,28 +233,22 @@ void LessonStage::changeEvent(QEvent *event)
         showPosition(m_position);
     }
     if (event->type() == QEvent::FontChange)
-        makeRoom();
+        retranslate();
     QWidget::changeEvent(event);
 }
 
 void LessonStage::retranslate()
 {
-    const int index = m_choice->currentIndex();
-    const bool isCut = index >= 0 && index < m_runs.size() && m_runs[index].kind == LessonRun::Kind::PowerCut;
     m_choice->setAccessibleName(tr("Lesson experiments"));
     m_choice->setWhatsThis(tr("The experiments in this lesson. The selected one is shown below."));
     m_choice->setToolTip(m_choice->currentText());
-    m_lab->setText(tr("Open in “Kill a process”"));
-    m_lab->setToolTip(tr("Open this experiment in “Kill a process” to run it step by step"));
+    m_rewind->setAccessibleName(tr("Rewind"));
+    m_rewind->setToolTip(tr("Rewind all panels to any point in the run"));
+    m_lab->setText(tr("Open in “Crash and retry”"));
+    m_lab->setToolTip(tr("Open this experiment in “Crash and retry” to run it step by step"));
     m_wider->setText(m_wider->isChecked() ? tr("Show the list") : tr("Wider"));
     m_wider->setToolTip(tr("Hide the lesson list to make room for the run. Click again to show it."));
-    m_nothing->setText(m_findings.isEmpty() ? tr("Run the experiment to see the results here.")
-                       : isCut              ? tr("A power cut is simulated over many possible disk states, so there is no "
-                                                 "single timeline.")
-                                            : QString());
-    QPalette dim = palette();
-    dim.setColor(QPalette::WindowText, colorsOf(palette()).dim);
-    m_nothing->setPalette(dim);
+    m_guide->setDesign(m_runs.value(m_choice->currentIndex()).illustration().design);
     makeRoom();
 }
 

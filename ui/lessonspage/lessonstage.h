@@ -8,11 +8,14 @@ class QBoxLayout;
 class QComboBox;
 class QLabel;
 class QPushButton;
+class QSlider;
 
 namespace retrylab {
 
+class LayersView;
 class PlainCombo;
 class RailView;
+class StepGuide;
 class TablePanel;
 class TimelineView;
 class WhyPanel;
@@ -29,6 +32,10 @@ public:
     void setFindings(const QList<LessonRun> &runs, const Findings &findings);
     void show(const QString &run, const QString &moment);
     using QWidget::show;
+    /// The run that is shown.
+    const Timeline &timeline() const { return m_timeline; }
+    /// Emits widened() if it changes.
+    void setWide(bool isWide);
 
 Q_SIGNALS:
     /// To be run in the lab, step by step.
@@ -43,6 +50,7 @@ protected:
 private:
     void retranslate();
     void makeRoom();
+    void chooseColumns();
     void showRun(int index, const QString &moment);
     void showPosition(qsizetype count);
 
@@ -57,11 +65,13 @@ private:
     QPushButton *m_wider;
     RailView *m_rail;
     TimelineView *m_view;
-    QLabel *m_nothing;
+    QSlider *m_rewind; ///< Also reaches the other parts of a diagram that does not fit.
+    StepGuide *m_guide;
     QWidget *m_tables;
     QLabel *m_outside; ///< What was done beyond the lab file, by that moment.
     TablePanel *m_jobs, *m_requests;
     WhyPanel *m_why;
+    LayersView *m_layers; ///< Replaces the timeline for a power cut.
 };
 
 } // namespace retrylab

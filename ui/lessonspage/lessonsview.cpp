@@ -3,27 +3,22 @@
 #include "i18n/language.h"
 #include "lessons/score.h"
 #include "lessons/tasks.h"
+#include "lessonspage/courselist.h"
 #include "lessonspage/lessonpage.h"
 #include "lessonspage/lessonstage.h"
+#include "lessonspage/puzzleview.h"
 #include "lessonspage/questionbox.h"
 #include "lessonspage/skillmap.h"
-#include "widgets/quietview.h"
-#include "widgets/theme.h"
+#include "widgets/scaledfont.h"
 
 #include <QDir>
 #include <QEvent>
 #include <QFileDialog>
-#include <QHeaderView>
 #include <QLabel>
 #include <QLineEdit>
 #include <QPushButton>
-#include <QScrollBar>
 #include <QSettings>
-#include <QSignalBlocker>
 #include <QSplitter>
-#include <QStyle>
-#include <QTextLayout>
-#include <QTreeWidget>
 #include <QVBoxLayout>
 
 #include <algorithm>
@@ -33,44 +28,19 @@
 namespace retrylab {
 
 namespace {
-constexpr int kIdRole = Qt::UserRole;
-constexpr int kGroupRole = Qt::UserRole + 1;
-constexpr int kIndent = 10; ///< Room for a group's arrow. Lessons are indented twice as far.
 const QString kNameSetting = QStringLiteral("learner");
 const QString kLastLessonSetting = QStringLiteral("lastLesson"), kLastFolderSetting = QStringLiteral("lastLessonFolder");
-
-/// Matches the style's layout, in which a line with a fallback font is taller.
-int wrappedHeight(const QString &text, const QFont &font, int width)
-{
-    QTextLayout layout(text, font);
-    QTextOption wraps;
-    wraps.setWrapMode(QTextOption::WordWrap);
-    layout.setTextOption(wraps);
-    qreal height = 0;
-    layout.beginLayout();
-    for (QTextLine line = layout.createLine(); line.isValid(); line = layout.createLine()) {
-        line.setLineWidth(width);
-        height += line.height();
-    }
-    layout.endLayout();
-    return int(std::ceil(height));
-}
+constexpr QSizeF kUnzoomedLines(76, 46); ///< The size of a page, in lines of text, from which the lesson's font grows.
+constexpr qreal kMaxZoom = 1.6;
+constexpr qreal kScrollingTextAllowance = 1.2; ///< The text may grow more than the run, which must fit the height.
 }
 
 LessonsView::LessonsView(const QString &workerProgram, const QString &progressFile, QWidget *parent)
-    : PageView(parent), m_store(progressFile), m_skills(new SkillMap), m_score(new QLabel), m_name(new QLineEdit),
-      m_handIn(new QPushButton), m_list(new QuietView<QTreeWidget>), m_page(new LessonPage), m_stage(new LessonStage),
-      m_columns(new QSplitter(Qt::Horizontal)), m_session(workerProgram)
+    : PageView(parent), m_workerProgram(workerProgram), m_store(progressFile), m_skills(new SkillMap), m_score(new QLabel),
+      m_name(new QLineEdit), m_handIn(new QPushButton), m_list(new CourseList), m_page(new LessonPage), m_stage(new LessonStage),
+      m_columns(new QSplitter(Qt::Horizontal)), m_reading(new QSplitter(Qt::Horizontal)), m_content(new QWidget),
+      m_session(workerProgram)
 {
-    m_list->setObjectName(QStringLiteral("lessons"));
-    m_list->setColumnCount(2);
-    m_list->setHeaderHidden(true);
-    m_list->setIndentation(kIndent);
-    m_list->setExpandsOnDoubleClick(false); // A single click expands a group.
-    m_list->setWordWrap(true);
-    m_list->header()->setStretchLastSection(false);
-    m_list->header()->setSectionResizeMode(0, QHeaderView::Stretch);
-    m_list->header()->setSectionResizeMode(1, QHeaderView::ResizeToContents);
     m_score->setObjectName(QStringLiteral("score"));
     m_score->setWordWrap(true);
     m_name->setObjectName(QStringLiteral("learner"));
@@ -87,54 +57,51 @@ LessonsView::LessonsView(const QString &workerProgram, const QString &progressFi
     leftLayout->addWidget(m_name);
     leftLayout->addWidget(m_handIn);
     m_columns->addWidget(left);
-    m_columns->addWidget(m_page);
-    m_columns->addWidget(m_stage);
+    m_reading->addWidget(m_page);
+    m_reading->addWidget(m_stage);
+    m_reading->setChildrenCollapsible(false);
+    m_reading->setStretchFactor(0, 1);
+    m_reading->setStretchFactor(1, 1);
+    m_reading->setSizes({540, 570});
+    auto *contentLayout = new QVBoxLayout(m_content);
+    contentLayout->setContentsMargins(0, 0, 0, 0);
+    contentLayout->addWidget(m_reading);
+    m_columns->addWidget(m_content);
     m_columns->setChildrenCollapsible(false);
     m_columns->setStretchFactor(1, 1);
-    m_columns->setStretchFactor(2, 1);
-    m_columns->setSizes({240, 540, 570});
+    m_columns->setSizes({240, 1110});
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(6, 4, 6, 2);
     layout->addWidget(m_columns);
 
-    connect(m_list->header(), &QHeaderView::sectionResized, this, [this](int section, int, int width) {
-        if (section == 0)
-            fitRows(width); // The header still reports the old width.
-    });
     connect(m_list, &QTreeWidget::currentItemChanged, this, &LessonsView::openLesson);
-    connect(m_list, &QTreeWidget::itemClicked, this, [this](QTreeWidgetItem *item) {
-        if (item->childCount() > 0 && std::exchange(m_justOpened, nullptr) != item)
-            item->setExpanded(!item->isExpanded());
-    });
-    connect(m_list, &QTreeWidget::expanded, this, [this](const QModelIndex &index) {
-        // Queued, because the list updates its scroll range later. It may have been refilled by then.
-        const auto reveal = [this, group = QPersistentModelIndex(index)] {
-            if (!group.isValid())
-                return;
-            m_list->scrollTo(m_list->model()->index(m_list->model()->rowCount(group) - 1, 0, group));
-            m_list->scrollTo(group);
-        };
-        QMetaObject::invokeMethod(this, reveal, Qt::QueuedConnection);
+    connect(m_list, &QTreeWidget::itemActivated, this, [this](const QTreeWidgetItem *item) {
+        if (item->childCount() > 0)
+            return;
+        if (m_reading->isHidden())
+            m_puzzle->setFocus();
+        else
+            m_page->focusText();
     });
     connect(m_page, &LessonPage::runRequested, this, [this] {
         m_page->confirmRun(progress(), [this] {
             m_runs = m_page->runs();
+            m_isPreview = false;
             m_page->setRunning(true, 0, int(m_runs.size()));
             m_session.run(m_runs);
         });
     });
-    connect(m_page, &LessonPage::entered, this, [this](const Question &question, const AnswerDraft &draft) {
-        const QString id = m_page->lesson()->id;
-        m_store.edit(
-            {[id, question, draft](Progress &saved) { saved.enter(id, question, draft); }, id + u'/' + question.id, false});
-    });
+    connect(m_page, &LessonPage::entered, this, &LessonsView::saveDraft);
+    connect(m_page, &LessonPage::worked, this, &LessonsView::addActivity);
     connect(m_page, &LessonPage::cancelRequested, this, [this] {
         m_session.cancel();
         m_page->setRunning(false);
     });
     connect(m_page, &LessonPage::shown, m_stage, qOverload<const QString &, const QString &>(&LessonStage::show));
-    connect(m_page, &LessonPage::labWanted, this,
-            [this](const QString &question) { Q_EMIT taskWanted(m_lessons.value(m_page->lesson()->id), question); });
+    connect(m_page, &LessonPage::playRequested, this, [this](const Question &question) {
+        showPuzzle(&question);
+        m_puzzle->setFocus();
+    });
     connect(m_page, &LessonPage::nextRequested, this, &LessonsView::openNext);
     connect(m_page, &LessonPage::startOverRequested, this, [this] {
         m_store.edit({[id = m_page->lesson()->id](Progress &saved) { saved.startOver(id); }, {}, false});
@@ -143,15 +110,14 @@ LessonsView::LessonsView(const QString &workerProgram, const QString &progressFi
         reloadLesson();
     });
     connect(m_stage, &LessonStage::labRequested, this, &LessonsView::replayRequested);
-    connect(m_stage, &LessonStage::widened, this, [this, left, before = QList<int>()](bool isWide) mutable {
-        if (isWide)
-            before = m_columns->sizes();
+    connect(m_stage, &LessonStage::widened, this, [this, left](bool isWide) {
+        const int text = m_page->width(); // Keep this width, so the text does not reflow.
         left->setVisible(!isWide);
         m_columns->refresh();
-        const int text = before[1]; // Keep this width, so the text does not reflow.
-        m_columns->setSizes(isWide ? QList<int>{0, text, m_columns->width() - m_columns->handleWidth() - text} : before);
+        m_content->layout()->activate();
+        m_reading->setSizes({text, m_reading->width() - m_reading->handleWidth() - text});
     });
-    connect(m_skills, &SkillMap::lessonWanted, this, &LessonsView::openById);
+    connect(m_skills, &SkillMap::lessonWanted, m_list, &CourseList::open);
     connect(m_handIn, &QPushButton::clicked, this, &LessonsView::handIn);
     connect(m_name, &QLineEdit::textEdited, this, [this] { QSettings().setValue(kNameSetting, m_name->text()); });
     connect(&m_session, &LessonSession::failed, this, &LessonsView::failed);
@@ -167,7 +133,10 @@ LessonsView::LessonsView(const QString &workerProgram, const QString &progressFi
         }
         Q_EMIT handedIn(path, unfinished);
     });
-    connect(&m_session, &LessonSession::progressed, this, [this](int done, int total) { m_page->setRunning(true, done, total); });
+    connect(&m_session, &LessonSession::progressed, this, [this](int done, int total) {
+        if (!m_isPreview)
+            m_page->setRunning(true, done, total);
+    });
     connect(&m_session, &LessonSession::finished, this, &LessonsView::takeFindings);
     connect(&m_session, &LessonSession::lessonsRead, this, &LessonsView::takeShelf);
     connect(&m_store, &ProgressStore::failed, this, &LessonsView::failed);
@@ -216,145 +185,24 @@ QList<Lesson> LessonsView::allLessons() const
     return m_own.content.lessons + m_builtIn.content.lessons;
 }
 
-LessonsView::Group LessonsView::groupOf(const Lesson &lesson)
-{
-    if (const Question *task = lesson.task())
-        return task->kind == Question::Kind::Break ? Group::Break : Group::Mend;
-    return lesson.level > 0 ? Group::Exercises : Group::Lessons;
-}
-
-void LessonsView::addGroup(const Shelf &from, Group wanted)
-{
-    const LessonShelf &shelf = from.content;
-    auto *group = new QTreeWidgetItem(m_list);
-    group->setData(0, kGroupRole, int(&from == &m_own ? 0 : 4) + int(wanted));
-    group->setFlags(Qt::ItemIsEnabled);
-    group->setFirstColumnSpanned(true);
-    QFont bold = m_list->font();
-    bold.setBold(true);
-    group->setFont(0, bold);
-    for (const Lesson &lesson : shelf.lessons) {
-        if (groupOf(lesson) != wanted)
-            continue;
-        auto *item = new QTreeWidgetItem(group);
-        item->setData(0, kIdRole, lesson.id);
-        item->setTextAlignment(1, Qt::AlignRight | Qt::AlignTop);
-    }
-    for (const Error &error : wanted == Group::Lessons ? shelf.errors : QList<Error>()) {
-        auto *item = new QTreeWidgetItem(group, {QStringLiteral("⚠ ") + error.text()});
-        item->setFlags(Qt::ItemIsEnabled);
-        item->setFirstColumnSpanned(true);
-        item->setToolTip(0, error.text());
-    }
-    group->setExpanded(&from == &m_own || wanted == Group::Lessons); // Collapsing the rest keeps all groups visible.
-    if (group->childCount() == 0)
-        delete group;
-}
-
 void LessonsView::fillList()
 {
-    {
-        const QSignalBlocker quiet(m_list);
-        m_list->clear();
-        for (const Shelf *shelf : {&m_own, &m_builtIn}) {
-            for (Group group : {Group::Lessons, Group::Exercises, Group::Break, Group::Mend})
-                addGroup(*shelf, group);
-        }
-    }
-    m_lessons.clear();
-    for (const Lesson &lesson : allLessons())
-        m_lessons.insert(lesson.id, std::make_shared<const Lesson>(lesson));
+    m_list->fill(QDir(m_own.directory).dirName(), m_own.content, m_builtIn.content);
     updateScores();
-    openById(m_lastLesson);
+    m_list->open(m_lastLesson);
 }
 
-/// Opens the first lesson if the ID is unknown.
-void LessonsView::openById(const QString &wanted)
-{
-    QTreeWidgetItem *chosen = nullptr;
-    for (QTreeWidgetItemIterator it(m_list); *it; ++it) {
-        const QString id = (*it)->data(0, kIdRole).toString();
-        if (!id.isEmpty() && (!chosen || id == wanted))
-            chosen = *it;
-    }
-    m_list->setCurrentItem(chosen);
-}
-
-/// Also updates the titles in the list to the current language.
 void LessonsView::updateScores()
 {
-    const QString own = QDir(m_own.directory).dirName();
-    const QStringList groups{own,
-                             tr("%1: exercises").arg(own),
-                             tr("%1: break it").arg(own),
-                             tr("%1: repair it").arg(own),
-                             tr("Lessons"),
-                             tr("Exercises"),
-                             tr("Break it"),
-                             tr("Repair it")};
-    for (QTreeWidgetItemIterator it(m_list); *it; ++it) {
-        if (const QVariant group = (*it)->data(0, kGroupRole); group.isValid())
-            (*it)->setText(0, groups[group.toInt()]);
-        const auto lesson = m_lessons.value((*it)->data(0, kIdRole).toString());
-        if (!lesson)
-            continue;
-        QString title = lesson->proseIn(Language::current()).title;
-        (*it)->setToolTip(0, title);
-        if (lesson->level > 0)
-            title.prepend(QString(lesson->level, u'●') + u' ');
-        (*it)->setText(0, title);
-        showScoreOf(**it, *lesson);
-    }
-    fitRows(m_list->header()->sectionSize(0));
+    m_list->showProgress(progress());
     const QList<Lesson> lessons = allLessons();
     m_skills->show(lessons, progress());
     m_score->setText(totalScore(lessons, handInOf(lessons, progress(), {}, {}).progress).text());
 }
 
-/// For a task, shows the best solution so far.
-void LessonsView::showScoreOf(QTreeWidgetItem &item, const Lesson &lesson)
-{
-    const Colors &c = colorsOf(palette());
-    if (const Question *task = lesson.task()) {
-        const auto records = progress().lessons.value(lesson.id);
-        const auto effort = records.contains(task->id) ? effortOf(lesson, *task, records[task->id]) : std::nullopt;
-        item.setText(1, effort ? QStringLiteral("✓ %1").arg(*effort) : QString());
-        item.setForeground(1, effort.value_or(0) <= task->task.fewest ? c.good : c.warn);
-        item.setToolTip(1, effort ? effortText(*task, *effort) : QString());
-        return;
-    }
-    const int right = progress().right(lesson), graded = lesson.gradedQuestions();
-    const bool isAgain = progress().first.contains(lesson.id);
-    item.setText(1, progress().answered(lesson) > 0
-                        ? QStringLiteral("%1/%2").arg(right).arg(graded) + (isAgain ? QStringLiteral(" ↻") : QString())
-                        : QString());
-    item.setForeground(1, right == graded ? c.good : c.warn);
-    item.setToolTip(1, isAgain ? tr("correct after viewing the solution") : tr("correct first time"));
-}
-
-/// QTreeWidget wraps text but does not adjust the row heights.
-void LessonsView::fitRows(int width)
-{
-    const int margins = 2 * (m_list->style()->pixelMetric(QStyle::PM_FocusFrameHMargin, nullptr, m_list) + 1);
-    const int room = width - 2 * kIndent - margins;
-    int longest = 0; // The width of the longest word.
-    for (QTreeWidgetItemIterator it(m_list); *it; ++it) {
-        (*it)->setSizeHint(0, {0, wrappedHeight((*it)->text(0), m_list->font(), room) + 6});
-        const bool isLesson = (*it)->data(0, kIdRole).isValid();
-        for (const QString &word : isLesson ? (*it)->text(0).split(u' ') : QStringList())
-            longest = std::max(longest, m_list->fontMetrics().horizontalAdvance(word));
-    }
-    const int score = m_list->fontMetrics().horizontalAdvance(QStringLiteral("0/0 ")) + margins;
-    m_list->setMinimumWidth(longest + 2 * kIndent + margins + score + m_list->verticalScrollBar()->sizeHint().width() +
-                            2 * m_list->frameWidth());
-}
-
 void LessonsView::openLesson(QTreeWidgetItem *item)
 {
-    m_justOpened = item && item->childCount() > 0 && !item->isExpanded() ? item : nullptr;
-    if (m_justOpened)
-        item->setExpanded(true); // Lets the arrow keys continue into the group.
-    const QString id = item ? item->data(0, kIdRole).toString() : QString();
+    const QString id = CourseList::idOf(item);
     if (id.isEmpty())
         return;
     showLesson(id);
@@ -368,7 +216,7 @@ void LessonsView::openLesson(QTreeWidgetItem *item)
 
 void LessonsView::showLesson(const QString &id)
 {
-    const auto lesson = m_lessons.value(id);
+    const auto lesson = m_list->lesson(id);
     if (!lesson)
         return;
     m_session.cancel();
@@ -378,8 +226,79 @@ void LessonsView::showLesson(const QString &id)
     if (results.runs != m_page->runs()) // They belong to another repair or kill point than the one shown.
         results = {lesson->runs, {}};
     m_stage->setFindings(results.runs, results.findings);
-    if (!results.findings.isEmpty())
+    if (!results.findings.isEmpty()) {
         m_page->setFindings(results.findings);
+        if (lesson->task()) // Otherwise the first run, the original failure, would be shown.
+            m_stage->show(lesson->task()->id, {});
+    }
+    const Question *task = lesson->questions.size() == 1 ? lesson->task() : nullptr;
+    showPuzzle(task && task->kind == Question::Kind::Break ? task : nullptr);
+    m_isPreview = task && task->kind == Question::Kind::Mend && results.findings.isEmpty();
+    if (m_isPreview)
+        startPreview(*lesson, *task);
+}
+
+/// A repair starts with the failure that it has to fix. Once it is solved, it shows the solution under the same fault.
+void LessonsView::startPreview(const Lesson &lesson, const Question &task)
+{
+    m_runs = {originalRun(*lesson.run(task.wanted.fact.run), task)};
+    const auto solution = m_page->boxes().constFirst()->savedSolution();
+    if (auto solved = solution ? runForAnswer(lesson, task, *solution) : std::nullopt) {
+        solved->kind = LessonRun::Kind::Processes; // It has passed the search before.
+        m_runs << *solved;
+    }
+    m_session.run(m_runs);
+}
+
+/// Replaces the lesson's text and runs with a break task, or restores them if `question` is null.
+void LessonsView::showPuzzle(const Question *question)
+{
+    if (question && !m_puzzle)
+        makePuzzle();
+    m_reading->setVisible(!question);
+    m_stage->setVisible(!m_page->lesson()->runs.isEmpty());
+    if (question || m_stage->isHidden())
+        m_stage->setWide(false); // Its button is the only way to bring the list back.
+    if (m_puzzle)
+        m_puzzle->setVisible(question);
+    if (question)
+        m_puzzle->open(m_page->sharedLesson(), *question, progress());
+    else if (m_puzzle)
+        m_puzzle->leave();
+    Q_EMIT startButtonChanged();
+}
+
+void LessonsView::makePuzzle()
+{
+    m_puzzle = new PuzzleView(m_workerProgram);
+    m_content->layout()->addWidget(m_puzzle);
+    connect(m_puzzle, &PuzzleView::worked, this, &LessonsView::addActivity);
+    connect(m_puzzle, &PuzzleView::entered, this, &LessonsView::saveDraft);
+    connect(m_puzzle, &PuzzleView::replayRequested, this, &LessonsView::replayRequested);
+    connect(m_puzzle, &PuzzleView::solved, this, [this](const Question &question, const AnswerRecord &record) {
+        keepBest(*m_page->lesson(), question, record);
+        updateScores();
+    });
+    connect(m_puzzle, &PuzzleView::nextRequested, this, [this] {
+        if (m_page->lesson()->questions.size() == 1)
+            return openNext();
+        reloadLesson();
+        m_page->focusText();
+    });
+}
+
+void LessonsView::saveDraft(const Question &question, const AnswerDraft &draft)
+{
+    const QString id = m_page->lesson()->id;
+    m_store.edit({[id, question, draft](Progress &saved) { saved.enter(id, question, draft); }, id + u'/' + question.id, false});
+}
+
+void LessonsView::addActivity(const Question &question, const TaskActivity &more)
+{
+    const auto add = [id = m_page->lesson()->id, name = question.id, more](Progress &saved) {
+        saved.addActivity(id, name, more);
+    };
+    m_store.edit({add, {}, false});
 }
 
 void LessonsView::reloadLesson()
@@ -399,7 +318,7 @@ void LessonsView::takeExternalChanges(const Progress &before)
 
 QAbstractButton *LessonsView::startButton() const
 {
-    return m_page->startButton();
+    return m_reading->isHidden() ? m_puzzle->continueButton() : m_page->startButton();
 }
 
 void LessonsView::step(int by)
@@ -414,10 +333,11 @@ bool LessonsView::asksFirst()
 
 void LessonsView::openNext()
 {
-    for (QTreeWidgetItemIterator it(m_list->currentItem()); *++it;) { // Includes collapsed groups.
-        if (!(*it)->data(0, kIdRole).toString().isEmpty())
-            return m_list->setCurrentItem(*it);
-    }
+    m_list->openNext();
+    if (m_reading->isHidden())
+        m_puzzle->setFocus();
+    else
+        m_page->focusText();
 }
 
 void LessonsView::takeFindings(const Findings &findings, const std::optional<Error> &error)
@@ -425,12 +345,19 @@ void LessonsView::takeFindings(const Findings &findings, const std::optional<Err
     m_page->setRunning(false);
     if (error)
         return Q_EMIT failed(*error);
+    if (m_isPreview) {
+        m_page->setOriginal(findings);
+        m_stage->setFindings(m_runs, findings);
+        return m_stage->show(m_runs.constLast().id, {});
+    }
     const QString id = m_page->lesson()->id;
     for (const QuestionBox *box : m_page->boxes()) {
         const Question &question = box->question();
         const QString answer = box->answer();
         const auto found = foundFor(question, findings);
         if (question.isTask()) {
+            if (found)
+                addActivity(question, {.attempts = 1});
             if (found && isRight(question, answer, *found))
                 keepBest(*m_page->lesson(), question, {answer, *found, true, box->hintsSeen(), QDateTime::currentDateTimeUtc()});
             continue;
@@ -459,18 +386,6 @@ void LessonsView::keepBest(const Lesson &lesson, const Question &question, const
             saved.improve(lesson.id, question.id, record);
     };
     m_store.edit({keep, {}, false});
-}
-
-void LessonsView::takeSolved(const QString &lesson, const QString &question, const AnswerRecord &record)
-{
-    const auto found = m_lessons.value(lesson);
-    const Question *task = found ? found->task() : nullptr;
-    if (!task || task->id != question)
-        return;
-    keepBest(*found, *task, record);
-    updateScores();
-    if (m_page->lesson() && m_page->lesson()->id == lesson)
-        reloadLesson();
 }
 
 void LessonsView::forgetProgress()
@@ -514,12 +429,41 @@ void LessonsView::changeEvent(QEvent *event)
 {
     if (event->type() == QEvent::LanguageChange || event->type() == QEvent::PaletteChange || event->type() == QEvent::FontChange)
         retranslate();
+    if (event->type() == QEvent::FontChange)
+        updateZoom();
     QWidget::changeEvent(event);
+}
+
+void LessonsView::resizeEvent(QResizeEvent *event)
+{
+    PageView::resizeEvent(event);
+    updateZoom();
+}
+
+/// A large window enlarges the lesson instead of leaving most of the page empty.
+void LessonsView::updateZoom()
+{
+    const QSizeF lines = QSizeF(size()) / fontMetrics().height();
+    const qreal across = lines.width() / kUnzoomedLines.width(), down = lines.height() / kUnzoomedLines.height();
+    const auto zoom = [this](QWidget &widget, qreal room) {
+        const qreal factor = std::clamp(std::floor(room * 10) / 10, 1.0, kMaxZoom);
+        widget.setFont(factor > 1 ? scaledFont(font(), factor) : QFont());
+        return factor;
+    };
+    zoom(*m_content, std::min(across, down));
+    m_zoom = zoom(*m_page, std::min(across, down * kScrollingTextAllowance));
+}
+
+/// The enlarged font must not keep the window from shrinking.
+QSize LessonsView::minimumSizeHint() const
+{
+    return PageView::minimumSizeHint() / m_zoom;
 }
 
 void LessonsView::retranslate()
 {
     m_columns->setAccessibleName(tr("Lessons"));
+    m_reading->setAccessibleName(tr("Lessons"));
     m_list->setAccessibleName(tr("Lessons"));
     m_list->setWhatsThis(tr("The lessons, with the number of questions you answered correctly first time."));
     m_name->setPlaceholderText(tr("Your name (optional)"));

@@ -7,19 +7,18 @@
 
 #include <QHash>
 
-#include <memory>
-
 class QLabel;
 class QLineEdit;
 class QPushButton;
 class QSplitter;
-class QTreeWidget;
 class QTreeWidgetItem;
 
 namespace retrylab {
 
+class CourseList;
 class LessonPage;
 class LessonStage;
+class PuzzleView;
 class SkillMap;
 
 /// The page "Lessons": the list of lessons with their scores, the open lesson, and its runs.
@@ -32,6 +31,7 @@ public:
 
     QAbstractButton *startButton() const override;
     void step(int by) override;
+    QSize minimumSizeHint() const override;
     /// If a prediction is still required, focuses the first question and returns true. Otherwise the lesson may run.
     bool asksFirst();
 
@@ -46,18 +46,15 @@ public:
     /// Asks for a file name and saves the hand-in.
     void handIn();
     void writeReport(const QString &path, ReportFormat chosen = ReportFormat::Pdf);
-    /// Records a task that was solved on the lab page.
-    void takeSolved(const QString &lesson, const QString &question, const AnswerRecord &record);
 
 Q_SIGNALS:
     /// unfinished: the titles of lessons with draft answers, which a hand-in does not include.
     void handedIn(const QString &path, const QStringList &unfinished);
-    /// Asks to start this task on the lab page.
-    void taskWanted(std::shared_ptr<const retrylab::Lesson> lesson, const QString &question);
 
 protected:
     bool event(QEvent *event) override;
     void changeEvent(QEvent *event) override;
+    void resizeEvent(QResizeEvent *event) override;
 
 private:
     struct Shelf
@@ -73,40 +70,44 @@ private:
     };
     void takeShelf(const QString &directory, const LessonShelf &shelf);
     void fillList();
-    enum class Group { Lessons, Exercises, Break, Mend };
-    static Group groupOf(const Lesson &lesson);
-    void addGroup(const Shelf &from, Group wanted);
-    void showScoreOf(QTreeWidgetItem &item, const Lesson &lesson);
-    void openById(const QString &wanted);
     void updateScores();
-    void fitRows(int width);
     void openLesson(QTreeWidgetItem *item);
     void showLesson(const QString &id);
+    void startPreview(const Lesson &lesson, const Question &task);
+    void showPuzzle(const Question *question);
+    void makePuzzle();
+    void saveDraft(const Question &question, const AnswerDraft &draft);
+    void addActivity(const Question &question, const TaskActivity &more);
     void reloadLesson();
     void openNext();
     void takeFindings(const Findings &findings, const std::optional<Error> &error);
     void keepBest(const Lesson &lesson, const Question &question, const AnswerRecord &record);
     void takeExternalChanges(const Progress &before);
     const Progress &progress() const { return m_store.progress(); }
+    void updateZoom();
     void retranslate();
     QList<Lesson> allLessons() const;
 
+    QString m_workerProgram;
     ProgressStore m_store;
     QString m_lastLesson; ///< Where to resume.
     QString m_lastFolder; ///< The folder of custom lessons that was open at the time.
     Shelf m_own, m_builtIn;
-    QHash<QString, std::shared_ptr<const Lesson>> m_lessons; ///< By ID.
-    QHash<QString, Results> m_found;                         ///< For the lessons that were run in this session.
-    QList<LessonRun> m_runs;                                 ///< In progress.
+    QHash<QString, Results> m_found; ///< For the lessons that were run in this session.
+    QList<LessonRun> m_runs;         ///< In progress.
+    bool m_isPreview = false;        ///< m_runs only shows how the design of a repair task fails, or its saved solution.
+    qreal m_zoom = 1;                ///< Of the largest font; see updateZoom().
     SkillMap *m_skills;
     QLabel *m_score;
     QLineEdit *m_name;
     QPushButton *m_handIn;
-    QTreeWidget *m_list;
-    QTreeWidgetItem *m_justOpened = nullptr; ///< A group that expanded on becoming current. The same click must not collapse it.
+    CourseList *m_list;
     LessonPage *m_page;
     LessonStage *m_stage;
     QSplitter *m_columns;
+    QSplitter *m_reading;           ///< The page and the stage.
+    QWidget *m_content;             ///< Shows m_reading or m_puzzle.
+    PuzzleView *m_puzzle = nullptr; ///< Created on first use.
     LessonSession m_session;
 };
 

@@ -7,17 +7,47 @@
 #include "widgets/theme.h"
 
 #include <QEvent>
+#include <QFocusEvent>
 #include <QHBoxLayout>
 #include <QLabel>
+#include <QPainter>
 #include <QPushButton>
 #include <QTextDocumentFragment>
 #include <QVBoxLayout>
 
 namespace retrylab {
 
+namespace {
+
+/// A QLabel does not show that it has the keyboard focus.
+class ProseLabel : public QLabel
+{
+protected:
+    void focusInEvent(QFocusEvent *event) override
+    {
+        m_isMarked = event->reason() != Qt::MouseFocusReason;
+        QLabel::focusInEvent(event);
+    }
+    void paintEvent(QPaintEvent *event) override
+    {
+        QLabel::paintEvent(event);
+        if (!m_isMarked || !hasFocus())
+            return;
+        QPainter painter(this);
+        painter.setPen(palette().color(QPalette::Highlight));
+        painter.drawRect(rect().adjusted(0, 0, -1, -1));
+    }
+
+private:
+    bool m_isMarked = false;
+};
+
+} // namespace
+
 QLabel *proseLabel()
 {
-    auto *label = new QLabel;
+    auto *label = new ProseLabel;
+    label->setContentsMargins(2, 0, 2, 0); // For the focus mark.
     label->setWordWrap(true);
     label->setTextFormat(Qt::RichText);
     label->setTextInteractionFlags(Qt::TextSelectableByMouse);
@@ -33,7 +63,7 @@ QString plainProse(const QString &html)
 QuestionBox::QuestionBox(const Lesson &lesson, const Question &question, FieldColumn &column, QWidget *parent)
     : QFrame(parent), m_lesson(lesson), m_question(question), m_text(proseLabel()), m_hint(proseLabel()), m_result(proseLabel()),
       m_why(proseLabel()), m_more(proseLabel()), m_nextHint(new QPushButton), m_show(new QPushButton), m_reveal(new QPushButton),
-      m_answer(new AnswerField(lesson, question, column))
+      m_showSolution(new QPushButton), m_failure(proseLabel()), m_answer(new AnswerField(lesson, question, column))
 {
     setObjectName(QStringLiteral("question-") + question.id);
     m_result->setObjectName(QStringLiteral("result"));
@@ -42,16 +72,20 @@ QuestionBox::QuestionBox(const Lesson &lesson, const Question &question, FieldCo
     m_nextHint->setObjectName(QStringLiteral("hint"));
     m_show->setObjectName(QStringLiteral("show"));
     auto *row = new QHBoxLayout;
-    const bool isWide = question.kind == Question::Kind::Mend; // The step editor needs the full width.
+    const bool isWide = question.kind == Question::Kind::Mend || question.kind == Question::Kind::KillPoint; // For the steps.
     if (isWide)
         row->addStretch();
     else
         row->addWidget(m_answer, 1);
+    row->addWidget(m_show, 0, Qt::AlignTop); // First, so that “Show solution” does not move when it appears.
     row->addWidget(m_nextHint, 0, Qt::AlignTop);
-    row->addWidget(m_show, 0, Qt::AlignTop);
+    m_showSolution->setObjectName(QStringLiteral("showSolution"));
+    m_failure->setObjectName(QStringLiteral("originalFailure"));
+    row->addWidget(m_showSolution, 0, Qt::AlignTop);
     auto *layout = new QVBoxLayout(this);
     layout->setSpacing(6);
     layout->addWidget(m_text);
+    layout->addWidget(m_failure);
     if (isWide)
         layout->addWidget(m_answer);
     layout->addLayout(row);
@@ -75,11 +109,21 @@ QuestionBox::QuestionBox(const Lesson &lesson, const Question &question, FieldCo
         }
         Q_EMIT answerChanged();
     });
-    connect(m_answer, &AnswerField::labWanted, this, [this] { Q_EMIT labWanted(m_question.id); });
+    connect(m_answer, &AnswerField::playRequested, this, &QuestionBox::playRequested);
+    connect(m_showSolution, &QPushButton::clicked, this, [this] {
+        m_showsSolution = true;
+        retranslate();
+        m_hint->setFocus();
+        Q_EMIT worked({.viewedSolution = true});
+    });
     connect(m_nextHint, &QPushButton::clicked, this, [this] {
         ++m_hints;
         retranslate();
+        if (m_nextHint->isHidden()) // Otherwise the focus would pass to “Show solution”.
+            m_hint->setFocus();
         Q_EMIT answerChanged();
+        if (m_question.isTask())
+            Q_EMIT worked({.hints = m_hints});
     });
     connect(m_show, &QPushButton::clicked, this, &QuestionBox::showMoment);
     connect(m_reveal, &QPushButton::clicked, this, [this] {
@@ -104,12 +148,42 @@ void QuestionBox::restore(const Progress &progress)
 {
     const AnswerDraft draft = progress.entered(m_lesson.id, m_question);
     const AnswerRecord record = progress.lessons.value(m_lesson.id).value(m_question.id);
-    m_answer->setAnswer(draft.text);
+    if (m_question.kind != Question::Kind::Break)
+        m_answer->setAnswer(draft.text);
     m_hints = draft.hints;
     m_effort = m_question.isTask() ? effortOf(m_lesson, m_question, record) : std::nullopt;
     m_solution = record.answer;
     m_findings.clear();
     retranslate();
+}
+
+void QuestionBox::setOriginal(const Findings &findings)
+{
+    if (m_question.kind != Question::Kind::Mend)
+        return;
+    m_original = findings.value(originalRunId(m_question.id));
+    retranslate();
+}
+
+bool QuestionBox::isSolved() const
+{
+    const auto found = foundFor(m_question, m_findings);
+    return m_question.isTask() && (found ? isRight(m_question, m_compared, *found) : m_effort.has_value());
+}
+
+QString QuestionBox::originalText() const
+{
+    if (!m_original || !m_original->mended || m_original->mended->end == RepairResult::End::Holds)
+        return {};
+    const Experiment &run = m_original->recording.experiment;
+    const QString cause = !m_original->mended->weakness.isEmpty() ? m_original->mended->weakness
+                          : run.killGap                           ? tr("killed %1").arg(killLabel(run))
+                          : run.clients > 1                       ? tr("two concurrent requests")
+                                                                  : tr("no fault");
+    if (isSolved())
+        return tr("The original server failed (%1). The run shows your repair in the same situation.").arg(cause).toHtmlEscaped();
+    const QString result = explainFinding(*m_original, QStringLiteral("end")).title;
+    return QStringLiteral("<b>%1</b> %2").arg(tr("How it fails (%1):").arg(cause).toHtmlEscaped(), result.toHtmlEscaped());
 }
 
 void QuestionBox::showMoment()
@@ -157,14 +231,21 @@ void QuestionBox::retranslate()
     QString hints;
     for (int i = 0; i < m_hints; ++i)
         hints += toHtml(prose.hints[i], fill);
+    const QString solution = stepsText(m_question.task.solution.experiment.design.steps);
+    if (m_showsSolution)
+        hints += QStringLiteral("<p>%1</p>")
+                     .arg(tr("One solution: %1").arg(answerText(m_lesson, m_question, solution)).toHtmlEscaped());
+    m_showSolution->setText(tr("Show solution"));
+    m_showSolution->setToolTip(tr("If you have not solved the task yet, your hand-in notes that you viewed the solution."));
+    m_showSolution->setVisible(m_question.kind == Question::Kind::Mend && !solution.isEmpty() && !m_showsSolution);
+    m_failure->setText(originalText());
+    m_failure->setVisible(!m_failure->text().isEmpty());
     const Colors &c = colorsOf(palette());
     m_hint->setText(QStringLiteral("<div style=\"color:%1\">%2</div>").arg(c.dim.name(), hints));
     m_hint->setAccessibleName(plainProse(m_hint->text()));
-    m_hint->setVisible(m_hints > 0);
+    m_hint->setVisible(!hints.isEmpty());
     m_nextHint->setText(m_hints == 0 ? tr("Hint") : tr("Another hint"));
-    const auto found = foundFor(m_question, m_findings);
-    const bool isUnsolved = m_question.isTask() ? !m_effort && !(found && isRight(m_question, m_compared, *found))
-                                                : m_findings.isEmpty();
+    const bool isUnsolved = m_question.isTask() ? !m_effort && !isSolved() : m_findings.isEmpty();
     m_nextHint->setVisible(m_hints < prose.hints.size() && isUnsolved);
     m_show->setText(tr("Show it"));
     m_show->setToolTip(tr("Show that point of the run next to the text"));
@@ -206,8 +287,9 @@ void QuestionBox::compareTask()
         const bool isEdited = m_question.kind == Question::Kind::Mend && answer() != m_solution;
         const QString how = held       ? foundText(m_lesson, m_question, *mended) + QStringLiteral(". ")
                             : isEdited ? tr("Solved earlier with different steps.") + u' '
-                                       : QString();
-        m_result->setText(line(c.good, QStringLiteral("✓ ") + how + effortText(m_question, *effort)));
+                                       : tr("Solved!") + u' ';
+        m_result->setText(line(c.good, QStringLiteral("✓ ") + how + effortText(m_question, *effort) +
+                                           (earnsStar(m_question, *effort) ? QStringLiteral(" ★") : QString())));
         const auto fill = [this](const QString &name) { return fillPlaceholder(name, m_findings); };
         why = toHtml(m_lesson.proseIn(Language::current()).questions.value(m_question.id).answer, fill);
         if (held) {
@@ -256,7 +338,9 @@ void QuestionBox::compare()
                                           : tr("The run gave no result for this question.")));
     } else {
         const bool right = isRight(m_question, m_compared, *found);
-        const QString result = foundText(m_lesson, m_question, *found);
+        QString result = foundText(m_lesson, m_question, *found);
+        if (m_question.kind == Question::Kind::KillPoint && factKind(m_question.wanted.fact.fact) == FactKind::Number)
+            result += QStringLiteral(" (%1)").arg(factText(m_question.wanted.fact)); // The answer does not say what is counted.
         if (right)
             m_result->setText(line(c.good, QStringLiteral("✓ ") + tr("Correct: %1").arg(result)));
         else if (m_compared.isEmpty())

@@ -33,6 +33,12 @@ public:
     void restore(const Progress &progress);
     /// What the last run showed. The box compares it with the answer as it is now.
     void setFindings(const Findings &findings);
+    /// Repair: names the failure of the unchanged design.
+    void setOriginal(const Findings &findings);
+    /// Task: the answer of the best saved solution, if there is one.
+    std::optional<QString> savedSolution() const { return m_effort ? std::optional(m_solution) : std::nullopt; }
+    /// Task: whether the box shows a solution.
+    bool isSolved() const;
     /// Shows the moment that contradicts the answer, if it is a mistake that the lesson knows.
     bool showContradiction();
     /// Right or wrong, in words; empty before a run.
@@ -43,8 +49,10 @@ Q_SIGNALS:
     void answerChanged();
     /// The user wants to see the run behind the result.
     void shown(const QString &run, const QString &moment);
-    /// Break: to be done in the lab.
-    void labWanted(const QString &question);
+    /// Break: the learner opens the puzzle.
+    void playRequested();
+    /// A task's hint or solution was opened.
+    void worked(const retrylab::TaskActivity &more);
 
 protected:
     void changeEvent(QEvent *event) override;
@@ -53,6 +61,7 @@ private:
     void retranslate();
     void compare();
     void compareTask();
+    QString originalText() const;
 
     const Lesson &m_lesson;
     const Question &m_question;
@@ -62,13 +71,16 @@ private:
 
     QLabel *m_text, *m_hint, *m_result, *m_why;
     QLabel *m_more; ///< The small question, and then its answer.
-    QPushButton *m_nextHint, *m_show, *m_reveal;
+    QPushButton *m_nextHint, *m_show, *m_reveal, *m_showSolution;
+    QLabel *m_failure;
     AnswerField *m_answer;
     Findings m_findings;
+    std::optional<Finding> m_original;
     QString m_compared; ///< The answer that the result is about.
     std::optional<int> m_effort; ///< Of a task that is solved.
     QString m_solution;          ///< The answer that m_effort refers to.
     int m_hints = 0;
+    bool m_showsSolution = false;
     bool m_isRevealed = false; ///< What the small question comes to.
 };
 

@@ -19,7 +19,7 @@ class RepairField : public QWidget
 public:
     RepairField(const Design &broken, const Task &task, QWidget *parent = nullptr);
 
-    /// The steps in stepsText() form. Empty if nothing was moved, there were too many moves, or the design cannot run.
+    /// The steps in stepsText() form. Empty if nothing was moved or the design cannot run.
     QString answer() const;
     /// The steps even if they are not a valid answer yet; empty if they are unchanged. setAnswer() restores them.
     QString draft() const;
@@ -37,11 +37,11 @@ private:
     void retranslate();
 
     Design m_broken, m_now;
-    int m_mostMoves;
-    std::optional<int> m_moves = 0; ///< Empty if the limit is exceeded.
+    int m_fewest; ///< The best known number of moves; 0 if there is none.
+    int m_moves = 0;
     StepPalette *m_palette = nullptr;
     RailEditor *m_rail;
-    QLabel *m_count;
+    QLabel *m_count, *m_keys;
     QPushButton *m_undo;
 };
 

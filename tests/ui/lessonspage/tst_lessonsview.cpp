@@ -6,13 +6,16 @@
 #include "tables/matrixpanel.h"
 #include "timeline/timelineview.h"
 #include "widgets/plaincombo.h"
+#include "widgets/theme.h"
 #include "ui/window/windowtest.h"
 #include "window/lessonsmenu.h"
 #include "window/messagebar.h"
 
+#include <QDir>
 #include <QLineEdit>
 #include <QMenu>
 #include <QPushButton>
+#include <QScrollArea>
 #include <QScrollBar>
 #include <QSpinBox>
 #include <QTableWidget>
@@ -72,6 +75,12 @@ class TestLessonsView : public QObject, WindowTest
         if (find<QPushButton>("runAnyway"))
             click<QPushButton>("runAnyway");
         QTRY_VERIFY_WITH_TIMEOUT(find<QLabel>("lessonAfter")->isVisible(), 60'000);
+    }
+    /// Each level of nested layouts posts a request to the next.
+    static void finishLayout()
+    {
+        for (int level = 0; level < 12; ++level)
+            QCoreApplication::sendPostedEvents();
     }
     QString scoreOf(const QString &id)
     {
@@ -163,16 +172,88 @@ private Q_SLOTS:
         QVERIFY(!end->findChild<QPushButton *>("reveal")->isVisible()); // It has the story of the run.
     }
 
-    /// Where it has too little room, it is not shown from its middle on.
-    void storyIsReadFromItsBeginning()
+    void wholeRunFitsASmallWindow()
     {
         openLessons();
         m_window->resize(1024, 768);
         choose("01-first-request");
         runLesson();
-        const auto *across = find<LessonStage>()->findChild<TimelineView *>()->horizontalScrollBar();
-        QTRY_VERIFY(across->maximum() > 0);
-        QCOMPARE(across->value(), 0);
+        const auto *timeline = find<LessonStage>()->findChild<TimelineView *>();
+        QTRY_VERIFY(timeline->scene().texts().contains("request-7"));
+        QCOMPARE(timeline->scene().pageCount, 1);
+        QVERIFY(timeline->scene().pixelSize().width() <= timeline->width());
+        auto *rewind = find<QSlider>("lessonRewind");
+        QCOMPARE(rewind->value(), timeline->position());
+        QTest::keyClick(rewind, Qt::Key_Home);
+        QCOMPARE(timeline->position(), 0);
+    }
+
+    void killPointsAreMarked()
+    {
+        openLessons();
+        choose("26-where-to-send-the-mail");
+        finishLayout();
+        auto *rail = page().findChild<RailView *>();
+        const QImage picture = rail->grab().toImage();
+        for (int gap = 1; gap < rail->shownDesign().steps.size(); ++gap)
+            QCOMPARE(picture.pixelColor(rail->gapCentre(gap)), colorsOf(rail->palette()).badFill);
+        QTest::mouseClick(rail, Qt::LeftButton, {}, rail->gapCentre(1));
+        runLesson();
+        const QString feedback = page().boxes()[0]->resultText();
+        QVERIFY2(feedback.contains("Result: 1 (emails"), qPrintable(feedback));
+        QVERIFY(!find<QPushButton>("nextLesson")->visibleRegion().isEmpty());
+    }
+
+    /// Each run of each lesson, in both languages. For a look at the layout, set RETRYLAB_PICTURES to a folder.
+    void noLessonScrollsSideways()
+    {
+        openWindow({1024, 768});
+        m_window->showPage(MainWindow::Page::Lessons);
+        QTRY_VERIFY(page().lesson());
+        const auto scrolling = [this] {
+            finishLayout();
+            QStringList names;
+            for (const auto *area : view().findChildren<QAbstractScrollArea *>()) {
+                const auto *column = qobject_cast<const QScrollArea *>(area); // It covers its margin with the frame.
+                if (area->isVisible() && !area->inherits("QHeaderView") &&
+                    area->horizontalScrollBar()->maximum() > (column ? 2 * column->frameWidth() : 0))
+                    names << area->metaObject()->className() + area->objectName();
+            }
+            return names.join(u' ');
+        };
+        const QString pictures = qEnvironmentVariable("RETRYLAB_PICTURES");
+        for (const Lesson &lesson : readLessons(builtInLessons()).lessons) {
+            if (lesson.task())
+                continue;
+            choose(lesson.id);
+            QTRY_VERIFY2(scrolling().isEmpty(), qPrintable(lesson.id + u' ' + scrolling()));
+            runLesson();
+            for (const char *language : {"ko", "en"}) {
+                Language::use(language);
+                finishLayout();
+                if (!pictures.isEmpty())
+                    m_window->grab().save(QDir(pictures).filePath(lesson.id + u'-' + language + ".png"));
+                for (const LessonRun &run : lesson.runs) {
+                    find<LessonStage>()->show(run.id, {});
+                    QTRY_VERIFY2(scrolling().isEmpty(),
+                                 qPrintable(lesson.id + u' ' + run.id + u' ' + language + u' ' + scrolling()));
+                }
+                QCOMPARE(m_window->size(), QSize(1024, 768));
+            }
+        }
+    }
+
+    void tabContinuesFromAClickedQuestion()
+    {
+        openLessons();
+        choose(QStringLiteral("01-first-request"));
+        m_window->activateWindow();
+        QVERIFY(QTest::qWaitForWindowActive(m_window.get()));
+        QuestionBox *box = page().boxes().constFirst();
+        QLabel *text = box->findChildren<QLabel *>(Qt::FindDirectChildrenOnly).constFirst();
+        text->setFocus(Qt::MouseFocusReason);
+        QTest::keyClick(text, Qt::Key_Tab);
+        QVERIFY(box->field().isAncestorOf(QApplication::focusWidget()));
     }
 
     /// Of the replies there are, the first lesson has explained two. Answers from before that are still shown.

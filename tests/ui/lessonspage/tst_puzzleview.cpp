@@ -1,0 +1,644 @@
+#include "lessons/lessonreader.h"
+#include "lessons/tasks.h"
+#include "lessonspage/lessonpage.h"
+#include "lessonspage/lessonstage.h"
+#include "lessonspage/puzzleboard.h"
+#include "lessonspage/puzzleview.h"
+#include "lessonspage/questionbox.h"
+#include "lessonspage/answerfield.h"
+#include "platform/datafolder.h"
+#include "files/atomicwrite.h"
+#include "lessonspage/skillmap.h"
+#include "rail/raileditor.h"
+#include "rail/steppalette.h"
+#include "timeline/timelineview.h"
+#include "ui/window/windowtest.h"
+#include "widgets/style.h"
+#include "widgets/theme.h"
+
+#include <QDir>
+#include <QFile>
+#include <QJsonDocument>
+#include <QPushButton>
+#include <QScrollArea>
+#include <QScrollBar>
+#include <QSignalSpy>
+#include <QTreeWidget>
+
+#include <algorithm>
+
+using namespace retrylab;
+
+/// A learner follows the course, breaks servers and repairs them, all on the lessons page.
+class TestPuzzleView : public QObject, WindowTest
+{
+    Q_OBJECT
+    void openLesson(const QString &id)
+    {
+        if (!m_window)
+            open();
+        m_window->showPage(MainWindow::Page::Lessons);
+        auto *list = find<QTreeWidget>("lessons");
+        QTRY_VERIFY(list->topLevelItemCount() > 0);
+        for (QTreeWidgetItemIterator it(list); *it; ++it) {
+            if ((*it)->data(0, Qt::UserRole).toString() == id) {
+                (*it)->parent()->setExpanded(true);
+                QCoreApplication::processEvents(); // Only then the list knows how far it can scroll.
+                list->scrollToItem(*it);
+                QTest::mouseClick(list->viewport(), Qt::LeftButton, {}, list->visualItemRect(*it).center());
+            }
+        }
+        QCOMPARE(find<LessonPage>()->lesson()->id, id);
+    }
+    QString scoreOf(const QString &id)
+    {
+        for (QTreeWidgetItemIterator it(find<QTreeWidget>("lessons")); *it; ++it) {
+            if ((*it)->data(0, Qt::UserRole).toString() == id)
+                return (*it)->text(1);
+        }
+        return {};
+    }
+    PuzzleView &puzzle() { return *find<PuzzleView>(); }
+    void openPuzzle(const QString &id)
+    {
+        openLesson(id);
+        QTRY_VERIFY(!puzzle().state().isOver());
+    }
+    void awaitState(const std::function<void()> &action)
+    {
+        QSignalSpy shown(&puzzle(), &PuzzleView::stateShown);
+        action();
+        QVERIFY(shown.wait(30'000));
+    }
+    void clickAndWait(const char *name)
+    {
+        awaitState([&] { click<QPushButton>(name); });
+    }
+    MoveButton *buttonFor(const PuzzleMove &move)
+    {
+        for (MoveButton *button : puzzle().findChildren<MoveButton *>()) {
+            if (button->puzzleMove() == move && button->isVisible() && button->isEnabled())
+                return button;
+        }
+        return nullptr;
+    }
+    /// One click for each move.
+    void play(const QString &moves)
+    {
+        const auto parsed = puzzleMovesFromText(moves);
+        for (const PuzzleMove &move : *parsed) {
+            QVERIFY2(buttonFor(move), qPrintable(puzzleMovesText(puzzle().state().moves + QList{move})));
+            awaitState([&] { QTest::mouseClick(buttonFor(move), Qt::LeftButton); });
+        }
+    }
+    static TaskActivity activityOf(const QString &id, const char *question)
+    {
+        return Progress::load(QDir(dataFolder()).filePath("progress.json"))->activity.value(id).value(question);
+    }
+    /// For a look at the layout, set RETRYLAB_PICTURES to a folder.
+    void savePicture(const QString &name)
+    {
+        if (const QString folder = qEnvironmentVariable("RETRYLAB_PICTURES"); !folder.isEmpty()) {
+            for (int level = 0; level < 12; ++level) // Each level of nested layouts posts a request to the next.
+                QCoreApplication::sendPostedEvents();
+            m_window->grab().save(QDir(folder).filePath(name + ".png"));
+        }
+    }
+    void attack()
+    {
+        click<QPushButton>("runLesson");
+        QTRY_VERIFY_WITH_TIMEOUT(find<QLabel>("result")->isVisible(), 120'000);
+    }
+    /// Plays the opening, and then presses "Continue" for as long as it can.
+    void playOut(const QString &opening)
+    {
+        play(opening);
+        while (!QTest::currentTestFailed() && puzzle().continueButton()->isEnabled())
+            clickAndWait("puzzleContinue");
+    }
+    /// Edits a repair as a user would: deletes steps, clicks new ones in the palette, and moves each to its place.
+    void rebuild(QList<Step> steps, const QList<Step> &wanted)
+    {
+        auto *rail = find<LessonPage>()->findChild<RailEditor *>();
+        const auto select = [rail](qsizetype step) { QTest::mouseClick(rail, Qt::LeftButton, {}, rail->stepCentre(int(step))); };
+        for (qsizetype i = steps.size() - 1; i >= 0; --i) {
+            if (steps.count(steps[i]) > wanted.count(steps[i])) {
+                select(i);
+                QTest::keyClick(rail, Qt::Key_Delete);
+                steps.removeAt(i);
+            }
+        }
+        for (StepChip *chip : find<LessonPage>()->findChildren<StepChip *>()) {
+            if (steps.count(chip->step()) < wanted.count(chip->step())) {
+                QTest::mouseClick(chip, Qt::LeftButton);
+                steps.insert(rail->selected(), chip->step());
+            }
+        }
+        for (qsizetype place = 0; place < wanted.size(); ++place) {
+            const qsizetype from = steps.indexOf(wanted[place], place);
+            QVERIFY2(from >= 0, qPrintable(stepId(wanted[place])));
+            select(from);
+            for (qsizetype i = from; i > place; --i)
+                QTest::keyClick(rail, Qt::Key_Left, Qt::ControlModifier);
+            steps.move(from, place);
+        }
+        QCOMPARE(find<LessonPage>()->boxes()[0]->answer(), stepsText(wanted));
+    }
+    /// The stage must show the repaired design surviving the crash or the race that the text names.
+    void verifyRepairedRunIsShown()
+    {
+        QTRY_COMPARE_WITH_TIMEOUT(find<QComboBox>("lessonRuns")->currentText(), "your version of the server", 60'000);
+        const Timeline &shown = find<LessonStage>()->timeline();
+        QCOMPARE(stepsText(shown.experiment().design.steps), find<LessonPage>()->boxes()[0]->answer());
+        QCOMPARE(shown.latest().verdict(), Verdict::Once);
+        const QString cause = label("originalFailure");
+        QVERIFY2(cause.startsWith("The original server failed"), qPrintable(cause));
+        const bool isRace = !cause.contains("(killed");
+        QCOMPARE(countOf(shown, EventKind::Killed), isRace ? 0 : 1);
+        QCOMPARE(shown.latest().workers().size(), 2);
+        QVERIFY(!isRace || countOf(shown, EventKind::StepBlocked) > 0); // "The second worker waits."
+        QVERIFY(label("result").contains(QStringLiteral("✓")));
+        QVERIFY(find<QPushButton>("nextLesson")->property(kPrimaryProperty).toBool());
+    }
+    /// Calls `solve` with a wrong idea and a correct but longer solution for each built-in task of this kind.
+    void forEachTask(Question::Kind kind, const std::function<void(const QString &, const QString &, const QString &)> &solve)
+    {
+        QFile file(RETRYLAB_SOURCE_DIR "/tests/data/puzzle-attempts.json");
+        QVERIFY(file.open(QIODevice::ReadOnly));
+        const QJsonDocument attempts = QJsonDocument::fromJson(file.readAll());
+        openWindow({1024, 768});
+        for (const Lesson &lesson : readLessons(builtInLessons()).lessons) {
+            if (!lesson.task() || lesson.task()->kind != kind)
+                continue;
+            solve(lesson.id, attempts[lesson.id][u"wrong"].toString(), attempts[lesson.id][u"longer"].toString());
+            QVERIFY2(!QTest::currentTestFailed(), qPrintable(lesson.id));
+        }
+    }
+
+private Q_SLOTS:
+    void initTestCase() { nameTheTest(); }
+    void init()
+    {
+        prepare();
+        qputenv("XDG_DATA_HOME", m_folder->path().toUtf8()); // Where the progress is kept.
+    }
+    void cleanup() { tidyUp(); }
+
+    void runTakesTheRoomOfTheList()
+    {
+        openWindow({1024, 768});
+        openLesson(QStringLiteral("01-first-request"));
+        const auto *list = find<QTreeWidget>("lessons");
+        const auto widths = [this] { return std::pair(find<LessonPage>()->width(), find<LessonStage>()->width()); };
+        QCoreApplication::processEvents();
+        const auto before = widths();
+        click<QPushButton>("widerRun");
+        QVERIFY(!list->isVisible());
+        QTRY_VERIFY(widths().second >= before.second + list->width());
+        QCOMPARE(widths().first, before.first);
+        click<QPushButton>("widerRun");
+        QVERIFY(list->isVisible());
+        QTRY_COMPARE(widths(), before);
+    }
+
+    void wrongIdeaThenLongerThenBestSolution()
+    {
+        const QString id = QStringLiteral("41-one-kill-two-jobs");
+        openPuzzle(id);
+        play("1 1");
+        QVERIFY2(label("puzzleStatus").startsWith("The run ended without"), qPrintable(label("puzzleStatus")));
+        QCOMPARE(scoreOf(id), "");
+        clickAndWait("puzzleRestart");
+        click<QPushButton>("puzzleHint");
+        QVERIFY(label("puzzleHints").contains("no reply"));
+        play("k1 c1 2 k2 c1 3");
+        QCOMPARE(label("puzzleGoal"), QStringLiteral("✓ Solved!"));
+        QVERIFY(label("puzzleConcept").contains("at-least-once"));
+        QCOMPARE(scoreOf(id), QStringLiteral("✓"));
+        QTRY_COMPARE(activityOf(id, "break"), (TaskActivity{2, 1, false}));
+
+        for (const Qt::Key key : {Qt::Key_R, Qt::Key_Space, Qt::Key_1, Qt::Key_Backspace, Qt::Key_K, Qt::Key_Space, Qt::Key_2})
+            awaitState([&] { QTest::keyClick(&puzzle(), key); });
+        QCOMPARE(scoreOf(id), QStringLiteral("✓★"));
+        QTest::keyClick(&puzzle(), Qt::Key_Return);
+        QCOMPARE(find<LessonPage>()->lesson()->id, "44-two-memories");
+    }
+
+    void messagesAndTheClockHaveKeys()
+    {
+        const auto press = [this](const QByteArray &keys) {
+            for (const char key : keys)
+                awaitState([&] { QTest::keyClick(QApplication::focusWidget(), key); });
+        };
+        const auto enterFromTheList = [this] {
+            m_window->activateWindow();
+            find<QTreeWidget>("lessons")->setFocus();
+            QTRY_COMPARE(QApplication::focusWidget(), find<QTreeWidget>("lessons"));
+            QTest::keyClick(QApplication::focusWidget(), Qt::Key_Return);
+        };
+        openPuzzle(QStringLiteral("43-the-slow-letter"));
+        enterFromTheList();
+        QVERIFY2(label("puzzleKeys").contains("D drops") && !label("puzzleKeys").contains("K kills"),
+                 qPrintable(label("puzzleKeys")));
+        press(" 11d  1");
+        QCOMPARE(label("puzzleGoal"), QStringLiteral("★ Solved with the fewest decisions!"));
+        press("rl");
+        QCOMPARE(puzzleMovesText(puzzle().state().moves), "c1");
+        press("ru");
+        QVERIFY(puzzle().state().moves.constFirst().is(Choice::Kind::Copy));
+
+        openPuzzle(QStringLiteral("47-too-late-to-ask"));
+        enterFromTheList();
+        press("11111kc 22222");
+        QCOMPARE(label("puzzleGoal"), QStringLiteral("★ Solved with the fewest decisions!"));
+
+        openPuzzle(QStringLiteral("56-three-jobs-one-kill"));
+        enterFromTheList();
+        press("11kt22tt33");
+        QCOMPARE(label("puzzleGoal"), QStringLiteral("★ Solved with the fewest decisions!"));
+    }
+
+    void theLastHintDoesNotPassTheFocusToTheSolution()
+    {
+        openLesson(QStringLiteral("62-looked-too-soon"));
+        m_window->activateWindow();
+        QVERIFY(QTest::qWaitForWindowActive(m_window.get()));
+        auto *hint = find<LessonPage>()->findChild<QPushButton *>("hint");
+        QVERIFY(hint->isVisible());
+        hint->setFocus();
+        for (int presses = 0; presses < 6; ++presses)
+            QTest::keyClick(QApplication::focusWidget(), Qt::Key_Space);
+        QVERIFY(hint->isHidden());
+        QVERIFY(find<LessonPage>()->findChild<QPushButton *>("showSolution")->isVisible());
+    }
+
+    void tabReachesTheStepsOfARepair()
+    {
+        openLesson(QStringLiteral("62-looked-too-soon"));
+        const QWidget *widget = find<LessonPage>()->findChild<RailEditor *>();
+        do
+            widget = widget->previousInFocusChain();
+        while (!(widget->focusPolicy() & Qt::TabFocus) || !widget->isVisible());
+        QVERIFY2(widget->objectName().startsWith("add-"), qPrintable(widget->objectName()));
+    }
+
+    void everyPuzzleIsWonByClicks_data()
+    {
+        QTest::addColumn<QString>("language");
+        QTest::newRow("en") << "en";
+        QTest::newRow("ko") << "ko";
+    }
+    void everyPuzzleIsWonByClicks()
+    {
+        QFETCH(QString, language);
+        openWindow({1024, 768});
+        Language::use(language);
+        for (const Lesson &lesson : readLessons(builtInLessons()).lessons) {
+            const QList<PuzzleMove> moves = lesson.task() ? lesson.task()->task.play : QList<PuzzleMove>();
+            if (moves.isEmpty() || (language == u"ko" && lesson.task()->task.limits.isEmpty())) // Those have the longest texts.
+                continue;
+            openPuzzle(lesson.id);
+            play(puzzleMovesText(moves.first(moves.size() / 2)));
+            savePicture(lesson.id + "-playing-" + language);
+            play(puzzleMovesText(moves.sliced(moves.size() / 2)));
+            savePicture(lesson.id + "-won-" + language);
+            QVERIFY2(scoreOf(lesson.id) == QStringLiteral("✓★"), qPrintable(lesson.id));
+            const auto *area = puzzle().findChild<QScrollArea *>();
+            QTRY_VERIFY2(area->widget()->width() <= area->viewport()->width(), qPrintable(lesson.id));
+            QTRY_VERIFY2(area->verticalScrollBar()->maximum() == 0, qPrintable(lesson.id));
+            QCOMPARE(m_window->size(), QSize(1024, 768));
+        }
+    }
+
+    void wrongAndLongerPlays()
+    {
+        forEachTask(Question::Kind::Break, [this](const QString &id, const QString &wrong, const QString &longer) {
+            openPuzzle(id);
+            playOut(wrong);
+            QVERIFY(!puzzle().state().decisions.isEmpty());
+            QVERIFY2(label("puzzleStatus").startsWith("The run ended without"),
+                     qPrintable(puzzleMovesText(puzzle().state().moves)));
+            QCOMPARE(scoreOf(id), "");
+            savePicture(id + "-wrong");
+            clickAndWait("puzzleRestart");
+            playOut(longer);
+            QVERIFY2(label("puzzleGoal") == QStringLiteral("✓ Solved!"), qPrintable(puzzleMovesText(puzzle().state().moves)));
+            QCOMPARE(scoreOf(id), QStringLiteral("✓"));
+        });
+    }
+
+    void wrongAndLongerRepairs()
+    {
+        forEachTask(Question::Kind::Mend, [this](const QString &id, const QString &wrong, const QString &longer) {
+            openLesson(id);
+            QTRY_VERIFY_WITH_TIMEOUT(find<QLabel>("originalFailure")->isVisible(), 60'000);
+            savePicture(id + "-original");
+            const QList<Step> given = find<LessonPage>()->lesson()->runs[0].experiment.design.steps;
+            rebuild(given, stepsFromText(wrong));
+            attack();
+            QVERIFY2(label("result").contains(QStringLiteral("✗")), qPrintable(label("result")));
+            QCOMPARE(scoreOf(id), "");
+            click<QPushButton>("asItWas");
+            rebuild(given, stepsFromText(longer));
+            attack();
+            savePicture(id + "-repaired");
+            verifyRepairedRunIsShown();
+            QCOMPARE(scoreOf(id), QStringLiteral("✓"));
+            const auto *area = find<LessonPage>()->findChild<QScrollArea *>();
+            QTRY_VERIFY(area->widget()->width() <= area->viewport()->width() + 2 * area->frameWidth()); // Covers only the margin.
+            for (const QTableView *table : find<LessonStage>()->findChildren<QTableView *>())
+                QTRY_VERIFY(!table->horizontalScrollBar()->isVisible());
+            QCOMPARE(m_window->size(), QSize(1024, 768));
+            openLesson(QStringLiteral("recap-1"));
+            openLesson(id);
+            verifyRepairedRunIsShown();
+        });
+    }
+
+    void solvedRepairsLookSolvedAfterARestart()
+    {
+        QList<Lesson> repairs = readLessons(builtInLessons()).lessons;
+        repairs.removeIf([](const Lesson &lesson) { return !lesson.task() || lesson.task()->kind != Question::Kind::Mend; });
+        Progress progress;
+        for (const Lesson &lesson : std::as_const(repairs)) {
+            const QString steps = stepsText(lesson.task()->task.solution.experiment.design.steps);
+            progress.improve(lesson.id, lesson.task()->id, {steps, "holds", true, 0, QDateTime::currentDateTimeUtc()});
+        }
+        QVERIFY(QDir().mkpath(dataFolder()) && progress.save(QDir(dataFolder()).filePath("progress.json")));
+        for (const Lesson &lesson : std::as_const(repairs)) {
+            openLesson(lesson.id);
+            verifyRepairedRunIsShown();
+            QVERIFY2(!QTest::currentTestFailed(), qPrintable(lesson.id));
+            savePicture(lesson.id + "-restarted");
+        }
+    }
+
+    void repairInKorean()
+    {
+        const QString id = QStringLiteral("62-looked-too-soon");
+        openWindow({1024, 768});
+        Language::use("ko");
+        openLesson(id);
+        const auto isKorean = [this](const char *name) {
+            return find<QLabel>(name)->isVisible() &&
+                   std::ranges::any_of(label(name), [](QChar c) { return c.script() == QChar::Script_Hangul; });
+        };
+        QTRY_VERIFY_WITH_TIMEOUT(isKorean("originalFailure"), 60'000);
+        const Lesson &lesson = *find<LessonPage>()->lesson();
+        rebuild(lesson.runs[0].experiment.design.steps, lesson.task()->task.solution.experiment.design.steps);
+        QVERIFY(isKorean("repairKeys")); // Also after an edit.
+        attack();
+        savePicture(id + "-repaired-ko");
+        QCOMPARE(scoreOf(id), QStringLiteral("✓★"));
+        QVERIFY(isKorean("result") && isKorean("originalFailure"));
+        for (const QTableView *table : find<LessonStage>()->findChildren<QTableView *>())
+            QTRY_VERIFY(!table->horizontalScrollBar()->isVisible());
+        QCOMPARE(m_window->size(), QSize(1024, 768));
+    }
+
+    void focusIsMarked()
+    {
+        const auto isMarked = [](QWidget *widget) {
+            return widget->grab().toImage().pixelColor(0, 6) == widget->palette().color(QPalette::Highlight);
+        };
+        for (const char *id : {"41-one-kill-two-jobs", "01-first-request"}) {
+            openLesson(id);
+            m_window->activateWindow();
+            auto *list = find<QTreeWidget>("lessons");
+            list->setFocus();
+            QTRY_COMPARE(QApplication::focusWidget(), list);
+            QTest::keyClick(list, Qt::Key_Return);
+            QWidget *entered = QApplication::focusWidget();
+            QVERIFY2(entered != list && isMarked(entered), id);
+            savePicture(QStringLiteral("focus-") + id);
+            list->setFocus();
+            QVERIFY2(!isMarked(entered), id);
+        }
+    }
+
+    void largeWindowIsUsed()
+    {
+        openPuzzle(QStringLiteral("46-no-kill-needed"));
+        play("1 2");
+        const auto *history = find<TimelineView>("puzzleHistory");
+        QTRY_VERIFY(history->isVisible() && history->position() > 0);
+        const int line = puzzle().fontMetrics().height();
+        m_window->resize(1920, 1080);
+        QTRY_VERIFY(puzzle().fontMetrics().height() > line);
+        QCoreApplication::processEvents();
+        m_window->resize(1024, 768);
+        QTRY_COMPARE(puzzle().fontMetrics().height(), m_window->fontMetrics().height());
+        QCOMPARE(m_window->size(), QSize(1024, 768));
+    }
+
+    void listShowsTheDifficulty_data() { everyPuzzleIsWonByClicks_data(); }
+    void listShowsTheDifficulty()
+    {
+        QFETCH(QString, language);
+        openWindow({1024, 768});
+        Language::use(language);
+        const QStringList ids{"61-the-early-commit", "65-no-transaction", "56-three-jobs-one-kill"};
+        const QStringList labels = language == u"en" ? QStringList{"(easy)", "(medium)", "(hard)"}
+                                                     : QStringList{"(쉬움)", "(보통)", "(어려움)"};
+        for (qsizetype i = 0; i < ids.size(); ++i) {
+            openLesson(ids[i]);
+            QTRY_VERIFY(find<QTreeWidget>("lessons")->currentItem()->text(0).contains(labels[i]));
+        }
+        openLesson(QStringLiteral("74-an-unfinished-migration"));
+        QTRY_VERIFY_WITH_TIMEOUT(find<QLabel>("originalFailure")->isVisible(), 60'000);
+        savePicture("difficulty-" + language);
+    }
+
+    void boardShowsTheLease()
+    {
+        openPuzzle(QStringLiteral("51-not-dead-only-slow"));
+        const auto shows = [this](const char *text) {
+            return std::ranges::any_of(puzzle().findChildren<QLabel *>(),
+                                       [text](const QLabel *one) { return one->isVisible() && one->text().contains(text); });
+        };
+        QVERIFY(shows("a lease lasts 15"));
+        play("1 1 2 2");
+        QVERIFY(shows("the lease expires at 15"));
+        play("c2");
+        QVERIFY(shows("the lease expired at 15"));
+        play("2 2");
+        QVERIFY(shows("the lease expires at 30"));
+    }
+
+    void viewedSolutionIsRecordedAndEarnsNothing()
+    {
+        const QString id = QStringLiteral("42-a-record-of-nothing");
+        openPuzzle(id);
+        clickAndWait("puzzleSolution");
+        while (puzzle().continueButton()->isEnabled())
+            clickAndWait("puzzleContinue");
+        QCOMPARE(puzzle().state().moment.verdict(), Verdict::Lost);
+        QVERIFY2(label("puzzleStatus").startsWith("That was one solution."), qPrintable(label("puzzleStatus")));
+        QCOMPARE(scoreOf(id), "");
+        QTRY_COMPARE(activityOf(id, "break"), (TaskActivity{0, 0, true}));
+    }
+
+    void otherActionsAreNotOffered()
+    {
+        openPuzzle(QStringLiteral("43-the-slow-letter"));
+        play("a1 1");
+        QVERIFY(!buttonFor(puzzleMovesFromText("k1")->constFirst()));
+        awaitState([&] { QTest::keyClick(&puzzle(), Qt::Key_K); });
+        QCOMPARE(puzzleMovesText(puzzle().state().moves), "a1 1");
+    }
+
+    void playIsResumed()
+    {
+        openPuzzle(QStringLiteral("41-one-kill-two-jobs"));
+        play("1 k1");
+        m_window.reset();
+        openWindow({1024, 768});
+        m_window->showLastPage();
+        QTRY_VERIFY(find<PuzzleView>() && puzzleMovesText(puzzle().state().moves) == u"1 k1");
+    }
+
+    /// A teacher's lesson of format 3 with a prediction and a task.
+    void taskAmongQuestions()
+    {
+        const QDir folder(m_folder->filePath("mine/1"));
+        QVERIFY(folder.mkpath("."));
+        QVERIFY(writeWhole(folder.filePath("lesson.json"),
+                           R"({"format": 3, "runs": [{"id": "main", "design": "effect-only"}], "questions": [
+            {"id": "a", "break": "main", "wanted": "end.jobs = 2", "use": ["clients"], "acts": 1, "solution": {"clients": 2}},
+            {"id": "b", "predict": "main.end.jobs"}]})"));
+        QVERIFY(writeWhole(folder.filePath("en.md"), "# T\n## question a\nDo it.\n## question b\nHow many?\n"));
+        openLesson(QStringLiteral("01-first-request"));
+        m_window->useLessons(m_folder->filePath("mine"));
+        QTRY_COMPARE(find<LessonPage>()->lesson()->id, "mine/1");
+        QTRY_VERIFY(find<QPushButton>("breakIt")->isVisible());
+        click<QPushButton>("breakIt");
+        QTRY_VERIFY(!puzzle().state().isOver());
+        play("client 1 1 2");
+        click<QPushButton>("puzzleNext");
+        QVERIFY(find<LessonPage>()->isVisible());
+        QCOMPARE(scoreOf("mine/1"), QStringLiteral("✓"));
+    }
+
+    void questionsAppearOneAtATime()
+    {
+        openWindow({1024, 768});
+        openLesson(QStringLiteral("25-look-up-too-early"));
+        const QList<QuestionBox *> boxes = find<LessonPage>()->boxes();
+        for (int i = 0; i < 2; ++i) {
+            QVERIFY(boxes[i]->isVisible() && !boxes[i + 1]->isVisible());
+            QTest::keyClick(boxes[i]->findChild<QComboBox *>(), Qt::Key_Down);
+        }
+        QVERIFY(!boxes[2]->isVisible()); // It would give the answers away.
+        savePicture("questions");
+        click<QPushButton>("nextQuestion");
+        QVERIFY(boxes[2]->isVisible() && !boxes[0]->field().isEnabled() && !boxes[1]->field().isEnabled());
+    }
+
+    /// By keys alone; a wrong repair shows what broke it.
+    void mended()
+    {
+        const QString id = QStringLiteral("61-the-early-commit");
+        openWindow({1024, 768});
+        openLesson(id);
+        auto *rail = find<LessonPage>()->findChild<RailEditor *>();
+        QVERIFY(rail);
+        QTRY_VERIFY(rail->isVisible());
+        QTRY_VERIFY_WITH_TIMEOUT(find<QLabel>("originalFailure")->isVisible(), 60'000); // Before anything is changed.
+        QCOMPARE(find<QComboBox>("lessonRuns")->currentText(), "how the original server fails");
+        savePicture("repair");
+        rail->setFocus();
+        QTest::keyClick(rail, Qt::Key_Home);
+        QTest::keyClick(rail, Qt::Key_Delete); // Without BEGIN, COMMIT cannot run.
+        QVERIFY2(label("moves").startsWith("Moves: 1 (bonus for 1) · "), qPrintable(label("moves")));
+        click<QPushButton>("asItWas");
+        QTest::keyClick(rail, Qt::Key_Home);
+        QTest::keyClick(rail, Qt::Key_Right);
+        QTest::keyClick(rail, Qt::Key_Delete); // Without a look at the records, a retry does it again.
+        QCOMPARE(label("moves"), "Moves: 1 (bonus for 1)");
+        attack();
+        QCOMPARE(find<QComboBox>("lessonRuns")->currentText(), "your version of the server"); // And not the one before it.
+        QVERIFY2(find<QLabel>("result")->text().contains(QStringLiteral("✗")), qPrintable(label("result")));
+        QCOMPARE(scoreOf(id), "");
+        QVERIFY(find<QPushButton>("hint")->isVisible());
+        click<QPushButton>("asItWas");
+        QVERIFY(label("moves").startsWith("Moves: 0 "));
+        QVERIFY(!find<QLabel>("result")->isVisible()); // It told of the other repair.
+        QVERIFY(!find<QPushButton>("runLesson")->isEnabled());
+
+        QTest::keyClick(rail, Qt::Key_Home);
+        for (int i = 0; i < 3; ++i)
+            QTest::keyClick(rail, Qt::Key_Right);
+        QTest::keyClick(rail, Qt::Key_Right, Qt::ControlModifier); // COMMIT behind the record.
+        attack();
+        QTRY_VERIFY2(find<QLabel>("result")->text().contains(QStringLiteral("✓")), qPrintable(label("result")));
+        QCOMPARE(scoreOf(id), QStringLiteral("✓★"));
+        QTRY_COMPARE(activityOf(id, "mend"), (TaskActivity{2, 0, false}));
+    }
+
+    void longerRepairPasses()
+    {
+        const QString id = QStringLiteral("64-one-transaction-too-many");
+        openLesson(id);
+        click<QPushButton>("showSolution");
+        auto *rail = find<LessonPage>()->findChild<RailEditor *>();
+        for (const Qt::Key key : {Qt::Key_Home, Qt::Key_Right, Qt::Key_Right, Qt::Key_Right, Qt::Key_Delete, Qt::Key_Delete})
+            QTest::keyClick(rail, key);
+        attack();
+        QCOMPARE(scoreOf(id), QStringLiteral("✓"));
+        QTRY_COMPARE(activityOf(id, "mend"), (TaskActivity{1, 0, true}));
+    }
+
+    /// A click opens and closes a unit; the arrow keys and "Next" go into it.
+    void unitsOpen()
+    {
+        openLesson(QStringLiteral("recap-1"));
+        savePicture("recap");
+        auto *list = find<QTreeWidget>("lessons");
+        QTreeWidgetItem *second = list->topLevelItem(1), *third = list->topLevelItem(2);
+        list->scrollToItem(third);
+        for (bool open : {true, false, true}) {
+            QTest::mouseClick(list->viewport(), Qt::LeftButton, {}, list->visualItemRect(third).center());
+            QCOMPARE(third->isExpanded(), open);
+        }
+        QVERIFY(!second->isExpanded());
+        QVERIFY(third->child(3)->text(0).startsWith("Chapter exercise 1: "));
+        QTest::keyClick(list, Qt::Key_Down);
+        QCOMPARE(find<LessonPage>()->lesson()->id, "05-killed-before-commit");
+
+        openLesson(QStringLiteral("recap-1"));
+        click<QPushButton>("nextLesson");
+        QVERIFY(second->isExpanded());
+        QCOMPARE(list->currentItem()->parent(), second);
+    }
+
+    void bannersFollowTheTheme()
+    {
+        openPuzzle(QStringLiteral("41-one-kill-two-jobs"));
+        for (const char *name : {"tour", "messageBar"}) {
+            find<QWidget>(name)->show();
+            QTRY_VERIFY(find<QWidget>(name)->parentWidget()->height() > 20);
+        }
+        QCoreApplication::processEvents();
+        for (const Scheme scheme : {Scheme::Dark, Scheme::Light}) {
+            applyScheme(scheme);
+            for (const char *name : {"puzzleBanner", "tour", "messageBar"})
+                QTRY_COMPARE(find<QWidget>(name)->grab().toImage().pixelColor(4, 10).lightness() < 128, scheme == Scheme::Dark);
+        }
+    }
+
+    /// Each skill leads to the next that is open, and says how much is done.
+    void skillsLeadOn()
+    {
+        openLesson(QStringLiteral("41-one-kill-two-jobs"));
+        auto *power = find<SkillTile>("skill5");
+        QVERIFY(power->isVisible());
+        QVERIFY2(power->accessibleName().contains(" 0 of "), qPrintable(power->accessibleName()));
+        QTest::mouseClick(power, Qt::LeftButton);
+        const Lesson &lesson = *find<LessonPage>()->lesson();
+        QCOMPARE(lesson.skill, Skill::Power);
+        QVERIFY(power->accessibleDescription().contains(lesson.proseIn("en").title));
+    }
+};
+
+RETRYLAB_TEST(TestPuzzleView)
+#include "tst_puzzleview.moc"

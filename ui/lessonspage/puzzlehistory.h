@@ -1,0 +1,32 @@
+#pragma once
+
+#include "history/moment.h"
+
+#include <QWidget>
+
+class QSlider;
+
+namespace retrylab {
+
+class TimelineView;
+
+/// The diagram of a puzzle's moves so far. It takes only spare room, and stays empty if that is too little.
+class PuzzleHistory : public QWidget
+{
+public:
+    PuzzleHistory();
+
+    void setRecording(const Recording &recording);
+
+protected:
+    void resizeEvent(QResizeEvent *event) override;
+
+private:
+    void arrange();
+
+    Timeline m_timeline;
+    TimelineView *m_view;
+    QSlider *m_parts; ///< Shown if the diagram is split into parts.
+};
+
+} // namespace retrylab
