@@ -226,6 +226,30 @@ void fields(Archive &archive, SeenOutside &outside)
 }
 
 template<typename Archive>
+void fields(Archive &archive, CutOutcome &one)
+{
+    archive(u"effect", one.effect, CutEffect::Durable);
+    archive(u"afterKill", one.result.afterKill);
+    archive(u"verdictAfterKill", one.result.verdictAfterKill);
+    archive(u"afterRetry", one.result.afterRetry);
+    archive(u"verdict", one.result.verdict);
+    archive(u"lastReply", one.result.lastReply);
+    archive(u"mailsAfterKill", one.result.outsideAfterKill.mails);
+    archive(u"chargesAfterKill", one.result.outsideAfterKill.charges);
+    archive(u"mails", one.result.outside.mails);
+    archive(u"charges", one.result.outside.charges);
+}
+
+template<typename Archive>
+void fields(Archive &archive, PowerCutReport &report)
+{
+    archive(u"outcomes", report.outcomes);
+    archive(u"shown", report.shown);
+    archive(u"statesExamined", report.statesExamined);
+    archive(u"sampled", report.isSampled);
+}
+
+template<typename Archive>
 void fields(Archive &archive, Event &e)
 {
     archive(u"kind", e.kind, EventKind::RunStarted);
@@ -245,6 +269,8 @@ void fields(Archive &archive, Event &e)
     archive(u"relay", e.relay);
     archive(u"intact", e.intact, true);
     archive(u"byHand", e.byHand);
+    archive(u"powerCut", e.powerCut);
+    archive(u"cut", e.cut);
     archive(u"files", e.files);
     archive(u"request", e.request);
     archive(u"wish", e.wish);

@@ -77,6 +77,13 @@ void fields(Archive &archive, FileSettings &file)
     tableFields(archive, file);
 }
 
+template<typename Archive>
+void fields(Archive &archive, Script &script)
+{
+    archive(u"dropsFirstReply", script.dropsFirstReply);
+    archive(u"followUps", script.followUps);
+}
+
 /// An entry of Experiment::madeFor.
 struct JobOfRequest
 {
@@ -101,6 +108,7 @@ void fields(Archive &archive, Experiment &e)
     archive(u"killGap", e.killGap);
     archive(u"killOp", e.killOp);
     archive(u"relayKillGap", e.relayKillGap);
+    archive(u"cutOutcome", e.cutOutcome);
     archive(u"fatefulCall", e.fatefulCall);
     archive(u"request", e.request);
     archive(u"messages", e.messages);
@@ -119,6 +127,7 @@ void fields(Archive &archive, Experiment &e)
     archive(u"labSeconds", e.labSeconds);
     archive(u"schedule", e.schedule);
     archive(u"countedClock", e.countedClock);
+    archive(u"script", e.script);
 }
 
 } // namespace retrylab

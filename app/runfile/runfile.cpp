@@ -128,7 +128,7 @@ QString killedText(const Moment &moment)
     const auto &kill = moment.kill();
     if (!kill)
         return ran.design.title();
-    return RunFileText::tr("%1: killed %2")
+    return (kill->powerCut ? RunFileText::tr("%1: simulated power cut %2") : RunFileText::tr("%1: killed %2"))
         .arg(ran.design.title(), killLabel(killedWhere(ran, kill->step, kill->op, kill->relay)));
 }
 

@@ -7,23 +7,25 @@
 
 // The file format of saved runs: a header line, then JSON, compressed in parts.
 //
-//   retrylab-runs 1
+//   retrylab-runs 2
 //   {"runs": [{"words": "…", "file": "lab.sqlite", "experiment": {…}, "events": [{"kind": "run-started", …}, …]}, …]}
 //
 // experimentjson.h and eventjson.h list the fields; default values are omitted. A web page (webpage/) embeds the same JSON
 // and can be opened too.
 namespace retrylab {
 
-inline constexpr int runFileVersion = 1;
+inline constexpr int runFileVersion = 2;
 /// Limits for one file, applied when saving and when opening. The size limit also applies after decompression.
 inline constexpr qsizetype maxRunFileBytes = qsizetype(256) << 20;
 inline constexpr qsizetype maxRunFileRuns = 10'000, maxRunFileEvents = 500'000, maxRunFileValues = 10'000'000;
 
-/// A recorded run and its caption.
+/// A recorded run and its texts for a class; see slideOf().
 struct SavedRun
 {
     Recording recording;
-    QString words = {};
+    QString words = {}; ///< The caption.
+    QString conclusion = {};
+    QString scenario = {}; ///< The ID of the scenario that it ran, if any.
 };
 
 /// "effect first, record later: killed before INSERT requests", in the current language.

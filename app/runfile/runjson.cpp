@@ -17,6 +17,8 @@ template<typename Archive>
 void fields(Archive &archive, SavedRun &run)
 {
     archive(u"words", run.words);
+    archive(u"conclusion", run.conclusion);
+    archive(u"scenario", run.scenario);
     archive(u"file", run.recording.file);
     archive(u"experiment", run.recording.experiment);
 }

@@ -15,6 +15,18 @@ inline constexpr auto enumNames<FileOpKind> = NameFunctions<FileOpKind>{fileOpId
 template<>
 inline constexpr auto enumNames<FileRole> = NameFunctions<FileRole>{fileRoleId, fileRoleFromId};
 template<>
+inline constexpr auto enumNames<Verdict> = NameFunctions<Verdict>{verdictId, verdictFromId};
+template<>
+inline constexpr auto enumNames<CutEffect> = nameTable<CutEffect>({
+    {CutEffect::Durable, u"durable"},
+    {CutEffect::WrittenBack, u"written-back"},
+    {CutEffect::CommitSurvived, u"commit-survived"},
+    {CutEffect::NotWritten, u"not-written"},
+    {CutEffect::PartlyWritten, u"partly-written"},
+    {CutEffect::RolledBack, u"rolled-back"},
+    {CutEffect::Corrupt, u"corrupt"},
+});
+template<>
 inline constexpr auto enumNames<ErrorCode> = nameTable<ErrorCode>({
     {ErrorCode::NoLabFile, u"no-lab-file"},
     {ErrorCode::FileMissing, u"file-missing"},

@@ -53,6 +53,14 @@ bool hasNumbersInRange(const Event &event, const Experiment &experiment)
            isWithin(event.ms, -kLargestMs, kLargestMs) && isWithin(event.labMs, -kLargestMs, kLargestMs);
 }
 
+bool hasValidCut(const Event &event)
+{
+    constexpr qsizetype maxOutcomes = 100;
+    return (!event.powerCut || event.kind == EventKind::Killed) &&
+           (!event.cut || (event.kind == EventKind::FileRead && event.cut->outcomes.size() <= maxOutcomes &&
+                           isWithin(event.cut->shown, 0, event.cut->outcomes.size() - 1)));
+}
+
 bool hasValidRows(const Event &event)
 {
     const auto &changes = event.changes;
@@ -74,7 +82,7 @@ bool isValid(const Experiment &e)
     };
     return areUpTo(limits::clients.high, {e.clients, e.workers, e.relays}) && areUpTo(limits::jitter.high, {e.policy.jitter}) &&
            areUpTo(kMaxItems, {e.killGap.value_or(0), e.relayKillGap.value_or(0)}) &&
-           areUpTo(kLargestCount, {e.killOp.value_or(0), e.requestsEach, e.policy.tries, e.policy.backoffMs}) &&
+           areUpTo(kLargestCount, {e.killOp.value_or(0), e.cutOutcome, e.requestsEach, e.policy.tries, e.policy.backoffMs}) &&
            areUpTo(kLargestSeconds,
                    {e.keepSeconds.value_or(0), e.retryAfterSeconds.value_or(0), e.policy.timeoutMs, e.firstTryDelayMs}) &&
            isWithin(e.labSeconds, -kLargestSeconds, kLargestSeconds) && e.problem().isEmpty() && !problemOf(e.design) &&
@@ -85,7 +93,7 @@ bool EventChecker::accept(const Event &event)
 {
     m_eventCount += event.times;
     return hasRequiredFields(event) && fitsItsProcess(event) && hasNumbersInRange(event, m_experiment) && hasValidRows(event) &&
-           m_eventCount <= kLargestCount && followsEarlierEvents(event);
+           hasValidCut(event) && m_eventCount <= kLargestCount && followsEarlierEvents(event);
 }
 
 bool EventChecker::followsEarlierEvents(const Event &event)

@@ -75,7 +75,7 @@ bool losesReply(const Case &one)
 {
     const Experiment &experiment = one.experiment;
     return experiment.killGap == experiment.design.killPointCount() - 1 && experiment.askAgain && experiment.policy.tries > 1 &&
-           !experiment.design.worksAfterReply();
+           !experiment.design.worksAfterReply() && !experiment.cutsPower;
 }
 
 Origin originOf(const Moment::Worker &worker, int number)
@@ -154,13 +154,14 @@ Sheet casesSheet(const QString &name, const QList<Case> &cases, const QHash<int,
     };
     const bool mails = any(&Outcome::Outside::mails);
     const bool charges = any(&Outcome::Outside::charges);
+    const bool cutsPower = !cases.isEmpty() && cases.constFirst().experiment.cutsPower;
     Sheet sheet;
     sheet.name = name;
     sheet.columns = {
         {QStringLiteral("case"), CommandLineText::tr("case"), For::Machines},
         {QStringLiteral("design"), CommandLineText::tr("design"), For::Machines},
         {QStringLiteral("label"), CommandLineText::tr("case"), For::People},
-        {QStringLiteral("after_kill"), CommandLineText::tr("just after the kill"), For::People},
+        {QStringLiteral("after_kill"), cutsPower ? CommandLineText::tr("after the restart") : CommandLineText::tr("just after the kill"), For::People},
         {QStringLiteral("jobs_after_kill"), {}, For::Machines},
         {QStringLiteral("records_after_kill"), {}, For::Machines},
         {QStringLiteral("verdict_after_kill"), {}, For::Machines},
@@ -185,9 +186,12 @@ Sheet casesSheet(const QString &name, const QList<Case> &cases, const QHash<int,
     sheet.facts = {{QStringLiteral("journal"), journalWord(file.journal)},
                    {QStringLiteral("synchronous"), synchronousWord(file.synchronous)},
                    {QStringLiteral("sqlite"), sqliteVersion()},
-                   {QStringLiteral("fault"), killWord()}};
-    sheet.notes << CommandLineText::tr("(jobs, records); journal %1, synchronous %2, SQLite %3. Only the worker process was "
-                                       "killed, not the machine, so the outcome is the same at every synchronous level.")
+                   {QStringLiteral("fault"), cutsPower ? QStringLiteral("simulated-power-cut") : killWord()}};
+    sheet.notes << (cutsPower ? CommandLineText::tr("(jobs, records); journal %1, synchronous %2, SQLite %3. The power cut is simulated with a "
+                                                    "disk model. These are possible outcomes, not probabilities. A client that got its reply "
+                                                    "before the cut does not retry.")
+                              : CommandLineText::tr("(jobs, records); journal %1, synchronous %2, SQLite %3. Only the worker process was "
+                                                    "killed, not the machine, so the outcome is the same at every synchronous level."))
                        .arg(journalWord(file.journal), synchronousWord(file.synchronous), sqliteVersion());
     if ((mails || charges) && cases.constFirst().experiment.service == ServiceFate::Down) {
         sheet.facts.insert(QStringLiteral("service"), QStringLiteral("down"));
@@ -198,7 +202,7 @@ Sheet casesSheet(const QString &name, const QList<Case> &cases, const QHash<int,
     QStringList unreached;
     for (int i = 0; i < cases.size(); ++i) {
         const Experiment &experiment = cases[i].experiment;
-        if ((experiment.killGap || experiment.relayKillGap) && outcomes.value(i).verdict && !outcomes.value(i).afterKill)
+        if ((experiment.killGap || experiment.relayKillGap) && outcomes.value(i).verdict && !outcomes.value(i).verdictAfterKill)
             unreached << cases[i].label();
     }
     if (!unreached.isEmpty())

@@ -83,7 +83,7 @@ Sheet outcomesSheet(const Trace &trace, const Exploration &found, const Workload
     sheet.facts[QStringLiteral("states")] = found.states;
     sheet.facts[QStringLiteral("possible_at_most")] = found.possible();
     sheet.facts[QStringLiteral("seed")] = found.seed;
-    sheet.notes << CommandLineText::tr("Journal %1, synchronous %2, SQLite %3, transactions: %4. %5. %6")
+    sheet.notes << CommandLineText::tr("Journal %1, synchronous %2, SQLite %3, transactions: %4; %5. %6")
                        .arg(journalWord(workload.settings.journal),
                             synchronousWord(workload.settings.synchronous), sqliteVersion(),
                             QString::number(workload.transactions), coverageText(found), powerCutDisclaimer());

@@ -19,6 +19,7 @@ QString kindWord(AttackKind kind)
     case AttackKind::Race: return QStringLiteral("race");
     case AttackKind::RaceAndKill: return QStringLiteral("race-and-kill");
     case AttackKind::Messages: return QStringLiteral("messages");
+    case AttackKind::PowerCut: return QStringLiteral("power-cut");
     }
     return {};
 }
@@ -70,6 +71,8 @@ Sheet attackSheet(const AttackReport &report, const Experiment &base)
                    {QStringLiteral("journal"), journalWord(base.file.journal)},
                    {QStringLiteral("synchronous"), synchronousWord(base.file.synchronous)},
                    {QStringLiteral("sqlite"), sqliteVersion()}};
+    if (report.cutLevel)
+        sheet.facts.insert(QStringLiteral("sampled"), report.isCutSampled);
     return sheet;
 }
 

@@ -4,6 +4,7 @@
 #include "i18n/contexts.h"
 #include "i18n/ordinal.h"
 #include "narration/eventtext.h"
+#include "narration/subject.h"
 #include "sheet/labsheets.h"
 
 namespace retrylab {
@@ -11,11 +12,14 @@ namespace retrylab {
 QStringList storyOf(const Recording &told)
 {
     const Recording recording = masked(told); // Identify processes by worker number instead of PID.
+    const bool isQueue = isQueueDesign(recording.experiment.design);
     QStringList lines;
     for (const Event &e : recording.events) {
         switch (e.kind) {
         case EventKind::RequestReceived:
-            if (e.client >= 0) // Otherwise it is a pass of the relay.
+            if (isQueue)
+                lines << describe(e, recording.experiment);
+            else if (e.client >= 0) // Otherwise it is a pass of the relay.
                 lines << CommandLineText::tr("worker %1: receives client %2's request, attempt %3")
                              .arg(e.worker + 1)
                              .arg(e.client + 1)
@@ -37,7 +41,12 @@ QStringList storyOf(const Recording &told)
                       : e.relay && recording.experiment.relays > 1
                           ? CommandLineText::tr("relay %1: %2").arg(e.worker + 1).arg(describe(e, recording.experiment))
                       : e.relay ? CommandLineText::tr("relay: %1").arg(describe(e, recording.experiment))
+                      : isQueue ? CommandLineText::tr("consumer %1: %2").arg(e.worker + 1).arg(describe(e, recording.experiment))
                                 : CommandLineText::tr("worker %1: %2").arg(e.worker + 1).arg(describe(e, recording.experiment)));
+            break;
+        case EventKind::FileRead:
+            if (e.cut)
+                lines << describe(e, recording.experiment);
             break;
         default: break; // Covered by neighboring events.
         }

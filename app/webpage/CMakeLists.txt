@@ -5,7 +5,7 @@ qt_add_library(retrylab-webpage STATIC
     jsonpool.h
     webpage.cpp webpage.h
 )
-target_link_libraries(retrylab-webpage PUBLIC retrylab-runfile)
+target_link_libraries(retrylab-webpage PUBLIC retrylab-lecture)
 set(parts ${PROJECT_SOURCE_DIR}/resources/webpage)
 qt_add_resources(retrylab-webpage "webpage" PREFIX "/" BASE ${PROJECT_SOURCE_DIR}/resources ${RETRYLAB_RCC}
     FILES ${parts}/states.js ${parts}/diagram.js ${parts}/page.js ${parts}/style.css)

@@ -3,6 +3,7 @@
 #include "experiment/tellinggap.h"
 #include "history/runfacts.h"
 #include "i18n/contexts.h"
+#include "lecture/slide.h"
 #include "narration/eventtext.h"
 #include "narration/killpointresults.h"
 #include "narration/prediction.h"
@@ -80,12 +81,16 @@ QJsonObject questionJson(qsizetype at, const CrashQuestion &question, const Mome
             {QStringLiteral("said"), texts(said)}};
 }
 
-QJsonObject textsOfRun(const Recording &run, Texts &texts)
+QJsonObject textsOfRun(const SavedRun &saved, Texts &texts)
 {
+    const Recording &run = saved.recording;
+    const Slide slide = slideOf(saved);
     const Design &design = run.experiment.design, &retry = run.experiment.designOfTry(2);
     QJsonObject words{
-        {QStringLiteral("name"), texts(nameOf(run))},
-        {QStringLiteral("title"), texts(design.title())},
+        {QStringLiteral("name"), texts(slide.title)},
+        {QStringLiteral("title"), texts(saved.scenario.isEmpty() ? design.title() : slide.title)},
+        {QStringLiteral("caption"), texts(slide.caption)},
+        {QStringLiteral("conclusion"), texts(slide.conclusion)},
         {QStringLiteral("steps"), texts(labelsOf(design.steps))},
         {QStringLiteral("retrySteps"), texts(labelsOf(retry.steps))},
         {QStringLiteral("relay"), texts(labelsOf(design.relay))},
@@ -102,6 +107,8 @@ QJsonObject textsOfRun(const Recording &run, Texts &texts)
     for (const Event &event : run.events)
         timeline.append(event);
     const Moment &end = timeline.latest();
+    if (slide.prediction)
+        words[u"ask"] = questionJson(0, *slide.prediction, end, texts);
     Moment now(run.experiment);
     QJsonArray moments, marks, previous;
     for (qsizetype count = 0; count <= run.events.size(); ++count) {
@@ -172,7 +179,7 @@ QJsonObject pageData(const QList<SavedRun> &runs)
     Texts texts;
     QJsonArray runTexts;
     for (const SavedRun &run : runs)
-        runTexts.append(textsOfRun(run.recording, texts));
+        runTexts.append(textsOfRun(run, texts));
     const QJsonObject page{
         {QStringLiteral("language"), WebPageText::tr("English", "the name of this language")},
         {QStringLiteral("every"), WebPageText::tr("Try every kill point")},
@@ -187,6 +194,8 @@ QJsonObject pageData(const QList<SavedRun> &runs)
                                                  "at that point.")},
         {QStringLiteral("killHere"), WebPageText::tr("Killed: %1")},
         {QStringLiteral("flag"), WebPageText::tr("✕ kill here")},
+        {QStringLiteral("cutHere"), WebPageText::tr("Simulated power cut: %1")},
+        {QStringLiteral("cutFlag"), WebPageText::tr("✕ power cut")},
         {QStringLiteral("unseen"), WebPageText::tr("not viewed yet")},
         {QStringLiteral("alone"), WebPageText::tr("autocommit")},
         {QStringLiteral("together"), WebPageText::tr("one COMMIT")},

@@ -12,7 +12,7 @@ namespace retrylab {
 ///   page     the labels of the controls
 ///   every    {text, tone}: the summary, if the runs are one design killed at each of its kill points
 ///   runs     for each run:
-///     name, title, steps, relay
+///     name, title, caption, conclusion, steps, relay
 ///     retryTitle, retrySteps             if another design handles the retries
 ///     groups, retryGroups, relayGroups   [first, last, steps that a rollback does not undo] for each commit
 ///     gaps, relayGaps   the labels of the kill points
@@ -22,7 +22,7 @@ namespace retrylab {
 ///     moments           after 0, 1, 2, … events: [last event, headline, detail, [explanation], its title, tone of the headline];
 ///                       trailing fields that equal those of the previous moment are omitted
 ///     marks             for each event: [label in the diagram, row counts]
-///     ask               {at, text, detail, said}: the question after a crash, and the feedback for each answer
+///     ask               {at, text, detail, said}: the prediction, and the feedback for each answer
 QJsonObject pageData(const QList<SavedRun> &runs);
 
 } // namespace retrylab

@@ -172,7 +172,8 @@ QJsonObject runStates(const Recording &run, JsonPool<QJsonObject> &workerStates)
         const auto uncommittedBefore = uncommittedRows(now, event.worker);
         now.apply(event);
         // Most events change no row. A retry with a new request ID can turn rows into duplicates.
-        if (event.changes || event.outside || event.wish || uncommittedRows(now, event.worker) != uncommittedBefore) {
+        if (event.changes || event.outside || event.wish || event.powerCut ||
+            uncommittedRows(now, event.worker) != uncommittedBefore) {
             const QList<Sheet> sheets = tableSheets(now);
             for (qsizetype i = 0; i < sheets.size(); ++i)
                 histories[i].record(count, sheets[i], rowStatuses(now, sheets[i].name));

@@ -3,6 +3,7 @@
 #include "history/masked.h"
 #include "i18n/contexts.h"
 #include "i18n/language.h"
+#include "lecture/slide.h"
 #include "narration/why.h"
 #include "sheet/story.h"
 #include "webpage/pagedata.h"
@@ -39,13 +40,16 @@ QByteArray storyOf(const SavedRun &run)
 {
     const Recording recording = masked(run.recording); // Worker numbers instead of PIDs, as in storyOf().
     const Moment end = endOf(recording);
-    QByteArray html = element("h2", nameOf(recording));
-    if (!run.words.isEmpty())
-        html += element("p", run.words);
+    const Slide slide = slideOf(run);
+    QByteArray html = element("h2", slide.title);
+    if (!slide.caption.isEmpty())
+        html += element("p", slide.caption);
     html += "<ol>\n";
     for (const QString &line : storyOf(recording))
         html += element("li", line);
     html += "</ol>\n" + element("p", endingOf(end));
+    if (!slide.conclusion.isEmpty())
+        html += element("p", slide.conclusion);
     const Why why = explain(end);
     html += element("h3", why.title);
     for (const QString &paragraph : why.paragraphs)
@@ -104,7 +108,7 @@ Result<QByteArray> webPage(const QList<SavedRun> &runs)
                             "form-action 'none'; style-src " + cspSourceOf(style) + "; script-src " + cspSourceOf(script) +
                             "\">\n" + "<meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n" +
                             "<meta name=\"generator\" content=\"Retry Lab\">\n" +
-                            element("title", nameOf(runs.constFirst().recording)) + "<style>" + style + "</style>\n</head>\n" +
+                            element("title", slideOf(runs.constFirst()).title) + "<style>" + style + "</style>\n</head>\n" +
                             "<body>\n<main id=\"story\">\n" + stories + "</main>\n" + *kept + '\n' +
                             dataElement("display", display) + "<script>" + script + "</script>\n</body>\n</html>\n";
     if (page.size() > maxWebPageBytes)

@@ -36,7 +36,8 @@ function marksOf(event, before, label, counts, lanes) {
         const tone = event.lost || kind === 'FAILED' ? 'bad' : kind === 'NEW' || kind === 'REPLAY' ? 'good' : 'warn';
         return [arrow(worker, client, tone + (event.lost ? ' lost' : ''), label)];
     }
-    case 'killed': return [mark(worker, 'bad dead', '✕ ' + label)];
+    case 'killed': // A power cut stops every worker.
+        return [{from: event.powerCut ? lane('worker') : worker, to: event.powerCut ? file : worker, tone: 'bad dead', text: '✕ ' + label}];
     case 'worker-ended': return [mark(worker, 'bad')];
     case 'request-queued': return [mark(client, 'warn')];
     case 'request-lost': return [mark(client, 'bad')];
@@ -66,11 +67,16 @@ function diagram(number, told, texts, words, pick) {
         const before = workers[event.worker] || {};
         if (event.worker !== undefined)
             workers[event.worker] = workerAfter(number, i);
+        if (event.powerCut)
+            workers.forEach((worker, at) => { workers[at] = {...worker, phase: 'dead'}; });
         if (event.kind === 'worker-started')
             began.set(event.worker, i + 1);
         const marks = marksOf(event, before, texts[told.marks[i][0]], texts[told.marks[i][1]], lanes);
         if (marks.length === 0)
             return;
+        const isDuplicate = row => row.isNew && row.copies > 1;
+        if ((event.changes || event.outside) && tablesAt(number, i + 1).some(table => table.rows.some(isDuplicate)))
+            marks.forEach(mark => { mark.tone = mark.tone.replace(/good|plain|^(?=boxed)/, 'bad '); });
         const row = el('li', {hidden: true, onclick: () => pick(i + 1)}, el('span', {className: 'heard'}, texts[told.moments[i + 1].event]));
         lanes.forEach((lane, at) => {
             const worker = lane.is === 'worker' ? workers[lane.number] : undefined;

@@ -41,7 +41,7 @@ function siblings() {
     const found = {gap: new Map(), relay: new Map()};
     runs.forEach((_, i) => {
         const [[kind, gap] = []] = Object.entries(spoken().runs[i].kill || {});
-        if (kind && settings[i] === settings[shown.run] && !found[kind].has(gap))
+        if (kind && (i === shown.run || !runs[i].scenario) && settings[i] === settings[shown.run] && !found[kind].has(gap))
             found[kind].set(gap, i);
     });
     return found;
@@ -164,13 +164,13 @@ function rail(texts, words, isRelay) {
     const [names, groups] = isRelay ? [told().relay, told().relayGroups]
         : isOther ? [told().retrySteps, told().retryGroups] : [told().steps, told().groups];
     const kind = isRelay ? 'relay' : 'gap', points = isRelay ? told().relayGaps : told().gaps;
-    const others = siblings()[kind], here = (told().kill || {})[kind];
+    const others = siblings()[kind], here = (told().kill || {})[kind], isCut = runs[shown.run].experiment.cutsPower;
     const gap = at => {
         if (isOther || !others.has(at))
             return el('li', {className: 'gap'});
         const run = others.get(at), {sign, word, id} = spoken().runs[run].end, isSeen = shown.seen.has(run);
-        const name = `${isSeen ? sign : '?'} ${fill(words.killHere, texts[points[at]])}: ${isSeen ? texts[word] : words.unseen}`;
-        return el('li', {className: 'gap'}, at === here ? el('small', {className: 'flag', 'aria-hidden': 'true'}, words.flag) : '',
+        const name = `${isSeen ? sign : '?'} ${fill(isCut ? words.cutHere : words.killHere, texts[points[at]])}: ${isSeen ? texts[word] : words.unseen}`;
+        return el('li', {className: 'gap'}, at === here ? el('small', {className: 'flag', 'aria-hidden': 'true'}, isCut ? words.cutFlag : words.flag) : '',
                   el('button', {type: 'button', id: `${kind}${at}`, className: isSeen ? id : '', title: name, 'aria-label': name,
                                 'aria-pressed': at === here, onclick: () => choose(run)}, isSeen ? sign : '?'));
     };
@@ -230,7 +230,7 @@ const controls = {
     },
 };
 
-const areOnRail = () => siblings().gap.size + siblings().relay.size >= runs.length;
+const areOnRail = () => !runs.some(run => run.scenario) && siblings().gap.size + siblings().relay.size >= runs.length;
 
 function chooser(texts, words) {
     if (areOnRail() || runs.length < 2)
@@ -274,8 +274,10 @@ function draw() {
     document.documentElement.dataset.theme = shown.isDark ? 'dark' : 'light';
     document.title = texts[told().name];
     const show = (where, ...what) => where.replaceChildren(...what.filter(one => one !== null));
+    const caption = shown.at === last() && texts[told().conclusion] || texts[told().caption];
+    document.documentElement.dataset.started = shown.at > 0;
     show(parts.head, el('header', {}, el('h1', {}, texts[told().title]), tools(words)), chooser(texts, words),
-         headline(texts, words), run.words ? el('p', {className: 'words'}, run.words) : null);
+         caption ? el('p', {className: 'words'}, caption) : null, headline(texts, words));
     show(parts.rails, rail(texts, words, false), told().relay.length > 0 ? rail(texts, words, true) : null,
          sum(texts, words));
     controls.show(texts, words);

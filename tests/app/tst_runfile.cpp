@@ -116,8 +116,8 @@ private Q_SLOTS:
         QTest::addColumn<QByteArray>("bytes");
         QTest::newRow("nothing") << QByteArray();
         QTest::newRow("something else") << QByteArray("SQLite format 3");
-        QTest::newRow("a newer version") << QByteArray(good).replace("runs 1", "runs 2");
-        QTest::newRow("no version") << QByteArray(good).replace("runs 1", "runs x");
+        QTest::newRow("a newer version") << QByteArray(good).replace("runs 2", "runs 3");
+        QTest::newRow("no version") << QByteArray(good).replace("runs 2", "runs x");
         QTest::newRow("the half of it") << good.first(good.size() / 2);
         QTest::newRow("another byte in the middle") << QByteArray(good).replace(good.size() / 2, 1, "~~");
         QTest::newRow("no runs") << writeRuns({});

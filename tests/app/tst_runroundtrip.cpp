@@ -49,6 +49,8 @@ private:
                      maybe(count()),
                      maybe(count()),
                      maybe(count()),
+                     flag(),
+                     count(),
                      upTo(ServiceFate::DiesBeforeAnswering),
                      count(),
                      flag(),
@@ -70,7 +72,8 @@ private:
                      flag(),
                      count(),
                      {},
-                     flag()};
+                     flag(),
+                     {flag(), {upTo(FollowUp::DeleteRecords)}}};
         if (e.policy.retryAs == RetryAs::OtherOrder)
             e.request.payload = R"({"a":1,"b":2})";
         for (int i = count(); i > 0; --i) {
@@ -109,6 +112,15 @@ private:
         return {{flag(), added, ids(), flag()}, origins(), origins(), origins()};
     }
 
+    CutOutcome cutOutcome()
+    {
+        const auto counts = [this] { return maybe(Counts{count(), count()}); };
+        const auto outside = [this] { return Outcome::Outside{maybe(number()), maybe(number())}; };
+        return {upTo(CutEffect::Corrupt),
+                {counts(), maybe(upTo(Verdict::Corrupt)), counts(), maybe(upTo(Verdict::Corrupt)),
+                 maybe(Reply{upTo(ReplyKind::Failed), maybe(number()), text(), count()}), outside(), outside()}};
+    }
+
     Event event(EventKind kind, Event e)
     {
         e.kind = kind;
@@ -142,6 +154,9 @@ private:
         e.error = Error{upTo(ErrorCode::ScheduleMismatch), text(), text()};
         e.call = protocol::Call{count(), upTo(protocol::Call::Kind::Keep), text(), text(), text()};
         e.callAnswer = answer();
+        e.powerCut = kind == EventKind::Killed && flag();
+        if (kind == EventKind::FileRead && flag())
+            e.cut = PowerCutReport{{cutOutcome(), cutOutcome()}, between(0, 1), count(), flag()};
         e.changes = flag() ? std::make_shared<SeenChanges>(changes()) : nullptr;
         e.outside = flag() ? std::make_shared<SeenOutside>(outside()) : nullptr;
         return e;
@@ -169,9 +184,10 @@ auto storedFieldsOf(const Event &event)
 {
     // "instead" and "whole" matter only while a run is live, and are not stored.
     const auto &[kind, ns, labMs, client, worker, tryNo, step, op, ops, pid, signal, ms, late, lost, relay, intact, byHand,
-                 instead, files, request, wish, reply, facts, error, call, callAnswer, changes, outside, times, whole] = event;
+                 powerCut, instead, files, request, wish, reply, facts, error, call, callAnswer, cut, changes, outside, times,
+                 whole] = event;
     return std::tuple(kind, ns, labMs, client, worker, tryNo, step, op, ops, pid, signal, ms, late, lost, relay, intact, byHand,
-                      files, *request, bool(wish), *wish, *reply, *facts, *error, *call, *callAnswer, times,
+                      files, *request, bool(wish), *wish, *reply, *facts, *error, *call, *callAnswer, times, powerCut, *cut,
                       storedFieldsOf(changes ? *changes : SeenChanges()), storedFieldsOf(outside ? *outside : SeenOutside()));
 }
 

@@ -167,6 +167,13 @@ private Q_SLOTS:
         node({kScripts + "asareader.js", page, lecture, mail});
     }
 
+    void theChapterFitsAPhone()
+    {
+        const QString page = m_folder.filePath("chapter.html");
+        QCOMPARE(retrylabRun({"lecture", "-o", page}).code, 0);
+        node({kScripts + "phone.js", page});
+    }
+
     /// Markup, scripts, quotes and every plane of Unicode.
     void whatUsersWriteStaysText()
     {
@@ -216,8 +223,8 @@ private Q_SLOTS:
             QCOMPARE(writeRuns(*read), writeRuns(runs));
         }
         for (const QByteArray &other :
-             {QByteArray("<!doctype html><p>retrylab-runs"), QByteArray(page).replace("runs-1\"", "runs-x\""),
-              page.first(page.indexOf("retrylab-runs-1") + 100)})
+             {QByteArray("<!doctype html><p>retrylab-runs"), QByteArray(page).replace("runs-2\"", "runs-x\""),
+              page.first(page.indexOf("retrylab-runs-2") + 100)})
             QVERIFY(!isRunFile(write("other.html", other)) || !loadRuns(m_folder.filePath("other.html")));
     }
 

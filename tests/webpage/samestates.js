@@ -7,7 +7,7 @@ const vm = require('node:vm');
 const [page, expected] = process.argv.slice(2).map(file => readFileSync(file, 'utf8'));
 const script = page.match(/<script>([^]*?)\nfunction lanesOf/)[1]; // As it stands in the page, up to the diagram.
 const contentOf = id => ({textContent: page.match(new RegExp(`id="${id}">(.*?)</script>`, 's'))[1]});
-const document = {getElementById: contentOf, querySelector: () => contentOf('retrylab-runs-1')};
+const document = {getElementById: contentOf, querySelector: () => contentOf('retrylab-runs-2')};
 const {runs, tablesAt, workerAfter} = vm.runInNewContext(`${script}; ({runs, tablesAt, workerAfter})`, {document});
 const expectedStates = JSON.parse(expected);
 let compared = 0;

@@ -3,6 +3,8 @@
 #include "breakpage/chaosplot.h"
 #include "breakpage/searchoutcomelist.h"
 #include "explanation/interleavingview.h"
+#include "figure/durabilityblocks.h"
+#include "figure/rowchoice.h"
 #include "figure/tableblock.h"
 #include "figure/textprobe.h"
 #include "figure/timelineblock.h"
@@ -11,11 +13,8 @@
 #include "killpage/railrow.h"
 #include "narration/headline.h"
 #include "narration/why.h"
-#include "powercutpage/fatelegend.h"
 #include "powercutpage/levelsdelegate.h"
 #include "powercutpage/levelsmodel.h"
-#include "powercutpage/operationsview.h"
-#include "powercutpage/outcomelist.h"
 #include "rail/fileoptrack.h"
 #include "rail/railview.h"
 #include "retentionpage/retentionband.h"
@@ -39,9 +38,11 @@ namespace {
 
 constexpr double kPixelsPerMm = 96 / 25.4;
 constexpr qreal kStillReadable = 0.6; ///< Times the usual size.
+constexpr qreal kSlideLines = 50; ///< The least width of a slide, in lines of text.
+constexpr int kSlideTableRows = 6;
 constexpr std::array kParts{FigurePart::KillPointResults, FigurePart::Chaos, FigurePart::Periods, FigurePart::Rail, FigurePart::Inside, FigurePart::Timeline, FigurePart::Tables, FigurePart::Matrix,
-                            FigurePart::Why, FigurePart::Order, FigurePart::Endings, FigurePart::Operations,
-                            FigurePart::Outcomes, FigurePart::Levels};
+                            FigurePart::Why, FigurePart::Order, FigurePart::Endings, FigurePart::Layers,
+                            FigurePart::Grid, FigurePart::Levels};
 
 } // namespace
 
@@ -58,8 +59,8 @@ QString figurePartId(FigurePart part)
     case FigurePart::Why: return QStringLiteral("why");
     case FigurePart::Order: return QStringLiteral("schedule");
     case FigurePart::Endings: return QStringLiteral("endings");
-    case FigurePart::Operations: return QStringLiteral("operations");
-    case FigurePart::Outcomes: return QStringLiteral("outcomes");
+    case FigurePart::Layers: return QStringLiteral("layers");
+    case FigurePart::Grid: return QStringLiteral("grid");
     case FigurePart::Levels: return QStringLiteral("levels");
     case FigurePart::Chaos: return QStringLiteral("chaos");
     }
@@ -75,17 +76,39 @@ std::optional<FigurePart> figurePartFromId(QStringView id)
     return std::nullopt;
 }
 
-/// The notes explain in their own words, and few are about files.
-bool isUsualPart(FigurePart part)
+QString figurePresetId(FigurePreset preset)
 {
+    return QString::fromUtf16(std::array{u"page", u"slide", u"column"}[std::size_t(preset)]);
+}
+
+std::optional<FigurePreset> figurePresetFromId(QStringView id)
+{
+    for (FigurePreset preset : {FigurePreset::Page, FigurePreset::Slide, FigurePreset::Column}) {
+        if (figurePresetId(preset) == id)
+            return preset;
+    }
+    return std::nullopt;
+}
+
+double figurePresetWidthMm(FigurePreset preset)
+{
+    return std::array{160, 254, 85}[std::size_t(preset)];
+}
+
+/// The notes explain in their own words, and few are about files.
+bool isUsualPart(FigurePart part, const FigureContent &content)
+{
+    if (part == FigurePart::Layers)
+        return content.run && content.run->experiment.cutsPower;
     return part != FigurePart::Inside && part != FigurePart::Why;
 }
 
 Figure::Figure(const FigureContent &content, const FigureOptions &options)
-    : m_look(options.scheme), m_title(options.title), m_caption(options.caption)
+    : m_look(options.scheme), m_title(options.title), m_caption(options.caption),
+      m_maxRunRows(options.isSlide ? kSlideTableRows : TableBlock::usualMaxRows)
 {
     QList<FigurePart> parts = content.parts();
-    parts.removeIf([&](FigurePart part) { return options.parts.isEmpty() ? !isUsualPart(part) : !options.parts.contains(part); });
+    parts.removeIf([&](FigurePart part) { return options.parts.isEmpty() ? !isUsualPart(part, content) : !options.parts.contains(part); });
     if (!m_title.isEmpty())
         add(std::make_unique<TextBlock>(m_look, m_title, TextBlock::Rank::Title));
     if (parts.contains(FigurePart::KillPointResults))
@@ -108,12 +131,15 @@ Figure::Figure(const FigureContent &content, const FigureOptions &options)
         list->setSearchOutcomes(content.endings);
         addList(std::move(list), FigureText::tr("Possible outcomes (jobs · records) and interleavings for each"));
     }
-    addPowerCut(content, parts);
+    if (parts.contains(FigurePart::Layers))
+        add(makeLayersBlock(m_look, *content.run, content.position));
+    if (parts.contains(FigurePart::Grid))
+        add(makeLevelGridBlock(m_look, *content.grid));
     if (parts.contains(FigurePart::Levels))
         addLevels(content.levels, options.masked);
     if (!m_caption.isEmpty())
         add(std::make_unique<TextBlock>(m_look, m_caption, TextBlock::Rank::Caption));
-    layOut(options.widthMm * kPixelsPerMm);
+    layOut(options);
 }
 
 void Figure::add(std::unique_ptr<FigureBlock> block)
@@ -123,10 +149,12 @@ void Figure::add(std::unique_ptr<FigureBlock> block)
 
 /// Where a part needs more width than there is, all is drawn smaller: no word is cut. So it is where all together would
 /// be longer than a page, while one can read it.
-void Figure::layOut(double width)
+void Figure::layOut(const FigureOptions &options)
 {
-    const qreal margin = m_look.em() * 0.4, gap = m_look.em() * 0.8;
-    qreal inner = width - 2 * margin;
+    const double width = options.widthMm * kPixelsPerMm;
+    const bool isSlide = options.isSlide;
+    const qreal margin = m_look.em() * (isSlide ? 1.2 : 0.4), gap = m_look.em() * 0.8;
+    qreal inner = isSlide ? m_look.em() * kSlideLines : width - 2 * margin;
     for (const Placed &one : m_blocks)
         inner = std::max(inner, one.block->wantedWidth());
     const auto place = [&] {
@@ -139,6 +167,16 @@ void Figure::layOut(double width)
         m_size = QSizeF(width, std::ceil((y - gap + margin) * m_scale));
     };
     place();
+    if (isSlide) {
+        const qreal height = std::round(width * options.slideAspect);
+        while (m_size.height() > height && inner < m_look.em() * kSlideLines * 20) {
+            inner *= 1.05;
+            place();
+        }
+        m_top = std::max(0.0, (height - m_size.height()) / 2);
+        m_size.setHeight(std::max(height, m_size.height()));
+        return;
+    }
     while (m_size.height() > FigureOptions::pageHeightMm * kPixelsPerMm && m_scale > kStillReadable) {
         inner *= 1.05;
         place();
@@ -181,7 +219,7 @@ void Figure::addPeriods(const FigureContent &content)
             band->addResult(content.cases[it.key()].experiment.retryAfterSeconds.value_or(0), *it->verdict);
     }
     band->setRetryAt(content.run ? content.run->experiment.retryAfterSeconds.value_or(0) : content.retryAtSeconds);
-    add(std::make_unique<PanelBlock>(m_look, std::move(band)));
+    add(std::make_unique<PanelBlock>(m_look, std::move(band), nullptr, m_look.em() * RetentionBand::minimumEms));
 }
 
 void Figure::addRun(const FigureContent &content, const QList<FigurePart> &parts, bool isMasked)
@@ -231,7 +269,7 @@ void Figure::addTwoRuns(const FigureContent &content, const QList<FigurePart> &p
     };
     if (parts.contains(FigurePart::Timeline)) {
         addWords(0);
-        add(std::make_unique<TimelineBlock>(m_look, clock, content.columns, content.fileName));
+        add(std::make_unique<ComparisonBlock>(m_look, clock, content.columns, content.fileName));
         addWords(1);
     }
     for (int number : {0, 1}) {
@@ -255,6 +293,7 @@ void Figure::addRails(const FigureContent &content, const Moment &moment)
     };
     auto rail = std::make_unique<RailView>();
     rail->setDesign(experiment.design);
+    rail->setCutsPower(experiment.cutsPower);
     rail->setKillGap(experiment.killGap, experiment.killOp.has_value());
     addRail(std::move(rail));
     if (experiment.design.relay.isEmpty())
@@ -262,6 +301,7 @@ void Figure::addRails(const FigureContent &content, const Moment &moment)
     add(std::make_unique<TextBlock>(m_look, FigureText::tr("Relay (a separate process):"), TextBlock::Rank::Plain));
     auto relay = std::make_unique<RailView>();
     relay->setRelayOf(experiment.design);
+    relay->setCutsPower(experiment.cutsPower);
     relay->setKillGap(experiment.relayKillGap);
     addRail(std::move(relay));
 }
@@ -277,7 +317,8 @@ void Figure::addTables(const Moment &moment)
             m_look.dress(*panel);
             panel->show(moment);
             const QTableView *view = panel->view();
-            tables.push_back(std::make_unique<TableBlock>(m_look, std::move(panel), view, view->objectName()));
+            const QList<int> rows = chooseRows(*static_cast<const RowsModel *>(view->model()), moment, m_maxRunRows);
+            tables.push_back(std::make_unique<TableBlock>(m_look, std::move(panel), view, view->objectName(), rows));
         }
         if (!tables.empty())
             add(std::make_unique<RowBlock>(m_look, std::move(tables)));
@@ -307,29 +348,6 @@ void Figure::addList(std::unique_ptr<QListWidget> list, const QString &title)
     add(std::make_unique<TableBlock>(m_look, std::move(list), view, title));
 }
 
-void Figure::addPowerCut(const FigureContent &content, const QList<FigurePart> &parts)
-{
-    if (parts.contains(FigurePart::Operations)) {
-        auto panel = std::make_unique<OperationsView>();
-        panel->setFrameShape(QFrame::NoFrame);
-        panel->setVerticalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-        panel->setTrace(*content.trace);
-        panel->setCutAnywhere(!content.cut);
-        if (content.cut)
-            panel->setCut(*content.cut);
-        panel->setStory(content.story);
-        const OperationsView *view = panel.get();
-        add(std::make_unique<PanelBlock>(m_look, std::move(panel), [view] { return view->wholeHeight(); }, m_look.em() * 40));
-        if (content.story)
-            add(std::make_unique<PanelBlock>(m_look, std::make_unique<FateLegend>()));
-    }
-    if (parts.contains(FigurePart::Outcomes)) {
-        auto list = std::make_unique<OutcomeList>();
-        list->setOutcomes(content.leftovers);
-        addList(std::move(list), FigureText::tr("Possible outcomes (jobs · records)"));
-    }
-}
-
 void Figure::addLevels(const QList<LevelCell> &cells, bool isMasked)
 {
     auto table = std::make_unique<QTableView>();
@@ -351,6 +369,7 @@ void Figure::paint(QPainter &painter) const
     painter.save();
     painter.setRenderHint(QPainter::Antialiasing);
     painter.fillRect(QRectF(QPointF(), m_size), m_look.colors().base);
+    painter.translate(0, m_top);
     painter.scale(m_scale, m_scale);
     for (const Placed &one : m_blocks)
         one.block->paint(painter, one.area);

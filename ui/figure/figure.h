@@ -9,7 +9,17 @@ namespace retrylab {
 
 QString figurePartId(FigurePart part); ///< The command-line name, such as "timeline".
 std::optional<FigurePart> figurePartFromId(QStringView id);
-bool isUsualPart(FigurePart part); ///< Whether it is drawn by default.
+bool isUsualPart(FigurePart part, const FigureContent &content); ///< Whether it is drawn by default.
+
+/// The usual places for a figure.
+enum class FigurePreset {
+    Page,   ///< The text width of an A4 page.
+    Slide,  ///< A whole 16:9 slide.
+    Column, ///< One column of a two-column paper.
+};
+QString figurePresetId(FigurePreset preset); ///< The name on the command line and in the settings, such as "slide".
+std::optional<FigurePreset> figurePresetFromId(QStringView id);
+double figurePresetWidthMm(FigurePreset preset);
 
 struct FigureOptions
 {
@@ -17,14 +27,16 @@ struct FigureOptions
     QString title, caption;
     double widthMm = 160;                       ///< The width of an A4 page without margins.
     static constexpr double pageHeightMm = 247; ///< The height of an A4 page without margins.
+    bool isSlide = false;                       ///< The figure is 16:9, and its content is scaled to fit.
+    double slideAspect = 9.0 / 16;              ///< Height by width, for a figure that takes only part of a slide.
     Scheme scheme = Scheme::Light;
     bool masked = true; ///< Omits process IDs and measured times, which differ between runs.
     static constexpr double leastWidthMm = 80, mostWidthMm = 400;
 };
 
 /// A figure for lecture notes: parts of the window, stacked vertically and drawn by the window's own painters. Lengths are in
-/// pixels of 1/96 inch, so it can be drawn at any resolution. Use it in the GUI thread. Drawing takes a few milliseconds, because
-/// long tables and runs are cut to one page.
+/// pixels of 1/96 inch, so it can be drawn at any resolution. Use it in the GUI thread. Long tables and runs with many requests
+/// are summarised.
 class Figure
 {
 public:
@@ -39,7 +51,7 @@ public:
 
 private:
     void add(std::unique_ptr<FigureBlock> block);
-    void layOut(double width);
+    void layOut(const FigureOptions &options);
     void addKillPointResults(const QList<KillPointResults> &fates);
     void addChaos(const QList<ChaosSample> &samples);
     void addPeriods(const FigureContent &content);
@@ -49,7 +61,6 @@ private:
     void addTables(const Moment &moment);
     void addList(std::unique_ptr<QListWidget> list, const QString &title);
     void addMatrix(const FigureContent &content);
-    void addPowerCut(const FigureContent &content, const QList<FigurePart> &parts);
     void addLevels(const QList<LevelCell> &cells, bool isMasked);
 
     struct Placed
@@ -59,8 +70,10 @@ private:
     };
     FigureLook m_look;
     QString m_title, m_caption;
+    int m_maxRunRows; ///< Of each of a run's tables.
     std::vector<Placed> m_blocks;
     QSizeF m_size;
+    qreal m_top = 0;   ///< Centres the blocks on a slide.
     qreal m_scale = 1; ///< Applied to all blocks.
 };
 

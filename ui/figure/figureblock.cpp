@@ -90,13 +90,15 @@ qreal RowBlock::heightFor(qreal width)
 {
     m_places.clear();
     const qreal gaps = m_gap * qreal(m_blocks.size() - 1);
+    // Text wraps to any width, but it still needs a column of its own.
+    const auto widthOf = [this](const FigureBlock &block) { return block.wantedWidth() > 0 ? block.wantedWidth() : m_gap * 12; };
     qreal wanted = gaps;
     for (const auto &block : m_blocks)
-        wanted += block->wantedWidth();
+        wanted += widthOf(*block);
     const bool beside = wanted <= width;
     qreal x = 0, y = 0, height = 0;
     for (const auto &block : m_blocks) {
-        const qreal own = beside ? block->wantedWidth() * (width - gaps) / (wanted - gaps) : width;
+        const qreal own = beside ? widthOf(*block) * (width - gaps) / (wanted - gaps) : width;
         const QRectF place(x, y, own, block->heightFor(own));
         m_places.push_back(place);
         height = std::max(height, place.bottom());

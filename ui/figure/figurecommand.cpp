@@ -74,7 +74,10 @@ Result<Drawn> runCases(const QList<Case> &cases, int shown, bool isChosen)
         }
     }
     drawn.content.run = recordings[shown];
-    drawn.caption = recordings[shown].experiment.relayKillGap
+    drawn.caption = recordings[shown].experiment.cutsPower
+        ? FigureText::tr("The worst outcome of a simulated power cut, with journal %1 and synchronous %2.")
+              .arg(journalWord(cases[shown].experiment.file.journal), synchronousWord(cases[shown].experiment.file.synchronous))
+        : recordings[shown].experiment.relayKillGap
         ? FigureText::tr("The relay process was killed with %1 while the machine kept running. A new relay then took over.").arg(killWord())
         : FigureText::tr("The worker process was killed with %1 while the machine kept running. The client then retried.").arg(killWord());
     return drawn;
@@ -88,10 +91,11 @@ Result<Drawn> runKillPoints()
     return drawn;
 }
 
-Result<Drawn> runCheck(const Design &design, const QString &killPoint)
+Result<Drawn> runCheck(const Experiment &given, const QString &killPoint)
 {
-    Experiment experiment = base();
-    experiment.design = design;
+    const Design &design = given.design;
+    Experiment experiment = given;
+    experiment.countedClock = true;
     // Where most is to be seen: with everything done and nothing committed.
     const auto commit = design.steps.indexOf(Step::Commit);
     experiment.killGap = commit < 0 ? int(design.steps.size()) - 1 : int(commit);
@@ -191,6 +195,22 @@ Result<Drawn> runPowerCutTable(bool timed)
     return drawn;
 }
 
+Result<Drawn> runLevels(const Experiment &experiment)
+{
+    const ScratchFolder folder;
+    if (!folder.isValid())
+        return Error{ErrorCode::CannotCreate, folder.path(), folder.errorString()};
+    WorkerPool pool(WorkerPool::defaultProgram(), 0, true);
+    pool.forkWorkers();
+    const auto grid = runLevelGrid(levelGridColumns(experiment), folder.path(), pool);
+    if (!grid)
+        return grid.error();
+    Drawn drawn;
+    drawn.content.grid = *grid;
+    drawn.content.title = figureTitle(experiment.design);
+    return drawn;
+}
+
 /// number counts from 1.
 Result<Drawn> loadSavedRun(const QString &typedPath, int number)
 {
@@ -208,19 +228,22 @@ Result<Drawn> loadSavedRun(const QString &typedPath, int number)
     return drawn;
 }
 
-Result<Drawn> runSubcommand(const Invocation &call, const Design &design)
+Result<Drawn> runSubcommand(const Invocation &call, const Experiment &experiment)
 {
+    const Design &design = experiment.design;
     const QString what = call.command().words().value(1);
     if (what == u"kill-points")
         return runKillPoints();
     if (what == u"check")
-        return runCheck(design, call.value(u"kill"));
+        return runCheck(experiment, call.value(u"kill"));
     if (what == u"compare") {
         const auto other = readDesignArgument(call.value(u"other-design"));
         return other ? runComparison({design, *other}) : badArgument(other.error().text());
     }
     if (what == u"schedules")
         return runSchedules(design);
+    if (what == u"levels")
+        return runLevels(experiment);
     if (what == u"retention")
         return runRetention();
     if (what == u"powercut-table")
@@ -228,7 +251,7 @@ Result<Drawn> runSubcommand(const Invocation &call, const Design &design)
     return loadSavedRun(call.value(u"file"), call.integer(u"run"));
 }
 
-Result<> drawFigure(const Invocation &call, const Design &design)
+Result<> drawFigure(const Invocation &call, const Experiment &experiment)
 {
     const QString output = call.value(u"output"), theme = call.value(u"theme");
     const QString format = call.has(u"format") ? call.value(u"format")
@@ -239,7 +262,9 @@ Result<> drawFigure(const Invocation &call, const Design &design)
     if (call.has(u"scale") && format != u"png")
         warnIgnored(QStringLiteral("scale"), format.toUpper());
     FigureOptions options;
-    options.widthMm = call.value(u"width").toDouble();
+    const FigurePreset preset = figurePresetFromId(call.value(u"preset")).value_or(FigurePreset::Page);
+    options.widthMm = call.has(u"width") ? call.value(u"width").toDouble() : figurePresetWidthMm(preset);
+    options.isSlide = preset == FigurePreset::Slide;
     options.scheme = theme == u"dark" ? Scheme::Dark : theme == u"print" ? Scheme::Print : Scheme::Light;
     options.masked = !call.has(u"unmasked");
     for (const QString &id : call.value(u"parts").split(u',', Qt::SkipEmptyParts)) {
@@ -248,7 +273,7 @@ Result<> drawFigure(const Invocation &call, const Design &design)
             return badArgument(FigureText::tr("--parts: unknown part “%1”; see retrylab figure --help").arg(id));
         options.parts << *part;
     }
-    const auto drawn = runSubcommand(call, design);
+    const auto drawn = runSubcommand(call, experiment);
     if (!drawn)
         return drawn.error();
     options.title = call.has(u"title") ? call.value(u"title") : drawn->content.title;
@@ -267,7 +292,7 @@ Result<> drawFigure(const Invocation &call, const Design &design)
 
 int figureCommand(const Invocation &call, const Options &options)
 {
-    const Result<> done = drawFigure(call, options.base.design);
+    const Result<> done = drawFigure(call, options.base);
     if (done)
         return ExitOk;
     const ErrorCode code = done.error().code;

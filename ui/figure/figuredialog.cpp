@@ -14,6 +14,7 @@
 #include <QMimeData>
 #include <QScrollArea>
 #include <QScrollBar>
+#include <QSettings>
 #include <QTimer>
 #include <QVBoxLayout>
 
@@ -23,7 +24,8 @@ namespace retrylab {
 
 FigureDialog::FigureDialog(const FigureContent &content, Scheme scheme, QWidget *parent)
     : ExportDialog(new QScrollArea, parent), m_content(content), m_title(new QLineEdit(content.title)), m_caption(new QLineEdit),
-      m_width(new QDoubleSpinBox), m_scheme(new QComboBox), m_scale(new QComboBox), m_masked(new QCheckBox(tr("Omit process IDs and times"))),
+      m_width(new QDoubleSpinBox), m_preset(new QComboBox), m_scheme(new QComboBox), m_format(new QComboBox), m_scale(new QComboBox),
+      m_masked(new QCheckBox(tr("Omit process IDs and times"))),
       m_preview(findChild<QScrollArea *>()), m_soon(new QTimer(this))
 {
     setWindowTitle(tr("Figure"));
@@ -42,11 +44,16 @@ FigureDialog::FigureDialog(const FigureContent &content, Scheme scheme, QWidget 
     for (FigurePart part : m_content.parts()) {
         auto *box = new QCheckBox(figurePartLabel(part));
         box->setObjectName(figurePartId(part));
-        box->setChecked(isUsualPart(part));
+        box->setChecked(isUsualPart(part, content));
         connect(box, &QCheckBox::toggled, this, drawSoon);
         partsLayout->addWidget(box);
         m_parts.append(box);
     }
+    m_preset->addItem(tr("Page"), figurePresetId(FigurePreset::Page));
+    m_preset->addItem(tr("Slide (16:9)"), figurePresetId(FigurePreset::Slide));
+    m_preset->addItem(tr("Printed column"), figurePresetId(FigurePreset::Column));
+    for (const QString &format : figureFormats())
+        m_format->addItem(format.toUpper(), format);
     m_width->setRange(FigureOptions::leastWidthMm, FigureOptions::mostWidthMm);
     m_width->setDecimals(0);
     m_width->setSuffix(tr(" mm"));
@@ -64,10 +71,15 @@ FigureDialog::FigureDialog(const FigureContent &content, Scheme scheme, QWidget 
     form().addRow(tr("Parts"), parts);
     form().addRow(tr("Title"), m_title);
     form().addRow(tr("Caption"), m_caption);
+    form().addRow(tr("Size"), m_preset);
     form().addRow(tr("Width"), m_width);
     form().addRow(tr("Colours"), m_scheme);
+    form().addRow(tr("Format"), m_format);
     form().addRow(tr("PNG and clipboard"), m_scale);
     form().addRow(m_masked);
+    rememberChoices();
+    connect(m_preset, &QComboBox::currentIndexChanged, this, [this](int preset) { m_width->setValue(figurePresetWidthMm(FigurePreset(preset))); });
+    connect(m_preset, &QComboBox::currentIndexChanged, this, drawSoon);
     for (QLineEdit *line : {m_title, m_caption})
         connect(line, &QLineEdit::textChanged, this, drawSoon);
     connect(m_width, &QDoubleSpinBox::valueChanged, this, drawSoon);
@@ -75,6 +87,29 @@ FigureDialog::FigureDialog(const FigureContent &content, Scheme scheme, QWidget 
     connect(m_masked, &QCheckBox::toggled, this, drawSoon);
     resize(fontMetrics().height() * 60, fontMetrics().height() * 40);
     drawSoon();
+}
+
+void FigureDialog::rememberChoices()
+{
+    const QSettings settings;
+    const auto keyOf = [](const QObject *field) { return QStringLiteral("figure/") + field->objectName(); };
+    for (const auto &[box, name] : {std::pair(m_preset, "preset"), std::pair(m_scheme, "colours"), std::pair(m_format, "format"),
+                                    std::pair(m_scale, "scale")}) {
+        box->setObjectName(QLatin1StringView(name));
+        const QString stored = settings.value(keyOf(box)).toString();
+        if (const int index = box->findData(stored, Qt::UserRole, Qt::MatchFixedString); index >= 0)
+            box->setCurrentIndex(index);
+        connect(box, &QComboBox::currentIndexChanged, this, [field = box, keyOf] { QSettings().setValue(keyOf(field), field->currentData()); });
+    }
+    m_masked->setObjectName(QStringLiteral("masked"));
+    for (QCheckBox *box : m_parts + QList{m_masked}) {
+        box->setChecked(settings.value(keyOf(box), box->isChecked()).toBool());
+        connect(box, &QCheckBox::toggled, this, [box, keyOf](bool isChecked) { QSettings().setValue(keyOf(box), isChecked); });
+    }
+    m_width->setObjectName(QStringLiteral("width"));
+    const double width = settings.value(keyOf(m_width)).toDouble();
+    m_width->setValue(width >= FigureOptions::leastWidthMm ? width : figurePresetWidthMm(FigurePreset(m_preset->currentIndex())));
+    connect(m_width, &QDoubleSpinBox::valueChanged, this, [this, keyOf](double value) { QSettings().setValue(keyOf(m_width), value); });
 }
 
 FigureOptions FigureDialog::options() const
@@ -88,6 +123,7 @@ FigureOptions FigureDialog::options() const
     options.title = m_title->text();
     options.caption = m_caption->text();
     options.widthMm = m_width->value();
+    options.isSlide = FigurePreset(m_preset->currentIndex()) == FigurePreset::Slide;
     options.scheme = Scheme(m_scheme->currentData().toInt());
     options.masked = m_masked->isChecked();
     return options;
@@ -118,7 +154,7 @@ void FigureDialog::resizeEvent(QResizeEvent *event)
 
 QString FigureDialog::suggestedName() const
 {
-    return QStringLiteral("figure.png");
+    return QStringLiteral("figure.") + m_format->currentData().toString();
 }
 
 QString FigureDialog::filters() const

@@ -31,12 +31,14 @@ protected:
 
 private:
     void draw();
+    /// Restores the choices of the last time, and stores each change from now on.
+    void rememberChoices();
 
     FigureContent m_content;
     QList<QCheckBox *> m_parts; ///< In the order of m_content.parts().
     QLineEdit *m_title, *m_caption;
     QDoubleSpinBox *m_width;
-    QComboBox *m_scheme, *m_scale;
+    QComboBox *m_preset, *m_scheme, *m_format, *m_scale;
     QCheckBox *m_masked;
     QScrollArea *m_preview;
     QTimer *m_soon; ///< One drawing for many changes.

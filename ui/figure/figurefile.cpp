@@ -1,6 +1,7 @@
 #include "figure/figurefile.h"
 
 #include "figure/svgdevice.h"
+#include "figure/textprobe.h"
 
 #include <QBuffer>
 #include <QPainter>
@@ -61,25 +62,31 @@ void fixDates(QByteArray &pdf)
     pdf += lines.join('\n');
 }
 
-bool writePdf(const Figure &figure, QIODevice &out)
+bool writePdf(const Document &document, QIODevice &out)
 {
     QBuffer buffer;
     buffer.open(QIODevice::WriteOnly);
     {
         QPdfWriter writer(&buffer);
-        writer.setTitle(figure.title());
+        writer.setTitle(document.title);
         writer.setCreator(QStringLiteral("Retry Lab"));
-        writer.setDocumentXmpMetadata(metadata(figure.title()));
+        writer.setDocumentXmpMetadata(metadata(document.title));
 #if QT_VERSION >= QT_VERSION_CHECK(6, 8, 0)
-        writer.setDocumentId(QUuid::createUuidV5(QUuid(), figure.title() + u'\n' + figure.caption())); // Else a random one.
+        writer.setDocumentId(QUuid::createUuidV5(QUuid(), document.title)); // Else a random one.
 #endif
         writer.setResolution(kPdfResolution);
         writer.setPageMargins({});
-        writer.setPageSize(QPageSize(figure.size() * 72 / kPixelsPerInch, QPageSize::Point, {}, QPageSize::ExactMatch));
+        writer.setPageSize(QPageSize(document.pageSize * 72 / kPixelsPerInch, QPageSize::Point, {}, QPageSize::ExactMatch));
         QPainter painter(&writer);
         const qreal scale = qreal(kPdfResolution) / kPixelsPerInch;
         painter.scale(scale, scale);
-        figure.paint(painter);
+        for (qsizetype page = 0; page < document.pages.size(); ++page) {
+            if (page > 0 && !writer.newPage())
+                return false;
+            painter.save();
+            document.pages[page](painter);
+            painter.restore();
+        }
         if (!painter.end())
             return false;
     }
@@ -112,15 +119,32 @@ QStringList figureFormats()
 
 Result<QByteArray> figureData(const Figure &figure, QStringView format, int scale)
 {
+    if (format == u"pdf")
+        return pdfData({figure.title(), figure.size(), {[&figure](QPainter &painter) { figure.paint(painter); }}});
     if (const QString letters = figure.missingLetters(); !letters.isEmpty())
         return Error{ErrorCode::LettersMissing, letters, {}};
     QByteArray data;
     QBuffer buffer(&data);
     buffer.open(QIODevice::WriteOnly);
-    const bool written = format == u"png" ? writePng(figure, buffer, scale)
-        : format == u"svg"                ? writeSvg(figure, buffer)
-                                          : writePdf(figure, buffer);
-    if (!written)
+    if (!(format == u"png" ? writePng(figure, buffer, scale) : writeSvg(figure, buffer)))
+        return Error{ErrorCode::CannotPrint, {}, {}};
+    return data;
+}
+
+Result<QByteArray> pdfData(const Document &document)
+{
+    for (const auto &page : document.pages) {
+        TextProbe probe(document.pageSize);
+        QPainter painter(&probe);
+        page(painter);
+        painter.end();
+        if (const QString letters = probe.missingLetters(); !letters.isEmpty())
+            return Error{ErrorCode::LettersMissing, letters, {}};
+    }
+    QByteArray data;
+    QBuffer buffer(&data);
+    buffer.open(QIODevice::WriteOnly);
+    if (!writePdf(document, buffer))
         return Error{ErrorCode::CannotPrint, {}, {}};
     return data;
 }

@@ -17,4 +17,14 @@ QStringList figureFormats();
 /// the same bytes. Refuses a figure with letters that would be boxes.
 Result<QByteArray> figureData(const Figure &figure, QStringView format, int scale);
 
+/// Pages of one size, in pixels of 1/96 inch.
+struct Document
+{
+    QString title;
+    QSizeF pageSize;
+    QList<std::function<void(QPainter &)>> pages = {};
+};
+/// A PDF, with the same guarantees as figureData().
+Result<QByteArray> pdfData(const Document &document);
+
 } // namespace retrylab

@@ -1,5 +1,8 @@
 #include "figure/tableblock.h"
 
+#include "i18n/contexts.h"
+#include "tables/rowsmodel.h"
+
 #include <QAbstractItemDelegate>
 #include <QAbstractItemView>
 #include <QCoreApplication>
@@ -16,17 +19,23 @@ namespace retrylab {
 
 namespace {
 constexpr int kPadding = 6; ///< Before and behind the words of a cell.
-constexpr int kMostRows = 40; ///< The last of a longer table: more would fill more than a page.
 }
 
-TableBlock::TableBlock(const FigureLook &look, std::unique_ptr<QWidget> panel, const QAbstractItemView *view, const QString &title)
-    : m_look(look), m_bold(look.font), m_panel(std::move(panel)), m_view(view), m_title(title)
+TableBlock::TableBlock(const FigureLook &look, std::unique_ptr<QWidget> panel, const QAbstractItemView *view, const QString &title,
+                       QList<int> rows)
+    : m_look(look), m_bold(look.font), m_panel(std::move(panel)), m_view(view), m_title(title), m_rows(std::move(rows))
 {
     m_bold.setBold(true);
-    if (const int all = m_view->model()->rowCount(); all > kMostRows) {
-        m_first = all - kMostRows;
-        m_title += QStringLiteral(": ") + QCoreApplication::translate("retrylab::TablePanel", "last %1 of %2 rows").arg(kMostRows).arg(all);
+    const auto *table = qobject_cast<const QTableView *>(m_view);
+    for (int column = 0; column < m_view->model()->columnCount(); ++column) {
+        if (!table || !table->isColumnHidden(column))
+            m_columns << column;
     }
+    if (const int all = m_view->model()->rowCount(); m_rows.isEmpty()) {
+        m_rows.resize(std::min(all, usualMaxRows));
+        std::iota(m_rows.begin(), m_rows.end(), all - rowCount());
+    }
+    m_omitted = omittedText();
     const QFontMetrics metrics(m_bold);
     const auto widthOf = [&](const QString &text) {
         return text.isEmpty() ? 0 : metrics.size(0, text).width() + 2 * kPadding;
@@ -39,35 +48,48 @@ TableBlock::TableBlock(const FigureLook &look, std::unique_ptr<QWidget> panel, c
     }
     for (int row = 0; row < rowCount(); ++row)
         m_rowTitles = std::max(m_rowTitles, widthOf(rowTitle(row)));
-    m_wanted = std::max(widthOf(m_title), m_rowTitles + std::accumulate(m_natural.begin(), m_natural.end(), 0));
+    m_wanted = std::max({widthOf(m_title), widthOf(m_omitted), m_rowTitles + std::accumulate(m_natural.begin(), m_natural.end(), 0)});
 }
 
 TableBlock::~TableBlock() = default;
 
+QString TableBlock::omittedText() const
+{
+    const QAbstractItemModel *model = m_view->model();
+    const int omitted = model->rowCount() - rowCount();
+    if (omitted == 0)
+        return {};
+    int bad = 0;
+    for (int row = 0; qobject_cast<const RowsModel *>(model) && row < model->rowCount(); ++row)
+        bad += !m_rows.contains(row) && model->index(row, 0).data(RowsModel::BadRole).toBool();
+    const QString text = omitted == 1 ? FigureText::tr("+ 1 more row") : FigureText::tr("+ %L1 more rows").arg(omitted);
+    return bad == 0 ? text : FigureText::tr("%1 (%L2 duplicated or lost)").arg(text).arg(bad);
+}
+
 int TableBlock::columnCount() const
 {
-    return m_view->model()->columnCount();
+    return int(m_columns.size());
 }
 
 int TableBlock::rowCount() const
 {
-    return m_view->model()->rowCount() - m_first;
+    return int(m_rows.size());
 }
 
 QModelIndex TableBlock::cell(int row, int column) const
 {
-    return m_view->model()->index(m_first + row, column);
+    return m_view->model()->index(m_rows[row], m_columns[column]);
 }
 
 QString TableBlock::columnTitle(int column) const
 {
-    return qobject_cast<const QTableView *>(m_view) ? m_view->model()->headerData(column, Qt::Horizontal).toString() : QString();
+    return qobject_cast<const QTableView *>(m_view) ? m_view->model()->headerData(m_columns[column], Qt::Horizontal).toString() : QString();
 }
 
 QString TableBlock::rowTitle(int row) const
 {
     const auto *table = qobject_cast<const QTableView *>(m_view);
-    return table && !table->verticalHeader()->isHidden() ? m_view->model()->headerData(m_first + row, Qt::Vertical).toString() : QString();
+    return table && !table->verticalHeader()->isHidden() ? m_view->model()->headerData(m_rows[row], Qt::Vertical).toString() : QString();
 }
 
 /// A sign needs no more than its own room.
@@ -130,7 +152,7 @@ qreal TableBlock::heightFor(qreal width)
         m_heights.append(height + kPadding);
     }
     const int rows = m_heights.isEmpty() ? metrics.height() + kPadding : std::accumulate(m_heights.begin(), m_heights.end(), 0);
-    return m_head + rows + 1;
+    return m_head + rows + (m_omitted.isEmpty() ? 0 : plain.height() + kPadding) + 1;
 }
 
 void TableBlock::paintTitles(QPainter &painter) const
@@ -174,16 +196,16 @@ void TableBlock::paint(QPainter &painter, const QRectF &area)
             x += m_widths[column];
         }
         y += m_heights[row];
-        if (row + 1 < rowCount()) {
+        if (row + 1 < rowCount() || !m_omitted.isEmpty()) {
             painter.setPen(QPen(c.line, 0.5));
             painter.drawLine(QPointF(0, y), QPointF(area.width(), y));
         }
     }
-    if (rowCount() == 0) {
+    if (rowCount() == 0 || !m_omitted.isEmpty()) {
         painter.setFont(m_look.font);
         painter.setPen(c.dim);
         painter.drawText(QRectF(0, y, area.width(), area.height() - y), Qt::AlignCenter,
-                         QCoreApplication::translate("retrylab::TablePanel", "no rows"));
+                         rowCount() == 0 ? QCoreApplication::translate("retrylab::TablePanel", "no rows") : m_omitted);
     }
     if (m_columnTitles > 0)
         rule(m_head, 1);

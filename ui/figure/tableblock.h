@@ -15,8 +15,12 @@ namespace retrylab {
 class TableBlock : public FigureBlock
 {
 public:
-    /// view: in panel, which is shown nowhere.
-    TableBlock(const FigureLook &look, std::unique_ptr<QWidget> panel, const QAbstractItemView *view, const QString &title);
+    static constexpr int usualMaxRows = 40; ///< More would not fit on a page.
+
+    /// view: in panel, which is shown nowhere. `rows` are those to show; by default, the last usualMaxRows. A last line counts
+    /// the others.
+    TableBlock(const FigureLook &look, std::unique_ptr<QWidget> panel, const QAbstractItemView *view, const QString &title,
+               QList<int> rows = {});
     ~TableBlock() override;
     qreal heightFor(qreal width) override;
     qreal wantedWidth() const override { return m_wanted; }
@@ -27,6 +31,7 @@ private:
     QString columnTitle(int column) const;
     QString rowTitle(int row) const;
     bool takesMore(int column) const;
+    QString omittedText() const;
     int columnCount() const;
     int rowCount() const;
     QModelIndex cell(int row, int column) const;
@@ -37,7 +42,9 @@ private:
     std::unique_ptr<QWidget> m_panel;
     const QAbstractItemView *m_view;
     QString m_title;
-    int m_first = 0;        ///< Row of the model.
+    QList<int> m_columns;   ///< Those of the model that the view does not hide.
+    QList<int> m_rows;      ///< Those of the model that are shown.
+    QString m_omitted;      ///< The last line; empty if every row is shown.
     qreal m_wanted = 0;
     int m_rowTitles = 0;    ///< Width of the column of the rows' titles; 0: they have none.
     QList<int> m_natural;   ///< Widths of the columns.

@@ -1,55 +1,50 @@
 #pragma once
 
 #include "figure/figureblock.h"
-#include "narration/tracealignment.h"
-#include "timeline/timelinegeometry.h"
-
-#include <QList>
-
-#include <vector>
+#include "timeline/comparison.h"
+#include "timeline/timelinemodel.h"
 
 namespace retrylab {
 
-/// The space-time diagram of one run, or of two aligned runs. A diagram that is too wide wraps onto further lines.
+/// The diagram of a whole run. A long run wraps or is summarised, and is never cropped.
 class TimelineBlock : public FigureBlock
 {
 public:
     /// `position` is the moment to mark, or kNoPosition.
-    TimelineBlock(const FigureLook &look, const Recording &recording, qsizetype position, const QString &fileName);
-    /// Shows the first `columns` columns of both runs, with a line where they diverge.
-    TimelineBlock(const FigureLook &look, const TraceAlignment &clock, int columns, const QString &fileName);
+    TimelineBlock(const FigureLook &look, const Recording &recording, qsizetype position, QString fileName);
+    Q_DISABLE_COPY_MOVE(TimelineBlock) // The model points to the timeline.
+    ~TimelineBlock() override = default;
+
     qreal heightFor(qreal width) override;
     qreal wantedWidth() const override;
     void paint(QPainter &painter, const QRectF &area) override;
 
 private:
-    struct Line
-    {
-        int first = 0;
-        int last = 0;
-    }; ///< A range of columns.
-    /// One run.
-    struct Part
-    {
-        Timeline timeline;
-        TimelineLayout layout;
-        SlotColumns columns;
-        TimelineGeometry geometry;
-        qreal height = 0; ///< The height of one line.
-    };
-    void paintPart(QPainter &painter, const Part &part, const QRectF &room, const Line &line) const;
-    int columnCount() const;
-
     FigureLook m_look;
-    std::vector<Part> m_parts; ///< Never reallocated, because each layout refers to the timeline in its Part.
+    SceneFont m_font;
+    Timeline m_timeline;
+    TimelineModel m_model;
     qsizetype m_position;
     QString m_fileName;
-    int m_divergence = -1; ///< The first column in which the two runs differ.
-    QString m_sentence;    ///< Describes the divergence. Drawn between the runs.
-    qreal m_titles = 0;
-    qreal m_height = 0; ///< The height of one line, summed over the runs.
-    qreal m_gap = 0;
-    QList<Line> m_lines;
+    Scene m_scene;
+};
+
+/// The diagrams of two runs, with a line where they first differ.
+class ComparisonBlock : public FigureBlock
+{
+public:
+    /// Shows the first `columns` columns of both runs.
+    ComparisonBlock(const FigureLook &look, const TraceAlignment &alignment, int columns, QString fileName);
+
+    qreal heightFor(qreal width) override;
+    qreal wantedWidth() const override;
+    void paint(QPainter &painter, const QRectF &area) override;
+
+private:
+    FigureLook m_look;
+    SceneFont m_font;
+    Comparison m_comparison;
+    QString m_fileName;
 };
 
 } // namespace retrylab

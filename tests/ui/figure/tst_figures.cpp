@@ -1,9 +1,13 @@
 #include "durability/workload.h"
 #include "figure/figurefile.h"
+#include "figure/rowchoice.h"
 #include "figure/textprobe.h"
 #include "i18n/language.h"
+#include "retentionpage/retentionband.h"
+#include "runfile/runfile.h"
 #include "search/searchsession.h"
 #include "support/labtest.h"
+#include "tables/rowsmodel.h"
 
 #include <QApplication>
 #include <QPainter>
@@ -149,15 +153,23 @@ class TestFigures : public QObject
     }
     static FigureContent powerCut()
     {
-        const auto trace = record(Workload());
-        if (!trace)
-            qFatal("%s", qPrintable(trace.error().text()));
-        ExploreOptions options;
-        options.statesPerCut = 40;
+        Experiment experiment = LabTest::experiment(u"one-commit", QStringLiteral("after-reply"));
+        experiment.cutsPower = experiment.countedClock = true;
+        LabTest lab;
         FigureContent content;
-        content.trace = *trace;
-        content.leftovers = explore(*trace, everyCut(*trace), options).classes;
-        content.story = content.leftovers.constFirst().story;
+        content.run = Recording{experiment, lab.file(), lab.run(experiment).events()};
+        content.fileName = "lab.sqlite";
+        return content;
+    }
+    static FigureContent levelGrid()
+    {
+        LabTest lab;
+        lab.pool().forkWorkers();
+        const auto grid = runLevelGrid(levelGridColumns(LabTest::experiment(u"effect-first")), lab.folder(), lab.pool());
+        if (!grid)
+            qFatal("%s", qPrintable(grid.error().text()));
+        FigureContent content;
+        content.grid = *grid;
         return content;
     }
     static FigureOptions options(Scheme scheme = Scheme::Light, double width = 160)
@@ -190,6 +202,7 @@ private Q_SLOTS:
         m_contents["schedules"] = schedules();
         m_contents["levels"] = levels();
         m_contents["power cut"] = powerCut();
+        m_contents["level grid"] = levelGrid();
     }
     void init() { failOnWarnings(); }
     void cleanup() { Language::use("en"); }
@@ -255,7 +268,7 @@ private Q_SLOTS:
     void outsideWorldIsTold()
     {
         const QStringList words = wordsOf(Figure(m_contents["relay killed"], options()));
-        for (const char *word : {"✕ kill here", "relay 1", "relay 2", "outbox", "mails", "1 · 1  ×2 duplicate, emails: 2"})
+        for (const char *word : {"✕ kill here", "relay 1, 2", "outbox", "mails", "1 · 1  ×2 duplicate, emails: 2"})
             QVERIFY2(words.contains(QString::fromUtf8(word)), word);
         QVERIFY(wordsOf(Figure(m_contents["payment"], options())).contains("charges"));
     }
@@ -267,12 +280,103 @@ private Q_SLOTS:
         const QString divergence = "First difference. A: killed before INSERT requests · B: INSERT requests";
         const QStringList words = wordsOf(Figure(content, options()));
         QCOMPARE(words.count(divergence), 1);
-        QCOMPARE(words.count("killed (SIGKILL)"), 2);
-        QCOMPARE(words.count("jobs"), 2);
-        QVERIFY(words.contains("worker 1") && words.contains("1 request, 2 jobs: done twice. The lookup found no record, so the job was repeated."));
+        QCOMPARE(words.count("killed"), 2);
+        QCOMPARE(words.count("id"), 2); // One jobs table each. The word "jobs" also occurs in the steps.
+        QVERIFY(words.contains("worker 1, 2") && words.contains("1 request, 2 jobs: done twice. The lookup found no record, so the job was repeated."));
         content.columns = *content.clock->divergence();
         const QStringList before = wordsOf(Figure(content, options()));
-        QVERIFY(before.contains("Identical so far") && !before.contains(divergence) && !before.contains("killed (SIGKILL)"));
+        QVERIFY(before.contains("Identical so far") && !before.contains(divergence) && !before.contains("killed"));
+    }
+
+    void hiddenColumnsAreLeftOut()
+    {
+        QCOMPARE(wordsOf(Figure(m_contents["effect alone"], options())).count("rid"), 1); // These jobs have no key.
+    }
+
+    void presetsHoldEveryWord()
+    {
+        for (auto it = m_contents.cbegin(); it != m_contents.cend(); ++it) {
+            for (const FigurePreset preset : {FigurePreset::Slide, FigurePreset::Column}) {
+                FigureOptions chosen = options(Scheme::Light, figurePresetWidthMm(preset));
+                chosen.isSlide = preset == FigurePreset::Slide;
+                const Figure figure(it.value(), chosen);
+                if (chosen.isSlide)
+                    QCOMPARE(figure.size().toSize(), QSize(960, 540));
+                TextProbe probe(figure.size());
+                QPainter painter(&probe);
+                figure.paint(painter);
+                painter.end();
+                for (const auto &word : probe.words())
+                    QVERIFY2(QRectF(QPointF(), figure.size()).contains(word.box), qPrintable(it.key() + ": " + word.text));
+            }
+        }
+    }
+
+    void aSlideKeepsTheRowsThatMatter()
+    {
+        Experiment experiment = killed(u"effect-first", "before-insert-record");
+        experiment.requestsEach = 19; // Only the first request is duplicated, so its jobs are the oldest.
+        FigureOptions slide = options(Scheme::Light, figurePresetWidthMm(FigurePreset::Slide));
+        slide.isSlide = true;
+        slide.parts = {FigurePart::Tables};
+        QStringList words = wordsOf(Figure(contentOf(experiment), slide));
+        QVERIFY2(words.filter("×2").size() == 2, qPrintable(words.join('|')));
+        QVERIFY(words.contains("+ 14 more rows") && words.contains("+ 13 more rows"));
+
+        const Moment end = endOf(*contentOf(experiment).run);
+        RowsModel records(RowsModel::Table::Requests);
+        records.show(end);
+        QCOMPARE(chooseRows(records, end, 3), (QList{0, 17, 18})); // The record of those jobs, and the newest.
+
+        experiment.requestsEach = 1;
+        experiment.clients = 5;
+        words = wordsOf(Figure(contentOf(experiment), slide));
+        QVERIFY2(words.contains("+ 4 more rows (4 duplicated or lost)"), qPrintable(words.join('|')));
+    }
+
+    void retentionLabelsNeverOverlap()
+    {
+        for (const qint64 keepHours : {1, 6, 12, 20, 23, 48}) {
+            for (const double width : {85.0, 160.0, 300.0}) {
+                FigureContent content;
+                content.retention = Retention{keepHours * 3600};
+                content.retryAtSeconds = 3600;
+                const Figure figure(content, options(Scheme::Light, width));
+                TextProbe probe(figure.size());
+                QPainter painter(&probe);
+                figure.paint(painter);
+                painter.end();
+                QVERIFY(!wordsOf(figure).filter("records kept").isEmpty());
+                for (const auto &one : probe.words()) {
+                    for (const auto &other : probe.words())
+                        QVERIFY2(&one == &other || !one.box.intersects(other.box), qPrintable(one.text + " / " + other.text));
+                }
+            }
+        }
+    }
+
+    /// The retry and the unsafe period are drawn from the start of the axis onwards.
+    void retentionPeriodsAreLabelledBeforeTheAxis()
+    {
+        RetentionBand band;
+        band.resize(band.sizeHint());
+        TextProbe probe(band.size());
+        QPainter painter(&probe);
+        band.render(&painter);
+        painter.end();
+        const auto isBeforeAxis = [&band](const TextProbe::Word &word) {
+            return word.text.contains(": ") && word.box.left() >= 0 && word.box.right() < band.placeOf(0).x();
+        };
+        QCOMPARE(std::ranges::count_if(probe.words(), isBeforeAxis), 2);
+    }
+
+    void savedRunIsDrawnOnASlide()
+    {
+        QTemporaryDir folder;
+        const QString runs = folder.filePath("lecture.retrylab"), picture = folder.filePath("slide.png");
+        QVERIFY(saveRuns({{*m_contents["race"].run}}, runs));
+        QCOMPARE(runFigure({runs, "-o", picture, "--preset", "slide"}).code, 0);
+        QCOMPARE(QImage(picture).size(), QSize(1920, 1080));
     }
 
     void printHasNoColour()
@@ -403,7 +507,7 @@ private Q_SLOTS:
     void onlyThePartsAskedFor()
     {
         const FigureContent &content = m_contents["killed before COMMIT"];
-        QCOMPARE(content.parts(), (QList{FigurePart::Rail, FigurePart::Inside, FigurePart::Timeline, FigurePart::Tables, FigurePart::Matrix, FigurePart::Why}));
+        QCOMPARE(content.parts(), (QList{FigurePart::Rail, FigurePart::Inside, FigurePart::Timeline, FigurePart::Tables, FigurePart::Layers, FigurePart::Matrix, FigurePart::Why}));
         const double whole = Figure(content, options()).size().height();
         double sum = 0;
         for (FigurePart part : content.parts()) {
@@ -412,7 +516,7 @@ private Q_SLOTS:
             one.title = one.caption = QString();
             const double height = Figure(content, one).size().height();
             QVERIFY(height > 20 && height < whole);
-            sum += isUsualPart(part) ? height : 0;
+            sum += isUsualPart(part, content) ? height : 0;
             QCOMPARE(figurePartFromId(figurePartId(part)), part);
         }
         QVERIFY(std::abs(sum - whole) < whole * 0.2);

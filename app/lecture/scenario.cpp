@@ -1,0 +1,116 @@
+#include "lecture/scenario.h"
+
+#include "experiment/experimentfields.h"
+#include "experiment/savedexperiment.h"
+#include "i18n/language.h"
+
+#include <QFile>
+#include <QJsonArray>
+#include <QJsonDocument>
+
+#include <algorithm>
+
+using namespace Qt::StringLiterals;
+
+namespace retrylab {
+
+namespace {
+
+/// The values that "expect" can name.
+QJsonObject scenarioFacts(const Moment &end)
+{
+    const auto textOf = [](const Counts &counts) { return u"%1,%2"_s.arg(counts.jobs).arg(counts.records); };
+    QStringList replies;
+    for (const Moment::Client &client : end.clients())
+        replies << (client.reply ? replyWord(client.reply->kind) : u"-"_s);
+    const auto &kill = end.kill();
+    return {{u"crash"_s, kill && kill->counts ? textOf(*kill->counts) : QString()},
+            {u"end"_s, textOf(end.counts())},
+            {u"verdict"_s, verdictId(end.verdict())},
+            {u"replies"_s, replies.join(u' ')},
+            {u"emails"_s, QString::number(end.mails().size())},
+            {u"charges"_s, QString::number(end.charges().size())}};
+}
+
+} // namespace
+
+Scenario::Scenario(const QJsonObject &json) : m_json(json), m_experiment(experimentFromSaved(json[u"settings"].toObject(), {}))
+{
+    m_experiment = killedAt(m_experiment, json[u"kill"].toString()).value_or(m_experiment);
+    m_experiment.countedClock = true;
+    for (const auto &name : json[u"script"].toArray()) {
+        if (const auto followUp = enumNames<FollowUp>.from(name.toString()))
+            m_experiment.script.followUps << *followUp;
+        m_experiment.script.dropsFirstReply |= name.toString() == u"drop-first-reply";
+    }
+}
+
+QString Scenario::id() const
+{
+    return m_json[u"id"].toString();
+}
+
+bool Scenario::isInChapter() const
+{
+    return m_json[u"chapter"].toBool();
+}
+
+QString Scenario::text(QStringView key) const
+{
+    return m_json[Language::current()].toObject(m_json[u"en"].toObject()).value(key).toString();
+}
+
+std::optional<CrashQuestion> Scenario::prediction() const
+{
+    const QString counted = m_json[u"predict"].toString();
+    if (counted.isEmpty())
+        return std::nullopt;
+    const Counted of = counted == u"emails" ? Counted::Mails : counted == u"charges" ? Counted::Charges : Counted::Jobs;
+    return CrashQuestion{.of = of, .request = m_experiment.request, .powerCut = m_experiment.cutsPower, .isBeforeRun = true};
+}
+
+bool Scenario::isSetUpIn(Experiment experiment) const
+{
+    experiment.emptyFirst = m_experiment.emptyFirst; // A run on a temporary file has nothing to empty.
+    experiment.countedClock = m_experiment.countedClock;
+    return experiment == m_experiment;
+}
+
+QStringList Scenario::contradictionsIn(const Moment &end) const
+{
+    const QJsonObject facts = scenarioFacts(end), expected = m_json[u"expect"].toObject();
+    QStringList contradictions;
+    for (const QString &name : expected.keys()) {
+        if (facts[name] != expected[name])
+            contradictions << name + u": "_s + facts[name].toString();
+    }
+    return contradictions;
+}
+
+bool Scenario::holdsFor(const Moment &end) const
+{
+    const bool wasKilledByHand = end.kill() && end.kill()->byHand;
+    return end.hasEnded() && !wasKilledByHand && isSetUpIn(end.experiment()) && contradictionsIn(end).isEmpty();
+}
+
+const QList<Scenario> &scenarios()
+{
+    static const QList<Scenario> all = [] {
+        QFile file(u":/scenarios.json"_s);
+        QList<Scenario> read;
+        for (const auto &json : QJsonDocument::fromJson(file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray()).array())
+            read.emplaceBack(json.toObject());
+        return read;
+    }();
+    return all;
+}
+
+const Scenario *findScenario(QStringView id)
+{
+    if (id.isEmpty()) // Most runs have no scenario, so do not load them.
+        return nullptr;
+    const auto found = std::ranges::find_if(scenarios(), [id](const Scenario &scenario) { return scenario.id() == id; });
+    return found == scenarios().end() ? nullptr : &*found;
+}
+
+} // namespace retrylab

@@ -1,0 +1,135 @@
+#include "engine/replayer.h"
+#include "i18n/language.h"
+#include "lecture/scenario.h"
+#include "lecture/slide.h"
+#include "narration/keymoments.h"
+#include "support/labtest.h"
+
+#include <QSet>
+
+using namespace retrylab;
+
+class TestScenarios : public QObject
+{
+    Q_OBJECT
+
+    static Recording recordingOf(const Experiment &experiment)
+    {
+        LabTest lab(experiment.design.recordKey);
+        lab.pool().forkWorkers();
+        return {experiment, "lab.sqlite", lab.run(experiment).events()};
+    }
+
+private Q_SLOTS:
+    void init() { failOnWarnings(); }
+    void cleanup() { Language::use("en"); }
+
+    void theConclusionHolds_data()
+    {
+        QTest::addColumn<QString>("id");
+        for (const Scenario &scenario : scenarios())
+            QTest::newRow(qPrintable(scenario.id())) << scenario.id();
+    }
+    void theConclusionHolds()
+    {
+        QFETCH(const QString, id);
+        const Scenario &scenario = *findScenario(id);
+        QCOMPARE(scenario.experiment().problem(), QString());
+        const Recording run = recordingOf(scenario.experiment());
+        const Moment end = endOf(run);
+        QCOMPARE(scenario.contradictionsIn(end).join("; "), QString());
+        QVERIFY(scenario.holdsFor(end));
+        QCOMPARE(end.kill().has_value(), scenario.caption().contains("killed") || scenario.experiment().cutsPower ||
+                                             scenario.caption().contains("same crash"));
+
+        if (const auto question = scenario.prediction()) {
+            const qint64 rows = question->of == Counted::Jobs    ? end.counts().jobs
+                                : question->of == Counted::Mails ? end.mails().size()
+                                                                 : end.charges().size();
+            QCOMPARE(answerTo(*question, end), rows);
+        }
+
+        const QList<qsizetype> moments = keyMomentsOf(run.experiment, run.events);
+        QVERIFY(moments.size() >= 2 && moments.size() <= maxKeyMoments);
+        QCOMPARE(moments.constLast(), run.events.size());
+        Timeline timeline;
+        timeline.start(run.experiment);
+        for (const Event &event : run.events) {
+            timeline.append(event);
+            const Headline headline = headlineAt(timeline, timeline.events().size(), timeline.latest());
+            QVERIFY(!event.lost || end.kill() || headline.kind == Headline::Kind::MessageLost);
+        }
+        for (qsizetype i = 0; i < moments.size(); ++i) // A live run, which has no future, stops at the same moments.
+            QCOMPARE(keyMomentsOf(run.experiment, run.events.first(moments[i])), moments.first(i + 1));
+
+        const auto read = readRuns(writeRuns({{.recording = run, .scenario = id}}), "saved");
+        QVERIFY(read);
+        QCOMPARE(slideOf(read->constFirst()).conclusion, scenario.conclusion());
+    }
+
+    void everyDesignHasOneInEveryLanguage()
+    {
+        QSet<QString> designs, texts;
+        for (const QString &language : Language::all()) {
+            Language::use(language);
+            for (const Scenario &scenario : scenarios()) {
+                designs << scenario.experiment().design.id;
+                QVERIFY2(scenario.title().endsWith('?'), qPrintable(scenario.id()));
+                texts << scenario.title() << scenario.caption() << scenario.conclusion();
+            }
+        }
+        QCOMPARE(texts.size(), scenarios().size() * Language::all().size() * 3);
+        QCOMPARE(designs.size(), builtInDesigns().size());
+    }
+
+    void theThreeKillCasesAreThoseOfTheChapter()
+    {
+        for (const Case &one : chapterCases({})) {
+            const Experiment &experiment = findScenario(one.id)->experiment();
+            QVERIFY(experiment.design == one.experiment.design && experiment.designOfTry(2) == one.experiment.designOfTry(2));
+            QCOMPARE(experiment.killGap, one.experiment.killGap);
+        }
+    }
+
+    void anotherRunGetsNoConclusion()
+    {
+        const Scenario &scenario = *findScenario(u"after-commit");
+        SavedRun saved{.recording = recordingOf(findScenario(u"effect-first")->experiment()), .scenario = scenario.id()};
+        QVERIFY(slideOf(saved).conclusion.isEmpty() && !slideOf(saved).prediction);
+        saved.recording.experiment = scenario.experiment(); // The right settings, but other rows.
+        QVERIFY(slideOf(saved).conclusion.isEmpty());
+        saved.conclusion = "Mine";
+        QCOMPARE(slideOf(saved).conclusion, "Mine");
+    }
+
+    void aScriptedRunCanBeResumed_data()
+    {
+        QTest::addColumn<QString>("id");
+        for (const char *id : {"payload-conflict", "lost-reply", "exercise-1"})
+            QTest::newRow(id) << id;
+    }
+    void aScriptedRunCanBeResumed()
+    {
+        QFETCH(const QString, id);
+        const Scenario &scenario = *findScenario(id);
+        const Recording earlier = recordingOf(scenario.experiment());
+        LabTest lab;
+        Run run(earlier.experiment, lab.file(), lab.pool());
+        const Replayer replayer(run, earlier, earlier.events.size() - 5);
+        bool hasArrived = false;
+        connect(&replayer, &Replayer::arrived, &run, [&] {
+            hasArrived = true;
+            run.setPace(Run::Unlimited);
+        });
+        connect(&replayer, &Replayer::failed, &run, [&run] { run.setPace(Run::Unlimited); });
+        run.setPace(Run::Paused);
+        run.start();
+        LabTest::settle(run);
+        QVERIFY(hasArrived);
+        QVERIFY(scenario.holdsFor(run.timeline().latest()));
+        QCOMPARE(run.timeline().events().size(), earlier.events.size());
+    }
+};
+
+RETRYLAB_TEST(TestScenarios)
+#include "tst_scenarios.moc"

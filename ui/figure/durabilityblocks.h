@@ -1,0 +1,12 @@
+#pragma once
+
+#include "checker/levelgrid.h"
+#include "figure/figureblock.h"
+
+namespace retrylab {
+
+/// The storage layers of the run after `position` events, or at its end if that is negative, and the outcomes of its power cut.
+std::unique_ptr<FigureBlock> makeLayersBlock(const FigureLook &look, const Recording &run, qsizetype position);
+std::unique_ptr<FigureBlock> makeLevelGridBlock(const FigureLook &look, const LevelGrid &grid);
+
+} // namespace retrylab
