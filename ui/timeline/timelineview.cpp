@@ -1,520 +1,355 @@
 #include "timeline/timelineview.h"
 
 #include "narration/eventtext.h"
-#include "timeline/timelinelabels.h"
-#include "timeline/timelinepainter.h"
+#include "timeline/requestlabels.h"
+#include "timeline/timelinescene.h"
 #include "widgets/theme.h"
 
-#include <QEvent>
 #include <QHelpEvent>
 #include <QKeyEvent>
 #include <QLocale>
 #include <QMouseEvent>
 #include <QPainter>
-#include <QScrollBar>
+#include <QTextDocument>
 #include <QToolTip>
-#include <QWheelEvent>
 
 #include <algorithm>
+#include <utility>
 
 namespace retrylab {
 
 namespace {
-constexpr qreal kLargestZoom = 3; ///< Times the largest slot that fits itself.
-constexpr int kPageOfSlots = 10;
-constexpr qreal kFoot = 1.3;        ///< Lines of text below the diagram.
-constexpr qreal kLeastLines = 10.6; ///< The lanes of the usual run: so the view does not grow while it goes on.
-constexpr qreal kMostLines = 13;    ///< More clients than a few are scrolled.
-constexpr qreal kTitlesShare = 0.3; ///< Long titles are cut rather than the diagram.
-constexpr int kReadableMs = 250;    ///< Numbers that change more often cannot be read.
-constexpr qreal kWordsBefore = 8;   ///< Lines of text: as far before an event its words can reach, or make others move.
+constexpr int kEventsPerPage = 10;
+constexpr int kRefreshMs = 250; ///< Numbers that change more often cannot be read.
+constexpr int kTravelMs = 240;
+constexpr int kMaxEventsPerStep = 8;  ///< A longer jump is not animated.
+constexpr qreal kUsualViewWidth = 62; ///< In lines of text. A wider view enlarges the diagram.
+constexpr qreal kMaxViewScale = 1.4;
+} // namespace
 
-void range(QScrollBar *bar, qreal whole, qreal page, qreal step)
+TimelineView::TimelineView(QWidget *parent) : QFrame(parent), m_font(font())
 {
-    bar->setPageStep(int(page));
-    bar->setSingleStep(std::max(1, int(step)));
-    bar->setRange(0, std::max(0, int(std::ceil(whole - page - 0.5))));
-}
-
-/// Scrolls as little as brings a place and some room around it into view.
-void reveal(QScrollBar &bar, qreal at, qreal margin, qreal page)
-{
-    if (at - margin < bar.value())
-        bar.setValue(int(at - margin));
-    else if (at + margin > bar.value() + page)
-        bar.setValue(int(at + margin - page));
-}
-}
-
-QString TimelineView::invitation() const
-{
-    return m_hasFile ? tr("Press Run to see the clients, workers and database file here.") : Error{ErrorCode::NoLabFile, {}, {}}.text();
-}
-
-void TimelineView::setHasFile(bool has)
-{
-    m_hasFile = has;
-    describePosition();
-    viewport()->update();
-}
-
-TimelineView::TimelineView(QWidget *parent) : QAbstractScrollArea(parent)
-{
+    setFrameShape(QFrame::StyledPanel);
     setFocusPolicy(Qt::StrongFocus);
-    viewport()->setMouseTracking(true);
-    viewport()->setCursor(Qt::CrossCursor);
-    viewport()->setAttribute(Qt::WA_OpaquePaintEvent);
-    m_lastChanged.setSingleShot(true);
-    m_lastChanged.setInterval(kReadableMs);
-    connect(&m_lastChanged, &QTimer::timeout, this, &TimelineView::updateLast);
+    setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Expanding);
+    setMouseTracking(true);
+    m_refresh.setSingleShot(true);
+    m_refresh.setInterval(kRefreshMs);
+    connect(&m_refresh, &QTimer::timeout, this, &TimelineView::invalidate);
+    m_travel.setStartValue(0.0);
+    m_travel.setEndValue(1.0);
+    m_travel.setDuration(kTravelMs);
+    connect(&m_travel, &QVariantAnimation::valueChanged, this, qOverload<>(&QWidget::update));
+    connect(&m_travel, &QVariantAnimation::stateChanged, this, qOverload<>(&QWidget::update));
     retranslate();
 }
 
 void TimelineView::setTimeline(const Timeline *timeline)
 {
     m_timeline = timeline;
-    m_layout.setTimeline(timeline);
-    m_known = m_position = eventCount();
-    m_slotWidth = 0;
-    m_measuredLanes = -1;
-    adapt();
-    showCursor();
-    describePosition();
-    viewport()->update();
+    m_model = TimelineModel(timeline);
+    m_eventCount = m_position = timeline ? timeline->events().size() : 0;
+    m_state = {};
+    m_isRowOpen = m_isRowFocused = false;
+    m_travel.stop();
+    invalidate();
 }
 
 void TimelineView::eventsAppended()
 {
-    const bool follows = m_position == m_known;
-    const bool atEnd = horizontalScrollBar()->value() == horizontalScrollBar()->maximum();
-    m_layout.update();
-    if (m_known == eventCount() && m_known > 0) { // The last tells of more than before: Timeline::folded().
-        if (!m_lastChanged.isActive())
-            m_lastChanged.start();
+    const qsizetype count = m_timeline ? m_timeline->events().size() : 0;
+    if (count == m_eventCount && count > 0) { // The last event was replaced: see Timeline::folded().
+        if (!m_refresh.isActive())
+            m_refresh.start();
         return;
     }
-    m_known = eventCount();
-    m_position = follows ? m_known : std::min(m_position, m_known);
-    adapt();
-    if (follows && atEnd) // Who has scrolled back to look at something is left there.
-        showCursor();
-    if (follows)
-        describePosition();
-    viewport()->update();
-}
-
-void TimelineView::updateLast()
-{
-    describePosition();
-    updateFrom(pointOf(m_known - 1).x() - m_geometry.em * kWordsBefore);
-}
-
-/// Paints only the diagram's part on the right of this place anew.
-void TimelineView::updateFrom(qreal x)
-{
-    viewport()->update(QRectF(x, 0, viewport()->width() - x, diagramHeight()).toAlignedRect());
-}
-
-void TimelineView::scrollContentsBy(int, int dy)
-{
-    updateFrom(dy == 0 ? titlesWidth() : 0);
+    const qsizetype before = m_position;
+    m_position = m_position == m_eventCount ? count : std::min(m_position, count);
+    m_eventCount = count;
+    invalidate();
+    startTravel(before);
 }
 
 void TimelineView::setPosition(qsizetype count)
 {
-    count = std::clamp<qsizetype>(count, 0, m_known);
+    count = std::clamp<qsizetype>(count, 0, m_eventCount);
     if (count == m_position)
         return;
-    m_position = count;
-    showCursor();
-    describePosition();
-    updateFrom(titlesWidth());
+    const qsizetype before = std::exchange(m_position, count);
+    if (m_scene && m_scene->followsPosition)
+        m_scene.reset();
+    setAccessibleDescription(itemText(int(m_position)));
+    update();
+    startTravel(before);
 }
 
-void TimelineView::share(const SlotColumns &columns, qreal titles)
+void TimelineView::setHighlightedAttempt(int client, int tryNo)
 {
-    m_columns = columns;
-    m_sharedTitles = titles;
-    adapt();
-    showCursor();
-    viewport()->update();
+    m_state.highlightedClient = client;
+    m_state.highlightedTry = tryNo;
+    update();
+}
+
+void TimelineView::setAnimated(bool animated)
+{
+    m_isAnimated = animated;
+    m_travel.stop();
 }
 
 void TimelineView::setPointing(bool pointing)
 {
-    m_pointing = pointing;
-    viewport()->update();
+    m_isPointing = pointing;
+    update();
 }
 
 void TimelineView::setFileName(const QString &name)
 {
-    if (m_fileName == name)
-        return;
-    m_fileName = name;
-    m_measuredLanes = -1;
-    adapt();
-    viewport()->update();
+    if (std::exchange(m_fileName, name) != name)
+        invalidate();
 }
 
-// ---- geometry ----
-
-void TimelineView::measureTitles()
+void TimelineView::setHasFile(bool has)
 {
-    const int lanes = m_layout.isEmpty() ? 0 : m_layout.laneCount();
-    if (m_measuredLanes == lanes)
-        return;
-    m_measuredLanes = lanes;
-    m_titles = lanes == 0 ? 0 : laneTitleWidth(m_layout, font(), m_fileName);
-    updateGeometry();
+    if (std::exchange(m_hasFile, has) != has)
+        invalidate();
 }
 
-void TimelineView::adapt()
+const TimelineModel &TimelineView::model() const
 {
-    measureTitles();
-    const qreal titles = titlesWidth();
-    const int em = fontMetrics().height();
-    const QSizeF room(viewport()->width() - titles, diagramHeight());
-    m_geometry = TimelineGeometry::fit(m_layout, font(), room, m_slotWidth, m_columns);
-    const QSizeF size = m_layout.isEmpty() ? QSizeF() : m_geometry.size();
-    range(horizontalScrollBar(), size.width(), room.width(), m_geometry.slotWidth);
-    range(verticalScrollBar(), size.height(), room.height(), em * 2);
+    m_model.update();
+    return m_model;
 }
 
-qreal TimelineView::titlesWidth() const
+QRectF TimelineView::diagramRect() const
 {
-    return std::min(std::max(m_titles, m_sharedTitles), viewport()->width() * kTitlesShare);
+    const qreal margin = m_font.em() * 0.4;
+    return QRectF(contentsRect()).adjusted(margin, margin, -margin, -margin);
 }
 
-QSize TimelineView::minimumSizeHint() const
+const Scene &TimelineView::scene() const
 {
-    const int em = fontMetrics().height();
-    const qreal lanes = m_layout.isEmpty() ? 0 : TimelineGeometry::leastHeight(m_layout, font());
-    return {em * 14, int(std::ceil(std::clamp(lanes, em * kLeastLines, em * kMostLines))) + 2 * frameWidth()};
-}
-
-/// What it says is worth a line, but no lane that would have to be scrolled for it.
-bool TimelineView::hasFoot() const
-{
-    return TimelineGeometry::leastHeight(m_layout, font()) + fontMetrics().height() * kFoot <= viewport()->height();
-}
-
-qreal TimelineView::diagramHeight() const
-{
-    return viewport()->height() - (hasFoot() ? fontMetrics().height() * kFoot : 0);
-}
-
-qreal TimelineView::scrolledX() const
-{
-    return titlesWidth() - horizontalScrollBar()->value();
-}
-
-QPointF TimelineView::pointOf(qsizetype event) const
-{
-    const int slot = std::max(0, m_layout.slotsIn(event + 1) - 1);
-    return {scrolledX() + m_geometry.x(slot), m_geometry.top - verticalScrollBar()->value() + m_geometry.em};
-}
-
-void TimelineView::showCursor()
-{
-    if (m_layout.isEmpty())
-        return;
-    const int slot = m_layout.slotsIn(m_position);
-    QScrollBar *bar = horizontalScrollBar();
-    showLane();
-    if (m_position == m_known && m_columns.now == m_columns.count) {
-        bar->setValue(bar->maximum());
-        return;
+    if (!m_scene || m_sceneSize != size()) {
+        const QSizeF room = diagramRect().size().expandedTo({1, 1});
+        const qreal maxScale = std::clamp(room.width() / (m_font.em() * kUsualViewWidth), 1.0, kMaxViewScale);
+        m_sceneSize = size();
+        m_scene = layOutTimeline(model(), m_font, {room, m_position, m_fileName, maxScale, true},
+                                 m_isRowOpen ? m_state.currentRow : -1);
     }
-    const qreal x = m_geometry.edge(slot);
-    const qreal margin = std::min<qreal>(m_geometry.slotWidth * 2, bar->pageStep() / 4.0);
-    reveal(*bar, x, margin, bar->pageStep());
+    return *m_scene;
 }
 
-/// Scrolls to the lane of the event that was last, where not all lanes are in view.
-void TimelineView::showLane()
+void TimelineView::invalidate()
 {
-    QScrollBar *bar = verticalScrollBar();
-    qsizetype at = m_position - 1;
-    const auto &events = m_timeline->events();
-    while (at >= 0 && events[at].worker < 0 && events[at].client < 0)
-        --at; // The file's lane is always in view.
-    if (bar->maximum() == 0 || at < 0)
+    m_scene.reset();
+    setAccessibleDescription(itemText(int(m_position)));
+    update();
+}
+
+void TimelineView::startTravel(qsizetype from)
+{
+    const bool isStep = m_position > from && m_position - from <= kMaxEventsPerStep;
+    if (!m_isAnimated || !isVisible() || m_position == from)
         return;
-    const Event &e = events[at];
-    const qreal y = e.worker >= 0 ? m_geometry.workerY(e.worker) : m_geometry.clientY(e.client);
-    const qreal margin = m_geometry.em * 3;
-    reveal(*bar, y, margin, bar->pageStep() - m_geometry.filePitch);
+    const auto travels = [&](const SceneShape &shape) {
+        return shape.kind == SceneShape::Kind::Arrow && shape.source.event >= from && shape.source.event < m_position;
+    };
+    if (!isStep) {
+        m_travel.stop();
+    } else if (std::ranges::any_of(scene().shapes, travels)) {
+        m_travel.stop();
+        m_state.travelFrom = from;
+        m_travel.start();
+    }
 }
 
-void TimelineView::zoom(qreal factor, qreal around)
+void TimelineView::paintEvent(QPaintEvent *)
 {
-    if (m_layout.isEmpty())
-        return;
-    const qreal content = (around - scrolledX()) / m_geometry.slotWidth;
-    m_slotWidth = std::clamp(m_geometry.slotWidth * factor, TimelineGeometry::smallestSlot(font()) / 2,
-                             TimelineGeometry::largestSlot(font()) * kLargestZoom);
-    adapt();
-    horizontalScrollBar()->setValue(horizontalScrollBar()->value()
-                                    + qRound(scrolledX() + content * m_geometry.slotWidth - around));
-    viewport()->update();
-}
-
-void TimelineView::zoomToFit()
-{
-    m_slotWidth = 0;
-    adapt();
-    showCursor();
-    viewport()->update();
-}
-
-// ---- painting ----
-
-void TimelineView::paintEvent(QPaintEvent *event)
-{
-    QPainter painter(viewport());
-    const QRectF part = event->rect();
+    QPainter painter(this);
     const Colors &colors = colorsOf(palette());
-    const QRect all = viewport()->rect();
-    painter.fillRect(all, colors.base);
-    painter.setFont(font());
-    const int em = fontMetrics().height();
-    if (m_layout.isEmpty()) {
+    painter.fillRect(contentsRect(), colors.base);
+    drawFrame(&painter); // The style adds the focus ring.
+    if (m_eventCount == 0) {
         painter.setPen(colors.dim);
-        painter.drawText(all.adjusted(em, em, -em, -em), int(Qt::AlignCenter | Qt::TextWordWrap), invitation());
-    } else {
-        const qreal titles = titlesWidth();
-        const int down = verticalScrollBar()->value();
-        const qreal height = diagramHeight();
-        painter.save();
-        painter.setClipRect(QRectF(titles, 0, all.width() - titles, height) & part);
-        painter.translate(scrolledX(), -down);
-        const QRectF visible(horizontalScrollBar()->value(), down, all.width() - titles, height);
-        if (m_pointing)
-            paintPresent(painter, visible);
-        paintTimeline(painter, m_layout, m_geometry, visible, colors, font(), m_position);
-        painter.restore();
-
-        if (part.left() < titles) {
-            painter.save();
-            painter.setClipRect(QRectF(0, 0, titles, height));
-            painter.translate(0, -down);
-            paintLaneTitles(painter, m_layout, m_geometry, QRectF(0, down, titles, height), colors, font(), m_fileName);
-            painter.restore();
-        }
-
-        if (hasFoot() && part.bottom() > height) {
-            painter.setFont(smallFont(font()));
-            painter.setPen(colors.dim);
-            const QRect foot(em / 2, int(height), all.width() - em, all.height() - int(height));
-            const QString note = tr("In order, not to scale. Hover to see the time.");
-            painter.drawText(foot, Qt::AlignRight | Qt::AlignVCenter,
-                             painter.fontMetrics().elidedText(note, Qt::ElideRight, foot.width()));
-        }
-    }
-    if (m_focusRing) {
-        painter.setRenderHint(QPainter::Antialiasing);
-        painter.setPen(QPen(palette().color(QPalette::Highlight), 2));
-        painter.setBrush(Qt::NoBrush);
-        painter.drawRoundedRect(QRectF(all).adjusted(1, 1, -1, -1), 3, 3);
-    }
-}
-
-/// Where the newest event of the present moment is, on the lane of who did it.
-void TimelineView::paintPresent(QPainter &painter, const QRectF &visible) const
-{
-    const int slot = m_layout.slotsIn(m_position) - 1;
-    if (slot < 0 || (m_position == m_known && m_timeline->latest().hasEnded())) // Nothing happens any more.
+        painter.drawText(diagramRect(), int(Qt::AlignCenter | Qt::TextWordWrap), itemText(0));
         return;
-    const Event &e = m_layout.event(m_layout.eventOfSlot(slot));
-    const TimelineGeometry pinned = m_geometry.pinned(visible);
-    const qreal y = e.worker >= 0 ? pinned.workerY(e.worker) : e.client >= 0 ? pinned.clientY(e.client) : pinned.fileY();
-    paintPointer(painter, colorsOf(palette()), {pinned.x(slot), y}, pinned.em);
+    }
+    SceneState state = m_state;
+    state.position = m_position == m_eventCount ? SceneState::end : m_position;
+    state.showsPointer = m_isPointing && (m_position < m_eventCount || !m_timeline->latest().hasEnded());
+    state.travelFrom = isAnimating() ? m_state.travelFrom : SceneState::end;
+    if (m_isRowOpen && state.highlightedTry == 0) // That would highlight the whole diagram.
+        state.highlightedClient = -1;
+    state.travelled = m_travel.currentValue().toReal();
+    painter.translate(diagramRect().topLeft());
+    paintScene(painter, scene(), m_font, colors, state);
 }
 
-void TimelineView::resizeEvent(QResizeEvent *event)
+bool TimelineView::event(QEvent *event)
 {
-    QAbstractScrollArea::resizeEvent(event);
-    const QScrollBar &across = *horizontalScrollBar();
-    const bool atEnd = across.maximum() > 0 && across.value() == across.maximum();
-    adapt();
-    if (atEnd || m_position != m_known)
-        showCursor();
-}
-
-void TimelineView::changeEvent(QEvent *event)
-{
-    QAbstractScrollArea::changeEvent(event);
     switch (event->type()) {
-    case QEvent::LanguageChange:
-        retranslate();
-        [[fallthrough]];
-    case QEvent::FontChange:
-    case QEvent::StyleChange:
-        m_measuredLanes = -1;
-        m_slotWidth = 0;
-        adapt();
-        updateGeometry();
-        [[fallthrough]];
-    case QEvent::PaletteChange:
-        viewport()->update();
-        break;
-    default:
-        break;
+    case QEvent::ToolTip: {
+        const auto *help = static_cast<QHelpEvent *>(event);
+        QToolTip::showText(help->globalPos(), toolTipAt(help->pos() - diagramRect().topLeft()), this);
+        return true;
     }
+    case QEvent::LanguageChange: retranslate(); break;
+    case QEvent::FontChange:
+        m_font = SceneFont(font());
+        invalidate();
+        break;
+    default: break;
+    }
+    return QFrame::event(event);
 }
 
-void TimelineView::focusInEvent(QFocusEvent *event)
+void TimelineView::pickPosition(qsizetype count)
 {
-    QAbstractScrollArea::focusInEvent(event);
-    // Who works with the mouse sees what was clicked; who works with keys needs to see where they go.
-    m_focusRing = event->reason() == Qt::TabFocusReason || event->reason() == Qt::BacktabFocusReason
-        || event->reason() == Qt::ShortcutFocusReason;
-    viewport()->update();
-}
-
-void TimelineView::focusOutEvent(QFocusEvent *event)
-{
-    QAbstractScrollArea::focusOutEvent(event);
-    m_focusRing = false;
-    viewport()->update();
-}
-
-// ---- picking ----
-
-void TimelineView::pick(qsizetype count)
-{
-    if (count == m_position)
-        return;
+    const bool hasMoved = count != m_position;
+    m_isRowFocused = false;
     setPosition(count);
     announceCurrentItem();
-    Q_EMIT positionPicked(m_position);
+    if (hasMoved)
+        Q_EMIT positionPicked(m_position);
 }
 
-void TimelineView::pickAt(qreal viewportX)
+void TimelineView::pickAttempt(int client, int tryNo)
 {
-    if (m_layout.isEmpty())
+    if (client < 0 && m_state.highlightedClient < 0)
         return;
-    const int slot = std::clamp(m_geometry.slotAt(viewportX - scrolledX()), -1, m_layout.slotCount() - 1);
-    pick(m_layout.countAt(slot));
+    setHighlightedAttempt(client, tryNo);
+    Q_EMIT attemptPicked(client, tryNo);
 }
 
-/// The slot in which the message was sent whose arrow is there; -1: there is none.
-int TimelineView::sendingAt(const QPointF &at) const
+void TimelineView::pickRow(int row, bool opens)
 {
-    const QPointF place(at.x() - scrolledX(), at.y() + verticalScrollBar()->value());
-    const int slot = m_geometry.slotAt(place.x());
-    for (const int index : m_layout.itemsBetween(slot - 1, slot + 1)) {
-        const TimelineLayout::Item &item = m_layout.item(index);
-        if (item.kind != TimelineLayout::Kind::Request && item.kind != TimelineLayout::Kind::Reply)
-            continue;
-        const QLineF arrow = m_geometry.arrow(item);
-        const QPointF along = arrow.p2() - arrow.p1(), from = place - arrow.p1();
-        const qreal part = QPointF::dotProduct(from, along) / std::max(1.0, QPointF::dotProduct(along, along));
-        if (QLineF(place, arrow.pointAt(std::clamp(part, 0.0, 1.0))).length() < m_geometry.em * 0.4)
-            return item.first;
-    }
-    return -1;
+    m_state.currentRow = row;
+    m_isRowOpen = opens;
+    m_isRowFocused = true;
+    invalidate();
+    announceCurrentItem();
+    pickAttempt(model().requests().rows()[row].client, 0);
 }
 
 void TimelineView::mousePressEvent(QMouseEvent *event)
 {
     if (event->button() != Qt::LeftButton)
         return;
-    if (const int sending = sendingAt(event->position()); sending >= 0)
-        pick(m_layout.countAt(sending));
-    else
-        pickAt(event->position().x());
+    const QPointF point = event->position() - diagramRect().topLeft();
+    const SceneShape *shape = scene().shapeAt(point);
+    const ShapeSource source = shape ? shape->source : ShapeSource();
+    m_isDragging = false;
+    if (shape && shape->kind == SceneShape::Kind::Link) {
+        pickRow(m_state.currentRow, false);
+    } else if (source.row >= 0) {
+        pickRow(source.row, true);
+    } else {
+        m_isDragging = scene().pageCount == 1;
+        if (const int picked = source.pick >= 0 ? source.pick : scene().eventNear(point); picked >= 0)
+            pickPosition(model().positionAfter(picked));
+        pickAttempt(source.client, source.client < 0 ? 0 : source.tryNo);
+    }
 }
 
 void TimelineView::mouseMoveEvent(QMouseEvent *event)
 {
-    if (event->buttons() & Qt::LeftButton)
-        pickAt(event->position().x());
+    const QPointF point = event->position() - diagramRect().topLeft();
+    const SceneShape *shape = scene().shapeAt(point);
+    setCursor(shape && shape->toolTip.isEmpty() ? Qt::PointingHandCursor : Qt::ArrowCursor);
+    if (!m_isDragging || !event->buttons().testFlag(Qt::LeftButton))
+        return;
+    if (const int picked = shape && shape->source.pick >= 0 ? shape->source.pick : scene().eventNear(point); picked >= 0)
+        pickPosition(model().positionAfter(picked));
 }
 
 void TimelineView::keyPressEvent(QKeyEvent *event)
 {
-    const int slot = m_layout.slotsIn(m_position) - 1; // The last that has been.
-    const auto moveTo = [this](int to) { pick(m_layout.countAt(std::clamp(to, -1, m_layout.slotCount() - 1))); };
-    if (!m_focusRing) {
-        m_focusRing = true;
-        viewport()->update();
-    }
-    const qreal middle = scrolledX() + m_geometry.edge(slot + 1);
     switch (event->key()) {
-    case Qt::Key_Left: moveTo(slot - 1); break;
-    case Qt::Key_Right: moveTo(slot + 1); break;
-    case Qt::Key_PageUp: moveTo(slot - kPageOfSlots); break;
-    case Qt::Key_PageDown: moveTo(slot + kPageOfSlots); break;
-    case Qt::Key_Home: pick(0); break;
-    case Qt::Key_End: pick(m_known); break;
-    case Qt::Key_Plus:
-    case Qt::Key_Equal: zoom(zoomStep, middle); break;
-    case Qt::Key_Minus: zoom(1 / zoomStep, middle); break;
-    case Qt::Key_0: zoomToFit(); break;
-    default: QAbstractScrollArea::keyPressEvent(event);
+    case Qt::Key_Left: pickPosition(model().steppedPosition(m_position, -1)); break;
+    case Qt::Key_Right: pickPosition(model().steppedPosition(m_position, 1)); break;
+    case Qt::Key_PageUp: pickPosition(model().steppedPosition(m_position, -kEventsPerPage)); break;
+    case Qt::Key_PageDown: pickPosition(model().steppedPosition(m_position, kEventsPerPage)); break;
+    case Qt::Key_Home: pickPosition(0); break;
+    case Qt::Key_End: pickPosition(m_eventCount); break;
+    default:
+        if (!handleRowKey(event->key()))
+            QFrame::keyPressEvent(event);
     }
 }
 
-void TimelineView::wheelEvent(QWheelEvent *event)
+/// Handles the keys that select requests and attempts.
+bool TimelineView::handleRowKey(int key)
 {
-    if (event->modifiers() & Qt::ControlModifier) {
-        zoom(std::pow(zoomStep, event->angleDelta().y() / 120.0), event->position().x());
-        return;
+    const bool isEnter = key == Qt::Key_Return || key == Qt::Key_Enter;
+    const int lastRow = int(model().requests().rows().size()) - 1, row = m_state.currentRow;
+    if (lastRow < 0)
+        return false;
+    if (!model().hasManyRequests()) {
+        const SceneAnchor *anchor = isEnter ? scene().anchorAt(m_position) : nullptr;
+        if (anchor)
+            pickAttempt(model().event(anchor->event).client, model().event(anchor->event).tryNo);
+        return isEnter;
     }
-    QAbstractScrollArea::wheelEvent(event);
+    if (key == Qt::Key_Up || key == Qt::Key_Down)
+        pickRow(std::clamp(row + (key == Qt::Key_Up ? -1 : 1), 0, lastRow), m_isRowOpen);
+    else if (isEnter)
+        pickRow(std::max(row, 0), !m_isRowOpen);
+    else if (m_isRowOpen && (key == Qt::Key_Escape || key == Qt::Key_Backspace))
+        pickRow(row, false);
+    else
+        return false;
+    return true;
 }
-
-// ---- words ----
 
 void TimelineView::retranslate()
 {
     setAccessibleName(tr("What happened"));
-    setWhatsThis(tr("The events in order, with a lane for each client, each worker and the lab file. Click anywhere to show "
-                    "that point in every panel."));
-    describePosition();
+    setWhatsThis(tr("The events in order, not to scale. Click one to show that point in every panel. With three or more clients, "
+                    "each request has a row: click it, or use Up, Down and Enter, to see its steps."));
+    invalidate();
 }
 
-void TimelineView::describePosition()
+int TimelineView::itemCount() const
 {
-    setAccessibleDescription(itemText(int(m_position)));
+    return int(m_eventCount + 1 + (model().hasManyRequests() ? model().requests().rows().size() : 0));
+}
+
+int TimelineView::currentItem() const
+{
+    return int(m_isRowFocused ? m_eventCount + 1 + m_state.currentRow : m_position);
 }
 
 QString TimelineView::itemText(int place) const
 {
-    return m_known == 0 ? invitation()
-        : place == 0    ? tr("Before the run.")
-                        : describe(m_timeline->events()[place - 1], m_timeline->experiment());
+    if (m_eventCount == 0) {
+        return m_hasFile ? tr("Press Run to see the clients, workers and database file here.")
+                         : Error{ErrorCode::NoLabFile, {}, {}}.text();
+    }
+    if (place > m_eventCount) {
+        const int row = place - int(m_eventCount) - 1;
+        return row < model().requests().rows().size() ? describeRequest(model(), row, m_position) : QString();
+    }
+    if (place <= 0 || place > m_timeline->events().size())
+        return tr("Before the run.");
+    return describe(m_timeline->events()[place - 1], m_timeline->experiment());
 }
 
-QString TimelineView::toolTipAt(const QPoint &at) const
+QString TimelineView::toolTipAt(const QPointF &point) const
 {
-    if (m_layout.isEmpty())
+    const SceneShape *shape = scene().shapeAt(point);
+    if (!shape || shape->kind == SceneShape::Kind::Link)
         return {};
-    if (at.x() < titlesWidth()) {
-        const qreal top = verticalScrollBar()->value();
-        const int lane = m_geometry.pinned(QRectF(0, top, 1, verticalScrollBar()->pageStep())).laneNear(at.y() + top);
-        return lane < 0 ? QString() : laneTitle(m_layout, lane, m_fileName);
+    QString text = shape->toolTip;
+    if (shape->source.row >= 0) {
+        text = describeRequest(model(), shape->source.row, m_position);
+    } else if (shape->source.pick >= 0) {
+        const Event &event = model().event(shape->source.event);
+        text = describe(event, model().experiment()) + u'\n' +
+               tr("%1 ms after the start, lab clock %2 ms")
+                   .arg(QLocale().toString(double(event.ns) / 1e6, 'f', 1), QLocale().toString(event.labMs));
+        if (event.request && (event.kind == EventKind::RequestSent || shape->source.pick != shape->source.event))
+            text += u'\n' + tr("A message in flight. Click to drop, duplicate or delay it.");
     }
-    const int slot = m_geometry.slotAt(at.x() - scrolledX());
-    if (slot < 0 || slot >= m_layout.slotCount())
-        return {};
-    if (sendingAt(at) >= 0)
-        return tr("A message in flight. Click to drop, duplicate or delay it.");
-    const Event &e = m_layout.event(m_layout.eventOfSlot(slot));
-    return describe(e, m_layout.experiment()) + u'\n'
-        + tr("%1 ms after the start, lab clock %2 ms")
-              .arg(QLocale().toString(double(e.ns) / 1e6, 'f', 1), QLocale().toString(e.labMs));
-}
-
-bool TimelineView::viewportEvent(QEvent *event)
-{
-    if (event->type() == QEvent::ToolTip) {
-        const auto *help = static_cast<QHelpEvent *>(event);
-        QToolTip::showText(help->globalPos(), toolTipAt(help->pos()), viewport()); // Hides it where there is none.
-        return true;
-    }
-    return QAbstractScrollArea::viewportEvent(event);
+    return Qt::convertFromPlainText(text, Qt::WhiteSpaceNormal); // It may contain the user's text.
 }
 
 } // namespace retrylab

@@ -1,115 +1,99 @@
 #pragma once
 
-#include "timeline/timelinegeometry.h"
+#include "timeline/scene.h"
+#include "timeline/scenepainter.h"
+#include "timeline/timelinemodel.h"
 #include "widgets/accessibleitemlist.h"
 
-#include <QAbstractScrollArea>
+#include <QFrame>
 #include <QTimer>
+#include <QVariantAnimation>
 
 #include <optional>
 
 namespace retrylab {
 
-/// The space-time diagram of a run: who sent what to whom in which order, what died and what the file held.
-class TimelineView : public QAbstractScrollArea, public AccessibleItemList
+/// The diagram of a run, always fitted to the widget. See layOutTimeline() for its kinds.
+class TimelineView final : public QFrame, public AccessibleItemList
 {
     Q_OBJECT
 public:
     explicit TimelineView(QWidget *parent = nullptr);
 
-    /// Starts over. Not owned; may be null.
+    /// Starts over. The timeline is not owned and may be null.
     void setTimeline(const Timeline *timeline);
-    /// Call it after events were appended to the timeline. Follows them if the newest one was looked at.
+    /// Call after events were appended to the timeline. The position follows them if it was at the end.
     void eventsAppended();
-    /// The moment that is looked at: after the first count events.
+    /// Shows the state after the first `count` events. Later events are faded.
     void setPosition(qsizetype count);
     qsizetype position() const { return m_position; }
-    /// For a run that shares a clock with another: where its events stand, and the least width of the lanes' titles, so that both
-    /// begin at the same place.
-    void share(const SlotColumns &columns, qreal titles);
-    qreal wantedTitles() const { return m_titles; }
-    qreal xOfColumn(int column) const { return scrolledX() + column * m_geometry.slotWidth; }
-    int columnAt(qreal x) const { return int(std::floor((x - scrolledX()) / m_geometry.slotWidth)); }
-    /// Marks the present event as with a pointer, for an audience.
+    /// Client -1 clears the highlight, and `tryNo` 0 highlights every attempt of the client.
+    void setHighlightedAttempt(int client, int tryNo);
+    /// Whether messages visibly travel along their arrows when the position advances by a step.
+    void setAnimated(bool animated);
+    bool isAnimating() const { return m_travel.state() == QAbstractAnimation::Running; }
+    /// Points out the latest event to an audience.
     void setPointing(bool pointing);
-    /// The title of the file's lane.
+    /// The title of the database lane.
     void setFileName(const QString &name);
-    /// Without one, nothing can be run; while there is nothing to see, the words say so.
+    /// Without a lab file nothing can be run, which the empty view then says.
     void setHasFile(bool has);
 
-    const TimelineLayout &timelineLayout() const { return m_layout; }
-    const TimelineGeometry &geometryOfSlots() const { return m_geometry; }
-    /// Where an event is, in the viewport.
-    QPointF pointOf(qsizetype event) const;
-    static constexpr qreal zoomStep = 1.25;
-    /// Wider or narrower slots around a point of the viewport.
-    void zoom(qreal factor, qreal around);
-    /// The whole run in the width of the view, while it stays readable.
-    void zoomToFit();
+    /// The diagram as it is painted.
+    const Scene &scene() const;
+    /// Converts a point of the scene to widget coordinates.
+    QPointF mapFromScene(const QPointF &point) const { return diagramRect().topLeft() + point * scene().scale; }
 
-    /// Before the run, then after each event.
-    int itemCount() const override { return int(m_known) + 1; }
-    int currentItem() const override { return int(m_position); }
+    /// The items are the start, each event and, in a run with many requests, each request.
+    int itemCount() const override;
+    int currentItem() const override;
     QString itemText(int place) const override;
 
     QSize sizeHint() const override { return QSize(40, 20) * fontMetrics().height(); }
-    /// A client, two workers and the file are in view together, and so is a service.
-    QSize minimumSizeHint() const override;
+    QSize minimumSizeHint() const override { return QSize(14, 11) * fontMetrics().height(); }
 
 Q_SIGNALS:
     void positionPicked(qsizetype count);
+    /// The user selected an attempt, or a whole request (`tryNo` 0), or cleared the selection (`client` -1).
+    void attemptPicked(int client, int tryNo);
 
 protected:
+    bool event(QEvent *event) override;
     void paintEvent(QPaintEvent *event) override;
-    void resizeEvent(QResizeEvent *event) override;
-    void scrollContentsBy(int dx, int dy) override;
-    void changeEvent(QEvent *event) override;
-    bool viewportEvent(QEvent *event) override;
     void mousePressEvent(QMouseEvent *event) override;
     void mouseMoveEvent(QMouseEvent *event) override;
-    void mouseReleaseEvent(QMouseEvent *) override {} // Ours, like the press.
     void keyPressEvent(QKeyEvent *event) override;
-    void wheelEvent(QWheelEvent *event) override;
-    void focusInEvent(QFocusEvent *event) override;
-    void focusOutEvent(QFocusEvent *event) override;
 
 private:
-    QString invitation() const;
+    const TimelineModel &model() const;
+    QRectF diagramRect() const;
+    void invalidate();
+    void startTravel(qsizetype from);
+    void pickPosition(qsizetype count);
+    void pickAttempt(int client, int tryNo);
+    void pickRow(int row, bool opens);
+    bool handleRowKey(int key);
     void retranslate();
-    void measureTitles();
-    /// Fits the geometry to the viewport and the scroll bars to the geometry.
-    void adapt();
-    void showCursor();
-    void paintPresent(QPainter &painter, const QRectF &visible) const;
-    void showLane();
-    void pick(qsizetype count);
-    void pickAt(qreal viewportX);
-    int sendingAt(const QPointF &at) const;
-    void describePosition();
-    void updateLast();
-    void updateFrom(qreal x);
-    QString toolTipAt(const QPoint &at) const;
-    qreal titlesWidth() const;
-    bool hasFoot() const;
-    qreal diagramHeight() const; ///< Without its foot.
-    qreal scrolledX() const;
-    qsizetype eventCount() const { return m_timeline ? m_timeline->events().size() : 0; }
+    QString toolTipAt(const QPointF &point) const;
 
     const Timeline *m_timeline = nullptr;
-    TimelineLayout m_layout;
-    TimelineGeometry m_geometry;
+    qsizetype m_eventCount = 0;
     qsizetype m_position = 0;
-    qsizetype m_known = 0;   ///< Events that the view has taken in.
-    qreal m_slotWidth = 0;   ///< As zoomed; 0 while it fits itself to the view.
-    qreal m_titles = 0;      ///< Width of the column of titles.
-    int m_measuredLanes = -1;
-    SlotColumns m_columns;
-    qreal m_sharedTitles = 0;
+    // Both are brought up to date on demand, so that a hidden view costs nothing.
+    mutable TimelineModel m_model;
+    mutable std::optional<Scene> m_scene;
+    mutable QSize m_sceneSize;
+    SceneFont m_font;
+    SceneState m_state;
     QString m_fileName;
+    bool m_isRowOpen = false;    ///< The current row is shown as a sequence diagram.
+    bool m_isRowFocused = false; ///< Screen readers are on the current row, not on the position.
+    bool m_isDragging = false;
     bool m_hasFile = true;
-    bool m_focusRing = false;
-    bool m_pointing = false;
-    QTimer m_lastChanged; ///< Until the last event, which tells of more than before, is painted anew.
+    bool m_isPointing = false;
+    bool m_isAnimated = false;
+    QVariantAnimation m_travel;
+    QTimer m_refresh; ///< Limits repainting while another program keeps changing the file.
 };
 
 } // namespace retrylab

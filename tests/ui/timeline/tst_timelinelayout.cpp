@@ -1,310 +1,296 @@
-#include "ui/timeline/writtenrun.h"
 #include "support/labtest.h"
-#include "timeline/timelinelabels.h"
-#include "timeline/timelinelayout.h"
-#include "timeline/timelinepainter.h"
+#include "timeline/timelinemodel.h"
+#include "timeline/timelinescene.h"
+#include "ui/timeline/scenechecks.h"
+#include "ui/timeline/writtenrun.h"
+#include "widgets/scaledfont.h"
 
 #include <QApplication>
+#include <QRegularExpression>
 
 using namespace retrylab;
-using Kind = TimelineLayout::Kind;
-using End = TimelineLayout::End;
 
-namespace {
-
-QList<int> itemsOf(const TimelineLayout &layout, Kind kind)
-{
-    QList<int> found;
-    for (int index : layout.itemsBetween(0, layout.slotCount())) {
-        if (layout.item(index).kind == kind)
-            found.append(index);
-    }
-    return found;
-}
-
-} // namespace
-
-/// Where the timeline's parts are, and which words are written.
+/// What the diagrams say about a run. tst_timelinegeometry checks that they fit.
 class TestTimelineLayout : public QObject
 {
     Q_OBJECT
+
+    static Scene sceneOf(const Timeline &timeline, QSizeF size = {2400, 400}, int openRow = -1)
+    {
+        TimelineModel model(&timeline);
+        model.update();
+        const SceneFont font(QApplication::font());
+        Scene scene = layOutTimeline(model, font, {size, model.eventCount()}, openRow);
+        if (const QString fault = faultOf(scene, font, size); !fault.isEmpty())
+            QTest::qFail(qPrintable(fault), __FILE__, __LINE__);
+        return scene;
+    }
+    static Experiment counted(QStringView design, const std::optional<QString> &killPoint = {}, int clients = 1)
+    {
+        Experiment experiment = LabTest::experiment(design, killPoint);
+        experiment.countedClock = true;
+        experiment.clients = clients;
+        return experiment;
+    }
+    static QList<Tone> tonesOf(const Scene &scene, const QString &text)
+    {
+        QList<Tone> tones;
+        for (const SceneShape &shape : shapesWith(scene, text))
+            tones << shape.tone;
+        return tones;
+    }
+
 private Q_SLOTS:
     void init() { failOnWarnings(); }
 
-    /// A late first try slants over all that happens meanwhile; clients that share a scope are told apart by number.
-    void lateArrivalIsSeen()
+    void killAndRetryAreLabelledAtEveryWidth()
     {
-        LabTest lab;
-        Experiment experiment = LabTest::experiment();
-        experiment.clients = 2;
-        experiment.sharedRequest = true;
-        experiment.policy = {3, 20'000, 5'000};
-        experiment.firstTryDelayMs = 50'000;
-        const Timeline timeline = lab.run(experiment);
-        TimelineLayout layout;
-        layout.setTimeline(&timeline);
-        const TimelineGeometry geometry = TimelineGeometry::fit(layout, QApplication::font(), {800, 400});
-        int slow = 0, retries = 0;
-        for (int i = 0; i < layout.itemCount(); ++i) {
-            const auto &item = layout.item(i);
-            if (item.kind != Kind::Request)
-                continue;
-            QVERIFY(!item.isOpen());
-            const QLineF arrow = geometry.arrow(item);
-            if (!item.slow) {
-                ++retries;
-                continue;
-            }
-            ++slow;
-            QCOMPARE(layout.event(layout.eventOfSlot(item.last)).tryNo, 1);
-            QCOMPARE(arrow.x1(), geometry.x(item.first));
-            QCOMPARE(arrow.x2(), geometry.x(item.last));
+        WrittenRun story;
+        story.handle(0, 0, true);
+        story.handle(0, 1, false, 2);
+        for (const int width : {480, 800, 1600}) {
+            const QString all = sceneOf(story.timeline(), QSizeF(width, 400)).texts().join(u'|');
+            for (const char *label : {"worker 1, 2", "BEGIN", "SELECT", "INSERT", "killed", "no reply", "timeout", "attempt 2",
+                                      "COMMIT", "NEW: job 1", "2 rows never committed", "1 job, 1 record"})
+                QVERIFY2(all.contains(label), qPrintable(QStringLiteral("%1 is not in %2").arg(label, all)));
         }
-        QCOMPARE(slow, 2);
-        QCOMPARE(retries, 2);
-        QCOMPARE(laneTitle(layout, 1, {}), "client 2");
     }
 
-    /// Timeline and tables show as many rows not committed as the file has after the first COMMIT.
-    void uncommittedRowsAreThoseThatCome()
+    void duplicateIsRedAndItsCauseIsMarked()
     {
-        QList<Design> designs = builtInDesigns();
-        Design three = *findDesign(u"one-commit");
-        QList<Step> steps = three.steps;
-        steps.insert(steps.indexOf(Step::InsertJob), 2, Step::InsertJob);
-        three.setSteps(steps);
-        designs << three;
-        LabTest lab;
-        qint64 most = 0;
-        for (const Design &design : std::as_const(designs)) {
-            Experiment experiment = LabTest::experiment();
-            experiment.design = design;
-            const Timeline timeline = lab.run(experiment);
-            TimelineLayout layout;
-            layout.setTimeline(&timeline);
-            const QList<int> ghosts = itemsOf(layout, Kind::Ghost);
-            if (ghosts.isEmpty())
-                continue;
-            const auto &ghost = layout.item(ghosts.constFirst());
-            const Moment before = timeline.at(layout.eventOfSlot(ghost.last)), after = timeline.at(layout.countAt(ghost.last));
-            const qint64 rows = after.counts().jobs + after.counts().records + after.outbox().size();
-            const Moment::Worker &worker = before.workers()[ghost.worker];
-            QVERIFY2(ghost.rows.size() == rows, qPrintable(design.id));
-            QVERIFY2(worker.ghostJobs.size() + worker.ghostRecords.size() + worker.ghostMessages.size() == rows, qPrintable(design.id));
-            most = std::max(most, rows);
+        const Scene scene = sceneOf(LabTest().run(counted(u"effect-first", "before-insert-record")));
+        QCOMPARE(tonesOf(scene, "SELECT"), (QList{Tone::Plain, Tone::Bad}));
+        QCOMPARE(tonesOf(scene, "INSERT jobs: duplicate"), QList{Tone::Bad});
+        QCOMPARE(tonesOf(scene, "2 jobs"), (QList{Tone::Bad, Tone::Bad}));
+        QCOMPARE(tonesOf(scene, "NEW: job 2"), QList{Tone::Bad});
+    }
+
+    void bothLookupsOfARaceAreMarked()
+    {
+        Experiment race = counted(u"lookup-outside-no-key", {}, 2);
+        race.sharedRequest = true;
+        const Scene scene = sceneOf(LabTest().run(race));
+        QCOMPARE(tonesOf(scene, "SELECT: no record"), (QList{Tone::Bad, Tone::Bad}));
+        QCOMPARE(tonesOf(scene, "duplicate"), QList{Tone::Bad});
+        QCOMPARE(tonesOf(scene, "NEW: job 2"), QList{Tone::Bad});
+    }
+
+    void staleWriteIsMarked()
+    {
+        Experiment experiment = counted(u"set-value");
+        experiment.requestsEach = 2;
+        experiment.policy = {};
+        experiment.firstTryDelayMs = 5'000;
+        QCOMPARE(tonesOf(sceneOf(LabTest().run(experiment)), "REPLACE"), (QList{Tone::Plain, Tone::Plain, Tone::Bad}));
+    }
+
+    void externalEffectIsOutsideTheTransaction()
+    {
+        const Scene scene = sceneOf(LabTest().run(counted(u"mail-before-commit", "before-commit")));
+        const QList<SceneShape> emails = shapesWith(scene, " sent");
+        QCOMPARE(tonesOf(scene, " sent"), (QList{Tone::Good, Tone::Bad}));
+        QCOMPARE(shapesWith(scene, "(external)").size(), 1);
+        for (const SceneShape &shape : scene.shapes) {
+            if (shape.kind == SceneShape::Kind::Frame && shape.tone == Tone::Transaction)
+                QVERIFY(shape.rect.bottom() < emails.constFirst().rect.top());
         }
-        QCOMPARE(most, 4);
+    }
+
+    void queueDesignsUseQueueTerms()
+    {
+        LabTest lab;
+        const QStringList texts = sceneOf(lab.run(counted(u"queue-done-last", "after-commit"))).texts();
+        for (const char *label : {"queue", "delivery", "no ack", "redelivery", "ack"})
+            QVERIFY2(texts.contains(label), label);
+        const Scene lost = sceneOf(lab.run(counted(u"queue-done-first", "before-commit")));
+        QVERIFY(lost.texts().contains("has its ack, never redelivers"));
+        QCOMPARE(tonesOf(lost, "never committed"), QList{Tone::Bad});
+    }
+
+    void commitSaysWhetherItWasSynced_data()
+    {
+        QTest::addColumn<Journal>("journal");
+        QTest::addColumn<Synchronous>("level");
+        QTest::addColumn<QString>("label");
+        QTest::newRow("DELETE OFF") << Journal::Delete << Synchronous::Off << "write, no fsync";
+        QTest::newRow("DELETE FULL") << Journal::Delete << Synchronous::Full << "last fsync missing";
+        QTest::newRow("DELETE EXTRA") << Journal::Delete << Synchronous::Extra << "write, fsync";
+        QTest::newRow("WAL NORMAL") << Journal::Wal << Synchronous::Normal << "write, no fsync";
+        QTest::newRow("WAL FULL") << Journal::Wal << Synchronous::Full << "write, fsync";
+    }
+    void commitSaysWhetherItWasSynced()
+    {
+        QFETCH(Journal, journal);
+        QFETCH(Synchronous, level);
+        QFETCH(QString, label);
+        Experiment experiment = counted(u"one-commit", "before-commit");
+        experiment.file = {journal, level};
+        const QStringList afterKill = sceneOf(LabTest().run(experiment)).texts();
+        QVERIFY(afterKill.contains("2 rows never committed") && !afterKill.contains(label)); // The same at every level.
+        experiment.cutsPower = true;
+        experiment.killGap.reset();
+        const Scene scene = sceneOf(LabTest().run(experiment));
+        QCOMPARE(tonesOf(scene, label), QList{label == "write, fsync" ? Tone::Good : Tone::Warn});
+    }
+
+    void powerCutLosesAnAcknowledgedCommit()
+    {
+        Experiment experiment = counted(u"one-commit", "after-reply");
+        experiment.cutsPower = true;
+        experiment.file = {Journal::Wal, Synchronous::Normal};
+        const Scene scene = sceneOf(LabTest().run(experiment), {900, 250});
+        QCOMPARE(tonesOf(scene, "write, no fsync"), QList{Tone::Warn});
+        QCOMPARE(tonesOf(scene, "power cut (simulated)"), QList{Tone::Bad});
+        QCOMPARE(tonesOf(scene, "0 jobs, 0 records"), QList{Tone::Bad});
+        QVERIFY(scene.texts().contains("has its reply, never retries") && !scene.texts().contains("killed"));
+    }
+
+    void powerCutStopsEveryWorkerAndLosesQueuedRequests()
+    {
+        LabTest lab;
+        Experiment experiment = counted(u"one-commit", "before-commit", 2);
+        experiment.cutsPower = true;
+        QCOMPARE(shapesWith(sceneOf(lab.run(experiment)), "no reply").size(), 2);
+        experiment.workers = 1;
+        const Scene queued = sceneOf(lab.run(experiment));
+        QCOMPARE(shapesWith(queued, "no reply").size(), 1);
+        QCOMPARE(shapesWith(queued, "request lost").size(), 1);
+        experiment.clients = 3;
+        QCOMPARE(shapesWith(sceneOf(lab.run(experiment)), "attempt 1 · power cut").size(), 3);
+        experiment.killGap = int(experiment.design.steps.size());
+        const QStringList afterReply = sceneOf(lab.run(experiment)).texts();
+        QVERIFY(afterReply.contains("power cut") && afterReply.contains("power cut (simulated)"));
+    }
+
+    void discardedRowsAreThoseThatACommitAdds()
+    {
+        LabTest lab;
+        for (const Design &design : builtInDesigns()) {
+            if (!design.steps.contains(Step::Commit))
+                continue;
+            const Timeline timeline = lab.run(counted(design.id, "before-commit"));
+            const auto kill = std::ranges::find(timeline.events(), EventKind::Killed, &Event::kind);
+            const Moment::Worker worker = timeline.at(kill - timeline.events().begin()).workers()[kill->worker];
+            const qsizetype rows = worker.ghostJobs.size() + worker.ghostRecords.size() + worker.ghostMessages.size();
+            const QString label = shapesWith(sceneOf(timeline), "never committed").value(0).text;
+            QVERIFY2(label.startsWith(QString::number(rows)), qPrintable(design.id + ": " + label));
+        }
     }
 
     void lostReplyDoesNotReachTheClient()
     {
         LabTest lab;
         for (const bool messages : {false, true}) {
-            Experiment experiment = LabTest::experiment(u"one-commit", "after-reply");
+            Experiment experiment = counted(u"one-commit", "after-reply");
             experiment.messages = messages;
-            const Timeline timeline = lab.run(experiment);
-            TimelineLayout layout;
-            layout.setTimeline(&timeline);
-            const QList<int> lost = itemsOf(layout, Kind::LostReply);
-            QCOMPARE(lost.size(), 1);
-            for (const int reply : itemsOf(layout, Kind::Reply))
-                QVERIFY(!layout.event(layout.item(reply).event).lost);
-            const auto geometry = TimelineGeometry::fit(layout, QApplication::font(), {800, 400});
-            QVERIFY(geometry.arrow(layout.item(lost.constFirst())).y2() > geometry.clientY(0));
+            const Scene scene = sceneOf(lab.run(experiment));
+            QCOMPARE(tonesOf(scene, "reply lost"), QList{Tone::Bad});
+            const auto isReply = [](const SceneShape &shape) {
+                return shape.kind == SceneShape::Kind::Arrow && shape.line.dy() < 0;
+            };
+            QCOMPARE(std::ranges::count_if(scene.shapes, isReply), 1); // Only the retry's.
         }
     }
 
-    void killHasTheSameLabelAtEverySynchronousLevel()
+    void delayedRequestArrivesAfterItsRetry()
     {
-        LabTest lab;
-        for (const Synchronous level : allSynchronous()) {
-            Experiment experiment = LabTest::experiment(u"one-commit", "before-commit");
-            experiment.file.synchronous = level;
-            const Timeline timeline = lab.run(experiment);
-            TimelineLayout layout;
-            layout.setTimeline(&timeline);
-            const auto geometry = TimelineGeometry::fit(layout, QApplication::font(), {1600, 400});
-            QString words;
-            for (const TimelineLabel &label :
-                 placeLabels(layout, geometry, QRectF(QPointF(), geometry.size()), QApplication::font(), timeline.events().size()))
-                words += label.text;
-            QVERIFY2(words.contains("never committed") && !words.contains("rolled back"), qPrintable(words));
-        }
+        Experiment experiment = counted(u"one-commit", {}, 2);
+        experiment.sharedRequest = true;
+        experiment.policy = {3, 20'000, 5'000};
+        experiment.firstTryDelayMs = 50'000;
+        const Scene scene = sceneOf(LabTest().run(experiment), {4000, 400});
+        QVERIFY(scene.texts().contains("client 2"));
+        const QList<SceneShape> firstAttempts = shapesWith(scene, "request-7"), retries = shapesWith(scene, "attempt 2");
+        QCOMPARE(firstAttempts.size(), 4); // Each is labelled where it leaves and where it arrives.
+        QVERIFY(firstAttempts[1].rect.left() < retries.constFirst().rect.left());
+        QVERIFY(firstAttempts[2].rect.left() > retries.constLast().rect.left());
     }
 
-    void laysOutAKillAndItsRetry()
+    void rowsShowBackoffJitterAndVerdicts()
     {
-        WrittenRun story;
-        story.handle(0, 0, true);
-        story.handle(0, 1, false, 2);
-        TimelineLayout layout;
-        layout.setTimeline(&story.timeline());
-        QCOMPARE(layout.clientCount(), 1);
-        QCOMPARE(layout.workerCount(), 2);
-        QCOMPARE(layout.laneCount(), 4);
+        Experiment experiment = counted(u"effect-first", "before-insert-record", 3);
+        experiment.policy = {.jitter = 80};
+        const Timeline timeline = LabTest().run(experiment);
+        const Scene scene = sceneOf(timeline, {900, 250});
+        QCOMPARE(shapesWith(scene, "×2 duplicate").size(), 4);
+        QVERIFY(scene.texts().contains("×2 duplicate: 3"));
+        QVERIFY(std::ranges::none_of(scene.shapes, [](const SceneShape &shape) { return shape.tone == Tone::Good; }));
+        const QList<SceneShape> backoffs = shapesWith(scene, " ms");
+        QCOMPARE(backoffs.size(), 3);
+        for (int client = 1; client < 3; ++client) {
+            QCOMPARE(backoffs[client].rect.width() > backoffs[0].rect.width(),
+                     experiment.policy.pauseMs(client, 0, 1) > experiment.policy.pauseMs(0, 0, 1));
+        }
+        const Scene opened = sceneOf(timeline, {2400, 400}, 1);
+        QVERIFY(opened.texts().contains("client 2") && !opened.texts().contains("client 1"));
+        QCOMPARE(shapesWith(opened, "killed").size(), 1);
+        QCOMPARE(tonesOf(opened, "INSERT jobs: duplicate"), QList{Tone::Bad});
+    }
 
-        const auto transactions = itemsOf(layout, Kind::Transaction);
-        QCOMPARE(transactions.size(), 2);
-        QCOMPARE(layout.item(transactions[0]).end, End::Killed);
-        QCOMPARE(layout.item(transactions[1]).end, End::Committed);
-        const auto ghosts = itemsOf(layout, Kind::Ghost);
-        QCOMPARE(ghosts.size(), 2);
-        QVERIFY(layout.item(ghosts[0]).rows.value(1) > layout.item(ghosts[0]).first);
-        QCOMPARE(itemsOf(layout, Kind::Kill).size(), 1);
-        QCOMPARE(itemsOf(layout, Kind::LostReply).size(), 1);
-        QCOMPARE(itemsOf(layout, Kind::Reply).size(), 1);
-        QCOMPARE(itemsOf(layout, Kind::TimedOut).size(), 1);
-        QCOMPARE(itemsOf(layout, Kind::Commit).size(), 1);
-        const auto requests = itemsOf(layout, Kind::Request);
-        QCOMPARE(requests.size(), 2);
-        QCOMPARE(layout.item(requests[1]).worker, 1);
-        int undone = 0;
-        for (int index : itemsOf(layout, Kind::Counts))
-            undone += layout.item(index).undone;
-        QCOMPARE(undone, 1);
-        // The first worker's lane ends where it was killed.
-        QCOMPARE(layout.life(0).last, layout.item(itemsOf(layout, Kind::Kill)[0]).first);
-        QCOMPARE(layout.life(1).last, -1);
+    void anOpenedRequestCountsOnlyItsOwnRows()
+    {
+        const auto countsIn = [](const Experiment &experiment, int row) {
+            return sceneOf(LabTest().run(experiment), {2400, 400}, row).texts().filter(QRegularExpression("\\d jobs?, "));
+        };
+        QCOMPARE(countsIn(counted(u"effect-first", "before-insert-record", 3), 2),
+                 (QStringList{"1 job, 0 records", "2 jobs, 0 records", "2 jobs, 1 record"}));
+        Experiment cut = counted(u"one-commit", "after-reply", 3);
+        cut.cutsPower = true;
+        cut.file.synchronous = Synchronous::Extra;
+        const QStringList counts = countsIn(cut, 2);
+        QVERIFY(!counts.isEmpty());
+        QVERIFY2(counts.constFirst().endsWith("0 jobs, 0 records") && counts.constLast() == "1 job, 1 record",
+                 qPrintable(counts.join('|')));
+    }
+
+    void overviewTotalsMatchTheRun()
+    {
+        Experiment experiment = counted(u"effect-first", "before-insert-record", 24);
+        experiment.requestsEach = 2;
+        const Timeline timeline = LabTest().run(experiment);
+        QCOMPARE(timeline.latest().endings()[std::size_t(Verdict::Duplicate)], 24);
+        const QStringList texts = sceneOf(timeline, {900, 250}).texts();
+        for (const char *label : {"48 requests", "✓ once: 24", "×2 duplicate: 24", "retries: 24"})
+            QVERIFY2(texts.contains(QString::fromUtf8(label)), qPrintable(texts.join(u'|')));
     }
 
     void growsTheSameWayAsItIsMadeAtOnce()
     {
-        WrittenRun story(3);
-        for (int i = 0; i < 30; ++i)
-            story.handle(i % 3, i / 7, i % 7 == 6);
-        TimelineLayout atOnce;
-        atOnce.setTimeline(&story.timeline());
-        Timeline growing;
-        growing.start(story.timeline().experiment());
-        TimelineLayout bitByBit;
-        bitByBit.setTimeline(&growing);
-        for (const Event &event : story.timeline().events()) {
-            growing.append(event);
-            bitByBit.update();
-        }
-        QCOMPARE(bitByBit.slotCount(), atOnce.slotCount());
-        QCOMPARE(bitByBit.itemCount(), atOnce.itemCount());
-        for (int first = 0; first < atOnce.slotCount(); first += 5)
-            QCOMPARE(bitByBit.itemsBetween(first, first + 9), atOnce.itemsBetween(first, first + 9));
-    }
-
-    void findsWhatTouchesARangeAndNothingElse()
-    {
-        WrittenRun story(4);
-        for (int i = 0; i < 200; ++i)
-            story.handle(i % 4, i / 9, i % 9 == 8);
-        TimelineLayout layout;
-        layout.setTimeline(&story.timeline());
-        for (int first = 0; first < layout.slotCount(); first += 37) {
-            const int last = first + 23;
-            QList<int> expected;
-            for (int i = 0; i < layout.itemCount(); ++i) {
-                const auto &item = layout.item(i);
-                if (item.first <= last && (item.isOpen() || item.last >= first))
-                    expected.append(i);
+        for (const int clients : {2, 3}) {
+            WrittenRun story(clients);
+            for (int i = 0; i < 6; ++i)
+                story.handle(i % clients, i / 3, i % 3 == 2, i / clients + 1);
+            Timeline growing;
+            growing.start(story.timeline().experiment());
+            TimelineModel model(&growing);
+            const SceneFont font(QApplication::font());
+            Scene scene;
+            for (const Event &event : story.timeline().events()) {
+                growing.append(event);
+                model.update();
+                scene = layOutTimeline(model, font, {{900, 400}, model.eventCount()});
+                QCOMPARE(faultOf(scene, font, {900, 400}), QString());
             }
-            QCOMPARE(layout.itemsBetween(first, last), expected);
+            QCOMPARE(scene.texts(), sceneOf(story.timeline(), {900, 400}).texts());
         }
     }
 
-    void drawsOnlyWhatIsVisible()
-    {
-        WrittenRun story(20);
-        for (int i = 0; story.timeline().events().size() < 100'000; ++i)
-            story.handle(i % 20, i / 50, i % 50 == 49);
-        TimelineLayout layout;
-        layout.setTimeline(&story.timeline());
-        // An item begins with an event, so that few can touch a few slots, however long the run.
-        const int middle = layout.slotCount() / 2;
-        QVERIFY(layout.itemsBetween(middle, middle + 50).size() < 200);
-    }
-
-    void wordsNeverOverlap_data()
-    {
-        QTest::addColumn<double>("scale");
-        QTest::addColumn<int>("width");
-        QTest::addColumn<int>("clients");
-        for (double scale : {0.8, 1.0, 2.0}) {
-            for (int width : {400, 1000}) {
-                for (int clients : {1, 3, 20})
-                    QTest::addRow("%.0f %%, %d px, %d clients", scale * 100, width, clients) << scale << width << clients;
-            }
-        }
-    }
-    void wordsNeverOverlap()
-    {
-        QFETCH(double, scale);
-        QFETCH(int, width);
-        QFETCH(int, clients);
-        WrittenRun story(clients);
-        for (int i = 0; i < 40; ++i)
-            story.handle(i % clients, i / 4, i % 4 == 3);
-        TimelineLayout layout;
-        layout.setTimeline(&story.timeline());
-        QFont font = QApplication::font();
-        font.setPointSizeF(font.pointSizeF() * scale);
-        const auto geometry = TimelineGeometry::fit(layout, font, QSizeF(width, 500));
-        for (qreal x = 0; x < geometry.size().width(); x += width) {
-            const QRectF visible(x, 0, width, 500);
-            const auto labels = placeLabels(layout, geometry, visible, font, story.timeline().events().size());
-            QVERIFY(!labels.isEmpty());
-            for (qsizetype a = 0; a < labels.size(); ++a) {
-                QVERIFY2(labels[a].rect.right() <= geometry.size().width(), qPrintable(labels[a].text));
-                for (qsizetype b = a + 1; b < labels.size(); ++b) {
-                    QVERIFY2(!labels[a].rect.intersects(labels[b].rect),
-                             qPrintable(QStringLiteral("%1 / %2").arg(labels[a].text, labels[b].text)));
-                }
-            }
-        }
-    }
-
-    /// No arrow runs through the words of another, and COMMIT does not stand below the mark of the step after it.
-    void wordsStandWithTheirArrows()
-    {
-        LabTest lab;
-        Experiment experiment = LabTest::experiment(u"payment-no-key", "before-commit");
-        const Timeline timeline = lab.run(experiment);
-        TimelineLayout layout;
-        layout.setTimeline(&timeline);
-        int commits = 0;
-        for (int width = 600; width <= 1600; width += 50) {
-            const auto g = TimelineGeometry::fit(layout, QApplication::font(), QSizeF(width, 300));
-            const QRectF visible(QPointF(), QSizeF(width, 300));
-            const auto pinned = g.pinned(visible);
-            for (const TimelineLabel &label : placeLabels(layout, g, visible, QApplication::font(), timeline.events().size())) {
-                const auto &own = layout.item(label.item);
-                if (own.kind != Kind::Commit)
-                    continue;
-                ++commits;
-                for (int step : itemsOf(layout, Kind::Step)) {
-                    const qreal x = pinned.x(layout.item(step).first);
-                    const bool isBelow = x > label.rect.left() && x < label.rect.right() && label.rect.top() < pinned.workerY(own.worker) + 2.8 * pinned.em;
-                    QVERIFY2(!isBelow || layout.item(step).first <= own.first, qPrintable(QStringLiteral("%1 px").arg(width)));
-                }
-            }
-        }
-        QVERIFY(commits > 5);
-    }
-
-    void whatMattersMostIsWritten()
+    void longRunIsPagedOnScreenAndWholeInAFigure()
     {
         WrittenRun story;
-        story.handle(0, 0, true);
-        story.handle(0, 1, false, 2);
-        TimelineLayout layout;
-        layout.setTimeline(&story.timeline());
-        for (int width : {480, 800, 1600}) {
-            const auto geometry = TimelineGeometry::fit(layout, QApplication::font(), QSizeF(width, 400));
-            QStringList words;
-            const auto labels = placeLabels(layout, geometry, QRectF(QPointF(), geometry.size()), QApplication::font(),
-                                            story.timeline().events().size());
-            for (const TimelineLabel &label : labels)
-                words.append(label.text);
-            const QString all = words.join(u'|');
-            for (QStringView word : {u"killed", u"no reply", u"timeout: retry", u"attempt 2", u"NEW", u"never committed",
-                                     u"jobs 1 · records 1", u"transaction"})
-                QVERIFY2(all.contains(word), qPrintable(QStringLiteral("%1 not in %2").arg(word, all)));
-            QVERIFY(all.contains(u"2 rows, not committed") || all.contains(u"2 uncommitted"));
+        for (int i = 0; i < 40; ++i)
+            story.handle(0, i / 4, i % 4 == 3, i + 1);
+        QCOMPARE(shapesWith(sceneOf(story.timeline(), {600, 0}), "killed").size(), 10);
+        TimelineModel model(&story.timeline());
+        model.update();
+        for (const qreal scale : {0.8, 1.0, 2.0}) {
+            const SceneFont font(scaledFont(QApplication::font(), scale));
+            for (const qsizetype position : {2, model.eventCount() / 2, model.eventCount()}) {
+                const Scene scene = layOutTimeline(model, font, {{640, 230}, position});
+                QCOMPARE(faultOf(scene, font, {640, 230}), QString());
+                QVERIFY(scene.pageCount > 1 && shapesWith(scene, "Part ").size() == 1);
+                QVERIFY(scene.anchorAt(position) && position - scene.anchorAt(position)->event < 10);
+            }
         }
     }
 };

@@ -1,84 +1,87 @@
 #include "narration/eventtext.h"
-#include "ui/timeline/writtenrun.h"
-#include "widgets/theme.h"
-#include "timeline/timelinepainter.h"
-#include "timeline/timelineview.h"
 #include "support/testprogram.h"
+#include "timeline/timelineview.h"
+#include "ui/timeline/scenechecks.h"
+#include "ui/timeline/writtenrun.h"
 
 #include <QApplication>
 #include <QHelpEvent>
 #include <QImage>
-#include <QPainter>
 #include <QRegularExpression>
-#include <QScreen>
-#include <QScrollBar>
 #include <QSignalSpy>
 #include <QTest>
+#include <QTextDocumentFragment>
 #include <QToolTip>
-#include <QWheelEvent>
 
 using namespace retrylab;
-using Kind = TimelineLayout::Kind;
-using End = TimelineLayout::End;
 
 class TestTimelineView : public QObject
 {
     Q_OBJECT
-private:
-    static void show(TimelineView &view, int width = 800, int height = 400)
+
+    static void show(TimelineView &view, const Timeline *timeline)
     {
-        view.resize(width, height);
+        view.setTimeline(timeline);
+        view.resize(900, 250);
         view.show();
         QVERIFY(QTest::qWaitForWindowExposed(&view));
     }
-    static QPoint spot(const TimelineView &view, qsizetype event) { return view.pointOf(event).toPoint(); }
+    static QPoint spot(const TimelineView &view, const QString &label)
+    {
+        return view.mapFromScene(shapesWith(view.scene(), label).value(0).rect.center()).toPoint();
+    }
+    static WrittenRun runOfClients(int clients)
+    {
+        WrittenRun story(clients);
+        for (int client = 0; client < clients; ++client)
+            story.handle(client, 0);
+        return story;
+    }
 
 private Q_SLOTS:
     void init()
     {
-        // Without a screen, a tool tip cannot be raised, and the platform plugin says so.
+        // The offscreen platform warns that it cannot raise a tooltip.
         QTest::failOnWarning(QRegularExpression(QStringLiteral("^(?!This plugin does not support raise)")));
     }
 
     void clicksAndDragsPickAMoment()
     {
-        WrittenRun story;
-        story.handle(0, 0);
+        WrittenRun story = runOfClients(1);
         TimelineView view;
-        view.setTimeline(&story.timeline());
-        show(view);
+        show(view, &story.timeline());
         const qsizetype all = story.timeline().events().size();
         QCOMPARE(view.position(), all);
-        QSignalSpy spy(&view, &TimelineView::positionPicked);
-        QTest::mouseClick(view.viewport(), Qt::LeftButton, {}, spot(view, 1)); // The request is sent.
-        QCOMPARE(spy.count(), 1);
-        // With what has no place of its own: that the worker is there.
-        QCOMPARE(spy.takeFirst().at(0).toLongLong(), 3);
-        QCOMPARE(view.position(), 3);
-        QTest::mousePress(view.viewport(), Qt::LeftButton, {}, spot(view, 1));
-        QVERIFY(spy.isEmpty()); // Nothing new.
-        QMouseEvent move(QEvent::MouseMove, QPointF(spot(view, all - 1)), view.viewport()->mapToGlobal(QPointF(spot(view, all - 1))),
-                         Qt::NoButton, Qt::LeftButton, {});
-        QApplication::sendEvent(view.viewport(), &move);
+        QSignalSpy positions(&view, &TimelineView::positionPicked), attempts(&view, &TimelineView::attemptPicked);
+        QTest::mouseClick(&view, Qt::LeftButton, {}, spot(view, "request-7"));
+        QCOMPARE(positions.count(), 1);
+        QCOMPARE(positions.takeFirst().at(0).toLongLong(), 3); // Includes the worker's start, which is not drawn.
+        QCOMPARE(attempts.takeFirst(), (QVariantList{0, 1}));
+        QTest::mousePress(&view, Qt::LeftButton, {}, spot(view, "request-7"));
+        QVERIFY(positions.isEmpty());
+        const QPointF end(view.width() - 5, view.height() / 2.0);
+        QMouseEvent move(QEvent::MouseMove, end, view.mapToGlobal(end), Qt::NoButton, Qt::LeftButton, {});
+        QApplication::sendEvent(&view, &move);
         QCOMPARE(view.position(), all);
-        QCOMPARE(spy.count(), 1);
+        QCOMPARE(positions.count(), 1);
+        QTest::mouseRelease(&view, Qt::LeftButton);
     }
 
     void keysPickAMoment()
     {
-        WrittenRun story;
-        story.handle(0, 0);
+        WrittenRun story = runOfClients(1);
         TimelineView view;
-        view.setTimeline(&story.timeline());
-        show(view);
+        show(view, &story.timeline());
         const qsizetype all = story.timeline().events().size();
-        QSignalSpy spy(&view, &TimelineView::positionPicked);
+        QSignalSpy positions(&view, &TimelineView::positionPicked), attempts(&view, &TimelineView::attemptPicked);
         QTest::keyClick(&view, Qt::Key_Left);
         QCOMPARE(view.position(), all - 1);
+        QTest::keyClick(&view, Qt::Key_Return);
+        QCOMPARE(attempts.takeFirst(), (QVariantList{0, 1}));
         QTest::keyClick(&view, Qt::Key_Home);
         QCOMPARE(view.position(), 0);
         QTest::keyClick(&view, Qt::Key_Left);
-        QCOMPARE(spy.count(), 2);
+        QCOMPARE(positions.count(), 2);
         QTest::keyClick(&view, Qt::Key_Right);
         QCOMPARE(view.position(), 1);
         QTest::keyClick(&view, Qt::Key_End);
@@ -86,172 +89,139 @@ private Q_SLOTS:
         QCOMPARE(view.accessibleDescription(), describe(story.timeline().events().last(), story.timeline().experiment()));
     }
 
-    void followsTheNewestEventUntilAnotherIsLookedAt()
+    void followsTheNewestEventUntilRewound()
     {
-        WrittenRun story;
-        for (int i = 0; i < 30; ++i)
-            story.handle(0, 0);
+        WrittenRun story = runOfClients(1);
         TimelineView view;
-        view.setTimeline(&story.timeline());
-        show(view);
-        QScrollBar *bar = view.horizontalScrollBar();
-        QVERIFY(bar->maximum() > 0);
+        show(view, &story.timeline());
         story.handle(0, 0);
         view.eventsAppended();
         QCOMPARE(view.position(), story.timeline().events().size());
-        QCOMPARE(bar->value(), bar->maximum());
+        QVERIFY(view.scene().texts().contains("NEW: job 2"));
         view.setPosition(20);
-        const int looked = bar->value();
-        QVERIFY(looked < bar->maximum());
-        QVERIFY(QRectF(view.viewport()->rect()).contains(view.pointOf(19)));
         story.handle(0, 0);
         view.eventsAppended();
         QCOMPARE(view.position(), 20);
-        QCOMPARE(bar->value(), looked);
     }
 
-    /// While another program writes, only what changed is painted anew: on screen is what a whole painting shows.
-    void whatIsPaintedInPartIsWhole()
+    void showsTheLatestChangeByAnotherProgram()
     {
         Timeline timeline;
         Experiment experiment;
         experiment.clients = 0;
         timeline.start(experiment);
         TimelineView view;
-        show(view);
-        view.setTimeline(&timeline);
-        const auto isWhole = [&view] {
-            return view.screen()->grabWindow(view.winId()).toImage().convertToFormat(QImage::Format_RGB32)
-                == view.grab().toImage().convertToFormat(QImage::Format_RGB32);
-        };
+        show(view, &timeline);
         for (int i = 1; i <= Timeline::kMostWatched + 3; ++i) {
             Event event;
             event.kind = EventKind::FileChanged;
             auto changes = std::make_shared<SeenChanges>();
-            changes->rows.counts = {i * i * i * i, i * i};
+            changes->rows.counts = {i + 1, 0};
             changes->rows.jobsAdded.append({i, QStringLiteral("p")});
             changes->jobOrigins.append(Origin());
             event.changes = changes;
             timeline.append(timeline.folded(event));
             view.eventsAppended();
-            QTRY_VERIFY(isWhole());
-        }
-        view.zoom(4, 300); // Scrolled, and looked at another moment: the titles stay as they are.
-        QVERIFY(view.horizontalScrollBar()->maximum() > 100);
-        for (int at : {100, 0}) {
-            view.horizontalScrollBar()->setValue(at);
-            QTRY_VERIFY(isWhole());
-            view.setPosition(at + 5);
-            QTRY_VERIFY(isWhole());
+            QTRY_COMPARE(shapesWith(view.scene(), QStringLiteral(" %1 jobs").arg(i + 1)).size(), 1);
         }
         QCOMPARE(timeline.events().size(), Timeline::kMostWatched);
+        QCOMPARE(view.scene().pageCount, 1);
     }
 
-    void zoomsAroundThePointer()
+    void clickingARowOpensItsSequenceDiagram()
     {
-        WrittenRun story;
-        for (int i = 0; i < 30; ++i)
-            story.handle(0, 0);
+        WrittenRun story = runOfClients(3);
         TimelineView view;
-        view.setTimeline(&story.timeline());
-        show(view);
-        view.setPosition(100);
-        const QPointF before = view.pointOf(99);
-        const qreal slot = view.geometryOfSlots().slotWidth;
-        QWheelEvent wheel(before, view.viewport()->mapToGlobal(before), {}, QPoint(0, 120), Qt::NoButton,
-                          Qt::ControlModifier, Qt::NoScrollPhase, false);
-        QApplication::sendEvent(view.viewport(), &wheel);
-        QVERIFY(view.geometryOfSlots().slotWidth > slot * 1.2);
-        QVERIFY(std::abs(view.pointOf(99).x() - before.x()) <= 2);
-        QTest::keyClick(&view, Qt::Key_Minus);
-        QVERIFY(std::abs(view.geometryOfSlots().slotWidth - slot) < 0.5);
-        QTest::keyClick(&view, Qt::Key_Plus);
-        QTest::keyClick(&view, Qt::Key_0);
-        QCOMPARE(view.geometryOfSlots().slotWidth, slot);
+        show(view, &story.timeline());
+        QSignalSpy attempts(&view, &TimelineView::attemptPicked);
+        QVERIFY(!view.scene().texts().contains("COMMIT"));
+        QTest::mouseClick(&view, Qt::LeftButton, {}, spot(view, "client 2"));
+        QCOMPARE(attempts.takeFirst(), (QVariantList{1, 0}));
+        QVERIFY(view.scene().texts().contains("COMMIT") && view.scene().texts().contains("NEW: job 2"));
+        QTest::mouseClick(&view, Qt::LeftButton, {}, spot(view, "All requests"));
+        QVERIFY(view.scene().texts().contains("3 requests"));
     }
 
-    void fitsAShortRunAndScrollsALongOne()
+    void keysAndScreenReadersReachEveryRequest()
     {
-        WrittenRun story;
-        story.handle(0, 0);
+        WrittenRun story = runOfClients(200);
         TimelineView view;
-        view.setTimeline(&story.timeline());
-        show(view, 700, 400);
-        QCOMPARE(view.horizontalScrollBar()->maximum(), 0);
-        QCOMPARE(view.verticalScrollBar()->maximum(), 0);
-        const qreal wide = view.geometryOfSlots().slotWidth;
-        for (int i = 0; i < 40; ++i)
-            story.handle(0, 0);
-        view.eventsAppended();
-        QVERIFY(view.geometryOfSlots().slotWidth < wide);
-        QCOMPARE(view.geometryOfSlots().slotWidth, TimelineGeometry::smallestSlot(view.font()));
-        QVERIFY(view.horizontalScrollBar()->maximum() > 0);
+        show(view, &story.timeline());
+        QCOMPARE(view.itemCount(), story.timeline().events().size() + 201);
+        QTest::keyClick(&view, Qt::Key_Down);
+        QTest::keyClick(&view, Qt::Key_Down);
+        const QString spoken = view.itemText(view.currentItem());
+        QVERIFY2(spoken.startsWith("client 2: ") && spoken.contains("attempt 1: NEW: job 2"), qPrintable(spoken));
+        QTest::keyClick(&view, Qt::Key_Return);
+        QVERIFY(view.scene().texts().contains("NEW: job 2"));
+        QTest::keyClick(&view, Qt::Key_Down);
+        QVERIFY(view.scene().texts().contains("NEW: job 3"));
+        QTest::keyClick(&view, Qt::Key_Backspace);
+        QVERIFY(view.scene().texts().contains("200 requests"));
+        QTest::keyClick(&view, Qt::Key_Home);
+        QCOMPARE(view.currentItem(), 0);
+        QVERIFY(view.scene().texts().contains("in progress: 200"));
     }
 
-    void manyLanesScrollAndTheFileStaysInView()
+    void highlightShowsOnlyForAnAttemptThatExists()
     {
-        WrittenRun story(200);
-        for (int i = 0; i < 200; ++i)
-            story.handle(i, i / 10, i % 10 == 9);
+        for (const int clients : {1, 3}) {
+            WrittenRun story = runOfClients(clients);
+            TimelineView view;
+            show(view, &story.timeline());
+            const QImage plain = view.grab().toImage();
+            for (const auto &[client, tryNo, isVisible] : {std::tuple(0, 1, true), {0, 0, true}, {0, 2, false}, {-1, 0, false}}) {
+                view.setHighlightedAttempt(client, tryNo);
+                QCOMPARE(view.grab().toImage() != plain, isVisible);
+            }
+        }
+    }
+
+    void animatesOnlyOnRequestAndThenRests()
+    {
+        WrittenRun story = runOfClients(1);
         TimelineView view;
-        view.setTimeline(&story.timeline());
-        show(view);
-        const QScrollBar *bar = view.verticalScrollBar();
-        QVERIFY(bar->maximum() > 0);
-        for (int value : {0, bar->maximum() / 2, bar->maximum()}) {
-            const QRectF visible(0, value, 600, bar->pageStep());
-            const auto pinned = view.geometryOfSlots().pinned(visible);
-            QVERIFY(visible.contains(QPointF(1, pinned.fileY())));
+        show(view, &story.timeline());
+        for (const bool isAnimated : {false, true}) {
+            view.setAnimated(isAnimated);
+            view.setPosition(1);
+            QVERIFY(!view.isAnimating());
+            QTest::keyClick(&view, Qt::Key_Right);
+            QCOMPARE(view.position(), 3); // At once.
+            QCOMPARE(view.isAnimating(), isAnimated);
+            QTRY_VERIFY(!view.isAnimating());
         }
     }
 
     void toolTipsSayWhatHappenedAndWhen()
     {
-        WrittenRun story;
-        story.handle(0, 0);
+        WrittenRun story = runOfClients(1);
         TimelineView view;
-        view.setTimeline(&story.timeline());
-        show(view);
-        const QPoint at = spot(view, 1);
-        QHelpEvent help(QEvent::ToolTip, at, view.viewport()->mapToGlobal(at));
-        QApplication::sendEvent(view.viewport(), &help);
-        QVERIFY(QToolTip::text().startsWith(describe(story.timeline().events()[1], story.timeline().experiment())));
-        QVERIFY(QToolTip::text().contains(u"ms"));
+        show(view, &story.timeline());
+        const auto toolTipOf = [&view](const QString &label) {
+            QHelpEvent help(QEvent::ToolTip, spot(view, label), view.mapToGlobal(spot(view, label)));
+            QApplication::sendEvent(&view, &help);
+            return QTextDocumentFragment::fromHtml(QToolTip::text()).toPlainText();
+        };
+        QVERIFY(toolTipOf("request-7").startsWith(describe(story.timeline().events()[1], story.timeline().experiment())));
+        QVERIFY(toolTipOf("request-7").contains("ms"));
+        QVERIFY(toolTipOf("worker 1").contains("Process ID"));
     }
 
-    void anEmptyTimelineInvites()
+    void emptyViewAsksForARun()
     {
         TimelineView view;
-        view.setTimeline(nullptr);
-        show(view);
-        QSignalSpy spy(&view, &TimelineView::positionPicked);
-        QTest::mouseClick(view.viewport(), Qt::LeftButton);
-        QTest::keyClick(&view, Qt::Key_Left);
-        QTest::keyClick(&view, Qt::Key_End);
-        QVERIFY(spy.isEmpty());
+        show(view, nullptr);
+        QSignalSpy positions(&view, &TimelineView::positionPicked);
+        QTest::mouseClick(&view, Qt::LeftButton);
+        for (const Qt::Key key : {Qt::Key_Left, Qt::Key_End, Qt::Key_Down, Qt::Key_Return})
+            QTest::keyClick(&view, key);
+        QVERIFY(positions.isEmpty());
         QVERIFY(view.accessibleDescription().contains(u"Run"));
-        const QImage picture = view.viewport()->grab().toImage();
-        Timeline none;
+        const QImage picture = view.grab().toImage();
+        const Timeline none;
         view.setTimeline(&none);
-        QCOMPARE(view.viewport()->grab().toImage(), picture);
-    }
-
-    void screenAndFigureComeFromTheSamePainter()
-    {
-        WrittenRun story;
-        story.handle(0, 0, true);
-        TimelineLayout layout;
-        layout.setTimeline(&story.timeline());
-        const auto geometry = TimelineGeometry::fit(layout, QApplication::font(), QSizeF(900, 400));
-        QImage figure(geometry.size().toSize(), QImage::Format_RGB32);
-        figure.fill(Qt::white);
-        QPainter painter(&figure);
-        paintTimeline(painter, layout, geometry, QRectF(QPointF(), geometry.size()), colorsOf(QApplication::palette()),
-                      QApplication::font(), story.timeline().events().size());
-        painter.end();
-        QImage blank(figure.size(), figure.format());
-        blank.fill(Qt::white);
-        QVERIFY(figure != blank);
+        QCOMPARE(view.grab().toImage(), picture);
     }
 };
 

@@ -1,0 +1,110 @@
+#include "timeline/requestlabels.h"
+
+#include "i18n/contexts.h"
+#include "i18n/duration.h"
+#include "i18n/ordinal.h"
+#include "timeline/marklabels.h"
+#include "timeline/timelinemodel.h"
+
+#include <array>
+
+namespace retrylab {
+
+namespace {
+constexpr qsizetype kMaxRequestId = 16;
+}
+
+Tone verdictTone(std::optional<Verdict> verdict)
+{
+    if (!verdict || verdict == Verdict::Nothing)
+        return Tone::Dim;
+    return verdict == Verdict::Once ? Tone::Good : verdict == Verdict::Half ? Tone::Warn : Tone::Bad;
+}
+
+QString verdictLabel(std::optional<Verdict> verdict)
+{
+    return verdict ? verdictSign(*verdict) + u' ' + verdictWord(*verdict) : TimelineText::tr("in progress");
+}
+
+QString requestTitle(const TimelineModel &model, int row)
+{
+    const RequestLog &log = model.requests();
+    const RequestLog::Row &own = log.rows()[row];
+    if (model.experiment().requestsEach == 1 && log.rows().size() <= model.experiment().clients)
+        return clientTitle(model, own.client);
+    return TimelineText::tr("%1: %2").arg(clientTitle(model, own.client), inOneLine(log.requestOf(own).rid, kMaxRequestId));
+}
+
+QString attemptOutcome(const TimelineModel &model, const RequestLog::Attempt &attempt)
+{
+    if (attempt.outcome < 0)
+        return attempt.ended < 0 ? QString() : TimelineText::tr("no reply");
+    const Event &event = model.event(attempt.outcome);
+    if (event.kind == EventKind::Replied)
+        return replyLabel(model, event);
+    if (event.kind == EventKind::RequestLost)
+        return TimelineText::tr("request lost");
+    return event.powerCut ? TimelineText::tr("power cut") : TimelineText::tr("killed");
+}
+
+QString describeRequest(const TimelineModel &model, int row, qsizetype position)
+{
+    const RequestLog::Row &own = model.requests().rows()[row];
+    const std::optional<Verdict> verdict = model.requests().verdictAt(own, position);
+    QStringList lines{
+        TimelineText::tr("%1: %2").arg(requestTitle(model, row), verdict ? verdictWord(*verdict) : verdictLabel(verdict))};
+    for (const RequestLog::Attempt &attempt : own.attempts) {
+        if (attempt.sent >= position)
+            break;
+        const QString name = TimelineText::tr("attempt %1").arg(ordinal(attempt.tryNo));
+        const QString outcome = std::max(attempt.outcome, attempt.ended) < position ? attemptOutcome(model, attempt) : QString();
+        lines << (outcome.isEmpty() ? name : TimelineText::tr("%1: %2").arg(name, outcome));
+        if (attempt.backoff >= 0 && attempt.backoff < position)
+            lines << TimelineText::tr("backoff %1").arg(durationText(model.event(attempt.backoff).ms));
+    }
+    return lines.join(u'\n');
+}
+
+qreal addRequestTotals(Scene &scene, const TimelineModel &model, const SceneFont &font, const SceneOptions &options)
+{
+    const RequestLog &log = model.requests();
+    QList<std::optional<Verdict>> verdicts(log.requestCount());
+    for (const RequestLog::Row &row : log.rows()) {
+        if (!verdicts[row.request]) // Several clients may share a request.
+            verdicts[row.request] = log.verdictAt(row, options.position);
+    }
+    std::array<int, kVerdicts + 1> totals{};
+    for (const std::optional<Verdict> &verdict : std::as_const(verdicts))
+        ++totals[std::size_t(verdict ? int(*verdict) : kVerdicts)];
+
+    const qreal em = font.em(), lineHeight = em * 1.6, boxHeight = em * 1.25;
+    const QString count = log.requestCount() == 1 ? TimelineText::tr("1 request")
+                                                  : TimelineText::tr("%1 requests").arg(log.requestCount());
+    qreal y = boxHeight / 2 + 1;
+    scene.shapes << font.label(count, Tone::Plain, 1, y);
+    qreal x = font.width(count) + em;
+    const auto addBox = [&](const QString &text, Tone tone) {
+        const qreal width = font.boxWidth(text, tone);
+        if (x + width >= scene.size.width()) {
+            x = 1;
+            y += lineHeight;
+        }
+        scene.shapes << SceneShape{SceneShape::Kind::Box, tone, QRectF(x, y - boxHeight / 2, width, boxHeight), text};
+        x += width + em * 0.4;
+    };
+    for (int i = 0; i <= kVerdicts; ++i) {
+        const std::optional<Verdict> verdict = i < kVerdicts ? std::optional(Verdict(i)) : std::nullopt;
+        if (totals[std::size_t(i)] > 0)
+            addBox(TimelineText::tr("%1: %2").arg(verdictLabel(verdict)).arg(totals[std::size_t(i)]), verdictTone(verdict));
+    }
+    if (log.powerCut() >= 0 && log.powerCut() < options.position) {
+        addBox(TimelineText::tr("power cut (simulated)"), Tone::Bad);
+        scene.shapes.last().isDashed = true;
+    }
+    const QString hint = TimelineText::tr("Select a request to see its steps");
+    if (const qreal left = scene.size.width() - 1 - font.width(hint); options.isInteractive && left > x)
+        scene.shapes << font.label(hint, Tone::Dim, left, y);
+    return y - boxHeight / 2 + lineHeight;
+}
+
+} // namespace retrylab

@@ -1,0 +1,91 @@
+#pragma once
+
+#include "history/moment.h"
+
+#include <QHash>
+#include <QList>
+
+#include <optional>
+
+namespace retrylab {
+
+/// The attempts and the verdict of each request of a run. A request that several clients send has one row for each of them.
+class RequestLog
+{
+public:
+    /// The int members other than `tryNo` are event indices, or -1 if that has not happened.
+    struct Attempt
+    {
+        int tryNo = 0;
+        QString rid;
+        int sent = -1;
+        int received = -1; ///< By a worker.
+        int outcome = -1;  ///< The reply, the worker's death or the loss of the request.
+        int ended = -1;    ///< The client stopped waiting.
+        int backoff = -1;
+        bool madeDuplicate = false;
+    };
+    struct Row
+    {
+        int client = 0;
+        int request = 0; ///< Shared by the rows of the same request.
+        QList<Attempt> attempts = {};
+        int finished = -1; ///< The event at which the client got its reply or gave up.
+    };
+
+    /// The committed rows of one request.
+    struct Stored
+    {
+        Counts counts;
+        bool isInProgress = false; ///< Its record has no result yet.
+        bool operator==(const Stored &) const = default;
+    };
+
+    /// `moment` is the state after the event.
+    void add(const Event &event, int index, const Moment &moment);
+
+    const QList<Row> &rows() const { return m_rows; }
+    qsizetype requestCount() const { return m_requests.size(); }
+    const Request &requestOf(const Row &row) const { return m_requests[row.request].request; }
+    /// The verdict after the first `count` events. None while the client is still trying and nothing has been duplicated.
+    std::optional<Verdict> verdictAt(const Row &row, qsizetype count) const;
+    /// After the first `count` events.
+    Stored storedAt(const Row &row, qsizetype count) const;
+    /// The event of the power cut, or -1.
+    int powerCut() const { return m_powerCut; }
+    /// The client's latest row, or -1.
+    int currentRow(int client) const;
+    /// The row of an attempt, or -1.
+    int rowOf(int client, int tryNo, const QString &rid) const { return locate(client, tryNo, rid).row; }
+
+private:
+    struct Place
+    {
+        int row = -1;
+        int attempt = -1;
+    };
+    struct Tracked
+    {
+        Request request;
+        QList<std::pair<int, Verdict>> verdicts = {}; ///< Each change, with its event.
+        QList<std::pair<int, Stored>> stored = {};    ///< Likewise.
+    };
+
+    Place locate(int client, int tryNo, const QString &rid) const;
+    Attempt *attemptAt(Place place) { return place.row < 0 ? nullptr : &m_rows[place.row].attempts[place.attempt]; }
+    void addAttempt(const Event &event, int index);
+    void addReply(const Event &event, int index);
+    void addClientEvent(const Event &event, int index);
+    void setOutcome(Place place, int index);
+    void addEffects(const Event &event, int index, const Moment &moment);
+    void updateVerdict(int request, int index, const Moment &moment);
+
+    QList<Row> m_rows;
+    QList<Tracked> m_requests;
+    QHash<QString, int> m_requestByReference; ///< Also holds the new IDs that retries have used.
+    QHash<int, QList<int>> m_rowsOfClient;
+    QHash<int, Place> m_attemptOfWorker;
+    int m_powerCut = -1;
+};
+
+} // namespace retrylab

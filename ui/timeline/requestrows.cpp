@@ -1,0 +1,220 @@
+#include "timeline/requestrows.h"
+
+#include "i18n/contexts.h"
+#include "i18n/duration.h"
+#include "i18n/ordinal.h"
+#include "timeline/requestlabels.h"
+#include "timeline/timelinemodel.h"
+
+#include <algorithm>
+
+namespace retrylab {
+
+namespace {
+
+constexpr qreal kMinRowScale = 0.66;
+constexpr qsizetype kMaxRows = 30;
+constexpr qreal kMinRowPitch = 1.35, kMaxRowPitch = 2.2; ///< In lines of text.
+constexpr qreal kMinRowsWidth = 36;                      ///< In lines of text. Narrower scenes are scaled down.
+constexpr qreal kLabelShare = 0.85;                      ///< The rest of a row's width shows durations.
+
+enum class RowDetail { Full, Brief, Numbers };
+
+/// A part of a row. Its width is `baseWidth` plus an amount that is proportional to its duration on the lab clock.
+struct RowSegment
+{
+    Tone tone = Tone::Plain;
+    bool isDashed = false;
+    QStringList labels; ///< Alternatives, longest first. The first one that fits is shown.
+    qreal baseWidth = 0;
+    qint64 ms = 0;
+    int event = -1;
+    int tryNo = 0;
+};
+
+struct RowSegments
+{
+    qint64 startMs = 0;
+    QList<RowSegment> segments = {};
+};
+
+RowSegment attemptSegment(const TimelineModel &model, const RequestLog::Attempt &attempt, bool isRequestSafe, RowDetail detail,
+                          const SceneFont &font)
+{
+    const Event *outcome = attempt.outcome < 0 ? nullptr : &model.event(attempt.outcome);
+    const bool isAnswered = outcome && outcome->kind == EventKind::Replied && !outcome->lost;
+    RowSegment segment;
+    if (attempt.madeDuplicate || (outcome && !isAnswered))
+        segment.tone = Tone::Bad;
+    else if (isAnswered)
+        segment.tone = !outcome->reply->acknowledges() ? Tone::Warn : isRequestSafe && !outcome->late ? Tone::Good : Tone::Plain;
+    else
+        segment.tone = attempt.ended < 0 ? Tone::Transaction : Tone::Plain;
+    const QString number = QString::number(attempt.tryNo), result = attemptOutcome(model, attempt);
+    const QString name = (model.isQueue() ? TimelineText::tr("delivery %1") : TimelineText::tr("attempt %1"))
+                             .arg(ordinal(attempt.tryNo));
+    const QString brief = isAnswered && !model.isQueue() ? replyWord(outcome->reply->kind) : result;
+    segment.labels = result.isEmpty()
+                         ? QStringList{name, number, number}
+                         : QStringList{name + QStringLiteral(" · ") + result, number + QStringLiteral(" · ") + brief, number};
+    segment.baseWidth = font.boxWidth(segment.labels[int(detail)], segment.tone) + font.em() * 0.2;
+    return segment;
+}
+
+/// The row as its client saw it: each attempt waits for a worker, is handled, and may then time out and back off.
+RowSegments segmentsOfRow(const TimelineModel &model, const RequestLog::Row &row, RowDetail detail, const SceneFont &font)
+{
+    const auto msAt = [&model](int event) { return model.event(event < 0 ? model.eventCount() - 1 : event).labMs; };
+    const bool isSafe = !isBad(model.requests().verdictAt(row, model.eventCount()).value_or(Verdict::Nothing));
+    RowSegments result{msAt(row.attempts.constFirst().sent)};
+    for (const RequestLog::Attempt &attempt : row.attempts) {
+        qint64 now = msAt(attempt.sent);
+        const qint64 end = std::max(now, msAt(attempt.ended));
+        const auto add = [&](RowSegment segment, qint64 until, int event) {
+            segment.ms = std::clamp(until, now, end) - now;
+            segment.event = event;
+            segment.tryNo = attempt.tryNo;
+            now += segment.ms;
+            result.segments << segment;
+        };
+        const int started = attempt.received < 0 ? attempt.outcome : attempt.received;
+        add({Tone::Dim, true, {TimelineText::tr("waits for a worker"), TimelineText::tr("waits")}}, msAt(started), attempt.sent);
+        add(attemptSegment(model, attempt, isSafe, detail, font), msAt(attempt.outcome),
+            std::max(attempt.sent, attempt.received));
+        if (attempt.ended >= 0 && model.event(attempt.ended).kind == EventKind::ClientTimedOut) {
+            const QString label = TimelineText::tr("timeout");
+            add({Tone::Dim, true, {label}, detail == RowDetail::Full ? font.boxWidth(label) + font.em() * 0.2 : 0}, end,
+                attempt.ended);
+        }
+        if (attempt.backoff >= 0) {
+            const qint64 ms = model.event(attempt.backoff).ms;
+            const QString duration = durationText(ms);
+            // Short durations get the same base width, so that jitter shows as a difference in length.
+            const qreal width = std::max(font.boxWidth(duration), font.boxWidth(durationText(888))) + font.em() * 0.2;
+            result.segments.append({Tone::Warn,
+                                    false,
+                                    {TimelineText::tr("backoff %1").arg(duration), duration},
+                                    detail == RowDetail::Numbers ? font.em() * 0.4 : width,
+                                    ms,
+                                    attempt.backoff,
+                                    attempt.tryNo});
+        }
+    }
+    if (const int cut = model.requests().powerCut(); row.finished >= 0 && row.finished < cut) { // After its reply.
+        const QString label = TimelineText::tr("power cut");
+        result.segments.append({Tone::Bad, true, {label}, font.boxWidth(label, Tone::Bad) + font.em() * 0.2, 0, cut});
+    }
+    return result;
+}
+
+/// The width of a millisecond at which every row fits, or nothing if the labels alone take too much room.
+std::optional<qreal> widthPerMs(const QList<RowSegments> &rows, qreal width)
+{
+    qreal perMs = width / 50; // A run of a few milliseconds is not stretched across the scene.
+    for (const RowSegments &row : rows) {
+        qreal base = 0;
+        qint64 ms = row.startMs;
+        for (const RowSegment &segment : row.segments) {
+            base += segment.baseWidth;
+            ms += segment.ms;
+        }
+        if (base > width * kLabelShare)
+            return std::nullopt;
+        perMs = std::min(perMs, (width - base) / qreal(std::max<qint64>(ms, 1)));
+    }
+    return perMs;
+}
+
+void addRowSegments(Scene &scene, const RowSegments &row, const QRectF &area, qreal perMs, ShapeSource source,
+                    const SceneFont &font)
+{
+    qreal x = area.left() + qreal(row.startMs) * perMs;
+    for (const RowSegment &segment : row.segments) {
+        const qreal width = segment.baseWidth + qreal(segment.ms) * perMs;
+        const QRectF box(x, area.top(), width - font.em() * 0.15, area.height());
+        x += width;
+        if (box.width() < font.em() * 0.2)
+            continue;
+        const auto label = std::ranges::find_if(
+            segment.labels, [&](const QString &text) { return font.boxWidth(text, segment.tone) <= box.width(); });
+        source.event = segment.event;
+        source.tryNo = segment.tryNo;
+        scene.shapes << SceneShape{.kind = SceneShape::Kind::Box,
+                                   .tone = segment.tone,
+                                   .rect = box,
+                                   .text = label == segment.labels.end() ? QString() : *label,
+                                   .source = source,
+                                   .isDashed = segment.isDashed};
+    }
+}
+
+std::optional<Scene> layOutRowsAt(RowDetail detail, qreal maxScale, const TimelineModel &model, const SceneFont &font,
+                                  const SceneOptions &options)
+{
+    const RequestLog &log = model.requests();
+    // Decided by the rows to come, so that the kind of diagram does not change during a run.
+    const qsizetype expected = std::max(log.rows().size(),
+                                        qsizetype(model.experiment().clients) * model.experiment().requestsEach);
+    const qreal em = font.em();
+    Scene scene;
+    scene.followsPosition = true;
+    scene.scale = std::min(maxScale, std::max(kMinRowScale, options.size.width() / (em * kMinRowsWidth)));
+    if (options.hasHeight())
+        scene.scale = std::min(scene.scale, options.size.height() / (em * (qreal(expected) * kMinRowPitch + 1.8)));
+    if (expected > kMaxRows || scene.scale < kMinRowScale)
+        return std::nullopt;
+    scene.size.setWidth(options.size.width() / scene.scale);
+    const qreal top = addRequestTotals(scene, model, font, options);
+    const qreal pitch = options.hasHeight()
+                            ? std::min(em * kMaxRowPitch, (options.size.height() / scene.scale - top) / qreal(expected))
+                            : em * 1.6;
+    if (pitch < em * 1.2)
+        return std::nullopt;
+    scene.size.setHeight(top + pitch * qreal(log.rows().size()));
+
+    qreal titleWidth = 0, verdictWidth = font.boxWidth(verdictLabel(std::nullopt));
+    for (int i = 0; i < log.rows().size(); ++i)
+        titleWidth = std::max(titleWidth, font.width(requestTitle(model, i)) + em);
+    for (int i = 0; i < kVerdicts; ++i)
+        verdictWidth = std::max(verdictWidth, font.boxWidth(verdictLabel(Verdict(i)), verdictTone(Verdict(i))));
+    const qreal verdictLeft = scene.size.width() - verdictWidth - em * 0.3, width = verdictLeft - titleWidth - em * 0.5;
+
+    QList<RowSegments> rows;
+    for (const RequestLog::Row &row : log.rows())
+        rows << segmentsOfRow(model, row, detail, font);
+    const std::optional<qreal> perMs = widthPerMs(rows, width);
+    if (!perMs)
+        return std::nullopt;
+
+    const qreal height = std::min(em * 1.45, pitch - em * 0.18);
+    for (int i = 0; i < rows.size(); ++i) {
+        const ShapeSource source{.client = log.rows()[i].client, .row = i};
+        const qreal y = top + pitch * (i + 0.5);
+        scene.shapes << SceneShape{
+            SceneShape::Kind::Area, Tone::Plain, QRectF(1, y - pitch / 2, scene.size.width() - 2, pitch), {}, source};
+        scene.shapes << SceneShape{
+            .kind = SceneShape::Kind::Line, .tone = Tone::Faint, .line = QLineF(titleWidth, y, verdictLeft, y), .lineWidth = 1};
+        const QString title = requestTitle(model, i);
+        scene.shapes << font.label(title, Tone::Plain, titleWidth - em * 0.5 - font.width(title), y);
+        addRowSegments(scene, rows[i], QRectF(titleWidth, y - height / 2, width, height), *perMs, source, font);
+        const std::optional<Verdict> verdict = log.verdictAt(log.rows()[i], options.position);
+        scene.shapes << SceneShape{SceneShape::Kind::Box, verdictTone(verdict),
+                                   QRectF(verdictLeft, y - height / 2, verdictWidth, height), verdictLabel(verdict)};
+    }
+    return scene;
+}
+
+} // namespace
+
+std::optional<Scene> layOutRequestRows(const TimelineModel &model, const SceneFont &font, const SceneOptions &options)
+{
+    for (const auto &[detail, scale] :
+         {std::pair(RowDetail::Full, 1.0), std::pair(RowDetail::Brief, 1.0), std::pair(RowDetail::Brief, 0.85),
+          std::pair(RowDetail::Brief, 0.72), std::pair(RowDetail::Numbers, 1.0)}) {
+        if (std::optional<Scene> scene = layOutRowsAt(detail, scale * options.maxScale, model, font, options))
+            return scene;
+    }
+    return std::nullopt;
+}
+
+} // namespace retrylab
