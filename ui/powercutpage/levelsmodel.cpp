@@ -137,12 +137,6 @@ FileSettings LevelsModel::settingsAt(const QModelIndex &index)
     return {allJournals()[index.row()], allSynchronous()[index.column()]};
 }
 
-Workload LevelsModel::workloadAt(const QModelIndex &index) const
-{
-    const LevelCell *cell = this->cell(index);
-    return levelWorkload(settingsAt(index), cell && worstOf(*cell) != cell->risk);
-}
-
 // ---- texts ----
 
 QString LevelsModel::timeText(qint64 microseconds)

@@ -42,8 +42,6 @@ public:
 
     QModelIndex indexOf(const FileSettings &settings) const;
     static FileSettings settingsAt(const QModelIndex &index);
-    /// In which the worst that the cell tells of comes about.
-    Workload workloadAt(const QModelIndex &index) const;
     /// The cell's lines: syncs per commit, and the risk across a checkpoint as one sentence.
     static QString syncsText(const LevelCell &cell);
     static QString syncsText(int syncs, int directorySyncs);

@@ -5,6 +5,7 @@
 #include "powercutpage/levelsdelegate.h"
 #include "powercutpage/levelsmodel.h"
 #include "sheet/powercutsheets.h"
+#include "widgets/style.h"
 #include "widgets/theme.h"
 
 #include <QDir>
@@ -72,6 +73,7 @@ LevelsView::LevelsView(QWidget *parent)
     m_intro->setTextFormat(Qt::PlainText);
     m_intro->setWordWrap(true);
     m_measure->setObjectName(QStringLiteral("measure"));
+    m_measure->setProperty(kPrimaryProperty, true);
     m_cancel->setObjectName(QStringLiteral("cancel"));
     m_progress->setRange(0, LevelsModel::cellCount());
     m_progress->setAlignment(Qt::AlignCenter);
@@ -93,7 +95,7 @@ LevelsView::LevelsView(QWidget *parent)
         header->setHighlightSections(false);
         header->setDefaultAlignment(Qt::AlignCenter);
     }
-    table->chosen = [this](const QModelIndex &index) { Q_EMIT cellChosen(m_model->workloadAt(index)); };
+    table->chosen = [this](const QModelIndex &index) { Q_EMIT cellChosen(LevelsModel::settingsAt(index)); };
     connect(table, &QTableView::clicked, this, table->chosen);
     table->resized = [this] { fitCells(); };
 

@@ -42,7 +42,7 @@ public:
 
 Q_SIGNALS:
     /// The user wants to see what is behind a cell, measured or not.
-    void cellChosen(const retrylab::Workload &workload);
+    void cellChosen(const retrylab::FileSettings &settings);
     void backRequested();
     void modelRequested();
     void failed(const retrylab::Error &error);

@@ -1,39 +1,38 @@
 #include "powercutpage/powercuttab.h"
 
+#include "powercutpage/commitview.h"
 #include "powercutpage/levelsview.h"
-#include "powercutpage/powercutview.h"
 
 #include <QPushButton>
 #include <QVBoxLayout>
 
 namespace retrylab {
 
-PowerCutTab::PowerCutTab(const Workload &workload, QWidget *parent)
-    : PageView(parent), m_one(new PowerCutView), m_all(new LevelsView)
+PowerCutTab::PowerCutTab(const QString &workerProgram, const FileSettings &settings, QWidget *parent)
+    : PageView(parent), m_one(new CommitView(workerProgram)), m_all(new LevelsView)
 {
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->addWidget(m_one);
     layout->addWidget(m_all);
     m_all->hide();
-    m_one->setWorkload(workload);
+    m_one->setSettings(settings);
 
-    connect(m_one, &PowerCutView::allRequested, this, [this](const FileSettings &present) {
+    connect(m_one, &CommitView::allRequested, this, [this](const FileSettings &present) {
         m_one->hide();
         m_all->show();
         m_all->pointAt(present);
         Q_EMIT startButtonChanged();
     });
     connect(m_all, &LevelsView::backRequested, this, &PowerCutTab::showOne);
-    connect(m_all, &LevelsView::cellChosen, this, [this](const Workload &chosen) {
-        m_one->setWorkload(chosen); // Before it is shown, or it would record the old workload first.
+    connect(m_all, &LevelsView::cellChosen, this, [this](const FileSettings &chosen) {
+        m_one->setSettings(chosen);
         showOne();
-        m_one->cutAnywhere(); // Matches the table cell.
     });
-    connect(m_one, &PowerCutView::goOnRequested, this, &PowerCutTab::goOnRequested);
-    connect(m_one, &PowerCutView::failed, this, &PowerCutTab::failed);
+    connect(m_one, &CommitView::runRequested, this, &PowerCutTab::runRequested);
+    connect(m_one, &CommitView::failed, this, &PowerCutTab::failed);
     connect(m_all, &LevelsView::failed, this, &PowerCutTab::failed);
-    connect(m_one, &PowerCutView::modelRequested, this, &PowerCutTab::modelRequested);
+    connect(m_one, &CommitView::modelRequested, this, &PowerCutTab::modelRequested);
     connect(m_all, &LevelsView::modelRequested, this, &PowerCutTab::modelRequested);
 }
 
@@ -41,7 +40,7 @@ void PowerCutTab::showOne()
 {
     m_all->hide();
     m_one->show();
-    m_one->setFocus(); // Otherwise the focus would jump away from the hidden view.
+    m_one->phases()->setFocus(); // Otherwise the focus would jump away from the hidden view.
     Q_EMIT startButtonChanged();
 }
 
@@ -50,21 +49,11 @@ QAbstractButton *PowerCutTab::startButton() const
     return m_all->isHidden() ? m_one->startButton() : m_all->startButton();
 }
 
-QWidget *PowerCutTab::choices() const
-{
-    return m_one->choices();
-}
-
-/// Moves between file operations. The table has no order to step through.
+/// Moves the cut. The table has no order to step through.
 void PowerCutTab::step(int by)
 {
     if (m_all->isHidden())
-        press(m_one->operations(), by > 0 ? Qt::Key_Down : Qt::Key_Up);
-}
-
-void PowerCutTab::showExample()
-{
-    m_one->cutSoon();
+        press(m_one->phases(), by > 0 ? Qt::Key_Down : Qt::Key_Up);
 }
 
 const Exportable &PowerCutTab::shown() const

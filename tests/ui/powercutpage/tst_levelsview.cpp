@@ -5,7 +5,6 @@
 #include "powercutpage/levelsmodel.h"
 #include "powercutpage/levelsview.h"
 #include "support/labtest.h"
-#include "ui/powercutpage/powercutpage.h"
 #include "widgets/theme.h"
 
 #include <QAbstractItemModelTester>
@@ -179,25 +178,6 @@ private Q_SLOTS:
         QCOMPARE(model.fastestSafe().size(), 1);
     }
 
-    /// Who asks why a cell is risky is to see it there, and not a recording in which nothing can be lost.
-    void aCellOpensWhereItsWorstComesAbout()
-    {
-        LevelsModel model;
-        const auto checkpointOf = [&model](Journal journal, Synchronous level) {
-            return model.workloadAt(model.indexOf({journal, level})).checkpointAfter;
-        };
-        QCOMPARE(checkpointOf(Journal::Wal, Synchronous::Off), 0); // Not measured.
-        model.setCell(made(Journal::Wal, Synchronous::Off, 12, PowerCutRisk::LastLost, PowerCutRisk::Damage));
-        model.setCell(made(Journal::Wal, Synchronous::Normal, 12, PowerCutRisk::LastLost, PowerCutRisk::LastLost));
-        QCOMPARE(checkpointOf(Journal::Wal, Synchronous::Off), 2);
-        QCOMPARE(checkpointOf(Journal::Wal, Synchronous::Normal), 0);
-        PowerCutPage page;
-        page.view.setWorkload(model.workloadAt(model.indexOf({Journal::Wal, Synchronous::Off})));
-        QVERIFY(page.checkpoint->isChecked());
-        QCOMPARE(page.transactions->value(), 3);
-        QCOMPARE(page.view.findChild<QSpinBox *>("checkpointAfter")->value(), 2);
-    }
-
     void nothingIsMeasuredUnasked()
     {
         LevelsView view;
@@ -311,11 +291,11 @@ private Q_SLOTS:
         for (Qt::Key key : {Qt::Key_Right, Qt::Key_Right, Qt::Key_Down, Qt::Key_Down, Qt::Key_Down, Qt::Key_Return})
             QTest::keyClick(cells, key);
         QCOMPARE(chosen.size(), 1);
-        QCOMPARE(chosen[0][0].value<Workload>().settings, (FileSettings{Journal::Wal, Synchronous::Full}));
+        QCOMPARE(chosen[0][0].value<FileSettings>(), (FileSettings{Journal::Wal, Synchronous::Full}));
         const QPoint point = cells->visualRect(view.model().index(1, 3)).center();
         QTest::mouseClick(cells->viewport(), Qt::LeftButton, {}, point);
         QCOMPARE(chosen.size(), 2);
-        QCOMPARE(chosen[1][0].value<Workload>().settings, (FileSettings{Journal::Truncate, Synchronous::Extra}));
+        QCOMPARE(chosen[1][0].value<FileSettings>(), (FileSettings{Journal::Truncate, Synchronous::Extra}));
         QTest::keyClick(cells, Qt::Key_Tab); // Leaves the table, to the link.
         QVERIFY(view.findChild<QToolButton *>("model")->hasFocus());
     }

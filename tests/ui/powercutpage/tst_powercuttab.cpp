@@ -1,21 +1,24 @@
+#include "durability/layersview.h"
+#include "i18n/language.h"
+#include "powercutpage/commitview.h"
 #include "powercutpage/levelsmodel.h"
 #include "powercutpage/levelsview.h"
-#include "powercutpage/outcomelist.h"
 #include "powercutpage/powercuttab.h"
-#include "powercutpage/powercutview.h"
 #include "support/labtest.h"
 #include "widgets/theme.h"
 
 #include <QAbstractButton>
 #include <QApplication>
 #include <QComboBox>
-#include <QRadioButton>
+#include <QLabel>
+#include <QListWidget>
 #include <QSignalSpy>
 #include <QTableView>
+#include <QTreeWidget>
 
 using namespace retrylab;
 
-/// The tab "Cut the power": from one setting to all of them, and back.
+/// The tab "Inside COMMIT": the close-up, and the way from one setting to all of them, and back.
 class TestPowerCutTab : public QObject
 {
     Q_OBJECT
@@ -27,16 +30,26 @@ class TestPowerCutTab : public QObject
         return m_tab->findChild<T *>(QString::fromUtf8(name));
     }
     QAbstractButton *button(const char *name) const { return find<QAbstractButton>(name); }
-    bool showsAll() const { return find<LevelsView>()->isVisible() && !find<PowerCutView>()->isVisible(); }
-    bool showsOne() const { return find<PowerCutView>()->isVisible() && !find<LevelsView>()->isVisible(); }
-    void waitForRecording() const { QTRY_VERIFY_WITH_TIMEOUT(button("cut")->isEnabled(), 20'000); }
+    bool showsAll() const { return find<LevelsView>()->isVisible() && !find<CommitView>()->isVisible(); }
+    bool showsOne() const { return find<CommitView>()->isVisible() && !find<LevelsView>()->isVisible(); }
+    QListWidget *outcomes() const { return find<QListWidget>("cutOutcomes"); }
+    QTreeWidget *phases() const { return find<QTreeWidget>("phases"); }
+    void waitForRecording() const { QTRY_VERIFY_WITH_TIMEOUT(outcomes()->isVisible(), 60'000); }
+    QStringList phaseColumn(int column) const
+    {
+        QStringList texts;
+        for (int row = 0; row < phases()->topLevelItemCount(); ++row)
+            texts << phases()->topLevelItem(row)->text(column);
+        return texts;
+    }
+    void waitForEveryCut() const { QTRY_VERIFY_WITH_TIMEOUT(outcomes()->isVisible() && !phaseColumn(2).contains("…"), 120'000); }
 
 private Q_SLOTS:
     void initTestCase() { applyScheme(Scheme::Light); }
     void init()
     {
         failOnWarnings();
-        m_tab = std::make_unique<PowerCutTab>(levelWorkload({Journal::Truncate, Synchronous::Normal}, false));
+        m_tab = std::make_unique<PowerCutTab>(WorkerPool::defaultProgram(), FileSettings{Journal::Truncate, Synchronous::Normal});
         m_tab->resize(1366, 640);
         m_tab->show();
         m_tab->activateWindow();
@@ -49,9 +62,7 @@ private Q_SLOTS:
     void thereAndBack()
     {
         QVERIFY(showsOne());
-        QTest::mouseClick(button("cut"), Qt::LeftButton);
-        QTRY_VERIFY_WITH_TIMEOUT(find<OutcomeList>()->count() > 0, 60'000);
-        const int found = find<OutcomeList>()->count();
+        const int found = outcomes()->count();
         button("all")->setFocus();
         QTest::keyClick(QApplication::focusWidget(), Qt::Key_Space);
         QVERIFY(showsAll());
@@ -61,8 +72,8 @@ private Q_SLOTS:
         QVERIFY(!find<LevelsView>()->isMeasuring());
         QTest::mouseClick(button("back"), Qt::LeftButton);
         QVERIFY(showsOne());
-        QVERIFY(button("all")->hasFocus());
-        QCOMPARE(find<OutcomeList>()->count(), found);
+        QVERIFY(phases()->hasFocus());
+        QCOMPARE(outcomes()->count(), found);
     }
 
     void aCellLeadsToWhatIsBehindIt()
@@ -74,14 +85,50 @@ private Q_SLOTS:
         QVERIFY(showsOne());
         QCOMPARE(find<QComboBox>("journal")->currentText(), "TRUNCATE");
         QVERIFY(find<QComboBox>("synchronous")->currentText().startsWith("FULL"));
-        QVERIFY(find<QRadioButton>("anywhere")->isChecked());
-        QTRY_VERIFY_WITH_TIMEOUT(find<OutcomeList>()->count() > 0, 60'000);
+        waitForRecording();
+        QCOMPARE(outcomes()->count(), 1); // TRUNCATE with FULL is durable.
+    }
+
+    void everyPhaseHasTheVerdictsOfACutAfterIt()
+    {
+        find<CommitView>()->setSettings({Journal::Delete, Synchronous::Off}); // Replaced while it is being recorded.
+        find<CommitView>()->setSettings({Journal::Wal, Synchronous::Normal});
+        waitForEveryCut();
+        QCOMPARE(phaseColumn(0), (QStringList{"write the WAL header", "fsync the WAL, then fsync the directory",
+                                              "append 3 pages to the WAL (the commit point)", "the client receives the reply"}));
+        QCOMPARE(phaseColumn(2).mid(2), (QStringList{"✓ once (sampled)", "∅ lost,  ✓ once (sampled)"}));
+        QVERIFY(find<QLabel>("headlineText")->text().contains("the job is lost"));
+        QVERIFY(find<LayersView>()->layers().isSyncMissing);
+        QTRY_VERIFY(childProcesses().isEmpty());
+
+        QTest::keyClick(outcomes(), Qt::Key_Down);
+        QTest::keyClick(outcomes(), Qt::Key_Return);
+        QTRY_VERIFY_WITH_TIMEOUT(find<QLabel>("headlineDetail")->text().contains("a worse one is possible"), 60'000);
+        m_tab->step(-1);
+        QVERIFY(find<QLabel>("headlineDetail")->text().contains("the retry repaired it"));
+
+        QTest::keyClick(phases(), Qt::Key_Right); // Expands the phase.
+        const QTreeWidgetItem *write = phases()->currentItem()->child(1);
+        QVERIFY(write->text(0).contains("offset 56"));
+        QTRY_VERIFY_WITH_TIMEOUT(write->text(2).startsWith("✓ once"), 60'000);
+
+        Language::use("ko");
+        QTRY_VERIFY(!phaseColumn(0).contains("write the WAL header"));
+        QVERIFY(!find<QLabel>("headlineDetail")->text().contains("Simulated"));
+        Language::use("en");
+    }
+
+    void aMissingWorkerIsReported()
+    {
+        PowerCutTab broken("/no/such/worker", {});
+        const QSignalSpy failures(&broken, &PageView::failed);
+        QTRY_COMPARE_WITH_TIMEOUT(failures.size(), 1, 60'000);
     }
 
     /// A measurement goes on while one looks at a single setting, and its cells are there afterwards.
     void takesAlongWhatIsShown()
     {
-        QCOMPARE(m_tab->figureContent().parts(), QList{FigurePart::Operations});
+        QVERIFY(m_tab->figureContent().parts().contains(FigurePart::Layers));
         QCOMPARE(m_tab->sheets().size(), 1);
         QTest::mouseClick(button("all"), Qt::LeftButton);
         QVERIFY(m_tab->figureContent().parts().isEmpty());

@@ -1,0 +1,39 @@
+#pragma once
+
+#include "history/moment.h"
+
+#include <QWidget>
+
+class QLabel;
+class QListWidget;
+
+namespace retrylab {
+
+/// The possible outcomes of a power cut, worst first, with a mark on the one that is shown.
+class CutOutcomeList : public QWidget
+{
+    Q_OBJECT
+public:
+    explicit CutOutcomeList(QWidget *parent = nullptr);
+
+    /// Lists the outcomes if the run has ended after a power cut, and hides the list otherwise. After the user has picked an
+    /// outcome, the list stays until the next run ends, so that it keeps the focus.
+    void setMoment(const Moment &moment);
+
+Q_SIGNALS:
+    void picked(int outcome);
+
+protected:
+    void changeEvent(QEvent *event) override;
+
+private:
+    void pick(int row);
+    void fill();
+
+    QLabel *m_title;
+    QListWidget *m_list;
+    PowerCutReport m_report;
+    bool m_isSwitching = false;
+};
+
+} // namespace retrylab

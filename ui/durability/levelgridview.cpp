@@ -1,0 +1,260 @@
+#include "durability/levelgridview.h"
+
+#include "widgets/scaledfont.h"
+#include "widgets/theme.h"
+#include "widgets/verdictpainting.h"
+
+#include <QHelpEvent>
+#include <QPainter>
+#include <QToolTip>
+
+#include <algorithm>
+
+namespace retrylab {
+
+namespace {
+
+constexpr qreal kGridSmallText = 0.88;
+constexpr int kCentredWrap = int(Qt::AlignCenter) | int(Qt::TextWordWrap);
+
+/// A font in which no word of the text is wider than the room.
+QFont fontForWords(const QFont &font, const QString &text, qreal room)
+{
+    QFont fitting = font;
+    for (const QString &word : text.split(u' ')) {
+        if (QFontMetricsF(fitting).horizontalAdvance(word) > room)
+            fitting = fittingFont(font, word, room);
+    }
+    return fitting;
+}
+
+QString verdictList(const QList<Verdict> &verdicts)
+{
+    QStringList words;
+    for (const Verdict verdict : verdicts)
+        words << verdictWord(verdict);
+    return words.join(QStringLiteral(", "));
+}
+
+} // namespace
+
+LevelGridView::LevelGridView(QWidget *parent) : QWidget(parent)
+{
+    setObjectName(QStringLiteral("levelGrid"));
+    setFocusPolicy(Qt::StrongFocus);
+    setCursor(Qt::PointingHandCursor);
+}
+
+void LevelGridView::setGrid(const LevelGrid &grid)
+{
+    m_grid = grid;
+    setAccessibleName(tr("Verdicts by kill point and failure"));
+    setWhatsThis(tr("Each cell is a real run. Click a cell, or press Enter, to open that run."));
+    updateGeometry();
+    update();
+}
+
+QString LevelGridView::rowTitle(const LevelGrid::Row &row) const
+{
+    return row.level ? tr("power cut, %1").arg(synchronousWord(*row.level)) : tr("kill, any level");
+}
+
+QString LevelGridView::footnote() const
+{
+    if (m_grid.columns.isEmpty())
+        return {};
+    QString text = tr("One client, journal %1. Power cuts are simulated; a cell shows the worst possible outcome, not the most "
+                      "likely one.")
+                       .arg(journalWord(m_grid.columns.constFirst().experiment.file.journal));
+    text += u' ' + tr("Cuts inside COMMIT or a checkpoint are not included, and can do more damage at OFF and NORMAL.");
+    const auto isSampled = [](const LevelGrid::Row &row) { return std::ranges::any_of(row.cells, &LevelGrid::Cell::isSampled); };
+    if (std::ranges::any_of(m_grid.rows, isSampled))
+        text += u' ' + tr("* Disk states were sampled.");
+    return text;
+}
+
+LevelGridView::Margins LevelGridView::marginsAt(qreal width) const
+{
+    const QFont small = scaledFont(font(), kGridSmallText);
+    const QFontMetricsF metrics(font(), this);
+    const qreal em = metrics.height();
+    Margins margins;
+    for (const LevelGrid::Row &row : m_grid.rows)
+        margins.failures = std::max(margins.failures, metrics.horizontalAdvance(rowTitle(row)) + em * 0.4);
+    margins.left = margins.failures + em * 3.2;
+    const auto heightOf = [this](const QFont &font, const QString &text, qreal room) {
+        return QFontMetricsF(font, this).boundingRect(QRectF(0, 0, room, 1e4), kCentredWrap, text).height();
+    };
+    const qreal room = (width - margins.left) / qreal(std::max<qsizetype>(1, m_grid.columns.size())) - 4;
+    margins.top = heightOf(small, tr("fsyncs per commit"), em * 3.2);
+    for (const Case &column : m_grid.columns)
+        margins.top = std::max(margins.top, heightOf(fontForWords(small, column.label(), room), column.label(), room));
+    margins.top += em * 0.2;
+    margins.bottom = heightOf(small, footnote(), width) + em * 0.3;
+    return margins;
+}
+
+QRectF LevelGridView::cellRect(int row, int column) const
+{
+    return cellRect(marginsAt(width()), row, column);
+}
+
+QRectF LevelGridView::cellRect(const Margins &margins, int row, int column) const
+{
+    const QSizeF size((width() - margins.left) / qreal(m_grid.columns.size()),
+                      (height() - margins.top - margins.bottom) / qreal(m_grid.rows.size()));
+    return {QPointF(margins.left + column * size.width(), margins.top + row * size.height()), size};
+}
+
+int LevelGridView::fullHeight(int width) const
+{
+    const Margins margins = marginsAt(width);
+    return qCeil(margins.top + margins.bottom + qreal(m_grid.rows.size()) * fontMetrics().height() * 2.5);
+}
+
+QSize LevelGridView::minimumSizeHint() const
+{
+    const int em = fontMetrics().height();
+    return {em * (11 + int(m_grid.columns.size()) * 5 / 2), em * 12};
+}
+
+const LevelGrid::Cell &LevelGridView::cell(int place) const
+{
+    return m_grid.rows[place / m_grid.columns.size()].cells[place % m_grid.columns.size()];
+}
+
+QString LevelGridView::itemText(int place) const
+{
+    const LevelGrid::Cell &one = cell(place);
+    const QString result = one.verdicts.isEmpty() ? tr("not run yet")
+                           : !one.isReached       ? tr("the kill point was not reached")
+                           : one.isSampled        ? tr("%1 (sampled)").arg(verdictList(one.verdicts))
+                                                  : verdictList(one.verdicts);
+    return QStringLiteral("%1; %2: %3")
+        .arg(rowTitle(m_grid.rows[place / m_grid.columns.size()]), m_grid.columns[place % m_grid.columns.size()].label(), result);
+}
+
+int LevelGridView::placeAt(const QPointF &point) const
+{
+    const Margins margins = marginsAt(width());
+    const int columns = int(m_grid.columns.size());
+    for (int place = 0; place < itemCount(); ++place) {
+        if (cellRect(margins, place / columns, place % columns).contains(point))
+            return place;
+    }
+    return -1;
+}
+
+bool LevelGridView::event(QEvent *event)
+{
+    if (event->type() != QEvent::ToolTip)
+        return QWidget::event(event);
+    const auto *help = static_cast<QHelpEvent *>(event);
+    const int place = placeAt(help->pos());
+    QToolTip::showText(help->globalPos(), place < 0 ? QString() : itemText(place), this);
+    return true;
+}
+
+void LevelGridView::mouseReleaseEvent(QMouseEvent *event)
+{
+    if (const int place = placeAt(event->position()); place >= 0 && event->button() == Qt::LeftButton) {
+        m_current = place;
+        Q_EMIT picked(Experiment(cell(place).experiment)); // A copy, because the receiver may replace the grid.
+    }
+}
+
+void LevelGridView::keyPressEvent(QKeyEvent *event)
+{
+    const int columns = int(m_grid.columns.size()), key = event->key();
+    const int step = key == Qt::Key_Left    ? -1
+                     : key == Qt::Key_Right ? 1
+                     : key == Qt::Key_Up    ? -columns
+                     : key == Qt::Key_Down  ? columns
+                                            : 0;
+    if (currentItem() >= 0 && (key == Qt::Key_Return || key == Qt::Key_Enter || key == Qt::Key_Space))
+        return Q_EMIT picked(Experiment(cell(m_current).experiment));
+    if (step == 0)
+        return QWidget::keyPressEvent(event);
+    if (m_current + step >= 0 && m_current + step < itemCount())
+        m_current += step;
+    announceCurrentItem();
+    update();
+}
+
+void LevelGridView::paintEvent(QPaintEvent *)
+{
+    if (itemCount() == 0)
+        return;
+    const Colors &colors = colorsOf(palette());
+    const Margins margins = marginsAt(width());
+    const QFont small = scaledFont(font(), kGridSmallText);
+    const int columns = int(m_grid.columns.size());
+    QPainter painter(this);
+    painter.setRenderHint(QPainter::Antialiasing);
+    const auto write = [&painter](const QFont &font, const QColor &ink, const QRectF &rect, int flags, const QString &text) {
+        painter.setFont(font);
+        painter.setPen(ink);
+        painter.drawText(rect, flags | Qt::TextWordWrap | Qt::TextDontClip, text);
+    };
+    const qreal syncsWidth = margins.left - margins.failures;
+    write(small, colors.dim, {margins.failures, 0, syncsWidth, margins.top}, Qt::AlignCenter, tr("fsyncs per commit"));
+    write(small, colors.dim, {0, height() - margins.bottom, qreal(width()), margins.bottom}, Qt::AlignBottom, footnote());
+    for (int column = 0; column < columns; ++column) {
+        const QRectF first = cellRect(margins, 0, column);
+        const QString label = m_grid.columns[column].label();
+        write(fontForWords(small, label, first.width() - 4), colors.text, {first.left() + 2, 0, first.width() - 4, margins.top},
+              Qt::AlignCenter, label);
+    }
+    for (int row = 0; row < m_grid.rows.size(); ++row) {
+        const LevelGrid::Row &line = m_grid.rows[row];
+        const QRectF first = cellRect(margins, row, 0);
+        write(font(), colors.text, {0, first.top(), margins.failures, first.height()}, Qt::AlignVCenter, rowTitle(line));
+        write(font(), colors.text, {margins.failures, first.top(), syncsWidth, first.height()}, Qt::AlignCenter,
+              line.level ? QString::number(line.syncsPerCommit) : QStringLiteral("–"));
+        for (int column = 0; column < columns; ++column)
+            paintCell(painter, line.cells[column], cellRect(margins, row, column).adjusted(2, 2, -2, -2));
+    }
+    if (hasFocus() && currentItem() >= 0) {
+        painter.setPen(QPen(palette().color(QPalette::Highlight), 2));
+        painter.setBrush(Qt::NoBrush);
+        painter.drawRoundedRect(cellRect(margins, m_current / columns, m_current % columns).adjusted(1, 1, -1, -1), 5, 5);
+    }
+}
+
+void LevelGridView::paintCell(QPainter &painter, const LevelGrid::Cell &cell, const QRectF &rect) const
+{
+    const bool hasVerdict = !cell.verdicts.isEmpty() && cell.isReached;
+    const Verdict worst = hasVerdict ? cell.verdicts.constFirst() : Verdict::Nothing;
+    const auto [ink, paper] = verdictColors(worst, colorsOf(palette()));
+    painter.setPen(QPen(isBad(worst) ? ink : colorsOf(palette()).line, 1));
+    painter.setBrush(paper);
+    painter.drawRoundedRect(rect, 4, 4);
+    QFont main = font();
+    main.setBold(isBad(worst));
+    const QString star = cell.isSampled ? QStringLiteral("*") : QString();
+    const auto fits = [&rect](const QFont &font, const QString &text) {
+        return QFontMetricsF(font).horizontalAdvance(text) <= rect.width() - 2;
+    };
+    QString text = cell.verdicts.isEmpty() ? QStringLiteral("…") : QStringLiteral("–");
+    if (hasVerdict) {
+        text = verdictSign(worst) + u' ' + verdictWord(worst) + star;
+        if (!fits(main, text))
+            text = verdictWord(worst) + star;
+        main = fittingFont(main, text, rect.width() - 2);
+        if (!fits(main, text))
+            text = verdictSign(worst) + star;
+    }
+    const QFont small = scaledFont(font(), 0.8);
+    QString others = tr("or %1").arg(verdictList(cell.verdicts.mid(1)));
+    if (!fits(small, others))
+        others = tr("+%1 more").arg(cell.verdicts.size() - 1);
+    const bool showsOthers = cell.verdicts.size() > 1 && rect.height() >= fontMetrics().height() * 1.8 && fits(small, others);
+    painter.setPen(ink);
+    painter.setFont(main);
+    painter.drawText(rect.translated(0, showsOthers ? -fontMetrics().height() * 0.4 : 0), Qt::AlignCenter, text);
+    painter.setFont(small);
+    if (showsOthers)
+        painter.drawText(rect.translated(0, fontMetrics().height() * 0.47), Qt::AlignCenter, others);
+}
+
+} // namespace retrylab
