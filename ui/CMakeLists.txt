@@ -1,7 +1,7 @@
 # The window's panels are a library, so that tests can drive them.
 add_library(retrylab-ui STATIC)
 retrylab_sources(retrylab-ui window killpage breakpage powercutpage retentionpage lessonspage figure rail designcode timeline
-    tables explanation search run widgets)
+    tables explanation durability search run widgets)
 retrylab_moc(retrylab-ui)
 target_include_directories(retrylab-ui PUBLIC ${CMAKE_CURRENT_SOURCE_DIR})
 target_link_libraries(retrylab-ui PUBLIC retrylab-core retrylab-code retrylab-lessons retrylab-program

@@ -3,6 +3,7 @@
 #include "cli/options.h"
 #include "cli/output.h"
 #include "figure/figurecommand.h"
+#include "figure/lecturecommand.h"
 #include "files/settingsfile.h"
 #include "window/firstpaint.h"
 #include "i18n/contexts.h"
@@ -88,7 +89,8 @@ int windowCommand(const Invocation &call, const Options &options)
         QTextStream(stdout) << "retrylab " RETRYLAB_VERSION "\n";
         return ExitOk;
     }
-    const bool hasExperiment = call.has(u"design") || call.has(u"kill");
+    const bool hasExperiment = call.has(u"design") || call.has(u"kill") || call.has(u"power-cut") || call.has(u"journal") ||
+                               call.has(u"synchronous");
     const auto experiment = withKillOption(options.base, call);
     if (!experiment)
         return usageError(experiment.error().text());
@@ -124,6 +126,7 @@ int windowCommand(const Invocation &call, const Options &options)
             scratch = std::make_unique<ScratchFolder>();
             file = scratch->filePath(QStringLiteral("lab.sqlite"));
         }
+        window.appearance().setAnimated(false);
         takePicture(window, picture, size);
     }
     const bool resumes = file.isEmpty() && !hasExperiment && !call.has(u"first-paint");
@@ -162,7 +165,8 @@ int runWindow(int argc, char *argv[])
 #endif
     ScratchFolder::goWithSignals();
     hideHarmlessWarnings();
-    const bool isFigure = argc > 1 && qstrcmp(argv[1], "figure") == 0;
+    const bool isLecture = argc > 1 && qstrcmp(argv[1], "lecture") == 0;
+    const bool isFigure = isLecture || (argc > 1 && qstrcmp(argv[1], "figure") == 0);
     if (isFigure) {
         // The same everywhere, and nothing flashes up. On Windows it would find no fonts.
         if (QOperatingSystemVersion::currentType() != QOperatingSystemVersion::Windows)
@@ -184,7 +188,7 @@ int runWindow(int argc, char *argv[])
         applyScheme(Scheme::Light);
     else if (arguments.value(0) != u"window") // Started directly, not by retrylab.
         arguments.prepend(QStringLiteral("window"));
-    return flushOutput(execute(Invocation(arguments), isFigure ? figureCommand : windowCommand));
+    return flushOutput(execute(Invocation(arguments), isLecture ? lectureCommand : isFigure ? figureCommand : windowCommand));
 }
 
 } // namespace

@@ -89,7 +89,7 @@ void StoryPanel::retranslate()
     m_scroll->setWhatsThis(tr("The shortest recorded run with this outcome, with one column per worker."));
     m_replay->setText(tr("Replay step by step"));
     m_replay->setToolTip(
-        tr("Open this run in “Kill a process”, paused. Step advances one scheduling choice; Resume plays the rest."));
+        tr("Open this run in “Crash and retry”, paused. Step advances one scheduling choice; Resume plays the rest."));
     m_replay->setIcon(glyphIcon(Glyph::Step, palette()));
     m_legend->setText(tr("Time runs downwards. Box: transaction. Padlock and thick border: write lock held. Hatching: waiting."));
     m_schedule->setToolTip(scheduleSigns());

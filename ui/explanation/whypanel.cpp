@@ -67,6 +67,7 @@ void WhyPanel::update()
 {
     const Colors &c = colorsOf(palette());
     m_title->setText(m_why.title);
+    m_text->setMinimumHeight(3 * fontMetrics().height()); // Less than the default, for small screens.
     const QString text = m_why.paragraphs.join(QStringLiteral("\n\n"));
     m_text->setWhatsThis(tr("Explains whether the retry was safe and why, based on the run up to this point."));
     write(text);

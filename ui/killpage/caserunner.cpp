@@ -62,6 +62,8 @@ void CaseRunner::setBase(const Experiment &experiment)
         e.killGap.reset();
         e.killOp.reset();
         e.relayKillGap.reset();
+        e.cutOutcome = 0;
+        e.script = {};
         e.clients = 1;
         e.sharedRequest = false;
         e.requestsEach = 1;
@@ -154,14 +156,15 @@ void CaseRunner::noteLive(const Timeline &live)
     const Experiment &ran = now.experiment();
     if (!kill || !kill->counts || kill->tryNo != 1 || kill->step < 0 || kill->op >= 0 || ran.clients != 1
         || ran.requestsEach != 1 || ran.firstTryDelayMs != 0 || !ran.emptyFirst
-        || ran.design != m_base.design || ran.retryDesign != m_base.retryDesign || ran.file != m_base.file)
+        || ran.design != m_base.design || ran.retryDesign != m_base.retryDesign || ran.file != m_base.file
+        || ran.cutsPower != m_base.cutsPower || ran.cutOutcome != 0 || ran.cutsPower != kill->powerCut)
         return;
     const auto isOtherIntervention = [&ran](const Event &one) {
         const bool isEditedRetry = one.kind == EventKind::RequestSent && *one.request != ran.policy.asTry(ran.request, 0, one.tryNo);
         return one.kind == EventKind::RecordsDeleted || one.kind == EventKind::Refunded || one.kind == EventKind::ClockMoved ||
                (one.kind == EventKind::CallAnswered && one.worker < 0) || isEditedRetry;
     };
-    if (ran.messages || std::ranges::any_of(live.events(), isOtherIntervention))
+    if (ran.messages || ran.script != Script() || std::ranges::any_of(live.events(), isOtherIntervention))
         return; // What comes of that is no outcome of the kill point.
     const Outcome outcome = outcomeOf(now);
     const int row = kill->relay ? ran.design.killPointCount() + kill->step : kill->step; // As in killPointCases().

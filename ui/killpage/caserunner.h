@@ -27,6 +27,7 @@ public:
     QHash<int, Outcome> outcomes() const;
     /// Killed in every gap beside the base's own design; none: it is alone.
     void setOther(const std::optional<Design> &other);
+    const std::optional<Design> &other() const { return m_other; }
     /// Of the base's design, and of the one to compare with; without those that are still to be predicted.
     QList<KillPointResults> fates() const;
     /// The runs behind them, row by row.

@@ -1,5 +1,7 @@
 #include "killpage/choicebar.h"
 
+#include "killpage/scenariomenu.h"
+#include "lecture/scenario.h"
 #include "widgets/designlist.h"
 #include "widgets/elidedbutton.h"
 #include "widgets/plaincombo.h"
@@ -11,23 +13,77 @@
 #include <QSpinBox>
 #include <QToolButton>
 
-#include <algorithm>
-
 namespace retrylab {
 
-namespace {
-
-/// These three show the main idea: no record, a late record, and an atomic commit.
-constexpr std::array<QStringView, 3> kLarge{u"effect-only", u"effect-first", u"one-commit"};
-
-} // namespace
-
 ChoiceBar::ChoiceBar(QWidget *parent)
-    : QWidget(parent), m_designTitle(new QLabel), m_clientsTitle(new QLabel), m_synchronousTitle(new QLabel),
-      m_borrowed(new QLabel), m_others(new ElidedButton), m_more(new QToolButton), m_giveBack(new QToolButton),
-      m_menu(new QMenu(this)), m_clients(new QSpinBox), m_synchronous(new PlainCombo)
+    : QWidget(parent), m_designTitle(new QLabel), m_clientsTitle(new QLabel),
+      m_synchronousTitle(new QLabel(QStringLiteral("synchronous"))), m_journalTitle(new QLabel(QStringLiteral("journal"))),
+      m_borrowed(new QLabel), m_scenarioButton(new ElidedButton),
+      m_design(new ElidedButton), m_failures{new ElidedButton, new ElidedButton}, m_more(new QToolButton),
+      m_giveBack(new QToolButton), m_menu(new QMenu(this)), m_scenarioMenu(new ScenarioMenu(this)), m_clients(new QSpinBox),
+      m_synchronous(new PlainCombo), m_journal(new PlainCombo)
 {
+    m_scenarioButton->setObjectName(QStringLiteral("scenarios"));
+    m_scenarioButton->setMenu(m_scenarioMenu);
+    m_scenarioButton->setPopupMode(QToolButton::InstantPopup);
+    QFont bold = m_scenarioButton->font();
+    bold.setBold(true);
+    m_scenarioButton->setFont(bold);
+    connect(m_scenarioMenu, &ScenarioMenu::picked, this, &ChoiceBar::scenarioPicked);
+    connect(m_scenarioMenu, &ScenarioMenu::chapterWanted, this, &ChoiceBar::chapterWanted);
+    connect(m_scenarioMenu, &ScenarioMenu::ownSettingsWanted, this, &ChoiceBar::ownSettingsWanted);
+    m_design->setObjectName(QStringLiteral("designs"));
+    m_design->setMenu(m_menu);
+    m_design->setPopupMode(QToolButton::InstantPopup);
+    m_design->setUnelidedWidth(6);
+    auto *failures = new QHBoxLayout;
+    failures->setSpacing(1);
+    for (const bool cutsPower : {false, true}) {
+        ElidedButton *button = m_failures[std::size_t(cutsPower)];
+        button->setObjectName(cutsPower ? QStringLiteral("cutPower") : QStringLiteral("killProcess"));
+        button->setCheckable(true);
+        button->setUnelidedWidth(5);
+        failures->addWidget(button);
+        connect(button, &QToolButton::clicked, this, [this, cutsPower] {
+            showChoices(); // Clicking the selected button must not uncheck it.
+            if (cutsPower != m_experiment.cutsPower)
+                Q_EMIT edited([cutsPower](Experiment &experiment) { experiment.cutsPower = cutsPower; });
+        });
+    }
+    m_clients->setObjectName(QStringLiteral("clientsInSight"));
+    m_clients->setRange(limits::clients.low, limits::clients.high);
+    m_clients->setKeyboardTracking(false);
+    m_synchronous->setObjectName(QStringLiteral("synchronousInSight"));
+    for (const Synchronous level : allSynchronous())
+        m_synchronous->addItem(synchronousWord(level), int(level));
+    m_journal->setObjectName(QStringLiteral("journalInSight"));
+    for (const Journal journal : allJournals())
+        m_journal->addItem(journalWord(journal), int(journal));
+    m_synchronous->showWhole();
+    m_journal->showWhole();
+    m_more->setObjectName(QStringLiteral("moreSettings"));
+    m_more->setCheckable(true);
+    m_giveBack->setObjectName(QStringLiteral("ownSettings"));
+    for (QToolButton *button :
+         std::initializer_list<QToolButton *>{m_scenarioButton, m_design, m_failures[0], m_failures[1], m_more, m_giveBack})
+        button->setFocusPolicy(Qt::TabFocus); // After a click, Space must still reach the presentation.
+
     auto *row = new QHBoxLayout;
+    row->addWidget(m_scenarioButton);
+    m_designTitle->setIndent(6);
+    row->addWidget(m_designTitle);
+    row->addWidget(m_design);
+    row->addStretch();
+    row->addLayout(failures);
+    const std::pair<QLabel *, QWidget *> fields[]{
+        {m_synchronousTitle, m_synchronous}, {m_journalTitle, m_journal}, {m_clientsTitle, m_clients}};
+    for (const auto &[title, field] : fields) {
+        title->setBuddy(field);
+        title->setIndent(6);
+        row->addWidget(title);
+        row->addWidget(field);
+    }
+    row->addWidget(m_more);
     auto *borrowed = new QHBoxLayout;
     borrowed->addWidget(m_borrowed);
     borrowed->addWidget(m_giveBack);
@@ -37,47 +93,16 @@ ChoiceBar::ChoiceBar(QWidget *parent)
     rows->setSpacing(3);
     rows->addLayout(row);
     rows->addLayout(borrowed);
-    row->addWidget(m_designTitle);
-    for (int i = 0; i < int(m_large.size()); ++i) {
-        auto *button = new ElidedButton;
-        button->setObjectName(QStringLiteral("design-%1").arg(kLarge[std::size_t(i)]));
-        button->setCheckable(true);
-        button->setFocusPolicy(Qt::TabFocus);
-        connect(button, &QToolButton::clicked, this, [this, i] {
-            showDesign(); // Clicking the selected button must not uncheck it.
-            Q_EMIT designPicked(*findDesign(kLarge[std::size_t(i)]));
-        });
-        row->addWidget(button);
-        m_large[std::size_t(i)] = button;
-    }
-    m_others->setObjectName(QStringLiteral("otherDesigns"));
-    m_others->setMenu(m_menu);
-    m_others->setPopupMode(QToolButton::InstantPopup);
-    m_others->setCheckable(true);
-    row->addWidget(m_others);
-    row->addStretch();
-    m_clients->setObjectName(QStringLiteral("clientsInSight"));
-    m_clients->setRange(limits::clients.low, limits::clients.high);
-    m_clients->setKeyboardTracking(false);
-    m_clientsTitle->setBuddy(m_clients);
-    m_synchronous->setObjectName(QStringLiteral("synchronousInSight"));
-    m_synchronousTitle->setBuddy(m_synchronous);
-    for (const Synchronous level : {Synchronous::Off, Synchronous::Normal, Synchronous::Full, Synchronous::Extra})
-        m_synchronous->addItem(synchronousWord(level), int(level));
-    m_synchronous->showWhole();
-    m_more->setObjectName(QStringLiteral("moreSettings"));
-    m_more->setCheckable(true);
-    m_giveBack->setObjectName(QStringLiteral("ownSettings"));
-    for (QToolButton *button : std::initializer_list<QToolButton *>{m_others, m_more, m_giveBack})
-        button->setFocusPolicy(Qt::TabFocus); // After a click, Space must still reach the presentation.
-    for (QWidget *part : std::initializer_list<QWidget *>{m_clientsTitle, m_clients, m_synchronousTitle, m_synchronous, m_more})
-        row->addWidget(part);
+
     connect(m_clients, &QSpinBox::valueChanged, this, [this](int clients) {
-        if (!m_filling)
-            Q_EMIT clientsPicked(clients);
+        if (clients != m_experiment.clients)
+            Q_EMIT edited([clients](Experiment &experiment) { experiment.clients = clients; });
     });
-    connect(m_synchronous, &QComboBox::activated, this,
-            [this] { Q_EMIT synchronousPicked(Synchronous(m_synchronous->currentData().toInt())); });
+    connect(m_synchronous, &QComboBox::activated, this, [this] {
+        Q_EMIT edited([this](Experiment &e) { e.file.synchronous = Synchronous(m_synchronous->currentData().toInt()); });
+    });
+    connect(m_journal, &QComboBox::activated, this,
+            [this] { Q_EMIT edited([this](Experiment &e) { e.file.journal = Journal(m_journal->currentData().toInt()); }); });
     connect(m_more, &QToolButton::clicked, this, &ChoiceBar::moreToggled);
     connect(m_giveBack, &QToolButton::clicked, this, [this] {
         Q_EMIT ownSettingsWanted();
@@ -89,12 +114,23 @@ ChoiceBar::ChoiceBar(QWidget *parent)
 
 void ChoiceBar::setExperiment(const Experiment &experiment)
 {
-    m_filling = true;
     m_experiment = experiment;
+    const QSignalBlocker blocker(m_clients);
     m_clients->setValue(experiment.clients);
     m_synchronous->setCurrentIndex(m_synchronous->findData(int(experiment.file.synchronous)));
-    m_filling = false;
-    showDesign();
+    m_journal->setCurrentIndex(m_journal->findData(int(experiment.file.journal)));
+    showChoices();
+    setMoreShown(isMoreShown());
+}
+
+void ChoiceBar::setScenario(const Scenario *scenario, bool isModified)
+{
+    if (scenario == m_scenario && isModified == m_isModified)
+        return;
+    m_scenario = scenario;
+    m_isModified = isModified;
+    m_scenarioMenu->setCurrent(scenario);
+    showOrigin();
 }
 
 void ChoiceBar::setOwnDesigns(const QList<Design> &own)
@@ -117,8 +153,11 @@ void ChoiceBar::setLeadsToAdvice(bool leads)
 
 void ChoiceBar::setMoreShown(bool shown)
 {
-    for (QWidget *part : std::initializer_list<QWidget *>{m_clientsTitle, m_clients, m_synchronousTitle, m_synchronous})
-        part->setVisible(!shown && !m_presenting); // The drawer has the same fields.
+    // The drawer has the same fields.
+    for (QWidget *part : std::initializer_list<QWidget *>{m_synchronousTitle, m_synchronous, m_clientsTitle, m_clients})
+        part->setVisible(!shown || m_presenting);
+    for (QWidget *part : std::initializer_list<QWidget *>{m_journalTitle, m_journal}) // A kill gives the same result in any mode.
+        part->setVisible(!shown && !m_presenting && m_experiment.cutsPower);
     m_more->setChecked(shown);
     m_more->setArrowType(shown ? Qt::LeftArrow : Qt::RightArrow);
 }
@@ -131,72 +170,77 @@ bool ChoiceBar::isMoreShown() const
 void ChoiceBar::setPresenting(bool presenting)
 {
     m_presenting = presenting;
+    m_scenarioButton->setVisible(!presenting);
+    m_design->setUnelidedWidth(presenting ? 4 : 6);
     m_designTitle->setVisible(!presenting);
     m_more->setVisible(!presenting);
     retranslate(); // A presentation does not show where the settings came from.
 }
 
-void ChoiceBar::showDesign()
+void ChoiceBar::showChoices()
 {
-    QPalette marked = palette(); // Visible from the back of a room.
-    marked.setColor(QPalette::Button, marked.color(QPalette::Highlight));
-    marked.setColor(QPalette::ButtonText, marked.color(QPalette::HighlightedText));
-    const auto mark = [&marked](ElidedButton *button, bool isChosen) {
-        button->setUnelidedWidth(isChosen ? 20 : 5); // In a narrow window, the other buttons shrink first.
-        button->setChecked(isChosen);
-        button->setPalette(isChosen ? marked : QPalette());
-    };
-    bool isLarge = false;
-    for (int i = 0; i < int(m_large.size()); ++i) {
-        const bool isChosen = m_experiment.design.id == kLarge[std::size_t(i)];
-        mark(m_large[std::size_t(i)], isChosen);
-        isLarge = isLarge || isChosen;
-    }
-    mark(m_others, !isLarge);
-    m_others->setText(isLarge ? tr("%1 more").arg(builtInDesigns().size() + m_own.size() - qsizetype(kLarge.size()))
-                              : m_experiment.design.title());
-    m_others->setToolTip(isLarge ? tr("All designs, by category")
-                                 : m_experiment.design.title() + u'\n' + tr("All designs, by category"));
+    m_design->setText(m_experiment.design.title());
+    m_design->setToolTip(m_experiment.design.title() + u'\n' + tr("All designs, by category"));
+    m_design->setAccessibleName(tr("Design") + QStringLiteral(": ") + m_experiment.design.title());
+    m_failures[0]->setChecked(!m_experiment.cutsPower);
+    m_failures[1]->setChecked(m_experiment.cutsPower);
 }
 
 void ChoiceBar::fillMenu()
 {
     m_menu->clear();
+    // These lead up to the atomic commit, which is the next entry.
+    for (const QStringView id : {u"effect-only", u"effect-first"}) {
+        const Design *design = findDesign(id);
+        QAction *action = m_menu->addAction(design->title(), this, [this, design] { Q_EMIT designPicked(*design); });
+        action->setToolTip(design->summary());
+    }
+    m_menu->addSeparator();
     addDesigns(*m_menu, m_own, [this](const Design &design) { Q_EMIT designPicked(design); });
     m_menu->addSeparator();
     m_menu->addAction(tr("Which design should I use?"), this, &ChoiceBar::adviceWanted);
-    showDesign();
+    showChoices();
 }
 
 void ChoiceBar::retranslate()
 {
     m_designTitle->setText(tr("Design"));
-    for (int i = 0; i < int(m_large.size()); ++i) {
-        const Design &design = *findDesign(kLarge[std::size_t(i)]);
-        m_large[std::size_t(i)]->setText(design.title());
-        m_large[std::size_t(i)]->setToolTip(design.summary());
-    }
+    m_failures[0]->setText(tr("Kill the process"));
+    m_failures[0]->setToolTip(tr("At the kill point, kill the worker. The machine keeps running."));
+    m_failures[1]->setText(tr("Cut the power"));
+    m_failures[1]->setToolTip(tr("At the kill point, simulate a power cut: every worker dies, and unsynced writes may be lost. "
+                                 "The run uses a temporary copy of the lab file."));
     m_clientsTitle->setText(tr("Clients"));
     m_clients->setToolTip(tr("Number of clients sending requests"));
     m_clients->setAccessibleName(m_clientsTitle->text());
-    m_synchronousTitle->setText(QStringLiteral("synchronous"));
     m_synchronous->setToolTip(tr("PRAGMA synchronous: controls when SQLite calls fsync"));
     m_synchronous->setAccessibleName(m_synchronousTitle->text());
+    m_journal->setToolTip(tr("PRAGMA journal_mode: how SQLite makes a commit atomic"));
+    m_journal->setAccessibleName(m_journalTitle->text());
     m_more->setText(tr("More"));
     m_more->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
     m_more->setToolTip(tr("Other settings: request, attempts, backoff, journal and services"));
     setMoreShown(m_more->isChecked());
+    showOrigin();
+    fillMenu();
+}
+
+/// An unchanged scenario needs no note, because its button names it.
+void ChoiceBar::showOrigin()
+{
+    const bool namesScenario = m_scenario && !m_isModified;
+    m_scenarioButton->setText(namesScenario ? m_scenario->title() : tr("Scenarios"));
+    m_scenarioButton->setToolTip(tr("Choose a question. It sets up the whole experiment and runs it."));
     for (QWidget *part : std::initializer_list<QWidget *>{m_borrowed, m_giveBack})
-        part->setVisible(!m_place.isEmpty() && !m_presenting);
+        part->setVisible(!m_place.isEmpty() && !m_presenting && !namesScenario);
     m_borrowed->setText(tr("Using temporary settings from “%1”.").arg(m_place));
     m_giveBack->setText(m_leadsToAdvice ? tr("Back to the questions") : tr("Restore my settings"));
     m_giveBack->setToolTip(tr("Restore all your previous settings"));
-    fillMenu();
 }
 
 void ChoiceBar::changeEvent(QEvent *event)
 {
-    if (event->type() == QEvent::LanguageChange || event->type() == QEvent::PaletteChange)
+    if (event->type() == QEvent::LanguageChange)
         retranslate();
     QWidget::changeEvent(event);
 }

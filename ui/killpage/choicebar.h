@@ -15,8 +15,11 @@ namespace retrylab {
 
 class ElidedButton;
 class PlainCombo;
+class Scenario;
+class ScenarioMenu;
 
-/// The settings that are always visible: the design, the number of clients and the synchronous level. A button shows the rest.
+/// The settings that are always visible: the scenario, the design, the kind of failure, SQLite's settings and the number of
+/// clients. A button shows the rest.
 class ChoiceBar : public QWidget
 {
     Q_OBJECT
@@ -26,6 +29,8 @@ public:
     /// Emits no signals.
     void setExperiment(const Experiment &experiment);
     void setOwnDesigns(const QList<Design> &own);
+    /// The scenario on which the settings are based, or null.
+    void setScenario(const Scenario *scenario, bool isModified);
     /// Names the origin of borrowed settings. Empty if they are the user's own.
     void setBorrowedFrom(const QString &place);
     /// Set if the settings came from a test in the design guide. The return button then reopens the guide.
@@ -33,14 +38,16 @@ public:
     bool leadsToAdvice() const { return m_leadsToAdvice; }
     void setMoreShown(bool shown);
     bool isMoreShown() const;
-    /// A presentation shows only the designs.
+    /// A presentation shows only the design, the failure, the synchronous level and the clients.
     void setPresenting(bool presenting);
 
 Q_SIGNALS:
+    void scenarioPicked(const retrylab::Scenario &scenario);
+    void chapterWanted();
     void designPicked(const retrylab::Design &design);
     void adviceWanted();
-    void clientsPicked(int clients);
-    void synchronousPicked(retrylab::Synchronous synchronous);
+    /// The user has changed another setting.
+    void edited(const std::function<void(retrylab::Experiment &)> &change);
     void moreToggled(bool shown);
     void ownSettingsWanted();
 
@@ -50,21 +57,24 @@ protected:
 private:
     void retranslate();
     void fillMenu();
-    void showDesign();
+    void showChoices();
+    void showOrigin();
 
-    QLabel *m_designTitle, *m_clientsTitle, *m_synchronousTitle, *m_borrowed;
-    std::array<ElidedButton *, 3> m_large;
-    ElidedButton *m_others;
+    QLabel *m_designTitle, *m_clientsTitle, *m_synchronousTitle, *m_journalTitle, *m_borrowed;
+    ElidedButton *m_scenarioButton, *m_design;
+    std::array<ElidedButton *, 2> m_failures; ///< Kill, power cut.
     QToolButton *m_more, *m_giveBack;
     QMenu *m_menu;
+    ScenarioMenu *m_scenarioMenu;
     QSpinBox *m_clients;
-    PlainCombo *m_synchronous;
+    PlainCombo *m_synchronous, *m_journal;
     Experiment m_experiment;
     QList<Design> m_own;
     QString m_place;
+    const Scenario *m_scenario = nullptr;
+    bool m_isModified = false; ///< The settings differ from those of m_scenario.
     bool m_leadsToAdvice = false;
     bool m_presenting = false;
-    bool m_filling = false;
 };
 
 } // namespace retrylab

@@ -25,6 +25,7 @@ void ExperimentModel::edit(const std::function<void(Experiment &)> &change)
 {
     Experiment next = m_current;
     change(next);
+    next.cutOutcome = 0;
     // A schedule names particular workers and steps, so it is only valid while these stay the same.
     const auto shape = [](const Experiment &e) {
         return std::tie(e.design, e.retryDesign, e.clients, e.workers, e.sharedRequest, e.killGap, e.killOp);

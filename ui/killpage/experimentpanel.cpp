@@ -78,7 +78,7 @@ ExperimentPanel::ExperimentPanel(QWidget *parent) : FieldForm(parent)
         m_service->addItem(QString(), fate);
     for (int how = 0; how <= int(RetryAs::OtherOrder); ++how)
         m_retryAs->addItem(QString(), how);
-    for (Journal journal : {Journal::Delete, Journal::Wal})
+    for (Journal journal : allJournals())
         m_journal->addItem(journalWord(journal), int(journal));
     m_experiment.design = builtInDesigns().constFirst();
     m_experiment.killGap = tellingGap(m_experiment.design);

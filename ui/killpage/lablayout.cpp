@@ -1,19 +1,25 @@
 #include "killpage/lablayout.h"
 
 #include "designcode/codepanel.h"
+#include "durability/cutoutcomelist.h"
+#include "durability/layersview.h"
+#include "durability/levelgridview.h"
+#include "explanation/headlinebar.h"
 #include "explanation/whypanel.h"
+#include "killpage/captionbar.h"
 #include "killpage/choicebar.h"
-#include "killpage/headlinebar.h"
 #include "killpage/raildeck.h"
 #include "killpage/settingsdrawer.h"
 #include "killpage/storagepanel.h"
 #include "killpage/timelinepanel.h"
 #include "rail/fileopstrip.h"
 #include "tables/matrixpanel.h"
+#include "widgets/card.h"
 
 #include <QBoxLayout>
 #include <QDataStream>
 #include <QIODevice>
+#include <QScrollArea>
 #include <QSplitter>
 #include <QToolButton>
 
@@ -22,19 +28,17 @@
 namespace retrylab {
 
 LabLayout::LabLayout(QWidget &page, const LabPanels &panels)
-    : m_page(page), m_panels(panels), m_outer(new QVBoxLayout(&page)), m_body(new QHBoxLayout),
-      m_columns(new QSplitter(Qt::Horizontal)), m_rows(new QSplitter(Qt::Vertical)), m_tableButton(new QToolButton),
-      m_codeButton(new QToolButton), m_detailsButton(new QToolButton)
+    : m_page(page), m_panels(panels), m_outer(makePageLayout(page)), m_body(new QHBoxLayout),
+      m_columns(new QSplitter(Qt::Horizontal)), m_rows(new QSplitter(Qt::Vertical)), m_tableSizer(*m_rows, *panels.storage),
+      m_tableButton(new QToolButton), m_codeButton(new QToolButton), m_detailsButton(new QToolButton)
 {
     m_columns->addWidget(panels.drawer);
     m_columns->addWidget(makeCentre());
     m_columns->addWidget(makeRight());
     m_columns->setChildrenCollapsible(false);
     m_columns->setStretchFactor(1, 1);
-    m_columns->setSizes({240, 850, 280});
+    m_columns->setSizes({240, 790, 340});
 
-    m_outer->setContentsMargins(6, 4, 6, 2);
-    m_outer->setSpacing(4);
     m_outer->addWidget(panels.headline);
     m_outer->addWidget(panels.choices);
     m_body->addWidget(m_columns, 1);
@@ -58,16 +62,23 @@ QWidget *LabLayout::makeCentre()
     auto *upper = new QWidget;
     auto *layout = new QVBoxLayout(upper);
     layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(3);
-    layout->addWidget(m_panels.rails);
-    layout->addWidget(m_panels.fileOps);
+    layout->setSpacing(kPageSpacing);
+    m_railCard = new Card({m_panels.rails, m_panels.fileOps});
+    auto *grid = new QScrollArea;
+    grid->setWidget(m_panels.grid);
+    grid->setWidgetResizable(true);
+    grid->setFrameShape(QFrame::NoFrame);
+    grid->setFocusPolicy(Qt::NoFocus);
+    m_gridArea = grid;
+    layout->addWidget(m_railCard);
     layout->addWidget(m_panels.timeline, 1);
+    layout->addWidget(grid, 1);
 
     m_rows->addWidget(upper);
     m_rows->addWidget(m_panels.storage);
     m_rows->setChildrenCollapsible(false);
     m_rows->setStretchFactor(0, 1);
-    m_rows->setSizes({470, 150});
+    m_rows->setSizes({440, 170});
     return m_rows;
 }
 
@@ -75,12 +86,13 @@ QWidget *LabLayout::makeRight()
 {
     auto *panels = new QSplitter(Qt::Vertical);
     m_panels.code->hide(); // Before the columns are sized, or it would take some of their width.
+    m_durability = new Card({m_panels.layers, m_panels.outcomes});
+    panels->addWidget(m_durability);
     panels->addWidget(m_panels.matrix);
     panels->addWidget(m_panels.code);
     panels->addWidget(m_panels.why);
     panels->setChildrenCollapsible(false);
-    panels->setStretchFactor(2, 1);
-    panels->setSizes({385, 385, 300});
+    panels->setSizes({420, 385, 385, 220});
     m_tableButton->setObjectName(QStringLiteral("outcomeTable"));
     m_codeButton->setObjectName(QStringLiteral("showCode"));
     m_detailsButton->setObjectName(QStringLiteral("details"));
@@ -110,6 +122,39 @@ void LabLayout::setPresenting(bool presenting)
 {
     m_isPresenting = presenting;
     updateVisibility();
+    updateTableSize();
+}
+
+void LabLayout::setLectureView(LectureView view)
+{
+    const LectureView before = std::exchange(m_lectureView, view);
+    if (view == before)
+        return;
+    const bool isLecture = view != LectureView::None;
+    if (before == LectureView::None) {
+        m_tableSizer.setEnlarged(false);
+        m_sizesWithoutLecture = {m_columns->sizes(), m_rows->sizes()};
+    }
+    m_panels.rails->setButtonsShown(!isLecture);
+    m_panels.timeline->setSliderShown(!isLecture);
+    updateVisibility();
+    const int width = m_columns->width(), height = m_rows->height();
+    m_columns->setSizes(isLecture ? QList{0, width * 62 / 100, width * 38 / 100} : m_sizesWithoutLecture.first);
+    m_rows->setSizes(isLecture ? QList{height * 58 / 100, height * 42 / 100} : m_sizesWithoutLecture.second);
+    updateTableSize();
+}
+
+void LabLayout::setManyRequests(bool many)
+{
+    if (std::exchange(m_hasManyRequests, many) != many)
+        updateTableSize();
+}
+
+void LabLayout::updateTableSize()
+{
+    const bool enlarges = m_hasManyRequests && !m_isPresenting && m_lectureView == LectureView::None;
+    m_panels.headline->setCompact(enlarges);
+    m_tableSizer.setEnlarged(enlarges);
 }
 
 void LabLayout::showOutcomeTable()
@@ -117,12 +162,19 @@ void LabLayout::showOutcomeTable()
     m_tableButton->setChecked(true);
 }
 
-void LabLayout::addRunList(QWidget *list, QWidget *caption)
+void LabLayout::addRunList(QWidget *list)
 {
     m_runList = list;
     list->setFixedWidth(m_page.fontMetrics().height() * 14);
     m_body->insertWidget(0, list);
+}
+
+void LabLayout::addCaption(CaptionBar *caption)
+{
+    m_caption = caption;
+    connect(caption, &CaptionBar::gridToggled, m_panels.rails, &RailDeck::setGridShown);
     m_outer->insertWidget(m_outer->indexOf(m_panels.headline) + 1, caption);
+    updateVisibility();
 }
 
 void LabLayout::setRunListOpen(bool open)
@@ -151,19 +203,29 @@ void LabLayout::updateVisibility()
     m_panels.code->setVisible(showsExtras && m_codeButton->isChecked());
     m_panels.fileOps->setVisible(showsExtras && m_detailsButton->isChecked());
     m_panels.storage->setFilesVisible(showsExtras && m_detailsButton->isChecked());
-    for (QToolButton *button : {m_tableButton, m_codeButton, m_detailsButton})
+    for (QToolButton *button : {m_tableButton, m_codeButton})
         button->setVisible(showsExtras);
-    m_panels.rails->setVisible(m_parts >= Parts::Rail);
-    m_columns->widget(2)->setVisible(m_parts == Parts::All);
+    m_detailsButton->setVisible(showsExtras && (m_panels.choices->isMoreShown() || m_detailsButton->isChecked()));
+    m_durability->setVisible(!showsExtras || !(m_tableButton->isChecked() || m_codeButton->isChecked()));
+    m_panels.why->setVisible(showsExtras); // A presentation has room only for the picture.
+    const bool isLecture = m_lectureView != LectureView::None, isQuestion = m_lectureView == LectureView::Question;
+    m_railCard->setVisible(m_parts >= Parts::Rail && (!isLecture || isQuestion));
+    const bool showsGrid = m_panels.rails->isGridShown();
+    m_gridArea->setVisible(showsGrid);
+    m_panels.timeline->setVisible(!showsGrid && !isQuestion);
+    const bool isPowerCut = m_lectureView == LectureView::PowerCut, isGridAlone = isLecture && showsGrid;
+    if (m_caption) // A lecture hides the buttons beside the step diagram.
+        m_caption->setGridButton(isPowerCut || isGridAlone, showsGrid);
+    m_columns->widget(2)->setVisible(m_parts == Parts::All && (!isLecture || isPowerCut) && !isGridAlone);
     // In a presentation, two rails and the timeline fill the screen. The timeline also shows the row counts.
-    m_panels.storage->setVisible(showsExtras || !m_panels.rails->hasOther());
+    m_panels.storage->setVisible((showsExtras || !m_panels.rails->hasOther()) && !isGridAlone);
 }
 
 QByteArray LabLayout::save() const
 {
     QByteArray bytes;
     QDataStream out(&bytes, QIODevice::WriteOnly);
-    out << m_columns->saveState() << m_rows->saveState() << m_panels.storage->saveState();
+    out << m_columns->saveState() << m_tableSizer.normalState() << m_panels.storage->saveState();
     out << m_panels.choices->isMoreShown() << m_tableButton->isChecked() << m_detailsButton->isChecked();
     out << m_page.fontMetrics().height();
     out << m_codeButton->isChecked() << codeLanguageId(m_panels.code->language());

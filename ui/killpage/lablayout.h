@@ -1,5 +1,7 @@
 #pragma once
 
+#include "killpage/tablesizer.h"
+
 #include <QList>
 #include <QObject>
 
@@ -10,10 +12,14 @@ class QVBoxLayout;
 
 namespace retrylab {
 
+class CaptionBar;
 class ChoiceBar;
 class CodePanel;
+class CutOutcomeList;
 class FileOpStrip;
 class HeadlineBar;
+class LayersView;
+class LevelGridView;
 class MatrixPanel;
 class RailDeck;
 class SettingsDrawer;
@@ -30,7 +36,10 @@ struct LabPanels
     RailDeck *rails;
     FileOpStrip *fileOps;
     TimelinePanel *timeline;
+    LevelGridView *grid;
     StoragePanel *storage;
+    LayersView *layers;
+    CutOutcomeList *outcomes;
     MatrixPanel *matrix;
     CodePanel *code;
     WhyPanel *why;
@@ -49,13 +58,25 @@ public:
 
     void setParts(Parts parts);
     void setPresenting(bool presenting);
+    /// A presented lecture has room for only one picture above the tables.
+    enum class LectureView {
+        None,
+        Question, ///< The step diagram.
+        Run,      ///< The timeline.
+        PowerCut, ///< The timeline, and the storage layers beside it.
+    };
+    void setLectureView(LectureView view);
+    /// A run with many requests gets larger tables, at the expense of the headline and the timeline.
+    void setManyRequests(bool many);
     void showOutcomeTable();
-    /// Places the list of saved runs at the left, and their caption below the headline.
-    void addRunList(QWidget *list, QWidget *caption);
+    /// Places the list of saved runs at the left.
+    void addRunList(QWidget *list);
+    /// Places a caption below the headline.
+    void addCaption(CaptionBar *caption);
     void setRunListOpen(bool open);
     /// Places a widget that replaces all the other panels for as long as it is not hidden.
     void addFullPageView(QWidget *view);
-    /// Call after showing or hiding the full-page view or the second rail.
+    /// Call after showing or hiding the full-page view, the second rail or the level grid.
     void updateVisibility();
 
     QByteArray save() const;
@@ -65,17 +86,24 @@ public:
 private:
     QWidget *makeCentre();
     QWidget *makeRight();
+    void updateTableSize();
 
     QWidget &m_page;
     LabPanels m_panels;
     QVBoxLayout *m_outer;
     QHBoxLayout *m_body; ///< Everything below the choice bar.
     QSplitter *m_columns, *m_rows;
+    TableSizer m_tableSizer;
     QToolButton *m_tableButton, *m_codeButton, *m_detailsButton;
+    CaptionBar *m_caption = nullptr;
+    QWidget *m_railCard = nullptr, *m_gridArea = nullptr, *m_durability = nullptr;
     QWidget *m_runList = nullptr, *m_fullPageView = nullptr;
     QList<int> m_widthsWithoutCode; ///< Restored when the code panel closes, because opening it widens its column.
+    std::pair<QList<int>, QList<int>> m_sizesWithoutLecture; ///< Of the columns and the rows.
     Parts m_parts = Parts::All;
     bool m_isPresenting = false;
+    bool m_hasManyRequests = false;
+    LectureView m_lectureView = LectureView::None;
     bool m_isRunListOpen = false;
 };
 

@@ -3,19 +3,21 @@
 #include "explanation/whypanel.h"
 #include "killpage/caserunner.h"
 #include "killpage/experimentmodel.h"
-#include "killpage/headlinebar.h"
+#include "explanation/headlinebar.h"
 #include "killpage/playbackmodel.h"
 #include "killpage/predictioncontroller.h"
+#include "killpage/settingstracker.h"
 
 #include <algorithm>
-#include <tuple>
+#include <utility>
 
 namespace retrylab {
 
-LabNarrator::LabNarrator(const LabSession &session, const ExperimentModel &experiment, PlaybackModel &playback,
-                         const PredictionController &predictions, CaseRunner &cases, HeadlineBar &headline, WhyPanel &why)
-    : m_session(session), m_experiment(experiment), m_playback(playback), m_predictions(predictions), m_cases(cases),
-      m_headline(headline), m_why(why)
+LabNarrator::LabNarrator(const LabSession &session, const ExperimentModel &experiment, const SettingsTracker &tracker,
+                         PlaybackModel &playback, const PredictionController &predictions, CaseRunner &cases,
+                         HeadlineBar &headline, WhyPanel &why)
+    : m_session(session), m_experiment(experiment), m_tracker(tracker), m_playback(playback), m_predictions(predictions),
+      m_cases(cases), m_headline(headline), m_why(why)
 {
 }
 
@@ -25,6 +27,8 @@ void LabNarrator::subscribe()
         showExplanation(moment);
         showHeadline(moment);
     });
+    connect(&m_playback, &PlaybackModel::timelineReplaced, this, [this] { m_client = -1; });
+    connect(&m_session, &LabSession::timelineReset, this, [this] { m_client = -1; });
     connect(&m_session, &LabSession::casesEnded, this, [this] { showExplanation(m_playback.moment()); });
     connect(&m_cases, &CaseRunner::watchingChanged, this, [this](bool watching) {
         if (!watching)
@@ -50,14 +54,15 @@ Headline LabNarrator::headlineFor(const Moment &moment) const
     const Kind kind = headline.kind;
     if (kind == Kind::Verdict && m_predictions.awaitsTablePrediction(moment))
         return {Kind::Ask, tr("What will happen?"), tr("Click the “?” next to this kill point to make a prediction.")};
-    if (haveSettingsChanged(moment))
+    if (m_playback.isAtEnd() && moment.hasEnded() && !moment.clients().isEmpty() && m_tracker.differFromShownRun())
         return {Kind::Ask, tr("The settings have changed. Run again."), tr("Last run: %1").arg(headline.text)};
 
     const bool awaitsUser = kind == Kind::Ask || kind == Kind::MessageLost || kind == Kind::Doubled || kind == Kind::HeldBack;
     if (!m_playback.isAtEnd())
         headline.detail = tr("Viewing an earlier point in the run.");
     else if (awaitsUser && m_playback.isLive() && m_session.state() == LabSession::State::Paused)
-        headline.detail = tr("Paused. Click Step to advance one step, or Resume to continue.");
+        headline.detail = m_playback.isPresenting() ? tr("Press Page Down to continue.")
+                                                    : tr("Paused. Click Step to advance one step, or Resume to continue.");
     else if (kind == Kind::Ask && m_playback.source() == PlaybackModel::Source::Saved)
         headline.detail = m_playback.isPresenting() ? tr("Press Page Down to continue.") : QString();
     else if (const Prediction *prediction = kind == Kind::Verdict ? m_predictions.predictionFor(moment) : nullptr)
@@ -74,7 +79,8 @@ void LabNarrator::showHeadline(const Moment &moment)
     const Prediction *prediction = isFinal ? m_predictions.predictionFor(moment) : nullptr;
     m_headline.showHeadline(headline, prediction ? prediction->votes(moment) : QString());
     const bool isSummary = m_playback.showsSummary();
-    m_headline.setHasCrash(m_playback.timeline().latest().hasEnded() && m_playback.crashPosition() > 0 && !isSummary);
+    m_headline.setHasCrash(m_playback.timeline().latest().hasEnded() && m_playback.crashPosition() > 0 && !isSummary,
+                           m_playback.timeline().experiment().cutsPower);
     m_headline.setOffersRace(isSummary && m_cases.fates().constFirst().fatal().isEmpty());
 }
 
@@ -88,8 +94,17 @@ void LabNarrator::showExplanation(const Moment &moment)
                  tr("Click the “?” next to this kill point and make a prediction to see the explanation."));
     else if (moment.clients().isEmpty() && m_cases.outcomes().size() == m_cases.cases().size())
         showHint(tr("All cases have been run"), tr("Click a marker between two steps to see that run and its explanation."));
+    else if (const auto &clients = moment.clients();
+             moment.hasEnded() && clients.size() > 1 && m_client >= 0 && m_client < clients.size())
+        m_why.show(explain(moment, m_client), judge(moment.evidence(clients[m_client].request)));
     else
         m_why.show(explain(moment), hasVerdict ? std::optional(moment.verdict()) : std::nullopt);
+}
+
+void LabNarrator::selectClient(int client)
+{
+    if (std::exchange(m_client, client) != client)
+        showExplanation(m_playback.moment());
 }
 
 /// Once every kill point has been run, shows the first one that failed and a headline about all of them.
@@ -106,27 +121,6 @@ void LabNarrator::summarise()
     }
     m_playback.showSummary();
     showHeadline(m_playback.moment());
-}
-
-/// Whether the finished run on the page used other settings than the current ones.
-bool LabNarrator::haveSettingsChanged(const Moment &moment) const
-{
-    if (!m_playback.isAtEnd() || !moment.hasEnded() || moment.clients().isEmpty())
-        return false;
-    const Experiment &current = m_experiment.current(), &used = m_playback.timeline().experiment();
-    if (!m_playback.isLive()) { // The fields cannot show every setting of a saved run, so compare only what the rail shows.
-        const auto onRail = [](const Experiment &e) { return std::tie(e.design, e.killGap, e.killOp, e.relayKillGap); };
-        return m_playback.source() == PlaybackModel::Source::Saved && onRail(current) != onRail(used);
-    }
-    const auto relevant = [](Experiment e) {
-        e.request = {}; // The user may be typing the request for a retry in the same run.
-        e.emptyFirst = false;
-        e.madeFor.clear();
-        e.powerCut.reset();
-        e.messages = false; // Manual delivery may have been switched on during the run.
-        return e;
-    };
-    return relevant(current) != relevant(used);
 }
 
 } // namespace retrylab

@@ -12,6 +12,7 @@ class HeadlineBar;
 class LabSession;
 class PlaybackModel;
 class PredictionController;
+class SettingsTracker;
 class WhyPanel;
 
 /// Chooses the headline and the explanation of the lab page. The sentences about a run come from app/narration; this class
@@ -20,27 +21,31 @@ class LabNarrator : public QObject
 {
     Q_OBJECT
 public:
-    LabNarrator(const LabSession &session, const ExperimentModel &experiment, PlaybackModel &playback,
-                const PredictionController &predictions, CaseRunner &cases, HeadlineBar &headline, WhyPanel &why);
+    LabNarrator(const LabSession &session, const ExperimentModel &experiment, const SettingsTracker &tracker,
+                PlaybackModel &playback, const PredictionController &predictions, CaseRunner &cases, HeadlineBar &headline,
+                WhyPanel &why);
 
     /// Starts following the models. Call it last: the texts depend on the other subscribers being up to date.
     void subscribe();
     /// `moment` is the state at the playback position.
     Headline headlineFor(const Moment &moment) const;
+    /// The explanation of a finished run is then about this client's request. -1: the worst request.
+    void selectClient(int client);
 
 private:
     void showHeadline(const Moment &moment);
     void showExplanation(const Moment &moment);
     void summarise();
-    bool haveSettingsChanged(const Moment &moment) const;
 
     const LabSession &m_session;
     const ExperimentModel &m_experiment;
+    const SettingsTracker &m_tracker;
     PlaybackModel &m_playback;
     const PredictionController &m_predictions;
     CaseRunner &m_cases;
     HeadlineBar &m_headline;
     WhyPanel &m_why;
+    int m_client = -1;
 };
 
 } // namespace retrylab

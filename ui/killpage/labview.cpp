@@ -2,11 +2,14 @@
 
 #include "checker/schedules.h"
 #include "designcode/codepanel.h"
+#include "durability/cutoutcomelist.h"
+#include "durability/layersview.h"
+#include "durability/levelgridview.h"
+#include "explanation/headlinebar.h"
 #include "explanation/whypanel.h"
 #include "killpage/choicebar.h"
 #include "killpage/deliverybar.h"
 #include "killpage/designguide.h"
-#include "killpage/headlinebar.h"
 #include "killpage/racebar.h"
 #include "killpage/raildeck.h"
 #include "killpage/settingsdrawer.h"
@@ -26,7 +29,7 @@
 namespace retrylab {
 
 LabView::LabView(LabSession &session, QWidget *parent)
-    : PageView(parent), m_session(session), m_playback(session.timeline(), this),
+    : PageView(parent), m_session(session), m_playback(session.timeline(), this), m_tracker(m_settings, m_playback),
       m_predictions(m_playback, [this] { return m_panels.matrix->hidesPresent(); }),
       m_panels{.headline = new HeadlineBar,
                .choices = new ChoiceBar,
@@ -34,13 +37,19 @@ LabView::LabView(LabSession &session, QWidget *parent)
                .rails = new RailDeck,
                .fileOps = new FileOpStrip,
                .timeline = new TimelinePanel(m_playback),
+               .grid = new LevelGridView,
                .storage = new StoragePanel(session, m_playback, m_predictions),
+               .layers = new LayersView,
+               .outcomes = new CutOutcomeList,
                .matrix = new MatrixPanel,
                .code = new CodePanel,
                .why = new WhyPanel},
       m_layout(*this, m_panels), m_cases(session, *m_panels.matrix),
-      m_narrator(session, m_settings, m_playback, m_predictions, m_cases, *m_panels.headline, *m_panels.why),
-      m_lecture(session, m_settings, m_playback, m_predictions, m_narrator, m_layout)
+      m_narrator(session, m_settings, m_tracker, m_playback, m_predictions, m_cases, *m_panels.headline, *m_panels.why),
+      m_scenarios(session, m_settings, m_playback, m_predictions, *m_panels.choices),
+      m_lecture(session, m_settings, m_playback, m_scenarios, *m_panels.timeline, m_layout),
+      m_presenter(session, m_playback, m_predictions, m_lecture, m_tracker, *m_panels.headline),
+      m_durability(session, m_settings, m_playback, m_predictions, m_panels, m_layout)
 {
     connectSettings();
     connectPlayback();
@@ -49,8 +58,16 @@ LabView::LabView(LabSession &session, QWidget *parent)
     connectCases();
     m_narrator.subscribe();
     connect(m_panels.headline, &HeadlineBar::tourWanted, this, &LabView::tourWanted);
+    connect(m_panels.choices, &ChoiceBar::chapterWanted, this, &LabView::chapterWanted);
+    connect(&m_scenarios, &ScenarioController::ready, &m_presenter, &Presenter::noteScenarioReady);
+    connect(&m_presenter, &Presenter::whatIfWanted, &m_scenarios, &ScenarioController::restart);
     connect(m_panels.code, &CodePanel::failed, this, &LabView::failed);
     connect(&m_lecture, &LectureController::failed, this, &LabView::failed);
+    connect(&m_durability, &DurabilityController::failed, this, &LabView::failed);
+    connect(&m_durability, &DurabilityController::runWanted, this, &LabView::runWanted);
+    connect(&m_durability, &DurabilityController::gridCaseWanted, this, [this](const Experiment &experiment) {
+        Q_EMIT caseWanted(experiment, [] { return RailDeck::tr("Compare levels"); });
+    });
     retranslate();
     m_settings.set(ExperimentModel::defaults());
 }
@@ -83,12 +100,11 @@ void LabView::connectSettings()
         const Design design = picked;
         if (choices->leadsToAdvice())
             m_settings.giveBack(); // A test from the design guide has hidden settings that apply only to its own design.
+        if (m_cases.other() == design)
+            compareWith({}); // It would be compared with itself.
         m_settings.setDesign(design);
     });
-    connect(choices, &ChoiceBar::clientsPicked, this,
-            [this](int clients) { m_settings.edit([clients](Experiment &e) { e.clients = clients; }); });
-    connect(choices, &ChoiceBar::synchronousPicked, this,
-            [this](Synchronous level) { m_settings.edit([level](Experiment &e) { e.file.synchronous = level; }); });
+    connect(choices, &ChoiceBar::edited, &m_settings, &ExperimentModel::edit);
     connect(choices, &ChoiceBar::ownSettingsWanted, &m_settings, &ExperimentModel::giveBack);
     connect(choices, &ChoiceBar::adviceWanted, this, &LabView::showDesignGuide);
     connect(rails, &RailDeck::adviceWanted, this, &LabView::showDesignGuide);
@@ -101,6 +117,7 @@ void LabView::connectSettings()
 void LabView::connectPlayback()
 {
     connect(&m_playback, &PlaybackModel::timelineReplaced, this, &LabView::updateHeading);
+    connect(&m_playback, &PlaybackModel::timelineReplaced, this, &LabView::shownRunChanged);
     connect(&m_playback, &PlaybackModel::eventsAdded, this, [this] {
         if (m_playback.isLive() && !m_playback.live().latest().clients().isEmpty())
             m_panels.headline->setOffersTour(false);
@@ -111,15 +128,20 @@ void LabView::connectPlayback()
     connect(&m_playback, &PlaybackModel::momentChanged, m_panels.code, &CodePanel::setMoment);
     connect(&m_playback, &PlaybackModel::momentChanged, this, [this](const Moment &moment) {
         updateDeliveryBar(moment);
+        coverResults();
         m_panels.timeline->timeline().setFileName(QFileInfo(m_session.file()).fileName());
     });
+    TimelineView *diagram = &m_panels.timeline->timeline();
+    connect(diagram, &TimelineView::attemptPicked, m_panels.storage, &StoragePanel::highlightAttempt);
+    connect(m_panels.storage, &StoragePanel::attemptSelected, diagram, &TimelineView::setHighlightedAttempt);
+    connect(diagram, &TimelineView::attemptPicked, &m_narrator, &LabNarrator::selectClient);
+    connect(m_panels.storage, &StoragePanel::attemptSelected, &m_narrator, &LabNarrator::selectClient);
     connect(m_panels.headline, &HeadlineBar::crashReplayRequested, &m_playback, &PlaybackModel::replayCrash);
-    connect(m_panels.timeline, &TimelinePanel::lectureWanted, &m_lecture, &LectureController::returnToLecture);
 
     connect(m_panels.headline, &HeadlineBar::answered, &m_predictions, &PredictionController::answer);
-    connect(&m_predictions, &PredictionController::continueLive, this, &LabView::continueWanted);
+    connect(&m_presenter, &Presenter::continueWanted, this, &LabView::continueWanted);
     connect(&m_predictions, &PredictionController::liveQuestionChanged, this, [this](bool isOpen) {
-        m_panels.rails->setCovered(isOpen);
+        coverResults();
         m_panels.matrix->setCovered(isOpen);
         updateRaceBar();
     });
@@ -217,6 +239,8 @@ void LabView::showDesignGuide()
         guide = new DesignGuide(this);
         connect(guide, &DesignGuide::designWanted, this, [this](const Design &design) {
             m_settings.giveBack();
+            if (m_cases.other() == design)
+                compareWith({}); // It would be compared with itself.
             m_settings.setDesign(design);
         });
         connect(guide, &DesignGuide::caseWanted, this, [this, guide](const Experiment &experiment) {
@@ -239,28 +263,11 @@ void LabView::compareWith(const std::optional<Design> &other)
 
 // ---- moving through a run ----
 
-bool LabView::goBack()
+/// The markers on the rail would give the answer away.
+void LabView::coverResults()
 {
-    if (SideBySide *comparison = m_lecture.comparison())
-        comparison->step(-1);
-    else if (m_playback.position() > 0)
-        m_playback.seek(m_playback.position() - 1);
-    else
-        return m_playback.source() == PlaybackModel::Source::Saved && m_lecture.showPreviousRun();
-    return true;
-}
-
-bool LabView::goForward()
-{
-    if (SideBySide *comparison = m_lecture.comparison())
-        comparison->step(1);
-    else if (!m_playback.isAtEnd())
-        m_playback.seek(m_playback.position() + 1);
-    else if (m_playback.source() == PlaybackModel::Source::Saved)
-        m_lecture.advance(); // Counts as a move even after the last run, so that the key does not start a live run.
-    else
-        return false;
-    return true;
+    const bool isUnderWay = m_playback.isPresenting() && !m_playback.timeline().latest().hasEnded();
+    m_panels.rails->setCovered(m_predictions.hasLiveQuestion() || isUnderWay);
 }
 
 /// Re-executes the shown run up to the playback position as the live run. A kill point that the user has chosen since then
@@ -298,7 +305,8 @@ void LabView::updateHeading()
     const bool isLive = m_playback.isLive(), isPresenting = m_playback.isPresenting();
     QString heading = tr("What happened");
     if (m_playback.source() == PlaybackModel::Source::Case)
-        heading = tr("Recording: killed %1").arg(m_playback.shownCase().label());
+        heading = (used.cutsPower ? tr("Recording: simulated power cut %1") : tr("Recording: killed %1"))
+                      .arg(m_playback.shownCase().label());
     else if (isLive && !used.design.steps.isEmpty() && used.clients > 0 && used.design != experiment().design)
         heading = tr("What happened: %1").arg(used.design.title()); // The run stays when the user picks another design.
     const bool isLecture = isPresenting && m_playback.source() == PlaybackModel::Source::Saved;
@@ -350,6 +358,14 @@ void LabView::setPresenting(bool presenting)
     m_playback.refresh();
 }
 
+void LabView::setAnimated(bool animated)
+{
+    m_panels.timeline->timeline().setAnimated(animated);
+    m_panels.layers->setAnimated(animated);
+    m_panels.storage->setAnimated(animated);
+    m_presenter.setAnimated(animated);
+}
+
 void LabView::offerTour()
 {
     m_panels.headline->setOffersTour(true);
@@ -357,7 +373,7 @@ void LabView::offerTour()
 
 void LabView::resizeEvent(QResizeEvent *event)
 {
-    m_panels.headline->setFixedHeight(std::clamp(window()->height() / 9, 56, 220)); // Readable from the back of a room.
+    m_panels.headline->fitToWindow();
     PageView::resizeEvent(event);
 }
 
@@ -384,7 +400,7 @@ QList<Recording> LabView::runs() const
 {
     if (m_playback.showsSummary())
         return m_cases.recordings();
-    if (!isSideBySide() && m_playback.hasRun())
+    if (!m_lecture.comparison() && m_playback.hasRun())
         return {m_playback.recording(m_session.file())};
     return PageView::runs();
 }
@@ -397,6 +413,11 @@ FigureContent LabView::figureContent() const
     const Experiment &used = timeline.experiment();
     const bool hasRun = m_playback.hasRun();
     FigureContent content;
+    content.grid = m_durability.shownGrid();
+    if (content.grid) {
+        content.title = figureTitle(experiment().design);
+        return content;
+    }
     content.title = figureTitle(hasRun ? used.design : experiment().design);
     if (hasRun)
         content.run = Recording{used, m_session.file(), timeline.events()};

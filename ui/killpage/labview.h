@@ -1,12 +1,16 @@
 #pragma once
 
 #include "killpage/caserunner.h"
+#include "killpage/durabilitycontroller.h"
 #include "killpage/experimentmodel.h"
 #include "killpage/lablayout.h"
 #include "killpage/labnarrator.h"
 #include "killpage/lecturecontroller.h"
 #include "killpage/playbackmodel.h"
 #include "killpage/predictioncontroller.h"
+#include "killpage/presenter.h"
+#include "killpage/scenariocontroller.h"
+#include "killpage/settingstracker.h"
 #include "run/labsession.h"
 #include "run/pageview.h"
 
@@ -14,13 +18,17 @@
 
 namespace retrylab {
 
-/// The page "Kill a process". It connects the panels to the objects that hold the page's state, and has none of its own:
+/// The page "Crash and retry". It connects the panels to the objects that hold the page's state, and has none of its own:
 ///
 ///   ExperimentModel       the settings for the next run
 ///   PlaybackModel         which run is shown, and the position in it
+///   SettingsTracker       whether the settings still match that run
 ///   PredictionController  the question after a crash, and the answer
 ///   CaseRunner            the outcome at each kill point
-///   LectureController     saved runs and their comparison
+///   DurabilityController  the storage layers, power-cut outcomes and synchronous levels
+///   ScenarioController    the chosen scenario
+///   LectureController     saved runs, their captions and their comparison
+///   Presenter             moving through a run or a lecture
 ///   LabLayout             where the panels are, and which are visible
 ///
 /// To add a panel, put it in LabPanels, place it in LabLayout, and connect it to ExperimentModel::changed() or
@@ -43,18 +51,17 @@ public:
 
     /// Shows the live run and follows its newest event.
     void showLive() { m_playback.showLive(); }
-    /// Adds saved runs to the list beside the page, and shows the first of them with its settings.
-    RunList &showRuns(const QList<SavedRun> &runs) { return m_lecture.open(runs); }
-    bool isSideBySide() const { return m_lecture.comparison(); }
-    /// Move by one step, as a presenter's remote control does. Return false if there is nowhere to go.
-    bool goBack();
-    bool goForward();
+    bool showsSavedRun() const { return m_playback.source() == PlaybackModel::Source::Saved; }
+    LectureController &lecture() { return m_lecture; }
+    Presenter &presenter() { return m_presenter; }
 
     /// Whether a run pauses after a crash and asks for a prediction.
     void setAsks(bool asks);
     /// Whether the outcome table hides each result until it has been predicted.
     void setHidesOutcomes(bool hides);
     void setPresenting(bool presenting);
+    /// Whether messages and rows move with short transitions.
+    void setAnimated(bool animated);
     void setParts(LabLayout::Parts parts) { m_layout.setParts(parts); }
     /// Shows a button that starts the tour, until the first run.
     void offerTour();
@@ -66,9 +73,13 @@ public:
     QList<std::pair<QString, Sheet>> sheets() const override;
 
 Q_SIGNALS:
+    void shownRunChanged();
     void tourWanted();
+    void chapterWanted();
     /// Asks the window to borrow and run this experiment.
     void caseWanted(const retrylab::Experiment &experiment, const retrylab::ExperimentModel::Origin &origin);
+    /// Asks the window to run the current settings.
+    void runWanted();
     /// The question after a crash is closed, so the live run may continue.
     void continueWanted();
 
@@ -83,6 +94,7 @@ private:
     void connectRunControls();
     void connectCases();
     void compareWith(const std::optional<Design> &other);
+    void coverResults();
     void updateHeading();
     void updateRaceBar();
     void updateDeliveryBar(const Moment &moment);
@@ -93,12 +105,16 @@ private:
     LabSession &m_session;
     ExperimentModel m_settings;
     PlaybackModel m_playback;
+    SettingsTracker m_tracker;
     PredictionController m_predictions;
     LabPanels m_panels;
     LabLayout m_layout;
     CaseRunner m_cases;
     LabNarrator m_narrator;
+    ScenarioController m_scenarios;
     LectureController m_lecture;
+    Presenter m_presenter;
+    DurabilityController m_durability;
 };
 
 } // namespace retrylab

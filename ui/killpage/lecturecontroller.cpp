@@ -1,67 +1,113 @@
 #include "killpage/lecturecontroller.h"
 
 #include "history/runfacts.h"
+#include "i18n/language.h"
+#include "killpage/captionbar.h"
 #include "killpage/experimentmodel.h"
 #include "killpage/lablayout.h"
-#include "killpage/labnarrator.h"
 #include "killpage/playbackmodel.h"
-#include "killpage/predictioncontroller.h"
 #include "killpage/runlist.h"
+#include "killpage/scenariocontroller.h"
 #include "killpage/sidebyside.h"
+#include "killpage/timelinepanel.h"
+#include "lecture/scenario.h"
 #include "run/labsession.h"
-#include "widgets/elidedlabel.h"
-#include "widgets/scaledfont.h"
 
 #include <utility>
 
 namespace retrylab {
 
 LectureController::LectureController(const LabSession &session, ExperimentModel &experiment, PlaybackModel &playback,
-                                     PredictionController &predictions, const LabNarrator &narrator, LabLayout &layout)
-    : m_session(session), m_experiment(experiment), m_playback(playback), m_predictions(predictions), m_narrator(narrator),
-      m_layout(layout)
+                                     ScenarioController &scenarios, TimelinePanel &timeline, LabLayout &layout)
+    : m_session(session), m_experiment(experiment), m_playback(playback), m_scenarios(scenarios), m_timeline(timeline),
+      m_layout(layout), m_comparisons(session, playback, layout)
 {
-    connect(&predictions, &PredictionController::continueSaved, this, &LectureController::advance);
+    connect(&timeline, &TimelinePanel::lectureWanted, this, &LectureController::returnToLecture);
+    connect(&timeline, &TimelinePanel::addWanted, this, &LectureController::addShownRun);
+    connect(&timeline, &TimelinePanel::comparisonWanted, &m_comparisons, &ComparisonController::compareWithPrevious);
+    connect(&m_comparisons, &ComparisonController::failed, this, &LectureController::failed);
+    connect(&m_comparisons, &ComparisonController::visibilityChanged, this, &LectureController::showMoment);
+    connect(&m_comparisons, &ComparisonController::closed, this, [this] {
+        if (m_isOpen)
+            m_list->focusList();
+    });
+    connect(&playback, &PlaybackModel::momentChanged, this, &LectureController::showMoment);
+    connect(&experiment, &ExperimentModel::edited, this, &LectureController::showMoment);
+    connect(&playback, &PlaybackModel::aboutToShowLive, this, [this] {
+        if (m_liveRow == LiveRow::No)
+            leaveLecture();
+    });
+    connect(&playback, &PlaybackModel::timelineReplaced, this, [this] {
+        if (m_playback.source() == PlaybackModel::Source::Case)
+            leaveLecture();
+    });
+    connect(&session, &LabSession::timelineReset, this, [this] {
+        const SavedRun *row = m_list ? m_list->current() : nullptr;
+        const Scenario *scenario = row ? findScenario(row->scenario) : nullptr;
+        if (m_liveRow == LiveRow::Starting && scenario && scenario->isSetUpIn(m_session.timeline().experiment()))
+            m_liveRow = LiveRow::Yes;
+        else if (m_liveRow == LiveRow::Yes)
+            leaveLecture();
+    });
 }
 
-void LectureController::createList()
+void LectureController::openList()
 {
-    m_list = new RunList;
-    m_caption = new ElidedLabel;
-    m_caption->setObjectName(QStringLiteral("keptWords"));
-    m_layout.addRunList(m_list, m_caption);
-
-    connect(m_list, &RunList::picked, this, &LectureController::showRun);
-    connect(m_list, &RunList::captionChanged, this, &LectureController::showCaption);
-    connect(m_list, &RunList::cleared, this, &LectureController::close);
-    connect(m_list, &RunList::comparisonWanted, this, &LectureController::compare);
-    connect(m_list, &RunList::addWanted, this, [this] {
-        if (m_playback.hasRun())
-            m_list->add({{m_playback.recording(m_session.file())}}, false);
-    });
-    connect(&m_playback, &PlaybackModel::aboutToShowLive, this, [this] {
-        endComparison();
-        m_caption->hide();
-        m_list->deselect();
-    });
+    if (!m_list) {
+        m_list = new RunList;
+        m_layout.addRunList(m_list);
+        connect(m_list, &RunList::picked, this, &LectureController::showRun);
+        connect(m_list, &RunList::textsChanged, this, &LectureController::readSlide);
+        connect(m_list, &RunList::cleared, this, &LectureController::close);
+        connect(m_list, &RunList::comparisonWanted, &m_comparisons, &ComparisonController::compare);
+    }
+    m_comparisons.end();
+    m_isOpen = true;
+    m_layout.setRunListOpen(true);
 }
 
 RunList &LectureController::open(const QList<SavedRun> &runs)
 {
-    if (!m_list)
-        createList();
-    endComparison();
-    const bool isFirstFile = !std::exchange(m_isOpen, true);
-    m_layout.setRunListOpen(true);
+    const bool isFirstFile = !m_isOpen;
+    openList();
     m_list->add(runs, isFirstFile);
     updatePresenting();
     return *m_list;
 }
 
+SavedRun LectureController::shownRun() const
+{
+    SavedRun run{m_playback.recording(m_session.file())};
+    if (const Scenario *scenario = m_scenarios.current(); scenario && scenario->isSetUpIn(run.recording.experiment)) {
+        if (scenario->holdsFor(endOf(run.recording)))
+            run.scenario = scenario->id();
+    }
+    return run;
+}
+
+bool LectureController::addShownRun()
+{
+    if (!m_playback.hasRun() || !m_playback.timeline().latest().hasEnded())
+        return false;
+    const bool isNew = !m_isOpen;
+    openList();
+    if (m_playback.isLive()) { // The page keeps the run and the user's settings.
+        const QSignalBlocker blocker(m_list);
+        m_list->add({shownRun()}, false);
+        m_liveRow = LiveRow::Yes;
+    } else {
+        m_list->add({shownRun()}, false);
+    }
+    readSlide();
+    if (isNew)
+        Q_EMIT created(*m_list);
+    return true;
+}
+
 void LectureController::close()
 {
     m_isOpen = false;
-    m_caption->hide();
+    m_liveRow = LiveRow::No;
     m_layout.setRunListOpen(false);
     m_experiment.giveBack();
     m_playback.showLive();
@@ -69,42 +115,100 @@ void LectureController::close()
 
 void LectureController::updatePresenting()
 {
-    if (m_comparison)
-        m_comparison->setPresenting(m_playback.isPresenting());
-    if (m_playback.isPresenting() && m_playback.source() == PlaybackModel::Source::Saved && m_list->current())
-        showRun(*m_list->current(), true);
+    if (SideBySide *view = comparison())
+        view->setPresenting(m_playback.isPresenting());
+    if (m_caption)
+        m_caption->setPresenting(m_playback.isPresenting());
+    if (const SavedRun *run = m_list ? m_list->current() : nullptr; run && m_playback.isPresenting() && !comparison())
+        showRun(*run, true);
 }
 
 void LectureController::showRun(const SavedRun &run, bool fromStart)
 {
-    m_experiment.borrow(experimentToRepeat(run.recording), [] { return RunList::tr("Saved runs"); });
-    m_playback.showSaved(run.recording, fromStart);
-    showCaption(run.words);
-}
-
-void LectureController::showCaption(const QString &text)
-{
-    m_caption->setText(text);
-    m_caption->setToolTip(text);
-    QFont large = scaledFont(m_caption->parentWidget()->font(), 1.3);
-    large.setBold(true);
-    m_caption->setFont(large);
-    m_caption->setVisible(!text.isEmpty() && !comparison());
-}
-
-void LectureController::advance()
-{
-    if (!m_playback.hasUnrevealed()) {
-        m_list->go(1);
-        return;
+    m_slide.reset();
+    const Scenario *scenario = findScenario(run.scenario);
+    if (scenario && !scenario->isSetUpIn(run.recording.experiment))
+        scenario = nullptr;
+    if (scenario && fromStart && !m_session.file().isEmpty()) {
+        m_liveRow = LiveRow::Starting;
+        return m_scenarios.start(*scenario);
     }
-    const auto headline = [this] { return m_narrator.headlineFor(m_playback.timeline().latest()).text; };
-    m_playback.reveal([&, before = headline()] { return m_predictions.askAboutSavedRun() || headline() != before; });
+    m_liveRow = LiveRow::No;
+    if (scenario)
+        m_scenarios.select(*scenario);
+    else
+        m_experiment.borrow(experimentToRepeat(run.recording), [] { return RunList::tr("Lecture"); });
+    m_playback.showSaved(run.recording, fromStart);
 }
 
-bool LectureController::showPreviousRun()
+void LectureController::leaveLecture()
 {
-    return m_list->go(-1);
+    m_liveRow = LiveRow::No;
+    if (m_list)
+        m_list->deselect();
+}
+
+void LectureController::readSlide()
+{
+    m_slide.reset();
+    showMoment();
+}
+
+void LectureController::showMoment()
+{
+    const Moment &end = m_playback.timeline().latest();
+    const bool hasEnded = m_playback.hasRun() && end.hasEnded(), isPresenting = m_playback.isPresenting();
+    const bool showsEnd = hasEnded && m_playback.isAtEnd() && m_liveRow != LiveRow::Starting;
+    const SavedRun *row = m_list ? m_list->current() : nullptr;
+    m_timeline.setRunActions(hasEnded && !isPresenting, !row, m_comparisons.previousRun());
+
+    Slide slide;
+    const Scenario *scenario = m_scenarios.current();
+    if (row) {
+        if (!m_slide || m_slide->first != Language::current())
+            m_slide = {Language::current(), slideOf(*row)};
+        slide = m_slide->second;
+    } else if (scenario && scenario->isSetUpIn(m_experiment.current()) && scenario->isSetUpIn(end.experiment())) {
+        slide = {{}, scenario->caption(), scenario->conclusion()};
+    }
+    if (!row && slide.caption.isEmpty() && isPresenting && canReturn())
+        slide.caption = CaptionBar::tr("What if? After this run, Next returns to the lecture.");
+    // The user may have intervened in a live run, or chosen another outcome of its power cut.
+    const bool isConcluded = showsEnd && !slide.conclusion.isEmpty() &&
+                             (!m_playback.isLive() || !scenario || (row && row->scenario.isEmpty()) || scenario->holdsFor(end));
+    const QString &text = isConcluded ? slide.conclusion : slide.caption;
+    const int count = isPresenting && m_isOpen ? m_list->count() : 0;
+    using View = LabLayout::LectureView;
+    // On a projector, the rows of many requests and their tables need the room of the step diagram.
+    const int requests = end.experiment().clients * end.experiment().requestsEach;
+    const bool isCrowded = isPresenting && m_playback.position() > 1 && requests > 3;
+    m_layout.setManyRequests(requests > 2);
+    m_layout.setLectureView(count == 0 && !isCrowded     ? View::None
+                            : m_playback.position() <= 1 ? View::Question
+                            : end.experiment().cutsPower ? View::PowerCut
+                                                         : View::Run);
+    if (!m_caption && text.isEmpty() && count == 0)
+        return;
+    if (!m_caption) {
+        m_caption = new CaptionBar([this] { return m_list->titles(); });
+        m_layout.addCaption(m_caption);
+        m_caption->setPresenting(isPresenting);
+        connect(m_caption, &CaptionBar::moveWanted, this, &LectureController::moveWanted);
+        connect(m_caption, &CaptionBar::jumpWanted, this, [this](int index) { m_list->start(index); });
+    }
+    m_caption->setText(text, isConcluded);
+    m_caption->setPlace(row ? m_list->currentRow() : -1, count);
+    m_caption->setVisible(!m_caption->isEmpty() && !comparison());
+}
+
+bool LectureController::isInLecture() const
+{
+    return m_list && m_list->current();
+}
+
+bool LectureController::go(int by)
+{
+    return isInLecture() && m_list->go(by);
 }
 
 bool LectureController::canReturn() const
@@ -116,45 +220,6 @@ void LectureController::returnToLecture()
 {
     if (m_list)
         m_list->returnToLastRun();
-}
-
-SideBySide *LectureController::comparison() const
-{
-    return m_comparison && !m_comparison->isHidden() ? m_comparison : nullptr;
-}
-
-/// A single run is compared with the live run.
-void LectureController::compare(QList<SavedRun> runs)
-{
-    if (runs.size() == 1) {
-        const Timeline &live = m_playback.live();
-        if (live.latest().clients().isEmpty())
-            return Q_EMIT failed(
-                {ErrorCode::BadArgument, tr("There is no recent run to compare with. Select two runs in the list."), {}});
-        runs.append(SavedRun{{live.experiment(), m_session.file(), live.events()}});
-    }
-    if (!m_comparison) {
-        m_comparison = new SideBySide;
-        m_layout.addFullPageView(m_comparison);
-        connect(m_comparison, &SideBySide::closed, this, [this] {
-            endComparison();
-            m_list->focusList();
-        });
-    }
-    m_comparison->show();
-    m_caption->hide(); // The comparison shows a caption for each run.
-    m_layout.updateVisibility();
-    m_comparison->setPresenting(m_playback.isPresenting());
-    m_comparison->setRuns(runs[0], runs[1]);
-}
-
-void LectureController::endComparison()
-{
-    if (!comparison())
-        return;
-    m_comparison->hide();
-    m_layout.updateVisibility();
-    m_caption->setVisible(m_playback.source() == PlaybackModel::Source::Saved && !m_caption->text().isEmpty());
 }
 
 } // namespace retrylab

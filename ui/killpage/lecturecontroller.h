@@ -1,66 +1,74 @@
 #pragma once
 
-#include "runfile/runfile.h"
-
-#include <QObject>
+#include "killpage/comparisoncontroller.h"
+#include "lecture/slide.h"
 
 namespace retrylab {
 
-class ElidedLabel;
+class CaptionBar;
 class ExperimentModel;
-class LabLayout;
-class LabNarrator;
-class LabSession;
-class PlaybackModel;
-class PredictionController;
 class RunList;
-class SideBySide;
+class ScenarioController;
+class TimelinePanel;
 
-/// The saved runs on the lab page: their list and captions, moving through them as a lecture, and comparing two of them.
-/// Its widgets are created on first use, because most sessions open no saved runs.
+/// The lecture on the lab page: its list of runs, which of them is shown, and the caption. A presentation executes a scenario's
+/// run again, live, and reveals any other run from its recording. The widgets are created on first use.
 class LectureController : public QObject
 {
     Q_OBJECT
 public:
     LectureController(const LabSession &session, ExperimentModel &experiment, PlaybackModel &playback,
-                      PredictionController &predictions, const LabNarrator &narrator, LabLayout &layout);
+                      ScenarioController &scenarios, TimelinePanel &timeline, LabLayout &layout);
 
     /// Appends the runs to the list, and shows the first of them.
     RunList &open(const QList<SavedRun> &runs);
+    /// The run on the page, with its scenario if it has one.
+    SavedRun shownRun() const;
+    /// Appends it, to a new lecture if none is open. Returns false if there is no finished run.
+    bool addShownRun();
     /// Call when a presentation starts or ends. A presentation shows the current run from its start.
     void updatePresenting();
 
-    /// Reveals events until the headline changes or a question opens. At the end of a run, starts the next one, if any.
-    void advance();
-    /// Shows the end of the previous run. Returns false if there is none.
-    bool showPreviousRun();
-    /// Whether the user has left a saved run for the live run and can return to it.
+    /// Whether the run on the page belongs to the lecture.
+    bool isInLecture() const;
+    /// Starts the next run (1), or shows the end of the previous one (-1). Returns false if there is none.
+    bool go(int by);
+    /// Whether the user has left the lecture for another run and can return to it.
     bool canReturn() const;
     void returnToLecture();
 
     /// The side-by-side view while it is shown, otherwise nullptr.
-    SideBySide *comparison() const;
+    SideBySide *comparison() const { return m_comparisons.view(); }
 
 Q_SIGNALS:
+    /// addShownRun() has begun a lecture that has no file yet.
+    void created(retrylab::RunList &list);
+    /// The user has clicked Back (-1) or Next (1).
+    void moveWanted(int by);
     void failed(const retrylab::Error &error);
 
 private:
-    void createList();
-    void showRun(const SavedRun &run, bool fromStart);
-    void showCaption(const QString &text);
+    /// Whether the live run is the current row of the list.
+    enum class LiveRow { No, Starting, Yes };
+
+    void openList();
     void close();
-    void compare(QList<SavedRun> runs);
-    void endComparison();
+    void showRun(const SavedRun &run, bool fromStart);
+    void leaveLecture();
+    void readSlide();
+    void showMoment();
 
     const LabSession &m_session;
     ExperimentModel &m_experiment;
     PlaybackModel &m_playback;
-    PredictionController &m_predictions;
-    const LabNarrator &m_narrator;
+    ScenarioController &m_scenarios;
+    TimelinePanel &m_timeline;
     LabLayout &m_layout;
+    ComparisonController m_comparisons;
     RunList *m_list = nullptr;
-    ElidedLabel *m_caption = nullptr; ///< Elided, so that a long caption cannot push the panels off the screen.
-    SideBySide *m_comparison = nullptr;
+    CaptionBar *m_caption = nullptr;
+    std::optional<std::pair<QString, Slide>> m_slide; ///< A cache for the current row, with its language.
+    LiveRow m_liveRow = LiveRow::No;
     bool m_isOpen = false;
 };
 

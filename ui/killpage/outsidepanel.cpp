@@ -2,6 +2,7 @@
 
 #include "history/reconciliation.h"
 #include "tables/tablepanel.h"
+#include "widgets/card.h"
 #include "widgets/theme.h"
 
 #include <QEvent>
@@ -13,10 +14,10 @@
 
 namespace retrylab {
 
-OutsidePanel::OutsidePanel(QWidget *parent) : QWidget(parent), m_layout(new QVBoxLayout(this))
+OutsidePanel::OutsidePanel(QWidget *parent) : QWidget(parent), m_layout(new QHBoxLayout(this))
 {
     m_layout->setContentsMargins(0, 0, 0, 0);
-    m_layout->setSpacing(3);
+    m_layout->setSpacing(kPageSpacing);
     hide();
 }
 
@@ -33,10 +34,20 @@ void OutsidePanel::makeTables()
     m_differences->setTextFormat(Qt::PlainText);
     m_differences->setWordWrap(true);
     connect(m_reconcile, &QPushButton::clicked, this, &OutsidePanel::reconcileRequested);
-    for (TablePanel *table : {m_outbox, m_mails, m_charges, m_numbers})
-        m_layout->addWidget(table, 1);
-    m_layout->addWidget(m_differences);
-    m_layout->addWidget(m_reconcile);
+    m_caption = new QLabel;
+    m_caption->setWordWrap(true);
+    m_caption->setObjectName(QStringLiteral("outsideCaption"));
+    auto *services = new Card({m_caption});
+    auto *tables = new QHBoxLayout;
+    for (TablePanel *table : {m_mails, m_charges, m_numbers})
+        tables->addWidget(table, 1);
+    auto *reconciliation = new QHBoxLayout;
+    reconciliation->addWidget(m_differences, 1);
+    reconciliation->addWidget(m_reconcile);
+    services->contents().addLayout(tables, 1);
+    services->contents().addLayout(reconciliation);
+    m_layout->addWidget(m_outbox, 4);
+    m_layout->addWidget(services, 5);
     retranslate();
 }
 
@@ -74,11 +85,6 @@ void OutsidePanel::show(const Moment &moment)
     retranslate();
 }
 
-void OutsidePanel::setSideBySide(bool beside)
-{
-    m_layout->setDirection(beside ? QBoxLayout::LeftToRight : QBoxLayout::TopToBottom);
-}
-
 void OutsidePanel::setReconcilable(bool can)
 {
     m_can = can;
@@ -95,6 +101,8 @@ void OutsidePanel::changeEvent(QEvent *event)
 
 void OutsidePanel::retranslate()
 {
+    m_caption->setText(tr("Outside the transaction"));
+    m_caption->setToolTip(tr("These rows belong to external services. Neither a rollback nor a power cut undoes them."));
     m_differences->setText(m_count > 0 ? tr("mismatches: %1").arg(m_count)
                            : m_isOpen  ? tr("cannot compare yet: a request is in progress")
                                        : tr("charges and records match"));

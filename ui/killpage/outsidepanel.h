@@ -22,8 +22,6 @@ public:
 
     using QWidget::show;
     void show(const Moment &moment);
-    /// Its tables beside each other instead of one below the other.
-    void setSideBySide(bool beside);
     /// Only a settled run can be reconciled.
     void setReconcilable(bool can);
 
@@ -40,7 +38,7 @@ private:
 
     QBoxLayout *m_layout;
     TablePanel *m_outbox = nullptr, *m_mails = nullptr, *m_charges = nullptr, *m_numbers = nullptr;
-    QLabel *m_differences = nullptr;
+    QLabel *m_differences = nullptr, *m_caption = nullptr;
     QPushButton *m_reconcile = nullptr;
     int m_count = 0; ///< Differences at the moment that is shown.
     bool m_isOpen = false; ///< A request was in progress then.

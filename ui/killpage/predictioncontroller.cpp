@@ -42,6 +42,17 @@ void PredictionController::askAboutLiveRun()
     m_playback.showLive();
 }
 
+bool PredictionController::askBeforeLiveRun(const CrashQuestion &question)
+{
+    if (!m_isEnabled)
+        return false;
+    m_liveQuestion = question;
+    m_askedAt = m_playback.live().events().size();
+    Q_EMIT liveQuestionChanged(true);
+    m_playback.refresh();
+    return true;
+}
+
 void PredictionController::closeLiveQuestion()
 {
     if (std::exchange(m_liveQuestion, std::nullopt))

@@ -26,6 +26,8 @@ public:
 
     /// Call when the live run has paused after a crash. Opens a question, or emits continueLive() if there is nothing to ask.
     void askAboutLiveRun();
+    /// Opens a question about the live run, which is paused at its start. Returns false if predictions are disabled.
+    bool askBeforeLiveRun(const CrashQuestion &question);
     /// Call when the live run has resumed or been replaced.
     void closeLiveQuestion();
     /// Call after each revealed event of a saved run. Opens or closes its question, and returns whether it is open.

@@ -15,10 +15,15 @@
 namespace retrylab {
 
 RailDeck::RailDeck(QWidget *parent)
-    : QWidget(parent), m_present(new RailRow), m_second(new RailRow), m_every(new QPushButton), m_compare(new QToolButton),
-      m_menu(new QMenu(this))
+    : QWidget(parent), m_present(new RailRow), m_second(new RailRow), m_every(new QPushButton), m_grid(new QPushButton),
+      m_compare(new QToolButton), m_menu(new QMenu(this))
 {
     m_every->setObjectName(QStringLiteral("everyGap"));
+    m_grid->setObjectName(QStringLiteral("compareLevels"));
+    m_grid->setCheckable(true);
+    m_grid->setFocusPolicy(Qt::TabFocus);
+    connect(m_grid, &QPushButton::toggled, this, &RailDeck::gridToggled);
+    m_compare->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Fixed);
     m_compare->setObjectName(QStringLiteral("compare"));
     m_compare->setMenu(m_menu);
     m_compare->setPopupMode(QToolButton::InstantPopup);
@@ -29,6 +34,7 @@ RailDeck::RailDeck(QWidget *parent)
 
     auto *buttons = new QVBoxLayout;
     buttons->addWidget(m_every);
+    buttons->addWidget(m_grid);
     buttons->addWidget(m_compare);
     buttons->addStretch();
     auto *grid = new QGridLayout(this);
@@ -97,7 +103,8 @@ void RailDeck::setMoment(const Moment &moment, int activeWorker)
     const bool isOthers = m_hasOther && moment.experiment().design == m_second->design() &&
                           m_present->design() != m_second->design();
     const Experiment &ran = moment.experiment();
-    const bool hasOtherFault = (ran.sharedRequest && ran.clients > 1) || ran.messages || ran.firstTryDelayMs > 0;
+    const bool hasOtherFault = (ran.sharedRequest && ran.clients > 1) || ran.messages || ran.firstTryDelayMs > 0 ||
+                               ran.script != Script();
     const bool hides = hasOtherFault && ran.design == m_present->design();
     if (std::exchange(m_hidesResults, hides) != hides)
         showKillPointResults();
@@ -106,10 +113,26 @@ void RailDeck::setMoment(const Moment &moment, int activeWorker)
     m_second->setMoment(isOthers ? moment : nothing, isOthers ? activeWorker : -1);
 }
 
+bool RailDeck::isGridShown() const
+{
+    return m_grid->isChecked();
+}
+
+void RailDeck::setGridShown(bool shown)
+{
+    m_grid->setChecked(shown);
+}
+
 void RailDeck::setRunning(bool running)
 {
     m_running = running;
     retranslate();
+}
+
+void RailDeck::setButtonsShown(bool shown)
+{
+    for (QWidget *button : std::initializer_list<QWidget *>{m_every, m_grid, m_compare})
+        button->setVisible(shown);
 }
 
 void RailDeck::setPresenting(bool presenting)
@@ -132,6 +155,8 @@ void RailDeck::retranslate()
 {
     m_every->setText(m_running ? tr("Stop") : tr("Try every kill point"));
     m_every->setToolTip(tr("Run the design once for each kill point and mark the outcomes on the diagram"));
+    m_grid->setText(tr("Compare levels"));
+    m_grid->setToolTip(tr("Show the verdict at every kill point, for a kill and for a power cut at each synchronous level"));
     m_compare->setText(tr("Compare with…"));
     m_compare->setToolTip(tr("Show a second design below this one and kill it in the same way"));
     m_present->rail().setWhatsThis(

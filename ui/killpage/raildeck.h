@@ -31,6 +31,10 @@ public:
     void setCovered(bool covered);
     void setMoment(const Moment &moment, int activeWorker);
     void setRunning(bool running);
+    /// Whether the button that shows the level grid is checked.
+    bool isGridShown() const;
+    void setGridShown(bool shown);
+    void setButtonsShown(bool shown);
     void setPresenting(bool presenting);
 
 Q_SIGNALS:
@@ -40,6 +44,7 @@ Q_SIGNALS:
     void resultPicked(int row, bool isOther);
     void everyKillPointRequested();
     void stopWanted();
+    void gridToggled();
     void otherPicked(const std::optional<retrylab::Design> &other);
     /// The user asks for the design guide.
     void adviceWanted();
@@ -53,7 +58,7 @@ private:
     void showKillPointResults();
 
     RailRow *m_present, *m_second;
-    QPushButton *m_every;
+    QPushButton *m_every, *m_grid;
     QToolButton *m_compare;
     QMenu *m_menu;
     bool m_hasOther = false;

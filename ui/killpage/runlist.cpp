@@ -1,10 +1,12 @@
 #include "killpage/runlist.h"
 
+#include "lecture/slide.h"
+#include "widgets/sentencefield.h"
+
 #include <QEvent>
 #include <QGridLayout>
 #include <QHBoxLayout>
 #include <QLabel>
-#include <QLineEdit>
 #include <QListWidget>
 #include <QPushButton>
 #include <QShortcut>
@@ -15,10 +17,27 @@
 
 namespace retrylab {
 
+namespace {
+
+/// A list without a current row normally takes its first one when it gets the focus, which would show that run.
+class PassiveList : public QListWidget
+{
+protected:
+    void focusInEvent(QFocusEvent *event) override
+    {
+        if (currentItem())
+            QListWidget::focusInEvent(event);
+        else
+            QFrame::focusInEvent(event); // NOLINT(bugprone-parent-virtual-call): skipping the item view is the point.
+    }
+};
+
+} // namespace
+
 RunList::RunList(QWidget *parent)
-    : QWidget(parent), m_title(new QLabel), m_close(new QToolButton), m_list(new QListWidget), m_caption(new QLineEdit),
-      m_add(new QPushButton), m_compare(new QPushButton), m_remove(new QPushButton), m_undo(new QPushButton),
-      m_save(new QPushButton), m_saveAs(new QPushButton)
+    : QWidget(parent), m_title(new QLabel), m_close(new QToolButton), m_list(new PassiveList), m_caption(new SentenceField),
+      m_conclusion(new SentenceField), m_present(new QPushButton), m_export(new QPushButton), m_compare(new QPushButton),
+      m_remove(new QPushButton), m_undo(new QPushButton), m_save(new QPushButton), m_saveAs(new QPushButton)
 {
     QFont bold = m_title->font();
     bold.setBold(true);
@@ -33,8 +52,9 @@ RunList::RunList(QWidget *parent)
     m_list->setSelectionMode(QAbstractItemView::ExtendedSelection);
     m_list->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     m_caption->setObjectName(QStringLiteral("wordsForClass"));
-    m_add->setObjectName(QStringLiteral("addRun"));
-    m_add->setFocusPolicy(Qt::TabFocus); // After a click, Space must not add the run again.
+    m_conclusion->setObjectName(QStringLiteral("conclusion"));
+    m_present->setObjectName(QStringLiteral("presentLecture"));
+    m_export->setObjectName(QStringLiteral("exportLecture"));
     m_compare->setObjectName(QStringLiteral("sideBySideWanted"));
     m_remove->setObjectName(QStringLiteral("removeRun"));
     m_undo->setObjectName(QStringLiteral("undoRemoveRun"));
@@ -49,14 +69,16 @@ RunList::RunList(QWidget *parent)
     buttons->addWidget(m_undo, 0, 1);
     buttons->addWidget(m_save, 1, 0);
     buttons->addWidget(m_saveAs, 1, 1);
+    buttons->addWidget(m_present, 2, 0);
+    buttons->addWidget(m_export, 2, 1);
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(3);
     layout->addLayout(title);
     layout->addWidget(m_list, 1);
     layout->addWidget(m_caption);
+    layout->addWidget(m_conclusion);
     layout->addWidget(m_compare);
-    layout->addWidget(m_add);
     layout->addLayout(buttons);
 
     connect(m_list, &QListWidget::currentRowChanged, this, [this] { pick(false); });
@@ -68,14 +90,20 @@ RunList::RunList(QWidget *parent)
         key->setContext(Qt::WidgetShortcut);
         connect(key, &QShortcut::activated, this, [this, by] { move(by); });
     }
-    connect(m_caption, &QLineEdit::textEdited, this, [this](const QString &words) {
-        if (const auto *line = m_list->currentItem()) {
-            m_runs[line->data(Qt::UserRole).toInt()].words = words;
-            noteEdit();
-            Q_EMIT captionChanged(words);
-        }
+    for (const auto &[field, member] : {std::pair(m_caption, &SavedRun::words), std::pair(m_conclusion, &SavedRun::conclusion)}) {
+        connect(field, &SentenceField::textEdited, this, [this, edited = member](const QString &text) {
+            if (const auto *line = m_list->currentItem()) {
+                m_runs[line->data(Qt::UserRole).toInt()].*edited = text;
+                noteEdit();
+                Q_EMIT textsChanged();
+            }
+        });
+    }
+    connect(m_present, &QPushButton::clicked, this, [this] {
+        if (!current())
+            select(0, false);
+        Q_EMIT presentWanted();
     });
-    connect(m_add, &QPushButton::clicked, this, &RunList::addWanted);
     connect(m_compare, &QPushButton::clicked, this, [this] { Q_EMIT comparisonWanted(chosen()); });
     connect(m_remove, &QPushButton::clicked, this, &RunList::remove);
     connect(m_save, &QPushButton::clicked, this, &RunList::saveWanted);
@@ -93,11 +121,7 @@ void RunList::add(const QList<SavedRun> &runs, bool areSaved)
         insert(m_list->count(), run);
     if (!areSaved)
         noteEdit();
-    {
-        const QSignalBlocker quiet(m_list);
-        m_list->setCurrentRow(first, QItemSelectionModel::ClearAndSelect);
-    }
-    pick(false);
+    select(first, false);
 }
 
 void RunList::insert(int row, const SavedRun &run)
@@ -111,7 +135,7 @@ void RunList::insert(int row, const SavedRun &run)
 /// Adds a number if needed, because a search can find several runs with the same label.
 QString RunList::uniqueName(const SavedRun &run) const
 {
-    const QString label = labelOf(run.recording);
+    const QString label = run.scenario.isEmpty() ? labelOf(run.recording) : slideOf(run).title;
     QString name = label;
     for (int number = 2; !m_list->findItems(name, Qt::MatchExactly).isEmpty(); ++number)
         name = QStringLiteral("%1 (%2)").arg(label).arg(number);
@@ -151,11 +175,30 @@ QListWidgetItem *RunList::itemFor(int number) const
 
 void RunList::returnToLastRun()
 {
-    {
-        const QSignalBlocker quiet(m_list);
-        m_list->setCurrentItem(itemFor(m_lastShownId), QItemSelectionModel::ClearAndSelect);
-    }
-    pick(true);
+    start(m_list->row(itemFor(m_lastShownId)));
+}
+
+void RunList::start(int row)
+{
+    select(row, true);
+}
+
+int RunList::currentRow() const
+{
+    return m_list->currentRow();
+}
+
+QStringList RunList::titles() const
+{
+    QStringList titles;
+    for (const SavedRun &run : runs())
+        titles << slideOf(run).title;
+    return titles;
+}
+
+void RunList::setExportMenu(QMenu *menu)
+{
+    m_export->setMenu(menu);
 }
 
 void RunList::focusList()
@@ -203,22 +246,37 @@ bool RunList::go(int by)
     const int row = m_list->currentRow() + by;
     if (row < 0 || row >= m_list->count())
         return false;
+    select(row, by > 0);
+    return true;
+}
+
+void RunList::select(int row, bool isNext)
+{
     {
         const QSignalBlocker quiet(m_list);
         m_list->setCurrentRow(row, QItemSelectionModel::ClearAndSelect);
     }
-    pick(by > 0);
-    return true;
+    pick(isNext);
 }
 
 void RunList::pick(bool isNext)
 {
     const SavedRun *run = current();
-    m_caption->setText(run ? run->words : QString());
-    m_caption->setEnabled(run);
+    showTexts();
     updateButtons();
     if (run)
         Q_EMIT picked(*run, isNext);
+}
+
+/// A scenario's texts appear in the fields, so that they can be edited.
+void RunList::showTexts()
+{
+    const SavedRun *run = current();
+    const Slide slide = run ? slideOf(*run) : Slide();
+    for (const auto &[field, text] : {std::pair(m_caption, slide.caption), std::pair(m_conclusion, slide.conclusion)}) {
+        field->setText(text);
+        field->setEnabled(run);
+    }
 }
 
 void RunList::updateButtons()
@@ -228,9 +286,9 @@ void RunList::updateButtons()
     m_caption->setPlaceholderText(current() ? tr("Caption for the class") : tr("Select a run to add a caption"));
     m_remove->setEnabled(chosen > 0);
     m_undo->setEnabled(!m_removed.isEmpty());
-    m_save->setEnabled(!isEmpty());
-    m_saveAs->setEnabled(!isEmpty());
-    m_title->setText(tr("Saved runs") + (isChanged() ? QStringLiteral(" *") : QString()));
+    for (QPushButton *button : {m_save, m_saveAs, m_present, m_export})
+        button->setEnabled(!isEmpty());
+    m_title->setText(tr("Lecture") + (isChanged() ? QStringLiteral(" *") : QString()));
 }
 
 /// Reorders the lecture from the keyboard.
@@ -297,8 +355,14 @@ void RunList::retranslate()
     m_compare->setToolTip(
         tr("Compare two runs on one timeline to find the first difference. Ctrl+click to select two. If you select only one, "
            "it is compared with the most recent run."));
-    m_add->setText(tr("Add current run"));
-    m_add->setToolTip(tr("Add the run on screen to the end of the list"));
+    m_conclusion->setAccessibleName(tr("Conclusion"));
+    m_conclusion->setPlaceholderText(tr("Conclusion"));
+    m_conclusion->setToolTip(tr("This replaces the caption when the run has ended"));
+    m_present->setText(tr("Present"));
+    m_present->setToolTip(tr("Present the lecture, starting at the selected run (F11)"));
+    m_export->setText(tr("Export"));
+    m_export->setToolTip(tr("Export the lecture as slides, a worksheet, figures or a web page"));
+    showTexts();
     m_remove->setText(tr("Remove"));
     m_remove->setToolTip(tr("Remove the selected runs from the list. No files are changed."));
     m_undo->setText(tr("Undo"));

@@ -6,15 +6,17 @@
 #include <QWidget>
 
 class QLabel;
-class QLineEdit;
 class QListWidget;
 class QListWidgetItem;
+class QMenu;
 class QPushButton;
 class QToolButton;
 
 namespace retrylab {
 
-/// The list of saved runs in lecture order, each with a caption for the class.
+class SentenceField;
+
+/// The list of saved runs in lecture order, each with a caption and a conclusion for the class.
 class RunList : public QWidget
 {
     Q_OBJECT
@@ -41,12 +43,20 @@ public:
     const SavedRun *current() const;
     /// Selects the next run (1) or the previous one (-1). Returns false if there is none.
     bool go(int by);
+    /// Shows this run from its start.
+    void start(int row);
+    int count() const { return int(m_runs.size()); }
+    int currentRow() const;
+    /// One for each run, without its result.
+    QStringList titles() const;
+    void setExportMenu(QMenu *menu);
 
 Q_SIGNALS:
     /// `isNext` is true if the lecture has advanced to this run, which is then shown from its start.
     void picked(const retrylab::SavedRun &run, bool isNext);
-    void captionChanged(const QString &words);
-    void addWanted();
+    /// The caption or conclusion of the current run was edited.
+    void textsChanged();
+    void presentWanted();
     /// Two runs to compare, or one to compare with the live run.
     void comparisonWanted(const QList<retrylab::SavedRun> &runs);
     void saveWanted();
@@ -59,7 +69,9 @@ protected:
 
 private:
     void retranslate();
+    void select(int row, bool isNext);
     void pick(bool isNext);
+    void showTexts();
     void updateButtons();
     QListWidgetItem *itemFor(int number) const;
     QString uniqueName(const SavedRun &run) const;
@@ -73,8 +85,8 @@ private:
     QLabel *m_title;
     QToolButton *m_close;
     QListWidget *m_list;
-    QLineEdit *m_caption;
-    QPushButton *m_add, *m_compare, *m_remove, *m_undo, *m_save, *m_saveAs;
+    SentenceField *m_caption, *m_conclusion;
+    QPushButton *m_present, *m_export, *m_compare, *m_remove, *m_undo, *m_save, *m_saveAs;
     QHash<int, SavedRun> m_runs;          ///< By the ID stored in each item, because rows can be dragged.
     int m_lastId = 0;                     ///< The highest ID so far.
     int m_lastShownId = 0;                ///< 0 if no run has been shown.

@@ -12,11 +12,11 @@ class QShortcut;
 
 namespace retrylab {
 
+class ComparisonView;
 class FittedLabel;
 class HeadlineBar;
 class RewindBar;
 class TablePanel;
-class TimelineView;
 
 /// Two aligned runs, one above the other. Shows the headline and tables of each at the slider's position, and where the runs
 /// diverge. Later events are hidden.
@@ -41,25 +41,20 @@ Q_SIGNALS:
 protected:
     void changeEvent(QEvent *event) override;
     void resizeEvent(QResizeEvent *event) override;
-    bool eventFilter(QObject *watched, QEvent *event) override;
 
 private:
-    class Strip;
     struct Side
     {
-        Timeline shown; ///< The run up to the slider's position.
-        QString words;  ///< The caption.
+        QString words; ///< The caption.
         FittedLabel *name = nullptr;
         HeadlineBar *headline = nullptr;
-        TimelineView *timeline = nullptr;
         QHBoxLayout *tableRow = nullptr;
         QList<TablePanel *> tables;
     };
     QWidget *makeHead(Side &side);
-    void makeTimeline(Side &side);
-    void makeTables(Side &side);
+    void makeTables(Side &side, const Moment &moment);
     void showMoment(int columns);
-    void showSide(Side &side);
+    void showSide(Side &side, const Timeline &shown);
     void retranslate();
     void fit();
     QString describeColumn(int column) const;
@@ -67,7 +62,7 @@ private:
     TraceAlignment m_alignment;
     int m_columns = 0; ///< The number of columns shown.
     std::array<Side, 2> m_sides;
-    Strip *m_strip;
+    ComparisonView *m_timelines;
     RewindBar *m_rewind;
     QPushButton *m_back;
     QWidget *m_tables;

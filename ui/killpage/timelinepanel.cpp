@@ -18,8 +18,8 @@ namespace retrylab {
 TimelinePanel::TimelinePanel(PlaybackModel &playback, QWidget *parent)
     : QWidget(parent), m_playback(playback), m_heading(new QLabel),
       m_what(new ElidedLabel), // A long sentence must not widen the window.
-      m_backToLive(new QPushButton), m_backToLecture(new QPushButton), m_resume(new QPushButton), m_race(new RaceBar),
-      m_messages(new DeliveryBar), m_timeline(new TimelineView),
+      m_backToLive(new QPushButton), m_backToLecture(new QPushButton), m_resume(new QPushButton), m_add(new QPushButton),
+      m_compare(new QPushButton), m_race(new RaceBar), m_messages(new DeliveryBar), m_timeline(new TimelineView),
       m_rewind(new RewindBar([this](int moment) { return m_timeline->itemText(moment); }))
 {
     QFont bold = m_heading->font();
@@ -31,6 +31,12 @@ TimelinePanel::TimelinePanel(PlaybackModel &playback, QWidget *parent)
     m_backToLecture->setObjectName(QStringLiteral("backToLecture"));
     m_resume->hide();
     m_resume->setObjectName(QStringLiteral("resume"));
+    m_add->setObjectName(QStringLiteral("addRun"));
+    m_compare->setObjectName(QStringLiteral("comparePrevious"));
+    for (QPushButton *button : {m_add, m_compare}) {
+        button->setFocusPolicy(Qt::TabFocus); // After a click, Space must not repeat it.
+        button->hide();
+    }
     m_rewind->slider().setObjectName(QStringLiteral("rewind"));
 
     auto *heading = new QHBoxLayout;
@@ -46,10 +52,16 @@ TimelinePanel::TimelinePanel(PlaybackModel &playback, QWidget *parent)
     layout->addLayout(heading);
     layout->addWidget(m_race);
     layout->addWidget(m_timeline, 1);
-    layout->addWidget(m_rewind);
+    auto *footer = new QHBoxLayout;
+    footer->addWidget(m_rewind, 1);
+    footer->addWidget(m_compare);
+    footer->addWidget(m_add);
+    layout->addLayout(footer);
 
     connect(m_backToLive, &QPushButton::clicked, &playback, &PlaybackModel::showLive);
     connect(m_backToLecture, &QPushButton::clicked, this, &TimelinePanel::lectureWanted);
+    connect(m_add, &QPushButton::clicked, this, &TimelinePanel::addWanted);
+    connect(m_compare, &QPushButton::clicked, this, &TimelinePanel::comparisonWanted);
     connect(m_resume, &QPushButton::clicked, this, &TimelinePanel::resumeRequested);
     connect(m_timeline, &TimelineView::positionPicked, &playback, &PlaybackModel::seek);
     connect(m_rewind, &RewindBar::picked, &playback, &PlaybackModel::seek);
@@ -73,7 +85,10 @@ void TimelinePanel::showPosition(const Moment &moment)
     m_rewind->setPosition(int(position));
     m_timeline->setPosition(position);
     m_resume->setVisible(position > 0 && (position < count || m_backToLive->isVisibleTo(this)));
-    const QString text = what.isEmpty() ? QString() : tr("%1 of %2").arg(position).arg(count) + QStringLiteral("  ·  ") + what;
+    // In a presentation, the only counter is that of the lecture.
+    const QString text = what.isEmpty() || m_playback.isPresenting()
+                             ? what
+                             : tr("%1 of %2").arg(position).arg(count) + QStringLiteral("  ·  ") + what;
     m_what->setText(text);
     m_what->setToolTip(text);
 }
@@ -87,12 +102,30 @@ void TimelinePanel::setHeading(const QString &heading, bool offersLiveRun)
 void TimelinePanel::setLeftLecture(bool left)
 {
     m_backToLecture->setVisible(left);
+    m_heading->setVisible(!left); // With a large font, the event's description needs the room.
+}
+
+void TimelinePanel::setSliderShown(bool shown)
+{
+    m_rewind->setVisible(shown);
+}
+
+void TimelinePanel::setRunActions(bool shown, bool canAdd, bool canCompare)
+{
+    m_add->setVisible(shown);
+    m_add->setEnabled(canAdd);
+    m_compare->setVisible(shown);
+    m_compare->setEnabled(canCompare);
 }
 
 void TimelinePanel::retranslate()
 {
+    m_add->setText(tr("Add to lecture"));
+    m_add->setToolTip(tr("Add the finished run to the open lecture, or start a new lecture with it"));
+    m_compare->setText(tr("Compare with previous run"));
+    m_compare->setToolTip(tr("Show this run and the one before it side by side, with their first difference"));
     m_backToLecture->setText(tr("Back to the lecture"));
-    m_backToLecture->setToolTip(tr("Return to the start of the saved run you last viewed"));
+    m_backToLecture->setToolTip(tr("Return to the start of the lecture’s run that you left"));
     m_backToLive->setText(tr("Back to the live run"));
     m_backToLive->setToolTip(tr("Return to the latest point of the most recent run"));
     m_resume->setText(tr("Resume from here"));

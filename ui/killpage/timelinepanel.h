@@ -30,8 +30,13 @@ public:
     void setHeading(const QString &heading, bool offersLiveRun);
     /// Shows or hides the button that returns from the live run to the lecture.
     void setLeftLecture(bool left);
+    void setSliderShown(bool shown);
+    /// Shows the buttons that act on a finished run.
+    void setRunActions(bool shown, bool canAdd, bool canCompare);
 
 Q_SIGNALS:
+    void addWanted();
+    void comparisonWanted();
     void lectureWanted();
     /// The user wants to resume the run from the playback position.
     void resumeRequested();
@@ -47,7 +52,7 @@ private:
     QLabel *m_heading;
     ElidedLabel *m_what; ///< Describes the last event.
     QPushButton *m_backToLive, *m_backToLecture;
-    QPushButton *m_resume;
+    QPushButton *m_resume, *m_add, *m_compare;
     RaceBar *m_race;
     DeliveryBar *m_messages;
     TimelineView *m_timeline;

@@ -1,13 +1,11 @@
-// Paints the outcome markers between the steps of a rail, and the kill point flag.
+// Paints the outcome markers between the steps of a rail.
 #include "rail/railpainting.h"
-#include "widgets/scaledfont.h"
 #include "widgets/theme.h"
 #include "widgets/verdictpainting.h"
 
-#include <QFontMetricsF>
 #include <QPainter>
 
-#include <algorithm>
+#include <cmath>
 
 namespace retrylab {
 
@@ -39,52 +37,24 @@ std::optional<Verdict> RailView::fateOf(int gap) const
     return m_killPointResults->value(gap);
 }
 
-QPointF RailView::signCentre(int gap) const
-{
-    const qreal half = m_layout.em * 0.8;
-    return {std::clamp(m_layout.gapX(gap), half, width() - half), m_layout.line};
-}
-
 std::optional<int> RailView::signAt(const QPointF &at) const
 {
     if (!m_killPointResults || m_other)
         return std::nullopt;
-    const int gap = gapAt(at.x());
-    const QPointF off = at - signCentre(gap);
+    const int gap = m_layout.gapAt(at.x());
+    const QPointF off = at - m_layout.markerCentre(gap);
     const bool isOn = std::abs(off.x()) <= m_layout.em * 0.8 && std::abs(off.y()) <= m_layout.em * 0.75;
     return isOn ? std::optional(gap) : std::nullopt;
 }
 
-QString RailView::flagText(bool chosen) const
-{
-    return chosen && m_inside ? tr("✕ kill inside") : tr("✕ kill here");
-}
-
-QRectF RailView::flagRect(int gap, bool chosen) const
-{
-    QFont letters = scaledFont(font(), 0.92);
-    letters.setBold(chosen);
-    const qreal wide = QFontMetricsF(letters).horizontalAdvance(flagText(chosen)) + m_layout.em * 1.1;
-    const qreal left = killX(gap, chosen && m_inside) - wide / 2;
-    return {std::clamp(left, 2.0, std::max(2.0, width() - 2.0 - wide)), 2, wide, m_layout.pill - 3};
-}
-
-bool RailView::isOnCross(const QPointF &at) const
-{
-    if (!m_gap)
-        return false;
-    const QRectF flag = flagRect(*m_gap, true);
-    return flag.contains(at) && at.x() < flag.left() + m_layout.em * 1.6;
-}
-
 void RailView::pressWithFates(const QPointF &at)
 {
-    if (m_gap && flagRect(*m_gap, true).contains(at)) {
-        m_flag = Flag::Held;
+    if (m_flag.rect(m_layout).contains(at)) {
+        m_flag.grip = KillFlag::Grip::Held;
         return;
     }
     const auto sign = signAt(at);
-    pick(gapAt(at.x()));
+    pick(m_layout.gapAt(at.x()));
     if (sign && fateOf(*sign))
         Q_EMIT resultPicked(*sign);
 }
@@ -93,6 +63,9 @@ QString RailView::fateSentence(int gap) const
 {
     const QString place = killPointLabel(m_design, gap);
     const auto fate = fateOf(gap);
+    if (m_flag.cutsPower)
+        return fate ? tr("Simulated power cut %1: %2 at worst.").arg(place, verdictWord(*fate))
+                    : tr("Simulated power cut %1: not run yet.").arg(place);
     return fate ? tr("Killed %1: %2.").arg(place, verdictWord(*fate)) : tr("Killed %1: not run yet.").arg(place);
 }
 
@@ -100,7 +73,7 @@ void RailView::paintFates(QPainter &p, const Colors &c) const
 {
     const qreal r = m_layout.em * 0.56;
     for (int gap = 0; gap <= m_design.steps.size(); ++gap) {
-        const QPointF at = signCentre(gap);
+        const QPointF at = m_layout.markerCentre(gap);
         if (const auto fate = fateOf(gap)) {
             paintVerdict(p, *fate, c, at, r, font());
             continue;

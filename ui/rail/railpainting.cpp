@@ -64,7 +64,7 @@ void RailView::paintEvent(QPaintEvent *)
     paintTitle(p, c);
     paintGroups(p, c);
     if (!m_other)
-        paintKillPoint(p, c);
+        m_flag.paint(p, m_layout, palette());
     paintSteps(p, c);
     if (m_killPointResults && !m_other)
         paintFates(p, c);
@@ -80,7 +80,7 @@ void RailView::paintTitle(QPainter &p, const Colors &c) const
 {
     const QString text = m_other ? RailViewText::tr("This attempt uses: %1").arg(m_other->title()) : m_title;
     QRectF row(m_layout.em * 0.3, 0, width() - m_layout.em * 0.6, m_layout.pill);
-    const QRectF flag = m_gap && !m_other ? flagRect(*m_gap, true) : QRectF();
+    const QRectF flag = m_other ? QRectF() : m_flag.rect(m_layout);
     const bool isLeft = flag.isNull() || flag.center().x() > row.center().x();
     if (!flag.isNull() && isLeft)
         row.setRight(flag.left() - m_layout.em * 0.5);
@@ -94,7 +94,7 @@ void RailView::paintTitle(QPainter &p, const Colors &c) const
 
 void RailView::paintGroups(QPainter &p, const Colors &c) const
 {
-    const Layout &l = m_layout;
+    const RailLayout &l = m_layout;
     const auto groups = shownDesign().commitGroups();
     for (int i = 0; i < groups.size() && i < l.captions.size(); ++i) {
         const qreal inset = std::min(l.em * 0.2, l.pitch * 0.06);
@@ -107,47 +107,16 @@ void RailView::paintGroups(QPainter &p, const Colors &c) const
     }
 }
 
-qreal RailView::killX(int gap, bool inside) const
-{
-    return std::clamp(inside ? m_layout.stepX(gap) : m_layout.gapX(gap), 2.0, width() - 2.0);
-}
-
-void RailView::paintKillPoint(QPainter &p, const Colors &c) const
-{
-    const Layout &l = m_layout;
-    const auto marker = [&](int gap, bool chosen) {
-        const qreal x = killX(gap, chosen && m_inside);
-        const QColor ink = chosen ? c.bad : c.ghost;
-        QPen pen(ink, chosen ? 2.2 : 1.4, Qt::CustomDashLine);
-        pen.setDashPattern({3, 2});
-        p.setPen(pen);
-        p.drawLine(QPointF(x, l.pill - 2), QPointF(x, l.boxBottom + l.em * 0.15));
-        QFont font = scaledFont(this->font(), 0.92);
-        font.setBold(chosen);
-        p.setFont(font);
-        const QRectF pill = flagRect(gap, chosen);
-        p.setPen(chosen ? QPen(Qt::NoPen) : QPen(ink, 1.2));
-        p.setBrush(chosen ? c.bad : palette().color(QPalette::Window));
-        p.drawRoundedRect(pill, pill.height() / 2, pill.height() / 2);
-        p.setPen(chosen ? c.base : ink);
-        p.drawText(pill, Qt::AlignCenter, flagText(chosen));
-    };
-    if (m_hovered && (m_hovered != m_gap || m_inside))
-        marker(*m_hovered, false);
-    if (m_gap)
-        marker(*m_gap, true);
-}
-
 void RailView::paintSteps(QPainter &p, const Colors &c) const
 {
-    const Layout &l = m_layout;
+    const RailLayout &l = m_layout;
     const Design &design = shownDesign();
     const int count = int(design.steps.size());
     const QColor ground = palette().color(QPalette::Window);
     const auto groups = design.commitGroups();
     // Captions over the kill point's line, on a ground of their own.
     for (int i = 0; i < groups.size() && i < l.captions.size(); ++i) {
-        const Fitted &caption = l.captions[i];
+        const RailLayout::Caption &caption = l.captions[i];
         const QFontMetricsF metrics(caption.font);
         const QSizeF size = metrics.size(0, caption.text);
         const QRectF area(QPointF(l.gapX(groups[i].first) + l.em * 0.45, l.boxTop + l.em * 0.18), size);
@@ -226,18 +195,25 @@ void RailView::paintSteps(QPainter &p, const Colors &c) const
         const QRectF area(at.x() - wide / 2, l.labels + (i % l.labelRows) * l.labelHeight, wide, l.labelHeight);
         const qreal half = metrics.size(0, text).width() / 2;
         // Staggered labels may lie across the kill point's line.
-        if (m_gap && !m_other && std::abs(killX(*m_gap, m_inside) - at.x()) < half + 2) {
+        if (m_flag.gap && !m_other && std::abs(m_layout.killX(*m_flag.gap, m_flag.isInside) - at.x()) < half + 2) {
             p.fillRect(QRectF(at.x() - half, area.top() + 1, 2 * half, area.height() - 2),
                        std::any_of(groups.begin(), groups.end(), [i](const CommitGroup &g) { return i >= g.first && i <= g.last; })
                            ? c.transactionFill : ground);
+        }
+        if (hasExternalEffect(design.steps[i])) { // No transaction includes it. Dashed, as in the timeline.
+            p.save();
+            p.setPen(QPen(c.dim, 1, Qt::DashLine));
+            p.setBrush(c.base);
+            p.drawRoundedRect(QRectF(at.x() - half - 2, area.top(), 2 * half + 4, metrics.size(0, text).height()), 3, 3);
+            p.restore();
         }
         p.drawText(area, int(Qt::AlignHCenter | Qt::AlignTop | Qt::TextDontClip), text);
     }
     if (m_worker && m_worker->phase == Moment::Phase::Dead && m_worker->step >= 0) {
         const bool isOverSign = m_killPointResults && m_worker->op < 0;
-        if (isOverSign && m_gap == m_worker->step && !m_other)
+        if (isOverSign && m_flag.gap == m_worker->step && !m_other)
             return; // The flag stands there.
-        paintCross(p, QPointF(std::clamp(killX(std::min(m_worker->step, count), m_worker->op >= 0), l.em * 0.5, width() - l.em * 0.5), l.line - (isOverSign ? l.em * 1.05 : 0)),
+        paintCross(p, QPointF(std::clamp(m_layout.killX(std::min(m_worker->step, count), m_worker->op >= 0), l.em * 0.5, width() - l.em * 0.5), l.line - (isOverSign ? l.em * 1.05 : 0)),
                    l.em * 0.34, roundPen(c.bad, 3), roundPen(ground, 6));
     }
 }

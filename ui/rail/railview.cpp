@@ -1,11 +1,9 @@
 #include "rail/railview.h"
 
 #include "rail/railpainting.h"
-#include "widgets/scaledfont.h"
 #include "widgets/theme.h"
 
 #include <QEvent>
-#include <QFontMetricsF>
 #include <QHelpEvent>
 #include <QKeyEvent>
 #include <QMouseEvent>
@@ -21,6 +19,13 @@ namespace {
 
 constexpr int kNarrow = 480; ///< Every design must do with this.
 constexpr int kUsualWidth = 640;
+
+/// Before COMMIT, where there is one.
+int usualKillPoint(const Design &design)
+{
+    const auto commit = design.steps.indexOf(Step::Commit);
+    return int(commit >= 0 ? commit : std::max<qsizetype>(0, design.steps.size() - 1));
+}
 
 /// Whose progress to show: who works, else who has just died, else who was last.
 int mostActive(const Moment &moment, int before, bool relay)
@@ -73,10 +78,10 @@ void RailView::setDesign(const Design &design)
     m_other.reset();
     m_worker.reset(); // Progress was that of the other steps.
     m_active = -1;
-    m_hovered.reset();
+    m_flag.hovered.reset();
     m_lastGap.reset();
-    if (m_gap && *m_gap > m_design.steps.size())
-        m_gap.reset();
+    if (m_flag.gap && *m_flag.gap > m_design.steps.size())
+        m_flag.gap.reset();
     relayout();
     describe();
 }
@@ -95,10 +100,10 @@ void RailView::setKillGap(std::optional<int> gap, bool inside)
     if (gap && (*gap < 0 || *gap > m_design.steps.size()))
         gap.reset();
     inside = inside && gap && *gap < m_design.steps.size();
-    if (gap == m_gap && inside == m_inside)
+    if (gap == m_flag.gap && inside == m_flag.isInside)
         return;
-    m_gap = gap;
-    m_inside = inside;
+    m_flag.gap = gap;
+    m_flag.isInside = inside;
     describe();
     update();
 }
@@ -116,7 +121,7 @@ void RailView::setMoment(const Moment &moment, int activeWorker)
         other = moment.experiment().designOfTry(m_worker->tryNo);
     if (other != m_other) {
         m_other = other;
-        m_hovered.reset();
+        m_flag.hovered.reset();
         relayout();
         update();
     }
@@ -162,71 +167,11 @@ RailView::State RailView::stateOf(int step) const
 
 // ---- geometry ----
 
-RailView::Fitted RailView::fitted(const QString &text, qreal width) const
-{
-    const QString wrapped = wrappedInTwo(text);
-    for (const qreal scale : {1.0, 0.9, 0.8, 0.7, 0.6, 0.5}) {
-        const QFont font = scaledFont(this->font(), scale);
-        const QFontMetricsF metrics(font);
-        if (metrics.size(0, text).width() <= width)
-            return {font, text, 1};
-        if (metrics.size(0, wrapped).width() <= width)
-            return {font, wrapped, int(wrapped.count(u'\n')) + 1};
-    }
-    const QFont font = scaledFont(this->font(), 0.6);
-    return {font, QFontMetricsF(font).elidedText(text, Qt::ElideRight, width), 1};
-}
-
-/// Smaller words before staggered ones, staggered ones before cut ones.
-void RailView::fitLabels()
-{
-    struct Fit { qreal scale; int rows; };
-    for (const Fit way : {Fit{1, 1}, Fit{0.9, 1}, Fit{0.82, 1}, Fit{1, 2}, Fit{0.85, 2}, Fit{0.7, 2}, Fit{0.8, 3},
-                          Fit{0.6, 2}, Fit{0.6, 3}, Fit{0.5, 3}}) {
-        m_layout.labelFont = scaledFont(font(), way.scale);
-        m_layout.labelRows = way.rows;
-        const QFontMetricsF metrics(m_layout.labelFont);
-        m_layout.labelHeight = 0;
-        m_layout.cutLabels = false;
-        for (int i = 0; i < shownDesign().steps.size(); ++i) {
-            const QSizeF size = metrics.size(0, stepLabel(shownDesign().steps[i]));
-            // Labels of one row are so many pitches apart; at the ends the widget's edge is nearer.
-            const qreal edge = 2 * std::min(m_layout.stepX(i), width() - m_layout.stepX(i));
-            const qreal room = std::min(way.rows * m_layout.pitch, edge) - m_layout.em * 0.25;
-            m_layout.cutLabels = m_layout.cutLabels || size.width() > room;
-            m_layout.labelHeight = std::max(m_layout.labelHeight, size.height());
-        }
-        if (!m_layout.cutLabels)
-            return;
-    }
-}
-
 void RailView::relayout()
 {
-    Layout &l = m_layout;
-    const qreal before = l.height;
-    const int steps = std::max(1, int(shownDesign().steps.size()));
-    l.em = QFontMetricsF(font()).height();
-    l.margin = std::round(l.em * (m_killPointResults ? 1.1 : 0.7));
-    l.pitch = (width() - 2 * l.margin) / steps;
-    fitLabels();
-    l.captions.clear();
-    qreal captionHeight = 0;
-    for (const CommitGroup &group : shownDesign().commitGroups()) {
-        const qreal room = (group.last - group.first + 1) * l.pitch - l.em * 0.8;
-        QString text = group.first == group.last ? tr("autocommit") : tr("one COMMIT");
-        if (group.first == group.last && QFontMetricsF(font()).horizontalAdvance(text) > room)
-            text = tr("auto- commit"); // Too wide for one line, so fitted() breaks it at the space.
-        l.captions.append(fitted(text, room));
-        captionHeight = std::max(captionHeight, QFontMetricsF(l.captions.last().font).height() * l.captions.last().lines);
-    }
-    l.pill = l.em * 1.35;
-    l.boxTop = l.pill + l.em * 0.3;
-    l.line = l.boxTop + captionHeight + l.em * 0.95;
-    l.labels = l.line + l.em * 0.7;
-    l.boxBottom = l.labels + l.labelRows * l.labelHeight + l.em * 0.35;
-    l.height = std::ceil(l.boxBottom + l.em * 0.3);
-    if (!qFuzzyCompare(before + 1, l.height + 1))
+    const qreal before = m_layout.height;
+    m_layout = RailLayout(shownDesign(), font(), width(), m_killPointResults.has_value());
+    if (!qFuzzyCompare(before + 1, m_layout.height + 1))
         updateGeometry();
     update();
 }
@@ -252,11 +197,6 @@ QPoint RailView::gapCentre(int gap) const
     return {int(std::clamp<qreal>(m_layout.gapX(gap), 0, width() - 1)), int(m_layout.line)};
 }
 
-int RailView::gapAt(qreal x) const
-{
-    return std::clamp(int(std::lround((x - m_layout.margin) / m_layout.pitch)), 0, int(m_design.steps.size()));
-}
-
 void RailView::changeEvent(QEvent *event)
 {
     QWidget::changeEvent(event);
@@ -279,12 +219,12 @@ void RailView::changeEvent(QEvent *event)
 
 void RailView::pick(std::optional<int> gap)
 {
-    if (gap == m_gap && !m_inside)
+    if (gap == m_flag.gap && !m_flag.isInside)
         return;
-    if (m_gap && !gap)
-        m_lastGap = m_gap;
+    if (m_flag.gap && !gap)
+        m_lastGap = m_flag.gap;
     setKillGap(gap);
-    Q_EMIT killGapPicked(m_gap);
+    Q_EMIT killGapPicked(m_flag.gap);
 }
 
 /// Kill points are places of the first try's design; the other one makes room for it when one is to be chosen.
@@ -298,13 +238,6 @@ void RailView::showOwnDesign()
     relayout();
 }
 
-/// Before COMMIT, where there is one.
-int RailView::usualGap() const
-{
-    const auto commit = m_design.steps.indexOf(Step::Commit);
-    return int(commit >= 0 ? commit : std::max<qsizetype>(0, m_design.steps.size() - 1));
-}
-
 void RailView::mousePressEvent(QMouseEvent *event)
 {
     if (event->button() != Qt::LeftButton)
@@ -313,33 +246,33 @@ void RailView::mousePressEvent(QMouseEvent *event)
         return showOwnDesign();
     if (m_killPointResults)
         return pressWithFates(event->position());
-    const int gap = gapAt(event->position().x());
-    pick(gap == m_gap && !m_inside ? std::nullopt : std::optional(gap));
+    const int gap = m_layout.gapAt(event->position().x());
+    pick(gap == m_flag.gap && !m_flag.isInside ? std::nullopt : std::optional(gap));
 }
 
 void RailView::mouseMoveEvent(QMouseEvent *event)
 {
-    const auto gap = m_other ? std::nullopt : std::optional(gapAt(event->position().x()));
-    if (m_flag != Flag::Free && gap && gap != m_gap) {
-        m_flag = Flag::Dragged;
+    const auto gap = m_other ? std::nullopt : std::optional(m_layout.gapAt(event->position().x()));
+    if (m_flag.grip != KillFlag::Grip::Free && gap && gap != m_flag.gap) {
+        m_flag.grip = KillFlag::Grip::Dragged;
         pick(gap);
     }
-    setCursor(m_flag == Flag::Free ? Qt::PointingHandCursor : Qt::ClosedHandCursor);
-    if (gap != m_hovered) {
-        m_hovered = gap;
+    setCursor(m_flag.grip == KillFlag::Grip::Free ? Qt::PointingHandCursor : Qt::ClosedHandCursor);
+    if (gap != m_flag.hovered) {
+        m_flag.hovered = gap;
         update();
     }
 }
 
 void RailView::mouseReleaseEvent(QMouseEvent *event)
 {
-    if (std::exchange(m_flag, Flag::Free) == Flag::Held && isOnCross(event->position()))
+    if (std::exchange(m_flag.grip, KillFlag::Grip::Free) == KillFlag::Grip::Held && m_flag.isOnCross(m_layout, event->position()))
         pick(std::nullopt);
 }
 
 void RailView::leaveEvent(QEvent *)
 {
-    m_hovered.reset();
+    m_flag.hovered.reset();
     update();
 }
 
@@ -364,15 +297,15 @@ void RailView::keyPressEvent(QKeyEvent *event)
     const int last = int(m_design.steps.size());
     std::optional<int> gap;
     switch (event->key()) {
-    case Qt::Key_Left: gap = m_gap ? std::max(0, *m_gap - 1) : last; break;
-    case Qt::Key_Right: gap = m_gap ? std::min(last, *m_gap + 1) : 0; break;
+    case Qt::Key_Left: gap = m_flag.gap ? std::max(0, *m_flag.gap - 1) : last; break;
+    case Qt::Key_Right: gap = m_flag.gap ? std::min(last, *m_flag.gap + 1) : 0; break;
     case Qt::Key_Home: gap = 0; break;
     case Qt::Key_End: gap = last; break;
     case Qt::Key_Delete:
     case Qt::Key_Backspace: break;
     case Qt::Key_Space:
-        if (!m_gap)
-            gap = m_lastGap.value_or(usualGap());
+        if (!m_flag.gap)
+            gap = m_lastGap.value_or(usualKillPoint(m_design));
         break;
     default: return QWidget::keyPressEvent(event);
     }
@@ -389,7 +322,7 @@ void RailView::describe()
     name.removeAll(QString());
     setAccessibleName(name.join(u' '));
     const QString place = RailView::itemText(RailView::currentItem()); // The editor, which is one, has other places.
-    setAccessibleDescription(m_killPointResults && m_gap && !m_inside ? tr("The worker is killed %1.").arg(killPointLabel(m_design, *m_gap)) + u' ' + place : place);
+    setAccessibleDescription(m_killPointResults && m_flag.gap && !m_flag.isInside ? tr("The worker is killed %1.").arg(killPointLabel(m_design, *m_flag.gap)) + u' ' + place : place);
 }
 
 QString RailView::itemText(int place) const
@@ -397,7 +330,7 @@ QString RailView::itemText(int place) const
     if (place == 0)
         return tr("No kill point is selected.");
     const int gap = place - 1;
-    return m_inside && gap == m_gap ? tr("The worker is killed inside %1.").arg(stepLine(m_design.steps[gap]))
+    return m_flag.isInside && gap == m_flag.gap ? tr("The worker is killed inside %1.").arg(stepLine(m_design.steps[gap]))
         : m_killPointResults                   ? fateSentence(gap)
                                     : tr("The worker is killed %1.").arg(killPointLabel(m_design, gap));
 }
@@ -420,10 +353,10 @@ QString RailView::toolTipAt(const QPoint &at) const
         return tr("A different design handles the retry. Click to return to the selected design and set its kill point.");
     if (const auto sign = signAt(at); sign && fateOf(*sign))
         return fateSentence(*sign) + u'\n' + tr("Click to view this run.");
-    const int gap = gapAt(at.x());
-    if (m_killPointResults && gap == m_gap)
+    const int gap = m_layout.gapAt(at.x());
+    if (m_killPointResults && gap == m_flag.gap)
         return tr("The worker is killed here. Drag the flag to move the kill point, or click ✕ to clear it.");
-    return gap == m_gap && !m_inside ? tr("The worker is killed here. Click to clear the kill point.")
+    return gap == m_flag.gap && !m_flag.isInside ? tr("The worker is killed here. Click to clear the kill point.")
                         : tr("Kill the worker %1").arg(killPointLabel(m_design, gap));
 }
 

@@ -1,6 +1,8 @@
 #pragma once
 
 #include "history/moment.h"
+#include "rail/killflag.h"
+#include "rail/raillayout.h"
 #include "widgets/accessibleitemlist.h"
 
 #include <QFont>
@@ -27,8 +29,14 @@ public:
     /// The relay's steps instead: only its own progress is shown.
     void setRelayOf(const Design &design);
     /// inside: not before the step that follows the gap, but within it.
+    /// Whether the flag marks a power cut or a kill.
+    void setCutsPower(bool cutsPower)
+    {
+        m_flag.cutsPower = cutsPower;
+        update();
+    }
     void setKillGap(std::optional<int> gap, bool inside = false);
-    std::optional<int> killGap() const { return m_gap; }
+    std::optional<int> killGap() const { return m_flag.gap; }
     /// Paints how far the request has come. activeWorker: whose; -1 leaves the choice to the rail.
     void setMoment(const Moment &moment, int activeWorker = -1);
 
@@ -64,7 +72,7 @@ public:
 
     /// No kill point, then each.
     int itemCount() const override { return int(m_design.steps.size()) + 2; }
-    int currentItem() const override { return m_gap ? *m_gap + 1 : 0; }
+    int currentItem() const override { return m_flag.gap ? *m_flag.gap + 1 : 0; }
     QString itemText(int place) const override;
 
     QSize sizeHint() const override;
@@ -89,42 +97,17 @@ protected:
     void focusOutEvent(QFocusEvent *event) override;
 
 private:
-    /// Words fitted into a width: smaller, on more lines, and cut only when all else fails.
-    struct Fitted { QFont font; QString text; int lines = 1; };
-    struct Layout
-    {
-        qreal em = 0, margin = 0, pitch = 0;
-        qreal pill = 0, boxTop = 0, line = 0, labels = 0, boxBottom = 0, height = 0;
-        QList<Fitted> captions;
-        QFont labelFont;
-        qreal labelHeight = 0;
-        int labelRows = 1;
-        bool cutLabels = false;
-        qreal gapX(int gap) const { return margin + gap * pitch; }
-        qreal stepX(int step) const { return margin + (step + 0.5) * pitch; }
-    };
-
     void relayout();
-    void fitLabels();
-    Fitted fitted(const QString &text, qreal width) const;
     void pick(std::optional<int> gap);
     void showOwnDesign();
-    int gapAt(qreal x) const;
-    int usualGap() const;
     void describe();
     QString toolTipAt(const QPoint &at) const;
     void paintTitle(QPainter &p, const Colors &c) const;
     void paintGroups(QPainter &p, const Colors &c) const;
     void paintSteps(QPainter &p, const Colors &c) const;
-    qreal killX(int gap, bool inside) const;
-    void paintKillPoint(QPainter &p, const Colors &c) const;
-    // The signs in the gaps, and the flag beside them: railfates.cpp.
-    QString flagText(bool chosen) const;
-    QRectF flagRect(int gap, bool chosen) const;
-    QPointF signCentre(int gap) const;
+    // The signs in the gaps: railfates.cpp.
     std::optional<Verdict> fateOf(int gap) const;
     std::optional<int> signAt(const QPointF &at) const;
-    bool isOnCross(const QPointF &at) const;
     void paintFates(QPainter &p, const Colors &c) const;
     void pressWithFates(const QPointF &at);
     QString fateSentence(int gap) const;
@@ -132,20 +115,17 @@ private:
     Design m_design;
     bool m_isRelay = false;
     std::optional<Design> m_other;
-    std::optional<int> m_gap;
-    bool m_inside = false;
-    std::optional<int> m_hovered;
+    KillFlag m_flag;
     std::optional<int> m_lastGap; ///< Brought back by Space.
     std::optional<QHash<int, Verdict>> m_killPointResults;
     bool m_covered = false;
-    enum class Flag { Free, Held, Dragged } m_flag = Flag::Free;
     std::optional<Moment::Worker> m_worker;
     int m_active = -1;
     bool m_focusRing = false;
     bool m_pointing = false;
     QString m_title;
     QString m_asked;
-    Layout m_layout;
+    RailLayout m_layout;
 };
 
 } // namespace retrylab

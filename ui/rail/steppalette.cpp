@@ -79,6 +79,7 @@ StepPalette::StepPalette(const QList<Step> &steps, QWidget *parent) : QWidget(pa
     }
     m_ghost->setParent(this);
     retranslate();
+    arrange(); // A page takes its tab order from the layouts, before the first resize.
 }
 
 void StepPalette::resizeEvent(QResizeEvent *)

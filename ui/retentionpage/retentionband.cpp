@@ -15,7 +15,7 @@ namespace retrylab {
 
 namespace {
 // Heights in lines of text, from the top.
-constexpr qreal kPill = 0.3, kWindow = 2.4, kKeep = 4.6, kBand = 1.5, kAxis = 7.4, kHeight = 10.2, kBandMargin = 1.6;
+constexpr qreal kPill = 0.2, kWindow = 2.0, kKeep = 3.8, kBand = 1.5, kDanger = 5.45, kAxis = 7.4, kHeight = 10.2, kBandMargin = 1.6;
 
 QString shortText(qint64 seconds) { return durationText(seconds * 1000); }
 }
@@ -59,10 +59,26 @@ qint64 RetentionBand::span() const
 
 qreal RetentionBand::em() const { return fontMetrics().height(); }
 
+QString RetentionBand::windowLabel() const
+{
+    return tr("clients may retry: %1").arg(shortText(m_retention.windowSeconds));
+}
+
+QString RetentionBand::keepLabel() const
+{
+    return tr("records kept: %1").arg(shortText(m_retention.keepSeconds));
+}
+
+/// The labels of the bands are left of the axis, where neither the retry nor the unsafe period can cross them.
+qreal RetentionBand::labelWidth() const
+{
+    return std::max(fontMetrics().horizontalAdvance(windowLabel()), fontMetrics().horizontalAdvance(keepLabel())) + em() * 0.8;
+}
+
 qreal RetentionBand::x(qint64 seconds) const
 {
-    const qreal margin = kBandMargin * em();
-    return margin + (width() - 2 * margin) * qreal(seconds) / qreal(span());
+    const qreal left = labelWidth();
+    return left + (width() - left - kBandMargin * em()) * qreal(seconds) / qreal(span());
 }
 
 QPoint RetentionBand::placeOf(qint64 seconds) const
@@ -99,8 +115,7 @@ void RetentionBand::mouseMoveEvent(QMouseEvent *event)
 {
     if (!(event->buttons() & Qt::LeftButton))
         return;
-    const qreal margin = kBandMargin * em();
-    const qreal seconds = (event->position().x() - margin) / std::max(1.0, width() - 2 * margin) * qreal(span());
+    const qreal seconds = (event->position().x() - x(0)) / std::max(1.0, x(span()) - x(0)) * qreal(span());
     move(qint64(std::llround(seconds / qreal(step()))) * step());
 }
 
@@ -144,7 +159,7 @@ QString RetentionBand::itemText(int place) const
 }
 
 QSize RetentionBand::sizeHint() const { return {720, int(std::ceil(kHeight * em()))}; }
-QSize RetentionBand::minimumSizeHint() const { return {int(24 * em()), int(std::ceil(kHeight * em()))}; }
+QSize RetentionBand::minimumSizeHint() const { return {int(minimumEms * em()), int(std::ceil(kHeight * em()))}; }
 
 void RetentionBand::paintBand(QPainter &p, qreal y, qint64 until, const QString &text, const QColor &ink, const QColor &fill) const
 {
@@ -152,16 +167,8 @@ void RetentionBand::paintBand(QPainter &p, qreal y, qint64 until, const QString 
     p.setPen(QPen(ink, 1.4));
     p.setBrush(fill);
     p.drawRoundedRect(box, 4, 4);
-    // Words that do not fit into a short band stand beside it, on their own ground.
-    const qreal wide = fontMetrics().horizontalAdvance(text) + em();
-    const bool fits = wide <= box.width();
-    QRectF words(box.topLeft(), QSizeF(wide, box.height()));
-    if (!fits)
-        words.moveLeft(std::min(box.right() + em() * 0.2, width() - wide));
-    if (!fits)
-        p.fillRect(words.adjusted(2, 2, -2, -2), palette().color(QPalette::Window));
     p.setPen(ink);
-    p.drawText(words, Qt::AlignCenter, text);
+    p.drawText(QRectF(0, box.top(), box.left() - em() * 0.4, box.height()), Qt::AlignRight | Qt::AlignVCenter, text);
 }
 
 void RetentionBand::paintDanger(QPainter &p, const Colors &c) const
@@ -242,17 +249,18 @@ void RetentionBand::paintEvent(QPaintEvent *)
     const Colors &c = colorsOf(palette());
     paintDanger(p, c);
     p.setPen(QPen(c.text, 2)); // Below the words.
-    p.drawLine(QPointF(x(m_at), kPill * em()), QPointF(x(m_at), kAxis * em()));
-    paintBand(p, kWindow, m_retention.windowSeconds, tr("clients may retry: %1").arg(shortText(m_retention.windowSeconds)), c.transaction,
-              c.transactionFill);
-    paintBand(p, kKeep, m_retention.keepSeconds, tr("records kept: %1").arg(shortText(m_retention.keepSeconds)), c.good, c.goodFill);
+    p.drawLine(QPointF(x(m_at), (kPill + 1) * em()), QPointF(x(m_at), kAxis * em()));
+    paintBand(p, kWindow, m_retention.windowSeconds, windowLabel(), c.transaction, c.transactionFill);
+    paintBand(p, kKeep, m_retention.keepSeconds, keepLabel(), c.good, c.goodFill);
     if (const qint64 danger = m_retention.dangerSeconds(); danger > 0) {
         const bool refuses = m_retention.policy == Retention::Policy::Refuse;
         const QString text = refuses ? tr("rejected as old: %1").arg(shortText(danger)) : tr("unsafe: no record for %1").arg(shortText(danger));
         const qreal wide = fontMetrics().horizontalAdvance(text) + em();
         const qreal right = x(m_retention.windowSeconds);
+        const QRectF words(std::max(0.0, right - wide - 2), kDanger * em(), wide, em() * 1.15);
+        p.fillRect(words, refuses ? c.warnFill : c.badFill);
         p.setPen(refuses ? c.warn : c.bad);
-        p.drawText(QRectF(std::max(x(0), right - wide), kKeep * em(), wide, kBand * em()), Qt::AlignCenter, text);
+        p.drawText(words, Qt::AlignCenter, text);
     }
     paintAxis(p, c);
     paintRetry(p, c);

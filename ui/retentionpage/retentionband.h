@@ -19,6 +19,8 @@ class RetentionBand : public QWidget, public AccessibleItemList
 {
     Q_OBJECT
 public:
+    static constexpr int minimumEms = 24; ///< Its least width, in line heights.
+
     explicit RetentionBand(QWidget *parent = nullptr);
 
     /// Other periods than before take the signs away: they told of those.
@@ -51,6 +53,9 @@ protected:
 
 private:
     qreal em() const;
+    QString windowLabel() const;
+    QString keepLabel() const;
+    qreal labelWidth() const;
     qreal x(qint64 seconds) const;
     qint64 step() const;
     void move(qint64 seconds);

@@ -1,12 +1,16 @@
 #include "retentionpage/retentionview.h"
 
+#include "explanation/headlinebar.h"
 #include "explanation/whypanel.h"
 #include "i18n/duration.h"
 #include "retentionpage/retentionband.h"
+#include "retentionpage/retentiontables.h"
 #include "sheet/labsheets.h"
+#include "widgets/card.h"
 #include "widgets/fieldcolumn.h"
 #include "widgets/plaincombo.h"
 #include "widgets/screenreader.h"
+#include "widgets/style.h"
 #include "widgets/theme.h"
 
 #include <QEvent>
@@ -22,7 +26,8 @@ namespace retrylab {
 
 RetentionView::RetentionView(const QString &workerProgram, QWidget *parent)
     : PageView(parent), m_session(workerProgram), m_policy(new PlainCombo), m_run(new QPushButton), m_replay(new QPushButton),
-      m_problem(new QLabel), m_band(new RetentionBand), m_outcome(new QLabel), m_why(new WhyPanel)
+      m_problem(new QLabel), m_band(new RetentionBand), m_headline(new HeadlineBar), m_tables(new RetentionTables),
+      m_why(new WhyPanel)
 {
     auto *content = new QWidget;
     auto *column = new FieldColumn(content);
@@ -41,6 +46,7 @@ RetentionView::RetentionView(const QString &workerProgram, QWidget *parent)
     for (QWidget *field : std::initializer_list<QWidget *>{m_keep, m_window, m_policy, m_at})
         column->guard(field);
     m_run->setObjectName(QStringLiteral("runRetention"));
+    m_run->setProperty(kPrimaryProperty, true);
     m_replay->setObjectName(QStringLiteral("replayRetention"));
     m_form->addRow(m_run);
     m_form->addRow(m_replay);
@@ -66,18 +72,19 @@ RetentionView::RetentionView(const QString &workerProgram, QWidget *parent)
         }
     });
 
-    m_outcome->setObjectName(QStringLiteral("retentionOutcome"));
-    m_outcome->setTextFormat(Qt::PlainText);
-    m_outcome->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Maximum);
+    auto *left = new QVBoxLayout;
+    left->addWidget(column, 1);
+    left->addWidget(m_why, 1);
+    m_why->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
     auto *right = new QVBoxLayout;
     right->addWidget(m_band);
-    right->addWidget(m_outcome);
-    right->addWidget(m_why, 1);
-    right->addStretch();
-    auto *layout = new QHBoxLayout(this);
-    layout->setContentsMargins(6, 4, 6, 2);
-    layout->addWidget(column);
-    layout->addLayout(right, 1);
+    right->addWidget(m_tables, 1);
+    auto *body = new QHBoxLayout;
+    body->addLayout(left);
+    body->addLayout(right, 1);
+    auto *layout = makePageLayout(*this);
+    layout->addWidget(m_headline);
+    layout->addLayout(body, 1);
     retranslate();
     readFields();
 }
@@ -121,6 +128,8 @@ void RetentionView::readFields()
         retranslate();
     }
     m_retryAt = *at;
+    if (!m_recording)
+        m_tables->showQuestions(m_retryAt);
     m_band->setRetention(m_retention);
     m_band->setRetryAt(m_retryAt);
     m_run->setText(tr("Retry after %1").arg(durationText(m_retryAt * 1000)));
@@ -148,7 +157,7 @@ void RetentionView::run()
         m_runsAgain = true;
         return;
     }
-    speak(*m_outcome, {});
+    speak(*m_headline, {});
     m_set = m_session.runCases({{QStringLiteral("retention"), experiment()}});
     m_run->setCursor(Qt::BusyCursor);
 }
@@ -218,25 +227,39 @@ void RetentionView::retranslate()
     m_policy->setItemText(1, tr("reject as too old"));
     m_filling = was;
     m_run->setToolTip(tr("Run the experiment: the worker commits, is killed before it replies, and the client retries"));
-    m_replay->setText(tr("Step through it in “Kill a process”"));
-    m_replay->setToolTip(tr("Open the experiment in “Kill a process”, paused before the first step"));
+    m_replay->setText(tr("Step through it in “Crash and retry”"));
+    m_replay->setToolTip(tr("Open the experiment in “Crash and retry”, paused before the first step"));
     if (!m_recording) {
-        m_outcome->setText(tr("The server processes the request and crashes before replying. Drag the retry to any time, then run."));
-        speak(*m_outcome, {});
-        m_why->hide();
-        return;
+        m_tables->showQuestions(m_retryAt);
+        m_why->show({tr("How this experiment works"),
+                     {tr("A worker commits the job and its record, and is killed before it replies. The lab clock then jumps to "
+                         "the time of the retry, and expired records are deleted."),
+                      tr("The server can detect the retry only while the record exists.")},
+                     {}},
+                    std::nullopt);
+        return m_headline->showHeadline({Headline::Kind::Ask, tr("Is a late retry still safe?"),
+                                         tr("The server processes the request and crashes before replying. Drag the retry to any time, then run.")});
     }
-    Moment moment(m_recording->experiment);
+    Timeline timeline;
+    timeline.start(m_recording->experiment);
     for (const Event &event : m_recording->events)
-        moment.apply(event);
+        timeline.append(event);
+    const Moment &moment = timeline.latest();
     const auto &reply = moment.clients().constFirst().reply;
-    m_outcome->setText(tr("Retry after %1: %2. Jobs: %3, records: %4.")
-                           .arg(durationText(m_recording->experiment.retryAfterSeconds.value_or(0) * 1000),
-                                reply ? replyWord(reply->kind) : tr("no reply"))
-                           .arg(moment.counts().jobs).arg(moment.counts().records));
-    speak(*m_outcome, m_outcome->text() + u' ' + verdictWord(moment.verdict()) + u'.');
-    m_why->show();
-    m_why->show(explain(moment), moment.verdict());
+    Headline headline = headlineAt(timeline, timeline.events().size(), moment);
+    headline.detail = tr("Retry after %1: %2. Jobs: %3, records: %4.")
+                          .arg(durationText(m_recording->experiment.retryAfterSeconds.value_or(0) * 1000),
+                               reply ? replyWord(reply->kind) : tr("no reply"))
+                          .arg(moment.counts().jobs).arg(moment.counts().records);
+    m_headline->showHeadline(headline);
+    m_tables->setRun(*m_recording);
+    m_why->show(explain(moment), std::nullopt);
+}
+
+void RetentionView::resizeEvent(QResizeEvent *event)
+{
+    m_headline->fitToWindow();
+    PageView::resizeEvent(event);
 }
 
 } // namespace retrylab

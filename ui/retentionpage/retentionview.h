@@ -13,8 +13,10 @@ class QPushButton;
 
 namespace retrylab {
 
+class HeadlineBar;
 class PlainCombo;
 class RetentionBand;
+class RetentionTables;
 class WhyPanel;
 
 /// How long records are kept against how long clients may retry: a retry is dragged to any time and really run, on the
@@ -33,6 +35,7 @@ public:
 
 protected:
     void changeEvent(QEvent *event) override;
+    void resizeEvent(QResizeEvent *event) override;
 
 private:
     QLineEdit *addPeriod(const char *name, qint64 seconds);
@@ -49,7 +52,8 @@ private:
     QPushButton *m_run, *m_replay;
     QLabel *m_problem;
     RetentionBand *m_band;
-    QLabel *m_outcome;
+    HeadlineBar *m_headline;
+    RetentionTables *m_tables;
     WhyPanel *m_why;
     Retention m_retention;
     qint64 m_retryAt = 3 * 3600;

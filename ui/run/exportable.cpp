@@ -17,8 +17,8 @@ QString figurePartLabel(FigurePart part)
     case FigurePart::Why: return FigureText::tr("Explanation");
     case FigurePart::Order: return FigureText::tr("Interleaving, step by step");
     case FigurePart::Endings: return FigureText::tr("Possible outcomes");
-    case FigurePart::Operations: return FigureText::tr("SQLite’s file operations");
-    case FigurePart::Outcomes: return FigureText::tr("Power-cut outcomes");
+    case FigurePart::Layers: return FigureText::tr("Memory, page cache and disk");
+    case FigurePart::Grid: return FigureText::tr("Verdicts by kill point and level");
     case FigurePart::Levels: return FigureText::tr("Journal modes and levels");
     case FigurePart::Chaos: return FigureText::tr("Random kills and request outcomes");
     }
@@ -41,7 +41,7 @@ QList<FigurePart> FigureContent::parts() const
     if (retention)
         parts << FigurePart::Periods;
     if (run)
-        parts << FigurePart::Rail << FigurePart::Inside << FigurePart::Timeline << FigurePart::Tables;
+        parts << FigurePart::Rail << FigurePart::Inside << FigurePart::Timeline << FigurePart::Tables << FigurePart::Layers;
     if (clock)
         parts << FigurePart::Timeline << FigurePart::Tables;
     if (!cases.isEmpty())
@@ -52,10 +52,8 @@ QList<FigurePart> FigureContent::parts() const
         parts << FigurePart::Order;
     if (!endings.isEmpty())
         parts << FigurePart::Endings;
-    if (trace)
-        parts << FigurePart::Operations;
-    if (!leftovers.isEmpty())
-        parts << FigurePart::Outcomes;
+    if (grid)
+        parts << FigurePart::Grid;
     if (!levels.isEmpty())
         parts << FigurePart::Levels;
     return parts;

@@ -1,7 +1,7 @@
 #pragma once
 
+#include "checker/levelgrid.h"
 #include "checker/searchoutcome.h"
-#include "durability/exploration.h"
 #include "durability/leveltable.h"
 #include "experiment/retention.h"
 #include "history/moment.h"
@@ -22,12 +22,12 @@ enum class FigurePart {
     Inside,
     Timeline,
     Tables,
+    Layers,
     Matrix,
     Why,
     Order,
     Endings,
-    Operations,
-    Outcomes,
+    Grid,
     Levels
 };
 QString figurePartLabel(FigurePart part);
@@ -59,10 +59,7 @@ struct FigureContent
     qint64 retryAtSeconds = 0;           ///< With `retention`: when the client of this or the next run retries.
     std::optional<Enactment> schedule;
     QList<SearchOutcome> endings;
-    std::optional<Trace> trace; ///< File operations with a power cut among them.
-    std::optional<Cut> cut;
-    std::optional<Story> story; ///< What the power cut did to each operation.
-    QList<OutcomeClass> leftovers;
+    std::optional<LevelGrid> grid;
     QList<LevelCell> levels;
     QList<ChaosSample> chaos; ///< One random search. Its times are measured, and never masked.
 

@@ -3,12 +3,13 @@
 namespace retrylab {
 
 LabSession::LabSession(const QString &workerProgram, QObject *parent)
-    : QObject(parent), m_lab(new Lab(workerProgram)), m_task(QStringLiteral("lab"), m_lab)
+    : QObject(parent), m_lab(new Lab(workerProgram)), m_task(QStringLiteral("lab"), m_lab), m_workerProgram(workerProgram)
 {
     connect(m_lab, &Lab::opened, this, [this](const QString &path) {
         m_file = path;
         Q_EMIT opened(path);
     });
+    connect(m_lab, &Lab::copyChanged, this, [this](const QString &path) { m_copy = path; });
     connect(m_lab, &Lab::failed, this, &LabSession::failed);
     connect(m_lab, &Lab::othersRows, this, &LabSession::othersRows);
     connect(m_lab, &Lab::runStarted, this, [this](const Experiment &experiment) {
@@ -35,6 +36,7 @@ LabSession::LabSession(const QString &workerProgram, QObject *parent)
         setState(State::Paused);
         Q_EMIT asked();
     });
+    connect(m_lab, &Lab::paused, this, [this] { setState(State::Paused); });
     connect(m_lab, &Lab::caseEnded, this, &LabSession::caseEnded);
     connect(m_lab, &Lab::caseFailed, this, &LabSession::caseFailed);
     connect(m_lab, &Lab::casesEnded, this, &LabSession::casesEnded);
@@ -64,13 +66,6 @@ void LabSession::start(const Experiment &experiment, int pace, bool mayDelete)
     tell(&Lab::start, experiment, pace, mayDelete);
 }
 
-void LabSession::goOn(const DiskState &state, const Experiment &experiment, int pace)
-{
-    setState(pace == Run::Paused ? State::Paused : State::Running);
-    tell(&Lab::mark, ++m_mark);
-    tell(&Lab::goOn, state, experiment, pace);
-}
-
 void LabSession::resume(const Recording &earlier, qsizetype after, const std::function<void(Run &)> &then)
 {
     setState(State::Paused);
@@ -83,6 +78,13 @@ void LabSession::setPace(int ms)
     if (m_state != State::Idle)
         setState(ms == Run::Paused ? State::Paused : State::Running);
     onRun([ms](Run &run) { run.setPace(ms); });
+}
+
+void LabSession::playUntil(int pace, const Run::PausePredicate &isThere)
+{
+    if (m_state != State::Idle)
+        setState(State::Running);
+    onRun([pace, isThere](Run &run) { run.playUntil(pace, isThere); });
 }
 
 void LabSession::onRun(const std::function<void(Run &)> &what)

@@ -25,6 +25,9 @@ public:
 
     const Timeline &timeline() const { return m_timeline; }
     const QString &file() const { return m_file; }
+    /// The temporary copy of the lab file on which the current run works. Empty if it uses the file itself.
+    const QString &copy() const { return m_copy; }
+    const QString &workerProgram() const { return m_workerProgram; }
     State state() const { return m_state; }
     /// What the user can choose from, while a paused run rests; empty otherwise, and where there is no choice.
     const QList<Choice> &choices() const { return m_choices; }
@@ -32,10 +35,11 @@ public:
     /// Makes the file where there is none, if it may.
     void open(const QString &path, bool mayMake = true);
     void start(const Experiment &experiment, int pace, bool mayDelete = false);
-    void goOn(const DiskState &state, const Experiment &experiment, int pace);
     /// As Lab::resume(): paused at that moment.
     void resume(const Recording &earlier, qsizetype after, const std::function<void(Run &)> &then = {});
     void setPace(int ms);
+    /// See Run::playUntil(). The predicate is called in the lab's thread.
+    void playUntil(int pace, const Run::PausePredicate &isThere);
     void setStepsInto(bool into);
     void setAsks(bool asks);
     void askAgain(const Request &request, int pace);
@@ -72,7 +76,8 @@ private:
     Lab *m_lab; ///< Owned by m_task, and used only in its thread.
     BackgroundTask m_task;
     Timeline m_timeline;
-    QString m_file;
+    QString m_workerProgram;
+    QString m_file, m_copy;
     State m_state = State::Idle;
     QList<Choice> m_choices;
     int m_mark = 0; ///< Counts what was begun.

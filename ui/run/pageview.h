@@ -17,8 +17,9 @@ class PageView : public QWidget, public Exportable
 public:
     using QWidget::QWidget;
 
-    /// Copies the lab settings that have changed since the last call.
-    virtual void follow(const Experiment &) {}
+    /// Copies the lab settings that have changed since the last call. `shown` differs from `own` while the lab has
+    /// borrowed an experiment.
+    virtual void follow([[maybe_unused]] const Experiment &shown, [[maybe_unused]] const Experiment &own) {}
     /// The button that starts the page's work. The toolbar's Run clicks it.
     virtual QAbstractButton *startButton() const { return nullptr; }
     /// The page's form, which a presentation hides on a narrow screen.

@@ -1,6 +1,7 @@
 #include "search/searchform.h"
 
 #include "widgets/screenreader.h"
+#include "widgets/style.h"
 #include "widgets/theme.h"
 
 #include <QFormLayout>
@@ -20,6 +21,7 @@ SearchForm::SearchForm(QWidget *parent)
 void SearchForm::addSearch(const char *startName, const char *cancelName, const char *coverageName, int coverageLines)
 {
     m_start->setObjectName(QString::fromLatin1(startName));
+    m_start->setProperty(kPrimaryProperty, true);
     m_cancel->setObjectName(QString::fromLatin1(cancelName));
     m_coverage->setObjectName(QString::fromLatin1(coverageName));
     m_note->setObjectName(QStringLiteral("note"));

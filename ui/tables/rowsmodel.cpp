@@ -76,6 +76,8 @@ void RowsModel::removeRun(int first, int last)
 QList<RowsModel::Row> RowsModel::rowsAt(const Moment &moment, qsizetype from) const
 {
     QList<Row> rows = m_table->rowsAt(moment, from);
+    for (Row &row : rows)
+        row.namesClient = moment.experiment().clients > 1 && row.origin.client >= 0;
     const auto ghosts = std::partition_point(rows.begin(), rows.end(), [](const Row &row) { return row.ghostOf < 0; });
     std::stable_sort(ghosts, rows.end(), [](const Row &a, const Row &b) { return a.order() < b.order(); });
     rows.erase(std::unique(ghosts, rows.end(), [](const Row &a, const Row &b) { return a.order() == b.order(); }), rows.end());
@@ -160,6 +162,8 @@ QString RowsModel::inProgressWord()
 
 QString RowsModel::mark(const Row &row) const
 {
+    if (row.gone != Row::Gone::No)
+        return QStringLiteral("✕");
     if (row.ghostOf >= 0)
         return QStringLiteral("◌");
     if (row.copies > 1 && !row.orphan)
@@ -170,6 +174,9 @@ QString RowsModel::mark(const Row &row) const
 
 QString RowsModel::remark(const Row &row) const
 {
+    if (row.gone != Row::Gone::No)
+        return row.gone == Row::Gone::Lost ? tr("Lost: this row was committed, but did not survive the simulated power cut")
+                                           : tr("Rolled back: this row was never committed");
     if (row.ghostOf >= 0)
         return tr("Not committed: this row is visible only inside this worker’s open transaction");
     QStringList remarks;
@@ -202,7 +209,7 @@ QVariant RowsModel::data(const QModelIndex &index, int role) const
     case Qt::TextAlignmentRole: return int(Qt::AlignVCenter | (index.column() == MarkColumn ? Qt::AlignHCenter : Qt::AlignLeft));
     case Qt::FontRole: {
         QFont font;
-        if (row.ghostOf >= 0)
+        if (row.ghostOf >= 0 && row.gone == Row::Gone::No)
             font.setItalic(true);
         else if (row.fresh || index.column() == MarkColumn)
             font.setBold(true);
@@ -211,16 +218,18 @@ QVariant RowsModel::data(const QModelIndex &index, int role) const
         return font;
     }
     case KeyRole: return row.ghostOf < 0 ? QVariant(row.key) : QVariant();
-    case GhostRole: return row.ghostOf >= 0;
+    case GhostRole: return row.ghostOf >= 0 && row.gone == Row::Gone::No;
+    case GoneRole: return row.gone != Row::Gone::No;
     case FreshRole: return row.fresh;
-    case BadRole: return row.ghostOf < 0 && (row.orphan || row.copies > 1);
+    case BadRole: return row.gone == Row::Gone::Lost || (row.ghostOf < 0 && (row.orphan || row.copies > 1));
     default: return {};
     }
 }
 
 QList<ShownTable::Column> RowsModel::columnsInLanguage() const
 {
-    return QList<ShownTable::Column>{{{}, tr("◌ not committed, + new, ×2 duplicate, ∅ no such job, … in progress")}} +
+    return QList<ShownTable::Column>{
+               {{}, tr("◌ not committed, ✕ rolled back or lost, + new, ×2 duplicate, ∅ no such job, … in progress")}} +
            m_table->columns();
 }
 

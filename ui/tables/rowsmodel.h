@@ -17,6 +17,7 @@ public:
         GhostRole = Qt::UserRole, ///< bool: not committed.
         FreshRole,                ///< bool: came with the last change.
         BadRole,                  ///< bool: a duplicate, or a record without its job.
+        GoneRole,                 ///< bool: rolled back, or lost in a power cut.
         KeyRole,                  ///< qint64: the row's id or rowid; none if it is not committed.
     };
     /// What a row is marked with, in the first column.
@@ -26,6 +27,7 @@ public:
 
     void show(const Moment &moment);
     void retranslate();
+    const ShownTable::Row &rowAt(int row) const { return m_rows[row]; }
     static QString inProgressWord(); ///< What stands for a result that is NULL.
 
     int rowCount(const QModelIndex &parent = {}) const override;

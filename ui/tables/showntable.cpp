@@ -22,8 +22,15 @@ ShownTable::Column workerColumn()
 
 QString workerText(const ShownTable::Row &row)
 {
+    if (row.gone != ShownTable::Row::Gone::No)
+        return row.gone == ShownTable::Row::Gone::Lost ? RowsModel::tr("lost") : RowsModel::tr("rolled back");
     if (row.origin.worker < 0)
         return row.seenAt > 1 ? RowsModel::tr("another program") : RowsModel::tr("earlier");
+    if (row.namesClient)
+        return RowsModel::tr("%1, client %2, attempt %3")
+            .arg(row.origin.worker + 1)
+            .arg(row.origin.client + 1)
+            .arg(ordinal(row.origin.tryNo));
     return RowsModel::tr("%1, attempt %2").arg(row.origin.worker + 1).arg(ordinal(row.origin.tryNo));
 }
 
@@ -38,10 +45,16 @@ ShownTable::Row rowOf(const Entry &entry, qint64 key, qint64 copies, bool fresh)
     return {entry.row, key, -1, entry.origin, entry.seenAt, int(std::max<qint64>(1, copies)), fresh};
 }
 
-/// The rows that workers have inserted but not committed.
+/// The rows that have just disappeared, and those that workers have inserted but not committed.
 template<typename Fact>
 void addGhosts(QList<ShownTable::Row> &rows, const Moment &moment, QList<Fact> Moment::Worker::*ghosts)
 {
+    for (const LostRow &lost : moment.lostRows()) {
+        if (const Fact *fact = std::get_if<Fact>(&lost.row)) {
+            rows.append({*fact, keyOf(*fact), std::max(0, lost.origin.worker), lost.origin});
+            rows.last().gone = lost.wasCommitted ? ShownTable::Row::Gone::Lost : ShownTable::Row::Gone::RolledBack;
+        }
+    }
     for (int i = 0; i < moment.workers().size(); ++i) {
         const Moment::Worker &worker = moment.workers()[i];
         const Origin origin{i, worker.pid, worker.client, worker.tryNo, worker.request.scope, worker.request.rid};

@@ -28,8 +28,11 @@ public:
         int copies = 1; ///< The number of rows for the same request.
         bool fresh = false;
         bool orphan = false; ///< A record whose job does not exist.
+        enum class Gone { No, RolledBack, Lost };
+        Gone gone = Gone::No;     ///< The row is no longer there. ghostOf is then its worker.
+        bool namesClient = false; ///< The run has several clients.
         bool operator==(const Row &) const = default;
-        auto order() const { return std::tuple(ghostOf >= 0, ghostOf, key); }
+        auto order() const { return std::tuple(ghostOf >= 0, gone == Gone::No, ghostOf, key); }
     };
     struct Column
     {
@@ -43,7 +46,7 @@ public:
     };
 
     virtual QList<Column> columns() const = 0;
-    /// The rows starting at `from`. Uncommitted rows come last.
+    /// The rows starting at `from`. Rows that are gone or uncommitted come last.
     virtual QList<Row> rowsAt(const Moment &moment, qsizetype from) const = 0;
     virtual QString value(const Row &row, int column) const = 0;
     /// A note on anything unusual in the row.

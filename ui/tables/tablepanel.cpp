@@ -1,6 +1,8 @@
 #include "tables/tablepanel.h"
 
-#include "tables/quicktext.h"
+#include "tables/columnfitter.h"
+#include "tables/rowdelegate.h"
+#include "widgets/scaledfont.h"
 #include "widgets/stilllabel.h"
 #include "widgets/theme.h"
 
@@ -11,86 +13,18 @@
 #include <QLabel>
 #include <QLocale>
 #include <QPainter>
+#include <QScopedValueRollback>
 #include <QScrollBar>
-#include <QStyle>
-#include <QStyledItemDelegate>
 #include <QTableView>
 #include <QToolButton>
 #include <QVBoxLayout>
 
 #include <algorithm>
-#include <array>
 #include <utility>
 
 namespace retrylab {
 
 namespace {
-
-/// Rows that are not committed are hatched and outlined with dashes; new ones and duplicates have a ground of their own.
-class RowDelegate : public QStyledItemDelegate
-{
-public:
-    using QStyledItemDelegate::QStyledItemDelegate;
-
-    void paint(QPainter *painter, const QStyleOptionViewItem &option, const QModelIndex &index) const override
-    {
-        const Colors &c = colorsOf(option.palette);
-        const bool ghost = index.data(RowsModel::GhostRole).toBool();
-        const bool bad = index.data(RowsModel::BadRole).toBool();
-        const bool fresh = index.data(RowsModel::FreshRole).toBool();
-        const bool selected = option.state & QStyle::State_Selected;
-        const QColor &ink = ghost ? c.ghost : bad ? c.bad : fresh ? c.good : c.text;
-        if (!selected && (bad || fresh))
-            painter->fillRect(option.rect, bad ? c.badFill : c.goodFill);
-        if (!ghost && !(option.state & QStyle::State_HasFocus) && option.widget) {
-            if (selected)
-                option.widget->style()->drawPrimitive(QStyle::PE_PanelItemViewItem, &option, painter, option.widget);
-            return paintText(*painter, option, index, selected ? option.palette.color(QPalette::HighlightedText) : ink);
-        }
-        if (!selected && ghost) {
-            QColor hatch = c.ghost; // Faint: the row is to be read through it.
-            hatch.setAlphaF(0.28F);
-            painter->fillRect(option.rect.adjusted(0, 1, 0, -2), QBrush(hatch, Qt::BDiagPattern));
-        }
-        QStyleOptionViewItem own = option;
-        own.palette.setColor(QPalette::Text, ink);
-        own.textElideMode = Qt::ElideMiddle; // "reader-1/12" and "reader-1/13" differ at their ends.
-        QStyledItemDelegate::paint(painter, own, index);
-        if (!ghost)
-            return;
-        painter->save();
-        painter->setPen(QPen(selected ? option.palette.color(QPalette::HighlightedText) : c.ghost, 1, Qt::DashLine));
-        const QRect r = option.rect.adjusted(0, 1, -1, -2);
-        painter->drawLine(r.topLeft(), r.topRight());
-        painter->drawLine(r.bottomLeft(), r.bottomRight());
-        if (index.column() == 0)
-            painter->drawLine(r.topLeft(), r.bottomLeft());
-        if (index.column() == index.model()->columnCount() - 1)
-            painter->drawLine(r.topRight(), r.bottomRight());
-        painter->restore();
-    }
-
-private:
-    /// What the style would draw, which is most of a refresh while another program writes.
-    void paintText(QPainter &painter, const QStyleOptionViewItem &option, const QModelIndex &index, const QColor &ink) const
-    {
-        if (m_margin < 0 || option.font != m_font) {
-            m_font = option.font;
-            QFont bold = m_font;
-            bold.setBold(true);
-            m_texts = {QuickText(m_font), QuickText(bold)};
-            m_margin = option.widget->style()->pixelMetric(QStyle::PM_FocusFrameHMargin, &option, option.widget) + 1;
-        }
-        const bool isBold = index.data(Qt::FontRole).isValid(); // The only other font that such a row has.
-        painter.setPen(ink);
-        m_texts[isBold].draw(painter, option.rect.adjusted(m_margin, 0, -m_margin, 0),
-                             Qt::Alignment(index.data(Qt::TextAlignmentRole).toInt()), index.data(Qt::DisplayRole).toString());
-    }
-
-    mutable QFont m_font;
-    mutable std::array<QuickText, 2> m_texts; ///< Plain and bold.
-    mutable int m_margin = -1;                ///< Not known yet.
-};
 
 /// Its titles do not change with the rows, as a QHeaderView takes it: it would measure them anew each time.
 class Header : public QHeaderView
@@ -102,6 +36,7 @@ protected:
     void dataChanged(const QModelIndex &, const QModelIndex &, const QList<int> &) override {}
 };
 
+constexpr qreal kRowTextScale = 1.15; ///< So that a class can read the rows.
 constexpr int kResultColumn = 4; ///< Of requests.
 constexpr int kKeyColumn = 3;    ///< Of jobs, where designs give them the request's number.
 
@@ -141,7 +76,11 @@ TablePanel::TablePanel(RowsModel::Table table, QWidget *parent)
     m_view->setModel(m_model);
     if (isJobs())
         m_view->setColumnHidden(kKeyColumn, true); // Until a design gives jobs a key.
-    m_view->setItemDelegate(new RowDelegate(m_view));
+    m_delegate = new RowDelegate(*m_view);
+    m_view->setItemDelegate(m_delegate);
+    m_columns = new ColumnFitter(*m_view);
+    if (isJobs() || isRequests())
+        setShowsWorker(true);
     m_view->verticalHeader()->hide();
     m_view->verticalHeader()->setSectionResizeMode(QHeaderView::Fixed);
     m_view->setShowGrid(false);
@@ -156,6 +95,14 @@ TablePanel::TablePanel(RowsModel::Table table, QWidget *parent)
     m_view->viewport()->installEventFilter(this);
     connect(m_view->verticalScrollBar(), &QScrollBar::valueChanged, this, &TablePanel::noteLookedAt);
     connect(m_view->selectionModel(), &QItemSelectionModel::selectionChanged, this, &TablePanel::noteLookedAt);
+    connect(m_view->selectionModel(), &QItemSelectionModel::selectionChanged, this, [this] {
+        const QItemSelection selection = m_view->selectionModel()->selection();
+        if (!m_isUpdating)
+            Q_EMIT rowSelected(selection.isEmpty() ? std::nullopt : std::optional(m_model->rowAt(selection.constFirst().top())));
+    });
+    const auto noteChanged = [this](int first, int last) { m_changed = {std::min(m_changed.first, first), std::max(m_changed.second, last)}; };
+    connect(m_model, &RowsModel::rowsInserted, this, [noteChanged](const QModelIndex &, int first, int last) { noteChanged(first, last); });
+    connect(m_model, &RowsModel::dataChanged, this, [noteChanged](const QModelIndex &from, const QModelIndex &to) { noteChanged(from.row(), to.row()); });
 
     auto *head = new QHBoxLayout;
     head->setSpacing(4);
@@ -181,18 +128,26 @@ void TablePanel::show(const Moment &moment)
     QList<QPersistentModelIndex> inView;
     for (int row = topRow; !atEnd && row >= 0 && row < before && m_view->rowViewportPosition(row) < m_view->viewport()->height(); ++row)
         inView.append(m_model->index(row, 0));
+    m_changed = {std::numeric_limits<int>::max(), -1};
+    m_isUpdating = true;
     m_model->show(moment);
+    m_isUpdating = false;
     m_damaged = isJobs() ? moment.damage().jobs : isRequests() && moment.damage().records;
     m_total = isJobs() ? moment.counts().jobs : isRequests() ? moment.counts().records : -1;
+    if (m_total < Observer::rowLimit && moment.cut()) // All rows are loaded; a damaged index may count others.
+        m_total = -1;
     showCount();
-    widenForIds();
-    const Experiment &experiment = moment.experiment();
-    const bool reserves = experiment.design.steps.contains(Step::ReserveRecord)
-        || (experiment.retryDesign && experiment.retryDesign->steps.contains(Step::ReserveRecord));
-    if (std::exchange(m_reserves, reserves) != reserves)
-        fitResultColumn();
-    if (isJobs() && m_view->isColumnHidden(kKeyColumn) == moment.hasKeyedJobs())
+    const bool togglesKey = isJobs() && m_view->isColumnHidden(kKeyColumn) == moment.hasKeyedJobs();
+    if (togglesKey)
         m_view->setColumnHidden(kKeyColumn, !moment.hasKeyedJobs());
+    if (std::exchange(m_fold, moment.fold()) != moment.fold() || togglesKey)
+        m_columns->reset();
+    if (const int last = std::min(m_changed.second, m_model->rowCount() - 1); last >= m_changed.first) {
+        m_columns->measure(m_changed.first, last);
+        m_delegate->fadeIn(m_changed.first, last);
+    }
+    if (isRequests() && moment.experiment().design.steps.contains(Step::ReserveRecord))
+        m_columns->reserve(kResultColumn, RowsModel::inProgressWord());
     if (atEnd && m_model->rowCount() > before)
         m_view->scrollToBottom();
     // Rows went above: what is read stays in place, or as much of it as there still is.
@@ -231,7 +186,39 @@ void TablePanel::noteLookedAt()
 
 void TablePanel::setShowsWorker(bool shows)
 {
-    m_view->setColumnHidden(m_model->columnCount() - 1, !shows);
+    m_columns->setLastColumnWanted(shows);
+}
+
+void TablePanel::setHighlight(std::function<bool(const ShownTable::Row &)> isRelated)
+{
+    m_delegate->setHighlight(isRelated);
+    m_hasHighlight = bool(isRelated);
+    showCount();
+    for (int row = 0; isRelated && row < m_model->rowCount(); ++row) {
+        if (isRelated(m_model->rowAt(row)) && !m_view->selectionModel()->hasSelection())
+            return m_view->scrollTo(m_model->index(row, 0));
+    }
+}
+
+QList<int> TablePanel::highlightedRows() const
+{
+    QList<int> rows;
+    for (int row = 0; row < m_model->rowCount(); ++row) {
+        if (m_delegate->isHighlighted(m_model->rowAt(row)))
+            rows << row;
+    }
+    return rows;
+}
+
+void TablePanel::clearSelection()
+{
+    const QScopedValueRollback quiet(m_isUpdating, true);
+    m_view->clearSelection();
+}
+
+void TablePanel::setAnimated(bool animated)
+{
+    m_delegate->setAnimated(animated);
 }
 
 void TablePanel::showOnly()
@@ -243,34 +230,6 @@ void TablePanel::showOnly()
 void TablePanel::setDeletable(bool deletable)
 {
     m_delete->setEnabled(deletable);
-}
-
-int TablePanel::widthOf(const QString &sample) const
-{
-    QFont bold = m_view->font(); // As new rows are.
-    bold.setBold(true);
-    return QFontMetrics(bold).horizontalAdvance(sample) + 8;
-}
-
-/// The id of a job must be readable whole, in both tables. A column only ever grows, by a digit at a time, so that nothing
-/// flickers.
-void TablePanel::widenForIds()
-{
-    if (!(isJobs() || isRequests()) || m_model->rowCount() == 0)
-        return;
-    const int column = isJobs() ? 1 : kResultColumn;
-    const QString id = m_model->index(m_model->rowCount() - 1, column).data().toString();
-    if (id.size() <= m_longestId)
-        return;
-    m_longestId = id.size();
-    m_view->setColumnWidth(column, std::max(widthOf(id), m_view->columnWidth(column)));
-}
-
-/// The word for a record in progress has its room where a design can make one, before it comes.
-void TablePanel::fitResultColumn()
-{
-    if (isRequests())
-        m_view->setColumnWidth(kResultColumn, std::max(widthOf(QStringLiteral("result")), m_reserves ? widthOf(RowsModel::inProgressWord()) : 0));
 }
 
 void TablePanel::fitDeleteButton()
@@ -299,19 +258,34 @@ QString TablePanel::countText(qint64 carried, qint64 total)
 
 void TablePanel::showCount()
 {
-    int ghosts = 0;
-    for (int row = m_model->rowCount() - 1; row >= 0 && m_model->index(row, 0).data(RowsModel::GhostRole).toBool(); --row)
-        ++ghosts;
-    QString text = m_damaged ? tr("corrupt") : countText(m_model->rowCount() - ghosts, m_total < 0 ? m_model->rowCount() - ghosts : m_total);
+    int committed = m_model->rowCount(), ghosts = 0;
+    for (; committed > 0 && m_model->rowAt(committed - 1).ghostOf >= 0; --committed)
+        ghosts += m_model->rowAt(committed - 1).gone == ShownTable::Row::Gone::No;
+    QString text = m_damaged ? tr("corrupt") : countText(committed, m_total < 0 ? committed : m_total);
     if (ghosts > 0)
         text += QStringLiteral("  ◌ %1").arg(ghosts);
+    if (const qsizetype highlighted = m_hasHighlight && m_total <= committed ? highlightedRows().size() : 0; highlighted > 1) // Some may be out of view.
+        text = tr("%1, outlined: %2").arg(text).arg(highlighted);
     m_count->setText(text);
     const QString signs = m_model->headerData(RowsModel::MarkColumn, Qt::Horizontal, Qt::ToolTipRole).toString();
-    const bool isPart = m_total > m_model->rowCount() - ghosts;
+    const bool isPart = m_total > committed;
     const QString part = tr("For a large table, only the last %1 rows and the rows you view are loaded, so memory use stays "
                             "bounded while another program keeps writing. The count includes all rows.")
                              .arg(QLocale().toString(Observer::rowLimit));
     m_count->setToolTip(isPart ? part + u'\n' + signs : signs);
+}
+
+void TablePanel::setPlaceholder(const QString &text)
+{
+    m_placeholder = text;
+    m_count->setVisible(text.isEmpty());
+    m_view->viewport()->update();
+}
+
+int TablePanel::heightForRows(int rows) const
+{
+    const int head = layout()->itemAt(0)->sizeHint().height() + layout()->spacing();
+    return head + m_view->minimumHeight() + (rows - 1) * m_view->verticalHeader()->defaultSectionSize();
 }
 
 bool TablePanel::eventFilter(QObject *watched, QEvent *event)
@@ -320,7 +294,7 @@ bool TablePanel::eventFilter(QObject *watched, QEvent *event)
         QPainter painter(m_view->viewport());
         painter.setPen(m_damaged ? colorsOf(palette()).bad : colorsOf(palette()).dim);
         painter.drawText(m_view->viewport()->rect(), Qt::AlignCenter | Qt::TextWordWrap,
-                         m_damaged ? tr("cannot be read: corrupt") : tr("no rows"));
+                         m_damaged ? tr("cannot be read: corrupt") : m_placeholder.isEmpty() ? tr("no rows") : m_placeholder);
     }
     return QWidget::eventFilter(watched, event);
 }
@@ -336,6 +310,8 @@ void TablePanel::changeEvent(QEvent *event)
 void TablePanel::retranslate()
 {
     m_model->retranslate();
+    m_view->setFont(scaledFont(font(), kRowTextScale));
+    m_view->horizontalHeader()->setFont(font());
     showCount();
     m_delete->setIcon(glyphIcon(Glyph::Delete, palette()));
     m_delete->setText(tr("Delete records"));
@@ -351,23 +327,10 @@ void TablePanel::retranslate()
     m_view->setWhatsThis(tr("The rows in the lab file at this point in the run. Dashed rows are uncommitted and are discarded "
                             "if their worker crashes."));
     m_title->setToolTip(m_view->accessibleName());
-    m_view->verticalHeader()->setDefaultSectionSize(m_view->fontMetrics().height() + 8);
+    m_view->verticalHeader()->setDefaultSectionSize(m_view->fontMetrics().height() + 6);
     m_view->setMinimumHeight(m_view->horizontalHeader()->sizeHint().height() + m_view->verticalHeader()->defaultSectionSize()
                              + 2 * m_view->frameWidth()); // One row can be read.
-    // Fixed widths from typical contents: columns that follow their contents would jump during a run.
-    const auto sampled = [&](const char *sample) { return widthOf(QString::fromUtf8(sample)); };
-    const QList<int> widths = isRequests() ? QList<int>{sampled("×99"), sampled("reader-1"), sampled("request-7"), sampled("payload"),
-                                                        sampled("result")}
-        : isJobs() ? QList<int>{sampled("×99"), sampled("999"), sampled("payload"), sampled("request-7")}
-        : m_table == RowsModel::Table::Charges || m_table == RowsModel::Table::Numbers
-            ? QList<int>{sampled("×99"), sampled("99"), sampled("reader-1")}
-            : QList<int>{sampled("×99"), sampled("99"), sampled("payload")};
-    for (int i = 0; i < widths.size(); ++i)
-        m_view->setColumnWidth(i, widths[i]);
-    fitResultColumn();
-    m_view->setColumnWidth(int(widths.size()), sampled(isJobs() || isRequests() ? "999, try 9" : "waits")); // The least of the one that stretches.
-    m_longestId = 0;
-    widenForIds();
+    m_columns->reset();
     fitDeleteButton();
 }
 

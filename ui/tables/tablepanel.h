@@ -4,12 +4,16 @@
 
 #include <QWidget>
 
+#include <functional>
+
 class QLabel;
 class QTableView;
 class QToolButton;
 
 namespace retrylab {
 
+class ColumnFitter;
+class RowDelegate;
 class StillLabel;
 
 /// One table of the lab file, or of the services outside, live.
@@ -27,6 +31,17 @@ public:
     void setDeletable(bool deletable);
     /// For a run that is over: without what could be done to the rows, and without where they came from.
     void showOnly();
+    /// Outlines the rows for which this is true. Empty: none.
+    void setHighlight(std::function<bool(const ShownTable::Row &)> isRelated);
+    QList<int> highlightedRows() const;
+    /// Does not emit rowSelected().
+    void clearSelection();
+    /// Whether changed rows fade in.
+    void setAnimated(bool animated);
+    /// Replaces "no rows" and the row count while the rows are not known yet. An empty text restores them.
+    void setPlaceholder(const QString &text);
+    /// The height at which this many rows are visible.
+    int heightForRows(int rows) const;
     QTableView *view() const { return m_view; }
     /// Keys of the rows that are selected, and of those in view unless the newest are followed.
     const QList<qint64> &lookedAt() const { return m_lookedAt; }
@@ -34,6 +49,8 @@ public:
 Q_SIGNALS:
     void deleteRequested();
     void lookedAtChanged();
+    /// The user has selected this row, or cleared the selection.
+    void rowSelected(const std::optional<retrylab::ShownTable::Row> &row);
 
 protected:
     void changeEvent(QEvent *event) override;
@@ -45,10 +62,7 @@ private:
     void showCount();
     void noteLookedAt();
     bool isAtEnd() const;
-    void fitResultColumn();
     void fitDeleteButton();
-    void widenForIds();
-    int widthOf(const QString &sample) const;
     bool isJobs() const { return m_table == RowsModel::Table::Jobs; }
     bool isRequests() const { return m_table == RowsModel::Table::Requests; }
     static QString countText(qint64 carried, qint64 total);
@@ -59,10 +73,15 @@ private:
     StillLabel *m_count;
     QToolButton *m_delete;
     QTableView *m_view;
+    QString m_placeholder;
     QList<qint64> m_lookedAt;
     qint64 m_total = 0;
-    qsizetype m_longestId = 0; ///< In digits.
-    bool m_reserves = false; ///< The design can leave a record in progress.
+    RowDelegate *m_delegate = nullptr;
+    ColumnFitter *m_columns = nullptr;
+    quint64 m_fold = 0;
+    std::pair<int, int> m_changed; ///< The first and last row that the current update has added or changed.
+    bool m_isUpdating = false;
+    bool m_hasHighlight = false;
     bool m_damaged = false; ///< The table cannot be read.
 };
 

@@ -103,6 +103,7 @@ void addDesigns(QMenu &menu, const QList<Design> &own, const std::function<void(
     const auto escaped = [](QString text) { return text.replace(u'&', QStringLiteral("&&")); };
     const auto add = [&](QMenu &to, const Design &design) {
         QAction *action = to.addAction(escaped(design.title()), &menu, [pick, design] { pick(design); });
+        action->setObjectName(QStringLiteral("design-") + design.id);
         action->setData(design.id);
         action->setToolTip(design.summary());
     };

@@ -1,5 +1,7 @@
 #pragma once
 
+#include "widgets/scaledfont.h"
+
 #include <QLabel>
 #include <QPainter>
 #include <QStyle>
@@ -8,7 +10,7 @@
 
 namespace retrylab {
 
-/// A line of plain text that takes the room it gets: what does not fit is elided, neither cut nor widening the window. So
+/// A line of plain text that takes the room it gets: what does not fit is shrunk, then elided, neither cut nor widening the window. So
 /// nothing around it need be laid out anew when its words change, as Qt would for those of a QLabel.
 class ElidedLabel : public QLabel
 {
@@ -33,8 +35,9 @@ protected:
     {
         QPainter painter(this);
         const QRect room = contentsRect();
+        painter.setFont(fittingFont(font(), m_text, room.width()));
         style()->drawItemText(&painter, room, int(alignment()), palette(), isEnabled(),
-                              fontMetrics().elidedText(m_text, Qt::ElideRight, room.width()), foregroundRole());
+                              painter.fontMetrics().elidedText(m_text, Qt::ElideRight, room.width()), foregroundRole());
     }
 
 private:

@@ -12,7 +12,7 @@ inline QWidget *tabThrough(const QLayout &layout, QWidget *after = nullptr)
     for (int i = 0; i < layout.count(); ++i) {
         QLayoutItem *item = layout.itemAt(i);
         QWidget *widget = item->widget();
-        if (widget && (widget->focusPolicy() & Qt::TabFocus)) {
+        if (widget && widget->focusPolicy() != Qt::NoFocus) { // Tab also continues from a text that was clicked.
             if (after)
                 QWidget::setTabOrder(after, widget);
             after = widget;

@@ -1,13 +1,11 @@
 #include "widgets/theme.h"
 
+#include "widgets/style.h"
+
 #include <QApplication>
-#include <QFrame>
 #include <QIconEngine>
 #include <QPainter>
 #include <QPainterPath>
-#include <QProxyStyle>
-#include <QStyleFactory>
-#include <QStyleOption>
 
 #include <cmath>
 #include <utility>
@@ -103,7 +101,9 @@ public:
         const Colors &c = colorsOf(palette);
         QColor ink = mode == QIcon::Disabled ? palette.color(QPalette::Disabled, QPalette::ButtonText) : c.text;
         if (mode != QIcon::Disabled) {
-            if (m_glyph == Glyph::Kill)
+            if (mode == QIcon::Selected) // On the primary button.
+                ink = c.base;
+            else if (m_glyph == Glyph::Kill)
                 ink = c.bad;
             else if (m_glyph == Glyph::Run || m_glyph == Glyph::RunAll)
                 ink = c.good;
@@ -121,6 +121,7 @@ public:
             painter->fillPath(path, ink);
         };
         switch (m_glyph) {
+        case Glyph::Play:
         case Glyph::Run: triangle(4, 9); break;
         case Glyph::RunAll: triangle(2, 6); triangle(8, 6); break;
         case Glyph::More:
@@ -187,129 +188,6 @@ public:
 private:
     Glyph m_glyph;
     std::optional<QPalette> m_chosen;
-};
-
-/// Fusion with boxes that can be seen in the dark too: it draws their outline darker than the window. And with a ring
-/// round lists and scrolling texts that were reached by key, which it leaves as they are.
-class Style : public QProxyStyle
-{
-public:
-    Style() : QProxyStyle(QStyleFactory::create(QStringLiteral("Fusion"))) {}
-
-    /// Where a pixel of the layout is one and a half on screen, the upper and left lines of a frame would fall outside of it
-    /// or below what it holds. So it is one wider, and they lie within.
-    static bool isBetweenPixels(const QWidget *widget)
-    {
-        const qreal ratio = qobject_cast<const QFrame *>(widget) ? widget->devicePixelRatioF() : 1;
-        return ratio != std::floor(ratio);
-    }
-
-    /// The sign for what a menu bar or tool bar has no room for, which each makes at once. Fusion reads it from a picture, and
-    /// Qt then loads the plugins for every format of pictures.
-    QIcon standardIcon(StandardPixmap which, const QStyleOption *option, const QWidget *widget) const override
-    {
-        return which == SP_ToolBarHorizontalExtensionButton ? QIcon(new GlyphEngine(Glyph::More))
-                                                            : QProxyStyle::standardIcon(which, option, widget);
-    }
-
-    int pixelMetric(PixelMetric metric, const QStyleOption *option, const QWidget *widget) const override
-    {
-        return QProxyStyle::pixelMetric(metric, option, widget) + (metric == PM_DefaultFrameWidth && isBetweenPixels(widget));
-    }
-
-    /// Tool bars and the headers of tables are flat, as scroll bars are, and for the same reason.
-    static bool drawFlat(ControlElement element, const QStyleOption &option, QPainter &painter)
-    {
-        const Colors &colors = colorsOf(option.palette);
-        const QRect &rect = option.rect;
-        if (element == CE_ToolBar) {
-            painter.fillRect(rect, colors.window);
-        } else if (const auto *header = qstyleoption_cast<const QStyleOptionHeader *>(&option); element == CE_HeaderSection && header) {
-            painter.fillRect(rect, option.state.testFlag(State_Sunken) ? colors.line : colors.window);
-            painter.fillRect(header->orientation == Qt::Horizontal ? QRect(rect.right(), rect.top(), 1, rect.height())
-                                                                   : QRect(rect.left(), rect.bottom(), rect.width(), 1),
-                             colors.line);
-        } else {
-            return false;
-        }
-        painter.fillRect(QRect(rect.left(), rect.bottom(), rect.width(), 1), colors.line);
-        return true;
-    }
-
-    void drawControl(ControlElement element, const QStyleOption *option, QPainter *painter, const QWidget *widget) const override
-    {
-        if (drawFlat(element, *option, *painter))
-            return;
-        const auto *frame = qstyleoption_cast<const QStyleOptionFrame *>(option);
-        if (element == CE_ShapedFrame && frame && isBetweenPixels(widget)) {
-            QStyleOptionFrame within = *frame;
-            within.rect.adjust(1, 1, 0, 0);
-            QProxyStyle::drawControl(element, &within, painter, widget);
-        } else {
-            QProxyStyle::drawControl(element, option, painter, widget);
-        }
-        if (element != CE_ShapedFrame || !option->state.testFlag(State_HasFocus) || !option->state.testFlag(State_KeyboardFocusChange))
-            return;
-        paintRing(*painter, *option, 1);
-    }
-
-    /// Where the keyboard is.
-    static void paintRing(QPainter &painter, const QStyleOption &option, int width)
-    {
-        painter.save();
-        painter.setPen(QPen(option.palette.color(QPalette::Highlight), width, Qt::SolidLine, Qt::SquareCap, Qt::MiterJoin));
-        painter.setBrush(Qt::NoBrush);
-        painter.drawRect(option.rect.adjusted(width / 2, width / 2, -(width + 1) / 2, -(width + 1) / 2));
-        painter.restore();
-    }
-
-    /// Scroll bars are flat. Fusion fills them with gradients, for which Qt wakes other threads: that took a sixth of each
-    /// refresh of a long table.
-    void drawComplexControl(ComplexControl control, const QStyleOptionComplex *option, QPainter *painter, const QWidget *widget) const override
-    {
-        if (control == CC_Slider) {
-            QProxyStyle::drawComplexControl(control, option, painter, widget);
-            if (option->state.testFlag(State_HasFocus) && option->state.testFlag(State_KeyboardFocusChange))
-                paintRing(*painter, *option, 2);
-            return;
-        }
-        const auto *bar = qstyleoption_cast<const QStyleOptionSlider *>(option);
-        if (control != CC_ScrollBar || !bar)
-            return QProxyStyle::drawComplexControl(control, option, painter, widget);
-        const Colors &colors = colorsOf(bar->palette);
-        const bool upright = bar->orientation == Qt::Vertical;
-        painter->fillRect(bar->rect, colors.window);
-        if (!(bar->state & State_Enabled) || bar->maximum == bar->minimum)
-            return;
-        const bool isHeld = bar->activeSubControls & SC_ScrollBarSlider && bar->state & (State_Sunken | State_MouseOver);
-        const QRect slider = subControlRect(control, bar, SC_ScrollBarSlider, widget);
-        painter->fillRect(upright ? slider.adjusted(3, 1, -3, -1) : slider.adjusted(1, 3, -1, -3), isHeld ? colors.dim : colors.line);
-        for (const SubControl end : {SC_ScrollBarSubLine, SC_ScrollBarAddLine}) {
-            QStyleOption arrow = *bar;
-            arrow.rect = subControlRect(control, bar, end, widget).adjusted(3, 3, -3, -3);
-            proxy()->drawPrimitive(end == SC_ScrollBarSubLine ? (upright ? PE_IndicatorArrowUp : PE_IndicatorArrowLeft)
-                                                              : (upright ? PE_IndicatorArrowDown : PE_IndicatorArrowRight),
-                                   &arrow, painter, widget);
-        }
-    }
-
-    void drawPrimitive(PrimitiveElement element, const QStyleOption *option, QPainter *painter, const QWidget *widget) const override
-    {
-        QProxyStyle::drawPrimitive(element, option, painter, widget);
-        const Colors &colors = colorsOf(option->palette);
-        if (!colors.dark || (element != PE_IndicatorCheckBox && element != PE_IndicatorRadioButton))
-            return;
-        painter->save();
-        painter->setRenderHint(QPainter::Antialiasing);
-        painter->setPen(option->state & State_HasFocus ? option->palette.color(QPalette::Highlight) : colors.dim);
-        painter->setBrush(Qt::NoBrush);
-        const QRectF frame = QRectF(option->rect).adjusted(0.5, 0.5, -0.5, -0.5);
-        if (element == PE_IndicatorCheckBox)
-            painter->drawRoundedRect(frame, 2, 2);
-        else
-            painter->drawEllipse(frame);
-        painter->restore();
-    }
 };
 
 } // namespace
@@ -383,6 +261,11 @@ void paintPadlock(QPainter &painter, const QPointF &centre, qreal r, const QColo
 QIcon glyphIcon(Glyph glyph, const QPalette &palette)
 {
     return QIcon(new GlyphEngine(glyph, palette));
+}
+
+QIcon glyphIcon(Glyph glyph)
+{
+    return QIcon(new GlyphEngine(glyph));
 }
 
 } // namespace retrylab

@@ -65,6 +65,11 @@ Appearance::Appearance(QWidget *window)
     });
     m_switchLanguage->setObjectName(QStringLiteral("switchLanguage"));
 
+    m_animated = m_actions.add({}, QT_TR_NOOP("Animations"), QT_TR_NOOP("Show messages and rows moving. Runs never wait for them."),
+                               [this] { Q_EMIT animatedChanged(isAnimated()); });
+    m_animated->setObjectName(QStringLiteral("animations"));
+    m_animated->setCheckable(true);
+
     const auto scheme = [this](Scheme which, const char *name) {
         QAction *one = m_actions.add({}, name, nullptr, [this, which] { setScheme(which); });
         one->setCheckable(true);
@@ -95,8 +100,20 @@ void Appearance::addTo(QMenu &menu)
 {
     menu.addMenu(m_schemeMenu);
     menu.addMenu(m_languageMenu);
+    menu.addAction(m_animated);
     menu.addSeparator();
     menu.addActions({m_bigger, m_smaller, m_normalSize});
+}
+
+bool Appearance::isAnimated() const
+{
+    return m_animated->isChecked();
+}
+
+void Appearance::setAnimated(bool animated)
+{
+    m_animated->setChecked(animated);
+    Q_EMIT animatedChanged(animated);
 }
 
 void Appearance::setScheme(Scheme scheme)
@@ -133,8 +150,6 @@ void Appearance::retranslate()
 {
     m_actions.retranslate();
     m_switchLanguage->setText(Language::current() == u"ko" ? QStringLiteral("English") : QStringLiteral("한국어"));
-    m_bigger->setIconText(QStringLiteral("A+"));
-    m_smaller->setIconText(QStringLiteral("A−"));
     m_schemeMenu->setTitle(tr("Theme"));
     m_languageMenu->setTitle(tr("Language"));
 }
@@ -143,6 +158,7 @@ void Appearance::restore()
 {
     setScheme(savedScheme());
     m_textSize = savedTextSize();
+    setAnimated(QSettings().value(QStringLiteral("animations"), true).toBool());
     const int chosen = QSettings().value(kPresentationTextSize, kOnSmallScreen).toInt();
     m_otherTextSize = chosen == kOnSmallScreen ? sizeForAudience() : chosen;
     setLanguage(Language::current());
@@ -152,6 +168,7 @@ void Appearance::save(QSettings &settings) const
 {
     settings.setValue(QStringLiteral("language"), Language::current());
     settings.setValue(QStringLiteral("scheme"), int(m_scheme));
+    settings.setValue(QStringLiteral("animations"), isAnimated());
     settings.setValue(QStringLiteral("textSize"), m_presenting ? m_otherTextSize : m_textSize);
     const int forAudience = m_presenting ? m_textSize : m_otherTextSize;
     settings.setValue(kPresentationTextSize, forAudience == sizeForAudience() ? kOnSmallScreen : forAudience);

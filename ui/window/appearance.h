@@ -23,8 +23,10 @@ public:
 
     void addTo(QMenu &menu);
     /// Those that a projector asks for: on the toolbar.
-    QList<QAction *> quickActions() const { return {m_smaller, m_bigger, m_switchLanguage}; }
+    QList<QAction *> quickActions() const { return {m_switchLanguage}; }
 
+    bool isAnimated() const;
+    void setAnimated(bool animated);
     void setScheme(Scheme scheme);
     void setLanguage(const QString &language);
     /// In per cent of the desktop's size; 80 to 250.
@@ -38,10 +40,11 @@ public:
 
 Q_SIGNALS:
     void textSizeChanged();
+    void animatedChanged(bool animated);
 
 private:
     Actions m_actions;
-    QAction *m_bigger, *m_smaller, *m_normalSize, *m_switchLanguage;
+    QAction *m_bigger, *m_smaller, *m_normalSize, *m_switchLanguage, *m_animated;
     QActionGroup *m_schemes, *m_languages;
     QMenu *m_schemeMenu, *m_languageMenu;
     Scheme m_scheme = Scheme::System;

@@ -16,6 +16,8 @@ LectureFile::LectureFile(QWidget *window, RunFiles &files) : QObject(&files), m_
 
 void LectureFile::noteOpened(RunList &list, const QString &path, const QDateTime &modified)
 {
+    if (!path.isEmpty())
+        Q_EMIT fileUsed(QFileInfo(path).absoluteFilePath());
     if (isOpen()) { // The list now combines several files, so none of them is overwritten without asking.
         m_modified = {};
         return;
@@ -25,7 +27,7 @@ void LectureFile::noteOpened(RunList &list, const QString &path, const QDateTime
     m_modified = path.endsWith(u".retrylab", Qt::CaseInsensitive) ? modified : QDateTime();
     connect(m_list, &RunList::saveWanted, this, &LectureFile::save);
     connect(m_list, &RunList::saveAsWanted, this, &LectureFile::saveAs);
-    connect(m_list, &RunList::closeWanted, this, &LectureFile::close);
+    connect(m_list, &RunList::closeWanted, this, [this] { closeThen([] {}); });
     Q_EMIT openChanged();
 }
 
@@ -63,8 +65,8 @@ void LectureFile::saveAs()
         return;
     }
     const QFileInfo current(m_path);
-    const QString path = m_files.askForRunFile(tr("Save lecture"),
-                                               current.dir().filePath(current.completeBaseName() + QStringLiteral(".retrylab")));
+    const QString name = m_path.isEmpty() ? QStringLiteral("lecture") : current.dir().filePath(current.completeBaseName());
+    const QString path = m_files.askForRunFile(tr("Save lecture"), name + QStringLiteral(".retrylab"));
     if (!path.isEmpty())
         write(path);
 }
@@ -79,6 +81,7 @@ void LectureFile::write(const QString &path)
             m_path = path;
             m_modified = *modified;
             m_list->markSaved(revision);
+            Q_EMIT fileUsed(path);
         }
         finish(bool(modified));
     });
@@ -108,14 +111,17 @@ bool LectureFile::mayClose(const std::function<void()> &closeAgain)
     return false;
 }
 
-void LectureFile::close()
+void LectureFile::closeThen(const std::function<void()> &next)
 {
-    if (!mayClose([this] { close(); }))
+    if (!mayClose([this, next] { closeThen(next); }))
         return;
-    m_list->disconnect(this);
-    std::exchange(m_list, nullptr)->clear();
-    m_path.clear();
-    Q_EMIT openChanged();
+    if (isOpen()) {
+        m_list->disconnect(this);
+        std::exchange(m_list, nullptr)->clear();
+        m_path.clear();
+        Q_EMIT openChanged();
+    }
+    next();
 }
 
 } // namespace retrylab

@@ -21,26 +21,29 @@ class LectureFile : public QObject
 public:
     LectureFile(QWidget *window, RunFiles &files);
 
-    /// The runs of this file were added to the list.
+    /// The runs of this file were added to the list. The path is empty for a lecture that has no file yet.
     void noteOpened(RunList &list, const QString &path, const QDateTime &modified);
     bool isOpen() const { return m_list != nullptr; }
     /// Null if no lecture is open.
     const RunList *list() const { return m_list; }
-    /// Empty if no lecture is open.
+    /// Empty if no lecture is open, or it has no file yet.
     const QString &path() const { return m_path; }
     void save();
     /// True if closing now loses nothing, or the user discards the changes. If the lecture has to be written first, returns
     /// false and calls closeAgain once that has succeeded.
     bool mayClose(const std::function<void()> &closeAgain);
+    /// Closes the lecture, if one is open, and then calls `next`. Does neither if the user cancels.
+    void closeThen(const std::function<void()> &next);
 
 Q_SIGNALS:
     void openChanged();
+    /// This file was opened or saved.
+    void fileUsed(const QString &path);
 
 private:
     void saveAs();
     void write(const QString &path);
     void finish(bool saved);
-    void close();
 
     QWidget *m_window;
     RunFiles &m_files;

@@ -4,22 +4,25 @@
 #include "figure/sheetdialog.h"
 #include "files/settingsfile.h"
 #include "killpage/labview.h"
+#include "killpage/runlist.h"
 #include "lessons/classfiles.h"
 #include "lessonspage/classwindow.h"
 #include "lessonspage/lessonsview.h"
 #include "run/backgroundtask.h"
-#include "widgets/elidedlabel.h"
 #include "window/appearance.h"
 #include "window/contexthelp.h"
 #include "window/firstpaint.h"
 #include "window/helpmenu.h"
 #include "window/labfiles.h"
+#include "window/lectureexporter.h"
 #include "window/lecturefile.h"
+#include "window/lecturemenu.h"
 #include "window/lessonsmenu.h"
 #include "window/messagebar.h"
 #include "window/pages.h"
 #include "window/runcontrols.h"
 #include "window/runfiles.h"
+#include "window/statusline.h"
 
 #include <QAction>
 #include <QCloseEvent>
@@ -70,48 +73,27 @@ MainWindow::MainWindow(const QString &workerProgram, QWidget *parent)
 {
     m_controls = new RunControls(
         m_session, *m_messages, [this]() -> LabView & { return view(); }, this);
-    connect(m_controls, &RunControls::resetting, &m_router, &PageRouter::leavePowerCut);
     m_files = new LabFiles(this);
     connect(m_files, &LabFiles::chosen, this, &MainWindow::openGiven);
     m_runFiles = new RunFiles(this, [this] {
         const PageView *page = m_router.pages().current();
         return page ? page->runs() : QList<Recording>();
     });
-    connect(m_runFiles, &RunFiles::failed, m_messages, &MessageBar::show);
-    connect(m_runFiles, &RunFiles::hintWanted, m_messages, &MessageBar::hint);
-    connect(m_runFiles, &RunFiles::opened, this,
-            [this](const QList<SavedRun> &runs, const QString &path, const QDateTime &modified) {
-                m_messages->clear();
-                showPage(Page::Lab);
-                m_runFiles->lecture().noteOpened(view().showRuns(runs), path, modified);
-            });
-    const auto openLab = [this] {
-        if (m_session.file().isEmpty()) // The app was started with a run file.
-            m_session.open(LabFiles::last());
-    };
-    connect(m_runFiles, &RunFiles::opened, this, openLab);
-    connect(m_runFiles, &RunFiles::failed, this, openLab);
+    m_lectureMenu = new LectureMenu(this, *m_runFiles, workerProgram);
+    connectLecture();
     m_router.addTabs();
     m_appearance = new Appearance(this);
     connect(m_appearance, &Appearance::textSizeChanged, this, &MainWindow::retranslate);
     makeMenus();
     connectPages();
 
-    m_status = new ElidedLabel;
-    m_fileStatus = new QLabel;
-    m_fileStatus->setTextFormat(Qt::PlainText);   // A path is not markup.
-    m_fileStatus->setContentsMargins(0, 0, 4, 0); // There is no size grip while the window fills the screen.
-    m_fileStatus->setTextInteractionFlags(Qt::TextSelectableByMouse);
+    m_status = new StatusLine;
     statusBar()->addWidget(m_status, 1);
-    statusBar()->addPermanentWidget(m_fileStatus);
 
     connect(&m_session, &LabSession::failed, m_messages, &MessageBar::show);
     connect(&m_session, &LabSession::failed, m_files, &LabFiles::noteFailure);
     connect(&m_session, &LabSession::opened, this, [this](const QString &path) {
-        if (path == m_router.fileBeforePowerCut()) // The power cut state could not be created.
-            m_router.leavePowerCut();
-        if (m_router.fileBeforePowerCut().isEmpty() &&
-            !m_files->setCurrent(path)) // The file left by a power cut is temporary, so it is not remembered.
+        if (!m_files->setCurrent(path))
             m_messages->hint(tr("This lab file is also open in another Retry Lab window, so changes appear in both. To work "
                                 "independently, create a new lab file."));
         refresh();
@@ -134,6 +116,43 @@ MainWindow::MainWindow(const QString &workerProgram, QWidget *parent)
 
 MainWindow::~MainWindow() = default;
 
+void MainWindow::connectLecture()
+{
+    connect(m_runFiles, &RunFiles::failed, m_messages, &MessageBar::show);
+    connect(m_runFiles, &RunFiles::hintWanted, this,
+            [this](const QString &hint) { hint.isEmpty() ? m_messages->clear() : m_messages->hint(hint); });
+    connect(m_runFiles, &RunFiles::opened, this,
+            [this](const QList<SavedRun> &runs, const QString &path, const QDateTime &modified) {
+                m_messages->clear();
+                showPage(Page::Lab);
+                adoptLecture(view().lecture().open(runs), path, modified);
+            });
+    const auto openLab = [this] {
+        if (m_session.file().isEmpty()) // The app was started with a run file.
+            m_session.open(LabFiles::last());
+    };
+    connect(m_runFiles, &RunFiles::opened, this, openLab);
+    connect(m_runFiles, &RunFiles::failed, this, openLab);
+    connect(m_lectureMenu, &LectureMenu::chapterReady, this, [this](const QList<SavedRun> &runs, bool presents) {
+        showPage(Page::Lab);
+        adoptLecture(view().lecture().open(runs));
+        if (presents)
+            setPresenting(true);
+    });
+    connect(m_lectureMenu, &LectureMenu::addWanted, this, [this] {
+        if (!m_router.isLabShown() || !view().lecture().addShownRun())
+            m_messages->hint(tr("First finish a run on the “Crash and retry” page."));
+    });
+}
+
+void MainWindow::adoptLecture(RunList &list, const QString &path, const QDateTime &modified)
+{
+    m_runFiles->lecture().noteOpened(list, path, modified);
+    list.setExportMenu(m_lectureMenu->exportMenu());
+    disconnect(&list, &RunList::presentWanted, this, nullptr);
+    connect(&list, &RunList::presentWanted, this, [this] { setPresenting(true); });
+}
+
 /// Connects the pages to the menus and the toolbar.
 void MainWindow::connectPages()
 {
@@ -145,9 +164,15 @@ void MainWindow::connectPages()
     });
     connect(&m_router, &PageRouter::labCreated, this, [this](LabView *lab) {
         connect(&lab->settings(), &ExperimentModel::edited, this, &MainWindow::refresh);
+        connect(&lab->settings(), &ExperimentModel::changed, this, &MainWindow::updateStatus);
+        connect(lab, &LabView::shownRunChanged, m_controls, &RunControls::update);
         connect(lab, &LabView::continueWanted, m_controls, &RunControls::goOn);
         connect(lab, &LabView::tourWanted, this, &MainWindow::startTour);
+        connect(lab, &LabView::chapterWanted, this, [this] { m_lectureMenu->openChapter(true); });
+        connect(&lab->lecture(), &LectureController::created, this, [this](RunList &list) { adoptLecture(list); });
         lab->setAsks(m_asks->isChecked());
+        lab->setAnimated(m_appearance->isAnimated());
+        connect(m_appearance, &Appearance::animatedChanged, lab, &LabView::setAnimated);
         lab->setHidesOutcomes(m_lessonsMenu->hidesOutcomes());
         m_tools->update();                  // The lab page is not painted if the app resumes on another one.
         FirstPaint::then(*m_tools, [this] { // Deferred, because the language button loads another font.
@@ -218,6 +243,7 @@ void MainWindow::makeMenus()
     m_viewMenu->addSeparator();
     m_appearance->addTo(*m_viewMenu);
     m_viewMenu->addAction(m_present);
+    menuBar()->addMenu(m_lectureMenu);
     m_lessonsMenu = new LessonsMenu(this);
     menuBar()->addMenu(m_lessonsMenu);
     connect(m_lessonsMenu, &LessonsMenu::hideChanged, this, [this](bool hides) {
@@ -263,6 +289,7 @@ void MainWindow::retranslate()
     m_controls->retranslate();
     m_files->retranslate();
     m_runFiles->retranslate();
+    m_lectureMenu->retranslate();
     m_appearance->retranslate();
     m_router.retranslate();
     m_fileMenu->setTitle(tr("&File"));
@@ -285,7 +312,8 @@ void MainWindow::updateStatus()
         return std::count_if(now.workers().begin(), now.workers().end(),
                              [=](const Moment::Worker &worker) { return ((worker.phase == phases) || ...); });
     };
-    const FileSettings &file = now.experiment().file;
+    const bool isBorrowed = m_router.isLabShown() && m_router.pages().current() && view().settings().isBorrowed();
+    const FileSettings &file = (isBorrowed ? view().experiment() : now.experiment()).file;
     // A worker that has replied waits for the next request. Count it as idle, so the run does not look unfinished.
     const QString workers = tr("workers: %1 busy, %2 idle")
                                 .arg(in(Moment::Phase::AtStep, Moment::Phase::Blocked))
@@ -294,11 +322,13 @@ void MainWindow::updateStatus()
     if (m_router.isLabShown()) // The other pages have settings and workers of their own.
         status << QStringLiteral("journal ") + journalWord(file.journal)
                << QStringLiteral("synchronous ") + synchronousWord(file.synchronous) << workers;
-    m_status->setText(status.join(QStringLiteral("  ·  ")));
-    QString path = m_session.file();
+    QString path = m_session.copy().isEmpty() ? m_session.file() : m_session.copy();
     if (path.startsWith(QDir::homePath() + u'/'))
         path.replace(0, QDir::homePath().size(), u'~'); // Shorter, for the status bar and screenshots.
-    m_fileStatus->setText(path.isEmpty() ? tr("no lab file is open") : QDir::toNativeSeparators(path));
+    m_status->setTexts(status.join(QStringLiteral("  ·  ")), path.isEmpty() ? tr("no lab file is open")
+                                                             : m_session.copy().isEmpty()
+                                                                 ? QDir::toNativeSeparators(path)
+                                                                 : tr("temporary copy: %1").arg(QDir::toNativeSeparators(path)));
     setWindowTitle(m_session.file().isEmpty()
                        ? tr("Retry Lab")
                        : QStringLiteral("%1 – %2").arg(QFileInfo(m_session.file()).fileName(), tr("Retry Lab")));
@@ -317,7 +347,6 @@ void MainWindow::openFile(const QString &path, bool mayMake)
 {
     m_messages->clear();
     view(); // The lab page must exist before the session's first event.
-    m_router.leavePowerCut();
     m_session.open(path, mayMake);
 }
 
@@ -397,6 +426,8 @@ void MainWindow::setPresenting(bool presenting)
     }
     view().setPresenting(presenting);
     m_controls->setPresenting(presenting);
+    if (presenting)
+        setFocus(); // The arrow keys must not change a field.
     m_appearance->setPresenting(presenting);
     setWindowState(presenting ? windowState() | Qt::WindowFullScreen : windowState() & ~Qt::WindowFullScreen);
 }
@@ -421,17 +452,27 @@ void MainWindow::restoreSettings()
     }
 }
 
-/// Receives the keys that the focused widget ignores. A presenter's remote control sends Space.
+/// Receives the keys that the focused widget ignores. Remote controls send Space or arrow keys.
 void MainWindow::keyPressEvent(QKeyEvent *event)
 {
-    if (!m_presenting || event->key() != Qt::Key_Space || event->isAutoRepeat())
-        return QMainWindow::keyPressEvent(event);
-    if (!m_router.isLessonAsking())
+    const int key = m_presenting && !event->isAutoRepeat() ? event->key() : 0;
+    if (key == Qt::Key_Right || key == Qt::Key_Down)
+        m_controls->turnPage(1);
+    else if (key == Qt::Key_Left || key == Qt::Key_Up)
+        m_controls->turnPage(-1);
+    else if (key != Qt::Key_Space)
+        QMainWindow::keyPressEvent(event);
+    else if (!m_router.isLessonAsking())
         m_controls->actions().constFirst()->trigger();
 }
 
 void MainWindow::closeEvent(QCloseEvent *event)
 {
+    if (auto *exporter = findChild<LectureExporter *>()) { // If it fails, the window stays open and shows why.
+        connect(exporter, &LectureExporter::succeeded, this, &QWidget::close, Qt::UniqueConnection);
+        m_messages->hint(tr("Retry Lab will quit when the export has finished."));
+        return event->ignore();
+    }
     if (!m_runFiles->lecture().mayClose([this] { close(); }))
         return event->ignore();
     setPresenting(false); // Save the normal window state.

@@ -4,6 +4,7 @@
 #include "window/actions.h"
 #include "window/pagerouter.h"
 
+#include <QDateTime>
 #include <QMainWindow>
 
 #include <optional>
@@ -14,13 +15,15 @@ class QMenu;
 namespace retrylab {
 
 class Appearance;
-class ElidedLabel;
 class HelpMenu;
 class LabFiles;
+class LectureMenu;
 class LessonsMenu;
 class MessageBar;
 class RunControls;
 class RunFiles;
+class RunList;
+class StatusLine;
 
 /// The window: puts its parts together, each with actions, texts and settings of its own. PageRouter manages the pages.
 class MainWindow : public QMainWindow
@@ -62,6 +65,8 @@ protected:
 
 private:
     void connectPages();
+    void connectLecture();
+    void adoptLecture(RunList &list, const QString &path = {}, const QDateTime &modified = {});
     void makeMenus();
     void retranslate();
     void refresh();
@@ -79,6 +84,7 @@ private:
     LabFiles *m_files;
     RunFiles *m_runFiles;
     Appearance *m_appearance;
+    LectureMenu *m_lectureMenu;
     LessonsMenu *m_lessonsMenu;
     HelpMenu *m_helpMenu;
     QAction *m_present, *m_asks, *m_defaults;
@@ -86,8 +92,7 @@ private:
     QMenu *m_fileMenu, *m_runMenu, *m_viewMenu;
     QAction *m_pageName; ///< On the toolbar, where the tabs are hidden.
     QToolBar *m_tools;
-    ElidedLabel *m_status;
-    QLabel *m_fileStatus;
+    StatusLine *m_status;
     std::pair<quint64, int> m_toldInRun; ///< The last error: of which run, and after how many events.
 };
 

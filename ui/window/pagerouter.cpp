@@ -5,7 +5,6 @@
 #include "experiment/savedexperiment.h"
 #include "killpage/labview.h"
 #include "lessonspage/lessonsview.h"
-#include "lessonspage/taskbar.h"
 #include "platform/datafolder.h"
 #include "powercutpage/powercuttab.h"
 #include "retentionpage/retentionview.h"
@@ -42,18 +41,17 @@ QWidget *stackVertically(const QList<QWidget *> &widgets)
 PageRouter::PageRouter(QMainWindow &window, LabSession &session, MessageBar &messages, QString workerProgram,
                        std::function<int()> pace)
     : m_session(session), m_messages(messages), m_workerProgram(std::move(workerProgram)), m_pace(std::move(pace)),
-      m_task(new TaskBar(session)), m_tour(new Tour(session, [this]() -> LabView & { return lab(); })),
-      m_pages(new Pages(stackVertically({&messages, m_task, m_tour}))), m_actions(&window, &PageRouter::tr)
+      m_tour(new Tour(session, [this]() -> LabView & { return lab(); })),
+      m_pages(new Pages(stackVertically({&messages, m_tour}))), m_actions(&window, &PageRouter::tr)
 {
     window.setCentralWidget(m_pages);
     connect(m_pages, &Pages::turned, this, [this](int index) {
         QSettings().setValue(QStringLiteral("page"), index);
         m_messages.clear();
-        m_task->setVisible(m_task->isActive() && isLabShown());
         m_tour->setVisible(m_tour->isOn() && isLabShown());
         Q_EMIT pageShown(m_pages->current());
         if (m_lab)
-            m_pages->current()->follow(m_lab->experiment());
+            m_pages->current()->follow(m_lab->experiment(), m_lab->settings().own());
     });
     connect(m_tour, &Tour::lessonsWanted, this, [this] { showPage(Page::Lessons); });
     connect(&m_designs, &DesignShelf::failed, &m_messages, &MessageBar::show);
@@ -61,7 +59,6 @@ PageRouter::PageRouter(QMainWindow &window, LabSession &session, MessageBar &mes
         if (m_lab)
             m_lab->settings().setOwnDesigns(m_designs.runnable());
     });
-    connectTask();
 }
 
 PageRouter::Tab PageRouter::tabOf(Page page)
@@ -71,14 +68,14 @@ PageRouter::Tab PageRouter::tabOf(Page page)
         return {QT_TR_NOOP("Lessons"), QT_TR_NOOP("Lessons and exercises: read, predict, run and compare"),
                 &PageRouter::makeLessons};
     case Page::Lab:
-        return {QT_TR_NOOP("Kill a process"), QT_TR_NOOP("Kill a worker at any step and let the clients retry"),
-                &PageRouter::makeLab};
+        return {QT_TR_NOOP("Crash and retry"),
+                QT_TR_NOOP("Kill a worker or cut the power at any step, and let the clients retry"), &PageRouter::makeLab};
     case Page::Break:
         return {QT_TR_NOOP("Break a design"),
                 QT_TR_NOOP("Test a design with kills, interleavings and random faults, or build your own"),
                 &PageRouter::makeBreak};
     case Page::PowerCut:
-        return {QT_TR_NOOP("Cut the power"), QT_TR_NOOP("Use a disk model to simulate what a power cut can leave on disk"),
+        return {QT_TR_NOOP("Inside COMMIT"), QT_TR_NOOP("See the file operations of a commit, and cut the power between them"),
                 &PageRouter::makePowerCut};
     case Page::Retention:
         return {QT_TR_NOOP("Retention"), QT_TR_NOOP("Compare how long records are kept with how long clients may retry"),
@@ -144,6 +141,10 @@ PageView *PageRouter::makeLab()
         lab().borrow(experiment, from);
         m_session.start(experiment, m_pace());
     });
+    connect(m_lab, &LabView::runWanted, this, [this] {
+        lab().showLive();
+        m_session.start(lab().experiment(), m_pace());
+    });
     if (!QSettings().contains(QStringLiteral("geometry"))) // This is the first start.
         m_lab->offerTour();
     Q_EMIT labCreated(m_lab);
@@ -153,16 +154,20 @@ PageView *PageRouter::makeLab()
 PageView *PageRouter::makeBreak()
 {
     auto *page = new BreakView(m_designs, m_workerProgram);
-    page->follow(lab().experiment());
+    page->follow(lab().experiment(), lab().settings().own());
     return page;
 }
 
 PageView *PageRouter::makePowerCut()
 {
-    auto *powerCut = new PowerCutTab(levelWorkload(lab().experiment().file, false));
+    auto *powerCut = new PowerCutTab(m_workerProgram, lab().experiment().file);
     connect(powerCut, &PowerCutTab::modelRequested, this,
             [this] { Q_EMIT manualWanted(QStringLiteral("failure-model.md#") + headingAnchor(tr("Power cuts"))); });
-    connect(powerCut, &PowerCutTab::goOnRequested, this, &PageRouter::retryAfterPowerCut);
+    connect(powerCut, &PowerCutTab::runRequested, this, [this](const Experiment &experiment) {
+        showPage(Page::Lab);
+        lend(experiment, Page::PowerCut);
+        m_session.start(experiment, m_pace());
+    });
     return powerCut;
 }
 
@@ -175,12 +180,6 @@ PageView *PageRouter::makeLessons()
 {
     m_lessons = new LessonsView(m_workerProgram, QDir(dataFolder()).filePath(QStringLiteral("progress.json")));
     Q_EMIT lessonsCreated(m_lessons);
-    connect(m_lessons, &LessonsView::taskWanted, this,
-            [this](const std::shared_ptr<const Lesson> &lesson, const QString &question) {
-                showPage(Page::Lab);
-                m_tour->end();
-                m_task->begin(lesson, question);
-            });
     connect(m_lessons, &LessonsView::handedIn, this, [this](const QString &path, const QStringList &unfinished) {
         QString message = tr("Hand-in saved to %1").arg(QDir::toNativeSeparators(path));
         if (!unfinished.isEmpty())
@@ -194,29 +193,7 @@ PageView *PageRouter::makeLessons()
 void PageRouter::startTour(const QList<QAction *> &advanced)
 {
     showPage(Page::Lab);
-    m_task->end();
-    leavePowerCut();
     m_tour->begin(advanced);
-}
-
-/// A task's experiment is lent to the lab page, like those of the other pages.
-void PageRouter::connectTask()
-{
-    connect(m_task, &TaskBar::experimentWanted, this, [this](const Experiment &experiment) {
-        leavePowerCut();
-        if (!experiment.schedule.isEmpty())
-            return replay(experiment, Page::Lessons);
-        lend(experiment, Page::Lessons);
-        m_session.reset(experiment); // Otherwise the previous run could make the task look solved.
-    });
-    connect(m_task, &TaskBar::solved, this, [this](const QString &lesson, const QString &question, const AnswerRecord &record) {
-        lessons().takeSolved(lesson, question, record);
-    });
-    connect(m_task, &TaskBar::left, this, [this] {
-        m_task->end();
-        lab().settings().giveBack();
-        showPage(Page::Lessons);
-    });
 }
 
 LessonsView &PageRouter::lessons()
@@ -229,43 +206,6 @@ LessonsView &PageRouter::lessons()
 void PageRouter::lend(const Experiment &experiment, Page from)
 {
     lab().borrow(experiment, [this, from] { return m_pageActions[int(from)]->text(); });
-}
-
-/// Makes the disk state the lab file, and retries the request that was in progress. Reset returns to the user's file.
-void PageRouter::retryAfterPowerCut(const DiskState &state, const FileSettings &settings, const PowerCut &cut)
-{
-    if (m_session.file().isEmpty())
-        return m_messages.show({ErrorCode::NoLabFile, {}, {}});
-    showPage(Page::Lab);
-    Experiment experiment = lab().experiment();
-    if (m_fileBeforePowerCut.isEmpty())
-        m_fileBeforePowerCut = m_session.file();
-    experiment.design = *findDesign(u"one-commit");
-    experiment.retryDesign.reset();
-    experiment.killGap.reset();
-    experiment.killOp.reset();
-    experiment.forgetSchedule();
-    const int lockWaitMs = experiment.file.lockWaitMs;
-    experiment.file = settings;
-    experiment.file.lockWaitMs = lockWaitMs;
-    experiment.clients = 1;
-    experiment.request = workloadRequest(std::max(1, cut.request));
-    experiment.emptyFirst = false;
-    lend(experiment, Page::PowerCut);
-    for (int n = 1; n <= cut.request; ++n)
-        experiment.madeFor.insert(n, workloadRequest(n));
-    experiment.powerCut = cut;
-    m_session.goOn(state, experiment, m_pace());
-    m_messages.hint(
-        tr("The lab file now holds the state left by the power cut. Click Reset to return to your own file and experiment."));
-}
-
-void PageRouter::leavePowerCut()
-{
-    if (m_fileBeforePowerCut.isEmpty())
-        return;
-    m_fileBeforePowerCut.clear();
-    lab().settings().giveBack();
 }
 
 /// Starts the experiment paused at the beginning of its schedule.

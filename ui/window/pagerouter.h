@@ -18,10 +18,9 @@ class LessonsView;
 class MessageBar;
 class Pages;
 class PageView;
-class TaskBar;
 class Tour;
 
-/// Creates each page of the window on first use, and carries experiments from the other pages, a lesson task or the tour to the
+/// Creates each page of the window on first use, and carries experiments from the other pages or the tour to the
 /// lab page. It knows nothing about menus or the toolbar.
 ///
 /// To add a page, extend Page and tabOf(), and write its make function.
@@ -52,9 +51,6 @@ public:
 
     /// `advanced` are the actions that stay hidden until the last stop.
     void startTour(const QList<QAction *> &advanced);
-    /// The user's lab file while the state left by a power cut replaces it. Otherwise empty.
-    const QString &fileBeforePowerCut() const { return m_fileBeforePowerCut; }
-    void leavePowerCut();
 
     void restore(const QSettings &settings);
     void save(QSettings &settings) const;
@@ -79,17 +75,14 @@ private:
     PageView *makePowerCut();
     PageView *makeRetention();
     PageView *makeLessons();
-    void connectTask();
     void lend(const Experiment &experiment, Page from);
     void replay(const Experiment &experiment, Page from);
-    void retryAfterPowerCut(const DiskState &state, const FileSettings &settings, const PowerCut &cut);
 
     LabSession &m_session;
     MessageBar &m_messages;
     QString m_workerProgram;
     std::function<int()> m_pace;
     DesignShelf m_designs;
-    TaskBar *m_task;
     Tour *m_tour;
     Pages *m_pages;
     Actions m_actions;
@@ -97,7 +90,6 @@ private:
     LabView *m_lab = nullptr;
     LessonsView *m_lessons = nullptr;
     QByteArray m_labLayout; ///< From the settings, until the lab page is created.
-    QString m_fileBeforePowerCut;
 };
 
 } // namespace retrylab

@@ -2,6 +2,7 @@
 
 #include "killpage/labview.h"
 #include "widgets/savednumber.h"
+#include "widgets/style.h"
 #include "widgets/theme.h"
 #include "widgets/wordslider.h"
 #include "window/messagebar.h"
@@ -72,6 +73,7 @@ RunControls::RunControls(LabSession &session, MessageBar &messages, std::functio
     m_run->setObjectName(QStringLiteral("run"));
     m_step->setObjectName(QStringLiteral("step"));
     m_step->installEventFilter(this);
+    m_back->installEventFilter(this);
     m_kill->setObjectName(QStringLiteral("kill"));
     m_retry->setObjectName(QStringLiteral("retry"));
     m_reset->setObjectName(QStringLiteral("reset"));
@@ -96,6 +98,7 @@ void RunControls::addTo(QToolBar &tools)
 {
     m_tools = &tools;
     tools.addActions(actions());
+    updatePrimary();
     tools.addSeparator();
     tools.addWidget(m_speedTitle);
     tools.addWidget(m_speed);
@@ -138,9 +141,16 @@ void RunControls::updateSpeed()
     m_speedText->setText(paceWords(pace()));
 }
 
+/// A paused run does not count while a saved run hides it, so that Run starts what the user sees.
+LabSession::State RunControls::shownState() const
+{
+    const bool isHidden = m_page || (m_session.state() == LabSession::State::Paused && m_lab().showsSavedRun());
+    return isHidden ? LabSession::State::Idle : m_session.state();
+}
+
 void RunControls::update()
 {
-    const LabSession::State state = m_page ? LabSession::State::Idle : m_session.state();
+    const LabSession::State state = shownState();
     switch (state) {
     case LabSession::State::Idle:
         m_actions.reword(m_run, QT_TR_NOOP("Run"),
@@ -153,7 +163,7 @@ void RunControls::update()
         m_actions.reword(m_run, QT_TR_NOOP("Resume"), QT_TR_NOOP("Continue the run"));
         break;
     }
-    m_run->setIcon(glyphIcon(state == LabSession::State::Running ? Glyph::Pause : Glyph::Run, m_window->palette()));
+    m_run->setIcon(glyphIcon(state == LabSession::State::Running ? Glyph::Pause : Glyph::Play, m_window->palette()));
     updateEnabled();
 }
 
@@ -163,7 +173,14 @@ void RunControls::updateEnabled()
     m_kill->setEnabled(!m_page && std::any_of(now.workers().begin(), now.workers().end(), [](const Moment::Worker &worker) {
         return worker.phase == Moment::Phase::AtStep || worker.phase == Moment::Phase::Blocked;
     }));
-    m_retry->setEnabled(!m_page && !now.clients().isEmpty());
+    const bool cutsPower = now.experiment().cutsPower && !now.kill();
+    if (std::exchange(m_cutsPower, cutsPower) != cutsPower) {
+        m_actions.reword(m_kill, cutsPower ? QT_TR_NOOP("Cut now") : QT_TR_NOOP("Kill now"),
+                         cutsPower ? QT_TR_NOOP("Simulate a power cut as soon as the current step ends")
+                                   : QT_TR_NOOP("Send SIGKILL immediately to every worker that is handling a request"));
+    }
+    const bool isDown = now.cut() && now.cut()->effect() == CutEffect::Corrupt;
+    m_retry->setEnabled(!m_page && !now.clients().isEmpty() && !isDown);
     for (QAction *clock : m_clock)
         clock->setEnabled(m_retry->isEnabled());
     const bool open = !m_session.file().isEmpty(); // Not if the file to begin with was refused.
@@ -194,18 +211,35 @@ void RunControls::takeStartButton()
     m_start = m_page ? m_page->startButton() : nullptr;
     if (m_start)
         m_start->installEventFilter(this);
+    updatePrimary();
     update();
+}
+
+/// Run is the primary action unless the page shows one of its own, which a presentation may hide.
+void RunControls::updatePrimary()
+{
+    const auto isPrimary = [this](const QAbstractButton *button) {
+        return button->property(kPrimaryProperty).toBool() && button->isVisibleTo(m_page);
+    };
+    QWidget *run = m_tools->widgetForAction(m_run);
+    run->setProperty(kPrimaryProperty, !m_page || std::ranges::none_of(m_page->findChildren<QAbstractButton *>(), isPrimary));
+    run->update();
 }
 
 bool RunControls::eventFilter(QObject *watched, QEvent *event)
 {
-    if (watched == m_step && event->type() == QEvent::Shortcut &&
-        static_cast<QShortcutEvent *>(event)->key() == QKeySequence(Qt::Key_PageDown)) {
-        pageDown();
-        return true;
+    if (event->type() == QEvent::Shortcut) {
+        const QKeySequence &key = static_cast<QShortcutEvent *>(event)->key();
+        if (key == QKeySequence(Qt::Key_PageDown) || key == QKeySequence(Qt::Key_PageUp)) {
+            turnPage(watched == m_step ? 1 : -1);
+            return true;
+        }
     }
     if (event->type() == QEvent::EnabledChange)
         updateEnabled();
+    // Queued, because the page is also hidden while the window is being destroyed.
+    if (watched == m_start && (event->type() == QEvent::Show || event->type() == QEvent::Hide))
+        QMetaObject::invokeMethod(this, &RunControls::updatePrimary, Qt::QueuedConnection);
     return QObject::eventFilter(watched, event);
 }
 
@@ -256,7 +290,7 @@ void RunControls::runOrPause()
     LabView &lab = m_lab();
     if (m_session.state() == LabSession::State::Running) {
         m_session.setPace(Run::Paused);
-    } else if (m_session.state() == LabSession::State::Paused) {
+    } else if (shownState() == LabSession::State::Paused) {
         // At "step by step", to go on means one of the slower speeds.
         m_session.setPace(pace() == Run::Paused ? kPaces[kDefaultSpeed] : pace());
     } else if (canRun()) {
@@ -303,7 +337,7 @@ void RunControls::stepBack()
     if (m_page)
         return m_page->step(-1);
     m_messages.clear();
-    m_lab().goBack();
+    m_lab().presenter().stepBack();
 }
 
 void RunControls::step()
@@ -311,7 +345,7 @@ void RunControls::step()
     if (m_page)
         return m_page->step(1);
     LabView &lab = m_lab();
-    if ((m_everydaySpeed || lab.isSideBySide()) && lab.goForward())
+    if ((m_everydaySpeed || lab.lecture().comparison()) && lab.presenter().stepForward())
         return; // A presenter who has gone back comes forward again by the same key.
     if (m_session.state() == LabSession::State::Idle) {
         if (!canRun())
@@ -325,13 +359,14 @@ void RunControls::step()
     m_session.onRun([](Run &run) { run.step(); });
 }
 
-/// Like Step, but stops at a result instead of replacing it with a new run.
-void RunControls::pageDown()
+void RunControls::turnPage(int by)
 {
-    if (m_page || m_session.state() != LabSession::State::Idle)
-        return step();
+    if (m_page)
+        return m_page->step(by);
+    m_messages.clear();
     LabView &lab = m_lab();
-    if (lab.goForward())
+    const bool hasMoved = by > 0 ? lab.presenter().next() : lab.presenter().previous();
+    if (hasMoved || by < 0)
         return;
     if (lab.runs().isEmpty())
         step();
@@ -356,7 +391,6 @@ void RunControls::reset()
     LabView &lab = m_lab();
     m_messages.clear();
     lab.showLive();
-    Q_EMIT resetting();
     m_session.reset(lab.experiment());
 }
 

@@ -42,6 +42,8 @@ public:
     void setPage(PageView *page);
     /// Slow motion, and what a presenter's remote control sends is a step.
     void setPresenting(bool presenting);
+    /// Next (1) or Back (-1) on a remote control. Unlike Step, it never replaces a result with a new run.
+    void turnPage(int by);
 
     void retranslate();
     void update();
@@ -50,21 +52,18 @@ public:
     void restore(const QSettings &settings);
     void save(QSettings &settings) const;
 
-Q_SIGNALS:
-    /// Before the lab file is emptied.
-    void resetting();
-
 protected:
     bool eventFilter(QObject *watched, QEvent *event) override;
 
 private:
     void takeStartButton();
+    void updatePrimary();
     void runOrPause();
     void step();
-    void pageDown();
     void stepBack();
     void retry();
     void reset();
+    LabSession::State shownState() const;
     bool canRun();
     void askBeforeDeleting(const Experiment &experiment, int pace, const Counts &rows);
     void updateSpeed();
@@ -82,6 +81,7 @@ private:
     QToolBar *m_tools = nullptr;
     QSlider *m_speed;
     QLabel *m_speedTitle, *m_speedText;
+    bool m_cutsPower = false; ///< m_kill is worded for a power cut.
     std::optional<int> m_everydaySpeed; ///< While presenting.
 };
 

@@ -1,34 +1,19 @@
 #include "window/runfiles.h"
 
-#include "files/atomicwrite.h"
-#include "i18n/language.h"
 #include "killpage/runlist.h"
-#include "labfile/scratchfolder.h"
 #include "run/backgroundtask.h"
 #include "window/lecturefile.h"
 
 #include <QAction>
-#include <QCoreApplication>
 #include <QDir>
 #include <QFileDialog>
 #include <QFileInfo>
 #include <QMenu>
-#include <QProcess>
 #include <QStandardPaths>
 
 namespace retrylab {
 
 namespace {
-
-/// The error that the command printed, without its program name prefix. There is no output if it failed to start.
-Error errorOf(QProcess &maker, const QString &path)
-{
-    QString why = QString::fromUtf8(maker.readAllStandardError()).trimmed();
-    if (why.isEmpty())
-        return {ErrorCode::CannotCreate, path, maker.errorString()};
-    why.remove(0, why.startsWith(u"retrylab: ") ? 10 : 0);
-    return {ErrorCode::BadArgument, why, {}};
-}
 
 Result<QDateTime> modifiedAfter(const Result<> &written, const QString &path)
 {
@@ -49,7 +34,7 @@ RunFiles::RunFiles(QWidget *window, std::function<QList<Recording>()> shown)
                                                               tr("Saved runs and web pages (*.retrylab *.html)") +
                                                                   QStringLiteral(";;") + tr("All files (*)"));
             if (!path.isEmpty())
-                open(path, [this, path] { Q_EMIT failed({ErrorCode::BadArgument, tr("%1 contains no runs.").arg(path), {}}); });
+                openRuns(path);
         });
     m_saveLecture = m_actions.add({}, QT_TR_NOOP("Save lecture"), QT_TR_NOOP("Save all runs in the list, with their captions"),
                                   [this] { m_lecture->save(); });
@@ -77,7 +62,17 @@ void RunFiles::updateActions()
 
 void RunFiles::addTo(QMenu &menu)
 {
-    menu.addActions({m_open, m_saveLecture, m_save, m_page});
+    menu.addActions({m_open, m_save, m_page});
+}
+
+void RunFiles::addLectureActionsTo(QMenu &menu)
+{
+    menu.addActions({m_open, m_saveLecture});
+}
+
+void RunFiles::openRuns(const QString &path)
+{
+    open(path, [this, path] { Q_EMIT failed({ErrorCode::BadArgument, tr("%1 contains no runs.").arg(path), {}}); });
 }
 
 void RunFiles::open(const QString &path, const std::function<void()> &otherwise)
@@ -168,7 +163,6 @@ void RunFiles::write(const QList<SavedRun> &runs, const QString &path, const Wri
     });
 }
 
-/// The command-line program builds the page, because that needs the texts in every language.
 void RunFiles::writePage(const QList<SavedRun> &runs, const QString &path, const Written &done)
 {
     const auto report = [this, path, done](const Result<QDateTime> &saved) {
@@ -178,34 +172,7 @@ void RunFiles::writePage(const QList<SavedRun> &runs, const QString &path, const
             Q_EMIT failed(saved.error());
         done(saved);
     };
-    const auto folder = std::make_shared<ScratchFolder>();
-    const QString runFile = folder->filePath(QStringLiteral("run.retrylab")), page = folder->filePath(QStringLiteral("run.html"));
-    const auto make = [this, folder, runFile, page, path, report] {
-        auto *maker = new QProcess(this);
-        const auto end = [this, maker, folder, page, path, report](bool isMade) {
-            maker->deleteLater();
-            if (!isMade)
-                return report(errorOf(*maker, path));
-            const auto copy = [folder, page, path]() -> Result<QDateTime> {
-                QFile made(page);
-                if (!made.open(QIODevice::ReadOnly))
-                    return Error{ErrorCode::CannotCreate, path, made.errorString()};
-                return modifiedAfter(writeWhole(path, made.readAll()), path);
-            };
-            BackgroundTask::run(*this, copy, report);
-        };
-        connect(maker, &QProcess::finished, this, [end](int code) { end(code == 0); });
-        connect(maker, &QProcess::errorOccurred, this, [end](QProcess::ProcessError error) {
-            if (error == QProcess::FailedToStart)
-                end(false);
-        });
-        maker->start(
-            QDir(QCoreApplication::applicationDirPath()).filePath(QStringLiteral("retrylab")),
-            {QStringLiteral("page"), runFile, QStringLiteral("-o"), page, QStringLiteral("--lang"), Language::current()});
-    };
-    BackgroundTask::run(
-        *this, [folder, runFile, runs] { return saveRuns(runs, runFile); },
-        [make, report](const Result<> &saved) { saved ? make() : report(saved.error()); });
+    LectureExporter::start(*this, runs, QStringLiteral("page"), path, report);
 }
 
 } // namespace retrylab

@@ -2,6 +2,7 @@
 
 #include "runfile/runfile.h"
 #include "window/actions.h"
+#include "window/lectureexporter.h"
 
 #include <QDateTime>
 #include <QObject>
@@ -21,14 +22,18 @@ public:
     RunFiles(QWidget *window, std::function<QList<Recording>()> shown);
 
     void addTo(QMenu &menu);
+    void addLectureActionsTo(QMenu &menu);
     void retranslate() { m_actions.retranslate(); }
     /// Calls `otherwise` if the file is not a run file.
     void open(const QString &path, const std::function<void()> &otherwise);
+    /// Reports an error if the file is not a run file.
+    void openRuns(const QString &path);
     LectureFile &lecture() { return *m_lecture; }
     /// Empty if the user cancels.
     QString askForRunFile(const QString &title, const QString &suggestion);
-    /// Receives the modification time of the new file.
-    using Written = std::function<void(const Result<QDateTime> &)>;
+    QString pathFor(const QString &title, const QString &name, const QString &filter);
+    /// The folder of the last file.
+    const QString &folder() const { return m_folder; }
     /// Writes a run file, or a web page if the name ends in .html, and reports the result to the user.
     void write(const QList<SavedRun> &runs, const QString &path, const Written &done);
 
@@ -41,14 +46,13 @@ private:
     void saveShown(bool asPage);
     void updateActions();
     void writePage(const QList<SavedRun> &runs, const QString &path, const Written &done);
-    QString pathFor(const QString &title, const QString &name, const QString &filter);
 
     QWidget *m_window;
     std::function<QList<Recording>()> m_shown;
     Actions m_actions;
     LectureFile *m_lecture;
     QAction *m_open, *m_saveLecture, *m_save, *m_page;
-    QString m_folder; ///< The folder of the last file.
+    QString m_folder;
 };
 
 } // namespace retrylab

@@ -53,7 +53,7 @@ private Q_SLOTS:
         const QStringList died = marked().keys();
         QVERIFY(!died.isEmpty());
         QVERIFY2(died.filter("INSERT INTO jobs").isEmpty(), qPrintable(died.join('\n')));
-        while (m_window->view().goBack())
+        while (m_window->view().presenter().stepBack())
             ;
         QVERIFY2(marked().isEmpty(), qPrintable(heard()));
     }

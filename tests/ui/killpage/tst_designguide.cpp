@@ -65,7 +65,7 @@ private Q_SLOTS:
         click<QPushButton>("doubt3");
         QTRY_VERIFY(now().experiment().keepSeconds && now().kill());
         settle();
-        click<QToolButton>("design-effect-only");
+        pickDesign("effect-only");
         QCOMPARE(m_window->view().settings().own().design.id, "effect-only");
         QVERIFY(!m_window->view().experiment().keepSeconds);
     }
@@ -122,13 +122,9 @@ private Q_SLOTS:
     {
         for (const QString &language : Language::all()) {
             Language::use(language);
-            take(ExperimentModel::defaults().design); // Then there is room for all three.
-            const auto *longest = find<QToolButton>("design-one-commit");
-            QTRY_VERIFY(longest->width() >= longest->sizeHint().width());
             for (const Design &design : builtInDesigns()) {
                 take(design);
-                const auto *large = find<QToolButton>(qPrintable("design-" + design.id));
-                const auto *button = large ? large : find<QToolButton>("otherDesigns");
+                const auto *button = find<QToolButton>("designs");
                 QTRY_COMPARE(button->text(), design.title());
                 QTRY_VERIFY2(button->width() >= button->sizeHint().width(), qPrintable(design.title()));
             }

@@ -85,7 +85,7 @@ private Q_SLOTS:
         type("seed", "99");
         QTest::keyClick(panel.findChild<QComboBox *>("retryAs"), Qt::Key_Down);
         QTest::keyClick(panel.findChild<QComboBox *>("synchronous"), Qt::Key_Down);
-        QTest::keyClick(panel.findChild<QComboBox *>("journal"), Qt::Key_Down);
+        QTest::keyClick(panel.findChild<QComboBox *>("journal"), Qt::Key_End);
         QTest::keyClick(panel.findChild<QComboBox *>("retryDesign"), Qt::Key_Down);
         QTest::keyClick(panel.findChild<QCheckBox *>("sharedRequest"), Qt::Key_Space);
         QTest::keyClick(panel.findChild<QCheckBox *>("emptyFirst"), Qt::Key_Space);
@@ -182,7 +182,7 @@ private Q_SLOTS:
         QCOMPARE(changed.size(), 1);
         QCOMPARE(moved.size(), 1);
         QCOMPARE(moved[0][0].value<std::optional<int>>(), std::optional(0));
-        QTest::keyClick(panel.findChild<QComboBox *>("journal"), Qt::Key_Down);
+        QTest::keyClick(panel.findChild<QComboBox *>("journal"), Qt::Key_End);
         QCOMPARE(changed.size(), 2);
         QCOMPARE(moved.size(), 1);
     }

@@ -1,4 +1,4 @@
-#include "killpage/headlinebar.h"
+#include "explanation/headlinebar.h"
 #include "killpage/raildeck.h"
 #include "timeline/timelineview.h"
 #include "ui/window/windowtest.h"
@@ -185,6 +185,16 @@ private Q_SLOTS:
         QCOMPARE(m_window->view().experiment().killGap, 3);
     }
 
+    void choosingTheComparedDesignEndsTheComparison()
+    {
+        openAsNew();
+        pickFromMenu("compare", QStringLiteral("one-commit"));
+        QVERIFY(find<RailDeck>()->hasOther());
+        pickFromMenu("designs", QStringLiteral("one-commit"));
+        QCOMPARE(m_window->view().experiment().design, *findDesign(u"one-commit"));
+        QVERIFY(!find<RailDeck>()->hasOther());
+    }
+
     void killResultsStateTheirLimitAndOfferARace()
     {
         openAsNew({1024, 768});
@@ -206,7 +216,7 @@ private Q_SLOTS:
     void anOldSumGoes()
     {
         openAsNew();
-        click<QToolButton>("design-effect-only");
+        pickDesign("effect-only");
         click<QPushButton>("everyGap");
         QTRY_VERIFY_WITH_TIMEOUT(headline().contains("kill points"), 60'000);
         auto *level = find<QComboBox>("synchronousInSight");
@@ -235,11 +245,23 @@ private Q_SLOTS:
         press("run");
         settle();
         QCOMPARE(headline(), "1 request, 2 jobs: done twice.");
-        click<QToolButton>("design-one-commit");
+        pickDesign("one-commit");
         QCOMPARE(headline(), "The settings have changed. Run again.");
         press("run");
         settle();
         QCOMPARE(headline(), "1 request, 1 job: done once.");
+    }
+
+    void aKillPointsRecordingIsMarkedToo()
+    {
+        openAsNew();
+        click<QPushButton>("everyGap");
+        QTRY_COMPARE_WITH_TIMEOUT(headline(), "1 of 5 kill points is unsafe.", 60'000);
+        QTest::mouseClick(rail(), Qt::LeftButton, {}, rail()->gapCentre(3));
+        while (m_window->view().presenter().stepForward()) {}
+        QCOMPARE(headline(), "1 request, 1 job: done once.");
+        chooseIn("synchronousInSight", "OFF");
+        QCOMPARE(headline(), "The settings have changed. Run again.");
     }
 
     void borrowedSettingsGoBack()
@@ -254,7 +276,7 @@ private Q_SLOTS:
         QTest::mouseClick(find<QToolButton>("ownSettings"), Qt::LeftButton);
         QCOMPARE(m_window->view().experiment(), own);
         QVERIFY(!find<QToolButton>("ownSettings")->isVisible());
-        click<QToolButton>("design-effect-only");
+        pickDesign("effect-only");
         find<QAction>("defaultSettings")->trigger();
         QCOMPARE(m_window->view().experiment(), ExperimentModel::defaults());
     }
@@ -286,8 +308,7 @@ private Q_SLOTS:
         settle();
         const auto isWhole = [this] {
             const auto *page = m_window->view().parentWidget();
-            return find<TimelineView>()->verticalScrollBar()->maximum() == 0 &&
-                   page->height() >= m_window->view().minimumSizeHint().height();
+            return find<TimelineView>()->scene().pageCount == 1 && page->height() >= m_window->view().minimumSizeHint().height();
         };
         QTRY_VERIFY(isWhole());
         QTest::keyClick(m_window.get(), Qt::Key_F11);

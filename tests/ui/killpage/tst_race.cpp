@@ -80,14 +80,7 @@ class TestRace : public QObject, private WindowTest
         QVERIFY2(opens && opens->isVisible() && opens->isEnabled(), name);
         QTest::mouseClick(m_window->windowHandle(), Qt::LeftButton, {}, opens->mapTo(m_window.get(), opens->rect().center()));
     }
-    QList<TimelineLayout::Kind> drawn() const
-    {
-        const TimelineLayout &layout = find<TimelineView>()->timelineLayout();
-        QList<TimelineLayout::Kind> kinds;
-        for (int i = 0; i < layout.itemCount(); ++i)
-            kinds << layout.item(i).kind;
-        return kinds;
-    }
+    QString drawn() const { return find<TimelineView>()->scene().texts().join(u'|'); }
 
 private Q_SLOTS:
     void initTestCase() { nameTheTest(); }
@@ -105,12 +98,12 @@ private Q_SLOTS:
         step(1);
         QCOMPARE(worker(1).txn, protocol::TxnState::Write);
         QTRY_VERIFY(!button(1)->icon().isNull());
-        QVERIFY(drawn().contains(TimelineLayout::Kind::WriteLock));
+        QVERIFY(drawn().contains("write lock"));
         step(2, true);
         QCOMPARE(worker(2).phase, Phase::Blocked);
         QTRY_VERIFY(!button(2)->isEnabled());
         QVERIFY(button(2)->isVisible() && button(2)->text().contains(QStringLiteral("waiting for the lock")));
-        QVERIFY(drawn().contains(TimelineLayout::Kind::Blocked));
+        QVERIFY(drawn().contains("waits for the lock"));
         for (const char *what : {"SELECT requests", "INSERT jobs", "INSERT requests", "COMMIT"}) {
             QTRY_VERIFY(button(1)->text().contains(QString::fromUtf8(what)));
             QVERIFY(!button(2)->isEnabled());

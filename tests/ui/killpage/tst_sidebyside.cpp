@@ -1,7 +1,7 @@
 // Two kept runs on one clock.
 #include "killpage/runlist.h"
 #include "killpage/sidebyside.h"
-#include "timeline/timelineview.h"
+#include "timeline/comparisonview.h"
 #include "ui/window/windowtest.h"
 
 #include <QListWidget>
@@ -103,11 +103,17 @@ private Q_SLOTS:
         QVERIFY(said(0) != said(1) && rowsOf(0) != rowsOf(1));
         QVERIFY(texts().contains("killed before INSERT requests") && !texts().contains("killed before reply"));
         // The line stands at the same place in both, after what was the same.
-        const auto timelines = pair().findChildren<TimelineView *>();
-        const int parted = timelines[0]->geometryOfSlots().columns.divergence;
-        QCOMPARE(timelines[1]->geometryOfSlots().columns.divergence, parted);
-        QCOMPARE(timelines[0]->xOfColumn(parted), timelines[1]->xOfColumn(parted));
-        QCOMPARE(position(), parted);
+        auto *timelines = pair().findChild<ComparisonView *>();
+        const auto lineX = [timelines](int run) {
+            const Scene &scene = timelines->comparison()->scene(run);
+            const auto line = std::ranges::find_if(scene.shapes, [](const SceneShape &shape) {
+                return shape.kind == SceneShape::Kind::Line && shape.tone == Tone::Warn;
+            });
+            return line == scene.shapes.end() ? -1 : line->line.x1() * scene.scale;
+        };
+        QVERIFY(lineX(0) > 0);
+        QCOMPARE(lineX(0), lineX(1));
+        const int parted = position();
         // The toolbar's Step goes on here, and begins no run.
         const auto live = m_window->session().timeline().events().size();
         press("step");
@@ -119,8 +125,9 @@ private Q_SLOTS:
         press("step");
         QCOMPARE(position(), end);
         QCOMPARE(m_window->session().timeline().events().size(), live);
-        QTest::mouseClick(timelines[1]->viewport(), Qt::LeftButton, {}, QPoint(int(timelines[1]->xOfColumn(2)) + 3, 30));
-        QCOMPARE(position(), 2);
+        const Scene &upper = timelines->comparison()->scene(0);
+        QTest::mouseClick(timelines, Qt::LeftButton, {}, (upper.anchors.constFirst().point * upper.scale).toPoint());
+        QCOMPARE(position(), 1); // The request is sent.
         key(Qt::Key_Escape);
         QVERIFY(!pair().isVisible() && list().isVisible() && find<RailView>()->isVisible());
         QCOMPARE(list().selectedItems().size(), 2);

@@ -171,9 +171,11 @@ private Q_SLOTS:
         QCOMPARE(panel.view()->model()->rowCount(), 1);
         QVERIFY(panel.view()->model()->index(0, 0).data(RowsModel::GhostRole).toBool());
         panel.show(timeline.at(killed + 1));
-        QCOMPARE(panel.view()->model()->rowCount(), 0);
+        QCOMPARE(panel.view()->model()->rowCount(), 1);
+        QVERIFY(panel.view()->model()->index(0, 0).data(RowsModel::GoneRole).toBool());
         panel.show(timeline.latest());
         QCOMPARE(panel.view()->model()->rowCount(), 1);
+        QVERIFY(!panel.view()->model()->index(0, 0).data(RowsModel::GoneRole).toBool());
 
         QSignalSpy asked(&panel, &TablePanel::deleteRequested);
         auto *button = panel.findChild<QToolButton *>("deleteRecords");

@@ -83,6 +83,17 @@ QStringList idsOf(const RowsModel &model)
     return ids;
 }
 
+/// The marks of the rows that are not struck out.
+QList<QModelIndex> presentRows(const RowsModel &model)
+{
+    QList<QModelIndex> marks;
+    for (int row = 0; row < model.rowCount(); ++row) {
+        if (const QModelIndex mark = model.index(row, RowsModel::MarkColumn); !mark.data(RowsModel::GoneRole).toBool())
+            marks << mark;
+    }
+    return marks;
+}
+
 } // namespace
 
 /// The tables' model: exact changes only, through whatever sequence of moments.
@@ -259,10 +270,11 @@ private Q_SLOTS:
                 for (const RecordRow &record : shown.workers()[w].ghostRecords)
                     ghostRecords.insert({w, record.rowid});
             }
-            QCOMPARE(jobs.rowCount(), shown.jobs().size() + ghostJobs.size());
-            QCOMPARE(requests.rowCount(), shown.records().size() + ghostRecords.size());
-            for (int row = 0; row < requests.rowCount(); ++row) {
-                const QModelIndex mark = requests.index(row, RowsModel::MarkColumn);
+            QCOMPARE(presentRows(jobs).size(), shown.jobs().size() + ghostJobs.size());
+            const QList<QModelIndex> marks = presentRows(requests);
+            QCOMPARE(marks.size(), shown.records().size() + ghostRecords.size());
+            for (int row = 0; row < marks.size(); ++row) {
+                const QModelIndex &mark = marks[row];
                 const bool ghost = row >= shown.records().size();
                 QCOMPARE(mark.data(RowsModel::GhostRole).toBool(), ghost);
                 QCOMPARE(mark.data().toString(), ghost ? "◌" : "∅"); // No job exists here: each record names none.
@@ -314,9 +326,11 @@ private Q_SLOTS:
             int ghosts = 0;
             for (const Moment::Worker &worker : moment.workers())
                 ghosts += int(worker.ghostJobs.size());
-            QCOMPARE(jobs.rowCount(), moment.jobs().size() + ghosts);
-            for (int row = 0; row < jobs.rowCount(); ++row) {
-                const QModelIndex mark = jobs.index(row, RowsModel::MarkColumn);
+            const QList<QModelIndex> marks = presentRows(jobs);
+            QCOMPARE(marks.size(), moment.jobs().size() + ghosts);
+            QCOMPARE(jobs.rowCount() + requests.rowCount() - marks.size() - presentRows(requests).size(), moment.lostRows().size());
+            for (int row = 0; row < marks.size(); ++row) {
+                const QModelIndex &mark = marks[row];
                 const bool ghost = mark.data(RowsModel::GhostRole).toBool();
                 QCOMPARE(ghost, row >= moment.jobs().size());
                 sawGhost = sawGhost || ghost;

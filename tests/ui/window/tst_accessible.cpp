@@ -107,7 +107,7 @@ private Q_SLOTS:
         settle();
         const Timeline &live = m_window->session().timeline();
         const SavedRun run{{live.experiment(), file(), live.events()}};
-        m_window->view().showRuns({run, run});
+        m_window->view().lecture().open({run, run});
         QStringList faults;
         m_window->activateWindow();
         QVERIFY(QTest::qWaitForWindowActive(m_window.get()));

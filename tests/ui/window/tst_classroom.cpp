@@ -70,6 +70,26 @@ private Q_SLOTS:
         dialog->close();
     }
 
+    void figureDialogRemembersItsChoices()
+    {
+        FigureContent content;
+        content.retention = Retention();
+        content.run = Recording{LabTest::experiment(), {}, {}};
+        FigureOptions chosen;
+        {
+            FigureDialog dialog(content, Scheme::Light);
+            dialog.findChild<QComboBox *>("preset")->setCurrentIndex(int(FigurePreset::Slide));
+            dialog.findChild<QComboBox *>("colours")->setCurrentIndex(2);
+            dialog.findChild<QCheckBox *>("periods")->setChecked(false);
+            chosen = dialog.options();
+        }
+        const FigureOptions restored = FigureDialog(content, Scheme::Light).options();
+        QVERIFY(restored.isSlide && !restored.parts.contains(FigurePart::Periods));
+        QCOMPARE(restored.widthMm, figurePresetWidthMm(FigurePreset::Slide));
+        QCOMPARE(restored.scheme, Scheme::Print);
+        QCOMPARE(restored.parts, chosen.parts);
+    }
+
     void tablesAsText()
     {
         runOnce();
@@ -126,7 +146,7 @@ private Q_SLOTS:
         find<FigureDialog>()->close();
         QTRY_VERIFY(!find<FigureDialog>());
         click<QPushButton>("runRetention");
-        QTRY_VERIFY_WITH_TIMEOUT(label("retentionOutcome").contains("NEW"), 30'000);
+        QTRY_VERIFY_WITH_TIMEOUT(headlineDetail().contains("NEW"), 30'000);
         m_window->activateWindow();
         QVERIFY(QTest::qWaitForWindowActive(m_window.get()));
         key(Qt::Key_E, Qt::ControlModifier);

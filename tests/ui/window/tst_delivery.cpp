@@ -29,7 +29,7 @@ class TestDelivery : public QObject, private WindowTest
                 if (what.contains(isReply ? QStringLiteral("Reply") : QStringLiteral("Request")))
                     return;
             }
-            QVERIFY(m_window->view().goBack());
+            QVERIFY(m_window->view().presenter().stepBack());
         }
         QFAIL("none is on its way");
     }

@@ -156,11 +156,22 @@ class TestFitting : public QObject, private PagesTest
         QVERIFY2(seen == 1, qPrintable(keys.toString()));
     }
 
+    /// These pages fill in the background, and their content changes the layout.
+    void waitForContent(MainWindow::Page page)
+    {
+        if (page == MainWindow::Page::Lessons)
+            QTRY_VERIFY(find<QTreeWidget>("lessons")->topLevelItemCount() > 0);
+        if (page != MainWindow::Page::PowerCut)
+            return;
+        waitForCut();
+        QTRY_VERIFY_WITH_TIMEOUT(find<QTreeWidget>("phases")->findItems(QStringLiteral("…"), Qt::MatchStartsWith, 2).isEmpty(),
+                                 60'000);
+    }
+
     void seeColumns()
     {
         for (const auto *table : {find<QTableView>("jobs"), find<QTableView>("requests")}) {
-            const int last = table->model()->columnCount() - 1;
-            const int end = table->columnViewportPosition(last) + table->columnWidth(last);
+            const int end = table->horizontalHeader()->length();
             QVERIFY2(
                 end <= table->viewport()->width(),
                 qPrintable(QStringLiteral("%1: %2 of %3").arg(table->objectName()).arg(end).arg(table->viewport()->width())));
@@ -207,7 +218,7 @@ class TestFitting : public QObject, private PagesTest
         const Timeline &live = m_window->session().timeline();
         SavedRun other{{live.experiment(), file(), live.events().first(live.events().size() / 2)},
                        QStringLiteral("Words for the class")};
-        m_window->view().showRuns({{{live.experiment(), file(), live.events()}}, other});
+        m_window->view().lecture().open({{{live.experiment(), file(), live.events()}}, other});
         auto *runs = find<QListWidget>("runs");
         runs->selectAll();
         for (const auto *button : find<RunList>()->findChildren<QPushButton *>())
@@ -275,14 +286,15 @@ private Q_SLOTS:
         look("break, something broke it");
         turnTo(MainWindow::Page::PowerCut);
         look("power cut, at first");
-        cutAnywhere();
+        waitForContent(MainWindow::Page::PowerCut);
         look("power cut, after it");
         click<QAbstractButton>("all");
         look("power cut, all settings");
         turnTo(MainWindow::Page::Retention);
         look("retention, at first");
         click<QAbstractButton>("runRetention");
-        QTRY_VERIFY_WITH_TIMEOUT(!label("retentionOutcome").isEmpty(), 30'000);
+        QTRY_VERIFY_WITH_TIMEOUT(
+            find<QLabel>("retentionStage")->parent()->findChild<QTableView *>("jobs")->model()->rowCount() > 0, 30'000);
         look("retention, after a run");
         QCOMPARE(m_window->size(), size);
         QVERIFY2(m_cut.isEmpty(), qPrintable(m_cut.join(u'\n')));
@@ -328,8 +340,11 @@ private Q_SLOTS:
             tabs()->setCurrentIndex(page);
             const auto *area = qobject_cast<QScrollArea *>(find<QStackedWidget>()->currentWidget());
             QVERIFY(area);
+            waitForContent(MainWindow::Page(page));
             QTRY_VERIFY2(!area->horizontalScrollBar()->isVisible(), qPrintable(tabs()->tabText(page)));
             look(*m_window, tabs()->tabText(page));
+            if (MainWindow::Page(page) == MainWindow::Page::PowerCut) // The verdicts are in the last column.
+                QTRY_COMPARE(find<QTreeWidget>("phases")->horizontalScrollBar()->maximum(), 0);
         }
         QVERIFY2(m_cut.isEmpty(), qPrintable(m_cut.join(u'\n')));
     }

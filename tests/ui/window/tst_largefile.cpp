@@ -76,25 +76,32 @@ private Q_SLOTS:
     {
         open();
         auto *jobs = find<QTableView>("jobs");
-        auto *requests = find<QTableView>("requests");
-        // One reads the oldest jobs, and has selected a record further down while the newest are followed.
         jobs->verticalScrollBar()->setValue(3);
         QCOMPARE(jobs->indexAt({0, 0}).siblingAtColumn(1).data().toString(), "4");
         QTest::mouseClick(jobs->viewport(), Qt::LeftButton, {}, jobs->visualRect(jobs->model()->index(5, 1)).center());
-        requests->selectRow(20);
-        requests->scrollToBottom();
         for (int i = 0; i < 4; ++i) {
             add(Observer::rowLimit / 2);
             QCOMPARE(jobs->indexAt({0, 0}).siblingAtColumn(1).data().toString(), "4");
             QCOMPARE(jobs->selectionModel()->selectedRows(1).value(0).data().toString(), "6");
-            QCOMPARE(requests->selectionModel()->selectedRows(2).value(0).data().toString(), "21");
-            QCOMPARE(requests->verticalScrollBar()->value(), requests->verticalScrollBar()->maximum());
             QVERIFY(jobs->model()->rowCount() < Observer::rowLimit + 100);
         }
         // Deleted in the file, it goes here too, however far the others have gone on.
         QVERIFY(QSqlQuery(m_other->database()).exec(QStringLiteral("DELETE FROM jobs WHERE id=6")));
         QTRY_VERIFY(jobs->selectionModel()->selectedRows().isEmpty());
         QCOMPARE(jobs->indexAt({0, 0}).siblingAtColumn(1).data().toString(), "4");
+    }
+
+    void aSelectedRowStaysWhileTheNewestAreFollowed()
+    {
+        open();
+        auto *requests = find<QTableView>("requests");
+        requests->selectRow(20);
+        requests->scrollToBottom();
+        for (int i = 0; i < 4; ++i) {
+            add(Observer::rowLimit / 2);
+            QCOMPARE(requests->selectionModel()->selectedRows(2).value(0).data().toString(), "21");
+            QCOMPARE(requests->verticalScrollBar()->value(), requests->verticalScrollBar()->maximum());
+        }
     }
 
     void purgeOfHalf()

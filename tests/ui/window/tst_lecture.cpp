@@ -1,5 +1,5 @@
 #include "breakpage/breakview.h"
-#include "killpage/headlinebar.h"
+#include "explanation/headlinebar.h"
 #include "killpage/runlist.h"
 #include "runfile/runfile.h"
 #include "ui/window/windowtest.h"
@@ -10,6 +10,7 @@
 #include <QLineEdit>
 #include <QListWidget>
 #include <QMimeData>
+#include <QPlainTextEdit>
 #include <QPushButton>
 
 using namespace retrylab;
@@ -92,7 +93,7 @@ private Q_SLOTS:
         QCOMPARE(headline(), "The settings have changed. Run again.");
         clickGap(2);
         QCOMPARE(headline(), said);
-        QVERIFY(m_window->view().goBack());
+        QVERIFY(m_window->view().presenter().stepBack());
         QVERIFY(headline() != said);
         click<QToolButton>("closeRuns");
         QCOMPARE(m_window->view().experiment().design.id, "one-commit");
@@ -118,7 +119,7 @@ private Q_SLOTS:
         QVERIFY(list->model()->moveRow({}, 1, {}, 0));
         QTest::mouseClick(list->viewport(), Qt::LeftButton, {}, list->visualItemRect(list->item(0)).center());
         QCOMPARE(headline(), once);
-        QTest::keyClicks(find<QLineEdit>("wordsForClass"), "Dead before anything was done");
+        QTest::keyClicks(find<QPlainTextEdit>("wordsForClass"), "Dead before anything was done");
         throughDialog(m_folder->filePath("both.retrylab"), [this] { click<QPushButton>("saveRuns"); });
         const auto both = loadRuns(m_folder->filePath("both.retrylab"));
         QCOMPARE(both->size(), 2);
@@ -129,7 +130,7 @@ private Q_SLOTS:
         drop(m_folder->filePath("both.retrylab"));
         QTRY_COMPARE(list->count(), 2);
         key(Qt::Key_F11);
-        QTRY_COMPARE(find<QWidget>("keptWords")->accessibleName(), "Dead before anything was done");
+        QTRY_COMPARE(find<QWidget>("caption")->accessibleName(), "Dead before anything was done");
         const auto events = m_window->session().timeline().events().size();
         const auto tellUntil = [this](const QString &end) {
             QVERIFY(headline() != end); // It begins, and gives nothing away.
@@ -141,9 +142,10 @@ private Q_SLOTS:
             QCOMPARE(headline(), end);
         };
         tellUntil(once);
-        QVERIFY(find<QWidget>("keptWords")->isVisible());
+        QVERIFY(find<QWidget>("caption")->isVisible());
         key(Qt::Key_PageDown);
-        QVERIFY(!find<QWidget>("keptWords")->isVisible());
+        QVERIFY(label("caption").isEmpty());
+        QCOMPARE(find<QToolButton>("lecturePlace")->text(), "2 of 2");
         tellUntil(twice);
         key(Qt::Key_PageDown);
         QCOMPARE(headline(), twice);
@@ -226,7 +228,7 @@ private Q_SLOTS:
         auto *page = find<BreakView>();
         QTRY_VERIFY_WITH_TIMEOUT(page->figureContent().schedule, 60'000); // It begins with an example.
         throughDialog(m_folder->filePath("weakness.retrylab"), [this] { key(Qt::Key_S, Qt::ControlModifier); });
-        m_window->showPage(MainWindow::Page::PowerCut);
+        m_window->showPage(MainWindow::Page::Lessons);
         key(Qt::Key_S, Qt::ControlModifier);
         QVERIFY(find<QFrame>("messageBar")->findChild<QLabel *>()->text().contains("This page has no run"));
     }
@@ -301,7 +303,7 @@ private Q_SLOTS:
                 QTRY_COMPARE(headline(), twice);
             }
             for (int i = 0; i < 18; ++i)
-                QVERIFY(m_window->view().goBack());
+                QVERIFY(m_window->view().presenter().stepBack());
             clickGap(3);
             click<QPushButton>("resume");
             QTRY_VERIFY(m_window->session().state() == LabSession::State::Paused && !m_window->session().choices().isEmpty());

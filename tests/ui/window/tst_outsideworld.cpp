@@ -129,13 +129,13 @@ private Q_SLOTS:
         QCOMPARE(band->results().value(3 * 3600), Verdict::Duplicate);
         find<QLineEdit>("keepPeriod")->setText(QStringLiteral("4h"));
         QVERIFY(band->results().isEmpty()); // They told of other periods.
-        QVERIFY(!label("retentionOutcome").contains(QStringLiteral("NEW")));
+        QVERIFY(!headlineDetail().contains(QStringLiteral("NEW")));
         ask(3);
         QCOMPARE(band->results().value(3 * 3600), Verdict::Once);
         find<QComboBox>("policy")->setCurrentIndex(1);
         ask(5);
         QCOMPARE(band->results().value(5 * 3600), Verdict::Once);
-        QVERIFY(label("retentionOutcome").contains(QStringLiteral("EXPIRED")));
+        QVERIFY(headlineDetail().contains(QStringLiteral("EXPIRED")));
         band->setFocus();
         QTest::keyClick(band, Qt::Key_End);
         QCOMPARE(band->retryAt(), band->span());

@@ -2,7 +2,6 @@
 #include "powercutpage/levelsview.h"
 #include "rail/fileopstrip.h"
 #include "rail/fileoptrack.h"
-#include "timeline/timelinelayout.h"
 #include "timeline/timelineview.h"
 #include "ui/window/pagestest.h"
 #include "window/helpwindow.h"
@@ -110,11 +109,9 @@ private Q_SLOTS:
                 QCOMPARE(m_window->size(), QSize(1366, 768));
             }
             const auto *timeline = find<TimelineView>();
-            TimelineLayout layout;
-            layout.setTimeline(&m_window->session().timeline());
             const auto isInSight = [&] { // Its room grows once the page has become longer than the screen.
-                const auto fitted = TimelineGeometry::fit(layout, timeline->font(), timeline->viewport()->size(), 0);
-                return fitted.workerY(0) + fitted.blockHeight() / 2 < timeline->viewport()->height() - fitted.filePitch;
+                const Scene &scene = timeline->scene();
+                return !scene.shapes.isEmpty() && scene.pageCount == 1 && scene.pixelSize().height() <= timeline->height();
             };
             QTRY_VERIFY(isInSight());
             for (int i = 0; i < 5; ++i)
@@ -153,7 +150,7 @@ private Q_SLOTS:
         // The lab's buttons are the lab's.
         for (const auto page : {MainWindow::Page::PowerCut, MainWindow::Page::Lab}) {
             turnTo(page);
-            for (const char *action : {"run", "reset", "step"})
+            for (const char *action : {"reset", "step"})
                 QCOMPARE(find<QAction>(action)->isEnabled(), page == MainWindow::Page::Lab);
         }
     }
@@ -205,15 +202,14 @@ private Q_SLOTS:
         QVERIFY(powerCut()->isVisible());
         QCOMPARE(powerCut()->findChild<QComboBox *>("journal")->currentText(), "WAL");
         QVERIFY(powerCut()->findChild<QComboBox *>("synchronous")->currentText().startsWith("NORMAL"));
-        QTRY_VERIFY_WITH_TIMEOUT(powerCut()->findChild<QListWidget *>("outcomes")->count() > 1, 60'000);
+        QTRY_VERIFY_WITH_TIMEOUT(powerCut()->findChild<QListWidget *>("cutOutcomes")->count() > 1, 60'000);
     }
 
     void helpIsReached()
     {
         open();
         turnTo(MainWindow::Page::PowerCut);
-        auto *link = powerCut()->findChild<QLabel *>("model");
-        Q_EMIT link->linkActivated(QString());
+        click<QPushButton>("model");
         auto *help = find<HelpWindow>();
         QVERIFY(help && help->isVisible());
         QCOMPARE(help->page(), "failure-model.md");

@@ -1,10 +1,12 @@
 #include "killpage/runlist.h"
 #include "ui/window/windowtest.h"
+#include "window/lectureexporter.h"
 #include "window/runfiles.h"
 
 #include <QFileDialog>
 #include <QLineEdit>
 #include <QListWidget>
+#include <QPlainTextEdit>
 #include <QPushButton>
 #include <QSignalSpy>
 
@@ -85,7 +87,7 @@ private Q_SLOTS:
     {
         Recording run = m_window->view().runs().value(0);
         run.experiment.emptyFirst = false; // As saved by the command line.
-        m_window->view().showRuns({{run, "a"}});
+        m_window->view().lecture().open({{run, "a"}});
         QVERIFY(m_window->view().settings().isBorrowed());
         QVERIFY(m_window->view().experiment().emptyFirst);
     }
@@ -93,9 +95,9 @@ private Q_SLOTS:
     void shortcutSavesEveryRun()
     {
         openLecture();
-        QTest::keyClicks(find<QLineEdit>("wordsForClass"), "1");
+        QTest::keyClicks(find<QPlainTextEdit>("wordsForClass"), "1");
         key(Qt::Key_S, Qt::ControlModifier);
-        QTest::keyClicks(find<QLineEdit>("wordsForClass"), "2");
+        QTest::keyClicks(find<QPlainTextEdit>("wordsForClass"), "2");
         key(Qt::Key_S, Qt::ControlModifier);
         m_window->close(); // Waits for the save without asking.
         QTRY_VERIFY(!m_window->isVisible());
@@ -168,6 +170,17 @@ private Q_SLOTS:
         chooseNext(m_folder->filePath("lecture.html"), false);
         find<QAction>("savePage")->trigger();
         QTRY_COMPARE_WITH_TIMEOUT(captionsIn(m_folder->filePath("lecture.html")), "abcd", 60'000);
+    }
+
+    void quittingWaitsForAnExport()
+    {
+        openLecture();
+        chooseNext(m_folder->filePath("lecture.html"), false);
+        find<QAction>("savePage")->trigger();
+        QVERIFY(QTest::qWaitFor([this] { return m_window->findChild<LectureExporter *>() != nullptr; }));
+        QVERIFY(!m_window->close());
+        QTRY_VERIFY_WITH_TIMEOUT(!m_window->isVisible(), 60'000);
+        QCOMPARE(captionsIn(m_folder->filePath("lecture.html")), "abcd");
     }
 
     void removeCanBeUndone()

@@ -1,8 +1,7 @@
 #include "breakpage/searchoutcomelist.h"
 #include "lessonspage/lessonpage.h"
 #include "lessonspage/questionbox.h"
-#include "powercutpage/operationsview.h"
-#include "powercutpage/powercutview.h"
+#include "durability/levelgridview.h"
 #include "rail/fileopstrip.h"
 #include "rail/fileoptrack.h"
 #include "rail/raileditor.h"
@@ -179,7 +178,7 @@ private Q_SLOTS:
         clickGap(2);
         fullSpeed();
         press("run");
-        turnTo(MainWindow::Page::Retention);
+        turnTo(MainWindow::Page::Lessons);
         s_spoken.clear();
         settle();
         QCOMPARE(timesSpoken("done twice"), 0);
@@ -233,9 +232,10 @@ private Q_SLOTS:
         hearPlaces(find<FileOpTrack>(), {Qt::Key_Home, Qt::Key_Right, Qt::Key_Right, Qt::Key_Delete});
         turnTo(MainWindow::Page::Retention);
         hearPlaces(find<RetentionBand>(), {Qt::Key_Home, Qt::Key_Right, Qt::Key_PageUp});
-        turnTo(MainWindow::Page::PowerCut);
-        QTRY_VERIFY_WITH_TIMEOUT(find<PowerCutView>()->findChild<QPushButton *>("cut")->isEnabled(), 30'000);
-        hearPlaces(find<OperationsView>(), {Qt::Key_Home, Qt::Key_Down, Qt::Key_Down});
+        turnTo(MainWindow::Page::Lab);
+        click<QPushButton>("compareLevels");
+        QTRY_VERIFY_WITH_TIMEOUT(find<LevelGridView>()->itemCount() > 0 && find<LevelGridView>()->grid().isComplete(), 120'000);
+        hearPlaces(find<LevelGridView>(), {Qt::Key_Right, Qt::Key_Down, Qt::Key_Left});
         turnTo(MainWindow::Page::Break);
         find<QAbstractButton>("changeSteps")->click();
         QCoreApplication::processEvents();
@@ -307,6 +307,8 @@ private Q_SLOTS:
         QTRY_VERIFY(page->lesson());
         m_window->activateWindow();
         QVERIFY(QTest::qWaitForWindowActive(m_window.get()));
+        while (find<QPushButton>("nextQuestion")->isVisible())
+            QTest::keyClick(find<QPushButton>("nextQuestion"), Qt::Key_Space);
         auto *run = find<QPushButton>("runLesson");
         run->setFocus();
         QList<QWidget *> before; // From the last to the first.

@@ -39,14 +39,14 @@ private Q_SLOTS:
         runStop(1);
         click<QPushButton>("tourNext");
         QVERIFY(rail->isVisible());
-        QVERIFY(!find<QAbstractButton>("design-one-commit")->isVisible());
+        QVERIFY(!find<QAbstractButton>("designs")->isVisible());
         runStop(1);
         QVERIFY(now().kill());
         click<QPushButton>("tourNext");
         runStop(1);
         QCOMPARE(now().clients().constFirst().reply->kind, ReplyKind::Replay);
         click<QPushButton>("tourNext");
-        QVERIFY(find<QAbstractButton>("design-one-commit")->isVisible());
+        QVERIFY(find<QAbstractButton>("designs")->isVisible());
         QCOMPARE(rail->killGap(), killPointFromId(*findDesign(u"effect-first"), u"before-insert-record"));
         runStop(2);
         QCOMPARE(now().verdict(), Verdict::Duplicate);
@@ -68,7 +68,7 @@ private Q_SLOTS:
         click<QPushButton>("tourEnd");
         QCOMPARE(m_window->view().experiment(), before);
         QVERIFY(find<QAction>("step")->isVisible());
-        QVERIFY(find<QAbstractButton>("design-one-commit")->isVisible());
+        QVERIFY(find<QAbstractButton>("designs")->isVisible());
         m_window->close();
         m_window.reset();
         openWindow({1366, 768}); // Known by now; it is in the menu Help.

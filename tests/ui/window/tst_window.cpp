@@ -104,7 +104,7 @@ private Q_SLOTS:
         QCOMPARE(countsByShell(file()), "2,1");
     }
 
-    /// Step by step to the open transaction: ghosts in both tables, which vanish at the kill.
+    /// Step by step to the open transaction: uncommitted rows in both tables, which the kill strikes out.
     void ghostsAndKillNow()
     {
         open();
@@ -123,8 +123,8 @@ private Q_SLOTS:
         QCOMPARE(countsByShell(file()), "0,0");
         press("kill");
         QTRY_VERIFY(now().kill() && now().kill()->counts);
-        QTRY_COMPARE(column("jobs", 0), QStringList());
-        QCOMPARE(column("requests", 0), QStringList());
+        QTRY_COMPARE(column("jobs", 0), QStringList{"✕"});
+        QCOMPARE(column("requests", 0), QStringList{"✕"});
         QVERIFY(!processExists(now().kill()->pid));
         fullSpeed();
         press("run"); // Resume.

@@ -11,6 +11,7 @@
 #include <QApplication>
 #include <QComboBox>
 #include <QLabel>
+#include <QMenu>
 #include <QMessageBox>
 #include <QSettings>
 #include <QSlider>
@@ -173,6 +174,13 @@ protected:
         while (design->currentText() != title)
             QTest::keyClick(design, Qt::Key_Down);
     }
+    /// From the menu in the choice bar.
+    void pickDesign(const char *id) const
+    {
+        auto *button = find<QToolButton>("designs");
+        QVERIFY(button->isVisible());
+        button->menu()->findChildren<QAction *>(QStringLiteral("design-") + id).constLast()->trigger();
+    }
     QStringList column(const char *table, int column) const
     {
         const auto *model = find<QTableView>(table)->model();
@@ -180,6 +188,15 @@ protected:
         for (int row = 0; row < model->rowCount(); ++row)
             texts << model->index(row, column).data().toString();
         return texts;
+    }
+    /// The second line of the visible page's headline.
+    QString headlineDetail() const
+    {
+        for (const QLabel *detail : m_window->findChildren<QLabel *>("headlineDetail")) {
+            if (detail->isVisible())
+                return detail->text();
+        }
+        return {};
     }
     /// What stands there; an explanation has a caret, and is no label.
     QString label(const char *name) const

@@ -27,8 +27,16 @@ public:
     /// Text before the headline, such as "A: ", for when two are shown.
     void setPrefix(const QString &whose) { m_prefix = whose; }
     bool isAsking() const { return m_question.has_value(); }
+    /// Closes the question with the votes counted so far. Requires isAsking().
+    void submit();
     /// Shows the button that replays the crash.
-    void setHasCrash(bool has);
+    void setHasCrash(bool has, bool isPowerCut = false);
+    /// Shows the button that repeats the run at this level.
+    void setSaferLevel(std::optional<Synchronous> level);
+    /// Takes a share of the window's height that can be read from the back of a room.
+    void fitToWindow();
+    /// Takes a smaller share, for a page that needs the room.
+    void setCompact(bool compact);
     /// Shows the button that starts the tour. It is meant for new users, until their first run.
     void setOffersTour(bool offers);
     /// Shows the button that runs a race, for a design that survived every kill point.
@@ -42,6 +50,7 @@ Q_SIGNALS:
     void crashReplayRequested();
     void tourWanted();
     void raceWanted();
+    void saferLevelWanted();
 
 protected:
     void changeEvent(QEvent *event) override;
@@ -50,7 +59,6 @@ protected:
 
 private:
     void choose(int place);
-    void submit();
     void update();
     void fitFont();
     void showVotes();
@@ -60,13 +68,16 @@ private:
     FittedLabel *m_text, *m_detail;
     std::array<QPushButton *, 3> m_choices;
     QCheckBox *m_class;
-    QPushButton *m_continue, *m_replay, *m_tour, *m_race;
+    QPushButton *m_continue, *m_replay, *m_tour, *m_race, *m_safer;
     QVBoxLayout *m_words;
     Headline m_headline;
     QString m_votes, m_prefix;
     std::optional<CrashQuestion> m_question;
     std::array<int, 3> m_hands{};
+    std::optional<Synchronous> m_saferLevel;
+    bool m_isCompact = false;
     bool m_hasCrash = false;
+    bool m_isPowerCut = false;
     bool m_offersTour = false;
     bool m_offersRace = false;
     bool m_wasAsking = false; ///< A question preceded this headline, so screen readers have already announced the crash.

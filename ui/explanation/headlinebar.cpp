@@ -1,4 +1,4 @@
-#include "killpage/headlinebar.h"
+#include "explanation/headlinebar.h"
 
 #include "widgets/fittedlabel.h"
 #include "widgets/screenreader.h"
@@ -12,6 +12,7 @@
 #include <QPainter>
 #include <QPushButton>
 
+#include <algorithm>
 #include <utility>
 
 namespace retrylab {
@@ -19,7 +20,7 @@ namespace retrylab {
 HeadlineBar::HeadlineBar(QWidget *parent)
     : QWidget(parent), m_sign(new QLabel), m_text(new FittedLabel), m_detail(new FittedLabel), m_class(new QCheckBox),
       m_continue(new QPushButton), m_replay(new QPushButton), m_tour(new QPushButton), m_race(new QPushButton),
-      m_words(new QVBoxLayout)
+      m_safer(new QPushButton), m_words(new QVBoxLayout)
 {
     setObjectName(QStringLiteral("headline"));
     QFont bold = font();
@@ -58,7 +59,14 @@ HeadlineBar::HeadlineBar(QWidget *parent)
     others->addWidget(m_continue);
     others->addWidget(m_class);
     layout->addLayout(others);
-    layout->addWidget(m_replay);
+    auto *afterCrash = new QVBoxLayout;
+    afterCrash->setSpacing(2);
+    afterCrash->addWidget(m_safer);
+    afterCrash->addWidget(m_replay);
+    layout->addLayout(afterCrash);
+    m_safer->setObjectName(QStringLiteral("saferLevel"));
+    m_safer->setFont(bold);
+    connect(m_safer, &QPushButton::clicked, this, &HeadlineBar::saferLevelWanted);
     layout->addWidget(m_race);
     layout->addWidget(m_tour);
     connect(m_race, &QPushButton::clicked, this, &HeadlineBar::raceWanted);
@@ -90,10 +98,30 @@ void HeadlineBar::ask(const CrashQuestion &question)
     update();
 }
 
-void HeadlineBar::setHasCrash(bool has)
+void HeadlineBar::setHasCrash(bool has, bool isPowerCut)
 {
-    if (std::exchange(m_hasCrash, has) != has)
+    const bool isChanged = m_hasCrash != has || m_isPowerCut != isPowerCut;
+    m_hasCrash = has;
+    m_isPowerCut = isPowerCut;
+    if (isChanged)
         update();
+}
+
+void HeadlineBar::setSaferLevel(std::optional<Synchronous> level)
+{
+    if (std::exchange(m_saferLevel, level) != level)
+        update();
+}
+
+void HeadlineBar::fitToWindow()
+{
+    setFixedHeight(std::clamp(window()->height() / (m_isCompact ? 13 : 9), 56, 220));
+}
+
+void HeadlineBar::setCompact(bool compact)
+{
+    if (std::exchange(m_isCompact, compact) != compact)
+        fitToWindow();
 }
 
 void HeadlineBar::setOffersTour(bool offers)
@@ -150,19 +178,26 @@ void HeadlineBar::update()
     const bool asks = m_question.has_value();
     // Otherwise the focus would move from the answer to the next button, and Space would press it.
     const bool offersReplay = m_hasCrash && !asks;
-    if (const QWidget *focus = focusWidget(); focus && focus->hasFocus() && !(focus == m_replay ? offersReplay : asks))
+    const bool offersLevel = m_saferLevel && !asks && m_headline.kind == Headline::Kind::Verdict;
+    if (const QWidget *focus = focusWidget(); focus && focus->hasFocus() &&
+                                              !(focus == m_replay  ? offersReplay
+                                                : focus == m_safer ? offersLevel
+                                                                   : asks))
         window()->setFocus();
     for (QWidget *part : std::initializer_list<QWidget *>{m_choices[0], m_choices[1], m_choices[2], m_class, m_continue})
         part->setVisible(asks);
     m_replay->setVisible(offersReplay);
+    m_safer->setVisible(offersLevel);
+    m_safer->setText(tr("Run again with %1").arg(synchronousWord(m_saferLevel.value_or(Synchronous::Extra))));
+    m_safer->setToolTip(tr("The lowest synchronous level at which a test run did not have this outcome"));
     m_race->setVisible(m_offersRace && !asks);
     m_race->setText(tr("Try a race"));
     m_race->setToolTip(tr("Two clients send the same request at the same time"));
     m_tour->setVisible(m_offersTour && !asks);
     m_tour->setText(tr("3-minute tour"));
     m_tour->setToolTip(tr("A hands-on introduction to safe retries"));
-    m_replay->setText(tr("Replay the kill"));
-    m_replay->setToolTip(tr("Rewind every panel to the moment of the kill"));
+    m_replay->setText(m_isPowerCut ? tr("Replay the cut") : tr("Replay the kill"));
+    m_replay->setToolTip(tr("Rewind every panel to the moment of the crash"));
     m_class->setText(tr("Count hands"));
     m_class->setToolTip(tr("Poll the class: click an answer once for each raised hand"));
     showVotes();

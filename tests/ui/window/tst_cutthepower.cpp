@@ -1,0 +1,236 @@
+#include "durability/layersview.h"
+#include "durability/levelgridview.h"
+#include "rail/raileditor.h"
+#include "runfile/runfile.h"
+#include "tables/rowsmodel.h"
+#include "ui/window/pagestest.h"
+
+#include <QMenu>
+#include <QSpinBox>
+#include <QTreeWidget>
+
+using namespace retrylab;
+
+class TestCutThePower : public QObject, PagesTest
+{
+    Q_OBJECT
+
+    QListWidget *outcomes() const { return m_window->view().findChild<QListWidget *>("cutOutcomes"); }
+    const StorageLayers &layers() const { return m_window->view().findChild<LayersView *>()->layers(); }
+
+    void chooseCut(const QString &journal, const QString &level)
+    {
+        openWindow({1366, 768});
+        fullSpeed();
+        pickDesign("one-commit");
+        click<QToolButton>("cutPower");
+        chooseIn("journalInSight", journal);
+        chooseIn("synchronousInSight", level);
+        clickGap(6); // After the reply.
+    }
+    void run()
+    {
+        const quint64 before = now().fold();
+        press("run");
+        waitForNext(before);
+    }
+    void waitForNext(quint64 before)
+    {
+        QTRY_VERIFY_WITH_TIMEOUT(now().fold() != before, 30'000);
+        settle();
+    }
+
+private Q_SLOTS:
+    void initTestCase() { nameTheTest(); }
+    void init() { prepare(); }
+    void cleanup() { tidyUp(); }
+
+    void aLostCommitIsShownAndOneClickPreventsIt()
+    {
+        chooseCut("WAL", "NORMAL");
+        run();
+        QCOMPARE(now().verdict(), Verdict::Lost);
+        QVERIFY(headlineDetail().contains("Simulated power cut"));
+        QCOMPARE(column("jobs", 4), QStringList{"lost"});
+        QVERIFY(find<QTableView>("requests")->model()->index(0, 0).data(RowsModel::GoneRole).toBool());
+        QVERIFY(layers().layers[StorageLayers::PageCache].isWiped);
+        QCOMPARE(countsByShell(file()), "0,0"); // The user's file is untouched.
+        QCOMPARE(LabFile::journalOf(file()), Journal::Delete);
+
+        auto *safer = find<QPushButton>("saferLevel");
+        QTRY_VERIFY_WITH_TIMEOUT(safer->isVisible(), 60'000);
+        QCOMPARE(safer->text(), "Run again with FULL");
+        const quint64 before = now().fold();
+        QTest::mouseClick(safer, Qt::LeftButton);
+        waitForNext(before);
+        QCOMPARE(now().verdict(), Verdict::Once);
+        QCOMPARE(find<QComboBox>("synchronousInSight")->currentText(), "FULL");
+        QCOMPARE(outcomes()->count(), 1);
+        QVERIFY(!safer->isVisible());
+    }
+
+    void aDesignOfOnesOwnIsCutLikeAnyOther()
+    {
+        openWindow({1366, 768});
+        fullSpeed();
+        pickDesign("one-commit");
+        turnTo(MainWindow::Page::Break);
+        click<QToolButton>("changeSteps");
+        auto *editor = find<RailEditor>("railEditor");
+        for (const Qt::Key key : {Qt::Key_Home, Qt::Key_Right, Qt::Key_Delete}) // Removes the lookup.
+            QTest::keyClick(editor, key);
+        const Design mine = editor->shownDesign();
+        QCOMPARE(mine.steps.size(), 5);
+
+        turnTo(MainWindow::Page::Lab);
+        const QList<QAction *> entries = find<QToolButton>("designs")->menu()->findChildren<QAction *>();
+        const auto entry = std::ranges::find_if(entries, [](const QAction *one) { return one->text() == "My design"; });
+        QVERIFY(entry != entries.end());
+        (*entry)->trigger();
+        click<QToolButton>("cutPower");
+        chooseIn("journalInSight", "WAL");
+        chooseIn("synchronousInSight", "NORMAL");
+        clickGap(5); // After the reply.
+        run();
+        QCOMPARE(now().experiment().design.steps, mine.steps);
+        QCOMPARE(now().verdict(), Verdict::Lost);
+        QCOMPARE(column("jobs", 4), QStringList{"lost"});
+        QVERIFY(layers().layers[StorageLayers::PageCache].isWiped);
+        QCOMPARE(outcomes()->count(), 2);
+
+        chooseIn("synchronousInSight", "FULL");
+        run();
+        QCOMPARE(now().experiment().design.steps, mine.steps);
+        QCOMPARE(now().verdict(), Verdict::Once);
+    }
+
+    void everyOutcomeIsOneClickAway()
+    {
+        chooseCut("DELETE", "OFF");
+        run();
+        QCOMPARE(now().verdict(), Verdict::Corrupt);
+        QVERIFY(!find<QAction>("retry")->isEnabled());
+        QVERIFY(outcomes()->accessibleName().contains("sampled"));
+        const QList<Verdict> expected{Verdict::Corrupt, Verdict::Lost, Verdict::Lost, Verdict::Half, Verdict::Once};
+        QCOMPARE(outcomes()->count(), expected.size());
+        for (const int row : {4, 3, 1, 0}) {
+            const quint64 before = now().fold();
+            QTest::mouseClick(outcomes()->viewport(), Qt::LeftButton, {},
+                              outcomes()->visualItemRect(outcomes()->item(row)).center());
+            waitForNext(before);
+            QCOMPARE(now().verdict(), expected[row]);
+            QVERIFY(outcomes()->item(row)->text().startsWith("● " + verdictWord(expected[row])));
+            QVERIFY(headlineDetail().contains("Simulated power cut"));
+        }
+        click<QToolButton>("killProcess"); // Back on the user's file, without a question about its rows.
+        run();
+        QCOMPARE(countsByShell(file()), "1,1");
+        QVERIFY(!outcomes()->isVisible() && m_window->session().copy().isEmpty());
+    }
+
+    void thePredictionIsAskedBeforeTheRowsAreLost()
+    {
+        chooseCut("DELETE", "FULL");
+        find<QAction>("asks")->trigger();
+        auto *speed = find<QToolBar>("tools")->findChild<QSlider *>();
+        QTest::keyClick(speed, Qt::Key_Left);
+        press("run");
+        QTRY_VERIFY_WITH_TIMEOUT(find<QPushButton>("predict1")->isVisible(), 60'000);
+        QVERIFY(!now().cut() && !outcomes()->isVisible());
+        click<QPushButton>("predict1");
+        settle();
+        QVERIFY2(headlineDetail().startsWith("You predicted 1; the result is 0."), qPrintable(headlineDetail()));
+    }
+
+    void existingRowsAreCopiedAndLeftAlone()
+    {
+        chooseCut("DELETE", "FULL");
+        click<QToolButton>("killProcess");
+        run();
+        m_window->view().settings().edit([](Experiment &experiment) {
+            experiment.emptyFirst = false;
+            experiment.cutsPower = true;
+            experiment.request.rid = "request-8";
+        });
+        run();
+        QCOMPARE(now().verdict(), Verdict::Lost);
+        QCOMPARE(column("requests", 2), (QStringList{"request-7", "request-8"}));
+        QCOMPARE(now().counts(), (Counts{1, 1}));
+        QCOMPARE(countsByShell(file()), "1,1");
+    }
+
+    void everyKillPointShowsTheWorstOutcome()
+    {
+        chooseCut("WAL", "OFF");
+        click<QToolButton>("outcomeTable");
+        QCoreApplication::sendPostedEvents(); // Lays out the panel.
+        click<QAbstractButton>("runAll");
+        QTRY_COMPARE_WITH_TIMEOUT(m_window->view().figureContent().outcomes.size(), 7, 60'000);
+        const auto results = m_window->view().figureContent().outcomes;
+        for (int point = 0; point < 7; ++point)
+            QCOMPARE(results[point].verdict, point == 6 ? Verdict::Lost : Verdict::Once);
+    }
+
+    void aCellOfTheGridOpensItsRun()
+    {
+        chooseCut("DELETE", "FULL");
+        click<QPushButton>("compareLevels");
+        auto *grid = find<LevelGridView>();
+        QTRY_VERIFY_WITH_TIMEOUT(grid->itemCount() == 35 && grid->grid().isComplete(), 120'000);
+        QCOMPARE(grid->itemText(6), "kill, any level; after reply: once");
+        QCOMPARE(grid->itemText(20), "power cut, NORMAL; after reply: lost, once");
+        QCOMPARE(m_window->view().figureContent().parts(), QList{FigurePart::Grid});
+        quint64 before = now().fold();
+        QTest::mouseClick(grid, Qt::LeftButton, {}, grid->cellRect(2, 6).center().toPoint());
+        waitForNext(before);
+        QVERIFY(!grid->isVisible());
+        QCOMPARE(now().experiment().file.synchronous, Synchronous::Normal);
+        QCOMPARE(now().verdict(), Verdict::Lost);
+
+        click<QPushButton>("compareLevels");
+        QVERIFY(grid->grid().isComplete());
+        before = now().fold();
+        for (const Qt::Key key : {Qt::Key_Down, Qt::Key_Down, Qt::Key_Return})
+            QTest::keyClick(grid, key);
+        waitForNext(before);
+        QCOMPARE(now().experiment().file.synchronous, Synchronous::Extra);
+        QCOMPARE(now().verdict(), Verdict::Once);
+    }
+
+    void theChoiceAndASavedRunSurviveARestart()
+    {
+        chooseCut("WAL", "NORMAL");
+        find<QSpinBox>("clientsInSight")->setValue(3);
+        run();
+        const QString path = m_folder->filePath("cut.retrylab");
+        QVERIFY(saveRuns({{m_window->view().runs().constFirst()}}, path));
+        QVERIFY(m_window->close());
+        openWindow({1366, 768});
+        QVERIFY(find<QToolButton>("cutPower")->isChecked());
+        m_window->openGiven(path, false);
+        QTRY_VERIFY(outcomes()->isVisible());
+        QCOMPARE(outcomes()->count(), 2);
+        QVERIFY(column("jobs", 4).contains("lost"));
+    }
+
+    void theCloseUpLeadsToTheSameRun()
+    {
+        chooseCut("DELETE", "NORMAL");
+        turnTo(MainWindow::Page::PowerCut);
+        waitForCut();
+        auto *phases = find<QTreeWidget>("phases");
+        QTest::keyClick(phases, Qt::Key_Up);
+        QTest::keyClick(phases, Qt::Key_Up);
+        QCOMPARE(phases->currentItem()->text(0), "fsync the database");
+        const quint64 before = now().fold();
+        click<QPushButton>("openCut");
+        waitForNext(before);
+        QCOMPARE(tabs()->currentIndex(), int(MainWindow::Page::Lab));
+        QVERIFY(now().kill() && now().kill()->powerCut);
+        QCOMPARE(now().kill().value_or(Moment::Kill()).nextOp.value_or(FileOp()).kind, FileOpKind::Delete);
+        QCOMPARE(now().verdict(), Verdict::Once);
+    }
+};
+
+RETRYLAB_TEST(TestCutThePower)
+#include "tst_cutthepower.moc"

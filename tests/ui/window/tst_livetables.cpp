@@ -1,0 +1,174 @@
+#include "tables/tablepanel.h"
+#include "timeline/timelineview.h"
+#include "ui/window/pagestest.h"
+
+#include <QHeaderView>
+
+using namespace retrylab;
+
+class TestLiveTables : public QObject, PagesTest
+{
+    Q_OBJECT
+
+    TablePanel *panel(const char *table) const { return qobject_cast<TablePanel *>(find<QTableView>(table)->parentWidget()); }
+    void run(QStringView design, const char *killPoint, int clients = 1)
+    {
+        Experiment experiment = LabTest::experiment(design, QString::fromLatin1(killPoint));
+        experiment.clients = clients;
+        m_window->view().setExperiment(experiment);
+        const quint64 before = now().fold();
+        press("run");
+        QTRY_VERIFY(now().fold() != before);
+        settle();
+    }
+    void clickRow(const char *table, int row) const
+    {
+        auto *view = find<QTableView>(table);
+        QTest::mouseClick(view->viewport(), Qt::LeftButton, {}, view->visualRect(view->model()->index(row, 1)).center());
+    }
+    /// Every text that the subject panel shows while the run is rewound from its start.
+    QStringList subjectHistory() const
+    {
+        QStringList history;
+        auto *slider = find<QSlider>("rewind");
+        for (int position = 1; position <= slider->maximum(); ++position) {
+            slider->setValue(position);
+            history << find<QListWidget>("subject")->item(0)->text();
+        }
+        history.removeDuplicates();
+        return history;
+    }
+
+private Q_SLOTS:
+    void initTestCase() { nameTheTest(); }
+    void init()
+    {
+        prepare();
+        openWindow({1366, 768});
+        fullSpeed();
+    }
+    void cleanup() { tidyUp(); }
+
+    void bothTablesAndEveryEffectAreOnScreen()
+    {
+        for (const bool presents : {false, true}) {
+            m_window->setPresenting(presents);
+            m_window->resize(1366, 768);
+            fullSpeed();
+            for (const auto &[design, point, table] : {std::tuple(u"outbox", "relay-before-mark-sent", "mails"),
+                                                       std::tuple(u"payment-no-key", "before-commit", "charges")}) {
+                run(design, point);
+                QCoreApplication::processEvents();
+                for (const char *name : {"jobs", "requests", table}) {
+                    const auto *view = find<QTableView>(name);
+                    QVERIFY2(view->isVisible() && !view->visibleRegion().isEmpty(), name);
+                }
+                const auto *effects = find<QTableView>(table);
+                QCOMPARE(effects->model()->rowCount(), 2);
+                QTRY_VERIFY2(presents || effects->viewport()->height() >= 2 * effects->rowHeight(0), table);
+                QVERIFY(find<QLabel>("outsideCaption")->isVisible());
+            }
+        }
+        m_window->setPresenting(false);
+    }
+
+    void noCellIsShortenedWhileThereIsRoom()
+    {
+        for (const int clients : {1, 3, 10}) {
+            run(u"one-commit", "after-commit", clients);
+            QCoreApplication::processEvents();
+            for (const char *name : {"jobs", "requests"}) {
+                const auto *view = find<QTableView>(name);
+                QVERIFY(view->fontMetrics().height() > m_window->fontMetrics().height());
+                for (int column = 0; column < view->model()->columnCount(); ++column) {
+                    for (const QString &text : view->isColumnHidden(column) ? QStringList() : this->column(name, column))
+                        QVERIFY2(view->fontMetrics().horizontalAdvance(text) + 6 <= view->columnWidth(column), qPrintable(text));
+                }
+            }
+        }
+    }
+
+    void aSelectedRowHighlightsItsCounterpart()
+    {
+        run(u"effect-first", "before-insert-record"); // Two jobs; the record names the second.
+        clickRow("requests", 0);
+        QCOMPARE(panel("jobs")->highlightedRows(), QList{1});
+        clickRow("jobs", 0);
+        QVERIFY(panel("requests")->highlightedRows().isEmpty() && panel("jobs")->highlightedRows().isEmpty());
+        clickRow("jobs", 1);
+        QCOMPARE(panel("requests")->highlightedRows(), QList{0});
+    }
+
+    void rowsAndAttemptsHighlightEachOther()
+    {
+        run(u"effect-first", "before-insert-record", 3);
+        auto *diagram = m_window->view().findChild<TimelineView *>();
+        const QImage plain = diagram->grab().toImage();
+        clickRow("jobs", 0);
+        QVERIFY(diagram->grab().toImage() != plain);
+        Q_EMIT diagram->attemptPicked(1, 0); // tst_timelineview clicks for this.
+        QCOMPARE(panel("jobs")->highlightedRows().size(), 2);
+        QCOMPARE(panel("requests")->highlightedRows().size(), 1);
+        QVERIFY(!find<QTableView>("jobs")->selectionModel()->hasSelection());
+        QVERIFY(column("jobs", 4).value(1).contains("client 2"));
+        QVERIFY2(label("why").contains("For client 2's request:") && !label("why").contains("client 3"),
+                 qPrintable(label("why")));
+        QVERIFY(m_window->view().findChild<QWidget *>("layers")->accessibleName().contains("the last kill (client 3)"));
+        Q_EMIT diagram->attemptPicked(-1, 0);
+        QVERIFY(label("why").contains("The last crash hit client 3's request.") &&
+                label("why").contains("For client 3's request:"));
+    }
+
+    void aQueueShowsItsAckAndRedelivery()
+    {
+        run(u"queue-done-last", "after-commit");
+        QCOMPARE(subjectHistory(),
+                 (QStringList{"request-7: waiting in the queue", "request-7: delivered, no ack yet",
+                              "request-7: no ack, so it will be redelivered", "request-7: redelivered, no ack yet",
+                              "request-7: acknowledged and removed after 2 deliveries"}));
+    }
+
+    void aLeaseShowsItsRemainingTime()
+    {
+        run(u"in-progress-lease", "before-commit");
+        QCOMPARE(subjectHistory(),
+                 (QStringList{"no key is in progress", "request-7: 15 s left", "request-7: expired; a retry can take over"}));
+    }
+
+    void aValueIsShownAndOtherDesignsHaveNoSubject()
+    {
+        run(u"set-value", "before-reply");
+        QCOMPARE(subjectHistory(), (QStringList{"not set", "reader-1 = “report”, set by request-7"}));
+        run(u"one-commit", "before-reply");
+        QVERIFY(!find<QListWidget>("subject")->isVisible());
+    }
+
+    void retentionShowsTheRecordExpiring()
+    {
+        turnTo(MainWindow::Page::Retention);
+        const auto stages = m_window->findChildren<QLabel *>("retentionStage");
+        QTRY_VERIFY_WITH_TIMEOUT(stages[1]->text().contains("has expired"), 30'000);
+        QStringList counts;
+        for (const QLabel *stage : stages) {
+            const auto rows = [stage](const char *table) {
+                return stage->parent()->findChild<QTableView *>(table)->model()->rowCount();
+            };
+            counts << QStringLiteral("%1,%2").arg(rows("jobs")).arg(rows("requests"));
+        }
+        QCOMPARE(counts, (QStringList{"1,1", "1,0", "2,1"}));
+    }
+
+    void animationsCanBeSwitchedOffForGood()
+    {
+        auto *animations = find<QAction>("animations");
+        QVERIFY(animations->isChecked());
+        animations->trigger();
+        run(u"one-commit", "before-commit");
+        QVERIFY(m_window->close());
+        openWindow({1366, 768});
+        QVERIFY(!find<QAction>("animations")->isChecked());
+    }
+};
+
+RETRYLAB_TEST(TestLiveTables)
+#include "tst_livetables.moc"

@@ -1,0 +1,258 @@
+#include "breakpage/searchoutcomelist.h"
+#include "durability/layersview.h"
+#include "explanation/storypanel.h"
+#include "explanation/whypanel.h"
+#include "killpage/storagepanel.h"
+#include "narration/eventtext.h"
+#include "timeline/timelineview.h"
+#include "ui/window/pagestest.h"
+#include "widgets/style.h"
+#include "window/appearance.h"
+#include "window/pages.h"
+
+#include <QAnimationDriver>
+#include <QLineEdit>
+#include <QScrollArea>
+#include <QScrollBar>
+#include <QStackedWidget>
+#include <QTreeWidget>
+
+#include <algorithm>
+
+using namespace retrylab;
+
+namespace {
+
+/// While it exists, an animation can start but never advances.
+class StoppedAnimationClock : public QAnimationDriver
+{
+public:
+    StoppedAnimationClock() { install(); }
+    qint64 elapsed() const override { return 0; }
+};
+
+} // namespace
+
+/// How the five pages use their room. With RETRYLAB_PICTURES set to a folder, it saves screenshots there.
+class TestPageLayout : public QObject, PagesTest
+{
+    Q_OBJECT
+
+    QWidget *page() const { return find<Pages>()->current(); }
+    bool pageScrolls() const
+    {
+        const auto *area = qobject_cast<QScrollArea *>(find<QStackedWidget>()->currentWidget());
+        return area->verticalScrollBar()->maximum() > 0 || area->horizontalScrollBar()->maximum() > 0;
+    }
+    /// Each level of nested layouts takes one pass.
+    static void finishLayout()
+    {
+        for (int pass = 0; pass < 8; ++pass)
+            QCoreApplication::sendPostedEvents();
+    }
+    void savePicture(const QString &name) const
+    {
+        finishLayout();
+        if (const QString folder = qEnvironmentVariable("RETRYLAB_PICTURES"); !folder.isEmpty())
+            m_window->grab().save(QStringLiteral("%1/%2-%3.png").arg(folder, QString::fromUtf8(QTest::currentDataTag()), name));
+    }
+    /// The names of the visible buttons that have the primary style.
+    QStringList primaryActions() const
+    {
+        QStringList names;
+        for (const auto *button : m_window->findChildren<QAbstractButton *>()) {
+            const auto *tool = qobject_cast<const QToolButton *>(button);
+            if (button->isVisible() && button->isEnabled() && button->property(kPrimaryProperty).toBool())
+                names << (tool && tool->defaultAction() ? tool->defaultAction()->objectName() : button->objectName());
+        }
+        return names;
+    }
+    int visibleRows(const char *name) const
+    {
+        const auto *table = find<StoragePanel>()->findChild<QTableView *>(name);
+        return table->viewport()->visibleRegion().boundingRect().height() / table->rowHeight(0);
+    }
+    void run()
+    {
+        const quint64 before = now().fold();
+        press("run");
+        QTRY_VERIFY_WITH_TIMEOUT(now().fold() != before, 30'000);
+        QTRY_VERIFY_WITH_TIMEOUT(m_window->session().state() == LabSession::State::Idle && now().hasEnded(), 120'000);
+        finishLayout();
+    }
+    void runClients(int clients)
+    {
+        Experiment experiment = LabTest::experiment(u"effect-first", QStringLiteral("before-insert-record"));
+        experiment.clients = clients;
+        experiment.countedClock = true;
+        m_window->view().setExperiment(experiment);
+        run();
+        savePicture(QStringLiteral("clients-%1").arg(clients));
+    }
+    static void addScreens()
+    {
+        QTest::addColumn<QString>("language");
+        QTest::addColumn<QSize>("size");
+        QTest::addColumn<bool>("isDark");
+        QTest::newRow("en-1366") << "en" << QSize(1366, 768) << false;
+        QTest::newRow("ko-1366") << "ko" << QSize(1366, 768) << true;
+        QTest::newRow("ko-1024") << "ko" << QSize(1024, 768) << false;
+        QTest::newRow("en-1920") << "en" << QSize(1920, 1080) << true;
+    }
+    void openScreen()
+    {
+        QFETCH(const QString, language);
+        QFETCH(const QSize, size);
+        QFETCH(const bool, isDark);
+        Language::use(language);
+        openWindow(size);
+        m_window->appearance().setScheme(isDark ? Scheme::Dark : Scheme::Light);
+        m_window->appearance().setAnimated(false);
+        fullSpeed();
+    }
+
+private Q_SLOTS:
+    void initTestCase() { nameTheTest(); }
+    void init()
+    {
+        prepare();
+        qputenv("XDG_DATA_HOME", m_folder->path().toUtf8()); // Lesson progress is saved there.
+    }
+    void cleanup() { tidyUp(); }
+
+    void eachPageHasOnePrimaryAction_data() { addScreens(); }
+    void eachPageHasOnePrimaryAction()
+    {
+        openScreen();
+        QTRY_COMPARE(primaryActions(), QStringList{"run"});
+        turnTo(MainWindow::Page::Lessons);
+        QTRY_VERIFY(find<QTreeWidget>("lessons")->topLevelItemCount() > 0);
+        QTRY_COMPARE(primaryActions(), QStringList{"runLesson"});
+        savePicture("lessons");
+        turnTo(MainWindow::Page::Break);
+        QTRY_VERIFY_WITH_TIMEOUT(find<SearchOutcomeList>("endings")->count() > 0, 60'000);
+        QTRY_COMPARE(primaryActions(), QStringList{"tryToBreak"});
+        savePicture("break");
+        turnTo(MainWindow::Page::PowerCut);
+        waitForCut();
+        QTRY_COMPARE(primaryActions(), QStringList{"openCut"});
+        savePicture("commit");
+        turnTo(MainWindow::Page::Retention);
+        QTRY_VERIFY_WITH_TIMEOUT(page()->findChild<QTableView *>("jobs")->model()->rowCount() > 0, 30'000);
+        QTRY_COMPARE(primaryActions(), QStringList{"runRetention"});
+        savePicture("retention");
+        for (const auto *table : page()->findChildren<QTableView *>())
+            QTRY_VERIFY(table->horizontalScrollBar()->maximum() == 0 && table->verticalScrollBar()->maximum() == 0);
+        turnTo(MainWindow::Page::Lab);
+        QTRY_COMPARE(primaryActions(), QStringList{"run"});
+    }
+
+    void runIsPrimaryWhileThePagesButtonIsHidden()
+    {
+        openWindow({1366, 768});
+        turnTo(MainWindow::Page::Break);
+        QTRY_COMPARE(primaryActions(), QStringList{"tryToBreak"});
+        find<Pages>()->current()->choices()->hide(); // As in a presentation on a narrow screen.
+        QTRY_COMPARE(primaryActions(), QStringList{"run"});
+    }
+
+    void tenClientsLeaveSixTableRows_data() { addScreens(); }
+    void tenClientsLeaveSixTableRows()
+    {
+        openScreen();
+        runClients(1);
+        const int normalHeight = find<StoragePanel>()->height();
+        runClients(10);
+        QTRY_VERIFY2(visibleRows("jobs") >= 6 && visibleRows("requests") >= 6, qPrintable(QString::number(visibleRows("jobs"))));
+        const auto isRow = [](const SceneShape &shape) { return shape.kind == SceneShape::Kind::Area && shape.source.row >= 0; };
+        const Scene &scene = m_window->view().findChild<TimelineView *>()->scene();
+        QCOMPARE(std::ranges::count_if(scene.shapes, isRow), 10);
+        QVERIFY(!pageScrolls());
+        if (qEnvironmentVariableIsSet("RETRYLAB_PICTURES"))
+            runClients(200);
+        runClients(3);
+        QTRY_VERIFY(visibleRows("jobs") >= 6);
+        runClients(1);
+        QTRY_COMPARE(find<StoragePanel>()->height(), normalHeight);
+    }
+
+    void everyOutcomeFitsBelowTemporarySettings_data() { addScreens(); }
+    void everyOutcomeFitsBelowTemporarySettings()
+    {
+        openScreen();
+        Experiment experiment = LabTest::experiment(u"one-commit", QStringLiteral("after-reply"));
+        experiment.cutsPower = true;
+        experiment.file = {Journal::Delete, Synchronous::Off};
+        m_window->view().borrow(experiment, [] { return QStringLiteral("Inside COMMIT"); });
+        run();
+        QTRY_COMPARE(page()->findChild<QListWidget *>("cutOutcomes")->count(), 5);
+        QVERIFY(find<QToolButton>("ownSettings")->isVisible());
+        savePicture("outcomes");
+        QTRY_VERIFY(!pageScrolls());
+        const auto *layers = page()->findChild<LayersView *>();
+        QTRY_VERIFY(layers->height() >= layers->minimumSizeHint().height());
+    }
+
+    void retentionKeepsItsTablesBeforeARun()
+    {
+        openWindow({1366, 768});
+        turnTo(MainWindow::Page::Retention);
+        const auto *jobs = page()->findChild<QTableView *>("jobs");
+        QTRY_VERIFY_WITH_TIMEOUT(jobs->model()->rowCount() > 0, 30'000);
+        find<QLineEdit>("keepPeriod")->setText("2h");
+        find<QLineEdit>("askAgainAt")->setText("5h");
+        QCOMPARE(jobs->model()->rowCount(), 0);
+        QVERIFY(jobs->isVisible() && page()->findChild<WhyPanel *>()->isVisible());
+        QCOMPARE(page()->findChildren<QLabel *>("retentionStage").at(1)->text(), "2. After 5 h");
+        savePicture("retention-before");
+    }
+
+    void theListOfFailuresIsFollowedByAnExplanation()
+    {
+        openWindow({1366, 768});
+        turnTo(MainWindow::Page::Break);
+        const auto *text = page()->findChild<WhyPanel *>()->findChild<QTextEdit *>();
+        QTRY_VERIFY_WITH_TIMEOUT(text->toPlainText().contains("was processed 2 times"), 60'000);
+        QVERIFY(text->isVisible() && page()->findChild<StoryPanel *>()->isVisible());
+        chooseIn("builtDesign", findDesign(u"one-commit")->title());
+        QTRY_VERIFY(text->toPlainText().startsWith("Kills:"));
+        QVERIFY(!page()->findChild<StoryPanel *>()->isVisible());
+        savePicture("break-before");
+    }
+
+    void eventsNameWorkersAsTheirLanesDo()
+    {
+        openWindow({1366, 768});
+        fullSpeed();
+        runClients(1);
+        QStringList sentences;
+        for (const Event &event : m_window->session().timeline().events())
+            sentences << describe(event, now().experiment());
+        QVERIFY(m_window->view().findChild<TimelineView *>()->scene().texts().contains("worker 1, 2"));
+        QVERIFY(sentences.contains("Worker 2, next step: reply."));
+        const QString killed = QStringLiteral("Worker 1 (PID %1) was killed").arg(now().kill()->pid);
+        QCOMPARE(sentences.filter(killed).size(), 1);
+        QVERIFY(label("why").contains(killed));
+    }
+
+    void transitionsNeverDelayARun()
+    {
+        const StoppedAnimationClock clock;
+        openWindow({1366, 768});
+        QVERIFY(m_window->appearance().isAnimated());
+        stepByStep();
+        press("step");
+        QTRY_VERIFY(!now().clients().isEmpty());
+        QTRY_VERIFY(clock.isRunning()); // A transition has started, and it cannot end.
+        fullSpeed();
+        press("run");
+        settle();
+        QCOMPARE(column("jobs", 1).size(), now().counts().jobs);
+        QVERIFY(now().counts().jobs > 0);
+        QTRY_VERIFY(clock.isRunning());
+        m_window.reset(); // Its animations must end before their clock does.
+    }
+};
+
+RETRYLAB_TEST(TestPageLayout)
+#include "tst_pagelayout.moc"

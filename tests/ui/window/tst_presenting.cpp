@@ -1,0 +1,530 @@
+#include "durability/levelgridview.h"
+#include "killpage/choicebar.h"
+#include "killpage/raildeck.h"
+#include "killpage/storagepanel.h"
+#include "explanation/headlinebar.h"
+#include "killpage/runlist.h"
+#include "killpage/sidebyside.h"
+#include "lecture/scenario.h"
+#include "ui/window/windowtest.h"
+#include "widgets/elidedlabel.h"
+#include "widgets/fittedlabel.h"
+#include "window/appearance.h"
+#include "window/lectureexporter.h"
+
+#include <QFileDialog>
+#include <QHeaderView>
+#include <QLineEdit>
+#include <QListWidget>
+#include <QPlainTextEdit>
+#include <QPushButton>
+#include <QScrollBar>
+#include <QSpinBox>
+#include <QTableView>
+
+using namespace retrylab;
+
+/// Scenarios, the supplied lecture, and a lecture built from runs.
+class TestPresenting : public QObject, private WindowTest
+{
+    Q_OBJECT
+
+    static constexpr const char *kOutdated = "The settings have changed. Run again.";
+
+    void key(Qt::Key which, Qt::KeyboardModifiers modifiers = {}) { QTest::keyClick(m_window.get(), which, modifiers); }
+    QString caption() const { return find<QLabel>("caption")->isVisible() ? label("caption") : QString(); }
+    QString place() const { return find<QToolButton>("lecturePlace")->text(); }
+    bool isAsking() const { return m_window->view().findChild<HeadlineBar *>()->isAsking(); }
+    QString headline() const { return m_window->view().findChild<QLabel *>("headlineText")->text(); }
+    /// Each level of nested layouts takes one pass.
+    static void finishLayout()
+    {
+        for (int pass = 0; pass < 6; ++pass)
+            QCoreApplication::sendPostedEvents();
+    }
+    void savePicture(const QString &name) const
+    {
+        finishLayout();
+        if (const QString folder = qEnvironmentVariable("RETRYLAB_PICTURES"); !folder.isEmpty())
+            m_window->grab().save(QStringLiteral("%1/%2.png").arg(folder, name));
+    }
+    bool isResting() const { return m_window->session().state() != LabSession::State::Running; }
+
+    void openForClass(QSize size = {1366, 768})
+    {
+        QSettings().setValue("asksAtDeath", true);
+        openWindow(size);
+        m_window->appearance().setAnimated(false);
+        fullSpeed();
+    }
+    /// Two clicks: the button, then the entry of its menu.
+    void clickEntry(const char *button, const std::function<QAction *(QMenu &)> &entry)
+    {
+        QMenu *menu = find<QToolButton>(button)->menu();
+        QTimer::singleShot(0, menu, [menu, entry] {
+            const QPoint target = menu->actionGeometry(entry(*menu)).center();
+            for (int distance = 8; distance >= 0; --distance) { // Qt 6.8 ignores a click until the mouse has moved.
+                const QPoint at = target - QPoint(distance, 0);
+                QMouseEvent move(QEvent::MouseMove, at, menu->mapToGlobal(at), Qt::NoButton, {}, {});
+                QCoreApplication::sendEvent(menu, &move);
+            }
+            QTest::mouseClick(menu, Qt::LeftButton, {}, target);
+            menu->close();
+        });
+        click<QToolButton>(button);
+        m_window->activateWindow();
+        QVERIFY(QTest::qWaitForWindowActive(m_window.get()));
+    }
+    void pickScenario(const QString &entry)
+    {
+        clickEntry("scenarios", [entry](QMenu &menu) { return menu.findChild<QAction *>(entry); });
+    }
+    void runScenario(const QString &id)
+    {
+        pickScenario("scenario-" + id);
+        QTRY_VERIFY(isAsking());
+        click<QPushButton>("predict1");
+        settle();
+    }
+    void presentChapter()
+    {
+        pickScenario("scenarioLecture");
+        QTRY_VERIFY_WITH_TIMEOUT(m_window->isFullScreen() && isAsking(), 60'000);
+    }
+    /// Presses Next until the run has ended, and returns how often.
+    int pressThroughRun(const QString &conclusion)
+    {
+        int presses = 0;
+        while (!now().hasEnded() && caption() != conclusion && presses < 20) {
+            const int events = now().eventCount();
+            key(Qt::Key_PageDown);
+            ++presses;
+            if (!QTest::qWaitFor([&] { return now().eventCount() > events && isResting(); }, 30'000))
+                break;
+        }
+        return now().hasEnded() ? presses : -1;
+    }
+    void typeIntoNextDialog(const QString &path)
+    {
+        QTimer::singleShot(0, this, [path] {
+            auto *dialog = qobject_cast<QFileDialog *>(QApplication::activeModalWidget());
+            QVERIFY(dialog);
+            QTRY_VERIFY(dialog->findChild<QLineEdit *>()->hasFocus());
+            dialog->findChild<QLineEdit *>()->setText(path);
+            QTest::keyClick(dialog->findChild<QLineEdit *>(), Qt::Key_Return);
+        });
+    }
+    /// The tables in which a row is out of sight.
+    QString hiddenRows() const
+    {
+        QStringList names;
+        for (const QTableView *table : m_window->view().findChildren<QTableView *>()) {
+            const int rowsHeight = table->verticalHeader()->length();
+            if (table->isVisible() && table->viewport()->visibleRegion().boundingRect().height() < rowsHeight)
+                names << table->objectName();
+        }
+        return names.join(' ');
+    }
+    int visibleControls() const
+    {
+        int count = 0;
+        for (const QWidget *widget : m_window->findChildren<QWidget *>()) {
+            count += widget->isVisible() &&
+                     (qobject_cast<const QAbstractButton *>(widget) || qobject_cast<const QSlider *>(widget) ||
+                      qobject_cast<const QComboBox *>(widget) || qobject_cast<const QSpinBox *>(widget));
+        }
+        return count;
+    }
+
+private Q_SLOTS:
+    void initTestCase() { nameTheTest(); }
+    void init() { prepare(); }
+    void cleanup()
+    {
+        if (m_window)
+            m_window->appearance().setPresenting(false); // Its large font belongs to the application.
+        tidyUp();
+    }
+
+    void aScenarioAsksRunsAndConcludes()
+    {
+        openForClass();
+        const Scenario &scenario = *findScenario(u"effect-only");
+        pickScenario("scenario-effect-only");
+        QTRY_VERIFY(isAsking());
+        QCOMPARE(caption(), scenario.caption());
+        QCOMPARE(countsByShell(file()), "0,0");
+        click<QPushButton>("predict1");
+        settle();
+        QCOMPARE(countsByShell(file()), "2,1");
+        QCOMPARE(caption(), scenario.conclusion());
+        QVERIFY(headlineDetail().startsWith("You predicted 1; the result is 2."));
+        QVERIFY(m_window->view().presenter().stepBack());
+        QCOMPARE(caption(), scenario.caption());
+    }
+
+    void aScenarioLeavesNothingBehind()
+    {
+        openForClass();
+        const Experiment own = m_window->view().experiment();
+        for (const char *id : {"race", "power-cut", "expired-record", "exercise-1", "retry"}) {
+            runScenario(id);
+            QVERIFY(m_window->view().experiment() == findScenario(QString(id))->experiment());
+            QCOMPARE(caption(), findScenario(QString(id))->conclusion());
+        }
+        pickDesign("effect-only");
+        QVERIFY(caption().isEmpty());
+        click<QToolButton>("ownSettings");
+        QVERIFY(m_window->view().experiment() == own);
+        runScenario("race");
+        QVERIFY(m_window->close());
+        openWindow({1366, 768});
+        QVERIFY(m_window->view().experiment() == own);
+    }
+
+    void aChangeBeforeThePredictionRestartsTheRun()
+    {
+        openForClass();
+        pickScenario("scenario-lost-reply");
+        QTRY_VERIFY(isAsking());
+        pickDesign("effect-only");
+        QTRY_VERIFY(now().experiment().design.id == "effect-only" && isAsking());
+        click<QPushButton>("predict2");
+        settle();
+        QCOMPARE(now().verdict(), Verdict::Duplicate);
+        QVERIFY(caption().isEmpty());
+    }
+
+    void theWholeChapterWithARemoteControl_data()
+    {
+        QTest::addColumn<QString>("language");
+        QTest::addColumn<QSize>("size");
+        QTest::newRow("English") << "en" << QSize(1366, 768);
+        QTest::newRow("Korean") << "ko" << QSize(1024, 768);
+    }
+    void theWholeChapterWithARemoteControl()
+    {
+        QFETCH(const QString, language);
+        QFETCH(const QSize, size);
+        Language::use(language);
+        openForClass(size);
+        presentChapter();
+        m_window->showNormal(); // The offscreen screen is smaller than any projector.
+        m_window->resize(size);
+        int number = 0;
+        for (const Scenario &scenario : scenarios()) {
+            if (!scenario.isInChapter())
+                continue;
+            QTRY_VERIFY2(scenario.isSetUpIn(now().experiment()) && isAsking(), qPrintable(scenario.id()));
+            QVERIFY(place().contains(QString::number(++number)));
+            QCOMPARE(caption(), scenario.caption());
+            QTRY_VERIFY2(find<FittedLabel>("caption")->isWhole(), qPrintable(scenario.id()));
+            const int presses = pressThroughRun(scenario.conclusion());
+            QVERIFY2(presses >= 2 && presses < 8, qPrintable(scenario.id() + ": " + QString::number(presses)));
+            QCOMPARE(caption(), scenario.conclusion());
+            QVERIFY2(find<FittedLabel>("caption")->isWhole(), qPrintable(scenario.id()));
+            QTRY_VERIFY2(hiddenRows().isEmpty(), qPrintable(scenario.id() + ": " + hiddenRows()));
+            savePicture(QStringLiteral("%1-%2").arg(language).arg(number, 2, 10, QChar('0')));
+            if (const auto &kill = now().kill())
+                QVERIFY(!processExists(kill->pid));
+            key(Qt::Key_Right);
+        }
+        QCOMPARE(number, 19);
+        QVERIFY(now().hasEnded() && isResting()); // The last result stays.
+        QCOMPARE(caption(), findScenario(u"exercise-3-outbox")->conclusion());
+        for (const char *control : {"cutPower", "synchronousInSight", "clientsInSight"})
+            QCOMPARE(find<QWidget>(control)->visibleRegion().boundingRect(), find<QWidget>(control)->rect());
+    }
+
+    void jumpTryAWhatIfAndReturn()
+    {
+        openForClass();
+        presentChapter();
+        const Scenario &cut = *findScenario(u"power-cut");
+        clickEntry("lecturePlace", [](QMenu &menu) { return menu.actions().value(7); });
+        QTRY_VERIFY(cut.isSetUpIn(now().experiment()) && isAsking());
+        QCOMPARE(place(), "8 of 19");
+        QVERIFY(pressThroughRun(cut.conclusion()) > 0);
+        key(Qt::Key_PageUp);
+        QCOMPARE(caption(), cut.caption());
+        key(Qt::Key_PageDown);
+        QCOMPARE(caption(), cut.conclusion());
+
+        m_window->view().setAsks(false);
+        chooseIn("synchronousInSight", "EXTRA");
+        fullSpeed();
+        press("run");
+        QTRY_COMPARE(now().experiment().file.synchronous, Synchronous::Extra);
+        settle();
+        QCOMPARE(now().verdict(), Verdict::Once);
+        QCOMPARE(caption(), "What if? After this run, Next returns to the lecture.");
+        QVERIFY(find<QPushButton>("backToLecture")->isVisible());
+        key(Qt::Key_PageDown);
+        QTRY_VERIFY(cut.isSetUpIn(now().experiment()) && now().eventCount() == 1);
+        QCOMPARE(place(), "8 of 19");
+        key(Qt::Key_PageUp);
+        QCOMPARE(place(), "7 of 19");
+        QCOMPARE(caption(), findScenario(u"race")->conclusion());
+    }
+
+    void levelsCanBeComparedDuringALecture()
+    {
+        openForClass();
+        presentChapter();
+        const Scenario &cut = *findScenario(u"power-cut");
+        clickEntry("lecturePlace", [](QMenu &menu) { return menu.actions().value(7); });
+        QTRY_VERIFY(cut.isSetUpIn(now().experiment()) && isAsking());
+        QVERIFY(pressThroughRun(cut.conclusion()) > 0);
+        savePicture("lecture-before-levels");
+        const auto *grid = find<LevelGridView>();
+        click<QToolButton>("compareLevelsInLecture");
+        QVERIFY(grid->isVisible());
+        QTRY_VERIFY(grid->itemCount() > 0);
+        savePicture("lecture-levels");
+        click<QToolButton>("compareLevelsInLecture");
+        QVERIFY(!grid->isVisible() && find<StoragePanel>()->isVisible());
+        QCOMPARE(place(), "8 of 19");
+    }
+
+    void manyClientsLeaveRoomForTheTables()
+    {
+        openForClass();
+        m_window->view().setAsks(false);
+        key(Qt::Key_F11);
+        for (QSpinBox *clients : m_window->view().findChild<ChoiceBar *>()->findChildren<QSpinBox *>())
+            clients->setValue(10);
+        fullSpeed();
+        press("run");
+        QTRY_COMPARE(now().clients().size(), 10);
+        settle();
+        finishLayout();
+        savePicture("ten-clients");
+        const QTableView *jobs = m_window->view().findChild<StoragePanel *>()->findChild<QTableView *>();
+        QVERIFY2(jobs->viewport()->height() >= 5 * jobs->rowHeight(0), qPrintable(QString::number(jobs->viewport()->height())));
+        key(Qt::Key_Escape);
+        QTRY_VERIFY(m_window->view().findChild<RailDeck *>()->isVisible());
+    }
+
+    void anyChangeOutdatesAnEarlierTopic()
+    {
+        openForClass();
+        presentChapter();
+        clickEntry("lecturePlace", [](QMenu &menu) { return menu.actions().value(8); });
+        QTRY_VERIFY(findScenario(u"power-cut-full")->isSetUpIn(now().experiment()) && isAsking());
+        key(Qt::Key_PageUp);
+        QCOMPARE(place(), "8 of 19");
+        const QString result = headline();
+        QVERIFY(result != kOutdated);
+        QCOMPARE(find<QAction>("run")->iconText(), "Run");
+
+        const Experiment shown = m_window->view().experiment();
+        const QList<std::function<void(Experiment &)>> changes{
+            [](Experiment &e) { e.file.journal = Journal::Delete; }, [](Experiment &e) { e.clients = 2; },
+            [](Experiment &e) { e.policy.tries = 1; }, [](Experiment &e) { e.keepSeconds = 60; },
+            [](Experiment &e) { e.request.payload = "other"; }};
+        for (const auto &change : changes) {
+            m_window->view().settings().edit(change);
+            QCOMPARE(headline(), kOutdated);
+            m_window->view().settings().edit([&shown](Experiment &e) { e = shown; });
+            QCOMPARE(headline(), result);
+        }
+        chooseIn("synchronousInSight", "EXTRA");
+        QCOMPARE(headline(), kOutdated);
+        QCOMPARE(find<QAction>("run")->iconText(), "Run");
+        savePicture("outdated");
+        fullSpeed();
+        press("run");
+        QTRY_COMPARE(now().experiment().file.synchronous, Synchronous::Extra);
+        settle();
+        QCOMPARE(headline(), "1 request, 1 job: done once.");
+    }
+
+    void nextRunsAWhatIf_data()
+    {
+        QTest::addColumn<QString>("from");
+        for (const char *from : {"middle", "result", "earlier topic"})
+            QTest::newRow(from) << from;
+    }
+    void nextRunsAWhatIf()
+    {
+        QFETCH(const QString, from);
+        openForClass();
+        presentChapter();
+        const Scenario &first = scenarios().constFirst();
+        if (from == "middle") {
+            key(Qt::Key_PageDown);
+            QTRY_VERIFY(now().eventCount() > 1 && isResting());
+        } else {
+            QVERIFY(pressThroughRun(first.conclusion()) > 0);
+        }
+        if (from == "earlier topic") {
+            key(Qt::Key_PageDown);
+            QTRY_VERIFY(!first.isSetUpIn(now().experiment()) && isAsking());
+            key(Qt::Key_PageUp);
+        }
+        pickDesign("effect-only");
+        key(Qt::Key_PageDown);
+        QTRY_VERIFY(now().experiment().design.id == "effect-only" && isAsking());
+        QVERIFY(pressThroughRun(first.conclusion()) > 0);
+        QCOMPARE(headline(), "1 request, 2 jobs: done twice.");
+        key(Qt::Key_PageDown);
+        QTRY_VERIFY(first.isSetUpIn(now().experiment()) && isAsking());
+        QCOMPARE(place(), "1 of 19");
+    }
+
+    void presentingKeepsAFinishedSearch()
+    {
+        openForClass();
+        m_window->showPage(MainWindow::Page::Break);
+        click<QPushButton>("tryToBreak");
+        QTRY_VERIFY_WITH_TIMEOUT(find<QPushButton>("tryToBreak")->isEnabled(), 120'000);
+        const QString design = find<QComboBox>("builtDesign")->currentText(), summary = label("tried");
+        const int failures = find<QListWidget>("endings")->count();
+        QVERIFY(failures > 0);
+        const auto isKept = [&] {
+            m_window->showPage(MainWindow::Page::Break);
+            const bool isSame = find<QListWidget>("endings")->count() == failures && label("tried") == summary &&
+                                find<QComboBox>("builtDesign")->currentText() == design;
+            m_window->showPage(MainWindow::Page::Lab);
+            return isSame;
+        };
+        m_window->showPage(MainWindow::Page::Lab);
+        presentChapter();
+        QVERIFY(isKept());
+        key(Qt::Key_Escape);
+        QVERIFY(isKept());
+        click<QToolButton>("closeRuns");
+        QVERIFY(isKept());
+        pickDesign("record-first"); // The user's own choice is still followed.
+        QVERIFY(!isKept());
+    }
+
+    void presentingTheChapterAsksAboutUnsavedRuns()
+    {
+        openForClass();
+        runScenario("retry");
+        click<QPushButton>("addRun");
+        find<QAction>("presentChapter")->trigger();
+        answer("Cancel");
+        QCOMPARE(find<RunList>()->count(), 1);
+        QVERIFY(!m_window->isFullScreen());
+    }
+
+    void theListShowsWholeTextsAndPresentsFromItsSelection_data() { theWholeChapterWithARemoteControl_data(); }
+    void theListShowsWholeTextsAndPresentsFromItsSelection()
+    {
+        QFETCH(const QString, language);
+        QFETCH(const QSize, size);
+        Language::use(language);
+        openForClass(size);
+        find<QAction>("editChapter")->trigger();
+        QTRY_VERIFY_WITH_TIMEOUT(find<RunList>(), 60'000);
+        auto *list = find<QListWidget>("runs");
+        for (int row = list->count() - 1; row >= 0; --row) {
+            list->setCurrentRow(row);
+            finishLayout();
+            for (const char *field : {"wordsForClass", "conclusion"})
+                QTRY_COMPARE(find<QPlainTextEdit>(field)->verticalScrollBar()->maximum(), 0);
+        }
+        QVERIFY(!find<RunList>()->isChanged());
+        list->setCurrentRow(1);
+        savePicture("list-" + language);
+        click<QPushButton>("presentLecture");
+        QTRY_VERIFY(findScenario(u"payload-conflict")->isSetUpIn(now().experiment()) && isAsking());
+        QCOMPARE(find<RunList>()->currentRow(), 1);
+    }
+
+    void aLongPathDoesNotShortenTheStatus()
+    {
+        openForClass({1024, 768});
+        const QString path = m_folder->filePath(QString(150, u'x') + ".sqlite");
+        m_window->openFile(path);
+        const QLabel *file = find<QLabel>("fileStatus");
+        QTRY_COMPARE(file->accessibleName(), QDir::toNativeSeparators(path));
+        const auto *status = static_cast<ElidedLabel *>(find<QLabel>("labStatus"));
+        QVERIFY(status->width() >= status->fontMetrics().horizontalAdvance(status->text()));
+        QVERIFY(file->text().endsWith(".sqlite") && !file->geometry().intersects(status->geometry()));
+        QCOMPARE(m_window->width(), 1024);
+    }
+
+    void buildSaveExportAndReopen()
+    {
+        openForClass();
+        runScenario("retry");
+        QVERIFY(!find<QPushButton>("comparePrevious")->isEnabled());
+        click<QPushButton>("addRun");
+        QVERIFY(!find<QPushButton>("addRun")->isEnabled());
+        runScenario("effect-only");
+        click<QPushButton>("comparePrevious");
+        QVERIFY(find<SideBySide>()->isVisible());
+        click<QPushButton>("endSideBySide");
+        click<QPushButton>("addRun");
+        pickScenario("leaveScenario");
+        m_window->view().setAsks(false);
+        press("run");
+        QTRY_COMPARE(now().experiment().design.id, "effect-first");
+        settle();
+        click<QPushButton>("addRun");
+        QVERIFY(!m_window->view().settings().isBorrowed());
+        QTest::keyClicks(find<QPlainTextEdit>("conclusion"), "<b>Mine</b>");
+        QCOMPARE(caption(), "<b>Mine</b>");
+
+        const QString slides = m_folder->filePath("slides.pdf"), path = m_folder->filePath("mine.retrylab");
+        typeIntoNextDialog(slides);
+        find<QAction>("exportSlides")->trigger();
+        QTRY_VERIFY_WITH_TIMEOUT(!m_window->findChild<LectureExporter *>(), 60'000); // The window does not close before that.
+        QFile pdf(slides);
+        QVERIFY(pdf.open(QIODevice::ReadOnly));
+        QCOMPARE(pdf.readAll().count("/Type /Page\n"), 6);
+
+        QTimer::singleShot(0, this, [this] { answer("Cancel"); });
+        QVERIFY(!m_window->close());
+        typeIntoNextDialog(path);
+        click<QPushButton>("saveLecture");
+        QTRY_VERIFY(!find<RunList>()->isChanged());
+        QVERIFY(m_window->close());
+
+        openWindow({1366, 768});
+        auto *recent = find<QMenu>("recentLectures");
+        Q_EMIT qobject_cast<QMenu *>(recent->parent())->aboutToShow();
+        QCOMPARE(recent->actions().size(), 1);
+        recent->actions().constFirst()->trigger();
+        QTRY_VERIFY(find<RunList>());
+        const QList<SavedRun> runs = find<RunList>()->runs();
+        QCOMPARE(runs.size(), 3);
+        QCOMPARE(runs[1].scenario, "effect-only");
+        QCOMPARE(runs[2].conclusion, "<b>Mine</b>");
+    }
+
+    void theChapterCanBeEditedAndAsksBeforeItIsReplaced()
+    {
+        openForClass();
+        find<QAction>("editChapter")->trigger();
+        QTRY_VERIFY_WITH_TIMEOUT(find<RunList>(), 60'000);
+        QVERIFY(!find<RunList>()->isChanged() && !m_window->isFullScreen());
+        runScenario("race");
+        find<QListWidget>("runs")->setFocus(Qt::TabFocusReason);
+        QCOMPARE(caption(), findScenario(u"race")->conclusion()); // The focus alone picks no run.
+        QTest::keyClick(find<QListWidget>("runs"), Qt::Key_Down);
+        click<QPushButton>("removeRun");
+        QCOMPARE(find<RunList>()->count(), 18);
+        find<QAction>("editChapter")->trigger();
+        answer("Discard");
+        QTRY_COMPARE(find<RunList>()->count(), 19);
+    }
+
+    /// A new control has to replace another.
+    void theMainPageHasFewControls()
+    {
+        openForClass();
+        m_window->view().setAsks(false);
+        press("run");
+        settle();
+        QTRY_VERIFY(find<QToolBar>("tools")->widgetForAction(find<QAction>("switchLanguage")));
+        QCoreApplication::processEvents();
+        QVERIFY2(visibleControls() <= 26, qPrintable(QString::number(visibleControls())));
+    }
+};
+
+RETRYLAB_TEST(TestPresenting)
+#include "tst_presenting.moc"

@@ -1,0 +1,45 @@
+#pragma once
+
+#include "runfile/runfile.h"
+
+#include <QObject>
+
+namespace retrylab {
+
+class LabLayout;
+class LabSession;
+class PlaybackModel;
+class SideBySide;
+
+/// Shows two runs side by side, and remembers the last two live runs for that. The view is created on first use.
+class ComparisonController : public QObject
+{
+    Q_OBJECT
+public:
+    ComparisonController(const LabSession &session, PlaybackModel &playback, LabLayout &layout);
+
+    /// The view while it is shown, otherwise nullptr.
+    SideBySide *view() const;
+    /// A single run is compared with the live run.
+    void compare(QList<SavedRun> runs);
+    /// The last finished live run other than the one on the page, or null.
+    const Recording *previousRun() const;
+    void compareWithPrevious();
+    void end();
+
+Q_SIGNALS:
+    void visibilityChanged();
+    /// The user has closed the view.
+    void closed();
+    void failed(const retrylab::Error &error);
+
+private:
+    const LabSession &m_session;
+    PlaybackModel &m_playback;
+    LabLayout &m_layout;
+    SideBySide *m_view = nullptr;
+    std::optional<Recording> m_latest;   ///< The live run, once it has ended.
+    std::optional<Recording> m_previous; ///< The one that ended before it.
+};
+
+} // namespace retrylab

@@ -1,0 +1,95 @@
+#include "killpage/durabilitycontroller.h"
+
+#include "durability/cutoutcomelist.h"
+#include "durability/layersview.h"
+#include "durability/levelgridview.h"
+#include "engine/replayer.h"
+#include "explanation/headlinebar.h"
+#include "history/runfacts.h"
+#include "killpage/experimentmodel.h"
+#include "killpage/playbackmodel.h"
+#include "killpage/predictioncontroller.h"
+#include "killpage/raildeck.h"
+#include "run/labsession.h"
+
+#include <algorithm>
+
+namespace retrylab {
+
+DurabilityController::DurabilityController(LabSession &session, ExperimentModel &settings, PlaybackModel &playback,
+                                           const PredictionController &predictions, const LabPanels &panels, LabLayout &layout)
+    : m_session(session), m_settings(settings), m_playback(playback), m_predictions(predictions), m_panels(panels),
+      m_layout(layout), m_levels(session.workerProgram())
+{
+    connect(&playback, &PlaybackModel::momentChanged, this, &DurabilityController::showMoment);
+    connect(panels.outcomes, &CutOutcomeList::picked, this, &DurabilityController::runOutcome);
+    connect(&m_levels, &LevelController::failed, this, &DurabilityController::failed);
+
+    connect(&m_levels, &LevelController::fixChanged, this, [this] {
+        const auto &fix = m_levels.fix();
+        m_panels.headline->setSaferLevel(fix ? std::optional(fix->file.synchronous) : std::nullopt);
+    });
+    connect(panels.headline, &HeadlineBar::saferLevelWanted, this, &DurabilityController::runFix);
+
+    connect(panels.rails, &RailDeck::gridToggled, this, &DurabilityController::updateGrid);
+    connect(&settings, &ExperimentModel::changed, this, &DurabilityController::updateGrid);
+    connect(&playback, &PlaybackModel::timelineReplaced, this, [this] { m_panels.rails->setGridShown(false); });
+    connect(&m_levels, &LevelController::gridChanged, panels.grid, &LevelGridView::setGrid);
+    connect(panels.grid, &LevelGridView::picked, this, [this](Experiment experiment) {
+        experiment.countedClock = false;
+        if (!experiment.cutsPower)
+            experiment.file.synchronous = m_settings.current().file.synchronous;
+        m_panels.rails->setGridShown(false);
+        Q_EMIT gridCaseWanted(experiment);
+    });
+}
+
+std::optional<LevelGrid> DurabilityController::shownGrid() const
+{
+    const LevelGrid &grid = m_levels.grid();
+    return m_panels.rails->isGridShown() && !grid.rows.isEmpty() && grid.isComplete() ? std::optional(grid) : std::nullopt;
+}
+
+void DurabilityController::showMoment(const Moment &moment)
+{
+    m_panels.layers->setLayers(storageLayersAt(m_playback.timeline(), m_playback.position(), moment));
+    const bool hidesResult = m_playback.showsSummary() || m_predictions.awaitsTablePrediction(moment);
+    const Moment nothing;
+    m_panels.outcomes->setMoment(hidesResult ? nothing : moment);
+    m_levels.setMoment(hidesResult ? nothing : moment);
+}
+
+void DurabilityController::updateGrid()
+{
+    m_levels.setGridWanted(m_panels.rails->isGridShown() ? std::optional(m_settings.current()) : std::nullopt);
+    m_layout.updateVisibility();
+}
+
+/// Repeats the shown run, including anything that the user did before the cut, and continues from another outcome.
+void DurabilityController::runOutcome(int outcome)
+{
+    Recording run = m_playback.recording(m_session.file());
+    run.experiment.cutOutcome = outcome;
+    const auto restart = std::ranges::find_if(run.events, [](const Event &event) { return event.cut.has_value(); });
+    const qsizetype before = restart - run.events.begin();
+    if (Replayer::problemOf(run, before).isEmpty())
+        m_session.resume(run, before, [](Run &resumed) { resumed.setPace(Run::Unlimited); });
+    else
+        m_session.start(experimentToRepeat(run), Run::Unlimited);
+}
+
+void DurabilityController::runFix()
+{
+    const std::optional<Experiment> fix = m_levels.fix();
+    if (!fix)
+        return;
+    m_settings.edit([&fix](Experiment &experiment) {
+        const bool emptiesFirst = experiment.emptyFirst;
+        experiment = *fix;
+        experiment.emptyFirst = emptiesFirst;
+        experiment.countedClock = !experiment.schedule.isEmpty();
+    });
+    Q_EMIT runWanted();
+}
+
+} // namespace retrylab

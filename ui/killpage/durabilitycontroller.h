@@ -1,0 +1,48 @@
+#pragma once
+
+#include "killpage/lablayout.h"
+#include "killpage/levelcontroller.h"
+
+namespace retrylab {
+
+class ExperimentModel;
+class LabSession;
+class PlaybackModel;
+class PredictionController;
+
+/// Connects the lab page's panels about durability: the storage layers, the outcomes of a power cut, the level grid and the
+/// button that reruns at a safer level.
+class DurabilityController : public QObject
+{
+    Q_OBJECT
+public:
+    /// All arguments must outlive it.
+    DurabilityController(LabSession &session, ExperimentModel &settings, PlaybackModel &playback,
+                         const PredictionController &predictions, const LabPanels &panels, LabLayout &layout);
+
+    /// The grid, if it is shown and complete.
+    std::optional<LevelGrid> shownGrid() const;
+
+Q_SIGNALS:
+    /// Asks to run the current settings.
+    void runWanted();
+    /// Asks to borrow and run this experiment.
+    void gridCaseWanted(const retrylab::Experiment &experiment);
+    void failed(const retrylab::Error &error);
+
+private:
+    void showMoment(const Moment &moment);
+    void updateGrid();
+    void runOutcome(int outcome);
+    void runFix();
+
+    LabSession &m_session;
+    ExperimentModel &m_settings;
+    PlaybackModel &m_playback;
+    const PredictionController &m_predictions;
+    LabPanels m_panels;
+    LabLayout &m_layout;
+    LevelController m_levels;
+};
+
+} // namespace retrylab

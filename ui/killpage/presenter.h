@@ -1,0 +1,57 @@
+#pragma once
+
+#include <QObject>
+
+namespace retrylab {
+
+class HeadlineBar;
+class LabSession;
+class LectureController;
+class PlaybackModel;
+class PredictionController;
+class SettingsTracker;
+
+/// Moves through a live or saved run, and from one run of a lecture to the next. Each function returns false if there is nowhere
+/// to go.
+class Presenter : public QObject
+{
+    Q_OBJECT
+public:
+    Presenter(LabSession &session, PlaybackModel &playback, PredictionController &predictions, LectureController &lecture,
+              const SettingsTracker &tracker, HeadlineBar &headline);
+
+    /// By one key moment, as a remote control does; see keyMomentsOf(). A live run plays on until it gets there.
+    /// If the user has changed a setting, next() starts a run with it instead.
+    bool next();
+    bool previous();
+    /// By one event that has already been recorded.
+    bool stepForward();
+    bool stepBack();
+
+    /// Call when a scenario's run is paused at its start.
+    void noteScenarioReady(bool isAsking);
+    /// Without animations, a live run hurries to the next key moment.
+    void setAnimated(bool animated) { m_isAnimated = animated; }
+
+Q_SIGNALS:
+    /// The live run should continue at the user's speed.
+    void continueWanted();
+    /// The current settings should be run, paused at the start.
+    void whatIfWanted();
+
+private:
+    QList<qsizetype> keyMoments() const;
+    void revealNext();
+    void playToNext();
+
+    LabSession &m_session;
+    PlaybackModel &m_playback;
+    PredictionController &m_predictions;
+    LectureController &m_lecture;
+    const SettingsTracker &m_tracker;
+    HeadlineBar &m_headline;
+    bool m_isAnimated = true;
+    bool m_drivesLiveRun = false; ///< After a prediction, the run goes only as far as the next key moment.
+};
+
+} // namespace retrylab

@@ -1,0 +1,79 @@
+#include "killpage/scenariocontroller.h"
+
+#include "killpage/choicebar.h"
+#include "killpage/experimentmodel.h"
+#include "killpage/playbackmodel.h"
+#include "killpage/predictioncontroller.h"
+#include "lecture/scenario.h"
+#include "run/labsession.h"
+
+namespace retrylab {
+
+ScenarioController::ScenarioController(LabSession &session, ExperimentModel &settings, PlaybackModel &playback,
+                                       PredictionController &predictions, ChoiceBar &choices)
+    : m_session(session), m_settings(settings), m_playback(playback), m_predictions(predictions), m_choices(choices)
+{
+    connect(&choices, &ChoiceBar::scenarioPicked, this, &ScenarioController::start);
+    connect(&settings, &ExperimentModel::originChanged, this, [this] {
+        m_current = nullptr;
+        m_start = Phase::None;
+    });
+    connect(&settings, &ExperimentModel::changed, this, &ScenarioController::showCurrent);
+    connect(&settings, &ExperimentModel::edited, this, [this] {
+        // Nothing has happened yet, so the question should be about the new settings.
+        const bool isAtStart = m_session.state() == LabSession::State::Paused && m_session.timeline().events().size() == 1;
+        if (m_current && m_playback.isLive() && isAtStart)
+            restart();
+    });
+    connect(&session, &LabSession::timelineReset, this, [this] {
+        if (m_start != Phase::None && m_session.timeline().experiment() == m_settings.current())
+            m_start = Phase::Reset;
+    });
+    connect(&playback, &PlaybackModel::eventsAdded, this, &ScenarioController::askIfStarted, Qt::QueuedConnection);
+}
+
+void ScenarioController::select(const Scenario &scenario)
+{
+    m_settings.borrow(scenario.experiment(), [&scenario] { return scenario.title(); });
+    m_current = &scenario;
+    showCurrent();
+}
+
+void ScenarioController::start(const Scenario &scenario)
+{
+    m_playback.showLive();
+    select(scenario);
+    restart();
+}
+
+void ScenarioController::restart()
+{
+    if (!m_playback.isLive())
+        m_playback.showLive();
+    m_start = Phase::Requested;
+    m_session.start(m_settings.current(), Run::Paused);
+}
+
+void ScenarioController::askIfStarted()
+{
+    const qsizetype events = m_session.timeline().events().size();
+    if (m_start != Phase::Reset || events == 0)
+        return;
+    m_start = Phase::None;
+    if (!m_current || events > 1 || m_session.state() != LabSession::State::Paused)
+        return;
+    auto question = m_current->prediction();
+    if (question) {
+        question->request = m_settings.current().request;
+        question->powerCut = m_settings.current().cutsPower;
+        m_session.onRun([](Run &run) { run.pauseAfterCrash({}); }); // One prediction per run is enough.
+    }
+    Q_EMIT ready(question && m_predictions.askBeforeLiveRun(*question));
+}
+
+void ScenarioController::showCurrent()
+{
+    m_choices.setScenario(m_current, m_current && !m_current->isSetUpIn(m_settings.current()));
+}
+
+} // namespace retrylab

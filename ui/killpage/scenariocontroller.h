@@ -1,0 +1,47 @@
+#pragma once
+
+#include <QObject>
+
+namespace retrylab {
+
+class ChoiceBar;
+class ExperimentModel;
+class LabSession;
+class PlaybackModel;
+class PredictionController;
+class Scenario;
+
+/// Lends a scenario's experiment to the page, starts it as the live run, and asks for a prediction before its first step.
+class ScenarioController : public QObject
+{
+    Q_OBJECT
+public:
+    ScenarioController(LabSession &session, ExperimentModel &settings, PlaybackModel &playback, PredictionController &predictions,
+                       ChoiceBar &choices);
+
+    /// The scenario on which the current settings are based, or null.
+    const Scenario *current() const { return m_current; }
+    /// Only sets up the experiment.
+    void select(const Scenario &scenario);
+    void start(const Scenario &scenario);
+    /// Starts the current settings, including any edits, as the live run.
+    void restart();
+
+Q_SIGNALS:
+    /// The run is paused at its start. `isAsking` is false if no prediction is wanted.
+    void ready(bool isAsking);
+
+private:
+    void askIfStarted();
+    void showCurrent();
+
+    LabSession &m_session;
+    ExperimentModel &m_settings;
+    PlaybackModel &m_playback;
+    PredictionController &m_predictions;
+    ChoiceBar &m_choices;
+    const Scenario *m_current = nullptr;
+    enum class Phase { None, Requested, Reset } m_start = Phase::None; ///< How far the start of the run has come.
+};
+
+} // namespace retrylab

@@ -1,0 +1,30 @@
+#pragma once
+
+#include "experiment/experiment.h"
+
+#include <QObject>
+
+namespace retrylab {
+
+class ExperimentModel;
+class PlaybackModel;
+
+/// Compares the current settings with those of the run on the page.
+class SettingsTracker : public QObject
+{
+    Q_OBJECT
+public:
+    SettingsTracker(const ExperimentModel &settings, const PlaybackModel &playback);
+
+    bool differFromShownRun() const;
+    /// Whether they differ because the user has edited them since that run appeared.
+    bool hasUntriedEdit() const { return m_isEdited && differFromShownRun(); }
+
+private:
+    const ExperimentModel &m_settings;
+    const PlaybackModel &m_playback;
+    Experiment m_whenShown; ///< The settings when the run appeared.
+    bool m_isEdited = false;
+};
+
+} // namespace retrylab

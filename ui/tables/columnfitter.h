@@ -1,0 +1,48 @@
+#pragma once
+
+#include <QList>
+#include <QObject>
+
+#include <optional>
+
+class QTableView;
+
+namespace retrylab {
+
+/// Sizes the columns of a table so that no cell is shortened while there is room. If there is not, an optional last
+/// column is hidden, and then the widest ones give way.
+///
+/// A column only grows until the table is emptied, so it does not jump during a run.
+class ColumnFitter : public QObject
+{
+public:
+    /// The view must have its model.
+    explicit ColumnFitter(QTableView &view);
+
+    /// Measures the headers and the newest rows again, for a new font or language.
+    void reset();
+    /// Measures these rows, and applies the widths if they have changed.
+    void measure(int firstRow, int lastRow);
+    /// Makes room for a text that the column may get later.
+    void reserve(int column, const QString &text);
+    /// Makes the last column optional: it is shown if it is wanted and there is room.
+    void setLastColumnWanted(bool wanted);
+    void apply();
+
+protected:
+    bool eventFilter(QObject *watched, QEvent *event) override;
+
+private:
+    struct Column
+    {
+        int width = 0;
+        qsizetype longest = 0; ///< In characters.
+    };
+    bool widen(int column, const QString &text);
+
+    QTableView &m_view;
+    QList<Column> m_columns;
+    std::optional<bool> m_isLastWanted; ///< Unset if the last column is always shown.
+};
+
+} // namespace retrylab

@@ -1,0 +1,31 @@
+#pragma once
+
+#include <QPlainTextEdit>
+
+namespace retrylab {
+
+/// A field for a sentence or two. It wraps its text and grows with it, but treats Tab and Enter as a one-line field does.
+class SentenceField : public QPlainTextEdit
+{
+    Q_OBJECT
+public:
+    explicit SentenceField(QWidget *parent = nullptr);
+
+    /// Does not emit textEdited().
+    void setText(const QString &text);
+    QSize sizeHint() const override;
+    QSize minimumSizeHint() const override;
+
+Q_SIGNALS:
+    void textEdited(const QString &text);
+
+protected:
+    void keyPressEvent(QKeyEvent *event) override;
+
+private:
+    QSize sizeFor(int textHeight) const;
+
+    bool m_isSettingText = false;
+};
+
+} // namespace retrylab

@@ -1,0 +1,42 @@
+#pragma once
+
+#include "run/scratchrunner.h"
+#include "runfile/runfile.h"
+#include "window/actions.h"
+
+#include <QMenu>
+
+namespace retrylab {
+
+class RunFiles;
+
+/// The Lecture menu: the supplied lecture, recent lectures, and the exports.
+class LectureMenu : public QMenu
+{
+    Q_OBJECT
+public:
+    LectureMenu(QWidget *window, RunFiles &files, QString workerProgram);
+
+    /// Runs the chapter's scenarios in the background, then emits chapterReady(). It replaces the open lecture.
+    void openChapter(bool presents);
+    QMenu *exportMenu() const { return m_export; }
+    void retranslate();
+
+Q_SIGNALS:
+    void chapterReady(const QList<retrylab::SavedRun> &runs, bool presents);
+    void addWanted();
+
+private:
+    void exportAs(const QString &kind);
+    QString askForPath(const QString &kind);
+    void remember(const QString &path);
+    void fillRecent();
+
+    RunFiles &m_files;
+    QString m_workerProgram;
+    Actions m_actions;
+    QMenu *m_recent, *m_export;
+    std::unique_ptr<ScratchRunner> m_runner; ///< Created on first use, because it has a thread.
+};
+
+} // namespace retrylab

@@ -1,0 +1,59 @@
+#include "window/statusline.h"
+
+#include "widgets/elidedlabel.h"
+
+#include <QEvent>
+
+#include <algorithm>
+
+namespace retrylab {
+
+StatusLine::StatusLine(QWidget *parent) : QWidget(parent), m_status(new ElidedLabel), m_file(new QLabel(this))
+{
+    m_status->setParent(this);
+    m_status->setObjectName(QStringLiteral("labStatus"));
+    m_file->setObjectName(QStringLiteral("fileStatus"));
+    m_file->setTextFormat(Qt::PlainText); // A path is not markup.
+    m_file->setTextInteractionFlags(Qt::TextSelectableByMouse);
+}
+
+void StatusLine::setTexts(const QString &status, const QString &file)
+{
+    if (status == m_status->text() && file == m_fileText)
+        return;
+    m_status->setText(status);
+    m_fileText = file;
+    m_file->setAccessibleName(file);
+    m_file->setToolTip(QStringLiteral("<p>%1</p>").arg(file.toHtmlEscaped()));
+    arrange();
+}
+
+QSize StatusLine::minimumSizeHint() const
+{
+    return {0, std::max(m_status->sizeHint().height(), m_file->sizeHint().height())};
+}
+
+void StatusLine::arrange()
+{
+    const QFontMetrics metrics = fontMetrics();
+    const int gap = metrics.height(), margin = 4;
+    const int room = std::max(width() / 5, width() - metrics.horizontalAdvance(m_status->text()) - 2 * gap);
+    m_file->setText(metrics.elidedText(m_fileText, Qt::ElideMiddle, room));
+    const int fileWidth = m_file->sizeHint().width(), left = width() - fileWidth - margin;
+    m_file->setGeometry(left, 0, fileWidth, height());
+    m_status->setGeometry(0, 0, std::max(0, left - gap / 2), height());
+}
+
+void StatusLine::resizeEvent(QResizeEvent *)
+{
+    arrange();
+}
+
+void StatusLine::changeEvent(QEvent *event)
+{
+    QWidget::changeEvent(event);
+    if (event->type() == QEvent::FontChange)
+        arrange();
+}
+
+} // namespace retrylab
