@@ -119,20 +119,40 @@
         <translation>동시 요청 2개, 강제 종료 1번</translation>
     </message>
     <message>
-        <source>Not tested: a third worker, a second kill, a service crash, a client timeout while the worker is still running, a power cut.</source>
-        <translation>시험하지 않은 항목: 세 번째 worker, 두 번째 강제 종료, 외부 서비스의 비정상 종료, worker 실행 중의 클라이언트 타임아웃, 전원 차단.</translation>
-    </message>
-    <message>
-        <source>Not tested: a third worker, a second kill, a client timeout while the worker is still running, a power cut.</source>
-        <translation>시험하지 않은 항목: 세 번째 worker, 두 번째 강제 종료, worker 실행 중의 클라이언트 타임아웃, 전원 차단.</translation>
-    </message>
-    <message>
         <source>Lost and delayed messages: %1. Duplicated messages: not tested.</source>
         <translation>메시지 유실과 지연: %1. 메시지 중복: 시험하지 않음.</translation>
     </message>
     <message>
         <source>The external service was down in every run, so delivery was not tested.</source>
         <translation>모든 실행에서 외부 서비스가 중단된 상태였으므로 전달 과정은 시험하지 않았습니다.</translation>
+    </message>
+    <message>
+        <source>Simulated power cuts at each kill point, with synchronous=%1: %2.</source>
+        <translation>각 종료 지점에서 전원 차단 시뮬레이션(synchronous=%1): %2.</translation>
+    </message>
+    <message>
+        <source>disk states sampled</source>
+        <translation>디스크 상태 표본 검사</translation>
+    </message>
+    <message>
+        <source>simulated power cut %1</source>
+        <translation>%1 전원 차단(시뮬레이션)</translation>
+    </message>
+    <message>
+        <source>a power cut during a race or inside a step</source>
+        <translation>경쟁 중이거나 단계 도중의 전원 차단</translation>
+    </message>
+    <message>
+        <source>a power cut</source>
+        <translation>전원 차단</translation>
+    </message>
+    <message>
+        <source>Not tested: a third worker, a second kill, a service crash, a client timeout while the worker is still running, %1.</source>
+        <translation>검사하지 않은 것: 세 번째 worker, 두 번째 강제 종료, 서비스 장애, worker가 실행 중일 때의 클라이언트 타임아웃, %1.</translation>
+    </message>
+    <message>
+        <source>Not tested: a third worker, a second kill, a client timeout while the worker is still running, %1.</source>
+        <translation>검사하지 않은 것: 세 번째 worker, 두 번째 강제 종료, worker가 실행 중일 때의 클라이언트 타임아웃, %1.</translation>
     </message>
 </context>
 <context>
@@ -301,7 +321,7 @@
         <translation>아니요</translation>
     </message>
     <message>
-        <source>Journal %1, synchronous %2, SQLite %3, transactions: %4. %5. %6</source>
+        <source>Journal %1, synchronous %2, SQLite %3, transactions: %4; %5. %6</source>
         <translation>저널 %1, synchronous %2, SQLite %3, 트랜잭션 %4개. %5. %6</translation>
     </message>
     <message>
@@ -485,10 +505,6 @@
         <translation>설계 대신 직접 만든 프로그램을 시험합니다. 예: ‘python3 submit.py’. 프로그램은 COMMAND FILE SCOPE RID PAYLOAD 형식으로 호출되며, NEW n, REPLAY n, PAYLOAD_CONFLICT 중 하나를 출력해야 합니다. 실패가 발견되면 종료 코드는 1입니다.</translation>
     </message>
     <message>
-        <source>With --program: also simulate power cuts. Data that the program wrote but did not fsync may be lost.</source>
-        <translation>--program과 함께 쓰면 전원 차단도 시뮬레이션합니다. 프로그램이 쓴 뒤 fsync하지 않은 데이터는 유실될 수 있습니다.</translation>
-    </message>
-    <message>
         <source>%1 is not a design. To test a program, use: retrylab attack --program %2</source>
         <translation>설계가 아닙니다: %1. 프로그램을 시험하려면: retrylab attack --program %2</translation>
     </message>
@@ -619,10 +635,6 @@
     <message>
         <source>try every kill and interleaving; show the shortest counterexample</source>
         <translation>모든 강제 종료와 실행 순서를 시험해 가장 짧은 반례를 보여 줍니다</translation>
-    </message>
-    <message>
-        <source>test your own program by killing it before each file change</source>
-        <translation>직접 만든 프로그램을 각 파일 변경 직전에 강제 종료해 시험합니다</translation>
     </message>
     <message>
         <source>kill at random thousands of times; show counterexamples</source>
@@ -1181,10 +1193,6 @@
         <translation>같은 요청을 동시에 보내는 클라이언트 수. 저마다 다른 worker가 처리합니다.</translation>
     </message>
     <message>
-        <source>write a correct starter program</source>
-        <translation>올바르게 동작하는 예제 프로그램을 만듭니다</translation>
-    </message>
-    <message>
         <source>Programming language.</source>
         <translation>프로그래밍 언어.</translation>
     </message>
@@ -1243,10 +1251,6 @@
     <message>
         <source>Colour theme; print is greyscale.</source>
         <translation>색 테마. print는 회색조입니다.</translation>
-    </message>
-    <message>
-        <source>Width in millimetres.</source>
-        <translation>너비(밀리미터).</translation>
     </message>
     <message>
         <source>PNG resolution as a multiple of 96 dpi.</source>
@@ -1447,6 +1451,169 @@
     <message>
         <source>Here “once” only means that the email is waiting in the outbox.</source>
         <translation>여기서 ‘한 번’은 메일이 아웃박스에서 대기 중이라는 뜻일 뿐입니다.</translation>
+    </message>
+    <message>
+        <source>Size: a page (160 mm wide), a 16:9 slide or a printed column (85 mm wide).</source>
+        <translation>크기: 페이지(너비 160 mm), 16:9 슬라이드 또는 인쇄물의 한 단(너비 85 mm).</translation>
+    </message>
+    <message>
+        <source>Width in millimetres. Default: that of the preset.</source>
+        <translation>너비(mm). 기본값: 프리셋의 너비.</translation>
+    </message>
+    <message>
+        <source>Disk states were sampled at these kill points, so other outcomes may exist: %1.</source>
+        <translation>다음 종료 지점은 디스크 상태를 표본으로 검사했으므로 다른 결과도 있을 수 있습니다: %1.</translation>
+    </message>
+    <message>
+        <source>Simulate a power cut instead of a kill.</source>
+        <translation>강제 종료 대신 전원 차단을 시뮬레이션합니다.</translation>
+    </message>
+    <message>
+        <source>Simulate a power cut instead of a kill, and show each distinct outcome, worst first.</source>
+        <translation>강제 종료 대신 전원 차단을 시뮬레이션하고, 서로 다른 결과를 나쁜 것부터 보여 줍니다.</translation>
+    </message>
+    <message>
+        <source>Also simulate power cuts. Data that was written but not synced may be lost.</source>
+        <translation>전원 차단도 시뮬레이션합니다. 쓰기만 하고 동기화하지 않은 데이터는 유실될 수 있습니다.</translation>
+    </message>
+    <message>
+        <source>draw the verdict at each kill point and synchronous level</source>
+        <translation>종료 지점과 synchronous 수준별 판정을 그립니다</translation>
+    </message>
+    <message>
+        <source>after the restart</source>
+        <translation>재시작 직후</translation>
+    </message>
+    <message>
+        <source>(jobs, records); journal %1, synchronous %2, SQLite %3. The power cut is simulated with a disk model. These are possible outcomes, not probabilities. A client that got its reply before the cut does not retry.</source>
+        <translation>(작업, 완료 기록), 저널 %1, synchronous %2, SQLite %3. 전원 차단은 디스크 모델로 시뮬레이션했습니다. 가능한 결과를 나열한 것이며 확률이 아닙니다. 차단 전에 응답을 받은 클라이언트는 재시도하지 않습니다.</translation>
+    </message>
+    <message>
+        <source>export a lecture as slides, a worksheet, figures or a web page</source>
+        <translation>강의를 슬라이드, 학습지, 그림, 웹 페이지로 내보내기</translation>
+    </message>
+    <message>
+        <source>Exports a lecture. Slides are 16:9, with a question and an answer for each run. A worksheet NAME.pdf gets its answer key in NAME-answers.pdf.</source>
+        <translation>강의를 내보냅니다. 슬라이드는 16:9이며 실행마다 질문과 답이 한 장씩 있습니다. 학습지가 NAME.pdf이면 정답지는 NAME-answers.pdf에 저장합니다.</translation>
+    </message>
+    <message>
+        <source>A file of saved runs. Default: the supplied lecture.</source>
+        <translation>저장한 실행 파일. 기본값: 기본 제공 강의.</translation>
+    </message>
+    <message>
+        <source>Output file, or a folder for figures.</source>
+        <translation>출력 파일. 그림을 내보낼 때는 폴더.</translation>
+    </message>
+    <message>
+        <source>What to export. Default: slides for .pdf, page for .html, runs for .retrylab, and figures for a name without an extension.</source>
+        <translation>내보낼 종류. 기본값: .pdf는 slides, .html은 page, .retrylab은 runs, 확장자가 없으면 figures.</translation>
+    </message>
+    <message>
+        <source>Image format of the figures.</source>
+        <translation>그림의 이미지 형식.</translation>
+    </message>
+    <message>
+        <source>Colour theme of slides and figures.</source>
+        <translation>슬라이드와 그림의 색 테마.</translation>
+    </message>
+    <message>
+        <source>cannot tell what to export from the name “%1”; use --as</source>
+        <translation>“%1” 이름만으로는 무엇을 내보낼지 알 수 없습니다. --as를 지정하세요</translation>
+    </message>
+    <message>
+        <source>%1: decisions needed: at least %2; random plays won: %3 of %4</source>
+        <translation>%1: 필요한 결정: 최소 %2번, 무작위 플레이 성공: %4번 중 %3번</translation>
+    </message>
+    <message>
+        <source>Write a program without deduplication, for homework.</source>
+        <translation>과제용으로, 중복 제거가 없는 프로그램을 만듭니다.</translation>
+    </message>
+    <message>
+        <source>Seed for the random histories.</source>
+        <translation>무작위 실행 이력에 쓸 시드입니다.</translation>
+    </message>
+    <message>
+        <source>write a correct program, or a starter for homework</source>
+        <translation>올바른 예제 프로그램이나 과제용 시작 코드를 만듭니다</translation>
+    </message>
+    <message>
+        <source>test your own program with retries, crashes and races</source>
+        <translation>직접 만든 프로그램을 재시도, 강제 종료, 경쟁 조건으로 시험합니다</translation>
+    </message>
+    <message>
+        <source>consumer %1: %2</source>
+        <translation>소비자 %1: %2</translation>
+    </message>
+</context>
+<context>
+    <name>CommitPhase</name>
+    <message>
+        <source>%1, then fsync the directory</source>
+        <translation>%1, 이어서 디렉터리 fsync</translation>
+    </message>
+    <message>
+        <source>create the WAL</source>
+        <translation>WAL 생성</translation>
+    </message>
+    <message>
+        <source>start the journal</source>
+        <translation>저널 시작</translation>
+    </message>
+    <message>
+        <source>copy 1 page to the journal</source>
+        <translation>페이지 1개를 저널에 복사</translation>
+    </message>
+    <message>
+        <source>copy %1 pages to the journal</source>
+        <translation>페이지 %1개를 저널에 복사</translation>
+    </message>
+    <message>
+        <source>mark the journal as valid</source>
+        <translation>저널을 유효로 표시</translation>
+    </message>
+    <message>
+        <source>write the WAL header</source>
+        <translation>WAL 헤더 쓰기</translation>
+    </message>
+    <message>
+        <source>append 1 page to the WAL (the commit point)</source>
+        <translation>페이지 1개를 WAL에 추가 (커밋 시점)</translation>
+    </message>
+    <message>
+        <source>append %1 pages to the WAL (the commit point)</source>
+        <translation>페이지 %1개를 WAL에 추가 (커밋 시점)</translation>
+    </message>
+    <message>
+        <source>write 1 page to the database</source>
+        <translation>페이지 1개를 데이터베이스에 쓰기</translation>
+    </message>
+    <message>
+        <source>write %1 pages to the database</source>
+        <translation>페이지 %1개를 데이터베이스에 쓰기</translation>
+    </message>
+    <message>
+        <source>fsync the journal</source>
+        <translation>저널 fsync</translation>
+    </message>
+    <message>
+        <source>fsync the WAL</source>
+        <translation>WAL fsync</translation>
+    </message>
+    <message>
+        <source>fsync the database</source>
+        <translation>데이터베이스 fsync</translation>
+    </message>
+    <message>
+        <source>delete the journal (the commit point)</source>
+        <translation>저널 삭제 (커밋 시점)</translation>
+    </message>
+    <message>
+        <source>truncate the journal (the commit point)</source>
+        <translation>저널 비우기 (커밋 시점)</translation>
+    </message>
+    <message>
+        <source>zero the journal header (the commit point)</source>
+        <translation>저널 헤더를 0으로 덮어쓰기 (커밋 시점)</translation>
     </message>
 </context>
 <context>
@@ -2591,10 +2758,6 @@ email</source>
         <translation>전달 프로세스 %1: 준비됨.</translation>
     </message>
     <message>
-        <source>Worker process %1 is ready.</source>
-        <translation>worker 프로세스 %1: 준비됨.</translation>
-    </message>
-    <message>
         <source>Worker %1 receives client %2&apos;s request.</source>
         <translation>worker %1: 클라이언트 %2의 요청 수신.</translation>
     </message>
@@ -2641,10 +2804,6 @@ email</source>
     <message>
         <source>Worker %1 exited on its own.</source>
         <translation>worker %1: 스스로 종료함.</translation>
-    </message>
-    <message>
-        <source>The files on disk just after the kill, before any process opened them.</source>
-        <translation>강제 종료 직후, 어떤 프로세스도 열기 전의 디스크 파일입니다.</translation>
     </message>
     <message>
         <source>The lab file contains: %1.</source>
@@ -2725,6 +2884,26 @@ email</source>
     <message>
         <source>Recovery steps: %1.</source>
         <translation>SQLite의 복구 과정: %1.</translation>
+    </message>
+    <message>
+        <source>Simulated power cut: every worker dies, and unsynced writes may be lost.</source>
+        <translation>전원 차단(시뮬레이션): 모든 worker가 종료되고, 동기화되지 않은 쓰기는 유실될 수 있습니다.</translation>
+    </message>
+    <message>
+        <source>After the restart, the database is corrupt.</source>
+        <translation>재시작해 보니 데이터베이스가 손상되어 있습니다.</translation>
+    </message>
+    <message>
+        <source>After the restart, the database contains: %1.</source>
+        <translation>재시작 후 데이터베이스의 내용: %1.</translation>
+    </message>
+    <message>
+        <source>Worker %1 is ready.</source>
+        <translation>worker %1: 준비됨.</translation>
+    </message>
+    <message>
+        <source>The files after the crash, before recovery.</source>
+        <translation>장애 직후, 복구하기 전의 파일입니다.</translation>
     </message>
 </context>
 <context>
@@ -2822,10 +3001,6 @@ email</source>
         <translation>경우</translation>
     </message>
     <message>
-        <source>Possible outcomes (jobs · records)</source>
-        <translation>가능한 결과 (작업 · 완료 기록)</translation>
-    </message>
-    <message>
         <source>Possible outcomes (jobs · records) and interleavings for each</source>
         <translation>가능한 결과(작업 · 완료 기록)와 결과별 실행 순서 수</translation>
     </message>
@@ -2918,16 +3093,32 @@ email</source>
         <translation>가능한 결과</translation>
     </message>
     <message>
-        <source>SQLite’s file operations</source>
-        <translation>SQLite가 수행한 파일 연산</translation>
-    </message>
-    <message>
-        <source>Power-cut outcomes</source>
-        <translation>전원 차단 결과</translation>
-    </message>
-    <message>
         <source>Random kills and request outcomes</source>
         <translation>무작위 강제 종료와 요청 결과</translation>
+    </message>
+    <message>
+        <source>The worst outcome of a simulated power cut, with journal %1 and synchronous %2.</source>
+        <translation>저널 %1, synchronous %2에서 전원 차단을 시뮬레이션한 최악의 결과입니다.</translation>
+    </message>
+    <message>
+        <source>Memory, page cache and disk</source>
+        <translation>메모리, 페이지 캐시, 디스크</translation>
+    </message>
+    <message>
+        <source>Verdicts by kill point and level</source>
+        <translation>종료 지점과 수준별 판정</translation>
+    </message>
+    <message>
+        <source>+ 1 more row</source>
+        <translation>+ 1행 더 있음</translation>
+    </message>
+    <message>
+        <source>+ %L1 more rows</source>
+        <translation>+ %L1행 더 있음</translation>
+    </message>
+    <message>
+        <source>%1 (%L2 duplicated or lost)</source>
+        <translation>%1 (중복 또는 유실 %L2행)</translation>
     </message>
 </context>
 <context>
@@ -3651,6 +3842,309 @@ email</source>
         <source>They have no request ID, so they may be duplicates. Empty the tables and run again.</source>
         <translation>요청 번호가 없어 중복인지 알 수 없습니다. 테이블을 비우고 다시 실행하세요.</translation>
     </message>
+    <message>
+        <source>Simulated power cut while the relay was working.</source>
+        <translation>전달 프로세스가 작업하는 중에 전원이 차단되었습니다(시뮬레이션).</translation>
+    </message>
+    <message>
+        <source>Simulated power cut after the client got its reply.</source>
+        <translation>클라이언트가 응답을 받은 뒤 전원이 차단되었습니다(시뮬레이션).</translation>
+    </message>
+    <message>
+        <source>Simulated power cut before the reply.</source>
+        <translation>응답 전에 전원이 차단되었습니다(시뮬레이션).</translation>
+    </message>
+    <message>
+        <source>Process memory and the page cache are gone.</source>
+        <translation>프로세스 메모리와 페이지 캐시가 사라졌습니다.</translation>
+    </message>
+    <message>
+        <source>Simulated power cut. How many emails in the worst case?</source>
+        <translation>전원 차단(시뮬레이션). 최악의 경우 이메일은 몇 통일까요?</translation>
+    </message>
+    <message>
+        <source>Simulated power cut. How many charges in the worst case?</source>
+        <translation>전원 차단(시뮬레이션). 최악의 경우 결제는 몇 건일까요?</translation>
+    </message>
+    <message>
+        <source>Simulated power cut. How many jobs in the worst case?</source>
+        <translation>전원 차단(시뮬레이션). 최악의 경우 작업은 몇 개일까요?</translation>
+    </message>
+    <message>
+        <source>The client has its reply and will not retry.</source>
+        <translation>클라이언트는 이미 응답을 받았으므로 재시도하지 않습니다.</translation>
+    </message>
+    <message>
+        <source>The database is corrupt after the restart.</source>
+        <translation>재시작해 보니 데이터베이스가 손상되었습니다.</translation>
+    </message>
+    <message>
+        <source>The client was told “done”, but the job is lost.</source>
+        <translation>클라이언트는 “완료” 응답을 받았지만 작업은 유실되었습니다.</translation>
+    </message>
+    <message>
+        <source>Each marker shows the worst outcome of a simulated power cut.</source>
+        <translation>각 표시는 전원 차단 시뮬레이션의 최악의 결과입니다.</translation>
+    </message>
+    <message>
+        <source>How many emails will be delivered?</source>
+        <translation>메일은 몇 통 전달될까요?</translation>
+    </message>
+    <message>
+        <source>How many charges will there be?</source>
+        <translation>결제는 몇 번 이루어질까요?</translation>
+    </message>
+    <message>
+        <source>How many jobs will there be in the end?</source>
+        <translation>마지막에 작업은 몇 개일까요?</translation>
+    </message>
+    <message>
+        <source>Assume the worst outcome of the power cut.</source>
+        <translation>전원 차단의 가장 나쁜 결과를 가정하세요.</translation>
+    </message>
+    <message>
+        <source>The server found this request ID with another payload.</source>
+        <translation>서버가 같은 요청 번호에 다른 내용이 기록된 것을 찾았습니다.</translation>
+    </message>
+    <message>
+        <source>Queue %1: %2</source>
+        <translation>큐 %1: %2</translation>
+    </message>
+    <message>
+        <source>If a message gets no ack, is it safe to redeliver it?</source>
+        <translation>메시지에 ack가 없으면 재전달해도 안전할까요?</translation>
+    </message>
+    <message>
+        <source>The consumer crashed. How many jobs in total for this message?</source>
+        <translation>소비자가 비정상 종료됐습니다. 이 메시지의 작업은 총 몇 개일까요?</translation>
+    </message>
+    <message>
+        <source>The queue has its ack and will not redeliver.</source>
+        <translation>큐는 이미 ack를 받았으므로 재전달하지 않습니다.</translation>
+    </message>
+    <message>
+        <source>The queue will redeliver after %1. Records are kept for %2.</source>
+        <translation>큐는 %1 뒤에 재전달합니다. 기록은 %2 동안 보관됩니다.</translation>
+    </message>
+    <message>
+        <source>The queue got no ack and will redeliver.</source>
+        <translation>큐는 ack를 받지 못해 재전달합니다.</translation>
+    </message>
+    <message>
+        <source>The queue delivered a message.</source>
+        <translation>큐가 메시지를 전달했습니다.</translation>
+    </message>
+    <message>
+        <source>The queue redelivered the message with a different ID.</source>
+        <translation>큐가 메시지를 다른 번호로 재전달했습니다.</translation>
+    </message>
+    <message>
+        <source>The queue redelivered the message.</source>
+        <translation>큐가 메시지를 재전달했습니다.</translation>
+    </message>
+    <message>
+        <source>The queue delivered the same ID with different payload text.</source>
+        <translation>큐가 번호는 같고 내용 문자열이 다른 메시지를 전달했습니다.</translation>
+    </message>
+    <message>
+        <source>No ack arrived in time.</source>
+        <translation>제시간에 ack가 오지 않았습니다.</translation>
+    </message>
+    <message>
+        <source>The queue stopped redelivering.</source>
+        <translation>큐가 재전달을 중단했습니다.</translation>
+    </message>
+    <message>
+        <source>The ack is in flight.</source>
+        <translation>ack가 전송 중입니다.</translation>
+    </message>
+    <message>
+        <source>The queue received the %1.</source>
+        <translation>큐가 %1 응답을 받았습니다.</translation>
+    </message>
+    <message>
+        <source>The consumer sent the ack before committing the job.</source>
+        <translation>소비자가 작업을 커밋하기 전에 ack를 보냈습니다.</translation>
+    </message>
+    <message>
+        <source>The %1 arrived after the queue had stopped waiting for it.</source>
+        <translation>큐가 기다리기를 멈춘 뒤에 %1 응답이 도착했습니다.</translation>
+    </message>
+    <message>
+        <source>The %1 was lost. The queue got nothing.</source>
+        <translation>%1 응답이 유실되어 큐가 받지 못했습니다.</translation>
+    </message>
+    <message>
+        <source>The delivery was lost. No consumer saw it.</source>
+        <translation>메시지가 전달 중에 유실되어 소비자가 받지 못했습니다.</translation>
+    </message>
+    <message>
+        <source>The %1 is delayed. The queue has not seen it.</source>
+        <translation>%1 응답이 지연되어 큐가 아직 받지 못했습니다.</translation>
+    </message>
+    <message>
+        <source>The delivery is delayed. No consumer has seen it.</source>
+        <translation>전달이 지연되어 소비자가 아직 받지 못했습니다.</translation>
+    </message>
+    <message>
+        <source>The %1 will arrive twice.</source>
+        <translation>%1 응답이 두 번 도착합니다.</translation>
+    </message>
+    <message>
+        <source>The message will be delivered twice.</source>
+        <translation>메시지가 두 번 전달됩니다.</translation>
+    </message>
+    <message>
+        <source>A duplicate delivery arrived.</source>
+        <translation>메시지가 중복 전달됐습니다.</translation>
+    </message>
+    <message>
+        <source>A delivery arrived after the queue had finished with the message.</source>
+        <translation>큐가 처리를 끝낸 메시지가 뒤늦게 전달됐습니다.</translation>
+    </message>
+    <message>
+        <source>The file is locked. The consumer has to wait.</source>
+        <translation>파일이 잠겨 있어 소비자가 기다리고 있습니다.</translation>
+    </message>
+    <message>
+        <source>The consumer holds the write lock.</source>
+        <translation>소비자가 쓰기 잠금을 잡았습니다.</translation>
+    </message>
+    <message>
+        <source>The inbox has no record of this message.</source>
+        <translation>인박스에 이 메시지의 기록이 없습니다.</translation>
+    </message>
+    <message>
+        <source>The inbox already has this message ID.</source>
+        <translation>인박스에 이 메시지 번호가 이미 있습니다.</translation>
+    </message>
+    <message>
+        <source>Simulated power cut after the queue got its ack.</source>
+        <translation>큐가 ack를 받은 뒤 전원이 차단되었습니다(시뮬레이션).</translation>
+    </message>
+    <message>
+        <source>Simulated power cut before the ack.</source>
+        <translation>ack 전에 전원이 차단되었습니다(시뮬레이션).</translation>
+    </message>
+    <message>
+        <source>The consumer crashed and its ack was lost.</source>
+        <translation>소비자가 비정상 종료되어 ack가 유실됐습니다.</translation>
+    </message>
+    <message>
+        <source>The consumer crashed after the queue got its ack.</source>
+        <translation>큐가 ack를 받은 뒤 소비자가 비정상 종료됐습니다.</translation>
+    </message>
+    <message>
+        <source>The consumer sent the ack, then crashed before finishing.</source>
+        <translation>소비자가 ack를 보낸 뒤 처리 도중에 비정상 종료됐습니다.</translation>
+    </message>
+    <message>
+        <source>The consumer crashed during %1.</source>
+        <translation>%1 도중에 소비자가 비정상 종료됐습니다.</translation>
+    </message>
+    <message>
+        <source>The consumer crashed before writing anything.</source>
+        <translation>아무것도 쓰기 전에 소비자가 비정상 종료됐습니다.</translation>
+    </message>
+    <message>
+        <source>The consumer crashed before COMMIT.</source>
+        <translation>커밋 전에 소비자가 비정상 종료됐습니다.</translation>
+    </message>
+    <message>
+        <source>The consumer committed, then crashed before the ack.</source>
+        <translation>커밋 후, ack 전에 소비자가 비정상 종료됐습니다.</translation>
+    </message>
+    <message>
+        <source>The consumer crashed.</source>
+        <translation>소비자가 비정상 종료됐습니다.</translation>
+    </message>
+    <message>
+        <source>The queue is about to redeliver the message.</source>
+        <translation>큐가 곧 메시지를 재전달합니다.</translation>
+    </message>
+    <message>
+        <source>Another consumer is handling it.</source>
+        <translation>다른 소비자가 이미 처리하고 있습니다.</translation>
+    </message>
+    <message>
+        <source>Other consumers cannot see this yet.</source>
+        <translation>다른 소비자에게는 아직 보이지 않습니다.</translation>
+    </message>
+    <message>
+        <source>The queue will not deliver this message again.</source>
+        <translation>큐는 이 메시지를 다시 전달하지 않습니다.</translation>
+    </message>
+    <message>
+        <source>The message had already been processed, so no job was added.</source>
+        <translation>이미 처리한 메시지여서 작업을 추가하지 않았습니다.</translation>
+    </message>
+    <message>
+        <source>The redelivery caused no duplicate.</source>
+        <translation>재전달됐지만 중복은 생기지 않았습니다.</translation>
+    </message>
+    <message>
+        <source>The inbox record had been deleted, so the consumer repeated the job.</source>
+        <translation>인박스의 기록이 삭제된 뒤여서 소비자가 작업을 다시 처리했습니다.</translation>
+    </message>
+    <message>
+        <source>The message was delivered again, and the consumer has no inbox to detect that.</source>
+        <translation>메시지가 다시 전달됐지만 소비자에게 이를 걸러 낼 인박스가 없습니다.</translation>
+    </message>
+    <message>
+        <source>The queue received the ack, so it will not redeliver.</source>
+        <translation>큐는 ack를 받았으므로 재전달하지 않습니다.</translation>
+    </message>
+    <message>
+        <source>A redelivery could create a duplicate.</source>
+        <translation>재전달되면 중복이 생길 수 있습니다.</translation>
+    </message>
+    <message>
+        <source>But the queue stopped redelivering without receiving an ack.</source>
+        <translation>하지만 큐가 ack를 받지 못한 채 재전달을 중단했습니다.</translation>
+    </message>
+    <message>
+        <source>Payload conflict: same ID, different payload. Rejected.</source>
+        <translation>내용 충돌: 번호는 같은데 내용이 달라 거절됐습니다.</translation>
+    </message>
+    <message>
+        <source>The queue received the ack, but the job is lost.</source>
+        <translation>큐는 ack를 받았지만 작업은 유실되었습니다.</translation>
+    </message>
+    <message>
+        <source>Done once, but the queue gets no ack at %1 of %2 kill points.</source>
+        <translation>한 번 처리되었지만, 종료 지점 %2개 중 %1개에서 큐가 ack를 받지 못합니다.</translation>
+    </message>
+</context>
+<context>
+    <name>LecturePages</name>
+    <message>
+        <source>When is it safe to retry?</source>
+        <translation>언제 재시도해도 안전할까요?</translation>
+    </message>
+    <message>
+        <source>What will happen?</source>
+        <translation>어떻게 끝날까요?</translation>
+    </message>
+    <message>
+        <source>%1 Answer: %2.</source>
+        <translation>%1 정답: %2.</translation>
+    </message>
+    <message>
+        <source>%1 of %2</source>
+        <translation>%1 / %2</translation>
+    </message>
+    <message>
+        <source>Name:</source>
+        <translation>이름:</translation>
+    </message>
+    <message>
+        <source>Explain why.</source>
+        <translation>이유를 설명하세요.</translation>
+    </message>
+    <message>
+        <source>Answer key</source>
+        <translation>정답지</translation>
+    </message>
 </context>
 <context>
     <name>Lesson</name>
@@ -3783,8 +4277,8 @@ email</source>
         <translation>힌트</translation>
     </message>
     <message>
-        <source>your repaired server</source>
-        <translation>고친 서버</translation>
+        <source>your version of the server</source>
+        <translation>수정한 서버</translation>
     </message>
     <message>
         <source>Not allowed here: %1.</source>
@@ -3793,14 +4287,6 @@ email</source>
     <message>
         <source>Moves: %1</source>
         <translation>조작 횟수: %1번</translation>
-    </message>
-    <message>
-        <source>“acts”: %1, “solution”: %2</source>
-        <translation>“acts”: %1, “solution”: %2</translation>
-    </message>
-    <message>
-        <source>“solution”: %1</source>
-        <translation>“solution”: %1</translation>
     </message>
     <message>
         <source>this server</source>
@@ -3845,14 +4331,6 @@ email</source>
     <message>
         <source>%1 of %2 answers match %3, including their timestamps. Both files count.</source>
         <translation>답 %2개 중 %1개가 %3 파일과 답한 시각까지 같습니다. 두 파일 모두 집계합니다.</translation>
-    </message>
-    <message>
-        <source>The lesson version differs from the one on this computer: %1. The answers count.</source>
-        <translation>이 컴퓨터와 수업 버전이 다릅니다: %1. 답은 집계합니다.</translation>
-    </message>
-    <message>
-        <source>The lesson version differs from the one in %1: %2. The answers count.</source>
-        <translation>%1 파일과 수업 버전이 다릅니다: %2. 답은 집계합니다.</translation>
     </message>
     <message>
         <source>The limit of %L1 files (%L2 with folders) is exceeded. Collect fewer files at a time.</source>
@@ -4430,6 +4908,70 @@ email</source>
         <source>Even without a fault, this design skips a job, email or charge that the original design produced. A repair must keep every effect.</source>
         <translation>이 설계는 장애가 없어도 원래 설계가 만들던 작업, 메일 또는 결제를 빠뜨립니다. 고친 뒤에도 모든 효과가 유지되어야 합니다.</translation>
     </message>
+    <message>
+        <source>not solved</source>
+        <translation>해결하지 못함</translation>
+    </message>
+    <message>
+        <source>task attempts</source>
+        <translation>과제 시도 횟수</translation>
+    </message>
+    <message>
+        <source>solution viewed</source>
+        <translation>풀이를 봄</translation>
+    </message>
+    <message>
+        <source>longest backoff in ms</source>
+        <translation>가장 긴 백오프(ms)</translation>
+    </message>
+    <message>
+        <source>simultaneous retries</source>
+        <translation>동시에 보낸 재시도</translation>
+    </message>
+    <message>
+        <source>how the original server fails</source>
+        <translation>원래 서버가 실패하는 경우</translation>
+    </message>
+    <message>
+        <source>with jitter</source>
+        <translation>지터 사용</translation>
+    </message>
+    <message>
+        <source>the solution to task “%1” contains a move that is not allowed; the moves played were: %2</source>
+        <translation>‘%1’ 과제의 풀이에 허용되지 않는 조작이 있습니다. 실행된 조작: %2</translation>
+    </message>
+    <message>
+        <source>no solution found for task “%1”; add one in the field “play”</source>
+        <translation>‘%1’ 과제의 풀이를 찾지 못했습니다. ‘play’ 필드에 풀이를 적으세요</translation>
+    </message>
+    <message>
+        <source>attempts: %1</source>
+        <translation>시도: %1번</translation>
+    </message>
+    <message>
+        <source>Decisions: %1</source>
+        <translation>결정: %1번</translation>
+    </message>
+    <message>
+        <source>All answers and solved puzzles count. This hand-in and this computer have different versions of these lessons, which is normal after an update: %1.</source>
+        <translation>답과 푼 퍼즐은 모두 집계됩니다. 다음 수업은 제출물과 이 컴퓨터의 버전이 다르며, 업데이트한 뒤에는 흔한 일입니다: %1.</translation>
+    </message>
+    <message>
+        <source>All answers and solved puzzles count. This hand-in and %1 have different versions of these lessons, which is normal after an update: %2.</source>
+        <translation>답과 푼 퍼즐은 모두 집계됩니다. 다음 수업은 이 제출물과 %1 파일의 버전이 다르며, 업데이트한 뒤에는 흔한 일입니다: %2.</translation>
+    </message>
+    <message>
+        <source>easy</source>
+        <translation>쉬움</translation>
+    </message>
+    <message>
+        <source>medium</source>
+        <translation>보통</translation>
+    </message>
+    <message>
+        <source>hard</source>
+        <translation>어려움</translation>
+    </message>
 </context>
 <context>
     <name>Manual</name>
@@ -4584,6 +5126,129 @@ email</source>
     </message>
 </context>
 <context>
+    <name>PowerCutOutcomes</name>
+    <message>
+        <source>the OS had already written everything back</source>
+        <translation>운영체제가 이미 모두 디스크에 반영함</translation>
+    </message>
+    <message>
+        <source>rows of the unfinished commit survived</source>
+        <translation>끝나지 않은 커밋의 행이 남음</translation>
+    </message>
+    <message>
+        <source>the writes had not reached the disk</source>
+        <translation>쓰기가 디스크에 반영되지 않음</translation>
+    </message>
+    <message>
+        <source>only some writes reached the disk</source>
+        <translation>쓰기의 일부만 디스크에 반영됨</translation>
+    </message>
+    <message>
+        <source>the journal rolled the commit back</source>
+        <translation>저널이 커밋을 롤백함</translation>
+    </message>
+    <message>
+        <source>partial writes damaged the file</source>
+        <translation>일부만 반영된 쓰기가 파일을 손상시킴</translation>
+    </message>
+    <message>
+        <source>No committed row was lost.</source>
+        <translation>커밋된 행은 하나도 유실되지 않았습니다.</translation>
+    </message>
+    <message>
+        <source>The commit was not durable, but the OS happened to write it back before the cut.</source>
+        <translation>커밋의 지속성은 보장되지 않았지만, 차단 전에 운영체제가 마침 디스크에 반영했습니다.</translation>
+    </message>
+    <message>
+        <source>Rows of the unfinished commit reached the disk and survived.</source>
+        <translation>끝나지 않은 커밋의 행이 디스크에 반영되어 남았습니다.</translation>
+    </message>
+    <message>
+        <source>The committed rows were only in the page cache, so they never reached the disk.</source>
+        <translation>커밋된 행이 페이지 캐시에만 있어서 디스크에 반영되지 못했습니다.</translation>
+    </message>
+    <message>
+        <source>Only some of the unsynced pages reached the disk, so committed rows were lost.</source>
+        <translation>동기화되지 않은 페이지 중 일부만 디스크에 반영되어 커밋된 행이 유실되었습니다.</translation>
+    </message>
+    <message>
+        <source>The journal was still on disk after the restart, so SQLite rolled the commit back.</source>
+        <translation>재시작 후에도 저널이 디스크에 남아 있어서 SQLite가 커밋을 롤백했습니다.</translation>
+    </message>
+    <message>
+        <source>Only part of the unsynced writes reached the disk, which corrupted the database.</source>
+        <translation>동기화되지 않은 쓰기 중 일부만 디스크에 반영되어 데이터베이스가 손상되었습니다.</translation>
+    </message>
+    <message>
+        <source>After the restart: jobs %1, records %2. At the end: jobs %3, records %4.</source>
+        <translation>재시작 직후: 작업 %1개, 완료 기록 %2개. 최종: 작업 %3개, 완료 기록 %4개.</translation>
+    </message>
+    <message>
+        <source>1 outcome found (sampled)</source>
+        <translation>찾은 결과 1가지 (표본 검사)</translation>
+    </message>
+    <message>
+        <source>%1 outcomes found (sampled)</source>
+        <translation>찾은 결과 %1가지 (표본 검사)</translation>
+    </message>
+    <message>
+        <source>Only 1 outcome is possible</source>
+        <translation>가능한 결과는 1가지뿐입니다</translation>
+    </message>
+    <message>
+        <source>%1 outcomes are possible</source>
+        <translation>가능한 결과 %1가지</translation>
+    </message>
+    <message>
+        <source>A sample of the possible disk states was tested (%L1); other outcomes may exist.</source>
+        <translation>가능한 디스크 상태 중 일부(%L1개)만 검사했으므로 다른 결과도 있을 수 있습니다.</translation>
+    </message>
+    <message>
+        <source>Every disk state that the model allows was tested (%L1).</source>
+        <translation>모델이 허용하는 디스크 상태(%L1개)를 모두 검사했습니다.</translation>
+    </message>
+    <message>
+        <source>These are possible outcomes, not probabilities.</source>
+        <translation>가능한 결과를 나열한 것이며 확률이 아닙니다.</translation>
+    </message>
+    <message>
+        <source>Simulated power cut, %1 with synchronous=%2: %3.</source>
+        <translation>전원 차단 시뮬레이션(%1, synchronous=%2): %3</translation>
+    </message>
+    <message>
+        <source>this outcome is fine, but a worse one is possible</source>
+        <translation>이 결과는 문제없지만 더 나쁜 결과도 가능함</translation>
+    </message>
+    <message>
+        <source>the commit was lost, and the retry repaired it</source>
+        <translation>커밋이 유실되었지만 재시도로 복구됨</translation>
+    </message>
+    <message>
+        <source>COMMIT returned without an fsync</source>
+        <translation>COMMIT이 fsync 없이 반환됨</translation>
+    </message>
+    <message>
+        <source>no committed row was lost, so the level is not the cause</source>
+        <translation>커밋된 행은 유실되지 않았으므로 수준 탓이 아님</translation>
+    </message>
+    <message>
+        <source>the cut lost no committed row</source>
+        <translation>커밋된 행은 유실되지 않음</translation>
+    </message>
+    <message>
+        <source>no committed row was lost, and the client retried</source>
+        <translation>커밋된 행은 유실되지 않았고 클라이언트가 재시도함</translation>
+    </message>
+    <message>
+        <source>the commit was lost, and the redelivery repaired it</source>
+        <translation>커밋이 유실되었지만 재전달로 복구됨</translation>
+    </message>
+    <message>
+        <source>no committed row was lost, and the queue redelivered</source>
+        <translation>커밋된 행은 유실되지 않았고 큐가 재전달함</translation>
+    </message>
+</context>
+<context>
     <name>Prediction</name>
     <message>
         <source>2 or more</source>
@@ -4609,25 +5274,17 @@ email</source>
         <source>Emails: %1</source>
         <translation>메일 수: %1</translation>
     </message>
+    <message>
+        <source>You predicted %1, but the database is corrupt.</source>
+        <translation>예측: %1. 하지만 데이터베이스가 손상되었습니다.</translation>
+    </message>
+    <message>
+        <source>Client %1: %2</source>
+        <translation>클라이언트 %1: %2</translation>
+    </message>
 </context>
 <context>
     <name>Program</name>
-    <message>
-        <source>a new request</source>
-        <translation>새 요청</translation>
-    </message>
-    <message>
-        <source>line</source>
-        <translation>줄</translation>
-    </message>
-    <message>
-        <source>verdict</source>
-        <translation>판정</translation>
-    </message>
-    <message>
-        <source>Program runs: %1</source>
-        <translation>프로그램 실행: %1번</translation>
-    </message>
     <message>
         <source>“%1” is not executable. Add its interpreter to the command, for example “python3 %1”.</source>
         <translation>‘%1’: 실행 파일이 아닙니다. ‘python3 %1’처럼 명령에 인터프리터를 추가하세요.</translation>
@@ -4689,70 +5346,6 @@ email</source>
         <translation>프로그램이 중단되었습니다.</translation>
     </message>
     <message>
-        <source>killed after replying, before COMMIT</source>
-        <translation>응답한 뒤, COMMIT 전에 강제 종료</translation>
-    </message>
-    <message>
-        <source>replied, but no job exists</source>
-        <translation>응답했지만 작업이 없음</translation>
-    </message>
-    <message>
-        <source>killed before modifying the file</source>
-        <translation>파일 변경 전에 강제 종료</translation>
-    </message>
-    <message>
-        <source>killed while writing, before COMMIT</source>
-        <translation>쓰기 도중, COMMIT 전에 강제 종료</translation>
-    </message>
-    <message>
-        <source>killed during COMMIT, before it took effect</source>
-        <translation>COMMIT 도중, 반영되기 전에 강제 종료</translation>
-    </message>
-    <message>
-        <source>killed after a COMMIT, before the next write</source>
-        <translation>COMMIT 뒤, 다음 쓰기 전에 강제 종료</translation>
-    </message>
-    <message>
-        <source>reply lost</source>
-        <translation>응답 유실</translation>
-    </message>
-    <message>
-        <source>The program is killed before it modifies the file.</source>
-        <translation>프로그램이 파일을 변경하기 전에 강제 종료됩니다.</translation>
-    </message>
-    <message>
-        <source>The program is killed before COMMIT.</source>
-        <translation>프로그램이 COMMIT 전에 강제 종료됩니다.</translation>
-    </message>
-    <message>
-        <source>The program is killed partway through its writes, before COMMIT.</source>
-        <translation>프로그램이 쓰기 도중, COMMIT 전에 강제 종료됩니다.</translation>
-    </message>
-    <message>
-        <source>The program is killed during COMMIT, before the commit takes effect.</source>
-        <translation>프로그램이 COMMIT 도중, 커밋이 반영되기 전에 강제 종료됩니다.</translation>
-    </message>
-    <message>
-        <source>The program is killed between a COMMIT and its next write. The committed changes remain.</source>
-        <translation>프로그램이 COMMIT과 다음 쓰기 사이에서 강제 종료됩니다. 커밋된 변경은 유지됩니다.</translation>
-    </message>
-    <message>
-        <source>The program exits, but no job exists: it was either not inserted or not committed.</source>
-        <translation>프로그램이 끝났지만 작업이 없습니다. INSERT하지 않았거나 커밋하지 않았기 때문입니다.</translation>
-    </message>
-    <message>
-        <source>The program is killed after finishing its work, and the reply is lost.</source>
-        <translation>프로그램이 처리를 마친 뒤 강제 종료되어 응답이 유실됩니다.</translation>
-    </message>
-    <message>
-        <source>The client sends a request and receives %1.</source>
-        <translation>클라이언트가 요청을 보내고 응답을 받습니다: %1.</translation>
-    </message>
-    <message>
-        <source>The power fails and the whole machine stops.</source>
-        <translation>전원이 끊겨 컴퓨터 전체가 멈춥니다.</translation>
-    </message>
-    <message>
         <source>The program never calls fsync, so its changes are not durable. SQLite skips fsync with PRAGMA synchronous=OFF.</source>
         <translation>프로그램이 fsync를 한 번도 호출하지 않아 변경의 지속성이 보장되지 않습니다. PRAGMA synchronous=OFF이면 SQLite는 fsync를 생략합니다.</translation>
     </message>
@@ -4761,128 +5354,12 @@ email</source>
         <translation>프로그램이 마지막 변경의 지속성이 보장되기 전에 응답합니다. WAL 모드에서 PRAGMA synchronous=NORMAL은 fsync를 뒤로 미룹니다.</translation>
     </message>
     <message>
-        <source>After the restart, SQLite reports that the file is corrupt.</source>
-        <translation>재시작 후 SQLite가 파일 손상을 보고합니다.</translation>
-    </message>
-    <message>
-        <source>After the restart, (jobs, records) = %1.</source>
-        <translation>재시작 후 (작업, 완료 기록): %1.</translation>
-    </message>
-    <message>
-        <source>The client received a reply and does not retry, but no job exists.</source>
-        <translation>클라이언트는 응답을 받았으므로 재시도하지 않지만, 작업은 없습니다.</translation>
-    </message>
-    <message>
-        <source>The client received a reply and does not retry, but some of the data is missing.</source>
-        <translation>클라이언트는 응답을 받았으므로 재시도하지 않지만, 데이터 일부가 유실되었습니다.</translation>
-    </message>
-    <message>
-        <source>same ID, different payload</source>
-        <translation>같은 번호, 다른 내용</translation>
-    </message>
-    <message>
-        <source>same ID, different scope</source>
-        <translation>같은 번호, 다른 scope</translation>
-    </message>
-    <message>
-        <source>disk full</source>
-        <translation>디스크 공간 부족</translation>
-    </message>
-    <message>
-        <source>concurrent requests</source>
-        <translation>동시 요청</translation>
-    </message>
-    <message>
-        <source>power cut after the reply</source>
-        <translation>응답한 뒤 전원 차단</translation>
-    </message>
-    <message>
-        <source>power cut before the reply</source>
-        <translation>응답하기 전에 전원 차단</translation>
-    </message>
-    <message>
         <source>wrong reply</source>
         <translation>잘못된 응답</translation>
     </message>
     <message>
-        <source>(jobs, records) = %1.</source>
-        <translation>(작업, 완료 기록): %1.</translation>
-    </message>
-    <message>
-        <source>Its next operation would have been: %1.</source>
-        <translation>다음에 수행할 예정이던 연산: %1.</translation>
-    </message>
-    <message>
-        <source>Two clients send the same request concurrently. One process is paused just before it requests a lock.</source>
-        <translation>두 클라이언트가 같은 요청을 동시에 보냅니다. 한 프로세스를 잠금 요청 직전에 일시 정지합니다.</translation>
-    </message>
-    <message>
-        <source>The other process continues: %1.</source>
-        <translation>다른 프로세스는 계속 실행됩니다: %1.</translation>
-    </message>
-    <message>
-        <source>The first process resumes but does not reply, so its client retries: %1.</source>
-        <translation>첫 프로세스가 재개되지만 응답하지 않아 클라이언트가 재시도합니다: %1.</translation>
-    </message>
-    <message>
-        <source>The first process resumes: %1.</source>
-        <translation>첫 프로세스가 재개됩니다: %1.</translation>
-    </message>
-    <message>
-        <source>The client retries: %1.</source>
-        <translation>클라이언트가 재시도합니다: %1.</translation>
-    </message>
-    <message>
-        <source>The request is new, and the program returns %1.</source>
-        <translation>새 요청에 대한 프로그램의 응답: %1.</translation>
-    </message>
-    <message>
-        <source>After a request completes, its ID is reused with a different payload: %1.</source>
-        <translation>요청이 완료된 뒤 같은 요청 번호를 다른 내용으로 재사용합니다: %1.</translation>
-    </message>
-    <message>
-        <source>Expected PAYLOAD_CONFLICT and no new job.</source>
-        <translation>새 작업 없이 PAYLOAD_CONFLICT로 응답해야 합니다.</translation>
-    </message>
-    <message>
-        <source>After a request completes, a client in a different scope uses the same request ID: %1.</source>
-        <translation>요청이 완료된 뒤 scope가 다른 클라이언트가 같은 요청 번호를 사용합니다: %1.</translation>
-    </message>
-    <message>
-        <source>Expected NEW and one more job: request IDs are unique only within a scope.</source>
-        <translation>작업을 하나 더 만들고 NEW로 응답해야 합니다. 요청 번호는 scope 안에서만 고유합니다.</translation>
-    </message>
-    <message>
-        <source>The disk is full and nothing can be stored, but the program returns %1.</source>
-        <translation>디스크가 가득 차 아무것도 저장할 수 없는데도 프로그램이 응답합니다: %1.</translation>
-    </message>
-    <message>
         <source>Power cuts were simulated with a disk model (cut points: %1, disk states: %2).</source>
         <translation>디스크 모델로 전원 차단을 시뮬레이션했습니다(차단 시점 %1개, 디스크 상태 %2가지).</translation>
-    </message>
-    <message>
-        <source>No failures found.</source>
-        <translation>실패가 발견되지 않았습니다.</translation>
-    </message>
-    <message>
-        <source>Failures: %1.</source>
-        <translation>실패: %1건.</translation>
-    </message>
-    <message>
-        <source>Tested: a kill between file changes (kill points: %1), a different payload, a different scope, a full disk, and two concurrent requests (interleavings: %2).</source>
-        <translation>시험한 항목: 파일 변경 사이의 강제 종료(종료 지점 %1개), 다른 요청 내용, 다른 scope, 디스크 공간 부족, 동시 요청 두 개(실행 순서 %2가지).</translation>
-    </message>
-    <message>
-        <source>Power cuts were not tested: the program stores other files next to FILE, or uses FILE in a way that the disk model does not support.</source>
-        <translation>전원 차단은 시험하지 않았습니다. 프로그램이 FILE과 같은 디렉터리에 다른 파일을 저장하거나, 디스크 모델이 지원하지 않는 방식으로 FILE을 사용합니다.</translation>
-    </message>
-    <message>
-        <source>Without PRAGMA synchronous=EXTRA, a power cut just after the reply can undo the last COMMIT (SQLite’s default behaviour, not a bug in the program).</source>
-        <translation>PRAGMA synchronous=EXTRA가 아니면 응답 직후의 전원 차단으로 마지막 COMMIT이 취소될 수 있습니다. 프로그램의 버그가 아니라 SQLite의 기본 동작입니다.</translation>
-    </message>
-    <message>
-        <source>Keep records for as long as clients may retry: without them, a retry returns %1 and (jobs, records) = %2.</source>
-        <translation>클라이언트가 재시도할 수 있는 동안은 완료 기록을 보관하세요. 완료 기록이 없으면 재시도의 응답은 %1, (작업, 완료 기록)은 %2입니다.</translation>
     </message>
     <message>
         <source>The program also appends to these files, which were not restored: %1</source>
@@ -4905,36 +5382,639 @@ email</source>
         <translation>프로그램이 강제 종료 후 복원할 수 없는 파일에도 씁니다: %1. 모든 상태를 첫 번째 인수로 받은 파일이나 같은 디렉터리에 저장하세요.</translation>
     </message>
     <message>
-        <source>On retry:</source>
-        <translation>재시도 시:</translation>
-    </message>
-    <message>
         <source>Error output: “%1”</source>
         <translation>오류 출력: ‘%1’</translation>
     </message>
     <message>
-        <source>test</source>
-        <translation>시험</translation>
+        <source>Some checks could not be decided, because the program’s clock cannot be moved.</source>
+        <translation>프로그램의 시계를 앞당길 수 없어 일부 검사를 판정하지 못했습니다.</translation>
     </message>
     <message>
-        <source>(jobs, records) before retry</source>
-        <translation>재시도 전 (작업, 완료 기록)</translation>
+        <source>Jobs: unreadable</source>
+        <translation>작업: 읽을 수 없음</translation>
     </message>
     <message>
-        <source>reply</source>
-        <translation>응답</translation>
+        <source>Jobs: none</source>
+        <translation>작업: 없음</translation>
     </message>
     <message>
-        <source>final</source>
-        <translation>최종</translation>
+        <source>Jobs: %1</source>
+        <translation>작업: %1</translation>
     </message>
     <message>
-        <source>Not tested: a second kill.</source>
-        <translation>시험하지 않은 항목: 두 번째 강제 종료.</translation>
+        <source>The power fails after the reply (simulated).</source>
+        <translation>응답한 뒤 전원이 차단됩니다(시뮬레이션).</translation>
     </message>
     <message>
-        <source>Not tested: a second kill, a power cut.</source>
-        <translation>시험하지 않은 항목: 두 번째 강제 종료, 전원 차단.</translation>
+        <source>The power fails before the reply (simulated).</source>
+        <translation>응답하기 전에 전원이 차단됩니다(시뮬레이션).</translation>
+    </message>
+    <message>
+        <source>The process is killed before this operation: %1.</source>
+        <translation>다음 연산 직전에 프로세스가 강제 종료됩니다: %1.</translation>
+    </message>
+    <message>
+        <source>The process is killed.</source>
+        <translation>프로세스가 강제 종료됩니다.</translation>
+    </message>
+    <message>
+        <source>The process finishes, but its reply is lost.</source>
+        <translation>프로세스는 처리를 마치지만 응답이 유실됩니다.</translation>
+    </message>
+    <message>
+        <source>This operation fails because the disk is full: %1.</source>
+        <translation>디스크 공간이 부족해 다음 연산이 실패합니다: %1.</translation>
+    </message>
+    <message>
+        <source>A write fails because the disk is full.</source>
+        <translation>디스크 공간이 부족해 쓰기 하나가 실패합니다.</translation>
+    </message>
+    <message>
+        <source>Every write fails because the disk is full.</source>
+        <translation>디스크 공간이 부족해 모든 쓰기가 실패합니다.</translation>
+    </message>
+    <message>
+        <source>The process is paused just before it requests a lock.</source>
+        <translation>프로세스가 잠금을 요청하기 직전에 일시 정지됩니다.</translation>
+    </message>
+    <message>
+        <source>The process stalls for an hour just before it requests a lock.</source>
+        <translation>프로세스가 잠금을 요청하기 직전에 한 시간 동안 멈춥니다.</translation>
+    </message>
+    <message>
+        <source>no final reply (output: %1)</source>
+        <translation>최종 응답 없음(출력: %1)</translation>
+    </message>
+    <message>
+        <source>An hour passes.</source>
+        <translation>한 시간이 지납니다.</translation>
+    </message>
+    <message>
+        <source>Request %1</source>
+        <translation>요청 %1</translation>
+    </message>
+    <message>
+        <source>Meanwhile, a second process handles %1</source>
+        <translation>그동안 두 번째 프로세스가 처리하는 요청: %1</translation>
+    </message>
+    <message>
+        <source>The second process replies: %1</source>
+        <translation>두 번째 프로세스의 응답: %1</translation>
+    </message>
+    <message>
+        <source>The first process resumes and replies: %1</source>
+        <translation>재개된 첫 번째 프로세스의 응답: %1</translation>
+    </message>
+    <message>
+        <source>The program does not finish, and the client times out.</source>
+        <translation>프로그램이 끝나지 않아 클라이언트에서 타임아웃이 발생합니다.</translation>
+    </message>
+    <message>
+        <source>Reply: %1</source>
+        <translation>응답: %1</translation>
+    </message>
+    <message>
+        <source>duplicate job</source>
+        <translation>작업 중복</translation>
+    </message>
+    <message>
+        <source>lost job</source>
+        <translation>작업 유실</translation>
+    </message>
+    <message>
+        <source>blocked by a record without a job</source>
+        <translation>작업 없이 남은 기록 때문에 처리 불가</translation>
+    </message>
+    <message>
+        <source>request never completes</source>
+        <translation>요청이 끝내 처리되지 않음</translation>
+    </message>
+    <message>
+        <source>corrupt database</source>
+        <translation>데이터베이스 손상</translation>
+    </message>
+    <message>
+        <source>wrong payload in the job</source>
+        <translation>작업의 요청 내용이 다름</translation>
+    </message>
+    <message>
+        <source>NEW with the ID of a new job</source>
+        <translation>NEW와 새 작업의 번호</translation>
+    </message>
+    <message>
+        <source>NEW or REPLAY with the ID of this request’s job</source>
+        <translation>NEW 또는 REPLAY와 이 요청의 작업 번호</translation>
+    </message>
+    <message>
+        <source>job %1 with payload %2, as acknowledged</source>
+        <translation>응답한 대로 작업 %1 존재(내용 %2)</translation>
+    </message>
+    <message>
+        <source>at most one job per key, with the request’s payload</source>
+        <translation>키마다 작업은 최대 하나이고, 내용은 요청과 같음</translation>
+    </message>
+    <message>
+        <source>a readable database</source>
+        <translation>읽을 수 있는 데이터베이스</translation>
+    </message>
+    <message>
+        <source>SQLite cannot read the jobs table, or its integrity check fails</source>
+        <translation>SQLite가 jobs 테이블을 읽지 못하거나 무결성 검사에 실패함</translation>
+    </message>
+    <message>
+        <source>no job %1</source>
+        <translation>작업 %1 없음</translation>
+    </message>
+    <message>
+        <source>job %1 with payload %2</source>
+        <translation>작업 %1(내용 %2)</translation>
+    </message>
+    <message>
+        <source>Expected: %1</source>
+        <translation>기대한 결과: %1</translation>
+    </message>
+    <message>
+        <source>Actual: %1</source>
+        <translation>실제 결과: %1</translation>
+    </message>
+    <message>
+        <source>Error output:</source>
+        <translation>오류 출력:</translation>
+    </message>
+    <message>
+        <source>See the lesson “%1”.</source>
+        <translation>관련 수업: “%1”</translation>
+    </message>
+    <message>
+        <source>another seccomp listener is active; on WSL 2, turn off mirrored networking</source>
+        <translation>다른 seccomp 리스너가 실행 중입니다. WSL 2에서는 미러링 네트워킹을 끄세요</translation>
+    </message>
+    <message>
+        <source>A new request creates one job</source>
+        <translation>새 요청은 작업을 하나 만든다</translation>
+    </message>
+    <message>
+        <source>A retry replays the result</source>
+        <translation>재시도에는 저장된 결과를 돌려준다</translation>
+    </message>
+    <message>
+        <source>Each request ID has its own job</source>
+        <translation>요청 번호마다 작업이 따로 생긴다</translation>
+    </message>
+    <message>
+        <source>Each scope has its own request IDs</source>
+        <translation>요청 번호는 scope마다 따로 관리된다</translation>
+    </message>
+    <message>
+        <source>Similar keys stay distinct</source>
+        <translation>비슷한 키를 구별한다</translation>
+    </message>
+    <message>
+        <source>Quotes and non-ASCII text are preserved</source>
+        <translation>따옴표와 비ASCII 문자를 보존한다</translation>
+    </message>
+    <message>
+        <source>A different payload is a conflict</source>
+        <translation>요청 내용이 다르면 충돌이다</translation>
+    </message>
+    <message>
+        <source>A similar payload is a conflict too</source>
+        <translation>요청 내용이 조금만 달라도 충돌이다</translation>
+    </message>
+    <message>
+        <source>A retry after a crash leaves one job</source>
+        <translation>강제 종료 후 재시도해도 작업은 하나다</translation>
+    </message>
+    <message>
+        <source>A write error loses nothing</source>
+        <translation>쓰기 오류가 나도 유실이 없다</translation>
+    </message>
+    <message>
+        <source>Crashes among other requests are safe</source>
+        <translation>여러 요청 사이에 강제 종료되어도 안전하다</translation>
+    </message>
+    <message>
+        <source>Concurrent copies create one job</source>
+        <translation>같은 요청이 동시에 와도 작업은 하나다</translation>
+    </message>
+    <message>
+        <source>Concurrent payloads conflict</source>
+        <translation>동시에 온 요청도 내용이 다르면 충돌이다</translation>
+    </message>
+    <message>
+        <source>Concurrent requests get their own jobs</source>
+        <translation>서로 다른 요청이 동시에 오면 작업이 각각 생긴다</translation>
+    </message>
+    <message>
+        <source>Random mixes of requests and faults are safe</source>
+        <translation>요청과 장애를 무작위로 섞어도 안전하다</translation>
+    </message>
+    <message>
+        <source>A power cut loses no acknowledged job</source>
+        <translation>전원이 차단되어도 응답한 작업은 남는다</translation>
+    </message>
+    <message>
+        <source>result</source>
+        <translation>결과</translation>
+    </message>
+    <message>
+        <source>check</source>
+        <translation>검사</translation>
+    </message>
+    <message>
+        <source>property</source>
+        <translation>확인하는 성질</translation>
+    </message>
+    <message>
+        <source>Not run: %1. %2</source>
+        <translation>실행하지 않은 검사: %1. %2</translation>
+    </message>
+    <message>
+        <source>Testing stopped before this check.</source>
+        <translation>이 검사를 하기 전에 시험이 중단되었습니다.</translation>
+    </message>
+    <message>
+        <source>“%1” must pass first.</source>
+        <translation>먼저 “%1” 검사를 통과해야 합니다.</translation>
+    </message>
+    <message>
+        <source>The program’s clock cannot be moved, for example because it is statically linked or written in Go.</source>
+        <translation>프로그램의 시계를 앞당길 수 없습니다. 정적으로 링크했거나 Go로 작성한 프로그램 등이 이에 해당합니다.</translation>
+    </message>
+    <message>
+        <source>After a fault, the program does not reply. It may be waiting for a lease to expire, but its clock cannot be moved to find out.</source>
+        <translation>장애가 난 뒤 프로그램이 응답하지 않습니다. 임대 만료를 기다리는 중일 수 있지만, 시계를 앞당길 수 없어 확인하지 못했습니다.</translation>
+    </message>
+    <message>
+        <source>passed</source>
+        <translation>통과</translation>
+    </message>
+    <message>
+        <source>failed</source>
+        <translation>실패</translation>
+    </message>
+    <message>
+        <source>not run</source>
+        <translation>미실행</translation>
+    </message>
+    <message>
+        <source>No failure. Histories tested: %1.</source>
+        <translation>실패가 없습니다. 시험한 실행 이력: %1개.</translation>
+    </message>
+    <message>
+        <source>Failure: %1</source>
+        <translation>실패: %1</translation>
+    </message>
+    <message>
+        <source>%1 passed, %2 failed, %3 not run.</source>
+        <translation>통과 %1개, 실패 %2개, 미실행 %3개.</translation>
+    </message>
+    <message>
+        <source>Start with “%1”.</source>
+        <translation>“%1” 검사부터 해결하세요.</translation>
+    </message>
+    <message>
+        <source>Linux 5.5 or later is required</source>
+        <translation>Linux 5.5 이상이 필요합니다</translation>
+    </message>
+    <message>
+        <source>%1 hours pass.</source>
+        <translation>%1시간이 지납니다.</translation>
+    </message>
+    <message>
+        <source>%1, which is not this request’s job</source>
+        <translation>%1(이 요청의 작업이 아님)</translation>
+    </message>
+    <message>
+        <source>%1 (first process)</source>
+        <translation>%1(첫 번째 프로세스)</translation>
+    </message>
+    <message>
+        <source>%1 (second process)</source>
+        <translation>%1(두 번째 프로세스)</translation>
+    </message>
+    <message>
+        <source>job %1 with payload %2, which no reply accounts for</source>
+        <translation>어떤 응답에도 해당하지 않는 작업 %1(내용 %2)</translation>
+    </message>
+    <message>
+        <source>These are two different keys. Compare the scope and the request ID separately and exactly.</source>
+        <translation>이 둘은 서로 다른 키입니다. scope와 요청 번호를 각각 정확히 비교하세요.</translation>
+    </message>
+    <message>
+        <source>A retry 23 hours later is replayed</source>
+        <translation>23시간 뒤의 재시도에도 저장된 결과를 돌려준다</translation>
+    </message>
+    <message>
+        <source>A worker may stall for an hour</source>
+        <translation>worker가 한 시간 멈춰도 안전하다</translation>
+    </message>
+    <message>
+        <source>This check was not requested.</source>
+        <translation>이 검사는 선택하지 않았습니다.</translation>
+    </message>
+    <message>
+        <source>The program stores data in other files next to FILE, or uses FILE in a way that the disk model does not support.</source>
+        <translation>프로그램이 FILE과 같은 디렉터리의 다른 파일에 데이터를 저장하거나, 디스크 모델이 지원하지 않는 방식으로 FILE을 사용합니다.</translation>
+    </message>
+    <message>
+        <source>The check accepts SQLite’s default level, FULL; strictly, only synchronous=EXTRA keeps a power cut from undoing the very last COMMIT.</source>
+        <translation>검사는 SQLite의 기본 수준인 FULL을 인정합니다. 엄밀히는 synchronous=EXTRA여야 전원 차단 직전의 마지막 COMMIT까지 보호됩니다.</translation>
+    </message>
+    <message>
+        <source>As with any design, a retry repeats the job once its record is deleted, so keep records for as long as clients may retry.</source>
+        <translation>어떤 설계든 완료 기록이 삭제되면 재시도할 때 작업이 중복되므로, 클라이언트가 재시도할 수 있는 동안은 기록을 보관하세요.</translation>
+    </message>
+    <message>
+        <source>Reply: none</source>
+        <translation>응답: 없음</translation>
+    </message>
+    <message>
+        <source>“%1…%2” (%3 characters)</source>
+        <translation>“%1…%2”(%3자)</translation>
+    </message>
+    <message>
+        <source>A busy database is not a conflict. Exit without a final reply, and the client will retry.</source>
+        <translation>데이터베이스가 잠겨 있는 것은 충돌이 아닙니다. 최종 응답 없이 종료하면 클라이언트가 재시도합니다.</translation>
+    </message>
+    <message>
+        <source>The program writes no journal file, so SQLite cannot roll back a partial commit. Check PRAGMA journal_mode.</source>
+        <translation>프로그램이 저널 파일을 쓰지 않으므로 SQLite가 일부만 기록된 커밋을 롤백할 수 없습니다. PRAGMA journal_mode를 확인하세요.</translation>
+    </message>
+    <message>
+        <source>A kill cannot leave this state; only writes that were not yet synced can. Check that every transaction runs with PRAGMA synchronous=FULL.</source>
+        <translation>이 상태는 프로세스 종료로는 생기지 않고, 아직 동기화되지 않은 쓰기 때문에만 생깁니다. 모든 트랜잭션이 PRAGMA synchronous=FULL로 실행되는지 확인하세요.</translation>
+    </message>
+    <message>
+        <source>The process holds no file lock, and is paused before this operation: %1.</source>
+        <translation>프로세스가 파일 잠금 없이 다음 연산 직전에 일시 정지됩니다: %1.</translation>
+    </message>
+    <message>
+        <source>The process holds no file lock, and stalls for an hour before this operation: %1.</source>
+        <translation>프로세스가 파일 잠금 없이 다음 연산 직전에 한 시간 동안 멈춥니다: %1.</translation>
+    </message>
+    <message>
+        <source>The program makes no system call at which this fault could be injected.</source>
+        <translation>프로그램에 이 장애를 주입할 수 있는 시스템 호출이 없습니다.</translation>
+    </message>
+    <message>
+        <source>No failure. Every simulated power cut leaves the same rows as a kill, and the program recovers from those.</source>
+        <translation>실패가 없습니다. 시뮬레이션한 모든 전원 차단은 프로세스 종료와 같은 행을 남기며, 프로그램은 그 상태에서 복구합니다.</translation>
+    </message>
+</context>
+<context>
+    <name>Queue</name>
+    <message>
+        <source>A consumer crashed; the queue will redeliver</source>
+        <translation>소비자가 비정상 종료되었고 큐가 재전달합니다</translation>
+    </message>
+    <message>
+        <source>A consumer crashed; the queue is still waiting</source>
+        <translation>소비자가 비정상 종료되었고 큐는 아직 기다립니다</translation>
+    </message>
+    <message>
+        <source>A consumer crashed</source>
+        <translation>소비자가 비정상 종료되었습니다</translation>
+    </message>
+    <message>
+        <source>The queue redelivers</source>
+        <translation>큐가 재전달합니다</translation>
+    </message>
+    <message>
+        <source>Redelivery is safe here</source>
+        <translation>여기서는 재전달해도 안전합니다</translation>
+    </message>
+    <message>
+        <source>Click a kill point in the step diagram and press Run. A real consumer process is killed there, and the queue redelivers the message unless it has received an ack.</source>
+        <translation>단계 그림에서 종료 지점을 클릭한 뒤 ‘실행’을 누르세요. 실제 소비자 프로세스가 그 지점에서 강제 종료되고, 큐는 ack를 받지 못했으면 메시지를 재전달합니다.</translation>
+    </message>
+    <message>
+        <source>The last crash hit queue %1&apos;s message.</source>
+        <translation>마지막 장애는 큐 %1의 메시지를 처리하던 중에 났습니다.</translation>
+    </message>
+    <message>
+        <source>For queue %1&apos;s message:</source>
+        <translation>큐 %1의 메시지:</translation>
+    </message>
+    <message>
+        <source>Consumer %1 was killed %2.</source>
+        <translation>소비자 %1: %2에 강제 종료되었습니다.</translation>
+    </message>
+    <message>
+        <source>Consumer %1 was killed during %2, before file operation %3: %4.</source>
+        <translation>소비자 %1: %2 도중에 강제 종료되었습니다. 파일 연산 %3 직전이었습니다: %4.</translation>
+    </message>
+    <message>
+        <source>Its ack was lost in flight.</source>
+        <translation>ack는 전송 중에 유실되었습니다.</translation>
+    </message>
+    <message>
+        <source>The queue had already received the ack.</source>
+        <translation>큐는 이미 ack를 받은 뒤였습니다.</translation>
+    </message>
+    <message>
+        <source>Simulated power cut (%1): every consumer died, and the OS page cache was lost.</source>
+        <translation>전원 차단 시뮬레이션(%1): 모든 소비자가 종료되고 운영체제의 페이지 캐시가 사라졌습니다.</translation>
+    </message>
+    <message>
+        <source>A redelivery repairs a lost commit only if the queue got no ack. This queue got one, so it never redelivers.</source>
+        <translation>유실된 커밋을 재전달로 복구할 수 있는 것은 큐가 ack를 받지 못했을 때뿐입니다. 이 큐는 ack를 받았으므로 재전달하지 않습니다.</translation>
+    </message>
+    <message>
+        <source>Deliveries lost: %1. Acks lost: %2.</source>
+        <translation>유실된 전달: %1. 유실된 ack: %2.</translation>
+    </message>
+    <message>
+        <source>Deliveries duplicated: %1. Acks duplicated: %2.</source>
+        <translation>중복된 전달: %1. 중복된 ack: %2.</translation>
+    </message>
+    <message>
+        <source>The queue has not received an ack.</source>
+        <translation>큐는 ack를 받지 못했습니다.</translation>
+    </message>
+    <message>
+        <source>An ack arrived after the queue had stopped waiting.</source>
+        <translation>큐의 대기가 끝난 뒤에 ack가 도착했습니다.</translation>
+    </message>
+    <message>
+        <source>%1 found no record of the message in the inbox, so it inserted job %2 and sent the ack.</source>
+        <translation>%1에서는 인박스에 이 메시지의 기록이 없어 작업(%2)을 삽입하고 ack를 보냈습니다.</translation>
+    </message>
+    <message>
+        <source>%1 did not check for a duplicate. It inserted job %2 and sent the ack.</source>
+        <translation>%1에서는 중복인지 확인하지 않고 작업(%2)을 삽입한 뒤 ack를 보냈습니다.</translation>
+    </message>
+    <message>
+        <source>%1 sent the ack before its job was committed.</source>
+        <translation>%1에서는 작업을 커밋하기 전에 ack를 보냈습니다.</translation>
+    </message>
+    <message>
+        <source>%1 found the message in the inbox, with job %2, so it added no job and sent the ack.</source>
+        <translation>%1에서는 인박스에서 이 메시지와 그 작업(%2)을 찾아, 작업을 추가하지 않고 ack를 보냈습니다.</translation>
+    </message>
+    <message>
+        <source>%1 reused a message ID with a different payload, so it added no job and sent a nack (PAYLOAD_CONFLICT).</source>
+        <translation>%1에서는 메시지 번호는 같지만 내용이 달라, 작업을 추가하지 않고 nack을 보냈습니다(PAYLOAD_CONFLICT).</translation>
+    </message>
+    <message>
+        <source>%1 found the database locked and sent a nack (BUSY). Nothing was done, and the queue can redeliver.</source>
+        <translation>%1에서는 데이터베이스가 잠겨 있어 nack을 보냈습니다(BUSY). 처리된 것이 없으므로 큐는 재전달할 수 있습니다.</translation>
+    </message>
+    <message>
+        <source>The queue received the ack, but another program has since deleted the message&apos;s rows.</source>
+        <translation>큐는 ack를 받았지만, 그 뒤 다른 프로그램이 이 메시지의 행을 삭제했습니다.</translation>
+    </message>
+    <message>
+        <source>No job or record is stored, and no queue received an ack.</source>
+        <translation>저장된 작업도 완료 기록도 없고, ack를 받은 큐도 없습니다.</translation>
+    </message>
+    <message>
+        <source>The message took effect exactly once: one job and one record.</source>
+        <translation>메시지의 효과는 정확히 한 번 적용되었습니다. 작업과 완료 기록이 하나씩 있습니다.</translation>
+    </message>
+    <message>
+        <source>Each message took effect exactly once.</source>
+        <translation>각 메시지의 효과가 정확히 한 번 적용되었습니다.</translation>
+    </message>
+    <message>
+        <source>Each message took effect exactly once, with one job and one record.</source>
+        <translation>각 메시지의 효과가 정확히 한 번 적용되어 작업과 완료 기록이 하나씩 있습니다.</translation>
+    </message>
+    <message>
+        <source>A redelivery has no further effect.</source>
+        <translation>재전달해도 더 이상 효과가 없습니다.</translation>
+    </message>
+    <message>
+        <source>The job exists but has no record. A redelivery would insert the job again.</source>
+        <translation>작업은 있지만 완료 기록이 없습니다. 재전달되면 작업을 다시 삽입합니다.</translation>
+    </message>
+    <message>
+        <source>The record exists but its job does not. A redelivery will find the record and never insert the job.</source>
+        <translation>완료 기록은 있지만 작업이 없습니다. 재전달되어도 기록을 찾으므로 작업은 끝내 삽입되지 않습니다.</translation>
+    </message>
+    <message>
+        <source>The same message was processed %1 times.</source>
+        <translation>같은 메시지가 %1번 처리되었습니다.</translation>
+    </message>
+    <message>
+        <source>%1 had a different message ID, so the consumer treated it as a new message.</source>
+        <translation>%1에서는 메시지 번호가 달라 소비자가 새 메시지로 처리했습니다.</translation>
+    </message>
+    <message>
+        <source>The inbox record had been deleted in the meantime, so the consumer could not detect the duplicate. An inbox deduplicates a message only while its record is retained.</source>
+        <translation>그사이 인박스의 기록이 삭제되어 소비자가 중복을 감지하지 못했습니다. 인박스는 기록을 보관하는 동안만 중복을 제거합니다.</translation>
+    </message>
+    <message>
+        <source>The consumer sent the ack before it had finished, and the remaining work was never done. A queue that got an ack does not redeliver.</source>
+        <translation>소비자가 처리를 마치기 전에 ack를 보냈고, 남은 단계는 실행되지 않았습니다. ack를 받은 큐는 재전달하지 않습니다.</translation>
+    </message>
+    <message>
+        <source>The queue received the ack, but the job is missing. The queue has no reason to redeliver.</source>
+        <translation>큐는 ack를 받았지만 작업이 없습니다. 큐는 재전달할 이유가 없습니다.</translation>
+    </message>
+    <message>
+        <source>The queue received the ack, but the job does not exist. A redelivery cannot fix this while the inbox has the message ID.</source>
+        <translation>큐는 ack를 받았지만 작업이 없습니다. 인박스에 메시지 번호가 남아 있는 한 재전달로는 복구되지 않습니다.</translation>
+    </message>
+    <message>
+        <source>Queue %1 sends message %2 “%3”, delivery %4.</source>
+        <translation>큐 %1: 메시지 %2 “%3” 전송, %4 번째 전달.</translation>
+    </message>
+    <message>
+        <source>It will be in flight for %1 ms.</source>
+        <translation>전송에 %1 ms가 걸립니다.</translation>
+    </message>
+    <message>
+        <source>Queue %1&apos;s message (delivery %2) is waiting for a consumer.</source>
+        <translation>큐 %1의 메시지(%2 번째 전달)가 소비자를 기다립니다.</translation>
+    </message>
+    <message>
+        <source>Queue %1&apos;s message (delivery %2) is lost in flight.</source>
+        <translation>큐 %1의 메시지(%2 번째 전달)가 전송 중에 유실되었습니다.</translation>
+    </message>
+    <message>
+        <source>The %1 to queue %2 (delivery %3) is delayed.</source>
+        <translation>큐 %2에 보낸 %1 응답(%3 번째 전달)이 지연됩니다.</translation>
+    </message>
+    <message>
+        <source>Queue %1&apos;s message (delivery %2) is delayed.</source>
+        <translation>큐 %1의 메시지(%2 번째 전달)가 지연됩니다.</translation>
+    </message>
+    <message>
+        <source>The %1 to queue %2 (delivery %3) will arrive twice.</source>
+        <translation>큐 %2에 보낸 %1 응답(%3 번째 전달)이 두 번 도착합니다.</translation>
+    </message>
+    <message>
+        <source>Queue %1&apos;s message (delivery %2) will arrive twice.</source>
+        <translation>큐 %1의 메시지(%2 번째 전달)가 두 번 도착합니다.</translation>
+    </message>
+    <message>
+        <source>The %1 is lost on its way to queue %2.</source>
+        <translation>%1: 큐 %2에 전송 중 유실됨.</translation>
+    </message>
+    <message>
+        <source>The %1 reaches queue %2 after it has stopped waiting.</source>
+        <translation>%1: 큐 %2의 대기가 끝난 뒤에 도착.</translation>
+    </message>
+    <message>
+        <source>The %1 reaches queue %2.</source>
+        <translation>%1: 큐 %2에 도착.</translation>
+    </message>
+    <message>
+        <source>Queue %1 timed out waiting for the ack.</source>
+        <translation>큐 %1: ack를 기다리다 타임아웃.</translation>
+    </message>
+    <message>
+        <source>Queue %1 waits for %2 before redelivering.</source>
+        <translation>큐 %1: %2 기다린 뒤 재전달함.</translation>
+    </message>
+    <message>
+        <source>Queue %1 stops redelivering.</source>
+        <translation>큐 %1: 재전달을 중단함.</translation>
+    </message>
+    <message>
+        <source>Consumer %1 is ready.</source>
+        <translation>소비자 %1: 준비됨.</translation>
+    </message>
+    <message>
+        <source>Consumer %1 receives queue %2&apos;s message.</source>
+        <translation>소비자 %1: 큐 %2의 메시지 수신.</translation>
+    </message>
+    <message>
+        <source>Consumer %1, next step: %2.</source>
+        <translation>소비자 %1: %2 직전.</translation>
+    </message>
+    <message>
+        <source>Consumer %1, inside %2, before file operation %3: %4.</source>
+        <translation>소비자 %1: %2 도중, 파일 연산 %3 직전: %4.</translation>
+    </message>
+    <message>
+        <source>Consumer %1 is waiting for the write lock: %2.</source>
+        <translation>소비자 %1: 쓰기 잠금 대기 중(%2).</translation>
+    </message>
+    <message>
+        <source>Consumer %1 finished the steps that follow its ack.</source>
+        <translation>소비자 %1: ack 이후의 단계를 마침.</translation>
+    </message>
+    <message>
+        <source>Simulated power cut: every consumer dies, and unsynced writes may be lost.</source>
+        <translation>전원 차단(시뮬레이션): 모든 소비자가 종료되고, 동기화되지 않은 쓰기는 유실될 수 있습니다.</translation>
+    </message>
+    <message>
+        <source>Consumer %1 was killed (%2).</source>
+        <translation>소비자 %1: 강제 종료됨(%2).</translation>
+    </message>
+    <message>
+        <source>Consumer %1 exited on its own.</source>
+        <translation>소비자 %1: 스스로 종료함.</translation>
+    </message>
+    <message>
+        <source>The consumer never reached the kill point.</source>
+        <translation>소비자가 종료 지점에 도달하지 않았습니다.</translation>
+    </message>
+    <message>
+        <source>%1: done</source>
+        <translation>%1: 완료</translation>
     </message>
 </context>
 <context>
@@ -5102,6 +6182,10 @@ email</source>
         <source>no verdict</source>
         <translation>판정 불가</translation>
     </message>
+    <message>
+        <source>%1: simulated power cut %2</source>
+        <translation>%1: %2 전원 차단(시뮬레이션)</translation>
+    </message>
 </context>
 <context>
     <name>Schedules</name>
@@ -5112,6 +6196,88 @@ email</source>
     <message>
         <source>The search stopped at the run limit and is incomplete. To shorten it, use two workers, turn off kills, or do not run each interleaving separately.</source>
         <translation>실행 한도에 도달해 탐색이 완료되지 않았습니다. 실행 횟수를 줄이려면 worker를 둘로 하거나, 강제 종료를 제외하거나, 실행 순서를 각각 따로 실행하는 옵션을 끄세요.</translation>
+    </message>
+</context>
+<context>
+    <name>SearchExplanation</name>
+    <message>
+        <source>Kills: a worker is killed at each kill point in turn, and the client retries.</source>
+        <translation>강제 종료: 종료 지점마다 차례로 worker를 강제 종료하고, 클라이언트가 재시도합니다.</translation>
+    </message>
+    <message>
+        <source>Races: workers handle the same request at the same time, in every interleaving of their steps.</source>
+        <translation>경쟁: 여러 worker가 같은 요청을 동시에 처리하며, 가능한 모든 실행 순서를 시험합니다.</translation>
+    </message>
+    <message>
+        <source>Races with a kill: one of the workers is also killed, at each point of every interleaving.</source>
+        <translation>경쟁과 강제 종료: 모든 실행 순서의 각 지점에서 worker 하나를 강제 종료합니다.</translation>
+    </message>
+    <message>
+        <source>Message faults, if selected: requests and replies are dropped, duplicated and delayed.</source>
+        <translation>메시지 장애(선택한 경우): 요청과 응답을 유실, 중복, 지연시킵니다.</translation>
+    </message>
+    <message>
+        <source>Every run uses real processes and a real SQLite file. A run fails if an effect is duplicated, lost or only partly applied.</source>
+        <translation>모든 실행은 실제 프로세스와 실제 SQLite 파일을 사용합니다. 효과가 중복되거나 유실되거나 일부만 적용되면 실패입니다.</translation>
+    </message>
+    <message>
+        <source>What “Try to break it” tests</source>
+        <translation>‘허점 찾기’에서 시험하는 것</translation>
+    </message>
+</context>
+<context>
+    <name>SearchHeadline</name>
+    <message>
+        <source>This design can duplicate an effect.</source>
+        <translation>이 설계에서는 효과가 중복될 수 있습니다.</translation>
+    </message>
+    <message>
+        <source>This design can lose an effect.</source>
+        <translation>이 설계에서는 효과가 유실될 수 있습니다.</translation>
+    </message>
+    <message>
+        <source>This design can leave inconsistent data.</source>
+        <translation>이 설계에서는 데이터가 서로 어긋날 수 있습니다.</translation>
+    </message>
+    <message>
+        <source>Still searching…</source>
+        <translation>계속 탐색하는 중…</translation>
+    </message>
+    <message>
+        <source>Select a failure to see its steps.</source>
+        <translation>실패를 선택하면 과정을 볼 수 있습니다.</translation>
+    </message>
+    <message>
+        <source>Searching for a failure…</source>
+        <translation>실패를 찾는 중…</translation>
+    </message>
+    <message>
+        <source>Can this design be broken?</source>
+        <translation>이 설계를 깨뜨릴 수 있을까요?</translation>
+    </message>
+    <message>
+        <source>The client may never get its result.</source>
+        <translation>클라이언트가 끝내 결과를 받지 못할 수 있습니다.</translation>
+    </message>
+    <message>
+        <source>No single kill breaks it. Does a race?</source>
+        <translation>강제 종료 한 번으로는 깨지지 않습니다. 경쟁은 어떨까요?</translation>
+    </message>
+    <message>
+        <source>No failure yet, but the search is incomplete.</source>
+        <translation>아직 실패는 없지만 탐색이 끝나지 않았습니다.</translation>
+    </message>
+    <message>
+        <source>No failure was found.</source>
+        <translation>실패를 찾지 못했습니다.</translation>
+    </message>
+    <message>
+        <source>This covers only the faults that were tested.</source>
+        <translation>시험한 장애에 한정된 결과입니다.</translation>
+    </message>
+    <message>
+        <source>Click “Try to break it” to test it with real kills and races.</source>
+        <translation>‘허점 찾기’를 눌러 실제 강제 종료와 경쟁으로 시험해 보세요.</translation>
     </message>
 </context>
 <context>
@@ -5127,6 +6293,243 @@ email</source>
     <message>
         <source>Cannot save settings and your own designs to %1. The file is unchanged. Check that the disk has free space, the folder is writable and the file is not near its %2 MiB limit.</source>
         <translation>설정과 직접 만든 설계를 저장할 수 없습니다: %1. 기존 파일은 그대로입니다. 디스크 여유 공간, 폴더의 쓰기 권한, 파일 크기 제한(%2 MiB)을 확인하세요.</translation>
+    </message>
+</context>
+<context>
+    <name>Slide</name>
+    <message>
+        <source>Clients: %1. Journal: %2. Synchronous: %3.</source>
+        <translation>클라이언트: %1. 저널: %2. synchronous: %3.</translation>
+    </message>
+</context>
+<context>
+    <name>StorageLayers</name>
+    <message>
+        <source>job %1</source>
+        <translation>작업 #%1</translation>
+    </message>
+    <message>
+        <source>record %1</source>
+        <translation>완료 기록 %1</translation>
+    </message>
+    <message>
+        <source>message %1, marked as sent</source>
+        <translation>메시지 %1 (발송 완료 표시)</translation>
+    </message>
+    <message>
+        <source>message %1</source>
+        <translation>메시지 %1</translation>
+    </message>
+    <message>
+        <source>deletion of the journal</source>
+        <translation>저널 삭제</translation>
+    </message>
+    <message>
+        <source>truncation of the journal</source>
+        <translation>저널 비우기</translation>
+    </message>
+    <message>
+        <source>zeroed journal header</source>
+        <translation>0으로 덮어쓴 저널 헤더</translation>
+    </message>
+    <message>
+        <source>journal (old pages)</source>
+        <translation>저널 (이전 페이지)</translation>
+    </message>
+    <message>
+        <source>key %1</source>
+        <translation>키 %1</translation>
+    </message>
+    <message>
+        <source>directory</source>
+        <translation>디렉터리</translation>
+    </message>
+    <message>
+        <source>journal</source>
+        <translation>저널</translation>
+    </message>
+    <message>
+        <source>database</source>
+        <translation>데이터베이스</translation>
+    </message>
+    <message>
+        <source>write() at commit</source>
+        <translation>커밋할 때 write()</translation>
+    </message>
+    <message>
+        <source>fsync() skipped at %1</source>
+        <translation>%1에서는 fsync() 생략</translation>
+    </message>
+    <message>
+        <source>Where the data is</source>
+        <translation>데이터의 현재 위치</translation>
+    </message>
+    <message>
+        <source>Process memory</source>
+        <translation>프로세스 메모리</translation>
+    </message>
+    <message>
+        <source>lost in a kill or a power cut</source>
+        <translation>강제 종료와 전원 차단 시 사라짐</translation>
+    </message>
+    <message>
+        <source>OS page cache</source>
+        <translation>OS 페이지 캐시</translation>
+    </message>
+    <message>
+        <source>survives a kill only</source>
+        <translation>강제 종료만 견딤</translation>
+    </message>
+    <message>
+        <source>Disk</source>
+        <translation>디스크</translation>
+    </message>
+    <message>
+        <source>Where the data was at the kill</source>
+        <translation>강제 종료 순간의 데이터 위치</translation>
+    </message>
+    <message>
+        <source>wiped by the kill</source>
+        <translation>강제 종료로 사라짐</translation>
+    </message>
+    <message>
+        <source>survived the kill</source>
+        <translation>강제 종료에도 유지됨</translation>
+    </message>
+    <message>
+        <source>The OS is still running, so it keeps its page cache and writes it to disk later.</source>
+        <translation>운영체제는 계속 실행 중이므로 페이지 캐시를 유지하다가 나중에 디스크에 씁니다.</translation>
+    </message>
+    <message>
+        <source>Where the data was at the simulated power cut</source>
+        <translation>전원 차단(시뮬레이션) 순간의 데이터 위치</translation>
+    </message>
+    <message>
+        <source>wiped by the power cut</source>
+        <translation>전원 차단으로 사라짐</translation>
+    </message>
+    <message>
+        <source>Only data that was synced is certain to be on disk.</source>
+        <translation>디스크에 있다고 확신할 수 있는 것은 동기화된 데이터뿐입니다.</translation>
+    </message>
+    <message>
+        <source>%1 (lost)</source>
+        <translation>%1 (유실)</translation>
+    </message>
+    <message>
+        <source>%1 (not committed)</source>
+        <translation>%1 (커밋 전)</translation>
+    </message>
+    <message>
+        <source>%1 (not durable yet)</source>
+        <translation>%1 (아직 지속성 없음)</translation>
+    </message>
+    <message>
+        <source>older rows: %L1</source>
+        <translation>이전 행 %L1개</translation>
+    </message>
+    <message>
+        <source>no rows</source>
+        <translation>행 없음</translation>
+    </message>
+    <message>
+        <source>journal (can undo the commit)</source>
+        <translation>저널 (커밋을 되돌릴 수 있음)</translation>
+    </message>
+    <message>
+        <source>fsync() × %1; %2 omits a final one</source>
+        <translation>fsync() %1번, %2에서는 그 뒤의 한 번을 생략</translation>
+    </message>
+    <message>
+        <source>survives a power cut</source>
+        <translation>전원 차단에도 유지됨</translation>
+    </message>
+    <message>
+        <source>record %1, in progress</source>
+        <translation>완료 기록 %1, 처리 중</translation>
+    </message>
+    <message>
+        <source>fsync() × %1, including %2 to create the WAL</source>
+        <translation>fsync() %1번(WAL 생성에 %2번 포함)</translation>
+    </message>
+    <message>
+        <source>corrupt database file</source>
+        <translation>손상된 데이터베이스 파일</translation>
+    </message>
+    <message>
+        <source>part of the journal</source>
+        <translation>저널의 일부</translation>
+    </message>
+    <message>
+        <source>Only part of the unsynced journal reached the disk, and replaying it corrupted the database.</source>
+        <translation>동기화되지 않은 저널이 일부만 디스크에 남았고, 이것으로 복구하다 데이터베이스가 손상되었습니다.</translation>
+    </message>
+    <message>
+        <source>The data at the last kill (client %1)</source>
+        <translation>마지막 강제 종료 시점의 데이터(클라이언트 %1)</translation>
+    </message>
+</context>
+<context>
+    <name>Subject</name>
+    <message>
+        <source>acknowledged and removed</source>
+        <translation>ack를 받아 큐에서 제거됨</translation>
+    </message>
+    <message>
+        <source>acknowledged and removed after %1 deliveries</source>
+        <translation>%1번 전달한 뒤 ack를 받아 큐에서 제거됨</translation>
+    </message>
+    <message>
+        <source>waiting in the queue</source>
+        <translation>큐에서 대기 중</translation>
+    </message>
+    <message>
+        <source>delivered, no ack yet</source>
+        <translation>전달됨, 아직 ack 없음</translation>
+    </message>
+    <message>
+        <source>redelivered, no ack yet</source>
+        <translation>재전달됨, 아직 ack 없음</translation>
+    </message>
+    <message>
+        <source>no ack, so it will be redelivered</source>
+        <translation>ack가 없어 재전달 예정</translation>
+    </message>
+    <message>
+        <source>never acknowledged; deliveries: %1</source>
+        <translation>끝내 ack 없음, 전달 %1번</translation>
+    </message>
+    <message>
+        <source>Queue</source>
+        <translation>큐</translation>
+    </message>
+    <message>
+        <source>Current value</source>
+        <translation>현재 값</translation>
+    </message>
+    <message>
+        <source>%1 = “%2”, set by %3</source>
+        <translation>%1 = “%2” (설정한 요청: %3)</translation>
+    </message>
+    <message>
+        <source>not set</source>
+        <translation>설정되지 않음</translation>
+    </message>
+    <message>
+        <source>Lease (%1 s)</source>
+        <translation>임대 (%1초)</translation>
+    </message>
+    <message>
+        <source>%1 s left</source>
+        <translation>%1초 남음</translation>
+    </message>
+    <message>
+        <source>expired; a retry can take over</source>
+        <translation>만료됨, 재시도가 넘겨받을 수 있음</translation>
+    </message>
+    <message>
+        <source>no key is in progress</source>
+        <translation>처리 중인 키 없음</translation>
     </message>
 </context>
 <context>
@@ -5191,10 +6594,6 @@ email</source>
         <translation>응답 없음</translation>
     </message>
     <message>
-        <source>transaction</source>
-        <translation>트랜잭션</translation>
-    </message>
-    <message>
         <source>waits for the lock</source>
         <translation>잠금 대기</translation>
     </message>
@@ -5205,10 +6604,6 @@ email</source>
     <message>
         <source>%1, late</source>
         <translation>%1, 늦음</translation>
-    </message>
-    <message>
-        <source>1 row, not committed</source>
-        <translation>1행, 커밋 전</translation>
     </message>
     <message>
         <source>jobs %1 · records %2</source>
@@ -5247,10 +6642,6 @@ found</source>
         <translation>클라이언트 %1</translation>
     </message>
     <message>
-        <source>database file</source>
-        <translation>데이터베이스 파일</translation>
-    </message>
-    <message>
         <source>corrupt</source>
         <translation>손상</translation>
     </message>
@@ -5269,28 +6660,12 @@ in progress</source>
         <translation>쓰기 잠금</translation>
     </message>
     <message>
-        <source>worker %1 (%2)</source>
-        <translation>worker %1(%2)</translation>
-    </message>
-    <message>
         <source>charge %1 made</source>
         <translation>결제 %1 완료</translation>
     </message>
     <message>
-        <source>%1 rows, not committed</source>
-        <translation>%1행, 커밋 전</translation>
-    </message>
-    <message>
-        <source>%1 uncommitted</source>
-        <translation>커밋 전 %1행</translation>
-    </message>
-    <message>
         <source>old records deleted</source>
         <translation>오래된 완료 기록 삭제</translation>
-    </message>
-    <message>
-        <source>payment service</source>
-        <translation>결제 서비스</translation>
     </message>
     <message>
         <source>worker %1</source>
@@ -5299,14 +6674,6 @@ in progress</source>
     <message>
         <source>relay %1</source>
         <translation>전달 프로세스 %1</translation>
-    </message>
-    <message>
-        <source>relay %1 (%2)</source>
-        <translation>전달 프로세스 %1(%2)</translation>
-    </message>
-    <message>
-        <source>never committed</source>
-        <translation>커밋 안 됨</translation>
     </message>
     <message>
         <source>%1, lost</source>
@@ -5377,12 +6744,256 @@ in progress</source>
         <translation>종료</translation>
     </message>
     <message>
-        <source>email service</source>
-        <translation>메일 서비스</translation>
-    </message>
-    <message>
         <source>services</source>
         <translation>서비스</translation>
+    </message>
+    <message>
+        <source>found</source>
+        <translation>있음</translation>
+    </message>
+    <message>
+        <source>in progress</source>
+        <translation>처리 중</translation>
+    </message>
+    <message>
+        <source>no record</source>
+        <translation>기록 없음</translation>
+    </message>
+    <message>
+        <source>duplicate</source>
+        <translation>중복</translation>
+    </message>
+    <message>
+        <source>failed</source>
+        <translation>실패</translation>
+    </message>
+    <message>
+        <source>redelivery</source>
+        <translation>재전달</translation>
+    </message>
+    <message>
+        <source>delivery</source>
+        <translation>전달</translation>
+    </message>
+    <message>
+        <source>ack</source>
+        <translation>ack</translation>
+    </message>
+    <message>
+        <source>1 job</source>
+        <translation>작업 1</translation>
+    </message>
+    <message>
+        <source>%1 jobs</source>
+        <translation>작업 %1</translation>
+    </message>
+    <message>
+        <source>1 record</source>
+        <translation>완료 기록 1</translation>
+    </message>
+    <message>
+        <source>%1 records</source>
+        <translation>완료 기록 %1</translation>
+    </message>
+    <message>
+        <source>1 row never committed</source>
+        <translation>1행 커밋 안 됨</translation>
+    </message>
+    <message>
+        <source>%1 rows never committed</source>
+        <translation>%1행 커밋 안 됨</translation>
+    </message>
+    <message>
+        <source>email sent, then killed</source>
+        <translation>메일 발송 후 강제 종료</translation>
+    </message>
+    <message>
+        <source>charge made, then killed</source>
+        <translation>결제 후 강제 종료</translation>
+    </message>
+    <message>
+        <source>no ack</source>
+        <translation>ack 없음</translation>
+    </message>
+    <message>
+        <source>power cut (simulated)</source>
+        <translation>전원 차단(시뮬레이션)</translation>
+    </message>
+    <message>
+        <source>reply delayed</source>
+        <translation>응답 지연</translation>
+    </message>
+    <message>
+        <source>request delayed</source>
+        <translation>요청 지연</translation>
+    </message>
+    <message>
+        <source>reply duplicated</source>
+        <translation>응답 중복</translation>
+    </message>
+    <message>
+        <source>request duplicated</source>
+        <translation>요청 중복</translation>
+    </message>
+    <message>
+        <source>has its ack, never redelivers</source>
+        <translation>ack를 받아 재전달하지 않음</translation>
+    </message>
+    <message>
+        <source>has its reply, never retries</source>
+        <translation>응답을 받아 재시도하지 않음</translation>
+    </message>
+    <message>
+        <source>marked as sent</source>
+        <translation>발송 완료로 표시</translation>
+    </message>
+    <message>
+        <source>value “%1”</source>
+        <translation>값 “%1”</translation>
+    </message>
+    <message>
+        <source>%1 (in progress)</source>
+        <translation>%1(처리 중)</translation>
+    </message>
+    <message>
+        <source>write, fsync</source>
+        <translation>쓰기, fsync</translation>
+    </message>
+    <message>
+        <source>last fsync missing</source>
+        <translation>마지막 fsync 없음</translation>
+    </message>
+    <message>
+        <source>write, no fsync</source>
+        <translation>쓰기, fsync 없음</translation>
+    </message>
+    <message>
+        <source>queue</source>
+        <translation>큐</translation>
+    </message>
+    <message>
+        <source>client</source>
+        <translation>클라이언트</translation>
+    </message>
+    <message>
+        <source>queue %1</source>
+        <translation>큐 %1</translation>
+    </message>
+    <message>
+        <source>reply lost</source>
+        <translation>응답 유실</translation>
+    </message>
+    <message>
+        <source>power cut</source>
+        <translation>전원 차단</translation>
+    </message>
+    <message>
+        <source>backoff %1</source>
+        <translation>백오프 %1</translation>
+    </message>
+    <message>
+        <source>1 request</source>
+        <translation>요청 1개</translation>
+    </message>
+    <message>
+        <source>%1 requests</source>
+        <translation>요청 %1개</translation>
+    </message>
+    <message>
+        <source>Select a request to see its steps</source>
+        <translation>요청을 선택하면 단계가 보입니다</translation>
+    </message>
+    <message>
+        <source>first attempts: %1</source>
+        <translation>첫 시도: %1</translation>
+    </message>
+    <message>
+        <source>retries: %1</source>
+        <translation>재시도: %1</translation>
+    </message>
+    <message>
+        <source>attempts sent over time</source>
+        <translation>시간에 따른 시도 수</translation>
+    </message>
+    <message>
+        <source>delivery %1</source>
+        <translation>%1 번째 전달</translation>
+    </message>
+    <message>
+        <source>Part %1 of %2. Move the slider to see the rest.</source>
+        <translation>%1/%2 부분. 나머지는 슬라이더를 움직여 보세요.</translation>
+    </message>
+    <message>
+        <source>payment</source>
+        <translation>결제</translation>
+    </message>
+    <message>
+        <source>email</source>
+        <translation>메일</translation>
+    </message>
+    <message>
+        <source>database</source>
+        <translation>데이터베이스</translation>
+    </message>
+    <message>
+        <source>(external)</source>
+        <translation>(외부)</translation>
+    </message>
+    <message>
+        <source>relay</source>
+        <translation>전달 프로세스</translation>
+    </message>
+    <message>
+        <source>worker</source>
+        <translation>worker</translation>
+    </message>
+    <message>
+        <source>%1 relays</source>
+        <translation>전달 프로세스 %1개</translation>
+    </message>
+    <message>
+        <source>%1 workers</source>
+        <translation>worker %1개</translation>
+    </message>
+    <message>
+        <source>Process ID: %1</source>
+        <translation>프로세스 ID: %1</translation>
+    </message>
+    <message>
+        <source>‹ All requests</source>
+        <translation>‹ 모든 요청</translation>
+    </message>
+    <message>
+        <source>ack lost</source>
+        <translation>ack 유실</translation>
+    </message>
+    <message>
+        <source>stale value</source>
+        <translation>오래된 값</translation>
+    </message>
+    <message>
+        <source>outbox change lost</source>
+        <translation>아웃박스 변경 유실</translation>
+    </message>
+    <message>
+        <source>lease expired</source>
+        <translation>임대 만료</translation>
+    </message>
+    <message>
+        <source>%1, payload “%2”</source>
+        <translation>%1, 내용 “%2”</translation>
+    </message>
+    <message>
+        <source>consumer</source>
+        <translation>소비자</translation>
+    </message>
+    <message>
+        <source>consumer %1</source>
+        <translation>소비자 %1</translation>
+    </message>
+    <message>
+        <source>%1 consumers</source>
+        <translation>소비자 %1개</translation>
     </message>
 </context>
 <context>
@@ -5602,6 +7213,14 @@ in progress</source>
         <source>These runs exceed the %1 limit for a web page. Save them as a .retrylab file instead.</source>
         <translation>실행이 웹 페이지의 크기 한도(%1)를 넘습니다. 대신 .retrylab 파일로 저장하세요.</translation>
     </message>
+    <message>
+        <source>Simulated power cut: %1</source>
+        <translation>전원 차단(시뮬레이션): %1</translation>
+    </message>
+    <message>
+        <source>✕ power cut</source>
+        <translation>✕ 전원 차단</translation>
+    </message>
 </context>
 <context>
     <name>WholeFile</name>
@@ -5629,10 +7248,6 @@ in progress</source>
 <context>
     <name>Why</name>
     <message>
-        <source>The worker with PID %1 was killed %2.</source>
-        <translation>worker(PID %1)가 %2에 강제 종료되었습니다.</translation>
-    </message>
-    <message>
         <source>It had not stored anything.</source>
         <translation>아직 아무것도 저장하지 않은 상태였습니다.</translation>
     </message>
@@ -5643,10 +7258,6 @@ in progress</source>
     <message>
         <source>Nothing has been run yet</source>
         <translation>아직 실행하지 않았습니다</translation>
-    </message>
-    <message>
-        <source>A worker was killed; the client is still waiting</source>
-        <translation>worker가 강제 종료되었고 클라이언트는 아직 대기 중입니다</translation>
     </message>
     <message>
         <source>Nothing was done</source>
@@ -5663,10 +7274,6 @@ in progress</source>
     <message>
         <source>The relay was killed</source>
         <translation>전달 프로세스가 강제 종료되었습니다</translation>
-    </message>
-    <message>
-        <source>A worker was killed</source>
-        <translation>worker가 강제 종료되었습니다</translation>
     </message>
     <message>
         <source>The message was still waiting in the outbox.</source>
@@ -5717,10 +7324,6 @@ in progress</source>
         <translation>클라이언트는 성공 응답을 받았지만 작업, 메일, 결제 중 빠진 것이 있습니다. 클라이언트는 재시도할 이유가 없습니다.</translation>
     </message>
     <message>
-        <source>A worker was killed; the client will retry</source>
-        <translation>worker가 강제 종료되었고 클라이언트가 곧 재시도합니다</translation>
-    </message>
-    <message>
         <source>The client retries</source>
         <translation>클라이언트가 재시도합니다</translation>
     </message>
@@ -5767,10 +7370,6 @@ in progress</source>
     <message>
         <source>Choose a design, click a kill point in the step diagram, and press Run. A real worker process is killed there, and the client retries.</source>
         <translation>설계를 고르고 단계 그림에서 종료 지점을 클릭한 뒤 ‘실행’을 누르세요. 실제 worker 프로세스가 그 지점에서 강제 종료되고 클라이언트가 재시도합니다.</translation>
-    </message>
-    <message>
-        <source>The worker with PID %1 was killed during %2, before file operation %3: %4.</source>
-        <translation>worker(PID %1)가 %2 도중에 강제 종료되었습니다. 파일 연산 %3 직전이었습니다: %4.</translation>
     </message>
     <message>
         <source>It had already written a complete commit, so its changes survived.</source>
@@ -6196,6 +7795,50 @@ in progress</source>
         <source>Possible duplicate: an earlier run left matching rows without a request ID</source>
         <translation>중복 가능성: 이전 실행이 남긴 같은 내용의 행에 요청 번호가 없습니다</translation>
     </message>
+    <message>
+        <source>Simulated power cut (%1): every worker died, and the OS page cache was lost.</source>
+        <translation>전원 차단 시뮬레이션(%1): 모든 worker가 종료되고 운영체제의 페이지 캐시가 사라졌습니다.</translation>
+    </message>
+    <message>
+        <source>A retry repairs a lost commit only if the client got no reply. This client got one, so it never retries.</source>
+        <translation>유실된 커밋을 재시도로 복구할 수 있는 것은 클라이언트가 응답을 받지 못했을 때뿐입니다. 이 클라이언트는 응답을 받았으므로 재시도하지 않습니다.</translation>
+    </message>
+    <message>
+        <source>The last crash hit client %1&apos;s request.</source>
+        <translation>마지막 장애는 클라이언트 %1의 요청을 처리하던 중에 났습니다.</translation>
+    </message>
+    <message>
+        <source>For client %1&apos;s request:</source>
+        <translation>클라이언트 %1의 요청:</translation>
+    </message>
+    <message>
+        <source>A worker crashed; the client will retry</source>
+        <translation>worker가 비정상 종료되었고 클라이언트가 재시도합니다</translation>
+    </message>
+    <message>
+        <source>A worker crashed; the client is still waiting</source>
+        <translation>worker가 비정상 종료되었고 클라이언트는 아직 기다립니다</translation>
+    </message>
+    <message>
+        <source>A worker crashed</source>
+        <translation>worker가 비정상 종료되었습니다</translation>
+    </message>
+    <message>
+        <source>Worker %1 was killed %2.</source>
+        <translation>worker %1: %2에 강제 종료되었습니다.</translation>
+    </message>
+    <message>
+        <source>Worker %1 was killed during %2, before file operation %3: %4.</source>
+        <translation>worker %1: %2 도중에 강제 종료되었습니다. 파일 연산 %3 직전이었습니다: %4.</translation>
+    </message>
+    <message>
+        <source>Delivery %1</source>
+        <translation>%1 번째 전달</translation>
+    </message>
+    <message>
+        <source>Queue %2&apos;s delivery %1</source>
+        <translation>큐 %2의 %1 번째 전달</translation>
+    </message>
 </context>
 <context>
     <name>Window</name>
@@ -6276,6 +7919,14 @@ in progress</source>
     <message>
         <source>System</source>
         <translation>시스템 설정</translation>
+    </message>
+    <message>
+        <source>Animations</source>
+        <translation>애니메이션</translation>
+    </message>
+    <message>
+        <source>Show messages and rows moving. Runs never wait for them.</source>
+        <translation>메시지와 행이 움직이는 모습을 보여 줍니다. 실행은 애니메이션을 기다리지 않습니다.</translation>
     </message>
 </context>
 <context>
@@ -6537,6 +8188,41 @@ in progress</source>
     </message>
 </context>
 <context>
+    <name>retrylab::CaptionBar</name>
+    <message>
+        <source>Go to…</source>
+        <translation>이동…</translation>
+    </message>
+    <message>
+        <source>%1 of %2</source>
+        <translation>%1 / %2</translation>
+    </message>
+    <message>
+        <source>Jump to another run of the lecture</source>
+        <translation>강의의 다른 실행으로 건너뜁니다</translation>
+    </message>
+    <message>
+        <source>Back</source>
+        <translation>이전</translation>
+    </message>
+    <message>
+        <source>Go back to the previous key moment (Page Up)</source>
+        <translation>이전 주요 시점으로 돌아갑니다(Page Up)</translation>
+    </message>
+    <message>
+        <source>Next</source>
+        <translation>다음</translation>
+    </message>
+    <message>
+        <source>Continue to the next key moment (Page Down)</source>
+        <translation>다음 주요 시점까지 진행합니다(Page Down)</translation>
+    </message>
+    <message>
+        <source>What if? After this run, Next returns to the lecture.</source>
+        <translation>조건을 바꾼 실험입니다. 끝난 뒤 ‘다음’을 누르면 강의로 돌아갑니다.</translation>
+    </message>
+</context>
+<context>
     <name>retrylab::ChaosPlot</name>
     <message>
         <source>kills</source>
@@ -6560,11 +8246,22 @@ in progress</source>
     </message>
 </context>
 <context>
-    <name>retrylab::ChoiceBar</name>
+    <name>retrylab::CheckListView</name>
     <message>
-        <source>%1 more</source>
-        <translation>%1개 더</translation>
+        <source>Checks</source>
+        <translation>검사 항목</translation>
     </message>
+    <message>
+        <source>Details of the selected check</source>
+        <translation>선택한 검사의 상세 내용</translation>
+    </message>
+    <message>
+        <source>Select a check to see its details.</source>
+        <translation>검사를 선택하면 상세 내용이 표시됩니다.</translation>
+    </message>
+</context>
+<context>
+    <name>retrylab::ChoiceBar</name>
     <message>
         <source>Design</source>
         <translation>설계</translation>
@@ -6612,6 +8309,34 @@ in progress</source>
     <message>
         <source>Restore all your previous settings</source>
         <translation>모든 설정을 이전 값으로 복원합니다</translation>
+    </message>
+    <message>
+        <source>Kill the process</source>
+        <translation>프로세스 종료</translation>
+    </message>
+    <message>
+        <source>At the kill point, kill the worker. The machine keeps running.</source>
+        <translation>종료 지점에서 worker를 강제 종료합니다. 컴퓨터는 계속 실행됩니다.</translation>
+    </message>
+    <message>
+        <source>Cut the power</source>
+        <translation>전원 차단</translation>
+    </message>
+    <message>
+        <source>At the kill point, simulate a power cut: every worker dies, and unsynced writes may be lost. The run uses a temporary copy of the lab file.</source>
+        <translation>종료 지점에서 전원 차단을 시뮬레이션합니다. 모든 worker가 종료되고 동기화되지 않은 쓰기는 유실될 수 있습니다. 실험 파일의 임시 사본으로 실행합니다.</translation>
+    </message>
+    <message>
+        <source>PRAGMA journal_mode: how SQLite makes a commit atomic</source>
+        <translation>PRAGMA journal_mode: SQLite가 커밋의 원자성을 보장하는 방식입니다</translation>
+    </message>
+    <message>
+        <source>Scenarios</source>
+        <translation>시나리오</translation>
+    </message>
+    <message>
+        <source>Choose a question. It sets up the whole experiment and runs it.</source>
+        <translation>질문을 고르면 실험 전체를 설정하고 실행합니다.</translation>
     </message>
 </context>
 <context>
@@ -6771,6 +8496,110 @@ in progress</source>
     <message>
         <source>The design as server code. Highlighted lines are executing; a cross marks where a server was killed.</source>
         <translation>설계를 서버 코드로 보여 줍니다. 강조된 줄은 실행 중인 위치이고, × 표시는 서버가 강제 종료된 위치입니다.</translation>
+    </message>
+</context>
+<context>
+    <name>retrylab::CommitView</name>
+    <message>
+        <source>Simulating the power cut…</source>
+        <translation>전원 차단을 시뮬레이션하는 중…</translation>
+    </message>
+    <message>
+        <source>Power-cut outcomes</source>
+        <translation>전원 차단 결과</translation>
+    </message>
+    <message>
+        <source>PRAGMA journal_mode: how SQLite makes a commit atomic</source>
+        <translation>PRAGMA journal_mode: SQLite가 커밋의 원자성을 보장하는 방식입니다</translation>
+    </message>
+    <message>
+        <source>PRAGMA synchronous: controls when SQLite calls fsync</source>
+        <translation>PRAGMA synchronous: SQLite가 언제 fsync를 호출할지 정합니다</translation>
+    </message>
+    <message>
+        <source>Watch this run</source>
+        <translation>이 실행 보기</translation>
+    </message>
+    <message>
+        <source>Run this power cut in “Crash and retry”, with the timeline and the tables</source>
+        <translation>이 전원 차단을 “장애와 재시도”에서 타임라인, 테이블과 함께 실행합니다</translation>
+    </message>
+    <message>
+        <source>All 16 settings</source>
+        <translation>16가지 설정 모두 보기</translation>
+    </message>
+    <message>
+        <source>Compare the cost and the risk of every journal mode and synchronous level</source>
+        <translation>모든 저널 모드와 synchronous 수준의 비용과 위험을 비교합니다</translation>
+    </message>
+    <message>
+        <source>About the model</source>
+        <translation>모델 설명</translation>
+    </message>
+    <message>
+        <source>Read what the simulation assumes about the disk</source>
+        <translation>시뮬레이션이 디스크에 대해 가정하는 내용을 읽습니다</translation>
+    </message>
+</context>
+<context>
+    <name>retrylab::ComparisonController</name>
+    <message>
+        <source>There is no recent run to compare with. Select two runs in the list.</source>
+        <translation>비교할 최근 실행이 없습니다. 목록에서 실행 두 개를 선택하세요.</translation>
+    </message>
+</context>
+<context>
+    <name>retrylab::CourseList</name>
+    <message>
+        <source>Recap of terms</source>
+        <translation>용어 정리</translation>
+    </message>
+    <message>
+        <source>Break it: %1</source>
+        <translation>깨뜨리기: %1</translation>
+    </message>
+    <message>
+        <source>Repair it: %1</source>
+        <translation>고치기: %1</translation>
+    </message>
+    <message>
+        <source>Chapter exercise %1: %2</source>
+        <translation>교재 연습 문제 %1: %2</translation>
+    </message>
+    <message>
+        <source>Exercise: %1</source>
+        <translation>연습 문제: %1</translation>
+    </message>
+    <message>
+        <source>Finished: %1 of %2</source>
+        <translation>%2개 중 %1개 완료</translation>
+    </message>
+    <message>
+        <source>correct after viewing the solution</source>
+        <translation>풀이를 본 뒤에 맞힌 문제</translation>
+    </message>
+    <message>
+        <source>correct first time</source>
+        <translation>첫 답으로 맞힌 문제</translation>
+    </message>
+    <message>
+        <source>Break it (%1): %2</source>
+        <translation>깨뜨리기(%1): %2</translation>
+    </message>
+    <message>
+        <source>Repair it (%1): %2</source>
+        <translation>고치기(%1): %2</translation>
+    </message>
+</context>
+<context>
+    <name>retrylab::CutOutcomeList</name>
+    <message>
+        <source>Click to run this outcome.</source>
+        <translation>클릭하면 이 결과로 실행합니다.</translation>
+    </message>
+    <message>
+        <source>%1 (shown)</source>
+        <translation>%1 (표시 중)</translation>
     </message>
 </context>
 <context>
@@ -7283,13 +9112,6 @@ in progress</source>
     </message>
 </context>
 <context>
-    <name>retrylab::FateLegend</name>
-    <message>
-        <source>Legend</source>
-        <translation>범례</translation>
-    </message>
-</context>
-<context>
     <name>retrylab::FieldForm</name>
     <message>
         <source>Receiver deduplicates</source>
@@ -7370,6 +9192,26 @@ in progress</source>
         <source>Images (*.png *.pdf *.svg)</source>
         <translation>그림 (*.png *.pdf *.svg)</translation>
     </message>
+    <message>
+        <source>Page</source>
+        <translation>페이지</translation>
+    </message>
+    <message>
+        <source>Slide (16:9)</source>
+        <translation>슬라이드(16:9)</translation>
+    </message>
+    <message>
+        <source>Printed column</source>
+        <translation>인쇄물의 한 단</translation>
+    </message>
+    <message>
+        <source>Size</source>
+        <translation>크기</translation>
+    </message>
+    <message>
+        <source>Format</source>
+        <translation>형식</translation>
+    </message>
 </context>
 <context>
     <name>retrylab::FileOpStrip</name>
@@ -7423,6 +9265,13 @@ in progress</source>
     <message>
         <source>Click to kill the worker before this operation</source>
         <translation>클릭하면 이 연산 직전에 worker를 강제 종료합니다</translation>
+    </message>
+</context>
+<context>
+    <name>retrylab::FileWatcher</name>
+    <message>
+        <source>The lab file is too large for a simulated power cut. Turn on “Empty the tables first”.</source>
+        <translation>실험 파일이 너무 커서 전원 차단을 시뮬레이션할 수 없습니다. “먼저 테이블 비움”을 켜세요.</translation>
     </message>
 </context>
 <context>
@@ -7511,12 +9360,24 @@ in progress</source>
         <translation>종료 순간 다시 보기</translation>
     </message>
     <message>
-        <source>Rewind every panel to the moment of the kill</source>
-        <translation>모든 패널을 강제 종료 시점으로 되감습니다</translation>
-    </message>
-    <message>
         <source>Poll the class: click an answer once for each raised hand</source>
         <translation>학생들의 예측을 집계합니다. 손을 든 학생 수만큼 답을 클릭하세요</translation>
+    </message>
+    <message>
+        <source>Run again with %1</source>
+        <translation>%1 수준으로 다시 실행</translation>
+    </message>
+    <message>
+        <source>The lowest synchronous level at which a test run did not have this outcome</source>
+        <translation>시험 실행에서 이 결과가 나오지 않은 가장 낮은 synchronous 수준입니다</translation>
+    </message>
+    <message>
+        <source>Replay the cut</source>
+        <translation>차단 순간 다시 보기</translation>
+    </message>
+    <message>
+        <source>Rewind every panel to the moment of the crash</source>
+        <translation>모든 패널을 장애가 난 순간으로 되감습니다</translation>
     </message>
 </context>
 <context>
@@ -7793,12 +9654,24 @@ MIT 라이선스로 배포합니다.</translation>
         <source>What happened: %1</source>
         <translation>실행 과정: %1</translation>
     </message>
+    <message>
+        <source>Recording: simulated power cut %1</source>
+        <translation>실행 기록: %1 전원 차단(시뮬레이션)</translation>
+    </message>
 </context>
 <context>
-    <name>retrylab::LectureController</name>
+    <name>retrylab::LayersView</name>
     <message>
-        <source>There is no recent run to compare with. Select two runs in the list.</source>
-        <translation>비교할 최근 실행이 없습니다. 목록에서 실행 두 개를 선택하세요.</translation>
+        <source>Where each row is, according to the write and fsync calls of this run. Data in the page cache has been written but not synced; the OS may have written it to disk already.</source>
+        <translation>이 실행의 write와 fsync 호출로 알아낸 각 행의 위치입니다. 페이지 캐시의 데이터는 썼지만 동기화하지 않은 것으로, 운영체제가 이미 디스크에 반영했을 수도 있습니다.</translation>
+    </message>
+    <message>
+        <source>+%L1 more</source>
+        <translation>외 %L1개</translation>
+    </message>
+    <message>
+        <source>no rows</source>
+        <translation>행 없음</translation>
     </message>
 </context>
 <context>
@@ -7818,6 +9691,109 @@ MIT 라이선스로 배포합니다.</translation>
     <message>
         <source>The lecture has unsaved changes.</source>
         <translation>강의에 저장하지 않은 변경 사항이 있습니다.</translation>
+    </message>
+</context>
+<context>
+    <name>retrylab::LectureMenu</name>
+    <message>
+        <source>Present the chapter</source>
+        <translation>본문 강의 시작</translation>
+    </message>
+    <message>
+        <source>Start the supplied lecture: a question, a prediction and a live run for each topic</source>
+        <translation>기본 제공 강의를 시작합니다. 주제마다 질문하고, 예측하고, 실제로 실행합니다</translation>
+    </message>
+    <message>
+        <source>Edit a copy of the chapter</source>
+        <translation>본문 강의 복사해 편집</translation>
+    </message>
+    <message>
+        <source>Open the supplied lecture as a new document</source>
+        <translation>기본 제공 강의를 새 문서로 엽니다</translation>
+    </message>
+    <message>
+        <source>Add to lecture</source>
+        <translation>강의에 추가</translation>
+    </message>
+    <message>
+        <source>Add the finished run to the open lecture, or start a new lecture with it</source>
+        <translation>끝난 실행을 열려 있는 강의에 추가하거나, 이 실행으로 새 강의를 시작합니다</translation>
+    </message>
+    <message>
+        <source>Slides (PDF)…</source>
+        <translation>슬라이드(PDF)…</translation>
+    </message>
+    <message>
+        <source>16:9 slides, with a question and an answer for each run</source>
+        <translation>실행마다 질문과 답이 한 장씩 있는 16:9 슬라이드</translation>
+    </message>
+    <message>
+        <source>Worksheet and answer key (PDF)…</source>
+        <translation>학습지와 정답지(PDF)…</translation>
+    </message>
+    <message>
+        <source>Two files for printing</source>
+        <translation>인쇄용 파일 두 개</translation>
+    </message>
+    <message>
+        <source>Folder of figures…</source>
+        <translation>그림 폴더…</translation>
+    </message>
+    <message>
+        <source>One PNG image for each run</source>
+        <translation>실행마다 PNG 이미지 하나</translation>
+    </message>
+    <message>
+        <source>Web page…</source>
+        <translation>웹 페이지…</translation>
+    </message>
+    <message>
+        <source>One interactive page with all the runs</source>
+        <translation>모든 실행이 담긴 대화형 페이지 하나</translation>
+    </message>
+    <message>
+        <source>L&amp;ecture</source>
+        <translation>강의(&amp;E)</translation>
+    </message>
+    <message>
+        <source>Recent lectures</source>
+        <translation>최근 강의</translation>
+    </message>
+    <message>
+        <source>Export the lecture</source>
+        <translation>강의 내보내기</translation>
+    </message>
+    <message>
+        <source>Export the chapter</source>
+        <translation>본문 강의 내보내기</translation>
+    </message>
+    <message>
+        <source>Preparing the lecture…</source>
+        <translation>강의를 준비하는 중…</translation>
+    </message>
+    <message>
+        <source>Folder for the figures</source>
+        <translation>그림을 저장할 폴더</translation>
+    </message>
+    <message>
+        <source>PDF files (*.pdf)</source>
+        <translation>PDF 파일 (*.pdf)</translation>
+    </message>
+    <message>
+        <source>The lecture is empty, so there is nothing to export.</source>
+        <translation>강의가 비어 있어 내보낼 내용이 없습니다.</translation>
+    </message>
+    <message>
+        <source>Exporting…</source>
+        <translation>내보내는 중…</translation>
+    </message>
+    <message>
+        <source>Exported to %1. The answer key is beside it.</source>
+        <translation>%1에 내보냈습니다. 정답지는 같은 폴더에 있습니다.</translation>
+    </message>
+    <message>
+        <source>Exported to %1</source>
+        <translation>%1에 내보냈습니다</translation>
     </message>
 </context>
 <context>
@@ -7871,10 +9847,6 @@ MIT 라이선스로 배포합니다.</translation>
         <translation>실행 중: %1/%2</translation>
     </message>
     <message>
-        <source>Repair the design first: drag a step to move it, or select it with the arrow keys and press Ctrl+arrow.</source>
-        <translation>먼저 설계를 고치세요. 단계를 끌어서 옮기거나, 화살표 키로 선택한 뒤 Ctrl+화살표 키로 옮깁니다.</translation>
-    </message>
-    <message>
         <source>Predict first. Unanswered questions: %1</source>
         <translation>먼저 예측해 보세요. 답하지 않은 문제: %1개</translation>
     </message>
@@ -7906,16 +9878,24 @@ MIT 라이선스로 배포합니다.</translation>
         <source>Predict first: unanswered questions count as wrong.</source>
         <translation>먼저 예측해 보세요. 비워 둔 문제는 오답으로 기록됩니다.</translation>
     </message>
+    <message>
+        <source>Next question (%1 of %2)</source>
+        <translation>다음 문제 (%1/%2)</translation>
+    </message>
+    <message>
+        <source>Lock my predictions and continue</source>
+        <translation>예측을 확정하고 계속</translation>
+    </message>
+    <message>
+        <source>Change the design first.</source>
+        <translation>먼저 설계를 고치세요.</translation>
+    </message>
 </context>
 <context>
     <name>retrylab::LessonStage</name>
     <message>
         <source>charges: %1</source>
         <translation>결제: %1</translation>
-    </message>
-    <message>
-        <source>Open in “Kill a process”</source>
-        <translation>‘프로세스 종료’ 화면에서 열기</translation>
     </message>
     <message>
         <source>Wider</source>
@@ -7946,20 +9926,24 @@ MIT 라이선스로 배포합니다.</translation>
         <translation>이 수업의 실험입니다. 고른 실험을 아래에 보여 줍니다.</translation>
     </message>
     <message>
-        <source>Open this experiment in “Kill a process” to run it step by step</source>
-        <translation>이 실험을 ‘프로세스 종료’ 화면에서 열어 한 단계씩 실행합니다</translation>
-    </message>
-    <message>
         <source>Hide the lesson list to make room for the run. Click again to show it.</source>
         <translation>수업 목록을 숨겨 실행을 넓게 보여 줍니다. 다시 클릭하면 목록이 나타납니다.</translation>
     </message>
     <message>
-        <source>Run the experiment to see the results here.</source>
-        <translation>실험을 실행하면 여기에 결과가 표시됩니다.</translation>
+        <source>Open in “Crash and retry”</source>
+        <translation>“장애와 재시도”에서 열기</translation>
     </message>
     <message>
-        <source>A power cut is simulated over many possible disk states, so there is no single timeline.</source>
-        <translation>전원 차단은 가능한 여러 디스크 상태를 시뮬레이션하므로 타임라인이 없습니다.</translation>
+        <source>Open this experiment in “Crash and retry” to run it step by step</source>
+        <translation>이 실험을 “장애와 재시도”에서 열어 한 단계씩 실행합니다</translation>
+    </message>
+    <message>
+        <source>Rewind</source>
+        <translation>되감기</translation>
+    </message>
+    <message>
+        <source>Rewind all panels to any point in the run</source>
+        <translation>모든 패널을 실행의 원하는 시점으로 되감습니다</translation>
     </message>
 </context>
 <context>
@@ -8064,16 +10048,8 @@ MIT 라이선스로 배포합니다.</translation>
 <context>
     <name>retrylab::LessonsView</name>
     <message>
-        <source>%1: exercises</source>
-        <translation>%1: 연습 문제</translation>
-    </message>
-    <message>
         <source>Lessons</source>
         <translation>수업</translation>
-    </message>
-    <message>
-        <source>Exercises</source>
-        <translation>연습 문제</translation>
     </message>
     <message>
         <source>Hand in</source>
@@ -8100,30 +10076,6 @@ MIT 라이선스로 배포합니다.</translation>
         <translation>Markdown (*.md)</translation>
     </message>
     <message>
-        <source>%1: break it</source>
-        <translation>%1: 깨뜨리기</translation>
-    </message>
-    <message>
-        <source>Break it</source>
-        <translation>깨뜨리기</translation>
-    </message>
-    <message>
-        <source>%1: repair it</source>
-        <translation>%1: 고치기</translation>
-    </message>
-    <message>
-        <source>Repair it</source>
-        <translation>고치기</translation>
-    </message>
-    <message>
-        <source>correct after viewing the solution</source>
-        <translation>풀이를 본 뒤에 맞힌 문제</translation>
-    </message>
-    <message>
-        <source>correct first time</source>
-        <translation>첫 답으로 맞힌 문제</translation>
-    </message>
-    <message>
         <source>The lessons, with the number of questions you answered correctly first time.</source>
         <translation>수업 목록과 첫 답으로 맞힌 문제 수입니다.</translation>
     </message>
@@ -8138,6 +10090,61 @@ MIT 라이선스로 배포합니다.</translation>
     <message>
         <source>Save your predictions, the actual results and your score as PDF, HTML or Markdown</source>
         <translation>내 예측, 실제 결과, 점수를 담은 문서를 PDF, HTML, Markdown으로 저장합니다</translation>
+    </message>
+</context>
+<context>
+    <name>retrylab::LevelGridView</name>
+    <message>
+        <source>Verdicts by kill point and failure</source>
+        <translation>종료 지점과 장애별 판정</translation>
+    </message>
+    <message>
+        <source>Each cell is a real run. Click a cell, or press Enter, to open that run.</source>
+        <translation>각 칸은 실제 실행입니다. 칸을 클릭하거나 Enter를 누르면 그 실행이 열립니다.</translation>
+    </message>
+    <message>
+        <source>power cut, %1</source>
+        <translation>전원 차단, %1</translation>
+    </message>
+    <message>
+        <source>kill, any level</source>
+        <translation>강제 종료, 모든 수준</translation>
+    </message>
+    <message>
+        <source>One client, journal %1. Power cuts are simulated; a cell shows the worst possible outcome, not the most likely one.</source>
+        <translation>클라이언트 1개, 저널 %1. 전원 차단은 시뮬레이션이며, 각 칸은 가장 흔한 결과가 아니라 가능한 최악의 결과입니다.</translation>
+    </message>
+    <message>
+        <source>* Disk states were sampled.</source>
+        <translation>* 디스크 상태를 표본으로 검사했습니다.</translation>
+    </message>
+    <message>
+        <source>fsyncs per commit</source>
+        <translation>커밋당 fsync</translation>
+    </message>
+    <message>
+        <source>not run yet</source>
+        <translation>아직 실행하지 않음</translation>
+    </message>
+    <message>
+        <source>the kill point was not reached</source>
+        <translation>종료 지점에 도달하지 않음</translation>
+    </message>
+    <message>
+        <source>%1 (sampled)</source>
+        <translation>%1 (표본 검사)</translation>
+    </message>
+    <message>
+        <source>or %1</source>
+        <translation>또는 %1</translation>
+    </message>
+    <message>
+        <source>+%1 more</source>
+        <translation>외 %1가지</translation>
+    </message>
+    <message>
+        <source>Cuts inside COMMIT or a checkpoint are not included, and can do more damage at OFF and NORMAL.</source>
+        <translation>COMMIT이나 체크포인트 도중의 전원 차단은 포함하지 않으며, OFF와 NORMAL에서는 그때 피해가 더 클 수 있습니다.</translation>
     </message>
 </context>
 <context>
@@ -8396,6 +10403,18 @@ MIT 라이선스로 배포합니다.</translation>
         <source>Cannot write to %1.</source>
         <translation>쓸 수 없습니다: %1</translation>
     </message>
+    <message>
+        <source>temporary copy: %1</source>
+        <translation>임시 사본: %1</translation>
+    </message>
+    <message>
+        <source>First finish a run on the “Crash and retry” page.</source>
+        <translation>먼저 “장애와 재시도” 화면에서 실행을 끝까지 진행하세요.</translation>
+    </message>
+    <message>
+        <source>Retry Lab will quit when the export has finished.</source>
+        <translation>내보내기가 끝나면 Retry Lab이 종료됩니다.</translation>
+    </message>
 </context>
 <context>
     <name>retrylab::MatrixPanel</name>
@@ -8520,207 +10539,6 @@ the retry</source>
     </message>
 </context>
 <context>
-    <name>retrylab::OperationsView</name>
-    <message>
-        <source>power cut</source>
-        <translation>전원 차단</translation>
-    </message>
-    <message>
-        <source>WAL</source>
-        <translation>WAL</translation>
-    </message>
-    <message>
-        <source>journal</source>
-        <translation>저널</translation>
-    </message>
-    <message>
-        <source>Transaction %1</source>
-        <translation>트랜잭션 %1</translation>
-    </message>
-    <message>
-        <source>Opening the database</source>
-        <translation>데이터베이스 열기</translation>
-    </message>
-    <message>
-        <source>Checkpoint</source>
-        <translation>체크포인트</translation>
-    </message>
-    <message>
-        <source>COMMIT %1 acknowledged</source>
-        <translation>COMMIT %1 응답</translation>
-    </message>
-    <message>
-        <source>%1 of %2 sectors</source>
-        <translation>섹터 %2개 중 %1개</translation>
-    </message>
-    <message>
-        <source>Operations and power cut</source>
-        <translation>파일 연산과 전원 차단</translation>
-    </message>
-    <message>
-        <source>The power is cut after operation %1 of %2. Acknowledged commits: %3.</source>
-        <translation>파일 연산 %2개 중 %1개를 마친 뒤 전원이 차단됩니다. 성공 응답한 커밋: %3개.</translation>
-    </message>
-    <message>
-        <source>DB</source>
-        <translation>DB</translation>
-    </message>
-    <message>
-        <source>dir</source>
-        <translation>디렉터리</translation>
-    </message>
-    <message>
-        <source>SQLite’s file operations, in order. Click between two operations to cut the power there.</source>
-        <translation>SQLite가 수행한 파일 연산을 순서대로 보여 줍니다. 두 연산 사이를 클릭하면 그 지점에서 전원을 차단합니다.</translation>
-    </message>
-    <message>
-        <source>A power cut is simulated at every point.</source>
-        <translation>모든 시점에서 전원 차단을 시뮬레이션합니다.</translation>
-    </message>
-    <message>
-        <source>Last operation: %1.</source>
-        <translation>마지막 연산: %1.</translation>
-    </message>
-    <message>
-        <source>Directory entries: creating or deleting a file is durable after a directory fsync</source>
-        <translation>파일의 생성과 삭제는 디렉터리를 fsync해야 지속성이 보장됩니다</translation>
-    </message>
-    <message>
-        <source>Writes to this file are durable after an fsync of the file</source>
-        <translation>이 파일에 쓴 내용은 fsync해야 지속성이 보장됩니다</translation>
-    </message>
-    <message>
-        <source>SQLite’s file operations for one job and its completion record</source>
-        <translation>작업 하나와 그 완료 기록을 저장할 때 SQLite가 수행한 파일 연산</translation>
-    </message>
-    <message>
-        <source>SQLite’s file operations before the first transaction</source>
-        <translation>첫 트랜잭션 전에 SQLite가 수행한 파일 연산</translation>
-    </message>
-    <message>
-        <source>SQLite copies pages from the WAL into the database</source>
-        <translation>SQLite가 WAL의 페이지를 데이터베이스에 복사합니다</translation>
-    </message>
-    <message>
-        <source>COMMIT has returned: from this point, the client considers its request complete</source>
-        <translation>COMMIT이 반환되었습니다. 이 시점부터 클라이언트는 요청이 완료된 것으로 간주합니다</translation>
-    </message>
-    <message>
-        <source>Makes earlier writes to this file durable</source>
-        <translation>이 파일에 앞서 쓴 내용의 지속성을 보장합니다</translation>
-    </message>
-    <message>
-        <source>Makes earlier file creations and deletions durable</source>
-        <translation>앞서 한 파일 생성과 삭제의 지속성을 보장합니다</translation>
-    </message>
-    <message>
-        <source>Never executed: the power had already failed</source>
-        <translation>실행되지 않음: 이미 전원이 차단되었습니다</translation>
-    </message>
-</context>
-<context>
-    <name>retrylab::OutcomeList</name>
-    <message>
-        <source>an acknowledged request is lost</source>
-        <translation>성공 응답한 요청이 유실됨</translation>
-    </message>
-    <message>
-        <source>no acknowledged request is lost</source>
-        <translation>성공 응답한 요청은 유실되지 않음</translation>
-    </message>
-    <message>
-        <source>jobs %1, records %2</source>
-        <translation>작업 %1, 완료 기록 %2</translation>
-    </message>
-    <message>
-        <source>disk states: %1</source>
-        <translation>디스크 상태 %1개</translation>
-    </message>
-    <message>
-        <source>possible</source>
-        <translation>가능</translation>
-    </message>
-    <message>
-        <source>%1, undetected by SQLite</source>
-        <translation>%1(SQLite 미감지)</translation>
-    </message>
-    <message>
-        <source>Possible outcomes</source>
-        <translation>가능한 결과</translation>
-    </message>
-    <message>
-        <source>SQLite cannot read the file</source>
-        <translation>SQLite가 읽지 못함</translation>
-    </message>
-    <message>
-        <source>Number of tested disk states with this outcome. This is not a probability: the model does not say how likely each state is.</source>
-        <translation>시험한 디스크 상태 중 이 결과가 나온 상태의 수입니다. 모델은 각 상태의 발생 가능성을 다루지 않으므로 확률을 뜻하지는 않습니다.</translation>
-    </message>
-</context>
-<context>
-    <name>retrylab::OutcomePanel</name>
-    <message>
-        <source>Power cut after operation %1 of %2. Acknowledged commits: %3.</source>
-        <translation>파일 연산 %2개 중 %1개를 마친 뒤 전원 차단. 성공 응답한 커밋: %3개.</translation>
-    </message>
-    <message>
-        <source>Saved: %1</source>
-        <translation>저장됨: %1</translation>
-    </message>
-    <message>
-        <source>Save this state…</source>
-        <translation>이 상태 저장…</translation>
-    </message>
-    <message>
-        <source>jobs · records</source>
-        <translation>작업 · 완료 기록</translation>
-    </message>
-    <message>
-        <source>This panel will show which writes reached the disk and which did not.</source>
-        <translation>디스크에 반영된 쓰기와 반영되지 않은 쓰기가 여기에 표시됩니다.</translation>
-    </message>
-    <message>
-        <source>Select an outcome to see how it happens.</source>
-        <translation>결과를 선택하면 발생 과정을 볼 수 있습니다.</translation>
-    </message>
-    <message>
-        <source>Possible outcomes</source>
-        <translation>가능한 결과</translation>
-    </message>
-    <message>
-        <source>How it happens</source>
-        <translation>발생 과정</translation>
-    </message>
-    <message>
-        <source>The results of SQLite’s recovery after the restart, for the disk states that the model allows.</source>
-        <translation>모델이 허용하는 디스크 상태를 재시작 뒤 SQLite가 복구한 결과입니다.</translation>
-    </message>
-    <message>
-        <source>Which writes reached the disk and which did not, in one example of the selected outcome.</source>
-        <translation>선택한 결과의 한 예에서 디스크에 반영된 쓰기와 반영되지 않은 쓰기를 보여 줍니다.</translation>
-    </message>
-    <message>
-        <source>Resume from this state</source>
-        <translation>이 상태에서 재개</translation>
-    </message>
-    <message>
-        <source>Open this disk state in “Kill a process”, as it would be after the restart, and let the client retry</source>
-        <translation>재시작 후의 이 디스크 상태를 ‘프로세스 종료’ 화면에서 열고 클라이언트가 재시도하게 합니다</translation>
-    </message>
-    <message>
-        <source>Save the database and its journal or WAL to a folder, as they are before recovery</source>
-        <translation>복구하기 전의 데이터베이스와 저널 또는 WAL을 폴더에 저장합니다</translation>
-    </message>
-    <message>
-        <source>Cut the power to see the possible outcomes.</source>
-        <translation>전원을 끊으면 가능한 결과가 표시됩니다.</translation>
-    </message>
-    <message>
-        <source>SQLite is recovering each disk state…</source>
-        <translation>SQLite가 디스크 상태를 하나씩 복구하고 있습니다…</translation>
-    </message>
-</context>
-<context>
     <name>retrylab::OutsidePanel</name>
     <message>
         <source>Reconcile</source>
@@ -8742,6 +10560,14 @@ the retry</source>
         <source>cannot compare yet: a request is in progress</source>
         <translation>요청이 처리 중이라 아직 비교할 수 없음</translation>
     </message>
+    <message>
+        <source>Outside the transaction</source>
+        <translation>트랜잭션 밖</translation>
+    </message>
+    <message>
+        <source>These rows belong to external services. Neither a rollback nor a power cut undoes them.</source>
+        <translation>외부 서비스의 행입니다. 롤백이나 전원 차단으로도 취소되지 않습니다.</translation>
+    </message>
 </context>
 <context>
     <name>retrylab::PageRouter</name>
@@ -8754,28 +10580,12 @@ the retry</source>
         <translation>수업과 연습 문제: 읽고, 예측하고, 실행해 비교합니다</translation>
     </message>
     <message>
-        <source>Kill a process</source>
-        <translation>프로세스 종료</translation>
-    </message>
-    <message>
-        <source>Kill a worker at any step and let the clients retry</source>
-        <translation>원하는 단계에서 worker를 강제 종료하고 클라이언트가 재시도하게 합니다</translation>
-    </message>
-    <message>
         <source>Break a design</source>
         <translation>설계 허점 찾기</translation>
     </message>
     <message>
         <source>Test a design with kills, interleavings and random faults, or build your own</source>
         <translation>강제 종료, 실행 순서, 무작위 장애로 설계를 시험하거나 설계를 직접 만듭니다</translation>
-    </message>
-    <message>
-        <source>Cut the power</source>
-        <translation>전원 차단</translation>
-    </message>
-    <message>
-        <source>Use a disk model to simulate what a power cut can leave on disk</source>
-        <translation>전원 차단 후 디스크에 남을 수 있는 상태를 디스크 모델로 시뮬레이션합니다</translation>
     </message>
     <message>
         <source>Retention</source>
@@ -8798,8 +10608,20 @@ the retry</source>
         <translation>아직 실행하지 않았거나 해결하지 못해 제출에서 빠진 답이 있습니다: %1.</translation>
     </message>
     <message>
-        <source>The lab file now holds the state left by the power cut. Click Reset to return to your own file and experiment.</source>
-        <translation>현재 실험 파일은 전원 차단 후의 상태입니다. ‘초기화’를 누르면 원래 파일과 실험으로 돌아갑니다.</translation>
+        <source>Crash and retry</source>
+        <translation>장애와 재시도</translation>
+    </message>
+    <message>
+        <source>Kill a worker or cut the power at any step, and let the clients retry</source>
+        <translation>원하는 단계에서 worker를 강제 종료하거나 전원을 차단하고, 클라이언트가 재시도하게 합니다</translation>
+    </message>
+    <message>
+        <source>Inside COMMIT</source>
+        <translation>COMMIT 내부</translation>
+    </message>
+    <message>
+        <source>See the file operations of a commit, and cut the power between them</source>
+        <translation>커밋의 파일 연산을 살펴보고 그 사이에서 전원을 차단합니다</translation>
     </message>
 </context>
 <context>
@@ -8814,129 +10636,38 @@ the retry</source>
     </message>
 </context>
 <context>
-    <name>retrylab::PowerCutForm</name>
+    <name>retrylab::PhaseTree</name>
     <message>
-        <source>journal</source>
-        <translation>저널</translation>
+        <source>What SQLite does</source>
+        <translation>SQLite가 하는 일</translation>
     </message>
     <message>
-        <source>synchronous</source>
-        <translation>synchronous</translation>
+        <source>Step</source>
+        <translation>단계</translation>
     </message>
     <message>
-        <source>Transactions</source>
-        <translation>트랜잭션</translation>
+        <source>If the power is cut just after it</source>
+        <translation>직후에 전원이 차단되면</translation>
     </message>
     <message>
-        <source>WAL only: the WAL is copied into the database after this transaction</source>
-        <translation>WAL 전용: 이 트랜잭션 뒤에 WAL을 데이터베이스에 복사합니다</translation>
+        <source>The phases of the commit</source>
+        <translation>커밋의 진행 과정</translation>
     </message>
     <message>
-        <source>Checkpoint after</source>
-        <translation>체크포인트 위치</translation>
+        <source>Select a row to cut the power just after it. Expand a row to see its file operations and their offsets.</source>
+        <translation>행을 선택하면 그 직후에 전원을 차단합니다. 행을 펼치면 파일 연산과 오프셋이 나옵니다.</translation>
     </message>
     <message>
-        <source>Checkpoint after transaction</source>
-        <translation>이 트랜잭션 뒤에 체크포인트</translation>
+        <source>the client receives the reply</source>
+        <translation>클라이언트가 응답을 받음</translation>
     </message>
     <message>
-        <source>Where to cut</source>
-        <translation>차단 시점</translation>
+        <source>%1 (sampled)</source>
+        <translation>%1 (표본 검사)</translation>
     </message>
     <message>
-        <source>at the red line</source>
-        <translation>빨간 선에서</translation>
-    </message>
-    <message>
-        <source>anywhere</source>
-        <translation>모든 시점</translation>
-    </message>
-    <message>
-        <source>Cut the power</source>
-        <translation>전원 끊기</translation>
-    </message>
-    <message>
-        <source>The model</source>
-        <translation>모델</translation>
-    </message>
-    <message>
-        <source>All %1 settings</source>
-        <translation>설정 %1가지 모두 보기</translation>
-    </message>
-    <message>
-        <source>Disk states tested so far: %1</source>
-        <translation>지금까지 시험한 디스크 상태: %1개</translation>
-    </message>
-    <message>
-        <source>No disk states tested yet</source>
-        <translation>아직 시험한 디스크 상태가 없습니다</translation>
-    </message>
-    <message>
-        <source>Compare journal modes and synchronous levels by their cost on this machine and their risk in a power cut</source>
-        <translation>저널 모드와 synchronous 수준별로 이 컴퓨터에서의 비용과 전원 차단 시의 위험을 비교합니다</translation>
-    </message>
-    <message>
-        <source>PRAGMA journal_mode: a rollback journal (and how it is cleared on commit) or a write-ahead log</source>
-        <translation>PRAGMA journal_mode: 롤백 저널(커밋 시 무효화하는 방식 포함) 또는 WAL</translation>
-    </message>
-    <message>
-        <source>PRAGMA synchronous: controls when SQLite calls fsync</source>
-        <translation>PRAGMA synchronous: SQLite가 언제 fsync를 호출할지 정합니다</translation>
-    </message>
-    <message>
-        <source>Number of requests handled in sequence, one transaction each</source>
-        <translation>차례로 처리할 요청의 수. 요청마다 트랜잭션 하나입니다</translation>
-    </message>
-    <message>
-        <source>Cut the power only at the red line. Click between two operations to move it.</source>
-        <translation>빨간 선에서만 전원을 차단합니다. 두 연산 사이를 클릭하면 선이 이동합니다.</translation>
-    </message>
-    <message>
-        <source>Cut the power at every point and collect all possible outcomes</source>
-        <translation>모든 시점에서 전원을 차단해 가능한 결과를 모두 수집합니다</translation>
-    </message>
-    <message>
-        <source>Test the disk states that a power cut can leave. SQLite itself opens and recovers each one.</source>
-        <translation>전원 차단 후 가능한 디스크 상태를 시험합니다. SQLite가 각 상태를 직접 열어 복구합니다.</translation>
-    </message>
-    <message>
-        <source>The rules of the simulation, and what it does not cover</source>
-        <translation>시뮬레이션의 규칙과 한계</translation>
-    </message>
-</context>
-<context>
-    <name>retrylab::PowerCutView</name>
-    <message>
-        <source>Click to move the cut</source>
-        <translation>클릭하면 차단 시점이 이동합니다</translation>
-    </message>
-    <message>
-        <source>Cut the power</source>
-        <translation>전원 끊기</translation>
-    </message>
-    <message>
-        <source>The transactions could not be recorded.</source>
-        <translation>트랜잭션을 기록하지 못했습니다.</translation>
-    </message>
-    <message>
-        <source>One possible disk state was selected (%1): %2</source>
-        <translation>가능한 디스크 상태 중 하나를 선택했습니다(%1): %2</translation>
-    </message>
-    <message>
-        <source>Save this state to a folder</source>
-        <translation>이 상태를 저장할 폴더</translation>
-    </message>
-    <message>
-        <source>SQLite’s file operations</source>
-        <translation>SQLite가 수행한 파일 연산</translation>
-    </message>
-    <message>
-        <source>Click between two operations, or press Up, Down, Home or End</source>
-        <translation>두 연산 사이를 클릭하거나 위, 아래, Home, End 키를 누르세요</translation>
-    </message>
-    <message>
-        <source>Recording SQLite’s file operations…</source>
-        <translation>SQLite의 파일 연산을 기록하고 있습니다…</translation>
+        <source>If cut here</source>
+        <translation>여기서 차단되면</translation>
     </message>
 </context>
 <context>
@@ -8962,16 +10693,8 @@ the retry</source>
         <translation>새 프로그램</translation>
     </message>
     <message>
-        <source>New program…</source>
-        <translation>새 프로그램…</translation>
-    </message>
-    <message>
         <source>for example: %1</source>
         <translation>예: %1</translation>
-    </message>
-    <message>
-        <source>%1 is a correct implementation. Compile it first: %2</source>
-        <translation>%1: 올바르게 동작하는 예제입니다. 먼저 컴파일하세요: %2</translation>
     </message>
     <message>
         <source>%1 is a correct implementation. Edit it, then test it.</source>
@@ -8980,10 +10703,6 @@ the retry</source>
     <message>
         <source>Test it</source>
         <translation>시험하기</translation>
-    </message>
-    <message>
-        <source>Failures appear here as they are found… Runs so far: %1</source>
-        <translation>실패가 발견되면 여기에 표시됩니다… 지금까지 %1번 실행</translation>
     </message>
     <message>
         <source>Test my program</source>
@@ -9002,10 +10721,6 @@ the retry</source>
         <translation>실행 파일이나 소스 파일을 선택합니다</translation>
     </message>
     <message>
-        <source>Create a correct program to use as a starting point</source>
-        <translation>출발점으로 쓸 수 있는 올바른 예제 프로그램을 만듭니다</translation>
-    </message>
-    <message>
         <source>Test power cuts</source>
         <translation>전원 차단 시험</translation>
     </message>
@@ -9014,16 +10729,321 @@ the retry</source>
         <translation>전원 차단을 시뮬레이션합니다. fsync 없이 쓴 데이터는 재시작 후 유실될 수 있습니다</translation>
     </message>
     <message>
-        <source>Kill the program before each file change and retry; also run two instances concurrently</source>
-        <translation>각 파일 변경 직전에 프로그램을 강제 종료하고 재시도합니다. 인스턴스 두 개를 동시에 실행하는 경우도 시험합니다</translation>
+        <source>%1 is not safe to retry yet. Test it, then fix the first check that fails.</source>
+        <translation>%1 프로그램은 아직 재시도에 안전하지 않습니다. 시험한 뒤 처음 실패한 검사부터 고치세요.</translation>
     </message>
     <message>
-        <source>Failures</source>
-        <translation>실패 사례</translation>
+        <source>Compile it first: %1</source>
+        <translation>먼저 컴파일하세요: %1</translation>
     </message>
     <message>
-        <source>How it happens</source>
-        <translation>발생 과정</translation>
+        <source>Test again</source>
+        <translation>다시 시험</translation>
+    </message>
+    <message>
+        <source>Testing…</source>
+        <translation>시험 중…</translation>
+    </message>
+    <message>
+        <source>Create a program to use as a starting point</source>
+        <translation>출발점으로 쓸 프로그램을 만듭니다</translation>
+    </message>
+    <message>
+        <source>Starter for homework, without deduplication…</source>
+        <translation>과제용 시작 코드(중복 제거 없음)…</translation>
+    </message>
+    <message>
+        <source>Correct example…</source>
+        <translation>올바른 예제…</translation>
+    </message>
+    <message>
+        <source>Run all checks on the program as it is now (F5)</source>
+        <translation>지금의 프로그램으로 모든 검사를 실행합니다(F5)</translation>
+    </message>
+</context>
+<context>
+    <name>retrylab::PuzzleBanner</name>
+    <message>
+        <source>%1: %2 (goal: %3)</source>
+        <translation>%1: %2 (목표: %3)</translation>
+    </message>
+    <message>
+        <source>The result is judged when the run has ended</source>
+        <translation>결과는 실행이 끝나면 판정합니다</translation>
+    </message>
+    <message>
+        <source>kills left: %1</source>
+        <translation>남은 강제 종료: %1번</translation>
+    </message>
+    <message>
+        <source>message faults left: %1</source>
+        <translation>남은 메시지 장애: %1번</translation>
+    </message>
+    <message>
+        <source>timeouts and clock jumps left: %1</source>
+        <translation>남은 타임아웃·시계 조작: %1번</translation>
+    </message>
+    <message>
+        <source>Goal: %1</source>
+        <translation>목표: %1</translation>
+    </message>
+    <message>
+        <source>Solved with the fewest decisions!</source>
+        <translation>최소 결정으로 해결했습니다!</translation>
+    </message>
+    <message>
+        <source>Solved!</source>
+        <translation>해결했습니다!</translation>
+    </message>
+    <message>
+        <source>That was one solution. Restart to solve it yourself.</source>
+        <translation>풀이의 한 예입니다. ‘처음부터’를 눌러 직접 풀어 보세요.</translation>
+    </message>
+    <message>
+        <source>The run ended without reaching the goal. Undo or restart.</source>
+        <translation>목표를 이루지 못한 채 실행이 끝났습니다. 되돌리거나 처음부터 다시 하세요.</translation>
+    </message>
+    <message>
+        <source>Press “Next solution step” to follow the solution.</source>
+        <translation>‘풀이의 다음 단계’를 눌러 풀이를 따라가세요.</translation>
+    </message>
+    <message>
+        <source>Next</source>
+        <translation>다음</translation>
+    </message>
+    <message>
+        <source>Continue (Enter)</source>
+        <translation>계속 (Enter)</translation>
+    </message>
+</context>
+<context>
+    <name>retrylab::PuzzleBoard</name>
+    <message>
+        <source>killed</source>
+        <translation>강제 종료됨</translation>
+    </message>
+    <message>
+        <source>waiting for the lock</source>
+        <translation>잠금을 기다림</translation>
+    </message>
+    <message>
+        <source>idle</source>
+        <translation>유휴</translation>
+    </message>
+    <message>
+        <source>running</source>
+        <translation>실행 중</translation>
+    </message>
+    <message>
+        <source>client %1, attempt %2</source>
+        <translation>클라이언트 %1, 시도 %2</translation>
+    </message>
+    <message>
+        <source>Server</source>
+        <translation>서버</translation>
+    </message>
+    <message>
+        <source>Relay %1</source>
+        <translation>전달 프로세스 %1</translation>
+    </message>
+    <message>
+        <source>Worker %1</source>
+        <translation>worker %1</translation>
+    </message>
+    <message>
+        <source>Step (%1)</source>
+        <translation>한 단계 (%1)</translation>
+    </message>
+    <message>
+        <source>Step</source>
+        <translation>한 단계</translation>
+    </message>
+    <message>
+        <source>Time out</source>
+        <translation>타임아웃</translation>
+    </message>
+    <message>
+        <source>Cut the power</source>
+        <translation>전원 차단</translation>
+    </message>
+    <message>
+        <source>Kill</source>
+        <translation>강제 종료</translation>
+    </message>
+    <message>
+        <source>waiting for a reply (attempt %1 of %2)</source>
+        <translation>응답 대기 중 (시도 %1/%2)</translation>
+    </message>
+    <message>
+        <source>attempt %1 of %2 did not succeed</source>
+        <translation>시도 %1/%2 실패</translation>
+    </message>
+    <message>
+        <source>received %1</source>
+        <translation>받은 응답: %1</translation>
+    </message>
+    <message>
+        <source>gave up</source>
+        <translation>포기함</translation>
+    </message>
+    <message>
+        <source>Client %1</source>
+        <translation>클라이언트 %1</translation>
+    </message>
+    <message>
+        <source>Retry</source>
+        <translation>재시도</translation>
+    </message>
+    <message>
+        <source>Reply to attempt %1</source>
+        <translation>시도 %1의 응답</translation>
+    </message>
+    <message>
+        <source>Request, attempt %1</source>
+        <translation>요청, 시도 %1</translation>
+    </message>
+    <message>
+        <source>Deliver</source>
+        <translation>전달</translation>
+    </message>
+    <message>
+        <source>Drop</source>
+        <translation>유실</translation>
+    </message>
+    <message>
+        <source>Duplicate</source>
+        <translation>복제</translation>
+    </message>
+    <message>
+        <source>Delay</source>
+        <translation>지연</translation>
+    </message>
+    <message>
+        <source>Lab</source>
+        <translation>실험</translation>
+    </message>
+    <message>
+        <source>Clock</source>
+        <translation>시계</translation>
+    </message>
+    <message>
+        <source>Advance by %1</source>
+        <translation>%1 앞으로</translation>
+    </message>
+    <message>
+        <source>a lease lasts %1</source>
+        <translation>임대 기간 %1</translation>
+    </message>
+    <message>
+        <source>Delete the records</source>
+        <translation>완료 기록 삭제</translation>
+    </message>
+    <message>
+        <source>Send again</source>
+        <translation>다시 보내기</translation>
+    </message>
+    <message>
+        <source>Add a client</source>
+        <translation>클라이언트 추가</translation>
+    </message>
+    <message>
+        <source>You can add a client before your first move.</source>
+        <translation>첫 조작 전에 클라이언트를 추가할 수 있습니다.</translation>
+    </message>
+    <message>
+        <source>the lease expires at %1</source>
+        <translation>임대 만료 시각 %1</translation>
+    </message>
+    <message>
+        <source>the lease expired at %1</source>
+        <translation>임대 만료됨(%1)</translation>
+    </message>
+</context>
+<context>
+    <name>retrylab::PuzzleView</name>
+    <message>
+        <source>relay %1, %2</source>
+        <translation>전달 프로세스 %1, %2</translation>
+    </message>
+    <message>
+        <source>worker %1, %2</source>
+        <translation>worker %1, %2</translation>
+    </message>
+    <message>
+        <source>Last move: %1</source>
+        <translation>마지막 조작: %1</translation>
+    </message>
+    <message>
+        <source>Hint:</source>
+        <translation>힌트:</translation>
+    </message>
+    <message>
+        <source>Next solution step</source>
+        <translation>풀이의 다음 단계</translation>
+    </message>
+    <message>
+        <source>Continue</source>
+        <translation>계속</translation>
+    </message>
+    <message>
+        <source>Play the next move without a fault. Faults and switches between workers count as decisions.</source>
+        <translation>장애 없이 다음 조작을 진행합니다. 장애 주입과 worker 전환은 결정으로 셉니다.</translation>
+    </message>
+    <message>
+        <source>Undo</source>
+        <translation>되돌리기</translation>
+    </message>
+    <message>
+        <source>Restart</source>
+        <translation>처음부터</translation>
+    </message>
+    <message>
+        <source>Hint</source>
+        <translation>힌트</translation>
+    </message>
+    <message>
+        <source>Another hint</source>
+        <translation>힌트 더 보기</translation>
+    </message>
+    <message>
+        <source>Show solution</source>
+        <translation>풀이 보기</translation>
+    </message>
+    <message>
+        <source>If you have not solved the task yet, your hand-in notes that you viewed the solution.</source>
+        <translation>아직 해결하지 않은 과제라면, 풀이를 보았다는 사실이 제출 문서에 기록됩니다.</translation>
+    </message>
+    <message>
+        <source>1–9 step a worker</source>
+        <translation>1–9 worker 한 단계</translation>
+    </message>
+    <message>
+        <source>K cuts the power</source>
+        <translation>K 전원 차단</translation>
+    </message>
+    <message>
+        <source>K kills the last one stepped</source>
+        <translation>K 마지막에 진행한 worker 강제 종료</translation>
+    </message>
+    <message>
+        <source>D drops, U duplicates and L delays the first message</source>
+        <translation>첫 번째 메시지 D 유실, U 복제, L 지연</translation>
+    </message>
+    <message>
+        <source>C advances the clock</source>
+        <translation>C 시계 앞당기기</translation>
+    </message>
+    <message>
+        <source>Space continues · Backspace undoes · R restarts</source>
+        <translation>Space 계속 · Backspace 되돌리기 · R 처음부터</translation>
+    </message>
+    <message>
+        <source>Keys (in the list, press Enter first): %1</source>
+        <translation>키(목록에서는 먼저 Enter): %1</translation>
+    </message>
+    <message>
+        <source>T times out or retries</source>
+        <translation>T 타임아웃 또는 재시도</translation>
     </message>
 </context>
 <context>
@@ -9083,6 +11103,42 @@ the retry</source>
     <message>
         <source>You predicted: %1. Result: %2</source>
         <translation>내 예측: %1 · 실제 결과: %2</translation>
+    </message>
+    <message>
+        <source>killed %1</source>
+        <translation>%1 강제 종료</translation>
+    </message>
+    <message>
+        <source>two concurrent requests</source>
+        <translation>동시 요청 2개</translation>
+    </message>
+    <message>
+        <source>no fault</source>
+        <translation>장애 없음</translation>
+    </message>
+    <message>
+        <source>How it fails (%1):</source>
+        <translation>실패하는 경우(%1):</translation>
+    </message>
+    <message>
+        <source>One solution: %1</source>
+        <translation>풀이의 한 예: %1</translation>
+    </message>
+    <message>
+        <source>Show solution</source>
+        <translation>풀이 보기</translation>
+    </message>
+    <message>
+        <source>If you have not solved the task yet, your hand-in notes that you viewed the solution.</source>
+        <translation>아직 해결하지 않은 과제라면, 풀이를 보았다는 사실이 제출 문서에 기록됩니다.</translation>
+    </message>
+    <message>
+        <source>The original server failed (%1). The run shows your repair in the same situation.</source>
+        <translation>원래 서버는 실패했습니다(%1). 옆의 실행은 고친 서버가 같은 상황을 겪는 모습입니다.</translation>
+    </message>
+    <message>
+        <source>Solved!</source>
+        <translation>해결했습니다!</translation>
     </message>
 </context>
 <context>
@@ -9202,6 +11258,14 @@ the retry</source>
         <source>The steps a worker follows to handle a request. Steps in one box commit atomically. Click between two steps to set the kill point. Each marker shows the outcome of a kill at that point.</source>
         <translation>worker가 요청을 처리하는 단계입니다. 한 상자 안의 단계는 원자적으로 커밋됩니다. 두 단계 사이를 클릭해 종료 지점을 정합니다. 각 기호는 그 지점에서 강제 종료했을 때의 결과입니다.</translation>
     </message>
+    <message>
+        <source>Compare levels</source>
+        <translation>수준 비교</translation>
+    </message>
+    <message>
+        <source>Show the verdict at every kill point, for a kill and for a power cut at each synchronous level</source>
+        <translation>강제 종료와 synchronous 수준별 전원 차단의 판정을 모든 종료 지점에 대해 보여 줍니다</translation>
+    </message>
 </context>
 <context>
     <name>retrylab::RailEditor</name>
@@ -9303,24 +11367,44 @@ the retry</source>
         <source>auto- commit</source>
         <translation>자동 커밋</translation>
     </message>
+    <message>
+        <source>✕ cut inside</source>
+        <translation>✕ 단계 안에서 차단</translation>
+    </message>
+    <message>
+        <source>✕ power cut</source>
+        <translation>✕ 전원 차단</translation>
+    </message>
+    <message>
+        <source>Simulated power cut %1: %2 at worst.</source>
+        <translation>%1 전원 차단(시뮬레이션): 최악의 경우 %2.</translation>
+    </message>
+    <message>
+        <source>Simulated power cut %1: not run yet.</source>
+        <translation>%1 전원 차단(시뮬레이션): 아직 실행하지 않았습니다.</translation>
+    </message>
 </context>
 <context>
     <name>retrylab::RepairField</name>
     <message>
-        <source>Moves: %1 of %2</source>
-        <translation>조작 횟수: %1/%2</translation>
-    </message>
-    <message>
-        <source>Too many moves (limit: %1)</source>
-        <translation>조작 횟수 초과(최대 %1번)</translation>
-    </message>
-    <message>
-        <source>Moving, adding, removing or replacing one step counts as one move.</source>
-        <translation>단계 하나를 이동, 추가, 삭제, 교체할 때마다 조작 한 번으로 셉니다.</translation>
-    </message>
-    <message>
         <source>Revert</source>
         <translation>원래대로</translation>
+    </message>
+    <message>
+        <source>Moves: %1 (bonus for %2)</source>
+        <translation>조작 횟수: %1번 (%2번이면 보너스)</translation>
+    </message>
+    <message>
+        <source>Moves: %1</source>
+        <translation>조작 횟수: %1번</translation>
+    </message>
+    <message>
+        <source>Any correct repair passes. Moving, adding, removing or replacing one step counts as one move.</source>
+        <translation>올바르게 고치기만 하면 통과합니다. 단계 하나를 옮기거나, 추가하거나, 삭제하거나, 교체하면 한 번으로 셉니다.</translation>
+    </message>
+    <message>
+        <source>Drag a step, or use the keys: arrows select · Ctrl+arrow moves · Delete removes</source>
+        <translation>단계를 끌거나 키를 쓰세요: 화살표 선택 · Ctrl+화살표 이동 · Delete 삭제</translation>
     </message>
 </context>
 <context>
@@ -9363,6 +11447,53 @@ the retry</source>
     </message>
 </context>
 <context>
+    <name>retrylab::RetentionTables</name>
+    <message>
+        <source>1. After the first attempt</source>
+        <translation>1. 첫 시도 직후</translation>
+    </message>
+    <message>
+        <source>2. After %1: the record has expired</source>
+        <translation>2. %1 뒤: 완료 기록이 만료됨</translation>
+    </message>
+    <message>
+        <source>2. After %1: the record is still there</source>
+        <translation>2. %1 뒤: 완료 기록이 아직 있음</translation>
+    </message>
+    <message>
+        <source>3. After the retry</source>
+        <translation>3. 재시도 직후</translation>
+    </message>
+    <message>
+        <source>The first attempt commits a job…</source>
+        <translation>첫 시도가 작업을 커밋하고…</translation>
+    </message>
+    <message>
+        <source>…and its completion record.</source>
+        <translation>…완료 기록도 함께 커밋합니다.</translation>
+    </message>
+    <message>
+        <source>2. After %1</source>
+        <translation>2. %1 뒤</translation>
+    </message>
+    <message>
+        <source>Jobs do not expire.</source>
+        <translation>작업은 만료되지 않습니다.</translation>
+    </message>
+    <message>
+        <source>Is the record still there?</source>
+        <translation>완료 기록이 아직 남아 있을까요?</translation>
+    </message>
+    <message>
+        <source>One job or two?</source>
+        <translation>작업은 하나일까요, 둘일까요?</translation>
+    </message>
+    <message>
+        <source>Which job does the record name?</source>
+        <translation>완료 기록은 어느 작업을 가리킬까요?</translation>
+    </message>
+</context>
+<context>
     <name>retrylab::RetentionView</name>
     <message>
         <source>Keep records</source>
@@ -9379,10 +11510,6 @@ the retry</source>
     <message>
         <source>Retries</source>
         <translation>재시도</translation>
-    </message>
-    <message>
-        <source>Step through it in “Kill a process”</source>
-        <translation>‘프로세스 종료’ 화면에서 한 단계씩 보기</translation>
     </message>
     <message>
         <source>After the record expires</source>
@@ -9429,16 +11556,36 @@ the retry</source>
         <translation>실험을 실행합니다. worker가 커밋한 뒤 응답 전에 강제 종료되고 클라이언트가 재시도합니다</translation>
     </message>
     <message>
-        <source>Open the experiment in “Kill a process”, paused before the first step</source>
-        <translation>이 실험을 ‘프로세스 종료’ 화면에서 열고 첫 단계 전에 일시 정지합니다</translation>
-    </message>
-    <message>
         <source>The server processes the request and crashes before replying. Drag the retry to any time, then run.</source>
         <translation>서버가 요청을 처리한 뒤 응답 전에 비정상 종료됩니다. 재시도를 원하는 시각으로 끌고 실행하세요.</translation>
     </message>
     <message>
         <source>Retry after %1: %2. Jobs: %3, records: %4.</source>
         <translation>%1 뒤에 재시도: %2. 작업 %3, 완료 기록 %4.</translation>
+    </message>
+    <message>
+        <source>Step through it in “Crash and retry”</source>
+        <translation>“장애와 재시도”에서 한 단계씩 보기</translation>
+    </message>
+    <message>
+        <source>Open the experiment in “Crash and retry”, paused before the first step</source>
+        <translation>실험을 “장애와 재시도”에서 첫 단계 전에 일시 정지한 상태로 엽니다</translation>
+    </message>
+    <message>
+        <source>Is a late retry still safe?</source>
+        <translation>늦은 재시도도 안전할까요?</translation>
+    </message>
+    <message>
+        <source>How this experiment works</source>
+        <translation>실험 진행 방식</translation>
+    </message>
+    <message>
+        <source>A worker commits the job and its record, and is killed before it replies. The lab clock then jumps to the time of the retry, and expired records are deleted.</source>
+        <translation>worker가 작업과 완료 기록을 커밋한 뒤 응답하기 전에 강제 종료됩니다. 이어서 실험 시계가 재시도 시각으로 이동하고, 만료된 기록이 삭제됩니다.</translation>
+    </message>
+    <message>
+        <source>The server can detect the retry only while the record exists.</source>
+        <translation>서버는 완료 기록이 남아 있는 동안만 재시도를 알아볼 수 있습니다.</translation>
     </message>
 </context>
 <context>
@@ -9517,10 +11664,6 @@ the retry</source>
     <message>
         <source>Added by the last change</source>
         <translation>마지막 변경으로 추가된 행입니다</translation>
-    </message>
-    <message>
-        <source>◌ not committed, + new, ×2 duplicate, ∅ no such job, … in progress</source>
-        <translation>◌ 커밋 전, + 새 행, ×2 중복, ∅ 없는 작업, … 처리 중</translation>
     </message>
     <message>
         <source>status</source>
@@ -9621,6 +11764,30 @@ the retry</source>
     <message>
         <source>The job ID returned with REPLAY</source>
         <translation>REPLAY와 함께 반환하는 작업 번호</translation>
+    </message>
+    <message>
+        <source>Lost: this row was committed, but did not survive the simulated power cut</source>
+        <translation>유실: 커밋된 행이지만 전원 차단 시뮬레이션에서 사라졌습니다</translation>
+    </message>
+    <message>
+        <source>Rolled back: this row was never committed</source>
+        <translation>롤백: 커밋되지 않은 행입니다</translation>
+    </message>
+    <message>
+        <source>◌ not committed, ✕ rolled back or lost, + new, ×2 duplicate, ∅ no such job, … in progress</source>
+        <translation>◌ 커밋 전, ✕ 롤백 또는 유실, + 새 행, ×2 중복, ∅ 없는 작업, … 처리 중</translation>
+    </message>
+    <message>
+        <source>lost</source>
+        <translation>유실</translation>
+    </message>
+    <message>
+        <source>rolled back</source>
+        <translation>롤백</translation>
+    </message>
+    <message>
+        <source>%1, client %2, attempt %3</source>
+        <translation>%1 · 클라이언트 %2 · %3 번째 시도</translation>
     </message>
 </context>
 <context>
@@ -9756,6 +11923,14 @@ the retry</source>
     <message>
         <source>Empty tables</source>
         <translation>비우기</translation>
+    </message>
+    <message>
+        <source>Cut now</source>
+        <translation>지금 차단</translation>
+    </message>
+    <message>
+        <source>Simulate a power cut as soon as the current step ends</source>
+        <translation>현재 단계가 끝나는 즉시 전원 차단을 시뮬레이션합니다</translation>
     </message>
 </context>
 <context>
@@ -9900,14 +12075,6 @@ the retry</source>
         <translation>두 실행을 한 타임라인에서 비교해 처음 달라지는 지점을 찾습니다. Ctrl을 누른 채 클릭해 두 개를 선택하세요. 하나만 선택하면 가장 최근 실행과 비교합니다.</translation>
     </message>
     <message>
-        <source>Add current run</source>
-        <translation>화면의 실행 추가</translation>
-    </message>
-    <message>
-        <source>Add the run on screen to the end of the list</source>
-        <translation>화면의 실행을 목록 끝에 추가합니다</translation>
-    </message>
-    <message>
         <source>Remove the selected runs from the list. No files are changed.</source>
         <translation>선택한 실행을 목록에서 제거합니다. 파일은 변경되지 않습니다.</translation>
     </message>
@@ -9918,6 +12085,49 @@ the retry</source>
     <message>
         <source>Select a run to add a caption</source>
         <translation>설명을 붙일 실행을 고르세요</translation>
+    </message>
+    <message>
+        <source>Lecture</source>
+        <translation>강의</translation>
+    </message>
+    <message>
+        <source>Conclusion</source>
+        <translation>결론</translation>
+    </message>
+    <message>
+        <source>This replaces the caption when the run has ended</source>
+        <translation>실행이 끝나면 설명 대신 표시됩니다</translation>
+    </message>
+    <message>
+        <source>Present</source>
+        <translation>발표</translation>
+    </message>
+    <message>
+        <source>Export</source>
+        <translation>내보내기</translation>
+    </message>
+    <message>
+        <source>Export the lecture as slides, a worksheet, figures or a web page</source>
+        <translation>강의를 슬라이드, 학습지, 그림, 웹 페이지로 내보냅니다</translation>
+    </message>
+    <message>
+        <source>Present the lecture, starting at the selected run (F11)</source>
+        <translation>선택한 실행부터 강의를 발표합니다 (F11)</translation>
+    </message>
+</context>
+<context>
+    <name>retrylab::ScenarioMenu</name>
+    <message>
+        <source>Present the chapter</source>
+        <translation>본문 강의 시작</translation>
+    </message>
+    <message>
+        <source>Restore my settings</source>
+        <translation>원래 설정 복원</translation>
+    </message>
+    <message>
+        <source>Other designs</source>
+        <translation>그 밖의 설계</translation>
     </message>
 </context>
 <context>
@@ -10065,6 +12275,21 @@ the retry</source>
     </message>
 </context>
 <context>
+    <name>retrylab::StepGuide</name>
+    <message>
+        <source>The server’s steps</source>
+        <translation>서버의 단계</translation>
+    </message>
+    <message>
+        <source>The relay’s steps</source>
+        <translation>전달 프로세스의 단계</translation>
+    </message>
+    <message>
+        <source>Run the experiment to see the results here.</source>
+        <translation>실험을 실행하면 여기에 결과가 표시됩니다.</translation>
+    </message>
+</context>
+<context>
     <name>retrylab::StepPalette</name>
     <message>
         <source>Add %1</source>
@@ -10094,16 +12319,23 @@ the retry</source>
         <translation>한 단계씩 다시 보기</translation>
     </message>
     <message>
-        <source>Open this run in “Kill a process”, paused. Step advances one scheduling choice; Resume plays the rest.</source>
-        <translation>이 실행을 ‘프로세스 종료’ 화면에서 일시 정지 상태로 엽니다. ‘한 단계’는 실행 순서를 하나씩 진행하고, ‘계속’은 나머지를 재생합니다.</translation>
-    </message>
-    <message>
         <source>Time runs downwards. Box: transaction. Padlock and thick border: write lock held. Hatching: waiting.</source>
         <translation>시간은 아래로 흐릅니다. 상자: 트랜잭션. 자물쇠와 굵은 테두리: 쓰기 잠금 보유. 빗금: 대기.</translation>
     </message>
     <message>
         <source>Copy the schedule for use with retrylab run race --schedule</source>
         <translation>retrylab run race --schedule에 사용할 실행 순서 표기를 복사합니다</translation>
+    </message>
+    <message>
+        <source>Open this run in “Crash and retry”, paused. Step advances one scheduling choice; Resume plays the rest.</source>
+        <translation>이 실행을 “장애와 재시도”에서 일시 정지한 상태로 엽니다. “한 단계”는 실행 순서를 하나씩 진행하고, “계속”은 나머지를 재생합니다.</translation>
+    </message>
+</context>
+<context>
+    <name>retrylab::SubjectPanel</name>
+    <message>
+        <source>The state of the queue, value or lease at this point in the run.</source>
+        <translation>실행의 이 시점에서 큐, 값 또는 임대의 상태입니다.</translation>
     </message>
 </context>
 <context>
@@ -10168,64 +12400,9 @@ the retry</source>
         <source>The rows in the lab file at this point in the run. Dashed rows are uncommitted and are discarded if their worker crashes.</source>
         <translation>이 시점에 실험 파일에 있는 행입니다. 점선으로 표시한 행은 커밋 전이므로 worker가 비정상 종료되면 폐기됩니다.</translation>
     </message>
-</context>
-<context>
-    <name>retrylab::TaskBar</name>
     <message>
-        <source>Start over</source>
-        <translation>다시 시작</translation>
-    </message>
-    <message>
-        <source>Run the shortest known solution step by step</source>
-        <translation>알려진 가장 짧은 풀이를 한 단계씩 실행합니다</translation>
-    </message>
-    <message>
-        <source>Back to the lesson</source>
-        <translation>수업으로 돌아가기</translation>
-    </message>
-    <message>
-        <source>click between two steps</source>
-        <translation>두 단계 사이 클릭</translation>
-    </message>
-    <message>
-        <source>set Clients to 2</source>
-        <translation>클라이언트 수를 2로</translation>
-    </message>
-    <message>
-        <source>click its arrow</source>
-        <translation>화살표 클릭</translation>
-    </message>
-    <message>
-        <source>use Step and choose a worker</source>
-        <translation>‘한 단계’로 진행하며 선택</translation>
-    </message>
-    <message>
-        <source>while stepping, or from the Run menu</source>
-        <translation>한 단계씩 진행하는 중에 또는 ‘실행’ 메뉴에서</translation>
-    </message>
-    <message>
-        <source>above the requests table</source>
-        <translation>requests 테이블 위에서</translation>
-    </message>
-    <message>
-        <source>This is one solution. Start over to try it yourself.</source>
-        <translation>가능한 풀이 중 하나입니다. 직접 해 보려면 다시 시작하세요.</translation>
-    </message>
-    <message>
-        <source>You broke it!</source>
-        <translation>깨뜨렸습니다!</translation>
-    </message>
-    <message>
-        <source>Undo all your actions and reset the server</source>
-        <translation>모든 조작을 취소하고 서버를 초기화합니다</translation>
-    </message>
-    <message>
-        <source>Show solution</source>
-        <translation>풀이 보기</translation>
-    </message>
-    <message>
-        <source>Allowed actions: %1.</source>
-        <translation>허용되는 조작: %1.</translation>
+        <source>%1, outlined: %2</source>
+        <translation>%1, 강조 %2행</translation>
     </message>
 </context>
 <context>
@@ -10243,10 +12420,6 @@ the retry</source>
         <translation>강의로 돌아가기</translation>
     </message>
     <message>
-        <source>Return to the start of the saved run you last viewed</source>
-        <translation>마지막으로 본 저장한 실행의 처음으로 돌아갑니다</translation>
-    </message>
-    <message>
         <source>Return to the latest point of the most recent run</source>
         <translation>가장 최근 실행의 마지막 시점으로 돌아갑니다</translation>
     </message>
@@ -10257,6 +12430,26 @@ the retry</source>
     <message>
         <source>Re-execute the run up to this point with real workers. You can then step, kill a worker or send a different request.</source>
         <translation>실제 worker로 이 시점까지 실행을 재현합니다. 그 뒤에는 한 단계씩 진행하거나, worker를 강제 종료하거나, 다른 요청을 보낼 수 있습니다.</translation>
+    </message>
+    <message>
+        <source>Add to lecture</source>
+        <translation>강의에 추가</translation>
+    </message>
+    <message>
+        <source>Add the finished run to the open lecture, or start a new lecture with it</source>
+        <translation>끝난 실행을 열려 있는 강의에 추가하거나, 이 실행으로 새 강의를 시작합니다</translation>
+    </message>
+    <message>
+        <source>Compare with previous run</source>
+        <translation>이전 실행과 비교</translation>
+    </message>
+    <message>
+        <source>Show this run and the one before it side by side, with their first difference</source>
+        <translation>이 실행과 바로 앞의 실행을 나란히 놓고 처음 달라지는 곳을 보여 줍니다</translation>
+    </message>
+    <message>
+        <source>Return to the start of the lecture’s run that you left</source>
+        <translation>강의에서 보던 실행의 처음으로 돌아갑니다</translation>
     </message>
 </context>
 <context>
@@ -10278,16 +12471,12 @@ the retry</source>
         <translation>‘실행’을 누르면 클라이언트, worker, 데이터베이스 파일이 여기에 나타납니다.</translation>
     </message>
     <message>
-        <source>In order, not to scale. Hover to see the time.</source>
-        <translation>순서만 나타내며, 간격은 실제 시간과 다릅니다. 마우스를 올리면 시각이 보입니다.</translation>
-    </message>
-    <message>
-        <source>The events in order, with a lane for each client, each worker and the lab file. Click anywhere to show that point in every panel.</source>
-        <translation>이벤트를 순서대로 보여 줍니다. 클라이언트, worker, 실험 파일마다 레인이 하나씩 있습니다. 원하는 곳을 클릭하면 모든 패널이 그 시점을 보여 줍니다.</translation>
-    </message>
-    <message>
         <source>A message in flight. Click to drop, duplicate or delay it.</source>
         <translation>전송 중인 메시지입니다. 클릭하면 유실, 중복 또는 지연시킬 수 있습니다.</translation>
+    </message>
+    <message>
+        <source>The events in order, not to scale. Click one to show that point in every panel. With three or more clients, each request has a row: click it, or use Up, Down and Enter, to see its steps.</source>
+        <translation>이벤트를 순서대로 보여 주며, 간격은 실제 시간과 다릅니다. 이벤트를 클릭하면 모든 패널이 그 시점을 보여 줍니다. 클라이언트가 셋 이상이면 요청마다 한 행씩 표시합니다. 행을 클릭하거나 위·아래 화살표와 Enter 키를 누르면 그 요청의 단계가 보입니다.</translation>
     </message>
 </context>
 <context>
