@@ -19,6 +19,7 @@ target_link_libraries(retrylab-core PUBLIC Qt6::Core Qt6::Sql SQLite::SQLite3)
 target_compile_definitions(retrylab-core PUBLIC RETRYLAB_VERSION="${PROJECT_VERSION}")
 
 add_subdirectory(code)
+add_subdirectory(lecture)
 add_subdirectory(lessons)
 add_subdirectory(program)
 add_subdirectory(runfile)

@@ -20,7 +20,8 @@ AttackReport attack(const Experiment &base, const AttackOptions &options, const 
     QEventLoop loop;
     ProgressLine progress;
     QObject::connect(&all, &Attack::progressed, &loop, [&progress, &options](AttackKind kind, int runs, int open) {
-        progress.show(runs, open, int(kind) + 1, int(options.messages ? AttackKind::Messages : AttackKind::RaceAndKill) + 1);
+        const int parts = int(AttackKind::RaceAndKill) + 1 + options.messages + options.powerCuts;
+        progress.show(runs, open, kind == AttackKind::PowerCut ? parts : int(kind) + 1, parts);
     });
     QObject::connect(&all, &Attack::finished, &loop, [&](const AttackReport &found) {
         report = found;
@@ -41,7 +42,8 @@ int attackCommand(const Invocation &call, const Options &options)
     const auto folder = WorkFolder::make(options.keep);
     if (!folder)
         return runError(folder.error());
-    const AttackReport report = attack(options.base, {.messages = call.has(u"messages")}, (*folder)->path(), pool);
+    const AttackReport report = attack(options.base, {.messages = call.has(u"messages"), .powerCuts = call.has(u"power-cut")},
+                                       (*folder)->path(), pool);
     pool.clear(); // Before the folder goes, in which they may still be closing files.
     if (report.error)
         return runError(*report.error);

@@ -98,10 +98,33 @@ int runCases(const QString &name, const QList<Case> &cases, const Options &optio
         if (one.error)
             return runError(*one.error);
     }
+    QList<Case> rows; // A power cut has a row for each distinct outcome.
     QHash<int, Outcome> outcomes;
-    for (int i = 0; i < ended.size(); ++i)
-        outcomes[i] = ended[i].outcome;
-    Sheet sheet = casesSheet(name, cases, outcomes, options.base.file);
+    QStringList sampled;
+    for (qsizetype i = 0; i < ended.size(); ++i) {
+        const Moment end = cases[i].experiment.cutsPower ? endOf(ended[i].recording) : Moment();
+        QList<Outcome> distinct{ended[i].outcome};
+        for (const CutOutcome &one : cutOutcomesOf(end)) {
+            if (!distinct.contains(one.result))
+                distinct << one.result;
+        }
+        for (const Outcome &outcome : std::as_const(distinct)) {
+            outcomes[int(rows.size())] = outcome;
+            rows << cases[i];
+        }
+        if (end.cut()->isSampled)
+            sampled << cases[i].id;
+    }
+    Sheet sheet = casesSheet(name, rows, outcomes, options.base.file);
+    if (options.base.cutsPower)
+        sheet.facts.insert(QStringLiteral("sampled"), sampled);
+    if (!sampled.isEmpty()) {
+        const QString note = CommandLineText::tr("Disk states were sampled at these kill points, so other outcomes may exist: %1.")
+                                 .arg(sampled.join(QStringLiteral(", ")));
+        sheet.notes << note;
+        if (options.format == Format::Csv) // CSV has no notes.
+            complain(note);
+    }
     sheet.notes = notes + sheet.notes;
     const QString first = options.base.request.rid, second = options.base.policy.asTry(options.base.request, 0, 2).rid;
     if (first != second)
@@ -115,10 +138,10 @@ int runCases(const QString &name, const QList<Case> &cases, const Options &optio
     for (const Ended &one : ended)
         runs.append(one.recording);
     int exit = saveRequestedRuns(options, runs) ? ExitOk : ExitCouldNotRun;
-    for (qsizetype i = 0; i < cases.size(); ++i) {
-        const Outcome &outcome = ended[i].outcome;
+    for (int i = 0; i < rows.size(); ++i) {
+        const Outcome &outcome = outcomes[i];
         const auto &end = outcome.afterRetry ? outcome.afterRetry : outcome.afterKill; // Where nobody has tried again.
-        if (!options.meetsExpectation(cases[i].id, end))
+        if (!options.meetsExpectation(rows[i].id, end))
             exit = ExitUnexpected;
     }
     return exit;

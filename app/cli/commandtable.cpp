@@ -193,27 +193,31 @@ struct CommonOptions
     OptionList localExperiment = ignoring({u"service"_s, u"relays"_s, u"receiver-recognises"_s}, experiment);
 };
 
-CommandSpec windowRow()
+CommandSpec windowRow(const CommonOptions &common)
 {
     Option design = designArgument();
     design.help = CommandLineText::tr("Initial design: a built-in design or a design file.");
     design.syntax = Syntax::Named;
     design.isRequired = false;
-    return {.name = u"window"_s,
-            .summary = CommandLineText::tr("open the window (with a lab file or saved runs)"),
-            .example = u"--design effect-first --kill before-insert-record"_s,
-            .options = {pathArgument(u"file"_s, u"FILE"_s,
-                                     CommandLineText::tr("The lab file to open; created if it does not exist."), false),
-                        design,
-                        {u"kill"_s, Type::KillPoint, u"POINT"_s, CommandLineText::tr("Initial kill point.")},
-                        choiceOption(u"theme"_s, u"THEME"_s, CommandLineText::tr("Colour theme."), {u"light"_s, u"dark"_s}),
-                        {u"lessons"_s, Type::Path, u"DIR"_s, CommandLineText::tr("A folder containing your own lessons.")},
-                        {u"picture"_s, Type::Path, u"PNG"_s,
-                         CommandLineText::tr("Run the experiment, save a screenshot of the window and exit.")},
-                        {u"size"_s, Type::Text, u"WIDTHxHEIGHT"_s, CommandLineText::tr("Size of the screenshot."), u"1366x768"_s},
-                        {.name = u"version"_s, .help = CommandLineText::tr("Show the version."), .aliases = {u"v"_s}},
-                        {.name = u"first-paint"_s, .listing = Listing::Hidden}}, // For tests/bench.
-            .runsInWindow = true};
+    return {
+        .name = u"window"_s,
+        .summary = CommandLineText::tr("open the window (with a lab file or saved runs)"),
+        .example = u"--design effect-first --kill before-insert-record"_s,
+        .options = {pathArgument(u"file"_s, u"FILE"_s, CommandLineText::tr("The lab file to open; created if it does not exist."),
+                                 false),
+                    design,
+                    {u"kill"_s, Type::KillPoint, u"POINT"_s, CommandLineText::tr("Initial kill point.")},
+                    fieldOption(u"power-cut"_s, {}, CommandLineText::tr("Simulate a power cut instead of a kill."), Listing::Own),
+                    listedAs(Listing::Own, common.journal),
+                    listedAs(Listing::Own, common.synchronous),
+                    choiceOption(u"theme"_s, u"THEME"_s, CommandLineText::tr("Colour theme."), {u"light"_s, u"dark"_s}),
+                    {u"lessons"_s, Type::Path, u"DIR"_s, CommandLineText::tr("A folder containing your own lessons.")},
+                    {u"picture"_s, Type::Path, u"PNG"_s,
+                     CommandLineText::tr("Run the experiment, save a screenshot of the window and exit.")},
+                    {u"size"_s, Type::Text, u"WIDTHxHEIGHT"_s, CommandLineText::tr("Size of the screenshot."), u"1366x768"_s},
+                    {.name = u"version"_s, .help = CommandLineText::tr("Show the version."), .aliases = {u"v"_s}},
+                    {.name = u"first-paint"_s, .listing = Listing::Hidden}}, // For tests/bench.
+        .runsInWindow = true};
 }
 
 CommandSpec killPointsRow(const CommonOptions &common)
@@ -317,6 +321,10 @@ CommandSpec checkRow(const CommonOptions &common)
             .example = u"effect-first --journal WAL"_s,
             .options = OptionList{designArgument(),
                                   killOption(),
+                                  fieldOption(u"power-cut"_s, {},
+                                              CommandLineText::tr("Simulate a power cut instead of a kill, and show each "
+                                                                  "distinct outcome, worst first."),
+                                              Listing::Own),
                                   {u"inside"_s, Type::Step, u"STEP"_s,
                                    CommandLineText::tr("Kill before every file operation of this step, such as commit.")},
                                   {u"retry-design"_s, Type::Design, u"DESIGN"_s,
@@ -356,29 +364,32 @@ QList<CommandSpec> attackRows(const CommonOptions &common)
         CommandLineText::tr("Test your own program instead of a design, for example “python3 submit.py”. It is called as "
                             "COMMAND FILE SCOPE RID PAYLOAD and must print NEW n, REPLAY n or PAYLOAD_CONFLICT. The exit "
                             "code is 1 if a failure is found.")};
-    const Option powerCut = flagOption(u"power-cut"_s,
-                                       CommandLineText::tr("With --program: also simulate power cuts. Data that the program "
-                                                           "wrote but did not fsync may be lost."));
+    const Option powerCut = flagOption(
+        u"power-cut"_s, CommandLineText::tr("Also simulate power cuts. Data that was written but not synced may be lost."));
+    const Option starter = flagOption(u"starter"_s, CommandLineText::tr("Write a program without deduplication, for homework."));
+    const Option seed = integerOption(u"seed"_s, CommandLineText::tr("Seed for the random histories."), {0, kLargestInteger}, 1);
+    Option reportFormat = listedAs(Listing::Own, common.format);
+    reportFormat.choices << u"junit"_s;
     return {
         {.name = u"attack"_s,
          .summary = CommandLineText::tr("try every kill and interleaving; show the shortest counterexample"),
          .description = CommandLineText::tr(
              "Tests a design at every kill point and in every interleaving of two workers, with and without a kill."),
          .example = u"effect-first --save-run lecture.retrylab"_s,
-         .options = OptionList{designArgument(), common.messages} + common.search,
+         .options = OptionList{designArgument(), common.messages, powerCut} + common.search,
          .run = attackCommand},
         {.name = u"attack --new-program"_s,
-         .summary = CommandLineText::tr("write a correct starter program"),
+         .summary = CommandLineText::tr("write a correct program, or a starter for homework"),
          .example = u"python submit.py"_s,
          .options = OptionList{choiceOption(u"new-program"_s, u"LANGUAGE"_s, CommandLineText::tr("Programming language."),
                                             programLanguages()),
-                               pathArgument(u"file"_s, u"FILE"_s, CommandLineText::tr("The file to create."), true)} +
+                               pathArgument(u"file"_s, u"FILE"_s, CommandLineText::tr("The file to create."), true), starter} +
                     ignoringAll(OptionList{program, powerCut, common.messages} + common.experiment),
          .run = newProgramCommand},
         {.name = u"attack --program"_s,
-         .summary = CommandLineText::tr("test your own program by killing it before each file change"),
+         .summary = CommandLineText::tr("test your own program with retries, crashes and races"),
          .example = u"\"python3 submit.py\""_s,
-         .options = OptionList{program, powerCut, common.format, common.journal} + common.request,
+         .options = OptionList{program, powerCut, seed, reportFormat, common.journal} + common.request,
          .run = attackProgramCommand},
     };
 }
@@ -531,14 +542,23 @@ QList<CommandSpec> figureRows(const CommonOptions &common)
                      {u"png"_s, u"pdf"_s, u"svg"_s}),
         choiceOption(u"theme"_s, u"THEME"_s, CommandLineText::tr("Colour theme; print is greyscale."),
                      {u"light"_s, u"dark"_s, u"print"_s}, u"light"_s),
-        {u"width"_s, Type::Decimal, u"MM"_s, CommandLineText::tr("Width in millimetres."), u"160"_s, {}, figureWidthRange},
+        choiceOption(u"preset"_s, u"PRESET"_s,
+                     CommandLineText::tr("Size: a page (160 mm wide), a 16:9 slide or a printed column (85 mm wide)."),
+                     {u"page"_s, u"slide"_s, u"column"_s}, u"page"_s),
+        {u"width"_s,
+         Type::Decimal,
+         u"MM"_s,
+         CommandLineText::tr("Width in millimetres. Default: that of the preset."),
+         {},
+         {},
+         figureWidthRange},
         integerOption(u"scale"_s, CommandLineText::tr("PNG resolution as a multiple of 96 dpi."), figureScaleRange, 2),
         {u"parts"_s,
          Type::Text,
          u"PARTS"_s,
          CommandLineText::tr("Parts to include, separated by commas."),
          {},
-         u"fates periods rail timeline tables matrix why schedule endings levels"_s.split(u' ')},
+         u"fates periods rail timeline tables layers matrix why schedule endings grid levels"_s.split(u' ')},
         {u"title"_s, Type::Text, u"TEXT"_s, CommandLineText::tr("The title; may be empty.")},
         {u"caption"_s, Type::Text, u"TEXT"_s, CommandLineText::tr("The caption; may be empty.")},
         common.unmasked};
@@ -556,7 +576,13 @@ QList<CommandSpec> figureRows(const CommonOptions &common)
         row(u"figure kill-points"_s, CommandLineText::tr("draw the three cases of run kill-points"),
             u"--theme print -o cases.pdf"_s),
         row(u"figure check"_s, CommandLineText::tr("draw every kill point of a design"), u"effect-first -o check.png"_s,
-            {designArgument(), {u"kill"_s, Type::KillPoint, u"POINT"_s, CommandLineText::tr("The kill point to illustrate.")}}),
+            {designArgument(),
+             {u"kill"_s, Type::KillPoint, u"POINT"_s, CommandLineText::tr("The kill point to illustrate.")},
+             fieldOption(u"power-cut"_s, {}, CommandLineText::tr("Simulate a power cut instead of a kill."), Listing::Own),
+             common.journal,
+             common.synchronous}),
+        row(u"figure levels"_s, CommandLineText::tr("draw the verdict at each kill point and synchronous level"),
+            u"one-commit --journal WAL -o grid.svg"_s, {designArgument(), common.journal}),
         row(u"figure compare"_s, CommandLineText::tr("draw the kill points of two designs"),
             u"effect-first one-commit -o compare.png"_s, {designArgument(), other}),
         row(u"figure schedules"_s, CommandLineText::tr("draw the shortest failing interleaving"),
@@ -592,12 +618,34 @@ QList<CommandSpec> pageRows(const CommonOptions &common)
     };
 }
 
+CommandSpec lectureRow()
+{
+    return {
+        .name = u"lecture"_s,
+        .summary = CommandLineText::tr("export a lecture as slides, a worksheet, figures or a web page"),
+        .description = CommandLineText::tr("Exports a lecture. Slides are 16:9, with a question and an answer for each run. A "
+                                           "worksheet NAME.pdf gets its answer key in NAME-answers.pdf."),
+        .example = u"-o slides.pdf"_s,
+        .options = {pathArgument(u"file"_s, u"FILE"_s,
+                                 CommandLineText::tr("A file of saved runs. Default: the supplied lecture."), false),
+                    outputOption(CommandLineText::tr("Output file, or a folder for figures.")),
+                    choiceOption(u"as"_s, u"KIND"_s,
+                                 CommandLineText::tr("What to export. Default: slides for .pdf, page for .html, runs for "
+                                                     ".retrylab, and figures for a name without an extension."),
+                                 {u"slides"_s, u"worksheet"_s, u"figures"_s, u"page"_s, u"runs"_s}),
+                    choiceOption(u"format"_s, u"FORMAT"_s, CommandLineText::tr("Image format of the figures."),
+                                 {u"png"_s, u"pdf"_s, u"svg"_s}, u"png"_s),
+                    choiceOption(u"theme"_s, u"THEME"_s, CommandLineText::tr("Colour theme of slides and figures."),
+                                 {u"light"_s, u"dark"_s, u"print"_s}, u"light"_s)},
+        .runsInWindow = true};
+}
+
 } // namespace
 
 QList<CommandSpec> commandTable()
 {
     const CommonOptions common;
-    const CommandSpec window = windowRow();
+    const CommandSpec window = windowRow(common);
     QList<CommandSpec> table;
     table << CommandSpec{.name = {}, .options = window.options, .runsInWindow = true} << window
           << CommandSpec{.name = u"designs"_s,
@@ -606,7 +654,7 @@ QList<CommandSpec> commandTable()
                          .options = {common.format},
                          .run = designsCommand}
           << runRows(common) << checkRow(common) << schedulesRow(common) << attackRows(common) << chaosRow(common)
-          << powerCutRows(common) << codeRow() << figureRows(common) << pageRows(common) << lessonsRows(common)
+          << powerCutRows(common) << codeRow() << figureRows(common) << pageRows(common) << lectureRow() << lessonsRows(common)
           << CommandSpec{.name = u"help"_s,
                          .summary = CommandLineText::tr("show the options of a command"),
                          .example = u"run race"_s,

@@ -5,6 +5,7 @@
 #include "lessons/lessoncheck.h"
 #include "lessons/lessonreader.h"
 #include "lessons/lessonrunner.h"
+#include "lessons/puzzlecheck.h"
 #include "lessons/tasksearch.h"
 
 #include <QDir>
@@ -22,6 +23,23 @@ LessonShelf shelfOf(const Invocation &call)
     return shelf;
 }
 
+QStringList checkBreakTask(const Lesson &lesson, const Question &question, WorkerPool &pool, QTextStream &out)
+{
+    const PuzzleCheckOptions options;
+    const PuzzleReport report = checkPuzzle(lesson, question, pool, options);
+    if (report.shortest) {
+        const QString fields = QStringLiteral("\"acts\": %1, \"play\": \"%2\"").arg(report.lowerBound).arg(puzzleMovesText(report.shortest->moves));
+        out << CommandLineText::tr("%1: shortest solution to “%2”: %3").arg(printableText(lesson.id), question.id, fields) << Qt::endl;
+    }
+    if (report.problems.isEmpty()) {
+        out << CommandLineText::tr("%1: decisions needed: at least %2; random plays won: %3 of %4")
+                   .arg(printableText(lesson.id), QString::number(report.lowerBound), QString::number(report.randomWins),
+                        QString::number(options.randomPlays))
+            << Qt::endl;
+    }
+    return report.problems;
+}
+
 /// What a search says against the lesson's tasks. What it finds goes to out, to be written into the lesson.
 QStringList searchTasks(const Lesson &lesson, WorkerPool &pool, QTextStream &out)
 {
@@ -29,6 +47,10 @@ QStringList searchTasks(const Lesson &lesson, WorkerPool &pool, QTextStream &out
     for (const Question &question : lesson.questions) {
         if (!question.isTask())
             continue;
+        if (question.kind == Question::Kind::Break && !question.task.isLegacy) {
+            problems += checkBreakTask(lesson, question, pool, out);
+            continue;
+        }
         TaskSearch search(lesson, question, pool);
         QEventLoop loop;
         QObject::connect(&search, &TaskSearch::finished, &loop, [&](const QString &problem, const QString &shortest) {

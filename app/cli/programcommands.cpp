@@ -3,7 +3,10 @@
 #include "cli/workfolder.h"
 #include "files/typedpath.h"
 #include "i18n/contexts.h"
+#include "program/junitreport.h"
 #include "program/newprogram.h"
+#include "program/programattack.h"
+#include "program/programsheet.h"
 #include "program/programtext.h"
 
 namespace retrylab {
@@ -19,31 +22,42 @@ int attackProgramCommand(const Invocation &call, const Options &options)
     ProgramReport report;
     {
         ProgressLine progress;
-        report = attackProgram(
-            {.command = *command,
-             .request = options.base.request,
-             .journal = options.base.file.journal,
-             .folder = (*folder)->path(),
-             .cutsPower = call.has(u"power-cut"),
-             .progressed = [&progress](int runs) { progress.write(ProgramText::tr("Program runs: %1").arg(runs)); }});
+        const auto showProgress = [&progress](const CheckResult &result) {
+            progress.write(checkStatusText(result.status) + u' ' + programCheckId(result.check));
+        };
+        report = attackProgram({.command = *command,
+                                .request = options.base.request,
+                                .journal = options.base.file.journal,
+                                .folder = (*folder)->path(),
+                                .cutsPower = call.has(u"power-cut"),
+                                .seed = quint32(call.integer(u"seed")),
+                                .checked = showProgress});
+    }
+    if (call.value(u"format") == u"junit") {
+        if (const auto written = writeOutput(QStringLiteral("-"), junitReport(report, command->text())); !written)
+            return runError(written.error());
+    } else if (!report.error && (options.format == Format::Json || options.format == Format::Csv)) {
+        options.print(failureSheet(report, *command));
+    } else if (!report.error && !report.trouble) {
+        options.print(checkSheet(report));
     }
     if (report.error)
         return runError(*report.error);
-    Sheet sheet = programSheet(report, *command);
-    for (const ProgramFailure &one : std::as_const(report.weaknesses))
-        sheet.notes << programFaultWord(one.fault) + u'\n' + storyOf(one).join(u'\n');
-    sheet.notes << programSummary(report);
-    options.print(sheet);
     if (report.trouble) {
         complain(programErrorText(*report.trouble));
         return ExitCouldNotRun;
     }
-    return report.weaknesses.isEmpty() ? ExitOk : ExitUnexpected;
+    if (!report.failures().isEmpty())
+        return ExitUnexpected;
+    if (!report.complete)
+        complain(ProgramText::tr("Some checks could not be decided, because the program’s clock cannot be moved."));
+    return report.complete ? ExitOk : ExitCouldNotRun;
 }
 
 int newProgramCommand(const Invocation &call, const Options &)
 {
-    const auto made = makeProgram(call.value(u"new-program"), pathFromText(call.value(u"file")));
+    const auto made = makeProgram(call.value(u"new-program"), pathFromText(call.value(u"file")),
+                                  call.has(u"starter") ? ProgramTemplate::Starter : ProgramTemplate::Correct);
     return made ? ExitOk : runError(made.error());
 }
 

@@ -50,10 +50,12 @@ QStringList wrapLine(const QString &line, int width)
 Sheet withWrappedNotes(Sheet sheet, int width)
 {
     for (QString &note : sheet.notes) {
-        const QString indent(note.contains(u'\n') ? 2 : 0, u' ');
         QStringList lines;
-        for (const QString &line : note.split(u'\n'))
+        for (const QString &line : note.split(u'\n')) {
+            const qsizetype margin = std::ranges::find_if(line, [](QChar c) { return c != u' '; }) - line.begin();
+            const QString indent(note.contains(u'\n') ? std::min<qsizetype>(margin, width / 4) + 2 : 0, u' ');
             lines << wrapLine(line, displayWidth(line) > width ? width - int(indent.size()) : width).join(u'\n' + indent);
+        }
         note = lines.join(u'\n');
     }
     return sheet;

@@ -307,6 +307,7 @@ private Q_SLOTS:
         experiment.clients = 100;
         experiment.requestsEach = 2;
         experiment.policy = {2, 10, 10, 50, 1};
+        experiment.file.lockWaitMs = limits::lockWaitMs.high; // A stalled disk must not turn an attempt into BUSY.
         const Timeline timeline = lab.run(experiment);
         QCOMPARE(eventsOf(timeline, EventKind::Replied).size(), eventsOf(timeline, EventKind::RequestSent).size());
         QCOMPARE(countsByShell(lab.file()), QStringLiteral("200,200"));

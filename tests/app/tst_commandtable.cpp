@@ -251,7 +251,6 @@ private Q_SLOTS:
         QTest::newRow("missing.retrylab") << "missing.retrylab does not exist";
         QTest::newRow(". --bogus") << "unknown option “--bogus”";
         QTest::newRow("attack one-commit --expect 1,1") << "attack does not support --expect";
-        QTest::newRow("attack one-commit --power-cut") << "attack --program";
         QTest::newRow("attack --program python3 submit.py") << "put quotes around";
         QTest::newRow("schedules one-commit --all=yes") << "does not take a value";
         QTest::newRow("code one-commit") << "requires -o FILE";

@@ -99,6 +99,50 @@ private Q_SLOTS:
         QCOMPARE(countsByShell(lab.file()), QStringLiteral("0,1"));
     }
 
+    void pausedWorkerSeesAClockMove_data()
+    {
+        QTest::addColumn<QList<qint64>>("moves");
+        QTest::addColumn<Reply>("reply");
+        QTest::addColumn<qint64>("storedAt");
+        const auto wait = [](int seconds) { return Reply{ReplyKind::InProgress, std::nullopt, {}, seconds}; };
+        QTest::newRow("not moved") << QList<qint64>() << wait(15) << qint64(0);
+        QTest::newRow("within the lease") << QList<qint64>{4, 6} << wait(5) << qint64(0);
+        QTest::newRow("there and back") << QList<qint64>{86'400, -86'400} << wait(15) << qint64(0);
+        QTest::newRow("a day") << QList<qint64>{86'400} << Reply{ReplyKind::New, 1, {}} << qint64(86'400);
+    }
+    /// The second worker already has its request when the clock is moved.
+    void pausedWorkerSeesAClockMove()
+    {
+        QFETCH(QList<qint64>, moves);
+        QFETCH(Reply, reply);
+        QFETCH(qint64, storedAt);
+        LabTest lab;
+        Experiment experiment = LabTest::experiment(u"in-progress-lease");
+        experiment.clients = 2;
+        experiment.sharedRequest = experiment.countedClock = true;
+        Run run(experiment, lab.file(), lab.pool());
+        run.setPace(Run::Paused);
+        run.start();
+        while (run.choices().isEmpty()) { // Sends the requests.
+            run.step();
+            QTRY_VERIFY(!run.isBusy());
+        }
+        const auto step = [&run](int worker) {
+            const Choice choice{Choice::Kind::Step, worker};
+            QTRY_VERIFY(run.choices().contains(choice));
+            run.step(choice);
+            QTRY_VERIFY(!run.isBusy());
+        };
+        step(0);
+        step(0); // Reserves the key.
+        for (const qint64 seconds : std::as_const(moves))
+            run.moveClock(seconds);
+        while (repliesOf(run.timeline()).isEmpty() && !QTest::currentTestFailed())
+            step(1);
+        QCOMPARE(repliesOf(run.timeline()), QList<Reply>{reply});
+        QCOMPARE(run.timeline().latest().records().constFirst().row.storedAt, storedAt);
+    }
+
     /// Fencing: who was too slow for its lease cannot commit its job any more, and is told the other's result.
     void slowWorkerIsFencedOff()
     {

@@ -17,11 +17,17 @@ const QString kSources = QStringLiteral(RETRYLAB_SOURCE_DIR "/");
 using Layers = QList<QStringList>;
 
 /// From the top down. A folder may include only folders in lower layers, so there are no cycles.
-const Layers kUiLayers{
-    {"main.cpp"}, {"window"}, {"figure"}, {"*page"}, {"rail", "timeline", "tables", "explanation", "designcode", "search"},
-    {"run"},      {"widgets"}};
+const Layers kUiLayers{{"main.cpp"},
+                       {"window"},
+                       {"figure"},
+                       {"*page"},
+                       {"rail", "timeline", "tables", "explanation", "durability", "designcode", "search"},
+                       {"run"},
+                       {"widgets"}};
 const Layers kAppLayers{{"cli"},
-                        {"program", "lessons", "webpage"},
+                        {"program"},
+                        {"lessons", "webpage"},
+                        {"lecture"},
                         {"code", "runfile", "sheet"},
                         {"lab"},
                         {"checker"},

@@ -1,5 +1,5 @@
-// A lab file with 1,000,000 jobs and records that another program goes on writing, in the real window; and a timeline of
-// 100,000 events.
+// A lab file with 1,000,000 jobs and records that another program goes on writing, in the real window; and the timelines
+// of runs with many clients.
 #include "figures.h"
 #include "labfile/labfile.h"
 #include "rawfile.h"
@@ -13,7 +13,6 @@
 #include <QEventLoop>
 #include <QFile>
 #include <QProcess>
-#include <QScrollBar>
 #include <QSettings>
 #include <QSqlQuery>
 #include <QTableView>
@@ -220,21 +219,22 @@ bool bigFile()
     return all;
 }
 
-/// A real run of many requests, in a view of its own.
-bool longTimeline()
+/// A real run of many requests, in a view of its own. Each frame is laid out and painted from scratch.
+bool timelineFrames(int clients, int requestsEach, QStringView design, const std::optional<QString> &killPoint)
 {
     LabTest lab;
-    Experiment experiment = LabTest::experiment();
-    experiment.clients = 100;
-    experiment.requestsEach = 250;
-    experiment.policy.timeoutMs = 60'000;
+    Experiment experiment = LabTest::experiment(design, killPoint);
+    experiment.clients = clients;
+    experiment.requestsEach = requestsEach;
+    experiment.policy.jitter = 50;
+    experiment.countedClock = true;
     const Timeline timeline = lab.run(experiment);
     TimelineView view;
-    view.resize(850, 380);
+    view.resize(900, 250);
     view.show();
     view.setTimeline(&timeline);
     wait(100);
-    const QString what = QStringLiteral("%1 events: a frame when ").arg(timeline.events().size());
+    const QString what = QStringLiteral("%1 clients, %2 events: a frame when ").arg(clients).arg(timeline.events().size());
     // The least of three rounds for each frame: what it takes, and not what else the machine did then.
     const auto frames = [&](const QString &name, const std::function<void(int)> &move) {
         QList<double> each(300, 1e9);
@@ -248,10 +248,7 @@ bool longTimeline()
         const double high = percentile(each, 0.99);
         return line(what + name, ms(median(each)), QStringLiteral("p99 %1").arg(ms(high)), QStringLiteral("under 8 ms"), high < 8);
     };
-    QScrollBar *bar = view.horizontalScrollBar();
-    bool all = frames(QStringLiteral("scrolling"), [&](int i) { bar->setValue(bar->maximum() / 300 * i); });
-    bar->setValue(bar->maximum() / 2);
-    all &= frames(QStringLiteral("zooming"), [&](int i) { view.zoom(i / 15 % 2 == 0 ? 1 / 1.25 : 1.25, 425); });
+    bool all = frames(QStringLiteral("resizing"), [&](int i) { view.resize(900 + i, 250); });
     all &= frames(QStringLiteral("rewinding"), [&](int i) { view.setPosition(timeline.events().size() * i / 300); });
     return all;
 }
@@ -273,5 +270,9 @@ int main(int argc, char *argv[])
     QSettings::setPath(QSettings::IniFormat, QSettings::UserScope, settings.path());
     heading();
     const bool file = argc > 1 && std::strcmp(argv[1], "--timeline") == 0 ? true : bigFile();
-    return longTimeline() && file ? 0 : 1;
+    bool frames = timelineFrames(200, 1, u"effect-first", QStringLiteral("before-insert-record"));
+    frames &= timelineFrames(10, 1, u"effect-first", QStringLiteral("before-insert-record"));
+    frames &= timelineFrames(1, 1, u"outbox", QStringLiteral("before-commit"));
+    frames &= timelineFrames(100, 250, u"one-commit", std::nullopt);
+    return frames && file ? 0 : 1;
 }

@@ -1,5 +1,7 @@
 #include "support/history.h"
 
+#include "narration/subject.h"
+
 #include "narration/claim.h"
 
 #include <algorithm>
@@ -184,9 +186,11 @@ QList<History::Totals> History::totals() const
 
 const History::Attempt *History::named(const QString &name) const
 {
-    const auto last = std::find_if(attempts.crbegin(), attempts.crend(), [&name](const Attempt &one) {
-        return one.client >= 0 && (attemptName(one.no, -1) == name || attemptName(one.no, one.client) == name);
-    });
+    const auto last = std::find_if(
+        attempts.crbegin(), attempts.crend(), [&name, isQueue = isQueueDesign(experiment.design)](const Attempt &one) {
+            return one.client >= 0 &&
+                   (attemptName(one.no, -1, isQueue) == name || attemptName(one.no, one.client, isQueue) == name);
+        });
     return last == attempts.crend() ? nullptr : &*last;
 }
 

@@ -32,9 +32,7 @@ Experiment LabTest::experiment(QStringView design, std::optional<QString> killPo
 {
     Experiment e;
     e.design = anyDesign(design.toString());
-    if (killPoint)
-        e.killGap = killPointFromId(e.design, *killPoint).value();
-    return e;
+    return killPoint ? killedAt(e, *killPoint).value() : e;
 }
 
 Timeline LabTest::run(const Experiment &experiment)

@@ -1,0 +1,88 @@
+#!/usr/bin/env python3
+"""Compares two builds in one run: start-up, processor use at rest and table refresh.
+
+usage: compare.py BIN BASELINE_BIN [startup] [rest] [refresh]
+
+Both folders need retrylab-window and retrylab-worker; "refresh" also needs retrylab-bench-scale. The builds take turns, so
+that a drift in the machine's speed affects both.
+"""
+import contextlib
+import glob
+import os
+import re
+import statistics
+import subprocess
+import sys
+import tempfile
+import time
+
+
+@contextlib.contextmanager
+def started(folder, program, *arguments):
+    """Runs the program with a home of its own, and ends it afterwards."""
+    with tempfile.TemporaryDirectory() as home:
+        environment = {name: value for name, value in os.environ.items() if not name.startswith("XDG_")}
+        # The font cache stays warm, as it is for a user.
+        environment.update(HOME=home, XDG_RUNTIME_DIR=home, XDG_CACHE_HOME=os.path.expanduser("~/.cache"))
+        environment["QT_QPA_PLATFORM"] = "xcb" if os.environ.get("DISPLAY") else "offscreen"
+        with subprocess.Popen([os.path.join(folder, program), *arguments], cwd=home, env=environment, text=True,
+                              stdout=subprocess.PIPE, stderr=subprocess.DEVNULL) as process:
+            try:
+                yield process
+            finally:
+                process.terminate()
+
+
+def startup(folder):
+    with started(folder, "retrylab-window", "--first-paint") as process:
+        start = time.perf_counter()
+        times = {line.strip(): (time.perf_counter() - start) * 1000 for line in process.stdout}
+    return {"start to first paint, ms": times["painted"], "start to every panel painted, ms": times["complete"]}
+
+
+def nanoseconds_run(pid):
+    """By all threads of the process and of its descendants."""
+    total = 0
+    for task in glob.glob(f"/proc/{pid}/task/*"):
+        with contextlib.suppress(FileNotFoundError), open(f"{task}/schedstat") as stat:
+            total += int(stat.read().split()[0])
+            with open(f"{task}/children") as children:
+                total += sum(nanoseconds_run(child) for child in children.read().split())
+    return total
+
+
+def rest(folder, seconds=10):
+    with started(folder, "retrylab-window", "lab.sqlite") as process:
+        time.sleep(5)
+        before = nanoseconds_run(process.pid)
+        time.sleep(seconds)
+        if process.poll() is not None or before == 0:
+            sys.exit(f"{folder}: the window could not be measured")
+        return {"at rest, % of a core": (nanoseconds_run(process.pid) - before) / 1e7 / seconds}
+
+
+def refresh(folder):
+    with started(folder, "retrylab-bench-scale") as process:
+        for line in process.stdout:
+            if found := re.match(r"a refresh while another program writes +([\d.]+) ms +p99 ([\d.]+) ms", line):
+                return {"table refresh, median ms": float(found[1]), "table refresh, p99 ms": float(found[2])}
+    sys.exit(f"{folder}: retrylab-bench-scale reported no refresh")
+
+
+def main():
+    measurements = {"startup": (startup, 21), "rest": (rest, 1), "refresh": (refresh, 3)}
+    names = sys.argv[3:] or list(measurements)
+    if len(sys.argv) < 3 or not set(names) <= set(measurements):
+        sys.exit(__doc__)
+    folders = [os.path.abspath(folder) for folder in sys.argv[1:3]]
+    print(f"{'median':40}{'build':>10}{'baseline':>10}")
+    for name in names:
+        measure, rounds = measurements[name]
+        results = [[measure(folder) for folder in folders] for _ in range(rounds)]
+        for figure in results[0][0]:
+            ours, baseline = (statistics.median(pair[side][figure] for pair in results) for side in (0, 1))
+            print(f"{figure:40}{ours:10.2f}{baseline:10.2f}", flush=True)
+
+
+if __name__ == "__main__":
+    main()
