@@ -80,7 +80,8 @@ void Clients::backOff(int index, int minimumMs)
 bool Clients::isLate(const Attempt &attempt) const
 {
     const ClientState &client = (*this)[attempt.client];
-    return client.phase == ClientState::Phase::Done || attempt.request != client.lastSent;
+    // Only a client with a timer waits. One that is due has moved on, although lastSent is still its previous request.
+    return !client.hasTimer() || attempt.request != client.lastSent;
 }
 
 void Clients::receive(const Attempt &attempt, Event replied, bool staysOnRequest)

@@ -310,6 +310,7 @@ private Q_SLOTS:
         experiment.file.lockWaitMs = limits::lockWaitMs.high; // A stalled disk must not turn an attempt into BUSY.
         const Timeline timeline = lab.run(experiment);
         QCOMPARE(eventsOf(timeline, EventKind::Replied).size(), eventsOf(timeline, EventKind::RequestSent).size());
+        QCOMPARE(std::ranges::count(eventsOf(timeline, EventKind::RequestSent), 1, &Event::tryNo), 200);
         QCOMPARE(countsByShell(lab.file()), QStringLiteral("200,200"));
         QCOMPARE(timeline.latest().verdict(), Verdict::Once);
     }

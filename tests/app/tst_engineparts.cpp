@@ -65,6 +65,38 @@ private Q_SLOTS:
         QCOMPARE(clients[0].phase, ClientState::Phase::Waiting);
     }
 
+    /// A client that is due sends only after the running step, and that step may deliver a reply.
+    void aReplyDoesNotCancelARequestThatIsDue_data()
+    {
+        QTest::addColumn<QString>("cause");
+        for (const char *cause : {"gave up", "answered", "retried by the user"})
+            QTest::newRow(cause) << cause;
+    }
+    void aReplyDoesNotCancelARequestThatIsDue()
+    {
+        QFETCH(QString, cause);
+        Experiment experiment = LabTest::experiment();
+        experiment.requestsEach = 3;
+        experiment.policy.tries = 2;
+        EventLog log(experiment);
+        Clients clients(log);
+        clients.start();
+        const Attempt first = clients.send(0);
+        clients.timeOut(0);
+        const Attempt second = clients.send(0);
+        if (cause == "gave up")
+            clients.timeOut(0);
+        else if (cause == "answered")
+            clients.receive(first, replyOf(log, first, ReplyKind::New), false);
+        else
+            clients.retryAll(experiment.request);
+        const Request due = clients[0].toSend;
+        clients.receive(second, replyOf(log, second, ReplyKind::Replay), false);
+        QVERIFY(log.timeline().events().constLast().late);
+        QCOMPARE(clients.due(), 0);
+        QVERIFY(clients.send(0).request == due);
+    }
+
     void theNetworkDuplicatesDelaysAndDrops()
     {
         using Kind = Choice::Kind;
