@@ -86,6 +86,27 @@ QList<CommitGroup> Design::relayGroups() const
     return groupsOf(relay);
 }
 
+bool isQueueDesign(const Design &design)
+{
+    return design.id.startsWith(u"queue-") && findDesign(design.id);
+}
+
+QString stepLabel(const Design &design, Step step)
+{
+    return step == Step::Reply && isQueueDesign(design) ? QStringLiteral("ack") : stepLabel(step);
+}
+
+QString stepLine(const Design &design, Step step)
+{
+    return stepLabel(design, step).replace(u'\n', u' ');
+}
+
+QString stepName(const Design &design, int at)
+{
+    const bool isReply = at >= 0 && at < design.steps.size() && design.steps[at] == Step::Reply;
+    return isReply && isQueueDesign(design) ? stepLine(design, Step::Reply) : stepName(design.steps, at);
+}
+
 QString killPointId(const Design &design, int gap)
 {
     if (gap == design.steps.size())
@@ -97,8 +118,8 @@ QString killPointId(const Design &design, int gap)
 QString killPointLabel(const Design &design, int gap, KillPointBy by)
 {
     if (gap == design.steps.size() || (by == KillPointBy::LastStep && gap > 0))
-        return DesignText::tr("after %1").arg(stepName(design.steps, gap - 1));
-    return DesignText::tr("before %1").arg(stepName(design.steps, gap));
+        return DesignText::tr("after %1").arg(stepName(design, gap - 1));
+    return DesignText::tr("before %1").arg(stepName(design, gap));
 }
 
 std::optional<int> killPointFromId(const Design &design, QStringView id)

@@ -122,6 +122,13 @@ struct DesignGroup
 };
 QList<DesignGroup> designGroups();
 
+/// Whether the clients stand for a message queue, the workers for its consumers, and the replies for acks.
+bool isQueueDesign(const Design &design);
+/// As in step.h, in the design's own terms: a queue's reply is an ack.
+QString stepLabel(const Design &design, Step step);
+QString stepLine(const Design &design, Step step);
+QString stepName(const Design &design, int at);
+
 /// "before-commit"; "after-reply" for the last gap; by number where a step stands twice.
 QString killPointId(const Design &design, int gap);
 /// The same for people: "before COMMIT"; or by the step that was done last: "after INSERT requests".

@@ -368,12 +368,22 @@ void Moment::applyStep(const Event &e)
     }
 }
 
+const Moment::Kill *Moment::killOf(int client) const
+{
+    if (m_kill && m_kill->client == client)
+        return &*m_kill;
+    const auto found = m_earlierKills.constFind(client);
+    return found == m_earlierKills.cend() ? nullptr : &*found;
+}
+
 void Moment::applyKill(const Event &e)
 {
     Worker &w = worker(e.worker);
     const auto &steps = stepsOf(w);
     const auto did = [&](Step wanted) { return hasDone(w, [wanted](Step step) { return step == wanted; }); };
     const auto wrote = [&](StepTarget target) { return hasDone(w, [target](Step step) { return writesTo(step, target); }); };
+    if (m_kill && m_kill->client >= 0)
+        m_earlierKills.insert(m_kill->client, *m_kill);
     m_kill = Kill{};
     m_kill->worker = e.worker;
     m_kill->client = w.client;

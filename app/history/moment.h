@@ -191,6 +191,8 @@ public:
     };
     const Befallen &befallen() const { return m_befallen; }
     const std::optional<Kill> &kill() const { return m_kill; }
+    /// The last kill of a worker that was serving this client, or null.
+    const Kill *killOf(int client) const;
     /// Set once the server has restarted after a simulated power cut.
     const Boxed<PowerCutReport> &cut() const { return m_cut; }
     /// Its times are event counts, like seenAt.
@@ -335,6 +337,7 @@ private:
     QList<OnItsWay> m_onTheWay;
     Befallen m_befallen;
     std::optional<Kill> m_kill;
+    QHash<int, Kill> m_earlierKills; ///< By client.
     Boxed<PowerCutReport> m_cut;
     SyncState m_sync;
     QList<FileOp> m_lastCommitOps;

@@ -3,7 +3,6 @@
 #include "i18n/duration.h"
 #include "i18n/ordinal.h"
 #include "narration/queuetext.h"
-#include "narration/subject.h"
 #include "platform/death.h"
 
 #include <QCoreApplication>

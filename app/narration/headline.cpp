@@ -1,7 +1,5 @@
 #include "narration/headlineparts.h"
 
-#include "narration/subject.h"
-
 #include <algorithm>
 
 namespace retrylab {

@@ -2,7 +2,6 @@
 #include "i18n/duration.h"
 #include "narration/headlineparts.h"
 #include "narration/powercuttext.h"
-#include "narration/subject.h"
 
 #include <algorithm>
 

@@ -3,7 +3,6 @@
 
 #include "history/runfacts.h"
 #include "narration/powercuttext.h"
-#include "narration/subject.h"
 
 #include <algorithm>
 #include <numeric>

@@ -1,7 +1,6 @@
 #include "narration/killpointresults.h"
 
 #include "narration/headlineparts.h"
-#include "narration/subject.h"
 
 #include <algorithm>
 

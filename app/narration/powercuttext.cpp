@@ -1,7 +1,5 @@
 #include "narration/powercuttext.h"
 
-#include "narration/subject.h"
-
 #include <QCoreApplication>
 
 #include <algorithm>

@@ -86,12 +86,6 @@ QString queueSentence(SentenceId id)
     }
 }
 
-/// Renames the reply step in the label of a step or kill point.
-QString withAckStep(QString label)
-{
-    return label.replace(stepLine(Step::Reply), QStringLiteral("ack"));
-}
-
 /// Any reply that does not acknowledge the message is a negative acknowledgement.
 QString ackOrNack(const Reply &reply)
 {
@@ -137,17 +131,15 @@ QString describeDelivery(const Event &e)
 
 } // namespace
 
-QString textInQueueTerms(Claim claim)
+QString textInQueueTerms(const Claim &claim)
 {
-    if (claim.says == SentenceId::Killed || claim.says == SentenceId::PowerWasCut)
-        claim.values.last() = withAckStep(claim.values.constLast());
     const QString text = queueSentence(claim.says);
     return text.isEmpty() ? claim.text() : claim.fill(text);
 }
 
 QString describeInQueueTerms(const Event &e, const Experiment &experiment, const QString &consumer)
 {
-    const QString step = withAckStep(stepName(experiment.designOfTry(e.tryNo).steps, e.step));
+    const QString step = stepName(experiment.designOfTry(e.tryNo), e.step);
     switch (e.kind) {
     case EventKind::WorkerStarted: return QueueText::tr("Consumer %1 is ready.").arg(consumer);
     case EventKind::RequestReceived:

@@ -7,7 +7,7 @@
 // message, the reply is an ack, and a retry is a redelivery.
 namespace retrylab {
 
-QString textInQueueTerms(Claim claim);
+QString textInQueueTerms(const Claim &claim);
 /// Empty if the usual description needs no change. `consumer` identifies the event's worker.
 QString describeInQueueTerms(const Event &event, const Experiment &experiment, const QString &consumer);
 

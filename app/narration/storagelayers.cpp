@@ -238,8 +238,10 @@ void markCrash(StorageLayers &picture, const Event &crash, const Moment &before,
     };
     if (!crash.powerCut) {
         const int client = after.clients().size() > 1 && after.kill() ? after.kill()->client : -1;
-        picture.title = client < 0 ? LayersText::tr("Where the data was at the kill")
-                                   : LayersText::tr("The data at the last kill (client %1)").arg(client + 1);
+        const QString ofClient = isQueueDesign(after.experiment().design)
+                                     ? LayersText::tr("The data at the last kill (queue %1)")
+                                     : LayersText::tr("The data at the last kill (client %1)");
+        picture.title = client < 0 ? LayersText::tr("Where the data was at the kill") : ofClient.arg(client + 1);
         wipe(StorageLayers::Memory, LayersText::tr("wiped by the kill"));
         picture.layers[StorageLayers::PageCache].subtitle = LayersText::tr("survived the kill");
         picture.note = LayersText::tr("The OS is still running, so it keeps its page cache and writes it to disk later.");

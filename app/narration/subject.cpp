@@ -89,11 +89,6 @@ Subject leasesOf(const Timeline &timeline, qsizetype count, const Moment &now)
 
 } // namespace
 
-bool isQueueDesign(const Design &design)
-{
-    return design.id.startsWith(u"queue-") && findDesign(design.id);
-}
-
 Subject subjectAt(const Timeline &timeline, qsizetype count, const Moment &now)
 {
     const Design &design = now.experiment().design;

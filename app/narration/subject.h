@@ -12,9 +12,6 @@ struct Subject
     bool operator==(const Subject &) const = default;
 };
 
-/// Whether the clients stand for a message queue, the workers for its consumers, and the replies for acks.
-bool isQueueDesign(const Design &design);
-
 /// In the current language, after count events; now is the state then.
 Subject subjectAt(const Timeline &timeline, qsizetype count, const Moment &now);
 

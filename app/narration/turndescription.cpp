@@ -4,6 +4,29 @@
 
 namespace retrylab {
 
+QString TurnDescription::clientTurn(const Choice &choice, bool timesOut)
+{
+    switch (choice.kind) {
+    case Choice::Kind::Arrival: return choice.ofReply ? tr("reply to client %1 arrives") : tr("request from client %1 arrives");
+    case Choice::Kind::Loss:
+        return choice.ofReply ? tr("reply to client %1 is dropped") : tr("request from client %1 is dropped");
+    case Choice::Kind::Copy:
+        return choice.ofReply ? tr("reply to client %1 is duplicated") : tr("request from client %1 is duplicated");
+    default: return timesOut ? tr("client %1 times out") : tr("client %1 retries");
+    }
+}
+
+QString TurnDescription::queueTurn(const Choice &choice, bool timesOut)
+{
+    switch (choice.kind) {
+    case Choice::Kind::Arrival: return choice.ofReply ? tr("ack to queue %1 arrives") : tr("message from queue %1 arrives");
+    case Choice::Kind::Loss: return choice.ofReply ? tr("ack to queue %1 is dropped") : tr("message from queue %1 is dropped");
+    case Choice::Kind::Copy:
+        return choice.ofReply ? tr("ack to queue %1 is duplicated") : tr("message from queue %1 is duplicated");
+    default: return timesOut ? tr("queue %1 times out") : tr("queue %1 redelivers");
+    }
+}
+
 TurnDescription TurnDescription::of(const Choice &choice, const Moment &before, std::span<const Event> events,
                                     const Experiment &experiment)
 {
@@ -13,7 +36,7 @@ TurnDescription TurnDescription::of(const Choice &choice, const Moment &before, 
     if (!isClient) {
         const QList<Step> &steps = before.stepsOf(worker);
         if (worker.step >= 0 && worker.step < steps.size())
-            turn.what = stepLine(steps[worker.step]);
+            turn.what = stepLine(experiment.design, steps[worker.step]);
     }
     switch (choice.kind) {
     case Choice::Kind::Step:
@@ -29,24 +52,18 @@ TurnDescription TurnDescription::of(const Choice &choice, const Moment &before, 
         turn.tone = Tone::Bad;
         break;
     case Choice::Kind::Client:
-        turn.what = before.clients().value(choice.index).state == Moment::Client::State::Waiting
-                        ? tr("client %1 times out").arg(choice.index + 1)
-                        : tr("client %1 retries").arg(choice.index + 1);
-        break;
     case Choice::Kind::Arrival:
-        turn.what = (choice.ofReply ? tr("reply to client %1 arrives") : tr("request from client %1 arrives"))
-                        .arg(choice.index + 1);
-        break;
     case Choice::Kind::Loss:
-        turn.what = (choice.ofReply ? tr("reply to client %1 is dropped") : tr("request from client %1 is dropped"))
+    case Choice::Kind::Copy: {
+        const bool timesOut = before.clients().value(choice.index).state == Moment::Client::State::Waiting;
+        turn.what = (isQueueDesign(experiment.design) ? queueTurn(choice, timesOut) : clientTurn(choice, timesOut))
                         .arg(choice.index + 1);
-        turn.tone = Tone::Bad;
+        if (choice.kind == Choice::Kind::Loss)
+            turn.tone = Tone::Bad;
+        else if (choice.kind == Choice::Kind::Copy)
+            turn.tone = Tone::Warn;
         break;
-    case Choice::Kind::Copy:
-        turn.what = (choice.ofReply ? tr("reply to client %1 is duplicated") : tr("request from client %1 is duplicated"))
-                        .arg(choice.index + 1);
-        turn.tone = Tone::Warn;
-        break;
+    }
     case Choice::Kind::Lock:
         turn.result = tr("lock wait times out");
         turn.tone = Tone::Warn;

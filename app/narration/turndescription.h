@@ -24,6 +24,11 @@ struct TurnDescription
                               const Experiment &experiment);
 
     Q_DECLARE_TR_FUNCTIONS(retrylab::TurnDescription)
+
+private:
+    /// A turn of a client or of one of its messages. %1 stands for its number.
+    static QString clientTurn(const Choice &choice, bool timesOut);
+    static QString queueTurn(const Choice &choice, bool timesOut);
 };
 
 } // namespace retrylab

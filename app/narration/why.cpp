@@ -4,7 +4,6 @@
 #include "narration/eventtext.h"
 #include "narration/powercuttext.h"
 #include "narration/queuetext.h"
-#include "narration/subject.h"
 
 #include <algorithm>
 
@@ -198,6 +197,8 @@ Why explain(const Moment &moment, int chosenClient)
     };
     if (const auto &kill = moment.kill(); kill && (!isChosen || kill->powerCut || kill->client < 0 || kill->client == chosenClient))
         why.paragraphs << say(naming(SentenceId::KilledClient, kill->powerCut ? -1 : kill->client) + whatTheKillMet(moment, *kill));
+    else if (const Moment::Kill *earlier = isChosen ? moment.killOf(chosenClient) : nullptr; earlier && !earlier->powerCut)
+        why.paragraphs << say(whatTheKillMet(moment, *earlier));
     if (const auto befallen = whatBefellMessages(moment); !befallen.isEmpty())
         why.paragraphs << say(befallen);
     if (moment.hasEnded() && !moment.clients().isEmpty()) { // A corrupt file that was only opened has no clients.

@@ -2,7 +2,6 @@
 #include "narration/why.h"
 
 #include "history/runfacts.h"
-#include "narration/subject.h"
 
 #include <algorithm>
 

@@ -4,7 +4,6 @@
 #include "i18n/contexts.h"
 #include "i18n/ordinal.h"
 #include "narration/eventtext.h"
-#include "narration/subject.h"
 #include "sheet/labsheets.h"
 
 namespace retrylab {

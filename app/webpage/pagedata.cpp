@@ -27,11 +27,11 @@ QJsonArray withoutRepeatedTail(QJsonArray fields, const QJsonArray &previous)
     return fields;
 }
 
-QStringList labelsOf(const QList<Step> &steps)
+QStringList labelsOf(const Design &design, const QList<Step> &steps)
 {
     QStringList labels;
     for (const Step step : steps)
-        labels << stepLine(step);
+        labels << stepLine(design, step);
     return labels;
 }
 
@@ -91,9 +91,9 @@ QJsonObject textsOfRun(const SavedRun &saved, Texts &texts)
         {QStringLiteral("title"), texts(saved.scenario.isEmpty() ? design.title() : slide.title)},
         {QStringLiteral("caption"), texts(slide.caption)},
         {QStringLiteral("conclusion"), texts(slide.conclusion)},
-        {QStringLiteral("steps"), texts(labelsOf(design.steps))},
-        {QStringLiteral("retrySteps"), texts(labelsOf(retry.steps))},
-        {QStringLiteral("relay"), texts(labelsOf(design.relay))},
+        {QStringLiteral("steps"), texts(labelsOf(design, design.steps))},
+        {QStringLiteral("retrySteps"), texts(labelsOf(retry, retry.steps))},
+        {QStringLiteral("relay"), texts(labelsOf(design, design.relay))},
         {QStringLiteral("tellingGap"), tellingGap(design)},
         {QStringLiteral("groups"), groupsJson(design.commitGroups(), design.steps)},
         {QStringLiteral("retryGroups"), groupsJson(retry.commitGroups(), retry.steps)},

@@ -67,10 +67,13 @@ void InterleavingView::build()
         if (e.kind == EventKind::RequestReceived && e.client >= 0 && !clients[e.worker].contains(QString::number(e.client + 1)))
             clients[e.worker].append(QString::number(e.client + 1));
     }
+    const bool isQueue = isQueueDesign(moment.experiment().design);
+    const QString idle = isQueue ? tr("consumer %1") : tr("worker %1");
+    const QString serving = isQueue ? tr("consumer %1, queue %2") : tr("worker %1, client %2");
     for (qsizetype i = 0; i < moment.workers().size(); ++i) {
         m_columns.append(moment.workers()[i].relay ? tr("relay")
-                         : clients[i].isEmpty()    ? tr("worker %1").arg(i + 1)
-                                                   : tr("worker %1, client %2").arg(i + 1).arg(clients[i].join(QStringLiteral(" → "))));
+                         : clients[i].isEmpty()    ? idle.arg(i + 1)
+                                                   : serving.arg(i + 1).arg(clients[i].join(QStringLiteral(" → "))));
     }
     setAccessibleName(tr("Interleaving, step by step"));
     QStringList texts;

@@ -130,7 +130,7 @@ void RaceBar::updateHand(int number)
     const auto &steps = m_now.stepsOf(worker);
     const bool blocked = worker.phase == Moment::Phase::Blocked;
     const bool canStep = canGo(Choice::Kind::Step, number);
-    const QString step = worker.step >= 0 && worker.step < steps.size() ? stepLine(steps[worker.step]) : QString();
+    const QString step = worker.step >= 0 && worker.step < steps.size() ? stepLine(m_now.experiment().design, steps[worker.step]) : QString();
     const QString what = blocked ? canStep ? tr("retries the lock") : tr("waiting for the lock")
         : worker.op >= 0         ? tr("%1, operation %2").arg(step).arg(worker.op + 1)
                                  : step;

@@ -170,9 +170,9 @@ PuzzleBoard::Actor PuzzleBoard::workerOf(const Puzzle &puzzle, const PuzzleState
         const QColor ink = hasFailed ? c.bad : !isCurrent && (isDead || i < worker.step) ? c.dim : c.text;
         html += QStringLiteral("<tr bgcolor=\"%1\" style=\"color:%2\"><td width=\"%3\">%4</td><td>%5</td></tr>")
                     .arg(fill.name(), ink.name(), QString::number(fontMetrics().height()), mark,
-                         stepLine(steps[i]).toHtmlEscaped());
+                         stepLine(state.moment.experiment().design, steps[i]).toHtmlEscaped());
         if (isCurrent)
-            next = QStringLiteral(", ") + stepLine(steps[i]);
+            next = QStringLiteral(", ") + stepLine(state.moment.experiment().design, steps[i]);
     }
     Actor actor{name + next, html + QStringLiteral("</table>"), {}};
     if (index < 0)

@@ -25,7 +25,7 @@ StepGuide::StepGuide() : Card({}), m_text(new QLabel)
 void StepGuide::setDesign(const Design &design)
 {
     const Colors &c = colorsOf(palette());
-    const auto section = [this](const QString &title, const QList<Step> &steps) {
+    const auto section = [this, &design](const QString &title, const QList<Step> &steps) {
         QString html = QStringLiteral("<h3>%1</h3><table cellspacing=\"0\" cellpadding=\"%2\">")
                            .arg(title.toHtmlEscaped(), QString::number(fontMetrics().height() / 2));
         for (qsizetype i = 0; i < steps.size(); ++i) {
@@ -33,7 +33,7 @@ void StepGuide::setDesign(const Design &design)
             if (const QString heading = stepLine(steps[i]) + QStringLiteral(": "); description.startsWith(heading))
                 description.remove(0, heading.size());
             html += QStringLiteral("<tr><td>%1</td><td><b>%2</b><br>%3</td></tr>")
-                        .arg(QString::number(i + 1), stepLine(steps[i]).toHtmlEscaped(), description.toHtmlEscaped());
+                        .arg(QString::number(i + 1), stepLine(design, steps[i]).toHtmlEscaped(), description.toHtmlEscaped());
         }
         return steps.isEmpty() ? QString() : html + QStringLiteral("</table>");
     };

@@ -15,7 +15,7 @@ RailLayout::RailLayout(const Design &design, const QFont &railFont, qreal railWi
       margin(std::round(em * (hasMarkers ? 1.1 : 0.7))), pitch((width - 2 * margin) / std::max(1, stepCount)), pill(em * 1.35),
       boxTop(pill + em * 0.3)
 {
-    fitLabels(design.steps);
+    fitLabels(design);
     qreal captionHeight = 0;
     for (const CommitGroup &group : design.commitGroups()) {
         const qreal room = (group.last - group.first + 1) * pitch - em * 0.8;
@@ -47,7 +47,7 @@ RailLayout::Caption RailLayout::fitCaption(const QString &text, qreal room) cons
 }
 
 /// Prefers a smaller font to staggered rows, and staggered rows to elided labels.
-void RailLayout::fitLabels(const QList<Step> &steps)
+void RailLayout::fitLabels(const Design &design)
 {
     struct Fit
     {
@@ -61,8 +61,8 @@ void RailLayout::fitLabels(const QList<Step> &steps)
         const QFontMetricsF metrics(labelFont);
         labelHeight = 0;
         cutLabels = false;
-        for (int i = 0; i < steps.size(); ++i) {
-            const QSizeF size = metrics.size(0, stepLabel(steps[i]));
+        for (int i = 0; i < design.steps.size(); ++i) {
+            const QSizeF size = metrics.size(0, stepLabel(design, design.steps[i]));
             // The labels of one row are fit.rows pitches apart; at the ends, the edge of the rail is nearer.
             const qreal edge = 2 * std::min(stepX(i), width - stepX(i));
             cutLabels = cutLabels || size.width() > std::min(fit.rows * pitch, edge) - em * 0.25;

@@ -43,7 +43,7 @@ struct RailLayout
 
 private:
     Caption fitCaption(const QString &text, qreal room) const;
-    void fitLabels(const QList<Step> &steps);
+    void fitLabels(const Design &design);
 };
 
 } // namespace retrylab

@@ -185,7 +185,7 @@ void RailView::paintSteps(QPainter &p, const Colors &c) const
         p.setFont(font);
         p.setPen(state == State::Ahead && m_worker ? c.dim : state == State::Skipped ? c.ghost : c.text);
         const qreal wide = l.labelRows * l.pitch;
-        QString text = stepLabel(design.steps[i]);
+        QString text = stepLabel(design, design.steps[i]);
         if (l.cutLabels) {
             QStringList lines = text.split(u'\n');
             for (QString &line : lines)

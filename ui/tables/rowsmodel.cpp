@@ -76,8 +76,11 @@ void RowsModel::removeRun(int first, int last)
 QList<RowsModel::Row> RowsModel::rowsAt(const Moment &moment, qsizetype from) const
 {
     QList<Row> rows = m_table->rowsAt(moment, from);
-    for (Row &row : rows)
+    const bool isQueue = isQueueDesign(moment.experiment().design);
+    for (Row &row : rows) {
         row.namesClient = moment.experiment().clients > 1 && row.origin.client >= 0;
+        row.isQueue = isQueue;
+    }
     const auto ghosts = std::partition_point(rows.begin(), rows.end(), [](const Row &row) { return row.ghostOf < 0; });
     std::stable_sort(ghosts, rows.end(), [](const Row &a, const Row &b) { return a.order() < b.order(); });
     rows.erase(std::unique(ghosts, rows.end(), [](const Row &a, const Row &b) { return a.order() == b.order(); }), rows.end());

@@ -27,11 +27,13 @@ QString workerText(const ShownTable::Row &row)
     if (row.origin.worker < 0)
         return row.seenAt > 1 ? RowsModel::tr("another program") : RowsModel::tr("earlier");
     if (row.namesClient)
-        return RowsModel::tr("%1, client %2, attempt %3")
+        return (row.isQueue ? RowsModel::tr("%1, queue %2, delivery %3") : RowsModel::tr("%1, client %2, attempt %3"))
             .arg(row.origin.worker + 1)
             .arg(row.origin.client + 1)
             .arg(ordinal(row.origin.tryNo));
-    return RowsModel::tr("%1, attempt %2").arg(row.origin.worker + 1).arg(ordinal(row.origin.tryNo));
+    return (row.isQueue ? RowsModel::tr("%1, delivery %2") : RowsModel::tr("%1, attempt %2"))
+        .arg(row.origin.worker + 1)
+        .arg(ordinal(row.origin.tryNo));
 }
 
 ShownTable::Note noSuchJob(qint64 job)

@@ -127,7 +127,7 @@ QString markLabel(const TimelineModel &model, const Mark &mark, bool isOneLine, 
     switch (mark.kind) {
     case Mark::Kind::Send:
         if (mark.isReply)
-            return model.isQueue() ? TimelineText::tr("ack") : stepLine(Step::Reply);
+            return stepLine(model.experiment().design, Step::Reply);
         return requestLabel(model, event);
     case Mark::Kind::Arrive: return mark.isReply ? replyLabel(model, event) : requestLabel(model, event);
     case Mark::Kind::Lost: return mark.isReply ? replyLabel(model, event) : TimelineText::tr("request lost");

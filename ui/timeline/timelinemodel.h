@@ -1,7 +1,6 @@
 #pragma once
 
 #include "history/moment.h"
-#include "narration/subject.h"
 #include "timeline/marklog.h"
 #include "timeline/requestlog.h"
 
