@@ -57,12 +57,20 @@ QString nameOf(RowsModel::Table table)
 
 TablePanel::TablePanel(RowsModel::Table table, QWidget *parent)
     : QWidget(parent), m_table(table), m_model(new RowsModel(table, this)), m_title(new QLabel), m_count(new StillLabel),
-      m_delete(new QToolButton), m_view(new QTableView)
+      m_showAll(new QToolButton), m_delete(new QToolButton), m_view(new QTableView)
 {
     QFont bold = m_title->font();
     bold.setBold(true);
     m_title->setFont(bold);
     m_title->setText(nameOf(table));
+    m_showAll->setObjectName(QStringLiteral("showAllRows"));
+    m_showAll->setAutoRaise(true);
+    m_showAll->hide();
+    connect(m_showAll, &QToolButton::clicked, this, [this] {
+        m_mayFilter = false;
+        filterRows();
+        showCount();
+    });
     m_delete->setAutoRaise(true);
     m_delete->setEnabled(false); // Until there is something.
     if (isRequests())
@@ -110,6 +118,7 @@ TablePanel::TablePanel(RowsModel::Table table, QWidget *parent)
     head->addWidget(m_title);
     head->addStretch();
     head->addWidget(m_count);
+    head->addWidget(m_showAll);
     head->addWidget(m_delete);
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
@@ -136,6 +145,7 @@ void TablePanel::show(const Moment &moment)
     m_total = isJobs() ? moment.counts().jobs : isRequests() ? moment.counts().records : -1;
     if (m_total < Observer::rowLimit && moment.cut()) // All rows are loaded; a damaged index may count others.
         m_total = -1;
+    filterRows();
     showCount();
     const bool togglesKey = isJobs() && m_view->isColumnHidden(kKeyColumn) == moment.hasKeyedJobs();
     if (togglesKey)
@@ -192,12 +202,29 @@ void TablePanel::setShowsWorker(bool shows)
 void TablePanel::setHighlight(std::function<bool(const ShownTable::Row &)> isRelated)
 {
     m_delegate->setHighlight(isRelated);
-    m_hasHighlight = bool(isRelated);
+    m_mayFilter = m_hasHighlight = bool(isRelated);
+    filterRows();
     showCount();
     for (int row = 0; isRelated && row < m_model->rowCount(); ++row) {
         if (isRelated(m_model->rowAt(row)) && !m_view->selectionModel()->hasSelection())
             return m_view->scrollTo(m_model->index(row, 0));
     }
+}
+
+/// Hides the other rows while the outlined ones are too far apart to be in view together.
+void TablePanel::filterRows()
+{
+    const QList<int> outlined = m_mayFilter && m_total <= m_model->rowCount() ? highlightedRows() : QList<int>();
+    const int rowsInView = m_view->viewport()->height() / m_view->verticalHeader()->defaultSectionSize();
+    const bool filters = outlined.size() > 1 && outlined.constLast() - outlined.constFirst() >= rowsInView &&
+                         outlined.size() < m_model->rowCount();
+    if (!std::exchange(m_isFiltered, filters) && !filters)
+        return;
+    for (int row = 0; row < m_model->rowCount(); ++row)
+        m_view->setRowHidden(row, filters && !std::ranges::binary_search(outlined, row));
+    m_showAll->setVisible(filters);
+    if (const QModelIndexList selected = m_view->selectionModel()->selectedRows(); !selected.isEmpty())
+        m_view->scrollTo(selected.constFirst());
 }
 
 QList<int> TablePanel::highlightedRows() const
@@ -264,8 +291,11 @@ void TablePanel::showCount()
     QString text = m_damaged ? tr("corrupt") : countText(committed, m_total < 0 ? committed : m_total);
     if (ghosts > 0)
         text += QStringLiteral("  ◌ %1").arg(ghosts);
-    if (const qsizetype highlighted = m_hasHighlight && m_total <= committed ? highlightedRows().size() : 0; highlighted > 1) // Some may be out of view.
-        text = tr("%1, outlined: %2").arg(text).arg(highlighted);
+    const qsizetype outlined = m_hasHighlight && m_total <= committed ? highlightedRows().size() : 0;
+    if (m_isFiltered)
+        text = tr("%1, shown: %2").arg(text).arg(outlined);
+    else if (outlined > 1) // Some may be out of view.
+        text = tr("%1, outlined: %2").arg(text).arg(outlined);
     m_count->setText(text);
     const QString signs = m_model->headerData(RowsModel::MarkColumn, Qt::Horizontal, Qt::ToolTipRole).toString();
     const bool isPart = m_total > committed;
@@ -313,6 +343,8 @@ void TablePanel::retranslate()
     m_view->setFont(scaledFont(font(), kRowTextScale));
     m_view->horizontalHeader()->setFont(font());
     showCount();
+    m_showAll->setText(tr("Show all"));
+    m_showAll->setToolTip(tr("Only the rows of the selected request are shown"));
     m_delete->setIcon(glyphIcon(Glyph::Delete, palette()));
     m_delete->setText(tr("Delete records"));
     m_delete->setToolTip(tr("Delete all completion records, as if their retention period had ended"));

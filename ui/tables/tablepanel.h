@@ -31,7 +31,7 @@ public:
     void setDeletable(bool deletable);
     /// For a run that is over: without what could be done to the rows, and without where they came from.
     void showOnly();
-    /// Outlines the rows for which this is true. Empty: none.
+    /// Outlines the rows for which this is true, and hides the others if they keep these out of view. Empty: none.
     void setHighlight(std::function<bool(const ShownTable::Row &)> isRelated);
     QList<int> highlightedRows() const;
     /// Does not emit rowSelected().
@@ -60,6 +60,7 @@ protected:
 private:
     void retranslate();
     void showCount();
+    void filterRows();
     void noteLookedAt();
     bool isAtEnd() const;
     void fitDeleteButton();
@@ -71,6 +72,7 @@ private:
     RowsModel *m_model;
     QLabel *m_title;
     StillLabel *m_count;
+    QToolButton *m_showAll;
     QToolButton *m_delete;
     QTableView *m_view;
     QString m_placeholder;
@@ -82,6 +84,8 @@ private:
     std::pair<int, int> m_changed; ///< The first and last row that the current update has added or changed.
     bool m_isUpdating = false;
     bool m_hasHighlight = false;
+    bool m_mayFilter = false; ///< Until the user asks for all rows.
+    bool m_isFiltered = false;
     bool m_damaged = false; ///< The table cannot be read.
 };
 

@@ -113,15 +113,49 @@ private Q_SLOTS:
         QVERIFY(column("jobs", 4).value(1).contains("client 2"));
         QVERIFY2(label("why").contains("For client 2's request:") && !label("why").contains("client 3"),
                  qPrintable(label("why")));
+        const Moment::Kill *kill = now().killOf(1);
+        QVERIFY(kill && kill->pid != now().kill()->pid);
+        QVERIFY(label("why").contains(QStringLiteral("(PID %1) was killed before INSERT requests").arg(kill->pid)));
         QVERIFY(m_window->view().findChild<QWidget *>("layers")->accessibleName().contains("the last kill (client 3)"));
         Q_EMIT diagram->attemptPicked(-1, 0);
         QVERIFY(label("why").contains("The last crash hit client 3's request.") &&
                 label("why").contains("For client 3's request:"));
     }
 
+    void bothRowsOfADuplicateAreInView()
+    {
+        run(u"effect-first", "before-insert-record", 20);
+        auto *jobs = find<QTableView>("jobs");
+        auto *showAll = panel("jobs")->findChild<QToolButton *>("showAllRows");
+        const auto pick = [this](int client) { Q_EMIT m_window->view().findChild<TimelineView *>()->attemptPicked(client, 0); };
+        const auto isInView = [jobs](int row) {
+            return jobs->viewport()->rect().contains(jobs->visualRect(jobs->model()->index(row, 1)));
+        };
+        pick(2);
+        const QList<int> rows = panel("jobs")->highlightedRows();
+        QCOMPARE(rows.size(), 2);
+        QTRY_VERIFY(isInView(rows[0]) && isInView(rows[1]));
+        QCOMPARE(jobs->verticalHeader()->hiddenSectionCount(), 38);
+        QCOMPARE(find<QTableView>("requests")->verticalHeader()->hiddenSectionCount(), 0);
+        QTest::mouseClick(showAll, Qt::LeftButton);
+        QVERIFY(!jobs->verticalHeader()->sectionsHidden() && !showAll->isVisible());
+        QCOMPARE(panel("jobs")->highlightedRows(), rows);
+
+        pick(2);
+        QTRY_VERIFY(isInView(rows[1]));
+        clickRow("jobs", rows[1]);
+        QVERIFY(!jobs->verticalHeader()->sectionsHidden());
+        QTRY_VERIFY(isInView(rows[1]));
+        pick(2);
+        run(u"effect-first", "before-insert-record", 20);
+        QVERIFY(!jobs->verticalHeader()->sectionsHidden());
+    }
+
     void aQueueShowsItsAckAndRedelivery()
     {
         run(u"queue-done-last", "after-commit");
+        QCOMPARE(column("jobs", 4), (QStringList{"1, delivery 1", "2, delivery 2"}));
+        QVERIFY2(label("why").contains("killed before ack"), qPrintable(label("why")));
         QCOMPARE(subjectHistory(),
                  (QStringList{"request-7: waiting in the queue", "request-7: delivered, no ack yet",
                               "request-7: no ack, so it will be redelivered", "request-7: redelivered, no ack yet",
