@@ -6468,6 +6468,10 @@ email</source>
         <source>The data at the last kill (client %1)</source>
         <translation>마지막 강제 종료 시점의 데이터(클라이언트 %1)</translation>
     </message>
+    <message>
+        <source>The data at the last kill (queue %1)</source>
+        <translation>마지막 강제 종료 시점의 데이터(큐 %1)</translation>
+    </message>
 </context>
 <context>
     <name>Subject</name>
@@ -8896,14 +8900,6 @@ in progress</source>
         <translation>같은 설계</translation>
     </message>
     <message>
-        <source>More</source>
-        <translation>더 보기</translation>
-    </message>
-    <message>
-        <source>More (in use)</source>
-        <translation>더 보기(사용 중)</translation>
-    </message>
-    <message>
         <source>Requests</source>
         <translation>요청 수</translation>
     </message>
@@ -9094,6 +9090,14 @@ in progress</source>
     <message>
         <source>How retries differ, requests per client, initial delay and jitter</source>
         <translation>재시도 방식, 클라이언트마다 보낼 요청 수, 첫 시도 지연, 지터</translation>
+    </message>
+    <message>
+        <source>Advanced</source>
+        <translation>고급 설정</translation>
+    </message>
+    <message>
+        <source>Advanced (in use)</source>
+        <translation>고급 설정(사용 중)</translation>
     </message>
 </context>
 <context>
@@ -9493,6 +9497,14 @@ MIT 라이선스로 배포합니다.</translation>
     <message>
         <source>Interleaving, step by step</source>
         <translation>실행 순서, 한 단계씩</translation>
+    </message>
+    <message>
+        <source>consumer %1</source>
+        <translation>소비자 %1</translation>
+    </message>
+    <message>
+        <source>consumer %1, queue %2</source>
+        <translation>소비자 %1, 큐 %2</translation>
     </message>
 </context>
 <context>
@@ -11789,6 +11801,14 @@ the retry</source>
         <source>%1, client %2, attempt %3</source>
         <translation>%1 · 클라이언트 %2 · %3 번째 시도</translation>
     </message>
+    <message>
+        <source>%1, queue %2, delivery %3</source>
+        <translation>%1 · 큐 %2 · %3 번째 전달</translation>
+    </message>
+    <message>
+        <source>%1, delivery %2</source>
+        <translation>%1 · %2 번째 전달</translation>
+    </message>
 </context>
 <context>
     <name>retrylab::RunControls</name>
@@ -12404,6 +12424,18 @@ the retry</source>
         <source>%1, outlined: %2</source>
         <translation>%1, 강조 %2행</translation>
     </message>
+    <message>
+        <source>%1, shown: %2</source>
+        <translation>%1 중 %2행 표시</translation>
+    </message>
+    <message>
+        <source>Show all</source>
+        <translation>모두 보기</translation>
+    </message>
+    <message>
+        <source>Only the rows of the selected request are shown</source>
+        <translation>선택한 요청의 행만 표시하고 있습니다</translation>
+    </message>
 </context>
 <context>
     <name>retrylab::TimelinePanel</name>
@@ -12631,6 +12663,38 @@ the retry</source>
     <message>
         <source>job %1</source>
         <translation>작업 #%1</translation>
+    </message>
+    <message>
+        <source>ack to queue %1 arrives</source>
+        <translation>큐 %1에 보낸 ack 도착</translation>
+    </message>
+    <message>
+        <source>message from queue %1 arrives</source>
+        <translation>큐 %1의 메시지 도착</translation>
+    </message>
+    <message>
+        <source>ack to queue %1 is dropped</source>
+        <translation>큐 %1에 보낸 ack 유실</translation>
+    </message>
+    <message>
+        <source>message from queue %1 is dropped</source>
+        <translation>큐 %1의 메시지 유실</translation>
+    </message>
+    <message>
+        <source>ack to queue %1 is duplicated</source>
+        <translation>큐 %1에 보낸 ack 중복</translation>
+    </message>
+    <message>
+        <source>message from queue %1 is duplicated</source>
+        <translation>큐 %1의 메시지 중복</translation>
+    </message>
+    <message>
+        <source>queue %1 times out</source>
+        <translation>큐 %1: 타임아웃</translation>
+    </message>
+    <message>
+        <source>queue %1 redelivers</source>
+        <translation>큐 %1: 재전달</translation>
     </message>
 </context>
 <context>

@@ -189,7 +189,7 @@ void ExperimentPanel::unfold(bool open)
         showRow(field, open);
     m_more->setArrowType(open ? Qt::DownArrow : Qt::RightArrow);
     // What is in force must not be out of sight without a word.
-    m_more->setText(open || !isAnyOfMoreInUse() ? tr("More") : tr("More (in use)"));
+    m_more->setText(open || !isAnyOfMoreInUse() ? tr("Advanced") : tr("Advanced (in use)"));
     m_more->setAccessibleName(m_more->text());
 }
 
