@@ -12,6 +12,7 @@
 #include "explanation/whypanel.h"
 #include "sheet/searchsheets.h"
 #include "widgets/card.h"
+#include "widgets/pagesplitter.h"
 #include "widgets/theme.h"
 
 #include <QEvent>
@@ -77,11 +78,11 @@ BreakView::BreakView(DesignShelf &shelf, const QString &workerProgram, QWidget *
     rightLayout->setContentsMargins(0, 0, 0, 0);
     rightLayout->addWidget(bench);
     rightLayout->addWidget(m_beside, 1);
-    auto *columns = new QSplitter(Qt::Horizontal);
+    auto *columns = new PageSplitter(Qt::Horizontal);
     columns->addWidget(m_form);
     columns->addWidget(right);
     columns->setChildrenCollapsible(false);
-    columns->setStretchFactor(1, 1);
+    columns->setMainPanel(1);
     columns->setSizes({270, 1090});
     m_headline = new HeadlineBar;
     auto *layout = makePageLayout(*this);

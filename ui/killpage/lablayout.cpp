@@ -15,8 +15,10 @@
 #include "rail/fileopstrip.h"
 #include "tables/matrixpanel.h"
 #include "widgets/card.h"
+#include "widgets/pagesplitter.h"
 
 #include <QBoxLayout>
+#include <QApplication>
 #include <QDataStream>
 #include <QIODevice>
 #include <QScrollArea>
@@ -29,15 +31,15 @@ namespace retrylab {
 
 LabLayout::LabLayout(QWidget &page, const LabPanels &panels)
     : m_page(page), m_panels(panels), m_outer(makePageLayout(page)), m_body(new QHBoxLayout),
-      m_columns(new QSplitter(Qt::Horizontal)), m_rows(new QSplitter(Qt::Vertical)), m_tableSizer(*m_rows, *panels.storage),
+      m_columns(new PageSplitter(Qt::Horizontal)), m_rows(new PageSplitter(Qt::Vertical)), m_tableSizer(*m_rows, *panels.storage),
       m_tableButton(new QToolButton), m_codeButton(new QToolButton), m_detailsButton(new QToolButton)
 {
     m_columns->addWidget(panels.drawer);
     m_columns->addWidget(makeCentre());
     m_columns->addWidget(makeRight());
     m_columns->setChildrenCollapsible(false);
-    m_columns->setStretchFactor(1, 1);
-    m_columns->setSizes({240, 790, 340});
+    m_columns->setMainPanel(1);
+    m_columns->setSizes({240, 1010, 340});
 
     m_outer->addWidget(panels.headline);
     m_outer->addWidget(panels.choices);
@@ -77,7 +79,7 @@ QWidget *LabLayout::makeCentre()
     m_rows->addWidget(upper);
     m_rows->addWidget(m_panels.storage);
     m_rows->setChildrenCollapsible(false);
-    m_rows->setStretchFactor(0, 1);
+    m_rows->setMainPanel(0);
     m_rows->setSizes({440, 170});
     return m_rows;
 }
@@ -227,7 +229,7 @@ QByteArray LabLayout::save() const
     QDataStream out(&bytes, QIODevice::WriteOnly);
     out << m_columns->saveState() << m_tableSizer.normalState() << m_panels.storage->saveState();
     out << m_panels.choices->isMoreShown() << m_tableButton->isChecked() << m_detailsButton->isChecked();
-    out << m_page.fontMetrics().height();
+    out << QFontMetrics(QApplication::font()).height();
     out << m_codeButton->isChecked() << codeLanguageId(m_panels.code->language());
     return bytes;
 }
@@ -246,7 +248,7 @@ void LabLayout::restore(const QByteArray &state)
     int textHeight = 0;
     in >> textHeight;
     // A large font distorts the column widths, so sizes saved with another font are ignored.
-    if (in.status() != QDataStream::Ok || textHeight == m_page.fontMetrics().height()) {
+    if (in.status() != QDataStream::Ok || textHeight == QFontMetrics(QApplication::font()).height()) {
         m_columns->restoreState(columns);
         m_rows->restoreState(rows);
         m_panels.storage->restoreState(storage);

@@ -6,7 +6,6 @@
 #include <QObject>
 
 class QHBoxLayout;
-class QSplitter;
 class QToolButton;
 class QVBoxLayout;
 
@@ -21,6 +20,7 @@ class HeadlineBar;
 class LayersView;
 class LevelGridView;
 class MatrixPanel;
+class PageSplitter;
 class RailDeck;
 class SettingsDrawer;
 class StoragePanel;
@@ -92,7 +92,7 @@ private:
     LabPanels m_panels;
     QVBoxLayout *m_outer;
     QHBoxLayout *m_body; ///< Everything below the choice bar.
-    QSplitter *m_columns, *m_rows;
+    PageSplitter *m_columns, *m_rows;
     TableSizer m_tableSizer;
     QToolButton *m_tableButton, *m_codeButton, *m_detailsButton;
     CaptionBar *m_caption = nullptr;

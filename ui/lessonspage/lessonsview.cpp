@@ -9,6 +9,7 @@
 #include "lessonspage/puzzleview.h"
 #include "lessonspage/questionbox.h"
 #include "lessonspage/skillmap.h"
+#include "widgets/pagesplitter.h"
 #include "widgets/scaledfont.h"
 
 #include <QDir>
@@ -30,15 +31,14 @@ namespace retrylab {
 namespace {
 const QString kNameSetting = QStringLiteral("learner");
 const QString kLastLessonSetting = QStringLiteral("lastLesson"), kLastFolderSetting = QStringLiteral("lastLessonFolder");
-constexpr QSizeF kUnzoomedLines(76, 46); ///< The size of a page, in lines of text, from which the lesson's font grows.
-constexpr qreal kMaxZoom = 1.6;
-constexpr qreal kScrollingTextAllowance = 1.2; ///< The text may grow more than the run, which must fit the height.
+constexpr QSizeF kUnzoomedLines(76, 38); ///< The size of a page, in lines of text, from which the lesson's font grows.
+constexpr qreal kMaxZoom = 1.2;
 }
 
 LessonsView::LessonsView(const QString &workerProgram, const QString &progressFile, QWidget *parent)
     : PageView(parent), m_workerProgram(workerProgram), m_store(progressFile), m_skills(new SkillMap), m_score(new QLabel),
       m_name(new QLineEdit), m_handIn(new QPushButton), m_list(new CourseList), m_page(new LessonPage), m_stage(new LessonStage),
-      m_columns(new QSplitter(Qt::Horizontal)), m_reading(new QSplitter(Qt::Horizontal)), m_content(new QWidget),
+      m_columns(new PageSplitter(Qt::Horizontal)), m_reading(new QSplitter(Qt::Horizontal)), m_content(new QWidget),
       m_session(workerProgram)
 {
     m_score->setObjectName(QStringLiteral("score"));
@@ -68,7 +68,7 @@ LessonsView::LessonsView(const QString &workerProgram, const QString &progressFi
     contentLayout->addWidget(m_reading);
     m_columns->addWidget(m_content);
     m_columns->setChildrenCollapsible(false);
-    m_columns->setStretchFactor(1, 1);
+    m_columns->setMainPanel(1);
     m_columns->setSizes({240, 1110});
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(6, 4, 6, 2);
@@ -440,18 +440,13 @@ void LessonsView::resizeEvent(QResizeEvent *event)
     updateZoom();
 }
 
-/// A large window enlarges the lesson instead of leaving most of the page empty.
+/// The text to read is larger than the rest of the page, where there is room.
 void LessonsView::updateZoom()
 {
     const QSizeF lines = QSizeF(size()) / fontMetrics().height();
-    const qreal across = lines.width() / kUnzoomedLines.width(), down = lines.height() / kUnzoomedLines.height();
-    const auto zoom = [this](QWidget &widget, qreal room) {
-        const qreal factor = std::clamp(std::floor(room * 10) / 10, 1.0, kMaxZoom);
-        widget.setFont(factor > 1 ? scaledFont(font(), factor) : QFont());
-        return factor;
-    };
-    zoom(*m_content, std::min(across, down));
-    m_zoom = zoom(*m_page, std::min(across, down * kScrollingTextAllowance));
+    const qreal room = std::min(lines.width() / kUnzoomedLines.width(), lines.height() / kUnzoomedLines.height());
+    m_zoom = std::clamp(std::floor(room * 10) / 10, 1.0, kMaxZoom);
+    m_page->setFont(m_zoom > 1 ? scaledFont(font(), m_zoom) : QFont());
 }
 
 /// The enlarged font must not keep the window from shrinking.

@@ -18,6 +18,7 @@ namespace retrylab {
 class CourseList;
 class LessonPage;
 class LessonStage;
+class PageSplitter;
 class PuzzleView;
 class SkillMap;
 
@@ -96,7 +97,7 @@ private:
     QHash<QString, Results> m_found; ///< For the lessons that were run in this session.
     QList<LessonRun> m_runs;         ///< In progress.
     bool m_isPreview = false;        ///< m_runs only shows how the design of a repair task fails, or its saved solution.
-    qreal m_zoom = 1;                ///< Of the largest font; see updateZoom().
+    qreal m_zoom = 1;                ///< Of the lesson's text; see updateZoom().
     SkillMap *m_skills;
     QLabel *m_score;
     QLineEdit *m_name;
@@ -104,7 +105,7 @@ private:
     CourseList *m_list;
     LessonPage *m_page;
     LessonStage *m_stage;
-    QSplitter *m_columns;
+    PageSplitter *m_columns;
     QSplitter *m_reading;           ///< The page and the stage.
     QWidget *m_content;             ///< Shows m_reading or m_puzzle.
     PuzzleView *m_puzzle = nullptr; ///< Created on first use.

@@ -110,10 +110,20 @@ void PhaseTree::updateTexts()
         item.setToolTip(OperationColumn, item.text(OperationColumn));
         item.setToolTip(VerdictColumn, item.text(VerdictColumn));
         item.setForeground(VerdictColumn, verdictColors(end.verdict(), colorsOf(palette())).first);
-        item.setSizeHint(VerdictColumn, {fontMetrics().horizontalAdvance(item.text(VerdictColumn)) + fontMetrics().height() / 2,
-                                         fontMetrics().height() * (item.parent() ? 3 : 4) / 2});
     }
+    fitRows();
     fitColumns();
+}
+
+/// The phases share the height of the panel, within limits.
+void PhaseTree::fitRows()
+{
+    const int em = fontMetrics().height();
+    const int phaseHeight = std::clamp(viewport()->height() / (topLevelItemCount() + 1), 2 * em, 4 * em);
+    for (QTreeWidgetItemIterator it(this); *it; ++it) {
+        const int width = fontMetrics().horizontalAdvance((*it)->text(VerdictColumn)) + em / 2;
+        (*it)->setSizeHint(VerdictColumn, {width, (*it)->parent() ? 3 * em / 2 : phaseHeight});
+    }
 }
 
 /// The verdicts matter most. Without room for everything, the steps are hidden, and then the operations are elided.
@@ -134,6 +144,7 @@ void PhaseTree::fitColumns()
 void PhaseTree::resizeEvent(QResizeEvent *event)
 {
     QTreeWidget::resizeEvent(event);
+    fitRows();
     fitColumns();
 }
 

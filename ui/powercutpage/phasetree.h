@@ -27,6 +27,7 @@ protected:
 private:
     void rebuild();
     void updateTexts();
+    void fitRows();
     void fitColumns();
     CommitModel::CutPoint cutOf(const QTreeWidgetItem &item) const;
 

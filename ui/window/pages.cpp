@@ -1,6 +1,7 @@
 #include "window/pages.h"
 
 #include "run/pageview.h"
+#include "widgets/scaledfont.h"
 
 #include <QAction>
 #include <QEvent>
@@ -11,6 +12,7 @@
 #include <QToolButton>
 #include <QVBoxLayout>
 
+#include <algorithm>
 #include <utility>
 
 namespace retrylab {
@@ -85,7 +87,21 @@ void Pages::setPresenting(bool presenting)
 {
     m_presenting = presenting;
     m_tabs->setVisible(!presenting);
+    updateZoom();
     makeRoom();
+}
+
+/// A large window enlarges the pages instead of leaving most of them empty. A presentation has its own text size.
+void Pages::updateZoom()
+{
+    constexpr QSize kUnzoomed(1366, 690);
+    constexpr int kMaxTenths = 14;
+    const int room = std::min(10 * width() / kUnzoomed.width(), 10 * height() / kUnzoomed.height());
+    const int tenths = m_presenting ? 10 : std::clamp(room, 10, kMaxTenths);
+    if (tenths > 10)
+        m_stack->setFont(scaledFont(font(), tenths / 10.0));
+    else if (m_stack->testAttribute(Qt::WA_SetFont))
+        m_stack->setFont({});
 }
 
 void Pages::makeRoom()
@@ -101,14 +117,17 @@ void Pages::makeRoom()
 void Pages::resizeEvent(QResizeEvent *event)
 {
     QWidget::resizeEvent(event);
+    updateZoom();
     makeRoom();
 }
 
 void Pages::changeEvent(QEvent *event)
 {
     QWidget::changeEvent(event);
-    if (event->type() == QEvent::FontChange)
+    if (event->type() == QEvent::FontChange) {
+        updateZoom();
         makeRoom();
+    }
 }
 
 /// Each page scrolls where it finds too little room: with large text on a small screen the window must not outgrow it.

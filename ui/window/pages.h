@@ -45,6 +45,7 @@ protected:
 
 private:
     void showName();
+    void updateZoom();
     void makeRoom();
     static PageView *pageIn(const QWidget *area);
 

@@ -1,5 +1,6 @@
 #include "breakpage/searchoutcomelist.h"
 #include "durability/layersview.h"
+#include "explanation/interleavingview.h"
 #include "explanation/storypanel.h"
 #include "explanation/whypanel.h"
 #include "killpage/storagepanel.h"
@@ -147,6 +148,43 @@ private Q_SLOTS:
         QTRY_COMPARE(primaryActions(), QStringList{"run"});
     }
 
+    void aLargeWindowEnlargesEveryPage()
+    {
+        openWindow({1920, 1080});
+        const auto zoom = [this] { return qRound(100 * page()->font().pointSizeF() / m_window->font().pointSizeF()); };
+        using enum MainWindow::Page;
+        for (const auto which : {Lessons, Break, PowerCut, Retention, Lab}) {
+            turnTo(which);
+            QTRY_COMPARE(zoom(), 140);
+            finishLayout();
+            QTRY_VERIFY(!pageScrolls());
+        }
+        m_window->appearance().setTextSize(120); // The user's choice still has an effect.
+        QTRY_COMPARE(zoom(), 140);
+        m_window->appearance().setTextSize(100);
+        m_window->resize(1024, 768);
+        QTRY_COMPARE(zoom(), 100);
+        QTRY_VERIFY(!pageScrolls());
+        m_window->resize(1920, 1080);
+        QTRY_COMPARE(zoom(), 140);
+        m_window->setPresenting(true);
+        QTRY_COMPARE(zoom(), 100);
+        m_window->setPresenting(false);
+    }
+
+    void aQueuesFailureIsTracedInQueueTerms()
+    {
+        openWindow({1366, 768});
+        turnTo(MainWindow::Page::Break);
+        chooseIn("builtDesign", findDesign(u"queue-done-last")->title());
+        find<QAbstractButton>("tryToBreak")->click();
+        const auto *trace = page()->findChild<InterleavingView *>();
+        QTRY_VERIFY_WITH_TIMEOUT(trace->accessibleDescription().contains("queue 1 redelivers"), 60'000);
+        const QString text = trace->accessibleDescription();
+        QVERIFY2(text.contains("consumer 2, queue 1: ack") && !text.contains("client") && !text.contains("reply"),
+                 qPrintable(text));
+    }
+
     void runIsPrimaryWhileThePagesButtonIsHidden()
     {
         openWindow({1366, 768});
@@ -240,13 +278,10 @@ private Q_SLOTS:
         const StoppedAnimationClock clock;
         openWindow({1366, 768});
         QVERIFY(m_window->appearance().isAnimated());
-        stepByStep();
-        press("step");
-        QTRY_VERIFY(!now().clients().isEmpty());
-        QTRY_VERIFY(clock.isRunning()); // A transition has started, and it cannot end.
         fullSpeed();
-        press("run");
-        settle();
+        runClients(1);
+        QTRY_VERIFY(clock.isRunning()); // New rows have started to fade in, and that cannot end.
+        runClients(2);
         QCOMPARE(column("jobs", 1).size(), now().counts().jobs);
         QVERIFY(now().counts().jobs > 0);
         QTRY_VERIFY(clock.isRunning());
