@@ -387,6 +387,8 @@ public:
     /// Another program may change the file for ever. Its first kMostWatched changes in a row are events of their own; each
     /// later one is to be told as one with the last, which the event that is returned says.
     Event folded(Event event) const;
+    /// Whether the newest events are a series of changes by another program.
+    bool isBeingWritten() const;
     static constexpr qsizetype kMostWatched = 50;
     const QList<Event> &events() const { return m_events; }
     const Experiment &experiment() const { return m_experiment; }

@@ -45,6 +45,13 @@ Event Timeline::folded(Event event) const
     return event;
 }
 
+bool Timeline::isBeingWritten() const
+{
+    constexpr qsizetype kInARow = 3;
+    const auto isChange = [](const Event &e) { return e.kind == EventKind::FileChanged; };
+    return m_events.size() >= kInARow && std::all_of(m_events.cend() - kInARow, m_events.cend(), isChange);
+}
+
 Moment Timeline::at(qsizetype count) const
 {
     if (count >= m_events.size())

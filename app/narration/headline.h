@@ -88,8 +88,9 @@ struct Headline
     QString text;
     QString detail;                      ///< A second, smaller line; may be empty.
     std::optional<Verdict> verdict = {}; ///< Set for Kind::Verdict and Kind::KillPointResults.
-    int client = -1;                     ///< The client concerned, from 0, if there are several.
-    bool isQueue = false;                ///< That client is a queue.
+    bool operator==(const Headline &) const = default;
+    int client = -1;      ///< The client concerned, from 0, if there are several.
+    bool isQueue = false; ///< That client is a queue.
 
     /// The first line, prefixed with the client's name if needed.
     QString said() const;

@@ -83,6 +83,8 @@ HeadlineBar::HeadlineBar(QWidget *parent)
 void HeadlineBar::showHeadline(const Headline &headline, const QString &votes)
 {
     m_wasAsking = m_question.has_value();
+    if (!m_wasAsking && headline == m_headline && votes == m_votes)
+        return;
     m_question.reset();
     m_headline = headline;
     m_votes = votes;

@@ -21,6 +21,8 @@ DurabilityController::DurabilityController(LabSession &session, ExperimentModel 
     : m_session(session), m_settings(settings), m_playback(playback), m_predictions(predictions), m_panels(panels),
       m_layout(layout), m_levels(session.workerProgram())
 {
+    m_layersTimer.setInterval(250); // As for the timeline: labels that change more often cannot be read.
+    m_layersTimer.callOnTimeout(this, [this] { showLayers(m_playback.moment()); });
     connect(&playback, &PlaybackModel::momentChanged, this, &DurabilityController::showMoment);
     connect(panels.outcomes, &CutOutcomeList::picked, this, &DurabilityController::runOutcome);
     connect(&m_levels, &LevelController::failed, this, &DurabilityController::failed);
@@ -52,11 +54,20 @@ std::optional<LevelGrid> DurabilityController::shownGrid() const
 
 void DurabilityController::showMoment(const Moment &moment)
 {
-    m_panels.layers->setLayers(storageLayersAt(m_playback.timeline(), m_playback.position(), moment));
+    if (!m_playback.isLive() || !m_playback.isAtEnd() || !m_playback.timeline().isBeingWritten())
+        showLayers(moment);
+    else if (!m_layersTimer.isActive())
+        m_layersTimer.start();
     const bool hidesResult = m_playback.showsSummary() || m_predictions.awaitsTablePrediction(moment);
     const Moment nothing;
     m_panels.outcomes->setMoment(hidesResult ? nothing : moment);
     m_levels.setMoment(hidesResult ? nothing : moment);
+}
+
+void DurabilityController::showLayers(const Moment &moment)
+{
+    m_layersTimer.stop();
+    m_panels.layers->setLayers(storageLayersAt(m_playback.timeline(), m_playback.position(), moment));
 }
 
 void DurabilityController::updateGrid()

@@ -3,6 +3,8 @@
 #include "killpage/lablayout.h"
 #include "killpage/levelcontroller.h"
 
+#include <QTimer>
+
 namespace retrylab {
 
 class ExperimentModel;
@@ -32,6 +34,7 @@ Q_SIGNALS:
 
 private:
     void showMoment(const Moment &moment);
+    void showLayers(const Moment &moment);
     void updateGrid();
     void runOutcome(int outcome);
     void runFix();
@@ -43,6 +46,7 @@ private:
     LabPanels m_panels;
     LabLayout &m_layout;
     LevelController m_levels;
+    QTimer m_layersTimer; ///< Limits updates while another program keeps writing.
 };
 
 } // namespace retrylab

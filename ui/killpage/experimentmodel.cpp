@@ -69,8 +69,10 @@ void ExperimentModel::dropSchedule()
 
 void ExperimentModel::setOwnDesigns(const QList<Design> &designs)
 {
+    const bool staysEmpty = m_ownDesigns.isEmpty() && designs.isEmpty(); // The usual start, which need not refill the menus.
     m_ownDesigns = designs;
-    Q_EMIT ownDesignsChanged(designs);
+    if (!staysEmpty)
+        Q_EMIT ownDesignsChanged(designs);
     Experiment updated = m_current;
     updateDesigns(updated, designs);
     if (updated != m_current)

@@ -11,7 +11,8 @@ namespace retrylab {
 
 namespace {
 constexpr int kMeasuredRows = 30; ///< The newest ones. Measuring thousands would take longer than a frame.
-}
+constexpr int kLargeTable = 1000; ///< From this many rows, only the newest is measured, and only if its text is longer.
+} // namespace
 
 ColumnFitter::ColumnFitter(QTableView &view) : QObject(&view), m_view(view)
 {
@@ -52,14 +53,17 @@ void ColumnFitter::reserve(int column, const QString &text)
 void ColumnFitter::measure(int firstRow, int lastRow)
 {
     const QAbstractItemModel &model = *m_view.model();
+    const bool isLarge = firstRow >= kLargeTable;
+    const int rows = isLarge ? 1 : kMeasuredRows;
     bool hasGrown = false;
     for (int column = 0; column < m_columns.size(); ++column) {
         QString longest;
-        for (int row = std::max(firstRow, lastRow - kMeasuredRows + 1); row <= lastRow; ++row) {
+        for (int row = std::max(firstRow, lastRow - rows + 1); row <= lastRow; ++row) {
             if (const QString text = model.index(row, column).data().toString(); text.size() > longest.size())
                 longest = text;
         }
-        hasGrown = widen(column, longest) || hasGrown;
+        if (!isLarge || longest.size() > m_columns[column].longest)
+            hasGrown = widen(column, longest) || hasGrown;
     }
     if (hasGrown)
         apply();

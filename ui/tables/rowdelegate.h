@@ -6,7 +6,6 @@
 #include <QStyledItemDelegate>
 #include <QVariantAnimation>
 
-#include <array>
 #include <functional>
 
 class QTableView;
@@ -38,8 +37,8 @@ private:
     QVariantAnimation m_fade;
     std::pair<int, int> m_fadingRows;
     mutable QFont m_font;
-    mutable std::array<QuickText, 2> m_texts; ///< Plain and bold.
-    mutable int m_margin = -1;                ///< Not known yet.
+    mutable QList<QuickText> m_texts; ///< Plain and bold. Made on first use, because they load fonts.
+    mutable int m_margin = -1;        ///< Not known yet.
 };
 
 } // namespace retrylab
