@@ -327,8 +327,9 @@ private Q_SLOTS:
 
     void goneRowsAreKeptUntilTheRetry()
     {
-        for (const Experiment &experiment : {LabTest::experiment(u"one-commit", "before-commit"),
-                                             cutAt(u"one-commit", "before-reply", {Journal::Wal, Synchronous::Off})}) {
+        Experiment killed = LabTest::experiment(u"one-commit", "before-commit");
+        killed.countedClock = true; // The retry must not be sent before the kill.
+        for (const Experiment &experiment : {killed, cutAt(u"one-commit", "before-reply", {Journal::Wal, Synchronous::Off})}) {
             const Timeline timeline = timelineOf(experiment);
             const auto retry = std::ranges::find(timeline.events(), 2, &Event::tryNo) - timeline.events().begin();
             const QList<LostRow> gone = timeline.at(retry).lostRows();

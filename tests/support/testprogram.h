@@ -2,6 +2,14 @@
 
 #include <QTest>
 
+// Qt's default of 5 s would be an assertion about the speed of the machine.
+#undef QTRY_VERIFY
+#undef QTRY_VERIFY2
+#undef QTRY_COMPARE
+#define QTRY_VERIFY(condition) QTRY_VERIFY_WITH_TIMEOUT(condition, 30'000)
+#define QTRY_VERIFY2(condition, message) QTRY_VERIFY2_WITH_TIMEOUT(condition, message, 30'000)
+#define QTRY_COMPARE(actual, expected) QTRY_COMPARE_WITH_TIMEOUT(actual, expected, 30'000)
+
 namespace retrylab {
 
 /// Registers a test suite under its file name. One executable holds many suites, because parsing Qt's headers dominates the build

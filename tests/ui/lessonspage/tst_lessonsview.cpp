@@ -180,7 +180,8 @@ private Q_SLOTS:
         runLesson();
         const auto *timeline = find<LessonStage>()->findChild<TimelineView *>();
         QTRY_VERIFY(timeline->scene().texts().contains("request-7"));
-        QCOMPARE(timeline->scene().pageCount, 1);
+        finishLayout(); // The step guide gives up its room only in the next pass.
+        QTRY_COMPARE(timeline->scene().pageCount, 1);
         QVERIFY(timeline->scene().pixelSize().width() <= timeline->width());
         auto *rewind = find<QSlider>("lessonRewind");
         QCOMPARE(rewind->value(), timeline->position());

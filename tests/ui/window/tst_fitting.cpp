@@ -132,7 +132,7 @@ class TestFitting : public QObject, private PagesTest
 
     void look(const QWidget &window, const QString &where)
     {
-        if (QTest::qWaitFor([&] { return cutTexts(window).isEmpty(); }, 2'000)) // A layout settles in several rounds.
+        if (QTest::qWaitFor([&] { return cutTexts(window).isEmpty(); }, 10'000)) // A layout settles in several rounds.
             return;
         for (const QString &text : cutTexts(window))
             m_cut << where + QStringLiteral(": ") + text;
@@ -207,7 +207,7 @@ class TestFitting : public QObject, private PagesTest
             experiment.design = design;
             view.setExperiment(experiment);
             const auto fits = [page] { return page->horizontalScrollBar()->maximum() == 0; };
-            QVERIFY2(QTest::qWaitFor(fits, 2'000), qPrintable(design.title()));
+            QVERIFY2(QTest::qWaitFor(fits, 10'000), qPrintable(design.title()));
         }
         view.setExperiment(before);
     }

@@ -177,7 +177,7 @@ private Q_SLOTS:
         openLecture();
         chooseNext(m_folder->filePath("lecture.html"), false);
         find<QAction>("savePage")->trigger();
-        QVERIFY(QTest::qWaitFor([this] { return m_window->findChild<LectureExporter *>() != nullptr; }));
+        QVERIFY(QTest::qWaitFor([this] { return m_window->findChild<LectureExporter *>() != nullptr; }, 30'000));
         QVERIFY(!m_window->close());
         QTRY_VERIFY_WITH_TIMEOUT(!m_window->isVisible(), 60'000);
         QCOMPARE(captionsIn(m_folder->filePath("lecture.html")), "abcd");

@@ -208,11 +208,12 @@ private Q_SLOTS:
         QCOMPARE(titleOf(find<QComboBox>("policy")), "After the record expires");
         auto *run = find<QPushButton>("runRetention");
         reach(run);
+        QTRY_VERIFY(timesSpoken("Retry after") == 1 && !run->testAttribute(Qt::WA_SetCursor)); // The page runs when it opens.
         for (int time = 1; time <= 2; ++time) {
             QTest::keyClick(QApplication::focusWidget(), Qt::Key_Space);
             QCOMPARE(QApplication::focusWidget(), run);
         }
-        QTRY_COMPARE_WITH_TIMEOUT(timesSpoken("Retry after"), 2, 30'000);
+        QTRY_COMPARE_WITH_TIMEOUT(timesSpoken("Retry after"), 3, 30'000);
         QCOMPARE(QApplication::focusWidget(), run);
         QVERIFY(run->isVisible());
     }

@@ -146,7 +146,7 @@ protected:
                 return QTest::mouseClick(one, Qt::LeftButton);
             }
         });
-        timer.start(0);
+        timer.start(10);
         QTRY_VERIFY(isAnswered);
     }
     void clickGap(int gap)
