@@ -28,6 +28,8 @@ struct SearchOutcome
     Enactment story = {};                  ///< The shortest that is known, as it was really run; without turns: none is.
 
     bool isTold() const { return !story.turns.isEmpty(); }
+    /// A duplicated or lost effect, which matters more than a missing record.
+    bool harmsEffect() const { return verdict == Verdict::Duplicate || verdict == Verdict::Lost; }
     /// Runs the story again on another file.
     Experiment experiment() const;
 };

@@ -40,8 +40,10 @@ Headline searchHeadline(const SearchSession &search)
 {
     using Kind = Headline::Kind;
     const QList<SearchOutcome> &outcomes = search.endings();
-    const auto failure = std::ranges::find_if(
-        outcomes, [](const SearchOutcome &one) { return isBad(one.verdict) && (one.count > 0 || one.isTold()); });
+    const auto occurs = [](const SearchOutcome &one) { return isBad(one.verdict) && (one.count > 0 || one.isTold()); };
+    auto failure = std::ranges::find_if(outcomes, [&](const SearchOutcome &one) { return occurs(one) && one.harmsEffect(); });
+    if (failure == outcomes.end())
+        failure = std::ranges::find_if(outcomes, occurs);
     if (failure != outcomes.end()) {
         return {Kind::Sent, failureSentence(failure->verdict),
                 search.isRunning() ? SearchHeadlineText::tr("Still searching…")

@@ -28,7 +28,9 @@ void SearchOutcomeList::setSearchOutcomes(const QList<SearchOutcome> &endings)
 
 int SearchOutcomeList::defaultRow() const
 {
-    const auto told = std::find_if(m_outcomes.begin(), m_outcomes.end(), [](const SearchOutcome &one) { return one.isTold(); });
+    auto told = std::ranges::find_if(m_outcomes, [](const SearchOutcome &one) { return one.isTold() && one.harmsEffect(); });
+    if (told == m_outcomes.end())
+        told = std::ranges::find_if(m_outcomes, &SearchOutcome::isTold);
     return told != m_outcomes.end() ? int(told - m_outcomes.begin()) : -1;
 }
 

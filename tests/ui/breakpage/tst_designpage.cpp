@@ -194,7 +194,8 @@ private Q_SLOTS:
         QAbstractItemModelTester tester(endings()->model());
         attackIt();
         QVERIFY(endings()->count() > 0);
-        QCOMPARE(endings()->currentRow(), 0);
+        QCOMPARE(endings()->currentRow(), 1); // The shortest duplicate, not the shorter run that only lacks a record.
+        QCOMPARE(endings()->chosen()->verdict, Verdict::Duplicate);
         auto *way = story();
         QVERIFY(way->rowCount() > 2);
         QVERIFY(tried().contains("break it"));
