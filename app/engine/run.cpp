@@ -9,6 +9,10 @@
 
 namespace retrylab {
 
+namespace {
+constexpr int kClientsPerPace = 10;
+}
+
 Run::Run(const Experiment &experiment, const QString &file, WorkerPool &pool, QObject *parent)
     : QObject(parent), m_pool(pool), m_log(experiment, [this](const Event &event) { Q_EMIT happened(event); }),
       m_watcher(m_log.experiment(), file, m_log.clock()),
@@ -328,7 +332,7 @@ void Run::runTransitions()
             execute(*chosen, byUser);
         }
         if (m_pace > 0)
-            m_paceTimer.start(m_pace);
+            m_paceTimer.start(m_pace / std::max(1, m_clients.count() / kClientsPerPace));
         if (isBusy())
             return runClock();
     }

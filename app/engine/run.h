@@ -47,7 +47,7 @@ public:
     void continueFrom(const Run &other, const Restart &restart);
     /// Call before start(), for a file that is discarded: syncs are recorded but not issued. A kill cannot tell the difference.
     void skipSyncs();
-    /// Milliseconds between transitions, or Unlimited, or Paused.
+    /// Milliseconds between transitions for every ten clients, or Unlimited, or Paused.
     void setPace(int ms);
     /// Makes each file operation a transition of its own, except at full speed.
     void setStepsInto(bool into) { m_stepsInto = into; }

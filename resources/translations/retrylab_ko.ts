@@ -6999,6 +6999,10 @@ in progress</source>
         <source>%1 consumers</source>
         <translation>소비자 %1개</translation>
     </message>
+    <message>
+        <source>(this request)</source>
+        <translation>(이 요청)</translation>
+    </message>
 </context>
 <context>
     <name>TraceAlignment</name>
@@ -11921,10 +11925,6 @@ the retry</source>
         <translation>시계를 한 시간 뒤로</translation>
     </message>
     <message>
-        <source>Run speed, from step by step to unlimited</source>
-        <translation>실행 속도: ‘한 단계씩’부터 ‘제한 없음’까지</translation>
-    </message>
-    <message>
         <source>Run this page’s experiment</source>
         <translation>이 화면의 실험을 실행합니다</translation>
     </message>
@@ -11951,6 +11951,10 @@ the retry</source>
     <message>
         <source>Simulate a power cut as soon as the current step ends</source>
         <translation>현재 단계가 끝나는 즉시 전원 차단을 시뮬레이션합니다</translation>
+    </message>
+    <message>
+        <source>Run speed, from step by step to unlimited. With many clients, it is the speed for every ten of them.</source>
+        <translation>실행 속도. 한 단계씩부터 제한 없음까지 고를 수 있습니다. 클라이언트가 많으면 열 개마다 이 속도로 진행합니다.</translation>
     </message>
 </context>
 <context>

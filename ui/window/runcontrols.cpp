@@ -111,7 +111,7 @@ void RunControls::retranslate()
 {
     m_actions.retranslate();
     m_speedTitle->setText(tr("Speed"));
-    m_speed->setToolTip(tr("Run speed, from step by step to unlimited"));
+    m_speed->setToolTip(tr("Run speed, from step by step to unlimited. With many clients, it is the speed for every ten of them."));
     m_speed->setAccessibleName(tr("Speed"));
     for (const auto &[action, glyph] : {std::pair{m_step, Glyph::Step}, std::pair{m_kill, Glyph::Kill},
                                         std::pair{m_retry, Glyph::Retry}, std::pair{m_reset, Glyph::Reset}})
