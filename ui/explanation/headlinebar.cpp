@@ -84,7 +84,7 @@ void HeadlineBar::showHeadline(const Headline &headline, const QString &votes)
 {
     m_wasAsking = m_question.has_value();
     if (!m_wasAsking && headline == m_headline && votes == m_votes)
-        return;
+        return speakText(); // A repeated run has the same result, and it must be heard again.
     m_question.reset();
     m_headline = headline;
     m_votes = votes;
@@ -220,10 +220,16 @@ void HeadlineBar::update()
     m_text->setText(text);
     m_detail->setText(detail);
     m_detail->setVisible(!detail.isEmpty());
-    const bool isTurningPoint = asks || m_headline.kind == Headline::Kind::Verdict ||
+    speakText();
+    QWidget::update();
+}
+
+void HeadlineBar::speakText()
+{
+    const QString text = m_text->text(), detail = m_detail->text();
+    const bool isTurningPoint = m_question || m_headline.kind == Headline::Kind::Verdict ||
                                 m_headline.kind == Headline::Kind::KillPointResults || (m_headline.isDeath() && !m_wasAsking);
     speak(*this, detail.isEmpty() ? text : text + u' ' + detail, isTurningPoint ? Speak::AtOnce : Speak::Debounced);
-    QWidget::update();
 }
 
 /// The foreground and background colours for the kind of headline.
@@ -253,10 +259,10 @@ void HeadlineBar::paintEvent(QPaintEvent *)
 void HeadlineBar::fitFont()
 {
     const bool isVote = !m_question && !m_votes.isEmpty();
-    m_words->setStretch(0, isVote ? 6 : 8);
-    m_words->setStretch(1, isVote ? 5 : 3);
+    m_words->setStretch(0, isVote ? 6 : m_isCompact ? 7 : 8);
+    m_words->setStretch(1, isVote ? 5 : m_isCompact ? 5 : 3);
     m_text->setMaxPixelSize(height() * 9 / 20);
-    m_detail->setMaxPixelSize(isVote ? height() / 3 : height() / 5);
+    m_detail->setMaxPixelSize(height() / (isVote ? 3 : m_isCompact ? 4 : 5));
 }
 
 void HeadlineBar::resizeEvent(QResizeEvent *event)
@@ -271,6 +277,13 @@ void HeadlineBar::resizeEvent(QResizeEvent *event)
         letters.setPixelSize(std::max(10, height() / 4));
         choice->setFont(letters);
     }
+}
+
+bool HeadlineBar::event(QEvent *event)
+{
+    if (event->type() == QEvent::LayoutRequest) // The line beside the sign moves with it.
+        QWidget::update();
+    return QWidget::event(event);
 }
 
 void HeadlineBar::changeEvent(QEvent *event)

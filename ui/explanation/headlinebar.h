@@ -53,6 +53,7 @@ Q_SIGNALS:
     void saferLevelWanted();
 
 protected:
+    bool event(QEvent *event) override;
     void changeEvent(QEvent *event) override;
     void paintEvent(QPaintEvent *event) override;
     void resizeEvent(QResizeEvent *event) override;
@@ -61,6 +62,7 @@ private:
     void choose(int place);
     void update();
     void fitFont();
+    void speakText();
     void showVotes();
     std::pair<QColor, QColor> colours() const;
 

@@ -9,7 +9,6 @@
 #include "killpage/settingstracker.h"
 
 #include <algorithm>
-#include <utility>
 
 namespace retrylab {
 
@@ -27,8 +26,6 @@ void LabNarrator::subscribe()
         showExplanation(moment);
         showHeadline(moment);
     });
-    connect(&m_playback, &PlaybackModel::timelineReplaced, this, [this] { m_client = -1; });
-    connect(&m_session, &LabSession::timelineReset, this, [this] { m_client = -1; });
     connect(&m_session, &LabSession::casesEnded, this, [this] { showExplanation(m_playback.moment()); });
     connect(&m_cases, &CaseRunner::watchingChanged, this, [this](bool watching) {
         if (!watching)
@@ -89,22 +86,24 @@ void LabNarrator::showExplanation(const Moment &moment)
     const bool hasVerdict = (moment.hasEnded() && !moment.clients().isEmpty()) || (moment.damage().any() && moment.error()) ||
                             (moment.kill() && moment.kill()->counts && !m_predictions.isAsking());
     const auto showHint = [this](const QString &title, const QString &text) { m_why.show({title, {text}, {}}, {}); };
+    const int client = m_playback.selectedClient();
     if (m_predictions.awaitsTablePrediction(moment))
         showHint(tr("What will happen?"),
                  tr("Click the “?” next to this kill point and make a prediction to see the explanation."));
     else if (moment.clients().isEmpty() && m_cases.outcomes().size() == m_cases.cases().size())
         showHint(tr("All cases have been run"), tr("Click a marker between two steps to see that run and its explanation."));
-    else if (const auto &clients = moment.clients();
-             moment.hasEnded() && clients.size() > 1 && m_client >= 0 && m_client < clients.size())
-        m_why.show(explain(moment, m_client), judge(moment.evidence(clients[m_client].request)));
+    else if (moment.hasEnded() && moment.clients().size() > 1 && client >= 0 && client < moment.clients().size())
+        m_why.show(explain(moment, client), judge(moment.evidence(moment.clients()[client].request)));
     else
         m_why.show(explain(moment), hasVerdict ? std::optional(moment.verdict()) : std::nullopt);
 }
 
 void LabNarrator::selectClient(int client)
 {
-    if (std::exchange(m_client, client) != client)
-        showExplanation(m_playback.moment());
+    if (client == m_playback.selectedClient())
+        return;
+    m_playback.setSelectedClient(client);
+    showExplanation(m_playback.moment());
 }
 
 /// Once every kill point has been run, shows the first one that failed and a headline about all of them.

@@ -45,7 +45,6 @@ private:
     CaseRunner &m_cases;
     HeadlineBar &m_headline;
     WhyPanel &m_why;
-    int m_client = -1;
 };
 
 } // namespace retrylab

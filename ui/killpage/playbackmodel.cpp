@@ -86,6 +86,7 @@ void PlaybackModel::liveRestarted()
 void PlaybackModel::announceTimeline()
 {
     m_isAtEnd = true;
+    m_selectedClient = -1;
     m_replay.stop();
     Q_EMIT timelineReplaced();
     sync();
@@ -100,8 +101,11 @@ void PlaybackModel::sync()
 qsizetype PlaybackModel::crashPosition() const
 {
     const QList<Event> &events = timeline().events();
-    const auto kill = std::find_if(events.crbegin(), events.crend(),
-                                   [](const Event &event) { return event.kind == EventKind::Killed; });
+    const auto isKill = [](const Event &event) { return event.kind == EventKind::Killed; };
+    const auto isOfSelected = [&](const Event &event) { return isKill(event) && event.client == m_selectedClient; };
+    auto kill = m_selectedClient < 0 ? events.crend() : std::find_if(events.crbegin(), events.crend(), isOfSelected);
+    if (kill == events.crend())
+        kill = std::find_if(events.crbegin(), events.crend(), isKill);
     return std::distance(kill, events.crend());
 }
 

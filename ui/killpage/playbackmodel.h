@@ -63,7 +63,10 @@ public:
     /// Call when the live timeline has new events.
     void sync();
 
-    /// The position just after the last kill; 0 if there was none.
+    /// The client whose request the user has selected, or -1. Another timeline clears it.
+    int selectedClient() const { return m_selectedClient; }
+    void setSelectedClient(int client) { m_selectedClient = client; }
+    /// The position just after the last kill, preferring one that hit the selected client; 0 if there was none.
     qsizetype crashPosition() const;
     void seekToCrash();
     /// Plays the last few events up to the crash. Seeking elsewhere stops it.
@@ -101,6 +104,7 @@ private:
     bool m_showsSummary = false;
     bool m_isPresenting = false;
     QTimer m_replay{this};
+    int m_selectedClient = -1;
     qsizetype m_replayPosition = 0; ///< Where the crash replay last moved to.
 };
 

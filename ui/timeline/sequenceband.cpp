@@ -23,7 +23,7 @@ SequenceBand::SequenceBand(const Sequence &sequence, const SceneFont &font, cons
         switch (lane.role) {
         case Sequence::Lane::Role::Client: break;
         case Sequence::Lane::Role::Worker: height = sequence.stepLines + kBoxPadding + 2 * kBoxDistance; break;
-        case Sequence::Lane::Role::Database: height = 1.1 + kBoxPadding; break;
+        case Sequence::Lane::Role::Database: height = lane.title.contains(u'\n') ? 2.1 : 1.1 + kBoxPadding; break;
         case Sequence::Lane::Role::Service:
             gap = 0.4; // It holds no labels.
             height = 2.1;

@@ -75,8 +75,10 @@ SequenceLanes::SequenceLanes(const SequenceSource &source, const QList<int> &mar
     addWorkers(model, handlings, true, !clients.isEmpty() && !experiment.design.relay.isEmpty());
     const QString &fileName = options.fileName;
     m_database = int(m_lanes.size());
-    m_lanes.append({Role::Database, fileName.isEmpty() ? TimelineText::tr("database") : inOneLine(fileName, kMaxFileName),
-                    inOneLine(fileName)});
+    QString database = fileName.isEmpty() ? TimelineText::tr("database") : inOneLine(fileName, kMaxFileName);
+    if (source.row >= 0) // The lane does not count the rows of other requests.
+        database += u'\n' + TimelineText::tr("(this request)");
+    m_lanes.append({Role::Database, database, inOneLine(fileName)});
     if (usesService)
         m_lanes.append({Role::Service, serviceTitle(experiment.design) + u'\n' + TimelineText::tr("(external)")});
 }

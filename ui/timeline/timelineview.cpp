@@ -235,6 +235,15 @@ void TimelineView::pickRow(int row, bool opens)
     pickAttempt(model().requests().rows()[row].client, 0);
 }
 
+/// Closes the open row and clears the selection. The keyboard stays on that row.
+void TimelineView::showAllRequests()
+{
+    m_isRowOpen = false;
+    invalidate();
+    announceCurrentItem();
+    pickAttempt(-1, 0);
+}
+
 void TimelineView::mousePressEvent(QMouseEvent *event)
 {
     if (event->button() != Qt::LeftButton)
@@ -244,7 +253,7 @@ void TimelineView::mousePressEvent(QMouseEvent *event)
     const ShapeSource source = shape ? shape->source : ShapeSource();
     m_isDragging = false;
     if (shape && shape->kind == SceneShape::Kind::Link) {
-        pickRow(m_state.currentRow, false);
+        showAllRequests();
     } else if (source.row >= 0) {
         pickRow(source.row, true);
     } else {
@@ -298,8 +307,8 @@ bool TimelineView::handleRowKey(int key)
         pickRow(std::clamp(row + (key == Qt::Key_Up ? -1 : 1), 0, lastRow), m_isRowOpen);
     else if (isEnter)
         pickRow(std::max(row, 0), !m_isRowOpen);
-    else if (m_isRowOpen && (key == Qt::Key_Escape || key == Qt::Key_Backspace))
-        pickRow(row, false);
+    else if ((m_isRowOpen || m_state.highlightedClient >= 0) && (key == Qt::Key_Escape || key == Qt::Key_Backspace))
+        showAllRequests();
     else
         return false;
     return true;

@@ -72,6 +72,7 @@ private:
     void pickPosition(qsizetype count);
     void pickAttempt(int client, int tryNo);
     void pickRow(int row, bool opens);
+    void showAllRequests();
     bool handleRowKey(int key);
     void retranslate();
     QString toolTipAt(const QPointF &point) const;

@@ -6,11 +6,18 @@
 
 namespace retrylab {
 
-/// Gives spare room to its main panel. When a large window has enlarged the page's text, all panels share it.
+/// Gives spare room to its main panel. When a large window has enlarged the page's text, or the user has dragged a
+/// divider, the panels keep their proportions instead.
 class PageSplitter : public QSplitter
 {
 public:
-    using QSplitter::QSplitter;
+    explicit PageSplitter(Qt::Orientation orientation) : QSplitter(orientation)
+    {
+        connect(this, &QSplitter::splitterMoved, this, [this] {
+            m_wasDragged = true;
+            updateStretch();
+        });
+    }
 
     void setMainPanel(int index)
     {
@@ -27,9 +34,14 @@ protected:
     }
 
 private:
-    void updateStretch() { setStretchFactor(m_main, font().pointSizeF() > QApplication::font().pointSizeF() ? 0 : 1); }
+    void updateStretch()
+    {
+        const bool isZoomed = font().pointSizeF() > QApplication::font().pointSizeF();
+        setStretchFactor(m_main, isZoomed || m_wasDragged ? 0 : 1);
+    }
 
     int m_main = -1;
+    bool m_wasDragged = false;
 };
 
 } // namespace retrylab

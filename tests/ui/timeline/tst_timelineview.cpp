@@ -140,6 +140,7 @@ private Q_SLOTS:
         QVERIFY(view.scene().texts().contains("COMMIT") && view.scene().texts().contains("NEW: job 2"));
         QTest::mouseClick(&view, Qt::LeftButton, {}, spot(view, "All requests"));
         QVERIFY(view.scene().texts().contains("3 requests"));
+        QCOMPARE(attempts.takeFirst(), (QVariantList{-1, 0}));
     }
 
     void keysAndScreenReadersReachEveryRequest()

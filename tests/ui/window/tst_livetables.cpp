@@ -1,3 +1,4 @@
+#include "explanation/headlinebar.h"
 #include "tables/tablepanel.h"
 #include "timeline/timelineview.h"
 #include "ui/window/pagestest.h"
@@ -117,6 +118,9 @@ private Q_SLOTS:
         QVERIFY(kill && kill->pid != now().kill()->pid);
         QVERIFY(label("why").contains(QStringLiteral("(PID %1) was killed before INSERT requests").arg(kill->pid)));
         QVERIFY(m_window->view().findChild<QWidget *>("layers")->accessibleName().contains("the last kill (client 3)"));
+        Q_EMIT m_window->view().findChild<HeadlineBar *>()->crashReplayRequested();
+        QTRY_VERIFY(label("headlineText").startsWith("Client 2: The server crashed"));
+        find<QSlider>("rewind")->setValue(find<QSlider>("rewind")->maximum());
         Q_EMIT diagram->attemptPicked(-1, 0);
         QVERIFY(label("why").contains("The last crash hit client 3's request.") &&
                 label("why").contains("For client 3's request:"));

@@ -15,6 +15,7 @@
 #include <QLineEdit>
 #include <QScrollArea>
 #include <QScrollBar>
+#include <QSplitter>
 #include <QStackedWidget>
 #include <QTreeWidget>
 
@@ -172,14 +173,34 @@ private Q_SLOTS:
         m_window->setPresenting(false);
     }
 
+    void aDraggedDividerKeepsItsProportion()
+    {
+        openWindow({1920, 1080});
+        finishLayout();
+        const auto *side = page()->findChild<LayersView *>();
+        const auto *columns = page()->findChild<QSplitter *>(QString(), Qt::FindDirectChildrenOnly);
+        QSplitterHandle *handle = columns->handle(2);
+        QTest::mousePress(handle, Qt::LeftButton, {}, {1, 50});
+        QTest::mouseMove(handle, {-180, 50});
+        QTest::mouseRelease(handle, Qt::LeftButton, {}, {1, 50});
+        QTRY_VERIFY(side->width() > 600);
+        m_window->resize(1024, 768);
+        QTRY_VERIFY(side->width() < 420);
+    }
+
     void aQueuesFailureIsTracedInQueueTerms()
     {
         openWindow({1366, 768});
         turnTo(MainWindow::Page::Break);
+        QTRY_VERIFY(find<SearchOutcomeList>("endings")->count() > 0 && find<QAbstractButton>("tryToBreak")->isEnabled());
         chooseIn("builtDesign", findDesign(u"queue-done-last")->title());
         find<QAbstractButton>("tryToBreak")->click();
         const auto *trace = page()->findChild<InterleavingView *>();
-        QTRY_VERIFY_WITH_TIMEOUT(trace->accessibleDescription().contains("queue 1 redelivers"), 60'000);
+        QTRY_COMPARE(find<SearchOutcomeList>("endings")->count(), 6);
+        QCOMPARE(find<SearchOutcomeList>("endings")->chosen()->verdict, Verdict::Duplicate); // Not the shorter "half".
+        QCOMPARE(page()->findChild<QLabel *>("headlineText")->text(), "This design can duplicate an effect.");
+        find<SearchOutcomeList>("endings")->setCurrentRow(4);
+        QVERIFY(trace->accessibleDescription().contains("queue 1 redelivers"));
         const QString text = trace->accessibleDescription();
         QVERIFY2(text.contains("consumer 2, queue 1: ack") && !text.contains("client") && !text.contains("reply"),
                  qPrintable(text));
