@@ -44,7 +44,7 @@ QString sentence(SentenceId says)
     case SentenceId::OutcomeClient: return WhyText::tr("For client %1's request:");
     case SentenceId::Killed: return WhyText::tr("Worker %1 was killed %2.");
     case SentenceId::KilledInside: return WhyText::tr("Worker %1 was killed during %2, before file operation %3: %4.");
-    case SentenceId::RelayKilled: return WhyText::tr("Process %1 was killed (%2).");
+    case SentenceId::RelayKilled: return WhyText::tr("Process %1 was killed %2.");
     case SentenceId::CommitWasWhole: return WhyText::tr("It had already written a complete commit, so its changes survived.");
     case SentenceId::CommitWasNotWhole:
         return WhyText::tr("It had not written a complete commit, so those changes were discarded.");

@@ -7296,7 +7296,7 @@ in progress</source>
         <translation>작업이 없는 항목: %2개 중 %1개.</translation>
     </message>
     <message>
-        <source>Process %1 was killed (%2).</source>
+        <source>Process %1 was killed %2.</source>
         <translation>프로세스(%1)가 강제 종료되었습니다(%2).</translation>
     </message>
     <message>
