@@ -47,6 +47,8 @@ HelpWindow::HelpWindow(QWidget *parent)
     layout->addWidget(m_text, 0, 1, 2, 1);
     layout->setColumnStretch(1, 1);
 
+    m_reload.setSingleShot(true);
+    m_reload.callOnTimeout(this, &HelpWindow::reloadShortcuts);
     connect(m_pages, &QListWidget::currentRowChanged, this, &HelpWindow::loadPage);
     connect(m_search, &QLineEdit::textChanged, this, [this] {
         filterPages();
@@ -71,9 +73,8 @@ void HelpWindow::setActions(const QList<QAction *> &actions)
     m_actions.clear();
     for (QAction *action : actions) {
         m_actions.append(action);
-        connect(action, &QAction::changed, this, &HelpWindow::reloadShortcuts);
-        // Queued: by then the pointer to it is null.
-        connect(action, &QObject::destroyed, this, &HelpWindow::reloadShortcuts, Qt::QueuedConnection);
+        connect(action, &QAction::changed, this, [this] { m_reload.start(); });
+        connect(action, &QObject::destroyed, this, [this] { m_reload.start(); });
     }
     reloadShortcuts();
 }
@@ -156,6 +157,10 @@ void HelpWindow::reloadPage()
 
 void HelpWindow::reloadShortcuts()
 {
+    QString shortcuts = markdownOf(kShortcuts.toString());
+    if (shortcuts == m_shortcuts) // An action was only enabled or disabled.
+        return;
+    m_shortcuts = std::move(shortcuts);
     m_searchIndex.clear();
     if (page() == kShortcuts)
         reloadPage();

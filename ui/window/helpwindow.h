@@ -3,6 +3,7 @@
 #include <QDialog>
 #include <QList>
 #include <QPointer>
+#include <QTimer>
 
 class QAction;
 class QLineEdit;
@@ -46,6 +47,8 @@ private:
     QListWidget *m_pages;
     ManualView *m_text;
     QList<QPointer<QAction>> m_actions;
+    QString m_shortcuts; ///< The Markdown of that page.
+    QTimer m_reload;     ///< Laying a page out is slow, and actions change by the hundred.
 };
 
 } // namespace retrylab

@@ -10,6 +10,7 @@
 #include <QListWidget>
 #include <QScrollBar>
 #include <QTextBlock>
+#include <QSignalSpy>
 #include <QTextBrowser>
 
 using namespace retrylab;
@@ -117,7 +118,18 @@ private Q_SLOTS:
 
         run.setShortcut(Qt::Key_F9);
         run.setText("Pause");
-        QVERIFY(has("F9") && has("Pause") && !has("Run"));
+        QTRY_VERIFY(has("F9") && has("Pause") && !has("Run"));
+
+        // Many changes at once, as in a language switch, lay the page out once.
+        QSignalSpy changes(window.findChild<QTextBrowser *>("text"), &QTextBrowser::textChanged);
+        run.setText("Resume");
+        QTRY_VERIFY(has("Resume"));
+        const qsizetype perReload = changes.size();
+        changes.clear();
+        for (int i = 0; i < 50; ++i)
+            run.setText(QStringLiteral("Pause %1").arg(i));
+        QTRY_VERIFY(has("Pause 49"));
+        QCOMPARE(changes.size(), perReload);
         {
             QAction gone;
             gone.setText("Gone");
