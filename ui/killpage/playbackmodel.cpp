@@ -73,8 +73,20 @@ void PlaybackModel::seek(qsizetype position)
     m_showsSummary = m_showsSummary && position == m_position;
     m_position = position;
     m_isAtEnd = position == count;
+    const Moment now = moment();
+    Q_EMIT momentChanged(now, activeWorker(now));
+}
+
+int PlaybackModel::activeWorker(const Moment &now) const
+{
+    const QList<Moment::Worker> &workers = now.workers();
+    int serving = -1;
+    for (int i = 0; m_selectedClient >= 0 && i < workers.size(); ++i) {
+        if (workers[i].client == m_selectedClient && (serving < 0 || workers[i].tryNo > workers[serving].tryNo))
+            serving = i;
+    }
     const Event *last = lastEvent();
-    Q_EMIT momentChanged(moment(), last ? last->worker : -1);
+    return serving >= 0 ? serving : last ? last->worker : -1;
 }
 
 void PlaybackModel::liveRestarted()

@@ -86,13 +86,14 @@ Q_SIGNALS:
     void timelineReplaced();
     /// The shown or the live timeline may have new events. momentChanged() follows.
     void eventsAdded();
-    /// `activeWorker` is the worker of lastEvent(), or -1.
+    /// `activeWorker` is the worker that serves the selected client, else that of lastEvent(), or -1.
     void momentChanged(const retrylab::Moment &moment, int activeWorker);
 
 private:
     void load(Source source, const Recording &recording, qsizetype revealed);
     void announceTimeline();
     void advanceReplay();
+    int activeWorker(const Moment &now) const;
 
     const Timeline &m_live;
     Source m_source = Source::Live;

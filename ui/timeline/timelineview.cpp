@@ -235,10 +235,11 @@ void TimelineView::pickRow(int row, bool opens)
     pickAttempt(model().requests().rows()[row].client, 0);
 }
 
-/// Closes the open row and clears the selection. The keyboard stays on that row.
+/// Closes the open row and clears the selection.
 void TimelineView::showAllRequests()
 {
-    m_isRowOpen = false;
+    m_isRowOpen = m_isRowFocused = false;
+    m_state.currentRow = -1;
     invalidate();
     announceCurrentItem();
     pickAttempt(-1, 0);
@@ -307,7 +308,7 @@ bool TimelineView::handleRowKey(int key)
         pickRow(std::clamp(row + (key == Qt::Key_Up ? -1 : 1), 0, lastRow), m_isRowOpen);
     else if (isEnter)
         pickRow(std::max(row, 0), !m_isRowOpen);
-    else if ((m_isRowOpen || m_state.highlightedClient >= 0) && (key == Qt::Key_Escape || key == Qt::Key_Backspace))
+    else if ((row >= 0 || m_state.highlightedClient >= 0) && (key == Qt::Key_Escape || key == Qt::Key_Backspace))
         showAllRequests();
     else
         return false;

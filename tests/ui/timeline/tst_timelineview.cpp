@@ -135,12 +135,15 @@ private Q_SLOTS:
         show(view, &story.timeline());
         QSignalSpy attempts(&view, &TimelineView::attemptPicked);
         QVERIFY(!view.scene().texts().contains("COMMIT"));
+        const QImage unselected = view.grab().toImage();
         QTest::mouseClick(&view, Qt::LeftButton, {}, spot(view, "client 2"));
         QCOMPARE(attempts.takeFirst(), (QVariantList{1, 0}));
         QVERIFY(view.scene().texts().contains("COMMIT") && view.scene().texts().contains("NEW: job 2"));
         QTest::mouseClick(&view, Qt::LeftButton, {}, spot(view, "All requests"));
         QVERIFY(view.scene().texts().contains("3 requests"));
         QCOMPARE(attempts.takeFirst(), (QVariantList{-1, 0}));
+        const QRect inside = view.rect().adjusted(4, 4, -4, -4); // Without the focus ring.
+        QCOMPARE(view.grab().toImage().copy(inside), unselected.copy(inside));
     }
 
     void keysAndScreenReadersReachEveryRequest()

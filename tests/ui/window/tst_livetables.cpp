@@ -1,9 +1,11 @@
 #include "explanation/headlinebar.h"
+#include "killpage/playbackmodel.h"
 #include "tables/tablepanel.h"
 #include "timeline/timelineview.h"
 #include "ui/window/pagestest.h"
 
 #include <QHeaderView>
+#include <QSignalSpy>
 
 using namespace retrylab;
 
@@ -120,6 +122,9 @@ private Q_SLOTS:
         QVERIFY(m_window->view().findChild<QWidget *>("layers")->accessibleName().contains("the last kill (client 3)"));
         Q_EMIT m_window->view().findChild<HeadlineBar *>()->crashReplayRequested();
         QTRY_VERIFY(label("headlineText").startsWith("Client 2: The server crashed"));
+        QSignalSpy moments(m_window->view().findChild<PlaybackModel *>(), &PlaybackModel::momentChanged);
+        find<QSlider>("rewind")->setValue(find<QSlider>("rewind")->value() + 6); // Another client's worker is acting.
+        QCOMPARE(moments.constLast().at(1).toInt(), kill->worker);
         find<QSlider>("rewind")->setValue(find<QSlider>("rewind")->maximum());
         Q_EMIT diagram->attemptPicked(-1, 0);
         QVERIFY(label("why").contains("The last crash hit client 3's request.") &&

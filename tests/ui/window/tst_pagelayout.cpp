@@ -153,8 +153,8 @@ private Q_SLOTS:
     {
         openWindow({1920, 1080});
         const auto zoom = [this] { return qRound(100 * page()->font().pointSizeF() / m_window->font().pointSizeF()); };
-        using enum MainWindow::Page;
-        for (const auto which : {Lessons, Break, PowerCut, Retention, Lab}) {
+        using Which = MainWindow::Page;
+        for (const Which which : {Which::Lessons, Which::Break, Which::PowerCut, Which::Retention, Which::Lab}) {
             turnTo(which);
             QTRY_COMPARE(zoom(), 140);
             finishLayout();
