@@ -66,7 +66,7 @@ void TimelineView::eventsAppended()
     const qsizetype before = m_position;
     m_position = m_position == m_eventCount ? count : std::min(m_position, count);
     const bool wasShowing = std::exchange(m_eventCount, count) > 0;
-    if (wasShowing && m_timeline->isBeingWritten()) {
+    if (wasShowing && m_timeline && m_timeline->isBeingWritten()) {
         if (!m_refresh.isActive())
             m_refresh.start();
         return;

@@ -116,15 +116,16 @@ private Q_SLOTS:
         QVERIFY(column("jobs", 4).value(1).contains("client 2"));
         QVERIFY2(label("why").contains("For client 2's request:") && !label("why").contains("client 3"),
                  qPrintable(label("why")));
-        const Moment::Kill *kill = now().killOf(1);
-        QVERIFY(kill && kill->pid != now().kill()->pid);
-        QVERIFY(label("why").contains(QStringLiteral("(PID %1) was killed before INSERT requests").arg(kill->pid)));
+        const Moment::Kill *found = now().killOf(1);
+        const Moment::Kill kill = found ? *found : Moment::Kill();
+        QVERIFY(found && kill.pid != now().kill()->pid);
+        QVERIFY(label("why").contains(QStringLiteral("(PID %1) was killed before INSERT requests").arg(kill.pid)));
         QVERIFY(m_window->view().findChild<QWidget *>("layers")->accessibleName().contains("the last kill (client 3)"));
         Q_EMIT m_window->view().findChild<HeadlineBar *>()->crashReplayRequested();
         QTRY_VERIFY(label("headlineText").startsWith("Client 2: The server crashed"));
         QSignalSpy moments(m_window->view().findChild<PlaybackModel *>(), &PlaybackModel::momentChanged);
         find<QSlider>("rewind")->setValue(find<QSlider>("rewind")->value() + 6); // Another client's worker is acting.
-        QCOMPARE(moments.constLast().at(1).toInt(), kill->worker);
+        QCOMPARE(moments.constLast().at(1).toInt(), kill.worker);
         find<QSlider>("rewind")->setValue(find<QSlider>("rewind")->maximum());
         Q_EMIT diagram->attemptPicked(-1, 0);
         QVERIFY(label("why").contains("The last crash hit client 3's request.") &&
