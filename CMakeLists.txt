@@ -11,7 +11,10 @@ option(RETRYLAB_TESTS "Build the tests and the bench" ON)
 option(CMAKE_UNITY_BUILD "Compile the files of a target in groups" ON)
 set(CMAKE_UNITY_BUILD_BATCH_SIZE 24)
 option(RETRYLAB_WERROR "Treat warnings as errors (CI does)" OFF)
-set(RETRYLAB_SANITIZE "" CACHE STRING "Sanitizers, as for -fsanitize= (address,undefined or thread)")
+set(RETRYLAB_SANITIZE "" CACHE STRING "Sanitizers, as for -fsanitize= (for example address,undefined)")
+# No CMakeLists.txt sets an optimisation level. The presets do, and they raise it for some sources through these two lists.
+set(RETRYLAB_CORE_FLAGS "" CACHE STRING "Extra compiler flags for the core library")
+set(RETRYLAB_HOT_FLAGS "" CACHE STRING "Extra compiler flags for the sources that dominate a table refresh")
 
 set(CMAKE_CXX_STANDARD 20)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)
@@ -35,14 +38,11 @@ add_compile_definitions(
     QT_NO_CAST_FROM_ASCII QT_NO_CAST_TO_ASCII QT_NO_FOREACH QT_NO_KEYWORDS
     QT_DISABLE_DEPRECATED_BEFORE=0x060400)
 add_compile_options(-Wall -Wextra -Wpedantic -Wshadow -Wnon-virtual-dtor -Woverloaded-virtual)
-# Run time is spent in Qt, SQLite and the kernel, so higher levels mostly add compile time. Targets with hot loops override this.
-add_compile_options($<$<CONFIG:Release>:-Og>)
 if(RETRYLAB_WERROR)
     add_compile_options(-Werror)
 endif()
 if(RETRYLAB_SANITIZE)
-    # -O1 -g1: checks enough, and compiles in a fraction of the time.
-    add_compile_options(-fsanitize=${RETRYLAB_SANITIZE} -fno-omit-frame-pointer -O1 -g1)
+    add_compile_options(-fsanitize=${RETRYLAB_SANITIZE} -fno-omit-frame-pointer)
     add_link_options(-fsanitize=${RETRYLAB_SANITIZE})
 endif()
 
@@ -68,6 +68,11 @@ function(retrylab_sources target)
         target_sources(${target} PRIVATE ${files})
         set_source_files_properties(${files} PROPERTIES UNITY_GROUP ${ARGV1})
     endforeach()
+endfunction()
+
+# Applies RETRYLAB_HOT_FLAGS. The sources are compiled separately even without it, so every build has the same unity groups.
+function(retrylab_hot_sources)
+    set_source_files_properties(${ARGN} PROPERTIES COMPILE_OPTIONS "${RETRYLAB_HOT_FLAGS}" SKIP_UNITY_BUILD_INCLUSION ON)
 endfunction()
 
 # Resources without the times of their files: the same sources give the same programs.

@@ -13,8 +13,8 @@ if(WIN32) # <windows.h> defines words that their neighbours in a group use.
     set_source_files_properties(platform/codepage.cpp platform/console.cpp platform/death.cpp platform/pipes.cpp
         labfile/scratchfolder.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 endif()
-target_compile_options(retrylab-core PRIVATE $<$<CONFIG:Release>:-O1> -ffunction-sections -fdata-sections)
-set_source_files_properties(history/momentrows.cpp PROPERTIES COMPILE_OPTIONS $<$<CONFIG:Release>:-O2>) # Hot in a table refresh.
+target_compile_options(retrylab-core PRIVATE ${RETRYLAB_CORE_FLAGS} -ffunction-sections -fdata-sections)
+retrylab_hot_sources(history/momentrows.cpp)
 target_include_directories(retrylab-core PUBLIC ${CMAKE_CURRENT_SOURCE_DIR})
 target_link_libraries(retrylab-core PUBLIC Qt6::Core Qt6::Sql SQLite::SQLite3)
 target_compile_definitions(retrylab-core PUBLIC RETRYLAB_VERSION="${PROJECT_VERSION}")

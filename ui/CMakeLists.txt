@@ -3,8 +3,7 @@ add_library(retrylab-ui STATIC)
 retrylab_sources(retrylab-ui window killpage breakpage powercutpage retentionpage lessonspage figure rail designcode timeline
     tables explanation durability search run widgets)
 retrylab_moc(retrylab-ui)
-# The table refresh spends its time in these.
-set_source_files_properties(tables/rowsmodel.cpp tables/showntable.cpp PROPERTIES COMPILE_OPTIONS $<$<CONFIG:Release>:-O2>)
+retrylab_hot_sources(tables/rowsmodel.cpp tables/showntable.cpp)
 target_include_directories(retrylab-ui PUBLIC ${CMAKE_CURRENT_SOURCE_DIR})
 target_link_libraries(retrylab-ui PUBLIC retrylab-core retrylab-code retrylab-lessons retrylab-program
                       retrylab-runfile retrylab-cli
