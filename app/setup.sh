@@ -1,5 +1,5 @@
 # Sourced by app/run.sh and tests/run.sh: installs what is missing and builds. POSIX sh.
-# Called with the preset (release, asan, tsan, dev, windows) in $preset and the CMake targets in $targets. A function
+# Called with the preset (see CMakePresets.json) in $preset and the CMake targets in $targets. A function
 # before_build, where there is one, is called when the packages are there.
 
 say() { printf '%s\n' "retry-lab: $*" >&2; }

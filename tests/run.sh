@@ -1,5 +1,5 @@
 #!/bin/sh
-# sh tests/run.sh [PRESET]: installs what is missing, builds, and runs every test. PRESET: release, dev, asan or tsan.
+# sh tests/run.sh [PRESET]: installs what is missing, builds, and runs every test. PRESET: release, dev or asan.
 # sh tests/run.sh windows [--qt FOLDER]: runs the portable tests under Wine; --qt as for app/package.sh.
 set -eu
 cd "$(dirname "$0")/.."
