@@ -5,6 +5,10 @@ get_directory_property(definitions COMPILE_DEFINITIONS)
 list(REMOVE_ITEM definitions QT_NO_CAST_FROM_ASCII)
 set_directory_properties(PROPERTIES COMPILE_DEFINITIONS "${definitions}")
 
+if(RETRYLAB_SANITIZE MATCHES address)
+    add_compile_definitions(RETRYLAB_ASAN)
+endif()
+
 # A library for what tests share.
 file(GLOB support CONFIGURE_DEPENDS support/*.cpp)
 list(FILTER support EXCLUDE REGEX "/(jumpingclock|slowdisk)\\.cpp$") # Preloaded modules, built below.
@@ -66,6 +70,9 @@ target_compile_definitions(retrylab-tests PRIVATE
     RETRYLAB_ID="${RETRYLAB_ID}" RETRYLAB_CMAKE="${CMAKE_COMMAND}" RETRYLAB_BUILD_DIR="${PROJECT_BINARY_DIR}")
 foreach(trouble jumpingclock slowdisk)
     add_library(retrylab-${trouble} MODULE support/${trouble}.cpp)
+    # Also loaded by programs without a sanitizer, and called while the sanitizer starts.
+    target_compile_options(retrylab-${trouble} PRIVATE -fno-sanitize=all)
+    target_link_options(retrylab-${trouble} PRIVATE -fno-sanitize=all)
     string(TOUPPER ${trouble} name)
     target_compile_definitions(retrylab-tests PRIVATE RETRYLAB_${name}="$<TARGET_FILE:retrylab-${trouble}>")
     add_dependencies(retrylab-tests retrylab-${trouble})

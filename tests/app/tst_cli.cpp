@@ -64,10 +64,8 @@ private Q_SLOTS:
         const QString design = folder.filePath("mine.json");
         QVERIFY(saveDesign(*findDesign(u"effect-first"), design));
         const auto run = [&](const QString &arguments) {
-            QProcess shell;
-            shell.start("bash", {"-c", "\"$0\" check --format csv " + arguments, QCoreApplication::applicationDirPath() + "/retrylab", design});
-            shell.waitForFinished(60'000);
-            return std::pair(shell.exitCode(), shell.readAllStandardOutput());
+            const Ended shell = runProgram("bash", {"-c", "\"$0\" check --format csv " + arguments, QCoreApplication::applicationDirPath() + "/retrylab", design});
+            return std::pair(shell.code, shell.out);
         };
         const auto fromFile = run("\"$1\"");
         QVERIFY(fromFile.first == 0 && fromFile.second.contains("duplicate"));

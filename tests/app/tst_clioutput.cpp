@@ -121,8 +121,7 @@ private Q_SLOTS:
     void fullOutput()
     {
         QFETCH(QString, arguments);
-        if (!QFile::exists("/dev/full"))
-            QSKIP("no /dev/full here");
+        QVERIFY(QFile::exists("/dev/full"));
         QProcess process;
         process.setStandardOutputFile("/dev/full");
         process.start(QCoreApplication::applicationDirPath() + QStringLiteral("/retrylab"), arguments.split(u' '));

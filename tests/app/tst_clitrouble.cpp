@@ -6,6 +6,7 @@
 #include <QTemporaryDir>
 
 #include <csignal>
+#include <unistd.h>
 
 using namespace retrylab;
 
@@ -13,6 +14,21 @@ using namespace retrylab;
 class TestCliTrouble : public QObject
 {
     Q_OBJECT
+
+    /// Runs a shell command in a private mount namespace in which the folder $D is an empty disk of the given size.
+    static Ended onSmallDisk(const QString &folder, const QString &size, const QString &command)
+    {
+        const QString script = R"(D=$1; R=$2; mount -t tmpfs -o size="$3" tmpfs "$D" || exit; )" + command;
+        // Root needs no user namespace, and cannot create one inside a chroot.
+        return runProgram("unshare", {geteuid() == 0 ? "-m" : "-rm", "sh", "-c", script, "sh", folder,
+                                      QCoreApplication::applicationDirPath() + "/retrylab", size});
+    }
+    static QHash<QString, QString> preloading(const QString &library)
+    {
+        // AddressSanitizer refuses to start after a preloaded library unless it is told to.
+        return {{"LD_PRELOAD", library}, {"ASAN_OPTIONS", qEnvironmentVariable("ASAN_OPTIONS") + ":verify_asan_link_order=0"}};
+    }
+
 private Q_SLOTS:
     void init() { failOnWarnings(); }
 
@@ -41,19 +57,13 @@ private Q_SLOTS:
         QFETCH(QString, size);
         QFETCH(QString, command);
         const QTemporaryDir folder;
-        QProcess process;
-        const QString script = QStringLiteral("D=%1; R=%2; mount -t tmpfs -o size=%3 tmpfs $D || exit 77; %4; code=$?; "
-                                              "find $D -type f; exit $code")
-                                   .arg(folder.path(), QCoreApplication::applicationDirPath() + "/retrylab", size, command);
-        process.start("unshare", {"-rm", "sh", "-c", script});
-        if (!process.waitForFinished(60'000) || process.exitCode() == 77 || process.exitCode() == 1)
-            QSKIP("no small disk can be mounted here");
-        const QString said = QString::fromUtf8(process.readAllStandardError());
-        QCOMPARE(process.exitCode(), 3);
+        if (const Ended probe = onSmallDisk(folder.path(), size, "true"); probe.code != 0) // The product takes no part in this.
+            QSKIP(qPrintable("this system does not allow mounting a small disk: " + probe.err.trimmed()));
+        const auto [code, left, said] = onSmallDisk(folder.path(), size, command + "; code=$?; find $D -type f; exit $code");
+        QCOMPARE(code, 3);
         QVERIFY2(said.contains("full") && said.contains(folder.path()), qPrintable(said));
         for (const char *internal : {"file:", "vfs", ".new-", "Unknown"})
             QVERIFY2(!said.contains(internal), qPrintable(said));
-        const QString left = QString::fromUtf8(process.readAllStandardOutput());
         if (command.contains("keep-state"))
             QCOMPARE(left, QString());
         QVERIFY2(!left.contains(".new-"), qPrintable(left));
@@ -132,12 +142,9 @@ private Q_SLOTS:
     /// Whoever sets the system's clock changes nothing: what is waited for goes by a clock that only goes on.
     void clockIsSet()
     {
-#if defined(__SANITIZE_ADDRESS__) || defined(__SANITIZE_THREAD__)
-        QSKIP("a sanitizer must be loaded first");
-#endif
         for (const char *run : {"run kill-points --format csv", "run race --clients 3 --own-scopes --format json --expect 3,3"}) {
             const Ended usual = retrylabRun(words(run)),
-                        jumping = retrylabRun(words(run), {{"LD_PRELOAD", RETRYLAB_JUMPINGCLOCK}});
+                        jumping = retrylabRun(words(run), preloading(RETRYLAB_JUMPINGCLOCK));
             QVERIFY2(jumping.code == 0 && jumping.err.isEmpty(), qPrintable(jumping.err));
             QCOMPARE(jumping.out.count('\n'), usual.out.count('\n'));
             if (jumping.out.startsWith("case"))
@@ -148,12 +155,9 @@ private Q_SLOTS:
     /// Nobody gives up because a sync takes longer than a client's patience.
     void diskIsSlow()
     {
-#if defined(__SANITIZE_ADDRESS__) || defined(__SANITIZE_THREAD__)
-        QSKIP("a sanitizer must be loaded first");
-#endif
         for (const char *run :
              {"run kill-points --timeout 10 --format csv", "check in-progress-lease --timeout 10 --format csv"}) {
-            const Ended usual = retrylabRun(words(run)), slow = retrylabRun(words(run), {{"LD_PRELOAD", RETRYLAB_SLOWDISK}});
+            const Ended usual = retrylabRun(words(run)), slow = retrylabRun(words(run), preloading(RETRYLAB_SLOWDISK));
             QVERIFY2(slow.code == 0 && slow.out.contains("NEW"), qPrintable(slow.err));
             QCOMPARE(slow.out, usual.out);
         }

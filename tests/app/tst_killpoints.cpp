@@ -4,7 +4,6 @@
 #include "support/labtest.h"
 #include "support/theory.h"
 
-#include <QElapsedTimer>
 
 using namespace retrylab;
 
@@ -303,10 +302,9 @@ private Q_SLOTS:
     void retryAfterIsHonoured()
     {
         LabTest lab;
-        QElapsedTimer real;
-        real.start();
-        const Timeline timeline = lab.run(LabTest::experiment(u"in-progress-lease", QStringLiteral("after-reserve-record")));
-        QVERIFY(real.elapsed() < 10'000);
+        Experiment experiment = LabTest::experiment(u"in-progress-lease", QStringLiteral("after-reserve-record"));
+        experiment.design.leaseSeconds = Design::maxLeaseSeconds; // A run that really slept for a day would never settle.
+        const Timeline timeline = lab.run(experiment);
         const int lease = timeline.experiment().design.leaseSeconds;
         qint64 told = -1, back = -1;
         int hint = 0;
@@ -322,7 +320,7 @@ private Q_SLOTS:
                 back = event.labMs;
             }
         }
-        QVERIFY(hint > 0 && hint <= lease);
+        QVERIFY(hint > lease / 2 && hint <= lease);
         QVERIFY(back - told >= hint * 1000);
         const Moment &moment = timeline.latest();
         QCOMPARE(moment.clients().constFirst().reply, std::optional(Reply{ReplyKind::New, 1, {}}));

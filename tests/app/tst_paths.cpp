@@ -120,11 +120,12 @@ private Q_SLOTS:
     {
 #ifdef Q_OS_WIN
         const QString folder = "Z:/sys"; // As Wine calls it.
+#elif defined(Q_OS_DARWIN)
+        const QString folder = "/System";
 #else
         const QString folder = "/sys";
 #endif
-        if (!QDir(folder).exists())
-            QSKIP("There is none.");
+        QVERIFY(QDir(folder).exists());
         const auto made = LabFile::create(folder + "/lab.sqlite");
         QVERIFY(!made);
         QCOMPARE(made.error().code, ErrorCode::CannotCreate);

@@ -23,7 +23,7 @@ class TestReaderLimits : public QObject
 
     static Ended runWithOneGigabyte(const QStringList &arguments)
     {
-#if defined(__SANITIZE_ADDRESS__) || defined(__SANITIZE_THREAD__)
+#ifdef RETRYLAB_ASAN
         return retrylabRun(arguments); // Sanitizers reserve terabytes of address space.
 #else
         return limitedRun(RLIMIT_AS, 1'000'000'000, QCoreApplication::applicationDirPath() + "/retrylab", arguments);

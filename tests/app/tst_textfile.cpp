@@ -2,7 +2,6 @@
 #include "files/textfile.h"
 #include "lessons/markdown.h"
 #include "lessons/prose.h"
-#include "platform/codepage.h"
 #include "support/labtest.h"
 
 #include <QStringConverter>
@@ -54,8 +53,8 @@ private Q_SLOTS:
         const QByteArray rare("\x8c"
                               "c\xb9\xe6\xb0\xa2\xc7\xcf \xbc\x84\xbd\xc3\xc4\xdd\xb6\xf3 \xbf\xac\xbd\xc0 "
                               "\xb9\xae\xc1\xa6\xc0\xd4\xb4\xcf\xb4\xd9");
-        if (fromKoreanCodePage(marked).isEmpty())
-            QSKIP("This Qt knows no code pages.");
+        QVERIFY(textOf(marked));
+        QVERIFY(textOf(rare));
         QCOMPARE(*textOf(marked), QStringLiteral("{\"title\": \"“재시도” · 연습\"}"));
         QCOMPARE(*textOf(rare), QStringLiteral("똠방각하 펲시콜라 연습 문제입니다"));
     }

@@ -20,12 +20,19 @@ constexpr int kProcessTimeoutMs = 120'000;
 Ended ended(QProcess &process)
 {
     if (!process.waitForFinished(kProcessTimeoutMs))
-        qFatal("%s did not end", qPrintable(process.program()));
+        qFatal("%s did not finish: %s", qPrintable(process.program()), qPrintable(process.errorString()));
     return {process.exitStatus() == QProcess::NormalExit ? process.exitCode() : -1,
             QString::fromUtf8(process.readAllStandardOutput()), QString::fromUtf8(process.readAllStandardError())};
 }
 
 } // namespace
+
+Ended runProgram(const QString &program, const QStringList &arguments)
+{
+    QProcess process;
+    process.start(program, arguments);
+    return ended(process);
+}
 
 Ended retrylabRun(const QStringList &arguments, const QHash<QString, QString> &environment)
 {
@@ -79,7 +86,7 @@ Ended limitedRun(int resource, int limit, const QString &program, const QStringL
     QProcess process;
     process.setChildProcessModifier([resource, limit] { // Some shells' ulimit lacks some of the limits.
         const rlimit both{rlim_t(limit), rlim_t(limit)};
-        setrlimit(__rlimit_resource(resource), &both);
+        setrlimit(decltype(RLIMIT_AS)(resource), &both);
     });
     process.start(program, arguments);
     return ended(process);
@@ -87,9 +94,7 @@ Ended limitedRun(int resource, int limit, const QString &program, const QStringL
 
 Ended sqliteShell(const QString &file, const QString &sql)
 {
-    QProcess process;
-    process.start(QStringLiteral("sqlite3"), {file, sql});
-    return ended(process);
+    return runProgram(QStringLiteral("sqlite3"), {file, sql});
 }
 
 #endif

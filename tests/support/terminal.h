@@ -15,6 +15,8 @@ struct Ended
     QString err;
 };
 
+/// Runs a program and waits for it. A program that cannot start or does not end fails the test.
+Ended runProgram(const QString &program, const QStringList &arguments);
 /// Runs the retrylab executable and waits for it.
 Ended retrylabRun(const QStringList &arguments, const QHash<QString, QString> &environment = {});
 

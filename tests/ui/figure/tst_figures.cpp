@@ -36,8 +36,8 @@ Ended runFigure(const QStringList &arguments, const QProcessEnvironment &environ
     QProcess process;
     process.setProcessEnvironment(environment);
     process.start(QCoreApplication::applicationDirPath() + "/retrylab", QStringList{"figure"} + arguments);
-    process.waitForFinished(120'000);
-    return {process.exitStatus() == QProcess::NormalExit ? process.exitCode() : -1, QString::fromUtf8(process.readAllStandardError())};
+    const bool hasFinished = process.waitForFinished(120'000);
+    return {hasFinished && process.exitStatus() == QProcess::NormalExit ? process.exitCode() : -1, QString::fromUtf8(process.readAllStandardError())};
 }
 
 QByteArray contentsOf(const QString &path)

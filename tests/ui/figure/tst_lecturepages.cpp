@@ -47,8 +47,7 @@ class TestLecturePages : public QObject
         QProcess process;
         process.setWorkingDirectory(m_folder.path());
         process.start(QCoreApplication::applicationDirPath() + "/retrylab", QStringList{"lecture"} + arguments);
-        process.waitForFinished(-1);
-        return process.exitCode();
+        return process.waitForFinished(-1) && process.exitStatus() == QProcess::NormalExit ? process.exitCode() : -1;
     }
     QByteArray read(const QString &name) const
     {
