@@ -11,6 +11,7 @@ option(RETRYLAB_TESTS "Build the tests and the bench" ON)
 option(CMAKE_UNITY_BUILD "Compile the files of a target in groups" ON)
 set(CMAKE_UNITY_BUILD_BATCH_SIZE 24)
 option(RETRYLAB_WERROR "Treat warnings as errors (CI does)" OFF)
+option(RETRYLAB_LINUX_SOURCES "Build the system call tracer and the tests that need Linux" ${LINUX})
 set(RETRYLAB_SANITIZE "" CACHE STRING "Sanitizers, as for -fsanitize= (for example address,undefined)")
 # No CMakeLists.txt sets an optimisation level. The presets do, and they raise it for some sources through these two lists.
 set(RETRYLAB_CORE_FLAGS "" CACHE STRING "Extra compiler flags for the core library")
@@ -27,6 +28,13 @@ set(CMAKE_RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/bin)
 set(RETRYLAB_ID org.retrylab.RetryLab)
 # Installing takes what is built, as app/run.sh does it, without the tests.
 set(CMAKE_SKIP_INSTALL_ALL_DEPENDENCY ON)
+
+include(CheckCXXSourceCompiles)
+check_cxx_source_compiles("#include <stop_token>\nint main() { return std::stop_token().stop_requested(); }" HAVE_STOP_TOKEN)
+if(NOT HAVE_STOP_TOKEN)
+    unset(HAVE_STOP_TOKEN CACHE)
+    message(FATAL_ERROR "The standard library has no std::stop_token. Use libstdc++ 12 or libc++ 20, or a later version.")
+endif()
 
 find_package(Qt6 6.4 REQUIRED COMPONENTS Core Sql Gui Widgets LinguistTools)
 find_package(SQLite3 REQUIRED)

@@ -55,14 +55,14 @@ function(retrylab_tests program folder)
 endfunction()
 
 # Linux runs every tst_*.cpp. The tests not listed here need signals, fork, /proc, resource limits or Linux tools.
-if(WIN32)
+if(NOT RETRYLAB_LINUX_SOURCES)
     set(portable answerfirst attack chaos classanswers clients clicommands commandtable design durabilitycli durabilitylevels durabilitymodel
         durabilityvfs searchoutcome fielddesigns headline killpoints lessons locks messages moment tracealignment orphans outside paths powercut
         requests reservedkeys retention run runfile schedules replayer tasks textfile wishes)
 endif()
 retrylab_tests(retrylab-tests app ONLY ${portable} LIBRARIES retrylab-code retrylab-lessons retrylab-program
     retrylab-runfile retrylab-webpage retrylab-cli)
-if(WIN32) # Those with a window look at letters, which differ there; fuzzing and the bench lean on Linux as well.
+if(NOT RETRYLAB_LINUX_SOURCES) # The window tests depend on Linux fonts, and the fuzzer and benchmarks on its system calls.
     return()
 endif()
 target_compile_definitions(retrylab-tests PRIVATE

@@ -1,7 +1,7 @@
 # The checker for users' programs: runs histories of requests and faults under a system call tracer.
 qt_add_library(retrylab-program STATIC)
 file(GLOB sources CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} *.cpp *.h)
-if(CMAKE_SYSTEM_NAME STREQUAL Linux AND CMAKE_SYSTEM_PROCESSOR MATCHES "^(x86_64|aarch64)$")
+if(RETRYLAB_LINUX_SOURCES AND CMAKE_SYSTEM_PROCESSOR MATCHES "^(x86_64|aarch64)$")
     list(REMOVE_ITEM sources tracedcommand_none.cpp)
 
     # Loaded into users' programs, so it needs only the C library. It is embedded, so that packages have nothing to install.
