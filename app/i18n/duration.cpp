@@ -12,7 +12,7 @@ namespace retrylab {
 
 namespace {
 struct DurationText { Q_DECLARE_TR_FUNCTIONS(Duration) };
-constexpr qint64 kLongest = 100LL * 365 * 86'400;
+constexpr qint64 kLongestSeconds = 100LL * 365 * 86'400;
 }
 
 QString durationText(qint64 ms)
@@ -62,13 +62,13 @@ std::optional<qint64> secondsFromText(QStringView text)
         const double seconds = match.captured(1).toDouble() * kUnits[std::size_t(unit)];
         if (unit <= last || (isBare && last >= 0)) // "1h1d" is no way to say it, and "1h30" of what?
             return std::nullopt;
-        if (seconds > double(kLongest) || seconds != std::floor(seconds))
+        if (seconds > double(kLongestSeconds) || seconds != std::floor(seconds))
             return std::nullopt;
         total += qint64(seconds);
         last = unit;
         end = match.capturedEnd();
     }
-    return last >= 0 && end == typed.size() && total <= kLongest ? std::optional(total) : std::nullopt;
+    return last >= 0 && end == typed.size() && total <= kLongestSeconds ? std::optional(total) : std::nullopt;
 }
 
 } // namespace retrylab

@@ -87,7 +87,7 @@ private Q_SLOTS:
         QTest::newRow("steps a text") << change("steps", "reply") << "steps";
         QTest::newRow("unknown step") << change("steps", QJsonArray{"look-up", "drop-everything"}) << "steps, item 2: unknown step “drop-everything”";
         QTest::newRow("a number for a step") << change("steps", QJsonArray{"look-up", 7}) << "steps, item 2";
-        QTest::newRow("a list for a step") << change("steps", QJsonArray{QJsonArray{"reply"}}) << "steps, item 1";
+        QTest::newRow("a list for a step") << change("steps", QJsonArray{QJsonValue(QJsonArray{"reply"})}) << "steps, item 1";
         QTest::newRow("very many steps") << change("steps", QJsonArray::fromStringList(QStringList(65, "look-up"))) << "64 steps";
         QTest::newRow("key a number") << change("recordKey", 1) << "recordKey";
         QTest::newRow("lease a text") << change("leaseSeconds", "15") << "leaseSeconds";
