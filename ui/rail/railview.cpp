@@ -82,6 +82,7 @@ void RailView::setDesign(const Design &design)
     m_lastGap.reset();
     if (m_flag.gap && *m_flag.gap > m_design.steps.size())
         m_flag.gap.reset();
+    m_flag.isInside = m_flag.isInside && m_flag.gap && *m_flag.gap < m_design.steps.size(); // The step may be gone.
     relayout();
     describe();
 }

@@ -90,6 +90,18 @@ private:
     static Gap lastGap(QSignalSpy &spy) { return spy.takeLast().at(0).value<Gap>(); }
 
 private Q_SLOTS:
+    void killInsideAStepThatTheNextDesignLacks()
+    {
+        const Design shorter = design(u"effect-only");
+        const int last = int(shorter.steps.size());
+        RailView rail;
+        rail.setDesign(design(u"one-commit"));
+        rail.setKillGap(last, true);
+        QVERIFY(rail.accessibleDescription().contains("inside"));
+        rail.setDesign(shorter);
+        QCOMPARE(rail.accessibleDescription(), "The worker is killed " + killPointLabel(shorter, last) + '.');
+    }
+
     void init()
     {
         // Without a screen, a tool tip cannot be raised, and the platform plugin says so.
