@@ -24,6 +24,13 @@ if(WIN32)
     set(patience 3600)
 endif()
 
+# Registers a command that runs one part, quick or rest, of a suite. See support/sample.h.
+function(retrylab_add_test name part)
+    add_test(NAME ${name} COMMAND ${ARGN})
+    set_tests_properties(${name} PROPERTIES TIMEOUT ${patience} ENVIRONMENT
+        "RETRYLAB_PART=${part};QT_QPA_PLATFORM=offscreen;LANG=C.UTF-8;LC_ALL=C.UTF-8;QTEST_FUNCTION_TIMEOUT=${patience}000")
+endfunction()
+
 # One program for many tests, beside the worker, as the app is: PROGRAM tst_NAME [FUNCTION…] runs one.
 function(retrylab_tests program folder)
     cmake_parse_arguments(PARSE_ARGV 2 arg "" "" "ONLY;LIBRARIES")
@@ -46,11 +53,12 @@ function(retrylab_tests program folder)
     target_link_libraries(${program} PRIVATE retrylab-testsupport retrylab-translations ${arg_LIBRARIES})
     target_compile_definitions(${program} PRIVATE RETRYLAB_SOURCE_DIR="${PROJECT_SOURCE_DIR}")
     add_dependencies(${program} ${program}-mocs retrylab-worker retrylab retrylab-window)
-    foreach(name IN LISTS names)
-        add_test(NAME ${name} COMMAND ${program} ${name})
-        set_tests_properties(${name} PROPERTIES
-            ENVIRONMENT "QT_QPA_PLATFORM=offscreen;LANG=C.UTF-8;LC_ALL=C.UTF-8;QTEST_FUNCTION_TIMEOUT=${patience}000"
-            TIMEOUT ${patience})
+    foreach(name file IN ZIP_LISTS names sources)
+        retrylab_add_test(${name} quick ${program} ${name})
+        file(STRINGS ${file} tags REGEX "SAMPLED|FULL_ONLY")
+        if(tags)
+            retrylab_add_test(${name}.rest rest ${program} ${name})
+        endif()
     endforeach()
 endfunction()
 
@@ -66,7 +74,7 @@ if(NOT RETRYLAB_LINUX_SOURCES) # The window tests depend on Linux fonts, and the
     return()
 endif()
 target_compile_definitions(retrylab-tests PRIVATE
-    RETRYLAB_LUPDATE="$<TARGET_FILE:Qt6::lupdate>"
+    RETRYLAB_LUPDATE="$<TARGET_FILE:Qt6::lupdate>" RETRYLAB_QT_DIR="${Qt6_DIR}"
     RETRYLAB_ID="${RETRYLAB_ID}" RETRYLAB_CMAKE="${CMAKE_COMMAND}" RETRYLAB_BUILD_DIR="${PROJECT_BINARY_DIR}")
 foreach(trouble jumpingclock slowdisk)
     add_library(retrylab-${trouble} MODULE support/${trouble}.cpp)

@@ -56,14 +56,15 @@ private Q_SLOTS:
         QTest::addColumn<AttackKind>("kind");
         QTest::addColumn<Verdict>("verdict");
         QTest::addColumn<QString>("killPoint");
-        QTest::newRow("effect-only") << AttackKind::Race << Verdict::Duplicate << "";
-        QTest::newRow("effect-first") << AttackKind::Kill << Verdict::Duplicate << "before-insert-record";
-        QTest::newRow("record-first") << AttackKind::Kill << Verdict::Lost << "before-insert-job";
-        QTest::newRow("lookup-outside-no-key") << AttackKind::Race << Verdict::Duplicate << "";
-        QTest::newRow("memory-only") << AttackKind::Race << Verdict::Duplicate << "";
-        QTest::newRow("in-progress-key") << AttackKind::Kill << Verdict::Lost << "before-begin-immediate";
+        Sample sample = Sample::of({"effect-only", "record-first"});
+        sample.newRow("effect-only") << AttackKind::Race << Verdict::Duplicate << "";
+        sample.newRow("effect-first") << AttackKind::Kill << Verdict::Duplicate << "before-insert-record";
+        sample.newRow("record-first") << AttackKind::Kill << Verdict::Lost << "before-insert-job";
+        sample.newRow("lookup-outside-no-key") << AttackKind::Race << Verdict::Duplicate << "";
+        sample.newRow("memory-only") << AttackKind::Race << Verdict::Duplicate << "";
+        sample.newRow("in-progress-key") << AttackKind::Kill << Verdict::Lost << "before-begin-immediate";
     }
-    void wrongDesigns()
+    SAMPLED void wrongDesigns()
     {
         QFETCH(AttackKind, kind);
         QFETCH(Verdict, verdict);

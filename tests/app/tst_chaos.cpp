@@ -52,7 +52,7 @@ private Q_SLOTS:
         QTest::newRow("DELETE") << Journal::Delete;
         QTest::newRow("WAL") << Journal::Wal;
     }
-    void rightDesignHoldsThroughKillsAnywhere()
+    FULL_ONLY void rightDesignHoldsThroughKillsAnywhere()
     {
         QFETCH(Journal, journal);
         Experiment base = baseOf(u"one-commit", 3);
@@ -73,6 +73,8 @@ private Q_SLOTS:
     void faultOfEachDesignIsFoundWithinAHundredKills_data()
     {
         QTest::addColumn<QStringList>("faults");
+        // No fault, a loss and a duplicate.
+        Sample sample = Sample::of({"one-commit", "record-first", "outbox"});
         const QHash<QString, QStringList> wrong{
             {QStringLiteral("effect-only"), {QStringLiteral("half"), QStringLiteral("duplicate")}},
             {QStringLiteral("effect-first"), {QStringLiteral("duplicate")}},
@@ -91,9 +93,9 @@ private Q_SLOTS:
             {QStringLiteral("payment-no-key"), {QStringLiteral("duplicate")}},
             {QStringLiteral("payment-after-commit"), {QStringLiteral("lost")}}};
         for (const Design &design : builtInDesigns())
-            QTest::newRow(qPrintable(design.id)) << wrong.value(design.id);
+            sample.newRow(design.id) << wrong.value(design.id);
     }
-    void faultOfEachDesignIsFoundWithinAHundredKills()
+    SAMPLED void faultOfEachDesignIsFoundWithinAHundredKills()
     {
         QFETCH(QStringList, faults);
         const Experiment base = baseOf(QString::fromUtf8(QTest::currentDataTag()), 3);
@@ -114,7 +116,7 @@ private Q_SLOTS:
         QCOMPARE(found, faults);
     }
 
-    void sameSeedGivesTheSameRounds()
+    FULL_ONLY void sameSeedGivesTheSameRounds()
     {
         const Experiment base = baseOf(u"outbox", 4, 77);
         const ChaosReport first = run(base, 30), second = run(base, 30);

@@ -99,7 +99,7 @@ private Q_SLOTS:
         QVERIFY(!QFile::exists("-"));
     }
 
-    void pagesAreReproducible()
+    FULL_ONLY void pagesAreReproducible()
     {
         for (const char *command :
              {"page check effect-first", "page kill-points", "page schedules effect-first", "page check outbox"}) {
@@ -161,9 +161,9 @@ private Q_SLOTS:
     }
 
     /// One client cannot show a race, and what was not tried is said.
-    void checkSaysThatOnlyOneClientAsked()
+    SAMPLED void checkSaysThatOnlyOneClientAsked()
     {
-        for (const Design &design : builtInDesigns()) {
+        for (const Design &design : Sample::everyNth(7, 2).filter(builtInDesigns())) {
             const Ended ended = retrylabRun({"check", design.id});
             QVERIFY(ended.out.contains("This test used one client"));
         }
@@ -229,7 +229,7 @@ private Q_SLOTS:
         QVERIFY(!retrylabRun(words("check mail-before-commit --kill before-reply --receiver-recognises")).out.contains(why));
     }
 
-    void countsAreNoFrequencies()
+    FULL_ONLY void countsAreNoFrequencies()
     {
         for (const QStringList &arguments :
              {QStringList{"powercut"}, {"powercut", "--journal", "WAL", "--synchronous", "NORMAL"}})
@@ -280,9 +280,9 @@ private Q_SLOTS:
         QCOMPARE(told, (QStringList{"NEW 1 (1, 1)", "REPLAY 1 (1, 1)", "PAYLOAD_CONFLICT  (1, 1)", "  (1, 0)", "NEW 2 (2, 1)"}));
     }
 
-    void checkEveryDesign()
+    SAMPLED void checkEveryDesign()
     {
-        for (const Design &design : builtInDesigns()) {
+        for (const Design &design : Sample::everyNth(7, 4).filter(builtInDesigns())) {
             const Ended ended = retrylabRun({QStringLiteral("check"), design.id, QStringLiteral("--format=json")});
             QVERIFY2(ended.code == 0, qPrintable(ended.err));
             QCOMPARE(rowsOf(ended).size(), design.killPointCount() + design.relayKillPointCount());

@@ -316,7 +316,7 @@ private Q_SLOTS:
     }
 
     void manyRequests_data() { addJournals(); }
-    void manyRequests()
+    FULL_ONLY void manyRequests()
     {
         QFETCH(Journal, journal);
         LabTest lab;

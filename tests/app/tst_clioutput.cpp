@@ -86,13 +86,14 @@ private Q_SLOTS:
     void longWorkShowsProgress_data()
     {
         QTest::addColumn<QString>("progress");
-        QTest::newRow("check effect-only") << "runs: 3 of 3";
-        QTest::newRow("run race") << "running for ";
-        QTest::newRow("powercut --transactions 1") << "cuts: ";
-        QTest::newRow("powercut --table --states 1") << "settings measured: 1 of 16";
-        QTest::newRow("figure powercut-table -o -") << "settings measured: 1 of 16";
+        Sample sample = Sample::allBut({"powercut --table --states 1", "figure powercut-table -o -"});
+        sample.newRow("check effect-only") << "runs: 3 of 3";
+        sample.newRow("run race") << "running for ";
+        sample.newRow("powercut --transactions 1") << "cuts: ";
+        sample.newRow("powercut --table --states 1") << "settings measured: 1 of 16";
+        sample.newRow("figure powercut-table -o -") << "settings measured: 1 of 16";
     }
-    void longWorkShowsProgress()
+    SAMPLED void longWorkShowsProgress()
     {
         QFETCH(QString, progress);
         QProcess terminal;
@@ -109,16 +110,19 @@ private Q_SLOTS:
     void fullOutput_data()
     {
         QTest::addColumn<QString>("arguments");
+        Sample sample = Sample::allBut(
+            {"powercut table", "powercut json", "powercut csv", "powercut markdown", "powercut latex"});
         for (const char *command : {"run kill-points", "run submit", "check effect-only", "designs", "lessons list", "powercut",
                                     "powercut --operations"}) {
             for (const char *format : {"table", "json", "csv", "markdown", "latex"})
-                QTest::addRow("%s %s", command, format) << QStringLiteral("%1 --format %2").arg(command, format);
+                sample.newRow(QString::asprintf("%s %s", command, format))
+                    << QStringLiteral("%1 --format %2").arg(command, format);
         }
         for (const char *text : {"--help", "--version", "run --help", "check --help", "designs --help", "powercut --help",
                                  "window --help", "code one-commit -o -", "figure retention -o -"})
-            QTest::newRow(text) << QString(text);
+            sample.newRow(text) << QString(text);
     }
-    void fullOutput()
+    SAMPLED void fullOutput()
     {
         QFETCH(QString, arguments);
         QVERIFY(QFile::exists("/dev/full"));
@@ -143,7 +147,7 @@ private Q_SLOTS:
     }
 
     /// The language decides how numbers look, not the system: the same command gives the same file everywhere.
-    void numbersFollowTheLanguage()
+    FULL_ONLY void numbersFollowTheLanguage()
     {
         const QTemporaryDir folder;
         const auto given = [&](const QString &language, const QString &locale, const QString &zone) {

@@ -143,8 +143,7 @@ private Q_SLOTS:
     void clockIsSet()
     {
         for (const char *run : {"run kill-points --format csv", "run race --clients 3 --own-scopes --format json --expect 3,3"}) {
-            const Ended usual = retrylabRun(words(run)),
-                        jumping = retrylabRun(words(run), preloading(RETRYLAB_JUMPINGCLOCK));
+            const Ended usual = retrylabRun(words(run)), jumping = retrylabRun(words(run), preloading(RETRYLAB_JUMPINGCLOCK));
             QVERIFY2(jumping.code == 0 && jumping.err.isEmpty(), qPrintable(jumping.err));
             QCOMPARE(jumping.out.count('\n'), usual.out.count('\n'));
             if (jumping.out.startsWith("case"))

@@ -163,14 +163,16 @@ class TestCode : public QObject
         return one[0].printed;
     }
 
-    /// What the lab says of designs().
+    static QList<Design> comparedDesigns() { return Sample::everyNth(9, 1).filter(designs()); }
+
+    /// What the lab says of comparedDesigns().
     const QList<QMap<QString, Told>> &lab()
     {
         static QList<QMap<QString, Told>> told;
         if (!told.isEmpty())
             return told;
         QList<Job> jobs;
-        for (const Design &design : designs()) {
+        for (const Design &design : comparedDesigns()) {
             const QString file = m_designs.filePath(QString::number(jobs.size()) + ".json");
             if (!design.ownTitle.isEmpty() && !saveDesign(design, file))
                 qFatal("cannot save a design");
@@ -214,11 +216,11 @@ private Q_SLOTS:
         m_environment = QProcessEnvironment::systemEnvironment();
     }
 
-    void pythonEndsAsTheLab()
+    SAMPLED void pythonEndsAsTheLab()
     {
         QTemporaryDir folder;
         QList<Job> jobs;
-        for (const Design &design : designs()) {
+        for (const Design &design : comparedDesigns()) {
             Job job{m_python, {"-c", kRunAll}};
             Experiment experiment;
             experiment.design = design;
@@ -230,11 +232,11 @@ private Q_SLOTS:
         compareWithLab(jobs);
     }
 
-    void javaScriptEndsAsTheLab()
+    SAMPLED void javaScriptEndsAsTheLab()
     {
         QTemporaryDir folder;
         QList<Job> jobs;
-        for (const Design &design : designs()) {
+        for (const Design &design : comparedDesigns()) {
             Experiment everywhere;
             everywhere.design = design;
             jobs.append({m_node, {save(folder, QString::number(jobs.size()), everywhere, CodeLanguage::JavaScript)}});

@@ -76,7 +76,7 @@ private Q_SLOTS:
     }
 
     /// The value "run" is also the name of a command.
-    void everyOptionMayComeAnywhere()
+    FULL_ONLY void everyOptionMayComeAnywhere()
     {
         for (const CommandSpec &command : documentedCommands()) {
             const QStringList example = exampleArguments(command);

@@ -124,28 +124,30 @@ private Q_SLOTS:
         QTest::addColumn<QString>("anywhere");
         QTest::addColumn<QString>("afterFirst"); // "*": anything, corruption included.
         QTest::addColumn<QString>("afterSecond");
+        // Each journal mode and each level.
+        Sample sample = Sample::of({"DELETE FULL", "TRUNCATE EXTRA", "PERSIST OFF", "WAL NORMAL"});
         using J = Journal;
         using S = Synchronous;
         const QString none = "0,0 1,1 2,2", both = "0,0 1,1 2,2 corrupt half", corrupt = "0,0 1,1 2,2 corrupt";
-        QTest::newRow("DELETE OFF") << J::Delete << S::Off << both << "*" << "*";
-        QTest::newRow("DELETE NORMAL") << J::Delete << S::Normal << corrupt << "0,0 1,1" << "1,1 2,2";
-        QTest::newRow("DELETE FULL") << J::Delete << S::Full << none << "0,0 1,1" << "1,1 2,2";
-        QTest::newRow("DELETE EXTRA") << J::Delete << S::Extra << none << "1,1" << "2,2";
-        QTest::newRow("TRUNCATE OFF") << J::Truncate << S::Off << both << "*" << "*";
+        sample.newRow("DELETE OFF") << J::Delete << S::Off << both << "*" << "*";
+        sample.newRow("DELETE NORMAL") << J::Delete << S::Normal << corrupt << "0,0 1,1" << "1,1 2,2";
+        sample.newRow("DELETE FULL") << J::Delete << S::Full << none << "0,0 1,1" << "1,1 2,2";
+        sample.newRow("DELETE EXTRA") << J::Delete << S::Extra << none << "1,1" << "2,2";
+        sample.newRow("TRUNCATE OFF") << J::Truncate << S::Off << both << "*" << "*";
         // A journal that stays keeps old pages, which SQLite's checksum over every 200th byte takes for new ones.
-        QTest::newRow("TRUNCATE NORMAL") << J::Truncate << S::Normal << both << "0,0 1,1" << "1,1 2,2";
-        QTest::newRow("TRUNCATE FULL") << J::Truncate << S::Full << none << "1,1" << "2,2";
-        QTest::newRow("TRUNCATE EXTRA") << J::Truncate << S::Extra << none << "1,1" << "2,2";
-        QTest::newRow("PERSIST OFF") << J::Persist << S::Off << both << "*" << "*";
-        QTest::newRow("PERSIST NORMAL") << J::Persist << S::Normal << both << "1,1" << "2,2";
-        QTest::newRow("PERSIST FULL") << J::Persist << S::Full << none << "1,1" << "2,2";
-        QTest::newRow("PERSIST EXTRA") << J::Persist << S::Extra << none << "1,1" << "2,2";
-        QTest::newRow("WAL OFF") << J::Wal << S::Off << none << "0,0 1,1" << "0,0 1,1 2,2";
-        QTest::newRow("WAL NORMAL") << J::Wal << S::Normal << none << "0,0 1,1" << "0,0 1,1 2,2";
-        QTest::newRow("WAL FULL") << J::Wal << S::Full << none << "1,1" << "2,2";
-        QTest::newRow("WAL EXTRA") << J::Wal << S::Extra << none << "1,1" << "2,2";
+        sample.newRow("TRUNCATE NORMAL") << J::Truncate << S::Normal << both << "0,0 1,1" << "1,1 2,2";
+        sample.newRow("TRUNCATE FULL") << J::Truncate << S::Full << none << "1,1" << "2,2";
+        sample.newRow("TRUNCATE EXTRA") << J::Truncate << S::Extra << none << "1,1" << "2,2";
+        sample.newRow("PERSIST OFF") << J::Persist << S::Off << both << "*" << "*";
+        sample.newRow("PERSIST NORMAL") << J::Persist << S::Normal << both << "1,1" << "2,2";
+        sample.newRow("PERSIST FULL") << J::Persist << S::Full << none << "1,1" << "2,2";
+        sample.newRow("PERSIST EXTRA") << J::Persist << S::Extra << none << "1,1" << "2,2";
+        sample.newRow("WAL OFF") << J::Wal << S::Off << none << "0,0 1,1" << "0,0 1,1 2,2";
+        sample.newRow("WAL NORMAL") << J::Wal << S::Normal << none << "0,0 1,1" << "0,0 1,1 2,2";
+        sample.newRow("WAL FULL") << J::Wal << S::Full << none << "1,1" << "2,2";
+        sample.newRow("WAL EXTRA") << J::Wal << S::Extra << none << "1,1" << "2,2";
     }
-    void outcomesOfEveryLevel()
+    SAMPLED void outcomesOfEveryLevel()
     {
         QFETCH(Journal, journal);
         QFETCH(Synchronous, synchronous);
@@ -194,7 +196,7 @@ private Q_SLOTS:
     }
 
     /// EXTRA is named as the way out where it is one, and something is lost; where nothing is, there is nothing to prevent.
-    void levelThatPreventsALossIsNamed()
+    FULL_ONLY void levelThatPreventsALossIsNamed()
     {
         QStringList named;
         for (const Journal journal : {Journal::Delete, Journal::Truncate, Journal::Persist, Journal::Wal}) {
@@ -235,12 +237,13 @@ private Q_SLOTS:
         QTest::addColumn<Synchronous>("synchronous");
         QTest::addColumn<QString>("anywhere");
         QTest::addColumn<bool>("lost");
-        QTest::newRow("OFF") << Synchronous::Off << "0,0 1,1 2,2 3,3 corrupt half" << true;
-        QTest::newRow("NORMAL") << Synchronous::Normal << "0,0 1,1 2,2 3,3" << true;
-        QTest::newRow("FULL") << Synchronous::Full << "0,0 1,1 2,2 3,3" << false;
-        QTest::newRow("EXTRA") << Synchronous::Extra << "0,0 1,1 2,2 3,3" << false;
+        Sample sample = Sample::of({"NORMAL", "FULL"});
+        sample.newRow("OFF") << Synchronous::Off << "0,0 1,1 2,2 3,3 corrupt half" << true;
+        sample.newRow("NORMAL") << Synchronous::Normal << "0,0 1,1 2,2 3,3" << true;
+        sample.newRow("FULL") << Synchronous::Full << "0,0 1,1 2,2 3,3" << false;
+        sample.newRow("EXTRA") << Synchronous::Extra << "0,0 1,1 2,2 3,3" << false;
     }
-    void walAcrossACheckpoint()
+    SAMPLED void walAcrossACheckpoint()
     {
         QFETCH(Synchronous, synchronous);
         QFETCH(QString, anywhere);
@@ -278,7 +281,7 @@ private Q_SLOTS:
     }
 
     /// Case full-is-not-against-corruption-in-wal.
-    void caseFullIsNotAgainstCorruptionInWal()
+    FULL_ONLY void caseFullIsNotAgainstCorruptionInWal()
     {
         const Trace plain = recorded(Journal::Wal, Synchronous::Normal, 3);
         const Exploration found = explored(plain, everyCut(plain));
@@ -294,7 +297,7 @@ private Q_SLOTS:
     }
 
     /// Every sync of DELETE/FULL is needed: leave any out, in the VFS or in the trace, and the model finds out.
-    void everySyncOfDeleteFullIsNeeded()
+    FULL_ONLY void everySyncOfDeleteFullIsNeeded()
     {
         const Workload workload{{Journal::Delete, Synchronous::Full}, 2, 0, -1, false, {}};
         const Trace trace = recorded(workload);
@@ -316,7 +319,7 @@ private Q_SLOTS:
     }
 
     /// Of WAL/FULL: the commits' syncs keep acknowledged commits, the checkpoint's keep the database.
-    void syncsOfWalFullAreNeeded()
+    FULL_ONLY void syncsOfWalFullAreNeeded()
     {
         const Workload workload{{Journal::Wal, Synchronous::Full}, 3, 2, -1, false, {}};
         const Trace trace = recorded(workload);
@@ -355,7 +358,7 @@ private Q_SLOTS:
     }
 
     /// The shell has the last word: a state found corrupt is corrupt for it, and one found whole is whole.
-    void shellAgrees()
+    FULL_ONLY void shellAgrees()
     {
         int corrupt = 0, silent = 0, whole = 0;
         for (const Trace &trace : {recorded(Journal::Delete, Synchronous::Off), recorded(Journal::Delete, Synchronous::Normal),
@@ -391,7 +394,7 @@ private Q_SLOTS:
     }
 
     /// Recovery in memory against real files, state by state.
-    void memoryRecoversAsFilesDo()
+    FULL_ONLY void memoryRecoversAsFilesDo()
     {
         for (const Trace &trace : {recorded(Journal::Delete, Synchronous::Off), recorded(Journal::Truncate, Synchronous::Normal),
                                    recorded(Journal::Wal, Synchronous::Off, 3, 2)}) {
@@ -435,7 +438,7 @@ private Q_SLOTS:
         QVERIFY(*(*file)->isIntact());
     }
 
-    void tableOfLevels()
+    FULL_ONLY void tableOfLevels()
     {
         LevelTableOptions options;
         options.commits = 4;

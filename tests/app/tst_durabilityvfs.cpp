@@ -339,7 +339,7 @@ static const TestEntry entryOfVfs(__FILE__, [](int argc, char *argv[]) {
         return commitUntil(QString::fromLocal8Bit(argv[3]), {journal, Synchronous::Full}, QByteArray(argv[2]).toInt());
     }
     TestDurabilityVfs test;
-    return QTest::qExec(&test, argc, argv);
+    return runSuite(test, argc, argv);
 });
 
 #include "tst_durabilityvfs.moc"

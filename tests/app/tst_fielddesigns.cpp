@@ -194,7 +194,7 @@ private Q_SLOTS:
     }
 
     /// Each answer leads to a design that holds at every kill point; and each doubt has a run that ends as is said.
-    void advice()
+    FULL_ONLY void advice()
     {
         const QList<RequirementQuestion> questions = requirementQuestions();
         QCOMPARE(questions.size(), 3);

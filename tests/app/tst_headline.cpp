@@ -175,10 +175,13 @@ private Q_SLOTS:
     void isTrueAtEveryMoment_data()
     {
         QTest::addColumn<QString>("design");
+        // Enough for everySentenceIsSeen().
+        Sample sample = Sample::of({"claim-first", "memory-only", "in-progress-lease", "cache-before-commit", "mail-after-commit",
+                                    "outbox", "outbox-mark-first", "payment-with-key", "answer-between-commits"});
         for (const Design &design : builtInDesigns() + designsThatAnswerFirst())
-            QTest::newRow(qPrintable(design.id)) << design.id;
+            sample.newRow(design.id) << design.id;
     }
-    void isTrueAtEveryMoment()
+    SAMPLED void isTrueAtEveryMoment()
     {
         QFETCH(QString, design);
         for (const Case &one : killPointCases(LabTest::experiment(design))) {

@@ -77,17 +77,19 @@ private Q_SLOTS:
         QTest::addColumn<QString>("design");
         QTest::addColumn<int>("number");
         QTest::addColumn<Journal>("journal");
+        // Every design in both journal modes, at every third kill point.
+        Sample sample = Sample::everyNth(3);
         for (const Design &design : builtInDesigns()) {
             for (Journal journal : {Journal::Delete, Journal::Wal}) {
                 const QList<Case> cases = killPointCases(LabTest::experiment(design.id));
                 for (int i = 0; i < cases.size(); ++i) {
-                    QTest::addRow("%s %s %s", qPrintable(design.id), qPrintable(cases[i].id), qPrintable(journalWord(journal)))
+                    sample.newRow(QString::asprintf("%s %s %s", qPrintable(design.id), qPrintable(cases[i].id), qPrintable(journalWord(journal))))
                         << design.id << i << journal;
                 }
             }
         }
     }
-    void everyKillPoint()
+    SAMPLED void everyKillPoint()
     {
         QFETCH(QString, design);
         QFETCH(int, number);
@@ -341,14 +343,15 @@ private Q_SLOTS:
         QTest::addColumn<QString>("design");
         QTest::addColumn<Step>("step");
         QTest::addColumn<Journal>("journal");
+        Sample sample = Sample::everyNth(3);
         for (const char *design : {"in-progress-key", "in-progress-lease"}) {
             for (Step step : {Step::ReserveRecord, Step::Commit}) {
                 for (Journal journal : {Journal::Delete, Journal::Wal})
-                    QTest::addRow("%s %s %s", design, qPrintable(stepId(step)), qPrintable(journalWord(journal))) << design << step << journal;
+                    sample.newRow(QString::asprintf("%s %s %s", design, qPrintable(stepId(step)), qPrintable(journalWord(journal)))) << design << step << journal;
             }
         }
     }
-    void insideAReservation()
+    SAMPLED void insideAReservation()
     {
         QFETCH(QString, design);
         QFETCH(Step, step);

@@ -95,15 +95,16 @@ private Q_SLOTS:
     void builtInLessons_data()
     {
         QTest::addColumn<Lesson>("lesson");
+        Sample sample = Sample::everyNth(7);
         const LessonShelf shelf = readLessons(retrylab::builtInLessons());
         for (const Error &error : shelf.errors)
             QFAIL(qPrintable(error.text()));
         QVERIFY(shelf.lessons.size() >= 11);
         for (const Lesson &lesson : shelf.lessons)
-            QTest::newRow(qPrintable(lesson.id)) << lesson;
+            sample.newRow(lesson.id) << lesson;
     }
     /// Every claim of the prose holds, every result in it is known, and every question can be answered rightly and wrongly.
-    void builtInLessons()
+    SAMPLED void builtInLessons()
     {
         QFETCH(Lesson, lesson);
         QCOMPARE(lesson.prose.size(), Language::all().size());

@@ -91,10 +91,11 @@ private Q_SLOTS:
     void takeTheirWayByThemselves_data()
     {
         QTest::addColumn<QString>("design");
+        Sample sample = Sample::everyNth(7, 1);
         for (const Design &design : builtInDesigns() + designsThatAnswerFirst())
-            QTest::addRow("%s", qPrintable(design.id)) << design.id;
+            sample.newRow(design.id) << design.id;
     }
-    void takeTheirWayByThemselves()
+    SAMPLED void takeTheirWayByThemselves()
     {
         QFETCH(QString, design);
         for (const Case &one : killPointCases(LabTest::experiment(design))) {
@@ -286,14 +287,16 @@ private Q_SLOTS:
         QTest::addColumn<int>("tries");
         QTest::addColumn<bool>("kills");
         QTest::addColumn<bool>("breaks");
-        QTest::newRow("the right design") << "one-commit" << 2 << false << false;
-        QTest::newRow("the right design, with every kill") << "one-commit" << 1 << true << false;
+        Sample sample = Sample::of({"the right design, with every kill", "one-commit", "effect-first", "in-progress-lease",
+                                    "queue-done-last", "payment-with-key"});
+        sample.newRow("the right design") << "one-commit" << 2 << false << false;
+        sample.newRow("the right design, with every kill") << "one-commit" << 1 << true << false;
         const QSet<QString> wrong{"effect-only",      "effect-first",    "lookup-outside-no-key", "memory-only",
                                   "queue-done-first", "queue-done-last", "cache-after-commit",    "set-value"};
         for (const Design &one : builtInDesigns())
-            QTest::addRow("%s", qPrintable(one.id)) << one.id << 1 << false << wrong.contains(one.id);
+            sample.newRow(one.id) << one.id << 1 << false << wrong.contains(one.id);
     }
-    void everyWay()
+    SAMPLED void everyWay()
     {
         QFETCH(QString, design);
         QFETCH(int, tries);
@@ -319,7 +322,7 @@ private Q_SLOTS:
     }
 
     /// With kills of everything, too.
-    void theRightDesignByChance()
+    FULL_ONLY void theRightDesignByChance()
     {
         QTemporaryDir folder;
         WorkerPool pool(WorkerPool::defaultProgram(), 3, true);

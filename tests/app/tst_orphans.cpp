@@ -153,7 +153,7 @@ static const TestEntry orphansEntry(__FILE__, [](int argc, char *argv[]) {
     if (argc > 1 && QByteArray(argv[1]).startsWith("--hold"))
         return hold(argc > 2 ? QString::fromLocal8Bit(argv[2]) : QString(), QByteArray(argv[1]) == "--hold-forked");
     TestOrphans test;
-    return QTest::qExec(&test, argc, argv);
+    return runSuite(test, argc, argv);
 });
 
 #include "tst_orphans.moc"

@@ -70,10 +70,12 @@ private Q_SLOTS:
     void verdicts_data()
     {
         QTest::addColumn<QString>("id");
+        Sample sample = Sample::of(
+            {"one-commit", "effect-first", "record-first", "queue-done-last", "mail-before-commit", "set-value"});
         for (const Design &design : builtInDesigns())
-            QTest::newRow(qPrintable(design.id)) << design.id;
+            sample.newRow(design.id) << design.id;
     }
-    void verdicts()
+    SAMPLED void verdicts()
     {
         QFETCH(const QString, id);
         const QStringList perPoint = theory().value(id).split(' ');

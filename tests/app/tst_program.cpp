@@ -52,14 +52,15 @@ private Q_SLOTS:
     void rightOnes_data()
     {
         QTest::addColumn<Journal>("journal");
-        QTest::newRow("python3 RIGHT/submit.py") << Journal::Delete;
-        QTest::newRow("python3 RIGHT/submit.py ") << Journal::Wal;
-        QTest::newRow("BUILT/submit") << Journal::Delete;
-        QTest::newRow("BUILT/submit ") << Journal::Wal;
-        QTest::newRow("BUILT/submit-static") << Journal::Delete;
-        QTest::newRow("sh RIGHT/submit.sh") << Journal::Delete;
+        Sample sample = Sample::of({"BUILT/submit "});
+        sample.newRow("python3 RIGHT/submit.py") << Journal::Delete;
+        sample.newRow("python3 RIGHT/submit.py ") << Journal::Wal;
+        sample.newRow("BUILT/submit") << Journal::Delete;
+        sample.newRow("BUILT/submit ") << Journal::Wal;
+        sample.newRow("BUILT/submit-static") << Journal::Delete;
+        sample.newRow("sh RIGHT/submit.sh") << Journal::Delete;
     }
-    void rightOnes()
+    SAMPLED void rightOnes()
     {
         QFETCH(Journal, journal);
         const ProgramReport report = attack(QTest::currentDataTag(), ProgramAttackOptions().timeoutMs, journal);
@@ -79,8 +80,9 @@ private Q_SLOTS:
     {
         QTest::addColumn<QString>("faults");
         QTest::addColumn<QString>("line"); // The source of the first failure. Empty for languages other than Python.
-        const auto row = [](const char *command, const QString &faults, const QString &line) {
-            QTest::newRow(command) << faults << line;
+        Sample sample = Sample::of({"python3 HERE/wrong.py answered-early", "python3 HERE/wrong.py never-committed"});
+        const auto row = [&sample](const char *command, const QString &faults, const QString &line) {
+            sample.newRow(command) << faults << line;
         };
         const QString both = "kill duplicate, full-disk duplicate, race duplicate";
         row("python3 HERE/wrong.py each-alone", both, "INTO requests");
@@ -99,7 +101,7 @@ private Q_SLOTS:
         row("BUILT/each-alone-static", both, "");
         row("env EACH_ALONE=1 sh RIGHT/submit.sh", both, "");
     }
-    void wrongOnes()
+    SAMPLED void wrongOnes()
     {
         QFETCH(QString, faults);
         QFETCH(QString, line);
@@ -113,13 +115,14 @@ private Q_SLOTS:
     void inNode_data()
     {
         QTest::addColumn<QString>("faults");
+        Sample sample = Sample::of({"node HERE/shelled.js once"});
         const QString both = "kill duplicate, full-disk duplicate, race duplicate";
-        QTest::newRow("node HERE/shelled.js once") << "";
-        QTest::newRow("node HERE/shelled.js each") << both;
-        QTest::newRow("node -r HERE/node-sqlite.js RIGHT/submit.js") << "";
-        QTest::newRow("env EACH_ALONE=1 node -r HERE/node-sqlite.js RIGHT/submit.js") << both;
+        sample.newRow("node HERE/shelled.js once") << "";
+        sample.newRow("node HERE/shelled.js each") << both;
+        sample.newRow("node -r HERE/node-sqlite.js RIGHT/submit.js") << "";
+        sample.newRow("env EACH_ALONE=1 node -r HERE/node-sqlite.js RIGHT/submit.js") << both;
     }
-    void inNode()
+    SAMPLED void inNode()
     {
         setUpNodeWithSqlite(RETRYLAB_SOURCE_DIR);
         const ProgramReport report = attack(QTest::currentDataTag());
@@ -132,25 +135,26 @@ private Q_SLOTS:
     {
         QTest::addColumn<QString>("text");
         QTest::addColumn<int>("timeoutMs");
+        Sample sample = Sample::allBut({"serves", "writes-a-gigabyte"});
         const int usual = ProgramAttackOptions().timeoutMs;
-        QTest::newRow("hangs") << "s of inactivity" << 1000;
-        QTest::newRow("serves") << "The program is a server" << 5000;
-        QTest::newRow("crashes") << "The program crashed (signal 11)" << usual;
-        QTest::newRow("fails")
+        sample.newRow("hangs") << "s of inactivity" << 1000;
+        sample.newRow("serves") << "The program is a server" << 5000;
+        sample.newRow("crashes") << "The program crashed (signal 11)" << usual;
+        sample.newRow("fails")
             << "exited with code 1 without replying. It must print a line with NEW n, REPLAY n or PAYLOAD_CONFLICT. "
                "Error output: “no such luck”"
             << usual;
-        QTest::newRow("fails-like-node") << "Error output: “Error: no SQLite here”" << usual;
-        QTest::newRow("is-unfinished") << "Error output: “SyntaxError: invalid syntax (mine.py:1)”" << usual;
-        QTest::newRow("babbles") << "Output: “NEW ideas”" << usual;
-        QTest::newRow("prints-for-ever") << "printed too much output" << usual;
-        QTest::newRow("forks") << "started too many processes" << usual;
-        QTest::newRow("never-writes") << "never modified the SQLite file" << usual;
-        QTest::newRow("writes-a-gigabyte") << "wrote too much data" << usual;
-        QTest::newRow("writes-elsewhere") << "elsewhere.txt" << usual;
-        QTest::newRow("leaves-children") << "Output: “babble”" << usual;
+        sample.newRow("fails-like-node") << "Error output: “Error: no SQLite here”" << usual;
+        sample.newRow("is-unfinished") << "Error output: “SyntaxError: invalid syntax (mine.py:1)”" << usual;
+        sample.newRow("babbles") << "Output: “NEW ideas”" << usual;
+        sample.newRow("prints-for-ever") << "printed too much output" << usual;
+        sample.newRow("forks") << "started too many processes" << usual;
+        sample.newRow("never-writes") << "never modified the SQLite file" << usual;
+        sample.newRow("writes-a-gigabyte") << "wrote too much data" << usual;
+        sample.newRow("writes-elsewhere") << "elsewhere.txt" << usual;
+        sample.newRow("leaves-children") << "Output: “babble”" << usual;
     }
-    void madOnes()
+    SAMPLED void madOnes()
     {
         QFETCH(QString, text);
         QFETCH(int, timeoutMs);
@@ -212,7 +216,7 @@ private Q_SLOTS:
         QCOMPARE(ProgramCommand::fromText(quoted->text())->argv, quoted->argv);
     }
 
-    void templates()
+    FULL_ONLY void templates()
     {
         const QString path = m_built.filePath("mine.py");
         QCOMPARE(retrylabRun({"attack", "--new-program", "python", path}).code, 0);
@@ -225,7 +229,7 @@ private Q_SLOTS:
     }
 
     /// CSV has the released header and one row per failure.
-    void commandLine()
+    FULL_ONLY void commandLine()
     {
         const auto run = [](const QString &program, const char *format) {
             return retrylabRun({"attack", "--program", "python3 -S " + kTestPrograms + program, "--format", format});

@@ -73,15 +73,21 @@ private Q_SLOTS:
     void mutants_data()
     {
         QTest::addColumn<QJsonObject>("mutant");
+        // Each program, and a fast mutant for most of the checks.
+        Sample sample = Sample::of({"submit.py: never commits", "submit.py: writes no record", "lease.c: completes every key",
+                                    "keyedjob.py: index lacks the scope", "lease.c: matches keys with LIKE",
+                                    "keyedjob.py: index includes the payload", "lease.c: compares 255 characters",
+                                    "submit.py: commits the job first", "lease.c: ignores a failed commit",
+                                    "lease.c: claims without a transaction", "lease.c: keeps keys for two hours"});
         int wrong = 0;
         for (const auto &value : QJsonDocument::fromJson(contentsOf(kTestPrograms + "mutants.json")).array()) {
             const QJsonObject mutant = value.toObject();
-            QTest::newRow(qPrintable(mutant["program"].toString() + ": " + mutant["name"].toString())) << mutant;
+            sample.newRow(mutant["program"].toString() + ": " + mutant["name"].toString()) << mutant;
             wrong += !mutant["fails"].toString().isEmpty();
         }
         QVERIFY(wrong >= 40);
     }
-    void mutants()
+    SAMPLED void mutants()
     {
         QFETCH(const QJsonObject, mutant);
         ProgramAttackOptions options;
@@ -90,7 +96,7 @@ private Q_SLOTS:
                mutant["fails"].toString());
     }
 
-    void correctProgramPassesUnderLoad()
+    FULL_ONLY void correctProgramPassesUnderLoad()
     {
         const QString command = build("lease.c", {});
         const auto load = busyThreads(4);
@@ -100,15 +106,16 @@ private Q_SLOTS:
     void samples_data()
     {
         QTest::addColumn<QString>("check");
+        Sample sample = Sample::of({"wrong-dedup-by-payload.py", "wrong-marker-forever.py", "wrong-sql-formatting.py"});
         const QHash<QString, QString> firstFailure{
             {"concatenated-key", "similar-keys"}, {"dedup-by-payload", "other-id"},   {"deletes-on-conflict", "other-payload"},
             {"id-off-by-one", "first"},           {"ignores-rid", "other-id"},        {"lease-unfenced", "slow-worker"},
             {"lock-file-waits", "kill"},          {"marker-forever", "kill"},         {"race-skips-payload", "race-payload"},
             {"replay-max-id", "other-id"},        {"sql-formatting", "special-text"}, {"swallows-commit", "full-disk"}};
         for (const QString &file : QDir(kTestPrograms + "samples").entryList(QDir::Files))
-            QTest::newRow(qPrintable(file)) << (file.startsWith("right-") ? "" : firstFailure.value(file.mid(6).chopped(3), "?"));
+            sample.newRow(file) << (file.startsWith("right-") ? "" : firstFailure.value(file.mid(6).chopped(3), "?"));
     }
-    void samples()
+    SAMPLED void samples()
     {
         QFETCH(QString, check);
         const QString file = QTest::currentDataTag();

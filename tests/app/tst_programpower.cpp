@@ -78,24 +78,25 @@ private Q_SLOTS:
         QTest::addColumn<QString>("pragma");
         QTest::addColumn<Journal>("journal");
         QTest::addColumn<bool>("mayUndo"); // As the page "Cut the power" says of DELETE with FULL.
-        QTest::newRow("Python") << "py"
+        Sample sample = Sample::of({"Python", "C, WAL", "shell"});
+        sample.newRow("Python") << "py"
                                 << "" << Journal::Delete << true;
-        QTest::newRow("Python, EXTRA") << "py"
+        sample.newRow("Python, EXTRA") << "py"
                                        << "PRAGMA synchronous=EXTRA" << Journal::Delete << false;
-        QTest::newRow("Python, TRUNCATE") << "py"
+        sample.newRow("Python, TRUNCATE") << "py"
                                           << "PRAGMA journal_mode=TRUNCATE" << Journal::Delete << false;
-        QTest::newRow("Python, turns to WAL") << "py"
+        sample.newRow("Python, turns to WAL") << "py"
                                               << "PRAGMA journal_mode=WAL" << Journal::Delete << false;
-        QTest::newRow("Python, WAL") << "py"
+        sample.newRow("Python, WAL") << "py"
                                      << "" << Journal::Wal << false;
-        QTest::newRow("C") << "c"
+        sample.newRow("C") << "c"
                            << "" << Journal::Delete << true;
-        QTest::newRow("C, WAL") << "c"
+        sample.newRow("C, WAL") << "c"
                                 << "" << Journal::Wal << false;
-        QTest::newRow("shell") << "sh"
+        sample.newRow("shell") << "sh"
                                << "" << Journal::Delete << true;
     }
-    void rightOnes()
+    SAMPLED void rightOnes()
     {
         QFETCH(QString, language);
         QFETCH(QString, pragma);
@@ -198,7 +199,7 @@ private Q_SLOTS:
         QCOMPARE(std::count_if(trace.ops.begin(), trace.ops.end(), isSync), 3); // As SQLite does at FULL.
     }
 
-    void commandLine()
+    FULL_ONLY void commandLine()
     {
         const QString program = programWith("c", "PRAGMA synchronous=OFF");
         const Ended without = retrylabRun({"attack", "--program", program, "--format", "json"});

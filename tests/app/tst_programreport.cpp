@@ -153,7 +153,7 @@ private Q_SLOTS:
     }
 
     /// Each of the assignment's fixes moves the first failure to the next idea.
-    void homeworkGoesOneIdeaAtATime()
+    FULL_ONLY void homeworkGoesOneIdeaAtATime()
     {
         const QString insert = "    sqlite3_stmt *job = prepare", reply = "    printf(\"NEW";
         const QString lookUp =

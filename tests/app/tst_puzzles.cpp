@@ -76,7 +76,7 @@ private Q_SLOTS:
     }
 
     /// Merging equal states must not hide a solution that needs a kill, a timeout and a switch between workers.
-    void searchFindsAHardSolution()
+    FULL_ONLY void searchFindsAHardSolution()
     {
         Lesson lesson = builtIn("56-three-jobs-one-kill");
         lesson.questions[0].task.play.clear();
@@ -102,7 +102,7 @@ private Q_SLOTS:
     }
 
     /// Without merging, this search stops at its run limit.
-    void searchProvesAMinimumWithClockJumps()
+    FULL_ONLY void searchProvesAMinimumWithClockJumps()
     {
         const Lesson &lesson = builtIn("58-two-time-limits");
         LabTest lab;

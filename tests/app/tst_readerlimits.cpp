@@ -108,7 +108,7 @@ private Q_SLOTS:
     }
 
     /// Earlier releases saved such a file, and then refused anything over 64 MiB.
-    void largeRunOpens()
+    FULL_ONLY void largeRunOpens()
     {
         const QByteArray words(95'000'000, 'x');
         QByteArray json = QJsonDocument(stored::unpackRuns(writeRuns({{m_runs[0], "WORDS"}}))).toJson();
@@ -117,7 +117,7 @@ private Q_SLOTS:
         QCOMPARE(read->first().words.size(), words.size());
     }
 
-    void oversizedRunIsNotSaved()
+    FULL_ONLY void oversizedRunIsNotSaved()
     {
         Recording run = m_runs[0];
         run.events[1].request->payload = QString(Request::longestText, QChar(1)); // Six bytes each in JSON.

@@ -56,13 +56,14 @@ private Q_SLOTS:
     {
         QTest::addColumn<QString>("design");
         QTest::addColumn<int>("clients");
+        Sample sample = Sample::everyNth(7, 5);
         for (const Design &design : builtInDesigns() + designsThatAnswerFirst()) {
             for (const int clients : {1, 2})
-                QTest::addRow("%s, clients: %d", qPrintable(design.id), clients) << design.id << clients;
+                sample.newRow(QString::asprintf("%s, clients: %d", qPrintable(design.id), clients)) << design.id << clients;
         }
     }
 
-    void endsAsBefore()
+    SAMPLED void endsAsBefore()
     {
         QFETCH(QString, design);
         QFETCH(int, clients);
@@ -90,11 +91,12 @@ private Q_SLOTS:
     void actsByHand_data()
     {
         QTest::addColumn<QString>("design");
+        Sample sample = Sample::everyNth(7, 4);
         for (const Design &design : builtInDesigns() + designsThatAnswerFirst())
-            QTest::addRow("%s", qPrintable(design.id)) << design.id;
+            sample.newRow(design.id) << design.id;
     }
 
-    void actsByHand()
+    SAMPLED void actsByHand()
     {
         QFETCH(QString, design);
         LabTest lab;

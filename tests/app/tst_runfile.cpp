@@ -87,7 +87,7 @@ private Q_SLOTS:
                                     "before-reply once", "after-reply once"}));
     }
 
-    void manyEventsAreSmall()
+    FULL_ONLY void manyEventsAreSmall()
     {
         LabTest lab;
         Experiment experiment = LabTest::experiment();

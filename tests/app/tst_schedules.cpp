@@ -95,13 +95,14 @@ private Q_SLOTS:
     void designs_data()
     {
         QTest::addColumn<Verdict>("worst");
-        QTest::newRow("one-commit") << Verdict::Once;
-        QTest::newRow("effect-only") << Verdict::Duplicate;
-        QTest::newRow("effect-first") << Verdict::Duplicate;
-        QTest::newRow("record-first") << Verdict::Once; // Without a kill it gets away with it.
-        QTest::newRow("lookup-outside") << Verdict::Once;
-        QTest::newRow("lookup-outside-no-key") << Verdict::Duplicate;
-        QTest::newRow("memory-only") << Verdict::Duplicate;
+        Sample sample = Sample::of({"one-commit", "effect-only", "memory-only"});
+        sample.newRow("one-commit") << Verdict::Once;
+        sample.newRow("effect-only") << Verdict::Duplicate;
+        sample.newRow("effect-first") << Verdict::Duplicate;
+        sample.newRow("record-first") << Verdict::Once; // Without a kill it gets away with it.
+        sample.newRow("lookup-outside") << Verdict::Once;
+        sample.newRow("lookup-outside-no-key") << Verdict::Duplicate;
+        sample.newRow("memory-only") << Verdict::Duplicate;
     }
     /// A reader that must become a writer after another has begun to write: BUSY at once, however long it would wait;
     /// nothing of it is stored, and its next try is answered REPLAY. With BEGIN IMMEDIATE it waits instead.
@@ -146,7 +147,7 @@ private Q_SLOTS:
 
     /// Merging equal states leaves out runs, and nothing else: what is counted and found is the same as when every
     /// schedule is run by itself.
-    void designs()
+    SAMPLED void designs()
     {
         QFETCH(Verdict, worst);
         const Experiment experiment = race(QString::fromUtf8(QTest::currentDataTag()));
@@ -184,14 +185,15 @@ private Q_SLOTS:
     {
         QTest::addColumn<Journal>("journal");
         QTest::addColumn<bool>("kills");
-        QTest::newRow("deferred-begin") << Journal::Delete << true; // With upgrades, deadlocks and a file locked when opened.
-        QTest::newRow("in-progress-lease") << Journal::Delete << false; // It matters what the clock says.
-        QTest::newRow("lookup-outside") << Journal::Wal << true;
-        QTest::newRow("memory-only") << Journal::Delete << true; // No two workers are alike.
-        QTest::newRow("outbox") << Journal::Wal << false;
-        QTest::newRow("payment-after-commit") << Journal::Delete << true;
+        Sample sample = Sample::of({"outbox"});
+        sample.newRow("deferred-begin") << Journal::Delete << true; // With upgrades, deadlocks and a file locked when opened.
+        sample.newRow("in-progress-lease") << Journal::Delete << false; // It matters what the clock says.
+        sample.newRow("lookup-outside") << Journal::Wal << true;
+        sample.newRow("memory-only") << Journal::Delete << true; // No two workers are alike.
+        sample.newRow("outbox") << Journal::Wal << false;
+        sample.newRow("payment-after-commit") << Journal::Delete << true;
     }
-    void ordersThatDoNotMatter()
+    SAMPLED void ordersThatDoNotMatter()
     {
         QFETCH(Journal, journal);
         QFETCH(bool, kills);
@@ -234,7 +236,7 @@ private Q_SLOTS:
     }
 
     /// They are workers like others: what two relays do to one another is found however the search goes.
-    void twoRelays()
+    FULL_ONLY void twoRelays()
     {
         Experiment experiment = race(u"outbox", Journal::Wal, 1);
         experiment.relays = 2;
@@ -261,14 +263,15 @@ private Q_SLOTS:
         QTest::addColumn<QString>("design");
         QTest::addColumn<Journal>("journal");
         QTest::addColumn<Verdict>("worst");
-        QTest::newRow("one-commit, DELETE") << "one-commit" << Journal::Delete << Verdict::Once;
-        QTest::newRow("one-commit, WAL") << "one-commit" << Journal::Wal << Verdict::Once;
-        QTest::newRow("lookup-outside") << "lookup-outside" << Journal::Wal << Verdict::Once;
-        QTest::newRow("effect-only") << "effect-only" << Journal::Wal << Verdict::Duplicate;
-        QTest::newRow("record-first") << "record-first" << Journal::Wal << Verdict::Lost;
+        Sample sample = Sample::of({"one-commit, DELETE", "record-first"});
+        sample.newRow("one-commit, DELETE") << "one-commit" << Journal::Delete << Verdict::Once;
+        sample.newRow("one-commit, WAL") << "one-commit" << Journal::Wal << Verdict::Once;
+        sample.newRow("lookup-outside") << "lookup-outside" << Journal::Wal << Verdict::Once;
+        sample.newRow("effect-only") << "effect-only" << Journal::Wal << Verdict::Duplicate;
+        sample.newRow("record-first") << "record-first" << Journal::Wal << Verdict::Lost;
     }
     /// Every schedule and every kill, and the retry at every moment after it.
-    void kills()
+    SAMPLED void kills()
     {
         QFETCH(QString, design);
         QFETCH(Journal, journal);

@@ -134,13 +134,15 @@ private Q_SLOTS:
     void searchFindsTheKnownWay_data()
     {
         QTest::addColumn<QString>("folder");
+        Sample sample = Sample::of(
+            {"41-one-kill-two-jobs", "43-the-slow-letter", "45-always-in-progress", "61-the-early-commit", "77-no-second-table"});
         for (const Lesson &lesson : readLessons(builtInLessons()).lessons) {
             // The others take long; "lessons check" tries them all.
             if (lesson.task() && lesson.task()->task.fewest == 1 && lesson.task()->task.play.size() < 10)
-                QTest::newRow(qPrintable(lesson.id)) << lesson.folder;
+                sample.newRow(lesson.id) << lesson.folder;
         }
     }
-    void searchFindsTheKnownWay()
+    SAMPLED void searchFindsTheKnownWay()
     {
         QFETCH(QString, folder);
         QFile file(folder + QStringLiteral("/lesson.json"));
@@ -172,12 +174,13 @@ private Q_SLOTS:
     void noRepairIsShorter_data()
     {
         QTest::addColumn<Lesson>("lesson");
+        Sample sample = Sample::of({"73-a-queue-consumer"});
         for (const Lesson &lesson : readLessons(builtInLessons()).lessons) {
             if (lesson.task() && lesson.task()->kind == Question::Kind::Mend && lesson.task()->task.fewest >= 3)
-                QTest::newRow(qPrintable(lesson.id)) << lesson;
+                sample.newRow(lesson.id) << lesson;
         }
     }
-    void noRepairIsShorter()
+    SAMPLED void noRepairIsShorter()
     {
         QFETCH(Lesson, lesson);
         const Solved solved = solve(lesson);
@@ -185,7 +188,7 @@ private Q_SLOTS:
     }
 
     /// The two-move repair is among many candidates, of which some differ only in steps without an effect.
-    void searchFindsAShorterRepair()
+    FULL_ONLY void searchFindsAShorterRepair()
     {
         const auto lesson = read(
             R"("design": {"id": "s", "recordKey": true, "steps": ["look-up", "insert-job", "insert-record", "reply"]})",
@@ -196,7 +199,7 @@ private Q_SLOTS:
     }
 
     /// What each repair's text says about the cause and the harm.
-    void repairsShowTheFailureOfTheirText()
+    FULL_ONLY void repairsShowTheFailureOfTheirText()
     {
         const QMap<int, QString> described{{61, "crash: 2 jobs"},      {62, "race: 2 jobs"},       {63, "crash: 2 jobs"},
                                            {64, "crash: 2 jobs"},      {65, "crash: 2 jobs"},      {66, "crash: 2 jobs"},

@@ -78,12 +78,13 @@ private Q_SLOTS:
     void sameInEveryStep_data()
     {
         QTest::addColumn<QString>("design");
+        Sample sample = Sample::everyNth(7, 6);
         for (const Design &design : builtInDesigns() + designsThatAnswerFirst())
-            QTest::addRow("%s", qPrintable(design.id)) << design.id;
+            sample.newRow(design.id) << design.id;
     }
 
     /// Other processes, on another file, at another pace, and watched more closely.
-    void sameInEveryStep()
+    SAMPLED void sameInEveryStep()
     {
         QFETCH(QString, design);
         Experiment experiment = LabTest::experiment(design);
@@ -178,7 +179,7 @@ private Q_SLOTS:
     }
 
     /// Many clients with real locks between them, on the real clock: ten thousand events and more.
-    void manyClients()
+    FULL_ONLY void manyClients()
     {
         Experiment experiment = LabTest::experiment(u"one-commit");
         experiment.clients = 40;

@@ -190,10 +190,11 @@ private Q_SLOTS:
     void claimsMatchTheFiles_data()
     {
         QTest::addColumn<int>("seed");
+        Sample sample = Sample::everyNth(3);
         for (int seed = 0; seed < std::max(300, qEnvironmentVariableIntValue("RETRYLAB_SEEDS")); ++seed)
-            QTest::addRow("%d", seed) << seed;
+            sample.newRow(QString::number(seed)) << seed;
     }
-    void claimsMatchTheFiles()
+    SAMPLED void claimsMatchTheFiles()
     {
         QFETCH(int, seed);
         const Played played = play(seed);

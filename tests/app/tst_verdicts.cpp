@@ -50,10 +50,11 @@ private Q_SLOTS:
     void aSecondRunCountsTheRowsOfTheFirst_data()
     {
         QTest::addColumn<QString>("design");
+        Sample sample = Sample::everyNth(7, 5);
         for (const Design &design : builtInDesigns())
-            QTest::newRow(qPrintable(design.id)) << design.id;
+            sample.newRow(design.id) << design.id;
     }
-    void aSecondRunCountsTheRowsOfTheFirst()
+    SAMPLED void aSecondRunCountsTheRowsOfTheFirst()
     {
         QFETCH(QString, design);
         LabTest lab;

@@ -119,10 +119,11 @@ private Q_SLOTS:
     void matchesTheCoreAtEveryEventOfEveryDesign_data()
     {
         QTest::addColumn<QString>("design");
+        Sample sample = Sample::everyNth(7, 3);
         for (const Design &design : builtInDesigns() + designsThatAnswerFirst())
-            QTest::addRow("%s", qPrintable(design.id)) << design.id;
+            sample.newRow(design.id) << design.id;
     }
-    void matchesTheCoreAtEveryEventOfEveryDesign()
+    SAMPLED void matchesTheCoreAtEveryEventOfEveryDesign()
     {
         QFETCH(QString, design);
         LabTest lab;
@@ -154,7 +155,7 @@ private Q_SLOTS:
         QVERIFY2(compared.toInt() > 100, compared);
     }
 
-    void isReadInABrowser()
+    FULL_ONLY void isReadInABrowser()
     {
         const QString page = m_folder.filePath("killed.html");
         const Ended made = retrylabRun({"page", "check", "effect-first", "-o", page, "--lang", "en"});
@@ -228,7 +229,7 @@ private Q_SLOTS:
             QVERIFY(!isRunFile(write("other.html", other)) || !loadRuns(m_folder.filePath("other.html")));
     }
 
-    void whatIsTooLongIsRefused()
+    FULL_ONLY void whatIsTooLongIsRefused()
     {
         LabTest lab;
         Experiment experiment = LabTest::experiment();

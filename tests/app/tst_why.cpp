@@ -21,6 +21,8 @@ class TestWhy : public QObject
 {
     Q_OBJECT
 
+    static constexpr std::array kWalks{"kill points", "more kill points", "file operations", "races", "values", "others"};
+
     QSet<int> m_said;
     QSet<QString> m_walked;
 
@@ -110,9 +112,11 @@ class TestWhy : public QObject
         return {QString::fromLatin1(id), steps, recordKey, lease};
     }
 
-    void killPoints()
+    /// The chapter's designs, or all the others.
+    void killPoints(bool ofChapter)
     {
         using enum Step;
+        const QStringList chapter{"one-commit", "effect-only", "effect-first", "record-first", "outbox"};
         QList<Design> designs = builtInDesigns() + designsThatAnswerFirst();
         designs << made("job-in-between", {LookUp, ReserveRecord, InsertJob, FinishRecord, Reply})
                 << made("job-in-between-lease", {LookUp, ReserveRecord, InsertJob, FinishRecord, Reply}, true, 10)
@@ -124,6 +128,7 @@ class TestWhy : public QObject
                 << made("remembers-last", {InsertJob, LookUpMemory, Remember, Reply})
                 << made("asks-cache-last", {InsertJob, LookUpCache, KeepInCache, Reply})
                 << made("items-in-one-commit", {BeginImmediate, LookUp, InsertJob, InsertJob, InsertRecord, Commit, Reply});
+        designs.removeIf([&](const Design &design) { return chapter.contains(design.id) != ofChapter; });
         for (const Design &design : std::as_const(designs)) {
             LabTest lab(design.recordKey);
             Experiment base = quick({});
@@ -372,8 +377,8 @@ class TestWhy : public QObject
         if (m_walked.contains(name))
             return;
         m_walked << name;
-        if (name == u"kill points")
-            killPoints();
+        if (name.endsWith(u"kill points"))
+            killPoints(name == u"kill points");
         else if (name == u"file operations")
             fileOperations();
         else if (name == u"races")
@@ -390,19 +395,20 @@ private Q_SLOTS:
     void everySentenceIsTrue_data()
     {
         QTest::addColumn<QString>("name");
-        for (const char *name : {"kill points", "file operations", "races", "values", "others"})
-            QTest::newRow(name) << QString::fromLatin1(name);
+        Sample sample = Sample::of({"kill points", "races", "values"});
+        for (const char *name : kWalks)
+            sample.newRow(name) << QString::fromLatin1(name);
     }
-    void everySentenceIsTrue()
+    SAMPLED void everySentenceIsTrue()
     {
         QFETCH(QString, name);
         walk(name);
     }
 
     /// One that no run leads to is of no use, and nobody would notice when it becomes untrue.
-    void everySentenceIsSaid()
+    FULL_ONLY void everySentenceIsSaid()
     {
-        for (const char *name : {"kill points", "file operations", "races", "values", "others"})
+        for (const char *name : kWalks)
             walk(QString::fromLatin1(name));
         LabTest lab;
         Experiment second = quick(LabTest::experiment(u"effect-only"));

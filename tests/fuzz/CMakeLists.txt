@@ -3,5 +3,5 @@
 add_executable(retrylab-fuzz main.cpp chance.h corpus.cpp corpus.h mutation.cpp mutation.h readers.cpp readers.h unrulyworker.cpp)
 target_link_libraries(retrylab-fuzz PRIVATE retrylab-testsupport retrylab-lessons retrylab-runfile retrylab-translations
     retrylab-code retrylab-webpage)
-add_test(NAME fuzz COMMAND retrylab-fuzz)
-set_tests_properties(fuzz PROPERTIES TIMEOUT 900)
+retrylab_add_test(fuzz quick retrylab-fuzz)
+retrylab_add_test(fuzz.rest rest retrylab-fuzz)

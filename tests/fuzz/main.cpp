@@ -1,5 +1,6 @@
 // retrylab-fuzz: feeds every reader of the app with damaged and hostile input, and tells how to repeat what breaks one.
 #include "fuzz/readers.h"
+#include "support/sample.h"
 
 #include <QCoreApplication>
 #include <QElapsedTimer>
@@ -59,10 +60,13 @@ int work(int argc, char *argv[], Now &now)
     for (const Reader &reader : all) {
         QElapsedTimer timer;
         timer.start();
-        unsigned number = 0;
-        while (seconds > 0 ? timer.elapsed() * all.size() < seconds * 1000 : number < unsigned(reader.cases))
+        const auto cases = unsigned(reader.cases), quickCases = cases / 6;
+        const unsigned first = currentTestPart() == TestPart::Rest ? quickCases : 0;
+        const unsigned end = currentTestPart() == TestPart::Quick ? quickCases : cases;
+        unsigned number = first;
+        while (seconds > 0 ? timer.elapsed() * all.size() < seconds * 1000 : number < end)
             readOne(reader, number++);
-        std::printf("%-9s %8u cases %7.1f s\n", reader.name, number, double(timer.elapsed()) / 1000);
+        std::printf("%-9s %8u cases %7.1f s\n", reader.name, number - first, double(timer.elapsed()) / 1000);
         std::fflush(stdout);
     }
     return 0;

@@ -1,5 +1,7 @@
 #pragma once
 
+#include "support/sample.h"
+
 #include <QTest>
 
 // Qt's default of 5 s would be an assertion about the speed of the machine.
@@ -30,5 +32,5 @@ public:
 #define RETRYLAB_TEST(Class)                                                               \
     static const retrylab::TestEntry entryOf##Class(__FILE__, [](int argc, char *argv[]) { \
         Class test;                                                                        \
-        return QTest::qExec(&test, argc, argv);                                            \
+        return retrylab::runSuite(test, argc, argv);                                       \
     });

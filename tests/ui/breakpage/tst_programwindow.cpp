@@ -70,7 +70,7 @@ private Q_SLOTS:
         QVERIFY2(summary().contains("no-such-program"), qPrintable(summary()));
     }
 
-    void oneClickTestsTheEditedProgram()
+    FULL_ONLY void oneClickTestsTheEditedProgram()
     {
         const QString path = m_folder->filePath("submit.sh"), right = m_folder->filePath("right.sh");
         QVERIFY(makeProgram("shell", path, ProgramTemplate::Starter) && makeProgram("shell", right));
@@ -89,7 +89,7 @@ private Q_SLOTS:
             QVERIFY2(line.startsWith("• ") && line.count(". ") == 0 && line.size() < 170, qPrintable(line));
     }
 
-    void powerCutCanBeTurnedOff()
+    FULL_ONLY void powerCutCanBeTurnedOff()
     {
         auto *choice = m_own->findChild<QCheckBox *>("cutPower");
         QTest::mouseClick(choice, Qt::LeftButton, {}, QPoint(8, choice->height() / 2));
@@ -99,7 +99,7 @@ private Q_SLOTS:
     }
 
     /// The new program's command is filled in.
-    void newProgram()
+    FULL_ONLY void newProgram()
     {
         const QString path = m_folder->filePath("mine.py");
         const auto make = [&](const char *action) {

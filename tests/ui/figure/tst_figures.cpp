@@ -213,11 +213,12 @@ private Q_SLOTS:
         QTest::addColumn<QString>("language");
         QTest::addColumn<Scheme>("scheme");
         QTest::addColumn<double>("width");
+        Sample sample = Sample::everyNth(5);
         for (const QString &name : m_contents.keys()) {
             for (const QString &language : Language::all()) {
                 for (Scheme scheme : {Scheme::Light, Scheme::Dark, Scheme::Print}) {
                     for (double width : {130.0, 160.0, 240.0}) {
-                        QTest::addRow("%s, %s, %s, %g mm", qPrintable(name), qPrintable(language), qPrintable(schemeName(scheme)), width)
+                        sample.newRow(QString::asprintf("%s, %s, %s, %g mm", qPrintable(name), qPrintable(language), qPrintable(schemeName(scheme)), width))
                             << name << language << scheme << width;
                     }
                 }
@@ -234,7 +235,7 @@ private Q_SLOTS:
     }
 
     /// In what the painters really draw: no word lies over another, beyond the edge, or is cut.
-    void wordsAreWholeAndApart()
+    SAMPLED void wordsAreWholeAndApart()
     {
         QFETCH(QString, name);
         QFETCH(QString, language);

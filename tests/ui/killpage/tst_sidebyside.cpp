@@ -199,7 +199,7 @@ private Q_SLOTS:
     }
 
     /// Ten thousand events and more, of many clients and with mails.
-    void longRuns()
+    FULL_ONLY void longRuns()
     {
         Experiment experiment = LabTest::experiment(u"outbox");
         experiment.clients = 24;

@@ -206,7 +206,7 @@ private Q_SLOTS:
     }
 
     /// Each run of each lesson, in both languages. For a look at the layout, set RETRYLAB_PICTURES to a folder.
-    void noLessonScrollsSideways()
+    SAMPLED void noLessonScrollsSideways()
     {
         openWindow({1024, 768});
         m_window->showPage(MainWindow::Page::Lessons);
@@ -223,8 +223,9 @@ private Q_SLOTS:
             return names.join(u' ');
         };
         const QString pictures = qEnvironmentVariable("RETRYLAB_PICTURES");
+        Sample sample = Sample::everyNth(11, 3);
         for (const Lesson &lesson : readLessons(builtInLessons()).lessons) {
-            if (lesson.task())
+            if (lesson.task() || !sample.selects())
                 continue;
             choose(lesson.id);
             QTRY_VERIFY2(scrolling().isEmpty(), qPrintable(lesson.id + u' ' + scrolling()));

@@ -167,8 +167,9 @@ class TestPuzzleView : public QObject, WindowTest
         QVERIFY(file.open(QIODevice::ReadOnly));
         const QJsonDocument attempts = QJsonDocument::fromJson(file.readAll());
         openWindow({1024, 768});
+        Sample sample = Sample::everyNth(11);
         for (const Lesson &lesson : readLessons(builtInLessons()).lessons) {
-            if (!lesson.task() || lesson.task()->kind != kind)
+            if (!lesson.task() || lesson.task()->kind != kind || !sample.selects())
                 continue;
             solve(lesson.id, attempts[lesson.id][u"wrong"].toString(), attempts[lesson.id][u"longer"].toString());
             QVERIFY2(!QTest::currentTestFailed(), qPrintable(lesson.id));
@@ -288,14 +289,17 @@ private Q_SLOTS:
         QTest::newRow("en") << "en";
         QTest::newRow("ko") << "ko";
     }
-    void everyPuzzleIsWonByClicks()
+    SAMPLED void everyPuzzleIsWonByClicks()
     {
         QFETCH(QString, language);
         openWindow({1024, 768});
         Language::use(language);
+        Sample sample = Sample::everyNth(7, 1);
         for (const Lesson &lesson : readLessons(builtInLessons()).lessons) {
             const QList<PuzzleMove> moves = lesson.task() ? lesson.task()->task.play : QList<PuzzleMove>();
             if (moves.isEmpty() || (language == u"ko" && lesson.task()->task.limits.isEmpty())) // Those have the longest texts.
+                continue;
+            if (!sample.selects())
                 continue;
             openPuzzle(lesson.id);
             play(puzzleMovesText(moves.first(moves.size() / 2)));
@@ -310,7 +314,7 @@ private Q_SLOTS:
         }
     }
 
-    void wrongAndLongerPlays()
+    SAMPLED void wrongAndLongerPlays()
     {
         forEachTask(Question::Kind::Break, [this](const QString &id, const QString &wrong, const QString &longer) {
             openPuzzle(id);
@@ -327,7 +331,7 @@ private Q_SLOTS:
         });
     }
 
-    void wrongAndLongerRepairs()
+    SAMPLED void wrongAndLongerRepairs()
     {
         forEachTask(Question::Kind::Mend, [this](const QString &id, const QString &wrong, const QString &longer) {
             openLesson(id);
@@ -355,7 +359,7 @@ private Q_SLOTS:
         });
     }
 
-    void solvedRepairsLookSolvedAfterARestart()
+    SAMPLED void solvedRepairsLookSolvedAfterARestart()
     {
         QList<Lesson> repairs = readLessons(builtInLessons()).lessons;
         repairs.removeIf([](const Lesson &lesson) { return !lesson.task() || lesson.task()->kind != Question::Kind::Mend; });
@@ -365,7 +369,7 @@ private Q_SLOTS:
             progress.improve(lesson.id, lesson.task()->id, {steps, "holds", true, 0, QDateTime::currentDateTimeUtc()});
         }
         QVERIFY(QDir().mkpath(dataFolder()) && progress.save(QDir(dataFolder()).filePath("progress.json")));
-        for (const Lesson &lesson : std::as_const(repairs)) {
+        for (const Lesson &lesson : Sample::everyNth(7, 2).filter(repairs)) {
             openLesson(lesson.id);
             verifyRepairedRunIsShown();
             QVERIFY2(!QTest::currentTestFailed(), qPrintable(lesson.id));

@@ -190,7 +190,7 @@ private Q_SLOTS:
         QVERIFY(view.findChild<QLabel *>("facts")->text().contains(sqliteVersion()));
     }
 
-    void allCellsArriveOnce()
+    FULL_ONLY void allCellsArriveOnce()
     {
         LevelsSession session;
         QStringList arrived, expected;

@@ -102,12 +102,13 @@ private Q_SLOTS:
     {
         QTest::addColumn<QString>("id");
         QTest::addColumn<int>("clients");
+        Sample sample = Sample::everyNth(11);
         for (const Design &design : builtInDesigns()) {
             for (const int clients : {1, 2, 3, 10, 200})
-                QTest::addRow("%s-%d", qPrintable(design.id), clients) << design.id << clients;
+                sample.newRow(QString::asprintf("%s-%d", qPrintable(design.id), clients)) << design.id << clients;
         }
     }
-    void everyDesignFits()
+    SAMPLED void everyDesignFits()
     {
         QFETCH(QString, id);
         QFETCH(int, clients);

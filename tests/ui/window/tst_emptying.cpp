@@ -46,8 +46,9 @@ private Q_SLOTS:
     void othersRowsAreAskedFor_data()
     {
         QTest::addColumn<Change>("change");
-        QTest::newRow("a row was added") << Change([](const QString &file) { execute(file, kTheirs); });
-        QTest::newRow("another version was copied over it") << Change([](const QString &file) {
+        Sample sample = Sample::everyNth(4);
+        sample.newRow("a row was added") << Change([](const QString &file) { execute(file, kTheirs); });
+        sample.newRow("another version was copied over it") << Change([](const QString &file) {
             const QString other = file + ".other";
             QVERIFY(LabFile::create(other));
             execute(other, kTheirs);
@@ -57,21 +58,21 @@ private Q_SLOTS:
             QVERIFY(from.remove());
         });
         // SQLite tells from a number in bytes 24 to 27 that a file has changed.
-        QTest::newRow("another version with the same number was copied over it") << Change([](const QString &file) {
+        sample.newRow("another version with the same number was copied over it") << Change([](const QString &file) {
             QFile to(file);
             QVERIFY(to.open(QIODevice::ReadWrite));
             const QByteArray before = to.readAll();
             execute(file, QString("DELETE FROM jobs; ") + kTheirs);
             QVERIFY(to.seek(24) && to.write(before.mid(24, 4)) == 4);
         });
-        QTest::newRow("another version was put in its place") << Change([](const QString &file) {
+        sample.newRow("another version was put in its place") << Change([](const QString &file) {
             const QString other = file + ".other";
             QVERIFY(QFile::copy(file, other));
             execute(other, QString("DELETE FROM jobs; DELETE FROM requests; ") + kTheirs);
             QCOMPARE(std::rename(QFile::encodeName(other).constData(), QFile::encodeName(file).constData()), 0);
         });
     }
-    void othersRowsAreAskedFor()
+    SAMPLED void othersRowsAreAskedFor()
     {
         QFETCH(Change, change);
         for (const bool isNextDay : {false, true}) {

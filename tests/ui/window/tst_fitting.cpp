@@ -245,13 +245,14 @@ private Q_SLOTS:
         QTest::addColumn<QString>("language");
         QTest::addColumn<QSize>("size");
         QTest::addColumn<int>("percent");
+        Sample sample = Sample::of({"ko 1024x768"});
         for (const char *language : {"en", "ko"}) {
             for (const QSize size : {QSize(1024, 768), QSize(1366, 768), QSize(1920, 1080)})
-                QTest::addRow("%s %dx%d", language, size.width(), size.height()) << language << size << 100;
-            QTest::addRow("%s 125 %%", language) << language << QSize(1366, 768) << 125;
+                sample.newRow(QString::asprintf("%s %dx%d", language, size.width(), size.height())) << language << size << 100;
+            sample.newRow(QString::asprintf("%s 125 %%", language)) << language << QSize(1366, 768) << 125;
         }
     }
-    void nothingIsClipped()
+    SAMPLED void nothingIsClipped()
     {
         QFETCH(QString, language);
         QFETCH(QSize, size);
@@ -320,13 +321,14 @@ private Q_SLOTS:
     {
         QTest::addColumn<QString>("language");
         QTest::addColumn<QSize>("size");
+        Sample sample = Sample::of({"en 1024", "ko 1366"});
         for (const char *language : {"en", "ko"}) {
             for (const QSize size : {QSize(1024, 768), QSize(1366, 768)})
-                QTest::addRow("%s %d", language, size.width()) << language << size;
+                sample.newRow(QString::asprintf("%s %d", language, size.width())) << language << size;
         }
     }
     /// Letters are larger there, and nobody scrolls to the right before a class.
-    void audienceSeesAll()
+    SAMPLED void audienceSeesAll()
     {
         QFETCH(QString, language);
         QFETCH(QSize, size);

@@ -32,13 +32,13 @@ private Q_SLOTS:
         QApplication::processEvents();
     }
 
-    void everyPageIsShownInFull()
+    SAMPLED void everyPageIsShownInFull()
     {
         const QRegularExpression markup(R"(\]\([^)]*\)|```.*)"), word(R"(\p{L}+)");
         for (const QString &language : Language::all()) {
             Language::use(language);
             HelpWindow window;
-            for (const QString &name : manualPages()) {
+            for (const QString &name : Sample::everyNth(5).filter(manualPages())) {
                 window.showPage(name);
                 QCOMPARE(window.page(), name);
                 const QString shown = text(window);
@@ -53,7 +53,7 @@ private Q_SLOTS:
         }
     }
 
-    void searchFiltersPagesAndVisitsEveryMatch()
+    FULL_ONLY void searchFiltersPagesAndVisitsEveryMatch()
     {
         HelpWindow window;
         window.showPage("install.md");

@@ -61,7 +61,7 @@ private Q_SLOTS:
     }
 
     /// A megabyte is typed by nobody, but pasted by anybody.
-    void veryLongText()
+    FULL_ONLY void veryLongText()
     {
         open();
         fullSpeed();

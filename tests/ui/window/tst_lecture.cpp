@@ -101,7 +101,7 @@ private Q_SLOTS:
         QVERIFY(!find<RunList>()->isVisible());
     }
 
-    void linedUpForAClass()
+    FULL_ONLY void linedUpForAClass()
     {
         open();
         chooseDesign(u"effect-first");

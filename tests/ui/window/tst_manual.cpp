@@ -79,13 +79,14 @@ private Q_SLOTS:
     void examplesRun_data()
     {
         QTest::addColumn<QString>("path");
+        Sample sample = Sample::allBut({"testing-programs.md", "experiments.md"});
         for (const QString &path : pagesIn(".") + QStringList(m_readme)) {
             if (read(path).contains("\nretrylab "))
-                QTest::newRow(qPrintable(QFileInfo(path).fileName())) << path;
+                sample.newRow(QFileInfo(path).fileName()) << path;
         }
     }
 
-    void examplesRun()
+    SAMPLED void examplesRun()
     {
         QFETCH(QString, path);
         const QTemporaryDir folder;

@@ -96,10 +96,11 @@ class TestPageLayout : public QObject, PagesTest
         QTest::addColumn<QString>("language");
         QTest::addColumn<QSize>("size");
         QTest::addColumn<bool>("isDark");
-        QTest::newRow("en-1366") << "en" << QSize(1366, 768) << false;
-        QTest::newRow("ko-1366") << "ko" << QSize(1366, 768) << true;
-        QTest::newRow("ko-1024") << "ko" << QSize(1024, 768) << false;
-        QTest::newRow("en-1920") << "en" << QSize(1920, 1080) << true;
+        Sample sample = Sample::of({"en-1366", "ko-1024"});
+        sample.newRow("en-1366") << "en" << QSize(1366, 768) << false;
+        sample.newRow("ko-1366") << "ko" << QSize(1366, 768) << true;
+        sample.newRow("ko-1024") << "ko" << QSize(1024, 768) << false;
+        sample.newRow("en-1920") << "en" << QSize(1920, 1080) << true;
     }
     void openScreen()
     {
@@ -123,7 +124,7 @@ private Q_SLOTS:
     void cleanup() { tidyUp(); }
 
     void eachPageHasOnePrimaryAction_data() { addScreens(); }
-    void eachPageHasOnePrimaryAction()
+    SAMPLED void eachPageHasOnePrimaryAction()
     {
         openScreen();
         QTRY_COMPARE(primaryActions(), QStringList{"run"});
@@ -216,7 +217,7 @@ private Q_SLOTS:
     }
 
     void tenClientsLeaveSixTableRows_data() { addScreens(); }
-    void tenClientsLeaveSixTableRows()
+    SAMPLED void tenClientsLeaveSixTableRows()
     {
         openScreen();
         runClients(1);
@@ -236,7 +237,7 @@ private Q_SLOTS:
     }
 
     void everyOutcomeFitsBelowTemporarySettings_data() { addScreens(); }
-    void everyOutcomeFitsBelowTemporarySettings()
+    SAMPLED void everyOutcomeFitsBelowTemporarySettings()
     {
         openScreen();
         Experiment experiment = LabTest::experiment(u"one-commit", QStringLiteral("after-reply"));

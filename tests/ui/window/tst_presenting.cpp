@@ -199,10 +199,11 @@ private Q_SLOTS:
     {
         QTest::addColumn<QString>("language");
         QTest::addColumn<QSize>("size");
-        QTest::newRow("English") << "en" << QSize(1366, 768);
-        QTest::newRow("Korean") << "ko" << QSize(1024, 768);
+        Sample sample = Sample::of({"Korean"});
+        sample.newRow("English") << "en" << QSize(1366, 768);
+        sample.newRow("Korean") << "ko" << QSize(1024, 768);
     }
-    void theWholeChapterWithARemoteControl()
+    SAMPLED void theWholeChapterWithARemoteControl()
     {
         QFETCH(const QString, language);
         QFETCH(const QSize, size);
@@ -372,7 +373,7 @@ private Q_SLOTS:
         QCOMPARE(place(), "1 of 19");
     }
 
-    void presentingKeepsAFinishedSearch()
+    FULL_ONLY void presentingKeepsAFinishedSearch()
     {
         openForClass();
         m_window->showPage(MainWindow::Page::Break);
@@ -411,7 +412,7 @@ private Q_SLOTS:
     }
 
     void theListShowsWholeTextsAndPresentsFromItsSelection_data() { theWholeChapterWithARemoteControl_data(); }
-    void theListShowsWholeTextsAndPresentsFromItsSelection()
+    SAMPLED void theListShowsWholeTextsAndPresentsFromItsSelection()
     {
         QFETCH(const QString, language);
         QFETCH(const QSize, size);

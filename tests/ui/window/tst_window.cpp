@@ -111,6 +111,8 @@ private Q_SLOTS:
         stepByStep();
         QTest::keyClick(find<QComboBox>("killPoint"), Qt::Key_Home);
         press("step");
+        // Otherwise the loop would take this step's events for those of the next, and press once too often.
+        QTRY_VERIFY(!now().workers().isEmpty() && now().workers().constFirst().phase == Moment::Phase::AtStep);
         for (int i = 0; i < 20 && column("requests", 0) != QStringList{"◌"}; ++i) {
             const auto &events = m_window->session().timeline().events();
             const auto before = events.size();
@@ -183,12 +185,13 @@ private Q_SLOTS:
     void refusedFile_data()
     {
         QTest::addColumn<QByteArray>("bytes");
-        QTest::newRow("text") << QByteArray("hello");
-        QTest::newRow("empty") << QByteArray();
-        QTest::newRow("no header of SQLite") << QByteArray(4096, 'x');
-        QTest::newRow("of another program") << QByteArray("SQLite format 3\0", 16) + QByteArray(4080, '\0');
+        Sample sample = Sample::of({"of another program"});
+        sample.newRow("text") << QByteArray("hello");
+        sample.newRow("empty") << QByteArray();
+        sample.newRow("no header of SQLite") << QByteArray(4096, 'x');
+        sample.newRow("of another program") << QByteArray("SQLite format 3\0", 16) + QByteArray(4080, '\0');
     }
-    void refusedFile()
+    SAMPLED void refusedFile()
     {
         QFETCH(QByteArray, bytes);
         const QString refused = m_folder->filePath("refused.sqlite");
@@ -273,11 +276,11 @@ private Q_SLOTS:
         QVERIFY(std::any_of(labels.begin(), labels.end(), [](const QLabel *one) { return one->text().endsWith(findDesign(u"one-commit")->title()); }));
     }
 
-    void runAllCases()
+    SAMPLED void runAllCases()
     {
         open();
         auto *matrix = find<QTableWidget>("matrix");
-        for (const Design &design : builtInDesigns()) {
+        for (const Design &design : Sample::everyNth(7, 6).filter(builtInDesigns())) {
             chooseDesign(design.id);
             QCOMPARE(matrix->rowCount(), design.killPointCount() + design.relayKillPointCount());
             QTest::mouseClick(find<QPushButton>("runAll"), Qt::LeftButton);

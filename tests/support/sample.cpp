@@ -1,0 +1,97 @@
+#include "support/sample.h"
+
+#include <QMetaMethod>
+
+#include <algorithm>
+
+namespace retrylab {
+
+namespace {
+
+const QMetaObject *runningSuite = nullptr;
+
+bool isTestFunction(const QMetaMethod &method)
+{
+    const QByteArray name = method.name();
+    return method.methodType() == QMetaMethod::Slot && method.access() == QMetaMethod::Private && method.parameterCount() == 0 &&
+           !name.endsWith("_data") && !QByteArrayList{"initTestCase", "init", "cleanup", "cleanupTestCase"}.contains(name);
+}
+
+bool isCurrentFunctionSampled()
+{
+    const int index = runningSuite ? runningSuite->indexOfSlot(QByteArray(QTest::currentTestFunction()).append("()")) : -1;
+    return index >= 0 && qstrcmp(runningSuite->method(index).tag(), "SAMPLED") == 0;
+}
+
+} // namespace
+
+TestPart currentTestPart()
+{
+    const QByteArray name = qgetenv("RETRYLAB_PART");
+    if (!name.isEmpty() && name != "quick" && name != "rest")
+        qFatal("RETRYLAB_PART: expected quick or rest");
+    return name.isEmpty() ? TestPart::All : name == "quick" ? TestPart::Quick : TestPart::Rest;
+}
+
+QStringList testFunctionsOf(const QMetaObject &suite, TestPart part)
+{
+    QStringList names;
+    for (int i = QObject::staticMetaObject.methodCount(); i < suite.methodCount(); ++i) {
+        const QMetaMethod method = suite.method(i);
+        const QByteArray tag = method.tag();
+        const bool isLeftOut = (part == TestPart::Quick && tag == "FULL_ONLY") || (part == TestPart::Rest && tag.isEmpty());
+        if (isTestFunction(method) && !isLeftOut)
+            names << QString::fromLatin1(method.name());
+    }
+    return names;
+}
+
+int runSuite(QObject &suite, int argc, char *argv[])
+{
+    runningSuite = suite.metaObject();
+    const QStringList all = testFunctionsOf(*runningSuite, TestPart::All);
+    const QStringList selected = testFunctionsOf(*runningSuite, currentTestPart());
+    QStringList arguments;
+    for (int i = 0; i < argc; ++i)
+        arguments << QString::fromLocal8Bit(argv[i]);
+    const auto namesFunction = [&all](const QString &argument) { return all.contains(argument.section(u':', 0, 0)); };
+    if (selected == all || std::ranges::any_of(arguments, namesFunction))
+        return QTest::qExec(&suite, argc, argv);
+    if (selected.isEmpty())
+        qFatal("%s has no test function in this part", runningSuite->className());
+    return QTest::qExec(&suite, arguments + selected);
+}
+
+Sample::Sample(int stride, int first, const QStringList &names, bool isInverted)
+    : m_stride(stride), m_first(first), m_names(names), m_unusedNames(names), m_isInverted(isInverted)
+{
+    if (!isCurrentFunctionSampled()) // Its other cases would never run.
+        qFatal("%s uses a Sample, so it must be tagged SAMPLED", QTest::currentTestFunction());
+}
+
+Sample::~Sample()
+{
+    if (QTest::currentTestFailed()) // The loop may have ended early.
+        return;
+    if (!m_unusedNames.isEmpty())
+        qFatal("%s has no case \"%s\"", QTest::currentTestFunction(), qPrintable(m_unusedNames.constFirst()));
+    if (m_sampled == 0 || m_sampled == m_cases)
+        qFatal("%s samples %d of its %d cases", QTest::currentTestFunction(), m_sampled, m_cases);
+}
+
+bool Sample::selects(const QString &name)
+{
+    const bool isInSample = m_stride > 0 ? m_cases % m_stride == m_first : m_names.contains(name) != m_isInverted;
+    m_unusedNames.removeAll(name);
+    ++m_cases;
+    m_sampled += isInSample;
+    const TestPart part = currentTestPart();
+    return part == TestPart::All || isInSample == (part == TestPart::Quick);
+}
+
+Sample::Row Sample::newRow(const QString &tag)
+{
+    return Row(selects(tag) ? &QTest::newRow(tag.toUtf8().constData()) : nullptr);
+}
+
+} // namespace retrylab
