@@ -1,10 +1,30 @@
 #!/bin/sh
-# sh tests/run.sh [PRESET]: installs what is missing, builds, and runs every test. PRESET: release, dev or asan.
-# sh tests/run.sh windows [--qt FOLDER]: runs the portable tests under Wine; --qt as for app/package.sh.
+# sh tests/run.sh [--full | --rest] [PRESET]: installs what is missing, builds, and runs the quick tests: every suite, with a
+# sample of each large matrix. --full runs every case, and --rest only those that the quick tests leave out.
+# PRESET: release (the default), dev or asan.
+# sh tests/run.sh windows [--qt FOLDER]: runs every case of the portable suites under Wine; --qt as for app/package.sh.
 set -eu
 cd "$(dirname "$0")/.."
 
-preset=${1:-release}
+usage() {
+    echo "usage: sh tests/run.sh [--full | --rest] [release | dev | asan]" >&2
+    echo "       sh tests/run.sh windows [--qt FOLDER]" >&2
+    exit 2
+}
+part='' preset=''
+if [ "${1:-}" = windows ]; then
+    preset=windows
+else
+    for argument in "$@"; do
+        case $argument in
+        --full | --rest) [ -z "$part" ] || usage; part=$argument ;;
+        release | dev | asan) [ -z "$preset" ] || usage; preset=$argument ;;
+        *) usage ;;
+        esac
+    done
+fi
+preset=${preset:-release}
+
 targets=''
 more_packages='sqlite3: inspects lab files in tests
 python3: runs generated programs and benchmark baselines
@@ -19,8 +39,45 @@ elif ! command -v npm >/dev/null; then # Other vendors' nodejs packages include 
 npm: installs SQLite for Node
 libnode-dev: headers for compiling SQLite for Node"
 fi
+[ "$preset" != asan ] || more_packages="$more_packages
+clang: compiles with the sanitizers
+libclang-rt-dev: the sanitizers' run-time libraries
+lld: links the large instrumented programs quickly
+llvm: function names in the sanitizers' reports"
 . app/setup.sh
 
 if [ "$preset" = windows ]; then run_in_wine; fi
 sh tests/nodesqlite.sh
-exec ctest --preset "$preset"
+
+# Tests discard the error output of workers and expect some commands to fail, so sanitizers report to files instead.
+reports=$(mktemp -d)
+trap 'rm -rf "$reports"' EXIT
+trap 'exit 1' INT TERM
+chmod 1733 "$reports" # Some tests switch to another user.
+if [ "$preset" = asan ]; then
+    install -m 644 tests/support/ubsan.supp "$reports" # That user may not be able to read the clone.
+    export ASAN_OPTIONS="${ASAN_OPTIONS:-}:log_path=$reports/report"
+    export UBSAN_OPTIONS="${UBSAN_OPTIONS:-}:log_path=$reports/report:suppressions=$reports/ubsan.supp"
+fi
+
+case $part in
+--full) set -- ;;
+--rest) set -- --tests-regex '[.]rest$' ;;
+*) set -- --exclude-regex '[.]rest$' ;;
+esac
+status=0
+ctest --preset "$preset" "$@" || status=$?
+
+# A process that is killed during its leak check can leave a file without a finding.
+for report in $(grep -rlE 'ERROR: [A-Za-z]+Sanitizer|runtime error:' "$reports"); do
+    cat "$report" >&2
+    say "a sanitizer reported the error above"
+    status=1
+done
+# ctest counts a suite with a skipped test as passed.
+if grep -a '^SKIP  ' "$build/Testing/Temporary/LastTest.log" >&2; then
+    say "the tests above were skipped${CI:+, which is an error in CI}"
+    [ -z "${CI:-}" ] || status=1
+fi
+[ "$status" != 0 ] || [ -n "$part" ] || say "the quick tests passed; --full runs every case"
+exit $status

@@ -81,8 +81,14 @@ private Q_SLOTS:
         QVERIFY(chmod(QFile::encodeName(folder.path()).constData(), 0777) == 0);
         for (const char *program : {"retrylab", "retrylab-worker"})
             QVERIFY(QFile::copy(QCoreApplication::applicationDirPath() + '/' + program, folder.filePath(program)));
+        // The sanitizers' leak and vptr checks need files and a thread of their own. Their other checks stay on.
+        QVERIFY(writeWhole(folder.filePath("ubsan.supp"), "vptr:*\n"));
+        QVERIFY(chmod(QFile::encodeName(folder.filePath("ubsan.supp")).constData(), 0644) == 0);
+        const QStringList command{"ASAN_OPTIONS=" + qEnvironmentVariable("ASAN_OPTIONS") + ":detect_leaks=0",
+                                  "UBSAN_OPTIONS=" + qEnvironmentVariable("UBSAN_OPTIONS") + ":suppressions=" + folder.filePath("ubsan.supp"),
+                                  folder.filePath("retrylab"), "run", "kill-points"};
         const OrdinaryUser user;
-        const Ended ended = limitedRun(resource, limit, folder.filePath("retrylab"), {"run", "kill-points"});
+        const Ended ended = limitedRun(resource, limit, "env", command);
         QVERIFY2(ended.code == 3 || (mayDo && ended.code == 0), qPrintable(QString("%1: %2").arg(ended.code).arg(ended.err)));
         QCOMPARE(ended.code == 0, ended.err.isEmpty());
         if (ended.err.contains("worker")) // Not a missing program: the message names the limit.

@@ -30,6 +30,8 @@ class Ear : public QAccessibleBridgePlugin
     Q_PLUGIN_METADATA(IID "org.qt-project.Qt.QAccessibleBridgeFactoryInterface" FILE "ear.json")
 public:
     static inline void (*s_hear)(QAccessibleEvent *) = nullptr;
+    /// Qt owns it, but the offscreen platform never deletes it. This pointer keeps it reachable for the leak checker.
+    static inline QAccessibleBridge *s_bridge = nullptr;
 
     QAccessibleBridge *create(const QString &) override
     {
@@ -42,7 +44,8 @@ public:
                     s_hear(event);
             }
         };
-        return new Bridge;
+        s_bridge = new Bridge;
+        return s_bridge;
     }
 };
 Q_IMPORT_PLUGIN(Ear)
