@@ -6,9 +6,11 @@
 set -eu
 cd "$(dirname "$0")/.."
 
-usage() {
-    echo "usage: sh tests/run.sh [--full | --rest] [release | dev | asan]" >&2
-    echo "       sh tests/run.sh windows [--qt FOLDER]" >&2
+usage='usage: sh tests/run.sh [--full | --rest] [release | dev | asan]
+       sh tests/run.sh windows [--qt FOLDER]
+Runs the quick tests by default. --full runs every case, and --rest only those that the quick tests leave out.'
+reject() {
+    printf '%s\n' "retry-lab: unexpected argument: $1" "$usage" >&2
     exit 2
 }
 part='' preset=''
@@ -17,9 +19,10 @@ if [ "${1:-}" = windows ]; then
 else
     for argument in "$@"; do
         case $argument in
-        --full | --rest) [ -z "$part" ] || usage; part=$argument ;;
-        release | dev | asan) [ -z "$preset" ] || usage; preset=$argument ;;
-        *) usage ;;
+        --full | --rest) [ -z "$part" ] || reject "$argument"; part=$argument ;;
+        release | dev | asan) [ -z "$preset" ] || reject "$argument"; preset=$argument ;;
+        -h | --help) echo "$usage"; exit ;;
+        *) reject "$argument" ;;
         esac
     done
 fi

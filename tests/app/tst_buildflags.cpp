@@ -22,7 +22,7 @@ private Q_SLOTS:
         QTest::addColumn<QStringList>("levels"); // Of the command line, the core and a hot source.
         Sample sample = Sample::of({"plain Release"});
         sample.newRow("plain Release") << QStringList{"-DCMAKE_BUILD_TYPE=Release"} << QStringList{"-O3", "-O3", "-O3"};
-        sample.newRow("packager") << QStringList{"-DCMAKE_BUILD_TYPE=Release", "-DCMAKE_CXX_FLAGS_RELEASE=-Os"}
+        sample.newRow("packager") << QStringList{"-DCMAKE_BUILD_TYPE=None", "-DCMAKE_CXX_FLAGS=-Os"}
                                   << QStringList{"-Os", "-Os", "-Os"};
         sample.newRow("release preset") << QStringList{"--preset=release"} << QStringList{"-Og", "-O1", "-O2"};
     }

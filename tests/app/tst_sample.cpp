@@ -55,7 +55,7 @@ private Q_SLOTS:
     void tagsSelectFunctions()
     {
         const QStringList sampled{"partsAreComplementary", "rowsKeepTheirValues"}, fullOnly{"fullOnlyIsNotQuick"};
-        const QStringList untagged{"tagsSelectFunctions", "restRunsWhatQuickLeavesOut"};
+        const QStringList untagged{"tagsSelectFunctions", "restRunsWhatQuickLeavesOut", "casesCanBeListed"};
         QCOMPARE(testFunctionsOf(staticMetaObject, TestPart::All), sampled + fullOnly + untagged);
         QCOMPARE(testFunctionsOf(staticMetaObject, TestPart::Quick), sampled + untagged);
         QCOMPARE(testFunctionsOf(staticMetaObject, TestPart::Rest), sampled + fullOnly);
@@ -70,6 +70,13 @@ private Q_SLOTS:
         for (const char *name : {"(first)", "(third)", "fullOnlyIsNotQuick"})
             QVERIFY2(rest.out.contains(name), qPrintable(rest.out));
         QVERIFY2(!rest.out.contains("(second)") && !rest.out.contains("tagsSelectFunctions"), qPrintable(rest.out));
+    }
+
+    void casesCanBeListed()
+    {
+        const Ended listed = runSelf("", {"-datatags"});
+        QCOMPARE(listed.code, 0);
+        QCOMPARE(listed.out.count("rowsKeepTheirValues "), 3);
     }
 };
 

@@ -9,6 +9,8 @@ namespace retrylab {
 namespace {
 
 const QMetaObject *runningSuite = nullptr;
+int samplesInUse = 0;               ///< Those that exist and have selected a case.
+QByteArray functionWithSampledRows; ///< The last function that used a Sample outside a data row.
 
 bool isTestFunction(const QMetaMethod &method)
 {
@@ -65,13 +67,22 @@ int runSuite(QObject &suite, int argc, char *argv[])
 Sample::Sample(int stride, int first, const QStringList &names, bool isInverted)
     : m_stride(stride), m_first(first), m_names(names), m_unusedNames(names), m_isInverted(isInverted)
 {
+    const char *function = QTest::currentTestFunction();
+    if (!function) // -datatags only lists the cases.
+        return;
     if (!isCurrentFunctionSampled()) // Its other cases would never run.
-        qFatal("%s uses a Sample, so it must be tagged SAMPLED", QTest::currentTestFunction());
+        qFatal("%s uses a Sample, so it must be tagged SAMPLED", function);
+    const bool isInRow = qstrlen(QTest::currentDataTag()) > 0;
+    if (samplesInUse > 0 || (isInRow && functionWithSampledRows == function))
+        qFatal("%s nests two Samples, so the cases that only one of them selects would never run", function);
+    if (!isInRow)
+        functionWithSampledRows = function;
 }
 
 Sample::~Sample()
 {
-    if (QTest::currentTestFailed()) // The loop may have ended early.
+    samplesInUse -= m_cases > 0;
+    if (!QTest::currentTestFunction() || QTest::currentTestFailed()) // After a failure, the loop may have ended early.
         return;
     if (!m_unusedNames.isEmpty())
         qFatal("%s has no case \"%s\"", QTest::currentTestFunction(), qPrintable(m_unusedNames.constFirst()));
@@ -83,7 +94,7 @@ bool Sample::selects(const QString &name)
 {
     const bool isInSample = m_stride > 0 ? m_cases % m_stride == m_first : m_names.contains(name) != m_isInverted;
     m_unusedNames.removeAll(name);
-    ++m_cases;
+    samplesInUse += m_cases++ == 0;
     m_sampled += isInSample;
     const TestPart part = currentTestPart();
     return part == TestPart::All || isInSample == (part == TestPart::Quick);
