@@ -1,6 +1,6 @@
 #!/bin/sh
 # sh tests/portable.sh: compiles every source with Clang and libc++, with and without the Linux-only code. Warnings are errors.
-# Nothing is linked, because a distribution's Qt is built with libstdc++. Too slow for CI; run it before a release.
+# The programs do not run, because a distribution's Qt is built with libstdc++. Too slow for CI; run it before a release.
 # RETRYLAB_CLANG: the version of Clang and libc++ to install and use, 20 or later.
 set -eu
 cd "$(dirname "$0")/.."
@@ -10,13 +10,16 @@ export CXX="clang++-$version"
 more_packages="clang-$version: the compiler
 libc++-$version-dev: its standard library
 libc++abi-$version-dev: required by libc++"
-targets=mocs # Generated files that the tests include.
 
 for preset in libcxx libcxx-portable; do
+    targets=all
+    [ "$preset" != libcxx ] || targets='all benches'
     . app/setup.sh
-    objects=$(ninja -C "$build" -t targets all | sed -n 's/^\(.*\.o\): CXX_COMPILER.*/\1/p')
-    [ -n "$objects" ] || { say "$preset: found nothing to compile"; exit 1; }
-    # shellcheck disable=SC2086 # a list
-    ninja -C "$build" -k 0 $objects
+    # The presets ignore undefined symbols, because Qt lacks those that mention libc++'s types. None of ours may be undefined.
+    symbols=$(nm --undefined-only --demangle "$build"/bin/*)
+    if printf '%s\n' "$symbols" | grep 'retrylab::' >&2; then
+        say "$preset: the symbols above are not defined"
+        exit 1
+    fi
     say "$preset: compiled with $CXX and libc++"
 done

@@ -120,7 +120,10 @@ bool WorkerTemplate::serve()
 
 #else
 
-WorkerTemplate::WorkerTemplate(const QString &) {}
+WorkerTemplate::WorkerTemplate(const QString &)
+{
+    Q_UNUSED(m_orders)
+}
 WorkerTemplate::~WorkerTemplate() = default;
 int WorkerTemplate::fork()
 {

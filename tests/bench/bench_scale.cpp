@@ -131,10 +131,11 @@ public:
         clock.start();
         run();
         const double middle = median(m_each), high = percentile(m_each, 0.99);
-        return line(what, ms(middle), QStringLiteral("p99 %1, at most %2").arg(ms(high), ms(percentile(m_each, 1))),
-                    QStringLiteral("%1 and %2 ms").arg(kMedianMs).arg(kHighMs),
-                    m_each.size() > 1 && middle < kMedianMs && high < kHighMs)
-            & line(QStringLiteral("  refreshes a second"), QString::number(double(m_each.size()) * 1000 / double(clock.elapsed()), 'f', 1), {}, {}, {});
+        const bool isMet = line(what, ms(middle), QStringLiteral("p99 %1, at most %2").arg(ms(high), ms(percentile(m_each, 1))),
+                                 QStringLiteral("%1 and %2 ms").arg(kMedianMs).arg(kHighMs),
+                                 m_each.size() > 1 && middle < kMedianMs && high < kHighMs);
+        line(QStringLiteral("  refreshes a second"), QString::number(double(m_each.size()) * 1000 / double(clock.elapsed()), 'f', 1), {}, {}, {});
+        return isMet;
     }
 
 private:
