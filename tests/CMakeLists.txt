@@ -53,6 +53,7 @@ function(retrylab_tests program folder)
     target_link_libraries(${program} PRIVATE retrylab-testsupport retrylab-translations ${arg_LIBRARIES})
     target_compile_definitions(${program} PRIVATE RETRYLAB_SOURCE_DIR="${PROJECT_SOURCE_DIR}")
     add_dependencies(${program} ${program}-mocs retrylab-worker retrylab retrylab-window)
+    set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${sources}) # A new tag must register NAME.rest.
     foreach(name file IN ZIP_LISTS names sources)
         retrylab_add_test(${name} quick ${program} ${name})
         file(STRINGS ${file} tags REGEX "SAMPLED|FULL_ONLY")
@@ -93,4 +94,4 @@ retrylab_tests(retrylab-ui-tests ui LIBRARIES retrylab-ui)
 target_compile_definitions(retrylab-ui-tests PRIVATE QT_STATICPLUGIN) # The ear of tst_screenreader.
 
 add_subdirectory(fuzz)
-add_subdirectory(bench EXCLUDE_FROM_ALL) # Built by the target that runs it, and by CI.
+add_subdirectory(bench EXCLUDE_FROM_ALL) # Built by the target that runs it.
