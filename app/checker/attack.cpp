@@ -336,7 +336,7 @@ void Attack::cutPower()
     if (!m_options.powerCuts || m_report.cancelled)
         return end();
     Experiment base = m_base;
-    base.cutsPower = true;
+    base.fault.kind = Fault::Kind::PowerCut;
     const QList<Case> cases = killPointCases(base);
     m_report.parts.append({.kind = AttackKind::PowerCut});
     run(cases, [this, count = int(cases.size())](int, const Recording &recording, Verdict verdict) {
@@ -364,7 +364,7 @@ void Attack::end()
     std::stable_sort(m_report.weaknesses.begin(), m_report.weaknesses.end(), [](const Weakness &a, const Weakness &b) {
         const auto rank = [](const Weakness &one) {
             const Experiment &how = one.shortest.recording.experiment;
-            return std::tuple(one.shortest.turns.size(), one.kind, how.killGap, how.relayKillGap);
+            return std::tuple(one.shortest.turns.size(), one.kind, how.fault.place.step(), how.fault.place.relayStep());
         };
         return rank(a) < rank(b);
     });

@@ -135,9 +135,7 @@ Chaos::Chaos(const Experiment &base, int kills, QString folder, WorkerPool &pool
     m_base.countedClock = true;
     m_base.policy.tries = kStormTries + kCalmTries;
     m_base.askAgain = false;
-    m_base.killGap.reset();
-    m_base.killOp.reset();
-    m_base.relayKillGap.reset();
+    m_base.fault.place = {};
     m_base.schedule.clear();
 }
 

@@ -61,7 +61,7 @@ void LevelGridSearch::start(const QList<Case> &columns, const Progress &progress
     for (LevelGrid::Row &row : m_grid.rows) {
         for (const Case &column : columns) {
             Experiment experiment = column.experiment;
-            experiment.cutsPower = row.level.has_value();
+            experiment.fault.setCutsPower(row.level.has_value());
             experiment.cutOutcome = 0;
             experiment.file.synchronous = row.level.value_or(experiment.file.synchronous);
             row.cells.append({experiment});

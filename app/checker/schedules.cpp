@@ -46,8 +46,7 @@ Experiment raceOf(const Experiment &base, int workers)
     race.countedClock = true;
     race.askAgain = false;
     race.script = {};
-    race.killGap.reset();
-    race.killOp.reset();
+    race.fault.place = FaultPlace::beforeRelayStep(base.fault.place.relayStep());
     return race;
 }
 

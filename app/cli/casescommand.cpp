@@ -43,7 +43,7 @@ Result<QList<FileOp>> recordStep(const Experiment &base, int step)
     if (!folder)
         return folder.error();
     Case whole{QStringLiteral("whole"), base};
-    whole.experiment.killGap.reset();
+    whole.experiment.fault.place = {};
     Batch batch({whole}, (*folder)->path(), pool, 1);
     QList<FileOp> ops;
     std::optional<Error> error;
@@ -102,7 +102,7 @@ int runCases(const QString &name, const QList<Case> &cases, const Options &optio
     QHash<int, Outcome> outcomes;
     QStringList sampled;
     for (qsizetype i = 0; i < ended.size(); ++i) {
-        const Moment end = cases[i].experiment.cutsPower ? endOf(ended[i].recording) : Moment();
+        const Moment end = cases[i].experiment.fault.cutsPower() ? endOf(ended[i].recording) : Moment();
         QList<Outcome> distinct{ended[i].outcome};
         for (const CutOutcome &one : cutOutcomesOf(end)) {
             if (!distinct.contains(one.result))
@@ -116,7 +116,7 @@ int runCases(const QString &name, const QList<Case> &cases, const Options &optio
             sampled << cases[i].id;
     }
     Sheet sheet = casesSheet(name, rows, outcomes, options.base.file);
-    if (options.base.cutsPower)
+    if (options.base.fault.cutsPower())
         sheet.facts.insert(QStringLiteral("sampled"), sampled);
     if (!sampled.isEmpty()) {
         const QString note = CommandLineText::tr("Disk states were sampled at these kill points, so other outcomes may exist: %1.")
@@ -187,9 +187,7 @@ int checkCommand(const Invocation &call, const Options &options)
         const auto killed = withKillOption(base, call);
         if (!killed)
             return usageError(killed.error().text());
-        cases.removeIf([&](const Case &one) {
-            return one.experiment.killGap != killed->killGap || one.experiment.relayKillGap != killed->relayKillGap;
-        });
+        cases.removeIf([&](const Case &one) { return one.experiment.fault.place != killed->fault.place; });
         if (const QString point = call.value(u"kill"); point.contains(u'-')) // A name, not an index.
             cases.first().id = point;
     }

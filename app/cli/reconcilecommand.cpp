@@ -10,8 +10,8 @@ namespace retrylab {
 int reconcileCommand(const Invocation &call, const Options &options)
 {
     Experiment experiment = options.base;
-    experiment.killGap = killPointFromId(experiment.design, call.value(u"kill"));
-    if (!experiment.killGap)
+    experiment.fault.place = FaultPlace::beforeStep(killPointFromId(experiment.design, call.value(u"kill")));
+    if (!experiment.fault.place.step())
         return usageError(noKillPointText(call.value(u"kill"), experiment.design.id, experiment.design, false));
 
     const auto scratch = ScratchRun::make(experiment, QStringLiteral("reconcile"), options);

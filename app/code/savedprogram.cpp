@@ -47,12 +47,13 @@ QString requestsTable(const CodeTemplate &code)
 Result<QString> savedProgram(const Experiment &experiment, CodeLanguage language)
 {
     const Design &design = experiment.design;
+    const FaultPlace &chosen = experiment.fault.place; // A program cannot be killed inside a step.
+    const FaultPlace wanted = FaultPlace::beforeStep(chosen.step()).withRelayStep(chosen.relayStep());
     QStringList points;
     for (const Case &one : killPointCases(experiment)) {
-        const bool isWanted = (!experiment.killGap && !experiment.relayKillGap) ||
-                              (experiment.killGap == one.experiment.killGap &&
-                               experiment.relayKillGap == one.experiment.relayKillGap);
-        if (isWanted && (!one.experiment.killGap || isReached(design, *one.experiment.killGap)))
+        const FaultPlace &place = one.experiment.fault.place;
+        const bool isWanted = !wanted || place == wanted;
+        if (isWanted && (!place.step() || isReached(design, *place.step())))
             points << one.id;
     }
     if (points.isEmpty())

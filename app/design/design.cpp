@@ -86,14 +86,9 @@ QList<CommitGroup> Design::relayGroups() const
     return groupsOf(relay);
 }
 
-bool isQueueDesign(const Design &design)
-{
-    return design.id.startsWith(u"queue-") && findDesign(design.id);
-}
-
 QString stepLabel(const Design &design, Step step)
 {
-    return step == Step::Reply && isQueueDesign(design) ? QStringLiteral("ack") : stepLabel(step);
+    return step == Step::Reply && design.isQueue() ? QStringLiteral("ack") : stepLabel(step);
 }
 
 QString stepLine(const Design &design, Step step)
@@ -104,7 +99,7 @@ QString stepLine(const Design &design, Step step)
 QString stepName(const Design &design, int at)
 {
     const bool isReply = at >= 0 && at < design.steps.size() && design.steps[at] == Step::Reply;
-    return isReply && isQueueDesign(design) ? stepLine(design, Step::Reply) : stepName(design.steps, at);
+    return isReply && design.isQueue() ? stepLine(design, Step::Reply) : stepName(design.steps, at);
 }
 
 QString killPointId(const Design &design, int gap)

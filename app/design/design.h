@@ -23,6 +23,12 @@ struct CommitGroup
     bool operator==(const CommitGroup &) const = default;
 };
 
+/// The terms in which a design is described. They do not affect how it runs.
+enum class Vocabulary {
+    RequestReply,
+    Queue ///< The clients stand for a message queue, the workers for its consumers, and the replies for acks.
+};
+
 /// How a server handles a request. Data only: the worker runs it, the rail draws it, every gap in it is a kill point.
 struct Design
 {
@@ -42,12 +48,14 @@ struct Design
     bool anyPayload = false;
     QString ownTitle = {}; ///< Of a design that a user has made, in the user's words: plain text. Empty: a built-in one.
     static constexpr int maxTitleLength = 60;
+    Vocabulary vocabulary = Vocabulary::RequestReply;
 
     /// Other steps. What has a meaning with some steps only comes and goes with them: the lease, the relay.
     void setSteps(const QList<Step> &next);
 
     QString title() const;
     QString summary() const;
+    bool isQueue() const { return vocabulary == Vocabulary::Queue; }
 
     /// Whether a known request number comes with the payload that it had.
     bool isSamePayload(const QString &one, const QString &other) const;
@@ -122,8 +130,6 @@ struct DesignGroup
 };
 QList<DesignGroup> designGroups();
 
-/// Whether the clients stand for a message queue, the workers for its consumers, and the replies for acks.
-bool isQueueDesign(const Design &design);
 /// As in step.h, in the design's own terms: a queue's reply is an ack.
 QString stepLabel(const Design &design, Step step);
 QString stepLine(const Design &design, Step step);

@@ -171,6 +171,8 @@ Result<Design> Design::draftFromJson(const QJsonObject &json)
     }
     if (const QJsonValue age = json[u"maxAgeSeconds"]; !age.isUndefined())
         design.maxAgeSeconds = age.toInteger(-1);
+    if (const Design *builtIn = findDesign(design.id))
+        design.vocabulary = builtIn->vocabulary;
     design.payloadAsJson = json[u"payloadAsJson"].toBool();
     design.anyPayload = json[u"anyPayload"].toBool();
     return design;

@@ -11,7 +11,9 @@ namespace {
 /// Cases with early kills start first, so that their workers are back in the pool when the later cases need one for a retry.
 std::vector<int> orderOf(const QList<Case> &cases)
 {
-    const auto gapOf = [&cases](int index) { return cases[index].experiment.killGap.value_or(std::numeric_limits<int>::max()); };
+    const auto gapOf = [&cases](int index) {
+        return cases[index].experiment.fault.place.step().value_or(std::numeric_limits<int>::max());
+    };
     std::vector<int> order(std::size_t(cases.size()));
     std::iota(order.begin(), order.end(), 0);
     std::stable_sort(order.begin(), order.end(), [&](int a, int b) { return gapOf(a) < gapOf(b); });

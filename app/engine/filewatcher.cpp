@@ -83,7 +83,7 @@ Result<> FileWatcher::open(Event &started)
     const TableKeys keys = tableKeysOf(m_experiment);
     Result<> ready = Done{};
     // Emptying writes to the journal or WAL, which would change the file operations that a power cut refers to.
-    const auto rowsBefore = m_experiment.cutsPower ? (*file)->read(1) : Result<Tables>(Error());
+    const auto rowsBefore = m_experiment.fault.cutsPower() ? (*file)->read(1) : Result<Tables>(Error());
     const bool isEmptyAlready = rowsBefore && *rowsBefore == Tables() && m_experiment.clients > 0;
     if ((m_experiment.emptyFirst || m_atStart) && !isEmptyAlready)
         ready = (*file)->reset(keys);
@@ -105,7 +105,7 @@ Result<> FileWatcher::open(Event &started)
             m_jobOrigins.note(job.id, {-1, 0, -1, 0, known->scope, known->rid});
     }
     add(started, *rows);
-    return m_experiment.cutsPower && m_experiment.clients > 0 ? startTrace(*rows) : Done{};
+    return m_experiment.fault.cutsPower() && m_experiment.clients > 0 ? startTrace(*rows) : Done{};
 }
 
 Result<> checkSizeForPowerCut(const QString &path, const Counts &rows)

@@ -126,7 +126,7 @@ private:
     void raiseQuestion();
     void purgeExpiredRecords();
 
-    bool mayCutPower() const { return m_log.experiment().cutsPower && !m_workers.hasLostPower(); }
+    bool mayCutPower() const { return m_log.experiment().fault.cutsPower() && !m_workers.hasLostPower(); }
     void kill(int worker, bool byUser);
     void onPowerLost();
     void restart();

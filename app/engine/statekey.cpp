@@ -64,7 +64,7 @@ QByteArray volatileState(const RunState &run, SymmetryPermutation &permutation, 
     const auto positionOf = [&permutation](int client) { return int(permutation.clients.indexOf(client)); };
 
     // Message faults leave many attempts that no client waits for. They differ only in their number, which is then irrelevant.
-    const bool areAttemptsAlike = experiment.messages && !experiment.retryDesign && !experiment.killGap &&
+    const bool areAttemptsAlike = experiment.messages && !experiment.retryDesign && !experiment.fault.place.step() &&
                                   experiment.policy.retryAs == RetryAs::Same;
     const auto numberOf = [&](const Attempt &attempt) {
         return areAttemptsAlike && attempt.client >= 0 && run.clients.isLate(attempt) ? 0 : attempt.number;
@@ -145,9 +145,11 @@ std::pair<QByteArray, SymmetryPermutation> stateKey(const RunState &run)
     const auto uses = [&experiment](Step step) {
         return experiment.design.steps.contains(step) || experiment.designOfTry(2).steps.contains(step);
     };
-    // Clients with the same request are symmetric, except in a deadlock, where the first client times out first.
+    // Clients with the same request are symmetric, except in a deadlock, where the first client times out first. A fault that
+    // targets one client also distinguishes it from the others.
     const bool areClientsSymmetric = experiment.sharedRequest && experiment.requestsEach <= 1 && experiment.policy.jitter <= 0 &&
-                                     experiment.policy.retryAs != RetryAs::NewNumber && !uses(Step::BeginDeferred);
+                                     experiment.policy.retryAs != RetryAs::NewNumber && !uses(Step::BeginDeferred) &&
+                                     !experiment.fault.target.onlyClient;
     const bool areWorkersSymmetric = !uses(Step::Remember) &&
                                      std::ranges::none_of(run.workers.states(), &WorkerState::hasUnreadFile);
     SymmetryPermutation candidate;

@@ -165,7 +165,7 @@ void Workers::handOver(int index)
     worker.step = -1;
     worker.op = -1;
     worker.until = 0;
-    worker.dies = (worker.isRelay ? experiment.relayKillGap : experiment.killGap) && attempt.isVeryFirst() && !m_hasLostPower;
+    worker.dies = experiment.fault.stepFor(attempt.client, worker.isRelay) && attempt.isVeryFirst() && !m_hasLostPower;
     worker.lastTurn = ++m_turn;
     worker.startSeconds = m_log.clock().seconds();
     worker.seenStoredAt = -1;

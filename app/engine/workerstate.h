@@ -48,9 +48,10 @@ struct WorkerState
     /// The step before or in which it is killed, or -1.
     int killStep(const Experiment &experiment) const
     {
-        return dies ? (isRelay ? experiment.relayKillGap : experiment.killGap).value_or(-1) : -1;
+        const FaultPlace &place = experiment.fault.place;
+        return dies ? (isRelay ? place.relayStep() : place.step()).value_or(-1) : -1;
     }
-    int killOp(const Experiment &experiment) const { return isRelay ? -1 : experiment.killOp.value_or(-1); }
+    int killOp(const Experiment &experiment) const { return isRelay ? -1 : experiment.fault.place.fileOp().value_or(-1); }
 };
 
 } // namespace retrylab

@@ -85,17 +85,15 @@ void Experiment::forgetSchedule()
 
 std::optional<Experiment> killedAt(Experiment experiment, QStringView killPoint)
 {
-    experiment.killGap = killPointFromId(experiment.design, killPoint);
-    experiment.killOp.reset();
-    experiment.relayKillGap = relayKillPointFromId(experiment.design, killPoint);
-    return experiment.killGap || experiment.relayKillGap ? std::optional(experiment) : std::nullopt;
+    experiment.fault.place = FaultPlace::beforeStep(killPointFromId(experiment.design, killPoint))
+                                 .withRelayStep(relayKillPointFromId(experiment.design, killPoint));
+    return experiment.fault.place ? std::optional(experiment) : std::nullopt;
 }
 
 Experiment killedWhere(Experiment experiment, int gap, int op, bool isRelay)
 {
-    experiment.killGap = isRelay ? std::nullopt : std::optional(gap);
-    experiment.killOp = op < 0 ? std::nullopt : std::optional(op);
-    experiment.relayKillGap = isRelay ? std::optional(gap) : std::nullopt;
+    experiment.fault.place = isRelay ? FaultPlace::beforeRelayStep(gap)
+                                     : FaultPlace::insideStep(gap, op < 0 ? std::nullopt : std::optional(op));
     return experiment;
 }
 
@@ -108,24 +106,25 @@ QString Case::label() const
         return ExperimentText::tr("retried after %1").arg(durationText(*experiment.retryAfterSeconds * 1000));
     if (op)
         return killLabel(experiment) + QStringLiteral(": ") + fileOpLabel(*op);
-    if (id.startsWith(u"after-") && experiment.killGap)
-        return killPointLabel(experiment.design, *experiment.killGap, KillPointBy::LastStep);
-    if (id.startsWith(u"relay-after-") && experiment.relayKillGap)
-        return relayKillPointLabel(experiment.design, *experiment.relayKillGap, KillPointBy::LastStep);
+    if (id.startsWith(u"after-") && experiment.fault.place.step())
+        return killPointLabel(experiment.design, *experiment.fault.place.step(), KillPointBy::LastStep);
+    if (id.startsWith(u"relay-after-") && experiment.fault.place.relayStep())
+        return relayKillPointLabel(experiment.design, *experiment.fault.place.relayStep(), KillPointBy::LastStep);
     return killLabel(experiment);
 }
 
 QString killLabel(const Experiment &experiment)
 {
-    if (experiment.relayKillGap)
-        return relayKillPointLabel(experiment.design, *experiment.relayKillGap);
-    if (!experiment.killGap)
+    const FaultPlace &place = experiment.fault.place;
+    if (const auto step = place.relayStep())
+        return relayKillPointLabel(experiment.design, *step);
+    if (!place)
         return {};
-    if (!experiment.killOp)
-        return killPointLabel(experiment.design, *experiment.killGap);
+    if (!place.fileOp())
+        return killPointLabel(experiment.design, *place.step());
     return ExperimentText::tr("inside %1, before file operation %2")
-        .arg(stepLine(experiment.design.steps.value(*experiment.killGap)))
-        .arg(*experiment.killOp + 1);
+        .arg(stepLine(experiment.design.steps.value(*place.step())))
+        .arg(*place.fileOp() + 1);
 }
 
 /// So that nobody gives up because the disk is slow: a case is to end the same on every machine.
@@ -143,8 +142,7 @@ QList<Case> fileOpCases(const Experiment &base, int step, const QList<FileOp> &o
         if (!ops[op].isOwnCall())
             continue;
         Case one{QStringLiteral("in-%1-%2").arg(stepId(base.design.steps[step])).arg(op + 1), onCountedClock(base), ops[op]};
-        one.experiment.killGap = step;
-        one.experiment.killOp = op;
+        one.experiment.fault.place = FaultPlace::insideStep(step, op);
         cases.append(one);
     }
     return cases;
@@ -155,16 +153,12 @@ QList<Case> killPointCases(const Experiment &base)
     QList<Case> cases;
     for (int gap = 0; gap < base.design.killPointCount(); ++gap) {
         Case one{killPointId(base.design, gap), onCountedClock(base)};
-        one.experiment.killGap = gap;
-        one.experiment.killOp.reset();
-        one.experiment.relayKillGap.reset();
+        one.experiment.fault.place = FaultPlace::beforeStep(gap);
         cases.append(one);
     }
     for (int gap = 0; gap < base.design.relayKillPointCount(); ++gap) {
         Case one{relayKillPointId(base.design, gap), onCountedClock(base)};
-        one.experiment.killGap.reset();
-        one.experiment.killOp.reset();
-        one.experiment.relayKillGap = gap;
+        one.experiment.fault.place = FaultPlace::beforeRelayStep(gap);
         cases.append(one);
     }
     return cases;
@@ -179,15 +173,13 @@ QList<Case> chapterCases(const Experiment &base)
                       {QStringLiteral("effect-only"), onCountedClock(base)}};
     for (Case &one : cases) {
         one.experiment.design = right;
-        one.experiment.killOp.reset();
         one.experiment.retryDesign = right;
-        one.experiment.relayKillGap.reset();
     }
     const int commit = int(right.steps.indexOf(Step::Commit));
-    cases[0].experiment.killGap = commit;
-    cases[1].experiment.killGap = commit + 1;
+    cases[0].experiment.fault.place = FaultPlace::beforeStep(commit);
+    cases[1].experiment.fault.place = FaultPlace::beforeStep(commit + 1);
     cases[2].experiment.design = wrong;
-    cases[2].experiment.killGap = int(wrong.steps.indexOf(Step::InsertJob)) + 1;
+    cases[2].experiment.fault.place = FaultPlace::beforeStep(int(wrong.steps.indexOf(Step::InsertJob)) + 1);
     return cases;
 }
 

@@ -3,6 +3,7 @@
 #include "design/design.h"
 #include "design/request.h"
 #include "experiment/choice.h"
+#include "experiment/fault.h"
 #include "labfile/fileop.h"
 #include "labfile/settings.h"
 
@@ -93,11 +94,7 @@ struct Experiment
 {
     Design design;
     std::optional<Design> retryDesign; ///< Handles every try but the first; none: the same design.
-    std::optional<int> killGap;        ///< The worker of each client's very first try dies at this gap of the design.
-    std::optional<int> killOp;         ///< Within step killGap instead, before this file operation of it (0: the first).
-    std::optional<int> relayKillGap;   ///< The relay's very first round ends by its death at this gap of design.relay.
-    /// The first kill is a simulated power cut instead: every worker dies, and unsynced writes may be lost.
-    bool cutsPower = false;
+    Fault fault;
     int cutOutcome = 0; ///< The outcome of the cut with which the run continues, counted from the worst.
     ServiceFate service = ServiceFate::Up;
     int fatefulCall = 0;               ///< The service dies on this call of the run, from 0.
@@ -150,7 +147,7 @@ struct Case
 {
     QString id; ///< Of a kill point: as it was asked for, "before-STEP" or "after-STEP".
     Experiment experiment;
-    std::optional<FileOp> op = {}; ///< What experiment.killOp is, as recorded.
+    std::optional<FileOp> op = {}; ///< The file operation of the fault's place, as recorded.
 
     QString label() const;
 };

@@ -29,7 +29,7 @@ constexpr ExperimentField kExperimentFields[] = {
     {&FileSettings::journal, u"journal", u"journal", u"journal"},
     {&FileSettings::synchronous, u"synchronous", u"synchronous", u"synchronous"},
     {&FileSettings::lockWaitMs, u"lockWaitMs", u"lock-wait", nullptr, limits::lockWaitMs},
-    {&Experiment::cutsPower, u"cutsPower", u"power-cut"},
+    {&Fault::kind, u"cutsPower", u"power-cut"},
     {&Experiment::emptyFirst, u"emptyFirst"},
     {&Experiment::service, u"service", u"service", u"service"},
     {&Experiment::receiverRecognises, u"receiverRecognises", u"receiver-recognises", u"receiverRecognises"},
@@ -54,7 +54,7 @@ QStringList ExperimentField::choices() const
         } else if constexpr (std::is_same_v<T, Synchronous>) {
             for (const Synchronous level : allSynchronous())
                 names << synchronousWord(level);
-        } else if constexpr (std::is_enum_v<T>) {
+        } else if constexpr (std::is_enum_v<T> && !std::is_same_v<T, Fault::Kind>) {
             for (const auto &row : enumNames<T>.rows)
                 names << row.name.toString();
         }

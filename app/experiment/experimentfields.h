@@ -3,10 +3,12 @@
 #include "base/enumnames.h"
 #include "experiment/experiment.h"
 
+#include <QScopeGuard>
 #include <QStringList>
 
 #include <span>
 #include <type_traits>
+#include <utility>
 #include <variant>
 
 // The settings of an Experiment that are single values. One table drives the saved settings, run files, lessons and the
@@ -38,13 +40,26 @@ inline constexpr auto enumNames<FollowUp> = nameTable<FollowUp>({
     {FollowUp::DeleteRecords, u"delete-records"},
 });
 
+/// Every format has the kind of a fault as a flag that is true for a power cut.
+template<typename AnyFault, typename Function>
+auto visitAsFlag(AnyFault &fault, const Function &function)
+{
+    bool cutsPower = fault.cutsPower();
+    if constexpr (std::is_const_v<AnyFault>) {
+        return function(std::as_const(cutsPower));
+    } else {
+        const auto writeBack = qScopeGuard([&] { fault.setCutsPower(cutsPower); });
+        return function(cutsPower);
+    }
+}
+
 struct ExperimentField
 {
     /// A duration in seconds, up to Design::longestAgeSeconds, that may be unset.
     using Period = std::optional<qint64>;
     using Member = std::variant<bool Experiment::*, int Experiment::*, Period Experiment::*, ServiceFate Experiment::*,
                                 QString Request::*, int ClientPolicy::*, RetryAs ClientPolicy::*, int FileSettings::*,
-                                Journal FileSettings::*, Synchronous FileSettings::*>;
+                                Journal FileSettings::*, Synchronous FileSettings::*, Fault::Kind Fault::*>;
 
     Member member;
     const char16_t *key = nullptr;                 ///< In the saved settings and in run files.
@@ -64,13 +79,18 @@ struct ExperimentField
                 return function(experiment.policy.*pointer);
             else if constexpr (std::is_same_v<Owner, FileSettings>)
                 return function(experiment.file.*pointer);
+            else if constexpr (std::is_same_v<Owner, Fault>)
+                return visitAsFlag(experiment.fault, function);
             else
                 return function(experiment.*pointer);
         };
         return std::visit(call, member);
     }
 
-    bool isFlag() const { return std::holds_alternative<bool Experiment::*>(member); }
+    bool isFlag() const
+    {
+        return std::holds_alternative<bool Experiment::*>(member) || std::holds_alternative<Fault::Kind Fault::*>(member);
+    }
     /// True for an int, which is limited by range.
     bool isNumber() const;
     /// The names of an enumeration's values, in order. Empty for other types.

@@ -25,9 +25,7 @@ Experiment retentionExperiment(const Experiment &base, const Retention &retentio
     if (refuses)
         experiment.design.maxAgeSeconds = retention.keepSeconds; // A record is never gone before its request is that old.
     experiment.retryDesign.reset();
-    experiment.killGap = int(experiment.design.steps.indexOf(Step::Commit)) + 1;
-    experiment.killOp.reset();
-    experiment.relayKillGap.reset();
+    experiment.fault.place = FaultPlace::beforeStep(int(experiment.design.steps.indexOf(Step::Commit)) + 1);
     experiment.keepSeconds = retention.keepSeconds;
     experiment.retryAfterSeconds = retryAfterSeconds;
     experiment.policy.tries = qMax(experiment.policy.tries, 2);

@@ -76,8 +76,8 @@ QJsonObject savedExperiment(const Experiment &experiment)
     json[u"design"] = savedDesign(experiment.design);
     if (experiment.retryDesign)
         json[u"retryDesign"] = savedDesign(*experiment.retryDesign);
-    json[u"killGap"] = experiment.killGap.value_or(-1);
-    json[u"relayKillGap"] = experiment.relayKillGap.value_or(-1);
+    json[u"killGap"] = experiment.fault.place.step().value_or(-1);
+    json[u"relayKillGap"] = experiment.fault.place.relayStep().value_or(-1);
     return json;
 }
 
@@ -88,8 +88,8 @@ Experiment experimentFromSaved(const QJsonObject &saved, const Experiment &usual
         field.visit(experiment, [&](auto &value) { restoreValue(value, saved[QStringView(field.key)], field.range); });
     if (const auto design = designFromSaved(saved[u"design"])) {
         experiment.design = *design;
-        experiment.killGap = savedNumber(saved[u"killGap"], 0, design->killPointCount() - 1);
-        experiment.relayKillGap = savedNumber(saved[u"relayKillGap"], 0, design->relayKillPointCount() - 1);
+        experiment.fault.place = FaultPlace::beforeStep(savedNumber(saved[u"killGap"], 0, design->killPointCount() - 1))
+                                     .withRelayStep(savedNumber(saved[u"relayKillGap"], 0, design->relayKillPointCount() - 1));
     }
     experiment.retryDesign = designFromSaved(saved[u"retryDesign"]);
     return experiment;

@@ -28,13 +28,15 @@ inline int gapInOther(const Design &before, int gap, const Design &after)
 /// Switches the design and moves the kill point to the corresponding position.
 inline void changeDesign(Experiment &experiment, const Design &design)
 {
-    if (experiment.killGap) // The old index may be out of range.
-        experiment.killGap = gapInOther(experiment.design, *experiment.killGap, design);
-    experiment.killOp.reset();
-    if (experiment.relayKillGap && design.relay.isEmpty()) { // Kill the worker instead, so that the run still has a fault.
-        experiment.relayKillGap.reset();
-        experiment.killGap = experiment.killGap.value_or(tellingGap(design));
+    FaultPlace::Index step = experiment.fault.place.step();
+    FaultPlace::Index relayStep = experiment.fault.place.relayStep();
+    if (step) // The old index may be out of range.
+        step = gapInOther(experiment.design, *step, design);
+    if (relayStep && design.relay.isEmpty()) { // Kill the worker instead, so that the run still has a fault.
+        relayStep.reset();
+        step = step.value_or(tellingGap(design));
     }
+    experiment.fault.place = FaultPlace::beforeStep(step).withRelayStep(relayStep);
     experiment.design = design;
 }
 

@@ -124,9 +124,7 @@ bool isOfSameServer(const Experiment &one, const Experiment &given)
     Experiment undisturbed = one;
     undisturbed.clients = given.clients;
     undisturbed.workers = given.workers;
-    undisturbed.killGap = given.killGap;
-    undisturbed.killOp = given.killOp;
-    undisturbed.relayKillGap = given.relayKillGap;
+    undisturbed.fault.place = given.fault.place;
     undisturbed.service = given.service;
     undisturbed.fatefulCall = given.fatefulCall;
     undisturbed.firstTryDelayMs = given.firstTryDelayMs;

@@ -10,7 +10,7 @@ namespace retrylab {
 class WorkingCopy
 {
 public:
-    static bool isNeededFor(const Experiment &experiment) { return experiment.cutsPower && experiment.clients > 0; }
+    static bool isNeededFor(const Experiment &experiment) { return experiment.fault.cutsPower() && experiment.clients > 0; }
 
     /// Returns the path of the copy. No process may be writing to the lab file.
     Result<QString> make(const QString &labFile, const Experiment &experiment);

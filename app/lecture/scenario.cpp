@@ -66,7 +66,8 @@ std::optional<CrashQuestion> Scenario::prediction() const
     if (counted.isEmpty())
         return std::nullopt;
     const Counted of = counted == u"emails" ? Counted::Mails : counted == u"charges" ? Counted::Charges : Counted::Jobs;
-    return CrashQuestion{.of = of, .request = m_experiment.request, .powerCut = m_experiment.cutsPower, .isBeforeRun = true};
+    return CrashQuestion{
+        .of = of, .request = m_experiment.request, .powerCut = m_experiment.fault.cutsPower(), .isBeforeRun = true};
 }
 
 bool Scenario::isSetUpIn(Experiment experiment) const

@@ -19,7 +19,7 @@ Slide slideOf(const SavedRun &run)
     if (const Experiment &experiment = run.recording.experiment; !scenario || !scenario->isSetUpIn(experiment)) {
         const QString settings = QStringLiteral(" (%1, %2)")
                                      .arg(journalWord(experiment.file.journal), synchronousWord(experiment.file.synchronous));
-        return {nameOf(run.recording) + (experiment.cutsPower ? settings : QString()), run.words, run.conclusion};
+        return {nameOf(run.recording) + (experiment.fault.cutsPower() ? settings : QString()), run.words, run.conclusion};
     }
     Slide slide{scenario->title(), run.words, run.conclusion, scenario->prediction()};
     if (slide.caption.isEmpty())

@@ -26,9 +26,9 @@ std::optional<LessonRun> runForAnswer(const Lesson &lesson, const Question &ques
         return std::nullopt;
     LessonRun run = *base;
     run.id = question.id;
-    run.experiment.killGap = killPointFromId(run.experiment.design, answer);
-    run.experiment.killOp.reset();
-    return run.experiment.killGap ? std::optional(run) : std::nullopt;
+    FaultPlace &place = run.experiment.fault.place;
+    place = FaultPlace::beforeStep(killPointFromId(run.experiment.design, answer)).withRelayStep(place.relayStep());
+    return place.step() ? std::optional(run) : std::nullopt;
 }
 
 std::optional<QString> foundFor(const Question &question, const Findings &findings)

@@ -14,8 +14,8 @@ Experiment LessonRun::illustration() const
     Experiment cut;
     cut.design = *findDesign(u"one-commit");
     cut.file = experiment.file;
-    cut.cutsPower = true;
-    cut.killGap = cut.design.killPointCount() - 1;
+    cut.fault.kind = Fault::Kind::PowerCut;
+    cut.fault.place = FaultPlace::beforeStep(cut.design.killPointCount() - 1);
     return cut;
 }
 
@@ -37,10 +37,10 @@ QStringList LessonRun::titleParts() const
         return {mends == design ? LessonText::tr("how the original server fails") : LessonText::tr("your version of the server")};
     if (kind == Kind::Schedules)
         parts << LessonText::tr("all interleavings of %1 workers").arg(experiment.workers);
-    if (experiment.killGap)
+    if (experiment.fault.place.step())
         parts << LessonText::tr("killed %1").arg(killLabel(experiment));
-    if (experiment.relayKillGap)
-        parts << LessonText::tr("killed: %1").arg(relayKillPointLabel(experiment.design, *experiment.relayKillGap));
+    if (const auto step = experiment.fault.place.relayStep())
+        parts << LessonText::tr("killed: %1").arg(relayKillPointLabel(experiment.design, *step));
     if (experiment.retryDesign && *experiment.retryDesign != experiment.design)
         parts << LessonText::tr("retry: %1").arg(experiment.retryDesign->title());
     if (experiment.keepSeconds)
@@ -69,7 +69,7 @@ QStringList LessonRun::moments() const
     case Kind::Processes: break;
     }
     QStringList names;
-    if (experiment.killGap || experiment.relayKillGap)
+    if (experiment.fault.place)
         names << QStringLiteral("killed");
     names << QStringLiteral("end");
     for (const FollowUp &one : then)

@@ -46,7 +46,7 @@ bool canMergeStates(const Puzzle &puzzle)
     const Experiment &given = puzzle.given;
     const bool hasPlainAttempts = given.clients == 1 && !puzzle.task.means.contains(FaultKind::Clients) && !given.messages &&
                                   given.design.relay.isEmpty();
-    return puzzle.countsEffects() && !puzzle.task.resends && !given.cutsPower && given.design.leaseSeconds == 0 &&
+    return puzzle.countsEffects() && !puzzle.task.resends && !given.fault.cutsPower() && given.design.leaseSeconds == 0 &&
            (hasPlainAttempts || !puzzle.dependsOnAge());
 }
 

@@ -75,24 +75,25 @@ void readField(JsonFields &fields, const ExperimentField &field, T &value)
 
 void readKill(JsonFields &fields, Experiment &e)
 {
+    FaultPlace &place = e.fault.place;
     if (const QString kill = fields.text(u"kill"); !kill.isEmpty()) {
-        e.killGap = killPointFromId(e.design, kill);
-        if (!e.killGap)
+        place = FaultPlace::beforeStep(killPointFromId(e.design, kill));
+        if (!place)
             fields.refuse(u"kill", LessonText::tr("“%1” is not a kill point of %2").arg(kill, e.design.id));
     }
     if (const QString inside = fields.text(u"killInside"); !inside.isEmpty()) {
         const auto step = stepFromId(inside);
         const qsizetype at = step ? e.design.steps.indexOf(*step) : -1;
-        if (at < 0 || e.killGap)
+        if (at < 0 || place)
             fields.refuse(u"killInside",
                           LessonText::tr("“%1” is not a step of %2, or “kill” is also set").arg(inside, e.design.id));
-        else
-            e.killGap = int(at);
-        e.killOp = int(fields.number(u"beforeOperation", 1, 1000, 1)) - 1;
+        const int fileOp = int(fields.number(u"beforeOperation", 1, 1000, 1)) - 1;
+        if (at >= 0)
+            place = FaultPlace::insideStep(int(at), fileOp);
     }
     if (const QString kill = fields.text(u"killRelay"); !kill.isEmpty()) {
-        e.relayKillGap = relayKillPointFromId(e.design, kill);
-        if (!e.relayKillGap)
+        place = place.withRelayStep(relayKillPointFromId(e.design, kill));
+        if (!place.relayStep())
             fields.refuse(u"killRelay", LessonText::tr("“%1” is not a kill point of %2").arg(kill, e.design.id));
     }
 }
@@ -111,7 +112,7 @@ Experiment readExperiment(JsonFields &fields)
     e.requestsEach = fields.number(u"requestsEach", kRequestsInLessons, e.requestsEach);
     e.relays = fields.number(u"relays", limits::relays, e.relays);
     e.policy.jitter = fields.number(u"jitter", limits::jitter, e.policy.jitter);
-    e.cutsPower = fields.flag(u"cutsPower");
+    e.fault.setCutsPower(fields.flag(u"cutsPower"));
     if (!fields.has(u"workers"))
         e.workers = std::max(e.workers, e.clients);
     return e;

@@ -83,9 +83,7 @@ LessonRun originalRun(const LessonRun &given, const Question &question)
     run.kind = LessonRun::Kind::Attack;
     run.mends = given.experiment.design;
     run.then.clear();
-    run.experiment.killGap.reset();
-    run.experiment.killOp.reset();
-    run.experiment.relayKillGap.reset();
+    run.experiment.fault.place = {};
     return run;
 }
 
@@ -99,13 +97,14 @@ std::optional<LessonRun> repairedRun(const LessonRun &given, const Question &que
 
 Experiment underSameFault(Experiment repaired, const Experiment &failure)
 {
-    if (failure.killGap) {
+    if (const auto step = failure.fault.place.step()) {
         qsizetype last = -1;
-        for (qsizetype done = *failure.killGap - 1; done >= 0 && last < 0; --done)
+        for (qsizetype done = *step - 1; done >= 0 && last < 0; --done)
             last = counterpartOf(failure.design.steps, done, repaired.design.steps);
-        repaired.killGap = int(last + 1);
-    } else if (failure.relayKillGap && *failure.relayKillGap < repaired.design.relayKillPointCount()) {
-        repaired.relayKillGap = failure.relayKillGap;
+        repaired.fault.place = FaultPlace::beforeStep(int(last + 1));
+    } else if (const auto relayStep = failure.fault.place.relayStep();
+               relayStep && *relayStep < repaired.design.relayKillPointCount()) {
+        repaired.fault.place = FaultPlace::beforeRelayStep(relayStep);
     } else if (failure.clients > repaired.clients) {
         return raceOf(repaired, failure.clients); // The workers take turns, so their requests overlap.
     }

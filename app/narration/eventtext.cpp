@@ -146,7 +146,7 @@ QString workerLabel(int worker, qint64 pid)
 QString describe(const Event &e, const Experiment &experiment)
 {
     const QString process = processLabel(e);
-    if (isQueueDesign(experiment.design)) {
+    if (experiment.design.isQueue()) {
         if (QString text = describeInQueueTerms(e, experiment, process); !text.isEmpty())
             return text;
     }
@@ -204,7 +204,7 @@ QString describe(const Event &e, const Experiment &experiment)
             return EventText::tr("Relay %1 was killed (%2).").arg(process).arg(deathText(e.signal));
         if (e.byHand)
             return EventText::tr("Worker %1 was killed manually (%2).").arg(process).arg(deathText(e.signal));
-        return experiment.killGap == e.step && experiment.killOp.value_or(-1) == e.op
+        return experiment.fault.stepFor(e.client, false) == e.step && experiment.fault.place.fileOp().value_or(-1) == e.op
             ? EventText::tr("Worker %1 was killed at the kill point (%2).").arg(process).arg(deathText(e.signal))
             : EventText::tr("Worker %1 was killed as scheduled (%2).").arg(process).arg(deathText(e.signal));
     case EventKind::WorkerEnded:
@@ -254,7 +254,7 @@ QString describe(const Event &e, const Experiment &experiment)
     case EventKind::KillPointMissed:
         if (e.relay)
             return EventText::tr("The relay finished its pass without reaching the kill point.");
-        return experiment.killOp ? EventText::tr("The worker never reached the kill point: it returned early, or the step had "
+        return experiment.fault.place.fileOp() ? EventText::tr("The worker never reached the kill point: it returned early, or the step had "
                                                  "fewer file operations.")
                                  : EventText::tr("The worker returned early and never reached the kill point.");
     case EventKind::RunEnded:

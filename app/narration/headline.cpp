@@ -166,7 +166,7 @@ QString Headline::said() const
 
 Headline headlineAt(const Timeline &timeline, qsizetype count, const Moment &now)
 {
-    const bool isQueue = isQueueDesign(now.experiment().design);
+    const bool isQueue = now.experiment().design.isQueue();
     for (qsizetype i = count - 1; i >= 0; --i) {
         if (auto headline = headlineOfEvent(timeline, i, now)) {
             headline->client = now.clients().size() > 1 ? timeline.events()[i].client : -1;

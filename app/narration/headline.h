@@ -16,7 +16,7 @@ struct CrashQuestion
     bool wasReplied = false;  ///< The client has its reply, and will not retry.
     int client = -1;          ///< Whose request it is, from 0, if there are several clients.
     bool isBeforeRun = false; ///< A scenario asks it before anything has happened.
-    bool isQueue = false;     ///< See isQueueDesign().
+    bool isQueue = false;     ///< See Design::isQueue().
     bool operator==(const CrashQuestion &) const = default;
 };
 

@@ -113,7 +113,7 @@ std::optional<CrashQuestion> questionNow(const Moment &now, const Event &last)
         return std::nullopt; // Each item has its own count.
     const Counted of = design.sendsMail() ? Counted::Mails : design.charges() ? Counted::Charges : Counted::Jobs;
     CrashQuestion question{of, now.workers()[kill->worker].request, false, {}, kill->powerCut, kill->replied};
-    question.isQueue = isQueueDesign(design);
+    question.isQueue = design.isQueue();
     question.client = now.clients().size() > 1 ? kill->client : -1;
     if (const Experiment &e = now.experiment(); e.retryAfterSeconds && e.keepSeconds && kill->tryNo == 1)
         question.late = {*e.retryAfterSeconds, *e.keepSeconds};

@@ -16,7 +16,7 @@ using Text = std::pair<QString, QString>;
 /// Chooses between the usual sentence and that for a queue design.
 QString unlessQueue(const Moment &now, const QString &usual, const QString &ofQueue)
 {
-    return isQueueDesign(now.experiment().design) ? ofQueue : usual;
+    return now.experiment().design.isQueue() ? ofQueue : usual;
 }
 
 bool wasRejected(const Moment &now, ReplyKind kind)

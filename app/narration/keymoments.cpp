@@ -8,12 +8,12 @@ bool isKeyEvent(const Event &event, const Experiment &experiment, bool hasCrashe
 {
     switch (event.kind) {
     case EventKind::StepReached:
-        return !hasCrashed && (event.relay ? experiment.relayKillGap : experiment.killGap) == event.step && event.tryNo <= 1;
+        return !hasCrashed && experiment.fault.stepFor(event.client, event.relay) == event.step && event.tryNo <= 1;
     case EventKind::StepDone: {
         const bool mayMeetRecord = event.tryNo > 1 || experiment.clients > 1;
         return (event.facts->found && mayMeetRecord) || event.facts->called || !event.facts->error.isEmpty();
     }
-    case EventKind::FilesSeen: return experiment.cutsPower; // Before the restart.
+    case EventKind::FilesSeen: return experiment.fault.cutsPower(); // Before the restart.
     case EventKind::FileRead:
     case EventKind::StepBlocked:
     case EventKind::Replied:

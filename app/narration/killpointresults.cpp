@@ -20,7 +20,7 @@ QString countOf(const KillPointResults &fates)
 
 bool cutsPower(const KillPointResults &fates)
 {
-    return fates.cases.constFirst().experiment.cutsPower;
+    return fates.cases.constFirst().experiment.fault.cutsPower();
 }
 
 QString powerCutsText()
@@ -46,9 +46,8 @@ Headline ofNoFailure(const KillPointResults &fates)
     if (const auto refused = count([](const Outcome &one) { return one.lastReply && !one.lastReply->acknowledges(); });
         refused > 0)
         return {Kind::KillPointResults,
-                (isQueueDesign(fates.design())
-                     ? HeadlineText::tr("Done once, but the queue gets no ack at %1 of %2 kill points.")
-                     : HeadlineText::tr("Done once, but the client gets no result at %1 of %2 kill points."))
+                (fates.design().isQueue() ? HeadlineText::tr("Done once, but the queue gets no ack at %1 of %2 kill points.")
+                                          : HeadlineText::tr("Done once, but the client gets no result at %1 of %2 kill points."))
                     .arg(refused)
                     .arg(all),
                 killsOnlyText()};

@@ -89,7 +89,7 @@ QString cutSummary(const Moment &end)
 {
     const FileSettings &file = end.experiment().file;
     const CutEffect effect = end.cut()->effect();
-    const bool isQueue = isQueueDesign(end.experiment().design);
+    const bool isQueue = end.experiment().design.isQueue();
     const auto say = [&file](const QString &what) {
         return CutText::tr("Simulated power cut, %1 with synchronous=%2: %3.")
             .arg(journalWord(file.journal), synchronousWord(file.synchronous), what);

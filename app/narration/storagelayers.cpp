@@ -238,9 +238,8 @@ void markCrash(StorageLayers &picture, const Event &crash, const Moment &before,
     };
     if (!crash.powerCut) {
         const int client = after.clients().size() > 1 && after.kill() ? after.kill()->client : -1;
-        const QString ofClient = isQueueDesign(after.experiment().design)
-                                     ? LayersText::tr("The data at the last kill (queue %1)")
-                                     : LayersText::tr("The data at the last kill (client %1)");
+        const QString ofClient = after.experiment().design.isQueue() ? LayersText::tr("The data at the last kill (queue %1)")
+                                                                     : LayersText::tr("The data at the last kill (client %1)");
         picture.title = client < 0 ? LayersText::tr("Where the data was at the kill") : ofClient.arg(client + 1);
         wipe(StorageLayers::Memory, LayersText::tr("wiped by the kill"));
         picture.layers[StorageLayers::PageCache].subtitle = LayersText::tr("survived the kill");

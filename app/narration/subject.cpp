@@ -95,7 +95,7 @@ Subject subjectAt(const Timeline &timeline, qsizetype count, const Moment &now)
     count = std::min(count, timeline.events().size());
     if (now.clients().isEmpty() || count == 0)
         return {};
-    if (isQueueDesign(design))
+    if (design.isQueue())
         return queueOf(now);
     if (design.steps.contains(Step::SetValue))
         return valuesOf(now);

@@ -56,7 +56,7 @@ TurnDescription TurnDescription::of(const Choice &choice, const Moment &before, 
     case Choice::Kind::Loss:
     case Choice::Kind::Copy: {
         const bool timesOut = before.clients().value(choice.index).state == Moment::Client::State::Waiting;
-        turn.what = (isQueueDesign(experiment.design) ? queueTurn(choice, timesOut) : clientTurn(choice, timesOut))
+        turn.what = (experiment.design.isQueue() ? queueTurn(choice, timesOut) : clientTurn(choice, timesOut))
                         .arg(choice.index + 1);
         if (choice.kind == Choice::Kind::Loss)
             turn.tone = Tone::Bad;

@@ -21,7 +21,7 @@ QList<Claim> whatTheAnswerSaid(const Moment &moment, int index)
     const Moment::Worker &by = client.by;
     const Design &design = moment.experiment().designOfTry(by.tryNo);
     const auto did = [&](Step step) { return by.done.value(design.steps.indexOf(step)); };
-    const QString name = attemptName(by.tryNo, moment.clients().size() > 1 ? index : -1, isQueueDesign(moment.experiment().design));
+    const QString name = attemptName(by.tryNo, moment.clients().size() > 1 ? index : -1, moment.experiment().design.isQueue());
     const QString result = QString::number(reply.result.value_or(0));
     const bool hasLooked = by.look >= 0;
     const Step look = design.steps.value(by.look); // If it has.
@@ -174,7 +174,7 @@ int clientInQuestion(const Moment &moment, Verdict verdict)
 Why explain(const Moment &moment, int chosenClient)
 {
     Why why;
-    const bool isQueue = isQueueDesign(moment.experiment().design);
+    const bool isQueue = moment.experiment().design.isQueue();
     const auto say = [&why, isQueue](const QList<Claim> &claims) {
         QStringList sentences;
         for (const Claim &claim : claims)

@@ -94,7 +94,7 @@ QList<Claim> duplicateClaims(const Moment &moment, const Evidence &e, const Requ
         return {again};
     const Origin &by = last->origin;
     const QString name = attemptName(by.tryNo, moment.clients().size() > 1 ? by.client : -1,
-                                     isQueueDesign(moment.experiment().design));
+                                     moment.experiment().design.isQueue());
     if (wasRetriedWithNewId(moment, *last))
         return {again, {SentenceId::CameAsAnother, {name}}};
     if (!by.found)

@@ -99,15 +99,27 @@ void fields(Archive &archive, JobOfRequest &one)
     archive(u"request", one.request);
 }
 
+/// These are direct members of the experiment's JSON object.
+template<typename Archive>
+void faultFields(Archive &archive, Fault &fault)
+{
+    visitAsFlag(fault, [&archive](bool &cutsPower) { archive(u"cutsPower", cutsPower); });
+    FaultPlace::Index step = fault.place.step();
+    FaultPlace::Index fileOp = fault.place.fileOp();
+    FaultPlace::Index relayStep = fault.place.relayStep();
+    archive(u"killGap", step);
+    archive(u"killOp", fileOp);
+    archive(u"relayKillGap", relayStep);
+    fault.place = FaultPlace::insideStep(step, fileOp).withRelayStep(relayStep);
+}
+
 template<typename Archive>
 void fields(Archive &archive, Experiment &e)
 {
     tableFields(archive, e);
     archive(u"design", e.design);
     archive(u"retryDesign", e.retryDesign);
-    archive(u"killGap", e.killGap);
-    archive(u"killOp", e.killOp);
-    archive(u"relayKillGap", e.relayKillGap);
+    faultFields(archive, e.fault);
     archive(u"cutOutcome", e.cutOutcome);
     archive(u"fatefulCall", e.fatefulCall);
     archive(u"request", e.request);

@@ -80,9 +80,11 @@ bool isValid(const Experiment &e)
     const auto areUpTo = [](qint64 high, std::initializer_list<qint64> values) {
         return std::min(values) >= 0 && std::max(values) <= high;
     };
+    const FaultPlace &place = e.fault.place;
     return areUpTo(limits::clients.high, {e.clients, e.workers, e.relays}) && areUpTo(limits::jitter.high, {e.policy.jitter}) &&
-           areUpTo(kMaxItems, {e.killGap.value_or(0), e.relayKillGap.value_or(0)}) &&
-           areUpTo(kLargestCount, {e.killOp.value_or(0), e.cutOutcome, e.requestsEach, e.policy.tries, e.policy.backoffMs}) &&
+           areUpTo(kMaxItems, {place.step().value_or(0), place.relayStep().value_or(0)}) &&
+           areUpTo(kLargestCount, {place.fileOp().value_or(0), e.cutOutcome}) &&
+           areUpTo(kLargestCount, {e.requestsEach, e.policy.tries, e.policy.backoffMs}) &&
            areUpTo(kLargestSeconds,
                    {e.keepSeconds.value_or(0), e.retryAfterSeconds.value_or(0), e.policy.timeoutMs, e.firstTryDelayMs}) &&
            isWithin(e.labSeconds, -kLargestSeconds, kLargestSeconds) && e.problem().isEmpty() && !problemOf(e.design) &&

@@ -74,8 +74,8 @@ QVariantList fileCells(const Origin &origin, bool isCommitted)
 bool losesReply(const Case &one)
 {
     const Experiment &experiment = one.experiment;
-    return experiment.killGap == experiment.design.killPointCount() - 1 && experiment.askAgain && experiment.policy.tries > 1 &&
-           !experiment.design.worksAfterReply() && !experiment.cutsPower;
+    return experiment.fault.place.step() == experiment.design.killPointCount() - 1 && experiment.askAgain && experiment.policy.tries > 1 &&
+           !experiment.design.worksAfterReply() && !experiment.fault.cutsPower();
 }
 
 Origin originOf(const Moment::Worker &worker, int number)
@@ -154,7 +154,7 @@ Sheet casesSheet(const QString &name, const QList<Case> &cases, const QHash<int,
     };
     const bool mails = any(&Outcome::Outside::mails);
     const bool charges = any(&Outcome::Outside::charges);
-    const bool cutsPower = !cases.isEmpty() && cases.constFirst().experiment.cutsPower;
+    const bool cutsPower = !cases.isEmpty() && cases.constFirst().experiment.fault.cutsPower();
     Sheet sheet;
     sheet.name = name;
     sheet.columns = {
@@ -202,7 +202,7 @@ Sheet casesSheet(const QString &name, const QList<Case> &cases, const QHash<int,
     QStringList unreached;
     for (int i = 0; i < cases.size(); ++i) {
         const Experiment &experiment = cases[i].experiment;
-        if ((experiment.killGap || experiment.relayKillGap) && outcomes.value(i).verdict && !outcomes.value(i).verdictAfterKill)
+        if (experiment.fault.place && outcomes.value(i).verdict && !outcomes.value(i).verdictAfterKill)
             unreached << cases[i].label();
     }
     if (!unreached.isEmpty())

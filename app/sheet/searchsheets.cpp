@@ -26,9 +26,10 @@ QString kindWord(AttackKind kind)
 
 QVariant killPointOf(const Experiment &experiment)
 {
-    return experiment.relayKillGap ? QVariant(relayKillPointId(experiment.design, *experiment.relayKillGap))
-        : experiment.killGap       ? QVariant(killPointId(experiment.design, *experiment.killGap))
-                                   : QVariant();
+    if (const auto step = experiment.fault.place.relayStep())
+        return relayKillPointId(experiment.design, *step);
+    const auto step = experiment.fault.place.step();
+    return step ? QVariant(killPointId(experiment.design, *step)) : QVariant();
 }
 
 } // namespace

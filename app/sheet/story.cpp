@@ -11,7 +11,7 @@ namespace retrylab {
 QStringList storyOf(const Recording &told)
 {
     const Recording recording = masked(told); // Identify processes by worker number instead of PID.
-    const bool isQueue = isQueueDesign(recording.experiment.design);
+    const bool isQueue = recording.experiment.design.isQueue();
     QStringList lines;
     for (const Event &e : recording.events) {
         switch (e.kind) {

@@ -156,8 +156,7 @@ QJsonObject textsOfRun(const SavedRun &saved, Texts &texts)
 std::optional<Headline> summaryOf(const QList<SavedRun> &runs)
 {
     const auto alive = [](Experiment experiment) {
-        experiment.killGap.reset();
-        experiment.relayKillGap.reset();
+        experiment.fault.place = {};
         return experiment;
     };
     const Experiment base = alive(runs.constFirst().recording.experiment);

@@ -39,7 +39,7 @@ private Q_SLOTS:
             const Timeline run = lab.run(one.experiment);
             found << verdictId(run.latest().verdict());
             QCOMPARE(countOf(run, EventKind::Killed), 1);
-            const bool isAnswered = one.experiment.killGap > reply;
+            const bool isAnswered = one.experiment.fault.place.step() > reply;
             QCOMPARE(countOf(run, EventKind::RequestSent) == 1, isAnswered);
             for (const Event &event : run.events())
                 QVERIFY(!event.lost);

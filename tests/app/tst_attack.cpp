@@ -80,7 +80,7 @@ private Q_SLOTS:
         QVERIFY(found->attacks >= 1);
         const Experiment again = found->experiment();
         if (kind == AttackKind::Kill)
-            QCOMPARE(killPointId(again.design, *again.killGap), killPoint);
+            QCOMPARE(killPointId(again.design, *again.fault.place.step()), killPoint);
         for (qsizetype i = 1; i < report.weaknesses.size(); ++i)
             QVERIFY(report.weaknesses[i - 1].shortest.turns.size() <= report.weaknesses[i].shortest.turns.size());
         QVERIFY(!attackSummary(report).contains("No failure"));

@@ -325,7 +325,7 @@ private Q_SLOTS:
         QFETCH(QString, design);
         QFETCH(bool, isSqlError);
         Experiment experiment = LabTest::experiment(design);
-        experiment.killGap = 0;
+        experiment.fault.place = FaultPlace::beforeStep(0);
         const QTemporaryDir folder;
         for (const CodeLanguage language : codeLanguages) {
             QString code = *savedProgram(experiment, language);

@@ -47,14 +47,22 @@ class TestFileRoundTrip : public QObject
             {"then",
              QJsonArray{QJsonObject{
                  {"id", next.id}, {"do", actions[int(next.kind)]}, {"payload", next.payload}, {"seconds", next.seconds}}}}};
+        FaultPlace &place = e.fault.place;
         if (any.flag()) {
-            json["kill"] = killPointId(e.design, e.killGap.emplace(any.between(0, int(e.design.steps.size()))));
+            const int step = any.between(0, int(e.design.steps.size()));
+            place = FaultPlace::beforeStep(step);
+            json["kill"] = killPointId(e.design, step);
         } else {
-            json["killInside"] = stepId(e.design.steps[e.killGap.emplace(0)]);
-            json["beforeOperation"] = e.killOp.emplace(any.count()) + 1;
+            const int fileOp = any.count();
+            place = FaultPlace::insideStep(0, fileOp);
+            json["killInside"] = stepId(e.design.steps[0]);
+            json["beforeOperation"] = fileOp + 1;
         }
-        if (!e.design.relay.isEmpty())
-            json["killRelay"] = relayKillPointId(e.design, e.relayKillGap.emplace(any.count()));
+        if (!e.design.relay.isEmpty()) {
+            const int step = any.count();
+            place = place.withRelayStep(step);
+            json["killRelay"] = relayKillPointId(e.design, step);
+        }
         if (any.flag()) {
             e.schedule = {{Choice::Kind::Loss, any.count()}};
             e.messages = e.countedClock = true;
@@ -182,7 +190,8 @@ private Q_SLOTS:
             const Mistake &mistake = q[0].mistakes[0];
             QVERIFY(mistake.answer == "lost" && mistake.run == "b" && mistake.moment == "end" && mistake.because == QList{jobs});
             QVERIFY(q[1].wanted == jobs && q[2].wanted == jobs && q[2].runs == QStringList({"b", "a"}));
-            QVERIFY(q[3].task.means == QList{means} && q[3].task.fewest == n && q[3].task.solution.experiment.killGap == n);
+            QVERIFY(q[3].task.means == QList{means} && q[3].task.fewest == n &&
+                    q[3].task.solution.experiment.fault.place.step() == n);
             QVERIFY(q[4].task.mostMoves == n && q[4].task.offered == QList{offered});
             QCOMPARE(q[4].task.solution.experiment.design.steps.value(1), Step::InsertRecord);
             QCOMPARE(q[5].kind, Question::Kind::Explain);

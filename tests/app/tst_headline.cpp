@@ -156,7 +156,7 @@ class TestHeadline : public QObject
                                         .arg(headline.text)
                                         .toUtf8();
             QVERIFY2(isTrue(headline, timeline, seen, now), said);
-            if (isQueueDesign(timeline.experiment().design)) {
+            if (timeline.experiment().design.isQueue()) {
                 static const QRegularExpression otherTerms("client|server|repl(y|ie)|retr(y|ie)",
                                                            QRegularExpression::CaseInsensitiveOption);
                 QString words = headline.said() + headline.detail;
@@ -200,7 +200,7 @@ private Q_SLOTS:
     void isTrueAroundAPowerCut()
     {
         Experiment experiment = LabTest::experiment(u"one-commit", QStringLiteral("before-reply"));
-        experiment.cutsPower = true;
+        experiment.fault.kind = Fault::Kind::PowerCut;
         experiment.file.synchronous = Synchronous::Extra;
         LabTest lab;
         walk(lab.run(experiment));
@@ -209,7 +209,8 @@ private Q_SLOTS:
     void queueTermsSurviveAPowerCutAndALostAck()
     {
         Experiment experiment = LabTest::experiment(u"queue-inbox", QStringLiteral("before-reply"));
-        experiment.cutsPower = experiment.countedClock = true;
+        experiment.fault.kind = Fault::Kind::PowerCut;
+        experiment.countedClock = true;
         experiment.file.synchronous = Synchronous::Extra;
         walk(LabTest().run(experiment));
 

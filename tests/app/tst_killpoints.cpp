@@ -32,7 +32,7 @@ class TestKillPoints : public QObject
         const Timeline timeline = lab.run(experiment);
         const Outcome outcome = outcomeOf(timeline.latest());
         QCOMPARE(outcome.afterKill, expected.afterKill);
-        const bool isAnswered = experiment.killGap > experiment.design.steps.indexOf(Step::Reply) && experiment.design.worksAfterReply();
+        const bool isAnswered = experiment.fault.place.step() > experiment.design.steps.indexOf(Step::Reply) && experiment.design.worksAfterReply();
         QCOMPARE(isAnswered ? timeline.latest().counts() : outcome.afterRetry, expected.afterRetry);
         QCOMPARE(outcome.verdict, expected.verdict);
         QCOMPARE(countOutside(outcome.outsideAfterKill), expected.outsideAfterKill);
@@ -179,8 +179,7 @@ private Q_SLOTS:
         Experiment experiment = LabTest::experiment(u"one-commit");
         experiment.emptyFirst = false;
         LabTest lab;
-        experiment.killGap = int(experiment.design.steps.indexOf(Step::Commit));
-        experiment.killOp = 12; // "delete the journal": all pages are written and synced.
+        experiment.fault.place = FaultPlace::insideStep(int(experiment.design.steps.indexOf(Step::Commit)), 12); // "delete the journal": all pages are written and synced.
         const Timeline timeline = lab.run(experiment);
         const Moment &moment = timeline.latest();
         QVERIFY(moment.kill());
@@ -206,8 +205,7 @@ private Q_SLOTS:
     void missedFileOperation()
     {
         Experiment experiment = LabTest::experiment(u"one-commit");
-        experiment.killGap = int(experiment.design.steps.indexOf(Step::Commit));
-        experiment.killOp = 1000;
+        experiment.fault.place = FaultPlace::insideStep(int(experiment.design.steps.indexOf(Step::Commit)), 1000);
         LabTest lab;
         const Timeline timeline = lab.run(experiment);
         QVERIFY(!timeline.latest().kill());
@@ -281,7 +279,7 @@ private Q_SLOTS:
                 QVERIFY2(text.contains(QString::fromUtf8(words)), qPrintable(text));
             // A server with a lease gets past it: the key is as old as its stored_at says, whoever reserved it.
             experiment.emptyFirst = false;
-            experiment.killGap.reset();
+            experiment.fault.place = {};
             experiment.design = *findDesign(u"in-progress-lease");
             experiment.labSeconds = 3600;
             QCOMPARE(lab.run(experiment).latest().verdict(), Verdict::Once);
@@ -403,7 +401,7 @@ private Q_SLOTS:
         for (int gap = 0; gap < design.killPointCount(); ++gap) {
             Experiment experiment;
             experiment.design = design;
-            experiment.killGap = gap;
+            experiment.fault.place = FaultPlace::beforeStep(gap);
             LabTest lab;
             const Outcome outcome = outcomeOf(lab.run(experiment).latest());
             QVERIFY(outcome.afterKill && outcome.verdict);

@@ -115,7 +115,7 @@ private Q_SLOTS:
         LabTest lab;
         Experiment experiment = LabTest::experiment(u"one-commit", QStringLiteral("before-commit"));
         experiment.file.journal = Journal::Wal;
-        const int commit = *experiment.killGap;
+        const int commit = *experiment.fault.place.step();
         const QList<FileOp> ops = lab.run(LabTest::experiment()).latest().stepOps().value(commit);
         QVERIFY(!ops.isEmpty());
         for (const Case &one : fileOpCases(experiment, commit, ops)) {

@@ -45,7 +45,7 @@ private Q_SLOTS:
     {
         LabTest lab;
         Experiment experiment = LabTest::experiment(u"outbox");
-        experiment.relayKillGap = int(experiment.design.relay.indexOf(Step::MarkSent));
+        experiment.fault.place = FaultPlace::beforeRelayStep(int(experiment.design.relay.indexOf(Step::MarkSent)));
         const Timeline timeline = lab.run(experiment);
         const auto &events = timeline.events();
         const auto killed = std::find_if(events.begin(), events.end(), [](const Event &e) { return e.kind == EventKind::Killed; });

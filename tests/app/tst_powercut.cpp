@@ -22,7 +22,8 @@ class TestPowerCut : public QObject
     static Experiment cutAt(QStringView design, const char *killPoint, FileSettings file)
     {
         Experiment experiment = LabTest::experiment(design, QString::fromLatin1(killPoint));
-        experiment.cutsPower = experiment.countedClock = true;
+        experiment.fault.kind = Fault::Kind::PowerCut;
+        experiment.countedClock = true;
         experiment.file = file;
         return experiment;
     }
@@ -175,7 +176,7 @@ private Q_SLOTS:
     void aManualCutCanBeResumedWithAnotherOutcome()
     {
         Experiment experiment = LabTest::experiment();
-        experiment.cutsPower = true;
+        experiment.fault.kind = Fault::Kind::PowerCut;
         LabTest lab;
         Run run(experiment, lab.file(), lab.pool());
         run.holdClock();
@@ -251,7 +252,7 @@ private Q_SLOTS:
         Experiment experiment = cutAt(u"one-commit", qPrintable(killPoint),
                                       {journalFromWord(settings.section(' ', 0, 0)).value_or(Journal::Persist),
                                        synchronousFromWord(settings.section(' ', 1)).value_or(Synchronous::Off)});
-        experiment.cutsPower = cutsPower;
+        experiment.fault.setCutsPower(cutsPower);
         const Timeline timeline = timelineOf(experiment);
         QTEST(picture(timeline, timeline.events().size()), "expected");
         const StorageLayers end = storageLayersAt(timeline, timeline.events().size(), timeline.latest());
@@ -334,7 +335,7 @@ private Q_SLOTS:
             const auto retry = std::ranges::find(timeline.events(), 2, &Event::tryNo) - timeline.events().begin();
             const QList<LostRow> gone = timeline.at(retry).lostRows();
             QCOMPARE(gone.size(), 2);
-            QCOMPARE(gone.constFirst().wasCommitted, experiment.cutsPower);
+            QCOMPARE(gone.constFirst().wasCommitted, experiment.fault.cutsPower());
             QVERIFY(timeline.at(retry + 1).lostRows().isEmpty());
         }
     }

@@ -69,7 +69,7 @@ private Q_SLOTS:
         QFETCH(int, clients);
         LabTest lab;
         Experiment experiment = LabTest::experiment(design);
-        experiment.killGap = int(experiment.design.steps.size()) / 2;
+        experiment.fault.place = FaultPlace::beforeStep(int(experiment.design.steps.size()) / 2);
         experiment.clients = clients;
         experiment.sharedRequest = clients > 1;
         experiment.countedClock = true;
@@ -138,11 +138,11 @@ private Q_SLOTS:
     {
         LabTest lab;
         Experiment experiment = LabTest::experiment(u"effect-first");
-        experiment.killGap = 2; // After the job, before its record: done twice.
+        experiment.fault.place = FaultPlace::beforeStep(2); // After the job, before its record: done twice.
         const Timeline before = lab.run(experiment);
         QCOMPARE(before.latest().verdict(), Verdict::Duplicate);
         Experiment spared = experiment;
-        spared.killGap.reset();
+        spared.fault.place = {};
         Run run(spared, lab.file(), lab.pool());
         lead(run, {experiment, lab.file(), before.events()}, 7);
         run.setPace(Run::Unlimited);

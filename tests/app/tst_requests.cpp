@@ -202,7 +202,7 @@ private Q_SLOTS:
         LabTest lab;
         Experiment experiment = LabTest::experiment();
         experiment.design = ofItems({LookUp, InsertRecord, InsertJob, InsertJob, Reply});
-        experiment.killGap = 3;
+        experiment.fault.place = FaultPlace::beforeStep(3);
         const Timeline run = lab.run(experiment);
         QCOMPARE(run.latest().verdict(), Verdict::Lost);
         QCOMPARE(endOfStory(run), QStringLiteral("1 request: 1 of 2 items lost."));

@@ -222,7 +222,7 @@ private Q_SLOTS:
         experiment.policy.tries = 1;
         LabTest lab;
         for (const Step last : {ReserveRecord, ChargeWithKey}) {
-            experiment.killGap = int(experiment.design.steps.indexOf(last)) + 1;
+            experiment.fault.place = FaultPlace::beforeStep(int(experiment.design.steps.indexOf(last)) + 1);
             const Moment end = lab.run(experiment).latest();
             QCOMPARE(end.chargeCount(), last == ChargeWithKey ? 1 : 0);
             QVERIFY(end.records().constFirst().row.result == std::nullopt);

@@ -19,7 +19,7 @@ private Q_SLOTS:
     {
         LabTest lab;
         Experiment experiment = LabTest::experiment();
-        experiment.killGap = 4;
+        experiment.fault.place = FaultPlace::beforeStep(4);
         Moment moment = lab.run(experiment).latest();
         const Outcome outcome = outcomeOf(moment);
         QCOMPARE(outcome.afterRetry, (Counts{1, 1}));
@@ -259,11 +259,11 @@ private Q_SLOTS:
         const Timeline again = lab.run(experiment);
         QCOMPARE(repliesOf(again), (QList<Reply>{{ReplyKind::Replay, 1, {}}}));
         QCOMPARE(again.latest().verdict(), Verdict::Once);
-        experiment.killGap = 4;
+        experiment.fault.place = FaultPlace::beforeStep(4);
         const Timeline missed = lab.run(experiment);
         QCOMPARE(countOf(missed, EventKind::KillPointMissed), 0); // COMMIT ends the look-up's transaction, too.
         QCOMPARE(missed.latest().verdict(), Verdict::Once);
-        experiment.killGap = 2;
+        experiment.fault.place = FaultPlace::beforeStep(2);
         QCOMPARE(countOf(lab.run(experiment), EventKind::KillPointMissed), 1);
         experiment.emptyFirst = true;
         QCOMPARE(repliesOf(lab.run(experiment)).constLast().kind, ReplyKind::New);

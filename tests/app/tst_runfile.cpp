@@ -55,7 +55,7 @@ private Q_SLOTS:
         QFETCH(QString, design);
         LabTest lab;
         Experiment experiment = LabTest::experiment(design);
-        experiment.killGap = int(experiment.design.steps.size()) / 2;
+        experiment.fault.place = FaultPlace::beforeStep(int(experiment.design.steps.size()) / 2);
         experiment.countedClock = true;
         const Timeline ran = lab.run(experiment);
         const Recording recording{ran.experiment(), lab.file(), ran.events()};
@@ -81,7 +81,7 @@ private Q_SLOTS:
         QVERIFY2(runs, runs ? "" : qPrintable(runs.error().text()));
         QStringList ends;
         for (const SavedRun &run : *runs)
-            ends << killPointId(run.recording.experiment.design, *run.recording.experiment.killGap) + u' ' +
+            ends << killPointId(run.recording.experiment.design, *run.recording.experiment.fault.place.step()) + u' ' +
                         verdictId(endOf(run.recording).verdict());
         QCOMPARE(ends, (QStringList{"before-look-up once", "before-insert-job once", "before-insert-record duplicate",
                                     "before-reply once", "after-reply once"}));

@@ -46,10 +46,8 @@ private:
     {
         Experiment e{design(),
                      maybe(design()),
-                     maybe(count()),
-                     maybe(count()),
-                     maybe(count()),
-                     flag(),
+                     {upTo(Fault::Kind::PowerCut),
+                      FaultPlace::insideStep(maybe(count()), maybe(count())).withRelayStep(maybe(count()))},
                      count(),
                      upTo(ServiceFate::DiesBeforeAnswering),
                      count(),

@@ -39,7 +39,7 @@ private Q_SLOTS:
         const Moment end = endOf(run);
         QCOMPARE(scenario.contradictionsIn(end).join("; "), QString());
         QVERIFY(scenario.holdsFor(end));
-        QCOMPARE(end.kill().has_value(), scenario.caption().contains("killed") || scenario.experiment().cutsPower ||
+        QCOMPARE(end.kill().has_value(), scenario.caption().contains("killed") || scenario.experiment().fault.cutsPower() ||
                                              scenario.caption().contains("same crash"));
 
         if (const auto question = scenario.prediction()) {
@@ -87,7 +87,7 @@ private Q_SLOTS:
         for (const Case &one : chapterCases({})) {
             const Experiment &experiment = findScenario(one.id)->experiment();
             QVERIFY(experiment.design == one.experiment.design && experiment.designOfTry(2) == one.experiment.designOfTry(2));
-            QCOMPARE(experiment.killGap, one.experiment.killGap);
+            QCOMPARE(experiment.fault.place.step(), one.experiment.fault.place.step());
         }
     }
 

@@ -66,7 +66,7 @@ private Q_SLOTS:
                 experiment.design = builtInDesigns()[i % builtInDesigns().size()];
                 experiment.file = {i / 10 % 2 ? Journal::Wal : Journal::Delete, Synchronous::Off};
                 if (i % 3 == 0)
-                    experiment.killGap = i % experiment.design.killPointCount();
+                    experiment.fault.place = FaultPlace::beforeStep(i % experiment.design.killPointCount());
                 settled.clear();
                 lab.start(experiment, Run::Unlimited);
                 QVERIFY(!settled.isEmpty() || settled.wait(60'000));

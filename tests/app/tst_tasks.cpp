@@ -95,7 +95,7 @@ private Q_SLOTS:
             return [text](Experiment &one) { one.schedule = *scheduleFromText(QString::fromLatin1(text)); };
         };
         row("nothing", "", [](Experiment &) {});
-        row("killed", "kill", [](Experiment &one) { one.killGap = 2; });
+        row("killed", "kill", [](Experiment &one) { one.fault.place = FaultPlace::beforeStep(2); });
         row("a slow first try", "messages", [](Experiment &one) { one.firstTryDelayMs = 5000; });
         row("a second client", "clients", [](Experiment &one) { one.clients = 2; });
         row("a second client, out of turn", "clients,turns", [&](Experiment &one) {
@@ -253,9 +253,9 @@ private Q_SLOTS:
         QFETCH(int, mapped);
         Experiment failure, experiment;
         failure.design.steps = stepsFromText("begin-immediate,insert-job,commit,begin-immediate,charge,commit,reply");
-        failure.killGap = gap;
+        failure.fault.place = FaultPlace::beforeStep(gap);
         experiment.design.steps = stepsFromText(repaired);
-        QCOMPARE(underSameFault(experiment, failure).killGap.value_or(-1), mapped);
+        QCOMPARE(underSameFault(experiment, failure).fault.place.step().value_or(-1), mapped);
     }
 
     void searchSolvesTasksOfFormat3()
@@ -326,7 +326,7 @@ private Q_SLOTS:
                                  R"("break": "main", "wanted": "end.jobs = 2", "use": ["messages"])");
         QVERIFY(lesson);
         Experiment killed = givenFor(*lesson, *lesson->task());
-        killed.killGap = killed.design.killPointCount() - 1;
+        killed.fault.place = FaultPlace::beforeStep(killed.design.killPointCount() - 1);
         killed.countedClock = true;
         LabTest lab;
         const Timeline timeline = lab.run(killed);

@@ -88,7 +88,7 @@ private Q_SLOTS:
     {
         QFETCH(QString, design);
         Experiment experiment = LabTest::experiment(design);
-        experiment.killGap = int(experiment.design.steps.size()) / 2;
+        experiment.fault.place = FaultPlace::beforeStep(int(experiment.design.steps.size()) / 2);
         experiment.countedClock = true; // On a busy machine a client would ask again in one of them.
         const Recording quick = recordingOf(experiment), slow = recordingOf(experiment, 1);
         QVERIFY(quick.events.size() <= slow.events.size());
@@ -109,7 +109,7 @@ private Q_SLOTS:
         QTest::newRow("another design") << killed(u"effect-first", "before-insert-record")
                                         << killed(u"one-commit", "before-insert-record") << "SELECT requests / BEGIN IMMEDIATE";
         Experiment inside = early;
-        inside.killOp = 1;
+        inside.fault.place = FaultPlace::insideStep(inside.fault.place.step(), 1);
         QTest::newRow("inside the step")
             << early << inside << "killed before INSERT requests / killed inside INSERT requests, before file operation 2";
         Experiment other = early;
@@ -123,7 +123,7 @@ private Q_SLOTS:
         Experiment relay = LabTest::experiment(u"outbox");
         relay.countedClock = true;
         Experiment relayKilled = relay;
-        relayKilled.relayKillGap = int(relay.design.relay.indexOf(Step::MarkSent));
+        relayKilled.fault.place = FaultPlace::beforeRelayStep(int(relay.design.relay.indexOf(Step::MarkSent)));
         QTest::newRow("the relay") << relay << relayKilled << "UPDATE outbox / killed before UPDATE outbox (relay)";
     }
 
@@ -186,7 +186,7 @@ private Q_SLOTS:
         experiment.requestsEach = 16;
         const Recording one = recordingOf(experiment);
         QVERIFY2(one.events.size() >= 10'000, qPrintable(QString::number(one.events.size())));
-        experiment.killGap = 2;
+        experiment.fault.place = FaultPlace::beforeStep(2);
         const Recording other = recordingOf(experiment);
         const TraceAlignment clock(one, other);
         QVERIFY(clock.divergence());

@@ -62,7 +62,7 @@ Experiment generateExperiment(QRandomGenerator &random)
     if (random.bounded(6) == 0)
         experiment.keepSeconds = 3600;
     if (random.bounded(2) == 0)
-        experiment.killGap = random.bounded(experiment.design.killPointCount());
+        experiment.fault.place = FaultPlace::beforeStep(random.bounded(experiment.design.killPointCount()));
     return experiment;
 }
 

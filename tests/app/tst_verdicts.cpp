@@ -97,7 +97,7 @@ private Q_SLOTS:
         LabTest lab;
         Experiment experiment = setUp(u"outbox");
         experiment.service = ServiceFate::Down;
-        experiment.relayKillGap = int(experiment.design.relay.size());
+        experiment.fault.place = FaultPlace::beforeRelayStep(int(experiment.design.relay.size()));
         QVERIFY(explain(lab.run(experiment).latest()).claims.contains(Claim{SentenceId::MessageWaits}));
     }
 
@@ -158,8 +158,9 @@ private Q_SLOTS:
             for (const Design &design : builtInDesigns()) {
                 Experiment after = before.experiment;
                 changeDesign(after, design);
-                QVERIFY(after.killGap.has_value() != after.relayKillGap.has_value());
-                QVERIFY(after.killGap < design.killPointCount() && after.relayKillGap < design.relayKillPointCount());
+                QVERIFY(after.fault.place.step().has_value() != after.fault.place.relayStep().has_value());
+                QVERIFY(after.fault.place.step() < design.killPointCount() &&
+                        after.fault.place.relayStep() < design.relayKillPointCount());
             }
         }
     }

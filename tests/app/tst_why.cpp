@@ -58,7 +58,7 @@ class TestWhy : public QObject
         for (qsizetype i = 0; i <= hot.size(); ++i) {
             const Why why = explain(moment);
             last = why.claims;
-            if (isQueueDesign(experiment.design)) {
+            if (experiment.design.isQueue()) {
                 static const QRegularExpression usualTerm(R"(\b(client|repl(y|ies)|retr(y|ies|ying)|worker|attempt|server)s?\b)",
                                                           QRegularExpression::CaseInsensitiveOption);
                 const QString event = i < hot.size() ? describe(run.timeline().events()[i], experiment) : QString();
@@ -249,13 +249,13 @@ class TestWhy : public QObject
         unkeyed.countedClock = true;
         unkeyed.design = made("record-without-key", {Step::InsertRecord, Step::Reply, Step::InsertJob}, false);
         for (const int gap : {1, 2}) {
-            unkeyed.killGap = gap;
+            unkeyed.fault.place = FaultPlace::beforeStep(gap);
             follow(lab, unkeyed);
         }
         Experiment many = plain;
         many.clients = 2;
         follow(lab, many);
-        many.killGap = 1;
+        many.fault.place = FaultPlace::beforeStep(1);
         follow(lab, many);
         Experiment relaxed = LabTest::experiment(u"one-commit", QStringLiteral("before-commit"));
         relaxed.file.synchronous = Synchronous::Off;
@@ -268,7 +268,7 @@ class TestWhy : public QObject
         follow(lab, cut);
         for (const char *design : {"one-commit", "effect-first", "mail-after-commit", "cache-after-commit", "outbox"}) {
             Experiment base = quick(LabTest::experiment(QString::fromLatin1(design)));
-            base.cutsPower = true;
+            base.fault.kind = Fault::Kind::PowerCut;
             for (Case point : killPointCases(base).mid(base.design.killPointCount() - 3)) {
                 for (point.experiment.cutOutcome = 0; point.experiment.cutOutcome < 4; ++point.experiment.cutOutcome)
                     follow(lab, point.experiment);

@@ -271,7 +271,7 @@ private Q_SLOTS:
             LabTest lab;
             Experiment experiment;
             experiment.design = builtInDesigns()[anyOf(int(builtInDesigns().size()) - 1)];
-            experiment.killGap = anyOf(experiment.design.killPointCount() - 1);
+            experiment.fault.place = FaultPlace::beforeStep(anyOf(experiment.design.killPointCount() - 1));
             experiment.clients = 1 + anyOf(2);
             experiment.sharedRequest = anyOf(1) == 1;
             experiment.requestsEach = 1 + anyOf(1);

@@ -19,8 +19,8 @@ Experiment oneCommit(FileSettings file)
 {
     Experiment experiment;
     experiment.design = *findDesign(u"one-commit");
-    experiment.killGap = experiment.design.killPointCount() - 1;
-    experiment.cutsPower = true;
+    experiment.fault.place = FaultPlace::beforeStep(experiment.design.killPointCount() - 1);
+    experiment.fault.kind = Fault::Kind::PowerCut;
     experiment.file = file;
     return experiment;
 }

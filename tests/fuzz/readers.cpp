@@ -391,7 +391,7 @@ void runWithUnrulyWorkers(Chance &chance)
     experiment.clients = 1 + int(chance.below(3));
     experiment.policy.timeoutMs = 50;
     if (chance.below(2))
-        experiment.killGap = int(chance.below(experiment.design.killPointCount()));
+        experiment.fault.place = FaultPlace::beforeStep(int(chance.below(experiment.design.killPointCount())));
     demand(bool(LabFile::create(path, experiment.design.recordKey, LabFile::Care::Scratch)), "no place to write");
     qputenv(kUnrulyVariable, QByteArray::number(chance.below(1'000'000)));
     WorkerPool pool(QCoreApplication::applicationFilePath(), 0, false);

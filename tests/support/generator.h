@@ -55,9 +55,10 @@ public:
     {
         Design made = oneOf(builtInDesigns());
         // A new field stops this from compiling until it is generated too.
-        auto &[id, steps, recordKey, lease, relay, maxAge, asJson, anyPayload, title] = made;
+        auto &[id, steps, recordKey, lease, relay, maxAge, asJson, anyPayload, title, vocabulary] = made;
         id = "own";
         title = word();
+        vocabulary = upTo(Vocabulary::Queue);
         if (flag())
             steps.insert(between(0, int(steps.size())), oneOf(stepsToBuildFrom()));
         if (!relay.isEmpty() && flag())

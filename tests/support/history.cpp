@@ -187,7 +187,7 @@ QList<History::Totals> History::totals() const
 const History::Attempt *History::named(const QString &name) const
 {
     const auto last = std::find_if(
-        attempts.crbegin(), attempts.crend(), [&name, isQueue = isQueueDesign(experiment.design)](const Attempt &one) {
+        attempts.crbegin(), attempts.crend(), [&name, isQueue = experiment.design.isQueue()](const Attempt &one) {
             return one.client >= 0 &&
                    (attemptName(one.no, -1, isQueue) == name || attemptName(one.no, one.client, isQueue) == name);
         });

@@ -45,12 +45,12 @@ QList<Recording> sampleRuns()
     QList<Experiment> experiments;
     for (const char16_t *design : {u"effect-first", u"outbox", u"payment-with-key", u"in-progress-lease"}) {
         experiments << LabTest::experiment(design);
-        experiments.last().killGap = 2;
+        experiments.last().fault.place = FaultPlace::beforeStep(2);
     }
-    experiments[1].relayKillGap = 2;
+    experiments[1].fault.place = experiments[1].fault.place.withRelayStep(2);
     experiments[2].service = ServiceFate::DiesBeforeAnswering;
     Experiment insideCommit = LabTest::experiment(u"one-commit", "before-commit");
-    insideCommit.killOp = 1;
+    insideCommit.fault.place = FaultPlace::insideStep(insideCommit.fault.place.step(), 1);
     insideCommit.retryDesign = *findDesign(u"effect-only");
     Experiment lossy = LabTest::experiment(u"effect-only");
     lossy.clients = 2;

@@ -67,7 +67,7 @@ void InterleavingView::build()
         if (e.kind == EventKind::RequestReceived && e.client >= 0 && !clients[e.worker].contains(QString::number(e.client + 1)))
             clients[e.worker].append(QString::number(e.client + 1));
     }
-    const bool isQueue = isQueueDesign(moment.experiment().design);
+    const bool isQueue = moment.experiment().design.isQueue();
     const QString idle = isQueue ? tr("consumer %1") : tr("worker %1");
     const QString serving = isQueue ? tr("consumer %1, queue %2") : tr("worker %1, client %2");
     for (qsizetype i = 0; i < moment.workers().size(); ++i) {

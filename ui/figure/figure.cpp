@@ -99,7 +99,7 @@ double figurePresetWidthMm(FigurePreset preset)
 bool isUsualPart(FigurePart part, const FigureContent &content)
 {
     if (part == FigurePart::Layers)
-        return content.run && content.run->experiment.cutsPower;
+        return content.run && content.run->experiment.fault.cutsPower();
     return part != FigurePart::Inside && part != FigurePart::Why;
 }
 
@@ -235,8 +235,8 @@ void Figure::addRun(const FigureContent &content, const QList<FigurePart> &parts
     if (parts.contains(FigurePart::Inside)) {
         auto track = std::make_unique<FileOpTrack>();
         track->show(run.experiment.design, moment.stepOps());
-        if (run.experiment.killOp)
-            track->setKill(FileOpTrack::Place{run.experiment.killGap.value_or(0), *run.experiment.killOp});
+        if (const FaultPlace &place = run.experiment.fault.place; place.fileOp())
+            track->setKill(FileOpTrack::Place{*place.step(), *place.fileOp()});
         add(std::make_unique<PanelBlock>(m_look, std::move(track)));
     }
     if (parts.contains(FigurePart::Timeline))
@@ -293,16 +293,16 @@ void Figure::addRails(const FigureContent &content, const Moment &moment)
     };
     auto rail = std::make_unique<RailView>();
     rail->setDesign(experiment.design);
-    rail->setCutsPower(experiment.cutsPower);
-    rail->setKillGap(experiment.killGap, experiment.killOp.has_value());
+    rail->setCutsPower(experiment.fault.cutsPower());
+    rail->setKillGap(experiment.fault.place.step(), experiment.fault.place.fileOp().has_value());
     addRail(std::move(rail));
     if (experiment.design.relay.isEmpty())
         return;
     add(std::make_unique<TextBlock>(m_look, FigureText::tr("Relay (a separate process):"), TextBlock::Rank::Plain));
     auto relay = std::make_unique<RailView>();
     relay->setRelayOf(experiment.design);
-    relay->setCutsPower(experiment.cutsPower);
-    relay->setKillGap(experiment.relayKillGap);
+    relay->setCutsPower(experiment.fault.cutsPower());
+    relay->setKillGap(experiment.fault.place.relayStep());
     addRail(std::move(relay));
 }
 

@@ -74,10 +74,10 @@ Result<Drawn> runCases(const QList<Case> &cases, int shown, bool isChosen)
         }
     }
     drawn.content.run = recordings[shown];
-    drawn.caption = recordings[shown].experiment.cutsPower
+    drawn.caption = recordings[shown].experiment.fault.cutsPower()
         ? FigureText::tr("The worst outcome of a simulated power cut, with journal %1 and synchronous %2.")
               .arg(journalWord(cases[shown].experiment.file.journal), synchronousWord(cases[shown].experiment.file.synchronous))
-        : recordings[shown].experiment.relayKillGap
+        : recordings[shown].experiment.fault.place.relayStep()
         ? FigureText::tr("The relay process was killed with %1 while the machine kept running. A new relay then took over.").arg(killWord())
         : FigureText::tr("The worker process was killed with %1 while the machine kept running. The client then retried.").arg(killWord());
     return drawn;
@@ -98,7 +98,7 @@ Result<Drawn> runCheck(const Experiment &given, const QString &killPoint)
     experiment.countedClock = true;
     // Where most is to be seen: with everything done and nothing committed.
     const auto commit = design.steps.indexOf(Step::Commit);
-    experiment.killGap = commit < 0 ? int(design.steps.size()) - 1 : int(commit);
+    experiment.fault.place = FaultPlace::beforeStep(commit < 0 ? int(design.steps.size()) - 1 : int(commit));
     const auto killed = killPoint.isEmpty() ? std::optional(experiment) : killedAt(experiment, killPoint);
     if (!killed)
         return badArgument(noKillPointText(killPoint, design.title(), design));

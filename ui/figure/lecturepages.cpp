@@ -146,7 +146,7 @@ QString answerText(const Slide &slide, const SavedRun &run)
 
 QList<FigurePart> evidenceOf(const SavedRun &run)
 {
-    return {FigurePart::Timeline, run.recording.experiment.cutsPower ? FigurePart::Layers : FigurePart::Tables};
+    return {FigurePart::Timeline, run.recording.experiment.fault.cutsPower() ? FigurePart::Layers : FigurePart::Tables};
 }
 
 /// Starts a new page before each item that would not fit.

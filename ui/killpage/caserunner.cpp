@@ -59,9 +59,7 @@ void CaseRunner::setBase(const Experiment &experiment)
 {
     // What decides the outcome of a case; the rest (clients, the request's words) does not change its row.
     const auto decisive = [](Experiment e) {
-        e.killGap.reset();
-        e.killOp.reset();
-        e.relayKillGap.reset();
+        e.fault.place = {};
         e.cutOutcome = 0;
         e.script = {};
         e.clients = 1;
@@ -157,7 +155,7 @@ void CaseRunner::noteLive(const Timeline &live)
     if (!kill || !kill->counts || kill->tryNo != 1 || kill->step < 0 || kill->op >= 0 || ran.clients != 1
         || ran.requestsEach != 1 || ran.firstTryDelayMs != 0 || !ran.emptyFirst
         || ran.design != m_base.design || ran.retryDesign != m_base.retryDesign || ran.file != m_base.file
-        || ran.cutsPower != m_base.cutsPower || ran.cutOutcome != 0 || ran.cutsPower != kill->powerCut)
+        || ran.fault.kind != m_base.fault.kind || ran.cutOutcome != 0 || ran.fault.cutsPower() != kill->powerCut)
         return;
     const auto isOtherIntervention = [&ran](const Event &one) {
         const bool isEditedRetry = one.kind == EventKind::RequestSent && *one.request != ran.policy.asTry(ran.request, 0, one.tryNo);
@@ -222,8 +220,9 @@ void CaseRunner::showSet()
 
 void CaseRunner::highlight()
 {
-    const int row = m_base.relayKillGap ? m_base.design.killPointCount() + *m_base.relayKillGap : m_base.killGap.value_or(-1);
-    m_matrix.setCurrent(m_matrix.set() == 0 && !m_base.killOp ? row : -1);
+    const FaultPlace &place = m_base.fault.place;
+    const int row = place.relayStep() ? m_base.design.killPointCount() + *place.relayStep() : place.step().value_or(-1);
+    m_matrix.setCurrent(m_matrix.set() == 0 && !place.fileOp() ? row : -1);
 }
 
 void CaseRunner::store(int set, int index, const Outcome &outcome, const Recording &recording)

@@ -46,8 +46,8 @@ ChoiceBar::ChoiceBar(QWidget *parent)
         failures->addWidget(button);
         connect(button, &QToolButton::clicked, this, [this, cutsPower] {
             showChoices(); // Clicking the selected button must not uncheck it.
-            if (cutsPower != m_experiment.cutsPower)
-                Q_EMIT edited([cutsPower](Experiment &experiment) { experiment.cutsPower = cutsPower; });
+            if (cutsPower != m_experiment.fault.cutsPower())
+                Q_EMIT edited([cutsPower](Experiment &experiment) { experiment.fault.setCutsPower(cutsPower); });
         });
     }
     m_clients->setObjectName(QStringLiteral("clientsInSight"));
@@ -157,7 +157,7 @@ void ChoiceBar::setMoreShown(bool shown)
     for (QWidget *part : std::initializer_list<QWidget *>{m_synchronousTitle, m_synchronous, m_clientsTitle, m_clients})
         part->setVisible(!shown || m_presenting);
     for (QWidget *part : std::initializer_list<QWidget *>{m_journalTitle, m_journal}) // A kill gives the same result in any mode.
-        part->setVisible(!shown && !m_presenting && m_experiment.cutsPower);
+        part->setVisible(!shown && !m_presenting && m_experiment.fault.cutsPower());
     m_more->setChecked(shown);
     m_more->setArrowType(shown ? Qt::LeftArrow : Qt::RightArrow);
 }
@@ -182,8 +182,8 @@ void ChoiceBar::showChoices()
     m_design->setText(m_experiment.design.title());
     m_design->setToolTip(m_experiment.design.title() + u'\n' + tr("All designs, by category"));
     m_design->setAccessibleName(tr("Design") + QStringLiteral(": ") + m_experiment.design.title());
-    m_failures[0]->setChecked(!m_experiment.cutsPower);
-    m_failures[1]->setChecked(m_experiment.cutsPower);
+    m_failures[0]->setChecked(!m_experiment.fault.cutsPower());
+    m_failures[1]->setChecked(m_experiment.fault.cutsPower());
 }
 
 void ChoiceBar::fillMenu()

@@ -39,7 +39,7 @@ DurabilityController::DurabilityController(LabSession &session, ExperimentModel 
     connect(&m_levels, &LevelController::gridChanged, panels.grid, &LevelGridView::setGrid);
     connect(panels.grid, &LevelGridView::picked, this, [this](Experiment experiment) {
         experiment.countedClock = false;
-        if (!experiment.cutsPower)
+        if (!experiment.fault.cutsPower())
             experiment.file.synchronous = m_settings.current().file.synchronous;
         m_panels.rails->setGridShown(false);
         Q_EMIT gridCaseWanted(experiment);

@@ -11,7 +11,7 @@ Experiment ExperimentModel::defaults()
 {
     Experiment experiment;
     experiment.design = *findDesign(u"effect-first");
-    experiment.killGap = tellingGap(experiment.design);
+    experiment.fault.place = FaultPlace::beforeStep(tellingGap(experiment.design));
     return experiment;
 }
 
@@ -28,7 +28,7 @@ void ExperimentModel::edit(const std::function<void(Experiment &)> &change)
     next.cutOutcome = 0;
     // A schedule names particular workers and steps, so it is only valid while these stay the same.
     const auto shape = [](const Experiment &e) {
-        return std::tie(e.design, e.retryDesign, e.clients, e.workers, e.sharedRequest, e.killGap, e.killOp);
+        return std::tie(e.design, e.retryDesign, e.clients, e.workers, e.sharedRequest, e.fault.place);
     };
     if (!next.schedule.isEmpty() && shape(next) != shape(m_current))
         next.forgetSchedule();
@@ -44,21 +44,14 @@ void ExperimentModel::setDesign(const Design &design)
 
 void ExperimentModel::setKillPoint(std::optional<int> gap, std::optional<int> fileOp)
 {
-    edit([&](Experiment &experiment) {
-        experiment.killGap = gap;
-        experiment.killOp = fileOp;
-        experiment.relayKillGap.reset();
-    });
+    edit([&](Experiment &experiment) { experiment.fault.place = FaultPlace::insideStep(gap, fileOp); });
 }
 
 void ExperimentModel::setRelayKillPoint(std::optional<int> gap)
 {
     edit([&](Experiment &experiment) {
-        experiment.relayKillGap = gap;
-        if (gap) {
-            experiment.killGap.reset();
-            experiment.killOp.reset();
-        }
+        FaultPlace &place = experiment.fault.place;
+        place = gap ? FaultPlace::beforeRelayStep(gap) : place.withRelayStep({});
     });
 }
 

@@ -81,7 +81,7 @@ ExperimentPanel::ExperimentPanel(QWidget *parent) : FieldForm(parent)
     for (Journal journal : allJournals())
         m_journal->addItem(journalWord(journal), int(journal));
     m_experiment.design = builtInDesigns().constFirst();
-    m_experiment.killGap = tellingGap(m_experiment.design);
+    m_experiment.fault.place = FaultPlace::beforeStep(tellingGap(m_experiment.design));
     retranslate();
     setExperiment(m_experiment);
 }
@@ -195,9 +195,7 @@ void ExperimentPanel::unfold(bool open)
 
 void ExperimentPanel::setKillGap(std::optional<int> gap)
 {
-    m_experiment.killGap = gap;
-    m_experiment.killOp.reset();
-    m_experiment.relayKillGap.reset();
+    m_experiment.fault.place = FaultPlace::beforeStep(gap);
     fillKillPoints();
 }
 
@@ -241,19 +239,17 @@ void ExperimentPanel::userChanged()
     m_experiment.relays = m_relays->value();
     m_experiment.keepSeconds = secondsFromText(m_keep->text());
     m_experiment.retryAfterSeconds = secondsFromText(m_retryAfter->text());
-    std::optional<int> gap = m_experiment.killGap;
+    FaultPlace &place = m_experiment.fault.place;
+    const std::optional<int> stepBefore = place.step();
     if (const int kill = m_kill->currentIndex(); kill >= 0) {
         const int own = m_experiment.design.killPointCount();
-        gap = kill > 0 && kill <= own ? std::optional(kill - 1) : std::nullopt;
-        m_experiment.relayKillGap = kill > own ? std::optional(kill - own - 1) : std::nullopt;
-        m_experiment.killOp.reset();
+        place = kill > own ? FaultPlace::beforeRelayStep(kill - own - 1) : kill > 0 ? FaultPlace::beforeStep(kill - 1) : FaultPlace();
     }
     showOutsideFields();
-    const bool moved = std::exchange(m_experiment.killGap, gap) != gap;
     markProblems();
     showWholeChoices();
-    if (moved)
-        Q_EMIT killGapChanged(gap);
+    if (place.step() != stepBefore)
+        Q_EMIT killGapChanged(place.step());
     Q_EMIT changed(m_experiment);
 }
 
@@ -293,9 +289,10 @@ void ExperimentPanel::fillKillPoints()
     for (int i = 0; i < m_experiment.design.relayKillPointCount(); ++i)
         m_kill->addItem(relayKillPointLabel(m_experiment.design, i));
     m_kill->setOther(killLabel(m_experiment));
-    m_kill->setCurrentIndex(m_experiment.killOp         ? -1
-                            : m_experiment.relayKillGap ? m_experiment.design.killPointCount() + 1 + *m_experiment.relayKillGap
-                                                        : m_experiment.killGap.value_or(-1) + 1);
+    const FaultPlace &place = m_experiment.fault.place;
+    m_kill->setCurrentIndex(place.fileOp()      ? -1
+                            : place.relayStep() ? m_experiment.design.killPointCount() + 1 + *place.relayStep()
+                                                : place.step().value_or(-1) + 1);
     m_filling = was;
     showOutsideFields();
     showWholeChoices();

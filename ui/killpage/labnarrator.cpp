@@ -77,7 +77,7 @@ void LabNarrator::showHeadline(const Moment &moment)
     m_headline.showHeadline(headline, prediction ? prediction->votes(moment) : QString());
     const bool isSummary = m_playback.showsSummary();
     m_headline.setHasCrash(m_playback.timeline().latest().hasEnded() && m_playback.crashPosition() > 0 && !isSummary,
-                           m_playback.timeline().experiment().cutsPower);
+                           m_playback.timeline().experiment().fault.cutsPower());
     m_headline.setOffersRace(isSummary && m_cases.fates().constFirst().fatal().isEmpty());
 }
 

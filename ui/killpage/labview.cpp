@@ -177,7 +177,7 @@ void LabView::connectRunControls()
     TimelinePanel *timeline = m_panels.timeline;
     connect(m_panels.headline, &HeadlineBar::raceWanted, this, [this] {
         Experiment race = raceOf(experiment(), 2);
-        race.relayKillGap.reset();
+        race.fault.place = {};
         race.schedule.clear();
         race.emptyFirst = true;
         Q_EMIT caseWanted(race, [] { return HeadlineBar::tr("Try a race"); });
@@ -202,10 +202,10 @@ void LabView::connectCases()
     connect(&m_cases, &CaseRunner::failed, this, &LabView::failed);
     connect(&m_cases, &CaseRunner::caseShown, &m_playback, &PlaybackModel::showCase);
     connect(&m_cases, &CaseRunner::killPointPicked, this, [this](const Experiment &picked) {
-        if (picked.relayKillGap)
-            m_settings.setRelayKillPoint(picked.relayKillGap);
+        if (picked.fault.place.relayStep())
+            m_settings.setRelayKillPoint(picked.fault.place.relayStep());
         else
-            m_settings.setKillPoint(picked.killGap);
+            m_settings.setKillPoint(picked.fault.place.step());
     });
     connect(&m_cases, &CaseRunner::fatesChanged, this, [this, rails] { rails->setKillPointResults(m_cases.fates()); });
     connect(&m_cases, &CaseRunner::watchingChanged, rails, &RailDeck::setRunning);
@@ -276,11 +276,8 @@ void LabView::resumeHere(const std::function<void(Run &)> &messageAction)
 {
     Recording earlier = m_playback.recording(m_session.file());
     const Experiment &chosen = experiment();
-    if (!m_playback.moment().kill() && chosen.design == earlier.experiment.design) {
-        earlier.experiment.killGap = chosen.killGap;
-        earlier.experiment.killOp = chosen.killOp;
-        earlier.experiment.relayKillGap = chosen.relayKillGap;
-    }
+    if (!m_playback.moment().kill() && chosen.design == earlier.experiment.design)
+        earlier.experiment.fault.place = chosen.fault.place;
     qsizetype position = m_playback.position();
     if (messageAction) {
         earlier.experiment.messages = true;
@@ -305,7 +302,7 @@ void LabView::updateHeading()
     const bool isLive = m_playback.isLive(), isPresenting = m_playback.isPresenting();
     QString heading = tr("What happened");
     if (m_playback.source() == PlaybackModel::Source::Case)
-        heading = (used.cutsPower ? tr("Recording: simulated power cut %1") : tr("Recording: killed %1"))
+        heading = (used.fault.cutsPower() ? tr("Recording: simulated power cut %1") : tr("Recording: killed %1"))
                       .arg(m_playback.shownCase().label());
     else if (isLive && !used.design.steps.isEmpty() && used.clients > 0 && used.design != experiment().design)
         heading = tr("What happened: %1").arg(used.design.title()); // The run stays when the user picks another design.

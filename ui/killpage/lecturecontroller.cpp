@@ -183,10 +183,10 @@ void LectureController::showMoment()
     const int requests = end.experiment().clients * end.experiment().requestsEach;
     const bool isCrowded = isPresenting && m_playback.position() > 1 && requests > 3;
     m_layout.setManyRequests(requests > 2);
-    m_layout.setLectureView(count == 0 && !isCrowded     ? View::None
-                            : m_playback.position() <= 1 ? View::Question
-                            : end.experiment().cutsPower ? View::PowerCut
-                                                         : View::Run);
+    m_layout.setLectureView(count == 0 && !isCrowded             ? View::None
+                            : m_playback.position() <= 1         ? View::Question
+                            : end.experiment().fault.cutsPower() ? View::PowerCut
+                                                                 : View::Run);
     if (!m_caption && text.isEmpty() && count == 0)
         return;
     if (!m_caption) {

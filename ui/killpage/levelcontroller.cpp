@@ -54,7 +54,7 @@ void LevelController::setGridWanted(const std::optional<Experiment> &base)
         return;
     }
     Experiment common = *base; // The grid varies these itself.
-    common.cutsPower = false;
+    common.fault.kind = Fault::Kind::Kill;
     common.cutOutcome = 0;
     common.file.synchronous = FileSettings().synchronous;
     const QList<Case> columns = levelGridColumns(common);

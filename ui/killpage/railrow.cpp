@@ -45,17 +45,17 @@ void RailRow::setTitleShown(bool shown)
 
 void RailRow::setKill(const Experiment &experiment)
 {
-    m_rail->setCutsPower(experiment.cutsPower);
-    m_relay->setCutsPower(experiment.cutsPower);
-    m_rail->setKillGap(experiment.killGap, experiment.killOp.has_value());
-    m_relay->setKillGap(experiment.relayKillGap);
+    m_rail->setCutsPower(experiment.fault.cutsPower());
+    m_relay->setCutsPower(experiment.fault.cutsPower());
+    m_rail->setKillGap(experiment.fault.place.step(), experiment.fault.place.fileOp().has_value());
+    m_relay->setKillGap(experiment.fault.place.relayStep());
 }
 
 void RailRow::setKillPointResults(const KillPointResults &fates)
 {
     if (!fates.cases.isEmpty()) {
-        m_rail->setCutsPower(fates.cases.constFirst().experiment.cutsPower);
-        m_relay->setCutsPower(fates.cases.constFirst().experiment.cutsPower);
+        m_rail->setCutsPower(fates.cases.constFirst().experiment.fault.cutsPower());
+        m_relay->setCutsPower(fates.cases.constFirst().experiment.fault.cutsPower());
     }
     m_rail->setKillPointResults(fates.ofSteps());
     m_relay->setKillPointResults(fates.ofRelay());

@@ -65,7 +65,7 @@ void ScenarioController::askIfStarted()
     auto question = m_current->prediction();
     if (question) {
         question->request = m_settings.current().request;
-        question->powerCut = m_settings.current().cutsPower;
+        question->powerCut = m_settings.current().fault.cutsPower();
         m_session.onRun([](Run &run) { run.pauseAfterCrash({}); }); // One prediction per run is enough.
     }
     Q_EMIT ready(question && m_predictions.askBeforeLiveRun(*question));

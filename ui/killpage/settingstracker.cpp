@@ -29,9 +29,7 @@ bool SettingsTracker::differFromShownRun() const
             e.request = {};                  // The user may be typing the request for a retry in the same run.
             e.messages = false;              // Manual delivery may have been switched on during the run.
         } else if (source == Source::Case) { // Its heading names its own kill point.
-            e.killGap.reset();
-            e.killOp.reset();
-            e.relayKillGap.reset();
+            e.fault.place = {};
             e.schedule.clear();
         }
         return e;

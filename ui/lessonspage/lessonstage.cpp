@@ -130,7 +130,7 @@ void LessonStage::showRun(int index, const QString &moment)
     if (isProcess) {
         m_rail->setDesign(run.experiment.design);
         const Experiment &shown = run.mends ? m_timeline.experiment() : run.experiment;
-        m_rail->setKillGap(shown.killGap, shown.killOp.has_value());
+        m_rail->setKillGap(shown.fault.place.step(), shown.fault.place.fileOp().has_value());
     }
     m_view->setTimeline(&m_timeline);
     const qsizetype all = m_timeline.events().size();

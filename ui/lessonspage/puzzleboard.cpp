@@ -181,7 +181,7 @@ PuzzleBoard::Actor PuzzleBoard::workerOf(const Puzzle &puzzle, const PuzzleState
     const bool onlyWaits = state.offerOf(giveUp) && !state.offerOf(step);
     actor.actions.append({step, index < 9 ? tr("Step (%1)").arg(index + 1) : tr("Step"), !onlyWaits});
     actor.actions.append({giveUp, tr("Time out")});
-    const bool cutsPower = puzzle.given.cutsPower && !state.moment.cut();
+    const bool cutsPower = puzzle.given.fault.cutsPower() && !state.moment.cut();
     actor.actions.append({transitionMove(Choice::Kind::Kill, index), cutsPower ? tr("Cut the power") : tr("Kill"),
                           puzzle.task.means.contains(FaultKind::Kill)});
     return actor;

@@ -220,7 +220,7 @@ QString PuzzleView::keysText() const
     const auto &allowed = m_puzzle.task.means;
     QStringList keys{tr("1–9 step a worker")};
     if (allowed.contains(FaultKind::Kill))
-        keys << (m_puzzle.given.cutsPower ? tr("K cuts the power") : tr("K kills the last one stepped"));
+        keys << (m_puzzle.given.fault.cutsPower() ? tr("K cuts the power") : tr("K kills the last one stepped"));
     if (allowed.contains(FaultKind::Messages))
         keys << tr("D drops, U duplicates and L delays the first message");
     if (allowed.contains(FaultKind::Clock) && m_puzzle.given.keepSeconds)

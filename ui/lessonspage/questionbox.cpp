@@ -177,7 +177,7 @@ QString QuestionBox::originalText() const
         return {};
     const Experiment &run = m_original->recording.experiment;
     const QString cause = !m_original->mended->weakness.isEmpty() ? m_original->mended->weakness
-                          : run.killGap                           ? tr("killed %1").arg(killLabel(run))
+                          : run.fault.place.step()                ? tr("killed %1").arg(killLabel(run))
                           : run.clients > 1                       ? tr("two concurrent requests")
                                                                   : tr("no fault");
     if (isSolved())

@@ -8,7 +8,7 @@ CommitModel::CommitModel(const QString &workerProgram)
     : m_runner(workerProgram, [this](const Error &error) { Q_EMIT failed(error); })
 {
     m_base.design = *findDesign(u"one-commit");
-    m_base.cutsPower = true;
+    m_base.fault.kind = Fault::Kind::PowerCut;
 }
 
 void CommitModel::runAll(const QList<Experiment> &experiments,

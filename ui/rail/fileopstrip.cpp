@@ -52,8 +52,8 @@ FileOpStrip::FileOpStrip(QWidget *parent)
     connect(m_track, &FileOpTrack::picked, this, [this](std::optional<FileOpTrack::Place> place) {
         if (place)
             Q_EMIT killOpPicked(place->step, place->op);
-        else if (m_experiment.killGap)
-            Q_EMIT killOpPicked(*m_experiment.killGap, std::nullopt);
+        else if (m_experiment.fault.place.step())
+            Q_EMIT killOpPicked(*m_experiment.fault.place.step(), std::nullopt);
     });
     connect(m_track, &FileOpTrack::hoveredChanged, this, &FileOpStrip::showSentence);
     retranslate();
@@ -68,8 +68,8 @@ void FileOpStrip::setExperiment(const Experiment &experiment)
 {
     m_experiment = experiment;
     m_track->show(experiment.design, m_known.value(keyOf(experiment)));
-    m_track->setKill(experiment.killOp ? std::optional(FileOpTrack::Place{experiment.killGap.value_or(0), *experiment.killOp})
-                                       : std::nullopt);
+    const FaultPlace &place = experiment.fault.place;
+    m_track->setKill(place.fileOp() ? std::optional(FileOpTrack::Place{*place.step(), *place.fileOp()}) : std::nullopt);
     showSentence();
 }
 
@@ -139,7 +139,7 @@ void FileOpStrip::showSentence()
             text = tr("✕ kill before %1").arg(say(*m_track->kill()));
         else
             text = tr("■ write   ◆ fsync   ◇ directory fsync   ⊕ create   ⊖ delete/truncate");
-    } else if (m_experiment.killOp) {
+    } else if (m_experiment.fault.place.fileOp()) {
         text = QStringLiteral("✕ ") + killLabel(m_experiment);
     }
     m_sentence->setText(text);

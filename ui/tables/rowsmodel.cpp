@@ -76,7 +76,7 @@ void RowsModel::removeRun(int first, int last)
 QList<RowsModel::Row> RowsModel::rowsAt(const Moment &moment, qsizetype from) const
 {
     QList<Row> rows = m_table->rowsAt(moment, from);
-    const bool isQueue = isQueueDesign(moment.experiment().design);
+    const bool isQueue = moment.experiment().design.isQueue();
     for (Row &row : rows) {
         row.namesClient = moment.experiment().clients > 1 && row.origin.client >= 0;
         row.isQueue = isQueue;

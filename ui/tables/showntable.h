@@ -31,7 +31,7 @@ public:
         enum class Gone { No, RolledBack, Lost };
         Gone gone = Gone::No;     ///< The row is no longer there. ghostOf is then its worker.
         bool namesClient = false; ///< The run has several clients.
-        bool isQueue = false;     ///< See isQueueDesign().
+        bool isQueue = false;     ///< See Design::isQueue().
         bool operator==(const Row &) const = default;
         auto order() const { return std::tuple(ghostOf >= 0, gone == Gone::No, ghostOf, key); }
     };

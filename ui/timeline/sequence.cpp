@@ -169,7 +169,7 @@ private:
             return;
         }
         item.target = m_lanes.database();
-        if (!m_model.experiment().cutsPower) { // Syncs make no difference to a kill.
+        if (!m_model.experiment().fault.cutsPower()) { // Syncs make no difference to a kill.
             item.effect.arrowTone = mark.effectTone;
             return;
         }

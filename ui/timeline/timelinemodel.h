@@ -24,7 +24,7 @@ public:
     /// Whether the run has too many requests for one sequence diagram.
     bool hasManyRequests() const;
     /// Whether the clients stand for a message queue.
-    bool isQueue() const { return isQueueDesign(experiment().design); }
+    bool isQueue() const { return experiment().design.isQueue(); }
 
     /// The position just after an event, including the invisible events that follow it.
     qsizetype positionAfter(int event) const { return steppedPosition(event + 1, 0); }

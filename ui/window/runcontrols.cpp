@@ -173,7 +173,7 @@ void RunControls::updateEnabled()
     m_kill->setEnabled(!m_page && std::any_of(now.workers().begin(), now.workers().end(), [](const Moment::Worker &worker) {
         return worker.phase == Moment::Phase::AtStep || worker.phase == Moment::Phase::Blocked;
     }));
-    const bool cutsPower = now.experiment().cutsPower && !now.kill();
+    const bool cutsPower = now.experiment().fault.cutsPower() && !now.kill();
     if (std::exchange(m_cutsPower, cutsPower) != cutsPower) {
         m_actions.reword(m_kill, cutsPower ? QT_TR_NOOP("Cut now") : QT_TR_NOOP("Kill now"),
                          cutsPower ? QT_TR_NOOP("Simulate a power cut as soon as the current step ends")

@@ -115,7 +115,8 @@ void Tour::go(int at)
     if (stop.design) {
         Experiment experiment = ExperimentModel::defaults();
         experiment.design = *findDesign(QString::fromLatin1(stop.design));
-        experiment.killGap = stop.kill ? killPointFromId(experiment.design, QString::fromLatin1(stop.kill)) : std::nullopt;
+        experiment.fault.place = FaultPlace::beforeStep(
+            stop.kill ? killPointFromId(experiment.design, QString::fromLatin1(stop.kill)) : std::nullopt);
         lab.borrow(experiment, [] { return tr("3-minute tour"); });
         m_session.reset(experiment); // Clears the previous run.
     }

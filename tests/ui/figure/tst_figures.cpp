@@ -75,8 +75,8 @@ class TestFigures : public QObject
         FigureContent content;
         content.run = Recording{timeline.experiment(), lab.file(), timeline.events()};
         content.cases = killPointCases(experiment);
-        content.outcomes[experiment.relayKillGap ? experiment.design.killPointCount() + *experiment.relayKillGap
-                                                 : experiment.killGap.value_or(0)] = outcomeOf(timeline.latest());
+        content.outcomes[experiment.fault.place.relayStep() ? experiment.design.killPointCount() + *experiment.fault.place.relayStep()
+                                                 : experiment.fault.place.step().value_or(0)] = outcomeOf(timeline.latest());
         return content;
     }
     static FigureContent retention()
@@ -154,7 +154,8 @@ class TestFigures : public QObject
     static FigureContent powerCut()
     {
         Experiment experiment = LabTest::experiment(u"one-commit", QStringLiteral("after-reply"));
-        experiment.cutsPower = experiment.countedClock = true;
+        experiment.fault.kind = Fault::Kind::PowerCut;
+        experiment.countedClock = true;
         LabTest lab;
         FigureContent content;
         content.run = Recording{experiment, lab.file(), lab.run(experiment).events()};
@@ -188,7 +189,7 @@ private Q_SLOTS:
         m_contents["killed before COMMIT"] = contentOf(killed(u"one-commit", "before-commit"));
         m_contents["effect alone"] = contentOf(killed(u"effect-only", "after-insert-job"));
         Experiment relay = LabTest::experiment(u"outbox");
-        relay.relayKillGap = int(relay.design.relay.indexOf(Step::MarkSent));
+        relay.fault.place = FaultPlace::beforeRelayStep(int(relay.design.relay.indexOf(Step::MarkSent)));
         m_contents["relay killed"] = contentOf(relay);
         m_contents["payment"] = contentOf(killed(u"payment-no-key", "before-commit"));
         m_contents["retention"] = retention();

@@ -85,7 +85,7 @@ private Q_SLOTS:
             click<QAbstractButton>("reconcile");
             QTRY_COMPARE(now().verdict(), Verdict::Once);
             settle();
-            QCOMPARE(rail->fates()->value(*experiment.killGap), fate);
+            QCOMPARE(rail->fates()->value(*experiment.fault.place.step()), fate);
         }
     }
 
@@ -98,7 +98,7 @@ private Q_SLOTS:
         Experiment experiment;
         experiment.design = *findDesign(u"outbox-mark-first");
         for (int gap = 0; gap < experiment.design.relayKillPointCount(); ++gap) {
-            experiment.relayKillGap = gap;
+            experiment.fault.place = FaultPlace::beforeRelayStep(gap);
             session.start(experiment, 1);
             settle();
             QVERIFY(now().kill());

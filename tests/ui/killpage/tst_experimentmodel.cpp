@@ -64,10 +64,11 @@ private Q_SLOTS:
         model.set(withClients(1));
         model.setKillPoint(2, 1);
         model.setRelayKillPoint(0);
-        QVERIFY(!model.current().killGap && !model.current().killOp && model.current().relayKillGap == 0);
+        QVERIFY(!model.current().fault.place.step() && !model.current().fault.place.fileOp() &&
+                model.current().fault.place.relayStep() == 0);
         model.setKillPoint(3);
         model.setRelayKillPoint({});
-        QVERIFY(model.current().killGap == 3 && !model.current().relayKillGap);
+        QVERIFY(model.current().fault.place.step() == 3 && !model.current().fault.place.relayStep());
     }
 
     void selectedDesignFollowsItsEdits()

@@ -33,7 +33,7 @@ private Q_SLOTS:
         ExperimentPanel panel;
         const Experiment experiment = panel.experiment();
         QCOMPARE(experiment.design.id, "one-commit");
-        QCOMPARE(killPointId(experiment.design, *experiment.killGap), "before-commit");
+        QCOMPARE(killPointId(experiment.design, *experiment.fault.place.step()), "before-commit");
         QCOMPARE(experiment.request, (Request{"reader-1", "request-7", "report"}));
         QCOMPARE(experiment.file, FileSettings());
         QVERIFY(panel.isValid());
@@ -105,7 +105,7 @@ private Q_SLOTS:
         changed.clear();
         Experiment other;
         other.design = *findDesign(u"effect-first");
-        other.killGap = 2;
+        other.fault.place = FaultPlace::beforeStep(2);
         panel.setExperiment(other);
         QCOMPARE(changed.size(), 0);
         QCOMPARE(panel.findChild<QComboBox *>("design")->currentText(), findDesign(u"effect-first")->title());
@@ -143,11 +143,11 @@ private Q_SLOTS:
                 QTest::keyClick(design, Qt::Key_Down);
             QCOMPARE(panel.experiment().design, one);
             QCOMPARE(kill->count(), one.killPointCount() + one.relayKillPointCount() + 1);
-            QVERIFY(panel.experiment().killGap);
-            QCOMPARE(kill->currentIndex(), *panel.experiment().killGap + 1);
+            QVERIFY(panel.experiment().fault.place.step());
+            QCOMPARE(kill->currentIndex(), *panel.experiment().fault.place.step() + 1);
         }
         QTest::keyClick(kill, Qt::Key_Home);
-        QVERIFY(!panel.experiment().killGap);
+        QVERIFY(!panel.experiment().fault.place.step());
     }
 
     void emptyKeyIsRefused()
@@ -178,7 +178,7 @@ private Q_SLOTS:
         QCOMPARE(kill->currentIndex(), 0);
         QCOMPARE(changed.size() + moved.size(), 0);
         QTest::keyClick(kill, Qt::Key_Down);
-        QCOMPARE(panel.experiment().killGap, std::optional(0));
+        QCOMPARE(panel.experiment().fault.place.step(), std::optional(0));
         QCOMPARE(changed.size(), 1);
         QCOMPARE(moved.size(), 1);
         QCOMPARE(moved[0][0].value<std::optional<int>>(), std::optional(0));
@@ -194,10 +194,10 @@ private Q_SLOTS:
         auto *design = panel.findChild<QComboBox *>("design");
         QTest::keyClick(design, Qt::Key_Down);
         QVERIFY(panel.experiment().design != builtInDesigns().constFirst());
-        QCOMPARE(killPointId(panel.experiment().design, *panel.experiment().killGap), "before-insert-job");
+        QCOMPARE(killPointId(panel.experiment().design, *panel.experiment().fault.place.step()), "before-insert-job");
         panel.setKillGap(std::nullopt);
         QTest::keyClick(design, Qt::Key_Down);
-        QVERIFY(!panel.experiment().killGap);
+        QVERIFY(!panel.experiment().fault.place.step());
     }
 
     /// A design of the user's own is shown by its name, and a change of anything else keeps it.
@@ -207,7 +207,7 @@ private Q_SLOTS:
         Experiment own;
         own.design = {"mine", {Step::InsertRecord, Step::InsertJob, Step::Reply}, false};
         own.retryDesign = Design{"other", {Step::InsertJob, Step::Reply}, true};
-        own.killGap = 1;
+        own.fault.place = FaultPlace::beforeStep(1);
         own.file.journal = Journal::Persist;
         panel.setExperiment(own);
         QVERIFY(panel.findChild<QComboBox *>("design")->toolTip().startsWith(own.design.title()));

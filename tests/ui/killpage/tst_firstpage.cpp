@@ -74,7 +74,7 @@ private Q_SLOTS:
         QTRY_COMPARE(now().counts().jobs, 2);
         settle();
         QVERIFY2(!label("headlineDetail").contains("You predicted"), qPrintable(label("headlineDetail")));
-        QCOMPARE(rail()->fates()->value(*experiment.killGap), Verdict::Once);
+        QCOMPARE(rail()->fates()->value(*experiment.fault.place.step()), Verdict::Once);
     }
 
     void asksAndAnswers()
@@ -179,10 +179,10 @@ private Q_SLOTS:
         // A click on a sign shows that death, beginning at the kill, and leaves the kill point there.
         QTest::mouseClick(rail(), Qt::LeftButton, {}, rail()->gapCentre(3));
         QVERIFY2(headline().startsWith("The server committed, then crashed"), qPrintable(headline()));
-        QCOMPARE(m_window->view().experiment().killGap, 3);
+        QCOMPARE(m_window->view().experiment().fault.place.step(), 3);
         // Its flag goes by its own cross only.
         QTest::mouseClick(rail(), Qt::LeftButton, {}, rail()->gapCentre(3));
-        QCOMPARE(m_window->view().experiment().killGap, 3);
+        QCOMPARE(m_window->view().experiment().fault.place.step(), 3);
     }
 
     void choosingTheComparedDesignEndsTheComparison()

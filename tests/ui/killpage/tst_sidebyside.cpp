@@ -207,7 +207,7 @@ private Q_SLOTS:
         experiment.countedClock = true; // As many on every computer.
         const SavedRun one = keptOf(experiment);
         QVERIFY2(one.recording.events.size() >= 10'000, qPrintable(QString::number(one.recording.events.size())));
-        experiment.killGap = 3;
+        experiment.fault.place = FaultPlace::beforeStep(3);
         open();
         openRuns({one, keptOf(experiment)});
         putSideBySide();

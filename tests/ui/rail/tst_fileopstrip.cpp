@@ -47,8 +47,7 @@ class TestFileOpStrip : public QObject
     void followPicks()
     {
         QObject::connect(m_strip.get(), &FileOpStrip::killOpPicked, m_strip.get(), [this](int step, std::optional<int> op) {
-            m_experiment.killGap = step;
-            m_experiment.killOp = op;
+            m_experiment.fault.place = FaultPlace::insideStep(step, op);
             m_strip->setExperiment(m_experiment);
         });
     }
@@ -126,7 +125,7 @@ private Q_SLOTS:
         QVERIFY(picks.size() >= 5);
         // Nothing is shown for levels that have not been run.
         m_experiment.file.synchronous = Synchronous::Off;
-        m_experiment.killOp.reset();
+        m_experiment.fault.place = FaultPlace::beforeStep(m_experiment.fault.place.step());
         m_strip->setExperiment(m_experiment);
         QVERIFY(!track().opAt({commit(), 0}));
         m_experiment.file.synchronous = Synchronous::Full;
@@ -161,8 +160,8 @@ private Q_SLOTS:
         QVERIFY(sentence().contains("✕"));
         QTest::keyClick(&track(), Qt::Key_Home);
         QTest::keyClick(&track(), Qt::Key_Delete);
-        QVERIFY(!track().kill() && !m_experiment.killOp);
-        QVERIFY(m_experiment.killGap); // The place before the step stays.
+        QVERIFY(!track().kill() && !m_experiment.fault.place.fileOp());
+        QVERIFY(m_experiment.fault.place.step()); // The place before the step stays.
         const auto count = picks.size();
         QTest::keyClick(&track(), Qt::Key_Delete);
         QCOMPARE(picks.size(), count);
@@ -217,8 +216,7 @@ private Q_SLOTS:
         toggle()->click();
         run(Journal::Delete);
         LabTest lab;
-        m_experiment.killGap = commit();
-        m_experiment.killOp = 3;
+        m_experiment.fault.place = FaultPlace::insideStep(commit(), 3);
         const Timeline timeline = lab.run(m_experiment);
         m_strip->setExperiment(m_experiment);
         bool waited = false, died = false;
@@ -241,14 +239,14 @@ private Q_SLOTS:
         toggle()->click();
         LabTest lab;
         m_experiment = LabTest::experiment(u"one-commit", QStringLiteral("before-commit"));
-        m_experiment.killOp = 3;
+        m_experiment.fault.place = FaultPlace::insideStep(m_experiment.fault.place.step(), 3);
         const Timeline timeline = lab.run(m_experiment);
         const auto &events = timeline.events();
         const auto reached = std::find_if(events.begin(), events.end(), [](const Event &e) { return e.kind == EventKind::FileOpReached; });
         QVERIFY(reached != events.end());
         m_strip->setExperiment(m_experiment);
         m_strip->setMoment(timeline.at(reached - events.begin() + 1), reached->worker);
-        const Place place{*m_experiment.killGap, 3};
+        const Place place{*m_experiment.fault.place.step(), 3};
         QVERIFY(!track().opAt({place.step, 2})); // The ones before are not known yet, and not made up.
         QVERIFY(track().opAt(place));
         QVERIFY2(sentence().contains(fileOpLabel(*track().opAt(place))), qPrintable(sentence()));
@@ -265,14 +263,13 @@ private Q_SLOTS:
     {
         run(Journal::Delete);
         ExperimentPanel panel;
-        m_experiment.killGap = commit();
-        m_experiment.killOp = 2;
+        m_experiment.fault.place = FaultPlace::insideStep(commit(), 2);
         panel.setExperiment(m_experiment);
         QCOMPARE(panel.experiment(), m_experiment);
         auto *killPoint = panel.findChild<QComboBox *>("killPoint");
         QCOMPARE(static_cast<PlainCombo *>(killPoint)->choice(), killLabel(m_experiment));
         QTest::keyClick(killPoint, Qt::Key_Home);
-        QVERIFY(!panel.experiment().killOp && !panel.experiment().killGap);
+        QVERIFY(!panel.experiment().fault.place.fileOp() && !panel.experiment().fault.place.step());
     }
 };
 

@@ -41,7 +41,7 @@ class TestTimelineGeometry : public QObject
         if (clients == 200) // Starting 200 replacement workers for each design would take minutes.
             experiment.file = {Journal::Wal, Synchronous::Off};
         else if (clients != 2)
-            experiment.killGap = int(design.steps.size()) - (design.steps.size() > 3 ? 2 : 1);
+            experiment.fault.place = FaultPlace::beforeStep(int(design.steps.size()) - (design.steps.size() > 3 ? 2 : 1));
         return experiment;
     }
 
@@ -145,20 +145,19 @@ private Q_SLOTS:
             change(experiment);
             QTest::newRow(name) << experiment;
         };
-        add("race-and-kill", u"payment-no-key", 2, [](Experiment &e) { e.killGap = 5; });
-        add("relay-killed", u"outbox", 1, [](Experiment &e) { e.killGap = std::nullopt, e.relayKillGap = 2; });
+        add("race-and-kill", u"payment-no-key", 2, [](Experiment &e) { e.fault.place = FaultPlace::beforeStep(5); });
+        add("relay-killed", u"outbox", 1, [](Experiment &e) { e.fault.place = FaultPlace::beforeRelayStep(2); });
         add("service-killed", u"mail-before-commit", 1,
-            [](Experiment &e) { e.killGap = std::nullopt, e.service = ServiceFate::DiesBeforeAnswering; });
-        add("service-down", u"payment-with-key", 1,
-            [](Experiment &e) { e.killGap = std::nullopt, e.service = ServiceFate::Down; });
-        add("delayed", u"set-value", 1,
-            [](Experiment &e) { e.killGap = std::nullopt, e.requestsEach = 2, e.firstTryDelayMs = 5000; });
+            [](Experiment &e) { e.fault.place = {}, e.service = ServiceFate::DiesBeforeAnswering; });
+        add("service-down", u"payment-with-key", 1, [](Experiment &e) { e.fault.place = {}, e.service = ServiceFate::Down; });
+        add("delayed", u"set-value", 1, [](Experiment &e) { e.fault.place = {}, e.requestsEach = 2, e.firstTryDelayMs = 5000; });
         add("messages", u"deferred-begin", 2, [](Experiment &e) { e.messages = true; });
-        add("new-id", u"one-commit", 1, [](Experiment &e) { e.killGap = 5, e.policy.retryAs = RetryAs::NewNumber; });
+        add("new-id", u"one-commit", 1,
+            [](Experiment &e) { e.fault.place = FaultPlace::beforeStep(5), e.policy.retryAs = RetryAs::NewNumber; });
         add("gives-up", u"in-progress-key", 4, [](Experiment &e) { e.policy.tries = 5; });
         add("one-worker", u"record-first", 3, [](Experiment &e) { e.workers = 1, e.sharedRequest = true; });
         const auto cutsPower = [](int gap, FileSettings file) {
-            return [gap, file](Experiment &e) { e.killGap = gap, e.cutsPower = true, e.file = file; };
+            return [gap, file](Experiment &e) { e.fault = {Fault::Kind::PowerCut, FaultPlace::beforeStep(gap)}, e.file = file; };
         };
         add("cut-outbox", u"outbox", 1, cutsPower(7, {Journal::Wal, Synchronous::Normal}));
         add("cut-payment", u"payment-no-key", 1, cutsPower(6, {Journal::Wal, Synchronous::Normal}));

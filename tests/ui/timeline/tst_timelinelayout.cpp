@@ -127,8 +127,8 @@ private Q_SLOTS:
         experiment.file = {journal, level};
         const QStringList afterKill = sceneOf(LabTest().run(experiment)).texts();
         QVERIFY(afterKill.contains("2 rows never committed") && !afterKill.contains(label)); // The same at every level.
-        experiment.cutsPower = true;
-        experiment.killGap.reset();
+        experiment.fault.kind = Fault::Kind::PowerCut;
+        experiment.fault.place = {};
         const Scene scene = sceneOf(LabTest().run(experiment));
         QCOMPARE(tonesOf(scene, label), QList{label == "write, fsync" ? Tone::Good : Tone::Warn});
     }
@@ -136,7 +136,7 @@ private Q_SLOTS:
     void powerCutLosesAnAcknowledgedCommit()
     {
         Experiment experiment = counted(u"one-commit", "after-reply");
-        experiment.cutsPower = true;
+        experiment.fault.kind = Fault::Kind::PowerCut;
         experiment.file = {Journal::Wal, Synchronous::Normal};
         const Scene scene = sceneOf(LabTest().run(experiment), {900, 250});
         QCOMPARE(tonesOf(scene, "write, no fsync"), QList{Tone::Warn});
@@ -149,7 +149,7 @@ private Q_SLOTS:
     {
         LabTest lab;
         Experiment experiment = counted(u"one-commit", "before-commit", 2);
-        experiment.cutsPower = true;
+        experiment.fault.kind = Fault::Kind::PowerCut;
         QCOMPARE(shapesWith(sceneOf(lab.run(experiment)), "no reply").size(), 2);
         experiment.workers = 1;
         const Scene queued = sceneOf(lab.run(experiment));
@@ -157,7 +157,7 @@ private Q_SLOTS:
         QCOMPARE(shapesWith(queued, "request lost").size(), 1);
         experiment.clients = 3;
         QCOMPARE(shapesWith(sceneOf(lab.run(experiment)), "attempt 1 · power cut").size(), 3);
-        experiment.killGap = int(experiment.design.steps.size());
+        experiment.fault.place = FaultPlace::beforeStep(int(experiment.design.steps.size()));
         const QStringList afterReply = sceneOf(lab.run(experiment)).texts();
         QVERIFY(afterReply.contains("power cut") && afterReply.contains("power cut (simulated)"));
     }
@@ -235,7 +235,7 @@ private Q_SLOTS:
         QCOMPARE(countsIn(counted(u"effect-first", "before-insert-record", 3), 2),
                  (QStringList{"1 job, 0 records", "2 jobs, 0 records", "2 jobs, 1 record"}));
         Experiment cut = counted(u"one-commit", "after-reply", 3);
-        cut.cutsPower = true;
+        cut.fault.kind = Fault::Kind::PowerCut;
         cut.file.synchronous = Synchronous::Extra;
         const QStringList counts = countsIn(cut, 2);
         QVERIFY(!counts.isEmpty());

@@ -149,7 +149,7 @@ private Q_SLOTS:
         run();
         m_window->view().settings().edit([](Experiment &experiment) {
             experiment.emptyFirst = false;
-            experiment.cutsPower = true;
+            experiment.fault.kind = Fault::Kind::PowerCut;
             experiment.request.rid = "request-8";
         });
         run();

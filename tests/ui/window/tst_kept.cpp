@@ -54,7 +54,7 @@ private Q_SLOTS:
         Experiment other = usual;
         other.design = *findDesign(u"effect-first");
         other.retryDesign = *findDesign(u"one-commit");
-        other.killGap = 3;
+        other.fault.place = FaultPlace::beforeStep(3);
         other.request = {"반장", "r\"\\\n", ""};
         other.clients = 5;
         other.sharedRequest = true;
@@ -74,14 +74,14 @@ private Q_SLOTS:
         QVERIFY(again(other) == other);
         other.design.id = "mine"; // One that no version knows.
         other.design.steps.removeAt(1);
-        other.killGap.reset();
+        other.fault.place = {};
         QVERIFY(again(other) == other);
         QVERIFY(again(usual) == usual);
         for (const Design &design : builtInDesigns()) {
             if (design.relay.isEmpty())
                 continue;
             usual.design = design;
-            usual.relayKillGap = design.relayKillPointCount() - 1;
+            usual.fault.place = usual.fault.place.withRelayStep(design.relayKillPointCount() - 1);
             QVERIFY(again(usual) == usual);
         }
     }
@@ -91,7 +91,7 @@ private Q_SLOTS:
     {
         Experiment usual;
         usual.design = builtInDesigns().constFirst();
-        usual.killGap = 2;
+        usual.fault.place = FaultPlace::beforeStep(2);
         const QJsonObject whole = savedExperiment(usual);
         const QList<QJsonValue> nonsense{QJsonValue::Null, true, -1, 1e300, 0.5, "", "no-such-design", QJsonArray{1}, QJsonObject{{"steps", 3}}};
         for (const QString &key : whole.keys()) {
@@ -100,7 +100,7 @@ private Q_SLOTS:
                 broken[key] = value;
                 const Experiment e = experimentFromSaved(broken, usual);
                 QVERIFY2(!problemOf(e.design) && e.clients >= 1 && e.clients <= limits::clients.high && e.policy.tries >= 1
-                             && e.killGap.value_or(0) < e.design.killPointCount(), qPrintable(key));
+                             && e.fault.place.step().value_or(0) < e.design.killPointCount(), qPrintable(key));
             }
         }
         QVERIFY(experimentFromSaved({}, usual) == usual);

@@ -124,7 +124,7 @@ private Q_SLOTS:
         const auto both = loadRuns(m_folder->filePath("both.retrylab"));
         QCOMPARE(both->size(), 2);
         QCOMPARE(both->constFirst().words, "Dead before anything was done");
-        QCOMPARE(both->constFirst().recording.experiment.killGap, 0);
+        QCOMPARE(both->constFirst().recording.experiment.fault.place.step(), 0);
 
         click<QToolButton>("closeRuns"); // All is saved: nothing is asked.
         drop(m_folder->filePath("both.retrylab"));

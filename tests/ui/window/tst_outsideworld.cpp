@@ -71,8 +71,8 @@ private Q_SLOTS:
         QVERIFY(relayRail()->isVisible());
         const int mark = int(findDesign(u"outbox")->relay.indexOf(Step::MarkSent));
         QTest::mouseClick(relayRail(), Qt::LeftButton, {}, relayRail()->gapCentre(mark));
-        QCOMPARE(m_window->view().experiment().relayKillGap, std::optional(mark));
-        QCOMPARE(m_window->view().experiment().killGap, std::nullopt);
+        QCOMPARE(m_window->view().experiment().fault.place.relayStep(), std::optional(mark));
+        QCOMPARE(m_window->view().experiment().fault.place.step(), std::nullopt);
         QCOMPARE(find<QComboBox>("killPoint")->currentText(), relayKillPointLabel(*findDesign(u"outbox"), mark));
         fullSpeed();
         press("run");
@@ -88,7 +88,7 @@ private Q_SLOTS:
         for (int gap : {0, mark}) {
             matrix->scrollToItem(matrix->item(first + gap, 0));
             QTest::mouseClick(matrix->viewport(), Qt::LeftButton, {}, matrix->visualItemRect(matrix->item(first + gap, 0)).center());
-            QCOMPARE(m_window->view().experiment().relayKillGap, std::optional(gap));
+            QCOMPARE(m_window->view().experiment().fault.place.relayStep(), std::optional(gap));
         }
         // A receiver that knows the number again gets it once.
         click<QCheckBox>("recognises");
@@ -97,7 +97,7 @@ private Q_SLOTS:
         QCOMPARE(now().mails().size(), 1);
         QCOMPARE(now().verdict(), Verdict::Once);
         clickGap(0); // One death a run.
-        QCOMPARE(m_window->view().experiment().relayKillGap, std::nullopt);
+        QCOMPARE(m_window->view().experiment().fault.place.relayStep(), std::nullopt);
     }
 
     void retryIsDragged_data()

@@ -241,7 +241,7 @@ private Q_SLOTS:
     {
         openScreen();
         Experiment experiment = LabTest::experiment(u"one-commit", QStringLiteral("after-reply"));
-        experiment.cutsPower = true;
+        experiment.fault.kind = Fault::Kind::PowerCut;
         experiment.file = {Journal::Delete, Synchronous::Off};
         m_window->view().borrow(experiment, [] { return QStringLiteral("Inside COMMIT"); });
         run();

@@ -43,7 +43,7 @@ private Q_SLOTS:
         QCOMPARE(ops[last].kind, FileOpKind::Delete);
         const QString matrix = column("matrix", 1).join(u'|');
         QTest::mouseClick(&strip->track(), Qt::LeftButton, {}, strip->track().centreOf({commit, last}));
-        QCOMPARE(m_window->view().experiment().killOp, last);
+        QCOMPARE(m_window->view().experiment().fault.place.fileOp(), last);
         press("run");
         settle();
         const auto &kill = now().kill();

@@ -105,9 +105,9 @@ class TestSettings : public QObject, private WindowTest
         if (flag())
             e.retryDesign = pick(builtInDesigns());
         if (flag())
-            e.killGap = number(0, e.design.killPointCount() - 1);
+            e.fault.place = FaultPlace::beforeStep(number(0, e.design.killPointCount() - 1));
         if (flag() && !e.design.relay.isEmpty())
-            e.relayKillGap = number(0, e.design.relayKillPointCount() - 1);
+            e.fault.place = e.fault.place.withRelayStep(number(0, e.design.relayKillPointCount() - 1));
         for (auto *period : {&e.keepSeconds, &e.retryAfterSeconds}) {
             if (flag())
                 *period = pick(QList<qint64>{1, 3600, Design::longestAgeSeconds});

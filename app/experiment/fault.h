@@ -1,0 +1,80 @@
+#pragma once
+
+#include <optional>
+
+namespace retrylab {
+
+/// Where a fault happens: a kill point, or nowhere by default. Steps and file operations count from 0. The index after the
+/// last step is the end of the request. A factory that gets no step returns nowhere.
+class FaultPlace
+{
+public:
+    using Index = std::optional<int>;
+
+    static FaultPlace beforeStep(Index step) { return insideStep(step, {}); }
+    /// Before a file operation of the step; without one, before the step.
+    static FaultPlace insideStep(Index step, Index fileOp)
+    {
+        FaultPlace place;
+        place.m_step = step;
+        place.m_fileOp = step ? fileOp : Index();
+        return place;
+    }
+    static FaultPlace beforeRelayStep(Index step) { return FaultPlace().withRelayStep(step); }
+    /// Keeps the worker's kill point and replaces the relay's. Lessons and stored runs can have both.
+    FaultPlace withRelayStep(Index step) const
+    {
+        FaultPlace place = *this;
+        place.m_relayStep = step;
+        return place;
+    }
+
+    /// The step of the design before which, or inside which, the worker dies.
+    Index step() const { return m_step; }
+    /// Set only if the worker dies inside step().
+    Index fileOp() const { return m_fileOp; }
+    Index relayStep() const { return m_relayStep; }
+
+    explicit operator bool() const { return m_step || m_relayStep; }
+    bool operator==(const FaultPlace &) const = default;
+
+private:
+    Index m_step;
+    Index m_fileOp;
+    Index m_relayStep;
+};
+
+/// The requests that a fault hits, always in the first attempt of a client's first request. By default, those of every client.
+struct FaultTarget
+{
+    std::optional<int> onlyClient; ///< From 0.
+
+    bool includes(int client) const { return !onlyClient || *onlyClient == client; }
+    bool operator==(const FaultTarget &) const = default;
+};
+
+/// The crash that an experiment injects.
+struct Fault
+{
+    enum class Kind {
+        Kill,    ///< Kills the worker of each targeted request that reaches the place.
+        PowerCut ///< Happens once, when the first of them reaches it: every worker dies, and unsynced writes may be lost.
+    };
+
+    Kind kind = Kind::Kill; ///< Also applies to manual and scheduled kills, so it matters even without a place.
+    FaultPlace place = {};
+    FaultTarget target = {}; ///< Users cannot set it, so no file format stores it.
+
+    bool cutsPower() const { return kind == Kind::PowerCut; }
+    void setCutsPower(bool cuts) { kind = cuts ? Kind::PowerCut : Kind::Kill; }
+    /// The step at which the first attempt of a client dies. The relay serves all clients, so its first pass is always hit.
+    FaultPlace::Index stepFor(int client, bool isRelay) const
+    {
+        if (isRelay)
+            return place.relayStep();
+        return target.includes(client) ? place.step() : std::nullopt;
+    }
+    bool operator==(const Fault &) const = default;
+};
+
+} // namespace retrylab
