@@ -306,7 +306,10 @@ void ServerWriter::writeStep(Step step)
         const QString job = stored >= 0 && stored < m_step ? QStringLiteral("job") : either("None", "null");
         const QString reply = m_mayHaveReply ? either("answer or (\"NEW\", %1)", "answer ?? [\"NEW\", %1]").arg(job)
                                              : either("\"NEW\", %1", "[\"NEW\", %1]").arg(job);
-        return addStatement(m_design.worksAfterReply() ? sendReply(reply) : QStringLiteral("return ") + reply);
+        addStatement(m_design.worksAfterReply() ? sendReply(reply) : QStringLiteral("return ") + reply);
+        if (m_design.isQueue())
+            m_lines.last().text += either("  # ", " // ") + stepLine(m_design, step);
+        return;
     }
     case Step::PickMessage:
         query(m_isPython ? "message = " : "const message = ", "SELECT * FROM outbox WHERE sent_at IS NULL ORDER BY id LIMIT 1",

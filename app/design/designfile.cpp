@@ -36,6 +36,7 @@ constexpr std::array kFields{
     Field{u"recordKey", QJsonValue::Bool, true},        Field{u"leaseSeconds", QJsonValue::Double, false},
     Field{u"relay", QJsonValue::Array, false},          Field{u"maxAgeSeconds", QJsonValue::Double, false},
     Field{u"payloadAsJson", QJsonValue::Bool, false},   Field{u"anyPayload", QJsonValue::Bool, false},
+    Field{u"vocabulary", QJsonValue::String, false},
 };
 
 Error refusal(const QString &why)
@@ -105,10 +106,12 @@ Result<Design> readDesign(const QByteArray &bytes)
 
 QByteArray writeDesign(const Design &design)
 {
-    QJsonObject json = design.toJson();
+    Design copy = design;
+    copy.id = kOwnId.toString(); // The file has no ID that could imply the vocabulary.
+    QJsonObject json = copy.toJson();
     json.remove(u"id");
     json[u"format"] = designFormatName.toString();
-    json[u"version"] = designFileVersion;
+    json[u"version"] = json.contains(u"vocabulary") ? 2 : 1; // The oldest that can hold it.
     json[u"title"] = design.title();
     return QJsonDocument(json).toJson();
 }

@@ -7,7 +7,7 @@
 // A design as a file, to be kept and shared: one JSON object in UTF-8.
 //
 //   format         "retrylab-design"
-//   version        1
+//   version        1, or 2 with a vocabulary
 //   title          1 to 60 characters of plain text
 //   steps          a list of words, as "begin-immediate"; retrylab designs prints them
 //   recordKey      true: requests has PRIMARY KEY(scope, rid)
@@ -17,13 +17,14 @@
 //   payloadAsJson  may be left out: true: a known number may come with the same JSON, its fields in another order; false: payloads
 //                  are compared as text
 //   anyPayload     optional: true: a known request ID gets its stored result, whatever the payload
+//   vocabulary     optional: "queue" or "request-reply" (the default)
 //
 // Each step "insert-job" stores one item of the request.
 //
 // Another field is an error, since it is more likely misspelt than meant for nobody.
 namespace retrylab {
 
-inline constexpr int designFileVersion = 1;
+inline constexpr int designFileVersion = 2;
 inline constexpr qsizetype maxDesignFileBytes = 64 * 1024;
 
 /// Refuses what is no such file, and names the place: a line, a field or a step. May be anybody's work: nothing of it gets

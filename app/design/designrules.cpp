@@ -26,6 +26,15 @@ QJsonArray idsOf(const QList<Step> &steps)
     return names;
 }
 
+constexpr QStringView kRequestReplyWord = u"request-reply", kQueueWord = u"queue";
+
+/// Applies if the JSON names no vocabulary, as in files from before the field existed.
+Vocabulary impliedVocabulary(const QString &id)
+{
+    const Design *builtIn = findDesign(id);
+    return builtIn ? builtIn->vocabulary : Vocabulary::RequestReply;
+}
+
 /// Why a relay cannot run so.
 std::optional<DesignProblem> problemOfRelay(const Design &design)
 {
@@ -139,6 +148,8 @@ QJsonObject Design::toJson() const
         json[u"payloadAsJson"] = true;
     if (anyPayload)
         json[u"anyPayload"] = true;
+    if (vocabulary != impliedVocabulary(id))
+        json[u"vocabulary"] = (isQueue() ? kQueueWord : kRequestReplyWord).toString();
     return json;
 }
 
@@ -171,8 +182,13 @@ Result<Design> Design::draftFromJson(const QJsonObject &json)
     }
     if (const QJsonValue age = json[u"maxAgeSeconds"]; !age.isUndefined())
         design.maxAgeSeconds = age.toInteger(-1);
-    if (const Design *builtIn = findDesign(design.id))
-        design.vocabulary = builtIn->vocabulary;
+    design.vocabulary = impliedVocabulary(design.id);
+    if (const QJsonValue value = json[u"vocabulary"]; !value.isUndefined()) {
+        const QString word = value.toString();
+        if (word != kRequestReplyWord && word != kQueueWord)
+            return problem(DesignText::tr("“vocabulary” must be “request-reply” or “queue”."));
+        design.vocabulary = word == kQueueWord ? Vocabulary::Queue : Vocabulary::RequestReply;
+    }
     design.payloadAsJson = json[u"payloadAsJson"].toBool();
     design.anyPayload = json[u"anyPayload"].toBool();
     return design;

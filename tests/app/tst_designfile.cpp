@@ -72,7 +72,7 @@ private Q_SLOTS:
         QTest::newRow("no JSON") << QByteArray("{\n\"format\": \"retrylab-design\",\n\"version\": }") << "line 3";
         QTest::newRow("a list") << QByteArray("[1, 2]") << "format";
         QTest::newRow("another format") << change("format", "recipe") << "format";
-        QTest::newRow("newer") << change("version", 2) << "newer Retry Lab (file version 2";
+        QTest::newRow("newer") << change("version", 3) << "newer Retry Lab (file version 3";
         QTest::newRow("version 0") << change("version", 0) << "version";
         QTest::newRow("version by halves") << change("version", 1.5) << "version";
         QTest::newRow("no title") << own({}, {"title"}) << "title";
@@ -92,6 +92,7 @@ private Q_SLOTS:
         QTest::newRow("key a number") << change("recordKey", 1) << "recordKey";
         QTest::newRow("lease a text") << change("leaseSeconds", "15") << "leaseSeconds";
         QTest::newRow("relay a text") << change("relay", "mark-sent") << "relay";
+        QTest::newRow("unknown vocabulary") << change("vocabulary", "stream") << "vocabulary";
         QTest::newRow("misspelt field") << change("leaseSecs", 15) << "leaseSecs";
         QTest::newRow("hostile field") << change("<img src=x>\x1b[2J", 1) << "<img src=x>";
         QTest::newRow("nested deeply") << QByteArray(20'000, '[') << "line 1";

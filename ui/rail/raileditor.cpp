@@ -212,7 +212,7 @@ void RailEditor::describe()
 
 QString RailEditor::itemText(int place) const
 {
-    return tr("%1 of %2: %3").arg(place + 1).arg(m_draft.steps.size()).arg(stepLine(m_draft.steps[place]));
+    return tr("%1 of %2: %3").arg(place + 1).arg(m_draft.steps.size()).arg(stepLine(m_draft, m_draft.steps[place]));
 }
 
 void RailEditor::changeEvent(QEvent *event)

@@ -337,6 +337,22 @@ private Q_SLOTS:
         QVERIFY(find<QComboBox>("builtDesign")->findText(hostile) >= 0);
     }
 
+    void copyOfQueueDesignKeepsItsVocabulary()
+    {
+        openPage();
+        start(u"queue-done-last");
+        auto *title = find<QLineEdit>("designTitle");
+        title->selectAll();
+        QTest::keyClicks(title, "My queue");
+        QTest::keyClick(title, Qt::Key_Return);
+        const QString path = m_folder->filePath("queue.json");
+        find<DesignForm>()->saveFile(path);
+        start(u"one-commit");
+        find<DesignForm>()->openFile(path);
+        QVERIFY(title->text().startsWith("My queue"));
+        QVERIFY(find<DesignForm>()->findChild<QComboBox *>()->toolTip().endsWith("COMMIT → ack"));
+    }
+
     void files()
     {
         openPage();

@@ -1,0 +1,73 @@
+#include "code/savedprogram.h"
+#include "design/designfile.h"
+#include "experiment/savedexperiment.h"
+#include "runfile/runfile.h"
+#include "support/labtest.h"
+
+#include <QJsonArray>
+#include <QJsonDocument>
+
+using namespace retrylab;
+
+namespace {
+
+Experiment withCopyOf(QStringView id)
+{
+    Experiment experiment = LabTest::experiment(id);
+    experiment.design.id = "own-1";
+    experiment.design.ownTitle = "Mine";
+    return experiment;
+}
+
+} // namespace
+
+class TestVocabulary : public QObject
+{
+    Q_OBJECT
+private Q_SLOTS:
+    void init() { failOnWarnings(); }
+
+    void copyOfQueueDesignSaysAck()
+    {
+        const Experiment experiment = withCopyOf(u"queue-inbox");
+        QCOMPARE(killPointLabel(experiment.design, experiment.design.killPointCount() - 1), "after ack");
+        QVERIFY(experiment.design.summary().endsWith("COMMIT → ack"));
+        QVERIFY(savedProgram(experiment, CodeLanguage::Python)->contains("  # ack\n"));
+        QVERIFY(savedProgram(experiment, CodeLanguage::JavaScript)->contains("; // ack\n"));
+        QVERIFY(!savedProgram(withCopyOf(u"one-commit"), CodeLanguage::Python)->contains("# ack"));
+    }
+
+    void everyFormatKeepsIt()
+    {
+        const Experiment experiment = withCopyOf(u"queue-done-last");
+        QVERIFY(readDesign(writeDesign(experiment.design))->isQueue());
+        QVERIFY(readDesign(writeDesign(*findDesign(u"queue-done-last")))->isQueue());
+        QVERIFY(experimentFromSaved(savedExperiment(experiment), {}).design.isQueue());
+        LabTest lab;
+        const auto runs = readRuns(writeRuns({{{experiment, lab.file(), lab.run(experiment).events()}}}), "runs");
+        QVERIFY(runs && runs->constFirst().recording.experiment.design.isQueue());
+    }
+
+    void designFileHasTheOldestVersionThatHoldsIt()
+    {
+        const auto versionOf = [](QStringView id) {
+            return QJsonDocument::fromJson(writeDesign(*findDesign(id)))["version"].toInt();
+        };
+        QCOMPARE(versionOf(u"one-commit"), 1);
+        QCOMPARE(versionOf(u"queue-inbox"), 2);
+    }
+
+    /// Run files, settings and lessons embed a design in this form.
+    void olderFilesGetItFromTheBuiltInId()
+    {
+        const auto isQueue = [](const QString &id) {
+            return Design::fromJson({{"id", id}, {"recordKey", true}, {"steps", QJsonArray{"insert-job", "reply"}}})->isQueue();
+        };
+        QVERIFY(isQueue("queue-done-last"));
+        QVERIFY(!isQueue("queue-of-my-own"));
+        QVERIFY(!isQueue("effect-only"));
+    }
+};
+
+RETRYLAB_TEST(TestVocabulary)
+#include "tst_vocabulary.moc"
