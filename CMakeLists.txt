@@ -38,7 +38,7 @@ if(NOT HAVE_STOP_TOKEN)
 endif()
 
 find_package(Qt6 6.4 REQUIRED COMPONENTS Core Sql Gui Widgets LinguistTools)
-find_package(SQLite3 REQUIRED)
+find_package(SQLite3 3.35 REQUIRED) # For RETURNING.
 # Not by its own CMake files: Debian's ask for libmd4c-html too, which nobody needs here.
 find_path(MD4C_INCLUDE_DIR md4c.h REQUIRED)
 find_library(MD4C_LIBRARY md4c REQUIRED)

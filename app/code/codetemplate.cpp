@@ -1,5 +1,6 @@
 #include "code/codetemplate.h"
 
+#include "design/jobids.h"
 #include "i18n/contexts.h"
 
 #include <QRegularExpression>
@@ -22,6 +23,7 @@ CodeTemplate::CodeTemplate(const Design &design, CodeLanguage language)
                        (has(Step::InsertKeyedJob) && !design.goesOnFromRecord())},
         {"record", has(Step::InsertRecord)},
         {"reserve", has(Step::ReserveRecord)},
+        {"promise", promisesJobId(design)},
         {"lease", hasLease},
         {"key", design.recordKey},
         {"memory", design.uses(StepTarget::Memory)},
@@ -57,6 +59,7 @@ CodeTemplate::CodeTemplate(const Design &design, CodeLanguage language)
     set("serve", CodeText::tr("On any error, roll back uncommitted changes."));
     set("goeson", CodeText::tr("Sends the reply (for a queue, the ack). The server then runs its remaining steps."));
     set("version", CodeText::tr("Reject the update if the value has changed since the version that this request expects."));
+    set("promise", CodeText::tr("The next job ID that no job has and no record refers to."));
     set("nothing", CodeText::tr("nothing to roll back"));
     set("reserve", CodeText::tr("Reserve the key, or take it over if its %1 s lease has expired.").arg(design.leaseSeconds));
 }

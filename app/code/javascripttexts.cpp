@@ -37,6 +37,10 @@ constexpr const char *kJavaScriptHelpers = R"code(
 [lookup][json]    return false;
 [lookup][json]  }
 [lookup][json]}
+[promise]
+[promise]// @promise@
+[promise]const NEXT_JOB = `MAX((SELECT IFNULL(MAX(id), 0) FROM jobs),
+[promise]                      (SELECT IFNULL(MAX(result), 0) FROM requests)) + 1`;
 [lease]
 [lease]// @reserve@
 [lease]const RESERVE = `INSERT INTO requests(scope, rid, payload, stored_at) VALUES(?, ?, ?, ?)

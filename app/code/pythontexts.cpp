@@ -43,6 +43,11 @@ constexpr const char *kPythonHelpers = R"code(
 [lookup][json]        return one == other or canonical(one) == canonical(other)
 [lookup][json]    except (ValueError, RecursionError):
 [lookup][json]        return False
+[promise]
+[promise]
+[promise]# @promise@
+[promise]NEXT_JOB = """MAX((SELECT IFNULL(MAX(id), 0) FROM jobs),
+[promise]                  (SELECT IFNULL(MAX(result), 0) FROM requests)) + 1"""
 [lease]
 [lease]
 [lease]# @reserve@

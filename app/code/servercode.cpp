@@ -49,6 +49,8 @@ private:
     void writeRelay();
     void writeLookupResult();
     void reserve();
+    bool isRecordStored() const { return m_design.steps.first(m_step).contains(Step::InsertRecord); }
+    void insertRecord();
     void insertJob();
     void insertKeyedJob();
 
@@ -114,21 +116,23 @@ private:
 void ServerWriter::query(const char *into, const char *sql, const QString &values, QueryResult result)
 {
     const QString before = QString::fromLatin1(into);
-    const QString text = QString::fromLatin1(sql);
+    QString text = u'"' + QString::fromLatin1(sql) + u'"';
+    if (text.contains(u"{NEXT_JOB}")) // The constant is interpolated.
+        text = m_isPython ? u'f' + text : text.replace(u'"', u'`').replace(u'{', QStringLiteral("${"));
     QString first, second;
     if (m_isPython) {
         static constexpr const char *wanted[]{"", ".lastrowid", ".fetchone()", ".fetchone()[0]", ".rowcount"};
-        first = QStringLiteral("%1db.execute(\"%2\"").arg(before, text);
+        first = QStringLiteral("%1db.execute(%2").arg(before, text);
         if (!values.isEmpty()) {
             first += u',';
             second = (values.contains(u',') ? QStringLiteral("(%1)") : QStringLiteral("(%1,)")).arg(values);
         }
         second += u')' + QString::fromLatin1(wanted[int(result)]);
     } else if (result == QueryResult::Nothing && values.isEmpty()) {
-        second = QStringLiteral("db.exec(\"%1\")").arg(text);
+        second = QStringLiteral("db.exec(%1)").arg(text);
     } else {
         static constexpr const char *wanted[]{"run(%1)", "run(%1).lastInsertRowid", "get(%1)", "get(%1).next", "run(%1).changes"};
-        first = QStringLiteral("%1db.prepare(\"%2\")").arg(before, text);
+        first = QStringLiteral("%1db.prepare(%2)").arg(before, text);
         second = u'.' + QString::fromLatin1(wanted[int(result)]).arg(values);
     }
     const QString between = m_isPython && !values.isEmpty() ? QStringLiteral(" ") : QString();
@@ -183,16 +187,47 @@ void ServerWriter::writeLookupResult()
     m_mayHaveReply = true;
 }
 
+/// Before the job, the record gets the ID that the job will have. Unless both are in one transaction, the statement that
+/// chooses the ID must also store it, or two requests could choose the same one.
+void ServerWriter::insertRecord()
+{
+    QString values = QStringLiteral("scope, rid, payload");
+    const char *sql = "INSERT INTO requests(scope, rid, payload, result) VALUES(?, ?, ?, %1)";
+    const auto insert = [&](const QString &id) { query("", qPrintable(QString::fromLatin1(sql).arg(id)), values); };
+    if (m_design.itemOf(m_step) > 0) {
+        values += QStringLiteral(", job");
+        return insert(QStringLiteral("?"));
+    }
+    QString existing = QStringLiteral("%1"), key; // A job with a key reuses the row that has this key.
+    if (m_design.steps.contains(Step::InsertKeyedJob)) {
+        existing = QStringLiteral("IFNULL((SELECT id FROM jobs WHERE scope=? AND rid=?), %1)");
+        key = QStringLiteral("scope, rid");
+    } else if (m_design.steps.contains(Step::SetValue)) {
+        existing = QStringLiteral("IFNULL((SELECT id FROM jobs WHERE scope=?), %1)");
+        key = QStringLiteral("scope");
+    }
+    if (m_template.needs("promise")) {
+        values += key.isEmpty() ? key : QStringLiteral(", ") + key;
+        insert(existing.arg(QStringLiteral("{NEXT_JOB}")));
+        return query("job = ", "SELECT result AS next FROM requests WHERE rowid=last_insert_rowid()", {}, QueryResult::Next);
+    }
+    const QString next = existing.arg(QStringLiteral("IFNULL(MAX(id), 0) + 1"));
+    query("job = ", qPrintable(QStringLiteral("SELECT %1 AS next FROM jobs").arg(next)), key, QueryResult::Next);
+    values += QStringLiteral(", job");
+    insert(QStringLiteral("?"));
+}
+
 void ServerWriter::insertJob()
 {
     const int item = m_design.itemOf(m_step);
     const QString payload = m_design.itemCount() < 2
                                 ? QStringLiteral("payload")
                                 : QStringLiteral("payload + \" %1/%2\"").arg(item + 1).arg(m_design.itemCount());
-    const auto record = m_design.steps.indexOf(Step::InsertRecord);
-    if (item > 0)
+    if (item > 0 && m_template.needs("promise"))
+        query("", "INSERT INTO jobs(id, payload) VALUES({NEXT_JOB}, ?)", payload);
+    else if (item > 0)
         query("", "INSERT INTO jobs(payload) VALUES(?)", payload);
-    else if (record >= 0 && record < m_step) // The record already contains the job's ID.
+    else if (isRecordStored()) // The record already contains the job's ID.
         query("", "INSERT INTO jobs(id, payload) VALUES(?, ?)", QStringLiteral("job, ") + payload);
     else
         query("job = ", "INSERT INTO jobs(payload) VALUES(?)", payload, QueryResult::Id);
@@ -202,8 +237,11 @@ void ServerWriter::insertKeyedJob()
 {
     const bool goesOn = m_design.goesOnFromRecord();
     const QString declare = m_isPython ? QString() : QStringLiteral("const ");
+    const bool hasId = isRecordStored();
     query(goesOn ? "" : qPrintable(declare + QStringLiteral("stored = ")),
-          "INSERT OR IGNORE INTO jobs(payload, scope, rid) VALUES(?, ?, ?)", QStringLiteral("payload, scope, rid"),
+          hasId ? "INSERT OR IGNORE INTO jobs(id, payload, scope, rid) VALUES(?, ?, ?, ?)"
+                : "INSERT OR IGNORE INTO jobs(payload, scope, rid) VALUES(?, ?, ?)",
+          hasId ? QStringLiteral("job, payload, scope, rid") : QStringLiteral("payload, scope, rid"),
           goesOn ? QueryResult::Nothing : QueryResult::Changes);
     query(qPrintable(declare + QStringLiteral("own = ")), "SELECT payload, id AS result FROM jobs WHERE scope=? AND rid=?",
           QStringLiteral("scope, rid"), QueryResult::Row);
@@ -280,14 +318,13 @@ void ServerWriter::writeStep(Step step)
     case Step::InsertJob: return insertJob();
     case Step::InsertKeyedJob: return insertKeyedJob();
     case Step::SetValue:
+        if (isRecordStored())
+            return query("", "INSERT OR REPLACE INTO jobs(id, payload, scope, rid) VALUES(?, ?, ?, ?)",
+                         QStringLiteral("job, payload, scope, rid"));
         return query(
             "job = ", "INSERT OR REPLACE INTO jobs(id, payload, scope, rid) VALUES((SELECT id FROM jobs WHERE scope=?), ?, ?, ?)",
             QStringLiteral("scope, payload, scope, rid"), QueryResult::Id);
-    case Step::InsertRecord:
-        if (m_design.itemOf(m_step) == 0)
-            query("job = ", "SELECT IFNULL(MAX(id), 0) + 1 AS next FROM jobs", {}, QueryResult::Next);
-        return query("", "INSERT INTO requests(scope, rid, payload, result) VALUES(?, ?, ?, ?)",
-                     QStringLiteral("scope, rid, payload, job"));
+    case Step::InsertRecord: return insertRecord();
     case Step::ReserveRecord: return reserve();
     case Step::FinishRecord:
         query(m_isPython ? "finished = " : "const finished = ",

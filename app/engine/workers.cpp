@@ -1,5 +1,7 @@
 #include "engine/workers.h"
 
+#include "design/jobids.h"
+
 #include <algorithm>
 #include <utility>
 
@@ -10,11 +12,22 @@ using WorkerPhase = WorkerState::Phase;
 
 namespace {
 
-Handle handleCommandOf(const WorkerState &worker, const Experiment &experiment, qint64 labSeconds)
+Handle handleCommandOf(const WorkerState &worker, const Experiment &experiment, qint64 labSeconds, bool skipsPromisedIds)
 {
     const Attempt &attempt = *worker.attempt;
-    return {worker.design(experiment), attempt.request, labSeconds,
-            attempt.firstSentSeconds,  worker.isRelay,  attempt.previousRid};
+    return {worker.design(experiment), attempt.request, labSeconds, attempt.firstSentSeconds, worker.isRelay,
+            attempt.previousRid,       skipsPromisedIds};
+}
+
+/// Whether a design of this run promises job IDs, or an earlier run left a record with the ID that a new job could get.
+bool mayHavePromisedIds(const Moment &start)
+{
+    const Experiment &experiment = start.experiment();
+    qint64 lastJob = 0;
+    for (const Moment::Job &job : start.jobs())
+        lastJob = std::max(lastJob, job.row.id);
+    return promisesJobId(experiment.design) || promisesJobId(experiment.designOfTry(2)) ||
+           std::ranges::any_of(start.records(), [lastJob](const Moment::Record &record) { return record.row.result > lastJob; });
 }
 
 /// The total of the clock's moves since this worker received its request; nothing if there was none.
@@ -169,7 +182,9 @@ void Workers::handOver(int index)
     worker.lastTurn = ++m_turn;
     worker.startSeconds = m_log.clock().seconds();
     worker.seenStoredAt = -1;
-    process(index).send(handleCommandOf(worker, experiment, worker.startSeconds));
+    if (!m_skipsPromisedIds)
+        m_skipsPromisedIds = mayHavePromisedIds(m_log.latest());
+    process(index).send(handleCommandOf(worker, experiment, worker.startSeconds, *m_skipsPromisedIds));
 }
 
 void Workers::resume(int index, const Command &command)
@@ -188,7 +203,7 @@ void Workers::step(const Choice &choice, Stride stride)
     worker.lastTurn = ++m_turn;
     if (worker.phase == WorkerPhase::AtStep && worker.op < 0) { // Between steps, a repeated Handle only sets the worker's clock.
         if (const auto moved = secondsMovedDuringRequest(m_log.timeline().events(), choice.index))
-            process(choice.index).send(handleCommandOf(worker, experiment, worker.startSeconds + *moved));
+            process(choice.index).send(handleCommandOf(worker, experiment, worker.startSeconds + *moved, *m_skipsPromisedIds));
     }
     Go go{worker.step + 1, {}};
     if (choice.untilOp >= 0)
@@ -248,6 +263,7 @@ void Workers::continueFrom(const Workers &other)
     m_states = other.m_states;
     m_processes.resize(m_states.size());
     m_hasLostPower = other.m_hasLostPower;
+    m_skipsPromisedIds = other.m_skipsPromisedIds;
     m_turn = other.m_turn;
     m_relayRounds = other.m_relayRounds;
     m_failedRelayRounds = other.m_failedRelayRounds;

@@ -114,6 +114,7 @@ private:
     QList<Attempt> m_queue;
     std::optional<Event> m_pendingCut; ///< Recorded when the last process has ended.
     bool m_hasLostPower = false;
+    std::optional<bool> m_skipsPromisedIds; ///< Decided at the first request; see protocol::Handle.
     qint64 m_turn = 0;
     int m_relayRounds = 0;
     int m_failedRelayRounds = 0; ///< Consecutive.

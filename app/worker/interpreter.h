@@ -7,6 +7,7 @@
 
 #include <functional>
 #include <memory>
+#include <string>
 
 class QSqlQuery;
 
@@ -39,6 +40,12 @@ private:
     protocol::StepDone perform(Handling &handling);
     // Each says whether its statements worked; used is the last of them.
     bool lookUp(Handling &handling, protocol::StepDone &done, QSqlQuery *&used);
+    bool insertJob(Handling &handling, protocol::StepDone &done, QSqlQuery *&used);
+    /// Inserts the record before the job, with the ID that the job will get.
+    bool promiseJob(Handling &handling, protocol::StepDone &done, QSqlQuery *&used);
+    /// An SQL expression for the ID of a new job, and the values of its parameters.
+    static std::u16string newJobIdSql();
+    static void bindNewJobId(const Handling &handling, QSqlQuery &query);
     bool insertKeyedJob(Handling &handling, protocol::StepDone &done, QSqlQuery *&used);
     bool setValue(Handling &handling, protocol::StepDone &done, QSqlQuery *&used);
     bool checkVersion(Handling &handling, protocol::StepDone &done, QSqlQuery *&used);

@@ -12,9 +12,6 @@ namespace {
 constexpr char16_t kLookUp[] = u"SELECT payload, result FROM requests WHERE scope=:scope AND rid=:rid";
 constexpr char16_t kLookUpReserved[] = u"SELECT payload, result, rowid, stored_at FROM requests WHERE scope=:scope AND rid=:rid";
 constexpr char16_t kJobOfKey[] = u"SELECT payload, id FROM jobs WHERE scope=:scope AND rid=:rid";
-constexpr char16_t kInsertJob[] = u"INSERT INTO jobs(payload, scope, rid) VALUES(:payload, :scope, :rid) ON CONFLICT DO NOTHING";
-constexpr char16_t kSet[] = u"INSERT OR REPLACE INTO jobs(id, payload, scope, rid) "
-                            u"VALUES((SELECT id FROM jobs WHERE scope=:of), :payload, :scope, :rid)";
 constexpr char16_t kValueOf[] = u"SELECT payload, id, rid FROM jobs WHERE scope=:scope";
 
 bool execFor(const Request &request, QSqlQuery &query)
@@ -52,7 +49,10 @@ bool Interpreter::lookUp(Handling &h, StepDone &done, QSqlQuery *&used)
 
 bool Interpreter::insertKeyedJob(Handling &h, StepDone &done, QSqlQuery *&used)
 {
-    used = &m_session->prepared(kInsertJob);
+    static const std::u16string sql = u"INSERT INTO jobs(id, payload, scope, rid) VALUES(" + newJobIdSql() +
+                                      u", :payload, :scope, :rid) ON CONFLICT DO NOTHING";
+    used = &m_session->prepared(sql.c_str());
+    bindNewJobId(h, *used);
     used->bindValue(QStringLiteral(":payload"), h.request().payload);
     if (!execFor(h.request(), *used))
         return false;
@@ -73,7 +73,11 @@ bool Interpreter::insertKeyedJob(Handling &h, StepDone &done, QSqlQuery *&used)
 
 bool Interpreter::setValue(Handling &h, StepDone &done, QSqlQuery *&used)
 {
-    used = &m_session->prepared(kSet);
+    static const std::u16string sql = u"INSERT OR REPLACE INTO jobs(id, payload, scope, rid) "
+                                      u"VALUES(IFNULL((SELECT id FROM jobs WHERE scope=:of), " +
+                                      newJobIdSql() + u"), :payload, :scope, :rid)";
+    used = &m_session->prepared(sql.c_str());
+    bindNewJobId(h, *used);
     used->bindValue(QStringLiteral(":of"), h.request().scope);
     used->bindValue(QStringLiteral(":payload"), h.request().payload);
     if (!execFor(h.request(), *used))

@@ -83,43 +83,25 @@ StepDone Interpreter::perform(Handling &h)
         ok = used->exec();
         break;
     case Step::LookUp: ok = lookUp(h, done, used); break;
-    case Step::InsertJob: {
-        const bool isPromised = h.promised && !h.job;
-        const Design &design = h.command.design;
-        used = &s.prepared(isPromised ? u"INSERT INTO jobs(id, payload) VALUES(:id, :payload)"
-                                      : u"INSERT INTO jobs(payload) VALUES(:payload)");
-        if (isPromised)
-            used->bindValue(QStringLiteral(":id"), *h.promised);
-        used->bindValue(QStringLiteral(":payload"), design.jobPayload(request.payload, design.itemOf(h.step)));
-        ok = used->exec();
-        if (ok) {
-            done.job = used->lastInsertId().toLongLong();
-            h.job = h.job ? h.job : done.job;
-        }
-        break;
-    }
+    case Step::InsertJob: ok = insertJob(h, done, used); break;
     case Step::InsertKeyedJob: ok = insertKeyedJob(h, done, used); break;
     case Step::SetValue: ok = setValue(h, done, used); break;
     case Step::CheckVersion: ok = checkVersion(h, done, used); break;
     case Step::InsertRecord:
-        if (!h.job) { // Record first: predict the ID of the job.
-            used = &s.prepared(u"SELECT IFNULL(MAX(id), 0) + 1 FROM jobs");
-            ok = used->exec() && used->next();
-            if (!ok)
-                break;
-            h.promised = used->value(0).toLongLong();
-            used->finish(); // Release the read lock.
+        if (!h.job) {
+            ok = promiseJob(h, done, used);
+            break;
         }
         used = &s.prepared(kInsertRecord);
         used->bindValue(QStringLiteral(":scope"), request.scope);
         used->bindValue(QStringLiteral(":rid"), request.rid);
         used->bindValue(QStringLiteral(":payload"), request.payload);
-        used->bindValue(QStringLiteral(":result"), h.job ? *h.job : *h.promised);
+        used->bindValue(QStringLiteral(":result"), *h.job);
         used->bindValue(QStringLiteral(":now"), h.now);
         ok = used->exec();
         if (ok) {
             done.record = used->lastInsertId().toLongLong();
-            done.recordResult = h.job ? h.job : h.promised;
+            done.recordResult = h.job;
         }
         break;
     case Step::ReserveRecord: {

@@ -240,7 +240,8 @@ QByteArray encode(const Command &command)
                              {QStringLiteral("labSeconds"), QString::number(c.labSeconds)},
                              {QStringLiteral("firstSentSeconds"), QString::number(c.firstSentSeconds)},
                              {QStringLiteral("relay"), c.relay},
-                             {QStringLiteral("follows"), c.follows}});
+                             {QStringLiteral("follows"), c.follows},
+                             {QStringLiteral("skipsPromisedIds"), c.skipsPromisedIds}});
             },
             [](const Go &c) {
                 QJsonObject json{{kDo, QStringLiteral("go")}, {QStringLiteral("until"), c.until}};
@@ -298,7 +299,8 @@ Result<Command> decodeCommand(QByteArrayView bytes)
                            request.text(QLatin1StringView("payload"))};
         in.need(request.ok(), QLatin1StringView("request"));
         const Handle handle{*design, read, in.id(QLatin1StringView("labSeconds")), in.id(QLatin1StringView("firstSentSeconds")),
-                            in.flag(QLatin1StringView("relay")), in.optionalText(QLatin1StringView("follows"))};
+                            in.flag(QLatin1StringView("relay")), in.optionalText(QLatin1StringView("follows")),
+                            in.optionalFlag(QLatin1StringView("skipsPromisedIds")).value_or(false)};
         in.need(!handle.relay || !design->relay.isEmpty(), QLatin1StringView("relay"));
         return checked<Handle, Command>(in, handle);
     }

@@ -39,6 +39,8 @@ struct Handle
     qint64 firstSentSeconds = 0; ///< When the client sent this request for the first time, as it says itself.
     bool relay = false;    ///< Run design.relay; there is no request.
     QString follows = {};  ///< The number of the request that its client has made before this one; empty: none.
+    /// Records may refer to jobs that do not exist yet, so a new job must not take their IDs. This costs a scan of the records.
+    bool skipsPromisedIds = false;
     bool operator==(const Handle &) const = default;
 };
 

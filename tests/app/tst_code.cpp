@@ -5,6 +5,7 @@
 #include "support/answerfirst.h"
 #include "support/labtest.h"
 #include "support/nodesetup.h"
+#include "support/recordfirst.h"
 #include "support/terminal.h"
 #include "support/testprogram.h"
 
@@ -57,11 +58,13 @@ QList<Design> designs()
     QList<Design> answerFirst = designsThatAnswerFirst();
     for (Design &design : answerFirst)
         design.ownTitle = design.id;
+    const QList<Design> recordFirst = designsThatRecordFirst().mid(1); // The first is built in.
     return builtInDesigns() + answerFirst +
            QList<Design>{json, lease,
                          madeOf(words("insert-job insert-record reply")),                    // The retry is refused by the key.
                          madeOf(words("insert-record insert-job look-up insert-job reply")), // The record names the first job.
-                         madeOf(words("look-up begin-deferred look-up insert-job commit look-up insert-record reply"), false)};
+                         madeOf(words("look-up begin-deferred look-up insert-job commit look-up insert-record reply"), false)} +
+           recordFirst;
 }
 
 struct Told
@@ -242,6 +245,64 @@ private Q_SLOTS:
             jobs.append({m_node, {save(folder, QString::number(jobs.size()), everywhere, CodeLanguage::JavaScript)}});
         }
         compareWithLab(jobs);
+    }
+
+    /// Request "a" is killed after its record. Request "c" runs between the record and the job of request "b".
+    void requestsNeverShareAJob()
+    {
+        const QString tables = "CREATE TABLE jobs(id INTEGER PRIMARY KEY, payload, scope, rid, UNIQUE(scope, rid));"
+                               "CREATE TABLE requests(scope, rid, payload, result, PRIMARY KEY(scope, rid))";
+        const QString
+            owners = "SELECT GROUP_CONCAT(scope || SUBSTR(IFNULL((SELECT payload FROM jobs WHERE id=result), '-'), 1, 1)) "
+                     "AS pairs FROM (SELECT * FROM requests ORDER BY scope)";
+        const QString python = R"(import sqlite3, sys
+%1
+db = sqlite3.connect(":memory:", isolation_level=None)
+db.row_factory = sqlite3.Row
+db.executescript("%2")
+def request(name, between):
+    global kill_point
+    def kill_point(_):
+        between()
+    try:
+        submit(db, name, "1", name)
+    except SystemExit:
+        pass
+request("a", sys.exit)
+request("b", lambda: request("c", lambda: None))
+print(db.execute("%3").fetchone()[0])
+)";
+        const QString javaScript = R"(%1
+let Database, killPoint;
+try { Database = require("node:sqlite").DatabaseSync; } catch { Database = require("better-sqlite3"); }
+const db = new Database(":memory:");
+db.exec("%2");
+function request(name, between) {
+  killPoint = between;
+  try { submit(db, name, "1", name); } catch (error) { if (error !== "killed") throw error; }
+}
+request("a", () => { throw "killed"; });
+request("b", () => request("c", () => {}));
+console.log(db.prepare("%3").get().pairs);
+)";
+        QList<Job> jobs;
+        for (const Design &design : designsThatRecordFirst()) {
+            const int afterRecord = design.commitGroups().constFirst().last + 1;
+            if (afterRecord > design.firstJob())
+                continue; // Nothing can come between the record and the job.
+            const auto program = [&](const QString &text, CodeLanguage language) {
+                QStringList lines;
+                for (const CodeLine &line : serverCode(design, language, {killPointId(design, afterRecord)}))
+                    lines << line.text;
+                return text.arg(lines.join(u'\n'), tables, owners);
+            };
+            jobs.append({m_python, {"-c", program(python, CodeLanguage::Python)}});
+            jobs.append({m_node, {"-e", program(javaScript, CodeLanguage::JavaScript)}});
+        }
+        runAll(jobs);
+        QCOMPARE(jobs.size(), 10);
+        for (const Job &job : std::as_const(jobs))
+            QVERIFY2(job.printed.trimmed() == "a-,bb,cc", qPrintable(job.printed + job.arguments.constLast()));
     }
 
     /// Each step is a few lines of its own, in their order, and what belongs to none is the same for many designs.

@@ -30,6 +30,7 @@ private Q_SLOTS:
             Handle{*findDesign(u"record-first"), {awkward(), awkward(), awkward()}, std::numeric_limits<qint64>::max()},
             Handle{*findDesign(u"in-progress-lease"), {}, -1},
             Handle{relayed, {}, 5, -7, true},
+            Handle{.design = relayed, .request = {}, .skipsPromisedIds = true},
             Go{3}, Go{4, 0}, Go{4, 12}, GiveUp{}, Close{},
             CallAnswer{std::numeric_limits<qint64>::max(), true, {}, false}, CallAnswer{0, false, awkward(), true},
             OpenOutside{awkward(), true}, OpenOutside{{}, false},
