@@ -38,19 +38,6 @@ inline bool readJson(const QJsonValue &json, Schedule &schedule)
     return json.isString() && read;
 }
 
-/// The description stays in the language in which the run was saved.
-template<typename Archive>
-void fields(Archive &archive, PowerCut &cut)
-{
-    archive(u"afterOps", cut.afterOps);
-    archive(u"ops", cut.ops);
-    archive(u"acknowledged", cut.acknowledged);
-    archive(u"request", cut.request);
-    QString story = cut.story ? cut.story() : QString();
-    archive(u"story", story);
-    cut.story = [story] { return story; };
-}
-
 /// The fields in experimentFields() that are direct members of owner.
 template<typename Archive, typename Owner>
 void tableFields(Archive &archive, Owner &owner)
@@ -134,7 +121,6 @@ void fields(Archive &archive, Experiment &e)
     e.madeFor.clear();
     for (const JobOfRequest &one : std::as_const(madeFor))
         e.madeFor.insert(one.job, one.request);
-    archive(u"powerCut", e.powerCut);
     archive(u"askAgain", e.askAgain, true);
     archive(u"labSeconds", e.labSeconds);
     archive(u"schedule", e.schedule);

@@ -23,6 +23,26 @@ void fields(Archive &archive, SavedRun &run)
     archive(u"experiment", run.recording.experiment);
 }
 
+/// The "powerCut" of an experiment in version 1: a cut before the run, which left the files that the run started from.
+struct EarlierPowerCut
+{
+    int afterOps = 0;
+    int ops = 0;
+    int acknowledged = 0;
+    int request = 0;
+    QString story; ///< In the language in which the run was saved.
+};
+
+template<typename Archive>
+void fields(Archive &archive, EarlierPowerCut &cut)
+{
+    archive(u"afterOps", cut.afterOps);
+    archive(u"ops", cut.ops);
+    archive(u"acknowledged", cut.acknowledged);
+    archive(u"request", cut.request);
+    archive(u"story", cut.story);
+}
+
 namespace {
 
 struct RunJsonText
@@ -53,11 +73,34 @@ Result<> checkRunLimits(const QByteArray &json)
     return Done{};
 }
 
+/// Converts a run that follows a power cut to an ordinary run whose caption describes the cut. Its first event already has the
+/// rows that survived. Returns false if the JSON is invalid.
+bool readConverted(QJsonObject json, SavedRun &run)
+{
+    QJsonObject experiment = json.value(u"experiment").toObject();
+    const QJsonValue stored = experiment.take(u"powerCut");
+    if (stored.isUndefined())
+        return readJson(json, run);
+    json[u"experiment"] = experiment;
+    EarlierPowerCut cut;
+    if (!readJson(stored, cut) || !readJson(json, run))
+        return false;
+    const QString description = RunJsonText::tr("This run follows a simulated power cut after file operation %1 of %2. Commits "
+                                                "acknowledged before the cut: %3.")
+                                    .arg(cut.afterOps)
+                                    .arg(cut.ops)
+                                    .arg(cut.acknowledged);
+    QStringList parts{run.words, description, cut.story};
+    parts.removeAll(QString());
+    run.words = parts.join(u' ');
+    return true;
+}
+
 Result<SavedRun> runFromJson(QJsonObject json, qsizetype number)
 {
     const QJsonArray events = json.take(u"events").toArray();
     SavedRun run;
-    if (!readJson(json, run) || !isValid(run.recording.experiment) || events.isEmpty())
+    if (!readConverted(json, run) || !isValid(run.recording.experiment) || events.isEmpty())
         return invalidRuns(RunJsonText::tr("run %1 is corrupt").arg(number));
     EventChecker checker(run.recording.experiment);
     for (const auto &stored : events) {

@@ -3,6 +3,7 @@
 #include "narration/headline.h"
 #include "narration/why.h"
 #include "runfile/runfile.h"
+#include "runfile/runjson.h"
 #include "support/answerfirst.h"
 #include "support/labtest.h"
 
@@ -85,6 +86,37 @@ private Q_SLOTS:
                         verdictId(endOf(run.recording).verdict());
         QCOMPARE(ends, (QStringList{"before-look-up once", "before-insert-job once", "before-insert-record duplicate",
                                     "before-reply once", "after-reply once"}));
+    }
+
+    /// Version 1 stored a power cut that preceded the run in the experiment.
+    void earlierPowerCutBecomesTheCaption()
+    {
+        const auto runs = loadRuns(QStringLiteral(RETRYLAB_SOURCE_DIR "/tests/support/runs-of-format-1.retrylab"));
+        QVERIFY(runs);
+        const auto withCut = [](const SavedRun &run, const QByteArray &cut) {
+            return runsFromJson(
+                runsToJson({run}, maxRunFileBytes)->replace(R"("experiment":{)", R"("experiment":{"powerCut":)" + cut + ','));
+        };
+        const QByteArray cut = R"({"afterOps":7,"ops":20,"acknowledged":1,"request":1,"story":"A story."})";
+        SavedRun unreadable = runs->constFirst(); // The cut left nothing that SQLite could open.
+        unreadable.recording.events.clear();
+        for (const EventKind kind : {EventKind::RunStarted, EventKind::Failed}) {
+            Event &event = unreadable.recording.events.emplaceBack();
+            event.kind = kind;
+            event.error = Error{ErrorCode::NotADatabase, "lab.sqlite", {}};
+        }
+        QCOMPARE(endOf(unreadable.recording).verdict(), Verdict::Corrupt);
+        for (SavedRun run : *runs + QList{unreadable}) {
+            run.words = "Mine.";
+            const auto converted = withCut(run, cut);
+            QVERIFY2(converted, converted ? "" : qPrintable(converted.error().text()));
+            run.words += " This run follows a simulated power cut after file operation 7 of 20. Commits acknowledged before the "
+                         "cut: 1. A story.";
+            QCOMPARE(converted->constFirst().words, run.words);
+            QCOMPARE(converted->constFirst().recording.experiment, run.recording.experiment);
+            QCOMPARE(writeRuns(*converted), writeRuns({run}));
+        }
+        QVERIFY(!withCut(unreadable, R"({"ops":"many"})"));
     }
 
     FULL_ONLY void manyEventsAreSmall()

@@ -44,34 +44,34 @@ private:
 
     Experiment experiment()
     {
-        Experiment e{design(),
-                     maybe(design()),
-                     {upTo(Fault::Kind::PowerCut),
-                      FaultPlace::insideStep(maybe(count()), maybe(count())).withRelayStep(maybe(count()))},
-                     count(),
-                     upTo(ServiceFate::DiesBeforeAnswering),
-                     count(),
-                     flag(),
-                     maybe<qint64>(count()),
-                     maybe<qint64>(count()),
-                     request(),
-                     between(1, 3),
-                     flag(),
-                     flag(),
-                     between(1, 3),
-                     count(),
-                     between(1, 3),
-                     between(1, 3),
-                     {between(1, 4), between(299, 300), between(99, 100), count(), count(), upTo(RetryAs::OtherOrder)},
-                     {upTo(Journal::Wal), upTo(Synchronous::Extra), count()},
-                     flag(),
-                     {{number(), request()}},
-                     maybe(PowerCut{count(), count(), count(), count(), [story = text()] { return story; }}),
-                     flag(),
-                     count(),
-                     {},
-                     flag(),
-                     {flag(), {upTo(FollowUp::DeleteRecords)}}};
+        Experiment e{
+            design(),
+            maybe(design()),
+            {upTo(Fault::Kind::PowerCut), FaultPlace::insideStep(maybe(count()), maybe(count())).withRelayStep(maybe(count()))},
+            count(),
+            upTo(ServiceFate::DiesBeforeAnswering),
+            count(),
+            flag(),
+            maybe<qint64>(count()),
+            maybe<qint64>(count()),
+            request(),
+            between(1, 3),
+            flag(),
+            flag(),
+            between(1, 3),
+            count(),
+            between(1, 3),
+            between(1, 3),
+            {between(1, 4), between(299, 300), between(99, 100), count(), count(), upTo(RetryAs::OtherOrder)},
+            {upTo(Journal::Wal), upTo(Synchronous::Extra), count()},
+            flag(),
+            {{number(), request()}},
+            std::nullopt,
+            flag(),
+            count(),
+            {},
+            flag(),
+            {flag(), {upTo(FollowUp::DeleteRecords)}}};
         if (e.policy.retryAs == RetryAs::OtherOrder)
             e.request.payload = R"({"a":1,"b":2})";
         for (int i = count(); i > 0; --i) {
@@ -218,8 +218,6 @@ private Q_SLOTS:
                 QCOMPARE(read->at(r).words, runs[r].words);
                 QCOMPARE(after.file, before.file);
                 QCOMPARE(after.experiment, before.experiment);
-                if (before.experiment.powerCut && after.experiment.powerCut)
-                    QCOMPARE(after.experiment.powerCut->story(), before.experiment.powerCut->story());
                 QCOMPARE(after.events.size(), before.events.size());
                 for (qsizetype i = 0; i < before.events.size(); ++i)
                     QVERIFY(storedFieldsOf(after.events[i]) == storedFieldsOf(before.events[i]));
