@@ -5,13 +5,23 @@
 
 namespace retrylab {
 
-static_assert(int(SearchOutcome::By::Messages) == int(AttackKind::Messages));
+bool SearchOutcome::isAtKillPoint() const
+{
+    switch (attackKind) {
+    case AttackKind::Kill:
+    case AttackKind::PowerCut: return by == By::Attack;
+    case AttackKind::Race:
+    case AttackKind::RaceAndKill:
+    case AttackKind::Messages: break;
+    }
+    return false;
+}
 
 Experiment SearchOutcome::experiment() const
 {
     Experiment again = story.recording.experiment;
     again.emptyFirst = true;
-    if (by == By::Kill)
+    if (isAtKillPoint())
         again.countedClock = false; // There is no schedule to follow.
     return again;
 }
@@ -20,8 +30,11 @@ QList<SearchOutcome> outcomesOf(const AttackReport &report)
 {
     QList<SearchOutcome> endings;
     for (const Weakness &one : report.weaknesses) {
-        SearchOutcome ending{
-            .by = SearchOutcome::By(one.kind), .verdict = one.verdict, .count = one.attacks, .story = one.shortest};
+        SearchOutcome ending{.by = SearchOutcome::By::Attack,
+                             .attackKind = one.kind,
+                             .verdict = one.verdict,
+                             .count = one.attacks,
+                             .story = one.shortest};
         for (const AttackPart &part : report.parts) {
             if (part.kind == one.kind)
                 ending.of = std::max(part.attacks, one.attacks);

@@ -10,14 +10,12 @@ namespace retrylab {
 struct SearchOutcome
 {
     enum class By {
-        Kill,
-        Race,
-        RaceAndKill,
-        Messages, ///< Of an attack: as AttackKind.
-        Orders,   ///< Of all schedules of some workers.
-        Chance,   ///< Of kills by chance.
+        Attack, ///< Of an attack; see attackKind.
+        Orders, ///< Of all schedules of some workers.
+        Chance, ///< Of kills by chance.
     };
-    By by = By::Kill;
+    By by = By::Attack;
+    AttackKind attackKind = AttackKind::Kill; ///< Only for By::Attack.
     Verdict verdict = Verdict::Nothing;
     double count = 0;  ///< So many attacks, schedules or requests end so,
     double of = 0;     ///< of so many; 0: that is not known yet.
@@ -27,6 +25,8 @@ struct SearchOutcome
     std::optional<qint64> afterKills = {}; ///< By chance: so many it took until the first.
     Enactment story = {};                  ///< The shortest that is known, as it was really run; without turns: none is.
 
+    /// One client and one kill point: there is no schedule, and the kill point tells such outcomes apart.
+    bool isAtKillPoint() const;
     bool isTold() const { return !story.turns.isEmpty(); }
     /// A duplicated or lost effect, which matters more than a missing record.
     bool harmsEffect() const { return verdict == Verdict::Duplicate || verdict == Verdict::Lost; }

@@ -28,13 +28,26 @@ private Q_SLOTS:
                              {AttackKind::RaceAndKill, Verdict::Half, 3, storyOf({}, 11)}};
         const QList<SearchOutcome> endings = outcomesOf(report);
         QCOMPARE(endings.size(), 3);
-        QCOMPARE(endings[0].by, SearchOutcome::By::Kill);
+        QCOMPARE(endings[0].attackKind, AttackKind::Kill);
         QCOMPARE(endings[0].of, 7);
         QCOMPARE(endings[1].verdict, Verdict::Duplicate);
         QCOMPARE(endings[1].count, 10);
         QCOMPARE(endings[1].of, 40);
         QCOMPARE(endings[1].story.turns.size(), 9);
         QCOMPARE(endings[2].of, 0); // Found before one knows how many there are.
+    }
+
+    void everyKindOfAttackStaysAnAttack()
+    {
+        using enum AttackKind;
+        for (const AttackKind kind : {Kill, Race, RaceAndKill, Messages, PowerCut}) {
+            AttackReport report;
+            report.weaknesses = {{kind, Verdict::Lost, 1, storyOf({}, 4)}};
+            const SearchOutcome outcome = outcomesOf(report).constFirst();
+            QCOMPARE(outcome.by, SearchOutcome::By::Attack);
+            QCOMPARE(outcome.attackKind, kind);
+            QCOMPARE(outcome.isAtKillPoint(), kind == Kill || kind == PowerCut);
+        }
     }
 
     void ofSchedules()

@@ -20,8 +20,8 @@ void SearchOutcomeList::setSearchOutcomes(const QList<SearchOutcome> &endings)
     m_outcomes = endings;
     setRows(rows());
     const auto same = std::find_if(endings.begin(), endings.end(), [&](const SearchOutcome &one) {
-        return before && one.by == before->by && one.verdict == before->verdict &&
-               (one.by != SearchOutcome::By::Kill || one.story.recording.experiment == before->story.recording.experiment);
+        return before && one.by == before->by && one.attackKind == before->attackKind && one.verdict == before->verdict &&
+               (!one.isAtKillPoint() || one.story.recording.experiment == before->story.recording.experiment);
     });
     setCurrentRow(same != endings.end() ? int(same - endings.begin()) : defaultRow());
 }
@@ -65,7 +65,7 @@ void SearchOutcomeList::describeAttack(const SearchOutcome &one, Row &row)
 {
     const QLocale locale;
     row.amount = tr("%n steps", nullptr, int(one.story.turns.size()));
-    row.note = attackLabel({AttackKind(one.by), one.verdict, one.count, one.story});
+    row.note = attackLabel({one.attackKind, one.verdict, one.count, one.story});
     row.mark = Row::Mark::Cross;
     QStringList lines{row.title, row.note};
     if (one.of > 0)
