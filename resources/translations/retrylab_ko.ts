@@ -233,6 +233,10 @@
         <source>Reject the update if the value has changed since the version that this request expects.</source>
         <translation>이 요청이 기대하는 버전 이후에 값이 바뀌었으면 거절한다.</translation>
     </message>
+    <message>
+        <source>The next job ID that no job has and no record refers to.</source>
+        <translation>어떤 작업도 쓰지 않고 어떤 완료 기록도 가리키지 않는 다음 작업 번호.</translation>
+    </message>
 </context>
 <context>
     <name>CommandLine</name>
@@ -2205,6 +2209,10 @@ email</source>
     <message>
         <source>before %1 (relay)</source>
         <translation>전달 프로세스, %1 전</translation>
+    </message>
+    <message>
+        <source>“vocabulary” must be “request-reply” or “queue”.</source>
+        <translation>“vocabulary”는 “request-reply” 또는 “queue”여야 합니다.</translation>
     </message>
 </context>
 <context>
@@ -6185,6 +6193,10 @@ email</source>
     <message>
         <source>%1: simulated power cut %2</source>
         <translation>%1: %2 전원 차단(시뮬레이션)</translation>
+    </message>
+    <message>
+        <source>This run follows a simulated power cut after file operation %1 of %2. Commits acknowledged before the cut: %3.</source>
+        <translation>전원 차단 시뮬레이션에 이어지는 실행입니다. 파일 연산 %2개 중 %1개를 마친 뒤 차단되었으며, 그때까지 성공 응답을 보낸 커밋은 %3건입니다.</translation>
     </message>
 </context>
 <context>
