@@ -91,9 +91,10 @@ QString answerText(const Lesson &lesson, const Question &question, const QString
     if (question.kind == Question::Kind::Break)
         return faultsText(faultKindsFromIds(answer).value_or(QList<FaultKind>()));
     if (question.kind == Question::Kind::Mend) {
+        const LessonRun *given = lesson.run(question.wanted.fact.run);
         QStringList steps;
         for (Step step : stepsFromText(answer))
-            steps << stepLine(step);
+            steps << (given ? stepLine(given->experiment.design, step) : stepLine(step));
         return steps.join(QStringLiteral(" → "));
     }
     if (answer.isEmpty())

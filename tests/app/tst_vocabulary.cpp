@@ -1,6 +1,7 @@
 #include "code/savedprogram.h"
 #include "design/designfile.h"
 #include "experiment/savedexperiment.h"
+#include "lessons/grading.h"
 #include "runfile/runfile.h"
 #include "support/labtest.h"
 
@@ -35,6 +36,18 @@ private Q_SLOTS:
         QVERIFY(savedProgram(experiment, CodeLanguage::Python)->contains("  # ack\n"));
         QVERIFY(savedProgram(experiment, CodeLanguage::JavaScript)->contains("; // ack\n"));
         QVERIFY(!savedProgram(withCopyOf(u"one-commit"), CodeLanguage::Python)->contains("# ack"));
+    }
+
+    void repairInALessonSaysAck()
+    {
+        Lesson lesson;
+        LessonRun &run = lesson.runs.emplaceBack();
+        run.id = "main";
+        run.experiment = withCopyOf(u"queue-done-last");
+        Question question;
+        question.kind = Question::Kind::Mend;
+        question.wanted.fact.run = run.id;
+        QCOMPARE(answerText(lesson, question, "insert-job,reply"), "INSERT jobs → ack");
     }
 
     void everyFormatKeepsIt()
