@@ -11,7 +11,7 @@ constexpr int kLook = 900; ///< Milliseconds: a glance at the tables and at the 
 }
 
 CaseRunner::CaseRunner(LabSession &session, MatrixPanel &matrix, QObject *parent)
-    : QObject(parent), m_session(session), m_matrix(matrix)
+    : QObject(parent), m_session(session), m_matrix(matrix), m_pause(this)
 {
     connect(&matrix, &MatrixPanel::runAllRequested, this, &CaseRunner::runAll);
     connect(&matrix, &MatrixPanel::stopRequested, this, &CaseRunner::stop);
@@ -26,6 +26,7 @@ CaseRunner::CaseRunner(LabSession &session, MatrixPanel &matrix, QObject *parent
         if (set.recordings.contains(row))
             Q_EMIT caseShown(set.cases[row], set.recordings[row]);
     });
+    m_pause.setObjectName(QStringLiteral("sweepPause"));
     m_pause.setSingleShot(true);
     m_pause.setInterval(kLook);
     connect(&m_pause, &QTimer::timeout, this, &CaseRunner::watchNext);

@@ -44,7 +44,7 @@ LabView::LabView(LabSession &session, QWidget *parent)
                .matrix = new MatrixPanel,
                .code = new CodePanel,
                .why = new WhyPanel},
-      m_layout(*this, m_panels), m_cases(session, *m_panels.matrix),
+      m_layout(*this, m_panels), m_cases(session, *m_panels.matrix, this),
       m_narrator(session, m_settings, m_tracker, m_playback, m_predictions, m_cases, *m_panels.headline, *m_panels.why),
       m_scenarios(session, m_settings, m_playback, m_predictions, *m_panels.choices),
       m_lecture(session, m_settings, m_playback, m_scenarios, *m_panels.timeline, m_layout),

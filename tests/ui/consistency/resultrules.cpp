@@ -1,0 +1,123 @@
+// The rules for results about an experiment, which must equal those of running it afresh.
+#include "ui/consistency/rules.h"
+
+#include <QRegularExpression>
+
+#include <algorithm>
+#include <tuple>
+
+namespace retrylab::consistency {
+
+namespace {
+
+QSet<Ending> endingsIn(const QString &label)
+{
+    QSet<Ending> endings;
+    for (const Assertion &assertion : assertionsInLabel(label)) {
+        if (assertion.kind == Assertion::Kind::Verdict)
+            endings << assertion.ending;
+    }
+    return endings;
+}
+
+/// Whether the last counts in a text, if it has any, are those at the end of the run.
+bool hasFinalCounts(const QString &text, const RunTruth &truth)
+{
+    static const QRegularExpression pattern(".*jobs (\\d+), records (\\d+)");
+    const QRegularExpressionMatch match = pattern.match(text);
+    return !match.hasMatch() || truth.isCorrupt() ||
+           truth.countsAfter(int(truth.events().size()) - 1) == Counts{match.captured(1).toInt(), match.captured(2).toInt()};
+}
+
+} // namespace
+
+bool PageCheck::isRepeatable(bool (*isEnd)(const Event &))
+{
+    const auto outline = [isEnd](const QList<Event> &events) {
+        QList<std::tuple<EventKind, int, int, int, QString>> steps;
+        for (const Event &event : events) {
+            if (event.kind != EventKind::WorkerStarted && event.kind != EventKind::FileOpReached &&
+                event.kind != EventKind::ServiceStarted)
+                steps.append(
+                    {event.kind, event.client, event.step, event.op, event.request ? event.request->payload : QString()});
+            if (isEnd(event))
+                break;
+        }
+        return steps;
+    };
+    return m_page.run.experiment.emptyFirst && outline(m_page.run.events) == outline(m_fresh.run(m_page.run.experiment).events);
+}
+
+void PageCheck::checkMarks()
+{
+    Experiment base = m_page.settings;
+    base.cutOutcome = 0;
+    base.forgetSchedule();
+    if (std::ranges::any_of(m_page.labels, announcesOneClient)) {
+        base.clients = base.requestsEach = 1;
+        base.sharedRequest = false;
+        base.firstTryDelayMs = 0;
+    }
+    const bool isSingle = base.clients == 1 && base.requestsEach == 1 && base.firstTryDelayMs == 0;
+    for (const VisiblePage::KillPointMark &mark : m_page.marks) {
+        base.design = mark.design;
+        const Recording run = m_fresh.run(killPointCases(base).at(mark.index).experiment);
+        const RunTruth truth = truthAtEnd(run);
+        if (!truth.isDecidable())
+            continue;
+        const QString text = (mark.isInTable ? "outcome table: " : "mark: ") + mark.text;
+        const QString fresh = isSingle ? "a fresh run " : "a fresh run with all clients and requests ";
+        expect(Rule::Marks, endingsIn(mark.text) == QSet{truth.worstEnding()}, text, fresh + "is " + nameOf(truth.worstEnding()));
+        expect(Rule::Marks, hasFinalCounts(mark.text, truth), "outcome table: counts", fresh + "has other counts");
+    }
+}
+
+void PageCheck::checkCutOutcomes()
+{
+    const QStringList &shown = m_page.cutOutcomes;
+    if (shown.isEmpty())
+        return;
+    expect(Rule::NothingLater, std::ranges::any_of(m_truth.events(), &Event::powerCut), "cut outcomes", "the power is still on");
+    const auto verdictOf = [](const QString &outcome) { return outcome.section(": ", 0, 0); };
+    if (isSameRun(m_page.run, m_previous.run) && m_previous.cutOutcomes.size() == shown.size()) {
+        for (qsizetype i = 0; i < shown.size(); ++i)
+            expect(Rule::CutOutcomes, shown[i] == m_previous.cutOutcomes[i], verdictOf(shown[i]),
+                   "it changed from " + verdictOf(m_previous.cutOutcomes[i]));
+    }
+    if (!isRepeatable([](const Event &event) { return event.kind == EventKind::RunEnded; }))
+        return;
+    const QList<Recording> runs = m_fresh.runOutcomes(m_page.run.experiment);
+    expect(Rule::CutOutcomes, runs.size() == shown.size(), QString("%1 outcomes").arg(shown.size()),
+           QString("there are %1").arg(runs.size()));
+    for (qsizetype i = 0; i < std::min(runs.size(), shown.size()); ++i) {
+        if (const RunTruth truth = truthAtEnd(runs[i]); truth.isDecidable()) {
+            expect(Rule::CutOutcomes,
+                   endingsIn(verdictOf(shown[i])) == QSet{truth.worstEnding()} && hasFinalCounts(shown[i], truth),
+                   verdictOf(shown[i]), "a fresh run is " + nameOf(truth.worstEnding()) + " or has other counts");
+        }
+    }
+}
+
+/// Running every cell again would double the cost of a grid, so this takes a diagonal that depends on the settings.
+void PageCheck::checkGrid()
+{
+    constexpr qsizetype stride = 6;
+    const Experiment &chosen = m_page.settings;
+    for (qsizetype i = (chosen.design.id.size() + int(chosen.file.synchronous)) % stride; i < m_page.grid.size(); i += stride) {
+        const VisiblePage::GridCell &cell = m_page.grid[i];
+        expect(Rule::Subject, cell.experiment.design == chosen.design && cell.experiment.file.journal == chosen.file.journal,
+               "the grid", "the controls have another design or journal");
+        QSet<Ending> endings;
+        bool isDecidable = !cell.text.contains("not reached");
+        for (const Recording &run : m_fresh.runOutcomes(cell.experiment)) {
+            const RunTruth truth = truthAtEnd(run);
+            endings << truth.worstEnding();
+            isDecidable &= truth.isDecidable();
+        }
+        if (isDecidable)
+            expect(Rule::Grid, endingsIn(cell.text) == endings, cell.text,
+                   "fresh runs are at worst " + nameOf(*std::ranges::max_element(endings)));
+    }
+}
+
+} // namespace retrylab::consistency

@@ -1,0 +1,307 @@
+#include "ui/consistency/runtruth.h"
+
+#include <QSqlDatabase>
+#include <QSqlQuery>
+
+#include <algorithm>
+
+namespace retrylab::consistency {
+
+namespace {
+
+bool keepsRecords(const Design &design)
+{
+    return design.uses(StepTarget::Records) || design.usesCache() || design.hasKeyedJobs();
+}
+
+} // namespace
+
+QString nameOf(Ending ending)
+{
+    return QStringList{"once", "repaired", "nothing", "half", "duplicate", "lost", "corrupt"}.at(int(ending));
+}
+
+RunTruth::RunTruth(const Experiment &experiment, std::span<const Event> events) : m_experiment(experiment), m_events(events)
+{
+    for (int index = 0; index < int(events.size()); ++index) {
+        apply(events[index], index);
+        if (events[index].changes)
+            applyRows(events[index], index);
+        if (events[index].outside)
+            applyServices(*events[index].outside, index);
+        m_counts.append({m_tables["jobs"].size(), m_tables["requests"].size()});
+    }
+    const Design &first = experiment.design, &later = experiment.designOfTry(2);
+    m_isDecidable &= keepsRecords(first) == keepsRecords(later) && first.hasKeyedJobs() == later.hasKeyedJobs();
+    for (const Table &rows : std::as_const(m_tables))
+        m_isDecidable &= std::ranges::none_of(rows, [](const StoredRow &row) { return row.request.isEmpty(); });
+}
+
+void RunTruth::apply(const Event &event, int index)
+{
+    const QString request = event.request ? requestOf(event.request->reference()) : QString();
+    switch (event.kind) {
+    case EventKind::RequestSent: {
+        const bool isAlias = event.wish && !m_requests.contains(request);
+        if (isAlias && request != requestOf(event.wish->reference())) {
+            m_isDecidable &= rowsOf(request, "jobs") + rowsOf(request, "requests") == 0; // An earlier run has used that ID.
+            m_aliases[request] = requestOf(event.wish->reference());
+        }
+        RequestState &state = m_requests[requestOf(request)];
+        state.clients << event.client;
+        if (++state.sends == 1)
+            state.firstSent = index;
+        m_hasEnded = false;
+        break;
+    }
+    case EventKind::RequestReceived:
+        if (!event.relay) {
+            endAttempt(event.worker, index, false);
+            m_attemptOfWorker[event.worker] = int(m_attempts.size());
+            m_attempts.append({request, event.request->rid, event.client, event.tryNo, index});
+        }
+        break;
+    case EventKind::StepDone:
+        if (!event.relay &&
+            (event.step + 1 == m_experiment.designOfTry(event.tryNo).steps.size() || !event.facts->error.isEmpty()))
+            endAttempt(event.worker, index, false);
+        break;
+    case EventKind::WorkFinished: endAttempt(event.worker, index, false); break;
+    case EventKind::Killed:
+    case EventKind::WorkerEnded:
+        for (const int worker : event.powerCut ? m_attemptOfWorker.keys() : QList<int>{event.worker})
+            endAttempt(worker, index, true);
+        break;
+    case EventKind::Replied:
+        if (!event.lost) {
+            RequestState &state = m_requests[request];
+            state.isAcknowledged |= event.reply->kind == ReplyKind::New || event.reply->kind == ReplyKind::Replay;
+            state.wasToldToWait |= event.reply->kind == ReplyKind::InProgress;
+            state.hasExpired |= event.reply->kind == ReplyKind::Expired;
+        }
+        break;
+    case EventKind::RunEnded: m_hasEnded = true; break;
+    default: break;
+    }
+    m_isCorrupt |= !event.intact || (event.changes && event.changes->rows.damage.any());
+}
+
+void RunTruth::endAttempt(int worker, int index, bool hasCrashed)
+{
+    if (m_attemptOfWorker.contains(worker)) {
+        Attempt &attempt = m_attempts[m_attemptOfWorker.take(worker)];
+        attempt.last = index;
+        attempt.hasCrashed = hasCrashed;
+    }
+}
+
+RunTruth::StoredRow RunTruth::rowFrom(const Origin &origin, int index, bool isOpen) const
+{
+    StoredRow row{origin.hasKey() ? requestOf(Request{origin.scope, origin.rid, {}}.reference()) : QString(), index, -1, isOpen};
+    for (int i = int(m_attempts.size()) - 1; i >= 0 && row.attempt < 0; --i) {
+        if (m_attempts[i].client == origin.client && m_attempts[i].tryNo == origin.tryNo && m_attempts[i].request == row.request)
+            row.attempt = i;
+    }
+    return row;
+}
+
+void RunTruth::applyRows(const Event &event, int index)
+{
+    const SeenChanges &seen = *event.changes;
+    const TableChanges &rows = seen.rows;
+    Table replaced;
+    for (const qint64 id : rows.jobsRemoved)
+        replaced[id] = m_tables["jobs"].take(id);
+    for (qsizetype i = 0; i < rows.jobsAdded.size(); ++i) {
+        const JobRow &job = rows.jobsAdded[i];
+        StoredRow &row = m_tables["jobs"][job.id] = rowFrom(seen.jobOrigins.value(i), index);
+        if (job.hasKey())
+            row.request = requestOf(Request{job.scope, job.rid, {}}.reference());
+        if (m_requests.contains(row.request))
+            m_requests[row.request].isSuperseded = false;
+        const QString previous = replaced.value(job.id).request;
+        if (!event.cut && previous != row.request && m_requests.contains(previous))
+            m_requests[previous].isSuperseded = state(row.request).firstSent > state(previous).firstSent;
+    }
+    for (const qint64 id : rows.recordsRemoved) {
+        const QString request = m_tables["requests"].take(id).request;
+        const bool isDeletion = event.kind == EventKind::RecordsDeleted || event.kind == EventKind::RecordsPurged;
+        if (isDeletion && m_requests.contains(request) && m_requests[request].forgotten < 0)
+            m_requests[request].forgotten = index;
+    }
+    for (const RecordRow &record : rows.recordsAdded) {
+        const QString request = requestOf(Request{record.scope, record.rid, {}}.reference());
+        m_tables["requests"][record.rowid] = {request, index, -1, !record.result};
+        if (const auto job = m_tables["jobs"].find(record.result.value_or(-1)); index == 0 && job != m_tables["jobs"].end())
+            job->request = job->request.isEmpty() ? request : job->request;
+    }
+    for (const qint64 id : rows.outboxRemoved)
+        m_tables["outbox"].remove(id);
+    for (qsizetype i = 0; i < rows.outboxAdded.size(); ++i)
+        m_tables["outbox"][rows.outboxAdded[i].id] = rowFrom(seen.outboxOrigins.value(i), index, !rows.outboxAdded[i].sentAt);
+}
+
+void RunTruth::applyServices(const SeenOutside &outside, int index)
+{
+    const OutsideTables &added = outside.rows.added;
+    if (outside.rows.all) {
+        m_tables.remove("mails");
+        m_tables.remove("charges");
+    }
+    if (outside.rows.all || outside.rows.forgotten) {
+        for (const StoredRow &row : m_tables.take("cache")) {
+            if (m_requests.contains(row.request) && m_requests[row.request].forgotten < 0)
+                m_requests[row.request].forgotten = index;
+        }
+    }
+    for (qsizetype i = 0; i < added.mails.size(); ++i)
+        m_tables["mails"][added.mails[i].id] = rowFrom(outside.mailOrigins.value(i), index);
+    for (const NumberRow &number : added.numbers)
+        m_tables["cache"][number.id] = {requestOf(number.key), index};
+    const auto repair = [this](const QString &request) {
+        if (m_requests.contains(request))
+            m_requests[request].isRepaired = true;
+    };
+    for (qsizetype i = 0; i < added.charges.size(); ++i) {
+        const ChargeRow &charge = added.charges[i];
+        StoredRow &row = m_tables["charges"][charge.id] = rowFrom(outside.chargeOrigins.value(i), index, !charge.refunded);
+        row.request = charge.refunded ? QString() : requestOf(charge.reference); // An earlier run's repair is ambiguous.
+        if (m_events[index].kind == EventKind::CallAnswered && m_events[index].worker < 0)
+            repair(row.request);
+    }
+    for (const qint64 id : outside.rows.refunded) {
+        m_tables["charges"][id].isOpen = false;
+        repair(m_tables["charges"][id].request);
+    }
+}
+
+bool RunTruth::has(EventKind kind) const
+{
+    return std::ranges::any_of(m_events, [kind](const Event &event) { return event.kind == kind; });
+}
+
+bool RunTruth::hadFault() const
+{
+    using enum EventKind;
+    const auto faults = {Killed,         WorkerEnded,   RequestLost, MessageDoubled, MessageHeld,
+                         RecordsDeleted, RecordsPurged, ClockMoved,  ClientTimedOut, ServiceEnded};
+    return std::ranges::any_of(faults, [this](EventKind kind) { return has(kind); }) ||
+           std::ranges::any_of(m_events, &Event::lost) || m_experiment.service != ServiceFate::Up ||
+           std::ranges::any_of(m_requests, [](const RequestState &state) { return state.sends > 1; });
+}
+
+int RunTruth::rowsOf(const QString &request, const QString &name) const
+{
+    const bool mustBeOpen = name == "charges" || name == "outbox";
+    const Table rows = table(name);
+    return int(
+        std::ranges::count_if(rows, [&](const StoredRow &row) { return row.request == request && (row.isOpen || !mustBeOpen); }));
+}
+
+int RunTruth::copiesOf(const QString &request) const
+{
+    return std::max({rowsOf(request, "jobs"), rowsOf(request, "mails"), rowsOf(request, "charges")});
+}
+
+bool RunTruth::isBeingHandled(const QString &request) const
+{
+    return std::ranges::any_of(m_attemptOfWorker, [&](int attempt) { return m_attempts[attempt].request == request; });
+}
+
+QStringList RunTruth::requests(int client) const
+{
+    QStringList found;
+    for (auto it = m_requests.begin(); it != m_requests.end(); ++it) {
+        if (client < 0 || it->clients.contains(client))
+            found << it.key();
+    }
+    return found;
+}
+
+bool RunTruth::eitherDesign(bool (*matches)(const Design &)) const
+{
+    return matches(m_experiment.design) || matches(m_experiment.designOfTry(2));
+}
+
+Ending RunTruth::endingOf(const QString &request) const
+{
+    if (m_isCorrupt)
+        return Ending::Corrupt;
+    const RequestState own = state(request);
+    const int jobs = rowsOf(request, "jobs") + own.isSuperseded, records = rowsOf(request, "requests");
+    const int mails = rowsOf(request, "mails"), charges = rowsOf(request, "charges"), cached = rowsOf(request, "cache");
+    if (std::max({jobs, mails, charges}) > 1)
+        return Ending::Duplicate;
+    const Table stored = table("requests");
+    const bool isInProgress = std::ranges::any_of(stored,
+                                                  [&](const StoredRow &row) { return row.request == request && row.isOpen; });
+    const bool lacksMail = eitherDesign([](const Design &d) { return d.sendsMail(); }) && mails + rowsOf(request, "outbox") == 0;
+    const bool lacksCharge = eitherDesign([](const Design &d) { return d.charges(); }) && charges == 0;
+    if (jobs == 1 && !lacksMail && !lacksCharge) {
+        const bool isRemembered = records + cached > 0 || m_experiment.design.hasKeyedJobs() || own.hasExpired;
+        const bool isComplete = records <= 1 && !isInProgress && (isRemembered || !eitherDesign(keepsRecords));
+        return !isComplete ? Ending::Half : own.isRepaired ? Ending::Repaired : Ending::Once;
+    }
+    const Design &retry = m_experiment.designOfTry(2);
+    const bool isStuck = isInProgress && !isBeingHandled(request) && retry.leaseSeconds == 0 && !retry.goesOnFromRecord();
+    if (own.isAcknowledged || (jobs == 0 && isStuck && own.wasToldToWait))
+        return Ending::Lost;
+    return jobs + records + cached + mails + charges == 0 ? Ending::Nothing : Ending::Half;
+}
+
+Ending RunTruth::worstEnding() const
+{
+    Ending worst = m_isCorrupt ? Ending::Corrupt : m_requests.isEmpty() ? Ending::Nothing : Ending::Once;
+    for (const QString &request : requests())
+        worst = std::max(worst, endingOf(request));
+    return worst;
+}
+
+int RunTruth::shareOf(Cause cause, const QString &request) const
+{
+    const auto overlapsAnother = [&](const Attempt &own) {
+        return std::ranges::any_of(m_attempts, [&](const Attempt &other) {
+            return &other != &own && other.request == request && (other.last < 0 || own.first < other.last) &&
+                   (own.last < 0 || other.first < own.last);
+        });
+    };
+    int share = 0;
+    for (const char *name : {"jobs", "mails", "charges"}) {
+        int rows = 0;
+        for (const StoredRow &row : table(name)) {
+            if (row.request != request)
+                continue;
+            const Attempt attempt = m_attempts.value(row.attempt);
+            switch (cause) {
+            case Cause::Crash:
+            case Cause::PowerCut: rows += has(EventKind::Killed); break;
+            case Cause::Race: rows += row.attempt >= 0 && !attempt.hasCrashed && overlapsAnother(m_attempts[row.attempt]); break;
+            case Cause::DeletedRecord: rows += state(request).forgotten >= 0 && state(request).forgotten < row.event; break;
+            case Cause::NewRequestId: rows += row.attempt >= 0 && !request.endsWith(u':' + attempt.rid); break;
+            }
+        }
+        share = std::max(share, rows);
+    }
+    return share;
+}
+
+std::optional<QList<qint64>> keysInFile(const QString &file, const QString &table)
+{
+    const QString connection = "consistency";
+    std::optional<QList<qint64>> keys;
+    {
+        QSqlDatabase database = QSqlDatabase::addDatabase("QSQLITE", connection);
+        database.setDatabaseName(file);
+        database.setConnectOptions("QSQLITE_OPEN_READONLY");
+        database.open();
+        if (QSqlQuery query(database); query.exec("SELECT rowid FROM " + table + " ORDER BY rowid")) {
+            keys.emplace();
+            while (query.next())
+                keys->append(query.value(0).toLongLong());
+        }
+    }
+    QSqlDatabase::removeDatabase(connection);
+    return keys;
+}
+
+} // namespace retrylab::consistency

@@ -1,0 +1,106 @@
+#pragma once
+
+#include "history/event.h"
+
+#include <QMap>
+#include <QSet>
+
+#include <span>
+
+namespace retrylab::consistency {
+
+/// The test's own verdicts, from best to worst.
+enum class Ending { Once, Repaired, Nothing, Half, Duplicate, Lost, Corrupt };
+enum class Cause { Crash, Race, DeletedRecord, NewRequestId, PowerCut };
+
+QString nameOf(Ending ending);
+inline bool isHarm(Ending ending)
+{
+    return ending >= Ending::Half;
+}
+
+/// The oracle: what is true of a run after some of its events. It shares no code with the product's own assessment.
+class RunTruth
+{
+public:
+    struct Attempt
+    {
+        QString request;
+        QString rid;
+        int client = -1, tryNo = 0;
+        int first = 0, last = -1; ///< Events. `last` is -1 while a worker is handling it.
+        bool hasCrashed = false;
+    };
+    struct StoredRow
+    {
+        QString request; ///< Empty if it is unknown.
+        int event = 0;
+        int attempt = -1;
+        bool isOpen = false; ///< A record in progress, an unsent message or a charge that has not been refunded.
+    };
+    struct RequestState
+    {
+        QSet<int> clients;
+        int sends = 0;
+        bool isAcknowledged = false, wasToldToWait = false, hasExpired = false, isRepaired = false;
+        bool isSuperseded = false; ///< A newer request has replaced the value that it set.
+        int firstSent = 0;
+        int forgotten = -1; ///< The event that first deleted its record.
+    };
+    using Table = QMap<qint64, StoredRow>;
+
+    RunTruth(const Experiment &experiment, std::span<const Event> events);
+
+    const Experiment &experiment() const { return m_experiment; }
+    std::span<const Event> events() const { return m_events; }
+    bool has(EventKind kind) const;
+    bool hasEnded() const { return m_hasEnded; }
+    bool isCorrupt() const { return m_isCorrupt; }
+    /// False if the verdict is a matter of interpretation: there are rows of unknown origin, or the designs keep different
+    /// things.
+    bool isDecidable() const { return m_isDecidable; }
+    /// Something failed or arrived twice, or the user intervened.
+    bool hadFault() const;
+    int busyWorkers() const { return int(m_attemptOfWorker.size()); }
+
+    Table table(const QString &name) const { return m_tables.value(name); }
+    /// The row counts just after an event.
+    Counts countsAfter(int event) const { return m_counts[event]; }
+    /// Refunded charges and sent messages do not count.
+    int rowsOf(const QString &request, const QString &table) const;
+    /// The largest number of jobs, emails or charges.
+    int copiesOf(const QString &request) const;
+    bool isBeingHandled(const QString &request) const;
+
+    /// Those that this client has sent, or all of them for -1.
+    QStringList requests(int client = -1) const;
+    RequestState state(const QString &request) const { return m_requests.value(request); }
+    Ending endingOf(const QString &request) const;
+    Ending worstEnding() const;
+    /// How many of the request's surplus effects this cause can account for, at most.
+    int shareOf(Cause cause, const QString &request) const;
+
+private:
+    void apply(const Event &event, int index);
+    void applyRows(const Event &event, int index);
+    void applyServices(const SeenOutside &outside, int index);
+    StoredRow rowFrom(const Origin &origin, int index, bool isOpen = false) const;
+    QString requestOf(const QString &reference) const { return m_aliases.value(reference, reference); }
+    void endAttempt(int worker, int index, bool hasCrashed);
+    bool eitherDesign(bool (*matches)(const Design &)) const;
+
+    Experiment m_experiment;
+    std::span<const Event> m_events;
+    QMap<QString, Table> m_tables;
+    QList<Counts> m_counts;
+    QMap<QString, RequestState> m_requests; ///< By the reference under which each was first sent.
+    QMap<QString, QString> m_aliases;
+    QList<Attempt> m_attempts;
+    QMap<int, int> m_attemptOfWorker;
+    bool m_hasEnded = false, m_isCorrupt = false, m_isDecidable = true;
+};
+
+/// The keys of a table's rows, read with SQL. Nothing if the file cannot be read.
+std::optional<QList<qint64>> keysInFile(const QString &file, const QString &table);
+
+} // namespace retrylab::consistency

@@ -1,0 +1,77 @@
+// Drives the real window with random actions, and checks everything that it shows against an independent oracle.
+//
+//   RETRYLAB_SEEDS="1 2 3"  the seeds of longSession
+//   RETRYLAB_ACTIONS=5000   its number of actions for each seed
+//   RETRYLAB_REPLAY="..."   the actions that it plays instead
+//   RETRYLAB_LIST=1         report every kind of violation, not only the first; "raw" also skips shrinking
+//   RETRYLAB_PICTURE=FILE   save a picture of the window at the end of each session
+#include "ui/consistency/explorer.h"
+
+using namespace retrylab;
+using namespace retrylab::consistency;
+
+class TestConsistency : public QObject
+{
+    Q_OBJECT
+
+    static void verifyNoFindings(Explorer &explorer)
+    {
+        const QString mode = qEnvironmentVariable("RETRYLAB_LIST");
+        for (const Finding &finding :
+             explorer.findings().first(mode.isEmpty() ? !explorer.findings().isEmpty() : explorer.findings().size()))
+            qInfo().noquote() << (mode == "raw" ? finding : explorer.shrink(finding)).report();
+        QCOMPARE(explorer.findings().size(), 0);
+    }
+
+private Q_SLOTS:
+    /// A short random session cannot be relied on to reach every rule and every control, so a fixed one does that.
+    void everyRuleAndActionIsExercised()
+    {
+        const QString
+            script = "run rewind=60 resume step=2 kill run deleteRecords retry jobs=0 requests=0 timeline=3 reset "
+                     "design=job-with-key everyGap tryRace ownSettings outcomeTable runAll matrix=1 outcomeTable "
+                     "compareWith=effect-only everyGapSlowly everyGap compareLevels levelGrid=4 ownSettings "
+                     "asks scenario=power-cut predict1 asks cutOutcomes=1 killProcess cutPower ownSettings "
+                     "design=payment-no-key killPoint=5 service=0 run reconcile clockHour clockDay clockBack "
+                     "retryInSteps run design=outbox relayKillPoint=2 recognises relays=2 design=one-commit "
+                     "noKillPoint run rewindToMessage=0 doubleMessage loseMessage holdMessage letMessageArrive run "
+                     "clients=2 sharedRequest step=3 stepWorker2 stepWorker1 step=1 stepWorker2 stepWorker1 killWorker1 "
+                     "run synchronous=0 journal=1 tries=2 retryDesign=0 retryAs=0 requestsEach=1 firstTryDelay=0 "
+                     "timeout=300 backoff=100 lockWait=5000 jitter=0 keepRecords=1h retryAfter=2h payload=invoice "
+                     "rid=request-8 emptyFirst insideCommit present pageDown pageUp present details moreSettings reopen";
+        Explorer explorer(qEnvironmentVariableIsSet("RETRYLAB_LIST"));
+        explorer.replay(script.split(u' '));
+        verifyNoFindings(explorer);
+        QCOMPARE(explorer.unusedActions().join(u' '), "");
+        for (int rule = 0; rule < ruleCount; ++rule)
+            QVERIFY2(explorer.uses().value(Rule(rule)) > 0, qPrintable(nameOf(Rule(rule))));
+    }
+
+    void shortSession()
+    {
+        Explorer explorer(qEnvironmentVariableIsSet("RETRYLAB_LIST"));
+        explorer.explore(0, 200);
+        verifyNoFindings(explorer);
+    }
+
+    FULL_ONLY void longSession()
+    {
+        Explorer explorer(qEnvironmentVariableIsSet("RETRYLAB_LIST"));
+        if (qEnvironmentVariableIsSet("RETRYLAB_REPLAY")) {
+            const QStringList actions = qEnvironmentVariable("RETRYLAB_REPLAY").split(u' ');
+            qInfo() << "performed" << explorer.replay(actions) << "of" << actions.size() << "actions";
+        } else {
+            for (const QString &seed : qEnvironmentVariable("RETRYLAB_SEEDS", "1 2").split(u' '))
+                explorer.explore(seed.toUInt(), qEnvironmentVariable("RETRYLAB_ACTIONS", "500").toInt());
+        }
+        QStringList uses;
+        for (int rule = 0; rule < ruleCount; ++rule)
+            uses << QString("%1 %2").arg(nameOf(Rule(rule))).arg(explorer.uses().value(Rule(rule)));
+        qInfo().noquote() << "comparisons:" << uses.join(", ");
+        qInfo().noquote() << "never offered:" << explorer.unusedActions().join(u' ');
+        verifyNoFindings(explorer);
+    }
+};
+
+RETRYLAB_TEST(TestConsistency)
+#include "tst_consistency.moc"
