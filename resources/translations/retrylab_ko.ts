@@ -7015,6 +7015,18 @@ in progress</source>
         <source>(this request)</source>
         <translation>(이 요청)</translation>
     </message>
+    <message>
+        <source>%1 later</source>
+        <translation>%1 뒤</translation>
+    </message>
+    <message>
+        <source>clock back %1</source>
+        <translation>시계 %1 뒤로</translation>
+    </message>
+    <message>
+        <source>clock forward %1</source>
+        <translation>시계 %1 앞으로</translation>
+    </message>
 </context>
 <context>
     <name>TraceAlignment</name>

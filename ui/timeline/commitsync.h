@@ -26,9 +26,4 @@ inline CommitSync commitSyncOf(const QList<FileOp> &ops)
     return ops.isEmpty() ? CommitSync::Unknown : CommitSync::NotSynced;
 }
 
-inline bool isUnsynced(CommitSync sync)
-{
-    return sync == CommitSync::LastSyncMissing || sync == CommitSync::NotSynced;
-}
-
 } // namespace retrylab

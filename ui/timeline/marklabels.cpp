@@ -1,6 +1,7 @@
 #include "timeline/marklabels.h"
 
 #include "i18n/contexts.h"
+#include "i18n/duration.h"
 #include "i18n/ordinal.h"
 #include "narration/shortlabels.h"
 #include "timeline/timelinemodel.h"
@@ -203,6 +204,17 @@ QString commitSyncLabel(CommitSync sync)
     case CommitSync::Unknown: break;
     }
     return {};
+}
+
+QString pauseLabel(qint64 ms)
+{
+    const qint64 unit = ms < 600'000 ? 1000 : 60'000;
+    return TimelineText::tr("%1 later").arg(durationText((ms + unit / 2) / unit * unit));
+}
+
+QString clockMoveLabel(qint64 ms)
+{
+    return (ms < 0 ? TimelineText::tr("clock back %1") : TimelineText::tr("clock forward %1")).arg(durationText(qAbs(ms)));
 }
 
 QString clientTitle(const TimelineModel &model, int client)

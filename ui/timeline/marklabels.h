@@ -22,6 +22,9 @@ QString foldedStepsLabel(const QList<Step> &steps);
 /// The rows after a step's commit, or the result of its service call.
 QString effectLabel(const TimelineModel &model, const Mark &mark, int row);
 QString commitSyncLabel(CommitSync sync);
+/// "2 h later", rounded to seconds or minutes.
+QString pauseLabel(qint64 ms);
+QString clockMoveLabel(qint64 ms);
 /// "client 2", or "client" if it is the only one. In queue designs, the client is the queue.
 QString clientTitle(const TimelineModel &model, int client);
 

@@ -254,7 +254,7 @@ void MarkLog::addCommit(const Input &input, Mark &mark)
     mark.effect = input.index;
     if (addRows(input) || evidence.jobs > 1 || isStale)
         mark.effectTone = Tone::Bad;
-    else if (input.moment.experiment().fault.cutsPower() && isUnsynced(commitSyncOf(event.facts->ops)))
+    else if (commitSyncOf(event.facts->ops) == CommitSync::NotSynced)
         mark.effectTone = Tone::Warn;
     else
         mark.effectTone = judge(evidence) == Verdict::Once ? Tone::Good : Tone::Plain;

@@ -1,5 +1,6 @@
 #include "timeline/sequence.h"
 
+#include "i18n/contexts.h"
 #include "timeline/marklabels.h"
 #include "timeline/sequencelanes.h"
 #include "timeline/timelinemodel.h"
@@ -12,6 +13,7 @@ namespace {
 
 constexpr qsizetype kMaxFoldedSteps = 5;
 constexpr qsizetype kMaxOutsideChanges = 3; ///< Of consecutive changes by another program, only the last ones are drawn.
+constexpr qint64 kMinDrawnPauseMs = 10'000;
 
 QList<int> shownMarks(const SequenceSource &source)
 {
@@ -43,12 +45,18 @@ public:
         m_sequence.lanes = m_lanes.lanes();
         for (qsizetype i = 0; i < m_shown.size(); ++i) {
             const Mark &mark = m_marks[m_shown[i]];
+            if (i > 0) {
+                addClockMoves(m_marks[m_shown[i - 1]].event, mark.event);
+                addPause(m_marks[m_shown[i - 1]].event, mark.event);
+            }
             if (m_divergence >= 0 && mark.event >= m_divergence)
                 addDivergence();
             const bool arrivesAtOnce = i + 1 < m_shown.size() && m_marks[m_shown[i + 1]].send == m_shown[i];
             if (!arrivesAtOnce)
                 add(mark, m_shown[i]);
         }
+        if (!m_shown.isEmpty())
+            addClockMoves(m_marks[m_shown.constLast()].event, m_model.eventCount());
         if (m_divergence >= 0)
             addDivergence();
         return m_sequence;
@@ -73,6 +81,27 @@ private:
         m_folded.clear();
         m_sequence.items.append({Item::Kind::Divergence, Tone::Warn});
         m_divergence = -1;
+    }
+
+    void addTimeJump(const QString &label, int event)
+    {
+        m_folded.clear();
+        m_sequence.items.append({Item::Kind::TimeJump, Tone::Warn, 0, -1, label, {event, event}});
+    }
+
+    /// The user's moves of the lab clock between two events.
+    void addClockMoves(int after, int before)
+    {
+        for (int event = after + 1; event < before; ++event) {
+            if (m_model.event(event).kind == EventKind::ClockMoved)
+                addTimeJump(clockMoveLabel(m_model.event(event).ms), event);
+        }
+    }
+
+    void addPause(int from, int to)
+    {
+        if (const qint64 ms = m_model.event(to).labMs - m_model.event(from).labMs; ms >= kMinDrawnPauseMs)
+            addTimeJump(pauseLabel(ms), to);
     }
 
     void openSpan(QHash<int, int> &open, int key, Span::Kind kind, int lane)
@@ -110,10 +139,16 @@ private:
             for (Span &span : m_sequence.spans)
                 span.last = span.last < 0 ? nextItem() : span.last;
             append(Item::Kind::PowerCut, mark, m_lanes.firstWorker(), m_lanes.database());
+            if (m_lastSync == CommitSync::LastSyncMissing) {
+                QString &label = m_sequence.items.last().text;
+                label = TimelineText::tr("%1: %2").arg(label, commitSyncLabel(m_lastSync));
+            }
             break;
         case Mark::Kind::ClientNote:
         case Mark::Kind::NeverRetries: append(Item::Kind::Note, mark, client); break;
-        case Mark::Kind::State: append(Item::Kind::State, mark, m_lanes.database()); break;
+        case Mark::Kind::State:
+            append(mark.uncommittedRows > 0 ? Item::Kind::Rollback : Item::Kind::State, mark, m_lanes.database());
+            break;
         case Mark::Kind::Service: append(Item::Kind::State, mark, m_lanes.service()); break;
         }
     }
@@ -160,7 +195,7 @@ private:
             m_sequence.stepLines = 2;
     }
 
-    void addEffect(Item &item, const Mark &mark) const
+    void addEffect(Item &item, const Mark &mark)
     {
         const Event &event = m_model.event(mark.effect);
         item.effect = {{}, mark.effectTone, effectLabel(m_model, mark, m_row), mark.effectTone};
@@ -169,13 +204,12 @@ private:
             return;
         }
         item.target = m_lanes.database();
-        if (!m_model.experiment().fault.cutsPower()) { // Syncs make no difference to a kill.
-            item.effect.arrowTone = mark.effectTone;
-            return;
-        }
-        const CommitSync sync = commitSyncOf(event.facts->ops);
-        item.effect.arrowLabel = commitSyncLabel(sync);
-        item.effect.arrowTone = isUnsynced(sync) ? Tone::Warn : mark.effectTone == Tone::Good ? Tone::Good : Tone::Plain;
+        m_lastSync = commitSyncOf(event.facts->ops);
+        item.effect.arrowTone = m_lastSync == CommitSync::NotSynced ? Tone::Warn
+                                : mark.effectTone == Tone::Good     ? Tone::Good
+                                                                    : Tone::Plain;
+        if (m_lastSync != CommitSync::LastSyncMissing) // That is SQLite's default, so it is mentioned only at a power cut.
+            item.effect.arrowLabel = commitSyncLabel(m_lastSync);
     }
 
     const TimelineModel &m_model;
@@ -190,6 +224,7 @@ private:
     QHash<int, int> m_inFlight;              ///< The span of each Send mark.
     QList<Step> m_folded;                    ///< The steps in the last item, if more can join them.
     int m_foldedHandling = -1;
+    CommitSync m_lastSync = CommitSync::Unknown; ///< Of the latest commit.
 };
 
 } // namespace

@@ -36,7 +36,19 @@ struct Sequence
     };
     struct Item
     {
-        enum class Kind : quint8 { Step, Wait, Message, LostMessage, Note, Death, State, PowerCut, Divergence };
+        enum class Kind : quint8 {
+            Step,
+            Wait,
+            Message,
+            LostMessage,
+            Note,
+            Death,
+            State,
+            Rollback,
+            PowerCut,
+            TimeJump,
+            Divergence
+        };
         Kind kind = Kind::Step;
         Tone tone = Tone::Plain;
         int lane = 0;

@@ -91,15 +91,45 @@ SequenceBand::Extent SequenceBand::place(const Sequence::Item &item, QList<Scene
     case Kind::Death: return placeSymbol(item, shapes);
     case Kind::PowerCut:
     case Kind::Divergence: return placeLine(item, shapes);
+    case Kind::TimeJump: return placeTimeJump(item, shapes);
     case Kind::Wait: // Other lanes go on meanwhile.
         addLabel(track, left + em() * 0.5, item.text, item.tone, item.source, shapes);
         m_now = left;
         return {left, m_free[track] - em() * kBoxDistance};
-    case Kind::State: break;
+    case Kind::State:
+    case Kind::Rollback: break;
     }
-    addBox(item.lane, left, item.text, item.tone, item.source, shapes);
-    m_now = left + em() * 0.5;
-    return {left, m_now};
+    return placeState(item, shapes);
+}
+
+/// Later events may follow from the middle of the box, but the next request reaches a worker only after it.
+/// A rollback belongs to the steps before it, so its box is centred on its time, like the result of a commit.
+SequenceBand::Extent SequenceBand::placeState(const Sequence::Item &item, QList<SceneShape> &shapes)
+{
+    const bool isRollback = item.kind == Sequence::Item::Kind::Rollback;
+    const qreal overhang = isRollback ? m_font->boxWidth(item.text, item.tone) / 2 - em() * 0.5 : 0;
+    const qreal left = std::max(m_now - overhang, m_free[laneTrack(item.lane)]);
+    const QRectF box = addBox(item.lane, left, item.text, item.tone, item.source, shapes);
+    if (!isRollback)
+        m_stateEnd = box.right();
+    const qreal start = std::max(m_now, left);
+    m_now = box.center().x();
+    return {start, m_now};
+}
+
+/// A dashed line across all lanes, with its label at the top.
+SequenceBand::Extent SequenceBand::placeTimeJump(const Sequence::Item &item, QList<SceneShape> &shapes)
+{
+    const qreal x = usedWidth() + em() * 0.3;
+    shapes << SceneShape{.kind = SceneShape::Kind::Line,
+                         .tone = item.tone,
+                         .source = item.source,
+                         .line = QLineF(x, top(), x, bottom()),
+                         .isDashed = true};
+    addLabel(0, x + em() * kLabelMargin, item.text, item.tone, item.source, shapes);
+    m_now = x + em() * 0.5;
+    reserve(0, int(m_free.size()) - 1, m_now);
+    return {x, x};
 }
 
 SequenceBand::Extent SequenceBand::placeStep(const Sequence::Item &item, QList<SceneShape> &shapes)
@@ -133,7 +163,8 @@ SequenceBand::Extent SequenceBand::placeStep(const Sequence::Item &item, QList<S
 SequenceBand::Extent SequenceBand::placeMessage(const Sequence::Item &item, QList<SceneShape> &shapes)
 {
     const int from = laneTrack(item.lane), to = laneTrack(item.target);
-    const qreal left = std::max(m_now, freeIn(from, to)) + em() * 0.2, right = left + em() * kMessageSlant;
+    const qreal earliest = to > from ? std::max(m_now, m_stateEnd - em() * 0.2) : m_now;
+    const qreal left = std::max(earliest, freeIn(from, to)) + em() * 0.2, right = left + em() * kMessageSlant;
     const QLineF line(left, laneY(item.lane), right, laneY(item.target));
     shapes << SceneShape{.kind = SceneShape::Kind::Arrow, .tone = item.tone, .source = item.source, .line = line};
     const int gap = gapAbove(std::min(item.lane, item.target) + 1); // Just below the client.

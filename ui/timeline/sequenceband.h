@@ -45,6 +45,8 @@ private:
     Extent placeMessage(const Sequence::Item &item, QList<SceneShape> &shapes);
     Extent placeLostMessage(const Sequence::Item &item, QList<SceneShape> &shapes);
     Extent placeSymbol(const Sequence::Item &item, QList<SceneShape> &shapes);
+    Extent placeState(const Sequence::Item &item, QList<SceneShape> &shapes);
+    Extent placeTimeJump(const Sequence::Item &item, QList<SceneShape> &shapes);
     Extent placeLine(const Sequence::Item &item, QList<SceneShape> &shapes);
 
     const Sequence *m_sequence;
@@ -53,6 +55,7 @@ private:
     QList<qreal> m_edges; ///< The top of each track, and the bottom of the last.
     QList<qreal> m_free;  ///< The first free x of each track.
     qreal m_now;          ///< The next item starts here or later.
+    qreal m_stateEnd = 0; ///< The right edge of the last box that shows a state.
 };
 
 } // namespace retrylab

@@ -123,14 +123,45 @@ private Q_SLOTS:
         QFETCH(Journal, journal);
         QFETCH(Synchronous, level);
         QFETCH(QString, label);
-        Experiment experiment = counted(u"one-commit", "before-commit");
+        const Tone tone = label == "write, fsync" ? Tone::Good : label == "write, no fsync" ? Tone::Warn : Tone::Bad;
+        Experiment experiment = counted(u"one-commit", "after-reply");
         experiment.file = {journal, level};
-        const QStringList afterKill = sceneOf(LabTest().run(experiment)).texts();
-        QVERIFY(afterKill.contains("2 rows never committed") && !afterKill.contains(label)); // The same at every level.
-        experiment.fault.kind = Fault::Kind::PowerCut;
-        experiment.fault.place = {};
+        for (const bool cutsPower : {false, true}) { // The commit comes before the fault, so it must look the same.
+            experiment.fault.setCutsPower(cutsPower);
+            const Scene scene = sceneOf(LabTest().run(experiment));
+            const bool isOnTheCut = label == "last fsync missing";
+            QCOMPARE(tonesOf(scene, "fsync"), isOnTheCut && !cutsPower ? QList<Tone>() : QList{tone});
+            QCOMPARE(scene.texts().contains(isOnTheCut ? "power cut (simulated): " + label : label), !isOnTheCut || cutsPower);
+            QCOMPARE(tonesOf(scene, "1 job, 1 record").value(0), tone == Tone::Warn ? Tone::Warn : Tone::Good);
+        }
+    }
+
+    void expiredRecordIsDeletedAfterThePauseAndBeforeTheRetry()
+    {
+        Experiment experiment = counted(u"one-commit", "after-commit");
+        experiment.keepSeconds = 3600;
+        experiment.retryAfterSeconds = 7200;
         const Scene scene = sceneOf(LabTest().run(experiment));
-        QCOMPARE(tonesOf(scene, label), QList{label == "write, fsync" ? Tone::Good : Tone::Warn});
+        const auto rectOf = [&scene](const QString &text) { return shapesWith(scene, text).value(0).rect; };
+        const QRectF pause = rectOf("2 h later"), deletion = rectOf("old records deleted");
+        QVERIFY(pause.isValid() && deletion.isValid());
+        QVERIFY(rectOf("timeout").right() < pause.left() && pause.left() < deletion.left());
+        for (const SceneShape &shape : scene.shapes)
+            QVERIFY2(shape.source.tryNo < 2 || shape.bounds().left() >= deletion.right(), qPrintable(shape.text));
+    }
+
+    void eachMoveOfTheClockIsDrawn()
+    {
+        WrittenRun story;
+        story.handle(0, 0);
+        Timeline timeline = story.timeline();
+        for (const qint64 ms : {86'400'000, -3'600'000}) {
+            Event moved;
+            moved.kind = EventKind::ClockMoved;
+            moved.ms = ms;
+            timeline.append(moved);
+        }
+        QCOMPARE(sceneOf(timeline).texts().filter("clock"), (QStringList{"clock forward 24 h", "clock back 1 h"}));
     }
 
     void powerCutLosesAnAcknowledgedCommit()
