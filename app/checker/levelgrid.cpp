@@ -1,5 +1,6 @@
 #include "checker/levelgrid.h"
 
+#include "checker/sweepsettings.h"
 #include "durability/workload.h"
 
 #include <QEventLoop>
@@ -83,14 +84,9 @@ void LevelGridSearch::start(const QList<Case> &columns, const Progress &progress
     }
 }
 
-QList<Case> levelGridColumns(Experiment base)
+QList<Case> levelGridColumns(const Experiment &base)
 {
-    base.clients = base.requestsEach = 1;
-    base.sharedRequest = false;
-    base.firstTryDelayMs = 0;
-    base.emptyFirst = true;
-    base.forgetSchedule();
-    return killPointCases(base);
+    return killPointCases(sweepSettings(base));
 }
 
 Result<LevelGrid> runLevelGrid(const QList<Case> &columns, const QString &folder, WorkerPool &pool)

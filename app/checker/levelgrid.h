@@ -49,8 +49,8 @@ private:
     RunExecutor m_executor;
 };
 
-/// Every kill point of the design, with one client and no other fault injected by hand.
-QList<Case> levelGridColumns(Experiment base);
+/// Every kill point of the design, with the sweepSettings() of `base`.
+QList<Case> levelGridColumns(const Experiment &base);
 /// Runs the whole search in a local event loop.
 Result<LevelGrid> runLevelGrid(const QList<Case> &columns, const QString &folder, WorkerPool &pool);
 

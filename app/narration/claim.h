@@ -10,6 +10,7 @@ enum class SentenceId {
     // Titles.
     NotRunYet,
     IsCorrupt,
+    CopyIsCorrupt,
     RelayIsDead,
     WillAskAgain,
     StillWaits,

@@ -210,12 +210,12 @@ QString describe(const Event &e, const Experiment &experiment)
     case EventKind::WorkerEnded:
         return EventText::tr("Worker %1 exited on its own.").arg(process);
     case EventKind::FilesSeen:
-        return EventText::tr("The files after the crash, before recovery.");
+        return EventText::tr("Recovery has not run yet. The rows shown are from before the crash.");
     case EventKind::FileRead: {
         if (!e.changes)
             return EventText::tr("The lab file could not be read.");
         if (!e.intact)
-            return EventText::tr("After the restart, the database is corrupt.");
+            return EventText::tr("After the restart, the simulated copy of the database is corrupt.");
         const QString read = (e.cut ? EventText::tr("After the restart, the database contains: %1.") : EventText::tr("The lab file contains: %1."))
                                  .arg(rowsLeftText(e.changes->rows.counts, e.changes->rows.damage));
         return e.ops.isEmpty() ? read : read + u' ' + describeRepairs(e.ops);
@@ -259,7 +259,8 @@ QString describe(const Event &e, const Experiment &experiment)
                                  : EventText::tr("The worker returned early and never reached the kill point.");
     case EventKind::RunEnded:
         return e.intact ? EventText::tr("The run has finished.")
-                        : EventText::tr("The run has finished. The lab file is corrupt.");
+               : experiment.fault.cutsPower() ? EventText::tr("The run has finished. The simulated copy is corrupt.")
+                                              : EventText::tr("The run has finished. The lab file is corrupt.");
     case EventKind::Failed:
         return e.error->text();
     }

@@ -59,7 +59,8 @@ Headline headlineOfPowerCut(const Moment &now, const Moment::Kill &kill)
                          : kill.replied ? HeadlineText::tr("Simulated power cut after the client got its reply.")
                                         : HeadlineText::tr("Simulated power cut before the reply.");
     return {Kind::PowerCut, text,
-            now.cut() ? cutEffectSentence(now.cut()->effect()) : HeadlineText::tr("Process memory and the page cache are gone.")};
+            now.cut() ? cutEffectSentence(now.cut()->effect())
+                      : HeadlineText::tr("Memory and the page cache are gone. The tables show the rows before the cut.")};
 }
 
 } // namespace

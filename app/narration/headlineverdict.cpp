@@ -242,7 +242,7 @@ Headline headlineOfVerdict(std::span<const Event> events, const Moment &now)
         text = {HeadlineText::tr("Payload conflict: same ID, different payload. Rejected."), text.first};
     if (now.cut()) {
         if (verdict == Verdict::Corrupt)
-            text.first = HeadlineText::tr("The database is corrupt after the restart.");
+            text.first = HeadlineText::tr("The simulated copy is corrupt after the restart.");
         else if (all < 2 && verdict == Verdict::Lost && worst.acknowledged && worst.jobs == 0)
             text.first = unlessQueue(now, HeadlineText::tr("The client was told “done”, but the job is lost."),
                                      HeadlineText::tr("The queue received the ack, but the job is lost."));

@@ -94,6 +94,9 @@ QString cutSummary(const Moment &end)
         return CutText::tr("Simulated power cut, %1 with synchronous=%2: %3.")
             .arg(journalWord(file.journal), synchronousWord(file.synchronous), what);
     };
+    const auto ofCut = cutOutcomesOf(end).value(end.cut()->shown).result.verdict;
+    if (ofCut && ofCut != end.verdict())
+        return say(CutText::tr("its outcome was “%1”, and later actions changed the result").arg(verdictWord(*ofCut)));
     if (end.verdict() == Verdict::Once && !survivesEveryOutcome(end))
         return say(CutText::tr("this outcome is fine, but a worse one is possible"));
     if (end.verdict() == Verdict::Once && losesRows(effect) && end.retriedAfterKill())

@@ -136,6 +136,8 @@ SentenceId titleOfEnd(const Moment &moment, const Evidence &evidence)
 
 SentenceId titleOf(const Moment &moment, const Evidence &evidence)
 {
+    if (moment.cut() && moment.cut()->effect() == CutEffect::Corrupt)
+        return SentenceId::CopyIsCorrupt;
     if (moment.damage().any() && (moment.hasEnded() || moment.error()))
         return SentenceId::IsCorrupt;
     if (moment.clients().isEmpty())

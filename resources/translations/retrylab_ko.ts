@@ -2898,10 +2898,6 @@ email</source>
         <translation>전원 차단(시뮬레이션): 모든 worker가 종료되고, 동기화되지 않은 쓰기는 유실될 수 있습니다.</translation>
     </message>
     <message>
-        <source>After the restart, the database is corrupt.</source>
-        <translation>재시작해 보니 데이터베이스가 손상되어 있습니다.</translation>
-    </message>
-    <message>
         <source>After the restart, the database contains: %1.</source>
         <translation>재시작 후 데이터베이스의 내용: %1.</translation>
     </message>
@@ -2910,8 +2906,16 @@ email</source>
         <translation>worker %1: 준비됨.</translation>
     </message>
     <message>
-        <source>The files after the crash, before recovery.</source>
-        <translation>장애 직후, 복구하기 전의 파일입니다.</translation>
+        <source>Recovery has not run yet. The rows shown are from before the crash.</source>
+        <translation>아직 복구하기 전입니다. 표시된 행은 장애 이전의 것입니다.</translation>
+    </message>
+    <message>
+        <source>After the restart, the simulated copy of the database is corrupt.</source>
+        <translation>재시작해 보니 시뮬레이션용 데이터베이스 사본이 손상되었습니다.</translation>
+    </message>
+    <message>
+        <source>The run has finished. The simulated copy is corrupt.</source>
+        <translation>실행이 끝났습니다. 시뮬레이션용 사본이 손상되었습니다.</translation>
     </message>
 </context>
 <context>
@@ -3863,10 +3867,6 @@ email</source>
         <translation>응답 전에 전원이 차단되었습니다(시뮬레이션).</translation>
     </message>
     <message>
-        <source>Process memory and the page cache are gone.</source>
-        <translation>프로세스 메모리와 페이지 캐시가 사라졌습니다.</translation>
-    </message>
-    <message>
         <source>Simulated power cut. How many emails in the worst case?</source>
         <translation>전원 차단(시뮬레이션). 최악의 경우 이메일은 몇 통일까요?</translation>
     </message>
@@ -3881,10 +3881,6 @@ email</source>
     <message>
         <source>The client has its reply and will not retry.</source>
         <translation>클라이언트는 이미 응답을 받았으므로 재시도하지 않습니다.</translation>
-    </message>
-    <message>
-        <source>The database is corrupt after the restart.</source>
-        <translation>재시작해 보니 데이터베이스가 손상되었습니다.</translation>
     </message>
     <message>
         <source>The client was told “done”, but the job is lost.</source>
@@ -4121,6 +4117,41 @@ email</source>
     <message>
         <source>Done once, but the queue gets no ack at %1 of %2 kill points.</source>
         <translation>한 번 처리되었지만, 종료 지점 %2개 중 %1개에서 큐가 ack를 받지 못합니다.</translation>
+    </message>
+    <message>
+        <source>Memory and the page cache are gone. The tables show the rows before the cut.</source>
+        <translation>메모리와 페이지 캐시가 사라졌습니다. 테이블에는 전원 차단 전의 행이 표시됩니다.</translation>
+    </message>
+    <message>
+        <source>The simulated copy is corrupt after the restart.</source>
+        <translation>재시작해 보니 시뮬레이션용 사본이 손상되었습니다.</translation>
+    </message>
+</context>
+<context>
+    <name>LabStatus</name>
+    <message>
+        <source>%1 (next run: %2)</source>
+        <translation>%1 (다음 실행: %2)</translation>
+    </message>
+    <message>
+        <source>workers in this run: %1 busy, %2 idle</source>
+        <translation>이번 실행의 worker: 작업 중 %1, 대기 중 %2</translation>
+    </message>
+    <message>
+        <source>recording, not the lab file</source>
+        <translation>기록된 실행(실험 파일 아님)</translation>
+    </message>
+    <message>
+        <source>temporary files, not the lab file</source>
+        <translation>임시 파일(실험 파일 아님)</translation>
+    </message>
+    <message>
+        <source>no lab file is open</source>
+        <translation>열린 실험 파일 없음</translation>
+    </message>
+    <message>
+        <source>temporary copy: %1</source>
+        <translation>임시 사본: %1</translation>
     </message>
 </context>
 <context>
@@ -4982,6 +5013,45 @@ email</source>
     </message>
 </context>
 <context>
+    <name>LevelGridHeadline</name>
+    <message>
+        <source>Comparing the synchronous levels…</source>
+        <translation>synchronous 수준을 비교하는 중…</translation>
+    </message>
+    <message>
+        <source>No kill point is unsafe at any level.</source>
+        <translation>어느 수준에서도 실패하는 종료 지점이 없습니다.</translation>
+    </message>
+    <message>
+        <source>Only kills and power cuts between steps were tested.</source>
+        <translation>단계 사이의 강제 종료와 전원 차단만 시험했습니다.</translation>
+    </message>
+    <message>
+        <source>A kill is unsafe at %1 of %2 kill points.</source>
+        <translation>강제 종료 시 종료 지점 %2개 중 %1개가 안전하지 않습니다.</translation>
+    </message>
+    <message>
+        <source>The synchronous level does not change the outcome of a kill.</source>
+        <translation>synchronous 수준은 강제 종료의 결과를 바꾸지 않습니다.</translation>
+    </message>
+    <message>
+        <source>%1 and %2</source>
+        <translation>%1, %2</translation>
+    </message>
+    <message>
+        <source>A power cut is unsafe at %1.</source>
+        <translation>%1에서는 전원 차단에 안전하지 않습니다.</translation>
+    </message>
+    <message>
+        <source>The lowest level with no unsafe kill point is %1.</source>
+        <translation>모든 종료 지점에서 안전한 가장 낮은 수준은 %1입니다.</translation>
+    </message>
+    <message>
+        <source>No kill is unsafe, but even the highest level has an unsafe power cut.</source>
+        <translation>강제 종료에는 안전하지만, 전원 차단에는 가장 높은 수준에서도 안전하지 않습니다.</translation>
+    </message>
+</context>
+<context>
     <name>Manual</name>
     <message>
         <source>Shortcut</source>
@@ -5254,6 +5324,10 @@ email</source>
     <message>
         <source>no committed row was lost, and the queue redelivered</source>
         <translation>커밋된 행은 유실되지 않았고 큐가 재전달함</translation>
+    </message>
+    <message>
+        <source>its outcome was “%1”, and later actions changed the result</source>
+        <translation>전원 차단의 결과는 ‘%1’, 이후 조작으로 결과가 바뀌었습니다</translation>
     </message>
 </context>
 <context>
@@ -6055,10 +6129,6 @@ email</source>
         <source>Skipped.</source>
         <translation>건너뛰었습니다.</translation>
     </message>
-    <message>
-        <source>This attempt uses: %1</source>
-        <translation>이번 시도를 처리하는 설계: %1</translation>
-    </message>
 </context>
 <context>
     <name>Reconciliation</name>
@@ -6852,14 +6922,6 @@ in progress</source>
         <translation>요청 중복</translation>
     </message>
     <message>
-        <source>has its ack, never redelivers</source>
-        <translation>ack를 받아 재전달하지 않음</translation>
-    </message>
-    <message>
-        <source>has its reply, never retries</source>
-        <translation>응답을 받아 재시도하지 않음</translation>
-    </message>
-    <message>
         <source>marked as sent</source>
         <translation>발송 완료로 표시</translation>
     </message>
@@ -7026,6 +7088,14 @@ in progress</source>
     <message>
         <source>clock forward %1</source>
         <translation>시계 %1 앞으로</translation>
+    </message>
+    <message>
+        <source>has its ack, no automatic redelivery</source>
+        <translation>ack를 받아 자동 재전달 없음</translation>
+    </message>
+    <message>
+        <source>has its reply, no automatic retry</source>
+        <translation>응답을 받아 자동 재시도 없음</translation>
     </message>
 </context>
 <context>
@@ -7870,6 +7940,10 @@ in progress</source>
     <message>
         <source>Queue %2&apos;s delivery %1</source>
         <translation>큐 %2의 %1 번째 전달</translation>
+    </message>
+    <message>
+        <source>The simulated copy is corrupt</source>
+        <translation>시뮬레이션용 사본이 손상되었습니다</translation>
     </message>
 </context>
 <context>
@@ -9348,6 +9422,14 @@ in progress</source>
         <source>Sizes reported by the file system, without opening the lab file</source>
         <translation>실험 파일을 열지 않고 파일 시스템에서 조회한 크기입니다</translation>
     </message>
+    <message>
+        <source>just before the power cut</source>
+        <translation>전원 차단 직전</translation>
+    </message>
+    <message>
+        <source>database</source>
+        <translation>데이터베이스</translation>
+    </message>
 </context>
 <context>
     <name>retrylab::HeadlineBar</name>
@@ -9671,6 +9753,14 @@ MIT 라이선스로 배포합니다.</translation>
         <source>Click a marker between two steps to see that run and its explanation.</source>
         <translation>두 단계 사이의 표시를 클릭하면 해당 실행과 설명을 볼 수 있습니다.</translation>
     </message>
+    <message>
+        <source>These settings cannot be run.</source>
+        <translation>이 설정으로는 실행할 수 없습니다.</translation>
+    </message>
+    <message>
+        <source>The changed settings apply to the next run, not to this one.</source>
+        <translation>바뀐 설정은 이번 실행이 아니라 다음 실행에 적용됩니다.</translation>
+    </message>
 </context>
 <context>
     <name>retrylab::LabView</name>
@@ -9697,6 +9787,10 @@ MIT 라이선스로 배포합니다.</translation>
     <message>
         <source>Recording: simulated power cut %1</source>
         <translation>실행 기록: %1 전원 차단(시뮬레이션)</translation>
+    </message>
+    <message>
+        <source>What happened with the previous settings</source>
+        <translation>이전 설정의 실행 과정</translation>
     </message>
 </context>
 <context>
@@ -10151,10 +10245,6 @@ MIT 라이선스로 배포합니다.</translation>
         <translation>강제 종료, 모든 수준</translation>
     </message>
     <message>
-        <source>One client, journal %1. Power cuts are simulated; a cell shows the worst possible outcome, not the most likely one.</source>
-        <translation>클라이언트 1개, 저널 %1. 전원 차단은 시뮬레이션이며, 각 칸은 가장 흔한 결과가 아니라 가능한 최악의 결과입니다.</translation>
-    </message>
-    <message>
         <source>* Disk states were sampled.</source>
         <translation>* 디스크 상태를 표본으로 검사했습니다.</translation>
     </message>
@@ -10183,8 +10273,24 @@ MIT 라이선스로 배포합니다.</translation>
         <translation>외 %1가지</translation>
     </message>
     <message>
-        <source>Cuts inside COMMIT or a checkpoint are not included, and can do more damage at OFF and NORMAL.</source>
-        <translation>COMMIT이나 체크포인트 도중의 전원 차단은 포함하지 않으며, OFF와 NORMAL에서는 그때 피해가 더 클 수 있습니다.</translation>
+        <source>One client, journal %1.</source>
+        <translation>클라이언트 1개, 저널 %1.</translation>
+    </message>
+    <message>
+        <source>%1 clients in one interleaving, journal %2.</source>
+        <translation>클라이언트 %1개(실행 순서 한 가지), 저널 %2.</translation>
+    </message>
+    <message>
+        <source>Power cuts are simulated; a cell shows the worst possible outcome, not the most likely one.</source>
+        <translation>전원 차단은 시뮬레이션이며, 각 칸은 가장 흔한 결과가 아니라 가능한 최악의 결과입니다.</translation>
+    </message>
+    <message>
+        <source>Cuts inside COMMIT or a checkpoint are not included, and can corrupt the database at OFF.</source>
+        <translation>COMMIT이나 체크포인트 도중의 전원 차단은 포함하지 않으며, OFF에서는 그때 데이터베이스가 손상될 수 있습니다.</translation>
+    </message>
+    <message>
+        <source>Cuts inside COMMIT are not included, and can do more damage at OFF and NORMAL.</source>
+        <translation>COMMIT 도중의 전원 차단은 포함하지 않으며, OFF와 NORMAL에서는 그때 피해가 더 클 수 있습니다.</translation>
     </message>
 </context>
 <context>
@@ -10356,10 +10462,6 @@ MIT 라이선스로 배포합니다.</translation>
         <translation>Retry Lab</translation>
     </message>
     <message>
-        <source>no lab file is open</source>
-        <translation>열린 실험 파일 없음</translation>
-    </message>
-    <message>
         <source>Figure for lecture notes…</source>
         <translation>강의 자료용 그림…</translation>
     </message>
@@ -10420,10 +10522,6 @@ MIT 라이선스로 배포합니다.</translation>
         <translation>모든 실험 설정을 기본값으로 복원합니다</translation>
     </message>
     <message>
-        <source>workers: %1 busy, %2 idle</source>
-        <translation>worker: 작업 중 %1, 대기 중 %2</translation>
-    </message>
-    <message>
         <source>This page has nothing to export as a figure yet.</source>
         <translation>이 화면에는 아직 그림으로 내보낼 내용이 없습니다.</translation>
     </message>
@@ -10442,10 +10540,6 @@ MIT 라이선스로 배포합니다.</translation>
     <message>
         <source>Cannot write to %1.</source>
         <translation>쓸 수 없습니다: %1</translation>
-    </message>
-    <message>
-        <source>temporary copy: %1</source>
-        <translation>임시 사본: %1</translation>
     </message>
     <message>
         <source>First finish a run on the “Crash and retry” page.</source>
@@ -11336,6 +11430,10 @@ the retry</source>
         <source>relay:</source>
         <translation>전달 프로세스:</translation>
     </message>
+    <message>
+        <source>Next run: %1</source>
+        <translation>다음 실행: %1</translation>
+    </message>
 </context>
 <context>
     <name>retrylab::RailView</name>
@@ -11422,6 +11520,46 @@ the retry</source>
     <message>
         <source>Simulated power cut %1: not run yet.</source>
         <translation>%1 전원 차단(시뮬레이션): 아직 실행하지 않았습니다.</translation>
+    </message>
+    <message>
+        <source>✕ next run</source>
+        <translation>× 다음 실행</translation>
+    </message>
+    <message>
+        <source>this run</source>
+        <translation>이번 실행</translation>
+    </message>
+    <message>
+        <source>This attempt uses: %1</source>
+        <translation>이번 시도를 처리하는 설계: %1</translation>
+    </message>
+    <message>
+        <source>Pass %1</source>
+        <translation>%1번째 처리</translation>
+    </message>
+    <message>
+        <source>Queue %1</source>
+        <translation>큐 %1</translation>
+    </message>
+    <message>
+        <source>Client %1</source>
+        <translation>클라이언트 %1</translation>
+    </message>
+    <message>
+        <source>Delivery %1</source>
+        <translation>%1번째 전달</translation>
+    </message>
+    <message>
+        <source>Attempt %1</source>
+        <translation>%1번째 시도</translation>
+    </message>
+    <message>
+        <source>Next run: %1</source>
+        <translation>다음 실행: %1</translation>
+    </message>
+    <message>
+        <source>This kill point applies to the next run. Drag the flag to move it, or click ✕ to clear it.</source>
+        <translation>이 종료 지점은 다음 실행에 적용됩니다. 깃발을 끌어 옮기거나 ×를 클릭해 해제하세요.</translation>
     </message>
 </context>
 <context>

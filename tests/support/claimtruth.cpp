@@ -167,6 +167,7 @@ bool isTrue(const Claim &claim, const History &h)
     switch (claim.says) {
     case SentenceId::NotRunYet:
     case SentenceId::HowToBegin: return h.count == 0;
+    case SentenceId::CopyIsCorrupt: return h.read && h.read->cut && !h.read->intact;
     case SentenceId::IsCorrupt: return h.isDamaged || (h.read && !h.read->intact);
     case SentenceId::RelayIsDead: return h.killed && h.killed->relay && !h.hasEnded;
     case SentenceId::WillAskAgain:

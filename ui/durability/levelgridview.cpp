@@ -43,6 +43,7 @@ LevelGridView::LevelGridView(QWidget *parent) : QWidget(parent)
     setObjectName(QStringLiteral("levelGrid"));
     setFocusPolicy(Qt::StrongFocus);
     setCursor(Qt::PointingHandCursor);
+    setGrid({});
 }
 
 void LevelGridView::setGrid(const LevelGrid &grid)
@@ -63,10 +64,14 @@ QString LevelGridView::footnote() const
 {
     if (m_grid.columns.isEmpty())
         return {};
-    QString text = tr("One client, journal %1. Power cuts are simulated; a cell shows the worst possible outcome, not the most "
-                      "likely one.")
-                       .arg(journalWord(m_grid.columns.constFirst().experiment.file.journal));
-    text += u' ' + tr("Cuts inside COMMIT or a checkpoint are not included, and can do more damage at OFF and NORMAL.");
+    const Experiment &base = m_grid.columns.constFirst().experiment;
+    const QString journal = journalWord(base.file.journal);
+    QString text = base.clients == 1 ? tr("One client, journal %1.").arg(journal)
+                                     : tr("%1 clients in one interleaving, journal %2.").arg(base.clients).arg(journal);
+    text += u' ' + tr("Power cuts are simulated; a cell shows the worst possible outcome, not the most likely one.") + u' ';
+    text += base.file.journal == Journal::Wal
+                ? tr("Cuts inside COMMIT or a checkpoint are not included, and can corrupt the database at OFF.")
+                : tr("Cuts inside COMMIT are not included, and can do more damage at OFF and NORMAL.");
     const auto isSampled = [](const LevelGrid::Row &row) { return std::ranges::any_of(row.cells, &LevelGrid::Cell::isSampled); };
     if (std::ranges::any_of(m_grid.rows, isSampled))
         text += u' ' + tr("* Disk states were sampled.");
@@ -153,6 +158,13 @@ bool LevelGridView::event(QEvent *event)
     const int place = placeAt(help->pos());
     QToolTip::showText(help->globalPos(), place < 0 ? QString() : itemText(place), this);
     return true;
+}
+
+void LevelGridView::changeEvent(QEvent *event)
+{
+    if (event->type() == QEvent::LanguageChange)
+        setGrid(m_grid);
+    QWidget::changeEvent(event);
 }
 
 void LevelGridView::mouseReleaseEvent(QMouseEvent *event)

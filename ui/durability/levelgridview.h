@@ -17,6 +17,8 @@ public:
     void setGrid(const LevelGrid &grid);
     const LevelGrid &grid() const { return m_grid; }
     QRectF cellRect(int row, int column) const;
+    /// What the cells cover, and what they leave out.
+    QString footnote() const;
 
     /// The height at which nothing is crowded.
     int fullHeight(int width) const;
@@ -31,6 +33,7 @@ Q_SIGNALS:
 
 protected:
     bool event(QEvent *event) override;
+    void changeEvent(QEvent *event) override;
     void paintEvent(QPaintEvent *event) override;
     void mouseReleaseEvent(QMouseEvent *event) override;
     void keyPressEvent(QKeyEvent *event) override;
@@ -47,7 +50,6 @@ private:
     const LevelGrid::Cell &cell(int place) const;
     int placeAt(const QPointF &point) const;
     QString rowTitle(const LevelGrid::Row &row) const;
-    QString footnote() const;
     void paintCell(QPainter &painter, const LevelGrid::Cell &cell, const QRectF &rect) const;
 
     LevelGrid m_grid;

@@ -1,14 +1,27 @@
 #include "killpage/caserunner.h"
 
+#include "checker/sweepsettings.h"
 #include "tables/matrixpanel.h"
 
+#include <algorithm>
 #include <utility>
 
 namespace retrylab {
 
 namespace {
-constexpr int kLook = 900; ///< Milliseconds: a glance at the tables and at the sentence above them.
+
+constexpr int kSweepPauseMs = 900; ///< Long enough for a glance at the tables and the headline.
+
+/// The index in killPointCases() of the experiment's kill point, or -1.
+int rowOfKillPoint(const Experiment &experiment)
+{
+    const FaultPlace &place = experiment.fault.place;
+    if (const auto relayStep = place.relayStep())
+        return experiment.design.killPointCount() + *relayStep;
+    return place.fileOp() ? -1 : place.step().value_or(-1);
 }
+
+} // namespace
 
 CaseRunner::CaseRunner(LabSession &session, MatrixPanel &matrix, QObject *parent)
     : QObject(parent), m_session(session), m_matrix(matrix), m_pause(this)
@@ -17,8 +30,8 @@ CaseRunner::CaseRunner(LabSession &session, MatrixPanel &matrix, QObject *parent
     connect(&matrix, &MatrixPanel::stopRequested, this, &CaseRunner::stop);
     connect(&matrix, &MatrixPanel::setChanged, this, &CaseRunner::showSet);
     connect(&matrix, &MatrixPanel::rowPicked, this, [this](int row) {
-        if (m_matrix.set() == 0)
-            Q_EMIT killPointPicked(m_sets[0].cases[row].experiment);
+        if (shownSet() == kOwn)
+            Q_EMIT killPointPicked(m_sets[kOwn].cases[row].experiment);
     });
     connect(&matrix, &MatrixPanel::predicted, this, &CaseRunner::fatesChanged);
     connect(&matrix, &MatrixPanel::caseActivated, this, [this](int row) {
@@ -28,68 +41,57 @@ CaseRunner::CaseRunner(LabSession &session, MatrixPanel &matrix, QObject *parent
     });
     m_pause.setObjectName(QStringLiteral("sweepPause"));
     m_pause.setSingleShot(true);
-    m_pause.setInterval(kLook);
+    m_pause.setInterval(kSweepPauseMs);
     connect(&m_pause, &QTimer::timeout, this, &CaseRunner::watchNext);
     connect(&session, &LabSession::caseEnded, this,
-            [this](int number, int index, const Recording &recording, const Outcome &outcome) {
-                if (number != m_number)
+            [this](int batch, int index, const Recording &recording, const Outcome &outcome) {
+                if (batch != m_batch)
                     return;
-                if (m_isWatching) {
-                    const auto [set, row] = m_watched;
-                    store(int(set), row, outcome, recording);
-                    Q_EMIT caseShown(m_sets[set].cases[row], recording);
-                } else if (m_runningSet >= 0) {
-                    store(m_runningSet, index, outcome, recording);
-                }
+                const Case ended = m_running[index];
+                store(ended.experiment, outcome, recording);
+                if (m_activity == Activity::Sweep)
+                    Q_EMIT caseShown(ended, recording);
             });
-    connect(&session, &LabSession::caseFailed, this, [this](int number, int, const Error &error) {
-        if (number == m_number)
+    connect(&session, &LabSession::caseFailed, this, [this](int batch, int, const Error &error) {
+        if (batch == m_batch && m_activity != Activity::Background)
             Q_EMIT failed(error);
     });
-    connect(&session, &LabSession::casesEnded, this, [this](int number) {
-        if (number != m_number)
+    connect(&session, &LabSession::casesEnded, this, [this](int batch) {
+        if (batch != m_batch)
             return;
-        if (m_isWatching)
-            return m_pause.start();
-        m_runningSet = -1;
-        m_matrix.setRunning(false);
+        if (m_activity == Activity::Sweep)
+            m_pause.start();
+        else
+            setActivity(Activity::None);
     });
 }
 
 void CaseRunner::setBase(const Experiment &experiment)
 {
-    // What decides the outcome of a case; the rest (clients, the request's words) does not change its row.
-    const auto decisive = [](Experiment e) {
-        e.fault.place = {};
-        e.cutOutcome = 0;
-        e.script = {};
-        e.clients = 1;
-        e.sharedRequest = false;
-        e.requestsEach = 1;
-        e.firstTryDelayMs = 0;
-        e.forgetSchedule();
-        return e;
-    };
-    if (!m_sets[0].cases.isEmpty() && decisive(experiment) == decisive(m_base)) {
-        m_base = experiment;
+    const Experiment settings = sweepSettings(experiment);
+    if (settings == sweepSettings(std::exchange(m_base, experiment)) && !m_sets[kOwn].cases.isEmpty())
         return highlight();
-    }
-    stop();
-    m_base = experiment;
-    const Experiment alone = decisive(experiment);
-    m_sets[kOwn] = {killPointCases(alone), {}, {}};
-    m_sets[kChapter] = {chapterCases(alone), {}, {}};
+    m_sets[kOwn] = {killPointCases(settings)};
+    m_sets[kChapter] = {chapterCases(settings)};
     setOther(m_other);
     showSet();
 }
 
+bool CaseRunner::appliesTo(const Experiment &run) const
+{
+    Experiment settings = sweepSettings(run);
+    if (settings.design == m_other)
+        settings.design = m_base.design;
+    return settings == sweepSettings(m_base);
+}
+
 void CaseRunner::setOther(const std::optional<Design> &other)
 {
+    stop();
     m_other = other;
-    Experiment alone = m_sets[kOwn].cases.constFirst().experiment;
-    if (other)
-        alone.design = *other;
-    m_sets[kOther] = other ? Set{killPointCases(alone), {}, {}} : Set{};
+    Experiment settings = sweepSettings(m_base);
+    settings.design = other.value_or(settings.design);
+    m_sets[kOther] = other ? Set{killPointCases(settings)} : Set{};
     Q_EMIT fatesChanged();
 }
 
@@ -101,6 +103,11 @@ QList<KillPointResults> CaseRunner::fates() const
     for (KillPointResults &one : fates)
         one.outcomes.removeIf([this](const auto &row) { return m_matrix.isHidden(row.key()); });
     return fates;
+}
+
+bool CaseRunner::isComplete() const
+{
+    return std::ranges::all_of(fates(), &KillPointResults::isWhole);
 }
 
 QList<Recording> CaseRunner::recordings() const
@@ -115,28 +122,11 @@ QList<Recording> CaseRunner::recordings() const
     return all;
 }
 
-void CaseRunner::watchAll()
+QHash<int, Outcome> CaseRunner::outcomes() const
 {
-    stop();
-    for (const std::size_t set : {kOwn, kOther}) {
-        m_sets[set].outcomes.clear();
-        m_sets[set].recordings.clear();
-        for (int row = 0; row < m_sets[set].cases.size(); ++row)
-            m_toWatch.append({set, row});
-    }
-    m_isWatching = true;
-    showSet();
-    Q_EMIT watchingChanged(true);
-    watchNext();
-}
-
-void CaseRunner::watchNext()
-{
-    if (m_toWatch.isEmpty())
-        return stop();
-    m_watched = m_toWatch.takeFirst();
-    const auto [set, row] = m_watched;
-    m_number = m_session.runCases({m_sets[set].cases[row]});
+    QHash<int, Outcome> shown = m_sets[shownSet()].outcomes;
+    shown.removeIf([this](const auto &one) { return m_matrix.isHidden(one.key()); });
+    return shown;
 }
 
 void CaseRunner::showCase(int row, bool ofOther)
@@ -146,67 +136,102 @@ void CaseRunner::showCase(int row, bool ofOther)
         Q_EMIT caseShown(set.cases[row], set.recordings[row]);
 }
 
-void CaseRunner::noteLive(const Timeline &live)
+// ---- running ----
+
+void CaseRunner::run(const QList<Case> &cases)
 {
-    if (!live.events().isEmpty() && live.events().constLast().kind == EventKind::FileChanged)
-        return; // What another program does afterwards is no outcome of the run.
-    const Moment &now = live.latest();
-    const auto &kill = now.kill();
-    const Experiment &ran = now.experiment();
-    if (!kill || !kill->counts || kill->tryNo != 1 || kill->step < 0 || kill->op >= 0 || ran.clients != 1
-        || ran.requestsEach != 1 || ran.firstTryDelayMs != 0 || !ran.emptyFirst
-        || ran.design != m_base.design || ran.retryDesign != m_base.retryDesign || ran.file != m_base.file
-        || ran.fault.kind != m_base.fault.kind || ran.cutOutcome != 0 || ran.fault.cutsPower() != kill->powerCut)
-        return;
-    const auto isOtherIntervention = [&ran](const Event &one) {
-        const bool isEditedRetry = one.kind == EventKind::RequestSent && *one.request != ran.policy.asTry(ran.request, 0, one.tryNo);
-        return one.kind == EventKind::RecordsDeleted || one.kind == EventKind::Refunded || one.kind == EventKind::ClockMoved ||
-               (one.kind == EventKind::CallAnswered && one.worker < 0) || isEditedRetry;
-    };
-    if (ran.messages || ran.script != Script() || std::ranges::any_of(live.events(), isOtherIntervention))
-        return; // What comes of that is no outcome of the kill point.
-    const Outcome outcome = outcomeOf(now);
-    const int row = kill->relay ? ran.design.killPointCount() + kill->step : kill->step; // As in killPointCases().
-    if (row >= m_sets[0].cases.size() || m_sets[0].outcomes.value(row) == outcome)
-        return;
-    store(0, row, outcome, {ran, m_session.file(), live.events()});
+    m_running = cases;
+    m_batch = m_session.runCases(cases);
 }
 
-std::size_t CaseRunner::shownSet() const
+void CaseRunner::watchAll()
 {
-    return std::size_t(m_matrix.set());
+    stop();
+    for (const std::size_t set : {kOwn, kOther}) {
+        m_sets[set] = {m_sets[set].cases};
+        m_toWatch += m_sets[set].cases;
+    }
+    showSet();
+    setActivity(Activity::Sweep);
+    watchNext();
 }
 
-QHash<int, Outcome> CaseRunner::outcomes() const
+void CaseRunner::watchNext()
 {
-    QHash<int, Outcome> shown = m_sets[shownSet()].outcomes;
-    shown.removeIf([this](const auto &one) { return m_matrix.isHidden(one.key()); });
-    return shown;
+    if (!m_toWatch.isEmpty())
+        return run({m_toWatch.takeFirst()});
+    stop();
+    Q_EMIT sweepFinished();
 }
 
 void CaseRunner::runAll()
 {
     stop();
-    m_runningSet = m_matrix.set();
-    Set &set = m_sets[std::size_t(m_runningSet)];
-    set.outcomes.clear();
-    set.recordings.clear();
+    Set &set = m_sets[shownSet()];
+    set = {set.cases};
     showSet();
-    m_matrix.setRunning(true);
-    m_number = m_session.runCases(set.cases);
+    setActivity(Activity::Table);
+    run(set.cases);
+}
+
+void CaseRunner::runCaseOf(const Moment &end)
+{
+    const Experiment &ran = end.experiment();
+    const auto &kill = end.kill();
+    const int row = rowOfKillPoint(ran);
+    const Set &own = m_sets[kOwn];
+    // With several requests, a second run would take as long as the first, and the user has not asked for it.
+    if (m_activity > Activity::Background || !kill || kill->byHand || ran.clients * ran.requestsEach != 1 || !ran.emptyFirst ||
+        ran.design != m_base.design || !appliesTo(ran) || row < 0 || row >= own.cases.size() || own.outcomes.contains(row))
+        return;
+    QList<Case> cases = m_activity == Activity::Background ? m_running : QList<Case>();
+    if (std::ranges::find(cases, own.cases[row].experiment, &Case::experiment) != cases.end())
+        return;
+    setActivity(Activity::Background);
+    run(cases << own.cases[row]);
 }
 
 void CaseRunner::stop()
 {
-    if (m_runningSet < 0 && !m_isWatching)
+    if (m_activity <= Activity::Background)
         return;
-    m_runningSet = -1;
     m_session.cancelCases();
-    m_matrix.setRunning(false);
+    m_batch = 0;
     m_toWatch.clear();
     m_pause.stop();
-    if (std::exchange(m_isWatching, false))
-        Q_EMIT watchingChanged(false);
+    setActivity(Activity::None);
+}
+
+void CaseRunner::setActivity(Activity activity)
+{
+    const Activity before = std::exchange(m_activity, activity);
+    if ((before == Activity::Table) != (activity == Activity::Table))
+        m_matrix.setRunning(activity == Activity::Table);
+    if ((before == Activity::Sweep) != (activity == Activity::Sweep))
+        Q_EMIT watchingChanged(activity == Activity::Sweep);
+}
+
+/// Drops the result if the settings have changed since its run began.
+void CaseRunner::store(const Experiment &experiment, const Outcome &outcome, const Recording &recording)
+{
+    for (const std::size_t index : {kOwn, kChapter, kOther}) {
+        Set &set = m_sets[index];
+        const int row = int(std::ranges::find(set.cases, experiment, &Case::experiment) - set.cases.begin());
+        if (row == set.cases.size() || set.outcomes.contains(row))
+            continue;
+        set.outcomes.insert(row, outcome);
+        set.recordings.insert(row, recording);
+        if (index == shownSet())
+            m_matrix.setOutcome(row, outcome);
+    }
+    Q_EMIT fatesChanged();
+}
+
+// ---- the outcome table ----
+
+std::size_t CaseRunner::shownSet() const
+{
+    return std::size_t(m_matrix.set());
 }
 
 void CaseRunner::showSet()
@@ -221,18 +246,7 @@ void CaseRunner::showSet()
 
 void CaseRunner::highlight()
 {
-    const FaultPlace &place = m_base.fault.place;
-    const int row = place.relayStep() ? m_base.design.killPointCount() + *place.relayStep() : place.step().value_or(-1);
-    m_matrix.setCurrent(m_matrix.set() == 0 && !place.fileOp() ? row : -1);
-}
-
-void CaseRunner::store(int set, int index, const Outcome &outcome, const Recording &recording)
-{
-    m_sets[std::size_t(set)].outcomes[index] = outcome;
-    m_sets[std::size_t(set)].recordings[index] = recording;
-    if (set == m_matrix.set())
-        m_matrix.setOutcome(index, outcome);
-    Q_EMIT fatesChanged();
+    m_matrix.setCurrent(shownSet() == kOwn ? rowOfKillPoint(m_base) : -1);
 }
 
 } // namespace retrylab

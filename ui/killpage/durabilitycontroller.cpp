@@ -9,7 +9,6 @@
 #include "killpage/experimentmodel.h"
 #include "killpage/playbackmodel.h"
 #include "killpage/predictioncontroller.h"
-#include "killpage/raildeck.h"
 #include "run/labsession.h"
 
 #include <algorithm>
@@ -17,9 +16,9 @@
 namespace retrylab {
 
 DurabilityController::DurabilityController(LabSession &session, ExperimentModel &settings, PlaybackModel &playback,
-                                           const PredictionController &predictions, const LabPanels &panels, LabLayout &layout)
+                                           const PredictionController &predictions, const LabPanels &panels)
     : m_session(session), m_settings(settings), m_playback(playback), m_predictions(predictions), m_panels(panels),
-      m_layout(layout), m_levels(session.workerProgram())
+      m_levels(session.workerProgram())
 {
     m_layersTimer.setInterval(250); // As for the timeline: labels that change more often cannot be read.
     m_layersTimer.callOnTimeout(this, [this] { showLayers(m_playback.moment()); });
@@ -33,15 +32,14 @@ DurabilityController::DurabilityController(LabSession &session, ExperimentModel 
     });
     connect(panels.headline, &HeadlineBar::saferLevelWanted, this, &DurabilityController::runFix);
 
-    connect(panels.rails, &RailDeck::gridToggled, this, &DurabilityController::updateGrid);
+    connect(&playback, &PlaybackModel::subjectChanged, this, &DurabilityController::updateGrid);
     connect(&settings, &ExperimentModel::changed, this, &DurabilityController::updateGrid);
-    connect(&playback, &PlaybackModel::timelineReplaced, this, [this] { m_panels.rails->setGridShown(false); });
     connect(&m_levels, &LevelController::gridChanged, panels.grid, &LevelGridView::setGrid);
+    connect(&m_levels, &LevelController::gridChanged, this, &DurabilityController::gridChanged);
     connect(panels.grid, &LevelGridView::picked, this, [this](Experiment experiment) {
         experiment.countedClock = false;
         if (!experiment.fault.cutsPower())
             experiment.file.synchronous = m_settings.current().file.synchronous;
-        m_panels.rails->setGridShown(false);
         Q_EMIT gridCaseWanted(experiment);
     });
 }
@@ -49,7 +47,8 @@ DurabilityController::DurabilityController(LabSession &session, ExperimentModel 
 std::optional<LevelGrid> DurabilityController::shownGrid() const
 {
     const LevelGrid &grid = m_levels.grid();
-    return m_panels.rails->isGridShown() && !grid.rows.isEmpty() && grid.isComplete() ? std::optional(grid) : std::nullopt;
+    const bool isShown = m_playback.subject() == PageSubject::Grid;
+    return isShown && !grid.rows.isEmpty() && grid.isComplete() ? std::optional(grid) : std::nullopt;
 }
 
 void DurabilityController::showMoment(const Moment &moment)
@@ -58,7 +57,9 @@ void DurabilityController::showMoment(const Moment &moment)
         showLayers(moment);
     else if (!m_layersTimer.isActive())
         m_layersTimer.start();
-    const bool hidesResult = m_playback.showsSummary() || m_predictions.awaitsTablePrediction(moment);
+    const PageSubject subject = m_playback.subject();
+    const bool hidesResult = subject == PageSubject::Sweep || subject == PageSubject::Grid ||
+                             m_predictions.awaitsTablePrediction(moment);
     const Moment nothing;
     m_panels.outcomes->setMoment(hidesResult ? nothing : moment);
     m_levels.setMoment(hidesResult ? nothing : moment);
@@ -72,8 +73,7 @@ void DurabilityController::showLayers(const Moment &moment)
 
 void DurabilityController::updateGrid()
 {
-    m_levels.setGridWanted(m_panels.rails->isGridShown() ? std::optional(m_settings.current()) : std::nullopt);
-    m_layout.updateVisibility();
+    m_levels.setGridWanted(m_playback.subject() == PageSubject::Grid ? std::optional(m_settings.current()) : std::nullopt);
 }
 
 /// Repeats the shown run, including anything that the user did before the cut, and continues from another outcome.
@@ -83,6 +83,7 @@ void DurabilityController::runOutcome(int outcome)
     run.experiment.cutOutcome = outcome;
     const auto restart = std::ranges::find_if(run.events, [](const Event &event) { return event.cut.has_value(); });
     const qsizetype before = restart - run.events.begin();
+    Q_EMIT aboutToRepeat();
     if (Replayer::problemOf(run, before).isEmpty())
         m_session.resume(run, before, [](Run &resumed) { resumed.setPace(Run::Unlimited); });
     else

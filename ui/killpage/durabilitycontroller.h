@@ -20,12 +20,17 @@ class DurabilityController : public QObject
 public:
     /// All arguments must outlive it.
     DurabilityController(LabSession &session, ExperimentModel &settings, PlaybackModel &playback,
-                         const PredictionController &predictions, const LabPanels &panels, LabLayout &layout);
+                         const PredictionController &predictions, const LabPanels &panels);
 
+    /// Empty or incomplete while its runs are in progress.
+    const LevelGrid &grid() const { return m_levels.grid(); }
     /// The grid, if it is shown and complete.
     std::optional<LevelGrid> shownGrid() const;
 
 Q_SIGNALS:
+    void gridChanged();
+    /// The run that is shown is about to be repeated as the live run.
+    void aboutToRepeat();
     /// Asks to run the current settings.
     void runWanted();
     /// Asks to borrow and run this experiment.
@@ -44,7 +49,6 @@ private:
     PlaybackModel &m_playback;
     const PredictionController &m_predictions;
     LabPanels m_panels;
-    LabLayout &m_layout;
     LevelController m_levels;
     QTimer m_layersTimer; ///< Limits updates while another program keeps writing.
 };

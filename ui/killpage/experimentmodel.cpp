@@ -32,7 +32,6 @@ void ExperimentModel::edit(const std::function<void(Experiment &)> &change)
     };
     if (!next.schedule.isEmpty() && shape(next) != shape(m_current))
         next.forgetSchedule();
-    Q_EMIT aboutToBeEdited();
     set(next);
     Q_EMIT edited(m_current);
 }

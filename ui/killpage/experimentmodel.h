@@ -49,7 +49,6 @@ public:
     QString origin() const { return m_loan ? m_loan->origin() : QString(); }
 
 Q_SIGNALS:
-    void aboutToBeEdited();
     /// Emitted for every change.
     void changed(const retrylab::Experiment &experiment);
     /// Follows changed() after an edit and after giveBack().

@@ -74,6 +74,7 @@ void FilesPanel::show(const Moment &moment, const QString &fileName, bool before
     if (std::exchange(m_fileName, fileName) != fileName)
         showFileName();
     m_beforeOpening = beforeOpening;
+    m_isPowerCut = moment.kill() && moment.kill()->powerCut;
     // An open transaction has a journal too, and that is no cause for alarm.
     m_isHot = m_files.journal() > 0 && (beforeOpening || (moment.kill() && !moment.kill()->counts));
     update();
@@ -107,7 +108,7 @@ bool FilesPanel::eventFilter(QObject *watched, QEvent *event)
 void FilesPanel::keepCaptionHeight()
 {
     int height = 0;
-    for (const QString &caption : {tr("after the kill, before reopening"), tr("at this moment")}) {
+    for (const QString &caption : {tr("after the kill, before reopening"), tr("just before the power cut"), tr("at this moment")}) {
         height = std::max(height, m_when->fontMetrics().boundingRect(0, 0, width() - 4, 9999, Qt::TextWordWrap, caption).height());
     }
     m_when->setMinimumHeight(height);
@@ -131,7 +132,9 @@ void FilesPanel::update()
     m_title->setText(tr("on disk"));
     setWhatsThis(tr("The files on disk and their sizes at this point in the run. SQLite uses a journal left by a killed worker "
                     "to roll back its changes."));
-    m_when->setText(m_beforeOpening ? tr("after the kill, before reopening") : tr("at this moment"));
+    m_when->setText(!m_beforeOpening ? tr("at this moment")
+                    : m_isPowerCut   ? tr("just before the power cut")
+                                     : tr("after the kill, before reopening"));
     m_when->setToolTip(tr("Sizes reported by the file system, without opening the lab file"));
     color(m_when, m_beforeOpening ? c.warn : c.dim);
     for (int i = 0; i < DiskFiles::count; ++i) {

@@ -46,6 +46,7 @@ private:
     Outcome m_outcome;
     QString m_fileName;
     bool m_beforeOpening = false;
+    bool m_isPowerCut = false;
     bool m_isHot = false; ///< A kill left a journal, and nothing has rolled it back yet.
 };
 

@@ -159,6 +159,12 @@ void LabLayout::updateTableSize()
     m_tableSizer.setEnlarged(enlarges);
 }
 
+void LabLayout::setGridShown(bool shown)
+{
+    if (std::exchange(m_showsGrid, shown) != shown)
+        updateVisibility();
+}
+
 void LabLayout::showOutcomeTable()
 {
     m_tableButton->setChecked(true);
@@ -174,7 +180,7 @@ void LabLayout::addRunList(QWidget *list)
 void LabLayout::addCaption(CaptionBar *caption)
 {
     m_caption = caption;
-    connect(caption, &CaptionBar::gridToggled, m_panels.rails, &RailDeck::setGridShown);
+    connect(caption, &CaptionBar::gridToggled, this, &LabLayout::gridToggled);
     m_outer->insertWidget(m_outer->indexOf(m_panels.headline) + 1, caption);
     updateVisibility();
 }
@@ -203,7 +209,7 @@ void LabLayout::updateVisibility()
         m_runList->setVisible(showsPanels && showsExtras && m_isRunListOpen);
     m_panels.matrix->setVisible(showsExtras && m_tableButton->isChecked());
     m_panels.code->setVisible(showsExtras && m_codeButton->isChecked());
-    m_panels.fileOps->setVisible(showsExtras && m_detailsButton->isChecked());
+    m_panels.fileOps->setVisible(showsExtras && !m_showsGrid && m_detailsButton->isChecked());
     m_panels.storage->setFilesVisible(showsExtras && m_detailsButton->isChecked());
     for (QToolButton *button : {m_tableButton, m_codeButton})
         button->setVisible(showsExtras);
@@ -212,15 +218,14 @@ void LabLayout::updateVisibility()
     m_panels.why->setVisible(showsExtras); // A presentation has room only for the picture.
     const bool isLecture = m_lectureView != LectureView::None, isQuestion = m_lectureView == LectureView::Question;
     m_railCard->setVisible(m_parts >= Parts::Rail && (!isLecture || isQuestion));
-    const bool showsGrid = m_panels.rails->isGridShown();
-    m_gridArea->setVisible(showsGrid);
-    m_panels.timeline->setVisible(!showsGrid && !isQuestion);
-    const bool isPowerCut = m_lectureView == LectureView::PowerCut, isGridAlone = isLecture && showsGrid;
+    m_gridArea->setVisible(m_showsGrid);
+    m_panels.timeline->setVisible(!m_showsGrid && !isQuestion);
+    const bool isPowerCut = m_lectureView == LectureView::PowerCut;
     if (m_caption) // A lecture hides the buttons beside the step diagram.
-        m_caption->setGridButton(isPowerCut || isGridAlone, showsGrid);
-    m_columns->widget(2)->setVisible(m_parts == Parts::All && (!isLecture || isPowerCut) && !isGridAlone);
+        m_caption->setGridButton(isPowerCut || (isLecture && m_showsGrid), m_showsGrid);
+    m_columns->widget(2)->setVisible(m_parts == Parts::All && (!isLecture || isPowerCut) && !m_showsGrid);
     // In a presentation, two rails and the timeline fill the screen. The timeline also shows the row counts.
-    m_panels.storage->setVisible((showsExtras || !m_panels.rails->hasOther()) && !isGridAlone);
+    m_panels.storage->setVisible((showsExtras || !m_panels.rails->hasOther()) && !m_showsGrid);
 }
 
 QByteArray LabLayout::save() const

@@ -68,6 +68,8 @@ public:
     void setLectureView(LectureView view);
     /// A run with many requests gets larger tables, at the expense of the headline and the timeline.
     void setManyRequests(bool many);
+    /// The level grid replaces every panel that is about a single run.
+    void setGridShown(bool shown);
     void showOutcomeTable();
     /// Places the list of saved runs at the left.
     void addRunList(QWidget *list);
@@ -76,12 +78,16 @@ public:
     void setRunListOpen(bool open);
     /// Places a widget that replaces all the other panels for as long as it is not hidden.
     void addFullPageView(QWidget *view);
-    /// Call after showing or hiding the full-page view, the second rail or the level grid.
+    /// Call after showing or hiding the full-page view or the second rail.
     void updateVisibility();
 
     QByteArray save() const;
     void restore(const QByteArray &state);
     void retranslate();
+
+Q_SIGNALS:
+    /// The button in a lecture's caption was clicked.
+    void gridToggled(bool shown);
 
 private:
     QWidget *makeCentre();
@@ -102,6 +108,7 @@ private:
     std::pair<QList<int>, QList<int>> m_sizesWithoutLecture; ///< Of the columns and the rows.
     Parts m_parts = Parts::All;
     bool m_isPresenting = false;
+    bool m_showsGrid = false;
     bool m_hasManyRequests = false;
     LectureView m_lectureView = LectureView::None;
     bool m_isRunListOpen = false;

@@ -1,22 +1,22 @@
 #include "killpage/labnarrator.h"
 
+#include "durability/levelgridheadline.h"
+#include "explanation/headlinebar.h"
 #include "explanation/whypanel.h"
 #include "killpage/caserunner.h"
+#include "killpage/durabilitycontroller.h"
 #include "killpage/experimentmodel.h"
-#include "explanation/headlinebar.h"
 #include "killpage/playbackmodel.h"
 #include "killpage/predictioncontroller.h"
 #include "killpage/settingstracker.h"
-
-#include <algorithm>
 
 namespace retrylab {
 
 LabNarrator::LabNarrator(const LabSession &session, const ExperimentModel &experiment, const SettingsTracker &tracker,
                          PlaybackModel &playback, const PredictionController &predictions, CaseRunner &cases,
-                         HeadlineBar &headline, WhyPanel &why)
+                         const DurabilityController &durability, HeadlineBar &headline, WhyPanel &why)
     : m_session(session), m_experiment(experiment), m_tracker(tracker), m_playback(playback), m_predictions(predictions),
-      m_cases(cases), m_headline(headline), m_why(why)
+      m_cases(cases), m_durability(durability), m_headline(headline), m_why(why)
 {
 }
 
@@ -27,13 +27,9 @@ void LabNarrator::subscribe()
         showHeadline(moment);
     });
     connect(&m_session, &LabSession::casesEnded, this, [this] { showExplanation(m_playback.moment()); });
-    connect(&m_cases, &CaseRunner::watchingChanged, this, [this](bool watching) {
-        if (!watching)
-            summarise();
-    });
-    connect(&m_experiment, &ExperimentModel::aboutToBeEdited, this, [this] {
-        if (m_playback.showsSummary()) // It describes the old settings.
-            m_playback.showLive();
+    connect(&m_durability, &DurabilityController::gridChanged, this, [this] {
+        if (m_playback.subject() == PageSubject::Grid)
+            showHeadline(m_playback.moment());
     });
     connect(&m_experiment, &ExperimentModel::changed, this, [this] { showHeadline(m_playback.moment()); });
     connect(&m_experiment, &ExperimentModel::edited, this, [this] {
@@ -44,19 +40,36 @@ void LabNarrator::subscribe()
 
 Headline LabNarrator::headlineFor(const Moment &moment) const
 {
+    switch (m_playback.subject()) {
+    case PageSubject::Sweep: return headlineOf(m_cases.fates());
+    case PageSubject::Grid:
+        if (const QString problem = m_experiment.current().problem(); !problem.isEmpty())
+            return {Headline::Kind::Ask, tr("These settings cannot be run."), problem};
+        return headlineOf(m_durability.grid());
+    case PageSubject::LiveRun:
+    case PageSubject::Recording: break;
+    }
+    return runHeadline(moment);
+}
+
+Headline LabNarrator::runHeadline(const Moment &moment) const
+{
     using Kind = Headline::Kind;
-    if (m_playback.showsSummary())
-        return headlineOf(m_cases.fates());
     Headline headline = headlineAt(m_playback.timeline(), m_playback.position(), moment);
     const Kind kind = headline.kind;
     if (kind == Kind::Verdict && m_predictions.awaitsTablePrediction(moment))
         return {Kind::Ask, tr("What will happen?"), tr("Click the “?” next to this kill point to make a prediction.")};
-    if (m_playback.isAtEnd() && moment.hasEnded() && !moment.clients().isEmpty() && m_tracker.differFromShownRun())
+    const bool hasPendingSettings = m_tracker.differFromShownRun();
+    if (hasPendingSettings && m_playback.isAtEnd() && moment.hasEnded())
         return {Kind::Ask, tr("The settings have changed. Run again."), tr("Last run: %1").arg(headline.text)};
 
     const bool awaitsUser = kind == Kind::Ask || kind == Kind::MessageLost || kind == Kind::Doubled || kind == Kind::HeldBack;
+    if (kind == Kind::PowerCut && !moment.cut())
+        return headline; // Its second line explains why the tables still have their rows.
     if (!m_playback.isAtEnd())
         headline.detail = tr("Viewing an earlier point in the run.");
+    else if (hasPendingSettings)
+        headline.detail = tr("The changed settings apply to the next run, not to this one.");
     else if (awaitsUser && m_playback.isLive() && m_session.state() == LabSession::State::Paused)
         headline.detail = m_playback.isPresenting() ? tr("Press Page Down to continue.")
                                                     : tr("Paused. Click Step to advance one step, or Resume to continue.");
@@ -75,10 +88,11 @@ void LabNarrator::showHeadline(const Moment &moment)
     const bool isFinal = m_playback.isAtEnd() && headline.kind == Headline::Kind::Verdict;
     const Prediction *prediction = isFinal ? m_predictions.predictionFor(moment) : nullptr;
     m_headline.showHeadline(headline, prediction ? prediction->votes(moment) : QString());
-    const bool isSummary = m_playback.showsSummary();
-    m_headline.setHasCrash(m_playback.timeline().latest().hasEnded() && m_playback.crashPosition() > 0 && !isSummary,
+    const PageSubject subject = m_playback.subject();
+    const bool isRun = subject == PageSubject::LiveRun || subject == PageSubject::Recording;
+    m_headline.setHasCrash(isRun && m_playback.timeline().latest().hasEnded() && m_playback.crashPosition() > 0,
                            m_playback.timeline().experiment().fault.cutsPower());
-    m_headline.setOffersRace(isSummary && m_cases.fates().constFirst().fatal().isEmpty());
+    m_headline.setOffersRace(subject == PageSubject::Sweep && m_cases.fates().constFirst().fatal().isEmpty());
 }
 
 void LabNarrator::showExplanation(const Moment &moment)
@@ -104,22 +118,6 @@ void LabNarrator::selectClient(int client)
         return;
     m_playback.setSelectedClient(client);
     showExplanation(m_playback.moment());
-}
-
-/// Once every kill point has been run, shows the first one that failed and a headline about all of them.
-void LabNarrator::summarise()
-{
-    const QList<KillPointResults> results = m_cases.fates();
-    if (m_playback.isLive() || !std::ranges::all_of(results, &KillPointResults::isWhole))
-        return;
-    for (qsizetype i = 0; i < results.size(); ++i) {
-        if (const QList<int> failing = results[i].fatal(); !failing.isEmpty()) {
-            m_cases.showCase(failing.constFirst(), i > 0);
-            break;
-        }
-    }
-    m_playback.showSummary();
-    showHeadline(m_playback.moment());
 }
 
 } // namespace retrylab

@@ -7,6 +7,7 @@
 namespace retrylab {
 
 class CaseRunner;
+class DurabilityController;
 class ExperimentModel;
 class HeadlineBar;
 class LabSession;
@@ -22,8 +23,8 @@ class LabNarrator : public QObject
     Q_OBJECT
 public:
     LabNarrator(const LabSession &session, const ExperimentModel &experiment, const SettingsTracker &tracker,
-                PlaybackModel &playback, const PredictionController &predictions, CaseRunner &cases, HeadlineBar &headline,
-                WhyPanel &why);
+                PlaybackModel &playback, const PredictionController &predictions, CaseRunner &cases,
+                const DurabilityController &durability, HeadlineBar &headline, WhyPanel &why);
 
     /// Starts following the models. Call it last: the texts depend on the other subscribers being up to date.
     void subscribe();
@@ -33,9 +34,9 @@ public:
     void selectClient(int client);
 
 private:
+    Headline runHeadline(const Moment &moment) const;
     void showHeadline(const Moment &moment);
     void showExplanation(const Moment &moment);
-    void summarise();
 
     const LabSession &m_session;
     const ExperimentModel &m_experiment;
@@ -43,6 +44,7 @@ private:
     PlaybackModel &m_playback;
     const PredictionController &m_predictions;
     CaseRunner &m_cases;
+    const DurabilityController &m_durability;
     HeadlineBar &m_headline;
     WhyPanel &m_why;
 };

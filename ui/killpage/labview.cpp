@@ -1,6 +1,7 @@
 #include "killpage/labview.h"
 
 #include "checker/schedules.h"
+#include "checker/sweepsettings.h"
 #include "designcode/codepanel.h"
 #include "durability/cutoutcomelist.h"
 #include "durability/layersview.h"
@@ -22,7 +23,6 @@
 #include "timeline/timelineview.h"
 
 #include <QEvent>
-#include <QFileInfo>
 
 #include <algorithm>
 
@@ -45,11 +45,12 @@ LabView::LabView(LabSession &session, QWidget *parent)
                .code = new CodePanel,
                .why = new WhyPanel},
       m_layout(*this, m_panels), m_cases(session, *m_panels.matrix, this),
-      m_narrator(session, m_settings, m_tracker, m_playback, m_predictions, m_cases, *m_panels.headline, *m_panels.why),
+      m_durability(session, m_settings, m_playback, m_predictions, m_panels),
+      m_narrator(session, m_settings, m_tracker, m_playback, m_predictions, m_cases, m_durability, *m_panels.headline,
+                 *m_panels.why),
       m_scenarios(session, m_settings, m_playback, m_predictions, *m_panels.choices),
       m_lecture(session, m_settings, m_playback, m_scenarios, *m_panels.timeline, m_layout),
-      m_presenter(session, m_playback, m_predictions, m_lecture, m_tracker, *m_panels.headline),
-      m_durability(session, m_settings, m_playback, m_predictions, m_panels, m_layout)
+      m_presenter(session, m_playback, m_predictions, m_lecture, m_tracker, *m_panels.headline)
 {
     connectSettings();
     connectPlayback();
@@ -64,6 +65,7 @@ LabView::LabView(LabSession &session, QWidget *parent)
     connect(m_panels.code, &CodePanel::failed, this, &LabView::failed);
     connect(&m_lecture, &LectureController::failed, this, &LabView::failed);
     connect(&m_durability, &DurabilityController::failed, this, &LabView::failed);
+    connect(&m_durability, &DurabilityController::aboutToRepeat, this, &LabView::goLiveWithShownSettings);
     connect(&m_durability, &DurabilityController::runWanted, this, &LabView::runWanted);
     connect(&m_durability, &DurabilityController::gridCaseWanted, this, [this](const Experiment &experiment) {
         Q_EMIT caseWanted(experiment, [] { return RailDeck::tr("Compare levels"); });
@@ -83,6 +85,8 @@ void LabView::connectSettings()
         m_panels.fileOps->setExperiment(experiment);
         m_panels.code->setExperiment(experiment);
         m_cases.setBase(experiment);
+        const Moment moment = m_playback.moment();
+        updateRails(moment, m_playback.activeWorker(moment));
         updateHeading();
     });
     connect(&m_settings, &ExperimentModel::ownDesignsChanged, choices, &ChoiceBar::setOwnDesigns);
@@ -117,19 +121,22 @@ void LabView::connectSettings()
 void LabView::connectPlayback()
 {
     connect(&m_playback, &PlaybackModel::timelineReplaced, this, &LabView::updateHeading);
-    connect(&m_playback, &PlaybackModel::timelineReplaced, this, &LabView::shownRunChanged);
+    connect(&m_playback, &PlaybackModel::subjectChanged, this, &LabView::updateSubject);
+    connect(&m_lecture, &LectureController::comparisonToggled, this, &LabView::updateSubject);
+    connect(m_panels.rails, &RailDeck::gridToggled, &m_playback, &PlaybackModel::setGridShown);
+    connect(&m_layout, &LabLayout::gridToggled, &m_playback, &PlaybackModel::setGridShown);
     connect(&m_playback, &PlaybackModel::eventsAdded, this, [this] {
         if (m_playback.isLive() && !m_playback.live().latest().clients().isEmpty())
             m_panels.headline->setOffersTour(false);
         updateRaceBar();
     });
-    connect(&m_playback, &PlaybackModel::momentChanged, m_panels.rails, &RailDeck::setMoment);
+    connect(&m_playback, &PlaybackModel::momentChanged, this, &LabView::updateRails);
     connect(&m_playback, &PlaybackModel::momentChanged, m_panels.fileOps, &FileOpStrip::setMoment);
     connect(&m_playback, &PlaybackModel::momentChanged, m_panels.code, &CodePanel::setMoment);
     connect(&m_playback, &PlaybackModel::momentChanged, this, [this](const Moment &moment) {
         updateDeliveryBar(moment);
         coverResults();
-        m_panels.timeline->timeline().setFileName(QFileInfo(m_session.file()).fileName());
+        m_panels.timeline->timeline().setFileName(m_playback.fileName(m_session.file()));
     });
     TimelineView *diagram = &m_panels.timeline->timeline();
     connect(diagram, &TimelineView::attemptPicked, m_panels.storage, &StoragePanel::highlightAttempt);
@@ -140,9 +147,8 @@ void LabView::connectPlayback()
 
     connect(m_panels.headline, &HeadlineBar::answered, &m_predictions, &PredictionController::answer);
     connect(&m_presenter, &Presenter::continueWanted, this, &LabView::continueWanted);
-    connect(&m_predictions, &PredictionController::liveQuestionChanged, this, [this](bool isOpen) {
+    connect(&m_predictions, &PredictionController::liveQuestionChanged, this, [this] {
         coverResults();
-        m_panels.matrix->setCovered(isOpen);
         updateRaceBar();
     });
 }
@@ -198,7 +204,15 @@ void LabView::connectCases()
 {
     RailDeck *rails = m_panels.rails;
     connect(&m_playback, &PlaybackModel::aboutToShowLive, &m_cases, &CaseRunner::stop);
-    connect(&m_playback, &PlaybackModel::eventsAdded, this, [this] { m_cases.noteLive(m_playback.live()); });
+    connect(&m_playback, &PlaybackModel::timelineReplaced, this, [this] {
+        if (m_playback.source() == PlaybackModel::Source::Saved)
+            m_cases.stop();
+    });
+    connect(&m_session, &LabSession::timelineGrew, this, [this] {
+        if (m_playback.live().events().constLast().kind == EventKind::RunEnded)
+            m_cases.runCaseOf(m_playback.live().latest());
+    });
+    connect(&m_cases, &CaseRunner::sweepFinished, this, &LabView::showSweep);
     connect(&m_cases, &CaseRunner::failed, this, &LabView::failed);
     connect(&m_cases, &CaseRunner::caseShown, &m_playback, &PlaybackModel::showCase);
     connect(&m_cases, &CaseRunner::killPointPicked, this, [this](const Experiment &picked) {
@@ -207,7 +221,11 @@ void LabView::connectCases()
         else
             m_settings.setKillPoint(picked.fault.place.step());
     });
-    connect(&m_cases, &CaseRunner::fatesChanged, this, [this, rails] { rails->setKillPointResults(m_cases.fates()); });
+    connect(&m_cases, &CaseRunner::fatesChanged, this, [this, rails] {
+        rails->setKillPointResults(m_cases.fates());
+        if (!m_cases.isComplete())
+            m_playback.setSweepShown(false);
+    });
     connect(&m_cases, &CaseRunner::watchingChanged, rails, &RailDeck::setRunning);
     connect(rails, &RailDeck::everyKillPointRequested, &m_cases, &CaseRunner::watchAll);
     connect(rails, &RailDeck::stopWanted, &m_cases, &CaseRunner::stop);
@@ -259,6 +277,62 @@ void LabView::compareWith(const std::optional<Design> &other)
     m_panels.rails->setOther(other);
     m_cases.setOther(other);
     m_layout.updateVisibility();
+    m_playback.refresh();
+}
+
+// ---- the subject ----
+
+void LabView::updateSubject()
+{
+    const PageSubject current = subject();
+    if (current != PageSubject::LiveRun && m_session.state() == LabSession::State::Running)
+        m_session.setPace(Run::Paused); // Nobody would see it, and the toolbar no longer refers to it.
+    if (current == PageSubject::Grid || showsTwoRuns())
+        m_cases.stop();
+    const bool showsGrid = m_playback.subject() == PageSubject::Grid;
+    m_panels.rails->setGridShown(showsGrid);
+    m_layout.setGridShown(showsGrid);
+    updateRaceBar();
+    Q_EMIT subjectChanged();
+}
+
+/// Makes the finished sweep the subject. Its example is the first kill point that failed, or else the last one.
+void LabView::showSweep()
+{
+    if (m_playback.source() != PlaybackModel::Source::Case || !m_cases.isComplete())
+        return;
+    const QList<KillPointResults> results = m_cases.fates();
+    const auto failing = std::ranges::find_if(results, [](const KillPointResults &one) { return !one.fatal().isEmpty(); });
+    if (failing != results.end())
+        m_cases.showCase(failing->fatal().constFirst(), failing != results.begin());
+    m_playback.seek(m_playback.timeline().events().size());
+    m_playback.setSweepShown(true);
+}
+
+/// For repeating a recording as the live run. The settings become those of a case, unless the user has changed them since.
+void LabView::goLiveWithShownSettings()
+{
+    if (m_playback.isLive())
+        return;
+    const bool adopts = m_playback.source() == PlaybackModel::Source::Case && !m_tracker.differFromShownRun();
+    const Experiment shown = m_playback.shownCase().experiment;
+    showLive();
+    if (!adopts)
+        return;
+    if (shown.design == experiment().design && m_cases.appliesTo(shown))
+        m_settings.edit([&shown](Experiment &settings) { settings.fault = shown.fault; });
+    else
+        m_settings.borrow(shown, [] { return RailDeck::tr("Try every kill point"); });
+}
+
+void LabView::updateRails(const Moment &moment, int activeWorker)
+{
+    if (m_playback.subject() == PageSubject::Grid || !m_playback.isOfRun())
+        return m_panels.rails->setMoment(Moment(), -1, {});
+    Experiment run = moment.experiment();
+    if (m_playback.isLive()) // The user may have typed another request for a retry.
+        run.request = experiment().request;
+    m_panels.rails->setMoment(moment, activeWorker, {m_cases.appliesTo(run), m_tracker.differFromShownRun()});
 }
 
 // ---- moving through a run ----
@@ -266,8 +340,13 @@ void LabView::compareWith(const std::optional<Design> &other)
 /// The markers on the rail would give the answer away.
 void LabView::coverResults()
 {
+    const bool isAsking = m_predictions.hasLiveQuestion() && m_playback.isLive();
     const bool isUnderWay = m_playback.isPresenting() && !m_playback.timeline().latest().hasEnded();
-    m_panels.rails->setCovered(m_predictions.hasLiveQuestion() || isUnderWay);
+    m_panels.rails->setCovered(isAsking || isUnderWay);
+    if (m_panels.matrix->isCovered() != isAsking) {
+        m_panels.matrix->setCovered(isAsking);
+        m_panels.rails->setKillPointResults(m_cases.fates());
+    }
 }
 
 /// Re-executes the shown run up to the playback position as the live run. A kill point that the user has chosen since then
@@ -276,7 +355,8 @@ void LabView::resumeHere(const std::function<void(Run &)> &messageAction)
 {
     Recording earlier = m_playback.recording(m_session.file());
     const Experiment &chosen = experiment();
-    if (!m_playback.moment().kill() && chosen.design == earlier.experiment.design)
+    const bool takesKillPoint = !m_playback.moment().kill() && chosen.design == earlier.experiment.design;
+    if (takesKillPoint)
         earlier.experiment.fault.place = chosen.fault.place;
     qsizetype position = m_playback.position();
     if (messageAction) {
@@ -284,6 +364,8 @@ void LabView::resumeHere(const std::function<void(Run &)> &messageAction)
         while (position > 1 && earlier.events[position - 1].kind == EventKind::WorkerStarted)
             --position; // A worker starts only after the request has arrived.
     }
+    if (!takesKillPoint)
+        goLiveWithShownSettings();
     m_session.resume(earlier, position, messageAction);
     showLive();
 }
@@ -304,8 +386,9 @@ void LabView::updateHeading()
     if (m_playback.source() == PlaybackModel::Source::Case)
         heading = (used.fault.cutsPower() ? tr("Recording: simulated power cut %1") : tr("Recording: killed %1"))
                       .arg(m_playback.shownCase().label());
-    else if (isLive && !used.design.steps.isEmpty() && used.clients > 0 && used.design != experiment().design)
-        heading = tr("What happened: %1").arg(used.design.title()); // The run stays when the user picks another design.
+    else if (m_tracker.differFromShownRun())
+        heading = used.design == experiment().design ? tr("What happened with the previous settings")
+                                                     : tr("What happened: %1").arg(used.design.title());
     const bool isLecture = isPresenting && m_playback.source() == PlaybackModel::Source::Saved;
     m_panels.timeline->setHeading(heading, !isLive && !isLecture);
     m_panels.timeline->setLeftLecture(isLive && isPresenting && m_lecture.canReturn());
@@ -313,7 +396,8 @@ void LabView::updateHeading()
 
 void LabView::updateRaceBar()
 {
-    const bool isPaused = m_session.state() == LabSession::State::Paused && !m_predictions.hasLiveQuestion();
+    const bool isPaused = m_session.state() == LabSession::State::Paused && !m_predictions.hasLiveQuestion() &&
+                          subject() == PageSubject::LiveRun;
     m_panels.timeline->race().setRun(m_playback.live().latest(), m_session.choices(), isPaused);
 }
 
@@ -340,6 +424,8 @@ void LabView::setHidesOutcomes(bool hides)
     if (hides)
         m_layout.showOutcomeTable(); // Predictions are made there.
     m_panels.rails->setKillPointResults(m_cases.fates());
+    if (!m_cases.isComplete())
+        m_playback.setSweepShown(false);
     m_playback.refresh();
 }
 
@@ -395,7 +481,7 @@ void LabView::retranslate()
 
 QList<Recording> LabView::runs() const
 {
-    if (m_playback.showsSummary())
+    if (subject() == PageSubject::Sweep)
         return m_cases.recordings();
     if (!m_lecture.comparison() && m_playback.hasRun())
         return {m_playback.recording(m_session.file())};
@@ -419,11 +505,12 @@ FigureContent LabView::figureContent() const
     if (hasRun)
         content.run = Recording{used, m_session.file(), timeline.events()};
     content.position = m_playback.isAtEnd() && timeline.latest().hasEnded() ? kNoPosition : m_playback.position();
-    content.fileName = QFileInfo(m_session.file()).fileName();
-    if (m_playback.showsSummary())
+    content.fileName = m_playback.fileName(m_session.file());
+    if (subject() == PageSubject::Sweep)
         content.fates = m_cases.fates();
-    // Leave out the outcomes if they belong to a design that was picked after this run.
-    if (!m_cases.outcomes().isEmpty() && (!hasRun || m_cases.cases().constFirst().experiment.design == used.design)) {
+    // Leave out the outcomes if they belong to settings that were picked after this run.
+    const Experiment &ofCases = m_cases.cases().constFirst().experiment;
+    if (!m_cases.outcomes().isEmpty() && (!hasRun || sweepSettings(ofCases) == sweepSettings(used))) {
         content.cases = m_cases.cases();
         content.outcomes = m_cases.outcomes();
     }

@@ -21,7 +21,7 @@ namespace retrylab {
 /// The page "Crash and retry". It connects the panels to the objects that hold the page's state, and has none of its own:
 ///
 ///   ExperimentModel       the settings for the next run
-///   PlaybackModel         which run is shown, and the position in it
+///   PlaybackModel         the subject of the page, the run that is shown, and the position in it
 ///   SettingsTracker       whether the settings still match that run
 ///   PredictionController  the question after a crash, and the answer
 ///   CaseRunner            the outcome at each kill point
@@ -51,7 +51,9 @@ public:
 
     /// Shows the live run and follows its newest event.
     void showLive() { m_playback.showLive(); }
-    bool showsSavedRun() const { return m_playback.source() == PlaybackModel::Source::Saved; }
+    PageSubject subject() const { return showsTwoRuns() ? PageSubject::Recording : m_playback.subject(); }
+    bool showsTwoRuns() const { return m_lecture.comparison() != nullptr; }
+    const PlaybackModel &playback() const { return m_playback; }
     LectureController &lecture() { return m_lecture; }
     Presenter &presenter() { return m_presenter; }
 
@@ -73,7 +75,7 @@ public:
     QList<std::pair<QString, Sheet>> sheets() const override;
 
 Q_SIGNALS:
-    void shownRunChanged();
+    void subjectChanged();
     void tourWanted();
     void chapterWanted();
     /// Asks the window to borrow and run this experiment.
@@ -94,6 +96,10 @@ private:
     void connectRunControls();
     void connectCases();
     void compareWith(const std::optional<Design> &other);
+    void updateSubject();
+    void showSweep();
+    void goLiveWithShownSettings();
+    void updateRails(const Moment &moment, int activeWorker);
     void coverResults();
     void updateHeading();
     void updateRaceBar();
@@ -110,11 +116,11 @@ private:
     LabPanels m_panels;
     LabLayout m_layout;
     CaseRunner m_cases;
+    DurabilityController m_durability;
     LabNarrator m_narrator;
     ScenarioController m_scenarios;
     LectureController m_lecture;
     Presenter m_presenter;
-    DurabilityController m_durability;
 };
 
 } // namespace retrylab

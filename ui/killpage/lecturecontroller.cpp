@@ -27,6 +27,7 @@ LectureController::LectureController(const LabSession &session, ExperimentModel 
     connect(&timeline, &TimelinePanel::comparisonWanted, &m_comparisons, &ComparisonController::compareWithPrevious);
     connect(&m_comparisons, &ComparisonController::failed, this, &LectureController::failed);
     connect(&m_comparisons, &ComparisonController::visibilityChanged, this, &LectureController::showMoment);
+    connect(&m_comparisons, &ComparisonController::visibilityChanged, this, &LectureController::comparisonToggled);
     connect(&m_comparisons, &ComparisonController::closed, this, [this] {
         if (m_isOpen)
             m_list->focusList();

@@ -43,6 +43,8 @@ public:
 Q_SIGNALS:
     /// addShownRun() has begun a lecture that has no file yet.
     void created(retrylab::RunList &list);
+    /// The side-by-side view was shown or hidden.
+    void comparisonToggled();
     /// The user has clicked Back (-1) or Next (1).
     void moveWanted(int by);
     void failed(const retrylab::Error &error);

@@ -6,12 +6,13 @@ namespace retrylab {
 
 namespace {
 
-/// The experiment that repeats the run's power cut, if its worst outcome is bad and a kill point can describe it.
+/// The experiment that repeats the run's power cut, if the outcome that it shows is bad and a kill point can describe it.
 std::optional<Experiment> harmedExperiment(const Moment &end)
 {
     const QList<CutOutcome> outcomes = cutOutcomesOf(end);
     const auto &kill = end.kill();
-    if (outcomes.isEmpty() || !kill || !kill->powerCut || kill->tryNo != 1 || !isBad(end.verdict()))
+    if (outcomes.isEmpty() || !kill || !kill->powerCut || kill->tryNo != 1 ||
+        !isBad(outcomes[end.cut()->shown].result.verdict.value_or(Verdict::Nothing)))
         return std::nullopt;
     Experiment experiment = killedWhere(end.experiment(), kill->step, kill->op, kill->relay);
     experiment.cutOutcome = 0;
@@ -49,13 +50,15 @@ void LevelController::setGridWanted(const std::optional<Experiment> &base)
 {
     if (!base || !base->problem().isEmpty()) {
         m_gridRunner.stop();
-        if (m_grid.rows.isEmpty() || !m_grid.isComplete())
+        if (m_gridBase && (base || m_grid.rows.isEmpty() || !m_grid.isComplete())) {
             m_gridBase.reset();
+            m_grid = {};
+            Q_EMIT gridChanged(m_grid);
+        }
         return;
     }
     Experiment common = *base; // The grid varies these itself.
     common.fault.kind = Fault::Kind::Kill;
-    common.cutOutcome = 0;
     common.file.synchronous = FileSettings().synchronous;
     const QList<Case> columns = levelGridColumns(common);
     if (std::exchange(m_gridBase, columns.constFirst().experiment) == columns.constFirst().experiment)

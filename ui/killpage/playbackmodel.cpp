@@ -1,6 +1,9 @@
 #include "killpage/playbackmodel.h"
 
+#include <QFileInfo>
+
 #include <algorithm>
+#include <utility>
 
 namespace retrylab {
 
@@ -16,6 +19,32 @@ PlaybackModel::PlaybackModel(const Timeline &live, QObject *parent) : QObject(pa
     connect(&m_replay, &QTimer::timeout, this, &PlaybackModel::advanceReplay);
 }
 
+PageSubject PlaybackModel::subject() const
+{
+    return m_showsGrid    ? PageSubject::Grid
+           : m_showsSweep ? PageSubject::Sweep
+           : isLive()     ? PageSubject::LiveRun
+                          : PageSubject::Recording;
+}
+
+void PlaybackModel::setSweepShown(bool shown)
+{
+    if (std::exchange(m_showsSweep, shown) != shown)
+        refresh();
+}
+
+void PlaybackModel::setGridShown(bool shown)
+{
+    if (std::exchange(m_showsGrid, shown) != shown)
+        refresh();
+}
+
+QString PlaybackModel::fileName(const QString &labFile) const
+{
+    const bool isTemporary = m_source == Source::Case || (isOfRun() && timeline().experiment().fault.cutsPower());
+    return isTemporary ? QString() : QFileInfo(isLive() ? labFile : m_recordedFile).fileName();
+}
+
 Recording PlaybackModel::recording(const QString &file) const
 {
     return {timeline().experiment(), file, timeline().events() + m_unrevealed};
@@ -29,7 +58,7 @@ const Event *PlaybackModel::lastEvent() const
 void PlaybackModel::showLive()
 {
     Q_EMIT aboutToShowLive();
-    m_showsSummary = false;
+    m_showsSweep = m_showsGrid = false;
     if (isLive())
         seek(m_live.events().size());
     else
@@ -50,6 +79,7 @@ void PlaybackModel::showSaved(const Recording &recording, bool fromStart)
 void PlaybackModel::load(Source source, const Recording &recording, qsizetype revealed)
 {
     m_source = source;
+    m_recordedFile = recording.file;
     m_recorded.start(recording.experiment);
     for (const Event &event : recording.events.mid(0, revealed))
         m_recorded.append(event);
@@ -68,11 +98,19 @@ void PlaybackModel::reveal(const std::function<bool()> &isDone)
 
 void PlaybackModel::seek(qsizetype position)
 {
+    if (std::clamp<qsizetype>(position, 0, timeline().events().size()) != m_position)
+        m_showsSweep = m_showsGrid = false;
+    moveTo(position);
+}
+
+void PlaybackModel::moveTo(qsizetype position)
+{
     const qsizetype count = timeline().events().size();
     position = std::clamp<qsizetype>(position, 0, count);
-    m_showsSummary = m_showsSummary && position == m_position;
     m_position = position;
     m_isAtEnd = position == count;
+    if (std::exchange(m_announcedSubject, subject()) != subject())
+        Q_EMIT subjectChanged(subject());
     const Moment now = moment();
     Q_EMIT momentChanged(now, activeWorker(now));
 }
@@ -98,6 +136,7 @@ void PlaybackModel::liveRestarted()
 void PlaybackModel::announceTimeline()
 {
     m_isAtEnd = true;
+    m_showsSweep = m_showsGrid = false;
     m_selectedClient = -1;
     m_replay.stop();
     Q_EMIT timelineReplaced();
@@ -107,7 +146,7 @@ void PlaybackModel::announceTimeline()
 void PlaybackModel::sync()
 {
     Q_EMIT eventsAdded();
-    seek(m_isAtEnd ? timeline().events().size() : m_position);
+    moveTo(m_isAtEnd ? timeline().events().size() : m_position);
 }
 
 qsizetype PlaybackModel::crashPosition() const
@@ -136,7 +175,7 @@ void PlaybackModel::replayCrash()
 
 void PlaybackModel::advanceReplay()
 {
-    if (m_position != m_replayPosition || m_position >= crashPosition())
+    if (m_showsGrid || m_position != m_replayPosition || m_position >= crashPosition())
         m_replay.stop();
     else
         seek(++m_replayPosition);

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "history/moment.h"
+#include "killpage/pagesubject.h"
 
 #include <QObject>
 #include <QTimer>
@@ -9,7 +10,8 @@
 
 namespace retrylab {
 
-/// Which run the lab page shows, and the position in it. Panels subscribe to the signals; there are no widgets here.
+/// The subject of the lab page, the run that it shows, and the position in that run. Panels subscribe to the signals; there are
+/// no widgets here.
 ///
 /// The position is a number of events. While it is at the end of the run, it follows new events.
 class PlaybackModel : public QObject
@@ -25,6 +27,7 @@ public:
     /// `live` must outlive the model. Report its changes with liveRestarted() and sync().
     explicit PlaybackModel(const Timeline &live, QObject *parent = nullptr);
 
+    PageSubject subject() const;
     Source source() const { return m_source; }
     bool isLive() const { return m_source == Source::Live; }
     const Timeline &live() const { return m_live; }
@@ -32,6 +35,8 @@ public:
     const Timeline &timeline() const { return isLive() ? m_live : m_recorded; }
     /// The run that is shown, including its unrevealed events.
     Recording recording(const QString &file) const;
+    /// The name of the database file of the run that is shown, given the path of the lab file. Empty for a temporary file.
+    QString fileName(const QString &labFile) const;
     /// Meaningful only with Source::Case.
     const Case &shownCase() const { return m_case; }
 
@@ -41,8 +46,10 @@ public:
     Moment moment() const { return timeline().at(m_position); }
     /// The event just before the position; nullptr at the start.
     const Event *lastEvent() const;
-    /// False at position 0, and if the timeline only records that a file was opened or reset.
-    bool hasRun() const { return m_position > 0 && timeline().experiment().clients > 0; }
+    /// False before the first timeline, and if the timeline only records that a file was opened or reset.
+    bool isOfRun() const { return timeline().experiment().clients > 0 && !timeline().experiment().design.steps.isEmpty(); }
+    /// The same, and false at position 0.
+    bool hasRun() const { return m_position > 0 && isOfRun(); }
 
     /// Each of these switches the source and moves to its end.
     void showLive();
@@ -54,10 +61,10 @@ public:
     /// Appends unrevealed events until `isDone`, which is called after each one, returns true. Requires hasUnrevealed().
     void reveal(const std::function<bool()> &isDone);
 
-    /// Clamps the position to the timeline. Always emits momentChanged().
+    /// Clamps the position to the timeline. A new position makes the run the subject. Always emits momentChanged().
     void seek(qsizetype position);
     /// Makes the panels redraw the current moment.
-    void refresh() { seek(m_position); }
+    void refresh() { moveTo(m_position); }
     /// Call when the live timeline has started a new run.
     void liveRestarted();
     /// Call when the live timeline has new events.
@@ -66,15 +73,18 @@ public:
     /// The client whose request the user has selected, or -1. Another timeline clears it.
     int selectedClient() const { return m_selectedClient; }
     void setSelectedClient(int client) { m_selectedClient = client; }
+    /// The worker that serves the selected client, else that of lastEvent(), or -1. `now` is moment().
+    int activeWorker(const Moment &now) const;
     /// The position just after the last kill, preferring one that hit the selected client; 0 if there was none.
     qsizetype crashPosition() const;
     void seekToCrash();
     /// Plays the last few events up to the crash. Seeking elsewhere stops it.
     void replayCrash();
 
-    /// While this is set, the page summarises all kill points instead of describing the moment. Moving or going live clears it.
-    bool showsSummary() const { return m_showsSummary; }
-    void showSummary() { m_showsSummary = true; }
+    /// Makes the sweep the subject, with the recording that is shown as its example, or returns to that recording.
+    void setSweepShown(bool shown);
+    /// Makes the grid the subject, or returns to the previous one.
+    void setGridShown(bool shown);
 
     bool isPresenting() const { return m_isPresenting; }
     void setPresenting(bool presenting);
@@ -86,23 +96,27 @@ Q_SIGNALS:
     void timelineReplaced();
     /// The shown or the live timeline may have new events. momentChanged() follows.
     void eventsAdded();
-    /// `activeWorker` is the worker that serves the selected client, else that of lastEvent(), or -1.
+    /// subject() has changed. momentChanged() follows.
+    void subjectChanged(retrylab::PageSubject subject);
     void momentChanged(const retrylab::Moment &moment, int activeWorker);
 
 private:
     void load(Source source, const Recording &recording, qsizetype revealed);
     void announceTimeline();
+    void moveTo(qsizetype position);
     void advanceReplay();
-    int activeWorker(const Moment &now) const;
 
     const Timeline &m_live;
     Source m_source = Source::Live;
     Timeline m_recorded; ///< Shown unless the source is live.
+    QString m_recordedFile;
     QList<Event> m_unrevealed;
     Case m_case;
     qsizetype m_position = 0;
     bool m_isAtEnd = true;
-    bool m_showsSummary = false;
+    bool m_showsSweep = false;
+    bool m_showsGrid = false;
+    PageSubject m_announcedSubject = PageSubject::LiveRun;
     bool m_isPresenting = false;
     QTimer m_replay{this};
     int m_selectedClient = -1;

@@ -80,7 +80,7 @@ void PredictionController::answer(const Prediction &prediction)
 
 std::optional<CrashQuestion> PredictionController::visibleQuestion() const
 {
-    if (!m_playback.isAtEnd())
+    if (!m_playback.isAtEnd() || m_playback.subject() == PageSubject::Grid)
         return std::nullopt;
     return m_playback.isLive() ? m_liveQuestion : m_savedQuestion;
 }

@@ -48,6 +48,7 @@ QList<qsizetype> Presenter::keyMoments() const
 
 bool Presenter::next()
 {
+    m_playback.setGridShown(false);
     if (m_lecture.comparison())
         return stepForward();
     const bool isUnderWay = m_playback.isLive() && m_session.state() != LabSession::State::Idle;
@@ -74,6 +75,7 @@ bool Presenter::next()
 
 bool Presenter::previous()
 {
+    m_playback.setGridShown(false);
     if (m_lecture.comparison())
         return stepBack();
     if (m_playback.position() <= 1)
@@ -86,6 +88,7 @@ bool Presenter::previous()
 
 bool Presenter::stepForward()
 {
+    m_playback.setGridShown(false);
     if (SideBySide *comparison = m_lecture.comparison()) {
         comparison->step(1);
     } else if (!m_playback.isAtEnd()) {
@@ -104,6 +107,7 @@ bool Presenter::stepForward()
 
 bool Presenter::stepBack()
 {
+    m_playback.setGridShown(false);
     if (SideBySide *comparison = m_lecture.comparison())
         comparison->step(-1);
     else if (m_playback.position() > 0)

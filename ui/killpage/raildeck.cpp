@@ -98,24 +98,25 @@ void RailDeck::setCovered(bool covered)
         row->setCovered(covered);
 }
 
-void RailDeck::setMoment(const Moment &moment, int activeWorker)
+void RailDeck::setMoment(const Moment &moment, int activeWorker, Relation relation)
 {
-    const bool isOthers = m_hasOther && moment.experiment().design == m_second->design() &&
-                          m_present->design() != m_second->design();
     const Experiment &ran = moment.experiment();
-    const bool hasOtherFault = (ran.sharedRequest && ran.clients > 1) || ran.messages || ran.firstTryDelayMs > 0 ||
-                               ran.script != Script();
-    const bool hides = hasOtherFault && ran.design == m_present->design();
+    const bool hasRun = !ran.design.steps.isEmpty(), isPresentDesign = ran.design == m_present->design();
+    const bool isOthers = hasRun && m_hasOther && !isPresentDesign && ran.design == m_second->design();
+    // After the user has picked another design, the diagram is the place to prepare the next run.
+    const bool isNextRun = hasRun && relation.isOutdated && !isPresentDesign && !isOthers;
+    const bool hasOtherFault = ran.messages || !ran.schedule.isEmpty() || ran.script != Script();
+    const bool hides = hasRun && (isPresentDesign || isOthers) && (hasOtherFault || !relation.hasResults);
     if (std::exchange(m_hidesResults, hides) != hides)
         showKillPointResults();
-    const Moment nothing;
-    m_present->setMoment(isOthers ? nothing : moment, isOthers ? -1 : activeWorker);
-    m_second->setMoment(isOthers ? moment : nothing, isOthers ? activeWorker : -1);
-}
 
-bool RailDeck::isGridShown() const
-{
-    return m_grid->isChecked();
+    const Moment nothing;
+    const bool isPresents = hasRun && !isOthers && !isNextRun;
+    m_present->setMoment(isPresents ? moment : nothing, isPresents ? activeWorker : -1);
+    m_present->setRunFault(hasRun ? std::optional(isPresentDesign ? ran.fault : Fault()) : std::nullopt);
+    m_present->setPending(isNextRun);
+    m_second->setMoment(isOthers ? moment : nothing, isOthers ? activeWorker : -1);
+    m_second->setRunFault(isOthers ? std::optional(ran.fault) : std::nullopt);
 }
 
 void RailDeck::setGridShown(bool shown)

@@ -29,10 +29,16 @@ public:
     void setKillPointResults(const QList<KillPointResults> &fates);
     /// Hides the markers while a prediction question is open.
     void setCovered(bool covered);
-    void setMoment(const Moment &moment, int activeWorker);
+    /// How the run of a moment relates to the settings.
+    struct Relation
+    {
+        bool hasResults = true;  ///< The kill point results are for its settings.
+        bool isOutdated = false; ///< The settings have changed since.
+    };
+    /// An empty moment shows no run.
+    void setMoment(const Moment &moment, int activeWorker, Relation relation);
     void setRunning(bool running);
-    /// Whether the button that shows the level grid is checked.
-    bool isGridShown() const;
+    /// Checks the button that shows the level grid.
     void setGridShown(bool shown);
     void setButtonsShown(bool shown);
     void setPresenting(bool presenting);
@@ -44,7 +50,7 @@ Q_SIGNALS:
     void resultPicked(int row, bool isOther);
     void everyKillPointRequested();
     void stopWanted();
-    void gridToggled();
+    void gridToggled(bool shown);
     void otherPicked(const std::optional<retrylab::Design> &other);
     /// The user asks for the design guide.
     void adviceWanted();
@@ -64,7 +70,7 @@ private:
     bool m_hasOther = false;
     QList<Design> m_own;
     QList<KillPointResults> m_killPointResults;
-    bool m_hidesResults = false; ///< The run on screen has a fault that the kill point results do not cover.
+    bool m_hidesResults = false; ///< The run on screen has other settings or other faults than the results.
     bool m_running = false;
 };
 

@@ -5,6 +5,8 @@
 #include <QGridLayout>
 #include <QLabel>
 
+#include <utility>
+
 namespace retrylab {
 
 RailRow::RailRow(QWidget *parent) : QWidget(parent), m_rail(new RailView), m_relayTitle(new QLabel), m_relay(new RailView)
@@ -51,6 +53,20 @@ void RailRow::setKill(const Experiment &experiment)
     m_relay->setKillGap(experiment.fault.place.relayStep());
 }
 
+void RailRow::setRunFault(const std::optional<Fault> &fault)
+{
+    using RunFault = std::optional<KillFlag::RunFault>;
+    m_rail->setRunFault(fault ? RunFault({fault->place.step(), fault->place.fileOp().has_value(), fault->cutsPower()})
+                              : RunFault());
+    m_relay->setRunFault(fault ? RunFault({fault->place.relayStep(), false, fault->cutsPower()}) : RunFault());
+}
+
+void RailRow::setPending(bool pending)
+{
+    if (std::exchange(m_isPending, pending) != pending)
+        retranslate();
+}
+
 void RailRow::setKillPointResults(const KillPointResults &fates)
 {
     if (!fates.cases.isEmpty()) {
@@ -83,7 +99,8 @@ void RailRow::setPresenting(bool presenting)
 
 void RailRow::retranslate()
 {
-    m_rail->setTitle(m_hasTitle && !m_design.steps.isEmpty() ? m_design.title() : QString());
+    const QString title = (m_hasTitle || m_isPending) && !m_design.steps.isEmpty() ? m_design.title() : QString();
+    m_rail->setTitle(m_isPending ? tr("Next run: %1").arg(title) : title);
     m_relayTitle->setText(tr("relay:"));
 }
 

@@ -21,6 +21,10 @@ public:
     const Design &design() const { return m_design; }
     void setTitleShown(bool shown);
     void setKill(const Experiment &experiment);
+    /// The fault of the run on the page, or nothing if there is no run. A kill point that differs from it is drawn as pending.
+    void setRunFault(const std::optional<Fault> &fault);
+    /// Labels the design as that of the next run.
+    void setPending(bool pending);
     void setKillPointResults(const KillPointResults &fates);
     void setCovered(bool covered);
     void setMoment(const Moment &moment, int activeWorker);
@@ -40,6 +44,7 @@ private:
     RailView *m_relay;
     Design m_design;
     bool m_hasTitle = false;
+    bool m_isPending = false;
     bool m_presenting = false;
 };
 

@@ -26,17 +26,21 @@ bool SettingsTracker::differFromShownRun() const
         e.cutOutcome = 0;
         e.countedClock = false;
         if (source == Source::Live) {
-            e.request = {};                  // The user may be typing the request for a retry in the same run.
-            e.messages = false;              // Manual delivery may have been switched on during the run.
-        } else if (source == Source::Case) { // Its heading names its own kill point.
-            e.fault.place = {};
-            e.schedule.clear();
+            e.request = {};     // The user may be typing the request for a retry in the same run.
+            e.messages = false; // Manual delivery may have been switched on during the run.
         }
         return e;
     };
-    // A case is derived from the settings, and may use the design that is being compared.
-    const Experiment &used = source == Source::Case ? m_whenShown : m_playback.timeline().experiment();
-    return relevant(m_settings.current()) != relevant(used);
+    const Experiment &run = m_playback.timeline().experiment();
+    if (!m_playback.isOfRun())
+        return false;
+    if (source != Source::Case)
+        return relevant(m_settings.current()) != relevant(run);
+    // A case is derived from the settings. It has its own kill point, and may use the design that is being compared.
+    Experiment current = m_settings.current();
+    if (current.fault.place == run.fault.place)
+        current.fault.place = m_whenShown.fault.place;
+    return relevant(current) != relevant(m_whenShown);
 }
 
 } // namespace retrylab

@@ -16,6 +16,7 @@ class SettingsTracker : public QObject
 public:
     SettingsTracker(const ExperimentModel &settings, const PlaybackModel &playback);
 
+    /// If so, the difference is pending until the next run. False if there is no run.
     bool differFromShownRun() const;
     /// Whether they differ because the user has edited them since that run appeared.
     bool hasUntriedEdit() const { return m_isEdited && differFromShownRun(); }

@@ -9,8 +9,6 @@
 #include "tables/tablepanel.h"
 #include "widgets/fieldcolumn.h"
 
-#include <QFileInfo>
-
 #include <algorithm>
 
 namespace retrylab {
@@ -123,7 +121,8 @@ void StoragePanel::showMoment(const Moment &moment)
     m_outside->setReconcilable(isEditable && m_playback.isAtEnd());
 
     const Event *last = m_playback.lastEvent();
-    m_files->show(moment, QFileInfo(m_session.file()).fileName(), last && last->kind == EventKind::FilesSeen,
+    const QString fileName = m_playback.fileName(m_session.file());
+    m_files->show(moment, fileName.isEmpty() ? FilesPanel::tr("database") : fileName, last && last->kind == EventKind::FilesSeen,
                   m_predictions.awaitsTablePrediction(moment) || m_predictions.isAsking());
 }
 

@@ -75,20 +75,26 @@ void RailView::paintEvent(QPaintEvent *)
     }
 }
 
-/// In the row of the flag, on the side where that is not.
+/// In the row of the flags: at its left end if there is room, otherwise in the widest space that they leave.
 void RailView::paintTitle(QPainter &p, const Colors &c) const
 {
-    const QString text = m_other ? RailViewText::tr("This attempt uses: %1").arg(m_other->title()) : m_title;
-    QRectF row(m_layout.em * 0.3, 0, width() - m_layout.em * 0.6, m_layout.pill);
-    const QRectF flag = m_other ? QRectF() : m_flag.rect(m_layout);
-    const bool isLeft = flag.isNull() || flag.center().x() > row.center().x();
-    if (!flag.isNull() && isLeft)
-        row.setRight(flag.left() - m_layout.em * 0.5);
-    else if (!flag.isNull())
-        row.setLeft(flag.right() + m_layout.em * 0.5);
+    const QString text = caption();
+    QList<QRectF> flags = m_other ? QList<QRectF>() : QList{m_flag.rect(m_layout), m_flag.runRect(m_layout)};
+    flags.removeIf([](const QRectF &flag) { return flag.isNull(); });
+    std::ranges::sort(flags, {}, &QRectF::left);
+    flags << QRectF(width(), 0, 0, 0);
+    const qreal wanted = QFontMetricsF(font()).horizontalAdvance(text), margin = m_layout.em * 0.3;
+    QRectF row;
+    qreal left = 0;
+    for (const QRectF &flag : std::as_const(flags)) {
+        const QRectF space(left + margin, 0, flag.left() - left - 2 * margin, m_layout.pill);
+        if (row.width() <= wanted && space.width() > row.width())
+            row = space;
+        left = flag.right();
+    }
     p.setPen(c.dim);
     p.setFont(fittingFont(font(), text, row.width()));
-    p.drawText(row, Qt::AlignVCenter | (isLeft ? Qt::AlignLeft : Qt::AlignRight),
+    p.drawText(row, Qt::AlignVCenter | Qt::AlignLeft,
                QFontMetricsF(p.font()).elidedText(text, Qt::ElideRight, row.width()));
 }
 
@@ -211,7 +217,7 @@ void RailView::paintSteps(QPainter &p, const Colors &c) const
     }
     if (m_worker && m_worker->phase == Moment::Phase::Dead && m_worker->step >= 0) {
         const bool isOverSign = m_killPointResults && m_worker->op < 0;
-        if (isOverSign && m_flag.gap == m_worker->step && !m_other)
+        if (isOverSign && (m_flag.run ? m_flag.run->gap : m_flag.gap) == m_worker->step && !m_other)
             return; // The flag stands there.
         paintCross(p, QPointF(std::clamp(m_layout.killX(std::min(m_worker->step, count), m_worker->op >= 0), l.em * 0.5, width() - l.em * 0.5), l.line - (isOverSign ? l.em * 1.05 : 0)),
                    l.em * 0.34, roundPen(c.bad, 3), roundPen(ground, 6));

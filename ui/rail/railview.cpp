@@ -79,6 +79,7 @@ void RailView::setDesign(const Design &design)
     m_worker.reset(); // Progress was that of the other steps.
     m_active = -1;
     m_flag.hovered.reset();
+    m_flag.run.reset();
     m_lastGap.reset();
     if (m_flag.gap && *m_flag.gap > m_design.steps.size())
         m_flag.gap.reset();
@@ -109,6 +110,31 @@ void RailView::setKillGap(std::optional<int> gap, bool inside)
     update();
 }
 
+void RailView::setRunFault(const std::optional<KillFlag::RunFault> &fault)
+{
+    if (std::exchange(m_flag.run, fault) == fault)
+        return;
+    describe();
+    update();
+}
+
+QString RailView::caption() const
+{
+    QStringList parts{m_other ? tr("This attempt uses: %1").arg(m_other->title()) : m_title};
+    if (m_worker && m_isRelay) {
+        parts << tr("Pass %1").arg(m_worker->tryNo);
+    } else if (m_worker) {
+        const bool isQueue = shownDesign().isQueue();
+        if (m_namesClient)
+            parts << (isQueue ? tr("Queue %1") : tr("Client %1")).arg(m_worker->client + 1);
+        if (m_namesRequest)
+            parts << inOneLine(m_worker->request.rid, 20);
+        parts << (isQueue ? tr("Delivery %1") : tr("Attempt %1")).arg(m_worker->tryNo);
+    }
+    parts.removeAll(QString());
+    return parts.join(QStringLiteral(" · "));
+}
+
 void RailView::setMoment(const Moment &moment, int activeWorker)
 {
     const auto before = m_worker;
@@ -117,6 +143,8 @@ void RailView::setMoment(const Moment &moment, int activeWorker)
         && workers[activeWorker].relay == m_isRelay;
     m_active = given ? activeWorker : mostActive(moment, m_active, m_isRelay);
     m_worker = m_active < 0 ? std::nullopt : std::optional(workers[m_active]);
+    m_namesClient = moment.experiment().clients > 1;
+    m_namesRequest = moment.experiment().requestsEach > 1;
     std::optional<Design> other;
     if (m_worker && !m_isRelay && moment.experiment().designOfTry(m_worker->tryNo) != m_design)
         other = moment.experiment().designOfTry(m_worker->tryNo);
@@ -323,7 +351,8 @@ void RailView::describe()
     name.removeAll(QString());
     setAccessibleName(name.join(u' '));
     const QString place = RailView::itemText(RailView::currentItem()); // The editor, which is one, has other places.
-    setAccessibleDescription(m_killPointResults && m_flag.gap && !m_flag.isInside ? tr("The worker is killed %1.").arg(killPointLabel(m_design, *m_flag.gap)) + u' ' + place : place);
+    const QString description = m_killPointResults && m_flag.gap && !m_flag.isInside ? tr("The worker is killed %1.").arg(killPointLabel(m_design, *m_flag.gap)) + u' ' + place : place;
+    setAccessibleDescription(m_flag.isPending() ? tr("Next run: %1").arg(description) : description);
 }
 
 QString RailView::itemText(int place) const
@@ -355,6 +384,8 @@ QString RailView::toolTipAt(const QPoint &at) const
     if (const auto sign = signAt(at); sign && fateOf(*sign))
         return fateSentence(*sign) + u'\n' + tr("Click to view this run.");
     const int gap = m_layout.gapAt(at.x());
+    if (m_flag.isPending() && gap == m_flag.gap)
+        return tr("This kill point applies to the next run. Drag the flag to move it, or click ✕ to clear it.");
     if (m_killPointResults && gap == m_flag.gap)
         return tr("The worker is killed here. Drag the flag to move the kill point, or click ✕ to clear it.");
     return gap == m_flag.gap && !m_flag.isInside ? tr("The worker is killed here. Click to clear the kill point.")

@@ -37,6 +37,11 @@ public:
     }
     void setKillGap(std::optional<int> gap, bool inside = false);
     std::optional<int> killGap() const { return m_flag.gap; }
+    /// The fault of the run on the page; see KillFlag.
+    void setRunFault(const std::optional<KillFlag::RunFault> &fault);
+    const KillFlag &flag() const { return m_flag; }
+    /// The text above the steps: the title, and the attempt whose progress is drawn.
+    QString caption() const;
     /// Paints how far the request has come. activeWorker: whose; -1 leaves the choice to the rail.
     void setMoment(const Moment &moment, int activeWorker = -1);
 
@@ -121,6 +126,8 @@ private:
     bool m_covered = false;
     std::optional<Moment::Worker> m_worker;
     int m_active = -1;
+    bool m_namesClient = false;  ///< The run has several clients.
+    bool m_namesRequest = false; ///< Each client has several requests.
     bool m_focusRing = false;
     bool m_pointing = false;
     QString m_title;

@@ -40,6 +40,7 @@ public:
     void setHidesOutcomes(bool hides);
     /// A question is open, and nothing here may answer it.
     void setCovered(bool covered);
+    bool isCovered() const { return m_covered; }
     bool isHidden(int row) const { return m_covered || (m_hides && !m_predicted.contains(row)); }
     /// The outcome at the present kill point is still to be predicted.
     bool hidesPresent() const { return m_current >= 0 && isHidden(m_current); }

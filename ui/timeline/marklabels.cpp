@@ -144,8 +144,8 @@ QString markLabel(const TimelineModel &model, const Mark &mark, bool isOneLine, 
             return event.reply ? TimelineText::tr("reply duplicated") : TimelineText::tr("request duplicated");
         return shortLabels(event, model.experiment()).constLast();
     case Mark::Kind::NeverRetries:
-        return model.isQueue() ? TimelineText::tr("has its ack, never redelivers")
-                               : TimelineText::tr("has its reply, never retries");
+        return model.isQueue() ? TimelineText::tr("has its ack, no automatic redelivery")
+                               : TimelineText::tr("has its reply, no automatic retry");
     case Mark::Kind::State: return stateLabel(model, mark, row);
     case Mark::Kind::Service: return serviceLabel(model, event);
     }

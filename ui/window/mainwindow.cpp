@@ -14,6 +14,7 @@
 #include "window/firstpaint.h"
 #include "window/helpmenu.h"
 #include "window/labfiles.h"
+#include "window/labstatus.h"
 #include "window/lectureexporter.h"
 #include "window/lecturefile.h"
 #include "window/lecturemenu.h"
@@ -26,7 +27,6 @@
 
 #include <QAction>
 #include <QCloseEvent>
-#include <QDir>
 #include <QDragEnterEvent>
 #include <QFileInfo>
 #include <QKeyEvent>
@@ -106,7 +106,6 @@ MainWindow::MainWindow(const QString &workerProgram, QWidget *parent)
         if (now.error() && std::exchange(m_toldInRun, said) != said) // Only once, so that it does not replace a later message.
             m_messages->show(*now.error());
         m_controls->updateEnabled(); // Not a full update, because this runs 30 times a second.
-        updateStatus();
     });
     setAcceptDrops(true);
     new ContextHelp(this);
@@ -165,7 +164,11 @@ void MainWindow::connectPages()
     connect(&m_router, &PageRouter::labCreated, this, [this](LabView *lab) {
         connect(&lab->settings(), &ExperimentModel::edited, this, &MainWindow::refresh);
         connect(&lab->settings(), &ExperimentModel::changed, this, &MainWindow::updateStatus);
-        connect(lab, &LabView::shownRunChanged, m_controls, &RunControls::update);
+        connect(lab, &LabView::subjectChanged, this, [this, lab] {
+            m_controls->setShowsLiveRun(lab->subject() == PageSubject::LiveRun);
+            updateStatus();
+        });
+        connect(&lab->playback(), &PlaybackModel::momentChanged, this, &MainWindow::updateStatus);
         connect(lab, &LabView::continueWanted, m_controls, &RunControls::goOn);
         connect(lab, &LabView::tourWanted, this, &MainWindow::startTour);
         connect(lab, &LabView::chapterWanted, this, [this] { m_lectureMenu->openChapter(true); });
@@ -307,28 +310,12 @@ void MainWindow::refresh()
 
 void MainWindow::updateStatus()
 {
-    const Moment &now = m_session.timeline().latest();
-    const auto in = [&](auto... phases) {
-        return std::count_if(now.workers().begin(), now.workers().end(),
-                             [=](const Moment::Worker &worker) { return ((worker.phase == phases) || ...); });
-    };
-    const bool isBorrowed = m_router.isLabShown() && m_router.pages().current() && view().settings().isBorrowed();
-    const FileSettings &file = (isBorrowed ? view().experiment() : now.experiment()).file;
-    // A worker that has replied waits for the next request. Count it as idle, so the run does not look unfinished.
-    const QString workers = tr("workers: %1 busy, %2 idle")
-                                .arg(in(Moment::Phase::AtStep, Moment::Phase::Blocked))
-                                .arg(in(Moment::Phase::Idle));
+    // The other pages have settings and workers of their own.
+    const LabView *lab = m_router.isLabShown() && m_router.pages().current() ? &view() : nullptr;
     QStringList status{QStringLiteral("SQLite ") + sqliteVersion()};
-    if (m_router.isLabShown()) // The other pages have settings and workers of their own.
-        status << QStringLiteral("journal ") + journalWord(file.journal)
-               << QStringLiteral("synchronous ") + synchronousWord(file.synchronous) << workers;
-    QString path = m_session.copy().isEmpty() ? m_session.file() : m_session.copy();
-    if (path.startsWith(QDir::homePath() + u'/'))
-        path.replace(0, QDir::homePath().size(), u'~'); // Shorter, for the status bar and screenshots.
-    m_status->setTexts(status.join(QStringLiteral("  ·  ")), path.isEmpty() ? tr("no lab file is open")
-                                                             : m_session.copy().isEmpty()
-                                                                 ? QDir::toNativeSeparators(path)
-                                                                 : tr("temporary copy: %1").arg(QDir::toNativeSeparators(path)));
+    if (lab)
+        status += subjectStatus(*lab);
+    m_status->setTexts(status.join(QStringLiteral("  ·  ")), fileStatus(m_session, lab));
     setWindowTitle(m_session.file().isEmpty()
                        ? tr("Retry Lab")
                        : QStringLiteral("%1 – %2").arg(QFileInfo(m_session.file()).fileName(), tr("Retry Lab")));

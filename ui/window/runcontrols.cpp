@@ -141,11 +141,16 @@ void RunControls::updateSpeed()
     m_speedText->setText(paceWords(pace()));
 }
 
-/// A paused run does not count while a saved run hides it, so that Run starts what the user sees.
+void RunControls::setShowsLiveRun(bool shows)
+{
+    m_showsLiveRun = shows;
+    update();
+}
+
+/// The live run does not count while something else is shown, so that Run starts the settings that the user sees.
 LabSession::State RunControls::shownState() const
 {
-    const bool isHidden = m_page || (m_session.state() == LabSession::State::Paused && m_lab().showsSavedRun());
-    return isHidden ? LabSession::State::Idle : m_session.state();
+    return m_page || !m_showsLiveRun ? LabSession::State::Idle : m_session.state();
 }
 
 void RunControls::update()
@@ -170,7 +175,8 @@ void RunControls::update()
 void RunControls::updateEnabled()
 {
     const Moment &now = m_session.timeline().latest();
-    m_kill->setEnabled(!m_page && std::any_of(now.workers().begin(), now.workers().end(), [](const Moment::Worker &worker) {
+    const bool isLive = !m_page && m_showsLiveRun;
+    m_kill->setEnabled(isLive && std::any_of(now.workers().begin(), now.workers().end(), [](const Moment::Worker &worker) {
         return worker.phase == Moment::Phase::AtStep || worker.phase == Moment::Phase::Blocked;
     }));
     const bool cutsPower = now.experiment().fault.cutsPower() && !now.kill();
@@ -180,7 +186,7 @@ void RunControls::updateEnabled()
                                    : QT_TR_NOOP("Send SIGKILL immediately to every worker that is handling a request"));
     }
     const bool isDown = now.cut() && now.cut()->effect() == CutEffect::Corrupt;
-    m_retry->setEnabled(!m_page && !now.clients().isEmpty() && !isDown);
+    m_retry->setEnabled(isLive && !now.clients().isEmpty() && !isDown);
     for (QAction *clock : m_clock)
         clock->setEnabled(m_retry->isEnabled());
     const bool open = !m_session.file().isEmpty(); // Not if the file to begin with was refused.
@@ -288,7 +294,7 @@ void RunControls::runOrPause()
     if (m_page)
         return m_start->click();
     LabView &lab = m_lab();
-    if (m_session.state() == LabSession::State::Running) {
+    if (shownState() == LabSession::State::Running) {
         m_session.setPace(Run::Paused);
     } else if (shownState() == LabSession::State::Paused) {
         // At "step by step", to go on means one of the slower speeds.
@@ -311,7 +317,7 @@ void RunControls::runAtFullSpeed()
 
 void RunControls::goOn()
 {
-    if (m_session.state() == LabSession::State::Paused && pace() != Run::Paused)
+    if (m_showsLiveRun && m_session.state() == LabSession::State::Paused && pace() != Run::Paused)
         m_session.setPace(pace());
 }
 
@@ -347,7 +353,7 @@ void RunControls::step()
     LabView &lab = m_lab();
     if ((m_everydaySpeed || lab.lecture().comparison()) && lab.presenter().stepForward())
         return; // A presenter who has gone back comes forward again by the same key.
-    if (m_session.state() == LabSession::State::Idle) {
+    if (shownState() == LabSession::State::Idle) {
         if (!canRun())
             return;
         m_messages.clear();

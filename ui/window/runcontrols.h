@@ -40,6 +40,8 @@ public:
     void goOn();
     /// Null: the lab's. On another page Run clicks the button by which it starts what it does, and a presenter's keys step there.
     void setPage(PageView *page);
+    /// While the lab page has another subject, the actions that extend the live run are disabled, and Run starts a new one.
+    void setShowsLiveRun(bool shows);
     /// Slow motion, and what a presenter's remote control sends is a step.
     void setPresenting(bool presenting);
     /// Next (1) or Back (-1) on a remote control. Unlike Step, it never replaces a result with a new run.
@@ -81,6 +83,7 @@ private:
     QToolBar *m_tools = nullptr;
     QSlider *m_speed;
     QLabel *m_speedTitle, *m_speedText;
+    bool m_showsLiveRun = true;
     bool m_cutsPower = false; ///< m_kill is worded for a power cut.
     std::optional<int> m_everydaySpeed; ///< While presenting.
 };

@@ -85,7 +85,7 @@ private Q_SLOTS:
             click<QAbstractButton>("reconcile");
             QTRY_COMPARE(now().verdict(), Verdict::Once);
             settle();
-            QCOMPARE(rail->fates()->value(*experiment.fault.place.step()), fate);
+            QTRY_COMPARE(rail->fates()->value(*experiment.fault.place.step()), fate);
         }
     }
 

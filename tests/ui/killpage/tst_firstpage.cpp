@@ -74,7 +74,7 @@ private Q_SLOTS:
         QTRY_COMPARE(now().counts().jobs, 2);
         settle();
         QVERIFY2(!label("headlineDetail").contains("You predicted"), qPrintable(label("headlineDetail")));
-        QCOMPARE(rail()->fates()->value(*experiment.fault.place.step()), Verdict::Once);
+        QTRY_COMPARE(rail()->fates()->value(*experiment.fault.place.step()), Verdict::Once);
     }
 
     void asksAndAnswers()
@@ -135,7 +135,7 @@ private Q_SLOTS:
         runToQuestion();
         click<QPushButton>("goOnUnasked");
         settle();
-        QVERIFY(rail()->accessibleDescription().contains(verdictWord(Verdict::Duplicate)));
+        QTRY_VERIFY(rail()->accessibleDescription().contains(verdictWord(Verdict::Duplicate)));
         runToQuestion();
         for (const auto *widget : m_window->view().findChildren<QWidget *>()) {
             for (const QString &text : {widget->accessibleName(), widget->accessibleDescription()})

@@ -110,12 +110,12 @@ private Q_SLOTS:
         WrittenRun live;
         PlaybackModel playback(live.timeline());
         playback.showCase({}, crashAndRetry());
-        playback.showSummary();
+        playback.setSweepShown(true);
         playback.refresh();
-        QVERIFY(playback.showsSummary());
+        QCOMPARE(playback.subject(), PageSubject::Sweep);
         playback.seekToCrash();
         QCOMPARE(playback.lastEvent()->kind, EventKind::Killed);
-        QVERIFY(!playback.showsSummary());
+        QCOMPARE(playback.subject(), PageSubject::Recording);
     }
 
     void crashReplayStopsAtTheCrashOrWhenTheUserSeeks()

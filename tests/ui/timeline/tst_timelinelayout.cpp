@@ -103,7 +103,7 @@ private Q_SLOTS:
         for (const char *label : {"queue", "delivery", "no ack", "redelivery", "ack"})
             QVERIFY2(texts.contains(label), label);
         const Scene lost = sceneOf(lab.run(counted(u"queue-done-first", "before-commit")));
-        QVERIFY(lost.texts().contains("has its ack, never redelivers"));
+        QVERIFY(lost.texts().contains("has its ack, no automatic redelivery"));
         QCOMPARE(tonesOf(lost, "never committed"), QList{Tone::Bad});
     }
 
@@ -173,7 +173,7 @@ private Q_SLOTS:
         QCOMPARE(tonesOf(scene, "write, no fsync"), QList{Tone::Warn});
         QCOMPARE(tonesOf(scene, "power cut (simulated)"), QList{Tone::Bad});
         QCOMPARE(tonesOf(scene, "0 jobs, 0 records"), QList{Tone::Bad});
-        QVERIFY(scene.texts().contains("has its reply, never retries") && !scene.texts().contains("killed"));
+        QVERIFY(scene.texts().contains("has its reply, no automatic retry") && !scene.texts().contains("killed"));
     }
 
     void powerCutStopsEveryWorkerAndLosesQueuedRequests()

@@ -28,6 +28,7 @@ class TestClassroom : public QObject, private WindowTest
         fullSpeed();
         press("run");
         settle();
+        QTRY_VERIFY(!m_window->view().figureContent().outcomes.isEmpty()); // The marker comes from a separate run.
     }
     void key(Qt::Key which, Qt::KeyboardModifiers modifiers = {}) { QTest::keyClick(m_window.get(), which, modifiers); }
     QSize previewSize(FigureDialog &dialog) const

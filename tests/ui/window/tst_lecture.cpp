@@ -304,7 +304,8 @@ private Q_SLOTS:
             }
             for (int i = 0; i < 18; ++i)
                 QVERIFY(m_window->view().presenter().stepBack());
-            clickGap(3);
+            QTest::keyClick(m_window->view().findChild<RailView *>(), Qt::Key_Right); // A click would open the marker's run.
+            QCOMPARE(m_window->view().experiment().fault.place.step(), 3);
             click<QPushButton>("resume");
             QTRY_VERIFY(m_window->session().state() == LabSession::State::Paused && !m_window->session().choices().isEmpty());
             QVERIFY(!now().hasEnded() && now().workers().constFirst().pid != first);

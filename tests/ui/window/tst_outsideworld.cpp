@@ -83,7 +83,7 @@ private Q_SLOTS:
         // In the matrix the relay's kill points come behind the others, and are chosen there as well.
         auto *matrix = find<QTableWidget>("matrix");
         const int first = findDesign(u"outbox")->killPointCount();
-        QCOMPARE(matrix->item(first + mark, 2)->text(), "1 · 1  ×2\nemails: 2");
+        QTRY_COMPARE(matrix->item(first + mark, 2)->text(), "1 · 1  ×2\nemails: 2");
         QCOMPARE(matrix->item(mark, 2)->text(), "–");
         for (int gap : {0, mark}) {
             matrix->scrollToItem(matrix->item(first + gap, 0));

@@ -41,6 +41,7 @@ private Q_SLOTS:
         QVERIFY(ops.size() > 5);
         const int last = int(ops.size()) - 1; // The journal's deletion is the commit.
         QCOMPARE(ops[last].kind, FileOpKind::Delete);
+        QTRY_VERIFY(column("matrix", 1).join(u'|').contains("once"));
         const QString matrix = column("matrix", 1).join(u'|');
         QTest::mouseClick(&strip->track(), Qt::LeftButton, {}, strip->track().centreOf({commit, last}));
         QCOMPARE(m_window->view().experiment().fault.place.fileOp(), last);

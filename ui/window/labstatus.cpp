@@ -1,0 +1,77 @@
+#include "window/labstatus.h"
+
+#include "killpage/labview.h"
+
+#include <QCoreApplication>
+#include <QDir>
+
+#include <algorithm>
+
+namespace retrylab {
+
+namespace {
+
+struct LabStatusText
+{
+    Q_DECLARE_TR_FUNCTIONS(LabStatus)
+};
+
+QString settingField(QStringView name, const QString &shown, const QString &next)
+{
+    const QString field = QStringLiteral("%1 %2").arg(name, shown);
+    return shown == next ? field : LabStatusText::tr("%1 (next run: %2)").arg(field, next);
+}
+
+/// Spare processes that wait in the pool belong to no run, and are not counted.
+QString workersField(const Moment &moment)
+{
+    const auto count = [&moment](Moment::Phase phase) {
+        return std::ranges::count(moment.workers(), phase, &Moment::Worker::phase);
+    };
+    return LabStatusText::tr("workers in this run: %1 busy, %2 idle")
+        .arg(count(Moment::Phase::AtStep) + count(Moment::Phase::Blocked))
+        .arg(count(Moment::Phase::Idle));
+}
+
+} // namespace
+
+QStringList subjectStatus(const LabView &lab)
+{
+    if (lab.showsTwoRuns()) // Each has its own settings.
+        return {};
+    const FileSettings &next = lab.experiment().file;
+    if (lab.subject() == PageSubject::Grid) // It covers every level.
+        return {QStringLiteral("journal ") + journalWord(next.journal)};
+
+    const Experiment &run = lab.playback().timeline().experiment();
+    const bool isRun = lab.playback().isOfRun();
+    FileSettings shown = isRun ? run.file : next;
+    // Without a run, only WAL mode is a property of the file. The other settings belong to a connection.
+    if ((run.file.journal == Journal::Wal) != (shown.journal == Journal::Wal))
+        shown.journal = run.file.journal;
+    QStringList fields{settingField(u"journal", journalWord(shown.journal), journalWord(next.journal)),
+                       settingField(u"synchronous", synchronousWord(shown.synchronous), synchronousWord(next.synchronous))};
+    if (lab.subject() == PageSubject::LiveRun && isRun)
+        fields << workersField(lab.playback().moment());
+    return fields;
+}
+
+QString fileStatus(const LabSession &session, const LabView *lab)
+{
+    switch (lab ? lab->subject() : PageSubject::LiveRun) {
+    case PageSubject::Recording:
+    case PageSubject::Sweep: return LabStatusText::tr("recording, not the lab file");
+    case PageSubject::Grid: return LabStatusText::tr("temporary files, not the lab file");
+    case PageSubject::LiveRun: break;
+    }
+    const bool usesCopy = lab && !session.copy().isEmpty();
+    QString path = usesCopy ? session.copy() : session.file();
+    if (path.isEmpty())
+        return LabStatusText::tr("no lab file is open");
+    if (path.startsWith(QDir::homePath() + u'/'))
+        path.replace(0, QDir::homePath().size(), u'~');
+    path = QDir::toNativeSeparators(path);
+    return usesCopy ? LabStatusText::tr("temporary copy: %1").arg(path) : path;
+}
+
+} // namespace retrylab
