@@ -9758,6 +9758,10 @@ MIT 라이선스로 배포합니다.</translation>
         <translation>이 설정으로는 실행할 수 없습니다.</translation>
     </message>
     <message>
+        <source>Viewing an earlier point. The changed settings apply to the next run.</source>
+        <translation>이전 시점을 보고 있습니다. 바뀐 설정은 다음 실행에 적용됩니다.</translation>
+    </message>
+    <message>
         <source>The changed settings apply to the next run, not to this one.</source>
         <translation>바뀐 설정은 이번 실행이 아니라 다음 실행에 적용됩니다.</translation>
     </message>

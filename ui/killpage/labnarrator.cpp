@@ -67,7 +67,8 @@ Headline LabNarrator::runHeadline(const Moment &moment) const
     if (kind == Kind::PowerCut && !moment.cut())
         return headline; // Its second line explains why the tables still have their rows.
     if (!m_playback.isAtEnd())
-        headline.detail = tr("Viewing an earlier point in the run.");
+        headline.detail = hasPendingSettings ? tr("Viewing an earlier point. The changed settings apply to the next run.")
+                                             : tr("Viewing an earlier point in the run.");
     else if (hasPendingSettings)
         headline.detail = tr("The changed settings apply to the next run, not to this one.");
     else if (awaitsUser && m_playback.isLive() && m_session.state() == LabSession::State::Paused)

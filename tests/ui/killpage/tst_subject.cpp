@@ -349,6 +349,8 @@ private Q_SLOTS:
         QCOMPARE(headlineDetail(), "The changed settings apply to the next run, not to this one.");
         click<QToolButton>("cutPower");
         QVERIFY(rail()->flag().isPending());
+        lab().presenter().stepBack();
+        QCOMPARE(headlineDetail(), "Viewing an earlier point. The changed settings apply to the next run.");
     }
 
     void theDiagramNamesItsAttempt()
