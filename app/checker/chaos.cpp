@@ -27,7 +27,7 @@ ChaosTotals totalsOf(const Moment &now, const QList<Event> &events)
     const int different = experiment.sharedRequest ? 1 : experiment.clients;
     totals.requests = different;
     for (int client = 0; client < different; ++client)
-        ++totals.ended[std::size_t(judge(now.evidence(experiment.requestOf(client))))];
+        ++totals.ended[std::size_t(now.assessment().of(experiment.requestOf(client)).verdict())];
     for (const Event &event : events) {
         totals.retries += event.kind == EventKind::RequestSent && event.tryNo > 1;
         totals.kills += event.kind == EventKind::Killed;

@@ -16,6 +16,7 @@ void fillCell(LevelGrid::Cell &cell, const Moment &end)
     cell.isReached = end.kill().has_value();
     cell.isSampled = end.cut()->isSampled;
     cell.verdicts = {end.verdict()};
+    cell.copies = end.assessment().judgement().copies;
     for (const CutOutcome &outcome : cutOutcomesOf(end)) {
         if (const auto verdict = outcome.result.verdict; verdict && !cell.verdicts.contains(*verdict))
             cell.verdicts.append(*verdict);

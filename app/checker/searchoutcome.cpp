@@ -62,11 +62,12 @@ QList<SearchOutcome> outcomesOf(const ScheduleReport &report)
 
 QList<SearchOutcome> outcomesOf(const ChaosReport &report)
 {
-    constexpr std::array order{Verdict::Once,      Verdict::Nothing, Verdict::Half,
-                               Verdict::Duplicate, Verdict::Lost,    Verdict::Corrupt};
-    static_assert(order.size() == kVerdicts);
+    auto order = kAllVerdicts;
+    std::ranges::sort(order, [](Verdict a, Verdict b) { return worse(a, b) != a; });
     QList<SearchOutcome> endings;
     for (Verdict verdict : order) {
+        if (verdict == Verdict::OnceNoRecord && report.totals.of(verdict) == 0)
+            continue;
         SearchOutcome ending{.by = SearchOutcome::By::Chance,
                              .verdict = verdict,
                              .count = double(report.totals.of(verdict)),

@@ -105,7 +105,7 @@ int runCases(const QString &name, const QList<Case> &cases, const Options &optio
         const Moment end = cases[i].experiment.fault.cutsPower() ? endOf(ended[i].recording) : Moment();
         QList<Outcome> distinct{ended[i].outcome};
         for (const CutOutcome &one : cutOutcomesOf(end)) {
-            if (!distinct.contains(one.result))
+            if (std::ranges::find(distinct, storedForm(one.result), storedForm) == distinct.end())
                 distinct << one.result;
         }
         for (const Outcome &outcome : std::as_const(distinct)) {

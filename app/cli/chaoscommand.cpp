@@ -75,7 +75,7 @@ int chaosCommand(const Invocation &call, const Options &options)
     for (const ChaosFinding &one : report.findings) {
         runs.append(one.story.recording);
         sheet.notes << CommandLineText::tr("%1, shortest counterexample (to reproduce: %2):")
-                               .arg(verdictSign(one.verdict) + u' ' + verdictWord(one.verdict), commandToReproduce(call, options, one.seed))
+                               .arg(verdictLabel(one.verdict), commandToReproduce(call, options, one.seed))
                            + u'\n' + storyOf(one.story.recording).join(u'\n') + u'\n' + endingOf(endOf(one.story.recording));
     }
     sheet.notes << (report.findings.isEmpty() ? CommandLineText::tr("No failures found.")

@@ -130,10 +130,16 @@ int runRace(const Experiment &race, const Options &options)
     if (end.wantsCharge())
         sheet.facts[countedId(Counted::Charges)] = end.chargeCount();
     sheet.facts[QStringLiteral("verdict")] = verdictId(end.verdict());
-    QVariantMap ended;
-    for (int i = 0; i < kVerdicts; ++i)
-        ended[verdictId(Verdict(i))] = end.endings()[std::size_t(i)];
+    sheet.facts[QStringLiteral("qualifier")] = qualifierCell(end.assessment().judgement());
+    QVariantMap ended, causes;
+    for (const Verdict verdict : kAllVerdicts) {
+        ended[verdictId(verdict)] = ended.value(verdictId(verdict)).toInt() + end.assessment().count(verdict);
+        for (const CauseCount &one : end.assessment().causeCounts(verdict))
+            causes[causeId(one.kind)] = causes.value(causeId(one.kind)).toInt() + one.count;
+    }
     sheet.facts[QStringLiteral("ended")] = ended;
+    sheet.facts[QStringLiteral("once_no_record")] = end.assessment().count(Verdict::OnceNoRecord);
+    sheet.facts[QStringLiteral("causes")] = causes;
     if (told->events.size() <= kLongestStory)
         sheet.notes << storyOf(*told).join(u'\n');
     sheet.notes << endingOf(end);

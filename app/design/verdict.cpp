@@ -9,7 +9,31 @@ namespace retrylab {
 
 namespace {
 struct VerdictText { Q_DECLARE_TR_FUNCTIONS(Verdict) };
-constexpr std::array kIds{u"nothing", u"once", u"half", u"duplicate", u"lost", u"corrupt"};
+
+struct VerdictRow
+{
+    QStringView id;
+    QStringView sign;
+    const char *word;
+    VerdictTone tone;
+    int severity;
+};
+
+VerdictRow verdictRow(Verdict verdict)
+{
+    using enum VerdictTone;
+    // Among many requests, one that is not done yet is more notable than those that are.
+    switch (verdict) {
+    case Verdict::Once: return {u"once", u"✓", QT_TRANSLATE_NOOP("Verdict", "once"), Good, 0};
+    case Verdict::OnceNoRecord: return {u"half", u"✓", QT_TRANSLATE_NOOP("Verdict", "once, no record"), Good, 1};
+    case Verdict::Nothing: return {u"nothing", u"○", QT_TRANSLATE_NOOP("Verdict", "nothing"), Neutral, 2};
+    case Verdict::Half: return {u"half", u"◐", QT_TRANSLATE_NOOP("Verdict", "half"), Warning, 3};
+    case Verdict::Duplicate: return {u"duplicate", u"×", QT_TRANSLATE_NOOP("Verdict", "duplicate"), Bad, 4};
+    case Verdict::Lost: return {u"lost", u"∅", QT_TRANSLATE_NOOP("Verdict", "lost"), Bad, 5};
+    case Verdict::Corrupt: break;
+    }
+    return {u"corrupt", u"‼", QT_TRANSLATE_NOOP("Verdict", "corrupt"), Bad, 6};
+}
 }
 
 Verdict judge(const Evidence &e)
@@ -24,7 +48,11 @@ Verdict judge(const Evidence &e)
         return Verdict::Lost;
     if (e.jobs + e.records + e.mails + e.charges == 0)
         return Verdict::Nothing;
-    return e.hasEveryJob() && e.isRecorded() && e.inProgress == 0 && !e.lacksOutside() ? Verdict::Once : Verdict::Half;
+    if (!e.hasEveryJob() || e.inProgress > 0 || e.lacksOutside())
+        return Verdict::Half;
+    if (e.isRecorded())
+        return Verdict::Once;
+    return e.records == 0 && !e.expectsRecord ? Verdict::OnceNoRecord : Verdict::Half;
 }
 
 Count decisive(const Evidence &e)
@@ -47,56 +75,82 @@ QString countedId(Counted what)
 
 bool isBad(Verdict verdict)
 {
-    return verdict != Verdict::Nothing && verdict != Verdict::Once;
+    const VerdictTone tone = verdictRow(verdict).tone;
+    return tone == VerdictTone::Warning || tone == VerdictTone::Bad;
+}
+
+bool tookEffectOnce(Verdict verdict)
+{
+    return verdictRow(verdict).tone == VerdictTone::Good;
 }
 
 Verdict worse(Verdict a, Verdict b)
 {
-    return std::max(a, b, [](Verdict x, Verdict y) {
-        // Nothing and Once are both fine; among many requests one not yet done is the thing to show.
-        const auto rank = [](Verdict v) { return v == Verdict::Once ? -1 : int(v); };
-        return rank(x) < rank(y);
-    });
+    return verdictRow(a).severity < verdictRow(b).severity ? b : a;
+}
+
+Verdict releasedVerdict(Verdict verdict)
+{
+    return verdict == Verdict::OnceNoRecord ? Verdict::Half : verdict;
 }
 
 QString verdictId(Verdict verdict)
 {
-    return QString::fromUtf16(kIds[std::size_t(verdict)]);
+    return verdictRow(verdict).id.toString();
 }
 
 std::optional<Verdict> verdictFromId(QStringView id)
 {
-    for (std::size_t i = 0; i < kIds.size(); ++i) {
-        if (id == QStringView(kIds[i]))
-            return Verdict(i);
-    }
-    return std::nullopt;
+    const auto found = std::ranges::find(kAllVerdicts, id, [](Verdict verdict) { return verdictRow(verdict).id; });
+    return found == kAllVerdicts.end() ? std::nullopt : std::optional(releasedVerdict(*found));
 }
 
-QString verdictWord(Verdict verdict)
+QString qualifierId(const Judgement &judgement)
 {
-    switch (verdict) {
-    case Verdict::Nothing: return VerdictText::tr("nothing");
-    case Verdict::Once: return VerdictText::tr("once");
-    case Verdict::Half: return VerdictText::tr("half");
-    case Verdict::Duplicate: return VerdictText::tr("duplicate");
-    case Verdict::Lost: return VerdictText::tr("lost");
-    case Verdict::Corrupt: return VerdictText::tr("corrupt");
+    switch (judgement.qualifier) {
+    case Qualifier::Repaired: return QStringLiteral("repaired");
+    case Qualifier::Uncertain: return QStringLiteral("uncertain");
+    case Qualifier::None: break;
     }
-    return {};
+    return judgement.verdict == Verdict::OnceNoRecord ? QStringLiteral("no-record") : QString();
 }
 
-QString verdictSign(Verdict verdict)
+QString verdictWord(const Judgement &judgement)
 {
-    switch (verdict) {
-    case Verdict::Nothing: return QStringLiteral("○");
-    case Verdict::Once: return QStringLiteral("✓");
-    case Verdict::Half: return QStringLiteral("◐");
-    case Verdict::Duplicate: return QStringLiteral("×2");
-    case Verdict::Lost: return QStringLiteral("∅");
-    case Verdict::Corrupt: return QStringLiteral("‼");
+    switch (judgement.qualifier) {
+    case Qualifier::Repaired: return VerdictText::tr("repaired");
+    case Qualifier::Uncertain: return VerdictText::tr("no verdict");
+    case Qualifier::None: break;
     }
-    return {};
+    return VerdictText::tr(verdictRow(judgement.verdict).word);
+}
+
+QString verdictSign(const Judgement &judgement)
+{
+    switch (judgement.qualifier) {
+    case Qualifier::Repaired: return QStringLiteral("↩");
+    case Qualifier::Uncertain: return QStringLiteral("?");
+    case Qualifier::None: break;
+    }
+    const QString sign = verdictRow(judgement.verdict).sign.toString();
+    if (judgement.verdict != Verdict::Duplicate)
+        return sign;
+    return sign + (judgement.copies == Judgement::variousCopies ? QStringLiteral("2+") : QString::number(judgement.copies));
+}
+
+QString verdictLabel(const Judgement &judgement)
+{
+    return verdictSign(judgement) + u' ' + verdictWord(judgement);
+}
+
+VerdictTone verdictTone(const Judgement &judgement)
+{
+    switch (judgement.qualifier) {
+    case Qualifier::Repaired: return VerdictTone::Warning;
+    case Qualifier::Uncertain: return VerdictTone::Neutral;
+    case Qualifier::None: break;
+    }
+    return verdictRow(judgement.verdict).tone;
 }
 
 } // namespace retrylab

@@ -2,6 +2,7 @@
 
 #include <QString>
 
+#include <array>
 #include <optional>
 
 namespace retrylab {
@@ -10,6 +11,8 @@ namespace retrylab {
 enum class Verdict {
     Nothing,   ///< No job, no record, and no client was told otherwise: a retry is needed, and safe.
     Once,      ///< One job with its record: a retry is safe.
+    /// Every effect exists once, and there is no record because the design stores none or it was deleted.
+    OnceNoRecord,
     Half,      ///< One of job, record, mail and charge without the others; a record in progress is but half a record.
     Duplicate, ///< More than one job, mail or charge for one request.
     Lost,      ///< The client was told that all is done or under way; part of it does not exist, and no retry will do it.
@@ -17,6 +20,32 @@ enum class Verdict {
 };
 
 constexpr int kVerdicts = int(Verdict::Corrupt) + 1;
+constexpr std::array kAllVerdicts{Verdict::Nothing,   Verdict::Once, Verdict::OnceNoRecord, Verdict::Half,
+                                  Verdict::Duplicate, Verdict::Lost, Verdict::Corrupt};
+static_assert(kAllVerdicts.size() == kVerdicts);
+
+/// Why a verdict cannot be taken at face value.
+enum class Qualifier {
+    None,
+    Repaired,  ///< Reconciliation had to correct the charges.
+    Uncertain, ///< An earlier run left matching rows without a request ID, which may be duplicates.
+};
+
+/// A verdict as people are shown it.
+struct Judgement
+{
+    static constexpr int variousCopies = 0;
+
+    Judgement(Verdict ownVerdict = Verdict::Nothing, Qualifier ownQualifier = Qualifier::None, int ownCopies = 2)
+        : verdict(ownVerdict), qualifier(ownQualifier), copies(ownCopies)
+    {
+    }
+    bool operator==(const Judgement &) const = default;
+
+    Verdict verdict;
+    Qualifier qualifier;
+    int copies; ///< Of a duplicated effect.
+};
 
 struct Evidence
 {
@@ -41,6 +70,7 @@ struct Evidence
     int items = 1;             ///< Pieces of work that it is about: there is to be one job for each.
     int itemsMissing = 0;      ///< Those without one, where others have one;
     int itemsRepeated = 0;     ///< and with more than one, of several.
+    bool expectsRecord = true; ///< False if the design stores no record, or if the record was deleted on purpose.
 
     bool hasEveryJob() const { return jobs > 0 && itemsMissing == 0; }
     bool isRecorded() const { return expired ? records <= 1 : records == 1; }
@@ -68,15 +98,27 @@ QString countedId(Counted what);
 
 /// Whether a run that ends so shows a fault of the design: nothing done at all is none.
 bool isBad(Verdict verdict);
+/// Every effect exists exactly once, with or without a record.
+bool tookEffectOnce(Verdict verdict);
 /// The worse of two: for a run with many requests.
 Verdict worse(Verdict a, Verdict b);
 
-/// "once", "duplicate", …: the word of files and command line, the same in every language.
+/// The verdict whose ID programs and stored files get. OnceNoRecord was released as Half.
+Verdict releasedVerdict(Verdict verdict);
+/// "once", "duplicate", …: the ID of releasedVerdict(), for files and the command line.
 QString verdictId(Verdict verdict);
 std::optional<Verdict> verdictFromId(QStringView id);
+/// What verdictId() leaves out: "no-record", "repaired", "uncertain" or an empty string.
+QString qualifierId(const Judgement &judgement);
 /// The word for people, in the present language.
-QString verdictWord(Verdict verdict);
+QString verdictWord(const Judgement &judgement);
 /// A sign that tells verdicts apart without colour.
-QString verdictSign(Verdict verdict);
+QString verdictSign(const Judgement &judgement);
+/// The sign and the word: "×3 duplicate".
+QString verdictLabel(const Judgement &judgement);
+
+/// How a verdict is coloured.
+enum class VerdictTone { Neutral, Good, Warning, Bad };
+VerdictTone verdictTone(const Judgement &judgement);
 
 } // namespace retrylab

@@ -124,7 +124,7 @@ void PowerCutSimulator::start(const TraceBuilder &trace)
 
 void PowerCutSimulator::onContinued(qsizetype group, const RunResult &result)
 {
-    m_report.outcomes[group].result = outcomeOf(result.end);
+    m_report.outcomes[group].result = storedForm(cutOutcomesOf(result.end).value(0).result);
     if (!m_report.outcomes[group].result.verdict) {
         m_executor.cancel();
         m_finished(result.error.value_or(Error{ErrorCode::Protocol, {}, {}}));

@@ -77,9 +77,6 @@ Replayer::Replayer(Run &run, Recording earlier, qsizetype after, QObject *parent
 QString Replayer::problemOf(const Recording &earlier, qsizetype after)
 {
     const QList<Event> happened = earlier.events.first(std::clamp<qsizetype>(after, 0, earlier.events.size()));
-    if (earlier.experiment.powerCut)
-        return ReplayerText::tr(
-            "This run can be viewed but not resumed: it started from files left by a power cut, which no longer exist.");
     if (!isWhole(rowsAtStart(earlier)) || wereServicesUsedBefore(happened))
         return ReplayerText::tr("This run can be viewed but not resumed: its initial state was not saved in full.");
     if (std::any_of(happened.begin(), happened.end(), [](const Event &event) { return event.kind == EventKind::FileChanged; }))

@@ -103,7 +103,7 @@ QByteArray volatileState(const RunState &run, SymmetryPermutation &permutation, 
         if (!areAttemptsAlike || client.phase != ClientState::Phase::Done)
             out << client.attemptNumber << client.attemptsLeft;
         if (experiment.messages) // A reply can be lost, and the verdict depends on whether one arrived.
-            out << run.log.latest().evidence(client.lastSent).acknowledged;
+            out << run.log.latest().assessment().of(client.lastSent).evidence.acknowledged;
         if (lease > 0 && client.phase == ClientState::Phase::BackingOff)
             out << std::max<qint64>(countsMs ? client.deadline - clock.now() : client.deadline / 1000 - clock.now() / 1000, 0);
     }

@@ -39,20 +39,6 @@ struct ClientPolicy
     bool operator==(const ClientPolicy &) const = default;
 };
 
-/// In version 1 run files only: a power cut before the run, which left the files that it started from.
-struct PowerCut
-{
-    int afterOps = 0;     ///< So many of SQLite's file operations had been issued,
-    int ops = 0;          ///< of so many in all.
-    int acknowledged = 0; ///< Commits that a client had been told of.
-    int request = 0;      ///< The one whose client now asks again, from 1; 0: no transaction had begun.
-    std::function<QString()> story; ///< Which of the possible disks it is, in the present language.
-    bool operator==(const PowerCut &other) const
-    {
-        return afterOps == other.afterOps && ops == other.ops && acknowledged == other.acknowledged && request == other.request;
-    }
-};
-
 /// What may be asked for, in the window's fields as on the command line; both ends included.
 namespace limits {
 struct Range { int low = 0; int high = 0; };
@@ -118,7 +104,6 @@ struct Experiment
     bool emptyFirst = true;   ///< Empty the tables before the first request.
     /// What is known of jobs in the file at the start that no record names: the request that each id was made for.
     QHash<qint64, Request> madeFor;
-    std::optional<PowerCut> powerCut;  ///< What came before, in the same story.
     bool askAgain = true;     ///< A server that dies after its reply takes it along, if its client has a try left; else it arrives.
     qint64 labSeconds = 0;    ///< The lab clock at the start.
     Schedule schedule;        ///< Who goes when, as far as it says; then the one who has waited longest.

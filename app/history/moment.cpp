@@ -11,8 +11,7 @@ Moment::Moment(Experiment experiment)
     : m_experiment(std::move(experiment)),
       m_wantsMail(m_experiment.design.sendsMail() || m_experiment.designOfTry(2).sendsMail()),
       m_wantsCharge(m_experiment.design.charges() || m_experiment.designOfTry(2).charges()),
-      m_knowsJobs(m_experiment.design.hasKeyedJobs() && m_experiment.designOfTry(2).hasKeyedJobs()),
-      m_items(std::max({1, m_experiment.design.itemCount(), m_experiment.designOfTry(2).itemCount()}))
+      m_assessment(m_experiment), m_items(m_assessment.ledger().itemsPerRequest())
 {
     static std::atomic<quint64> folds = 0;
     m_fold = ++folds;
@@ -34,6 +33,7 @@ Moment::Client &Moment::client(int number)
 
 void Moment::apply(const Event &e)
 {
+    m_cutResults.before(e, *this);
     m_eventCount += e.times;
     if (e.files)
         m_files = *e.files;
@@ -57,12 +57,9 @@ void Moment::apply(const Event &e)
         c.state = Client::State::Waiting;
         c.tryNo = e.tryNo;
         const Key key{e.request->scope, e.request->rid};
-        if (e.wish && !m_tallies.contains(firstOf(key))) // Else the number is another request's, which is what it will get.
-            m_otherKeys.insert(key, firstOf({e.wish->scope, e.wish->rid}));
-        tally(key, [this](Tally &t) {
-            t.sentAt = t.sent ? t.sentAt : m_eventCount;
-            t.sent = true;
-        });
+        if (e.wish)
+            m_assessment.ledger().addAlias(key, {e.wish->scope, e.wish->rid});
+        tally(key, [this](Tally &t) { t.sentAt = t.isSent() ? t.sentAt : m_eventCount; });
         m_onTheWay.append({e.client, e.tryNo, *e.request, false, {}});
         m_ended = false;
         if (e.tryNo > 1)
@@ -138,8 +135,8 @@ void Moment::apply(const Event &e)
         m_befallen.repliesLost += m_experiment.messages && e.lost;
         if (e.lost)
             break;
-        tally({e.request->scope, e.request->rid}, [&e](Tally &t) {
-            t.sent = t.sent || e.reply->acknowledges();
+        tally({e.request->scope, e.request->rid}, [this, &e](Tally &t) {
+            t.sentAt = t.isSent() || !e.reply->acknowledges() ? t.sentAt : m_eventCount;
             t.acknowledged = t.acknowledged || e.reply->acknowledges();
             t.toldToWait = t.toldToWait || e.reply->kind == ReplyKind::InProgress;
             t.expired = t.expired || e.reply->kind == ReplyKind::Expired;
@@ -222,11 +219,14 @@ void Moment::apply(const Event &e)
     if (e.changes)
         applyChanges(*e.changes, e.kind, e.cut.has_value());
     if (e.outside)
-        applyOutside(*e.outside);
+        applyOutside(*e.outside, e.kind);
     if (e.kind == EventKind::RunStarted)
         attributeEarlierRows();
     if (e.kind != EventKind::FileChanged)
         m_ownCounts = m_counts;
+    m_assessment.apply(e, *this, m_intact && !m_damage.any());
+    if (m_assessment.hasAbandonmentChanged())
+        m_lastRemark = m_eventCount;
     if (e.kind == EventKind::FileRead && m_kill && !m_kill->counts) {
         const Request &request = worker(m_kill->worker).request;
         const auto isOurs = [this, &request](const auto &entry) {
@@ -244,8 +244,9 @@ void Moment::apply(const Event &e)
         m_kill->recordKept = record != m_records.cend();
         m_kill->recordInProgress = *m_kill->recordKept && !record->row.result;
         m_kill->wholeCommit = e.changes && !e.changes->rows.isEmpty();
-        m_kill->verdict = verdict();
+        m_kill->judgement = m_assessment.judgement();
     }
+    m_cutResults.after(e, *this);
 }
 
 void Moment::applyFileOps(const QList<FileOp> &ops, qsizetype from)
@@ -340,7 +341,7 @@ void Moment::applyStep(const Event &e)
     w.txn = e.facts->txn;
     const Request &request = w.request;
     if (!w.relay && e.facts->called && !e.facts->called->error.isEmpty())
-        tally({request.scope, request.rid}, [](Tally &t) { t.calledInVain = true; });
+        tally({request.scope, request.rid}, [](Tally &t) { t.callFailed = true; });
     if (e.facts->called && stepsOf(w).value(e.step) == Step::ChargeWithKey)
         w.chargedAgain = e.facts->called->known;
     if (e.facts->inTransaction) {
@@ -433,52 +434,6 @@ std::optional<Moment::Key> Moment::keyOf(const Origin &origin)
     return origin.hasKey() ? std::optional(Key{origin.scope, origin.rid}) : std::nullopt;
 }
 
-/// As far as it is a matter of the tables alone.
-Evidence Moment::evidenceOf(const Tally &tally) const
-{
-    // A value that newer requests have changed since was set all the same.
-    const qint64 jobs = tally.jobs.of(0) + (tally.value == Tally::Value::WentOn ? 1 : 0);
-    // A cache entry or a key on the job substitutes for a missing record. It is not a second record.
-    const qint64 elsewhere = tally.records > 0 ? 0 : std::max<qint64>(tally.numbers, m_knowsJobs && jobs > 0 ? 1 : 0);
-    Evidence evidence{.jobs = jobs,
-                      .records = tally.records + elsewhere,
-                      .acknowledged = tally.acknowledged && !tally.robbed,
-                      .inProgress = tally.inProgress,
-                      .toldToWait = tally.toldToWait && !tally.robbed,
-                      .wantsMail = m_wantsMail,
-                      .wantsCharge = m_wantsCharge,
-                      .mails = tally.mails,
-                      .charges = tally.charges,
-                      .unsent = tally.unsent,
-                      .expired = tally.expired,
-                      .calledInVain = tally.calledInVain,
-                      .robbed = tally.acknowledged && tally.robbed,
-                      .undone = tally.value == Tally::Value::Undone,
-                      .elsewhere = elsewhere,
-                      .items = m_items};
-    for (int item = 0; m_items > 1 && item < m_items; ++item) {
-        const qint64 ofItem = tally.jobs.of(item);
-        evidence.jobs = std::max(evidence.jobs, ofItem);
-        evidence.itemsMissing += ofItem == 0;
-        evidence.itemsRepeated += ofItem > 1;
-    }
-    if (evidence.jobs == 0)
-        evidence.itemsMissing = 0;
-    return evidence;
-}
-
-int Moment::mailsOfSameRequest(const Origin &origin) const
-{
-    const auto key = keyOf(origin);
-    return key ? int(known(*key).mails) : 0;
-}
-
-int Moment::chargesOfSameRequest(const Origin &origin) const
-{
-    const auto key = keyOf(origin);
-    return key ? int(known(*key).charges) : 0;
-}
-
 qint64 Moment::chargeCount() const
 {
     return std::count_if(m_charges.cbegin(), m_charges.cend(), [](const Charge &charge) { return !charge.row.refunded; });
@@ -502,90 +457,12 @@ qsizetype Moment::indexOfJob(qint64 id) const
     return at != m_jobs.cend() && at->row.id == id ? at - m_jobs.cbegin() : -1;
 }
 
-const Moment::Job *Moment::lastJobOf(const Request &request) const
-{
-    const Key first = firstOf({request.scope, request.rid});
-    const auto last = std::find_if(m_jobs.crbegin(), m_jobs.crend(), [&](const Job &job) {
-        const auto key = keyOf(job.origin);
-        return key && firstOf(*key) == first;
-    });
-    return last == m_jobs.crend() ? nullptr : &*last;
-}
-
 const Moment::Record *Moment::recordOf(const Request &request) const
 {
     const auto record = std::find_if(m_records.cbegin(), m_records.cend(), [&request](const Record &one) {
         return one.row.scope == request.scope && one.row.rid == request.rid;
     });
     return record == m_records.cend() ? nullptr : &*record;
-}
-
-int Moment::jobsOfSameRequest(const Origin &origin) const
-{
-    const auto key = keyOf(origin);
-    return key ? int(known(*key).jobs.of(origin.item)) : 0;
-}
-
-Evidence Moment::evidence(const Request &request) const
-{
-    const Key key = firstOf({request.scope, request.rid});
-    Evidence evidence = evidenceOf(m_tallies.value(key));
-    evidence.intact = isIntact();
-    evidence.abandoned = evidence.inProgress > 0 && !isAtWorkOn(key);
-    const Design &again = m_experiment.designOfTry(2); // It is the retry's server that may take over, or go on.
-    evidence.leased = again.leaseSeconds > 0 || again.goesOnFromRecord();
-    return evidence;
-}
-
-bool Moment::isAtWorkOn(const Key &key) const
-{
-    return std::any_of(m_workers.cbegin(), m_workers.cend(), [this, &key](const Worker &w) {
-        return !w.relay && (w.phase == Phase::AtStep || w.phase == Phase::Blocked)
-            && firstOf({w.request.scope, w.request.rid}) == key;
-    });
-}
-
-QList<Evidence> Moment::allEvidence() const
-{
-    QList<Evidence> all;
-    if (m_unfinished.isEmpty() && std::all_of(m_sentBy.begin(), m_sentBy.end(), [](int count) { return count == 0; }))
-        return all; // No request of this run, and perhaps thousands of others.
-    for (auto it = m_tallies.cbegin(); it != m_tallies.cend(); ++it) {
-        if (it->sent)
-            all.append(evidence({it.key().first, it.key().second, {}}));
-    }
-    return all;
-}
-
-Evidence Moment::worstEvidence() const
-{
-    std::optional<Evidence> worst;
-    for (const Evidence &own : allEvidence()) {
-        if (!worst || worse(judge(*worst), judge(own)) != judge(*worst))
-            worst = own;
-    }
-    return worst.value_or(Evidence{.intact = isIntact()});
-}
-
-std::array<int, kVerdicts> Moment::endings() const
-{
-    std::array<int, kVerdicts> endings = m_sentBy;
-    for (const Key &key : m_unfinished) // Few at a time.
-        ++endings[std::size_t(judge(evidence({key.first, key.second, {}})))];
-    return endings;
-}
-
-Verdict Moment::verdict() const
-{
-    if (!isIntact())
-        return Verdict::Corrupt;
-    std::optional<Verdict> worst;
-    const auto ended = endings();
-    for (int i = 0; i < kVerdicts; ++i) {
-        if (ended[std::size_t(i)] > 0)
-            worst = worst ? worse(*worst, Verdict(i)) : Verdict(i);
-    }
-    return worst.value_or(Verdict::Nothing);
 }
 
 } // namespace retrylab

@@ -2,6 +2,8 @@
 
 #include "design/verdict.h"
 #include "durability/syncstate.h"
+#include "history/assessment.h"
+#include "history/cutresults.h"
 #include "history/event.h"
 #include "history/lostrows.h"
 
@@ -9,32 +11,8 @@
 #include <QSet>
 
 #include <algorithm>
-#include <array>
 
 namespace retrylab {
-
-/// How many jobs there are for each item of a request. Nearly every one has but one.
-class JobCounts
-{
-public:
-    qint64 of(int item) const { return item == 0 ? m_first : m_others.value(item - 1); }
-    /// By so many more or fewer; how many there are then.
-    qint64 add(int item, int by)
-    {
-        if (item == 0)
-            return m_first += by;
-        m_others.resize(std::max<qsizetype>(m_others.size(), item));
-        const qint64 now = m_others[item - 1] += by;
-        while (!m_others.isEmpty() && m_others.constLast() == 0)
-            m_others.removeLast();
-        return now;
-    }
-    bool operator==(const JobCounts &) const = default;
-
-private:
-    qint64 m_first = 0;
-    QList<qint64> m_others;
-};
 
 /// The state of a run after some of its events: what is on screen at one position of the rewind slider.
 /// A value, folded from events alone; copying is cheap until it changes.
@@ -137,7 +115,7 @@ public:
         std::optional<bool> recordKept;
         bool recordInProgress = false; ///< The record that was kept names no job yet.
         bool wholeCommit = false;     ///< That look found more than the one before: what it was doing was a whole commit.
-        Verdict verdict = Verdict::Nothing; ///< Just after the kill; valid with counts.
+        Judgement judgement; ///< Just after the kill; valid with counts.
     };
 
     explicit Moment(Experiment experiment = {});
@@ -206,8 +184,6 @@ public:
     /// This job, record or message is another program's, stored since the run began.
     template<typename Entry>
     static bool isOthers(const Entry &entry) { return entry.origin.worker < 0 && entry.seenAt > 1; }
-    /// After how many events a record of this request was deleted, by hand or after its time; 0: never.
-    int forgottenAt(const Request &request) const { return known({request.scope, request.rid}).forgottenAt; }
     /// To send a mail is part of the requests of this run; to charge.
     bool wantsMail() const { return m_wantsMail; }
     bool wantsCharge() const { return m_wantsCharge; }
@@ -232,66 +208,27 @@ public:
     /// if it came that far, else of a later one. Empty lists for steps that have changed no file yet.
     const QList<QList<FileOp>> &stepOps() const { return m_stepOps; }
     qint64 chargeCount() const; ///< Not paid back.
-    int mailsOfSameRequest(const Origin &origin) const; ///< 0 if unknown.
-    int chargesOfSameRequest(const Origin &origin) const; ///< Not paid back; 0 if unknown.
     /// Messages in the outbox that the relay has not marked as sent, oldest first.
     QList<OutboxRow> unsent() const;
-    /// Jobs in the file for the same item of the request which this one stems from; 0 if unknown.
-    int jobsOfSameRequest(const Origin &origin) const;
 
-    qint64 recordsOf(const QString &scope, const QString &rid) const { return known({scope, rid}).records; }
     bool hasJob(qint64 id) const { return indexOfJob(id) >= 0; }
-    /// The last job of the same request: its origin tells which try did it, and whether that had looked for a record. Null: none.
-    const Job *lastJobOf(const Request &request) const;
     /// The record with this very key: its origin tells whose try has reserved or stored it. Null: none.
     const Record *recordOf(const Request &request) const;
 
-    // A request is what a client wants done, by whatever keys it asks for it: who asks again by another number wants the same.
-    // Several clients that send the same key want the same too.
-    Evidence evidence(const Request &request) const;
-    /// That of each request of this run, in no order. decisive() tells the count that makes the verdict of one.
-    QList<Evidence> allEvidence() const;
-    /// That of the request which the verdict is about.
-    Evidence worstEvidence() const;
-    /// The worst over the requests of this run.
-    Verdict verdict() const;
-    /// How many of them have ended so, by verdict.
-    std::array<int, kVerdicts> endings() const;
+    /// The verdicts, counts and causes.
+    const Assessment &assessment() const { return m_assessment; }
+    Verdict verdict() const { return m_assessment.verdict(); }
+    const CutResults &cutResults() const { return m_cutResults; }
 
 private:
-    using Key = QPair<QString, QString>;
+    using Key = RequestKey;
+    using Tally = RequestLedger::Tally;
     Worker &worker(int number);
     Client &client(int number);
-    /// What is known of one request.
-    struct Tally
-    {
-        JobCounts jobs;
-        qint64 records = 0;
-        qint64 inProgress = 0;    ///< Those of the records that name no job yet.
-        qint64 mails = 0;
-        qint64 charges = 0;       ///< Not paid back.
-        qint64 unsent = 0;        ///< Messages in the outbox, not marked as sent.
-        qint64 numbers = 0;       ///< In the cache.
-        int sentAt = 0;           ///< After how many events a client had first sent it.
-        /// Another request has changed the value that it had set.
-        enum class Value { Stands, WentOn, Undone } value = Value::Stands;
-        bool sent = false;
-        bool acknowledged = false;
-        bool toldToWait = false;
-        bool expired = false;
-        bool calledInVain = false;
-        int forgottenAt = 0;      ///< Its record was deleted, by hand or after its time.
-        bool robbed = false;      ///< Another program has deleted a row of it: nobody here broke the promise then.
-        bool operator==(const Tally &) const = default;
-    };
-    /// The key by which the same was first asked for: all that is known of a request is kept by that one.
-    Key firstOf(const Key &key) const { return m_otherKeys.value(key, key); }
-    Tally known(const Key &key) const { return m_tallies.value(firstOf(key)); }
-    bool isIntact() const { return m_intact && !m_damage.any(); }
-    bool isAtWorkOn(const Key &key) const;
+    const Tally &known(const Key &key) const { return m_assessment.ledger().tally(key); }
     static std::optional<Key> keyOf(const Origin &origin);
-    Evidence evidenceOf(const Tally &tally) const;
-    template<typename Change> void tally(const Key &anyKey, Change change);
+    template<typename Change>
+    void tally(const Key &key, Change change) { m_assessment.ledger().update(key, change); }
     void applyChanges(const SeenChanges &changes, EventKind kind, bool isAfterCut);
     void applyFileOps(const QList<FileOp> &ops, qsizetype from = 0);
     qsizetype indexOfJob(qint64 id) const;
@@ -301,7 +238,7 @@ private:
     void countAfresh();
     void replaceValue(const Key &before, const Key &by);
     void applyOutbox(const SeenChanges &changes);
-    void applyOutside(const SeenOutside &outside);
+    void applyOutside(const SeenOutside &outside, EventKind kind);
     void attributeEarlierRows();
     bool isStillAtWork(const Worker &worker) const;
     static void finish(Worker &worker);
@@ -315,7 +252,7 @@ private:
     Experiment m_experiment;
     bool m_wantsMail;   ///< To send one is part of the request,
     bool m_wantsCharge; ///< and to charge.
-    bool m_knowsJobs;   ///< Who asks again finds the job by its key.
+    Assessment m_assessment;
     int m_items;        ///< Of each request.
     int m_eventCount = 0;
     int m_lastChange = 0;
@@ -339,41 +276,19 @@ private:
     std::optional<Kill> m_kill;
     QHash<int, Kill> m_earlierKills; ///< By client.
     Boxed<PowerCutReport> m_cut;
+    CutResults m_cutResults;
     SyncState m_sync;
     QList<FileOp> m_lastCommitOps;
     LostRows m_lostRows;
     QList<QList<FileOp>> m_stepOps;
     std::optional<Error> m_error;
     int m_errorAt = 0;
-    QHash<Key, Tally> m_tallies;
-    QHash<Key, Key> m_otherKeys; ///< By which clients have asked again, with the first one.
-    QSet<Key> m_unfinished;     ///< Sent, and with a record in progress.
     QSet<qint64> m_missingJobs; ///< That records name.
-    std::array<int, kVerdicts> m_sentBy{}; ///< How many of the other requests of this run are so, if the file is intact.
     bool m_ended = false;
     bool m_intact = true;
     bool m_retried = false;
     bool m_interfered = false;
 };
-
-template<typename Change>
-void Moment::tally(const Key &anyKey, Change change)
-{
-    const Key key = firstOf(anyKey);
-    Tally &own = m_tallies[key];
-    // What becomes of a record in progress is also a matter of who is at work on it: judged when asked.
-    if (own.sent && own.inProgress == 0)
-        --m_sentBy[std::size_t(judge(evidenceOf(own)))];
-    change(own);
-    if (own.sent && own.inProgress == 0)
-        ++m_sentBy[std::size_t(judge(evidenceOf(own)))];
-    if (own.sent && own.inProgress > 0)
-        m_unfinished.insert(key);
-    else
-        m_unfinished.remove(key);
-    if (own == Tally()) // Other programs' requests come and go.
-        m_tallies.remove(key);
-}
 
 /// Moments of a growing list of events, at any index, without folding from the start each time. Not thread-safe.
 /// Keeps a moment now and then, and no more than kMostKept: each holds all rows.
@@ -414,7 +329,12 @@ Moment endOf(const Recording &recording);
 
 /// afterRetry is set once a client has tried again and the run has ended.
 Outcome outcomeOf(const Moment &moment);
-/// The outcomes of the run's power cut, worst first. Empty if there was none, or if the run has not ended.
-QList<CutOutcome> cutOutcomesOf(const Moment &moment);
+/// The same as if the run had ended.
+Outcome finalOutcomeOf(const Moment &moment);
+/// See CutResults::outcomes().
+inline QList<CutOutcome> cutOutcomesOf(const Moment &moment)
+{
+    return moment.cutResults().outcomes();
+}
 
 } // namespace retrylab

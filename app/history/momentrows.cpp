@@ -93,10 +93,10 @@ void Moment::followToItems(const Record &record, qsizetype first)
 /// A request of this run has changed the value that another had set.
 void Moment::replaceValue(const Key &before, const Key &by)
 {
-    if (firstOf(before) == firstOf(by))
+    if (m_assessment.ledger().originalKey(before) == m_assessment.ledger().originalKey(by))
         return;
     const int at = known(by).sentAt;
-    tally(before, [at](Tally &t) { t.value = at > t.sentAt ? Tally::Value::WentOn : Tally::Value::Undone; });
+    tally(before, [at](Tally &t) { t.value = at > t.sentAt ? Tally::Value::Superseded : Tally::Value::Overwritten; });
 }
 
 void Moment::applyChanges(const SeenChanges &changes, EventKind kind, bool isAfterCut)
@@ -128,7 +128,7 @@ void Moment::applyChanges(const SeenChanges &changes, EventKind kind, bool isAft
         if (isAfterCut)
             return;
         m_interfered = true;
-        tally(key, [](Tally &t) { t.robbed = t.sent; });
+        tally(key, [](Tally &t) { t.deletedByOthers = t.isSent(); });
     };
     QList<Key> without; // A record, unless it has only changed.
     m_interfered = m_interfered || areJobsGone || (kind == EventKind::FileChanged && !rows.isEmpty());
@@ -154,17 +154,17 @@ void Moment::applyChanges(const SeenChanges &changes, EventKind kind, bool isAft
     takeOut(m_records, rows.recordsRemoved, [&](const Record &record) {
         countOff(record);
         if (areOursDeleted)
-            tally({record.row.scope, record.row.rid}, [this](Tally &t) { t.forgottenAt = m_eventCount; });
+            tally({record.row.scope, record.row.rid}, [](Tally &t) { t.recordDeleted = t.isSent(); });
         else
             without.append({record.row.scope, record.row.rid});
     });
     // These are still in the file: of this run's requests that stays true.
     takeOut(m_jobs, rows.jobsDropped, [this](const Job &job) {
-        if (const auto key = keyOf(job.origin); key && !known(*key).sent)
+        if (const auto key = keyOf(job.origin); key && !known(*key).isSent())
             tally(*key, [&job](Tally &t) { t.jobs.add(job.origin.item, -1); });
     });
     takeOut(m_records, rows.recordsDropped, [this, &countOff](const Record &record) {
-        if (!known({record.row.scope, record.row.rid}).sent)
+        if (!known({record.row.scope, record.row.rid}).isSent())
             countOff(record);
     });
     const auto insert = [&remark](auto &list, auto entry) {
@@ -178,7 +178,7 @@ void Moment::applyChanges(const SeenChanges &changes, EventKind kind, bool isAft
         if (const auto key = keyOf(job.origin)) {
             tally(*key, [&](Tally &t) {
                 remark = t.jobs.add(job.origin.item, 1) > 1 || remark;
-                t.value = Tally::Value::Stands;
+                t.value = Tally::Value::Current;
             });
         }
         const bool wasMissing = m_missingJobs.remove(job.row.id);
@@ -226,7 +226,7 @@ void Moment::countAfresh()
 {
     const bool jobs = m_counts.jobs == m_jobs.size();
     const bool records = m_counts.records == m_records.size();
-    const QList<Key> keys = m_tallies.keys();
+    const QList<Key> keys = m_assessment.ledger().keys();
     for (const Key &key : keys) {
         tally(key, [&](Tally &t) {
             t.jobs = jobs ? JobCounts() : t.jobs;
@@ -278,12 +278,14 @@ void Moment::attributeEarlierRows()
     for (Charge &charge : m_charges) {
         if (const auto request = Request::fromReference(charge.row.reference); request && !charge.origin.hasKey())
             attribute(charge.origin, {request->scope, request->rid}, &Tally::charges, charge.row.refunded ? 0 : 1);
+        if (const auto key = keyOf(charge.origin); key && charge.row.refunded)
+            tally(*key, [](Tally &t) { ++t.refunds; });
     }
     for (Number &number : m_numbers) {
         const auto request = Request::fromReference(number.row.key);
         if (!request || number.origin.hasKey())
             continue;
-        attribute(number.origin, {request->scope, request->rid}, &Tally::numbers);
+        attribute(number.origin, {request->scope, request->rid}, &Tally::cacheEntries);
         if (const qsizetype at = indexOfJob(number.row.result); at >= 0 && !m_jobs[at].origin.hasKey())
             giveJob(m_jobs[at], {request->scope, request->rid}, 0);
     }
@@ -314,7 +316,7 @@ void Moment::attributeEarlierRows()
     }
 }
 
-void Moment::applyOutside(const SeenOutside &outside)
+void Moment::applyOutside(const SeenOutside &outside, EventKind kind)
 {
     const auto count = [this](const Origin &origin, qint64 Tally::*which, int by) {
         if (const auto key = keyOf(origin))
@@ -329,13 +331,16 @@ void Moment::applyOutside(const SeenOutside &outside)
         m_charges.clear();
     }
     if (outside.rows.all || outside.rows.forgotten) {
-        for (const Number &number : std::as_const(m_numbers))
-            count(number.origin, &Tally::numbers, -1);
+        for (const Number &number : std::as_const(m_numbers)) {
+            count(number.origin, &Tally::cacheEntries, -1);
+            if (const auto key = keyOf(number.origin); key && kind == EventKind::RecordsDeleted)
+                tally(*key, [](Tally &t) { t.recordDeleted = t.isSent(); });
+        }
         m_numbers.clear();
     }
     for (qsizetype i = 0; i < outside.rows.added.numbers.size(); ++i) {
         m_numbers.append({outside.rows.added.numbers[i], outside.numberOrigins.value(i), m_eventCount});
-        count(m_numbers.constLast().origin, &Tally::numbers, 1);
+        count(m_numbers.constLast().origin, &Tally::cacheEntries, 1);
     }
     for (qsizetype i = 0; i < outside.rows.added.mails.size(); ++i) {
         Mail mail{outside.rows.added.mails[i], outside.mailOrigins.value(i), m_eventCount};
@@ -352,12 +357,16 @@ void Moment::applyOutside(const SeenOutside &outside)
     for (qsizetype i = 0; i < outside.rows.added.charges.size(); ++i) {
         m_charges.append({outside.rows.added.charges[i], outside.chargeOrigins.value(i), m_eventCount});
         count(m_charges.constLast().origin, &Tally::charges, m_charges.constLast().row.refunded ? 0 : 1);
+        if (const Origin &origin = m_charges.constLast().origin; origin.worker < 0 && origin.hasKey() && m_eventCount > 1)
+            tally({origin.scope, origin.rid}, [](Tally &t) { ++t.addedCharges; });
     }
     for (Charge &charge : m_charges) {
         if (charge.row.refunded || !outside.rows.refunded.contains(charge.row.id))
             continue;
         charge.row.refunded = true;
         count(charge.origin, &Tally::charges, -1);
+        if (const auto key = keyOf(charge.origin))
+            tally(*key, [](Tally &t) { ++t.refunds; });
     }
 }
 

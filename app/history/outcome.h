@@ -23,7 +23,22 @@ struct Outcome
     };
     Outside outsideAfterKill = {};
     Outside outside = {}; ///< At the end.
+    /// What a Judgement adds to a verdict. Run files do not store it.
+    struct Detail
+    {
+        Qualifier qualifier;
+        int copies;
+        bool operator==(const Detail &) const = default;
+    };
+    Detail detailAfterKill = {Qualifier::None, Judgement().copies};
+    Detail detail = detailAfterKill; ///< At the end.
 
+    std::optional<Judgement> judgementAfterKill() const { return combine(verdictAfterKill, detailAfterKill); }
+    std::optional<Judgement> judgement() const { return combine(verdict, detail); }
+    static std::optional<Judgement> combine(const std::optional<Verdict> &base, const Detail &extra)
+    {
+        return base ? std::optional(Judgement(*base, extra.qualifier, extra.copies)) : std::nullopt;
+    }
     /// The final counts. A client that had its reply before the crash does not retry.
     std::optional<Counts> atEnd() const { return afterRetry || !verdict ? afterRetry : afterKill; }
     bool operator==(const Outcome &) const = default;

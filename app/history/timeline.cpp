@@ -80,7 +80,9 @@ Moment endOf(const Recording &recording)
     return end;
 }
 
-Outcome outcomeOf(const Moment &moment)
+namespace {
+
+Outcome outcomeAt(const Moment &moment, bool hasEnded)
 {
     Outcome outcome;
     const auto outside = [&moment](qint64 mails, qint64 charges) {
@@ -89,16 +91,19 @@ Outcome outcomeOf(const Moment &moment)
     };
     const auto &kill = moment.kill();
     if (kill && kill->counts) {
-        if (!kill->powerCut || kill->verdict != Verdict::Corrupt)
+        if (!kill->powerCut || kill->judgement.verdict != Verdict::Corrupt)
             outcome.afterKill = kill->counts;
-        outcome.verdictAfterKill = kill->verdict;
+        outcome.verdictAfterKill = kill->judgement.verdict;
+        outcome.detailAfterKill = {kill->judgement.qualifier, kill->judgement.copies};
         outcome.outsideAfterKill = outside(kill->mails, kill->charges);
     }
-    if (moment.hasEnded() && !moment.clients().isEmpty()) {
+    if (hasEnded && !moment.clients().isEmpty()) {
         // After the relay's death it is the next relay that tries again.
         if (!kill || (kill->relay && outcome.afterKill) || moment.retriedAfterKill())
             outcome.afterRetry = moment.ownCounts();
-        outcome.verdict = moment.verdict();
+        const Judgement judgement = moment.assessment().judgement();
+        outcome.verdict = judgement.verdict;
+        outcome.detail = {judgement.qualifier, judgement.copies};
         outcome.outside = outside(moment.mails().size(), moment.chargeCount());
     }
     if (!moment.clients().isEmpty())
@@ -106,13 +111,16 @@ Outcome outcomeOf(const Moment &moment)
     return outcome;
 }
 
-QList<CutOutcome> cutOutcomesOf(const Moment &moment)
+} // namespace
+
+Outcome outcomeOf(const Moment &moment)
 {
-    if (!moment.cut() || !moment.hasEnded())
-        return {};
-    QList<CutOutcome> outcomes = moment.cut()->outcomes;
-    outcomes[moment.cut()->shown].result = outcomeOf(moment);
-    return outcomes;
+    return outcomeAt(moment, moment.hasEnded());
+}
+
+Outcome finalOutcomeOf(const Moment &moment)
+{
+    return outcomeAt(moment, true);
 }
 
 } // namespace retrylab

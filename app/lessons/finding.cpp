@@ -217,9 +217,34 @@ QString valueText(FactKind kind, const QString &value)
     return {};
 }
 
-QString valueText(const FactName &name, const QString &value)
+QList<Verdict> verdictsOfValue(const QString &value, const LessonRun *run)
 {
-    return valueText(factKind(name.fact).value_or(FactKind::Number), value);
+    const std::optional<Verdict> verdict = verdictFromId(value);
+    if (verdict != Verdict::Half || !run)
+        return verdict ? QList{*verdict} : QList<Verdict>();
+    const Evidence required = RequestLedger(run->experiment).evidence({});
+    if (!required.expectsRecord && required.items == 1 && !required.wantsMail && !required.wantsCharge && !run->experiment.retryDesign)
+        return {Verdict::OnceNoRecord};
+    const bool deletes = std::ranges::count(run->then, LessonRun::FollowUp::Kind::DeleteRecords, &LessonRun::FollowUp::kind) > 0;
+    if (!required.expectsRecord || deletes || run->experiment.keepSeconds)
+        return {Verdict::Half, Verdict::OnceNoRecord};
+    return {Verdict::Half};
+}
+
+QString valueText(const FactName &name, const QString &value, const LessonRun *run)
+{
+    const FactKind kind = factKind(name.fact).value_or(FactKind::Number);
+    QStringList words;
+    for (const Verdict verdict : kind == FactKind::Verdict ? verdictsOfValue(value, run) : QList<Verdict>())
+        words << verdictWord(verdict);
+    return words.isEmpty() ? valueText(kind, value) : words.join(QStringLiteral(" / "));
+}
+
+QString valueText(const FactName &name, const Moment &moment)
+{
+    if (name.fact == u"verdict")
+        return verdictWord(moment.assessment().judgement());
+    return valueText(name, factAt(moment, name.fact).value_or(QString()), nullptr);
 }
 
 QString factText(const FactName &name)

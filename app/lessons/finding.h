@@ -42,7 +42,12 @@ std::optional<QString> factValue(const Findings &findings, const FactName &name)
 std::optional<QString> factAt(const Moment &moment, QStringView fact);
 /// The value for people: "(1, 0)", the word of a verdict.
 QString valueText(FactKind kind, const QString &value);
-QString valueText(const FactName &name, const QString &value);
+/// The ID "half" also stands for "once, no record". The run, which may be null, tells which of the two it can be.
+QString valueText(const FactName &name, const QString &value, const LessonRun *run);
+/// The value that a fact has at a moment.
+QString valueText(const FactName &name, const Moment &moment);
+/// The verdicts that a value of kind Verdict can stand for in the run.
+QList<Verdict> verdictsOfValue(const QString &value, const LessonRun *run);
 /// "jobs and records just after the kill", in the present language.
 QString factText(const FactName &name);
 

@@ -110,9 +110,9 @@ QString answerText(const Lesson &lesson, const Question &question, const QString
 QString foundText(const Lesson &lesson, const Question &question, const QString &found)
 {
     if (question.kind == Question::Kind::Predict)
-        return valueText(question.fact, found);
+        return valueText(question.fact, found, lesson.run(question.fact.run));
     if (question.kind == Question::Kind::KillPoint)
-        return valueText(question.wanted.fact, found);
+        return valueText(question.wanted.fact, found, lesson.run(question.wanted.fact.run));
     if (question.kind == Question::Kind::Mend)
         return repairResultText(found);
     if (question.kind == Question::Kind::Break)
@@ -142,7 +142,7 @@ Why explainFor(const Lesson &lesson, const Question &question, const Findings &f
         const FactName fact = ofRun(question.wanted.fact, id);
         const auto value = factValue(findings, fact);
         if (value)
-            why.paragraphs << QStringLiteral("%1 · %2: %3").arg(lesson.choiceTitle(question, id), factText(fact), valueText(fact, *value));
+            why.paragraphs << QStringLiteral("%1 · %2: %3").arg(lesson.choiceTitle(question, id), factText(fact), valueText(fact, *value, lesson.run(id)));
     }
     return why;
 }
@@ -160,7 +160,14 @@ QString fillPlaceholder(const QString &name, const Findings &findings)
 {
     const auto fact = FactName::fromText(name);
     const auto value = fact ? factValue(findings, *fact) : std::nullopt;
-    return value ? valueText(*fact, *value) : QStringLiteral("…");
+    if (!value)
+        return QStringLiteral("…");
+    const Finding finding = findings.value(fact->run);
+    if (fact->fact == u"verdict")
+        return valueText(*fact, finding.moments.value(fact->moment));
+    if (fact->fact == u"worst" && finding.schedules && !finding.schedules->classes.isEmpty())
+        return verdictWord(finding.schedules->classes.constFirst().verdict);
+    return valueText(*fact, *value, nullptr);
 }
 
 } // namespace retrylab

@@ -51,7 +51,7 @@ QString whyNotBroken(const Lesson &lesson, const Question &question, const Recor
     const Experiment given = givenFor(lesson, question);
     Experiment titled = run.experiment;
     titled.design.ownTitle = given.design.ownTitle; // The language may have changed.
-    if (!isOfSameServer(titled, given) || run.experiment.powerCut)
+    if (!isOfSameServer(titled, given))
         return LessonText::tr("This run uses a different server or different settings.");
     for (FaultKind fault : faultsOf(run, given)) {
         if (!question.task.means.contains(fault))
@@ -59,8 +59,7 @@ QString whyNotBroken(const Lesson &lesson, const Question &question, const Recor
     }
     if (!isReached(question.wanted, end)) {
         return LessonText::tr("Not broken yet (%1: %2).")
-            .arg(factText(question.wanted.fact),
-                 valueText(question.wanted.fact, factAt(end, question.wanted.fact.fact).value_or(QString())));
+            .arg(factText(question.wanted.fact), valueText(question.wanted.fact, end));
     }
     return {};
 }

@@ -33,6 +33,7 @@ QString sentence(SentenceId says)
     case SentenceId::IsOnceInThisOrder: return WhyText::tr("Done once in this interleaving");
     case SentenceId::IsRepaired: return WhyText::tr("Not safe here: reconciliation had to repair it");
     case SentenceId::IsOnce: return WhyText::tr("Processed exactly once");
+    case SentenceId::IsOnceWithoutRecord: return WhyText::tr("Processed once, with no record");
     case SentenceId::IsUnrecorded: return WhyText::tr("Processed, but there is no record");
     case SentenceId::IsHalf: return WhyText::tr("Only partly processed");
     case SentenceId::IsTwice: return WhyText::tr("Not safe here: an effect was duplicated");
@@ -40,7 +41,7 @@ QString sentence(SentenceId says)
     case SentenceId::HowToBegin:
         return WhyText::tr("Choose a design, click a kill point in the step diagram, and press Run. A real worker process is "
                            "killed there, and the client retries.");
-    case SentenceId::CutBefore: return QStringLiteral("%1");
+    case SentenceId::TitleOfClient: return WhyText::tr("Client %1:");
     case SentenceId::KilledClient: return WhyText::tr("The last crash hit client %1's request.");
     case SentenceId::OutcomeClient: return WhyText::tr("For client %1's request:");
     case SentenceId::Killed: return WhyText::tr("Worker %1 was killed %2.");
@@ -186,7 +187,18 @@ QString sentence(SentenceId says)
     case SentenceId::OneMail: return WhyText::tr("One email was sent.");
     case SentenceId::OneCharge: return WhyText::tr("One charge was made.");
     case SentenceId::MailStillWaits: return WhyText::tr("Its message is still waiting in the outbox.");
-    case SentenceId::AddsNothing: return WhyText::tr("Retrying has no further effect.");
+    case SentenceId::DoneOnceWithoutRecord:
+        return WhyText::tr("The request took effect exactly once. There is no record of it, so a later retry could repeat it.");
+    case SentenceId::EachOnceWithoutRecord:
+        return WhyText::tr(
+            "Each request took effect exactly once. Requests without a record, which a later retry could repeat: %1.");
+    case SentenceId::ReusedId:
+        return WhyText::tr("The client reused the request ID with a different payload. That is another request, not a retry, and "
+                           "only one of the two took effect.");
+    case SentenceId::RepairedAfterCut:
+        return WhyText::tr("The result of the power cut was “%1”. It changed only because of a later intervention.");
+    case SentenceId::CauseIs: return WhyText::tr("Cause: %1.");
+    case SentenceId::CausesAre: return WhyText::tr("Causes, with the number of extra effects: %1.");
     case SentenceId::NoFault:
         return WhyText::tr(
             "No process was killed and no message was dropped or duplicated, so this run does not test those faults.");
@@ -202,10 +214,9 @@ QString sentence(SentenceId says)
         return WhyText::tr("Exactly one job exists. Its record has been deleted, but a retry this late is rejected rather than "
                            "processed again.");
     case SentenceId::ItemsMissing: return WhyText::tr("Items without a job: %1 of %2.");
-    case SentenceId::JobWithoutRecord:
-        return WhyText::tr("The job exists but has no record. A retry will find no record and insert the job again.");
+    case SentenceId::JobWithoutRecord: return WhyText::tr("The job exists but has no record, so a retry could insert it again.");
     case SentenceId::RecordWithoutJob:
-        return WhyText::tr("The record exists but its job does not. A retry will find the record and never insert the job.");
+        return WhyText::tr("The record exists but its job does not, so a retry could be answered without doing the job.");
     case SentenceId::StuckWithJob:
         return WhyText::tr("The job exists, but its record is stuck in progress. Every retry gets IN_PROGRESS, so the client "
                            "never learns the result.");
@@ -226,12 +237,8 @@ QString sentence(SentenceId says)
     case SentenceId::ChargeWithoutRecord:
         return WhyText::tr("The charge was made, but the database has no record of it. Reconciling the service's charges with "
                            "the records would reveal it.");
-    case SentenceId::MailIsMissing:
-        return WhyText::tr("The job and record exist, but no email was sent. A retry replays the stored result and does not "
-                           "send the email either.");
-    case SentenceId::ChargeIsMissing:
-        return WhyText::tr("The job and record exist, but no charge was made. A retry replays the stored result and does not "
-                           "make the charge either.");
+    case SentenceId::MailIsMissing: return WhyText::tr("The job and record exist, but no email was sent.");
+    case SentenceId::ChargeIsMissing: return WhyText::tr("The job and record exist, but no charge was made.");
     case SentenceId::DoneAgain: return WhyText::tr("The same request was processed %1 times.");
     case SentenceId::ItemsDoneAgain: return WhyText::tr("Items processed more than once: %1 of %2.");
     case SentenceId::CameAsAnother:
@@ -265,20 +272,19 @@ QString sentence(SentenceId says)
     case SentenceId::UndoneByOlder:
         return WhyText::tr("The client received a success reply, but an older request arrived later and overwrote the value.");
     case SentenceId::ToldButNoJob:
-        return WhyText::tr("The client received a success reply, but the job does not exist. Retrying cannot fix this while "
-                           "the server remembers the request ID.");
+        return WhyText::tr("The client received a success reply, but the job does not exist. The retry found the request ID and "
+                           "replayed the stored result.");
     case SentenceId::ToldButNotAll:
-        return WhyText::tr("The client received a success reply, but the job is missing for %1 of %2 items. Retrying cannot "
-                           "fix this while the record exists.");
+        return WhyText::tr("The client received a success reply, but the job is missing for %1 of %2 items.");
     case SentenceId::ToldButOnlyMarked:
         return WhyText::tr("The client received a success reply, but no email was sent. The message is marked as sent, so no "
                            "relay will send it.");
     case SentenceId::ToldButNoMail:
-        return WhyText::tr("The client received a success reply, but no email was sent. Every retry replays the stored result, "
-                           "so the email will never be sent.");
+        return WhyText::tr("The client received a success reply, but no email was sent. The retry replayed the stored result "
+                           "without sending it.");
     case SentenceId::ToldButNoCharge:
-        return WhyText::tr("The client received a success reply, but no charge was made. Every retry replays the stored "
-                           "result; only reconciliation with the payment service reveals the missing charge.");
+        return WhyText::tr("The client received a success reply, but no charge was made. The retry replayed the stored result; "
+                           "only reconciliation with the payment service reveals the missing charge.");
     case SentenceId::ToldButPaidBack:
         return WhyText::tr(
             "The client received a success reply, but reconciliation found no record for the charge and refunded it.");

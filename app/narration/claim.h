@@ -25,12 +25,13 @@ enum class SentenceId {
     IsOnceInThisOrder,
     IsOnce,
     IsRepaired,
+    IsOnceWithoutRecord,
     IsUnrecorded,
     IsHalf,
     IsTwice,
     IsLost,
+    TitleOfClient, ///< The prefix of a title that is about one of several clients.
     HowToBegin,
-    CutBefore, ///< The text of describePowerCut().
     // The state at the last kill.
     KilledClient, ///< Whose request it hit, if there are several clients.
     Killed,
@@ -120,7 +121,10 @@ enum class SentenceId {
     OneMail,
     OneCharge,
     MailStillWaits,
-    AddsNothing,
+    DoneOnceWithoutRecord,
+    EachOnceWithoutRecord,
+    ReusedId,
+    RepairedAfterCut,
     NoFault,
     Refunded,
     ChargedLater,
@@ -138,6 +142,8 @@ enum class SentenceId {
     ChargeWithoutRecord,
     MailIsMissing,
     ChargeIsMissing,
+    CauseIs,
+    CausesAre,
     DoneAgain,
     ItemsDoneAgain,
     CameAsAnother,

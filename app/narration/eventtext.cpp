@@ -106,22 +106,6 @@ QString rowsLeftText(const Counts &counts, const Damage &damage)
     return part(EventText::tr("jobs"), counts.jobs, damage.jobs) + EventText::tr(", ") + part(EventText::tr("records"), counts.records, damage.records);
 }
 
-QString describePowerCut(const Event &e, const Experiment &experiment)
-{
-    if (!experiment.powerCut)
-        return {};
-    const PowerCut &cut = *experiment.powerCut;
-    QString text = EventText::tr("This run follows a simulated power cut after file operation %1 of %2. Commits acknowledged "
-                                 "before the cut: %3.").arg(cut.afterOps).arg(cut.ops).arg(cut.acknowledged);
-    if (cut.story)
-        text += u' ' + cut.story();
-    if (!e.changes)
-        return text + u' ' + EventText::tr("SQLite could not open the surviving files.");
-    text += u' ' + EventText::tr("SQLite opened the surviving files and found: %1.").arg(rowsLeftText(e.changes->rows.counts, e.changes->rows.damage));
-    const QString repairs = describeRepairs(e.ops);
-    return text + u' ' + (repairs.isEmpty() ? EventText::tr("It did not need to modify any file.") : repairs);
-}
-
 QString describeRepairs(const QList<FileOp> &ops)
 {
     QStringList words;
@@ -154,7 +138,7 @@ QString describe(const Event &e, const Experiment &experiment)
     const QString client = QString::number(e.client + 1);
     switch (e.kind) {
     case EventKind::RunStarted:
-        return experiment.powerCut ? describePowerCut(e, experiment) : EventText::tr("The run starts.");
+        return EventText::tr("The run starts.");
     case EventKind::RequestSent: {
         const QString sent = EventText::tr("Client %1 sends %2 “%3”, attempt %4.")
                                  .arg(client, inOneLine(e.request->rid, kMostLetters), inOneLine(e.request->payload, kMostLetters),

@@ -9,8 +9,6 @@ namespace retrylab {
 QString workerLabel(int worker, qint64 pid);
 /// One sentence for a tooltip, a list or a screen reader.
 QString describe(const Event &event, const Experiment &experiment);
-/// The simulated power cut before the run, the files it left, and how SQLite recovered them. Empty if there was no power cut.
-QString describePowerCut(const Event &started, const Experiment &experiment);
 /// What SQLite did to the files when it first read them after a kill.
 QString describeRepairs(const QList<FileOp> &ops);
 /// "jobs 1, records 2", or which table is unreadable.

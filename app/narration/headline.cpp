@@ -146,10 +146,7 @@ std::optional<Headline> headlineOfEvent(const Timeline &timeline, qsizetype inde
         return Headline{Kind::FileChanged, HeadlineText::tr("Another program changed the file."),
                         added ? HeadlineText::tr("Its rows are counted too.") : QString()};
     }
-    case EventKind::RunEnded:
-        return now.clients().isEmpty()
-                   ? std::nullopt
-                   : std::optional(headlineOfVerdict({timeline.events().constData(), std::size_t(index)}, now));
+    case EventKind::RunEnded: return now.clients().isEmpty() ? std::nullopt : std::optional(headlineOfVerdict(now));
     default: return std::nullopt;
     }
 }

@@ -86,8 +86,8 @@ struct Headline
     };
     Kind kind = Kind::Ask;
     QString text;
-    QString detail;                      ///< A second, smaller line; may be empty.
-    std::optional<Verdict> verdict = {}; ///< Set for Kind::Verdict and Kind::KillPointResults.
+    QString detail;                        ///< A second, smaller line; may be empty.
+    std::optional<Judgement> verdict = {}; ///< Set for Kind::Verdict and Kind::KillPointResults.
     bool operator==(const Headline &) const = default;
     int client = -1;      ///< The client concerned, from 0, if there are several.
     bool isQueue = false; ///< That client is a queue.

@@ -169,7 +169,7 @@ std::pair<QString, QString> wordsOf(const CrashQuestion &question)
 
 qint64 answerTo(const CrashQuestion &question, const Moment &now)
 {
-    const Evidence evidence = now.evidence(question.request);
+    const Evidence evidence = now.assessment().of(question.request).evidence;
     switch (question.of) {
     case Counted::Jobs: return evidence.jobs;
     case Counted::Mails: return evidence.mails;

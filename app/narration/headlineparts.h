@@ -5,8 +5,6 @@
 
 #include <QCoreApplication>
 
-#include <span>
-
 namespace retrylab {
 
 struct HeadlineText
@@ -33,7 +31,6 @@ std::optional<Headline> headlineOfStep(const Event &event, const Moment &now);
 std::optional<Headline> headlineOfCrash(const Event &event, const Moment &now);
 /// Rewords the headline of an event for a queue design. A verdict already has the right terms.
 Headline inQueueTerms(Headline headline, const Event &event, const Moment &now);
-/// events are the events before RunEnded.
-Headline headlineOfVerdict(std::span<const Event> events, const Moment &now);
+Headline headlineOfVerdict(const Moment &now);
 
 } // namespace retrylab

@@ -93,7 +93,7 @@ std::optional<Headline> headlineOfRelayStep(const Event &event, const Moment &no
     });
     if (row == outbox.end())
         return std::nullopt;
-    const bool sent = now.mailsOfSameRequest(row->origin) > 0;
+    const bool sent = now.assessment().copiesOf(Counted::Mails, row->origin) > 0;
     if (sent && row->row.sentAt)
         return Headline{Kind::RelayDone, HeadlineText::tr("The email is sent and marked as sent."), {}};
     if (sent)
@@ -122,7 +122,7 @@ std::optional<Headline> committed(const Event &event, const Moment &now, const R
 
 Committed committedOf(const Request &request, const Moment &now)
 {
-    const Evidence evidence = now.evidence(request);
+    const Evidence evidence = now.assessment().of(request).evidence;
     const bool carriesKey = now.hasKeyedJobs() && evidence.elsewhere > 0;
     return {evidence.jobs, evidence.records - evidence.elsewhere, evidence.inProgress > 0, evidence.items > 1, carriesKey};
 }

@@ -2,10 +2,10 @@
 #include "narration/headlineparts.h"
 
 #include "history/runfacts.h"
+#include "narration/causetext.h"
 #include "narration/powercuttext.h"
 
 #include <algorithm>
-#include <numeric>
 
 namespace retrylab {
 
@@ -25,99 +25,91 @@ bool wasRejected(const Moment &now, ReplyKind kind)
                                [kind](const Moment::Client &client) { return client.reply && client.reply->kind == kind; });
 }
 
-Text once(const Moment &now, const Evidence &e)
+/// "Cause: …" for the requests that have the run's verdict; empty if they have none.
+QString causesOf(const Moment &now)
 {
-    const bool askedAgain = now.clients().constFirst().tryNo > 1;
-    const QString again = askedAgain ? unlessQueue(now, HeadlineText::tr("The client retried without causing a duplicate."),
-                                                   HeadlineText::tr("The redelivery caused no duplicate."))
-                                     : QString();
+    const QList<CauseCount> counts = now.assessment().causeCounts(now.verdict());
+    if (counts.isEmpty())
+        return {};
+    return (counts.size() == 1 ? HeadlineText::tr("Cause: %1.") : HeadlineText::tr("Causes: %1."))
+        .arg(causeList(counts, now.experiment().design.isQueue()));
+}
+
+QString onceDetail(const Moment &now, const RequestAssessment &request)
+{
+    if (request.reusedId)
+        return HeadlineText::tr("The ID was reused with a different payload, and only one of the two took effect.");
+    if (request.verdict() == Verdict::OnceNoRecord)
+        return unlessQueue(now, HeadlineText::tr("There is no record, so a later retry could create a duplicate."),
+                           HeadlineText::tr("There is no record, so a redelivery could create a duplicate."));
+    if (!request.wasRetried)
+        return {};
+    return unlessQueue(now, HeadlineText::tr("The client retried without causing a duplicate."),
+                       HeadlineText::tr("The redelivery caused no duplicate."));
+}
+
+Text once(const Moment &now, const RequestAssessment &request)
+{
+    const Evidence &e = request.evidence;
+    const QString detail = onceDetail(now, request);
     if (e.wantsMail && e.mails == 0)
         return {HeadlineText::tr("1 request, 1 job. The email is still in the outbox."), {}};
     if (e.wantsMail)
-        return {HeadlineText::tr("1 request, 1 email: sent once."), again};
+        return {HeadlineText::tr("1 request, 1 email: sent once."), detail};
     if (!e.wantsCharge && e.items > 1)
-        return {HeadlineText::tr("1 request, %1 items: each done once.").arg(e.items), again};
+        return {HeadlineText::tr("1 request, %1 items: each done once.").arg(e.items), detail};
     if (!e.wantsCharge)
-        return {HeadlineText::tr("1 request, 1 job: done once."), again};
-    if (const int refunds = correctionsOf(now).refunds; refunds > 0)
-        return {HeadlineText::tr("1 request, %1 charges, %2 refunded.").arg(e.charges + refunds).arg(refunds), {}};
-    return {HeadlineText::tr("1 request, 1 charge: charged once."), again};
+        return {request.verdict() == Verdict::OnceNoRecord ? HeadlineText::tr("1 request, 1 job: done once, no record.")
+                                                           : HeadlineText::tr("1 request, 1 job: done once."),
+                detail};
+    if (request.refunds > 0)
+        return {HeadlineText::tr("1 request, %1 charges, %2 refunded.").arg(e.charges + request.refunds).arg(request.refunds),
+                {}};
+    return {HeadlineText::tr("1 request, 1 charge: charged once."), detail};
 }
 
-/// Another attempt was between its own lookup and its reply while the attempt that stored this job was, too.
-bool wasRace(std::span<const Event> events, const Moment &now, const Origin &last)
+/// The most common causes of a duplicate have a sentence of their own.
+QString duplicateDetail(const Moment &now, const RequestAssessment &request)
 {
-    // First and last event of an attempt's work after a lookup that found nothing.
-    const auto windowOf = [&](const Origin &attempt) {
-        const QList<Step> &steps = now.experiment().designOfTry(attempt.tryNo).steps;
-        std::pair<std::size_t, std::size_t> window{events.size(), 0};
-        for (std::size_t i = 0; i < events.size(); ++i) {
-            const Event &event = events[i];
-            if (event.kind != EventKind::StepDone || event.worker != attempt.worker || event.client != attempt.client ||
-                event.tryNo != attempt.tryNo)
-                continue;
-            if (event.facts->found == false)
-                window.first = std::min(window.first, i);
-            if (steps.value(event.step) != Step::Reply)
-                window.second = i;
-        }
-        return window;
-    };
-    const auto own = windowOf(last);
-    return std::ranges::any_of(now.jobs(), [&](const Moment::Job &job) {
-        if (job.origin.worker == last.worker || job.origin.rid != last.rid || job.origin.found != false)
-            return false;
-        const auto other = windowOf(job.origin);
-        return other.first < own.second && own.first < other.second;
-    });
-}
-
-/// Explains the duplicate job from the steps of the attempt that inserted it.
-QString duplicateCause(std::span<const Event> events, const Moment &now)
-{
-    const Moment::Job *last = now.lastJobOf(now.clients().constFirst().request);
-    if (!last || last->origin.worker < 0 || last->origin.found == true)
-        return {};
-    const int deleted = now.forgottenAt(now.clients().constFirst().request);
-    if (last->origin.found && deleted > 0 && deleted < last->seenAt)
+    if (countCauses(request.causes).size() != 1)
+        return causesOf(now);
+    const Cause &cause = request.causes.constFirst();
+    if (cause.effect != Counted::Jobs) {
+        const bool isKill = cause.kind == CauseKind::CrashBeforeRecord && !now.cut();
+        return isKill ? HeadlineText::tr("The first attempt took effect before the kill.") : causesOf(now);
+    }
+    switch (cause.kind) {
+    case CauseKind::RecordDeleted:
         return unlessQueue(now, HeadlineText::tr("The record had been deleted, so the server repeated the job."),
                            HeadlineText::tr("The inbox record had been deleted, so the consumer repeated the job."));
-    if (last->origin.found && wasRace(events, now, last->origin))
-        return HeadlineText::tr("Race condition: two workers passed the lookup before either had finished.");
-    return last->origin.found
-               ? HeadlineText::tr("The lookup found no record, so the job was repeated.")
-               : unlessQueue(now, HeadlineText::tr("The server never checked for a record."),
-                             HeadlineText::tr("The message was delivered again, and the consumer has no inbox to detect that."));
+    case CauseKind::Race: return HeadlineText::tr("Race condition: two workers passed the lookup before either had finished.");
+    case CauseKind::RecordInMemory:
+    case CauseKind::CrashBeforeRecord: return HeadlineText::tr("The lookup found no record, so the job was repeated.");
+    case CauseKind::NoDeduplication:
+        return unlessQueue(now, HeadlineText::tr("The server never checked for a record."),
+                           HeadlineText::tr("The message was delivered again, and the consumer has no inbox to detect that."));
+    default: return causesOf(now);
+    }
 }
 
-Text duplicate(std::span<const Event> events, const Moment &now, const Evidence &e)
+QString duplicate(const Evidence &e)
 {
-    const auto &kill = now.kill();
-    const auto earlierRunLeftNone = [](const auto &rows) { return rows.isEmpty() || rows.constFirst().seenAt > 1; };
-    const auto text = [](qint64 count, const QString &twice, const QString &more) {
-        return count == 2 ? twice : more.arg(count);
+    const Count count = decisive(e);
+    const auto text = [&count](const QString &twice, const QString &more) {
+        return count.number == 2 ? twice : more.arg(count.number);
     };
-    switch (decisive(e).what) {
+    switch (count.what) {
     case Counted::Mails:
-        return {text(e.mails, HeadlineText::tr("1 request, 2 emails: sent twice."),
-                     HeadlineText::tr("1 request, %1 emails: sent %1 times.")),
-                kill && kill->mails > 0 && (kill->mailSent || earlierRunLeftNone(now.mails()))
-                    ? HeadlineText::tr("The first attempt took effect before the kill.")
-                    : QString()};
+        return text(HeadlineText::tr("1 request, 2 emails: sent twice."),
+                    HeadlineText::tr("1 request, %1 emails: sent %1 times."));
     case Counted::Charges:
-        return {text(e.charges, HeadlineText::tr("1 request, 2 charges: charged twice."),
-                     HeadlineText::tr("1 request, %1 charges: charged %1 times.")),
-                kill && kill->charges > 0 && (kill->charged || earlierRunLeftNone(now.charges()))
-                    ? HeadlineText::tr("The first attempt took effect before the kill.")
-                    : QString()};
+        return text(HeadlineText::tr("1 request, 2 charges: charged twice."),
+                    HeadlineText::tr("1 request, %1 charges: charged %1 times."));
     case Counted::Jobs: break;
     }
     if (e.items > 1)
-        return {HeadlineText::tr("1 request: %1 of %2 items duplicated.").arg(e.itemsRepeated).arg(e.items),
-                duplicateCause(events, now)};
-    return {
-        text(e.jobs, HeadlineText::tr("1 request, 2 jobs: done twice."), HeadlineText::tr("1 request, %1 jobs: done %1 times.")),
-        duplicateCause(events, now)};
+        return HeadlineText::tr("1 request: %1 of %2 items duplicated.").arg(e.itemsRepeated).arg(e.items);
+    return text(HeadlineText::tr("1 request, 2 jobs: done twice."), HeadlineText::tr("1 request, %1 jobs: done %1 times."));
 }
 
 Text lost(const Moment &now, const Evidence &e)
@@ -158,13 +150,14 @@ Text half(const Moment &now, const Evidence &e)
             {}};
 }
 
-Text ofOne(std::span<const Event> events, const Moment &now, const Evidence &e, Verdict verdict)
+Text ofOne(const Moment &now, const RequestAssessment &request)
 {
-    switch (verdict) {
-    case Verdict::Once: return once(now, e);
-    case Verdict::Duplicate: return duplicate(events, now, e);
-    case Verdict::Lost: return lost(now, e);
-    case Verdict::Half: return half(now, e);
+    switch (request.verdict()) {
+    case Verdict::Once:
+    case Verdict::OnceNoRecord: return once(now, request);
+    case Verdict::Duplicate: return {duplicate(request.evidence), duplicateDetail(now, request)};
+    case Verdict::Lost: return lost(now, request.evidence);
+    case Verdict::Half: return half(now, request.evidence);
     case Verdict::Nothing: return {HeadlineText::tr("1 request, 0 jobs: not done."), {}};
     case Verdict::Corrupt: break;
     }
@@ -177,6 +170,7 @@ QString ofMany(const Evidence &worst, Verdict verdict, int count, int all)
     const auto text = [&]() -> QString {
         switch (verdict) {
         case Verdict::Once: return HeadlineText::tr("%2 requests, each done once.");
+        case Verdict::OnceNoRecord: return HeadlineText::tr("%2 requests, each done once; %1 with no record.");
         case Verdict::Duplicate:
             return fault == Counted::Mails     ? HeadlineText::tr("%1 of %2 requests: email sent more than once.")
                    : fault == Counted::Charges ? HeadlineText::tr("%1 of %2 requests: charged more than once.")
@@ -194,63 +188,68 @@ QString ofMany(const Evidence &worst, Verdict verdict, int count, int all)
     return text().replace(QStringLiteral("%1"), QString::number(count)).replace(QStringLiteral("%2"), QString::number(all));
 }
 
-/// After a power cut, the lab retries even an acknowledged request, which a real client would not.
-bool wasAcknowledgedBeforeCut(const Moment &now)
-{
-    const auto &cut = now.experiment().powerCut;
-    const Event *start = now.start() ? &*now.start() : nullptr;
-    return cut && start && start->changes && cut->request <= cut->acknowledged && start->changes->rows.counts.jobs < cut->request;
-}
-
 /// A caveat to the verdict "once"; empty if there is none.
 QString caveatOfOnce(const Moment &now)
 {
-    if (wasAcknowledgedBeforeCut(now))
-        return HeadlineText::tr("But the client got a reply before the power cut. If it does not retry, the job is lost.");
     const auto gaveUp = [](const Moment::Client &client) {
         return client.state == Moment::Client::State::GaveUp && !(client.reply && client.reply->isFinal());
     };
     if (std::ranges::any_of(now.clients(), gaveUp))
         return unlessQueue(now, HeadlineText::tr("But a client gave up without receiving the result."),
                            HeadlineText::tr("But the queue stopped redelivering without receiving an ack."));
-    if (!hadFault(now) && !hadRetry(now))
+    const auto hasSentAgain = [](const Moment::Client &client) { return client.tryNo > 1; };
+    if (now.verdict() == Verdict::Once && !hadFault(now) && std::ranges::none_of(now.clients(), hasSentAgain))
         return HeadlineText::tr("No process was killed, so this run does not test recovery.");
     return {};
 }
 
+/// Whether the summary of the power cut explains the verdict. It does not once something else has changed the result.
+bool isResultOfCut(const Moment &now)
+{
+    if (!now.cutResults().isRunExtended() || now.verdict() == Verdict::Corrupt)
+        return true;
+    const QList<CauseCount> causes = now.assessment().causeCounts(now.verdict());
+    return causes.size() == 1 && causes.constFirst().kind == CauseKind::CommitLost;
+}
+
 } // namespace
 
-Headline headlineOfVerdict(std::span<const Event> events, const Moment &now)
+Headline headlineOfVerdict(const Moment &now)
 {
-    if (isVerdictUncertain(now)) {
+    const Assessment &run = now.assessment();
+    const Judgement judgement = run.judgement();
+    if (judgement.qualifier == Qualifier::Uncertain) {
         return {Headline::Kind::Verdict, HeadlineText::tr("No verdict: an earlier run left matching rows."),
-                HeadlineText::tr("They have no request ID, so they may be duplicates. Empty the tables and run again.")};
+                HeadlineText::tr("They have no request ID, so they may be duplicates. Empty the tables and run again."),
+                judgement};
     }
-    const Evidence worst = now.worstEvidence();
-    const Verdict verdict = now.verdict();
-    const auto endings = now.endings();
-    const int all = std::accumulate(endings.begin(), endings.end(), 0);
-    Text text = all < 2 ? ofOne(events, now, worst, verdict)
-                        : Text{ofMany(worst, verdict, endings[std::size_t(verdict)], all), {}};
-    if (!isBad(verdict) && correctionsOf(now).any()) // No verdict sign: the design did not produce this result.
-        return {Headline::Kind::Verdict, text.first, HeadlineText::tr("Not safe: reconciliation had to correct the charges.")};
-    if (const QString caveat = verdict == Verdict::Once ? caveatOfOnce(now) : QString(); !caveat.isEmpty())
+    const RequestAssessment worst = run.worst();
+    const Verdict verdict = judgement.verdict;
+    const int all = run.requestCount();
+    Text text = all < 2 ? ofOne(now, worst) : Text{ofMany(worst.evidence, verdict, run.count(verdict), all), causesOf(now)};
+    if (judgement.qualifier == Qualifier::Repaired)
+        return {Headline::Kind::Verdict, text.first, HeadlineText::tr("Not safe: reconciliation had to correct the charges."),
+                judgement};
+    if (const QString caveat = tookEffectOnce(verdict) ? caveatOfOnce(now) : QString(); !caveat.isEmpty())
         text.second = caveat;
     if (!isBad(verdict) && wasRejected(now, ReplyKind::Expired))
         text.second = HeadlineText::tr("EXPIRED: the request is too old. Rejected.");
     if (!isBad(verdict) && wasRejected(now, ReplyKind::PayloadConflict))
         text = {HeadlineText::tr("Payload conflict: same ID, different payload. Rejected."), text.first};
-    if (now.cut()) {
+    if (now.cut() && isResultOfCut(now)) {
         if (verdict == Verdict::Corrupt)
             text.first = HeadlineText::tr("The simulated copy is corrupt after the restart.");
-        else if (all < 2 && verdict == Verdict::Lost && worst.acknowledged && worst.jobs == 0)
+        else if (all < 2 && verdict == Verdict::Lost && worst.evidence.acknowledged && worst.evidence.jobs == 0)
             text.first = unlessQueue(now, HeadlineText::tr("The client was told “done”, but the job is lost."),
                                      HeadlineText::tr("The queue received the ack, but the job is lost."));
         text.second = cutSummary(now);
+    } else if (const auto ofCut = verdictBeforeIntervention(now); ofCut && !isBad(verdict)) {
+        text.second = HeadlineText::tr("The result of the power cut was “%1”. It changed only because of a later intervention.")
+                          .arg(verdictWord(*ofCut));
     }
     if (hasDelayedMessage(now))
         text.second = HeadlineText::tr("A message is still delayed. Deliver it to see the effect.");
-    return {Headline::Kind::Verdict, text.first, text.second, verdict};
+    return {Headline::Kind::Verdict, text.first, text.second, judgement};
 }
 
 } // namespace retrylab

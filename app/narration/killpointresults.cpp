@@ -61,7 +61,7 @@ Headline ofOne(const KillPointResults &fates)
     if (fatal.isEmpty())
         return ofNoFailure(fates);
     const int first = fatal.constFirst();
-    const Verdict worst = *fates.outcomes[first].verdict;
+    const Judgement worst = *fates.outcomes[first].judgement();
     if (fatal.size() > 1)
         return {Kind::KillPointResults,
                 HeadlineText::tr("%1 of %2 kill points are unsafe.").arg(fatal.size()).arg(fates.cases.size()),
@@ -74,13 +74,13 @@ Headline ofOne(const KillPointResults &fates)
 Headline ofTwo(const QList<KillPointResults> &designs)
 {
     QStringList counts;
-    std::optional<Verdict> worst;
+    std::optional<Judgement> worst;
     qsizetype bad = 0;
     for (const KillPointResults &one : designs) {
         counts << countOf(one);
         if (const QList<int> fatal = one.fatal(); !fatal.isEmpty()) {
             ++bad;
-            worst = worst ? worst : one.outcomes[fatal.constFirst()].verdict;
+            worst = worst ? worst : one.outcomes[fatal.constFirst()].judgement();
         }
     }
     if (bad == 0)
@@ -103,12 +103,12 @@ QList<int> KillPointResults::fatal() const
     return fatal;
 }
 
-QHash<int, Verdict> KillPointResults::from(int first, int count) const
+QHash<int, Judgement> KillPointResults::from(int first, int count) const
 {
-    QHash<int, Verdict> gaps;
+    QHash<int, Judgement> gaps;
     for (auto it = outcomes.cbegin(); it != outcomes.cend(); ++it) {
         if (it->verdict && it.key() >= first && it.key() < first + count)
-            gaps[it.key() - first] = *it->verdict;
+            gaps[it.key() - first] = *it->judgement();
     }
     return gaps;
 }

@@ -14,12 +14,12 @@ struct KillPointResults
 
     const Design &design() const { return cases.constFirst().experiment.design; }
     bool isWhole() const { return !cases.isEmpty() && outcomes.size() == cases.size(); }
-    QHash<int, Verdict> ofSteps() const { return from(0, design().killPointCount()); }
-    QHash<int, Verdict> ofRelay() const { return from(design().killPointCount(), design().relayKillPointCount()); }
+    QHash<int, Judgement> ofSteps() const { return from(0, design().killPointCount()); }
+    QHash<int, Judgement> ofRelay() const { return from(design().killPointCount(), design().relayKillPointCount()); }
     QList<int> fatal() const; ///< Indices of the cases with a bad verdict.
 
 private:
-    QHash<int, Verdict> from(int first, int count) const; ///< By kill point.
+    QHash<int, Judgement> from(int first, int count) const; ///< By kill point.
 };
 
 /// Summarizes the unsafe kill points of one design, or of two that are compared.

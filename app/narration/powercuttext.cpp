@@ -1,5 +1,7 @@
 #include "narration/powercuttext.h"
 
+#include "narration/causetext.h"
+
 #include <QCoreApplication>
 
 #include <algorithm>
@@ -48,7 +50,7 @@ QString cutEffectSentence(CutEffect effect)
 
 QString cutOutcomeLabel(const CutOutcome &outcome)
 {
-    return verdictWord(outcome.result.verdict.value_or(Verdict::Nothing)) + QStringLiteral(": ") +
+    return verdictWord(outcome.result.judgement().value_or(Verdict::Nothing)) + QStringLiteral(": ") +
            cutEffectClause(outcome.effect);
 }
 
@@ -82,7 +84,14 @@ QString cutCoverageText(const PowerCutReport &report)
 
 bool survivesEveryOutcome(const Moment &end)
 {
-    return std::ranges::all_of(cutOutcomesOf(end), [](const CutOutcome &one) { return one.result.verdict == Verdict::Once; });
+    return std::ranges::all_of(
+        cutOutcomesOf(end), [](const CutOutcome &one) { return tookEffectOnce(one.result.verdict.value_or(Verdict::Nothing)); });
+}
+
+std::optional<Judgement> verdictBeforeIntervention(const Moment &end)
+{
+    const auto ofCut = cutOutcomesOf(end).value(end.cut()->shown).result.judgement();
+    return ofCut && isBad(ofCut->verdict) && ofCut->verdict != end.verdict() ? ofCut : std::nullopt;
 }
 
 QString cutSummary(const Moment &end)
@@ -94,17 +103,20 @@ QString cutSummary(const Moment &end)
         return CutText::tr("Simulated power cut, %1 with synchronous=%2: %3.")
             .arg(journalWord(file.journal), synchronousWord(file.synchronous), what);
     };
-    const auto ofCut = cutOutcomesOf(end).value(end.cut()->shown).result.verdict;
-    if (ofCut && ofCut != end.verdict())
-        return say(CutText::tr("its outcome was “%1”, and later actions changed the result").arg(verdictWord(*ofCut)));
-    if (end.verdict() == Verdict::Once && !survivesEveryOutcome(end))
+    if (tookEffectOnce(end.verdict()) && !survivesEveryOutcome(end))
         return say(CutText::tr("this outcome is fine, but a worse one is possible"));
-    if (end.verdict() == Verdict::Once && losesRows(effect) && end.retriedAfterKill())
+    if (tookEffectOnce(end.verdict()) && losesRows(effect) && end.retriedAfterKill())
         return say(isQueue ? CutText::tr("the commit was lost, and the redelivery repaired it")
                            : CutText::tr("the commit was lost, and the retry repaired it"));
-    if (end.verdict() == Verdict::Once && effect == CutEffect::Durable && end.retriedAfterKill())
+    if (tookEffectOnce(end.verdict()) && effect == CutEffect::Durable && end.retriedAfterKill())
         return say(isQueue ? CutText::tr("no committed row was lost, and the queue redelivered")
                            : CutText::tr("no committed row was lost, and the client retried"));
+    const QList<CauseCount> causes = end.assessment().causeCounts(end.verdict());
+    const auto isLoss = [](const CauseCount &one) {
+        return one.kind == CauseKind::CommitLost || one.kind == CauseKind::RecordLostInPowerCut;
+    };
+    if (effect != CutEffect::Durable && !causes.isEmpty() && !std::ranges::all_of(causes, isLoss))
+        return say(causeList(causes, isQueue));
     if (effect == CutEffect::NotWritten)
         return say(CutText::tr("COMMIT returned without an fsync"));
     if (effect == CutEffect::Durable && isBad(end.verdict()))

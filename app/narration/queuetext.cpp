@@ -62,12 +62,20 @@ QString queueSentence(SentenceId id)
     case SentenceId::DoneOnce: return QueueText::tr("The message took effect exactly once: one job and one record.");
     case SentenceId::EachOnce: return QueueText::tr("Each message took effect exactly once.");
     case SentenceId::EachDoneOnce: return QueueText::tr("Each message took effect exactly once, with one job and one record.");
-    case SentenceId::AddsNothing: return QueueText::tr("A redelivery has no further effect.");
+    case SentenceId::TitleOfClient: return QueueText::tr("Queue %1:");
+    case SentenceId::DoneOnceWithoutRecord:
+        return QueueText::tr("The message took effect exactly once. There is no record of it, so a redelivery could repeat it.");
+    case SentenceId::EachOnceWithoutRecord:
+        return QueueText::tr(
+            "Each message took effect exactly once. Messages without a record, which a redelivery could repeat: %1.");
+    case SentenceId::ReusedId:
+        return QueueText::tr("The queue reused the message ID with a different payload. That is another message, not a "
+                             "redelivery, and only one of the two took effect.");
     case SentenceId::JobWithoutRecord:
-        return QueueText::tr("The job exists but has no record. A redelivery would insert the job again.");
+        return QueueText::tr("The job exists but has no record, so a redelivery could insert it again.");
     case SentenceId::RecordWithoutJob:
         return QueueText::tr(
-            "The record exists but its job does not. A redelivery will find the record and never insert the job.");
+            "The record exists but its job does not, so a redelivery could be acknowledged without doing the job.");
     case SentenceId::DoneAgain: return QueueText::tr("The same message was processed %1 times.");
     case SentenceId::CameAsAnother:
         return QueueText::tr("%1 had a different message ID, so the consumer treated it as a new message.");
@@ -80,8 +88,8 @@ QString queueSentence(SentenceId id)
     case SentenceId::ToldButIncomplete:
         return QueueText::tr("The queue received the ack, but the job is missing. The queue has no reason to redeliver.");
     case SentenceId::ToldButNoJob:
-        return QueueText::tr("The queue received the ack, but the job does not exist. A redelivery cannot fix this while the "
-                             "inbox has the message ID.");
+        return QueueText::tr("The queue received the ack, but the job does not exist. The redelivery found the message ID in "
+                             "the inbox and added no job.");
     default: return {};
     }
 }

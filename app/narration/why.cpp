@@ -110,31 +110,42 @@ QList<Claim> whatBefellMessages(const Moment &moment)
     return claims;
 }
 
-SentenceId titleOfEnd(const Moment &moment, const Evidence &evidence)
+/// Whether the run itself showed a retry recovering from a fault, with a check for duplicates before every effect.
+bool showsSafeRetry(const Moment &moment, const RequestAssessment &request, bool isWholeRun)
 {
+    const Assessment &run = moment.assessment();
+    const bool wasRetried = isWholeRun ? run.hadRetry() && !run.hadReusedId() : request.wasRetried && !request.reusedId;
+    const bool isGuarded = !(isWholeRun ? run.hasUnguardedEffect() : request.hasUnguardedEffect) && !moment.experiment().keepSeconds;
+    return wasRetried && isGuarded && hadFault(moment) && allClientsHaveResult(moment) && !hasDelayedMessage(moment) &&
+           survivesEveryOutcome(moment);
+}
+
+SentenceId titleOfEnd(const Moment &moment, const RequestAssessment &request, const Judgement &judgement, bool isWholeRun)
+{
+    const Evidence &evidence = request.evidence;
+    if (judgement.qualifier == Qualifier::Uncertain)
+        return SentenceId::EarlierRowsNotCounted;
+    if (judgement.qualifier == Qualifier::Repaired)
+        return SentenceId::IsRepaired;
     if (evidence.jobs == 0 && evidence.abandoned)
         return evidence.leased ? SentenceId::LeaseRuns : SentenceId::KeyIsStuck;
-    if (moment.interfered() && isBad(judge(evidence)))
+    if (moment.interfered() && isBad(judgement.verdict))
         return SentenceId::OthersToo;
-    if (isVerdictUncertain(moment))
-        return SentenceId::EarlierRowsNotCounted;
-    switch (judge(evidence)) {
+    switch (judgement.verdict) {
     case Verdict::Nothing: return evidence.robbed ? SentenceId::OthersToo : SentenceId::IsUndone;
     case Verdict::Once: break;
+    case Verdict::OnceNoRecord: return SentenceId::IsOnceWithoutRecord;
     case Verdict::Half: return evidence.hasEveryJob() && evidence.records == 0 && !evidence.lacksOutside() ? SentenceId::IsUnrecorded : SentenceId::IsHalf;
     case Verdict::Duplicate: return SentenceId::IsTwice;
     case Verdict::Lost: return SentenceId::IsLost;
     case Verdict::Corrupt: return SentenceId::IsCorrupt;
     }
-    if (correctionsOf(moment).any())
-        return SentenceId::IsRepaired;
     if (moment.experiment().sharedRequest && moment.clients().size() > 1)
         return SentenceId::IsOnceInThisOrder; // One of many.
-    const bool recovered = hadFault(moment) && hadRetry(moment) && allClientsHaveResult(moment) && !hasDelayedMessage(moment);
-    return recovered && retryAddsNothing(moment) && survivesEveryOutcome(moment) ? SentenceId::IsSafe : SentenceId::IsOnce;
+    return showsSafeRetry(moment, request, isWholeRun) ? SentenceId::IsSafe : SentenceId::IsOnce;
 }
 
-SentenceId titleOf(const Moment &moment, const Evidence &evidence)
+SentenceId titleOf(const Moment &moment, const RequestAssessment &request, const Judgement &judgement, bool isWholeRun)
 {
     if (moment.cut() && moment.cut()->effect() == CutEffect::Corrupt)
         return SentenceId::CopyIsCorrupt;
@@ -143,7 +154,7 @@ SentenceId titleOf(const Moment &moment, const Evidence &evidence)
     if (moment.clients().isEmpty())
         return SentenceId::NotRunYet;
     if (moment.hasEnded())
-        return titleOfEnd(moment, evidence);
+        return titleOfEnd(moment, request, judgement, isWholeRun);
     const auto &kill = moment.kill();
     if (!kill)
         return SentenceId::OnItsWay;
@@ -159,16 +170,30 @@ SentenceId titleOf(const Moment &moment, const Evidence &evidence)
     }
 }
 
-/// Whose request the verdict is about: the one that the last kill hit if it has this verdict, otherwise the first.
-int clientInQuestion(const Moment &moment, Verdict verdict)
+/// The request of a client that has the worst verdict; the latest if several have it.
+RequestAssessment worstRequestOf(const Moment &moment, int client)
 {
-    const auto &clients = moment.clients();
-    if (const auto &kill = moment.kill(); kill && kill->client >= 0 && judge(moment.evidence(clients[kill->client].request)) == verdict)
+    RequestAssessment worst = moment.assessment().of(moment.clients()[client].request);
+    for (int number = 0; number < moment.experiment().requestsEach; ++number) {
+        const int index = moment.assessment().indexOf(moment.experiment().requestOf(client, number));
+        if (const RequestAssessment one = moment.assessment().at(index);
+            index >= 0 && worse(worst.verdict(), one.verdict()) != worst.verdict())
+            worst = one;
+    }
+    return worst;
+}
+
+/// Whose request the run's verdict is about: the one that the last kill hit if it has this verdict, otherwise the first.
+int clientInQuestion(const Moment &moment)
+{
+    const auto hasVerdict = [&moment](int client) { return worstRequestOf(moment, client).verdict() == moment.verdict(); };
+    if (const auto &kill = moment.kill(); kill && kill->client >= 0 && hasVerdict(kill->client))
         return kill->client;
-    const auto found = std::find_if(clients.begin(), clients.end(), [&](const Moment::Client &one) {
-        return judge(moment.evidence(one.request)) == verdict;
-    });
-    return found == clients.end() ? 0 : int(found - clients.begin());
+    for (int client = 0; client < moment.clients().size(); ++client) {
+        if (hasVerdict(client))
+            return client;
+    }
+    return 0;
 }
 
 } // namespace
@@ -185,17 +210,23 @@ Why explain(const Moment &moment, int chosenClient)
         return sentences.join(u' ');
     };
     const bool isChosen = chosenClient >= 0 && chosenClient < moment.clients().size();
-    const Evidence evidence = isChosen ? moment.evidence(moment.clients()[chosenClient].request) : moment.worstEvidence();
-    const SentenceId title = titleOf(moment, evidence);
+    const bool hasResult = moment.hasEnded() && !moment.clients().isEmpty(); // A corrupt file that was only opened has no clients.
+    const int client = isChosen ? chosenClient : hasResult ? clientInQuestion(moment) : -1;
+    const RequestAssessment request = client >= 0 ? worstRequestOf(moment, client) : moment.assessment().worst();
+    const bool isOneOfSeveral = isChosen && hasResult && moment.assessment().requestCount() > 1;
+    const Judgement judgement = isOneOfSeveral ? request.judgement : moment.assessment().judgement();
+    const SentenceId title = titleOf(moment, request, judgement, !isOneOfSeveral);
     why.title = say({{title}});
+    if (isOneOfSeveral)
+        why.title.prepend(say({{SentenceId::TitleOfClient, {QString::number(client + 1)}}}) + u' ');
+    if (hasResult || title == SentenceId::IsCorrupt || (moment.kill() && moment.kill()->counts))
+        why.verdict = judgement;
     if (title == SentenceId::NotRunYet) {
         why.paragraphs << say({{SentenceId::HowToBegin}});
         return why;
     }
-    if (moment.start() && moment.experiment().powerCut)
-        why.paragraphs << say({{SentenceId::CutBefore, {describePowerCut(*moment.start(), moment.experiment())}}});
-    const auto naming = [&moment](SentenceId says, int client) {
-        return moment.clients().size() > 1 && client >= 0 ? QList<Claim>{{says, {QString::number(client + 1)}}} : QList<Claim>();
+    const auto naming = [&moment](SentenceId says, int whose) {
+        return moment.clients().size() > 1 && whose >= 0 ? QList<Claim>{{says, {QString::number(whose + 1)}}} : QList<Claim>();
     };
     if (const auto &kill = moment.kill(); kill && (!isChosen || kill->powerCut || kill->client < 0 || kill->client == chosenClient))
         why.paragraphs << say(naming(SentenceId::KilledClient, kill->powerCut ? -1 : kill->client) + whatTheKillMet(moment, *kill));
@@ -203,10 +234,15 @@ Why explain(const Moment &moment, int chosenClient)
         why.paragraphs << say(whatTheKillMet(moment, *earlier));
     if (const auto befallen = whatBefellMessages(moment); !befallen.isEmpty())
         why.paragraphs << say(befallen);
-    if (moment.hasEnded() && !moment.clients().isEmpty()) { // A corrupt file that was only opened has no clients.
-        const int client = isChosen ? chosenClient : clientInQuestion(moment, judge(evidence));
-        why.paragraphs << say(naming(SentenceId::OutcomeClient, client) + whatTheAnswerSaid(moment, client) + whatTheServiceSaid(moment, client));
-        if (const QString outcome = say(whatCameOfIt(moment, evidence, moment.clients()[client].request)); !outcome.isEmpty())
+    if (hasResult) {
+        QList<Claim> ofRequest = naming(SentenceId::OutcomeClient, client);
+        // Only the reply to a client's latest request is known.
+        const bool isLatest = moment.assessment().indexOf(moment.clients()[client].request) == moment.assessment().indexOf(request.request);
+        if (isLatest)
+            ofRequest << whatTheAnswerSaid(moment, client) << whatTheServiceSaid(moment, client);
+        if (!ofRequest.isEmpty())
+            why.paragraphs << say(ofRequest);
+        if (const QString outcome = say(whatCameOfIt(moment, request, !isOneOfSeveral)); !outcome.isEmpty())
             why.paragraphs << outcome;
         if (moment.cut())
             why.note = say({{SentenceId::CutCoverage, {cutCoverageText(*moment.cut())}}});

@@ -13,6 +13,7 @@ struct Why
     QStringList paragraphs; ///< Plain text.
     QString note;           ///< What the experiment does not show.
     QList<Claim> claims = {}; ///< All that is said in them, in order.
+    std::optional<Judgement> verdict = {}; ///< Of the request or run that is explained; none before the first crash or result.
 };
 
 /// After a run with several clients, `chosenClient` selects whose request is explained. By default it is the worst one.
@@ -20,7 +21,7 @@ Why explain(const Moment &moment, int chosenClient = -1);
 
 /// Parts of it. What the last kill met, and what it left.
 QList<Claim> whatTheKillMet(const Moment &moment, const Moment::Kill &kill);
-/// What has become of the requests, and why; evidence is that of the one which the verdict is about, as asked for here.
-QList<Claim> whatCameOfIt(const Moment &moment, const Evidence &evidence, const Request &request);
+/// The outcome of a request and its causes. With `isWholeRun`, a good outcome is stated for all requests.
+QList<Claim> whatCameOfIt(const Moment &moment, const RequestAssessment &request, bool isWholeRun);
 
 } // namespace retrylab

@@ -2,6 +2,8 @@
 #include "narration/why.h"
 
 #include "history/runfacts.h"
+#include "narration/causetext.h"
+#include "narration/powercuttext.h"
 
 #include <algorithm>
 
@@ -9,47 +11,74 @@ namespace retrylab {
 
 namespace {
 
-QList<Claim> ofCorrections(const Moment &moment)
+/// Whose outcome is explained: one request, or all of them if none has failed.
+struct OutcomeSubject
 {
-    const Corrections corrections = correctionsOf(moment);
+    const Moment &moment;
+    const RequestAssessment &request;
+    bool isWholeRun;
+
+    const Assessment &run() const { return moment.assessment(); }
+    bool isPlural() const { return isWholeRun && run().requestCount() > 1; }
+    bool isQueue() const { return moment.experiment().design.isQueue(); }
+    int refunds() const { return isWholeRun ? run().refunds() : request.refunds; }
+    int addedCharges() const { return isWholeRun ? run().addedCharges() : request.addedCharges; }
+};
+
+QList<Claim> ofCorrections(const OutcomeSubject &subject)
+{
     QList<Claim> claims;
-    if (corrections.refunds > 0)
-        claims << Claim{SentenceId::Refunded, {QString::number(corrections.refunds)}};
-    if (corrections.addedCharges > 0)
-        claims << Claim{SentenceId::ChargedLater, {QString::number(corrections.addedCharges)}};
+    if (subject.refunds() > 0)
+        claims << Claim{SentenceId::Refunded, {QString::number(subject.refunds())}};
+    if (subject.addedCharges() > 0)
+        claims << Claim{SentenceId::ChargedLater, {QString::number(subject.addedCharges())}};
     return claims;
 }
 
-QList<Claim> ofOnce(const Moment &moment, const Evidence &e)
+Claim onceClaim(const OutcomeSubject &subject)
 {
+    const Evidence &e = subject.request.evidence;
+    if (subject.isPlural()) {
+        if (const int unrecorded = subject.run().count(Verdict::OnceNoRecord); unrecorded > 0)
+            return {SentenceId::EachOnceWithoutRecord, {QString::number(unrecorded)}};
+        for (int index = 0; index < subject.run().requestCount(); ++index) {
+            if (subject.run().at(index).rows != Counts{1, 1})
+                return {SentenceId::EachOnce};
+        }
+        return {SentenceId::EachDoneOnce};
+    }
+    if (subject.request.verdict() == Verdict::OnceNoRecord)
+        return {SentenceId::DoneOnceWithoutRecord};
     if (e.records == 0)
-        return {{SentenceId::RefusedByAge}};
-    const Experiment &experiment = moment.experiment();
-    const bool areMany = experiment.requestsEach > 1 || (experiment.clients > 1 && !experiment.sharedRequest);
-    const bool carriesKey = moment.hasKeyedJobs();
-    const bool lacksRecord = areMany && std::ranges::any_of(moment.allEvidence(),
-                                                            [](const Evidence &one) { return one.records == one.elsewhere; });
-    const Claim once = areMany           ? Claim{lacksRecord ? SentenceId::EachOnce : SentenceId::EachDoneOnce}
-                       : e.elsewhere > 0 ? Claim{carriesKey ? SentenceId::DoneOnceByKey : SentenceId::DoneOnceByCache}
-                       : e.items > 1     ? Claim{SentenceId::EachItemOnce, {QString::number(e.items)}}
-                                         : Claim{SentenceId::DoneOnce};
-    const bool wasRepaired = correctionsOf(moment).any();
+        return {SentenceId::RefusedByAge};
+    if (e.elsewhere > 0)
+        return {subject.moment.hasKeyedJobs() ? SentenceId::DoneOnceByKey : SentenceId::DoneOnceByCache};
+    return e.items > 1 ? Claim{SentenceId::EachItemOnce, {QString::number(e.items)}} : Claim{SentenceId::DoneOnce};
+}
+
+QList<Claim> ofOnce(const OutcomeSubject &subject)
+{
+    const Evidence &e = subject.request.evidence;
+    const bool wasRepaired = subject.refunds() + subject.addedCharges() > 0;
     QList<Claim> claims;
     if (!wasRepaired)
-        claims << once;
-    if (!areMany && e.wantsMail)
+        claims << onceClaim(subject);
+    if (!subject.isPlural() && e.wantsMail)
         claims << Claim{e.mails > 0 ? SentenceId::OneMail : SentenceId::MailStillWaits};
-    if (!areMany && e.wantsCharge && !wasRepaired)
+    if (!subject.isPlural() && e.wantsCharge && !wasRepaired)
         claims << Claim{SentenceId::OneCharge};
-    if (retryAddsNothing(moment))
-        claims << Claim{SentenceId::AddsNothing};
-    if (!hadFault(moment))
+    if (subject.request.reusedId)
+        claims << Claim{SentenceId::ReusedId};
+    if (const auto ofCut = verdictBeforeIntervention(subject.moment); ofCut && subject.isWholeRun)
+        claims << Claim{SentenceId::RepairedAfterCut, {verdictWord(*ofCut)}};
+    if (!hadFault(subject.moment))
         claims << Claim{SentenceId::NoFault};
     return claims;
 }
 
-std::optional<SentenceId> ofHalf(const Moment &moment, const Evidence &e, const Request &request)
+std::optional<SentenceId> ofHalf(const Moment &moment, const RequestAssessment &request)
 {
+    const Evidence &e = request.evidence;
     if (e.abandoned && e.jobs > 0 && moment.experiment().designOfTry(2).goesOnFromRecord())
         return SentenceId::RetryGoesOn;
     if (e.abandoned && e.jobs > 0)
@@ -62,7 +91,7 @@ std::optional<SentenceId> ofHalf(const Moment &moment, const Evidence &e, const 
         return SentenceId::ChargeWithoutRecord;
     if ((e.jobs == 0) != (e.records == 0))
         return e.jobs > e.records ? SentenceId::JobWithoutRecord : SentenceId::RecordWithoutJob;
-    if (!retryAddsNothing(moment, request) || !e.lacksOutside() || correctionsOf(moment).refunds > 0)
+    if (!e.lacksOutside() || request.refunds > 0)
         return std::nullopt;
     return e.wantsMail && e.mails + e.unsent == 0 ? SentenceId::MailIsMissing : SentenceId::ChargeIsMissing;
 }
@@ -73,136 +102,133 @@ QStringList outOfItems(int items, const Evidence &e)
     return {QString::number(items), QString::number(e.items)};
 }
 
-/// The client had sent the same request before with another request ID.
-bool wasRetriedWithNewId(const Moment &moment, const Moment::Job &last)
+Claim causeClaim(const OutcomeSubject &subject, const Cause &cause)
 {
-    const auto &jobs = moment.jobs();
-    return std::any_of(jobs.begin(), jobs.end(), [&](const Moment::Job &job) {
-        const Request key{job.origin.scope, job.origin.rid, {}};
-        return job.origin.client == last.origin.client && !key.hasSameKey({last.origin.scope, last.origin.rid, {}}) &&
-               moment.lastJobOf(key) == &last;
-    });
+    return {SentenceId::CauseIs, {causeLabel(cause.kind, subject.isQueue())}};
 }
 
-/// Explains the duplicate job.
-QList<Claim> duplicateClaims(const Moment &moment, const Evidence &e, const Request &request)
+/// The sentences for the cause of a duplicate job, if there are more specific ones than its label.
+QList<Claim> ofRepeatedJob(const OutcomeSubject &subject, const Cause &cause)
 {
-    const Claim again = e.items > 1 ? Claim{SentenceId::ItemsDoneAgain, outOfItems(e.itemsRepeated, e)}
-                                    : Claim{SentenceId::DoneAgain, {QString::number(e.jobs)}};
-    const Moment::Job *last = moment.lastJobOf(request);
-    if (!last || last->origin.worker < 0)
-        return {again};
-    const Origin &by = last->origin;
-    const QString name = attemptName(by.tryNo, moment.clients().size() > 1 ? by.client : -1,
-                                     moment.experiment().design.isQueue());
-    if (wasRetriedWithNewId(moment, *last))
-        return {again, {SentenceId::CameAsAnother, {name}}};
-    if (!by.found)
-        return {again, {SentenceId::NeverLookedAgain, {name}}};
-    if (const int deleted = moment.forgottenAt(request); deleted > 0 && deleted < last->seenAt)
-        return {again, {SentenceId::RecordWasDeleted}};
-    const auto &records = moment.records();
-    const bool wasTold = std::any_of(records.begin(), records.end(), [&](const Moment::Record &record) {
-        const bool isOwn = record.origin.worker == by.worker && record.origin.client == by.client &&
-                           record.origin.tryNo == by.tryNo;
-        return !isOwn && record.row.scope == request.scope && record.row.rid == request.rid && record.seenAt < last->seenAt;
-    });
-    if (!wasTold)
-        return {again, {SentenceId::NothingTold, {name}}};
-    const Design &design = moment.experiment().designOfTry(by.tryNo);
-    if (!design.steps.mid(0, design.firstJob()).contains(Step::LookUp)) // It only checked its memory or the cache.
-        return {again};
-    QList<Claim> claims{again, {SentenceId::LookedTooEarly, {name}}};
-    if (design.recordKey && design.steps.indexOf(Step::InsertRecord) > design.firstJob())
+    const QString name = attemptName(cause.tryNo, subject.moment.clients().size() > 1 ? cause.client : -1, subject.isQueue());
+    switch (cause.kind) {
+    case CauseKind::NewRequestId: return {{SentenceId::CameAsAnother, {name}}};
+    case CauseKind::NoDeduplication: return {{SentenceId::NeverLookedAgain, {name}}};
+    case CauseKind::RecordDeleted: return {{SentenceId::RecordWasDeleted}};
+    case CauseKind::NoRecordStored:
+    case CauseKind::RecordInMemory:
+    case CauseKind::RecordLostInPowerCut:
+    case CauseKind::CrashBeforeRecord:
+    case CauseKind::FailureBeforeRecord: return {{SentenceId::NothingTold, {name}}};
+    case CauseKind::Race: break;
+    default: return {};
+    }
+    const Design &design = subject.moment.experiment().designOfTry(cause.tryNo);
+    QList<Claim> claims{{SentenceId::LookedTooEarly, {name}}};
+    if (design.recordKey && design.steps.indexOf(Step::InsertRecord) > design.firstJob() && subject.request.rows.records == 1)
         claims << Claim{SentenceId::KeyCameTooLate};
-    else if (!design.recordKey && e.records > 1)
+    else if (!design.recordKey && subject.request.rows.records > 1)
         claims << Claim{SentenceId::NoKeyRefused};
     return claims;
 }
 
-QList<Claim> ofDuplicate(const Moment &moment, const Evidence &e, const Request &request)
+QList<Claim> ofRepeatedEffects(const OutcomeSubject &subject)
 {
-    if (e.jobs > 1)
-        return duplicateClaims(moment, e, request);
-    const QString mails = QString::number(e.mails);
-    if (e.mails > 1 && moment.hasOutbox()) {
-        QList<Claim> claims{{SentenceId::MessageTwice, {mails}}};
-        const bool hasRelayDied = moment.kill() && moment.kill()->relay;
-        if (moment.experiment().relays > 1 && moment.experiment().service == ServiceFate::Up && !hasRelayDied)
-            claims << Claim{SentenceId::RelaysPickedSame};
-        return claims;
+    const Evidence &e = subject.request.evidence;
+    const Experiment &experiment = subject.moment.experiment();
+    switch (decisive(e).what) {
+    case Counted::Jobs: break;
+    case Counted::Mails:
+        if (std::ranges::any_of(subject.request.causes, &Cause::byRelay))
+            return {{SentenceId::MessageTwice, {QString::number(e.mails)}}};
+        if (subject.moment.hasOutbox())
+            return {{SentenceId::MailedTwice, {QString::number(e.mails)}}};
+        return {{SentenceId::MailedTwice, {QString::number(e.mails)}}, {SentenceId::MailHadNoNumber}};
+    case Counted::Charges:
+        if (experiment.design.steps.contains(Step::ChargeWithKey) ||
+            experiment.designOfTry(2).steps.contains(Step::ChargeWithKey))
+            return {{SentenceId::ChargedTwice, {QString::number(e.charges)}}};
+        return {{SentenceId::ChargedTwice, {QString::number(e.charges)}}, {SentenceId::ServiceHadNoKey}};
     }
-    if (e.mails > 1)
-        return {{SentenceId::MailedTwice, {mails}}, {SentenceId::MailHadNoNumber}};
-    QList<Claim> claims{{SentenceId::ChargedTwice, {QString::number(e.charges)}}};
-    if (!moment.experiment().design.steps.contains(Step::ChargeWithKey) &&
-        !moment.experiment().designOfTry(2).steps.contains(Step::ChargeWithKey))
-        claims << Claim{SentenceId::ServiceHadNoKey};
-    return claims;
+    return {e.items > 1 ? Claim{SentenceId::ItemsDoneAgain, outOfItems(e.itemsRepeated, e)}
+                        : Claim{SentenceId::DoneAgain, {QString::number(e.jobs)}}};
 }
 
-QList<Claim> ofLost(const Moment &moment, const Evidence &e, const Request &request)
+QList<Claim> ofDuplicate(const OutcomeSubject &subject)
 {
-    const auto isLostInCut = [&request](const LostRow &lost) {
-        return lost.wasCommitted && lost.origin.scope == request.scope && lost.origin.rid == request.rid;
-    };
-    if (e.acknowledged && std::ranges::any_of(moment.lostRows(), isLostInCut))
+    QList<Claim> claims = ofRepeatedEffects(subject);
+    const QList<Cause> &causes = subject.request.causes;
+    const QList<CauseCount> counts = countCauses(causes);
+    if (counts.size() != 1)
+        return counts.isEmpty() ? claims : claims << Claim{SentenceId::CausesAre, {causeList(counts, subject.isQueue())}};
+    const Cause &cause = causes.constLast();
+    if (cause.effect == Counted::Jobs)
+        claims << ofRepeatedJob(subject, cause);
+    else if (cause.byRelay && cause.kind == CauseKind::Race)
+        claims << Claim{SentenceId::RelaysPickedSame};
+    return claims << causeClaim(subject, cause);
+}
+
+QList<Claim> ofLost(const RequestAssessment &request)
+{
+    const Evidence &e = request.evidence;
+    const Cause cause = request.causes.value(0);
+    const bool wasReplayed = cause.check >= 0;
+    if (cause.kind == CauseKind::CommitLost && e.acknowledged && cause.observed < cause.fault)
         return {{SentenceId::LostForGood}};
-    if (e.undone)
+    if (cause.kind == CauseKind::Overwritten)
         return {{SentenceId::UndoneByOlder}};
-    if (e.isWedged() && !e.acknowledged)
+    if (!e.acknowledged)
         return {{SentenceId::StuckWithoutJob}};
-    const auto wasPaidBack = [&request](const Moment::Charge &charge) {
-        return charge.row.refunded && charge.row.reference == request.reference();
-    };
-    if (e.jobs > 0 && e.charges == 0 && std::ranges::any_of(moment.charges(), wasPaidBack))
+    if (cause.kind == CauseKind::Refunded)
         return {{SentenceId::ToldButPaidBack}};
-    if (e.records == 0)
+    if (cause.kind == CauseKind::RepliedEarly)
         return {{SentenceId::ToldTooEarly}};
-    if (!retryAddsNothing(moment, request)) // The sentences below all say that a retry would not help.
+    if (e.itemsMissing > 0)
+        return {{SentenceId::ToldButNotAll, outOfItems(e.itemsMissing, e)}};
+    if (cause.byRelay)
+        return {{SentenceId::ToldButOnlyMarked}};
+    if (!wasReplayed)
         return {{SentenceId::ToldButIncomplete}};
     if (e.jobs == 0)
         return {{SentenceId::ToldButNoJob}};
-    if (e.itemsMissing > 0)
-        return {{SentenceId::ToldButNotAll, outOfItems(e.itemsMissing, e)}};
-    const bool isMail = e.wantsMail && e.mails + e.unsent == 0;
-    const bool wasMarked = std::ranges::any_of(moment.outbox(), [&request](const Moment::Message &message) {
-        return message.row.sentAt && message.row.recipient == request.scope;
-    });
-    const SentenceId told = !isMail     ? SentenceId::ToldButNoCharge
-                            : wasMarked ? SentenceId::ToldButOnlyMarked
-                                        : SentenceId::ToldButNoMail;
-    QList<Claim> claims{Claim{told}};
-    if (e.calledInVain)
+    QList<Claim> claims{{cause.effect == Counted::Mails ? SentenceId::ToldButNoMail : SentenceId::ToldButNoCharge}};
+    if (cause.kind == CauseKind::FailureAfterRecord && e.calledInVain)
         claims << Claim{SentenceId::CallHadFailed};
     return claims;
 }
 
 } // namespace
 
-QList<Claim> whatCameOfIt(const Moment &moment, const Evidence &evidence, const Request &request)
+QList<Claim> whatCameOfIt(const Moment &moment, const RequestAssessment &request, bool isWholeRun)
 {
+    const OutcomeSubject subject{moment, request, isWholeRun};
+    const Evidence &evidence = request.evidence;
     QList<Claim> claims;
     if (moment.interfered())
         claims << Claim{SentenceId::OthersWrote};
-    if (isVerdictUncertain(moment))
-        return claims << ofCorrections(moment);
-    switch (judge(evidence)) {
+    if ((isWholeRun ? moment.assessment().judgement() : request.judgement).qualifier == Qualifier::Uncertain)
+        return claims << ofCorrections(subject);
+    switch (request.verdict()) {
     case Verdict::Nothing:
-        return claims << Claim{evidence.robbed ? SentenceId::OthersDeleted : SentenceId::NothingLeft} << ofCorrections(moment);
-    case Verdict::Once: return claims << ofCorrections(moment) << ofOnce(moment, evidence);
+        return claims << Claim{evidence.robbed ? SentenceId::OthersDeleted : SentenceId::NothingLeft} << ofCorrections(subject);
+    case Verdict::Once:
+    case Verdict::OnceNoRecord: return claims << ofCorrections(subject) << ofOnce(subject);
     case Verdict::Half:
         if (evidence.itemsMissing > 0)
             claims << Claim{SentenceId::ItemsMissing, outOfItems(evidence.itemsMissing, evidence)};
         if (evidence.jobs > 0 && evidence.records > 1)
             claims << Claim{SentenceId::ExtraRecords, {QString::number(evidence.records)}};
-        if (const auto half = ofHalf(moment, evidence, request))
+        if (const auto half = ofHalf(moment, request))
             claims << Claim{*half};
-        return claims << ofCorrections(moment);
-    case Verdict::Duplicate: return claims << ofDuplicate(moment, evidence, request);
-    case Verdict::Lost: return claims << ofLost(moment, evidence, request);
+        claims << ofCorrections(subject);
+        break;
+    case Verdict::Duplicate: return claims << ofDuplicate(subject);
+    case Verdict::Lost: claims << ofLost(request); break;
     case Verdict::Corrupt: break;
     }
+    for (const Cause &cause : request.causes)
+        claims << causeClaim(subject, cause);
     return claims;
 }
 

@@ -156,9 +156,7 @@ QString labelOf(const Moment &moment)
 {
     if (!moment.hasEnded())
         return killedText(moment);
-    const QString end = neededRepair(moment)         ? RunFileText::tr("repaired by reconciliation")
-                        : isVerdictUncertain(moment) ? RunFileText::tr("no verdict")
-                                                     : verdictSign(moment.verdict()) + u' ' + verdictWord(moment.verdict());
+    const QString end = verdictLabel(moment.assessment().judgement());
     return moment.kill() ? RunFileText::tr("%1, %2").arg(killedText(moment), end)
                          : RunFileText::tr("%1: %2").arg(killedText(moment), end);
 }

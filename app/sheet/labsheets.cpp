@@ -23,11 +23,9 @@ QVariant number(const std::optional<qint64> &value)
     return value ? QVariant(*value) : QVariant();
 }
 
-QVariant verdictCell(const std::optional<Verdict> &verdict, bool forPeople)
+QVariant verdictCell(const std::optional<Verdict> &verdict)
 {
-    if (!verdict)
-        return {};
-    return forPeople ? verdictSign(*verdict) + u' ' + verdictWord(*verdict) : verdictId(*verdict);
+    return verdict ? QVariant(verdictId(*verdict)) : QVariant();
 }
 
 QString replyText(const std::optional<Reply> &reply)
@@ -84,6 +82,12 @@ Origin originOf(const Moment::Worker &worker, int number)
 }
 
 } // namespace
+
+QVariant qualifierCell(const std::optional<Judgement> &judgement)
+{
+    const QString id = judgement ? qualifierId(*judgement) : QString();
+    return id.isEmpty() ? QVariant() : QVariant(id);
+}
 
 QString countsText(const std::optional<Counts> &counts)
 {
@@ -173,15 +177,18 @@ Sheet casesSheet(const QString &name, const QList<Case> &cases, const QHash<int,
         {QStringLiteral("reply"), CommandLineText::tr("reply"), For::All},
         {QStringLiteral("verdict_text"), CommandLineText::tr("verdict"), For::People},
         {QStringLiteral("verdict"), {}, For::Machines},
+        {QStringLiteral("qualifier"), {}, For::Machines},
     };
     for (int i = 0; i < cases.size(); ++i) {
         const Outcome o = outcomes.value(i);
         sheet.rows.append({cases[i].id, cases[i].experiment.design.id, cases[i].label(), countsText(o.afterKill),
                            number(o.afterKill, &Counts::jobs), number(o.afterKill, &Counts::records),
-                           verdictCell(o.verdictAfterKill, false), countsText(o.afterRetry),
+                           verdictCell(o.verdictAfterKill), countsText(o.afterRetry),
                            number(o.afterRetry, &Counts::jobs), number(o.afterRetry, &Counts::records),
                            number(o.outside.mails), number(o.outside.charges),
-                           outcomes.contains(i) ? replyText(o.lastReply) : QString(), verdictCell(o.verdict, true), verdictCell(o.verdict, false)});
+                           outcomes.contains(i) ? replyText(o.lastReply) : QString(),
+                           o.verdict ? QVariant(verdictLabel(*o.judgement())) : QVariant(), verdictCell(o.verdict),
+                           qualifierCell(o.judgement())});
     }
     sheet.facts = {{QStringLiteral("journal"), journalWord(file.journal)},
                    {QStringLiteral("synchronous"), synchronousWord(file.synchronous)},

@@ -13,5 +13,7 @@ QList<Sheet> tableSheets(const Moment &moment);
 Sheet casesSheet(const QString &name, const QList<Case> &cases, const QHash<int, Outcome> &outcomes, const FileSettings &file);
 
 QString countsText(const std::optional<Counts> &counts); ///< "(1, 1)", or "–".
+/// The value of a "qualifier" field: qualifierId(), or null.
+QVariant qualifierCell(const std::optional<Judgement> &judgement);
 
 } // namespace retrylab

@@ -50,7 +50,7 @@ Sheet attackSheet(const AttackReport &report, const Experiment &base)
         const Experiment &how = one.shortest.recording.experiment;
         sheet.rows.append({kindWord(one.kind), attackLabel(one), killPointOf(how),
                            scheduleText(how.schedule), qint64(one.attacks), int(one.shortest.turns.size()),
-                           verdictSign(one.verdict) + u' ' + verdictWord(one.verdict), verdictId(one.verdict)});
+                           verdictLabel(one.verdict), verdictId(one.verdict)});
     }
     QVariantList parts;
     for (const AttackPart &part : report.parts) {
@@ -86,15 +86,25 @@ Sheet chaosSheet(const ChaosReport &report, const Experiment &base)
                      {QStringLiteral("requests"), CommandLineText::tr("requests"), For::All},
                      {QStringLiteral("first_after_kills"), CommandLineText::tr("first seen (kills)"), For::All},
                      {QStringLiteral("seed"), CommandLineText::tr("seed"), For::All},
-                     {QStringLiteral("schedule"), CommandLineText::tr("shortest schedule"), For::All}};
-    for (int i = 0; i < kVerdicts; ++i) {
-        const auto verdict = Verdict(i);
+                     {QStringLiteral("schedule"), CommandLineText::tr("shortest schedule"), For::All},
+                     {QStringLiteral("once_no_record"), {}, For::Machines}};
+    for (const Verdict verdict : kAllVerdicts) {
+        if (releasedVerdict(verdict) != verdict)
+            continue;
+        // There is one row for each ID, so "once, no record" is in that of "half".
+        const qint64 own = report.totals.of(verdict);
+        const qint64 unrecorded = verdict == Verdict::Half ? report.totals.of(Verdict::OnceNoRecord) : 0;
+        const QString label = unrecorded == 0 ? verdictLabel(verdict)
+            : own == 0                        ? verdictLabel(Verdict::OnceNoRecord)
+                                              : QStringLiteral("%1 (%2), %3 (%4)").arg(verdictLabel(verdict)).arg(own)
+                                                    .arg(verdictLabel(Verdict::OnceNoRecord)).arg(unrecorded);
         const auto found = std::find_if(report.findings.begin(), report.findings.end(),
                                         [verdict](const ChaosFinding &one) { return one.verdict == verdict; });
         const bool has = found != report.findings.end();
-        sheet.rows.append({verdictSign(verdict) + u' ' + verdictWord(verdict), verdictId(verdict), report.totals.of(verdict),
+        sheet.rows.append({label, verdictId(verdict), own + unrecorded,
                            has ? QVariant(found->kills) : QVariant(), has ? QVariant(found->seed) : QVariant(),
-                           has ? QVariant(scheduleText(found->story.recording.experiment.schedule)) : QVariant()});
+                           has ? QVariant(scheduleText(found->story.recording.experiment.schedule)) : QVariant(),
+                           unrecorded});
     }
     const ChaosTotals &totals = report.totals;
     sheet.facts = {{QStringLiteral("design"), base.design.id},
@@ -133,14 +143,16 @@ Sheet schedulesSheet(const ScheduleReport &report, const Experiment &race)
                      {QStringLiteral("deadlock_text"), CommandLineText::tr("deadlock"), For::People},
                      {QStringLiteral("deadlock"), {}, For::Machines},
                      {QStringLiteral("schedules"), CommandLineText::tr("interleavings"), For::All},
-                     {QStringLiteral("shortest"), CommandLineText::tr("shortest"), For::All}};
+                     {QStringLiteral("shortest"), CommandLineText::tr("shortest"), For::All},
+                     {QStringLiteral("qualifier"), {}, For::Machines}};
     const auto flag = [](bool set) { return set ? CommandLineText::tr("yes") : QStringLiteral("–"); };
     for (const ScheduleClass &one : report.classes) {
         QStringList left;
         for (const Counts &counts : one.left)
             left << countsText(counts);
-        sheet.rows.append({verdictSign(one.verdict) + u' ' + verdictWord(one.verdict), verdictId(one.verdict),
-                           left.join(u' '), flag(one.busy), one.busy, flag(one.deadlock), one.deadlock, qint64(one.schedules), scheduleText(one.shortest)});
+        sheet.rows.append({verdictLabel(one.verdict), verdictId(one.verdict),
+                           left.join(u' '), flag(one.busy), one.busy, flag(one.deadlock), one.deadlock, qint64(one.schedules), scheduleText(one.shortest),
+                           qualifierCell(one.verdict)});
     }
     sheet.facts = factsOf(race);
     sheet.facts[QStringLiteral("schedules")] = qint64(report.schedules);

@@ -3,6 +3,7 @@
 #include "history/masked.h"
 #include "i18n/contexts.h"
 #include "i18n/ordinal.h"
+#include "narration/causetext.h"
 #include "narration/eventtext.h"
 #include "sheet/labsheets.h"
 
@@ -55,25 +56,39 @@ QStringList storyOf(const Recording &told)
 
 QString endingOf(const Moment &end)
 {
-    const auto endings = end.endings();
-    const std::pair<Verdict, QString> words[]{{Verdict::Once, CommandLineText::tr("%1 done")},
-                                              {Verdict::Nothing, CommandLineText::tr("%1 not done")},
-                                              {Verdict::Half, CommandLineText::tr("%1 half done")},
-                                              {Verdict::Duplicate, CommandLineText::tr("%1 done more than once")},
-                                              {Verdict::Lost, CommandLineText::tr("%1 lost")}};
+    const auto wordsFor = [](Verdict verdict) -> QString {
+        switch (verdict) {
+        case Verdict::Once: return CommandLineText::tr("%1 done");
+        case Verdict::OnceNoRecord: return CommandLineText::tr("%1 done with no record");
+        case Verdict::Nothing: return CommandLineText::tr("%1 not done");
+        case Verdict::Half: return CommandLineText::tr("%1 half done");
+        case Verdict::Duplicate: return CommandLineText::tr("%1 done more than once");
+        case Verdict::Lost: return CommandLineText::tr("%1 lost");
+        case Verdict::Corrupt: break;
+        }
+        return {};
+    };
+    const Assessment &run = end.assessment();
+    auto verdicts = kAllVerdicts;
+    std::ranges::sort(verdicts, [](Verdict a, Verdict b) { return worse(a, b) != a; });
     QStringList parts;
-    for (const auto &[verdict, word] : words) {
-        if (const int count = endings[std::size_t(verdict)]; count > 0)
-            parts << word.arg(count);
+    for (const Verdict verdict : verdicts) {
+        if (run.count(verdict) > 0)
+            parts << wordsFor(verdict).arg(run.count(verdict));
     }
     if (parts.size() < 2 || end.verdict() == Verdict::Corrupt) // All requests have the same verdict.
-        parts = {verdictSign(end.verdict()) + u' ' + verdictWord(end.verdict())};
-    const Count count = decisive(end.worstEvidence());
+        parts = {verdictLabel(run.judgement())};
+    const Count count = decisive(run.worst().evidence);
     if (isBad(end.verdict()) && count.what == Counted::Mails)
         parts << CommandLineText::tr("emails %1").arg(count.number);
     else if (isBad(end.verdict()) && count.what == Counted::Charges)
         parts << CommandLineText::tr("charges %1").arg(count.number);
-    return CommandLineText::tr("(jobs, records) %1: %2").arg(countsText(end.counts()), parts.join(QStringLiteral(", ")));
+    const QString ending = CommandLineText::tr("(jobs, records) %1: %2")
+                               .arg(countsText(end.counts()), parts.join(QStringLiteral(", ")));
+    const QList<CauseCount> causes = run.causeCounts(end.verdict());
+    if (causes.isEmpty())
+        return ending;
+    return CommandLineText::tr("Cause: %1.").arg(causeList(causes, end.experiment().design.isQueue())) + u'\n' + ending;
 }
 
 } // namespace retrylab

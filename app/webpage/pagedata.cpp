@@ -58,9 +58,21 @@ QStringList killPointLabels(const Design &design, int count, QString (*label)(co
     return labels;
 }
 
+/// The CSS class of a verdict.
+QString classOf(const Judgement &judgement)
+{
+    switch (verdictTone(judgement)) {
+    case VerdictTone::Neutral: return verdictId(Verdict::Nothing);
+    case VerdictTone::Good: return verdictId(Verdict::Once);
+    case VerdictTone::Warning: return verdictId(Verdict::Half);
+    case VerdictTone::Bad: break;
+    }
+    return verdictId(judgement.verdict);
+}
+
 QString toneOf(const Headline &headline)
 {
-    return headline.verdict                       ? verdictId(*headline.verdict)
+    return headline.verdict                       ? classOf(*headline.verdict)
            : headline.kind == Headline::Kind::Ask ? QStringLiteral("ask")
            : headline.isDeath()                   ? QStringLiteral("death")
                                                   : QString();
@@ -144,11 +156,11 @@ QJsonObject textsOfRun(const SavedRun &saved, Texts &texts)
     words[u"marks"] = marks;
     if (const auto &kill = end.kill(); kill && kill->op < 0)
         words[u"kill"] = QJsonObject{{kill->relay ? QStringLiteral("relay") : QStringLiteral("gap"), kill->step}};
-    words[u"end"] = QJsonObject{{QStringLiteral("id"), verdictId(end.verdict())},
-                                {QStringLiteral("sign"), neededRepair(end)         ? QStringLiteral("↩")
-                                                         : isVerdictUncertain(end) ? QStringLiteral("?")
-                                                                                   : verdictSign(end.verdict())},
-                                {QStringLiteral("word"), texts(verdictWord(end.verdict()))}};
+    const Judgement judgement = end.assessment().judgement();
+    words[u"end"] = QJsonObject{{QStringLiteral("id"), verdictId(judgement.verdict)},
+                                {QStringLiteral("tone"), classOf(judgement)},
+                                {QStringLiteral("sign"), verdictSign(judgement)},
+                                {QStringLiteral("word"), texts(verdictWord(judgement))}};
     return words;
 }
 

@@ -44,11 +44,11 @@ QList<RowStatus> rowStatuses(const Moment &moment, const QString &table)
     };
     if (table == u"jobs") {
         for (const Moment::Job &job : moment.jobs())
-            add(job, job.row.id, moment.jobsOfSameRequest(job.origin));
+            add(job, job.row.id, moment.assessment().copiesOf(Counted::Jobs, job.origin));
         addUncommitted(&Moment::Worker::ghostJobs);
     } else if (table == u"requests") {
         for (const Moment::Record &record : moment.records())
-            add(record, record.row.rowid, moment.recordsOf(record.row.scope, record.row.rid));
+            add(record, record.row.rowid, moment.assessment().recordsOf(record.row.scope, record.row.rid));
         addUncommitted(&Moment::Worker::ghostRecords);
     } else if (table == u"outbox") {
         for (const Moment::Message &message : moment.outbox())
@@ -56,10 +56,10 @@ QList<RowStatus> rowStatuses(const Moment &moment, const QString &table)
         addUncommitted(&Moment::Worker::ghostMessages);
     } else if (table == u"mails") {
         for (const Moment::Mail &mail : moment.mails())
-            add(mail, mail.row.id, moment.mailsOfSameRequest(mail.origin));
+            add(mail, mail.row.id, moment.assessment().copiesOf(Counted::Mails, mail.origin));
     } else if (table == u"charges") {
         for (const Moment::Charge &charge : moment.charges())
-            add(charge, charge.row.id, charge.row.refunded ? 1 : moment.chargesOfSameRequest(charge.origin));
+            add(charge, charge.row.id, charge.row.refunded ? 1 : moment.assessment().copiesOf(Counted::Charges, charge.origin));
     } else {
         for (const Moment::Number &number : moment.numbers())
             add(number, number.row.id, 1);

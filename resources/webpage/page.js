@@ -330,7 +330,7 @@ document.body.prepend(el('main', {}, parts.head, buttons, parts.rails,
                       el('div', {id: 'live', className: 'heard', 'aria-live': 'polite'}));
 if (areOnRail()) { // Start with the most instructive kill point.
     const {runs: all} = spoken();
-    const bad = all.findIndex(run => /duplicate|lost|half|corrupt/.test(run.end.id));
+    const bad = all.findIndex(run => /duplicate|lost|half|corrupt/.test(run.end.tone));
     shown.run = bad >= 0 ? bad : Math.max(0, all.findIndex(run => run.kill.gap === run.tellingGap));
 }
 draw();

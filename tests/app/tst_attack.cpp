@@ -114,6 +114,8 @@ private Q_SLOTS:
     {
         Experiment base = LabTest::experiment(u"effect-only");
         base.policy.tries = 1;
+        QVERIFY(attack(base, {.last = AttackKind::Kill}).weaknesses.isEmpty()); // Without a retry, nothing is repeated.
+        base.design = *findDesign(u"effect-first");
         const AttackReport report = attack(base, {.last = AttackKind::Kill});
         QVERIFY(!report.weaknesses.isEmpty());
         for (const Weakness &one : report.weaknesses)

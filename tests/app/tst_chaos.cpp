@@ -76,14 +76,14 @@ private Q_SLOTS:
         // No fault, a loss and a duplicate.
         Sample sample = Sample::of({"one-commit", "record-first", "outbox"});
         const QHash<QString, QStringList> wrong{
-            {QStringLiteral("effect-only"), {QStringLiteral("half"), QStringLiteral("duplicate")}},
+            {QStringLiteral("effect-only"), {QStringLiteral("duplicate")}},
             {QStringLiteral("effect-first"), {QStringLiteral("duplicate")}},
             {QStringLiteral("record-first"), {QStringLiteral("lost")}},
             {QStringLiteral("lookup-outside-no-key"), {QStringLiteral("duplicate")}},
-            {QStringLiteral("memory-only"), {QStringLiteral("half"), QStringLiteral("duplicate")}},
+            {QStringLiteral("memory-only"), {QStringLiteral("duplicate")}},
             {QStringLiteral("in-progress-key"), {QStringLiteral("lost")}},
-            {QStringLiteral("queue-done-first"), {QStringLiteral("half"), QStringLiteral("duplicate"), QStringLiteral("lost")}},
-            {QStringLiteral("queue-done-last"), {QStringLiteral("half"), QStringLiteral("duplicate")}},
+            {QStringLiteral("queue-done-first"), {QStringLiteral("duplicate"), QStringLiteral("lost")}},
+            {QStringLiteral("queue-done-last"), {QStringLiteral("duplicate")}},
             {QStringLiteral("cache-before-commit"), {QStringLiteral("half"), QStringLiteral("lost")}}, // The cache dies, too.
             {QStringLiteral("cache-after-commit"), {QStringLiteral("duplicate")}},
             {QStringLiteral("mail-before-commit"), {QStringLiteral("duplicate")}},

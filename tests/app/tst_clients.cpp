@@ -198,8 +198,8 @@ private Q_SLOTS:
         QCOMPARE(eventsOf(timeline, EventKind::Killed).size(), 1); // Only the very first try meets the kill point.
         QCOMPARE(eventsOf(timeline, EventKind::RequestSent).size(), 3);
         QCOMPARE(countsByShell(lab.file()), QStringLiteral("2,2"));
-        QCOMPARE(timeline.latest().evidence(experiment.requestOf(0, 0)).jobs, 0);
-        QCOMPARE(timeline.latest().evidence(experiment.requestOf(0, 2)).jobs, 1);
+        QCOMPARE(timeline.latest().assessment().of(experiment.requestOf(0, 0)).evidence.jobs, 0);
+        QCOMPARE(timeline.latest().assessment().of(experiment.requestOf(0, 2)).evidence.jobs, 1);
     }
 
     /// Killed after its reply: the client asks once more, and only then goes on.
@@ -330,7 +330,7 @@ private Q_SLOTS:
         QCOMPARE(end.verdict(), Verdict::Once);
         for (int client = 0; client < 200; ++client) {
             for (int number = 0; number < 5; ++number) {
-                const Evidence evidence = end.evidence(experiment.requestOf(client, number));
+                const Evidence evidence = end.assessment().of(experiment.requestOf(client, number)).evidence;
                 QVERIFY(evidence.jobs == 1 && evidence.records == 1 && evidence.acknowledged);
             }
         }

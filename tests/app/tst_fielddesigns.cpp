@@ -88,7 +88,7 @@ private Q_SLOTS:
         for (const ScheduleClass &one : report->classes)
             worst = worse(worst, one.verdict);
         // Without a record nobody knows that it was done; that is no matter of the race.
-        if (worst == Verdict::Half)
+        if (worst == Verdict::OnceNoRecord)
             worst = Verdict::Once;
         QTEST(worst, "worst");
     }

@@ -120,7 +120,7 @@ bool isTrue(const Headline &headline, const Timeline &timeline, const Seen &seen
     case Kind::DiedBeforeOutside:
     case Kind::DiedAfterCommit: return seen.committed && !seen.diedInTransaction(timeline) && !now.clients().constFirst().reply;
     case Kind::Died: return seen.death.has_value();
-    case Kind::Verdict: return seen.last.kind == EventKind::RunEnded && headline.verdict == now.verdict();
+    case Kind::Verdict: return seen.last.kind == EventKind::RunEnded && headline.verdict == now.assessment().judgement();
     case Kind::MessageLost:
     case Kind::Doubled:
     case Kind::HeldBack:
@@ -191,7 +191,7 @@ private Q_SLOTS:
             if (QTest::currentTestFailed())
                 return;
             const QString end = headlineAt(run, run.events().size(), run.latest()).text;
-            const Evidence evidence = run.latest().worstEvidence();
+            const Evidence evidence = run.latest().assessment().worst().evidence;
             if (judge(evidence) == Verdict::Duplicate)
                 QVERIFY2(end.contains(QStringLiteral("1 request, %1 ").arg(decisive(evidence).number)), qPrintable(end));
         }

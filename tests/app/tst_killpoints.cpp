@@ -165,7 +165,7 @@ private Q_SLOTS:
             // The retry finds the record if there is one, and does the job (again) if there is none.
             const bool replays = left.records > 0;
             const Counts end = replays ? left : Counts{left.jobs + 1, base.design.steps.contains(Step::InsertRecord) ? 1 : 0};
-            const Verdict verdict = end.jobs > 1 ? Verdict::Duplicate : end.records ? Verdict::Once : Verdict::Half;
+            const Verdict verdict = end.jobs > 1 ? Verdict::Duplicate : end.records ? Verdict::Once : Verdict::OnceNoRecord;
             const QByteArray point = one.id.toUtf8();
             check(one.experiment, {point.constData(), left, end, verdict, replays ? ReplyKind::Replay : ReplyKind::New});
             if (QTest::currentTestFailed())
@@ -259,11 +259,11 @@ private Q_SLOTS:
             const Timeline timeline = lab.run(experiment);
             const Moment &moment = timeline.latest();
             QCOMPARE(moment.kill()->counts, std::optional(Counts{0, 1}));
-            QCOMPARE(moment.kill()->verdict, Verdict::Half);
+            QCOMPARE(moment.kill()->judgement.verdict, Verdict::Half);
             QVERIFY(moment.kill()->recordInProgress);
             QCOMPARE(moment.counts(), (Counts{0, 1}));
             QCOMPARE(moment.verdict(), Verdict::Lost);
-            QVERIFY(moment.worstEvidence().isWedged());
+            QVERIFY(moment.assessment().worst().evidence.isWedged());
             int told = 0;
             for (const Event &event : timeline.events()) {
                 if (!event.reply)

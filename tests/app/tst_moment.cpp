@@ -132,7 +132,7 @@ private Q_SLOTS:
             for (const Moment::Job &job : moment.jobs())
                 rows << QStringLiteral("%1:%2:%3").arg(job.row.id).arg(job.row.payload).arg(job.origin.worker);
             for (const Moment::Record &record : moment.records())
-                rows << QStringLiteral("%1/%2/%3").arg(record.row.rowid).arg(record.row.rid).arg(moment.recordsOf("s", record.row.rid));
+                rows << QStringLiteral("%1/%2/%3").arg(record.row.rowid).arg(record.row.rid).arg(moment.assessment().recordsOf("s", record.row.rid));
             return rows;
         };
         Moment moment;
@@ -214,7 +214,7 @@ private Q_SLOTS:
         QCOMPARE(moment.jobs().size(), 2);
         QVERIFY(moment.jobs()[0].origin.pid != moment.jobs()[1].origin.pid);
         for (const Moment::Job &job : moment.jobs())
-            QCOMPARE(moment.jobsOfSameRequest(job.origin), 2);
+            QCOMPARE(moment.assessment().copiesOf(Counted::Jobs, job.origin), 2);
         QCOMPARE(moment.records().constFirst().origin, moment.jobs()[1].origin);
     }
 };

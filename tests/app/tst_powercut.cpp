@@ -152,9 +152,8 @@ private Q_SLOTS:
         QCOMPARE(down.workers().size(), 2);
         for (const Moment::Worker &worker : down.workers())
             QVERIFY(worker.phase == Moment::Phase::Dead && !processExists(worker.pid));
-        const auto endings = timeline.latest().endings();
-        QCOMPARE(endings[std::size_t(Verdict::Lost)], 1);
-        QCOMPARE(endings[std::size_t(Verdict::Once)], 9);
+        QCOMPARE(timeline.latest().assessment().count(Verdict::Lost), 1);
+        QCOMPARE(timeline.latest().assessment().count(Verdict::Once), 9);
         QCOMPARE(timeline.latest().lostRows().size(), 2);
     }
 

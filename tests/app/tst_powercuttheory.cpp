@@ -29,7 +29,7 @@ class TestPowerCutTheory : public QObject
             {"deferred-begin", atomic},
             {"claim-first", atomic},
             {"job-with-key", "o oo lo"},
-            {"effect-only", "h hd lh"}, // A job without a record is "half".
+            {"effect-only", "h hd lh"}, // "Once, no record" has the ID "half".
             {"effect-first", "o o od odo lho"},
             {"record-first", "o o ol olo llo"},
             {"lookup-outside", atomic},
@@ -123,7 +123,7 @@ private Q_SLOTS:
         QCOMPARE(cut.constFirst(), killed.constFirst());
         QStringList verdicts;
         for (const QString &row : cut.mid(1))
-            verdicts << row.section(',', -1).trimmed();
+            verdicts << row.split(',').value(cut.constFirst().split(',').indexOf("verdict"));
         QCOMPARE(verdicts, (QStringList{"corrupt", "lost", "lost", "half", "once"}));
         QCOMPARE(retrylabRun(words("check one-commit --power-cut --expect 1,1")).code, 1);
         QCOMPARE(retrylabRun(words("check one-commit --power-cut --expect 1,1 --synchronous EXTRA")).code, 0);

@@ -178,8 +178,6 @@ private Q_SLOTS:
         LabTest lab;
         Recording cut{LabTest::experiment(), lab.file(), lab.run(LabTest::experiment()).events()};
         QVERIFY(Replayer::problemOf(cut, 5).isEmpty());
-        cut.experiment.powerCut = PowerCut();
-        QVERIFY(Replayer::problemOf(cut, 5).contains("power cut"));
         // Mails of an earlier run, and more rows than a run keeps.
         Experiment mails = LabTest::experiment(u"mail-before-commit");
         (void)lab.run(mails);

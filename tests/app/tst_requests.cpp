@@ -183,13 +183,13 @@ private Q_SLOTS:
             const Moment &end = run.latest();
             QCOMPARE(end.counts(), ends[gap]);
             QCOMPARE(end.verdict(), repeated[gap] == 0 ? Verdict::Once : Verdict::Duplicate);
-            QCOMPARE(end.worstEvidence().itemsRepeated, repeated[gap]);
+            QCOMPARE(end.assessment().worst().evidence.itemsRepeated, repeated[gap]);
             QCOMPARE(endOfStory(run), repeated[gap] == 0
                                           ? QStringLiteral("1 request, 3 items: each done once.")
                                           : QStringLiteral("1 request: %1 of 3 items duplicated.").arg(repeated[gap]));
             for (const Moment::Job &job : end.jobs()) {
                 const bool isRepeated = job.origin.item < repeated[gap];
-                QCOMPARE(end.jobsOfSameRequest(job.origin), isRepeated ? 2 : 1);
+                QCOMPARE(end.assessment().copiesOf(Counted::Jobs, job.origin), isRepeated ? 2 : 1);
                 QCOMPARE(job.row.payload, QStringLiteral("report %1/3").arg(job.origin.item + 1));
             }
         }

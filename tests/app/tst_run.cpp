@@ -247,7 +247,7 @@ private Q_SLOTS:
         QCOMPARE(timeline.latest().verdict(), Verdict::Once);
         QCOMPARE(countsByShell(lab.file()), QStringLiteral("5,5"));
         for (int i = 0; i < 5; ++i)
-            QCOMPARE(timeline.latest().evidence(experiment.requestOf(i)).jobs, 1);
+            QCOMPARE(timeline.latest().assessment().of(experiment.requestOf(i)).evidence.jobs, 1);
     }
 
     void existingRowsStayUnlessEmptied()

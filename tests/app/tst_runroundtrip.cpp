@@ -66,7 +66,6 @@ private:
             {upTo(Journal::Wal), upTo(Synchronous::Extra), count()},
             flag(),
             {{number(), request()}},
-            std::nullopt,
             flag(),
             count(),
             {},
@@ -115,7 +114,7 @@ private:
         const auto counts = [this] { return maybe(Counts{count(), count()}); };
         const auto outside = [this] { return Outcome::Outside{maybe(number()), maybe(number())}; };
         return {upTo(CutEffect::Corrupt),
-                {counts(), maybe(upTo(Verdict::Corrupt)), counts(), maybe(upTo(Verdict::Corrupt)),
+                {counts(), maybe(releasedVerdict(upTo(Verdict::Corrupt))), counts(), maybe(releasedVerdict(upTo(Verdict::Corrupt))),
                  maybe(Reply{upTo(ReplyKind::Failed), maybe(number()), text(), count()}), outside(), outside()}};
     }
 

@@ -224,7 +224,7 @@ private Q_SLOTS:
             runner.start({original});
             loop.exec();
             const Moment end = endOf(shown);
-            const Evidence evidence = end.evidence(shown.experiment.request);
+            const Evidence evidence = end.assessment().of(shown.experiment.request).evidence;
             const Count count = decisive(evidence);
             const QString cause = end.kill() ? "crash: " : end.clients().size() > 1 ? "race: " : "no fault: ";
             const QString harm = evidence.acknowledged ? QString::number(count.number) + u' ' + countedId(count.what)

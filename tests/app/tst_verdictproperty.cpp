@@ -104,6 +104,43 @@ class TestVerdictProperty : public QObject
     QSet<Verdict> m_verdicts;
     QSet<SentenceId> m_claims;
 
+    /// Whether the events to which a cause points are of the kinds that it names.
+    static bool isShownByItsEvents(const Cause &cause, const QList<Event> &events)
+    {
+        const Event fault = events.value(cause.fault);
+        const bool isKill = fault.kind == EventKind::Killed, isError = !fault.facts->error.isEmpty();
+        const bool precedesRepetition = cause.step < 0 || cause.fault < cause.step;
+        switch (cause.kind) {
+        case CauseKind::NoDeduplication: return cause.check < 0 && cause.step >= 0;
+        case CauseKind::NoRecordStored:
+        case CauseKind::RecordInMemory:
+        case CauseKind::LeaseExpired:
+        case CauseKind::Race: return cause.check >= 0 && cause.check <= cause.step;
+        case CauseKind::RecordDeleted:
+            return (fault.kind == EventKind::RecordsDeleted || fault.kind == EventKind::RecordsPurged) && precedesRepetition;
+        case CauseKind::CrashBeforeRecord:
+        case CauseKind::CrashAfterRecord: return isKill && precedesRepetition;
+        case CauseKind::FailureBeforeRecord:
+        case CauseKind::FailureAfterRecord: return isError && precedesRepetition;
+        case CauseKind::RepliedEarly:
+        case CauseKind::KeyStuck: return isKill || isError;
+        case CauseKind::Refunded: return fault.kind == EventKind::Refunded;
+        default: return false; // The generator injects nothing else.
+        }
+    }
+
+    static QString falseCause(const RequestAssessment &request, const QList<Event> &events)
+    {
+        if (request.verdict() == Verdict::Duplicate && request.evidence.items == 1 &&
+            request.causes.size() != request.judgement.copies - 1)
+            return QStringLiteral("number of causes");
+        for (const Cause &cause : request.causes) {
+            if (!isBad(request.verdict()) || !isShownByItsEvents(cause, events))
+                return QStringLiteral("cause ") + causeId(cause.kind);
+        }
+        return {};
+    }
+
     /// The first thing that the app says and the oracle contradicts; empty if there is none.
     QString falseClaim(const Run &run)
     {
@@ -113,8 +150,14 @@ class TestVerdictProperty : public QObject
             return now.error()->text();
         const VerdictOracle oracle(run.recording());
         m_verdicts << now.verdict();
-        if (now.endings() != oracle.endings())
-            return QStringLiteral("verdict ") + verdictId(now.verdict());
+        for (const Verdict verdict : kAllVerdicts) {
+            if (now.assessment().count(verdict) != oracle.endings()[std::size_t(verdict)])
+                return QStringLiteral("verdict ") + verdictWord(now.verdict());
+        }
+        for (int index = 0; index < now.assessment().requestCount(); ++index) {
+            if (const QString problem = falseCause(now.assessment().at(index), timeline.events()); !problem.isEmpty())
+                return problem;
+        }
         for (const Claim &claim : explain(now).claims) {
             m_claims << claim.says;
             if (!oracle.allows(claim))
@@ -127,13 +170,9 @@ class TestVerdictProperty : public QObject
     /// Tests a prediction about the next retry by sending that retry.
     static QString falsePrediction(Run &run)
     {
-        static const QSet<SentenceId> ofOneRequest{
-            SentenceId::MailIsMissing, SentenceId::ChargeIsMissing, SentenceId::ToldButNoJob,     SentenceId::ToldButNotAll,
-            SentenceId::ToldButNoMail, SentenceId::ToldButNoCharge, SentenceId::ToldButOnlyMarked};
         const auto before = VerdictOracle(run.recording()).rows();
         for (const Claim &claim : explain(run.timeline().latest()).claims) {
-            if (claim.says != SentenceId::IsSafe && claim.says != SentenceId::AddsNothing &&
-                !(before.size() == 1 && ofOneRequest.contains(claim.says)))
+            if (claim.says != SentenceId::IsSafe)
                 continue;
             run.setDirector({});
             run.askAgain(run.timeline().experiment().request);
@@ -206,7 +245,8 @@ private Q_SLOTS:
     /// Guards against a generator that passes because it produces nothing of interest.
     void generatorReachesEveryVerdict()
     {
-        const QSet<Verdict> verdicts{Verdict::Nothing, Verdict::Once, Verdict::Half, Verdict::Duplicate, Verdict::Lost};
+        const QSet<Verdict> verdicts{Verdict::Nothing, Verdict::Once,      Verdict::OnceNoRecord,
+                                     Verdict::Half,    Verdict::Duplicate, Verdict::Lost};
         const QSet<SentenceId> claims{SentenceId::IsSafe,         SentenceId::IsRepaired,       SentenceId::NoFault,
                                       SentenceId::Refunded,       SentenceId::RecordWasDeleted, SentenceId::MessagesLost,
                                       SentenceId::MessagesDoubled};

@@ -67,14 +67,14 @@ private Q_SLOTS:
             again.labSeconds = 3600;
             const Timeline second = lab.run(again);
             const Moment &end = second.latest();
-            const Evidence evidence = end.evidence(again.request);
+            const Evidence evidence = end.assessment().of(again.request).evidence;
             const QByteArray where = first.id.toUtf8();
             QVERIFY2(end.verdict() != Verdict::Lost || before == Verdict::Lost, where);
             QCOMPARE(evidence.charges, end.chargeCount());
             // Extra rows are either counted or prevent a verdict.
             if ((end.counts().jobs > evidence.items || end.mails().size() > 1) && end.verdict() != Verdict::Duplicate) {
                 QVERIFY2(title(second) == SentenceId::EarlierRowsNotCounted, where);
-                QVERIFY2(!lastHeadline(second).verdict, where);
+                QVERIFY2(lastHeadline(second).verdict->qualifier == Qualifier::Uncertain, where);
             }
         }
     }
@@ -88,7 +88,7 @@ private Q_SLOTS:
         experiment.service = ServiceFate::Up;
         experiment.emptyFirst = false;
         const Moment end = lab.run(experiment).latest();
-        QCOMPARE(end.evidence(experiment.request).mails, 1);
+        QCOMPARE(end.assessment().of(experiment.request).evidence.mails, 1);
         QCOMPARE(end.verdict(), Verdict::Once);
     }
 
@@ -148,7 +148,7 @@ private Q_SLOTS:
         LabTest::settle(run);
         QCOMPARE(title(run.timeline()), SentenceId::IsRepaired);
         QVERIFY(!explain(run.timeline().latest()).claims.contains(Claim{SentenceId::OneCharge}));
-        QVERIFY(!lastHeadline(run.timeline()).verdict);
+        QCOMPARE(lastHeadline(run.timeline()).verdict->qualifier, Qualifier::Repaired);
         QVERIFY(lastHeadline(run.timeline()).text.contains(QStringLiteral("2 charges")));
     }
 
@@ -171,7 +171,7 @@ private Q_SLOTS:
         cached.design.steps.insert(cached.design.steps.indexOf(Step::Reply), Step::KeepInCache);
         cached.design.steps.prepend(Step::LookUpCache);
         KillPointResults fates = killEverywhere(cached);
-        QCOMPARE(fates.ofSteps().values(), QList<Verdict>(9, Verdict::Once));
+        QCOMPARE(fates.ofSteps().values(), QList<Judgement>(9, Verdict::Once));
         QCOMPARE(headlineOf({fates}).verdict, Verdict::Once);
         fates.outcomes[0].verdict.reset(); // A run that failed to start is not a pass.
         QVERIFY(!headlineOf({fates}).verdict);

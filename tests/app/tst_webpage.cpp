@@ -25,16 +25,16 @@ QList<int> copiesIn(const Moment &moment, const QString &table)
     QList<int> copies;
     if (table == u"jobs") {
         for (const Moment::Job &job : moment.jobs())
-            copies << std::max(1, moment.jobsOfSameRequest(job.origin));
+            copies << std::max(1, moment.assessment().copiesOf(Counted::Jobs, job.origin));
     } else if (table == u"requests") {
         for (const Moment::Record &record : moment.records())
-            copies << std::max(1, int(moment.recordsOf(record.row.scope, record.row.rid)));
+            copies << std::max(1, int(moment.assessment().recordsOf(record.row.scope, record.row.rid)));
     } else if (table == u"mails") {
         for (const Moment::Mail &mail : moment.mails())
-            copies << std::max(1, moment.mailsOfSameRequest(mail.origin));
+            copies << std::max(1, moment.assessment().copiesOf(Counted::Mails, mail.origin));
     } else if (table == u"charges") {
         for (const Moment::Charge &charge : moment.charges())
-            copies << (charge.row.refunded ? 1 : std::max(1, moment.chargesOfSameRequest(charge.origin)));
+            copies << (charge.row.refunded ? 1 : std::max(1, moment.assessment().copiesOf(Counted::Charges, charge.origin)));
     }
     return copies;
 }

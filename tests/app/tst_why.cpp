@@ -76,10 +76,16 @@ class TestWhy : public QObject
             history.add(event, hot[i]);
             moment.apply(event);
         }
+        for (int client = 0; moment.hasEnded() && experiment.clients > 1 && client < experiment.clients; ++client) {
+            const Claim prefix{SentenceId::TitleOfClient, {QString::number(client + 1)}};
+            if (explain(moment, client).claims.contains(prefix)) {
+                m_said << int(prefix.says);
+                QVERIFY(isTrue(prefix, history));
+            }
+        }
         if (!moment.error() && moment.verdict() != Verdict::Corrupt)
             QCOMPARE(countsByShell(run.file()), QStringLiteral("%1,%2").arg(history.jobs.size()).arg(history.records.size()));
-        QVERIFY(!last.contains(Claim{SentenceId::IsSafe}) || last.contains(Claim{SentenceId::AddsNothing}));
-        if (last.contains(Claim{SentenceId::AddsNothing})) {
+        if (last.contains(Claim{SentenceId::IsSafe})) {
             const Counts before = moment.counts();
             run.askAgain(moment.clients().constFirst().request);
             LabTest::settle(run);
@@ -263,9 +269,20 @@ class TestWhy : public QObject
         Experiment hurried = LabTest::experiment(u"in-progress-lease", QStringLiteral("before-commit"));
         hurried.policy.tries = 2;
         follow(lab, hurried);
-        Experiment cut = plain;
-        cut.powerCut = PowerCut{7, 20, 1, 1, [] { return QStringLiteral("A story."); }};
-        follow(lab, cut);
+        Experiment unrecorded = quick(LabTest::experiment(u"effect-only"));
+        unrecorded.clients = 2;
+        follow(lab, unrecorded);
+        Experiment crowd = quick(LabTest::experiment(u"effect-first", QStringLiteral("before-insert-record")));
+        crowd.clients = 3;
+        crowd.sharedRequest = crowd.countedClock = true;
+        follow(lab, crowd);
+        Experiment changed = quick(LabTest::experiment(u"one-commit", QStringLiteral("before-commit")));
+        changed.policy.tries = 1;
+        follow(lab, changed, ask(QStringLiteral("request-7"), QStringLiteral("invoice")));
+        Experiment cut = quick(LabTest::experiment(u"one-commit", QStringLiteral("after-reply")));
+        cut.fault.kind = Fault::Kind::PowerCut;
+        cut.cutOutcome = 1;
+        follow(lab, cut, ask(QStringLiteral("request-7"), QStringLiteral("report")));
         for (const char *design : {"one-commit", "effect-first", "mail-after-commit", "cache-after-commit", "outbox"}) {
             Experiment base = quick(LabTest::experiment(QString::fromLatin1(design)));
             base.fault.kind = Fault::Kind::PowerCut;

@@ -13,7 +13,7 @@ namespace {
 
 int countOf(const Moment &moment, Verdict verdict)
 {
-    return moment.endings()[std::size_t(verdict)];
+    return moment.assessment().count(verdict);
 }
 
 qsizetype indexOfFirst(const Timeline &timeline, EventKind kind)
@@ -62,13 +62,13 @@ private Q_SLOTS:
             LabTest::settle(run);
             const Moment &now = run.timeline().latest();
             QCOMPARE(now.verdict(), jobs == 1 ? Verdict::Once : Verdict::Duplicate);
-            QCOMPARE(decisive(now.worstEvidence()), (Count{Counted::Jobs, jobs}));
-            QCOMPARE(now.allEvidence().size(), 1);
+            QCOMPARE(decisive(now.assessment().worst().evidence), (Count{Counted::Jobs, jobs}));
+            QCOMPARE(now.assessment().requestCount(), 1);
             QCOMPARE(now.jobs().size(), jobs);
             for (const Moment::Job &job : now.jobs())
-                QCOMPARE(now.jobsOfSameRequest(job.origin), jobs);
+                QCOMPARE(now.assessment().copiesOf(Counted::Jobs, job.origin), jobs);
             QCOMPARE(now.recordOf(first)->row.payload, first.payload);
-            QCOMPARE(now.lastJobOf(first)->row.id, jobs);
+            QCOMPARE(now.jobs().constLast().row.id, jobs);
             QVERIFY(!now.interfered());
         }
     }
@@ -122,7 +122,7 @@ private Q_SLOTS:
         QCOMPARE(killed.kill()->replyLost, isLost);
         QCOMPARE(killed.kill()->replied, !isLost);
         QCOMPARE(killed.clients()[0].reply.has_value(), !isLost);
-        QCOMPARE(killed.evidence(experiment.request).acknowledged, !isLost);
+        QCOMPARE(killed.assessment().of(experiment.request).evidence.acknowledged, !isLost);
         QCOMPARE(retrylab::countOf(timeline, EventKind::ClientTimedOut), isLost ? 1 : 0);
         QCOMPARE(retrylab::countOf(timeline, EventKind::RequestSent), isLost ? 2 : 1);
         QCOMPARE(timeline.latest().clients()[0].reply->kind, isLost ? ReplyKind::Replay : ReplyKind::New);
@@ -167,7 +167,7 @@ private Q_SLOTS:
         QVERIFY(explain(end).paragraphs.constLast().contains("the result reflects both"));
         const Moment::Job &theirs = end.jobs().constFirst();
         QVERIFY(Moment::isOthers(theirs));
-        QCOMPARE(end.jobsOfSameRequest(theirs.origin), reply == ReplyKind::Replay ? 1 : 0);
+        QCOMPARE(end.assessment().copiesOf(Counted::Jobs, theirs.origin), reply == ReplyKind::Replay ? 1 : 0);
         QCOMPARE(Moment::isOthers(end.records().constFirst()), reply == ReplyKind::Replay);
     }
 
@@ -202,7 +202,7 @@ private Q_SLOTS:
         QVERIFY(now.interfered());
         QVERIFY(!explain(now).title.contains("not safe", Qt::CaseInsensitive));
         QVERIFY2(!isBad(now.verdict()), qPrintable(verdictId(now.verdict())));
-        QCOMPARE(now.jobsOfSameRequest({.scope = theirs.scope, .rid = theirs.rid}), 1);
+        QCOMPARE(now.assessment().copiesOf(Counted::Jobs, {.scope = theirs.scope, .rid = theirs.rid}), 1);
         QCOMPARE(second.timeline().latest().verdict(), Verdict::Once);
         QVERIFY(!second.timeline().latest().interfered());
         // Asked again, it is done if it is not there.
@@ -257,8 +257,8 @@ private Q_SLOTS:
         const Experiment experiment = LabTest::experiment(design, "after-insert-job");
         const Moment end = lab.run(experiment).latest();
         QCOMPARE(end.verdict(), Verdict::Duplicate);
-        QCOMPARE(end.lastJobOf(experiment.request)->origin.tryNo, 2);
-        QCOMPARE(end.lastJobOf(experiment.request)->origin.found, found);
+        QCOMPARE(end.jobs().constLast().origin.tryNo, 2);
+        QCOMPARE(end.jobs().constLast().origin.found, found);
     }
 
     /// Seeded experiments of every kind: each wish has as many jobs and charges as its tries say they have made.
@@ -312,7 +312,7 @@ private Q_SLOTS:
                     const Wish wish{experiment.sharedRequest ? 0 : client, request.rid};
                     const auto inFile = std::count_if(end.jobs().begin(), end.jobs().end(),
                                                       [&](const Moment::Job &job) { return jobs[job.row.id] == wish; });
-                    const Evidence evidence = end.evidence(request);
+                    const Evidence evidence = end.assessment().of(request).evidence;
                     const bool isSet = experiment.design.steps.contains(Step::SetValue); // A newer one stands in its place.
                     QVERIFY2(evidence.jobs == inFile || (isSet && inFile == 0 && evidence.jobs == 1), story);
                     QCOMPARE(evidence.charges, charges[wish]);
@@ -320,8 +320,7 @@ private Q_SLOTS:
                     duplicates += inFile > 1;
                 }
             }
-            const auto endings = end.endings();
-            QCOMPARE(std::accumulate(endings.begin(), endings.end(), 0),
+            QCOMPARE(end.assessment().requestCount(),
                      (experiment.sharedRequest ? 1 : experiment.clients) * experiment.requestsEach);
         }
         QVERIFY(duplicates > 5);

@@ -199,6 +199,7 @@ bool isTrue(const Claim &claim, const History &h)
     case SentenceId::IsLost:
         return any(h, [](const Totals &s) { return (s.acked || s.gotInProgress) && (s.jobs == 0 || s.mails + s.charges == 0); });
     case SentenceId::KilledClient: return h.experiment.clients > 1 && dead && dead->client + 1 == value.toInt();
+    case SentenceId::TitleOfClient:
     case SentenceId::OutcomeClient: return h.experiment.clients > 1 && h.lastEventOf.contains(value.toInt() - 1);
     case SentenceId::PowerWasCut: return h.killed && h.killed->powerCut;
     case SentenceId::CutCorrupted: return h.read && !h.read->intact;
@@ -207,8 +208,6 @@ bool isTrue(const Claim &claim, const History &h)
     case SentenceId::LostForGood:
         return h.read && removesRows(*h.read) && any(h, [&](const Totals &s) { return s.acked && !isWhole(s); });
     case SentenceId::CutCoverage: return h.read && h.read->cut && value.contains("sample") == h.read->cut->isSampled;
-    case SentenceId::CutBefore:
-        return value.contains(QString::number(h.experiment.powerCut->afterOps)) && value.contains(h.experiment.powerCut->story());
 
     case SentenceId::Killed:
         return QStringLiteral("%1 (PID %2)").arg(h.killed->worker + 1).arg(h.killed->pid) == value && !isInside &&
@@ -347,7 +346,21 @@ bool isTrue(const Claim &claim, const History &h)
     case SentenceId::MailStillWaits: return any(h, [](const Totals &s) { return s.mails == 0 && s.waiting > 0; });
     case SentenceId::RefusedByAge:
         return any(h, [](const Totals &s) { return s.jobs == 1 && s.records == 0; }) && h.deletedAt > 0;
-    case SentenceId::AddsNothing: return any(h, isWhole); // tst_why checks the retry itself.
+    case SentenceId::IsOnceWithoutRecord:
+    case SentenceId::DoneOnceWithoutRecord:
+        return !any(h, [&](const Totals &s) { return !isWhole(s); }) && any(h, [](const Totals &s) { return s.records == 0; });
+    case SentenceId::EachOnceWithoutRecord:
+        return !any(h, [&](const Totals &s) { return !isWhole(s); }) &&
+               std::ranges::count(h.totals(), 0, &Totals::records) == value.toInt();
+    case SentenceId::ReusedId:
+        return h.jobs.size() == 1 &&
+               anyAttempt(h, [&h](const SeenAttempt &one) { return one.request.payload != h.attempts[0].request.payload; });
+    case SentenceId::RepairedAfterCut:
+        return h.read && h.read->cut && verdictWord(*h.read->cut->outcomes[h.read->cut->shown].result.verdict) == value;
+    // tst_assessment checks which cause is named.
+    case SentenceId::CauseIs:
+        return any(h, [&](const Totals &s) { return !isWhole(s) || s.records != 1; }) && !value.contains(u"not identified");
+    case SentenceId::CausesAre: return any(h, [](const Totals &s) { return std::max({s.jobs, s.mails, s.charges}) > 2; });
     case SentenceId::JobWithoutRecord: return any(h, [](const Totals &s) { return s.jobs == 1 && s.records == 0; });
     case SentenceId::RecordWithoutJob: return any(h, [](const Totals &s) { return s.jobs == 0 && s.records == 1; });
     case SentenceId::StuckWithJob:
@@ -377,8 +390,11 @@ bool isTrue(const Claim &claim, const History &h)
     case SentenceId::NeverLookedAgain: return isDuplicateJob(h, by) && !hasLookedFirst(*by);
     case SentenceId::NothingTold: return isDuplicateJob(h, by) && by->lookup() && !hasOthersRecordBefore(h, by);
     case SentenceId::RecordWasDeleted: return any(h, isTwice) && h.deletedAt > 0;
-    case SentenceId::LookedTooEarly:
-        return isDuplicateJob(h, by) && looked(by, false, {Step::LookUp}) && hasOthersRecordBefore(h, by);
+    case SentenceId::LookedTooEarly: // Another worker stored the other job.
+        return isDuplicateJob(h, by) && looked(by, false, {Step::LookUp, Step::LookUpMemory, Step::LookUpCache}) &&
+               std::ranges::any_of(h.jobs, [&](const History::Job &job) {
+                   return job.by >= 0 && &h.attempts[job.by] != by && h.attempts[job.by].worker != by->worker;
+               });
     case SentenceId::NoKeyRefused:
         return !design.recordKey && any(h, [](const Totals &s) { return s.jobs > 1 && s.records > 1; });
     case SentenceId::KeyCameTooLate:

@@ -64,14 +64,14 @@ const QMap<QString, QList<Expected>> &theory()
         return QList<Expected>{{"before-reply", kept, kept, Once, Replay}, {"after-reply", kept, kept, Once, Replay}};
     };
     // A queue that is told nothing but "done": nothing tells that the message was handled.
-    const Expected delivered{"", {0, 0}, {1, 0}, Half, New};
+    const Expected delivered{"", {0, 0}, {1, 0}, OnceNoRecord, New};
     static const QMap<QString, QList<Expected>> all{
         {"claim-first", before({"before-begin-deferred", "before-reserve-record", "before-insert-job", "before-finish-record",
                                 "before-commit"}, anew) + known({1, 1})},
         {"job-with-key", before({"before-insert-job-with-key"}, alone) + known({1, 0})},
         // Whoever has its answer does not ask again.
         {"queue-done-first", before({"before-begin-immediate", "before-insert-job", "before-reply"}, delivered)
-                                 + QList<Expected>{{"before-commit", {0, 0}, {0, 0}, Lost, New}, {"after-commit", {1, 0}, {1, 0}, Half, New}}},
+                                 + QList<Expected>{{"before-commit", {0, 0}, {0, 0}, Lost, New}, {"after-commit", {1, 0}, {1, 0}, OnceNoRecord, New}}},
         {"queue-done-last", before({"before-begin-immediate", "before-insert-job", "before-commit"}, delivered)
                                 + QList<Expected>{{"before-reply", {1, 0}, {2, 0}, Duplicate, New}, {"after-reply", {1, 0}, {2, 0}, Duplicate, New}}},
         {"queue-inbox", before({"before-begin-immediate", "before-look-up", "before-insert-record", "before-insert-job",
@@ -114,7 +114,7 @@ const QMap<QString, QList<Expected>> &theory()
         {"lookup-outside", outside},
         {"lookup-outside-no-key", outside},
         {"effect-only",
-         {{"before-insert-job", {0, 0}, {1, 0}, Half, New},
+         {{"before-insert-job", {0, 0}, {1, 0}, OnceNoRecord, New},
           {"before-reply", {1, 0}, {2, 0}, Duplicate, New},
           {"after-reply", {1, 0}, {2, 0}, Duplicate, New}}},
         {"effect-first",
@@ -131,8 +131,8 @@ const QMap<QString, QList<Expected>> &theory()
           {"before-reply", {1, 1}, {1, 1}, Once, Replay},
           {"after-reply", {1, 1}, {1, 1}, Once, Replay}}},
         {"memory-only",
-         {{"before-look-up-memory", {0, 0}, {1, 0}, Half, New},
-          {"before-insert-job", {0, 0}, {1, 0}, Half, New},
+         {{"before-look-up-memory", {0, 0}, {1, 0}, OnceNoRecord, New},
+          {"before-insert-job", {0, 0}, {1, 0}, OnceNoRecord, New},
           {"before-remember", {1, 0}, {2, 0}, Duplicate, New},
           {"before-reply", {1, 0}, {2, 0}, Duplicate, New},
           {"after-reply", {1, 0}, {2, 0}, Duplicate, New}}},

@@ -46,7 +46,18 @@ VerdictOracle::VerdictOracle(const Recording &run) : m_design(run.experiment.des
 {
     // The jobs table has no scope. SQLite reuses an ID only after a rollback, so the last worker to insert it owns it.
     QMap<qint64, QString> scopeOfJob;
+    QMap<qint64, QString> scopeOfRecord;
+    QSet<QString> cached;
     for (const Event &event : run.events) {
+        const bool deletes = event.kind == EventKind::RecordsDeleted || event.kind == EventKind::RecordsPurged;
+        for (const qint64 rowid : deletes &&event.changes ? event.changes->rows.recordsRemoved : QList<qint64>())
+            m_deleted << scopeOfRecord.value(rowid);
+        for (const RecordRow &row : event.changes ? event.changes->rows.recordsAdded : QList<RecordRow>())
+            scopeOfRecord[row.rowid] = row.scope;
+        for (const Origin &origin : event.outside ? event.outside->numberOrigins : QList<Origin>())
+            cached << origin.scope;
+        if (event.kind == EventKind::RecordsDeleted)
+            m_deleted += std::exchange(cached, {});
         if (event.kind == EventKind::RequestSent) {
             m_rows.insert(event.request->scope, {});
             m_retried |= event.tryNo > 1;
@@ -103,6 +114,11 @@ Verdict VerdictOracle::verdictOf(const QString &scope) const
     if (hasJobs && (r.emails + r.unsent > 0) == m_design.sendsMail() && (r.charges > 0) == m_design.charges()) {
         const bool isRemembered = r.records + r.cached > 0 || m_design.hasKeyedJobs() ||
                                   m_replies[scope].contains(ReplyKind::Expired);
+        const auto storesKey = [](Step step) {
+            return step == Step::InsertRecord || step == Step::ReserveRecord || step == Step::KeepInCache;
+        };
+        if (!isRemembered && (std::ranges::none_of(m_design.steps, storesKey) || m_deleted.contains(scope)))
+            return Verdict::OnceNoRecord;
         return isRemembered && r.records <= 1 && r.inProgress == 0 ? Verdict::Once : Verdict::Half;
     }
     const bool isStuck = r.inProgress > 0 && m_design.leaseSeconds == 0 && !m_design.goesOnFromRecord();
@@ -139,6 +155,11 @@ bool VerdictOracle::allows(const Claim &claim) const
                    std::all_of(m_rows.keyBegin(), m_rows.keyEnd(), acknowledged);
         case SentenceId::IsOnce:
         case SentenceId::IsOnceInThisOrder: return isOnce() && !m_reconciled;
+        case SentenceId::IsOnceWithoutRecord:
+        case SentenceId::DoneOnceWithoutRecord: return verdictOf(scope) == Verdict::OnceNoRecord && !m_reconciled;
+        case SentenceId::EachOnceWithoutRecord:
+            return endings()[std::size_t(Verdict::OnceNoRecord)] == n &&
+                   endings()[std::size_t(Verdict::Once)] + n == m_rows.size();
         case SentenceId::IsRepaired:
         case SentenceId::ChargedLater: return m_reconciled;
         case SentenceId::Refunded: return refunds == n;

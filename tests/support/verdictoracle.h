@@ -4,6 +4,7 @@
 #include "narration/headline.h"
 
 #include <QMap>
+#include <QSet>
 
 #include <array>
 
@@ -43,6 +44,7 @@ private:
     Design m_design;
     QMap<QString, Rows> m_rows;
     QMap<QString, QList<ReplyKind>> m_replies; ///< Delivered, by scope.
+    QSet<QString> m_deleted;                   ///< The scopes whose records were deleted at some point.
     bool m_fault = false, m_retried = false, m_reconciled = false;
 };
 

@@ -255,7 +255,7 @@ void BreakView::showChosen()
                             : std::any_of(endings.begin(), endings.end(), [](const SearchOutcome &e) { return e.isTold(); })
                                 ? tr("Select a failure to see how it happens.")
                                 : tr("No failures to show."));
-    m_why->show(searchExplanation(m_form->way(), one), std::nullopt);
+    m_why->show(searchExplanation(m_form->way(), one));
     updatePanels();
 }
 

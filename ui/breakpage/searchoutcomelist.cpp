@@ -101,7 +101,7 @@ void SearchOutcomeList::describeRandom(const SearchOutcome &one, Row &row)
 {
     row.amount = QLocale().toString(one.count, 'f', 0);
     if (!isBad(one.verdict)) {
-        row.note = one.verdict == Verdict::Once ? tr("correct") : tr("no success was reported");
+        row.note = tookEffectOnce(one.verdict) ? tr("correct") : tr("no success was reported");
     } else if (one.of > 0) {
         row.mark = one.count > 0 ? Row::Mark::Cross : Row::Mark::Tick;
         row.note = one.afterKills == 0 ? tr("occurs without a kill")

@@ -67,7 +67,7 @@ void CutOutcomeList::fill()
             m_list->addItem(QString());
         const CutOutcome &outcome = m_report.outcomes[row];
         const bool isShown = row == m_report.shown;
-        const auto [ink, paper] = verdictColors(outcome.result.verdict.value_or(Verdict::Nothing), colorsOf(palette()));
+        const auto [ink, paper] = verdictColors(outcome.result.judgement().value_or(Verdict::Nothing), colorsOf(palette()));
         const QString label = cutOutcomeLabel(outcome), detail = cutOutcomeDetail(outcome);
         QListWidgetItem *item = m_list->item(row);
         item->setText((isShown ? QStringLiteral("● ") : QStringLiteral("○ ")) + label);

@@ -53,7 +53,7 @@ Headline headlineOf(const LevelGrid &grid)
         }
     }
     if (unsafeKills == 0 && unsafeLevels.isEmpty()) {
-        const bool isAlwaysOnce = !verdicts.isEmpty() && verdicts.count(Verdict::Once) == verdicts.size();
+        const bool isAlwaysOnce = !verdicts.isEmpty() && std::ranges::all_of(verdicts, tookEffectOnce);
         return {kind, GridHeadlineText::tr("No kill point is unsafe at any level."),
                 GridHeadlineText::tr("Only kills and power cuts between steps were tested."),
                 isAlwaysOnce ? std::optional(Verdict::Once) : std::nullopt};

@@ -236,20 +236,20 @@ void LevelGridView::paintEvent(QPaintEvent *)
 void LevelGridView::paintCell(QPainter &painter, const LevelGrid::Cell &cell, const QRectF &rect) const
 {
     const bool hasVerdict = !cell.verdicts.isEmpty() && cell.isReached;
-    const Verdict worst = hasVerdict ? cell.verdicts.constFirst() : Verdict::Nothing;
+    const Judgement worst(hasVerdict ? cell.verdicts.constFirst() : Verdict::Nothing, Qualifier::None, cell.copies);
     const auto [ink, paper] = verdictColors(worst, colorsOf(palette()));
-    painter.setPen(QPen(isBad(worst) ? ink : colorsOf(palette()).line, 1));
+    painter.setPen(QPen(isBad(worst.verdict) ? ink : colorsOf(palette()).line, 1));
     painter.setBrush(paper);
     painter.drawRoundedRect(rect, 4, 4);
     QFont main = font();
-    main.setBold(isBad(worst));
+    main.setBold(isBad(worst.verdict));
     const QString star = cell.isSampled ? QStringLiteral("*") : QString();
     const auto fits = [&rect](const QFont &font, const QString &text) {
         return QFontMetricsF(font).horizontalAdvance(text) <= rect.width() - 2;
     };
     QString text = cell.verdicts.isEmpty() ? QStringLiteral("…") : QStringLiteral("–");
     if (hasVerdict) {
-        text = verdictSign(worst) + u' ' + verdictWord(worst) + star;
+        text = verdictLabel(worst) + star;
         if (!fits(main, text))
             text = verdictWord(worst) + star;
         main = fittingFont(main, text, rect.width() - 2);

@@ -47,12 +47,9 @@ WhyPanel::WhyPanel(QWidget *parent) : QWidget(parent), m_title(new QLabel), m_ba
     update();
 }
 
-void WhyPanel::show(const Why &why, std::optional<Verdict> verdict)
+void WhyPanel::show(const Why &why)
 {
     m_why = why;
-    // A verdict sign would contradict these titles.
-    const SentenceId title = why.claims.value(0).says;
-    m_verdict = title == SentenceId::IsRepaired || title == SentenceId::EarlierRowsNotCounted ? std::nullopt : verdict;
     update();
 }
 
@@ -71,14 +68,14 @@ void WhyPanel::update()
     const QString text = m_why.paragraphs.join(QStringLiteral("\n\n"));
     m_text->setWhatsThis(tr("Explains whether the retry was safe and why, based on the run up to this point."));
     write(text);
-    m_badge->setVisible(m_verdict.has_value());
-    const QString verdict = m_verdict ? verdictWord(*m_verdict) + u'.' : QString();
+    m_badge->setVisible(m_why.verdict.has_value());
+    const QString verdict = m_why.verdict ? verdictWord(*m_why.verdict) + u'.' : QString();
     QStringList all{tr("Why") + u':', m_why.title, verdict, text, m_why.note};
     all.removeAll(QString());
     m_text->setAccessibleName(all.join(u' '));
-    if (m_verdict) {
-        m_badge->setText(verdictSign(*m_verdict) + u' ' + verdictWord(*m_verdict));
-        const auto [ink, paper] = verdictColors(*m_verdict, c);
+    if (m_why.verdict) {
+        m_badge->setText(verdictLabel(*m_why.verdict));
+        const auto [ink, paper] = verdictColors(*m_why.verdict, c);
         const QString sheet = QStringLiteral("#verdict{color:%1;background:%2;border:1px solid %1;border-radius:4px}")
                                   .arg(ink.name(), paper.name());
         if (m_badge->styleSheet() != sheet)

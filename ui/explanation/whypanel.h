@@ -22,7 +22,7 @@ public:
 
     using QWidget::show;
     /// No verdict while there is nothing to judge.
-    void show(const Why &why, std::optional<Verdict> verdict);
+    void show(const Why &why);
 
 protected:
     void changeEvent(QEvent *event) override;
@@ -36,7 +36,6 @@ private:
     QTextEdit *m_text; ///< With a caret: who only hears it reads it line by line.
     std::tuple<QString, QString, QColor> m_written; ///< Text, note, and the note's ink.
     Why m_why;
-    std::optional<Verdict> m_verdict;
 };
 
 } // namespace retrylab

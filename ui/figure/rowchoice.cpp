@@ -32,7 +32,8 @@ QList<int> chooseRows(const RowsModel &table, const Moment &moment, int count)
     for (int i = 0; i < table.rowCount(); ++i) {
         const ShownTable::Row &row = table.rowAt(i);
         const bool isBad = table.index(i, 0).data(RowsModel::BadRole).toBool();
-        const bool matters = isBad || moment.jobsOfSameRequest(row.origin) > 1; // Also the record of a duplicated job.
+        const bool matters = isBad ||
+                             moment.assessment().copiesOf(Counted::Jobs, row.origin) > 1; // Also the record of a duplicated job.
         const bool isCurrent = row.ghostOf >= 0 || isOfCurrentRequest(row.origin, moment);
         // The same order of requests in every table, so that jobs appear with their records.
         priorities.append({!isBad, !matters, !isCurrent, matters ? row.origin.scope + u' ' + row.origin.rid : QString(), -i});

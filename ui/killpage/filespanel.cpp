@@ -156,7 +156,7 @@ void FilesPanel::update()
     m_afterKill->setText(tr("just after the kill"));
     m_afterRetry->setText(tr("after the retry"));
     const auto counts = [&](QLabel *what, QLabel *label, const std::optional<Counts> &value,
-                            const std::optional<Verdict> &verdict) {
+                            const std::optional<Judgement> &verdict) {
         QString text = QStringLiteral("–");
         QString tip = tr("jobs · records");
         QColor ink = c.dim;
@@ -171,8 +171,8 @@ void FilesPanel::update()
         label->setAccessibleName(what->text() + QStringLiteral(": ") + text);
         color(label, ink);
     };
-    counts(m_afterKill, m_killCounts, m_outcome.afterKill, m_outcome.verdictAfterKill);
-    counts(m_afterRetry, m_retryCounts, m_outcome.afterRetry, m_outcome.verdict);
+    counts(m_afterKill, m_killCounts, m_outcome.afterKill, m_outcome.judgementAfterKill());
+    counts(m_afterRetry, m_retryCounts, m_outcome.afterRetry, m_outcome.judgement());
 }
 
 } // namespace retrylab

@@ -98,19 +98,19 @@ void LabNarrator::showHeadline(const Moment &moment)
 
 void LabNarrator::showExplanation(const Moment &moment)
 {
-    const bool hasVerdict = (moment.hasEnded() && !moment.clients().isEmpty()) || (moment.damage().any() && moment.error()) ||
-                            (moment.kill() && moment.kill()->counts && !m_predictions.isAsking());
-    const auto showHint = [this](const QString &title, const QString &text) { m_why.show({title, {text}, {}}, {}); };
+    const auto showHint = [this](const QString &title, const QString &text) { m_why.show({title, {text}, {}}); };
     const int client = m_playback.selectedClient();
     if (m_predictions.awaitsTablePrediction(moment))
         showHint(tr("What will happen?"),
                  tr("Click the “?” next to this kill point and make a prediction to see the explanation."));
     else if (moment.clients().isEmpty() && m_cases.outcomes().size() == m_cases.cases().size())
         showHint(tr("All cases have been run"), tr("Click a marker between two steps to see that run and its explanation."));
-    else if (moment.hasEnded() && moment.clients().size() > 1 && client >= 0 && client < moment.clients().size())
-        m_why.show(explain(moment, client), judge(moment.evidence(moment.clients()[client].request)));
-    else
-        m_why.show(explain(moment), hasVerdict ? std::optional(moment.verdict()) : std::nullopt);
+    else {
+        Why why = explain(moment, moment.hasEnded() && moment.clients().size() > 1 ? client : -1);
+        if (m_predictions.isAsking() && !moment.hasEnded())
+            why.verdict.reset();
+        m_why.show(why);
+    }
 }
 
 void LabNarrator::selectClient(int client)

@@ -75,8 +75,9 @@ QStringList valuesOf(FactKind kind)
 {
     QStringList values;
     if (kind == FactKind::Verdict) {
-        for (int verdict = 0; verdict < kVerdicts; ++verdict)
-            values << verdictId(Verdict(verdict));
+        for (const Verdict verdict : kAllVerdicts)
+            values << verdictId(verdict);
+        values.removeDuplicates();
     } else if (kind == FactKind::Reply) {
         for (int reply = 0; reply <= int(ReplyKind::Failed); ++reply)
             values << replyWord(ReplyKind(reply));
@@ -260,7 +261,7 @@ void AnswerField::setAnswer(const QString &answer)
 void AnswerField::choose(const QString &answer)
 {
     if (m_choice->findData(answer) < 0 && isValue(*factKind(m_question.fact.fact), answer))
-        m_choice->addItem(valueText(m_question.fact, answer), answer);
+        m_choice->addItem(valueText(m_question.fact, answer, m_lesson.run(m_question.fact.run)), answer);
     m_choice->setCurrentIndex(std::max(0, m_choice->findData(answer)));
 }
 
@@ -310,8 +311,10 @@ void AnswerField::retranslate()
         m_titles[0]->setAccessibleName(m_choice->accessibleName());
         for (int i = 1; i < m_choice->count(); ++i) {
             const QString value = m_choice->itemData(i).toString();
-            const auto verdict = verdictFromId(value);
-            m_choice->setItemText(i, (verdict ? verdictSign(*verdict) + u' ' : QString()) + valueText(m_question.fact, value));
+            const LessonRun *run = m_lesson.run(m_question.fact.run);
+            const QList<Verdict> verdicts = verdictsOfValue(value, run);
+            const QString sign = verdicts.isEmpty() ? QString() : verdictSign(verdicts.constFirst()) + u' ';
+            m_choice->setItemText(i, sign + valueText(m_question.fact, value, run));
         }
     }
     for (qsizetype i = 0; i < m_boxes.size(); ++i) {

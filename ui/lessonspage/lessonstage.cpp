@@ -177,7 +177,9 @@ void LessonStage::showPosition(qsizetype count)
     const bool dropsWork = found.mended && found.mended->end == RepairResult::End::DropsWork; // The run itself looks correct.
     const bool judged = !found.cut && !dropsWork && (moment.hasEnded() || (moment.kill() && moment.kill()->counts));
     const bool named = found.cut || dropsWork || (found.schedules && m_moment == u"all");
-    m_why->show(named ? explainFinding(found, m_moment) : explain(moment), judged ? std::optional(moment.verdict()) : std::nullopt);
+    Why why = named ? explainFinding(found, m_moment) : explain(moment);
+    why.verdict = judged ? std::optional(moment.assessment().judgement()) : std::nullopt;
+    m_why->show(why);
 }
 
 /// On a narrow stage, the requests table omits the scope and the payload unless they differ between the run's requests.

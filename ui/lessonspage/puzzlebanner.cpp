@@ -44,8 +44,7 @@ QString PuzzleBanner::progressText(const Question &question, const PuzzleState &
     QStringList parts;
     if (factKind(fact.fact) == FactKind::Number || state.isOver()) {
         parts << tr("%1: %2 (goal: %3)")
-                     .arg(factText(fact), valueText(fact, factAt(state.moment, fact.fact).value_or(QString())),
-                          valueText(fact, question.wanted.value));
+                     .arg(factText(fact), valueText(fact, state.moment), valueText(fact, question.wanted.value, nullptr));
     } else {
         parts << tr("The result is judged when the run has ended");
     }
@@ -85,7 +84,7 @@ void PuzzleBanner::setState(const Lesson &lesson, const Question &question, cons
     const auto fill = [&](const QString &name) { // Only this run's result is known.
         const FactName fact = FactName::fromText(name).value_or(FactName());
         const bool isKnown = fact.run == question.wanted.fact.run && fact.moment == u"end";
-        return isKnown ? valueText(fact, factAt(state.moment, fact.fact).value_or(QString())) : QStringLiteral("…");
+        return isKnown ? valueText(fact, state.moment) : QStringLiteral("…");
     };
     const QString after = lesson.questions.size() == 1 ? prose.after : QString();
     m_concept->setText(state.isWon ? toHtml(prose.questions.value(question.id).answer + u'\n' + after, fill) : QString());

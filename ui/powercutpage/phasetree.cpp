@@ -101,8 +101,7 @@ void PhaseTree::updateTexts()
         const Moment end = run ? endOf(*run) : Moment();
         QStringList verdicts;
         for (const CutOutcome &outcome : cutOutcomesOf(end)) {
-            const Verdict verdict = outcome.result.verdict.value_or(Verdict::Nothing);
-            verdicts << verdictSign(verdict) + u' ' + verdictWord(verdict);
+            verdicts << verdictLabel(outcome.result.judgement().value_or(Verdict::Nothing));
         }
         verdicts.removeDuplicates();
         const QString text = !run ? QStringLiteral("…") : verdicts.join(QStringLiteral(",  "));

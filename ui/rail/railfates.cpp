@@ -9,7 +9,7 @@
 
 namespace retrylab {
 
-void RailView::setKillPointResults(const QHash<int, Verdict> &fates)
+void RailView::setKillPointResults(const QHash<int, Judgement> &fates)
 {
     if (m_killPointResults == fates)
         return;
@@ -30,7 +30,7 @@ void RailView::setFatesCovered(bool covered)
     update();
 }
 
-std::optional<Verdict> RailView::fateOf(int gap) const
+std::optional<Judgement> RailView::fateOf(int gap) const
 {
     if (!m_killPointResults || m_covered || !m_killPointResults->contains(gap))
         return std::nullopt;

@@ -47,10 +47,10 @@ public:
 
     /// A sign in each gap from now on: what became of the request when the worker died there, or a question mark. The flag of
     /// the kill point is then dragged, and only its own cross takes it away.
-    void setKillPointResults(const QHash<int, Verdict> &fates);
+    void setKillPointResults(const QHash<int, Judgement> &fates);
     /// They are there and must not be read yet: question marks in their place.
     void setFatesCovered(bool covered);
-    const std::optional<QHash<int, Verdict>> &fates() const { return m_killPointResults; }
+    const std::optional<QHash<int, Judgement>> &fates() const { return m_killPointResults; }
 
     /// Marks the present step as with a pointer, for an audience.
     void setPointing(bool pointing);
@@ -111,7 +111,7 @@ private:
     void paintGroups(QPainter &p, const Colors &c) const;
     void paintSteps(QPainter &p, const Colors &c) const;
     // The signs in the gaps: railfates.cpp.
-    std::optional<Verdict> fateOf(int gap) const;
+    std::optional<Judgement> fateOf(int gap) const;
     std::optional<int> signAt(const QPointF &at) const;
     void paintFates(QPainter &p, const Colors &c) const;
     void pressWithFates(const QPointF &at);
@@ -122,7 +122,7 @@ private:
     std::optional<Design> m_other;
     KillFlag m_flag;
     std::optional<int> m_lastGap; ///< Brought back by Space.
-    std::optional<QHash<int, Verdict>> m_killPointResults;
+    std::optional<QHash<int, Judgement>> m_killPointResults;
     bool m_covered = false;
     std::optional<Moment::Worker> m_worker;
     int m_active = -1;

@@ -217,7 +217,7 @@ void RetentionBand::paintAxis(QPainter &p, const Colors &c) const
     }
     qreal free = 0; // Those of nearly the same time stand side by side.
     for (auto it = m_results.cbegin(); it != m_results.cend(); ++it) {
-        const bool good = it.value() == Verdict::Once;
+        const bool good = tookEffectOnce(it.value());
         const QRectF mark(std::max(x(it.key()) - em() * 0.75, free), y - em() * 0.65, em() * 1.5, em() * 1.3);
         free = mark.right() + 2;
         p.setPen(QPen(good ? c.good : c.bad, 1.2));

@@ -235,8 +235,7 @@ void RetentionView::retranslate()
                      {tr("A worker commits the job and its record, and is killed before it replies. The lab clock then jumps to "
                          "the time of the retry, and expired records are deleted."),
                       tr("The server can detect the retry only while the record exists.")},
-                     {}},
-                    std::nullopt);
+                     {}});
         return m_headline->showHeadline({Headline::Kind::Ask, tr("Is a late retry still safe?"),
                                          tr("The server processes the request and crashes before replying. Drag the retry to any time, then run.")});
     }
@@ -253,7 +252,7 @@ void RetentionView::retranslate()
                           .arg(moment.counts().jobs).arg(moment.counts().records);
     m_headline->showHeadline(headline);
     m_tables->setRun(*m_recording);
-    m_why->show(explain(moment), std::nullopt);
+    m_why->show(explain(moment));
 }
 
 void RetentionView::resizeEvent(QResizeEvent *event)

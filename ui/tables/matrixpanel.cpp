@@ -1,5 +1,6 @@
 #include "tables/matrixpanel.h"
 
+#include "history/requestledger.h"
 #include "widgets/theme.h"
 #include "widgets/verdictpainting.h"
 
@@ -30,6 +31,16 @@ QString outsideWords(Verdict verdict, const Counts &counts, const Outcome::Outsi
     return tells(outside.mails)   ? MatrixPanel::tr("emails: %1").arg(*outside.mails)
         : tells(outside.charges) ? MatrixPanel::tr("charges: %1").arg(*outside.charges)
                                  : QString();
+}
+
+/// The verdicts that a kill can lead to.
+QList<Verdict> predictableVerdicts(const Experiment &experiment)
+{
+    QList<Verdict> verdicts(kAllVerdicts.begin(), kAllVerdicts.end());
+    verdicts.removeOne(Verdict::Corrupt);
+    if (RequestLedger(experiment).evidence({}).expectsRecord && !experiment.keepSeconds)
+        verdicts.removeOne(Verdict::OnceNoRecord);
+    return verdicts;
 }
 
 } // namespace
@@ -206,9 +217,9 @@ void MatrixPanel::predict(int row)
     menu->setObjectName(QStringLiteral("predict"));
     menu->setAttribute(Qt::WA_DeleteOnClose);
     menu->addAction(tr("Outcome after the retry:"))->setEnabled(false);
-    for (int verdict = 0; verdict < int(Verdict::Corrupt); ++verdict) {
-        menu->addAction(verdictSign(Verdict(verdict)) + u' ' + verdictWord(Verdict(verdict)), this, [this, row, verdict] {
-            m_predicted[row] = Verdict(verdict);
+    for (const Verdict verdict : predictableVerdicts(m_cases[row].experiment)) {
+        menu->addAction(verdictLabel(verdict), this, [this, row, verdict] {
+            m_predicted[row] = verdict;
             fillRow(row);
             tellPredictions();
             Q_EMIT predicted();
@@ -239,7 +250,8 @@ void MatrixPanel::fitCells()
     for (int column : {1, 2}) {
         QStringList samples = m_table->horizontalHeaderItem(column)->text().split(u'\n');
         samples << QStringLiteral("2 · 1  ×2");
-        for (auto verdict : {Verdict::Nothing, Verdict::Once, Verdict::Half, Verdict::Duplicate, Verdict::Lost, Verdict::Corrupt})
+        samples << verdictWord(Verdict::Corrupt);
+        for (const Verdict verdict : predictableVerdicts(m_cases.value(0).experiment))
             samples << verdictWord(verdict);
         if (!m_cases.isEmpty() && m_cases.constFirst().experiment.design.sendsMail())
             samples << tr("emails: %1").arg(2);
@@ -316,7 +328,7 @@ void MatrixPanel::fillRow(int row)
     put(0, label, tr("Click to select this kill point. Double-click to view its run."))
         ->setIcon(row == m_current ? m_marker : m_noMarker);
     const Outcome outcome = m_outcomes.value(row);
-    const auto cell = [&](int column, const std::optional<Counts> &counts, const std::optional<Verdict> &verdict,
+    const auto cell = [&](int column, const std::optional<Counts> &counts, const std::optional<Judgement> &verdict,
                           const Outcome::Outside &outside) {
         if (isHidden(row)) {
             put(column, QStringLiteral("?"), tr("Click and make a prediction to reveal the outcome"))->setForeground(c.dim);
@@ -327,7 +339,7 @@ void MatrixPanel::fillRow(int row)
             return;
         }
         const auto [ink, paper] = verdictColors(*verdict, c);
-        const QString beyond = outsideWords(*verdict, *counts, outside);
+        const QString beyond = outsideWords(verdict->verdict, *counts, outside);
         const QString both = beyond.isEmpty() ? verdictWord(*verdict) : verdictWord(*verdict) + QStringLiteral(", ") + beyond;
         QTableWidgetItem *item
             = put(column, QStringLiteral("%1 · %2  %3%4%5").arg(counts->jobs).arg(counts->records)
@@ -337,8 +349,8 @@ void MatrixPanel::fillRow(int row)
         item->setForeground(ink);
         item->setBackground(paper);
     };
-    cell(1, outcome.afterKill, outcome.verdictAfterKill, outcome.outsideAfterKill);
-    cell(2, outcome.atEnd(), outcome.verdict, outcome.outside);
+    cell(1, outcome.afterKill, outcome.judgementAfterKill(), outcome.outsideAfterKill);
+    cell(2, outcome.atEnd(), outcome.judgement(), outcome.outside);
 }
 
 void MatrixPanel::changeEvent(QEvent *event)

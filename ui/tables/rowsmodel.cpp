@@ -224,7 +224,7 @@ QVariant RowsModel::data(const QModelIndex &index, int role) const
     case GhostRole: return row.ghostOf >= 0 && row.gone == Row::Gone::No;
     case GoneRole: return row.gone != Row::Gone::No;
     case FreshRole: return row.fresh;
-    case BadRole: return row.gone == Row::Gone::Lost || (row.ghostOf < 0 && (row.orphan || row.copies > 1));
+    case BadRole: return row.gone == Row::Gone::Lost || (row.ghostOf < 0 && (row.orphan || row.stuck || row.copies > 1));
     default: return {};
     }
 }
@@ -232,7 +232,8 @@ QVariant RowsModel::data(const QModelIndex &index, int role) const
 QList<ShownTable::Column> RowsModel::columnsInLanguage() const
 {
     return QList<ShownTable::Column>{
-               {{}, tr("◌ not committed, ✕ rolled back or lost, + new, ×2 duplicate, ∅ no such job, … in progress")}} +
+               {{},
+                tr("◌ not committed, ✕ rolled back or lost, + new, ×2 duplicate, ∅ no such job, … in progress, …! abandoned")}} +
            m_table->columns();
 }
 

@@ -96,7 +96,7 @@ class JobsTable : public ShownTable
         rows.reserve(moment.jobs().size() - from);
         for (qsizetype i = from; i < moment.jobs().size(); ++i) {
             const Moment::Job &job = moment.jobs()[i];
-            rows.append(rowOf(job, job.row.id, moment.jobsOfSameRequest(job.origin), cameLast(job, moment)));
+            rows.append(rowOf(job, job.row.id, moment.assessment().copiesOf(Counted::Jobs, job.origin), cameLast(job, moment)));
         }
         addGhosts(rows, moment, &Moment::Worker::ghostJobs);
         return rows;
@@ -130,8 +130,9 @@ class RequestsTable : public ShownTable
         for (qsizetype i = from; i < moment.records().size(); ++i) {
             const Moment::Record &record = moment.records()[i];
             const RecordRow &r = record.row;
-            rows.append(rowOf(record, r.rowid, moment.recordsOf(r.scope, r.rid), cameLast(record, moment)));
+            rows.append(rowOf(record, r.rowid, moment.assessment().recordsOf(r.scope, r.rid), cameLast(record, moment)));
             rows.last().orphan = r.result && knowsAllJobs && !moment.hasJob(*r.result);
+            rows.last().stuck = !r.result && moment.assessment().isAbandoned(r.scope, r.rid);
         }
         addGhosts(rows, moment, &Moment::Worker::ghostRecords);
         return rows;
@@ -150,6 +151,9 @@ class RequestsTable : public ShownTable
     Note noteOn(const Row &row) const override
     {
         const auto &result = std::get<RecordRow>(row.facts).result;
+        if (row.stuck)
+            return {QStringLiteral("…!"),
+                    RowsModel::tr("result is NULL: the key is reserved, but no worker is handling the request")};
         if (!result)
             return {QStringLiteral("…"), RowsModel::tr("result is NULL: the key is reserved, but the request has not completed")};
         return row.orphan ? noSuchJob(*result) : Note();
@@ -198,7 +202,8 @@ class MailsTable : public ShownTable
         const int newest = newestOf(moment.mails());
         QList<Row> rows;
         for (const Moment::Mail &mail : moment.mails())
-            rows.append(rowOf(mail, mail.row.id, moment.mailsOfSameRequest(mail.origin), mail.seenAt == newest));
+            rows.append(
+                rowOf(mail, mail.row.id, moment.assessment().copiesOf(Counted::Mails, mail.origin), mail.seenAt == newest));
         return rows;
     }
     QString value(const Row &row, int column) const override
@@ -222,7 +227,8 @@ class ChargesTable : public ShownTable
         const int newest = newestOf(moment.charges());
         QList<Row> rows;
         for (const Moment::Charge &charge : moment.charges())
-            rows.append(rowOf(charge, charge.row.id, charge.row.refunded ? 1 : moment.chargesOfSameRequest(charge.origin),
+            rows.append(rowOf(charge, charge.row.id,
+                              charge.row.refunded ? 1 : moment.assessment().copiesOf(Counted::Charges, charge.origin),
                               charge.seenAt == newest));
         return rows;
     }

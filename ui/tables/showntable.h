@@ -28,6 +28,7 @@ public:
         int copies = 1; ///< The number of rows for the same request.
         bool fresh = false;
         bool orphan = false; ///< A record whose job does not exist.
+        bool stuck = false;  ///< A record that is in progress, although no worker is handling its request.
         enum class Gone { No, RolledBack, Lost };
         Gone gone = Gone::No;     ///< The row is no longer there. ghostOf is then its worker.
         bool namesClient = false; ///< The run has several clients.

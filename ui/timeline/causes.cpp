@@ -6,21 +6,16 @@ namespace retrylab {
 
 namespace {
 
-/// A handling can only have raced with recent ones.
-constexpr int kRecentHandlings = 2 * limits::workers.high;
-
-/// The handling's last lookup if it found nothing, or null.
-Mark *missedLookup(QList<Mark> &marks, const Handling &handling, const QList<Event> &events)
+/// The mark of the step that an event completed or whose service call it answered; null if there is none.
+Mark *stepMarkOf(QList<Mark> &marks, int event)
 {
-    for (auto index = handling.marks.crbegin(); index != handling.marks.crend(); ++index) {
-        Mark &mark = marks[*index];
-        if (mark.kind != Mark::Kind::Step || !isRead(mark.step) || handling.isRelay)
-            continue;
-        const Event &event = events[mark.event];
-        if (event.facts && event.facts->found)
-            return *event.facts->found ? nullptr : &mark;
-        if (event.callAnswer)
-            return event.callAnswer->known ? nullptr : &mark;
+    if (event < 0)
+        return nullptr;
+    // The mark of a service call comes shortly before the event that completes its step.
+    auto mark = std::ranges::upper_bound(marks, event, {}, &Mark::event);
+    while (mark != marks.begin()) {
+        if (--mark; mark->kind == Mark::Kind::Step)
+            return mark->event == event || mark->completed == event ? &*mark : nullptr;
     }
     return nullptr;
 }
@@ -33,39 +28,25 @@ void blame(Mark &mark, Mark::Finding finding)
 
 } // namespace
 
-void markDuplicate(QList<Mark> &marks, const QList<Handling> &handlings, int handling, std::optional<qint64> job,
-                   const QList<Event> &events)
+void markDuplicate(QList<Mark> &marks, const QList<Handling> &handlings, const Cause &cause, const QList<Event> &events)
 {
-    const Handling &own = handlings[handling];
-    for (const int index : own.marks) {
-        Mark &mark = marks[index];
-        const Event &event = events[mark.event];
-        if (mark.kind == Mark::Kind::Step && (job ? event.facts && event.facts->job == job : index == own.marks.constLast()))
-            blame(mark, Mark::Finding::Duplicate);
-        if (mark.kind == Mark::Kind::Arrive && mark.isReply)
-            mark.tone = Tone::Bad;
+    if (Mark *repeated = stepMarkOf(marks, cause.step)) {
+        blame(*repeated, Mark::Finding::Duplicate);
+        for (const int index : handlings[repeated->handling].marks) {
+            if (marks[index].kind == Mark::Kind::Arrive && marks[index].isReply)
+                marks[index].tone = Tone::Bad;
+        }
     }
-    Mark *lookup = missedLookup(marks, own, events);
-    const auto &request = events[own.firstEvent].request;
-    if (!lookup || !request)
-        return;
-    blame(*lookup, Mark::Finding::NoRecord);
-    for (qsizetype i = std::max<qsizetype>(0, handlings.size() - kRecentHandlings); i < handlings.size(); ++i) {
-        const Handling &other = handlings[i];
-        const auto &otherRequest = events[other.firstEvent].request;
-        if (other.lastEvent < lookup->event || !otherRequest || !otherRequest->hasSameKey(*request))
-            continue;
-        if (Mark *concurrent = missedLookup(marks, other, events))
-            blame(*concurrent, Mark::Finding::NoRecord);
+    for (const int check : cause.racingChecks + QList<int>{cause.check}) {
+        if (Mark *lookup = stepMarkOf(marks, check); lookup && events[check].facts->found == false && !cause.byRelay)
+            blame(*lookup, Mark::Finding::NoRecord);
     }
 }
 
-void markMisleadingLookup(QList<Mark> &marks, const Handling &handling)
+void markMisleadingLookup(QList<Mark> &marks, const Cause &cause)
 {
-    for (const int index : handling.marks) {
-        if (marks[index].finding == Mark::Finding::Found)
-            marks[index].tone = Tone::Bad;
-    }
+    if (Mark *lookup = stepMarkOf(marks, cause.check))
+        lookup->tone = Tone::Bad;
 }
 
 void markStaleWrite(QList<Mark> &marks, const Handling &handling)
@@ -74,15 +55,6 @@ void markStaleWrite(QList<Mark> &marks, const Handling &handling)
         if (marks[index].step == Step::SetValue)
             blame(marks[index], Mark::Finding::Stale);
     }
-}
-
-bool repeatsExternalEffect(const Event &event, const Moment &moment)
-{
-    if (!event.outside)
-        return false;
-    return std::ranges::any_of(event.outside->mailOrigins, [&](const Origin &by) { return moment.mailsOfSameRequest(by) > 1; }) ||
-           std::ranges::any_of(event.outside->chargeOrigins,
-                               [&](const Origin &by) { return moment.chargesOfSameRequest(by) > 1; });
 }
 
 } // namespace retrylab

@@ -1,20 +1,17 @@
 #pragma once
 
-#include "history/moment.h"
+#include "history/cause.h"
+#include "history/event.h"
 #include "timeline/mark.h"
 
-// Finds the steps that caused a bad outcome and gives their marks the Bad tone.
+// Highlights the marks of the events to which a cause points.
 namespace retrylab {
 
-/// Marks the step of a handling that repeated an effect, the lookups that let it happen, and its reply. `job` is the duplicate
-/// job; without one, the duplicate is the handling's latest service call.
-void markDuplicate(QList<Mark> &marks, const QList<Handling> &handlings, int handling, std::optional<qint64> job,
-                   const QList<Event> &events);
-/// Marks the lookup that made a handling acknowledge a request whose effect is missing.
-void markMisleadingLookup(QList<Mark> &marks, const Handling &handling);
+/// Marks the step that repeated an effect, the lookups that let it happen, and the reply of its handling.
+void markDuplicate(QList<Mark> &marks, const QList<Handling> &handlings, const Cause &cause, const QList<Event> &events);
+/// Marks the lookup that found the record of a missing effect.
+void markMisleadingLookup(QList<Mark> &marks, const Cause &cause);
 /// Marks the step with which a delayed request overwrote a newer value.
 void markStaleWrite(QList<Mark> &marks, const Handling &handling);
-/// Whether the event adds a second email or charge for a request. `moment` is the state after the event.
-bool repeatsExternalEffect(const Event &event, const Moment &moment);
 
 } // namespace retrylab

@@ -55,7 +55,8 @@ struct Mark
     Step step = Step::Reply;
     Finding finding = Finding::None;
     bool inTransaction = false;
-    int effect = -1; ///< The event with the step's commit or service call.
+    int completed = -1; ///< The event that completed the step.
+    int effect = -1;    ///< The event with the step's commit or service call.
     Tone effectTone = Tone::Plain;
     int uncommittedRows = 0; ///< State: the rows that a kill or a rollback discarded.
 };

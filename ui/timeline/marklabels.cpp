@@ -99,8 +99,6 @@ QString stateLabel(const TimelineModel &model, const Mark &mark, int row)
     QString reason = shortLabels(event, model.experiment()).value(0);
     if (!event.intact || (isStart && event.error) || (event.changes && event.changes->rows.damage.any()))
         reason = TimelineText::tr("corrupt");
-    else if (isStart && model.experiment().powerCut)
-        reason = TimelineText::tr("after the power cut");
     else if (event.cut && event.changes && !event.changes->rows.changesCounted() && !event.changes->rows.outboxRemoved.isEmpty())
         return TimelineText::tr("outbox change lost");
     if (!event.changes || !event.intact)

@@ -79,6 +79,8 @@ void MarkLog::add(const Input &input)
     case EventKind::Failed: append(Mark::Kind::State, input, -1, Tone::Bad); break;
     default: break;
     }
+    for (const Repetition &repetition : input.moment.assessment().repetitions())
+        markDuplicate(m_marks, m_handlings, repetition.cause, input.events);
 }
 
 Mark &MarkLog::append(Mark::Kind kind, const Input &input, int handling, Tone tone)
@@ -143,7 +145,8 @@ void MarkLog::addReply(const Input &input)
     const Event &event = input.event();
     const int send = takeSend(event, true);
     const int handling = send >= 0 ? m_marks[send].handling : handlingOf(input);
-    const Verdict verdict = judge(input.moment.evidence(*event.request));
+    const RequestAssessment request = input.moment.assessment().of(*event.request);
+    const Verdict verdict = request.verdict();
     Tone tone = event.late ? Tone::Dim : Tone::Good;
     if (event.lost || event.reply->kind == ReplyKind::Failed || (event.reply->acknowledges() && verdict == Verdict::Duplicate)) {
         tone = Tone::Bad;
@@ -152,7 +155,7 @@ void MarkLog::addReply(const Input &input)
     } else if (verdict == Verdict::Lost) {
         const bool mayStillCommit = event.reply->kind == ReplyKind::New;
         tone = mayStillCommit ? Tone::Warn : Tone::Bad;
-        markMisleadingLookup(m_marks, m_handlings[handling]);
+        markMisleadingLookup(m_marks, request.causes.value(0));
     }
     m_handlings[handling].owesReply = false;
     Mark &mark = append(event.lost ? Mark::Kind::Lost : Mark::Kind::Arrive, input, handling, tone);
@@ -174,7 +177,7 @@ void MarkLog::addMessageFault(const Input &input)
 void MarkLog::addCall(const Input &input)
 {
     const Event &event = input.event();
-    const bool isDuplicate = repeatsExternalEffect(event, input.moment);
+    const bool isDuplicate = !input.moment.assessment().repetitions().isEmpty();
     const bool hasFailed = event.kind == EventKind::ServiceEnded || (event.callAnswer && !event.callAnswer->error.isEmpty());
     const bool hasEffect = event.outside && event.kind == EventKind::CallAnswered;
     const Tone tone = isDuplicate || hasFailed ? Tone::Bad : hasEffect ? Tone::Good : Tone::Plain;
@@ -188,8 +191,6 @@ void MarkLog::addCall(const Input &input)
     mark.inTransaction = m_handlings[handling].inTransaction;
     mark.effect = input.index;
     mark.effectTone = tone;
-    if (isDuplicate)
-        markDuplicate(m_marks, m_handlings, handling, std::nullopt, input.events);
 }
 
 void MarkLog::addStep(const Input &input)
@@ -208,6 +209,7 @@ void MarkLog::addStep(const Input &input)
                              input.events[called->event].step == event.step;
         Mark &mark = hasMark ? *called : append(Mark::Kind::Step, input, handling);
         mark.step = step;
+        mark.completed = input.index;
         mark.inTransaction = wasInTransaction || facts.inTransaction;
         if (mark.finding == Mark::Finding::None) {
             mark.finding = findingOf(facts, step);
@@ -244,20 +246,18 @@ void MarkLog::addCommit(const Input &input, Mark &mark)
     if (!event.changes || event.changes->rows.isEmpty())
         return;
     const RequestLog &requests = input.requests;
-    const auto evidenceOf = [&](int row) {
-        return row < 0 ? Evidence() : input.moment.evidence(requests.requestOf(requests.rows()[row]));
-    };
-    const Evidence evidence = evidenceOf(own.row);
-    const bool isStale = !event.changes->rows.jobsRemoved.isEmpty() && evidenceOf(requests.currentRow(own.client)).undone;
+    const auto requestAt = [&](int row) { return input.moment.assessment().at(row < 0 ? -1 : requests.rows()[row].request); };
+    const RequestAssessment request = requestAt(own.row);
+    const bool isStale = !event.changes->rows.jobsRemoved.isEmpty() && requestAt(requests.currentRow(own.client)).evidence.undone;
     if (isStale)
         markStaleWrite(m_marks, own);
     mark.effect = input.index;
-    if (addRows(input) || evidence.jobs > 1 || isStale)
+    if (addRows(input) || request.evidence.jobs > 1 || isStale)
         mark.effectTone = Tone::Bad;
     else if (commitSyncOf(event.facts->ops) == CommitSync::NotSynced)
         mark.effectTone = Tone::Warn;
     else
-        mark.effectTone = judge(evidence) == Verdict::Once ? Tone::Good : Tone::Plain;
+        mark.effectTone = tookEffectOnce(request.verdict()) ? Tone::Good : Tone::Plain;
 }
 
 /// Takes in the rows that appeared with the event. Returns whether one of them is a duplicate job.
@@ -271,16 +271,7 @@ bool MarkLog::addRows(const Input &input)
         if (const int row = input.requests.rowOf(origin.client, origin.tryNo, origin.rid); row >= 0)
             m_rowOfOutboxMessage.insert(changes->rows.outboxAdded[i].id, row);
     }
-    bool hasDuplicate = false;
-    for (qsizetype i = 0; i < changes->rows.jobsAdded.size() && !m_handlings.isEmpty(); ++i) {
-        const Origin origin = changes->jobOrigins.value(i);
-        if (input.moment.jobsOfSameRequest(origin) < 2)
-            continue;
-        hasDuplicate = true;
-        if (const int handling = m_handlingOfWorker.value(origin.worker, -1); handling >= 0)
-            markDuplicate(m_marks, m_handlings, handling, changes->rows.jobsAdded[i].id, input.events);
-    }
-    return hasDuplicate;
+    return !input.moment.assessment().repetitions().isEmpty();
 }
 
 void MarkLog::addDeath(const Input &input)
@@ -349,8 +340,8 @@ void MarkLog::addState(const Input &input)
     const bool isDamaged = input.moment.damage().any() || !event.intact;
     Tone tone = isDamaged || hasDuplicate ? Tone::Bad : Tone::Warn;
     if (event.kind == EventKind::RunStarted) {
-        if (hasChanged || isDamaged || experiment.powerCut || experiment.clients == 0)
-            append(Mark::Kind::State, input, -1, isDamaged || experiment.powerCut ? tone : Tone::Plain);
+        if (hasChanged || isDamaged || experiment.clients == 0)
+            append(Mark::Kind::State, input, -1, isDamaged ? tone : Tone::Plain);
         return;
     }
     if (event.kind != EventKind::FileRead) {

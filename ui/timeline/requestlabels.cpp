@@ -6,7 +6,7 @@
 #include "timeline/marklabels.h"
 #include "timeline/timelinemodel.h"
 
-#include <array>
+#include <QMap>
 
 namespace retrylab {
 
@@ -14,16 +14,20 @@ namespace {
 constexpr qsizetype kMaxRequestId = 16;
 }
 
-Tone verdictTone(std::optional<Verdict> verdict)
+Tone requestTone(const std::optional<Judgement> &verdict)
 {
-    if (!verdict || verdict == Verdict::Nothing)
-        return Tone::Dim;
-    return verdict == Verdict::Once ? Tone::Good : verdict == Verdict::Half ? Tone::Warn : Tone::Bad;
+    switch (verdictTone(verdict.value_or(Verdict::Nothing))) {
+    case VerdictTone::Neutral: return Tone::Dim;
+    case VerdictTone::Good: return Tone::Good;
+    case VerdictTone::Warning: return Tone::Warn;
+    case VerdictTone::Bad: break;
+    }
+    return Tone::Bad;
 }
 
-QString verdictLabel(std::optional<Verdict> verdict)
+QString requestStatus(const std::optional<Judgement> &verdict)
 {
-    return verdict ? verdictSign(*verdict) + u' ' + verdictWord(*verdict) : TimelineText::tr("in progress");
+    return verdict ? verdictLabel(*verdict) : TimelineText::tr("in progress");
 }
 
 QString requestTitle(const TimelineModel &model, int row)
@@ -50,9 +54,9 @@ QString attemptOutcome(const TimelineModel &model, const RequestLog::Attempt &at
 QString describeRequest(const TimelineModel &model, int row, qsizetype position)
 {
     const RequestLog::Row &own = model.requests().rows()[row];
-    const std::optional<Verdict> verdict = model.requests().verdictAt(own, position);
+    const std::optional<Judgement> verdict = model.requests().verdictAt(own, position);
     QStringList lines{
-        TimelineText::tr("%1: %2").arg(requestTitle(model, row), verdict ? verdictWord(*verdict) : verdictLabel(verdict))};
+        TimelineText::tr("%1: %2").arg(requestTitle(model, row), verdict ? verdictWord(*verdict) : requestStatus(verdict))};
     for (const RequestLog::Attempt &attempt : own.attempts) {
         if (attempt.sent >= position)
             break;
@@ -68,18 +72,24 @@ QString describeRequest(const TimelineModel &model, int row, qsizetype position)
 qreal addRequestTotals(Scene &scene, const TimelineModel &model, const SceneFont &font, const SceneOptions &options)
 {
     const RequestLog &log = model.requests();
-    QList<std::optional<Verdict>> verdicts(log.requestCount());
+    QMap<int, std::optional<Judgement>> verdicts; // Several clients may share a request.
     for (const RequestLog::Row &row : log.rows()) {
-        if (!verdicts[row.request]) // Several clients may share a request.
+        if (row.attempts.constFirst().sent < options.position && !verdicts[row.request])
             verdicts[row.request] = log.verdictAt(row, options.position);
     }
-    std::array<int, kVerdicts + 1> totals{};
-    for (const std::optional<Verdict> &verdict : std::as_const(verdicts))
-        ++totals[std::size_t(verdict ? int(*verdict) : kVerdicts)];
+    QMap<std::pair<int, Qualifier>, std::pair<std::optional<Judgement>, int>> totals;
+    for (const std::optional<Judgement> &verdict : std::as_const(verdicts)) {
+        auto &[shown, total] = totals[verdict ? std::pair(int(verdict->verdict), verdict->qualifier)
+                                              : std::pair(kVerdicts, Qualifier::None)];
+        if (total++ == 0)
+            shown = verdict;
+        else if (shown != verdict)
+            shown->copies = Judgement::variousCopies;
+    }
 
     const qreal em = font.em(), lineHeight = em * 1.6, boxHeight = em * 1.25;
-    const QString count = log.requestCount() == 1 ? TimelineText::tr("1 request")
-                                                  : TimelineText::tr("%1 requests").arg(log.requestCount());
+    const QString count = verdicts.size() == 1 ? TimelineText::tr("1 request")
+                                               : TimelineText::tr("%1 requests").arg(verdicts.size());
     qreal y = boxHeight / 2 + 1;
     scene.shapes << font.label(count, Tone::Plain, 1, y);
     qreal x = font.width(count) + em;
@@ -92,11 +102,8 @@ qreal addRequestTotals(Scene &scene, const TimelineModel &model, const SceneFont
         scene.shapes << SceneShape{SceneShape::Kind::Box, tone, QRectF(x, y - boxHeight / 2, width, boxHeight), text};
         x += width + em * 0.4;
     };
-    for (int i = 0; i <= kVerdicts; ++i) {
-        const std::optional<Verdict> verdict = i < kVerdicts ? std::optional(Verdict(i)) : std::nullopt;
-        if (totals[std::size_t(i)] > 0)
-            addBox(TimelineText::tr("%1: %2").arg(verdictLabel(verdict)).arg(totals[std::size_t(i)]), verdictTone(verdict));
-    }
+    for (const auto &[verdict, total] : std::as_const(totals))
+        addBox(TimelineText::tr("%1: %2").arg(requestStatus(verdict)).arg(total), requestTone(verdict));
     if (log.powerCut() >= 0 && log.powerCut() < options.position) {
         addBox(TimelineText::tr("power cut (simulated)"), Tone::Bad);
         scene.shapes.last().isDashed = true;

@@ -11,9 +11,9 @@ namespace retrylab {
 
 class TimelineModel;
 
-Tone verdictTone(std::optional<Verdict> verdict);
+Tone requestTone(const std::optional<Judgement> &verdict);
 /// "×2 duplicate".
-QString verdictLabel(std::optional<Verdict> verdict);
+QString requestStatus(const std::optional<Judgement> &verdict);
 /// The client, and the request ID if a client sends several requests.
 QString requestTitle(const TimelineModel &model, int row);
 /// "NEW: job 2", "killed" or "no reply". Empty while the attempt is under way.

@@ -1,13 +1,17 @@
 #include "timeline/requestlog.h"
 
 #include <algorithm>
+#include <utility>
 
 namespace retrylab {
 
 void RequestLog::add(const Event &event, int index, const Moment &moment)
 {
+    const Assessment &assessment = moment.assessment();
+    while (m_requests.size() < assessment.requestCount())
+        m_requests.append({assessment.at(int(m_requests.size())).request});
     switch (event.kind) {
-    case EventKind::RequestSent: addAttempt(event, index); break;
+    case EventKind::RequestSent: addAttempt(event, index, assessment); break;
     case EventKind::RequestReceived:
         if (event.request) {
             const Place place = m_attemptOfWorker[event.worker] = locate(event.client, event.tryNo, event.request->rid);
@@ -38,18 +42,18 @@ void RequestLog::add(const Event &event, int index, const Moment &moment)
         break;
     default: break;
     }
-    addEffects(event, index, moment);
+    addEffects(index, assessment);
 }
 
-std::optional<Verdict> RequestLog::verdictAt(const Row &row, qsizetype count) const
+std::optional<Judgement> RequestLog::verdictAt(const Row &row, qsizetype count) const
 {
-    Verdict verdict = Verdict::Nothing;
+    Judgement verdict;
     for (const auto &[event, next] : m_requests[row.request].verdicts) {
         if (event < count)
             verdict = next;
     }
     const bool isFinished = row.finished >= 0 && row.finished < count;
-    return isFinished || verdict == Verdict::Duplicate ? std::optional(verdict) : std::nullopt;
+    return isFinished || verdict.verdict == Verdict::Duplicate ? std::optional(verdict) : std::nullopt;
 }
 
 RequestLog::Stored RequestLog::storedAt(const Row &row, qsizetype count) const
@@ -81,16 +85,9 @@ RequestLog::Place RequestLog::locate(int client, int tryNo, const QString &rid) 
     return {};
 }
 
-void RequestLog::addAttempt(const Event &event, int index)
+void RequestLog::addAttempt(const Event &event, int index, const Assessment &assessment)
 {
-    const Request &original = event.wish ? *event.wish : *event.request;
-    const int request = m_requestByReference.value(original.reference(), int(m_requests.size()));
-    if (request == m_requests.size()) {
-        m_requests.append({original});
-        m_requestByReference.insert(original.reference(), request);
-    }
-    if (event.wish && !m_requestByReference.contains(event.request->reference()))
-        m_requestByReference.insert(event.request->reference(), request);
+    const int request = assessment.indexOf(*event.request);
     int row = currentRow(event.client);
     if (row < 0 || m_rows[row].request != request) {
         row = int(m_rows.size());
@@ -138,58 +135,36 @@ void RequestLog::setOutcome(Place place, int index)
         attempt->outcome = index;
 }
 
-/// Updates the verdicts that the event can have changed, and notes which attempts made a duplicate.
-void RequestLog::addEffects(const Event &event, int index, const Moment &moment)
+/// Records the verdicts that the event has changed, and which attempts repeated an effect.
+void RequestLog::addEffects(int index, const Assessment &assessment)
 {
-    const auto update = [&](const Request &request) {
-        if (const int known = m_requestByReference.value(request.reference(), -1); known >= 0)
-            updateVerdict(known, index, moment);
-    };
-    const auto addOrigins = [&](const QList<Origin> &origins, int (Moment::*count)(const Origin &) const) {
-        for (const Origin &origin : origins) {
-            update({origin.scope, origin.rid, {}});
-            if (!count || (moment.*count)(origin) < 2)
-                continue;
-            if (Attempt *attempt = attemptAt(locate(origin.client, origin.tryNo, origin.rid)))
-                attempt->madeDuplicate = true;
-        }
-    };
-    if (m_requests.isEmpty())
-        return;
-    if (event.request)
-        update(*event.request);
-    if (event.changes) {
-        addOrigins(event.changes->jobOrigins, &Moment::jobsOfSameRequest);
-        addOrigins(event.changes->recordOrigins, nullptr);
-    }
-    if (event.outside) {
-        addOrigins(event.outside->mailOrigins, &Moment::mailsOfSameRequest);
-        addOrigins(event.outside->chargeOrigins, &Moment::chargesOfSameRequest);
-        addOrigins(event.outside->numberOrigins, nullptr);
-    }
-    const bool removesRows = event.changes && event.kind != EventKind::StepDone &&
-                             !(event.changes->rows.jobsRemoved.isEmpty() && event.changes->rows.recordsRemoved.isEmpty());
-    if (removesRows || event.cut || event.kind == EventKind::RunEnded || event.kind == EventKind::Refunded) {
+    const bool isCorrupt = assessment.verdict() == Verdict::Corrupt;
+    if (std::exchange(m_isCorrupt, isCorrupt) != isCorrupt) {
         for (int request = 0; request < m_requests.size(); ++request)
-            updateVerdict(request, index, moment);
+            updateVerdict(request, index, assessment);
+    }
+    for (const int request : assessment.changedRequests())
+        updateVerdict(request, index, assessment);
+    for (const Repetition &repetition : assessment.repetitions()) {
+        for (const int row : m_rowsOfClient.value(repetition.cause.client)) {
+            for (Attempt &attempt : m_rows[row].attempts) {
+                if (m_rows[row].request == repetition.request && attempt.tryNo == repetition.cause.tryNo &&
+                    attempt.duplicated < 0)
+                    attempt.duplicated = index;
+            }
+        }
     }
 }
 
-void RequestLog::updateVerdict(int request, int index, const Moment &moment)
+void RequestLog::updateVerdict(int request, int index, const Assessment &assessment)
 {
     Tracked &tracked = m_requests[request];
-    const Evidence evidence = moment.evidence(tracked.request);
-    Stored stored{{evidence.jobs, evidence.records - evidence.elsewhere}, evidence.inProgress > 0};
-    if (evidence.items > 1) { // The evidence counts the jobs of one item only.
-        stored.counts.jobs = std::ranges::count_if(moment.jobs(), [&](const Moment::Job &job) {
-            return m_requestByReference.value(Request{job.origin.scope, job.origin.rid, {}}.reference(), -1) == request;
-        });
-    }
+    const RequestAssessment now = assessment.at(request);
+    const Stored stored{now.rows, now.evidence.inProgress > 0};
     if (stored != (tracked.stored.isEmpty() ? Stored() : tracked.stored.constLast().second))
         tracked.stored.append({index, stored});
-    const Verdict verdict = judge(evidence);
-    if (tracked.verdicts.isEmpty() || tracked.verdicts.constLast().second != verdict)
-        tracked.verdicts.append({index, verdict});
+    if (tracked.verdicts.isEmpty() || tracked.verdicts.constLast().second != now.judgement)
+        tracked.verdicts.append({index, now.judgement});
 }
 
 } // namespace retrylab

@@ -23,12 +23,12 @@ public:
         int outcome = -1;  ///< The reply, the worker's death or the loss of the request.
         int ended = -1;    ///< The client stopped waiting.
         int backoff = -1;
-        bool madeDuplicate = false;
+        int duplicated = -1; ///< It repeated an effect.
     };
     struct Row
     {
         int client = 0;
-        int request = 0; ///< Shared by the rows of the same request.
+        int request = 0; ///< Its number in the Assessment, shared by the rows of the same request.
         QList<Attempt> attempts = {};
         int finished = -1; ///< The event at which the client got its reply or gave up.
     };
@@ -48,7 +48,7 @@ public:
     qsizetype requestCount() const { return m_requests.size(); }
     const Request &requestOf(const Row &row) const { return m_requests[row.request].request; }
     /// The verdict after the first `count` events. None while the client is still trying and nothing has been duplicated.
-    std::optional<Verdict> verdictAt(const Row &row, qsizetype count) const;
+    std::optional<Judgement> verdictAt(const Row &row, qsizetype count) const;
     /// After the first `count` events.
     Stored storedAt(const Row &row, qsizetype count) const;
     /// The event of the power cut, or -1.
@@ -67,25 +67,25 @@ private:
     struct Tracked
     {
         Request request;
-        QList<std::pair<int, Verdict>> verdicts = {}; ///< Each change, with its event.
-        QList<std::pair<int, Stored>> stored = {};    ///< Likewise.
+        QList<std::pair<int, Judgement>> verdicts = {}; ///< Each change, with its event.
+        QList<std::pair<int, Stored>> stored = {};      ///< Likewise.
     };
 
     Place locate(int client, int tryNo, const QString &rid) const;
     Attempt *attemptAt(Place place) { return place.row < 0 ? nullptr : &m_rows[place.row].attempts[place.attempt]; }
-    void addAttempt(const Event &event, int index);
+    void addAttempt(const Event &event, int index, const Assessment &assessment);
     void addReply(const Event &event, int index);
     void addClientEvent(const Event &event, int index);
     void setOutcome(Place place, int index);
-    void addEffects(const Event &event, int index, const Moment &moment);
-    void updateVerdict(int request, int index, const Moment &moment);
+    void addEffects(int index, const Assessment &assessment);
+    void updateVerdict(int request, int index, const Assessment &assessment);
 
     QList<Row> m_rows;
     QList<Tracked> m_requests;
-    QHash<QString, int> m_requestByReference; ///< Also holds the new IDs that retries have used.
     QHash<int, QList<int>> m_rowsOfClient;
     QHash<int, Place> m_attemptOfWorker;
     int m_powerCut = -1;
+    bool m_isCorrupt = false;
 };
 
 } // namespace retrylab

@@ -35,20 +35,20 @@ qreal addRequestCells(Scene &scene, const QRectF &area, const TimelineModel &mod
         size *= 0.97;
     for (qsizetype cell = 0; cell * perCell < rows; ++cell) {
         qsizetype row = cell * perCell;
-        std::optional<Verdict> verdict = log.verdictAt(log.rows()[row], position);
+        std::optional<Judgement> verdict = log.verdictAt(log.rows()[row], position);
         for (qsizetype other = row + 1; other < std::min(rows, (cell + 1) * perCell); ++other) {
-            const std::optional<Verdict> next = log.verdictAt(log.rows()[other], position);
-            if (worse(verdict.value_or(Verdict::Nothing), next.value_or(Verdict::Nothing)) !=
-                verdict.value_or(Verdict::Nothing)) {
+            const std::optional<Judgement> next = log.verdictAt(log.rows()[other], position);
+            const Verdict worst = verdict.value_or(Verdict::Nothing).verdict;
+            if (worse(worst, next.value_or(Verdict::Nothing).verdict) != worst) {
                 verdict = next;
                 row = other;
             }
         }
         const qsizetype line = cell / columns(), column = cell % columns();
         const QRectF rect(area.left() + qreal(column) * size, area.top() + qreal(line) * size, size * 0.9, size * 0.9);
-        const Tone tone = verdict ? verdictTone(verdict) : Tone::Faint;
+        const Tone tone = verdict ? requestTone(verdict) : Tone::Faint;
         // Only the exceptions get a sign, so that they stand out. Without room for one, they are solid.
-        QString sign = verdict && verdict != Verdict::Once ? verdictSign(*verdict) : QString();
+        QString sign = verdict && tone != Tone::Good ? verdictSign(*verdict) : QString();
         const bool hasRoom = font.width(sign, tone) <= rect.width() && font.em() <= rect.height();
         const SceneShape::Kind kind = tone == Tone::Bad && !hasRoom ? SceneShape::Kind::Bar : SceneShape::Kind::Cell;
         if (!hasRoom)

@@ -44,7 +44,7 @@ RowSegment attemptSegment(const TimelineModel &model, const RequestLog::Attempt 
     const Event *outcome = attempt.outcome < 0 ? nullptr : &model.event(attempt.outcome);
     const bool isAnswered = outcome && outcome->kind == EventKind::Replied && !outcome->lost;
     RowSegment segment;
-    if (attempt.madeDuplicate || (outcome && !isAnswered))
+    if (attempt.duplicated >= 0 || (outcome && !isAnswered))
         segment.tone = Tone::Bad;
     else if (isAnswered)
         segment.tone = !outcome->reply->acknowledges() ? Tone::Warn : isRequestSafe && !outcome->late ? Tone::Good : Tone::Plain;
@@ -61,13 +61,26 @@ RowSegment attemptSegment(const TimelineModel &model, const RequestLog::Attempt 
     return segment;
 }
 
-/// The row as its client saw it: each attempt waits for a worker, is handled, and may then time out and back off.
-RowSegments segmentsOfRow(const TimelineModel &model, const RequestLog::Row &row, RowDetail detail, const SceneFont &font)
+/// The attempt as far as it had come after the first `position` events.
+RequestLog::Attempt attemptUntil(RequestLog::Attempt attempt, qsizetype position)
 {
-    const auto msAt = [&model](int event) { return model.event(event < 0 ? model.eventCount() - 1 : event).labMs; };
-    const bool isSafe = !isBad(model.requests().verdictAt(row, model.eventCount()).value_or(Verdict::Nothing));
+    for (int *event : {&attempt.received, &attempt.outcome, &attempt.ended, &attempt.backoff, &attempt.duplicated})
+        *event = *event < position ? *event : -1;
+    return attempt;
+}
+
+/// The row as its client saw it: each attempt waits for a worker, is handled, and may then time out and back off.
+RowSegments segmentsOfRow(const TimelineModel &model, const RequestLog::Row &row, RowDetail detail, const SceneFont &font,
+                          qsizetype position)
+{
+    const int last = int(std::min<qsizetype>(position, model.eventCount())) - 1;
+    const auto msAt = [&model, last](int event) { return model.event(event < 0 ? last : event).labMs; };
+    const bool isSafe = !isBad(model.requests().verdictAt(row, position).value_or(Verdict::Nothing).verdict);
     RowSegments result{msAt(row.attempts.constFirst().sent)};
-    for (const RequestLog::Attempt &attempt : row.attempts) {
+    for (const RequestLog::Attempt &whole : row.attempts) {
+        if (whole.sent >= position)
+            break;
+        const RequestLog::Attempt attempt = attemptUntil(whole, position);
         qint64 now = msAt(attempt.sent);
         const qint64 end = std::max(now, msAt(attempt.ended));
         const auto add = [&](RowSegment segment, qint64 until, int event) {
@@ -100,7 +113,8 @@ RowSegments segmentsOfRow(const TimelineModel &model, const RequestLog::Row &row
                                     attempt.tryNo});
         }
     }
-    if (const int cut = model.requests().powerCut(); row.finished >= 0 && row.finished < cut) { // After its reply.
+    if (const int cut = model.requests().powerCut();
+        row.finished >= 0 && row.finished < cut && cut < position) { // After its reply.
         const QString label = TimelineText::tr("power cut");
         result.segments.append({Tone::Bad, true, {label}, font.boxWidth(label, Tone::Bad) + font.em() * 0.2, 0, cut});
     }
@@ -172,16 +186,20 @@ std::optional<Scene> layOutRowsAt(RowDetail detail, qreal maxScale, const Timeli
         return std::nullopt;
     scene.size.setHeight(top + pitch * qreal(log.rows().size()));
 
-    qreal titleWidth = 0, verdictWidth = font.boxWidth(verdictLabel(std::nullopt));
+    qreal titleWidth = 0, verdictWidth = font.boxWidth(requestStatus(std::nullopt));
     for (int i = 0; i < log.rows().size(); ++i)
         titleWidth = std::max(titleWidth, font.width(requestTitle(model, i)) + em);
-    for (int i = 0; i < kVerdicts; ++i)
-        verdictWidth = std::max(verdictWidth, font.boxWidth(verdictLabel(Verdict(i)), verdictTone(Verdict(i))));
+    // Wide enough for the usual verdicts, so that the rows rarely move during a run.
+    QList<std::optional<Judgement>> verdicts{Verdict::Nothing, Verdict::Duplicate, Verdict::Corrupt};
+    for (const RequestLog::Row &row : log.rows())
+        verdicts << log.verdictAt(row, options.position);
+    for (const std::optional<Judgement> &verdict : std::as_const(verdicts))
+        verdictWidth = std::max(verdictWidth, font.boxWidth(requestStatus(verdict), requestTone(verdict)));
     const qreal verdictLeft = scene.size.width() - verdictWidth - em * 0.3, width = verdictLeft - titleWidth - em * 0.5;
 
     QList<RowSegments> rows;
     for (const RequestLog::Row &row : log.rows())
-        rows << segmentsOfRow(model, row, detail, font);
+        rows << segmentsOfRow(model, row, detail, font, options.position);
     const std::optional<qreal> perMs = widthPerMs(rows, width);
     if (!perMs)
         return std::nullopt;
@@ -197,9 +215,9 @@ std::optional<Scene> layOutRowsAt(RowDetail detail, qreal maxScale, const Timeli
         const QString title = requestTitle(model, i);
         scene.shapes << font.label(title, Tone::Plain, titleWidth - em * 0.5 - font.width(title), y);
         addRowSegments(scene, rows[i], QRectF(titleWidth, y - height / 2, width, height), *perMs, source, font);
-        const std::optional<Verdict> verdict = log.verdictAt(log.rows()[i], options.position);
-        scene.shapes << SceneShape{SceneShape::Kind::Box, verdictTone(verdict),
-                                   QRectF(verdictLeft, y - height / 2, verdictWidth, height), verdictLabel(verdict)};
+        const std::optional<Judgement> verdict = log.verdictAt(log.rows()[i], options.position);
+        scene.shapes << SceneShape{SceneShape::Kind::Box, requestTone(verdict),
+                                   QRectF(verdictLeft, y - height / 2, verdictWidth, height), requestStatus(verdict)};
     }
     return scene;
 }

@@ -24,11 +24,11 @@ Scene layOutOneRequest(const TimelineModel &model, const SceneFont &font, SceneO
     SceneShape link = font.label(TimelineText::tr("‹ All requests"), Tone::Transaction, 1, heading / 2);
     link.kind = SceneShape::Kind::Link;
     scene.shapes << link;
-    const std::optional<Verdict> verdict = model.requests().verdictAt(model.requests().rows()[row], options.position);
-    const QString title = TimelineText::tr("%1: %2").arg(requestTitle(model, row), verdictLabel(verdict));
+    const std::optional<Judgement> verdict = model.requests().verdictAt(model.requests().rows()[row], options.position);
+    const QString title = TimelineText::tr("%1: %2").arg(requestTitle(model, row), requestStatus(verdict));
     const qreal left = link.rect.right() + font.em();
-    if (left + font.width(title, verdictTone(verdict)) < scene.size.width())
-        scene.shapes << font.label(title, verdictTone(verdict), left, heading / 2);
+    if (left + font.width(title, requestTone(verdict)) < scene.size.width())
+        scene.shapes << font.label(title, requestTone(verdict), left, heading / 2);
     return scene;
 }
 

@@ -84,15 +84,15 @@ private Q_SLOTS:
     {
         turnToPage(u"effect-only", 100'000);
         click<QPushButton>("tryToBreak");
-        QTRY_VERIFY_WITH_TIMEOUT(amount(Verdict::Half).toInt() > 0, 60'000);
+        QTRY_VERIFY_WITH_TIMEOUT(amount(Verdict::Duplicate).toInt() > 0, 60'000);
         click<QPushButton>("cancelBreaking");
         QTRY_VERIFY_WITH_TIMEOUT(!isTrying(), 60'000);
         QVERIFY(story()->rowCount() > 0);
         QTest::keyClick(find<QSpinBox>("chaosSeed"), Qt::Key_Up); // Another question: the answers go.
-        QCOMPARE(amount(Verdict::Half), QStringLiteral("0"));
+        QCOMPARE(amount(Verdict::Duplicate), QStringLiteral("0"));
         QCOMPARE(story()->rowCount(), 0);
         click<QPushButton>("tryToBreak"); // The window can be closed in the middle.
-        QTRY_VERIFY_WITH_TIMEOUT(amount(Verdict::Half).toInt() > 0, 60'000);
+        QTRY_VERIFY_WITH_TIMEOUT(amount(Verdict::Duplicate).toInt() > 0, 60'000);
         m_window.reset();
         QCOMPARE(childProcesses(), QList<qint64>());
     }

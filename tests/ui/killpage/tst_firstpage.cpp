@@ -169,7 +169,7 @@ private Q_SLOTS:
         click<QPushButton>("everyGap");
         QTRY_COMPARE_WITH_TIMEOUT(headline(), "Only one design has an unsafe kill point.", 60'000);
         QCOMPARE(m_window->view().runs().size(), 5 + 7); // So that a web page of them has every gap.
-        using KillPointResults = QHash<int, Verdict>;
+        using KillPointResults = QHash<int, Judgement>;
         QCOMPARE(rail()->fates(),
                  (KillPointResults{
                      {0, Verdict::Once}, {1, Verdict::Once}, {2, Verdict::Duplicate}, {3, Verdict::Once}, {4, Verdict::Once}}));

@@ -18,7 +18,7 @@ class TestSubject : public QObject, WindowTest
 {
     Q_OBJECT
 
-    using Marks = QHash<int, Verdict>;
+    using Marks = QHash<int, Judgement>;
 
     static QString textOf(const QLabel *label)
     {

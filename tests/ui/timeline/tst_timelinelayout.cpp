@@ -279,7 +279,7 @@ private Q_SLOTS:
         Experiment experiment = counted(u"effect-first", "before-insert-record", 24);
         experiment.requestsEach = 2;
         const Timeline timeline = LabTest().run(experiment);
-        QCOMPARE(timeline.latest().endings()[std::size_t(Verdict::Duplicate)], 24);
+        QCOMPARE(timeline.latest().assessment().count(Verdict::Duplicate), 24);
         const QStringList texts = sceneOf(timeline, {900, 250}).texts();
         for (const char *label : {"48 requests", "✓ once: 24", "×2 duplicate: 24", "retries: 24"})
             QVERIFY2(texts.contains(QString::fromUtf8(label)), qPrintable(texts.join(u'|')));

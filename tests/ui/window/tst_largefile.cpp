@@ -146,7 +146,7 @@ private Q_SLOTS:
         QCOMPARE(find<QTableView>("jobs")->model()->rowCount(), 1);
         click<QToolButton>("deleteRecords");
         QTRY_COMPARE(now().counts().records, 0);
-        QCOMPARE(now().evidence(now().experiment().request).records, 0);
+        QCOMPARE(now().assessment().of(now().experiment().request).evidence.records, 0);
     }
 };
 

@@ -1,0 +1,56 @@
+#include "narration/causetext.h"
+
+#include <QCoreApplication>
+#include <QStringList>
+
+namespace retrylab {
+
+namespace {
+struct CauseText
+{
+    Q_DECLARE_TR_FUNCTIONS(Cause)
+};
+} // namespace
+
+QString causeLabel(CauseKind kind, bool isQueue)
+{
+    switch (kind) {
+    case CauseKind::NoDeduplication: return CauseText::tr("no check for duplicates");
+    case CauseKind::NoRecordStored: return CauseText::tr("no record for the lookup to find");
+    case CauseKind::NewRequestId:
+        return isQueue ? CauseText::tr("a redelivery with a new message ID") : CauseText::tr("a retry with a new request ID");
+    case CauseKind::RecordDeleted: return CauseText::tr("a deleted record");
+    case CauseKind::RecordLostInPowerCut: return CauseText::tr("a record lost in the power cut");
+    case CauseKind::RecordLostInCache: return CauseText::tr("a key lost from the cache");
+    case CauseKind::RecordInMemory: return CauseText::tr("a record that was only in another process's memory");
+    case CauseKind::Race: return CauseText::tr("a race condition");
+    case CauseKind::LeaseExpired: return CauseText::tr("a lease that expired while its holder was still running");
+    case CauseKind::CrashBeforeRecord: return CauseText::tr("a crash between an effect and its record");
+    case CauseKind::FailureBeforeRecord: return CauseText::tr("an error between an effect and its record");
+    case CauseKind::CrashAfterRecord: return CauseText::tr("a crash between the record and its effect");
+    case CauseKind::FailureAfterRecord: return CauseText::tr("an error between the record and its effect");
+    case CauseKind::RepliedEarly:
+        return isQueue ? CauseText::tr("an ack sent before the work was finished")
+                       : CauseText::tr("a reply sent before the work was finished");
+    case CauseKind::KeyStuck: return CauseText::tr("a reserved key that was never completed");
+    case CauseKind::CommitLost: return CauseText::tr("a commit lost in the power cut");
+    case CauseKind::Overwritten: return CauseText::tr("a late write of an older value");
+    case CauseKind::Refunded: return CauseText::tr("a refund by reconciliation");
+    case CauseKind::EarlierRun: return CauseText::tr("rows left by an earlier run");
+    case CauseKind::OtherProgram: return CauseText::tr("a change by another program");
+    case CauseKind::Unknown: break;
+    }
+    return CauseText::tr("not identified");
+}
+
+QString causeList(const QList<CauseCount> &counts, bool isQueue)
+{
+    if (counts.size() == 1)
+        return causeLabel(counts.constFirst().kind, isQueue);
+    QStringList parts;
+    for (const CauseCount &one : counts)
+        parts << CauseText::tr("%1 (%2)").arg(causeLabel(one.kind, isQueue), QString::number(one.count));
+    return parts.join(CauseText::tr("; "));
+}
+
+} // namespace retrylab

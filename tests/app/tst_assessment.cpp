@@ -1,0 +1,292 @@
+#include "narration/headline.h"
+#include "narration/why.h"
+#include "support/labtest.h"
+#include "support/terminal.h"
+
+using namespace retrylab;
+
+/// The verdicts and causes of real runs. tst_verdictproperty checks them on generated designs.
+class TestAssessment : public QObject
+{
+    Q_OBJECT
+
+    static Experiment setUp(const QString &design, const QString &killPoint = {})
+    {
+        Experiment experiment = LabTest::experiment(design, killPoint.isEmpty() ? std::nullopt : std::optional(killPoint));
+        experiment.countedClock = true;
+        experiment.file.synchronous = Synchronous::Off;
+        return experiment;
+    }
+    static Experiment withPowerCut(Experiment experiment, Journal journal, Synchronous level)
+    {
+        experiment.fault.kind = Fault::Kind::PowerCut;
+        experiment.file.journal = journal;
+        experiment.file.synchronous = level;
+        return experiment;
+    }
+    static Headline lastHeadline(const Timeline &run) { return headlineAt(run, run.events().size(), run.latest()); }
+    static bool says(const Why &why, SentenceId id) { return std::ranges::count(why.claims, id, &Claim::says) > 0; }
+    /// "crash-before-record 2, race 1"
+    static QString causesOf(const Timeline &run)
+    {
+        QStringList parts;
+        for (const CauseCount &one : run.latest().assessment().causeCounts(run.latest().verdict()))
+            parts << QStringLiteral("%1 %2").arg(causeId(one.kind)).arg(one.count);
+        return parts.join(QStringLiteral(", "));
+    }
+    static void retry(Run &run)
+    {
+        run.askAgain(run.timeline().experiment().request);
+        LabTest::settle(run);
+    }
+
+private Q_SLOTS:
+    void init() { failOnWarnings(); }
+
+    void everyVerdictHasItsOwnWordAndKeepsItsReleasedId()
+    {
+        QStringList words, ids;
+        for (int i = 0; i < kVerdicts; ++i) {
+            const Verdict verdict = kAllVerdicts[std::size_t(i)];
+            QCOMPARE(int(verdict), i);
+            QCOMPARE(verdictFromId(verdictId(verdict)), releasedVerdict(verdict));
+            words << verdictWord(verdict);
+            ids << verdictId(verdict);
+        }
+        QCOMPARE(words.removeDuplicates(), 0);
+        QCOMPARE(ids.join(u' '), "nothing once half half duplicate lost corrupt");
+    }
+
+    void namesTheCause_data()
+    {
+        QTest::addColumn<Experiment>("experiment");
+        QTest::addColumn<QString>("causes");
+        const auto row = [](const char *name, const Experiment &experiment, const char *causes) {
+            QTest::newRow(name) << experiment << QString::fromLatin1(causes);
+        };
+        row("no lookup", setUp("effect-only", "before-reply"), "no-deduplication 1");
+        row("effect first", setUp("effect-first", "before-insert-record"), "crash-before-record 1");
+        row("memory", setUp("memory-only", "before-reply"), "record-in-memory 1");
+        row("email first", setUp("mail-before-commit", "before-commit"), "crash-before-record 1");
+        row("record first", setUp("record-first", "before-insert-job"), "crash-after-record 1");
+        row("email last", setUp("mail-after-commit", "after-commit"), "crash-after-record 1");
+        row("cache first", setUp("cache-before-commit", "before-commit"), "crash-after-record 1");
+        row("ack first", setUp("queue-done-first", "before-commit"), "replied-early 1");
+        row("reserved key", setUp("in-progress-key", "before-commit"), "key-stuck 1");
+        row("relay sends first", setUp("outbox", "relay-before-mark-sent"), "crash-before-record 1");
+        row("relay marks first", setUp("outbox-mark-first", "relay-before-send-message"), "crash-after-record 1");
+        row("lost commit", withPowerCut(setUp("one-commit", "after-reply"), Journal::Wal, Synchronous::Normal), "commit-lost 1");
+        row("lost record", withPowerCut(setUp("mail-after-commit", "before-reply"), Journal::Wal, Synchronous::Normal),
+            "record-lost-in-power-cut 1");
+
+        Experiment newId = setUp("one-commit", "after-commit");
+        newId.policy.retryAs = RetryAs::NewNumber;
+        row("new ID", newId, "new-request-id 1");
+        Experiment expired = setUp("one-commit", "after-commit");
+        expired.keepSeconds = 3600;
+        expired.retryAfterSeconds = 7200;
+        row("expired record", expired, "record-deleted 1");
+        Experiment upgraded = setUp("effect-only", "before-reply");
+        upgraded.retryDesign = *findDesign(u"one-commit");
+        row("nothing to look up", upgraded, "no-record-stored 1");
+        Experiment down = setUp("payment-after-commit");
+        down.service = ServiceFate::Down;
+        row("service down", down, "failure-after-record 1");
+        Experiment unanswered = setUp("payment-no-key");
+        unanswered.service = ServiceFate::DiesBeforeAnswering;
+        row("no answer from the service", unanswered, "failure-before-record 1");
+        Experiment relays = setUp("outbox");
+        relays.relays = 2;
+        row("two relays", relays, "race 1");
+        Experiment late = setUp("set-value");
+        late.requestsEach = 2;
+        late.firstTryDelayMs = 5000;
+        row("late write", late, "overwritten 1");
+        Experiment several = setUp("record-first", "before-insert-job");
+        several.clients = 3;
+        row("three requests", several, "crash-after-record 3");
+    }
+    void namesTheCause()
+    {
+        QFETCH(Experiment, experiment);
+        QFETCH(QString, causes);
+        LabTest lab;
+        const Timeline run = lab.run(experiment);
+        QCOMPARE(causesOf(run), causes);
+        const Cause cause = run.latest().assessment().worst().causes.constFirst();
+        QVERIFY(!cause.events().isEmpty());
+        QVERIFY(cause.events().constLast() < run.events().size());
+        QVERIFY(cause.check < 0 || run.events()[cause.check].kind == EventKind::StepDone);
+    }
+
+    /// A single kill is the only fault, so the same run without it must be correct.
+    SAMPLED void aKillThatIsBlamedIsNecessary()
+    {
+        for (const Design &design : Sample::everyNth(9).filter(builtInDesigns())) {
+            LabTest lab(design.recordKey);
+            const Experiment undisturbed = setUp(design.id);
+            QVERIFY2(tookEffectOnce(lab.run(undisturbed).latest().verdict()), qPrintable(design.id));
+            for (const Case &point : killPointCases(undisturbed)) {
+                const Timeline run = lab.run(point.experiment);
+                const RequestAssessment request = run.latest().assessment().worst();
+                const QByteArray where = (design.id + u' ' + point.id).toUtf8();
+                QVERIFY2(request.causes.isEmpty() != isBad(request.verdict()), where);
+                for (const Cause &cause : request.causes) {
+                    const bool pointsToKill = cause.fault >= 0 && run.events()[cause.fault].kind == EventKind::Killed;
+                    QVERIFY2(pointsToKill || cause.kind == CauseKind::NoDeduplication,
+                             where + ' ' + causeId(cause.kind).toUtf8());
+                }
+            }
+        }
+    }
+
+    void eachCauseGetsItsShare()
+    {
+        LabTest lab;
+        Experiment experiment = setUp("effect-first");
+        experiment.clients = 12;
+        experiment.sharedRequest = true;
+        const Timeline raceOnly = lab.run(experiment);
+        QCOMPARE(causesOf(raceOnly), "race 1");
+
+        const Timeline run = lab.run(*killedAt(experiment, u"before-insert-record"));
+        const qint64 jobs = run.latest().counts().jobs;
+        QVERIFY(jobs > experiment.clients);
+        QCOMPARE(causesOf(run), QStringLiteral("crash-before-record %1, race 1").arg(jobs - 2));
+        const Headline headline = lastHeadline(run);
+        QCOMPARE(verdictSign(*headline.verdict), QStringLiteral("×%1").arg(jobs));
+        QCOMPARE(headline.detail,
+                 QStringLiteral("Causes: a crash between an effect and its record (%1); a race condition (1).").arg(jobs - 2));
+        QCOMPARE(explain(run.latest()).verdict, headline.verdict);
+    }
+
+    void aRetryByHandLeavesTheOutcomesOfTheCut()
+    {
+        LabTest lab;
+        Run run(withPowerCut(setUp("one-commit", "after-reply"), Journal::Wal, Synchronous::Normal), lab.file(), lab.pool());
+        run.start();
+        LabTest::settle(run);
+        const QList<CutOutcome> outcomes = cutOutcomesOf(run.timeline().latest());
+        QCOMPARE(outcomes.constFirst().result.verdict, Verdict::Lost);
+        const qsizetype endOfExperiment = run.timeline().events().size();
+        retry(run);
+        QCOMPARE(run.timeline().latest().verdict(), Verdict::Once);
+        for (qsizetype count = endOfExperiment; count <= run.timeline().events().size(); ++count)
+            QCOMPARE(cutOutcomesOf(run.timeline().at(count)), outcomes);
+        QVERIFY(lastHeadline(run.timeline()).detail.contains(QStringLiteral("was “lost”")));
+        QVERIFY(!says(explain(run.timeline().latest()), SentenceId::IsSafe));
+    }
+
+    void aDeletionAfterACutIsTheCause_data()
+    {
+        QTest::addColumn<bool>("isScripted");
+        QTest::newRow("by hand") << false;
+        QTest::newRow("scripted") << true;
+    }
+    void aDeletionAfterACutIsTheCause()
+    {
+        QFETCH(bool, isScripted);
+        LabTest lab;
+        Experiment experiment = withPowerCut(setUp("one-commit", "before-reply"), Journal::Delete, Synchronous::Full);
+        if (isScripted)
+            experiment.script.followUps = {FollowUp::DeleteRecords, FollowUp::Retry};
+        Run run(experiment, lab.file(), lab.pool());
+        run.start();
+        LabTest::settle(run);
+        if (!isScripted) {
+            run.deleteRecords();
+            QCOMPARE(run.timeline().latest().verdict(), Verdict::OnceNoRecord);
+            retry(run);
+        }
+        QCOMPARE(causesOf(run.timeline()), "record-deleted 1");
+        const Cause cause = run.timeline().latest().assessment().worst().causes.constFirst();
+        QCOMPARE(run.timeline().events()[cause.fault].kind, EventKind::RecordsDeleted);
+        QCOMPARE(lastHeadline(run.timeline()).detail, "The record had been deleted, so the server repeated the job.");
+        const QList<CutOutcome> outcomes = cutOutcomesOf(run.timeline().latest());
+        QCOMPARE(outcomes.size(), 2);
+        for (const CutOutcome &outcome : outcomes)
+            QCOMPARE(outcome.result.verdict, Verdict::Once);
+    }
+
+    void aChosenClientIsExplainedAlone()
+    {
+        LabTest lab;
+        Experiment experiment = withPowerCut(setUp("one-commit", "after-reply"), Journal::Wal, Synchronous::Normal);
+        experiment.clients = 3;
+        const Moment end = lab.run(experiment).latest();
+        QCOMPARE(end.assessment().count(Verdict::Lost), 1);
+        for (int client = 0; client < experiment.clients; ++client) {
+            const Why why = explain(end, client);
+            QCOMPARE(why.verdict, end.assessment().of(experiment.requestOf(client)).judgement);
+            QVERIFY(why.title.startsWith(QStringLiteral("Client %1: ").arg(client + 1)));
+            QVERIFY(!why.paragraphs.join(u' ').contains(u"Each request"));
+        }
+    }
+
+    void aReusedIdIsNotARetry()
+    {
+        LabTest lab;
+        Experiment experiment = setUp("one-commit", "before-commit");
+        experiment.policy.tries = 1;
+        experiment.script.followUps = {FollowUp::RetryWithOtherPayload};
+        const Timeline run = lab.run(experiment);
+        QCOMPARE(run.latest().verdict(), Verdict::Once);
+        const Why why = explain(run.latest());
+        QVERIFY(!says(why, SentenceId::IsSafe) && says(why, SentenceId::ReusedId));
+        QVERIFY(!lastHeadline(run).whole().contains(u"retried"));
+    }
+
+    void aDesignWithoutRecordsIsCorrectAfterOneJob_data()
+    {
+        QTest::addColumn<QString>("design");
+        QTest::addColumn<int>("unsafe");
+        QTest::newRow("memory-only") << "memory-only" << 3;
+        QTest::newRow("queue-done-last") << "queue-done-last" << 2;
+    }
+    void aDesignWithoutRecordsIsCorrectAfterOneJob()
+    {
+        QFETCH(QString, design);
+        QFETCH(int, unsafe);
+        const QString table = retrylabRun({"check", design}).out;
+        QCOMPARE(table.count("once, no record"), 5 - unsafe);
+        QVERIFY(!table.contains("half"));
+        const QStringList csv = retrylabRun({"check", design, "--format", "csv"}).out.split(u'\n', Qt::SkipEmptyParts);
+        QVERIFY(csv.constFirst().trimmed().endsWith(",verdict,qualifier"));
+        QCOMPARE(csv.filter(",half,no-record").size(), 5 - unsafe);
+        QVERIFY(!retrylabRun({"attack", design}).out.contains("half"));
+    }
+
+    /// The run file stores the ID "half" for these outcomes.
+    void outcomesOfACutWithoutRecords()
+    {
+        LabTest lab;
+        const Timeline run = lab.run(withPowerCut(setUp("effect-only", "after-reply"), Journal::Wal, Synchronous::Normal));
+        QCOMPARE(run.latest().cut()->outcomes.constLast().result.verdict, Verdict::Half);
+        QCOMPARE(cutOutcomesOf(run.latest()).constLast().result.verdict, Verdict::OnceNoRecord);
+    }
+
+    void anEventReassessesOnlyItsOwnRequests()
+    {
+        LabTest lab;
+        Experiment experiment = setUp("in-progress-key", "before-commit");
+        experiment.clients = 8;
+        experiment.requestsEach = 3;
+        const Timeline run = lab.run(experiment);
+        Moment moment(experiment);
+        for (const Event &event : run.events()) {
+            moment.apply(event);
+            const Assessment &now = moment.assessment();
+            QVERIFY(now.changedRequests().size() <= 2);
+            std::array<int, kVerdicts> recounted{};
+            for (int index = 0; index < now.requestCount(); ++index)
+                ++recounted[std::size_t(judge(now.at(index).evidence))];
+            for (const Verdict verdict : kAllVerdicts)
+                QCOMPARE(now.count(verdict), recounted[std::size_t(verdict)]);
+        }
+        QCOMPARE(moment.assessment().requestCount(), 24);
+        QCOMPARE(causesOf(run), "key-stuck 8");
+    }
+};
+
+RETRYLAB_TEST(TestAssessment)
+#include "tst_assessment.moc"
