@@ -34,6 +34,24 @@ void waitUntil(const LabSession &session, const std::function<bool()> &hasCome)
         loop.exec();
 }
 
+/// The mean time that Moment::apply(), including the assessment, takes in the first and the last tenth of a run.
+std::pair<double, double> microsecondsPerEvent(const Timeline &timeline)
+{
+    const QList<Event> &events = timeline.events();
+    const qsizetype tenth = events.size() / 10;
+    Moment moment(timeline.experiment());
+    const auto apply = [&](qsizetype from, qsizetype to) {
+        QElapsedTimer clock;
+        clock.start();
+        for (qsizetype i = from; i < to; ++i)
+            moment.apply(events[i]);
+        return double(clock.nsecsElapsed()) / 1e3 / double(std::max<qsizetype>(1, to - from));
+    };
+    const double first = apply(0, tenth);
+    apply(tenth, events.size() - tenth);
+    return {first, apply(events.size() - tenth, events.size())};
+}
+
 /// One run in a window of its own; whether every request was handled once.
 bool run(Journal journal, int clients, int each)
 {
@@ -81,6 +99,9 @@ bool run(Journal journal, int clients, int each)
         << " events; peak memory " << QString::number(peakMegabytes(), 'f', 0) << " MB; jobs,records " << counts
         << "; idle workers kept " << childProcesses().size() << (whole ? "" : " NOT EVERY REQUEST ONCE") << '\n'
         << Qt::flush;
+    const auto [early, late] = microsecondsPerEvent(timeline);
+    out << "        assessing one event: " << QString::number(early, 'f', 2) << " us in the first tenth of the run, "
+        << QString::number(late, 'f', 2) << " us in the last\n";
     return whole;
 }
 

@@ -1,10 +1,10 @@
 #!/usr/bin/env python3
-"""Compares two builds in one run: start-up, processor use at rest and table refresh.
+"""Compares two builds in one run: start-up, processor use at rest, table refresh and the attack command.
 
-usage: compare.py BIN BASELINE_BIN [startup] [rest] [refresh]
+usage: compare.py BIN BASELINE_BIN [startup] [rest] [refresh] [attack]
 
-Both folders need retrylab-window and retrylab-worker; "refresh" also needs retrylab-bench-scale. The builds take turns, so
-that a drift in the machine's speed affects both.
+Both folders need retrylab-window and retrylab-worker; "refresh" also needs retrylab-bench-scale, and "attack" retrylab.
+The builds take turns, so that a drift in the machine's speed affects both.
 """
 import contextlib
 import glob
@@ -69,8 +69,19 @@ def refresh(folder):
     sys.exit(f"{folder}: retrylab-bench-scale reported no refresh")
 
 
+def attack(folder):
+    times = {}
+    for design in ("one-commit", "outbox"):
+        start = time.perf_counter()
+        with started(folder, "retrylab", "attack", design) as process:
+            if not process.communicate()[0]:
+                sys.exit(f"{folder}: attack {design} could not run")
+        times[f"attack {design}, ms"] = (time.perf_counter() - start) * 1000
+    return times
+
+
 def main():
-    measurements = {"startup": (startup, 21), "rest": (rest, 1), "refresh": (refresh, 3)}
+    measurements = {"startup": (startup, 21), "rest": (rest, 1), "refresh": (refresh, 3), "attack": (attack, 7)}
     names = sys.argv[3:] or list(measurements)
     if len(sys.argv) < 3 or not set(names) <= set(measurements):
         sys.exit(__doc__)
