@@ -175,7 +175,7 @@ private Q_SLOTS:
                      {0, Verdict::Once}, {1, Verdict::Once}, {2, Verdict::Duplicate}, {3, Verdict::Once}, {4, Verdict::Once}}));
         const KillPointResults other = *find<RailView>("otherRail")->fates();
         QCOMPARE(other.size(), 7);
-        QVERIFY(std::all_of(other.begin(), other.end(), [](Verdict one) { return one == Verdict::Once; }));
+        QVERIFY(std::all_of(other.begin(), other.end(), [](const Judgement &one) { return one == Verdict::Once; }));
         // A click on a sign shows that death, beginning at the kill, and leaves the kill point there.
         QTest::mouseClick(rail(), Qt::LeftButton, {}, rail()->gapCentre(3));
         QVERIFY2(headline().startsWith("The server committed, then crashed"), qPrintable(headline()));
