@@ -20,8 +20,10 @@ Mark *stepMarkOf(QList<Mark> &marks, int event)
     return nullptr;
 }
 
-void blame(Mark &mark, Mark::Finding finding)
+void blame(Mark &mark, Mark::Finding finding, int event)
 {
+    if (mark.blame.event < 0)
+        mark.blame = {event, mark.tone, mark.finding};
     mark.tone = Tone::Bad;
     mark.finding = finding;
 }
@@ -31,29 +33,29 @@ void blame(Mark &mark, Mark::Finding finding)
 void markDuplicate(QList<Mark> &marks, const QList<Handling> &handlings, const Cause &cause, const QList<Event> &events)
 {
     if (Mark *repeated = stepMarkOf(marks, cause.step)) {
-        blame(*repeated, Mark::Finding::Duplicate);
+        blame(*repeated, Mark::Finding::Duplicate, cause.observed);
         for (const int index : handlings[repeated->handling].marks) {
             if (marks[index].kind == Mark::Kind::Arrive && marks[index].isReply)
-                marks[index].tone = Tone::Bad;
+                blame(marks[index], marks[index].finding, cause.observed);
         }
     }
     for (const int check : cause.racingChecks + QList<int>{cause.check}) {
         if (Mark *lookup = stepMarkOf(marks, check); lookup && events[check].facts->found == false && !cause.byRelay)
-            blame(*lookup, Mark::Finding::NoRecord);
+            blame(*lookup, Mark::Finding::NoRecord, cause.observed);
     }
 }
 
-void markMisleadingLookup(QList<Mark> &marks, const Cause &cause)
+void markMisleadingLookup(QList<Mark> &marks, const Cause &cause, int event)
 {
     if (Mark *lookup = stepMarkOf(marks, cause.check))
-        lookup->tone = Tone::Bad;
+        blame(*lookup, lookup->finding, event);
 }
 
-void markStaleWrite(QList<Mark> &marks, const Handling &handling)
+void markStaleWrite(QList<Mark> &marks, const Handling &handling, int event)
 {
     for (const int index : handling.marks) {
         if (marks[index].step == Step::SetValue)
-            blame(marks[index], Mark::Finding::Stale);
+            blame(marks[index], Mark::Finding::Stale, event);
     }
 }
 

@@ -58,6 +58,14 @@ struct Mark
     int completed = -1; ///< The event that completed the step.
     int effect = -1;    ///< The event with the step's commit or service call.
     Tone effectTone = Tone::Plain;
+    /// How the mark looked until a later event showed that it caused harm.
+    struct Blame
+    {
+        int event = -1;
+        Tone earlierTone = Tone::Plain;
+        Finding earlierFinding = Finding::None;
+    };
+    Blame blame = {};
     int uncommittedRows = 0; ///< State: the rows that a kill or a rollback discarded.
 };
 

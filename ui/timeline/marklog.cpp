@@ -155,7 +155,7 @@ void MarkLog::addReply(const Input &input)
     } else if (verdict == Verdict::Lost) {
         const bool mayStillCommit = event.reply->kind == ReplyKind::New;
         tone = mayStillCommit ? Tone::Warn : Tone::Bad;
-        markMisleadingLookup(m_marks, request.causes.value(0));
+        markMisleadingLookup(m_marks, request.causes.value(0), input.index);
     }
     m_handlings[handling].owesReply = false;
     Mark &mark = append(event.lost ? Mark::Kind::Lost : Mark::Kind::Arrive, input, handling, tone);
@@ -250,7 +250,7 @@ void MarkLog::addCommit(const Input &input, Mark &mark)
     const RequestAssessment request = requestAt(own.row);
     const bool isStale = !event.changes->rows.jobsRemoved.isEmpty() && requestAt(requests.currentRow(own.client)).evidence.undone;
     if (isStale)
-        markStaleWrite(m_marks, own);
+        markStaleWrite(m_marks, own, input.index);
     mark.effect = input.index;
     if (addRows(input) || request.evidence.jobs > 1 || isStale)
         mark.effectTone = Tone::Bad;

@@ -31,11 +31,23 @@ QList<int> shownMarks(const SequenceSource &source)
     return shown;
 }
 
+/// The marks without the blame that events at or after `position` put on earlier ones.
+QList<Mark> marksAt(QList<Mark> marks, qsizetype position)
+{
+    for (qsizetype i = 0; i < marks.size() && marks.at(i).event < position; ++i) {
+        if (const Mark::Blame blame = marks.at(i).blame; blame.event >= position) {
+            marks[i].tone = blame.earlierTone;
+            marks[i].finding = blame.earlierFinding;
+        }
+    }
+    return marks;
+}
+
 class SequenceBuilder
 {
 public:
     SequenceBuilder(const SequenceSource &source, StepDetail detail, const SceneOptions &options)
-        : m_model(*source.model), m_marks(m_model.marks().marks()), m_detail(detail), m_row(source.row),
+        : m_model(*source.model), m_marks(marksAt(m_model.marks().marks(), options.position)), m_detail(detail), m_row(source.row),
           m_divergence(source.divergence), m_shown(shownMarks(source)), m_lanes(source, m_shown, options)
     {
     }
@@ -213,7 +225,7 @@ private:
     }
 
     const TimelineModel &m_model;
-    const QList<Mark> &m_marks;
+    const QList<Mark> m_marks;
     StepDetail m_detail;
     int m_row;
     int m_divergence;

@@ -38,8 +38,12 @@ Scene layOutTimeline(const TimelineModel &model, const SceneFont &font, const Sc
 {
     if (model.eventCount() == 0 || options.size.width() < font.em())
         return {};
-    if (!model.hasManyRequests())
-        return fitSequences({{&model}}, font, options).value(0).scene;
+    if (!model.hasManyRequests()) {
+        Scene scene = fitSequences({{&model}}, font, options).value(0).scene;
+        const auto isBlamedLater = [](const Mark &mark) { return mark.blame.event > mark.event; };
+        scene.followsPosition = scene.followsPosition || std::ranges::any_of(model.marks().marks(), isBlamedLater);
+        return scene;
+    }
     if (openRow >= 0 && openRow < model.requests().rows().size())
         return layOutOneRequest(model, font, options, openRow);
     const std::optional<Scene> rows = layOutRequestRows(model, font, options);

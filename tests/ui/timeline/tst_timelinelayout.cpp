@@ -65,6 +65,47 @@ private Q_SLOTS:
         QCOMPARE(tonesOf(scene, "NEW: job 2"), QList{Tone::Bad});
     }
 
+    /// At every position, what has happened looks as it did in the live run.
+    void aRewoundSceneShowsNothingFromLater_data()
+    {
+        QTest::addColumn<Experiment>("experiment");
+        Experiment race = counted(u"lookup-outside-no-key", {}, 2);
+        race.sharedRequest = true;
+        QTest::newRow("sequence diagram") << race;
+        QTest::newRow("rows") << counted(u"effect-first", "before-insert-record", 3);
+    }
+    void aRewoundSceneShowsNothingFromLater()
+    {
+        QFETCH(Experiment, experiment);
+        const Timeline whole = LabTest().run(experiment);
+        const SceneFont font(QApplication::font());
+        const auto redTexts = [&font](const Timeline &timeline, qsizetype position) {
+            TimelineModel model(&timeline);
+            model.update();
+            QStringList texts;
+            for (const SceneShape &shape : layOutTimeline(model, font, {QSizeF(4000, 600), position}).shapes) {
+                if (shape.tone == Tone::Bad && shape.source.event < position)
+                    texts << shape.text;
+            }
+            return texts;
+        };
+        for (qsizetype position = 1; position < whole.events().size(); ++position)
+            QCOMPARE(redTexts(whole, position), redTexts(whole.until(position), position));
+        QVERIFY(!redTexts(whole, whole.events().size()).isEmpty());
+    }
+
+    void aRepairedRequestIsNotShownAsOnce()
+    {
+        LabTest lab;
+        Run run(counted(u"payment-no-key", "before-commit", 3), lab.file(), lab.pool());
+        run.start();
+        LabTest::settle(run);
+        run.reconcile();
+        LabTest::settle(run);
+        const QString texts = sceneOf(run.timeline()).texts().join(u'|');
+        QVERIFY2(texts.contains("↩ repaired: 3") && !texts.contains("once"), qPrintable(texts));
+    }
+
     void bothLookupsOfARaceAreMarked()
     {
         Experiment race = counted(u"lookup-outside-no-key", {}, 2);
