@@ -156,6 +156,109 @@
     </message>
 </context>
 <context>
+    <name>Cause</name>
+    <message>
+        <source>no check for duplicates</source>
+        <translation>중복 확인을 하지 않음</translation>
+    </message>
+    <message>
+        <source>no record for the lookup to find</source>
+        <translation>조회할 완료 기록을 남기지 않음</translation>
+    </message>
+    <message>
+        <source>a redelivery with a new message ID</source>
+        <translation>새 메시지 번호로 재전달함</translation>
+    </message>
+    <message>
+        <source>a retry with a new request ID</source>
+        <translation>새 요청 번호로 재시도함</translation>
+    </message>
+    <message>
+        <source>a deleted record</source>
+        <translation>완료 기록이 삭제됨</translation>
+    </message>
+    <message>
+        <source>a record lost in the power cut</source>
+        <translation>전원 차단으로 완료 기록이 유실됨</translation>
+    </message>
+    <message>
+        <source>a key lost from the cache</source>
+        <translation>캐시에서 키가 사라짐</translation>
+    </message>
+    <message>
+        <source>a record that was only in another process&apos;s memory</source>
+        <translation>기록이 다른 프로세스의 메모리에만 있었음</translation>
+    </message>
+    <message>
+        <source>a race condition</source>
+        <translation>경쟁 조건</translation>
+    </message>
+    <message>
+        <source>a lease that expired while its holder was still running</source>
+        <translation>처리하는 도중에 임대가 만료됨</translation>
+    </message>
+    <message>
+        <source>a crash between an effect and its record</source>
+        <translation>효과를 낸 뒤 기록하기 전에 비정상 종료됨</translation>
+    </message>
+    <message>
+        <source>an error between an effect and its record</source>
+        <translation>효과를 낸 뒤 기록하기 전에 오류가 발생함</translation>
+    </message>
+    <message>
+        <source>a crash between the record and its effect</source>
+        <translation>기록한 뒤 효과를 내기 전에 비정상 종료됨</translation>
+    </message>
+    <message>
+        <source>an error between the record and its effect</source>
+        <translation>기록한 뒤 효과를 내기 전에 오류가 발생함</translation>
+    </message>
+    <message>
+        <source>an ack sent before the work was finished</source>
+        <translation>처리를 마치기 전에 ack를 보냄</translation>
+    </message>
+    <message>
+        <source>a reply sent before the work was finished</source>
+        <translation>처리를 마치기 전에 응답함</translation>
+    </message>
+    <message>
+        <source>a reserved key that was never completed</source>
+        <translation>예약한 키가 완료되지 않음</translation>
+    </message>
+    <message>
+        <source>a commit lost in the power cut</source>
+        <translation>전원 차단으로 커밋이 유실됨</translation>
+    </message>
+    <message>
+        <source>a late write of an older value</source>
+        <translation>예전 값이 뒤늦게 기록됨</translation>
+    </message>
+    <message>
+        <source>a refund by reconciliation</source>
+        <translation>대사 과정에서 환불됨</translation>
+    </message>
+    <message>
+        <source>rows left by an earlier run</source>
+        <translation>이전 실행이 남긴 행</translation>
+    </message>
+    <message>
+        <source>a change by another program</source>
+        <translation>다른 프로그램이 파일을 변경함</translation>
+    </message>
+    <message>
+        <source>not identified</source>
+        <translation>확인되지 않음</translation>
+    </message>
+    <message>
+        <source>%1 (%2)</source>
+        <translation>%1(%2건)</translation>
+    </message>
+    <message>
+        <source>; </source>
+        <translation>, </translation>
+    </message>
+</context>
+<context>
     <name>Code</name>
     <message>
         <source>Design: %1</source>
@@ -1548,6 +1651,14 @@
         <source>consumer %1: %2</source>
         <translation>소비자 %1: %2</translation>
     </message>
+    <message>
+        <source>%1 done with no record</source>
+        <translation>기록 없이 처리됨 %1</translation>
+    </message>
+    <message>
+        <source>Cause: %1.</source>
+        <translation>원인: %1.</translation>
+    </message>
 </context>
 <context>
     <name>CommitPhase</name>
@@ -2710,22 +2821,6 @@ email</source>
         <translation>%1: 이 요청이 설정한 값이 아님</translation>
     </message>
     <message>
-        <source>This run follows a simulated power cut after file operation %1 of %2. Commits acknowledged before the cut: %3.</source>
-        <translation>전원 차단 시뮬레이션에 이어지는 실행입니다. 파일 연산 %2개 중 %1개를 마친 뒤 차단되었으며, 그때까지 성공 응답을 보낸 커밋은 %3건입니다.</translation>
-    </message>
-    <message>
-        <source>SQLite could not open the surviving files.</source>
-        <translation>SQLite가 남은 파일을 열지 못했습니다.</translation>
-    </message>
-    <message>
-        <source>SQLite opened the surviving files and found: %1.</source>
-        <translation>SQLite가 남은 파일을 열어 읽은 내용: %1.</translation>
-    </message>
-    <message>
-        <source>It did not need to modify any file.</source>
-        <translation>파일을 변경할 필요는 없었습니다.</translation>
-    </message>
-    <message>
         <source>restore database pages (%1)</source>
         <translation>데이터베이스 페이지 복원(%1)</translation>
     </message>
@@ -3823,10 +3918,6 @@ email</source>
         <translation>요청 %2개 중 %1개에서 메일이 유실됐습니다.</translation>
     </message>
     <message>
-        <source>But the client got a reply before the power cut. If it does not retry, the job is lost.</source>
-        <translation>하지만 클라이언트는 전원 차단 전에 응답을 받았습니다. 재시도하지 않으면 작업이 유실됩니다.</translation>
-    </message>
-    <message>
         <source>A message is still delayed. Deliver it to see the effect.</source>
         <translation>지연된 메시지가 남아 있습니다. 전달해서 결과를 확인하세요.</translation>
     </message>
@@ -4125,6 +4216,38 @@ email</source>
     <message>
         <source>The simulated copy is corrupt after the restart.</source>
         <translation>재시작해 보니 시뮬레이션용 사본이 손상되었습니다.</translation>
+    </message>
+    <message>
+        <source>Cause: %1.</source>
+        <translation>원인: %1.</translation>
+    </message>
+    <message>
+        <source>Causes: %1.</source>
+        <translation>원인: %1.</translation>
+    </message>
+    <message>
+        <source>The ID was reused with a different payload, and only one of the two took effect.</source>
+        <translation>같은 번호에 다른 내용을 보내, 두 요청 중 하나만 반영되었습니다.</translation>
+    </message>
+    <message>
+        <source>There is no record, so a later retry could create a duplicate.</source>
+        <translation>완료 기록이 없으므로 나중에 재시도하면 중복이 생길 수 있습니다.</translation>
+    </message>
+    <message>
+        <source>There is no record, so a redelivery could create a duplicate.</source>
+        <translation>완료 기록이 없으므로 재전달되면 중복이 생길 수 있습니다.</translation>
+    </message>
+    <message>
+        <source>1 request, 1 job: done once, no record.</source>
+        <translation>요청 1개에 작업 1개, 기록 없이 한 번 처리됐습니다.</translation>
+    </message>
+    <message>
+        <source>%2 requests, each done once; %1 with no record.</source>
+        <translation>요청 %2개가 모두 한 번씩 처리됐고, %1개는 기록이 없습니다.</translation>
+    </message>
+    <message>
+        <source>The result of the power cut was “%1”. It changed only because of a later intervention.</source>
+        <translation>전원 차단의 결과는 ‘%1’입니다. 지금의 결과는 그 뒤에 따로 개입했기 때문에 달라진 것입니다.</translation>
     </message>
 </context>
 <context>
@@ -5325,10 +5448,6 @@ email</source>
         <source>no committed row was lost, and the queue redelivered</source>
         <translation>커밋된 행은 유실되지 않았고 큐가 재전달함</translation>
     </message>
-    <message>
-        <source>its outcome was “%1”, and later actions changed the result</source>
-        <translation>전원 차단의 결과는 ‘%1’, 이후 조작으로 결과가 바뀌었습니다</translation>
-    </message>
 </context>
 <context>
     <name>Prediction</name>
@@ -5963,18 +6082,6 @@ email</source>
         <translation>각 메시지의 효과가 정확히 한 번 적용되어 작업과 완료 기록이 하나씩 있습니다.</translation>
     </message>
     <message>
-        <source>A redelivery has no further effect.</source>
-        <translation>재전달해도 더 이상 효과가 없습니다.</translation>
-    </message>
-    <message>
-        <source>The job exists but has no record. A redelivery would insert the job again.</source>
-        <translation>작업은 있지만 완료 기록이 없습니다. 재전달되면 작업을 다시 삽입합니다.</translation>
-    </message>
-    <message>
-        <source>The record exists but its job does not. A redelivery will find the record and never insert the job.</source>
-        <translation>완료 기록은 있지만 작업이 없습니다. 재전달되어도 기록을 찾으므로 작업은 끝내 삽입되지 않습니다.</translation>
-    </message>
-    <message>
         <source>The same message was processed %1 times.</source>
         <translation>같은 메시지가 %1번 처리되었습니다.</translation>
     </message>
@@ -5993,10 +6100,6 @@ email</source>
     <message>
         <source>The queue received the ack, but the job is missing. The queue has no reason to redeliver.</source>
         <translation>큐는 ack를 받았지만 작업이 없습니다. 큐는 재전달할 이유가 없습니다.</translation>
-    </message>
-    <message>
-        <source>The queue received the ack, but the job does not exist. A redelivery cannot fix this while the inbox has the message ID.</source>
-        <translation>큐는 ack를 받았지만 작업이 없습니다. 인박스에 메시지 번호가 남아 있는 한 재전달로는 복구되지 않습니다.</translation>
     </message>
     <message>
         <source>Queue %1 sends message %2 “%3”, delivery %4.</source>
@@ -6098,6 +6201,34 @@ email</source>
         <source>%1: done</source>
         <translation>%1: 완료</translation>
     </message>
+    <message>
+        <source>Queue %1:</source>
+        <translation>큐 %1:</translation>
+    </message>
+    <message>
+        <source>The message took effect exactly once. There is no record of it, so a redelivery could repeat it.</source>
+        <translation>메시지의 효과는 정확히 한 번 반영되었습니다. 다만 완료 기록이 없으므로 재전달되면 다시 처리될 수 있습니다.</translation>
+    </message>
+    <message>
+        <source>Each message took effect exactly once. Messages without a record, which a redelivery could repeat: %1.</source>
+        <translation>각 메시지의 효과는 정확히 한 번씩 반영되었습니다. 그중 %1건은 완료 기록이 없어, 재전달되면 다시 처리될 수 있습니다.</translation>
+    </message>
+    <message>
+        <source>The queue reused the message ID with a different payload. That is another message, not a redelivery, and only one of the two took effect.</source>
+        <translation>큐가 같은 메시지 번호로 다른 내용을 보냈습니다. 이는 재전달이 아니라 별개의 메시지이며, 둘 중 하나만 반영되었습니다.</translation>
+    </message>
+    <message>
+        <source>The job exists but has no record, so a redelivery could insert it again.</source>
+        <translation>작업은 있지만 완료 기록이 없으므로, 재전달되면 작업이 다시 삽입될 수 있습니다.</translation>
+    </message>
+    <message>
+        <source>The record exists but its job does not, so a redelivery could be acknowledged without doing the job.</source>
+        <translation>완료 기록은 있지만 작업이 없으므로, 재전달되어도 작업 없이 ack만 보낼 수 있습니다.</translation>
+    </message>
+    <message>
+        <source>The queue received the ack, but the job does not exist. The redelivery found the message ID in the inbox and added no job.</source>
+        <translation>큐는 ack를 받았지만 작업이 없습니다. 재전달된 메시지의 번호가 인박스에 있어 작업을 추가하지 않았습니다.</translation>
+    </message>
 </context>
 <context>
     <name>RailView</name>
@@ -6147,10 +6278,6 @@ email</source>
 </context>
 <context>
     <name>Replayer</name>
-    <message>
-        <source>This run can be viewed but not resumed: it started from files left by a power cut, which no longer exist.</source>
-        <translation>이 실행은 볼 수만 있고 이어서 실행할 수는 없습니다. 시작할 때 사용한 전원 차단 후의 파일이 더 이상 없습니다.</translation>
-    </message>
     <message>
         <source>This run can be viewed but not resumed: its initial state was not saved in full.</source>
         <translation>이 실행은 볼 수만 있고 이어서 실행할 수는 없습니다. 초기 상태가 일부만 저장되었습니다.</translation>
@@ -6251,14 +6378,6 @@ email</source>
     <message>
         <source>event %1 of run %2 is corrupt</source>
         <translation>%2번째 실행의 %1번째 이벤트가 손상되었습니다</translation>
-    </message>
-    <message>
-        <source>repaired by reconciliation</source>
-        <translation>대사로 바로잡음</translation>
-    </message>
-    <message>
-        <source>no verdict</source>
-        <translation>판정 불가</translation>
     </message>
     <message>
         <source>%1: simulated power cut %2</source>
@@ -6732,10 +6851,6 @@ found</source>
         <translation>손상</translation>
     </message>
     <message>
-        <source>after the power cut</source>
-        <translation>전원 차단 뒤</translation>
-    </message>
-    <message>
         <source>%1
 in progress</source>
         <translation>%1
@@ -7146,6 +7261,18 @@ in progress</source>
     <message>
         <source>corrupt</source>
         <translation>손상</translation>
+    </message>
+    <message>
+        <source>once, no record</source>
+        <translation>한 번, 기록 없음</translation>
+    </message>
+    <message>
+        <source>repaired</source>
+        <translation>대사로 바로잡음</translation>
+    </message>
+    <message>
+        <source>no verdict</source>
+        <translation>판정 불가</translation>
     </message>
 </context>
 <context>
@@ -7726,18 +7853,6 @@ in progress</source>
         <translation>보낼 메시지는 아직 아웃박스에 있습니다.</translation>
     </message>
     <message>
-        <source>Retrying has no further effect.</source>
-        <translation>재시도해도 추가 효과는 없습니다.</translation>
-    </message>
-    <message>
-        <source>The job exists but has no record. A retry will find no record and insert the job again.</source>
-        <translation>작업은 있지만 완료 기록이 없습니다. 재시도하면 기록을 찾지 못해 작업을 다시 삽입합니다.</translation>
-    </message>
-    <message>
-        <source>The record exists but its job does not. A retry will find the record and never insert the job.</source>
-        <translation>완료 기록은 있지만 작업이 없습니다. 재시도해도 기록이 있으므로 작업을 삽입하지 않습니다.</translation>
-    </message>
-    <message>
         <source>The job exists, but its record is stuck in progress. Every retry gets IN_PROGRESS, so the client never learns the result.</source>
         <translation>작업은 있지만 기록이 ‘처리 중’ 상태로 막혀 있습니다. 재시도할 때마다 IN_PROGRESS 응답을 받으므로 클라이언트는 결과를 알 수 없습니다.</translation>
     </message>
@@ -7764,14 +7879,6 @@ in progress</source>
     <message>
         <source>The charge was made, but the database has no record of it. Reconciling the service&apos;s charges with the records would reveal it.</source>
         <translation>결제는 처리되었지만 데이터베이스에 기록이 없습니다. 결제 서비스의 내역과 완료 기록을 대사하면 찾을 수 있습니다.</translation>
-    </message>
-    <message>
-        <source>The job and record exist, but no email was sent. A retry replays the stored result and does not send the email either.</source>
-        <translation>작업과 완료 기록은 있지만 메일이 발송되지 않았습니다. 재시도해도 저장된 결과만 반환할 뿐 메일은 보내지 않습니다.</translation>
-    </message>
-    <message>
-        <source>The job and record exist, but no charge was made. A retry replays the stored result and does not make the charge either.</source>
-        <translation>작업과 완료 기록은 있지만 결제되지 않았습니다. 재시도해도 저장된 결과만 반환할 뿐 결제하지는 않습니다.</translation>
     </message>
     <message>
         <source>The same request was processed %1 times.</source>
@@ -7842,24 +7949,8 @@ in progress</source>
         <translation>클라이언트는 성공 응답을 받았지만, 이전 요청이 뒤늦게 도착해 값을 덮어썼습니다.</translation>
     </message>
     <message>
-        <source>The client received a success reply, but the job does not exist. Retrying cannot fix this while the server remembers the request ID.</source>
-        <translation>클라이언트는 성공 응답을 받았지만 작업이 없습니다. 서버에 요청 번호가 남아 있는 한 재시도로는 복구되지 않습니다.</translation>
-    </message>
-    <message>
-        <source>The client received a success reply, but the job is missing for %1 of %2 items. Retrying cannot fix this while the record exists.</source>
-        <translation>클라이언트는 성공 응답을 받았지만 항목 %2개 중 %1개의 작업이 없습니다. 완료 기록이 남아 있는 한 재시도로는 복구되지 않습니다.</translation>
-    </message>
-    <message>
         <source>The client received a success reply, but no email was sent. The message is marked as sent, so no relay will send it.</source>
         <translation>클라이언트는 성공 응답을 받았지만 메일은 발송되지 않았습니다. 메시지가 발송 완료로 표시되어 있어 어떤 전달 프로세스도 보내지 않습니다.</translation>
-    </message>
-    <message>
-        <source>The client received a success reply, but no email was sent. Every retry replays the stored result, so the email will never be sent.</source>
-        <translation>클라이언트는 성공 응답을 받았지만 메일은 발송되지 않았습니다. 재시도해도 저장된 결과만 반환하므로 메일은 끝내 발송되지 않습니다.</translation>
-    </message>
-    <message>
-        <source>The client received a success reply, but no charge was made. Every retry replays the stored result; only reconciliation with the payment service reveals the missing charge.</source>
-        <translation>클라이언트는 성공 응답을 받았지만 결제되지 않았습니다. 재시도해도 저장된 결과만 반환하므로, 누락된 결제는 결제 서비스와 대사해야만 찾을 수 있습니다.</translation>
     </message>
     <message>
         <source>The client received a success reply, but reconciliation found no record for the charge and refunded it.</source>
@@ -7944,6 +8035,70 @@ in progress</source>
     <message>
         <source>The simulated copy is corrupt</source>
         <translation>시뮬레이션용 사본이 손상되었습니다</translation>
+    </message>
+    <message>
+        <source>Processed once, with no record</source>
+        <translation>한 번 처리되었고, 완료 기록은 없습니다</translation>
+    </message>
+    <message>
+        <source>Client %1:</source>
+        <translation>클라이언트 %1:</translation>
+    </message>
+    <message>
+        <source>The request took effect exactly once. There is no record of it, so a later retry could repeat it.</source>
+        <translation>요청의 효과는 정확히 한 번 반영되었습니다. 다만 완료 기록이 없으므로 나중에 재시도하면 다시 처리될 수 있습니다.</translation>
+    </message>
+    <message>
+        <source>Each request took effect exactly once. Requests without a record, which a later retry could repeat: %1.</source>
+        <translation>각 요청의 효과는 정확히 한 번씩 반영되었습니다. 그중 %1건은 완료 기록이 없어, 나중에 재시도하면 다시 처리될 수 있습니다.</translation>
+    </message>
+    <message>
+        <source>The client reused the request ID with a different payload. That is another request, not a retry, and only one of the two took effect.</source>
+        <translation>클라이언트가 같은 요청 번호로 다른 내용을 보냈습니다. 이는 재시도가 아니라 별개의 요청이며, 둘 중 하나만 반영되었습니다.</translation>
+    </message>
+    <message>
+        <source>The result of the power cut was “%1”. It changed only because of a later intervention.</source>
+        <translation>전원 차단의 결과는 ‘%1’입니다. 지금의 결과는 그 뒤에 따로 개입했기 때문에 달라진 것입니다.</translation>
+    </message>
+    <message>
+        <source>Cause: %1.</source>
+        <translation>원인: %1.</translation>
+    </message>
+    <message>
+        <source>Causes, with the number of extra effects: %1.</source>
+        <translation>중복의 원인과 건수: %1.</translation>
+    </message>
+    <message>
+        <source>The job exists but has no record, so a retry could insert it again.</source>
+        <translation>작업은 있지만 완료 기록이 없으므로, 재시도하면 작업이 다시 삽입될 수 있습니다.</translation>
+    </message>
+    <message>
+        <source>The record exists but its job does not, so a retry could be answered without doing the job.</source>
+        <translation>완료 기록은 있지만 작업이 없으므로, 재시도해도 작업 없이 응답만 받을 수 있습니다.</translation>
+    </message>
+    <message>
+        <source>The job and record exist, but no email was sent.</source>
+        <translation>작업과 완료 기록은 있지만 메일은 발송되지 않았습니다.</translation>
+    </message>
+    <message>
+        <source>The job and record exist, but no charge was made.</source>
+        <translation>작업과 완료 기록은 있지만 결제는 이루어지지 않았습니다.</translation>
+    </message>
+    <message>
+        <source>The client received a success reply, but the job does not exist. The retry found the request ID and replayed the stored result.</source>
+        <translation>클라이언트는 성공 응답을 받았지만 작업이 없습니다. 재시도에서는 요청 번호가 조회되어 저장된 결과만 돌려주었습니다.</translation>
+    </message>
+    <message>
+        <source>The client received a success reply, but the job is missing for %1 of %2 items.</source>
+        <translation>클라이언트는 성공 응답을 받았지만, 항목 %2개 중 %1개의 작업이 없습니다.</translation>
+    </message>
+    <message>
+        <source>The client received a success reply, but no email was sent. The retry replayed the stored result without sending it.</source>
+        <translation>클라이언트는 성공 응답을 받았지만 메일은 발송되지 않았습니다. 재시도에서는 메일을 보내지 않고 저장된 결과만 돌려주었습니다.</translation>
+    </message>
+    <message>
+        <source>The client received a success reply, but no charge was made. The retry replayed the stored result; only reconciliation with the payment service reveals the missing charge.</source>
+        <translation>클라이언트는 성공 응답을 받았지만 결제는 이루어지지 않았습니다. 재시도에서는 저장된 결과만 돌려주었으므로, 결제 서비스와 대사해야만 누락을 찾을 수 있습니다.</translation>
     </message>
 </context>
 <context>
@@ -11956,10 +12111,6 @@ the retry</source>
         <translation>롤백: 커밋되지 않은 행입니다</translation>
     </message>
     <message>
-        <source>◌ not committed, ✕ rolled back or lost, + new, ×2 duplicate, ∅ no such job, … in progress</source>
-        <translation>◌ 커밋 전, ✕ 롤백 또는 유실, + 새 행, ×2 중복, ∅ 없는 작업, … 처리 중</translation>
-    </message>
-    <message>
         <source>lost</source>
         <translation>유실</translation>
     </message>
@@ -11978,6 +12129,14 @@ the retry</source>
     <message>
         <source>%1, delivery %2</source>
         <translation>%1 · %2 번째 전달</translation>
+    </message>
+    <message>
+        <source>◌ not committed, ✕ rolled back or lost, + new, ×2 duplicate, ∅ no such job, … in progress, …! abandoned</source>
+        <translation>◌ 커밋 전, ✕ 롤백 또는 유실, + 새 행, ×2 중복, ∅ 없는 작업, … 처리 중, …! 처리 중단</translation>
+    </message>
+    <message>
+        <source>result is NULL: the key is reserved, but no worker is handling the request</source>
+        <translation>result가 NULL입니다. 키는 예약되어 있지만 이 요청을 처리 중인 worker가 없습니다</translation>
     </message>
 </context>
 <context>

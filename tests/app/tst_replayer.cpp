@@ -29,7 +29,7 @@ class TestReplayer : public QObject
             .arg(moment.counts().records)
             .arg(moment.mails().size())
             .arg(moment.chargeCount())
-            .arg(int(moment.verdict()));
+            .arg(verdictId(moment.verdict()));
     }
     /// Paused at that moment; on a file of its own.
     static void lead(Run &run, const Recording &earlier, qsizetype after)
@@ -161,7 +161,7 @@ private Q_SLOTS:
         experiment.countedClock = true;
         experiment.request.rid = "request-8";
         const Timeline second = lab.run(experiment);
-        QCOMPARE(leftOf(second.latest()), "3 2 0 0 3");
+        QCOMPARE(leftOf(second.latest()), "3 2 0 0 duplicate");
         LabTest other; // Its file holds something else.
         (void)other.run(LabTest::experiment(u"effect-only"));
         Run run(experiment, other.file(), other.pool());

@@ -114,7 +114,8 @@ private:
         const auto counts = [this] { return maybe(Counts{count(), count()}); };
         const auto outside = [this] { return Outcome::Outside{maybe(number()), maybe(number())}; };
         return {upTo(CutEffect::Corrupt),
-                {counts(), maybe(releasedVerdict(upTo(Verdict::Corrupt))), counts(), maybe(releasedVerdict(upTo(Verdict::Corrupt))),
+                {counts(), maybe(releasedVerdict(upTo(Verdict::Corrupt))), counts(),
+                 maybe(releasedVerdict(upTo(Verdict::Corrupt))),
                  maybe(Reply{upTo(ReplyKind::Failed), maybe(number()), text(), count()}), outside(), outside()}};
     }
 

@@ -47,8 +47,8 @@ class SequenceBuilder
 {
 public:
     SequenceBuilder(const SequenceSource &source, StepDetail detail, const SceneOptions &options)
-        : m_model(*source.model), m_marks(marksAt(m_model.marks().marks(), options.position)), m_detail(detail), m_row(source.row),
-          m_divergence(source.divergence), m_shown(shownMarks(source)), m_lanes(source, m_shown, options)
+        : m_model(*source.model), m_marks(marksAt(m_model.marks().marks(), options.position)), m_detail(detail),
+          m_row(source.row), m_divergence(source.divergence), m_shown(shownMarks(source)), m_lanes(source, m_shown, options)
     {
     }
 

@@ -194,7 +194,9 @@ private Q_SLOTS:
         QAbstractItemModelTester tester(endings()->model());
         attackIt();
         QVERIFY(endings()->count() > 0);
-        QCOMPARE(endings()->currentRow(), 1); // The shortest duplicate, not the shorter run that only lacks a record.
+        for (const SearchOutcome &one : endings()->endings())
+            QCOMPARE(one.verdict, Verdict::Duplicate); // A run that only lacks a record is not a failure.
+        QCOMPARE(endings()->currentRow(), 0);
         QCOMPARE(endings()->chosen()->verdict, Verdict::Duplicate);
         auto *way = story();
         QVERIFY(way->rowCount() > 2);

@@ -103,6 +103,23 @@ class TestRowsModel : public QObject
 private Q_SLOTS:
     void init() { failOnWarnings(); }
 
+    void anAbandonedKeyIsMarked()
+    {
+        const Timeline run = LabTest().run(LabTest::experiment(u"in-progress-key", QStringLiteral("before-commit")));
+        RowsModel model(RowsModel::Table::Requests);
+        Moment moment(run.experiment());
+        for (const Event &event : run.events()) {
+            moment.apply(event);
+            model.show(moment);
+            if (moment.records().isEmpty())
+                continue;
+            const QModelIndex tag = model.index(0, RowsModel::MarkColumn);
+            const bool isHandled = std::ranges::count(moment.workers(), Moment::Phase::AtStep, &Moment::Worker::phase) > 0;
+            QCOMPARE(tag.data(RowsModel::BadRole).toBool(), moment.kill() && !isHandled);
+        }
+        QCOMPARE(model.index(0, RowsModel::MarkColumn).data().toString(), "…!");
+    }
+
     void randomChanges()
     {
         RowsModel model(RowsModel::Table::Jobs);

@@ -164,7 +164,7 @@ private Q_SLOTS:
         QVERIFY(view.scene().texts().contains("200 requests"));
         QTest::keyClick(&view, Qt::Key_Home);
         QCOMPARE(view.currentItem(), 0);
-        QVERIFY(view.scene().texts().contains("in progress: 200"));
+        QVERIFY(view.scene().texts().contains("0 requests")); // None has been sent yet.
     }
 
     void highlightShowsOnlyForAnAttemptThatExists()

@@ -47,9 +47,10 @@ private Q_SLOTS:
         QCOMPARE(column("charges", 0).last(), QStringLiteral("↩"));
         QCOMPARE(now().verdict(), Verdict::Once);
         QTRY_VERIFY(!find<QPushButton>("reconcile")->isEnabled());
-        QVERIFY(find<QLabel>("verdict")->isHidden());
+        QCOMPARE(find<QLabel>("verdict")->text(), "↩ repaired");
+        QVERIFY(find<QLabel>("countsAfterRetry")->text().startsWith("↩"));
         QVERIFY(!explain(now()).paragraphs.join(u' ').contains("exactly once"));
-        QVERIFY(labelOf(now()).endsWith("repaired by reconciliation"));
+        QVERIFY(labelOf(now()).endsWith("↩ repaired"));
         const auto claimsMatch = [this] {
             return std::ranges::any_of(find<OutsidePanel>()->findChildren<QLabel *>(),
                                        [](const QLabel *one) { return one->text() == u"charges and records match"; });

@@ -197,10 +197,10 @@ private Q_SLOTS:
         chooseIn("builtDesign", findDesign(u"queue-done-last")->title());
         find<QAbstractButton>("tryToBreak")->click();
         const auto *trace = page()->findChild<InterleavingView *>();
-        QTRY_COMPARE(find<SearchOutcomeList>("endings")->count(), 6);
-        QCOMPARE(find<SearchOutcomeList>("endings")->chosen()->verdict, Verdict::Duplicate); // Not the shorter "half".
+        QTRY_COMPARE(find<SearchOutcomeList>("endings")->count(), 3);
+        QCOMPARE(find<SearchOutcomeList>("endings")->chosen()->verdict, Verdict::Duplicate);
         QCOMPARE(page()->findChild<QLabel *>("headlineText")->text(), "This design can duplicate an effect.");
-        find<SearchOutcomeList>("endings")->setCurrentRow(4);
+        find<SearchOutcomeList>("endings")->setCurrentRow(1);
         QVERIFY(trace->accessibleDescription().contains("queue 1 redelivers"));
         const QString text = trace->accessibleDescription();
         QVERIFY2(text.contains("consumer 2, queue 1: ack") && !text.contains("client") && !text.contains("reply"),
