@@ -12,7 +12,7 @@ struct Phrase
 {
     Phrase(const char *source, Assertion said) : pattern(QString::fromUtf8(source)), assertion(std::move(said)) {}
 
-    QRegularExpression pattern; ///< The groups "n" and "total" supply the numbers.
+    QRegularExpression pattern; ///< The groups "n", "total" and "name" fill in the assertion.
     Assertion assertion;
 };
 
@@ -23,7 +23,7 @@ Assertion because(Cause cause)
 
 Assertion rowsIn(const char *table, int number = -1)
 {
-    return {.kind = Kind::Rows, .table = table, .number = number};
+    return {.kind = Kind::Rows, .name = table, .number = number};
 }
 
 const QList<Phrase> &sentencePhrases()
@@ -31,7 +31,7 @@ const QList<Phrase> &sentencePhrases()
     using enum Ending;
     static const QList<Phrase> phrases{
         {R"(1 request.*(: (each )?(done|sent|charged) once|still in the outbox))", {Kind::Verdict, Once}},
-        {R"(^(Processed exactly once|Done once in this|Done once, )(?!.*kill points))", {Kind::Verdict, Once}},
+        {R"(^(Processed (exactly )?once|Done once in this|Done once, )(?!.*kill points))", {Kind::Verdict, Once}},
         {R"((The|This|Its|'s) (request|message) took effect exactly once)", {Kind::Verdict, Once}},
         {R"(^(Retrying|Redelivery) is safe here|retried without causing a|redelivery caused no)", {Kind::RetryWasSafe}},
         {R"(Not safe.*reconciliation)", {Kind::Verdict, Repaired}},
@@ -65,17 +65,25 @@ const QList<Phrase> &sentencePhrases()
         {R"(^(A worker|A consumer|The server|The consumer) crashed|^(Worker|Consumer) \d+ was killed)", {Kind::Crash}},
         {R"(^Simulated power cut|[Tt]he data (was )?at the )", {Kind::Crash}},
 
-        {R"([Rr]ace condition)", because(Cause::Race)},
-        {R"(record had been deleted)", because(Cause::DeletedRecord)},
+        {R"([Rr]ace condition( \((?<n>\d+)\))?)", because(Cause::Race)},
+        {R"(a lease that expired while[a-z ]*( \((?<n>\d+)\))?)", because(Cause::Race)},
+        {R"((record had been deleted|a deleted record)( \((?<n>\d+)\))?)", because(Cause::DeletedRecord)},
         {R"(^(?!The).*(used|had) a different (request|message) ID)", because(Cause::NewRequestId)},
-        {R"(took effect before the kill)", because(Cause::Crash)},
+        {R"(with a new (request|message) ID( \((?<n>\d+)\))?)", because(Cause::NewRequestId)},
+        {R"(took effect before the kill|a crash between (an|the) )", because(Cause::Crash)},
+        {R"(a (commit|record) lost in the power cut)", because(Cause::PowerCut)},
+        {R"(not identified|change by another program)", because(Cause::Impossible)},
         {R"(synchronous=\w+: (the journal rolled|COMMIT returned without|the writes had not|only some writes))",
          because(Cause::PowerCut)},
 
         {R"((?<n>\d+) of (?<total>\d+) kill points (is|are) unsafe)", {Kind::KillPoints}},
         {R"([Dd]one once at each of the (?<n>\d+) kill points)", {Kind::AllKillPoints}},
 
-        {R"(at \d+ of \d+ (kill )?points|unsafe kill point|kill points tested|is it safe to|at least once)", {}},
+        {R"(A kill is unsafe at (?<n>\d+) of (?<total>\d+) kill points)", {Kind::GridKills}},
+        {R"(A power cut is unsafe at (?<name>[^.]+)|No kill point is unsafe at any level)", {Kind::GridLevels}},
+
+        {R"(even the highest level|^The result of the power cut was|at \d+ of \d+ (kill )?points|unsafe kill point|kill points tested|is it safe to|at least once)",
+         {}},
     };
     return phrases;
 }
@@ -88,11 +96,11 @@ const QList<Phrase> &labelPhrases()
         {R"(\bonce\b(?!.*repaired)|^✓$)", {Kind::Verdict, Once}},
         {R"(\bnothing\b|^○$)", {Kind::Verdict, Nothing}},
         {R"(\bhalf\b|^◐$)", {Kind::Verdict, Half}},
-        {R"(\bduplicate\b|^×\d+$)", {Kind::Verdict, Duplicate}},
+        {R"(\bduplicate\b|^×\d+\+?$)", {Kind::Verdict, Duplicate}},
         {R"(\blost\b|^∅$)", {Kind::Verdict, Lost}},
         {R"(\bcorrupt\b|^‼$)", {Kind::Verdict, Corrupt}},
-        {R"(×(?<n>\d+))", {Kind::Copies}},
-        {R"(uncertain|^\?$)", {}},
+        {R"(×(?<n>\d+)(?![\d+]))", {Kind::Copies}},
+        {R"(no verdict|^\?$)", {}},
     };
     return phrases;
 }
@@ -107,6 +115,8 @@ QList<Assertion> matchPhrases(const QList<Phrase> &phrases, const QString &text)
         Assertion &assertion = found.emplace_back(phrase.assertion);
         if (!match.captured("n").isEmpty())
             assertion.number = match.captured("n").toInt();
+        if (!match.captured("name").isEmpty())
+            assertion.name = match.captured("name");
         if (!match.captured("total").isEmpty())
             assertion.total = match.captured("total").toInt();
     }
@@ -114,6 +124,15 @@ QList<Assertion> matchPhrases(const QList<Phrase> &phrases, const QString &text)
 }
 
 } // namespace
+
+QList<int> sharesOfCausesIn(const QString &text)
+{
+    static const QRegularExpression share(R"(\((\d+)\))");
+    QList<int> shares;
+    for (auto matches = share.globalMatch(text); text.startsWith("Causes") && matches.hasNext();)
+        shares << matches.next().captured(1).toInt();
+    return shares;
+}
 
 QList<Assertion> assertionsIn(const QString &text)
 {
@@ -140,7 +159,7 @@ bool soundsLikeVerdict(const QString &text)
 
 bool announcesPendingSettings(const QString &text)
 {
-    static const QRegularExpression words("settings have changed|next run");
+    static const QRegularExpression words("settings have changed|[Nn]ext run|previous settings");
     return text.contains(words);
 }
 

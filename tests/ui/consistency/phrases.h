@@ -12,7 +12,7 @@ struct Assertion
         Each,           ///< Every request has `ending`; there are `number` of them.
         Share,          ///< `number` of `total` requests have `ending`.
         Copies,         ///< One request took effect `number` times.
-        Rows,           ///< One request has `number` rows in `table`.
+        Rows,           ///< One request has `number` rows in the table `name`.
         RetryWasSafe,   ///< A retry happened, and did no harm.
         NoCrash,        ///< No process was killed.
         Crash,          ///< One was.
@@ -20,17 +20,20 @@ struct Assertion
         Because,        ///< `cause` did the harm, or `number` cases of it.
         KillPoints,     ///< `number` of `total` kill points are unsafe.
         AllKillPoints,  ///< Each of `number` kill points ends in "once".
-        GridCells,      ///< `number` of `total` cells are unsafe.
+        GridKills,      ///< In the grid, a kill is unsafe at `number` of `total` kill points.
+        GridLevels,     ///< In the grid, no kill is unsafe, and a power cut is at exactly the levels in `name`.
         None,           ///< It sounds like a verdict, but is a general remark.
     };
     Kind kind = Kind::None;
     Ending ending = Ending::Once;
     Cause cause = Cause::Crash;
-    QString table = {};
+    QString name = {};
     int number = -1, total = -1; ///< -1 if the text does not say.
 };
 
 QList<Assertion> assertionsIn(const QString &text);
+/// The counts in a list of causes.
+QList<int> sharesOfCausesIn(const QString &text);
 /// Whether a text uses the words of a verdict. The test fails if such a text has no assertion.
 bool soundsLikeVerdict(const QString &text);
 /// The assertions of a badge, a mark or a cell, which has only signs and words such as "×2 duplicate" or "lost, once".

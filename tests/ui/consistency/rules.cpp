@@ -170,8 +170,8 @@ void PageCheck::checkStatus()
         expect(Rule::Status, match.captured(1) == synchronousWord(file.synchronous), "synchronous", source + "another");
     if (const auto match = journal.match(m_page.status); match.hasMatch() && hasRun)
         expect(Rule::Status, match.captured(1) == journalWord(file.journal), "journal", source + "another");
-    if (const auto match = busy.match(m_page.status); match.hasMatch() && m_page.isIdle)
-        expect(Rule::Status, match.captured(1) == "0", match.captured(), "no run is in progress");
+    if (const auto match = busy.match(m_page.status); match.hasMatch() && m_truth.hasEnded())
+        expect(Rule::Status, match.captured(1) == "0", match.captured(), "the run has ended");
 }
 
 /// Compares the centres of the shapes, because labels go wherever there is room.

@@ -53,6 +53,7 @@ private:
     void checkStatements();
     void checkAssertion(const VisiblePage::Statement &statement, const Assertion &assertion);
     void checkCause(const VisiblePage::Statement &statement, const Assertion &assertion);
+    void checkShares(const VisiblePage::Statement &statement, int sum);
     void checkSummary(const QString &text, const Assertion &assertion);
     // resultrules.cpp
     void checkMarks();

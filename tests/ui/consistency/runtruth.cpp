@@ -49,6 +49,7 @@ void RunTruth::apply(const Event &event, int index)
         }
         RequestState &state = m_requests[requestOf(request)];
         state.clients << event.client;
+        state.payloads << event.request->payload;
         if (++state.sends == 1)
             state.firstSent = index;
         m_hasEnded = false;
@@ -56,7 +57,7 @@ void RunTruth::apply(const Event &event, int index)
     }
     case EventKind::RequestReceived:
         if (!event.relay) {
-            endAttempt(event.worker, index, false);
+            endAttempt(event.worker, index);
             m_attemptOfWorker[event.worker] = int(m_attempts.size());
             m_attempts.append({request, event.request->rid, event.client, event.tryNo, index});
         }
@@ -64,13 +65,13 @@ void RunTruth::apply(const Event &event, int index)
     case EventKind::StepDone:
         if (!event.relay &&
             (event.step + 1 == m_experiment.designOfTry(event.tryNo).steps.size() || !event.facts->error.isEmpty()))
-            endAttempt(event.worker, index, false);
+            endAttempt(event.worker, index);
         break;
-    case EventKind::WorkFinished: endAttempt(event.worker, index, false); break;
+    case EventKind::WorkFinished: endAttempt(event.worker, index); break;
     case EventKind::Killed:
     case EventKind::WorkerEnded:
         for (const int worker : event.powerCut ? m_attemptOfWorker.keys() : QList<int>{event.worker})
-            endAttempt(worker, index, true);
+            endAttempt(worker, index);
         break;
     case EventKind::Replied:
         if (!event.lost) {
@@ -86,13 +87,10 @@ void RunTruth::apply(const Event &event, int index)
     m_isCorrupt |= !event.intact || (event.changes && event.changes->rows.damage.any());
 }
 
-void RunTruth::endAttempt(int worker, int index, bool hasCrashed)
+void RunTruth::endAttempt(int worker, int index)
 {
-    if (m_attemptOfWorker.contains(worker)) {
-        Attempt &attempt = m_attempts[m_attemptOfWorker.take(worker)];
-        attempt.last = index;
-        attempt.hasCrashed = hasCrashed;
-    }
+    if (m_attemptOfWorker.contains(worker))
+        m_attempts[m_attemptOfWorker.take(worker)].last = index;
 }
 
 RunTruth::StoredRow RunTruth::rowFrom(const Origin &origin, int index, bool isOpen) const
@@ -239,7 +237,8 @@ Ending RunTruth::endingOf(const QString &request) const
     const bool lacksCharge = eitherDesign([](const Design &d) { return d.charges(); }) && charges == 0;
     if (jobs == 1 && !lacksMail && !lacksCharge) {
         const bool isRemembered = records + cached > 0 || m_experiment.design.hasKeyedJobs() || own.hasExpired;
-        const bool isComplete = records <= 1 && !isInProgress && (isRemembered || !eitherDesign(keepsRecords));
+        const bool isComplete = records <= 1 && !isInProgress &&
+                                (isRemembered || own.forgotten >= 0 || !eitherDesign(keepsRecords));
         return !isComplete ? Ending::Half : own.isRepaired ? Ending::Repaired : Ending::Once;
     }
     const Design &retry = m_experiment.designOfTry(2);
@@ -259,28 +258,29 @@ Ending RunTruth::worstEnding() const
 
 int RunTruth::shareOf(Cause cause, const QString &request) const
 {
-    const auto overlapsAnother = [&](const Attempt &own) {
-        return std::ranges::any_of(m_attempts, [&](const Attempt &other) {
-            return &other != &own && other.request == request && (other.last < 0 || own.first < other.last) &&
-                   (own.last < 0 || other.first < own.last);
-        });
+    const auto overlap = [this](const StoredRow &earlier, const StoredRow &later) {
+        if (earlier.attempt < 0 || later.attempt < 0 || earlier.attempt == later.attempt) // Relays have no attempts.
+            return m_experiment.relays > 1;
+        const int end = m_attempts[earlier.attempt].last;
+        return end < 0 || m_attempts[later.attempt].first < end;
     };
+    const int forgotten = state(request).forgotten;
     int share = 0;
-    for (const char *name : {"jobs", "mails", "charges"}) {
-        int rows = 0;
+    for (const char *name : effectTables) {
+        QList<StoredRow> earlier;
         for (const StoredRow &row : table(name)) {
             if (row.request != request)
                 continue;
-            const Attempt attempt = m_attempts.value(row.attempt);
-            switch (cause) {
-            case Cause::Crash:
-            case Cause::PowerCut: rows += has(EventKind::Killed); break;
-            case Cause::Race: rows += row.attempt >= 0 && !attempt.hasCrashed && overlapsAnother(m_attempts[row.attempt]); break;
-            case Cause::DeletedRecord: rows += state(request).forgotten >= 0 && state(request).forgotten < row.event; break;
-            case Cause::NewRequestId: rows += row.attempt >= 0 && !request.endsWith(u':' + attempt.rid); break;
-            }
+            const auto anyEarlier = [&earlier](auto matches) { return std::ranges::any_of(earlier, matches); };
+            const auto ridOf = [this](const StoredRow &one) { return m_attempts.value(one.attempt).rid; };
+            if (cause == Cause::Race)
+                share += anyEarlier([&](const StoredRow &other) { return overlap(other, row); });
+            else if (cause == Cause::DeletedRecord)
+                share += !earlier.isEmpty() && forgotten >= 0 && forgotten < row.event;
+            else if (cause == Cause::NewRequestId)
+                share += anyEarlier([&](const StoredRow &other) { return ridOf(other) != ridOf(row); });
+            earlier << row;
         }
-        share = std::max(share, rows);
     }
     return share;
 }

@@ -5,13 +5,23 @@
 #include <QMap>
 #include <QSet>
 
+#include <array>
 #include <span>
 
 namespace retrylab::consistency {
 
 /// The test's own verdicts, from best to worst.
 enum class Ending { Once, Repaired, Nothing, Half, Duplicate, Lost, Corrupt };
-enum class Cause { Crash, Race, DeletedRecord, NewRequestId, PowerCut };
+enum class Cause {
+    Crash,
+    Race,
+    DeletedRecord,
+    NewRequestId,
+    PowerCut,
+    Impossible, ///< Nothing that this test does could be it.
+};
+
+constexpr std::array effectTables{"jobs", "mails", "charges"};
 
 QString nameOf(Ending ending);
 inline bool isHarm(Ending ending)
@@ -29,7 +39,6 @@ public:
         QString rid;
         int client = -1, tryNo = 0;
         int first = 0, last = -1; ///< Events. `last` is -1 while a worker is handling it.
-        bool hasCrashed = false;
     };
     struct StoredRow
     {
@@ -42,6 +51,7 @@ public:
     {
         QSet<int> clients;
         int sends = 0;
+        QSet<QString> payloads; ///< A send with a new one is not a retry.
         bool isAcknowledged = false, wasToldToWait = false, hasExpired = false, isRepaired = false;
         bool isSuperseded = false; ///< A newer request has replaced the value that it set.
         int firstSent = 0;
@@ -61,7 +71,6 @@ public:
     bool isDecidable() const { return m_isDecidable; }
     /// Something failed or arrived twice, or the user intervened.
     bool hadFault() const;
-    int busyWorkers() const { return int(m_attemptOfWorker.size()); }
 
     Table table(const QString &name) const { return m_tables.value(name); }
     /// The row counts just after an event.
@@ -77,7 +86,7 @@ public:
     RequestState state(const QString &request) const { return m_requests.value(request); }
     Ending endingOf(const QString &request) const;
     Ending worstEnding() const;
-    /// How many of the request's surplus effects this cause can account for, at most.
+    /// How many of the request's surplus effects a race, a deleted record or a new request ID can account for, at most.
     int shareOf(Cause cause, const QString &request) const;
 
 private:
@@ -86,7 +95,7 @@ private:
     void applyServices(const SeenOutside &outside, int index);
     StoredRow rowFrom(const Origin &origin, int index, bool isOpen = false) const;
     QString requestOf(const QString &reference) const { return m_aliases.value(reference, reference); }
-    void endAttempt(int worker, int index, bool hasCrashed);
+    void endAttempt(int worker, int index);
     bool eitherDesign(bool (*matches)(const Design &)) const;
 
     Experiment m_experiment;

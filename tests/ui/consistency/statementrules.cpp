@@ -2,6 +2,7 @@
 #include "ui/consistency/rules.h"
 
 #include <algorithm>
+#include <numeric>
 
 namespace retrylab::consistency {
 
@@ -15,6 +16,11 @@ QString panelName(VisiblePage::Panel panel)
 QString quoted(const VisiblePage::Statement &statement)
 {
     return panelName(statement.panel) + ": " + statement.text.left(110);
+}
+
+bool isUnsafe(const QString &result)
+{
+    return std::ranges::any_of(assertionsInLabel(result), [](const Assertion &one) { return isHarm(one.ending); });
 }
 
 QList<Assertion> assertionsOf(const VisiblePage::Statement &statement)
@@ -35,6 +41,8 @@ void PageCheck::checkStatements()
         const QList<Assertion> assertions = assertionsOf(statement);
         if (statement.isVerdict || (statement.panel != VisiblePage::Panel::Layers && soundsLikeVerdict(statement.text)))
             expect(Rule::Readable, !assertions.isEmpty(), quoted(statement), "phrases.cpp has no pattern for it");
+        if (const QList<int> shares = sharesOfCausesIn(statement.text); !shares.isEmpty())
+            checkShares(statement, std::accumulate(shares.begin(), shares.end(), 0));
         for (const Assertion &assertion : assertions) {
             if (isSummary && statement.panel == VisiblePage::Panel::Headline) {
                 if (!statement.isVerdict)
@@ -60,8 +68,15 @@ void PageCheck::checkAssertion(const VisiblePage::Statement &statement, const As
 {
     using enum Assertion::Kind;
     const QStringList all = m_truth.requests(), own = m_truth.requests(statement.client);
-    const auto count = [this](const QStringList &requests, Ending ending) {
-        return int(std::ranges::count_if(requests, [&](const QString &request) { return m_truth.endingOf(request) == ending; }));
+    // The headline's first line counts effects, and leaves it to the sign and the second line to tell of a repair.
+    const bool countsEffects = statement.panel == VisiblePage::Panel::Headline && !statement.isVerdict &&
+                               assertion.kind != RetryWasSafe;
+    const auto fits = [countsEffects](Ending actual, Ending said) {
+        return actual == said || (countsEffects && actual == Ending::Repaired && said == Ending::Once);
+    };
+    const auto count = [&](const QStringList &requests, Ending ending) {
+        return int(
+            std::ranges::count_if(requests, [&](const QString &request) { return fits(m_truth.endingOf(request), ending); }));
     };
     const auto holds = [&](bool isTrue, const QString &truth) {
         if (m_truth.isDecidable())
@@ -72,7 +87,7 @@ void PageCheck::checkAssertion(const VisiblePage::Statement &statement, const As
     switch (assertion.kind) {
     case Verdict:
         if (statement.client < 0 || own.isEmpty())
-            holds(m_truth.worstEnding() == assertion.ending, worst);
+            holds(fits(m_truth.worstEnding(), assertion.ending), worst);
         else
             holds(count(own, assertion.ending) > 0, "that request is " + nameOf(m_truth.endingOf(own.constLast())));
         break;
@@ -87,19 +102,25 @@ void PageCheck::checkAssertion(const VisiblePage::Statement &statement, const As
         break;
     }
     case Copies:
-        holds(forSome([&](const QString &request) { return m_truth.copiesOf(request) == assertion.number; }),
+        holds(forSome([&](const QString &request) {
+                  return std::ranges::any_of(
+                      effectTables, [&](const char *table) { return m_truth.rowsOf(request, table) == assertion.number; });
+              }),
               "no request has that count");
         break;
     case Rows:
         holds(forSome([&](const QString &request) {
-                  const int superseded = assertion.table == "jobs" && m_truth.state(request).isSuperseded;
-                  return m_truth.rowsOf(request, assertion.table) + superseded == assertion.number;
+                  const int superseded = assertion.name == "jobs" && m_truth.state(request).isSuperseded;
+                  return m_truth.rowsOf(request, assertion.name) + superseded == assertion.number;
               }),
-              "no request has that many rows in " + assertion.table);
+              "no request has that many rows in " + assertion.name);
         break;
     case RetryWasSafe:
         holds(count(own, Ending::Once) == own.size(), worst);
-        holds(forSome([this](const QString &request) { return m_truth.state(request).sends > 1; }), "nothing was retried");
+        holds(forSome([this](const QString &request) {
+                  return m_truth.state(request).sends > m_truth.state(request).payloads.size();
+              }),
+              "nothing was retried");
         break;
     case NoCrash: expect(Rule::Verdict, !m_truth.has(EventKind::Killed), quoted(statement), "one was"); break;
     case Crash:
@@ -110,7 +131,8 @@ void PageCheck::checkAssertion(const VisiblePage::Statement &statement, const As
     case Because: checkCause(statement, assertion); break;
     case KillPoints:
     case AllKillPoints:
-    case GridCells: checkSummary(quoted(statement), assertion); break;
+    case GridKills:
+    case GridLevels: checkSummary(quoted(statement), assertion); break;
     case None: break;
     }
 }
@@ -120,7 +142,12 @@ void PageCheck::checkCause(const VisiblePage::Statement &statement, const Assert
     if (!m_truth.isDecidable() || !isHarm(m_truth.worstEnding()))
         return;
     const QString text = quoted(statement);
+    if (assertion.cause == Cause::Impossible)
+        return expect(Rule::Cause, false, text, "every harm has a cause among the events");
     if (assertion.cause == Cause::Crash || assertion.cause == Cause::PowerCut) {
+        const bool hasCrashed = assertion.cause == Cause::Crash ? m_truth.has(EventKind::Killed)
+                                                                : std::ranges::any_of(m_truth.events(), &Event::powerCut);
+        expect(Rule::Cause, hasCrashed, text, "there was no such crash");
         if (!isRepeatable([](const Event &event) { return event.kind == EventKind::RunEnded; }))
             return;
         // It does harm without the follow-ups, and with a single client, removing it removes the harm.
@@ -152,33 +179,53 @@ void PageCheck::checkCause(const VisiblePage::Statement &statement, const Assert
                QString("it explains at most %1 of %2 surplus effects").arg(share).arg(surplus));
 }
 
+/// The shares of the causes add up to the surplus effects, or to the requests that lack an effect.
+void PageCheck::checkShares(const VisiblePage::Statement &statement, int sum)
+{
+    int least = 0, most = 0;
+    for (const QString &request : m_truth.requests(statement.client)) {
+        least = std::max(least, m_truth.copiesOf(request) - 1);
+        most += m_truth.endingOf(request) == Ending::Lost || m_truth.endingOf(request) == Ending::Half;
+        for (const char *table : effectTables)
+            most += std::max(0, m_truth.rowsOf(request, table) - 1);
+    }
+    if (m_truth.isDecidable())
+        expect(Rule::Cause, sum <= most && (sum >= least || m_truth.requests(statement.client).size() > 1), quoted(statement),
+               QString("the harm is %1").arg(most));
+}
+
 /// A headline about many runs must agree with their marks or cells.
 void PageCheck::checkSummary(const QString &text, const Assertion &assertion)
 {
     using enum Assertion::Kind;
     if (assertion.kind == None || assertion.kind == Crash)
         return;
-    expect(Rule::Subject, m_page.grid.isEmpty() == (assertion.kind != GridCells), text, "the page shows the grid of levels");
-    QStringList results;
+    const bool isOfGrid = assertion.kind == GridKills || assertion.kind == GridLevels;
+    expect(Rule::Subject, m_page.grid.isEmpty() != isOfGrid, text,
+           isOfGrid ? "there is no grid" : "the page shows the grid of levels");
+    QStringList results, unsafeLevels;
     for (const VisiblePage::KillPointMark &mark : m_page.marks) {
-        if (!mark.isInTable && mark.design == m_page.settings.design)
+        if (!isOfGrid && !mark.isInTable && mark.design == m_page.settings.design)
             results << mark.text;
     }
-    if (assertion.kind == GridCells) {
-        results.clear();
-        for (const VisiblePage::GridCell &cell : m_page.grid)
+    for (const VisiblePage::GridCell &cell : m_page.grid) {
+        if (!cell.experiment.fault.cutsPower())
             results << cell.text;
+        else if (isUnsafe(cell.text))
+            unsafeLevels << synchronousWord(cell.experiment.file.synchronous);
     }
-    const auto unsafe = std::ranges::count_if(results, [](const QString &result) {
-        return std::ranges::any_of(assertionsInLabel(result), [](const Assertion &one) { return isHarm(one.ending); });
-    });
-    const QString truth = QString("%1 of %2 results are unsafe").arg(unsafe).arg(results.size());
+    unsafeLevels.removeDuplicates();
     if (results.isEmpty())
         return;
-    if (assertion.kind == KillPoints || assertion.kind == GridCells)
+    const auto unsafe = std::ranges::count_if(results, isUnsafe);
+    const QString truth = QString("%1 of %2 kills are unsafe").arg(unsafe).arg(results.size());
+    if (assertion.kind == KillPoints || assertion.kind == GridKills)
         expect(Rule::Agreement, assertion.number == unsafe && assertion.total == results.size(), text, truth);
     if (assertion.kind == AllKillPoints)
         expect(Rule::Agreement, unsafe == 0 && assertion.number == results.size(), text, truth);
+    if (assertion.kind == GridLevels)
+        expect(Rule::Agreement, unsafe == 0 && QString(assertion.name).replace(" and ", ", ") == unsafeLevels.join(", "), text,
+               truth + ", and cuts at " + unsafeLevels.join(", "));
 }
 
 } // namespace retrylab::consistency

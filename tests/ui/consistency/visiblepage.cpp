@@ -51,10 +51,12 @@ void readHeadline(const QWidget &view, VisiblePage &page)
 /// The title and the badge are about the selected client. The text is about the client that it last named.
 void readExplanation(const QWidget &view, int selectedClient, VisiblePage &page)
 {
-    static const QRegularExpression naming("^For (?:client|queue) (\\d+)'s"), sentenceEnd("(?<=\\.)\\s+|\\n+");
+    static const QRegularExpression naming("^For (?:client|queue) (\\d+)'s"), prefix("^(Client|Queue) \\d+: "),
+        sentenceEnd("(?<=\\.)\\s+|\\n+");
     for (const WhyPanel *panel : visibleIn<WhyPanel>(view)) {
         for (const QLabel *label : visibleIn<QLabel>(*panel))
-            page.statements.append({Panel::Explanation, label->text(), selectedClient, label->objectName() == "verdict"});
+            page.statements.append(
+                {Panel::Explanation, label->text().remove(prefix), selectedClient, label->objectName() == "verdict"});
         int client = selectedClient;
         for (const QString &sentence : panel->findChild<QTextEdit *>()->toPlainText().split(sentenceEnd)) {
             if (const auto match = naming.match(sentence); match.hasMatch())
@@ -72,8 +74,10 @@ void readKillPoints(const QWidget &view, VisiblePage &page)
         if (!isRelay)
             design = rail->shownDesign();
         const int first = isRelay ? design.killPointCount() : 0;
-        if (rail->killGap() && design == page.run.experiment.design)
-            page.flag = first + *rail->killGap();
+        const KillFlag &flag = rail->flag();
+        if (const auto gap = flag.run ? flag.run->gap : flag.gap; gap && design == page.run.experiment.design)
+            page.flag = first + *gap;
+        page.labels << rail->caption() << rail->accessibleDescription();
         if (!isRelay && design != page.settings.design && rail->objectName() != "otherRail")
             continue; // It shows the steps of a run, without marks.
         for (int item = 1; item < rail->itemCount(); ++item) {
