@@ -65,8 +65,12 @@ void Lab::show()
 
 void Lab::start(const Experiment &experiment, int pace, bool mayDelete)
 {
-    if (mayDelete || !asksFirst(experiment, pace))
+    if (const QString problem = experiment.problem(); !problem.isEmpty()) {
+        Q_EMIT failed({ErrorCode::BadArgument, problem, {}});
+        show(); // A run that fails before it has read the file would leave the tables empty.
+    } else if (mayDelete || !asksFirst(experiment, pace)) {
         begin(experiment, pace);
+    }
 }
 
 /// Whatever has replaced, moved or changed the file since it was shown.
@@ -257,6 +261,8 @@ void Lab::reset(const Experiment &experiment)
     Experiment empty = experiment;
     empty.clients = 0;
     empty.emptyFirst = true;
+    empty.request = Experiment().request; // Nothing is sent, so an invalid request must not prevent the reset.
+    empty.policy = {};
     if (!asksFirst(empty, Run::Unlimited))
         begin(empty, Run::Unlimited);
     else if (m_copy.isInUse())

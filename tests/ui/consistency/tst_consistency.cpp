@@ -47,6 +47,22 @@ private Q_SLOTS:
             QVERIFY2(explorer.uses().value(Rule(rule)) > 0, qPrintable(nameOf(Rule(rule))));
     }
 
+    void earlierFindings_data()
+    {
+        QTest::addColumn<QString>("script");
+        QTest::newRow("reset with invalid settings") << "run retryAs=3 reset";
+        QTest::newRow("what-if with invalid settings") << "scenario=after-commit retryAs=3 present pageDown present";
+        QTest::newRow("rewound before a duplicate is committed") << "design=queue-done-last killPoint=3 run rewind=75 rewind=80";
+    }
+    void earlierFindings()
+    {
+        QFETCH(QString, script);
+        const QStringList actions = script.split(u' ');
+        Explorer explorer;
+        QCOMPARE(explorer.replay(actions), actions.size());
+        verifyNoFindings(explorer);
+    }
+
     void shortSession()
     {
         Explorer explorer(qEnvironmentVariableIsSet("RETRYLAB_LIST"));
