@@ -61,7 +61,11 @@ Headline ofOne(const KillPointResults &fates)
     if (fatal.isEmpty())
         return ofNoFailure(fates);
     const int first = fatal.constFirst();
-    const Judgement worst = *fates.outcomes[first].judgement();
+    Judgement worst = *fates.outcomes[first].judgement();
+    for (const int index : fatal) {
+        if (const Judgement other = *fates.outcomes[index].judgement(); other.verdict == worst.verdict && other != worst)
+            worst.copies = Judgement::variousCopies;
+    }
     if (fatal.size() > 1)
         return {Kind::KillPointResults,
                 HeadlineText::tr("%1 of %2 kill points are unsafe.").arg(fatal.size()).arg(fates.cases.size()),

@@ -29,6 +29,22 @@ qsizetype countUnsafeCells(const LevelGrid::Row &row)
     return std::ranges::count_if(shownVerdicts(row), [](Verdict verdict) { return isBad(verdict); });
 }
 
+/// The worst verdict of some rows' cells, with their number of copies if it is a duplicate.
+Judgement worstOf(const QList<LevelGrid::Row> &rows)
+{
+    Judgement worst = Verdict::Once;
+    for (const LevelGrid::Row &row : rows) {
+        for (const LevelGrid::Cell &cell : row.cells) {
+            const Verdict verdict = cell.isReached ? cell.verdicts.value(0, Verdict::Once) : Verdict::Once;
+            if (worse(worst.verdict, verdict) != worst.verdict)
+                worst = {verdict, Qualifier::None, cell.copies};
+            else if (verdict == worst.verdict && cell.copies != worst.copies)
+                worst.copies = Judgement::variousCopies;
+        }
+    }
+    return worst;
+}
+
 } // namespace
 
 Headline headlineOf(const LevelGrid &grid)
@@ -58,9 +74,8 @@ Headline headlineOf(const LevelGrid &grid)
                 GridHeadlineText::tr("Only kills and power cuts between steps were tested."),
                 isAlwaysOnce ? std::optional(Verdict::Once) : std::nullopt};
     }
-    verdicts.removeIf([](Verdict verdict) { return !isBad(verdict); });
-    const Verdict worst = std::ranges::max(verdicts);
     if (unsafeKills > 0) {
+        const Judgement worst = worstOf({*std::ranges::find_if(grid.rows, [](const LevelGrid::Row &row) { return !row.level; })});
         return {kind, GridHeadlineText::tr("A kill is unsafe at %1 of %2 kill points.").arg(unsafeKills).arg(grid.columns.size()),
                 GridHeadlineText::tr("The synchronous level does not change the outcome of a kill."), worst};
     }
@@ -71,7 +86,7 @@ Headline headlineOf(const LevelGrid &grid)
             lowestSafe
                 ? GridHeadlineText::tr("The lowest level with no unsafe kill point is %1.").arg(synchronousWord(*lowestSafe))
                 : GridHeadlineText::tr("No kill is unsafe, but even the highest level has an unsafe power cut."),
-            worst};
+            worstOf(grid.rows)};
 }
 
 } // namespace retrylab

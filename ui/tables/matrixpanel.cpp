@@ -334,6 +334,13 @@ void MatrixPanel::fillRow(int row)
             put(column, QStringLiteral("?"), tr("Click and make a prediction to reveal the outcome"))->setForeground(c.dim);
             return;
         }
+        if (verdict == Verdict::Corrupt && !counts) { // Its rows cannot be counted.
+            const auto [ink, paper] = verdictColors(*verdict, c);
+            QTableWidgetItem *item = put(column, verdictLabel(*verdict), verdictWord(*verdict));
+            item->setForeground(ink);
+            item->setBackground(paper);
+            return;
+        }
         if (!counts || !verdict) {
             put(column, QStringLiteral("–"), tr("Not run yet"))->setForeground(c.dim);
             return;

@@ -83,6 +83,8 @@ private Q_SLOTS:
         panel.setOutcome(2, {Counts{1, 0}, Verdict::Half, Counts{2, 1}, Verdict::Duplicate, {}});
         QVERIFY(table->item(2, 1)->text().contains("1 · 0"));
         QVERIFY(table->item(2, 1)->text().contains(verdictWord(Verdict::Half)));
+        panel.setOutcome(3, {{}, Verdict::Corrupt, {}, Verdict::Corrupt, {}});
+        QCOMPARE(table->item(3, 2)->text(), verdictLabel(Verdict::Corrupt));
         QVERIFY(table->item(2, 2)->text().contains(verdictSign(Verdict::Duplicate)));
         QVERIFY(table->item(2, 2)->text().contains(verdictWord(Verdict::Duplicate)));
         QCOMPARE(table->item(1, 2)->text(), "–");

@@ -67,7 +67,7 @@ private Q_SLOTS:
         QCOMPARE(retryBy->currentText(), findDesign(u"one-commit")->title());
         press("run");
         settle();
-        QCOMPARE(label("countsAfterKill"), "◐ 1 · 0");
+        QCOMPARE(label("countsAfterKill"), "✓ 1 · 0");
         QCOMPARE(label("countsAfterRetry"), "×2 2 · 1");
         QCOMPARE(column("jobs", 0), (QStringList{"×2", "×2"}));
         QVERIFY(label("verdict").contains(verdictWord(Verdict::Duplicate)));

@@ -119,6 +119,8 @@ protected:
     void settle()
     {
         QTRY_VERIFY_WITH_TIMEOUT(m_window->session().state() == LabSession::State::Idle && now().hasEnded(), 30'000);
+        // The kill point's marker comes from a separate run.
+        QTRY_VERIFY_WITH_TIMEOUT(!m_window->view().findChild<CaseRunner *>()->isRunningInBackground(), 30'000);
     }
     /// Step by step with the toolbar's button.
     void stepUntilSettled()
