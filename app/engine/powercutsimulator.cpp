@@ -124,7 +124,8 @@ void PowerCutSimulator::start(const TraceBuilder &trace)
 
 void PowerCutSimulator::onContinued(qsizetype group, const RunResult &result)
 {
-    m_report.outcomes[group].result = storedForm(cutOutcomesOf(result.end).value(0).result);
+    if (const QList<CutOutcome> own = cutOutcomesOf(result.end); !own.isEmpty())
+        m_report.outcomes[group].result = storedForm(own.constFirst().result);
     if (!m_report.outcomes[group].result.verdict) {
         m_executor.cancel();
         m_finished(result.error.value_or(Error{ErrorCode::Protocol, {}, {}}));

@@ -90,7 +90,10 @@ bool survivesEveryOutcome(const Moment &end)
 
 std::optional<Judgement> verdictBeforeIntervention(const Moment &end)
 {
-    const auto ofCut = cutOutcomesOf(end).value(end.cut()->shown).result.judgement();
+    const QList<CutOutcome> &outcomes = end.cutResults().outcomes();
+    if (outcomes.isEmpty())
+        return std::nullopt;
+    const auto ofCut = outcomes[end.cut()->shown].result.judgement();
     return ofCut && isBad(ofCut->verdict) && ofCut->verdict != end.verdict() ? ofCut : std::nullopt;
 }
 
