@@ -61,8 +61,9 @@ void PageCheck::checkMarks()
     const bool isSingle = base.clients == 1 && base.requestsEach == 1 && base.firstTryDelayMs == 0;
     for (const VisiblePage::KillPointMark &mark : m_page.marks) {
         base.design = mark.design;
-        const Recording run = m_fresh.run(killPointCases(base).at(mark.index).experiment);
-        const RunTruth truth = truthAtEnd(run);
+        const QList<Recording> runs = m_fresh.runOutcomes(killPointCases(base).at(mark.index).experiment);
+        const RunTruth truth = truthAtEnd(
+            *std::ranges::max_element(runs, {}, [](const Recording &run) { return truthAtEnd(run).worstEnding(); }));
         if (!truth.isDecidable())
             continue;
         const QString text = (mark.isInTable ? "outcome table: " : "mark: ") + mark.text;

@@ -40,6 +40,7 @@ RunTruth::RunTruth(const Experiment &experiment, std::span<const Event> events) 
 void RunTruth::apply(const Event &event, int index)
 {
     const QString request = event.request ? requestOf(event.request->reference()) : QString();
+    const bool endsWithReply = !m_experiment.messages && !m_experiment.designOfTry(event.tryNo).worksAfterReply();
     switch (event.kind) {
     case EventKind::RequestSent: {
         const bool isAlias = event.wish && !m_requests.contains(request);
@@ -56,17 +57,19 @@ void RunTruth::apply(const Event &event, int index)
         break;
     }
     case EventKind::RequestReceived:
+        m_hasEnded = false; // A delayed request can arrive after the end.
         if (!event.relay) {
             endAttempt(event.worker, index);
             m_attemptOfWorker[event.worker] = int(m_attempts.size());
             m_attempts.append({request, event.request->rid, event.client, event.tryNo, index});
         }
         break;
-    case EventKind::StepDone:
-        if (!event.relay &&
-            (event.step + 1 == m_experiment.designOfTry(event.tryNo).steps.size() || !event.facts->error.isEmpty()))
+    case EventKind::StepDone: {
+        const bool isLast = event.step + 1 == m_experiment.designOfTry(event.tryNo).steps.size() || !event.facts->error.isEmpty();
+        if (!event.relay && isLast && !endsWithReply)
             endAttempt(event.worker, index);
         break;
+    }
     case EventKind::WorkFinished: endAttempt(event.worker, index); break;
     case EventKind::Killed:
     case EventKind::WorkerEnded:
@@ -74,6 +77,8 @@ void RunTruth::apply(const Event &event, int index)
             endAttempt(worker, index);
         break;
     case EventKind::Replied:
+        if (endsWithReply)
+            endAttempt(event.worker, index);
         if (!event.lost) {
             RequestState &state = m_requests[request];
             state.isAcknowledged |= event.reply->kind == ReplyKind::New || event.reply->kind == ReplyKind::Replay;
@@ -118,7 +123,7 @@ void RunTruth::applyRows(const Event &event, int index)
         if (m_requests.contains(row.request))
             m_requests[row.request].isSuperseded = false;
         const QString previous = replaced.value(job.id).request;
-        if (!event.cut && previous != row.request && m_requests.contains(previous))
+        if (previous != row.request && m_requests.contains(previous))
             m_requests[previous].isSuperseded = state(row.request).firstSent > state(previous).firstSent;
     }
     for (const qint64 id : rows.recordsRemoved) {
@@ -148,7 +153,8 @@ void RunTruth::applyServices(const SeenOutside &outside, int index)
     }
     if (outside.rows.all || outside.rows.forgotten) {
         for (const StoredRow &row : m_tables.take("cache")) {
-            if (m_requests.contains(row.request) && m_requests[row.request].forgotten < 0)
+            if (m_events[index].kind == EventKind::RecordsDeleted && m_requests.contains(row.request) &&
+                m_requests[row.request].forgotten < 0)
                 m_requests[row.request].forgotten = index;
         }
     }

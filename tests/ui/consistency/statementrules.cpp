@@ -23,6 +23,13 @@ bool isUnsafe(const QString &result)
     return std::ranges::any_of(assertionsInLabel(result), [](const Assertion &one) { return isHarm(one.ending); });
 }
 
+/// The headline's first line counts effects, and leaves it to the sign and the second line to tell of a repair.
+bool onlyCountsEffects(const VisiblePage::Statement &statement, const Assertion &assertion)
+{
+    return statement.panel == VisiblePage::Panel::Headline && !statement.isVerdict && assertion.ending == Ending::Once &&
+           assertion.kind != Assertion::Kind::RetryWasSafe;
+}
+
 QList<Assertion> assertionsOf(const VisiblePage::Statement &statement)
 {
     return statement.isVerdict ? assertionsInLabel(statement.text) : assertionsIn(statement.text);
@@ -51,7 +58,7 @@ void PageCheck::checkStatements()
             }
             checkAssertion(statement, assertion);
             const bool isOfSeveral = statement.client >= 0 && m_truth.requests(statement.client).size() > 1;
-            if (assertion.kind != Verdict || isOfSeveral || m_truth.isDecidable())
+            if (assertion.kind != Verdict || isOfSeveral || m_truth.isDecidable() || onlyCountsEffects(statement, assertion))
                 continue;
             const auto &[ending, text] = *said.insert(statement.client,
                                                       said.value(statement.client, {assertion.ending, quoted(statement)}));
@@ -68,11 +75,8 @@ void PageCheck::checkAssertion(const VisiblePage::Statement &statement, const As
 {
     using enum Assertion::Kind;
     const QStringList all = m_truth.requests(), own = m_truth.requests(statement.client);
-    // The headline's first line counts effects, and leaves it to the sign and the second line to tell of a repair.
-    const bool countsEffects = statement.panel == VisiblePage::Panel::Headline && !statement.isVerdict &&
-                               assertion.kind != RetryWasSafe;
-    const auto fits = [countsEffects](Ending actual, Ending said) {
-        return actual == said || (countsEffects && actual == Ending::Repaired && said == Ending::Once);
+    const auto fits = [&](Ending actual, Ending said) {
+        return actual == said || (actual == Ending::Repaired && said == Ending::Once && onlyCountsEffects(statement, assertion));
     };
     const auto count = [&](const QStringList &requests, Ending ending) {
         return int(

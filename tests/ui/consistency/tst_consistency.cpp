@@ -52,6 +52,7 @@ private Q_SLOTS:
         QTest::addColumn<QString>("script");
         QTest::newRow("reset with invalid settings") << "run retryAs=3 reset";
         QTest::newRow("what-if with invalid settings") << "scenario=after-commit retryAs=3 present pageDown present";
+        QTest::newRow("worst outcome without a retry") << "design=effect-only tries=1 killPoint=1 cutPower run everyGap";
         QTest::newRow("rewound before a duplicate is committed") << "design=queue-done-last killPoint=3 run rewind=75 rewind=80";
     }
     void earlierFindings()
