@@ -84,7 +84,7 @@ auto outcomeRank(const CutOutcome &one)
 {
     const Verdict verdict = one.result.verdict.value_or(Verdict::Once);
     const Counts left = one.result.afterKill.value_or(Counts());
-    const int severity = verdict == Verdict::Once ? -1 : int(verdict);
+    const int severity = verdict == Verdict::Once ? -2 : verdict == Verdict::OnceNoRecord ? -1 : int(verdict);
     return std::tuple(-severity, !losesRows(one.effect), left.jobs + left.records, left.jobs, one.effect);
 }
 
@@ -125,7 +125,7 @@ void PowerCutSimulator::start(const TraceBuilder &trace)
 void PowerCutSimulator::onContinued(qsizetype group, const RunResult &result)
 {
     if (const QList<CutOutcome> own = cutOutcomesOf(result.end); !own.isEmpty())
-        m_report.outcomes[group].result = storedForm(own.constFirst().result);
+        m_report.outcomes[group].result = own.constFirst().result;
     if (!m_report.outcomes[group].result.verdict) {
         m_executor.cancel();
         m_finished(result.error.value_or(Error{ErrorCode::Protocol, {}, {}}));
@@ -140,8 +140,10 @@ void PowerCutSimulator::finish()
     std::iota(order.begin(), order.end(), 0);
     std::ranges::stable_sort(order, {}, [this](qsizetype group) { return outcomeRank(m_report.outcomes[group]); });
     PowerCutReport sorted = m_report;
-    for (qsizetype i = 0; i < order.size(); ++i)
+    for (qsizetype i = 0; i < order.size(); ++i) {
         sorted.outcomes[i] = m_report.outcomes[order[i]];
+        sorted.outcomes[i].result = storedForm(sorted.outcomes[i].result); // Only now, because it would rank as "half".
+    }
     const int wanted = m_run.timeline().experiment().cutOutcome;
     sorted.shown = wanted < order.size() ? wanted : 0;
     m_finished(Restart{m_states[order[sorted.shown]], sorted});
