@@ -27,7 +27,7 @@ static_assert(kAllVerdicts.size() == kVerdicts);
 /// Why a verdict cannot be taken at face value.
 enum class Qualifier {
     None,
-    Repaired,  ///< Reconciliation had to correct the charges.
+    Repaired,  ///< Reconciliation had to correct the charges, or the request was lost until someone sent it again.
     Uncertain, ///< An earlier run left matching rows without a request ID, which may be duplicates.
 };
 

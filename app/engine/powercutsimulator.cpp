@@ -85,7 +85,8 @@ auto outcomeRank(const CutOutcome &one)
     const Verdict verdict = one.result.verdict.value_or(Verdict::Once);
     const Counts left = one.result.afterKill.value_or(Counts());
     const int severity = verdict == Verdict::Once ? -2 : verdict == Verdict::OnceNoRecord ? -1 : int(verdict);
-    return std::tuple(-severity, !losesRows(one.effect), left.jobs + left.records, left.jobs, one.effect);
+    return std::tuple(-severity, -one.result.detail.copies, !losesRows(one.effect), left.jobs + left.records, left.jobs,
+                      one.effect);
 }
 
 } // namespace

@@ -29,7 +29,11 @@ void Assessment::apply(const Event &event, const Moment &now, bool isIntact)
     for (const RequestKey &key : m_ledger.takeChanged())
         m_changed.append(track(key, event, now));
     if (event.kind == EventKind::RequestSent)
-        noteAttempt(event, now.experiment());
+        noteAttempt(event, now);
+    if (event.kind == EventKind::RunEnded) {
+        for (const int index : m_byVerdict[std::size_t(Verdict::Lost)].keys())
+            m_requests[index].wasLost = true;
+    }
     if (m_uncertain > 0 && event.changes && event.kind != EventKind::StepDone) { // They may have been deleted or claimed.
         findUntracedRows(now);
         for (int index = 0; index < m_requests.size(); ++index) {
@@ -60,15 +64,19 @@ int Assessment::track(const RequestKey &key, const Event &event, const Moment &n
     return index;
 }
 
-void Assessment::noteAttempt(const Event &event, const Experiment &experiment)
+void Assessment::noteAttempt(const Event &event, const Moment &now)
 {
     const int index = indexOf(*event.request);
     if (index < 0 || event.tryNo < 2 || !event.request->hasSameKey(m_requests[index].request))
         return;
     RequestAssessment &own = m_requests[index];
+    const Moment::Client &client = now.clients()[event.client];
+    const bool hadResult = client.reply && client.reply->acknowledges() && client.by.request.hasSameKey(own.request);
+    if (hadResult && own.verdict() == Verdict::Lost) // A scripted retry, which comes before the end of the run.
+        own.wasLost = true;
     const QString &payload = event.request->payload;
     const bool isSame = payload == own.request.payload ||
-                        payload == experiment.policy.asTry(own.request, event.client, event.tryNo).payload;
+                        payload == now.experiment().policy.asTry(own.request, event.client, event.tryNo).payload;
     if (!std::exchange(isSame ? own.wasRetried : own.reusedId, true))
         ++(isSame ? m_retried : m_reusedIds);
 }
@@ -104,7 +112,8 @@ RequestAssessment Assessment::assess(RequestAssessment request, const RequestLed
     request.refunds = tally.refunds;
     request.addedCharges = tally.addedCharges;
     const Verdict verdict = judge(request.evidence);
-    request.judgement = {verdict, qualifierOf(verdict, request.matchesUntracedRow, tally.refunds + tally.addedCharges > 0)};
+    const bool wasCorrected = tally.refunds + tally.addedCharges > 0 || (request.wasLost && tookEffectOnce(verdict));
+    request.judgement = {verdict, qualifierOf(verdict, request.matchesUntracedRow, wasCorrected)};
     if (verdict == Verdict::Duplicate)
         request.judgement.copies = int(decisive(request.evidence).number);
     request.causes.clear();
@@ -143,6 +152,7 @@ void Assessment::addToTotals(int index, int sign)
     if (own.verdict() == Verdict::Duplicate && (m_duplicatesByCopies[own.judgement.copies] += sign) == 0)
         m_duplicatesByCopies.remove(own.judgement.copies);
     m_unguarded += own.hasUnguardedEffect ? sign : 0;
+    m_recoveredLosses += own.isRecoveredLoss() ? sign : 0;
     m_refunds += sign * own.refunds;
     m_addedCharges += sign * own.addedCharges;
 }
@@ -162,7 +172,8 @@ Verdict Assessment::verdict() const
 Judgement Assessment::judgement() const
 {
     const Verdict worst = verdict();
-    Judgement result{worst, qualifierOf(worst, m_uncertain > 0, m_refunds + m_addedCharges > 0)};
+    const bool wasCorrected = m_refunds + m_addedCharges > 0 || (m_recoveredLosses > 0 && tookEffectOnce(worst));
+    Judgement result{worst, qualifierOf(worst, m_uncertain > 0, wasCorrected)};
     if (worst == Verdict::Duplicate)
         result.copies = m_duplicatesByCopies.size() == 1 ? m_duplicatesByCopies.firstKey() : Judgement::variousCopies;
     return result;

@@ -22,11 +22,13 @@ struct RequestAssessment
     int addedCharges = 0;            ///< Made by reconciliation.
     bool wasRetried = false;         ///< A client sent it again with the same ID and payload.
     bool reusedId = false;           ///< A client sent its ID with another payload.
+    bool wasLost = false;            ///< It was lost when its clients had finished. Only an intervention can have changed that.
     bool hasUnguardedEffect = false; ///< An attempt made one without a durable check for duplicates.
     /// An earlier run left a job or email that looks like one of its own, but has no request ID.
     bool matchesUntracedRow = false;
 
     Verdict verdict() const { return judgement.verdict; }
+    bool isRecoveredLoss() const { return wasLost && tookEffectOnce(verdict()); }
 };
 
 /// The verdicts, counts and causes of a run after some of its events. Views format it and diagnose nothing themselves.
@@ -84,7 +86,7 @@ public:
 private:
     RequestAssessment assess(RequestAssessment request, const RequestLedger::Tally &tally, bool isActive) const;
     int track(const RequestKey &key, const Event &event, const Moment &now);
-    void noteAttempt(const Event &event, const Experiment &experiment);
+    void noteAttempt(const Event &event, const Moment &now);
     void findUntracedRows(const Moment &now);
     bool matchesUntracedRow(const Request &request, const Moment &now) const;
     void reassess(int index);
@@ -105,6 +107,7 @@ private:
     QMap<int, int> m_duplicatesByCopies;
     int m_refunds = 0;
     int m_addedCharges = 0;
+    int m_recoveredLosses = 0;
     int m_uncertain = 0;
     int m_unguarded = 0;
     int m_retried = 0;

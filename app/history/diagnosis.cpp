@@ -3,6 +3,7 @@
 #include <QMap>
 
 #include <algorithm>
+#include <functional>
 
 namespace retrylab {
 
@@ -74,7 +75,7 @@ const RequestTrace::RecordLoss *recordLossBefore(const RequestTrace &trace, cons
 }
 
 /// Why the check found no completed record. The rules are ordered so that the first one that applies names a fault without
-/// which the check would have succeeded. A race is what remains if no fault had happened by then.
+/// which the check would have succeeded. A race is what remains.
 Cause whyCheckMissed(const RequestTrace &trace, const QList<Predecessor> &earlier, const RequestTrace::Check &check, Cause cause)
 {
     const auto findEarlier = [&earlier](auto matches) -> const TracedAttempt * {
@@ -93,13 +94,21 @@ Cause whyCheckMissed(const RequestTrace &trace, const QList<Predecessor> &earlie
             return withFault(cause, CauseKind::RecordLostInPowerCut, trace.powerCutAt);
         return cause;
     }
-    if (const auto *ended = findEarlier([&](const TracedAttempt &one) { return happenedBefore(one.interruptedAt, check.at); }))
+    const auto hadEnded = [&check](const TracedAttempt &one) { return happenedBefore(one.interruptedAt, check.at); };
+    qsizetype unexplained = 0; // An interrupted attempt explains one extra effect. Further ones raced with each other.
+    for (const Predecessor &one : earlier) {
+        const CauseKind kind = one.effect->cause ? one.effect->cause->kind : CauseKind::Unknown;
+        unexplained += hadEnded(*one.attempt) ? 1 : 0;
+        unexplained -= kind == CauseKind::CrashBeforeRecord || kind == CauseKind::FailureBeforeRecord ? 1 : 0;
+    }
+    const TracedAttempt *ended = findEarlier(hadEnded);
+    if (ended && (unexplained > 0 || !findEarlier(std::not_fn(hadEnded))))
         return withFault(cause, ended->crashed ? CauseKind::CrashBeforeRecord : CauseKind::FailureBeforeRecord,
                          ended->interruptedAt);
     if (earlier.isEmpty() || trace.hasEarlierEffects)
         return ofUntracedEffect(trace, cause);
     for (const Predecessor &one : earlier) {
-        if (one.attempt->check.at >= 0)
+        if (one.attempt->check.at >= 0 && !hadEnded(*one.attempt))
             cause.racingChecks.append(one.attempt->check.lookupAt);
     }
     return withFault(cause, check.tookOver ? CauseKind::LeaseExpired : CauseKind::Race);

@@ -325,6 +325,8 @@ void Moment::applyStep(const Event &e)
         w.done[e.step] = e.facts->error.isEmpty() && !e.facts->rolledBack;
     if (!e.facts->error.isEmpty())
         w.failed = e.step;
+    if (stepsOf(w).value(e.step) == Step::Remember)
+        w.remembered.append(w.request.rid);
     w.tookOver = w.tookOver || e.facts->tookOver;
     if (e.facts->found) {
         w.found = e.facts->found;

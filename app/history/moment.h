@@ -52,6 +52,7 @@ public:
         QList<OutboxRow> ghostMessages;
         bool relay = false;          ///< It is the relay: its steps are those of design.relay.
         std::optional<protocol::Call> call; ///< That it has made and that is not answered.
+        QStringList remembered = {}; ///< The request IDs in its memory.
         bool operator==(const Worker &) const = default;
     };
     /// The services outside, one process.

@@ -32,6 +32,7 @@ QString sentence(SentenceId says)
     case SentenceId::IsSafe: return WhyText::tr("Retrying is safe here");
     case SentenceId::IsOnceInThisOrder: return WhyText::tr("Done once in this interleaving");
     case SentenceId::IsRepaired: return WhyText::tr("Not safe here: reconciliation had to repair it");
+    case SentenceId::IsRepairedByResending: return WhyText::tr("Not safe here: a later intervention had to repair it");
     case SentenceId::IsOnce: return WhyText::tr("Processed exactly once");
     case SentenceId::IsOnceWithoutRecord: return WhyText::tr("Processed once, with no record");
     case SentenceId::IsUnrecorded: return WhyText::tr("Processed, but there is no record");
@@ -188,15 +189,17 @@ QString sentence(SentenceId says)
     case SentenceId::OneCharge: return WhyText::tr("One charge was made.");
     case SentenceId::MailStillWaits: return WhyText::tr("Its message is still waiting in the outbox.");
     case SentenceId::DoneOnceWithoutRecord:
-        return WhyText::tr("The request took effect exactly once. There is no record of it, so a later retry could repeat it.");
+        return WhyText::tr(
+            "The request took effect exactly once. The database has no record of it, so a later retry could repeat it.");
     case SentenceId::EachOnceWithoutRecord:
         return WhyText::tr(
             "Each request took effect exactly once. Requests without a record, which a later retry could repeat: %1.");
     case SentenceId::ReusedId:
         return WhyText::tr("The client reused the request ID with a different payload. That is another request, not a retry, and "
                            "only one of the two took effect.");
-    case SentenceId::RepairedAfterCut:
-        return WhyText::tr("The result of the power cut was “%1”. It changed only because of a later intervention.");
+    case SentenceId::RecoveredByResending:
+        return WhyText::tr("An effect had been lost, and nothing would have restored it automatically. It exists now only "
+                           "because of a later intervention.");
     case SentenceId::CauseIs: return WhyText::tr("Cause: %1.");
     case SentenceId::CausesAre: return WhyText::tr("Causes, with the number of extra effects: %1.");
     case SentenceId::NoFault:

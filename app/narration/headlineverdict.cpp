@@ -40,7 +40,7 @@ QString onceDetail(const Moment &now, const RequestAssessment &request)
     if (request.reusedId)
         return HeadlineText::tr("The ID was reused with a different payload, and only one of the two took effect.");
     if (request.verdict() == Verdict::OnceNoRecord)
-        return unlessQueue(now, HeadlineText::tr("There is no record, so a later retry could create a duplicate."),
+        return unlessQueue(now, HeadlineText::tr("The database has no record, so a later retry could create a duplicate."),
                            HeadlineText::tr("There is no record, so a redelivery could create a duplicate."));
     if (!request.wasRetried)
         return {};
@@ -156,7 +156,11 @@ Text ofOne(const Moment &now, const RequestAssessment &request)
     case Verdict::Once:
     case Verdict::OnceNoRecord: return once(now, request);
     case Verdict::Duplicate: return {duplicate(request.evidence), duplicateDetail(now, request)};
-    case Verdict::Lost: return lost(now, request.evidence);
+    case Verdict::Lost:
+        if (request.causes.value(0).kind == CauseKind::Refunded)
+            return {lost(now, request.evidence).first,
+                    HeadlineText::tr("Reconciliation found no record for the charge and refunded it.")};
+        return lost(now, request.evidence);
     case Verdict::Half: return half(now, request.evidence);
     case Verdict::Nothing: return {HeadlineText::tr("1 request, 0 jobs: not done."), {}};
     case Verdict::Corrupt: break;
@@ -227,9 +231,12 @@ Headline headlineOfVerdict(const Moment &now)
     const Verdict verdict = judgement.verdict;
     const int all = run.requestCount();
     Text text = all < 2 ? ofOne(now, worst) : Text{ofMany(worst.evidence, verdict, run.count(verdict), all), causesOf(now)};
-    if (judgement.qualifier == Qualifier::Repaired)
-        return {Headline::Kind::Verdict, text.first, HeadlineText::tr("Not safe: reconciliation had to correct the charges."),
-                judgement};
+    if (judgement.qualifier == Qualifier::Repaired) {
+        text.second = run.refunds() + run.addedCharges() > 0
+                          ? HeadlineText::tr("Not safe: reconciliation had to correct the charges.")
+                          : HeadlineText::tr("Not safe: an effect was missing until a later intervention restored it.");
+        return {Headline::Kind::Verdict, text.first, text.second, judgement};
+    }
     if (const QString caveat = tookEffectOnce(verdict) ? caveatOfOnce(now) : QString(); !caveat.isEmpty())
         text.second = caveat;
     if (!isBad(verdict) && wasRejected(now, ReplyKind::Expired))
@@ -243,9 +250,6 @@ Headline headlineOfVerdict(const Moment &now)
             text.first = unlessQueue(now, HeadlineText::tr("The client was told “done”, but the job is lost."),
                                      HeadlineText::tr("The queue received the ack, but the job is lost."));
         text.second = cutSummary(now);
-    } else if (const auto ofCut = verdictBeforeIntervention(now); ofCut && !isBad(verdict)) {
-        text.second = HeadlineText::tr("The result of the power cut was “%1”. It changed only because of a later intervention.")
-                          .arg(verdictWord(*ofCut));
     }
     if (hasDelayedMessage(now))
         text.second = HeadlineText::tr("A message is still delayed. Deliver it to see the effect.");

@@ -117,10 +117,20 @@ QHash<int, Judgement> KillPointResults::from(int first, int count) const
     return gaps;
 }
 
+QString raceCaveat(const Experiment &experiment)
+{
+    return experiment.clients > 1 && experiment.sharedRequest
+               ? HeadlineText::tr("The clients send the same request, so a race may be the cause rather than the crash.")
+               : QString();
+}
+
 Headline headlineOf(const QList<KillPointResults> &designs)
 {
     Headline headline = designs.size() == 1 ? ofOne(designs.constFirst()) : ofTwo(designs);
-    if (cutsPower(designs.constFirst()))
+    const bool hasFailure = headline.verdict && isBad(headline.verdict->verdict);
+    if (const QString caveat = raceCaveat(designs.constFirst().cases.constFirst().experiment); hasFailure && !caveat.isEmpty())
+        headline.detail = caveat;
+    else if (cutsPower(designs.constFirst()))
         headline.detail = powerCutsText();
     return headline;
 }

@@ -88,15 +88,6 @@ bool survivesEveryOutcome(const Moment &end)
         cutOutcomesOf(end), [](const CutOutcome &one) { return tookEffectOnce(one.result.verdict.value_or(Verdict::Nothing)); });
 }
 
-std::optional<Judgement> verdictBeforeIntervention(const Moment &end)
-{
-    const QList<CutOutcome> &outcomes = end.cutResults().outcomes();
-    if (outcomes.isEmpty())
-        return std::nullopt;
-    const auto ofCut = outcomes[end.cut()->shown].result.judgement();
-    return ofCut && isBad(ofCut->verdict) && ofCut->verdict != end.verdict() ? ofCut : std::nullopt;
-}
-
 QString cutSummary(const Moment &end)
 {
     const FileSettings &file = end.experiment().file;

@@ -20,7 +20,5 @@ QString cutCoverageText(const PowerCutReport &report);
 QString cutSummary(const Moment &end);
 /// Every outcome that was found ends well.
 bool survivesEveryOutcome(const Moment &end);
-/// The bad verdict with which the power cut ended, if a later intervention has changed it.
-std::optional<Judgement> verdictBeforeIntervention(const Moment &end);
 
 } // namespace retrylab

@@ -155,11 +155,12 @@ void addRememberedKeys(StorageLayers &picture, const Moment &state, const Moment
 {
     for (qsizetype number = 0; number < state.workers().size(); ++number) {
         const Moment::Worker &worker = state.workers()[number];
-        if (worker.phase == Moment::Phase::Dead || !state.hasDone(worker, [](Step step) { return step == Step::Remember; }))
+        if (worker.phase == Moment::Phase::Dead || worker.remembered.isEmpty())
             continue;
         const bool isLost = afterCrash && afterCrash->workers()[number].phase == Moment::Phase::Dead;
-        picture.layers[StorageLayers::Memory].items.append({LayersText::tr("key %1").arg(inOneLine(worker.request.rid, 20)),
-                                                            isLost ? LayerItem::State::Lost : LayerItem::State::Normal, false});
+        picture.layers[StorageLayers::Memory].items.append(
+            {LayersText::tr("key %1").arg(inOneLine(worker.remembered.constLast(), 20)),
+             isLost ? LayerItem::State::Lost : LayerItem::State::Normal, false});
     }
 }
 

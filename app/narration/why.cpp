@@ -126,7 +126,9 @@ SentenceId titleOfEnd(const Moment &moment, const RequestAssessment &request, co
     if (judgement.qualifier == Qualifier::Uncertain)
         return SentenceId::EarlierRowsNotCounted;
     if (judgement.qualifier == Qualifier::Repaired)
-        return SentenceId::IsRepaired;
+        return (isWholeRun ? moment.assessment().refunds() + moment.assessment().addedCharges() : request.refunds + request.addedCharges) > 0
+            ? SentenceId::IsRepaired
+            : SentenceId::IsRepairedByResending;
     if (evidence.jobs == 0 && evidence.abandoned)
         return evidence.leased ? SentenceId::LeaseRuns : SentenceId::KeyIsStuck;
     if (moment.interfered() && isBad(judgement.verdict))

@@ -3,7 +3,6 @@
 
 #include "history/runfacts.h"
 #include "narration/causetext.h"
-#include "narration/powercuttext.h"
 
 #include <algorithm>
 
@@ -19,6 +18,7 @@ struct OutcomeSubject
     bool isWholeRun;
 
     const Assessment &run() const { return moment.assessment(); }
+    Judgement judgement() const { return isWholeRun ? run().judgement() : request.judgement; }
     bool isPlural() const { return isWholeRun && run().requestCount() > 1; }
     bool isQueue() const { return moment.experiment().design.isQueue(); }
     int refunds() const { return isWholeRun ? run().refunds() : request.refunds; }
@@ -59,18 +59,18 @@ Claim onceClaim(const OutcomeSubject &subject)
 QList<Claim> ofOnce(const OutcomeSubject &subject)
 {
     const Evidence &e = subject.request.evidence;
-    const bool wasRepaired = subject.refunds() + subject.addedCharges() > 0;
+    const bool wasRepaired = subject.judgement().qualifier == Qualifier::Repaired;
     QList<Claim> claims;
     if (!wasRepaired)
         claims << onceClaim(subject);
+    else if (subject.refunds() + subject.addedCharges() == 0)
+        claims << Claim{SentenceId::RecoveredByResending};
     if (!subject.isPlural() && e.wantsMail)
         claims << Claim{e.mails > 0 ? SentenceId::OneMail : SentenceId::MailStillWaits};
     if (!subject.isPlural() && e.wantsCharge && !wasRepaired)
         claims << Claim{SentenceId::OneCharge};
     if (subject.request.reusedId)
         claims << Claim{SentenceId::ReusedId};
-    if (const auto ofCut = verdictBeforeIntervention(subject.moment); ofCut && subject.isWholeRun)
-        claims << Claim{SentenceId::RepairedAfterCut, {verdictWord(*ofCut)}};
     if (!hadFault(subject.moment))
         claims << Claim{SentenceId::NoFault};
     return claims;
@@ -207,7 +207,7 @@ QList<Claim> whatCameOfIt(const Moment &moment, const RequestAssessment &request
     QList<Claim> claims;
     if (moment.interfered())
         claims << Claim{SentenceId::OthersWrote};
-    if ((isWholeRun ? moment.assessment().judgement() : request.judgement).qualifier == Qualifier::Uncertain)
+    if (subject.judgement().qualifier == Qualifier::Uncertain)
         return claims << ofCorrections(subject);
     switch (request.verdict()) {
     case Verdict::Nothing:

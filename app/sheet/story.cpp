@@ -83,8 +83,8 @@ QString endingOf(const Moment &end)
         parts << CommandLineText::tr("emails %1").arg(count.number);
     else if (isBad(end.verdict()) && count.what == Counted::Charges)
         parts << CommandLineText::tr("charges %1").arg(count.number);
-    const QString ending = CommandLineText::tr("(jobs, records) %1: %2")
-                               .arg(countsText(end.counts()), parts.join(QStringLiteral(", ")));
+    QString ending = CommandLineText::tr("(jobs, records) %1: %2")
+                         .arg(countsText(end.counts()), parts.join(QStringLiteral(", ")));
     const QList<CauseCount> causes = run.causeCounts(end.verdict());
     if (causes.isEmpty())
         return ending;

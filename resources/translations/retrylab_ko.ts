@@ -4230,10 +4230,6 @@ email</source>
         <translation>같은 번호에 다른 내용을 보내, 두 요청 중 하나만 반영되었습니다.</translation>
     </message>
     <message>
-        <source>There is no record, so a later retry could create a duplicate.</source>
-        <translation>완료 기록이 없으므로 나중에 재시도하면 중복이 생길 수 있습니다.</translation>
-    </message>
-    <message>
         <source>There is no record, so a redelivery could create a duplicate.</source>
         <translation>완료 기록이 없으므로 재전달되면 중복이 생길 수 있습니다.</translation>
     </message>
@@ -4246,8 +4242,20 @@ email</source>
         <translation>요청 %2개가 모두 한 번씩 처리됐고, %1개는 기록이 없습니다.</translation>
     </message>
     <message>
-        <source>The result of the power cut was “%1”. It changed only because of a later intervention.</source>
-        <translation>전원 차단의 결과는 ‘%1’입니다. 지금의 결과는 그 뒤에 따로 개입했기 때문에 달라진 것입니다.</translation>
+        <source>The database has no record, so a later retry could create a duplicate.</source>
+        <translation>데이터베이스에 완료 기록이 없어 재시도하면 중복이 생길 수 있습니다.</translation>
+    </message>
+    <message>
+        <source>Reconciliation found no record for the charge and refunded it.</source>
+        <translation>대사에서 이 결제의 완료 기록을 찾지 못해 환불했습니다.</translation>
+    </message>
+    <message>
+        <source>Not safe: an effect was missing until a later intervention restored it.</source>
+        <translation>안전하지 않습니다. 유실된 효과를 나중에 따로 복구했습니다.</translation>
+    </message>
+    <message>
+        <source>The clients send the same request, so a race may be the cause rather than the crash.</source>
+        <translation>클라이언트들이 같은 요청을 보내므로, 원인이 종료가 아니라 경쟁일 수도 있습니다.</translation>
     </message>
 </context>
 <context>
@@ -7268,7 +7276,7 @@ in progress</source>
     </message>
     <message>
         <source>repaired</source>
-        <translation>대사로 바로잡음</translation>
+        <translation>사후 복구</translation>
     </message>
     <message>
         <source>no verdict</source>
@@ -8045,20 +8053,12 @@ in progress</source>
         <translation>클라이언트 %1:</translation>
     </message>
     <message>
-        <source>The request took effect exactly once. There is no record of it, so a later retry could repeat it.</source>
-        <translation>요청의 효과는 정확히 한 번 반영되었습니다. 다만 완료 기록이 없으므로 나중에 재시도하면 다시 처리될 수 있습니다.</translation>
-    </message>
-    <message>
         <source>Each request took effect exactly once. Requests without a record, which a later retry could repeat: %1.</source>
         <translation>각 요청의 효과는 정확히 한 번씩 반영되었습니다. 그중 %1건은 완료 기록이 없어, 나중에 재시도하면 다시 처리될 수 있습니다.</translation>
     </message>
     <message>
         <source>The client reused the request ID with a different payload. That is another request, not a retry, and only one of the two took effect.</source>
         <translation>클라이언트가 같은 요청 번호로 다른 내용을 보냈습니다. 이는 재시도가 아니라 별개의 요청이며, 둘 중 하나만 반영되었습니다.</translation>
-    </message>
-    <message>
-        <source>The result of the power cut was “%1”. It changed only because of a later intervention.</source>
-        <translation>전원 차단의 결과는 ‘%1’입니다. 지금의 결과는 그 뒤에 따로 개입했기 때문에 달라진 것입니다.</translation>
     </message>
     <message>
         <source>Cause: %1.</source>
@@ -8099,6 +8099,18 @@ in progress</source>
     <message>
         <source>The client received a success reply, but no charge was made. The retry replayed the stored result; only reconciliation with the payment service reveals the missing charge.</source>
         <translation>클라이언트는 성공 응답을 받았지만 결제는 이루어지지 않았습니다. 재시도에서는 저장된 결과만 돌려주었으므로, 결제 서비스와 대사해야만 누락을 찾을 수 있습니다.</translation>
+    </message>
+    <message>
+        <source>Not safe here: a later intervention had to repair it</source>
+        <translation>안전하지 않습니다: 나중에 따로 복구해야 했습니다</translation>
+    </message>
+    <message>
+        <source>The request took effect exactly once. The database has no record of it, so a later retry could repeat it.</source>
+        <translation>요청의 효과는 정확히 한 번 반영되었습니다. 다만 데이터베이스에 완료 기록이 없으므로 나중에 재시도하면 다시 처리될 수 있습니다.</translation>
+    </message>
+    <message>
+        <source>An effect had been lost, and nothing would have restored it automatically. It exists now only because of a later intervention.</source>
+        <translation>효과가 유실되었고 자동으로는 복구되지 않는 상태였습니다. 지금 효과가 있는 것은 그 뒤에 따로 개입했기 때문입니다.</translation>
     </message>
 </context>
 <context>
@@ -12137,6 +12149,14 @@ the retry</source>
     <message>
         <source>result is NULL: the key is reserved, but no worker is handling the request</source>
         <translation>result가 NULL입니다. 키는 예약되어 있지만 이 요청을 처리 중인 worker가 없습니다</translation>
+    </message>
+    <message>
+        <source>Damaged: SQLite read this row from the corrupt file, but no worker had inserted it</source>
+        <translation>손상됨: SQLite가 손상된 파일에서 읽은 행으로, 어느 worker도 삽입한 적이 없습니다</translation>
+    </message>
+    <message>
+        <source>damaged</source>
+        <translation>손상됨</translation>
     </message>
 </context>
 <context>

@@ -173,8 +173,37 @@ private Q_SLOTS:
         QCOMPARE(run.timeline().latest().verdict(), Verdict::Once);
         for (qsizetype count = endOfExperiment; count <= run.timeline().events().size(); ++count)
             QCOMPARE(cutOutcomesOf(run.timeline().at(count)), outcomes);
-        QVERIFY(lastHeadline(run.timeline()).detail.contains(QStringLiteral("was “lost”")));
+        QCOMPARE(lastHeadline(run.timeline()).verdict, Judgement(Verdict::Once, Qualifier::Repaired));
         QVERIFY(!says(explain(run.timeline().latest()), SentenceId::IsSafe));
+    }
+
+    void aLossThatIsResentByHandCountsAsRepaired()
+    {
+        LabTest lab;
+        Experiment experiment = setUp("queue-done-first", "before-commit");
+        const Judgement repaired(Verdict::OnceNoRecord, Qualifier::Repaired);
+        {
+            Run run(experiment, lab.file(), lab.pool());
+            run.start();
+            LabTest::settle(run);
+            retry(run);
+            QCOMPARE(explain(run.timeline().latest()).verdict, repaired);
+            QVERIFY(lastHeadline(run.timeline()).detail.startsWith("Not safe"));
+        }
+        experiment.script.followUps = {FollowUp::Retry};
+        QCOMPARE(lab.run(experiment).latest().assessment().judgement(), repaired);
+    }
+
+    void theOutcomeWithMostDuplicatesComesFirst()
+    {
+        LabTest lab;
+        Experiment experiment = withPowerCut(setUp("effect-first", "before-insert-record"), Journal::Delete, Synchronous::Full);
+        experiment.clients = 2;
+        experiment.sharedRequest = true;
+        const Timeline run = lab.run(experiment);
+        QCOMPARE(run.latest().assessment().judgement().copies, 3);
+        QCOMPARE(cutOutcomesOf(run.latest()).constLast().result.atEnd()->jobs, 2);
+        QCOMPARE(causesOf(run), "race 1, crash-before-record 1");
     }
 
     void aDeletionAfterACutIsTheCause_data()

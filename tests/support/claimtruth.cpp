@@ -355,8 +355,11 @@ bool isTrue(const Claim &claim, const History &h)
     case SentenceId::ReusedId:
         return h.jobs.size() == 1 &&
                anyAttempt(h, [&h](const SeenAttempt &one) { return one.request.payload != h.attempts[0].request.payload; });
-    case SentenceId::RepairedAfterCut:
-        return h.read && h.read->cut && verdictWord(*h.read->cut->outcomes[h.read->cut->shown].result.verdict) == value;
+    case SentenceId::IsRepairedByResending:
+    case SentenceId::RecoveredByResending: // The client had its result, and sent the request again.
+        return h.killed && !any(h, [&](const Totals &s) { return !isWhole(s); }) && anyAttempt(h, [&h](const SeenAttempt &one) {
+                   return one.replied && !one.replied->lost && one.no < h.attempts.constLast().no;
+               });
     // tst_assessment checks which cause is named.
     case SentenceId::CauseIs:
         return any(h, [&](const Totals &s) { return !isWhole(s) || s.records != 1; }) && !value.contains(u"not identified");

@@ -1,5 +1,7 @@
 #include "durability/levelgridheadline.h"
 
+#include "narration/killpointresults.h"
+
 #include <QCoreApplication>
 
 #include <algorithm>
@@ -75,9 +77,11 @@ Headline headlineOf(const LevelGrid &grid)
                 isAlwaysOnce ? std::optional(Verdict::Once) : std::nullopt};
     }
     if (unsafeKills > 0) {
+        const QString caveat = raceCaveat(grid.columns.constFirst().experiment);
         const Judgement worst = worstOf({*std::ranges::find_if(grid.rows, [](const LevelGrid::Row &row) { return !row.level; })});
         return {kind, GridHeadlineText::tr("A kill is unsafe at %1 of %2 kill points.").arg(unsafeKills).arg(grid.columns.size()),
-                GridHeadlineText::tr("The synchronous level does not change the outcome of a kill."), worst};
+                caveat.isEmpty() ? GridHeadlineText::tr("The synchronous level does not change the outcome of a kill.") : caveat,
+                worst};
     }
     QString levels = unsafeLevels.takeLast();
     if (!unsafeLevels.isEmpty())

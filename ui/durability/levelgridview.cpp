@@ -33,7 +33,7 @@ QString verdictList(const QList<Verdict> &verdicts)
     QStringList words;
     for (const Verdict verdict : verdicts)
         words << verdictWord(verdict);
-    return words.join(QStringLiteral(", "));
+    return words.join(verdicts.contains(Verdict::OnceNoRecord) ? QStringLiteral(" / ") : QStringLiteral(", "));
 }
 
 } // namespace

@@ -77,7 +77,10 @@ QList<RowsModel::Row> RowsModel::rowsAt(const Moment &moment, qsizetype from) co
 {
     QList<Row> rows = m_table->rowsAt(moment, from);
     const bool isQueue = moment.experiment().design.isQueue();
+    const bool isCorruptedByCut = moment.cut() && moment.verdict() == Verdict::Corrupt;
     for (Row &row : rows) {
+        row.damaged = isCorruptedByCut && row.ghostOf < 0 && row.origin.worker < 0 && row.seenAt > 1;
+        row.fresh = row.fresh && !row.damaged;
         row.namesClient = moment.experiment().clients > 1 && row.origin.client >= 0;
         row.isQueue = isQueue;
     }
@@ -169,6 +172,8 @@ QString RowsModel::mark(const Row &row) const
         return QStringLiteral("✕");
     if (row.ghostOf >= 0)
         return QStringLiteral("◌");
+    if (row.damaged)
+        return verdictSign(Verdict::Corrupt);
     if (row.copies > 1 && !row.orphan)
         return QStringLiteral("×%1").arg(row.copies);
     const QString sign = m_table->noteOn(row).sign;
@@ -182,6 +187,8 @@ QString RowsModel::remark(const Row &row) const
                                            : tr("Rolled back: this row was never committed");
     if (row.ghostOf >= 0)
         return tr("Not committed: this row is visible only inside this worker’s open transaction");
+    if (row.damaged)
+        return tr("Damaged: SQLite read this row from the corrupt file, but no worker had inserted it");
     QStringList remarks;
     if (const QString note = m_table->noteOn(row).words; !note.isEmpty())
         remarks << note;
@@ -224,7 +231,8 @@ QVariant RowsModel::data(const QModelIndex &index, int role) const
     case GhostRole: return row.ghostOf >= 0 && row.gone == Row::Gone::No;
     case GoneRole: return row.gone != Row::Gone::No;
     case FreshRole: return row.fresh;
-    case BadRole: return row.gone == Row::Gone::Lost || (row.ghostOf < 0 && (row.orphan || row.stuck || row.copies > 1));
+    case BadRole:
+        return row.gone == Row::Gone::Lost || (row.ghostOf < 0 && (row.orphan || row.stuck || row.damaged || row.copies > 1));
     default: return {};
     }
 }

@@ -24,6 +24,8 @@ QString workerText(const ShownTable::Row &row)
 {
     if (row.gone != ShownTable::Row::Gone::No)
         return row.gone == ShownTable::Row::Gone::Lost ? RowsModel::tr("lost") : RowsModel::tr("rolled back");
+    if (row.damaged)
+        return RowsModel::tr("damaged");
     if (row.origin.worker < 0)
         return row.seenAt > 1 ? RowsModel::tr("another program") : RowsModel::tr("earlier");
     if (row.namesClient)
@@ -229,7 +231,7 @@ class ChargesTable : public ShownTable
         for (const Moment::Charge &charge : moment.charges())
             rows.append(rowOf(charge, charge.row.id,
                               charge.row.refunded ? 1 : moment.assessment().copiesOf(Counted::Charges, charge.origin),
-                              charge.seenAt == newest));
+                              charge.seenAt == newest && !charge.row.refunded));
         return rows;
     }
     QString value(const Row &row, int column) const override

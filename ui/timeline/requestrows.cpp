@@ -113,10 +113,12 @@ RowSegments segmentsOfRow(const TimelineModel &model, const RequestLog::Row &row
                                     attempt.tryNo});
         }
     }
-    if (const int cut = model.requests().powerCut();
-        row.finished >= 0 && row.finished < cut && cut < position) { // After its reply.
+    if (const int cut = model.requests().powerCut(); row.finished >= 0 && row.finished < cut && cut < position) {
+        // It came after the client's reply, and before any retry by hand.
         const QString label = TimelineText::tr("power cut");
-        result.segments.append({Tone::Bad, true, {label}, font.boxWidth(label, Tone::Bad) + font.em() * 0.2, 0, cut});
+        const auto later = std::ranges::find_if(result.segments, [cut](const RowSegment &one) { return one.event > cut; });
+        result.segments.insert(later - result.segments.begin(),
+                               {Tone::Bad, true, {label}, font.boxWidth(label, Tone::Bad) + font.em() * 0.2, 0, cut});
     }
     return result;
 }

@@ -34,7 +34,7 @@ const QList<Phrase> &sentencePhrases()
         {R"(^(Processed (exactly )?once|Done once in this|Done once, )(?!.*kill points))", {Kind::Verdict, Once}},
         {R"((The|This|Its|'s) (request|message) took effect exactly once)", {Kind::Verdict, Once}},
         {R"(^(Retrying|Redelivery) is safe here|retried without causing a|redelivery caused no)", {Kind::RetryWasSafe}},
-        {R"(Not safe.*reconciliation)", {Kind::Verdict, Repaired}},
+        {R"(Not safe.*(reconciliation|later intervention))", {Kind::Verdict, Repaired}},
         {R"(^Nothing was done$|1 request, 0 jobs: not done)", {Kind::Verdict, Nothing}},
         {R"(Half done|^Only partly processed|^Processed, but there is no record)", {Kind::Verdict, Half}},
         {R"(an effect was duplicated|1 request.*(twice|\d times))", {Kind::Verdict, Duplicate}},

@@ -86,7 +86,11 @@ void RunTruth::apply(const Event &event, int index)
             state.hasExpired |= event.reply->kind == ReplyKind::Expired;
         }
         break;
-    case EventKind::RunEnded: m_hasEnded = true; break;
+    case EventKind::RunEnded:
+        m_hasEnded = true;
+        for (const QString &one : m_requests.keys()) // From now on, only the user can undo a loss.
+            m_requests[one].isRepaired |= endingOf(one) == Ending::Lost;
+        break;
     default: break;
     }
     m_isCorrupt |= !event.intact || (event.changes && event.changes->rows.damage.any());

@@ -120,6 +120,24 @@ private Q_SLOTS:
         QCOMPARE(model.index(0, RowsModel::MarkColumn).data().toString(), "…!");
     }
 
+    void aRowThatOnlyACorruptFileHasIsMarked()
+    {
+        Event restart = changeOf({0}, {}, 1);
+        auto changes = std::make_shared<SeenChanges>(*restart.changes);
+        changes->jobOrigins = {Origin()};
+        restart.changes = changes;
+        restart.cut = PowerCutReport{{{CutEffect::Corrupt, {}}}};
+        restart.intact = false;
+        Moment moment;
+        moment.apply(Event());
+        moment.apply(restart);
+        RowsModel model(RowsModel::Table::Jobs);
+        model.show(moment);
+        const QModelIndex tag = model.index(0, RowsModel::MarkColumn);
+        QCOMPARE(tag.data().toString(), verdictSign(Verdict::Corrupt));
+        QVERIFY(tag.data(RowsModel::BadRole).toBool() && !tag.data(RowsModel::FreshRole).toBool());
+    }
+
     void randomChanges()
     {
         RowsModel model(RowsModel::Table::Jobs);

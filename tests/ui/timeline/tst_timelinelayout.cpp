@@ -94,6 +94,24 @@ private Q_SLOTS:
         QVERIFY(!redTexts(whole, whole.events().size()).isEmpty());
     }
 
+    void aPowerCutComesBeforeARetryByHand()
+    {
+        LabTest lab;
+        Experiment experiment = counted(u"one-commit", "after-reply", 3);
+        experiment.fault.kind = Fault::Kind::PowerCut;
+        Run run(experiment, lab.file(), lab.pool());
+        run.start();
+        LabTest::settle(run);
+        run.askAgain(experiment.request);
+        LabTest::settle(run);
+        QList<int> events;
+        for (const SceneShape &shape : sceneOf(run.timeline()).shapes) {
+            if (shape.source.client == 0 && shape.source.event >= 0)
+                events << shape.source.event;
+        }
+        QVERIFY(events.size() >= 3 && std::ranges::is_sorted(events));
+    }
+
     void aRepairedRequestIsNotShownAsOnce()
     {
         LabTest lab;
