@@ -60,8 +60,11 @@ Headline LabNarrator::runHeadline(const Moment &moment) const
     if (kind == Kind::Verdict && m_predictions.awaitsTablePrediction(moment))
         return {Kind::Ask, tr("What will happen?"), tr("Click the “?” next to this kill point to make a prediction.")};
     const bool hasPendingSettings = m_tracker.differFromShownRun();
-    if (hasPendingSettings && m_playback.isAtEnd() && moment.hasEnded())
-        return {Kind::Ask, tr("The settings have changed. Run again."), tr("Last run: %1").arg(headline.text)};
+    if (hasPendingSettings && m_playback.isAtEnd() && moment.hasEnded()) {
+        const bool isRepaired = headline.verdict && headline.verdict->qualifier == Qualifier::Repaired;
+        return {Kind::Ask, tr("The settings have changed. Run again."),
+                tr("Last run: %1").arg(isRepaired ? headline.whole() : headline.text)};
+    }
 
     const bool awaitsUser = kind == Kind::Ask || kind == Kind::MessageLost || kind == Kind::Doubled || kind == Kind::HeldBack;
     if (kind == Kind::PowerCut && !moment.cut())
