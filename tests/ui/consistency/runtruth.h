@@ -21,7 +21,7 @@ enum class Cause {
     Impossible, ///< Nothing that this test does could be it.
 };
 
-constexpr std::array effectTables{"jobs", "mails", "charges"};
+inline constexpr std::array effectTables{"jobs", "mails", "charges"};
 
 QString nameOf(Ending ending);
 inline bool isHarm(Ending ending)
