@@ -5,6 +5,7 @@
 #include "cli/workfolder.h"
 #include "engine/batch.h"
 #include "i18n/contexts.h"
+#include "sheet/labsheets.h"
 #include "sheet/searchsheets.h"
 #include "sheet/story.h"
 

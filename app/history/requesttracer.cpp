@@ -10,8 +10,13 @@ namespace {
 /// Whether a step that succeeded shows that no earlier attempt had stored the key.
 bool claimsKey(Step step, const Design &design)
 {
-    return step == Step::ReserveRecord || (storesJob(step) && usesJobKey(step)) ||
-           (step == Step::InsertRecord && design.recordKey);
+    return step == Step::ReserveRecord || step == Step::InsertKeyedJob || (step == Step::InsertRecord && design.recordKey);
+}
+
+/// An idempotent step protects its own effect, but does not stop the attempt from making others.
+RequestTrace::Check checkOfIdempotentStep(const RequestTrace::Attempt &attempt, Step step, int index)
+{
+    return attempt.check.at >= 0 ? attempt.check : RequestTrace::Check{.at = index, .step = step, .lookupAt = index};
 }
 
 CauseKind recordLossBy(const Event &event)
@@ -155,8 +160,10 @@ void RequestTracer::applyStep(const Input &input)
         attempt->check = {input.index, step, hasResult, facts.tookOver,
                           facts.found || attempt->check.at < 0 ? input.index : attempt->check.lookupAt};
     }
-    if (facts.job)
-        attempt->writes.append({Counted::Jobs, *facts.job, input.index, attempt->check});
+    if (facts.job) {
+        const auto check = step == Step::SetValue ? checkOfIdempotentStep(*attempt, step, input.index) : attempt->check;
+        attempt->writes.append({Counted::Jobs, *facts.job, input.index, check});
+    }
     if (facts.message && step == Step::InsertOutbox)
         attempt->writes.append({Counted::Mails, *facts.message, input.index, attempt->check});
     if (step == Step::Remember || step == Step::MarkSent)
@@ -264,11 +271,12 @@ void RequestTracer::applyEffects(const Input &input)
         const Position position = locate(event.outside->chargeOrigins.value(i), input.ledger);
         if (position.request < 0)
             continue;
-        // The service checks the idempotency key itself.
-        RequestTrace::Attempt *attempt = attemptAt(position);
-        if (attempt && attempt->check.at < 0 && !event.outside->rows.added.charges[i].key.isEmpty())
-            attempt->check = {.at = input.index, .step = Step::ChargeWithKey, .lookupAt = input.index};
-        addEffect(input, position.request, {Counted::Charges, 0, event.outside->rows.added.charges[i].id, position.attempt},
+        const ChargeRow &charge = event.outside->rows.added.charges[i];
+        if (RequestTrace::Attempt *attempt = attemptAt(position); attempt && !charge.key.isEmpty()) {
+            attempt->writes.append(
+                {Counted::Charges, charge.id, input.index, checkOfIdempotentStep(*attempt, Step::ChargeWithKey, input.index)});
+        }
+        addEffect(input, position.request, {Counted::Charges, 0, charge.id, position.attempt},
                   m_requests[position.request].tally.charges);
     }
 }

@@ -113,7 +113,8 @@ std::optional<CrashQuestion> questionNow(const Moment &now, const Event &last)
     if (design.itemCount() > 1 && !design.sendsMail() && !design.charges())
         return std::nullopt; // Each item has its own count.
     const Counted of = design.sendsMail() ? Counted::Mails : design.charges() ? Counted::Charges : Counted::Jobs;
-    CrashQuestion question{of, now.workers()[kill->worker].request, false, {}, kill->powerCut, kill->replied};
+    const bool hasResult = kill->replied && now.clients()[kill->client].state == Moment::Client::State::Answered;
+    CrashQuestion question{of, now.workers()[kill->worker].request, false, {}, kill->powerCut, hasResult};
     question.isQueue = design.isQueue();
     question.client = now.clients().size() > 1 ? kill->client : -1;
     if (const Experiment &e = now.experiment(); e.retryAfterSeconds && e.keepSeconds && kill->tryNo == 1)

@@ -206,6 +206,21 @@ private Q_SLOTS:
         QCOMPARE(causesOf(run), "race 1, crash-before-record 1");
     }
 
+    void aClientThatWasRefusedBeforeACutStillRetries()
+    {
+        LabTest lab;
+        Experiment experiment = withPowerCut(setUp("in-progress-key", "after-reply"), Journal::Delete, Synchronous::Full);
+        experiment.clients = 2;
+        experiment.sharedRequest = true;
+        const Timeline run = lab.run(experiment);
+        const auto seen = std::ranges::find(run.events(), EventKind::FilesSeen, &Event::kind);
+        QVERIFY(seen != run.events().end());
+        const Moment down = run.at(seen - run.events().begin() + 1);
+        QCOMPARE(down.clients()[down.kill()->client].reply->kind, ReplyKind::InProgress);
+        const auto question = questionNow(down, *seen);
+        QVERIFY(question && !question->wasReplied);
+    }
+
     void aDeletionAfterACutIsTheCause_data()
     {
         QTest::addColumn<bool>("isScripted");

@@ -155,7 +155,7 @@ class TestVerdictProperty : public QObject
                 return QStringLiteral("verdict ") + verdictWord(now.verdict());
         }
         for (int index = 0; index < now.assessment().requestCount(); ++index) {
-            if (const QString problem = falseCause(now.assessment().at(index), timeline.events()); !problem.isEmpty())
+            if (QString problem = falseCause(now.assessment().at(index), timeline.events()); !problem.isEmpty())
                 return problem;
         }
         for (const Claim &claim : explain(now).claims) {

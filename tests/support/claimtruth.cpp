@@ -420,7 +420,8 @@ bool isTrue(const Claim &claim, const History &h)
     case SentenceId::ChargedTwice: return hasCount(&Totals::charges) && areFromDifferentAttempts(h.charges.values());
     case SentenceId::ServiceHadNoKey: return !anyAttempt(h, [](const SeenAttempt &one) { return one.has(Step::ChargeWithKey); });
     case SentenceId::ToldTooEarly:
-        return h.hasEnded && any(h, [&](const Totals &s) { return s.acked && s.records == 0 && !isWhole(s); });
+        return h.hasEnded && any(h, [&](const Totals &s) { return s.acked && !isWhole(s); }) &&
+               anyAttempt(h, [](const SeenAttempt &one) { return one.has(Step::Reply) && !one.has(one.steps.constLast()); });
     case SentenceId::UndoneByOlder: {
         // The last request to set the value is older than another request that was acked.
         const auto last = std::find_if(h.attempts.crbegin(), h.attempts.crend(),
