@@ -272,6 +272,9 @@ class TestWhy : public QObject
         Experiment unrecorded = quick(LabTest::experiment(u"effect-only"));
         unrecorded.clients = 2;
         follow(lab, unrecorded);
+        Experiment downgraded = quick(LabTest::experiment(u"mail-after-commit", QStringLiteral("before-commit")));
+        downgraded.retryDesign = *findDesign(u"one-commit");
+        follow(lab, downgraded);
         Experiment crowd = quick(LabTest::experiment(u"effect-first", QStringLiteral("before-insert-record")));
         crowd.clients = 3;
         crowd.sharedRequest = crowd.countedClock = true;
