@@ -82,7 +82,7 @@ const QList<Phrase> &sentencePhrases()
         {R"(A kill is unsafe at (?<n>\d+) of (?<total>\d+) kill points)", {Kind::GridKills}},
         {R"(A power cut is unsafe at (?<name>[^.]+)|No kill point is unsafe at any level)", {Kind::GridLevels}},
 
-        {R"(even the highest level|^The result of the power cut was|at \d+ of \d+ (kill )?points|unsafe kill point|kill points tested|is it safe to|at least once)",
+        {R"(even the highest level|^Killed .*: half\.$|at \d+ of \d+ (kill )?points|unsafe kill point|kill points tested|is it safe to|at least once)",
          {}},
     };
     return phrases;

@@ -61,7 +61,11 @@ void PageCheck::checkMarks()
     const bool isSingle = base.clients == 1 && base.requestsEach == 1 && base.firstTryDelayMs == 0;
     for (const VisiblePage::KillPointMark &mark : m_page.marks) {
         base.design = mark.design;
-        const QList<Recording> runs = m_fresh.runOutcomes(killPointCases(base).at(mark.index).experiment);
+        const QList<Case> cases = killPointCases(base);
+        expect(Rule::Marks, mark.index < cases.size(), "mark: " + mark.text, "its design has no such kill point");
+        if (mark.index >= cases.size())
+            continue;
+        const QList<Recording> runs = m_fresh.runOutcomes(cases[mark.index].experiment);
         const RunTruth truth = truthAtEnd(
             *std::ranges::max_element(runs, {}, [](const Recording &run) { return truthAtEnd(run).worstEnding(); }));
         if (!truth.isDecidable())
