@@ -238,7 +238,8 @@ Result<> LabFile::readTable(const QString &name, const QString &columns, const W
     query.setForwardOnly(true);
     if (query.exec(QStringLiteral("SELECT COUNT(*) FROM ") + name) && query.next()) {
         count = query.value(0).toLongLong();
-        if (query.exec(selection(name, columns, which, count))) {
+        const bool isUnusedOutbox = count == 0 && std::is_same_v<Row, OutboxRow>;
+        if (!isUnusedOutbox && query.exec(selection(name, columns, which, count))) {
             while (query.next())
                 rows.append(rowOf<Row>(query));
         }
@@ -267,8 +268,11 @@ Result<Tables> LabFile::readRows(const Which &jobs, const Which &records, const 
         if (!schema && !tables.damage.outbox)
             return schema.error();
         const bool hasOutbox = schema && *schema > 0;
-        const auto jobKeys = hasJobKeys();
-        const QString ofJobs = jobKeys && *jobKeys ? QStringLiteral("id, payload, scope, rid") : QStringLiteral("id, payload, NULL, NULL");
+        // The query above has reloaded the schema if it had changed, so this needs no statement.
+        const auto hasColumn = [handle = handleOf(database())](const char *name) {
+            return sqlite3_table_column_metadata(handle, "main", "jobs", name, {}, {}, {}, {}, {}) == SQLITE_OK;
+        };
+        const QString ofJobs = hasColumn("scope") && hasColumn("rid") ? QStringLiteral("id, payload, scope, rid") : QStringLiteral("id, payload, NULL, NULL");
         if (auto done = readTable(QStringLiteral("jobs"), ofJobs, jobs,
                                   tables.jobs, tables.counts.jobs, tables.damage.jobs); !done)
             return done.error();
