@@ -13,7 +13,7 @@ Qualifier qualifierOf(Verdict verdict, bool mayHaveMoreRows, bool wasCorrected)
 {
     if (mayHaveMoreRows && verdict != Verdict::Duplicate && verdict != Verdict::Corrupt)
         return Qualifier::Uncertain;
-    return wasCorrected && !isBad(verdict) ? Qualifier::Repaired : Qualifier::None;
+    return wasCorrected && tookEffectOnce(verdict) ? Qualifier::Repaired : Qualifier::None;
 }
 
 } // namespace
@@ -102,17 +102,17 @@ bool Assessment::matchesUntracedRow(const Request &request, const Moment &now) c
            (!m_untracedJobs.isEmpty() && m_untracedJobs.contains(now.experiment().design.jobPayload(request.payload, 0)));
 }
 
-RequestAssessment Assessment::assess(RequestAssessment request, const RequestLedger::Tally &tally, bool isActive) const
+RequestAssessment Assessment::assess(RequestAssessment request, const RequestLedger::Tally &tally, bool mayComplete) const
 {
     request.evidence = m_ledger.evidence(tally);
-    request.evidence.abandoned = tally.inProgress > 0 && !isActive;
+    request.evidence.abandoned = tally.inProgress > 0 && !mayComplete;
     request.rows = {request.evidence.items > 1 ? 0 : request.evidence.jobs, tally.records};
     for (int item = 0; request.evidence.items > 1 && item < request.evidence.items; ++item)
         request.rows.jobs += tally.jobs.of(item);
     request.refunds = tally.refunds;
     request.addedCharges = tally.addedCharges;
     const Verdict verdict = judge(request.evidence);
-    const bool wasCorrected = tally.refunds + tally.addedCharges > 0 || (request.wasLost && tookEffectOnce(verdict));
+    const bool wasCorrected = tally.refunds + tally.addedCharges > 0 || request.wasLost;
     request.judgement = {verdict, qualifierOf(verdict, request.matchesUntracedRow, wasCorrected)};
     if (verdict == Verdict::Duplicate)
         request.judgement.copies = int(decisive(request.evidence).number);
@@ -126,7 +126,13 @@ void Assessment::reassess(int index)
     RequestAssessment &own = m_requests[index];
     const bool wasAbandoned = own.evidence.abandoned;
     const RequestLedger::Tally &tally = m_ledger.tally(m_tracer.key(index));
-    own = assess(own, tally, m_tracer.isActive(index));
+    // Without a lease or a way to resume, only the attempt that reserved the key can complete its record.
+    const auto holdsKey = [](const RequestTrace::Attempt &attempt) {
+        return attempt.reservedAt >= 0 && attempt.recordedAt < 0 && attempt.interruptedAt < 0;
+    };
+    const bool mayComplete = tally.inProgress > 0 && m_tracer.isActive(index) &&
+                             (m_ledger.canResume() || std::ranges::any_of(m_tracer.trace(index).attempts, holdsKey));
+    own = assess(own, tally, mayComplete);
     m_hasAbandonmentChanged = m_hasAbandonmentChanged || own.evidence.abandoned != wasAbandoned;
     own.hasUnguardedEffect = (tally.recordDeleted && tally.records + tally.cacheEntries == 0) ||
                              !std::ranges::all_of(m_tracer.trace(index).effects, &RequestTrace::Effect::wasGuarded);
@@ -172,7 +178,7 @@ Verdict Assessment::verdict() const
 Judgement Assessment::judgement() const
 {
     const Verdict worst = verdict();
-    const bool wasCorrected = m_refunds + m_addedCharges > 0 || (m_recoveredLosses > 0 && tookEffectOnce(worst));
+    const bool wasCorrected = m_refunds + m_addedCharges + m_recoveredLosses > 0;
     Judgement result{worst, qualifierOf(worst, m_uncertain > 0, wasCorrected)};
     if (worst == Verdict::Duplicate)
         result.copies = m_duplicatesByCopies.size() == 1 ? m_duplicatesByCopies.firstKey() : Judgement::variousCopies;

@@ -72,7 +72,7 @@ public:
     int copiesOf(Counted what, const Origin &origin) const;
     /// How many rows of the requests table have this key.
     qint64 recordsOf(const QString &scope, const QString &rid) const { return m_ledger.tally({scope, rid}).records; }
-    /// Whether a request of this run has an in-progress record and no worker.
+    /// Whether a request of this run has an in-progress record that no worker can complete.
     bool isAbandoned(const QString &scope, const QString &rid) const;
     /// Whether the last event changed that for some request.
     bool hasAbandonmentChanged() const { return m_hasAbandonmentChanged; }
@@ -84,7 +84,7 @@ public:
     bool hasUnguardedEffect() const { return m_unguarded > 0; }
 
 private:
-    RequestAssessment assess(RequestAssessment request, const RequestLedger::Tally &tally, bool isActive) const;
+    RequestAssessment assess(RequestAssessment request, const RequestLedger::Tally &tally, bool mayComplete) const;
     int track(const RequestKey &key, const Event &event, const Moment &now);
     void noteAttempt(const Event &event, const Moment &now);
     void findUntracedRows(const Moment &now);

@@ -79,6 +79,8 @@ public:
     const Tally &tally(const RequestKey &key) const;
     /// Leaves `intact` and `abandoned` at their defaults, because they do not follow from the counts.
     Evidence evidence(const Tally &tally) const;
+    /// Whether a retry can complete a record that another attempt left in progress.
+    bool canResume() const { return m_requirements.leased; }
     int itemsPerRequest() const { return m_items; }
 
     template<typename Change>

@@ -237,6 +237,8 @@ Headline headlineOfVerdict(const Moment &now)
                           : HeadlineText::tr("Not safe: an effect was missing until a later intervention restored it.");
         return {Headline::Kind::Verdict, text.first, text.second, judgement};
     }
+    if (verdict == Verdict::Nothing && run.refunds() + run.addedCharges() > 0)
+        text.second = HeadlineText::tr("Reconciliation had to correct the charges.");
     if (const QString caveat = tookEffectOnce(verdict) ? caveatOfOnce(now) : QString(); !caveat.isEmpty())
         text.second = caveat;
     if (!isBad(verdict) && wasRejected(now, ReplyKind::Expired))

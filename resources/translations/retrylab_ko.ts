@@ -4257,6 +4257,10 @@ email</source>
         <source>The clients send the same request, so a race may be the cause rather than the crash.</source>
         <translation>클라이언트들이 같은 요청을 보내므로, 원인이 종료가 아니라 경쟁일 수도 있습니다.</translation>
     </message>
+    <message>
+        <source>Reconciliation had to correct the charges.</source>
+        <translation>대사로 결제를 바로잡아야 했습니다.</translation>
+    </message>
 </context>
 <context>
     <name>LabStatus</name>

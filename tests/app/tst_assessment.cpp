@@ -1,7 +1,12 @@
+#include "lessons/finding.h"
 #include "narration/headline.h"
 #include "narration/why.h"
 #include "support/labtest.h"
 #include "support/terminal.h"
+#include "webpage/pagedata.h"
+
+#include <QJsonArray>
+#include <QJsonObject>
 
 using namespace retrylab;
 
@@ -298,6 +303,37 @@ private Q_SLOTS:
         QVERIFY(csv.constFirst().trimmed().endsWith(",verdict,qualifier"));
         QCOMPARE(csv.filter(",half,no-record").size(), 5 - unsafe);
         QVERIFY(!retrylabRun({"attack", design}).out.contains("half"));
+    }
+
+    void lessonsAndWebPagesReadOnceWithoutARecord()
+    {
+        LessonRun withoutRecords, withRecords;
+        withoutRecords.experiment = setUp("memory-only");
+        withRecords.experiment = setUp("effect-first");
+        const FactName verdict{"run", "end", "verdict"};
+        QCOMPARE(valueText(verdict, "half", &withoutRecords), "once, no record");
+        QCOMPARE(valueText(verdict, "half", &withRecords), "half");
+
+        const Timeline run = LabTest().run(withoutRecords.experiment);
+        const QJsonObject page = pageData({SavedRun{Recording{run.experiment(), {}, run.events()}}});
+        QCOMPARE(page["runs"][0]["end"]["id"].toString(), "half");
+        QCOMPARE(page["runs"][0]["end"]["tone"].toString(), "once");
+    }
+
+    void aRefundDoesNotRepairARequestThatWasNeverDone()
+    {
+        LabTest lab;
+        Experiment experiment = setUp("payment-no-key", "before-commit");
+        experiment.policy.tries = 1;
+        Run live(experiment, lab.file(), lab.pool());
+        live.start();
+        LabTest::settle(live);
+        live.reconcile();
+        LabTest::settle(live);
+        const Timeline &run = live.timeline();
+        QCOMPARE(run.latest().assessment().refunds(), 1);
+        QCOMPARE(lastHeadline(run).verdict, Judgement(Verdict::Nothing));
+        QCOMPARE(lastHeadline(run).detail, "Reconciliation had to correct the charges.");
     }
 
     /// The run file stores the ID "half" for these outcomes.
