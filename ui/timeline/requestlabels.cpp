@@ -79,8 +79,9 @@ qreal addRequestTotals(Scene &scene, const TimelineModel &model, const SceneFont
     }
     QMap<std::pair<int, Qualifier>, std::pair<std::optional<Judgement>, int>> totals;
     for (const std::optional<Judgement> &verdict : std::as_const(verdicts)) {
-        auto &[shown, total] = totals[verdict ? std::pair(int(verdict->verdict), verdict->qualifier)
-                                              : std::pair(kVerdicts, Qualifier::None)];
+        const Qualifier qualifier = verdict ? verdict->qualifier : Qualifier::None; // It replaces the verdict's word.
+        const int rank = !verdict ? kVerdicts : int(qualifier == Qualifier::None ? verdict->verdict : Verdict::Once);
+        auto &[shown, total] = totals[{rank, qualifier}];
         if (total++ == 0)
             shown = verdict;
         else if (shown != verdict)

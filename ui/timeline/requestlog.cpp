@@ -37,6 +37,7 @@ void RequestLog::add(const Event &event, int index, const Moment &moment)
     case EventKind::ClientBacksOff:
     case EventKind::ClientGaveUp: addClientEvent(event, index); break;
     case EventKind::RunEnded: // Clients may still be waiting if a power cut corrupted the file.
+        m_hasEnded = true;
         for (Row &row : m_rows)
             row.finished = row.finished < 0 ? index : row.finished;
         break;
@@ -95,6 +96,7 @@ void RequestLog::addAttempt(const Event &event, int index, const Assessment &ass
         m_rowsOfClient[event.client].append(row);
     }
     m_rows[row].attempts.append({event.tryNo, event.request->rid, index});
+    m_rows[row].attempts.last().extendsRun = std::exchange(m_hasEnded, false);
 }
 
 void RequestLog::addReply(const Event &event, int index)

@@ -23,7 +23,8 @@ public:
         int outcome = -1;  ///< The reply, the worker's death or the loss of the request.
         int ended = -1;    ///< The client stopped waiting.
         int backoff = -1;
-        int duplicated = -1; ///< It repeated an effect.
+        int duplicated = -1;     ///< It repeated an effect.
+        bool extendsRun = false; ///< It is the first one after the run had ended, as with a retry by hand.
     };
     struct Row
     {
@@ -86,6 +87,7 @@ private:
     QHash<int, Place> m_attemptOfWorker;
     int m_powerCut = -1;
     bool m_isCorrupt = false;
+    bool m_hasEnded = false;
 };
 
 } // namespace retrylab

@@ -7,6 +7,8 @@
 #include "timeline/timelinemodel.h"
 
 #include <algorithm>
+#include <cmath>
+#include <limits>
 
 namespace retrylab {
 
@@ -30,6 +32,8 @@ struct RowSegment
     qint64 ms = 0;
     int event = -1;
     int tryNo = 0;
+    bool followsAllRows = false; ///< It starts a retry by hand, which has no place on the clock of the other rows.
+    qreal left = 0;              ///< Set by placeSegments().
 };
 
 struct RowSegments
@@ -75,7 +79,8 @@ RowSegments segmentsOfRow(const TimelineModel &model, const RequestLog::Row &row
 {
     const int last = int(std::min<qsizetype>(position, model.eventCount())) - 1;
     const auto msAt = [&model, last](int event) { return model.event(event < 0 ? last : event).labMs; };
-    const bool isSafe = !isBad(model.requests().verdictAt(row, position).value_or(Verdict::Nothing).verdict);
+    const Judgement verdict = model.requests().verdictAt(row, position).value_or(Verdict::Nothing);
+    const bool isSafe = !isBad(verdict.verdict) && verdict.qualifier == Qualifier::None;
     RowSegments result{msAt(row.attempts.constFirst().sent)};
     for (const RequestLog::Attempt &whole : row.attempts) {
         if (whole.sent >= position)
@@ -92,6 +97,7 @@ RowSegments segmentsOfRow(const TimelineModel &model, const RequestLog::Row &row
         };
         const int started = attempt.received < 0 ? attempt.outcome : attempt.received;
         add({Tone::Dim, true, {TimelineText::tr("waits for a worker"), TimelineText::tr("waits")}}, msAt(started), attempt.sent);
+        result.segments.last().followsAllRows = attempt.extendsRun;
         add(attemptSegment(model, attempt, isSafe, detail, font), msAt(attempt.outcome),
             std::max(attempt.sent, attempt.received));
         if (attempt.ended >= 0 && model.event(attempt.ended).kind == EventKind::ClientTimedOut) {
@@ -123,32 +129,62 @@ RowSegments segmentsOfRow(const TimelineModel &model, const RequestLog::Row &row
     return result;
 }
 
-/// The width of a millisecond at which every row fits, or nothing if the labels alone take too much room.
-std::optional<qreal> widthPerMs(const QList<RowSegments> &rows, qreal width)
+/// Sets the left edge of each segment, and returns the width of the longest row.
+qreal placeSegments(QList<RowSegments> &rows, qreal perMs)
 {
-    qreal perMs = width / 50; // A run of a few milliseconds is not stretched across the scene.
-    for (const RowSegments &row : rows) {
-        qreal base = 0;
-        qint64 ms = row.startMs;
+    QList<int> barriers; // Each one starts to the right of everything that happened before it.
+    QList<qreal> ends;
+    for (const RowSegments &row : std::as_const(rows)) {
+        ends << qreal(row.startMs) * perMs;
         for (const RowSegment &segment : row.segments) {
-            base += segment.baseWidth;
-            ms += segment.ms;
+            if (segment.followsAllRows)
+                barriers << segment.event;
         }
-        if (base > width * kLabelShare)
-            return std::nullopt;
-        perMs = std::min(perMs, (width - base) / qreal(std::max<qint64>(ms, 1)));
     }
-    return perMs;
+    std::ranges::sort(barriers);
+    barriers << std::numeric_limits<int>::max();
+    QList<qsizetype> next(rows.size());
+    qreal width = 0;
+    for (const int barrier : std::as_const(barriers)) {
+        const qreal start = width;
+        for (qsizetype i = 0; i < rows.size(); ++i) {
+            for (; next[i] < rows[i].segments.size() && rows[i].segments[next[i]].event < barrier; ++next[i]) {
+                RowSegment &segment = rows[i].segments[next[i]];
+                segment.left = std::max(ends[i], start);
+                ends[i] = segment.left + segment.baseWidth + qreal(segment.ms) * perMs;
+                width = std::max(width, ends[i]);
+            }
+        }
+    }
+    return width;
+}
+
+/// Places the segments at the largest width of a millisecond at which every row fits, and returns that width. Returns nothing if
+/// the labels alone take too much room.
+std::optional<qreal> fitSegments(QList<RowSegments> &rows, qreal width)
+{
+    const qreal labels = placeSegments(rows, 0);
+    if (labels > width * kLabelShare)
+        return std::nullopt;
+    qreal perMs = width / 50; // A run of a few milliseconds is not stretched across the scene.
+    const qreal stretched = placeSegments(rows, perMs);
+    if (stretched <= width)
+        return perMs;
+    qreal fitting = perMs * (width - labels) / (stretched - labels); // A lower bound, because the width is convex in perMs.
+    for (int i = 0; i < 12; ++i) {
+        const qreal middle = std::sqrt(fitting * perMs);
+        (placeSegments(rows, middle) <= width ? fitting : perMs) = middle;
+    }
+    placeSegments(rows, fitting);
+    return fitting;
 }
 
 void addRowSegments(Scene &scene, const RowSegments &row, const QRectF &area, qreal perMs, ShapeSource source,
                     const SceneFont &font)
 {
-    qreal x = area.left() + qreal(row.startMs) * perMs;
     for (const RowSegment &segment : row.segments) {
         const qreal width = segment.baseWidth + qreal(segment.ms) * perMs;
-        const QRectF box(x, area.top(), width - font.em() * 0.15, area.height());
-        x += width;
+        const QRectF box(area.left() + segment.left, area.top(), width - font.em() * 0.15, area.height());
         if (box.width() < font.em() * 0.2)
             continue;
         const auto label = std::ranges::find_if(
@@ -202,7 +238,7 @@ std::optional<Scene> layOutRowsAt(RowDetail detail, qreal maxScale, const Timeli
     QList<RowSegments> rows;
     for (const RequestLog::Row &row : log.rows())
         rows << segmentsOfRow(model, row, detail, font, options.position);
-    const std::optional<qreal> perMs = widthPerMs(rows, width);
+    const std::optional<qreal> perMs = fitSegments(rows, width);
     if (!perMs)
         return std::nullopt;
 

@@ -15,7 +15,7 @@ namespace retrylab {
 /// The part of the run that a shape shows.
 struct ShapeSource
 {
-    int event = -1; ///< The shape is faded until this event has happened. -1: never faded.
+    int event = -1; ///< The shape is hidden until this event has happened. -1: always shown.
     int pick = -1;  ///< The event that a click selects, or -1.
     int client = -1;
     int tryNo = 0;

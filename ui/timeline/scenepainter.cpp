@@ -13,8 +13,6 @@ namespace retrylab {
 
 namespace {
 
-constexpr qreal kFadedShare = 0.32;
-
 /// Returns an opaque colour, because translucent fills are much slower in Qt's raster engine.
 QColor blended(const QColor &ink, const QColor &background, qreal share)
 {
@@ -47,8 +45,10 @@ public:
             paintPointer(m_painter, m_colors, anchor->point, m_font.em());
             m_painter.setOpacity(1);
         }
-        for (const SceneShape &shape : scene.shapes)
-            paintShape(shape);
+        for (const SceneShape &shape : scene.shapes) {
+            if (shape.source.event < m_state.position)
+                paintShape(shape);
+        }
         if (box != scene.shapes.end()) {
             m_painter.setPen(QPen(m_colors.text, 3.5));
             m_painter.setBrush(Qt::NoBrush);
@@ -70,8 +70,6 @@ private:
         case Tone::Warn: colors = {c.warn, c.warnFill}; break;
         case Tone::Bad: colors = {c.bad, c.badFill}; break;
         }
-        if (shape.source.event >= m_state.position)
-            return {blended(colors.first, c.base, kFadedShare), blended(colors.second, c.base, kFadedShare)};
         return colors;
     }
 
@@ -161,7 +159,7 @@ private:
         m_painter.setPen(Qt::NoPen);
         m_painter.setBrush(pen.color());
         m_painter.drawPolygon(QPolygonF{line.p2(), line.p2() - along + across, line.p2() - along - across});
-        if (shape.source.event >= m_state.travelFrom && shape.source.event < m_state.position)
+        if (shape.source.event >= m_state.travelFrom)
             m_painter.drawEllipse(line.pointAt(m_state.travelled), size * 0.7, size * 0.7);
     }
 

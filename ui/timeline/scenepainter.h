@@ -17,7 +17,7 @@ struct SceneState
 {
     static constexpr qsizetype end = std::numeric_limits<qsizetype>::max();
 
-    qsizetype position = end; ///< Later events are faded, and a cursor marks the position.
+    qsizetype position = end; ///< Later events are hidden, and a cursor marks the position.
     int highlightedClient = -1;
     int highlightedTry = 0;    ///< 0: every attempt.
     int currentRow = -1;       ///< The request that has the keyboard cursor.

@@ -92,6 +92,13 @@ void TimelineView::setHighlightedAttempt(int client, int tryNo)
 {
     m_state.highlightedClient = client;
     m_state.highlightedTry = tryNo;
+    if (m_isRowOpen && client >= 0) { // The open request follows the selection, as the explanation does.
+        const RequestLog &log = model().requests();
+        if (log.rows().value(m_state.currentRow).client != client && log.currentRow(client) >= 0) {
+            m_state.currentRow = log.currentRow(client);
+            invalidate();
+        }
+    }
     update();
 }
 
@@ -351,7 +358,7 @@ QString TimelineView::itemText(int place) const
 QString TimelineView::toolTipAt(const QPointF &point) const
 {
     const SceneShape *shape = scene().shapeAt(point);
-    if (!shape || shape->kind == SceneShape::Kind::Link)
+    if (!shape || shape->kind == SceneShape::Kind::Link || shape->source.event >= m_position)
         return {};
     QString text = shape->toolTip;
     if (shape->source.row >= 0) {

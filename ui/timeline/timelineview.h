@@ -24,7 +24,7 @@ public:
     void setTimeline(const Timeline *timeline);
     /// Call after events were appended to the timeline. The position follows them if it was at the end.
     void eventsAppended();
-    /// Shows the state after the first `count` events. Later events are faded.
+    /// Shows the state after the first `count` events. Later events are hidden.
     void setPosition(qsizetype count);
     qsizetype position() const { return m_position; }
     /// Client -1 clears the highlight, and `tryNo` 0 highlights every attempt of the client.

@@ -189,6 +189,30 @@ private Q_SLOTS:
             QVERIFY2(fault.isEmpty(), qPrintable(QStringLiteral("after %1 events: %2").arg(model.eventCount()).arg(fault)));
         }
     }
+
+    void aRewoundDiagramPaintsNothingFromLater()
+    {
+        const Timeline run = m_lab->run(LabTest::experiment(u"effect-first", "before-insert-record"));
+        TimelineModel model(&run);
+        model.update();
+        const SceneFont font(QApplication::font());
+        const QSizeF size = kCanvases[1].size;
+        const qsizetype kill = std::ranges::find(run.events(), EventKind::Killed, &Event::kind) - run.events().begin();
+        const Colors colors = colorsOf(schemePalette(Scheme::Light));
+        const auto picture = [&](const Scene &scene, qsizetype position) {
+            QImage image(size.toSize(), QImage::Format_RGB32);
+            image.fill(colors.base);
+            QPainter painter(&image);
+            paintScene(painter, scene, font, colors, {.position = position});
+            painter.end();
+            return image;
+        };
+        const Scene whole = layOutTimeline(model, font, {size, kill});
+        Scene earlier = whole;
+        QVERIFY(earlier.shapes.removeIf([kill](const SceneShape &shape) { return shape.source.event >= kill; }) > 5);
+        QCOMPARE(picture(whole, kill), picture(earlier, kill));
+        QVERIFY(picture(whole, kill + 1) != picture(earlier, kill + 1));
+    }
 };
 
 RETRYLAB_TEST(TestTimelineGeometry)
