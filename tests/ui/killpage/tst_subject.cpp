@@ -160,6 +160,7 @@ private Q_SLOTS:
         sweep();
         const Marks swept = marks();
         QVERIFY(swept.values().contains(Verdict::Duplicate));
+        QVERIFY2(headlineDetail().contains("a race may be the cause"), qPrintable(headlineDetail()));
         for (const int point : {0, 3, 6}) {
             clickGap(point);
             run();
@@ -328,6 +329,29 @@ private Q_SLOTS:
         run();
         QCOMPARE(lab().subject(), PageSubject::LiveRun);
         QVERIFY(!grid->isVisible() && !find<QPushButton>("compareLevels")->isChecked());
+    }
+
+    SAMPLED void aCellOfARaceRunsAsInTheGrid()
+    {
+        Experiment race = LabTest::experiment(u"effect-first");
+        race.clients = 2;
+        race.sharedRequest = true;
+        race.file.journal = Journal::Wal;
+        openWith(race);
+        auto *view = find<LevelGridView>();
+        for (const int row : Sample::everyNth(5).filter(QList{3, 0, 1, 2, 4})) {
+            showGrid();
+            QVERIFY2(headlineDetail().contains("a race may be the cause"), qPrintable(headlineDetail()));
+            const int column = int(view->grid().columns.size()) - 1;
+            const QString cell = view->itemText(row * (column + 1) + column);
+            const Experiment ofCell = view->grid().rows[row].cells[column].experiment;
+            const quint64 before = now().fold();
+            QTest::mouseClick(view, Qt::LeftButton, {}, view->cellRect(row, column).center().toPoint());
+            QTRY_VERIFY_WITH_TIMEOUT(now().fold() != before, 30'000);
+            settle();
+            QCOMPARE(now().assessment().judgement(), LabTest().run(ofCell).latest().assessment().judgement());
+            QVERIFY2(cell.contains(verdictWord(now().verdict())), qPrintable(cell));
+        }
     }
 
     void aChangeDuringARunIsPending()
