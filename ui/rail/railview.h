@@ -70,6 +70,7 @@ public:
         Skipped,
     };
     State stateOf(int step) const;
+    const Design &design() const { return m_design; }
     /// The design that is drawn: that of the active try, if it is handled by another one.
     const Design &shownDesign() const { return m_other ? *m_other : m_design; }
     /// Where a gap is, for clicks.

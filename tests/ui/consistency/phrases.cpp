@@ -77,12 +77,13 @@ const QList<Phrase> &sentencePhrases()
          because(Cause::PowerCut)},
 
         {R"((?<n>\d+) of (?<total>\d+) kill points (is|are) unsafe)", {Kind::KillPoints}},
+        {R"(^Killed (?<name>.*: .*)\.$)", {Kind::UnsafeKillPoint}},
         {R"([Dd]one once at each of the (?<n>\d+) kill points)", {Kind::AllKillPoints}},
 
         {R"(A kill is unsafe at (?<n>\d+) of (?<total>\d+) kill points)", {Kind::GridKills}},
         {R"(A power cut is unsafe at (?<name>[^.]+)|No kill point is unsafe at any level)", {Kind::GridLevels}},
 
-        {R"(even the highest level|^Killed .*: half\.$|at \d+ of \d+ (kill )?points|unsafe kill point|kill points tested|is it safe to|at least once)",
+        {R"(even the highest level|at \d+ of \d+ (kill )?points|unsafe kill point|kill points tested|is it safe to|at least once)",
          {}},
     };
     return phrases;

@@ -8,21 +8,22 @@ namespace retrylab::consistency {
 struct Assertion
 {
     enum class Kind {
-        Verdict,        ///< The subject has `ending`.
-        Each,           ///< Every request has `ending`; there are `number` of them.
-        Share,          ///< `number` of `total` requests have `ending`.
-        Copies,         ///< One request took effect `number` times.
-        Rows,           ///< One request has `number` rows in the table `name`.
-        RetryWasSafe,   ///< A retry happened, and did no harm.
-        NoCrash,        ///< No process was killed.
-        Crash,          ///< One was.
-        LabFileCorrupt, ///< The user's own file.
-        Because,        ///< `cause` did the harm, or `number` cases of it.
-        KillPoints,     ///< `number` of `total` kill points are unsafe.
-        AllKillPoints,  ///< Each of `number` kill points ends in "once".
-        GridKills,      ///< In the grid, a kill is unsafe at `number` of `total` kill points.
-        GridLevels,     ///< In the grid, no kill is unsafe, and a power cut is at exactly the levels in `name`.
-        None,           ///< It sounds like a verdict, but is a general remark.
+        Verdict,         ///< The subject has `ending`.
+        Each,            ///< Every request has `ending`; there are `number` of them.
+        Share,           ///< `number` of `total` requests have `ending`.
+        Copies,          ///< One request took effect `number` times.
+        Rows,            ///< One request has `number` rows in the table `name`.
+        RetryWasSafe,    ///< A retry happened, and did no harm.
+        NoCrash,         ///< No process was killed.
+        Crash,           ///< One was.
+        LabFileCorrupt,  ///< The user's own file.
+        Because,         ///< `cause` did the harm, or `number` cases of it.
+        KillPoints,      ///< `number` of `total` kill points are unsafe.
+        UnsafeKillPoint, ///< The only unsafe kill point has the verdict after the colon in `name`.
+        AllKillPoints,   ///< Each of `number` kill points ends in "once".
+        GridKills,       ///< In the grid, a kill is unsafe at `number` of `total` kill points.
+        GridLevels,      ///< In the grid, no kill is unsafe, and a power cut is at exactly the levels in `name`.
+        None,            ///< It sounds like a verdict, but is a general remark.
     };
     Kind kind = Kind::None;
     Ending ending = Ending::Once;

@@ -45,7 +45,7 @@ bool PageCheck::isRepeatable(bool (*isEnd)(const Event &))
         }
         return steps;
     };
-    return m_page.run.experiment.emptyFirst && outline(m_page.run.events) == outline(m_fresh.run(m_page.run.experiment).events);
+    return m_truth.startedEmpty() && outline(m_page.run.events) == outline(m_fresh.run(m_page.run.experiment).events);
 }
 
 void PageCheck::checkMarks()

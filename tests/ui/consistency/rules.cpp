@@ -141,8 +141,10 @@ void PageCheck::checkSubject(bool isFollowUp)
 {
     if (isFollowUp)
         expect(Rule::Subject, isSameRun(m_page.run, m_previous.run), "a follow-up", "it extended a run that was not shown");
+    if (m_page.openClient >= 0 && m_page.selectedClient >= 0)
+        expect(Rule::Subject, m_page.openClient == m_page.selectedClient, "the open request", "another client is selected");
     const Experiment &ran = m_page.run.experiment, &chosen = m_page.settings;
-    if (ran.clients == 0 || !m_page.grid.isEmpty() || m_page.statements.isEmpty() ||
+    if (ran.clients == 0 || m_page.showsGrid || m_page.statements.isEmpty() ||
         std::ranges::any_of(m_page.labels, announcesPendingSettings))
         return;
     const QString state = !m_page.isLive       ? "recording"
@@ -163,7 +165,7 @@ void PageCheck::checkSubject(bool isFollowUp)
 void PageCheck::checkStatus()
 {
     static const QRegularExpression level("synchronous (\\w+)"), journal("journal (\\w+)"), busy("(\\d+) busy");
-    const bool hasRun = m_page.run.experiment.clients > 0 && m_page.grid.isEmpty();
+    const bool hasRun = m_page.run.experiment.clients > 0 && !m_page.showsGrid;
     const FileSettings file = (hasRun ? m_page.run.experiment : m_page.settings).file;
     const QString source = hasRun ? "the shown run has " : "the controls have ";
     if (const auto match = level.match(m_page.status); match.hasMatch())
@@ -191,6 +193,20 @@ void PageCheck::checkTimelineOrder()
     for (qsizetype i = 1; i < inOrder.size(); ++i)
         expect(Rule::Order, inOrder[i - 1].centre <= inOrder[i].centre, inOrder[i - 1].text, "it is drawn after the next event");
 
+    // Rows have no common order, except that a retry after the end of the run follows everything in it.
+    const auto end = int(std::ranges::find(m_page.run.events, EventKind::RunEnded, &Event::kind) - m_page.run.events.begin());
+    qreal rightOfRun = 0;
+    for (const VisiblePage::TimelineItem &item : m_page.timeline)
+        rightOfRun = item.isInRow && item.event < end ? std::max(rightOfRun, item.bounds.right()) : rightOfRun;
+    for (const VisiblePage::TimelineItem &item : m_page.timeline) {
+        const auto isItsSend = [&item](const Event &event) {
+            return event.kind == EventKind::RequestSent && event.client == item.client && event.tryNo == item.tryNo;
+        };
+        if (item.isInRow && item.event > end &&
+            std::any_of(m_page.run.events.begin() + end, m_page.run.events.begin() + item.event + 1, isItsSend))
+            expect(Rule::Order, item.bounds.left() >= rightOfRun, "a retry by hand", "it is drawn before an earlier event");
+    }
+
     static const QRegularExpression duration("\\d (s|min|h|d|hours?|days?)\\b");
     constexpr qint64 longPauseMs = 600'000;
     const QList<Event> &events = m_page.run.events;
@@ -207,7 +223,7 @@ void PageCheck::checkTimelineItem(const VisiblePage::TimelineItem &item)
     static const QRegularExpression counts("(\\d+) jobs?, (\\d+) records?"), crash("\\b(killed|power cut)\\b"),
         reply("\\b(NEW|REPLAY|BUSY|IN_PROGRESS|KEY_TAKEN|EXPIRED)\\b"), duplicate("[:\\n] ?duplicate$"), noRetry("never re");
     if (item.event >= m_page.position)
-        return; // It is faded.
+        return; // It is not painted.
     const auto events = m_truth.events();
     const auto happened = [&](EventKind kind) {
         return std::ranges::any_of(events, [&](const Event &event) {

@@ -23,6 +23,7 @@ QString nameOf(Ending ending)
 
 RunTruth::RunTruth(const Experiment &experiment, std::span<const Event> events) : m_experiment(experiment), m_events(events)
 {
+    m_startedEmpty = experiment.emptyFirst; // A repeated run has that setting too, but restores the original's rows.
     for (int index = 0; index < int(events.size()); ++index) {
         apply(events[index], index);
         if (events[index].changes)
@@ -30,6 +31,8 @@ RunTruth::RunTruth(const Experiment &experiment, std::span<const Event> events) 
         if (events[index].outside)
             applyServices(*events[index].outside, index);
         m_counts.append({m_tables["jobs"].size(), m_tables["requests"].size()});
+        if (index == 0)
+            m_startedEmpty &= std::ranges::all_of(m_tables, &Table::isEmpty);
     }
     const Design &first = experiment.design, &later = experiment.designOfTry(2);
     m_isDecidable &= keepsRecords(first) == keepsRecords(later) && first.hasKeyedJobs() == later.hasKeyedJobs();
@@ -45,8 +48,12 @@ void RunTruth::apply(const Event &event, int index)
     case EventKind::RequestSent: {
         const bool isAlias = event.wish && !m_requests.contains(request);
         if (isAlias && request != requestOf(event.wish->reference())) {
-            m_isDecidable &= rowsOf(request, "jobs") + rowsOf(request, "requests") == 0; // An earlier run has used that ID.
-            m_aliases[request] = requestOf(event.wish->reference());
+            const bool isTaken = std::ranges::any_of(m_tables, [&](const Table &rows) { // By an earlier run.
+                return std::ranges::any_of(rows, [&](const StoredRow &row) { return row.request == request; });
+            });
+            m_isDecidable &= !isTaken;
+            if (!isTaken)
+                m_aliases[request] = requestOf(event.wish->reference());
         }
         RequestState &state = m_requests[requestOf(request)];
         state.clients << event.client;
@@ -61,7 +68,7 @@ void RunTruth::apply(const Event &event, int index)
         if (!event.relay) {
             endAttempt(event.worker, index);
             m_attemptOfWorker[event.worker] = int(m_attempts.size());
-            m_attempts.append({request, event.request->rid, event.client, event.tryNo, index});
+            m_attempts.append({request, event.request->rid, event.worker, event.client, event.tryNo, index});
         }
         break;
     case EventKind::StepDone: {
@@ -106,7 +113,9 @@ RunTruth::StoredRow RunTruth::rowFrom(const Origin &origin, int index, bool isOp
 {
     StoredRow row{origin.hasKey() ? requestOf(Request{origin.scope, origin.rid, {}}.reference()) : QString(), index, -1, isOpen};
     for (int i = int(m_attempts.size()) - 1; i >= 0 && row.attempt < 0; --i) {
-        if (m_attempts[i].client == origin.client && m_attempts[i].tryNo == origin.tryNo && m_attempts[i].request == row.request)
+        const Attempt &attempt = m_attempts[i]; // The copies of a duplicated message differ only in their worker.
+        if (attempt.worker == origin.worker && attempt.client == origin.client && attempt.tryNo == origin.tryNo &&
+            attempt.request == row.request)
             row.attempt = i;
     }
     return row;
@@ -138,7 +147,8 @@ void RunTruth::applyRows(const Event &event, int index)
     }
     for (const RecordRow &record : rows.recordsAdded) {
         const QString request = requestOf(Request{record.scope, record.rid, {}}.reference());
-        m_tables["requests"][record.rowid] = {request, index, -1, !record.result};
+        const int attempt = rowFrom(seen.recordOrigins.value(&record - rows.recordsAdded.constData()), index).attempt;
+        m_tables["requests"][record.rowid] = {request, index, attempt, !record.result};
         if (const auto job = m_tables["jobs"].find(record.result.value_or(-1)); index == 0 && job != m_tables["jobs"].end())
             job->request = job->request.isEmpty() ? request : job->request;
     }
@@ -211,9 +221,11 @@ int RunTruth::copiesOf(const QString &request) const
     return std::max({rowsOf(request, "jobs"), rowsOf(request, "mails"), rowsOf(request, "charges")});
 }
 
-bool RunTruth::isBeingHandled(const QString &request) const
+bool RunTruth::isKeyHeld(const QString &request) const
 {
-    return std::ranges::any_of(m_attemptOfWorker, [&](int attempt) { return m_attempts[attempt].request == request; });
+    return std::ranges::any_of(table("requests"), [&](const StoredRow &row) {
+        return row.request == request && row.isOpen && row.attempt >= 0 && m_attempts[row.attempt].last < 0;
+    });
 }
 
 QStringList RunTruth::requests(int client) const
@@ -252,7 +264,7 @@ Ending RunTruth::endingOf(const QString &request) const
         return !isComplete ? Ending::Half : own.isRepaired ? Ending::Repaired : Ending::Once;
     }
     const Design &retry = m_experiment.designOfTry(2);
-    const bool isStuck = isInProgress && !isBeingHandled(request) && retry.leaseSeconds == 0 && !retry.goesOnFromRecord();
+    const bool isStuck = isInProgress && !isKeyHeld(request) && retry.leaseSeconds == 0 && !retry.goesOnFromRecord();
     if (own.isAcknowledged || (jobs == 0 && isStuck && own.wasToldToWait))
         return Ending::Lost;
     return jobs + records + cached + mails + charges == 0 ? Ending::Nothing : Ending::Half;

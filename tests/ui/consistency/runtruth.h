@@ -37,7 +37,7 @@ public:
     {
         QString request;
         QString rid;
-        int client = -1, tryNo = 0;
+        int worker = -1, client = -1, tryNo = 0;
         int first = 0, last = -1; ///< Events. `last` is -1 while a worker is handling it.
     };
     struct StoredRow
@@ -65,6 +65,7 @@ public:
     std::span<const Event> events() const { return m_events; }
     bool has(EventKind kind) const;
     bool hasEnded() const { return m_hasEnded; }
+    bool startedEmpty() const { return m_startedEmpty; }
     bool isCorrupt() const { return m_isCorrupt; }
     /// False if the verdict is a matter of interpretation: there are rows of unknown origin, or the designs keep different
     /// things.
@@ -79,7 +80,8 @@ public:
     int rowsOf(const QString &request, const QString &table) const;
     /// The largest number of jobs, emails or charges.
     int copiesOf(const QString &request) const;
-    bool isBeingHandled(const QString &request) const;
+    /// Whether the attempt that reserved its key is still running.
+    bool isKeyHeld(const QString &request) const;
 
     /// Those that this client has sent, or all of them for -1.
     QStringList requests(int client = -1) const;
@@ -106,7 +108,7 @@ private:
     QMap<QString, QString> m_aliases;
     QList<Attempt> m_attempts;
     QMap<int, int> m_attemptOfWorker;
-    bool m_hasEnded = false, m_isCorrupt = false, m_isDecidable = true;
+    bool m_startedEmpty = true, m_hasEnded = false, m_isCorrupt = false, m_isDecidable = true;
 };
 
 /// The keys of a table's rows, read with SQL. Nothing if the file cannot be read.

@@ -40,9 +40,9 @@ QList<Assertion> assertionsOf(const VisiblePage::Statement &statement)
 void PageCheck::checkStatements()
 {
     using enum Assertion::Kind;
-    const bool isSummary = !m_page.grid.isEmpty() || std::ranges::any_of(m_page.statements, [](const auto &statement) {
-        return statement.panel == VisiblePage::Panel::Headline && statement.text.contains("kill point");
-    });
+    const bool isSummary = m_page.showsGrid || std::ranges::any_of(m_page.statements, [](const auto &statement) {
+                               return statement.panel == VisiblePage::Panel::Headline && statement.text.contains("kill point");
+                           });
     QMap<int, std::pair<Ending, QString>> said; // By client.
     for (const VisiblePage::Statement &statement : m_page.statements) {
         const QList<Assertion> assertions = assertionsOf(statement);
@@ -66,8 +66,7 @@ void PageCheck::checkStatements()
         }
     }
     const bool hasRivals = m_page.run.experiment.sharedRequest && m_page.run.experiment.clients > 1;
-    if (m_truth.hasEnded() && !m_truth.hadFault() && !hasRivals && m_page.run.experiment.emptyFirst &&
-        !m_page.run.experiment.retryDesign)
+    if (m_truth.hasEnded() && !m_truth.hadFault() && !hasRivals && m_truth.startedEmpty() && !m_page.run.experiment.retryDesign)
         expect(Rule::Harmless, !isHarm(m_truth.worstEnding()), m_page.run.experiment.design.id, nameOf(m_truth.worstEnding()));
 }
 
@@ -134,6 +133,7 @@ void PageCheck::checkAssertion(const VisiblePage::Statement &statement, const As
     case LabFileCorrupt: expect(Rule::Verdict, !keysInFile(m_page.run.file, "jobs"), quoted(statement), "it is intact"); break;
     case Because: checkCause(statement, assertion); break;
     case KillPoints:
+    case UnsafeKillPoint:
     case AllKillPoints:
     case GridKills:
     case GridLevels: checkSummary(quoted(statement), assertion); break;
@@ -205,7 +205,7 @@ void PageCheck::checkSummary(const QString &text, const Assertion &assertion)
     if (assertion.kind == None || assertion.kind == Crash)
         return;
     const bool isOfGrid = assertion.kind == GridKills || assertion.kind == GridLevels;
-    expect(Rule::Subject, m_page.grid.isEmpty() != isOfGrid, text,
+    expect(Rule::Subject, m_page.showsGrid == isOfGrid, text,
            isOfGrid ? "there is no grid" : "the page shows the grid of levels");
     QStringList results, unsafeLevels;
     for (const VisiblePage::KillPointMark &mark : m_page.marks) {
@@ -225,6 +225,10 @@ void PageCheck::checkSummary(const QString &text, const Assertion &assertion)
     const QString truth = QString("%1 of %2 kills are unsafe").arg(unsafe).arg(results.size());
     if (assertion.kind == KillPoints || assertion.kind == GridKills)
         expect(Rule::Agreement, assertion.number == unsafe && assertion.total == results.size(), text, truth);
+    if (assertion.kind == UnsafeKillPoint) {
+        const QString word = assertion.name.section(": ", -1);
+        expect(Rule::Agreement, unsafe == 1 && std::ranges::find_if(results, isUnsafe)->startsWith(word), text, truth);
+    }
     if (assertion.kind == AllKillPoints)
         expect(Rule::Agreement, unsafe == 0 && assertion.number == results.size(), text, truth);
     if (assertion.kind == GridLevels)

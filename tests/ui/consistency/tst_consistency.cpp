@@ -54,6 +54,18 @@ private Q_SLOTS:
         QTest::newRow("what-if with invalid settings") << "scenario=after-commit retryAs=3 present pageDown present";
         QTest::newRow("worst outcome without a retry") << "design=effect-only tries=1 killPoint=1 cutPower run everyGap";
         QTest::newRow("rewound before a duplicate is committed") << "design=queue-done-last killPoint=3 run rewind=75 rewind=80";
+        QTest::newRow("grid with invalid settings") << "killPoint=2 run killPoint=1 retryAs=3 compareLevels";
+        QTest::newRow("refund of a request that was never done")
+            << "design=payment-no-key killPoint=5 tries=1 clients=3 run reconcile";
+        QTest::newRow("race between the copies of a message")
+            << "design=effect-first run step=8 cutPower rewindToMessage=2 doubleMessage run";
+        QTest::newRow("another client is selected while a request is open") << "clients=3 run timeline=3 jobs=0 jobs=1 jobs=2";
+        QTest::newRow("retry by hand among other clients' retries")
+            << "design=one-commit clients=3 synchronous=1 journal=1 cutPower killPoint=6 run retry";
+        QTest::newRow("stuck key during a retry") << "design=in-progress-key run retry retry retry rewind=63 rewind=66 rewind=70";
+        QTest::newRow("another outcome of a run with earlier rows")
+            << "run design=job-with-key emptyFirst cutPower step=1 retry cutOutcomes=1";
+        QTest::newRow("one unsafe kill point") << "design=cache-after-commit tries=1 everyGap";
     }
     void earlierFindings()
     {

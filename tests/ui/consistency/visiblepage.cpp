@@ -72,13 +72,14 @@ void readKillPoints(const QWidget &view, VisiblePage &page)
     for (const RailView *rail : visibleIn<RailView>(view)) {
         const bool isRelay = rail->objectName() == "labRelayRail";
         if (!isRelay)
-            design = rail->shownDesign();
+            design = rail->design();
         const int first = isRelay ? design.killPointCount() : 0;
         const KillFlag &flag = rail->flag();
-        if (const auto gap = flag.run ? flag.run->gap : flag.gap; gap && design == page.run.experiment.design)
+        if (const auto gap = flag.run ? flag.run->gap : flag.gap;
+            gap && design == page.run.experiment.design && rail->shownDesign() == rail->design())
             page.flag = first + *gap;
         page.labels << rail->caption() << rail->accessibleDescription();
-        if (!isRelay && design != page.settings.design && rail->objectName() != "otherRail")
+        if (rail->shownDesign() != rail->design())
             continue; // It shows the steps of a run, without marks.
         for (int item = 1; item < rail->itemCount(); ++item) {
             if (const QString text = rail->itemText(item); text.contains(": ") && !text.contains("not run yet"))
@@ -100,6 +101,7 @@ void readDurability(const QWidget &view, VisiblePage &page)
             page.cutOutcomes << list->item(row)->data(Qt::AccessibleTextRole).toString();
     }
     for (const LevelGridView *grid : visibleIn<LevelGridView>(view)) {
+        page.showsGrid = true;
         int item = 0;
         for (const LevelGrid::Row &row : grid->grid().rows) {
             for (const LevelGrid::Cell &cell : row.cells)
@@ -132,9 +134,9 @@ void readTables(const QWidget &view, VisiblePage &page)
     }
 }
 
-void readTimeline(const Scene &scene, int selectedClient, VisiblePage &page)
+void readTimeline(const Scene &scene, VisiblePage &page)
 {
-    static const QRegularExpression verdict("^(?:(?:client|queue) \\d.*: )?([○✓◐∅‼×↩?!]\\S* .*)$");
+    static const QRegularExpression verdict("^(?:(?:client|queue) (\\d+).*: )?([○✓◐∅‼×↩?!]\\S* .*)$");
     QList<QLineF> bands;
     for (const SceneAnchor &anchor : scene.anchors) {
         if (bands.isEmpty() || bands.constLast().y1() != anchor.cursor.y1())
@@ -145,12 +147,12 @@ void readTimeline(const Scene &scene, int selectedClient, VisiblePage &page)
         const ShapeSource &source = shape.source;
         if (shape.kind == SceneShape::Kind::Area)
             client = source.client;
-        if (shape.kind == SceneShape::Kind::Link) {
-            page.showsOneOfManyRequests = true;
-            client = selectedClient;
+        page.showsOneOfManyRequests |= shape.kind == SceneShape::Kind::Link;
+        if (const auto match = verdict.match(shape.text); match.hasMatch() && source.event < 0) {
+            if (page.showsOneOfManyRequests)
+                page.openClient = client = match.captured(1).isEmpty() ? 0 : match.captured(1).toInt() - 1;
+            page.statements.append({Panel::Timeline, match.captured(2), client, true});
         }
-        if (const auto match = verdict.match(shape.text); match.hasMatch() && source.event < 0)
-            page.statements.append({Panel::Timeline, match.captured(1), client, true});
         if (shape.kind == SceneShape::Kind::Cell && !shape.text.isEmpty())
             page.statements.append({Panel::Timeline, shape.text, source.client, true});
         if (source.event < 0 || shape.kind == SceneShape::Kind::Frame || shape.kind == SceneShape::Kind::Line)
@@ -158,7 +160,8 @@ void readTimeline(const Scene &scene, int selectedClient, VisiblePage &page)
         const qreal y = shape.bounds().center().y();
         const auto band = std::ranges::find_if(bands, [y](const QLineF &line) { return line.y1() <= y && y <= line.y2(); });
         page.timeline.append({shape.text, shape.bounds(), source.event, source.client, source.tryNo,
-                              band == bands.end() ? -1 : int(band - bands.begin()), shape.kind == SceneShape::Kind::Text});
+                              band == bands.end() ? -1 : int(band - bands.begin()), shape.kind == SceneShape::Kind::Text,
+                              source.row >= 0 && shape.kind == SceneShape::Kind::Box});
     }
 }
 
@@ -176,6 +179,7 @@ VisiblePage readPage(QWidget &window)
     page.isLive = playback.isLive();
     page.isIdle = main.session().state() == LabSession::State::Idle;
 
+    page.selectedClient = playback.selectedClient();
     const int selected = page.run.experiment.clients > 1 ? playback.selectedClient() : -1;
     readHeadline(view, page);
     readExplanation(view, playback.moment().hasEnded() ? selected : -1, page);
@@ -183,7 +187,7 @@ VisiblePage readPage(QWidget &window)
     readDurability(view, page);
     readTables(view, page);
     for (const TimelineView *timeline : visibleIn<TimelineView>(view))
-        readTimeline(timeline->scene(), selected, page);
+        readTimeline(timeline->scene(), page);
     for (const QLabel *label : visibleIn<QLabel>(window, "labStatus"))
         page.status = textOf(*label);
     for (const QLabel *label : visibleIn<QLabel>(window, "fileStatus"))

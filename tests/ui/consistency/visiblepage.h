@@ -44,17 +44,19 @@ struct VisiblePage
     {
         QString text;
         QRectF bounds;
-        int event = -1; ///< The item is faded until this event has happened.
+        int event = -1; ///< The item is hidden until this event has happened.
         int client = -1;
         int tryNo = 0;
         int band = -1; ///< Which line of a sequence diagram it is on; -1 in other diagrams.
         bool isLabel = false;
+        bool isInRow = false; ///< Of the diagram with one row per request.
     };
 
     // What the page is about. The oracle starts from these.
     Experiment settings; ///< In the controls.
     Recording run;
     qsizetype position = 0; ///< The number of events that have happened.
+    int selectedClient = -1;
     bool isLive = true;
     bool isIdle = true; ///< No process is working on the lab file.
 
@@ -63,10 +65,12 @@ struct VisiblePage
     QList<KillPointMark> marks;
     std::optional<int> flag; ///< The kill point that is flagged on the diagram of the shown run's design.
     QStringList cutOutcomes;
+    bool showsGrid = false; ///< It has no cells if the settings are invalid.
     QList<GridCell> grid;
     QMap<QString, QList<Row>> tables; ///< The committed rows, by table name.
     QList<TimelineItem> timeline;
     bool showsOneOfManyRequests = false; ///< In the timeline.
+    int openClient = -1;                 ///< Whose request that is, if its title is visible.
     QString countsAfterCrash, countsAtEnd;
     QString status, namedFile; ///< Empty without a status bar.
     QStringList labels;        ///< Every other text.
