@@ -243,6 +243,12 @@ bool RunTruth::eitherDesign(bool (*matches)(const Design &)) const
     return matches(m_experiment.design) || matches(m_experiment.designOfTry(2));
 }
 
+bool RunTruth::isRemembered(const QString &request) const
+{
+    return rowsOf(request, "requests") + rowsOf(request, "cache") > 0 || m_experiment.design.hasKeyedJobs() ||
+           state(request).hasExpired;
+}
+
 Ending RunTruth::endingOf(const QString &request) const
 {
     if (m_isCorrupt)
@@ -258,9 +264,8 @@ Ending RunTruth::endingOf(const QString &request) const
     const bool lacksMail = eitherDesign([](const Design &d) { return d.sendsMail(); }) && mails + rowsOf(request, "outbox") == 0;
     const bool lacksCharge = eitherDesign([](const Design &d) { return d.charges(); }) && charges == 0;
     if (jobs == 1 && !lacksMail && !lacksCharge) {
-        const bool isRemembered = records + cached > 0 || m_experiment.design.hasKeyedJobs() || own.hasExpired;
         const bool isComplete = records <= 1 && !isInProgress &&
-                                (isRemembered || own.forgotten >= 0 || !eitherDesign(keepsRecords));
+                                (isRemembered(request) || own.forgotten >= 0 || !eitherDesign(keepsRecords));
         return !isComplete ? Ending::Half : own.isRepaired ? Ending::Repaired : Ending::Once;
     }
     const Design &retry = m_experiment.designOfTry(2);

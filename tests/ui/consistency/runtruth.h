@@ -86,6 +86,8 @@ public:
     /// Those that this client has sent, or all of them for -1.
     QStringList requests(int client = -1) const;
     RequestState state(const QString &request) const { return m_requests.value(request); }
+    /// Whether the server would recognise or reject a retry.
+    bool isRemembered(const QString &request) const;
     Ending endingOf(const QString &request) const;
     Ending worstEnding() const;
     /// How many of the request's surplus effects a race, a deleted record or a new request ID can account for, at most.

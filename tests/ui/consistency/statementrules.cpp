@@ -98,7 +98,11 @@ void PageCheck::checkAssertion(const VisiblePage::Statement &statement, const As
         holds(count(all, assertion.ending) == all.size() && (assertion.number < 0 || assertion.number == all.size()), worst);
         break;
     case Share: {
-        const int actual = count(all, assertion.ending); // While the run lasts, unfinished requests are counted apart.
+        QStringList counted = all;
+        if (assertion.ending == Ending::Once) // Those without a record have a total of their own.
+            counted.removeIf(
+                [&](const QString &one) { return m_truth.isRemembered(one) == statement.text.contains("no record"); });
+        const int actual = count(counted, assertion.ending); // While the run lasts, unfinished requests are counted apart.
         holds((m_truth.hasEnded() ? assertion.number == actual : assertion.number <= actual) &&
                   (assertion.total < 0 || assertion.total == all.size()),
               QString("%1 of %2 are").arg(actual).arg(all.size()));

@@ -65,6 +65,7 @@ private Q_SLOTS:
         QTest::newRow("stuck key during a retry") << "design=in-progress-key run retry retry retry rewind=63 rewind=66 rewind=70";
         QTest::newRow("another outcome of a run with earlier rows")
             << "run design=job-with-key emptyFirst cutPower step=1 retry cutOutcomes=1";
+        QTest::newRow("requests with and without records") << "design=deferred-begin clients=12 cutPower run deleteRecords retry";
         QTest::newRow("one unsafe kill point") << "design=cache-after-commit tries=1 everyGap";
     }
     void earlierFindings()
