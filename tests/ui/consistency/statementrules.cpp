@@ -158,14 +158,15 @@ void PageCheck::checkCause(const VisiblePage::Statement &statement, const Assert
         expect(Rule::Cause, hasCrashed, text, "there was no such crash");
         if (!isRepeatable([](const Event &event) { return event.kind == EventKind::RunEnded; }))
             return;
-        // It does harm without the follow-ups, and with a single client, removing it removes the harm.
+        // It does harm without the follow-ups, and with nothing that could race, removing it removes the harm.
         const Recording alone = m_fresh.run(m_page.run.experiment);
         expect(Rule::Cause, isHarm(truthAtEnd(alone).worstEnding()) || assertion.cause == Cause::Crash, text,
                "without the follow-ups it does no harm");
         Experiment without = m_page.run.experiment;
         without.fault = {};
         const Recording spared = m_fresh.run(without);
-        if (const RunTruth truth = truthAtEnd(spared); !truth.hadFault() && without.clients == 1 && !without.retryDesign)
+        if (const RunTruth truth = truthAtEnd(spared);
+            !truth.hadFault() && without.clients == 1 && without.relays == 1 && !without.retryDesign)
             expect(Rule::Cause, !isHarm(truth.worstEnding()), text, "the harm remains without it");
         return;
     }

@@ -66,6 +66,7 @@ private Q_SLOTS:
         QTest::newRow("another outcome of a run with earlier rows")
             << "run design=job-with-key emptyFirst cutPower step=1 retry cutOutcomes=1";
         QTest::newRow("requests with and without records") << "design=deferred-begin clients=12 cutPower run deleteRecords retry";
+        QTest::newRow("power cut with two relays") << "design=outbox relays=2 synchronous=1 cutPower killPoint=7 run";
         QTest::newRow("one unsafe kill point") << "design=cache-after-commit tries=1 everyGap";
     }
     void earlierFindings()
