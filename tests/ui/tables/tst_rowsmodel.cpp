@@ -114,8 +114,7 @@ private Q_SLOTS:
             if (moment.records().isEmpty())
                 continue;
             const QModelIndex tag = model.index(0, RowsModel::MarkColumn);
-            const bool isHandled = std::ranges::count(moment.workers(), Moment::Phase::AtStep, &Moment::Worker::phase) > 0;
-            QCOMPARE(tag.data(RowsModel::BadRole).toBool(), moment.kill() && !isHandled);
+            QCOMPARE(tag.data(RowsModel::BadRole).toBool(), moment.kill().has_value()); // A retry does not free the key.
         }
         QCOMPARE(model.index(0, RowsModel::MarkColumn).data().toString(), "…!");
     }
