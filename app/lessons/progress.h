@@ -1,5 +1,6 @@
 #pragma once
 
+#include "lessons/answerrecord.h"
 #include "lessons/lesson.h"
 
 #include <QDateTime>
@@ -11,19 +12,6 @@ class JsonFields;
 
 /// In UTF-16 code units. Longer answers are truncated when they are recorded.
 inline constexpr qsizetype kMaxAnswerLength = 10'000;
-
-/// The first answer to a question, and what the run showed then.
-struct AnswerRecord
-{
-    QString answer; ///< Empty: the run was made without a prediction.
-    QString found;
-    bool right = false;
-    int hints = 0; ///< Seen before.
-    QDateTime at;  ///< In UTC.
-    /// False for a written answer, which no run grades.
-    bool isScored() const { return !found.isEmpty(); }
-    bool operator==(const AnswerRecord &) const = default;
-};
 
 /// The content of an answer field, saved as it is entered.
 struct AnswerDraft

@@ -1,7 +1,7 @@
 #pragma once
 
+#include "lessons/answerrecord.h"
 #include "lessons/finding.h"
-#include "lessons/progress.h"
 
 namespace retrylab {
 

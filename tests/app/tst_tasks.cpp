@@ -3,6 +3,7 @@
 #include "lessons/puzzlecheck.h"
 #include "lessons/repairmoves.h"
 #include "lessons/skills.h"
+#include "lessons/skillstate.h"
 #include "lessons/tasks.h"
 #include "lessons/tasksearch.h"
 #include "support/labtest.h"

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "lessons/skills.h"
+#include "lessons/skillstate.h"
 
 #include <QAbstractButton>
 
