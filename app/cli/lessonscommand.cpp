@@ -1,12 +1,12 @@
 #include "cli/handlers.h"
 #include "i18n/contexts.h"
 #include "i18n/language.h"
-#include "lessons/classsheets.h"
+#include "classresults/classsheets.h"
 #include "lessons/lessoncheck.h"
 #include "lessons/lessonreader.h"
 #include "lessons/lessonrunner.h"
-#include "lessons/puzzlecheck.h"
-#include "lessons/tasksearch.h"
+#include "puzzles/puzzlecheck.h"
+#include "puzzles/tasksearch.h"
 
 #include <QDir>
 #include <QEventLoop>

@@ -2,7 +2,10 @@
 file(GLOB_RECURSE lesson_files CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/resources/lessons/*
      ${PROJECT_SOURCE_DIR}/resources/lesson-template/* ${PROJECT_SOURCE_DIR}/resources/course/*)
 qt_add_library(retrylab-lessons STATIC)
-retrylab_sources(retrylab-lessons ${CMAKE_CURRENT_SOURCE_DIR})
+set_target_properties(retrylab-lessons PROPERTIES UNITY_BUILD_MODE GROUP)
+foreach(folder lessons puzzles progress classresults)
+    retrylab_sources(retrylab-lessons ${PROJECT_SOURCE_DIR}/app/${folder})
+endforeach()
 retrylab_moc(retrylab-lessons)
 target_link_libraries(retrylab-lessons PUBLIC retrylab-core PRIVATE ${MD4C_LIBRARY})
 target_include_directories(retrylab-lessons PRIVATE ${MD4C_INCLUDE_DIR})

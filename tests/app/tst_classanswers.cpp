@@ -1,6 +1,6 @@
-#include "lessons/classsheets.h"
+#include "classresults/classsheets.h"
 #include "lessons/lessonreader.h"
-#include "lessons/report.h"
+#include "progress/report.h"
 #include "support/labtest.h"
 #include "support/terminal.h"
 

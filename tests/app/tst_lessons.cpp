@@ -4,8 +4,8 @@
 #include "lessons/lessonreader.h"
 #include "lessons/lessonrunner.h"
 #include "lessons/markdown.h"
-#include "lessons/report.h"
-#include "lessons/score.h"
+#include "progress/report.h"
+#include "progress/score.h"
 #include "support/labtest.h"
 
 #include <QSignalSpy>

@@ -1,9 +1,9 @@
 #include "files/atomicwrite.h"
 #include "lessons/jsonfields.h"
 #include "lessons/lessonreader.h"
-#include "lessons/progressfile.h"
-#include "lessons/report.h"
-#include "lessons/score.h"
+#include "progress/progressfile.h"
+#include "progress/report.h"
+#include "progress/score.h"
 #include "support/labtest.h"
 #include "support/randomprogress.h"
 

@@ -26,6 +26,8 @@ const Layers kUiLayers{{"main.cpp"},
                        {"widgets"}};
 const Layers kAppLayers{{"cli"},
                         {"program"},
+                        {"classresults"},
+                        {"progress", "puzzles"},
                         {"lessons", "webpage"},
                         {"lecture"},
                         {"code", "runfile", "sheet"},

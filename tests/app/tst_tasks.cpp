@@ -1,11 +1,11 @@
 #include "lessons/lessonreader.h"
 #include "lessons/lessonrunner.h"
-#include "lessons/puzzlecheck.h"
+#include "puzzles/puzzlecheck.h"
 #include "lessons/repairmoves.h"
 #include "lessons/skills.h"
-#include "lessons/skillstate.h"
+#include "progress/skillstate.h"
 #include "lessons/tasks.h"
-#include "lessons/tasksearch.h"
+#include "puzzles/tasksearch.h"
 #include "support/labtest.h"
 
 #include <QEventLoop>

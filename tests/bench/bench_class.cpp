@@ -1,6 +1,6 @@
 // What a whole class has handed in, read by the command line program: every lesson answered, in all three kinds of file.
 #include "figures.h"
-#include "lessons/handin.h"
+#include "progress/handin.h"
 #include "lessons/lessonreader.h"
 #include "lessonspage/lessonreport.h"
 #include "support/zipwriter.h"

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "lessons/progress.h"
+#include "progress/progress.h"
 
 #include <QRandomGenerator>
 

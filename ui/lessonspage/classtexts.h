@@ -1,6 +1,6 @@
 #pragma once
 
-#include "lessons/classroom.h"
+#include "classresults/classroom.h"
 
 #include <QPlainTextEdit>
 #include <QSplitter>

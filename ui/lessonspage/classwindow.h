@@ -1,6 +1,6 @@
 #pragma once
 
-#include "lessons/classsheets.h"
+#include "classresults/classsheets.h"
 
 #include <QDialog>
 

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "lessons/lessonreader.h"
-#include "lessons/progress.h"
+#include "progress/progress.h"
 #include "widgets/quietview.h"
 
 #include <QCoreApplication>

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "lessons/grading.h"
-#include "lessons/progress.h"
+#include "progress/progress.h"
 
 #include <QWidget>
 

@@ -2,8 +2,8 @@
 
 #include "files/atomicwrite.h"
 #include "i18n/contexts.h"
-#include "lessons/handinfile.h"
-#include "lessons/report.h"
+#include "progress/handinfile.h"
+#include "progress/report.h"
 
 #include <QBuffer>
 #include <QDir>

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "lessons/handin.h"
+#include "progress/handin.h"
 
 namespace retrylab {
 

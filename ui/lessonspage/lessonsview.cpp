@@ -1,7 +1,7 @@
 #include "lessonspage/lessonsview.h"
 
 #include "i18n/language.h"
-#include "lessons/score.h"
+#include "progress/score.h"
 #include "lessons/tasks.h"
 #include "lessonspage/courselist.h"
 #include "lessonspage/lessonpage.h"

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "lessons/progressfile.h"
+#include "progress/progressfile.h"
 #include "run/backgroundtask.h"
 
 #include <QObject>

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "lessons/puzzle.h"
+#include "puzzles/puzzle.h"
 
 #include <QPushButton>
 

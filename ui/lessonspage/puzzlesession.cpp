@@ -1,7 +1,7 @@
 #include "lessonspage/puzzlesession.h"
 
 #include "labfile/scratchfolder.h"
-#include "lessons/puzzlerun.h"
+#include "puzzles/puzzlerun.h"
 #include "worker/workerpool.h"
 
 #include <memory>

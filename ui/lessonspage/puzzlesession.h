@@ -1,7 +1,7 @@
 #pragma once
 
 #include "history/event.h"
-#include "lessons/puzzle.h"
+#include "puzzles/puzzle.h"
 #include "run/backgroundtask.h"
 
 #include <functional>

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "lessons/skills.h"
-#include "lessons/skillstate.h"
+#include "progress/skillstate.h"
 
 #include <QAbstractButton>
 

@@ -5,7 +5,7 @@
 #include "files/settingsfile.h"
 #include "killpage/labview.h"
 #include "killpage/runlist.h"
-#include "lessons/classfiles.h"
+#include "classresults/classfiles.h"
 #include "lessonspage/classwindow.h"
 #include "lessonspage/lessonsview.h"
 #include "run/backgroundtask.h"

@@ -1,6 +1,6 @@
 #include "files/atomicwrite.h"
 #include "lessons/jsonfields.h"
-#include "lessons/score.h"
+#include "progress/score.h"
 #include "lessonspage/answerfield.h"
 #include "lessonspage/lessonpage.h"
 #include "lessonspage/lessonsview.h"
