@@ -66,7 +66,7 @@ def read_source(path: Path) -> tuple[str, list[Path]]:
 def environment_hash() -> str:
     """Covers system headers too: they only change with their packages."""
     versions = output_of("dpkg-query", "-W", "clang-tidy*", "libstdc++*-dev", "libc6-dev", "qt6-base-dev", "libsqlite3-dev",
-                         "libmd4c-dev", "libminizip-dev", "zlib1g-dev") if Path("/var/lib/dpkg").exists() else ""
+                         "libmd4c-dev", "libzip-dev", "zlib1g-dev") if Path("/var/lib/dpkg").exists() else ""
     configuration = (ROOT / ".clang-tidy").read_bytes() + Path(__file__).read_bytes()
     return hashlib.sha256((versions + output_of("clang-tidy", "--version")).encode() + configuration).hexdigest()
 

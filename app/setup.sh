@@ -16,7 +16,7 @@ qt6-l10n-tools: compiling the translations
 qt6-translations-l10n: Korean translations for Qt
 libsqlite3-dev: SQLite C API
 libmd4c-dev: Markdown in lessons
-libminizip-dev: reading zip files of hand-ins
+libzip-dev: reading zip files of hand-ins
 zlib1g-dev: reading compressed data
 fonts-noto-cjk: Korean font
 fonts-dejavu-core: Latin font'

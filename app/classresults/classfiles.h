@@ -1,10 +1,12 @@
 #pragma once
 
 #include "base/error.h"
+#include "classresults/submitter.h"
 
 #include <QByteArray>
 #include <QList>
 
+#include <functional>
 #include <stop_token>
 
 namespace retrylab {
@@ -13,15 +15,29 @@ namespace retrylab {
 struct ClassFile
 {
     QString path;    ///< Relative to the download. A zip file appears as a folder: "Ada/week1.zip/retry-lab.pdf".
-    QByteArray data; ///< The hand-in's JSON.
+    QByteArray data; ///< What the ClassFileFilter returned.
     QString problem; ///< Why the file was skipped; empty if it has data.
+    Submitter submitter = {};
 };
+
+struct ClassDownload
+{
+    QList<ClassFile> files;    ///< Sorted by path.
+    bool isIncomplete = false; ///< The download is a damaged zip file, and these are the files before the damage.
+};
+
+/// Returns the part of a file's content that is to be kept, or the reason why the file is skipped.
+using ClassFileFilter = std::function<Result<QByteArray>(const QByteArray &content)>;
 
 /// Whether the path is a folder or, judging by its content, a zip file. Waits for the disk.
 bool isFolderOrZip(const QString &path);
 
-/// Every file in a folder or zip file and in the folders and zip files inside it, sorted by path. Waits for the disk.
+/// The files in a folder or zip file and in the folders and zip files inside it. Waits for the disk.
+/// Leaves out system files, and receipts that the filter rejects.
 /// Fails if the download as a whole exceeds a limit. A single file that does is returned with its problem.
-Result<QList<ClassFile>> readClassFiles(const QString &path, const std::stop_token &stop);
+Result<ClassDownload> readClassFiles(const QString &path, const ClassFileFilter &filter, const std::stop_token &stop);
+
+/// What to tell the user about an incomplete zip file.
+QString incompleteZipText();
 
 } // namespace retrylab

@@ -7,7 +7,9 @@
 #include "classresults/classroster.h"
 #include "lessons/grading.h"
 #include "lessons/markdown.h"
+#include "progress/handinfile.h"
 
+#include <QDir>
 #include <QHash>
 
 #include <algorithm>
@@ -55,6 +57,7 @@ Classroom Classroom::withoutNames() const
     for (Learner &learner : anonymous.learners) {
         learner.name = LessonText::tr("learner %1").arg(++number);
         learner.file.clear();
+        learner.submitter = {};
         learner.handIn.name.clear();
     }
     anonymous.notes.clear();
@@ -63,11 +66,15 @@ Classroom Classroom::withoutNames() const
 
 Result<Classroom> readClassroom(const QString &path, const QList<Lesson> &lessons, const std::stop_token &stop)
 {
-    const auto files = readClassFiles(path, stop);
-    if (!files)
-        return files.error();
+    const auto download = readClassFiles(path, handInData, stop);
+    if (!download)
+        return download.error();
     Classroom classroom;
-    for (const auto &[file, data, problem] : *files) {
+    if (download->isIncomplete) {
+        classroom.damage = Error{
+            ErrorCode::BadArgument, QStringLiteral("%1: %2").arg(QDir::toNativeSeparators(path), incompleteZipText()), {}};
+    }
+    for (const auto &[file, data, problem, submitter] : download->files) {
         if (stop.stop_requested())
             break;
         ++classroom.files;
@@ -79,7 +86,7 @@ Result<Classroom> readClassroom(const QString &path, const QList<Lesson> &lesson
         }
         if (!handIn->isAsWritten)
             classroom.notes.append({file, LessonText::tr("answers were modified after hand-in; they are still counted")});
-        classroom.learners.append({{}, file, *handIn});
+        classroom.learners.append({{}, file, *handIn, submitter});
     }
     identifyLearners(classroom, lessons);
     classroom.notes << matchingAnswerNotes(classroom.learners) << lessonVersionNotes(classroom.learners, lessons);

@@ -1,7 +1,9 @@
 #pragma once
 
+#include "classresults/submitter.h"
 #include "progress/handin.h"
 
+#include <optional>
 #include <stop_token>
 
 namespace retrylab {
@@ -14,6 +16,7 @@ struct Classroom
         QString name; ///< Unique in the class. Taken from the folder or file if none was typed.
         QString file; ///< See ClassFile::path.
         HandIn handIn;
+        Submitter submitter = {};
     };
     struct Note
     {
@@ -23,14 +26,17 @@ struct Classroom
     QList<Learner> learners; ///< Sorted by name.
     QList<Note> notes;       ///< Files that need the teacher's attention: modified, resubmitted or without answers.
 
-    int files = 0;   ///< All files examined.
+    int files = 0;   ///< All files examined, except system files and receipts.
     int skipped = 0; ///< Files that could not be read as hand-ins. Each has a note.
+    /// Set if the download is a damaged zip file, so that learners may be missing.
+    std::optional<Error> damage = {};
 
     /// Anonymises the class: numbers the learners and removes the file names and notes, which could identify them.
     Classroom withoutNames() const;
 };
 
-/// Reads the hand-ins in a folder or zip file. Every file ends up as a learner or in a note. Waits for the disk.
+/// Reads the hand-ins in a folder or zip file. Waits for the disk.
+/// Except for system files and receipts, every file ends up as a learner or in a note.
 Result<Classroom> readClassroom(const QString &path, const QList<Lesson> &lessons, const std::stop_token &stop = {});
 
 /// The IDs of a question and its lesson, which may not be on this computer.

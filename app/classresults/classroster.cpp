@@ -46,12 +46,11 @@ bool isImprovedTask(const QList<Lesson> &lessons, const QString &lessonId, const
            });
 }
 
-/// First predictions never change and tasks only improve. Hand-ins with no answer in common are unrelated.
-bool continuesWork(const RosterEntry &earlier, const RosterEntry &later, const QList<Lesson> &lessons)
+enum class SharedHistory { None, Same, Conflicting };
+
+/// First predictions never change and tasks only improve.
+SharedHistory sharedHistoryOf(const RosterEntry &earlier, const RosterEntry &later, const QList<Lesson> &lessons)
 {
-    const QString &name = earlier.learner.name, &laterName = later.learner.name;
-    if (!name.isEmpty() && !laterName.isEmpty() && name.compare(laterName, Qt::CaseInsensitive) != 0)
-        return false;
     const HandIn &old = earlier.learner.handIn;
     bool overlaps = old.progress.lessons.isEmpty();
     for (auto lesson = old.progress.lessons.cbegin(); lesson != old.progress.lessons.cend(); ++lesson) {
@@ -63,10 +62,18 @@ bool continuesWork(const RosterEntry &earlier, const RosterEntry &later, const Q
             if (*now == *before || (now->at >= old.at && isImprovedTask(lessons, lesson.key(), before.key(), *now, *before)))
                 overlaps = true;
             else if (before->isScored())
-                return false;
+                return SharedHistory::Conflicting;
         }
     }
-    return overlaps;
+    return overlaps ? SharedHistory::Same : SharedHistory::None;
+}
+
+/// Hand-ins with no answer in common are unrelated.
+bool continuesWork(const RosterEntry &earlier, const RosterEntry &later, const QList<Lesson> &lessons)
+{
+    const QString &name = earlier.learner.name, &laterName = later.learner.name;
+    return (name.isEmpty() || laterName.isEmpty() || name.compare(laterName, Qt::CaseInsensitive) == 0) &&
+           sharedHistoryOf(earlier, later, lessons) == SharedHistory::Same;
 }
 
 qsizetype sharedFolderCount(const RosterEntry &a, const RosterEntry &b)
@@ -124,6 +131,16 @@ void findOwnFolders(QList<RosterEntry> &entries, const QList<Lesson> &lessons)
     findOwnFolders(all, shared, lessons);
 }
 
+/// A name that merely resembles Canvas's counts for less than the folders around it or inside it.
+void dropCoincidentalSubmitters(QList<RosterEntry> &entries)
+{
+    for (RosterEntry &entry : entries) {
+        Submitter &submitter = entry.learner.submitter;
+        if (!submitter.isCertain && entry.folders.value(submitter.depth) != entry.ownFolder)
+            submitter = {};
+    }
+}
+
 /// "retry-lab (2)" is what browsers call a second "retry-lab".
 QString withoutCopyNumber(QString stem)
 {
@@ -136,11 +153,73 @@ QStringList rosterSourceOf(const RosterEntry &entry)
 {
     // Some platforms make a folder per upload: "1234-56 - Name - Date".
     static const QRegularExpression dated(QStringLiteral(R"(^(\d+-\d+ - .+) - .*\d.*$)"));
+    if (entry.learner.submitter.isKnown())
+        return {QStringLiteral("platform"), entry.learner.submitter.key};
     if (!entry.ownFolder.isEmpty())
         return {QStringLiteral("folder"), QString(entry.ownFolder).replace(dated, QStringLiteral("\\1"))};
     if (!entry.learner.name.isEmpty())
         return {QStringLiteral("name"), entry.learner.name.toCaseFolded()};
     return QStringList{QStringLiteral("file"), withoutCopyNumber(entry.stem)} + entry.folders;
+}
+
+/// Whether two hand-ins with the same typed name but different sources can be one learner's. A mere copy cannot.
+bool mayBeResubmittedElsewhere(const RosterEntry &a, const RosterEntry &b)
+{
+    if (a.answers == 0 || a.learner.handIn.at == b.learner.handIn.at)
+        return false;
+    const Submitter &first = a.learner.submitter, &second = b.learner.submitter;
+    if (first.isKnown() && second.isKnown()) // Moodle's IDs change with each assignment.
+        return first.folder != second.folder && first.name == second.name;
+    // "late/ada.pdf" can continue "ada.pdf" in a shared folder, or a file from a platform.
+    return first.isKnown() || second.isKnown() || a.ownFolder.isEmpty() != b.ownFolder.isEmpty();
+}
+
+/// Whether a platform shows that both hand-ins are one learner's, whatever their answers.
+bool haveSameSubmitter(const RosterEntry &a, const RosterEntry &b)
+{
+    const Submitter &submitter = a.learner.submitter;
+    return submitter.isKnown() && submitter.key == b.learner.submitter.key &&
+           (submitter.isCertain || (!a.learner.name.isEmpty() && a.learner.name == b.learner.name));
+}
+
+/// A learner can hand in each lesson as a separate file. Returns the IDs of the added lessons.
+QStringList addMissingLessons(HandIn &handIn, const HandIn &other)
+{
+    QStringList ids = other.progress.lessons.keys() + other.progress.activity.keys();
+    ids.removeDuplicates();
+    ids.removeIf([&handIn](const QString &id) {
+        return !handIn.progress.lessons.value(id).isEmpty() || handIn.progress.activity.contains(id);
+    });
+    for (const QString &id : std::as_const(ids)) {
+        const auto copy = [&id](auto &to, const auto &from) {
+            if (from.contains(id))
+                to.insert(id, from.value(id));
+        };
+        copy(handIn.progress.lessons, other.progress.lessons);
+        copy(handIn.progress.written, other.progress.written);
+        copy(handIn.progress.activity, other.progress.activity);
+        copy(handIn.sums, other.sums);
+    }
+    return ids;
+}
+
+/// Lets `kept` stand for another hand-in of the same learner. Returns the note on that one.
+QString absorbResubmission(RosterEntry &kept, const RosterEntry &entry, const QList<Lesson> &lessons)
+{
+    Classroom::Learner &learner = kept.learner;
+    QString note = sharedHistoryOf(entry, kept, lessons) == SharedHistory::Conflicting
+                       ? LessonText::tr("handed in more than once, with different answers; using %1").arg(learner.file)
+                       : LessonText::tr("handed in more than once; using %1").arg(learner.file);
+    if (haveSameSubmitter(entry, kept)) {
+        if (const QStringList added = addMissingLessons(learner.handIn, entry.learner.handIn); !added.isEmpty())
+            note = LessonText::tr("%1, and this file for the lessons that only it has: %2")
+                       .arg(note, added.join(QStringLiteral(", ")));
+    }
+    if (learner.name.isEmpty())
+        learner.name = entry.learner.name;
+    if (!learner.submitter.isKnown())
+        learner.submitter = entry.learner.submitter;
+    return note;
 }
 
 /// Keeps the most complete hand-in of each learner.
@@ -154,19 +233,18 @@ QList<RosterEntry> withoutResubmissions(const QList<RosterEntry> &entries, const
         const QString &name = entry.learner.name;
         QList<qsizetype> &sameSource = bySource[rosterSourceOf(entry)], &sameName = byName[name.toCaseFolded()];
         QList<qsizetype> candidates = sameSource;
-        // "late/ada.pdf" can continue "ada.pdf" in a shared folder, provided that it is not just a copy.
         for (const qsizetype i : std::as_const(sameName)) {
-            if (entry.answers > 0 && kept[i].ownFolder.isEmpty() != entry.ownFolder.isEmpty() &&
-                kept[i].learner.handIn.at != entry.learner.handIn.at)
+            if (mayBeResubmittedElsewhere(entry, kept[i]))
                 candidates << i;
         }
-        const auto later = std::find_if(candidates.cbegin(), candidates.cend(),
-                                        [&](qsizetype i) { return continuesWork(entry, kept[i], lessons); });
+        const auto later = std::find_if(candidates.cbegin(), candidates.cend(), [&](qsizetype i) {
+            return (entry.learner.submitter.isKnown() && entry.learner.submitter.isCertain && sameSource.contains(i)) ||
+                   haveSameSubmitter(entry, kept[i]) || continuesWork(entry, kept[i], lessons);
+        });
         if (later != candidates.cend()) {
-            Classroom::Learner &learner = kept[*later].learner;
-            notes.append({entry.learner.file, LessonText::tr("handed in more than once; using %1").arg(learner.file)});
-            if (learner.name.isEmpty())
-                learner.name = name;
+            notes.append({entry.learner.file, absorbResubmission(kept[*later], entry, lessons)});
+            if (entry.learner.submitter.isKnown() && sameSource.isEmpty())
+                sameSource << *later;
             continue;
         }
         if (sameSource.size() < kComparedNamesakes)
@@ -181,11 +259,24 @@ QList<RosterEntry> withoutResubmissions(const QList<RosterEntry> &entries, const
 QString nameFromLocation(const RosterEntry &entry)
 {
     const bool hasDefaultName = withoutCopyNumber(entry.stem).trimmed() == u"retry-lab";
+    if (entry.learner.submitter.isKnown())
+        return entry.learner.submitter.name;
     if (!entry.ownFolder.isEmpty())
         return entry.ownFolder;
     if (hasDefaultName && !entry.folders.isEmpty())
         return entry.folders.join(u'/');
     return entry.stem.isEmpty() ? entry.learner.file : entry.stem;
+}
+
+/// What tells a learner apart from others with the same name.
+QString nameQualifierOf(const RosterEntry &entry)
+{
+    const QString &name = entry.learner.name;
+    if (const Submitter &submitter = entry.learner.submitter; submitter.isKnown()) {
+        const bool nameHelps = submitter.name != submitter.id && submitter.name.compare(name, Qt::CaseInsensitive) != 0;
+        return nameHelps ? QStringLiteral("%1, %2").arg(submitter.name, submitter.id) : submitter.id;
+    }
+    return !entry.ownFolder.isEmpty() && entry.ownFolder != name ? entry.ownFolder : entry.learner.file;
 }
 
 void assignUniqueNames(QList<RosterEntry> &entries)
@@ -200,8 +291,7 @@ void assignUniqueNames(QList<RosterEntry> &entries)
         QString &name = entry.learner.name;
         if (uses.value(name.toCaseFolded()) == 1)
             continue;
-        const bool folderHelps = !entry.ownFolder.isEmpty() && entry.ownFolder != name;
-        const QString located = QStringLiteral("%1 (%2)").arg(name, folderHelps ? entry.ownFolder : entry.learner.file);
+        const QString located = QStringLiteral("%1 (%2)").arg(name, nameQualifierOf(entry));
         name = located;
         while (uses.contains(name.toCaseFolded())) // A zip file can contain the same path twice.
             name = located + u' ' + QString::number(++suffixes[located] + 1);
@@ -217,9 +307,14 @@ void identifyLearners(Classroom &classroom, const QList<Lesson> &lessons)
     for (const Classroom::Learner &learner : std::as_const(classroom.learners))
         entries << rosterEntryOf(learner);
     std::stable_sort(entries.begin(), entries.end(), [](const RosterEntry &a, const RosterEntry &b) {
-        return a.answers != b.answers ? a.answers > b.answers : a.learner.handIn.at > b.learner.handIn.at;
+        if (a.answers != b.answers)
+            return a.answers > b.answers;
+        if (a.learner.handIn.at != b.learner.handIn.at)
+            return a.learner.handIn.at > b.learner.handIn.at;
+        return a.learner.submitter.upload > b.learner.submitter.upload;
     });
     findOwnFolders(entries, lessons);
+    dropCoincidentalSubmitters(entries);
     entries = withoutResubmissions(entries, lessons, classroom.notes);
     assignUniqueNames(entries);
 

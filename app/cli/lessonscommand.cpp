@@ -167,6 +167,8 @@ int lessonsCollectCommand(const Invocation &call, const Options &options)
     if (call.has(u"bom"))
         QTextStream(stdout) << QChar(QChar::ByteOrderMark);
     options.print(options.format == Format::Table ? withShortTexts(sheet) : options.format == Format::Csv ? forSpreadsheet(sheet) : sheet);
+    if (classroom.damage)
+        return runError(*classroom.damage);
     return classroom.learners.isEmpty() ? ExitUnexpected : ExitOk;
 }
 

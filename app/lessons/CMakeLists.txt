@@ -11,11 +11,12 @@ target_link_libraries(retrylab-lessons PUBLIC retrylab-core PRIVATE ${MD4C_LIBRA
 target_include_directories(retrylab-lessons PRIVATE ${MD4C_INCLUDE_DIR})
 
 find_package(ZLIB REQUIRED)
-find_path(MINIZIP_INCLUDE_DIR minizip/unzip.h REQUIRED)
-find_library(MINIZIP_LIBRARY minizip REQUIRED)
-# Public, because the tests and the benchmark write zip files.
-target_link_libraries(retrylab-lessons PUBLIC ${MINIZIP_LIBRARY} ZLIB::ZLIB)
-target_include_directories(retrylab-lessons SYSTEM PUBLIC ${MINIZIP_INCLUDE_DIR})
+# Not by its own CMake files: Debian's also require libzip's command-line tools.
+find_path(LIBZIP_INCLUDE_DIR zip.h REQUIRED)
+find_library(LIBZIP_LIBRARY zip REQUIRED)
+# zlib is public, because the tests and the benchmark write zip files. A static libzip must come before it.
+target_link_libraries(retrylab-lessons PRIVATE ${LIBZIP_LIBRARY} PUBLIC ZLIB::ZLIB)
+target_include_directories(retrylab-lessons SYSTEM PRIVATE ${LIBZIP_INCLUDE_DIR})
 
 # A new lesson gets the manual's page on writing lessons as its README.
 set(docs ${PROJECT_SOURCE_DIR}/resources/docs)

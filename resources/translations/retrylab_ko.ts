@@ -5146,6 +5146,34 @@ email</source>
         <source>hard</source>
         <translation>어려움</translation>
     </message>
+    <message>
+        <source>It cannot be read: %1.</source>
+        <translation>읽을 수 없습니다: %1.</translation>
+    </message>
+    <message>
+        <source>The zip file contains only system files.</source>
+        <translation>zip 파일에 시스템 파일만 들어 있습니다.</translation>
+    </message>
+    <message>
+        <source>The zip file is incomplete or corrupt, so files may be missing. Get a new copy.</source>
+        <translation>zip 파일이 불완전하거나 손상되어 빠진 파일이 있을 수 있습니다. 파일을 다시 받으세요.</translation>
+    </message>
+    <message>
+        <source>handed in more than once, with different answers; using %1</source>
+        <translation>다른 답으로 재제출됨. 집계한 파일: %1</translation>
+    </message>
+    <message>
+        <source>%1, and this file for the lessons that only it has: %2</source>
+        <translation>%1. 이 파일에만 있어 함께 집계한 수업: %2</translation>
+    </message>
+    <message>
+        <source>The file&apos;s data in the zip file is incomplete or corrupt. Get a new copy.</source>
+        <translation>zip 파일에 든 이 파일의 데이터가 불완전하거나 손상되었습니다. 파일을 다시 받으세요.</translation>
+    </message>
+    <message>
+        <source>The file is corrupt: its checksum in the zip file does not match. Get a new copy.</source>
+        <translation>파일이 손상되어 zip 파일에 기록된 체크섬과 맞지 않습니다. 파일을 다시 받으세요.</translation>
+    </message>
 </context>
 <context>
     <name>LevelGridHeadline</name>

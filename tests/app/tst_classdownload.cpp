@@ -126,6 +126,43 @@ private Q_SLOTS:
         row("decomposed name", {{"a", page("학생", 1)}, {"b", page(QString("학생").normalized(QString::NormalizationForm_D), 1)}},
             {"학생"});
         row("any extension", {{"week 1.2", ada}, {".b.html.txt", ben}, {"c.zip", nameless}}, {"Ada", "Ben", "c"});
+        const QByteArray other = page({}, 4), unrelated = page("Ada L.", 5);
+        row("Canvas", {{"van_der_berg_101_9001_a_b.html", nameless}, {"kim_LATE_102_9002_1_2_a.html", other}},
+            {"kim", "van_der_berg"});
+        row("Canvas, same file", {{"ada_101_9001_a", ada}, {"ben_102_9002_a", ada}}, {"Ada (101)", "Ada (ben, 102)"});
+        row("Canvas, namesakes", {{"kim_101_9001_a", nameless}, {"kim_102_9002_a", nameless}}, {"kim (101)", "kim (102)"});
+        row("Canvas, one student", {{"kim_101_9001_a", nameless}, {"kim_LATE_101_9002_b", page({}, 3, 3)}}, {"kim"});
+        row("Canvas, several files",
+            {{"ada_101_9001_a", more}, {"ada_LATE_101_9003_b.zip", zipOf({{"x", unrelated}})}, {"ben_102_9002_a", ben}},
+            {"Ada", "Ben"});
+        row("Canvas and a late file", {{"ada_101_9001_a", ada}, {"ben_102_9002_a", ben}, {"late/a", more}}, {"Ada", "Ben"});
+        row("not Canvas: student numbers", {{"lab_3_20261_a", ada}, {"lab_3_20262_b", ben}}, {"Ada", "Ben"});
+        row("not Canvas: dates", {{"hw_10_12_a", ada}, {"hw_10_12_b", ben}, {"late_11_12_c", nameless}}, {"Ada", "Ben", "late"});
+        row("not Canvas: own folders", {{"A/hw_1_2_x", nameless}, {"B/hw_1_2_x", nameless}}, {"A", "B"});
+        row("not Canvas: the download", {{"cs_1_2_x.zip", zipOf({{"A/x", nameless}, {"B/x", nameless}})}}, {"A", "B"});
+        row("Moodle", {{"Ada L_7_assignsubmission_file_a", nameless}, {"김_똠_8_assignsubmission_file_1_2_a", nameless}},
+            {"Ada L", "김_똠"});
+        row("Moodle folders",
+            {{"Kim_7_assignsubmission_file_/a", nameless},
+             {"Kim_7_assignsubmission_onlinetext/b", other},
+             {"Kim_8_assignsubmission_file/a", nameless}},
+            {"Kim (7)", "Kim (8)"});
+        row("Moodle, weekly", {{"1/Ada_7_assignsubmission_file_a", ada}, {"2/Ada_9_assignsubmission_file_a", more}}, {"Ada"});
+        const auto attempt = [](const char *user, char day, const char *rest) {
+            return QByteArray("Lab_1_2_" + QByteArray(user) + "_attempt_2026-10-0" + day + "-10-00-00" + rest);
+        };
+        row("Blackboard",
+            {{attempt("a_kim", '1', "_a"), nameless},
+             {attempt("a_kim", '2', "_b"), other},
+             {attempt("b_kim", '1', "_a"), nameless}},
+            {"a_kim", "b_kim"});
+        row("Blackboard receipts",
+            {{attempt("s_1", '1', "_a"), nameless},
+             {attempt("s_1", '1', ".txt"), "Name: Min Kim (s_1)\r\nAssignment: Lab"},
+             {attempt("s_2", '1', "_a"), nameless},
+             {attempt("s_2", '1', ".txt"), "Name: Min Kim (s_2)\r\nAssignment: Lab"}},
+            {"Min Kim (s_1)", "Min Kim (s_2)"});
+        row("Blackboard, pasted text", {{attempt("ada", '1', ".txt"), ada}}, {"Ada"});
         row("CP949 file name", {{"\xc7\xd0\xbb\xfd.html", nameless}}, {"학생"});
     }
     void identifiesLearners()
@@ -180,6 +217,52 @@ private Q_SLOTS:
         }
     }
 
+    void sameFileFromTwoStudentsIsNoted()
+    {
+        const Classroom classroom = readZipped({{"ada_101_9001_a", page("Ada", 1)}, {"ben_102_9002_a", page("Ada", 1)}});
+        QCOMPARE(classroom.learners.size(), 2);
+        QCOMPARE(classroom.notes.size(), 1);
+        QVERIFY(classroom.notes[0].text.contains("Both files count"));
+    }
+
+    void oneRowForAllFilesOfAStudent()
+    {
+        const QByteArray first = "Lab_ada_attempt_2026-10-01-10-00-00", second = "Lab_ada_attempt_2026-10-02-10-00-00";
+        const Classroom classroom = readZipped(
+            {{first + "_a", page("Ada", 1)}, {first + "_b", page("Ada", 2, 1, 1)}, {second + "_a", page("Ada", 3)}});
+        QCOMPARE(classroom.learners.size(), 1);
+        QCOMPARE(classroom.learners[0].file, second + "_a");
+        QCOMPARE(learnersSheet(classroom, m_lessons).rows[0][2].toInt(), 3);
+        QVERIFY(notes(classroom)[first + "_a"].contains("different answers"));
+        QVERIFY(notes(classroom)[first + "_b"].contains(m_lessons[1].id));
+    }
+
+    void systemFilesAndReceiptsCauseNoNotes()
+    {
+        const QByteArray ada = "Lab_ada_attempt_2026-10-01-10-00-00", ben = "Lab_ben_attempt_2026-10-01-10-00-00";
+        ZipMembers members{{ada + "_a", page("Ada", 1)},
+                           {ada + ".txt", "Name: Ada (ada)"},
+                           {ada + "_.DS_Store", "x"},
+                           {ben + ".txt", ""},
+                           {"__MACOSX/._a", "x"}};
+        const Classroom classroom = readZipped(members);
+        QVERIFY(classroom.notes.isEmpty());
+        QCOMPARE(classroom.files, 1);
+        QCOMPARE(classroom.skipped, 0);
+        members.append({{ada + "_essay.txt", "x"}, {ben + "_~$a.docx", "x"}}); // Ben would otherwise go unnoticed.
+        QCOMPARE(notes(readZipped(members)).keys(), (QStringList{ada + "_essay.txt", ben + "_~$a.docx"}));
+    }
+
+    void incompleteDownloadIsListedButFails()
+    {
+        const QByteArray zip = zipOf({{"a", page("Ada", 1)}, {"b", page("Ben", 2)}});
+        const QString path = write("a.zip", zip.first(zip.indexOf("PK\1\2") - 10));
+        const Ended ended = retrylabRun({"lessons", "collect", path, "--what", "learners", "--format", "csv"});
+        QCOMPARE(ended.code, 3);
+        QVERIFY(ended.out.contains("\nAda,") && !ended.out.contains("Ben"));
+        QVERIFY2(ended.err.contains("b: Skipped") && ended.err.contains("files may be missing"), qPrintable(ended.err));
+    }
+
     void repeatedPathInAZip()
     {
         QCOMPARE(names(readZipped({{"a", page("Kim", 1)}, {"a", page("Kim", 2)}})), (QStringList{"Kim (a)", "Kim (a) 2"}));
@@ -195,7 +278,7 @@ private Q_SLOTS:
                                << "empty";
         QTest::newRow("empty zip") << zipOf({{"b/", ""}}) << "a"
                                    << "no files";
-        QTest::newRow("truncated zip") << zip.chopped(30) << "a"
+        QTest::newRow("truncated zip") << zip.first(20) << "a"
                                        << "corrupt";
         QTest::newRow("checksum") << withField(zip, kChecksum, 1) << "a/b"
                                   << "corrupt";

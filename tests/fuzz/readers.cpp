@@ -21,6 +21,7 @@
 #include "support/labtest.h"
 #include "support/storedfiles.h"
 #include "support/theory.h"
+#include "support/zipwriter.h"
 #include "webpage/webpage.h"
 
 #include <QCoreApplication>
@@ -253,6 +254,25 @@ void readHandIns(Chance &chance)
     demand(again && again->progress == read->progress, "answers that are not what they were", bytes);
 }
 
+void readClassDownload(Chance &chance)
+{
+    static const QByteArray handIn = sampleHandIn(shippedLessons().mid(0, 1)).toJson();
+    const ZipStyle style{chance.below(2) == 0, int(chance.below(ZipStyle::AllZip64Fields + 1)),
+                         ZipStyle::Descriptor(chance.below(3)), chance.below(2) == 0};
+    const QByteArray bytes = mutated(zipOf({{"ada_1_2_\xb1\xe8", handIn},
+                                            {"Ben_3_assignsubmission_file/a.zip", zipOf({{"a", handIn}}, style)},
+                                            {"Lab_cho_attempt_2026-10-01-10-00-00.txt", "Name: Cho (cho)"}},
+                                           style),
+                                     chance);
+    const QTemporaryDir folder;
+    const QString path = folder.filePath("class.zip");
+    stored::write(path, bytes);
+    if (const auto classroom = readClassroom(path, {}); !classroom)
+        demandSentence(classroom.error(), bytes);
+    else
+        demand(classroom->learners.size() + classroom->notes.size() >= classroom->files, "a file that is not accounted for", bytes);
+}
+
 // ---- kept runs ----
 
 /// Whatever is taken for a run can be shown at every moment.
@@ -416,7 +436,7 @@ QList<Reader> readers()
     return {{"protocol", 20'000, readProtocol}, {"design", 10'000, readDesignFile}, {"lesson", 2'000, readLessonFiles},
             {"progress", 1'000, readProgress},  {"handin", 2'000, readHandIns},     {"labfile", 300, readLabFile},
             {"runfile", 3000, readRunFile},     {"schema", 150, readEditedDatabases},
-            {"worker", 20, runWithUnrulyWorkers}};
+            {"worker", 20, runWithUnrulyWorkers}, {"download", 1'000, readClassDownload}};
 }
 
 } // namespace retrylab

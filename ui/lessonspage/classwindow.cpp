@@ -180,6 +180,8 @@ QString ClassWindow::summary() const
                        : tr("Learners: %1 · first answers and best task solutions").arg(m_read.learners.size());
     if (m_read.skipped > 0)
         text += u'\n' + tr("Skipped files: %1").arg(m_read.skipped);
+    if (m_read.damage)
+        text += u'\n' + m_read.damage->text();
     return text;
 }
 

@@ -12,7 +12,7 @@ if [ -z "$windows_qt" ]; then
     more_packages="$more_packages
 tcl: builds the SQLite amalgamation"
 fi
-export RETRYLAB_WINDOWS_LIBRARIES="$libraries_folder/md4c;$libraries_folder/minizip;$windows_qt"
+export RETRYLAB_WINDOWS_LIBRARIES="$libraries_folder/md4c;$libraries_folder/libzip;$windows_qt"
 
 # What each program needs of the compiler.
 runtime_libraries() {
@@ -24,7 +24,7 @@ runtime_libraries() {
 before_build() {
     work=$PWD/build/windows-libraries-sources
     build_once "$libraries_folder/md4c" build_md4c "md4c for Windows"
-    build_once "$libraries_folder/minizip" build_minizip "zlib and minizip for Windows"
+    build_once "$libraries_folder/libzip" build_libzip "zlib and libzip for Windows"
     [ "$windows_qt" != "$libraries_folder/qt" ] || build_once "$windows_qt" build_qt "Qt for Windows (first run only; about 30 minutes on two cores)"
     rm -rf "$work"
 }
@@ -61,17 +61,21 @@ build_md4c() { # FOLDER
     cp md4c-*/src/md4c.h "$1/include/"
 }
 
-build_minizip() { # FOLDER
-    rm -rf zlib-* minizip-*
-    sources_of zlib libminizip-dev
-    # Debian 12 has a separate source package for minizip; Debian 13 builds it from zlib's.
-    minizip=$(echo minizip-*/)
-    [ -d "$minizip" ] || minizip=$(echo zlib-*/contrib/minizip)
-    mkdir -p "$1/include/minizip"
+build_libzip() { # FOLDER
+    rm -rf zlib-* libzip-* libzip
+    sources_of zlib libzip
     cp zlib-*/zlib.h zlib-*/zconf.h "$1/include/"
-    cp "$minizip/ioapi.h" "$minizip/unzip.h" "$minizip/zip.h" "$1/include/minizip/"
     static_library "$1" z zlib-*/ adler32 crc32 deflate inffast inflate inftrees trees zutil
-    static_library "$1" minizip "$minizip" ioapi unzip zip
+    # Retry Lab reads only stored and deflated files, without encryption.
+    cmake -G Ninja -S libzip-*/ -B libzip --log-level=WARNING -Wno-dev -DCMAKE_BUILD_TYPE=Release -DBUILD_SHARED_LIBS=OFF \
+        -DCMAKE_TOOLCHAIN_FILE="$work/../../resources/packages/windows/toolchain.cmake" --no-warn-unused-cli \
+        -DZLIB_INCLUDE_DIR="$1/include" -DZLIB_LIBRARY="$1/lib/libz.a" \
+        -DENABLE_BZIP2=OFF -DENABLE_LZMA=OFF -DENABLE_ZSTD=OFF -DENABLE_COMMONCRYPTO=OFF -DENABLE_GNUTLS=OFF \
+        -DENABLE_MBEDTLS=OFF -DENABLE_OPENSSL=OFF -DENABLE_WINDOWS_CRYPTO=OFF \
+        -DBUILD_TOOLS=OFF -DBUILD_REGRESS=OFF -DBUILD_OSSFUZZ=OFF -DBUILD_EXAMPLES=OFF -DBUILD_DOC=OFF
+    cmake --build libzip
+    cp libzip/lib/libzip.a "$1/lib/"
+    cp libzip-*/lib/zip.h libzip/zipconf.h "$1/include/"
 }
 
 static_library() ( # FOLDER NAME SOURCE_FOLDER FILE…
@@ -79,7 +83,7 @@ static_library() ( # FOLDER NAME SOURCE_FOLDER FILE…
     cd "$3"
     shift 3
     for file in "$@"; do
-        x86_64-w64-mingw32-gcc-posix -O2 -DNOCRYPT -I "$folder/include" -c "$file.c"
+        x86_64-w64-mingw32-gcc-posix -O2 -I "$folder/include" -c "$file.c"
         x86_64-w64-mingw32-ar rcsD "$folder/lib/lib$name.a" "$file.o"
     done
 )

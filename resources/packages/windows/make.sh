@@ -35,7 +35,7 @@ sed 's/$/\r/' resources/packages/windows/README.txt >"$tree/README.txt" # As Not
 . resources/packages/licences.sh
 lib=/usr/lib/x86_64-linux-gnu
 # shellcheck disable=SC2086 # a list
-licences_of $libraries $lib/libQt6Core.so.6 $lib/libsqlite3.so.0 $lib/libmd4c.so.0 $lib/libminizip.so.1 $lib/libz.so.1 \
+licences_of $libraries $lib/libQt6Core.so.6 $lib/libsqlite3.so.0 $lib/libmd4c.so.0 $lib/libzip.so $lib/libz.so.1 \
     /usr/share/qt6/translations/qtbase_ko.qm >"$tree/share/licences/SOURCES.txt"
 
 say "creating the archive"

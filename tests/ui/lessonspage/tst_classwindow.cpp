@@ -159,6 +159,22 @@ private Q_SLOTS:
         QTRY_VERIFY(label("classSummary").contains(zip));
     }
 
+    void incompleteDownloadShowsItsStudentsAndAWarning()
+    {
+        handIn("Ada", "1,1", 1);
+        const QByteArray pdf = *readWhole(m_folder->filePath("class/Ada.pdf"), 1'000'000);
+        const QByteArray zip = zipOf({{"ada_1_8_a.pdf", pdf}, {".DS_Store", "x"}, {"ben_2_9_a.pdf", pdf}},
+                                     {.zip64 = ZipStyle::AllZip64Fields, .descriptor = ZipStyle::Descriptor::Signed});
+        QVERIFY(writeWhole(m_folder->filePath("download"), zip.chopped(30)));
+        open();
+        ClassWindow *window = dropped("download");
+        QVERIFY(window);
+        QTRY_COMPARE(window->findChild<QTreeWidget *>("classLearners")->topLevelItemCount(), 2);
+        QVERIFY(label("classSummary").contains("files may be missing"));
+        const QString notes = window->findChild<QPlainTextEdit *>("classFiles")->toPlainText();
+        QVERIFY2(notes.contains("Both files count") && !notes.contains(".DS_Store"), qPrintable(notes));
+    }
+
     void explanationsWrap()
     {
         handIn("Ada", "1,1", 1);
