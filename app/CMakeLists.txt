@@ -11,7 +11,7 @@ retrylab_sources(retrylab-core engine checker lab)
 retrylab_moc(retrylab-core)
 if(WIN32) # <windows.h> defines words that their neighbours in a group use.
     set_source_files_properties(platform/codepage.cpp platform/console.cpp platform/death.cpp platform/pipes.cpp
-        labfile/scratchfolder.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
+        platform/fileoperations.cpp labfile/scratchfolder.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 endif()
 target_compile_options(retrylab-core PRIVATE ${RETRYLAB_CORE_FLAGS} -ffunction-sections -fdata-sections)
 retrylab_hot_sources(history/momentrows.cpp)

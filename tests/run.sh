@@ -33,6 +33,8 @@ more_packages='sqlite3: inspects lab files in tests
 python3: runs generated programs and benchmark baselines
 desktop-file-utils: validates the desktop file
 appstream: validates the AppStream metadata
+fonts-noto-color-emoji: a colour font for the export tests
+poppler-utils: renders exported PDFs in tests
 nodejs: runs the JavaScript tests
 chromium: runs the browser tests'
 if [ "$preset" = windows ]; then

@@ -105,8 +105,8 @@ QString Error::text() const
     case ErrorCode::UnknownFormat:
         return ErrorText::tr("%1: the file extension must be one of: %2.").arg(what, detail);
     case ErrorCode::LettersMissing:
-        return ErrorText::tr("No installed font has these characters: %1 (for Korean on Debian, install fonts-noto-cjk). The "
-                             "figure was not created.").arg(subject);
+        return ErrorText::tr("Cannot export characters that no installed font can draw (%1). Replace them, or install a font. On "
+                             "Debian, fonts-noto-cjk has Korean and fonts-noto-color-emoji has emoji.").arg(subject);
     }
     return detail.isEmpty() ? sentence : ErrorText::tr("%1 (%2)").arg(sentence, detail);
 }

@@ -150,8 +150,12 @@ int lessonsCollectCommand(const Invocation &call, const Options &options)
         return usageError(CommandLineText::tr("--bom requires collect with --format csv"));
     const bool hidesNames = call.has(u"hide-names");
     QList<Lesson> lessons = readLessons(builtInLessons()).lessons;
-    if (call.has(u"lessons"))
-        lessons = readLessons(QDir(call.value(u"lessons")).absolutePath()).lessons + lessons;
+    if (call.has(u"lessons")) {
+        const LessonShelf own = readLessons(QDir(call.value(u"lessons")).absolutePath());
+        for (const Error &error : own.errors)
+            complain(error.text());
+        lessons = own.lessons + lessons;
+    }
     const auto read = readClassroom(QDir(call.value(u"path")).absolutePath(), lessons);
     if (!read)
         return runError(read.error());

@@ -1,6 +1,7 @@
 #include "cli/saverun.h"
 
 #include "cli/handlers.h"
+#include "files/fileset.h"
 #include "files/typedpath.h"
 #include "history/masked.h"
 #include "i18n/contexts.h"
@@ -13,29 +14,49 @@ namespace retrylab {
 
 namespace {
 
-Result<> writeRunsAs(bool isPage, const QString &typedPath, const QList<SavedRun> &runs)
+struct RunsOutput
 {
-    if (!isPage)
-        return typedPath == u"-" ? writeOutput(typedPath, writeRuns(runs)) : saveRuns(runs, pathFromText(typedPath));
-    const auto page = webPage(runs);
-    return page ? writeOutput(typedPath, *page) : page.error();
-}
+    bool isPage;
+    QString typedPath;
+    QList<SavedRun> runs;
+};
 
-bool saveAndReport(bool isPage, const QString &typedPath, const QList<SavedRun> &runs)
+/// Writes all the outputs or none.
+bool saveAndReport(const QList<RunsOutput> &outputs)
 {
-    if (typedPath.isEmpty())
-        return true;
-    if (runs.isEmpty()) {
-        complain(CommandLineText::tr("%1 was not written, because there is no run to save.").arg(typedPath));
-        return true;
+    QList<Error> errors;
+    QStringList messages;
+    FileSet set;
+    QByteArray standardOutput;
+    for (const auto &[isPage, typedPath, runs] : outputs) {
+        if (typedPath.isEmpty())
+            continue;
+        if (runs.isEmpty()) {
+            complain(CommandLineText::tr("%1 was not written, because there is no run to save.").arg(typedPath));
+            continue;
+        }
+        const QString path = typedPath == u"-" ? typedPath : pathFromText(typedPath);
+        const auto data = isPage ? webPage(runs) : runFileData(runs, path);
+        if (!data) {
+            errors << data.error();
+        } else if (typedPath == u"-") {
+            standardOutput = *data;
+        } else {
+            set.files.removeIf([&path](const OutputFile &file) { return file.path == path; });
+            set.files.append({path, *data});
+            messages << (isPage ? CommandLineText::tr("Web page saved. Open it in a browser: %1").arg(typedPath)
+                                : CommandLineText::tr("Runs saved. To view them: retrylab %1").arg(shellWord(typedPath)));
+        }
     }
-    const auto saved = writeRunsAs(isPage, typedPath, runs);
-    if (!saved)
-        complain(saved.error().text());
-    else if (typedPath != u"-")
-        complain(isPage ? CommandLineText::tr("Web page saved. Open it in a browser: %1").arg(typedPath)
-                        : CommandLineText::tr("Runs saved. To view them: retrylab %1").arg(shellWord(typedPath)));
-    return bool(saved);
+    if (errors.isEmpty())
+        errors = writeFiles(set);
+    for (const Error &error : std::as_const(errors))
+        complain(error.text());
+    if (!errors.isEmpty())
+        return false;
+    for (const QString &message : std::as_const(messages))
+        complain(message);
+    return standardOutput.isEmpty() || writeOutput(QStringLiteral("-"), standardOutput);
 }
 
 } // namespace
@@ -65,8 +86,7 @@ bool saveRequestedRuns(const Options &options, const QList<Recording> &runs)
         recorded.append({run});
         forPage.append({options.masksPage ? masked(run) : run});
     }
-    const bool isSaved = saveAndReport(isPageName(options.saveRun), options.saveRun, recorded);
-    return saveAndReport(true, options.page, forPage) && isSaved;
+    return saveAndReport({{isPageName(options.saveRun), options.saveRun, recorded}, {true, options.page, forPage}});
 }
 
 int pageCommand(const Invocation &call, const Options &options)
@@ -79,7 +99,7 @@ int pageCommand(const Invocation &call, const Options &options)
     const auto runs = loadRuns(path);
     if (!runs)
         return usageError(runs.error().text());
-    return saveAndReport(true, options.page, *runs) ? ExitOk : ExitCouldNotRun;
+    return saveAndReport({{true, options.page, *runs}}) ? ExitOk : ExitCouldNotRun;
 }
 
 } // namespace retrylab

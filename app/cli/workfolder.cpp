@@ -1,6 +1,7 @@
 #include "cli/workfolder.h"
 
 #include "cli/output.h"
+#include "files/writeerror.h"
 #include "i18n/contexts.h"
 
 #include <QDir>
@@ -19,8 +20,8 @@ Result<std::shared_ptr<WorkFolder>> WorkFolder::make(const QString &keep)
     } else {
         folder->m_path = keep;
         const bool isNew = !QFileInfo::exists(keep);
-        if (!QDir().mkpath(keep))
-            return Error{ErrorCode::CannotCreate, keep, {}};
+        if (const auto created = createFolder(keep); !created)
+            return created.error();
         if (isNew) // It may be misspelt.
             complain(CommandLineText::tr("created the folder %1").arg(QDir::toNativeSeparators(keep)));
     }

@@ -1,6 +1,8 @@
 #include "files/atomicwrite.h"
 
 #include "files/filekind.h"
+#include "files/writeerror.h"
+#include "platform/fileoperations.h"
 
 #include <QCoreApplication>
 #include <QFile>
@@ -35,30 +37,32 @@ QString overwriteRefusal(const QString &path, const QByteArray &data)
                                     : WholeFileText::tr("%1 is a run file and was not overwritten. Choose another name.");
 }
 
-/// A short write sets no error. The next write fails and reports the cause.
-bool writeEveryByte(QSaveFile &file, QByteArrayView rest)
-{
-    while (!rest.isEmpty()) {
-        const qint64 written = file.write(rest.data(), rest.size());
-        if (written <= 0)
-            return false;
-        rest = rest.sliced(written);
-    }
-    return true;
-}
-
 } // namespace
 
-Result<> writeWhole(const QString &path, const QByteArray &data)
+Result<> checkReplaceable(const QString &path, const QByteArray &data)
 {
-    if (const QFileInfo info(path); info.exists() && !info.isFile())
+    const QFileInfo info(path);
+    if (info.exists() && !info.isFile())
         return Error{ErrorCode::CannotCreate, path, WholeFileText::tr("a folder, device or pipe has that name")};
     if (const QString why = overwriteRefusal(path, data); !why.isEmpty())
         return Error{ErrorCode::BadArgument, why.arg(path), {}};
+    if (info.exists() && !info.isWritable())
+        return Error{ErrorCode::CannotCreate, path, WholeFileText::tr("the existing file is read-only")};
+    return Done{};
+}
+
+Result<> writeWhole(const QString &path, const QByteArray &data)
+{
+    if (auto allowed = checkReplaceable(path, data); !allowed)
+        return allowed;
     QSaveFile file(path);
     // Unbuffered, because commit() ignores a failure to flush the last bytes.
-    if (!file.open(QIODevice::WriteOnly | QIODevice::Unbuffered) || !writeEveryByte(file, data) || !file.commit())
-        return Error{ErrorCode::CannotCreate, path, file.errorString()};
+    if (!file.open(QIODevice::WriteOnly | QIODevice::Unbuffered))
+        return writeError(path, file.errorString());
+    if (const QString cause = writeAndSync(file, data); !cause.isEmpty())
+        return writeError(path, cause);
+    if (!file.commit())
+        return writeError(path, file.errorString());
     return Done{};
 }
 

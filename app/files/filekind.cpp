@@ -7,6 +7,8 @@
 #include <QFileInfo>
 #include <QJsonValue>
 
+#include <algorithm>
+
 namespace retrylab {
 
 namespace {
@@ -22,6 +24,13 @@ bool isDatabaseFile(const QString &path)
 
 } // namespace
 
+bool mayBePage(const QByteArray &start)
+{
+    static constexpr QByteArrayView kSkipped{"\0 \t\r\n\xef\xbb\xbf\xfe\xff", 10};
+    const auto first = std::find_if(start.begin(), start.end(), [](char c) { return !kSkipped.contains(c); });
+    return first != start.end() && *first == '<';
+}
+
 FileKind kindOfContent(const QByteArray &bytes)
 {
     if (bytes.startsWith(kSqliteMark))
@@ -30,7 +39,10 @@ FileKind kindOfContent(const QByteArray &bytes)
         return FileKind::Runs;
     if (bytes.size() < kBytesToRecognise && JsonText(bytes).document[u"format"].toString() == designFormatName)
         return FileKind::Design;
-    return bytes.contains(pageRunsMark) ? FileKind::Page : FileKind::Other;
+    QByteArray narrow = bytes;
+    if (bytes.left(8).contains('\0')) // An editor may have saved the page as UTF-16 or UTF-32.
+        narrow.removeIf([](char c) { return c == '\0'; });
+    return narrow.contains(pageRunsMark) ? FileKind::Page : FileKind::Other;
 }
 
 FileKind kindOfFile(const QString &path)
@@ -44,7 +56,8 @@ FileKind kindOfFile(const QString &path)
     QFile file(path);
     if (!info.isFile() || !file.open(QIODevice::ReadOnly))
         return FileKind::Other;
-    const bool isHtml = file.peek(4096).toLower().contains("<html"); // A page has its runs near the end.
+    const QByteArray start = file.peek(4096);
+    const bool isHtml = mayBePage(start) || start.toLower().contains("<html"); // A page has its runs near the end.
     return kindOfContent(file.read(isHtml ? maxOpenedPageBytes : kBytesToRecognise));
 }
 

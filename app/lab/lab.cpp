@@ -1,6 +1,7 @@
 #include "lab/lab.h"
 
 #include "engine/replayer.h"
+#include "files/writeerror.h"
 #include "narration/headline.h"
 
 #include <QDir>
@@ -38,8 +39,8 @@ void Lab::open(const QString &path, bool mayMake)
     Result<> usable = Done{};
     if (!mayMake || info.exists() || info.isSymLink())
         usable = LabFile::inspect(path);
-    else if (!QDir().mkpath(info.absolutePath()))
-        usable = Error{ErrorCode::CannotCreate, info.absolutePath(), {}};
+    else if (const auto created = createFolder(info.absolutePath()); !created)
+        usable = created;
     else
         usable = LabFile::create(path);
     if (!usable)

@@ -1,6 +1,7 @@
 #include "labfile/diskstate.h"
 
 #include "files/sqliteheader.h"
+#include "files/writeerror.h"
 #include "labfile/diskfiles.h"
 
 #include <QDir>
@@ -22,8 +23,8 @@ const std::array<QString, kFileRoles> &suffixes()
 
 Result<QString> writeState(const DiskState &state, const QString &folder, const QString &name)
 {
-    if (!QDir().mkpath(folder))
-        return Error{ErrorCode::CannotCreate, folder, {}};
+    if (const auto created = createFolder(folder); !created)
+        return created.error();
     const QString path = QDir(folder).filePath(name);
     QFile::remove(path + QStringLiteral("-shm"));
     QStringList written;

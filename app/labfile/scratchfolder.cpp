@@ -1,5 +1,7 @@
 #include "labfile/scratchfolder.h"
 
+#include "files/fileset.h"
+
 #include <QDateTime>
 #include <QDir>
 #include <QFile>
@@ -108,6 +110,7 @@ void removeWhatWasLeft()
 /// Leaves the mutex locked so that no new folder is created. The wait is limited, as removing a large folder takes long.
 void removeAllBeforeExit()
 {
+    stopWritingFiles();
     if (folders().mutex.try_lock_for(std::chrono::seconds(1))) {
         for (const QString &path : std::as_const(folders().paths))
             removeWhole(path);

@@ -1,6 +1,7 @@
 #include "labfile/sqlitefile.h"
 
 #include "files/sqliteheader.h"
+#include "files/writeerror.h"
 #include "labfile/diskfiles.h"
 #include "platform/nativepath.h"
 
@@ -212,13 +213,13 @@ Result<> createFile(const QString &path, FileMark mark, const QStringList &table
     const QString draft = path + QStringLiteral(".new-") + QUuid::createUuid().toString(QUuid::Id128);
     QFile file(draft);
     if (!file.open(QIODevice::WriteOnly | QIODevice::NewOnly))
-        return Error{ErrorCode::CannotCreate, path, file.errorString()};
+        return writeError(path, file.errorString());
     file.close();
     Result<> filled = fill(draft, mark, tables, care);
     if (filled && care == FileCare::Scratch)
         cache.insert(schema, draft);
-    if (filled && !QFile::rename(draft, path))
-        filled = Error{ErrorCode::CannotCreate, path, {}};
+    if (filled && !file.rename(path))
+        filled = writeError(path, file.errorString());
     if (!filled) {
         filled = Error{filled.error().code, path, filled.error().detail}; // Nobody knows the draft.
         QFile::remove(draft);

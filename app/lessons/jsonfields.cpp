@@ -83,11 +83,12 @@ QString JsonFields::text(const char16_t *key, qsizetype longest)
 
 QString JsonFields::name(const char16_t *key)
 {
-    static const QRegularExpression usual(QStringLiteral("^[A-Za-z0-9_-]{1,60}$"));
-    const QString name = text(key);
+    static const QRegularExpression usual(QStringLiteral("^[A-Za-z0-9_-]+$"));
+    constexpr qsizetype maxLength = 60;
+    QString name = text(key, maxLength);
     if (!usual.match(name).hasMatch())
         refuse(key, LessonText::tr("expected a name made of letters, digits, “-” and “_”"));
-    return name.left(60);
+    return name;
 }
 
 qint64 JsonFields::number(const char16_t *key, qint64 low, qint64 high, qint64 otherwise)

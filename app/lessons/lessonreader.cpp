@@ -1,6 +1,6 @@
 #include "lessons/lessonreader.h"
 
-#include "files/atomicwrite.h"
+#include "files/fileset.h"
 #include "files/textfile.h"
 #include "i18n/contexts.h"
 #include "i18n/language.h"
@@ -324,22 +324,15 @@ Result<> makeLesson(const QString &folder)
     const QDir from(QStringLiteral(":/lesson-template")), into(folder);
     if (into.exists() && !into.isEmpty())
         return Error{ErrorCode::FileExists, folder, {}};
-    const bool isNew = !into.exists();
-    if (!QDir().mkpath(folder))
-        return Error{ErrorCode::CannotCreate, folder, {}};
-    const QStringList names = from.entryList(QDir::Files);
-    for (const QString &name : names) {
-        QFile original(from.filePath(name));
-        const bool isRead = original.open(QIODevice::ReadOnly);
-        if (const auto written = writeWhole(into.filePath(name), isRead ? original.readAll() : QByteArray()); !written) {
-            for (const QString &one : names) // A part of a lesson would be in the way of the next try.
-                QFile::remove(into.filePath(one));
-            if (isNew)
-                into.rmdir(folder);
-            return written.error();
-        }
+    FileSet set{.createsFolders = true};
+    for (const QString &name : from.entryList(QDir::Files)) {
+        const auto original = readWhole(from.filePath(name), kMostBytes);
+        if (!original)
+            return original.error();
+        set.files.append({into.filePath(name), *original});
     }
-    return Done{};
+    const QList<Error> errors = writeFiles(set); // Nothing is replaced, so there is at most one.
+    return errors.isEmpty() ? Result<>(Done{}) : errors.constFirst();
 }
 
 LessonShelf readLessons(const QString &directory)

@@ -94,7 +94,7 @@ void readRepair(const Lesson &lesson, JsonFields &fields, Question &question)
     const auto repaired = repairedRun(*given, question, solution);
     task.fewest = movesBetween(given->experiment.design.steps, solution);
     if (!repaired || task.fewest > task.mostMoves)
-        fields.refuse(u"solution", LessonText::tr("this design is invalid or exceeds the move limit"));
+        fields.refuse(u"solution", LessonText::tr("this design is invalid or exceeds the move limit of %1").arg(task.mostMoves));
     task.solution = repaired.value_or(LessonRun());
 }
 

@@ -132,14 +132,6 @@ QString killedText(const Moment &moment)
         .arg(ran.design.title(), killLabel(killedWhere(ran, kill->step, kill->op, kill->relay)));
 }
 
-/// Whether the first character after any byte-order mark and white space is '<', in any supported encoding.
-bool mayBePage(const QByteArray &start)
-{
-    static constexpr QByteArrayView kSkipped{"\0 \t\r\n\xef\xbb\xbf\xfe\xff", 10};
-    const auto first = std::find_if(start.begin(), start.end(), [](char c) { return !kSkipped.contains(c); });
-    return first != start.end() && *first == '<';
-}
-
 } // namespace
 
 QString nameOf(const Recording &run)
@@ -212,19 +204,23 @@ Result<QList<SavedRun>> loadRuns(const QString &path)
 {
     if (!QFileInfo::exists(path))
         return Error{ErrorCode::FileMissing, path, {}};
-    if (!isRunFile(path))
-        return loadError(path, RunFileText::tr("not a file of saved runs"));
+    const Error otherKind = loadError(path, RunFileText::tr("not a file of saved runs"));
+    if (!QFileInfo(path).isFile() || kindOfFile(path) == FileKind::Database)
+        return otherKind;
     QFile file(path);
     if (!file.open(QIODevice::ReadOnly))
         return Error{ErrorCode::FileNotReadable, path, file.errorString()};
-    const qsizetype limit = file.peek(runFileMark.size()).startsWith(runFileMark) ? maxRunFileBytes : maxOpenedPageBytes;
+    const QByteArray start = file.peek(4096);
+    if (!start.startsWith(runFileMark) && !mayBePage(start))
+        return otherKind;
+    const qsizetype limit = start.startsWith(runFileMark) ? maxRunFileBytes : maxOpenedPageBytes;
     const qint64 size = file.size();
     if (size > limit)
         return loadError(path, sizeLimitText(limit));
     return readRuns(file.read(size), path);
 }
 
-Result<> saveRuns(const QList<SavedRun> &runs, const QString &path)
+Result<QByteArray> runFileData(const QList<SavedRun> &runs, const QString &path)
 {
     const auto notSaved = [&path](const QString &why) {
         return Error{ErrorCode::BadArgument,
@@ -234,10 +230,16 @@ Result<> saveRuns(const QList<SavedRun> &runs, const QString &path)
     auto json = runsToJson(runs, maxRunFileBytes);
     if (!json)
         return notSaved(sizeLimitText(maxRunFileBytes));
-    const QByteArray bytes = packedFile(*json);
+    QByteArray bytes = packedFile(*json);
     if (const auto readable = runsFromJson(std::move(*json)); !readable)
         return notSaved(readable.error().text());
-    return writeWhole(path, bytes);
+    return bytes;
+}
+
+Result<> saveRuns(const QList<SavedRun> &runs, const QString &path)
+{
+    const auto bytes = runFileData(runs, path);
+    return bytes ? writeWhole(path, *bytes) : bytes.error();
 }
 
 } // namespace retrylab

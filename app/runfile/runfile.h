@@ -45,7 +45,9 @@ Result<QList<SavedRun>> readRuns(const QByteArray &bytes, const QString &path);
 /// Reads the first bytes through SQLite, because closing a descriptor of an open lab file would release its POSIX locks.
 bool isRunFile(const QString &path);
 Result<QList<SavedRun>> loadRuns(const QString &path);
-/// Writes nothing unless loadRuns() would accept the file.
+/// Like writeRuns(), but fails unless loadRuns() would accept the result. path is used only in error messages.
+Result<QByteArray> runFileData(const QList<SavedRun> &runs, const QString &path);
+/// Writes runFileData().
 Result<> saveRuns(const QList<SavedRun> &runs, const QString &path);
 
 } // namespace retrylab

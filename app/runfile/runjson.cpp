@@ -63,7 +63,7 @@ QByteArray compactText(const QJsonValue &object)
 Result<> checkRunLimits(const QByteArray &json)
 {
     constexpr std::size_t kRunsDepth = 2, kEventsDepth = 4; // {"runs": [{"events": [
-    const JsonSize size = JsonSize::of(json, maxRunFileValues);
+    const JsonSize size = JsonSize::of(json, maxRunFileValues, {{{}, {}, "runs", {}, "events"}});
     if (size.entriesAtDepth[kRunsDepth] > maxRunFileRuns)
         return invalidRuns(RunJsonText::tr("it exceeds the limit of %L1 runs per file").arg(maxRunFileRuns));
     if (size.entriesAtDepth[kEventsDepth] > maxRunFileEvents)
@@ -96,17 +96,37 @@ bool readConverted(QJsonObject json, SavedRun &run)
     return true;
 }
 
+/// Why a run's experiment was rejected. Empty if its structure is damaged.
+QString experimentProblem(const QJsonObject &json, const Experiment &experiment)
+{
+    for (const QStringView key : {QStringView(u"design"), QStringView(u"retryDesign")}) {
+        const QJsonValue stored = json[u"experiment"][key];
+        if (const auto design = Design::fromJson(stored.toObject()); stored.isObject() && !design)
+            return design.error().text();
+    }
+    const QString limit = exceededLimit(experiment);
+    return limit.isEmpty() && json[u"experiment"][u"request"].isObject() ? experiment.problem() : limit;
+}
+
+Error invalidRun(qsizetype number, QString problem, const QString &otherwise)
+{
+    problem.chop(problem.endsWith(u'.') ? 1 : 0); // It becomes part of a longer sentence.
+    return invalidRuns(problem.isEmpty() ? otherwise : RunJsonText::tr("run %1: %2").arg(QString::number(number), problem));
+}
+
 Result<SavedRun> runFromJson(QJsonObject json, qsizetype number)
 {
     const QJsonArray events = json.take(u"events").toArray();
     SavedRun run;
     if (!readConverted(json, run) || !isValid(run.recording.experiment) || events.isEmpty())
-        return invalidRuns(RunJsonText::tr("run %1 is corrupt").arg(number));
+        return invalidRun(number, experimentProblem(json, run.recording.experiment),
+                          RunJsonText::tr("run %1 is corrupt").arg(number));
     EventChecker checker(run.recording.experiment);
     for (const auto &stored : events) {
         Event &event = run.recording.events.emplaceBack();
         if (!readJson(stored, event) || !checker.accept(event))
-            return invalidRuns(RunJsonText::tr("event %1 of run %2 is corrupt").arg(run.recording.events.size()).arg(number));
+            return invalidRun(number, exceededLimit(event),
+                              RunJsonText::tr("event %1 of run %2 is corrupt").arg(run.recording.events.size()).arg(number));
     }
     return run;
 }

@@ -2,12 +2,19 @@
 
 #include "history/eventkinds.h"
 
+#include <QCoreApplication>
+
 #include <algorithm>
 #include <utility>
 
 namespace retrylab {
 
 namespace {
+
+struct ValidationText
+{
+    Q_DECLARE_TR_FUNCTIONS(RunFile)
+};
 
 constexpr int kMaxWorkers = 10'000, kMaxOps = 1'000'000;
 constexpr int kMaxItems = 64; ///< The maximum number of steps in a design.
@@ -73,7 +80,26 @@ bool hasValidRows(const Event &event)
                          areValid(outside->numberOrigins, outside->rows.added.numbers.size())));
 }
 
+QString clientLimitText()
+{
+    return ValidationText::tr("it exceeds the limit of %L1 clients").arg(limits::clients.high);
+}
+
 } // namespace
+
+QString exceededLimit(const Experiment &experiment)
+{
+    if (std::max(experiment.workers, experiment.relays) > limits::clients.high)
+        return ValidationText::tr("it exceeds the limit of %L1 workers or relays at a time").arg(limits::clients.high);
+    return experiment.clients > limits::clients.high ? clientLimitText() : QString();
+}
+
+QString exceededLimit(const Event &event)
+{
+    if (event.worker > kMaxWorkers)
+        return ValidationText::tr("it exceeds the limit of %L1 worker processes").arg(kMaxWorkers);
+    return event.client >= limits::clients.high ? clientLimitText() : QString();
+}
 
 bool isValid(const Experiment &e)
 {

@@ -8,6 +8,9 @@
 namespace retrylab {
 
 bool isValid(const Experiment &experiment);
+/// Names the limit on clients or workers that is exceeded. Empty if none is.
+QString exceededLimit(const Experiment &experiment);
+QString exceededLimit(const Event &event);
 
 /// Checks the events of one run, in order: required fields, ranges, and references to workers, clients and steps.
 class EventChecker

@@ -78,6 +78,8 @@ Result<QByteArray> webPage(const QList<SavedRun> &runs)
     const auto kept = runsElement(runs, maxWebPageBytes);
     if (!kept) // Fail early, before generating the text of every moment.
         return tooLong();
+    if (const auto readable = runFileData(runs, WebPageText::tr("The web page")); !readable)
+        return readable.error();
     const QString current = Language::current();
     QStringList languages = Language::all();
     languages.removeOne(current);

@@ -41,7 +41,7 @@ std::optional<protocol::Command> nextCommand()
             if (c == EOF)
                 return std::nullopt;
             if (line.size() == protocol::maxLineBytes) {
-                say(protocol::Trouble{{ErrorCode::Protocol, {}, QStringLiteral("line too long")}});
+                say(protocol::Trouble{{ErrorCode::Protocol, {}, QStringLiteral("line too long; limit: %1 MiB").arg(protocol::maxLineBytes >> 20)}});
                 return std::nullopt;
             }
             line.append(char(c));

@@ -112,7 +112,7 @@ Result<Variant> checked(const Reader &reader, T value)
 Result<QJsonObject> parse(QByteArrayView bytes)
 {
     if (bytes.size() > maxLineBytes)
-        return malformed(QStringLiteral("line too long"));
+        return malformed(QStringLiteral("line too long; limit: %1 MiB").arg(maxLineBytes >> 20));
     QJsonParseError error;
     const QJsonDocument document = QJsonDocument::fromJson(bytes.toByteArray(), &error);
     if (error.error != QJsonParseError::NoError)

@@ -146,7 +146,7 @@ void WorkerProcess::hear(const QByteArray &bytes)
         }
     }
     if (m_heard.size() > protocol::maxLineBytes)
-        refuse(ErrorCode::Protocol, QStringLiteral("line too long"));
+        refuse(ErrorCode::Protocol, QStringLiteral("line too long; limit: %1 MiB").arg(protocol::maxLineBytes >> 20));
 }
 
 void WorkerProcess::refuse(ErrorCode code, const QString &why)

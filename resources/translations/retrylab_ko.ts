@@ -1659,6 +1659,10 @@
         <source>Cause: %1.</source>
         <translation>원인: %1.</translation>
     </message>
+    <message>
+        <source>warning: %1 also contains figures that are not part of this export, and they were kept: %2</source>
+        <translation>경고: %1에 이번 내보내기에 속하지 않는 그림이 있으며, 그대로 두었습니다: %2</translation>
+    </message>
 </context>
 <context>
     <name>CommitPhase</name>
@@ -2642,8 +2646,8 @@ email</source>
         <translation>%1: 확장자는 다음 중 하나여야 합니다: %2.</translation>
     </message>
     <message>
-        <source>No installed font has these characters: %1 (for Korean on Debian, install fonts-noto-cjk). The figure was not created.</source>
-        <translation>다음 문자를 지원하는 글꼴이 설치되어 있지 않습니다: %1 (Debian에서 한글을 쓰려면 fonts-noto-cjk를 설치하세요). 그림을 만들지 않았습니다.</translation>
+        <source>Cannot export characters that no installed font can draw (%1). Replace them, or install a font. On Debian, fonts-noto-cjk has Korean and fonts-noto-color-emoji has emoji.</source>
+        <translation>설치된 글꼴로 그릴 수 없는 문자가 있어 내보낼 수 없습니다(%1). 해당 문자를 바꾸거나 글꼴을 설치하세요. Debian에서 한글은 fonts-noto-cjk, 이모지는 fonts-noto-color-emoji에 들어 있습니다.</translation>
     </message>
 </context>
 <context>
@@ -3227,6 +3231,42 @@ email</source>
         <source>%1 (%L2 duplicated or lost)</source>
         <translation>%1 (중복 또는 유실 %L2행)</translation>
     </message>
+    <message>
+        <source>design title</source>
+        <translation>설계 제목</translation>
+    </message>
+    <message>
+        <source>scope</source>
+        <translation>호출자(scope)</translation>
+    </message>
+    <message>
+        <source>request ID</source>
+        <translation>요청 번호</translation>
+    </message>
+    <message>
+        <source>payload</source>
+        <translation>요청 내용(payload)</translation>
+    </message>
+    <message>
+        <source>figure</source>
+        <translation>그림</translation>
+    </message>
+    <message>
+        <source>title</source>
+        <translation>제목</translation>
+    </message>
+    <message>
+        <source>caption</source>
+        <translation>설명</translation>
+    </message>
+    <message>
+        <source>page %1</source>
+        <translation>%1쪽</translation>
+    </message>
+    <message>
+        <source>conclusion</source>
+        <translation>결론</translation>
+    </message>
 </context>
 <context>
     <name>FileOp</name>
@@ -3269,6 +3309,28 @@ email</source>
     <message>
         <source>fsync the directory</source>
         <translation>디렉터리 fsync</translation>
+    </message>
+</context>
+<context>
+    <name>FileSet</name>
+    <message>
+        <source>it is a link to another file of this export</source>
+        <translation>함께 내보내는 다른 파일을 가리키는 링크입니다</translation>
+    </message>
+    <message>
+        <source>%1; the old file was kept as %2</source>
+        <translation>%1. 기존 파일은 다음 이름으로 남아 있습니다: %2</translation>
+    </message>
+    <message>
+        <source>the program was interrupted</source>
+        <translation>프로그램이 중단되었습니다</translation>
+    </message>
+</context>
+<context>
+    <name>Glyphs</name>
+    <message>
+        <source>%1 and %2 more</source>
+        <translation>%1 외 %2개</translation>
     </message>
 </context>
 <context>
@@ -4319,6 +4381,10 @@ email</source>
         <source>Answer key</source>
         <translation>정답지</translation>
     </message>
+    <message>
+        <source>run %1</source>
+        <translation>실행 %1</translation>
+    </message>
 </context>
 <context>
     <name>Lesson</name>
@@ -5031,10 +5097,6 @@ email</source>
         <translation>과제에는 허용되는 조작을 하나 이상 지정해야 합니다</translation>
     </message>
     <message>
-        <source>this design is invalid or exceeds the move limit</source>
-        <translation>설계가 올바르지 않거나 조작 횟수 한도를 넘습니다</translation>
-    </message>
-    <message>
         <source>This run uses a different server or different settings.</source>
         <translation>이 실행은 서버나 설정이 과제와 다릅니다.</translation>
     </message>
@@ -5173,6 +5235,30 @@ email</source>
     <message>
         <source>The file is corrupt: its checksum in the zip file does not match. Get a new copy.</source>
         <translation>파일이 손상되어 zip 파일에 기록된 체크섬과 맞지 않습니다. 파일을 다시 받으세요.</translation>
+    </message>
+    <message>
+        <source>this design is invalid or exceeds the move limit of %1</source>
+        <translation>이 설계는 올바르지 않거나 조작 횟수 한도(%1번)을 넘습니다</translation>
+    </message>
+    <message>
+        <source>your name</source>
+        <translation>이름</translation>
+    </message>
+    <message>
+        <source>title of “%1”</source>
+        <translation>‘%1’의 제목</translation>
+    </message>
+    <message>
+        <source>“%1”, question %2</source>
+        <translation>‘%1’의 %2번 문제</translation>
+    </message>
+    <message>
+        <source>other text</source>
+        <translation>그 밖의 텍스트</translation>
+    </message>
+    <message>
+        <source>The PDF shows code points for characters that no installed font can draw (%1). You can still hand it in: the embedded answers have the exact text.</source>
+        <translation>설치된 글꼴로 그릴 수 없는 문자는 PDF에 코드 포인트로 표시했습니다(%1). 파일 안의 답안 데이터에는 원문이 그대로 들어 있으므로 이대로 제출해도 됩니다.</translation>
     </message>
 </context>
 <context>
@@ -6427,6 +6513,29 @@ email</source>
         <source>This run follows a simulated power cut after file operation %1 of %2. Commits acknowledged before the cut: %3.</source>
         <translation>전원 차단 시뮬레이션에 이어지는 실행입니다. 파일 연산 %2개 중 %1개를 마친 뒤 차단되었으며, 그때까지 성공 응답을 보낸 커밋은 %3건입니다.</translation>
     </message>
+    <message>
+        <source>run %1: %2</source>
+        <translation>실행 %1: %2</translation>
+    </message>
+    <message>
+        <source>it exceeds the limit of %L1 clients</source>
+        <translation>클라이언트 수 한도(%L1개)을 넘습니다</translation>
+    </message>
+    <message>
+        <source>it exceeds the limit of %L1 workers or relays at a time</source>
+        <translation>동시에 실행하는 worker 또는 전달 프로세스 수 한도(%L1개)을 넘습니다</translation>
+    </message>
+    <message>
+        <source>it exceeds the limit of %L1 worker processes</source>
+        <translation>worker 프로세스 수 한도(%L1개)을 넘습니다</translation>
+    </message>
+</context>
+<context>
+    <name>SaveDialog</name>
+    <message>
+        <source>%1 already exists. Do you want to replace it?</source>
+        <translation>%1 파일이 이미 있습니다. 덮어쓸까요?</translation>
+    </message>
 </context>
 <context>
     <name>Schedules</name>
@@ -7490,6 +7599,10 @@ in progress</source>
         <source>✕ power cut</source>
         <translation>✕ 전원 차단</translation>
     </message>
+    <message>
+        <source>The web page</source>
+        <translation>웹 페이지</translation>
+    </message>
 </context>
 <context>
     <name>WholeFile</name>
@@ -7512,6 +7625,10 @@ in progress</source>
     <message>
         <source>%1 is a web page with saved runs and was not overwritten. Choose another name.</source>
         <translation>%1 파일은 실행을 저장한 웹 페이지여서 덮어쓰지 않았습니다. 다른 이름을 지정하세요.</translation>
+    </message>
+    <message>
+        <source>the existing file is read-only</source>
+        <translation>기존 파일이 읽기 전용입니다</translation>
     </message>
 </context>
 <context>
@@ -8158,6 +8275,25 @@ in progress</source>
     <message>
         <source>warning: --size has no effect without --picture</source>
         <translation>경고: --size 옵션은 --picture와 함께 써야 적용됩니다</translation>
+    </message>
+</context>
+<context>
+    <name>WriteError</name>
+    <message>
+        <source>the disk is full</source>
+        <translation>디스크가 가득 찼습니다</translation>
+    </message>
+    <message>
+        <source>the file is larger than the system allows</source>
+        <translation>파일이 시스템에서 허용하는 크기를 넘습니다</translation>
+    </message>
+    <message>
+        <source>the file or its folder is read-only</source>
+        <translation>파일이나 폴더가 읽기 전용입니다</translation>
+    </message>
+    <message>
+        <source>the folder %1 does not exist</source>
+        <translation>%1 폴더가 없습니다</translation>
     </message>
 </context>
 <context>
@@ -10012,6 +10148,17 @@ MIT 라이선스로 배포합니다.</translation>
     </message>
 </context>
 <context>
+    <name>retrylab::LectureExporter</name>
+    <message>
+        <source>Other files that cannot be written: %1</source>
+        <translation>그 밖에 쓸 수 없는 파일: %1개</translation>
+    </message>
+    <message>
+        <source>%1 is the open lecture and was not overwritten. Choose another name.</source>
+        <translation>%1 파일은 열려 있는 강의이므로 덮어쓰지 않았습니다. 다른 이름을 지정하세요.</translation>
+    </message>
+</context>
+<context>
     <name>retrylab::LectureFile</name>
     <message>
         <source>The lecture is empty, so it was not saved.</source>
@@ -10131,6 +10278,10 @@ MIT 라이선스로 배포합니다.</translation>
     <message>
         <source>Exported to %1</source>
         <translation>%1에 내보냈습니다</translation>
+    </message>
+    <message>
+        <source>The export was cancelled. No file was changed.</source>
+        <translation>내보내기를 취소했습니다. 바뀐 파일은 없습니다.</translation>
     </message>
 </context>
 <context>
@@ -10739,10 +10890,6 @@ MIT 라이선스로 배포합니다.</translation>
     <message>
         <source>%1 contains rows that the experiment would delete. Specify a new file, or omit the file argument.</source>
         <translation>%1에 있는 행은 실험을 실행하면 삭제됩니다. 새 파일을 지정하거나 파일 인수를 생략하세요.</translation>
-    </message>
-    <message>
-        <source>Cannot write to %1.</source>
-        <translation>쓸 수 없습니다: %1</translation>
     </message>
     <message>
         <source>First finish a run on the “Crash and retry” page.</source>
@@ -11786,6 +11933,37 @@ the retry</source>
     <message>
         <source>Drag a step, or use the keys: arrows select · Ctrl+arrow moves · Delete removes</source>
         <translation>단계를 끌거나 키를 쓰세요: 화살표 선택 · Ctrl+화살표 이동 · Delete 삭제</translation>
+    </message>
+</context>
+<context>
+    <name>retrylab::ReplaceQuestion</name>
+    <message>
+        <source>Export to %1?</source>
+        <translation>%1 폴더로 내보낼까요?</translation>
+    </message>
+    <message>
+        <source>These files will be replaced:</source>
+        <translation>다음 파일을 덮어씁니다:</translation>
+    </message>
+    <message>
+        <source>These figures in the folder are not part of this export:</source>
+        <translation>폴더에 있는 다음 그림은 이번 내보내기에 속하지 않습니다:</translation>
+    </message>
+    <message>
+        <source>Replace files</source>
+        <translation>파일 덮어쓰기</translation>
+    </message>
+    <message>
+        <source>Delete the figures that are not part of this export</source>
+        <translation>이번 내보내기에 속하지 않는 그림 삭제</translation>
+    </message>
+    <message>
+        <source>Export</source>
+        <translation>내보내기</translation>
+    </message>
+    <message>
+        <source>Replace</source>
+        <translation>덮어쓰기</translation>
     </message>
 </context>
 <context>

@@ -2,9 +2,10 @@
 
 #include "files/atomicwrite.h"
 #include "run/backgroundtask.h"
+#include "run/savedialog.h"
 
 #include <QDir>
-#include <QFileDialog>
+#include <QFileInfo>
 #include <QFormLayout>
 #include <QLabel>
 #include <QPushButton>
@@ -51,10 +52,7 @@ void ExportDialog::chooseFile()
     QSettings settings;
     const QString usual = QStandardPaths::writableLocation(QStandardPaths::DocumentsLocation);
     const QDir folder(settings.value(kFolder, usual).toString());
-    QFileDialog dialog(this, windowTitle(), folder.filePath(suggestedName()), filters());
-    dialog.setAcceptMode(QFileDialog::AcceptSave);
-    dialog.setDefaultSuffix(QFileInfo(suggestedName()).suffix());
-    const QString path = dialog.exec() == QDialog::Accepted ? dialog.selectedFiles().value(0) : QString();
+    const QString path = askForSavePath(this, windowTitle(), folder.filePath(suggestedName()), filters());
     if (path.isEmpty())
         return;
     settings.setValue(kFolder, QFileInfo(path).absolutePath());

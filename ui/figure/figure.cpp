@@ -6,7 +6,6 @@
 #include "figure/durabilityblocks.h"
 #include "figure/rowchoice.h"
 #include "figure/tableblock.h"
-#include "figure/textprobe.h"
 #include "figure/timelineblock.h"
 #include "history/masked.h"
 #include "i18n/contexts.h"
@@ -103,10 +102,21 @@ bool isUsualPart(FigurePart part, const FigureContent &content)
     return part != FigurePart::Inside && part != FigurePart::Why;
 }
 
+QList<PlacedText> userTextsOf(const Experiment &experiment)
+{
+    return {{FigureText::tr("design title"), experiment.design.ownTitle + u' ' + experiment.designOfTry(2).ownTitle},
+            {FigureText::tr("scope"), experiment.request.scope},
+            {FigureText::tr("request ID"), experiment.request.rid},
+            {FigureText::tr("payload"), experiment.request.payload}};
+}
+
 Figure::Figure(const FigureContent &content, const FigureOptions &options)
-    : m_look(options.scheme), m_title(options.title), m_caption(options.caption),
+    : m_look(options.scheme), m_title(options.title), m_caption(options.caption), m_place(FigureText::tr("figure")),
+      m_userTexts{{FigureText::tr("title"), m_title}, {FigureText::tr("caption"), m_caption}},
       m_maxRunRows(options.isSlide ? kSlideTableRows : TableBlock::usualMaxRows)
 {
+    if (content.run)
+        m_userTexts += userTextsOf(content.run->experiment);
     QList<FigurePart> parts = content.parts();
     parts.removeIf([&](FigurePart part) { return options.parts.isEmpty() ? !isUsualPart(part, content) : !options.parts.contains(part); });
     if (!m_title.isEmpty())
@@ -376,13 +386,10 @@ void Figure::paint(QPainter &painter) const
     painter.restore();
 }
 
-QString Figure::missingLetters() const
+void Figure::setOrigin(const QString &place, const QList<PlacedText> &userTexts)
 {
-    TextProbe probe(m_size);
-    QPainter painter(&probe);
-    paint(painter);
-    painter.end();
-    return probe.missingLetters();
+    m_place = place;
+    m_userTexts = userTexts;
 }
 
 } // namespace retrylab

@@ -2,6 +2,7 @@
 
 #include "figure/figureblock.h"
 #include "run/exportable.h"
+#include "widgets/glyphs.h"
 
 class QListWidget;
 
@@ -10,6 +11,9 @@ namespace retrylab {
 QString figurePartId(FigurePart part); ///< The command-line name, such as "timeline".
 std::optional<FigurePart> figurePartFromId(QStringView id);
 bool isUsualPart(FigurePart part, const FigureContent &content); ///< Whether it is drawn by default.
+
+/// The design titles and the request.
+QList<PlacedText> userTextsOf(const Experiment &experiment);
 
 /// The usual places for a figure.
 enum class FigurePreset {
@@ -46,8 +50,10 @@ public:
     const QString &title() const { return m_title; }
     const QString &caption() const { return m_caption; }
     void paint(QPainter &painter) const;
-    /// The characters that no installed font has. They would be drawn as boxes.
-    QString missingLetters() const;
+    /// How error messages refer to the figure, and to the texts in it that a user wrote.
+    const QString &place() const { return m_place; }
+    const QList<PlacedText> &userTexts() const { return m_userTexts; }
+    void setOrigin(const QString &place, const QList<PlacedText> &userTexts);
 
 private:
     void add(std::unique_ptr<FigureBlock> block);
@@ -69,7 +75,8 @@ private:
         QRectF area;
     };
     FigureLook m_look;
-    QString m_title, m_caption;
+    QString m_title, m_caption, m_place;
+    QList<PlacedText> m_userTexts;
     int m_maxRunRows; ///< Of each of a run's tables.
     std::vector<Placed> m_blocks;
     QSizeF m_size;

@@ -142,8 +142,8 @@ void FigureDialog::draw()
     auto *label = qobject_cast<QLabel *>(m_preview->widget());
     label->setPixmap(QPixmap::fromImage(image));
     label->adjustSize();
-    const QString letters = figure.missingLetters();
-    tell(letters.isEmpty() ? QString() : Error{ErrorCode::LettersMissing, letters, {}}.text());
+    const auto drawable = checkCharacters(figure);
+    tell(drawable ? QString() : drawable.error().text());
 }
 
 void FigureDialog::resizeEvent(QResizeEvent *event)

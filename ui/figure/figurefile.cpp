@@ -1,7 +1,9 @@
 #include "figure/figurefile.h"
 
+#include "figure/emojifilter.h"
 #include "figure/svgdevice.h"
 #include "figure/textprobe.h"
+#include "i18n/contexts.h"
 
 #include <QBuffer>
 #include <QPainter>
@@ -18,6 +20,42 @@ namespace {
 constexpr int kPixelsPerInch = 96;
 constexpr int kPdfResolution = 1200;
 
+/// Paints a page on a vector device.
+void paintVectorPage(QPainter &painter, const Document &document, qsizetype number)
+{
+    const auto &page = document.pages[number];
+    painter.save();
+    if (TextProbe::of(document.pageSize, page)->hasColourText()) {
+        EmojiFilter filter(painter, document.pageSize);
+        QPainter filtered(&filter);
+        page(filtered);
+    } else {
+        page(painter);
+    }
+    painter.restore();
+}
+
+Document documentOf(const Figure &figure)
+{
+    return {figure.title(), figure.size(), {[&figure](QPainter &painter) { figure.paint(painter); }}, figure.userTexts()};
+}
+
+/// A character that is in none of the user's texts is reported with the name of its page.
+Result<> checkPages(const Document &document, const std::function<QString(qsizetype)> &nameOfPage)
+{
+    constexpr qsizetype maxPlaces = 20;
+    QStringList missing;
+    QList<PlacedText> pages;
+    for (qsizetype page = 0; page < document.pages.size(); ++page) {
+        const QStringList characters = TextProbe::of(document.pageSize, document.pages[page])->missingCharacters();
+        missing += characters;
+        pages.append({nameOfPage(page), characters.join(u' ')});
+    }
+    if (missing.isEmpty())
+        return Done{};
+    return Error{ErrorCode::LettersMissing, abridgedList(placesOfCharacters(missing, document.userTexts, pages), maxPlaces, u"; "), {}};
+}
+
 bool writePng(const Figure &figure, QIODevice &out, int scale)
 {
     return figureImage(figure, scale).save(&out, "PNG");
@@ -27,7 +65,7 @@ bool writeSvg(const Figure &figure, QIODevice &out)
 {
     SvgDevice device(out, figure.size(), figure.title(), figure.caption());
     QPainter painter(&device);
-    figure.paint(painter);
+    paintVectorPage(painter, documentOf(figure), 0);
     return painter.end();
 }
 
@@ -83,9 +121,7 @@ bool writePdf(const Document &document, QIODevice &out)
         for (qsizetype page = 0; page < document.pages.size(); ++page) {
             if (page > 0 && !writer.newPage())
                 return false;
-            painter.save();
-            document.pages[page](painter);
-            painter.restore();
+            paintVectorPage(painter, document, page);
         }
         if (!painter.end())
             return false;
@@ -117,30 +153,29 @@ QStringList figureFormats()
     return {QStringLiteral("png"), QStringLiteral("pdf"), QStringLiteral("svg")};
 }
 
+Result<> checkCharacters(const Figure &figure)
+{
+    return checkPages(documentOf(figure), [&figure](qsizetype) { return figure.place(); });
+}
+
 Result<QByteArray> figureData(const Figure &figure, QStringView format, int scale)
 {
-    if (format == u"pdf")
-        return pdfData({figure.title(), figure.size(), {[&figure](QPainter &painter) { figure.paint(painter); }}});
-    if (const QString letters = figure.missingLetters(); !letters.isEmpty())
-        return Error{ErrorCode::LettersMissing, letters, {}};
+    if (const auto drawable = checkCharacters(figure); !drawable)
+        return drawable.error();
     QByteArray data;
     QBuffer buffer(&data);
     buffer.open(QIODevice::WriteOnly);
-    if (!(format == u"png" ? writePng(figure, buffer, scale) : writeSvg(figure, buffer)))
+    if (!(format == u"pdf"   ? writePdf(documentOf(figure), buffer)
+          : format == u"png" ? writePng(figure, buffer, scale)
+                             : writeSvg(figure, buffer)))
         return Error{ErrorCode::CannotPrint, {}, {}};
     return data;
 }
 
 Result<QByteArray> pdfData(const Document &document)
 {
-    for (const auto &page : document.pages) {
-        TextProbe probe(document.pageSize);
-        QPainter painter(&probe);
-        page(painter);
-        painter.end();
-        if (const QString letters = probe.missingLetters(); !letters.isEmpty())
-            return Error{ErrorCode::LettersMissing, letters, {}};
-    }
+    if (const auto drawable = checkPages(document, [](qsizetype page) { return FigureText::tr("page %1").arg(page + 1); }); !drawable)
+        return drawable.error();
     QByteArray data;
     QBuffer buffer(&data);
     buffer.open(QIODevice::WriteOnly);

@@ -14,8 +14,11 @@ QImage figureImage(const Figure &figure, int scale);
 /// "png", "pdf", "svg".
 QStringList figureFormats();
 /// The whole file. PDF has its fonts in it, SVG has letters as outlines, and neither has a date: the same figure gives
-/// the same bytes. Refuses a figure with letters that would be boxes.
+/// the same bytes. Fails as checkCharacters() does.
 Result<QByteArray> figureData(const Figure &figure, QStringView format, int scale);
+
+/// Fails with the code points and places of any characters that no installed font can draw.
+Result<> checkCharacters(const Figure &figure);
 
 /// Pages of one size, in pixels of 1/96 inch.
 struct Document
@@ -23,6 +26,7 @@ struct Document
     QString title;
     QSizeF pageSize;
     QList<std::function<void(QPainter &)>> pages = {};
+    QList<PlacedText> userTexts = {}; ///< For reporting where a character that cannot be drawn comes from.
 };
 /// A PDF, with the same guarantees as figureData().
 Result<QByteArray> pdfData(const Document &document);

@@ -3,12 +3,14 @@
 #include "cli/options.h"
 #include "cli/output.h"
 #include "cli/saverun.h"
+#include "figure/lecturefiles.h"
 #include "figure/lecturepages.h"
 #include "files/typedpath.h"
 #include "i18n/contexts.h"
 #include "labfile/scratchfolder.h"
 #include "lecture/chapterlecture.h"
 #include "webpage/webpage.h"
+#include "widgets/glyphs.h"
 #include "worker/workerpool.h"
 
 #include <QDir>
@@ -49,48 +51,79 @@ QString lectureKindFor(const QString &output)
                                               : QString();
 }
 
-Result<> writeIfMade(const QString &output, const Result<QByteArray> &data)
+/// Collects the files of an export. They are written only if every one of them could be generated.
+class LectureOutput
 {
-    return data ? writeOutput(output, *data) : Result<>(data.error());
-}
-
-Result<> writeWorksheet(const QList<SavedRun> &runs, const QString &output)
-{
-    const auto key = pdfData(lectureAnswerKey(runs));
-    if (!key)
-        return key.error();
-    if (auto written = writeIfMade(output, pdfData(lectureWorksheet(runs))); !written)
-        return written;
-    return writeOutput(output.chopped(output.endsWith(u".pdf", Qt::CaseInsensitive) ? 4 : 0) + u"-answers.pdf"_s, *key);
-}
-
-Result<> writeFigures(const QList<SavedRun> &runs, const QString &output, const QString &format, Scheme scheme)
-{
-    const QDir folder(QFileInfo(pathFromText(output)).absoluteFilePath());
-    if (!folder.mkpath(u"."_s))
-        return Error{ErrorCode::CannotCreate, output, {}};
-    const int digits = std::max(2, int(QString::number(runs.size()).size()));
-    for (qsizetype i = 0; i < runs.size(); ++i) {
-        const QString name = u"run-%1.%2"_s.arg(QString::number(i + 1).rightJustified(digits, u'0'), format);
-        if (auto written = writeIfMade(folder.filePath(name), figureData(lectureFigure(runs[i], scheme), format, 2)); !written)
-            return written;
+public:
+    void add(const QString &typedPath, const Result<QByteArray> &data)
+    {
+        if (data)
+            m_set.files.append({typedPath == u"-" ? typedPath : pathFromText(typedPath), *data});
+        else if (data.error().code == ErrorCode::LettersMissing)
+            m_missingCharacters << data.error().subject;
+        else
+            m_errors << data.error();
     }
-    return Done{};
+
+    QList<Error> write(bool createsFolder)
+    {
+        constexpr qsizetype maxFiles = 20;
+        m_missingCharacters.removeDuplicates();
+        if (!m_missingCharacters.isEmpty())
+            m_errors << Error{ErrorCode::LettersMissing, abridgedList(m_missingCharacters, maxFiles, u"; "), {}};
+        if (!m_errors.isEmpty())
+            return m_errors;
+        if (const OutputFile &first = m_set.files.constFirst(); first.path == u"-") {
+            const auto written = writeOutput(first.path, first.data);
+            return written ? QList<Error>() : QList{written.error()};
+        }
+        m_set.createsFolders = createsFolder;
+        return writeFiles(m_set);
+    }
+
+    const QList<OutputFile> &files() const { return m_set.files; }
+
+private:
+    FileSet m_set;
+    QStringList m_missingCharacters;
+    QList<Error> m_errors;
+};
+
+/// Only their names suggest that they are ours, so they are not deleted.
+void warnOfStaleFigures(const QString &typedFolder, const QList<OutputFile> &files)
+{
+    QStringList names;
+    for (const QString &path : staleFigures(pathFromText(typedFolder), files))
+        names << QFileInfo(path).fileName();
+    if (!names.isEmpty())
+        complain(CommandLineText::tr("warning: %1 also contains figures that are not part of this export, and they were kept: %2")
+                     .arg(typedFolder, names.join(u", ")));
 }
 
-Result<> writeLecture(const QList<SavedRun> &runs, const QString &kind, const Invocation &call)
+QList<Error> writeLecture(const QList<SavedRun> &runs, const QString &kind, const Invocation &call)
 {
-    const QString output = call.value(u"output"), theme = call.value(u"theme");
+    const QString path = call.value(u"output"), theme = call.value(u"theme"), format = call.value(u"format");
     const Scheme scheme = theme == u"dark" ? Scheme::Dark : theme == u"print" ? Scheme::Print : Scheme::Light;
-    if (kind == u"worksheet")
-        return writeWorksheet(runs, output);
-    if (kind == u"figures")
-        return writeFigures(runs, output, call.value(u"format"), scheme);
-    if (kind == u"page")
-        return writeIfMade(output, webPage(runs));
-    if (kind == u"runs")
-        return output == u"-" ? writeOutput(output, writeRuns(runs)) : saveRuns(runs, pathFromText(output));
-    return writeIfMade(output, pdfData(lectureSlides(runs, scheme)));
+    const bool isFolder = kind == u"figures";
+    LectureOutput output;
+    if (isFolder) {
+        for (qsizetype number = 1; number <= runs.size(); ++number)
+            output.add(QDir(path).filePath(figureFileName(number, runs.size(), format)),
+                       figureData(lectureFigure(runs[number - 1], number, scheme), format, 2));
+    } else if (kind == u"worksheet") {
+        output.add(path, pdfData(lectureWorksheet(runs)));
+        output.add(answerKeyPath(path), pdfData(lectureAnswerKey(runs)));
+    } else if (kind == u"page") {
+        output.add(path, webPage(runs));
+    } else if (kind == u"runs") {
+        output.add(path, runFileData(runs, path));
+    } else {
+        output.add(path, pdfData(lectureSlides(runs, scheme)));
+    }
+    QList<Error> errors = output.write(isFolder);
+    if (errors.isEmpty() && isFolder)
+        warnOfStaleFigures(path, output.files());
+    return errors;
 }
 
 } // namespace
@@ -115,10 +148,10 @@ int lectureCommand(const Invocation &call, const Options &)
     const auto runs = call.has(u"file") ? loadRuns(input) : runSuppliedLecture();
     if (!runs)
         return call.has(u"file") ? usageError(runs.error().text()) : runError(runs.error());
-    const Result<> written = writeLecture(*runs, kind, call);
-    if (written)
-        return ExitOk;
-    return written.error().code == ErrorCode::BadArgument ? usageError(written.error().text()) : runError(written.error());
+    const QList<Error> errors = writeLecture(*runs, kind, call);
+    for (const Error &error : errors)
+        complain(error.text());
+    return errors.isEmpty() ? ExitOk : errors.constFirst().code == ErrorCode::BadArgument ? ExitBadArguments : ExitCouldNotRun;
 }
 
 } // namespace retrylab

@@ -1,5 +1,6 @@
 #include "figure/lecturepages.h"
 
+#include "i18n/contexts.h"
 #include "lecture/slide.h"
 #include "narration/prediction.h"
 
@@ -149,6 +150,20 @@ QList<FigurePart> evidenceOf(const SavedRun &run)
     return {FigurePart::Timeline, run.recording.experiment.fault.cutsPower() ? FigurePart::Layers : FigurePart::Tables};
 }
 
+QString runPlace(qsizetype number)
+{
+    return LecturePagesText::tr("run %1").arg(number);
+}
+
+QList<PlacedText> userTextsOfRun(const SavedRun &run, qsizetype number)
+{
+    QList<PlacedText> texts{{FigureText::tr("caption"), run.words}, {FigureText::tr("conclusion"), run.conclusion}};
+    texts += userTextsOf(run.recording.experiment);
+    for (PlacedText &text : texts)
+        text.place = u"%1, %2"_s.arg(runPlace(number), text.place);
+    return texts;
+}
+
 /// Starts a new page before each item that would not fit.
 Document paginate(const QString &title, const QString &subtitle, const QList<SavedRun> &runs,
                   const std::function<void(PageColumn &, const Slide &, const SavedRun &)> &fill)
@@ -161,6 +176,7 @@ Document paginate(const QString &title, const QString &subtitle, const QList<Sav
     page.addSpace(14);
     for (qsizetype i = 0; i < runs.size(); ++i) {
         const Slide slide = printedSlideOf(runs[i]);
+        document.userTexts += userTextsOfRun(runs[i], i + 1);
         PageColumn item = empty;
         item.addText(u"%1. %2"_s.arg(i + 1).arg(slide.title), 15, 2, QFont::Bold);
         fill(item, slide, runs[i]);
@@ -184,6 +200,7 @@ Document lectureSlides(const QList<SavedRun> &runs, Scheme scheme)
         const SavedRun &run = runs[i];
         const Slide slide = printedSlideOf(run);
         const QString number = LecturePagesText::tr("%1 of %2").arg(i + 1).arg(runs.size());
+        document.userTexts += userTextsOfRun(run, i + 1);
 
         PageColumn question = empty, poll = empty;
         question.addText(number, 18, 1);
@@ -227,7 +244,7 @@ Document lectureAnswerKey(const QList<SavedRun> &runs)
                     });
 }
 
-Figure lectureFigure(const SavedRun &run, Scheme scheme)
+Figure lectureFigure(const SavedRun &run, qsizetype number, Scheme scheme)
 {
     const Slide slide = printedSlideOf(run);
     FigureContent content;
@@ -236,7 +253,9 @@ Figure lectureFigure(const SavedRun &run, Scheme scheme)
     options.title = slide.title;
     options.caption = (slide.caption + u' ' + slide.conclusion).trimmed();
     options.scheme = scheme;
-    return {content, options};
+    Figure figure(content, options);
+    figure.setOrigin(runPlace(number), userTextsOfRun(run, number));
+    return figure;
 }
 
 } // namespace retrylab

@@ -11,7 +11,7 @@ Document lectureSlides(const QList<SavedRun> &runs, Scheme scheme);
 /// A4 pages in greyscale, with room for a prediction and a reason.
 Document lectureWorksheet(const QList<SavedRun> &runs);
 Document lectureAnswerKey(const QList<SavedRun> &runs);
-/// One run with its title and conclusion.
-Figure lectureFigure(const SavedRun &run, Scheme scheme);
+/// One run with its title and conclusion. `number` counts from 1, and appears in error messages.
+Figure lectureFigure(const SavedRun &run, qsizetype number, Scheme scheme);
 
 } // namespace retrylab

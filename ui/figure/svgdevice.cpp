@@ -114,7 +114,8 @@ public:
         pixmap.copy(source.toRect()).save(&buffer, "PNG");
         const QRectF box = m_transform.mapRect(target);
         m_body += "<image x=\"" + number(box.x()) + "\" y=\"" + number(box.y()) + "\" width=\"" + number(box.width())
-            + "\" height=\"" + number(box.height()) + "\" href=\"data:image/png;base64," + png.toBase64() + '"' + clipAttribute() + "/>\n";
+            + "\" height=\"" + number(box.height()) + "\" xmlns:xlink=\"http://www.w3.org/1999/xlink\""
+            + " xlink:href=\"data:image/png;base64," + png.toBase64() + '"' + clipAttribute() + "/>\n";
     }
 
 private:

@@ -5,8 +5,12 @@
 #include <QFont>
 #include <QList>
 #include <QRectF>
+#include <QStringList>
 
+#include <functional>
 #include <memory>
+
+class QPainter;
 
 namespace retrylab {
 
@@ -25,10 +29,14 @@ public:
 
     explicit TextProbe(QSizeF size);
     ~TextProbe() override;
+    /// A probe on which `paint` has painted.
+    static std::unique_ptr<TextProbe> of(QSizeF size, const std::function<void(QPainter &)> &paint);
 
     const QList<Word> &words() const;
-    /// Letters that no font here has: they would be drawn as boxes.
-    QString missingLetters() const;
+    /// The characters that no installed font can draw.
+    QStringList missingCharacters() const;
+    /// Whether any text is in a colour font, as emoji are.
+    bool hasColourText() const;
 
     QPaintEngine *paintEngine() const override;
 

@@ -28,17 +28,21 @@ void LessonSession::read(const QString &directory)
 void LessonSession::make(const QString &folder)
 {
     m_task.queueAlways([this, folder](const BackgroundTask::Context &context) {
-        if (const auto made = makeLesson(folder); !made)
-            context.post([this, error = made.error()] { Q_EMIT failed(error); });
+        context.post([this, folder, result = makeLesson(folder)] {
+            if (result)
+                Q_EMIT made(folder);
+            else
+                Q_EMIT failed(result.error());
+        });
     });
 }
 
-void LessonSession::write(const QString &path, ReportFormat format, const QByteArray &bytes)
+void LessonSession::write(const QString &path, ReportFormat format, const QByteArray &bytes, const QString &notice)
 {
-    m_task.queueAlways([this, path, format, bytes](const BackgroundTask::Context &context) {
-        context.post([this, written = saveReport(path, format, bytes)] {
+    m_task.queueAlways([this, path, format, bytes, notice](const BackgroundTask::Context &context) {
+        context.post([this, notice, written = saveReport(path, format, bytes)] {
             if (written)
-                Q_EMIT wrote(*written);
+                Q_EMIT wrote(*written, notice);
             else
                 Q_EMIT failed(written.error());
         });

@@ -18,10 +18,10 @@ public:
     ~LessonSession() override;
 
     void read(const QString &directory);
-    /// A new lesson from the template, which is read then.
+    /// A new lesson from the template.
     void make(const QString &folder);
-    /// See saveReport().
-    void write(const QString &path, ReportFormat format, const QByteArray &bytes);
+    /// See saveReport(). `notice` is passed on to wrote().
+    void write(const QString &path, ReportFormat format, const QByteArray &bytes, const QString &notice);
     /// A later call ends the one before it, which then gives no answer any more.
     void run(const QList<LessonRun> &runs);
     void cancel();
@@ -29,7 +29,8 @@ public:
 Q_SIGNALS:
     void lessonsRead(const QString &directory, const retrylab::LessonShelf &shelf);
     void failed(const retrylab::Error &error);
-    void wrote(const QString &path);
+    void made(const QString &folder);
+    void wrote(const QString &path, const QString &notice);
     void progressed(int done, int total);
     void finished(const retrylab::Findings &findings, const std::optional<retrylab::Error> &error);
 

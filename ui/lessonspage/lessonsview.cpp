@@ -121,7 +121,8 @@ LessonsView::LessonsView(const QString &workerProgram, const QString &progressFi
     connect(m_handIn, &QPushButton::clicked, this, &LessonsView::handIn);
     connect(m_name, &QLineEdit::textEdited, this, [this] { QSettings().setValue(kNameSetting, m_name->text()); });
     connect(&m_session, &LessonSession::failed, this, &LessonsView::failed);
-    connect(&m_session, &LessonSession::wrote, this, [this](const QString &path) {
+    connect(&m_session, &LessonSession::made, this, &LessonsView::lessonMade);
+    connect(&m_session, &LessonSession::wrote, this, [this](const QString &path, const QString &notice) {
         QStringList unfinished;
         for (const Lesson &lesson : allLessons()) {
             const auto isOnlyDraft = [&](const Question &question) {
@@ -131,7 +132,7 @@ LessonsView::LessonsView(const QString &workerProgram, const QString &progressFi
             if (std::ranges::any_of(lesson.questions, isOnlyDraft))
                 unfinished << lesson.proseIn(Language::current()).title;
         }
-        Q_EMIT handedIn(path, unfinished);
+        Q_EMIT handedIn(path, unfinished, notice);
     });
     connect(&m_session, &LessonSession::progressed, this, [this](int done, int total) {
         if (!m_isPreview)
@@ -414,7 +415,9 @@ void LessonsView::writeReport(const QString &path, ReportFormat chosen)
     m_store.refresh([this, path, format = reportFormatOf(path).value_or(chosen)] {
         const QList<Lesson> lessons = allLessons();
         const HandIn answers = handInOf(lessons, progress(), m_name->text().trimmed(), QDateTime::currentDateTime());
-        m_session.write(path, format, reportFile(lessons, answers, format));
+        QString notice;
+        const QByteArray file = reportFile(lessons, answers, format, &notice);
+        m_session.write(path, format, file, notice);
     });
 }
 

@@ -50,7 +50,8 @@ public:
 
 Q_SIGNALS:
     /// unfinished: the titles of lessons with draft answers, which a hand-in does not include.
-    void handedIn(const QString &path, const QStringList &unfinished);
+    void handedIn(const QString &path, const QStringList &unfinished, const QString &notice);
+    void lessonMade(const QString &folder);
 
 protected:
     bool event(QEvent *event) override;

@@ -7,6 +7,9 @@
 #include <QProcess>
 
 #include <functional>
+#include <memory>
+
+class QWidget;
 
 namespace retrylab {
 
@@ -14,27 +17,46 @@ namespace retrylab {
 using Written = std::function<void(const Result<QDateTime> &)>;
 
 /// One export by `retrylab lecture --as KIND`. It is a separate process because a web page needs the texts in every language,
-/// and drawing would block the window. The object is a child of its owner until the export has ended.
+/// and drawing would block the window. That process writes to a temporary folder; this one asks about existing files and then
+/// publishes the result. The object is a child of its owner until the export has ended.
 class LectureExporter : public QObject
 {
     Q_OBJECT
 public:
-    /// Without runs, it exports the supplied lecture. `done` is not called once `owner` is gone.
-    static void start(QObject &owner, const QList<SavedRun> &runs, const QString &kind, const QString &path, Written done);
+    struct Job
+    {
+        QList<SavedRun> runs; ///< Empty for the supplied lecture.
+        QString kind;
+        QString path;       ///< The user has already agreed to replace this file.
+        QString input = {}; ///< The lecture's own file, which is never replaced.
+    };
+    /// What the user has seen and decided so far.
+    struct Consent
+    {
+        QStringList known = {};
+        QStringList toRemove = {};
+    };
+
+    /// `done` is not called if the user cancels, or once `owner` is gone.
+    static LectureExporter *start(QObject &owner, QWidget *window, const Job &job, Written done);
     ~LectureExporter() override;
 
 Q_SIGNALS:
     void succeeded();
+    void cancelled();
 
 private:
-    LectureExporter(QObject &owner, QString path, Written done);
-    void runCommand(const QStringList &arguments);
+    LectureExporter(QObject &owner, QWidget *window, Job job, Written done);
+    void runCommand();
+    void publish(const Consent &consent);
+    void ask(const QStringList &replaced, const QStringList &stale);
     void finish(const Result<QDateTime> &result);
 
-    QString m_path;
+    QWidget *m_window;
+    Job m_job;
     Written m_done;
     QProcess m_process;
-    std::shared_ptr<ScratchFolder> m_folder; ///< Holds the runs for the command.
+    std::shared_ptr<ScratchFolder> m_folder = std::make_shared<ScratchFolder>(); ///< Holds the command's input and output.
 };
 
 } // namespace retrylab

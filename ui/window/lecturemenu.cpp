@@ -103,13 +103,15 @@ void LectureMenu::exportAs(const QString &kind)
     if (path.isEmpty())
         return;
     Q_EMIT m_files.hintWanted(tr("Exporting…"));
-    LectureExporter::start(
-        *this, runs, kind, path, [this, kind, shown = QDir::toNativeSeparators(path)](const Result<QDateTime> &done) {
-            if (!done)
-                return Q_EMIT m_files.failed(done.error());
-            Q_EMIT m_files.hintWanted(kind == u"worksheet" ? tr("Exported to %1. The answer key is beside it.").arg(shown)
-                                                           : tr("Exported to %1").arg(shown));
-        });
+    const auto report = [this, kind, shown = QDir::toNativeSeparators(path)](const Result<QDateTime> &done) {
+        if (!done)
+            return Q_EMIT m_files.failed(done.error());
+        Q_EMIT m_files.hintWanted(kind == u"worksheet" ? tr("Exported to %1. The answer key is beside it.").arg(shown)
+                                                       : tr("Exported to %1").arg(shown));
+    };
+    const auto *exporter = LectureExporter::start(*this, parentWidget(), {runs, kind, path, m_files.lecture().path()}, report);
+    connect(exporter, &LectureExporter::cancelled, this,
+            [this] { Q_EMIT m_files.hintWanted(tr("The export was cancelled. No file was changed.")); });
 }
 
 void LectureMenu::remember(const QString &path)

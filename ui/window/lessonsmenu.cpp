@@ -19,6 +19,7 @@ LessonsMenu::LessonsMenu(QWidget *parent) : QMenu(parent)
     const QSettings settings;
     m_directory = settings.value(kDirectorySetting).toString();
     m_new = addAction(QString(), this, &LessonsMenu::makeNew);
+    m_new->setObjectName(QStringLiteral("newLesson"));
     m_open = addAction(QString(), this, &LessonsMenu::choose);
     m_close = addAction(QString(), this, [this] { remember({}); });
     addSeparator();
@@ -79,10 +80,8 @@ void LessonsMenu::makeNew()
     const QString folder = QFileDialog::getSaveFileName(parentWidget(), tr("Choose a folder for the new lesson"),
                                                         QDir::home().filePath(QStringLiteral("lesson")), QString(), nullptr,
                                                         QFileDialog::DontConfirmOverwrite);
-    if (folder.isEmpty())
-        return;
-    Q_EMIT newLessonRequested(folder);
-    remember(folder);
+    if (!folder.isEmpty())
+        Q_EMIT newLessonRequested(folder);
 }
 
 void LessonsMenu::changeEvent(QEvent *event)

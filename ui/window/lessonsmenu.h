@@ -16,11 +16,12 @@ public:
     const QString &ownLessons() const { return m_directory; }
     /// For this time only.
     void useLessons(const QString &directory);
+    /// Also after a restart.
+    void remember(const QString &directory);
 
 Q_SIGNALS:
     void hideChanged(bool hides);
     void ownLessonsChanged(const QString &directory);
-    /// ownLessonsChanged() follows.
     void newLessonRequested(const QString &folder);
     void handInRequested();
     /// What a class has handed in to this folder is to be shown.
@@ -34,7 +35,6 @@ private:
     void retranslate();
     void choose();
     void makeNew();
-    void remember(const QString &directory);
 
     QString m_directory;
     QAction *m_new, *m_open, *m_close, *m_hide, *m_handIn, *m_classZip, *m_class, *m_forget;

@@ -257,8 +257,10 @@ void MainWindow::makeMenus()
         showPage(Page::Lessons);
         m_router.lessons().setOwnLessons(directory);
     });
-    connect(m_lessonsMenu, &LessonsMenu::newLessonRequested, this,
-            [this](const QString &folder) { m_router.lessons().makeOwnLesson(folder); });
+    connect(m_lessonsMenu, &LessonsMenu::newLessonRequested, this, [this](const QString &folder) {
+        connect(&m_router.lessons(), &LessonsView::lessonMade, m_lessonsMenu, &LessonsMenu::remember, Qt::UniqueConnection);
+        m_router.lessons().makeOwnLesson(folder);
+    });
     connect(m_lessonsMenu, &LessonsMenu::handInRequested, this, [this] { m_router.lessons().handIn(); });
     connect(m_lessonsMenu, &LessonsMenu::classRequested, this, &MainWindow::showClass);
     connect(m_lessonsMenu, &LessonsMenu::forgetRequested, this, [this] { m_router.lessons().forgetProgress(); });

@@ -180,13 +180,14 @@ PageView *PageRouter::makeLessons()
 {
     m_lessons = new LessonsView(m_workerProgram, QDir(dataFolder()).filePath(QStringLiteral("progress.json")));
     Q_EMIT lessonsCreated(m_lessons);
-    connect(m_lessons, &LessonsView::handedIn, this, [this](const QString &path, const QStringList &unfinished) {
+    const auto report = [this](const QString &path, const QStringList &unfinished, const QString &notice) {
         QString message = tr("Hand-in saved to %1").arg(QDir::toNativeSeparators(path));
         if (!unfinished.isEmpty())
             message += u'\n' +
                        tr("Not included, because these answers have not been run or solved yet: %1.").arg(unfinished.join(u"; "));
-        m_messages.hint(message);
-    });
+        m_messages.hint(notice.isEmpty() ? message : message + u'\n' + notice);
+    };
+    connect(m_lessons, &LessonsView::handedIn, this, report);
     return m_lessons;
 }
 

@@ -8,6 +8,7 @@
 #include <QApplication>
 #include <QBuffer>
 #include <QFileInfo>
+#include <QImageWriter>
 #include <QPixmap>
 #include <QTextStream>
 #include <QTimer>
@@ -47,7 +48,7 @@ void takePicture(MainWindow &window, const QString &file, QSize size)
             QCoreApplication::sendPostedEvents(); // Layouts that follow from longer texts.
             QBuffer image;
             if (!window.grab().save(&image, QFileInfo(file).suffix().toLatin1().constData()))
-                return giveUp(MainWindow::tr("Cannot write to %1.").arg(file));
+                return giveUp(Error{ErrorCode::UnknownFormat, file, QString::fromLatin1(QImageWriter::supportedImageFormats().join(", "))}.text());
             if (const auto written = writeWhole(file, image.data()); !written)
                 return giveUp(written.error().text());
             QApplication::exit(0);

@@ -2,6 +2,7 @@
 
 #include "killpage/runlist.h"
 #include "run/backgroundtask.h"
+#include "run/savedialog.h"
 #include "window/lecturefile.h"
 
 #include <QAction>
@@ -131,16 +132,11 @@ void RunFiles::saveShown(bool asPage)
     });
 }
 
-/// The dialog adds a missing extension itself, so that it asks before replacing the file that is actually written.
 QString RunFiles::pathFor(const QString &title, const QString &name, const QString &filter)
 {
-    QFileDialog dialog(m_window, title, QDir(m_folder).filePath(name), filter);
-    dialog.setAcceptMode(QFileDialog::AcceptSave);
-    dialog.setDefaultSuffix(QFileInfo(name).suffix());
-    if (dialog.exec() != QDialog::Accepted)
-        return {};
-    QString path = dialog.selectedFiles().value(0);
-    m_folder = QFileInfo(path).absolutePath();
+    QString path = askForSavePath(m_window, title, QDir(m_folder).filePath(name), filter);
+    if (!path.isEmpty())
+        m_folder = QFileInfo(path).absolutePath();
     return path;
 }
 
@@ -172,7 +168,7 @@ void RunFiles::writePage(const QList<SavedRun> &runs, const QString &path, const
             Q_EMIT failed(saved.error());
         done(saved);
     };
-    LectureExporter::start(*this, runs, QStringLiteral("page"), path, report);
+    LectureExporter::start(*this, m_window, {runs, QStringLiteral("page"), path}, report);
 }
 
 } // namespace retrylab

@@ -1,6 +1,6 @@
 #include "breakpage/breakview.h"
 #include "breakpage/chaosplot.h"
-#include "figure/figure.h"
+#include "figure/figurefile.h"
 #include "figure/sheetdialog.h"
 #include "ui/breakpage/breakpagetest.h"
 
@@ -66,7 +66,7 @@ private Q_SLOTS:
         QVERIFY(turns > 0 && turns < 20);
         // It can be taken along: the lines and the story as a figure, the numbers as text.
         QCOMPARE(find<BreakView>()->figureContent().parts(), (QList{FigurePart::Chaos, FigurePart::Order}));
-        QVERIFY(Figure(find<BreakView>()->figureContent(), {}).missingLetters().isEmpty());
+        QVERIFY(checkCharacters(Figure(find<BreakView>()->figureContent(), {})));
         QTest::keyClick(m_window.get(), Qt::Key_E, Qt::ControlModifier | Qt::ShiftModifier);
         auto *text = find<SheetDialog>();
         QVERIFY(text && text->findChild<QPlainTextEdit *>()->toPlainText().contains(verdictWord(Verdict::Lost)));

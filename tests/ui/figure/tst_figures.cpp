@@ -25,13 +25,13 @@ QString schemeName(Scheme scheme)
     return scheme == Scheme::Light ? "light" : scheme == Scheme::Dark ? "dark" : "print";
 }
 
-struct Ended
+struct FigureCommandResult
 {
     int code = -1;
     QString errors;
 };
 
-Ended runFigure(const QStringList &arguments, const QProcessEnvironment &environment = QProcessEnvironment::systemEnvironment())
+FigureCommandResult runFigure(const QStringList &arguments, const QProcessEnvironment &environment = QProcessEnvironment::systemEnvironment())
 {
     QProcess process;
     process.setProcessEnvironment(environment);
@@ -251,7 +251,7 @@ private Q_SLOTS:
         painter.end();
         const auto &words = probe.words();
         QVERIFY(words.size() > 8);
-        QCOMPARE(probe.missingLetters(), QString());
+        QCOMPARE(probe.missingCharacters(), QStringList());
         const QRectF page(QPointF(), figure.size());
         for (qsizetype i = 0; i < words.size(); ++i) {
             const auto &word = words[i];
@@ -532,7 +532,7 @@ private Q_SLOTS:
         const auto data = figureData(Figure(m_contents["levels"], odd), u"png", 1);
         QVERIFY(!data);
         QCOMPARE(data.error().code, ErrorCode::LettersMissing);
-        QCOMPARE(data.error().subject, QString(QChar(0xe123)));
+        QCOMPARE(data.error().subject, "title: U+E123");
     }
 
     void fatesHaveTheirSigns()
@@ -549,7 +549,7 @@ private Q_SLOTS:
             bare.remove(name); // As in a Makefile on a server.
         const QString first = folder.filePath("a.svg"), second = folder.filePath("b.svg");
         for (const QString &path : {first, second}) {
-            const Ended ended = runFigure({"check", "effect-only", "-o", path, "--lang", "ko", "--theme", "print", "--width", "120"}, bare);
+            const FigureCommandResult ended = runFigure({"check", "effect-only", "-o", path, "--lang", "ko", "--theme", "print", "--width", "120"}, bare);
             QCOMPARE(ended.errors, QString());
             QCOMPARE(ended.code, 0);
         }
@@ -566,7 +566,7 @@ private Q_SLOTS:
         const QString lecture = folder.filePath("lecture.svg");
         QCOMPARE(runFigure({"compare", "effect-first", "one-commit", "-o", lecture}, bare).code, 0);
         QVERIFY(contentsOf(lecture).contains("Only one design has an unsafe kill point."));
-        const Ended kill = runFigure({"kill-points", "-o", folder.filePath("c.PDF"), "--parts", "matrix"}, bare);
+        const FigureCommandResult kill = runFigure({"kill-points", "-o", folder.filePath("c.PDF"), "--parts", "matrix"}, bare);
         QCOMPARE(kill.code, 0);
         QVERIFY(contentsOf(folder.filePath("c.PDF")).startsWith("%PDF-"));
     }
@@ -583,7 +583,7 @@ private Q_SLOTS:
         QProcessEnvironment latin = QProcessEnvironment::systemEnvironment();
         latin.insert("FONTCONFIG_FILE", fonts.fileName());
         const QString path = folder.filePath("a.png");
-        const Ended ended = runFigure({"kill-points", "-o", path, "--lang", "ko"}, latin);
+        const FigureCommandResult ended = runFigure({"kill-points", "-o", path, "--lang", "ko"}, latin);
         QCOMPARE(ended.code, 3);
         QVERIFY2(ended.errors.contains("fonts-noto-cjk"), qPrintable(ended.errors));
         QVERIFY(!QFile::exists(path));
@@ -603,7 +603,7 @@ private Q_SLOTS:
     void wrongArguments()
     {
         QFETCH(QString, arguments);
-        const Ended ended = runFigure(arguments.split(u' ', Qt::SkipEmptyParts));
+        const FigureCommandResult ended = runFigure(arguments.split(u' ', Qt::SkipEmptyParts));
         QCOMPARE(ended.code, 2);
         QCOMPARE(ended.errors.count(u'\n'), 1);
     }

@@ -55,7 +55,12 @@ class TestSaveLecture : public QObject, private WindowTest
     }
     void answerNext(const QString &button)
     {
-        QTimer::singleShot(0, this, [this, button] { answer(button); });
+        QTimer::singleShot(0, this, [this, button] {
+            if (qobject_cast<QMessageBox *>(QApplication::activeModalWidget()))
+                answer(button);
+            else // Waiting here would block the code that opens the question.
+                answerNext(button);
+        });
     }
     /// Fills in the next file dialog, and confirms if it is expected to ask about replacing the file.
     void chooseNext(const QString &name, bool replaces)

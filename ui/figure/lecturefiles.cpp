@@ -1,0 +1,43 @@
+#include "figure/lecturefiles.h"
+
+#include "figure/figurefile.h"
+#include "files/filekind.h"
+
+#include <QDir>
+#include <QFileInfo>
+#include <QRegularExpression>
+#include <QSet>
+
+#include <algorithm>
+
+using namespace Qt::StringLiterals;
+
+namespace retrylab {
+
+QString answerKeyPath(const QString &worksheetPath)
+{
+    return worksheetPath.chopped(worksheetPath.endsWith(u".pdf", Qt::CaseInsensitive) ? 4 : 0) + u"-answers.pdf"_s;
+}
+
+QString figureFileName(qsizetype number, qsizetype count, const QString &format)
+{
+    const qsizetype digits = std::max<qsizetype>(2, QString::number(count).size());
+    return u"run-%1.%2"_s.arg(QString::number(number).rightJustified(digits, u'0'), format);
+}
+
+QStringList staleFigures(const QString &folder, const QList<OutputFile> &files)
+{
+    static const QRegularExpression figureName(uR"(\Arun-[0-9]{2,5}\.(%1)\z)"_s.arg(figureFormats().join(u'|')));
+    QSet<QString> current;
+    for (const OutputFile &file : files)
+        current << QFileInfo(file.path).fileName();
+    QStringList stale;
+    for (const QFileInfo &file : QDir(folder).entryInfoList(QDir::Files, QDir::Name)) {
+        if (file.fileName().contains(figureName) && !current.contains(file.fileName()) &&
+            kindOfFile(file.filePath()) == FileKind::Other)
+            stale << file.filePath();
+    }
+    return stale;
+}
+
+} // namespace retrylab

@@ -1,0 +1,14 @@
+#pragma once
+
+#include "files/fileset.h"
+
+// The names of the files that an export of a lecture derives.
+namespace retrylab {
+
+QString answerKeyPath(const QString &worksheetPath);
+/// "run-01.png". `number` counts from 1.
+QString figureFileName(qsizetype number, qsizetype count, const QString &format);
+/// The files in the folder that are named like figures of a lecture but are not among `files`. Blocks on the disk.
+QStringList staleFigures(const QString &folder, const QList<OutputFile> &files);
+
+} // namespace retrylab
