@@ -7,82 +7,140 @@
 #include <QEvent>
 #include <QHBoxLayout>
 #include <QLabel>
+#include <QScrollArea>
 #include <QToolButton>
+
+#include <algorithm>
+#include <utility>
 
 namespace retrylab {
 
-MessageBar::MessageBar(QWidget *parent) : Banner(parent), m_text(new QLabel), m_close(new QToolButton)
+namespace {
+
+/// As tall as its text, up to a limit, so that many errors cannot push the page out of the window.
+class MessageArea : public QScrollArea
+{
+public:
+    bool hasHeightForWidth() const override { return true; }
+    int heightForWidth(int width) const override
+    {
+        return std::min(widget()->heightForWidth(width), 8 * fontMetrics().lineSpacing());
+    }
+    QSize sizeHint() const override { return {widget()->sizeHint().width(), heightForWidth(width())}; }
+    QSize minimumSizeHint() const override { return {0, fontMetrics().lineSpacing()}; }
+};
+
+} // namespace
+
+MessageBar::MessageBar(QWidget *parent) : Banner(parent), m_text(new QLabel), m_area(new MessageArea), m_close(new QToolButton)
 {
     setObjectName(QStringLiteral("messageBar"));
-    auto *layout = new QHBoxLayout(this);
-    layout->setContentsMargins(10, 4, 4, 4);
-    layout->addWidget(m_text, 1);
-    layout->addWidget(m_close);
-    m_text->setTextFormat(Qt::PlainText); // Paths and SQLite's words are not markup.
+    m_text->setTextFormat(Qt::PlainText); // Paths and SQLite's messages are not markup.
     m_text->setWordWrap(true);
     m_text->setTextInteractionFlags(Qt::TextSelectableByMouse);
+    m_area->setWidget(m_text);
+    m_area->setWidgetResizable(true);
+    m_area->setFrameShape(QFrame::NoFrame);
+    m_area->setFocusPolicy(Qt::NoFocus);
+    m_area->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Preferred);
+    m_area->viewport()->setAutoFillBackground(false);
+    m_text->setAutoFillBackground(false);
+    auto *layout = new QHBoxLayout(this);
+    layout->setContentsMargins(10, 4, 4, 4);
+    layout->addWidget(m_area, 1);
+    layout->addWidget(m_close);
     m_close->setText(QStringLiteral("✕"));
     m_close->setAutoRaise(true);
-    connect(m_close, &QToolButton::clicked, this, &MessageBar::clear);
+    connect(m_close, &QToolButton::clicked, this, [this] {
+        m_lasting.clear();
+        clear();
+    });
     hide();
     retranslate();
 }
 
 void MessageBar::show(const Error &error)
 {
-    m_error = error;
+    if (const qsizetype known = m_errors.indexOf(error); known >= 0) {
+        m_errors.removeAt(known);
+        m_seenErrors -= known < m_seenErrors ? 1 : 0;
+    }
+    m_errors.append(error);
     m_hint.clear();
-    appear();
+    speak(*this, {}); // An error that recurs is announced again.
+    refresh();
+}
+
+void MessageBar::showUntilClosed(const Error &error)
+{
+    if (!m_lasting.contains(error))
+        m_lasting.append(error);
+    refresh();
 }
 
 void MessageBar::hint(const QString &text)
 {
-    m_error.reset();
+    m_errors.remove(0, std::exchange(m_seenErrors, 0));
     m_hint = text;
-    appear();
-}
-
-void MessageBar::appear()
-{
-    speak(*this, {}); // What goes wrong once more is said once more.
-    retranslate();
-    Banner::show();
-    qApp->installEventFilter(this);
+    speak(*this, {});
+    refresh();
 }
 
 void MessageBar::clear()
 {
-    m_error.reset();
+    if (isHidden())
+        return;
+    m_errors.clear();
+    m_seenErrors = 0;
     m_hint.clear();
-    hide();
-    qApp->removeEventFilter(this);
+    refresh();
 }
 
-/// A message is about what was done last: whoever presses the next button has seen it. When that is let go, as the layout
-/// must not move under the mouse.
+void MessageBar::refresh()
+{
+    const bool concernsLastAction = !m_errors.isEmpty() || !m_hint.isEmpty();
+    concernsLastAction ? qApp->installEventFilter(this) : qApp->removeEventFilter(this);
+    if (!concernsLastAction && m_lasting.isEmpty())
+        return hide();
+    retranslate();
+    Banner::show();
+}
+
+/// Whoever clicks the next button has seen the messages. They go on release, so that the layout does not move under the mouse.
 bool MessageBar::eventFilter(QObject *watched, QEvent *event)
 {
-    if (event->type() == QEvent::MouseButtonRelease && qobject_cast<QAbstractButton *>(watched) && !isAncestorOf(static_cast<QWidget *>(watched)))
+    if (event->type() == QEvent::KeyPress || event->type() == QEvent::ShortcutOverride ||
+        event->type() == QEvent::MouseButtonPress)
+        m_seenErrors = m_errors.size();
+    if (event->type() == QEvent::MouseButtonRelease && qobject_cast<QAbstractButton *>(watched) &&
+        !isAncestorOf(static_cast<QWidget *>(watched)))
         clear();
     return Banner::eventFilter(watched, event);
 }
 
 void MessageBar::changeEvent(QEvent *event)
 {
-    if (event->type() == QEvent::LanguageChange && !m_hint.isEmpty())
-        clear();
-    if (event->type() == QEvent::LanguageChange)
+    if (event->type() == QEvent::LanguageChange) {
+        m_hint.clear();
         retranslate();
+        refresh();
+    }
     Banner::changeEvent(event);
 }
 
 void MessageBar::retranslate()
 {
-    m_text->setText(m_error ? QStringLiteral("⚠  ") + m_error->text() : m_hint);
+    QStringList lines;
+    for (const Error &error : m_lasting + m_errors)
+        lines.prepend(QStringLiteral("⚠  ") + error.text()); // The latest must be visible without scrolling.
+    setAlarming(!lines.isEmpty());
+    if (!m_hint.isEmpty())
+        lines.append(m_hint);
+    m_text->setText(lines.join(u'\n'));
+    m_area->updateGeometry();
     m_close->setToolTip(tr("Close this message"));
     m_close->setAccessibleName(m_close->toolTip());
     speak(*this, m_text->text());
-    setAlarming(m_error.has_value());
 }
 
 } // namespace retrylab

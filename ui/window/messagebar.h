@@ -2,23 +2,28 @@
 
 #include "base/error.h"
 #include "widgets/banner.h"
-#include <optional>
+
+#include <QList>
 
 class QLabel;
+class QScrollArea;
 class QToolButton;
 
 namespace retrylab {
 
-/// Tells errors and hints above the panels without stopping anyone; keeps the last one until it is closed or the next thing
-/// is done.
+/// Shows every current error, and the latest hint, above the page. They stay until the user closes the bar or does something
+/// else.
 class MessageBar : public Banner
 {
     Q_OBJECT
 public:
     explicit MessageBar(QWidget *parent = nullptr);
 
+    /// Replaces the hint, but no other error.
     void show(const Error &error);
-    /// Nothing went wrong: something is to be done first. In the present language; it goes when that changes.
+    /// For a loss or a risk that is reported only once. clear() does not remove it.
+    void showUntilClosed(const Error &error);
+    /// Replaces the previous hint, and the errors from before the user's last input. A change of language removes it.
     void hint(const QString &text);
     void clear();
 
@@ -28,11 +33,13 @@ protected:
 
 private:
     void retranslate();
-    void appear();
+    void refresh();
 
-    std::optional<Error> m_error;
+    QList<Error> m_lasting, m_errors;
+    qsizetype m_seenErrors = 0; ///< So many at the start of m_errors.
     QString m_hint;
     QLabel *m_text;
+    QScrollArea *m_area;
     QToolButton *m_close;
 };
 
