@@ -5,7 +5,6 @@
 #include "lessons/jsonfields.h"
 
 #include <QDir>
-#include <QFile>
 #include <QFileInfo>
 #include <QJsonDocument>
 
@@ -16,9 +15,6 @@ namespace retrylab {
 
 namespace {
 
-constexpr int kFormat = 4; ///< 2 added "first"; 3 added "drafts" and "written"; 4 added "activity".
-constexpr qint64 kMostProgressBytes = 10'000'000;
-constexpr qsizetype kMostRecords = 2'000, kMostAnswers = 100;
 constexpr int kMaxStoredHints = 100, kMaxStoredAttempts = 1'000'000;
 
 using Answers = QMap<QString, AnswerRecord>;
@@ -61,7 +57,7 @@ QJsonArray arrayOf(const Answers &answers)
 Answers answersIn(JsonFields &lesson, const char16_t *key, JsonProblems &problems)
 {
     Answers answers;
-    for (const auto &[element, at] : lesson.list(key, kMostAnswers)) {
+    for (const auto &[element, at] : lesson.list(key, kMaxAnswersPerLesson)) {
         JsonFields one(element, at, problems);
         AnswerRecord record;
         const QString question = one.name(u"question");
@@ -92,7 +88,7 @@ QJsonArray arrayOf(const Drafts &drafts)
 Drafts draftsIn(JsonFields &lesson, const char16_t *key)
 {
     Drafts drafts;
-    for (const auto &[element, at] : lesson.list(key, kMostAnswers)) {
+    for (const auto &[element, at] : lesson.list(key, kMaxAnswersPerLesson)) {
         JsonFields one(element, at, lesson.problems());
         const QString question = one.name(u"question");
         drafts.insert(question, {one.text(u"text", kMaxAnswerLength), one.number(u"hints", {0, kMaxStoredHints}, 0),
@@ -116,7 +112,7 @@ QJsonArray arrayOf(const QMap<QString, TaskActivity> &tasks)
 QMap<QString, TaskActivity> activityIn(JsonFields &lesson)
 {
     QMap<QString, TaskActivity> tasks;
-    for (const auto &[element, at] : lesson.list(u"activity", kMostAnswers)) {
+    for (const auto &[element, at] : lesson.list(u"activity", kMaxAnswersPerLesson)) {
         JsonFields one(element, at, lesson.problems());
         const QString question = one.name(u"question");
         tasks.insert(question, {one.number(u"attempts", {0, kMaxStoredAttempts}, 0), one.number(u"hints", {0, kMaxStoredHints}, 0),
@@ -234,7 +230,7 @@ QJsonArray Progress::toArray() const
 
 QByteArray Progress::toJson() const
 {
-    const QJsonObject object{{QStringLiteral("format"), kFormat}, {QStringLiteral("lessons"), toArray()}};
+    const QJsonObject object{{QStringLiteral("format"), kProgressFormat}, {QStringLiteral("lessons"), toArray()}};
     // Qt's parser drops an unescaped byte-order mark at the start of a string. Pasted text can contain one.
     return QJsonDocument(object).toJson().replace("\xef\xbb\xbf", "\\ufeff");
 }
@@ -243,7 +239,7 @@ Progress Progress::fromLessonsOf(JsonFields &fields)
 {
     Progress progress;
     JsonProblems &problems = fields.problems();
-    for (const auto &[value, place] : fields.list(u"lessons", kMostRecords)) {
+    for (const auto &[value, place] : fields.list(u"lessons", kMaxProgressLessons)) {
         JsonFields lesson(value, place, problems);
         const QString id = lesson.text(u"lesson", 600);
         if (id.isEmpty())
@@ -271,10 +267,10 @@ Result<Progress> Progress::fromJson(const QByteArray &json, const QString &path)
     JsonProblems problems(path);
     JsonFields fields(*object, {}, problems);
     const qint64 format = fields.number(u"format", 1, 1'000'000, 0);
-    if (format > kFormat)
+    if (format > kProgressFormat)
         return Error{ErrorCode::NewerLabFile, path, {}};
     if (format == 0)
-        fields.refuse(u"format", LessonText::tr("expected format version %1").arg(kFormat));
+        fields.refuse(u"format", LessonText::tr("expected format version %1").arg(kProgressFormat));
     const Progress progress = fromLessonsOf(fields);
     if (problems.first())
         return *problems.first();
@@ -285,36 +281,19 @@ Result<Progress> Progress::load(const QString &path)
 {
     if (!QFileInfo::exists(path))
         return Progress();
-    const auto bytes = readWhole(path, kMostProgressBytes);
+    const auto bytes = readWhole(path, kMaxProgressBytes);
     if (!bytes)
         return bytes.error();
     return fromJson(*bytes, path);
 }
 
-Result<Progress> Progress::loadOrPutAside(const QString &path, std::optional<Error> &damage)
-{
-    auto progress = load(path);
-    if (progress || progress.error().code != ErrorCode::BadArgument)
-        return progress;
-    const QFileInfo info(path);
-    QString aside;
-    for (int n = 1; aside.isEmpty() || QFileInfo::exists(aside); ++n)
-        aside = info.dir().filePath(QStringLiteral("%1-damaged-%2.%3").arg(info.completeBaseName()).arg(n).arg(info.suffix()));
-    if (!QFile::rename(path, aside))
-        return progress;
-    damage = Error{ErrorCode::BadArgument,
-                   LessonText::tr("Your earlier answers could not be read and were moved to %1. New answers are saved as usual.").arg(QDir::toNativeSeparators(aside)),
-                   progress.error().text()};
-    return Progress();
-}
-
 Result<> Progress::save(const QString &path) const
 {
     const QByteArray json = toJson();
-    if (json.size() > kMostProgressBytes) {
+    if (json.size() > kMaxProgressBytes) {
         return Error{ErrorCode::BadArgument,
                      LessonText::tr("%1 was not saved because it would exceed %2 MB. Shorten your written answers.")
-                         .arg(QDir::toNativeSeparators(path), QString::number(kMostProgressBytes / 1'000'000)),
+                         .arg(QDir::toNativeSeparators(path), QString::number(kMaxProgressBytes / 1'000'000)),
                      {}};
     }
     if (const auto readBack = fromJson(json, path); !readBack)

@@ -10,6 +10,10 @@ namespace retrylab {
 
 class JsonFields;
 
+/// 2 added "first"; 3 added "drafts" and "written"; 4 added "activity".
+inline constexpr int kProgressFormat = 4;
+inline constexpr qint64 kMaxProgressBytes = 10'000'000;
+inline constexpr qsizetype kMaxProgressLessons = 2'000, kMaxAnswersPerLesson = 100;
 /// In UTF-16 code units. Longer answers are truncated when they are recorded.
 inline constexpr qsizetype kMaxAnswerLength = 10'000;
 
@@ -73,8 +77,6 @@ struct Progress
     static Result<Progress> fromJson(const QByteArray &json, const QString &path);
     /// Empty where there is no file. Waits for the disk, and so does save().
     static Result<Progress> load(const QString &path);
-    /// The same, but a damaged file is put aside, so that new answers can be kept; damage then says why, and where it is.
-    static Result<Progress> loadOrPutAside(const QString &path, std::optional<Error> &damage);
     /// Refuses to write what load() would refuse. Windows save through ProgressFile, which merges.
     Result<> save(const QString &path) const;
     bool operator==(const Progress &) const = default;

@@ -135,7 +135,7 @@ private Q_SLOTS:
         ProgressFile file(path());
         QVERIFY(!file.sync({answering("a")}).error);
         QVERIFY(writeWhole(path(), "{"));
-        QVERIFY(file.sync({answering("b")}).error);
+        QVERIFY(file.sync({answering("b")}).damage);
         QCOMPARE(Progress::load(path())->lessons.keys(), QStringList({"a", "b"}));
     }
 

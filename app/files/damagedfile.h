@@ -1,0 +1,25 @@
+#pragma once
+
+#include "base/error.h"
+
+#include <QByteArray>
+#include <QString>
+
+// Shared by the files that the app maintains and repairs itself: progress and settings.
+namespace retrylab {
+
+/// Where the last good copy of the file is kept: NAME-backup.EXT, beside it.
+QString backupPathOf(const QString &path);
+/// The first unused name of the form NAME-LABEL-1.EXT beside the file.
+QString unusedPathBeside(const QString &path, QStringView label);
+/// Copies the file to unusedPathBeside() and returns that path. Anything but a regular file is moved instead.
+Result<QString> keepOriginal(const QString &path, QStringView label);
+
+/// Like textOf(), but never fails: bytes that cannot be decoded become NUL characters.
+QString textOfDamagedFile(const QByteArray &bytes);
+
+/// Why a file of this size cannot be written there, found by writing a temporary one. Empty if that succeeds.
+/// For QSettings and QLockFile, which do not report a cause.
+QString causeOfWriteFailure(const QString &path, qsizetype size);
+
+} // namespace retrylab
