@@ -1,5 +1,6 @@
 // retrylab-window: the lab in a window.
 #include "window/appearance.h"
+#include "breakpage/designstore.h"
 #include "cli/options.h"
 #include "cli/output.h"
 #include "figure/figurecommand.h"
@@ -18,6 +19,7 @@
 #include "widgets/theme.h"
 
 #include <QApplication>
+#include <QDir>
 #include <QFileInfo>
 #include <QHashFunctions>
 #include <QIcon>
@@ -110,9 +112,15 @@ int windowCommand(const Invocation &call, const Options &options)
     }
 
     QGuiApplication::setDesktopFileName(QStringLiteral(RETRYLAB_ID));
+    // A scripted run has nobody to read a report or answer a question, so it leaves both for the next start.
+    const bool isInteractive = picture.isEmpty() && !call.has(u"first-paint");
+    if (isInteractive && repairSettings() && !call.has(u"lang"))
+        Language::use(QSettings().value(QStringLiteral("language")).toString()); // It may have been restored just now.
     Appearance::applySaved();
     MainWindow window(WorkerPool::defaultProgram());
     window.restoreSettings();
+    if (isInteractive)
+        window.reportSettingsProblems();
     if (call.has(u"theme"))
         window.appearance().setScheme(call.value(u"theme") == u"dark" ? Scheme::Dark : Scheme::Light);
     if (hasExperiment)
@@ -130,7 +138,7 @@ int windowCommand(const Invocation &call, const Options &options)
         takePicture(window, picture, size);
     }
     const bool resumes = file.isEmpty() && !hasExperiment && !call.has(u"first-paint");
-    FirstPaint::then(window, [&window, file, resumes, announce = call.has(u"first-paint")] {
+    FirstPaint::then(window, [&window, file, resumes, isInteractive, announce = call.has(u"first-paint")] {
         if (announce)
             QTextStream(stdout) << "painted\n" << Qt::flush; // Before the page is made, in the next line.
         LabView &lab = window.view();
@@ -140,8 +148,12 @@ int windowCommand(const Invocation &call, const Options &options)
             FirstPaint::then(lab, showIcon);
         else
             showIcon();
-        if (!announce)
-            return file.isEmpty() ? window.openFile(LabFiles::lastOrAsked(&window)) : window.openGiven(file);
+        if (!announce) {
+            file.isEmpty() ? window.openFile(LabFiles::lastOrAsked(&window)) : window.openGiven(file);
+            if (isInteractive)
+                window.startRecovery(QDir(dataFolder()).filePath(QStringLiteral("recovery")));
+            return;
+        }
         FirstPaint::then(window.view(), [] {
             QTextStream(stdout) << "complete\n" << Qt::flush;
             QApplication::exit(0);
@@ -181,7 +193,7 @@ int runWindow(int argc, char *argv[])
     if (fonts.joinable())
         fonts.join();
     keepSettingsWithData();
-    useCheckedSettingsFile();
+    useCheckedSettingsFile(&DesignStore::isIntact);
     Language::use(QSettings().value(QStringLiteral("language"), Language::fromLocale()).toString());
     QStringList arguments = QCoreApplication::arguments().mid(1);
     if (isFigure)

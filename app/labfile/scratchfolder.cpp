@@ -1,6 +1,7 @@
 #include "labfile/scratchfolder.h"
 
 #include "files/fileset.h"
+#include "platform/termination.h"
 
 #include <QDateTime>
 #include <QDir>
@@ -158,6 +159,7 @@ void removeThenDie(sigset_t signals)
         dup2(nowhere, STDOUT_FILENO);
         dup2(nowhere, STDERR_FILENO);
     }
+    runTerminationHandler();
     removeAllBeforeExit();
     signal(number, SIG_DFL);
     pthread_sigmask(SIG_UNBLOCK, &signals, nullptr);
@@ -192,6 +194,7 @@ void ScratchFolder::goWithSignals()
 {
     // Runs in its own thread. Windows cannot delete files that are still open; a later start removes those.
     const auto cleanUp = [](DWORD) -> BOOL {
+        runTerminationHandler();
         removeAllBeforeExit();
         return FALSE; // The default handler ends the process.
     };

@@ -4541,10 +4541,6 @@ email</source>
         <translation>답을 아직 저장하지 못했습니다. 다른 Retry Lab 창이 %1 파일을 잠그고 있습니다. 그 창을 닫으세요.</translation>
     </message>
     <message>
-        <source>Your answers cannot be saved to %1. Check the folder&apos;s permissions and the free disk space.</source>
-        <translation>%1 파일에 답을 저장할 수 없습니다. 폴더 권한과 디스크 여유 공간을 확인하세요.</translation>
-    </message>
-    <message>
         <source>your answer</source>
         <translation>내 답</translation>
     </message>
@@ -5005,10 +5001,6 @@ email</source>
         <translation>성공 응답을 끝내 받지 못하는 클라이언트가 있습니다</translation>
     </message>
     <message>
-        <source>Your earlier answers could not be read and were moved to %1. New answers are saved as usual.</source>
-        <translation>이전 답을 읽을 수 없어 다음 파일로 옮겨 두었습니다: %1. 새 답은 평소처럼 저장됩니다.</translation>
-    </message>
-    <message>
         <source>a lesson must begin with a title: “# Title”</source>
         <translation>수업은 제목으로 시작해야 합니다: “# 제목”</translation>
     </message>
@@ -5259,6 +5251,54 @@ email</source>
     <message>
         <source>The PDF shows code points for characters that no installed font can draw (%1). You can still hand it in: the embedded answers have the exact text.</source>
         <translation>설치된 글꼴로 그릴 수 없는 문자는 PDF에 코드 포인트로 표시했습니다(%1). 파일 안의 답안 데이터에는 원문이 그대로 들어 있으므로 이대로 제출해도 됩니다.</translation>
+    </message>
+    <message>
+        <source>Your answers cannot be saved to %1.</source>
+        <translation>%1 파일에 답을 저장할 수 없습니다.</translation>
+    </message>
+    <message>
+        <source>Your progress file was damaged.</source>
+        <translation>진도 파일이 손상되었습니다.</translation>
+    </message>
+    <message>
+        <source>The damaged original is kept as %1.</source>
+        <translation>손상된 원본은 %1 파일에 보관했습니다.</translation>
+    </message>
+    <message>
+        <source>the file contains control characters</source>
+        <translation>파일에 제어 문자가 들어 있습니다</translation>
+    </message>
+    <message>
+        <source>a lesson whose name is unreadable</source>
+        <translation>이름을 읽을 수 없는 수업</translation>
+    </message>
+    <message>
+        <source>%1 (questions: %2)</source>
+        <translation>%1(문제: %2)</translation>
+    </message>
+    <message>
+        <source>Damaged answers were restored from the last good copy.</source>
+        <translation>손상된 답은 마지막 정상 사본에서 복구했습니다.</translation>
+    </message>
+    <message>
+        <source>Lost answers: %1.</source>
+        <translation>복구하지 못한 답: %1.</translation>
+    </message>
+    <message>
+        <source>Recovered without the time or the count of hints or attempts: %1.</source>
+        <translation>답은 복구했지만 시각이나 힌트·시도 횟수를 잃은 문제: %1.</translation>
+    </message>
+    <message>
+        <source>Any answers in the unreadable part are lost.</source>
+        <translation>읽을 수 없는 부분에 있던 답은 복구하지 못했습니다.</translation>
+    </message>
+    <message>
+        <source>Any answers in the unreadable part are lost. Check the lessons from %1 onwards.</source>
+        <translation>읽을 수 없는 부분에 있던 답은 복구하지 못했습니다. %1 수업부터 확인하세요.</translation>
+    </message>
+    <message>
+        <source>No answers were lost.</source>
+        <translation>잃어버린 답은 없습니다.</translation>
     </message>
 </context>
 <context>
@@ -6641,8 +6681,48 @@ email</source>
         <translation>설정 파일을 읽을 수 없습니다: %1. %2 이 파일을 고치거나 삭제할 때까지 설정과 직접 만든 설계가 저장되지 않습니다.</translation>
     </message>
     <message>
-        <source>Cannot save settings and your own designs to %1. The file is unchanged. Check that the disk has free space, the folder is writable and the file is not near its %2 MiB limit.</source>
-        <translation>설정과 직접 만든 설계를 저장할 수 없습니다: %1. 기존 파일은 그대로입니다. 디스크 여유 공간, 폴더의 쓰기 권한, 파일 크기 제한(%2 MiB)을 확인하세요.</translation>
+        <source>Cannot save settings and your own designs to %1. The file is unchanged.</source>
+        <translation>%1 파일에 설정과 직접 만든 설계를 저장할 수 없습니다. 파일은 변경되지 않았습니다.</translation>
+    </message>
+    <message>
+        <source>another program is using it</source>
+        <translation>다른 프로그램이 사용 중입니다</translation>
+    </message>
+    <message>
+        <source>The settings in %1 were damaged.</source>
+        <translation>%1에 저장된 설정이 손상되었습니다.</translation>
+    </message>
+    <message>
+        <source>Damaged entries were restored from the last good copy.</source>
+        <translation>손상된 항목은 마지막 정상 사본에서 복구했습니다.</translation>
+    </message>
+    <message>
+        <source>Lost designs: %1.</source>
+        <translation>복구하지 못한 설계: %1.</translation>
+    </message>
+    <message>
+        <source>Settings reset to their defaults: %1.</source>
+        <translation>기본값으로 되돌린 설정: %1.</translation>
+    </message>
+    <message>
+        <source>Any settings and designs in the unreadable part are lost.</source>
+        <translation>읽을 수 없는 부분에 있던 설정과 설계는 복구하지 못했습니다.</translation>
+    </message>
+    <message>
+        <source>Nothing was lost.</source>
+        <translation>잃어버린 내용은 없습니다.</translation>
+    </message>
+    <message>
+        <source>The damaged original is kept as %1.</source>
+        <translation>손상된 원본은 %1 파일에 보관했습니다.</translation>
+    </message>
+    <message>
+        <source>access was denied</source>
+        <translation>접근이 거부되었습니다</translation>
+    </message>
+    <message>
+        <source>it would exceed the limit of %1 MiB</source>
+        <translation>크기 제한인 %1 MiB를 넘게 됩니다</translation>
     </message>
 </context>
 <context>
@@ -10176,6 +10256,10 @@ MIT 라이선스로 배포합니다.</translation>
         <source>The lecture has unsaved changes.</source>
         <translation>강의에 저장하지 않은 변경 사항이 있습니다.</translation>
     </message>
+    <message>
+        <source>Save as…</source>
+        <translation>새로 저장…</translation>
+    </message>
 </context>
 <context>
     <name>retrylab::LectureMenu</name>
@@ -10834,14 +10918,6 @@ MIT 라이선스로 배포합니다.</translation>
     <message>
         <source>Default settings</source>
         <translation>기본 설정으로</translation>
-    </message>
-    <message>
-        <source>Settings not saved</source>
-        <translation>설정이 저장되지 않음</translation>
-    </message>
-    <message>
-        <source>Quit without saving</source>
-        <translation>저장하지 않고 끝내기</translation>
     </message>
     <message>
         <source>This lab file is also open in another Retry Lab window, so changes appear in both. To work independently, create a new lab file.</source>
@@ -11626,6 +11702,37 @@ the retry</source>
     </message>
 </context>
 <context>
+    <name>retrylab::QuitPrompt</name>
+    <message>
+        <source>Your latest answers have not been saved.</source>
+        <translation>최근에 입력한 답이 저장되지 않았습니다.</translation>
+    </message>
+    <message>
+        <source>The copy was not saved.</source>
+        <translation>사본을 저장하지 못했습니다.</translation>
+    </message>
+    <message>
+        <source>You can save a copy to another folder, and load it later with File › Restore a saved copy.</source>
+        <translation>다른 폴더에 사본을 저장해 두면 나중에 ‘파일 › 저장한 사본 불러오기’로 불러올 수 있습니다.</translation>
+    </message>
+    <message>
+        <source>Work not saved</source>
+        <translation>저장되지 않은 내용</translation>
+    </message>
+    <message>
+        <source>Save a copy…</source>
+        <translation>사본 저장…</translation>
+    </message>
+    <message>
+        <source>Quit without saving</source>
+        <translation>저장하지 않고 끝내기</translation>
+    </message>
+    <message>
+        <source>Name a new folder for the copy</source>
+        <translation>사본을 저장할 새 폴더 이름 입력</translation>
+    </message>
+</context>
+<context>
     <name>retrylab::RaceBar</name>
     <message>
         <source>%1, operation %2</source>
@@ -11910,6 +12017,92 @@ the retry</source>
     <message>
         <source>This kill point applies to the next run. Drag the flag to move it, or click ✕ to clear it.</source>
         <translation>이 종료 지점은 다음 실행에 적용됩니다. 깃발을 끌어 옮기거나 ×를 클릭해 해제하세요.</translation>
+    </message>
+</context>
+<context>
+    <name>retrylab::RecoveryCopy</name>
+    <message>
+        <source>The recovery copy cannot be written, so a crash would lose your unsaved work.</source>
+        <translation>복구 사본을 쓸 수 없습니다. 앱이 비정상 종료되면 저장하지 않은 내용을 잃게 됩니다.</translation>
+    </message>
+</context>
+<context>
+    <name>retrylab::RecoveryOffer</name>
+    <message>
+        <source>Recover unsaved work…</source>
+        <translation>저장하지 않은 내용 복구…</translation>
+    </message>
+    <message>
+        <source>Restore work that was not saved before a crash or logout</source>
+        <translation>비정상 종료나 로그아웃 전에 저장하지 못한 내용을 복구합니다</translation>
+    </message>
+    <message>
+        <source>Restore a saved copy…</source>
+        <translation>저장한 사본 불러오기…</translation>
+    </message>
+    <message>
+        <source>Restore answers, designs and settings that you saved to another folder when quitting</source>
+        <translation>끝낼 때 다른 폴더에 저장한 답, 설계, 설정을 불러옵니다</translation>
+    </message>
+    <message>
+        <source>There is no unsaved work to recover.</source>
+        <translation>복구할 내용이 없습니다.</translation>
+    </message>
+    <message>
+        <source>New lecture</source>
+        <translation>새 강의</translation>
+    </message>
+    <message>
+        <source>Lecture %1</source>
+        <translation>강의 %1</translation>
+    </message>
+    <message>
+        <source>%1 (runs: %2)</source>
+        <translation>%1(실행 %2개)</translation>
+    </message>
+    <message>
+        <source>Answers (lessons: %1)</source>
+        <translation>답(수업 %1개)</translation>
+    </message>
+    <message>
+        <source>Designs: %1</source>
+        <translation>설계: %1</translation>
+    </message>
+    <message>
+        <source>Retry Lab ended before this work was saved (last change: %1).</source>
+        <translation>다음 내용을 저장하기 전에 Retry Lab이 종료되었습니다(마지막 변경: %1).</translation>
+    </message>
+    <message>
+        <source>A recovery copy of unsaved work cannot be read (last change: %1).</source>
+        <translation>저장하지 않은 내용의 복구 사본을 읽을 수 없습니다(마지막 변경: %1).</translation>
+    </message>
+    <message>
+        <source>“Not now” keeps the copy for the next start and for File › Recover unsaved work.</source>
+        <translation>‘나중에’를 선택하면 사본이 남아 있어, 다음에 시작할 때나 ‘파일 › 저장하지 않은 내용 복구’에서 복구할 수 있습니다.</translation>
+    </message>
+    <message>
+        <source>Recover unsaved work</source>
+        <translation>저장하지 않은 내용 복구</translation>
+    </message>
+    <message>
+        <source>Restore</source>
+        <translation>복구</translation>
+    </message>
+    <message>
+        <source>Discard</source>
+        <translation>버리기</translation>
+    </message>
+    <message>
+        <source>Not now</source>
+        <translation>나중에</translation>
+    </message>
+    <message>
+        <source>Choose the folder of the saved copy</source>
+        <translation>사본을 저장한 폴더 선택</translation>
+    </message>
+    <message>
+        <source>%1 contains no saved copy of your work.</source>
+        <translation>%1 폴더에는 저장한 사본이 없습니다.</translation>
     </message>
 </context>
 <context>
@@ -13265,6 +13458,17 @@ the retry</source>
     <message>
         <source>Explains whether the retry was safe and why, based on the run up to this point.</source>
         <translation>이 시점까지의 실행을 바탕으로 재시도가 안전했는지와 그 이유를 설명합니다.</translation>
+    </message>
+</context>
+<context>
+    <name>retrylab::WorkKeeper</name>
+    <message>
+        <source>Your work was restored. %1 has been changed or removed since, so Save will ask for a file name.</source>
+        <translation>내용을 복구했습니다. 그사이 %1 파일이 변경되거나 삭제되었으므로 저장할 때 파일 이름을 묻습니다.</translation>
+    </message>
+    <message>
+        <source>Your work was restored.</source>
+        <translation>내용을 복구했습니다.</translation>
     </message>
 </context>
 </TS>

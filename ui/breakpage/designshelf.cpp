@@ -57,6 +57,14 @@ DesignShelf::DesignShelf(QObject *parent) : QObject(parent)
             ++uses[wanted];
         design.ownTitle = numberedTitle(wanted, uses[wanted]);
     }
+    m_saved = own();
+}
+
+QList<Design> DesignShelf::unsaved() const
+{
+    QList<Design> designs = own();
+    designs.removeIf([this](const Design &design) { return m_saved.contains(design); });
+    return designs;
 }
 
 QList<Design> DesignShelf::runnable() const
@@ -146,6 +154,8 @@ void DesignShelf::set(const State &state)
 {
     const auto saved = m_store.update(own(), state.own);
     m_state = state;
+    if (saved)
+        m_saved = own();
     Q_EMIT changed();
     if (!saved)
         Q_EMIT failed(saved.error());

@@ -36,6 +36,8 @@ public:
     void remove();
     QUndoStack &undoStack() { return m_undo; }
     QString loadProblem() const { return m_store.loadProblem(); }
+    /// The user's designs whose latest change could not be saved.
+    QList<Design> unsaved() const;
 
 Q_SIGNALS:
     /// Another design is current, or it is another than before.
@@ -56,6 +58,7 @@ private:
 
     State m_state;
     QList<Design> m_guests;
+    QList<Design> m_saved; ///< own() after the last successful save.
     QUndoStack m_undo;
     DesignStore m_store;
 };

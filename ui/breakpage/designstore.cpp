@@ -4,6 +4,8 @@
 #include "files/settingsfile.h"
 
 #include <QDir>
+#include <QJsonDocument>
+#include <QJsonValue>
 #include <QMultiMap>
 #include <QRandomGenerator>
 
@@ -19,6 +21,11 @@ QString designSettingsKey(const QString &id)
 }
 
 } // namespace
+
+bool DesignStore::isIntact(const QByteArray &json)
+{
+    return readDesign(json) || QJsonDocument::fromJson(json)[u"version"].toDouble() > designFileVersion;
+}
 
 QList<Design> DesignStore::load()
 {
@@ -45,7 +52,7 @@ QString DesignStore::loadProblem() const
 {
     if (m_unreadable.isEmpty())
         return {};
-    constexpr qsizetype maxListed = 3;
+    constexpr qsizetype maxListed = 30;
     return tr("%1 of your designs could not be read. Nothing was deleted: you can repair or remove each entry in %2.")
                .arg(QString::number(m_unreadable.size()), QDir::toNativeSeparators(m_settings.fileName())) +
            u'\n' + m_unreadable.mid(0, maxListed).join(u'\n');

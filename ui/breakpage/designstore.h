@@ -14,6 +14,9 @@ class DesignStore
 {
     Q_DECLARE_TR_FUNCTIONS(DesignStore)
 public:
+    /// Whether this is a design, or may be one from a newer version. Anything else in the settings is damage.
+    static bool isIntact(const QByteArray &json);
+
     /// In order of creation. Unreadable designs stay in the settings, and loadProblem() reports them.
     QList<Design> load();
     /// Empty if every design was loaded.

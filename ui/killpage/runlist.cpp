@@ -91,9 +91,9 @@ RunList::RunList(QWidget *parent)
         connect(key, &QShortcut::activated, this, [this, by] { move(by); });
     }
     for (const auto &[field, member] : {std::pair(m_caption, &SavedRun::words), std::pair(m_conclusion, &SavedRun::conclusion)}) {
-        connect(field, &SentenceField::textEdited, this, [this, edited = member](const QString &text) {
+        connect(field, &SentenceField::textEdited, this, [this, target = member](const QString &text) {
             if (const auto *line = m_list->currentItem()) {
-                m_runs[line->data(Qt::UserRole).toInt()].*edited = text;
+                m_runs[line->data(Qt::UserRole).toInt()].*target = text;
                 noteEdit();
                 Q_EMIT textsChanged();
             }
@@ -155,6 +155,7 @@ void RunList::clear()
 void RunList::noteEdit()
 {
     ++m_revision;
+    QMetaObject::invokeMethod(this, &RunList::edited, Qt::QueuedConnection);
     updateButtons();
 }
 

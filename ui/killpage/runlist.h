@@ -30,6 +30,7 @@ public:
     /// Increases with every edit, so that an edit made during a save still counts as unsaved.
     int revision() const { return m_revision; }
     void markSaved(int saved);
+    void markChanged() { noteEdit(); }
     bool isChanged() const { return m_revision != m_savedRevision; }
     void focusList();
     /// Call when the page switches to a run that is not in the list.
@@ -56,6 +57,8 @@ Q_SIGNALS:
     void picked(const retrylab::SavedRun &run, bool isNext);
     /// The caption or conclusion of the current run was edited.
     void textsChanged();
+    /// revision() has increased. Emitted from the event loop, when the edit is complete.
+    void edited();
     void presentWanted();
     /// Two runs to compare, or one to compare with the live run.
     void comparisonWanted(const QList<retrylab::SavedRun> &runs);

@@ -1,6 +1,7 @@
 #include "lessonspage/lessonsview.h"
 
 #include "i18n/language.h"
+#include "progress/progressmerge.h"
 #include "progress/score.h"
 #include "lessons/tasks.h"
 #include "lessonspage/courselist.h"
@@ -158,8 +159,8 @@ void LessonsView::takeShelf(const QString &directory, const LessonShelf &shelf)
         m_lastLesson = shelf.lessons.constFirst().id;
     into = {directory, shelf, false};
     fillList();
-    if (!shelf.errors.isEmpty())
-        Q_EMIT failed(shelf.errors.constFirst());
+    for (const Error &error : shelf.errors)
+        Q_EMIT failed(error);
 }
 
 void LessonsView::setOwnLessons(const QString &directory)
@@ -395,6 +396,13 @@ void LessonsView::forgetProgress()
     m_found.clear();
     updateScores();
     reloadLesson();
+}
+
+void LessonsView::restoreAnswers(const Progress &answers)
+{
+    const Progress before = progress();
+    m_store.edit({[answers](Progress &saved) { mergeProgress(saved, answers); }, {}, false});
+    takeExternalChanges(before);
 }
 
 void LessonsView::handIn()

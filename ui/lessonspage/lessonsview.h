@@ -44,6 +44,9 @@ public:
     void setHidesOutcomes(bool hides);
     /// Resets all lessons. Also recovers from an unreadable progress file.
     void forgetProgress();
+    /// Merges answers from a recovery copy.
+    void restoreAnswers(const Progress &answers);
+    ProgressStore &store() { return m_store; }
     /// Asks for a file name and saves the hand-in.
     void handIn();
     void writeReport(const QString &path, ReportFormat chosen = ReportFormat::Pdf);

@@ -1,5 +1,7 @@
 #include "lessonspage/progressstore.h"
 
+#include "progress/progressmerge.h"
+
 #include <utility>
 
 namespace retrylab {
@@ -21,6 +23,12 @@ void ProgressStore::edit(const ProgressEdit &change)
     if (change.field.isEmpty())
         m_reported.reset();
     startSync();
+    Q_EMIT unsavedChanged();
+}
+
+Progress ProgressStore::unsavedLessons() const
+{
+    return hasUnsavedEdits() ? changedLessons(m_progress, m_saved) : Progress();
 }
 
 void ProgressStore::refresh(const std::function<void()> &done)
@@ -34,6 +42,7 @@ void ProgressStore::startSync()
     if (m_isSyncing || (m_pending.isEmpty() && m_waiting.isEmpty()))
         return;
     m_isSyncing = true;
+    m_isSavingEdits = !m_pending.isEmpty();
     m_task.queueAlways([this, edits = std::exchange(m_pending, {}),
                         waiting = std::exchange(m_waiting, {})](const BackgroundTask::Context &context) {
         context.post([this, waiting, state = m_file.sync(edits)] {
@@ -49,8 +58,13 @@ void ProgressStore::finishSync(const ProgressFile::State &state)
     const Progress before = std::exchange(m_progress, state.progress);
     for (const ProgressEdit &change : std::as_const(m_pending))
         change.apply(m_progress);
-    m_isSyncing = false;
+    m_saved = state.saved;
+    m_saveError = state.hasUnsavedEdits ? state.error : std::nullopt;
+    m_isSyncing = m_isSavingEdits = false;
     startSync();
+    Q_EMIT unsavedChanged();
+    if (std::exchange(m_reportedDamage, state.damage) != state.damage && state.damage)
+        Q_EMIT damaged(*state.damage);
     if (m_progress != before)
         Q_EMIT changedOnDisk(before);
     if (std::exchange(m_reported, state.error) != state.error && state.error)

@@ -7,6 +7,7 @@
 #include <QDir>
 #include <QFileInfo>
 #include <QMessageBox>
+#include <QPushButton>
 
 #include <utility>
 
@@ -25,6 +26,8 @@ void LectureFile::noteOpened(RunList &list, const QString &path, const QDateTime
     m_list = &list;
     m_path = path;
     m_modified = path.endsWith(u".retrylab", Qt::CaseInsensitive) ? modified : QDateTime();
+    m_saveError.reset();
+    connect(m_list, &RunList::edited, this, &LectureFile::changed);
     connect(m_list, &RunList::saveWanted, this, &LectureFile::save);
     connect(m_list, &RunList::saveAsWanted, this, &LectureFile::saveAs);
     connect(m_list, &RunList::closeWanted, this, [this] { closeThen([] {}); });
@@ -49,12 +52,13 @@ void LectureFile::save()
     BackgroundTask::run(*this, isUnchanged, [this, path = m_path](bool mayOverwrite) {
         if (mayOverwrite)
             return write(path);
-        finish(false);
-        Q_EMIT m_files.failed({ErrorCode::BadArgument,
-                               tr("The lecture was not saved: %1 has changed since you opened it. Use “Save as…” to "
-                                  "replace that file or choose another name.")
-                                   .arg(QDir::toNativeSeparators(path)),
-                               {}});
+        const Error conflict{ErrorCode::BadArgument,
+                             tr("The lecture was not saved: %1 has changed since you opened it. Use “Save as…” to "
+                                "replace that file or choose another name.")
+                                 .arg(QDir::toNativeSeparators(path)),
+                             {}};
+        Q_EMIT m_files.failed(conflict);
+        finish(conflict);
     });
 }
 
@@ -74,7 +78,7 @@ void LectureFile::saveAs()
 void LectureFile::write(const QString &path)
 {
     if (m_list->isEmpty())
-        return finish(false);
+        return finish(std::nullopt);
     m_isSaving = true;
     m_files.write(m_list->runs(), path, [this, path, revision = m_list->revision()](const Result<QDateTime> &modified) {
         if (modified) {
@@ -82,16 +86,36 @@ void LectureFile::write(const QString &path)
             m_modified = *modified;
             m_list->markSaved(revision);
             Q_EMIT fileUsed(path);
+            Q_EMIT changed();
         }
-        finish(bool(modified));
+        finish(modified ? std::nullopt : std::optional(modified.error()));
     });
 }
 
-void LectureFile::finish(bool saved)
+void LectureFile::finish(const std::optional<Error> &error)
 {
     m_isSaving = false;
-    if (const auto next = std::exchange(m_afterSave, {}); next && saved)
+    m_saveError = error;
+    if (const auto next = std::exchange(m_afterSave, {}))
         next();
+}
+
+LectureFile::Choice LectureFile::askAboutChanges()
+{
+    QString text = tr("The lecture has unsaved changes.");
+    if (m_saveError)
+        text += QStringLiteral("\n\n") + m_saveError->text();
+    QMessageBox box(m_saveError ? QMessageBox::Warning : QMessageBox::Question, tr("Save lecture"), text,
+                    QMessageBox::Save | QMessageBox::Discard | QMessageBox::Cancel, m_window);
+    box.setTextFormat(Qt::PlainText);
+    // Without a file, Save asks for a name anyway.
+    QPushButton *elsewhere = m_modified.isValid() ? box.addButton(tr("Save as…"), QMessageBox::AcceptRole) : nullptr;
+    elsewhere &&m_saveError ? box.setDefaultButton(elsewhere) : box.setDefaultButton(QMessageBox::Save);
+    box.exec();
+    if (elsewhere && box.clickedButton() == elsewhere)
+        return Choice::SaveAs;
+    const auto answer = box.standardButton(box.clickedButton());
+    return answer == QMessageBox::Save ? Choice::Save : answer == QMessageBox::Discard ? Choice::Discard : Choice::Cancel;
 }
 
 bool LectureFile::mayClose(const std::function<void()> &closeAgain)
@@ -99,12 +123,10 @@ bool LectureFile::mayClose(const std::function<void()> &closeAgain)
     if (!m_isSaving) {
         if (!isOpen() || !m_list->isChanged() || m_list->isEmpty())
             return true;
-        const auto answer = QMessageBox::question(m_window, tr("Save lecture"), tr("The lecture has unsaved changes."),
-                                                  QMessageBox::Save | QMessageBox::Discard | QMessageBox::Cancel,
-                                                  QMessageBox::Save);
-        if (answer != QMessageBox::Save)
-            return answer == QMessageBox::Discard;
-        save();
+        const Choice choice = askAboutChanges();
+        if (choice == Choice::Discard || choice == Choice::Cancel)
+            return choice == Choice::Discard;
+        choice == Choice::Save ? save() : saveAs();
     }
     if (m_isSaving)
         m_afterSave = closeAgain;
@@ -120,6 +142,7 @@ void LectureFile::closeThen(const std::function<void()> &next)
         std::exchange(m_list, nullptr)->clear();
         m_path.clear();
         Q_EMIT openChanged();
+        Q_EMIT changed();
     }
     next();
 }

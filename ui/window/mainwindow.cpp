@@ -3,6 +3,7 @@
 #include "figure/figuredialog.h"
 #include "figure/sheetdialog.h"
 #include "files/settingsfile.h"
+#include "i18n/language.h"
 #include "killpage/labview.h"
 #include "killpage/runlist.h"
 #include "classresults/classfiles.h"
@@ -24,6 +25,7 @@
 #include "window/runcontrols.h"
 #include "window/runfiles.h"
 #include "window/statusline.h"
+#include "window/workkeeper.h"
 
 #include <QAction>
 #include <QCloseEvent>
@@ -32,9 +34,7 @@
 #include <QKeyEvent>
 #include <QLabel>
 #include <QMenuBar>
-#include <QMessageBox>
 #include <QMimeData>
-#include <QPushButton>
 #include <QScreen>
 #include <QSettings>
 #include <QStatusBar>
@@ -49,21 +49,6 @@ namespace retrylab {
 
 namespace {
 constexpr QStringView kAsks = u"asksAtDeath";
-
-/// False if the settings cannot be saved and the user chooses to keep the window open.
-bool saveSettingsOrAsk(QWidget *window)
-{
-    for (auto saved = flushSettings(); !saved; saved = flushSettings()) {
-        QMessageBox ask(QMessageBox::Warning, MainWindow::tr("Settings not saved"), saved.error().text(),
-                        QMessageBox::Retry | QMessageBox::Cancel, window);
-        ask.setTextFormat(Qt::PlainText);
-        const QPushButton *quit = ask.addButton(MainWindow::tr("Quit without saving"), QMessageBox::DestructiveRole);
-        ask.exec();
-        if (ask.clickedButton() != ask.button(QMessageBox::Retry))
-            return ask.clickedButton() == quit;
-    }
-    return true;
-}
 }
 
 MainWindow::MainWindow(const QString &workerProgram, QWidget *parent)
@@ -80,7 +65,9 @@ MainWindow::MainWindow(const QString &workerProgram, QWidget *parent)
         return page ? page->runs() : QList<Recording>();
     });
     m_lectureMenu = new LectureMenu(this, *m_runFiles, workerProgram);
+    m_keeper = std::make_unique<WorkKeeper>(this, m_router, m_runFiles->lecture(), *m_messages);
     connectLecture();
+    connectKeeper();
     m_router.addTabs();
     m_appearance = new Appearance(this);
     connect(m_appearance, &Appearance::textSizeChanged, this, &MainWindow::retranslate);
@@ -118,8 +105,7 @@ MainWindow::~MainWindow() = default;
 void MainWindow::connectLecture()
 {
     connect(m_runFiles, &RunFiles::failed, m_messages, &MessageBar::show);
-    connect(m_runFiles, &RunFiles::hintWanted, this,
-            [this](const QString &hint) { hint.isEmpty() ? m_messages->clear() : m_messages->hint(hint); });
+    connect(m_runFiles, &RunFiles::hintWanted, m_messages, &MessageBar::hint);
     connect(m_runFiles, &RunFiles::opened, this,
             [this](const QList<SavedRun> &runs, const QString &path, const QDateTime &modified) {
                 m_messages->clear();
@@ -142,6 +128,29 @@ void MainWindow::connectLecture()
         if (!m_router.isLabShown() || !view().lecture().addShownRun())
             m_messages->hint(tr("First finish a run on the “Crash and retry” page."));
     });
+}
+
+void MainWindow::connectKeeper()
+{
+    connect(m_keeper.get(), &WorkKeeper::settingsWanted, this, &MainWindow::saveSettings);
+    connect(m_keeper.get(), &WorkKeeper::settingsRestored, this, [this] {
+        Language::use(QSettings().value(QStringLiteral("language")).toString());
+        Appearance::applySaved();
+        restoreSettings();
+        m_asks->setChecked(QSettings().value(kAsks, true).toBool());
+        view().setAsks(m_asks->isChecked());
+    });
+    connect(m_keeper.get(), &WorkKeeper::lectureRestored, this, [this](const UnsavedWork &work) {
+        showPage(Page::Lab);
+        RunList &list = view().lecture().open(work.lecture);
+        adoptLecture(list, work.lecturePath, work.lectureModified);
+        list.markChanged();
+    });
+}
+
+void MainWindow::startRecovery(const QString &folder)
+{
+    m_keeper->start(folder);
 }
 
 void MainWindow::adoptLecture(RunList &list, const QString &path, const QDateTime &modified)
@@ -233,6 +242,8 @@ void MainWindow::makeMenus()
     m_runFiles->addTo(*m_fileMenu);
     m_fileMenu->addActions({figure, tables});
     m_fileMenu->addSeparator();
+    m_keeper->offer().addTo(*m_fileMenu);
+    m_fileMenu->addSeparator();
     m_fileMenu->addAction(quit);
     m_runMenu = menuBar()->addMenu(QString());
     m_runMenu->addActions(m_controls->actions());
@@ -294,6 +305,7 @@ void MainWindow::retranslate()
     m_controls->retranslate();
     m_files->retranslate();
     m_runFiles->retranslate();
+    m_keeper->offer().retranslate();
     m_lectureMenu->retranslate();
     m_appearance->retranslate();
     m_router.retranslate();
@@ -431,14 +443,28 @@ void MainWindow::restoreSettings()
     m_files->restore(settings);
     restoreGeometry(settings.value(QStringLiteral("geometry")).toByteArray());
     m_router.restore(settings);
+}
 
-    const auto readable = checkSettingsFile();
-    if (const QString problem = readable ? m_router.designs().loadProblem() : readable.error().text(); !problem.isEmpty()) {
-        auto *warning = new MessageBar; // The usual bar is cleared when the first file or page opens.
-        warning->setObjectName(QStringLiteral("settingsWarning"));
-        m_messages->parentWidget()->layout()->addWidget(warning);
-        warning->show({ErrorCode::BadArgument, problem, {}});
-    }
+void MainWindow::reportSettingsProblems()
+{
+    if (const auto repaired = repairSettings(); !repaired)
+        m_messages->showUntilClosed(repaired.error());
+    if (const auto damage = takeSettingsDamage())
+        m_messages->showUntilClosed(*damage);
+    if (const QString problem = m_router.designs().loadProblem(); !problem.isEmpty())
+        m_messages->showUntilClosed({ErrorCode::BadArgument, problem, {}});
+}
+
+void MainWindow::saveSettings()
+{
+    setPresenting(false); // Save the normal window state.
+    QSettings settings;
+    m_appearance->save(settings);
+    m_controls->save(settings);
+    m_files->save(settings);
+    settings.setValue(kAsks, m_asks->isChecked());
+    m_router.save(settings);
+    settings.setValue(QStringLiteral("geometry"), saveGeometry());
 }
 
 /// Receives the keys that the focused widget ignores. Remote controls send Space or arrow keys.
@@ -462,17 +488,7 @@ void MainWindow::closeEvent(QCloseEvent *event)
         m_messages->hint(tr("Retry Lab will quit when the export has finished."));
         return event->ignore();
     }
-    if (!m_runFiles->lecture().mayClose([this] { close(); }))
-        return event->ignore();
-    setPresenting(false); // Save the normal window state.
-    QSettings settings;
-    m_appearance->save(settings);
-    m_controls->save(settings);
-    m_files->save(settings);
-    settings.setValue(kAsks, m_asks->isChecked());
-    settings.setValue(QStringLiteral("geometry"), saveGeometry());
-    m_router.save(settings);
-    event->setAccepted(saveSettingsOrAsk(this));
+    event->setAccepted(m_keeper->mayQuit());
 }
 
 } // namespace retrylab

@@ -7,6 +7,7 @@
 #include <QDateTime>
 #include <QMainWindow>
 
+#include <memory>
 #include <optional>
 
 class QLabel;
@@ -24,6 +25,7 @@ class RunControls;
 class RunFiles;
 class RunList;
 class StatusLine;
+class WorkKeeper;
 
 /// The window: puts its parts together, each with actions, texts and settings of its own. PageRouter manages the pages.
 class MainWindow : public QMainWindow
@@ -41,6 +43,10 @@ public:
     /// What a class has handed in to this folder.
     void showClass(const QString &folder);
     void restoreSettings();
+    /// Shows what was wrong with the settings and the user's designs at start-up.
+    void reportSettingsProblems();
+    /// Keeps a recovery copy of unsaved work in this folder, and offers the copies left there. Only for interactive use.
+    void startRecovery(const QString &folder);
 
     LabSession &session() { return m_session; }
     LabView &view() { return m_router.lab(); }
@@ -67,6 +73,8 @@ private:
     void connectPages();
     void connectLecture();
     void adoptLecture(RunList &list, const QString &path = {}, const QDateTime &modified = {});
+    void connectKeeper();
+    void saveSettings();
     void makeMenus();
     void retranslate();
     void refresh();
@@ -80,6 +88,7 @@ private:
     MessageBar *m_messages;
     PageRouter m_router;
     Actions m_actions;
+    std::unique_ptr<WorkKeeper> m_keeper;
     RunControls *m_controls;
     LabFiles *m_files;
     RunFiles *m_runFiles;

@@ -132,10 +132,7 @@ bool PageRouter::isLessonAsking() const
 PageView *PageRouter::makeLab()
 {
     m_lab = new LabView(m_session);
-    m_lab->restoreLayout(m_labLayout);
-    const QByteArray saved = QSettings().value(QStringLiteral("experiment")).toByteArray();
-    if (const QJsonDocument json = QJsonDocument::fromJson(saved); json.isObject())
-        m_lab->setExperiment(experimentFromSaved(json.object(), m_lab->experiment()));
+    restoreLab();
     m_lab->settings().setOwnDesigns(m_designs.runnable());
     connect(m_lab, &LabView::caseWanted, this, [this](const Experiment &experiment, const std::function<QString()> &from) {
         lab().borrow(experiment, from);
@@ -220,6 +217,16 @@ void PageRouter::replay(const Experiment &experiment, Page from)
 void PageRouter::restore(const QSettings &settings)
 {
     m_labLayout = settings.value(QStringLiteral("layout")).toByteArray();
+    if (m_lab)
+        restoreLab();
+}
+
+void PageRouter::restoreLab()
+{
+    m_lab->restoreLayout(m_labLayout);
+    const QByteArray saved = QSettings().value(QStringLiteral("experiment")).toByteArray();
+    if (const QJsonDocument json = QJsonDocument::fromJson(saved); json.isObject())
+        m_lab->setExperiment(experimentFromSaved(json.object(), m_lab->experiment()));
 }
 
 void PageRouter::save(QSettings &settings) const

@@ -37,7 +37,7 @@ public:
     void addTabs();
     const QList<QAction *> &actions() const { return m_pageActions; }
     Pages &pages() const { return *m_pages; }
-    const DesignShelf &designs() const { return m_designs; }
+    DesignShelf &designs() { return m_designs; }
 
     void showPage(Page page);
     /// Shows the page that the user last chose, in this or an earlier session.
@@ -75,6 +75,7 @@ private:
     PageView *makePowerCut();
     PageView *makeRetention();
     PageView *makeLessons();
+    void restoreLab();
     void lend(const Experiment &experiment, Page from);
     void replay(const Experiment &experiment, Page from);
 

@@ -124,13 +124,17 @@ private Q_SLOTS:
         openLecture();
         removeRows({0});
         QVERIFY(QFileInfo(path()).dir().removeRecursively());
-        const QSignalSpy failed(find<RunFiles>(), &RunFiles::failed);
+        int cancelled = 0; // After the failure, the question is asked again.
+        connect(find<RunFiles>(), &RunFiles::failed, this, [&] {
+            answerNext("Cancel");
+            ++cancelled;
+        });
         answerNext("Save");
         m_window->close();
-        QTRY_COMPARE(failed.size(), 1);
+        QTRY_COMPARE(cancelled, 1);
         answerNext("Save");
         click<QToolButton>("closeRuns");
-        QTRY_COMPARE(failed.size(), 2);
+        QTRY_COMPARE(cancelled, 2);
         QVERIFY(find<RunList>()->isVisible() && find<RunList>()->isChanged());
 
         QVERIFY(QDir(m_folder->path()).mkdir("course"));

@@ -43,6 +43,14 @@ class TestSettings : public QObject, private WindowTest
         design.ownTitle = title;
         return design;
     }
+    static QByteArray sampleFile()
+    {
+        return formatIni({{"learner", "Ada"},
+                          {"speed", 2},
+                          {"designs/own-1", QString::fromUtf8(writeDesign(titled("A")))},
+                          {"designs/own-2", QString::fromUtf8(writeDesign(titled("B")))}})
+            .toUtf8();
+    }
     static QStringList storedTitles()
     {
         const DesignShelf shelf;
@@ -54,7 +62,7 @@ class TestSettings : public QObject, private WindowTest
     }
     QString warning() const
     {
-        const auto *bar = find<MessageBar>("settingsWarning");
+        const auto *bar = find<MessageBar>();
         return bar && bar->isVisible() ? bar->findChild<QLabel *>()->text() : QString();
     }
 
@@ -142,7 +150,7 @@ private Q_SLOTS:
         QVariantMap values;
         QSettings ours, qt(m_folder->filePath("qt.ini"), QSettings::IniFormat);
         for (int i = 0; i < 3000; ++i) {
-            const QString key = QString(flag() ? "someKey%1" : "designs/own-%1").arg(i);
+            const QString key = QString(flag() ? "someKey%1" : "section/key-%1").arg(i);
             values[key] = value();
             ours.setValue(key, values[key]);
             qt.setValue(key, values[key]);
@@ -250,15 +258,109 @@ private Q_SLOTS:
 
     void unreadableFileIsReportedAndKept()
     {
-        for (const QByteArray &bytes : {QByteArray("[General]\nlearner=Ren\xe9\n"), QByteArray(maxSettingsBytes + 1, 'x')}) {
-            m_window.reset();
-            restartWith(bytes);
-            openWindow({1024, 768});
-            QVERIFY(warning().contains(QSettings().fileName()));
-            QTimer::singleShot(0, this, [this] { answer("Quit without saving"); });
-            QVERIFY(m_window->close());
-            QCOMPARE(bytesOf(), bytes);
+        const QByteArray bytes(maxSettingsBytes + 1, 'x');
+        restartWith(bytes);
+        openWindow({1024, 768});
+        QVERIFY(warning().contains(QSettings().fileName()) && warning().contains("1 MiB"));
+        QTimer::singleShot(0, this, [this] { answer("Quit without saving"); });
+        QVERIFY(m_window->close());
+        QCOMPARE(bytesOf(), bytes);
+    }
+
+    void damageCostsOnlyWhatWasDamaged_data()
+    {
+        QTest::addColumn<QByteArray>("bytes");
+        QTest::addColumn<QString>("kept");
+        QTest::addColumn<QString>("report");
+        const QByteArray good = sampleFile();
+        const auto with = [&good](const QByteArray &old, const QByteArray &other) {
+            return QByteArray(good).replace(good.indexOf(old), old.size(), other);
+        };
+        QTest::newRow("bad byte") << with("Ada", "Ren\xe9") << "A B speed"
+                                  << "defaults: learner.";
+        QTest::newRow("wrong type") << with("speed=2", "speed=fast") << "A B learner"
+                                    << "defaults: speed.";
+        QTest::newRow("line break") << with("Ada\n", QByteArray("Ada\0", 4)) << "A B speed"
+                                    << "defaults: learner.";
+        QTest::newRow("bad step") << with("commit", "comet") << "B learner speed"
+                                  << "Lost designs: A.";
+        QTest::newRow("bad field") << with("true", "1") << "B learner speed"
+                                   << "Lost designs: A.";
+        QTest::newRow("zeros") << with("commit", QByteArray(6, '\0')) << "B learner speed"
+                               << "Lost designs: A.";
+        QTest::newRow("bad header") << with("[designs]", "[des\xffgns]") << "A B learner speed"
+                                    << "were damaged";
+        QTest::newRow("misspelt header") << with("[designs]", "[dosigns]") << "A B learner speed"
+                                         << "Nothing was lost.";
+        QTest::newRow("cut off") << good.chopped(60) << "A learner speed"
+                                 << "Lost designs: ";
+        QTest::newRow("empty") << QByteArray() << ""
+                               << "unreadable part are lost";
+    }
+    void damageCostsOnlyWhatWasDamaged()
+    {
+        QFETCH(QByteArray, bytes);
+        QFETCH(QString, kept);
+        QFETCH(QString, report);
+        restartWith(bytes);
+        QVERIFY(repairSettings());
+        QString text = takeSettingsDamage().value_or(Error()).text();
+        QVERIFY2(text.contains(report) && text.contains("retrylab-test-damaged-1.ini"), qPrintable(text));
+        QCOMPARE((storedTitles() + QSettings().childKeys()).join(' '), kept);
+        QCOMPARE(bytesOf(QSettings().fileName().replace(".ini", "-damaged-1.ini")), bytes);
+        QVERIFY(repairSettings() && !takeSettingsDamage());
+
+        restartWith(sampleFile());
+        QVERIFY(repairSettings()); // Makes the last good copy.
+        QSettings open;
+        QVERIFY(writeWhole(open.fileName(), bytes));
+        open.setValue("page", 1);
+        open.sync();
+        QCOMPARE(bytesOf(open.fileName()), bytes);
+        QVERIFY(flushSettings());
+        QCOMPARE(bytesOf(), sampleFile().replace("speed", "page=1\nspeed"));
+        text = takeSettingsDamage().value_or(Error()).text();
+        QVERIFY2(text.contains("Nothing was lost."), qPrintable(text));
+    }
+
+    /// With a last good copy nothing is lost. Without one, every line that the damage does not touch survives.
+    void randomDamage()
+    {
+        const QByteArray good = bytesOf(RETRYLAB_SOURCE_DIR "/tests/data/settings-release.conf");
+        const QVariantMap values = parseIni(QString::fromUtf8(good));
+        for (int i = 0; i < 300; ++i) {
+            const int at = m_random.bounded(int(good.size()) - 1), kind = m_random.bounded(3);
+            const int length = kind == 0 ? int(good.size()) - at : std::min(flag() ? 1 : number(2, 300), int(good.size()) - at);
+            const QByteArray bytes = QByteArray(good).replace(at, length,
+                                                              QByteArray(kind == 0 ? 0 : length, kind == 1 ? '\xff' : '\0'));
+            const QByteArray where = QByteArray::number(at) + '+' + QByteArray::number(length);
+            const RecoveredSettings complete = recoverSettings(bytes, good, &DesignStore::isIntact);
+            QVERIFY2(complete.isDamaged && complete.values == values, where);
+            QVERIFY2(complete.lostKeys.isEmpty() && complete.lostDesigns.isEmpty() && !complete.mayHaveLostMore, where);
+            const RecoveredSettings partial = recoverSettings(bytes, std::nullopt, &DesignStore::isIntact);
+            for (const QString &key : values.keys()) {
+                const qsizetype start = good.indexOf('\n' + key.section('/', -1).toUtf8() + '=') + 1;
+                if (at + length <= start || at > good.indexOf('\n', start))
+                    QVERIFY2(partial.values.value(key) == values[key], where + ' ' + key.toUtf8());
+            }
         }
+    }
+
+    /// As in the Windows registry.
+    void nativeStoreHasALastGoodCopy()
+    {
+        const auto restore = qScopeGuard([format = QSettings::defaultFormat()] { QSettings::setDefaultFormat(format); });
+        qputenv("XDG_DATA_HOME", m_folder->path().toUtf8());
+        QSettings::setPath(QSettings::NativeFormat, QSettings::UserScope, m_folder->path());
+        QSettings::setDefaultFormat(QSettings::NativeFormat);
+        DesignShelf shelf;
+        shelf.add(titled("deleted"));
+        shelf.remove();
+        shelf.add(titled("kept"));
+        QVERIFY(!takeSettingsDamage());
+        QSettings().setValue("designs/" + shelf.current().id, "{");
+        QVERIFY(repairSettings() && takeSettingsDamage());
+        QCOMPARE(storedTitles(), QStringList{"kept"});
     }
 
     void nothingTooLargeToReadIsWritten()
@@ -266,18 +368,19 @@ private Q_SLOTS:
         const QByteArray before = bytesOf();
         QSettings settings;
         settings.setValue("learner", QString(maxSettingsBytes, 'x'));
-        QVERIFY(!flushSettings());
+        const auto saved = flushSettings();
+        QVERIFY(!saved && saved.error().text().contains("limit of 1 MiB"));
         QCOMPARE(bytesOf(), before);
     }
 
-    void unreadableDesignIsReportedAndKept()
+    void newerDesignIsKeptAndDamageIsReportedToo()
     {
-        restartWith("[designs]\nown-1={broken\n");
-        DesignShelf().add(titled("new"));
+        const QByteArray newer = "own-1={\\\"format\\\": \\\"retrylab-design\\\"\\, \\\"version\\\": 99}";
+        restartWith("[General]\nfuture=1\n[designs]\n" + newer + "\nown-2={broken\n");
         openWindow({1024, 768});
-        QVERIFY(warning().contains("own-1"));
+        QVERIFY(warning().contains("own-1: The file was created by a newer") && warning().contains("Lost designs: own-2."));
         QVERIFY(m_window->close());
-        QVERIFY(bytesOf().contains("own-1={broken\n"));
+        QVERIFY(bytesOf().contains("99}") && bytesOf().contains("future=1"));
     }
 
     void fullDiskKeepsTheOldFile()
@@ -302,6 +405,7 @@ private Q_SLOTS:
         }
         QVERIFY(!closed);
         QCOMPARE(failed.size(), 1);
+        QVERIFY(failed[0][0].value<Error>().text().contains("File too large"));
         QVERIFY(m_window->close());
         restartWith(bytesOf());
         QCOMPARE(storedTitles(), (QStringList{"new", "old"}));

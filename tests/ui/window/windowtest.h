@@ -36,7 +36,7 @@ protected:
         QCoreApplication::setOrganizationName(QStringLiteral("retrylab-test"));
         QCoreApplication::setApplicationName(QStringLiteral("retrylab-test"));
         QSettings::setDefaultFormat(QSettings::IniFormat);
-        useCheckedSettingsFile();
+        useCheckedSettingsFile(&DesignStore::isIntact);
     }
     void prepare()
     {
@@ -58,8 +58,10 @@ protected:
     /// As the settings have it.
     void openWindow(QSize size, const QString &worker = WorkerPool::defaultProgram())
     {
+        static_cast<void>(repairSettings()); // reportSettingsProblems() shows a failure.
         m_window = std::make_unique<MainWindow>(worker);
         m_window->restoreSettings();
+        m_window->reportSettingsProblems();
         m_window->resize(size);
         m_window->show();
         QVERIFY(QTest::qWaitForWindowExposed(m_window.get()));

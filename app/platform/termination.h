@@ -1,0 +1,20 @@
+#pragma once
+
+#include <chrono>
+#include <functional>
+
+namespace retrylab {
+
+/// How long a logout or a termination signal waits for work to be saved.
+inline constexpr std::chrono::seconds terminationGrace{4};
+
+/// Called from another thread when a signal is about to end the process. It must return at once; the process lives until `done`
+/// is called, or for terminationGrace.
+using TerminationHandler = std::function<void(const std::function<void()> &done)>;
+
+/// An empty handler removes the previous one, which is not running when this returns.
+void setTerminationHandler(TerminationHandler handler);
+/// Calls the handler, if there is one, and waits for it.
+void runTerminationHandler();
+
+} // namespace retrylab

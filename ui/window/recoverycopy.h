@@ -1,0 +1,51 @@
+#pragma once
+
+#include "run/backgroundtask.h"
+#include "window/unsavedwork.h"
+
+#include <QLockFile>
+#include <QObject>
+#include <QTimer>
+
+#include <functional>
+#include <memory>
+
+namespace retrylab {
+
+/// Locks a recovery folder against other windows. Null if a running window holds the lock.
+std::shared_ptr<QLockFile> lockRecoveryFolder(const QString &path);
+
+/// Keeps a window's unsaved work in a recovery folder of its own, which exists only while there is such work.
+class RecoveryCopy : public QObject
+{
+    Q_OBJECT
+public:
+    explicit RecoveryCopy(std::function<UnsavedWork()> collect);
+
+    /// Nothing is written until this is called. `root` contains the recovery folders of all windows.
+    void start(const QString &root);
+    /// Updates the copy shortly.
+    void noteChange();
+    /// Updates the copy now, and reports whether it holds all unsaved work.
+    void write(const std::function<void(bool isComplete)> &done);
+    /// Removes the copy and writes no more.
+    void discard();
+
+Q_SIGNALS:
+    /// Emitted only for the first failure.
+    void failed(const retrylab::Error &error);
+
+private:
+    BackgroundTask::Job jobFor(const UnsavedWork &work, const std::function<void(bool)> &done);
+    QList<Error> store(const UnsavedWork &work, const QString &path);
+
+    std::function<UnsavedWork()> m_collect;
+    QString m_path;
+    QTimer m_delay;
+    bool m_hasFailed = false;
+    bool m_mayExist = false;
+    std::shared_ptr<QLockFile> m_lock; ///< Belongs to the background thread.
+    BackgroundTask m_task{QStringLiteral("recovery")};
+};
+
+} // namespace retrylab

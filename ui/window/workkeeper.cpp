@@ -1,0 +1,190 @@
+#include "window/workkeeper.h"
+
+#include "design/designfile.h"
+#include "files/settingsfile.h"
+#include "killpage/runlist.h"
+#include "lessonspage/lessonsview.h"
+#include "platform/termination.h"
+#include "window/lecturefile.h"
+#include "window/messagebar.h"
+#include "window/pagerouter.h"
+
+#include <QApplication>
+#include <QDir>
+#include <QEventLoop>
+#include <QPointer>
+#include <QSettings>
+
+#include <algorithm>
+#include <utility>
+
+namespace retrylab {
+
+WorkKeeper::WorkKeeper(QWidget *window, PageRouter &router, LectureFile &lecture, MessageBar &messages)
+    : m_window(window), m_router(router), m_lecture(lecture), m_messages(messages), m_copy([this] { return collect(); }),
+      m_offer(window,
+              [this](const RecoveryFolder &folder, const std::function<void(bool)> &done) {
+                  const auto apply = [this, folder, done] {
+                      restore(folder);
+                      m_copy.write(done);
+                  };
+                  folder.work.lecture.isEmpty() ? apply() : m_lecture.closeThen(apply);
+              }),
+      m_prompt(
+          window, [this] { return m_answers; }, [this] { return collectForCopy(); })
+{
+    connect(&m_copy, &RecoveryCopy::failed, &messages, &MessageBar::showUntilClosed);
+    connect(&m_offer, &RecoveryOffer::failed, &messages, &MessageBar::show);
+    connect(&m_offer, &RecoveryOffer::hintWanted, &messages, &MessageBar::hint);
+    connect(&m_prompt, &QuitPrompt::confirmed, this, [this] {
+        m_isQuitConfirmed = m_hasAskedAboutLecture;
+        m_window->close();
+        m_isQuitConfirmed = false;
+    });
+    connect(&lecture, &LectureFile::changed, this, [this] {
+        m_hasAskedAboutLecture = false;
+        m_copy.noteChange();
+    });
+    connect(&router.designs(), &DesignShelf::changed, this, [this] {
+        m_copy.noteChange();
+        if (const auto damage = takeSettingsDamage())
+            m_messages.showUntilClosed(*damage);
+    });
+    connect(&router, &PageRouter::lessonsCreated, this, [this](LessonsView *lessons) {
+        m_answers = &lessons->store();
+        connect(m_answers, &ProgressStore::unsavedChanged, &m_copy, &RecoveryCopy::noteChange);
+        connect(m_answers, &ProgressStore::damaged, &m_messages, &MessageBar::showUntilClosed);
+    });
+}
+
+WorkKeeper::~WorkKeeper()
+{
+    if (m_isStarted)
+        setTerminationHandler({});
+}
+
+void WorkKeeper::start(const QString &root)
+{
+    m_isStarted = true;
+    m_copy.start(root);
+    setTerminationHandler([this](const std::function<void()> &done) {
+        QMetaObject::invokeMethod(
+            this, [this, done] { saveBeforeTermination(done); }, Qt::QueuedConnection);
+    });
+#ifndef QT_NO_SESSIONMANAGER
+    connect(qApp, &QGuiApplication::commitDataRequest, this, &WorkKeeper::waitForSaveAtLogout, Qt::DirectConnection);
+#endif
+    m_offer.start(root);
+}
+
+bool WorkKeeper::mayQuit()
+{
+    if (!m_isQuitConfirmed) {
+        commitTyping();
+        if (!m_lecture.mayClose([this] { m_window->close(); }))
+            return false;
+        m_hasAskedAboutLecture = true;
+        Q_EMIT settingsWanted();
+        if (!m_prompt.mayQuit())
+            return false;
+    }
+    m_copy.discard();
+    return true;
+}
+
+UnsavedWork WorkKeeper::collect() const
+{
+    UnsavedWork work;
+    if (const RunList *list = m_lecture.list(); list && list->isChanged()) {
+        work.lecture = list->runs();
+        work.lecturePath = m_lecture.path();
+        work.lectureModified = m_lecture.modified();
+    }
+    if (m_answers)
+        work.answers = m_answers->unsavedLessons();
+    work.designs = m_router.designs().unsaved();
+    return work;
+}
+
+/// The user has already saved or discarded the lecture.
+UnsavedWork WorkKeeper::collectForCopy() const
+{
+    UnsavedWork work = collect();
+    work.lecture.clear();
+    if (!flushSettings()) {
+        work.settings = currentSettings();
+        work.settings.removeIf([](const QVariantMap::iterator &entry) { return entry.key().startsWith(u"designs/"); });
+    }
+    return work;
+}
+
+void WorkKeeper::restore(const RecoveryFolder &folder)
+{
+    const UnsavedWork &work = folder.work;
+    if (!work.settings.isEmpty()) {
+        QSettings settings;
+        for (auto entry = work.settings.begin(); entry != work.settings.end(); ++entry)
+            settings.setValue(entry.key(), *entry);
+        Q_EMIT settingsRestored();
+    }
+    // Turning the page clears the message bar, so it comes before anything that can fail.
+    if (!work.lecture.isEmpty())
+        Q_EMIT lectureRestored(work);
+    else if (!work.answers.lessons.isEmpty())
+        m_router.showPage(PageRouter::Page::Lessons);
+    else if (!work.designs.isEmpty())
+        m_router.showPage(PageRouter::Page::Break);
+
+    if (!work.answers.lessons.isEmpty())
+        m_router.lessons().restoreAnswers(work.answers);
+    for (const Design &design : work.designs) {
+        const auto isSame = [json = writeDesign(design)](const Design &own) { return writeDesign(own) == json; };
+        if (std::ranges::none_of(m_router.designs().own(), isSame))
+            m_router.designs().add(design);
+    }
+    for (const Error &error : folder.errors)
+        m_messages.showUntilClosed(error);
+    m_messages.hint(folder.hasOriginalChanged
+                        ? tr("Your work was restored. %1 has been changed or removed since, so Save will ask for a file name.")
+                              .arg(QDir::toNativeSeparators(work.lecturePath))
+                        : tr("Your work was restored."));
+}
+
+/// Some fields, such as a design's title, take effect only when they lose the focus.
+void WorkKeeper::commitTyping()
+{
+    if (const QPointer<QWidget> field = m_window->focusWidget()) {
+        field->clearFocus();
+        if (field)
+            field->setFocus();
+    }
+}
+
+/// Asks nothing, because nobody may be there to answer.
+void WorkKeeper::saveBeforeTermination(const std::function<void()> &done)
+{
+    commitTyping();
+    const bool isSavingAnswers = m_answers && m_answers->hasUnsavedEdits();
+    m_copy.write([this, done, isSavingAnswers](bool) {
+        Q_EMIT settingsWanted();
+        static_cast<void>(flushSettings()); // Designs that cannot be saved are in the copy.
+        if (isSavingAnswers)                // Once they are saved, the copy must not offer them.
+            m_answers->refresh([this, done] { m_copy.write([done](bool) { done(); }); });
+        else
+            done();
+    });
+}
+
+/// The session manager may end the process as soon as this returns.
+void WorkKeeper::waitForSaveAtLogout()
+{
+    QEventLoop loop;
+    QTimer::singleShot(terminationGrace, &loop, &QEventLoop::quit);
+    saveBeforeTermination([waiting = QPointer(&loop)] {
+        if (waiting)
+            QMetaObject::invokeMethod(waiting, &QEventLoop::quit, Qt::QueuedConnection);
+    });
+    loop.exec(QEventLoop::ExcludeUserInputEvents);
+}
+
+} // namespace retrylab
