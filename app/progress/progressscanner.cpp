@@ -53,7 +53,7 @@ public:
     {
         // A value is rejected if the text after it shows that one of its quotes is not where it was.
         static const QRegularExpression token(
-            uR"re([\s,]*+(?:([{}\]])|"(%1)"\s*:\s*(\[|(?:"(?:[^"\\\x00-\x1f]++|\\.)*+"|[-+.\w]++(?!(?<=\d)\x00)))re"
+            uR"re([\s,]*+(?:([{}\]])|"(%1)"\s*:\s*(\[|(?:"(?:[^"\\\x00-\x1f]++|\\[^\x00-\x1f])*+"|[-+.\w]++(?!(?<=\d)\x00)))re"
             R"re((?![^"\x00]*+"\s*[,}])(?!\w+"\s*:))?))re"_s.arg(kProgressKeys));
         static const QRegularExpression nextKey(uR"re((\{\s*)?(?<!\\)"(%1)"\s*:)re"_s.arg(kProgressKeys));
         for (qsizetype at = 0; at < m_text.size();) {

@@ -119,8 +119,8 @@ private Q_SLOTS:
     void randomDamage()
     {
         QRandomGenerator random(1);
-        for (quint32 seed = 0; seed < 400; ++seed) {
-            const Progress good = RandomProgress(seed).progress();
+        for (int seed = 0; seed < std::max(400, qEnvironmentVariableIntValue("RETRYLAB_RUNS")); ++seed) {
+            const Progress good = RandomProgress(quint32(seed)).progress();
             const QByteArray whole = good.toJson(), bytes = damage(whole, random);
             const QByteArray where = QByteArray::number(seed) + ' ' + QByteArray(bytes).replace('\0', '#');
             stored::write(path(), bytes);
