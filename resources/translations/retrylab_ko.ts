@@ -9631,6 +9631,10 @@ in progress</source>
         <source>Saved: %1</source>
         <translation>저장됨: %1</translation>
     </message>
+    <message>
+        <source>%1 is an input of this export and was not overwritten. Choose another name.</source>
+        <translation>%1: 이 내보내기의 입력 파일이므로 덮어쓰지 않았습니다. 다른 이름을 지정하세요.</translation>
+    </message>
 </context>
 <context>
     <name>retrylab::FieldForm</name>

@@ -13,10 +13,23 @@
 #include <QStandardPaths>
 #include <QVBoxLayout>
 
+#include <algorithm>
+
 namespace retrylab {
 
 namespace {
 const auto kFolder = QStringLiteral("exportFolder");
+
+bool isOneOfInputs(const QString &path, const QStringList &inputs)
+{
+    const QFileInfo target(path);
+    return target.isFile() && std::ranges::any_of(inputs, [&target](const QString &input) {
+        QFileInfo file(input);
+        while (!file.exists() && file.path() != file.filePath())
+            file.setFile(file.path());
+        return file == target;
+    });
+}
 }
 
 ExportDialog::ExportDialog(QWidget *preview, QWidget *parent)
@@ -61,7 +74,13 @@ void ExportDialog::chooseFile()
 
 void ExportDialog::write(const QString &path, const QByteArray &bytes)
 {
-    BackgroundTask::run(*this, [path, bytes] { return writeWhole(path, bytes); }, [this, path](const Result<> &result) {
+    const auto save = [path, bytes, inputs = m_inputs]() -> Result<> {
+        if (!isOneOfInputs(path, inputs))
+            return writeWhole(path, bytes);
+        const QString refusal = tr("%1 is an input of this export and was not overwritten. Choose another name.");
+        return Error{ErrorCode::BadArgument, refusal.arg(QDir::toNativeSeparators(path)), {}};
+    };
+    BackgroundTask::run(*this, save, [this, path](const Result<> &result) {
         tell(result ? tr("Saved: %1").arg(QDir::toNativeSeparators(path)) : result.error().text());
     });
 }

@@ -16,6 +16,9 @@ class ExportDialog : public QDialog
 public:
     explicit ExportDialog(QWidget *preview, QWidget *parent = nullptr);
 
+    /// Files that it refuses to replace. A path may lead into a zip file, which is then the input.
+    void setInputs(const QStringList &paths) { m_inputs = paths; }
+
 protected:
     /// Name of the file that is offered, and filters as QFileDialog has them.
     virtual QString suggestedName() const = 0;
@@ -30,6 +33,7 @@ protected:
 private:
     void chooseFile();
 
+    QStringList m_inputs;
     QFormLayout *m_form;
     QLabel *m_note;
     QPushButton *m_copy, *m_save;

@@ -111,6 +111,15 @@ void ClassWindow::read()
     });
 }
 
+QStringList ClassWindow::inputPaths() const
+{
+    const QDir folder(m_folder);
+    QStringList paths{m_folder};
+    for (const Classroom::Learner &learner : m_read.learners)
+        paths << folder.filePath(learner.file);
+    return paths;
+}
+
 void ClassWindow::fill()
 {
     m_shown = m_hide->isChecked() ? m_read.withoutNames() : m_read;

@@ -30,6 +30,8 @@ public:
     ~ClassWindow() override;
 
     const Classroom &classroom() const { return m_shown; }
+    /// The download and the hand-ins in it.
+    QStringList inputPaths() const;
 
 Q_SIGNALS:
     /// Asks to export these tables. Each has a display name.

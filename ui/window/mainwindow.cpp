@@ -373,8 +373,11 @@ void MainWindow::dropEvent(QDropEvent *event)
 void MainWindow::showClass(const QString &folder)
 {
     auto *window = new ClassWindow(folder, m_lessonsMenu->ownLessons(), this);
-    connect(window, &ClassWindow::tablesWanted, window,
-            [window](const auto &sheets) { (new SheetDialog(sheets, window))->show(); });
+    connect(window, &ClassWindow::tablesWanted, window, [window](const auto &sheets) {
+        auto *dialog = new SheetDialog(sheets, window);
+        dialog->setInputs(window->inputPaths());
+        dialog->show();
+    });
     window->show();
 }
 

@@ -204,6 +204,24 @@ private Q_SLOTS:
         }
     }
 
+    void aTableNeverReplacesAHandIn()
+    {
+        handIn("Ada", "1,1", 1);
+        const QString path = m_folder->filePath("class/Ada.pdf");
+        const QByteArray original = *readWhole(path, 1'000'000);
+        open();
+        ClassWindow *window = dropped();
+        QTRY_COMPARE(window->classroom().learners.size(), 1);
+        window->findChild<QPushButton *>("classTables")->click();
+        auto *dialog = window->findChild<SheetDialog *>();
+        const auto *note = dialog->findChild<QLabel *>("note");
+        dialog->saveAs(m_folder->filePath("class/../class/Ada.pdf"));
+        QTRY_VERIFY(note->text().contains("is an input of this export"));
+        QCOMPARE(*readWhole(path, 1'000'000), original);
+        dialog->saveAs(m_folder->filePath("class/results.csv"));
+        QTRY_VERIFY(note->text().startsWith("Saved"));
+    }
+
     void nobodyWasRight()
     {
         handIn("Ada", "1,1", 1);
