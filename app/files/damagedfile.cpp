@@ -1,11 +1,11 @@
 #include "files/damagedfile.h"
 
 #include "files/textfile.h"
+#include "files/writeerror.h"
 
 #include <QDir>
 #include <QFile>
 #include <QFileInfo>
-#include <QSaveFile>
 #include <QStringConverter>
 
 #include <algorithm>
@@ -63,18 +63,6 @@ QString textOfDamagedFile(const QByteArray &bytes)
         text && (!decoder.hasError() || !isMostlyValid) && 2 * asciiLettersIn(*text) >= asciiLettersIn(lenient))
         return *text;
     return lenient.replace(QChar::ReplacementCharacter, QChar::Null).remove(u'\r');
-}
-
-QString causeOfWriteFailure(const QString &path, qsizetype size)
-{
-    QFileInfo target(path);
-    while (!QFileInfo::exists(target.absolutePath()) && target.absolutePath() != target.absoluteFilePath())
-        target.setFile(target.absolutePath()); // The folder could not be created, so try in its parent.
-    QSaveFile probe(target.filePath());        // Never committed.
-    if (!probe.open(QIODevice::WriteOnly | QIODevice::Unbuffered))
-        return probe.errorString();
-    // A short write sets no error. The next write fails and reports the cause.
-    return probe.write(QByteArray(size, ' ')) == size || probe.write(" ") == 1 ? QString() : probe.errorString();
 }
 
 } // namespace retrylab

@@ -18,8 +18,4 @@ Result<QString> keepOriginal(const QString &path, QStringView label);
 /// Like textOf(), but never fails: bytes that cannot be decoded become NUL characters.
 QString textOfDamagedFile(const QByteArray &bytes);
 
-/// Why a file of this size cannot be written there, found by writing a temporary one. Empty if that succeeds.
-/// For QSettings and QLockFile, which do not report a cause.
-QString causeOfWriteFailure(const QString &path, qsizetype size);
-
 } // namespace retrylab

@@ -3,6 +3,7 @@
 #include "files/atomicwrite.h"
 #include "files/damagedfile.h"
 #include "files/initext.h"
+#include "files/writeerror.h"
 #include "platform/datafolder.h"
 
 #include <QCoreApplication>

@@ -5,6 +5,7 @@
 #include <QCoreApplication>
 #include <QDir>
 #include <QFileInfo>
+#include <QSaveFile>
 
 #include <cerrno>
 
@@ -43,6 +44,20 @@ Error writeError(const QString &path, const QString &systemMessage)
     const QString explanation = explanationOf(path, systemMessage);
     return {ErrorCode::CannotCreate, path,
             explanation.isEmpty() ? systemMessage : QStringLiteral("%1: %2").arg(explanation, systemMessage)};
+}
+
+QString causeOfWriteFailure(const QString &path, qsizetype size)
+{
+    QFileInfo target(path);
+    while (!QFileInfo::exists(target.absolutePath()) && target.absolutePath() != target.absoluteFilePath())
+        target.setFile(target.absolutePath()); // The folder could not be created, so try in its parent.
+    QSaveFile probe(target.filePath());        // Never committed.
+    if (!probe.open(QIODevice::WriteOnly | QIODevice::Unbuffered))
+        return writeError(target.filePath(), probe.errorString()).detail;
+    // A short write sets no error. The next write fails and reports the cause.
+    if (probe.write(QByteArray(size, ' ')) == size || probe.write(" ") == 1)
+        return {};
+    return writeError(target.filePath(), probe.errorString()).detail;
 }
 
 Result<> createFolder(const QString &path)

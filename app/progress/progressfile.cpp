@@ -2,6 +2,7 @@
 
 #include "files/atomicwrite.h"
 #include "files/damagedfile.h"
+#include "files/writeerror.h"
 #include "i18n/contexts.h"
 #include "progress/progressrecovery.h"
 

@@ -110,7 +110,9 @@ LectureFile::Choice LectureFile::askAboutChanges()
     box.setTextFormat(Qt::PlainText);
     // Without a file, Save asks for a name anyway.
     QPushButton *elsewhere = m_modified.isValid() ? box.addButton(tr("Save as…"), QMessageBox::AcceptRole) : nullptr;
-    elsewhere &&m_saveError ? box.setDefaultButton(elsewhere) : box.setDefaultButton(QMessageBox::Save);
+    box.setDefaultButton(QMessageBox::Save);
+    if (elsewhere && m_saveError)
+        box.setDefaultButton(elsewhere);
     box.exec();
     if (elsewhere && box.clickedButton() == elsewhere)
         return Choice::SaveAs;

@@ -3,9 +3,9 @@
 #include "breakpage/designstore.h"
 #include "design/designfile.h"
 #include "files/atomicwrite.h"
-#include "files/damagedfile.h"
 #include "files/initext.h"
 #include "files/settingsfile.h"
+#include "files/writeerror.h"
 #include "lessons/jsonfields.h"
 #include "progress/progressrecovery.h"
 
@@ -99,8 +99,8 @@ Result<> readRecoveryPart(const QFileInfo &part, RecoveryFolder &folder)
 QList<Error> writeRecoveryFolder(const UnsavedWork &work, const QString &path)
 {
     const QDir folder(path);
-    if (!QDir().mkpath(path))
-        return {{ErrorCode::CannotCreate, path, causeOfWriteFailure(path, 1)}};
+    if (const auto created = createFolder(path); !created)
+        return {created.error()};
     QList<Error> errors;
     QStringList written;
     const auto note = [&](const QString &name, const Result<> &result) {
