@@ -264,10 +264,12 @@ void Lab::reset(const Experiment &experiment)
     empty.emptyFirst = true;
     empty.request = Experiment().request; // Nothing is sent, so an invalid request must not prevent the reset.
     empty.policy = {};
-    if (!asksFirst(empty, Run::Unlimited))
+    if (!asksFirst(empty, Run::Unlimited)) {
+        Q_EMIT settled(m_mark); // Before the empty tables are shown, so that the next Step starts a run.
         begin(empty, Run::Unlimited);
-    else if (m_copy.isInUse())
+    } else if (m_copy.isInUse()) {
         show();
+    }
 }
 
 void Lab::runCases(int set, const QList<Case> &cases)

@@ -146,6 +146,9 @@ private Q_SLOTS:
                 QTRY_VERIFY(m_window->session().timeline().events().size() != events);
             }
             const quint64 before = now().fold();
+            QObject watcher;
+            connect(&m_window->session(), &LabSession::timelineReset, &watcher,
+                    [this] { QCOMPARE(m_window->session().state(), LabSession::State::Idle); });
             press("reset");
             QTRY_VERIFY(now().fold() != before && now().hasEnded());
             QCOMPARE(now().counts(), Counts());
