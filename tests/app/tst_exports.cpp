@@ -149,12 +149,13 @@ private Q_SLOTS:
 
     void staleFiguresAreNamedAndKept()
     {
-        for (const char *name : {"run-01.svg", "run-01.png", "run-02.svg", "run-001.svg", "run-away.svg"})
+        for (const char *name :
+             {"run-01.svg", "run-01.png", "run-02.svg", "run-001.svg", "run-100.svg", "run-2024.svg", "run-away.svg"})
             stored::write(out(name), "old");
         FolderContents expected = written();
         const Ended ended = retrylabRun({"lecture", lectureWith({"a"}), "-o", m_folder->path(), "--format", "svg"});
         QCOMPARE(ended.code, 0);
-        QVERIFY2(ended.err.endsWith("kept: run-001.svg, run-01.png, run-02.svg\n"), qPrintable(ended.err));
+        QVERIFY2(ended.err.endsWith("kept: run-001.svg, run-01.png, run-02.svg, run-100.svg\n"), qPrintable(ended.err));
         QVERIFY(stored::read(out("run-01.svg")).contains("<svg"));
         expected["run-01.svg"] = stored::read(out("run-01.svg"));
         QCOMPARE(written(), expected);

@@ -27,13 +27,17 @@ QString figureFileName(qsizetype number, qsizetype count, const QString &format)
 
 QStringList staleFigures(const QString &folder, const QList<OutputFile> &files)
 {
-    static const QRegularExpression figureName(uR"(\Arun-[0-9]{2,5}\.(%1)\z)"_s.arg(figureFormats().join(u'|')));
+    static const QRegularExpression figureName(uR"(\Arun-([0-9]{2,5})\.(%1)\z)"_s.arg(figureFormats().join(u'|')));
     QSet<QString> current;
     for (const OutputFile &file : files)
         current << QFileInfo(file.path).fileName();
+    QSet<qsizetype> widths{2}; // An export pads its numbers, so "run-2024" is a figure only after one such as "run-0001".
     QStringList stale;
     for (const QFileInfo &file : QDir(folder).entryInfoList(QDir::Files, QDir::Name)) {
-        if (file.fileName().contains(figureName) && !current.contains(file.fileName()) &&
+        const QString number = figureName.match(file.fileName()).captured(1);
+        if (number.startsWith(u'0'))
+            widths << number.size();
+        if (widths.contains(number.size()) && !current.contains(file.fileName()) &&
             kindOfFile(file.filePath()) == FileKind::Other)
             stale << file.filePath();
     }
