@@ -43,7 +43,7 @@ Slide printedSlideOf(const SavedRun &run)
         const QString settings = SlideText::tr("Clients: %1. Journal: %2. Synchronous: %3.")
                                      .arg(experiment.clients)
                                      .arg(journalWord(experiment.file.journal), synchronousWord(experiment.file.synchronous));
-        slide.caption = (settings + u' ' + slide.caption).trimmed();
+        slide.caption = (settings + u'\n' + slide.caption).trimmed();
     }
     if (slide.conclusion.isEmpty())
         slide.conclusion = headlineAt(timeline, timeline.events().size(), timeline.latest()).whole();

@@ -251,7 +251,7 @@ Figure lectureFigure(const SavedRun &run, qsizetype number, Scheme scheme)
     content.run = run.recording;
     FigureOptions options;
     options.title = slide.title;
-    options.caption = (slide.caption + u' ' + slide.conclusion).trimmed();
+    options.caption = (slide.caption + u'\n' + slide.conclusion).trimmed();
     options.scheme = scheme;
     Figure figure(content, options);
     figure.setOrigin(runPlace(number), userTextsOfRun(run, number));
