@@ -217,6 +217,8 @@ QString absorbResubmission(RosterEntry &kept, const RosterEntry &entry, const QL
     }
     if (learner.name.isEmpty())
         learner.name = entry.learner.name;
+    else if (const QString &other = entry.learner.name; !other.isEmpty() && other.compare(learner.name, Qt::CaseInsensitive) != 0)
+        note = LessonText::tr("%1. The names in the files differ: %2 and %3").arg(note, other, learner.name);
     if (!learner.submitter.isKnown())
         learner.submitter = entry.learner.submitter;
     return note;

@@ -2,6 +2,7 @@
 
 #include "design/request.h"
 #include "files/damagedfile.h"
+#include "files/textfile.h"
 #include "i18n/contexts.h"
 #include "i18n/language.h"
 #include "lessons/jsonfields.h"
@@ -54,6 +55,8 @@ Result<Progress> loadIntactProgress(const QString &path)
     const auto bytes = readWhole(path, kMaxProgressBytes);
     if (!bytes)
         return bytes.error();
+    if (!textOf(*bytes)) // The parser would advise saving the file with another encoding.
+        return Error{ErrorCode::BadArgument, LessonText::tr("The file contains bytes that are not text."), {}};
     auto progress = Progress::fromJson(*bytes, path);
     if (!progress)
         return progress;

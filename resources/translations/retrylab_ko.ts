@@ -5300,6 +5300,14 @@ email</source>
         <source>No answers were lost.</source>
         <translation>잃어버린 답은 없습니다.</translation>
     </message>
+    <message>
+        <source>%1. The names in the files differ: %2 and %3</source>
+        <translation>%1. 파일에 적힌 이름이 서로 다릅니다: %2, %3</translation>
+    </message>
+    <message>
+        <source>The file contains bytes that are not text.</source>
+        <translation>파일에 텍스트가 아닌 바이트가 들어 있습니다.</translation>
+    </message>
 </context>
 <context>
     <name>LevelGridHeadline</name>

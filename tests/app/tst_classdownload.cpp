@@ -237,6 +237,14 @@ private Q_SLOTS:
         QVERIFY(notes(classroom)[first + "_b"].contains(m_lessons[1].id));
     }
 
+    void differentNamesFromOneStudentAreNoted()
+    {
+        const Classroom classroom = readZipped(
+            {{"ada_101_9001_a", page("Ada", 1, 3)}, {"ada_101_9003_b", page("Cho", 2)}, {"ben_102_9002_a", page("Ben", 3)}});
+        QCOMPARE(names(classroom), (QStringList{"Ada", "Ben"}));
+        QVERIFY(notes(classroom)["ada_101_9003_b"].endsWith("differ: Cho and Ada"));
+    }
+
     void systemFilesAndReceiptsCauseNoNotes()
     {
         const QByteArray ada = "Lab_ada_attempt_2026-10-01-10-00-00", ben = "Lab_ben_attempt_2026-10-01-10-00-00";
