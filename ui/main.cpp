@@ -19,7 +19,6 @@
 #include "widgets/theme.h"
 
 #include <QApplication>
-#include <QDir>
 #include <QFileInfo>
 #include <QHashFunctions>
 #include <QIcon>
@@ -151,7 +150,7 @@ int windowCommand(const Invocation &call, const Options &options)
         if (!announce) {
             file.isEmpty() ? window.openFile(LabFiles::lastOrAsked(&window)) : window.openGiven(file);
             if (isInteractive)
-                window.startRecovery(QDir(dataFolder()).filePath(QStringLiteral("recovery")));
+                window.startRecovery(recoveryRoots());
             return;
         }
         FirstPaint::then(window.view(), [] {

@@ -36,6 +36,17 @@ QString dataFolder()
     return portable.isEmpty() ? QStandardPaths::writableLocation(QStandardPaths::AppLocalDataLocation) : portable;
 }
 
+QStringList recoveryRoots()
+{
+    QStringList roots{dataFolder()};
+    if (portableFolder().isEmpty()) // Portable mode leaves nothing on the computer.
+        roots << QStandardPaths::writableLocation(QStandardPaths::AppConfigLocation);
+    roots.removeDuplicates();
+    for (QString &root : roots)
+        root = QDir(root).filePath(QStringLiteral("recovery"));
+    return roots;
+}
+
 void keepSettingsWithData()
 {
     const QString portable = portableFolder();

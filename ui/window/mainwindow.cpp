@@ -148,9 +148,9 @@ void MainWindow::connectKeeper()
     });
 }
 
-void MainWindow::startRecovery(const QString &folder)
+void MainWindow::startRecovery(const QStringList &roots)
 {
-    m_keeper->start(folder);
+    m_keeper->start(roots);
 }
 
 void MainWindow::adoptLecture(RunList &list, const QString &path, const QDateTime &modified)

@@ -45,8 +45,8 @@ public:
     void restoreSettings();
     /// Shows what was wrong with the settings and the user's designs at start-up.
     void reportSettingsProblems();
-    /// Keeps a recovery copy of unsaved work in this folder, and offers the copies left there. Only for interactive use.
-    void startRecovery(const QString &folder);
+    /// Keeps a recovery copy of unsaved work in one of these folders, and offers the copies left there. Only for interactive use.
+    void startRecovery(const QStringList &roots);
 
     LabSession &session() { return m_session; }
     LabView &view() { return m_router.lab(); }

@@ -27,22 +27,24 @@ RecoveryCopy::RecoveryCopy(std::function<UnsavedWork()> collect) : m_collect(std
     });
 }
 
-void RecoveryCopy::start(const QString &root)
+void RecoveryCopy::start(const QStringList &roots)
 {
     const QString time = QDateTime::currentDateTimeUtc().toString(u"yyyyMMdd-HHmmss-zzz");
-    m_path = QDir(root).filePath(QStringLiteral("%1-%2").arg(time).arg(QRandomGenerator::system()->generate(), 0, 16));
+    const QString name = QStringLiteral("%1-%2").arg(time).arg(QRandomGenerator::system()->generate(), 0, 16);
+    for (const QString &root : roots)
+        m_paths << QDir(root).filePath(name);
     noteChange();
 }
 
 void RecoveryCopy::noteChange()
 {
-    if (!m_path.isEmpty() && !m_delay.isActive()) // Restarting it would let continuous typing postpone the copy.
+    if (!m_paths.isEmpty() && !m_delay.isActive()) // Restarting it would let continuous typing postpone the copy.
         m_delay.start();
 }
 
 void RecoveryCopy::write(const std::function<void(bool)> &done)
 {
-    if (m_path.isEmpty())
+    if (m_paths.isEmpty())
         return done(false);
     m_delay.stop();
     m_task.discard();
@@ -53,16 +55,16 @@ void RecoveryCopy::discard()
 {
     m_delay.stop();
     m_task.discard();
-    if (m_mayExist && !m_path.isEmpty())
+    if (m_mayExist && !m_paths.isEmpty())
         m_task.queueAlways(jobFor({}, [](bool) {}));
-    m_path.clear();
+    m_paths.clear();
 }
 
 BackgroundTask::Job RecoveryCopy::jobFor(const UnsavedWork &work, const std::function<void(bool)> &done)
 {
     m_mayExist = m_mayExist || !work.isEmpty();
-    return [this, work, done, path = m_path](const BackgroundTask::Context &context) {
-        context.post([this, done, errors = store(work, path)] {
+    return [this, work, done, paths = m_paths](const BackgroundTask::Context &context) {
+        context.post([this, done, errors = store(work, paths)] {
             if (!errors.isEmpty() && !std::exchange(m_hasFailed, true)) {
                 QStringList text{tr("The recovery copy cannot be written, so a crash would lose your unsaved work.")};
                 for (const Error &error : errors)
@@ -74,16 +76,35 @@ BackgroundTask::Job RecoveryCopy::jobFor(const UnsavedWork &work, const std::fun
     };
 }
 
-QList<Error> RecoveryCopy::store(const UnsavedWork &work, const QString &path)
+/// Returns the errors of the preferred folder if none can be written.
+QList<Error> RecoveryCopy::store(const UnsavedWork &work, const QStringList &paths)
+{
+    QList<Error> firstErrors;
+    for (const QString &path : paths) {
+        const QList<Error> errors = storeIn(work, path);
+        if (errors.isEmpty()) {
+            for (const QString &other : paths) {
+                if (other != path && m_locks.contains(other))
+                    storeIn({}, other);
+            }
+            return {};
+        }
+        if (firstErrors.isEmpty())
+            firstErrors = errors;
+    }
+    return firstErrors;
+}
+
+QList<Error> RecoveryCopy::storeIn(const UnsavedWork &work, const QString &path)
 {
     if (work.isEmpty()) {
         QDir(path).removeRecursively();
-        m_lock.reset();
+        m_locks.remove(path);
         return {};
     }
-    if (!m_lock || !m_lock->isLocked()) { // Before the folder exists, so that no other window offers it.
+    if (auto &lock = m_locks[path]; !lock || !lock->isLocked()) { // Before the folder exists, so that no other window offers it.
         QDir().mkpath(QFileInfo(path).absolutePath());
-        m_lock = lockRecoveryFolder(path);
+        lock = lockRecoveryFolder(path);
     }
     return writeRecoveryFolder(work, path);
 }

@@ -3,6 +3,7 @@
 #include "run/backgroundtask.h"
 #include "window/unsavedwork.h"
 
+#include <QHash>
 #include <QLockFile>
 #include <QObject>
 #include <QTimer>
@@ -22,8 +23,9 @@ class RecoveryCopy : public QObject
 public:
     explicit RecoveryCopy(std::function<UnsavedWork()> collect);
 
-    /// Nothing is written until this is called. `root` contains the recovery folders of all windows.
-    void start(const QString &root);
+    /// Nothing is written until this is called. `roots` contain the recovery folders of all windows; the first writable one is
+    /// used.
+    void start(const QStringList &roots);
     /// Updates the copy shortly.
     void noteChange();
     /// Updates the copy now, and reports whether it holds all unsaved work.
@@ -37,14 +39,15 @@ Q_SIGNALS:
 
 private:
     BackgroundTask::Job jobFor(const UnsavedWork &work, const std::function<void(bool)> &done);
-    QList<Error> store(const UnsavedWork &work, const QString &path);
+    QList<Error> store(const UnsavedWork &work, const QStringList &paths);
+    QList<Error> storeIn(const UnsavedWork &work, const QString &path);
 
     std::function<UnsavedWork()> m_collect;
-    QString m_path;
+    QStringList m_paths;
     QTimer m_delay;
     bool m_hasFailed = false;
     bool m_mayExist = false;
-    std::shared_ptr<QLockFile> m_lock; ///< Belongs to the background thread.
+    QHash<QString, std::shared_ptr<QLockFile>> m_locks; ///< By path. Belongs to the background thread.
     BackgroundTask m_task{QStringLiteral("recovery")};
 };
 

@@ -13,6 +13,7 @@
 #include <QMessageBox>
 #include <QPushButton>
 
+#include <algorithm>
 #include <utility>
 
 using namespace Qt::StringLiterals;
@@ -37,18 +38,19 @@ void RecoveryOffer::addTo(QMenu &menu)
     menu.addActions({m_recover, m_open});
 }
 
-void RecoveryOffer::start(const QString &root)
+void RecoveryOffer::start(const QStringList &roots)
 {
-    m_root = root;
+    m_roots = roots;
     offerNext({});
 }
 
-RecoveryOffer::Claim RecoveryOffer::claimNext(const QString &root, const QStringList &seen)
+RecoveryOffer::Claim RecoveryOffer::claimNext(const QStringList &roots, const QStringList &seen)
 {
-    if (root.isEmpty())
-        return {};
-    const auto filter = QDir::Dirs | QDir::NoDotAndDotDot | QDir::NoSymLinks;
-    for (const QFileInfo &entry : QDir(root).entryInfoList(filter, QDir::Time)) {
+    QFileInfoList entries;
+    for (const QString &root : roots)
+        entries += QDir(root).entryInfoList(QDir::Dirs | QDir::NoDotAndDotDot | QDir::NoSymLinks);
+    std::ranges::stable_sort(entries, std::greater(), [](const QFileInfo &entry) { return entry.lastModified(); });
+    for (const QFileInfo &entry : std::as_const(entries)) {
         const auto lock = seen.contains(entry.filePath()) ? nullptr : lockRecoveryFolder(entry.filePath());
         if (!lock)
             continue;
@@ -63,7 +65,7 @@ RecoveryOffer::Claim RecoveryOffer::claimNext(const QString &root, const QString
 void RecoveryOffer::offerNext(const QStringList &seen, bool reportsNone)
 {
     BackgroundTask::run(
-        *this, [root = m_root, seen] { return claimNext(root, seen); },
+        *this, [roots = m_roots, seen] { return claimNext(roots, seen); },
         [this, seen, reportsNone](const Claim &claim) {
             if (claim.lock && m_window->isVisible())
                 ask(claim, seen + QStringList{claim.folder.path});

@@ -26,8 +26,8 @@ public:
 
     void addTo(QMenu &menu);
     void retranslate() { m_actions.retranslate(); }
-    /// Offers each copy in `root` that no running window owns, the latest first.
-    void start(const QString &root);
+    /// Offers each copy in `roots` that no running window owns, the latest first.
+    void start(const QStringList &roots);
 
 Q_SIGNALS:
     void hintWanted(const QString &hint);
@@ -39,7 +39,7 @@ private:
         RecoveryFolder folder;
         std::shared_ptr<QLockFile> lock; ///< Null if there is no copy.
     };
-    static Claim claimNext(const QString &root, const QStringList &seen);
+    static Claim claimNext(const QStringList &roots, const QStringList &seen);
     static QString describe(const RecoveryFolder &folder);
     void offerNext(const QStringList &seen, bool reportsNone = false);
     void ask(const Claim &claim, const QStringList &seen);
@@ -49,7 +49,7 @@ private:
     Restore m_restore;
     Actions m_actions;
     QAction *m_recover, *m_open;
-    QString m_root;
+    QStringList m_roots;
 };
 
 } // namespace retrylab

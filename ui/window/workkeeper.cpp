@@ -63,10 +63,10 @@ WorkKeeper::~WorkKeeper()
         setTerminationHandler({});
 }
 
-void WorkKeeper::start(const QString &root)
+void WorkKeeper::start(const QStringList &roots)
 {
     m_isStarted = true;
-    m_copy.start(root);
+    m_copy.start(roots);
     setTerminationHandler([this](const std::function<void()> &done) {
         QMetaObject::invokeMethod(
             this, [this, done] { saveBeforeTermination(done); }, Qt::QueuedConnection);
@@ -74,7 +74,7 @@ void WorkKeeper::start(const QString &root)
 #ifndef QT_NO_SESSIONMANAGER
     connect(qApp, &QGuiApplication::commitDataRequest, this, &WorkKeeper::waitForSaveAtLogout, Qt::DirectConnection);
 #endif
-    m_offer.start(root);
+    m_offer.start(roots);
 }
 
 bool WorkKeeper::mayQuit()

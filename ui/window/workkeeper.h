@@ -23,8 +23,8 @@ public:
     WorkKeeper(QWidget *window, PageRouter &router, LectureFile &lecture, MessageBar &messages);
     ~WorkKeeper() override;
 
-    /// Begins to keep a recovery copy in `root`, also at logout, and offers the copies left there.
-    void start(const QString &root);
+    /// Begins to keep a recovery copy in one of `roots`, also at logout, and offers the copies left there.
+    void start(const QStringList &roots);
     /// Asks about everything that is unsaved. If a write has to finish first, returns false and closes the window later.
     /// After true, the recovery copy is removed.
     bool mayQuit();

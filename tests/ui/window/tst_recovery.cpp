@@ -54,7 +54,7 @@ class TestRecovery : public QObject, private WindowTest
     {
         m_window.reset();
         openWindow({1024, 768});
-        m_window->startRecovery(root());
+        m_window->startRecovery({root()});
     }
     void writeLecture() { QVERIFY(QDir(m_folder->path()).mkpath("course") && saveRuns(m_runs, lecturePath())); }
     void editLecture(const QString &path)
@@ -354,11 +354,29 @@ private Q_SLOTS:
         RecoveryCopy copy([this] { return UnsavedWork{m_runs, {}, {}, {}, {}, {}}; });
         int failures = 0, writes = 0;
         connect(&copy, &RecoveryCopy::failed, this, [&failures] { ++failures; });
-        copy.start(root());
+        copy.start({root()});
         for (int i = 0; i < 3; ++i)
             copy.write([&writes](bool isComplete) { writes += isComplete ? 0 : 1; });
         QTRY_COMPARE(writes, 3);
         QCOMPARE(failures, 1);
+    }
+
+    void unwritableFolderFallsBackToTheNext()
+    {
+        QVERIFY(QDir().mkpath(dataFolder()));
+        stored::write(root(), "a file in the folder's place");
+        const QStringList roots{root(), m_folder->filePath("config")};
+        {
+            RecoveryCopy copy([this] { return UnsavedWork{m_runs, {}, {}, {}, {}, {}}; });
+            copy.start(roots);
+            bool isWritten = false;
+            copy.write([&isWritten](bool isComplete) { isWritten = isComplete; });
+            QTRY_VERIFY(isWritten);
+        }
+        openWindow({1024, 768});
+        m_window->startRecovery(roots);
+        answer("Restore");
+        QTRY_COMPARE(caption(), "caption");
     }
 
     void quittingOffersAnotherLocation()
