@@ -33,10 +33,8 @@ ReplaceQuestion::ReplaceQuestion(const QStringList &replaced, const QStringList 
     setText(paragraphs.join(u"\n\n"));
     if (replaced.size() > maxNames || stale.size() > maxNames)
         setDetailedText(details.join(u"\n\n"));
-    if (!stale.isEmpty()) {
+    if (!stale.isEmpty()) // Not selected, because only their names suggest that they are ours.
         setCheckBox(new QCheckBox(tr("Delete the figures that are not part of this export"), this));
-        checkBox()->setChecked(true);
-    }
     addButton(replaced.isEmpty() ? tr("Export") : tr("Replace"), AcceptRole);
     setDefaultButton(addButton(Cancel));
 }

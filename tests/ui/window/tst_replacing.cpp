@@ -99,7 +99,7 @@ private Q_SLOTS:
         answer("Replace");
         QVERIFY(nextQuestion().contains("replaced:\nrun-01.png, run-02.png\n"));
         QCOMPARE(stored::read(out("run-01.png")), "old");
-        if (!removes)
+        if (removes)
             QTest::keyClick(qobject_cast<QMessageBox *>(QApplication::activeModalWidget())->checkBox(), Qt::Key_Space);
         answer("Replace");
         QCOMPARE(nextQuestion(), QString());
