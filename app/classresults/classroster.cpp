@@ -24,6 +24,7 @@ struct RosterEntry
     QString stem;        ///< The file name without its extension.
     QString ownFolder;   ///< The outermost folder that holds only this learner's work; may be empty.
     qsizetype answers = 0;
+    bool hasSeveralNames = false; ///< Another file of this learner has a different typed name.
 };
 
 RosterEntry rosterEntryOf(const Classroom::Learner &learner)
@@ -215,10 +216,13 @@ QString absorbResubmission(RosterEntry &kept, const RosterEntry &entry, const QL
             note = LessonText::tr("%1, and this file for the lessons that only it has: %2")
                        .arg(note, added.join(QStringLiteral(", ")));
     }
+    const QString &otherName = entry.learner.name;
     if (learner.name.isEmpty())
-        learner.name = entry.learner.name;
-    else if (const QString &other = entry.learner.name; !other.isEmpty() && other.compare(learner.name, Qt::CaseInsensitive) != 0)
-        note = LessonText::tr("%1. The names in the files differ: %2 and %3").arg(note, other, learner.name);
+        learner.name = otherName;
+    if (!otherName.isEmpty() && otherName.compare(learner.name, Qt::CaseInsensitive) != 0) {
+        kept.hasSeveralNames = true;
+        note = LessonText::tr("%1. The names in the files differ: %2 and %3").arg(note, otherName, learner.name);
+    }
     if (!learner.submitter.isKnown())
         learner.submitter = entry.learner.submitter;
     return note;
@@ -291,7 +295,7 @@ void assignUniqueNames(QList<RosterEntry> &entries)
     }
     for (RosterEntry &entry : entries) {
         QString &name = entry.learner.name;
-        if (uses.value(name.toCaseFolded()) == 1)
+        if (uses.value(name.toCaseFolded()) == 1 && !entry.hasSeveralNames)
             continue;
         const QString located = QStringLiteral("%1 (%2)").arg(name, nameQualifierOf(entry));
         name = located;

@@ -134,7 +134,7 @@ private Q_SLOTS:
         row("Canvas, one student", {{"kim_101_9001_a", nameless}, {"kim_LATE_101_9002_b", page({}, 3, 3)}}, {"kim"});
         row("Canvas, several files",
             {{"ada_101_9001_a", more}, {"ada_LATE_101_9003_b.zip", zipOf({{"x", unrelated}})}, {"ben_102_9002_a", ben}},
-            {"Ada", "Ben"});
+            {"Ada (101)", "Ben"});
         row("Canvas and a late file", {{"ada_101_9001_a", ada}, {"ben_102_9002_a", ben}, {"late/a", more}}, {"Ada", "Ben"});
         row("not Canvas: student numbers", {{"lab_3_20261_a", ada}, {"lab_3_20262_b", ben}}, {"Ada", "Ben"});
         row("not Canvas: dates", {{"hw_10_12_a", ada}, {"hw_10_12_b", ben}, {"late_11_12_c", nameless}}, {"Ada", "Ben", "late"});
@@ -241,7 +241,7 @@ private Q_SLOTS:
     {
         const Classroom classroom = readZipped(
             {{"ada_101_9001_a", page("Ada", 1, 3)}, {"ada_101_9003_b", page("Cho", 2)}, {"ben_102_9002_a", page("Ben", 3)}});
-        QCOMPARE(names(classroom), (QStringList{"Ada", "Ben"}));
+        QCOMPARE(names(classroom), (QStringList{"Ada (101)", "Ben"}));
         QVERIFY(notes(classroom)["ada_101_9003_b"].endsWith("differ: Cho and Ada"));
     }
 
