@@ -71,11 +71,12 @@ endfunction()
 
 # Adds every source and header in these folders to a target. A main.cpp belongs to its own executable.
 function(retrylab_sources target)
+    get_filename_component(group ${ARGV1} NAME) # It becomes part of a file name.
     foreach(folder IN LISTS ARGN)
         file(GLOB files CONFIGURE_DEPENDS ${folder}/*.cpp ${folder}/*.h)
         list(FILTER files EXCLUDE REGEX "/main\\.cpp$")
         target_sources(${target} PRIVATE ${files})
-        set_source_files_properties(${files} PROPERTIES UNITY_GROUP ${ARGV1})
+        set_source_files_properties(${files} PROPERTIES UNITY_GROUP ${group})
     endforeach()
 endfunction()
 
