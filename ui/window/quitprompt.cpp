@@ -22,7 +22,7 @@ QList<Error> writeCopyToNewFolder(const UnsavedWork &work, const QString &wanted
     QString path = wanted;
     for (int number = 2; QFileInfo::exists(path); ++number)
         path = QStringLiteral("%1 (%2)").arg(wanted, QString::number(number));
-    const QList<Error> errors = writeRecoveryFolder(work, path);
+    QList<Error> errors = writeRecoveryFolder(work, path);
     if (!errors.isEmpty())
         QDir(path).removeRecursively();
     return errors;
