@@ -1,7 +1,7 @@
 # The window's panels are a library, so that tests can drive them.
 add_library(retrylab-ui STATIC)
-retrylab_sources(retrylab-ui window killpage breakpage powercutpage retentionpage lessonspage figure rail designcode timeline
-    tables explanation durability search run widgets)
+retrylab_sources(retrylab-ui window killpage breakpage powercutpage retentionpage lessonspage figure presentation labstate rail
+    designcode timeline tables explanation durability search run widgets)
 retrylab_moc(retrylab-ui)
 retrylab_hot_sources(tables/rowsmodel.cpp tables/showntable.cpp)
 target_include_directories(retrylab-ui PUBLIC ${CMAKE_CURRENT_SOURCE_DIR})

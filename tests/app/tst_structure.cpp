@@ -17,13 +17,11 @@ const QString kSources = QStringLiteral(RETRYLAB_SOURCE_DIR "/");
 using Layers = QList<QStringList>;
 
 /// From the top down. A folder may include only folders in lower layers, so there are no cycles.
-const Layers kUiLayers{{"main.cpp"},
-                       {"window"},
-                       {"figure"},
-                       {"*page"},
-                       {"rail", "timeline", "tables", "explanation", "durability", "designcode", "search"},
-                       {"run"},
-                       {"widgets"}};
+const Layers kUiLayers{
+    {"main.cpp"},     {"window"},
+    {"figure"},       {"*page"},
+    {"presentation"}, {"labstate", "rail", "timeline", "tables", "explanation", "durability", "designcode", "search"},
+    {"run"},          {"widgets"}};
 const Layers kAppLayers{{"cli"},
                         {"program"},
                         {"classresults"},

@@ -6,9 +6,9 @@
 #include "engine/replayer.h"
 #include "explanation/headlinebar.h"
 #include "history/runfacts.h"
-#include "killpage/experimentmodel.h"
-#include "killpage/playbackmodel.h"
-#include "killpage/predictioncontroller.h"
+#include "labstate/experimentmodel.h"
+#include "labstate/playbackmodel.h"
+#include "labstate/predictioncontroller.h"
 #include "run/labsession.h"
 
 #include <algorithm>

@@ -6,7 +6,7 @@
 #include "durability/levelgridview.h"
 #include "explanation/headlinebar.h"
 #include "explanation/whypanel.h"
-#include "killpage/captionbar.h"
+#include "presentation/captionbar.h"
 #include "killpage/choicebar.h"
 #include "killpage/raildeck.h"
 #include "killpage/settingsdrawer.h"
@@ -220,7 +220,7 @@ void LabLayout::updateVisibility()
     m_railCard->setVisible(m_parts >= Parts::Rail && (!isLecture || isQuestion));
     m_gridArea->setVisible(m_showsGrid);
     m_panels.timeline->setVisible(!m_showsGrid && !isQuestion);
-    const bool isPowerCut = m_lectureView == LectureView::PowerCut;
+    const bool isPowerCut = m_lectureView == LectureView::Run && !m_panels.outcomes->isHidden();
     if (m_caption) // A lecture hides the buttons beside the step diagram.
         m_caption->setGridButton(isPowerCut || (isLecture && m_showsGrid), m_showsGrid);
     m_columns->widget(2)->setVisible(m_parts == Parts::All && (!isLecture || isPowerCut) && !m_showsGrid);

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "killpage/tablesizer.h"
+#include "presentation/lecturestage.h"
 
 #include <QList>
 #include <QObject>
@@ -46,7 +47,7 @@ struct LabPanels
 };
 
 /// Arranges the panels of the lab page, decides which are visible, and saves that between sessions. It knows nothing about runs.
-class LabLayout : public QObject
+class LabLayout : public QObject, public LectureStage
 {
     Q_OBJECT
 public:
@@ -58,28 +59,22 @@ public:
 
     void setParts(Parts parts);
     void setPresenting(bool presenting);
-    /// A presented lecture has room for only one picture above the tables.
-    enum class LectureView {
-        None,
-        Question, ///< The step diagram.
-        Run,      ///< The timeline.
-        PowerCut, ///< The timeline, and the storage layers beside it.
-    };
-    void setLectureView(LectureView view);
+    using LectureView = View;
+    void setLectureView(View view) override;
     /// A run with many requests gets larger tables, at the expense of the headline and the timeline.
     void setManyRequests(bool many);
     /// The level grid replaces every panel that is about a single run.
     void setGridShown(bool shown);
     void showOutcomeTable();
     /// Places the list of saved runs at the left.
-    void addRunList(QWidget *list);
+    void addRunList(QWidget *list) override;
     /// Places a caption below the headline.
-    void addCaption(CaptionBar *caption);
-    void setRunListOpen(bool open);
+    void addCaption(CaptionBar *caption) override;
+    void setRunListOpen(bool open) override;
     /// Places a widget that replaces all the other panels for as long as it is not hidden.
-    void addFullPageView(QWidget *view);
+    void addFullPageView(QWidget *view) override;
     /// Call after showing or hiding the full-page view or the second rail.
-    void updateVisibility();
+    void updateVisibility() override;
 
     QByteArray save() const;
     void restore(const QByteArray &state);

@@ -5,10 +5,10 @@
 #include "explanation/whypanel.h"
 #include "killpage/caserunner.h"
 #include "killpage/durabilitycontroller.h"
-#include "killpage/experimentmodel.h"
-#include "killpage/playbackmodel.h"
-#include "killpage/predictioncontroller.h"
-#include "killpage/settingstracker.h"
+#include "labstate/experimentmodel.h"
+#include "labstate/playbackmodel.h"
+#include "labstate/predictioncontroller.h"
+#include "labstate/settingstracker.h"
 
 namespace retrylab {
 

@@ -14,7 +14,7 @@
 #include "killpage/racebar.h"
 #include "killpage/raildeck.h"
 #include "killpage/settingsdrawer.h"
-#include "killpage/sidebyside.h"
+#include "presentation/sidebyside.h"
 #include "killpage/storagepanel.h"
 #include "killpage/timelinepanel.h"
 #include "rail/fileopstrip.h"
@@ -48,8 +48,8 @@ LabView::LabView(LabSession &session, QWidget *parent)
       m_durability(session, m_settings, m_playback, m_predictions, m_panels),
       m_narrator(session, m_settings, m_tracker, m_playback, m_predictions, m_cases, m_durability, *m_panels.headline,
                  *m_panels.why),
-      m_scenarios(session, m_settings, m_playback, m_predictions, *m_panels.choices),
-      m_lecture(session, m_settings, m_playback, m_scenarios, *m_panels.timeline, m_layout),
+      m_scenarios(session, m_settings, m_playback, m_predictions),
+      m_lecture(session, m_settings, m_playback, m_scenarios, m_layout),
       m_presenter(session, m_playback, m_predictions, m_lecture, m_tracker, *m_panels.headline)
 {
     connectSettings();
@@ -60,6 +60,12 @@ LabView::LabView(LabSession &session, QWidget *parent)
     m_narrator.subscribe();
     connect(m_panels.headline, &HeadlineBar::tourWanted, this, &LabView::tourWanted);
     connect(m_panels.choices, &ChoiceBar::chapterWanted, this, &LabView::chapterWanted);
+    connect(m_panels.choices, &ChoiceBar::scenarioPicked, &m_scenarios, &ScenarioController::start);
+    connect(&m_scenarios, &ScenarioController::currentChanged, m_panels.choices, &ChoiceBar::setScenario);
+    connect(m_panels.timeline, &TimelinePanel::lectureWanted, &m_lecture, &LectureController::returnToLecture);
+    connect(m_panels.timeline, &TimelinePanel::addWanted, &m_lecture, &LectureController::addShownRun);
+    connect(m_panels.timeline, &TimelinePanel::comparisonWanted, &m_lecture, &LectureController::compareWithPrevious);
+    connect(&m_lecture, &LectureController::runActionsChanged, m_panels.timeline, &TimelinePanel::setRunActions);
     connect(&m_scenarios, &ScenarioController::ready, &m_presenter, &Presenter::noteScenarioReady);
     connect(&m_presenter, &Presenter::whatIfWanted, &m_scenarios, &ScenarioController::restart);
     connect(m_panels.code, &CodePanel::failed, this, &LabView::failed);

@@ -1,6 +1,6 @@
 #include "killpage/settingsdrawer.h"
 
-#include "killpage/experimentmodel.h"
+#include "labstate/experimentmodel.h"
 #include "killpage/experimentpanel.h"
 
 #include <QScopedValueRollback>

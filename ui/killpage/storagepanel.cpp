@@ -2,8 +2,8 @@
 
 #include "killpage/filespanel.h"
 #include "killpage/outsidepanel.h"
-#include "killpage/playbackmodel.h"
-#include "killpage/predictioncontroller.h"
+#include "labstate/playbackmodel.h"
+#include "labstate/predictioncontroller.h"
 #include "killpage/subjectpanel.h"
 #include "run/labsession.h"
 #include "tables/tablepanel.h"

@@ -1,9 +1,9 @@
 #include "killpage/timelinepanel.h"
 
 #include "killpage/deliverybar.h"
-#include "killpage/playbackmodel.h"
+#include "labstate/playbackmodel.h"
 #include "killpage/racebar.h"
-#include "killpage/rewindbar.h"
+#include "presentation/rewindbar.h"
 #include "narration/eventtext.h"
 #include "timeline/timelineview.h"
 #include "widgets/elidedlabel.h"
@@ -110,12 +110,10 @@ void TimelinePanel::setSliderShown(bool shown)
     m_rewind->setVisible(shown);
 }
 
-void TimelinePanel::setRunActions(bool shown, bool canAdd, bool canCompare)
+void TimelinePanel::setRunActions(bool canAdd, bool canCompare)
 {
-    m_add->setVisible(shown);
-    m_add->setEnabled(canAdd);
-    m_compare->setVisible(shown);
-    m_compare->setEnabled(canCompare);
+    m_add->setVisible(canAdd);
+    m_compare->setVisible(canCompare);
 }
 
 void TimelinePanel::retranslate()

@@ -32,7 +32,7 @@ public:
     void setLeftLecture(bool left);
     void setSliderShown(bool shown);
     /// Shows the buttons that act on a finished run.
-    void setRunActions(bool shown, bool canAdd, bool canCompare);
+    void setRunActions(bool canAdd, bool canCompare);
 
 Q_SIGNALS:
     void addWanted();

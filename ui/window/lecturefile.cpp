@@ -1,6 +1,6 @@
 #include "window/lecturefile.h"
 
-#include "killpage/runlist.h"
+#include "presentation/runlist.h"
 #include "run/backgroundtask.h"
 #include "window/runfiles.h"
 

@@ -1,6 +1,6 @@
 #include "window/lecturemenu.h"
 
-#include "killpage/runlist.h"
+#include "presentation/runlist.h"
 #include "lecture/chapterlecture.h"
 #include "window/lecturefile.h"
 #include "window/runfiles.h"

@@ -5,7 +5,7 @@
 #include "files/settingsfile.h"
 #include "i18n/language.h"
 #include "killpage/labview.h"
-#include "killpage/runlist.h"
+#include "presentation/runlist.h"
 #include "classresults/classfiles.h"
 #include "lessonspage/classwindow.h"
 #include "lessonspage/lessonsview.h"

@@ -1,6 +1,6 @@
 #include "window/runfiles.h"
 
-#include "killpage/runlist.h"
+#include "presentation/runlist.h"
 #include "run/backgroundtask.h"
 #include "run/savedialog.h"
 #include "window/lecturefile.h"

@@ -2,7 +2,7 @@
 
 #include "design/designfile.h"
 #include "files/settingsfile.h"
-#include "killpage/runlist.h"
+#include "presentation/runlist.h"
 #include "lessonspage/lessonsview.h"
 #include "platform/termination.h"
 #include "window/lecturefile.h"

@@ -1,4 +1,4 @@
-#include "killpage/experimentmodel.h"
+#include "labstate/experimentmodel.h"
 #include "support/testprogram.h"
 
 #include <QSignalSpy>

@@ -1,4 +1,4 @@
-#include "killpage/playbackmodel.h"
+#include "labstate/playbackmodel.h"
 #include "support/testprogram.h"
 
 #include "ui/timeline/writtenrun.h"

@@ -1,5 +1,5 @@
-#include "killpage/playbackmodel.h"
-#include "killpage/predictioncontroller.h"
+#include "labstate/playbackmodel.h"
+#include "labstate/predictioncontroller.h"
 #include "support/testprogram.h"
 
 #include "ui/timeline/writtenrun.h"

@@ -1,6 +1,6 @@
 // Two kept runs on one clock.
-#include "killpage/runlist.h"
-#include "killpage/sidebyside.h"
+#include "presentation/runlist.h"
+#include "presentation/sidebyside.h"
 #include "timeline/comparisonview.h"
 #include "ui/window/windowtest.h"
 

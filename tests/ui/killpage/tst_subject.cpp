@@ -1,6 +1,6 @@
 #include "durability/levelgridview.h"
 #include "explanation/headlinebar.h"
-#include "killpage/sidebyside.h"
+#include "presentation/sidebyside.h"
 #include "killpage/storagepanel.h"
 #include "runfile/runfile.h"
 #include "timeline/timelineview.h"

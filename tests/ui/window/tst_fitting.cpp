@@ -1,5 +1,5 @@
 #include "breakpage/searchoutcomelist.h"
-#include "killpage/runlist.h"
+#include "presentation/runlist.h"
 #include "ui/window/pagestest.h"
 #include "widgets/elidedlabel.h"
 #include "widgets/fittedlabel.h"

@@ -1,6 +1,6 @@
 #include "breakpage/breakview.h"
 #include "explanation/headlinebar.h"
-#include "killpage/runlist.h"
+#include "presentation/runlist.h"
 #include "runfile/runfile.h"
 #include "ui/window/windowtest.h"
 

@@ -1,5 +1,5 @@
 #include "explanation/headlinebar.h"
-#include "killpage/playbackmodel.h"
+#include "labstate/playbackmodel.h"
 #include "tables/tablepanel.h"
 #include "timeline/timelineview.h"
 #include "ui/window/pagestest.h"

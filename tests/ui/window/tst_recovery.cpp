@@ -1,4 +1,4 @@
-#include "killpage/runlist.h"
+#include "presentation/runlist.h"
 #include "labfile/scratchfolder.h"
 #include "lessonspage/lessonpage.h"
 #include "lessonspage/lessonsview.h"

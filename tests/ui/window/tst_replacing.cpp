@@ -1,5 +1,5 @@
 // The window never replaces a file without asking.
-#include "killpage/runlist.h"
+#include "presentation/runlist.h"
 #include "run/savedialog.h"
 #include "runfile/runfile.h"
 #include "support/foldercontents.h"

@@ -1,4 +1,4 @@
-#include "killpage/runlist.h"
+#include "presentation/runlist.h"
 #include "ui/window/windowtest.h"
 #include "window/lectureexporter.h"
 #include "window/runfiles.h"

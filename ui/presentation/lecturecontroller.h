@@ -1,6 +1,6 @@
 #pragma once
 
-#include "killpage/comparisoncontroller.h"
+#include "presentation/comparisoncontroller.h"
 #include "lecture/slide.h"
 
 namespace retrylab {
@@ -9,7 +9,6 @@ class CaptionBar;
 class ExperimentModel;
 class RunList;
 class ScenarioController;
-class TimelinePanel;
 
 /// The lecture on the lab page: its list of runs, which of them is shown, and the caption. A presentation executes a scenario's
 /// run again, live, and reveals any other run from its recording. The widgets are created on first use.
@@ -18,7 +17,7 @@ class LectureController : public QObject
     Q_OBJECT
 public:
     LectureController(const LabSession &session, ExperimentModel &experiment, PlaybackModel &playback,
-                      ScenarioController &scenarios, TimelinePanel &timeline, LabLayout &layout);
+                      ScenarioController &scenarios, LectureStage &stage);
 
     /// Appends the runs to the list, and shows the first of them.
     RunList &open(const QList<SavedRun> &runs);
@@ -39,10 +38,13 @@ public:
 
     /// The side-by-side view while it is shown, otherwise nullptr.
     SideBySide *comparison() const { return m_comparisons.view(); }
+    void compareWithPrevious() { m_comparisons.compareWithPrevious(); }
 
 Q_SIGNALS:
     /// addShownRun() has begun a lecture that has no file yet.
     void created(retrylab::RunList &list);
+    /// Whether addShownRun() and compareWithPrevious() should be offered.
+    void runActionsChanged(bool canAdd, bool canCompare);
     /// The side-by-side view was shown or hidden.
     void comparisonToggled();
     /// The user has clicked Back (-1) or Next (1).
@@ -64,8 +66,7 @@ private:
     ExperimentModel &m_experiment;
     PlaybackModel &m_playback;
     ScenarioController &m_scenarios;
-    TimelinePanel &m_timeline;
-    LabLayout &m_layout;
+    LectureStage &m_stage;
     ComparisonController m_comparisons;
     RunList *m_list = nullptr;
     CaptionBar *m_caption = nullptr;

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "history/moment.h"
-#include "killpage/pagesubject.h"
+#include "labstate/pagesubject.h"
 
 #include <QObject>
 #include <QTimer>

@@ -1,4 +1,4 @@
-#include "killpage/playbackmodel.h"
+#include "labstate/playbackmodel.h"
 
 #include <QFileInfo>
 

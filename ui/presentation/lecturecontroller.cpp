@@ -1,15 +1,14 @@
-#include "killpage/lecturecontroller.h"
+#include "presentation/lecturecontroller.h"
 
 #include "history/runfacts.h"
 #include "i18n/language.h"
-#include "killpage/captionbar.h"
-#include "killpage/experimentmodel.h"
-#include "killpage/lablayout.h"
-#include "killpage/playbackmodel.h"
-#include "killpage/runlist.h"
-#include "killpage/scenariocontroller.h"
-#include "killpage/sidebyside.h"
-#include "killpage/timelinepanel.h"
+#include "presentation/captionbar.h"
+#include "labstate/experimentmodel.h"
+#include "presentation/lecturestage.h"
+#include "labstate/playbackmodel.h"
+#include "presentation/runlist.h"
+#include "presentation/scenariocontroller.h"
+#include "presentation/sidebyside.h"
 #include "lecture/scenario.h"
 #include "run/labsession.h"
 
@@ -18,13 +17,10 @@
 namespace retrylab {
 
 LectureController::LectureController(const LabSession &session, ExperimentModel &experiment, PlaybackModel &playback,
-                                     ScenarioController &scenarios, TimelinePanel &timeline, LabLayout &layout)
-    : m_session(session), m_experiment(experiment), m_playback(playback), m_scenarios(scenarios), m_timeline(timeline),
-      m_layout(layout), m_comparisons(session, playback, layout)
+                                     ScenarioController &scenarios, LectureStage &stage)
+    : m_session(session), m_experiment(experiment), m_playback(playback), m_scenarios(scenarios), m_stage(stage),
+      m_comparisons(session, playback, stage)
 {
-    connect(&timeline, &TimelinePanel::lectureWanted, this, &LectureController::returnToLecture);
-    connect(&timeline, &TimelinePanel::addWanted, this, &LectureController::addShownRun);
-    connect(&timeline, &TimelinePanel::comparisonWanted, &m_comparisons, &ComparisonController::compareWithPrevious);
     connect(&m_comparisons, &ComparisonController::failed, this, &LectureController::failed);
     connect(&m_comparisons, &ComparisonController::visibilityChanged, this, &LectureController::showMoment);
     connect(&m_comparisons, &ComparisonController::visibilityChanged, this, &LectureController::comparisonToggled);
@@ -56,7 +52,7 @@ void LectureController::openList()
 {
     if (!m_list) {
         m_list = new RunList;
-        m_layout.addRunList(m_list);
+        m_stage.addRunList(m_list);
         connect(m_list, &RunList::picked, this, &LectureController::showRun);
         connect(m_list, &RunList::textsChanged, this, &LectureController::readSlide);
         connect(m_list, &RunList::cleared, this, &LectureController::close);
@@ -64,7 +60,7 @@ void LectureController::openList()
     }
     m_comparisons.end();
     m_isOpen = true;
-    m_layout.setRunListOpen(true);
+    m_stage.setRunListOpen(true);
 }
 
 RunList &LectureController::open(const QList<SavedRun> &runs)
@@ -109,7 +105,7 @@ void LectureController::close()
 {
     m_isOpen = false;
     m_liveRow = LiveRow::No;
-    m_layout.setRunListOpen(false);
+    m_stage.setRunListOpen(false);
     m_experiment.giveBack();
     m_playback.showLive();
 }
@@ -161,7 +157,8 @@ void LectureController::showMoment()
     const bool hasEnded = m_playback.hasRun() && end.hasEnded(), isPresenting = m_playback.isPresenting();
     const bool showsEnd = hasEnded && m_playback.isAtEnd() && m_liveRow != LiveRow::Starting;
     const SavedRun *row = m_list ? m_list->current() : nullptr;
-    m_timeline.setRunActions(hasEnded && !isPresenting, !row, m_comparisons.previousRun());
+    const bool hasActions = hasEnded && !isPresenting;
+    Q_EMIT runActionsChanged(hasActions && !row, hasActions && m_comparisons.previousRun());
 
     Slide slide;
     const Scenario *scenario = m_scenarios.current();
@@ -179,20 +176,16 @@ void LectureController::showMoment()
                              (!m_playback.isLive() || !scenario || (row && row->scenario.isEmpty()) || scenario->holdsFor(end));
     const QString &text = isConcluded ? slide.conclusion : slide.caption;
     const int count = isPresenting && m_isOpen ? m_list->count() : 0;
-    using View = LabLayout::LectureView;
+    using View = LectureStage::View;
     // On a projector, the rows of many requests and their tables need the room of the step diagram.
     const int requests = end.experiment().clients * end.experiment().requestsEach;
     const bool isCrowded = isPresenting && m_playback.position() > 1 && requests > 3;
-    m_layout.setManyRequests(requests > 2);
-    m_layout.setLectureView(count == 0 && !isCrowded             ? View::None
-                            : m_playback.position() <= 1         ? View::Question
-                            : end.experiment().fault.cutsPower() ? View::PowerCut
-                                                                 : View::Run);
+    m_stage.setLectureView(count == 0 && !isCrowded ? View::None : m_playback.position() <= 1 ? View::Question : View::Run);
     if (!m_caption && text.isEmpty() && count == 0)
         return;
     if (!m_caption) {
         m_caption = new CaptionBar([this] { return m_list->titles(); });
-        m_layout.addCaption(m_caption);
+        m_stage.addCaption(m_caption);
         m_caption->setPresenting(isPresenting);
         connect(m_caption, &CaptionBar::moveWanted, this, &LectureController::moveWanted);
         connect(m_caption, &CaptionBar::jumpWanted, this, [this](int index) { m_list->start(index); });

@@ -1,6 +1,6 @@
-#include "killpage/predictioncontroller.h"
+#include "labstate/predictioncontroller.h"
 
-#include "killpage/playbackmodel.h"
+#include "labstate/playbackmodel.h"
 
 #include <utility>
 

@@ -1,7 +1,7 @@
-#include "killpage/sidebyside.h"
+#include "presentation/sidebyside.h"
 
 #include "explanation/headlinebar.h"
-#include "killpage/rewindbar.h"
+#include "presentation/rewindbar.h"
 #include "narration/eventtext.h"
 #include "sheet/labsheets.h"
 #include "tables/tablepanel.h"

@@ -1,4 +1,4 @@
-#include "killpage/runlist.h"
+#include "presentation/runlist.h"
 
 #include "lecture/slide.h"
 #include "widgets/sentencefield.h"

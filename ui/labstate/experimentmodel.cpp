@@ -1,4 +1,4 @@
-#include "killpage/experimentmodel.h"
+#include "labstate/experimentmodel.h"
 
 #include "experiment/tellinggap.h"
 

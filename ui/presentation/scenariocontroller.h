@@ -4,7 +4,6 @@
 
 namespace retrylab {
 
-class ChoiceBar;
 class ExperimentModel;
 class LabSession;
 class PlaybackModel;
@@ -16,8 +15,8 @@ class ScenarioController : public QObject
 {
     Q_OBJECT
 public:
-    ScenarioController(LabSession &session, ExperimentModel &settings, PlaybackModel &playback, PredictionController &predictions,
-                       ChoiceBar &choices);
+    ScenarioController(LabSession &session, ExperimentModel &settings, PlaybackModel &playback,
+                       PredictionController &predictions);
 
     /// The scenario on which the current settings are based, or null.
     const Scenario *current() const { return m_current; }
@@ -28,6 +27,8 @@ public:
     void restart();
 
 Q_SIGNALS:
+    /// `isModified` is true if the settings differ from those of the scenario.
+    void currentChanged(const retrylab::Scenario *scenario, bool isModified);
     /// The run is paused at its start. `isAsking` is false if no prediction is wanted.
     void ready(bool isAsking);
 
@@ -39,7 +40,6 @@ private:
     ExperimentModel &m_settings;
     PlaybackModel &m_playback;
     PredictionController &m_predictions;
-    ChoiceBar &m_choices;
     const Scenario *m_current = nullptr;
     enum class Phase { None, Requested, Reset } m_start = Phase::None; ///< How far the start of the run has come.
 };

@@ -1,4 +1,4 @@
-#include "killpage/rewindbar.h"
+#include "presentation/rewindbar.h"
 
 #include "widgets/wordslider.h"
 

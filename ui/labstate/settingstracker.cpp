@@ -1,7 +1,7 @@
-#include "killpage/settingstracker.h"
+#include "labstate/settingstracker.h"
 
-#include "killpage/experimentmodel.h"
-#include "killpage/playbackmodel.h"
+#include "labstate/experimentmodel.h"
+#include "labstate/playbackmodel.h"
 
 namespace retrylab {
 

@@ -1,19 +1,17 @@
-#include "killpage/scenariocontroller.h"
+#include "presentation/scenariocontroller.h"
 
-#include "killpage/choicebar.h"
-#include "killpage/experimentmodel.h"
-#include "killpage/playbackmodel.h"
-#include "killpage/predictioncontroller.h"
+#include "labstate/experimentmodel.h"
+#include "labstate/playbackmodel.h"
+#include "labstate/predictioncontroller.h"
 #include "lecture/scenario.h"
 #include "run/labsession.h"
 
 namespace retrylab {
 
 ScenarioController::ScenarioController(LabSession &session, ExperimentModel &settings, PlaybackModel &playback,
-                                       PredictionController &predictions, ChoiceBar &choices)
-    : m_session(session), m_settings(settings), m_playback(playback), m_predictions(predictions), m_choices(choices)
+                                       PredictionController &predictions)
+    : m_session(session), m_settings(settings), m_playback(playback), m_predictions(predictions)
 {
-    connect(&choices, &ChoiceBar::scenarioPicked, this, &ScenarioController::start);
     connect(&settings, &ExperimentModel::originChanged, this, [this] {
         m_current = nullptr;
         m_start = Phase::None;
@@ -73,7 +71,7 @@ void ScenarioController::askIfStarted()
 
 void ScenarioController::showCurrent()
 {
-    m_choices.setScenario(m_current, m_current && !m_current->isSetUpIn(m_settings.current()));
+    Q_EMIT currentChanged(m_current, m_current && !m_current->isSetUpIn(m_settings.current()));
 }
 
 } // namespace retrylab

@@ -6,7 +6,7 @@
 
 namespace retrylab {
 
-class LabLayout;
+class LectureStage;
 class LabSession;
 class PlaybackModel;
 class SideBySide;
@@ -16,7 +16,7 @@ class ComparisonController : public QObject
 {
     Q_OBJECT
 public:
-    ComparisonController(const LabSession &session, PlaybackModel &playback, LabLayout &layout);
+    ComparisonController(const LabSession &session, PlaybackModel &playback, LectureStage &stage);
 
     /// The view while it is shown, otherwise nullptr.
     SideBySide *view() const;
@@ -36,7 +36,7 @@ Q_SIGNALS:
 private:
     const LabSession &m_session;
     PlaybackModel &m_playback;
-    LabLayout &m_layout;
+    LectureStage &m_stage;
     SideBySide *m_view = nullptr;
     std::optional<Recording> m_latest;   ///< The live run, once it has ended.
     std::optional<Recording> m_previous; ///< The one that ended before it.

@@ -1,6 +1,5 @@
-#include "killpage/captionbar.h"
+#include "presentation/captionbar.h"
 
-#include "killpage/raildeck.h"
 #include "widgets/fittedlabel.h"
 #include "widgets/screenreader.h"
 
@@ -97,9 +96,8 @@ void CaptionBar::refresh()
     m_text->setMaxPixelSize(line * 6 / 5);
     for (QToolButton *button : {m_previous, m_place, m_next})
         button->setVisible(m_count > 0);
-    m_grid->setText(RailDeck::tr("Compare levels"));
-    m_grid->setToolTip(
-        RailDeck::tr("Show the verdict at every kill point, for a kill and for a power cut at each synchronous level"));
+    m_grid->setText(tr("Compare levels"));
+    m_grid->setToolTip(tr("Show the verdict at every kill point, for a kill and for a power cut at each synchronous level"));
     m_place->setText(m_index < 0 ? tr("Go to…") : tr("%1 of %2").arg(m_index + 1).arg(m_count));
     m_place->setToolTip(tr("Jump to another run of the lecture"));
     m_previous->setAccessibleName(tr("Back"));

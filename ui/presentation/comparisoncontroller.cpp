@@ -1,16 +1,16 @@
-#include "killpage/comparisoncontroller.h"
+#include "presentation/comparisoncontroller.h"
 
-#include "killpage/lablayout.h"
-#include "killpage/playbackmodel.h"
-#include "killpage/sidebyside.h"
+#include "presentation/lecturestage.h"
+#include "labstate/playbackmodel.h"
+#include "presentation/sidebyside.h"
 #include "run/labsession.h"
 
 #include <utility>
 
 namespace retrylab {
 
-ComparisonController::ComparisonController(const LabSession &session, PlaybackModel &playback, LabLayout &layout)
-    : m_session(session), m_playback(playback), m_layout(layout)
+ComparisonController::ComparisonController(const LabSession &session, PlaybackModel &playback, LectureStage &stage)
+    : m_session(session), m_playback(playback), m_stage(stage)
 {
     connect(&playback, &PlaybackModel::aboutToShowLive, this, &ComparisonController::end);
     connect(&session, &LabSession::timelineReset, this, [this] {
@@ -52,7 +52,7 @@ void ComparisonController::compare(QList<SavedRun> runs)
     }
     if (!m_view) {
         m_view = new SideBySide;
-        m_layout.addFullPageView(m_view);
+        m_stage.addFullPageView(m_view);
         connect(m_view, &SideBySide::closed, this, [this] {
             end();
             Q_EMIT closed();
@@ -60,7 +60,7 @@ void ComparisonController::compare(QList<SavedRun> runs)
     }
     m_view->show();
     Q_EMIT visibilityChanged();
-    m_layout.updateVisibility();
+    m_stage.updateVisibility();
     m_view->setPresenting(m_playback.isPresenting());
     m_view->setRuns(runs[0], runs[1]);
 }
@@ -70,7 +70,7 @@ void ComparisonController::end()
     if (!view())
         return;
     m_view->hide();
-    m_layout.updateVisibility();
+    m_stage.updateVisibility();
     Q_EMIT visibilityChanged();
 }
 

@@ -1,11 +1,11 @@
-#include "killpage/presenter.h"
+#include "presentation/presenter.h"
 
 #include "explanation/headlinebar.h"
-#include "killpage/lecturecontroller.h"
-#include "killpage/playbackmodel.h"
-#include "killpage/predictioncontroller.h"
-#include "killpage/settingstracker.h"
-#include "killpage/sidebyside.h"
+#include "presentation/lecturecontroller.h"
+#include "labstate/playbackmodel.h"
+#include "labstate/predictioncontroller.h"
+#include "labstate/settingstracker.h"
+#include "presentation/sidebyside.h"
 #include "narration/keymoments.h"
 #include "run/labsession.h"
 
