@@ -313,7 +313,8 @@ Why explainFinding(const Finding &finding, const QString &moment)
         }
         Why why = explain(finding.moments.value(moment));
         if (!mended.weakness.isEmpty())
-            why.paragraphs.prepend(LessonText::tr("Counterexample: %1.").arg(mended.weakness));
+            why.paragraphs.insert(std::min<qsizetype>(1, why.paragraphs.size()), // After the conclusion.
+                                  LessonText::tr("Counterexample: %1.").arg(mended.weakness));
         return why;
     }
     if (finding.schedules && moment == u"all") {

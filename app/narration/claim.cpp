@@ -47,7 +47,7 @@ QString sentence(SentenceId says)
     case SentenceId::OutcomeClient: return WhyText::tr("For client %1's request:");
     case SentenceId::Killed: return WhyText::tr("Worker %1 was killed %2.");
     case SentenceId::KilledInside: return WhyText::tr("Worker %1 was killed during %2, before file operation %3: %4.");
-    case SentenceId::RelayKilled: return WhyText::tr("Process %1 was killed %2.");
+    case SentenceId::RelayKilled: return WhyText::tr("The relay was killed %1.");
     case SentenceId::CommitWasWhole: return WhyText::tr("It had already written a complete commit, so its changes survived.");
     case SentenceId::CommitWasNotWhole:
         return WhyText::tr("It had not written a complete commit, so those changes were discarded.");
@@ -67,9 +67,9 @@ QString sentence(SentenceId says)
         return WhyText::tr("It had reserved the key: an in-progress record had been committed, but the job had not.");
     case SentenceId::JobKeptInProgress: return WhyText::tr("The job had been committed; its record was still in progress.");
     case SentenceId::HotJournal:
-        return WhyText::tr("It left a hot journal (%1 bytes), which the next reader used to roll back the transaction.");
+        return WhyText::tr("It left a hot journal, which the next reader used to roll back the transaction.");
     case SentenceId::ColdJournal:
-        return WhyText::tr("The journal (%1 bytes) still had a zeroed header. Nothing had been written to the database yet, so "
+        return WhyText::tr("The journal still had a zeroed header. Nothing had been written to the database yet, so "
                            "SQLite ignored the journal.");
     case SentenceId::Repairs: return QStringLiteral("%1");
     case SentenceId::MailIsOut: return WhyText::tr("The email had been sent. A rollback cannot undo an external effect.");
@@ -92,8 +92,8 @@ QString sentence(SentenceId says)
     case SentenceId::CutCorrupted:
     case SentenceId::CutCoverage: return QStringLiteral("%1");
     case SentenceId::LostForGood:
-        return WhyText::tr("A retry repairs a lost commit only if the client got no reply. This client got one, so it never "
-                           "retries.");
+        return WhyText::tr("The client received a success reply, but the power cut undid the commit. A client that got a "
+                           "reply does not retry, so nothing repairs the loss.");
     case SentenceId::MessagesLost: return WhyText::tr("Requests lost: %1. Replies lost: %2.");
     case SentenceId::MessagesDoubled: return WhyText::tr("Requests duplicated: %1. Replies duplicated: %2.");
     case SentenceId::MessagesHeld: return WhyText::tr("Delayed messages still in flight: %1.");

@@ -38,8 +38,8 @@ QString queueSentence(SentenceId id)
     case SentenceId::PowerWasCut:
         return QueueText::tr("Simulated power cut (%1): every consumer died, and the OS page cache was lost.");
     case SentenceId::LostForGood:
-        return QueueText::tr(
-            "A redelivery repairs a lost commit only if the queue got no ack. This queue got one, so it never redelivers.");
+        return QueueText::tr("The queue received the ack, but the power cut undid the commit. A queue that got an ack does not "
+                             "redeliver, so nothing repairs the loss.");
     case SentenceId::MessagesLost: return QueueText::tr("Deliveries lost: %1. Acks lost: %2.");
     case SentenceId::MessagesDoubled: return QueueText::tr("Deliveries duplicated: %1. Acks duplicated: %2.");
     case SentenceId::NoAnswer: return QueueText::tr("The queue has not received an ack.");

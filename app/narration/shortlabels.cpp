@@ -113,4 +113,9 @@ QStringList countLabels(const Event &event)
     return {TimelineText::tr("jobs %1 · records %2").arg(jobs, records), QStringLiteral("%1 · %2").arg(jobs, records)};
 }
 
+QString changeLabel(const QString &change, const QString &counts)
+{
+    return counts.isEmpty() ? change : TimelineText::tr("%1; now %2").arg(change, counts);
+}
+
 } // namespace retrylab

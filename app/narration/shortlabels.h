@@ -10,5 +10,7 @@ namespace retrylab {
 QStringList shortLabels(const Event &event, const Experiment &experiment);
 /// The row counts after the event, such as "jobs 1 · records 0", longest first. Empty if the file was not read.
 QStringList countLabels(const Event &event);
+/// What happened to the file, followed by the row counts that it left.
+QString changeLabel(const QString &change, const QString &counts);
 
 } // namespace retrylab

@@ -198,6 +198,47 @@ int clientInQuestion(const Moment &moment)
     return 0;
 }
 
+/// With several clients, the sentence that says whose request the following ones are about.
+QList<Claim> namingClient(const Moment &moment, SentenceId says, int client)
+{
+    return moment.clients().size() > 1 && client >= 0 ? QList<Claim>{{says, {QString::number(client + 1)}}} : QList<Claim>();
+}
+
+/// The last crash, or the one that hit the chosen client. `chosenClient` may be -1.
+QList<Claim> crashParagraph(const Moment &moment, int chosenClient)
+{
+    if (const auto &kill = moment.kill(); kill && (chosenClient < 0 || kill->powerCut || kill->client < 0 || kill->client == chosenClient))
+        return namingClient(moment, SentenceId::KilledClient, kill->powerCut ? -1 : kill->client) + whatTheKillMet(moment, *kill);
+    const Moment::Kill *earlier = chosenClient >= 0 ? moment.killOf(chosenClient) : nullptr;
+    return earlier && !earlier->powerCut ? whatTheKillMet(moment, *earlier) : QList<Claim>();
+}
+
+QList<Claim> replyParagraph(const Moment &moment, int client, const RequestAssessment &request)
+{
+    // Only the reply to a client's latest request is known.
+    if (moment.assessment().indexOf(moment.clients()[client].request) != moment.assessment().indexOf(request.request))
+        return {};
+    const QList<Claim> claims = whatTheAnswerSaid(moment, client) + whatTheServiceSaid(moment, client);
+    const QString attempt = attemptName(moment.clients()[client].by.tryNo, client, moment.experiment().design.isQueue());
+    const bool namesClient = claims.isEmpty() || claims.constFirst().values.value(0) == attempt;
+    return namesClient ? claims : namingClient(moment, SentenceId::OutcomeClient, client) + claims;
+}
+
+/// Whether the paragraph about the reply reports the same lookup, or its absence.
+bool isRepeatedByReply(const Claim &claim, const QList<Claim> &reply)
+{
+    using enum SentenceId;
+    return (claim.says == NothingTold || claim.says == NeverLookedAgain) && std::ranges::any_of(reply, [&claim](const Claim &one) {
+               return (one.says == FoundNone || one.says == RememberedNone || one.says == NeverLooked || one.says == LookedTooLate) &&
+                      one.values.value(0) == claim.values.value(0);
+           });
+}
+
+bool isAboutEveryRequest(const Claim &claim)
+{
+    return claim.says == SentenceId::EachOnce || claim.says == SentenceId::EachDoneOnce || claim.says == SentenceId::EachOnceWithoutRecord;
+}
+
 } // namespace
 
 Why explain(const Moment &moment, int chosenClient)
@@ -227,32 +268,28 @@ Why explain(const Moment &moment, int chosenClient)
         why.paragraphs << say({{SentenceId::HowToBegin}});
         return why;
     }
-    const auto naming = [&moment](SentenceId says, int whose) {
-        return moment.clients().size() > 1 && whose >= 0 ? QList<Claim>{{says, {QString::number(whose + 1)}}} : QList<Claim>();
-    };
-    if (const auto &kill = moment.kill(); kill && (!isChosen || kill->powerCut || kill->client < 0 || kill->client == chosenClient))
-        why.paragraphs << say(naming(SentenceId::KilledClient, kill->powerCut ? -1 : kill->client) + whatTheKillMet(moment, *kill));
-    else if (const Moment::Kill *earlier = isChosen ? moment.killOf(chosenClient) : nullptr; earlier && !earlier->powerCut)
-        why.paragraphs << say(whatTheKillMet(moment, *earlier));
-    if (const auto befallen = whatBefellMessages(moment); !befallen.isEmpty())
-        why.paragraphs << say(befallen);
+    QList<Claim> conclusion, reply, crash = crashParagraph(moment, isChosen ? chosenClient : -1);
     if (hasResult) {
-        QList<Claim> ofRequest = naming(SentenceId::OutcomeClient, client);
-        // Only the reply to a client's latest request is known.
-        const bool isLatest = moment.assessment().indexOf(moment.clients()[client].request) == moment.assessment().indexOf(request.request);
-        if (isLatest)
-            ofRequest << whatTheAnswerSaid(moment, client) << whatTheServiceSaid(moment, client);
-        if (!ofRequest.isEmpty())
-            why.paragraphs << say(ofRequest);
-        if (const QString outcome = say(whatCameOfIt(moment, request, !isOneOfSeveral)); !outcome.isEmpty())
-            why.paragraphs << outcome;
+        reply = replyParagraph(moment, client, request);
+        conclusion = whatCameOfIt(moment, request, !isOneOfSeveral);
+        conclusion.removeIf([&reply](const Claim &claim) { return isRepeatedByReply(claim, reply); });
+        if (!conclusion.isEmpty() && !isAboutEveryRequest(conclusion.constFirst()))
+            conclusion = namingClient(moment, SentenceId::OutcomeClient, client) + conclusion;
+        if (!crash.isEmpty() && crash.constLast().says == SentenceId::CutCorrupted)
+            conclusion.prepend(crash.takeLast());
+    }
+    if (moment.error())
+        why.paragraphs << moment.error()->text();
+    for (const QList<Claim> &paragraph : {conclusion, crash, whatBefellMessages(moment), reply}) {
+        if (!paragraph.isEmpty())
+            why.paragraphs << say(paragraph);
+    }
+    if (hasResult) {
         if (moment.cut())
             why.note = say({{SentenceId::CutCoverage, {cutCoverageText(*moment.cut())}}});
         else if (moment.kill() && moment.experiment().file.synchronous != FileSettings().synchronous) // Who has changed it wants to know.
             why.note = say({{SentenceId::SameAtEveryLevel}});
     }
-    if (moment.error())
-        why.paragraphs << moment.error()->text();
     return why;
 }
 

@@ -40,12 +40,11 @@ QList<Claim> journalClaims(const Moment &moment, const Moment::Kill &kill, bool 
     if (moment.experiment().file.journal == Journal::Wal || !hasWritten || kill.wholeCommit || !kill.files ||
         kill.files->journal() <= 0)
         return {};
-    const QString bytes = QLocale().toString(kill.files->journal());
     if (kill.repairs.isEmpty() && kill.op < 0 && moment.experiment().file.synchronous == Synchronous::Off)
         return {}; // With OFF the journal is hot at once, so a reader must have blocked the rollback.
     if (kill.repairs.isEmpty())
-        return {{SentenceId::ColdJournal, {bytes}}};
-    return {{SentenceId::HotJournal, {bytes}}, {SentenceId::Repairs, {describeRepairs(kill.repairs)}}};
+        return {{SentenceId::ColdJournal}};
+    return {{SentenceId::HotJournal}, {SentenceId::Repairs, {describeRepairs(kill.repairs)}}};
 }
 
 QList<Claim> powerCutClaims(const Moment &moment, const Moment::Kill &kill)
@@ -61,12 +60,16 @@ QList<Claim> powerCutClaims(const Moment &moment, const Moment::Kill &kill)
     if (effect == CutEffect::Corrupt)
         return claims << Claim{SentenceId::CutCorrupted, {cutEffectSentence(effect)}};
     claims << Claim{losesRows(effect) ? SentenceId::CutLostRows : SentenceId::CutKeptRows, {cutEffectSentence(effect)}};
+    QList<Claim> external;
     if (kill.mailSent && !kill.relay)
-        claims << Claim{SentenceId::MailIsOut};
+        external << Claim{SentenceId::MailIsOut};
     if (kill.charged)
-        claims << Claim{SentenceId::ChargeIsOut};
+        external << Claim{SentenceId::ChargeIsOut};
     if (kill.numberKept && !kill.jobKept.value_or(false))
-        claims << Claim{SentenceId::NumberIsOut};
+        external << Claim{SentenceId::NumberIsOut};
+    if (!external.isEmpty() && moment.clients().size() > 1 && kill.client >= 0) // The cut itself hits every client.
+        claims << Claim{SentenceId::OutcomeClient, {QString::number(kill.client + 1)}};
+    claims << external;
     if (kill.replied && moment.clients().size() == 1) // With several, the lost commit may be another client's.
         claims << Claim{SentenceId::ReplyHadCome};
     return claims << Claim{SentenceId::LeftInFile, {rowsLeftText(*kill.counts)}};
@@ -78,11 +81,13 @@ QList<Claim> whatTheKillMet(const Moment &moment, const Moment::Kill &kill)
 {
     if (kill.powerCut)
         return powerCutClaims(moment, kill);
-    const QString worker = workerLabel(kill.worker, kill.pid);
+    const QString worker = QString::number(kill.worker + 1);
     const Design &design = moment.experiment().designOfTry(kill.tryNo);
     if (kill.relay) {
         const Design &relayed = moment.experiment().design;
-        return {{SentenceId::RelayKilled, {QString::number(kill.pid), relayKillPointLabel(relayed, kill.step)}},
+        Design relay;
+        relay.steps = relayed.relay;
+        return {{SentenceId::RelayKilled, {killPointLabel(relay, kill.step)}},
                 {stateOfMessage(relayed, kill, moment.workers()[kill.worker].failed)}};
     }
     const bool inside = kill.op >= 0 && kill.step < design.steps.size();

@@ -102,9 +102,27 @@ QStringList outOfItems(int items, const Evidence &e)
     return {QString::number(items), QString::number(e.items)};
 }
 
-Claim causeClaim(const OutcomeSubject &subject, const Cause &cause)
+/// The sentence that already names this cause, if there is one.
+std::optional<SentenceId> sentenceNaming(CauseKind cause)
 {
-    return {SentenceId::CauseIs, {causeLabel(cause.kind, subject.isQueue())}};
+    switch (cause) {
+    case CauseKind::NewRequestId: return SentenceId::CameAsAnother;
+    case CauseKind::RecordDeleted: return SentenceId::RecordWasDeleted;
+    case CauseKind::Race: return SentenceId::LookedTooEarly;
+    case CauseKind::CommitLost: return SentenceId::LostForGood;
+    case CauseKind::Overwritten: return SentenceId::UndoneByOlder;
+    case CauseKind::Refunded: return SentenceId::ToldButPaidBack;
+    case CauseKind::RepliedEarly: return SentenceId::ToldTooEarly;
+    default: return std::nullopt;
+    }
+}
+
+void addCause(QList<Claim> &claims, const OutcomeSubject &subject, const Cause &cause)
+{
+    const Claim named{SentenceId::CauseIs, {causeLabel(cause.kind, subject.isQueue())}};
+    const auto sentence = sentenceNaming(cause.kind);
+    if (std::ranges::none_of(claims, [&](const Claim &said) { return said == named || said.says == sentence; }))
+        claims << named;
 }
 
 /// The sentences for the cause of a duplicate job, if there are more specific ones than its label.
@@ -166,7 +184,8 @@ QList<Claim> ofDuplicate(const OutcomeSubject &subject)
         claims << ofRepeatedJob(subject, cause);
     else if (cause.byRelay && cause.kind == CauseKind::Race)
         claims << Claim{SentenceId::RelaysPickedSame};
-    return claims << causeClaim(subject, cause);
+    addCause(claims, subject, cause);
+    return claims;
 }
 
 QList<Claim> ofLost(const RequestAssessment &request)
@@ -198,15 +217,11 @@ QList<Claim> ofLost(const RequestAssessment &request)
     return claims;
 }
 
-} // namespace
-
-QList<Claim> whatCameOfIt(const Moment &moment, const RequestAssessment &request, bool isWholeRun)
+QList<Claim> ofVerdict(const OutcomeSubject &subject)
 {
-    const OutcomeSubject subject{moment, request, isWholeRun};
+    const RequestAssessment &request = subject.request;
     const Evidence &evidence = request.evidence;
     QList<Claim> claims;
-    if (moment.interfered())
-        claims << Claim{SentenceId::OthersWrote};
     if (subject.judgement().qualifier == Qualifier::Uncertain)
         return claims << ofCorrections(subject);
     switch (request.verdict()) {
@@ -219,7 +234,7 @@ QList<Claim> whatCameOfIt(const Moment &moment, const RequestAssessment &request
             claims << Claim{SentenceId::ItemsMissing, outOfItems(evidence.itemsMissing, evidence)};
         if (evidence.jobs > 0 && evidence.records > 1)
             claims << Claim{SentenceId::ExtraRecords, {QString::number(evidence.records)}};
-        if (const auto half = ofHalf(moment, request))
+        if (const auto half = ofHalf(subject.moment, request))
             claims << Claim{*half};
         claims << ofCorrections(subject);
         break;
@@ -228,7 +243,17 @@ QList<Claim> whatCameOfIt(const Moment &moment, const RequestAssessment &request
     case Verdict::Corrupt: break;
     }
     for (const Cause &cause : request.causes)
-        claims << causeClaim(subject, cause);
+        addCause(claims, subject, cause);
+    return claims;
+}
+
+} // namespace
+
+QList<Claim> whatCameOfIt(const Moment &moment, const RequestAssessment &request, bool isWholeRun)
+{
+    QList<Claim> claims = ofVerdict({moment, request, isWholeRun});
+    if (moment.interfered())
+        claims << Claim{SentenceId::OthersWrote};
     return claims;
 }
 

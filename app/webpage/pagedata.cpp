@@ -127,7 +127,10 @@ QJsonObject textsOfRun(const SavedRun &saved, Texts &texts)
         const Event *last = count > 0 ? &run.events[count - 1] : nullptr;
         if (last) {
             now.apply(*last);
-            marks.append(QJsonArray{texts(shortLabels(*last, run.experiment).value(0)), texts(countLabels(*last).value(0))});
+            const QString label = shortLabels(*last, run.experiment).value(0), counts = countLabels(*last).value(0);
+            const bool isChange = last->kind == EventKind::RecordsDeleted || last->kind == EventKind::RecordsPurged ||
+                                  last->kind == EventKind::FileChanged;
+            marks.append(QJsonArray{texts(isChange ? changeLabel(label, counts) : label), texts(counts)});
         }
         Headline headline = headlineAt(timeline, count, now);
         Why why = explain(now);

@@ -53,7 +53,7 @@ function marksOf(event, before, label, counts, lanes) {
     case 'file-read': return counts ? [mark(file, 'boxed', counts)] : [];
     case 'records-deleted':
     case 'records-purged':
-    case 'file-changed': return [mark(file, 'warn boxed', counts ? `${label}: ${counts}` : label)];
+    case 'file-changed': return [mark(file, 'warn boxed')];
     case 'failed': return [mark(worker < 0 ? file : worker, 'bad')];
     default: return [];
     }

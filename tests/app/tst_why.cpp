@@ -58,6 +58,8 @@ class TestWhy : public QObject
         for (qsizetype i = 0; i <= hot.size(); ++i) {
             const Why why = explain(moment);
             last = why.claims;
+            static const QRegularExpression detail(R"(\bPID\b|journal \(\d)");
+            QVERIFY2(!why.paragraphs.join(u' ').contains(detail), qPrintable(why.paragraphs.join(u' ')));
             if (experiment.design.isQueue()) {
                 static const QRegularExpression usualTerm(R"(\b(client|repl(y|ies)|retr(y|ies|ying)|worker|attempt|server)s?\b)",
                                                           QRegularExpression::CaseInsensitiveOption);
@@ -272,6 +274,10 @@ class TestWhy : public QObject
         Experiment unrecorded = quick(LabTest::experiment(u"effect-only"));
         unrecorded.clients = 2;
         follow(lab, unrecorded);
+        unrecorded.sharedRequest = unrecorded.countedClock = true;
+        follow(lab, unrecorded);
+        follow(lab, quick(LabTest::experiment(u"effect-first", QStringLiteral("before-insert-record"))),
+               ask(QStringLiteral("request-7"), QStringLiteral("report")));
         Experiment downgraded = quick(LabTest::experiment(u"mail-after-commit", QStringLiteral("before-commit")));
         downgraded.retryDesign = *findDesign(u"one-commit");
         follow(lab, downgraded);
@@ -411,6 +417,60 @@ class TestWhy : public QObject
 
 private Q_SLOTS:
     void init() { failOnWarnings(); }
+
+    void conclusionComesFirst()
+    {
+        LabTest lab;
+        const auto paragraphsOf = [&lab](const Experiment &experiment) {
+            return explain(lab.run(experiment).latest()).paragraphs;
+        };
+        QCOMPARE(
+            paragraphsOf(quick(LabTest::experiment(u"effect-first", QStringLiteral("before-insert-record")))),
+            (QStringList{"The same request was processed 2 times. Cause: a crash between an effect and its record.",
+                         "Worker 1 was killed before INSERT requests. The job had been committed without a record. Left in "
+                         "the file: jobs 1, records 0.",
+                         "Attempt 2 found no record of the request, so it inserted the job and returned NEW with job ID 2."}));
+        Experiment cut = LabTest::experiment(u"one-commit", QStringLiteral("after-reply"));
+        cut.fault.kind = Fault::Kind::PowerCut;
+        cut.file.journal = Journal::Wal;
+        cut.file.synchronous = Synchronous::Normal;
+        const QStringList lost = paragraphsOf(cut);
+        QVERIFY2(lost.value(0).contains("the power cut undid the commit") && !lost.value(0).contains("Cause:"),
+                 qPrintable(lost.value(0)));
+        QVERIFY(lost.value(1).startsWith("Simulated power cut"));
+        const QStringList relayed = paragraphsOf(quick(LabTest::experiment(u"outbox", QStringLiteral("relay-before-mark-sent"))));
+        QVERIFY(relayed.value(0).startsWith("The same message was sent 2 times."));
+        QVERIFY(relayed.value(1).startsWith("The relay was killed before "));
+    }
+
+    void everyParagraphNamesItsClient_data()
+    {
+        QTest::addColumn<QString>("design");
+        QTest::addColumn<int>("attempts");
+        QTest::newRow("duplicates") << "effect-first" << 3;
+        QTest::newRow("no reply") << "effect-first" << 1;
+        QTest::newRow("all correct") << "one-commit" << 3;
+    }
+    void everyParagraphNamesItsClient()
+    {
+        QFETCH(QString, design);
+        QFETCH(int, attempts);
+        Experiment experiment = quick(LabTest::experiment(design, QStringLiteral("before-insert-record")));
+        experiment.clients = 3;
+        experiment.countedClock = true;
+        experiment.policy.tries = attempts;
+        const Moment end = LabTest().run(experiment).latest();
+        const QRegularExpression naming(R"(^(For client|The last crash hit client|Client) \d's|^Each request)");
+        const QStringList whole = explain(end).paragraphs;
+        QCOMPARE(whole.size(), 3);
+        for (const QString &paragraph : whole)
+            QVERIFY2(paragraph.contains(naming) && !paragraph.contains("request: Each"), qPrintable(paragraph));
+        for (int client = 1; client <= experiment.clients; ++client) {
+            const QString text = explain(end, client - 1).paragraphs.join(u' ');
+            QVERIFY2(text.startsWith(QStringLiteral("For client %1's request: ").arg(client)), qPrintable(text));
+            QVERIFY2(!text.contains(QRegularExpression(QStringLiteral("lient [^%1]'s").arg(client))), qPrintable(text));
+        }
+    }
 
     void everySentenceIsTrue_data()
     {

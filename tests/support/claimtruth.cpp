@@ -210,12 +210,12 @@ bool isTrue(const Claim &claim, const History &h)
     case SentenceId::CutCoverage: return h.read && h.read->cut && value.contains("sample") == h.read->cut->isSampled;
 
     case SentenceId::Killed:
-        return QStringLiteral("%1 (PID %2)").arg(h.killed->worker + 1).arg(h.killed->pid) == value && !isInside &&
+        return QString::number(h.killed->worker + 1) == value && !isInside &&
                killPointLabel(h.experiment.designOfTry(dead->no), h.killed->step) == second;
     case SentenceId::KilledInside:
-        return QStringLiteral("%1 (PID %2)").arg(h.killed->worker + 1).arg(h.killed->pid) == value &&
-               QString::number(h.killed->op + 1) == claim.values[2];
-    case SentenceId::RelayKilled: return QString::number(h.killed->pid) == value && h.killed->relay;
+        return QString::number(h.killed->worker + 1) == value && QString::number(h.killed->op + 1) == claim.values[2];
+    case SentenceId::RelayKilled: // The same words as the kill point's label, which adds "(relay)".
+        return h.killed->relay && value + QStringLiteral(" (relay)") == relayKillPointLabel(h.experiment.design, h.killed->step);
     case SentenceId::CommitWasWhole: return isInside && hasChanged;
     case SentenceId::CommitWasNotWhole: return isInside && !hasChanged;
     case SentenceId::CommitWasOverlooked: return isInside && !hasChanged && isWal;

@@ -104,7 +104,7 @@ QString stateLabel(const TimelineModel &model, const Mark &mark, int row)
     if (!event.changes || !event.intact)
         return reason.isEmpty() ? rowCountsLabel(model, mark.event, row) : reason;
     const QString counts = rowCountsLabel(model, mark.event, row);
-    return reason.isEmpty() ? counts : TimelineText::tr("%1: %2").arg(reason, counts);
+    return reason.isEmpty() ? counts : changeLabel(reason, counts);
 }
 
 QString serviceLabel(const TimelineModel &model, const Event &event)

@@ -202,7 +202,7 @@ private Q_SLOTS:
         experiment.retryAfterSeconds = 7200;
         const Scene scene = sceneOf(LabTest().run(experiment));
         const auto rectOf = [&scene](const QString &text) { return shapesWith(scene, text).value(0).rect; };
-        const QRectF pause = rectOf("2 h later"), deletion = rectOf("old records deleted");
+        const QRectF pause = rectOf("2 h later"), deletion = rectOf("old records deleted; now 1 job, 0 records");
         QVERIFY(pause.isValid() && deletion.isValid());
         QVERIFY(rectOf("timeout").right() < pause.left() && pause.left() < deletion.left());
         for (const SceneShape &shape : scene.shapes)
