@@ -39,6 +39,11 @@ QMap<Verdict, ScheduleClass> badOf(const ScheduleReport &report)
     return bad;
 }
 
+double schedulesOf(const QMap<Verdict, ScheduleClass> &classes)
+{
+    return std::accumulate(classes.begin(), classes.end(), 0.0, [](double sum, const ScheduleClass &one) { return sum + one.schedules; });
+}
+
 } // namespace
 
 Experiment Weakness::experiment() const
@@ -115,6 +120,15 @@ QString incompleteSearchText()
     return AttackText::tr("Search incomplete.");
 }
 
+void sortWeaknesses(QList<Weakness> &weaknesses)
+{
+    const auto rank = [](const Weakness &one) {
+        const FaultPlace &place = one.shortest.recording.experiment.fault.place;
+        return std::tuple(one.verdict == Verdict::Half, one.kind, one.shortest.turns.size(), place.step(), place.relayStep(), one.verdict);
+    };
+    std::stable_sort(weaknesses.begin(), weaknesses.end(), [&rank](const Weakness &a, const Weakness &b) { return rank(a) < rank(b); });
+}
+
 QString attackLabel(const Weakness &weakness)
 {
     switch (weakness.kind) {
@@ -126,6 +140,24 @@ QString attackLabel(const Weakness &weakness)
         return AttackText::tr("simulated power cut %1").arg(killLabel(weakness.shortest.recording.experiment));
     }
     return {};
+}
+
+QString unansweredText(const AttackReport &report)
+{
+    if (report.unanswered.isEmpty())
+        return {};
+    const Unanswered &first = report.unanswered.first();
+    return AttackText::tr("With a kill %1, the client never receives a result: its last attempt gets %2.")
+        .arg(first.killPoint.label(), replyWord(first.lastReply));
+}
+
+QString untestedFaultsText(const AttackReport &report)
+{
+    const QString cut = report.cutLevel ? AttackText::tr("a power cut during a race or inside a step") : AttackText::tr("a power cut");
+    return (report.goesOutside ? AttackText::tr("Not tested: a third worker, a second kill, a service crash, a client timeout "
+                                                "while the worker is still running, %1.")
+                               : AttackText::tr("Not tested: a third worker, a second kill, a client timeout while the worker "
+                                                "is still running, %1.")).arg(cut);
 }
 
 QString attackSummary(const AttackReport &report)
@@ -140,21 +172,14 @@ QString attackSummary(const AttackReport &report)
     sentences << result.arg(QLocale().toString(report.runs()));
     if (report.isServiceDown)
         sentences << AttackText::tr("The external service was down in every run, so delivery was not tested.");
-    if (!report.unanswered.isEmpty()) {
-        const Unanswered &first = report.unanswered.first();
-        sentences << AttackText::tr("With a kill %1, the client never receives a result: its last attempt gets %2.")
-                         .arg(first.killPoint.label(), replyWord(first.lastReply));
-    }
+    if (!report.unanswered.isEmpty())
+        sentences << unansweredText(report);
     for (const AttackKind kind : {AttackKind::Kill, AttackKind::Race, AttackKind::RaceAndKill, AttackKind::Messages})
         sentences << coverageText(report, kind);
     if (report.cutLevel)
         sentences << coverageText(report, AttackKind::PowerCut);
     sentences << AttackText::tr("Journal mode: %1. Attempt limit: %2.").arg(journalWord(report.journal)).arg(report.attempts);
-    const QString cut = report.cutLevel ? AttackText::tr("a power cut during a race or inside a step") : AttackText::tr("a power cut");
-    sentences << (report.goesOutside ? AttackText::tr("Not tested: a third worker, a second kill, a service crash, a client timeout "
-                                                      "while the worker is still running, %1.")
-                                     : AttackText::tr("Not tested: a third worker, a second kill, a client timeout while the worker "
-                                                      "is still running, %1.")).arg(cut);
+    sentences << untestedFaultsText(report);
     return sentences.join(u' ');
 }
 
@@ -183,6 +208,7 @@ Attack::~Attack() = default;
 void Attack::start()
 {
     const QList<Case> cases = killPointCases(m_base);
+    Q_EMIT phaseStarted(AttackKind::Kill, m_report);
     m_report.parts.append({.kind = AttackKind::Kill});
     Q_EMIT progressed(AttackKind::Kill, 0, int(cases.size()));
     run(cases, [this, cases, count = int(cases.size())](int index, const Recording &recording, Verdict verdict) {
@@ -237,6 +263,7 @@ void Attack::run(const QList<Case> &cases, const Take &take, const std::function
 /// One search for both kinds: what can happen without a kill is known when the kills begin.
 void Attack::race()
 {
+    Q_EMIT phaseStarted(AttackKind::Race, m_report);
     const ScheduleOptions options{.kills = m_options.last == AttackKind::RaceAndKill, .maxRuns = m_options.mostRuns};
     m_search = std::make_unique<ScheduleSearch>(raceOf(m_base, kWorkers), options, m_folder, m_pool, runsAtATime);
     connect(m_search.get(), &ScheduleSearch::progressed, this, [this](int runs, int open) {
@@ -246,7 +273,12 @@ void Attack::race()
         if (!isKilled || !m_races || !badOf(*m_races).contains(verdict))
             Q_EMIT found({isKilled ? AttackKind::RaceAndKill : AttackKind::Race, verdict, 1, how});
     });
-    connect(m_search.get(), &ScheduleSearch::triedWithoutKills, this, [this](const ScheduleReport &report) { m_races = report; });
+    connect(m_search.get(), &ScheduleSearch::triedWithoutKills, this, [this](const ScheduleReport &report) {
+        m_races = report;
+        AttackReport soFar = m_report;
+        soFar.parts.append({AttackKind::Race, report.schedules, schedulesOf(badOf(report)), report.runs, true});
+        Q_EMIT phaseStarted(AttackKind::RaceAndKill, soFar);
+    });
     connect(m_search.get(), &ScheduleSearch::finished, this, [this](const ScheduleReport &report) {
         m_search.reset();
         takeRaces(report);
@@ -259,13 +291,10 @@ void Attack::takeRaces(const ScheduleReport &all)
 {
     const ScheduleReport races = m_races.value_or(all);
     const auto bad = badOf(races), worse = badOf(all);
-    const auto countOf = [](const QMap<Verdict, ScheduleClass> &classes) {
-        return std::accumulate(classes.begin(), classes.end(), 0.0, [](double sum, const ScheduleClass &one) { return sum + one.schedules; });
-    };
     m_report.error = all.error;
-    m_report.parts.append({AttackKind::Race, races.schedules, countOf(bad), races.runs, m_races || all.complete});
+    m_report.parts.append({AttackKind::Race, races.schedules, schedulesOf(bad), races.runs, m_races || all.complete});
     if (m_options.last == AttackKind::RaceAndKill && (m_races || !m_report.cancelled)) {
-        m_report.parts.append({AttackKind::RaceAndKill, all.schedules - races.schedules, countOf(worse) - countOf(bad),
+        m_report.parts.append({AttackKind::RaceAndKill, all.schedules - races.schedules, schedulesOf(worse) - schedulesOf(bad),
                                all.runs - races.runs, all.complete});
     }
     QList<Case> cases;
@@ -301,6 +330,7 @@ void Attack::loseMessages()
     // Unless message faults were asked for, leave out duplicates: they multiply the states, and a retry is a duplicate too.
     const ScheduleOptions options{.duplicates = m_options.messages, .usualFirst = true, .maxRuns = m_options.mostRuns};
     m_report.omitsDuplicates = !options.duplicates;
+    Q_EMIT phaseStarted(AttackKind::Messages, m_report);
     m_search = std::make_unique<ScheduleSearch>(lossyOf(m_base), options, m_folder, m_pool, runsAtATime);
     connect(m_search.get(), &ScheduleSearch::progressed, this, [this](int runs, int open) { Q_EMIT progressed(AttackKind::Messages, runs, open); });
     connect(m_search.get(), &ScheduleSearch::broke, this, [this](const Enactment &how, Verdict verdict) {
@@ -338,6 +368,7 @@ void Attack::cutPower()
     Experiment base = m_base;
     base.fault.kind = Fault::Kind::PowerCut;
     const QList<Case> cases = killPointCases(base);
+    Q_EMIT phaseStarted(AttackKind::PowerCut, m_report);
     m_report.parts.append({.kind = AttackKind::PowerCut});
     run(cases, [this, count = int(cases.size())](int, const Recording &recording, Verdict verdict) {
         AttackPart &part = m_report.parts.last();
@@ -361,13 +392,7 @@ void Attack::end()
     if (std::exchange(m_ended, true))
         return;
     m_executor.cancel();
-    std::stable_sort(m_report.weaknesses.begin(), m_report.weaknesses.end(), [](const Weakness &a, const Weakness &b) {
-        const auto rank = [](const Weakness &one) {
-            const Experiment &how = one.shortest.recording.experiment;
-            return std::tuple(one.shortest.turns.size(), one.kind, how.fault.place.step(), how.fault.place.relayStep());
-        };
-        return rank(a) < rank(b);
-    });
+    sortWeaknesses(m_report.weaknesses);
     Q_EMIT finished(m_report);
 }
 

@@ -51,7 +51,7 @@ struct Unanswered
 struct AttackReport
 {
     QList<AttackPart> parts;     ///< In the order of AttackKind; a kind that was not begun is not among them.
-    QList<Weakness> weaknesses;  ///< The shortest first: one for each kill point, and for each bad end of a race.
+    QList<Weakness> weaknesses;  ///< See sortWeaknesses(). One for each kill point, and for each bad end of a race.
     Journal journal = Journal::Delete; ///< Of all files on which it was tried.
     bool goesOutside = false;          ///< The design needs the services, which nobody has killed.
     bool isServiceDown = false;        ///< The design needs the services, which refused every call.
@@ -68,11 +68,20 @@ struct AttackReport
     bool isComplete() const; ///< Everything was tried, and to its end.
 };
 
+/// The order in which every report lists counterexamples: a partly applied request last, otherwise the simplest kind of fault
+/// first, and then the shortest run.
+void sortWeaknesses(QList<Weakness> &weaknesses);
+
 /// Which of the three it was, in the present language: "killed before COMMIT", "two at the same time", …
 QString attackLabel(const Weakness &weakness);
 
 /// The result in real runs, what was tested and what was not. An incomplete search says so first.
 QString attackSummary(const AttackReport &report);
+
+/// The first kill point after which the client gets no result. Empty if there is none.
+QString unansweredText(const AttackReport &report);
+/// The faults that no phase of the search covers.
+QString untestedFaultsText(const AttackReport &report);
 
 /// The first sentence of any report on a search that did not finish.
 QString incompleteSearchText();
@@ -104,6 +113,8 @@ public:
 Q_SIGNALS:
     /// open: known and not yet tried; in a race more may be found.
     void progressed(retrylab::AttackKind kind, int runs, int open);
+    /// soFar has the parts of the phases that have ended.
+    void phaseStarted(retrylab::AttackKind kind, const retrylab::AttackReport &soFar);
     /// A way to break it, as soon as there is one. The report may have a shorter one instead, and knows how many end so.
     void found(const retrylab::Weakness &weakness);
     void finished(const retrylab::AttackReport &report);

@@ -34,7 +34,7 @@ struct SearchOutcome
     Experiment experiment() const;
 };
 
-/// The shortest first.
+/// In the report's order.
 QList<SearchOutcome> outcomesOf(const AttackReport &report);
 /// The worst first.
 QList<SearchOutcome> outcomesOf(const ScheduleReport &report);

@@ -50,9 +50,9 @@ int attackCommand(const Invocation &call, const Options &options)
     Sheet sheet = attackSheet(report, options.base);
     sheet.notes << CommandLineText::tr("Run with real processes and real files; SQLite %1.").arg(sqliteVersion());
     if (!report.weaknesses.isEmpty()) {
-        const Weakness &shortest = report.weaknesses.constFirst();
-        sheet.notes << CommandLineText::tr("Shortest counterexample: %1").arg(attackLabel(shortest)) + u'\n'
-                           + storyOf(shortest.shortest.recording).join(u'\n') + u'\n' + endingOf(endOf(shortest.shortest.recording));
+        const Weakness &first = report.weaknesses.constFirst();
+        sheet.notes << CommandLineText::tr("Counterexample: %1").arg(attackLabel(first)) + u'\n'
+                           + storyOf(first.shortest.recording).join(u'\n') + u'\n' + endingOf(endOf(first.shortest.recording));
     }
     if (!report.isComplete() && options.format == Format::Csv) // CSV has no notes.
         complain(incompleteSearchText());

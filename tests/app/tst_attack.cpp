@@ -1,4 +1,5 @@
 #include "checker/attack.h"
+#include "checker/coverage.h"
 #include "support/labtest.h"
 
 #include <QDir>
@@ -27,6 +28,14 @@ AttackReport attack(const Experiment &base, const AttackOptions &options = {}, c
     all.start();
     [&] { QTRY_VERIFY_WITH_TIMEOUT(report, 1'800'000); }();
     return report.value_or(AttackReport());
+}
+
+QStringList checklistOf(const AttackReport &report)
+{
+    QStringList texts;
+    for (const CoverageLine &line : coverageChecklist(report))
+        texts << line.text;
+    return texts;
 }
 
 } // namespace
@@ -81,8 +90,9 @@ private Q_SLOTS:
         const Experiment again = found->experiment();
         if (kind == AttackKind::Kill)
             QCOMPARE(killPointId(again.design, *again.fault.place.step()), killPoint);
+        const auto rank = [](const Weakness &one) { return std::tuple(one.verdict == Verdict::Half, one.kind, one.shortest.turns.size()); };
         for (qsizetype i = 1; i < report.weaknesses.size(); ++i)
-            QVERIFY(report.weaknesses[i - 1].shortest.turns.size() <= report.weaknesses[i].shortest.turns.size());
+            QVERIFY(rank(report.weaknesses[i - 1]) <= rank(report.weaknesses[i]));
         QVERIFY(!attackSummary(report).contains("No failure"));
         LabTest lab(again.design.recordKey);
         QCOMPARE(lab.run(again).latest().verdict(), verdict);
@@ -108,6 +118,9 @@ private Q_SLOTS:
         QVERIFY(report.parts[0].complete && !report.parts[1].complete);
         QVERIFY(attackSummary(report).startsWith(incompleteSearchText()));
         QVERIFY(attackSummary(report).contains("Races: stopped at the run limit."));
+        QCOMPARE(checklistOf(report), (QStringList{"Kills: passed at all 7 points", "Races: stopped at the run limit",
+                                                   "Races with a kill: not run", "Message faults: not run"}));
+        QCOMPARE(coverageChecklist(report)[1].state, CoverageLine::State::Incomplete);
     }
 
     void usesTheAttemptLimit()
@@ -130,6 +143,7 @@ private Q_SLOTS:
         const AttackReport report = attack(base, {.last = AttackKind::Kill});
         QCOMPARE(report.unanswered.keys(), (QList<int>{4, 5})); // Before and after the reply.
         QVERIFY(attackSummary(report).contains("KEY_TAKEN"));
+        QCOMPARE(checklistOf(report).constFirst(), "Kills: no result at 2 of 6 points");
     }
 
     void cancelled()
@@ -138,6 +152,7 @@ private Q_SLOTS:
             const AttackReport report = attack(LabTest::experiment(), {}, WorkerPool::defaultProgram(), after);
             QVERIFY(!report.error && !report.isComplete());
             QVERIFY(!report.parts.isEmpty() && !report.parts.last().complete);
+            QVERIFY(coverageChecklist(report)[report.parts.size() - 1].state != CoverageLine::State::Passed);
         }
     }
 

@@ -1,5 +1,6 @@
 #include "breakpage/breakform.h"
 
+#include "breakpage/coveragelist.h"
 #include "breakpage/programwindow.h"
 #include "widgets/plaincombo.h"
 #include "widgets/theme.h"
@@ -25,7 +26,7 @@ constexpr int kUsualKills = 1000;
 
 QString coverageOf(const AttackReport &report, const SearchQuestion &)
 {
-    return attackSummary(report);
+    return BreakForm::tr("Runs: %1. Attempt limit: %2.").arg(QLocale().toString(report.runs())).arg(report.attempts);
 }
 
 QString coverageOf(const ScheduleReport &report, const SearchQuestion &question)
@@ -38,9 +39,9 @@ QString coverageOf(const ScheduleReport &report, const SearchQuestion &question)
                        .arg(locale.toString(report.schedules, 'f', 0))
                        .arg(question.experiment.workers)
                        .arg(locale.toString(report.runs)) +
-                   u' ' + BreakForm::tr("Distinct states: %1.").arg(locale.toString(report.states));
+                   u'\n' + BreakForm::tr("Distinct states: %1.").arg(locale.toString(report.states));
     if (report.outOfRuns)
-        text += u' ' + report.advice();
+        text += u'\n' + report.advice();
     return text;
 }
 
@@ -51,14 +52,14 @@ QString coverageOf(const ChaosReport &report, const SearchQuestion &)
     QString text = BreakForm::tr("Rounds with real processes and files: %1. Kills between file operations within a step: %2.")
                        .arg(locale.toString(totals.rounds), locale.toString(totals.killsInside));
     if (totals.serviceDeaths > 0)
-        text += u' ' + BreakForm::tr("Service crashes: %1.").arg(locale.toString(totals.serviceDeaths));
+        text += u'\n' + BreakForm::tr("Service crashes: %1.").arg(locale.toString(totals.serviceDeaths));
     return text;
 }
 
 } // namespace
 
 BreakForm::BreakForm(DesignShelf &shelf, QWidget *parent)
-    : DesignForm(shelf, parent), m_journal(new PlainCombo), m_ownProgram(new QPushButton)
+    : DesignForm(shelf, parent), m_journal(new PlainCombo), m_ownProgram(new QPushButton), m_checklist(new CoverageList)
 {
     addLine();
     for (const char *name : {"everyKillAndOrder", "ordersOfWorkers", "byChance"}) {
@@ -85,6 +86,10 @@ BreakForm::BreakForm(DesignShelf &shelf, QWidget *parent)
     connect(m_withMessages, &QCheckBox::toggled, this, &BreakForm::showFields);
     connect(&m_shelf, &DesignShelf::changed, this, &BreakForm::showFields);
     addSearch("tryToBreak", "cancelBreaking", "tried", 0);
+    int coverageRow = 0;
+    QFormLayout::ItemRole role = QFormLayout::SpanningRole;
+    m_form->getWidgetPosition(m_coverage, &coverageRow, &role);
+    m_form->insertRow(coverageRow, m_checklist);
     m_ownProgram->setObjectName(QStringLiteral("ownProgram"));
     m_form->addRow(m_ownProgram);
     connect(m_ownProgram, &QPushButton::clicked, this, [this] { (new ProgramWindow(window()))->show(); });
@@ -154,8 +159,9 @@ void BreakForm::showFields()
             ? tr("Each round chooses at random which worker runs next, which client times out and which process is killed. "
                  "After three attempts, clients are left undisturbed until they get a reply. Every request is then checked in "
                  "the file.")
-            : QString()); // The coverage text is enough here.
+            : QString()); // The checklist is enough here.
     showRow(m_note, way() != Way::Attack);
+    showRow(m_checklist, way() == Way::Attack);
     Q_EMIT changed();
 }
 
@@ -169,31 +175,33 @@ void BreakForm::showState(const SearchSession &search)
         m_progress->setRange(0, search.question()->kills);
         m_progress->setValue(int(std::min<qint64>(report->totals.kills, m_progress->maximum())));
     }
-    const bool isKnown = search.report() && !search.isRunning();
+    showChecklist(search);
+    const bool isKnown = search.report() && !search.isRunning() && way() != Way::Attack; // There the checklist is announced.
     tellCoverage(problem ? problem->text() : coverage(search), problem || isKnown);
+}
+
+void BreakForm::showChecklist(const SearchSession &search)
+{
+    if (way() != Way::Attack)
+        return;
+    const auto *report = search.report() ? std::get_if<AttackReport>(&*search.report()) : nullptr;
+    const auto running = search.isRunning() && !report ? std::optional(search.phase()) : std::nullopt;
+    m_checklist->setLines(coverageChecklist(report ? *report : search.attackSoFar(), running), report != nullptr);
 }
 
 QString BreakForm::coverage(const SearchSession &search) const
 {
-    if (search.report()) {
-        const QString text = std::visit([&](const auto &report) { return coverageOf(report, *search.question()); },
-                                        *search.report());
-        return search.last() != AttackKind::Kill
-                   ? text
-                   : text + u' ' + tr("Only kill points were tested. “Try to break it” runs the other tests.");
-    }
-    if (!search.isRunning() || search.question()->way == Way::Chance)
-        return tr("Not tested yet");
-    const auto &[runs, open, kind] = search.progress();
+    if (search.report() && search.last() == AttackKind::Kill)
+        return tr("Only kill points were tested. “Try to break it” runs the other tests.");
+    if (search.report())
+        return std::visit([&](const auto &report) { return coverageOf(report, *search.question()); }, *search.report());
+    if (!search.isRunning() || way() == Way::Chance)
+        return way() == Way::Attack ? QString() : tr("Not tested yet");
+    const auto &[runs, open] = search.progress();
     const QLocale locale;
-    if (search.question()->way == Way::Orders) {
+    if (way() == Way::Orders)
         return tr("Runs so far: %1. Branches left to explore: %2.").arg(locale.toString(runs), locale.toString(open));
-    }
-    const QString what = kind == AttackKind::Kill       ? tr("Testing every kill point.")
-                         : kind == AttackKind::Race     ? tr("Testing every interleaving of two workers on one request.")
-                         : kind == AttackKind::Messages ? tr("Testing one client with dropped, duplicated and delayed messages.")
-                                                        : tr("Testing every interleaving with a kill at each point.");
-    return tr("%1 Runs so far: %2; queued: %3.").arg(what, locale.toString(runs), locale.toString(open));
+    return tr("Runs so far: %1; queued: %2.").arg(locale.toString(search.attackSoFar().runs() + runs), locale.toString(open));
 }
 
 void BreakForm::retranslate()

@@ -7,6 +7,8 @@ class QRadioButton;
 
 namespace retrylab {
 
+class CoverageList;
+
 /// The left column of "Break a design": the design, the search mode, the progress and the coverage.
 class BreakForm final : public DesignForm
 {
@@ -27,6 +29,7 @@ Q_SIGNALS:
 private:
     QSpinBox *addNumber(const char *name, limits::Range range, int value);
     void showFields();
+    void showChecklist(const SearchSession &search);
     QString coverage(const SearchSession &search) const;
     void retranslate() override;
 
@@ -37,6 +40,7 @@ private:
     PlainCombo *m_journal;
     QCheckBox *m_recognises;
     QPushButton *m_ownProgram;
+    CoverageList *m_checklist;
     Experiment m_lab; ///< The lab settings at the last follow().
 };
 

@@ -43,6 +43,11 @@ Sheet sheetOf(const SearchReport &report, const Experiment &base)
     return chaosSheet(std::get<ChaosReport>(report), base);
 }
 
+const AttackReport *attackReportOf(const SearchSession &search)
+{
+    return search.report() ? std::get_if<AttackReport>(&*search.report()) : nullptr;
+}
+
 QString titleOf(Way way)
 {
     return way == Way::Attack   ? BreakView::tr("Failures")
@@ -209,7 +214,7 @@ void BreakView::refresh()
         m_list->setSearchOutcomes(isChance && !now.report() ? outcomesOf(ChaosReport()) : now.endings());
     }
     const bool isAttack = m_form->way() == Way::Attack;
-    const auto *attack = now.report() ? std::get_if<AttackReport>(&*now.report()) : nullptr;
+    const AttackReport *attack = attackReportOf(now);
     const bool isUnanswered = attack && !attack->unanswered.isEmpty();
     const bool hasAllBeenTried = attack && attack->isComplete() && !isUnanswered;
     m_list->setPlaceholder(now.isRunning() && isAttack      ? tr("Failures appear here as they are found…")
@@ -254,15 +259,19 @@ void BreakView::showChosen()
                             : one && one->count == 0 ? tr("No request had this outcome.")
                             : std::any_of(endings.begin(), endings.end(), [](const SearchOutcome &e) { return e.isTold(); })
                                 ? tr("Select a failure to see how it happens.")
-                                : tr("No failures to show."));
-    m_why->show(searchExplanation(m_form->way(), one));
+                                : tr("Counterexamples appear here."));
+    m_why->show(searchExplanation(m_form->way(), one, attackReportOf(now)));
     updatePanels();
 }
 
 /// The explanation needs room that the code and the editor also use. Without a run to show, it replaces the trace.
 void BreakView::updatePanels()
 {
-    const bool explains = m_form->way() != Way::Chance && !m_isEditing && (!m_code || m_code->isHidden());
+    // An empty list would only repeat the headline, unless the editor has taken the headline's place.
+    const bool hasList = m_isEditing || !search().report() || !m_list->endings().isEmpty();
+    for (QWidget *part : std::initializer_list<QWidget *>{m_listTitle, m_listColumns, m_list})
+        part->setVisible(hasList);
+    const bool explains = m_form->way() != Way::Chance && !m_isEditing && (!hasList || !m_code || m_code->isHidden());
     m_why->setVisible(explains);
     m_story->setVisible(!explains || std::ranges::any_of(m_list->endings(), &SearchOutcome::isTold));
     m_answer->refresh(); // Otherwise the trace would have no size until the next pass of the event loop.
@@ -288,7 +297,7 @@ void BreakView::showCode(bool wanted)
 void BreakView::arrange()
 {
     const bool hasCode = m_code && !m_code->isHidden();
-    const int story = 30 * fontMetrics().height(); // The width at which the trace needs no smaller font.
+    const int story = 30 * fontMetrics().height(); // The width at which the trace rarely wraps.
     const bool isWide = hasCode && m_beside->width() >= m_code->minimumSizeHint().width() + story;
     m_answer->setOrientation(isWide ? Qt::Vertical : Qt::Horizontal);
     const Qt::Orientation way = isWide || !hasCode ? Qt::Horizontal : Qt::Vertical;
@@ -355,7 +364,7 @@ void BreakView::retranslate()
     m_listTitle->setText(titleOf(way));
     m_list->setTitle(titleOf(way));
     m_list->setWhatsThis(
-        way == Way::Attack ? tr("Counterexamples found for this design, shortest first. Select one to see its steps.")
+        way == Way::Attack ? tr("Counterexamples found for this design, simplest first. Select one to see its steps.")
         : way == Way::Orders
             ? tr("Each outcome and the number of interleavings that produce it. Select an outcome to see its shortest "
                  "interleaving.")

@@ -11,14 +11,17 @@ struct SearchExplanationText
 };
 } // namespace
 
-Why searchExplanation(Way way, const SearchOutcome *chosen)
+Why searchExplanation(Way way, const SearchOutcome *chosen, const AttackReport *attack)
 {
     if (chosen && chosen->isTold()) {
         const Recording &run = chosen->story.recording;
         Moment end(run.experiment);
         for (const Event &event : run.events)
             end.apply(event);
-        return explain(end);
+        Why why = explain(end);
+        why.title = SearchExplanationText::tr("What happens in this run");
+        why.verdict.reset();
+        return why;
     }
     const QString kills = SearchExplanationText::tr(
         "Kills: a worker is killed at each kill point in turn, and the client retries.");
@@ -30,9 +33,11 @@ Why searchExplanation(Way way, const SearchOutcome *chosen)
         "Message faults, if selected: requests and replies are dropped, duplicated and delayed.");
     const QString check = SearchExplanationText::tr("Every run uses real processes and a real SQLite file. A run fails if an "
                                                     "effect is duplicated, lost or only partly applied.");
-    return {SearchExplanationText::tr("What “Try to break it” tests"),
-            way == Way::Attack ? QStringList{kills, races, both, messages, check} : QStringList{races, messages, check},
-            {}};
+    QStringList paragraphs = way == Way::Attack ? QStringList{kills, races, both, messages, check}
+                                                : QStringList{races, messages, check};
+    if (attack)
+        paragraphs << untestedFaultsText(*attack);
+    return {SearchExplanationText::tr("What “Try to break it” tests"), paragraphs, {}};
 }
 
 } // namespace retrylab

@@ -6,6 +6,7 @@
 namespace retrylab {
 
 /// Why the selected outcome occurs. If it has no recorded run, or `chosen` is null, how this kind of search works.
-Why searchExplanation(Way way, const SearchOutcome *chosen);
+/// It has no verdict, because the headline states the result.
+Why searchExplanation(Way way, const SearchOutcome *chosen, const AttackReport *attack);
 
 } // namespace retrylab

@@ -58,7 +58,7 @@ Headline searchHeadline(const SearchSession &search)
         return {Kind::Ask, SearchHeadlineText::tr("Can this design be broken?"), invitation};
     const auto *attack = std::get_if<AttackReport>(&*report);
     if (attack && !attack->unanswered.isEmpty())
-        return {Kind::Ask, SearchHeadlineText::tr("The client may never get its result."), {}};
+        return {Kind::Ask, SearchHeadlineText::tr("The client may never get its result."), unansweredText(*attack)};
     if (attack && search.last() == AttackKind::Kill)
         return {Kind::Ask, SearchHeadlineText::tr("No single kill breaks it. Does a race?"), invitation};
     if (isIncomplete(search))

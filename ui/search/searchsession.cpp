@@ -70,9 +70,13 @@ private:
             m_lastProgress.start();
             m_context.post([this, values...] { updateProgress(values...); });
         });
-        if constexpr (std::is_same_v<Search, Attack>)
+        if constexpr (std::is_same_v<Search, Attack>) {
             connect(search.get(), &Attack::found, this,
                     [this](const Weakness &one) { m_context.post([this, one] { m_session.take(one); }); });
+            connect(search.get(), &Attack::phaseStarted, this, [this](AttackKind phase, const AttackReport &soFar) {
+                m_context.post([this, phase, soFar] { m_session.startPhase(phase, soFar); });
+            });
+        }
         // Queued, so that the search is not deleted while its own code is on the stack.
         connect(
             search.get(), &Search::finished, this,
@@ -93,12 +97,12 @@ private:
     }
 
     // These run in the GUI thread.
-    void updateProgress(AttackKind kind, int runs, int open)
+    void updateProgress(int runs, int open)
     {
-        m_session.m_progress = {runs, open, kind};
+        m_session.m_progress = {runs, open};
         Q_EMIT m_session.changed();
     }
-    void updateProgress(int runs, int open) { updateProgress(AttackKind::Kill, runs, open); }
+    void updateProgress(AttackKind, int runs, int open) { updateProgress(runs, open); }
     void updateProgress(const ChaosTotals &totals)
     {
         ChaosReport soFar;
@@ -145,19 +149,27 @@ void SearchSession::drop()
     m_question.reset();
     m_isRunning = false;
     m_progress = {};
+    m_phase = AttackKind::Kill;
+    m_attackSoFar = {};
     m_report.reset();
     m_outcomes.clear();
     Q_EMIT changed();
 }
 
-/// Inserts the counterexample, keeping the shortest traces first.
 void SearchSession::take(const Weakness &weakness)
 {
-    AttackReport report;
-    report.weaknesses.append(weakness);
-    m_outcomes << outcomesOf(report);
-    std::stable_sort(m_outcomes.begin(), m_outcomes.end(),
-                     [](const SearchOutcome &a, const SearchOutcome &b) { return a.story.turns.size() < b.story.turns.size(); });
+    m_attackSoFar.weaknesses.append(weakness);
+    sortWeaknesses(m_attackSoFar.weaknesses);
+    m_outcomes = outcomesOf(m_attackSoFar);
+    Q_EMIT changed();
+}
+
+void SearchSession::startPhase(AttackKind phase, const AttackReport &soFar)
+{
+    const QList<Weakness> found = std::exchange(m_attackSoFar, soFar).weaknesses;
+    m_attackSoFar.weaknesses = found;
+    m_phase = phase;
+    m_progress = {};
     Q_EMIT changed();
 }
 

@@ -47,7 +47,6 @@ public:
     {
         int runs = 0;
         int open = 0;
-        AttackKind kind = AttackKind::Kill;
     };
 
     /// Empty before start() and after drop().
@@ -58,6 +57,9 @@ public:
     const std::optional<SearchReport> &report() const { return m_report; }
     const QList<SearchOutcome> &endings() const { return m_outcomes; }
     AttackKind last() const { return m_last; }
+    /// While an attack runs: its current phase, and the finished phases with every counterexample found so far.
+    AttackKind phase() const { return m_phase; }
+    const AttackReport &attackSoFar() const { return m_attackSoFar; }
 
 Q_SIGNALS:
     /// Emitted after any change. Progress updates are rate-limited.
@@ -69,12 +71,15 @@ private:
     class Searcher;
     void take(const Weakness &weakness);
     void take(const SearchReport &report);
+    void startPhase(AttackKind phase, const AttackReport &soFar);
     void end(const std::optional<Error> &error);
 
     std::optional<SearchQuestion> m_question;
     AttackKind m_last = AttackKind::RaceAndKill;
     bool m_isRunning = false;
     Progress m_progress;
+    AttackKind m_phase = AttackKind::Kill;
+    AttackReport m_attackSoFar;
     std::optional<SearchReport> m_report;
     QList<SearchOutcome> m_outcomes;
     Searcher *m_searcher; ///< Owned by m_task.

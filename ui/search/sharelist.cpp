@@ -1,6 +1,5 @@
 #include "search/sharelist.h"
 
-#include "widgets/scaledfont.h"
 #include "widgets/signpainting.h"
 #include "widgets/theme.h"
 
@@ -20,7 +19,10 @@ public:
     QSize sizeHint(const QStyleOptionViewItem &option, const QModelIndex &index) const override
     {
         const int em = option.fontMetrics.height();
-        return {em * 16, em + noteHeight(option.fontMetrics, m_list->m_rows.value(index.row())) + 22};
+        const Row row = m_list->m_rows.value(index.row());
+        if (!m_list->parentWidget()) // A figure, which has room for the note on one line.
+            return {std::max(em * 16, option.fontMetrics.horizontalAdvance(row.note) + em * 9 / 2), em * 2 + 22};
+        return {em * 16, em + noteHeight(option.fontMetrics, row, m_list->viewport()->width()) + 22};
     }
 
     void paint(QPainter *p, const QStyleOptionViewItem &option, const QModelIndex &index) const override
@@ -41,7 +43,7 @@ public:
 
         const int left = all.left() + em * 5 / 2, right = all.right() - 8;
         const QRect upper(left, all.top() + 6, right - left, em);
-        const QRect lower(left, upper.bottom() + 3, right - left, noteHeight(metrics, row));
+        const QRect lower(left, upper.bottom() + 3, right - left, noteHeight(metrics, row, all.width()));
         // The number first: the words have what it leaves.
         p->setPen(c.dim);
         p->setFont(option.font);
@@ -60,18 +62,13 @@ public:
 
         const bool isBad = row.mark == Row::Mark::Cross;
         p->setPen(QPen(isBad ? c.bad : c.dim, 1.8, Qt::SolidLine, Qt::RoundCap, Qt::RoundJoin));
-        const QPointF sign(left + em * 0.35, lower.center().y() + 1);
+        const QPointF sign(left + em * 0.35, lower.top() + em * 0.5);
         if (isBad)
             paintCross(*p, sign, em * 0.22);
         else if (row.mark == Row::Mark::Tick)
             paintTick(*p, sign, em * 0.5);
         const QRect note = lower.adjusted(row.mark == Row::Mark::None ? 0 : em, 0, 0, 0);
-        if (m_list->wordWrap()) {
-            p->drawText(note, Qt::TextWordWrap, row.note);
-        } else {
-            p->setFont(fittingFont(option.font, row.note, note.width()));
-            p->drawText(note, Qt::AlignLeft | Qt::AlignVCenter, p->fontMetrics().elidedText(row.note, Qt::ElideRight, note.width()));
-        }
+        p->drawText(note, Qt::TextWordWrap, row.note);
         const QRectF groove(left, lower.bottom() + 4, right - left, 5);
         if (row.share)
             p->fillRect(QRectF(groove.left(), groove.center().y(), groove.width(), 1), c.line); // Thin: an empty one must not look full.
@@ -89,12 +86,10 @@ public:
     }
 
 private:
-    int noteHeight(const QFontMetrics &metrics, const Row &row) const
+    static int noteHeight(const QFontMetrics &metrics, const Row &row, int rowWidth)
     {
         const int em = metrics.height();
-        if (!m_list->wordWrap())
-            return em;
-        const int width = m_list->viewport()->width() - em * 5 / 2 - 9 - (row.mark == Row::Mark::None ? 0 : em);
+        const int width = rowWidth - em * 5 / 2 - 9 - (row.mark == Row::Mark::None ? 0 : em);
         return std::max(em, metrics.boundingRect(QRect(0, 0, std::max(em, width), 0), Qt::TextWordWrap, row.note).height());
     }
 
@@ -106,13 +101,7 @@ ShareList::ShareList(QWidget *parent) : QuietView(parent)
     setItemDelegate(new Delegate(this));
     setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     setVerticalScrollMode(QAbstractItemView::ScrollPerPixel);
-    setUniformItemSizes(true);
-}
-
-void ShareList::wrapNotes()
-{
     setWordWrap(true);
-    setUniformItemSizes(false);
     setResizeMode(Adjust);
 }
 
@@ -130,8 +119,7 @@ void ShareList::setRows(const QList<Row> &rows)
         item(i)->setData(Qt::AccessibleTextRole, rows[i].spoken);
         item(i)->setToolTip(rows[i].toolTip);
     }
-    if (wordWrap())
-        scheduleDelayedItemsLayout();
+    scheduleDelayedItemsLayout();
     setAccessibleDescription(rows.isEmpty() ? m_placeholder : QString());
     viewport()->update();
 }

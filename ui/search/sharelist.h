@@ -19,8 +19,6 @@ public:
 
     /// What stands there while there is no row; with a tick, if that is as it should be.
     void setPlaceholder(const QString &text, bool isGood = false);
-    /// Wraps long notes onto more lines instead of shrinking and eliding them.
-    void wrapNotes();
 
 protected:
     struct Row

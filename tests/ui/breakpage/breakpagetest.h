@@ -1,5 +1,6 @@
 #pragma once
 
+#include "breakpage/coveragelist.h"
 #include "breakpage/searchoutcomelist.h"
 #include "explanation/interleavingview.h"
 #include "killpage/labview.h"
@@ -20,6 +21,13 @@ protected:
     SearchOutcomeList *endings() const { return find<SearchOutcomeList>("endings"); }
     InterleavingView *story() const { return find<InterleavingView>("story"); }
     QString tried() const { return label("tried"); }
+    QStringList checklist() const
+    {
+        QStringList texts;
+        for (const QLabel *line : find<CoverageList>()->findChildren<QLabel *>())
+            texts << line->text();
+        return texts;
+    }
     bool isTrying() const { return find<QPushButton>("cancelBreaking")->isEnabled(); }
 
     void turnTo(MainWindow::Page page)

@@ -1,8 +1,10 @@
 #include "breakpage/breakview.h"
+#include "support/terminal.h"
 #include "ui/breakpage/breakpagetest.h"
 
 #include <QAction>
 #include <QCheckBox>
+#include <QSet>
 #include <QSpinBox>
 
 using namespace retrylab;
@@ -62,6 +64,62 @@ private Q_SLOTS:
         QVERIFY(!find<QLabel>("chaosCounters")->isVisible());
         chooseIn("breakJournal", journalWord(Journal::Wal)); // Another question for each of them.
         QVERIFY(tables().isEmpty());
+    }
+
+    void coverageIsAChecklist()
+    {
+        open();
+        chooseDesign(u"lookup-outside-no-key");
+        turnTo(MainWindow::Page::Break);
+        QTRY_VERIFY(tried().contains("Only kill points were tested"));
+        const QString kills = "Kills: passed at all 7 points";
+        QCOMPARE(checklist(), (QStringList{kills, "Races: not run", "Races with a kill: not run", "Message faults: not run"}));
+        QVERIFY(!endings()->isVisible()); // Only the headline states the result.
+
+        QSet<QString> whileRunning;
+        const QObject watcher;
+        connect(find<BreakView>()->findChild<SearchSession *>(), &SearchSession::changed, &watcher,
+                [&] { whileRunning << checklist().first(3).join(u'|'); });
+        tryIt();
+        QVERIFY(whileRunning.contains("Kills: running…|Races: not run|Races with a kill: not run"));
+        QVERIFY(whileRunning.contains(kills + "|Races: running…|Races with a kill: not run"));
+        QVERIFY(whileRunning.contains(kills + "|Races: failure found|Races with a kill: running…"));
+        QCOMPARE(checklist(),
+                 (QStringList{kills, "Races: failure found", "Races with a kill: failure found", "Message faults: not run"}));
+        QCOMPARE(find<CoverageList>()->accessibleName(), checklist().join(". ") + u'.');
+        QVERIFY(endings()->isVisible() && !find<BreakView>()->findChild<QLabel *>("verdict")->isVisible());
+        tick("byChance");
+        QVERIFY(!find<CoverageList>()->isVisible());
+    }
+
+    void leadsWithTheSameFailureAsTheCommand_data()
+    {
+        QTest::addColumn<QString>("design");
+        Sample sample = Sample::of({"effect-only"});
+        for (const char *design : {"effect-only", "memory-only", "record-first"})
+            sample.newRow(design) << QString::fromLatin1(design);
+    }
+    SAMPLED void leadsWithTheSameFailureAsTheCommand()
+    {
+        QFETCH(QString, design);
+        const QString printed = retrylabRun({"attack", design, "--lang", "en"}).out;
+        const auto selected = [this] {
+            const SearchOutcome one = endings()->chosen() ? *endings()->chosen() : SearchOutcome();
+            return attackLabel({one.attackKind, one.verdict, one.count, one.story});
+        };
+        open();
+        chooseDesign(design);
+        turnTo(MainWindow::Page::Break);
+        QTRY_VERIFY(tried().contains("Only kill points were tested"));
+        const QString first = selected();
+        QVERIFY2(printed.contains("Counterexample: " + first + u'\n'), qPrintable(printed));
+        tryIt();
+        QCOMPARE(selected(), first);
+        QCOMPARE(endings()->currentRow(), 0);
+        for (int row = 0; row < endings()->count(); ++row) {
+            endings()->setCurrentRow(row);
+            QVERIFY2(printed.section(u'\n', row + 1, row + 1).startsWith(selected() + "  "), qPrintable(printed));
+        }
     }
 
     /// Nobody waits for the end to see the first fault.

@@ -1,6 +1,7 @@
 #include "breakpage/designform.h"
 #include "rail/raileditor.h"
 #include "design/designfile.h"
+#include "breakpage/breakview.h"
 #include "ui/breakpage/breakpagetest.h"
 
 #include <QAbstractItemModelTester>
@@ -51,6 +52,14 @@ class TestDesignPage : public QObject, private BreakPageTest
         click<QPushButton>("tryToBreak");
         QVERIFY(!find<QPushButton>("tryToBreak")->isEnabled());
         QTRY_VERIFY_WITH_TIMEOUT(find<QPushButton>("tryToBreak")->isEnabled(), 250'000);
+    }
+    /// The entry of the main page's design menu with this title, or null.
+    QAction *offeredInLab(QString title) const
+    {
+        const auto actions = find<QToolButton>("designs")->menu()->findChildren<QAction *>();
+        title.replace(u'&', "&&");
+        const auto found = std::find_if(actions.rbegin(), actions.rend(), [&](const QAction *one) { return one->text() == title; });
+        return found == actions.rend() ? nullptr : *found;
     }
 
 private Q_SLOTS:
@@ -200,12 +209,12 @@ private Q_SLOTS:
         QCOMPARE(endings()->chosen()->verdict, Verdict::Duplicate);
         auto *way = story();
         QVERIFY(way->rowCount() > 2);
-        QVERIFY(tried().contains("break it"));
+        QVERIFY(checklist().constFirst().startsWith("Kills: failure at "));
 
         click<QPushButton>("replay");
         QCOMPARE(find<QTabBar>("pages")->currentIndex(), int(MainWindow::Page::Lab));
         QCOMPARE(m_window->session().state(), LabSession::State::Paused);
-        QCOMPARE(find<QComboBox>("design")->currentText(), "My design");
+        QCOMPARE(find<QToolButton>("designs")->text(), "My design");
         fullSpeed();
         press("run");
         settle();
@@ -234,7 +243,7 @@ private Q_SLOTS:
         QCOMPARE(find<QComboBox>("builtDesign")->currentText(), "Mine");
         QCOMPARE(find<QComboBox>("breakJournal")->currentText(), journalWord(Journal::Wal));
         QTRY_VERIFY(tried().contains("Only kill points were tested"));
-        QVERIFY(tried().contains(journalWord(Journal::Wal)));
+        QCOMPARE(endings()->chosen()->experiment().file.journal, Journal::Wal);
         QCOMPARE(endings()->chosen()->verdict, Verdict::Lost);
         QVERIFY(story()->rowCount() > 0);
         // It is a guest: the first change makes a copy, and that is the user's own.
@@ -290,7 +299,8 @@ private Q_SLOTS:
         QTRY_VERIFY(tried().contains("Runs so far") && !tried().contains("far: 0;"));
         click<QPushButton>("cancelBreaking");
         QTRY_VERIFY(find<QPushButton>("tryToBreak")->isEnabled());
-        QVERIFY(tried().startsWith("Search incomplete"));
+        QVERIFY2(!checklist()[2].contains("passed") && checklist().filter("running").isEmpty(), qPrintable(checklist().join(u'|')));
+        QVERIFY(find<BreakView>()->findChild<QLabel *>("headlineText")->text().contains("incomplete"));
         click<QPushButton>("tryToBreak");
         QTRY_VERIFY(tried().contains("Runs so far") && !tried().contains("far: 0;"));
         m_window.reset(); // In the middle of it.
@@ -308,9 +318,10 @@ private Q_SLOTS:
         QTest::keyClicks(title, hostile);
         QTest::keyClick(title, Qt::Key_Return);
         turnTo(MainWindow::Page::Lab);
-        chooseIn("design", hostile);
+        QVERIFY(offeredInLab(hostile));
+        offeredInLab(hostile)->trigger();
         QCOMPARE(m_window->view().experiment().design.steps, findDesign(u"effect-only")->steps);
-        QVERIFY(find<QComboBox>("design")->toolTip().contains("<b>mine"));
+        QVERIFY(find<QToolButton>("designs")->toolTip().contains("<b>mine"));
         turnToSteps();
         rail()->setFocus();
         QTest::keyClick(rail(), Qt::Key_Home);
@@ -325,7 +336,8 @@ private Q_SLOTS:
 
         m_window.reset();
         open();
-        chooseIn("design", hostile);
+        QVERIFY(offeredInLab(hostile));
+        offeredInLab(hostile)->trigger();
         QCOMPARE(m_window->view().experiment().design.steps, (QList{Step::InsertJob, Step::InsertRecord, Step::Reply}));
         // What cannot run is kept, and not offered.
         turnToSteps();
@@ -334,7 +346,7 @@ private Q_SLOTS:
         QTest::keyClick(rail(), Qt::Key_Delete);
         m_window.reset();
         open();
-        QCOMPARE(find<QComboBox>("design")->findText(hostile), -1);
+        QVERIFY(!offeredInLab(hostile));
         turnToSteps();
         QVERIFY(find<QComboBox>("builtDesign")->findText(hostile) >= 0);
     }
@@ -395,7 +407,7 @@ private Q_SLOTS:
         rail()->setFocus();
         Language::use(QStringLiteral("ko"));
         QTRY_VERIFY(endings()->item(0)->data(Qt::AccessibleTextRole).toString() != english);
-        QVERIFY(tried().contains(QStringLiteral("저널 모드")));
+        QVERIFY(tried().contains(QStringLiteral("시도 한도")) && checklist().constFirst().startsWith(QStringLiteral("강제 종료: ")));
         QVERIFY(find<QToolButton>("add-reserve-record")->text() != "reserve\nkey");
     }
 };

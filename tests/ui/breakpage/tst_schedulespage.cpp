@@ -117,7 +117,7 @@ private Q_SLOTS:
             if (qstrcmp(what, "clients") == 0)
                 QTest::keyClick(find<QSpinBox>("clients"), Qt::Key_Up);
             else if (qstrcmp(what, "design") == 0)
-                QTest::keyClick(find<QComboBox>("design"), Qt::Key_Home);
+                pickDesign("one-commit");
             else if (qstrcmp(what, "gap") == 0)
                 clickGap(2);
             else if (qstrcmp(what, "button") == 0)
