@@ -91,7 +91,7 @@ int windowCommand(const Invocation &call, const Options &options)
         return ExitOk;
     }
     const bool hasExperiment = call.has(u"design") || call.has(u"kill") || call.has(u"power-cut") || call.has(u"journal") ||
-                               call.has(u"synchronous");
+                               call.has(u"synchronous") || call.has(u"clients");
     const auto experiment = withKillOption(options.base, call);
     if (!experiment)
         return usageError(experiment.error().text());

@@ -100,10 +100,18 @@ Option outputOption(const QString &help)
             .isRequired = true};
 }
 
-Option killOption(const QString &byDefault = {})
+Option killOption()
 {
     return {u"kill"_s, Type::KillPoint, u"POINT"_s,
-            CommandLineText::tr("Use only this kill point: before-STEP, after-STEP or an index starting at 0."), byDefault};
+            CommandLineText::tr("Use only this kill point: before-STEP, after-STEP or an index starting at 0.")};
+}
+
+/// For a command that makes one run, which need not have a kill.
+Option optionalKill(const QString &help, const QString &byDefault = {})
+{
+    Option option{u"kill"_s, Type::KillPoint, u"POINT"_s, help, byDefault};
+    option.acceptsNone = true;
+    return option;
 }
 
 Option listedAs(Listing listing, Option option)
@@ -202,11 +210,16 @@ CommandSpec windowRow(const CommonOptions &common)
     return {
         .name = u"window"_s,
         .summary = CommandLineText::tr("open the window (with a lab file or saved runs)"),
+        .description = CommandLineText::tr(
+            "Opens the window. Any option that sets up the experiment replaces the saved settings; "
+            "the design is then one-commit, with no kill, unless you specify otherwise."),
         .example = u"--design effect-first --kill before-insert-record"_s,
         .options = {pathArgument(u"file"_s, u"FILE"_s, CommandLineText::tr("The lab file to open; created if it does not exist."),
                                  false),
                     design,
-                    {u"kill"_s, Type::KillPoint, u"POINT"_s, CommandLineText::tr("Initial kill point.")},
+                    optionalKill(CommandLineText::tr("Initial kill point, or none.")),
+                    fieldOption(u"clients"_s, u"N"_s, CommandLineText::tr("Number of clients, each with its own request."),
+                                Listing::Own),
                     fieldOption(u"power-cut"_s, {}, CommandLineText::tr("Simulate a power cut instead of a kill."), Listing::Own),
                     listedAs(Listing::Own, common.journal),
                     listedAs(Listing::Own, common.synchronous),
@@ -306,7 +319,10 @@ QList<CommandSpec> runRows(const CommonOptions &common)
          .description = CommandLineText::tr("Kills a worker that is processing a payment, compares the payment service's charges "
                                             "with the records, and fixes the differences."),
          .example = u"payment-after-commit --kill after-commit"_s,
-         .options = OptionList{payment, killOption(u"before-commit"_s)} +
+         .options = OptionList{payment,
+                               optionalKill(CommandLineText::tr(
+                                                "The kill point: before-STEP, after-STEP, an index starting at 0, or none."),
+                                            u"before-commit"_s)} +
                     ignoring({u"relays"_s, u"receiver-recognises"_s}, common.experiment),
          .run = reconcileCommand},
     };
@@ -372,7 +388,7 @@ QList<CommandSpec> attackRows(const CommonOptions &common)
     reportFormat.choices << u"junit"_s;
     return {
         {.name = u"attack"_s,
-         .summary = CommandLineText::tr("try every kill and interleaving; show the shortest counterexample"),
+         .summary = CommandLineText::tr("try every kill and interleaving; show a short counterexample"),
          .description = CommandLineText::tr(
              "Tests a design at every kill point and in every interleaving of two workers, with and without a kill."),
          .example = u"effect-first --save-run lecture.retrylab"_s,

@@ -36,6 +36,7 @@ struct Option
     Listing listing = Listing::Own;
     bool isRequired = false;
     bool takesRest = false;                 ///< A positional argument that takes all remaining words.
+    bool acceptsNone = false;               ///< For Type::KillPoint: "none" means a run without a kill.
     const ExperimentField *field = nullptr; ///< Where Options::read() stores the value, if anywhere.
 
     bool takesValue() const { return type != Type::Flag; }

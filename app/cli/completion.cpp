@@ -22,6 +22,8 @@ QStringList valuesFor(const Option &option, const Invocation &typed)
         experiment.design = *design;
         for (const Case &one : killPointCases(experiment))
             values << one.id;
+        if (option.acceptsNone)
+            values << u"none"_s;
     } else if (design && option.type == Option::Type::Step) {
         for (const Step step : design->steps)
             values << stepId(step);

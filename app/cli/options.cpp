@@ -16,6 +16,7 @@
 #include <QFile>
 #include <QFileInfo>
 
+#include <algorithm>
 #include <cstdio>
 
 namespace retrylab {
@@ -75,7 +76,8 @@ Result<Design> readDesignArgument(const QString &argument)
 
 Result<Experiment> withKillOption(const Experiment &experiment, const Invocation &call)
 {
-    if (!call.has(u"kill"))
+    const bool acceptsNone = std::ranges::any_of(call.command().options, &Option::acceptsNone);
+    if (!call.has(u"kill") || (acceptsNone && call.value(u"kill") == u"none"))
         return experiment;
     if (const auto killed = killedAt(experiment, call.value(u"kill")))
         return *killed;

@@ -11,7 +11,8 @@ int reconcileCommand(const Invocation &call, const Options &options)
 {
     Experiment experiment = options.base;
     experiment.fault.place = FaultPlace::beforeStep(killPointFromId(experiment.design, call.value(u"kill")));
-    if (!experiment.fault.place.step())
+    const bool kills = call.value(u"kill") != u"none";
+    if (kills && !experiment.fault.place.step())
         return usageError(noKillPointText(call.value(u"kill"), experiment.design.id, experiment.design, false));
 
     const auto scratch = ScratchRun::make(experiment, QStringLiteral("reconcile"), options);
@@ -35,7 +36,7 @@ int reconcileCommand(const Invocation &call, const Options &options)
     };
     (*scratch)->run().start();
     bool ok = (*scratch)->wait();
-    row(QStringLiteral("before"), CommandLineText::tr("after the kill and the retry"));
+    row(QStringLiteral("before"), kills ? CommandLineText::tr("after the kill and the retry") : CommandLineText::tr("before reconciliation"));
     for (const auto &[when, what] : {std::pair(QStringLiteral("mended"), CommandLineText::tr("after reconciliation")),
                                      std::pair(QStringLiteral("again"), CommandLineText::tr("after reconciling again"))}) {
         if (!ok)

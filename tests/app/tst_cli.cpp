@@ -58,6 +58,38 @@ private Q_SLOTS:
         QVERIFY2(refused.code == 1 && refused.err.contains(kept), qPrintable(refused.err));
     }
 
+    void windowTakesClientsAndNoKill()
+    {
+        const QTemporaryDir folder;
+        const QHash<QString, QString> scratch{{"XDG_CONFIG_HOME", folder.path()}, {"XDG_DATA_HOME", folder.path()}, {"XDG_RUNTIME_DIR", folder.path()}, {"QT_QPA_PLATFORM", "offscreen"}};
+        const QList<std::pair<const char *, const char *>> cases{
+            {"--clients 3", "3,3"},
+            {"--kill none", "1,1"}, // Without it, the default experiment would insert a duplicate.
+            {"--design effect-first --clients 2 --kill before-insert-record", "4,2"},
+            {"--design effect-first --clients 2 --kill none --power-cut", "0,0"}}; // A power cut uses a copy of the file.
+        int number = 0;
+        for (const auto &[options, counts] : cases) {
+            const QString file = folder.filePath(QString::number(++number) + ".sqlite"), picture = file + ".png";
+            const Ended ended = retrylabRun(QStringList{"window", file, "--picture", picture} + words(options), scratch);
+            QVERIFY2(ended.code == 0 && QFile::exists(picture), qPrintable(ended.err));
+            QCOMPARE(countsByShell(file), counts);
+        }
+        for (const char *invalid : {"--clients 0", "--clients many", "--clients 1000000", "--kill nowhere"}) {
+            const Ended ended = retrylabRun(QStringList{"window", "--picture", folder.filePath("no.png")} + words(invalid), scratch);
+            QVERIFY2(ended.code == 2 && ended.err.contains(words(invalid).constFirst()), invalid);
+        }
+    }
+
+    /// Commands that select among the kill points still need one.
+    void noKillIsForSingleRuns()
+    {
+        const Ended ended = retrylabRun(words("run reconcile payment-no-key --kill none --format json"));
+        QCOMPARE(ended.code, 0);
+        QCOMPARE(rowsOf(ended)[0][u"charges"].toInt(), 1);
+        for (const char *command : {"check one-commit --kill none", "code one-commit -o - --kill none"})
+            QCOMPARE(retrylabRun(words(command)).code, 2);
+    }
+
     void designFromAPipe()
     {
         const QTemporaryDir folder;
