@@ -1,6 +1,5 @@
 #include "durability/levelgridview.h"
 
-#include "widgets/scaledfont.h"
 #include "widgets/theme.h"
 #include "widgets/verdictpainting.h"
 
@@ -14,18 +13,15 @@ namespace retrylab {
 
 namespace {
 
-constexpr qreal kGridSmallText = 0.88;
 constexpr int kCentredWrap = int(Qt::AlignCenter) | int(Qt::TextWordWrap);
 
-/// A font in which no word of the text is wider than the room.
-QFont fontForWords(const QFont &font, const QString &text, qreal room)
+/// Elides each word that is wider than the room, because wrapping cannot break it.
+QString withFittingWords(const QFontMetricsF &metrics, const QString &text, qreal room)
 {
-    QFont fitting = font;
-    for (const QString &word : text.split(u' ')) {
-        if (QFontMetricsF(fitting).horizontalAdvance(word) > room)
-            fitting = fittingFont(font, word, room);
-    }
-    return fitting;
+    QStringList words = text.split(u' ');
+    for (QString &word : words)
+        word = metrics.elidedText(word, Qt::ElideRight, room);
+    return words.join(u' ');
 }
 
 QString verdictList(const QList<Verdict> &verdicts)
@@ -80,23 +76,41 @@ QString LevelGridView::footnote() const
 
 LevelGridView::Margins LevelGridView::marginsAt(qreal width) const
 {
-    const QFont small = scaledFont(font(), kGridSmallText);
     const QFontMetricsF metrics(font(), this);
     const qreal em = metrics.height();
     Margins margins;
     for (const LevelGrid::Row &row : m_grid.rows)
         margins.failures = std::max(margins.failures, metrics.horizontalAdvance(rowTitle(row)) + em * 0.4);
     margins.left = margins.failures + em * 3.2;
-    const auto heightOf = [this](const QFont &font, const QString &text, qreal room) {
-        return QFontMetricsF(font, this).boundingRect(QRectF(0, 0, room, 1e4), kCentredWrap, text).height();
+    const auto heightOf = [&metrics](const QString &text, qreal room) {
+        return metrics.boundingRect(QRectF(0, 0, room, 1e4), kCentredWrap, withFittingWords(metrics, text, room)).height();
     };
-    const qreal room = (width - margins.left) / qreal(std::max<qsizetype>(1, m_grid.columns.size())) - 4;
-    margins.top = heightOf(small, tr("fsyncs per commit"), em * 3.2);
-    for (const Case &column : m_grid.columns)
-        margins.top = std::max(margins.top, heightOf(fontForWords(small, column.label(), room), column.label(), room));
-    margins.top += em * 0.2;
-    margins.bottom = heightOf(small, footnote(), width) + em * 0.3;
+    const auto isCrowded = [&](const Case &column) {
+        return withFittingWords(metrics, column.label(), labelRect(margins, width, 0).width()) != column.label();
+    };
+    const bool hasTiers = std::ranges::any_of(m_grid.columns, isCrowded);
+    if (hasTiers)
+        margins.upperTier = em;
+    qreal lowerTier = heightOf(tr("fsyncs per commit"), em * 3.2);
+    for (int column = 0; column < m_grid.columns.size(); ++column) {
+        qreal &tier = hasTiers && column % 2 == 0 ? margins.upperTier : lowerTier;
+        tier = std::max(tier, heightOf(m_grid.columns[column].label(), labelRect(margins, width, column).width()));
+    }
+    margins.top = margins.upperTier + lowerTier + em * 0.2;
+    margins.bottom = heightOf(footnote(), width) + em * 0.3;
     return margins;
+}
+
+/// In two tiers, a label also uses half of each neighbouring column.
+QRectF LevelGridView::labelRect(const Margins &margins, qreal width, int column) const
+{
+    const qreal pitch = (width - margins.left) / qreal(m_grid.columns.size());
+    QRectF rect(margins.left + column * pitch + 2, margins.upperTier, pitch - 4, margins.top - margins.upperTier);
+    if (margins.upperTier <= 0)
+        return rect;
+    rect.adjust(-pitch / 2, 0, pitch / 2, 0);
+    rect.setRight(std::min(rect.right(), width));
+    return column % 2 == 0 ? QRectF(rect.left(), 0, rect.width(), margins.upperTier) : rect;
 }
 
 QRectF LevelGridView::cellRect(int row, int column) const
@@ -120,7 +134,9 @@ int LevelGridView::fullHeight(int width) const
 QSize LevelGridView::minimumSizeHint() const
 {
     const int em = fontMetrics().height();
-    return {em * (11 + int(m_grid.columns.size()) * 5 / 2), em * 12};
+    const Margins margins = marginsAt(em * 42); // About the least width that a page gives it.
+    const int rows = qCeil(margins.top + margins.bottom + qreal(m_grid.rows.size()) * em * 1.4);
+    return {em * (11 + int(m_grid.columns.size()) * 5 / 2), std::max(em * 12, rows)};
 }
 
 const LevelGrid::Cell &LevelGridView::cell(int place) const
@@ -156,7 +172,13 @@ bool LevelGridView::event(QEvent *event)
         return QWidget::event(event);
     const auto *help = static_cast<QHelpEvent *>(event);
     const int place = placeAt(help->pos());
-    QToolTip::showText(help->globalPos(), place < 0 ? QString() : itemText(place), this);
+    QString text = place < 0 ? QString() : itemText(place);
+    const Margins margins = marginsAt(width());
+    for (int column = 0; column < m_grid.columns.size(); ++column) {
+        if (labelRect(margins, width(), column).contains(help->pos())) // It may be elided.
+            text = m_grid.columns[column].label();
+    }
+    QToolTip::showText(help->globalPos(), text, this);
     return true;
 }
 
@@ -199,29 +221,34 @@ void LevelGridView::paintEvent(QPaintEvent *)
         return;
     const Colors &colors = colorsOf(palette());
     const Margins margins = marginsAt(width());
-    const QFont small = scaledFont(font(), kGridSmallText);
     const int columns = int(m_grid.columns.size());
     QPainter painter(this);
     painter.setRenderHint(QPainter::Antialiasing);
-    const auto write = [&painter](const QFont &font, const QColor &ink, const QRectF &rect, int flags, const QString &text) {
-        painter.setFont(font);
+    const auto write = [this, &painter](const QColor &ink, const QRectF &rect, int flags, const QString &text) {
+        painter.setFont(font());
         painter.setPen(ink);
         painter.drawText(rect, flags | Qt::TextWordWrap | Qt::TextDontClip, text);
     };
     const qreal syncsWidth = margins.left - margins.failures;
-    write(small, colors.dim, {margins.failures, 0, syncsWidth, margins.top}, Qt::AlignCenter, tr("fsyncs per commit"));
-    write(small, colors.dim, {0, height() - margins.bottom, qreal(width()), margins.bottom}, Qt::AlignBottom, footnote());
+    write(colors.dim, {margins.failures, margins.upperTier, syncsWidth, margins.top - margins.upperTier}, Qt::AlignCenter,
+          tr("fsyncs per commit"));
+    write(colors.dim, {0, height() - margins.bottom, qreal(width()), margins.bottom}, Qt::AlignBottom, footnote());
     for (int column = 0; column < columns; ++column) {
-        const QRectF first = cellRect(margins, 0, column);
-        const QString label = m_grid.columns[column].label();
-        write(fontForWords(small, label, first.width() - 4), colors.text, {first.left() + 2, 0, first.width() - 4, margins.top},
-              Qt::AlignCenter, label);
+        const QRectF rect = labelRect(margins, width(), column);
+        const QString label = withFittingWords(QFontMetricsF(font(), this), m_grid.columns[column].label(), rect.width());
+        const bool isUpper = margins.upperTier > 0 && column % 2 == 0;
+        write(colors.text, rect, isUpper ? Qt::AlignHCenter | Qt::AlignBottom : Qt::Alignment(Qt::AlignCenter), label);
+        if (isUpper) {
+            const qreal centre = cellRect(margins, 0, column).center().x();
+            painter.setPen(colors.line);
+            painter.drawLine(QPointF(centre, margins.upperTier + 2), QPointF(centre, margins.top));
+        }
     }
     for (int row = 0; row < m_grid.rows.size(); ++row) {
         const LevelGrid::Row &line = m_grid.rows[row];
         const QRectF first = cellRect(margins, row, 0);
-        write(font(), colors.text, {0, first.top(), margins.failures, first.height()}, Qt::AlignVCenter, rowTitle(line));
-        write(font(), colors.text, {margins.failures, first.top(), syncsWidth, first.height()}, Qt::AlignCenter,
+        write(colors.text, {0, first.top(), margins.failures, first.height()}, Qt::AlignVCenter, rowTitle(line));
+        write(colors.text, {margins.failures, first.top(), syncsWidth, first.height()}, Qt::AlignCenter,
               line.level ? QString::number(line.syncsPerCommit) : QStringLiteral("–"));
         for (int column = 0; column < columns; ++column)
             paintCell(painter, line.cells[column], cellRect(margins, row, column).adjusted(2, 2, -2, -2));
@@ -252,21 +279,22 @@ void LevelGridView::paintCell(QPainter &painter, const LevelGrid::Cell &cell, co
         text = verdictLabel(worst) + star;
         if (!fits(main, text))
             text = verdictWord(worst) + star;
-        main = fittingFont(main, text, rect.width() - 2);
         if (!fits(main, text))
             text = verdictSign(worst) + star;
     }
-    const QFont small = scaledFont(font(), 0.8);
     QString others = tr("or %1").arg(verdictList(cell.verdicts.mid(1)));
-    if (!fits(small, others))
+    if (!fits(font(), others))
         others = tr("+%1 more").arg(cell.verdicts.size() - 1);
-    const bool showsOthers = cell.verdicts.size() > 1 && rect.height() >= fontMetrics().height() * 1.8 && fits(small, others);
+    if (!fits(font(), others))
+        others = QStringLiteral("+%1").arg(cell.verdicts.size() - 1);
+    const qreal em = fontMetrics().height();
+    const bool showsOthers = cell.verdicts.size() > 1 && rect.height() >= em * 1.8;
     painter.setPen(ink);
     painter.setFont(main);
-    painter.drawText(rect.translated(0, showsOthers ? -fontMetrics().height() * 0.4 : 0), Qt::AlignCenter, text);
-    painter.setFont(small);
+    painter.drawText(rect.translated(0, showsOthers ? -em * 0.45 : 0), Qt::AlignCenter, text);
+    painter.setFont(font());
     if (showsOthers)
-        painter.drawText(rect.translated(0, fontMetrics().height() * 0.47), Qt::AlignCenter, others);
+        painter.drawText(rect.translated(0, em * 0.45), Qt::AlignCenter, others);
 }
 
 } // namespace retrylab

@@ -43,10 +43,12 @@ private:
     {
         qreal failures = 0; ///< The width of the first column.
         qreal left = 0, top = 0, bottom = 0;
+        qreal upperTier = 0; ///< If the column labels alternate between two tiers, the height of the upper one.
     };
 
     Margins marginsAt(qreal width) const;
     QRectF cellRect(const Margins &margins, int row, int column) const;
+    QRectF labelRect(const Margins &margins, qreal width, int column) const;
     const LevelGrid::Cell &cell(int place) const;
     int placeAt(const QPointF &point) const;
     QString rowTitle(const LevelGrid::Row &row) const;

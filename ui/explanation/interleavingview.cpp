@@ -1,6 +1,5 @@
 #include "explanation/interleavingview.h"
 
-#include "widgets/scaledfont.h"
 #include "widgets/signpainting.h"
 #include "widgets/theme.h"
 
@@ -8,18 +7,38 @@
 #include <QHelpEvent>
 #include <QPainter>
 #include <QToolTip>
+#include <QtMath>
 
 #include <algorithm>
 
 namespace retrylab {
 
 namespace {
-const auto kBetween = QStringLiteral("   "); ///< What is done, and what came of it.
+
+qreal wrappedHeight(const QFont &font, const QString &text, qreal width)
+{
+    return text.isEmpty() ? 0 : QFontMetricsF(font).boundingRect(QRectF(0, 0, width, 1e4), Qt::TextWordWrap, text).height();
 }
+
+QFont columnTitleFont(QFont font)
+{
+    font.setBold(true);
+    return font;
+}
+
+bool hasSign(const TurnDescription &turn, const Choice &choice)
+{
+    return choice.kind == Choice::Kind::Kill || choice.kind == Choice::Kind::Lock || choice.isOfClient() ||
+           turn.tone == TurnDescription::Tone::Bad || turn.tone == TurnDescription::Tone::Good;
+}
+
+} // namespace
 
 InterleavingView::InterleavingView(QWidget *parent) : QWidget(parent)
 {
-    setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Minimum);
+    QSizePolicy policy(QSizePolicy::Expanding, QSizePolicy::Minimum);
+    policy.setHeightForWidth(true);
+    setSizePolicy(policy);
     build();
 }
 
@@ -80,6 +99,7 @@ void InterleavingView::build()
     for (int row = 0; row < rowCount(); ++row)
         texts << rowText(row);
     setAccessibleDescription(texts.isEmpty() ? m_placeholder : texts.join(u'\n'));
+    m_edges = edgesAt(width());
     updateGeometry();
     update();
 }
@@ -105,15 +125,57 @@ QSize InterleavingView::minimumSizeHint() const
     return {int(gutter() + std::max<qsizetype>(2, m_columns.size()) * em() * 7), sizeHint().height()};
 }
 
+int InterleavingView::heightForWidth(int width) const
+{
+    return qCeil(edgesAt(width).constLast() + rowHeight() / 2);
+}
+
+void InterleavingView::resizeEvent(QResizeEvent *)
+{
+    m_edges = edgesAt(width());
+}
+
+qreal InterleavingView::columnWidth(qreal width) const
+{
+    return (width - gutter()) / qreal(std::max<qsizetype>(1, m_columns.size()));
+}
+
+qreal InterleavingView::textWidth(const Row &row, qreal width) const
+{
+    const qreal cell = row.choice.isOfClient() ? width - gutter() : columnWidth(width);
+    return std::max(em(), cell - em() * (hasSign(row, row.choice) ? 2.7 : 1.7));
+}
+
+bool InterleavingView::fitsOneLine(const Row &row, qreal width) const
+{
+    const QFontMetricsF metrics(font());
+    const qreal result = row.result.isEmpty() ? 0 : em() * 0.5 + metrics.horizontalAdvance(row.result);
+    return metrics.horizontalAdvance(row.what) + result <= textWidth(row, width);
+}
+
+QList<qreal> InterleavingView::edgesAt(qreal width) const
+{
+    qreal titles = em();
+    for (const QString &title : m_columns)
+        titles = std::max(titles, wrappedHeight(columnTitleFont(font()), title, columnWidth(width) - em() * 0.8));
+    QList<qreal> edges{header() - em() + titles};
+    for (const Row &row : m_rows) {
+        const qreal room = textWidth(row, width);
+        const qreal text = fitsOneLine(row, width) ? em() : wrappedHeight(font(), row.what, room) + wrappedHeight(font(), row.result, room);
+        edges << edges.constLast() + rowHeight() - em() + text;
+    }
+    return edges;
+}
+
 QRectF InterleavingView::cellRect(int row, int worker) const
 {
-    const qreal column = (width() - gutter()) / std::max<qsizetype>(1, m_columns.size());
-    return {gutter() + worker * column, header() + row * rowHeight(), column, rowHeight()};
+    const qreal column = columnWidth(width());
+    return {gutter() + worker * column, m_edges[row], column, m_edges[row + 1] - m_edges[row]};
 }
 
 QRect InterleavingView::rowRect(int row) const
 {
-    return QRectF(0, header() + row * rowHeight(), width(), rowHeight()).toRect();
+    return QRectF(0, m_edges[row], width(), m_edges[row + 1] - m_edges[row]).toRect();
 }
 
 InterleavingView::State InterleavingView::stateBefore(int row, int worker) const
@@ -129,7 +191,6 @@ void InterleavingView::paintEvent(QPaintEvent *)
     p.setRenderHint(QPainter::Antialiasing);
     const Colors &c = colorsOf(palette());
     p.fillRect(rect(), c.base);
-    fitFont();
     for (int row = 0; row < rowCount(); ++row) {
         p.setPen(QPen(c.line, 0.6));
         const QRect line = rowRect(row);
@@ -147,13 +208,11 @@ void InterleavingView::paintEvent(QPaintEvent *)
 
 void InterleavingView::paintColumn(QPainter &p, const Colors &c, int worker) const
 {
-    const QRectF top = cellRect(0, worker);
-    QFont bold = font();
-    bold.setBold(true);
+    const qreal column = columnWidth(width());
     p.setPen(c.text);
-    const QRectF title(top.left() + em() * 0.4, 0, top.width() - em() * 0.8, header());
-    p.setFont(fittingFont(bold, m_columns[worker], title.width()));
-    p.drawText(title, Qt::AlignCenter, QFontMetricsF(p.font()).elidedText(m_columns[worker], Qt::ElideRight, title.width()));
+    p.setFont(columnTitleFont(font()));
+    p.drawText(QRectF(gutter() + worker * column + em() * 0.4, 0, column - em() * 0.8, m_edges.constFirst()),
+               int(Qt::AlignCenter) | int(Qt::TextWordWrap), m_columns[worker]);
     p.setFont(font());
     for (int row = 0; row < rowCount(); ++row) {
         const State before = stateBefore(row, worker), after = m_rows[row].after.value(worker);
@@ -186,19 +245,6 @@ void InterleavingView::paintColumn(QPainter &p, const Colors &c, int worker) con
     }
 }
 
-void InterleavingView::fitFont()
-{
-    m_letters = font();
-    for (const Row &row : m_rows) {
-        if (row.choice.isOfClient())
-            continue;
-        const qreal room = cellRect(0, 0).width() - em() * 2.8; // Its sign is the rest.
-        const QFont letters = fittingFont(font(), row.what + kBetween + row.result, room);
-        if (QFontMetricsF(letters).height() < QFontMetricsF(m_letters).height())
-            m_letters = letters;
-    }
-}
-
 void InterleavingView::paintRow(QPainter &p, const Colors &c, int number) const
 {
     const Row &row = m_rows[number];
@@ -210,8 +256,12 @@ void InterleavingView::paintRow(QPainter &p, const Colors &c, int number) const
     const bool isClient = row.choice.isOfClient();
     const QRectF cell = isClient ? QRectF(line).adjusted(gutter(), 0, 0, 0) : cellRect(number, row.choice.index);
     QRectF room = cell.adjusted(em() * 0.8, em() * 0.1, -em() * 0.9, -em() * 0.1);
-    if (isClient) // In the middle, as it is no worker's.
-        room.setLeft(std::max(room.left(), room.center().x() - QFontMetricsF(m_letters).horizontalAdvance(row.what) / 2));
+    const QFontMetricsF metrics(font());
+    const bool isOneLine = fitsOneLine(row, width());
+    if (isClient && isOneLine) { // In the middle, as it is no worker's.
+        const qreal spare = textWidth(row, width()) - metrics.horizontalAdvance(row.what + row.result) - em();
+        room.setLeft(room.left() + std::max(0.0, spare / 2));
+    }
     const QColor ink = row.tone == Row::Tone::Good ? c.good : row.tone == Row::Tone::Warn ? c.warn
         : row.tone == Row::Tone::Bad               ? c.bad
                                                    : c.dim;
@@ -231,21 +281,18 @@ void InterleavingView::paintRow(QPainter &p, const Colors &c, int number) const
     } else if (row.tone == Row::Tone::Good) {
         sign([&](const QPointF &at) { paintTick(p, at, em() * 0.5); });
     }
-    const bool hasResult = !row.result.isEmpty();
-    p.setFont(m_letters);
-    const QFontMetricsF metrics(m_letters);
-    const qreal whole = metrics.horizontalAdvance(row.what + kBetween + row.result);
-    // The result is what a row is about where both do not fit.
-    const qreal resultWidth = hasResult ? std::min(metrics.horizontalAdvance(row.result), room.width() * (whole > room.width() ? 0.6 : 1)) : 0;
+    // The result follows the step, or goes below it if one line is not enough.
+    QRectF what = room, result = room.adjusted(metrics.horizontalAdvance(row.what) + em() * 0.5, 0, 0, 0);
+    if (!isOneLine) {
+        const qreal wide = textWidth(row, width());
+        what = QRectF(room.left(), cell.top() + (rowHeight() - em()) / 2, wide, wrappedHeight(font(), row.what, wide));
+        result = QRectF(what.bottomLeft(), QSizeF(wide, wrappedHeight(font(), row.result, wide)));
+    }
+    const int flags = int(Qt::AlignVCenter) | int(Qt::TextDontClip) | (isOneLine ? 0 : int(Qt::TextWordWrap));
     p.setPen(isClient ? c.dim : c.text);
-    const QString what = metrics.elidedText(row.what, Qt::ElideRight, room.width() - (hasResult ? resultWidth + em() * 0.5 : 0));
-    p.drawText(room, Qt::AlignLeft | Qt::AlignVCenter, what);
-    if (!hasResult)
-        return;
+    p.drawText(what, flags, row.what);
     p.setPen(ink);
-    const qreal left = room.left() + metrics.horizontalAdvance(what) + em() * 0.5;
-    p.drawText(QRectF(left, room.top(), room.right() - left, room.height()), Qt::AlignLeft | Qt::AlignVCenter,
-               metrics.elidedText(row.result, Qt::ElideRight, room.right() - left));
+    p.drawText(result, flags, row.result);
 }
 
 bool InterleavingView::event(QEvent *event)

@@ -28,9 +28,11 @@ public:
 
     QSize sizeHint() const override;
     QSize minimumSizeHint() const override;
+    int heightForWidth(int width) const override;
 
 protected:
     void paintEvent(QPaintEvent *event) override;
+    void resizeEvent(QResizeEvent *event) override;
     void changeEvent(QEvent *event) override;
     bool event(QEvent *event) override;
 
@@ -51,17 +53,21 @@ private:
     void build();
     QRectF cellRect(int row, int worker) const;
     void paintColumn(QPainter &p, const Colors &c, int worker) const;
-    void fitFont();
+    qreal columnWidth(qreal width) const;
+    qreal textWidth(const Row &row, qreal width) const;
+    bool fitsOneLine(const Row &row, qreal width) const;
+    /// The top of each row at this width, and then the bottom of the last.
+    QList<qreal> edgesAt(qreal width) const;
     void paintRow(QPainter &p, const Colors &c, int row) const;
     State stateBefore(int row, int worker) const;
     qreal em() const { return fontMetrics().height(); }
     qreal gutter() const { return em() * 1.8; }
-    qreal header() const { return em() * 1.9; }
-    qreal rowHeight() const { return em() * 1.75; }
+    qreal header() const { return em() * 1.9; }     ///< With one line of text.
+    qreal rowHeight() const { return em() * 1.75; } ///< With one line of text.
 
     Enactment m_enactment;
     QList<Row> m_rows;
-    QFont m_letters; ///< Of the rows: as small as the longest needs them.
+    QList<qreal> m_edges; ///< edgesAt() the current width.
     QStringList m_columns; ///< The workers' names.
     QString m_placeholder;
 };

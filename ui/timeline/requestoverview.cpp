@@ -122,7 +122,7 @@ Scene layOutRequestOverview(const TimelineModel &model, const SceneFont &font, c
     const qreal em = font.em();
     Scene scene;
     scene.followsPosition = true;
-    scene.scale = std::min(options.maxScale, options.size.width() / (em * kOverviewWidth));
+    scene.scale = std::min(options.maxScale, std::max(options.minScale, options.size.width() / (em * kOverviewWidth)));
     if (options.hasHeight())
         scene.scale = std::min(scene.scale, options.size.height() / (em * kOverviewHeight));
     scene.size = QSizeF(options.size.width() / scene.scale,

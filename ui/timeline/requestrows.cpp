@@ -210,10 +210,11 @@ std::optional<Scene> layOutRowsAt(RowDetail detail, qreal maxScale, const Timeli
     const qreal em = font.em();
     Scene scene;
     scene.followsPosition = true;
-    scene.scale = std::min(maxScale, std::max(kMinRowScale, options.size.width() / (em * kMinRowsWidth)));
+    const qreal minScale = std::max(kMinRowScale, options.minScale);
+    scene.scale = std::max(minScale, std::min(maxScale, options.size.width() / (em * kMinRowsWidth)));
     if (options.hasHeight())
         scene.scale = std::min(scene.scale, options.size.height() / (em * (qreal(expected) * kMinRowPitch + 1.8)));
-    if (expected > kMaxRows || scene.scale < kMinRowScale)
+    if (expected > kMaxRows || scene.scale < minScale)
         return std::nullopt;
     scene.size.setWidth(options.size.width() / scene.scale);
     const qreal top = addRequestTotals(scene, model, font, options);

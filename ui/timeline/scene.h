@@ -66,6 +66,7 @@ struct Scene
     QList<SceneAnchor> anchors; ///< In the order of events.
     QSizeF size;
     qreal scale = 1;
+    qreal minHeight = 0;          ///< What one band needs, if the run does not fit. With less, the scale is below the minimum.
     int pageCount = 1;            ///< Above 1 if the scene shows only the part of a long run around the position.
     bool followsPosition = false; ///< It must be laid out again when the position changes.
 
@@ -114,6 +115,7 @@ struct SceneOptions
     qreal maxScale = 1;
     bool isInteractive = false;   ///< Adds hints about clicking.
     bool showsProcessIds = false; ///< In the lane titles, unless the run is masked. For figures, which have no tooltips.
+    qreal minScale = 0;           ///< A longer run is wrapped, folded or shown in parts instead. 0: whatever is legible.
 
     bool hasHeight() const { return size.height() > 0; }
 };

@@ -16,7 +16,7 @@ constexpr qreal kPagedScale = 0.8;
 constexpr qreal kScaleStep = 0.96;
 constexpr qreal kUnlimited = 1e9;
 constexpr qreal kMaxExtraGap = 3.4; ///< In lines of text.
-constexpr qreal kPageFooter = 1.2;  ///< In lines of text.
+constexpr qreal kPageFooter = 0.2;  ///< In lines of text. The rest of the footer uses the distance after the last band.
 // A layout's score is its scale times these weights.
 constexpr std::array kDetailWeights{std::pair(StepDetail::OneLine, 1.0), std::pair(StepDetail::TwoLines, 0.95),
                                     std::pair(StepDetail::Folded, 0.72)};
@@ -48,6 +48,8 @@ public:
             SequenceFrame frame{width, m_titleWidth, 0, divergenceX};
             if (divergenceX > 0)
                 layouts[i] = layOutSequence(m_sequences[i], *m_font, frame);
+            if (height && layouts[i].scene.size.height() > *height)
+                fillLastBand(layouts[i], m_sequences[i], frame);
             const qsizetype gaps = layouts[i].bandCount * std::max<qsizetype>(1, m_sequences[i].lanes.size() - 1);
             const qreal spare = height ? (*height - layouts[i].scene.size.height()) / qreal(gaps) : 0;
             if (height && spare > 0) {
@@ -61,6 +63,21 @@ public:
     }
 
 private:
+    /// A diagram that needs pages opens on its last one, so the unused space belongs in the first band.
+    void fillLastBand(SequenceLayout &layout, const Sequence &sequence, SequenceFrame frame) const
+    {
+        const auto isInFirstBand = [&layout](const SceneAnchor &anchor) { return anchor.point.y() < layout.bandHeight; };
+        qsizetype tooEarly = 0, fitting = std::ranges::count_if(layout.scene.anchors, isInFirstBand);
+        while (layout.bandCount > 1 && fitting - tooEarly > 1) {
+            frame.firstBreak = (tooEarly + fitting) / 2;
+            const SequenceLayout shifted = layOutSequence(sequence, *m_font, frame);
+            const bool fits = shifted.bandCount == layout.bandCount;
+            (fits ? fitting : tooEarly) = frame.firstBreak;
+            if (fits)
+                layout = shifted;
+        }
+    }
+
     const SceneFont *m_font;
     QList<Sequence> m_sequences;
     qreal m_titleWidth = 0;
@@ -92,7 +109,7 @@ SequenceChoice bestScale(const SequenceSet &set, qreal weight, qreal scoreToBeat
         const qreal limit = std::min(options.maxScale,
                                      options.hasHeight() ? options.size.height() / (bands * bandHeight) : kUnlimited);
         const qreal bandWeight = weight * (bands > 1 ? kWrapWeight : 1) * std::pow(0.92, std::min(bands, 4) - 1);
-        const qreal minScale = std::max(kMinScale, std::max(scoreToBeat, best.score) / bandWeight + 0.001);
+        const qreal minScale = std::max({kMinScale, options.minScale, std::max(scoreToBeat, best.score) / bandWeight + 0.001});
         // With unlimited height, stop once every item could have its own band.
         if (limit < minScale || bands > natural.constFirst().scene.anchors.size() + natural.constLast().scene.anchors.size() + 1)
             return best;
@@ -104,9 +121,33 @@ SequenceChoice bestScale(const SequenceSet &set, qreal weight, qreal scoreToBeat
                 best = {scale, scale * bandWeight};
                 break;
             }
-            scale *= kScaleStep;
+            scale = scale > minScale ? std::max(minScale, scale * kScaleStep) : 0;
         }
     }
+}
+
+int bandsPerPage(qreal height, qreal bandHeight, const SceneFont &font)
+{
+    return int((height - font.em() * kPageFooter) / bandHeight);
+}
+
+/// For a run that does not fit: the level of detail that needs the fewest pages, or else the lowest band.
+SequenceSet setForPages(const QList<SequenceSource> &sources, const SceneFont &font, const SceneOptions &options, qreal scale)
+{
+    QList<SequenceSet> sets;
+    qreal lowestCost = 0;
+    for (const auto &[detail, weight] : kDetailWeights) {
+        SequenceSet set(sources, detail, font, options);
+        const QList<SequenceLayout> layouts = set.layOut(options.size.width() / scale);
+        const qreal bandHeight = largestOf(layouts, &SequenceLayout::bandHeight);
+        const int bands = bandsPerPage(options.size.height() / scale, bandHeight, font);
+        const qreal cost = bands > 0 ? largestOf(layouts, &SequenceLayout::bandCount) / bands : kUnlimited + bandHeight;
+        if (sets.isEmpty() || cost <= lowestCost) {
+            sets << std::move(set);
+            lowestCost = cost;
+        }
+    }
+    return sets.constLast();
 }
 
 /// Keeps as many bands as fit into `height`, including the one with the position, and says which part that is.
@@ -115,20 +156,21 @@ void keepPage(SequenceLayout &layout, qreal height, qsizetype position, const Sc
     Scene &scene = layout.scene;
     if (scene.size.height() <= height)
         return;
-    const int bands = std::max(1, int((height - font.em() * kPageFooter) / layout.bandHeight));
+    const int bands = std::max(1, bandsPerPage(height, layout.bandHeight, font));
     const qreal pageHeight = bands * layout.bandHeight;
     const SceneAnchor *anchor = scene.anchorAt(position);
-    const int page = anchor ? int(anchor->point.y() / pageHeight) : 0;
-    const auto isElsewhere = [&](qreal y) { return int(y / pageHeight) != page; };
-    scene.shapes.removeIf([&](const SceneShape &shape) { return isElsewhere(shape.bounds().center().y()); });
-    scene.anchors.removeIf([&](const SceneAnchor &one) { return isElsewhere(one.point.y()); });
-    scene.translate(-page * pageHeight);
     scene.pageCount = (layout.bandCount + bands - 1) / bands;
+    const qreal shift = (scene.pageCount * bands - layout.bandCount) * layout.bandHeight; // The last page is the full one.
+    const auto pageOf = [&](qreal y) { return int((y + shift) / pageHeight); };
+    const int page = anchor ? pageOf(anchor->point.y()) : 0;
+    scene.shapes.removeIf([&](const SceneShape &shape) { return pageOf(shape.bounds().center().y()) != page; });
+    scene.anchors.removeIf([&](const SceneAnchor &one) { return pageOf(one.point.y()) != page; });
+    scene.translate(std::min<qreal>(0, shift - page * pageHeight));
     scene.followsPosition = true;
     scene.size.setHeight(pageHeight + font.em() * kPageFooter);
     const QString footer = TimelineText::tr("Part %1 of %2. Move the slider to see the rest.").arg(page + 1).arg(scene.pageCount);
     const QString shown = font.elided(footer, scene.size.width() - 2);
-    scene.shapes << font.label(shown, Tone::Dim, scene.size.width() - 1 - font.width(shown), pageHeight + font.em() / 2);
+    scene.shapes << font.label(shown, Tone::Dim, scene.size.width() - 1 - font.width(shown), scene.size.height() - font.em() / 2);
 }
 
 } // namespace
@@ -149,16 +191,21 @@ QList<SequenceLayout> fitSequences(const QList<SequenceSource> &sources, const S
     }
     if (!chosen)
         return {};
-    qreal scale = best.scale;
-    if (best.score == 0) {
-        const qreal pageHeight = largestOf(chosen->layOut(kUnlimited), &SequenceLayout::bandHeight) + font.em() * kPageFooter;
-        scale = options.hasHeight() ? std::min(kPagedScale, options.size.height() / pageHeight) : kMinScale;
+    qreal scale = best.scale, pageHeight = 0;
+    if (best.score == 0 && options.hasHeight()) {
+        scale = std::max(kPagedScale, options.minScale);
+        chosen = setForPages(sources, font, options, scale);
+        pageHeight = largestOf(chosen->layOut(kUnlimited), &SequenceLayout::bandHeight) + font.em() * kPageFooter;
+        scale = std::min(scale, options.size.height() / pageHeight);
+    } else if (best.score == 0) {
+        scale = std::max(kMinScale, options.minScale);
     }
     const qreal height = options.hasHeight() ? options.size.height() / scale : kUnlimited;
     QList<SequenceLayout> layouts = chosen->layOut(options.size.width() / scale,
                                                    height - (options.hasHeight() ? font.em() * 0.3 : 0));
     for (SequenceLayout &layout : layouts) {
         layout.scene.scale = std::min(scale, options.size.width() / layout.scene.size.width());
+        layout.scene.minHeight = pageHeight;
         keepPage(layout, height, options.position, font);
     }
     return layouts;

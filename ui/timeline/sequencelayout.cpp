@@ -96,7 +96,7 @@ SequenceLayout layOutSequence(const Sequence &sequence, const SceneFont &font, c
         const qsizetype shapeCount = foreground.size();
         SequenceBand band = bands.constLast();
         SequenceBand::Extent extent = band.place(item, foreground);
-        if (band.usedWidth() > frame.width && !placed.isEmpty()) {
+        if ((band.usedWidth() > frame.width || placed.size() == frame.firstBreak) && !placed.isEmpty()) {
             foreground.resize(shapeCount);
             band = bands.emplace_back(sequence, font, frame, layout.bandHeight * qreal(bands.size()));
             extent = band.place(item, foreground);

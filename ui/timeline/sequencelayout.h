@@ -10,8 +10,9 @@ struct SequenceFrame
 {
     qreal width = 0; ///< Items that do not fit wrap into a further band.
     qreal titleWidth = 0;
-    qreal extraGap = 0;    ///< Added to the minimum distance between lanes.
-    qreal divergenceX = 0; ///< The divergence line is at least this far right.
+    qreal extraGap = 0;        ///< Added to the minimum distance between lanes.
+    qreal divergenceX = 0;     ///< The divergence line is at least this far right.
+    qsizetype firstBreak = -1; ///< This item starts a band even if it would fit in the one before.
 };
 
 struct SequenceLayout

@@ -20,6 +20,7 @@ Scene layOutOneRequest(const TimelineModel &model, const SceneFont &font, SceneO
         options.size.setHeight(std::max(1.0, options.size.height() - heading * options.maxScale));
     Scene scene = fitSequences({{&model, row}}, font, options).value(0).scene;
     scene.translate(heading);
+    scene.minHeight += heading * options.maxScale;
     scene.followsPosition = true;
     SceneShape link = font.label(TimelineText::tr("‹ All requests"), Tone::Transaction, 1, heading / 2);
     link.kind = SceneShape::Kind::Link;

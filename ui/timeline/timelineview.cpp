@@ -23,8 +23,9 @@ constexpr int kEventsPerPage = 10;
 constexpr int kRefreshMs = 250; ///< Numbers that change more often cannot be read.
 constexpr int kTravelMs = 240;
 constexpr int kMaxEventsPerStep = 8;  ///< A longer jump is not animated.
-constexpr qreal kUsualViewWidth = 62; ///< In lines of text. A wider view enlarges the diagram.
+constexpr qreal kUsualViewWidth = 44; ///< In lines of text. A wider view enlarges the diagram.
 constexpr qreal kMaxViewScale = 1.4;
+constexpr qreal kMinPresentedScale = 0.7; ///< A presentation's text is at least half as large again as the usual one.
 } // namespace
 
 TimelineView::TimelineView(QWidget *parent) : QFrame(parent), m_font(font())
@@ -52,6 +53,7 @@ void TimelineView::setTimeline(const Timeline *timeline)
     m_state = {};
     m_isRowOpen = m_isRowFocused = false;
     m_travel.stop();
+    setNeededHeight(0);
     invalidate();
 }
 
@@ -111,7 +113,7 @@ void TimelineView::setAnimated(bool animated)
 void TimelineView::setPointing(bool pointing)
 {
     m_isPointing = pointing;
-    update();
+    invalidate();
 }
 
 void TimelineView::setFileName(const QString &name)
@@ -144,10 +146,22 @@ const Scene &TimelineView::scene() const
         const QSizeF room = diagramRect().size().expandedTo({1, 1});
         const qreal maxScale = std::clamp(room.width() / (m_font.em() * kUsualViewWidth), 1.0, kMaxViewScale);
         m_sceneSize = size();
-        m_scene = layOutTimeline(model(), m_font, {room, m_position, m_fileName, maxScale, true},
+        m_scene = layOutTimeline(model(), m_font,
+                                 {room, m_position, m_fileName, maxScale, true, false, m_isPointing ? kMinPresentedScale : 1},
                                  m_isRowOpen ? m_state.currentRow : -1);
     }
     return *m_scene;
+}
+
+QSize TimelineView::minimumSizeHint() const
+{
+    return (QSize(14, 11) * fontMetrics().height()).expandedTo({0, m_isPointing ? 0 : m_neededHeight});
+}
+
+void TimelineView::setNeededHeight(int height)
+{
+    if (std::exchange(m_neededHeight, height) != height)
+        updateGeometry();
 }
 
 void TimelineView::invalidate()
@@ -176,6 +190,8 @@ void TimelineView::startTravel(qsizetype from)
 
 void TimelineView::paintEvent(QPaintEvent *)
 {
+    if (const qreal missing = scene().minHeight - diagramRect().height(); missing > 0)
+        setNeededHeight(std::max(m_neededHeight, height() + int(missing) + 1));
     QPainter painter(this);
     const Colors &colors = colorsOf(palette());
     painter.fillRect(contentsRect(), colors.base);
@@ -207,6 +223,7 @@ bool TimelineView::event(QEvent *event)
     case QEvent::LanguageChange: retranslate(); break;
     case QEvent::FontChange:
         m_font = SceneFont(font());
+        setNeededHeight(0);
         invalidate();
         break;
     default: break;

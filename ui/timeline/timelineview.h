@@ -50,7 +50,7 @@ public:
     QString itemText(int place) const override;
 
     QSize sizeHint() const override { return QSize(40, 20) * fontMetrics().height(); }
-    QSize minimumSizeHint() const override { return QSize(14, 11) * fontMetrics().height(); }
+    QSize minimumSizeHint() const override;
 
 Q_SIGNALS:
     void positionPicked(qsizetype count);
@@ -68,6 +68,7 @@ private:
     const TimelineModel &model() const;
     QRectF diagramRect() const;
     void invalidate();
+    void setNeededHeight(int height);
     void startTravel(qsizetype from);
     void pickPosition(qsizetype count);
     void pickAttempt(int client, int tryNo);
@@ -84,6 +85,7 @@ private:
     mutable TimelineModel m_model;
     mutable std::optional<Scene> m_scene;
     mutable QSize m_sceneSize;
+    int m_neededHeight = 0; ///< For full-size text in a run with many lanes. It only grows during a run.
     SceneFont m_font;
     SceneState m_state;
     QString m_fileName;
