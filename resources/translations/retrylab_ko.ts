@@ -620,10 +620,6 @@
         <translation>실제 프로세스와 파일로 실행했습니다. SQLite %1.</translation>
     </message>
     <message>
-        <source>Shortest counterexample: %1</source>
-        <translation>가장 짧은 반례: %1</translation>
-    </message>
-    <message>
         <source>created the folder %1</source>
         <translation>새로 만든 폴더: %1</translation>
     </message>
@@ -738,10 +734,6 @@
     <message>
         <source>try every interleaving of two workers, optionally with kills</source>
         <translation>두 worker의 모든 실행 순서를 시험합니다(강제 종료 추가 가능)</translation>
-    </message>
-    <message>
-        <source>try every kill and interleaving; show the shortest counterexample</source>
-        <translation>모든 강제 종료와 실행 순서를 시험해 가장 짧은 반례를 보여 줍니다</translation>
     </message>
     <message>
         <source>kill at random thousands of times; show counterexamples</source>
@@ -1256,10 +1248,6 @@
         <translation>열 실험 파일. 없으면 새로 만듭니다.</translation>
     </message>
     <message>
-        <source>Initial kill point.</source>
-        <translation>초기 종료 지점.</translation>
-    </message>
-    <message>
         <source>Colour theme.</source>
         <translation>색 테마.</translation>
     </message>
@@ -1663,6 +1651,34 @@
         <source>warning: %1 also contains figures that are not part of this export, and they were kept: %2</source>
         <translation>경고: %1에 이번 내보내기에 속하지 않는 그림이 있으며, 그대로 두었습니다: %2</translation>
     </message>
+    <message>
+        <source>Counterexample: %1</source>
+        <translation>반례: %1</translation>
+    </message>
+    <message>
+        <source>Opens the window. Any option that sets up the experiment replaces the saved settings; the design is then one-commit, with no kill, unless you specify otherwise.</source>
+        <translation>창을 엽니다. 실험을 설정하는 옵션을 하나라도 주면 저장된 설정을 대신합니다. 이때 따로 지정하지 않으면 설계는 one-commit이고 강제 종료는 없습니다.</translation>
+    </message>
+    <message>
+        <source>Initial kill point, or none.</source>
+        <translation>초기 종료 지점. 강제 종료하지 않으려면 none.</translation>
+    </message>
+    <message>
+        <source>Number of clients, each with its own request.</source>
+        <translation>클라이언트 수. 각자 자기 요청을 보냅니다.</translation>
+    </message>
+    <message>
+        <source>The kill point: before-STEP, after-STEP, an index starting at 0, or none.</source>
+        <translation>종료 지점: before-STEP, after-STEP, 0부터 시작하는 번호 또는 none.</translation>
+    </message>
+    <message>
+        <source>try every kill and interleaving; show a short counterexample</source>
+        <translation>모든 강제 종료와 실행 순서를 시험해 짧은 반례를 보여 줍니다</translation>
+    </message>
+    <message>
+        <source>before reconciliation</source>
+        <translation>대사 전</translation>
+    </message>
 </context>
 <context>
     <name>CommitPhase</name>
@@ -1733,6 +1749,73 @@
     <message>
         <source>zero the journal header (the commit point)</source>
         <translation>저널 헤더를 0으로 덮어쓰기 (커밋 시점)</translation>
+    </message>
+</context>
+<context>
+    <name>Coverage</name>
+    <message>
+        <source>Kills</source>
+        <translation>강제 종료</translation>
+    </message>
+    <message>
+        <source>Races</source>
+        <translation>경쟁</translation>
+    </message>
+    <message>
+        <source>Races with a kill</source>
+        <translation>경쟁 중 강제 종료</translation>
+    </message>
+    <message>
+        <source>Lost and delayed messages</source>
+        <translation>메시지 유실과 지연</translation>
+    </message>
+    <message>
+        <source>Message faults</source>
+        <translation>메시지 장애</translation>
+    </message>
+    <message>
+        <source>not run</source>
+        <translation>실행 안 함</translation>
+    </message>
+    <message>
+        <source>stopped early</source>
+        <translation>도중에 중단</translation>
+    </message>
+    <message>
+        <source>stopped at the run limit</source>
+        <translation>실행 한도에서 중단</translation>
+    </message>
+    <message>
+        <source>failure found, %1</source>
+        <translation>실패 발견, %1</translation>
+    </message>
+    <message>
+        <source>failure at %1 of %2 points</source>
+        <translation>지점 %2곳 중 %1곳에서 실패</translation>
+    </message>
+    <message>
+        <source>failure found</source>
+        <translation>실패 발견</translation>
+    </message>
+    <message>
+        <source>no result at %1 of %2 points</source>
+        <translation>지점 %2곳 중 %1곳에서 결과를 받지 못함</translation>
+    </message>
+    <message>
+        <source>passed at all %1 points</source>
+        <translation>지점 %1곳 모두 통과</translation>
+    </message>
+    <message>
+        <source>passed</source>
+        <translation>통과</translation>
+    </message>
+    <message>
+        <source>running…</source>
+        <translation>실행 중…</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1: %2</translation>
     </message>
 </context>
 <context>
@@ -5388,6 +5471,13 @@ email</source>
     </message>
 </context>
 <context>
+    <name>ManualView</name>
+    <message>
+        <source>%1, link</source>
+        <translation>%1, 링크</translation>
+    </message>
+</context>
+<context>
     <name>Ordinal</name>
     <message>
         <source>1</source>
@@ -6192,10 +6282,6 @@ email</source>
         <translation>전원 차단 시뮬레이션(%1): 모든 소비자가 종료되고 운영체제의 페이지 캐시가 사라졌습니다.</translation>
     </message>
     <message>
-        <source>A redelivery repairs a lost commit only if the queue got no ack. This queue got one, so it never redelivers.</source>
-        <translation>유실된 커밋을 재전달로 복구할 수 있는 것은 큐가 ack를 받지 못했을 때뿐입니다. 이 큐는 ack를 받았으므로 재전달하지 않습니다.</translation>
-    </message>
-    <message>
         <source>Deliveries lost: %1. Acks lost: %2.</source>
         <translation>유실된 전달: %1. 유실된 ack: %2.</translation>
     </message>
@@ -6402,6 +6488,10 @@ email</source>
     <message>
         <source>The queue received the ack, but the job does not exist. The redelivery found the message ID in the inbox and added no job.</source>
         <translation>큐는 ack를 받았지만 작업이 없습니다. 재전달된 메시지의 번호가 인박스에 있어 작업을 추가하지 않았습니다.</translation>
+    </message>
+    <message>
+        <source>The queue received the ack, but the power cut undid the commit. A queue that got an ack does not redeliver, so nothing repairs the loss.</source>
+        <translation>큐는 ack를 받았지만 정전으로 커밋이 사라졌습니다. ack를 받은 큐는 재전달하지 않으므로 이 유실은 복구되지 않습니다.</translation>
     </message>
 </context>
 <context>
@@ -6621,6 +6711,10 @@ email</source>
     <message>
         <source>What “Try to break it” tests</source>
         <translation>‘허점 찾기’에서 시험하는 것</translation>
+    </message>
+    <message>
+        <source>What happens in this run</source>
+        <translation>이 실행에서 일어나는 일</translation>
     </message>
 </context>
 <context>
@@ -7351,7 +7445,7 @@ in progress</source>
     </message>
     <message>
         <source>Part %1 of %2. Move the slider to see the rest.</source>
-        <translation>%1/%2 부분. 나머지는 슬라이더를 움직여 보세요.</translation>
+        <translation>구간 %1/%2. 나머지는 슬라이더를 움직여 보세요.</translation>
     </message>
     <message>
         <source>payment</source>
@@ -7448,6 +7542,10 @@ in progress</source>
     <message>
         <source>has its reply, no automatic retry</source>
         <translation>응답을 받아 자동 재시도 없음</translation>
+    </message>
+    <message>
+        <source>%1; now %2</source>
+        <translation>%1. 현재 %2</translation>
     </message>
 </context>
 <context>
@@ -7762,10 +7860,6 @@ in progress</source>
         <translation>작업이 없는 항목: %2개 중 %1개.</translation>
     </message>
     <message>
-        <source>Process %1 was killed %2.</source>
-        <translation>프로세스(%1)가 강제 종료되었습니다(%2).</translation>
-    </message>
-    <message>
         <source>Done once in this interleaving</source>
         <translation>이 실행 순서에서는 한 번 처리되었습니다</translation>
     </message>
@@ -7888,14 +7982,6 @@ in progress</source>
     <message>
         <source>It had reserved the key: an in-progress record had been committed, but the job had not.</source>
         <translation>키만 예약한 상태였습니다. ‘처리 중’이라는 기록은 커밋되었지만 작업은 커밋되지 않았습니다.</translation>
-    </message>
-    <message>
-        <source>It left a hot journal (%1 bytes), which the next reader used to roll back the transaction.</source>
-        <translation>핫 저널(%1바이트)이 남았고, 다음에 파일을 읽은 연결이 이 저널로 트랜잭션을 롤백했습니다.</translation>
-    </message>
-    <message>
-        <source>The journal (%1 bytes) still had a zeroed header. Nothing had been written to the database yet, so SQLite ignored the journal.</source>
-        <translation>저널(%1바이트)의 헤더는 아직 0으로 채워져 있었습니다. 데이터베이스에 아무것도 쓰기 전이어서 SQLite는 저널을 무시했습니다.</translation>
     </message>
     <message>
         <source>The email had been sent. A rollback cannot undo an external effect.</source>
@@ -8238,10 +8324,6 @@ in progress</source>
         <translation>전원 차단 시뮬레이션(%1): 모든 worker가 종료되고 운영체제의 페이지 캐시가 사라졌습니다.</translation>
     </message>
     <message>
-        <source>A retry repairs a lost commit only if the client got no reply. This client got one, so it never retries.</source>
-        <translation>유실된 커밋을 재시도로 복구할 수 있는 것은 클라이언트가 응답을 받지 못했을 때뿐입니다. 이 클라이언트는 응답을 받았으므로 재시도하지 않습니다.</translation>
-    </message>
-    <message>
         <source>The last crash hit client %1&apos;s request.</source>
         <translation>마지막 장애는 클라이언트 %1의 요청을 처리하던 중에 났습니다.</translation>
     </message>
@@ -8348,6 +8430,22 @@ in progress</source>
     <message>
         <source>An effect had been lost, and nothing would have restored it automatically. It exists now only because of a later intervention.</source>
         <translation>효과가 유실되었고 자동으로는 복구되지 않는 상태였습니다. 지금 효과가 있는 것은 그 뒤에 따로 개입했기 때문입니다.</translation>
+    </message>
+    <message>
+        <source>The relay was killed %1.</source>
+        <translation>전달 프로세스가 %1에 강제 종료되었습니다.</translation>
+    </message>
+    <message>
+        <source>It left a hot journal, which the next reader used to roll back the transaction.</source>
+        <translation>핫 저널이 남았고, 다음에 파일을 읽은 연결이 이 저널로 트랜잭션을 롤백했습니다.</translation>
+    </message>
+    <message>
+        <source>The journal still had a zeroed header. Nothing had been written to the database yet, so SQLite ignored the journal.</source>
+        <translation>저널의 헤더는 아직 0으로 채워져 있었습니다. 데이터베이스에 아무것도 쓰기 전이어서 SQLite는 저널을 무시했습니다.</translation>
+    </message>
+    <message>
+        <source>The client received a success reply, but the power cut undid the commit. A client that got a reply does not retry, so nothing repairs the loss.</source>
+        <translation>클라이언트는 성공 응답을 받았지만 정전으로 커밋이 사라졌습니다. 응답을 받은 클라이언트는 재시도하지 않으므로 이 유실은 복구되지 않습니다.</translation>
     </message>
 </context>
 <context>
@@ -8525,26 +8623,6 @@ in progress</source>
         <translation>지금까지 실행: %1번. 더 탐색할 분기: %2곳.</translation>
     </message>
     <message>
-        <source>Testing every kill point.</source>
-        <translation>모든 종료 지점을 시험하고 있습니다.</translation>
-    </message>
-    <message>
-        <source>Testing every interleaving of two workers on one request.</source>
-        <translation>같은 요청을 처리하는 두 worker의 모든 실행 순서를 시험하고 있습니다.</translation>
-    </message>
-    <message>
-        <source>Testing one client with dropped, duplicated and delayed messages.</source>
-        <translation>클라이언트 하나로 메시지 유실, 중복, 지연을 시험하고 있습니다.</translation>
-    </message>
-    <message>
-        <source>Testing every interleaving with a kill at each point.</source>
-        <translation>모든 종료 지점을 추가해 다시 시험하고 있습니다.</translation>
-    </message>
-    <message>
-        <source>%1 Runs so far: %2; queued: %3.</source>
-        <translation>%1 지금까지 실행 %2번, 대기 중인 실행 %3번.</translation>
-    </message>
-    <message>
         <source>all kills and races</source>
         <translation>모든 종료 지점과 경쟁</translation>
     </message>
@@ -8624,6 +8702,14 @@ in progress</source>
         <source>Test my program (Linux only)</source>
         <translation>내 프로그램(Linux 전용)</translation>
     </message>
+    <message>
+        <source>Runs: %1. Attempt limit: %2.</source>
+        <translation>실행: %1번. 시도 한도: %2번.</translation>
+    </message>
+    <message>
+        <source>Runs so far: %1; queued: %2.</source>
+        <translation>지금까지 실행: %1번, 대기: %2번.</translation>
+    </message>
 </context>
 <context>
     <name>retrylab::BreakView</name>
@@ -8696,14 +8782,6 @@ in progress</source>
         <translation>실패를 선택하면 발생 과정을 볼 수 있습니다.</translation>
     </message>
     <message>
-        <source>No failures to show.</source>
-        <translation>표시할 실패가 없습니다.</translation>
-    </message>
-    <message>
-        <source>Counterexamples found for this design, shortest first. Select one to see its steps.</source>
-        <translation>이 설계에서 찾은 반례를 짧은 것부터 보여 줍니다. 반례를 선택하면 그 단계를 볼 수 있습니다.</translation>
-    </message>
-    <message>
         <source>Each outcome and the number of interleavings that produce it. Select an outcome to see its shortest interleaving.</source>
         <translation>가능한 결과와 결과별 실행 순서 수입니다. 결과를 선택하면 그 결과가 나오는 가장 짧은 실행 순서를 볼 수 있습니다.</translation>
     </message>
@@ -8714,6 +8792,14 @@ in progress</source>
     <message>
         <source>jobs · records, interleavings</source>
         <translation>작업 · 완료 기록, 실행 순서 수</translation>
+    </message>
+    <message>
+        <source>Counterexamples appear here.</source>
+        <translation>반례는 여기에 표시됩니다.</translation>
+    </message>
+    <message>
+        <source>Counterexamples found for this design, simplest first. Select one to see its steps.</source>
+        <translation>이 설계에서 찾은 반례를 단순한 것부터 보여 줍니다. 반례를 선택하면 그 단계를 볼 수 있습니다.</translation>
     </message>
 </context>
 <context>
@@ -8749,6 +8835,14 @@ in progress</source>
     <message>
         <source>What if? After this run, Next returns to the lecture.</source>
         <translation>조건을 바꾼 실험입니다. 끝난 뒤 ‘다음’을 누르면 강의로 돌아갑니다.</translation>
+    </message>
+    <message>
+        <source>Compare levels</source>
+        <translation>수준 비교</translation>
+    </message>
+    <message>
+        <source>Show the verdict at every kill point, for a kill and for a power cut at each synchronous level</source>
+        <translation>강제 종료와 synchronous 수준별 전원 차단의 판정을 모든 종료 지점에 대해 보여 줍니다</translation>
     </message>
 </context>
 <context>
@@ -8812,22 +8906,6 @@ in progress</source>
         <translation>질문으로 돌아가기</translation>
     </message>
     <message>
-        <source>All designs, by category</source>
-        <translation>모든 설계를 종류별로 보여 줍니다</translation>
-    </message>
-    <message>
-        <source>Number of clients sending requests</source>
-        <translation>요청을 보내는 클라이언트의 수</translation>
-    </message>
-    <message>
-        <source>PRAGMA synchronous: controls when SQLite calls fsync</source>
-        <translation>PRAGMA synchronous: SQLite가 언제 fsync를 호출할지 정합니다</translation>
-    </message>
-    <message>
-        <source>Other settings: request, attempts, backoff, journal and services</source>
-        <translation>나머지 설정: 요청, 시도 횟수, 백오프, 저널, 외부 서비스</translation>
-    </message>
-    <message>
         <source>Using temporary settings from “%1”.</source>
         <translation>‘%1’의 설정을 임시로 사용 중입니다.</translation>
     </message>
@@ -8840,16 +8918,8 @@ in progress</source>
         <translation>모든 설정을 이전 값으로 복원합니다</translation>
     </message>
     <message>
-        <source>Kill the process</source>
-        <translation>프로세스 종료</translation>
-    </message>
-    <message>
         <source>At the kill point, kill the worker. The machine keeps running.</source>
         <translation>종료 지점에서 worker를 강제 종료합니다. 컴퓨터는 계속 실행됩니다.</translation>
-    </message>
-    <message>
-        <source>Cut the power</source>
-        <translation>전원 차단</translation>
     </message>
     <message>
         <source>At the kill point, simulate a power cut: every worker dies, and unsynced writes may be lost. The run uses a temporary copy of the lab file.</source>
@@ -8864,8 +8934,40 @@ in progress</source>
         <translation>시나리오</translation>
     </message>
     <message>
-        <source>Choose a question. It sets up the whole experiment and runs it.</source>
-        <translation>질문을 고르면 실험 전체를 설정하고 실행합니다.</translation>
+        <source>The steps that the server follows to handle a request</source>
+        <translation>서버가 요청을 처리하는 단계입니다</translation>
+    </message>
+    <message>
+        <source>Failure</source>
+        <translation>장애</translation>
+    </message>
+    <message>
+        <source>kill the process</source>
+        <translation>프로세스 종료</translation>
+    </message>
+    <message>
+        <source>cut the power</source>
+        <translation>전원 차단</translation>
+    </message>
+    <message>
+        <source>How many programs send a request, and retry it if no reply arrives</source>
+        <translation>요청을 보내고, 응답이 없으면 재시도하는 프로그램의 수입니다</translation>
+    </message>
+    <message>
+        <source>What happens at the kill point: only the server’s process dies, or the whole machine loses power</source>
+        <translation>종료 지점에서 서버 프로세스만 종료할지, 컴퓨터 전체의 전원을 끊을지 정합니다</translation>
+    </message>
+    <message>
+        <source>PRAGMA synchronous: how thoroughly SQLite waits for a commit to reach the disk</source>
+        <translation>PRAGMA synchronous: 커밋이 디스크에 기록될 때까지 SQLite가 얼마나 철저히 기다릴지 정합니다</translation>
+    </message>
+    <message>
+        <source>Choose a question to set up a whole experiment and run it</source>
+        <translation>질문을 고르면 실험 전체를 설정하고 실행합니다</translation>
+    </message>
+    <message>
+        <source>Other settings: request, attempts, backoff and services</source>
+        <translation>그 밖의 설정: 요청, 시도 횟수, 백오프, 외부 서비스</translation>
     </message>
 </context>
 <context>
@@ -9373,20 +9475,8 @@ in progress</source>
         <translation>없음</translation>
     </message>
     <message>
-        <source>Design</source>
-        <translation>설계</translation>
-    </message>
-    <message>
         <source>Kill point</source>
         <translation>종료 지점</translation>
-    </message>
-    <message>
-        <source>synchronous</source>
-        <translation>synchronous</translation>
-    </message>
-    <message>
-        <source>journal</source>
-        <translation>저널</translation>
     </message>
     <message>
         <source>scope</source>
@@ -9399,10 +9489,6 @@ in progress</source>
     <message>
         <source>payload</source>
         <translation>요청 내용(payload)</translation>
-    </message>
-    <message>
-        <source>Clients</source>
-        <translation>클라이언트</translation>
     </message>
     <message>
         <source>Timeout</source>
@@ -9469,10 +9555,6 @@ in progress</source>
         <translation>‘%1’: 올바른 기간이 아닙니다. 예: 90s, 15m, 1h, 7d(최대 100년).</translation>
     </message>
     <message>
-        <source>The steps the server follows to handle a request</source>
-        <translation>서버가 요청을 처리하는 단계</translation>
-    </message>
-    <message>
         <source>Retry with</source>
         <translation>재시도 설계</translation>
     </message>
@@ -9485,14 +9567,6 @@ in progress</source>
         <translation>첫 시도를 처리하는 worker를 강제 종료할 지점</translation>
     </message>
     <message>
-        <source>PRAGMA synchronous: controls when SQLite calls fsync</source>
-        <translation>PRAGMA synchronous: SQLite가 언제 fsync를 호출할지 정합니다</translation>
-    </message>
-    <message>
-        <source>PRAGMA journal_mode: rollback journal or write-ahead log</source>
-        <translation>PRAGMA journal_mode: 롤백 저널 또는 WAL</translation>
-    </message>
-    <message>
         <source>Identifies the caller. The scope and request ID together form the key.</source>
         <translation>호출자를 식별합니다. scope와 요청 번호의 조합이 키가 됩니다.</translation>
     </message>
@@ -9503,10 +9577,6 @@ in progress</source>
     <message>
         <source>The request body. Reusing a key with a different payload is rejected.</source>
         <translation>요청 본문. 같은 키를 다른 내용으로 재사용하면 거절됩니다.</translation>
-    </message>
-    <message>
-        <source>Number of clients. Each has its own scope, unless they all send the same request.</source>
-        <translation>요청을 보내는 클라이언트의 수. 모두 같은 요청을 보내는 경우가 아니면 클라이언트마다 scope가 다릅니다</translation>
     </message>
     <message>
         <source>Attempts</source>
@@ -9857,6 +9927,14 @@ in progress</source>
         <source>database</source>
         <translation>데이터베이스</translation>
     </message>
+    <message>
+        <source>Worker %1: ended</source>
+        <translation>worker %1: 종료됨</translation>
+    </message>
+    <message>
+        <source>Worker %1: running</source>
+        <translation>worker %1: 실행 중</translation>
+    </message>
 </context>
 <context>
     <name>retrylab::HeadlineBar</name>
@@ -9867,14 +9945,6 @@ in progress</source>
     <message>
         <source>Count hands</source>
         <translation>거수 집계</translation>
-    </message>
-    <message>
-        <source>Try a race</source>
-        <translation>경쟁 시험하기</translation>
-    </message>
-    <message>
-        <source>Two clients send the same request at the same time</source>
-        <translation>두 클라이언트가 같은 요청을 동시에 보냅니다</translation>
     </message>
     <message>
         <source>Add one vote for this answer</source>
@@ -9889,36 +9959,12 @@ in progress</source>
         <translation>건너뛰기</translation>
     </message>
     <message>
-        <source>3-minute tour</source>
-        <translation>3분 둘러보기</translation>
-    </message>
-    <message>
-        <source>A hands-on introduction to safe retries</source>
-        <translation>안전한 재시도의 핵심을 직접 해 보며 익힙니다</translation>
-    </message>
-    <message>
-        <source>Replay the kill</source>
-        <translation>종료 순간 다시 보기</translation>
-    </message>
-    <message>
         <source>Poll the class: click an answer once for each raised hand</source>
         <translation>학생들의 예측을 집계합니다. 손을 든 학생 수만큼 답을 클릭하세요</translation>
     </message>
     <message>
-        <source>Run again with %1</source>
-        <translation>%1 수준으로 다시 실행</translation>
-    </message>
-    <message>
-        <source>The lowest synchronous level at which a test run did not have this outcome</source>
-        <translation>시험 실행에서 이 결과가 나오지 않은 가장 낮은 synchronous 수준입니다</translation>
-    </message>
-    <message>
-        <source>Replay the cut</source>
-        <translation>차단 순간 다시 보기</translation>
-    </message>
-    <message>
-        <source>Rewind every panel to the moment of the crash</source>
-        <translation>모든 패널을 장애가 난 순간으로 되감습니다</translation>
+        <source>Press 0, 1 or 2 to answer.</source>
+        <translation>0, 1, 2 키로 답하세요.</translation>
     </message>
 </context>
 <context>
@@ -9942,14 +9988,6 @@ in progress</source>
     <message>
         <source>Click a control to see what it does</source>
         <translation>궁금한 항목을 클릭하면 설명이 나옵니다</translation>
-    </message>
-    <message>
-        <source>3-minute tour</source>
-        <translation>3분 둘러보기</translation>
-    </message>
-    <message>
-        <source>A guided first experiment</source>
-        <translation>안내를 따라 첫 실험을 해 봅니다</translation>
     </message>
     <message>
         <source>Answer three questions, then test the recommended design</source>
@@ -10112,33 +10150,6 @@ MIT 라이선스로 배포합니다.</translation>
     </message>
 </context>
 <context>
-    <name>retrylab::LabLayout</name>
-    <message>
-        <source>Table</source>
-        <translation>표</translation>
-    </message>
-    <message>
-        <source>Show a table of outcomes for every kill point and for the three basic cases</source>
-        <translation>모든 종료 지점과 기본 사례 3개의 결과를 표로 보여 줍니다</translation>
-    </message>
-    <message>
-        <source>Code</source>
-        <translation>코드</translation>
-    </message>
-    <message>
-        <source>Show the design as server code, marking the current line and where the server was killed</source>
-        <translation>설계를 서버 코드로 보여 주고, 실행 중인 줄과 서버가 강제 종료된 줄을 표시합니다</translation>
-    </message>
-    <message>
-        <source>Details</source>
-        <translation>자세히</translation>
-    </message>
-    <message>
-        <source>Show the files on disk and SQLite’s file operations within each step</source>
-        <translation>디스크의 파일과 각 단계에서 SQLite가 수행한 파일 연산을 보여 줍니다</translation>
-    </message>
-</context>
-<context>
     <name>retrylab::LabNarrator</name>
     <message>
         <source>What will happen?</source>
@@ -10191,6 +10202,10 @@ MIT 라이선스로 배포합니다.</translation>
     <message>
         <source>The changed settings apply to the next run, not to this one.</source>
         <translation>바뀐 설정은 이번 실행이 아니라 다음 실행에 적용됩니다.</translation>
+    </message>
+    <message>
+        <source>Kill point %1:</source>
+        <translation>종료 지점 %1:</translation>
     </message>
 </context>
 <context>
@@ -11111,6 +11126,57 @@ the retry</source>
     </message>
 </context>
 <context>
+    <name>retrylab::NextStepController</name>
+    <message>
+        <source>Try the fix</source>
+        <translation>고친 설계로 실행</translation>
+    </message>
+    <message>
+        <source>Run again with the design “%1”</source>
+        <translation>‘%1’ 설계로 다시 실행합니다</translation>
+    </message>
+    <message>
+        <source>Try every kill point</source>
+        <translation>모든 지점에서 종료</translation>
+    </message>
+    <message>
+        <source>Run the design once for each kill point and mark the outcomes on the diagram</source>
+        <translation>종료 지점마다 설계를 한 번씩 실행하고 결과를 그림에 표시합니다</translation>
+    </message>
+    <message>
+        <source>Try a race</source>
+        <translation>경쟁 시험하기</translation>
+    </message>
+    <message>
+        <source>Two clients send the same request at the same time</source>
+        <translation>두 클라이언트가 같은 요청을 동시에 보냅니다</translation>
+    </message>
+    <message>
+        <source>Cut the power</source>
+        <translation>전원 차단</translation>
+    </message>
+    <message>
+        <source>Run again with a simulated power cut after the last step. Only then does the synchronous level matter.</source>
+        <translation>마지막 단계 직후에 전원이 끊기는 상황을 시뮬레이션하여 다시 실행합니다. synchronous 수준은 이때 비로소 결과에 영향을 줍니다.</translation>
+    </message>
+    <message>
+        <source>Run again with %1</source>
+        <translation>%1 수준으로 다시 실행</translation>
+    </message>
+    <message>
+        <source>The lowest synchronous level at which a test run did not have this outcome</source>
+        <translation>시험 실행에서 이 결과가 나오지 않은 가장 낮은 synchronous 수준입니다</translation>
+    </message>
+    <message>
+        <source>Start the lessons</source>
+        <translation>수업 시작하기</translation>
+    </message>
+    <message>
+        <source>Learn the ideas behind these results, step by step</source>
+        <translation>이 결과에 담긴 원리를 차근차근 배웁니다</translation>
+    </message>
+</context>
+<context>
     <name>retrylab::OutsidePanel</name>
     <message>
         <source>Reconcile</source>
@@ -11205,6 +11271,61 @@ the retry</source>
     <message>
         <source>Switch to another page</source>
         <translation>다른 화면으로 전환합니다</translation>
+    </message>
+</context>
+<context>
+    <name>retrylab::PanelToggles</name>
+    <message>
+        <source>Explanation</source>
+        <translation>설명</translation>
+    </message>
+    <message>
+        <source>Why?</source>
+        <translation>이유</translation>
+    </message>
+    <message>
+        <source>Explain the result and its cause</source>
+        <translation>결과와 그 원인을 설명합니다</translation>
+    </message>
+    <message>
+        <source>Code</source>
+        <translation>코드</translation>
+    </message>
+    <message>
+        <source>Show the design as server code, marking the current line and where the server was killed</source>
+        <translation>설계를 서버 코드로 보여 주고, 실행 중인 줄과 서버가 강제 종료된 줄을 표시합니다</translation>
+    </message>
+    <message>
+        <source>Outcome table</source>
+        <translation>결과 표</translation>
+    </message>
+    <message>
+        <source>Table</source>
+        <translation>표</translation>
+    </message>
+    <message>
+        <source>Show a table of outcomes for every kill point and for the three basic cases</source>
+        <translation>모든 종료 지점과 기본 사례 3개의 결과를 표로 보여 줍니다</translation>
+    </message>
+    <message>
+        <source>Storage layers</source>
+        <translation>저장 계층</translation>
+    </message>
+    <message>
+        <source>Storage</source>
+        <translation>저장 계층</translation>
+    </message>
+    <message>
+        <source>Show where each row is: in memory, in the operating system’s cache or on disk</source>
+        <translation>각 행이 메모리, 운영체제 캐시, 디스크 중 어디에 있는지 표시합니다</translation>
+    </message>
+    <message>
+        <source>Details</source>
+        <translation>자세히</translation>
+    </message>
+    <message>
+        <source>Show process IDs, the files on disk and SQLite’s file operations within each step</source>
+        <translation>프로세스 ID, 디스크의 파일, 각 단계 안에서 일어나는 SQLite의 파일 연산을 표시합니다</translation>
     </message>
 </context>
 <context>
@@ -11834,10 +11955,6 @@ the retry</source>
         <translation>중지</translation>
     </message>
     <message>
-        <source>Compare with…</source>
-        <translation>다른 설계와 비교…</translation>
-    </message>
-    <message>
         <source>No comparison</source>
         <translation>비교하지 않기</translation>
     </message>
@@ -11858,16 +11975,44 @@ the retry</source>
         <translation>다른 설계를 아래에 표시하고 같은 방식으로 강제 종료합니다</translation>
     </message>
     <message>
-        <source>The steps a worker follows to handle a request. Steps in one box commit atomically. Click between two steps to set the kill point. Each marker shows the outcome of a kill at that point.</source>
-        <translation>worker가 요청을 처리하는 단계입니다. 한 상자 안의 단계는 원자적으로 커밋됩니다. 두 단계 사이를 클릭해 종료 지점을 정합니다. 각 기호는 그 지점에서 강제 종료했을 때의 결과입니다.</translation>
-    </message>
-    <message>
         <source>Compare levels</source>
         <translation>수준 비교</translation>
     </message>
     <message>
         <source>Show the verdict at every kill point, for a kill and for a power cut at each synchronous level</source>
         <translation>강제 종료와 synchronous 수준별 전원 차단의 판정을 모든 종료 지점에 대해 보여 줍니다</translation>
+    </message>
+    <message>
+        <source>Try a race</source>
+        <translation>경쟁 시험하기</translation>
+    </message>
+    <message>
+        <source>Try all</source>
+        <translation>모두 시험</translation>
+    </message>
+    <message>
+        <source>Test every kill point, every synchronous level, a race or a second design</source>
+        <translation>모든 종료 지점, 모든 synchronous 수준, 경쟁 또는 다른 설계를 시험합니다</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>닫기</translation>
+    </message>
+    <message>
+        <source>Stop trying the kill points</source>
+        <translation>종료 지점 시험을 중지합니다</translation>
+    </message>
+    <message>
+        <source>Close the comparison of levels</source>
+        <translation>수준 비교를 닫습니다</translation>
+    </message>
+    <message>
+        <source>Two clients send the same request at the same time</source>
+        <translation>두 클라이언트가 같은 요청을 동시에 보냅니다</translation>
+    </message>
+    <message>
+        <source>Compare with</source>
+        <translation>다른 설계와 비교</translation>
     </message>
 </context>
 <context>
@@ -11896,12 +12041,12 @@ the retry</source>
 <context>
     <name>retrylab::RailRow</name>
     <message>
-        <source>relay:</source>
-        <translation>전달 프로세스:</translation>
-    </message>
-    <message>
         <source>Next run: %1</source>
         <translation>다음 실행: %1</translation>
+    </message>
+    <message>
+        <source>Relay</source>
+        <translation>전달 프로세스</translation>
     </message>
 </context>
 <context>
@@ -12029,6 +12174,22 @@ the retry</source>
     <message>
         <source>This kill point applies to the next run. Drag the flag to move it, or click ✕ to clear it.</source>
         <translation>이 종료 지점은 다음 실행에 적용됩니다. 깃발을 끌어 옮기거나 ×를 클릭해 해제하세요.</translation>
+    </message>
+    <message>
+        <source>The kill point is where the server’s process is killed: click between two steps, or use the arrow keys.</source>
+        <translation>종료 지점은 서버 프로세스를 강제 종료하는 위치입니다. 두 단계 사이를 클릭하거나 방향키로 정하세요.</translation>
+    </message>
+    <message>
+        <source>The steps in one box commit atomically: all of their changes are stored, or none.</source>
+        <translation>한 상자 안의 단계는 원자적으로 커밋되므로, 변경 내용이 모두 저장되거나 하나도 저장되지 않습니다.</translation>
+    </message>
+    <message>
+        <source>Each marker shows the outcome of a kill at that point, or ? if it has not been tried.</source>
+        <translation>각 표시는 그 지점에서 강제 종료했을 때의 결과이며, 아직 시험하지 않았으면 ?로 나타납니다.</translation>
+    </message>
+    <message>
+        <source>Autocommit: this statement is committed on its own, as soon as it ends.</source>
+        <translation>자동 커밋: 이 문장은 끝나는 즉시 단독으로 커밋됩니다.</translation>
     </message>
 </context>
 <context>
@@ -12256,6 +12417,14 @@ the retry</source>
         <source>Which job does the record name?</source>
         <translation>완료 기록은 어느 작업을 가리킬까요?</translation>
     </message>
+    <message>
+        <source>%1, jobs table</source>
+        <translation>%1, jobs 테이블</translation>
+    </message>
+    <message>
+        <source>%1, requests table</source>
+        <translation>%1, requests 테이블</translation>
+    </message>
 </context>
 <context>
     <name>retrylab::RetentionView</name>
@@ -12438,18 +12607,6 @@ the retry</source>
         <translation>INTEGER PRIMARY KEY: SQLite가 할당합니다</translation>
     </message>
     <message>
-        <source>worker</source>
-        <translation>저장한 worker</translation>
-    </message>
-    <message>
-        <source>The worker that inserted the row (numbered as on the timeline) and the attempt it was handling</source>
-        <translation>행을 삽입한 worker(타임라인의 번호)와 그때 처리하던 시도</translation>
-    </message>
-    <message>
-        <source>%1, attempt %2</source>
-        <translation>%1 · %2 번째 시도</translation>
-    </message>
-    <message>
         <source>Refers to job %1, which does not exist</source>
         <translation>존재하지 않는 작업을 가리킵니다: 작업 #%1</translation>
     </message>
@@ -12546,18 +12703,6 @@ the retry</source>
         <translation>롤백</translation>
     </message>
     <message>
-        <source>%1, client %2, attempt %3</source>
-        <translation>%1 · 클라이언트 %2 · %3 번째 시도</translation>
-    </message>
-    <message>
-        <source>%1, queue %2, delivery %3</source>
-        <translation>%1 · 큐 %2 · %3 번째 전달</translation>
-    </message>
-    <message>
-        <source>%1, delivery %2</source>
-        <translation>%1 · %2 번째 전달</translation>
-    </message>
-    <message>
         <source>◌ not committed, ✕ rolled back or lost, + new, ×2 duplicate, ∅ no such job, … in progress, …! abandoned</source>
         <translation>◌ 커밋 전, ✕ 롤백 또는 유실, + 새 행, ×2 중복, ∅ 없는 작업, … 처리 중, …! 처리 중단</translation>
     </message>
@@ -12572,6 +12717,38 @@ the retry</source>
     <message>
         <source>damaged</source>
         <translation>손상됨</translation>
+    </message>
+    <message>
+        <source>(written by)</source>
+        <translation>(저장한 시도)</translation>
+    </message>
+    <message>
+        <source>Not a column in the file: the attempt that inserted the row</source>
+        <translation>파일에 있는 열이 아니며, 이 행을 삽입한 시도를 나타냅니다</translation>
+    </message>
+    <message>
+        <source>queue %1, delivery %2</source>
+        <translation>큐 %1, %2 번째 전달</translation>
+    </message>
+    <message>
+        <source>client %1, attempt %2</source>
+        <translation>클라이언트 %1, %2 번째 시도</translation>
+    </message>
+    <message>
+        <source>delivery %1</source>
+        <translation>%1 번째 전달</translation>
+    </message>
+    <message>
+        <source>attempt %1</source>
+        <translation>%1 번째 시도</translation>
+    </message>
+    <message>
+        <source>Whether the charge has been refunded</source>
+        <translation>결제가 환불되었는지 여부</translation>
+    </message>
+    <message>
+        <source>paid</source>
+        <translation>결제됨</translation>
     </message>
 </context>
 <context>
@@ -12605,28 +12782,12 @@ the retry</source>
         <translation>실행을 끝내고 두 테이블을 비웁니다</translation>
     </message>
     <message>
-        <source>Speed</source>
-        <translation>속도</translation>
-    </message>
-    <message>
-        <source>step by step</source>
-        <translation>한 단계씩</translation>
-    </message>
-    <message>
-        <source>unlimited</source>
-        <translation>제한 없음</translation>
-    </message>
-    <message>
         <source>Pause</source>
         <translation>일시 정지</translation>
     </message>
     <message>
         <source>Resume</source>
         <translation>계속</translation>
-    </message>
-    <message>
-        <source>slow motion</source>
-        <translation>느리게</translation>
     </message>
     <message>
         <source>Empty the tables?</source>
@@ -12643,14 +12804,6 @@ the retry</source>
     <message>
         <source>End of the run. Click Run or Step to start a new one.</source>
         <translation>실행이 끝났습니다. 새로 시작하려면 ‘실행’이나 ‘한 단계’를 누르세요.</translation>
-    </message>
-    <message>
-        <source>%1 s/step</source>
-        <translation>%1초/단계</translation>
-    </message>
-    <message>
-        <source>%1 steps/s</source>
-        <translation>%1단계/초</translation>
     </message>
     <message>
         <source>Advance one step, starting a run if necessary</source>
@@ -12711,10 +12864,6 @@ the retry</source>
     <message>
         <source>Simulate a power cut as soon as the current step ends</source>
         <translation>현재 단계가 끝나는 즉시 전원 차단을 시뮬레이션합니다</translation>
-    </message>
-    <message>
-        <source>Run speed, from step by step to unlimited. With many clients, it is the speed for every ten of them.</source>
-        <translation>실행 속도. 한 단계씩부터 제한 없음까지 고를 수 있습니다. 클라이언트가 많으면 열 개마다 이 속도로 진행합니다.</translation>
     </message>
 </context>
 <context>
@@ -13059,6 +13208,37 @@ the retry</source>
     </message>
 </context>
 <context>
+    <name>retrylab::SpeedMenu</name>
+    <message>
+        <source>step by step</source>
+        <translation>한 단계씩</translation>
+    </message>
+    <message>
+        <source>unlimited</source>
+        <translation>제한 없음</translation>
+    </message>
+    <message>
+        <source>slow motion</source>
+        <translation>느리게</translation>
+    </message>
+    <message>
+        <source>%1 s/step</source>
+        <translation>%1초/단계</translation>
+    </message>
+    <message>
+        <source>%1 steps/s</source>
+        <translation>%1단계/초</translation>
+    </message>
+    <message>
+        <source>Speed</source>
+        <translation>속도</translation>
+    </message>
+    <message>
+        <source>Run speed, from step by step to unlimited. With many clients, it is the speed for every ten of them.</source>
+        <translation>실행 속도. 한 단계씩부터 제한 없음까지 고를 수 있습니다. 클라이언트가 많으면 열 개마다 이 속도로 진행합니다.</translation>
+    </message>
+</context>
+<context>
     <name>retrylab::StepGuide</name>
     <message>
         <source>The server’s steps</source>
@@ -13123,6 +13303,17 @@ the retry</source>
     </message>
 </context>
 <context>
+    <name>retrylab::TableColumn</name>
+    <message>
+        <source>Delete records</source>
+        <translation>완료 기록 삭제</translation>
+    </message>
+    <message>
+        <source>Delete all completion records, as if their retention period had ended</source>
+        <translation>보관 기간이 끝난 것처럼 완료 기록을 모두 삭제합니다</translation>
+    </message>
+</context>
+<context>
     <name>retrylab::TablePanel</name>
     <message>
         <source>rows: %1</source>
@@ -13131,10 +13322,6 @@ the retry</source>
     <message>
         <source>no rows</source>
         <translation>행 없음</translation>
-    </message>
-    <message>
-        <source>Delete records</source>
-        <translation>완료 기록 삭제</translation>
     </message>
     <message>
         <source>corrupt</source>
@@ -13153,18 +13340,6 @@ the retry</source>
         <translation>테이블이 크면 마지막 %1행과 보고 있는 행만 불러오므로, 다른 프로그램이 계속 써도 메모리 사용량이 일정 수준을 넘지 않습니다. 행 수에는 모든 행이 포함됩니다.</translation>
     </message>
     <message>
-        <source>Delete all completion records, as if their retention period had ended</source>
-        <translation>보관 기간이 끝난 것처럼 완료 기록을 모두 삭제합니다</translation>
-    </message>
-    <message>
-        <source>The jobs table: effects</source>
-        <translation>jobs 테이블: 효과</translation>
-    </message>
-    <message>
-        <source>The requests table: completion records</source>
-        <translation>requests 테이블: 완료 기록</translation>
-    </message>
-    <message>
         <source>The outbox table in the lab file: messages for the relay to send</source>
         <translation>실험 파일의 outbox 테이블: 전달 프로세스가 보낼 메시지</translation>
     </message>
@@ -13181,10 +13356,6 @@ the retry</source>
         <translation>캐시: 재시작할 때까지 유지되는 키</translation>
     </message>
     <message>
-        <source>The rows in the lab file at this point in the run. Dashed rows are uncommitted and are discarded if their worker crashes.</source>
-        <translation>이 시점에 실험 파일에 있는 행입니다. 점선으로 표시한 행은 커밋 전이므로 worker가 비정상 종료되면 폐기됩니다.</translation>
-    </message>
-    <message>
         <source>%1, outlined: %2</source>
         <translation>%1, 강조 %2행</translation>
     </message>
@@ -13199,6 +13370,22 @@ the retry</source>
     <message>
         <source>Only the rows of the selected request are shown</source>
         <translation>선택한 요청의 행만 표시하고 있습니다</translation>
+    </message>
+    <message>
+        <source>not used by this design</source>
+        <translation>이 설계에서는 사용하지 않음</translation>
+    </message>
+    <message>
+        <source>The jobs table: the work that the server did, ideally one row per request</source>
+        <translation>jobs 테이블: 서버가 수행한 작업으로, 요청마다 한 행이어야 합니다</translation>
+    </message>
+    <message>
+        <source>The requests table: a record of each completed request, by which the server recognises a retry</source>
+        <translation>requests 테이블: 요청별 완료 기록으로, 서버는 이것으로 재시도를 알아봅니다</translation>
+    </message>
+    <message>
+        <source>Dashed rows are uncommitted and are discarded if their worker crashes.</source>
+        <translation>점선으로 표시된 행은 아직 커밋되지 않았으며, worker가 비정상 종료되면 버려집니다.</translation>
     </message>
 </context>
 <context>
@@ -13247,6 +13434,38 @@ the retry</source>
         <source>Return to the start of the lecture’s run that you left</source>
         <translation>강의에서 보던 실행의 처음으로 돌아갑니다</translation>
     </message>
+    <message>
+        <source>Compare</source>
+        <translation>비교</translation>
+    </message>
+    <message>
+        <source>The messages and steps of the run, in order from left to right</source>
+        <translation>실행 중의 메시지와 단계를 왼쪽부터 순서대로 보여 줍니다</translation>
+    </message>
+    <message>
+        <source>Rewind all panels to any point in the run</source>
+        <translation>모든 패널을 실행의 원하는 시점으로 되감습니다</translation>
+    </message>
+    <message>
+        <source>Rewind</source>
+        <translation>되감기</translation>
+    </message>
+    <message>
+        <source>Step forward</source>
+        <translation>한 단계 앞으로</translation>
+    </message>
+    <message>
+        <source>After rewinding, show the next event</source>
+        <translation>되감은 상태에서 다음 이벤트를 표시합니다</translation>
+    </message>
+    <message>
+        <source>Replay the crash</source>
+        <translation>장애 순간 다시 보기</translation>
+    </message>
+    <message>
+        <source>Rewind every panel to the moment of the crash</source>
+        <translation>모든 패널을 장애가 난 순간으로 되감습니다</translation>
+    </message>
 </context>
 <context>
     <name>retrylab::TimelineView</name>
@@ -13273,69 +13492,6 @@ the retry</source>
     <message>
         <source>The events in order, not to scale. Click one to show that point in every panel. With three or more clients, each request has a row: click it, or use Up, Down and Enter, to see its steps.</source>
         <translation>이벤트를 순서대로 보여 주며, 간격은 실제 시간과 다릅니다. 이벤트를 클릭하면 모든 패널이 그 시점을 보여 줍니다. 클라이언트가 셋 이상이면 요청마다 한 행씩 표시합니다. 행을 클릭하거나 위·아래 화살표와 Enter 키를 누르면 그 요청의 단계가 보입니다.</translation>
-    </message>
-</context>
-<context>
-    <name>retrylab::Tour</name>
-    <message>
-        <source>Next</source>
-        <translation>다음</translation>
-    </message>
-    <message>
-        <source>Close</source>
-        <translation>닫기</translation>
-    </message>
-    <message>
-        <source>A client asks a server to create a report. Press Run.</source>
-        <translation>클라이언트가 서버에 보고서 생성을 요청합니다. ‘실행’을 누르세요.</translation>
-    </message>
-    <message>
-        <source>The server stored the job and its completion record atomically, in one COMMIT.</source>
-        <translation>서버가 작업과 완료 기록을 한 COMMIT으로 원자적으로 저장했습니다.</translation>
-    </message>
-    <message>
-        <source>These are the server’s steps. This time it will be killed at the flag, just before COMMIT. Press Run.</source>
-        <translation>서버의 처리 단계입니다. 이번에는 깃발이 있는 COMMIT 직전에 서버가 강제 종료됩니다. ‘실행’을 누르세요.</translation>
-    </message>
-    <message>
-        <source>The crash discarded the uncommitted changes. The retry then created the job exactly once, so retrying was safe.</source>
-        <translation>비정상 종료로 커밋하지 않은 변경이 폐기되었습니다. 그 뒤 재시도가 작업을 정확히 한 번 만들었으므로 재시도는 안전했습니다.</translation>
-    </message>
-    <message>
-        <source>Now the same server will be killed after COMMIT, before it replies. Press Run.</source>
-        <translation>이번에는 같은 서버가 COMMIT 뒤, 응답하기 전에 강제 종료됩니다. ‘실행’을 누르세요.</translation>
-    </message>
-    <message>
-        <source>The retry found the record and returned the stored result: REPLAY. The record makes the request idempotent.</source>
-        <translation>재시도는 완료 기록을 찾아 저장된 결과를 반환했습니다(REPLAY). 완료 기록 덕분에 요청이 멱등해집니다.</translation>
-    </message>
-    <message>
-        <source>This server commits the job first and the record later. It will be killed in between. Press Run.</source>
-        <translation>이 서버는 작업을 먼저 커밋하고 완료 기록은 나중에 커밋합니다. 그 사이에서 강제 종료됩니다. ‘실행’을 누르세요.</translation>
-    </message>
-    <message>
-        <source>One request created two jobs, because the first attempt left no record. Retrying is safe when the job and its record commit atomically.</source>
-        <translation>첫 시도가 완료 기록을 남기지 못해 요청 하나로 작업이 두 개 생겼습니다. 작업과 완료 기록을 원자적으로 커밋하면 재시도가 안전합니다.</translation>
-    </message>
-    <message>
-        <source>Your turn: move the flag, choose another design or continue with the lessons.</source>
-        <translation>이제 직접 해 보세요. 깃발을 옮기거나, 다른 설계를 고르거나, 수업으로 넘어가세요.</translation>
-    </message>
-    <message>
-        <source>3-minute tour</source>
-        <translation>3분 둘러보기</translation>
-    </message>
-    <message>
-        <source>Go to lessons</source>
-        <translation>수업으로</translation>
-    </message>
-    <message>
-        <source>End tour</source>
-        <translation>그만 보기</translation>
-    </message>
-    <message>
-        <source>The server was killed and the client got no reply. What do you predict?</source>
-        <translation>서버가 강제 종료되어 클라이언트가 응답을 받지 못했습니다. 결과를 예측해 보세요.</translation>
     </message>
 </context>
 <context>

@@ -203,7 +203,7 @@ bool bigFile()
     });
     all &= refreshes.during(QStringLiteral("a refresh while “Delete records” deletes the rest"), [&] {
         const qint64 records = session.timeline().latest().counts().records;
-        window.findChild<QToolButton *>(QStringLiteral("deleteRecords"))->click();
+        window.findChild<QAction *>(QStringLiteral("deleteRecords"))->trigger();
         while (session.timeline().latest().counts().records >= records)
             wait(10);
         wait(1000);

@@ -1,6 +1,5 @@
 #include "durability/layersview.h"
 
-#include "widgets/scaledfont.h"
 #include "widgets/theme.h"
 
 #include <QPaintEvent>
@@ -148,7 +147,7 @@ LayersView::Geometry LayersView::layOut(qreal width, qreal height) const
     geometry.size = QSizeF(width, height).toSize();
     geometry.font = font();
     geometry.title = {0, 0, width, wrappedHeight(boldLayerFont(font()), m_layers.title, width) + em * 0.3};
-    const qreal noteHeight = m_layers.note.isEmpty() ? 0 : wrappedHeight(font(), m_layers.note, width) + em * 0.3;
+    qreal noteHeight = m_layers.note.isEmpty() ? 0 : wrappedHeight(font(), m_layers.note, width) + em * 0.3;
     std::array<int, 3> lines{};
     TextWidths widths;
     for (int level = 0; level < 3; ++level) {
@@ -163,6 +162,8 @@ LayersView::Geometry LayersView::layOut(qreal width, qreal height) const
     geometry.height = total();
     while (total() > height && std::ranges::max(lines) > 1)
         --*std::ranges::max_element(lines);
+    if (total() > height) // The headline and the explanation say the same.
+        noteHeight = 0;
     const qreal spare = std::clamp((height - total()) / 3, 0.0, em * 4);
     qreal y = geometry.title.bottom();
     for (int level = 0; level < 3; ++level) {
@@ -188,12 +189,12 @@ int LayersView::fullHeight(int width) const
 
 QSize LayersView::sizeHint() const
 {
-    return {fontMetrics().height() * 21, fontMetrics().height() * 20};
+    return {fontMetrics().height() * 20, fontMetrics().height() * 18};
 }
 
 QSize LayersView::minimumSizeHint() const
 {
-    return {fontMetrics().height() * 14, fontMetrics().height() * 17};
+    return {fontMetrics().height() * 14, fontMetrics().height() * 29 / 2};
 }
 
 void LayersView::paintEvent(QPaintEvent *event)
@@ -243,7 +244,8 @@ void LayersView::paintBackground(QPainter &painter, const Geometry &geometry) co
     paintArrow(painter, geometry.arrows[1], m_layers.syncText, m_layers.isSyncMissing);
     painter.setPen(colors.text);
     painter.setFont(font());
-    painter.drawText(geometry.note, Qt::TextWordWrap | Qt::AlignBottom, m_layers.note);
+    if (!geometry.note.isEmpty())
+        painter.drawText(geometry.note, Qt::TextWordWrap | Qt::AlignBottom, m_layers.note);
 }
 
 void LayersView::paintBox(QPainter &painter, LayerLevel level, const QRectF &box) const
@@ -261,7 +263,7 @@ void LayersView::paintBox(QPainter &painter, LayerLevel level, const QRectF &box
     painter.drawText(header, Qt::AlignVCenter, layer.name);
     header.setLeft(header.left() + QFontMetricsF(boldLayerFont(font()), this).horizontalAdvance(layer.name) + em * 0.3);
     const QString subtitle = layer.isWiped ? QStringLiteral("✕ ") + layer.subtitle : layer.subtitle;
-    painter.setFont(fittingFont(layer.isWiped ? boldLayerFont(font()) : font(), subtitle, header.width()));
+    painter.setFont(font());
     painter.setPen(layer.isWiped ? colors.bad : ink);
     painter.drawText(header, Qt::AlignVCenter | Qt::AlignRight,
                      QFontMetricsF(painter.font(), this).elidedText(subtitle, Qt::ElideRight, header.width() + 2));
@@ -306,7 +308,7 @@ void LayersView::paintArrow(QPainter &painter, const QRectF &strip, const QStrin
     }
     const QRectF label = strip.adjusted(em * 1.5, 0, 0, 0);
     painter.setPen(ink);
-    painter.setFont(fittingFont(isMissing ? boldLayerFont(font()) : font(), text, label.width()));
+    painter.setFont(isMissing ? boldLayerFont(font()) : font());
     painter.drawText(label, Qt::AlignVCenter,
                      QFontMetricsF(painter.font(), this).elidedText(text, Qt::ElideRight, label.width() + 2));
 }

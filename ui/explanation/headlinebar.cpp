@@ -19,8 +19,7 @@ namespace retrylab {
 
 HeadlineBar::HeadlineBar(QWidget *parent)
     : QWidget(parent), m_sign(new QLabel), m_text(new FittedLabel), m_detail(new FittedLabel), m_class(new QCheckBox),
-      m_continue(new QPushButton), m_replay(new QPushButton), m_tour(new QPushButton), m_race(new QPushButton),
-      m_safer(new QPushButton), m_words(new QVBoxLayout)
+      m_continue(new QPushButton), m_next(new QPushButton), m_words(new QVBoxLayout)
 {
     setObjectName(QStringLiteral("headline"));
     QFont bold = font();
@@ -35,7 +34,7 @@ HeadlineBar::HeadlineBar(QWidget *parent)
     m_words->addWidget(m_detail);
 
     auto *layout = new QHBoxLayout(this);
-    layout->setContentsMargins(14, 4, 10, 4);
+    layout->setContentsMargins(14, 3, 10, 3);
     layout->setSpacing(10);
     layout->addWidget(m_sign);
     layout->addLayout(m_words, 1);
@@ -44,39 +43,25 @@ HeadlineBar::HeadlineBar(QWidget *parent)
         button->setObjectName(QStringLiteral("predict%1").arg(place));
         button->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Expanding);
         button->setFont(bold);
+        button->setAutoDefault(true); // Enter presses it while it has the focus.
         connect(button, &QPushButton::clicked, this, [this, place] { choose(place); });
         layout->addWidget(button);
         m_choices[std::size_t(place)] = button;
     }
     m_class->setObjectName(QStringLiteral("countHands"));
     m_continue->setObjectName(QStringLiteral("goOnUnasked"));
-    m_replay->setObjectName(QStringLiteral("watchDeath"));
-    m_tour->setObjectName(QStringLiteral("showMe"));
-    m_race->setObjectName(QStringLiteral("tryRace"));
-    m_tour->setFont(bold);
+    m_next->setObjectName(QStringLiteral("nextStep"));
+    m_next->setFont(bold);
+    m_next->setAutoDefault(true);
     auto *others = new QVBoxLayout;
     others->setSpacing(2);
     others->addWidget(m_continue);
     others->addWidget(m_class);
     layout->addLayout(others);
-    auto *afterCrash = new QVBoxLayout;
-    afterCrash->setSpacing(2);
-    afterCrash->addWidget(m_safer);
-    afterCrash->addWidget(m_replay);
-    layout->addLayout(afterCrash);
-    m_safer->setObjectName(QStringLiteral("saferLevel"));
-    m_safer->setFont(bold);
-    connect(m_safer, &QPushButton::clicked, this, &HeadlineBar::saferLevelWanted);
-    layout->addWidget(m_race);
-    layout->addWidget(m_tour);
-    connect(m_race, &QPushButton::clicked, this, &HeadlineBar::raceWanted);
+    layout->addWidget(m_next);
+    connect(m_next, &QPushButton::clicked, this, &HeadlineBar::nextStepWanted);
     connect(m_class, &QCheckBox::toggled, this, &HeadlineBar::showVotes);
     connect(m_continue, &QPushButton::clicked, this, &HeadlineBar::submit);
-    connect(m_replay, &QPushButton::clicked, this, &HeadlineBar::crashReplayRequested);
-    connect(m_tour, &QPushButton::clicked, this, [this] {
-        setOffersTour(false);
-        Q_EMIT tourWanted();
-    });
     update();
 }
 
@@ -97,45 +82,27 @@ void HeadlineBar::ask(const CrashQuestion &question)
         return;
     m_question = question;
     m_hands = {};
+    // The bar takes the focus, not an answer, which Space would then choose.
+    if (QWidget *before = window()->focusWidget(); before != this && !isAncestorOf(before)) {
+        m_focusBeforeQuestion = before;
+        if (isVisible() && before != window()) // A presentation keeps the focus on the window, for the remote control.
+            setFocus();
+    }
     update();
 }
 
-void HeadlineBar::setHasCrash(bool has, bool isPowerCut)
+void HeadlineBar::setNextStep(const QString &text, const QString &toolTip)
 {
-    const bool isChanged = m_hasCrash != has || m_isPowerCut != isPowerCut;
-    m_hasCrash = has;
-    m_isPowerCut = isPowerCut;
-    if (isChanged)
-        update();
-}
-
-void HeadlineBar::setSaferLevel(std::optional<Synchronous> level)
-{
-    if (std::exchange(m_saferLevel, level) != level)
-        update();
+    if (text == m_next->text())
+        return;
+    m_next->setText(text);
+    m_next->setToolTip(toolTip);
+    update();
 }
 
 void HeadlineBar::fitToWindow()
 {
-    setFixedHeight(std::clamp(window()->height() / (m_isCompact ? 13 : 9), 56, 220));
-}
-
-void HeadlineBar::setCompact(bool compact)
-{
-    if (std::exchange(m_isCompact, compact) != compact)
-        fitToWindow();
-}
-
-void HeadlineBar::setOffersTour(bool offers)
-{
-    if (std::exchange(m_offersTour, offers) != offers)
-        update();
-}
-
-void HeadlineBar::setOffersRace(bool offers)
-{
-    if (std::exchange(m_offersRace, offers) != offers)
-        update();
+    setFixedHeight(std::clamp(window()->height() * 2 / 19, 56, 220));
 }
 
 bool HeadlineBar::isWhole() const
@@ -178,28 +145,15 @@ void HeadlineBar::showVotes()
 void HeadlineBar::update()
 {
     const bool asks = m_question.has_value();
-    // Otherwise the focus would move from the answer to the next button, and Space would press it.
-    const bool offersReplay = m_hasCrash && !asks;
-    const bool offersLevel = m_saferLevel && !asks && m_headline.kind == Headline::Kind::Verdict;
-    if (const QWidget *focus = focusWidget(); focus && focus->hasFocus() &&
-                                              !(focus == m_replay  ? offersReplay
-                                                : focus == m_safer ? offersLevel
-                                                                   : asks))
-        window()->setFocus();
+    const bool offersNext = !asks && !m_next->text().isEmpty();
+    // Otherwise the focus would move from a button that is hidden to the following one, and Space would press it.
+    if (const QWidget *focus = focusWidget(); focus && focus->hasFocus() && !(focus == m_next ? offersNext : asks)) {
+        QWidget *before = std::exchange(m_focusBeforeQuestion, nullptr);
+        (before && before->isVisible() ? before : window())->setFocus();
+    }
     for (QWidget *part : std::initializer_list<QWidget *>{m_choices[0], m_choices[1], m_choices[2], m_class, m_continue})
         part->setVisible(asks);
-    m_replay->setVisible(offersReplay);
-    m_safer->setVisible(offersLevel);
-    m_safer->setText(tr("Run again with %1").arg(synchronousWord(m_saferLevel.value_or(Synchronous::Extra))));
-    m_safer->setToolTip(tr("The lowest synchronous level at which a test run did not have this outcome"));
-    m_race->setVisible(m_offersRace && !asks);
-    m_race->setText(tr("Try a race"));
-    m_race->setToolTip(tr("Two clients send the same request at the same time"));
-    m_tour->setVisible(m_offersTour && !asks);
-    m_tour->setText(tr("3-minute tour"));
-    m_tour->setToolTip(tr("A hands-on introduction to safe retries"));
-    m_replay->setText(m_isPowerCut ? tr("Replay the cut") : tr("Replay the kill"));
-    m_replay->setToolTip(tr("Rewind every panel to the moment of the crash"));
+    m_next->setVisible(offersNext);
     m_class->setText(tr("Count hands"));
     m_class->setToolTip(tr("Poll the class: click an answer once for each raised hand"));
     showVotes();
@@ -229,7 +183,10 @@ void HeadlineBar::speakText()
     const QString text = m_text->text(), detail = m_detail->text();
     const bool isTurningPoint = m_question || m_headline.kind == Headline::Kind::Verdict ||
                                 m_headline.kind == Headline::Kind::KillPointResults || (m_headline.isDeath() && !m_wasAsking);
-    speak(*this, detail.isEmpty() ? text : text + u' ' + detail, isTurningPoint ? Speak::AtOnce : Speak::Debounced);
+    QStringList parts{m_question ? QString() : m_spokenContext, text, detail,
+                      m_question ? tr("Press 0, 1 or 2 to answer.") : QString()};
+    parts.removeAll(QString());
+    speak(*this, parts.join(u' '), isTurningPoint ? Speak::AtOnce : Speak::Debounced);
 }
 
 /// The foreground and background colours for the kind of headline.
@@ -259,10 +216,11 @@ void HeadlineBar::paintEvent(QPaintEvent *)
 void HeadlineBar::fitFont()
 {
     const bool isVote = !m_question && !m_votes.isEmpty();
-    m_words->setStretch(0, isVote ? 6 : m_isCompact ? 7 : 8);
-    m_words->setStretch(1, isVote ? 5 : m_isCompact ? 5 : 3);
-    m_text->setMaxPixelSize(height() * 9 / 20);
-    m_detail->setMaxPixelSize(height() / (isVote ? 3 : m_isCompact ? 4 : 5));
+    const int least = std::min(fontInfo().pixelSize(), std::max(8, height() * 4 / 25)); // Smaller only with very large text.
+    m_words->setStretch(0, isVote ? 6 : m_question ? 10 : 7);                           // A question may need two lines.
+    m_words->setStretch(1, 5);
+    m_text->setPixelRange(least, height() * 2 / 5);
+    m_detail->setPixelRange(least, isVote ? height() / 3 : height() * 2 / 9);
 }
 
 void HeadlineBar::resizeEvent(QResizeEvent *event)
@@ -288,7 +246,7 @@ bool HeadlineBar::event(QEvent *event)
 
 void HeadlineBar::changeEvent(QEvent *event)
 {
-    if (event->type() == QEvent::LanguageChange || event->type() == QEvent::PaletteChange)
+    if (event->type() == QEvent::LanguageChange || event->type() == QEvent::PaletteChange || event->type() == QEvent::FontChange)
         update();
     QWidget::changeEvent(event);
 }

@@ -2,6 +2,7 @@
 
 #include "narration/prediction.h"
 
+#include <QPointer>
 #include <QWidget>
 
 class QCheckBox;
@@ -29,28 +30,19 @@ public:
     bool isAsking() const { return m_question.has_value(); }
     /// Closes the question with the votes counted so far. Requires isAsking().
     void submit();
-    /// Shows the button that replays the crash.
-    void setHasCrash(bool has, bool isPowerCut = false);
-    /// Shows the button that repeats the run at this level.
-    void setSaferLevel(std::optional<Synchronous> level);
+    /// Shows the button that suggests what to do next. An empty text hides it.
+    void setNextStep(const QString &text, const QString &toolTip);
+    /// Text that screen readers get before the headline, for what only other panels show.
+    void setSpokenContext(const QString &context) { m_spokenContext = context; }
     /// Takes a share of the window's height that can be read from the back of a room.
     void fitToWindow();
-    /// Takes a smaller share, for a page that needs the room.
-    void setCompact(bool compact);
-    /// Shows the button that starts the tour. It is meant for new users, until their first run.
-    void setOffersTour(bool offers);
-    /// Shows the button that runs a race, for a design that survived every kill point.
-    void setOffersRace(bool offers);
     /// Whether the text fits without being cut off.
     bool isWhole() const;
 
 Q_SIGNALS:
     /// The user has answered. Prediction::isMade() is false if the question was skipped.
     void answered(const retrylab::Prediction &prediction);
-    void crashReplayRequested();
-    void tourWanted();
-    void raceWanted();
-    void saferLevelWanted();
+    void nextStepWanted();
 
 protected:
     bool event(QEvent *event) override;
@@ -70,18 +62,13 @@ private:
     FittedLabel *m_text, *m_detail;
     std::array<QPushButton *, 3> m_choices;
     QCheckBox *m_class;
-    QPushButton *m_continue, *m_replay, *m_tour, *m_race, *m_safer;
+    QPushButton *m_continue, *m_next;
     QVBoxLayout *m_words;
     Headline m_headline;
-    QString m_votes, m_prefix;
+    QString m_votes, m_prefix, m_spokenContext;
     std::optional<CrashQuestion> m_question;
     std::array<int, 3> m_hands{};
-    std::optional<Synchronous> m_saferLevel;
-    bool m_isCompact = false;
-    bool m_hasCrash = false;
-    bool m_isPowerCut = false;
-    bool m_offersTour = false;
-    bool m_offersRace = false;
+    QPointer<QWidget> m_focusBeforeQuestion;
     bool m_wasAsking = false; ///< A question preceded this headline, so screen readers have already announced the crash.
 };
 

@@ -18,6 +18,7 @@ WhyPanel::WhyPanel(QWidget *parent) : QWidget(parent), m_title(new QLabel), m_ba
     QFont bold = m_title->font();
     bold.setBold(true);
     m_title->setFont(bold);
+    m_title->setObjectName(QStringLiteral("whyTitle"));
     m_badge->setFont(bold);
     m_badge->setObjectName(QStringLiteral("verdict"));
     m_badge->setMargin(4);

@@ -98,7 +98,7 @@ double figurePresetWidthMm(FigurePreset preset)
 bool isUsualPart(FigurePart part, const FigureContent &content)
 {
     if (part == FigurePart::Layers)
-        return content.run && content.run->experiment.fault.cutsPower();
+        return content.run && content.showsLayers.value_or(content.run->experiment.fault.cutsPower());
     return part != FigurePart::Inside && part != FigurePart::Why;
 }
 

@@ -46,6 +46,7 @@ public:
     void showCase(int row, bool ofOther);
     /// If this finished run of one request crashed at a kill point without a result, runs that case in the background.
     void runCaseOf(const Moment &end);
+    bool isSweeping() const { return m_activity == Activity::Sweep; }
     bool isRunningInBackground() const { return m_activity == Activity::Background; }
 
 Q_SIGNALS:

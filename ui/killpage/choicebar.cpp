@@ -2,9 +2,10 @@
 
 #include "killpage/scenariomenu.h"
 #include "lecture/scenario.h"
+#include "widgets/choicebutton.h"
 #include "widgets/designlist.h"
-#include "widgets/elidedbutton.h"
 #include "widgets/plaincombo.h"
+#include "widgets/reservedplace.h"
 
 #include <QEvent>
 #include <QHBoxLayout>
@@ -15,13 +16,17 @@
 
 namespace retrylab {
 
+namespace {
+// In line heights.
+constexpr int kWidthForAllTitles = 76, kWidthForPresentedJournal = 54;
+} // namespace
+
 ChoiceBar::ChoiceBar(QWidget *parent)
-    : QWidget(parent), m_designTitle(new QLabel), m_clientsTitle(new QLabel),
+    : QWidget(parent), m_designTitle(new QLabel), m_clientsTitle(new QLabel), m_failureTitle(new QLabel),
       m_synchronousTitle(new QLabel(QStringLiteral("synchronous"))), m_journalTitle(new QLabel(QStringLiteral("journal"))),
-      m_borrowed(new QLabel), m_scenarioButton(new ElidedButton),
-      m_design(new ElidedButton), m_failures{new ElidedButton, new ElidedButton}, m_more(new QToolButton),
+      m_borrowed(new QLabel), m_scenarioButton(new QToolButton), m_design(new ChoiceButton), m_more(new QToolButton),
       m_giveBack(new QToolButton), m_menu(new QMenu(this)), m_scenarioMenu(new ScenarioMenu(this)), m_clients(new QSpinBox),
-      m_synchronous(new PlainCombo), m_journal(new PlainCombo)
+      m_failure(new PlainCombo), m_synchronous(new PlainCombo), m_journal(new PlainCombo)
 {
     m_scenarioButton->setObjectName(QStringLiteral("scenarios"));
     m_scenarioButton->setMenu(m_scenarioMenu);
@@ -34,55 +39,50 @@ ChoiceBar::ChoiceBar(QWidget *parent)
     connect(m_scenarioMenu, &ScenarioMenu::ownSettingsWanted, this, &ChoiceBar::ownSettingsWanted);
     m_design->setObjectName(QStringLiteral("designs"));
     m_design->setMenu(m_menu);
-    m_design->setPopupMode(QToolButton::InstantPopup);
-    m_design->setUnelidedWidth(6);
-    auto *failures = new QHBoxLayout;
-    failures->setSpacing(1);
-    for (const bool cutsPower : {false, true}) {
-        ElidedButton *button = m_failures[std::size_t(cutsPower)];
-        button->setObjectName(cutsPower ? QStringLiteral("cutPower") : QStringLiteral("killProcess"));
-        button->setCheckable(true);
-        button->setUnelidedWidth(5);
-        failures->addWidget(button);
-        connect(button, &QToolButton::clicked, this, [this, cutsPower] {
-            showChoices(); // Clicking the selected button must not uncheck it.
-            if (cutsPower != m_experiment.fault.cutsPower())
-                Q_EMIT edited([cutsPower](Experiment &experiment) { experiment.fault.setCutsPower(cutsPower); });
-        });
-    }
-    m_clients->setObjectName(QStringLiteral("clientsInSight"));
+    connect(m_menu, &QMenu::aboutToShow, this, [this] {
+        for (QAction *action : m_menu->findChildren<QAction *>()) {
+            action->setCheckable(action->data() == m_experiment.design.id && !m_experiment.design.id.isEmpty());
+            action->setChecked(action->isCheckable());
+        }
+    });
+    m_failure->setObjectName(QStringLiteral("failure"));
+    m_failure->addItems({QString(), QString()});
+    m_clients->setObjectName(QStringLiteral("clients"));
     m_clients->setRange(limits::clients.low, limits::clients.high);
     m_clients->setKeyboardTracking(false);
-    m_synchronous->setObjectName(QStringLiteral("synchronousInSight"));
+    m_synchronous->setObjectName(QStringLiteral("synchronous"));
     for (const Synchronous level : allSynchronous())
         m_synchronous->addItem(synchronousWord(level), int(level));
-    m_journal->setObjectName(QStringLiteral("journalInSight"));
+    m_journal->setObjectName(QStringLiteral("journal"));
     for (const Journal journal : allJournals())
         m_journal->addItem(journalWord(journal), int(journal));
-    m_synchronous->showWhole();
-    m_journal->showWhole();
+    for (PlainCombo *combo : {m_failure, m_synchronous, m_journal}) {
+        combo->setMinimumContentsLength(1);
+        combo->showWhole();
+    }
     m_more->setObjectName(QStringLiteral("moreSettings"));
     m_more->setCheckable(true);
     m_giveBack->setObjectName(QStringLiteral("ownSettings"));
-    for (QToolButton *button :
-         std::initializer_list<QToolButton *>{m_scenarioButton, m_design, m_failures[0], m_failures[1], m_more, m_giveBack})
+    m_more->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
+    m_borrowed->setTextFormat(Qt::PlainText);
+    for (QToolButton *button : {m_scenarioButton, m_design, m_more, m_giveBack})
         button->setFocusPolicy(Qt::TabFocus); // After a click, Space must still reach the presentation.
 
     auto *row = new QHBoxLayout;
+    row->setSpacing(5);
     row->addWidget(m_scenarioButton);
-    m_designTitle->setIndent(6);
-    row->addWidget(m_designTitle);
-    row->addWidget(m_design);
-    row->addStretch();
-    row->addLayout(failures);
-    const std::pair<QLabel *, QWidget *> fields[]{
-        {m_synchronousTitle, m_synchronous}, {m_journalTitle, m_journal}, {m_clientsTitle, m_clients}};
+    const std::pair<QLabel *, QWidget *> fields[]{{m_designTitle, m_design},
+                                                  {m_clientsTitle, m_clients},
+                                                  {m_failureTitle, m_failure},
+                                                  {m_synchronousTitle, m_synchronous},
+                                                  {m_journalTitle, m_journal}};
     for (const auto &[title, field] : fields) {
         title->setBuddy(field);
         title->setIndent(6);
         row->addWidget(title);
         row->addWidget(field);
     }
+    row->addStretch();
     row->addWidget(m_more);
     auto *borrowed = new QHBoxLayout;
     borrowed->addWidget(m_borrowed);
@@ -98,12 +98,20 @@ ChoiceBar::ChoiceBar(QWidget *parent)
         if (clients != m_experiment.clients)
             Q_EMIT edited([clients](Experiment &experiment) { experiment.clients = clients; });
     });
+    connect(m_failure, &QComboBox::activated, this, [this](int index) {
+        if (const bool cutsPower = index == 1; cutsPower != m_experiment.fault.cutsPower())
+            Q_EMIT edited([cutsPower](Experiment &experiment) { experiment.fault.setCutsPower(cutsPower); });
+    });
     connect(m_synchronous, &QComboBox::activated, this, [this] {
         Q_EMIT edited([this](Experiment &e) { e.file.synchronous = Synchronous(m_synchronous->currentData().toInt()); });
+        Q_EMIT levelPicked();
     });
     connect(m_journal, &QComboBox::activated, this,
             [this] { Q_EMIT edited([this](Experiment &e) { e.file.journal = Journal(m_journal->currentData().toInt()); }); });
-    connect(m_more, &QToolButton::clicked, this, &ChoiceBar::moreToggled);
+    connect(m_more, &QToolButton::clicked, this, [this](bool shown) {
+        setMoreShown(shown);
+        Q_EMIT moreToggled();
+    });
     connect(m_giveBack, &QToolButton::clicked, this, [this] {
         Q_EMIT ownSettingsWanted();
         if (m_leadsToAdvice)
@@ -120,7 +128,6 @@ void ChoiceBar::setExperiment(const Experiment &experiment)
     m_synchronous->setCurrentIndex(m_synchronous->findData(int(experiment.file.synchronous)));
     m_journal->setCurrentIndex(m_journal->findData(int(experiment.file.journal)));
     showChoices();
-    setMoreShown(isMoreShown());
 }
 
 void ChoiceBar::setScenario(const Scenario *scenario, bool isModified)
@@ -151,13 +158,29 @@ void ChoiceBar::setLeadsToAdvice(bool leads)
     retranslate();
 }
 
+void ChoiceBar::setJournalShown(bool shown)
+{
+    m_showsJournal = shown;
+    updateVisibility();
+}
+
+/// In a narrow window, the two fields whose values explain themselves lose their titles.
+void ChoiceBar::updateVisibility()
+{
+    const int room = width() / fontMetrics().height();
+    for (QLabel *title : {m_designTitle, m_failureTitle})
+        title->setVisible(room >= kWidthForAllTitles);
+    const bool hasJournalPlace = !m_presenting || room >= kWidthForPresentedJournal;
+    for (QWidget *part : std::initializer_list<QWidget *>{m_journalTitle, m_journal}) {
+        reservePlace(*part, hasJournalPlace);
+        part->setVisible(m_showsJournal && hasJournalPlace);
+    }
+    m_scenarioButton->setVisible(!m_presenting);
+    m_more->setVisible(!m_presenting);
+}
+
 void ChoiceBar::setMoreShown(bool shown)
 {
-    // The drawer has the same fields.
-    for (QWidget *part : std::initializer_list<QWidget *>{m_synchronousTitle, m_synchronous, m_clientsTitle, m_clients})
-        part->setVisible(!shown || m_presenting);
-    for (QWidget *part : std::initializer_list<QWidget *>{m_journalTitle, m_journal}) // A kill gives the same result in any mode.
-        part->setVisible(!shown && !m_presenting && m_experiment.fault.cutsPower());
     m_more->setChecked(shown);
     m_more->setArrowType(shown ? Qt::LeftArrow : Qt::RightArrow);
 }
@@ -170,20 +193,18 @@ bool ChoiceBar::isMoreShown() const
 void ChoiceBar::setPresenting(bool presenting)
 {
     m_presenting = presenting;
-    m_scenarioButton->setVisible(!presenting);
-    m_design->setUnelidedWidth(presenting ? 4 : 6);
-    m_designTitle->setVisible(!presenting);
-    m_more->setVisible(!presenting);
+    updateVisibility();
     retranslate(); // A presentation does not show where the settings came from.
 }
 
 void ChoiceBar::showChoices()
 {
     m_design->setText(m_experiment.design.title());
-    m_design->setToolTip(m_experiment.design.title() + u'\n' + tr("All designs, by category"));
+    m_designTitle->setToolTip(tr("The steps that the server follows to handle a request"));
+    m_design->setToolTip(m_designTitle->toolTip() + u'\n' + m_experiment.design.title() + QStringLiteral(": ") +
+                         m_experiment.design.summary());
     m_design->setAccessibleName(tr("Design") + QStringLiteral(": ") + m_experiment.design.title());
-    m_failures[0]->setChecked(!m_experiment.fault.cutsPower());
-    m_failures[1]->setChecked(m_experiment.fault.cutsPower());
+    m_failure->setCurrentIndex(m_experiment.fault.cutsPower() ? 1 : 0);
 }
 
 void ChoiceBar::fillMenu()
@@ -194,6 +215,7 @@ void ChoiceBar::fillMenu()
         const Design *design = findDesign(id);
         QAction *action = m_menu->addAction(design->title(), this, [this, design] { Q_EMIT designPicked(*design); });
         action->setToolTip(design->summary());
+        action->setData(design->id);
     }
     m_menu->addSeparator();
     addDesigns(*m_menu, m_own, [this](const Design &design) { Q_EMIT designPicked(design); });
@@ -205,32 +227,40 @@ void ChoiceBar::fillMenu()
 void ChoiceBar::retranslate()
 {
     m_designTitle->setText(tr("Design"));
-    m_failures[0]->setText(tr("Kill the process"));
-    m_failures[0]->setToolTip(tr("At the kill point, kill the worker. The machine keeps running."));
-    m_failures[1]->setText(tr("Cut the power"));
-    m_failures[1]->setToolTip(tr("At the kill point, simulate a power cut: every worker dies, and unsynced writes may be lost. "
-                                 "The run uses a temporary copy of the lab file."));
     m_clientsTitle->setText(tr("Clients"));
-    m_clients->setToolTip(tr("Number of clients sending requests"));
-    m_clients->setAccessibleName(m_clientsTitle->text());
-    m_synchronous->setToolTip(tr("PRAGMA synchronous: controls when SQLite calls fsync"));
-    m_synchronous->setAccessibleName(m_synchronousTitle->text());
-    m_journal->setToolTip(tr("PRAGMA journal_mode: how SQLite makes a commit atomic"));
-    m_journal->setAccessibleName(m_journalTitle->text());
+    m_failureTitle->setText(tr("Failure"));
+    m_failure->setItemText(0, tr("kill the process"));
+    m_failure->setItemData(0, tr("At the kill point, kill the worker. The machine keeps running."), Qt::ToolTipRole);
+    m_failure->setItemText(1, tr("cut the power"));
+    m_failure->setItemData(1,
+                           tr("At the kill point, simulate a power cut: every worker dies, and unsynced writes may be lost. "
+                              "The run uses a temporary copy of the lab file."),
+                           Qt::ToolTipRole);
+    m_failure->updateGeometry();
+    const auto describe = [](QLabel *title, const QString &tip) {
+        title->setToolTip(tip);
+        title->buddy()->setToolTip(tip);
+        title->buddy()->setAccessibleName(title->text());
+        describeField(*title->buddy(), tip);
+    };
+    describe(m_clientsTitle, tr("How many programs send a request, and retry it if no reply arrives"));
+    describe(m_failureTitle,
+             tr("What happens at the kill point: only the server’s process dies, or the whole machine loses power"));
+    describe(m_synchronousTitle, tr("PRAGMA synchronous: how thoroughly SQLite waits for a commit to reach the disk"));
+    describe(m_journalTitle, tr("PRAGMA journal_mode: how SQLite makes a commit atomic"));
+    m_scenarioButton->setText(tr("Scenarios"));
+    m_scenarioButton->setToolTip(tr("Choose a question to set up a whole experiment and run it"));
     m_more->setText(tr("More"));
-    m_more->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
-    m_more->setToolTip(tr("Other settings: request, attempts, backoff, journal and services"));
+    m_more->setToolTip(tr("Other settings: request, attempts, backoff and services"));
     setMoreShown(m_more->isChecked());
     showOrigin();
     fillMenu();
 }
 
-/// An unchanged scenario needs no note, because its button names it.
+/// An unchanged scenario needs no note, because its caption describes it.
 void ChoiceBar::showOrigin()
 {
     const bool namesScenario = m_scenario && !m_isModified;
-    m_scenarioButton->setText(namesScenario ? m_scenario->title() : tr("Scenarios"));
-    m_scenarioButton->setToolTip(tr("Choose a question. It sets up the whole experiment and runs it."));
     for (QWidget *part : std::initializer_list<QWidget *>{m_borrowed, m_giveBack})
         part->setVisible(!m_place.isEmpty() && !m_presenting && !namesScenario);
     m_borrowed->setText(tr("Using temporary settings from “%1”.").arg(m_place));
@@ -242,7 +272,15 @@ void ChoiceBar::changeEvent(QEvent *event)
 {
     if (event->type() == QEvent::LanguageChange)
         retranslate();
+    if (event->type() == QEvent::FontChange)
+        updateVisibility();
     QWidget::changeEvent(event);
+}
+
+void ChoiceBar::resizeEvent(QResizeEvent *event)
+{
+    updateVisibility();
+    QWidget::resizeEvent(event);
 }
 
 } // namespace retrylab

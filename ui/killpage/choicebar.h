@@ -4,7 +4,7 @@
 
 #include <QWidget>
 
-#include <array>
+#include <functional>
 
 class QLabel;
 class QMenu;
@@ -13,7 +13,6 @@ class QToolButton;
 
 namespace retrylab {
 
-class ElidedButton;
 class PlainCombo;
 class Scenario;
 class ScenarioMenu;
@@ -36,6 +35,8 @@ public:
     /// Set if the settings came from a test in the design guide. The return button then reopens the guide.
     void setLeadsToAdvice(bool leads);
     bool leadsToAdvice() const { return m_leadsToAdvice; }
+    /// The journal mode matters only for what reaches the disk.
+    void setJournalShown(bool shown);
     void setMoreShown(bool shown);
     bool isMoreShown() const;
     /// A presentation shows only the design, the failure, the synchronous level and the clients.
@@ -48,32 +49,35 @@ Q_SIGNALS:
     void adviceWanted();
     /// The user has changed another setting.
     void edited(const std::function<void(retrylab::Experiment &)> &change);
-    void moreToggled(bool shown);
+    /// Follows edited() if the user has chosen a synchronous level.
+    void levelPicked();
+    void moreToggled();
     void ownSettingsWanted();
 
 protected:
     void changeEvent(QEvent *event) override;
+    void resizeEvent(QResizeEvent *event) override;
 
 private:
     void retranslate();
     void fillMenu();
     void showChoices();
     void showOrigin();
+    void updateVisibility();
 
-    QLabel *m_designTitle, *m_clientsTitle, *m_synchronousTitle, *m_journalTitle, *m_borrowed;
-    ElidedButton *m_scenarioButton, *m_design;
-    std::array<ElidedButton *, 2> m_failures; ///< Kill, power cut.
-    QToolButton *m_more, *m_giveBack;
+    QLabel *m_designTitle, *m_clientsTitle, *m_failureTitle, *m_synchronousTitle, *m_journalTitle, *m_borrowed;
+    QToolButton *m_scenarioButton, *m_design, *m_more, *m_giveBack;
     QMenu *m_menu;
     ScenarioMenu *m_scenarioMenu;
     QSpinBox *m_clients;
-    PlainCombo *m_synchronous, *m_journal;
+    PlainCombo *m_failure, *m_synchronous, *m_journal;
     Experiment m_experiment;
     QList<Design> m_own;
     QString m_place;
     const Scenario *m_scenario = nullptr;
     bool m_isModified = false; ///< The settings differ from those of m_scenario.
     bool m_leadsToAdvice = false;
+    bool m_showsJournal = false;
     bool m_presenting = false;
 };
 

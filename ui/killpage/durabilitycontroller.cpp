@@ -4,7 +4,6 @@
 #include "durability/layersview.h"
 #include "durability/levelgridview.h"
 #include "engine/replayer.h"
-#include "explanation/headlinebar.h"
 #include "history/runfacts.h"
 #include "labstate/experimentmodel.h"
 #include "labstate/playbackmodel.h"
@@ -26,11 +25,7 @@ DurabilityController::DurabilityController(LabSession &session, ExperimentModel 
     connect(panels.outcomes, &CutOutcomeList::picked, this, &DurabilityController::runOutcome);
     connect(&m_levels, &LevelController::failed, this, &DurabilityController::failed);
 
-    connect(&m_levels, &LevelController::fixChanged, this, [this] {
-        const auto &fix = m_levels.fix();
-        m_panels.headline->setSaferLevel(fix ? std::optional(fix->file.synchronous) : std::nullopt);
-    });
-    connect(panels.headline, &HeadlineBar::saferLevelWanted, this, &DurabilityController::runFix);
+    connect(&m_levels, &LevelController::fixChanged, this, &DurabilityController::fixChanged);
 
     connect(&playback, &PlaybackModel::subjectChanged, this, &DurabilityController::updateGrid);
     connect(&settings, &ExperimentModel::changed, this, &DurabilityController::updateGrid);
@@ -68,7 +63,8 @@ void DurabilityController::showMoment(const Moment &moment)
 void DurabilityController::showLayers(const Moment &moment)
 {
     m_layersTimer.stop();
-    m_panels.layers->setLayers(storageLayersAt(m_playback.timeline(), m_playback.position(), moment));
+    if (!m_panels.layers->parentWidget()->isHidden())
+        m_panels.layers->setLayers(storageLayersAt(m_playback.timeline(), m_playback.position(), moment));
 }
 
 void DurabilityController::updateGrid()

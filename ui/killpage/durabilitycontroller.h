@@ -12,8 +12,8 @@ class LabSession;
 class PlaybackModel;
 class PredictionController;
 
-/// Connects the lab page's panels about durability: the storage layers, the outcomes of a power cut, the level grid and the
-/// button that reruns at a safer level.
+/// Connects the lab page's panels about durability: the storage layers, the outcomes of a power cut and the level
+/// grid.
 class DurabilityController : public QObject
 {
     Q_OBJECT
@@ -26,9 +26,13 @@ public:
     const LevelGrid &grid() const { return m_levels.grid(); }
     /// The grid, if it is shown and complete.
     std::optional<LevelGrid> shownGrid() const;
+    const LevelController &levels() const { return m_levels; }
+    /// Repeats the run at the level that prevents its failure, if one has been found.
+    void runFix();
 
 Q_SIGNALS:
     void gridChanged();
+    void fixChanged();
     /// The run that is shown is about to be repeated as the live run.
     void aboutToRepeat();
     /// Asks to run the current settings.
@@ -42,7 +46,6 @@ private:
     void showLayers(const Moment &moment);
     void updateGrid();
     void runOutcome(int outcome);
-    void runFix();
 
     LabSession &m_session;
     ExperimentModel &m_settings;

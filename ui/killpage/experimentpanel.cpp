@@ -8,6 +8,7 @@
 #include "widgets/screenreader.h"
 #include "widgets/theme.h"
 
+#include <QApplication>
 #include <QCheckBox>
 #include <QFormLayout>
 #include <QLabel>
@@ -19,13 +20,10 @@ namespace retrylab {
 ExperimentPanel::ExperimentPanel(QWidget *parent) : FieldForm(parent)
 {
     m_form->setRowWrapPolicy(QFormLayout::WrapLongRows); // A design's title has the whole width.
-    m_design = addCombo("design");
-    m_retryDesign = addCombo("retryDesign");
-    m_design->showWhole(int(builtInDesigns().size()));
-    m_retryDesign->showWhole(int(builtInDesigns().size()) + 1);
     m_kill = addCombo("killPoint");
-    m_synchronous = addCombo("synchronous");
-    m_journal = addCombo("journal");
+    m_retryDesign = addCombo("retryDesign");
+    for (PlainCombo *combo : {m_kill, m_retryDesign})
+        combo->setMinimumContentsLength(16); // Wide enough to get a line of its own.
     m_service = addCombo("service");
     m_recognises = addCheck("recognises");
     m_relays = addNumber("relays", limits::relays, 1);
@@ -36,7 +34,6 @@ ExperimentPanel::ExperimentPanel(QWidget *parent) : FieldForm(parent)
     for (QLineEdit *text : std::initializer_list<QLineEdit *>{m_scope, m_rid, m_payload})
         text->setMaxLength(int(Request::longestText) + 1); // One more is refused in words, and not cut off in silence.
     addLine();
-    m_clients = addNumber("clients", limits::clients, 1);
     m_shared = addCheck("sharedRequest");
     m_tries = addNumber("tries", limits::tries, 1);
     m_timeout = addNumber("timeout", limits::timeoutMs, 50);
@@ -56,6 +53,11 @@ ExperimentPanel::ExperimentPanel(QWidget *parent) : FieldForm(parent)
         m_column->widget()->adjustSize();
         m_column->ensureWidgetVisible(m_seed);
     });
+    // Qt scrolls to the focused field only when the focus comes from inside the form.
+    connect(qApp, &QApplication::focusChanged, this, [this](QWidget *, QWidget *focused) {
+        if (focused && m_column->isAncestorOf(focused))
+            m_column->ensureWidgetVisible(focused, 0, 0);
+    });
     m_form->addRow(m_more);
     m_retryAs = addCombo("retryAs");
     m_requestsEach = addNumber("requestsEach", limits::requestsEach, 1);
@@ -70,16 +72,11 @@ ExperimentPanel::ExperimentPanel(QWidget *parent) : FieldForm(parent)
     m_form->addRow(m_problem);
 
     m_retryDesign->addItem(QString());
-    nameDesigns(*m_design, m_designs);
     nameDesigns(*m_retryDesign, m_designs, 1);
-    for (Synchronous level : allSynchronous())
-        m_synchronous->addItem(QStringLiteral("%1 (%2)").arg(synchronousWord(level)).arg(int(level)), int(level));
     for (int fate = 0; fate <= int(ServiceFate::DiesBeforeAnswering); ++fate)
         m_service->addItem(QString(), fate);
     for (int how = 0; how <= int(RetryAs::OtherOrder); ++how)
         m_retryAs->addItem(QString(), how);
-    for (Journal journal : allJournals())
-        m_journal->addItem(journalWord(journal), int(journal));
     m_experiment.design = builtInDesigns().constFirst();
     m_experiment.fault.place = FaultPlace::beforeStep(tellingGap(m_experiment.design));
     retranslate();
@@ -90,13 +87,7 @@ PlainCombo *ExperimentPanel::addCombo(const char *name)
 {
     auto *combo = new PlainCombo;
     addField(combo, name);
-    connect(combo, &QComboBox::currentIndexChanged, this, [this, combo] {
-        if (m_filling)
-            return;
-        if (combo == m_design)
-            chooseDesign();
-        userChanged();
-    });
+    connect(combo, &QComboBox::currentIndexChanged, this, &ExperimentPanel::userChanged);
     return combo;
 }
 
@@ -128,9 +119,7 @@ void ExperimentPanel::setExperiment(const Experiment &experiment)
     m_experiment = experiment;
     const auto &retry = experiment.retryDesign;
     const int retryPlace = retry ? placeOf(*retry) : -1;
-    m_design->setCurrentIndex(placeOf(experiment.design));
     m_retryDesign->setCurrentIndex(!retry ? 0 : retryPlace < 0 ? -1 : retryPlace + 1);
-    m_design->setOther(experiment.design.title());
     m_retryDesign->setOther(retry ? retry->title() : QString());
     fillKillPoints();
     m_service->setCurrentIndex(int(experiment.service));
@@ -142,9 +131,6 @@ void ExperimentPanel::setExperiment(const Experiment &experiment)
         if (line->text() != text)
             line->setText(text);
     }
-    m_synchronous->setCurrentIndex(m_synchronous->findData(int(experiment.file.synchronous)));
-    m_journal->setCurrentIndex(m_journal->findData(int(experiment.file.journal)));
-    m_clients->setValue(experiment.clients);
     m_shared->setChecked(experiment.sharedRequest);
     m_requestsEach->setValue(experiment.requestsEach);
     m_firstDelay->setValue(experiment.firstTryDelayMs);
@@ -169,7 +155,6 @@ void ExperimentPanel::setOwnDesigns(const QList<Design> &own)
 {
     m_designs = builtInDesigns() + own;
     m_filling = true;
-    nameDesigns(*m_design, m_designs);
     nameDesigns(*m_retryDesign, m_designs, 1);
     Experiment now = m_experiment;
     updateDesigns(now, own);
@@ -199,12 +184,6 @@ void ExperimentPanel::setKillGap(std::optional<int> gap)
     fillKillPoints();
 }
 
-void ExperimentPanel::chooseDesign()
-{
-    changeDesign(m_experiment, m_designs[m_design->currentIndex()]);
-    fillKillPoints();
-}
-
 /// Those about the services are there with the designs that reach them.
 void ExperimentPanel::showOutsideFields()
 {
@@ -221,12 +200,7 @@ void ExperimentPanel::userChanged()
     // A list without a choice stands for a value that it does not offer: that stays as it is.
     if (const int retry = m_retryDesign->currentIndex(); retry >= 0)
         m_experiment.retryDesign = retry > 0 ? std::optional(m_designs[retry - 1]) : std::nullopt;
-    if (m_synchronous->currentIndex() >= 0)
-        m_experiment.file.synchronous = Synchronous(m_synchronous->currentData().toInt());
-    if (m_journal->currentIndex() >= 0)
-        m_experiment.file.journal = Journal(m_journal->currentData().toInt());
     m_experiment.file.lockWaitMs = m_lockWait->value();
-    m_experiment.clients = m_clients->value();
     m_experiment.sharedRequest = m_shared->isChecked();
     m_experiment.requestsEach = m_requestsEach->value();
     m_experiment.firstTryDelayMs = m_firstDelay->value();
@@ -301,24 +275,18 @@ void ExperimentPanel::fillKillPoints()
 /// The lists elide in a narrow column: their tooltips say the choice in full, and what it is.
 void ExperimentPanel::showWholeChoices()
 {
-    for (PlainCombo *combo : {m_design, m_retryDesign, m_kill}) {
-        combo->setToolTip(combo->choice() + u'\n'
-                          + (combo == m_design ? m_experiment.design.summary() : combo->purpose()));
-    }
+    for (PlainCombo *combo : {m_retryDesign, m_kill})
+        combo->setToolTip(combo->choice() + u'\n' + combo->purpose());
 }
 
 void ExperimentPanel::retranslate()
 {
     const bool was = std::exchange(m_filling, true);
-    name(m_design, tr("Design"), tr("The steps the server follows to handle a request"));
     name(m_retryDesign, tr("Retry with"), tr("The design that handles the retry; it can differ from that of the first attempt"));
     name(m_kill, tr("Kill point"), tr("Where to kill the worker that handles the first attempt"));
-    name(m_synchronous, tr("synchronous"), tr("PRAGMA synchronous: controls when SQLite calls fsync"));
-    name(m_journal, tr("journal"), tr("PRAGMA journal_mode: rollback journal or write-ahead log"));
     name(m_scope, tr("scope"), tr("Identifies the caller. The scope and request ID together form the key."));
     name(m_rid, tr("rid"), tr("The request ID (idempotency key), reused on every retry"));
     name(m_payload, tr("payload"), tr("The request body. Reusing a key with a different payload is rejected."));
-    name(m_clients, tr("Clients"), tr("Number of clients. Each has its own scope, unless they all send the same request."));
     name(m_tries, tr("Attempts"), tr("Maximum number of times a client sends a request, including the first attempt"));
     name(m_requestsEach, tr("Requests"), tr("Number of requests each client sends in sequence"));
     name(m_firstDelay, tr("Initial delay"), tr("Network delay of each client’s very first attempt, on the lab clock. If it "
@@ -355,7 +323,6 @@ void ExperimentPanel::retranslate()
     unfold(m_more->isChecked());
     m_empty->setText(tr("Empty the tables first"));
     m_empty->setToolTip(tr("Start each run with empty tables. When off, existing rows are kept."));
-    nameDesigns(*m_design, m_designs);
     nameDesigns(*m_retryDesign, m_designs, 1);
     m_retryDesign->setItemText(0, tr("the same design"));
     fillKillPoints();

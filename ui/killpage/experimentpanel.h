@@ -14,7 +14,7 @@ namespace retrylab {
 class PlainCombo;
 class RequiredLine;
 
-/// The choices that make an experiment.
+/// The settings of an experiment that are not in the ChoiceBar.
 class ExperimentPanel : public FieldForm
 {
     Q_OBJECT
@@ -48,15 +48,14 @@ private:
     void retranslate() override;
     void fillKillPoints();
     void showWholeChoices();
-    void chooseDesign();
     int placeOf(const Design &design) const { return int(m_designs.indexOf(design)); } ///< -1: it is not offered.
     void markProblems();
     void userChanged();
     void unfold(bool open);
     bool isAnyOfMoreInUse() const;
 
-    PlainCombo *m_design, *m_retryDesign, *m_kill, *m_synchronous, *m_journal;
-    QSpinBox *m_clients, *m_tries, *m_timeout, *m_backoff, *m_lockWait;
+    PlainCombo *m_retryDesign, *m_kill;
+    QSpinBox *m_tries, *m_timeout, *m_backoff, *m_lockWait;
     QToolButton *m_more; ///< Unfolds what follows.
     QSpinBox *m_requestsEach, *m_firstDelay, *m_jitter, *m_seed;
     RequiredLine *m_scope, *m_rid;

@@ -1,5 +1,6 @@
 #include "killpage/filespanel.h"
 
+#include "narration/eventtext.h"
 #include "widgets/stilllabel.h"
 #include "widgets/theme.h"
 #include "widgets/verdictpainting.h"
@@ -10,6 +11,7 @@
 #include <QLabel>
 #include <QLocale>
 
+#include <algorithm>
 #include <utility>
 
 namespace retrylab {
@@ -61,6 +63,10 @@ FilesPanel::FilesPanel(QWidget *parent) : QWidget(parent)
     grid->addWidget(m_killCounts, row++, 1);
     grid->addWidget(m_afterRetry, row, 0);
     grid->addWidget(m_retryCounts, row++, 1);
+    m_processes = label();
+    m_processes->setObjectName(QStringLiteral("processes"));
+    m_processes->setTextInteractionFlags(Qt::TextSelectableByMouse);
+    grid->addWidget(m_processes, row++, 0, 1, 2);
     grid->setRowStretch(row, 1);
     m_killCounts->setObjectName(QStringLiteral("countsAfterKill"));
     m_retryCounts->setObjectName(QStringLiteral("countsAfterRetry"));
@@ -69,6 +75,15 @@ FilesPanel::FilesPanel(QWidget *parent) : QWidget(parent)
 
 void FilesPanel::show(const Moment &moment, const QString &fileName, bool beforeOpening, bool hidesOutcome)
 {
+    constexpr int maxProcesses = 3; // The newest.
+    QStringList processes;
+    const int count = int(moment.workers().size());
+    for (int i = std::max(0, count - maxProcesses); i < count; ++i) {
+        const Moment::Worker &worker = moment.workers()[i];
+        const QString name = workerLabel(i, worker.pid);
+        processes << (worker.phase == Moment::Phase::Dead ? tr("Worker %1: ended") : tr("Worker %1: running")).arg(name);
+    }
+    m_processes->setText(processes.join(u'\n'));
     m_files = moment.files();
     m_outcome = hidesOutcome ? Outcome() : outcomeOf(moment);
     if (std::exchange(m_fileName, fileName) != fileName)

@@ -36,6 +36,7 @@ private:
 
     QLabel *m_title;
     QLabel *m_when;
+    QLabel *m_processes;
     std::array<QLabel *, DiskFiles::count> m_names;
     std::array<StillLabel *, DiskFiles::count> m_bytes;
     QLabel *m_afterKill;

@@ -6,65 +6,82 @@
 #include "durability/levelgridview.h"
 #include "explanation/headlinebar.h"
 #include "explanation/whypanel.h"
-#include "presentation/captionbar.h"
 #include "killpage/choicebar.h"
+#include "killpage/paneltoggles.h"
 #include "killpage/raildeck.h"
 #include "killpage/settingsdrawer.h"
-#include "killpage/storagepanel.h"
+#include "killpage/tablecolumn.h"
 #include "killpage/timelinepanel.h"
+#include "presentation/captionbar.h"
 #include "rail/fileopstrip.h"
 #include "tables/matrixpanel.h"
 #include "widgets/card.h"
-#include "widgets/pagesplitter.h"
 
 #include <QBoxLayout>
-#include <QApplication>
 #include <QDataStream>
 #include <QIODevice>
 #include <QScrollArea>
 #include <QSplitter>
-#include <QToolButton>
 
+#include <algorithm>
 #include <utility>
 
 namespace retrylab {
 
-LabLayout::LabLayout(QWidget &page, const LabPanels &panels)
-    : m_page(page), m_panels(panels), m_outer(makePageLayout(page)), m_body(new QHBoxLayout),
-      m_columns(new PageSplitter(Qt::Horizontal)), m_rows(new PageSplitter(Qt::Vertical)), m_tableSizer(*m_rows, *panels.storage),
-      m_tableButton(new QToolButton), m_codeButton(new QToolButton), m_detailsButton(new QToolButton)
-{
-    m_columns->addWidget(panels.drawer);
-    m_columns->addWidget(makeCentre());
-    m_columns->addWidget(makeRight());
-    m_columns->setChildrenCollapsible(false);
-    m_columns->setMainPanel(1);
-    m_columns->setSizes({240, 1010, 340});
+namespace {
 
+// In line heights.
+constexpr int kSidebarWidth = 15, kMinCentreWidth = 28;
+
+QVBoxLayout *makeColumnLayout(QWidget &column)
+{
+    auto *layout = new QVBoxLayout(&column);
+    layout->setContentsMargins(0, 0, 0, 0);
+    layout->setSpacing(kPageSpacing);
+    return layout;
+}
+
+/// The lecture and the other settings share it, so that opening both takes no more width than opening one.
+class Sidebar : public QWidget
+{
+public:
+    Sidebar()
+    {
+        setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Preferred);
+        makeColumnLayout(*this);
+    }
+    QSize sizeHint() const override { return {kSidebarWidth * fontMetrics().height(), 0}; }
+    bool hasHeightForWidth() const override { return false; }
+};
+
+} // namespace
+
+LabLayout::LabLayout(QWidget &page, const LabPanels &panels, PanelToggles &toggles)
+    : m_panels(panels), m_toggles(toggles), m_outer(makePageLayout(page)), m_body(new QHBoxLayout), m_sidebar(new Sidebar),
+      m_columns(new QSplitter(Qt::Horizontal))
+{
     m_outer->addWidget(panels.headline);
     m_outer->addWidget(panels.choices);
-    m_body->addWidget(m_columns, 1);
     m_outer->addLayout(m_body, 1);
+    m_body->addWidget(m_sidebar);
+    m_body->addWidget(m_columns, 1);
+    m_sidebar->layout()->addWidget(panels.drawer);
+    m_columns->addWidget(makeCentre());
+    m_columns->addWidget(panels.tables);
+    m_columns->setChildrenCollapsible(false);
+    m_columns->installEventFilter(this);
+    panels.tables->addLayers(panels.layers);
 
-    connect(panels.choices, &ChoiceBar::moreToggled, this, [this](bool shown) {
-        m_panels.choices->setMoreShown(shown);
-        updateVisibility();
-    });
-    connect(m_codeButton, &QToolButton::toggled, this, [this](bool shown) {
-        if (shown)
-            m_widthsWithoutCode = m_columns->sizes();
-        else if (!m_widthsWithoutCode.isEmpty())
-            m_columns->setSizes(std::exchange(m_widthsWithoutCode, {}));
-    });
-    updateVisibility();
+    connect(m_columns, &QSplitter::splitterMoved, this,
+            [this] { m_chosenShare = double(m_panels.tables->width()) / m_columns->width(); });
+    connect(panels.tables, &TableColumn::wantedWidthChanged, this, &LabLayout::fitColumns);
+    connect(panels.choices, &ChoiceBar::moreToggled, this, &LabLayout::updateVisibility);
+    connect(&toggles, &PanelToggles::changed, this, &LabLayout::updateVisibility);
+    LabLayout::updateVisibility();
 }
 
 QWidget *LabLayout::makeCentre()
 {
-    auto *upper = new QWidget;
-    auto *layout = new QVBoxLayout(upper);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(kPageSpacing);
     m_railCard = new Card({m_panels.rails, m_panels.fileOps});
     auto *grid = new QScrollArea;
     grid->setWidget(m_panels.grid);
@@ -72,91 +89,53 @@ QWidget *LabLayout::makeCentre()
     grid->setFrameShape(QFrame::NoFrame);
     grid->setFocusPolicy(Qt::NoFocus);
     m_gridArea = grid;
+
+    m_happened = new QWidget;
+    QVBoxLayout *happened = makeColumnLayout(*m_happened);
+    happened->addWidget(m_panels.timeline, 5);
+    happened->addWidget(m_panels.outcomes);
+    happened->addWidget(m_panels.why, 4);
+    happened->addWidget(m_panels.code, 5);
+    happened->addWidget(m_panels.matrix, 8);
+
+    auto *centre = new QWidget;
+    QVBoxLayout *layout = makeColumnLayout(*centre);
     layout->addWidget(m_railCard);
-    layout->addWidget(m_panels.timeline, 1);
+    layout->addWidget(m_happened, 1);
     layout->addWidget(grid, 1);
-
-    m_rows->addWidget(upper);
-    m_rows->addWidget(m_panels.storage);
-    m_rows->setChildrenCollapsible(false);
-    m_rows->setMainPanel(0);
-    m_rows->setSizes({440, 170});
-    return m_rows;
+    layout->addStretch(); // Takes the room only if both are hidden.
+    return centre;
 }
 
-QWidget *LabLayout::makeRight()
+bool LabLayout::eventFilter(QObject *watched, QEvent *event)
 {
-    auto *panels = new QSplitter(Qt::Vertical);
-    m_panels.code->hide(); // Before the columns are sized, or it would take some of their width.
-    m_durability = new Card({m_panels.layers, m_panels.outcomes});
-    panels->addWidget(m_durability);
-    panels->addWidget(m_panels.matrix);
-    panels->addWidget(m_panels.code);
-    panels->addWidget(m_panels.why);
-    panels->setChildrenCollapsible(false);
-    panels->setSizes({420, 385, 385, 220});
-    m_tableButton->setObjectName(QStringLiteral("outcomeTable"));
-    m_codeButton->setObjectName(QStringLiteral("showCode"));
-    m_detailsButton->setObjectName(QStringLiteral("details"));
-    auto *buttons = new QHBoxLayout;
-    for (QToolButton *button : {m_tableButton, m_codeButton, m_detailsButton}) {
-        button->setCheckable(true);
-        button->setFocusPolicy(Qt::StrongFocus);
-        buttons->addWidget(button);
-        connect(button, &QToolButton::toggled, this, &LabLayout::updateVisibility);
-    }
-    buttons->addStretch();
-    auto *right = new QWidget;
-    auto *layout = new QVBoxLayout(right);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->addWidget(panels, 1);
-    layout->addLayout(buttons);
-    return right;
+    if (event->type() == QEvent::Resize || event->type() == QEvent::FontChange)
+        fitColumns();
+    return QObject::eventFilter(watched, event);
 }
 
-void LabLayout::setParts(Parts parts)
+void LabLayout::fitColumns()
 {
-    m_parts = parts;
-    updateVisibility();
+    const int total = m_columns->width() - m_columns->handleWidth();
+    const int most = std::max(total / 2, total - kMinCentreWidth * m_columns->fontMetrics().height());
+    const int tables = m_chosenShare ? qRound(*m_chosenShare * m_columns->width())
+                                     : std::min(most, m_panels.tables->wantedWidth(total));
+    m_columns->setSizes({total - tables, tables});
 }
 
 void LabLayout::setPresenting(bool presenting)
 {
     m_isPresenting = presenting;
     updateVisibility();
-    updateTableSize();
 }
 
-void LabLayout::setLectureView(LectureView view)
+void LabLayout::setLectureView(View view)
 {
-    const LectureView before = std::exchange(m_lectureView, view);
-    if (view == before)
+    if (std::exchange(m_lectureView, view) == view)
         return;
-    const bool isLecture = view != LectureView::None;
-    if (before == LectureView::None) {
-        m_tableSizer.setEnlarged(false);
-        m_sizesWithoutLecture = {m_columns->sizes(), m_rows->sizes()};
-    }
-    m_panels.rails->setButtonsShown(!isLecture);
-    m_panels.timeline->setSliderShown(!isLecture);
+    m_panels.rails->setButtonShown(view == View::None);
+    m_panels.timeline->setControlsShown(view == View::None);
     updateVisibility();
-    const int width = m_columns->width(), height = m_rows->height();
-    m_columns->setSizes(isLecture ? QList{0, width * 62 / 100, width * 38 / 100} : m_sizesWithoutLecture.first);
-    m_rows->setSizes(isLecture ? QList{height * 58 / 100, height * 42 / 100} : m_sizesWithoutLecture.second);
-    updateTableSize();
-}
-
-void LabLayout::setManyRequests(bool many)
-{
-    if (std::exchange(m_hasManyRequests, many) != many)
-        updateTableSize();
-}
-
-void LabLayout::updateTableSize()
-{
-    const bool enlarges = m_hasManyRequests && !m_isPresenting && m_lectureView == LectureView::None;
-    m_panels.headline->setCompact(enlarges);
-    m_tableSizer.setEnlarged(enlarges);
 }
 
 void LabLayout::setGridShown(bool shown)
@@ -165,23 +144,17 @@ void LabLayout::setGridShown(bool shown)
         updateVisibility();
 }
 
-void LabLayout::showOutcomeTable()
-{
-    m_tableButton->setChecked(true);
-}
-
 void LabLayout::addRunList(QWidget *list)
 {
     m_runList = list;
-    list->setFixedWidth(m_page.fontMetrics().height() * 14);
-    m_body->insertWidget(0, list);
+    static_cast<QVBoxLayout *>(m_sidebar->layout())->insertWidget(0, list);
 }
 
 void LabLayout::addCaption(CaptionBar *caption)
 {
     m_caption = caption;
     connect(caption, &CaptionBar::gridToggled, this, &LabLayout::gridToggled);
-    m_outer->insertWidget(m_outer->indexOf(m_panels.headline) + 1, caption);
+    m_outer->insertWidget(m_outer->indexOf(m_panels.choices) + 1, caption);
     updateVisibility();
 }
 
@@ -200,85 +173,69 @@ void LabLayout::addFullPageView(QWidget *view)
 void LabLayout::updateVisibility()
 {
     const bool showsPanels = !m_fullPageView || m_fullPageView->isHidden();
-    const bool showsExtras = !m_isPresenting;
-    m_panels.drawer->setOpen(showsExtras && m_panels.choices->isMoreShown());
-    m_panels.headline->setVisible(showsPanels);
-    m_columns->setVisible(showsPanels);
-    m_panels.choices->setVisible(showsPanels && m_parts >= Parts::Choices);
+    for (QWidget *part : std::initializer_list<QWidget *>{m_panels.headline, m_panels.choices, m_columns})
+        part->setVisible(showsPanels);
+
+    const bool showsMore = m_panels.choices->isMoreShown() && !m_isPresenting;
+    m_panels.drawer->setOpen(showsMore);
     if (m_runList)
-        m_runList->setVisible(showsPanels && showsExtras && m_isRunListOpen);
-    m_panels.matrix->setVisible(showsExtras && m_tableButton->isChecked());
-    m_panels.code->setVisible(showsExtras && m_codeButton->isChecked());
-    m_panels.fileOps->setVisible(showsExtras && !m_showsGrid && m_detailsButton->isChecked());
-    m_panels.storage->setFilesVisible(showsExtras && m_detailsButton->isChecked());
-    for (QToolButton *button : {m_tableButton, m_codeButton})
-        button->setVisible(showsExtras);
-    m_detailsButton->setVisible(showsExtras && (m_panels.choices->isMoreShown() || m_detailsButton->isChecked()));
-    m_durability->setVisible(!showsExtras || !(m_tableButton->isChecked() || m_codeButton->isChecked()));
-    m_panels.why->setVisible(showsExtras); // A presentation has room only for the picture.
-    const bool isLecture = m_lectureView != LectureView::None, isQuestion = m_lectureView == LectureView::Question;
-    m_railCard->setVisible(m_parts >= Parts::Rail && (!isLecture || isQuestion));
+        m_runList->setVisible(m_isRunListOpen);
+    m_sidebar->setVisible(showsPanels && !m_isPresenting && (showsMore || m_isRunListOpen));
+
+    const auto isOpen = [this](PanelToggles::Panel panel) { return !m_isPresenting && m_toggles.isOpen(panel); };
+    m_panels.why->setOpen(isOpen(PanelToggles::Explanation));
+    m_panels.code->setVisible(isOpen(PanelToggles::Code));
+    m_panels.matrix->setVisible(isOpen(PanelToggles::Outcomes));
+    m_panels.fileOps->setVisible(isOpen(PanelToggles::Details) && !m_showsGrid);
+    const bool showsStorage = m_toggles.isOpen(PanelToggles::Storage);
+    m_panels.tables->setExtras(showsStorage && m_lectureView != View::Question, isOpen(PanelToggles::Details));
+    m_panels.choices->setJournalShown(showsStorage || m_showsGrid);
+
+    m_railCard->setVisible(m_lectureView != View::Run);
+    m_happened->setVisible(!m_showsGrid && m_lectureView != View::Question);
     m_gridArea->setVisible(m_showsGrid);
-    m_panels.timeline->setVisible(!m_showsGrid && !isQuestion);
-    const bool isPowerCut = m_lectureView == LectureView::Run && !m_panels.outcomes->isHidden();
-    if (m_caption) // A lecture hides the buttons beside the step diagram.
-        m_caption->setGridButton(isPowerCut || (isLecture && m_showsGrid), m_showsGrid);
-    m_columns->widget(2)->setVisible(m_parts == Parts::All && (!isLecture || isPowerCut) && !m_showsGrid);
-    // In a presentation, two rails and the timeline fill the screen. The timeline also shows the row counts.
-    m_panels.storage->setVisible((showsExtras || !m_panels.rails->hasOther()) && !m_showsGrid);
+    m_panels.tables->setVisible(!m_showsGrid);
+    if (m_caption) // A lecture hides the button beside the step diagram.
+        m_caption->setGridButton(m_lectureView != View::None && (m_showsGrid || (showsStorage && m_lectureView == View::Run)),
+                                 m_showsGrid);
 }
 
+/// The three empty arrays and the 0 stand for values that earlier versions used.
 QByteArray LabLayout::save() const
 {
     QByteArray bytes;
     QDataStream out(&bytes, QIODevice::WriteOnly);
-    out << m_columns->saveState() << m_tableSizer.normalState() << m_panels.storage->saveState();
-    out << m_panels.choices->isMoreShown() << m_tableButton->isChecked() << m_detailsButton->isChecked();
-    out << QFontMetrics(QApplication::font()).height();
-    out << m_codeButton->isChecked() << codeLanguageId(m_panels.code->language());
+    out << QByteArray() << QByteArray() << QByteArray();
+    out << m_panels.choices->isMoreShown() << m_toggles.isOpen(PanelToggles::Outcomes) << m_toggles.isOpen(PanelToggles::Details);
+    out << 0 << m_toggles.isOpen(PanelToggles::Code) << codeLanguageId(m_panels.code->language());
+    out << m_toggles.isOpen(PanelToggles::Explanation) << m_toggles.isStorageOpenByChoice() << m_chosenShare.value_or(0);
     return bytes;
 }
 
-/// Older versions saved fewer values, so add new ones at the end.
+/// Earlier versions saved fewer values, and reading past the end gives false or 0. So add new ones at the end.
 void LabLayout::restore(const QByteArray &state)
 {
-    QByteArray columns, rows, storage;
     QDataStream in(state);
-    in >> columns >> rows >> storage;
+    QByteArray unusedSizes;
+    bool more = false, outcomes = false, details = false, code = false, explanation = false, storage = false;
+    int unusedTextHeight = 0;
+    QString language;
+    double share = 0;
+    in >> unusedSizes >> unusedSizes >> unusedSizes >> more >> outcomes >> details;
     if (in.status() != QDataStream::Ok)
         return;
-    bool more = false, table = false, details = false;
-    in >> more >> table >> details;
-    const bool hasToggles = in.status() == QDataStream::Ok;
-    int textHeight = 0;
-    in >> textHeight;
-    // A large font distorts the column widths, so sizes saved with another font are ignored.
-    if (in.status() != QDataStream::Ok || textHeight == QFontMetrics(QApplication::font()).height()) {
-        m_columns->restoreState(columns);
-        m_rows->restoreState(rows);
-        m_panels.storage->restoreState(storage);
-    }
-    if (!hasToggles)
-        return;
+    in >> unusedTextHeight >> code >> language >> explanation >> storage >> share;
     m_panels.choices->setMoreShown(more);
-    m_tableButton->setChecked(table);
-    m_detailsButton->setChecked(details);
-    bool code = false;
-    QString language;
-    in >> code >> language;
     m_panels.code->setLanguage(codeLanguageFromId(language).value_or(CodeLanguage::Python));
-    m_codeButton->setChecked(code);
+    m_toggles.setOpen(PanelToggles::Outcomes, outcomes);
+    m_toggles.setOpen(PanelToggles::Code, code);
+    m_toggles.setOpen(PanelToggles::Explanation, explanation);
+    m_toggles.setOpen(PanelToggles::Details, details);
+    if (storage)
+        m_toggles.openStorage();
+    m_chosenShare = share > 0 && share < 1 ? std::optional(share) : std::nullopt;
     updateVisibility();
-}
-
-void LabLayout::retranslate()
-{
-    m_tableButton->setText(tr("Table"));
-    m_tableButton->setToolTip(tr("Show a table of outcomes for every kill point and for the three basic cases"));
-    m_codeButton->setText(tr("Code"));
-    m_codeButton->setToolTip(tr("Show the design as server code, marking the current line and where the server was killed"));
-    m_detailsButton->setText(tr("Details"));
-    m_detailsButton->setToolTip(tr("Show the files on disk and SQLite’s file operations within each step"));
+    fitColumns();
 }
 
 } // namespace retrylab

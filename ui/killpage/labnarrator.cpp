@@ -14,7 +14,7 @@ namespace retrylab {
 
 LabNarrator::LabNarrator(const LabSession &session, const ExperimentModel &experiment, const SettingsTracker &tracker,
                          PlaybackModel &playback, const PredictionController &predictions, CaseRunner &cases,
-                         const DurabilityController &durability, HeadlineBar &headline, WhyPanel &why)
+                         const DurabilityController &durability, HeadlineBar &headline, LazyPanel<WhyPanel> &why)
     : m_session(session), m_experiment(experiment), m_tracker(tracker), m_playback(playback), m_predictions(predictions),
       m_cases(cases), m_durability(durability), m_headline(headline), m_why(why)
 {
@@ -91,17 +91,17 @@ void LabNarrator::showHeadline(const Moment &moment)
     const Headline headline = headlineFor(moment);
     const bool isFinal = m_playback.isAtEnd() && headline.kind == Headline::Kind::Verdict;
     const Prediction *prediction = isFinal ? m_predictions.predictionFor(moment) : nullptr;
+    const bool isCase = m_playback.source() == PlaybackModel::Source::Case && m_playback.subject() == PageSubject::Recording;
+    m_headline.setSpokenContext(isCase ? tr("Kill point %1:").arg(m_playback.shownCase().label()) : QString());
     m_headline.showHeadline(headline, prediction ? prediction->votes(moment) : QString());
-    const PageSubject subject = m_playback.subject();
-    const bool isRun = subject == PageSubject::LiveRun || subject == PageSubject::Recording;
-    m_headline.setHasCrash(isRun && m_playback.timeline().latest().hasEnded() && m_playback.crashPosition() > 0,
-                           m_playback.timeline().experiment().fault.cutsPower());
-    m_headline.setOffersRace(subject == PageSubject::Sweep && m_cases.fates().constFirst().fatal().isEmpty());
 }
 
 void LabNarrator::showExplanation(const Moment &moment)
 {
-    const auto showHint = [this](const QString &title, const QString &text) { m_why.show({title, {text}, {}}); };
+    WhyPanel *panel = m_why.openPanel();
+    if (!panel)
+        return;
+    const auto showHint = [panel](const QString &title, const QString &text) { panel->show({title, {text}, {}}); };
     const int client = m_playback.selectedClient();
     if (m_predictions.awaitsTablePrediction(moment))
         showHint(tr("What will happen?"),
@@ -109,10 +109,11 @@ void LabNarrator::showExplanation(const Moment &moment)
     else if (moment.clients().isEmpty() && m_cases.outcomes().size() == m_cases.cases().size())
         showHint(tr("All cases have been run"), tr("Click a marker between two steps to see that run and its explanation."));
     else {
-        Why why = explain(moment, moment.hasEnded() && moment.clients().size() > 1 ? client : -1);
-        if (m_predictions.isAsking() && !moment.hasEnded())
+        const int chosen = moment.hasEnded() && moment.clients().size() > 1 ? client : -1;
+        Why why = explain(moment, chosen);
+        if (chosen < 0) // The headline has the verdict of the whole run.
             why.verdict.reset();
-        m_why.show(why);
+        panel->show(why);
     }
 }
 

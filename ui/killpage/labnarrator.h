@@ -1,6 +1,7 @@
 #pragma once
 
 #include "narration/headline.h"
+#include "widgets/lazypanel.h"
 
 #include <QObject>
 
@@ -24,7 +25,7 @@ class LabNarrator : public QObject
 public:
     LabNarrator(const LabSession &session, const ExperimentModel &experiment, const SettingsTracker &tracker,
                 PlaybackModel &playback, const PredictionController &predictions, CaseRunner &cases,
-                const DurabilityController &durability, HeadlineBar &headline, WhyPanel &why);
+                const DurabilityController &durability, HeadlineBar &headline, LazyPanel<WhyPanel> &why);
 
     /// Starts following the models. Call it last: the texts depend on the other subscribers being up to date.
     void subscribe();
@@ -46,7 +47,7 @@ private:
     CaseRunner &m_cases;
     const DurabilityController &m_durability;
     HeadlineBar &m_headline;
-    WhyPanel &m_why;
+    LazyPanel<WhyPanel> &m_why;
 };
 
 } // namespace retrylab

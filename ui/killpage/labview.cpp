@@ -15,7 +15,7 @@
 #include "killpage/raildeck.h"
 #include "killpage/settingsdrawer.h"
 #include "presentation/sidebyside.h"
-#include "killpage/storagepanel.h"
+#include "killpage/tablecolumn.h"
 #include "killpage/timelinepanel.h"
 #include "rail/fileopstrip.h"
 #include "sheet/labsheets.h"
@@ -31,23 +31,24 @@ namespace retrylab {
 LabView::LabView(LabSession &session, QWidget *parent)
     : PageView(parent), m_session(session), m_playback(session.timeline(), this), m_tracker(m_settings, m_playback),
       m_predictions(m_playback, [this] { return m_panels.matrix->hidesPresent(); }),
-      m_panels{.headline = new HeadlineBar,
-               .choices = new ChoiceBar,
-               .drawer = new SettingsDrawer(m_settings),
-               .rails = new RailDeck,
-               .fileOps = new FileOpStrip,
-               .timeline = new TimelinePanel(m_playback),
-               .grid = new LevelGridView,
-               .storage = new StoragePanel(session, m_playback, m_predictions),
-               .layers = new LayersView,
-               .outcomes = new CutOutcomeList,
-               .matrix = new MatrixPanel,
-               .code = new CodePanel,
-               .why = new WhyPanel},
-      m_layout(*this, m_panels), m_cases(session, *m_panels.matrix, this),
+      m_toggles(this), m_panels{.headline = new HeadlineBar,
+                                .choices = new ChoiceBar,
+                                .drawer = new SettingsDrawer(m_settings),
+                                .rails = new RailDeck(m_toggles.action(PanelToggles::Outcomes)),
+                                .fileOps = new FileOpStrip,
+                                .timeline = new TimelinePanel(m_playback, m_toggles),
+                                .grid = new LevelGridView,
+                                .tables = new TableColumn(session, m_playback, m_predictions),
+                                .layers = new LayersView,
+                                .outcomes = new CutOutcomeList,
+                                .matrix = new MatrixPanel,
+                                .code = new CodePanel,
+                                .why = new LazyPanel<WhyPanel>},
+      m_layout(*this, m_panels, m_toggles), m_cases(session, *m_panels.matrix, this),
       m_durability(session, m_settings, m_playback, m_predictions, m_panels),
       m_narrator(session, m_settings, m_tracker, m_playback, m_predictions, m_cases, m_durability, *m_panels.headline,
                  *m_panels.why),
+      m_nextStep(m_settings, m_playback, m_tracker, m_predictions, m_cases, m_durability, *m_panels.headline),
       m_scenarios(session, m_settings, m_playback, m_predictions),
       m_lecture(session, m_settings, m_playback, m_scenarios, m_layout),
       m_presenter(session, m_playback, m_predictions, m_lecture, m_tracker, *m_panels.headline)
@@ -57,8 +58,11 @@ LabView::LabView(LabSession &session, QWidget *parent)
     connectSession();
     connectRunControls();
     connectCases();
+    connectPanels();
     m_narrator.subscribe();
-    connect(m_panels.headline, &HeadlineBar::tourWanted, this, &LabView::tourWanted);
+    m_nextStep.subscribe();
+    connect(&m_nextStep, &NextStepController::runWanted, this, &LabView::runWanted);
+    connect(&m_nextStep, &NextStepController::lessonsWanted, this, &LabView::lessonsWanted);
     connect(m_panels.choices, &ChoiceBar::chapterWanted, this, &LabView::chapterWanted);
     connect(m_panels.choices, &ChoiceBar::scenarioPicked, &m_scenarios, &ScenarioController::start);
     connect(&m_scenarios, &ScenarioController::currentChanged, m_panels.choices, &ChoiceBar::setScenario);
@@ -90,6 +94,7 @@ void LabView::connectSettings()
         m_panels.rails->setExperiment(experiment);
         m_panels.fileOps->setExperiment(experiment);
         m_panels.code->setExperiment(experiment);
+        m_panels.tables->setNextExperiment(experiment);
         m_cases.setBase(experiment);
         const Moment moment = m_playback.moment();
         updateRails(moment, m_playback.activeWorker(moment));
@@ -131,11 +136,7 @@ void LabView::connectPlayback()
     connect(&m_lecture, &LectureController::comparisonToggled, this, &LabView::updateSubject);
     connect(m_panels.rails, &RailDeck::gridToggled, &m_playback, &PlaybackModel::setGridShown);
     connect(&m_layout, &LabLayout::gridToggled, &m_playback, &PlaybackModel::setGridShown);
-    connect(&m_playback, &PlaybackModel::eventsAdded, this, [this] {
-        if (m_playback.isLive() && !m_playback.live().latest().clients().isEmpty())
-            m_panels.headline->setOffersTour(false);
-        updateRaceBar();
-    });
+    connect(&m_playback, &PlaybackModel::eventsAdded, this, &LabView::updateRaceBar);
     connect(&m_playback, &PlaybackModel::momentChanged, this, &LabView::updateRails);
     connect(&m_playback, &PlaybackModel::momentChanged, m_panels.fileOps, &FileOpStrip::setMoment);
     connect(&m_playback, &PlaybackModel::momentChanged, m_panels.code, &CodePanel::setMoment);
@@ -145,11 +146,10 @@ void LabView::connectPlayback()
         m_panels.timeline->timeline().setFileName(m_playback.fileName(m_session.file()));
     });
     TimelineView *diagram = &m_panels.timeline->timeline();
-    connect(diagram, &TimelineView::attemptPicked, m_panels.storage, &StoragePanel::highlightAttempt);
-    connect(m_panels.storage, &StoragePanel::attemptSelected, diagram, &TimelineView::setHighlightedAttempt);
+    connect(diagram, &TimelineView::attemptPicked, m_panels.tables, &TableColumn::highlightAttempt);
+    connect(m_panels.tables, &TableColumn::attemptSelected, diagram, &TimelineView::setHighlightedAttempt);
     connect(diagram, &TimelineView::attemptPicked, &m_narrator, &LabNarrator::selectClient);
-    connect(m_panels.storage, &StoragePanel::attemptSelected, &m_narrator, &LabNarrator::selectClient);
-    connect(m_panels.headline, &HeadlineBar::crashReplayRequested, &m_playback, &PlaybackModel::replayCrash);
+    connect(m_panels.tables, &TableColumn::attemptSelected, &m_narrator, &LabNarrator::selectClient);
 
     connect(m_panels.headline, &HeadlineBar::answered, &m_predictions, &PredictionController::answer);
     connect(&m_presenter, &Presenter::continueWanted, this, &LabView::continueWanted);
@@ -187,12 +187,13 @@ void LabView::connectSession()
 void LabView::connectRunControls()
 {
     TimelinePanel *timeline = m_panels.timeline;
-    connect(m_panels.headline, &HeadlineBar::raceWanted, this, [this] {
+    connect(&m_nextStep, &NextStepController::raceWanted, m_panels.rails, &RailDeck::raceWanted);
+    connect(m_panels.rails, &RailDeck::raceWanted, this, [this] {
         Experiment race = raceOf(experiment(), 2);
         race.fault.place = {};
         race.schedule.clear();
         race.emptyFirst = true;
-        Q_EMIT caseWanted(race, [] { return HeadlineBar::tr("Try a race"); });
+        Q_EMIT caseWanted(race, [] { return RailDeck::tr("Try a race"); });
     });
     connect(m_panels.fileOps, &FileOpStrip::unfolded, &m_session, &LabSession::setStepsInto);
     connect(&timeline->race(), &RaceBar::chosen, this, [this](const Choice &choice) {
@@ -243,6 +244,26 @@ void LabView::connectCases()
     connect(m_panels.matrix, &MatrixPanel::predicted, &m_playback, &PlaybackModel::refresh);
 }
 
+void LabView::connectPanels()
+{
+    // Closed panels are not updated. Queued, because a panel may open while the models are announcing a change.
+    connect(&m_toggles, &PanelToggles::changed, &m_playback, &PlaybackModel::refresh, Qt::QueuedConnection);
+    connect(m_panels.choices, &ChoiceBar::levelPicked, &m_toggles, &PanelToggles::openStorage);
+    connect(&m_settings, &ExperimentModel::originChanged, &m_toggles, &PanelToggles::forgetSettings);
+    connect(&m_settings, &ExperimentModel::changed, this, &LabView::updateStorageToggle);
+    connect(&m_playback, &PlaybackModel::timelineReplaced, this, &LabView::updateStorageToggle);
+}
+
+void LabView::updateStorageToggle()
+{
+    m_toggles.follow(experiment(), m_playback.isOfRun() ? &m_playback.timeline().experiment() : nullptr);
+}
+
+QList<QAction *> LabView::runActions() const
+{
+    return m_panels.timeline->playbackActions() << m_panels.tables->deleteAction();
+}
+
 // ---- settings ----
 
 void LabView::borrow(const Experiment &experiment, const ExperimentModel::Origin &origin)
@@ -282,7 +303,6 @@ void LabView::compareWith(const std::optional<Design> &other)
 {
     m_panels.rails->setOther(other);
     m_cases.setOther(other);
-    m_layout.updateVisibility();
     m_playback.refresh();
 }
 
@@ -428,7 +448,7 @@ void LabView::setHidesOutcomes(bool hides)
 {
     m_panels.matrix->setHidesOutcomes(hides);
     if (hides)
-        m_layout.showOutcomeTable(); // Predictions are made there.
+        m_toggles.setOpen(PanelToggles::Outcomes, true); // Predictions are made there.
     m_panels.rails->setKillPointResults(m_cases.fates());
     if (!m_cases.isComplete())
         m_playback.setSweepShown(false);
@@ -451,13 +471,8 @@ void LabView::setAnimated(bool animated)
 {
     m_panels.timeline->timeline().setAnimated(animated);
     m_panels.layers->setAnimated(animated);
-    m_panels.storage->setAnimated(animated);
+    m_panels.tables->setAnimated(animated);
     m_presenter.setAnimated(animated);
-}
-
-void LabView::offerTour()
-{
-    m_panels.headline->setOffersTour(true);
 }
 
 void LabView::resizeEvent(QResizeEvent *event)
@@ -478,7 +493,7 @@ void LabView::changeEvent(QEvent *event)
 void LabView::retranslate()
 {
     updateHeading();
-    m_layout.retranslate();
+    m_toggles.retranslate();
     if (m_settings.isBorrowed())
         m_panels.choices->setBorrowedFrom(m_settings.origin());
 }
@@ -511,6 +526,7 @@ FigureContent LabView::figureContent() const
     if (hasRun)
         content.run = Recording{used, m_session.file(), timeline.events()};
     content.position = m_playback.isAtEnd() && timeline.latest().hasEnded() ? kNoPosition : m_playback.position();
+    content.showsLayers = m_toggles.isOpen(PanelToggles::Storage);
     content.fileName = m_playback.fileName(m_session.file());
     if (subject() == PageSubject::Sweep)
         content.fates = m_cases.fates();

@@ -5,6 +5,8 @@
 #include "labstate/experimentmodel.h"
 #include "killpage/lablayout.h"
 #include "killpage/labnarrator.h"
+#include "killpage/nextstep.h"
+#include "killpage/paneltoggles.h"
 #include "presentation/lecturecontroller.h"
 #include "labstate/playbackmodel.h"
 #include "labstate/predictioncontroller.h"
@@ -29,7 +31,9 @@ namespace retrylab {
 ///   ScenarioController    the chosen scenario
 ///   LectureController     saved runs, their captions and their comparison
 ///   Presenter             moving through a run or a lecture
-///   LabLayout             where the panels are, and which are visible
+///   NextStepController    what the headline suggests after a result
+///   PanelToggles          which optional panels are open
+///   LabLayout             where the panels are
 ///
 /// To add a panel, put it in LabPanels, place it in LabLayout, and connect it to ExperimentModel::changed() or
 /// PlaybackModel::momentChanged(). A control changes the settings with ExperimentModel::edit().
@@ -64,9 +68,10 @@ public:
     void setPresenting(bool presenting);
     /// Whether messages and rows move with short transitions.
     void setAnimated(bool animated);
-    void setParts(LabLayout::Parts parts) { m_layout.setParts(parts); }
-    /// Shows a button that starts the tour, until the first run.
-    void offerTour();
+    /// For the View menu.
+    QList<QAction *> panelActions() const { return m_toggles.actions(); }
+    /// For the Run menu.
+    QList<QAction *> runActions() const;
     QByteArray saveLayout() const { return m_layout.save(); }
     void restoreLayout(const QByteArray &state) { m_layout.restore(state); }
 
@@ -76,7 +81,7 @@ public:
 
 Q_SIGNALS:
     void subjectChanged();
-    void tourWanted();
+    void lessonsWanted();
     void chapterWanted();
     /// Asks the window to borrow and run this experiment.
     void caseWanted(const retrylab::Experiment &experiment, const retrylab::ExperimentModel::Origin &origin);
@@ -95,6 +100,8 @@ private:
     void connectSession();
     void connectRunControls();
     void connectCases();
+    void connectPanels();
+    void updateStorageToggle();
     void compareWith(const std::optional<Design> &other);
     void updateSubject();
     void showSweep();
@@ -113,11 +120,13 @@ private:
     PlaybackModel m_playback;
     SettingsTracker m_tracker;
     PredictionController m_predictions;
+    PanelToggles m_toggles;
     LabPanels m_panels;
     LabLayout m_layout;
     CaseRunner m_cases;
     DurabilityController m_durability;
     LabNarrator m_narrator;
+    NextStepController m_nextStep;
     ScenarioController m_scenarios;
     LectureController m_lecture;
     Presenter m_presenter;

@@ -77,17 +77,18 @@ void LevelController::setMoment(const Moment &moment)
     if (std::exchange(m_harmed, harmed) == harmed)
         return;
     m_fixRunner.stop();
-    if (std::exchange(m_fix, std::nullopt))
-        Q_EMIT fixChanged();
-    if (!harmed || harmed->file.synchronous == Synchronous::Extra)
+    m_fix.reset();
+    m_isLookingForFix = harmed && harmed->file.synchronous != Synchronous::Extra;
+    Q_EMIT fixChanged();
+    if (!harmed || !m_isLookingForFix)
         return;
     Experiment trial = *harmed;
     trial.countedClock = true;
     search(m_fixRunner, {{QStringLiteral("fix"), trial}}, [this, fixed = *harmed](const LevelGrid &grid) {
-        if (const auto level = grid.cheapestFix(0, fixed.file.synchronous)) {
+        if (const auto level = grid.cheapestFix(0, fixed.file.synchronous))
             m_fix.emplace(fixed).file.synchronous = *level;
-            Q_EMIT fixChanged();
-        }
+        m_isLookingForFix = !m_fix && !grid.isComplete();
+        Q_EMIT fixChanged();
     });
 }
 

@@ -23,6 +23,7 @@ public:
     void setMoment(const Moment &moment);
     /// That run with the cheapest level that prevents its worst outcome.
     const std::optional<Experiment> &fix() const { return m_fix; }
+    bool isLookingForFix() const { return m_isLookingForFix; }
 
 Q_SIGNALS:
     void gridChanged(const retrylab::LevelGrid &grid);
@@ -36,6 +37,7 @@ private:
     LevelGrid m_grid;
     std::optional<Experiment> m_harmed;
     std::optional<Experiment> m_fix;
+    bool m_isLookingForFix = false;
     ScratchRunner m_gridRunner, m_fixRunner;
 };
 

@@ -14,7 +14,7 @@
 
 namespace retrylab {
 
-OutsidePanel::OutsidePanel(QWidget *parent) : QWidget(parent), m_layout(new QHBoxLayout(this))
+OutsidePanel::OutsidePanel(QWidget *parent) : QWidget(parent), m_layout(new QVBoxLayout(this))
 {
     m_layout->setContentsMargins(0, 0, 0, 0);
     m_layout->setSpacing(kPageSpacing);
@@ -35,16 +35,13 @@ void OutsidePanel::makeTables()
     m_differences->setWordWrap(true);
     connect(m_reconcile, &QPushButton::clicked, this, &OutsidePanel::reconcileRequested);
     m_caption = new QLabel;
-    m_caption->setWordWrap(true);
     m_caption->setObjectName(QStringLiteral("outsideCaption"));
     auto *services = new Card({m_caption});
-    auto *tables = new QHBoxLayout;
     for (TablePanel *table : {m_mails, m_charges, m_numbers})
-        tables->addWidget(table, 1);
+        services->contents().addWidget(table, 1);
     auto *reconciliation = new QHBoxLayout;
     reconciliation->addWidget(m_differences, 1);
     reconciliation->addWidget(m_reconcile);
-    services->contents().addLayout(tables, 1);
     services->contents().addLayout(reconciliation);
     m_layout->addWidget(m_outbox, 4);
     m_layout->addWidget(services, 5);
@@ -83,6 +80,20 @@ void OutsidePanel::show(const Moment &moment)
         lines << describe(difference);
     m_differences->setToolTip(lines.join(u'\n'));
     retranslate();
+}
+
+QList<TablePanel *> OutsidePanel::shownTables() const
+{
+    QList<TablePanel *> tables{m_outbox, m_mails, m_charges, m_numbers};
+    tables.removeIf([this](const TablePanel *table) { return isHidden() || table->isHidden(); });
+    return tables;
+}
+
+int OutsidePanel::extraHeight() const
+{
+    if (isHidden())
+        return 0;
+    return m_caption->sizeHint().height() + 2 * kPageSpacing + (m_reconcile->isHidden() ? 0 : m_reconcile->sizeHint().height());
 }
 
 void OutsidePanel::setReconcilable(bool can)

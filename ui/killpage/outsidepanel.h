@@ -24,6 +24,11 @@ public:
     void show(const Moment &moment);
     /// Only a settled run can be reconciled.
     void setReconcilable(bool can);
+    QList<TablePanel *> shownTables() const;
+    /// The height of everything but the tables.
+    int extraHeight() const;
+    /// Otherwise a scroll area would scroll before it shrinks the tables.
+    bool hasHeightForWidth() const override { return false; }
 
 Q_SIGNALS:
     /// The payment service's list and the records are to be compared, and what differs is to be mended.

@@ -7,42 +7,38 @@
 #include <QEvent>
 #include <QGridLayout>
 #include <QMenu>
-#include <QPushButton>
 #include <QToolButton>
 
 #include <utility>
 
 namespace retrylab {
 
-RailDeck::RailDeck(QWidget *parent)
-    : QWidget(parent), m_present(new RailRow), m_second(new RailRow), m_every(new QPushButton), m_grid(new QPushButton),
-      m_compare(new QToolButton), m_menu(new QMenu(this))
+RailDeck::RailDeck(QAction *outcomeTable, QWidget *parent)
+    : QWidget(parent), m_present(new RailRow), m_second(new RailRow), m_button(new QToolButton), m_menu(new QMenu(this)),
+      m_compare(new QMenu(m_menu)), m_every(m_menu->addAction(QString())), m_grid(m_menu->addAction(QString())),
+      m_race(m_menu->addAction(QString()))
 {
     m_every->setObjectName(QStringLiteral("everyGap"));
     m_grid->setObjectName(QStringLiteral("compareLevels"));
     m_grid->setCheckable(true);
-    m_grid->setFocusPolicy(Qt::TabFocus);
-    connect(m_grid, &QPushButton::toggled, this, &RailDeck::gridToggled);
-    m_compare->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Fixed);
+    m_race->setObjectName(QStringLiteral("tryRace"));
     m_compare->setObjectName(QStringLiteral("compare"));
-    m_compare->setMenu(m_menu);
-    m_compare->setPopupMode(QToolButton::InstantPopup);
-    m_compare->setFocusPolicy(Qt::TabFocus);
-    m_every->setFocusPolicy(Qt::TabFocus);
+    m_menu->addMenu(m_compare);
+    m_menu->addSeparator();
+    m_menu->addAction(outcomeTable);
+    m_menu->setToolTipsVisible(true);
+    m_button->setObjectName(QStringLiteral("tryAll"));
+    m_button->setPopupMode(QToolButton::InstantPopup);
+    m_button->setFocusPolicy(Qt::TabFocus);
     m_second->rail().setObjectName(QStringLiteral("otherRail"));
     m_second->setTitleShown(true);
 
-    auto *buttons = new QVBoxLayout;
-    buttons->addWidget(m_every);
-    buttons->addWidget(m_grid);
-    buttons->addWidget(m_compare);
-    buttons->addStretch();
     auto *grid = new QGridLayout(this);
     grid->setContentsMargins(0, 0, 0, 0);
     grid->setVerticalSpacing(2);
     grid->addWidget(m_present, 0, 0);
     grid->addWidget(m_second, 1, 0);
-    grid->addLayout(buttons, 0, 1, 2, 1);
+    grid->addWidget(m_button, 0, 1, Qt::AlignTop);
     grid->setColumnStretch(0, 1);
 
     connect(m_present, &RailRow::killGapPicked, this, &RailDeck::killGapPicked);
@@ -52,7 +48,11 @@ RailDeck::RailDeck(QWidget *parent)
     const auto keepWithoutKill = [this] { m_second->setKill({}); }; // Run does not use the second design.
     connect(m_second, &RailRow::killGapPicked, this, keepWithoutKill);
     connect(m_second, &RailRow::relayKillGapPicked, this, keepWithoutKill);
-    connect(m_every, &QPushButton::clicked, this, [this] { m_running ? Q_EMIT stopWanted() : Q_EMIT everyKillPointRequested(); });
+    connect(m_every, &QAction::triggered, this, &RailDeck::everyKillPointRequested);
+    connect(m_race, &QAction::triggered, this, &RailDeck::raceWanted);
+    connect(m_grid, &QAction::toggled, this, &RailDeck::updateButton);
+    connect(m_grid, &QAction::toggled, this, &RailDeck::gridToggled);
+    connect(m_button, &QToolButton::clicked, this, [this] { m_running ? Q_EMIT stopWanted() : m_grid->setChecked(false); });
     setOther({});
     retranslate();
 }
@@ -127,13 +127,26 @@ void RailDeck::setGridShown(bool shown)
 void RailDeck::setRunning(bool running)
 {
     m_running = running;
-    retranslate();
+    updateButton();
 }
 
-void RailDeck::setButtonsShown(bool shown)
+/// While a sweep runs or the grid is shown, the button ends that instead of opening the menu.
+void RailDeck::updateButton()
 {
-    for (QWidget *button : std::initializer_list<QWidget *>{m_every, m_grid, m_compare})
-        button->setVisible(shown);
+    const bool isGridShown = m_grid->isChecked();
+    m_button->setMenu(m_running || isGridShown ? nullptr : m_menu);
+    m_button->setText(tr("Try all"));
+    m_button->setMinimumWidth(m_button->fontMetrics().horizontalAdvance(tr("Try all")) + 2 * m_button->fontMetrics().height());
+    m_button->setToolTip(tr("Test every kill point, every synchronous level, a race or a second design"));
+    if (m_running || isGridShown) {
+        m_button->setText(m_running ? tr("Stop") : tr("Close"));
+        m_button->setToolTip(m_running ? tr("Stop trying the kill points") : tr("Close the comparison of levels"));
+    }
+}
+
+void RailDeck::setButtonShown(bool shown)
+{
+    m_button->setVisible(shown);
 }
 
 void RailDeck::setPresenting(bool presenting)
@@ -144,25 +157,25 @@ void RailDeck::setPresenting(bool presenting)
 
 void RailDeck::fillMenu()
 {
-    m_menu->clear();
+    m_compare->clear();
     if (m_hasOther)
-        m_menu->addAction(tr("No comparison"), this, [this] { Q_EMIT otherPicked(std::nullopt); });
-    addDesigns(*m_menu, m_own, [this](const Design &design) { Q_EMIT otherPicked(design); });
-    m_menu->addSeparator();
-    m_menu->addAction(tr("Which design should I use?"), this, &RailDeck::adviceWanted);
+        m_compare->addAction(tr("No comparison"), this, [this] { Q_EMIT otherPicked(std::nullopt); });
+    addDesigns(*m_compare, m_own, [this](const Design &design) { Q_EMIT otherPicked(design); });
+    m_compare->addSeparator();
+    m_compare->addAction(tr("Which design should I use?"), this, &RailDeck::adviceWanted);
 }
 
 void RailDeck::retranslate()
 {
-    m_every->setText(m_running ? tr("Stop") : tr("Try every kill point"));
+    m_every->setText(tr("Try every kill point"));
     m_every->setToolTip(tr("Run the design once for each kill point and mark the outcomes on the diagram"));
     m_grid->setText(tr("Compare levels"));
     m_grid->setToolTip(tr("Show the verdict at every kill point, for a kill and for a power cut at each synchronous level"));
-    m_compare->setText(tr("Compare with…"));
-    m_compare->setToolTip(tr("Show a second design below this one and kill it in the same way"));
-    m_present->rail().setWhatsThis(
-        tr("The steps a worker follows to handle a request. Steps in one box commit atomically. Click between two steps to set "
-           "the kill point. Each marker shows the outcome of a kill at that point."));
+    m_race->setText(tr("Try a race"));
+    m_race->setToolTip(tr("Two clients send the same request at the same time"));
+    m_compare->setTitle(tr("Compare with"));
+    m_compare->menuAction()->setToolTip(tr("Show a second design below this one and kill it in the same way"));
+    updateButton();
     for (RailRow *row : {m_present, m_second})
         row->retranslate();
     fillMenu();
@@ -172,6 +185,8 @@ void RailDeck::changeEvent(QEvent *event)
 {
     if (event->type() == QEvent::LanguageChange)
         retranslate();
+    if (event->type() == QEvent::FontChange)
+        updateButton();
     QWidget::changeEvent(event);
 }
 

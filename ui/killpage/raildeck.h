@@ -5,7 +5,6 @@
 #include <QWidget>
 
 class QMenu;
-class QPushButton;
 class QToolButton;
 
 namespace retrylab {
@@ -18,7 +17,8 @@ class RailDeck : public QWidget
 {
     Q_OBJECT
 public:
-    explicit RailDeck(QWidget *parent = nullptr);
+    /// `outcomeTable` joins the menu of ways to test the design.
+    explicit RailDeck(QAction *outcomeTable, QWidget *parent = nullptr);
 
     void setExperiment(const Experiment &experiment);
     void setOwnDesigns(const QList<Design> &own);
@@ -38,9 +38,9 @@ public:
     /// An empty moment shows no run.
     void setMoment(const Moment &moment, int activeWorker, Relation relation);
     void setRunning(bool running);
-    /// Checks the button that shows the level grid.
+    /// Checks the action that shows the level grid.
     void setGridShown(bool shown);
-    void setButtonsShown(bool shown);
+    void setButtonShown(bool shown);
     void setPresenting(bool presenting);
 
 Q_SIGNALS:
@@ -50,6 +50,7 @@ Q_SIGNALS:
     void resultPicked(int row, bool isOther);
     void everyKillPointRequested();
     void stopWanted();
+    void raceWanted();
     void gridToggled(bool shown);
     void otherPicked(const std::optional<retrylab::Design> &other);
     /// The user asks for the design guide.
@@ -61,12 +62,13 @@ protected:
 private:
     void retranslate();
     void fillMenu();
+    void updateButton();
     void showKillPointResults();
 
     RailRow *m_present, *m_second;
-    QPushButton *m_every, *m_grid;
-    QToolButton *m_compare;
-    QMenu *m_menu;
+    QToolButton *m_button;
+    QMenu *m_menu, *m_compare;
+    QAction *m_every, *m_grid, *m_race;
     bool m_hasOther = false;
     QList<Design> m_own;
     QList<KillPointResults> m_killPointResults;

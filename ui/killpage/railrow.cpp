@@ -2,25 +2,24 @@
 
 #include "rail/railview.h"
 
-#include <QGridLayout>
-#include <QLabel>
+#include <QBoxLayout>
 
 #include <utility>
 
 namespace retrylab {
 
-RailRow::RailRow(QWidget *parent) : QWidget(parent), m_rail(new RailView), m_relayTitle(new QLabel), m_relay(new RailView)
+RailRow::RailRow(QWidget *parent) : QWidget(parent), m_rail(new RailView), m_relay(new RailView)
 {
     m_relay->setObjectName(QStringLiteral("labRelayRail"));
     for (RailView *rail : {m_rail, m_relay})
         rail->setKillPointResults({});
-    auto *grid = new QGridLayout(this);
-    grid->setContentsMargins(0, 0, 0, 0);
-    grid->setVerticalSpacing(0);
-    grid->addWidget(m_rail, 0, 0);
-    grid->addWidget(m_relayTitle, 0, 1);
-    grid->addWidget(m_relay, 0, 2);
-    grid->setColumnStretch(0, 7);
+    m_rail->setAutocommitShown(false);
+    m_relay->setAutocommitShown(false);
+    auto *row = new QBoxLayout(QBoxLayout::LeftToRight, this);
+    row->setContentsMargins(0, 0, 0, 0);
+    row->setSpacing(2);
+    row->addWidget(m_rail, 7);
+    row->addWidget(m_relay, 3);
     connect(m_rail, &RailView::killGapPicked, this, &RailRow::killGapPicked);
     connect(m_relay, &RailView::killGapPicked, this, &RailRow::relayKillGapPicked);
     connect(m_rail, &RailView::resultPicked, this, &RailRow::resultPicked);
@@ -34,9 +33,26 @@ void RailRow::setDesign(const Design &design)
     m_rail->setDesign(design);
     m_relay->setRelayOf(design);
     m_relay->setVisible(!design.relay.isEmpty());
-    qobject_cast<QGridLayout *>(layout())->setColumnStretch(2, design.relay.isEmpty() ? 0 : 3);
-    setPresenting(m_presenting);
     retranslate();
+}
+
+/// The relay moves below the worker if the labels would not fit side by side.
+void RailRow::arrange()
+{
+    constexpr int widthForBoth = 35; // In line heights.
+    const bool isNarrow = width() < widthForBoth * fontMetrics().height();
+    static_cast<QBoxLayout *>(layout())->setDirection(isNarrow ? QBoxLayout::TopToBottom : QBoxLayout::LeftToRight);
+}
+
+void RailRow::resizeEvent(QResizeEvent *event)
+{
+    arrange();
+    QWidget::resizeEvent(event);
+}
+
+QSize RailRow::minimumSizeHint() const
+{
+    return {m_rail->minimumSizeHint().width(), QWidget::minimumSizeHint().height()};
 }
 
 void RailRow::setTitleShown(bool shown)
@@ -85,23 +101,25 @@ void RailRow::setCovered(bool covered)
 
 void RailRow::setMoment(const Moment &moment, int activeWorker)
 {
+    if (!moment.workers().isEmpty()) { // The term means something once there is a run to look at.
+        m_rail->setAutocommitShown(true);
+        m_relay->setAutocommitShown(true);
+    }
     m_rail->setMoment(moment, activeWorker);
     m_relay->setMoment(moment, activeWorker);
 }
 
 void RailRow::setPresenting(bool presenting)
 {
-    m_presenting = presenting;
     m_rail->setPointing(presenting);
     m_relay->setPointing(presenting);
-    m_relayTitle->setVisible(!m_design.relay.isEmpty() && !presenting); // The large font needs the space.
 }
 
 void RailRow::retranslate()
 {
     const QString title = (m_hasTitle || m_isPending) && !m_design.steps.isEmpty() ? m_design.title() : QString();
     m_rail->setTitle(m_isPending ? tr("Next run: %1").arg(title) : title);
-    m_relayTitle->setText(tr("relay:"));
+    m_relay->setTitle(tr("Relay"));
 }
 
 } // namespace retrylab

@@ -4,8 +4,6 @@
 
 #include <QWidget>
 
-class QLabel;
-
 namespace retrylab {
 
 class RailView;
@@ -31,6 +29,7 @@ public:
     void setPresenting(bool presenting);
     void retranslate();
     RailView &rail() { return *m_rail; }
+    QSize minimumSizeHint() const override;
 
 Q_SIGNALS:
     void killGapPicked(std::optional<int> gap);
@@ -38,14 +37,17 @@ Q_SIGNALS:
     /// A marker was clicked. `row` is an index into killPointCases().
     void resultPicked(int row);
 
+protected:
+    void resizeEvent(QResizeEvent *event) override;
+
 private:
+    void arrange();
+
     RailView *m_rail;
-    QLabel *m_relayTitle;
     RailView *m_relay;
     Design m_design;
     bool m_hasTitle = false;
     bool m_isPending = false;
-    bool m_presenting = false;
 };
 
 } // namespace retrylab

@@ -17,6 +17,8 @@ public:
     explicit SubjectPanel(QWidget *parent = nullptr);
 
     void setSubject(const Subject &subject);
+    QSize sizeHint() const override { return minimumSizeHint(); }
+    QSize minimumSizeHint() const override { return QSize(7, 6) * fontMetrics().height(); }
 
 private:
     QLabel *m_title;

@@ -6,14 +6,16 @@
 
 class QLabel;
 class QPushButton;
+class QSlider;
+class QToolButton;
 
 namespace retrylab {
 
 class ElidedLabel;
 class DeliveryBar;
+class PanelToggles;
 class PlaybackModel;
 class RaceBar;
-class RewindBar;
 class TimelineView;
 
 /// The "What happened" panel: the timeline of the run that is shown, and a slider for the playback position.
@@ -21,7 +23,7 @@ class TimelinePanel : public QWidget
 {
     Q_OBJECT
 public:
-    explicit TimelinePanel(PlaybackModel &playback, QWidget *parent = nullptr);
+    TimelinePanel(PlaybackModel &playback, const PanelToggles &toggles, QWidget *parent = nullptr);
 
     TimelineView &timeline() { return *m_timeline; }
     RaceBar &race() { return *m_race; }
@@ -30,9 +32,14 @@ public:
     void setHeading(const QString &heading, bool offersLiveRun);
     /// Shows or hides the button that returns from the live run to the lecture.
     void setLeftLecture(bool left);
-    void setSliderShown(bool shown);
+    /// The slider and the buttons, which a presented lecture hides.
+    void setControlsShown(bool shown);
+    /// The actions that move through the run, for the menu.
+    QList<QAction *> playbackActions() const { return {m_forward, m_replay}; }
     /// Shows the buttons that act on a finished run.
     void setRunActions(bool canAdd, bool canCompare);
+    /// Otherwise the wrapped heading would make the preferred height the minimum.
+    bool hasHeightForWidth() const override { return false; }
 
 Q_SIGNALS:
     void addWanted();
@@ -46,6 +53,7 @@ protected:
 
 private:
     void showPosition(const Moment &moment);
+    void updateButtons();
     void retranslate();
 
     PlaybackModel &m_playback;
@@ -56,7 +64,11 @@ private:
     RaceBar *m_race;
     DeliveryBar *m_messages;
     TimelineView *m_timeline;
-    RewindBar *m_rewind;
+    QSlider *m_rewind;
+    QWidget *m_footer;
+    QList<QToolButton *> m_toggles; ///< In the order of PanelToggles::Panel.
+    QAction *m_forward, *m_replay;
+    bool m_canAdd = false, m_canCompare = false;
 };
 
 } // namespace retrylab

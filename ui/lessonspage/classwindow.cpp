@@ -46,8 +46,6 @@ ClassWindow::ClassWindow(const QString &folder, const QString &ownLessons, QWidg
     }
     m_question->setObjectName(QStringLiteral("classQuestion"));
     m_summary->setObjectName(QStringLiteral("classSummary"));
-    m_given->wrapNotes();
-    m_questions->wrapNotes();
     m_learners->setRootIsDecorated(false);
     m_learners->setAlternatingRowColors(true);
     m_learners->setSortingEnabled(true);

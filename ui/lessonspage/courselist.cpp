@@ -59,6 +59,7 @@ CourseList::CourseList()
     setIndentation(kIndent);
     setExpandsOnDoubleClick(false); // A single click expands a group.
     setWordWrap(true);
+    setVerticalScrollMode(ScrollPerPixel); // Scrolling by rows can leave a tall row cut off.
     header()->setStretchLastSection(false);
     header()->setSectionResizeMode(0, QHeaderView::Stretch);
     header()->setSectionResizeMode(1, QHeaderView::ResizeToContents);

@@ -27,6 +27,7 @@ namespace retrylab {
 
 namespace {
 constexpr int kLinesForAllColumns = 48; ///< The width, in line heights, at which both tables fit whole.
+constexpr int kLinesForRailWithRun = 28; ///< The width at which the step diagram stays above a run.
 constexpr int kLinesForTwoRows = 44; ///< The height at which the tables reserve a second row.
 constexpr int kRequestResultColumn = 4;
 }
@@ -42,8 +43,8 @@ LessonStage::LessonStage(QWidget *parent)
     m_lab->setObjectName(QStringLiteral("toTheLab"));
     m_rail->setAttribute(Qt::WA_TransparentForMouseEvents); // It only shows; a question has a rail of its own to click.
     m_rail->setFocusPolicy(Qt::NoFocus);
-    m_jobs->showOnly();
-    m_requests->showOnly();
+    m_jobs->setShowsWorker(false);
+    m_requests->setShowsWorker(false);
     m_head->addWidget(m_choice, 1);
     m_wider->setObjectName(QStringLiteral("widerRun"));
     m_wider->setCheckable(true);
@@ -64,7 +65,7 @@ LessonStage::LessonStage(QWidget *parent)
     layout->addWidget(m_rewind);
     layout->addWidget(m_layers, 5);
     m_layers->hide();
-    layout->addWidget(m_tables, 3);
+    layout->addWidget(m_tables, 2);
     layout->addWidget(m_outside);
     layout->addWidget(m_guide, 1);
     layout->addWidget(m_why, 3);
@@ -125,7 +126,7 @@ void LessonStage::showRun(int index, const QString &moment)
     m_timeline.start(isProcess && found.recording.events.isEmpty() ? run.experiment : found.recording.experiment);
     for (const Event &event : found.recording.events)
         m_timeline.append(event);
-    m_rail->setVisible(isProcess);
+    m_hasSteps = isProcess;
     m_lab->setVisible(index >= 0);
     if (isProcess) {
         m_rail->setDesign(run.experiment.design);
@@ -216,8 +217,10 @@ void LessonStage::makeRoom()
     const bool fitsDuplicate = height() >= kLinesForTwoRows * metrics.height();
     m_tables->setMinimumHeight(tables + (fitsDuplicate ? m_jobs->view()->verticalHeader()->defaultSectionSize()
                                                        : style()->pixelMetric(QStyle::PM_ScrollBarExtent)));
+    // On a narrow stage the timeline wraps, and needs the room of the step diagram.
+    m_rail->setVisible(m_hasSteps && (m_view->isHidden() || width() >= kLinesForRailWithRun * metrics.height()));
     // The lesson has words of its own: the run gets the room.
-    m_why->setMaximumHeight(m_view->isHidden() ? QWIDGETSIZE_MAX : std::max(height() / 4, m_why->minimumSizeHint().height()));
+    m_why->setMaximumHeight(m_view->isHidden() ? QWIDGETSIZE_MAX : std::max(height() / 5, m_why->minimumSizeHint().height()));
 }
 
 void LessonStage::resizeEvent(QResizeEvent *event)

@@ -57,6 +57,7 @@ private:
     QList<LessonRun> m_runs;
     Findings m_findings;
     Timeline m_timeline;
+    bool m_hasSteps = false; ///< The run is one of a design, which the step diagram can show.
     qsizetype m_position = 0;
     QString m_moment; ///< What the position is called, if it is called anything.
     QBoxLayout *m_head;

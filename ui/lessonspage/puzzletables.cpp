@@ -21,7 +21,7 @@ PuzzleTables::PuzzleTables()
     for (const RowsModel::Table table : {Jobs, Requests, Outbox, Mails, Charges, Numbers}) {
         auto *panel = new TablePanel(table);
         layout->addWidget(panel, 1);
-        panel->showOnly();
+        panel->setShowsWorker(false);
         panel->setAnimated(false); // An undo rebuilds every row.
         panel->view()->setFocusPolicy(Qt::TabFocus);
         m_tables.insert(table, panel);

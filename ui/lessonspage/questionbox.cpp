@@ -282,7 +282,7 @@ void QuestionBox::compareTask()
     if (failed) {
         m_result->setText(line(c.bad, QStringLiteral("✗ ") + foundText(m_lesson, m_question, *mended)));
         const QStringList story = explainFor(m_lesson, m_question, m_findings).paragraphs;
-        why = story.value(story.size() - 1).toHtmlEscaped(); // Only the outcome; the full trace is beside the text.
+        why = story.value(0).toHtmlEscaped(); // Only the conclusion; the full trace is beside the text.
     } else if (effort) {
         const bool isEdited = m_question.kind == Question::Kind::Mend && answer() != m_solution;
         const QString how = held       ? foundText(m_lesson, m_question, *mended) + QStringLiteral(". ")

@@ -93,7 +93,7 @@ void CaptionBar::refresh()
     QFont weight = m_text->font();
     weight.setBold(m_isConclusion);
     m_text->setFont(weight);
-    m_text->setMaxPixelSize(line * 6 / 5);
+    m_text->setPixelRange(fontInfo().pixelSize() * (m_isPresenting ? 2 : 3) / 3, line * 6 / 5);
     for (QToolButton *button : {m_previous, m_place, m_next})
         button->setVisible(m_count > 0);
     m_grid->setText(tr("Compare levels"));

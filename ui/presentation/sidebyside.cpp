@@ -110,7 +110,7 @@ void SideBySide::makeTables(Side &side, const Moment &moment)
     using Table = RowsModel::Table;
     for (Table which : QList{Table::Jobs, Table::Requests} + ShownTable::outsideOf(moment)) {
         auto *table = new TablePanel(which);
-        table->showOnly();
+        table->setShowsWorker(false);
         side.tableRow->addWidget(table, which == Table::Requests ? 3 : 2);
         side.tables << table;
     }
@@ -196,7 +196,7 @@ void SideBySide::fit()
     m_tables->setMinimumHeight(int(em * kTables));
     for (Side &side : m_sides) {
         side.headline->parentWidget()->setFixedHeight(head);
-        side.name->setMaxPixelSize(head * 3 / 10);
+        side.name->setPixelRange(std::min(fontInfo().pixelSize(), head / 5), head * 3 / 10);
     }
 }
 

@@ -1,7 +1,6 @@
 #include "rail/killflag.h"
 
 #include "rail/railview.h"
-#include "widgets/scaledfont.h"
 #include "widgets/theme.h"
 
 #include <QFontMetricsF>
@@ -14,7 +13,7 @@ namespace retrylab {
 namespace {
 QFont flagFont(const RailLayout &layout, bool isSelected)
 {
-    QFont font = scaledFont(layout.font, 0.92);
+    QFont font = layout.font;
     font.setBold(isSelected);
     return font;
 }

@@ -1,7 +1,6 @@
 #include "rail/raillayout.h"
 
 #include "rail/railpainting.h"
-#include "widgets/scaledfont.h"
 
 #include <QFontMetricsF>
 
@@ -23,7 +22,7 @@ RailLayout::RailLayout(const Design &design, const QFont &railFont, qreal railWi
         if (group.first == group.last && QFontMetricsF(font).horizontalAdvance(text) > room)
             text = RailView::tr("auto- commit"); // Too wide for one line, so fitCaption() breaks it at the space.
         captions.append(fitCaption(text, room));
-        captionHeight = std::max(captionHeight, QFontMetricsF(captions.last().font).height() * captions.last().lines);
+        captionHeight = std::max(captionHeight, em * captions.last().lines);
     }
     line = boxTop + captionHeight + em * 0.95;
     labels = line + em * 0.7;
@@ -33,39 +32,24 @@ RailLayout::RailLayout(const Design &design, const QFont &railFont, qreal railWi
 
 RailLayout::Caption RailLayout::fitCaption(const QString &text, qreal room) const
 {
-    const QString wrapped = wrappedInTwo(text);
-    for (const qreal scale : {1.0, 0.9, 0.8, 0.7, 0.6, 0.5}) {
-        const QFont scaled = scaledFont(font, scale);
-        const QFontMetricsF metrics(scaled);
-        if (metrics.size(0, text).width() <= room)
-            return {scaled, text, 1};
-        if (metrics.size(0, wrapped).width() <= room)
-            return {scaled, wrapped, int(wrapped.count(u'\n')) + 1};
+    for (const QString &candidate : {text, wrappedInTwo(text)}) {
+        if (QFontMetricsF(font).size(0, candidate).width() <= room)
+            return {candidate, int(candidate.count(u'\n')) + 1};
     }
-    const QFont scaled = scaledFont(font, 0.6);
-    return {scaled, QFontMetricsF(scaled).elidedText(text, Qt::ElideRight, room), 1};
+    return {};
 }
 
-/// Prefers a smaller font to staggered rows, and staggered rows to elided labels.
+/// Staggers the labels over up to three rows, and elides them as a last resort.
 void RailLayout::fitLabels(const Design &design)
 {
-    struct Fit
-    {
-        qreal scale;
-        int rows;
-    };
-    for (const Fit fit : {Fit{1, 1}, Fit{0.9, 1}, Fit{0.82, 1}, Fit{1, 2}, Fit{0.85, 2}, Fit{0.7, 2}, Fit{0.8, 3}, Fit{0.6, 2},
-                          Fit{0.6, 3}, Fit{0.5, 3}}) {
-        labelFont = scaledFont(font, fit.scale);
-        labelRows = fit.rows;
-        const QFontMetricsF metrics(labelFont);
+    const QFontMetricsF metrics(font);
+    for (const int rows : {1, 2, 3}) {
+        labelRows = rows;
         labelHeight = 0;
         cutLabels = false;
         for (int i = 0; i < design.steps.size(); ++i) {
             const QSizeF size = metrics.size(0, stepLabel(design, design.steps[i]));
-            // The labels of one row are fit.rows pitches apart; at the ends, the edge of the rail is nearer.
-            const qreal edge = 2 * std::min(stepX(i), width - stepX(i));
-            cutLabels = cutLabels || size.width() > std::min(fit.rows * pitch, edge) - em * 0.25;
+            cutLabels = cutLabels || size.width() > rows * pitch - em * 0.25;
             labelHeight = std::max(labelHeight, size.height());
         }
         if (!cutLabels)

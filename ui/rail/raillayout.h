@@ -8,13 +8,12 @@
 
 namespace retrylab {
 
-/// The geometry of a rail: where its steps and kill points are, and the fonts in which their labels fit.
+/// The geometry of a rail: where its steps and kill points are, and how their labels fit at the full text size.
 struct RailLayout
 {
-    /// A text fitted into a width: smaller, then on two lines, and elided as a last resort.
+    /// A text fitted into a width: on one line, on two, or left out.
     struct Caption
     {
-        QFont font;
         QString text;
         int lines = 1;
     };
@@ -36,7 +35,6 @@ struct RailLayout
     qreal width = 0, em = 0, margin = 0, pitch = 0;
     qreal pill = 0, boxTop = 0, line = 0, labels = 0, boxBottom = 0, height = 0; ///< From the top.
     QList<Caption> captions;                                                     ///< One for each commit group.
-    QFont labelFont;
     qreal labelHeight = 0;
     int labelRows = 1;
     bool cutLabels = false;

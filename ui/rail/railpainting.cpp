@@ -1,6 +1,5 @@
 #include "rail/railpainting.h"
 
-#include "widgets/scaledfont.h"
 #include "widgets/signpainting.h"
 #include "widgets/theme.h"
 
@@ -93,7 +92,7 @@ void RailView::paintTitle(QPainter &p, const Colors &c) const
         left = flag.right();
     }
     p.setPen(c.dim);
-    p.setFont(fittingFont(font(), text, row.width()));
+    p.setFont(font());
     p.drawText(row, Qt::AlignVCenter | Qt::AlignLeft,
                QFontMetricsF(p.font()).elidedText(text, Qt::ElideRight, row.width()));
 }
@@ -123,13 +122,15 @@ void RailView::paintSteps(QPainter &p, const Colors &c) const
     // Captions over the kill point's line, on a ground of their own.
     for (int i = 0; i < groups.size() && i < l.captions.size(); ++i) {
         const RailLayout::Caption &caption = l.captions[i];
-        const QFontMetricsF metrics(caption.font);
+        if (caption.text.isEmpty() || (groups[i].first == groups[i].last && !m_showsAutocommit))
+            continue;
+        const QFontMetricsF metrics(font());
         const QSizeF size = metrics.size(0, caption.text);
         const QRectF area(QPointF(l.gapX(groups[i].first) + l.em * 0.45, l.boxTop + l.em * 0.18), size);
         p.setPen(Qt::NoPen);
         p.setBrush(c.transactionFill);
         p.drawRoundedRect(area.adjusted(-1, 1, 1, -1), 3, 3);
-        p.setFont(caption.font);
+        p.setFont(font());
         p.setPen(c.transaction);
         p.drawText(area, int(Qt::AlignLeft | Qt::AlignTop | Qt::TextDontClip), caption.text);
     }
@@ -147,9 +148,9 @@ void RailView::paintSteps(QPainter &p, const Colors &c) const
         p.setPen(QPen(c.dim, weight, Qt::SolidLine, Qt::RoundCap));
         p.drawLine(QPointF(l.stepX(i), l.line), QPointF(l.stepX(i + 1), l.line));
     }
-    const QFontMetricsF metrics(l.labelFont);
+    const QFontMetricsF metrics(l.font);
     for (int i = 0; i < count; ++i) {
-        const QPointF at(l.stepX(i), l.line);
+        QPointF at(l.stepX(i), l.line);
         const State state = stateOf(i);
         const auto disc = [&](const QColor &border, const QColor &fill, Qt::PenStyle style = Qt::SolidLine, qreal r = 1) {
             p.setPen(QPen(border, 1.8, style));
@@ -185,7 +186,7 @@ void RailView::paintSteps(QPainter &p, const Colors &c) const
             p.drawLine(at + QPointF(-0.6, 0.6) * radius, at + QPointF(0.6, -0.6) * radius);
             break;
         }
-        QFont font = l.labelFont;
+        QFont font = l.font;
         if (state == State::Current)
             font.setUnderline(true);
         p.setFont(font);
@@ -198,8 +199,9 @@ void RailView::paintSteps(QPainter &p, const Colors &c) const
                 line = metrics.elidedText(line, Qt::ElideRight, wide - 2);
             text = lines.join(u'\n');
         }
-        const QRectF area(at.x() - wide / 2, l.labels + (i % l.labelRows) * l.labelHeight, wide, l.labelHeight);
         const qreal half = metrics.size(0, text).width() / 2;
+        at.setX(std::max(half, std::min(at.x(), l.width - half))); // A label at either end stays inside the rail.
+        const QRectF area(at.x() - wide / 2, l.labels + (i % l.labelRows) * l.labelHeight, wide, l.labelHeight);
         // Staggered labels may lie across the kill point's line.
         if (m_flag.gap && !m_other && std::abs(m_layout.killX(*m_flag.gap, m_flag.isInside) - at.x()) < half + 2) {
             p.fillRect(QRectF(at.x() - half, area.top() + 1, 2 * half, area.height() - 2),

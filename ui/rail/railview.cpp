@@ -164,6 +164,12 @@ void RailView::setPointing(bool pointing)
     update();
 }
 
+void RailView::setAutocommitShown(bool shown)
+{
+    if (std::exchange(m_showsAutocommit, shown) != shown)
+        update();
+}
+
 void RailView::setTitle(const QString &title)
 {
     m_title = title;
@@ -350,6 +356,14 @@ void RailView::describe()
     QStringList name{m_title, m_asked, m_isRelay ? tr("Relay steps and kill point") : tr("Steps and kill point")};
     name.removeAll(QString());
     setAccessibleName(name.join(u' '));
+    QStringList help{tr("The kill point is where the server’s process is killed: click between two steps, or use the arrow keys."),
+                     tr("The steps in one box commit atomically: all of their changes are stored, or none.")};
+    if (m_killPointResults)
+        help << tr("Each marker shows the outcome of a kill at that point, or ? if it has not been tried.");
+    for (const Step step : std::as_const(m_design.steps))
+        help << stepLine(step) + QStringLiteral(": ") + stepDescription(step);
+    help.removeDuplicates();
+    setWhatsThis(help.join(u'\n'));
     const QString place = RailView::itemText(RailView::currentItem()); // The editor, which is one, has other places.
     const QString description = m_killPointResults && m_flag.gap && !m_flag.isInside ? tr("The worker is killed %1.").arg(killPointLabel(m_design, *m_flag.gap)) + u' ' + place : place;
     setAccessibleDescription(m_flag.isPending() ? tr("Next run: %1").arg(description) : description);
@@ -378,6 +392,13 @@ QString RailView::toolTipAt(const QPoint &at) const
         const qreal reach = at.y() < m_layout.labels ? m_layout.em * 0.6 : m_layout.pitch * 0.3;
         if (std::abs(at.x() - m_layout.stepX(i)) <= reach && at.y() > m_layout.line - m_layout.em * 0.6)
             return stepDescription(design.steps[i]) + (m_worker ? u'\n' + stateSentence(stateOf(i)) : QString());
+    }
+    for (const CommitGroup &group : design.commitGroups()) {
+        const QRectF caption(QPointF(m_layout.gapX(group.first), m_layout.boxTop),
+                             QPointF(m_layout.gapX(group.last + 1), m_layout.line - m_layout.em * 0.75));
+        if (caption.contains(at))
+            return group.first == group.last ? tr("Autocommit: this statement is committed on its own, as soon as it ends.")
+                                             : tr("The steps in one box commit atomically: all of their changes are stored, or none.");
     }
     if (m_other)
         return tr("A different design handles the retry. Click to return to the selected design and set its kill point.");

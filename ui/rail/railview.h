@@ -54,6 +54,8 @@ public:
 
     /// Marks the present step as with a pointer, for an audience.
     void setPointing(bool pointing);
+    /// Whether the box around a single step is labelled.
+    void setAutocommitShown(bool shown);
     /// The design's name above its steps, where the flag leaves room.
     void setTitle(const QString &title);
     /// What the user is asked to answer by a kill point, for those who only hear it.
@@ -131,6 +133,7 @@ private:
     bool m_namesRequest = false; ///< Each client has several requests.
     bool m_focusRing = false;
     bool m_pointing = false;
+    bool m_showsAutocommit = true;
     QString m_title;
     QString m_asked;
     RailLayout m_layout;

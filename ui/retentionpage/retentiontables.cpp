@@ -10,20 +10,50 @@
 
 namespace retrylab {
 
+/// The page has three tables of each kind, so their accessible names include the stage.
+class RetentionTables::Table : public TablePanel
+{
+public:
+    using TablePanel::TablePanel;
+
+    void setName(const QString &name)
+    {
+        m_name = name;
+        view()->setAccessibleName(name);
+    }
+
+protected:
+    void changeEvent(QEvent *event) override
+    {
+        TablePanel::changeEvent(event); // Restores the usual name.
+        view()->setAccessibleName(m_name);
+    }
+
+private:
+    QString m_name;
+};
+
+void RetentionTables::Stage::setTitle(const QString &text) const
+{
+    title->setText(text);
+    jobs->setName(RetentionTables::tr("%1, jobs table").arg(text));
+    requests->setName(RetentionTables::tr("%1, requests table").arg(text));
+}
+
 RetentionTables::RetentionTables(QWidget *parent) : QWidget(parent)
 {
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(kPageSpacing);
     for (Stage &stage : m_stages) {
-        stage = {new QLabel, new TablePanel(RowsModel::Table::Jobs), new TablePanel(RowsModel::Table::Requests)};
+        stage = {new QLabel, new Table(RowsModel::Table::Jobs), new Table(RowsModel::Table::Requests)};
         stage.title->setObjectName(QStringLiteral("retentionStage"));
         stage.title->setWordWrap(true);
         QFont bold = stage.title->font();
         bold.setBold(true);
         stage.title->setFont(bold);
-        stage.jobs->showOnly();
-        stage.requests->showOnly();
+        stage.jobs->setShowsWorker(false);
+        stage.requests->setShowsWorker(false);
         for (TablePanel *table : {stage.jobs, stage.requests}) // They share the height that is left, without asking for more.
             table->view()->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Ignored);
         auto *card = new Card({});
@@ -55,7 +85,7 @@ void RetentionTables::setRun(const Recording &run)
           &beforeRetry},
          {tr("3. After the retry"), &now}}};
     for (std::size_t i = 0; i < stages.size(); ++i) {
-        m_stages[i].title->setText(stages[i].first);
+        m_stages[i].setTitle(stages[i].first);
         m_stages[i].jobs->show(*stages[i].second);
         m_stages[i].requests->show(*stages[i].second);
         m_stages[i].jobs->setPlaceholder({});
@@ -76,7 +106,7 @@ void RetentionTables::showQuestions(qint64 retryAfterSeconds)
          {tr("3. After the retry"), tr("One job or two?"), tr("Which job does the record name?")}}};
     const Moment nothing;
     for (std::size_t i = 0; i < stages.size(); ++i) {
-        m_stages[i].title->setText(stages[i].title);
+        m_stages[i].setTitle(stages[i].title);
         m_stages[i].jobs->show(nothing);
         m_stages[i].requests->show(nothing);
         m_stages[i].jobs->setPlaceholder(stages[i].jobs);

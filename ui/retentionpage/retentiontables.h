@@ -10,8 +10,6 @@ class QLabel;
 
 namespace retrylab {
 
-class TablePanel;
-
 /// The tables of a retention experiment at three times: after the first attempt, just before the retry, and at the end.
 class RetentionTables : public QWidget
 {
@@ -25,10 +23,13 @@ public:
     void showQuestions(qint64 retryAfterSeconds);
 
 private:
+    class Table;
     struct Stage
     {
         QLabel *title = nullptr;
-        TablePanel *jobs = nullptr, *requests = nullptr;
+        Table *jobs = nullptr, *requests = nullptr;
+
+        void setTitle(const QString &text) const;
     };
     std::array<Stage, 3> m_stages;
 };

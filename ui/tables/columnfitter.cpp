@@ -12,6 +12,14 @@ namespace retrylab {
 namespace {
 constexpr int kMeasuredRows = 30; ///< The newest ones. Measuring thousands would take longer than a frame.
 constexpr int kLargeTable = 1000; ///< From this many rows, only the newest is measured, and only if its text is longer.
+constexpr int kCellPadding = 10;
+
+/// New rows are bold.
+int boldWidth(QFont font, const QString &text)
+{
+    font.setBold(true);
+    return QFontMetrics(font).horizontalAdvance(text);
+}
 } // namespace
 
 ColumnFitter::ColumnFitter(QTableView &view) : QObject(&view), m_view(view)
@@ -37,11 +45,32 @@ bool ColumnFitter::widen(int column, const QString &text)
     Column &known = m_columns[column];
     if (text.size() < known.longest || text.isEmpty())
         return false;
-    QFont bold = m_view.font(); // As new rows are.
-    bold.setBold(true);
     known.longest = text.size();
-    const int width = QFontMetrics(bold).horizontalAdvance(text) + 10;
-    return std::exchange(known.width, std::max(known.width, width)) < width;
+    const int width = boldWidth(m_view.font(), text) + kCellPadding;
+    if (width <= known.width)
+        return false;
+    known.width = width;
+    known.widest = text;
+    known.unscaledWidth = boldWidth(m_view.horizontalHeader()->font(), text);
+    return true;
+}
+
+void ColumnFitter::remeasure()
+{
+    for (Column &column : m_columns)
+        column.width = boldWidth(m_view.font(), column.widest) + kCellPadding;
+    apply();
+}
+
+int ColumnFitter::requiredWidth(qreal scale) const
+{
+    constexpr qreal rounding = 1.04; // Glyphs have whole widths, so text does not scale exactly.
+    int total = 0;
+    for (int column = 0; column < m_columns.size() - (m_isLastWanted ? 1 : 0); ++column) {
+        if (!m_view.isColumnHidden(column))
+            total += qRound(m_columns[column].unscaledWidth * scale * (scale > 1 ? rounding : 1)) + kCellPadding;
+    }
+    return total;
 }
 
 void ColumnFitter::reserve(int column, const QString &text)

@@ -28,6 +28,10 @@ public:
     /// Makes the last column optional: it is shown if it is wanted and there is room.
     void setLastColumnWanted(bool wanted);
     void apply();
+    /// Keeps the texts that the columns make room for, and measures them in the view's new font.
+    void remeasure();
+    /// The width of all but an optional column, if the rows' font were the header's times `scale`.
+    int requiredWidth(qreal scale) const;
 
 protected:
     bool eventFilter(QObject *watched, QEvent *event) override;
@@ -37,6 +41,8 @@ private:
     {
         int width = 0;
         qsizetype longest = 0; ///< In characters.
+        QString widest;
+        int unscaledWidth = 0; ///< Of `widest`, in the header's font.
     };
     bool widen(int column, const QString &text);
 

@@ -16,8 +16,7 @@ ShownTable::Column idColumn()
 
 ShownTable::Column workerColumn()
 {
-    return {RowsModel::tr("worker"),
-            RowsModel::tr("The worker that inserted the row (numbered as on the timeline) and the attempt it was handling")};
+    return {RowsModel::tr("(written by)"), RowsModel::tr("Not a column in the file: the attempt that inserted the row")};
 }
 
 QString workerText(const ShownTable::Row &row)
@@ -29,13 +28,10 @@ QString workerText(const ShownTable::Row &row)
     if (row.origin.worker < 0)
         return row.seenAt > 1 ? RowsModel::tr("another program") : RowsModel::tr("earlier");
     if (row.namesClient)
-        return (row.isQueue ? RowsModel::tr("%1, queue %2, delivery %3") : RowsModel::tr("%1, client %2, attempt %3"))
-            .arg(row.origin.worker + 1)
+        return (row.isQueue ? RowsModel::tr("queue %1, delivery %2") : RowsModel::tr("client %1, attempt %2"))
             .arg(row.origin.client + 1)
             .arg(ordinal(row.origin.tryNo));
-    return (row.isQueue ? RowsModel::tr("%1, delivery %2") : RowsModel::tr("%1, attempt %2"))
-        .arg(row.origin.worker + 1)
-        .arg(ordinal(row.origin.tryNo));
+    return (row.isQueue ? RowsModel::tr("delivery %1") : RowsModel::tr("attempt %1")).arg(ordinal(row.origin.tryNo));
 }
 
 ShownTable::Note noSuchJob(qint64 job)
@@ -222,7 +218,8 @@ class ChargesTable : public ShownTable
     {
         return {idColumn(),
                 {RowsModel::tr("for"), RowsModel::tr("The payment reference supplied by the caller")},
-                {RowsModel::tr("key"), RowsModel::tr("The idempotency key that the service uses to deduplicate retries")}};
+                {RowsModel::tr("key"), RowsModel::tr("The idempotency key that the service uses to deduplicate retries")},
+                {RowsModel::tr("status"), RowsModel::tr("Whether the charge has been refunded")}};
     }
     QList<Row> rowsAt(const Moment &moment, qsizetype) const override
     {
@@ -239,7 +236,7 @@ class ChargesTable : public ShownTable
         const auto &charge = std::get<ChargeRow>(row.facts);
         return column == 0            ? QString::number(charge.id)
                : column == 1          ? charge.reference
-               : charge.refunded      ? RowsModel::tr("refunded")
+               : column == 3          ? (charge.refunded ? RowsModel::tr("refunded") : RowsModel::tr("paid"))
                : charge.key.isEmpty() ? RowsModel::tr("none")
                                       : charge.key;
     }

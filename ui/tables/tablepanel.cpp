@@ -10,6 +10,7 @@
 #include <QHBoxLayout>
 #include <QHeaderView>
 #include <QItemSelectionModel>
+#include <QKeyEvent>
 #include <QLabel>
 #include <QLocale>
 #include <QPainter>
@@ -18,6 +19,7 @@
 #include <QTableView>
 #include <QToolButton>
 #include <QVBoxLayout>
+#include <QtMath>
 
 #include <algorithm>
 #include <utility>
@@ -36,7 +38,7 @@ protected:
     void dataChanged(const QModelIndex &, const QModelIndex &, const QList<int> &) override {}
 };
 
-constexpr qreal kRowTextScale = 1.15; ///< So that a class can read the rows.
+constexpr int kRowPadding = 6;
 constexpr int kResultColumn = 4; ///< Of requests.
 constexpr int kKeyColumn = 3;    ///< Of jobs, where designs give them the request's number.
 
@@ -57,7 +59,7 @@ QString nameOf(RowsModel::Table table)
 
 TablePanel::TablePanel(RowsModel::Table table, QWidget *parent)
     : QWidget(parent), m_table(table), m_model(new RowsModel(table, this)), m_title(new QLabel), m_count(new StillLabel),
-      m_showAll(new QToolButton), m_delete(new QToolButton), m_view(new QTableView)
+      m_showAll(new QToolButton), m_view(new QTableView)
 {
     QFont bold = m_title->font();
     bold.setBold(true);
@@ -71,13 +73,6 @@ TablePanel::TablePanel(RowsModel::Table table, QWidget *parent)
         filterRows();
         showCount();
     });
-    m_delete->setAutoRaise(true);
-    m_delete->setEnabled(false); // Until there is something.
-    if (isRequests())
-        m_delete->setObjectName(QStringLiteral("deleteRecords"));
-    else
-        m_delete->hide(); // And never shown here: it has no parent yet, and would be a window of its own for a moment.
-    connect(m_delete, &QToolButton::clicked, this, &TablePanel::deleteRequested);
 
     m_view->setObjectName(m_title->text());
     m_view->setHorizontalHeader(new Header);
@@ -100,6 +95,7 @@ TablePanel::TablePanel(RowsModel::Table table, QWidget *parent)
     m_view->horizontalHeader()->setHighlightSections(false);
     m_view->horizontalHeader()->setStretchLastSection(true);
     m_view->horizontalHeader()->setMinimumSectionSize(20);
+    m_view->installEventFilter(this);
     m_view->viewport()->installEventFilter(this);
     connect(m_view->verticalScrollBar(), &QScrollBar::valueChanged, this, &TablePanel::noteLookedAt);
     connect(m_view->selectionModel(), &QItemSelectionModel::selectionChanged, this, &TablePanel::noteLookedAt);
@@ -119,7 +115,6 @@ TablePanel::TablePanel(RowsModel::Table table, QWidget *parent)
     head->addStretch();
     head->addWidget(m_count);
     head->addWidget(m_showAll);
-    head->addWidget(m_delete);
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(3);
@@ -155,6 +150,11 @@ void TablePanel::show(const Moment &moment)
     if (const int last = std::min(m_changed.second, m_model->rowCount() - 1); last >= m_changed.first) {
         m_columns->measure(m_changed.first, last);
         m_delegate->fadeIn(m_changed.first, last);
+    }
+    if (const Request &request = moment.experiment().request; isRequests() && moment.experiment().clients > 0 && before == 0) {
+        int column = 0;
+        for (const QString &text : {request.scope, request.rid, request.payload}) // So that the first row changes no size.
+            m_columns->reserve(++column, inOneLine(text));
     }
     if (isRequests() && moment.experiment().design.steps.contains(Step::ReserveRecord))
         m_columns->reserve(kResultColumn, RowsModel::inProgressWord());
@@ -248,33 +248,30 @@ void TablePanel::setAnimated(bool animated)
     m_delegate->setAnimated(animated);
 }
 
-void TablePanel::showOnly()
+void TablePanel::setUnused(bool unused)
 {
-    m_delete->hide();
-    setShowsWorker(false);
+    if (std::exchange(m_isUnused, unused) != unused)
+        showCount();
 }
 
-void TablePanel::setDeletable(bool deletable)
+void TablePanel::setRowScale(qreal scale)
 {
-    m_delete->setEnabled(deletable);
+    if (std::exchange(m_rowScale, scale) != scale)
+        applyRowFont();
 }
 
-void TablePanel::fitDeleteButton()
+int TablePanel::widthFor(qreal scale) const
 {
-    // With its word where there is room for the longest count beside it, so that the word never comes and goes.
-    const QString longest = countText(999'999, 999'999) + QStringLiteral("  ◌ 99");
-    m_delete->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
-    const int needed = m_title->sizeHint().width() + m_count->fontMetrics().horizontalAdvance(longest)
-        + m_delete->sizeHint().width() + 22;
-    m_title->setMinimumHeight(m_delete->sizeHint().height()); // Beside jobs too, so that both tables begin at one height.
-    if (needed > width())
-        m_delete->setToolButtonStyle(Qt::ToolButtonIconOnly);
+    return isCollapsed() ? 0 : m_columns->requiredWidth(scale) + 2 * m_view->frameWidth() + m_view->verticalScrollBar()->sizeHint().width();
 }
 
-void TablePanel::resizeEvent(QResizeEvent *event)
+int TablePanel::heightFor(int rows, qreal scale) const
 {
-    QWidget::resizeEvent(event);
-    fitDeleteButton();
+    const int title = layout()->itemAt(0)->sizeHint().height();
+    if (isCollapsed())
+        return title;
+    return title + layout()->spacing() + m_view->horizontalHeader()->sizeHint().height() + 2 * m_view->frameWidth() +
+           rows * (qCeil(fontMetrics().height() * scale) + kRowPadding);
 }
 
 QString TablePanel::countText(qint64 carried, qint64 total)
@@ -288,7 +285,8 @@ void TablePanel::showCount()
     int committed = m_model->rowCount(), ghosts = 0;
     for (; committed > 0 && m_model->rowAt(committed - 1).ghostOf >= 0; --committed)
         ghosts += m_model->rowAt(committed - 1).gone == ShownTable::Row::Gone::No;
-    QString text = m_damaged ? tr("corrupt") : countText(committed, m_total < 0 ? committed : m_total);
+    m_view->setVisible(!isCollapsed());
+    QString text = isCollapsed() ? tr("not used by this design") : m_damaged ? tr("corrupt") : countText(committed, m_total < 0 ? committed : m_total);
     if (ghosts > 0)
         text += QStringLiteral("  ◌ %1").arg(ghosts);
     const qsizetype outlined = m_hasHighlight && m_total <= committed ? highlightedRows().size() : 0;
@@ -312,12 +310,6 @@ void TablePanel::setPlaceholder(const QString &text)
     m_view->viewport()->update();
 }
 
-int TablePanel::heightForRows(int rows) const
-{
-    const int head = layout()->itemAt(0)->sizeHint().height() + layout()->spacing();
-    return head + m_view->minimumHeight() + (rows - 1) * m_view->verticalHeader()->defaultSectionSize();
-}
-
 bool TablePanel::eventFilter(QObject *watched, QEvent *event)
 {
     if (watched == m_view->viewport() && event->type() == QEvent::Paint && m_model->rowCount() == 0) {
@@ -325,6 +317,14 @@ bool TablePanel::eventFilter(QObject *watched, QEvent *event)
         painter.setPen(m_damaged ? colorsOf(palette()).bad : colorsOf(palette()).dim);
         painter.drawText(m_view->viewport()->rect(), Qt::AlignCenter | Qt::TextWordWrap,
                          m_damaged ? tr("cannot be read: corrupt") : m_placeholder.isEmpty() ? tr("no rows") : m_placeholder);
+    }
+    // The focus makes the first row current without selecting it, so Down would skip it.
+    if (watched == m_view && event->type() == QEvent::KeyPress && static_cast<QKeyEvent *>(event)->key() == Qt::Key_Down &&
+        m_view->currentIndex().isValid() && !m_view->selectionModel()->hasSelection()) {
+        const QModelIndex current = m_view->currentIndex();
+        m_view->selectionModel()->clearCurrentIndex(); // A screen reader speaks only when it changes.
+        m_view->setCurrentIndex(current);
+        return true;
     }
     return QWidget::eventFilter(watched, event);
 }
@@ -340,30 +340,38 @@ void TablePanel::changeEvent(QEvent *event)
 void TablePanel::retranslate()
 {
     m_model->retranslate();
-    m_view->setFont(scaledFont(font(), kRowTextScale));
-    m_view->horizontalHeader()->setFont(font());
     showCount();
     m_showAll->setText(tr("Show all"));
     m_showAll->setToolTip(tr("Only the rows of the selected request are shown"));
-    m_delete->setIcon(glyphIcon(Glyph::Delete, palette()));
-    m_delete->setText(tr("Delete records"));
-    m_delete->setToolTip(tr("Delete all completion records, as if their retention period had ended"));
-    m_delete->setAccessibleName(m_delete->text());
-    const QHash<RowsModel::Table, QString> names{{RowsModel::Table::Jobs, tr("The jobs table: effects")},
-                                                 {RowsModel::Table::Requests, tr("The requests table: completion records")},
+    const QHash<RowsModel::Table, QString> names{{RowsModel::Table::Jobs, tr("The jobs table: the work that the server did, ideally one row per request")},
+                                                 {RowsModel::Table::Requests, tr("The requests table: a record of each completed request, by which the server recognises a retry")},
                                                  {RowsModel::Table::Outbox, tr("The outbox table in the lab file: messages for the relay to send")},
                                                  {RowsModel::Table::Mails, tr("The email service’s table: emails sent")},
                                                  {RowsModel::Table::Charges, tr("The payment service’s table: charges made")},
                                                  {RowsModel::Table::Numbers, tr("The cache: keys stored until it restarts")}};
     m_view->setAccessibleName(names.value(m_table));
-    m_view->setWhatsThis(tr("The rows in the lab file at this point in the run. Dashed rows are uncommitted and are discarded "
-                            "if their worker crashes."));
+    QStringList help{m_view->accessibleName()};
+    for (int column = 1; column < m_model->columnCount(); ++column) {
+        if (!isJobs() || column != kKeyColumn)
+            help << m_model->headerData(column, Qt::Horizontal, Qt::DisplayRole).toString() + QStringLiteral(": ") +
+                        m_model->headerData(column, Qt::Horizontal, Qt::ToolTipRole).toString();
+    }
+    help << tr("Dashed rows are uncommitted and are discarded if their worker crashes.");
+    m_view->setWhatsThis(help.join(u'\n'));
     m_title->setToolTip(m_view->accessibleName());
-    m_view->verticalHeader()->setDefaultSectionSize(m_view->fontMetrics().height() + 6);
+    applyRowFont();
+    m_columns->reset();
+}
+
+void TablePanel::applyRowFont()
+{
+    m_view->setFont(scaledFont(font(), m_rowScale));
+    m_view->horizontalHeader()->setFont(scaledFont(font(), 1)); // An explicit size, or it would inherit that of the rows.
+    m_view->verticalHeader()->setMinimumSectionSize(1);
+    m_view->verticalHeader()->setDefaultSectionSize(qCeil(fontMetrics().height() * m_rowScale) + kRowPadding);
     m_view->setMinimumHeight(m_view->horizontalHeader()->sizeHint().height() + m_view->verticalHeader()->defaultSectionSize()
                              + 2 * m_view->frameWidth()); // One row can be read.
-    m_columns->reset();
-    fitDeleteButton();
+    m_columns->remeasure();
 }
 
 } // namespace retrylab

@@ -1,13 +1,15 @@
 #include "widgets/designlist.h"
 
-#include "widgets/scaledfont.h"
 #include "widgets/theme.h"
 
+#include <QAbstractItemView>
 #include <QCoreApplication>
+#include <QEvent>
 #include <QMenu>
 #include <QPainter>
 #include <QStyledItemDelegate>
 
+#include <algorithm>
 #include <utility>
 
 namespace retrylab {
@@ -28,7 +30,10 @@ enum Role {
 class GroupedDelegate : public QStyledItemDelegate
 {
 public:
-    using QStyledItemDelegate::QStyledItemDelegate;
+    explicit GroupedDelegate(QComboBox &list) : QStyledItemDelegate(&list), m_list(list)
+    {
+        list.view()->installEventFilter(this);
+    }
 
     QSize sizeHint(const QStyleOptionViewItem &option, const QModelIndex &index) const override
     {
@@ -48,25 +53,50 @@ public:
         const QRect line(option.rect.left() + 4, option.rect.top() + head / 4, option.rect.width() - 8, head * 3 / 4);
         const QString title = index.data(GroupRole).toString(), use = index.data(UseRole).toString();
         painter->save();
-        QFont bold = option.font;
-        bold.setBold(true);
-        painter->setFont(bold);
+        painter->setFont(titleFont(option.font));
         painter->setPen(option.palette.color(QPalette::Text));
         painter->drawText(line, Qt::AlignLeft | Qt::AlignVCenter, title);
-        const int after = QFontMetrics(bold).horizontalAdvance(title) + option.fontMetrics.averageCharWidth() * 2;
-        const QFont small = scaledFont(option.font, 0.9);
-        painter->setFont(small);
+        painter->setFont(option.font);
         painter->setPen(colorsOf(option.palette).dim);
-        painter->drawText(line.adjusted(after, 0, 0, 0), Qt::AlignLeft | Qt::AlignVCenter,
-                          QFontMetrics(small).elidedText(use, Qt::ElideRight, line.width() - after));
+        painter->drawText(line.adjusted(titleWidth(option.font, title), 0, 0, 0), Qt::AlignLeft | Qt::AlignVCenter, use);
         painter->restore();
     }
 
+protected:
+    /// Widens the popup to fit each group's title and its description.
+    bool eventFilter(QObject *, QEvent *event) override
+    {
+        if (event->type() != QEvent::Show)
+            return false;
+        const QAbstractItemView *view = m_list.view();
+        int widest = 0;
+        for (int row = 0; row < m_list.count(); ++row) {
+            widest = std::max(widest, titleWidth(view->font(), m_list.itemData(row, GroupRole).toString()) +
+                                          view->fontMetrics().horizontalAdvance(m_list.itemData(row, UseRole).toString()));
+        }
+        view->window()->setMinimumWidth(widest + view->fontMetrics().height() * 2); // Margins and a scroll bar.
+        return false;
+    }
+
 private:
+    static QFont titleFont(QFont font)
+    {
+        font.setBold(true);
+        return font;
+    }
+
+    /// Includes the space after the title.
+    static int titleWidth(const QFont &font, const QString &title)
+    {
+        return QFontMetrics(titleFont(font)).horizontalAdvance(title) + QFontMetrics(font).averageCharWidth() * 2;
+    }
+
     static int headHeight(const QStyleOptionViewItem &option, const QModelIndex &index)
     {
         return index.data(GroupRole).toString().isEmpty() ? 0 : option.fontMetrics.height() * 8 / 5;
     }
+
+    QComboBox &m_list;
 };
 
 } // namespace
@@ -74,7 +104,7 @@ private:
 void nameDesigns(QComboBox &list, const QList<Design> &designs, int first)
 {
     if (!dynamic_cast<GroupedDelegate *>(list.itemDelegate())) {
-        list.setItemDelegate(new GroupedDelegate(&list));
+        list.setItemDelegate(new GroupedDelegate(list));
         list.setMaxVisibleItems(100); // Limited only by the screen.
     }
     while (list.count() > first + designs.size())

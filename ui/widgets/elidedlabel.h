@@ -1,7 +1,5 @@
 #pragma once
 
-#include "widgets/scaledfont.h"
-
 #include <QLabel>
 #include <QPainter>
 #include <QStyle>
@@ -10,7 +8,7 @@
 
 namespace retrylab {
 
-/// A line of plain text that takes the room it gets: what does not fit is shrunk, then elided, neither cut nor widening the window. So
+/// A line of plain text that takes the room it gets: what does not fit is elided, neither cut nor widening the window. So
 /// nothing around it need be laid out anew when its words change, as Qt would for those of a QLabel.
 class ElidedLabel : public QLabel
 {
@@ -35,7 +33,6 @@ protected:
     {
         QPainter painter(this);
         const QRect room = contentsRect();
-        painter.setFont(fittingFont(font(), m_text, room.width()));
         style()->drawItemText(&painter, room, int(alignment()), palette(), isEnabled(),
                               painter.fontMetrics().elidedText(m_text, Qt::ElideRight, room.width()), foregroundRole());
     }

@@ -7,10 +7,6 @@
 
 namespace retrylab {
 
-namespace {
-constexpr int kMinPixels = 8; ///< The smallest readable font size, in pixels.
-}
-
 FittedLabel::FittedLabel(QWidget *parent) : QLabel(parent)
 {
     setTextFormat(Qt::PlainText);
@@ -19,11 +15,12 @@ FittedLabel::FittedLabel(QWidget *parent) : QLabel(parent)
     setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
 }
 
-void FittedLabel::setMaxPixelSize(int pixels)
+void FittedLabel::setPixelRange(int least, int most)
 {
-    if (pixels == m_maxPixels)
+    if (least == m_minPixels && most == m_maxPixels)
         return;
-    m_maxPixels = pixels;
+    m_minPixels = least;
+    m_maxPixels = most;
     fit();
 }
 
@@ -54,7 +51,7 @@ void FittedLabel::fit()
     const QRect room = contentsRect();
     if (!isVisible()) // It has no size yet.
         return;
-    const int most = std::max(m_maxPixels, kMinPixels);
+    const int most = std::max(m_maxPixels, m_minPixels);
     QFont candidate = font();
     candidate.setPixelSize(most);
     const auto fits = [&](qreal scale) {
@@ -63,9 +60,9 @@ void FittedLabel::fit()
         return needed.width() <= place.width() && needed.height() <= qCeil(room.height() * scale);
     };
     int pixels = most;
-    while (pixels > kMinPixels && !fits(qreal(most) / pixels))
+    while (pixels > m_minPixels && !fits(qreal(most) / pixels))
         --pixels;
-    for (; pixels >= kMinPixels; --pixels) {
+    for (; pixels >= m_minPixels; --pixels) {
         candidate.setPixelSize(pixels);
         m_isWhole = fits(1);
         if (m_isWhole)

@@ -12,8 +12,8 @@ class FittedLabel : public QLabel
 public:
     explicit FittedLabel(QWidget *parent = nullptr);
 
-    /// The largest font size to use.
-    void setMaxPixelSize(int pixels);
+    /// The smallest and the largest font size to use.
+    void setPixelRange(int least, int most);
     /// Hides QLabel::setText(), which is not virtual. Call it through this type.
     void setText(const QString &text);
     /// Whether all the text is visible.
@@ -30,7 +30,7 @@ protected:
 private:
     void fit();
 
-    int m_maxPixels = 40;
+    int m_minPixels = 8, m_maxPixels = 40;
     bool m_isWhole = true;
 };
 

@@ -26,6 +26,15 @@ bool hasKeyboardFocus(const QStyleOption &option)
     return option.state.testFlag(QStyle::State_HasFocus) && option.state.testFlag(QStyle::State_KeyboardFocusChange);
 }
 
+/// The room for the arrow of a tool button that opens a menu. Fusion would draw the arrow in the corner, over the text.
+int menuArrowWidth(const QStyleOption *option)
+{
+    const auto *tool = qstyleoption_cast<const QStyleOptionToolButton *>(option);
+    const bool hasArrow = tool && tool->features.testFlag(QStyleOptionToolButton::HasMenu) &&
+                          !tool->features.testFlag(QStyleOptionToolButton::MenuButtonPopup);
+    return hasArrow ? option->fontMetrics.height() * 4 / 5 : 0;
+}
+
 void paintFocusRing(QPainter &painter, const QStyleOption &option, int width)
 {
     painter.save();
@@ -116,6 +125,25 @@ int Style::pixelMetric(PixelMetric metric, const QStyleOption *option, const QWi
     return QProxyStyle::pixelMetric(metric, option, widget) + (metric == PM_DefaultFrameWidth && isBetweenPixels(widget));
 }
 
+QSize Style::sizeFromContents(ContentsType type, const QStyleOption *option, const QSize &size, const QWidget *widget) const
+{
+    return QProxyStyle::sizeFromContents(type, option, size, widget) + QSize(menuArrowWidth(option), 0);
+}
+
+void Style::drawMenuButton(QStyleOptionToolButton button, QPainter &painter, const QWidget *widget) const
+{
+    const int arrowWidth = menuArrowWidth(&button);
+    button.features.setFlag(QStyleOptionToolButton::HasMenu, false);
+    QStyleOptionToolButton panel = button;
+    panel.text.clear();
+    panel.icon = {};
+    drawComplexControl(CC_ToolButton, &panel, &painter, widget);
+    button.rect.adjust(2, 0, -arrowWidth, 0);
+    drawControl(CE_ToolButtonLabel, &button, &painter, widget);
+    panel.rect = QRect(button.rect.right() - 3, 0, arrowWidth, panel.rect.height());
+    drawPrimitive(PE_IndicatorArrowDown, &panel, &painter, widget);
+}
+
 template<typename Option>
 void Style::drawLabel(ControlElement element, const QStyleOption *option, QPainter *painter, const QWidget *widget) const
 {
@@ -159,6 +187,8 @@ void Style::drawComplexControl(ComplexControl control, const QStyleOptionComplex
     const auto *slider = qstyleoption_cast<const QStyleOptionSlider *>(option);
     if (control == CC_ScrollBar && slider)
         return drawScrollBar(*slider, *painter, widget);
+    if (control == CC_ToolButton && menuArrowWidth(option) > 0)
+        return drawMenuButton(*qstyleoption_cast<const QStyleOptionToolButton *>(option), *painter, widget);
     if (control == CC_ToolButton && accentOf(*option, widget)) // A tool bar draws no panel until the pointer is over it.
         paintButtonPanel(*painter, *option, widget);
     QProxyStyle::drawComplexControl(control, option, painter, widget);

@@ -18,6 +18,8 @@ public:
 
     QIcon standardIcon(StandardPixmap which, const QStyleOption *option, const QWidget *widget) const override;
     int pixelMetric(PixelMetric metric, const QStyleOption *option, const QWidget *widget) const override;
+    QSize sizeFromContents(ContentsType type, const QStyleOption *option, const QSize &size,
+                           const QWidget *widget) const override;
     void drawControl(ControlElement element, const QStyleOption *option, QPainter *painter, const QWidget *widget) const override;
     void drawComplexControl(ComplexControl control, const QStyleOptionComplex *option, QPainter *painter,
                             const QWidget *widget) const override;
@@ -25,6 +27,7 @@ public:
                        const QWidget *widget) const override;
 
 private:
+    void drawMenuButton(QStyleOptionToolButton button, QPainter &painter, const QWidget *widget) const;
     void drawScrollBar(const QStyleOptionSlider &bar, QPainter &painter, const QWidget *widget) const;
     template<typename Option>
     void drawLabel(ControlElement element, const QStyleOption *option, QPainter *painter, const QWidget *widget) const;

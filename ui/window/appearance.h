@@ -22,8 +22,8 @@ public:
     static void applySaved();
 
     void addTo(QMenu &menu);
-    /// Those that a projector asks for: on the toolbar.
-    QList<QAction *> quickActions() const { return {m_switchLanguage}; }
+    /// Switches to the other language, whose name it has.
+    QAction *languageAction() const { return m_switchLanguage; }
 
     bool isAnimated() const;
     void setAnimated(bool animated);

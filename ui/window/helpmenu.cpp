@@ -17,8 +17,6 @@ HelpMenu::HelpMenu(QWidget *window) : QMenu(window), m_texts(window, &HelpMenu::
     };
     addAction(m_texts.add(Qt::SHIFT | Qt::Key_F1, QT_TR_NOOP("What is this?"), QT_TR_NOOP("Click a control to see what it does"),
                           &QWhatsThis::enterWhatsThisMode));
-    addAction(
-        m_texts.add({}, QT_TR_NOOP("3-minute tour"), QT_TR_NOOP("A guided first experiment"), [this] { Q_EMIT tourWanted(); }));
     addAction(m_texts.add({}, QT_TR_NOOP("Which design should I use?"),
                           QT_TR_NOOP("Answer three questions, then test the recommended design"),
                           [this] { Q_EMIT adviceWanted(); }));

@@ -18,7 +18,6 @@ public:
     void showPage(const QString &link);
 
 Q_SIGNALS:
-    void tourWanted();
     /// The user asks for the design guide.
     void adviceWanted();
 

@@ -49,9 +49,12 @@ QStringList subjectStatus(const LabView &lab)
     // Without a run, only WAL mode is a property of the file. The other settings belong to a connection.
     if ((run.file.journal == Journal::Wal) != (shown.journal == Journal::Wal))
         shown.journal = run.file.journal;
+    const FileSettings usual;
+    if (!isRun && shown.journal == usual.journal && next.journal == usual.journal && next.synchronous == usual.synchronous)
+        return {};
     QStringList fields{settingField(u"journal", journalWord(shown.journal), journalWord(next.journal)),
                        settingField(u"synchronous", synchronousWord(shown.synchronous), synchronousWord(next.synchronous))};
-    if (lab.subject() == PageSubject::LiveRun && isRun)
+    if (lab.subject() == PageSubject::LiveRun && isRun && !lab.playback().timeline().latest().hasEnded())
         fields << workersField(lab.playback().moment());
     return fields;
 }

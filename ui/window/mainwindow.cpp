@@ -10,6 +10,7 @@
 #include "lessonspage/classwindow.h"
 #include "lessonspage/lessonsview.h"
 #include "run/backgroundtask.h"
+#include "widgets/reservedplace.h"
 #include "window/appearance.h"
 #include "window/contexthelp.h"
 #include "window/firstpaint.h"
@@ -22,9 +23,12 @@
 #include "window/lessonsmenu.h"
 #include "window/messagebar.h"
 #include "window/pages.h"
+#include "window/runbar.h"
 #include "window/runcontrols.h"
 #include "window/runfiles.h"
+#include "window/speedmenu.h"
 #include "window/statusline.h"
+#include "window/windowzoom.h"
 #include "window/workkeeper.h"
 
 #include <QAction>
@@ -38,7 +42,6 @@
 #include <QScreen>
 #include <QSettings>
 #include <QStatusBar>
-#include <QToolBar>
 #include <QToolButton>
 #include <QVBoxLayout>
 
@@ -96,6 +99,7 @@ MainWindow::MainWindow(const QString &workerProgram, QWidget *parent)
     });
     setAcceptDrops(true);
     new ContextHelp(this);
+    m_zoom = new WindowZoom(*this);
     retranslate();
     resize(QSize(1366, 768).boundedTo(screen()->availableSize()));
 }
@@ -166,6 +170,8 @@ void MainWindow::connectPages()
 {
     connect(&m_router, &PageRouter::pageShown, this, [this](PageView *page) {
         m_controls->setPage(m_router.isLabShown() ? nullptr : page);
+        for (QAction *action : std::as_const(m_labActions))
+            action->setVisible(m_router.isLabShown());
         if (m_presenting)
             setFocus(); // Keeps the presenter's keys away from the fields until one is clicked.
         updateStatus();
@@ -179,29 +185,24 @@ void MainWindow::connectPages()
         });
         connect(&lab->playback(), &PlaybackModel::momentChanged, this, &MainWindow::updateStatus);
         connect(lab, &LabView::continueWanted, m_controls, &RunControls::goOn);
-        connect(lab, &LabView::tourWanted, this, &MainWindow::startTour);
         connect(lab, &LabView::chapterWanted, this, [this] { m_lectureMenu->openChapter(true); });
         connect(&lab->lecture(), &LectureController::created, this, [this](RunList &list) { adoptLecture(list); });
         lab->setAsks(m_asks->isChecked());
         lab->setAnimated(m_appearance->isAnimated());
         connect(m_appearance, &Appearance::animatedChanged, lab, &LabView::setAnimated);
         lab->setHidesOutcomes(m_lessonsMenu->hidesOutcomes());
-        m_tools->update();                  // The lab page is not painted if the app resumes on another one.
-        FirstPaint::then(*m_tools, [this] { // Deferred, because the language button loads another font.
-            if (!m_presenting)
-                m_tools->addActions(m_appearance->quickActions());
-        });
+        m_runMenu->insertActions(m_labRunPlace, lab->runActions());
+        m_viewMenu->insertActions(m_labViewPlace, lab->panelActions());
+        m_labActions = lab->runActions() + lab->panelActions();
+        m_tools->update(); // The lab page is not painted if the app resumes on another one.
+        // Deferred, because the other language's name loads another font.
+        FirstPaint::then(*m_tools, [this] { menuBar()->addAction(m_appearance->languageAction()); });
     });
     connect(&m_router, &PageRouter::lessonsCreated, this, [this](LessonsView *lessons) {
         lessons->setHidesOutcomes(m_lessonsMenu->hidesOutcomes());
         lessons->setOwnLessons(m_lessonsMenu->ownLessons());
     });
     connect(&m_router, &PageRouter::manualWanted, m_helpMenu, &HelpMenu::showPage);
-}
-
-void MainWindow::startTour()
-{
-    m_router.startTour(m_controls->actions().sliced(1)); // All except Run.
 }
 
 void MainWindow::useLessons(const QString &directory)
@@ -247,14 +248,17 @@ void MainWindow::makeMenus()
     m_fileMenu->addAction(quit);
     m_runMenu = menuBar()->addMenu(QString());
     m_runMenu->addActions(m_controls->actions());
-    m_runMenu->addAction(m_controls->backAction());
+    m_runMenu->addMenu(m_controls->speedMenu());
     m_runMenu->addSeparator();
+    m_runMenu->addAction(m_controls->backAction());
+    m_labRunPlace = m_runMenu->addSeparator();
     m_runMenu->addActions(m_controls->clockActions());
     m_runMenu->addSeparator();
     m_runMenu->addActions({m_asks, m_defaults});
     m_viewMenu = menuBar()->addMenu(QString());
     m_viewMenu->addActions(m_router.actions());
     m_viewMenu->addSeparator();
+    m_labViewPlace = m_viewMenu->addSeparator();
     m_appearance->addTo(*m_viewMenu);
     m_viewMenu->addAction(m_present);
     menuBar()->addMenu(m_lectureMenu);
@@ -276,24 +280,18 @@ void MainWindow::makeMenus()
     connect(m_lessonsMenu, &LessonsMenu::classRequested, this, &MainWindow::showClass);
     connect(m_lessonsMenu, &LessonsMenu::forgetRequested, this, [this] { m_router.lessons().forgetProgress(); });
     m_helpMenu = new HelpMenu(this);
-    connect(m_helpMenu, &HelpMenu::tourWanted, this, &MainWindow::startTour);
     connect(m_helpMenu, &HelpMenu::adviceWanted, this, [this] {
         showPage(Page::Lab);
         view().showDesignGuide();
     });
     menuBar()->addMenu(m_helpMenu);
 
-    m_tools = addToolBar(QString());
-    m_tools->setObjectName(QStringLiteral("tools"));
-    m_tools->setMovable(false);
-    m_tools->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
-    m_tools->setIconSize({16, 16});
+    m_tools = new RunBar;
+    m_router.pages().addTools(m_tools);
     m_controls->addTo(*m_tools);
-    auto *gap = new QWidget;
-    gap->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Preferred);
-    m_tools->addWidget(gap);
-    m_pageName = m_tools->addWidget(m_router.pages().nameButton());
-    m_pageName->setVisible(false);
+    QToolButton *exit = m_tools->addButton(m_present);
+    reservePlace(*exit, false);
+    exit->hide();
     addActions(findChildren<QAction *>(Qt::FindDirectChildrenOnly)); // Their shortcuts also work while the menus are hidden.
 }
 
@@ -312,7 +310,7 @@ void MainWindow::retranslate()
     m_fileMenu->setTitle(tr("&File"));
     m_runMenu->setTitle(tr("&Run"));
     m_viewMenu->setTitle(tr("&View"));
-    m_tools->setWindowTitle(tr("Tools"));
+    m_tools->setAccessibleName(tr("Tools"));
     updateStatus();
 }
 
@@ -326,9 +324,7 @@ void MainWindow::updateStatus()
 {
     // The other pages have settings and workers of their own.
     const LabView *lab = m_router.isLabShown() && m_router.pages().current() ? &view() : nullptr;
-    QStringList status{QStringLiteral("SQLite ") + sqliteVersion()};
-    if (lab)
-        status += subjectStatus(*lab);
+    const QStringList status = lab ? subjectStatus(*lab) : QStringList();
     m_status->setTexts(status.join(QStringLiteral("  ·  ")), fileStatus(m_session, lab));
     setWindowTitle(m_session.file().isEmpty()
                        ? tr("Retry Lab")
@@ -410,24 +406,18 @@ void MainWindow::setPresenting(bool presenting)
     menuBar()->setVisible(!presenting);
     statusBar()->setVisible(!presenting);
     m_router.pages().setPresenting(presenting);
-    m_pageName->setVisible(presenting);
-    for (QAction *action : m_appearance->quickActions()) {
-        if (presenting)
-            m_tools->removeAction(action);
-        else
-            m_tools->addAction(action);
-    }
+    m_zoom->setEnabled(!presenting);
+    m_tools->buttonFor(m_present)->setVisible(presenting);
     if (presenting) {
-        m_tools->addAction(m_present);
         m_present->setShortcuts({Qt::Key_F11, Qt::Key_Escape});
         m_actions.reword(m_present, QT_TR_NOOP("Exit presentation"), QT_TR_NOOP("Return to the normal view"));
         m_present->setIconText(QKeySequence(Qt::Key_Escape).toString(QKeySequence::NativeText)); // Short, on the toolbar.
     } else {
-        m_tools->removeAction(m_present);
         m_present->setShortcuts({Qt::Key_F11});
         m_actions.reword(m_present, QT_TR_NOOP("Presentation"),
                          QT_TR_NOOP("Present with large text, high contrast, fewer controls and slow motion"));
     }
+    m_tools->setTexts(m_tools->buttonFor(m_present), {m_present->iconText()});
     view().setPresenting(presenting);
     m_controls->setPresenting(presenting);
     if (presenting)

@@ -21,10 +21,12 @@ class LabFiles;
 class LectureMenu;
 class LessonsMenu;
 class MessageBar;
+class RunBar;
 class RunControls;
 class RunFiles;
 class RunList;
 class StatusLine;
+class WindowZoom;
 class WorkKeeper;
 
 /// The window: puts its parts together, each with actions, texts and settings of its own. PageRouter manages the pages.
@@ -80,7 +82,6 @@ private:
     void refresh();
     void updateStatus();
 
-    void startTour();
     void showFigure();
     void showSheets();
 
@@ -99,8 +100,10 @@ private:
     QAction *m_present, *m_asks, *m_defaults;
     bool m_presenting = false;
     QMenu *m_fileMenu, *m_runMenu, *m_viewMenu;
-    QAction *m_pageName; ///< On the toolbar, where the tabs are hidden.
-    QToolBar *m_tools;
+    QAction *m_labRunPlace, *m_labViewPlace; ///< The lab page's actions go before these separators.
+    QList<QAction *> m_labActions;
+    RunBar *m_tools;
+    WindowZoom *m_zoom;
     StatusLine *m_status;
     std::pair<quint64, int> m_toldInRun; ///< The last error: of which run, and after how many events.
 };

@@ -1,5 +1,6 @@
 #include "window/manualview.h"
 
+#include "widgets/screenreader.h"
 #include "widgets/theme.h"
 #include "window/manual.h"
 
@@ -98,6 +99,29 @@ void ManualView::highlight(const QRegularExpression &pattern)
     for (QTextCursor match = document()->find(pattern); !match.isNull(); match = document()->find(pattern, match))
         matches.append({match, format});
     setExtraSelections(matches);
+}
+
+/// Tab moves from link to link by selecting their text, which Qt does not report as a change of focus.
+bool ManualView::focusNextPrevChild(bool next)
+{
+    const bool hasMoved = QTextBrowser::focusNextPrevChild(next);
+    announceFocusedLink();
+    return hasMoved;
+}
+
+void ManualView::focusInEvent(QFocusEvent *event)
+{
+    QTextBrowser::focusInEvent(event);
+    QMetaObject::invokeMethod(this, &ManualView::announceFocusedLink, Qt::QueuedConnection); // After the view's own name.
+}
+
+void ManualView::announceFocusedLink()
+{
+    const QTextCursor selection = textCursor();
+    QTextCursor end(document());
+    end.setPosition(selection.selectionEnd());
+    if (hasFocus() && selection.hasSelection() && end.charFormat().isAnchor())
+        announce(*this, tr("%1, link").arg(selection.selectedText()));
 }
 
 } // namespace retrylab

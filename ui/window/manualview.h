@@ -1,5 +1,6 @@
 #pragma once
 
+#include <QCoreApplication>
 #include <QTextBrowser>
 
 namespace retrylab {
@@ -7,6 +8,7 @@ namespace retrylab {
 /// Displays one Markdown page and highlights search matches. Links are reported by anchorClicked(), never opened.
 class ManualView : public QTextBrowser
 {
+    Q_DECLARE_TR_FUNCTIONS(ManualView)
 public:
     explicit ManualView(QWidget *parent = nullptr);
 
@@ -14,6 +16,13 @@ public:
     /// Takes a link fragment; see headingAnchor().
     void scrollToHeading(const QString &anchor);
     void highlight(const QRegularExpression &pattern);
+
+protected:
+    bool focusNextPrevChild(bool next) override;
+    void focusInEvent(QFocusEvent *event) override;
+
+private:
+    void announceFocusedLink();
 };
 
 } // namespace retrylab

@@ -11,49 +11,31 @@
 #include "window/manual.h"
 #include "window/messagebar.h"
 #include "window/pages.h"
-#include "window/tour.h"
 
 #include <QAction>
 #include <QDir>
 #include <QJsonDocument>
 #include <QMainWindow>
 #include <QSettings>
-#include <QVBoxLayout>
 
 #include <algorithm>
 #include <utility>
 
 namespace retrylab {
 
-namespace {
-QWidget *stackVertically(const QList<QWidget *> &widgets)
-{
-    auto *stack = new QWidget;
-    auto *layout = new QVBoxLayout(stack);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(0);
-    for (QWidget *widget : widgets)
-        layout->addWidget(widget);
-    return stack;
-}
-} // namespace
-
 PageRouter::PageRouter(QMainWindow &window, LabSession &session, MessageBar &messages, QString workerProgram,
                        std::function<int()> pace)
     : m_session(session), m_messages(messages), m_workerProgram(std::move(workerProgram)), m_pace(std::move(pace)),
-      m_tour(new Tour(session, [this]() -> LabView & { return lab(); })),
-      m_pages(new Pages(stackVertically({&messages, m_tour}))), m_actions(&window, &PageRouter::tr)
+      m_pages(new Pages(&messages)), m_actions(&window, &PageRouter::tr)
 {
     window.setCentralWidget(m_pages);
     connect(m_pages, &Pages::turned, this, [this](int index) {
         QSettings().setValue(QStringLiteral("page"), index);
         m_messages.clear();
-        m_tour->setVisible(m_tour->isOn() && isLabShown());
         Q_EMIT pageShown(m_pages->current());
         if (m_lab)
             m_pages->current()->follow(m_lab->experiment(), m_lab->settings().own());
     });
-    connect(m_tour, &Tour::lessonsWanted, this, [this] { showPage(Page::Lessons); });
     connect(&m_designs, &DesignShelf::failed, &m_messages, &MessageBar::show);
     connect(&m_designs, &DesignShelf::changed, this, [this] {
         if (m_lab)
@@ -142,8 +124,7 @@ PageView *PageRouter::makeLab()
         lab().showLive();
         m_session.start(lab().experiment(), m_pace());
     });
-    if (!QSettings().contains(QStringLiteral("geometry"))) // This is the first start.
-        m_lab->offerTour();
+    connect(m_lab, &LabView::lessonsWanted, this, [this] { showPage(Page::Lessons); });
     Q_EMIT labCreated(m_lab);
     return m_lab;
 }
@@ -186,12 +167,6 @@ PageView *PageRouter::makeLessons()
     };
     connect(m_lessons, &LessonsView::handedIn, this, report);
     return m_lessons;
-}
-
-void PageRouter::startTour(const QList<QAction *> &advanced)
-{
-    showPage(Page::Lab);
-    m_tour->begin(advanced);
 }
 
 LessonsView &PageRouter::lessons()

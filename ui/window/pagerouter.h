@@ -18,9 +18,8 @@ class LessonsView;
 class MessageBar;
 class Pages;
 class PageView;
-class Tour;
 
-/// Creates each page of the window on first use, and carries experiments from the other pages or the tour to the
+/// Creates each page of the window on first use, and carries experiments from the other pages to the
 /// lab page. It knows nothing about menus or the toolbar.
 ///
 /// To add a page, extend Page and tabOf(), and write its make function.
@@ -48,9 +47,6 @@ public:
     bool isLabShown() const;
     /// Whether the lessons page is shown and waits for a prediction.
     bool isLessonAsking() const;
-
-    /// `advanced` are the actions that stay hidden until the last stop.
-    void startTour(const QList<QAction *> &advanced);
 
     void restore(const QSettings &settings);
     void save(QSettings &settings) const;
@@ -84,7 +80,6 @@ private:
     QString m_workerProgram;
     std::function<int()> m_pace;
     DesignShelf m_designs;
-    Tour *m_tour;
     Pages *m_pages;
     Actions m_actions;
     QList<QAction *> m_pageActions; ///< Indexed by Page.

@@ -1,7 +1,7 @@
 #include "window/pages.h"
 
 #include "run/pageview.h"
-#include "widgets/scaledfont.h"
+#include "widgets/card.h"
 
 #include <QAction>
 #include <QEvent>
@@ -17,7 +17,8 @@
 
 namespace retrylab {
 
-Pages::Pages(QWidget *above, QWidget *parent) : QWidget(parent), m_tabs(new QTabBar), m_name(new QToolButton), m_stack(new QStackedWidget)
+Pages::Pages(QWidget *messages, QWidget *parent)
+    : QWidget(parent), m_tabs(new QTabBar), m_name(new QToolButton), m_header(new QHBoxLayout), m_stack(new QStackedWidget)
 {
     m_tabs->setObjectName(QStringLiteral("pages"));
     m_tabs->setDocumentMode(true);
@@ -29,9 +30,13 @@ Pages::Pages(QWidget *above, QWidget *parent) : QWidget(parent), m_tabs(new QTab
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(0);
-    layout->addWidget(m_tabs);
-    layout->addWidget(above);
+    m_name->hide();
+    m_header->setContentsMargins(0, 3, kPageSpacing, 0);
+    m_header->addWidget(m_tabs);
+    m_header->addWidget(m_name);
+    layout->addLayout(m_header);
     layout->addWidget(m_stack, 1);
+    layout->addWidget(messages);
     connect(m_tabs, &QTabBar::currentChanged, this, [this](int page) {
         need(page);
         m_stack->setCurrentWidget(m_pages[page].area);
@@ -53,6 +58,11 @@ void Pages::add(QAction *turn, std::function<PageView *()> make)
     };
     connect(turn, &QAction::changed, this, write);
     write();
+}
+
+void Pages::addTools(QWidget *tools)
+{
+    m_header->addWidget(tools, 1);
 }
 
 void Pages::beginWith(int page)
@@ -87,21 +97,9 @@ void Pages::setPresenting(bool presenting)
 {
     m_presenting = presenting;
     m_tabs->setVisible(!presenting);
-    updateZoom();
+    m_name->setVisible(presenting);
+    m_header->setContentsMargins(presenting ? kPageSpacing : 0, 3, kPageSpacing, 0);
     makeRoom();
-}
-
-/// A large window enlarges the pages instead of leaving most of them empty. A presentation has its own text size.
-void Pages::updateZoom()
-{
-    constexpr QSize kUnzoomed(1366, 690);
-    constexpr int kMaxTenths = 14;
-    const int room = std::min(10 * width() / kUnzoomed.width(), 10 * height() / kUnzoomed.height());
-    const int tenths = m_presenting ? 10 : std::clamp(room, 10, kMaxTenths);
-    if (tenths > 10)
-        m_stack->setFont(scaledFont(font(), tenths / 10.0));
-    else if (m_stack->testAttribute(Qt::WA_SetFont))
-        m_stack->setFont({});
 }
 
 void Pages::makeRoom()
@@ -117,17 +115,14 @@ void Pages::makeRoom()
 void Pages::resizeEvent(QResizeEvent *event)
 {
     QWidget::resizeEvent(event);
-    updateZoom();
     makeRoom();
 }
 
 void Pages::changeEvent(QEvent *event)
 {
     QWidget::changeEvent(event);
-    if (event->type() == QEvent::FontChange) {
-        updateZoom();
+    if (event->type() == QEvent::FontChange)
         makeRoom();
-    }
 }
 
 /// Each page scrolls where it finds too little room: with large text on a small screen the window must not outgrow it.

@@ -5,6 +5,7 @@
 #include <functional>
 
 class QAction;
+class QHBoxLayout;
 class QStackedWidget;
 class QTabBar;
 class QToolButton;
@@ -18,8 +19,8 @@ class Pages : public QWidget
 {
     Q_OBJECT
 public:
-    /// above: shown between the tabs and every page.
-    explicit Pages(QWidget *above, QWidget *parent = nullptr);
+    /// `messages` goes below every page, where it moves no control when it appears.
+    explicit Pages(QWidget *messages, QWidget *parent = nullptr);
 
     /// The tab says what the action says.
     void add(QAction *turn, std::function<PageView *()> make);
@@ -30,8 +31,8 @@ public:
     PageView *current() const;
     /// An audience sees no tabs, and on a narrow screen no fields either: what is shown has their place.
     void setPresenting(bool presenting);
-    /// Says which page is shown, and has the others behind it: for where the tabs have no room. The caller places it.
-    QToolButton *nameButton() const { return m_name; }
+    /// Places the bar beside the tabs.
+    void addTools(QWidget *tools);
     /// Makes the page if that has not been done.
     void need(int page);
     void retranslate();
@@ -45,7 +46,6 @@ protected:
 
 private:
     void showName();
-    void updateZoom();
     void makeRoom();
     static PageView *pageIn(const QWidget *area);
 
@@ -56,7 +56,8 @@ private:
     };
 
     QTabBar *m_tabs;
-    QToolButton *m_name;
+    QToolButton *m_name; ///< Replaces the tabs in a presentation.
+    QHBoxLayout *m_header;
     QStackedWidget *m_stack;
     QList<Page> m_pages;
     bool m_presenting = false;

@@ -4,49 +4,27 @@
 #include "widgets/savednumber.h"
 #include "widgets/style.h"
 #include "widgets/theme.h"
-#include "widgets/wordslider.h"
 #include "window/messagebar.h"
+#include "window/runbar.h"
+#include "window/speedmenu.h"
 
 #include <QAction>
 #include <QFileInfo>
-#include <QFontMetrics>
-#include <QLabel>
 #include <QLocale>
 #include <QMessageBox>
 #include <QPushButton>
 #include <QSettings>
 #include <QShortcutEvent>
-#include <QSlider>
-#include <QToolBar>
+#include <QToolButton>
 
 #include <algorithm>
-#include <array>
 #include <utility>
 
 namespace retrylab {
 
-namespace {
-
-/// Milliseconds between two events, by position of the speed slider.
-constexpr std::array kPaces{int(Run::Paused), 2000, 1000, 500, 250, 100, 40, int(Run::Unlimited)};
-constexpr int kDefaultSpeed = 4;
-constexpr int kSlowMotion = 1;
-
-QString paceWords(int pace)
-{
-    return pace == Run::Paused        ? RunControls::tr("step by step")
-        : pace == Run::Unlimited      ? RunControls::tr("unlimited")
-        : pace == kPaces[kSlowMotion] ? RunControls::tr("slow motion")
-        : pace >= 1000                ? RunControls::tr("%1 s/step").arg(pace / 1000)
-                                      : RunControls::tr("%1 steps/s").arg(1000 / pace);
-}
-
-} // namespace
-
 RunControls::RunControls(LabSession &session, MessageBar &messages, std::function<LabView &()> lab, QWidget *window)
     : QObject(window), m_session(session), m_messages(messages), m_lab(std::move(lab)), m_window(window),
-      m_actions(window, &RunControls::tr), m_speed(new WordSlider([](int speed) { return paceWords(kPaces[std::size_t(speed)]); }, window)), m_speedTitle(new QLabel(window)),
-      m_speedText(new QLabel(window))
+      m_actions(window, &RunControls::tr), m_speed(new SpeedMenu(window)), m_speedButton(new QAction(this))
 {
     m_run = m_actions.add(Qt::Key_F5, QT_TR_NOOP("Run"), QT_TR_NOOP("Start the experiment"), [this] { runOrPause(); });
     m_step = m_actions.add(Qt::Key_F10, QT_TR_NOOP("Step"),
@@ -78,31 +56,24 @@ RunControls::RunControls(LabSession &session, MessageBar &messages, std::functio
     m_retry->setObjectName(QStringLiteral("retry"));
     m_reset->setObjectName(QStringLiteral("reset"));
 
-    m_speed->setRange(0, int(kPaces.size()) - 1);
-    m_speed->setPageStep(1);
-    m_speed->setValue(kDefaultSpeed);
-    m_speed->setTickPosition(QSlider::TicksBelow);
-    m_speed->setFixedWidth(130);
-    m_speedTitle->setBuddy(m_speed);
-    m_speedTitle->setContentsMargins(4, 0, 6, 0);
-    m_speedText->setContentsMargins(6, 0, 6, 0);
     connect(&m_session, &LabSession::othersRows, this, &RunControls::askBeforeDeleting);
-    connect(m_speed, &QSlider::valueChanged, this, [this] {
+    connect(m_speed, &SpeedMenu::speedChanged, this, [this] {
         updateSpeed();
         if (m_session.state() == LabSession::State::Running) // A pause stays a pause.
             m_session.setPace(pace());
     });
 }
 
-void RunControls::addTo(QToolBar &tools)
+void RunControls::addTo(RunBar &bar)
 {
-    m_tools = &tools;
-    tools.addActions(actions());
+    m_bar = &bar;
+    for (QAction *action : {m_speedButton, m_kill, m_retry, m_step, m_run})
+        bar.addButton(action);
+    QToolButton *speed = bar.buttonFor(m_speedButton);
+    speed->setObjectName(QStringLiteral("speedButton"));
+    speed->setMenu(m_speed);
+    speed->setPopupMode(QToolButton::InstantPopup);
     updatePrimary();
-    tools.addSeparator();
-    tools.addWidget(m_speedTitle);
-    tools.addWidget(m_speed);
-    tools.addWidget(m_speedText);
 }
 
 // ---- texts and state ----
@@ -110,35 +81,28 @@ void RunControls::addTo(QToolBar &tools)
 void RunControls::retranslate()
 {
     m_actions.retranslate();
-    m_speedTitle->setText(tr("Speed"));
-    m_speed->setToolTip(tr("Run speed, from step by step to unlimited. With many clients, it is the speed for every ten of them."));
-    m_speed->setAccessibleName(tr("Speed"));
+    m_speed->retranslate();
+    m_speedButton->setToolTip(m_speed->toolTip());
     for (const auto &[action, glyph] : {std::pair{m_step, Glyph::Step}, std::pair{m_kill, Glyph::Kill},
-                                        std::pair{m_retry, Glyph::Retry}, std::pair{m_reset, Glyph::Reset}})
+                                        std::pair{m_retry, Glyph::Retry}, std::pair{m_reset, Glyph::Reset},
+                                        std::pair{m_speedButton, Glyph::Wait}})
         action->setIcon(glyphIcon(glyph, m_window->palette()));
     updateSpeed();
     update();
-    keepRunWidth();
-}
-
-/// Its word changes while one clicks on the button beside it.
-void RunControls::keepRunWidth()
-{
-    QWidget *button = m_tools->widgetForAction(m_run);
-    const auto widthOf = [metrics = button->fontMetrics()](const QString &word) { return metrics.size(Qt::TextShowMnemonic, word).width(); };
-    int widest = 0;
-    for (const QString &word : {tr("Run"), tr("Pause"), tr("Resume")})
-        widest = std::max(widest, widthOf(word));
-    button->setMinimumWidth(button->sizeHint().width() - widthOf(m_run->iconText()) + widest);
+    QStringList speeds;
+    for (int speed = 0; speed <= SpeedMenu::unlimited; ++speed)
+        speeds << SpeedMenu::nameOf(speed);
+    m_bar->setTexts(m_bar->buttonFor(m_speedButton), speeds);
+    m_bar->setTexts(m_bar->buttonFor(m_kill), {tr("Kill now"), tr("Cut now")});
+    m_bar->setTexts(m_bar->buttonFor(m_retry), {m_retry->text()});
+    m_bar->setTexts(m_bar->buttonFor(m_step), {m_step->text()});
+    m_bar->setTexts(m_bar->buttonFor(m_run), {tr("Run"), tr("Pause"), tr("Resume")});
 }
 
 void RunControls::updateSpeed()
 {
-    int widest = 0; // The toolbar must not jump when the words change.
-    for (int pace : kPaces)
-        widest = std::max(widest, m_speedText->fontMetrics().horizontalAdvance(paceWords(pace)));
-    m_speedText->setMinimumWidth(widest + 12);
-    m_speedText->setText(paceWords(pace()));
+    m_speedButton->setText(SpeedMenu::nameOf(m_speed->speed()));
+    m_bar->buttonFor(m_speedButton)->setAccessibleName(m_speed->title() + QStringLiteral(": ") + m_speedButton->text());
 }
 
 void RunControls::setShowsLiveRun(bool shows)
@@ -190,12 +154,18 @@ void RunControls::updateEnabled()
     for (QAction *clock : m_clock)
         clock->setEnabled(m_retry->isEnabled());
     const bool open = !m_session.file().isEmpty(); // Not if the file to begin with was refused.
-    for (QAction *action : {m_run, m_step, m_reset})
-        action->setEnabled(!m_page && open);
-    if (!m_page)
-        return;
-    m_run->setEnabled(m_start && m_start->isEnabled());
-    m_step->setEnabled(m_everydaySpeed.has_value());
+    m_reset->setEnabled(!m_page && open);
+    m_run->setEnabled(m_page ? m_start && m_start->isEnabled() : open);
+    m_step->setEnabled(m_page ? m_everydaySpeed.has_value() : open);
+
+    const bool isUnderWay = shownState() != LabSession::State::Idle;
+    for (const auto &[action, isShown] : {std::pair(m_speedButton, isUnderWay), std::pair(m_kill, isUnderWay),
+                                          std::pair(m_retry, m_retry->isEnabled()), std::pair(m_step, !m_page || m_step->isEnabled())}) {
+        QToolButton *button = m_bar->buttonFor(action);
+        if (!isShown && button->hasFocus()) // Not the next button, which Space would then press.
+            m_window->setFocus();
+        button->setVisible(isShown);
+    }
 }
 
 void RunControls::setPage(PageView *page)
@@ -205,8 +175,7 @@ void RunControls::setPage(PageView *page)
     m_page = page;
     if (page)
         connect(page, &PageView::startButtonChanged, this, &RunControls::takeStartButton);
-    for (QWidget *part : std::initializer_list<QWidget *>{m_speedTitle, m_speed, m_speedText})
-        part->setEnabled(!page);
+    m_speed->setEnabled(!page);
     takeStartButton();
 }
 
@@ -227,7 +196,7 @@ void RunControls::updatePrimary()
     const auto isPrimary = [this](const QAbstractButton *button) {
         return button->property(kPrimaryProperty).toBool() && button->isVisibleTo(m_page);
     };
-    QWidget *run = m_tools->widgetForAction(m_run);
+    QWidget *run = m_bar->buttonFor(m_run);
     run->setProperty(kPrimaryProperty, !m_page || std::ranges::none_of(m_page->findChildren<QAbstractButton *>(), isPrimary));
     run->update();
 }
@@ -251,19 +220,19 @@ bool RunControls::eventFilter(QObject *watched, QEvent *event)
 
 void RunControls::restore(const QSettings &settings)
 {
-    m_speed->setValue(savedNumber(settings, QStringLiteral("speed"), 0, m_speed->maximum(), kDefaultSpeed));
+    m_speed->setSpeed(savedNumber(settings, QStringLiteral("speed"), 0, SpeedMenu::unlimited, SpeedMenu::usual));
 }
 
 void RunControls::save(QSettings &settings) const
 {
-    settings.setValue(QStringLiteral("speed"), m_everydaySpeed.value_or(m_speed->value()));
+    settings.setValue(QStringLiteral("speed"), m_everydaySpeed.value_or(m_speed->speed()));
 }
 
 // ---- what the user does ----
 
 int RunControls::pace() const
 {
-    return kPaces[std::size_t(m_speed->value())];
+    return SpeedMenu::paceOf(m_speed->speed());
 }
 
 void RunControls::askBeforeDeleting(const Experiment &experiment, int pace, const Counts &rows)
@@ -298,7 +267,7 @@ void RunControls::runOrPause()
         m_session.setPace(Run::Paused);
     } else if (shownState() == LabSession::State::Paused) {
         // At "step by step", to go on means one of the slower speeds.
-        m_session.setPace(pace() == Run::Paused ? kPaces[kDefaultSpeed] : pace());
+        m_session.setPace(pace() == Run::Paused ? SpeedMenu::paceOf(SpeedMenu::usual) : pace());
     } else if (canRun()) {
         m_messages.clear();
         lab.showLive();
@@ -310,7 +279,7 @@ void RunControls::runOrPause()
 
 void RunControls::runAtFullSpeed()
 {
-    m_speed->setValue(int(kPaces.size()) - 1);
+    m_speed->setSpeed(SpeedMenu::unlimited);
     if (m_session.state() == LabSession::State::Idle)
         runOrPause();
 }
@@ -326,14 +295,14 @@ void RunControls::setPresenting(bool presenting)
     if (presenting == m_everydaySpeed.has_value())
         return;
     if (presenting) {
-        m_everydaySpeed = m_speed->value();
+        m_everydaySpeed = m_speed->speed();
         m_step->setShortcuts({Qt::Key_F10, Qt::Key_PageDown});
         m_back->setShortcuts({Qt::SHIFT | Qt::Key_F10, Qt::Key_PageUp});
-        m_speed->setValue(std::min(m_speed->value(), kSlowMotion));
+        m_speed->setSpeed(std::min(m_speed->speed(), SpeedMenu::slowMotion));
     } else {
         m_step->setShortcuts({Qt::Key_F10});
         m_back->setShortcuts({Qt::SHIFT | Qt::Key_F10});
-        m_speed->setValue(*std::exchange(m_everydaySpeed, std::nullopt));
+        m_speed->setSpeed(*std::exchange(m_everydaySpeed, std::nullopt));
     }
     updateEnabled();
 }

@@ -9,16 +9,15 @@
 #include <optional>
 
 class QAbstractButton;
-class QLabel;
 class QSettings;
-class QSlider;
-class QToolBar;
 
 namespace retrylab {
 
 class LabView;
 class MessageBar;
 class PageView;
+class RunBar;
+class SpeedMenu;
 
 /// What the user does to the lab's run: run and pause, step, kill, retry, reset, and the speed.
 class RunControls : public QObject
@@ -32,7 +31,8 @@ public:
     const QList<QAction *> &clockActions() const { return m_clock; }
     /// Every panel one event back: rewinding by key.
     QAction *backAction() const { return m_back; }
-    void addTo(QToolBar &tools);
+    SpeedMenu *speedMenu() const { return m_speed; }
+    void addTo(RunBar &bar);
     /// Milliseconds between two events, or Run::Paused or Run::Unlimited.
     int pace() const;
     void runAtFullSpeed();
@@ -69,7 +69,6 @@ private:
     bool canRun();
     void askBeforeDeleting(const Experiment &experiment, int pace, const Counts &rows);
     void updateSpeed();
-    void keepRunWidth();
 
     LabSession &m_session;
     MessageBar &m_messages;
@@ -80,9 +79,9 @@ private:
     QList<QAction *> m_clock;
     PageView *m_page = nullptr;         ///< The page in view, if that is not the lab's,
     QAbstractButton *m_start = nullptr; ///< and what starts it.
-    QToolBar *m_tools = nullptr;
-    QSlider *m_speed;
-    QLabel *m_speedTitle, *m_speedText;
+    RunBar *m_bar = nullptr;
+    SpeedMenu *m_speed;
+    QAction *m_speedButton; ///< Named after the current speed.
     bool m_showsLiveRun = true;
     bool m_cutsPower = false; ///< m_kill is worded for a power cut.
     std::optional<int> m_everydaySpeed; ///< While presenting.

@@ -44,7 +44,9 @@ void PageDriver::start()
     m_window->setUpdatesEnabled(false); // Painting would take a third of the time, and the reader needs no pixels.
     m_window->openFile(file());
     m_window->view().setAnimated(false);
-    for (const char *name : {"moreSettings", "more", "details"}) {
+    for (const char *name : {"showExplanation", "showStorage", "details"})
+        openPanel(name);
+    for (const char *name : {"moreSettings", "more"}) {
         if (auto *button = find<QAbstractButton>(name); button && !button->isChecked())
             button->click();
     }
@@ -67,7 +69,20 @@ bool PageDriver::dispatch(const QString &name, const QString &value)
     if (name == "step")
         return step(number);
     if (name == "design" || name == "compareWith")
-        return chooseInMenu(name == "design" ? "designs" : "compare", "design-" + value);
+        return chooseInMenu(name == "design" ? "designs" : "tryAll", "design-" + value);
+    if (name == "compareLevels" || name == "tryRace")
+        return chooseInMenu("tryAll", name) ||
+               (name == "compareLevels" && find<QAction>("compareLevels")->isChecked() && clickButton("tryAll"));
+    if (name == "showExplanation") { // The outcome table closes it, and the oracle needs it most of the time.
+        openPanel("showExplanation");
+        return true;
+    }
+    if (name == "cutPower" || name == "killProcess")
+        return setField("failure", name == "cutPower" ? "1" : "0");
+    if (name == "nextStep" && nextStep() == "Start the lessons") // That would leave the page.
+        return false;
+    if (name == "nextStep")
+        setSweepPause(0);
     if (name == "scenario")
         return chooseInMenu("scenarios", "scenario-" + value);
     if (name == "killPoint" || name == "relayKillPoint" || name == "noKillPoint")
@@ -86,7 +101,7 @@ bool PageDriver::dispatch(const QString &name, const QString &value)
     }
     if (name == "everyGap" || name == "everyGapSlowly") { // A slow sweep stays at its first kill point.
         setSweepPause(name == "everyGap" ? 0 : 3'600'000);
-        return clickButton("everyGap");
+        return chooseInMenu("tryAll", "everyGap") || (find<CaseRunner>()->isSweeping() && clickButton("tryAll"));
     }
     if (name == "present") {
         m_window->setPresenting(!m_window->isFullScreen());
@@ -107,8 +122,7 @@ bool PageDriver::dispatch(const QString &name, const QString &value)
         start();
         return true;
     }
-    return trigger(name) || clickButton(name) || setField(name + "InSight", value) || setField(name, value) ||
-           clickItem(name, number);
+    return trigger(name) || clickButton(name) || setField(name, value) || clickItem(name, number);
 }
 
 template<typename T>
@@ -133,7 +147,7 @@ bool PageDriver::trigger(const QString &name)
 bool PageDriver::chooseInMenu(const QString &button, const QString &item)
 {
     const auto *owner = offered<QToolButton>(button);
-    if (!owner)
+    if (!owner || !owner->menu())
         return false;
     Q_EMIT owner->menu()->aboutToShow(); // Some menus are filled then.
     owner->menu()->findChildren<QAction *>(item).constLast()->trigger();
@@ -241,8 +255,7 @@ bool PageDriver::step(int times)
 
 void PageDriver::setSpeed(bool isUnlimited)
 {
-    auto *speed = find<QToolBar>("tools")->findChild<QSlider *>();
-    speed->setValue(isUnlimited ? speed->maximum() : speed->minimum());
+    isUnlimited ? fullSpeed() : stepByStep();
 }
 
 void PageDriver::setSweepPause(int ms)
@@ -289,7 +302,7 @@ void PageDriver::waitForPage()
             const auto *button = find<QAbstractButton>(name);
             return button && button->text() == "Stop";
         };
-        return isStop("runAll") || (isStop("everyGap") && !(pause->isActive() && pause->interval() > 0));
+        return isStop("runAll") || (isStop("tryAll") && !(pause->isActive() && pause->interval() > 0));
     };
     const auto isFillingGrid = [this] {
         const auto *grid = offered<LevelGridView>("levelGrid");

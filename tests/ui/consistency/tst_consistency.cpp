@@ -27,18 +27,19 @@ private Q_SLOTS:
     /// A short random session cannot be relied on to reach every rule and every control, so a fixed one does that.
     void everyRuleAndActionIsExercised()
     {
-        const QString
-            script = "run rewind=60 resume step=2 kill run deleteRecords retry jobs=0 requests=0 timeline=3 reset "
-                     "design=job-with-key everyGap tryRace ownSettings outcomeTable runAll matrix=1 outcomeTable "
-                     "compareWith=effect-only everyGapSlowly everyGap compareLevels levelGrid=4 ownSettings "
-                     "asks scenario=power-cut predict1 asks cutOutcomes=1 killProcess cutPower ownSettings "
-                     "design=payment-no-key killPoint=5 service=0 run reconcile clockHour clockDay clockBack "
-                     "retryInSteps run design=outbox relayKillPoint=2 recognises relays=2 design=one-commit "
-                     "noKillPoint run rewindToMessage=0 doubleMessage loseMessage holdMessage letMessageArrive run "
-                     "clients=2 sharedRequest step=3 stepWorker2 stepWorker1 step=1 stepWorker2 stepWorker1 killWorker1 "
-                     "run synchronous=0 journal=1 tries=2 retryDesign=0 retryAs=0 requestsEach=1 firstTryDelay=0 "
-                     "timeout=300 backoff=100 lockWait=5000 jitter=0 keepRecords=1h retryAfter=2h payload=invoice "
-                     "rid=request-8 emptyFirst insideCommit present pageDown pageUp present details moreSettings reopen";
+        const QString script =
+            "run nextStep design=effect-first run rewind=60 resume step=2 kill run deleteRecords retry jobs=0 requests=0 "
+            "timeline=3 reset "
+            "design=job-with-key everyGap tryRace ownSettings outcomeTable runAll matrix=1 showExplanation "
+            "compareWith=effect-only everyGapSlowly everyGap compareLevels levelGrid=4 ownSettings "
+            "asks scenario=power-cut predict1 asks cutOutcomes=1 killProcess cutPower ownSettings "
+            "design=payment-no-key killPoint=5 service=0 run reconcile clockHour clockDay clockBack "
+            "retryInSteps run design=outbox relayKillPoint=2 recognises relays=2 design=one-commit "
+            "noKillPoint run rewindToMessage=0 doubleMessage loseMessage holdMessage letMessageArrive run "
+            "clients=2 sharedRequest step=3 stepWorker2 stepWorker1 step=1 stepWorker2 stepWorker1 killWorker1 "
+            "run synchronous=0 journal=1 tries=2 retryDesign=0 retryAs=0 requestsEach=1 firstTryDelay=0 "
+            "timeout=300 backoff=100 lockWait=5000 jitter=0 keepRecords=1h retryAfter=2h payload=invoice "
+            "rid=request-8 emptyFirst insideCommit present pageDown pageUp present details showStorage moreSettings reopen";
         Explorer explorer(qEnvironmentVariableIsSet("RETRYLAB_LIST"));
         explorer.replay(script.split(u' '));
         verifyNoFindings(explorer);

@@ -51,8 +51,8 @@ void readHeadline(const QWidget &view, VisiblePage &page)
 /// The title and the badge are about the selected client. The text is about the client that it last named.
 void readExplanation(const QWidget &view, int selectedClient, VisiblePage &page)
 {
-    static const QRegularExpression naming("^For (?:client|queue) (\\d+)'s"), prefix("^(Client|Queue) \\d+: "),
-        sentenceEnd("(?<=\\.)\\s+|\\n+");
+    static const QRegularExpression naming("^(?:(?:For|The last crash hit) (?:client|queue)|Client|Queue) (\\d+)'s"),
+        prefix("^(Client|Queue) \\d+: "), sentenceEnd("(?<=\\.)\\s+|\\n+");
     for (const WhyPanel *panel : visibleIn<WhyPanel>(view)) {
         for (const QLabel *label : visibleIn<QLabel>(*panel))
             page.statements.append(

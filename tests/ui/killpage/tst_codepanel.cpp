@@ -28,7 +28,7 @@ class TestCodePanel : public QObject, private WindowTest
         Experiment killed = LabTest::experiment(u"effect-first", QStringLiteral("before-insert-record"));
         m_window->view().setExperiment(killed);
         QVERIFY(!find<CodePanel>()->isVisible());
-        click<QToolButton>("showCode");
+        trigger("showCode");
         QVERIFY(find<CodePanel>()->isVisible());
     }
 
@@ -96,7 +96,7 @@ private Q_SLOTS:
         beginKilled();
         chooseIn("codeLanguage", "JavaScript");
         const QByteArray state = m_window->view().saveLayout();
-        click<QToolButton>("showCode");
+        trigger("showCode");
         chooseIn("codeLanguage", "Python");
         m_window->view().restoreLayout(state);
         QVERIFY(find<CodePanel>()->isVisible());

@@ -137,7 +137,7 @@ private Q_SLOTS:
         press("run");
         QTRY_COMPARE(now().numbers().size(), 1);
         settle();
-        click<QAbstractButton>("deleteRecords");
+        trigger("deleteRecords");
         QTRY_VERIFY(now().numbers().isEmpty() && find<QAction>("retry")->isEnabled());
         press("retry");
         QTRY_COMPARE(now().verdict(), Verdict::Duplicate);

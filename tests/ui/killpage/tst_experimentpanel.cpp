@@ -1,3 +1,4 @@
+#include "experiment/tellinggap.h"
 #include "i18n/language.h"
 #include "killpage/experimentpanel.h"
 #include "support/labtest.h"
@@ -19,6 +20,15 @@ using namespace retrylab;
 class TestExperimentPanel : public QObject
 {
     Q_OBJECT
+
+    /// As the choice bar does.
+    static void chooseDesign(ExperimentPanel &panel, const Design &design)
+    {
+        Experiment experiment = panel.experiment();
+        changeDesign(experiment, design);
+        panel.setExperiment(experiment);
+    }
+
 private Q_SLOTS:
     void initTestCase() { applyScheme(Scheme::Light); }
     void init() { failOnWarnings(); }
@@ -50,7 +60,7 @@ private Q_SLOTS:
         QCoreApplication::processEvents();
         QTest::mouseClick(more, Qt::LeftButton);
         const int height = more->sizeHint().height();
-        QTest::keyClicks(panel.findChild<QComboBox *>("design"), "payment"); // It reaches a service, which has a field.
+        chooseDesign(panel, *findDesign(u"payment-no-key")); // It reaches a service, which has a field.
         QCoreApplication::processEvents();
         QVERIFY(panel.findChild<QComboBox *>("service")->isVisible());
         QCOMPARE(more->height(), height);
@@ -74,7 +84,6 @@ private Q_SLOTS:
         type("scope", "me");
         type("rid", "r1");
         type("payload", "p <b>");
-        type("clients", "7");
         type("tries", "4");
         type("timeout", "450");
         type("backoff", "0");
@@ -84,19 +93,16 @@ private Q_SLOTS:
         type("jitter", "40");
         type("seed", "99");
         QTest::keyClick(panel.findChild<QComboBox *>("retryAs"), Qt::Key_Down);
-        QTest::keyClick(panel.findChild<QComboBox *>("synchronous"), Qt::Key_Down);
-        QTest::keyClick(panel.findChild<QComboBox *>("journal"), Qt::Key_End);
         QTest::keyClick(panel.findChild<QComboBox *>("retryDesign"), Qt::Key_Down);
         QTest::keyClick(panel.findChild<QCheckBox *>("sharedRequest"), Qt::Key_Space);
         QTest::keyClick(panel.findChild<QCheckBox *>("emptyFirst"), Qt::Key_Space);
         const Experiment e = panel.experiment();
         QCOMPARE(e.request, (Request{"me", "r1", "p <b>"}));
-        QCOMPARE(e.clients, 7);
         QCOMPARE(e.policy, (ClientPolicy{4, 450, 0, 40, 99, RetryAs::NewNumber}));
         QCOMPARE(e.requestsEach, 3);
         QCOMPARE(e.firstTryDelayMs, 900);
         QVERIFY(e.sharedRequest);
-        QCOMPARE(e.file, (FileSettings{Journal::Wal, Synchronous::Extra, 20}));
+        QCOMPARE(e.file.lockWaitMs, 20);
         QCOMPARE(e.retryDesign, *findDesign(u"one-commit"));
         QVERIFY(!e.emptyFirst);
         QVERIFY(changed.size() >= 12);
@@ -108,7 +114,6 @@ private Q_SLOTS:
         other.fault.place = FaultPlace::beforeStep(2);
         panel.setExperiment(other);
         QCOMPARE(changed.size(), 0);
-        QCOMPARE(panel.findChild<QComboBox *>("design")->currentText(), findDesign(u"effect-first")->title());
         QCOMPARE(panel.findChild<QComboBox *>("killPoint")->currentIndex(), 3);
     }
 
@@ -136,11 +141,9 @@ private Q_SLOTS:
     void designBringsItsKillPoints()
     {
         ExperimentPanel panel;
-        auto *design = panel.findChild<QComboBox *>("design");
         auto *kill = panel.findChild<QComboBox *>("killPoint");
         for (const Design &one : builtInDesigns()) {
-            while (design->currentText() != one.title())
-                QTest::keyClick(design, Qt::Key_Down);
+            chooseDesign(panel, one);
             QCOMPARE(panel.experiment().design, one);
             QCOMPARE(kill->count(), one.killPointCount() + one.relayKillPointCount() + 1);
             QVERIFY(panel.experiment().fault.place.step());
@@ -182,7 +185,7 @@ private Q_SLOTS:
         QCOMPARE(changed.size(), 1);
         QCOMPARE(moved.size(), 1);
         QCOMPARE(moved[0][0].value<std::optional<int>>(), std::optional(0));
-        QTest::keyClick(panel.findChild<QComboBox *>("journal"), Qt::Key_End);
+        QTest::keyClick(panel.findChild<QComboBox *>("retryDesign"), Qt::Key_End);
         QCOMPARE(changed.size(), 2);
         QCOMPARE(moved.size(), 1);
     }
@@ -191,12 +194,11 @@ private Q_SLOTS:
     {
         ExperimentPanel panel;
         panel.setKillGap(killPointFromId(panel.experiment().design, u"before-insert-job"));
-        auto *design = panel.findChild<QComboBox *>("design");
-        QTest::keyClick(design, Qt::Key_Down);
+        chooseDesign(panel, builtInDesigns()[1]);
         QVERIFY(panel.experiment().design != builtInDesigns().constFirst());
         QCOMPARE(killPointId(panel.experiment().design, *panel.experiment().fault.place.step()), "before-insert-job");
         panel.setKillGap(std::nullopt);
-        QTest::keyClick(design, Qt::Key_Down);
+        chooseDesign(panel, builtInDesigns()[2]);
         QVERIFY(!panel.experiment().fault.place.step());
     }
 
@@ -210,7 +212,6 @@ private Q_SLOTS:
         own.fault.place = FaultPlace::beforeStep(1);
         own.file.journal = Journal::Persist;
         panel.setExperiment(own);
-        QVERIFY(panel.findChild<QComboBox *>("design")->toolTip().startsWith(own.design.title()));
         QTest::keyClick(panel.findChild<QCheckBox *>("emptyFirst"), Qt::Key_Space);
         own.emptyFirst = false;
         QCOMPARE(panel.experiment(), own);
@@ -286,7 +287,7 @@ private Q_SLOTS:
             panel.resize(panel.minimumSizeHint().width(), 690);
             QApplication::processEvents();
             auto *area = panel.findChild<QScrollArea *>();
-            for (const char *name : {"design", "lockWait", "rid", "sharedRequest", "firstTryDelay"}) {
+            for (const char *name : {"retryDesign", "lockWait", "rid", "sharedRequest", "firstTryDelay"}) {
                 auto *field = panel.findChild<QWidget *>(name);
                 const int right = field->mapTo(area->viewport(), field->rect().topRight()).x();
                 QVERIFY2(right < area->viewport()->width(), name);
@@ -299,8 +300,8 @@ private Q_SLOTS:
     void fieldsAreNamed()
     {
         ExperimentPanel panel;
-        for (const char *name : {"design", "retryDesign", "killPoint", "synchronous", "journal", "scope", "rid",
-                                 "payload", "clients", "tries", "timeout", "backoff", "lockWait",
+        for (const char *name : {"retryDesign", "killPoint", "scope", "rid",
+                                 "payload", "tries", "timeout", "backoff", "lockWait",
                                  "requestsEach", "firstTryDelay", "jitter", "seed"}) {
             auto *field = panel.findChild<QWidget *>(name);
             QVERIFY2(!field->accessibleName().isEmpty() && !field->toolTip().isEmpty(), name);

@@ -23,12 +23,6 @@ class TestFirstPage : public QObject, private WindowTest
         QSettings().remove(QStringLiteral("asksAtDeath"));
         openWindow(size);
     }
-    /// Nearly as fast as it goes, and still slow enough to be asked.
-    void quick()
-    {
-        fullSpeed();
-        QTest::keyClick(find<QToolBar>("tools")->findChild<QSlider *>(), Qt::Key_Left);
-    }
     void runToQuestion()
     {
         press("run");
@@ -37,7 +31,7 @@ class TestFirstPage : public QObject, private WindowTest
     }
     void pickFromMenu(const char *button, const QString &id)
     {
-        for (QAction *action : find<QToolButton>(button)->menu()->actions()) {
+        for (QAction *action : (find<QMenu>(button) ? find<QMenu>(button) : find<QToolButton>(button)->menu())->actions()) {
             if (action->data().toString() == id)
                 return action->trigger();
         }
@@ -63,12 +57,12 @@ private Q_SLOTS:
         openAsNew();
         const Experiment experiment = LabTest::experiment(design, QStringLiteral("before-reply"));
         m_window->view().setExperiment(experiment);
-        quick();
+        almostFullSpeed();
         runToQuestion();
         click<QPushButton>("predict1");
         settle();
         QVERIFY2(label("headlineDetail").startsWith("You predicted 1. Correct!"), qPrintable(label("headlineDetail")));
-        click<QToolButton>("deleteRecords");
+        trigger("deleteRecords");
         QTRY_VERIFY(now().records().isEmpty() && now().numbers().isEmpty());
         press("retry");
         QTRY_COMPARE(now().counts().jobs, 2);
@@ -81,24 +75,22 @@ private Q_SLOTS:
     {
         openAsNew();
         QVERIFY(headline().contains("is it safe to retry?"));
-        quick();
+        almostFullSpeed();
         runToQuestion();
         QVERIFY(headline().contains("How many jobs"));
         QCOMPARE(now().counts(), (Counts{1, 0})); // The run has not gone on.
+        openPanel("showExplanation");
         QVERIFY(!find<QLabel>("verdict")->isVisible());
         click<QPushButton>("predict1");
         settle();
         QCOMPARE(headline(), "1 request, 2 jobs: done twice.");
         QVERIFY(label("headlineDetail").startsWith("You predicted 1; the result is 2."));
         // The death again, with every panel.
-        find<QPushButton>("watchDeath")->setFocus();
-        QTest::keyClick(find<QPushButton>("watchDeath"), Qt::Key_Space);
-        const auto *focus = qobject_cast<QAbstractButton *>(QApplication::focusWidget());
-        QVERIFY(!focus || focus->objectName() == "watchDeath"); // No other button, which the next Space would press.
+        trigger("watchDeath");
         QVERIFY2(!headline().startsWith("The server crashed"), qPrintable(headline()));    // It begins a little before,
         QTRY_VERIFY2(headline().startsWith("The server crashed"), qPrintable(headline())); // and plays up to it.
         QCOMPARE(column("requests", 1).size(), 0);
-        QVERIFY(find<QPushButton>("watchDeath")->isVisible()); // As often as it is asked for.
+        QVERIFY(find<QAction>("watchDeath")->isEnabled()); // As often as it is asked for.
         QTest::keyClick(find<TimelineView>(), Qt::Key_End);
         QCOMPARE(headline(), "1 request, 2 jobs: done twice.");
     }
@@ -110,7 +102,7 @@ private Q_SLOTS:
         fullSpeed();
         press("run");
         settle();
-        click<QPushButton>("watchDeath");
+        trigger("watchDeath");
         QTest::keyClick(find<TimelineView>(), Qt::Key_Home);
         const QString before = headline();
         QTRY_VERIFY(!find<QTimer>("replay")->isActive());
@@ -131,7 +123,7 @@ private Q_SLOTS:
     void nothingGivesTheAnswerAway()
     {
         openAsNew();
-        quick();
+        almostFullSpeed();
         runToQuestion();
         click<QPushButton>("goOnUnasked");
         settle();
@@ -149,7 +141,7 @@ private Q_SLOTS:
     void aClassPutsItsHandsUp()
     {
         openAsNew();
-        quick();
+        almostFullSpeed();
         runToQuestion();
         QTest::mouseClick(find<QAbstractButton>("countHands"), Qt::LeftButton, {}, {6, 6});
         for (const char *hand : {"predict1", "predict1", "predict2"})
@@ -166,7 +158,7 @@ private Q_SLOTS:
     {
         openAsNew();
         pickFromMenu("compare", QStringLiteral("one-commit"));
-        click<QPushButton>("everyGap");
+        trigger("everyGap");
         QTRY_COMPARE_WITH_TIMEOUT(headline(), "Only one design has an unsafe kill point.", 60'000);
         QCOMPARE(m_window->view().runs().size(), 5 + 7); // So that a web page of them has every gap.
         using KillPointResults = QHash<int, Judgement>;
@@ -200,16 +192,16 @@ private Q_SLOTS:
         openAsNew({1024, 768});
         fullSpeed();
         m_window->view().setExperiment(LabTest::experiment(u"lookup-outside-no-key"));
-        click<QPushButton>("everyGap");
-        QTRY_VERIFY_WITH_TIMEOUT(find<QPushButton>("tryRace")->isVisible(), 60'000);
+        trigger("everyGap");
+        QTRY_COMPARE_WITH_TIMEOUT(nextStep(), "Try a race", 60'000);
         QVERIFY(label("headlineDetail").startsWith("Only kills were tested"));
         QCOMPARE(rail()->fates()->size(), 7);
-        click<QPushButton>("tryRace");
+        click<QPushButton>("nextStep");
         QTRY_COMPARE_WITH_TIMEOUT(now().verdict(), Verdict::Duplicate, 60'000);
         settle();
         QVERIFY(label("headlineDetail").startsWith("Race condition"));
         QVERIFY(rail()->fates()->isEmpty());
-        QVERIFY(!find<QPushButton>("tryRace")->isVisible());
+        QCOMPARE(nextStep(), "Try the fix");
     }
 
     /// What was said of all gaps is no longer said of other settings.
@@ -217,9 +209,9 @@ private Q_SLOTS:
     {
         openAsNew();
         pickDesign("effect-only");
-        click<QPushButton>("everyGap");
+        trigger("everyGap");
         QTRY_VERIFY_WITH_TIMEOUT(headline().contains("kill points"), 60'000);
-        auto *level = find<QComboBox>("synchronousInSight");
+        auto *level = find<QComboBox>("synchronous");
         level->setFocus();
         QTest::keyClick(level, Qt::Key_Home);
         QVERIFY2(!headline().contains("kill point"), qPrintable(headline()));
@@ -229,7 +221,7 @@ private Q_SLOTS:
     void spaceIsThePresenters()
     {
         openAsNew();
-        quick();
+        almostFullSpeed();
         runToQuestion();
         click<QPushButton>("predict1");
         QVERIFY(!qobject_cast<QAbstractButton *>(QApplication::focusWidget()));
@@ -255,12 +247,12 @@ private Q_SLOTS:
     void aKillPointsRecordingIsMarkedToo()
     {
         openAsNew();
-        click<QPushButton>("everyGap");
+        trigger("everyGap");
         QTRY_COMPARE_WITH_TIMEOUT(headline(), "1 of 5 kill points is unsafe.", 60'000);
         QTest::mouseClick(rail(), Qt::LeftButton, {}, rail()->gapCentre(3));
         while (m_window->view().presenter().stepForward()) {}
         QCOMPARE(headline(), "1 request, 1 job: done once.");
-        chooseIn("synchronousInSight", "OFF");
+        chooseIn("synchronous", "OFF");
         QCOMPARE(headline(), "The settings have changed. Run again.");
     }
 

@@ -1,7 +1,7 @@
 #include "durability/levelgridview.h"
 #include "explanation/headlinebar.h"
 #include "presentation/sidebyside.h"
-#include "killpage/storagepanel.h"
+#include "killpage/tablecolumn.h"
 #include "runfile/runfile.h"
 #include "timeline/timelineview.h"
 #include "ui/window/windowtest.h"
@@ -73,18 +73,18 @@ class TestSubject : public QObject, WindowTest
     }
     void sweep()
     {
-        click<QPushButton>("everyGap");
+        trigger("everyGap");
         QTRY_COMPARE_WITH_TIMEOUT(lab().subject(), PageSubject::Sweep, 120'000);
     }
     void showGrid()
     {
-        click<QPushButton>("compareLevels");
+        trigger("compareLevels");
         const auto *grid = find<LevelGridView>();
         QTRY_VERIFY_WITH_TIMEOUT(grid->itemCount() > 0 && grid->grid().isComplete(), 120'000);
     }
     void compareWith(const QString &design) const
     {
-        find<QToolButton>("compare")->menu()->findChildren<QAction *>("design-" + design).constLast()->trigger();
+        find<QMenu>("compare")->findChildren<QAction *>("design-" + design).constLast()->trigger();
     }
     void backToLiveRun() const
     {
@@ -124,7 +124,7 @@ private Q_SLOTS:
         step(1);
         press("retry"); // Interferes before the run has crashed.
         settle();
-        click<QToolButton>("deleteRecords");
+        trigger("deleteRecords");
         QTRY_COMPARE(now().counts().records, 0);
         retry();
         QCOMPARE(now().verdict(), Verdict::Duplicate);
@@ -137,11 +137,11 @@ private Q_SLOTS:
         sweep();
         run();
         QCOMPARE(marks().size(), 5);
-        find<QSpinBox>("clientsInSight")->setValue(2);
+        find<QSpinBox>("clients")->setValue(2);
         QVERIFY(marks().isEmpty());
 
         // The table's results are for two clients, and the run on the diagram had one.
-        click<QToolButton>("outcomeTable");
+        trigger("outcomeTable");
         QCoreApplication::sendPostedEvents();
         click<QPushButton>("runAll");
         QTRY_VERIFY_WITH_TIMEOUT(!column("matrix", 2).contains("–"), 60'000);
@@ -216,9 +216,9 @@ private Q_SLOTS:
     {
         openWith(LabTest::experiment(u"effect-only"));
         compareWith("one-commit");
-        click<QPushButton>("everyGap");
+        trigger("everyGap");
         compareWith("effect-first");
-        QCOMPARE(find<QPushButton>("everyGap")->text(), "Try every kill point");
+        QCOMPARE(find<QToolButton>("tryAll")->text(), "Try all");
         sweep();
         QCOMPARE(find<RailView>("otherRail")->fates().value_or(Marks()).size(), 5);
     }
@@ -227,7 +227,7 @@ private Q_SLOTS:
     {
         openWith(ExperimentModel::defaults());
         lab().setAsks(true);
-        QTest::keyClick(find<QToolBar>("tools")->findChild<QSlider *>(), Qt::Key_Left);
+        almostFullSpeed();
         press("run");
         QTRY_VERIFY(find<HeadlineBar>()->isAsking());
         sweep();
@@ -298,15 +298,16 @@ private Q_SLOTS:
         run();
         sweep();
         const QString ofSweep = headline();
+        openPanel("showExplanation");
         showGrid();
         QCOMPARE(headline(), text);
         QCOMPARE(headlineDetail(), detail);
-        QVERIFY(!find<StoragePanel>()->isVisible() && !find<QTextEdit>("why")->isVisible() && !isEnabled("retry"));
+        QVERIFY(!find<TableColumn>()->isVisible() && !find<QTextEdit>("why")->isVisible() && !isEnabled("retry"));
         QVERIFY(!status().contains("synchronous"));
         QCOMPARE(rail()->caption(), QString());
         const QString footnote = find<LevelGridView>()->footnote();
         QVERIFY2(footnote.contains("OFF") && !footnote.contains("NORMAL"), qPrintable(footnote));
-        click<QPushButton>("compareLevels");
+        trigger("compareLevels");
         QCOMPARE(headline(), ofSweep);
     }
 
@@ -328,7 +329,7 @@ private Q_SLOTS:
         QVERIFY(grid->footnote().startsWith("2 clients"));
         run();
         QCOMPARE(lab().subject(), PageSubject::LiveRun);
-        QVERIFY(!grid->isVisible() && !find<QPushButton>("compareLevels")->isChecked());
+        QVERIFY(!grid->isVisible() && !find<QAction>("compareLevels")->isChecked());
     }
 
     SAMPLED void aCellOfARaceRunsAsInTheGrid()
@@ -367,11 +368,11 @@ private Q_SLOTS:
         clickGap(4);
         QVERIFY(!rail()->flag().isPending() && !showsText("previous settings") && !showsText("next run"));
 
-        chooseIn("synchronousInSight", "OFF");
+        chooseIn("synchronous", "OFF");
         step(1);
         QVERIFY2(status().contains("synchronous FULL (next run: OFF)"), qPrintable(status()));
         QCOMPARE(headlineDetail(), "The changed settings apply to the next run, not to this one.");
-        click<QToolButton>("cutPower");
+        chooseFailure(Fault::Kind::PowerCut);
         QVERIFY(rail()->flag().isPending());
         lab().presenter().stepBack();
         QCOMPARE(headlineDetail(), "Viewing an earlier point. The changed settings apply to the next run.");
@@ -421,15 +422,14 @@ private Q_SLOTS:
     void theStatusBarIsTrueWithoutARun()
     {
         openWith(ExperimentModel::defaults());
-        chooseIn("synchronousInSight", "OFF");
+        chooseIn("synchronous", "OFF");
         QVERIFY(m_window->close());
         openWindow({1366, 768});
         QVERIFY2(status().endsWith("journal DELETE  ·  synchronous OFF"), qPrintable(status()));
         lab().settings().edit([](Experiment &experiment) { experiment.file.journal = Journal::Wal; });
         QVERIFY2(status().contains("journal DELETE (next run: WAL)"), qPrintable(status()));
         run();
-        QVERIFY2(status().endsWith("journal WAL  ·  synchronous OFF  ·  workers in this run: 0 busy, 1 idle"),
-                 qPrintable(status()));
+        QVERIFY2(status().endsWith("journal WAL  ·  synchronous OFF"), qPrintable(status()));
         press("reset");
         QTRY_VERIFY(now().clients().isEmpty() && now().hasEnded());
         QVERIFY2(status().endsWith("journal WAL  ·  synchronous OFF"), qPrintable(status()));

@@ -618,14 +618,12 @@ private Q_SLOTS:
     void bannersFollowTheTheme()
     {
         openPuzzle(QStringLiteral("41-one-kill-two-jobs"));
-        for (const char *name : {"tour", "messageBar"}) {
-            find<QWidget>(name)->show();
-            QTRY_VERIFY(find<QWidget>(name)->parentWidget()->height() > 20);
-        }
+        find<QWidget>("messageBar")->show();
+        QTRY_VERIFY(find<QWidget>("messageBar")->parentWidget()->height() > 20);
         QCoreApplication::processEvents();
         for (const Scheme scheme : {Scheme::Dark, Scheme::Light}) {
             applyScheme(scheme);
-            for (const char *name : {"puzzleBanner", "tour", "messageBar"})
+            for (const char *name : {"puzzleBanner", "messageBar"})
                 QTRY_COMPARE(find<QWidget>(name)->grab().toImage().pixelColor(4, 10).lightness() < 128, scheme == Scheme::Dark);
         }
     }

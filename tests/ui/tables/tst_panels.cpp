@@ -178,19 +178,6 @@ private Q_SLOTS:
         panel.show(timeline.latest());
         QCOMPARE(panel.view()->model()->rowCount(), 1);
         QVERIFY(!panel.view()->model()->index(0, 0).data(RowsModel::GoneRole).toBool());
-
-        QSignalSpy asked(&panel, &TablePanel::deleteRequested);
-        auto *button = panel.findChild<QToolButton *>("deleteRecords");
-        panel.setDeletable(false);
-        QTest::mouseClick(button, Qt::LeftButton);
-        QCOMPARE(asked.size(), 0);
-        panel.setDeletable(true);
-        QTest::mouseClick(button, Qt::LeftButton);
-        QCOMPARE(asked.size(), 1);
-        // The word is there where it fits, and only there.
-        QCOMPARE(button->toolButtonStyle(), Qt::ToolButtonTextBesideIcon);
-        panel.resize(230, 180);
-        QCOMPARE(button->toolButtonStyle(), Qt::ToolButtonIconOnly);
     }
 
     /// The end is followed only by one who is at the end.

@@ -160,19 +160,18 @@ private Q_SLOTS:
     void presentation()
     {
         open();
-        auto *speed = find<QToolBar>("tools")->findChild<QSlider *>();
-        const int speedBefore = speed->value();
+        const int speedBefore = speed().speed();
         const qreal sizeBefore = m_window->font().pointSizeF();
         auto *matrix = find<QWidget>("matrix");
         const auto isEveryday = [&] {
             return m_window->menuBar()->isVisible() && m_window->statusBar()->isVisible() && matrix->isVisible()
-                && !m_window->isFullScreen() && qFuzzyCompare(m_window->font().pointSizeF(), sizeBefore) && speed->value() == speedBefore;
+                && !m_window->isFullScreen() && qFuzzyCompare(m_window->font().pointSizeF(), sizeBefore) && speed().speed() == speedBefore;
         };
         QVERIFY(isEveryday());
         key(Qt::Key_F11);
         QVERIFY(m_window->isFullScreen() && !m_window->menuBar()->isVisible() && !matrix->isVisible());
         QTRY_VERIFY(m_window->font().pointSizeF() > sizeBefore * 1.3);
-        QVERIFY(speed->value() < speedBefore);
+        QVERIFY(speed().speed() < speedBefore);
         // The keys of the hidden menus work; the text goes from 80 % to 250 %.
         for (int i = 0; i < 20; ++i)
             key(Qt::Key_Plus, Qt::ControlModifier);

@@ -23,9 +23,9 @@ class TestCutThePower : public QObject, PagesTest
         openWindow({1366, 768});
         fullSpeed();
         pickDesign("one-commit");
-        click<QToolButton>("cutPower");
-        chooseIn("journalInSight", journal);
-        chooseIn("synchronousInSight", level);
+        chooseFailure(Fault::Kind::PowerCut);
+        chooseIn("journal", journal);
+        chooseIn("synchronous", level);
         clickGap(6); // After the reply.
     }
     void run()
@@ -57,16 +57,16 @@ private Q_SLOTS:
         QCOMPARE(countsByShell(file()), "0,0"); // The user's file is untouched.
         QCOMPARE(LabFile::journalOf(file()), Journal::Delete);
 
-        auto *safer = find<QPushButton>("saferLevel");
+        auto *safer = find<QPushButton>("nextStep");
         QTRY_VERIFY_WITH_TIMEOUT(safer->isVisible(), 60'000);
         QCOMPARE(safer->text(), "Run again with FULL");
         const quint64 before = now().fold();
         QTest::mouseClick(safer, Qt::LeftButton);
         waitForNext(before);
         QCOMPARE(now().verdict(), Verdict::Once);
-        QCOMPARE(find<QComboBox>("synchronousInSight")->currentText(), "FULL");
+        QCOMPARE(find<QComboBox>("synchronous")->currentText(), "FULL");
         QCOMPARE(outcomes()->count(), 1);
-        QVERIFY(!safer->isVisible());
+        QCOMPARE(nextStep(), "Start the lessons");
     }
 
     void aDesignOfOnesOwnIsCutLikeAnyOther()
@@ -87,9 +87,9 @@ private Q_SLOTS:
         const auto entry = std::ranges::find_if(entries, [](const QAction *one) { return one->text() == "My design"; });
         QVERIFY(entry != entries.end());
         (*entry)->trigger();
-        click<QToolButton>("cutPower");
-        chooseIn("journalInSight", "WAL");
-        chooseIn("synchronousInSight", "NORMAL");
+        chooseFailure(Fault::Kind::PowerCut);
+        chooseIn("journal", "WAL");
+        chooseIn("synchronous", "NORMAL");
         clickGap(5); // After the reply.
         run();
         QCOMPARE(now().experiment().design.steps, mine.steps);
@@ -98,7 +98,7 @@ private Q_SLOTS:
         QVERIFY(layers().layers[StorageLayers::PageCache].isWiped);
         QCOMPARE(outcomes()->count(), 2);
 
-        chooseIn("synchronousInSight", "FULL");
+        chooseIn("synchronous", "FULL");
         run();
         QCOMPARE(now().experiment().design.steps, mine.steps);
         QCOMPARE(now().verdict(), Verdict::Once);
@@ -122,7 +122,7 @@ private Q_SLOTS:
             QVERIFY(outcomes()->item(row)->text().startsWith("● " + verdictWord(expected[row])));
             QVERIFY(headlineDetail().contains("Simulated power cut"));
         }
-        click<QToolButton>("killProcess"); // Back on the user's file, without a question about its rows.
+        chooseFailure(Fault::Kind::Kill); // Back on the user's file, without a question about its rows.
         run();
         QCOMPARE(countsByShell(file()), "1,1");
         QVERIFY(!outcomes()->isVisible() && m_window->session().copy().isEmpty());
@@ -132,8 +132,7 @@ private Q_SLOTS:
     {
         chooseCut("DELETE", "FULL");
         find<QAction>("asks")->trigger();
-        auto *speed = find<QToolBar>("tools")->findChild<QSlider *>();
-        QTest::keyClick(speed, Qt::Key_Left);
+        almostFullSpeed();
         press("run");
         QTRY_VERIFY_WITH_TIMEOUT(find<QPushButton>("predict1")->isVisible(), 60'000);
         QVERIFY(!now().cut() && !outcomes()->isVisible());
@@ -145,7 +144,7 @@ private Q_SLOTS:
     void existingRowsAreCopiedAndLeftAlone()
     {
         chooseCut("DELETE", "FULL");
-        click<QToolButton>("killProcess");
+        chooseFailure(Fault::Kind::Kill);
         run();
         m_window->view().settings().edit([](Experiment &experiment) {
             experiment.emptyFirst = false;
@@ -162,7 +161,7 @@ private Q_SLOTS:
     void everyKillPointShowsTheWorstOutcome()
     {
         chooseCut("WAL", "OFF");
-        click<QToolButton>("outcomeTable");
+        trigger("outcomeTable");
         QCoreApplication::sendPostedEvents(); // Lays out the panel.
         click<QAbstractButton>("runAll");
         QTRY_COMPARE_WITH_TIMEOUT(m_window->view().figureContent().outcomes.size(), 7, 60'000);
@@ -174,7 +173,7 @@ private Q_SLOTS:
     void aCellOfTheGridOpensItsRun()
     {
         chooseCut("DELETE", "FULL");
-        click<QPushButton>("compareLevels");
+        trigger("compareLevels");
         auto *grid = find<LevelGridView>();
         QTRY_VERIFY_WITH_TIMEOUT(grid->itemCount() == 35 && grid->grid().isComplete(), 120'000);
         QCOMPARE(grid->itemText(6), "kill, any level; after reply: once");
@@ -187,7 +186,7 @@ private Q_SLOTS:
         QCOMPARE(now().experiment().file.synchronous, Synchronous::Normal);
         QCOMPARE(now().verdict(), Verdict::Lost);
 
-        click<QPushButton>("compareLevels");
+        trigger("compareLevels");
         QVERIFY(grid->grid().isComplete());
         before = now().fold();
         for (const Qt::Key key : {Qt::Key_Down, Qt::Key_Down, Qt::Key_Return})
@@ -200,13 +199,13 @@ private Q_SLOTS:
     void theChoiceAndASavedRunSurviveARestart()
     {
         chooseCut("WAL", "NORMAL");
-        find<QSpinBox>("clientsInSight")->setValue(3);
+        find<QSpinBox>("clients")->setValue(3);
         run();
         const QString path = m_folder->filePath("cut.retrylab");
         QVERIFY(saveRuns({{m_window->view().runs().constFirst()}}, path));
         QVERIFY(m_window->close());
         openWindow({1366, 768});
-        QVERIFY(find<QToolButton>("cutPower")->isChecked());
+        QCOMPARE(find<QComboBox>("failure")->currentText(), "cut the power");
         m_window->openGiven(path, false);
         QTRY_VERIFY(outcomes()->isVisible());
         QCOMPARE(outcomes()->count(), 2);

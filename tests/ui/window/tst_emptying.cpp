@@ -123,7 +123,7 @@ private Q_SLOTS:
         press("retry");
         settle();
         runAnew();
-        click<QToolButton>("deleteRecords");
+        trigger("deleteRecords");
         QTRY_COMPARE(now().counts().records, 0);
         runAnew();
         tidyUp();

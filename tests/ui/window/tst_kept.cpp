@@ -122,7 +122,9 @@ private Q_SLOTS:
         fullSpeed();
         m_window->resize(1400, 900);
         auto *splitter = m_window->view().findChild<QSplitter *>();
-        splitter->setSizes({300, 700, 350});
+        QCoreApplication::processEvents();
+        splitter->setSizes({700, 450});
+        Q_EMIT splitter->splitterMoved(700, 1);
         const QList<int> sizes = splitter->sizes();
         const Experiment experiment = m_window->view().experiment();
 
@@ -140,7 +142,7 @@ private Q_SLOTS:
         QCOMPARE(m_window->session().file(), file());
         QVERIFY(m_window->view().experiment() == experiment);
         QCOMPARE(find<RailView>()->killGap(), 1);
-        QCOMPARE(m_window->view().findChild<QSplitter *>()->sizes(), sizes);
+        QTRY_COMPARE(m_window->view().findChild<QSplitter *>()->sizes(), sizes);
     }
 
     /// What the columns were like with large text is not what the user wants of them with usual text.
@@ -152,7 +154,7 @@ private Q_SLOTS:
         for (int i = 0; i < 8; ++i)
             QTest::keyClick(m_window.get(), Qt::Key_Plus, Qt::ControlModifier);
         QCoreApplication::processEvents();
-        columns()->setSizes({500, 400, 460});
+        columns()->setSizes({400, 460});
         m_window->close();
         m_window.reset();
         QSettings().remove("textSize");
@@ -186,14 +188,14 @@ private Q_SLOTS:
         QCOMPARE(QApplication::font(), font);
         open();
         QVERIFY(!LabFiles::last().isEmpty());
-        QCOMPARE(find<QToolBar>("tools")->findChild<QSlider *>()->value(), 4);
+        QCOMPARE(speed().speed(), 4);
         QCOMPARE(m_window->view().experiment().clients, 1);
         fullSpeed();
         press("run");
         settle();
         QCOMPARE(now().verdict(), Verdict::Once);
         closeAndOpen(); // And leaves a good one behind.
-        QCOMPARE(find<QToolBar>("tools")->findChild<QSlider *>()->value(), 7);
+        QCOMPARE(speed().speed(), 7);
     }
 
     /// On a disk that is not there just now: nobody wants its folders made anew elsewhere without a word.

@@ -115,7 +115,7 @@ private Q_SLOTS:
         QTRY_COMPARE(now().counts().records, Observer::rowLimit);
         QCOMPARE(requests->indexAt({0, 0}).siblingAtColumn(2).data().toString(), top);
         QVERIFY(countSaid("requests").startsWith(QStringLiteral("rows: 2,000")));
-        click<QToolButton>("deleteRecords");
+        trigger("deleteRecords");
         QTRY_COMPARE(requests->model()->rowCount(), 0);
         QVERIFY(countSaid("requests").startsWith(QStringLiteral("rows: 0")));
     }
@@ -144,7 +144,7 @@ private Q_SLOTS:
         // Before it, the run is there as it was.
         find<QSlider>("rewind")->setValue(int(events));
         QCOMPARE(find<QTableView>("jobs")->model()->rowCount(), 1);
-        click<QToolButton>("deleteRecords");
+        trigger("deleteRecords");
         QTRY_COMPARE(now().counts().records, 0);
         QCOMPARE(now().assessment().of(now().experiment().request).evidence.records, 0);
     }

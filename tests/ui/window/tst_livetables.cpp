@@ -118,10 +118,11 @@ private Q_SLOTS:
                  qPrintable(label("why")));
         const Moment::Kill *found = now().killOf(1);
         const Moment::Kill kill = found ? *found : Moment::Kill();
-        QVERIFY(found && kill.pid != now().kill()->pid);
-        QVERIFY(label("why").contains(QStringLiteral("(PID %1) was killed before INSERT requests").arg(kill.pid)));
+        QVERIFY(found && kill.worker != now().kill()->worker);
+        QVERIFY(label("why").contains(QStringLiteral("Worker %1 was killed before INSERT requests").arg(kill.worker + 1)));
+        openPanel("showStorage");
         QVERIFY(m_window->view().findChild<QWidget *>("layers")->accessibleName().contains("the last kill (client 3)"));
-        Q_EMIT m_window->view().findChild<HeadlineBar *>()->crashReplayRequested();
+        trigger("watchDeath");
         QTRY_VERIFY(label("headlineText").startsWith("Client 2: The server crashed"));
         QSignalSpy moments(m_window->view().findChild<PlaybackModel *>(), &PlaybackModel::momentChanged);
         find<QSlider>("rewind")->setValue(find<QSlider>("rewind")->value() + 6); // Another client's worker is acting.
@@ -164,7 +165,7 @@ private Q_SLOTS:
     void aQueueShowsItsAckAndRedelivery()
     {
         run(u"queue-done-last", "after-commit");
-        QCOMPARE(column("jobs", 4), (QStringList{"1, delivery 1", "2, delivery 2"}));
+        QCOMPARE(column("jobs", 4), (QStringList{"delivery 1", "delivery 2"}));
         QVERIFY2(label("why").contains("killed before ack"), qPrintable(label("why")));
         QCOMPARE(subjectHistory(),
                  (QStringList{"request-7: waiting in the queue", "request-7: delivered, no ack yet",

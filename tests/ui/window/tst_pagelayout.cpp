@@ -3,7 +3,7 @@
 #include "explanation/interleavingview.h"
 #include "explanation/storypanel.h"
 #include "explanation/whypanel.h"
-#include "killpage/storagepanel.h"
+#include "killpage/tablecolumn.h"
 #include "narration/eventtext.h"
 #include "timeline/timelineview.h"
 #include "ui/window/pagestest.h"
@@ -71,7 +71,7 @@ class TestPageLayout : public QObject, PagesTest
     }
     int visibleRows(const char *name) const
     {
-        const auto *table = find<StoragePanel>()->findChild<QTableView *>(name);
+        const auto *table = find<TableColumn>()->findChild<QTableView *>(name);
         return table->viewport()->visibleRegion().boundingRect().height() / table->rowHeight(0);
     }
     void run()
@@ -158,6 +158,8 @@ private Q_SLOTS:
         for (const Which which : {Which::Lessons, Which::Break, Which::PowerCut, Which::Retention, Which::Lab}) {
             turnTo(which);
             QTRY_COMPARE(zoom(), 140);
+            for (const char *name : {"pages", "tools", "fileStatus"})
+                QCOMPARE(find<QWidget>(name)->font().pointSizeF(), page()->font().pointSizeF());
             finishLayout();
             QTRY_VERIFY(!pageScrolls());
         }
@@ -178,15 +180,15 @@ private Q_SLOTS:
     {
         openWindow({1920, 1080});
         finishLayout();
-        const auto *side = page()->findChild<LayersView *>();
+        const auto *side = page()->findChild<TableColumn *>();
         const auto *columns = page()->findChild<QSplitter *>(QString(), Qt::FindDirectChildrenOnly);
-        QSplitterHandle *handle = columns->handle(2);
+        QSplitterHandle *handle = columns->handle(1);
         QTest::mousePress(handle, Qt::LeftButton, {}, {1, 50});
         QTest::mouseMove(handle, {-180, 50});
         QTest::mouseRelease(handle, Qt::LeftButton, {}, {1, 50});
-        QTRY_VERIFY(side->width() > 600);
+        QTRY_VERIFY(side->width() > 800);
         m_window->resize(1024, 768);
-        QTRY_VERIFY(side->width() < 420);
+        QTRY_VERIFY(side->width() > 420 && side->width() < 500);
     }
 
     void aQueuesFailureIsTracedInQueueTerms()
@@ -221,7 +223,7 @@ private Q_SLOTS:
     {
         openScreen();
         runClients(1);
-        const int normalHeight = find<StoragePanel>()->height();
+        const int normalRowHeight = find<QTableView>("jobs")->rowHeight(0);
         runClients(10);
         QTRY_VERIFY2(visibleRows("jobs") >= 6 && visibleRows("requests") >= 6, qPrintable(QString::number(visibleRows("jobs"))));
         const auto isRow = [](const SceneShape &shape) { return shape.kind == SceneShape::Kind::Area && shape.source.row >= 0; };
@@ -233,7 +235,7 @@ private Q_SLOTS:
         runClients(3);
         QTRY_VERIFY(visibleRows("jobs") >= 6);
         runClients(1);
-        QTRY_COMPARE(find<StoragePanel>()->height(), normalHeight);
+        QTRY_COMPARE(find<QTableView>("jobs")->rowHeight(0), normalRowHeight);
     }
 
     void everyOutcomeFitsBelowTemporarySettings_data() { addScreens(); }
@@ -292,7 +294,8 @@ private Q_SLOTS:
         QVERIFY(sentences.contains("Worker 2, next step: reply."));
         const QString killed = QStringLiteral("Worker 1 (PID %1) was killed").arg(now().kill()->pid);
         QCOMPARE(sentences.filter(killed).size(), 1);
-        QVERIFY(label("why").contains(killed));
+        openPanel("details");
+        QVERIFY(label("processes").contains(QStringLiteral("Worker 1 (PID %1)").arg(now().kill()->pid)));
     }
 
     void transitionsNeverDelayARun()

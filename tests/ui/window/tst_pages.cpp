@@ -56,7 +56,7 @@ private Q_SLOTS:
         QCOMPARE(kill->counts, Counts());
         QCOMPARE(now().verdict(), Verdict::Once);
         QCOMPARE(countsByShell(file()), "1,1");
-        QVERIFY(label("why").contains(QStringLiteral("hot journal (%1 bytes)").arg(QLocale().toString(kill->files->journal()))));
+        QVERIFY(label("why").contains("It left a hot journal, which the next reader used"));
         QCOMPARE(column("matrix", 1).join(u'|'), matrix); // Its rows are the places between the steps.
     }
 
@@ -112,7 +112,7 @@ private Q_SLOTS:
             const auto *timeline = find<TimelineView>();
             const auto isInSight = [&] { // Its room grows once the page has become longer than the screen.
                 const Scene &scene = timeline->scene();
-                return !scene.shapes.isEmpty() && scene.pageCount == 1 && scene.pixelSize().height() <= timeline->height();
+                return !scene.shapes.isEmpty() && scene.scale >= 1 && scene.pixelSize().height() <= timeline->height();
             };
             QTRY_VERIFY(isInSight());
             for (int i = 0; i < 5; ++i)

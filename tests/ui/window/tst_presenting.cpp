@@ -1,7 +1,7 @@
 #include "durability/levelgridview.h"
 #include "killpage/choicebar.h"
 #include "killpage/raildeck.h"
-#include "killpage/storagepanel.h"
+#include "killpage/tablecolumn.h"
 #include "explanation/headlinebar.h"
 #include "presentation/runlist.h"
 #include "presentation/sidebyside.h"
@@ -125,16 +125,6 @@ class TestPresenting : public QObject, private WindowTest
         }
         return names.join(' ');
     }
-    int visibleControls() const
-    {
-        int count = 0;
-        for (const QWidget *widget : m_window->findChildren<QWidget *>()) {
-            count += widget->isVisible() &&
-                     (qobject_cast<const QAbstractButton *>(widget) || qobject_cast<const QSlider *>(widget) ||
-                      qobject_cast<const QComboBox *>(widget) || qobject_cast<const QSpinBox *>(widget));
-        }
-        return count;
-    }
 
 private Q_SLOTS:
     void initTestCase() { nameTheTest(); }
@@ -233,7 +223,7 @@ private Q_SLOTS:
         QCOMPARE(number, 19);
         QVERIFY(now().hasEnded() && isResting()); // The last result stays.
         QCOMPARE(caption(), findScenario(u"exercise-3-outbox")->conclusion());
-        for (const char *control : {"cutPower", "synchronousInSight", "clientsInSight"})
+        for (const char *control : {"failure", "synchronous", "clients"})
             QCOMPARE(find<QWidget>(control)->visibleRegion().boundingRect(), find<QWidget>(control)->rect());
     }
 
@@ -252,7 +242,7 @@ private Q_SLOTS:
         QCOMPARE(caption(), cut.conclusion());
 
         m_window->view().setAsks(false);
-        chooseIn("synchronousInSight", "EXTRA");
+        chooseIn("synchronous", "EXTRA");
         fullSpeed();
         press("run");
         QTRY_COMPARE(now().experiment().file.synchronous, Synchronous::Extra);
@@ -283,7 +273,7 @@ private Q_SLOTS:
         QTRY_VERIFY(grid->itemCount() > 0);
         savePicture("lecture-levels");
         click<QToolButton>("compareLevelsInLecture");
-        QVERIFY(!grid->isVisible() && find<StoragePanel>()->isVisible());
+        QVERIFY(!grid->isVisible() && find<TableColumn>()->isVisible());
         QCOMPARE(place(), "8 of 19");
     }
 
@@ -300,7 +290,7 @@ private Q_SLOTS:
         settle();
         finishLayout();
         savePicture("ten-clients");
-        const QTableView *jobs = m_window->view().findChild<StoragePanel *>()->findChild<QTableView *>();
+        const QTableView *jobs = m_window->view().findChild<TableColumn *>()->findChild<QTableView *>();
         QVERIFY2(jobs->viewport()->height() >= 5 * jobs->rowHeight(0), qPrintable(QString::number(jobs->viewport()->height())));
         key(Qt::Key_Escape);
         QTRY_VERIFY(m_window->view().findChild<RailDeck *>()->isVisible());
@@ -329,7 +319,7 @@ private Q_SLOTS:
             m_window->view().settings().edit([&shown](Experiment &e) { e = shown; });
             QCOMPARE(headline(), result);
         }
-        chooseIn("synchronousInSight", "EXTRA");
+        chooseIn("synchronous", "EXTRA");
         QCOMPARE(headline(), kOutdated);
         QCOMPARE(find<QAction>("run")->iconText(), "Run");
         savePicture("outdated");
@@ -452,9 +442,9 @@ private Q_SLOTS:
     {
         openForClass();
         runScenario("retry");
-        QVERIFY(!find<QPushButton>("comparePrevious")->isEnabled());
+        QVERIFY(!find<QPushButton>("comparePrevious")->isVisible());
         click<QPushButton>("addRun");
-        QVERIFY(!find<QPushButton>("addRun")->isEnabled());
+        QVERIFY(!find<QPushButton>("addRun")->isVisible());
         runScenario("effect-only");
         click<QPushButton>("comparePrevious");
         QVERIFY(find<SideBySide>()->isVisible());
@@ -512,18 +502,6 @@ private Q_SLOTS:
         find<QAction>("editChapter")->trigger();
         answer("Discard");
         QTRY_COMPARE(find<RunList>()->count(), 19);
-    }
-
-    /// A new control has to replace another.
-    void theMainPageHasFewControls()
-    {
-        openForClass();
-        m_window->view().setAsks(false);
-        press("run");
-        settle();
-        QTRY_VERIFY(find<QToolBar>("tools")->widgetForAction(find<QAction>("switchLanguage")));
-        QCoreApplication::processEvents();
-        QVERIFY2(visibleControls() <= 26, qPrintable(QString::number(visibleControls())));
     }
 };
 

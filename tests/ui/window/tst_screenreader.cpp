@@ -6,9 +6,11 @@
 #include "rail/fileoptrack.h"
 #include "rail/raileditor.h"
 #include "retentionpage/retentionband.h"
+#include "retentionpage/retentiontables.h"
 #include "timeline/timelineview.h"
 #include "ui/window/windowtest.h"
 #include "widgets/plaincombo.h"
+#include "window/manualview.h"
 #include "window/messagebar.h"
 
 #include <QAccessible>
@@ -163,15 +165,47 @@ private Q_SLOTS:
         open();
         chooseDesign(u"effect-first");
         clickGap(2);
-        fullSpeed();
-        QTest::keyClick(find<QToolBar>("tools")->findChild<QSlider *>(), Qt::Key_Left); // As fast as it goes, nobody is asked.
+        almostFullSpeed();
         s_spoken.clear();
         press("run");
         QTRY_COMPARE(timesSpoken("How many jobs"), 1);
+        QCOMPARE(timesSpoken("Press 0, 1 or 2"), 1);
+        QCOMPARE(m_window->focusWidget()->objectName(), "headline");
         click<QPushButton>("predict2");
         settle();
         QTRY_COMPARE(timesSpoken("done twice"), 1);
         QVERIFY2(timesSpoken("crashed between two commits") <= 1, qPrintable(s_spoken.join(u'\n')));
+    }
+
+    void aSweepAndTheGridAreHeard()
+    {
+        openWindow({1366, 768});
+        chooseDesign(u"effect-only");
+        find<QTimer>("sweepPause")->setInterval(0);
+        s_spoken.clear();
+        trigger("everyGap");
+        QTRY_VERIFY_WITH_TIMEOUT(m_window->view().subject() == PageSubject::Sweep, 60'000);
+        for (const Case &one : killPointCases(m_window->view().experiment()))
+            QVERIFY2(timesSpoken(qUtf8Printable("Kill point " + one.label() + ':')) > 0, qPrintable(s_spoken.join(u'\n')));
+        trigger("compareLevels");
+        QTRY_VERIFY_WITH_TIMEOUT(find<LevelGridView>()->itemCount() > 0 && find<LevelGridView>()->grid().isComplete(), 120'000);
+        QTRY_VERIFY2(timesSpoken(qUtf8Printable(label("headlineText"))) > 0, qPrintable(s_spoken.join(u'\n')));
+    }
+
+    void downSelectsTheFirstRowOfATable()
+    {
+        openWindow({1366, 768});
+        fullSpeed();
+        press("run");
+        settle();
+        auto *jobs = find<QTableView>("jobs");
+        m_window->activateWindow();
+        jobs->setFocus(Qt::TabFocusReason);
+        QTRY_VERIFY(jobs->hasFocus());
+        for (const int row : {0, 1}) {
+            QTest::keyClick(jobs, Qt::Key_Down);
+            QCOMPARE(jobs->selectionModel()->selectedRows().value(0).row(), row);
+        }
     }
 
     void hiddenPageIsQuiet()
@@ -221,6 +255,46 @@ private Q_SLOTS:
         QVERIFY(run->isVisible());
     }
 
+    void retentionTablesHaveDistinctNames()
+    {
+        open();
+        turnTo(MainWindow::Page::Retention);
+        const auto names = [this] {
+            QStringList all;
+            for (const QTableView *table : find<RetentionTables>()->findChildren<QTableView *>())
+                all << table->accessibleName();
+            all.removeDuplicates();
+            return all;
+        };
+        QCOMPARE(names().size(), 6);
+        QTRY_VERIFY(names().contains("1. After the first attempt, jobs table") && names().filter("the record ").size() == 2);
+        Language::use(QStringLiteral("ko"));
+        QTRY_COMPARE(names().filter("테이블").size(), 6);
+        m_window->setFont(QFont(m_window->font().family(), 15));
+        QCOMPARE(names().size(), 6);
+    }
+
+    void linksInHelpAreHeard()
+    {
+        QWidget window;
+        auto *view = new ManualView(&window);
+        auto *other = new QLineEdit(&window);
+        view->setPage("See [the `jobs` table](a.md) and [the glossary](b.md).");
+        window.show();
+        window.activateWindow();
+        QVERIFY(QTest::qWaitForWindowActive(&window));
+        view->setFocus();
+        QCoreApplication::processEvents();
+        QTest::keyClick(view, Qt::Key_Tab);
+        QTest::keyClick(view, Qt::Key_Tab);
+        QTest::keyClick(view, Qt::Key_Backtab);
+        QCOMPARE(s_spoken, (QStringList{"the jobs table, link", "the glossary, link", "the jobs table, link"}));
+        QTest::keyClick(view, Qt::Key_Tab);
+        s_spoken.clear();
+        QTest::keyClick(view, Qt::Key_Tab);
+        QVERIFY(other->hasFocus() && s_spoken.isEmpty());
+    }
+
     void placesAreHeard()
     {
         open();
@@ -230,14 +304,13 @@ private Q_SLOTS:
         hearPlaces(find<RailView>(), {Qt::Key_Home, Qt::Key_Right, Qt::Key_Right, Qt::Key_Delete});
         hearPlaces(find<TimelineView>(), {Qt::Key_Home, Qt::Key_Right, Qt::Key_Right, Qt::Key_End});
         hearPlaces(find<QSlider>("rewind"), {Qt::Key_Home, Qt::Key_Right, Qt::Key_Right});
-        hearPlaces(find<QToolBar>("tools")->findChild<QSlider *>(), {Qt::Key_Home, Qt::Key_Right, Qt::Key_End});
         if (!find<FileOpTrack>()->isVisible())
             QTest::mouseClick(find<FileOpStrip>()->findChild<QToolButton *>(), Qt::LeftButton);
         hearPlaces(find<FileOpTrack>(), {Qt::Key_Home, Qt::Key_Right, Qt::Key_Right, Qt::Key_Delete});
         turnTo(MainWindow::Page::Retention);
         hearPlaces(find<RetentionBand>(), {Qt::Key_Home, Qt::Key_Right, Qt::Key_PageUp});
         turnTo(MainWindow::Page::Lab);
-        click<QPushButton>("compareLevels");
+        trigger("compareLevels");
         QTRY_VERIFY_WITH_TIMEOUT(find<LevelGridView>()->itemCount() > 0 && find<LevelGridView>()->grid().isComplete(), 120'000);
         hearPlaces(find<LevelGridView>(), {Qt::Key_Right, Qt::Key_Down, Qt::Key_Left});
         turnTo(MainWindow::Page::Break);
@@ -251,6 +324,8 @@ private Q_SLOTS:
     {
         open();
         fullSpeed();
+        press("run"); // The slider appears with the first run.
+        settle();
         for (QWidget *widget : std::initializer_list<QWidget *>{find<QSlider>("rewind"), find<TimelineView>()}) {
             reach(widget);
             QTRY_VERIFY(!s_places.isEmpty());
@@ -267,7 +342,7 @@ private Q_SLOTS:
     {
         open();
         turnTo(MainWindow::Page::Break);
-        QTRY_VERIFY(timesSpoken("kill points") > 0); // The first look, with nothing to press.
+        QTRY_VERIFY(timesSpoken("Kills: passed at all") > 0); // The first look, with nothing to press.
     }
 
     void designThatCannotRunIsHeard()
@@ -290,6 +365,7 @@ private Q_SLOTS:
         fullSpeed();
         press("run");
         settle();
+        openPanel("showExplanation");
         auto *why = find<QTextEdit>("why");
         QVERIFY(why->focusPolicy() & Qt::TabFocus);
         reach(why);

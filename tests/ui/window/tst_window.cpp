@@ -49,7 +49,7 @@ private Q_SLOTS:
         QCOMPARE(now().counts(), (Counts{1, 1}));
         QCOMPARE(label("countsAfterKill"), "○ 0 · 0");
         QCOMPARE(label("countsAfterRetry"), "✓ 1 · 1");
-        QVERIFY(label("verdict").contains(verdictWord(Verdict::Once)));
+        QCOMPARE(label("whyTitle"), QCoreApplication::translate("Why", "Retrying is safe here"));
         QCOMPARE(column("jobs", 1), QStringList{"1"});
         QCOMPARE(column("requests", 2), QStringList{"request-7"});
         QCOMPARE(countsByShell(file()), "1,1");
@@ -70,7 +70,8 @@ private Q_SLOTS:
         QCOMPARE(label("countsAfterKill"), "✓ 1 · 0");
         QCOMPARE(label("countsAfterRetry"), "×2 2 · 1");
         QCOMPARE(column("jobs", 0), (QStringList{"×2", "×2"}));
-        QVERIFY(label("verdict").contains(verdictWord(Verdict::Duplicate)));
+        QCOMPARE(label("whyTitle"), QCoreApplication::translate("Why", "Not safe here: an effect was duplicated"));
+        QVERIFY(find<QLabel>("verdict")->isHidden()); // The headline has it.
         QCOMPARE(countsByShell(file()), "2,1");
     }
 
@@ -96,7 +97,7 @@ private Q_SLOTS:
         QCOMPARE(now().counts(), (Counts{1, 1}));
         payload->selectAll();
         QTest::keyClicks(payload, "report");
-        QTest::mouseClick(find<QAbstractButton>("deleteRecords"), Qt::LeftButton);
+        trigger("deleteRecords");
         QTRY_COMPARE(now().counts(), (Counts{1, 0}));
         press("retry");
         settle();
@@ -137,9 +138,7 @@ private Q_SLOTS:
     void pauseAndReset()
     {
         open();
-        auto *speed = find<QToolBar>("tools")->findChild<QSlider *>();
-        QTest::keyClick(speed, Qt::Key_Home);
-        QTest::keyClick(speed, Qt::Key_Right); // The slowest.
+        speed().setSpeed(SpeedMenu::slowMotion);
         press("run");
         QTRY_COMPARE(m_window->session().state(), LabSession::State::Running);
         press("run"); // Pause.
@@ -208,7 +207,7 @@ private Q_SLOTS:
         QVERIFY2(said.contains("refused.sqlite"), qPrintable(said));
         for (const char *action : {"run", "step", "kill", "retry", "reset"})
             QVERIFY2(!find<QAction>(action)->isEnabled(), action);
-        QVERIFY(!find<QToolButton>("deleteRecords")->isEnabled());
+        QVERIFY(!find<QAction>("deleteRecords")->isEnabled());
         QVERIFY(find<TimelineView>()->accessibleDescription().contains("No lab file is open"));
         for (int key : {Qt::Key_F5, Qt::Key_F10, Qt::Key_F6})
             QTest::keyClick(m_window.get(), Qt::Key(key));
@@ -244,18 +243,19 @@ private Q_SLOTS:
         press("run");
         settle();
         QVERIFY(label("why").contains("predict"));
-        QVERIFY(find<QLabel>("verdict")->isHidden());
+        QCOMPARE(label("whyTitle"), "What will happen?");
         const auto isTold = [this] { // Beside the files on disk.
             const auto labels = find<FilesPanel>()->findChildren<QLabel *>();
             return std::any_of(labels.begin(), labels.end(), [](const QLabel *one) { return one->text().contains(verdictSign(Verdict::Once)); });
         };
         QVERIFY(!isTold());
+        openPanel("outcomeTable");
         auto *matrix = find<QTableWidget>("matrix");
         QTest::mouseClick(matrix->viewport(), Qt::LeftButton, {}, matrix->visualItemRect(matrix->item(4, 2)).center());
         QTRY_VERIFY(find<QMenu>("predict"));
         find<QMenu>("predict")->actions().last()->trigger();
         QVERIFY2(label("why").contains("was killed before COMMIT"), qPrintable(label("why")));
-        QVERIFY(find<QLabel>("verdict")->isVisible());
+        QCOMPARE(label("whyTitle"), "Retrying is safe here");
         QVERIFY(isTold());
     }
 
@@ -295,6 +295,8 @@ private Q_SLOTS:
         }
         QTRY_VERIFY(label("why").contains("Click a marker between two steps")); // Not that nothing has been run yet.
         // The recording behind a row can be looked at, and left again.
+        openPanel("outcomeTable");
+        matrix->scrollToItem(matrix->item(1, 1));
         const QRect cell = matrix->visualItemRect(matrix->item(1, 1));
         QTest::mouseClick(matrix->viewport(), Qt::LeftButton, {}, cell.center()); // QTest's DClick is the second one only.
         QTest::mouseDClick(matrix->viewport(), Qt::LeftButton, {}, cell.center());
@@ -392,15 +394,15 @@ private Q_SLOTS:
         for (const QString &language : Language::all()) {
             Language::use(language);
             open();
-            auto *bar = find<QToolBar>("tools");
-            const auto placeOf = [&](const char *name) { return bar->widgetForAction(find<QAction>(name))->geometry(); };
+            auto *bar = find<RunBar>();
+            const auto placeOf = [&](const char *name) { return bar->buttonFor(find<QAction>(name))->geometry(); };
             const QString word = find<QAction>("run")->text();
-            const QRect step = placeOf("step"), reset = placeOf("reset");
+            const QRect step = placeOf("step"), retry = placeOf("retry");
             press("step");
             QTRY_VERIFY(find<QAction>("run")->text() != word);
             QApplication::processEvents();
             QCOMPARE(placeOf("step"), step);
-            QCOMPARE(placeOf("reset"), reset);
+            QCOMPARE(placeOf("retry"), retry);
             m_window.reset();
         }
     }
@@ -480,7 +482,7 @@ private Q_SLOTS:
         QVERIFY(reached.contains(find<TimelineView>()));
         QVERIFY(reached.contains(find<QTableWidget>("matrix")));
         QVERIFY(reached.contains(find<QTableView>("jobs")));
-        QVERIFY(reached.contains(find<QComboBox>("design")));
+        QVERIFY(reached.contains(find<QToolButton>("designs")));
         QVERIFY(reached.contains(find<QPushButton>("runAll")));
         for (const QWidget *widget : reached)
             QVERIFY2(!widget->accessibleName().isEmpty() || qobject_cast<const QAbstractButton *>(widget),

@@ -6,6 +6,8 @@
 #include "rail/railview.h"
 #include "support/labtest.h"
 #include "window/mainwindow.h"
+#include "window/runbar.h"
+#include "window/speedmenu.h"
 
 #include <QAbstractButton>
 #include <QApplication>
@@ -18,8 +20,9 @@
 #include <QTableView>
 #include <QTextEdit>
 #include <QTimer>
-#include <QToolBar>
 #include <QToolButton>
+
+#include <algorithm>
 
 namespace retrylab {
 
@@ -76,10 +79,10 @@ protected:
     /// All that is a click away on the lab's page; and the right design, if no other was chosen before.
     void unfold()
     {
-        for (const char *part : {"moreSettings", "outcomeTable", "details"}) {
-            if (auto *button = find<QToolButton>(part); !button->isChecked())
-                QTest::mouseClick(button, Qt::LeftButton);
-        }
+        if (auto *more = find<QToolButton>("moreSettings"); !more->isChecked())
+            QTest::mouseClick(more, Qt::LeftButton);
+        openPanel("outcomeTable");
+        openPanel("details");
         if (m_window->view().experiment() == ExperimentModel::defaults())
             chooseDesign(u"one-commit");
         QCoreApplication::processEvents(); // The layout's own requests are posted events.
@@ -98,25 +101,49 @@ protected:
         QTRY_VERIFY2(widget->isEnabled(), name); // A page runs an example of its own first.
         QTest::mouseClick(widget, Qt::LeftButton);
     }
-    /// Clicks the toolbar's button of an action.
+    /// Chooses an action from one of the window's menus.
+    void trigger(const char *name) const
+    {
+        auto *action = find<QAction>(name);
+        QVERIFY2(action && action->isEnabled() && action->isVisible(), name);
+        const auto isMenu = [](const QObject *owner) { return owner->inherits("QMenu") || owner->inherits("QMenuBar"); };
+        QTRY_VERIFY2(std::ranges::any_of(action->associatedObjects(), isMenu), name);
+        action->trigger();
+    }
+    /// Clicks the action's button beside the tabs, or chooses it from its menu if it has no button.
     void press(const char *name)
     {
         auto *action = find<QAction>(name);
         QVERIFY2(action && action->isEnabled(), name);
-        auto *button = find<QToolBar>("tools")->widgetForAction(action);
-        QVERIFY2(button && button->isVisible(), name);
+        auto *button = find<RunBar>()->buttonFor(action);
+        if (!button)
+            return trigger(name);
+        QVERIFY2(button->isVisible(), name);
         QTest::mouseClick(button, Qt::LeftButton);
     }
-    void fullSpeed()
+    void openPanel(const char *name) const
     {
-        auto *speed = find<QToolBar>("tools")->findChild<QSlider *>();
-        speed->setFocus();
-        QTest::keyClick(speed, Qt::Key_End);
+        if (auto *toggle = find<QAction>(name); !toggle->isChecked()) {
+            toggle->trigger();
+            QCoreApplication::sendPostedEvents();
+        }
     }
-    void stepByStep()
+    SpeedMenu &speed() const { return *find<SpeedMenu>(); }
+    void fullSpeed() { speed().setSpeed(SpeedMenu::unlimited); }
+    /// The highest speed at which a run still pauses for a prediction.
+    void almostFullSpeed() { speed().setSpeed(SpeedMenu::unlimited - 1); }
+    void stepByStep() { speed().setSpeed(0); }
+    void chooseFailure(Fault::Kind kind)
     {
-        auto *speed = find<QToolBar>("tools")->findChild<QSlider *>();
-        QTest::keyClick(speed, Qt::Key_Home);
+        auto *failure = find<QComboBox>("failure");
+        QVERIFY(failure->isVisible());
+        QTest::keyClick(failure, kind == Fault::Kind::PowerCut ? Qt::Key_End : Qt::Key_Home);
+    }
+    /// The text of the headline's button, or nothing.
+    QString nextStep() const
+    {
+        const auto *button = m_window->view().findChild<QAbstractButton *>("nextStep");
+        return button->isVisible() ? button->text() : QString();
     }
     void settle()
     {
@@ -169,21 +196,11 @@ protected:
         while (combo->currentText() != text)
             QTest::keyClick(combo, Qt::Key_Down);
     }
-    void chooseDesign(QStringView id)
-    {
-        auto *design = find<QComboBox>("design");
-        const QString title = findDesign(id)->title();
-        design->setFocus();
-        QTest::keyClick(design, Qt::Key_Home);
-        while (design->currentText() != title)
-            QTest::keyClick(design, Qt::Key_Down);
-    }
+    void chooseDesign(QStringView id) const { pickDesign(id.toUtf8().constData()); }
     /// From the menu in the choice bar.
     void pickDesign(const char *id) const
     {
-        auto *button = find<QToolButton>("designs");
-        QVERIFY(button->isVisible());
-        button->menu()->findChildren<QAction *>(QStringLiteral("design-") + id).constLast()->trigger();
+        find<QToolButton>("designs")->menu()->findChildren<QAction *>(QStringLiteral("design-") + id).constLast()->trigger();
     }
     QStringList column(const char *table, int column) const
     {
@@ -205,6 +222,8 @@ protected:
     /// What stands there; an explanation has a caret, and is no label.
     QString label(const char *name) const
     {
+        if (m_window->view().isVisible() && (qstrcmp(name, "why") == 0 || qstrcmp(name, "whyTitle") == 0))
+            openPanel("showExplanation");
         const auto *text = find<QTextEdit>(name);
         return text ? text->toPlainText() : find<QLabel>(name)->text();
     }

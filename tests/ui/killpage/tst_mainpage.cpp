@@ -1,0 +1,401 @@
+#include "code/servercode.h"
+#include "durability/layersview.h"
+#include "experiment/tellinggap.h"
+#include "explanation/headlinebar.h"
+#include "explanation/whypanel.h"
+#include "figure/figure.h"
+#include "killpage/filespanel.h"
+#include "killpage/tablecolumn.h"
+#include "tables/rowsmodel.h"
+#include "timeline/timelineview.h"
+#include "ui/window/windowtest.h"
+#include "widgets/choicebutton.h"
+#include "window/appearance.h"
+
+#include <QAbstractSpinBox>
+#include <QDataStream>
+#include <QMenu>
+#include <QScrollBar>
+#include <QStackedWidget>
+#include <QTabBar>
+#include <QToolTip>
+
+#include <algorithm>
+
+using namespace retrylab;
+
+/// What the main page shows, and when. With RETRYLAB_PICTURES set to a folder, it saves screenshots there.
+class TestMainPage : public QObject, WindowTest
+{
+    Q_OBJECT
+
+    /// Each level of nested layouts takes one pass.
+    static void finishLayout()
+    {
+        for (int pass = 0; pass < 10; ++pass)
+            QCoreApplication::sendPostedEvents();
+    }
+    template<typename T>
+    QList<T *> visible() const
+    {
+        QList<T *> found = m_window->findChildren<T *>();
+        found.removeIf([](const T *widget) { return !widget->isVisible(); });
+        return found;
+    }
+    /// Including disabled ones.
+    QList<QWidget *> controls() const
+    {
+        QList<QWidget *> found = visible<QWidget>();
+        found.removeIf([](const QWidget *widget) {
+            return !qobject_cast<const QAbstractButton *>(widget) && !qobject_cast<const QComboBox *>(widget) &&
+                   !qobject_cast<const QAbstractSpinBox *>(widget) && !qobject_cast<const QSlider *>(widget);
+        });
+        return found;
+    }
+    bool showsLayers() const { return m_window->view().findChild<LayersView *>()->isVisible(); }
+    void waitForRun(const std::function<void()> &start)
+    {
+        const quint64 before = now().fold();
+        start();
+        QTRY_VERIFY_WITH_TIMEOUT(now().fold() != before, 30'000);
+        settle();
+    }
+    void run()
+    {
+        waitForRun([this] { press("run"); });
+    }
+    void run(const Experiment &experiment)
+    {
+        m_window->view().setExperiment(experiment);
+        run();
+    }
+    void takeNextStep(const QString &text)
+    {
+        QTRY_COMPARE_WITH_TIMEOUT(nextStep(), text, 60'000);
+        waitForRun([this] { click<QPushButton>("nextStep"); });
+    }
+
+    /// Of the buttons beside the tabs and of the set-up, whether they are shown or not.
+    QList<QRect> fixedPlaces() const
+    {
+        QList<QWidget *> widgets;
+        for (const char *name : {"run", "step", "retry", "kill"})
+            widgets << find<RunBar>()->buttonFor(find<QAction>(name));
+        for (const char *name : {"scenarios", "designs", "clients", "failure", "synchronous", "journal", "moreSettings"})
+            widgets << m_window->view().findChild<QWidget *>(name);
+        QList<QRect> places;
+        for (const QWidget *widget : std::as_const(widgets))
+            places << QRect(widget->mapTo(m_window.get(), QPoint()), widget->size());
+        return places;
+    }
+    QStringList shortenedCells() const
+    {
+        QStringList cells;
+        for (const QTableView *table : visible<QTableView>()) {
+            const QAbstractItemModel *model = qobject_cast<const RowsModel *>(table->model());
+            if (model && table->horizontalScrollBar()->maximum() > 0)
+                cells << table->objectName() + " scrolls sideways";
+            for (int cell = 0; model && cell < model->rowCount() * model->columnCount(); ++cell) {
+                const QModelIndex index = model->index(cell / model->columnCount(), cell % model->columnCount());
+                QFont font = table->font();
+                font.setBold(index.data(Qt::FontRole).value<QFont>().bold());
+                if (!table->isColumnHidden(index.column()) &&
+                    QFontMetrics(font).horizontalAdvance(index.data().toString()) + 6 > table->columnWidth(index.column()))
+                    cells << "shortened: " + index.data().toString();
+            }
+        }
+        return cells;
+    }
+    QStringList layoutFaults() const
+    {
+        QStringList faults = shortenedCells();
+        const int interfaceSize = find<QTabBar>("pages")->fontInfo().pixelSize();
+        for (const QWidget *widget : visible<QWidget>()) {
+            if (m_window->centralWidget()->isAncestorOf(widget) && widget->fontInfo().pixelSize() < interfaceSize)
+                faults << QStringLiteral("small text: %1 %2").arg(widget->metaObject()->className(), widget->objectName());
+        }
+        for (const TimelineView *timeline : visible<TimelineView>()) {
+            if (timeline->scene().scale < 0.999)
+                faults << QStringLiteral("timeline at scale %1").arg(timeline->scene().scale);
+        }
+        for (const RailView *rail : visible<RailView>()) {
+            if (RailLayout(rail->shownDesign(), rail->font(), rail->width(), true).cutLabels)
+                faults << "shortened step labels";
+        }
+        const auto *page = qobject_cast<QScrollArea *>(find<QStackedWidget>()->currentWidget());
+        if (page->verticalScrollBar()->maximum() > 0 || page->horizontalScrollBar()->maximum() > 0)
+            faults << "the page scrolls";
+        if (find<TableColumn>()->verticalScrollBar()->maximum() > 0)
+            faults << "the column of tables scrolls";
+        if (!find<HeadlineBar>()->isWhole())
+            faults << "the headline is cut off";
+        if (const auto *design = dynamic_cast<ChoiceButton *>(find<QToolButton>("designs"));
+            design->shownText() != design->text())
+            faults << "the design's title is shortened";
+        for (const char *name : {"moreSettings", "presentLecture", "exportLecture"}) {
+            if (const auto *button = find<QWidget>(name);
+                button && button->isVisible() && button->visibleRegion().boundingRect() != button->rect())
+                faults << QStringLiteral("cut off: %1").arg(name);
+        }
+        return faults;
+    }
+
+private Q_SLOTS:
+    void initTestCase() { nameTheTest(); }
+    void init()
+    {
+        prepare();
+        qputenv("XDG_DATA_HOME", m_folder->path().toUtf8()); // Lesson progress is saved there.
+    }
+    void cleanup() { tidyUp(); }
+
+    void thereAreFewControls()
+    {
+        openWindow({1366, 768});
+        fullSpeed();
+        QVERIFY2(controls().size() <= 13, qPrintable(QString::number(controls().size())));
+        QVERIFY(!find<WhyPanel>() && !find<FilesPanel>() && !find<QWidget>("matrix") && !find<QWidget>("code"));
+        for (int number = 0; number < 2; ++number) {
+            run();
+            QVERIFY2(controls().size() <= 17, qPrintable(QString::number(controls().size())));
+        }
+        m_window.reset();
+        openWindow({1366, 768});
+        fullSpeed();
+        chooseFailure(Fault::Kind::PowerCut);
+        run();
+        QTRY_VERIFY_WITH_TIMEOUT(!nextStep().isEmpty(), 60'000);
+        QVERIFY2(controls().size() <= 17, qPrintable(QString::number(controls().size())));
+    }
+
+    void nothingMovesOverflowsOrShrinks_data()
+    {
+        QTest::addColumn<QString>("language");
+        QTest::addColumn<QSize>("size");
+        QTest::addColumn<bool>("isDark");
+        Sample sample = Sample::of({"en-1024"});
+        sample.newRow("en-1024") << "en" << QSize(1024, 768) << false;
+        sample.newRow("ko-1024") << "ko" << QSize(1024, 768) << true;
+        sample.newRow("en-1366") << "en" << QSize(1366, 768) << true;
+        sample.newRow("ko-1366") << "ko" << QSize(1366, 768) << false;
+        sample.newRow("en-1920") << "en" << QSize(1920, 1080) << false;
+        sample.newRow("ko-1920") << "ko" << QSize(1920, 1080) << true;
+    }
+    SAMPLED void nothingMovesOverflowsOrShrinks()
+    {
+        QFETCH(const QString, language);
+        QFETCH(const QSize, size);
+        QFETCH(const bool, isDark);
+        Language::use(language);
+        openWindow(size);
+        m_window->appearance().setScheme(isDark ? Scheme::Dark : Scheme::Light);
+        m_window->appearance().setAnimated(false);
+        finishLayout();
+        const QList<QRect> places = fixedPlaces();
+        QStringList faults;
+        int number = 0;
+        const auto check = [&](const QString &state) {
+            finishLayout();
+            m_window->repaint(); // The timeline then knows how high it must be.
+            finishLayout();
+            for (const QString &fault : layoutFaults() + QStringList(fixedPlaces() != places, "controls have moved"))
+                faults << state + ": " + fault;
+            if (const QString folder = qEnvironmentVariable("RETRYLAB_PICTURES"); !folder.isEmpty())
+                m_window->grab().save(
+                    QStringLiteral("%1/%2-%3-%4.png").arg(folder, QTest::currentDataTag()).arg(10 + number++).arg(state));
+        };
+        check("start");
+        m_window->view().setAsks(true);
+        almostFullSpeed();
+        press("run");
+        QTRY_VERIFY(find<HeadlineBar>()->isAsking());
+        check("question");
+        click<QPushButton>("predict1");
+        settle();
+        check("duplicate");
+        m_window->view().setAsks(false);
+        fullSpeed();
+        for (const char *panel : {"showExplanation", "showCode", "outcomeTable", "details"}) {
+            trigger(panel);
+            check(panel);
+            trigger(panel);
+        }
+        Experiment several = ExperimentModel::defaults();
+        several.countedClock = true;
+        for (const int clients : {3, 2}) {
+            several.clients = clients;
+            run(several);
+            check(QStringLiteral("clients-%1").arg(clients));
+        }
+        const QString writers = column("jobs", find<QTableView>("jobs")->model()->columnCount() - 1).join(u'\n');
+        QVERIFY2(writers.contains(language == "ko" ? "1, 첫 번째 시도" : "1, attempt 1"), qPrintable(writers));
+        click<QToolButton>("moreSettings");
+        check("more");
+        click<QToolButton>("moreSettings");
+        const Experiment outbox = LabTest::experiment(u"outbox", "relay-before-mark-sent");
+        run(outbox);
+        check("outbox");
+        trigger("showExplanation");
+        check("outbox-explanation");
+        trigger("showExplanation");
+        click<QToolButton>("moreSettings");
+        check("outbox-more");
+        click<QToolButton>("moreSettings");
+        run(LabTest::experiment(u"payment-no-key", "before-commit"));
+        check("payment");
+        Experiment corrupt = LabTest::experiment(u"one-commit", "after-reply");
+        corrupt.fault.kind = Fault::Kind::PowerCut;
+        corrupt.file.synchronous = Synchronous::Off;
+        run(corrupt);
+        QTRY_VERIFY_WITH_TIMEOUT(!nextStep().isEmpty(), 60'000);
+        check("corrupt");
+        click<QPushButton>("addRun");
+        check("lecture");
+        click<QToolButton>("moreSettings");
+        check("lecture-more");
+        QCOMPARE(m_window->size(), size);
+        QVERIFY2(faults.isEmpty(), qPrintable(faults.join(u'\n')));
+    }
+
+    void theTablesHaveTheirOwnColumn()
+    {
+        openWindow({1366, 768});
+        fullSpeed();
+        run();
+        finishLayout();
+        const auto *jobs = find<QTableView>("jobs"), *requests = find<QTableView>("requests");
+        QVERIFY(jobs->mapTo(m_window.get(), QPoint()).x() > m_window->width() / 2);
+        QVERIFY(jobs->height() + requests->height() > m_window->height() * 3 / 5);
+        QVERIFY(jobs->font().pointSizeF() > 1.3 * m_window->font().pointSizeF());
+        run(LabTest::experiment(u"effect-only"));
+        QVERIFY(jobs->isVisible() && !requests->isVisible());
+        run(LabTest::experiment(u"one-commit"));
+        QVERIFY(requests->isVisible());
+    }
+
+    void theStorageLayersOpenWhenTheyMatter()
+    {
+        openWindow({1366, 768});
+        fullSpeed();
+        run();
+        const auto isExported = [this] { return isUsualPart(FigurePart::Layers, m_window->view().figureContent()); };
+        QVERIFY(!showsLayers() && !find<QComboBox>("journal")->isVisible() && !isExported());
+        chooseFailure(Fault::Kind::PowerCut);
+        QVERIFY(showsLayers() && find<QComboBox>("journal")->isVisible());
+        run();
+        chooseFailure(Fault::Kind::Kill);
+        QVERIFY(showsLayers()); // The run on the page still has a power cut.
+        run();
+        QVERIFY(!showsLayers());
+        for (const char *level : {"OFF", "FULL"}) {
+            chooseIn("synchronous", level);
+            run();
+            QVERIFY(showsLayers() && isExported());
+            const QString picture = m_window->view().findChild<LayersView *>()->accessibleName();
+            QCOMPARE(picture.contains("skipped at OFF"), qstrcmp(level, "OFF") == 0);
+            trigger("showStorage");
+            run();
+            QVERIFY(!showsLayers() && !isExported());
+        }
+    }
+
+    void theHeadlineLeadsThroughTheFirstRuns()
+    {
+        openWindow({1024, 768});
+        fullSpeed();
+        find<QTimer>("sweepPause")->setInterval(0);
+        QCOMPARE(nextStep(), "");
+        run();
+        QCOMPARE(now().verdict(), Verdict::Duplicate);
+        find<QSlider>("rewind")->setValue(3);
+        QCOMPARE(nextStep(), "");
+        QTest::keyClick(find<QSlider>("rewind"), Qt::Key_End);
+        takeNextStep("Try the fix");
+        QCOMPARE(now().verdict(), Verdict::Once);
+        QVERIFY(now().kill());
+        QCOMPARE(nextStep(), "Try every kill point");
+        click<QPushButton>("nextStep");
+        takeNextStep("Cut the power");
+        QCOMPARE(now().verdict(), Verdict::Lost);
+        QVERIFY(showsLayers());
+        takeNextStep("Run again with EXTRA");
+        QCOMPARE(now().verdict(), Verdict::Once);
+        QCOMPARE(nextStep(), "Start the lessons");
+        click<QPushButton>("nextStep");
+        QCOMPARE(find<QTabBar>("pages")->currentIndex(), int(MainWindow::Page::Lessons));
+    }
+
+    void aChangedLevelLeadsToThePowerCut()
+    {
+        openWindow({1366, 768});
+        fullSpeed();
+        chooseDesign(u"one-commit");
+        chooseIn("synchronous", "NORMAL");
+        chooseIn("journal", "WAL");
+        run();
+        QCOMPARE(nextStep(), "Cut the power");
+        waitForRun([this] { QTest::keyClick(find<QPushButton>("nextStep"), Qt::Key_Return); });
+        QCOMPARE(now().verdict(), Verdict::Lost);
+        QMenu *designs = find<QToolButton>("designs")->menu();
+        Q_EMIT designs->aboutToShow();
+        QVERIFY(designs->findChildren<QAction *>("design-one-commit").constLast()->isChecked());
+    }
+
+    SAMPLED void everyOfferedFixWorks()
+    {
+        int offers = 0;
+        for (const Design &design : Sample::everyNth(5).filter(builtInDesigns())) {
+            for (const Case &one : killPointCases(LabTest::experiment(design.id))) {
+                const Design *fix = fixFor(LabTest().run(one.experiment).latest());
+                if (!fix)
+                    continue;
+                ++offers;
+                Experiment fixed = one.experiment;
+                changeDesign(fixed, *fix);
+                QVERIFY2(LabTest().run(fixed).latest().verdict() == Verdict::Once, qPrintable(design.id + u' ' + one.label()));
+            }
+        }
+        QVERIFY(offers > 0);
+    }
+
+    void everyTermIsExplainedOnHoverAndOnFocus()
+    {
+        openWindow({1366, 768});
+        for (const QWidget *control : controls())
+            QVERIFY2(!control->toolTip().isEmpty(), qPrintable(control->objectName()));
+        for (const QLabel *title : visible<QLabel>())
+            QVERIFY2(!title->buddy() || !title->toolTip().isEmpty(), qPrintable(title->text()));
+        m_window->activateWindow();
+        QVERIFY(QTest::qWaitForWindowActive(m_window.get()));
+        const QList<std::pair<QWidget *, QString>> terms{{find<QWidget>("synchronous"), "reach the disk"},
+                                                         {find<RailView>(), "The kill point is where"},
+                                                         {find<QWidget>("requests"), "rid: The request ID"}};
+        for (const auto &[widget, text] : terms) {
+            QTest::keyPress(m_window->windowHandle(), Qt::Key_Tab);
+            widget->setFocus(Qt::TabFocusReason);
+            QTest::keyRelease(m_window->windowHandle(), Qt::Key_Tab);
+            QTRY_VERIFY2(QToolTip::isVisible() && QToolTip::text().contains(text), qPrintable(text));
+        }
+    }
+
+    void thePanelsOfAnEarlierVersionStayOpen()
+    {
+        QByteArray layout;
+        QDataStream stream(&layout, QIODevice::WriteOnly);
+        stream << QByteArray("columns") << QByteArray("rows") << QByteArray("tables") << true << false << true << 15 << true
+               << codeLanguageId(codeLanguages[1]);
+        QSettings().setValue("layout", layout);
+        for (int start = 0; start < 2; ++start) {
+            openWindow({1366, 768});
+            QVERIFY(find<QWidget>("payload")->isVisible() && find<QWidget>("code")->isVisible() &&
+                    find<FilesPanel>()->isVisible());
+            QCOMPARE(find<QComboBox>("codeLanguage")->currentIndex(), 1);
+            QCOMPARE(showsLayers(), start == 1);
+            openPanel("showStorage");
+            QVERIFY(m_window->close());
+        }
+    }
+};
+
+RETRYLAB_TEST(TestMainPage)
+#include "tst_mainpage.moc"

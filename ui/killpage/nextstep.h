@@ -1,0 +1,57 @@
+#pragma once
+
+#include "history/moment.h"
+
+#include <QObject>
+
+namespace retrylab {
+
+class CaseRunner;
+class DurabilityController;
+class ExperimentModel;
+class HeadlineBar;
+class PlaybackModel;
+class PredictionController;
+class SettingsTracker;
+
+/// The built-in design that prevents the failure of this finished run. Null if there is none, or if the failure has a cause that
+/// is not in the design.
+const Design *fixFor(const Moment &end);
+
+/// Offers one next step in the headline after each result: try the fix, try every kill point, cut the power, raise the
+/// synchronous level, start the lessons.
+class NextStepController : public QObject
+{
+    Q_OBJECT
+public:
+    /// All arguments must outlive it.
+    NextStepController(ExperimentModel &settings, PlaybackModel &playback, const SettingsTracker &tracker,
+                       const PredictionController &predictions, CaseRunner &cases, DurabilityController &durability,
+                       HeadlineBar &headline);
+
+    /// Starts following the models. Call it after the other subscribers have been connected.
+    void subscribe();
+
+Q_SIGNALS:
+    /// Asks to run the current settings.
+    void runWanted();
+    void raceWanted();
+    void lessonsWanted();
+
+private:
+    enum class Step { None, TryFix, TryEveryKillPoint, TryRace, CutPower, RaiseLevel, StartLessons };
+
+    Step choose() const;
+    void update();
+    void take();
+
+    ExperimentModel &m_settings;
+    PlaybackModel &m_playback;
+    const SettingsTracker &m_tracker;
+    const PredictionController &m_predictions;
+    CaseRunner &m_cases;
+    DurabilityController &m_durability;
+    HeadlineBar &m_headline;
+};
+
+} // namespace retrylab

@@ -1,0 +1,56 @@
+#pragma once
+
+#include "experiment/experiment.h"
+
+#include <QObject>
+
+#include <array>
+
+class QAction;
+
+namespace retrylab {
+
+/// Which of the lab page's optional panels are open. The explanation, the code and the outcome table share one place, so opening
+/// one closes the others. The storage layers also open by themselves, when they matter.
+class PanelToggles : public QObject
+{
+    Q_OBJECT
+public:
+    enum Panel { Explanation, Code, Outcomes, Storage, Details };
+
+    explicit PanelToggles(QObject *parent);
+
+    QAction *action(Panel panel) const { return m_actions[panel]; }
+    QList<QAction *> actions() const { return {m_actions.begin(), m_actions.end()}; }
+    bool isOpen(Panel panel) const;
+    void setOpen(Panel panel, bool open);
+    /// Whether it would stay open if the storage did not matter.
+    bool isStorageOpenByChoice() const { return isOpen(Storage) && !m_isStorageAutomatic; }
+
+    /// Opens the storage layers when the settings or the run on the page get a power cut or an unusual level. Closes them again
+    /// when neither has one, unless the user has opened them. `shownRun` may be null.
+    void follow(const Experiment &settings, const Experiment *shownRun);
+    /// Opens them until the user closes them.
+    void openStorage();
+    /// Makes the next follow() decide again, even if the user has closed the storage layers.
+    void forgetSettings() { m_followed.reset(); }
+    void retranslate();
+
+Q_SIGNALS:
+    void changed();
+
+private:
+    struct StorageSettings
+    {
+        Synchronous level = Synchronous::Full;
+        bool cutsPower = false;
+        bool matters = false;
+        bool operator==(const StorageSettings &) const = default;
+    };
+
+    std::array<QAction *, 5> m_actions{};
+    std::optional<StorageSettings> m_followed;
+    bool m_isStorageAutomatic = false;
+};
+
+} // namespace retrylab

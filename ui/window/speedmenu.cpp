@@ -1,0 +1,56 @@
+#include "window/speedmenu.h"
+
+#include "engine/run.h"
+
+#include <QActionGroup>
+
+#include <array>
+
+namespace retrylab {
+
+SpeedMenu::SpeedMenu(QWidget *parent) : QMenu(parent), m_speeds(new QActionGroup(this))
+{
+    setObjectName(QStringLiteral("speed"));
+    for (int number = 0; number <= unlimited; ++number) {
+        QAction *action = m_speeds->addAction(addAction(QString()));
+        action->setCheckable(true);
+        action->setChecked(number == usual);
+    }
+    connect(m_speeds, &QActionGroup::triggered, this, &SpeedMenu::speedChanged);
+}
+
+int SpeedMenu::speed() const
+{
+    return int(m_speeds->actions().indexOf(m_speeds->checkedAction()));
+}
+
+void SpeedMenu::setSpeed(int speed)
+{
+    m_speeds->actions().at(speed)->trigger();
+}
+
+int SpeedMenu::paceOf(int speed)
+{
+    constexpr std::array<int, unlimited + 1> paces{Run::Paused, 2000, 1000, 500, 250, 100, 40, Run::Unlimited};
+    return paces.at(std::size_t(speed));
+}
+
+QString SpeedMenu::nameOf(int speed)
+{
+    const int pace = paceOf(speed);
+    return pace == Run::Paused      ? tr("step by step")
+           : pace == Run::Unlimited ? tr("unlimited")
+           : speed == slowMotion    ? tr("slow motion")
+           : pace >= 1000           ? tr("%1 s/step").arg(pace / 1000)
+                                    : tr("%1 steps/s").arg(1000 / pace);
+}
+
+void SpeedMenu::retranslate()
+{
+    setTitle(tr("Speed"));
+    setToolTip(tr("Run speed, from step by step to unlimited. With many clients, it is the speed for every ten of them."));
+    for (int number = 0; number <= unlimited; ++number)
+        m_speeds->actions().at(number)->setText(nameOf(number));
+}
+
+} // namespace retrylab
