@@ -19,6 +19,7 @@
 
 #include <QBoxLayout>
 #include <QDataStream>
+#include <QEvent>
 #include <QIODevice>
 #include <QScrollArea>
 #include <QSplitter>

@@ -14,6 +14,7 @@
 #include "killpage/racebar.h"
 #include "killpage/raildeck.h"
 #include "killpage/settingsdrawer.h"
+#include "lecture/scenario.h"
 #include "presentation/sidebyside.h"
 #include "killpage/tablecolumn.h"
 #include "killpage/timelinepanel.h"

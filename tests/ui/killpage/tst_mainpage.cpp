@@ -15,6 +15,7 @@
 #include <QAbstractSpinBox>
 #include <QDataStream>
 #include <QMenu>
+#include <QPushButton>
 #include <QScrollBar>
 #include <QStackedWidget>
 #include <QTabBar>
