@@ -45,7 +45,12 @@ void takePicture(MainWindow &window, const QString &file, QSize size)
             return;
         // When the panels have taken in the last event.
         QTimer::singleShot(0, &window, [&window, file, giveUp] {
-            QCoreApplication::sendPostedEvents(); // Layouts that follow from longer texts.
+            // Each level of nested layouts takes one pass, and painting can make the timeline ask for more height.
+            for (int pass = 0; pass < 20; ++pass) {
+                QCoreApplication::sendPostedEvents();
+                if (pass == 10)
+                    window.repaint();
+            }
             QBuffer image;
             if (!window.grab().save(&image, QFileInfo(file).suffix().toLatin1().constData()))
                 return giveUp(Error{ErrorCode::UnknownFormat, file, QString::fromLatin1(QImageWriter::supportedImageFormats().join(", "))}.text());
