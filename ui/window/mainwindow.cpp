@@ -196,7 +196,10 @@ void MainWindow::connectPages()
         m_labActions = lab->runActions() + lab->panelActions();
         m_tools->update(); // The lab page is not painted if the app resumes on another one.
         // Deferred, because the other language's name loads another font.
-        FirstPaint::then(*m_tools, [this] { menuBar()->addAction(m_appearance->languageAction()); });
+        FirstPaint::then(*m_tools, [this] {
+            menuBar()->addAction(m_appearance->languageAction());
+            layout()->activate(); // That font is taller. Until the bar has grown, it hides every menu behind a button.
+        });
     });
     connect(&m_router, &PageRouter::lessonsCreated, this, [this](LessonsView *lessons) {
         lessons->setHidesOutcomes(m_lessonsMenu->hidesOutcomes());

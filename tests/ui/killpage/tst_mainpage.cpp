@@ -15,6 +15,7 @@
 #include <QAbstractSpinBox>
 #include <QDataStream>
 #include <QMenu>
+#include <QMenuBar>
 #include <QPushButton>
 #include <QScrollBar>
 #include <QStackedWidget>
@@ -357,6 +358,27 @@ private Q_SLOTS:
             }
         }
         QVERIFY(offers > 0);
+    }
+
+    void theMenusStayVisibleWhileTheLanguageIsAdded()
+    {
+        struct OverflowWatcher : QObject
+        {
+            bool hasOverflowed = false;
+            bool eventFilter(QObject *watched, QEvent *event) override
+            {
+                if (event->type() == QEvent::LayoutRequest && qobject_cast<MainWindow *>(watched)) {
+                    const auto *button = watched->findChild<QWidget *>("qt_menubar_ext_button");
+                    hasOverflowed = hasOverflowed || (button && button->isVisible());
+                }
+                return false;
+            }
+        } watcher;
+        qApp->installEventFilter(&watcher);
+        openWindow({1366, 768});
+        QTRY_VERIFY(m_window->menuBar()->actions().contains(find<Appearance>()->languageAction()));
+        finishLayout();
+        QVERIFY(!watcher.hasOverflowed);
     }
 
     void everyTermIsExplainedOnHoverAndOnFocus()
