@@ -3,6 +3,7 @@
 #include "breakpage/designstore.h"
 #include "cli/options.h"
 #include "cli/output.h"
+#include "experiment/clientmode.h"
 #include "figure/figurecommand.h"
 #include "figure/lecturecommand.h"
 #include "files/settingsfile.h"
@@ -92,7 +93,9 @@ int windowCommand(const Invocation &call, const Options &options)
     }
     const bool hasExperiment = call.has(u"design") || call.has(u"kill") || call.has(u"power-cut") || call.has(u"journal") ||
                                call.has(u"synchronous") || call.has(u"clients");
-    const auto experiment = withKillOption(options.base, call);
+    Experiment base = options.base;
+    setClients(base, base.clients, ClientMode::DifferentRequests);
+    const auto experiment = withKillOption(base, call);
     if (!experiment)
         return usageError(experiment.error().text());
     const QString picture = call.value(u"picture");

@@ -39,7 +39,7 @@ std::optional<Choice> usualNext(const QList<Decision> &before, const QList<Choic
 
 Experiment raceOf(const Experiment &base, int workers)
 {
-    Experiment race = base;
+    Experiment race = withoutTraffic(base);
     race.clients = race.workers = workers;
     race.sharedRequest = true;
     race.requestsEach = 1;

@@ -10,7 +10,7 @@ Experiment sweepSettings(Experiment settings)
     settings.emptyFirst = true;
     settings.madeFor.clear();
     settings.forgetSchedule();
-    return settings;
+    return withoutTraffic(settings);
 }
 
 } // namespace retrylab

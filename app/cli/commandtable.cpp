@@ -6,6 +6,7 @@
 #include "code/codelanguage.h"
 #include "durability/leveltable.h"
 #include "durability/modeltext.h"
+#include "experiment/clientmode.h"
 #include "experiment/experimentfields.h"
 #include "i18n/contexts.h"
 #include "i18n/language.h"
@@ -246,6 +247,40 @@ CommandSpec killPointsRow(const CommonOptions &common)
             .run = killPointsCommand};
 }
 
+CommandSpec trafficRow(const CommonOptions &common)
+{
+    const auto number = [](const QString &name, const QString &help, std::optional<int> byDefault) {
+        Option option = fieldOption(name, u"N"_s, help, Listing::Own);
+        option.defaultValue = byDefault ? QString::number(*byDefault) : QString();
+        option.range.low = 1;
+        return option;
+    };
+    return {
+        .name = u"run traffic"_s,
+        .summary = CommandLineText::tr("send requests continuously, with kills or a power cut"),
+        .description = CommandLineText::tr(
+            "Each client sends its next request when it has finished the last one. Prints how many requests took effect "
+            "once, were duplicated or were lost. The same options and seed give the same counts."),
+        .example = u"effect-first --requests 50 --kill before-insert-record --kill-rate 0.2"_s,
+        .options = OptionList{designArgument(u"one-commit"_s),
+                              number(u"clients"_s, CommandLineText::tr("Number of concurrent clients."), 5),
+                              number(u"requests"_s, CommandLineText::tr("Total number of requests."), 100),
+                              number(u"workers"_s, CommandLineText::tr("Number of requests handled concurrently."),
+                                     trafficWorkers),
+                              optionalKill(CommandLineText::tr("The kill point. By default it hits every first attempt.")),
+                              {u"kill-rate"_s, Type::Text, u"SHARE"_s,
+                               CommandLineText::tr(
+                                   "Hit this share of the attempts instead, from 0 to 1. The seed decides which.")},
+                              integerOption(u"kill-request"_s, CommandLineText::tr("Hit only the first attempt of this request."),
+                                            limits::trafficRequests),
+                              number(u"power-cut-after"_s,
+                                     CommandLineText::tr("Simulate a power cut after this many acknowledged requests. The "
+                                                         "clients then finish their retries, and the run ends."),
+                                     {})} +
+                   without({u"scope"_s, u"rid"_s, u"payload"_s}, common.experiment),
+        .run = trafficCommand};
+}
+
 QList<CommandSpec> runRows(const CommonOptions &common)
 {
     Option clients = fieldOption(u"clients"_s, u"N"_s, CommandLineText::tr("Number of clients (default: the number of workers)."),
@@ -290,6 +325,7 @@ QList<CommandSpec> runRows(const CommonOptions &common)
                                common.messages} +
                     common.experiment,
          .run = raceCommand},
+        trafficRow(common),
         {.name = u"run retention"_s,
          .summary = CommandLineText::tr("retry after the record may have expired"),
          .description = CommandLineText::tr(

@@ -31,5 +31,6 @@ int referenceCommand(const Invocation &call, const Options &options);
 int retentionCommand(const Invocation &call, const Options &options);
 int schedulesCommand(const Invocation &call, const Options &options);
 int submitCommand(const Invocation &call, const Options &options);
+int trafficCommand(const Invocation &call, const Options &options);
 
 } // namespace retrylab

@@ -1,5 +1,6 @@
 #include "durability/crashstates.h"
 
+#include "durability/memoryvfs.h"
 #include "durability/recovery.h"
 #include "durability/statespace.h"
 
@@ -26,13 +27,21 @@ int recoveryBudget(const Trace &trace)
 
 } // namespace
 
-CrashStates findCrashStates(const Trace &trace, const std::function<bool(const Tables &)> &isAuthentic)
+CrashStates findCrashStates(const Trace &trace, const std::function<bool(const Tables &)> &isAuthentic,
+                            const std::optional<DiskState> &synced)
 {
     const StateSpace space(trace, {int(trace.ops.size()), 0});
     const int budget = recoveryBudget(trace);
     Recovery recovery;
     QSet<quint64> seen;
     CrashStates found;
+    const auto recoverRows = [&] {
+        std::optional<Tables> rows = recovery.recoverRows();
+        return rows && isAuthentic(*rows) ? rows : std::nullopt;
+    };
+    const auto isNew = [&found](const std::optional<Tables> &rows) {
+        return std::ranges::find(found.groups, rows, &CrashState::rows) == found.groups.end();
+    };
     found.isExhaustive = space.visit(kRandomCrashStates, 1, [&](const StateSpace::Choice &choice, quint64 hash) {
         if (seen.contains(hash))
             return true;
@@ -40,14 +49,18 @@ CrashStates findCrashStates(const Trace &trace, const std::function<bool(const T
             return false;
         seen.insert(hash);
         space.fill(choice, recovery.disk());
-        std::optional<Tables> rows = recovery.recoverRows();
-        if (rows && !isAuthentic(*rows))
-            rows.reset();
-        if (std::ranges::find(found.groups, rows, &CrashState::rows) == found.groups.end())
+        if (const auto rows = recoverRows(); isNew(rows))
             found.groups.append({rows, space.state(choice), space.story(choice)});
         return true;
     });
     found.examined = int(seen.size());
+    if (!synced)
+        return found;
+    recovery.disk().load(*synced);
+    if (const auto rows = recoverRows(); isNew(rows)) {
+        found.groups.append({rows, *synced, {}});
+        ++found.examined;
+    }
     return found;
 }
 

@@ -12,7 +12,7 @@ struct CrashState
 {
     std::optional<Tables> rows; ///< Nothing if the database is corrupt.
     DiskState files;            ///< Before recovery.
-    Story story;
+    std::optional<Story> story; ///< Nothing for a state that did not come from the trace.
 };
 
 struct CrashStates
@@ -26,6 +26,8 @@ struct CrashStates
 /// there are too many, it samples them, starting with the simplest.
 ///
 /// PRAGMA integrity_check cannot detect a torn value, so rows for which isAuthentic is false also count as corrupt.
-CrashStates findCrashStates(const Trace &trace, const std::function<bool(const Tables &)> &isAuthentic);
+/// `synced` is the state in which nothing unsynced survived. It is always examined, even if the trace is too short to allow it.
+CrashStates findCrashStates(const Trace &trace, const std::function<bool(const Tables &)> &isAuthentic,
+                            const std::optional<DiskState> &synced = {});
 
 } // namespace retrylab

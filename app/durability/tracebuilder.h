@@ -1,5 +1,6 @@
 #pragma once
 
+#include "durability/syncedimages.h"
 #include "durability/trace.h"
 
 namespace retrylab {
@@ -17,6 +18,10 @@ public:
 
     /// Writes must have their data. File numbers are reassigned, because each process has its own.
     void append(FileOp op);
+    /// Appends the operations that lead to these files. For a process that was killed before it could report its own.
+    void catchUpWith(const DiskState &files);
+    /// What a power cut leaves if nothing unsynced survives. Unlike trace(), it covers every operation since the start.
+    DiskState syncedState() const { return m_images.synced(); }
     const Trace &trace() const { return m_trace; }
     /// Some operations were dropped from the trace, so it may allow fewer states than the full one.
     bool isTruncated() const { return m_isTruncated; }
@@ -26,6 +31,7 @@ private:
     void dropOldest(qsizetype count);
 
     Trace m_trace;
+    SyncedImages m_images;
     std::array<int, kFileRoles> m_current{-1, -1, -1}; ///< The file under each name, or -1.
     int m_nextFile = 0;
     bool m_isTruncated = false;

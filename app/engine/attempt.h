@@ -13,6 +13,7 @@ struct Attempt
     Request request;
     qint64 firstSentSeconds = 0; ///< When the request's first attempt was sent, on the clock of stored_at.
     QString previousRid = {};    ///< The ID of the client's previous request.
+    int serial = 0;              ///< Of the request among those of all clients, from 0.
 
     bool isVeryFirst() const { return requestIndex == 0 && number == 1; }
 };

@@ -15,8 +15,23 @@ void Clients::start()
     }
 }
 
+void Clients::continueFrom(const Clients &other)
+{
+    m_clients = other.m_clients;
+    m_ordersSent = other.m_ordersSent;
+    m_isTrafficStopped = other.m_isTrafficStopped;
+}
+
+bool Clients::canStartRequest() const
+{
+    const Experiment &experiment = m_log.experiment();
+    return !experiment.isTraffic() || (!m_isTrafficStopped && m_ordersSent < experiment.trafficRequests);
+}
+
 int Clients::due() const
 {
+    if (!canStartRequest())
+        return -1;
     const auto found = std::ranges::find(m_clients, ClientState::Phase::Due, &ClientState::phase);
     return found == m_clients.end() ? -1 : int(found - m_clients.begin());
 }
@@ -26,6 +41,12 @@ Attempt Clients::send(int index)
     ClientState &client = m_clients[std::size_t(index)];
     const Experiment &experiment = m_log.experiment();
     const LabClock &clock = m_log.clock();
+    if (!experiment.isTraffic()) {
+        client.serial = client.requestIndex * count() + index;
+    } else if (client.attemptNumber == 0) {
+        client.serial = m_ordersSent++;
+        client.toSend = client.original = experiment.orderOf(index, client.serial);
+    }
     client.phase = ClientState::Phase::Waiting;
     client.deadline = clock.now() + experiment.policy.timeoutMs;
     --client.attemptsLeft;
@@ -34,7 +55,8 @@ Attempt Clients::send(int index)
     if (!client.firstSent || experiment.policy.retryAs == RetryAs::NewNumber)
         client.firstSent = ClientState::FirstSent{clock.now(), clock.seconds()};
     Attempt attempt{index,           client.requestIndex,       client.attemptNumber,
-                    client.lastSent, client.firstSent->seconds, client.previousRid};
+                    client.lastSent, client.firstSent->seconds, client.previousRid,
+                    client.serial};
     Event sent = m_log.event(EventKind::RequestSent);
     sent.client = index;
     sent.tryNo = attempt.number;
@@ -105,10 +127,11 @@ void Clients::startNextRequest(int index)
 {
     ClientState &client = m_clients[std::size_t(index)];
     const Experiment &experiment = m_log.experiment();
-    if (client.phase != ClientState::Phase::Done || client.requestIndex + 1 >= experiment.requestsEach)
+    if (client.phase != ClientState::Phase::Done ||
+        (!experiment.isTraffic() && client.requestIndex + 1 >= experiment.requestsEach))
         return;
     client.previousRid = client.toSend.rid;
-    client.toSend = client.original = experiment.requestOf(index, ++client.requestIndex);
+    client.toSend = client.original = experiment.requestOf(index, ++client.requestIndex); // In traffic, send() decides.
     client.attemptNumber = 0;
     client.firstSent.reset();
     client.attemptsLeft = experiment.policy.tries;

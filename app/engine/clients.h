@@ -22,6 +22,7 @@ struct ClientState
     Request original; ///< The request under the key that the client first used for it.
     QString previousRid;
     int requestIndex = 0;
+    int serial = 0; ///< See Attempt.
     int attemptNumber = 0;
     int attemptsLeft = 0;
     qint64 deadline = 0; ///< On the lab clock, while Waiting or BackingOff.
@@ -38,7 +39,10 @@ public:
 
     /// Creates the experiment's clients, all due to send.
     void start();
-    void continueFrom(const Clients &other) { m_clients = other.m_clients; }
+    void continueFrom(const Clients &other);
+    /// Traffic sends no new request from now on. Those under way are still retried.
+    void stopTraffic() { m_isTrafficStopped = true; }
+    bool canStartRequest() const;
     int count() const { return int(m_clients.size()); }
     const ClientState &operator[](int index) const { return m_clients[std::size_t(index)]; }
     /// The first client that is due to send, or -1.
@@ -60,6 +64,8 @@ private:
 
     EventLog &m_log;
     std::vector<ClientState> m_clients;
+    int m_ordersSent = 0; ///< In traffic.
+    bool m_isTrafficStopped = false;
 };
 
 } // namespace retrylab

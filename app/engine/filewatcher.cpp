@@ -93,6 +93,8 @@ Result<> FileWatcher::open(Event &started)
         ready = (*file)->fill(*m_atStart);
     if (!ready)
         return ready;
+    if (m_experiment.isTraffic()) // Checkpoints and fsyncs must not depend on what earlier runs left.
+        (*file)->compact();
     m_observer = std::make_unique<Observer>(std::move(*file));
     started = m_clock.event(EventKind::RunStarted);
     started.ops = opening;
@@ -105,7 +107,8 @@ Result<> FileWatcher::open(Event &started)
             m_jobOrigins.note(job.id, {-1, 0, -1, 0, known->scope, known->rid});
     }
     add(started, *rows);
-    return m_experiment.fault.cutsPower() && m_experiment.clients > 0 ? startTrace(*rows) : Done{};
+    const bool mayLosePower = m_experiment.fault.cutsPower() || m_experiment.isTraffic();
+    return mayLosePower && m_experiment.clients > 0 ? startTrace(*rows) : Done{};
 }
 
 Result<> checkSizeForPowerCut(const QString &path, const Counts &rows)
@@ -138,6 +141,17 @@ QList<FileOp> FileWatcher::traced(QList<FileOp> ops, qsizetype from)
     return ops;
 }
 
+void FileWatcher::traceUnreportedWrites()
+{
+    if (m_trace)
+        m_trace->catchUpWith(readState(m_path));
+}
+
+QString FileWatcher::cutFolder() const
+{
+    return m_cutFolder.isEmpty() ? QFileInfo(m_path).absolutePath() : m_cutFolder;
+}
+
 void FileWatcher::continueFrom(const FileWatcher &other)
 {
     m_jobOrigins = other.m_jobOrigins;
@@ -151,10 +165,10 @@ Result<> FileWatcher::restart(const DiskState &files, const Timeline &before, Ev
     m_trace.reset();
     const QFileInfo old(m_path);
     // A file that the run has used stays as it is.
-    const QString name = m_observer ? freeName(old.absolutePath(), old.completeBaseName() + QStringLiteral("-after-cut"))
+    const QString name = m_observer ? freeName(cutFolder(), old.completeBaseName() + QStringLiteral("-after-cut"))
                                     : old.fileName();
     m_observer.reset();
-    const auto path = writeState(files, old.absolutePath(), name);
+    const auto path = writeState(files, cutFolder(), name);
     if (!path)
         return path.error();
     m_path = *path;

@@ -77,10 +77,15 @@ public:
     /// See LabFile::deleteRecords(). With storedUpTo, it does not wait for a lock. Returns the file operations.
     Result<QList<FileOp>> deleteRecords(std::optional<qint64> storedUpTo = {});
 
-    /// Everything written since open(). Only in an experiment that cuts the power, and only until then.
+    /// Everything written since open(). Only in traffic or an experiment that cuts the power, and only until a cut.
     const std::optional<TraceBuilder> &trace() const { return m_trace; }
     /// Appends the operations starting at from to the trace, and returns all of them without their data.
     QList<FileOp> traced(QList<FileOp> ops, qsizetype from = 0);
+    /// Call when a process has died in the middle of a step.
+    void traceUnreportedWrites();
+    /// Where the files after a power cut go. By default, beside the lab file.
+    void setCutFolder(const QString &folder) { m_cutFolder = folder; }
+    QString cutFolder() const;
     /// Takes over what another run's watcher knows about the origins of rows.
     void continueFrom(const FileWatcher &other);
     /// Writes the files that a power cut left to a new path, and switches to them. Adds to the event what SQLite recovers.
@@ -105,7 +110,7 @@ private:
 
     const Experiment &m_experiment;
     std::optional<Tables> m_atStart;
-    QString m_path;
+    QString m_path, m_cutFolder;
     bool m_skipsSyncs = false;
     const LabClock &m_clock;
     std::unique_ptr<Observer> m_observer;

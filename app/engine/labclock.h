@@ -9,6 +9,7 @@
 namespace retrylab {
 
 /// The virtual clock of a run. It follows real time while a process is working, and jumps to the next timer otherwise.
+/// In traffic, each step takes a fixed time instead.
 class LabClock
 {
 public:
@@ -30,10 +31,11 @@ public:
         return event;
     }
 
-    /// Follows real time. A counted clock never does, and a held one only while waiting for another program's lock.
+    /// Follows real time. A counted clock never does, and a held one or that of traffic only while waiting for another program's
+    /// lock.
     void run(bool waitsForOtherProgram)
     {
-        if (!m_experiment.countedClock && (!m_isHeld || waitsForOtherProgram))
+        if (m_experiment.isTraffic() ? waitsForOtherProgram : !m_experiment.countedClock && (!m_isHeld || waitsForOtherProgram))
             m_sinceRun.start();
     }
     bool isRunning() const { return m_sinceRun.isValid(); }
@@ -42,12 +44,21 @@ public:
         m_ms = now();
         m_sinceRun.invalidate();
     }
+    void countStep()
+    {
+        if (!m_experiment.isTraffic())
+            return;
+        m_microseconds += m_experiment.stepMicroseconds();
+        m_ms += m_microseconds / 1000;
+        m_microseconds %= 1000;
+    }
     void jumpTo(qint64 ms) { m_ms = std::max(m_ms, ms); }
     /// Takes over the time of another run's clock, which must be stopped.
     void continueFrom(const LabClock &other)
     {
         m_real = other.m_real;
         m_ms = other.m_ms;
+        m_microseconds = other.m_microseconds;
         m_movedSeconds = other.m_movedSeconds;
         m_isHeld = other.m_isHeld;
     }
@@ -60,6 +71,7 @@ private:
     QElapsedTimer m_real;
     QElapsedTimer m_sinceRun; ///< Valid while the clock runs.
     qint64 m_ms = 0;          ///< The time at the last stop.
+    int m_microseconds = 0;   ///< The part of a millisecond that steps have taken beyond m_ms.
     qint64 m_movedSeconds = 0;
     bool m_isHeld = false;
 };

@@ -2,8 +2,6 @@
 
 #include "durability/syncstate.h"
 
-#include <QFileInfo>
-
 #include <algorithm>
 #include <numeric>
 #include <tuple>
@@ -74,7 +72,9 @@ CutEffect effectOf(const CrashState &state, const Trace &trace, const Moment &be
     const bool keepsAll = containsAll(rows.jobs, before.jobs()) && containsAll(rows.records, before.records()) &&
                           containsAll(rows.outbox, before.outbox());
     if (!keepsAll && !before.syncState().isDurable(before.lastChange()))
-        return causeOfLoss(trace, state.story);
+        return state.story                                          ? causeOfLoss(trace, *state.story)
+               : before.syncState().isUnsynced(before.lastChange()) ? CutEffect::NotWritten
+                                                                    : CutEffect::RolledBack;
     const bool isSame = keepsAll && rows.counts == before.counts() && rows.outbox.size() == before.outbox().size();
     return isSame ? CutEffect::Durable : CutEffect::CommitSurvived;
 }
@@ -89,22 +89,38 @@ auto outcomeRank(const CutOutcome &one)
                       one.effect);
 }
 
+/// Traffic has an outcome for every unsynced commit. This keeps those with the fewest, the median and the most rows, and the
+/// corrupt one. Returns whether it dropped any.
+bool keepRepresentatives(QList<CrashState> &groups)
+{
+    constexpr qsizetype maxGroups = 3;
+    const auto rowCount = [](const CrashState &one) { return one.rows ? one.rows->counts.jobs + one.rows->counts.records : -1; };
+    std::ranges::stable_sort(groups, {}, rowCount);
+    const qsizetype first = groups.constFirst().rows ? 0 : 1, intact = groups.size() - first;
+    if (intact <= maxGroups)
+        return false;
+    groups = groups.first(first + 1) << groups[first + intact / 2] << groups.constLast();
+    return true;
+}
+
 } // namespace
 
-PowerCutSimulator::PowerCutSimulator(const Run &run, WorkerPool &pool, Finished finished)
-    : m_run(run), m_finished(std::move(finished)), m_executor(QFileInfo(run.file()).absolutePath(), pool)
+PowerCutSimulator::PowerCutSimulator(const Run &run, const QString &folder, WorkerPool &pool, Finished finished)
+    : m_run(run), m_finished(std::move(finished)), m_executor(folder, pool)
 {
 }
 
 void PowerCutSimulator::start(const TraceBuilder &trace)
 {
     const QSet<QString> texts = storableTexts(m_run.timeline());
-    const CrashStates found = findCrashStates(trace.trace(), [&texts](const Tables &rows) {
+    const auto isAuthentic = [&texts](const Tables &rows) {
         return allTexts(rows.jobs, rows.records, rows.outbox, [&texts](const QString &text) { return texts.contains(text); });
-    });
+    };
+    CrashStates found = findCrashStates(trace.trace(), isAuthentic, trace.syncedState());
+    const bool isThinned = m_run.timeline().experiment().isTraffic() && keepRepresentatives(found.groups);
     m_report.statesExamined = found.examined;
-    m_report.isSampled = !found.isExhaustive || trace.isTruncated();
-    for (const CrashState &state : found.groups) {
+    m_report.isSampled = !found.isExhaustive || trace.isTruncated() || isThinned;
+    for (const CrashState &state : std::as_const(found.groups)) {
         m_states.append(state.files);
         m_report.outcomes.append({effectOf(state, trace.trace(), m_run.timeline().latest()), {}});
     }

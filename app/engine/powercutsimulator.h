@@ -13,8 +13,8 @@ class PowerCutSimulator
 public:
     using Finished = std::function<void(const Result<Restart> &)>;
 
-    /// The run must have lost its power, and must not change until finished is called. Copies are made in its folder.
-    PowerCutSimulator(const Run &run, WorkerPool &pool, Finished finished);
+    /// The run must have lost its power, and must not change until finished is called. Copies are made in `folder`.
+    PowerCutSimulator(const Run &run, const QString &folder, WorkerPool &pool, Finished finished);
 
     /// Calls finished with the state that the experiment selects, at once if there is only one.
     void start(const TraceBuilder &trace);

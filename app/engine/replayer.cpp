@@ -111,7 +111,9 @@ void Replayer::doNext(const Event &next)
 {
     const bool isFated = next.kind == EventKind::Killed && !next.byHand; // By the experiment, or its schedule.
     const auto choice = isFated ? std::nullopt : choiceFor(next);
-    if (next.kind == EventKind::RecordsDeleted) {
+    if (next.byHand && m_earlier.experiment.isTraffic()) {
+        repeatIntervention(next);
+    } else if (next.kind == EventKind::RecordsDeleted) {
         m_run.deleteRecords();
         rest();
     } else if (next.kind == EventKind::MessageHeld) {
@@ -120,6 +122,8 @@ void Replayer::doNext(const Event &next)
     } else if (next.kind == EventKind::ClockMoved) {
         m_run.moveClock(next.ms / 1000);
         rest();
+    } else if (m_earlier.experiment.isTraffic() && !m_run.isSettled()) {
+        m_run.step(); // Nobody chooses the interleaving of traffic.
     } else if (choice) {
         m_run.step(*choice);
     } else if (isFated || (!m_run.isSettled() && m_run.choices().isEmpty())) {
@@ -131,6 +135,19 @@ void Replayer::doNext(const Event &next)
     } else {
         giveUp();
     }
+}
+
+void Replayer::repeatIntervention(const Event &next)
+{
+    const qsizetype before = m_run.timeline().events().size();
+    if (next.kind == EventKind::TrafficStopped)
+        m_run.stopTraffic();
+    else if (next.powerCut)
+        m_run.cutPower();
+    else
+        m_run.killWorker(next.worker);
+    if (!m_run.isBusy() && m_run.timeline().events().size() == before)
+        giveUp();
 }
 
 std::optional<Choice> Replayer::choiceFor(const Event &next) const

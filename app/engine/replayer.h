@@ -25,6 +25,7 @@ private:
     void rest();
     void goOn();
     void doNext(const Event &next);
+    void repeatIntervention(const Event &next);
     std::optional<Choice> choiceFor(const Event &next) const;
     Choice ofMessage(Choice::Kind kind, const Event &next, bool isReply) const;
     void giveUp();

@@ -14,7 +14,11 @@ constexpr int kClientsPerPace = 10;
 }
 
 Run::Run(const Experiment &experiment, const QString &file, WorkerPool &pool, QObject *parent)
-    : QObject(parent), m_pool(pool), m_log(experiment, [this](const Event &event) { Q_EMIT happened(event); }),
+    : QObject(parent), m_pool(pool), m_log(experiment,
+                                           [this](const Event &event) {
+                                               m_traffic.observe(event, m_log.latest(), m_watcher.path());
+                                               Q_EMIT happened(event);
+                                           }),
       m_watcher(m_log.experiment(), file, m_log.clock()),
       m_services(m_log.experiment(), outsidePathOf(file), pool, m_log.clock()), m_clients(m_log), m_network(m_log),
       m_workers(m_log, m_decisions, m_watcher, m_services, pool),
@@ -42,6 +46,7 @@ Run::Run(const Experiment &experiment, const QString &file, WorkerPool &pool, QO
     connect(&m_workers, &Workers::powerLost, this, &Run::onPowerLost);
     connect(&m_workers, &Workers::killPointMissed, this, [this](int client) { m_clients.startNextRequest(client); });
     connect(&m_workers, &Workers::blockedByOtherProgram, this, [this] {
+        m_eventsBeforeTransition = -1;
         if (m_pace == Unlimited)
             m_scheduler.startPolling();
     });
@@ -164,9 +169,48 @@ void Run::killWorkers()
     }
 }
 
+void Run::intervene(const TrafficControl::Action &action)
+{
+    const bool canAct = !m_isSettled || (action.kind == TrafficControl::Action::Kind::CutPower && !m_workers.hasLostPower());
+    if (m_hasFailed || !m_log.experiment().isTraffic() || !canAct)
+        return;
+    m_traffic.request(action);
+    resume();
+}
+
+void Run::perform(const TrafficControl::Action &action)
+{
+    using Kind = TrafficControl::Action::Kind;
+    if (action.kind == Kind::Kill) {
+        if (m_workers.alive().contains(action.worker))
+            m_workers.kill(action.worker, true);
+    } else if (action.kind == Kind::Stop) {
+        if (action.reason)
+            m_log.recordError(*action.reason);
+        if (!m_clients.canStartRequest())
+            return;
+        m_clients.stopTraffic();
+        Event stopped = m_log.event(EventKind::TrafficStopped);
+        stopped.byHand = action.byUser;
+        m_log.record(stopped);
+    } else if (m_log.latest().interfered()) {
+        m_log.recordError({ErrorCode::BadArgument,
+                           tr("The power cut cannot be simulated, because another program has written to the lab file."),
+                           {}});
+    } else if (!m_workers.hasLostPower() && m_workers.count() > 0) {
+        m_workers.cutPower(m_workers.alive().value(0, m_workers.count() - 1), action.byUser);
+    }
+}
+
+/// A worker has tried a lock again and is still blocked. Traffic never pauses there, because no event would tell a replay.
+bool Run::wasTransitionSilent() const
+{
+    return m_log.experiment().isTraffic() && timeline().events().size() == m_eventsBeforeTransition;
+}
+
 void Run::askAgain(const Request &request)
 {
-    if (m_hasFailed || m_clients.count() == 0)
+    if (m_hasFailed || m_clients.count() == 0 || m_log.experiment().isTraffic())
         return;
     m_clients.retryAll(request);
     resume();
@@ -228,7 +272,7 @@ void Run::holdBack(const Choice &arrival)
 
 bool Run::isBusy() const
 {
-    return m_isSimulating || m_services.isBusy() || std::ranges::any_of(m_workers.states(), &WorkerState::isBusy);
+    return m_isSimulating || m_services.isBusy() || m_workers.isAnyAlive(&WorkerState::isBusy);
 }
 
 void Run::resume()
@@ -242,7 +286,7 @@ void Run::advance()
 {
     runTransitions();
     // Process start-up and simulation do not count towards timeouts.
-    if (std::ranges::any_of(m_workers.states(), &WorkerState::isStarting) || m_isSimulating) {
+    if (m_workers.isAnyAlive(&WorkerState::isStarting) || m_isSimulating) {
         m_log.clock().stop();
         m_realTimer.stop();
     } else if (!m_isSettled && !m_log.clock().isRunning() && isBusy()) {
@@ -274,17 +318,25 @@ void Run::runTransitions()
             if (busy != states.end())
                 return kill(int(busy - states.begin()), true);
         }
-        if (m_paceTimer.isActive())
+        const bool isContinuation = wasTransitionSilent(), isWaitingForPace = m_paceTimer.isActive() && !isContinuation;
+        if (isWaitingForPace && !m_traffic.hasAction())
             return;
         const bool isForced = m_restart || m_scheduler.isNextForced();
         if (!isForced)
             m_workers.wakeRelay();
         if (isBusy())
             return runClock();
+        if (m_traffic.hasAction() && !isContinuation) {
+            perform(m_traffic.takeAction());
+            continue;
+        }
+        m_eventsBeforeTransition = -1;
         const QList<Choice> among = choices();
         const bool byUser = m_scheduler.hasUserChoice();
         const bool hasWork = isForced || byUser || m_scheduler.hasWork(among);
         if (const auto followUp = nextFollowUp(); !hasWork && followUp != FollowUp::DeleteRecords) {
+            if (m_traffic.hasAction())
+                continue;
             if (!followUp)
                 return settle();
             Request request = m_log.experiment().request;
@@ -294,14 +346,14 @@ void Run::runTransitions()
             m_clients.retryAll(request);
             continue;
         }
-        if (m_isAtTarget && m_isAtTarget(timeline())) {
+        if (!isContinuation && m_isAtTarget && m_isAtTarget(timeline())) {
             m_isAtTarget = {};
             m_pace = Paused;
             Q_EMIT targetReached();
         }
-        if (m_pace == Paused && !m_isStepRequested)
+        if (!isContinuation && !std::exchange(m_isStepRequested, false) && m_pace == Paused)
             return;
-        m_isStepRequested = false;
+        const qsizetype eventsBefore = timeline().events().size();
         if (!hasWork) {
             deleteRecords();
         } else if (isForced) {
@@ -331,8 +383,9 @@ void Run::runTransitions()
             }
             execute(*chosen, byUser);
         }
+        m_eventsBeforeTransition = eventsBefore;
         if (m_pace > 0)
-            m_paceTimer.start(m_pace / std::max(1, m_clients.count() / kClientsPerPace));
+            m_paceTimer.start(m_pace / std::max(m_log.experiment().isTraffic() ? 2 : 1, m_clients.count() / kClientsPerPace));
         if (isBusy())
             return runClock();
     }
@@ -377,6 +430,8 @@ void Run::execute(const Choice &choice, bool byUser)
 
 Workers::Stride Run::stride() const
 {
+    if (m_log.experiment().isTraffic()) // The interleaving must not depend on the pace.
+        return Workers::Stride::Step;
     if (m_pace != Unlimited)
         return m_stepsInto ? Workers::Stride::FileOperation : Workers::Stride::Step;
     const bool isEachStepChosen = m_log.experiment().countedClock && (m_decisions.isEnabled() || m_scheduler.isDirected());
@@ -471,15 +526,17 @@ void Run::kill(int worker, bool byUser)
 void Run::onPowerLost()
 {
     m_isSimulating = true;
+    m_clients.stopTraffic();
     advance(); // Stops the clock.
     raiseQuestion();
-    m_simulator = std::make_unique<PowerCutSimulator>(*this, m_pool, [this](const Result<Restart> &restart) {
-        m_isSimulating = false;
-        if (!restart)
-            return fail(restart.error());
-        m_restart = *restart;
-        advance();
-    });
+    m_simulator = std::make_unique<PowerCutSimulator>(*this, m_watcher.cutFolder(), m_pool,
+                                                      [this](const Result<Restart> &restart) {
+                                                          m_isSimulating = false;
+                                                          if (!restart)
+                                                              return fail(restart.error());
+                                                          m_restart = *restart;
+                                                          advance();
+                                                      });
     if (const auto &trace = m_watcher.trace())
         m_simulator->start(TraceBuilder(*trace)); // A copy, because the restart discards the trace.
 }
@@ -495,6 +552,7 @@ void Run::restart()
     m_log.record(read);
     if (!read.intact) { // No server would start on this file.
         m_hasFailed = m_isSettled = true;
+        dismissProcesses();
         Event ended = m_log.event(EventKind::RunEnded);
         ended.intact = false;
         m_log.record(ended);
@@ -529,11 +587,22 @@ void Run::fail(const Error &error)
     m_paceTimer.stop();
     m_realTimer.stop();
     m_watcher.stopWatching();
+    dismissProcesses();
     Q_EMIT settled();
+}
+
+/// Traffic cannot be retried, so it has no more use for them.
+void Run::dismissProcesses()
+{
+    if (!m_log.experiment().isTraffic())
+        return;
+    m_workers.dismissAll();
+    m_services.dismiss();
 }
 
 void Run::settle()
 {
+    dismissProcesses();
     m_isAtTarget = {};
     m_isSettled = true;
     Event ended = m_log.event(EventKind::RunEnded);

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "engine/scheduler.h"
+#include "engine/trafficcontrol.h"
 #include "engine/watchdog.h"
 
 #include <QObject>
@@ -47,7 +48,11 @@ public:
     void continueFrom(const Run &other, const Restart &restart);
     /// Call before start(), for a file that is discarded: syncs are recorded but not issued. A kill cannot tell the difference.
     void skipSyncs();
-    /// Milliseconds between transitions for every ten clients, or Unlimited, or Paused.
+    /// Call before start(): the files after a power cut go into this folder, and not beside the lab file.
+    void setCutFolder(const QString &folder) { m_watcher.setCutFolder(folder); }
+    /// Call before start(); see TrafficControl.
+    void keepSavable() { m_traffic.keepSavable(); }
+    /// Milliseconds between transitions for every ten clients, or Unlimited, or Paused. Traffic goes at least twice as fast.
     void setPace(int ms);
     /// Makes each file operation a transition of its own, except at full speed.
     void setStepsInto(bool into) { m_stepsInto = into; }
@@ -73,6 +78,11 @@ public:
 
     /// Kills every worker that is handling a request, or cuts the power if the experiment says so.
     void killWorkers();
+    /// These three act on traffic, once the current transition has ended. After a stop, the clients finish their retries.
+    void stopTraffic() { intervene({TrafficControl::Action::Kind::Stop}); }
+    void killWorker(int worker) { intervene({TrafficControl::Action::Kind::Kill, true, worker}); }
+    /// Also stops the traffic. It is possible after the run has settled.
+    void cutPower() { intervene({TrafficControl::Action::Kind::CutPower}); }
     /// Every client sends this request at once, in its own scope. It counts as a retry even under another request ID.
     void askAgain(const Request &request);
     /// Deletes all completion records, as an operator would.
@@ -112,6 +122,9 @@ private:
     void advance();
     void runTransitions();
     std::optional<FollowUp> nextFollowUp() const;
+    void intervene(const TrafficControl::Action &action);
+    void perform(const TrafficControl::Action &action);
+    bool wasTransitionSilent() const;
     void executeForced();
     void execute(const Choice &choice, bool byUser);
     Workers::Stride stride() const;
@@ -133,6 +146,7 @@ private:
 
     void fail(const Error &error);
     void settle();
+    void dismissProcesses();
 
     WorkerPool &m_pool;
     EventLog m_log;
@@ -143,6 +157,7 @@ private:
     Network m_network;
     Workers m_workers;
     Scheduler m_scheduler;
+    TrafficControl m_traffic;
     Watchdog m_watchdog;
     QTimer m_paceTimer;
     QTimer m_realTimer; ///< Fires the earliest lab timer if it expires while a transition is executing.
@@ -151,6 +166,7 @@ private:
     bool m_stepsInto = false;
     PausePredicate m_pausesAfterCrash, m_isAtTarget;
     qsizetype m_followUpsDone = 0;
+    qsizetype m_eventsBeforeTransition = -1;
     QList<Choice> m_offered; ///< As last reported by choicesChanged().
     bool m_isSettled = true;
     bool m_hasFailed = false;

@@ -23,13 +23,13 @@ QList<Choice> Scheduler::choices() const
     QList<Choice> choices;
     if (isNextForced())
         return choices;
-    for (int i = 0; i < m_workers.count(); ++i) {
+    for (const int i : m_workers.alive()) {
         const WorkerState &worker = m_workers[i];
         if (worker.phase == WorkerState::Phase::AtStep ||
             (worker.phase == WorkerState::Phase::Blocked && (worker.isLockReleased || !m_workers.isOtherInTransaction(i))))
             choices.append({Choice::Kind::Step, i});
     }
-    for (int i = 0; i < m_workers.count(); ++i) {
+    for (const int i : m_workers.alive()) {
         if (m_workers[i].attempt && m_workers[i].isWaiting())
             choices.append({Choice::Kind::Kill, i});
     }
@@ -60,7 +60,7 @@ QList<Choice> Scheduler::timers() const
         if (m_clients[i].hasTimer())
             timers.append({Choice::Kind::Client, i});
     }
-    for (int i = 0; i < m_workers.count(); ++i) {
+    for (const int i : m_workers.alive()) {
         if (m_workers[i].phase == WorkerState::Phase::Blocked)
             timers.append({Choice::Kind::Lock, i});
     }
@@ -125,8 +125,9 @@ qsizetype Scheduler::obsoleteReply() const
 
 bool Scheduler::isNextForced() const
 {
+    const Experiment &experiment = m_log.experiment();
     return m_workers.atKillPoint() >= 0 || m_clients.due() >= 0 ||
-           (m_log.experiment().countedClock && (abandonedClient() >= 0 || obsoleteReply() >= 0));
+           (experiment.countedClock && !experiment.isTraffic() && (abandonedClient() >= 0 || obsoleteReply() >= 0));
 }
 
 std::optional<Choice> Scheduler::choose(const QList<Choice> &among)

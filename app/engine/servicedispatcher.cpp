@@ -107,6 +107,16 @@ void ServiceDispatcher::killIfBusy()
         m_process->kill();
 }
 
+void ServiceDispatcher::dismiss()
+{
+    if (!m_process)
+        return;
+    m_dismissed = std::move(m_process);
+    m_dismissed->disconnect(this);
+    m_dismissed->kill();
+    m_isOpen = m_isBusy = false;
+}
+
 void ServiceDispatcher::serveNext()
 {
     if (m_isBusy || m_orders.isEmpty())

@@ -43,6 +43,8 @@ public:
     int callsServed() const { return m_callsServed; }
     /// The caller gets a connection error.
     void killIfBusy();
+    /// Ends the process without an event. The next order starts another.
+    void dismiss();
 
 Q_SIGNALS:
     void happened(const retrylab::Event &event);
@@ -70,10 +72,11 @@ private:
     const LabClock &m_clock;
     std::unique_ptr<OutsideFile> m_file; ///< Null if the run uses no service.
     std::unique_ptr<WorkerProcess> m_process;
-    bool m_isOpen = false; ///< The process has opened the file.
-    QList<Order> m_orders; ///< Not started yet.
-    Order m_order;         ///< The latest one started.
-    bool m_isBusy = false; ///< With m_order.
+    std::unique_ptr<WorkerProcess> m_dismissed; ///< Kept, because dismiss() may be called from one of its signals.
+    bool m_isOpen = false;                      ///< The process has opened the file.
+    QList<Order> m_orders;                      ///< Not started yet.
+    Order m_order;                              ///< The latest one started.
+    bool m_isBusy = false;                      ///< With m_order.
     int m_callsServed = 0;
 };
 

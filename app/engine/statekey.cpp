@@ -149,7 +149,7 @@ std::pair<QByteArray, SymmetryPermutation> stateKey(const RunState &run)
     // targets one client also distinguishes it from the others.
     const bool areClientsSymmetric = experiment.sharedRequest && experiment.requestsEach <= 1 && experiment.policy.jitter <= 0 &&
                                      experiment.policy.retryAs != RetryAs::NewNumber && !uses(Step::BeginDeferred) &&
-                                     !experiment.fault.target.onlyClient;
+                                     experiment.target().kind == FaultTarget::Kind::FirstAttempts;
     const bool areWorkersSymmetric = !uses(Step::Remember) &&
                                      std::ranges::none_of(run.workers.states(), &WorkerState::hasUnreadFile);
     SymmetryPermutation candidate;

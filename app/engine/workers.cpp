@@ -69,30 +69,30 @@ Workers::~Workers()
 
 bool Workers::isAnyBlocked() const
 {
-    return std::ranges::any_of(m_states, [](const WorkerState &worker) { return worker.phase == WorkerPhase::Blocked; });
+    return isAnyAlive([](const WorkerState &worker) { return worker.phase == WorkerPhase::Blocked; });
 }
 
 bool Workers::involves(int client) const
 {
     return std::ranges::any_of(m_queue, [client](const Attempt &attempt) { return attempt.client == client; }) ||
-           std::ranges::any_of(m_states, [client](const WorkerState &w) { return w.attempt && w.attempt->client == client; });
+           isAnyAlive([client](const WorkerState &w) { return w.attempt && w.attempt->client == client; });
 }
 
 int Workers::atKillPoint() const
 {
     const Experiment &experiment = m_log.experiment();
-    const auto found = std::ranges::find_if(m_states, [&](const WorkerState &worker) {
+    const auto found = std::ranges::find_if(m_alive, [&](int index) {
+        const WorkerState &worker = (*this)[index];
         return worker.attempt && worker.dies && worker.step == worker.killStep(experiment) &&
                worker.op == worker.killOp(experiment) && worker.phase != WorkerPhase::Dying;
     });
-    return found == m_states.end() ? -1 : int(found - m_states.begin());
+    return found == m_alive.end() ? -1 : *found;
 }
 
 bool Workers::isOtherInTransaction(int index) const
 {
-    return std::ranges::any_of(m_states, [self = &(*this)[index]](const WorkerState &worker) {
-        return &worker != self && worker.phase != WorkerPhase::Dead && worker.txn != TxnState::None;
-    });
+    return isAnyAlive(
+        [self = &(*this)[index]](const WorkerState &worker) { return &worker != self && worker.txn != TxnState::None; });
 }
 
 void Workers::enqueue(const Attempt &attempt)
@@ -116,9 +116,10 @@ void Workers::assignQueued()
 void Workers::wakeRelay()
 {
     const Experiment &experiment = m_log.experiment();
-    const auto busy = std::ranges::count_if(m_states, [](const WorkerState &worker) { return worker.isRelay && worker.attempt; });
+    const auto busy = std::ranges::count_if(m_alive, [this](int index) { return state(index).isRelay && state(index).attempt; });
+    const auto isSent = [](const Moment::Message &message) { return message.row.sentAt.has_value(); };
     if (experiment.design.relay.isEmpty() || m_failedRelayRounds >= experiment.policy.tries || busy >= experiment.relays ||
-        m_log.latest().unsent().isEmpty())
+        std::all_of(m_log.latest().outbox().crbegin(), m_log.latest().outbox().crend(), isSent))
         return;
     const int index = acquire(true);
     if (index < 0)
@@ -132,19 +133,20 @@ void Workers::wakeRelay()
 int Workers::acquire(bool asRelay)
 {
     int idle = -1;
-    int alive = 0;
-    for (int i = 0; i < count(); ++i) {
+    int running = 0;
+    for (const int i : alive()) {
         const WorkerState &worker = state(i);
         if (worker.isRelay != asRelay)
             continue;
-        alive += worker.phase != WorkerPhase::Dead;
+        ++running;
         if (worker.phase == WorkerPhase::Idle && !worker.attempt)
             idle = i;
     }
-    if (idle >= 0 || alive >= (asRelay ? m_log.experiment().relays : m_log.experiment().workers))
+    if (idle >= 0 || running >= (asRelay ? m_log.experiment().relays : m_log.experiment().workers))
         return idle;
     const int index = count();
     m_states.emplace_back().isRelay = asRelay;
+    m_alive << index;
     const WorkerProcess *added = m_processes.emplace_back(m_pool.take()).get();
     connect(added, &WorkerProcess::message, this, [this, index](const Message &message) { onMessage(index, message); });
     connect(added, &WorkerProcess::ended, this, [this, index](int signal) { onEnded(index, signal); });
@@ -173,18 +175,30 @@ void Workers::handOver(int index)
         m_log.record(eventOf(EventKind::WorkerStarted, index));
         process(index).send(Open{m_watcher.path(), experiment.file, m_watcher.skipsSyncs(), m_watcher.trace().has_value()});
     }
-    const Attempt &attempt = *worker.attempt;
     worker.phase = opensFile ? WorkerPhase::Opening : WorkerPhase::Running;
     worker.step = -1;
     worker.op = -1;
     worker.until = 0;
-    worker.dies = experiment.fault.stepFor(attempt.client, worker.isRelay) && attempt.isVeryFirst() && !m_hasLostPower;
+    worker.dies = experiment.fault.stepFor(worker.isRelay) && isTargeted(worker) && !m_hasLostPower;
+    m_wasRelayKilled = m_wasRelayKilled && !worker.isRelay;
     worker.lastTurn = ++m_turn;
     worker.startSeconds = m_log.clock().seconds();
     worker.seenStoredAt = -1;
     if (!m_skipsPromisedIds)
         m_skipsPromisedIds = mayHavePromisedIds(m_log.latest());
     process(index).send(handleCommandOf(worker, experiment, worker.startSeconds, *m_skipsPromisedIds));
+}
+
+/// A relay's rounds count as requests. The one after a kill is spared, so that the outbox is drained at any kill rate.
+bool Workers::isTargeted(const WorkerState &worker) const
+{
+    const Experiment &experiment = m_log.experiment();
+    const Attempt &attempt = *worker.attempt;
+    if (!worker.isRelay)
+        return experiment.isTargeted(attempt.serial, attempt.number);
+    if (!experiment.isTraffic() && experiment.target().kind == FaultTarget::Kind::FirstAttempts)
+        return attempt.number == 1;
+    return !m_wasRelayKilled && experiment.isTargeted(attempt.number - 1, 1);
 }
 
 void Workers::resume(int index, const Command &command)
@@ -212,7 +226,8 @@ void Workers::step(const Choice &choice, Stride stride)
         go.untilOp = worker.op + 1;
     else if (worker.step == worker.killStep(experiment) && worker.killOp(experiment) > worker.op)
         go.untilOp = worker.killOp(experiment);
-    else if (stride == Stride::UntilVisible && std::ranges::count_if(m_states, [](auto &w) { return bool(w.attempt); }) <= 1)
+    else if (stride == Stride::UntilVisible &&
+             std::ranges::count_if(m_alive, [this](int i) { return bool(state(i).attempt); }) <= 1)
         go.until = firstVisibleStep(worker);
     resume(choice.index, go);
 }
@@ -254,8 +269,26 @@ void Workers::cutPower(int index, bool byUser)
     m_pendingCut = eventOf(EventKind::Killed, index);
     m_pendingCut->powerCut = true;
     m_pendingCut->byHand = byUser;
-    for (int i = 0; i < count(); ++i)
+    for (const int i : alive())
         kill(i, byUser);
+    if (m_alive.isEmpty())
+        finishPowerCut();
+}
+
+void Workers::finishPowerCut()
+{
+    recordCrash(std::exchange(m_pendingCut, std::nullopt).value_or(Event()));
+    Q_EMIT powerLost();
+}
+
+void Workers::dismissAll()
+{
+    for (const int i : alive()) {
+        process(i).disconnect(this);
+        process(i).kill();
+        markDead(i);
+        state(i).attempt.reset();
+    }
 }
 
 void Workers::continueFrom(const Workers &other)
@@ -271,7 +304,7 @@ void Workers::continueFrom(const Workers &other)
 
 void Workers::killHung(int timeoutMs)
 {
-    for (int i = 0; i < count(); ++i) {
+    for (const int i : alive()) {
         if (state(i).isStarting() || state(i).phase == WorkerPhase::Running) {
             recordError(i, {ErrorCode::WorkerSilent, QString::number(timeoutMs / 1000), {}});
             process(i).kill();
@@ -281,7 +314,7 @@ void Workers::killHung(int timeoutMs)
 
 void Workers::leaveFile()
 {
-    for (int i = 0; i < count(); ++i) {
+    for (const int i : alive()) {
         WorkerState &worker = state(i);
         if (worker.phase == WorkerPhase::Blocked) {
             resume(i, GiveUp{});
@@ -297,7 +330,7 @@ void Workers::leaveFile()
 
 void Workers::markLocksReleased(int by)
 {
-    for (int i = 0; i < count(); ++i) {
+    for (const int i : alive()) {
         if (i != by && state(i).phase == WorkerPhase::Blocked)
             state(i).isLockReleased = true;
     }
@@ -405,6 +438,7 @@ void Workers::onStepDone(int index, const StepDone &done)
     const Experiment &experiment = m_log.experiment();
     worker.phase = WorkerPhase::Running;
     worker.op = -1;
+    m_log.clock().countStep();
     if (m_decisions.isEnabled()) {
         m_decisions.setLastFootprint(footprints().ofStep(worker, done));
         StepDone result = done;
@@ -422,8 +456,8 @@ void Workers::onStepDone(int index, const StepDone &done)
     if (worker.txn < before || worker.lockDeadline >= 0)
         markLocksReleased(index);
     if (done.error.isEmpty() && !done.inTransaction && (before == TxnState::Write || done.job || done.record)) {
-        for (WorkerState &other : m_states)
-            other.isStale = other.isStale || (&other != &worker && other.txn != TxnState::None);
+        for (const int other : alive())
+            state(other).isStale = state(other).isStale || (other != index && state(other).txn != TxnState::None);
     }
     Origin origin = originOf(index);
     if (done.job)
@@ -532,32 +566,58 @@ void Workers::onEnded(int index, int signal)
     const bool wasKilled = worker.phase == WorkerPhase::Dying;
     const bool hadWriteLock = worker.txn == TxnState::Write || worker.op >= 0;
     Q_EMIT heartbeat();
+    m_processes[std::size_t(index)]->disconnect(this);
     if (wasKilled)
         m_decisions.setLastFootprint(footprints().ofKill(worker));
-    worker.phase = WorkerPhase::Dead;
-    worker.txn = TxnState::None;
+    if (!m_pendingCut && (worker.phase == WorkerPhase::Running || worker.lockDeadline >= 0))
+        m_watcher.traceUnreportedWrites();
+    markDead(index);
     markLocksReleased(index);
-    Event ended = m_pendingCut.value_or(eventOf(wasKilled ? EventKind::Killed : EventKind::WorkerEnded, index));
+    // In traffic, a kill from a terminal counts like one from the window.
+    worker.isKilledByUser = wasKilled ? worker.isKilledByUser : signal != 0 && m_log.experiment().isTraffic();
+    const bool isKill = wasKilled || worker.isKilledByUser;
+    Event ended = m_pendingCut.value_or(eventOf(isKill ? EventKind::Killed : EventKind::WorkerEnded, index));
     ended.signal = signal;
     ended.byHand = worker.isKilledByUser;
-    if (worker.isRelay && !wasKilled)
+    m_wasRelayKilled = m_wasRelayKilled || (worker.isRelay && isKill);
+    if (worker.isRelay && !isKill)
         ++m_failedRelayRounds; // A relay that always crashes must not be restarted forever.
     if (worker.attempt && !worker.isRelay && (!m_pendingCut || hadWriteLock))
         m_watcher.expect(worker.attempt->request.payload, worker.design(m_log.experiment()), originOf(index));
     const std::optional<Attempt> attempt = std::exchange(worker.attempt, std::nullopt);
-    if (m_pendingCut && std::ranges::any_of(m_states, &WorkerState::isBusy))
+    if (m_pendingCut) {
+        m_pendingCut = ended;
+        if (m_alive.isEmpty())
+            finishPowerCut();
         return;
-    m_log.record(ended);
-    // Record the files before reading the database, because reading rolls back a hot journal.
-    Event files = m_log.event(EventKind::FilesSeen);
-    files.files = DiskFiles::of(m_watcher.path());
-    m_log.record(files);
-    if (std::exchange(m_pendingCut, std::nullopt))
-        return Q_EMIT powerLost();
+    }
+    recordCrash(ended);
     recordWithRows(m_log.event(EventKind::FileRead));
     Q_EMIT died(attempt);
     assignQueued();
     Q_EMIT changed();
+}
+
+void Workers::markDead(int index)
+{
+    constexpr int kept = 16; // The most recent ones may be inside one of their signals.
+    WorkerState &worker = state(index);
+    worker.phase = WorkerPhase::Dead;
+    worker.txn = TxnState::None;
+    worker.pid = process(index).pid();
+    m_alive.removeOne(index);
+    m_recentlyDead << index;
+    if (m_recentlyDead.size() > kept + m_log.experiment().workers + m_log.experiment().relays)
+        m_processes[std::size_t(m_recentlyDead.takeFirst())].reset();
+}
+
+void Workers::recordCrash(const Event &crash)
+{
+    m_log.record(crash);
+    // Record the files before reading the database, because reading rolls back a hot journal.
+    Event files = m_log.event(EventKind::FilesSeen);
+    files.files = DiskFiles::of(m_watcher.path());
+    m_log.record(files);
 }
 
 void Workers::onFailed(int index, const Error &error)
@@ -565,7 +625,7 @@ void Workers::onFailed(int index, const Error &error)
     if (error.code == ErrorCode::Protocol) // The process is being killed, and onEnded() follows.
         return recordError(index, error);
     process(index).disconnect(this);
-    state(index).phase = WorkerPhase::Dead;
+    markDead(index);
     state(index).attempt.reset();
     Q_EMIT failed(error);
 }
@@ -573,7 +633,7 @@ void Workers::onFailed(int index, const Error &error)
 void Workers::recordWithRows(Event event)
 {
     // Rolling back a killed worker's hot journal needs the exclusive lock, which one of our own readers can block.
-    const bool hasReader = std::ranges::any_of(m_states, [](const WorkerState &worker) { return worker.txn == TxnState::Read; });
+    const bool hasReader = isAnyAlive([](const WorkerState &worker) { return worker.txn == TxnState::Read; });
     const auto read = m_watcher.look(event, isAnyBlocked() || (hasReader && m_log.latest().kill()));
     m_log.record(event);
     if (!read && m_watcher.isStillThere()) // A missing file ends the run with its own error.
@@ -586,7 +646,7 @@ Event Workers::eventOf(EventKind kind, int index) const
     Event event = m_log.event(kind);
     event.relay = worker.isRelay;
     event.worker = index;
-    event.pid = process(index).pid();
+    event.pid = worker.phase == WorkerPhase::Dead ? worker.pid : process(index).pid();
     event.step = worker.step;
     event.op = worker.op;
     if (worker.attempt) {

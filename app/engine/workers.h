@@ -7,6 +7,8 @@
 
 #include <QObject>
 
+#include <algorithm>
+#include <functional>
 #include <memory>
 #include <vector>
 
@@ -33,6 +35,13 @@ public:
     int count() const { return int(m_states.size()); }
     const WorkerState &operator[](int index) const { return m_states[std::size_t(index)]; }
     const std::vector<WorkerState> &states() const { return m_states; }
+    /// The indices of those that are not dead, in order. Traffic leaves thousands of dead ones.
+    QList<int> alive() const { return m_alive; }
+    template<typename Predicate>
+    bool isAnyAlive(Predicate matches) const
+    {
+        return std::ranges::any_of(m_alive, [&](int index) { return std::invoke(matches, (*this)[index]); });
+    }
     const QList<Attempt> &queue() const { return m_queue; }
     bool hasRelayStarted() const { return m_relayRounds > 0; }
     int failedRelayRounds() const { return m_failedRelayRounds; }
@@ -56,6 +65,8 @@ public:
     bool hasLostPower() const { return m_hasLostPower; }
     /// Takes over the state of another run's workers, which must all be dead.
     void continueFrom(const Workers &other);
+    /// Ends every process without an event.
+    void dismissAll();
     void killHung(int timeoutMs);
     /// Makes every waiting worker roll back and close the file, or first complete the step that it is in.
     void leaveFile();
@@ -99,6 +110,11 @@ private:
     void onRelayRoundDone(int index, const Reply &reply);
     void onEnded(int index, int signal);
     void onFailed(int index, const Error &error);
+    void markDead(int index);
+    /// Records a crash and the files that it left.
+    void recordCrash(const Event &crash);
+    void finishPowerCut();
+    bool isTargeted(const WorkerState &worker) const;
 
     Event eventOf(EventKind kind, int index) const;
     void recordError(int index, const Error &error);
@@ -111,13 +127,15 @@ private:
     WorkerPool &m_pool;
     std::vector<WorkerState> m_states;
     std::vector<std::unique_ptr<WorkerProcess>> m_processes; ///< Same indices as m_states. May be null for a dead worker.
+    QList<int> m_alive, m_recentlyDead;
     QList<Attempt> m_queue;
     std::optional<Event> m_pendingCut; ///< Recorded when the last process has ended.
     bool m_hasLostPower = false;
     std::optional<bool> m_skipsPromisedIds; ///< Decided at the first request; see protocol::Handle.
     qint64 m_turn = 0;
     int m_relayRounds = 0;
-    int m_failedRelayRounds = 0; ///< Consecutive.
+    bool m_wasRelayKilled = false; ///< In its latest round.
+    int m_failedRelayRounds = 0;   ///< Consecutive.
 };
 
 } // namespace retrylab

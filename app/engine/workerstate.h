@@ -12,6 +12,7 @@ struct WorkerState
     enum class Phase { Starting, Opening, Idle, Running, Calling, AtStep, Blocked, Closing, Dying, Dead };
 
     Phase phase = Phase::Starting;
+    qint64 pid = 0; ///< Set when it dies, so that its process object can be released.
     bool isRelay = false;
     bool hasOpenedFile = false;
     bool hasUnreadFile = false; ///< The file was locked when the worker opened it.
@@ -46,11 +47,7 @@ struct WorkerState
         return isRelay ? experiment.design.relay : design(experiment).steps;
     }
     /// The step before or in which it is killed, or -1.
-    int killStep(const Experiment &experiment) const
-    {
-        const FaultPlace &place = experiment.fault.place;
-        return dies ? (isRelay ? place.relayStep() : place.step()).value_or(-1) : -1;
-    }
+    int killStep(const Experiment &experiment) const { return dies ? experiment.fault.stepFor(isRelay).value_or(-1) : -1; }
     int killOp(const Experiment &experiment) const { return isRelay ? -1 : experiment.fault.place.fileOp().value_or(-1); }
 };
 

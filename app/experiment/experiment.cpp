@@ -8,6 +8,7 @@
 #include <QRandomGenerator>
 
 #include <algorithm>
+#include <array>
 
 namespace retrylab {
 
@@ -58,6 +59,10 @@ Request ClientPolicy::asTry(Request request, int client, int tryNo) const
 
 QString Experiment::problem() const
 {
+    if (isTraffic() && sharedRequest)
+        return ExperimentText::tr("Continuous clients cannot share one request.");
+    if (sendsOrders())
+        return {};
     if (policy.retryAs == RetryAs::OtherOrder && reordered(request.payload) == request.payload)
         return ExperimentText::tr("Reordering fields requires a JSON payload with at least two fields, such as %1.")
             .arg(QStringLiteral(R"({"item":"A4 paper","qty":1})"));
@@ -66,6 +71,8 @@ QString Experiment::problem() const
 
 Request Experiment::requestOf(int client, int number) const
 {
+    if (sendsOrders())
+        return orderOf(client, number * clients + client);
     Request own = request;
     if (client > 0 && !sharedRequest)
         own.scope += u'/' + QString::number(client + 1);
@@ -74,6 +81,53 @@ Request Experiment::requestOf(int client, int number) const
     if (number > 0 && design.steps.contains(Step::SetValue)) // Else nobody could tell a newer value from an older one.
         own.payload += u'/' + QString::number(number + 1);
     return own;
+}
+
+Request Experiment::orderOf(int client, int serial) const
+{
+    static constexpr std::array<QStringView, 7> goods{u"book", u"pen", u"lamp", u"cup", u"chair", u"mug", u"map"};
+    const QString number = QString::number(serial + 1);
+    const int quantity = (serial * 3 + 2) % 4 + 1;
+    QString item = QString::number(quantity) + u' ' + goods[std::size_t(serial) % goods.size()].toString();
+    if (quantity > 1)
+        item += u's';
+    const QString payload = policy.retryAs == RetryAs::OtherOrder ? QStringLiteral(R"({"item":"%2","order":%1})")
+                                                                  : QStringLiteral("#%1: %2");
+    return {QStringLiteral("client-%1").arg(client + 1), QStringLiteral("order-") + number, payload.arg(number, item)};
+}
+
+FaultTarget Experiment::target() const
+{
+    if (plannedRequests() <= 1 && !isTraffic())
+        return {};
+    FaultTarget own = fault.target;
+    own.request = std::min(own.request, plannedRequests());
+    return own;
+}
+
+bool Experiment::isTargeted(int serial, int tryNo) const
+{
+    const FaultTarget own = target();
+    switch (own.kind) {
+    case FaultTarget::Kind::FirstAttempts: return tryNo == 1 && (sendsOrders() || serial < clients); // Of copies, the first.
+    case FaultTarget::Kind::OneRequest: return tryNo == 1 && serial + 1 == own.request;
+    case FaultTarget::Kind::Share: break;
+    }
+    const quint32 place[] = {quint32(policy.seed), quint32(serial), quint32(tryNo)};
+    const quint64 chance = QRandomGenerator(place, std::size(place)).generate();
+    return (chance * FaultTarget::million) >> 32 < quint64(own.perMillion);
+}
+
+Experiment withoutTraffic(Experiment experiment)
+{
+    if (experiment.workload == ClientWorkload::Traffic) {
+        experiment.workload = ClientWorkload::Orders;
+        experiment.requestsEach = 1;
+    }
+    experiment.trafficRequests = Experiment().trafficRequests;
+    experiment.cutAfterRequests = 0;
+    experiment.fault.target = {};
+    return experiment;
 }
 
 void Experiment::forgetSchedule()
@@ -132,7 +186,7 @@ static Experiment onCountedClock(Experiment experiment)
 {
     experiment.countedClock = true;
     experiment.script = {};
-    return experiment;
+    return withoutTraffic(experiment);
 }
 
 QList<Case> fileOpCases(const Experiment &base, int step, const QList<FileOp> &ops)

@@ -47,6 +47,9 @@ inline constexpr Range workers{1, 32};
 inline constexpr Range relays{1, 4};
 inline constexpr Range searchedWorkers{2, 3}; ///< Four workers of six steps have billions of schedules.
 inline constexpr Range requestsEach{1, 50};
+inline constexpr Range trafficRequests{1, 10'000};
+inline constexpr Range cutAfterRequests{0, trafficRequests.high};
+inline constexpr Range perMillion{0, FaultTarget::million};
 inline constexpr Range tries{1, 20};
 inline constexpr Range timeoutMs{10, 60'000};
 inline constexpr Range backoffMs{0, 60'000};
@@ -62,6 +65,13 @@ enum class ServiceFate {
     Down,               ///< It never runs: every call is refused.
     DiesBeforeStoring,  ///< Killed when it has the call and has done nothing. It is started again for the next one.
     DiesBeforeAnswering ///< Killed when it has done what it was asked for, and nobody has been told.
+};
+
+/// What the clients send.
+enum class ClientWorkload {
+    Copies,  ///< Experiment::request, each client in a scope of its own.
+    Orders,  ///< Several clients send numbered orders with unique payloads, unless they share one request.
+    Traffic, ///< Each client sends its next order when it has finished the last one.
 };
 
 /// What happens after all clients have finished, as the next part of the same run.
@@ -93,6 +103,9 @@ struct Experiment
     Request request{QStringLiteral("reader-1"), QStringLiteral("request-7"), QStringLiteral("report")};
     int clients = 1;          ///< Client n > 1 has a scope of its own: "scope/n"; but see sharedRequest.
     bool sharedRequest = false; ///< All clients send the same requests, in the same scope.
+    ClientWorkload workload = ClientWorkload::Copies;
+    int trafficRequests = limits::trafficRequests.high; ///< Traffic ends after this many requests in total.
+    int cutAfterRequests = 0; ///< In traffic, the power is cut after this many acknowledged requests. 0: never.
     /// Each request and each reply is on its way until its arrival is somebody's turn; till then it can be lost, doubled or held back.
     bool messages = false;
     int requestsEach = 1;     ///< Of each client, one after the other; request n > 1 has the number "rid/n".
@@ -115,13 +128,27 @@ struct Experiment
     const Design &designOfTry(int tryNo) const { return tryNo > 1 && retryDesign ? *retryDesign : design; }
     /// Why it cannot be run, in the present language; empty if it can.
     QString problem() const;
-    /// Client and number count from 0.
+    bool isTraffic() const { return workload == ClientWorkload::Traffic && clients > 0; }
+    bool sendsOrders() const { return isTraffic() || (workload == ClientWorkload::Orders && clients > 1 && !sharedRequest); }
+    /// How many requests the clients will send, counting each copy of a shared one. Traffic may be stopped earlier.
+    int plannedRequests() const { return isTraffic() ? trafficRequests : clients * requestsEach; }
+    /// Client and number count from 0. In traffic, only a client's first request is known in advance.
     Request requestOf(int client, int number = 0) const;
+    /// The order with this serial number. Requests are numbered from 0, in the order in which they are first sent.
+    Request orderOf(int client, int serial) const;
+    /// The fault's target as it applies to this many requests.
+    FaultTarget target() const;
+    /// Whether the fault hits this attempt if it reaches the place.
+    bool isTargeted(int serial, int tryNo) const;
+    /// The simulated duration of a step in traffic. It shrinks with more clients, so that their number alone causes no timeout.
+    int stepMicroseconds() const { return 20'000 / clients; }
     /// Runs by itself again, on the real clock, as before a schedule was set.
     void forgetSchedule();
     bool operator==(const Experiment &) const = default;
 };
 
+/// For a test of every kill point: traffic becomes one order from each client, and the fault hits all of them.
+Experiment withoutTraffic(Experiment experiment);
 /// With its worker killed at this point, or its relay; nothing if its design has no such point.
 std::optional<Experiment> killedAt(Experiment experiment, QStringView killPoint);
 /// With a death where there was one, by whose hand ever: in this gap, or within the step if op is 0 or more.

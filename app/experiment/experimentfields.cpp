@@ -35,6 +35,12 @@ constexpr ExperimentField kExperimentFields[] = {
     {&Experiment::receiverRecognises, u"receiverRecognises", u"receiver-recognises", u"receiverRecognises"},
     {&Experiment::keepSeconds, u"keepSeconds", nullptr, u"keepSeconds"},
     {&Experiment::retryAfterSeconds, u"retryAfterSeconds", nullptr, u"retryAfterSeconds"},
+    {&Experiment::workload, u"workload"},
+    {&Experiment::trafficRequests, u"trafficRequests", u"requests", nullptr, limits::trafficRequests},
+    {&Experiment::cutAfterRequests, u"cutAfterRequests", u"power-cut-after", nullptr, limits::cutAfterRequests},
+    {&FaultTarget::kind, u"killTarget"},
+    {&FaultTarget::request, u"killRequest", nullptr, nullptr, limits::trafficRequests},
+    {&FaultTarget::perMillion, u"killsPerMillion", nullptr, nullptr, limits::perMillion},
 };
 
 } // namespace

@@ -34,6 +34,18 @@ inline constexpr auto enumNames<RetryAs> = nameTable<RetryAs>({
     {RetryAs::OtherOrder, u"other-order"},
 });
 template<>
+inline constexpr auto enumNames<ClientWorkload> = nameTable<ClientWorkload>({
+    {ClientWorkload::Copies, u"copies"},
+    {ClientWorkload::Orders, u"orders"},
+    {ClientWorkload::Traffic, u"traffic"},
+});
+template<>
+inline constexpr auto enumNames<FaultTarget::Kind> = nameTable<FaultTarget::Kind>({
+    {FaultTarget::Kind::FirstAttempts, u"first-attempts"},
+    {FaultTarget::Kind::OneRequest, u"one-request"},
+    {FaultTarget::Kind::Share, u"share"},
+});
+template<>
 inline constexpr auto enumNames<FollowUp> = nameTable<FollowUp>({
     {FollowUp::Retry, u"retry"},
     {FollowUp::RetryWithOtherPayload, u"retry-other-payload"},
@@ -59,7 +71,8 @@ struct ExperimentField
     using Period = std::optional<qint64>;
     using Member = std::variant<bool Experiment::*, int Experiment::*, Period Experiment::*, ServiceFate Experiment::*,
                                 QString Request::*, int ClientPolicy::*, RetryAs ClientPolicy::*, int FileSettings::*,
-                                Journal FileSettings::*, Synchronous FileSettings::*, Fault::Kind Fault::*>;
+                                Journal FileSettings::*, Synchronous FileSettings::*, Fault::Kind Fault::*,
+                                ClientWorkload Experiment::*, FaultTarget::Kind FaultTarget::*, int FaultTarget::*>;
 
     Member member;
     const char16_t *key = nullptr;                 ///< In the saved settings and in run files.
@@ -79,6 +92,8 @@ struct ExperimentField
                 return function(experiment.policy.*pointer);
             else if constexpr (std::is_same_v<Owner, FileSettings>)
                 return function(experiment.file.*pointer);
+            else if constexpr (std::is_same_v<Owner, FaultTarget>)
+                return function(experiment.fault.target.*pointer);
             else if constexpr (std::is_same_v<Owner, Fault>)
                 return visitAsFlag(experiment.fault, function);
             else

@@ -44,12 +44,22 @@ private:
     Index m_relayStep;
 };
 
-/// The requests that a fault hits, always in the first attempt of a client's first request. By default, those of every client.
+/// The attempts that a fault hits when they reach its place. See Experiment::isTargeted().
 struct FaultTarget
 {
-    std::optional<int> onlyClient; ///< From 0.
+    enum class Kind {
+        FirstAttempts,
+        OneRequest, ///< The first attempt of `request`.
+        Share,      ///< Any attempt, with a probability of `perMillion`. The seed decides which.
+    };
+    static constexpr int million = 1'000'000;
 
-    bool includes(int client) const { return !onlyClient || *onlyClient == client; }
+    Kind kind = Kind::FirstAttempts;
+    int request = 1; ///< From 1.
+    int perMillion = million / 5;
+
+    static FaultTarget onlyRequest(int number) { return {.kind = Kind::OneRequest, .request = number}; }
+    static FaultTarget share(int parts) { return {.kind = Kind::Share, .perMillion = parts}; }
     bool operator==(const FaultTarget &) const = default;
 };
 
@@ -63,17 +73,11 @@ struct Fault
 
     Kind kind = Kind::Kill; ///< Also applies to manual and scheduled kills, so it matters even without a place.
     FaultPlace place = {};
-    FaultTarget target = {}; ///< Users cannot set it, so no file format stores it.
+    FaultTarget target = {};
 
     bool cutsPower() const { return kind == Kind::PowerCut; }
     void setCutsPower(bool cuts) { kind = cuts ? Kind::PowerCut : Kind::Kill; }
-    /// The step at which the first attempt of a client dies. The relay serves all clients, so its first pass is always hit.
-    FaultPlace::Index stepFor(int client, bool isRelay) const
-    {
-        if (isRelay)
-            return place.relayStep();
-        return target.includes(client) ? place.step() : std::nullopt;
-    }
+    FaultPlace::Index stepFor(bool isRelay) const { return isRelay ? place.relayStep() : place.step(); }
     bool operator==(const Fault &) const = default;
 };
 

@@ -54,6 +54,8 @@ public:
     int requestCount() const { return int(m_requests.size()); }
     /// -1 if no client has sent it. A new request ID that a retry used finds the original request.
     int indexOf(const Request &request) const { return m_tracer.indexOf(m_ledger.originalKey({request.scope, request.rid})); }
+    /// The request on which a worker or relay worked last, or -1.
+    int indexOfWorker(int worker) const { return m_tracer.requestOf(worker); }
     RequestAssessment at(int index) const;
     /// Also assesses a request that was not sent, from the rows of earlier runs.
     RequestAssessment of(const Request &request) const;

@@ -19,6 +19,7 @@ bool isIntervention(const Event &event, const Moment &before)
     case EventKind::Refunded: return true;
     case EventKind::RequestSent: return event.tryNo > 1 && hasFinished(before.clients().value(event.client));
     case EventKind::Killed: return event.byHand;
+    case EventKind::TrafficStopped: return false;
     default: return before.hasEnded() && event.kind != EventKind::ClockMoved && event.kind != EventKind::RunEnded;
     }
 }
@@ -41,7 +42,9 @@ void restoreOnceNoRecord(std::optional<Verdict> &verdict, const std::optional<Co
     const Evidence required = moment.assessment().ledger().evidence({});
     if (verdict != Verdict::Half || !counts || required.expectsRecord)
         return;
-    const qint64 requests = qint64(experiment.sharedRequest ? 1 : experiment.clients) * experiment.requestsEach;
+    const qint64 requests = experiment.isTraffic()
+                                ? moment.assessment().requestCount()
+                                : qint64(experiment.sharedRequest ? 1 : experiment.clients) * experiment.requestsEach;
     const auto &start = moment.start();
     const qint64 earlierJobs = start && start->changes ? start->changes->rows.counts.jobs : 0;
     if (counts->jobs - earlierJobs == requests * required.items && outside.mails.value_or(requests) >= requests &&

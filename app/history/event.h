@@ -54,6 +54,7 @@ enum class EventKind {
     ClockMoved,     ///< ms: the lab's clock was set on by so much, or back.
     FileChanged,    ///< changes, files: another program committed while the run was settled; times.
     KillPointMissed,///< worker: it ended without coming by the kill point.
+    TrafficStopped, ///< No new request is sent. byHand; otherwise after an error, or because the recording is full.
     RunEnded,       ///< intact.
     Failed,         ///< error.
 };
@@ -139,6 +140,9 @@ struct Event
 Q_DECLARE_TYPEINFO(retrylab::Event, Q_RELOCATABLE_TYPE);
 
 namespace retrylab {
+
+/// A run with more worker processes cannot be saved.
+inline constexpr int maxRecordedWorkers = 10'000;
 
 /// What a run was and all that happened in it.
 struct Recording

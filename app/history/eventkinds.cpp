@@ -63,6 +63,7 @@ constexpr EventKindInfo kRows[] = {
     {EventKind::ClockMoved, u"clock-moved", Hidden},
     {EventKind::FileChanged, u"file-changed", Shown},
     {EventKind::KillPointMissed, u"kill-point-missed", Hidden, NeedsWorker},
+    {EventKind::TrafficStopped, u"traffic-stopped", Hidden},
     {EventKind::RunEnded, u"run-ended", Hidden},
     {EventKind::Failed, u"failed", Shown, NeedsError},
 };

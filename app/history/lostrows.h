@@ -30,6 +30,12 @@ public:
     {
         m_rows.removeIf([client](const LostRow &lost) { return lost.origin.client == client; });
     }
+    /// In traffic. The rows that a power cut took from the client's earlier requests stay lost.
+    void onNextAttempt(int client, const QString &rid)
+    {
+        m_rows.removeIf(
+            [&](const LostRow &lost) { return lost.origin.client == client && (!lost.wasCommitted || lost.origin.rid == rid); });
+    }
     /// Forgets the rows that are in the file after all, or whose IDs have been reused by the same attempt.
     void onRowsAdded(const SeenChanges &changes)
     {

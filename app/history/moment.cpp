@@ -62,7 +62,10 @@ void Moment::apply(const Event &e)
         tally(key, [this](Tally &t) { t.sentAt = t.isSent() ? t.sentAt : m_eventCount; });
         m_onTheWay.append({e.client, e.tryNo, *e.request, false, {}});
         m_ended = false;
-        if (e.tryNo > 1)
+        m_totals.retries += e.tryNo > 1 ? 1 : 0;
+        if (m_experiment.isTraffic())
+            m_lostRows.onNextAttempt(e.client, e.wish.value_or(*e.request).rid);
+        else if (e.tryNo > 1)
             m_lostRows.onRetry(e.client);
         if (m_kill)
             m_retried = true;
@@ -180,6 +183,9 @@ void Moment::apply(const Event &e)
     case EventKind::ClientGaveUp:
         client(e.client).state = Client::State::GaveUp;
         break;
+    case EventKind::TrafficStopped:
+        m_trafficStop = e.byHand ? TrafficStop::ByUser : TrafficStop::Automatic;
+        break;
     case EventKind::RunEnded:
         m_ended = true;
         m_intact = e.intact;
@@ -203,8 +209,10 @@ void Moment::apply(const Event &e)
             m_sync = {}; // Whatever survived is on disk.
             m_lastCommitOps.clear();
         }
-        for (const FileOp &op : e.ops)
+        for (const FileOp &op : e.ops) {
             m_sync.apply(op, m_eventCount);
+            m_totals.fsyncs += op.isSync() ? 1 : 0;
+        }
         break;
     case EventKind::RecordsDeleted:
     case EventKind::RecordsPurged:
@@ -251,8 +259,10 @@ void Moment::apply(const Event &e)
 
 void Moment::applyFileOps(const QList<FileOp> &ops, qsizetype from)
 {
-    for (qsizetype i = from; i < ops.size(); ++i)
+    for (qsizetype i = from; i < ops.size(); ++i) {
         m_sync.apply(ops[i], m_eventCount);
+        m_totals.fsyncs += ops[i].isSync() ? 1 : 0;
+    }
     if (std::ranges::any_of(ops, [](const FileOp &op) { return writesPages(op) || op.isSync(); }))
         m_lastCommitOps = ops;
 }
@@ -423,8 +433,10 @@ void Moment::applyKill(const Event &e)
     }
     m_retried = false;
     applyDeath(e.worker);
+    m_totals.kills += e.powerCut ? 0 : 1;
     if (!e.powerCut)
         return;
+    m_ended = false; // Traffic can lose its power after it has stopped.
     for (int other = 0; other < m_workers.size(); ++other)
         applyDeath(other);
     if (!m_experiment.messages) // Otherwise the queued requests have already arrived.

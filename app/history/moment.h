@@ -169,9 +169,20 @@ public:
         int requestsDoubled = 0, repliesDoubled = 0;
     };
     const Befallen &befallen() const { return m_befallen; }
+    struct Totals
+    {
+        int kills = 0; ///< Of workers and relays. A power cut is not a kill.
+        int retries = 0;
+        qint64 fsyncs = 0; ///< Of the lab file, its journal or WAL, and its directory.
+    };
+    const Totals &totals() const { return m_totals; }
+    enum class TrafficStop { None, ByUser, Automatic };
+    TrafficStop trafficStop() const { return m_trafficStop; }
     const std::optional<Kill> &kill() const { return m_kill; }
     /// The last kill of a worker that was serving this client, or null.
     const Kill *killOf(int client) const;
+    /// The power has been cut. The server may not have restarted yet.
+    bool hasLostPower() const { return m_cut.has_value() || (m_kill && m_kill->powerCut); }
     /// Set once the server has restarted after a simulated power cut.
     const Boxed<PowerCutReport> &cut() const { return m_cut; }
     /// Its times are event counts, like seenAt.
@@ -274,6 +285,8 @@ private:
     QList<Client> m_clients;
     QList<OnItsWay> m_onTheWay;
     Befallen m_befallen;
+    Totals m_totals;
+    TrafficStop m_trafficStop = TrafficStop::None;
     std::optional<Kill> m_kill;
     QHash<int, Kill> m_earlierKills; ///< By client.
     Boxed<PowerCutReport> m_cut;

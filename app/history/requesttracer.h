@@ -25,6 +25,8 @@ public:
     const RequestTrace &trace(int request) const { return m_requests[request].trace; }
     /// Whether a worker is executing an attempt of the request.
     bool isActive(int request) const { return m_requests[request].activeAttempts > 0; }
+    /// The request of a worker's latest attempt, or of a relay's latest message; -1 if there is none.
+    int requestOf(int worker) const { return m_positions.value(worker).request; }
     /// Those that appeared with the last event.
     const QList<Repetition> &repetitions() const { return m_repetitions; }
 

@@ -15,6 +15,7 @@ namespace retrylab {
 namespace {
 constexpr int kFlushMs = 33;
 constexpr int kPromptFlushes = 8;
+constexpr int kMaxOwnRows = 4 * limits::trafficRequests.high; // Of a table that can be recognised as the result of a run.
 constexpr int kWarmWorkers = 2; // The one that is killed and the one that takes the retry.
 }
 
@@ -87,7 +88,7 @@ bool Lab::asksFirst(const Experiment &experiment, int pace)
         return false;
     const Journal present = LabFile::journalOf(m_file).value_or(Journal::Delete);
     const auto file = LabFile::open(m_file, {present, Synchronous::Full, isAtWork ? 0 : FileWatcher::longestLookMs});
-    const auto found = file ? (*file)->read(Observer::rowLimit) : file.error();
+    const auto found = file ? (*file)->read(kMaxOwnRows) : file.error();
     if (found ? found->damage.any() || m_own.include(m_file, *found) : found.error().code != ErrorCode::Locked)
         return false; // If anything is wrong with the file, the run will say it.
     if (found || isAtWork)
@@ -123,12 +124,15 @@ void Lab::begin(const Experiment &wanted, int pace)
     if (otherJournal || (usesCopy && !experiment.emptyFirst))
         m_pool.clear();
     m_copy.discard();
+    m_cutFolder = experiment.isTraffic() ? std::make_unique<ScratchFolder>() : nullptr;
+    m_hasLeftFile = false;
     m_events.clear();
     m_flush.stop();
     m_takenIn = true;
     m_prompt = kPromptFlushes;
     Q_EMIT runStarted(experiment);
     const Result<QString> file = m_file.isEmpty() ? Result<QString>(Error{ErrorCode::NoLabFile, {}, {}})
+        : m_cutFolder && !m_cutFolder->isValid() ? Error{ErrorCode::CannotCreate, m_cutFolder->path(), m_cutFolder->errorString()}
         : usesCopy                                ? m_copy.make(m_file, experiment)
                                                   : Result<QString>(m_file);
     Q_EMIT copyChanged(file && usesCopy ? *file : QString());
@@ -139,6 +143,8 @@ void Lab::begin(const Experiment &wanted, int pace)
     }
     m_run = std::make_unique<Run>(experiment, *file, m_pool);
     connect(m_run.get(), &Run::happened, this, [this](const Event &event) {
+        if (event.powerCut)
+            leaveFile();
         if (event.cut)
             Q_EMIT copyChanged(m_run->file());
         m_events.append(event);
@@ -166,12 +172,25 @@ void Lab::begin(const Experiment &wanted, int pace)
         Q_EMIT paused();
     });
     m_run->holdClock();
+    m_run->keepSavable();
+    if (m_cutFolder)
+        m_run->setCutFolder(m_cutFolder->path());
     m_run->setStepsInto(m_stepsInto);
     setAsks(m_asks);
     if (const auto earlier = std::exchange(m_toTakeUp, std::nullopt); earlier && earlier->recording.experiment == experiment)
         lead(*m_run, *earlier);
     m_run->setPace(pace);
     m_run->start();
+}
+
+/// Traffic has lost its power. The lab file keeps the rows that it has now.
+void Lab::leaveFile()
+{
+    if (const Run *run = runOnFile()) {
+        m_own.learn(m_file, run->timeline().latest());
+        m_jobsInFile = run->timeline().latest().jobs();
+        m_hasLeftFile = true;
+    }
 }
 
 void Lab::resume(const Recording &earlier, qsizetype after, const std::function<void(Run &)> &then)
@@ -227,9 +246,15 @@ void Lab::onRun(const std::function<void(Run &)> &what)
 
 void Lab::onPausedRun(const std::function<void(Run &)> &what)
 {
+    if (m_run)
+        m_run->setPace(Run::Paused);
+    continueRun(what);
+}
+
+void Lab::continueRun(const std::function<void(Run &)> &what)
+{
     if (!m_run)
         return;
-    m_run->setPace(Run::Paused);
     what(*m_run);
     if (m_run->isSettled())
         Q_EMIT settled(m_mark);
@@ -267,7 +292,7 @@ void Lab::reset(const Experiment &experiment)
     if (!asksFirst(empty, Run::Unlimited)) {
         Q_EMIT settled(m_mark); // Before the empty tables are shown, so that the next Step starts a run.
         begin(empty, Run::Unlimited);
-    } else if (m_copy.isInUse()) {
+    } else if (isOnCopy()) {
         show();
     }
 }

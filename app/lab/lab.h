@@ -39,6 +39,8 @@ public Q_SLOTS:
     void onRun(const std::function<void(retrylab::Run &)> &what);
     /// The same, and it is paused; with an answer also when it stays settled.
     void onPausedRun(const std::function<void(retrylab::Run &)> &what);
+    /// The same at its current pace.
+    void continueRun(const std::function<void(retrylab::Run &)> &what);
     /// As Run::setStepsInto, for this run and those to come.
     void setStepsInto(bool into);
     /// Whether to pause for a prediction after a crash, in this run and those to come.
@@ -76,7 +78,9 @@ Q_SIGNALS:
 
 private:
     void show();
-    const Run *runOnFile() const { return m_copy.isInUse() ? nullptr : m_run.get(); }
+    const Run *runOnFile() const { return isOnCopy() ? nullptr : m_run.get(); }
+    bool isOnCopy() const { return m_copy.isInUse() || m_hasLeftFile; }
+    void leaveFile();
     bool asksFirst(const Experiment &experiment, int pace);
     Experiment withKnownJobs(Experiment experiment) const;
     void begin(const Experiment &wanted, int pace);
@@ -93,6 +97,8 @@ private:
     WorkerPool m_pool;
     QString m_file;
     WorkingCopy m_copy; ///< In use while the run is one with a power cut.
+    std::unique_ptr<ScratchFolder> m_cutFolder; ///< For traffic, which continues there after a power cut.
+    bool m_hasLeftFile = false;
     QList<Moment::Job> m_jobsInFile; ///< As the last run on the lab file left them.
     OwnRows m_own;
     int m_mark = 0;

@@ -431,6 +431,13 @@ Result<qint64> LabFile::deleteRecords(std::optional<qint64> storedUpTo)
     return qint64(deleted->numRowsAffected());
 }
 
+void LabFile::compact() const
+{
+    if (const auto free = number(QStringLiteral("PRAGMA freelist_count")); free && *free > 0)
+        (void)run(QStringLiteral("VACUUM"));
+    emptyWal();
+}
+
 Result<bool> LabFile::isIntact() const
 {
     const auto row = run(QStringLiteral("PRAGMA integrity_check(1)"));

@@ -80,6 +80,8 @@ public:
     void setLockWait(int ms);
     /// Carries all that the WAL holds over into the database, as far as nobody is in the way, and leaves it empty.
     void emptyWal() const { (void)run(QStringLiteral("PRAGMA wal_checkpoint(TRUNCATE)")); }
+    /// Makes the files like new ones with the same rows: no free pages, and an empty WAL. Does less if another program is in the way.
+    void compact() const;
     /// PRAGMA integrity_check.
     Result<bool> isIntact() const;
 

@@ -2,6 +2,7 @@
 
 #include "experiment/experimentfields.h"
 #include "experiment/savedexperiment.h"
+#include "history/trafficscore.h"
 #include "i18n/language.h"
 
 #include <QFile>
@@ -24,10 +25,14 @@ QJsonObject scenarioFacts(const Moment &end)
     for (const Moment::Client &client : end.clients())
         replies << (client.reply ? replyWord(client.reply->kind) : u"-"_s);
     const auto &kill = end.kill();
+    const TrafficScore score = scoreOf(end);
     return {{u"crash"_s, kill && kill->counts ? textOf(*kill->counts) : QString()},
             {u"end"_s, textOf(end.counts())},
             {u"verdict"_s, verdictId(end.verdict())},
             {u"replies"_s, replies.join(u' ')},
+            {u"outcomes"_s, u"%1,%2,%3,%4"_s.arg(score.once).arg(score.duplicate).arg(score.lost).arg(score.other)},
+            {u"kills"_s, QString::number(score.kills)},
+            {u"retries"_s, QString::number(score.retries)},
             {u"emails"_s, QString::number(end.mails().size())},
             {u"charges"_s, QString::number(end.charges().size())}};
 }

@@ -188,7 +188,7 @@ QString describe(const Event &e, const Experiment &experiment)
             return EventText::tr("Relay %1 was killed (%2).").arg(process).arg(deathText(e.signal));
         if (e.byHand)
             return EventText::tr("Worker %1 was killed manually (%2).").arg(process).arg(deathText(e.signal));
-        return experiment.fault.stepFor(e.client, false) == e.step && experiment.fault.place.fileOp().value_or(-1) == e.op
+        return experiment.fault.stepFor(false) == e.step && experiment.fault.place.fileOp().value_or(-1) == e.op
             ? EventText::tr("Worker %1 was killed at the kill point (%2).").arg(process).arg(deathText(e.signal))
             : EventText::tr("Worker %1 was killed as scheduled (%2).").arg(process).arg(deathText(e.signal));
     case EventKind::WorkerEnded:
@@ -241,9 +241,11 @@ QString describe(const Event &e, const Experiment &experiment)
         return experiment.fault.place.fileOp() ? EventText::tr("The worker never reached the kill point: it returned early, or the step had "
                                                  "fewer file operations.")
                                  : EventText::tr("The worker returned early and never reached the kill point.");
+    case EventKind::TrafficStopped:
+        return EventText::tr("The clients stop sending new requests.");
     case EventKind::RunEnded:
         return e.intact ? EventText::tr("The run has finished.")
-               : experiment.fault.cutsPower() ? EventText::tr("The run has finished. The simulated copy is corrupt.")
+               : experiment.fault.cutsPower() || experiment.isTraffic() ? EventText::tr("The run has finished. The simulated copy is corrupt.")
                                               : EventText::tr("The run has finished. The lab file is corrupt.");
     case EventKind::Failed:
         return e.error->text();

@@ -164,6 +164,8 @@ QString Headline::said() const
 Headline headlineAt(const Timeline &timeline, qsizetype count, const Moment &now)
 {
     const bool isQueue = now.experiment().design.isQueue();
+    if (now.experiment().isTraffic() && (now.assessment().requestCount() > 0 || now.hasEnded()))
+        return headlineOfTraffic(now);
     for (qsizetype i = count - 1; i >= 0; --i) {
         if (auto headline = headlineOfEvent(timeline, i, now)) {
             headline->client = now.clients().size() > 1 ? timeline.events()[i].client : -1;

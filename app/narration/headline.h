@@ -83,11 +83,12 @@ struct Headline
         RecordsGone,
         Verdict,
         KillPointResults,
+        Traffic, ///< The counts so far.
     };
     Kind kind = Kind::Ask;
     QString text;
     QString detail;                        ///< A second, smaller line; may be empty.
-    std::optional<Judgement> verdict = {}; ///< Set for Kind::Verdict and Kind::KillPointResults.
+    std::optional<Judgement> verdict = {}; ///< Set for Kind::Verdict and the kinds after it.
     bool operator==(const Headline &) const = default;
     int client = -1;      ///< The client concerned, from 0, if there are several.
     bool isQueue = false; ///< That client is a queue.

@@ -91,7 +91,7 @@ std::optional<Headline> headlineOfCrash(const Event &event, const Moment &now)
 std::optional<CrashQuestion> questionNow(const Moment &now, const Event &last)
 {
     const auto &kill = now.kill();
-    if (!kill || last.kind != (kill->powerCut ? EventKind::FilesSeen : EventKind::FileRead))
+    if (!kill || now.experiment().isTraffic() || last.kind != (kill->powerCut ? EventKind::FilesSeen : EventKind::FileRead))
         return std::nullopt;
     if (kill->powerCut && now.experiment().cutOutcome > 0)
         return std::nullopt; // The user has chosen the outcome.

@@ -32,5 +32,8 @@ std::optional<Headline> headlineOfCrash(const Event &event, const Moment &now);
 /// Rewords the headline of an event for a queue design. A verdict already has the right terms.
 Headline inQueueTerms(Headline headline, const Event &event, const Moment &now);
 Headline headlineOfVerdict(const Moment &now);
+Headline headlineOfTraffic(const Moment &now);
+/// "Cause: …" for the requests that have this verdict; empty if they have none.
+QString causesOf(const Moment &now, Verdict verdict);
 
 } // namespace retrylab

@@ -25,16 +25,6 @@ bool wasRejected(const Moment &now, ReplyKind kind)
                                [kind](const Moment::Client &client) { return client.reply && client.reply->kind == kind; });
 }
 
-/// "Cause: …" for the requests that have the run's verdict; empty if they have none.
-QString causesOf(const Moment &now)
-{
-    const QList<CauseCount> counts = now.assessment().causeCounts(now.verdict());
-    if (counts.isEmpty())
-        return {};
-    return (counts.size() == 1 ? HeadlineText::tr("Cause: %1.") : HeadlineText::tr("Causes: %1."))
-        .arg(causeList(counts, now.experiment().design.isQueue()));
-}
-
 QString onceDetail(const Moment &now, const RequestAssessment &request)
 {
     if (request.reusedId)
@@ -72,11 +62,11 @@ Text once(const Moment &now, const RequestAssessment &request)
 QString duplicateDetail(const Moment &now, const RequestAssessment &request)
 {
     if (countCauses(request.causes).size() != 1)
-        return causesOf(now);
+        return causesOf(now, now.verdict());
     const Cause &cause = request.causes.constFirst();
     if (cause.effect != Counted::Jobs) {
         const bool isKill = cause.kind == CauseKind::CrashBeforeRecord && !now.cut();
-        return isKill ? HeadlineText::tr("The first attempt took effect before the kill.") : causesOf(now);
+        return isKill ? HeadlineText::tr("The first attempt took effect before the kill.") : causesOf(now, now.verdict());
     }
     switch (cause.kind) {
     case CauseKind::RecordDeleted:
@@ -88,7 +78,7 @@ QString duplicateDetail(const Moment &now, const RequestAssessment &request)
     case CauseKind::NoDeduplication:
         return unlessQueue(now, HeadlineText::tr("The server never checked for a record."),
                            HeadlineText::tr("The message was delivered again, and the consumer has no inbox to detect that."));
-    default: return causesOf(now);
+    default: return causesOf(now, now.verdict());
     }
 }
 
@@ -218,6 +208,15 @@ bool isResultOfCut(const Moment &now)
 
 } // namespace
 
+QString causesOf(const Moment &now, Verdict verdict)
+{
+    const QList<CauseCount> counts = now.assessment().causeCounts(verdict);
+    if (counts.isEmpty())
+        return {};
+    return (counts.size() == 1 ? HeadlineText::tr("Cause: %1.") : HeadlineText::tr("Causes: %1."))
+        .arg(causeList(counts, now.experiment().design.isQueue()));
+}
+
 Headline headlineOfVerdict(const Moment &now)
 {
     const Assessment &run = now.assessment();
@@ -230,7 +229,8 @@ Headline headlineOfVerdict(const Moment &now)
     const RequestAssessment worst = run.worst();
     const Verdict verdict = judgement.verdict;
     const int all = run.requestCount();
-    Text text = all < 2 ? ofOne(now, worst) : Text{ofMany(worst.evidence, verdict, run.count(verdict), all), causesOf(now)};
+    Text text = all < 2 ? ofOne(now, worst)
+                        : Text{ofMany(worst.evidence, verdict, run.count(verdict), all), causesOf(now, now.verdict())};
     if (judgement.qualifier == Qualifier::Repaired) {
         text.second = run.refunds() + run.addedCharges() > 0
                           ? HeadlineText::tr("Not safe: reconciliation had to correct the charges.")

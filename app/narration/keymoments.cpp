@@ -8,7 +8,8 @@ bool isKeyEvent(const Event &event, const Experiment &experiment, bool hasCrashe
 {
     switch (event.kind) {
     case EventKind::StepReached:
-        return !hasCrashed && experiment.fault.stepFor(event.client, event.relay) == event.step && event.tryNo <= 1;
+        return !hasCrashed && experiment.fault.stepFor(event.relay) == event.step && event.tryNo <= 1 &&
+               (event.relay || experiment.isTargeted(event.client, 1));
     case EventKind::StepDone: {
         const bool mayMeetRecord = event.tryNo > 1 || experiment.clients > 1;
         return (event.facts->found && mayMeetRecord) || event.facts->called || !event.facts->error.isEmpty();
@@ -25,10 +26,25 @@ bool isKeyEvent(const Event &event, const Experiment &experiment, bool hasCrashe
     }
 }
 
+/// The first kill or retry, the power cut and the end.
+QList<qsizetype> keyMomentsOfTraffic(const QList<Event> &events)
+{
+    QList<qsizetype> moments;
+    for (qsizetype i = 0; i < events.size(); ++i) {
+        const bool isCrash = i > 0 && events[i - 1].kind == EventKind::Killed && (moments.isEmpty() || events[i - 1].powerCut);
+        const bool isRetry = moments.isEmpty() && events[i].kind == EventKind::RequestSent && events[i].tryNo > 1;
+        if (isCrash || isRetry || events[i].kind == EventKind::RunEnded)
+            moments << i + 1;
+    }
+    return moments;
+}
+
 } // namespace
 
 QList<qsizetype> keyMomentsOf(const Experiment &experiment, const QList<Event> &events)
 {
+    if (experiment.isTraffic())
+        return keyMomentsOfTraffic(events);
     QList<qsizetype> moments;
     qsizetype beforeLastEnd = 0; // The user can continue a run that has ended, and the limit then applies anew.
     bool hasCrashed = false;

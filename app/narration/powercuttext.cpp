@@ -103,8 +103,9 @@ QString cutSummary(const Moment &end)
         return say(isQueue ? CutText::tr("the commit was lost, and the redelivery repaired it")
                            : CutText::tr("the commit was lost, and the retry repaired it"));
     if (tookEffectOnce(end.verdict()) && effect == CutEffect::Durable && end.retriedAfterKill())
-        return say(isQueue ? CutText::tr("no committed row was lost, and the queue redelivered")
-                           : CutText::tr("no committed row was lost, and the client retried"));
+        return say(isQueue                    ? CutText::tr("no committed row was lost, and the queue redelivered")
+                   : end.clients().size() > 1 ? CutText::tr("no committed row was lost, and the clients retried")
+                                              : CutText::tr("no committed row was lost, and the client retried"));
     const QList<CauseCount> causes = end.assessment().causeCounts(end.verdict());
     const auto isLoss = [](const CauseCount &one) {
         return one.kind == CauseKind::CommitLost || one.kind == CauseKind::RecordLostInPowerCut;

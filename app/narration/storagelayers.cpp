@@ -24,7 +24,8 @@ QString rowLabel(const JobRow &row, const Moment &)
 }
 QString rowLabel(const RecordRow &row, const Moment &state)
 {
-    const bool differsInScope = row.scope != state.experiment().request.scope; // Several clients use the same request ID.
+    // Several clients use the same request ID, unless they send orders.
+    const bool differsInScope = row.scope != state.experiment().request.scope && !state.experiment().sendsOrders();
     const QString key = (differsInScope ? inOneLine(row.scope, 20) + u' ' : QString()) + inOneLine(row.rid, 20);
     return (row.result ? LayersText::tr("record %1") : LayersText::tr("record %1, in progress")).arg(key);
 }
@@ -57,8 +58,11 @@ public:
     void addTable(const QList<Entry> &(Moment::*committed)() const, QList<Row> Moment::Worker::*uncommitted, qint64 rowCount)
     {
         const auto isLost = [&](const Row &row) {
-            const auto isSame = [&row](const Entry &entry) { return entry.row == row; };
-            return m_afterCrash && std::ranges::none_of((m_afterCrash->*committed)(), isSame);
+            if (!m_afterCrash)
+                return false;
+            const QList<Entry> &left = (m_afterCrash->*committed)();
+            const auto found = std::ranges::lower_bound(left, keyOf(row), {}, [](const Entry &one) { return keyOf(one.row); });
+            return found == left.end() || found->row != row;
         };
         const SyncState &sync = m_state.syncState();
         const bool isUndone = effectOfCut(m_afterCrash) == CutEffect::RolledBack; // The rows and the journal reached the disk.
@@ -287,7 +291,8 @@ StorageLayers storageLayersAt(const Timeline &timeline, qsizetype count, const M
     const QList<Event> &events = timeline.events();
     count = std::min(count, events.size());
     qsizetype afterRead = count;
-    for (qsizetype i = count - 1; now.kill() && i >= 0; --i) {
+    const bool showsCrash = now.experiment().isTraffic() ? now.hasLostPower() : now.kill().has_value();
+    for (qsizetype i = count - 1; showsCrash && i >= 0; --i) {
         const Event &event = events[i];
         if (event.kind == EventKind::FileChanged || (event.kind == EventKind::StepDone && !now.hasEnded()))
             break;

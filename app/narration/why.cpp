@@ -1,6 +1,7 @@
 #include "narration/why.h"
 
 #include "history/runfacts.h"
+#include "history/trafficscore.h"
 #include "narration/eventtext.h"
 #include "narration/powercuttext.h"
 #include "narration/queuetext.h"
@@ -239,19 +240,56 @@ bool isAboutEveryRequest(const Claim &claim)
     return claim.says == SentenceId::EachOnce || claim.says == SentenceId::EachDoneOnce || claim.says == SentenceId::EachOnceWithoutRecord;
 }
 
+/// Returns their text.
+QString addClaims(Why &why, const QList<Claim> &claims, const Moment &moment)
+{
+    QStringList sentences;
+    for (const Claim &claim : claims)
+        sentences << (moment.experiment().design.isQueue() ? textInQueueTerms(claim) : claim.text());
+    why.claims << claims;
+    return sentences.join(u' ');
+}
+
 } // namespace
+
+Why explainTraffic(const Moment &moment, int chosenRequest)
+{
+    Why why;
+    const auto say = [&](const QList<Claim> &claims) { return addClaims(why, claims, moment); };
+    const Assessment &run = moment.assessment();
+    const bool isChosen = chosenRequest >= 0 && chosenRequest < run.requestCount();
+    if (moment.error())
+        why.paragraphs << moment.error()->text();
+    if (isChosen ? pendingRequests(moment).contains(chosenRequest) : !moment.hasEnded() || run.requestCount() == 0) {
+        why.title = say({{moment.hasEnded() ? SentenceId::IsUndone : SentenceId::OnItsWay}});
+        return why;
+    }
+    const RequestAssessment request = isChosen ? run.at(chosenRequest) : run.worst();
+    why.verdict = isChosen ? request.judgement : run.judgement();
+    why.title = say({{moment.verdict() == Verdict::Corrupt ? titleOf(moment, request, *why.verdict, true)
+                                                          : titleOfEnd(moment, request, *why.verdict, !isChosen)}});
+    const QString name = inOneLine(request.request.rid) + QStringLiteral(": ");
+    if (isChosen)
+        why.title.prepend(name);
+    if (const QList<Claim> claims = whatCameOfIt(moment, request, !isChosen); !claims.isEmpty())
+        why.paragraphs << (isChosen || tookEffectOnce(request.verdict()) ? QString() : name) + say(claims);
+    if (moment.cut()) {
+        const CutEffect effect = moment.cut()->effect();
+        const SentenceId says = effect == CutEffect::Corrupt ? SentenceId::CutCorrupted
+                                : losesRows(effect)          ? SentenceId::CutLostRows
+                                                             : SentenceId::CutKeptRows;
+        why.paragraphs << say({{says, {cutEffectSentence(effect)}}});
+        why.note = say({{SentenceId::CutCoverage, {cutCoverageText(*moment.cut())}}});
+    }
+    return why;
+}
 
 Why explain(const Moment &moment, int chosenClient)
 {
+    if (moment.experiment().isTraffic() && !moment.clients().isEmpty())
+        return explainTraffic(moment, -1);
     Why why;
-    const bool isQueue = moment.experiment().design.isQueue();
-    const auto say = [&why, isQueue](const QList<Claim> &claims) {
-        QStringList sentences;
-        for (const Claim &claim : claims)
-            sentences << (isQueue ? textInQueueTerms(claim) : claim.text());
-        why.claims << claims;
-        return sentences.join(u' ');
-    };
+    const auto say = [&](const QList<Claim> &claims) { return addClaims(why, claims, moment); };
     const bool isChosen = chosenClient >= 0 && chosenClient < moment.clients().size();
     const bool hasResult = moment.hasEnded() && !moment.clients().isEmpty(); // A corrupt file that was only opened has no clients.
     const int client = isChosen ? chosenClient : hasResult ? clientInQuestion(moment) : -1;

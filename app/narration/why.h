@@ -19,6 +19,9 @@ struct Why
 /// After a run with several clients, `chosenClient` selects whose request is explained. By default it is the worst one.
 Why explain(const Moment &moment, int chosenClient = -1);
 
+/// Explains one request of a traffic run, by its number in the assessment. With -1, the worst request of a finished run.
+Why explainTraffic(const Moment &moment, int chosenRequest);
+
 /// Parts of it. What the last kill met, and what it left.
 QList<Claim> whatTheKillMet(const Moment &moment, const Moment::Kill &kill);
 /// The outcome of a request and its causes. With `isWholeRun`, a good outcome is stated for all requests.

@@ -98,6 +98,7 @@ void faultFields(Archive &archive, Fault &fault)
     archive(u"killOp", fileOp);
     archive(u"relayKillGap", relayStep);
     fault.place = FaultPlace::insideStep(step, fileOp).withRelayStep(relayStep);
+    tableFields(archive, fault.target);
 }
 
 template<typename Archive>

@@ -70,9 +70,19 @@ RunPayload payloadOfFile(const QByteArray &bytes)
     return {bytes.mid(runFileMark.size(), end - runFileMark.size()).toInt(), bytes.mid(end + 1)};
 }
 
-QByteArray packedFile(const QByteArray &json)
+/// Version 3 added orders, traffic and the fault's target.
+QByteArray versionFor(const QList<SavedRun> &runs)
 {
-    QByteArray bytes = runFileMark.toByteArray() + QByteArray::number(runFileVersion) + '\n';
+    const bool fitsVersion2 = std::ranges::all_of(runs, [](const SavedRun &run) {
+        const Experiment &experiment = run.recording.experiment;
+        return experiment.workload == ClientWorkload::Copies && experiment == withoutTraffic(experiment);
+    });
+    return QByteArray::number(fitsVersion2 ? 2 : runFileVersion);
+}
+
+QByteArray packedFile(const QByteArray &json, const QByteArray &version)
+{
+    QByteArray bytes = runFileMark.toByteArray() + version + '\n';
     QDataStream out(&bytes, QIODevice::Append);
     for (qsizetype at = 0; at < json.size(); at += kPart)
         out << qCompress(json.mid(at, kPart));
@@ -126,6 +136,10 @@ QString killedText(const Moment &moment)
 {
     const Experiment &ran = moment.experiment();
     const auto &kill = moment.kill();
+    if (ran.isTraffic())
+        return (kill && kill->powerCut ? RunFileText::tr("%1: traffic with a simulated power cut")
+                                       : RunFileText::tr("%1: traffic"))
+            .arg(ran.design.title());
     if (!kill)
         return ran.design.title();
     return (kill->powerCut ? RunFileText::tr("%1: simulated power cut %2") : RunFileText::tr("%1: killed %2"))
@@ -155,7 +169,7 @@ QString labelOf(const Moment &moment)
 
 QByteArray writeRuns(const QList<SavedRun> &runs)
 {
-    return packedFile(runsToJson(runs, std::numeric_limits<qsizetype>::max()).value_or(QByteArray()));
+    return packedFile(runsToJson(runs, std::numeric_limits<qsizetype>::max()).value_or(QByteArray()), versionFor(runs));
 }
 
 std::optional<QByteArray> runsElement(const QList<SavedRun> &runs, qsizetype maxBytes)
@@ -164,8 +178,7 @@ std::optional<QByteArray> runsElement(const QList<SavedRun> &runs, qsizetype max
     if (!json)
         return std::nullopt;
     // Escaping "<" prevents a JSON string from closing the element.
-    return kElement.toByteArray() + QByteArray::number(runFileVersion) + "\">" + json->replace('<', "\\u003c") +
-           kElementEnd.toByteArray();
+    return kElement.toByteArray() + versionFor(runs) + "\">" + json->replace('<', "\\u003c") + kElementEnd.toByteArray();
 }
 
 Result<QList<SavedRun>> readRuns(const QByteArray &bytes, const QString &path)
@@ -230,7 +243,7 @@ Result<QByteArray> runFileData(const QList<SavedRun> &runs, const QString &path)
     auto json = runsToJson(runs, maxRunFileBytes);
     if (!json)
         return notSaved(sizeLimitText(maxRunFileBytes));
-    QByteArray bytes = packedFile(*json);
+    QByteArray bytes = packedFile(*json, versionFor(runs));
     if (const auto readable = runsFromJson(std::move(*json)); !readable)
         return notSaved(readable.error().text());
     return bytes;

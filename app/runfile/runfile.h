@@ -14,7 +14,8 @@
 // and can be opened too.
 namespace retrylab {
 
-inline constexpr int runFileVersion = 2;
+/// The newest version. Runs that need nothing from it are written as version 2, which earlier releases can open.
+inline constexpr int runFileVersion = 3;
 /// Limits for one file, applied when saving and when opening. The size limit also applies after decompression.
 inline constexpr qsizetype maxRunFileBytes = qsizetype(256) << 20;
 inline constexpr qsizetype maxRunFileRuns = 10'000, maxRunFileEvents = 500'000, maxRunFileValues = 10'000'000;

@@ -16,7 +16,7 @@ struct ValidationText
     Q_DECLARE_TR_FUNCTIONS(RunFile)
 };
 
-constexpr int kMaxWorkers = 10'000, kMaxOps = 1'000'000;
+constexpr int kMaxWorkers = maxRecordedWorkers, kMaxOps = 1'000'000;
 constexpr int kMaxItems = 64; ///< The maximum number of steps in a design.
 /// Far beyond any real run, and small enough that sums and unit conversions cannot overflow.
 constexpr qint64 kLargestCount = 100'000'000, kLargestSeconds = 1'000'000'000'000, kLargestMs = kLargestSeconds * 1000;
@@ -108,6 +108,8 @@ bool isValid(const Experiment &e)
     };
     const FaultPlace &place = e.fault.place;
     return areUpTo(limits::clients.high, {e.clients, e.workers, e.relays}) && areUpTo(limits::jitter.high, {e.policy.jitter}) &&
+           areUpTo(limits::trafficRequests.high, {e.trafficRequests, e.cutAfterRequests, e.fault.target.request}) &&
+           areUpTo(limits::perMillion.high, {e.fault.target.perMillion}) &&
            areUpTo(kMaxItems, {place.step().value_or(0), place.relayStep().value_or(0)}) &&
            areUpTo(kLargestCount, {place.fileOp().value_or(0), e.cutOutcome}) &&
            areUpTo(kLargestCount, {e.requestsEach, e.policy.tries, e.policy.backoffMs}) &&

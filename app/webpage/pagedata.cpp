@@ -6,6 +6,7 @@
 #include "lecture/slide.h"
 #include "narration/eventtext.h"
 #include "narration/killpointresults.h"
+#include "narration/scoretext.h"
 #include "narration/prediction.h"
 #include "narration/shortlabels.h"
 #include "narration/why.h"
@@ -157,8 +158,15 @@ QJsonObject textsOfRun(const SavedRun &saved, Texts &texts)
     }
     words[u"moments"] = moments;
     words[u"marks"] = marks;
-    if (const auto &kill = end.kill(); kill && kill->op < 0)
+    if (const FaultPlace &place = run.experiment.fault.place; run.experiment.isTraffic()) { // It has crashes at other places too.
+        if (place.step() || place.relayStep())
+            words[u"kill"] = place.step() ? QJsonObject{{QStringLiteral("gap"), *place.step()}}
+                                          : QJsonObject{{QStringLiteral("relay"), *place.relayStep()}};
+    } else if (const auto &kill = end.kill(); kill && kill->op < 0) {
         words[u"kill"] = QJsonObject{{kill->relay ? QStringLiteral("relay") : QStringLiteral("gap"), kill->step}};
+    }
+    if (const FaultTarget target = run.experiment.target(); target != FaultTarget())
+        words[u"target"] = texts(targetText(target));
     const Judgement judgement = end.assessment().judgement();
     words[u"end"] = QJsonObject{{QStringLiteral("id"), verdictId(judgement.verdict)},
                                 {QStringLiteral("tone"), classOf(judgement)},
@@ -179,7 +187,7 @@ std::optional<Headline> summaryOf(const QList<SavedRun> &runs)
     for (const SavedRun &run : runs) {
         const Moment end = endOf(run.recording);
         const auto &kill = end.kill();
-        if (!kill || kill->op >= 0 || alive(run.recording.experiment) != base)
+        if (!kill || kill->op >= 0 || base.isTraffic() || alive(run.recording.experiment) != base)
             return std::nullopt;
         results.outcomes[kill->relay ? base.design.killPointCount() + kill->step : kill->step] = outcomeOf(end);
     }

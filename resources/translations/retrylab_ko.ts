@@ -1679,6 +1679,62 @@
         <source>before reconciliation</source>
         <translation>대사 전</translation>
     </message>
+    <message>
+        <source>send requests continuously, with kills or a power cut</source>
+        <translation>강제 종료나 전원 차단 속에서 요청을 계속 전송</translation>
+    </message>
+    <message>
+        <source>Each client sends its next request when it has finished the last one. Prints how many requests took effect once, were duplicated or were lost. The same options and seed give the same counts.</source>
+        <translation>각 클라이언트가 요청 하나를 마치면 다음 요청을 보냅니다. 한 번 처리된 요청, 중복된 요청, 유실된 요청의 수를 출력합니다. 옵션과 시드가 같으면 결과도 같습니다.</translation>
+    </message>
+    <message>
+        <source>Total number of requests.</source>
+        <translation>전체 요청 수입니다.</translation>
+    </message>
+    <message>
+        <source>The kill point. By default it hits every first attempt.</source>
+        <translation>강제 종료 지점입니다. 기본적으로 모든 첫 시도에 적용됩니다.</translation>
+    </message>
+    <message>
+        <source>Hit this share of the attempts instead, from 0 to 1. The seed decides which.</source>
+        <translation>대신 전체 시도 중 이 비율(0~1)에 적용합니다. 어느 시도인지는 시드가 정합니다.</translation>
+    </message>
+    <message>
+        <source>Hit only the first attempt of this request.</source>
+        <translation>이 요청의 첫 시도에만 적용합니다.</translation>
+    </message>
+    <message>
+        <source>Simulate a power cut after this many acknowledged requests. The clients then finish their retries, and the run ends.</source>
+        <translation>이만큼의 요청에 성공 응답을 보낸 뒤 전원 차단을 시뮬레이션합니다. 클라이언트가 재시도를 마치면 실행이 끝납니다.</translation>
+    </message>
+    <message>
+        <source>--kill-rate and --kill-request cannot be used together</source>
+        <translation>--kill-rate와 --kill-request는 함께 쓸 수 없습니다</translation>
+    </message>
+    <message>
+        <source>--%1 requires --kill POINT</source>
+        <translation>--%1 옵션에는 --kill POINT가 필요합니다</translation>
+    </message>
+    <message>
+        <source>--kill-rate: invalid value “%1”; expected a number from 0 to 1, such as 0.2</source>
+        <translation>--kill-rate: 잘못된 값 “%1”. 0.2처럼 0에서 1 사이의 수를 지정하세요</translation>
+    </message>
+    <message>
+        <source>--%1 must not exceed --requests (%2)</source>
+        <translation>--%1 값은 --requests(%2)보다 클 수 없습니다</translation>
+    </message>
+    <message>
+        <source>requests: %1 of %2</source>
+        <translation>요청: %1/%2</translation>
+    </message>
+    <message>
+        <source>The row shows the worst outcome found.</source>
+        <translation>이 행은 찾아낸 결과 중 가장 나쁜 것입니다.</translation>
+    </message>
+    <message>
+        <source>warning: the power was not cut, because fewer than %1 requests were acknowledged</source>
+        <translation>경고: 성공 응답을 받은 요청이 %1건보다 적어 전원을 차단하지 않았습니다</translation>
+    </message>
 </context>
 <context>
     <name>CommitPhase</name>
@@ -3099,6 +3155,10 @@ email</source>
         <source>The run has finished. The simulated copy is corrupt.</source>
         <translation>실행이 끝났습니다. 시뮬레이션용 사본이 손상되었습니다.</translation>
     </message>
+    <message>
+        <source>The clients stop sending new requests.</source>
+        <translation>클라이언트가 새 요청을 더 보내지 않습니다.</translation>
+    </message>
 </context>
 <context>
     <name>Experiment</name>
@@ -3117,6 +3177,10 @@ email</source>
     <message>
         <source>retried after %1</source>
         <translation>%1 뒤에 재시도</translation>
+    </message>
+    <message>
+        <source>Continuous clients cannot share one request.</source>
+        <translation>계속 전송하는 클라이언트는 같은 요청을 공유할 수 없습니다.</translation>
     </message>
 </context>
 <context>
@@ -4405,6 +4469,58 @@ email</source>
     <message>
         <source>Reconciliation had to correct the charges.</source>
         <translation>대사로 결제를 바로잡아야 했습니다.</translation>
+    </message>
+    <message>
+        <source>The traffic stopped at the size limit of a saved run.</source>
+        <translation>저장할 수 있는 실행 크기의 한도에 이르러 트래픽을 중지했습니다.</translation>
+    </message>
+    <message>
+        <source>The traffic stopped at the limit of %L1 requests.</source>
+        <translation>요청 한도인 %L1건에 이르러 트래픽을 중지했습니다.</translation>
+    </message>
+    <message>
+        <source>The clients are sending requests.</source>
+        <translation>클라이언트가 요청을 보내고 있습니다.</translation>
+    </message>
+    <message>
+        <source>So far: 1 request, done once.</source>
+        <translation>지금까지 요청 1개, 한 번 처리.</translation>
+    </message>
+    <message>
+        <source>So far: %1 requests, each done once.</source>
+        <translation>지금까지 요청 %1개, 모두 한 번씩 처리.</translation>
+    </message>
+    <message>
+        <source>%1 duplicated</source>
+        <translation>중복 %1개</translation>
+    </message>
+    <message>
+        <source>%1 lost</source>
+        <translation>유실 %1</translation>
+    </message>
+    <message>
+        <source>%1 incomplete</source>
+        <translation>미완료 %1개</translation>
+    </message>
+    <message>
+        <source>Requests so far: %1, with %2.</source>
+        <translation>지금까지 요청 %1개 중 %2.</translation>
+    </message>
+    <message>
+        <source>The traffic was stopped before the first request.</source>
+        <translation>첫 요청을 보내기 전에 트래픽이 중지되었습니다.</translation>
+    </message>
+    <message>
+        <source>Simulated power cut under load.</source>
+        <translation>부하 중에 전원이 끊겼습니다(시뮬레이션).</translation>
+    </message>
+    <message>
+        <source>Kills: %1. Retries: %2.</source>
+        <translation>강제 종료 %1번, 재시도 %2번.</translation>
+    </message>
+    <message>
+        <source>No process has been killed yet.</source>
+        <translation>아직 강제 종료된 프로세스가 없습니다.</translation>
     </message>
 </context>
 <context>
@@ -5712,6 +5828,10 @@ email</source>
         <source>no committed row was lost, and the queue redelivered</source>
         <translation>커밋된 행은 유실되지 않았고 큐가 재전달함</translation>
     </message>
+    <message>
+        <source>no committed row was lost, and the clients retried</source>
+        <translation>커밋된 행은 유실되지 않았고, 클라이언트가 재시도했습니다</translation>
+    </message>
 </context>
 <context>
     <name>Prediction</name>
@@ -6667,6 +6787,14 @@ email</source>
         <source>it exceeds the limit of %L1 worker processes</source>
         <translation>worker 프로세스 수 한도(%L1개)을 넘습니다</translation>
     </message>
+    <message>
+        <source>%1: traffic with a simulated power cut</source>
+        <translation>%1: 트래픽 중 전원 차단(시뮬레이션)</translation>
+    </message>
+    <message>
+        <source>%1: traffic</source>
+        <translation>%1: 트래픽</translation>
+    </message>
 </context>
 <context>
     <name>SaveDialog</name>
@@ -6684,6 +6812,81 @@ email</source>
     <message>
         <source>The search stopped at the run limit and is incomplete. To shorten it, use two workers, turn off kills, or do not run each interleaving separately.</source>
         <translation>실행 한도에 도달해 탐색이 완료되지 않았습니다. 실행 횟수를 줄이려면 worker를 둘로 하거나, 강제 종료를 제외하거나, 실행 순서를 각각 따로 실행하는 옵션을 끄세요.</translation>
+    </message>
+</context>
+<context>
+    <name>Scoreboard</name>
+    <message>
+        <source>requests</source>
+        <translation>요청</translation>
+    </message>
+    <message>
+        <source>kills</source>
+        <translation>강제 종료</translation>
+    </message>
+    <message>
+        <source>retries</source>
+        <translation>재시도</translation>
+    </message>
+    <message>
+        <source>once</source>
+        <translation>한 번</translation>
+    </message>
+    <message>
+        <source>duplicated</source>
+        <translation>중복</translation>
+    </message>
+    <message>
+        <source>lost</source>
+        <translation>유실</translation>
+    </message>
+    <message>
+        <source>other</source>
+        <translation>기타</translation>
+    </message>
+    <message>
+        <source>fsyncs</source>
+        <translation>fsync</translation>
+    </message>
+    <message>
+        <source>clients: %1</source>
+        <translation>클라이언트 %1개</translation>
+    </message>
+    <message>
+        <source>jitter %1%</source>
+        <translation>지터 %1%</translation>
+    </message>
+    <message>
+        <source>seed %1</source>
+        <translation>시드 %1</translation>
+    </message>
+    <message>
+        <source>every first attempt</source>
+        <translation>모든 첫 시도</translation>
+    </message>
+    <message>
+        <source>request %1</source>
+        <translation>%1번 요청</translation>
+    </message>
+    <message>
+        <source>%1 of the attempts</source>
+        <translation>시도의 %1</translation>
+    </message>
+    <message>
+        <source>Counts for a chosen kill rate, not real-world probabilities.</source>
+        <translation>선택한 강제 종료 비율에서 센 값이며 실제 확률이 아닙니다.</translation>
+    </message>
+    <message>
+        <source>settings</source>
+        <translation>설정</translation>
+    </message>
+    <message>
+        <source>power cut: corrupt</source>
+        <translation>전원 차단: 손상</translation>
+    </message>
+    <message>
+        <source>power cut</source>
+        <translation>전원 차단</translation>
     </message>
 </context>
 <context>
@@ -7546,6 +7749,86 @@ in progress</source>
     <message>
         <source>%1; now %2</source>
         <translation>%1. 현재 %2</translation>
+    </message>
+    <message>
+        <source>settings</source>
+        <translation>설정</translation>
+    </message>
+    <message>
+        <source>Cause: %1.</source>
+        <translation>원인: %1.</translation>
+    </message>
+    <message>
+        <source>commit</source>
+        <translation>커밋</translation>
+    </message>
+    <message>
+        <source>not started</source>
+        <translation>시작 전</translation>
+    </message>
+    <message>
+        <source>idle</source>
+        <translation>유휴</translation>
+    </message>
+    <message>
+        <source>new</source>
+        <translation>새 행</translation>
+    </message>
+    <message>
+        <source>Kill</source>
+        <translation>강제 종료</translation>
+    </message>
+    <message>
+        <source>Send SIGKILL to this process (key %1)</source>
+        <translation>이 프로세스에 SIGKILL을 보냅니다(%1 키)</translation>
+    </message>
+    <message>
+        <source>gave up</source>
+        <translation>포기함</translation>
+    </message>
+    <message>
+        <source>retry in %1</source>
+        <translation>%1 뒤 재시도</translation>
+    </message>
+    <message>
+        <source>timeout in %1</source>
+        <translation>%1 뒤 타임아웃</translation>
+    </message>
+    <message>
+        <source>queued</source>
+        <translation>대기열에 있음</translation>
+    </message>
+    <message>
+        <source>waiting</source>
+        <translation>응답 대기</translation>
+    </message>
+    <message>
+        <source>and %1 more</source>
+        <translation>외 %1개</translation>
+    </message>
+    <message>
+        <source>One cell per request.</source>
+        <translation>한 칸이 요청 하나입니다.</translation>
+    </message>
+    <message>
+        <source>Each cell shows the worst of %1 requests.</source>
+        <translation>한 칸은 요청 %1건 중 가장 나쁜 결과입니다.</translation>
+    </message>
+    <message>
+        <source>Select one to see its steps.</source>
+        <translation>선택하면 처리 단계를 볼 수 있습니다.</translation>
+    </message>
+    <message>
+        <source>Power cut after %L1 replies</source>
+        <translation>응답 %L1건 뒤 전원 차단</translation>
+    </message>
+    <message>
+        <source>Stops at %L1 requests</source>
+        <translation>요청 %L1개에서 중지</translation>
+    </message>
+    <message>
+        <source>and %1 more, %2 busy</source>
+        <translation>외 %1개(작업 중 %2)</translation>
     </message>
 </context>
 <context>
@@ -8950,10 +9233,6 @@ in progress</source>
         <translation>전원 차단</translation>
     </message>
     <message>
-        <source>How many programs send a request, and retry it if no reply arrives</source>
-        <translation>요청을 보내고, 응답이 없으면 재시도하는 프로그램의 수입니다</translation>
-    </message>
-    <message>
         <source>What happens at the kill point: only the server’s process dies, or the whole machine loses power</source>
         <translation>종료 지점에서 서버 프로세스만 종료할지, 컴퓨터 전체의 전원을 끊을지 정합니다</translation>
     </message>
@@ -8968,6 +9247,10 @@ in progress</source>
     <message>
         <source>Other settings: request, attempts, backoff and services</source>
         <translation>그 밖의 설정: 요청, 시도 횟수, 백오프, 외부 서비스</translation>
+    </message>
+    <message>
+        <source>How many programs send requests, and what they send. They retry if no reply arrives.</source>
+        <translation>요청을 보내는 프로그램의 수와 보내는 내용입니다. 응답이 없으면 재시도합니다.</translation>
     </message>
 </context>
 <context>
@@ -9084,6 +9367,77 @@ in progress</source>
     <message>
         <source>Written answers</source>
         <translation>서술형 답</translation>
+    </message>
+</context>
+<context>
+    <name>retrylab::ClientsButton</name>
+    <message>
+        <source>%1, continuously</source>
+        <translation>%1, 계속 전송</translation>
+    </message>
+    <message>
+        <source>1, one request</source>
+        <translation>1, 요청 하나</translation>
+    </message>
+    <message>
+        <source>%1, same request</source>
+        <translation>%1, 같은 요청</translation>
+    </message>
+    <message>
+        <source>%1, different requests</source>
+        <translation>%1, 서로 다른 요청</translation>
+    </message>
+    <message>
+        <source>One client, one request</source>
+        <translation>클라이언트 하나, 요청 하나</translation>
+    </message>
+    <message>
+        <source>Different requests, one each</source>
+        <translation>서로 다른 요청을 하나씩</translation>
+    </message>
+    <message>
+        <source>Each client sends an order with its own ID and payload</source>
+        <translation>클라이언트마다 ID와 payload가 다른 주문을 보냅니다</translation>
+    </message>
+    <message>
+        <source>The same request (a race)</source>
+        <translation>같은 요청(경쟁)</translation>
+    </message>
+    <message>
+        <source>All clients send one request at once. Each gets its own worker, up to %1.</source>
+        <translation>모든 클라이언트가 같은 요청을 동시에 보냅니다. 최대 %1개까지 각자 다른 worker가 처리합니다.</translation>
+    </message>
+    <message>
+        <source>Continuously (live traffic)</source>
+        <translation>계속 전송(실시간 트래픽)</translation>
+    </message>
+    <message>
+        <source>Each client sends its next order when it has finished the last one, until you click Stop</source>
+        <translation>중지를 누를 때까지, 각 클라이언트가 주문 하나를 마치면 다음 주문을 보냅니다</translation>
+    </message>
+    <message>
+        <source>%1 clients</source>
+        <translation>클라이언트 %1개</translation>
+    </message>
+    <message>
+        <source>Clients: %1</source>
+        <translation>클라이언트: %1</translation>
+    </message>
+    <message>
+        <source>%1 in traffic</source>
+        <translation>%1개 트래픽</translation>
+    </message>
+    <message>
+        <source>1 client</source>
+        <translation>클라이언트 1개</translation>
+    </message>
+    <message>
+        <source>%1 racing</source>
+        <translation>%1개 경쟁</translation>
+    </message>
+    <message>
+        <source>%1 different</source>
+        <translation>%1개 각자 요청</translation>
     </message>
 </context>
 <context>
@@ -9231,6 +9585,10 @@ in progress</source>
     <message>
         <source>%1 (shown)</source>
         <translation>%1 (표시 중)</translation>
+    </message>
+    <message>
+        <source>(jobs left: %L1)</source>
+        <translation>(남은 작업: %L1)</translation>
     </message>
 </context>
 <context>
@@ -9523,10 +9881,6 @@ in progress</source>
         <translation>시드</translation>
     </message>
     <message>
-        <source>All send the same request</source>
-        <translation>모두 같은 요청 보내기</translation>
-    </message>
-    <message>
         <source>Keep records</source>
         <translation>완료 기록 보관</translation>
     </message>
@@ -9659,10 +10013,6 @@ in progress</source>
         <translation>백오프를 최대 이 비율까지 무작위로 줄여, 재시도가 한꺼번에 몰리지 않게 합니다</translation>
     </message>
     <message>
-        <source>Random seed for jitter: the same seed produces the same delays</source>
-        <translation>지터의 난수 시드. 시드가 같으면 대기 시간도 같습니다</translation>
-    </message>
-    <message>
         <source>Backoff</source>
         <translation>백오프</translation>
     </message>
@@ -9673,10 +10023,6 @@ in progress</source>
     <message>
         <source>How long a worker waits for a lock before returning BUSY</source>
         <translation>worker가 BUSY를 반환하기 전에 잠금을 기다리는 시간</translation>
-    </message>
-    <message>
-        <source>Every client uses the same scope and request ID, as if one request had been sent over several connections at once</source>
-        <translation>모든 클라이언트가 같은 scope와 요청 번호를 사용합니다. 요청 하나를 여러 연결로 동시에 보낸 것과 같습니다</translation>
     </message>
     <message>
         <source>Start each run with empty tables. When off, existing rows are kept.</source>
@@ -9693,6 +10039,38 @@ in progress</source>
     <message>
         <source>Advanced (in use)</source>
         <translation>고급 설정(사용 중)</translation>
+    </message>
+    <message>
+        <source>Random seed for jitter and for the attempts that are killed: the same seed gives the same run</source>
+        <translation>지터와 강제 종료할 시도를 정하는 난수 시드입니다. 시드가 같으면 실행도 같습니다</translation>
+    </message>
+    <message>
+        <source>Clients</source>
+        <translation>클라이언트</translation>
+    </message>
+    <message>
+        <source>Number of clients</source>
+        <translation>클라이언트 수</translation>
+    </message>
+    <message>
+        <source>Stop after</source>
+        <translation>총 요청 수</translation>
+    </message>
+    <message>
+        <source>The traffic ends after this many requests in total</source>
+        <translation>요청이 모두 이만큼 되면 트래픽이 끝납니다</translation>
+    </message>
+    <message>
+        <source>Cut power after</source>
+        <translation>전원 차단 시점</translation>
+    </message>
+    <message>
+        <source>Simulates a power cut after this many acknowledged requests</source>
+        <translation>이만큼의 요청에 성공 응답을 보낸 뒤 전원 차단을 시뮬레이션합니다</translation>
+    </message>
+    <message>
+        <source>never</source>
+        <translation>안 함</translation>
     </message>
 </context>
 <context>
@@ -10237,6 +10615,10 @@ MIT 라이선스로 배포합니다.</translation>
     <message>
         <source>What happened with the previous settings</source>
         <translation>이전 설정의 실행 과정</translation>
+    </message>
+    <message>
+        <source>Scoreboard</source>
+        <translation>집계표</translation>
     </message>
 </context>
 <context>
@@ -11174,6 +11556,14 @@ the retry</source>
     <message>
         <source>Learn the ideas behind these results, step by step</source>
         <translation>이 결과에 담긴 원리를 차근차근 배웁니다</translation>
+    </message>
+    <message>
+        <source>Repeat the traffic at the next synchronous level, and cut the power at the same point</source>
+        <translation>한 단계 높은 synchronous 수준으로 트래픽을 반복하고 같은 시점에 전원을 차단합니다</translation>
+    </message>
+    <message>
+        <source>Power cut under load</source>
+        <translation>부하 중 전원 차단</translation>
     </message>
 </context>
 <context>
@@ -12191,6 +12581,18 @@ the retry</source>
         <source>Autocommit: this statement is committed on its own, as soon as it ends.</source>
         <translation>자동 커밋: 이 문장은 끝나는 즉시 단독으로 커밋됩니다.</translation>
     </message>
+    <message>
+        <source>✕ power cut at request %1</source>
+        <translation>✕ %1번 요청에서 전원 차단</translation>
+    </message>
+    <message>
+        <source>✕ kill request %1</source>
+        <translation>✕ %1번 요청 강제 종료</translation>
+    </message>
+    <message>
+        <source>✕ kill %1 here</source>
+        <translation>✕ 여기서 %1 강제 종료</translation>
+    </message>
 </context>
 <context>
     <name>retrylab::RecoveryCopy</name>
@@ -12752,6 +13154,13 @@ the retry</source>
     </message>
 </context>
 <context>
+    <name>retrylab::Run</name>
+    <message>
+        <source>The power cut cannot be simulated, because another program has written to the lab file.</source>
+        <translation>다른 프로그램이 실험 파일에 썼기 때문에 전원 차단을 시뮬레이션할 수 없습니다.</translation>
+    </message>
+</context>
+<context>
     <name>retrylab::RunControls</name>
     <message>
         <source>Run</source>
@@ -12864,6 +13273,22 @@ the retry</source>
     <message>
         <source>Simulate a power cut as soon as the current step ends</source>
         <translation>현재 단계가 끝나는 즉시 전원 차단을 시뮬레이션합니다</translation>
+    </message>
+    <message>
+        <source>Stop</source>
+        <translation>중지</translation>
+    </message>
+    <message>
+        <source>Stop the traffic. The clients finish the requests that they have sent.</source>
+        <translation>트래픽을 중지합니다. 이미 보낸 요청은 클라이언트가 마무리합니다.</translation>
+    </message>
+    <message>
+        <source>Cut power</source>
+        <translation>전원 차단</translation>
+    </message>
+    <message>
+        <source>Simulate a power cut now. The run continues on a copy of the lab file.</source>
+        <translation>지금 전원 차단을 시뮬레이션합니다. 실행은 실험 파일의 사본에서 이어집니다.</translation>
     </message>
 </context>
 <context>
@@ -13061,6 +13486,10 @@ the retry</source>
     <message>
         <source>Other designs</source>
         <translation>그 밖의 설계</translation>
+    </message>
+    <message>
+        <source>Live traffic</source>
+        <translation>실시간 트래픽</translation>
     </message>
 </context>
 <context>
@@ -13389,6 +13818,33 @@ the retry</source>
     </message>
 </context>
 <context>
+    <name>retrylab::TargetButton</name>
+    <message>
+        <source>Every first attempt</source>
+        <translation>모든 첫 시도</translation>
+    </message>
+    <message>
+        <source>Only request %1…</source>
+        <translation>%1번 요청만…</translation>
+    </message>
+    <message>
+        <source>Only one request…</source>
+        <translation>요청 하나만…</translation>
+    </message>
+    <message>
+        <source>Target</source>
+        <translation>대상</translation>
+    </message>
+    <message>
+        <source>Hit the first attempt of this request:</source>
+        <translation>몇 번째 요청의 첫 시도에 적용할까요?</translation>
+    </message>
+    <message>
+        <source>The kill point hits: %1</source>
+        <translation>강제 종료 대상: %1</translation>
+    </message>
+</context>
+<context>
     <name>retrylab::TimelinePanel</name>
     <message>
         <source>%1 of %2</source>
@@ -13490,8 +13946,8 @@ the retry</source>
         <translation>전송 중인 메시지입니다. 클릭하면 유실, 중복 또는 지연시킬 수 있습니다.</translation>
     </message>
     <message>
-        <source>The events in order, not to scale. Click one to show that point in every panel. With three or more clients, each request has a row: click it, or use Up, Down and Enter, to see its steps.</source>
-        <translation>이벤트를 순서대로 보여 주며, 간격은 실제 시간과 다릅니다. 이벤트를 클릭하면 모든 패널이 그 시점을 보여 줍니다. 클라이언트가 셋 이상이면 요청마다 한 행씩 표시합니다. 행을 클릭하거나 위·아래 화살표와 Enter 키를 누르면 그 요청의 단계가 보입니다.</translation>
+        <source>The events in order, not to scale. Click one to show that point in every panel. With many requests, click one, or use Up, Down and Enter, to see its steps. In traffic, the keys 1 to 3 kill a worker.</source>
+        <translation>이벤트를 순서대로 보여 주며, 간격은 실제 시간과 다릅니다. 이벤트를 클릭하면 모든 패널이 그 시점을 보여 줍니다. 요청이 많을 때는 요청을 클릭하거나 위·아래 화살표와 Enter 키를 누르면 처리 단계를 볼 수 있습니다. 트래픽에서는 1~3 키로 worker를 강제 종료합니다.</translation>
     </message>
 </context>
 <context>

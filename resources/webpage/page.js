@@ -165,12 +165,13 @@ function rail(texts, words, isRelay) {
         : isOther ? [told().retrySteps, told().retryGroups] : [told().steps, told().groups];
     const kind = isRelay ? 'relay' : 'gap', points = isRelay ? told().relayGaps : told().gaps;
     const others = siblings()[kind], here = (told().kill || {})[kind], isCut = runs[shown.run].experiment.cutsPower;
+    const flag = (isCut ? words.cutFlag : words.flag) + (told().target === undefined ? '' : ` (${texts[told().target]})`);
     const gap = at => {
         if (isOther || !others.has(at))
             return el('li', {className: 'gap'});
         const run = others.get(at), {sign, word, id} = spoken().runs[run].end, isSeen = shown.seen.has(run);
         const name = `${isSeen ? sign : '?'} ${fill(isCut ? words.cutHere : words.killHere, texts[points[at]])}: ${isSeen ? texts[word] : words.unseen}`;
-        return el('li', {className: 'gap'}, at === here ? el('small', {className: 'flag', 'aria-hidden': 'true'}, isCut ? words.cutFlag : words.flag) : '',
+        return el('li', {className: 'gap'}, at === here ? el('small', {className: 'flag', 'aria-hidden': 'true'}, flag) : '',
                   el('button', {type: 'button', id: `${kind}${at}`, className: isSeen ? id : '', title: name, 'aria-label': name,
                                 'aria-pressed': at === here, onclick: () => choose(run)}, isSeen ? sign : '?'));
     };

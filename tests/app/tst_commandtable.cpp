@@ -287,7 +287,7 @@ private Q_SLOTS:
     {
         QTest::addColumn<QString>("expected");
         QTest::newRow("ch") << "check chaos";
-        QTest::newRow("run ") << "kill-points submit race retention reconcile";
+        QTest::newRow("run ") << "kill-points submit race traffic retention reconcile";
         QTest::newRow("help lessons c") << "check collect";
         QTest::newRow("run race --sch") << "--schedule";
         QTest::newRow("run retention --a") << "--at";

@@ -92,6 +92,8 @@ class TestDocumentedLimits : public QObject
         add(request, length, "1048576", [](Recording &run) { run.experiment.request.rid.fill('x', 1'048'577); });
         add(request, length, "1048576", [](Recording &run) { run.experiment.request.payload.fill('x', 1'048'577); });
 
+        m_limits.append(
+            {"Live traffic", "10,000 requests", "10000", [] { return retrylabRun(words("run traffic --requests 10001")).err; }});
         m_limits.append({"Web page", "2 MB when writing (a few thousand events)", "2 MB", [this] {
                              return messageOf(webPage({{m_run, QString(2'000'001, 'x')}}));
                          }});

@@ -23,7 +23,7 @@ Experiment threeClients(Fault::Kind kind, std::optional<int> onlyClient)
     experiment.clients = experiment.workers = 3;
     experiment.countedClock = true;
     experiment.fault.kind = kind;
-    experiment.fault.target = {onlyClient};
+    experiment.fault.target = onlyClient ? FaultTarget::onlyRequest(*onlyClient + 1) : FaultTarget();
     return experiment;
 }
 
@@ -75,7 +75,7 @@ private Q_SLOTS:
         const QByteArray symmetric = keyAfterFirstStep({}, 0);
         QVERIFY(!symmetric.isEmpty());
         QCOMPARE(keyAfterFirstStep({}, 1), symmetric);
-        QVERIFY(keyAfterFirstStep({1}, 0) != keyAfterFirstStep({1}, 1));
+        QVERIFY(keyAfterFirstStep(FaultTarget::onlyRequest(2), 0) != keyAfterFirstStep(FaultTarget::onlyRequest(2), 1));
     }
 };
 

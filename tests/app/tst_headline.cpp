@@ -73,6 +73,7 @@ bool isTrue(const Headline &headline, const Timeline &timeline, const Seen &seen
     const protocol::StepDone &looked = seen.lookUp ? *seen.lookUp->facts : none;
     switch (headline.kind) {
     case Kind::Ask: return !seen.sent;
+    case Kind::Traffic: return now.experiment().isTraffic();
     case Kind::Sent: return seen.sendings == 1;
     case Kind::SentAgain: return seen.sendings > 1;
     case Kind::NoAnswer:

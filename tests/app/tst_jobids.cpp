@@ -93,7 +93,7 @@ private Q_SLOTS:
     void killLosesOnlyItsOwnJob()
     {
         Experiment experiment = withOwnScopes(*findDesign(u"record-first"), 3);
-        experiment.fault = {Fault::Kind::Kill, FaultPlace::beforeStep(2), {0}};
+        experiment.fault = {Fault::Kind::Kill, FaultPlace::beforeStep(2), FaultTarget::onlyRequest(1)};
         const Moment end = LabTest().run(experiment).latest();
         QCOMPARE(end.verdict(), Verdict::Lost);
         QCOMPARE(scopesWithoutOwnJob(end), QStringList{experiment.request.scope});

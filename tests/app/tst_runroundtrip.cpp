@@ -57,6 +57,9 @@ private:
             request(),
             between(1, 3),
             flag(),
+            upTo(ClientWorkload::Orders),
+            between(1, 3),
+            count(),
             flag(),
             between(1, 3),
             count(),
@@ -71,6 +74,7 @@ private:
             {},
             flag(),
             {flag(), {upTo(FollowUp::DeleteRecords)}}};
+        e.fault.target = {upTo(FaultTarget::Kind::Share), between(1, 3), count()};
         if (e.policy.retryAs == RetryAs::OtherOrder)
             e.request.payload = R"({"a":1,"b":2})";
         for (int i = count(); i > 0; --i) {

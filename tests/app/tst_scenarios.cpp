@@ -40,7 +40,8 @@ private Q_SLOTS:
         QCOMPARE(scenario.contradictionsIn(end).join("; "), QString());
         QVERIFY(scenario.holdsFor(end));
         QCOMPARE(end.kill().has_value(), scenario.caption().contains("killed") || scenario.experiment().fault.cutsPower() ||
-                                             scenario.caption().contains("same crash"));
+                                             scenario.caption().contains("same crash") ||
+                                             scenario.experiment().cutAfterRequests > 0);
 
         if (const auto question = scenario.prediction()) {
             const qint64 rows = question->of == Counted::Jobs    ? end.counts().jobs

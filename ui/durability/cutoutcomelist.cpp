@@ -49,6 +49,7 @@ void CutOutcomeList::setMoment(const Moment &moment)
     if (m_isSwitching && !moment.hasEnded() && !moment.error() && moment.experiment().cutOutcome == m_report.shown)
         return;
     m_isSwitching = false;
+    m_isTraffic = moment.experiment().isTraffic();
     PowerCutReport report = *moment.cut();
     report.outcomes = cutOutcomesOf(moment);
     setVisible(!report.outcomes.isEmpty());
@@ -68,7 +69,9 @@ void CutOutcomeList::fill()
         const CutOutcome &outcome = m_report.outcomes[row];
         const bool isShown = row == m_report.shown;
         const auto [ink, paper] = verdictColors(outcome.result.judgement().value_or(Verdict::Nothing), colorsOf(palette()));
-        const QString label = cutOutcomeLabel(outcome), detail = cutOutcomeDetail(outcome);
+        const auto &left = outcome.result.afterKill;
+        const QString rows = m_isTraffic && left ? u' ' + tr("(jobs left: %L1)").arg(left->jobs) : QString();
+        const QString label = cutOutcomeLabel(outcome) + rows, detail = cutOutcomeDetail(outcome);
         QListWidgetItem *item = m_list->item(row);
         item->setText((isShown ? QStringLiteral("● ") : QStringLiteral("○ ")) + label);
         item->setToolTip(label + u'\n' + detail + (isShown ? QString() : u'\n' + tr("Click to run this outcome.")));

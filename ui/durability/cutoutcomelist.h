@@ -34,6 +34,7 @@ private:
     QListWidget *m_list;
     PowerCutReport m_report;
     bool m_isSwitching = false;
+    bool m_isTraffic = false; ///< Its outcomes differ mainly in how many rows are left.
 };
 
 } // namespace retrylab

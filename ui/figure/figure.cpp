@@ -250,7 +250,7 @@ void Figure::addRun(const FigureContent &content, const QList<FigurePart> &parts
         add(std::make_unique<PanelBlock>(m_look, std::move(track)));
     }
     if (parts.contains(FigurePart::Timeline))
-        add(std::make_unique<TimelineBlock>(m_look, run, content.position, content.fileName));
+        add(std::make_unique<TimelineBlock>(m_look, run, content.position, content.fileName, content.earlierRuns));
     if (parts.contains(FigurePart::Tables))
         addTables(moment);
     if (parts.contains(FigurePart::Matrix))
@@ -304,6 +304,7 @@ void Figure::addRails(const FigureContent &content, const Moment &moment)
     auto rail = std::make_unique<RailView>();
     rail->setDesign(experiment.design);
     rail->setCutsPower(experiment.fault.cutsPower());
+    rail->setKillTarget(experiment.target());
     rail->setKillGap(experiment.fault.place.step(), experiment.fault.place.fileOp().has_value());
     addRail(std::move(rail));
     if (experiment.design.relay.isEmpty())
@@ -312,6 +313,7 @@ void Figure::addRails(const FigureContent &content, const Moment &moment)
     auto relay = std::make_unique<RailView>();
     relay->setRelayOf(experiment.design);
     relay->setCutsPower(experiment.fault.cutsPower());
+    relay->setKillTarget(experiment.target());
     relay->setKillGap(experiment.fault.place.relayStep());
     addRail(std::move(relay));
 }

@@ -16,10 +16,11 @@ namespace {
 constexpr qreal kMinTimelineWidth = 28; ///< In lines of text.
 }
 
-TimelineBlock::TimelineBlock(const FigureLook &look, const Recording &recording, qsizetype position, QString fileName)
+TimelineBlock::TimelineBlock(const FigureLook &look, const Recording &recording, qsizetype position, QString fileName,
+                             QList<ScoreRow> earlierRuns)
     : m_look(look), m_font(look.font), m_timeline(false), m_model(&m_timeline),
       m_position(position == kNoPosition || position >= recording.events.size() ? SceneState::end : position),
-      m_fileName(std::move(fileName))
+      m_fileName(std::move(fileName)), m_earlierRuns(std::move(earlierRuns))
 {
     m_timeline.start(recording.experiment);
     for (const Event &event : recording.events)
@@ -35,7 +36,11 @@ qreal TimelineBlock::wantedWidth() const
 qreal TimelineBlock::heightFor(qreal width)
 {
     m_scene = layOutTimeline(m_model, m_font,
-                             {.size = QSizeF(width, 0), .position = m_position, .fileName = m_fileName, .showsProcessIds = true});
+                             {.size = QSizeF(width, 0),
+                              .position = m_position,
+                              .fileName = m_fileName,
+                              .showsProcessIds = true,
+                              .earlierRuns = m_earlierRuns});
     return std::max(0.0, std::ceil(m_scene.pixelSize().height()));
 }
 

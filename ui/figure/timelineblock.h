@@ -11,7 +11,8 @@ class TimelineBlock : public FigureBlock
 {
 public:
     /// `position` is the moment to mark, or kNoPosition.
-    TimelineBlock(const FigureLook &look, const Recording &recording, qsizetype position, QString fileName);
+    TimelineBlock(const FigureLook &look, const Recording &recording, qsizetype position, QString fileName,
+                  QList<ScoreRow> earlierRuns);
     Q_DISABLE_COPY_MOVE(TimelineBlock) // The model points to the timeline.
     ~TimelineBlock() override = default;
 
@@ -26,6 +27,7 @@ private:
     TimelineModel m_model;
     qsizetype m_position;
     QString m_fileName;
+    QList<ScoreRow> m_earlierRuns;
     Scene m_scene;
 };
 

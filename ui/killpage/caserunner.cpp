@@ -181,8 +181,9 @@ void CaseRunner::runCaseOf(const Moment &end)
     const int row = rowOfKillPoint(ran);
     const Set &own = m_sets[kOwn];
     // With several requests, a second run would take as long as the first, and the user has not asked for it.
-    if (m_activity > Activity::Background || !kill || kill->byHand || ran.clients * ran.requestsEach != 1 || !ran.emptyFirst ||
-        ran.design != m_base.design || !appliesTo(ran) || row < 0 || row >= own.cases.size() || own.outcomes.contains(row))
+    if (m_activity > Activity::Background || !kill || kill->byHand || ran.plannedRequests() != 1 || ran.isTraffic() ||
+        !ran.emptyFirst || ran.design != m_base.design || !appliesTo(ran) || row < 0 || row >= own.cases.size() ||
+        own.outcomes.contains(row))
         return;
     QList<Case> cases = m_activity == Activity::Background ? m_running : QList<Case>();
     if (std::ranges::find(cases, own.cases[row].experiment, &Case::experiment) != cases.end())

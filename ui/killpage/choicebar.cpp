@@ -1,5 +1,6 @@
 #include "killpage/choicebar.h"
 
+#include "killpage/clientsbutton.h"
 #include "killpage/scenariomenu.h"
 #include "lecture/scenario.h"
 #include "widgets/choicebutton.h"
@@ -11,7 +12,6 @@
 #include <QHBoxLayout>
 #include <QLabel>
 #include <QMenu>
-#include <QSpinBox>
 #include <QToolButton>
 
 namespace retrylab {
@@ -25,7 +25,7 @@ ChoiceBar::ChoiceBar(QWidget *parent)
     : QWidget(parent), m_designTitle(new QLabel), m_clientsTitle(new QLabel), m_failureTitle(new QLabel),
       m_synchronousTitle(new QLabel(QStringLiteral("synchronous"))), m_journalTitle(new QLabel(QStringLiteral("journal"))),
       m_borrowed(new QLabel), m_scenarioButton(new QToolButton), m_design(new ChoiceButton), m_more(new QToolButton),
-      m_giveBack(new QToolButton), m_menu(new QMenu(this)), m_scenarioMenu(new ScenarioMenu(this)), m_clients(new QSpinBox),
+      m_giveBack(new QToolButton), m_menu(new QMenu(this)), m_scenarioMenu(new ScenarioMenu(this)), m_clients(new ClientsButton),
       m_failure(new PlainCombo), m_synchronous(new PlainCombo), m_journal(new PlainCombo)
 {
     m_scenarioButton->setObjectName(QStringLiteral("scenarios"));
@@ -47,9 +47,6 @@ ChoiceBar::ChoiceBar(QWidget *parent)
     });
     m_failure->setObjectName(QStringLiteral("failure"));
     m_failure->addItems({QString(), QString()});
-    m_clients->setObjectName(QStringLiteral("clients"));
-    m_clients->setRange(limits::clients.low, limits::clients.high);
-    m_clients->setKeyboardTracking(false);
     m_synchronous->setObjectName(QStringLiteral("synchronous"));
     for (const Synchronous level : allSynchronous())
         m_synchronous->addItem(synchronousWord(level), int(level));
@@ -94,9 +91,8 @@ ChoiceBar::ChoiceBar(QWidget *parent)
     rows->addLayout(row);
     rows->addLayout(borrowed);
 
-    connect(m_clients, &QSpinBox::valueChanged, this, [this](int clients) {
-        if (clients != m_experiment.clients)
-            Q_EMIT edited([clients](Experiment &experiment) { experiment.clients = clients; });
+    connect(m_clients, &ClientsButton::picked, this, [this](int count, ClientMode mode) {
+        Q_EMIT edited([count, mode](Experiment &experiment) { setClients(experiment, count, mode); });
     });
     connect(m_failure, &QComboBox::activated, this, [this](int index) {
         if (const bool cutsPower = index == 1; cutsPower != m_experiment.fault.cutsPower())
@@ -123,8 +119,7 @@ ChoiceBar::ChoiceBar(QWidget *parent)
 void ChoiceBar::setExperiment(const Experiment &experiment)
 {
     m_experiment = experiment;
-    const QSignalBlocker blocker(m_clients);
-    m_clients->setValue(experiment.clients);
+    m_clients->setExperiment(experiment);
     m_synchronous->setCurrentIndex(m_synchronous->findData(int(experiment.file.synchronous)));
     m_journal->setCurrentIndex(m_journal->findData(int(experiment.file.journal)));
     showChoices();
@@ -164,12 +159,13 @@ void ChoiceBar::setJournalShown(bool shown)
     updateVisibility();
 }
 
-/// In a narrow window, the two fields whose values explain themselves lose their titles.
+/// In a narrow window, the three fields whose values explain themselves lose their titles.
 void ChoiceBar::updateVisibility()
 {
     const int room = width() / fontMetrics().height();
-    for (QLabel *title : {m_designTitle, m_failureTitle})
+    for (QLabel *title : {m_designTitle, m_clientsTitle, m_failureTitle})
         title->setVisible(room >= kWidthForAllTitles);
+    m_clients->setBrief(room < kWidthForAllTitles);
     const bool hasJournalPlace = !m_presenting || room >= kWidthForPresentedJournal;
     for (QWidget *part : std::initializer_list<QWidget *>{m_journalTitle, m_journal}) {
         reservePlace(*part, hasJournalPlace);
@@ -243,7 +239,8 @@ void ChoiceBar::retranslate()
         title->buddy()->setAccessibleName(title->text());
         describeField(*title->buddy(), tip);
     };
-    describe(m_clientsTitle, tr("How many programs send a request, and retry it if no reply arrives"));
+    describe(m_clientsTitle, tr("How many programs send requests, and what they send. They retry if no reply arrives."));
+    m_clients->setExperiment(m_experiment); // Its accessible name includes its value.
     describe(m_failureTitle,
              tr("What happens at the kill point: only the server’s process dies, or the whole machine loses power"));
     describe(m_synchronousTitle, tr("PRAGMA synchronous: how thoroughly SQLite waits for a commit to reach the disk"));

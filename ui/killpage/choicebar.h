@@ -8,16 +8,16 @@
 
 class QLabel;
 class QMenu;
-class QSpinBox;
 class QToolButton;
 
 namespace retrylab {
 
+class ClientsButton;
 class PlainCombo;
 class Scenario;
 class ScenarioMenu;
 
-/// The settings that are always visible: the scenario, the design, the kind of failure, SQLite's settings and the number of
+/// The settings that are always visible: the scenario, the design, the kind of failure, SQLite's settings and the
 /// clients. A button shows the rest.
 class ChoiceBar : public QWidget
 {
@@ -69,7 +69,7 @@ private:
     QToolButton *m_scenarioButton, *m_design, *m_more, *m_giveBack;
     QMenu *m_menu;
     ScenarioMenu *m_scenarioMenu;
-    QSpinBox *m_clients;
+    ClientsButton *m_clients;
     PlainCombo *m_failure, *m_synchronous, *m_journal;
     Experiment m_experiment;
     QList<Design> m_own;

@@ -48,7 +48,8 @@ std::optional<LevelGrid> DurabilityController::shownGrid() const
 
 void DurabilityController::showMoment(const Moment &moment)
 {
-    if (!m_playback.isLive() || !m_playback.isAtEnd() || !m_playback.timeline().isBeingWritten())
+    const bool isFlowing = moment.experiment().isTraffic() && m_session.state() == LabSession::State::Running;
+    if (!m_playback.isLive() || !m_playback.isAtEnd() || !(isFlowing || m_playback.timeline().isBeingWritten()))
         showLayers(moment);
     else if (!m_layersTimer.isActive())
         m_layersTimer.start();

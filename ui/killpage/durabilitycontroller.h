@@ -53,7 +53,7 @@ private:
     const PredictionController &m_predictions;
     LabPanels m_panels;
     LevelController m_levels;
-    QTimer m_layersTimer; ///< Limits updates while another program keeps writing.
+    QTimer m_layersTimer; ///< Limits updates during traffic, and while another program keeps writing.
 };
 
 } // namespace retrylab

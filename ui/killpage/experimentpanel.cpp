@@ -1,5 +1,6 @@
 #include "killpage/experimentpanel.h"
 
+#include "experiment/clientmode.h"
 #include "experiment/tellinggap.h"
 #include "i18n/duration.h"
 #include "killpage/requiredline.h"
@@ -34,7 +35,9 @@ ExperimentPanel::ExperimentPanel(QWidget *parent) : FieldForm(parent)
     for (QLineEdit *text : std::initializer_list<QLineEdit *>{m_scope, m_rid, m_payload})
         text->setMaxLength(int(Request::longestText) + 1); // One more is refused in words, and not cut off in silence.
     addLine();
-    m_shared = addCheck("sharedRequest");
+    m_clients = addNumber("clients", limits::clients, 1);
+    m_trafficRequests = addNumber("trafficRequests", limits::trafficRequests, 100);
+    m_cutAfter = addNumber("cutAfterRequests", limits::cutAfterRequests, 10);
     m_tries = addNumber("tries", limits::tries, 1);
     m_timeout = addNumber("timeout", limits::timeoutMs, 50);
     m_backoff = addNumber("backoff", limits::backoffMs, 50);
@@ -131,7 +134,9 @@ void ExperimentPanel::setExperiment(const Experiment &experiment)
         if (line->text() != text)
             line->setText(text);
     }
-    m_shared->setChecked(experiment.sharedRequest);
+    m_clients->setValue(experiment.clients);
+    m_trafficRequests->setValue(experiment.trafficRequests);
+    m_cutAfter->setValue(experiment.cutAfterRequests);
     m_requestsEach->setValue(experiment.requestsEach);
     m_firstDelay->setValue(experiment.firstTryDelayMs);
     m_jitter->setValue(experiment.policy.jitter);
@@ -148,6 +153,7 @@ void ExperimentPanel::setExperiment(const Experiment &experiment)
     m_empty->setChecked(experiment.emptyFirst);
     m_filling = false;
     m_more->setChecked(m_more->isChecked() || isAnyOfMoreInUse());
+    showClientFields();
     markProblems();
 }
 
@@ -172,6 +178,7 @@ void ExperimentPanel::unfold(bool open)
 {
     for (QWidget *field : std::initializer_list<QWidget *>{m_retryAs, m_requestsEach, m_firstDelay, m_keep, m_retryAfter, m_jitter, m_seed})
         showRow(field, open);
+    showClientFields();
     m_more->setArrowType(open ? Qt::DownArrow : Qt::RightArrow);
     // What is in force must not be out of sight without a word.
     m_more->setText(open || !isAnyOfMoreInUse() ? tr("Advanced") : tr("Advanced (in use)"));
@@ -193,6 +200,15 @@ void ExperimentPanel::showOutsideFields()
     showRow(m_relays, m_experiment.design.hasOutbox());
 }
 
+void ExperimentPanel::showClientFields()
+{
+    for (QWidget *field : std::initializer_list<QWidget *>{m_scope, m_rid, m_payload})
+        showRow(field, !m_experiment.sendsOrders());
+    showRow(m_trafficRequests, m_experiment.isTraffic());
+    showRow(m_cutAfter, m_experiment.isTraffic());
+    showRow(m_requestsEach, m_more->isChecked() && !m_experiment.isTraffic());
+}
+
 void ExperimentPanel::userChanged()
 {
     if (m_filling)
@@ -201,7 +217,10 @@ void ExperimentPanel::userChanged()
     if (const int retry = m_retryDesign->currentIndex(); retry >= 0)
         m_experiment.retryDesign = retry > 0 ? std::optional(m_designs[retry - 1]) : std::nullopt;
     m_experiment.file.lockWaitMs = m_lockWait->value();
-    m_experiment.sharedRequest = m_shared->isChecked();
+    if (m_clients->value() != std::max(1, m_experiment.clients))
+        setClients(m_experiment, m_clients->value(), clientModeOf(m_experiment));
+    m_experiment.trafficRequests = m_trafficRequests->value();
+    m_experiment.cutAfterRequests = m_cutAfter->value();
     m_experiment.requestsEach = m_requestsEach->value();
     m_experiment.firstTryDelayMs = m_firstDelay->value();
     m_experiment.policy = {m_tries->value(), m_timeout->value(), m_backoff->value(), m_jitter->value(), m_seed->value(),
@@ -220,6 +239,7 @@ void ExperimentPanel::userChanged()
         place = kill > own ? FaultPlace::beforeRelayStep(kill - own - 1) : kill > 0 ? FaultPlace::beforeStep(kill - 1) : FaultPlace();
     }
     showOutsideFields();
+    showClientFields();
     markProblems();
     showWholeChoices();
     if (place.step() != stepBefore)
@@ -309,16 +329,17 @@ void ExperimentPanel::retranslate()
         m_retryAs->setItemText(i, ways[i]);
     name(m_jitter, tr("Jitter"), tr("Shortens each backoff by a random amount, up to this percentage, so that clients do not "
                                     "all retry at once"));
-    name(m_seed, tr("Seed"), tr("Random seed for jitter: the same seed produces the same delays"));
+    name(m_seed, tr("Seed"), tr("Random seed for jitter and for the attempts that are killed: the same seed gives the same run"));
     name(m_timeout, tr("Timeout"), tr("How long a client waits for the reply, on the lab clock"));
     name(m_backoff, tr("Backoff"), tr("Delay before the next attempt; doubles each time (exponential backoff)"));
     name(m_lockWait, tr("Lock wait"), tr("How long a worker waits for a lock before returning BUSY"));
     for (QSpinBox *number : {m_timeout, m_backoff, m_lockWait, m_firstDelay})
         number->setSuffix(QStringLiteral(" ms"));
     m_jitter->setSuffix(QStringLiteral(" %"));
-    m_shared->setText(tr("All send the same request"));
-    m_shared->setToolTip(tr("Every client uses the same scope and request ID, as if one request had been sent over several "
-                            "connections at once"));
+    name(m_clients, tr("Clients"), tr("Number of clients"));
+    name(m_trafficRequests, tr("Stop after"), tr("The traffic ends after this many requests in total"));
+    name(m_cutAfter, tr("Cut power after"), tr("Simulates a power cut after this many acknowledged requests"));
+    m_cutAfter->setSpecialValueText(tr("never"));
     m_more->setToolTip(tr("How retries differ, requests per client, initial delay and jitter"));
     unfold(m_more->isChecked());
     m_empty->setText(tr("Empty the tables first"));

@@ -44,6 +44,7 @@ private:
     QSpinBox *addNumber(const char *name, limits::Range range, int step);
     void addText(QLineEdit *line, const char *name);
     void showOutsideFields();
+    void showClientFields();
     QCheckBox *addCheck(const char *name);
     void retranslate() override;
     void fillKillPoints();
@@ -55,6 +56,7 @@ private:
     bool isAnyOfMoreInUse() const;
 
     PlainCombo *m_retryDesign, *m_kill;
+    QSpinBox *m_clients, *m_trafficRequests, *m_cutAfter;
     QSpinBox *m_tries, *m_timeout, *m_backoff, *m_lockWait;
     QToolButton *m_more; ///< Unfolds what follows.
     QSpinBox *m_requestsEach, *m_firstDelay, *m_jitter, *m_seed;
@@ -64,7 +66,7 @@ private:
     PlainCombo *m_retryAs;
     QSpinBox *m_relays; ///< Only with an outbox.
     QLineEdit *m_keep, *m_retryAfter; ///< Periods; empty: for ever, and the usual back-off.
-    QCheckBox *m_shared, *m_recognises, *m_empty;
+    QCheckBox *m_recognises, *m_empty;
     QLabel *m_problem;
     Experiment m_experiment;
     QList<Design> m_designs = builtInDesigns(); ///< As the lists offer them.

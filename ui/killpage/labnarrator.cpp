@@ -27,6 +27,7 @@ void LabNarrator::subscribe()
         showHeadline(moment);
     });
     connect(&m_session, &LabSession::casesEnded, this, [this] { showExplanation(m_playback.moment()); });
+    connect(&m_playback, &PlaybackModel::requestSelected, this, [this] { showExplanation(m_playback.moment()); });
     connect(&m_durability, &DurabilityController::gridChanged, this, [this] {
         if (m_playback.subject() == PageSubject::Grid)
             showHeadline(m_playback.moment());
@@ -108,6 +109,8 @@ void LabNarrator::showExplanation(const Moment &moment)
                  tr("Click the “?” next to this kill point and make a prediction to see the explanation."));
     else if (moment.clients().isEmpty() && m_cases.outcomes().size() == m_cases.cases().size())
         showHint(tr("All cases have been run"), tr("Click a marker between two steps to see that run and its explanation."));
+    else if (m_playback.selectedRequest() >= 0)
+        panel->show(explainTraffic(moment, m_playback.selectedRequest()));
     else {
         const int chosen = moment.hasEnded() && moment.clients().size() > 1 ? client : -1;
         Why why = explain(moment, chosen);

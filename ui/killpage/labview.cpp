@@ -20,6 +20,7 @@
 #include "killpage/timelinepanel.h"
 #include "rail/fileopstrip.h"
 #include "sheet/labsheets.h"
+#include "sheet/trafficsheet.h"
 #include "tables/matrixpanel.h"
 #include "timeline/timelineview.h"
 
@@ -47,6 +48,7 @@ LabView::LabView(LabSession &session, QWidget *parent)
                                 .why = new LazyPanel<WhyPanel>},
       m_layout(*this, m_panels, m_toggles), m_cases(session, *m_panels.matrix, this),
       m_durability(session, m_settings, m_playback, m_predictions, m_panels),
+      m_traffic(session, m_settings, m_tracker, m_playback, m_panels.timeline->timeline()),
       m_narrator(session, m_settings, m_tracker, m_playback, m_predictions, m_cases, m_durability, *m_panels.headline,
                  *m_panels.why),
       m_nextStep(m_settings, m_playback, m_tracker, m_predictions, m_cases, m_durability, *m_panels.headline),
@@ -63,6 +65,7 @@ LabView::LabView(LabSession &session, QWidget *parent)
     m_narrator.subscribe();
     m_nextStep.subscribe();
     connect(&m_nextStep, &NextStepController::runWanted, this, &LabView::runWanted);
+    connect(&m_traffic, &TrafficController::runWanted, this, &LabView::runWanted);
     connect(&m_nextStep, &NextStepController::lessonsWanted, this, &LabView::lessonsWanted);
     connect(m_panels.choices, &ChoiceBar::chapterWanted, this, &LabView::chapterWanted);
     connect(m_panels.choices, &ChoiceBar::scenarioPicked, &m_scenarios, &ScenarioController::start);
@@ -125,6 +128,9 @@ void LabView::connectSettings()
     connect(choices, &ChoiceBar::adviceWanted, this, &LabView::showDesignGuide);
     connect(rails, &RailDeck::adviceWanted, this, &LabView::showDesignGuide);
     connect(rails, &RailDeck::killGapPicked, this, [this](std::optional<int> gap) { m_settings.setKillPoint(gap); });
+    connect(rails, &RailDeck::targetPicked, this, [this](const FaultTarget &target) {
+        m_settings.edit([&target](Experiment &experiment) { experiment.fault.target = target; });
+    });
     connect(rails, &RailDeck::relayKillGapPicked, &m_settings, &ExperimentModel::setRelayKillPoint);
     connect(m_panels.fileOps, &FileOpStrip::killOpPicked, &m_settings, &ExperimentModel::setKillPoint);
     connect(&m_panels.timeline->race(), &RaceBar::scheduleDropped, &m_settings, &ExperimentModel::dropSchedule);
@@ -346,7 +352,7 @@ void LabView::goLiveWithShownSettings()
     showLive();
     if (!adopts)
         return;
-    if (shown.design == experiment().design && m_cases.appliesTo(shown))
+    if (shown.design == experiment().design && !experiment().isTraffic() && m_cases.appliesTo(shown))
         m_settings.edit([&shown](Experiment &settings) { settings.fault = shown.fault; });
     else
         m_settings.borrow(shown, [] { return RailDeck::tr("Try every kill point"); });
@@ -424,7 +430,7 @@ void LabView::updateHeading()
 void LabView::updateRaceBar()
 {
     const bool isPaused = m_session.state() == LabSession::State::Paused && !m_predictions.hasLiveQuestion() &&
-                          subject() == PageSubject::LiveRun;
+                          subject() == PageSubject::LiveRun && !m_playback.live().experiment().isTraffic();
     m_panels.timeline->race().setRun(m_playback.live().latest(), m_session.choices(), isPaused);
 }
 
@@ -433,7 +439,8 @@ void LabView::updateDeliveryBar(const Moment &moment)
 {
     const bool isCurrent = m_playback.isLive() && m_playback.isAtEnd();
     const bool isAutomatic = isCurrent && (m_session.state() == LabSession::State::Running || !moment.experiment().messages);
-    const bool isHidden = isAutomatic || (m_playback.isPresenting() && !isCurrent) || m_predictions.isAsking();
+    const bool isHidden = isAutomatic || (m_playback.isPresenting() && !isCurrent) || m_predictions.isAsking() ||
+                          moment.experiment().isTraffic();
     m_panels.timeline->messages().setMessages(isHidden ? QList<Moment::OnItsWay>() : moment.onTheWay(), isCurrent);
 }
 
@@ -529,11 +536,12 @@ FigureContent LabView::figureContent() const
     content.position = m_playback.isAtEnd() && timeline.latest().hasEnded() ? kNoPosition : m_playback.position();
     content.showsLayers = m_toggles.isOpen(PanelToggles::Storage);
     content.fileName = m_playback.fileName(m_session.file());
+    content.earlierRuns = m_traffic.earlierRuns();
     if (subject() == PageSubject::Sweep)
         content.fates = m_cases.fates();
     // Leave out the outcomes if they belong to settings that were picked after this run.
     const Experiment &ofCases = m_cases.cases().constFirst().experiment;
-    if (!m_cases.outcomes().isEmpty() && (!hasRun || sweepSettings(ofCases) == sweepSettings(used))) {
+    if (!m_cases.outcomes().isEmpty() && (!hasRun || (!used.isTraffic() && sweepSettings(ofCases) == sweepSettings(used)))) {
         content.cases = m_cases.cases();
         content.outcomes = m_cases.outcomes();
     }
@@ -545,6 +553,8 @@ QList<std::pair<QString, Sheet>> LabView::sheets() const
     if (const SideBySide *comparison = m_lecture.comparison())
         return comparison->sheets();
     QList<std::pair<QString, Sheet>> sheets;
+    if (const Moment now = m_playback.moment(); now.experiment().isTraffic())
+        sheets.append({tr("Scoreboard"), scoreboardSheet(m_traffic.earlierRuns() << ScoreRow{now.experiment(), scoreOf(now)})});
     for (const Sheet &table : tableSheets(m_playback.moment()))
         sheets.append({table.name, table});
     sheets.append({tr("Outcomes at each kill point"),

@@ -7,6 +7,7 @@
 #include "killpage/labnarrator.h"
 #include "killpage/nextstep.h"
 #include "killpage/paneltoggles.h"
+#include "killpage/trafficcontroller.h"
 #include "presentation/lecturecontroller.h"
 #include "labstate/playbackmodel.h"
 #include "labstate/predictioncontroller.h"
@@ -28,6 +29,7 @@ namespace retrylab {
 ///   PredictionController  the question after a crash, and the answer
 ///   CaseRunner            the outcome at each kill point
 ///   DurabilityController  the storage layers, power-cut outcomes and synchronous levels
+///   TrafficController     the scoreboard, and restarting traffic with new settings
 ///   ScenarioController    the chosen scenario
 ///   LectureController     saved runs, their captions and their comparison
 ///   Presenter             moving through a run or a lecture
@@ -125,6 +127,7 @@ private:
     LabLayout m_layout;
     CaseRunner m_cases;
     DurabilityController m_durability;
+    TrafficController m_traffic;
     LabNarrator m_narrator;
     NextStepController m_nextStep;
     ScenarioController m_scenarios;

@@ -11,7 +11,8 @@ std::optional<Experiment> harmedExperiment(const Moment &end)
 {
     const QList<CutOutcome> outcomes = cutOutcomesOf(end);
     const auto &kill = end.kill();
-    if (outcomes.isEmpty() || !kill || !kill->powerCut || kill->tryNo != 1 ||
+    if (outcomes.isEmpty() || !kill || !kill->powerCut || kill->tryNo != 1 || end.experiment().isTraffic() ||
+        end.experiment().target() != FaultTarget() ||
         !isBad(outcomes[end.cut()->shown].result.verdict.value_or(Verdict::Nothing)))
         return std::nullopt;
     Experiment experiment = killedWhere(end.experiment(), kill->step, kill->op, kill->relay);

@@ -1,6 +1,7 @@
 #include "killpage/nextstep.h"
 
 #include "explanation/headlinebar.h"
+#include "history/trafficscore.h"
 #include "killpage/caserunner.h"
 #include "killpage/durabilitycontroller.h"
 #include "labstate/experimentmodel.h"
@@ -39,6 +40,17 @@ const Design *fixOf(const Design &design)
 {
     const auto *fix = std::ranges::find_if(kFixes, [&design](const auto &pair) { return pair.first == design.id; });
     return fix == kFixes.end() ? nullptr : findDesign(fix->second);
+}
+
+Synchronous levelAbove(Synchronous level)
+{
+    return Synchronous(std::min(int(level) + 1, int(Synchronous::Extra)));
+}
+
+int acknowledgedBeforeCut(const Timeline &timeline)
+{
+    const QList<Event> &events = timeline.events();
+    return int(std::count_if(events.begin(), std::ranges::find_if(events, &Event::powerCut), isAcknowledgement));
 }
 
 bool isCausedByDesign(const Cause &cause)
@@ -88,6 +100,8 @@ void NextStepController::subscribe()
 NextStepController::Step NextStepController::choose() const
 {
     const Moment &end = m_playback.timeline().latest();
+    if (end.experiment().isTraffic())
+        return chooseForTraffic();
     const bool showsResult = m_playback.hasRun() && m_playback.isAtEnd() && end.hasEnded() && !end.error() &&
                              m_playback.subject() != PageSubject::Grid && !m_cases.isSweeping() &&
                              !m_tracker.differFromShownRun() && !m_predictions.awaitsTablePrediction(end);
@@ -112,6 +126,19 @@ NextStepController::Step NextStepController::choose() const
     return fixOf(end.experiment().design) ? Step::TryRace : Step::CutPower; // A faulty design that survives every kill.
 }
 
+/// The fix is offered while the traffic is still running.
+NextStepController::Step NextStepController::chooseForTraffic() const
+{
+    const Moment &now = m_playback.timeline().latest();
+    if (m_playback.subject() != PageSubject::LiveRun || !m_playback.isAtEnd() || now.error() || m_tracker.differFromShownRun())
+        return Step::None;
+    const TrafficScore score = scoreOf(now);
+    if (!score.hasLostPower)
+        return score.duplicate + score.lost > 0 && fixFor(now) && !m_playback.isPresenting() ? Step::TryFix : Step::None;
+    const bool canRaise = now.hasEnded() && losesRows(now.cut()->effect()) && isBad(score.verdict);
+    return canRaise && now.experiment().file.synchronous != Synchronous::Extra ? Step::RaiseTrafficLevel : Step::None;
+}
+
 void NextStepController::update()
 {
     switch (choose()) {
@@ -132,6 +159,10 @@ void NextStepController::update()
             m_headline.setNextStep(tr("Run again with %1").arg(synchronousWord(fix->file.synchronous)),
                                    tr("The lowest synchronous level at which a test run did not have this outcome"));
         return;
+    case Step::RaiseTrafficLevel:
+        return m_headline.setNextStep(
+            tr("Run again with %1").arg(synchronousWord(levelAbove(m_settings.current().file.synchronous))),
+            tr("Repeat the traffic at the next synchronous level, and cut the power at the same point"));
     case Step::StartLessons:
         return m_headline.setNextStep(tr("Start the lessons"), tr("Learn the ideas behind these results, step by step"));
     }
@@ -145,7 +176,22 @@ void NextStepController::take()
     case Step::TryRace: return Q_EMIT raceWanted();
     case Step::RaiseLevel: return m_durability.runFix();
     case Step::StartLessons: return Q_EMIT lessonsWanted();
-    case Step::TryFix: m_settings.setDesign(*fixFor(m_playback.timeline().latest())); break;
+    case Step::TryFix: {
+        const Moment &now = m_playback.timeline().latest();
+        const bool restartsByItself = now.experiment().isTraffic() && !now.hasEnded();
+        m_settings.setDesign(*fixFor(now));
+        if (restartsByItself)
+            return;
+        break;
+    }
+    case Step::RaiseTrafficLevel: {
+        Experiment raised = m_settings.current();
+        raised.file.synchronous = levelAbove(raised.file.synchronous);
+        if (!raised.fault.cutsPower())
+            raised.cutAfterRequests = acknowledgedBeforeCut(m_playback.timeline());
+        m_settings.borrow(raised, [] { return tr("Power cut under load"); });
+        break;
+    }
     case Step::CutPower:
         m_settings.edit([](Experiment &experiment) {
             experiment.fault.setCutsPower(true);

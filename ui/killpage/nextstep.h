@@ -39,9 +39,10 @@ Q_SIGNALS:
     void lessonsWanted();
 
 private:
-    enum class Step { None, TryFix, TryEveryKillPoint, TryRace, CutPower, RaiseLevel, StartLessons };
+    enum class Step { None, TryFix, TryEveryKillPoint, TryRace, CutPower, RaiseLevel, RaiseTrafficLevel, StartLessons };
 
     Step choose() const;
+    Step chooseForTraffic() const;
     void update();
     void take();
 

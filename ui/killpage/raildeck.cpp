@@ -1,6 +1,7 @@
 #include "killpage/raildeck.h"
 
 #include "killpage/railrow.h"
+#include "killpage/targetbutton.h"
 #include "rail/railview.h"
 #include "widgets/designlist.h"
 
@@ -8,15 +9,16 @@
 #include <QGridLayout>
 #include <QMenu>
 #include <QToolButton>
+#include <QVBoxLayout>
 
 #include <utility>
 
 namespace retrylab {
 
 RailDeck::RailDeck(QAction *outcomeTable, QWidget *parent)
-    : QWidget(parent), m_present(new RailRow), m_second(new RailRow), m_button(new QToolButton), m_menu(new QMenu(this)),
-      m_compare(new QMenu(m_menu)), m_every(m_menu->addAction(QString())), m_grid(m_menu->addAction(QString())),
-      m_race(m_menu->addAction(QString()))
+    : QWidget(parent), m_present(new RailRow), m_second(new RailRow), m_button(new QToolButton), m_target(new TargetButton),
+      m_menu(new QMenu(this)), m_compare(new QMenu(m_menu)), m_every(m_menu->addAction(QString())),
+      m_grid(m_menu->addAction(QString())), m_race(m_menu->addAction(QString()))
 {
     m_every->setObjectName(QStringLiteral("everyGap"));
     m_grid->setObjectName(QStringLiteral("compareLevels"));
@@ -38,7 +40,11 @@ RailDeck::RailDeck(QAction *outcomeTable, QWidget *parent)
     grid->setVerticalSpacing(2);
     grid->addWidget(m_present, 0, 0);
     grid->addWidget(m_second, 1, 0);
-    grid->addWidget(m_button, 0, 1, Qt::AlignTop);
+    auto *buttons = new QVBoxLayout;
+    buttons->addWidget(m_button);
+    buttons->addWidget(m_target);
+    buttons->addStretch();
+    grid->addLayout(buttons, 0, 1);
     grid->setColumnStretch(0, 1);
 
     connect(m_present, &RailRow::killGapPicked, this, &RailDeck::killGapPicked);
@@ -48,6 +54,7 @@ RailDeck::RailDeck(QAction *outcomeTable, QWidget *parent)
     const auto keepWithoutKill = [this] { m_second->setKill({}); }; // Run does not use the second design.
     connect(m_second, &RailRow::killGapPicked, this, keepWithoutKill);
     connect(m_second, &RailRow::relayKillGapPicked, this, keepWithoutKill);
+    connect(m_target, &TargetButton::picked, this, &RailDeck::targetPicked);
     connect(m_every, &QAction::triggered, this, &RailDeck::everyKillPointRequested);
     connect(m_race, &QAction::triggered, this, &RailDeck::raceWanted);
     connect(m_grid, &QAction::toggled, this, &RailDeck::updateButton);
@@ -61,6 +68,7 @@ void RailDeck::setExperiment(const Experiment &experiment)
 {
     m_present->setDesign(experiment.design);
     m_present->setKill(experiment);
+    m_target->setExperiment(experiment);
 }
 
 void RailDeck::setOwnDesigns(const QList<Design> &own)
@@ -105,7 +113,8 @@ void RailDeck::setMoment(const Moment &moment, int activeWorker, Relation relati
     const bool isOthers = hasRun && m_hasOther && !isPresentDesign && ran.design == m_second->design();
     // After the user has picked another design, the diagram is the place to prepare the next run.
     const bool isNextRun = hasRun && relation.isOutdated && !isPresentDesign && !isOthers;
-    const bool hasOtherFault = ran.messages || !ran.schedule.isEmpty() || ran.script != Script();
+    const bool hasOtherFault = ran.messages || !ran.schedule.isEmpty() || ran.script != Script() || ran.isTraffic() ||
+                               ran.target() != FaultTarget();
     const bool hides = hasRun && (isPresentDesign || isOthers) && (hasOtherFault || !relation.hasResults);
     if (std::exchange(m_hidesResults, hides) != hides)
         showKillPointResults();
@@ -147,6 +156,7 @@ void RailDeck::updateButton()
 void RailDeck::setButtonShown(bool shown)
 {
     m_button->setVisible(shown);
+    m_target->setOffered(shown);
 }
 
 void RailDeck::setPresenting(bool presenting)

@@ -10,6 +10,7 @@ class QToolButton;
 namespace retrylab {
 
 class RailRow;
+class TargetButton;
 
 /// The steps of the design with the selected kill point, and a marker at each kill point for the outcome of a crash there. A
 /// second design can be shown below it for comparison.
@@ -46,6 +47,7 @@ public:
 Q_SIGNALS:
     void killGapPicked(std::optional<int> gap);
     void relayKillGapPicked(std::optional<int> gap);
+    void targetPicked(const retrylab::FaultTarget &target);
     /// The marker of this case was clicked. `isOther` is true for the compared design.
     void resultPicked(int row, bool isOther);
     void everyKillPointRequested();
@@ -67,6 +69,7 @@ private:
 
     RailRow *m_present, *m_second;
     QToolButton *m_button;
+    TargetButton *m_target;
     QMenu *m_menu, *m_compare;
     QAction *m_every, *m_grid, *m_race;
     bool m_hasOther = false;

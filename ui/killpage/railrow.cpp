@@ -65,6 +65,8 @@ void RailRow::setKill(const Experiment &experiment)
 {
     m_rail->setCutsPower(experiment.fault.cutsPower());
     m_relay->setCutsPower(experiment.fault.cutsPower());
+    m_rail->setKillTarget(experiment.target());
+    m_relay->setKillTarget(experiment.target());
     m_rail->setKillGap(experiment.fault.place.step(), experiment.fault.place.fileOp().has_value());
     m_relay->setKillGap(experiment.fault.place.relayStep());
 }

@@ -24,11 +24,18 @@ void ScenarioMenu::fill()
             addScenario(*this, scenario);
     }
     addSeparator();
+    QMenu *traffic = addMenu(tr("Live traffic"));
+    traffic->setToolTipsVisible(true);
+    for (const Scenario &scenario : scenarios()) {
+        if (scenario.experiment().isTraffic())
+            addScenario(*traffic, scenario);
+    }
     QMenu *others = addMenu(tr("Other designs"));
     others->setToolTipsVisible(true);
     for (const DesignGroup &group : designGroups()) {
         for (const Scenario &scenario : scenarios()) {
-            if (!scenario.isInChapter() && group.ids.contains(scenario.experiment().design.id))
+            if (!scenario.isInChapter() && !scenario.experiment().isTraffic() &&
+                group.ids.contains(scenario.experiment().design.id))
                 addScenario(*others, scenario);
         }
         others->addSeparator();

@@ -11,6 +11,7 @@
 
 #include <QAction>
 #include <QEvent>
+#include <QScopedValueRollback>
 #include <QTableView>
 
 #include <algorithm>
@@ -71,6 +72,7 @@ TableColumn::TableColumn(LabSession &session, PlaybackModel &playback, const Pre
 
     connect(&playback, &PlaybackModel::momentChanged, this, &TableColumn::showMoment);
     connect(&playback, &PlaybackModel::timelineReplaced, this, [this] { highlightAttempt(-1, 0); });
+    connect(&playback, &PlaybackModel::requestSelected, this, &TableColumn::highlightRequest);
     connect(m_outside, &OutsidePanel::reconcileRequested, this, [this] {
         m_playback.showLive();
         m_session.reconcile();
@@ -117,14 +119,35 @@ void TableColumn::highlightRelated(TablePanel &source, const std::optional<Shown
     TablePanel &other = &source == m_jobs ? *m_requests : *m_jobs;
     source.setHighlight({});
     other.clearSelection();
-    if (!selected) {
-        other.setHighlight({});
-        return Q_EMIT attemptSelected(-1, 0);
+    other.setHighlight({});
+    if (selected) {
+        other.setHighlight([selected = *selected](const ShownTable::Row &row) {
+            return isJobWithRecord(selected, row) || isJobWithRecord(row, selected);
+        });
     }
-    other.setHighlight([selected = *selected](const ShownTable::Row &row) {
-        return isJobWithRecord(selected, row) || isJobWithRecord(row, selected);
-    });
-    Q_EMIT attemptSelected(selected->origin.client, selected->origin.tryNo);
+    const Origin origin = selected ? selected->origin : Origin();
+    if (!m_playback.timeline().experiment().isTraffic())
+        return Q_EMIT attemptSelected(origin.client, origin.tryNo);
+    const QScopedValueRollback selecting(m_isSelecting, true);
+    m_playback.selectRequest(requestOf(origin));
+}
+
+int TableColumn::requestOf(const Origin &origin) const
+{
+    return origin.hasKey() ? m_playback.timeline().latest().assessment().indexOf({origin.scope, origin.rid, {}}) : -1;
+}
+
+void TableColumn::highlightRequest(int request)
+{
+    if (m_isSelecting)
+        return;
+    const auto isOfRequest = [this, request](const ShownTable::Row &row) { return requestOf(row.origin) == request; };
+    for (TablePanel *table : {m_jobs, m_requests}) {
+        table->clearSelection();
+        table->setHighlight(request < 0 ? std::function<bool(const ShownTable::Row &)>() : isOfRequest);
+        if (request < 0) // To follow the new rows again.
+            table->view()->scrollToBottom();
+    }
 }
 
 void TableColumn::highlightAttempt(int client, int tryNo)
@@ -153,7 +176,7 @@ void TableColumn::showMoment(const Moment &moment)
     m_outside->show(moment);
     m_outside->setReconcilable(isEditable && m_playback.isAtEnd());
     m_subject->setSubject(subjectAt(m_playback.timeline(), m_playback.position(), moment));
-    m_requestCount = moment.experiment().clients * moment.experiment().requestsEach;
+    m_requestCount = moment.experiment().plannedRequests();
     collapseUnusedTables(m_playback.isOfRun() ? moment.experiment() : m_next);
     fit();
 

@@ -48,6 +48,9 @@ protected:
 
 private:
     void highlightRelated(TablePanel &source, const std::optional<ShownTable::Row> &selected);
+    /// The number in the assessment, or -1.
+    int requestOf(const Origin &origin) const;
+    void highlightRequest(int request);
     void showMoment(const Moment &moment);
     void collapseUnusedTables(const Experiment &experiment);
     QList<TablePanel *> shownTables() const;
@@ -66,8 +69,9 @@ private:
     LazyPanel<FilesPanel> *m_files;
     QAction *m_delete;
     Experiment m_next;
-    int m_requestCount = 0; ///< Of the run that is shown.
-    QList<int> m_fitted;    ///< Everything that the last fit() depended on.
+    bool m_isSelecting = false; ///< The selection of a request comes from a table.
+    int m_requestCount = 0;     ///< Of the run that is shown.
+    QList<int> m_fitted;        ///< Everything that the last fit() depended on.
 };
 
 } // namespace retrylab

@@ -127,6 +127,12 @@ int PlaybackModel::activeWorker(const Moment &now) const
     return serving >= 0 ? serving : last ? last->worker : -1;
 }
 
+void PlaybackModel::selectRequest(int request)
+{
+    if (std::exchange(m_selectedRequest, request) != request)
+        Q_EMIT requestSelected(request);
+}
+
 void PlaybackModel::liveRestarted()
 {
     if (isLive())
@@ -137,7 +143,7 @@ void PlaybackModel::announceTimeline()
 {
     m_isAtEnd = true;
     m_showsSweep = m_showsGrid = false;
-    m_selectedClient = -1;
+    m_selectedClient = m_selectedRequest = -1;
     m_replay.stop();
     Q_EMIT timelineReplaced();
     sync();

@@ -73,6 +73,9 @@ public:
     /// The client whose request the user has selected, or -1. Another timeline clears it.
     int selectedClient() const { return m_selectedClient; }
     void setSelectedClient(int client) { m_selectedClient = client; }
+    /// In traffic, the user selects a request instead: its number in the assessment, or -1.
+    int selectedRequest() const { return m_selectedRequest; }
+    void selectRequest(int request);
     /// The worker that serves the selected client, else that of lastEvent(), or -1. `now` is moment().
     int activeWorker(const Moment &now) const;
     /// The position just after the last kill, preferring one that hit the selected client; 0 if there was none.
@@ -98,6 +101,7 @@ Q_SIGNALS:
     void eventsAdded();
     /// subject() has changed. momentChanged() follows.
     void subjectChanged(retrylab::PageSubject subject);
+    void requestSelected(int request);
     void momentChanged(const retrylab::Moment &moment, int activeWorker);
 
 private:
@@ -120,6 +124,7 @@ private:
     bool m_isPresenting = false;
     QTimer m_replay{this};
     int m_selectedClient = -1;
+    int m_selectedRequest = -1;
     qsizetype m_replayPosition = 0; ///< Where the crash replay last moved to.
 };
 

@@ -178,7 +178,7 @@ void LectureController::showMoment()
     const int count = isPresenting && m_isOpen ? m_list->count() : 0;
     using View = LectureStage::View;
     // On a projector, the rows of many requests and their tables need the room of the step diagram.
-    const int requests = end.experiment().clients * end.experiment().requestsEach;
+    const int requests = end.experiment().plannedRequests();
     const bool isCrowded = isPresenting && m_playback.position() > 1 && requests > 3;
     m_stage.setLectureView(count == 0 && !isCrowded ? View::None : m_playback.position() <= 1 ? View::Question : View::Run);
     if (!m_caption && text.isEmpty() && count == 0)

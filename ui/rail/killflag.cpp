@@ -1,5 +1,6 @@
 #include "rail/killflag.h"
 
+#include "narration/scoretext.h"
 #include "rail/railview.h"
 #include "widgets/theme.h"
 
@@ -29,6 +30,10 @@ QString KillFlag::text(bool isSelected) const
 {
     if (isSelected && isPending())
         return RailView::tr("✕ next run");
+    if (target.kind == FaultTarget::Kind::OneRequest)
+        return (cutsPower ? RailView::tr("✕ power cut at request %1") : RailView::tr("✕ kill request %1")).arg(target.request);
+    if (target.kind == FaultTarget::Kind::Share && !cutsPower)
+        return RailView::tr("✕ kill %1 here").arg(shareText(target.perMillion));
     if (cutsPower)
         return isSelected && isInside ? RailView::tr("✕ cut inside") : RailView::tr("✕ power cut");
     return isSelected && isInside ? RailView::tr("✕ kill inside") : RailView::tr("✕ kill here");

@@ -1,5 +1,7 @@
 #pragma once
 
+#include "experiment/fault.h"
+
 #include <QRectF>
 #include <QString>
 
@@ -28,6 +30,7 @@ struct KillFlag
     std::optional<int> gap;
     bool isInside = false; ///< Within the step that follows `gap`.
     bool cutsPower = false;
+    FaultTarget target;
     std::optional<int> hovered;
     Grip grip = Grip::Free;
     std::optional<RunFault> run; ///< Nothing if no run is shown.

@@ -144,7 +144,7 @@ void RailView::setMoment(const Moment &moment, int activeWorker)
     m_active = given ? activeWorker : mostActive(moment, m_active, m_isRelay);
     m_worker = m_active < 0 ? std::nullopt : std::optional(workers[m_active]);
     m_namesClient = moment.experiment().clients > 1;
-    m_namesRequest = moment.experiment().requestsEach > 1;
+    m_namesRequest = moment.experiment().requestsEach > 1 || moment.experiment().isTraffic();
     std::optional<Design> other;
     if (m_worker && !m_isRelay && moment.experiment().designOfTry(m_worker->tryNo) != m_design)
         other = moment.experiment().designOfTry(m_worker->tryNo);

@@ -35,6 +35,11 @@ public:
         m_flag.cutsPower = cutsPower;
         update();
     }
+    void setKillTarget(const FaultTarget &target)
+    {
+        m_flag.target = target;
+        update();
+    }
     void setKillGap(std::optional<int> gap, bool inside = false);
     std::optional<int> killGap() const { return m_flag.gap; }
     /// The fault of the run on the page; see KillFlag.

@@ -119,6 +119,30 @@ void LabSession::askAgain(const Request &request, int pace)
     });
 }
 
+void LabSession::stopTraffic()
+{
+    if (m_state == State::Idle)
+        return;
+    setState(State::Running);
+    onRun([](Run &run) {
+        run.stopTraffic();
+        run.setPace(Run::Unlimited);
+    });
+}
+
+void LabSession::cutPower()
+{
+    const bool hadStopped = m_state == State::Idle;
+    if (hadStopped)
+        setState(State::Running);
+    tell(&Lab::mark, ++m_mark);
+    tell(&Lab::continueRun, [hadStopped](Run &run) {
+        run.cutPower();
+        if (hadStopped)
+            run.setPace(Run::Unlimited);
+    });
+}
+
 void LabSession::reconcile()
 {
     setState(State::Running);

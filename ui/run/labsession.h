@@ -47,6 +47,10 @@ public:
     void onRun(const std::function<void(Run &)> &what);
     /// The same, also with one that has settled and goes on with that; it is paused.
     void onPausedRun(const std::function<void(Run &)> &what);
+    /// The requests under way finish at full speed.
+    void stopTraffic();
+    /// Also possible after the traffic has stopped.
+    void cutPower();
     void reconcile();
     void reset(const Experiment &experiment);
     /// Returns the number that the answers will carry.

@@ -151,7 +151,8 @@ void TablePanel::show(const Moment &moment)
         m_columns->measure(m_changed.first, last);
         m_delegate->fadeIn(m_changed.first, last);
     }
-    if (const Request &request = moment.experiment().request; isRequests() && moment.experiment().clients > 0 && before == 0) {
+    if (isRequests() && moment.experiment().clients > 0 && before == 0) {
+        const Request request = moment.experiment().requestOf(0);
         int column = 0;
         for (const QString &text : {request.scope, request.rid, request.payload}) // So that the first row changes no size.
             m_columns->reserve(++column, inOneLine(text));

@@ -58,7 +58,7 @@ QString requestLabel(const TimelineModel &model, const Event &event)
     if (event.tryNo < 2)
         return rid;
     const Experiment &experiment = model.experiment();
-    if (experiment.requestsEach == 1 && event.request->payload != experiment.request.payload &&
+    if (experiment.requestsEach == 1 && !experiment.sendsOrders() && event.request->payload != experiment.request.payload &&
         experiment.policy.retryAs == RetryAs::Same)
         return TimelineText::tr("%1, payload “%2”").arg(rid, inOneLine(event.request->payload, kMaxUserText));
     // Repeat the ID only where it may differ from that of the request before.

@@ -34,7 +34,8 @@ QString requestTitle(const TimelineModel &model, int row)
 {
     const RequestLog &log = model.requests();
     const RequestLog::Row &own = log.rows()[row];
-    if (model.experiment().requestsEach == 1 && log.rows().size() <= model.experiment().clients)
+    if (model.experiment().requestsEach == 1 && !model.experiment().sendsOrders() &&
+        log.rows().size() <= model.experiment().clients)
         return clientTitle(model, own.client);
     return TimelineText::tr("%1: %2").arg(clientTitle(model, own.client), inOneLine(log.requestOf(own).rid, kMaxRequestId));
 }

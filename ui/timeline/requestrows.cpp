@@ -205,8 +205,7 @@ std::optional<Scene> layOutRowsAt(RowDetail detail, qreal maxScale, const Timeli
 {
     const RequestLog &log = model.requests();
     // Decided by the rows to come, so that the kind of diagram does not change during a run.
-    const qsizetype expected = std::max(log.rows().size(),
-                                        qsizetype(model.experiment().clients) * model.experiment().requestsEach);
+    const qsizetype expected = std::max<qsizetype>(log.rows().size(), model.experiment().plannedRequests());
     const qreal em = font.em();
     Scene scene;
     scene.followsPosition = true;

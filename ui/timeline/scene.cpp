@@ -45,7 +45,8 @@ const SceneShape *Scene::shapeAt(const QPointF &pixel) const
 {
     const QPointF point = pixel / scale;
     for (auto shape = shapes.crbegin(); shape != shapes.crend(); ++shape) {
-        if (shape->source.pick < 0 && shape->source.row < 0 && shape->kind != SceneShape::Kind::Link && shape->toolTip.isEmpty())
+        if (shape->source.pick < 0 && shape->source.row < 0 && shape->source.worker < 0 &&
+            shape->kind != SceneShape::Kind::Link && shape->toolTip.isEmpty())
             continue;
         if (shape->isLine() ? distanceToLine(point, shape->line) < kArrowHitDistance : shape->rect.contains(point))
             return &*shape;

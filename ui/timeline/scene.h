@@ -1,5 +1,6 @@
 #pragma once
 
+#include "history/trafficscore.h"
 #include "timeline/tone.h"
 
 #include <QFont>
@@ -19,7 +20,8 @@ struct ShapeSource
     int pick = -1;  ///< The event that a click selects, or -1.
     int client = -1;
     int tryNo = 0;
-    int row = -1; ///< The request that a click opens, or -1.
+    int row = -1;    ///< The request that a click opens, or -1.
+    int worker = -1; ///< The worker that a click kills, or -1.
 };
 
 struct SceneShape
@@ -95,7 +97,10 @@ public:
     qreal width(const QString &text, Tone tone = Tone::Plain) const;
     /// The width of a box around the text.
     qreal boxWidth(const QString &text, Tone tone = Tone::Plain) const { return width(text, tone) + m_em * 0.7; }
-    QString elided(const QString &text, qreal width) const { return m_regularMetrics.elidedText(text, Qt::ElideMiddle, width); }
+    QString elided(const QString &text, qreal width, Qt::TextElideMode mode = Qt::ElideMiddle) const
+    {
+        return m_regularMetrics.elidedText(text, mode, width);
+    }
     /// A Text shape that starts at `left` and is centred vertically on `y`.
     SceneShape label(const QString &text, Tone tone, qreal left, qreal y, const ShapeSource &source = {}) const;
 
@@ -113,9 +118,11 @@ struct SceneOptions
     qsizetype position = 0; ///< The number of events that have happened.
     QString fileName = {};
     qreal maxScale = 1;
-    bool isInteractive = false;   ///< Adds hints about clicking.
-    bool showsProcessIds = false; ///< In the lane titles, unless the run is masked. For figures, which have no tooltips.
-    qreal minScale = 0;           ///< A longer run is wrapped, folded or shown in parts instead. 0: whatever is legible.
+    bool isInteractive = false;       ///< Adds hints about clicking.
+    bool showsProcessIds = false;     ///< In the lane titles, unless the run is masked. For figures, which have no tooltips.
+    qreal minScale = 0;               ///< A longer run is wrapped, folded or shown in parts instead. 0: whatever is legible.
+    QList<ScoreRow> earlierRuns = {}; ///< For the scoreboard of traffic, oldest first.
+    bool canKill = false;             ///< Adds a button to each worker of traffic.
 
     bool hasHeight() const { return size.height() > 0; }
 };

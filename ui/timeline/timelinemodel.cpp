@@ -7,7 +7,7 @@
 namespace retrylab {
 
 namespace {
-constexpr int kMaxSequenceClients = 2;
+constexpr int kMaxSequenceClients = 2, kMaxRacingClients = 3;
 constexpr int kMaxSequenceRequests = 4;
 } // namespace
 
@@ -27,6 +27,7 @@ void TimelineModel::update()
         m_moment.apply(next);
         m_requests.add(next, m_eventCount, m_moment);
         m_marks.add({events, m_eventCount, m_moment, m_requests});
+        m_slots.add(next, m_eventCount);
         if (isShownInDiagram(next.kind))
             m_visibleEvents.append(m_eventCount);
         m_timesOfLastEvent = next.times;
@@ -37,7 +38,9 @@ bool TimelineModel::hasManyRequests() const
 {
     if (m_eventCount == 0)
         return false;
-    return experiment().clients > kMaxSequenceClients || experiment().clients * experiment().requestsEach > kMaxSequenceRequests;
+    const Experiment &run = experiment();
+    return run.sendsOrders() || run.clients > (run.sharedRequest ? kMaxRacingClients : kMaxSequenceClients) ||
+           run.plannedRequests() > kMaxSequenceRequests;
 }
 
 qsizetype TimelineModel::steppedPosition(qsizetype position, int steps) const

@@ -3,6 +3,7 @@
 #include "history/moment.h"
 #include "timeline/marklog.h"
 #include "timeline/requestlog.h"
+#include "timeline/workerslots.h"
 
 namespace retrylab {
 
@@ -21,6 +22,9 @@ public:
     const Experiment &experiment() const { return m_timeline->experiment(); }
     const MarkLog &marks() const { return m_marks; }
     const RequestLog &requests() const { return m_requests; }
+    const WorkerSlots &workerSlots() const { return m_slots; }
+    /// The state after the first `count` events.
+    Moment momentAt(qsizetype count) const { return count >= m_eventCount ? m_moment : m_timeline->at(count); }
     /// Whether the run has too many requests for one sequence diagram.
     bool hasManyRequests() const;
     /// Whether the clients stand for a message queue.
@@ -38,6 +42,7 @@ private:
     Moment m_moment;
     RequestLog m_requests;
     MarkLog m_marks;
+    WorkerSlots m_slots;
     QList<int> m_visibleEvents;
 };
 

@@ -2,7 +2,9 @@
 
 #include "narration/eventtext.h"
 #include "timeline/requestlabels.h"
+#include "timeline/scoreboard.h"
 #include "timeline/timelinescene.h"
+#include "timeline/trafficdiagram.h"
 #include "widgets/theme.h"
 
 #include <QHelpEvent>
@@ -92,6 +94,8 @@ void TimelineView::setPosition(qsizetype count)
 
 void TimelineView::setHighlightedAttempt(int client, int tryNo)
 {
+    if (isTraffic())
+        return;
     m_state.highlightedClient = client;
     m_state.highlightedTry = tryNo;
     if (m_isRowOpen && client >= 0) { // The open request follows the selection, as the explanation does.
@@ -102,6 +106,28 @@ void TimelineView::setHighlightedAttempt(int client, int tryNo)
         }
     }
     update();
+}
+
+void TimelineView::openRequest(int request)
+{
+    if (request == m_state.currentRow)
+        return;
+    m_state.currentRow = request; // In traffic, each request has exactly one row.
+    m_isRowOpen = request >= 0;
+    m_isRowFocused = false;
+    invalidate();
+}
+
+void TimelineView::setEarlierRuns(const QList<ScoreRow> &rows)
+{
+    if (std::exchange(m_earlierRuns, rows) != rows)
+        invalidate();
+}
+
+void TimelineView::setCanKill(bool canKill)
+{
+    if (std::exchange(m_canKill, canKill) != canKill)
+        invalidate();
 }
 
 void TimelineView::setAnimated(bool animated)
@@ -147,7 +173,8 @@ const Scene &TimelineView::scene() const
         const qreal maxScale = std::clamp(room.width() / (m_font.em() * kUsualViewWidth), 1.0, kMaxViewScale);
         m_sceneSize = size();
         m_scene = layOutTimeline(model(), m_font,
-                                 {room, m_position, m_fileName, maxScale, true, false, m_isPointing ? kMinPresentedScale : 1},
+                                 {room, m_position, m_fileName, maxScale, true, false, m_isPointing ? kMinPresentedScale : 1,
+                                  m_earlierRuns, m_canKill},
                                  m_isRowOpen ? m_state.currentRow : -1);
     }
     return *m_scene;
@@ -243,6 +270,8 @@ void TimelineView::pickPosition(qsizetype count)
 
 void TimelineView::pickAttempt(int client, int tryNo)
 {
+    if (isTraffic())
+        return Q_EMIT requestPicked(m_state.currentRow);
     if (client < 0 && m_state.highlightedClient < 0)
         return;
     setHighlightedAttempt(client, tryNo);
@@ -279,6 +308,8 @@ void TimelineView::mousePressEvent(QMouseEvent *event)
     m_isDragging = false;
     if (shape && shape->kind == SceneShape::Kind::Link) {
         showAllRequests();
+    } else if (source.worker >= 0) {
+        Q_EMIT killRequested(source.worker);
     } else if (source.row >= 0) {
         pickRow(source.row, true);
     } else {
@@ -293,7 +324,7 @@ void TimelineView::mouseMoveEvent(QMouseEvent *event)
 {
     const QPointF point = event->position() - diagramRect().topLeft();
     const SceneShape *shape = scene().shapeAt(point);
-    setCursor(shape && shape->toolTip.isEmpty() ? Qt::PointingHandCursor : Qt::ArrowCursor);
+    setCursor(shape && (shape->toolTip.isEmpty() || shape->source.worker >= 0) ? Qt::PointingHandCursor : Qt::ArrowCursor);
     if (!m_isDragging || !event->buttons().testFlag(Qt::LeftButton))
         return;
     if (const int picked = shape && shape->source.pick >= 0 ? shape->source.pick : scene().eventNear(point); picked >= 0)
@@ -328,7 +359,9 @@ bool TimelineView::handleRowKey(int key)
             pickAttempt(model().event(anchor->event).client, model().event(anchor->event).tryNo);
         return isEnter;
     }
-    if (key == Qt::Key_Up || key == Qt::Key_Down)
+    if (m_canKill && key >= Qt::Key_1 && key <= Qt::Key_9)
+        Q_EMIT killRequested(workerAtPlace(model(), key - Qt::Key_1, m_position));
+    else if (key == Qt::Key_Up || key == Qt::Key_Down)
         pickRow(std::clamp(row + (key == Qt::Key_Up ? -1 : 1), 0, lastRow), m_isRowOpen);
     else if (isEnter)
         pickRow(std::max(row, 0), !m_isRowOpen);
@@ -342,14 +375,14 @@ bool TimelineView::handleRowKey(int key)
 void TimelineView::retranslate()
 {
     setAccessibleName(tr("What happened"));
-    setWhatsThis(tr("The events in order, not to scale. Click one to show that point in every panel. With three or more clients, "
-                    "each request has a row: click it, or use Up, Down and Enter, to see its steps."));
+    setWhatsThis(tr("The events in order, not to scale. Click one to show that point in every panel. With many requests, "
+                    "click one, or use Up, Down and Enter, to see its steps. In traffic, the keys 1 to 3 kill a worker."));
     invalidate();
 }
 
 int TimelineView::itemCount() const
 {
-    return int(m_eventCount + 1 + (model().hasManyRequests() ? model().requests().rows().size() : 0));
+    return int(m_eventCount + 1 + (model().hasManyRequests() ? model().requests().rows().size() : 0) + (isTraffic() ? 1 : 0));
 }
 
 int TimelineView::currentItem() const
@@ -365,7 +398,12 @@ QString TimelineView::itemText(int place) const
     }
     if (place > m_eventCount) {
         const int row = place - int(m_eventCount) - 1;
-        return row < model().requests().rows().size() ? describeRequest(model(), row, m_position) : QString();
+        if (row < model().requests().rows().size())
+            return describeRequest(model(), row, m_position);
+        if (!isTraffic())
+            return {};
+        const ScoreRow score{model().experiment(), scoreOf(model().momentAt(m_position))};
+        return describeScore(score, m_earlierRuns);
     }
     if (place <= 0 || place > m_timeline->events().size())
         return tr("Before the run.");

@@ -29,6 +29,12 @@ public:
     qsizetype position() const { return m_position; }
     /// Client -1 clears the highlight, and `tryNo` 0 highlights every attempt of the client.
     void setHighlightedAttempt(int client, int tryNo);
+    /// In traffic: shows the sequence diagram of a request, by its number in the assessment. -1 shows all requests.
+    void openRequest(int request);
+    /// The rows of the scoreboard above that of the shown run.
+    void setEarlierRuns(const QList<ScoreRow> &rows);
+    /// Whether the workers of traffic have a button that kills them.
+    void setCanKill(bool canKill);
     /// Whether messages visibly travel along their arrows when the position advances by a step.
     void setAnimated(bool animated);
     bool isAnimating() const { return m_travel.state() == QAbstractAnimation::Running; }
@@ -44,7 +50,7 @@ public:
     /// Converts a point of the scene to widget coordinates.
     QPointF mapFromScene(const QPointF &point) const { return diagramRect().topLeft() + point * scene().scale; }
 
-    /// The items are the start, each event and, in a run with many requests, each request.
+    /// The items are the start, each event, each request of a run with many, and the scoreboard of traffic.
     int itemCount() const override;
     int currentItem() const override;
     QString itemText(int place) const override;
@@ -56,6 +62,9 @@ Q_SIGNALS:
     void positionPicked(qsizetype count);
     /// The user selected an attempt, or a whole request (`tryNo` 0), or cleared the selection (`client` -1).
     void attemptPicked(int client, int tryNo);
+    /// In traffic, this replaces attemptPicked(). -1 clears the selection.
+    void requestPicked(int request);
+    void killRequested(int worker);
 
 protected:
     bool event(QEvent *event) override;
@@ -75,6 +84,7 @@ private:
     void pickRow(int row, bool opens);
     void showAllRequests();
     bool handleRowKey(int key);
+    bool isTraffic() const { return m_timeline && m_timeline->experiment().isTraffic(); }
     void retranslate();
     QString toolTipAt(const QPointF &point) const;
 
@@ -89,6 +99,8 @@ private:
     SceneFont m_font;
     SceneState m_state;
     QString m_fileName;
+    QList<ScoreRow> m_earlierRuns;
+    bool m_canKill = false;
     bool m_isRowOpen = false;    ///< The current row is shown as a sequence diagram.
     bool m_isRowFocused = false; ///< Screen readers are on the current row, not on the position.
     bool m_isDragging = false;

@@ -4,6 +4,8 @@
 #include <QStylePainter>
 #include <QToolButton>
 
+#include <optional>
+
 namespace retrylab {
 
 /// Looks like a combo box, but opens a menu, which can have submenus. Its width does not depend on its text.
@@ -16,8 +18,14 @@ public:
         setSizePolicy(QSizePolicy::Maximum, QSizePolicy::Fixed);
     }
 
-    QSize sizeHint() const override { return sizeFor(15); }
-    QSize minimumSizeHint() const override { return sizeFor(3); }
+    /// Makes it exactly wide enough for a text of this width, in pixels.
+    void setTextWidth(int width)
+    {
+        m_textWidth = width + 6;
+        updateGeometry();
+    }
+    QSize sizeHint() const override { return sizeFor(m_textWidth.value_or(15 * fontMetrics().height())); }
+    QSize minimumSizeHint() const override { return sizeFor(m_textWidth.value_or(3 * fontMetrics().height())); }
     /// The text, elided if it does not fit.
     QString shownText() const
     {
@@ -43,13 +51,15 @@ private:
         option.initFrom(this);
         return option;
     }
-    /// `width` is that of the text, in line heights.
+    /// `width` is that of the text.
     QSize sizeFor(int width) const
     {
         const QStyleOptionComboBox option = comboOption();
         const int em = fontMetrics().height();
-        return style()->sizeFromContents(QStyle::CT_ComboBox, &option, {width * em, em + 2}, this);
+        return style()->sizeFromContents(QStyle::CT_ComboBox, &option, {width, em + 2}, this);
     }
+
+    std::optional<int> m_textWidth;
 };
 
 } // namespace retrylab

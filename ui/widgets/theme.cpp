@@ -160,6 +160,9 @@ public:
             painter->drawLine(QPointF(6.5, 2.5), QPointF(9.5, 2.5));
             painter->drawPolyline(QPolygonF{{4.5, 5}, {5.2, 13.5}, {10.8, 13.5}, {11.5, 5}});
             break;
+        case Glyph::Stop:
+            painter->fillRect(QRectF(3.5, 3.5, 9, 9), ink);
+            break;
         case Glyph::Lock:
             paintPadlock(*painter, QPointF(8, 8), 6, ink);
             break;

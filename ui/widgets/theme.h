@@ -50,7 +50,7 @@ void paintPointer(QPainter &painter, const Colors &colors, const QPointF &at, qr
 void paintPadlock(QPainter &painter, const QPointF &centre, qreal r, const QColor &ink);
 
 /// Icons drawn from paths in the palette's text colour, crisp at any scaling.
-enum class Glyph { Run, Play, Pause, Step, Kill, Retry, Reset, RunAll, Delete, Open, Lock, Wait, More };
+enum class Glyph { Run, Play, Pause, Step, Kill, Retry, Reset, RunAll, Delete, Open, Lock, Wait, More, Stop };
 QIcon glyphIcon(Glyph glyph, const QPalette &palette);
 /// Follows the palette of the application.
 QIcon glyphIcon(Glyph glyph);

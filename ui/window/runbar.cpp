@@ -27,14 +27,29 @@ QToolButton *RunBar::addButton(QAction *action)
     button->setDefaultAction(action);
     reservePlace(*button);
     layout()->addWidget(button);
-    m_buttons.append({button});
+    m_buttons.append({button, {action}});
     return button;
 }
 
 QToolButton *RunBar::buttonFor(const QAction *action) const
 {
-    const auto found = std::ranges::find(m_buttons, action, [](const Button &one) { return one.widget->defaultAction(); });
+    const auto found = std::ranges::find_if(m_buttons, [action](const Button &one) { return one.actions.contains(action); });
     return found == m_buttons.end() ? nullptr : found->widget;
+}
+
+void RunBar::sharePlace(const QAction *action, const QAction *alternative)
+{
+    std::ranges::find(m_buttons, buttonFor(action), &Button::widget)->actions << alternative;
+}
+
+QToolButton *RunBar::showAction(QAction *action)
+{
+    QToolButton *button = buttonFor(action);
+    if (button->defaultAction() != action) {
+        button->removeAction(button->defaultAction());
+        button->setDefaultAction(action);
+    }
+    return button;
 }
 
 void RunBar::setTexts(QToolButton *button, const QStringList &texts)

@@ -18,6 +18,9 @@ public:
     QToolButton *addButton(QAction *action);
     /// The action's button, or null.
     QToolButton *buttonFor(const QAction *action) const;
+    /// Gives an action's button a second one. showAction() switches between them, and returns the button.
+    void sharePlace(const QAction *action, const QAction *alternative);
+    QToolButton *showAction(QAction *action);
     /// Makes the button wide enough for each of these texts.
     void setTexts(QToolButton *button, const QStringList &texts);
 
@@ -29,6 +32,7 @@ private:
     struct Button
     {
         QToolButton *widget;
+        QList<const QAction *> actions;
         QStringList texts = {};
     };
     void fit();

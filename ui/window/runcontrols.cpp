@@ -35,6 +35,14 @@ RunControls::RunControls(LabSession &session, MessageBar &messages, std::functio
     m_retry = m_actions.add(Qt::Key_F6, QT_TR_NOOP("Retry"),
                             QT_TR_NOOP("Resend each client’s request with the current payload"),
                             [this] { retry(); });
+    m_stop = m_actions.add(Qt::SHIFT | Qt::Key_F5, QT_TR_NOOP("Stop"),
+                           QT_TR_NOOP("Stop the traffic. The clients finish the requests that they have sent."),
+                           [this] { m_session.stopTraffic(); });
+    m_cut = m_actions.add(Qt::SHIFT | Qt::Key_F8, QT_TR_NOOP("Cut power"),
+                          QT_TR_NOOP("Simulate a power cut now. The run continues on a copy of the lab file."), [this] {
+                              m_lab().showLive();
+                              m_session.cutPower();
+                          });
     m_reset = m_actions.add(Qt::CTRL | Qt::Key_Backspace, QT_TR_NOOP("Reset"),
                             QT_TR_NOOP("End the run and empty both tables"), [this] { reset(); });
     m_back = m_actions.add(Qt::SHIFT | Qt::Key_F10, QT_TR_NOOP("Step back"), QT_TR_NOOP("Rewind every panel by one step without undoing anything"),
@@ -54,6 +62,8 @@ RunControls::RunControls(LabSession &session, MessageBar &messages, std::functio
     m_back->installEventFilter(this);
     m_kill->setObjectName(QStringLiteral("kill"));
     m_retry->setObjectName(QStringLiteral("retry"));
+    m_stop->setObjectName(QStringLiteral("stopTraffic"));
+    m_cut->setObjectName(QStringLiteral("cutTraffic"));
     m_reset->setObjectName(QStringLiteral("reset"));
 
     connect(&m_session, &LabSession::othersRows, this, &RunControls::askBeforeDeleting);
@@ -69,6 +79,8 @@ void RunControls::addTo(RunBar &bar)
     m_bar = &bar;
     for (QAction *action : {m_speedButton, m_kill, m_retry, m_step, m_run})
         bar.addButton(action);
+    bar.sharePlace(m_kill, m_cut);
+    bar.sharePlace(m_retry, m_stop);
     QToolButton *speed = bar.buttonFor(m_speedButton);
     speed->setObjectName(QStringLiteral("speedButton"));
     speed->setMenu(m_speed);
@@ -85,6 +97,7 @@ void RunControls::retranslate()
     m_speedButton->setToolTip(m_speed->toolTip());
     for (const auto &[action, glyph] : {std::pair{m_step, Glyph::Step}, std::pair{m_kill, Glyph::Kill},
                                         std::pair{m_retry, Glyph::Retry}, std::pair{m_reset, Glyph::Reset},
+                                        std::pair{m_stop, Glyph::Stop}, std::pair{m_cut, Glyph::Kill},
                                         std::pair{m_speedButton, Glyph::Wait}})
         action->setIcon(glyphIcon(glyph, m_window->palette()));
     updateSpeed();
@@ -93,8 +106,8 @@ void RunControls::retranslate()
     for (int speed = 0; speed <= SpeedMenu::unlimited; ++speed)
         speeds << SpeedMenu::nameOf(speed);
     m_bar->setTexts(m_bar->buttonFor(m_speedButton), speeds);
-    m_bar->setTexts(m_bar->buttonFor(m_kill), {tr("Kill now"), tr("Cut now")});
-    m_bar->setTexts(m_bar->buttonFor(m_retry), {m_retry->text()});
+    m_bar->setTexts(m_bar->buttonFor(m_kill), {tr("Kill now"), tr("Cut now"), m_cut->text()});
+    m_bar->setTexts(m_bar->buttonFor(m_retry), {m_retry->text(), m_stop->text()});
     m_bar->setTexts(m_bar->buttonFor(m_step), {m_step->text()});
     m_bar->setTexts(m_bar->buttonFor(m_run), {tr("Run"), tr("Pause"), tr("Resume")});
 }
@@ -140,7 +153,7 @@ void RunControls::updateEnabled()
 {
     const Moment &now = m_session.timeline().latest();
     const bool isLive = !m_page && m_showsLiveRun;
-    m_kill->setEnabled(isLive && std::any_of(now.workers().begin(), now.workers().end(), [](const Moment::Worker &worker) {
+    m_kill->setEnabled(isLive && !now.experiment().isTraffic() && std::any_of(now.workers().begin(), now.workers().end(), [](const Moment::Worker &worker) {
         return worker.phase == Moment::Phase::AtStep || worker.phase == Moment::Phase::Blocked;
     }));
     const bool cutsPower = now.experiment().fault.cutsPower() && !now.kill();
@@ -150,18 +163,23 @@ void RunControls::updateEnabled()
                                    : QT_TR_NOOP("Send SIGKILL immediately to every worker that is handling a request"));
     }
     const bool isDown = now.cut() && now.cut()->effect() == CutEffect::Corrupt;
-    m_retry->setEnabled(isLive && !now.clients().isEmpty() && !isDown);
+    const bool canExtend = isLive && !now.clients().isEmpty() && !isDown, isTraffic = now.experiment().isTraffic();
+    const bool isUnderWay = shownState() != LabSession::State::Idle;
+    m_retry->setEnabled(canExtend && !isTraffic);
+    m_stop->setEnabled(isTraffic && isUnderWay);
+    m_cut->setEnabled(isLive && isTraffic && !now.workers().isEmpty() && !now.hasLostPower() && !now.error());
     for (QAction *clock : m_clock)
-        clock->setEnabled(m_retry->isEnabled());
+        clock->setEnabled(canExtend);
     const bool open = !m_session.file().isEmpty(); // Not if the file to begin with was refused.
     m_reset->setEnabled(!m_page && open);
     m_run->setEnabled(m_page ? m_start && m_start->isEnabled() : open);
     m_step->setEnabled(m_page ? m_everydaySpeed.has_value() : open);
 
-    const bool isUnderWay = shownState() != LabSession::State::Idle;
-    for (const auto &[action, isShown] : {std::pair(m_speedButton, isUnderWay), std::pair(m_kill, isUnderWay),
-                                          std::pair(m_retry, m_retry->isEnabled()), std::pair(m_step, !m_page || m_step->isEnabled())}) {
-        QToolButton *button = m_bar->buttonFor(action);
+    const auto killOrCut = isTraffic ? std::pair(m_cut, m_cut->isEnabled()) : std::pair(m_kill, isUnderWay);
+    QAction *retryOrStop = isTraffic ? m_stop : m_retry;
+    for (const auto &[action, isShown] : {std::pair(m_speedButton, isUnderWay), killOrCut,
+                                          std::pair(retryOrStop, retryOrStop->isEnabled()), std::pair(m_step, !m_page || m_step->isEnabled())}) {
+        QToolButton *button = m_bar->showAction(action);
         if (!isShown && button->hasFocus()) // Not the next button, which Space would then press.
             m_window->setFocus();
         button->setVisible(isShown);

@@ -19,14 +19,14 @@ class PageView;
 class RunBar;
 class SpeedMenu;
 
-/// What the user does to the lab's run: run and pause, step, kill, retry, reset, and the speed.
+/// What the user does to the lab's run: run and pause, step, kill, retry, reset, and the speed; in traffic, stop and cut the power.
 class RunControls : public QObject
 {
     Q_OBJECT
 public:
     RunControls(LabSession &session, MessageBar &messages, std::function<LabView &()> lab, QWidget *window);
 
-    QList<QAction *> actions() const { return {m_run, m_step, m_kill, m_retry, m_reset}; }
+    QList<QAction *> actions() const { return {m_run, m_step, m_kill, m_retry, m_stop, m_cut, m_reset}; }
     /// Move the clock by which records grow old.
     const QList<QAction *> &clockActions() const { return m_clock; }
     /// Every panel one event back: rewinding by key.
@@ -75,7 +75,7 @@ private:
     std::function<LabView &()> m_lab;
     QWidget *m_window;
     Actions m_actions;
-    QAction *m_run, *m_step, *m_kill, *m_retry, *m_reset, *m_back;
+    QAction *m_run, *m_step, *m_kill, *m_retry, *m_stop, *m_cut, *m_reset, *m_back;
     QList<QAction *> m_clock;
     PageView *m_page = nullptr;         ///< The page in view, if that is not the lab's,
     QAbstractButton *m_start = nullptr; ///< and what starts it.

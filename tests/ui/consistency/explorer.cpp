@@ -1,6 +1,7 @@
 #include "ui/consistency/explorer.h"
 
 #include <algorithm>
+#include <utility>
 
 namespace retrylab::consistency {
 
@@ -47,14 +48,15 @@ bool Explorer::record(const QList<Violation> &violations, const QList<Action> &d
     return m_findsAll || m_findings.isEmpty();
 }
 
-void Explorer::explore(quint32 seed, int actions)
+void Explorer::explore(quint32 seed, int actions, const Action &opening)
 {
     constexpr int sessionLength = 50; // Short enough to shrink, and to return often to ordinary settings.
     QRandomGenerator random(seed);
     const int end = m_actionCount + actions;
     while (m_actionCount < end && (m_findsAll || m_findings.isEmpty())) {
         ActionSource source(random);
-        play([&source] { return source.next(); },
+        Action first = opening;
+        play([&] { return first.isEmpty() ? source.next() : std::exchange(first, {}); },
              [&](const QList<Violation> &violations, const QList<Action> &done) {
                  return record(violations, done) && done.size() < sessionLength && m_actionCount < end;
              });

@@ -22,7 +22,8 @@ public:
     /// Unless `findsAll` is set, the first finding ends the exploration.
     explicit Explorer(bool findsAll = false) : m_findsAll(findsAll) {}
 
-    void explore(quint32 seed, int actions);
+    /// Each session begins with `opening`, if there is one.
+    void explore(quint32 seed, int actions, const Action &opening = {});
     /// Skips the actions that the page does not offer, and returns how many it performed.
     int replay(const QList<Action> &actions);
     /// Removes actions for as long as the same kind of violation remains.

@@ -70,6 +70,16 @@ bool PageDriver::dispatch(const QString &name, const QString &value)
         return step(number);
     if (name == "design" || name == "compareWith")
         return chooseInMenu(name == "design" ? "designs" : "tryAll", "design-" + value);
+    if (name == "clientMode") {
+        const bool isOffered = chooseInMenu(name, "clients-" + value);
+        if (isOffered && value == "continuous") // Otherwise each run would last for thousands of requests.
+            m_window->view().findChild<QSpinBox *>("trafficRequests")->setValue(12);
+        return isOffered;
+    }
+    if (name == "killTarget")
+        return chooseInMenu(name, "target-" + value);
+    if (name == "killTrafficWorker")
+        return clickKillButton(number - 1);
     if (name == "compareLevels" || name == "tryRace")
         return chooseInMenu("tryAll", name) ||
                (name == "compareLevels" && find<QAction>("compareLevels")->isChecked() && clickButton("tryAll"));
@@ -202,6 +212,17 @@ bool PageDriver::clickTimeline(int choice)
         return false;
     const SceneShape &shape = shapes[shapes.size() - 1 - choice % shapes.size()];
     QTest::mouseClick(view, Qt::LeftButton, {}, view->mapFromScene(shape.bounds().center()).toPoint());
+    return true;
+}
+
+bool PageDriver::clickKillButton(int choice)
+{
+    auto *view = m_window->view().findChild<TimelineView *>();
+    QList<SceneShape> buttons = view->scene().shapes;
+    buttons.removeIf([](const SceneShape &shape) { return shape.source.worker < 0; });
+    if (!view->isVisible() || buttons.isEmpty())
+        return false;
+    QTest::mouseClick(view, Qt::LeftButton, {}, view->mapFromScene(buttons[choice % buttons.size()].rect.center()).toPoint());
     return true;
 }
 

@@ -28,6 +28,7 @@ private:
     bool setField(const QString &name, const QString &value);
     bool clickRail(const QString &name, int gap);
     bool clickTimeline(int choice);
+    bool clickKillButton(int choice);
     bool rewindToMessage(int choice);
     bool clickItem(const QString &name, int choice);
     bool step(int times);

@@ -30,7 +30,7 @@ const QList<Phrase> &sentencePhrases()
 {
     using enum Ending;
     static const QList<Phrase> phrases{
-        {R"(1 request.*(: (each )?(done|sent|charged) once|still in the outbox))", {Kind::Verdict, Once}},
+        {R"(^(?!So far).*1 request.*(: (each )?(done|sent|charged) once|still in the outbox))", {Kind::Verdict, Once}},
         {R"(^(Processed (exactly )?once|Done once in this|Done once, )(?!.*kill points))", {Kind::Verdict, Once}},
         {R"((The|This|Its|'s) (request|message) took effect exactly once)", {Kind::Verdict, Once}},
         {R"(^(Retrying|Redelivery) is safe here|retried without causing a|redelivery caused no)", {Kind::RetryWasSafe}},
@@ -42,7 +42,9 @@ const QList<Phrase> &sentencePhrases()
         {R"((database|copy|file) is corrupt)", {Kind::Verdict, Corrupt}},
         {R"(The lab file is corrupt)", {Kind::LabFileCorrupt}},
 
-        {R"((?<n>\d+) requests, each done once|Each (request|message) took effect exactly once)", {Kind::Each, Once}},
+        {R"(^So far: )", {}}, // See checkScore().
+        {R"(^(?!So far)\D*(?<n>\d+) requests, each done once|Each (request|message) took effect exactly once)",
+         {Kind::Each, Once}},
         {R"((?<n>\d+) of (?<total>\d+) requests: [a-z ]*more than once)", {Kind::Share, Duplicate}},
         {R"((?<n>\d+) of (?<total>\d+) requests: [a-z ]*lost)", {Kind::Share, Lost}},
         {R"((?<n>\d+) of (?<total>\d+) requests: only half done)", {Kind::Share, Half}},

@@ -45,12 +45,15 @@ bool PageCheck::isRepeatable(bool (*isEnd)(const Event &))
         }
         return steps;
     };
+    const auto isCutByHand = [](const Event &event) { return event.powerCut && event.byHand; };
+    if (m_page.run.experiment.isTraffic() && std::ranges::any_of(m_page.run.events, isCutByHand)) // Even after the end.
+        return false;
     return m_truth.startedEmpty() && outline(m_page.run.events) == outline(m_fresh.run(m_page.run.experiment).events);
 }
 
 void PageCheck::checkMarks()
 {
-    Experiment base = m_page.settings;
+    Experiment base = withoutTraffic(m_page.settings);
     base.cutOutcome = 0;
     base.forgetSchedule();
     if (std::ranges::any_of(m_page.labels, announcesOneClient)) {
@@ -99,6 +102,41 @@ void PageCheck::checkCutOutcomes()
             expect(Rule::CutOutcomes,
                    endingsIn(verdictOf(shown[i])) == QSet{truth.worstEnding()} && hasFinalCounts(shown[i], truth),
                    verdictOf(shown[i]), "a fresh run is " + nameOf(truth.worstEnding()) + " or has other counts");
+        }
+    }
+}
+
+/// Until the run ends, the scoreboard leaves out the requests in progress, except for duplicates.
+void PageCheck::checkScore()
+{
+    const QMap<QString, int> &score = m_page.score;
+    if (score.isEmpty() || !m_truth.isDecidable())
+        return;
+    QMap<QString, int> actual{{"requests", int(m_truth.requests().size())}};
+    for (const QString &request : m_truth.requests()) {
+        const Ending ending = m_truth.isCorrupt() ? Ending::Corrupt : m_truth.endingOf(request);
+        ++actual[ending <= Ending::Repaired    ? "once"
+                 : ending == Ending::Duplicate ? "duplicated"
+                 : ending == Ending::Lost      ? "lost"
+                                               : "other"];
+    }
+    for (const Event &event : m_truth.events()) {
+        actual["kills"] += event.kind == EventKind::Killed && !event.powerCut;
+        actual["retries"] += event.kind == EventKind::RequestSent && event.tryNo > 1;
+    }
+    for (const char *column : {"requests", "once", "lost", "other", "duplicated", "kills", "retries"}) {
+        const bool isExact = m_truth.hasEnded() || QStringList{"duplicated", "kills", "retries"}.contains(column);
+        expect(Rule::Score, isExact ? score[column] == actual[column] : score[column] <= actual[column],
+               QString("%1: %2").arg(column).arg(score[column]), QString::number(actual[column]));
+    }
+    expect(Rule::Score, score["once"] + score["duplicated"] + score["lost"] + score["other"] == score["requests"], "the sum");
+    static const QRegularExpression soFar("[Ss]o far: (\\d+)");
+    for (const VisiblePage::Statement &statement : m_page.statements) {
+        if (const auto match = soFar.match(statement.text); match.hasMatch()) {
+            expect(Rule::Score,
+                   match.captured(1).toInt() == score["requests"] &&
+                       statement.text.contains("done once") == (score["once"] == score["requests"]),
+                   statement.text, "the scoreboard differs");
         }
     }
 }

@@ -35,8 +35,8 @@ std::optional<int> killPointOf(const Experiment &experiment)
 
 QString nameOf(Rule rule)
 {
-    return QStringList{"readable", "rows",         "file", "row tags", "verdict", "agreement", "harmless",     "cause",
-                       "marks",    "cut outcomes", "grid", "subject",  "status",  "order",     "nothing later"}
+    return QStringList{"readable", "rows",         "file", "row tags", "verdict", "agreement", "harmless", "cause",
+                       "marks",    "cut outcomes", "grid", "score",    "subject", "status",    "order",    "nothing later"}
         .at(int(rule));
 }
 
@@ -74,6 +74,7 @@ QList<Violation> PageCheck::run(bool isFollowUp)
     checkMarks();
     checkCutOutcomes();
     checkGrid();
+    checkScore();
     return m_violations;
 }
 

@@ -18,6 +18,7 @@ enum class Rule {
     Marks,        ///< A result at a kill point equals a fresh run.
     CutOutcomes,  ///< The outcomes of a power cut equal fresh runs, and never change.
     Grid,         ///< A cell of the grid of levels equals fresh runs.
+    Score,        ///< The scoreboard of traffic equals the oracle's count, and the headline repeats it.
     Subject,      ///< The headline, the controls and the follow-ups refer to what is shown.
     Status,       ///< The status bar is true.
     Order,        ///< Timeline items are in the order of their events.
@@ -59,6 +60,7 @@ private:
     void checkMarks();
     void checkCutOutcomes();
     void checkGrid();
+    void checkScore();
     /// Whether a fresh run repeats the shown one up to the first event for which `isEnd` is true.
     bool isRepeatable(bool (*isEnd)(const Event &));
     // rules.cpp

@@ -1,6 +1,8 @@
 // The rules for what the page says about the shown run.
 #include "ui/consistency/rules.h"
 
+#include <QRegularExpression>
+
 #include <algorithm>
 #include <numeric>
 
@@ -56,6 +58,14 @@ void PageCheck::checkStatements()
                     checkSummary(quoted(statement), assertion);
                 continue;
             }
+            if (statement.isVerdict && statement.panel == VisiblePage::Panel::Headline && m_page.run.experiment.isTraffic() &&
+                !m_truth.hasEnded()) { // The sign is about the finished requests only.
+                const bool occurs = std::ranges::any_of(
+                    m_truth.requests(), [&](const QString &request) { return m_truth.endingOf(request) == assertion.ending; });
+                expect(Rule::Score, occurs || assertion.kind != Verdict || !m_truth.isDecidable() || m_truth.isCorrupt(),
+                       quoted(statement), "no request has that outcome");
+                continue;
+            }
             checkAssertion(statement, assertion);
             const bool isOfSeveral = statement.client >= 0 && m_truth.requests(statement.client).size() > 1;
             if (assertion.kind != Verdict || isOfSeveral || m_truth.isDecidable() || onlyCountsEffects(statement, assertion))
@@ -65,7 +75,8 @@ void PageCheck::checkStatements()
             expect(Rule::Agreement, ending == assertion.ending, quoted(statement), text);
         }
     }
-    const bool hasRivals = m_page.run.experiment.sharedRequest && m_page.run.experiment.clients > 1;
+    const Experiment &ran = m_page.run.experiment;
+    const bool hasRivals = (ran.sharedRequest && ran.clients > 1) || (ran.sendsOrders() && ran.relays > 1);
     if (m_truth.hasEnded() && !m_truth.hadFault() && !hasRivals && m_truth.startedEmpty() && !m_page.run.experiment.retryDesign)
         expect(Rule::Harmless, !isHarm(m_truth.worstEnding()), m_page.run.experiment.design.id, nameOf(m_truth.worstEnding()));
 }
@@ -73,7 +84,8 @@ void PageCheck::checkStatements()
 void PageCheck::checkAssertion(const VisiblePage::Statement &statement, const Assertion &assertion)
 {
     using enum Assertion::Kind;
-    const QStringList all = m_truth.requests(), own = m_truth.requests(statement.client);
+    const QStringList all = m_truth.requests();
+    const QStringList own = m_truth.requests(statement.client).filter(QRegularExpression(statement.order + u'$'));
     const auto fits = [&](Ending actual, Ending said) {
         return actual == said || (actual == Ending::Repaired && said == Ending::Once && onlyCountsEffects(statement, assertion));
     };
@@ -125,7 +137,8 @@ void PageCheck::checkAssertion(const VisiblePage::Statement &statement, const As
     case RetryWasSafe:
         holds(count(own, Ending::Once) == own.size(), worst);
         holds(forSome([this](const QString &request) {
-                  return m_truth.state(request).sends > m_truth.state(request).payloads.size();
+                  const bool reordersPayload = m_page.run.experiment.policy.retryAs == RetryAs::OtherOrder;
+                  return m_truth.state(request).sends > (reordersPayload ? 1 : m_truth.state(request).payloads.size());
               }),
               "nothing was retried");
         break;

@@ -36,7 +36,10 @@ private Q_SLOTS:
             "design=payment-no-key killPoint=5 service=0 run reconcile clockHour clockDay clockBack "
             "retryInSteps run design=outbox relayKillPoint=2 recognises relays=2 design=one-commit "
             "noKillPoint run rewindToMessage=0 doubleMessage loseMessage holdMessage letMessageArrive run "
-            "clients=2 sharedRequest step=3 stepWorker2 stepWorker1 step=1 stepWorker2 stepWorker1 killWorker1 "
+            "clientMode=continuous killPoint=2 killTarget=50 cutAfterRequests=0 step=8 killTrafficWorker=1 stopTraffic "
+            "step=8 cutTraffic run noKillPoint clientMode=single clients=2 clientMode=same step=3 stepWorker2 stepWorker1 step=1 "
+            "stepWorker2 "
+            "stepWorker1 killWorker1 "
             "run synchronous=0 journal=1 tries=2 retryDesign=0 retryAs=0 requestsEach=1 firstTryDelay=0 "
             "timeout=300 backoff=100 lockWait=5000 jitter=0 keepRecords=1h retryAfter=2h payload=invoice "
             "rid=request-8 emptyFirst insideCommit present pageDown pageUp present details showStorage moreSettings reopen";
@@ -68,6 +71,7 @@ private Q_SLOTS:
             << "run design=job-with-key emptyFirst cutPower step=1 retry cutOutcomes=1";
         QTest::newRow("requests with and without records") << "design=deferred-begin clients=12 cutPower run deleteRecords retry";
         QTest::newRow("power cut with two relays") << "design=outbox relays=2 synchronous=1 cutPower killPoint=7 run";
+        QTest::newRow("power cut after the traffic") << "clientMode=continuous run cutTraffic cutOutcomes=1 timeline=9";
         QTest::newRow("one unsafe kill point") << "design=cache-after-commit tries=1 everyGap";
     }
     void earlierFindings()
@@ -77,6 +81,15 @@ private Q_SLOTS:
         Explorer explorer;
         QCOMPARE(explorer.replay(actions), actions.size());
         verifyNoFindings(explorer);
+    }
+
+    void trafficSession()
+    {
+        Explorer explorer(qEnvironmentVariableIsSet("RETRYLAB_LIST"));
+        for (const QString &seed : qEnvironmentVariable("RETRYLAB_SEEDS", "1").split(u' '))
+            explorer.explore(seed.toUInt(), qEnvironmentVariable("RETRYLAB_ACTIONS", "80").toInt(), "clientMode=continuous");
+        verifyNoFindings(explorer);
+        QVERIFY(explorer.uses().value(Rule::Score) > 0);
     }
 
     void shortSession()

@@ -48,12 +48,21 @@ void readHeadline(const QWidget &view, VisiblePage &page)
     }
 }
 
+int clientOfOrder(const Recording &run, const QString &rid)
+{
+    const auto sent = std::ranges::find_if(
+        run.events, [&rid](const Event &event) { return event.kind == EventKind::RequestSent && event.request->rid == rid; });
+    return sent == run.events.end() ? -1 : sent->client;
+}
+
 /// The title and the badge are about the selected client. The text is about the client that it last named.
 void readExplanation(const QWidget &view, int selectedClient, VisiblePage &page)
 {
     static const QRegularExpression naming("^(?:(?:For|The last crash hit) (?:client|queue)|Client|Queue) (\\d+)'s"),
         prefix("^(Client|Queue) \\d+: "), sentenceEnd("(?<=\\.)\\s+|\\n+");
+    static const QRegularExpression orderPrefix("^(order-\\d+): ");
     for (const WhyPanel *panel : visibleIn<WhyPanel>(view)) {
+        const qsizetype first = page.statements.size();
         for (const QLabel *label : visibleIn<QLabel>(*panel))
             page.statements.append(
                 {Panel::Explanation, label->text().remove(prefix), selectedClient, label->objectName() == "verdict"});
@@ -62,6 +71,17 @@ void readExplanation(const QWidget &view, int selectedClient, VisiblePage &page)
             if (const auto match = naming.match(sentence); match.hasMatch())
                 client = match.captured(1).toInt() - 1;
             page.statements.append({Panel::Explanation, sentence, client});
+        }
+        if (!page.run.experiment.isTraffic())
+            continue;
+        // A title that names an order covers the whole panel. A sentence that names one covers those that follow.
+        QString order = orderPrefix.match(panel->findChild<QLabel *>("whyTitle")->text()).captured(1);
+        for (auto statement = page.statements.begin() + first; statement != page.statements.end(); ++statement) {
+            if (const auto match = orderPrefix.match(statement->text); match.hasMatch())
+                order = match.captured(1);
+            statement->text.remove(orderPrefix);
+            statement->order = order;
+            statement->client = clientOfOrder(page.run, order);
         }
     }
 }
@@ -147,6 +167,10 @@ void readTimeline(const Scene &scene, VisiblePage &page)
         const ShapeSource &source = shape.source;
         if (shape.kind == SceneShape::Kind::Area)
             client = source.client;
+        if (shape.toolTip.contains("\nrequests: ")) {
+            for (const QString &cell : shape.toolTip.section(u'\n', -1).split(", "))
+                page.score[cell.section(": ", 0, 0)] = cell.section(": ", 1).toInt();
+        }
         page.showsOneOfManyRequests |= shape.kind == SceneShape::Kind::Link;
         if (const auto match = verdict.match(shape.text); match.hasMatch() && source.event < 0) {
             if (page.showsOneOfManyRequests)

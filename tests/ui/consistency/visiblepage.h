@@ -20,6 +20,7 @@ struct VisiblePage
         QString text;
         int client = -1;        ///< Whose request it is about; -1 for the whole run.
         bool isVerdict = false; ///< It is in a place that exists to show a verdict.
+        QString order = {};     ///< In traffic, the ID of the request that it is about, if it names one.
     };
     /// A result at one kill point, on the step diagram or in the outcome table.
     struct KillPointMark
@@ -71,6 +72,7 @@ struct VisiblePage
     QList<TimelineItem> timeline;
     bool showsOneOfManyRequests = false; ///< In the timeline.
     int openClient = -1;                 ///< Whose request that is, if its title is visible.
+    QMap<QString, int> score;            ///< The last row of the scoreboard, by column.
     QString countsAfterCrash, countsAtEnd;
     QString status, namedFile; ///< Empty without a status bar.
     QStringList labels;        ///< Every other text.

@@ -94,14 +94,12 @@ private Q_SLOTS:
         type("seed", "99");
         QTest::keyClick(panel.findChild<QComboBox *>("retryAs"), Qt::Key_Down);
         QTest::keyClick(panel.findChild<QComboBox *>("retryDesign"), Qt::Key_Down);
-        QTest::keyClick(panel.findChild<QCheckBox *>("sharedRequest"), Qt::Key_Space);
         QTest::keyClick(panel.findChild<QCheckBox *>("emptyFirst"), Qt::Key_Space);
         const Experiment e = panel.experiment();
         QCOMPARE(e.request, (Request{"me", "r1", "p <b>"}));
         QCOMPARE(e.policy, (ClientPolicy{4, 450, 0, 40, 99, RetryAs::NewNumber}));
         QCOMPARE(e.requestsEach, 3);
         QCOMPARE(e.firstTryDelayMs, 900);
-        QVERIFY(e.sharedRequest);
         QCOMPARE(e.file.lockWaitMs, 20);
         QCOMPARE(e.retryDesign, *findDesign(u"one-commit"));
         QVERIFY(!e.emptyFirst);
@@ -287,7 +285,7 @@ private Q_SLOTS:
             panel.resize(panel.minimumSizeHint().width(), 690);
             QApplication::processEvents();
             auto *area = panel.findChild<QScrollArea *>();
-            for (const char *name : {"retryDesign", "lockWait", "rid", "sharedRequest", "firstTryDelay"}) {
+            for (const char *name : {"retryDesign", "lockWait", "rid", "clients", "firstTryDelay"}) {
                 auto *field = panel.findChild<QWidget *>(name);
                 const int right = field->mapTo(area->viewport(), field->rect().topRight()).x();
                 QVERIFY2(right < area->viewport()->width(), name);

@@ -83,7 +83,7 @@ class TestMainPage : public QObject, WindowTest
         QList<QWidget *> widgets;
         for (const char *name : {"run", "step", "retry", "kill"})
             widgets << find<RunBar>()->buttonFor(find<QAction>(name));
-        for (const char *name : {"scenarios", "designs", "clients", "failure", "synchronous", "journal", "moreSettings"})
+        for (const char *name : {"scenarios", "designs", "clientMode", "failure", "synchronous", "journal", "moreSettings"})
             widgets << m_window->view().findChild<QWidget *>(name);
         QList<QRect> places;
         for (const QWidget *widget : std::as_const(widgets))

@@ -137,7 +137,7 @@ private Q_SLOTS:
         sweep();
         run();
         QCOMPARE(marks().size(), 5);
-        find<QSpinBox>("clients")->setValue(2);
+        chooseClients(u"2");
         QVERIFY(marks().isEmpty());
 
         // The table's results are for two clients, and the run on the diagram had one.

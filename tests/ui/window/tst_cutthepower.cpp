@@ -199,7 +199,7 @@ private Q_SLOTS:
     void theChoiceAndASavedRunSurviveARestart()
     {
         chooseCut("WAL", "NORMAL");
-        find<QSpinBox>("clients")->setValue(3);
+        chooseClients(u"3");
         run();
         const QString path = m_folder->filePath("cut.retrylab");
         QVERIFY(saveRuns({{m_window->view().runs().constFirst()}}, path));

@@ -223,7 +223,7 @@ private Q_SLOTS:
         QCOMPARE(number, 19);
         QVERIFY(now().hasEnded() && isResting()); // The last result stays.
         QCOMPARE(caption(), findScenario(u"exercise-3-outbox")->conclusion());
-        for (const char *control : {"failure", "synchronous", "clients"})
+        for (const char *control : {"failure", "synchronous", "clientMode"})
             QCOMPARE(find<QWidget>(control)->visibleRegion().boundingRect(), find<QWidget>(control)->rect());
     }
 
@@ -282,8 +282,7 @@ private Q_SLOTS:
         openForClass();
         m_window->view().setAsks(false);
         key(Qt::Key_F11);
-        for (QSpinBox *clients : m_window->view().findChild<ChoiceBar *>()->findChildren<QSpinBox *>())
-            clients->setValue(10);
+        chooseClients(u"10");
         fullSpeed();
         press("run");
         QTRY_COMPARE(now().clients().size(), 10);

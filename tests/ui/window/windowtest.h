@@ -196,6 +196,13 @@ protected:
         while (combo->currentText() != text)
             QTest::keyClick(combo, Qt::Key_Down);
     }
+    /// `choice` is a number, "single", "different", "same" or "continuous".
+    void chooseClients(QStringView choice) const
+    {
+        QMenu *menu = find<QToolButton>("clientMode")->menu();
+        Q_EMIT menu->aboutToShow();
+        menu->findChild<QAction *>("clients-" + choice.toString())->trigger();
+    }
     void chooseDesign(QStringView id) const { pickDesign(id.toUtf8().constData()); }
     /// From the menu in the choice bar.
     void pickDesign(const char *id) const

@@ -1,0 +1,79 @@
+#include "narration/scoretext.h"
+
+#include <QCoreApplication>
+
+#include <algorithm>
+
+using namespace Qt::StringLiterals;
+
+namespace retrylab {
+
+namespace {
+struct ScoreText
+{
+    Q_DECLARE_TR_FUNCTIONS(Scoreboard)
+};
+} // namespace
+
+QList<ScoreColumn> scoreColumns(const TrafficScore &score)
+{
+    return {{u"requests"_s, ScoreText::tr("requests"), score.requests},
+            {u"kills"_s, ScoreText::tr("kills"), score.kills},
+            {u"retries"_s, ScoreText::tr("retries"), score.retries},
+            {u"once"_s, ScoreText::tr("once"), score.once, Verdict::Once},
+            {u"duplicate"_s, ScoreText::tr("duplicated"), score.duplicate, Verdict::Duplicate},
+            {u"lost"_s, ScoreText::tr("lost"), score.lost, Verdict::Lost},
+            {u"other"_s, ScoreText::tr("other"), score.other, Verdict::Half},
+            {u"fsyncs"_s, ScoreText::tr("fsyncs"), score.fsyncs}};
+}
+
+QString distinguishingSettings(const ScoreRow &row, const QList<ScoreRow> &all)
+{
+    const Experiment &own = row.experiment;
+    const auto differs = [&](auto valueOf) {
+        return std::ranges::any_of(all, [&](const ScoreRow &other) { return valueOf(other.experiment) != valueOf(own); });
+    };
+    QStringList parts{synchronousWord(own.file.synchronous)};
+    if (differs([](const Experiment &one) { return one.file.journal; }))
+        parts << journalWord(own.file.journal);
+    if (row.score.hasLostPower)
+        parts << (row.score.verdict == Verdict::Corrupt ? ScoreText::tr("power cut: corrupt") : ScoreText::tr("power cut"));
+    if (own.policy.jitter > 0)
+        parts << ScoreText::tr("jitter %1%").arg(own.policy.jitter);
+    if (differs([](const Experiment &one) { return one.clients; }))
+        parts << ScoreText::tr("clients: %1").arg(own.clients);
+    if (differs([](const Experiment &one) { return one.policy.seed; }))
+        parts << ScoreText::tr("seed %1").arg(own.policy.seed);
+    const bool hasMovedKillPoint = std::ranges::any_of(all, [&own](const ScoreRow &other) {
+        return other.experiment.design == own.design && other.experiment.fault.place != own.fault.place;
+    });
+    if (hasMovedKillPoint && own.fault.place)
+        parts << u"✕ "_s + killLabel(own);
+    const bool hasOtherTarget = std::ranges::any_of(
+        all, [&own](const ScoreRow &other) { return other.experiment.fault.place && other.experiment.target() != own.target(); });
+    if (own.fault.place && hasOtherTarget)
+        parts << targetText(own.target());
+    return parts.join(u", ");
+}
+
+QString shareText(int perMillion)
+{
+    return QString::number(100.0 * perMillion / FaultTarget::million) + u'%';
+}
+
+QString targetText(const FaultTarget &target)
+{
+    switch (target.kind) {
+    case FaultTarget::Kind::FirstAttempts: return ScoreText::tr("every first attempt");
+    case FaultTarget::Kind::OneRequest: return ScoreText::tr("request %1").arg(target.request);
+    case FaultTarget::Kind::Share: break;
+    }
+    return ScoreText::tr("%1 of the attempts").arg(shareText(target.perMillion));
+}
+
+QString killRateCaveat()
+{
+    return ScoreText::tr("Counts for a chosen kill rate, not real-world probabilities.");
+}
+
+} // namespace retrylab

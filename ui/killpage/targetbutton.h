@@ -1,0 +1,36 @@
+#pragma once
+
+#include "experiment/experiment.h"
+
+#include <QToolButton>
+
+namespace retrylab {
+
+/// Chooses the attempts that the kill point hits. It is hidden while there is only one request, or no kill point.
+class TargetButton : public QToolButton
+{
+    Q_OBJECT
+public:
+    explicit TargetButton(QWidget *parent = nullptr);
+
+    void setExperiment(const Experiment &experiment);
+    /// A presented lecture does not offer it.
+    void setOffered(bool offered);
+
+Q_SIGNALS:
+    void picked(const retrylab::FaultTarget &target);
+
+protected:
+    void changeEvent(QEvent *event) override;
+
+private:
+    void fillMenu();
+    void askForRequest();
+    void retranslate();
+
+    FaultTarget m_target;
+    int m_requests = 1;
+    bool m_matters = false, m_isOffered = true;
+};
+
+} // namespace retrylab
