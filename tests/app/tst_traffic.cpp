@@ -1,0 +1,359 @@
+#include "engine/replayer.h"
+#include "experiment/clientmode.h"
+#include "history/trafficscore.h"
+#include "runfile/runfile.h"
+#include "support/disktrouble.h"
+#include "support/labtest.h"
+#include "support/sample.h"
+#include "support/trafficcount.h"
+
+#include <QJsonObject>
+
+#include <algorithm>
+#include <csignal>
+
+using namespace retrylab;
+
+class TestTraffic : public QObject
+{
+    Q_OBJECT
+
+    static Experiment traffic(QStringView design, int requests, const QString &killPoint = {})
+    {
+        Experiment experiment;
+        experiment.design = *findDesign(design);
+        setClients(experiment, 5, ClientMode::Continuous);
+        experiment.trafficRequests = requests;
+        experiment.fault.target = FaultTarget::share(FaultTarget::million / 4);
+        return killPoint.isEmpty() ? experiment : *killedAt(experiment, killPoint);
+    }
+
+    /// `onEvent` may act on the run.
+    static Recording record(LabTest &lab, const Experiment &experiment, int pace = Run::Unlimited,
+                            const std::function<void(Run &, const Event &)> &onEvent = {})
+    {
+        lab.pool().forkWorkers();
+        Run run(experiment, lab.file(), lab.pool());
+        run.skipSyncs();
+        run.setPace(pace);
+        if (onEvent)
+            connect(&run, &Run::happened, &run, [&](const Event &event) { onEvent(run, event); });
+        run.start();
+        LabTest::settle(run);
+        return run.recording();
+    }
+
+    static QString scoreText(const Recording &run)
+    {
+        const TrafficScore score = scoreOf(endOf(run));
+        return QString("%1,%2,%3,%4,%5")
+            .arg(score.requests)
+            .arg(score.once)
+            .arg(score.duplicate)
+            .arg(score.lost)
+            .arg(score.other);
+    }
+
+    static QStringList repliesWithTimes(const Recording &run)
+    {
+        QStringList replies;
+        for (const Event &event : run.events) {
+            if (event.kind == EventKind::Replied)
+                replies << QString("%1 %2 %3").arg(event.labMs).arg(event.request->rid, event.reply->text());
+        }
+        return replies;
+    }
+
+    static int countKind(const Recording &run, EventKind kind) { return int(std::ranges::count(run.events, kind, &Event::kind)); }
+
+private Q_SLOTS:
+    void init() { failOnWarnings(); }
+
+    void scoreEqualsAnIndependentCount_data()
+    {
+        QTest::addColumn<QString>("design");
+        Sample sample = Sample::of({"one-commit", "effect-first", "record-first", "outbox"});
+        for (const Design &design : builtInDesigns())
+            sample.newRow(design.id) << design.id;
+    }
+    /// At every kill point, and after a power cut.
+    SAMPLED void scoreEqualsAnIndependentCount()
+    {
+        QFETCH(const QString, design);
+        const Experiment base = traffic(design, 12);
+        Experiment cut = base;
+        cut.file.journal = Journal::Wal;
+        cut.file.synchronous = Synchronous::Normal;
+        cut.cutAfterRequests = 6;
+        QList<Experiment> experiments{cut};
+        for (const Case &one : killPointCases(base)) {
+            experiments << base;
+            experiments.last().fault.place = one.experiment.fault.place;
+        }
+        int kills = 0;
+        for (const Experiment &experiment : std::as_const(experiments)) {
+            LabTest lab(experiment.design.recordKey);
+            const Recording run = record(lab, experiment);
+            const QString where = experiment.cutAfterRequests > 0 ? "power cut: " : killLabel(experiment) + ": ";
+            QCOMPARE(where + scoreText(run), where + countTraffic(run, lab.file()));
+            if (experiment.cutAfterRequests == 0) {
+                QCOMPARE(scoreOf(endOf(run)).requests, 12);
+                QCOMPARE(scoreOf(endOf(run)).kills, countKind(run, EventKind::Killed));
+                kills += countKind(run, EventKind::Killed);
+            }
+        }
+        QVERIFY(kills > 0);
+    }
+
+    void ordersAreUniqueAndReadable()
+    {
+        LabTest lab;
+        Experiment experiment = LabTest::experiment();
+        setClients(experiment, 12, ClientMode::DifferentRequests);
+        lab.run(experiment);
+        QCOMPARE(sqliteShell(lab.file(), "SELECT count(DISTINCT scope), count(DISTINCT rid), count(DISTINCT payload) "
+                                         "FROM requests WHERE rid GLOB 'order-*' AND payload GLOB '#*: [1-9] *'")
+                     .out.trimmed(),
+                 "12|12|12");
+    }
+
+    void theTargetDecidesWhoIsKilled()
+    {
+        Experiment experiment = traffic(u"effect-first", 20, "before-insert-record");
+        const auto duplicates = [&experiment](const FaultTarget &target) {
+            LabTest lab;
+            experiment.fault.target = target;
+            record(lab, experiment);
+            return sqliteShell(lab.file(), "SELECT payload FROM jobs GROUP BY 1 HAVING count(*) > 1")
+                .out.split(u'\n', Qt::SkipEmptyParts);
+        };
+        QCOMPARE(duplicates({}).size(), 20);
+        QCOMPARE(duplicates(FaultTarget::onlyRequest(14)).join(u' ').section(u':', 0, -2), "#14");
+        QCOMPARE(duplicates(FaultTarget::share(0)).size(), 0);
+        const QStringList share = duplicates(FaultTarget::share(FaultTarget::million / 4));
+        QVERIFY(!share.isEmpty() && share.size() < 12);
+        experiment.policy.seed = 2;
+        QVERIFY(duplicates(FaultTarget::share(FaultTarget::million / 4)) != share);
+    }
+
+    void aSeedGivesTheSameRunAtAnySpeed_data()
+    {
+        QTest::addColumn<QString>("design");
+        for (const char *design : {"effect-first", "one-commit", "outbox"})
+            QTest::newRow(design) << design;
+    }
+    void aSeedGivesTheSameRunAtAnySpeed()
+    {
+        QFETCH(const QString, design);
+        Experiment experiment = traffic(design, 20, "before-insert-record");
+        experiment.policy.jitter = 50;
+        LabTest fast, slow, paused;
+        const Recording run = record(fast, experiment);
+        QVERIFY(countKind(run, EventKind::Killed) > 0);
+        QCOMPARE(repliesWithTimes(record(slow, experiment, 4)), repliesWithTimes(run));
+        const auto pauseAtEachKill = [](Run &live, const Event &event) {
+            if (event.kind != EventKind::Killed)
+                return;
+            live.setPace(Run::Paused);
+            QTimer::singleShot(20, &live, [&live] { live.setPace(Run::Unlimited); });
+        };
+        QCOMPARE(repliesWithTimes(record(paused, experiment, Run::Unlimited, pauseAtEachKill)), repliesWithTimes(run));
+        const QString rows = "SELECT * FROM jobs; SELECT * FROM requests";
+        QCOMPARE(sqliteShell(slow.file(), rows).out, sqliteShell(fast.file(), rows).out);
+        QCOMPARE(sqliteShell(paused.file(), rows).out, sqliteShell(fast.file(), rows).out);
+    }
+
+    void powerCutUnderLoad_data()
+    {
+        QTest::addColumn<Journal>("journal");
+        QTest::addColumn<Synchronous>("level");
+        QTest::addColumn<int>("lost");
+        QTest::newRow("WAL, NORMAL") << Journal::Wal << Synchronous::Normal << 100;
+        QTest::newRow("WAL, FULL") << Journal::Wal << Synchronous::Full << 0;
+        QTest::newRow("DELETE, FULL") << Journal::Delete << Synchronous::Full << 1;
+        QTest::newRow("DELETE, EXTRA") << Journal::Delete << Synchronous::Extra << 0;
+    }
+    void powerCutUnderLoad()
+    {
+        QFETCH(const Journal, journal);
+        QFETCH(const Synchronous, level);
+        Experiment experiment = traffic(u"one-commit", 200);
+        experiment.file.journal = journal;
+        experiment.file.synchronous = level;
+        experiment.cutAfterRequests = 100;
+        LabTest lab;
+        const Recording run = record(lab, experiment);
+        const TrafficScore score = scoreOf(endOf(run));
+        QTEST(score.lost, "lost");
+        QCOMPARE(scoreText(run), countTraffic(run, lab.file()));
+        QCOMPARE(score.fsyncs >= 100, level != Synchronous::Normal);
+        QVERIFY(run.file != lab.file());
+        QVERIFY(countsByShell(lab.file()).section(u',', 0, 0).toInt() >= 100); // The lab file loses nothing.
+    }
+
+    /// SQLite syncs the WAL at each automatic checkpoint.
+    void aCheckpointLimitsTheLoss()
+    {
+        Experiment experiment = traffic(u"one-commit", 500);
+        experiment.file.journal = Journal::Wal;
+        experiment.file.synchronous = Synchronous::Normal;
+        experiment.cutAfterRequests = 450;
+        LabTest lab;
+        const Recording run = record(lab, experiment);
+        const int lost = scoreOf(endOf(run)).lost;
+        QVERIFY2(lost > 0 && lost < 450, qPrintable(scoreText(run)));
+        QCOMPARE(scoreText(run), countTraffic(run, lab.file()));
+    }
+
+    void aKillByHandCounts_data()
+    {
+        QTest::addColumn<bool>("isFromTerminal");
+        QTest::newRow("button") << false;
+        QTest::newRow("terminal") << true;
+    }
+    void aKillByHandCounts()
+    {
+        QFETCH(const bool, isFromTerminal);
+        LabTest lab;
+        qint64 victim = 0;
+        const Recording run = record(lab, traffic(u"one-commit", 30), Run::Unlimited, [&](Run &live, const Event &event) {
+            if (victim != 0 || event.kind != EventKind::StepDone || !event.facts->job)
+                return;
+            victim = live.timeline().latest().workers()[event.worker].pid;
+            if (isFromTerminal)
+                ::kill(pid_t(victim), SIGKILL);
+            else
+                live.killWorker(event.worker);
+        });
+        const Moment end = endOf(run);
+        QVERIFY(!end.error() && !processExists(victim));
+        QCOMPARE(scoreOf(end).kills, 1);
+        QCOMPARE(scoreOf(end).retries, 1);
+        QCOMPARE(scoreText(run), "30,30,0,0,0");
+        QCOMPARE(countTraffic(run, lab.file()), "30,30,0,0,0");
+    }
+
+    void stopLetsClientsFinishAndLeavesNoWorker()
+    {
+        LabTest lab;
+        const Experiment experiment = traffic(u"effect-first", limits::trafficRequests.high, "before-insert-record");
+        const Recording run = record(lab, experiment, Run::Unlimited, [](Run &live, const Event &event) {
+            if (event.kind == EventKind::Killed)
+                live.stopTraffic();
+        });
+        const Moment end = endOf(run);
+        QVERIFY(scoreOf(end).requests < 50 && scoreOf(end).duplicate > 0);
+        QCOMPARE(scoreText(run), countTraffic(run, lab.file()));
+        for (const Moment::Worker &worker : end.workers())
+            QTRY_VERIFY(!processExists(worker.pid));
+    }
+
+    void aRunWithManualActionsCanBeSavedAndResumed()
+    {
+        LabTest first, second;
+        int replies = 0;
+        const Experiment experiment = traffic(u"effect-first", 1000, "before-insert-record");
+        const Recording run = record(first, experiment, Run::Unlimited, [&replies](Run &live, const Event &event) {
+            replies += event.kind == EventKind::Replied;
+            if (event.kind == EventKind::Replied && replies == 4)
+                live.killWorker(event.worker);
+            if (event.kind == EventKind::Replied && replies == 12)
+                live.stopTraffic();
+        });
+        const QByteArray bytes = writeRuns({{.recording = run}});
+        QVERIFY(bytes.first(bytes.indexOf('\n')).endsWith('3'));
+        const auto read = readRuns(bytes, "saved");
+        QVERIFY(read);
+        const Recording saved = read->constFirst().recording;
+        QCOMPARE(saved.experiment, experiment);
+        QCOMPARE(scoreOf(endOf(saved)), scoreOf(endOf(run)));
+
+        Run again(saved.experiment, second.file(), second.pool());
+        const Replayer replayer(again, saved, saved.events.size() - 5);
+        bool hasArrived = false;
+        connect(&replayer, &Replayer::arrived, &again, [&] {
+            hasArrived = true;
+            again.setPace(Run::Unlimited);
+        });
+        connect(&replayer, &Replayer::failed, &again, [&again] { again.setPace(Run::Unlimited); });
+        again.setPace(Run::Paused);
+        again.start();
+        LabTest::settle(again);
+        QVERIFY(hasArrived);
+        QCOMPARE(repliesWithTimes(again.recording()), repliesWithTimes(run));
+    }
+
+    void aRunFileOfVersion2OpensUnchanged()
+    {
+        const auto runs = loadRuns(RETRYLAB_SOURCE_DIR "/tests/data/race-version-2.retrylab");
+        QVERIFY(runs);
+        const Recording &run = runs->constFirst().recording;
+        QCOMPARE(run.experiment.workload, ClientWorkload::Copies);
+        QCOMPARE(run.experiment.fault.target, FaultTarget());
+        QCOMPARE(clientModeOf(run.experiment), ClientMode::SameRequest);
+        QCOMPARE(endOf(run).counts(), (Counts{1, 1}));
+        const QByteArray bytes = writeRuns(*runs);
+        QVERIFY(bytes.first(bytes.indexOf('\n')).endsWith('2')); // Released versions can still open it.
+    }
+
+    void theCommandPrintsOneSummaryRow()
+    {
+        const Ended kills = retrylabRun(
+            words("run traffic effect-first --clients 5 --requests 30 --kill before-insert-record --kill-rate 0.2 --format csv"));
+        QCOMPARE(kills.code, 0);
+        QCOMPARE(kills.out.trimmed().remove(u'\r').split(u'\n'),
+                 (QStringList{"design,journal,synchronous,clients,seed,requests,kills,retries,once,duplicate,lost,other,fsyncs,"
+                              "power_cut",
+                              "effect-first,DELETE,FULL,5,1,30,4,4,27,3,0,0,256,false"}));
+        const QJsonObject cut = rowsOf(retrylabRun(words("run traffic one-commit --clients 5 --requests 30 --power-cut-after 20 "
+                                                         "--journal WAL --synchronous NORMAL --format json")))[0]
+                                    .toObject();
+        QCOMPARE(cut["lost"].toInt(), 20);
+        QCOMPARE(cut["once"].toInt() + 20, cut["requests"].toInt());
+    }
+
+    void theCommandRejectsContradictions()
+    {
+        for (const char *options : {"--kill-rate 0.2", "--kill before-reply --kill-rate 2", "--kill before-reply --kill-rate nan",
+                                    "--kill before-reply --kill-rate 1 --kill-request 1", "--requests 5 --power-cut-after 6",
+                                    "--requests 10001", "--requests 5 --kill before-reply --kill-request 6"})
+            QVERIFY2(retrylabRun(words("run traffic") + words(options)).code == 2, options);
+    }
+
+    void aWebPageFlagsTheKillPointAndNotThePowerCut()
+    {
+        const QTemporaryDir folder;
+        const Ended page = retrylabRun(
+            words("run traffic --requests 8 --kill before-commit --kill-rate 0 --power-cut-after 4 --save-run")
+            << folder.filePath("cut.html"));
+        QCOMPARE(page.code, 0);
+        QFile file(folder.filePath("cut.html"));
+        QVERIFY(file.open(QIODevice::ReadOnly));
+        const QByteArray html = file.readAll();
+        QVERIFY(html.contains(R"("kill":{"gap":4})") && html.contains("0% of the attempts"));
+    }
+
+    FULL_ONLY void anExportThatIsTooLargeNamesItsLimit()
+    {
+        const QTemporaryDir folder;
+        const Ended ended = retrylabRun(words("run traffic --requests 1000 --save-run") << folder.filePath("traffic.html"));
+        QCOMPARE(ended.code, 3);
+        QVERIFY2(ended.err.contains("2 MB"), qPrintable(ended.err));
+    }
+
+    void aFullDiskStopsTheTraffic()
+    {
+        const QTemporaryDir folder;
+        if (const Ended probe = onSmallDisk(folder.path(), "256k", "true"); probe.code != 0)
+            QSKIP(qPrintable("this system does not allow mounting a small disk: " + probe.err.trimmed()));
+        const Ended ended = onSmallDisk(folder.path(), "256k",
+                                        "$R run traffic --requests 10000 --journal WAL --keep $D; code=$?; "
+                                        "ls -l /proc/[0-9]*/fd 2>/dev/null | grep $D; exit $code");
+        QCOMPARE(ended.code, 3);
+        QVERIFY2(ended.err.contains("full"), qPrintable(ended.err));
+        QCOMPARE(ended.out, ""); // No process has the file open.
+    }
+};
+
+RETRYLAB_TEST(TestTraffic)
+#include "tst_traffic.moc"

@@ -1,0 +1,11 @@
+#pragma once
+
+#include "history/event.h"
+
+namespace retrylab {
+
+/// Counts the outcomes of a finished traffic run from its SQLite files and the replies, without Moment or the assessment.
+/// Returns "requests,once,duplicate,lost,other". After a power cut, the services' file is still beside `labFile`.
+QString countTraffic(const Recording &run, const QString &labFile);
+
+} // namespace retrylab
