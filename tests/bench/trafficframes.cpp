@@ -1,0 +1,36 @@
+// Saves the frames of the README's animation in the current folder; see resources/pictures/update.sh.
+#include "history/trafficscore.h"
+#include "trafficwindow.h"
+#include "window/speedmenu.h"
+
+#include <QAbstractButton>
+#include <QAction>
+#include <QTimer>
+
+using namespace retrylab;
+using namespace retrylab::bench;
+
+int main(int argc, char *argv[])
+{
+    const QApplication app(argc, argv);
+    const TrafficWindow lab(QSize(1200, 720));
+    MainWindow &window = lab.window();
+    Experiment experiment = *killedAt(TrafficWindow::traffic(u"effect-first"), u"before-insert-record");
+    experiment.fault.target = FaultTarget::share(FaultTarget::million / 5);
+    window.view().setExperiment(experiment);
+    window.findChild<SpeedMenu *>()->setSpeed(SpeedMenu::unlimited - 2);
+
+    int frame = 0;
+    bool isSaved = true;
+    QTimer camera;
+    QObject::connect(&camera, &QTimer::timeout, [&] {
+        if (scoreOf(lab.now()).requests > 0)
+            isSaved &= window.grab().save(QString("frame-%1.png").arg(frame++, 3, 10, QChar(u'0')));
+    });
+    camera.start(400);
+    window.findChild<QAction *>("run")->trigger();
+    lab.waitUntil([&lab] { return scoreOf(lab.now()).duplicate >= 2; });
+    window.view().findChild<QAbstractButton *>("nextStep")->click(); // Try the fix.
+    lab.waitUntil([&] { return lab.now().experiment().design != experiment.design && scoreOf(lab.now()).once >= 24; });
+    return isSaved ? 0 : 1;
+}
