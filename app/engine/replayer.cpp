@@ -111,6 +111,7 @@ void Replayer::doNext(const Event &next)
 {
     const bool isFated = next.kind == EventKind::Killed && !next.byHand; // By the experiment, or its schedule.
     const auto choice = isFated ? std::nullopt : choiceFor(next);
+    const bool isUnattended = m_earlier.experiment.isTraffic() && !m_run.isSettled(); // Nobody chooses its interleaving.
     if (next.byHand && m_earlier.experiment.isTraffic()) {
         repeatIntervention(next);
     } else if (next.kind == EventKind::RecordsDeleted) {
@@ -122,11 +123,9 @@ void Replayer::doNext(const Event &next)
     } else if (next.kind == EventKind::ClockMoved) {
         m_run.moveClock(next.ms / 1000);
         rest();
-    } else if (m_earlier.experiment.isTraffic() && !m_run.isSettled()) {
-        m_run.step(); // Nobody chooses the interleaving of traffic.
-    } else if (choice) {
+    } else if (choice && !isUnattended) {
         m_run.step(*choice);
-    } else if (isFated || (!m_run.isSettled() && m_run.choices().isEmpty())) {
+    } else if (isUnattended || isFated || (!m_run.isSettled() && m_run.choices().isEmpty())) {
         m_run.step(); // There is but one thing to do.
     } else if (next.kind == EventKind::RequestSent) {
         m_run.askAgain({m_earlier.experiment.request.scope, next.request->rid, next.request->payload});

@@ -25,6 +25,11 @@ QSet<int> pendingRequests(const Moment &moment)
         if (const Verdict verdict = assessment.at(index).verdict(); !tookEffectOnce(verdict) && verdict != Verdict::Duplicate)
             pending << index;
     }
+    for (const Moment::Message &message : moment.outbox()) {
+        const int index = message.row.sentAt ? -1 : assessment.indexOf({message.origin.scope, message.origin.rid, {}});
+        if (index >= 0 && tookEffectOnce(assessment.at(index).verdict()))
+            pending << index;
+    }
     return pending;
 }
 

@@ -31,7 +31,11 @@ Lab::Lab(const QString &workerProgram, QObject *parent)
     connect(&m_flush, &QTimer::timeout, this, &Lab::flush);
 }
 
-Lab::~Lab() = default;
+Lab::~Lab()
+{
+    if (const Run *run = runOnFile(); run && !run->isSettled() && run->timeline().experiment().isTraffic())
+        m_own.learn(m_file, run->timeline().latest()); // Traffic is usually still running when the user quits.
+}
 
 void Lab::open(const QString &path, bool mayMake)
 {

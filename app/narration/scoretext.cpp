@@ -37,8 +37,11 @@ QString distinguishingSettings(const ScoreRow &row, const QList<ScoreRow> &all)
     if (differs([](const Experiment &one) { return one.file.journal; }))
         parts << journalWord(own.file.journal);
     if (row.score.hasLostPower)
-        parts << (row.score.verdict == Verdict::Corrupt ? ScoreText::tr("power cut: corrupt") : ScoreText::tr("power cut"));
-    if (own.policy.jitter > 0)
+        parts << (row.score.verdict == Verdict::Corrupt ? ScoreText::tr("corrupt (power cut)") : ScoreText::tr("power cut"));
+    const bool hasJitteredTwin = std::ranges::any_of(all, [&own](const ScoreRow &other) {
+        return other.experiment.policy.jitter > 0 && other.experiment.clients == own.clients;
+    });
+    if (own.policy.jitter > 0 || hasJitteredTwin)
         parts << ScoreText::tr("jitter %1%").arg(own.policy.jitter);
     if (differs([](const Experiment &one) { return one.clients; }))
         parts << ScoreText::tr("clients: %1").arg(own.clients);
@@ -48,7 +51,7 @@ QString distinguishingSettings(const ScoreRow &row, const QList<ScoreRow> &all)
         return other.experiment.design == own.design && other.experiment.fault.place != own.fault.place;
     });
     if (hasMovedKillPoint && own.fault.place)
-        parts << u"✕ "_s + killLabel(own);
+        parts << ScoreText::tr("kill: %1").arg(killLabel(own));
     const bool hasOtherTarget = std::ranges::any_of(
         all, [&own](const ScoreRow &other) { return other.experiment.fault.place && other.experiment.target() != own.target(); });
     if (own.fault.place && hasOtherTarget)

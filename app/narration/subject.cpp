@@ -23,7 +23,8 @@ QString keyText(const QString &scope, const QString &rid, const Moment &now)
 QString deliveryText(const Moment::Client &client)
 {
     using State = Moment::Client::State;
-    if (client.reply && client.reply->acknowledges())
+    const bool isInFlight = client.state == State::Waiting || client.state == State::BackingOff; // Any reply is an older one.
+    if (!isInFlight && client.reply && client.reply->acknowledges())
         return client.tryNo == 1 ? SubjectText::tr("acknowledged and removed")
                                  : SubjectText::tr("acknowledged and removed after %1 deliveries").arg(client.tryNo);
     switch (client.state) {

@@ -4492,7 +4492,7 @@ email</source>
     </message>
     <message>
         <source>%1 duplicated</source>
-        <translation>중복 %1개</translation>
+        <translation>중복 %1</translation>
     </message>
     <message>
         <source>%1 lost</source>
@@ -4500,11 +4500,11 @@ email</source>
     </message>
     <message>
         <source>%1 incomplete</source>
-        <translation>미완료 %1개</translation>
+        <translation>미완료 %1</translation>
     </message>
     <message>
         <source>Requests so far: %1, with %2.</source>
-        <translation>지금까지 요청 %1개 중 %2.</translation>
+        <translation>지금까지 요청 %1개 (%2)</translation>
     </message>
     <message>
         <source>The traffic was stopped before the first request.</source>
@@ -6881,12 +6881,16 @@ email</source>
         <translation>설정</translation>
     </message>
     <message>
-        <source>power cut: corrupt</source>
-        <translation>전원 차단: 손상</translation>
-    </message>
-    <message>
         <source>power cut</source>
         <translation>전원 차단</translation>
+    </message>
+    <message>
+        <source>corrupt (power cut)</source>
+        <translation>손상(전원 차단)</translation>
+    </message>
+    <message>
+        <source>kill: %1</source>
+        <translation>종료 지점: %1</translation>
     </message>
 </context>
 <context>
@@ -9424,10 +9428,6 @@ in progress</source>
         <translation>클라이언트: %1</translation>
     </message>
     <message>
-        <source>%1 in traffic</source>
-        <translation>%1개 트래픽</translation>
-    </message>
-    <message>
         <source>1 client</source>
         <translation>클라이언트 1개</translation>
     </message>
@@ -9438,6 +9438,10 @@ in progress</source>
     <message>
         <source>%1 different</source>
         <translation>%1개 각자 요청</translation>
+    </message>
+    <message>
+        <source>traffic (%1)</source>
+        <translation>트래픽 (%1)</translation>
     </message>
 </context>
 <context>

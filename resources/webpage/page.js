@@ -167,6 +167,8 @@ function rail(texts, words, isRelay) {
     const others = siblings()[kind], here = (told().kill || {})[kind], isCut = runs[shown.run].experiment.cutsPower;
     const flag = (isCut ? words.cutFlag : words.flag) + (told().target === undefined ? '' : ` (${texts[told().target]})`);
     const gap = at => {
+        if (runs[shown.run].experiment.workload === 'traffic') // Its verdict is not that of one kill point.
+            return el('li', {className: 'gap'}, at === here && !isOther ? el('small', {className: 'flag'}, flag) : '');
         if (isOther || !others.has(at))
             return el('li', {className: 'gap'});
         const run = others.get(at), {sign, word, id} = spoken().runs[run].end, isSeen = shown.seen.has(run);

@@ -205,6 +205,19 @@ private Q_SLOTS:
         QCOMPARE(scoreText(run), countTraffic(run, lab.file()));
     }
 
+    void anOrderIsNotDoneWhileItsEmailIsInTheOutbox()
+    {
+        LabTest lab;
+        int backlog = 0;
+        const Recording run = record(lab, traffic(u"outbox", 12), Run::Unlimited, [&backlog](Run &live, const Event &) {
+            const Moment &now = live.timeline().latest();
+            backlog = std::max(backlog, int(now.unsent().size()));
+            QVERIFY(scoreOf(now).once <= now.mails().size());
+        });
+        QVERIFY(backlog > 1);
+        QCOMPARE(scoreText(run), "12,12,0,0,0");
+    }
+
     void aKillByHandCounts_data()
     {
         QTest::addColumn<bool>("isFromTerminal");

@@ -33,7 +33,7 @@ void ClientsButton::setBrief(bool isBrief)
 QString ClientsButton::textOf(int count, ClientMode mode, bool isBrief)
 {
     if (mode == ClientMode::Continuous)
-        return (isBrief ? tr("%1 in traffic") : tr("%1, continuously")).arg(count);
+        return (isBrief ? tr("traffic (%1)") : tr("%1, continuously")).arg(count);
     if (count == 1)
         return isBrief ? tr("1 client") : tr("1, one request");
     if (mode == ClientMode::SameRequest)

@@ -12,6 +12,8 @@ namespace retrylab {
 
 namespace {
 
+constexpr qreal kMinTitleShare = 0.33; ///< Of the first column.
+
 /// Fsyncs matter once the power has been cut, and retries when runs differ in how their clients retry.
 bool isScoreColumnShown(const QString &key, const QList<ScoreRow> &rows)
 {
@@ -24,28 +26,29 @@ bool isScoreColumnShown(const QString &key, const QList<ScoreRow> &rows)
     });
 }
 
-/// If the titles of the designs do not all fit, they are left out when they are equal, and otherwise replaced by IDs.
+/// Where space is short, the titles of the designs are shortened, or left out if they are all equal.
 QStringList scoreLabels(const QList<ScoreRow> &rows, const SceneFont &font, qreal width)
 {
-    const auto labelsWith = [&rows](const auto &nameOf) {
-        QStringList labels;
-        for (const ScoreRow &row : rows) {
-            const QString name = nameOf(row.experiment.design);
-            labels << (name.isEmpty() ? name : name + QStringLiteral(" · ")) + distinguishingSettings(row, rows);
-        }
-        return labels;
-    };
-    QStringList labels = labelsWith([](const Design &design) { return inOneLine(design.title()); });
-    if (std::ranges::all_of(labels, [&](const QString &label) { return font.width(label) <= width; }))
-        return labels;
-    const bool isOneDesign = std::ranges::all_of(
-        rows, [&rows](const ScoreRow &row) { return row.experiment.design == rows.constLast().experiment.design; });
-    labels = labelsWith([isOneDesign](const Design &design) {
-        constexpr int maxTitle = 16;
-        return isOneDesign ? QString() : findDesign(design.id) ? design.id : inOneLine(design.title(), maxTitle);
-    });
-    for (QString &label : labels)
-        label = font.elided(label, width, Qt::ElideRight);
+    const QString separator = QStringLiteral(" · ");
+    qreal settingsWidth = 0;
+    for (const ScoreRow &row : rows)
+        settingsWidth = std::max(settingsWidth, font.width(separator + distinguishingSettings(row, rows)));
+    const qreal room = std::max(width - settingsWidth, width * kMinTitleShare);
+    const auto titleOf = [](const ScoreRow &row) { return inOneLine(row.experiment.design.title()); };
+    QStringList labels;
+    for (const ScoreRow &row : rows) {
+        const QString title = titleOf(row);
+        QString name = font.elided(title, room, Qt::ElideRight);
+        const auto hasSameTitle = [&](const ScoreRow &other) { return titleOf(other) == title; };
+        const auto looksTheSame = [&](const ScoreRow &other) {
+            return !hasSameTitle(other) && font.elided(titleOf(other), room, Qt::ElideRight) == name;
+        };
+        if (std::ranges::any_of(rows, looksTheSame))
+            name = font.elided(title, room, Qt::ElideLeft);
+        const bool isOmitted = name != title && std::ranges::all_of(rows, hasSameTitle);
+        labels << font.elided((isOmitted ? QString() : name + separator) + distinguishingSettings(row, rows), width,
+                              Qt::ElideRight);
+    }
     return labels;
 }
 

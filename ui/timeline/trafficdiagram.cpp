@@ -126,8 +126,8 @@ private:
         if (occupant.worker < 0)
             return {Tone::Dim, TimelineText::tr("not started")};
         if (occupant.died >= 0)
-            return {Tone::Bad,
-                    m_model.event(occupant.died).powerCut ? TimelineText::tr("power cut") : TimelineText::tr("killed")};
+            return {Tone::Bad, QStringLiteral("✕ ") + (m_model.event(occupant.died).powerCut ? TimelineText::tr("power cut")
+                                                                                             : TimelineText::tr("killed"))};
         const Moment::Worker worker = m_now.workers().value(occupant.worker);
         if (worker.phase == Moment::Phase::Blocked)
             return {Tone::Warn, TimelineText::tr("waits for the lock")};
@@ -259,7 +259,9 @@ private:
         if (!attempt)
             return addBox(box, Tone::Dim, TimelineText::tr("idle"));
         const auto [tone, text] = clientStatus(client, *attempt);
-        addBox(box, tone, text, {.client = index, .row = row});
+        const bool fits = m_font.width(text, tone) <= box.width() - m_em * 0.3; // Otherwise the request ID is left out.
+        addBox(box, tone, fits ? text : text.section(QStringLiteral(": "), 1), {.client = index, .row = row},
+               fits ? QString() : text);
         addMessage(*attempt, QPointF(m_clientRight, y));
     }
 
@@ -272,8 +274,9 @@ private:
         if (attempt.backoff >= 0)
             return;
         if (hasCrashed(attempt)) {
-            addLine(SceneShape::Kind::Line, Tone::Bad, half, -1, true);
-            addSign(SceneShape::Kind::Cross, Tone::Bad, half.p2(), m_em * 0.8);
+            const QLineF stub(client, QPointF(client.x() + line.dx() / 4, client.y())); // Level, so that it is clear whose it is.
+            addLine(SceneShape::Kind::Line, Tone::Bad, stub, -1, true);
+            addSign(SceneShape::Kind::Cross, Tone::Bad, stub.p2(), m_em * 0.8);
         } else if (attempt.outcome >= 0) {
             addLine(SceneShape::Kind::Arrow, Tone::Good, QLineF(line.p2(), line.p1()), attempt.outcome);
         } else if (isShown) {

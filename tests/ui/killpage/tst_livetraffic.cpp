@@ -1,6 +1,9 @@
+#include "narration/subject.h"
 #include "support/trafficcount.h"
 #include "timeline/timelineview.h"
 #include "ui/window/windowtest.h"
+
+#include <QSignalSpy>
 
 using namespace retrylab;
 
@@ -167,6 +170,36 @@ private Q_SLOTS:
         stepByStep();
         chooseScenario("traffic-no-jitter");
         QTRY_VERIFY(timeline().scene().texts().join(u'\n').contains("and 5 more, "));
+    }
+
+    void theQueueDoesNotShowTheNextMessageAsAcknowledged()
+    {
+        chooseDesign(u"queue-done-last");
+        startTraffic();
+        const Timeline &run = m_window->session().timeline();
+        const auto isNextOrder = [](const Event &event) {
+            return event.kind == EventKind::RequestSent && event.request->rid == "order-6";
+        };
+        QTRY_VERIFY(std::ranges::any_of(run.events(), isNextOrder));
+        const qsizetype sent = std::ranges::find_if(run.events(), isNextOrder) - run.events().begin() + 1;
+        const QStringList lines = subjectAt(run, sent, run.at(sent)).lines.filter("order-6");
+        QCOMPARE(lines.join(u' ').section(": ", 1), "delivered, no ack yet");
+    }
+
+    void rowsOfInterruptedTrafficAreRecognisedAfterARestart()
+    {
+        chooseClients(u"continuous");
+        press("step");
+        QTRY_VERIFY(now().experiment().isTraffic() && m_window->session().state() == LabSession::State::Paused);
+        m_window->session().playUntil(Run::Unlimited, [](const Timeline &run) { return run.latest().counts().jobs > 2; });
+        QTRY_VERIFY(now().counts().jobs > 2 && m_window->session().state() == LabSession::State::Paused);
+        m_window->close();
+        m_window.reset();
+        openWindow({1366, 768});
+        QVERIFY(now().counts().jobs > 0);
+        const QSignalSpy questions(&m_window->session(), &LabSession::othersRows);
+        startTraffic();
+        QCOMPARE(questions.size(), 0);
     }
 
     void quittingLeavesNoWorker()
