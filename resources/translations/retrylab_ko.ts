@@ -7776,7 +7776,7 @@ in progress</source>
     </message>
     <message>
         <source>new</source>
-        <translation>새 행</translation>
+        <translation>교체됨</translation>
     </message>
     <message>
         <source>Kill</source>
