@@ -122,7 +122,7 @@ private Q_SLOTS:
         settle();
         QTRY_COMPARE(scoreboard().size(), 2);
         QVERIFY2(!scoreboard()[0].contains("duplicated: 0"), qPrintable(scoreboard()[0]));
-        QTRY_VERIFY(scoreboard()[1].contains(QString("once: %1, duplicated: 0, lost: 0").arg(score().requests)));
+        QTRY_VERIFY(scoreboard()[1].contains(QString("once: %1, duplicated: 0, lost: 0").arg(score().once)));
     }
 
     void selectingADuplicateOpensItsTimelineAndCause()
