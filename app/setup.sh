@@ -18,6 +18,7 @@ libsqlite3-dev: SQLite C API
 libmd4c-dev: Markdown in lessons
 libzip-dev: reading zip files of hand-ins
 zlib1g-dev: reading compressed data
+python3: runs the programs that students write
 fonts-noto-cjk: Korean font
 fonts-dejavu-core: Latin font'
 

@@ -30,7 +30,8 @@ preset=${preset:-release}
 
 targets=''
 more_packages='sqlite3: inspects lab files in tests
-python3: runs generated programs and benchmark baselines
+python3-peewee: a sample program uses it
+python3-sqlalchemy: a sample program uses it
 desktop-file-utils: validates the desktop file
 appstream: validates the AppStream metadata
 fonts-noto-color-emoji: a colour font for the export tests

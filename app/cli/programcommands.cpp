@@ -9,7 +9,19 @@
 #include "program/programsheet.h"
 #include "program/programtext.h"
 
+#include <algorithm>
+
 namespace retrylab {
+
+namespace {
+
+QList<TracerKind> tracersNamed(const QString &choice)
+{
+    using enum TracerKind;
+    return choice == u"seccomp" ? QList{Seccomp} : choice == u"portable" ? QList{Python, None} : ProgramAttackOptions().tracers;
+}
+
+} // namespace
 
 int attackProgramCommand(const Invocation &call, const Options &options)
 {
@@ -31,26 +43,29 @@ int attackProgramCommand(const Invocation &call, const Options &options)
                                 .folder = (*folder)->path(),
                                 .cutsPower = call.has(u"power-cut"),
                                 .seed = quint32(call.integer(u"seed")),
+                                .tracers = tracersNamed(call.value(u"tracer")),
                                 .checked = showProgress});
     }
     if (call.value(u"format") == u"junit") {
         if (const auto written = writeOutput(QStringLiteral("-"), junitReport(report, command->text())); !written)
             return runError(written.error());
     } else if (!report.error && (options.format == Format::Json || options.format == Format::Csv)) {
-        options.print(failureSheet(report, *command));
+        const Sheet failures = failureSheet(report, *command);
+        options.print(options.format == Format::Csv ? withUndecidedChecks(failures, report) : failures);
     } else if (!report.error && !report.trouble) {
         options.print(checkSheet(report));
     }
     if (report.error)
-        return runError(*report.error);
+        return report.error->code == ErrorCode::BadArgument ? usageError(report.error->text()) : runError(*report.error);
     if (report.trouble) {
         complain(programErrorText(*report.trouble));
         return ExitCouldNotRun;
     }
     if (!report.failures().isEmpty())
         return ExitUnexpected;
-    if (!report.complete)
-        complain(ProgramText::tr("Some checks could not be decided, because the program’s clock cannot be moved."));
+    const auto undecided = std::ranges::find_if(report.checks, &CheckResult::isUndecided);
+    if (undecided != report.checks.end())
+        complain(ProgramText::tr("Some checks could not be decided. %1").arg(checkDetails(*undecided).join(u' ')));
     return report.complete ? ExitOk : ExitCouldNotRun;
 }
 

@@ -2,6 +2,7 @@
 
 #include <QSemaphore>
 
+#include <map>
 #include <memory>
 #include <mutex>
 #include <utility>
@@ -13,7 +14,7 @@ namespace {
 struct Termination
 {
     std::mutex mutex;
-    TerminationHandler handler;
+    std::map<const TerminationHook *, TerminationHandler> handlers; ///< The key of the main handler is null.
 };
 
 /// Never destroyed, because the thread that waits for signals may outlive main().
@@ -23,24 +24,44 @@ Termination &termination()
     return *state;
 }
 
+void setHandlerOf(const TerminationHook *hook, TerminationHandler handler)
+{
+    const std::lock_guard lock(termination().mutex);
+    if (handler)
+        termination().handlers[hook] = std::move(handler);
+    else
+        termination().handlers.erase(hook);
+}
+
 } // namespace
 
 void setTerminationHandler(TerminationHandler handler)
 {
-    const std::lock_guard lock(termination().mutex);
-    termination().handler = std::move(handler);
+    setHandlerOf(nullptr, std::move(handler));
+}
+
+TerminationHook::TerminationHook(TerminationHandler handler)
+{
+    setHandlerOf(this, std::move(handler));
+}
+
+TerminationHook::~TerminationHook()
+{
+    setHandlerOf(this, {});
 }
 
 void runTerminationHandler()
 {
     const auto finished = std::make_shared<QSemaphore>();
+    int started = 0;
     {
         const std::lock_guard lock(termination().mutex);
-        if (!termination().handler)
-            return;
-        termination().handler([finished] { finished->release(); });
+        for (const auto &entry : termination().handlers) {
+            entry.second([finished] { finished->release(); });
+            ++started;
+        }
     }
-    finished->tryAcquire(1, int(std::chrono::milliseconds(terminationGrace).count()));
+    finished->tryAcquire(started, int(std::chrono::milliseconds(terminationGrace).count()));
 }
 
 } // namespace retrylab

@@ -14,7 +14,18 @@ using TerminationHandler = std::function<void(const std::function<void()> &done)
 
 /// An empty handler removes the previous one, which is not running when this returns.
 void setTerminationHandler(TerminationHandler handler);
-/// Calls the handler, if there is one, and waits for it.
+
+/// Adds a further handler for as long as it exists.
+class TerminationHook
+{
+public:
+    explicit TerminationHook(TerminationHandler handler);
+    ~TerminationHook();
+    TerminationHook(const TerminationHook &) = delete;
+    TerminationHook &operator=(const TerminationHook &) = delete;
+};
+
+/// Calls the handlers and waits for them.
 void runTerminationHandler();
 
 } // namespace retrylab

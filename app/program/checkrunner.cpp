@@ -8,8 +8,46 @@
 
 namespace retrylab {
 
+namespace {
+
+/// What a request without a fault was doing: raising its exception, hanging, making its first write, or else replying.
+std::optional<SourceLine> tellingLineOf(const ProgramRun &run)
+{
+    using Kind = TraceEntry::Kind;
+    const QList<TraceEntry> &trace = run.end.trace;
+    if (auto raised = run.exchange.reply ? std::nullopt : exceptionLine(run.end.errorOutput))
+        return raised;
+    const auto write = std::ranges::find_if(trace, [](const TraceEntry &one) {
+        return one.kind == Kind::FileOperation && one.text.startsWith(QStringLiteral("write ") + requestfile::name);
+    });
+    if (write != trace.end() && run.endedByItself())
+        return write->source;
+    const auto last = std::find_if(trace.crbegin(), trace.crend(), [&run](const TraceEntry &one) {
+        return one.source && (one.kind == Kind::Output || !run.exchange.reply);
+    });
+    return last == trace.crend() ? std::nullopt : last->source;
+}
+
+/// For each fault, and for the step that violates the specification.
+void addSourceLines(QList<ExecutedStep> &steps)
+{
+    for (ExecutedStep &one : steps) {
+        if (one.result.target)
+            one.source = one.result.target->source;
+        else if (&one == &steps.constLast() && one.step.kind == ProgramStep::Kind::Send)
+            one.source = tellingLineOf(one.result.runs.constFirst());
+        if (auto &timedOut = one.result.timedOut; timedOut && timedOut->source)
+            timedOut->source = timedOut->source->withText();
+        if (one.source)
+            one.source = one.source->withText();
+    }
+}
+
+} // namespace
+
 CheckRunner::CheckRunner(std::deque<ProgramWorkspace> &workspaces, StepCache &cache, Setup setup)
-    : m_workspaces(workspaces), m_cache(cache), m_setup(std::move(setup)), m_threads(workspaces.size())
+    : m_workspaces(workspaces), m_cache(cache), m_setup(std::move(setup)),
+      m_threads(m_setup.usesOneWorkspace ? 1 : workspaces.size())
 {
 }
 
@@ -27,6 +65,8 @@ Result<CheckResult> CheckRunner::run(ProgramCheck check, const QList<PlannedHist
     m_hasSeenHang = std::ranges::any_of(*results, &HistoryResult::isHang);
     for (qsizetype i = 0; i < histories.size() && !m_setup.stop.stop_requested(); ++i) {
         const HistoryResult &result = (*results)[i];
+        if (!result.violation && m_setup.keepsHistories)
+            outcome.survived << result.steps;
         if (!result.violation)
             continue;
         const auto known = std::ranges::find(outcome.failures, result.violation->fault,
@@ -72,7 +112,7 @@ Result<std::vector<HistoryResult>> CheckRunner::runAll(const QList<PlannedHistor
             else
                 errors[thread] = result.error();
             const auto &steps = results[i].steps;
-            const bool hasTimedOut = results[i].needsClock && !steps.isEmpty() &&
+            const bool hasTimedOut = results[i].needsClock && !steps.isEmpty() && steps.constLast().step.runsProgram() &&
                                      !steps.constLast().result.runs.constFirst().endedByItself();
             if (errors[thread] || results[i].isHang || hasTimedOut)
                 cancel.request_stop();
@@ -117,18 +157,6 @@ HistoryResult CheckRunner::shrink(ProgramHistory history, HistoryResult result)
     // A single fault is the subject of its check, even if the program fails without it too.
     shrinkHistory(history, std::ranges::count_if(history, &ProgramStep::isFault) == 1 && history.constFirst().isFault(), fails);
     return result;
-}
-
-/// For each fault, and for the step that violates the specification.
-void CheckRunner::addSourceLines(QList<ExecutedStep> &steps)
-{
-    for (ExecutedStep &one : steps) {
-        const bool isLastSend = &one == &steps.constLast() && !one.step.isFault();
-        if (isLastSend && !one.result.runs.constFirst().exchange.reply)
-            one.source = exceptionLine(one.result.runs.constFirst().end.errorOutput);
-        if (!one.source && m_setup.isPython && (one.result.call || isLastSend))
-            one.source = m_workspaces.front().locate(one.before, one.step.request, one.result.call);
-    }
 }
 
 } // namespace retrylab

@@ -15,7 +15,8 @@ public:
     {
         FolderState empty; ///< The new database.
         bool canWait = false;
-        bool isPython = false; ///< Source lines can be found by aborting the program.
+        bool usesOneWorkspace = false; ///< The program's files are valid only in the folder where they were written.
+        bool keepsHistories = false;
         std::stop_token stop = {};
     };
     /// One thread runs in each workspace.
@@ -30,7 +31,6 @@ private:
     Result<std::vector<HistoryResult>> runAll(const QList<PlannedHistory> &histories);
     bool isReproducible(const ProgramHistory &history);
     HistoryResult shrink(ProgramHistory history, HistoryResult result);
-    void addSourceLines(QList<ExecutedStep> &steps);
 
     std::deque<ProgramWorkspace> &m_workspaces;
     StepCache &m_cache;

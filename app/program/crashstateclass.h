@@ -7,7 +7,8 @@
 
 namespace retrylab {
 
-/// An equivalence class of crash states: snapshots that SQLite recovers to identical files, so one retry covers them all.
+/// An equivalence class of crash states: snapshots that SQLite recovers to identical files. One stands for all in longer
+/// histories.
 struct CrashStateClass
 {
     FolderState recovered;

@@ -131,7 +131,7 @@ private:
 
 } // namespace
 
-Trace diskTraceOf(const ObservedRun &run, std::optional<qsizetype> replyEnd, const Counts &end)
+Trace diskTraceOf(const ObservedRun &run, std::optional<qsizetype> replyEnd, const Counts &end, QList<int> *callOfOperation)
 {
     const auto &snapshots = run.snapshots();
     const auto &calls = run.calls();
@@ -141,6 +141,8 @@ Trace diskTraceOf(const ObservedRun &run, std::optional<qsizetype> replyEnd, con
         if (!opsBeforeReply && replyEnd && calls[i].call.outputSize >= *replyEnd)
             opsBeforeReply = int(builder.trace().ops.size());
         builder.record(calls[i].call, i + 1 < calls.size() ? snapshots[calls[i + 1].snapshot].files : snapshots.back().files);
+        if (callOfOperation)
+            callOfOperation->resize(builder.trace().ops.size(), int(i));
     }
     Trace trace = std::move(builder.trace());
     if (replyEnd)

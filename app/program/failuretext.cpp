@@ -9,6 +9,7 @@
 #include <QFileInfo>
 
 #include <algorithm>
+#include <cstdlib>
 
 namespace retrylab {
 
@@ -40,19 +41,6 @@ QString quotedText(const QString &text)
     return u'“' + inOneLine(text) + u'”';
 }
 
-QString requestText(const Request &request)
-{
-    return u"(%1, %2, %3)"_s.arg(quotedText(request.scope), quotedText(request.rid), quotedText(request.payload));
-}
-
-/// As the program prints it.
-QString replyText(const std::optional<Reply> &reply)
-{
-    if (!reply)
-        return ProgramText::tr("no reply");
-    return replyWord(reply->kind) + (reply->result ? u' ' + QString::number(*reply->result) : QString());
-}
-
 QString jobsText(const requestfile::Contents &contents)
 {
     constexpr int kMaxShown = 6;
@@ -79,7 +67,14 @@ QStringList lastLines(const QByteArray &output, qsizetype count)
 
 QStringList powerCutLines(const PowerCutFinding &cut)
 {
+    if (!cut.lostFiles.isEmpty()) {
+        return {ProgramText::tr("The power fails after the reply (simulated)."),
+                ProgramText::tr("The program never calls fsync on these files, so their contents are lost: %1")
+                    .arg(inOneLine(cut.lostFiles.join(u", "_s)))};
+    }
     const auto &[trace, story] = cut.loss;
+    if (cut.isHarmless)
+        return {ProgramText::tr("The power fails after the reply (simulated).")};
     const bool isSynced = std::ranges::any_of(trace.ops, [](const FileOp &op) { return op.kind == FileOpKind::Sync; });
     const bool usesWal = std::ranges::any_of(trace.ops, [](const FileOp &op) { return op.role == FileRole::Wal; });
     const bool usesJournal = std::ranges::any_of(trace.ops, [](const FileOp &op) { return op.role == FileRole::Journal; });
@@ -102,64 +97,111 @@ QStringList powerCutLines(const PowerCutFinding &cut)
     return lines;
 }
 
-QStringList faultLines(const ExecutedStep &executed)
+QString lockWaitText(const InterceptedSyscall &request)
 {
-    const StepResult &result = executed.result;
-    switch (executed.step.kind) {
-    case ProgramStep::Kind::Send:
-    case ProgramStep::Kind::Wait: break;
-    case ProgramStep::Kind::Kill:
-        if (result.op)
-            return {ProgramText::tr("The process is killed before this operation: %1.").arg(fileOpLabel(*result.op))};
-        return {result.call ? ProgramText::tr("The process is killed.")
-                            : ProgramText::tr("The process finishes, but its reply is lost.")};
-    case ProgramStep::Kind::WriteError:
-        return {result.op ? ProgramText::tr("This operation fails because the disk is full: %1.").arg(fileOpLabel(*result.op))
-                          : ProgramText::tr("A write fails because the disk is full.")};
-    case ProgramStep::Kind::FullDisk: return {ProgramText::tr("Every write fails because the disk is full.")};
-    case ProgramStep::Kind::Race:
-        return {result.op ? ProgramText::tr("The process holds no file lock, and is paused before this operation: %1.")
-                                .arg(fileOpLabel(*result.op))
-                          : ProgramText::tr("The process is paused just before it requests a lock.")};
-    case ProgramStep::Kind::SlowRace:
-        return {result.op ? ProgramText::tr("The process holds no file lock, and stalls for an hour before this operation: %1.")
-                                .arg(fileOpLabel(*result.op))
-                          : ProgramText::tr("The process stalls for an hour just before it requests a lock.")};
-    case ProgramStep::Kind::PowerCut: return powerCutLines(*executed.step.cut);
+    switch (request.lock) {
+    case LockKind::Exclusive:
+        return ProgramText::tr(
+            "COMMIT times out with “database is locked”, because another connection is reading. The transaction stays open.");
+    case LockKind::Write:
+        return ProgramText::tr("The statement fails with “database is locked”, because another connection has the write lock.");
+    case LockKind::Shared:
+        return ProgramText::tr("A read times out with “database is locked”, because another connection has an exclusive lock.");
+    case LockKind::File:
+    case LockKind::Other: break;
     }
-    return {};
+    return ProgramText::tr("A file lock is refused, because another process has it.");
 }
 
-QString runText(const ProgramRun &run)
+QString sourceText(const SourceLine &source)
 {
-    const QStringList output = run.exchange.reply ? QStringList() : lastLines(run.end.output, 1);
-    return output.isEmpty() ? replyText(run.exchange.reply)
-                            : ProgramText::tr("no final reply (output: %1)").arg(quotedText(output[0]));
+    return u"%1:%2: %3"_s.arg(inOneLine(QFileInfo(source.file).fileName()), QString::number(source.line), inOneLine(source.text));
+}
+
+/// Empty if no lock request timed out.
+QStringList lockWaitLines(const ExecutedStep &executed)
+{
+    const auto &request = executed.result.timedOut;
+    if (!request)
+        return {};
+    QStringList lines{lockWaitText(*request)};
+    if (executed.step.kind == ProgramStep::Kind::Kill && request->source) // The step's own source line is that of the kill.
+        lines << sourceText(*request->source);
+    return lines << (executed.step.kind == ProgramStep::Kind::LockHeld
+                         ? ProgramText::tr("The lock stays held until the program exits.")
+                     : executed.step.timeouts == 1
+                         ? ProgramText::tr("The lock is then released.")
+                         : ProgramText::tr("The lock is released after %1 timeouts.").arg(executed.step.timeouts));
+}
+
+QString killText(const StepResult &result)
+{
+    if (result.op)
+        return ProgramText::tr("The process is killed before this operation: %1.").arg(fileOpLabel(*result.op));
+    return result.call ? ProgramText::tr("The process is killed.")
+                       : ProgramText::tr("The process finishes, but its reply is lost.");
+}
+
+bool isMisspeltReply(const ProgramFailure &failure)
+{
+    const ProgramRun &run = failure.steps.constLast().result.runs.constFirst();
+    return !failure.cause().step.isFault() && !run.exchange.reply && run.end.reason == ProgramEnd::Reason::Exited &&
+           run.end.code == 0 && !lastLines(run.end.output, 1).isEmpty();
+}
+
+/// Whether the last request deleted SQLite's journal or log before it opened the database.
+bool deletesJournal(const ProgramFailure &failure)
+{
+    for (const TraceEntry &entry : failure.steps.constLast().result.runs.constFirst().end.trace) {
+        if (entry.text == u"open "_s + requestfile::name)
+            break;
+        if (entry.text == u"delete "_s + requestfile::journalName || entry.text == u"delete "_s + requestfile::walName)
+            return true;
+    }
+    return false;
+}
+
+/// What the program printed, unless runText() already shows exactly that.
+QStringList rawOutputLines(const ProgramRun &run)
+{
+    constexpr int kMaxLines = 6, kLongestLine = 200;
+    const QStringList output = lastLines(run.end.output, kMaxLines);
+    if (output.isEmpty() || (output.size() == 1 && runText(run).contains(output[0])))
+        return {};
+    QStringList lines{ProgramText::tr("Output:")};
+    for (const QString &line : output)
+        lines << u"   "_s + (line.size() > kLongestLine ? line.first(kLongestLine) + u'…' : line);
+    return lines;
 }
 
 /// The first line introduces the step, and the others are its details.
 QStringList stepLines(const ExecutedStep &executed)
 {
     const auto &[step, before, result, source] = executed;
-    if (step.kind == ProgramStep::Kind::Wait)
-        return {step.point == 1 ? ProgramText::tr("An hour passes.") : ProgramText::tr("%1 hours pass.").arg(step.point)};
+    if (!step.runsProgram())
+        return faultLines(executed);
     QStringList lines{ProgramText::tr("Request %1").arg(requestText(step.request))};
     lines += faultLines(executed);
     if (source)
-        lines << u"%1:%2: %3"_s.arg(inOneLine(QFileInfo(source->file).fileName()), QString::number(source->line),
-                                    inOneLine(source->text));
+        lines << sourceText(*source);
+    const QStringList leftFiles = result.files.without(before.files.files().keys()).files().keys();
+    if (step.kind == ProgramStep::Kind::Kill && !leftFiles.isEmpty())
+        lines << ProgramText::tr("New files that it leaves: %1").arg(inOneLine(leftFiles.join(u", "_s)));
     if (step.isRace()) {
         lines << ProgramText::tr("Meanwhile, a second process handles %1").arg(requestText(step.rival))
               << ProgramText::tr("The second process replies: %1").arg(runText(result.runs.constFirst()))
+              << rawOutputLines(result.runs.constFirst())
               << ProgramText::tr("The first process resumes and replies: %1").arg(runText(result.runs.constLast()));
     } else if (step.kind == ProgramStep::Kind::Send && !result.runs.constFirst().endedByItself()) {
-        lines << ProgramText::tr("The program does not finish, and the client times out.");
+        const bool hasGivenUp = result.runs.constFirst().end.reason == ProgramEnd::Reason::Killed;
+        lines << (hasGivenUp ? ProgramText::tr("The program is still waiting, so the client gives up for now.")
+                             : ProgramText::tr("The program does not finish, and the client times out."));
     } else if (step.kind != ProgramStep::Kind::Kill || result.runs.constFirst().exchange.reply) {
         const ProgramRun &run = result.runs.constFirst();
         const bool isSilent = !run.exchange.reply && run.end.output.trimmed().isEmpty();
         lines << (isSilent ? ProgramText::tr("Reply: none") : ProgramText::tr("Reply: %1").arg(runText(run)));
     }
-    return lines << jobsText(result.contents);
+    return lines << rawOutputLines(result.runs.constLast()) << jobsText(result.contents);
 }
 
 /// From the last step that has any.
@@ -198,6 +240,107 @@ QString lessonTitle(const QString &id)
 }
 
 } // namespace
+
+QString requestText(const Request &request)
+{
+    return u"(%1, %2, %3)"_s.arg(quotedText(request.scope), quotedText(request.rid), quotedText(request.payload));
+}
+
+QString replyText(const std::optional<Reply> &reply)
+{
+    if (!reply)
+        return ProgramText::tr("no reply");
+    return replyWord(reply->kind) + (reply->result ? u' ' + QString::number(*reply->result) : QString());
+}
+
+QStringList faultLines(const ExecutedStep &executed)
+{
+    const StepResult &result = executed.result;
+    switch (executed.step.kind) {
+    case ProgramStep::Kind::Send: break;
+    case ProgramStep::Kind::Wait:
+        return {executed.step.point == 1 ? ProgramText::tr("An hour passes.")
+                                         : ProgramText::tr("%1 hours pass.").arg(executed.step.point)};
+    case ProgramStep::Kind::TimeZone:
+        return {ProgramText::tr("The server’s time zone is %1.").arg(timeZoneText(executed.step.point))};
+    case ProgramStep::Kind::LockTimeout:
+    case ProgramStep::Kind::LockHeld: return lockWaitLines(executed);
+    case ProgramStep::Kind::Kill: return lockWaitLines(executed) << killText(result);
+    case ProgramStep::Kind::WriteError:
+        return {result.op ? ProgramText::tr("This operation fails because the disk is full: %1.").arg(fileOpLabel(*result.op))
+                          : ProgramText::tr("A write fails because the disk is full.")};
+    case ProgramStep::Kind::FullDisk: return {ProgramText::tr("Every write fails because the disk is full.")};
+    case ProgramStep::Kind::Race:
+        return {result.op ? ProgramText::tr("The process holds no file lock, and is paused before this operation: %1.")
+                                .arg(fileOpLabel(*result.op))
+                          : ProgramText::tr("The process is paused just before it requests a lock.")};
+    case ProgramStep::Kind::SlowRace:
+        return {result.op ? ProgramText::tr("The process holds no file lock, and stalls for an hour before this operation: %1.")
+                                .arg(fileOpLabel(*result.op))
+                          : ProgramText::tr("The process stalls for an hour just before it requests a lock.")};
+    case ProgramStep::Kind::PowerCut: return powerCutLines(*executed.step.cut);
+    }
+    return {};
+}
+
+QString runText(const ProgramRun &run)
+{
+    const QStringList output = run.exchange.reply ? QStringList() : lastLines(run.end.output, 1);
+    return output.isEmpty() ? replyText(run.exchange.reply)
+                            : ProgramText::tr("no final reply (output: %1)").arg(quotedText(output[0]));
+}
+
+QString adviceFor(const ProgramFailure &failure)
+{
+    const ProgramStep &cause = failure.cause().step;
+    const Violation &violation = failure.violation;
+    const auto reply = violation.exchange ? violation.exchange->reply : std::nullopt;
+    const ProgramRun &lastRun = failure.steps.constLast().result.runs.constFirst();
+    const bool isConflict = reply && reply->kind == ReplyKind::PayloadConflict;
+    if (failure.isUncommitted())
+        return ProgramText::tr("Is COMMIT missing? SQLite rolls back a transaction that is still open when the program exits.");
+    if (failure.check == ProgramCheck::SimilarKeys && failure.steps.size() == 2)
+        return ProgramText::tr("These are two different keys. Compare the scope and the request ID separately and exactly.");
+    if (isConflict && (cause.isLockWait() || (cause.isRace() && cause.rival == cause.request)))
+        return ProgramText::tr("A busy database is not a conflict. Exit without a final reply, and the client will retry.");
+    if (cause.isFault() && deletesJournal(failure))
+        return ProgramText::tr(
+            "The program deletes the -journal or -wal file, which SQLite needs to recover from a crash. Leave them to SQLite.");
+    if (cause.timedOutLock >= 0)
+        return ProgramText::tr(
+            "If BEGIN fails, do not carry on without a transaction. Exit without a final reply, and the client will retry.");
+    if (cause.isLockWait())
+        return ProgramText::tr("After an error, roll back before you try again, and reply only after COMMIT has succeeded.");
+    if (isConflict && failure.check == ProgramCheck::Replay) {
+        return ProgramText::tr("The retry has the same payload, so it is not a conflict. Check what you compare it with; a hash "
+                               "must be the same in every process.");
+    }
+    if (isMisspeltReply(failure))
+        return ProgramText::tr("%1 is not a valid reply. Print NEW n, REPLAY n or PAYLOAD_CONFLICT.")
+            .arg(quotedText(lastLines(lastRun.end.output, 1).constFirst()));
+    const Request &first = failure.steps.constFirst().step.request;
+    if (failure.check == ProgramCheck::OtherScope && failure.steps.size() == 2 && first.scope != cause.request.scope)
+        return ProgramText::tr(
+            "The same request ID in another scope is a new request. Look up the scope and the request ID together.");
+    if (failure.check == ProgramCheck::OtherId && failure.steps.size() == 2 && first.rid != cause.request.rid &&
+        !(reply && reply->kind == ReplyKind::New))
+        return ProgramText::tr("Another request ID is a new request, even with the same scope or payload. It needs its own job.");
+    if (failure.check == ProgramCheck::SpecialText && !reply && (cause.request.payload == u"-n" || cause.request.rid == u"-n"))
+        return ProgramText::tr("An argument that begins with “-” is data here, not an option.");
+    if (failure.steps.constFirst().step.kind == ProgramStep::Kind::TimeZone)
+        return ProgramText::tr("Store and compare all times in UTC.");
+    return {};
+}
+
+QString faultText(const ExecutedStep &executed)
+{
+    return faultLines(executed).join(u' ');
+}
+
+QString timeZoneText(int hours)
+{
+    return (hours < 0 ? u"UTC−%1"_s : u"UTC+%1"_s).arg(std::abs(hours));
+}
 
 QString programFaultId(ProgramFault fault)
 {
@@ -271,12 +414,8 @@ QStringList storyOf(const ProgramFailure &failure)
         }
     }
     lines << ProgramText::tr("Expected: %1").arg(expectedText(failure)) << ProgramText::tr("Actual: %1").arg(actualText(failure));
-    if (failure.check == ProgramCheck::SimilarKeys && failure.steps.size() == 2)
-        lines << ProgramText::tr("These are two different keys. Compare the scope and the request ID separately and exactly.");
-    if (const ProgramStep &last = failure.steps.constLast().step;
-        last.isRace() && last.rival == last.request &&
-        failure.violation.exchange.value_or(Exchange()).reply.value_or(Reply()).kind == ReplyKind::PayloadConflict)
-        lines << ProgramText::tr("A busy database is not a conflict. Exit without a final reply, and the client will retry.");
+    if (const QString advice = adviceFor(failure); !advice.isEmpty())
+        lines << advice;
     if (const QStringList errors = errorOutputOf(failure); !errors.isEmpty()) {
         lines << ProgramText::tr("Error output:");
         for (const QString &line : errors)
@@ -297,10 +436,14 @@ QString endText(const ProgramEnd &end)
         return end.listens
                    ? ProgramText::tr(
                          "The program is a server listening for connections. To be tested, it must handle one request and exit.")
-                   : ProgramText::tr("The program timed out after %1 s of inactivity.").arg(end.code);
+                   : ProgramText::tr("The program timed out after %1 s of inactivity. It may be in an endless loop.")
+                         .arg(end.code);
     case Reason::TotalTimeout: return ProgramText::tr("The program timed out: it was still running after %1 s.").arg(end.code);
+    case Reason::SleptTooLong:
+        return ProgramText::tr("The program timed out: it was still waiting after %1 s of simulated time.").arg(end.code);
     case Reason::WroteTooMuch: return ProgramText::tr("The program wrote too much data for a single request.");
-    case Reason::TooMuchOutput: return ProgramText::tr("The program printed too much output for a single request.");
+    case Reason::TooMuchOutput:
+        return ProgramText::tr("The program printed too much output for a single request: more than 1 MiB.");
     case Reason::TooManyProcesses: return ProgramText::tr("The program started too many processes.");
     case Reason::WrongArchitecture:
         return ProgramText::tr("The program was built for a different architecture than Retry Lab (32-bit, for example).");

@@ -18,8 +18,12 @@ public:
     Result<HistoryResult> run(const ProgramHistory &history)
     {
         for (const ProgramStep &step : history) {
-            if (!(step.kind == Kind::Wait ? wait(step.point) : step.kind == Kind::Send ? send(step) : execute(step)))
+            if (step.kind == Kind::TimeZone) {
+                m_result.steps.append({step, m_state, {}});
+                m_state.zone = step.point;
+            } else if (!(step.kind == Kind::Wait ? wait(step.point) : step.kind == Kind::Send ? send(step) : execute(step))) {
                 break;
+            }
         }
         if (m_error)
             return *m_error;
@@ -58,7 +62,7 @@ private:
         if (isExcused)
             return wait(1) && send(step);
         m_result.violation = m_specification.missingReply(step.request, result.contents);
-        m_result.isHang = isHang;
+        m_result.isHang = isHang && last.end.reason != ProgramEnd::Reason::SleptTooLong;
         return false;
     }
 
@@ -79,7 +83,7 @@ private:
             m_mayBeBlocked = m_mayBeBlocked || (step.isFault() && (!step.isRace() || !one.exchange.reply));
         }
         m_result.steps.append({step, m_state, *result});
-        m_state = {result->files, m_state.hours + (step.kind == Kind::SlowRace)};
+        m_state = {result->files, m_state.hours + (step.kind == Kind::SlowRace), m_state.zone};
         m_result.violation = m_specification.apply(exchanges, result->contents);
         return !m_result.violation;
     }
@@ -106,12 +110,12 @@ Result<HistoryResult> HistoryRunner::run(const ProgramHistory &history)
     return HistoryExecution(m_workspace, m_cache, m_empty, m_canWait).run(history);
 }
 
-Result<std::shared_ptr<const Observation>> HistoryRunner::observeAfter(const ProgramHistory &prefix, const Request &request)
+Result<std::shared_ptr<const Observation>> HistoryRunner::observeAfter(const ProgramHistory &prefix, const ProgramStep &step)
 {
     HistoryExecution execution(m_workspace, m_cache, m_empty, m_canWait);
     if (const auto result = execution.run(prefix); !result)
         return result.error();
-    return m_cache.observe(m_workspace, execution.state(), request, ProgramWorkspace::Patience::MayBeBlocked);
+    return m_cache.observe(m_workspace, execution.state(), step, ProgramWorkspace::Patience::MayBeBlocked);
 }
 
 } // namespace retrylab

@@ -13,8 +13,8 @@ public:
 
     /// A history that was interrupted through the stop token has no violation.
     Result<HistoryResult> run(const ProgramHistory &history);
-    /// Observes a request that follows `prefix`, to find where faults can be injected.
-    Result<std::shared_ptr<const Observation>> observeAfter(const ProgramHistory &prefix, const Request &request);
+    /// Observes the request of a step that follows `prefix`, to find where faults can be injected.
+    Result<std::shared_ptr<const Observation>> observeAfter(const ProgramHistory &prefix, const ProgramStep &step);
 
 private:
     ProgramWorkspace &m_workspace;

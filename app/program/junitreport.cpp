@@ -47,8 +47,7 @@ QList<JunitCase> junitCases(const ProgramReport &report)
         } else if (!error.isEmpty()) {
             all.append({&result, u"error"_s, std::exchange(error, {})});
         } else {
-            const bool isUndecided = result.reason == CheckResult::Reason::NeedsClockToDecide;
-            all.append({&result, isUndecided ? u"error"_s : u"skipped"_s, checkDetails(result).join(u' ')});
+            all.append({&result, result.isUndecided() ? u"error"_s : u"skipped"_s, checkDetails(result).join(u' ')});
         }
     }
     return all;

@@ -30,6 +30,14 @@ FileOp opOn(FileRole role, FileOpKind kind, qint64 offset = 0, qint64 bytes = 0)
     return op;
 }
 
+bool explainsChange(const InterceptedSyscall &call, const QString &file, const QByteArray &contents)
+{
+    using Kind = InterceptedSyscall::Kind;
+    if (call.kind == Kind::PathChange)
+        return call.operation != u"open" || (file == call.file && contents.isEmpty());
+    return (call.kind == Kind::Write || call.kind == Kind::Resize) && file == call.file;
+}
+
 } // namespace
 
 std::optional<FileOp> fileOpOf(const InterceptedSyscall &call)
@@ -75,6 +83,20 @@ void ObservedRun::finish(const ProgramEnd &end)
         m_snapshots.push_back(last);
     else
         m_snapshots.back() = last;
+}
+
+QString ObservedRun::unannouncedChange() const
+{
+    for (std::size_t i = 0; i + 1 < m_snapshots.size(); ++i) {
+        const FolderState &before = m_snapshots[i].files, &after = m_snapshots[i + 1].files;
+        const InterceptedSyscall call = m_snapshots[i].next.value_or(InterceptedSyscall());
+        for (const QString &file : before.files().keys() + after.files().keys()) {
+            const QByteArray was = before.file(file), is = after.file(file);
+            if ((was != is || was.isNull() != is.isNull()) && !explainsChange(call, file, is))
+                return file;
+        }
+    }
+    return {};
 }
 
 std::optional<FileOp> ObservedRun::nextOperation(std::size_t snapshot) const

@@ -40,6 +40,8 @@ public:
     const std::vector<ProgramCall> &calls() const { return m_calls; }
     /// The file operation that ends a snapshot, inferred from the system call or by comparison with the next snapshot.
     std::optional<FileOp> nextOperation(std::size_t snapshot) const;
+    /// For the Python runner: a file that changed although no call announced it. Empty if there is none.
+    QString unannouncedChange() const;
 
 private:
     FolderSnapshot &takeSnapshot();

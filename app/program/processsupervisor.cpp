@@ -84,6 +84,7 @@ struct LaunchParameters
 {
     char *const *argv;
     char *const *environment;
+    const char *workingDirectory;
     sock_fprog filter;
     int terminal;
     int errors;
@@ -121,7 +122,8 @@ constexpr rlim_t kMaxFileBytes = 256 << 20; // A backstop for writes whose size 
         _exit(1);
     }
     launch.channel.send({MessageKind::FilterInstalled, 0}, listener);
-    execve(launch.argv[0], launch.argv, launch.environment);
+    if (*launch.workingDirectory == '\0' || chdir(launch.workingDirectory) == 0)
+        execve(launch.argv[0], launch.argv, launch.environment);
     launch.channel.send({MessageKind::StartFailed, errno});
     _exit(1);
 }
@@ -206,18 +208,24 @@ int moveAboveStdio(int fd)
 
 Error tracingError(int number)
 {
-    if (number == EBUSY) {
-        return {ErrorCode::CannotHold,
-                {},
-                ProgramText::tr("another seccomp listener is active; on WSL 2, turn off mirrored networking")};
-    }
-    return {ErrorCode::CannotHold, {}, qt_error_string(number)};
+    const QString cause = number == EBUSY
+                              ? ProgramText::tr("another seccomp listener is active; on WSL 2, turn off mirrored networking")
+                              : qt_error_string(number);
+    return {ErrorCode::CannotHold, {}, ProgramText::tr("This system does not permit tracing its system calls (%1).").arg(cause)};
+}
+
+QList<QByteArray> utf8Of(const QStringList &texts)
+{
+    QList<QByteArray> all;
+    for (const QString &text : texts)
+        all << text.toUtf8();
+    return all;
 }
 
 } // namespace
 
-Result<std::unique_ptr<ProcessSupervisor>> ProcessSupervisor::start(const QList<QByteArray> &argv,
-                                                                    const QList<QByteArray> &extraEnvironment, bool withLocks)
+Result<std::unique_ptr<ProcessSupervisor>> ProcessSupervisor::start(const QStringList &argv, const QStringList &extraEnvironment,
+                                                                    const QString &workingDirectory)
 {
     std::unique_ptr<ProcessSupervisor> supervisor(new ProcessSupervisor);
     supervisor->m_terminal = moveAboveStdio(posix_openpt(O_RDWR | O_NOCTTY | O_CLOEXEC | O_NONBLOCK));
@@ -242,17 +250,20 @@ Result<std::unique_ptr<ProcessSupervisor>> ProcessSupervisor::start(const QList<
     supervisor->m_channel = moveAboveStdio(channel[0]);
     channel[1] = moveAboveStdio(channel[1]);
 
-    QList<QByteArray> argumentTexts = argv, environmentTexts = extraEnvironment;
+    const QList<QByteArray> overrides = utf8Of(extraEnvironment);
+    const QByteArray directory = QFile::encodeName(workingDirectory);
+    QList<QByteArray> argumentTexts = utf8Of(argv), environmentTexts = overrides;
     for (char **one = environ; *one; ++one) {
         const QByteArray entry(*one), prefix = entry.left(entry.indexOf('=') + 1);
-        if (std::ranges::none_of(extraEnvironment, [&prefix](const QByteArray &extra) { return extra.startsWith(prefix); }))
+        if (std::ranges::none_of(overrides, [&prefix](const QByteArray &extra) { return extra.startsWith(prefix); }))
             environmentTexts << entry;
     }
     const std::vector<char *> arguments = pointersTo(argumentTexts), environment = pointersTo(environmentTexts);
-    std::vector<sock_filter> filter = syscallFilter(withLocks);
-    const LaunchParameters launch{
-        arguments.data(),    environment.data(),           {static_cast<unsigned short>(filter.size()), filter.data()},
-        supervisor->m_slave, supervisor->m_errorsWriteEnd, {channel[1]}};
+    std::vector<sock_filter> filter = syscallFilter();
+    const LaunchParameters launch{arguments.data(),      environment.data(),
+                                  directory.constData(), {static_cast<unsigned short>(filter.size()), filter.data()},
+                                  supervisor->m_slave,   supervisor->m_errorsWriteEnd,
+                                  {channel[1]}};
     const pid_t parent = getpid();
     supervisor->m_pid = fork();
     if (supervisor->m_pid == 0)

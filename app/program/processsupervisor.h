@@ -2,8 +2,7 @@
 
 #include "base/error.h"
 
-#include <QByteArray>
-#include <QList>
+#include <QStringList>
 
 #include <cerrno>
 #include <memory>
@@ -18,10 +17,10 @@ namespace retrylab {
 class ProcessSupervisor
 {
 public:
-    /// `argv` begins with the program's path. `extraEnvironment` ("NAME=VALUE") overrides this process's environment. For
-    /// `withLocks`, see syscallFilter().
-    static Result<std::unique_ptr<ProcessSupervisor>> start(const QList<QByteArray> &argv,
-                                                            const QList<QByteArray> &extraEnvironment, bool withLocks);
+    /// `argv` begins with the program's path. `extraEnvironment` ("NAME=VALUE") overrides this process's environment. An empty
+    /// `workingDirectory` is that of this process.
+    static Result<std::unique_ptr<ProcessSupervisor>> start(const QStringList &argv, const QStringList &extraEnvironment,
+                                                            const QString &workingDirectory);
     /// Kills any remaining processes.
     ~ProcessSupervisor();
     ProcessSupervisor(const ProcessSupervisor &) = delete;

@@ -18,8 +18,12 @@ struct ProgramAttackOptions
     quint32 seed = 1;
     QList<ProgramCheck> checks = programChecks(); ///< Must include their prerequisites. The power cut also needs `cutsPower`.
     int timeoutMs = TracedCommand().timeoutMs;
+    /// They are tried in this order until one can follow the program. The Python runner is tried only for Python programs.
+    QList<TracerKind> tracers = {TracerKind::Python, TracerKind::Seccomp, TracerKind::None};
+    bool keepsHistories = false; ///< Fill in CheckResult::survived.
     std::stop_token stop = {};
-    std::function<void(const CheckResult &)> checked = {}; ///< Called on the calling thread after each check.
+    std::function<void(const CheckResult &)> checked =
+        {}; ///< Called on the calling thread after each check, and again if the next tracer starts over.
 };
 
 /// Model-based testing: runs the histories of every ProgramCheck on a user's program, and compares them with the Specification.

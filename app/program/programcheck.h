@@ -1,7 +1,5 @@
 #pragma once
 
-#include "program/specification.h"
-
 #include <QList>
 #include <QString>
 
@@ -24,6 +22,7 @@ enum class ProgramCheck {
     Race,
     RaceOtherPayload,
     RaceOtherKey,
+    LockTimeout,
     SlowWorker,
     Random,
     PowerCut,
@@ -37,7 +36,7 @@ QString programCheckTitle(ProgramCheck check);
 /// The checks that must pass first. Without them, this check would only report their failures again.
 QList<ProgramCheck> prerequisitesOf(ProgramCheck check);
 bool needsShiftedClock(ProgramCheck check);
-/// The ID of the built-in lesson that explains this failure.
-QString lessonFor(ProgramCheck check, ProgramFault fault);
+/// Whether it injects faults, for which a tracer must follow the program.
+bool needsTracer(ProgramCheck check);
 
 } // namespace retrylab

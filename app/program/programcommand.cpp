@@ -2,32 +2,53 @@
 
 #include "files/typedpath.h"
 #include "i18n/contexts.h"
+#include "program/pythonfinder.h"
 
-#include <QFile>
+#include <QDir>
 #include <QFileInfo>
 #include <QHash>
 #include <QProcess>
 #include <QRegularExpression>
 #include <QStandardPaths>
 
-#include <algorithm>
-
 namespace retrylab {
 
 namespace {
 
-/// Resolves a name as a shell does: as a path if it contains a slash, otherwise through PATH.
-Result<QString> resolveProgram(const QString &name)
+QString notExecutableText(const QString &name)
 {
-    const QFileInfo info(name.contains(u'/') ? pathFromText(name) : QStandardPaths::findExecutable(name));
-    if (info.isFile() && info.isExecutable())
-        return info.absoluteFilePath();
-    return Error{
-        ErrorCode::BadArgument,
-        QFileInfo(pathFromText(name)).isFile()
-            ? ProgramText::tr("“%1” is not executable. Add its interpreter to the command, for example “python3 %1”.").arg(name)
-            : ProgramText::tr("Program “%1” was not found. Check the name and path.").arg(name),
-        {}};
+    const QFileInfo source(name);
+    const QHash<QString, QString> compilers{{QStringLiteral("c"), QStringLiteral("cc")},
+                                            {QStringLiteral("cpp"), QStringLiteral("c++")}};
+    if (!compilers.contains(source.suffix())) {
+        return ProgramText::tr("“%1” is not executable. Put its interpreter before it in the command, or run: %2")
+            .arg(name, QStringLiteral("chmod +x ") + shellWord(name));
+    }
+    const QString built = source.path() + u'/' + source.completeBaseName();
+    return ProgramText::tr("“%1” is not executable. Compile it, then test the result: %2")
+        .arg(name, QStringLiteral("%1 %2 -lsqlite3 -o %3").arg(compilers[source.suffix()], shellWord(name), shellWord(built)));
+}
+
+/// The file that a word of a command names.
+QFileInfo fileNamed(const QString &name, const QString &directory)
+{
+    return directory.isEmpty() || name.startsWith(u'~') ? QFileInfo(pathFromText(name)) : QFileInfo(QDir(directory), name);
+}
+
+/// Resolves a name as a shell does: as a path if it contains a slash, otherwise through PATH.
+Result<QString> resolveProgram(const QString &name, const QString &directory = {})
+{
+    const QFileInfo file = fileNamed(name, directory);
+    const bool isPath = QDir::fromNativeSeparators(name).contains(u'/');
+    const QString found = QStandardPaths::findExecutable(isPath ? QDir::cleanPath(file.absoluteFilePath()) : name);
+    if (QFileInfo(found).isFile())
+        return QFileInfo(found).absoluteFilePath();
+    if (isAnyPython(name))
+        return name;
+    return Error{ErrorCode::BadArgument,
+                 file.isFile() ? notExecutableText(name)
+                               : ProgramText::tr("Program “%1” was not found. Check the name and path.").arg(name),
+                 {}};
 }
 
 /// The interpreter for a source file that is not itself executable; empty if unknown.
@@ -57,18 +78,29 @@ QStringList splitWords(const QString &text)
 
 } // namespace
 
-Result<ProgramCommand> ProgramCommand::fromText(const QString &text)
+bool isAnyPython(const QString &name)
 {
-    if (const QString path = pathFromText(text.trimmed()); path.contains(u' ') && QFileInfo(path).isFile())
-        return fromFile(path);
-    QStringList argv = splitWords(text);
+    const QString stem = name.toLower().remove(QStringLiteral(".exe"));
+    return stem == u"python3" || stem == u"python" || stem == u"py";
+}
+
+Result<ProgramCommand> ProgramCommand::fromText(const QString &text, const QString &directory)
+{
+    const QString whole = text.trimmed();
+    QStringList argv = whole.contains(u' ') && fileNamed(whole, directory).isFile() ? QStringList{whole} : splitWords(text);
     if (argv.isEmpty())
         return Error{ErrorCode::BadArgument, ProgramText::tr("No program was specified. Enter the command that starts it."), {}};
-    const auto program = resolveProgram(argv.constFirst());
-    if (!program)
+    const QString name = argv.takeFirst();
+    const auto program = resolveProgram(name, directory);
+    if (program)
+        return ProgramCommand{QStringList{*program} + argv, directory};
+    const QFileInfo file = fileNamed(name, directory);
+    if (!file.isFile() || (!file.isExecutable() && interpreterOf(file.suffix()).isEmpty()))
         return program.error();
-    argv.first() = *program;
-    return ProgramCommand{argv};
+    const auto script = fromFile(file.filePath());
+    if (!script)
+        return script.error();
+    return ProgramCommand{script->argv + argv, directory};
 }
 
 Result<ProgramCommand> ProgramCommand::fromFile(const QString &path)
@@ -77,40 +109,13 @@ Result<ProgramCommand> ProgramCommand::fromFile(const QString &path)
     const QString absolutePath = info.absoluteFilePath();
     if (info.isFile() && info.isExecutable())
         return ProgramCommand{{absolutePath}};
-    const QString interpreter = interpreterOf(info.suffix());
+    QString interpreter = interpreterOf(info.suffix());
+    if (const QString own = virtualEnvironmentIn(info.absolutePath()); isAnyPython(interpreter) && !own.isEmpty())
+        interpreter = own;
     const auto program = resolveProgram(info.isFile() && !interpreter.isEmpty() ? interpreter : absolutePath);
     if (!program)
         return program.error();
     return ProgramCommand{{*program, absolutePath}};
-}
-
-ProgramCommand ProgramCommand::withoutShim() const
-{
-    static const QRegularExpression python(QStringLiteral("/python[\\d.]*$")), node(QStringLiteral("/node$"));
-    const QString program = argv.value(0);
-    const QStringList query = program.contains(python)
-                                  ? QStringList{QStringLiteral("-c"), QStringLiteral("import sys; print(sys.executable)")}
-                              : program.contains(node) ? QStringList{QStringLiteral("-p"), QStringLiteral("process.execPath")}
-                                                       : QStringList();
-    QFile file(program);
-    if (query.isEmpty() || !file.open(QIODevice::ReadOnly) || file.read(2) != "#!")
-        return *this;
-    QProcess interpreter;
-    interpreter.start(program, query);
-    const bool hasFinished = interpreter.waitForFinished() && interpreter.exitStatus() == QProcess::NormalExit;
-    const QString realPath = QFile::decodeName(interpreter.readAllStandardOutput().trimmed());
-    ProgramCommand direct = *this;
-    if (hasFinished && QFileInfo(realPath).isAbsolute() && QFileInfo(realPath).isExecutable())
-        direct.argv.first() = realPath;
-    return direct;
-}
-
-QList<QByteArray> ProgramCommand::argumentsFor(const QString &file, const Request &request) const
-{
-    QList<QByteArray> all;
-    for (const QString &word : argv + QStringList{file})
-        all << QFile::encodeName(word);
-    return all << request.scope.toUtf8() << request.rid.toUtf8() << request.payload.toUtf8();
 }
 
 QString ProgramCommand::text() const
@@ -122,32 +127,6 @@ QString ProgramCommand::text() const
         typed << word;
     }
     return typed.join(u' ');
-}
-
-std::optional<ProgramAnswer> ProgramAnswer::parse(const QByteArray &output)
-{
-    // The output is decoded as Latin-1, so match positions are byte offsets.
-    static const QRegularExpression line(QStringLiteral("^[^\\w\\n]*(?:[^\\n]*:[^\\w\\n]*)?(NEW|REPLAY|PAYLOAD_CONFLICT)(?:[^"
-                                                        "\\w\\n]+(\\d{1,18}|None|null|undefined))?[^\\w\\n]*$"),
-                                         QRegularExpression::MultilineOption);
-    static const QRegularExpression colour(QStringLiteral("\x1b\\[[0-9;]*m"));
-    QString text = QString::fromLatin1(output);
-    for (auto codes = colour.globalMatch(text); codes.hasNext();) {
-        const auto one = codes.next();
-        std::fill_n(text.begin() + one.capturedStart(), one.capturedLength(), u' ');
-    }
-    std::optional<ProgramAnswer> answer;
-    for (auto all = line.globalMatch(text); all.hasNext();) {
-        const auto one = all.next();
-        Reply reply;
-        reply.kind = *replyFromWord(one.captured(1));
-        bool isNumber = false;
-        if (const qint64 number = one.captured(2).toLongLong(&isNumber); isNumber)
-            reply.result = number;
-        if (reply.result.has_value() == reply.acknowledges())
-            answer = ProgramAnswer{reply, std::max(one.capturedEnd(1), one.capturedEnd(2))};
-    }
-    return answer;
 }
 
 } // namespace retrylab

@@ -16,14 +16,17 @@ namespace retrylab {
 struct ProgramStep
 {
     enum class Kind {
-        Send,       ///< If an earlier fault excuses a missing reply, the client waits an hour and retries.
-        Wait,       ///< `point` hours pass.
-        Kill,       ///< In snapshot number `point`.
-        WriteError, ///< File operation number `point` fails.
-        FullDisk,   ///< Every write fails.
-        Race,       ///< The process is paused before preemption point number `point` while `rival` is handled.
-        SlowRace,   ///< Like Race, and an hour passes during the pause.
-        PowerCut,   ///< The files are replaced by those in `cut`.
+        Send,        ///< If an earlier fault excuses a missing reply, the client waits an hour and retries.
+        Wait,        ///< `point` hours pass.
+        Kill,        ///< In snapshot number `point`.
+        WriteError,  ///< File operation number `point` fails.
+        FullDisk,    ///< Every write fails.
+        Race,        ///< The process is paused before preemption point number `point` while `rival` is handled.
+        SlowRace,    ///< Like Race, and an hour passes during the pause.
+        PowerCut,    ///< The files are replaced by those in `cut`.
+        LockTimeout, ///< Lock request number `point` times out, and the lock is then released.
+        LockHeld,    ///< Like LockTimeout, but the lock stays held until the program exits.
+        TimeZone,    ///< From now on, the server's local time is `point` hours ahead of UTC.
     };
     Kind kind = Kind::Send;
     Request request = {};
@@ -31,9 +34,13 @@ struct ProgramStep
     Request rival = {};
     bool isReplyLost = false; ///< Kill: even a reply that was already printed does not reach the client.
     std::shared_ptr<const PowerCutFinding> cut = {};
+    int timeouts = 1;      ///< How often a lock request times out before the lock is released.
+    int timedOutLock = -1; ///< Kill: this lock request times out first, as in LockTimeout.
 
     bool isRace() const { return kind == Kind::Race || kind == Kind::SlowRace; }
-    bool isFault() const { return kind != Kind::Send && kind != Kind::Wait; }
+    bool isLockWait() const { return kind == Kind::LockTimeout || kind == Kind::LockHeld; }
+    bool runsProgram() const { return kind != Kind::Wait && kind != Kind::TimeZone; }
+    bool isFault() const { return kind != Kind::Send && runsProgram(); }
 };
 
 /// Steps that run in order, starting with an empty database.
@@ -44,6 +51,7 @@ struct ProgramState
 {
     FolderState files;
     int hours = 0; ///< The clock's offset.
+    int zone = 0;  ///< Hours ahead of UTC.
 };
 
 /// One execution of the program.
@@ -64,6 +72,9 @@ struct StepResult
     std::optional<FileOp> op =
         {};                       ///< The operation that was prevented, failed or delayed, if it concerned one of SQLite's files.
     std::optional<int> call = {}; ///< The index of the intercepted call at which the fault was injected.
+    std::optional<InterceptedSyscall> target = {};   ///< That call.
+    std::optional<InterceptedSyscall> timedOut = {}; ///< The lock request that timed out.
+    int timeouts = 0;                                ///< How often it did.
 };
 
 struct ExecutedStep
@@ -79,7 +90,7 @@ struct HistoryResult
 {
     QList<ExecutedStep> steps;
     std::optional<Violation> violation = {};
-    bool isHang = false;     ///< The violation is a run that did not end.
+    bool isHang = false;     ///< The violation is a run that exceeded a limit in real time.
     bool needsClock = false; ///< Inconclusive: time had to pass, and the program's clock cannot be moved.
 };
 

@@ -2,7 +2,7 @@
 
 #include "durability/exploration.h"
 #include "program/disktrace.h"
-#include "program/programcommand.h"
+#include "program/tracerecorder.h"
 
 #include <algorithm>
 #include <tuple>
@@ -15,13 +15,30 @@ namespace {
 /// The simplest disk states come first and show nearly every outcome. Exploring the rest would take seconds.
 constexpr quint64 kStatesPerCut = 2000;
 
-/// Whether the program stores data beside the database. Recovery might need it, and the model omits it. Empty files, such as
-/// locks, do not count.
-bool usesExtraFiles(const ObservedRun &run)
+/// The files beside the database that contain data. The model omits them. Empty files, such as locks, do not count.
+QStringList extraFilesIn(const FolderState &files)
 {
-    return std::ranges::any_of(run.snapshots(), [](const FolderSnapshot &one) {
-        return one.files.without({requestfile::name, requestfile::journalName, requestfile::walName}).bytes() > 0;
-    });
+    const FolderState extra = files.without({requestfile::name, requestfile::journalName, requestfile::walName});
+    QStringList names = extra.files().keys();
+    names.removeIf([&extra](const QString &name) { return extra.file(name).isEmpty(); });
+    return names;
+}
+
+/// Recovery might need these files. Any other may be lost entirely, so the model can leave it out.
+QStringList syncedExtraFiles(const ObservedRun &run)
+{
+    QStringList names;
+    for (const auto &[call, snapshot] : run.calls()) {
+        const QStringList extra = extraFilesIn(run.snapshots()[snapshot].files);
+        if (call.kind == InterceptedSyscall::Kind::SyncAll)
+            names += extra;
+        else if (call.kind == InterceptedSyscall::Kind::Sync && extra.contains(call.file))
+            names << call.file;
+    }
+    // Name what the program's author knows, not a journal or a temporary file.
+    const QStringList atEnd = extraFilesIn(run.snapshots().back().files);
+    names.removeDuplicates();
+    return names.isEmpty() || atEnd.isEmpty() ? names : atEnd;
 }
 
 QList<Cut> cutsOf(const Trace &trace, int acknowledged)
@@ -44,17 +61,18 @@ QList<Counts> countsAfterKills(const ObservedRun &run, const std::vector<CrashSt
 
 } // namespace
 
-PowerCuts simulatePowerCuts(const ObservedRun &run, const QByteArray &output, const std::vector<CrashStateClass> &classes,
-                            const std::stop_token &stop)
+PowerCuts simulatePowerCuts(const ObservedRun &run, const QList<TraceEntry> &entries, const ProgramAnswer &answer,
+                            const std::vector<CrashStateClass> &classes, const std::stop_token &stop)
 {
     PowerCuts result;
-    const auto answer = ProgramAnswer::parse(output);
     const auto last = std::ranges::max_element(classes, {}, [](const CrashStateClass &one) { return one.snapshots.back(); });
-    if (!answer || last == classes.end())
+    if (last == classes.end())
         return result;
-    const Trace trace = diskTraceOf(run, answer->end, last->contents.counts());
+    QList<int> callOfOperation;
+    const Trace trace = diskTraceOf(run, answer.end, last->contents.counts(), &callOfOperation);
     const Recovered atEnd = Recovery().recover(replay(trace));
-    result.isSupported = !usesExtraFiles(run) && atEnd.intact && atEnd.counts == last->contents.counts();
+    result.unsupportedFiles = syncedExtraFiles(run);
+    result.isSupported = result.unsupportedFiles.isEmpty() && atEnd.intact && atEnd.counts == last->contents.counts();
     if (!result.isSupported)
         return result;
     const auto exploreCuts = [&](const Trace &operations, int acknowledged) {
@@ -66,7 +84,7 @@ PowerCuts simulatePowerCuts(const ObservedRun &run, const QByteArray &output, co
     };
     // Test cuts after the reply first: an acknowledged client never retries, so they can lose the most.
     for (const bool afterReply : {true, false}) {
-        const QList<Counts> known = countsAfterKills(run, classes, afterReply ? answer->end : 0);
+        const QList<Counts> known = countsAfterKills(run, classes, afterReply ? answer.end : 0);
         QList<OutcomeClass> outcomes = exploreCuts(trace, afterReply).classes;
         // Report missing rows before corruption, because they are easier to understand.
         std::stable_sort(outcomes.begin(), outcomes.end(), [](const OutcomeClass &a, const OutcomeClass &b) {
@@ -81,15 +99,27 @@ PowerCuts simulatePowerCuts(const ObservedRun &run, const QByteArray &output, co
                                    (!one.outcome.silent || (afterReply && !atEnd.altered));
             const auto counts = isCorrupt ? std::nullopt : std::optional(one.outcome.counts);
             const bool isListed = std::ranges::any_of(result.findings, [&](const auto &other) { return other.counts == counts; });
-            if (!isListed && (!counts || !known.contains(*counts)))
-                result.findings.append(
-                    {afterReply ? std::optional(answer->reply) : std::nullopt, counts, {trace, one.story}, one.example});
+            const bool isLikeKill = counts && known.contains(*counts);
+            const int cutCall = callOfOperation.value(one.story.cut.afterOps, int(run.calls().size()));
+            const PowerCutFinding finding{afterReply ? std::optional(answer.reply) : std::nullopt,
+                                          counts,
+                                          {trace, one.story},
+                                          one.example,
+                                          traceBefore(entries, cutCall),
+                                          {},
+                                          isLikeKill};
+            if (!isListed && !isLikeKill)
+                result.findings << finding;
+            if (isLikeKill && afterReply)
+                result.harmless = finding;
         }
     }
     if (result.findings.isEmpty()) {
         const Trace unsafe = withUnsafeDeletions(trace);
         result.mayUndo = exploreCuts(unsafe, 1).anyLost();
     }
+    if (const QStringList extra = extraFilesIn(run.snapshots().back().files); !extra.isEmpty())
+        result.findings.append({answer.reply, atEnd.counts, {trace, {}}, replay(trace), entries, extra});
     return result;
 }
 

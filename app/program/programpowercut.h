@@ -4,6 +4,7 @@
 #include "durability/story.h"
 #include "labfile/diskstate.h"
 #include "program/crashstateclass.h"
+#include "program/replyreader.h"
 
 #include <stop_token>
 
@@ -22,21 +23,26 @@ struct PowerCutFinding
     std::optional<Reply> reply;   ///< What the client had already received.
     std::optional<Counts> counts; ///< None if the file is corrupt.
     PowerLoss loss;
-    DiskState disk; ///< The files after the restart, before recovery.
+    DiskState disk;               ///< The files after the restart, before recovery.
+    QList<TraceEntry> trace = {}; ///< What the program had done by then.
+    /// If set, SQLite's files are complete, and these other files have lost their data because they were never synced.
+    QStringList lostFiles = {};
+    bool isHarmless = false; ///< Only an example: a kill can leave the same rows.
 };
 
 struct PowerCuts
 {
-    bool isSupported = false; ///< False if the disk model cannot represent the program's file use; nothing was tested.
+    bool isSupported = false;          ///< False if the disk model cannot represent the program's file use; nothing was tested.
+    QStringList unsupportedFiles = {}; ///< The synced files beside the database that are the reason.
     QList<PowerCutFinding> findings;
+    std::optional<PowerCutFinding> harmless = {}; ///< A cut after the reply that leaves the same rows as a kill, to show.
     int cutPoints = 0;
     quint64 states = 0;   ///< Disk states explored.
     bool mayUndo = false; ///< A deleted journal can reappear and roll back the last acknowledged commit.
 };
 
-/// Replays a run without faults in the disk model. `output` is its standard output, and `classes` are the states that kills can
-/// leave; those are left out.
-PowerCuts simulatePowerCuts(const ObservedRun &run, const QByteArray &output, const std::vector<CrashStateClass> &classes,
-                            const std::stop_token &stop);
+/// Replays a run without faults in the disk model. `classes` are the states that kills can leave; those are left out.
+PowerCuts simulatePowerCuts(const ObservedRun &run, const QList<TraceEntry> &entries, const ProgramAnswer &answer,
+                            const std::vector<CrashStateClass> &classes, const std::stop_token &stop);
 
 } // namespace retrylab

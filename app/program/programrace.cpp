@@ -3,7 +3,6 @@
 #include "program/observedrun.h"
 
 #include <QDeadlineTimer>
-#include <QFile>
 
 #include <chrono>
 #include <condition_variable>
@@ -13,18 +12,6 @@
 namespace retrylab {
 
 namespace {
-
-/// /proc/locks marks each blocked request with "->".
-bool isBlockedOnLock(int process)
-{
-    QFile locks(QStringLiteral("/proc/locks"));
-    const QByteArray owner = ' ' + QByteArray::number(process) + ' ';
-    for (const QByteArray &line : (locks.open(QIODevice::ReadOnly) ? locks.readAll() : QByteArray()).split('\n')) {
-        if (line.contains("->") && line.contains(owner))
-            return true;
-    }
-    return false;
-}
 
 class RaceScheduler
 {
@@ -38,21 +25,22 @@ public:
         std::unique_lock lock(m_mutex);
         Process &self = m_processes[process];
         ++self.calls;
-        self.blockingThread = 0;
+        self.isBlocked = {};
         if (call.kind == Kind::Output || call.kind == Kind::Sync || call.kind == Kind::SyncAll)
             return SyscallAction::Allow;
         waitForTurn(process, lock);
         if (process == 0 && m_points.includes(call) && m_pointsLeft-- == 0) {
-            m_pausedOp = fileOpOf(call);
+            m_paused = call;
             m_pausedCall = self.calls - 1;
             yield(process, lock);
         }
-        self.blockingThread = call.mayBlock ? call.thread : 0;
+        self.isBlocked = call.isBlocked;
         if (call.kind != Kind::Sleep)
             return SyscallAction::Allow;
         if (++self.sleeps > m_setup.sleeps + kMaxSleeps)
             return SyscallAction::Kill;
-        if (self.sleeps > m_setup.sleeps && m_pausedCall && (process == 0 || !m_setup.outlastsWaits))
+        const bool isWaiting = call.sleep == SleepKind::BusyHandler || self.sleeps > m_setup.sleeps;
+        if (m_pausedCall && (call.sleep == SleepKind::Blocked || (isWaiting && (process == 0 || !m_setup.outlastsWaits))))
             yield(process, lock);
         return SyscallAction::Skip;
     }
@@ -71,14 +59,14 @@ public:
         m_changed.notify_all();
     }
     std::optional<int> pausedCall() const { return m_pausedCall; }
-    std::optional<FileOp> pausedOp() const { return m_pausedOp; }
+    std::optional<InterceptedSyscall> paused() const { return m_paused; }
 
 private:
     struct Process
     {
         int calls = 0;
         int sleeps = 0;
-        int blockingThread = 0; ///< Set if its last call was a lock request that waits in the kernel.
+        std::function<bool()> isBlocked; ///< Set if its last call was a lock request that waits in the kernel.
         bool hasEnded = false;
     };
 
@@ -95,7 +83,7 @@ private:
         const Process &other = m_processes[1 - process];
         const QDeadlineTimer stall(m_setup.stallMs);
         while (!m_changed.wait_for(lock, kPollInterval, [&] { return m_turn == process || other.hasEnded; })) {
-            if (stall.hasExpired() || (other.blockingThread != 0 && isBlockedOnLock(other.blockingThread)))
+            if (stall.hasExpired() || (other.isBlocked && other.isBlocked()))
                 m_turn = process;
         }
     }
@@ -107,7 +95,7 @@ private:
     std::size_t m_turn = 0;
     PreemptionPoints m_points;
     int m_pointsLeft;
-    std::optional<FileOp> m_pausedOp;
+    std::optional<InterceptedSyscall> m_paused;
     std::optional<int> m_pausedCall;
 };
 
@@ -124,7 +112,6 @@ ProgramRace race(RaceSetup setup)
     RaceScheduler scheduler(setup);
     ProgramRace result{{ProgramEnd(), ProgramEnd()}};
     const auto run = [&](std::size_t process, TracedCommand &command) {
-        command.withLocks = true;
         command.onSyscall = [&scheduler, process](const InterceptedSyscall &call) { return scheduler.onSyscall(process, call); };
         result.ends[process] = runTraced(command);
         scheduler.onExit(process);
@@ -136,7 +123,7 @@ ProgramRace race(RaceSetup setup)
     run(0, setup.first);
     second.join();
     result.pausedCall = scheduler.pausedCall();
-    result.pausedOp = scheduler.pausedOp();
+    result.paused = scheduler.paused();
     return result;
 }
 

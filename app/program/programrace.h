@@ -1,6 +1,5 @@
 #pragma once
 
-#include "labfile/fileop.h"
 #include "program/tracedcommand.h"
 
 #include <array>
@@ -33,8 +32,8 @@ struct RaceSetup
 struct ProgramRace
 {
     std::array<Result<ProgramEnd>, 2> ends;
-    std::optional<int> pausedCall = {};  ///< The index of the intercepted call, if the first run reached the preemption point.
-    std::optional<FileOp> pausedOp = {}; ///< Set if that call is a write.
+    std::optional<int> pausedCall = {}; ///< The index of the intercepted call, if the first run reached the preemption point.
+    std::optional<InterceptedSyscall> paused = {}; ///< That call.
 };
 
 /// Runs two programs under a cooperative scheduler with one preemption. The second starts when the first is paused. A run that

@@ -16,21 +16,39 @@ struct ProgramFailure
     /// The last step with a fault, or else the last step.
     const ExecutedStep &cause() const;
     QString lesson() const; ///< The ID of the built-in lesson that explains it.
+    /// Whether a request without any fault was acknowledged, but left no job at all.
+    bool isUncommitted() const;
 };
 
 struct CheckResult
 {
     enum class Status { Passed, Failed, NotRun };
     /// Why a check was not run.
-    enum class Reason { Unfinished, Prerequisite, NotRequested, NoClock, NeedsClockToDecide, NoDiskModel, NoFaultPoints };
+    enum class Reason {
+        Unfinished,
+        Prerequisite,
+        NotRequested,
+        NoClock,
+        NeedsClockToDecide,
+        NoDiskModel,
+        NoFaultPoints,
+        NotTraced
+    };
 
     ProgramCheck check = ProgramCheck::NewRequest;
     Status status = Status::NotRun;
     Reason reason = Reason::Unfinished;
     ProgramCheck prerequisite = ProgramCheck::NewRequest; ///< The one that did not pass.
+    QString detail =
+        {}; ///< NotTraced and NoClock: why the program is not traced. NoDiskModel: the files, if they are the reason.
     QList<ProgramFailure> failures = {};
     int histories = 0;
     qint64 elapsedMs = 0;
+    bool mayUndo = false;                     ///< For the power cut; see ProgramPower.
+    QList<QList<ExecutedStep>> survived = {}; ///< The histories that passed, if ProgramAttackOptions::keepsHistories.
+
+    /// It was requested and could apply, but a limit of the tracer prevents a verdict.
+    bool isUndecided() const { return reason == Reason::NeedsClockToDecide || reason == Reason::NotTraced; }
 };
 
 /// Why testing could not start or continue.
@@ -56,11 +74,13 @@ struct ProgramReport
     ProgramReport();
 
     QList<CheckResult> checks; ///< All of them, in the order of ProgramCheck.
-    int killPoints = 0;        ///< Snapshots that a kill of the first request can leave.
-    int states = 0;            ///< Their equivalence classes after recovery.
-    int interleavings = 0;     ///< Races of two copies of the first request.
-    int runs = 0;              ///< Executions of the program.
-    bool complete = false;     ///< Testing did not stop early, and no check was left undecided.
+    TracerKind tracer = TracerKind::None;
+    QString fallbackReason; ///< Why a Python program was not followed by the runner. Empty if it was.
+    int killPoints = 0;     ///< Snapshots that a kill of the first request can leave.
+    int states = 0;         ///< Their equivalence classes after recovery.
+    int interleavings = 0;  ///< Races of two copies of the first request.
+    int runs = 0;           ///< Executions of the program.
+    bool complete = false;  ///< Testing did not stop early, and no check was left undecided.
     /// The reply and the rows after a retry with the records deleted. Not a failure: no program can detect that duplicate.
     std::optional<Reply> withoutRecords;
     Counts afterRecords;

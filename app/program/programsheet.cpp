@@ -5,6 +5,9 @@
 #include "program/failuretext.h"
 #include "program/programtext.h"
 
+#include <algorithm>
+#include <utility>
+
 namespace retrylab {
 
 using namespace Qt::StringLiterals;
@@ -39,6 +42,29 @@ QVariantList failureRow(const ProgramFailure &failure)
             programFaultId(failure.violation.fault)};
 }
 
+/// What each process of a failure did, in order.
+QVariantList traceFacts(const ProgramFailure &failure)
+{
+    static const QStringList kinds = u"sql file unlock lock-wait sleep output exception"_s.split(u' '); // As TraceEntry::Kind.
+    QMap<quint64, QVariant> byOrder;
+    QVariantList all;
+    for (qsizetype step = 0; step < failure.steps.size(); ++step) {
+        const QList<ProgramRun> &runs = failure.steps[step].result.runs;
+        for (qsizetype run = 0; run < runs.size(); ++run) {
+            for (const TraceEntry &entry : runs[run].end.trace) {
+                byOrder[entry.order] = QVariantMap{{u"step"_s, step + 1},
+                                                   {u"process"_s, runs.size() - run},
+                                                   {u"kind"_s, kinds[int(entry.kind)]},
+                                                   {u"text"_s, entry.text},
+                                                   {u"file"_s, entry.source ? QVariant(entry.source->file) : QVariant()},
+                                                   {u"line"_s, entry.source ? QVariant(entry.source->line) : QVariant()}};
+            }
+        }
+        all += std::exchange(byOrder, {}).values();
+    }
+    return all;
+}
+
 QVariantList checkFacts(const ProgramReport &report)
 {
     QVariantList all;
@@ -47,8 +73,10 @@ QVariantList checkFacts(const ProgramReport &report)
                           {u"status"_s, checkStatusId(result.status)},
                           {u"histories"_s, result.histories},
                           {u"details"_s, checkDetails(result).join(u'\n')}};
-        if (!result.failures.isEmpty())
+        if (!result.failures.isEmpty()) {
             facts.insert(u"lesson"_s, result.failures.constFirst().lesson());
+            facts.insert(u"trace"_s, traceFacts(result.failures.constFirst()));
+        }
         all << facts;
     }
     return all;
@@ -93,6 +121,11 @@ Sheet failureSheet(const ProgramReport &report, const ProgramCommand &command)
     sheet.facts = {{u"program"_s, command.text()},      {u"moments"_s, report.killPoints}, {u"states"_s, report.states},
                    {u"orders"_s, report.interleavings}, {u"runs"_s, report.runs},          {u"complete"_s, report.complete},
                    {u"sqlite"_s, sqliteVersion()},      {u"checks"_s, checkFacts(report)}};
+    sheet.facts[u"tracer"_s] = report.tracer == TracerKind::Python    ? u"python"_s
+                               : report.tracer == TracerKind::Seccomp ? u"seccomp"_s
+                                                                      : u"none"_s;
+    if (report.trouble)
+        sheet.facts[u"error"_s] = programErrorText(*report.trouble);
     if (report.withoutRecords) {
         sheet.facts[u"without_records"_s] = QVariantMap{{u"answer"_s, replyWord(report.withoutRecords->kind)},
                                                         {u"jobs"_s, report.afterRecords.jobs},
@@ -103,6 +136,25 @@ Sheet failureSheet(const ProgramReport &report, const ProgramCommand &command)
                                                   {u"moments"_s, report.power->cutPoints},
                                                   {u"disk_states"_s, report.power->states},
                                                   {u"may_undo_last"_s, report.power->mayUndo}};
+    }
+    return sheet;
+}
+
+Sheet withUndecidedChecks(Sheet sheet, const ProgramReport &report)
+{
+    const auto source = report.trouble ? exceptionLine(report.trouble->end.errorOutput) : std::nullopt;
+    for (const CheckResult &result : report.checks) {
+        if (!result.isUndecided() && !(report.trouble && result.status == CheckResult::Status::NotRun))
+            continue;
+        QVariantList row{programCheckId(result.check),
+                         {},
+                         {},
+                         source ? QVariant(source->file) : QVariant(),
+                         source ? QVariant(source->line) : QVariant()};
+        row.resize(sheet.columns.size() - 1);
+        sheet.rows.append(row << checkStatusId(result.status));
+        if (report.trouble)
+            break;
     }
     return sheet;
 }

@@ -9,7 +9,6 @@
 #include <QRegularExpression>
 
 #include <algorithm>
-#include <utility>
 
 namespace retrylab {
 
@@ -48,7 +47,13 @@ QString reasonText(const CheckResult &result)
     case CheckResult::Reason::NotRequested:
         return ProgramText::tr("This check was not requested.") +
                (result.check == ProgramCheck::PowerCut ? QStringLiteral(" (--power-cut)") : QString());
+    case CheckResult::Reason::NotTraced:
+        return (ProgramText::tr("Faults cannot be injected, because Retry Lab cannot follow this program here.") + u' ' +
+                result.detail)
+            .trimmed();
     case CheckResult::Reason::NoClock:
+        if (!result.detail.isEmpty())
+            return ProgramText::tr("The program’s clock cannot be moved.") + u' ' + result.detail;
         return ProgramText::tr(
             "The program’s clock cannot be moved, for example because it is statically linked or written in Go.");
     case CheckResult::Reason::NeedsClockToDecide:
@@ -56,12 +61,21 @@ QString reasonText(const CheckResult &result)
             "After a fault, the program does not reply. It may be waiting for a lease to expire, but its clock "
             "cannot be moved to find out.");
     case CheckResult::Reason::NoDiskModel:
-        return ProgramText::tr(
-            "The program stores data in other files next to FILE, or uses FILE in a way that the disk model does not support.");
+        return result.detail.isEmpty()
+                   ? ProgramText::tr("The program uses FILE in a way that the disk model does not support.")
+                   : ProgramText::tr("The program syncs other files next to FILE, which the disk model does not cover: %1")
+                         .arg(result.detail);
     case CheckResult::Reason::NoFaultPoints:
         return ProgramText::tr("The program makes no system call at which this fault could be injected.");
     }
     return {};
+}
+
+QString lastCommitWarning()
+{
+    return ProgramText::tr(
+        "This check accepts SQLite’s default, synchronous=FULL. In DELETE mode, however, only synchronous=EXTRA "
+        "protects the last commit: with FULL, a power cut just after it can still roll it back.");
 }
 
 } // namespace
@@ -84,22 +98,22 @@ QStringList checkDetails(const CheckResult &result)
 {
     if (result.status == CheckResult::Status::NotRun)
         return {reasonText(result)};
-    if (result.status == CheckResult::Status::Passed && result.check == ProgramCheck::PowerCut && result.histories == 0)
-        return {ProgramText::tr(
-            "No failure. Every simulated power cut leaves the same rows as a kill, and the program recovers from those.")};
+    if (result.status == CheckResult::Status::Passed && result.check == ProgramCheck::PowerCut) {
+        const QString passed = result.histories == 0 ? ProgramText::tr("No failure. Every simulated power cut leaves the same "
+                                                                       "rows as a kill, and the program recovers from those.")
+                                                     : ProgramText::tr("No failure. Histories tested: %1.").arg(result.histories);
+        return result.mayUndo ? QStringList{passed, lastCommitWarning()} : QStringList{passed};
+    }
     if (result.status == CheckResult::Status::Passed)
         return {ProgramText::tr("No failure. Histories tested: %1.").arg(result.histories)};
-    QStringList lines;
-    bool hasMissingReply = false;
-    for (const ProgramFailure &failure : result.failures) {
-        // Missing replies differ only in what the file holds meanwhile, so one is enough.
-        if (const auto &exchange = failure.violation.exchange;
-            exchange && !exchange->reply && std::exchange(hasMissingReply, true))
-            continue;
-        if (!lines.isEmpty())
-            lines << QString();
-        lines << ProgramText::tr("Failure: %1").arg(programFaultWord(failure.violation.fault)) << storyOf(failure);
-    }
+    // The failures of one check nearly always have one cause, so only the first gets a history.
+    QStringList faults;
+    for (const ProgramFailure &failure : result.failures)
+        faults << programFaultWord(failure.violation.fault);
+    QStringList lines = QStringList{ProgramText::tr("Failure: %1").arg(faults.takeFirst())} +
+                        storyOf(result.failures.constFirst());
+    if (!faults.isEmpty())
+        lines << ProgramText::tr("Other outcomes of this check: %1.").arg(faults.join(QStringLiteral(", ")));
     return lines;
 }
 
@@ -111,6 +125,9 @@ QStringList programSummary(const ProgramReport &report)
                           .arg(report.count(Status::Passed))
                           .arg(report.count(Status::Failed))
                           .arg(report.count(Status::NotRun))};
+    if (!report.fallbackReason.isEmpty() && report.tracer == TracerKind::Seccomp)
+        lines << report.fallbackReason + u' ' +
+                     ProgramText::tr("It was traced with seccomp instead, which works only on Linux and shows no source lines.");
     if (const auto first = std::ranges::find(report.checks, Status::Failed, &CheckResult::status); first != report.checks.end())
         return lines << ProgramText::tr("Start with “%1”.").arg(programCheckTitle(first->check));
     if (report.power && report.power->isSupported) {
@@ -118,8 +135,7 @@ QStringList programSummary(const ProgramReport &report)
                      .arg(locale.toString(report.power->cutPoints), locale.toString(report.power->states));
     }
     if (report.power && report.power->mayUndo)
-        lines << ProgramText::tr("The check accepts SQLite’s default level, FULL; strictly, only synchronous=EXTRA keeps a power "
-                                 "cut from undoing the very last COMMIT.");
+        lines << lastCommitWarning();
     if (report.afterRecords.jobs > 1)
         lines << ProgramText::tr("As with any design, a retry repeats the job once its record is deleted, so keep records for as "
                                  "long as clients may retry.");
@@ -138,9 +154,13 @@ QString programErrorText(const ProgramError &error)
         text = endText(error.end) + u' ' + ProgramText::tr("It must print a line with NEW n, REPLAY n or PAYLOAD_CONFLICT.");
         if (!error.end.output.trimmed().isEmpty())
             text += u' ' + ProgramText::tr("Output: “%1”").arg(lastLine(error.end.output));
+        if (error.end.errorOutput.contains("EOFError"))
+            text += u' ' + ProgramText::tr("The request is in the command-line arguments; standard input is empty.");
         break;
     case ProgramError::Kind::NeverWrote:
         text = ProgramText::tr("The program replied but never modified the SQLite file passed as its first argument.");
+        if (!error.end.otherFiles.isEmpty())
+            text += u' ' + ProgramText::tr("It wrote to %1 instead.").arg(error.end.otherFiles.join(QStringLiteral(", ")));
         break;
     case ProgramError::Kind::OtherFiles:
         text = ProgramText::tr("The program also writes to files that cannot be restored after a kill: %1. Store all state in "

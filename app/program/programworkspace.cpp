@@ -1,6 +1,10 @@
 #include "program/programworkspace.h"
 
+#include "i18n/contexts.h"
+#include "program/lockcontention.h"
 #include "program/programrace.h"
+#include "program/tracerecorder.h"
+#include "program/workingdirectory.h"
 
 #include <QDir>
 
@@ -24,20 +28,10 @@ bool canFail(const InterceptedSyscall &call)
     return call.kind == SyscallType::Write || call.kind == SyscallType::Resize || call.kind == SyscallType::Sync;
 }
 
-ProgramRun runOf(const Request &request, const ProgramEnd &end)
+Exchange exchangeOf(const Request &request, const QByteArray &output, const ReplyReader &reader)
 {
-    const auto answer = ProgramAnswer::parse(end.output);
-    return {{request, answer ? std::optional(answer->reply) : std::nullopt}, end};
-}
-
-/// Requests contain non-ASCII text, which some runtimes garble in other locales.
-bool isUtf8Locale()
-{
-    for (const char *name : {"LC_ALL", "LC_CTYPE", "LANG"}) {
-        if (const QByteArray value = qgetenv(name).toLower(); !value.isEmpty())
-            return value.contains("utf8") || value.contains("utf-8");
-    }
-    return false;
+    const auto answer = reader.read(output);
+    return {request, answer ? std::optional(answer->reply) : std::nullopt};
 }
 
 /// A client that stops waiting once a possibly blocked program keeps sleeping.
@@ -45,7 +39,7 @@ class ImpatientClient
 {
 public:
     ImpatientClient(ProgramWorkspace::Patience patience, const RunLimits &limits)
-        : m_isActive(patience == ProgramWorkspace::Patience::MayBeBlocked), m_sleepsLeft(limits.sleeps)
+        : m_isActive(patience == ProgramWorkspace::Patience::MayBeBlocked), m_sleepsLeft(limits.sleeps + 5)
     {
     }
     SyscallAction actionFor(const InterceptedSyscall &call)
@@ -62,27 +56,36 @@ private:
 
 } // namespace
 
-StepResult Observation::killedAt(const ProgramStep &kill) const
+StepResult Observation::killedAt(const ProgramStep &kill, const ReplyReader &reader) const
 {
     const std::size_t index = std::min(std::size_t(kill.point), trace.snapshots().size() - 1);
     const FolderSnapshot &snapshot = trace.snapshots()[index];
-    const ProgramEnd end{.reason = ProgramEnd::Reason::Killed,
-                         .output = result.runs.constFirst().end.output.left(kill.isReplyLost ? 0 : snapshot.outputSize)};
-    StepResult killed{.runs = {runOf(kill.request, end)}, .files = snapshot.files, .op = trace.nextOperation(index)};
+    const ProgramEnd &complete = result.runs.constFirst().end;
+    StepResult killed{.runs = {},
+                      .files = snapshot.files,
+                      .op = trace.nextOperation(index),
+                      .target = snapshot.next,
+                      .timedOut = result.timedOut};
     for (const CrashStateClass &one : classes) {
         if (std::ranges::binary_search(one.snapshots, index))
             killed.contents = one.contents;
     }
     if (snapshot.next)
-        killed.call = int(std::ranges::count_if(trace.calls(),
-                                                [index](const ProgramCall &one) { return one.snapshot <= index; })) -
-                      1;
+        killed.call = int(std::ranges::count_if(trace.calls(), [index](const auto &one) { return one.snapshot <= index; })) - 1;
+    const ProgramEnd end{.reason = ProgramEnd::Reason::Killed,
+                         .output = complete.output.left(kill.isReplyLost ? 0 : snapshot.outputSize),
+                         .trace = killed.call ? traceBefore(complete.trace, *killed.call) : complete.trace};
+    killed.runs.append({exchangeOf(kill.request, end.output, reader), end});
     return killed;
 }
 
-ProgramWorkspace::ProgramWorkspace(const QString &folder, ProgramCommand command)
-    : m_folder(createdFolder(folder)), m_file(m_folder + u'/' + requestfile::name), m_command(std::move(command)), m_clock(folder)
+ProgramWorkspace::ProgramWorkspace(const QString &folder, ProgramLaunch launch, TracerKind tracer)
+    : m_folder(createdFolder(folder)), m_file(m_folder + u'/' + requestfile::name),
+      m_workingDirectory(createWorkingDirectory(folder + QStringLiteral("-cwd"), launch.sourceFolders())),
+      m_launch(std::move(launch)), m_tracer(tracer)
 {
+    if (tracer == TracerKind::Seccomp)
+        m_preloading = m_clock.preloadEnvironment();
 }
 
 Result<FolderState> ProgramWorkspace::createDatabase(Journal journal)
@@ -104,23 +107,31 @@ Result<FolderState> ProgramWorkspace::withoutRecords(const FolderState &files)
 Result<> ProgramWorkspace::restore(const ProgramState &state)
 {
     m_clock.setHours(state.hours);
+    m_zone = state.zone;
     return state.files.write(m_folder);
 }
 
-TracedCommand ProgramWorkspace::commandFor(const Request &request, Patience patience) const
+TracedCommand ProgramWorkspace::commandFor(const Request &request, Patience patience)
 {
-    TracedCommand command{.argv = m_command.argumentsFor(m_file, request),
-                          .folder = m_folder,
-                          .extraEnvironment = m_usesClock ? m_clock.environment() : QList<QByteArray>(),
-                          .withLocks = true,
-                          .stop = m_stop,
-                          .timeoutMs = m_limits.replyMs};
-    command.extraEnvironment << QByteArrayLiteral("NO_COLOR=1");
-    if (!isUtf8Locale())
-        command.extraEnvironment << QByteArrayLiteral("LC_ALL=C.UTF-8");
+    TracedCommand command = m_launch.commandFor(m_tracer, {m_file, request.scope, request.rid, request.payload});
+    command.folder = m_folder;
+    command.workingDirectory = m_workingDirectory;
+    // POSIX and Windows both understand this form, in which the sign is reversed.
+    command.environment << m_preloading << QStringLiteral("TZ=%1%2").arg(m_zone == 0 ? u"UTC" : u"LOC").arg(-m_zone);
+    command.clock = &m_clock;
+    command.checksClock = patience == Patience::Unlimited;
+    command.stop = m_stop;
+    command.timeoutMs = m_limits.replyMs;
     if (patience != Patience::Unlimited)
         command.totalMs = patience == Patience::ReplyDue ? m_limits.replyMs : m_limits.blockedMs;
     return command;
+}
+
+ProgramRun ProgramWorkspace::runOf(const Request &request, ProgramEnd end) const
+{
+    for (QStringList *paths : {&end.otherFiles, &end.logs})
+        paths->replaceInStrings(m_workingDirectory + u'/', QString());
+    return {exchangeOf(request, end.output, m_replyReader), std::move(end)};
 }
 
 /// Copies the files before inspecting them, so that recovery is left to the program's next run.
@@ -131,27 +142,33 @@ StepResult ProgramWorkspace::resultOf(QList<ProgramRun> runs) const
     return result;
 }
 
-Result<Observation> ProgramWorkspace::observe(const ProgramState &state, const Request &request, Patience patience)
+Result<Observation> ProgramWorkspace::observe(const ProgramState &state, const ProgramStep &step, Patience patience)
 {
+    const Request &request = step.request;
+    const bool hasLockWait = step.timedOutLock >= 0;
     if (const auto restored = restore(state); !restored)
         return restored.error();
     Observation seen{ObservedRun(m_folder), {}};
     ImpatientClient client(patience, m_limits);
     PreemptionPoints points;
     bool isOverLimit = false, isWriting = false;
-    TracedCommand command = commandFor(request, patience);
+    LockContention contention(step.timedOutLock, step.timeouts);
+    std::optional<InterceptedSyscall> timedOut;
+    TracedCommand command = commandFor(request, hasLockWait ? Patience::ReplyDue : patience);
     command.onSyscall = [&](const InterceptedSyscall &call) {
-        if (patience == Patience::Unlimited && canFail(call) && seen.writes == 0) {
-            seen.readsShiftedClock = m_usesClock && m_clock.affects(call.thread);
-            seen.isPython = QFile::symLinkTarget(QStringLiteral("/proc/%1/exe").arg(call.thread)).contains(u"python");
-        }
         if (points.includes(call))
             seen.preemptions << isWriting;
         isWriting = call.holdsWriteLock.value_or(isWriting);
         seen.writes += canFail(call);
+        seen.locks += LockContention::canBeRefused(call);
         seen.sleeps += call.kind == SyscallType::Sleep;
         isOverLimit = !seen.trace.record(call);
-        return isOverLimit ? SyscallAction::Kill : client.actionFor(call);
+        const SyscallAction action = isOverLimit   ? SyscallAction::Kill
+                                     : hasLockWait ? contention.actionFor(call)
+                                                   : client.actionFor(call);
+        if (action == SyscallAction::Busy && !timedOut)
+            timedOut = call;
+        return action;
     };
     Result<ProgramEnd> end = runTraced(command);
     if (!end)
@@ -159,7 +176,12 @@ Result<Observation> ProgramWorkspace::observe(const ProgramState &state, const R
     if (isOverLimit)
         end->reason = ProgramEnd::Reason::WroteTooMuch;
     seen.trace.finish(*end);
+    if (const QString file = m_tracer == TracerKind::Python ? seen.trace.unannouncedChange() : QString(); !file.isEmpty())
+        return Error{ErrorCode::CannotHold,
+                     {},
+                     ProgramText::tr("The program writes in a way that Retry Lab cannot follow (%1).").arg(file)};
     seen.result = resultOf({runOf(request, *end)});
+    seen.result.timedOut = timedOut;
     if (patience == Patience::Unlimited && !seen.result.runs.constFirst().endedByItself())
         return seen; // The snapshots may be huge, and will not be used.
     auto classes = classifyCrashStates(seen.trace, m_folder);
@@ -173,57 +195,69 @@ Result<StepResult> ProgramWorkspace::execute(const ProgramState &state, const Pr
 {
     if (const auto restored = restore(state); !restored)
         return restored.error();
-    return step.isRace() ? runRace(step, state.hours) : step.cut ? cutPower(step) : send(step, patience);
+    return step.isRace() ? runRace(step) : step.cut ? cutPower(step) : send(step, patience);
 }
 
 Result<StepResult> ProgramWorkspace::send(const ProgramStep &step, Patience patience)
 {
     constexpr int kMaxRefusedWrites = 200; // Retrying forever on a full disk is not a failure: it promises nothing.
     ImpatientClient client(patience, m_limits);
-    std::optional<InterceptedSyscall> failed;
-    int calls = 0, writes = 0, failedIndex = 0;
-    TracedCommand command = commandFor(step.request, patience);
-    command.onSyscall = [&](const InterceptedSyscall &call) {
-        ++calls;
+    LockContention contention(step.point, step.kind == ProgramStep::Kind::LockTimeout ? step.timeouts : 0);
+    int calls = 0, writes = 0;
+    const auto actionFor = [&](const InterceptedSyscall &call) {
+        if (step.isLockWait())
+            return contention.actionFor(call);
         if (!canFail(call))
             return client.actionFor(call);
         const int write = writes++;
-        if (step.kind != ProgramStep::Kind::FullDisk && (step.kind != ProgramStep::Kind::WriteError || write != step.point))
-            return SyscallAction::Allow;
-        if (!failed) {
+        if (step.kind == ProgramStep::Kind::FullDisk)
+            return write > kMaxRefusedWrites ? SyscallAction::Kill : SyscallAction::NoSpace;
+        return step.kind == ProgramStep::Kind::WriteError && write == step.point ? SyscallAction::NoSpace : SyscallAction::Allow;
+    };
+    std::optional<InterceptedSyscall> failed;
+    std::optional<int> failedIndex;
+    // A lock wait makes thousands of calls, which a busy machine must have time for.
+    TracedCommand command = commandFor(step.request, step.isLockWait() ? Patience::ReplyDue : patience);
+    command.onSyscall = [&](const InterceptedSyscall &call) {
+        const SyscallAction action = actionFor(call);
+        if (!failed && (action == SyscallAction::NoSpace || action == SyscallAction::Busy)) {
             failed = call;
-            failedIndex = calls - 1;
+            failedIndex = calls;
         }
-        return step.kind == ProgramStep::Kind::FullDisk && write > kMaxRefusedWrites ? SyscallAction::Kill
-                                                                                     : SyscallAction::NoSpace;
+        ++calls;
+        return action;
     };
     const auto end = runTraced(command);
     if (!end)
         return end.error();
     StepResult result = resultOf({runOf(step.request, *end)});
-    if (failed) {
-        result.op = fileOpOf(*failed);
-        result.call = failedIndex;
-    }
+    result.op = failed ? fileOpOf(*failed) : std::nullopt;
+    result.call = failedIndex;
+    result.target = failed;
+    result.timedOut = step.isLockWait() ? failed : std::nullopt;
+    result.timeouts = contention.waits();
     return result;
 }
 
-Result<StepResult> ProgramWorkspace::runRace(const ProgramStep &step, int hours)
+Result<StepResult> ProgramWorkspace::runRace(const ProgramStep &step)
 {
+    constexpr qint64 kHourUs = 3'600'000'000;
+    const bool isSlow = step.kind == ProgramStep::Kind::SlowRace;
     const ProgramRace raced = race({.first = commandFor(step.request, Patience::ReplyDue),
                                     .second = commandFor(step.rival, Patience::ReplyDue),
                                     .point = step.point,
                                     .sleeps = m_limits.sleeps,
                                     .stallMs = m_limits.blockedMs,
-                                    .outlastsWaits = step.kind == ProgramStep::Kind::SlowRace,
-                                    .onPause = [&] { m_clock.setHours(hours + (step.kind == ProgramStep::Kind::SlowRace)); }});
+                                    .outlastsWaits = isSlow,
+                                    .onPause = [&] { m_clock.advance(isSlow ? kHourUs : 0); }});
     for (const Result<ProgramEnd> &end : raced.ends) {
         if (!end)
             return end.error();
     }
     StepResult result = resultOf({runOf(step.rival, *raced.ends[1]), runOf(step.request, *raced.ends[0])});
+    result.op = raced.paused ? fileOpOf(*raced.paused) : std::nullopt;
     result.call = raced.pausedCall;
-    result.op = raced.pausedOp;
+    result.target = raced.paused;
     return result;
 }
 
@@ -231,25 +265,12 @@ Result<StepResult> ProgramWorkspace::cutPower(const ProgramStep &step)
 {
     if (const auto written = writeState(step.cut->disk, m_folder, requestfile::name); !written)
         return written.error();
-    return resultOf({{{step.request, step.cut->reply}, {.reason = ProgramEnd::Reason::Killed}}});
-}
-
-std::optional<SourceLine> ProgramWorkspace::locate(const ProgramState &state, const Request &request, std::optional<int> call)
-{
-    if (!restore(state))
-        return std::nullopt;
-    ImpatientClient client(Patience::MayBeBlocked, m_limits);
-    int calls = 0;
-    TracedCommand command = commandFor(request, Patience::MayBeBlocked);
-    command.extraEnvironment << QByteArrayLiteral("PYTHONFAULTHANDLER=1");
-    command.onSyscall = [&](const InterceptedSyscall &one) {
-        const bool isWaiting = client.actionFor(one) == SyscallAction::Kill;
-        const bool isTarget = call ? calls++ == *call
-                                   : isWaiting || one.isStandardOutput || (canFail(one) && !one.file.endsWith(u"-shm"));
-        return isTarget ? SyscallAction::Abort : one.kind == SyscallType::Sleep ? SyscallAction::Skip : SyscallAction::Allow;
-    };
-    const auto end = runTraced(command);
-    return end && end->reason == ProgramEnd::Reason::Killed ? abortedLine(end->errorOutput) : std::nullopt;
+    for (const QString &name : step.cut->lostFiles) { // The name may have reached the disk, but not the data.
+        QFile file(m_folder + u'/' + name);
+        if (!QDir().mkpath(QFileInfo(file).path()) || !file.open(QIODevice::WriteOnly))
+            return Error{ErrorCode::CannotCreate, file.fileName(), file.errorString()};
+    }
+    return resultOf({{{step.request, step.cut->reply}, {.reason = ProgramEnd::Reason::Killed, .trace = step.cut->trace}}});
 }
 
 } // namespace retrylab

@@ -1,8 +1,9 @@
 #pragma once
 
 #include "program/crashstateclass.h"
-#include "program/programcommand.h"
 #include "program/programhistory.h"
+#include "program/programlaunch.h"
+#include "program/replyreader.h"
 #include "program/shiftedclock.h"
 
 namespace retrylab {
@@ -12,7 +13,7 @@ struct RunLimits
 {
     int replyMs = 0;   ///< For a reply that is due. Exceeding it is a hang.
     int blockedMs = 0; ///< While a fault may be blocking the program. Giving up early is harmless: it is one more kill.
-    int sleeps = 0;    ///< A program that sleeps more often than this is blocked.
+    int sleeps = 0;    ///< Of a run without faults. A program that sleeps more often is waiting for something.
 };
 
 /// A run without faults, with the points at which faults can be injected.
@@ -23,12 +24,11 @@ struct Observation
     std::vector<CrashStateClass> classes = {};
     QList<bool> preemptions = {}; ///< For each preemption point, whether the program already holds SQLite's write lock.
     int writes = 0;               ///< File operations that can fail.
+    int locks = 0;                ///< Lock requests that can time out.
     int sleeps = 0;
-    bool readsShiftedClock = false;
-    bool isPython = false;
 
     /// The result of a kill in this snapshot. A kill loses nothing but the process, so the snapshot is what it leaves.
-    StepResult killedAt(const ProgramStep &kill) const;
+    StepResult killedAt(const ProgramStep &kill, const ReplyReader &reader) const;
 };
 
 /// Runs a program in a folder of its own. Each call first restores the given state. Use it from one thread at a time.
@@ -37,34 +37,38 @@ class ProgramWorkspace
 public:
     enum class Patience { Unlimited, ReplyDue, MayBeBlocked };
 
-    /// Creates the folder, and files next to it.
-    ProgramWorkspace(const QString &folder, ProgramCommand command);
+    /// Creates the folder, and the program's working directory next to it.
+    ProgramWorkspace(const QString &folder, ProgramLaunch launch, TracerKind tracer);
 
     void setLimits(RunLimits limits) { m_limits = limits; }
     void setStopToken(std::stop_token stop) { m_stop = std::move(stop); }
-    void disableClock() { m_usesClock = false; }
+    void disablePreloading() { m_preloading.clear(); }
+    void setReplyReader(ReplyReader reader) { m_replyReader = std::move(reader); }
+    const ReplyReader &replyReader() const { return m_replyReader; }
 
     Result<FolderState> createDatabase(Journal journal);
     Result<FolderState> withoutRecords(const FolderState &files);
-    Result<Observation> observe(const ProgramState &state, const Request &request, Patience patience);
-    /// For every kind of step except Wait and Kill.
+    /// Runs the step's request without a fault, except for its `timedOutLock`.
+    Result<Observation> observe(const ProgramState &state, const ProgramStep &step, Patience patience);
+    /// For every kind of step that runs the program, except Kill.
     Result<StepResult> execute(const ProgramState &state, const ProgramStep &step, Patience patience);
-    /// Repeats a request and finds the source line of an intercepted call: number `call`, or else the first write or the reply.
-    /// Only for Python, whose faulthandler prints a traceback on SIGABRT.
-    std::optional<SourceLine> locate(const ProgramState &state, const Request &request, std::optional<int> call);
 
 private:
     Result<> restore(const ProgramState &state);
-    TracedCommand commandFor(const Request &request, Patience patience) const;
+    TracedCommand commandFor(const Request &request, Patience patience);
+    ProgramRun runOf(const Request &request, ProgramEnd end) const;
     StepResult resultOf(QList<ProgramRun> runs) const;
     Result<StepResult> send(const ProgramStep &step, Patience patience);
-    Result<StepResult> runRace(const ProgramStep &step, int hours);
+    Result<StepResult> runRace(const ProgramStep &step);
     Result<StepResult> cutPower(const ProgramStep &step);
 
-    QString m_folder, m_file;
-    ProgramCommand m_command;
+    QString m_folder, m_file, m_workingDirectory;
+    ProgramLaunch m_launch;
+    TracerKind m_tracer;
     ShiftedClock m_clock;
-    bool m_usesClock = true;
+    QStringList m_preloading; ///< The environment that gives a program under seccomp the shifted clock.
+    int m_zone = 0;
+    ReplyReader m_replyReader;
     RunLimits m_limits;
     std::stop_token m_stop;
 };

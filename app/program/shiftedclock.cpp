@@ -2,23 +2,30 @@
 
 #include <QCoreApplication>
 
-#include <cstring>
+#include <new>
+
+#ifdef Q_OS_LINUX
+#include <sys/mman.h>
+#endif
 
 namespace retrylab {
 
 namespace {
 
-/// LD_PRELOAD cannot quote spaces or colons, so an open file is named by its descriptor.
-QByteArray descriptorPath(const QFile &file)
+QString descriptorPath(const QFile &file)
 {
-    return "/proc/" + QByteArray::number(QCoreApplication::applicationPid()) + "/fd/" + QByteArray::number(file.handle());
+    return QStringLiteral("/proc/%1/fd/%2").arg(QCoreApplication::applicationPid()).arg(file.handle());
 }
 
-bool createAndOpen(QFile &file, const QByteArray &contents, QIODevice::OpenMode mode)
+bool createInMemory([[maybe_unused]] QFile &file, [[maybe_unused]] const char *name, [[maybe_unused]] const QByteArray &contents)
 {
-    const bool isWritten = file.open(QIODevice::WriteOnly) && file.write(contents) == contents.size() && file.flush();
-    file.close();
-    return isWritten && file.open(mode);
+#ifdef Q_OS_LINUX
+    const int descriptor = memfd_create(name, MFD_CLOEXEC);
+    return descriptor >= 0 && file.open(descriptor, QIODevice::ReadWrite, QFile::AutoCloseHandle) &&
+           file.write(contents) == contents.size() && file.flush();
+#else
+    return false;
+#endif
 }
 
 /// Go's runtime reads the clock without the C library.
@@ -35,35 +42,37 @@ bool isGoExecutable(const QString &path)
 
 } // namespace
 
-ShiftedClock::ShiftedClock(const QString &prefix)
-    : m_library(prefix + QStringLiteral("-clockshift.so")), m_offset(prefix + QStringLiteral("-clock"))
+QStringList ShiftedClock::preloadEnvironment()
 {
     QFile builtIn(QStringLiteral(":/clockshift.so"));
-    if (builtIn.open(QIODevice::ReadOnly) && createAndOpen(m_library, builtIn.readAll(), QIODevice::ReadOnly) &&
-        createAndOpen(m_offset, QByteArray(sizeof(qint64), '\0'), QIODevice::ReadWrite))
-        m_mappedOffset = m_offset.map(0, sizeof(qint64));
-}
-
-QList<QByteArray> ShiftedClock::environment() const
-{
-    if (!m_mappedOffset)
+    if (!m_library.isOpen() && builtIn.open(QIODevice::ReadOnly) &&
+        createInMemory(m_library, "retrylab-library", builtIn.readAll()) &&
+        createInMemory(m_offsetFile, "retrylab-clock", QByteArray(sizeof(qint64), '\0'))) {
+        if (uchar *mapped = m_offsetFile.map(0, sizeof(qint64)))
+            m_offset = new (mapped) std::atomic<qint64>(m_ownOffset.load());
+    }
+    if (m_offset == &m_ownOffset)
         return {};
-    return {"LD_PRELOAD=" + (qgetenv("LD_PRELOAD") + ' ' + descriptorPath(m_library)).trimmed(),
-            "RETRYLAB_CLOCK=" + descriptorPath(m_offset)};
+    const QString libraries = qEnvironmentVariable("LD_PRELOAD") + u' ' + descriptorPath(m_library);
+    return {QStringLiteral("LD_PRELOAD=") + libraries.trimmed(),
+            QStringLiteral("RETRYLAB_CLOCK=") + descriptorPath(m_offsetFile)};
 }
 
 void ShiftedClock::setHours(int hours)
 {
-    const qint64 seconds = qint64(hours) * 3600;
-    if (m_mappedOffset)
-        std::memcpy(m_mappedOffset, &seconds, sizeof seconds);
+    *m_offset = qint64(hours) * 3'600'000'000;
+}
+
+void ShiftedClock::advance(qint64 microseconds)
+{
+    *m_offset += microseconds;
 }
 
 bool ShiftedClock::affects(int process) const
 {
     const QString folder = QStringLiteral("/proc/%1/").arg(process);
     QFile maps(folder + QStringLiteral("maps"));
-    return m_mappedOffset && maps.open(QIODevice::ReadOnly) && maps.readAll().contains("-clock\n") &&
+    return maps.open(QIODevice::ReadOnly) && maps.readAll().contains("memfd:retrylab-clock") &&
            !isGoExecutable(folder + QStringLiteral("exe"));
 }
 

@@ -1,28 +1,31 @@
 #pragma once
 
-#include <QByteArray>
 #include <QFile>
-#include <QList>
+#include <QStringList>
+
+#include <atomic>
 
 namespace retrylab {
 
-/// A wall clock that can be moved forward, for the programs that are started with environment(). It works through the preloaded
-/// library in preload/, so it does not affect static executables or Go programs.
+/// A clock that is ahead of the real one. The Python runner is told the offset. Other programs get it through the library in
+/// preload/, which does not affect static executables or Go programs. Changes are thread-safe.
 class ShiftedClock
 {
 public:
-    /// Creates two files whose paths begin with `prefix`. If that fails, environment() is empty.
-    explicit ShiftedClock(const QString &prefix);
-
-    QList<QByteArray> environment() const;
-    /// Takes effect at once, also in running programs.
     void setHours(int hours);
-    /// Whether a running process reads this clock.
+    /// Takes effect at once, also in running programs.
+    void advance(qint64 microseconds);
+    qint64 offsetUs() const { return *m_offset; }
+
+    /// The variables that preload the library. Empty if that is not possible. Call it before the clock is used.
+    QStringList preloadEnvironment();
+    /// Whether a running process reads this clock through the library.
     bool affects(int process) const;
 
 private:
-    QFile m_library, m_offset;
-    uchar *m_mappedOffset = nullptr;
+    QFile m_library, m_offsetFile; ///< In memory, because the temporary folder may be mounted noexec.
+    std::atomic<qint64> m_ownOffset = 0;
+    std::atomic<qint64> *m_offset = &m_ownOffset; ///< Or the mapping of m_offsetFile.
 };
 
 } // namespace retrylab

@@ -24,32 +24,29 @@ QList<SourceLine> framesIn(const QString &text, const QString &pattern)
 /// `frames` begins with the innermost.
 std::optional<SourceLine> userLineIn(const QList<SourceLine> &frames)
 {
-    static const QRegularExpression library(QStringLiteral("/lib/python|/site-packages/|/node_modules/|^<"));
+    static const QRegularExpression library(QStringLiteral(R"(/lib/python|\\Lib\\|site-packages|/node_modules/|^<)"));
     if (frames.isEmpty())
         return std::nullopt;
     const auto own = std::ranges::find_if(frames, [](const SourceLine &frame) { return !frame.file.contains(library); });
-    SourceLine found = own == frames.end() ? frames.constFirst() : *own;
-    if (QFile source(found.file); QFileInfo(found.file).isFile() && source.open(QIODevice::ReadOnly)) {
-        for (int line = 1; line < found.line && !source.atEnd(); ++line)
+    return (own == frames.end() ? frames.constFirst() : *own).withText();
+}
+
+} // namespace
+
+SourceLine SourceLine::withText() const
+{
+    SourceLine found = *this;
+    if (QFile source(file); QFileInfo(file).isFile() && source.open(QIODevice::ReadOnly)) {
+        for (int skipped = 1; skipped < line && !source.atEnd(); ++skipped)
             source.readLine();
         found.text = QString::fromUtf8(source.readLine(2000)).trimmed();
     }
     return found;
 }
 
-} // namespace
-
-std::optional<SourceLine> abortedLine(const QByteArray &errorOutput)
-{
-    const QString traceback = QFile::decodeName(errorOutput);
-    const qsizetype current = traceback.indexOf(u"\nCurrent thread "); // Other threads are listed before it.
-    return userLineIn(
-        framesIn(traceback.mid(std::max<qsizetype>(current, 0)), QStringLiteral("^  File \"(.*)\", line (\\d+) in ")));
-}
-
 std::optional<SourceLine> exceptionLine(const QByteArray &errorOutput)
 {
-    const QString text = QFile::decodeName(errorOutput);
+    const QString text = QString::fromUtf8(errorOutput);
     QList<SourceLine> python = framesIn(text, QStringLiteral("^  File \"(.*)\", line (\\d+)"));
     std::reverse(python.begin(), python.end());
     return userLineIn(python + framesIn(text, QStringLiteral("^    at (?:.* \\()?(?:file://)?(/.*):(\\d+):\\d+\\)?(?: \\{)?$")));

@@ -13,11 +13,13 @@ struct SourceLine
     QString file;
     int line = 0;
     QString text; ///< Empty if the file cannot be read.
+
+    /// A copy with the text read from the file.
+    SourceLine withText() const;
+    bool operator==(const SourceLine &) const = default;
 };
 
-/// Parses a traceback from Python's faulthandler. Returns the innermost frame, preferring the user's code to libraries.
-std::optional<SourceLine> abortedLine(const QByteArray &errorOutput);
-/// The same for an uncaught exception in Python or Node.
+/// Where an uncaught exception in Python or Node was raised: the innermost frame, preferring the user's code to libraries.
 std::optional<SourceLine> exceptionLine(const QByteArray &errorOutput);
 
 } // namespace retrylab

@@ -14,7 +14,8 @@ QByteArray cacheKeyOf(const ProgramState &state, const ProgramStep &step)
 {
     QByteArray bytes;
     QDataStream stream(&bytes, QIODevice::WriteOnly);
-    stream << state.files.files() << state.hours << int(step.kind) << step.point;
+    stream << state.files.files() << state.hours << state.zone << int(step.kind) << step.point << step.timeouts
+           << step.timedOutLock;
     for (const Request &request : {step.request, step.rival})
         stream << request.scope << request.rid << request.payload;
     return QCryptographicHash::hash(bytes, QCryptographicHash::Sha1);
@@ -28,12 +29,13 @@ bool wasStopped(const StepResult &result)
 } // namespace
 
 Result<std::shared_ptr<const Observation>> StepCache::observe(ProgramWorkspace &workspace, const ProgramState &state,
-                                                              const Request &request, Patience patience)
+                                                              const ProgramStep &step, Patience patience)
 {
-    const QByteArray key = cacheKeyOf(state, {.request = request});
+    const QByteArray key = cacheKeyOf(state,
+                                      {.request = step.request, .timeouts = step.timeouts, .timedOutLock = step.timedOutLock});
     if (const std::lock_guard lock(m_mutex); m_observations.contains(key))
         return m_observations.value(key);
-    auto seen = workspace.observe(state, request, patience);
+    auto seen = workspace.observe(state, step, patience);
     if (!seen)
         return seen.error();
     auto shared = std::make_shared<const Observation>(std::move(*seen));
@@ -52,10 +54,10 @@ Result<StepResult> StepCache::execute(ProgramWorkspace &workspace, const Program
                                       Patience patience)
 {
     if (step.kind == ProgramStep::Kind::Kill) {
-        const auto seen = observe(workspace, state, step.request, Patience::MayBeBlocked);
+        const auto seen = observe(workspace, state, step, Patience::MayBeBlocked);
         if (!seen)
             return seen.error();
-        return wasStopped((*seen)->result) ? (*seen)->result : (*seen)->killedAt(step);
+        return wasStopped((*seen)->result) ? (*seen)->result : (*seen)->killedAt(step, workspace.replyReader());
     }
     if (step.cut)
         return workspace.execute(state, step, patience);

@@ -16,8 +16,8 @@ public:
     using Patience = ProgramWorkspace::Patience;
 
     Result<std::shared_ptr<const Observation>> observe(ProgramWorkspace &workspace, const ProgramState &state,
-                                                       const Request &request, Patience patience);
-    /// For every kind of step except Wait.
+                                                       const ProgramStep &step, Patience patience);
+    /// For every kind of step that runs the program.
     Result<StepResult> execute(ProgramWorkspace &workspace, const ProgramState &state, const ProgramStep &step,
                                Patience patience);
     void clear();

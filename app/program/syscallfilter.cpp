@@ -76,7 +76,7 @@ constexpr unsigned argumentAt(int index)
 
 } // namespace
 
-std::vector<sock_filter> syscallFilter(bool withLocks)
+std::vector<sock_filter> syscallFilter()
 {
     const sock_filter notify = BPF_STMT(BPF_RET | BPF_K, SECCOMP_RET_USER_NOTIF);
     const sock_filter allow = BPF_STMT(BPF_RET | BPF_K, SECCOMP_RET_ALLOW);
@@ -108,14 +108,12 @@ std::vector<sock_filter> syscallFilter(bool withLocks)
         filter.push_back(notify);
         filter.push_back(allow);
     }
-    if (withLocks) {
-        notifyOnAll(kLockRules);
-        filter.push_back(BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, unsigned(__NR_fcntl), 0, 1 + 2 * std::size(kLockCommands)));
-        filter.push_back(BPF_STMT(BPF_LD | BPF_W | BPF_ABS, argumentAt(1)));
-        for (const int command : kLockCommands) {
-            filter.push_back(BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, unsigned(command), 0, 1));
-            filter.push_back(notify);
-        }
+    notifyOnAll(kLockRules);
+    filter.push_back(BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, unsigned(__NR_fcntl), 0, 1 + 2 * std::size(kLockCommands)));
+    filter.push_back(BPF_STMT(BPF_LD | BPF_W | BPF_ABS, argumentAt(1)));
+    for (const int command : kLockCommands) {
+        filter.push_back(BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, unsigned(command), 0, 1));
+        filter.push_back(notify);
     }
     filter.push_back(allow);
     return filter;

@@ -21,10 +21,10 @@ enum class SyscallKind {
     Foreign, ///< From another architecture, whose system call numbers differ.
 };
 
-/// A seccomp BPF filter that sends these calls to the tracer (SECCOMP_RET_USER_NOTIF) and allows the rest. Lock and Sleep are
-/// included only with `withLocks`. Process creation is never intercepted: a signal that arrives before the tracer receives a call
-/// fails it with EINTR, and no shell expects that from fork().
-std::vector<sock_filter> syscallFilter(bool withLocks);
+/// A seccomp BPF filter that sends these calls to the tracer (SECCOMP_RET_USER_NOTIF) and allows the rest. Process creation is
+/// never intercepted: a signal that arrives before the tracer receives a call fails it with EINTR, and no shell expects that from
+/// fork().
+std::vector<sock_filter> syscallFilter();
 
 SyscallKind kindOf(const seccomp_data &call);
 /// The file descriptor of a Write, Resize, Sync or Lock.

@@ -53,6 +53,6 @@ set(CPACK_DEBIAN_PACKAGE_SHLIBDEPS ON)
 set(CPACK_PRE_BUILD_SCRIPTS ${CMAKE_CURRENT_SOURCE_DIR}/packagetools.cmake)
 # By component, so that it writes a manifest of its own: the usual one belongs to root after "sudo cmake --install".
 set(CPACK_INSTALL_CMAKE_PROJECTS "${PROJECT_BINARY_DIR};retrylab;Unspecified;/")
-set(CPACK_DEBIAN_PACKAGE_DEPENDS "libqt6sql6-sqlite")
+set(CPACK_DEBIAN_PACKAGE_DEPENDS "libqt6sql6-sqlite, python3")
 set(CPACK_DEBIAN_PACKAGE_RECOMMENDS "fonts-noto-cjk, qt6-translations-l10n")
 include(CPack)

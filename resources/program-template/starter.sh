@@ -9,6 +9,7 @@
 #     requests(scope, rid, payload, result, PRIMARY KEY(scope, rid))
 # Print NEW n for a new job n, REPLAY n for a retry, or PAYLOAD_CONFLICT if SCOPE and RID were used with another PAYLOAD.
 quoted() { printf "'%s'" "$(printf %s "$1" | sed "s/'/''/g")"; }
-exec sqlite3 -bail -cmd '.timeout 10000' "$1" "PRAGMA synchronous=OFF;
+# The SQL goes to standard input, because -bail does not stop within an argument in every version.
+printf '%s\n' "PRAGMA synchronous=OFF;
 INSERT INTO jobs(payload) VALUES($(quoted "$4"));
-SELECT 'NEW ' || last_insert_rowid();"
+SELECT 'NEW ' || last_insert_rowid();" | sqlite3 -bail -cmd '.timeout 10000' "$1"

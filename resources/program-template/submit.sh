@@ -10,10 +10,11 @@ if [ "$EACH_ALONE" ]; then
     begin=
     commit=
 fi
-exec sqlite3 -bail -cmd '.timeout 10000' "$1" "$begin
+# The SQL goes to standard input, because -bail does not stop within an argument in every version.
+printf '%s\n' "$begin
 CREATE TEMP TABLE old AS SELECT payload, result FROM requests WHERE $key;
 INSERT INTO jobs(payload) SELECT $(quoted "$4") WHERE NOT EXISTS (SELECT 1 FROM old);
 INSERT INTO requests SELECT $(quoted "$2"), $(quoted "$3"), $(quoted "$4"), last_insert_rowid() WHERE NOT EXISTS (SELECT 1 FROM old);
 $commit
 SELECT CASE WHEN payload = $(quoted "$4") THEN 'REPLAY ' || result ELSE 'PAYLOAD_CONFLICT' END FROM old;
-SELECT 'NEW ' || result FROM requests WHERE $key AND NOT EXISTS (SELECT 1 FROM old);"
+SELECT 'NEW ' || result FROM requests WHERE $key AND NOT EXISTS (SELECT 1 FROM old);" | sqlite3 -bail -cmd '.timeout 10000' "$1"

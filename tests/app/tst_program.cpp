@@ -1,4 +1,5 @@
 #include "program/newprogram.h"
+#include "program/replyreader.h"
 #include "support/labtest.h"
 #include "support/nodesetup.h"
 #include "support/programtest.h"
@@ -29,7 +30,7 @@ class TestProgram : public QObject
         // tst_programmutants shows that the other checks fail wrong programs.
         if (command.contains("wrong.py") || command.contains("EACH_ALONE") || command.contains("shelled.js")) {
             using enum ProgramCheck;
-            options.checks = {NewRequest, Replay, OtherScope, OtherPayload, Kill, WriteError, Race};
+            options.checks = {NewRequest, Replay, OtherId, OtherScope, OtherPayload, Kill, WriteError, Race};
         }
         command.replace("BUILT/", m_built.path() + u'/').replace("HERE/", kTestPrograms).replace("RIGHT/", kProgramTemplates);
         return testProgram(command.replace("python3 ", "python3 -S "), options);
@@ -84,19 +85,17 @@ private Q_SLOTS:
         const auto row = [&sample](const char *command, const QString &faults, const QString &line) {
             sample.newRow(command) << faults << line;
         };
-        const QString both = "kill duplicate, full-disk duplicate, race duplicate";
+        const QString both = "kill duplicate, race duplicate";
         row("python3 HERE/wrong.py each-alone", both, "INTO requests");
-        row("python3 HERE/wrong.py answered-early", "kill lost, full-disk lost", "COMMIT");
+        row("python3 HERE/wrong.py answered-early", "kill lost", "COMMIT");
         row("python3 HERE/wrong.py payload-ignored", "other-payload lost", "print(");
         row("python3 HERE/wrong.py scope-forgotten", "other-scope lost, other-scope nothing", "print(");
-        row("python3 HERE/wrong.py no-look-up", "replay no-answer, other-payload no-answer, kill no-answer, full-disk no-answer",
-            "INTO requests");
-        row("python3 HERE/wrong.py no-record",
-            "replay duplicate, other-payload duplicate, kill duplicate, full-disk duplicate, race duplicate", "INTO jobs");
+        row("python3 HERE/wrong.py no-look-up", "replay no-answer", "INTO requests");
+        row("python3 HERE/wrong.py no-record", "replay duplicate", "INTO jobs");
         row("python3 HERE/wrong.py error-hidden", "full-disk lost", "INTO jobs");
         row("python3 HERE/wrong.py never-committed", "first lost", "INTO jobs");
         row("python3 HERE/wrong.py look-up-outside", "race duplicate", "BEGIN");
-        row("python3 HERE/wrong.py record-first", "kill lost, full-disk lost", "INTO jobs");
+        row("python3 HERE/wrong.py record-first", "kill lost", "INTO jobs");
         row("BUILT/each-alone", both, "");
         row("BUILT/each-alone-static", both, "");
         row("env EACH_ALONE=1 sh RIGHT/submit.sh", both, "");
@@ -116,7 +115,7 @@ private Q_SLOTS:
     {
         QTest::addColumn<QString>("faults");
         Sample sample = Sample::of({"node HERE/shelled.js once"});
-        const QString both = "kill duplicate, full-disk duplicate, race duplicate";
+        const QString both = "kill duplicate, race duplicate";
         sample.newRow("node HERE/shelled.js once") << "";
         sample.newRow("node HERE/shelled.js each") << both;
         sample.newRow("node -r HERE/node-sqlite.js RIGHT/submit.js") << "";
@@ -137,7 +136,9 @@ private Q_SLOTS:
         QTest::addColumn<int>("timeoutMs");
         Sample sample = Sample::allBut({"serves", "writes-a-gigabyte"});
         const int usual = ProgramAttackOptions().timeoutMs;
-        sample.newRow("hangs") << "s of inactivity" << 1000;
+        sample.newRow("hangs") << "120 s of simulated time" << usual;
+        sample.newRow("spins") << "s of inactivity" << 1000;
+        sample.newRow("floods-errors") << "printed too much output" << usual;
         sample.newRow("serves") << "The program is a server" << 5000;
         sample.newRow("crashes") << "The program crashed (signal 11)" << usual;
         sample.newRow("fails")
@@ -185,6 +186,8 @@ private Q_SLOTS:
         QTest::newRow("starting\r\nfirst request: ('REPLAY', 3)\r\ndone\r\n") << "REPLAY: job 3";
         QTest::newRow("첫 요청: ('NEW', 1)\n") << "NEW: job 1";
         QTest::newRow("REPLAY \x1b[33m12\x1b[39m\n") << "REPLAY: job 12";
+        QTest::newRow("NEW 1798374000123456789\n") << "NEW: job 1798374000123456789";
+        QTest::newRow("NEW 99999999999999999999\n") << "";
         QTest::newRow("NEW\n") << "";
         QTest::newRow("NEW x\n") << "";
         QTest::newRow("RENEW 1\n") << "";
@@ -194,8 +197,33 @@ private Q_SLOTS:
     void answers()
     {
         QFETCH(QString, answer);
-        const auto found = ProgramAnswer::parse(QTest::currentDataTag());
+        const auto found = ReplyReader().read(QTest::currentDataTag());
         QCOMPARE(found ? found->reply.text() : QString(), answer);
+    }
+
+    void debuggingLines_data()
+    {
+        QTest::addColumn<QByteArray>("complete");
+        QTest::addColumn<int>("bytesBeforeFileUse");
+        QTest::addColumn<QByteArray>("output");
+        QTest::addColumn<QString>("answer");
+        const auto row = [](const char *name, const QByteArray &complete, int early, const QByteArray &output,
+                            const QString &answer) { QTest::newRow(name) << complete << early << output << answer; };
+        row("label", "debug: ['NEW', '1']\nNEW 1\n", 0, "debug: ['NEW', '2']\n", "");
+        row("label after the reply", "NEW 1\nlog 12: NEW 1\n", 0, "REPLAY 1\nlog 13: NEW 7\n", "REPLAY: job 1");
+        row("demonstration", "('NEW', 1)\n('NEW', 2)\n('NEW', 1)\n", 0, "('NEW', 1)\n('NEW', 2)\n", "");
+        row("demonstration and reply", "('NEW', 2)\n('NEW', 1)\n", 0, "('NEW', 2)\n('NEW', 2)\n", "NEW: job 2");
+        row("equal demonstration", "NEW 1\nNEW 1\n", 6, "NEW 1\n", "");
+        row("early reply, repeated", "NEW 1\nNEW 1\n", 0, "NEW 1\n", "NEW: job 1");
+        row("one label for each reply", "first: NEW 1\n", 0, "retry: REPLAY 1\n", "REPLAY: job 1");
+    }
+    void debuggingLines()
+    {
+        QFETCH(QByteArray, complete);
+        QFETCH(int, bytesBeforeFileUse);
+        QFETCH(QByteArray, output);
+        const auto found = ReplyReader(complete, bytesBeforeFileUse).read(output);
+        QTEST(found ? found->reply.text() : QString(), "answer");
     }
 
     void commands()
@@ -208,7 +236,11 @@ private Q_SLOTS:
         QVERIFY(file->argv.constFirst().endsWith("/python3"));
         QCOMPARE(ProgramCommand::fromText(file->text())->argv, file->argv);
         QVERIFY(ProgramCommand::fromText("no-such-program x").error().text().contains("no-such-program"));
-        QVERIFY(ProgramCommand::fromText(kProgramTemplates + "submit.c").error().text().contains("is not executable"));
+        QVERIFY(ProgramCommand::fromText(kProgramTemplates + "submit.c").error().text().contains("-lsqlite3 -o"));
+        QVERIFY(QFile::copy(kProgramTemplates + "submit.c", spaced + "/my program"));
+        const QString advice = ProgramCommand::fromText("my program", spaced).error().text();
+        QVERIFY2(advice.contains("chmod +x 'my program'") && !advice.contains("python"), qPrintable(advice));
+        QCOMPARE(ProgramCommand::fromText("'right one.py' --fast", spaced)->argv, file->argv + QStringList{"--fast"});
         QVERIFY(!ProgramCommand::fromText("  "));
         const auto quoted = ProgramCommand::fromText("sh 'my work/a.py' ~/b.py \"c d\"e it's '~/f' \"g\"\"\"h\" \"i 'j' k\"");
         QCOMPARE(quoted->argv.mid(1),
@@ -241,7 +273,9 @@ private Q_SLOTS:
         QVERIFY2(right.out.startsWith("attack,before,moments,file,line,jobs_left,records_left,answer,jobs,records,verdict"),
                  qPrintable(right.out));
         QCOMPARE(wrong.out.trimmed().split(u'\n')[0], right.out.trimmed());
-        QCOMPARE(wrong.out.trimmed().count(u'\n'), 3);
+        QCOMPARE(wrong.out.trimmed().count(u'\n'), 2);
+        const Ended broken = run("mad.py is-unfinished", "csv");
+        QVERIFY2(broken.code == 3 && broken.out.contains("\nfirst,,,mine.py,1,,,,,,not-run"), qPrintable(broken.out));
         const Ended json = run("wrong.py payload-ignored", "json");
         QCOMPARE(json.code, 1);
         QCOMPARE(rowsOf(json)[0].toObject()[u"attack"].toString(), "other-payload");

@@ -65,6 +65,25 @@ class TestProgramMutants : public QObject
             QCOMPARE(report.resultOf(ProgramCheck::SlowWorker).status, CheckResult::Status::Passed);
         }
     }
+    /// The status and kinds of failure of each check.
+    static QStringList verdictsOf(const ProgramReport &report)
+    {
+        QStringList all;
+        for (const CheckResult &result : report.checks)
+            all << programCheckId(result.check) + u' ' + checkStatusId(result.status);
+        return all << failureIds(report);
+    }
+    /// A Python program runs under both tracers, which must agree.
+    static void verifyUnderEachTracer(const QString &command, ProgramAttackOptions options, const QString &check)
+    {
+        const ProgramReport report = testUntilFailure(command, options);
+        verify(report, check);
+        if (!command.contains("python3 "))
+            return;
+        QVERIFY2(report.tracer == TracerKind::Python, qPrintable(report.fallbackReason));
+        options.tracers = {TracerKind::Seccomp};
+        QCOMPARE(verdictsOf(testUntilFailure(command, options)), verdictsOf(report));
+    }
 
 private Q_SLOTS:
     void initTestCase() { m_load = busyThreads(qEnvironmentVariableIntValue("RETRYLAB_LOAD")); }
@@ -92,8 +111,8 @@ private Q_SLOTS:
         QFETCH(const QJsonObject, mutant);
         ProgramAttackOptions options;
         options.cutsPower = true;
-        verify(testUntilFailure(build(mutant["program"].toString(), mutant["edits"].toArray()), options),
-               mutant["fails"].toString());
+        verifyUnderEachTracer(build(mutant["program"].toString(), mutant["edits"].toArray()), options,
+                              mutant["fails"].toString());
     }
 
     FULL_ONLY void correctProgramPassesUnderLoad()
@@ -107,11 +126,28 @@ private Q_SLOTS:
     {
         QTest::addColumn<QString>("check");
         Sample sample = Sample::of({"wrong-dedup-by-payload.py", "wrong-marker-forever.py", "wrong-sql-formatting.py"});
-        const QHash<QString, QString> firstFailure{
-            {"concatenated-key", "similar-keys"}, {"dedup-by-payload", "other-id"},   {"deletes-on-conflict", "other-payload"},
-            {"id-off-by-one", "first"},           {"ignores-rid", "other-id"},        {"lease-unfenced", "slow-worker"},
-            {"lock-file-waits", "kill"},          {"marker-forever", "kill"},         {"race-skips-payload", "race-payload"},
-            {"replay-max-id", "other-id"},        {"sql-formatting", "special-text"}, {"swallows-commit", "full-disk"}};
+        const QHash<QString, QString> firstFailure{{"concatenated-key", "similar-keys"},
+                                                   {"dedup-by-payload", "other-id"},
+                                                   {"deletes-on-conflict", "other-payload"},
+                                                   {"id-off-by-one", "first"},
+                                                   {"ignores-rid", "other-id"},
+                                                   {"lease-unfenced", "slow-worker"},
+                                                   {"lock-file-waits", "kill"},
+                                                   {"marker-forever", "kill"},
+                                                   {"race-skips-payload", "race-payload"},
+                                                   {"replay-max-id", "other-id"},
+                                                   {"sql-formatting", "special-text"},
+                                                   {"swallows-commit", "full-disk"},
+                                                   {"attach-wal", "kill"},
+                                                   {"deletes-journal", "kill"},
+                                                   {"empty-payload", "special-text"},
+                                                   {"forgot-commit", "first"},
+                                                   {"local-time-expiry", "late-retry"},
+                                                   {"log-file-sync-off", "power-cut"},
+                                                   {"print-before-commit", "kill"},
+                                                   {"python-hash", "replay"},
+                                                   {"retry-loop-no-rollback", "lock-timeout"},
+                                                   {"slip-conflict-word", "other-payload"}};
         for (const QString &file : QDir(kTestPrograms + "samples").entryList(QDir::Files))
             sample.newRow(file) << (file.startsWith("right-") ? "" : firstFailure.value(file.mid(6).chopped(3), "?"));
     }
@@ -122,9 +158,17 @@ private Q_SLOTS:
         ProgramAttackOptions options;
         if (file.contains("json"))
             options.request = {"reader-1", "request-7", R"({"a":1})"};
-        if (file.contains("lock-file"))
-            options.timeoutMs = 4000;
-        verify(testUntilFailure("python3 -S " + kTestPrograms + "samples/" + file, options), check);
+        options.cutsPower = true;
+        const bool usesLibrary = file.contains("peewee") || file.contains("sqlalchemy");
+        if (usesLibrary) // Each run takes ten times as long.
+            options.checks = {ProgramCheck::NewRequest, ProgramCheck::Replay, ProgramCheck::Race};
+        const ProgramReport report = testUntilFailure(
+            (usesLibrary ? "/usr/bin/python3 " : "python3 -S ") + kTestPrograms + "samples/" + file, options);
+        QVERIFY2(report.tracer == TracerKind::Python, qPrintable(report.fallbackReason));
+        if (usesLibrary)
+            QVERIFY2(report.count(CheckResult::Status::Passed) == options.checks.size(), qPrintable(problemsOf(report)));
+        else
+            verify(report, check);
     }
 };
 

@@ -107,7 +107,9 @@ private Q_SLOTS:
         QVERIFY(report.complete && report.power && report.power->isSupported);
         QVERIFY(report.power->states > 100 && report.power->cutPoints > 3);
         QTEST(report.power->mayUndo, "mayUndo");
-        QVERIFY(checkDetails(report.resultOf(ProgramCheck::PowerCut)).constFirst().contains("the same rows as a kill"));
+        const QString details = checkDetails(report.resultOf(ProgramCheck::PowerCut)).join(u'\n');
+        QVERIFY(details.contains("the same rows as a kill"));
+        QTEST(details.contains("In DELETE mode, however, only synchronous=EXTRA protects the last commit"), "mayUndo");
     }
 
     void wrongOnes_data()
@@ -165,14 +167,22 @@ private Q_SLOTS:
         QVERIFY2(details.contains("PRAGMA journal_mode") && !details.contains("synchronous"), qPrintable(details));
     }
 
-    /// A journal of its own may be what puts the file in order again: the model does not know, and accuses nobody.
-    void moreThanSqlitesFiles()
+    /// A synced file may be a journal that repairs the database, which the model cannot judge.
+    void syncedFileBesideTheDatabaseIsNamed()
     {
-        const ProgramReport report = attack(
-            programWith("py", "PRAGMA synchronous=OFF", "open(sys.argv[1] + '.log', 'a').write('done')"));
+        const ProgramReport report = attack(programWith(
+            "py", "PRAGMA synchronous=OFF", "import os; f = open(sys.argv[1] + '.own', 'ab', 0); f.write(b'done'); os.fsync(f)"));
         QVERIFY(report.complete && report.power && !report.power->isSupported);
         QCOMPARE(faultsOf(report), "");
         QCOMPARE(report.resultOf(ProgramCheck::PowerCut).reason, CheckResult::Reason::NoDiskModel);
+        QVERIFY(checkDetails(report.resultOf(ProgramCheck::PowerCut)).constFirst().endsWith("lab.sqlite.own"));
+    }
+
+    void logBesideTheDatabaseChangesNothing()
+    {
+        const QString log = "open(sys.argv[1] + '.log', 'a').write('done')";
+        QCOMPARE(attack(programWith("py", {}, log)).resultOf(ProgramCheck::PowerCut).status, CheckResult::Status::Passed);
+        QVERIFY(faultsOf(attack(programWith("py", "PRAGMA synchronous=OFF", log))).startsWith("power-cut lost told"));
     }
 
     /// What is explored is what the program did: all of it on the disk gives its files.
@@ -183,7 +193,7 @@ private Q_SLOTS:
         QVERIFY(requestfile::create(file, Journal::Delete));
         ObservedRun observed(folder.path());
         const auto command = ProgramCommand::fromText(programWith("py", {}));
-        const auto end = runTraced({.argv = command->argumentsFor(file, kAsked),
+        const auto end = runTraced({.argv = command->argv + QStringList{file, kAsked.scope, kAsked.rid, kAsked.payload},
                                     .folder = folder.path(),
                                     .onSyscall = [&](const InterceptedSyscall &call) {
                                         observed.record(call);
@@ -191,7 +201,7 @@ private Q_SLOTS:
                                     }});
         QVERIFY(end);
         observed.finish(*end);
-        const Trace trace = diskTraceOf(observed, ProgramAnswer::parse(end->output)->end, {1, 1});
+        const Trace trace = diskTraceOf(observed, ReplyReader().read(end->output)->end, {1, 1});
         QCOMPARE(replay(trace), readState(file));
         QCOMPARE(trace.commits.size(), 1);
         QCOMPARE(trace.commits[0].end, trace.ops.size()); // Nothing comes after its answer.

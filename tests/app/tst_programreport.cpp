@@ -124,7 +124,7 @@ private Q_SLOTS:
         QCOMPARE(cases["first"], "passed");
         QCOMPARE(cases["replay"], "failure A retry replays the result: duplicate job");
         QVERIFY2(cases["random"].startsWith("skipped “A retry replays the result” must pass"), qPrintable(cases["random"]));
-        QVERIFY2(failing.out.contains("&lt;a&gt; &amp;") && failing.out.contains("failures=\"4\""), qPrintable(failing.out));
+        QVERIFY2(failing.out.contains("&lt;a&gt; &amp;") && failing.out.contains("failures=\"1\""), qPrintable(failing.out));
         const Ended silent = retrylabRun({"attack", "--program", "true", "--format", "junit"});
         QCOMPARE(silent.code, 3);
         QVERIFY2(junitCasesIn(silent.out)["first"].startsWith("error The program exited"), qPrintable(silent.out));

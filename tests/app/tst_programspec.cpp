@@ -1,6 +1,6 @@
 #include "lessons/lessonreader.h"
 #include "program/historyshrinker.h"
-#include "program/programcheck.h"
+#include "program/programreport.h"
 #include "program/specification.h"
 #include "program/textvariants.h"
 #include "program/failuretext.h"
@@ -118,8 +118,12 @@ private Q_SLOTS:
             ids << programCheckId(check);
             for (const ProgramCheck earlier : prerequisitesOf(check))
                 QVERIFY(earlier < check && order.indexOf(earlier) < order.indexOf(check));
-            for (int fault = 0; fault <= int(ProgramFault::WrongJob); ++fault)
-                lessons << lessonFor(check, ProgramFault(fault));
+            for (int fault = 0; fault <= int(ProgramFault::WrongJob); ++fault) {
+                for (int kind = 0; kind <= int(ProgramStep::Kind::TimeZone); ++kind) {
+                    const ProgramStep step{.kind = ProgramStep::Kind(kind), .cut = std::make_shared<const PowerCutFinding>()};
+                    lessons << ProgramFailure{check, {ProgramFault(fault)}, {{step, {}, {.runs = {ProgramRun()}}}}}.lesson();
+                }
+            }
         }
         QCOMPARE(ids.size(), int(ProgramCheck::PowerCut) + 1);
         for (const QString &lesson : std::as_const(lessons))

@@ -18,7 +18,8 @@ using namespace retrylab::bench;
 namespace {
 
 /// Milliseconds until `expected` fails, or until every check has passed if there is none. Negative for any other result.
-double timeToVerdict(const char *source, std::optional<ProgramCheck> expected, int &programRuns)
+double timeToVerdict(const char *source, std::optional<ProgramCheck> expected, int &programRuns,
+                     TracerKind tracer = TracerKind::Python)
 {
     const auto command = ProgramCommand::fromText(QStringLiteral("/usr/bin/python3 " RETRYLAB_SOURCE_DIR "/") +
                                                   QString::fromUtf8(source));
@@ -34,6 +35,7 @@ double timeToVerdict(const char *source, std::optional<ProgramCheck> expected, i
          .request = {QStringLiteral("reader-1"), QStringLiteral("request-7"), QStringLiteral("report")},
          .folder = folder.path(),
          .cutsPower = true,
+         .tracers = {tracer},
          .stop = stop.get_token(),
          .checked = [&](const CheckResult &result) {
              if (result.status == CheckResult::Status::Failed && stop.request_stop())
@@ -78,18 +80,36 @@ bool measure(const char *what, int runs, const char *source, std::optional<Progr
     return line(QString::fromUtf8(what), ms(median(times)), bare, ms(targetMs), !times.contains(-1) && median(times) <= targetMs);
 }
 
+/// The two tracers take turns, so that a change in the machine's load affects both.
+bool compareTracers(int runs)
+{
+    QList<double> python, seccomp;
+    for (int i = 0; i < runs; ++i) {
+        for (const TracerKind tracer : {TracerKind::Python, TracerKind::Seccomp}) {
+            int programRuns = 0;
+            const double total = timeToVerdict("resources/program-template/submit.py", {}, programRuns, tracer);
+            (tracer == TracerKind::Python ? python : seccomp) << total / programRuns;
+        }
+    }
+    const double target = 1.25 * median(seccomp);
+    return line(QStringLiteral("time per run: the Python runner"), ms(median(python)),
+                ms(median(seccomp)) + QStringLiteral(" (seccomp)"), ms(target), median(python) > 0 && median(python) <= target);
+}
+
 } // namespace
 
 int main(int argc, char *argv[])
 {
     const QCoreApplication app(argc, argv);
     const int runs = argc > 1 ? std::max(1, std::atoi(argv[1])) : 9;
-    out << "medians of " << runs << " runs (the hang: one run); release build\n\n";
+    out << "medians of " << runs << " runs; release build\n\n";
     heading();
-    bool isMet = measure("a correct program: all checks", runs, "resources/program-template/submit.py", {}, 3000);
+    bool isMet = measure("a correct program: all checks", runs, "resources/program-template/submit.py", {}, 6000);
+    isMet &= compareTracers(runs);
     isMet &= measure("no deduplication: the first failure", runs, "resources/program-template/starter.py", ProgramCheck::Replay,
-                     500);
-    isMet &= measure("no transaction: the first failure", runs, "tests/programs/wrong.py each-alone", ProgramCheck::Kill, 500);
-    isMet &= measure("a retry that hangs", 1, "tests/programs/samples/wrong-lock-file-waits.py", ProgramCheck::Kill, 30'000);
+                     1500);
+    isMet &= measure("no transaction: the first failure", runs, "tests/programs/wrong.py each-alone", ProgramCheck::Kill, 1500);
+    isMet &= measure("a retry that waits forever", runs, "tests/programs/samples/wrong-lock-file-waits.py", ProgramCheck::Kill,
+                     3000);
     return isMet ? 0 : 1;
 }

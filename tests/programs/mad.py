@@ -8,6 +8,12 @@ import time
 how, path = sys.argv[1:3]
 if how == "hangs":
     time.sleep(1000)
+elif how == "spins":
+    while True:
+        pass
+elif how == "floods-errors":
+    while True:
+        print("error" * 1000, file=sys.stderr)
 elif how == "crashes":
     os.kill(os.getpid(), signal.SIGSEGV)
 elif how == "fails":

@@ -3,6 +3,8 @@
 
 preset=windows
 more_packages='xvfb: virtual display for testing the window
+python3-peewee: a sample program uses it
+python3-sqlalchemy: a sample program uses it
 unzip: extracts the package for testing
 zip: creates the package'
 . resources/packages/windows/libraries.sh

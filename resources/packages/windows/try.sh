@@ -37,6 +37,22 @@ start figure check effect-first -o "Z:$stage_path/figure.png" || fail "the figur
 start window --picture "Z:$stage_path/window.png" || fail "the window exited with an error"
 [ -s "$stage/window.png" ] || fail "the window did not save a screenshot"
 
+# RETRYLAB_WINDOWS_PYTHON names the folder of a Python for Windows; see the manual's section on packages.
+if [ -n "${RETRYLAB_WINDOWS_PYTHON:-}" ]; then
+    say "judging the sample programs with Python for Windows"
+    mkdir "$folder/modules"
+    cp -r /usr/lib/python3/dist-packages/sqlalchemy /usr/lib/python3/dist-packages/peewee.py "$folder/modules"
+    export CONDA_PREFIX="Z:$RETRYLAB_WINDOWS_PYTHON" PYTHONPATH="Z:$folder/modules"
+    for sample in resources/program-template/submit.py tests/programs/samples/*.py; do
+        ! grep -q 'import.*fcntl' "$sample" || continue
+        case $sample in */wrong-*) verdict=1 ;; *) verdict=0 ;; esac
+        case $sample in *json*) payload='{"a":1}' ;; *) payload=report ;; esac
+        ends_with $verdict attack --power-cut --payload "$payload" --program "python $sample"
+    done
+else
+    say "RETRYLAB_WINDOWS_PYTHON is not set, so the Python checker is not tested"
+fi
+
 within_a_minute() { # COMMAND…: until it succeeds
     for _ in $(seq 600); do
         ! "$@" || return 0
