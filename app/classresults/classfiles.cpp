@@ -126,7 +126,7 @@ public:
             m_files[i].submitter = submitters[i];
         m_files.removeIf([](const ClassFile &file) { return !file.problem.isEmpty() && isReceipt(file.path); });
         removeUploadedSystemFiles(m_files);
-        return ClassDownload{m_files, m_isIncomplete};
+        return ClassDownload{m_files, m_isIncomplete, m_folders};
     }
 
 private:
@@ -172,6 +172,10 @@ private:
             if (error)
                 files.append({folder.path, folder.name, error});
         }
+        QList<QByteArray> folderNames;
+        for (const Item &folder : folders.sliced(1))
+            folderNames << folder.name;
+        m_folders += decodeFileNames(folderNames, FileNameOrigin::Folder);
         m_left.files -= files.size();
         std::sort(files.begin(), files.end(), [](const Item &a, const Item &b) { return a.path < b.path; });
         QList<QByteArray> encoded;
@@ -212,7 +216,12 @@ private:
                 LessonText::tr("Zip files are nested more than %1 deep. Extract this one first.").arg(kZipDepthLimit));
         ZipArchive zip(stream, kClassEntryLimit);
         QList<ZipArchive::Entry> entries = zip.entries();
-        entries.removeIf([](const ZipArchive::Entry &entry) { return entry.size == 0 && entry.name.endsWith(u'/'); });
+        const auto isFolder = [](const ZipArchive::Entry &entry) { return entry.size == 0 && entry.name.endsWith(u'/'); };
+        for (const ZipArchive::Entry &entry : std::as_const(entries)) {
+            if (name.isEmpty() && isFolder(entry) && !isSystemFile(entry.name))
+                m_folders << entry.name.chopped(1);
+        }
+        entries.removeIf(isFolder);
         if (zip.exceedsEntryLimit())
             return depth > 1 ? oversizedInnerZip() : tooManyClassFiles();
         if (entries.isEmpty()) {
@@ -325,6 +334,7 @@ private:
     QHash<QString, QString> m_receipts;
     bool m_isIncomplete = false;
     QList<ClassFile> m_files;
+    QStringList m_folders;
     Allowance m_left{kClassFileLimit, kClassExtractionLimit};
     Allowance m_innerLeft; ///< Of the nested zip file being read, including those inside it.
     qsizetype m_dataSize = 0;

@@ -5,6 +5,7 @@
 
 #include <QByteArray>
 #include <QList>
+#include <QStringList>
 
 #include <functional>
 #include <stop_token>
@@ -24,6 +25,7 @@ struct ClassDownload
 {
     QList<ClassFile> files;    ///< Sorted by path.
     bool isIncomplete = false; ///< The download is a damaged zip file, and these are the files before the damage.
+    QStringList folders = {};  ///< Includes empty ones. Leaves out those in nested zip files.
 };
 
 /// Returns the part of a file's content that is to be kept, or the reason why the file is skipped.

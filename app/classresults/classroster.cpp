@@ -34,6 +34,7 @@ RosterEntry rosterEntryOf(const Classroom::Learner &learner)
     entry.learner.name = learner.handIn.name.simplified().normalized(QString::NormalizationForm_C);
     for (const auto &answers : learner.handIn.progress.lessons)
         entry.answers += std::count_if(answers.cbegin(), answers.cend(), [](const AnswerRecord &one) { return one.isScored(); });
+    entry.answers += learner.handIn.progress.passedStages().size();
     return entry;
 }
 
@@ -215,6 +216,10 @@ QString absorbResubmission(RosterEntry &kept, const RosterEntry &entry, const QL
         if (const QStringList added = addMissingLessons(learner.handIn, entry.learner.handIn); !added.isEmpty())
             note = LessonText::tr("%1, and this file for the lessons that only it has: %2")
                        .arg(note, added.join(QStringLiteral(", ")));
+        const auto keptHandler = learner.handIn.progress.handler;
+        keepBestHandler(learner.handIn.progress.handler, entry.learner.handIn.progress.handler);
+        if (learner.handIn.progress.handler != keptHandler)
+            note = LessonText::tr("%1; the code is taken from this file").arg(note);
     }
     const QString &otherName = entry.learner.name;
     if (learner.name.isEmpty())

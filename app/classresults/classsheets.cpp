@@ -2,6 +2,7 @@
 
 #include "i18n/contexts.h"
 #include "i18n/language.h"
+#include "lessons/course.h"
 #include "progress/score.h"
 
 #include <QHash>
@@ -75,7 +76,9 @@ Sheet learnersSheet(const Classroom &classroom, const QList<Lesson> &lessons)
                                                              {QStringLiteral("file"), LessonText::tr("file")},
                                                              {QStringLiteral("answered"), LessonText::tr("answered")},
                                                              {QStringLiteral("right"), LessonText::tr("correct answers")},
-                                                             {QStringLiteral("unfinished"), LessonText::tr("not finished")}});
+                                                             {QStringLiteral("unfinished"), LessonText::tr("not finished")},
+                                                             {QStringLiteral("stages_claimed"), LessonText::tr("stages claimed")},
+                                                             {QStringLiteral("stage_names"), LessonText::tr("which stages")}});
     const QList<Lesson> started = startedByHalfTheClass(classroom, lessons);
     for (const Classroom::Learner &learner : classroom.learners) {
         const Score score = totalScore(lessons, learner.handIn.progress);
@@ -87,9 +90,17 @@ Sheet learnersSheet(const Classroom &classroom, const QList<Lesson> &lessons)
                 }))
                 unfinished << lesson.proseIn(Language::current()).title;
         }
-        sheet.rows.append({learner.name, learner.file, score.answered(), score.right(), unfinished.join(QStringLiteral("; "))});
+        QStringList stages;
+        for (const CourseStage &stage : builtInCourse().stages) {
+            if (learner.handIn.progress.passedStages().contains(stage.id))
+                stages << stage.text.title();
+        }
+        sheet.rows.append({learner.name, learner.file, score.answered(), score.right(), unfinished.join(QStringLiteral("; ")),
+                           int(stages.size()), stages.join(QStringLiteral("; "))});
     }
-    sheet.notes << LessonText::tr("“Not finished” covers only lessons that at least half the class has started.");
+    sheet.notes << LessonText::tr("“Not finished” covers only lessons that at least half the class has started.")
+                << LessonText::tr(
+                       "Stages are shown as the learner’s app reported them. “retrylab grade” runs the code to verify them.");
     return sheet;
 }
 

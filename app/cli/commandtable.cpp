@@ -420,6 +420,10 @@ QList<CommandSpec> attackRows(const CommonOptions &common)
         u"power-cut"_s, CommandLineText::tr("Also simulate power cuts. Data that was written but not synced may be lost."));
     const Option starter = flagOption(u"starter"_s, CommandLineText::tr("Write a program without deduplication, for homework."));
     const Option seed = integerOption(u"seed"_s, CommandLineText::tr("Seed for the random histories."), {0, kLargestInteger}, 1);
+    const Option tracer = choiceOption(u"tracer"_s, u"TRACER"_s,
+                                       CommandLineText::tr("How the program is followed. “portable” never uses seccomp, as on "
+                                                           "Windows and macOS; “seccomp” uses it for Python too."),
+                                       {u"auto"_s, u"portable"_s, u"seccomp"_s}, u"auto"_s);
     Option reportFormat = listedAs(Listing::Own, common.format);
     reportFormat.choices << u"junit"_s;
     return {
@@ -441,7 +445,7 @@ QList<CommandSpec> attackRows(const CommonOptions &common)
         {.name = u"attack --program"_s,
          .summary = CommandLineText::tr("test your own program with retries, crashes and races"),
          .example = u"\"python3 submit.py\""_s,
-         .options = OptionList{program, powerCut, seed, reportFormat, common.journal} + common.request,
+         .options = OptionList{program, powerCut, seed, tracer, reportFormat, common.journal} + common.request,
          .run = attackProgramCommand},
     };
 }
@@ -580,6 +584,36 @@ QList<CommandSpec> lessonsRows(const CommonOptions &common)
     };
 }
 
+CommandSpec gradeRow(const CommonOptions &common)
+{
+    const OptionList own{
+        pathArgument(u"path"_s, u"PATH"_s, CommandLineText::tr("A folder or zip file of students’ programs."), true),
+        {.name = u"output"_s,
+         .type = Type::Path,
+         .valueName = u"DIR"_s,
+         .help = CommandLineText::tr("Folder for the feedback pages."),
+         .defaultValue = u"feedback"_s,
+         .aliases = {u"o"_s}},
+        {u"command"_s, Type::Text, u"CMD"_s,
+         CommandLineText::tr("The command for a language other than Python, such as “node {}”. It runs in a private copy of the "
+                             "student’s folder, and {} stands for the main file.")},
+        {u"build"_s, Type::Text, u"CMD"_s,
+         CommandLineText::tr("A command that compiles each submission first, such as “cc -o submit {} -lsqlite3”.")},
+        {u"main"_s, Type::Text, u"NAME"_s, CommandLineText::tr("The name of the main file, if a student submitted several.")},
+        flagOption(u"yes"_s, CommandLineText::tr("Do not ask for confirmation in a terminal.")),
+        flagOption(u"bom"_s, CommandLineText::tr("Start CSV output with a UTF-8 byte-order mark, for Excel.")),
+        integerOption(u"seed"_s, CommandLineText::tr("Seed for the random histories."), {0, kLargestInteger}, 1)};
+    return {.name = u"grade"_s,
+            .summary = CommandLineText::tr("test the programs of a class and write feedback pages"),
+            .description = CommandLineText::tr(
+                "Tests each student’s program as attack --program does, with power cuts. Prints one row per student and writes a "
+                "feedback page for each. The programs run with your permissions, without a sandbox. The exit code is 0 whatever "
+                "the scores, and 1 if no program is found."),
+            .example = u"submissions.zip --format csv"_s,
+            .options = own + OptionList{common.format, common.journal} + common.request,
+            .run = gradeCommand};
+}
+
 Option savedRunsArgument(const QString &valueName)
 {
     return pathArgument(u"file"_s, valueName, CommandLineText::tr("A file of saved runs, or one of the subcommands."), true);
@@ -707,6 +741,7 @@ QList<CommandSpec> commandTable()
                          .run = designsCommand}
           << runRows(common) << checkRow(common) << schedulesRow(common) << attackRows(common) << chaosRow(common)
           << powerCutRows(common) << codeRow() << figureRows(common) << pageRows(common) << lectureRow() << lessonsRows(common)
+          << gradeRow(common)
           << CommandSpec{.name = u"help"_s,
                          .summary = CommandLineText::tr("show the options of a command"),
                          .example = u"run race"_s,

@@ -14,6 +14,7 @@ int checkCommand(const Invocation &call, const Options &options);
 int codeCommand(const Invocation &call, const Options &options);
 int completeCommand(const Invocation &call, const Options &options);
 int designsCommand(const Invocation &call, const Options &options);
+int gradeCommand(const Invocation &call, const Options &options);
 int helpCommand(const Invocation &call, const Options &options);
 int killPointsCommand(const Invocation &call, const Options &options);
 int lessonsCheckCommand(const Invocation &call, const Options &options);

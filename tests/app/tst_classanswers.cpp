@@ -98,8 +98,8 @@ private Q_SLOTS:
         QCOMPARE(rightText(answers[0], lessons()), "(0, 0)");
 
         const Sheet learners = learnersSheet(classroom, lessons());
-        QCOMPARE(learners.rows[0].last().toString(), "");
-        QCOMPARE(learners.rows[3].last().toString(), "Killed before COMMIT"); // One question is open.
+        QCOMPARE(learners.rows[0][4].toString(), "");
+        QCOMPARE(learners.rows[3][4].toString(), "Killed before COMMIT"); // One question is open.
         QCOMPARE(answersSheet(classroom, lessons()).rows.size(), 7);
     }
 
@@ -168,7 +168,7 @@ private Q_SLOTS:
         handIn("c.md", handInBy("Cho", "0,0", 3));
         QList<bool> finished;
         for (const QVariantList &row : learnersSheet(read(), lessons()).rows)
-            finished << row.last().toString().isEmpty();
+            finished << row[4].toString().isEmpty();
         QCOMPARE(finished, (QList<bool>{true, false, false}));
     }
 

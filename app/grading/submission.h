@@ -1,0 +1,32 @@
+#pragma once
+
+#include <QByteArray>
+#include <QList>
+#include <QStringList>
+
+namespace retrylab {
+
+struct SubmittedFile
+{
+    QString path; ///< Relative, with "/" as the separator. It is made safe when the file is written.
+    QByteArray data;
+    int attempt = 0;                ///< Higher for a file of a later resubmission.
+    QStringList claimedStages = {}; ///< For the code from a course hand-in: the IDs of the stages that it is said to pass.
+};
+
+/// One student's files, in memory.
+struct Submission
+{
+    struct UnreadableFile
+    {
+        QString name;
+        QString reason;
+    };
+
+    QString student;
+    QList<SubmittedFile> files = {}; ///< Oldest upload first.
+    QString mainFile = {};           ///< The path of one of the files. If empty, gradeSubmission() chooses it.
+    QList<UnreadableFile> unreadable = {};
+};
+
+} // namespace retrylab

@@ -1,0 +1,345 @@
+#include "grading/feedbackfolder.h"
+#include "grading/feedbackpage.h"
+#include "grading/gradetext.h"
+#include "grading/mainfile.h"
+#include "grading/safenames.h"
+#include "grading/submissionreader.h"
+#include "i18n/language.h"
+#include "program/programstage.h"
+#include "progress/report.h"
+#include "support/classfolder.h"
+#include "support/labtest.h"
+#include "support/terminal.h"
+
+#include <QJsonObject>
+#include <QProcess>
+
+#include <csignal>
+#include <memory>
+
+using namespace retrylab;
+
+/// Finding the programs in a class's download, and grading them.
+class TestGrade : public QObject
+{
+    Q_OBJECT
+
+    std::unique_ptr<QTemporaryDir> m_folder;
+    const QByteArray m_syntaxError = "import sys\nif True print('<script>')\n";
+
+    QString path(const QString &name) const { return m_folder->filePath(name); }
+    Ended grade(const ZipMembers &members, const QStringList &options = {}) const
+    {
+        writeClassFolder(path("class"), members);
+        return retrylabRun(QStringList{"grade", path("class"), "-o", path("class/pages")} + options, {{"TMPDIR", path("tmp")}});
+    }
+    bool isTemporaryFolderEmpty() const { return QDir(path("tmp")).isEmpty(); }
+    static GradingOptions defaultOptions() { return {.request = Experiment().request}; }
+
+    /// For example "ada: *submit.py db.py; ben:", with the main file first.
+    static QString layoutOf(const QString &download)
+    {
+        const auto found = readSubmissions(download);
+        if (!found)
+            return found.error().text();
+        QStringList students;
+        for (const Submission &submission : found->submissions) {
+            const QString mainFile = mainFileCandidates(submission.files, {}).value(0);
+            QStringList names;
+            for (const SubmittedFile &file : submission.files)
+                names << (file.path == mainFile ? "*" : "") + file.path + (file.data == "old" ? "(old)" : "");
+            for (const Submission::UnreadableFile &file : submission.unreadable)
+                names << '!' + file.name;
+            names.sort();
+            students << QString(submission.student + ": " + names.join(' ')).trimmed();
+        }
+        return students.join("; ");
+    }
+
+    static QByteArray handInWith(const QByteArray &code, const QString &name = {}, const QStringList &stages = {})
+    {
+        const QDateTime at = QDateTime::fromSecsSinceEpoch(1'800'000'000).toUTC();
+        Progress progress;
+        if (!code.isEmpty())
+            progress.handler = SavedHandler{QString::fromUtf8(code), stages, at};
+        return reportHtml({}, handInOf({}, progress, name, at)).toUtf8();
+    }
+
+private Q_SLOTS:
+    void init()
+    {
+        failOnWarnings();
+        Language::use("en");
+        m_folder = std::make_unique<QTemporaryDir>();
+        QVERIFY(QDir().mkpath(path("tmp")));
+    }
+
+    void layouts_data()
+    {
+        QTest::addColumn<ZipMembers>("members");
+        QTest::addColumn<QString>("expected");
+        QTest::newRow("flat") << ZipMembers{{"ada.py", "x"},    {"j.ben.py", "x"},   {"cho.pdf", "%PDF-1"},
+                                            {"README.md", "x"}, {"grades.csv", "x"}, {".DS_Store", "x"}}
+                              << "ada: *ada.py; cho: cho.pdf; j.ben: *j.ben.py";
+        QTest::newRow("folders and zips in a wrapper")
+            << ZipMembers{{"hw/1/ada/a.py", "from db import a"},
+                          {"hw/1/ada/db.py", "x"},
+                          {"hw/1/ada/test_a.py", "import a"},
+                          {"hw/1/ada/.git/hook.py", "x"},
+                          {"hw/1/ben.zip", zipOf({{"src/notes.py", "x"}, {"src/handler.py", "x"}})},
+                          {"hw/1/cho/", ""},
+                          {"hw/1/cho/.gitkeep", ""},
+                          {"hw/1/dan.zip", "PK\3\4 damaged"},
+                          {"hw/1/eve/submit.py", QByteArray(1'000'001, '#')}}
+            << "ada: *a.py db.py test_a.py; ben: *handler.py notes.py; cho:; dan: !dan.zip; eve: !submit.py";
+        QTest::newRow("hand-ins") << ZipMembers{{"hw/a.html", handInWith("x", "Ada L")},
+                                                {"hw/ben.html", handInWith("x")},
+                                                {"hw/cho.html", handInWith({})},
+                                                {"notes.txt", "x"}}
+                                  << "Ada L: *a.py; ben: *ben.py; cho: cho.html; notes: notes.txt";
+        QTest::newRow("hand-ins from Canvas") << ZipMembers{{"ada_11_99_mine.html", handInWith("old")},
+                                                            {"ada_11_100_mine-1.html", handInWith("x", "A")},
+                                                            {"ben_13_60_mine.html", handInWith("x")}}
+                                              << "ada: *mine.py; ben: *mine.py";
+        QTest::newRow("flat in a wrapper") << ZipMembers{{"hw/ada.py", "x"}, {"hw/main.py", "x"}}
+                                           << "ada: *ada.py; main: *main.py";
+        QTest::newRow("one student's folder") << ZipMembers{{"hw/ada/submit.py", "x"}} << "ada: *submit.py";
+        QTest::newRow("one program") << ZipMembers{{"hw.py", "import db"}, {"db.py", "x"}} << "class: *hw.py db.py";
+        QTest::newRow("Canvas") << ZipMembers{{"ada_11_99_submit.py", "old"},
+                                              {"ada_11_100_db.py", "x"},
+                                              {"ada_LATE_11_101_submit-1.py", "import db"},
+                                              {"ada_12_50_v1.zip", zipOf({{"submit.py", "x"}})},
+                                              {"ada_12_51_v2.zip", zipOf({{"v2/final.py", "x"}})},
+                                              {"ben_13_60_grades.csv", "x"}}
+                                << "ada (11): *submit.py db.py; ada (12): *final.py submit.py; ben: grades.csv";
+        QTest::newRow("one Canvas student") << ZipMembers{{"ada_11_99_submit.py", "old"}, {"ada_11_100_submit-1.py", "x"}}
+                                            << "ada: *submit.py";
+        QTest::newRow("not Canvas") << ZipMembers{{"hw_1_2026_kim.py", "x"}, {"hw_1_2027_lee.py", "x"}}
+                                    << "hw_1_2026_kim: *hw_1_2026_kim.py; hw_1_2027_lee: *hw_1_2027_lee.py";
+        QTest::newRow("Moodle") << ZipMembers{{"Ada L_7_assignsubmission_file/lab-1.py", "x"},
+                                              {"Ben_8_assignsubmission_file_main.py", "x"},
+                                              {"Cho_9_assignsubmission_file/", ""}}
+                                << "Ada L: *lab-1.py; Ben: *main.py; Cho:";
+        QTest::newRow("Blackboard") << ZipMembers{{"HW_ada_attempt_2026-01-01-10-00-00_submit.py", "old"},
+                                                  {"HW_ada_attempt_2026-01-02-10-00-00_fixed.py", "x"},
+                                                  {"HW_ada_attempt_2026-01-02-10-00-00.txt", "Name: Ada L (ada)"},
+                                                  {"HW_ben_attempt_2026-01-02-11-00-00.txt", "Name: Ben K (ben)"}}
+                                    << "Ada L: *fixed.py submit.py(old); Ben K:";
+    }
+    void layouts()
+    {
+        QFETCH(ZipMembers, members);
+        QFETCH(QString, expected);
+        writeClassFolder(path("class"), members);
+        writeClassFolder(m_folder->path(), {{"class.zip", zipOf(members)}});
+        QCOMPARE(layoutOf(path("class")), expected);
+        QCOMPARE(layoutOf(path("class.zip")), expected);
+    }
+
+    void falseClaimsInAHandInAreNamed()
+    {
+        const Ended ended = grade(
+            {{"a.html", handInWith(m_syntaxError, "Ada", {"replay", "race"})}, {"b.html", handInWith(m_syntaxError, "Ben")}},
+            {"--format", "json"});
+        const QJsonArray rows = rowsOf(ended);
+        QCOMPARE(rows.size(), 2);
+        const QString note = rows[0][u"note"].toString();
+        QVERIFY2(note.startsWith("Claimed in the hand-in, but not confirmed: Replay, Race.") && note.contains("SyntaxError"),
+                 qPrintable(note));
+        QVERIFY(!rows[1][u"note"].toString().contains("Claimed"));
+    }
+
+    FULL_ONLY void onlyUnconfirmedClaimsAreNamed()
+    {
+        const QByteArray program = programTemplate("submit.py")
+                                       .replace("    try:\n", "    db.execute('PRAGMA synchronous=OFF')\n    try:\n");
+        const QByteArray handIn = handInWith(program, "Ada", {"replay", "conflict", "crash", "race", "power_cut"});
+        const QJsonObject row = rowsOf(grade({{"retry-lab Ada.html", handIn}}, {"--format", "json"})).first().toObject();
+        QCOMPARE(row["score"].toInt(), 4);
+        QVERIFY2(row["note"].toString().contains("not confirmed: Power cut."), qPrintable(row["note"].toString()));
+    }
+
+    void namesCannotLeaveThePrivateFolder()
+    {
+        QCOMPARE(safeRelativePath("../a/./C:\\b/NUL.py/x. "), "._/a/_/C__b/_NUL.py/x._");
+        QCOMPARE(safeRelativePath("/etc/과제 1.py"), "_/etc/과제 1.py");
+        QVERIFY(safeFileName(QString(300, u'과') + ".py").toUtf8().size() <= 200);
+
+        const QByteArray outside = path("outside.py").toUtf8();
+        writeClassFolder(
+            m_folder->path(),
+            {{"class.zip",
+              zipOf({{"hw/ada/submit.py", "x"}, {"hw/ada/../submit.py", "old"}, {"hw/ben.py", "x"}, {"../up.py", "x"}})}});
+        QCOMPARE(layoutOf(path("class.zip")), "ada: *submit.py; ben: *ben.py; up: *up.py");
+        const Submission submission{
+            "ada", {{"submit.py", m_syntaxError}, {outside, "x"}, {QString("../").repeated(20) + outside, "x"}}, "submit.py"};
+        const Grade result = gradeSubmission(submission, defaultOptions());
+        QVERIFY2(gradeNote(result).contains("SyntaxError"), qPrintable(gradeNote(result)));
+        QVERIFY(!QFile::exists(outside) && !QFile::exists(result.privateFolder));
+    }
+
+    void classGetsRowsAndPages()
+    {
+        const QByteArray correct = programTemplate("submit.py");
+        const Ended ended = grade({{"=ada/hw.py", "from logic import *\nprint(submit(*sys.argv[1:]))\n"},
+                                   {"=ada/logic.py", correct.left(correct.lastIndexOf("print("))},
+                                   {"ben.py", programTemplate("starter.py")},
+                                   {"cho&<b>.py", m_syntaxError},
+                                   {"dan/report.txt", "Sorry."}},
+                                  {"--format", "csv"});
+        QCOMPARE(ended.code, 0);
+        QVERIFY2(ended.err.section('\n', 0, 0).contains("without a sandbox"), qPrintable(ended.err));
+        const QStringList lines = ended.out.trimmed().remove('\r').split('\n');
+        QCOMPARE(lines.size(), 5);
+        QCOMPARE(lines[0], "student,replay,conflict,crash,race,power_cut,score,note");
+        QCOMPARE(lines[1], "'=ada,passed,passed,passed,passed,passed,5,Main file: hw.py.");
+        QVERIFY2(lines[2].startsWith("ben,failed,") && lines[2].contains("Check “replay” failed"), qPrintable(lines[2]));
+        QVERIFY2(lines[3].startsWith("cho&<b>,not-run,not-run,not-run,not-run,not-run,0,") && lines[3].contains("SyntaxError") &&
+                     lines[3].contains(".py:2)"),
+                 qPrintable(lines[3]));
+        QCOMPARE(lines[4], "dan,not-run,not-run,not-run,not-run,not-run,0,No program was found.");
+        QVERIFY(isTemporaryFolderEmpty());
+
+        QCOMPARE(QDir(path("class/pages")).entryList(QDir::Files).join(' '), "=ada.html ben.html cho&_b_.html dan.html");
+        QVERIFY(bytesOfFile(path("class/pages/ben.html")).contains("Failure: "));
+        const QByteArray page = bytesOfFile(path("class/pages/cho&_b_.html"));
+        QVERIFY2(page.contains("cho&amp;&lt;b&gt;") && page.contains("&lt;script&gt;") && !page.contains("<script"), page);
+        QVERIFY2(!page.contains("retrylab-work"), page);
+        QVERIFY2(!layoutOf(path("class")).contains("pages"), qPrintable(layoutOf(path("class"))));
+    }
+
+    FULL_ONLY void missingFsyncCostsOneStage()
+    {
+        const QByteArray program = programTemplate("submit.py")
+                                       .replace("    try:\n", "    db.execute('PRAGMA synchronous=OFF')\n    try:\n");
+        const QJsonObject row = rowsOf(grade({{"ada.py", program}}, {"--format", "json"})).first().toObject();
+        QCOMPARE(row["power_cut"].toString(), "failed");
+        QCOMPARE(row["score"].toInt(), 4);
+    }
+
+    void badProgramsDoNotAffectOthers()
+    {
+        const Ended ended = grade({{"a.py", "while True: print('x' * 9999)"},
+                                   {"b.py", "import os; os.abort()"},
+                                   {"c.py", "import os, shutil; shutil.rmtree(os.path.dirname(__file__))"},
+                                   {"d.py", m_syntaxError}},
+                                  {"--format", "json"});
+        QCOMPARE(ended.code, 0);
+        const QJsonArray rows = rowsOf(ended);
+        QCOMPARE(rows.size(), 4);
+        QVERIFY2(rows[0][u"note"].toString().contains("too much output"), qPrintable(ended.out));
+        QVERIFY2(rows[3][u"note"].toString().contains("SyntaxError"), qPrintable(ended.out));
+        QVERIFY(isTemporaryFolderEmpty());
+
+        GradingOptions options = defaultOptions();
+        options.timeoutMs = 200;
+        const QString note = gradeNote(gradeSubmission({"e", {{"e.py", "import signal; signal.pause()"}}}, options));
+        QVERIFY2(note.contains("timed out"), qPrintable(note));
+    }
+
+    void compiledLanguage()
+    {
+        const QJsonArray rows = rowsOf(
+            grade({{"a \"b\" {}.c", programTemplate("starter.c")}, {"b.c", "\nint main( {"}, {"c.py", "x"}},
+                  {"--build", "cc -o submit {} -lsqlite3", "--command", "./submit", "--format", "json"}));
+        QCOMPARE(rows.size(), 3);
+        QCOMPARE(rows[0][u"replay"].toString(), "failed");
+        QVERIFY2(rows[1][u"note"].toString().startsWith("The build failed: b.c:2:"), qPrintable(rows[1][u"note"].toString()));
+        QCOMPARE(rows[2][u"note"].toString(), "No program in the expected language was found.");
+    }
+
+    void buildHasLimits()
+    {
+        GradingOptions options = defaultOptions();
+        options.command = "./submit";
+        options.build = "yes";
+        const Submission submission{"ada", {{"a.c", "x"}}};
+        QCOMPARE(gradeNote(gradeSubmission(submission, options)), "The build printed too much output.");
+        options.build = "sleep 1000";
+        options.buildTimeoutMs = 100;
+        QCOMPARE(gradeNote(gradeSubmission(submission, options)), "The build timed out.");
+    }
+
+    void mainFileCanBeNamed()
+    {
+        const QJsonArray rows = rowsOf(grade({{"a/submit.py", "x"},
+                                              {"a/Other.py", m_syntaxError},
+                                              {"b/one.py", "x"},
+                                              {"b/two.py", "x"},
+                                              {"c/only.py", m_syntaxError}},
+                                             {"--main", "other.py", "--format", "json"}));
+        QVERIFY(rows[0][u"note"].toString().contains("Other.py:2"));
+        QCOMPARE(rows[1][u"note"].toString(), "The main file other.py was not found.");
+        QVERIFY(rows[2][u"note"].toString().endsWith("Main file: only.py."));
+    }
+
+    void pagesReplaceOnlyPages()
+    {
+        writeClassFolder(path("out"), {{"ada.html", "A hand-in."}});
+        for (int run = 0; run < 2; ++run) {
+            FeedbackFolder pages(path("out"));
+            for (const char *student : {"ada", "ADA", "../con", "con"})
+                QVERIFY(pages.write(student, feedbackPage({.student = student})));
+        }
+        QCOMPARE(QDir(path("out")).entryList(QDir::Files, QDir::Name).join(' '),
+                 "ADA.html _.._con.html _con.html ada-2.html ada.html");
+        QCOMPARE(bytesOfFile(path("out/ada.html")), "A hand-in.");
+    }
+
+    void exitCodes()
+    {
+        QCOMPARE(grade({}).code, 3);
+        QCOMPARE(grade({{"notes.txt", "x"}}).code, 1);
+        QCOMPARE(grade({{"ada.py", m_syntaxError}}, {"--command", "no-such-program {}"}).code, 2);
+        QCOMPARE(grade({}, {"--bom"}).code, 2);
+        QCOMPARE(grade({}, {"-o", path("class/ada.py")}).code, 3);
+        QVERIFY(!QFile::exists(path("class/pages")));
+    }
+
+    void onlyGradingRunsCode()
+    {
+        writeClassFolder(path("class"), {{"ada.py", markerStatement(path("marker"))}});
+        retrylabRun({"lessons", "collect", path("class")});
+        QCOMPARE(layoutOf(path("class")), "ada: *ada.py");
+        QVERIFY(!QFile::exists(path("marker")));
+
+        const auto answer = [this](const char *text) {
+            const QString script = "import os, subprocess, sys; m, s = os.openpty(); os.write(m, sys.argv[1].encode() + b'\\n');"
+                                   "sys.exit(subprocess.call(sys.argv[2:], stdin=s, stderr=s))";
+            return runProgram("python3", {"-c", script, text, QCoreApplication::applicationDirPath() + "/retrylab", "grade",
+                                          path("class"), "-o", path("pages")})
+                .code;
+        };
+        QCOMPARE(answer(""), 3);
+        QVERIFY(!QFile::exists(path("marker")));
+        QCOMPARE(answer("y"), 0);
+        QVERIFY(QFile::exists(path("marker")));
+    }
+
+    void interruptLeavesNothing_data()
+    {
+        QTest::addColumn<QStringList>("options");
+        QTest::newRow("testing") << QStringList();
+        QTest::newRow("building") << QStringList{"--build", "sh -c \"python3 ada.py; true\""};
+    }
+    void interruptLeavesNothing()
+    {
+        QFETCH(QStringList, options);
+        writeClassFolder(path("class"), {{"ada.py", markerStatement(path("marker")) + "import signal; signal.pause()\n"}});
+        QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
+        environment.insert("TMPDIR", path("tmp"));
+        QProcess process;
+        process.setProcessEnvironment(environment);
+        process.setChildProcessModifier([] { std::signal(SIGINT, SIG_DFL); }); // A background job ignores it.
+        process.start(QCoreApplication::applicationDirPath() + "/retrylab",
+                      QStringList{"grade", path("class"), "-o", path("pages")} + options);
+        QTRY_VERIFY(QFile::exists(path("marker")));
+        QCOMPARE(kill(pid_t(process.processId()), SIGINT), 0);
+        QVERIFY(process.waitForFinished());
+        QTRY_VERIFY(!processExists(bytesOfFile(path("marker")).toLongLong()));
+        QVERIFY(isTemporaryFolderEmpty());
+    }
+};
+
+RETRYLAB_TEST(TestGrade)
+#include "tst_grade.moc"
