@@ -190,7 +190,8 @@ const QList<DesignRow> &designRows()
          QT_TRANSLATE_NOOP("Design", "payment with an idempotency key"),
          QT_TRANSLATE_NOOP(
              "Design",
-             "Passes the request ID to the payment service as an idempotency key, so the service deduplicates retries.")},
+             "Passes the scope and request ID to the payment service as an idempotency key, so the service deduplicates "
+             "retries.")},
         {Group::Payment,
          {.id = QStringLiteral("payment-after-commit"),
           .steps = {BeginImmediate, LookUp, InsertJob, InsertRecord, Commit, ChargeWithKey, Reply}},
@@ -202,8 +203,8 @@ const QList<DesignRow> &designRows()
          {.id = QStringLiteral("payment-phases"),
           .steps = {BeginImmediate, LookUp, InsertKeyedJob, ReserveRecord, Commit, ChargeWithKey, FinishRecord, Reply}},
          QT_TRANSLATE_NOOP("Design", "payment with recovery points"),
-         QT_TRANSLATE_NOOP("Design", "Commits the job with an in-progress record, charges with the request ID as the key, then "
-                                     "stores the result. A retry resumes where the last attempt stopped.")},
+         QT_TRANSLATE_NOOP("Design", "Commits the job with an in-progress record, charges with the scope and request ID as the "
+                                     "key, then stores the result. A retry resumes where the last attempt stopped.")},
         {Group::Values,
          {.id = QStringLiteral("set-value"), .steps = {SetValue, Reply}},
          QT_TRANSLATE_NOOP("Design", "set a value"),

@@ -99,8 +99,8 @@ constexpr StepInfo kRows[] = {
                                  "distinguish a retry from a new payment.")},
     {Step::ChargeWithKey, u"charge-with-key", Payments, Write, 0,
      QT_TRANSLATE_NOOP("Design", "charge\nwith key"),
-     QT_TRANSLATE_NOOP("Design", "Creates a charge with the request ID as the idempotency key, so the payment service "
-                                 "deduplicates retries.")},
+     QT_TRANSLATE_NOOP("Design", "Creates a charge with the scope and request ID as the idempotency key, so the payment "
+                                 "service deduplicates retries.")},
     {Step::Reply, u"reply", Client, NoAccess, 0,
      QT_TRANSLATE_NOOP("Design", "reply"),
      QT_TRANSLATE_NOOP("Design", "Sends the reply to the client.")},

@@ -297,12 +297,23 @@ Why explainFinding(const Finding &finding, const QString &moment)
         const LevelCell &cell = *finding.cut;
         const QLocale locale;
         return {powerCutRiskLabel(riskOf(cell)),
-                {LessonText::tr("fsync calls per COMMIT: %1.").arg(cell.syncsPerCommit),
+                {LessonText::tr("fsync calls per COMMIT: %1 (%2 on files, %3 on the directory).")
+                     .arg(cell.syncsPerCommit + cell.directorySyncsPerCommit).arg(cell.syncsPerCommit).arg(cell.directorySyncsPerCommit),
                  LessonText::tr("Distinct disk states that a power cut can leave, each opened with SQLite: %1.").arg(locale.toString(cell.states))},
                 LessonText::tr("The power cut is simulated with a documented disk model; no machine was switched off.")};
     }
     if (finding.mended) {
         const RepairResult &mended = *finding.mended;
+        if (mended.end == RepairResult::End::Holds && !mended.search.weaknesses.isEmpty()) { // See onlyAwaitsLease().
+            QStringList paragraphs{
+                LessonText::tr("No duplicate or lost effect in %1 runs. In some races with a kill, both clients use up their attempts "
+                               "before the lease expires; the request then needs another retry.")
+                    .arg(QLocale().toString(mended.search.runs())),
+                untestedFaultsText(mended.search)};
+            if (!mended.search.isComplete())
+                paragraphs.prepend(incompleteSearchText());
+            return {LessonText::tr("no duplicate or lost effect"), paragraphs, {}};
+        }
         if (mended.end == RepairResult::End::Holds)
             return {repairResultText(repairResultId(mended.end)), {attackSummary(mended.search)}, {}};
         if (mended.end == RepairResult::End::DropsWork) { // The run's own verdict does not know what the original design did.

@@ -1,6 +1,7 @@
 #include "lessons/grading.h"
 
 #include "i18n/contexts.h"
+#include "lessons/repairrules.h"
 #include "lessons/tasks.h"
 
 #include <algorithm>
@@ -15,13 +16,22 @@ FactName ofRun(FactName name, const QString &run)
     return name;
 }
 
+/// The repair survived every fault, but only by holding the write lock for a long job.
+bool locksForLongJob(const Question &question, const Finding &finding)
+{
+    return finding.mended && finding.mended->end == RepairResult::End::Holds &&
+           lockMisuseIn(question.task, finding.recording.experiment.design) == LockMisuse::LongJob;
+}
+
 } // namespace
 
 std::optional<LessonRun> runForAnswer(const Lesson &lesson, const Question &question, const QString &answer)
 {
     const LessonRun *base = lesson.run(question.wanted.fact.run);
-    if (question.kind == Question::Kind::Mend && base && !answer.isEmpty())
-        return repairedRun(*base, question, stepsFromText(answer));
+    if (question.kind == Question::Kind::Mend && base && !answer.isEmpty()) {
+        const Design design = repairedDesign(base->experiment.design, question.task, answer);
+        return repairedRun(*base, question, design.steps, design.leaseSeconds);
+    }
     if (question.kind != Question::Kind::KillPoint || !base)
         return std::nullopt;
     LessonRun run = *base;
@@ -37,8 +47,10 @@ std::optional<QString> foundFor(const Question &question, const Findings &findin
     case Question::Kind::Predict: return factValue(findings, question.fact);
     case Question::Kind::KillPoint: return factValue(findings, ofRun(question.wanted.fact, question.id));
     case Question::Kind::Mend: {
-        const auto mended = findings.value(question.id).mended;
-        return mended ? std::optional(repairResultId(mended->end)) : std::nullopt;
+        const Finding finding = findings.value(question.id);
+        if (locksForLongJob(question, finding))
+            return repairResultId(RepairResult::End::Blocks);
+        return finding.mended ? std::optional(repairResultId(finding.mended->end)) : std::nullopt;
     }
     case Question::Kind::Break: // Judged where it is done.
     case Question::Kind::Explain: return std::nullopt;
@@ -88,14 +100,22 @@ QString answerText(const Lesson &lesson, const Question &question, const QString
 {
     if (question.kind == Question::Kind::Explain)
         return answer;
-    if (question.kind == Question::Kind::Break)
-        return faultsText(faultKindsFromIds(answer).value_or(QList<FaultKind>()));
+    if (question.kind == Question::Kind::Break) {
+        QList<FaultKind> faults = faultKindsFromIds(answer).value_or(QList<FaultKind>());
+        // In a power-cut puzzle, the cut is stored as the first kill.
+        if (!givenFor(lesson, question).fault.cutsPower() || !faults.removeOne(FaultKind::Kill))
+            return faultsText(faults);
+        return LessonText::tr("cut the power") + (faults.isEmpty() ? QString() : QStringLiteral(", ") + faultsText(faults));
+    }
     if (question.kind == Question::Kind::Mend) {
         const LessonRun *given = lesson.run(question.wanted.fact.run);
         QStringList steps;
         for (Step step : stepsFromText(answer))
             steps << (given ? stepLine(given->experiment.design, step) : stepLine(step));
-        return steps.join(QStringLiteral(" → "));
+        const QString text = steps.join(QStringLiteral(" → "));
+        const bool addsLease = given && offeredLease(question.task) > 0 &&
+                               repairedDesign(given->experiment.design, question.task, answer).leaseSeconds > 0;
+        return addsLease ? LessonText::tr("%1, with a lease").arg(text) : text;
     }
     if (answer.isEmpty())
         return LessonText::tr("no prediction");
@@ -129,6 +149,8 @@ QString foundText(const Lesson &lesson, const Question &question, const QString 
 
 Why explainFor(const Lesson &lesson, const Question &question, const Findings &findings)
 {
+    if (locksForLongJob(question, findings.value(question.id)))
+        return {repairResultText(repairResultId(RepairResult::End::Blocks)), {lockMisuseText(LockMisuse::LongJob)}, {}};
     switch (question.kind) {
     case Question::Kind::Predict: return explainFinding(findings.value(question.fact.run), question.fact.moment);
     case Question::Kind::Mend:

@@ -35,6 +35,8 @@ QStringList LessonRun::titleParts() const
     QStringList parts{isNameless ? LessonText::tr("this server") : design.title()};
     if (mends)
         return {mends == design ? LessonText::tr("how the original server fails") : LessonText::tr("your version of the server")};
+    if (const Design *builtIn = findDesign(design.id); !design.recordKey && (!builtIn || builtIn->recordKey))
+        parts << LessonText::tr("no primary key"); // Otherwise the design's title says so.
     if (kind == Kind::Schedules)
         parts << LessonText::tr("all interleavings of %1 workers").arg(experiment.workers);
     if (experiment.fault.place.step())

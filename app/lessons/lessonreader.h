@@ -12,8 +12,9 @@ Result<Lesson> readLesson(const QString &folder);
 /// The same from what is in the files. prose: by language; files are named as in folder.
 Result<Lesson> lessonFromTexts(const QString &folder, const QByteArray &json, const QMap<QString, QString> &prose);
 
-/// The newest lesson.json that can be read. 2 has "schedule" and "offer", 3 has "mistakes", 4 has "play" and "limit".
-inline constexpr int kLessonFormat = 4;
+/// The newest lesson.json that can be read. 2 has "schedule" and "offer", 3 has "mistakes", 4 has "play" and "limit",
+/// 5 has a repair's "leaseSeconds".
+inline constexpr int kLessonFormat = 5;
 
 /// Lessons in the order of their folders' names, and what is wrong with the others.
 struct LessonShelf

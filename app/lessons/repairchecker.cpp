@@ -13,7 +13,8 @@ namespace retrylab {
 namespace {
 
 const QString kUndisturbed = QStringLiteral("undisturbed"), kRace = QStringLiteral("race"), kAttack = QStringLiteral("attack");
-constexpr std::array<QStringView, 4> kEndIds{u"holds", u"breaks", u"drops", u"refuses"}; ///< Indexed by RepairResult::End.
+/// Indexed by RepairResult::End.
+constexpr std::array<QStringView, 5> kEndIds{u"holds", u"breaks", u"drops", u"refuses", u"blocks"};
 
 /// Whether the run has every kind of effect that the original design had.
 bool doesTheWorkOf(const Design &before, const Moment &end)
@@ -27,6 +28,17 @@ bool didAllClientsSucceed(const Moment &end)
     return std::ranges::all_of(end.clients(), [](const Moment::Client &client) {
         return client.reply && (client.reply->kind == ReplyKind::New || client.reply->kind == ReplyKind::Replay);
     });
+}
+
+/// With a lease, two clients can use up their attempts by taking the key from each other. No lease can prevent that, and it does
+/// no harm: nothing has been done or acknowledged, and the next retry takes over the key.
+bool onlyAwaitsLease(const Weakness &weakness)
+{
+    const Recording &run = weakness.shortest.recording;
+    if (weakness.kind != AttackKind::RaceAndKill || weakness.verdict != Verdict::Half || run.experiment.design.leaseSeconds == 0)
+        return false;
+    const Evidence evidence = endOf(run).assessment().of(run.experiment.request).evidence;
+    return evidence.abandoned && evidence.jobs + evidence.mails + evidence.charges == 0;
 }
 
 /// Ranks failing runs, the lowest first. A missing record is only a risk, so a run that does actual harm explains a bug better.
@@ -57,6 +69,7 @@ QString repairResultText(const QString &id)
     case RepairResult::End::Breaks: return LessonText::tr("the design still fails");
     case RepairResult::End::DropsWork: return LessonText::tr("some required work is now skipped");
     case RepairResult::End::Refuses: return LessonText::tr("a client never receives a success reply");
+    case RepairResult::End::Blocks: return LessonText::tr("the long job blocks all other requests");
     }
     return {};
 }
@@ -117,7 +130,8 @@ void RepairChecker::attack()
     connect(
         m_attack.get(), &Attack::found, this,
         [this](const Weakness &weakness) {
-            end({RepairResult::End::Breaks, weakness.shortest.recording, {}, attackLabel(weakness)});
+            if (!onlyAwaitsLease(weakness))
+                end({RepairResult::End::Breaks, weakness.shortest.recording, {}, attackLabel(weakness)});
         },
         Qt::QueuedConnection);
     connect(

@@ -15,6 +15,7 @@ struct RepairResult
         Breaks,
         DropsWork, ///< An effect of the original design is missing.
         Refuses,   ///< Some client is never answered NEW or REPLAY.
+        Blocks,    ///< It survives the faults, but has LockMisuse::LongJob. Decided by the task, not by RepairChecker.
     };
     End end = End::Holds;
     Recording shown;     ///< The run that demonstrates the failure; if there is none, a run without faults.

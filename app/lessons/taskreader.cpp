@@ -1,7 +1,7 @@
 #include "lessons/taskreader.h"
 
 #include "i18n/contexts.h"
-#include "lessons/repairmoves.h"
+#include "lessons/repairrules.h"
 #include "lessons/runreader.h"
 #include "lessons/tasks.h"
 
@@ -81,18 +81,22 @@ void readBreak(const Lesson &lesson, const QJsonArray &runs, JsonFields &fields,
     task.solution.experiment.sharedRequest = true;
 }
 
-/// "moves": 1, "offer": ["charge-with-key"], "solution": ["begin-immediate", …]
+/// "moves": 1, "offer": ["charge-with-key"], "solution": ["begin-immediate", …], "leaseSeconds": 15
 void readRepair(const Lesson &lesson, JsonFields &fields, Question &question)
 {
     Task &task = question.task;
     task.mostMoves = int(fields.number(u"moves", 1, kMaxTaskMoves, 1));
     task.offered = readSteps(fields, u"offer");
     const QList<Step> solution = readSteps(fields, u"solution");
+    const int lease = lesson.format >= 5 ? int(fields.number(u"leaseSeconds", 1, Design::maxLeaseSeconds, 0)) : 0;
     const LessonRun *given = lesson.run(question.wanted.fact.run);
+    if (lease > 0 && (!solution.contains(Step::ReserveRecord) || (given && given->experiment.design.leaseSeconds > 0)))
+        fields.refuse(u"leaseSeconds",
+                      LessonText::tr("this needs a design without a lease, and a solution that reserves the key"));
     if (solution.isEmpty() || !given)
         return;
-    const auto repaired = repairedRun(*given, question, solution);
-    task.fewest = movesBetween(given->experiment.design.steps, solution);
+    const auto repaired = repairedRun(*given, question, solution, lease);
+    task.fewest = repaired ? repairMoves(given->experiment.design, repaired->experiment.design) : 0;
     if (!repaired || task.fewest > task.mostMoves)
         fields.refuse(u"solution", LessonText::tr("this design is invalid or exceeds the move limit of %1").arg(task.mostMoves));
     task.solution = repaired.value_or(LessonRun());

@@ -2,9 +2,10 @@
 
 #include "i18n/contexts.h"
 #include "i18n/language.h"
-#include "lessons/repairmoves.h"
+#include "lessons/repairrules.h"
 
 #include <algorithm>
+#include <utility>
 
 namespace retrylab {
 
@@ -24,6 +25,13 @@ qsizetype counterpartOf(const QList<Step> &original, qsizetype index, const QLis
             found = i;
     }
     return found;
+}
+
+bool misusesLock(const Lesson &lesson, const Question &question, const AnswerRecord &record)
+{
+    const LessonRun *given = lesson.run(question.wanted.fact.run);
+    return question.kind == Question::Kind::Mend && given &&
+           lockMisuseIn(question.task, repairedDesign(given->experiment.design, question.task, record.answer));
 }
 
 } // namespace
@@ -86,12 +94,15 @@ LessonRun originalRun(const LessonRun &given, const Question &question)
     return run;
 }
 
-std::optional<LessonRun> repairedRun(const LessonRun &given, const Question &question, const QList<Step> &steps)
+std::optional<LessonRun> repairedRun(const LessonRun &given, const Question &question, const QList<Step> &steps, int leaseSeconds)
 {
     LessonRun run = originalRun(given, question);
     run.id = question.id;
-    run.experiment.design.setSteps(steps);
-    return steps != given.experiment.design.steps && !problemOf(run.experiment.design) ? std::optional(run) : std::nullopt;
+    Design &design = run.experiment.design;
+    if (leaseSeconds > 0)
+        design.leaseSeconds = leaseSeconds;
+    design.setSteps(steps);
+    return design != given.experiment.design && !problemOf(design) ? std::optional(run) : std::nullopt;
 }
 
 Experiment underSameFault(Experiment repaired, const Experiment &failure)
@@ -140,14 +151,17 @@ std::optional<int> effortOf(const Lesson &lesson, const Question &question, cons
         return used && std::all_of(used->cbegin(), used->cend(), isAllowed) ? std::optional(int(used->size())) : std::nullopt;
     }
     const LessonRun *given = lesson.run(question.wanted.fact.run);
-    const QList<Step> steps = stepsFromText(record.answer);
-    return given && !steps.isEmpty() ? std::optional(movesBetween(given->experiment.design.steps, steps)) : std::nullopt;
+    if (!given || stepsFromText(record.answer).isEmpty())
+        return std::nullopt;
+    const Design &design = given->experiment.design;
+    return repairMoves(design, repairedDesign(design, question.task, record.answer));
 }
 
 bool isBetter(const Lesson &lesson, const Question &question, const AnswerRecord &now, const AnswerRecord &before)
 {
     const auto newEffort = effortOf(lesson, question, now), oldEffort = effortOf(lesson, question, before);
-    return !oldEffort || (newEffort && *newEffort < *oldEffort);
+    return !oldEffort || (newEffort && std::pair(misusesLock(lesson, question, now), *newEffort) <
+                                           std::pair(misusesLock(lesson, question, before), *oldEffort));
 }
 
 QString effortText(const Question &question, int effort)
@@ -167,9 +181,15 @@ QString difficultyText(const Question &question)
     }
 }
 
-bool earnsStar(const Question &question, int effort)
+bool matchesBestKnown(const Question &question, int effort)
 {
     return !question.task.isLegacy && effort <= question.task.fewest;
+}
+
+bool earnsStar(const Lesson &lesson, const Question &question, const AnswerRecord &record)
+{
+    const auto effort = effortOf(lesson, question, record);
+    return effort && matchesBestKnown(question, *effort) && !misusesLock(lesson, question, record);
 }
 
 } // namespace retrylab

@@ -2,6 +2,7 @@
 
 #include "i18n/contexts.h"
 #include "lessons/repairmoves.h"
+#include "lessons/repairrules.h"
 #include "lessons/tasks.h"
 
 #include <QJsonArray>
@@ -109,9 +110,19 @@ void TaskSearch::onFaultSearchFinished(const FaultSearchReport &report)
     Q_EMIT finished(report.shortest->faults < known ? wrong : QString(), shortest);
 }
 
+Experiment TaskSearch::experimentToRepair() const
+{
+    Experiment given = originalRun(*m_lesson.run(m_question.wanted.fact.run), m_question).experiment;
+    if (m_addsLease)
+        given.design.leaseSeconds = offeredLease(m_question.task);
+    return given;
+}
+
+/// If the task offers a lease, this is repeated with the lease as the first move.
 void TaskSearch::searchRepairs()
 {
-    const Experiment given = originalRun(*m_lesson.run(m_question.wanted.fact.run), m_question).experiment;
+    const Experiment given = experimentToRepair();
+    m_moves = m_addsLease ? 1 : 0;
     m_filter = std::make_unique<RepairFilter>(given, m_pool);
     connect(m_filter.get(), &RepairFilter::finished, this,
             [this](const QList<QList<Step>> &remaining, const std::optional<Error> &error) {
@@ -130,8 +141,12 @@ void TaskSearch::addMove()
 {
     const Task &task = m_question.task;
     ++m_moves;
-    if (task.fewest > 0 && m_moves >= task.fewest)
-        return Q_EMIT finished({}, {});
+    if (task.fewest > 0 && m_moves >= task.fewest) {
+        if (task.fewest == 1 || offeredLease(task) == 0 || std::exchange(m_addsLease, true))
+            return Q_EMIT finished({}, {});
+        QMetaObject::invokeMethod(this, &TaskSearch::searchRepairs, Qt::QueuedConnection); // It replaces the calling filter.
+        return;
+    }
     if (m_moves > task.mostMoves)
         return Q_EMIT finished(tooFewText(m_question, task.mostMoves), {});
     const QList<Step> offered = task.offered + m_lesson.run(m_question.wanted.fact.run)->experiment.design.steps;
@@ -141,14 +156,20 @@ void TaskSearch::addMove()
                 m_frontier << next;
         }
     }
-    m_filter->start(m_frontier);
+    QList<QList<Step>> candidates = m_frontier;
+    Design design = experimentToRepair().design;
+    candidates.removeIf([&](const QList<Step> &steps) { // These earn no star, however short they are.
+        design.steps = steps;
+        return lockMisuseIn(task, design).has_value();
+    });
+    m_filter->start(candidates);
 }
 
 void TaskSearch::tryNextRepair()
 {
     if (m_repairs.isEmpty())
         return addMove();
-    Experiment repaired = originalRun(*m_lesson.run(m_question.wanted.fact.run), m_question).experiment;
+    Experiment repaired = experimentToRepair();
     const Design before = repaired.design;
     repaired.design.setSteps(m_repairs.takeFirst());
     m_repairChecker = std::make_unique<RepairChecker>(repaired, before, m_pool);

@@ -31,6 +31,7 @@ Q_SIGNALS:
 private:
     void searchFaults();
     void onFaultSearchFinished(const FaultSearchReport &report);
+    Experiment experimentToRepair() const;
     void searchRepairs();
     void addMove();
     void tryNextRepair();
@@ -46,6 +47,7 @@ private:
     std::set<QList<Step>> m_reached; ///< Every list of steps within m_moves moves, valid or not.
     QList<QList<Step>> m_frontier;   ///< Those that take exactly m_moves.
     QList<QList<Step>> m_repairs;    ///< Those of them that still need the full check.
+    bool m_addsLease = false;
     int m_moves = 0;
 };
 

@@ -1,5 +1,6 @@
 // The steps that choose a job's ID. Each does so in the statement that stores it, so no other worker can come in between.
 #include "worker/interpreter_p.h"
+#include "worker/statements.h"
 
 #include <QSqlError>
 #include <QVariant>
@@ -39,7 +40,7 @@ void Interpreter::bindNewJobId(const Handling &h, QSqlQuery &query)
 
 bool Interpreter::insertJob(Handling &h, StepDone &done, QSqlQuery *&used)
 {
-    static const std::u16string sql = u"INSERT INTO jobs(id, payload) VALUES(" + newJobIdSql() + u", :payload)";
+    static const std::u16string sql = statements::insertJob(newJobIdSql());
     const Design &design = h.command.design;
     used = &m_session->prepared(sql.c_str());
     bindNewJobId(h, *used);

@@ -1,5 +1,6 @@
 // The steps that use a request's key to find its record or its job.
 #include "worker/interpreter_p.h"
+#include "worker/statements.h"
 
 #include <QVariant>
 
@@ -8,11 +9,6 @@ namespace retrylab {
 using namespace protocol;
 
 namespace {
-
-constexpr char16_t kLookUp[] = u"SELECT payload, result FROM requests WHERE scope=:scope AND rid=:rid";
-constexpr char16_t kLookUpReserved[] = u"SELECT payload, result, rowid, stored_at FROM requests WHERE scope=:scope AND rid=:rid";
-constexpr char16_t kJobOfKey[] = u"SELECT payload, id FROM jobs WHERE scope=:scope AND rid=:rid";
-constexpr char16_t kValueOf[] = u"SELECT payload, id, rid FROM jobs WHERE scope=:scope";
 
 bool execFor(const Request &request, QSqlQuery &query)
 {
@@ -26,7 +22,7 @@ bool execFor(const Request &request, QSqlQuery &query)
 bool Interpreter::lookUp(Handling &h, StepDone &done, QSqlQuery *&used)
 {
     // QSqlQuery describes each column anew each time: only who reserves keys asks for whose it is.
-    used = &m_session->prepared(h.steps().contains(Step::ReserveRecord) ? kLookUpReserved : kLookUp);
+    used = &m_session->prepared(h.steps().contains(Step::ReserveRecord) ? statements::kLookUpReserved : statements::kLookUp);
     if (!execFor(h.request(), *used))
         return false;
     done.found = used->next();
@@ -39,7 +35,7 @@ bool Interpreter::lookUp(Handling &h, StepDone &done, QSqlQuery *&used)
     if (!h.goesOn || h.job)
         return true;
     used->finish();
-    used = &m_session->prepared(kJobOfKey);
+    used = &m_session->prepared(statements::kJobOfKey);
     if (!execFor(h.request(), *used))
         return false;
     if (used->next())
@@ -49,8 +45,7 @@ bool Interpreter::lookUp(Handling &h, StepDone &done, QSqlQuery *&used)
 
 bool Interpreter::insertKeyedJob(Handling &h, StepDone &done, QSqlQuery *&used)
 {
-    static const std::u16string sql = u"INSERT INTO jobs(id, payload, scope, rid) VALUES(" + newJobIdSql() +
-                                      u", :payload, :scope, :rid) ON CONFLICT DO NOTHING";
+    static const std::u16string sql = statements::insertKeyedJob(newJobIdSql());
     used = &m_session->prepared(sql.c_str());
     bindNewJobId(h, *used);
     used->bindValue(QStringLiteral(":payload"), h.request().payload);
@@ -60,7 +55,7 @@ bool Interpreter::insertKeyedJob(Handling &h, StepDone &done, QSqlQuery *&used)
         done.job = h.job = used->lastInsertId().toLongLong();
         return true;
     }
-    used = &m_session->prepared(kJobOfKey);
+    used = &m_session->prepared(statements::kJobOfKey);
     if (!execFor(h.request(), *used))
         return false;
     done.found = used->next();
@@ -73,9 +68,7 @@ bool Interpreter::insertKeyedJob(Handling &h, StepDone &done, QSqlQuery *&used)
 
 bool Interpreter::setValue(Handling &h, StepDone &done, QSqlQuery *&used)
 {
-    static const std::u16string sql = u"INSERT OR REPLACE INTO jobs(id, payload, scope, rid) "
-                                      u"VALUES(IFNULL((SELECT id FROM jobs WHERE scope=:of), " +
-                                      newJobIdSql() + u"), :payload, :scope, :rid)";
+    static const std::u16string sql = statements::setValue(newJobIdSql());
     used = &m_session->prepared(sql.c_str());
     bindNewJobId(h, *used);
     used->bindValue(QStringLiteral(":of"), h.request().scope);
@@ -88,7 +81,7 @@ bool Interpreter::setValue(Handling &h, StepDone &done, QSqlQuery *&used)
 
 bool Interpreter::checkVersion(Handling &h, StepDone &done, QSqlQuery *&used)
 {
-    used = &m_session->prepared(kValueOf);
+    used = &m_session->prepared(statements::kValueOf);
     used->bindValue(QStringLiteral(":scope"), h.request().scope);
     if (!used->exec())
         return false;

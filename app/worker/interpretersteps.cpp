@@ -1,5 +1,6 @@
 // Executes a step and reports its result.
 #include "worker/interpreter_p.h"
+#include "worker/statements.h"
 
 #include <QSqlError>
 #include <QVariant>
@@ -20,18 +21,6 @@ ReplyKind replyToFailure(const QSqlError &error, Step step, bool committed)
         return ReplyKind::KeyTaken;
     return ReplyKind::Failed;
 }
-
-constexpr char16_t kInsertRecord
-    [] = u"INSERT INTO requests(scope, rid, payload, result, stored_at) VALUES(:scope, :rid, :payload, :result, :now)";
-constexpr char16_t
-    kReserve[] = u"INSERT INTO requests(scope, rid, payload, result, stored_at) VALUES(:scope, :rid, :payload, NULL, :now) "
-                 u"ON CONFLICT DO NOTHING";
-// Both are compare-and-swap updates: stored_at identifies the reservation.
-constexpr char16_t
-    kTakeOver[] = u"UPDATE requests SET stored_at=:now WHERE scope=:scope AND rid=:rid AND result IS NULL AND stored_at=:seen";
-constexpr char16_t
-    kFinish[] = u"UPDATE requests SET result=:result WHERE scope=:scope AND rid=:rid AND result IS NULL AND stored_at=:seen";
-constexpr char16_t kPickMessage[] = u"SELECT id, recipient, text FROM outbox WHERE sent_at IS NULL ORDER BY id LIMIT 1";
 }
 
 /// Applies the settings that a lock prevented at open, if the step uses the file. Returns a result only on failure.
@@ -71,15 +60,15 @@ StepDone Interpreter::perform(Handling &h)
     };
     switch (step) {
     case Step::BeginImmediate:
-        used = &s.prepared(u"BEGIN IMMEDIATE");
+        used = &s.prepared(statements::kBeginImmediate);
         ok = used->exec();
         break;
     case Step::BeginDeferred:
-        used = &s.prepared(u"BEGIN DEFERRED");
+        used = &s.prepared(statements::kBeginDeferred);
         ok = used->exec();
         break;
     case Step::Commit:
-        used = &s.prepared(u"COMMIT");
+        used = &s.prepared(statements::kCommit);
         ok = used->exec();
         break;
     case Step::LookUp: ok = lookUp(h, done, used); break;
@@ -92,7 +81,7 @@ StepDone Interpreter::perform(Handling &h)
             ok = promiseJob(h, done, used);
             break;
         }
-        used = &s.prepared(kInsertRecord);
+        used = &s.prepared(statements::kInsertRecord);
         used->bindValue(QStringLiteral(":scope"), request.scope);
         used->bindValue(QStringLiteral(":rid"), request.rid);
         used->bindValue(QStringLiteral(":payload"), request.payload);
@@ -105,7 +94,7 @@ StepDone Interpreter::perform(Handling &h)
         }
         break;
     case Step::ReserveRecord: {
-        used = &s.prepared(h.expired ? kTakeOver : kReserve);
+        used = &s.prepared(h.expired ? statements::kTakeOver : statements::kReserve);
         used->bindValue(QStringLiteral(":now"), h.now);
         used->bindValue(QStringLiteral(":scope"), request.scope);
         used->bindValue(QStringLiteral(":rid"), request.rid);
@@ -128,7 +117,7 @@ StepDone Interpreter::perform(Handling &h)
         break;
     }
     case Step::FinishRecord:
-        used = &s.prepared(kFinish);
+        used = &s.prepared(statements::kFinish);
         used->bindValue(QStringLiteral(":result"), *h.job);
         used->bindValue(QStringLiteral(":scope"), request.scope);
         used->bindValue(QStringLiteral(":rid"), request.rid);
@@ -160,7 +149,7 @@ StepDone Interpreter::perform(Handling &h)
             h.reply = Reply{ReplyKind::Expired, std::nullopt, {}};
         break;
     case Step::InsertOutbox:
-        used = &s.prepared(u"INSERT INTO outbox(recipient, text) VALUES(:scope, :payload)");
+        used = &s.prepared(statements::kInsertOutbox);
         used->bindValue(QStringLiteral(":scope"), request.scope);
         used->bindValue(QStringLiteral(":payload"), request.payload);
         ok = used->exec();
@@ -185,7 +174,7 @@ StepDone Interpreter::perform(Handling &h)
     case Step::ChargeWithKey: call(Call::Kind::Charge, request.reference(), {}, request.reference()); break;
     case Step::SendMessage: call(Call::Kind::Mail, QString::number(h.message.id), h.message.recipient, h.message.text); break;
     case Step::PickMessage:
-        used = &s.prepared(kPickMessage);
+        used = &s.prepared(statements::kPickMessage);
         ok = used->exec();
         if (ok) {
             done.found = used->next();
@@ -198,7 +187,7 @@ StepDone Interpreter::perform(Handling &h)
         }
         break;
     case Step::MarkSent:
-        used = &s.prepared(u"UPDATE outbox SET sent_at=:now WHERE id=:id");
+        used = &s.prepared(statements::kMarkSent);
         used->bindValue(QStringLiteral(":now"), h.now);
         used->bindValue(QStringLiteral(":id"), h.message.id);
         ok = used->exec();

@@ -24,16 +24,6 @@ Result<Lesson> read(const QByteArray &json, const QString &prose = kProse)
     return lessonFromTexts(QStringLiteral("x/01-test"), json, {{QStringLiteral("en"), prose}});
 }
 
-QList<Lesson> lessonsInCourseOrder()
-{
-    QStringList path;
-    for (const CourseUnit &unit : builtInCourse().units)
-        path += unit.lessons;
-    QList<Lesson> lessons = readLessons(builtInLessons()).lessons;
-    std::sort(lessons.begin(), lessons.end(), [&](const Lesson &a, const Lesson &b) { return path.indexOf(a.id) < path.indexOf(b.id); });
-    return lessons;
-}
-
 /// The events that the English feedback on a mistake names, but that the run shown with it lacks.
 QStringList missingEvidence(const Lesson &lesson, const Question &question, const Mistake &mistake, const Findings &findings)
 {
@@ -155,7 +145,7 @@ private Q_SLOTS:
     {
         for (const QString &language : Language::all()) {
             QString told;
-            for (const Lesson &lesson : lessonsInCourseOrder()) {
+            for (const Lesson &lesson : inCourseOrder(readLessons(retrylab::builtInLessons()).lessons)) {
                 const Prose &prose = lesson.proseIn(language);
                 told += prose.before;
                 for (const Question &question : lesson.questions) {
@@ -200,7 +190,7 @@ private Q_SLOTS:
         const auto changed = [](QByteArray from, const char *before, const char *after) { return from.replace(before, after); };
         json("no JSON", "{\"format\": 1,\n \"runs\": [}", "lesson.json, line 2, column ");
         json("no object", "[]", "lesson.json: expected an object");
-        json("newer", "{\"format\": 5, \"unheard\": 1}", "lesson.json requires a newer");
+        json("newer", "{\"format\": 6, \"unheard\": 1}", "lesson.json requires a newer");
         json("no format", "{}", "lesson.json, format: ");
         json("nothing to run", "{\"format\": 1}", "lesson.json, runs: ");
         json("mistyped field", changed(kJson, "\"kill\"", "\"kil\""), "lesson.json, runs[1]: unexpected field “kil”");
@@ -483,7 +473,7 @@ private Q_SLOTS:
             const auto read = Progress::fromJson(json, "p.json");
             return read ? QString() : read.error().text();
         };
-        QVERIFY(errorOf("{\"format\": 5}").contains("newer"));
+        QVERIFY(errorOf("{\"format\": 6}").contains("newer"));
         QVERIFY(errorOf("{\"format\": 1, \"lessons\": 3}").contains("p.json, lessons: "));
         QVERIFY(errorOf("{\"format\": 1, \"lessons\": [{\"lesson\": \"x\", \"answers\": [{\"question\": \"a\"}]}]}").contains("lessons[1].answers[1].at"));
         QVERIFY(errorOf("").contains("empty"));

@@ -228,7 +228,7 @@ private Q_SLOTS:
         const QString steps = "begin-immediate,look-up,insert-job,insert-record,commit,reply";
         QVERIFY(repairedRun(lesson.runs[0], task, stepsFromText(steps)));
         QCOMPARE(effortOf(lesson, task, {steps, "holds", true, 0, {}}), 2);
-        QVERIFY(!earnsStar(task, 2) && earnsStar(task, 1));
+        QVERIFY(!earnsStar(lesson, task, {steps, "holds", true, 0, {}}) && matchesBestKnown(task, 1));
     }
 
     void repairsOfferDecoys()

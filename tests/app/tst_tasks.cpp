@@ -2,6 +2,7 @@
 #include "lessons/lessonrunner.h"
 #include "puzzles/puzzlecheck.h"
 #include "lessons/repairmoves.h"
+#include "lessons/repairrules.h"
 #include "lessons/skills.h"
 #include "progress/skillstate.h"
 #include "lessons/tasks.h"
@@ -138,8 +139,9 @@ private Q_SLOTS:
         Sample sample = Sample::of(
             {"41-one-kill-two-jobs", "43-the-slow-letter", "45-always-in-progress", "61-the-early-commit", "77-no-second-table"});
         for (const Lesson &lesson : readLessons(builtInLessons()).lessons) {
-            // The others take long; "lessons check" tries them all.
-            if (lesson.task() && lesson.task()->task.fewest == 1 && lesson.task()->task.play.size() < 10)
+            // The others take long; "lessons check" tries them all. A lease is offered only together with its solution.
+            if (lesson.task() && offeredLease(lesson.task()->task) == 0 && lesson.task()->task.fewest == 1 &&
+                lesson.task()->task.play.size() < 10)
                 sample.newRow(lesson.id) << lesson.folder;
         }
     }
@@ -202,12 +204,12 @@ private Q_SLOTS:
     /// What each repair's text says about the cause and the harm.
     FULL_ONLY void repairsShowTheFailureOfTheirText()
     {
-        const QMap<int, QString> described{{61, "crash: 2 jobs"},      {62, "race: 2 jobs"},       {63, "crash: 2 jobs"},
-                                           {64, "crash: 2 jobs"},      {65, "crash: 2 jobs"},      {66, "crash: 2 jobs"},
-                                           {67, "crash: 2 charges"},   {68, "crash: 0 charges"},   {69, "crash: 2 charges"},
-                                           {70, "crash: in progress"}, {71, "crash: in progress"}, {72, "crash: 2 jobs"},
-                                           {73, "crash: 0 jobs"},      {74, "crash: 2 jobs"},      {75, "crash: 2 jobs"},
-                                           {76, "crash: 0 jobs"},      {77, "crash: 2 jobs"}};
+        const QMap<int, QString> described{
+            {61, "crash: 2 jobs"},    {62, "race: 2 jobs"},       {63, "crash: 2 jobs"},      {64, "crash: 2 jobs"},
+            {65, "crash: 2 jobs"},    {66, "crash: 2 jobs"},      {67, "crash: 2 charges"},   {68, "crash: 0 charges"},
+            {69, "crash: 2 charges"}, {70, "crash: in progress"}, {71, "crash: in progress"}, {72, "crash: 2 jobs"},
+            {73, "crash: 0 jobs"},    {74, "crash: 2 jobs"},      {75, "crash: 2 charges"},   {76, "crash: 0 jobs"},
+            {77, "crash: 2 jobs"},    {78, "crash: in progress"}, {79, "crash: 0 mails"}};
         LessonRunner runner(WorkerPool::defaultProgram());
         for (const Lesson &lesson : readLessons(builtInLessons()).lessons) {
             if (!lesson.task() || lesson.task()->kind != Question::Kind::Mend)

@@ -1,0 +1,94 @@
+#include "lessons/lesson.h"
+#include "lessons/runschema.h"
+#include "support/labtest.h"
+#include "worker/statements.h"
+
+#include <QSqlDatabase>
+#include <QSqlError>
+#include <QSqlQuery>
+
+using namespace retrylab;
+
+/// The schema and the SQL that lessons show are those of the run.
+class TestLessonSql : public QObject
+{
+    Q_OBJECT
+    const QString m_connection = QStringLiteral("lesson-sql");
+
+    QSqlDatabase open(const QString &path)
+    {
+        QSqlDatabase db = QSqlDatabase::addDatabase(QStringLiteral("QSQLITE"), m_connection);
+        db.setDatabaseName(path);
+        db.open();
+        return db;
+    }
+
+private Q_SLOTS:
+    void init() { failOnWarnings(); }
+    void cleanup() { QSqlDatabase::removeDatabase(m_connection); }
+
+    void schemaIsThatOfTheLabFile_data()
+    {
+        QTest::addColumn<QString>("design");
+        QTest::addColumn<int>("tables");
+        QTest::newRow("primary key") << "one-commit" << 2;
+        QTest::newRow("no primary key") << "lookup-outside-no-key" << 2;
+        QTest::newRow("key on the job") << "job-with-key" << 1;
+        QTest::newRow("outbox") << "outbox" << 3;
+    }
+    void schemaIsThatOfTheLabFile()
+    {
+        QFETCH(QString, design);
+        QFETCH(int, tables);
+        LabTest lab;
+        const Experiment experiment = LabTest::experiment(design);
+        QCOMPARE(lab.run(experiment).latest().counts().jobs, 1);
+        QStringList stored;
+        for (QSqlQuery query(QStringLiteral("SELECT sql FROM sqlite_master"), open(lab.file())); query.next();)
+            stored << query.value(0).toString();
+        QCOMPARE(schemaOf(experiment).size(), tables);
+        for (const QString &sql : schemaOf(experiment))
+            QVERIFY2(stored.contains(sql), qPrintable(sql + u'\n' + stored.join(u'\n')));
+    }
+
+    void statementsCompileAgainstTheShownSchema_data()
+    {
+        QTest::addColumn<QString>("design");
+        for (const Design &design : builtInDesigns())
+            QTest::newRow(qPrintable(design.id)) << design.id;
+    }
+    void statementsCompileAgainstTheShownSchema()
+    {
+        QFETCH(QString, design);
+        const Experiment experiment = LabTest::experiment(design);
+        QSqlQuery query(open(QStringLiteral(":memory:")));
+        for (const QString &sql : schemaOf(experiment))
+            QVERIFY2(query.exec(sql), qPrintable(sql));
+        for (const Step step : experiment.design.steps + experiment.design.relay) {
+            const QStringList all = statements::ofStep(experiment.design, step);
+            QCOMPARE(!all.isEmpty(), usesFile(step));
+            for (const QString &sql : all)
+                QVERIFY2(query.prepare(sql), qPrintable(sql + u' ' + query.lastError().text()));
+        }
+    }
+
+    void pragmasAppearWhenTheyMatter()
+    {
+        LessonRun run;
+        QCOMPARE(pragmasOf(run.illustration()), QStringList());
+        run.kind = LessonRun::Kind::PowerCut;
+        QCOMPARE(pragmasOf(run.illustration()), QStringList({"PRAGMA journal_mode=DELETE", "PRAGMA synchronous=FULL"}));
+    }
+
+    void titleNamesAMissingPrimaryKeyOnce()
+    {
+        LessonRun run;
+        run.experiment.design = *findDesign(u"lookup-outside-no-key");
+        QCOMPARE(run.title().count("no primary key"), 1);
+        run.experiment.design.id = QStringLiteral("mine");
+        QCOMPARE(run.title(), QStringLiteral("mine · no primary key"));
+    }
+};
+
+RETRYLAB_TEST(TestLessonSql)
+#include "tst_lessonsql.moc"
