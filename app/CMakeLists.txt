@@ -20,6 +20,8 @@ target_link_libraries(retrylab-core PUBLIC Qt6::Core Qt6::Sql SQLite::SQLite3)
 target_compile_definitions(retrylab-core PUBLIC RETRYLAB_VERSION="${PROJECT_VERSION}")
 
 add_subdirectory(code)
+add_subdirectory(coding)
+add_subdirectory(grading)
 add_subdirectory(lecture)
 add_subdirectory(lessons)
 add_subdirectory(program)
@@ -39,7 +41,7 @@ retrylab_sources(retrylab-cli cli)
 if(WIN32) # It includes <windows.h>.
     set_source_files_properties(cli/textlayout.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 endif()
-target_link_libraries(retrylab-cli PUBLIC retrylab-core retrylab-code retrylab-lessons retrylab-program
+target_link_libraries(retrylab-cli PUBLIC retrylab-core retrylab-code retrylab-grading retrylab-lessons retrylab-program
     retrylab-runfile retrylab-webpage)
 
 add_executable(retrylab cli/main.cpp)

@@ -69,7 +69,7 @@ if(NOT RETRYLAB_LINUX_SOURCES)
         durabilityvfs searchoutcome fielddesigns headline killpoints lessons locks messages moment tracealignment orphans outside paths powercut
         requests reservedkeys retention run runfile schedules replayer tasks textfile wishes)
 endif()
-retrylab_tests(retrylab-tests app ONLY ${portable} LIBRARIES retrylab-code retrylab-lessons retrylab-program
+retrylab_tests(retrylab-tests app ONLY ${portable} LIBRARIES retrylab-code retrylab-coding retrylab-lessons retrylab-program
     retrylab-runfile retrylab-webpage retrylab-cli)
 if(NOT RETRYLAB_LINUX_SOURCES) # The window tests depend on Linux fonts, and the fuzzer and benchmarks on its system calls.
     return()

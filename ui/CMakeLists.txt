@@ -6,10 +6,18 @@ retrylab_moc(retrylab-ui)
 retrylab_hot_sources(tables/rowsmodel.cpp tables/showntable.cpp)
 target_include_directories(retrylab-ui PUBLIC ${CMAKE_CURRENT_SOURCE_DIR})
 target_link_libraries(retrylab-ui PUBLIC retrylab-core retrylab-code retrylab-lessons retrylab-program
-                      retrylab-runfile retrylab-cli
+                      retrylab-grading retrylab-runfile retrylab-cli
                       Qt6::Widgets)
 file(GLOB_RECURSE manual CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/resources/docs/*.md)
 qt_add_resources(retrylab-ui "manual" PREFIX "/" BASE ${PROJECT_SOURCE_DIR}/resources ${RETRYLAB_RCC} FILES ${manual})
+
+# A target of its own, so that it is one unity group.
+add_library(retrylab-codingpage OBJECT)
+retrylab_sources(retrylab-codingpage codingpage)
+retrylab_moc(retrylab-codingpage)
+target_include_directories(retrylab-codingpage PRIVATE ${CMAKE_CURRENT_SOURCE_DIR})
+target_link_libraries(retrylab-codingpage PUBLIC retrylab-coding Qt6::Widgets)
+target_link_libraries(retrylab-ui PRIVATE retrylab-codingpage)
 
 add_executable(retrylab-window main.cpp)
 target_link_libraries(retrylab-window PRIVATE retrylab-ui retrylab-translations ${CMAKE_DL_LIBS})

@@ -15,6 +15,7 @@ namespace retrylab {
 
 namespace {
 
+constexpr int kFormatWithoutHandler = 4; ///< Older releases can still read it.
 constexpr int kMaxStoredHints = 100, kMaxStoredAttempts = 1'000'000;
 
 using Answers = QMap<QString, AnswerRecord>;
@@ -230,7 +231,10 @@ QJsonArray Progress::toArray() const
 
 QByteArray Progress::toJson() const
 {
-    const QJsonObject object{{QStringLiteral("format"), kProgressFormat}, {QStringLiteral("lessons"), toArray()}};
+    QJsonObject object{{QStringLiteral("format"), handler ? kProgressFormat : kFormatWithoutHandler},
+                       {QStringLiteral("lessons"), toArray()}};
+    if (handler)
+        object[u"handler"] = handler->toJson();
     // Qt's parser drops an unescaped byte-order mark at the start of a string. Pasted text can contain one.
     return QJsonDocument(object).toJson().replace("\xef\xbb\xbf", "\\ufeff");
 }
@@ -271,7 +275,8 @@ Result<Progress> Progress::fromJson(const QByteArray &json, const QString &path)
         return Error{ErrorCode::NewerLabFile, path, {}};
     if (format == 0)
         fields.refuse(u"format", LessonText::tr("expected format version %1").arg(kProgressFormat));
-    const Progress progress = fromLessonsOf(fields);
+    Progress progress = fromLessonsOf(fields);
+    progress.handler = SavedHandler::fromFieldOf(fields);
     if (problems.first())
         return *problems.first();
     return progress;

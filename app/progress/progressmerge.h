@@ -6,7 +6,7 @@ namespace retrylab {
 
 /// Adds answers that were saved elsewhere. The earlier prediction counts, and the later solution, draft or text is kept.
 void mergeProgress(Progress &into, const Progress &other);
-/// The lessons of `current` that differ from those in `saved`.
+/// The lessons and the handler of `current` that differ from those in `saved`.
 Progress changedLessons(const Progress &current, const Progress &saved);
 
 } // namespace retrylab

@@ -50,6 +50,11 @@ std::optional<QString> unknownProgressKey(const QJsonValue &value)
     return std::nullopt;
 }
 
+bool hasControlCharacters(const QString &text)
+{
+    return std::any_of(text.begin(), text.end(), [](QChar c) { return c < u' ' && c != u'\n' && c != u'\t'; });
+}
+
 Result<Progress> loadIntactProgress(const QString &path)
 {
     const auto bytes = readWhole(path, kMaxProgressBytes);
@@ -61,8 +66,7 @@ Result<Progress> loadIntactProgress(const QString &path)
     if (!progress)
         return progress;
     JsonProblems problems(path);
-    const QString text = textOfDamagedFile(*bytes); // Qt's parser accepts control characters inside strings.
-    if (std::any_of(text.begin(), text.end(), [](QChar c) { return c < u' ' && c != u'\n' && c != u'\t'; }))
+    if (hasControlCharacters(textOfDamagedFile(*bytes))) // Qt's parser accepts them inside strings.
         problems.refuse({}, LessonText::tr("the file contains control characters"));
     else if (const auto key = unknownProgressKey(*parseJson(*bytes, path)))
         problems.refuse({}, LessonText::tr("unexpected field “%1”").arg(key->left(80)));
@@ -141,6 +145,24 @@ Progress progressOfEntries(const StoredEntries &entries, ProgressDamage &damage)
     return progressOfLessons(lessons).value_or(Progress());
 }
 
+/// A damaged handler is never repaired, because altered code may no longer pass its stages.
+std::optional<SavedHandler> recoverHandler(const ScannedProgress &scanned, const Progress &lastGood, ProgressDamage &damage)
+{
+    const auto object = parseJson(scanned.handlerJson.toUtf8(), {});
+    if (object && !hasControlCharacters(scanned.handlerJson)) {
+        JsonProblems problems({});
+        JsonFields fields(*object, {}, problems);
+        if (auto handler = SavedHandler::fromFieldOf(fields); handler && !problems.first())
+            return handler;
+    }
+    const bool hadHandler = scanned.format == kProgressFormat || !scanned.handlerJson.isEmpty();
+    if (!hadHandler && scanned.format != 0)
+        return std::nullopt;
+    damage.usedBackup |= lastGood.handler.has_value();
+    damage.lostHandler = hadHandler && !lastGood.handler;
+    return lastGood.handler;
+}
+
 /// Intact entries take precedence over `lastGood`, and damaged ones do not.
 Progress combine(const ScannedProgress &scanned, const Progress &lastGood, bool isLastGoodComplete, ProgressDamage &damage)
 {
@@ -199,7 +221,9 @@ Progress combine(const ScannedProgress &scanned, const Progress &lastGood, bool 
             lists[list.key()] = merged;
         }
     }
-    return progressOfEntries(entries, damage);
+    Progress progress = progressOfEntries(entries, damage);
+    progress.handler = recoverHandler(scanned, lastGood, damage);
+    return progress;
 }
 
 QString lessonNameForUser(const QString &id)
@@ -234,12 +258,14 @@ QString ProgressDamage::text() const
     if (!lostDetails.isEmpty())
         parts
             << LessonText::tr("Recovered without the time or the count of hints or attempts: %1.").arg(questionList(lostDetails));
+    if (lostHandler)
+        parts << LessonText::tr("The record of your coding stages was lost. Test your code again to restore it.");
     if (holeAfter && holeAfter->isEmpty())
         parts << LessonText::tr("Any answers in the unreadable part are lost.");
     else if (holeAfter)
         parts << LessonText::tr("Any answers in the unreadable part are lost. Check the lessons from %1 onwards.")
                      .arg(lessonNameForUser(*holeAfter));
-    else if (lost.isEmpty())
+    else if (lost.isEmpty() && !lostHandler)
         parts << LessonText::tr("No answers were lost.");
     return parts.join(u' ');
 }

@@ -17,6 +17,7 @@ struct ProgressDamage
     /// Set if an unreadable part may have held answers that cannot be named. The last lesson known to precede them, if any.
     std::optional<QString> holeAfter = {};
     bool usedBackup = false;
+    bool lostHandler = false;
 
     /// Names the lessons and questions.
     QString text() const;

@@ -239,12 +239,22 @@ private:
 
 ScannedProgress scanProgress(const QString &text)
 {
-    return ProgressScanner(text).scan();
+    // The app writes the handler just before the lessons. Quotes inside its code are escaped.
+    static const QRegularExpression handlerKey(uR"re((?<!\\)"handler"\s*:)re"_s), lessonsKey(uR"re((?<!\\)"lessons"\s*:)re"_s);
+    QString rest = QString::fromUtf8(text.toUtf8()); // A regular expression matches nothing in invalid UTF-16.
+    const qsizetype begin = rest.indexOf(handlerKey), end = begin < 0 ? -1 : rest.indexOf(lessonsKey, begin);
+    if (end < 0)
+        return ProgressScanner(rest).scan();
+    const QString field = rest.sliced(begin, end - begin).trimmed();
+    ScannedProgress scanned = ProgressScanner(rest.remove(begin, end - begin)).scan();
+    scanned.handlerJson = u'{' + field.left(field.lastIndexOf(u'}') + 1) + u'}';
+    return scanned;
 }
 
 bool isProgressKey(const QString &key)
 {
-    static const QList<QStringView> keys = kProgressKeys.split(u'|');
+    static const QList<QStringView> keys = kProgressKeys.split(u'|') +
+                                           QList<QStringView>{u"handler", u"code", u"stages", u"tested"};
     return keys.contains(key);
 }
 

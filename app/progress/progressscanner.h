@@ -26,6 +26,8 @@ struct ScannedLesson
 struct ScannedProgress
 {
     double format = 0; ///< 0 if it is unreadable.
+    /// The field "handler" as a JSON object of its own, which may be damaged. Empty if it cannot be found.
+    QString handlerJson;
     QList<ScannedLesson> lessons;
     bool hasSkippedText = false;
 };

@@ -2,12 +2,16 @@
 
 #include "i18n/contexts.h"
 #include "i18n/language.h"
+#include "lessons/course.h"
 #include "lessons/grading.h"
 #include "lessons/markdown.h"
+#include "progress/coursestatus.h"
 #include "progress/score.h"
 #include "sheet/sheet.h"
 
 #include <QLocale>
+
+#include <algorithm>
 
 namespace retrylab {
 
@@ -129,17 +133,60 @@ QStringList factsAbout(const QList<Lesson> &lessons, const HandIn &handIn)
     QStringList facts;
     if (!handIn.name.isEmpty())
         facts << LessonText::tr("Name: %1").arg(handIn.name);
+    const CourseStatus status = courseStatusOf(lessons, handIn.progress);
+    facts << status.coreText();
+    if (status.coreDone() > 0 && !status.left.isEmpty()) {
+        QStringList titles;
+        for (const CourseStatus::Item &item : status.left)
+            titles << item.title;
+        facts << LessonText::tr("Not done: %1").arg(titles.join(QStringLiteral("; ")));
+    }
+    if (status.practiceDone > 0)
+        facts << status.practiceText();
     return facts << totalScore(lessons, handIn.progress).text()
                  << LessonText::tr("Date: %1").arg(QLocale().toString(handIn.at.toLocalTime().date(), QLocale::LongFormat))
                  << LessonText::tr("Retry Lab %1, SQLite %2").arg(handIn.program, handIn.sqlite);
+}
+
+QString handlerTitle(const SavedHandler &handler)
+{
+    return LessonText::tr("My handler: %1 of %2 stages passed").arg(handler.stages.size()).arg(builtInCourse().stages.size());
+}
+
+QStringList stageResults(const SavedHandler &handler)
+{
+    QStringList lines;
+    for (const CourseStage &stage : builtInCourse().stages) {
+        const QString line = handler.stages.contains(stage.id) ? LessonText::tr("%1 (passed)") : LessonText::tr("%1 (not passed)");
+        lines << line.arg(builtInCourse().stageTitle(stage));
+    }
+    return lines;
+}
+
+QString handlerHtml(const SavedHandler &handler)
+{
+    return QStringLiteral("<h2>%1</h2><p>%2</p><pre style=\"white-space:pre-wrap; font-size:small\">%3</pre>")
+        .arg(handlerTitle(handler), stageResults(handler).join(QStringLiteral("<br>")), handler.code.toHtmlEscaped());
+}
+
+QString handlerMarkdown(const SavedHandler &handler)
+{
+    qsizetype longest = 2, run = 0; // The fence must be longer than any run of backticks in the code.
+    for (const QChar c : handler.code) {
+        run = c == u'`' ? run + 1 : 0;
+        longest = std::max(longest, run);
+    }
+    return QStringLiteral("\n## %1\n\n- %2\n\n%3python\n%4\n%3\n")
+        .arg(handlerTitle(handler), stageResults(handler).join(QStringLiteral("\n- ")), QString(longest + 1, u'`'),
+             handler.code.endsWith(u'\n') ? handler.code.chopped(1) : handler.code);
 }
 
 } // namespace
 
 QString reportHtml(const QList<Lesson> &lessons, const HandIn &handIn)
 {
-    QString body;
-    for (const Lesson &lesson : lessons) {
+    QString body = handIn.progress.handler ? handlerHtml(*handIn.progress.handler) : QString();
+    for (const Lesson &lesson : inCourseOrder(lessons)) {
         if (!reportRows(lesson, handIn.progress).isEmpty()) {
             body += QStringLiteral("<h2>%1</h2><p>%2</p>%3")
                         .arg(lesson.proseIn(Language::current()).title.toHtmlEscaped(), scoreOf(lesson, handIn),
@@ -163,9 +210,11 @@ QString reportMarkdown(const QList<Lesson> &lessons, const HandIn &handIn)
     for (const QString &fact : factsAbout(lessons, handIn))
         text += QStringLiteral("- %1\n").arg(markdownText(fact.simplified()));
     QTextStream out(&text);
-    if (handIn.progress.lessons.isEmpty())
+    if (handIn.progress.isEmpty())
         out << '\n' << nothingYet() << '\n';
-    for (const Lesson &lesson : lessons) {
+    if (handIn.progress.handler)
+        out << handlerMarkdown(*handIn.progress.handler);
+    for (const Lesson &lesson : inCourseOrder(lessons)) {
         if (reportRows(lesson, handIn.progress).isEmpty())
             continue;
         out << "\n## " << markdownText(lesson.proseIn(Language::current()).title) << "\n\n" << scoreOf(lesson, handIn) << "\n\n";

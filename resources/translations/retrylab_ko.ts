@@ -342,6 +342,61 @@
     </message>
 </context>
 <context>
+    <name>CodingHeadline</name>
+    <message>
+        <source>The test could not run.</source>
+        <translation>시험을 실행하지 못했습니다.</translation>
+    </message>
+    <message>
+        <source>Line %1 has an error.</source>
+        <translation>%1번째 줄에 오류가 있습니다.</translation>
+    </message>
+    <message>
+        <source>The program cannot be tested yet.</source>
+        <translation>아직 프로그램을 시험할 수 없습니다.</translation>
+    </message>
+    <message>
+        <source>Stage %1 (%2) no longer passes.</source>
+        <translation>전에 통과한 %1단계(%2)에서 이제는 실패합니다.</translation>
+    </message>
+    <message>
+        <source>Stage %1 (%2) must pass first.</source>
+        <translation>%1단계(%2)부터 통과해야 합니다.</translation>
+    </message>
+    <message>
+        <source>Stage %1 could not be decided.</source>
+        <translation>%1단계를 판정하지 못했습니다.</translation>
+    </message>
+    <message>
+        <source>Stage 5 passes, but one risk remains.</source>
+        <translation>5단계를 통과했지만 위험이 하나 남아 있습니다.</translation>
+    </message>
+    <message>
+        <source>The test accepts FULL. In SQLite’s default journal mode, DELETE, only synchronous=EXTRA also protects the last commit from a power cut just after it.</source>
+        <translation>검사는 FULL을 인정합니다. 다만 SQLite의 기본 저널 모드인 DELETE에서 커밋 직후의 전원 차단까지 견디는 것은 synchronous=EXTRA뿐입니다.</translation>
+    </message>
+    <message>
+        <source>A constraint stops the second INSERT, so one client gets an error and must retry. That is safe, but BEGIN IMMEDIATE before the lookup would make it wait instead.</source>
+        <translation>제약 조건이 두 번째 INSERT를 막으므로 한 클라이언트는 오류를 받고 재시도해야 합니다. 안전하지만, 조회 전에 BEGIN IMMEDIATE를 실행하면 오류 없이 기다리게 할 수 있습니다.</translation>
+    </message>
+    <message>
+        <source>Checks passed: %1. Runs of your program: %L2.</source>
+        <translation>프로그램을 %L2번 실행해 검사 %1개를 통과했습니다.</translation>
+    </message>
+    <message>
+        <source>Some checks could not be decided.</source>
+        <translation>일부 검사를 판정하지 못했습니다.</translation>
+    </message>
+    <message>
+        <source>No check failed.</source>
+        <translation>실패한 검사가 없습니다.</translation>
+    </message>
+    <message>
+        <source>Stage %1 of %2: %3.</source>
+        <translation>%1/%2단계: %3.</translation>
+    </message>
+</context>
+<context>
     <name>CommandLine</name>
     <message>
         <source>no reply</source>
@@ -1735,6 +1790,74 @@
         <source>warning: the power was not cut, because fewer than %1 requests were acknowledged</source>
         <translation>경고: 성공 응답을 받은 요청이 %1건보다 적어 전원을 차단하지 않았습니다</translation>
     </message>
+    <message>
+        <source>How the program is followed. “portable” never uses seccomp, as on Windows and macOS; “seccomp” uses it for Python too.</source>
+        <translation>프로그램을 추적하는 방법입니다. “portable”은 Windows와 macOS에서처럼 seccomp를 쓰지 않고, “seccomp”는 Python에도 seccomp를 씁니다.</translation>
+    </message>
+    <message>
+        <source>A folder or zip file of students’ programs.</source>
+        <translation>학생들의 프로그램이 든 폴더 또는 zip 파일.</translation>
+    </message>
+    <message>
+        <source>Folder for the feedback pages.</source>
+        <translation>피드백 페이지를 저장할 폴더.</translation>
+    </message>
+    <message>
+        <source>The command for a language other than Python, such as “node {}”. It runs in a private copy of the student’s folder, and {} stands for the main file.</source>
+        <translation>Python 이외의 언어를 실행할 명령(예: ‘node {}’). 학생 폴더의 전용 복사본에서 실행되며, {}는 메인 파일을 뜻합니다.</translation>
+    </message>
+    <message>
+        <source>A command that compiles each submission first, such as “cc -o submit {} -lsqlite3”.</source>
+        <translation>각 제출물을 먼저 컴파일할 명령(예: ‘cc -o submit {} -lsqlite3’).</translation>
+    </message>
+    <message>
+        <source>The name of the main file, if a student submitted several.</source>
+        <translation>학생이 파일을 여러 개 제출했을 때 실행할 메인 파일의 이름.</translation>
+    </message>
+    <message>
+        <source>Do not ask for confirmation in a terminal.</source>
+        <translation>터미널에서 실행 여부를 묻지 않습니다.</translation>
+    </message>
+    <message>
+        <source>Start CSV output with a UTF-8 byte-order mark, for Excel.</source>
+        <translation>Excel에서 열 수 있도록 CSV 출력 앞에 UTF-8 바이트 순서 표시(BOM)를 붙입니다.</translation>
+    </message>
+    <message>
+        <source>test the programs of a class and write feedback pages</source>
+        <translation>학급의 프로그램을 채점하고 피드백 페이지 작성</translation>
+    </message>
+    <message>
+        <source>Tests each student’s program as attack --program does, with power cuts. Prints one row per student and writes a feedback page for each. The programs run with your permissions, without a sandbox. The exit code is 0 whatever the scores, and 1 if no program is found.</source>
+        <translation>각 학생의 프로그램을 attack --program과 같은 방법으로 전원 차단까지 검사합니다. 학생마다 한 행을 출력하고 피드백 페이지를 만듭니다. 프로그램은 샌드박스 없이 사용자의 권한으로 실행됩니다. 종료 코드는 점수와 관계없이 0이며, 프로그램을 하나도 찾지 못하면 1입니다.</translation>
+    </message>
+    <message>
+        <source>warning: %1</source>
+        <translation>경고: %1</translation>
+    </message>
+    <message>
+        <source>Programs to run: %1. Continue? [y/N]</source>
+        <translation>프로그램 %1개를 실행합니다. 계속할까요? [y/N]</translation>
+    </message>
+    <message>
+        <source>grading %1 of %2: %3</source>
+        <translation>%2명 중 %1번째 채점 중: %3</translation>
+    </message>
+    <message>
+        <source>--bom requires --format csv</source>
+        <translation>--bom은 --format csv와 함께 사용해야 합니다</translation>
+    </message>
+    <message>
+        <source>no program was found in %1; for languages other than Python, use --command</source>
+        <translation>%1에서 프로그램을 찾지 못했습니다. Python 이외의 언어에는 --command를 사용하세요</translation>
+    </message>
+    <message>
+        <source>cancelled; no program was run</source>
+        <translation>취소했습니다. 프로그램을 실행하지 않았습니다</translation>
+    </message>
+    <message>
+        <source>feedback pages were saved in %1</source>
+        <translation>피드백 페이지를 %1에 저장했습니다</translation>
+    </message>
 </context>
 <context>
     <name>CommitPhase</name>
@@ -1951,10 +2074,6 @@
     <message>
         <source>Creates a charge at the payment service. Without an idempotency key, the service cannot distinguish a retry from a new payment.</source>
         <translation>결제 서비스에 결제를 요청합니다. 멱등성 키가 없으면 서비스는 재시도와 새 결제를 구별하지 못합니다.</translation>
-    </message>
-    <message>
-        <source>Creates a charge with the request ID as the idempotency key, so the payment service deduplicates retries.</source>
-        <translation>요청 번호를 멱등성 키로 넘겨 결제를 요청합니다. 서비스는 이 키로 중복을 제거합니다.</translation>
     </message>
     <message>
         <source>Sends the reply to the client.</source>
@@ -2277,16 +2396,8 @@ in cache</source>
         <translation>COMMIT 전에 결제 서비스를 호출합니다. 재시도를 식별할 멱등성 키는 전달하지 않습니다.</translation>
     </message>
     <message>
-        <source>Passes the request ID to the payment service as an idempotency key, so the service deduplicates retries.</source>
-        <translation>요청 번호를 결제 서비스에 멱등성 키로 전달하므로 서비스가 재시도의 중복을 제거합니다.</translation>
-    </message>
-    <message>
         <source>Commits the job and record, then calls the payment service. After a crash in between, no charge is ever made.</source>
         <translation>작업과 완료 기록을 커밋한 뒤 결제 서비스를 호출합니다. 그 사이에 비정상 종료되면 결제가 누락됩니다.</translation>
-    </message>
-    <message>
-        <source>Commits the job with an in-progress record, charges with the request ID as the key, then stores the result. A retry resumes where the last attempt stopped.</source>
-        <translation>작업을 ‘처리 중’ 기록과 함께 커밋하고, 요청 번호를 키로 삼아 결제한 다음 결과를 저장합니다. 재시도는 이전 시도가 중단된 지점부터 이어서 처리합니다.</translation>
     </message>
     <message>
         <source>Sets one value per client, such as an address. This is idempotent even without a record, but a delayed old request can overwrite a newer value.</source>
@@ -2467,6 +2578,18 @@ email</source>
     <message>
         <source>“vocabulary” must be “request-reply” or “queue”.</source>
         <translation>“vocabulary”는 “request-reply” 또는 “queue”여야 합니다.</translation>
+    </message>
+    <message>
+        <source>Passes the scope and request ID to the payment service as an idempotency key, so the service deduplicates retries.</source>
+        <translation>scope와 요청 번호를 결제 서비스에 멱등성 키로 전달하므로 서비스가 재시도의 중복을 제거합니다.</translation>
+    </message>
+    <message>
+        <source>Commits the job with an in-progress record, charges with the scope and request ID as the key, then stores the result. A retry resumes where the last attempt stopped.</source>
+        <translation>작업을 ‘처리 중’ 기록과 함께 커밋하고, scope와 요청 번호를 키로 삼아 결제한 다음 결과를 저장합니다. 재시도는 이전 시도가 중단된 지점부터 이어서 처리합니다.</translation>
+    </message>
+    <message>
+        <source>Creates a charge with the scope and request ID as the idempotency key, so the payment service deduplicates retries.</source>
+        <translation>scope와 요청 번호를 멱등성 키로 넘겨 결제를 요청합니다. 서비스는 이 키로 중복을 제거합니다.</translation>
     </message>
 </context>
 <context>
@@ -4952,10 +5075,6 @@ email</source>
         <translation>데이터베이스 손상 가능 여부</translation>
     </message>
     <message>
-        <source>fsync calls per COMMIT: %1.</source>
-        <translation>COMMIT당 fsync 호출: %1번.</translation>
-    </message>
-    <message>
         <source>Distinct disk states that a power cut can leave, each opened with SQLite: %1.</source>
         <translation>전원 차단 후 가능한 디스크 상태 %1가지를 각각 SQLite로 열어 확인했습니다.</translation>
     </message>
@@ -5507,6 +5626,102 @@ email</source>
         <source>The file contains bytes that are not text.</source>
         <translation>파일에 텍스트가 아닌 바이트가 들어 있습니다.</translation>
     </message>
+    <message>
+        <source>%1; the code is taken from this file</source>
+        <translation>%1. 코드는 이 파일의 것을 사용합니다</translation>
+    </message>
+    <message>
+        <source>stages claimed</source>
+        <translation>통과 단계 수(미검증)</translation>
+    </message>
+    <message>
+        <source>which stages</source>
+        <translation>통과 단계</translation>
+    </message>
+    <message>
+        <source>Stages are shown as the learner’s app reported them. “retrylab grade” runs the code to verify them.</source>
+        <translation>통과 단계는 학생의 앱이 기록한 그대로입니다. ‘retrylab grade’로 코드를 실행해 검증할 수 있습니다.</translation>
+    </message>
+    <message>
+        <source>Stage %1: %2</source>
+        <translation>%1단계: %2</translation>
+    </message>
+    <message>
+        <source>fsync calls per COMMIT: %1 (%2 on files, %3 on the directory).</source>
+        <translation>COMMIT당 fsync 호출: %1번(파일 %2번, 디렉터리 %3번).</translation>
+    </message>
+    <message>
+        <source>No duplicate or lost effect in %1 runs. In some races with a kill, both clients use up their attempts before the lease expires; the request then needs another retry.</source>
+        <translation>%1번 실행하는 동안 효과의 중복이나 유실은 없었습니다. 경쟁과 강제 종료가 겹친 일부 실행에서는 임대가 만료되기 전에 두 클라이언트가 시도 횟수를 다 씁니다. 이때는 재시도가 더 필요합니다.</translation>
+    </message>
+    <message>
+        <source>no duplicate or lost effect</source>
+        <translation>효과의 중복이나 유실 없음</translation>
+    </message>
+    <message>
+        <source>cut the power</source>
+        <translation>전원 차단</translation>
+    </message>
+    <message>
+        <source>%1, with a lease</source>
+        <translation>%1, 임대 추가</translation>
+    </message>
+    <message>
+        <source>no primary key</source>
+        <translation>기본 키 없음</translation>
+    </message>
+    <message>
+        <source>the long job blocks all other requests</source>
+        <translation>긴 작업이 다른 요청을 모두 막습니다</translation>
+    </message>
+    <message>
+        <source>The reservation is not committed before the job, so the write lock would be held for the whole long job. Every other request would have to wait.</source>
+        <translation>예약을 작업보다 먼저 커밋하지 않으므로 긴 작업을 처리하는 내내 쓰기 잠금을 잡게 됩니다. 다른 요청은 모두 기다려야 합니다.</translation>
+    </message>
+    <message>
+        <source>This design calls an external service while it holds the write lock, so a slow call blocks every other request. To earn the star, make the call outside the transaction.</source>
+        <translation>이 설계는 쓰기 잠금을 잡은 채 외부 서비스를 호출하므로, 호출이 느리면 다른 요청이 모두 막힙니다. 별을 받으려면 트랜잭션 밖에서 호출하세요.</translation>
+    </message>
+    <message>
+        <source>this needs a design without a lease, and a solution that reserves the key</source>
+        <translation>임대가 없는 설계와, 키를 예약하는 풀이가 필요합니다</translation>
+    </message>
+    <message>
+        <source>Core path: %1 of %2 done</source>
+        <translation>핵심 과정: %2개 중 %1개 완료</translation>
+    </message>
+    <message>
+        <source>Optional practice: %1 of %2 done</source>
+        <translation>선택 연습: %2개 중 %1개 완료</translation>
+    </message>
+    <message>
+        <source>The record of your coding stages was lost. Test your code again to restore it.</source>
+        <translation>코딩 단계의 기록이 손실되었습니다. 코드를 다시 시험하면 복구됩니다.</translation>
+    </message>
+    <message>
+        <source>Not done: %1</source>
+        <translation>미완료: %1</translation>
+    </message>
+    <message>
+        <source>My handler: %1 of %2 stages passed</source>
+        <translation>내 핸들러: %2개 단계 중 %1개 통과</translation>
+    </message>
+    <message>
+        <source>%1 (passed)</source>
+        <translation>%1 (통과)</translation>
+    </message>
+    <message>
+        <source>%1 (not passed)</source>
+        <translation>%1 (미통과)</translation>
+    </message>
+    <message>
+        <source>expected a list of distinct stage IDs</source>
+        <translation>중복 없는 단계 ID 목록이 필요합니다</translation>
+    </message>
+    <message>
+        <source>your code</source>
+        <translation>내 코드</translation>
+    </message>
 </context>
 <context>
     <name>LevelGridHeadline</name>
@@ -5645,6 +5860,41 @@ email</source>
     <message>
         <source>signal %1</source>
         <translation>시그널 %1</translation>
+    </message>
+</context>
+<context>
+    <name>PlaybackMark</name>
+    <message>
+        <source>process %1</source>
+        <translation>프로세스 %1</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1: %2</translation>
+    </message>
+    <message>
+        <source>was paused here</source>
+        <translation>여기서 일시 정지됨</translation>
+    </message>
+    <message>
+        <source>waited here</source>
+        <translation>여기서 대기함</translation>
+    </message>
+    <message>
+        <source>committed here</source>
+        <translation>여기서 커밋함</translation>
+    </message>
+    <message>
+        <source>replied %1</source>
+        <translation>%1 응답</translation>
+    </message>
+    <message>
+        <source>committed the duplicate</source>
+        <translation>중복 작업을 커밋함</translation>
+    </message>
+    <message>
+        <source>the power cut undid this commit</source>
+        <translation>전원 차단으로 이 커밋이 사라짐</translation>
     </message>
 </context>
 <context>
@@ -5871,10 +6121,6 @@ email</source>
 <context>
     <name>Program</name>
     <message>
-        <source>“%1” is not executable. Add its interpreter to the command, for example “python3 %1”.</source>
-        <translation>‘%1’: 실행 파일이 아닙니다. ‘python3 %1’처럼 명령에 인터프리터를 추가하세요.</translation>
-    </message>
-    <message>
         <source>Program “%1” was not found. Check the name and path.</source>
         <translation>‘%1’: 프로그램을 찾을 수 없습니다. 이름과 경로를 확인하세요.</translation>
     </message>
@@ -5903,20 +6149,12 @@ email</source>
         <translation>연결을 기다리는 서버 프로그램입니다. 요청 하나를 처리하고 종료하는 프로그램만 시험할 수 있습니다.</translation>
     </message>
     <message>
-        <source>The program timed out after %1 s of inactivity.</source>
-        <translation>타임아웃: 프로그램이 %1초 동안 아무 동작도 하지 않았습니다.</translation>
-    </message>
-    <message>
         <source>The program timed out: it was still running after %1 s.</source>
         <translation>타임아웃: 프로그램이 %1초가 지나도 종료되지 않았습니다.</translation>
     </message>
     <message>
         <source>The program wrote too much data for a single request.</source>
         <translation>프로그램이 요청 하나에 너무 많은 데이터를 썼습니다.</translation>
-    </message>
-    <message>
-        <source>The program printed too much output for a single request.</source>
-        <translation>프로그램이 요청 하나에 너무 많은 내용을 출력했습니다.</translation>
     </message>
     <message>
         <source>The program started too many processes.</source>
@@ -5969,10 +6207,6 @@ email</source>
     <message>
         <source>Error output: “%1”</source>
         <translation>오류 출력: ‘%1’</translation>
-    </message>
-    <message>
-        <source>Some checks could not be decided, because the program’s clock cannot be moved.</source>
-        <translation>프로그램의 시계를 앞당길 수 없어 일부 검사를 판정하지 못했습니다.</translation>
     </message>
     <message>
         <source>Jobs: unreadable</source>
@@ -6155,10 +6389,6 @@ email</source>
         <translation>비슷한 키를 구별한다</translation>
     </message>
     <message>
-        <source>Quotes and non-ASCII text are preserved</source>
-        <translation>따옴표와 비ASCII 문자를 보존한다</translation>
-    </message>
-    <message>
         <source>A different payload is a conflict</source>
         <translation>요청 내용이 다르면 충돌이다</translation>
     </message>
@@ -6259,10 +6489,6 @@ email</source>
         <translation>“%1” 검사부터 해결하세요.</translation>
     </message>
     <message>
-        <source>Linux 5.5 or later is required</source>
-        <translation>Linux 5.5 이상이 필요합니다</translation>
-    </message>
-    <message>
         <source>%1 hours pass.</source>
         <translation>%1시간이 지납니다.</translation>
     </message>
@@ -6297,14 +6523,6 @@ email</source>
     <message>
         <source>This check was not requested.</source>
         <translation>이 검사는 선택하지 않았습니다.</translation>
-    </message>
-    <message>
-        <source>The program stores data in other files next to FILE, or uses FILE in a way that the disk model does not support.</source>
-        <translation>프로그램이 FILE과 같은 디렉터리의 다른 파일에 데이터를 저장하거나, 디스크 모델이 지원하지 않는 방식으로 FILE을 사용합니다.</translation>
-    </message>
-    <message>
-        <source>The check accepts SQLite’s default level, FULL; strictly, only synchronous=EXTRA keeps a power cut from undoing the very last COMMIT.</source>
-        <translation>검사는 SQLite의 기본 수준인 FULL을 인정합니다. 엄밀히는 synchronous=EXTRA여야 전원 차단 직전의 마지막 COMMIT까지 보호됩니다.</translation>
     </message>
     <message>
         <source>As with any design, a retry repeats the job once its record is deleted, so keep records for as long as clients may retry.</source>
@@ -6345,6 +6563,522 @@ email</source>
     <message>
         <source>No failure. Every simulated power cut leaves the same rows as a kill, and the program recovers from those.</source>
         <translation>실패가 없습니다. 시뮬레이션한 모든 전원 차단은 프로세스 종료와 같은 행을 남기며, 프로그램은 그 상태에서 복구합니다.</translation>
+    </message>
+    <message>
+        <source>Some checks could not be decided. %1</source>
+        <translation>일부 검사를 판정하지 못했습니다. %1</translation>
+    </message>
+    <message>
+        <source>Feedback for %1</source>
+        <translation>%1 학생의 피드백</translation>
+    </message>
+    <message>
+        <source>Student</source>
+        <translation>학생</translation>
+    </message>
+    <message>
+        <source>Score</source>
+        <translation>점수</translation>
+    </message>
+    <message>
+        <source>Note</source>
+        <translation>비고</translation>
+    </message>
+    <message>
+        <source>The build timed out.</source>
+        <translation>빌드가 제한 시간을 넘겼습니다.</translation>
+    </message>
+    <message>
+        <source>The build printed too much output.</source>
+        <translation>빌드의 출력이 너무 많습니다.</translation>
+    </message>
+    <message>
+        <source>The build was stopped.</source>
+        <translation>빌드를 중단했습니다.</translation>
+    </message>
+    <message>
+        <source>The build failed.</source>
+        <translation>빌드에 실패했습니다.</translation>
+    </message>
+    <message>
+        <source>The build failed: %1</source>
+        <translation>빌드에 실패했습니다: %1</translation>
+    </message>
+    <message>
+        <source>%1 was skipped: %2</source>
+        <translation>%1 파일을 건너뛰었습니다: %2</translation>
+    </message>
+    <message>
+        <source>No program was found.</source>
+        <translation>프로그램을 찾지 못했습니다.</translation>
+    </message>
+    <message>
+        <source>No program in the expected language was found.</source>
+        <translation>지정된 언어로 작성한 프로그램을 찾지 못했습니다.</translation>
+    </message>
+    <message>
+        <source>The main file %1 was not found.</source>
+        <translation>메인 파일(%1)을 찾지 못했습니다.</translation>
+    </message>
+    <message>
+        <source>The program could not be tested: %1</source>
+        <translation>프로그램을 검사하지 못했습니다: %1</translation>
+    </message>
+    <message>
+        <source>Claimed in the hand-in, but not confirmed: %1.</source>
+        <translation>제출물에는 통과로 적혀 있지만 확인되지 않은 단계: %1.</translation>
+    </message>
+    <message>
+        <source>Grading runs the students’ programs on this computer with your permissions, without a sandbox. A program can read, change or delete your files and use the network. Unless you trust the code, grade in a container or virtual machine.</source>
+        <translation>채점하면 학생들의 프로그램이 이 컴퓨터에서 샌드박스 없이 사용자의 권한으로 실행됩니다. 프로그램은 사용자의 파일을 읽거나 바꾸거나 삭제할 수 있고 네트워크도 사용할 수 있습니다. 코드를 신뢰할 수 없다면 컨테이너나 가상 머신에서 채점하세요.</translation>
+    </message>
+    <message>
+        <source>Check “%1” failed: %2.</source>
+        <translation>‘%1’ 검사 실패: %2.</translation>
+    </message>
+    <message>
+        <source>Not run: %1.</source>
+        <translation>실행하지 않은 검사: %1.</translation>
+    </message>
+    <message>
+        <source>Main file: %1.</source>
+        <translation>메인 파일: %1.</translation>
+    </message>
+    <message>
+        <source>Stages passed: %1 of %2</source>
+        <translation>%2단계 중 %1단계 통과</translation>
+    </message>
+    <message>
+        <source>Summary</source>
+        <translation>요약</translation>
+    </message>
+    <message>
+        <source>Build output</source>
+        <translation>빌드 출력</translation>
+    </message>
+    <message>
+        <source>Error output</source>
+        <translation>오류 출력</translation>
+    </message>
+    <message>
+        <source>The file exceeds the limit of %1 MB.</source>
+        <translation>파일이 크기 제한(%1MB)을 넘습니다.</translation>
+    </message>
+    <message>
+        <source>A request on the next day</source>
+        <translation>다음 날 요청을 받으면</translation>
+    </message>
+    <message>
+        <source>An unusual value</source>
+        <translation>특수한 값을 받으면</translation>
+    </message>
+    <message>
+        <source>A retry</source>
+        <translation>재시도하면</translation>
+    </message>
+    <message>
+        <source>A different payload</source>
+        <translation>요청 내용이 다르면</translation>
+    </message>
+    <message>
+        <source>A new request</source>
+        <translation>새 요청을 받으면</translation>
+    </message>
+    <message>
+        <source>A request with another key</source>
+        <translation>키가 다른 요청을 받으면</translation>
+    </message>
+    <message>
+        <source>A crash during line %1</source>
+        <translation>%1행 실행 중에 강제 종료되면</translation>
+    </message>
+    <message>
+        <source>A crash before line %1</source>
+        <translation>%1행 직전에 강제 종료되면</translation>
+    </message>
+    <message>
+        <source>A crash</source>
+        <translation>강제 종료되면</translation>
+    </message>
+    <message>
+        <source>A lost reply</source>
+        <translation>응답이 유실되면</translation>
+    </message>
+    <message>
+        <source>A full disk at line %1</source>
+        <translation>%1행에서 디스크가 가득 차면</translation>
+    </message>
+    <message>
+        <source>A full disk</source>
+        <translation>디스크가 가득 차면</translation>
+    </message>
+    <message>
+        <source>A race at line %1</source>
+        <translation>%1행에서 다른 프로세스가 끼어들면</translation>
+    </message>
+    <message>
+        <source>A race</source>
+        <translation>다른 프로세스가 끼어들면</translation>
+    </message>
+    <message>
+        <source>A long pause at line %1</source>
+        <translation>%1행에서 오래 멈추면</translation>
+    </message>
+    <message>
+        <source>A long pause</source>
+        <translation>오래 멈추면</translation>
+    </message>
+    <message>
+        <source>A lock timeout at line %1</source>
+        <translation>%1행에서 잠금 타임아웃이 나면</translation>
+    </message>
+    <message>
+        <source>A lock timeout</source>
+        <translation>잠금 타임아웃이 나면</translation>
+    </message>
+    <message>
+        <source>A power cut</source>
+        <translation>전원이 끊기면</translation>
+    </message>
+    <message>
+        <source>%1 leads to a wrong reply.</source>
+        <translation>%1 잘못된 응답이 나옵니다.</translation>
+    </message>
+    <message>
+        <source>%1 leaves the client without a final reply.</source>
+        <translation>%1 클라이언트가 최종 응답을 받지 못합니다.</translation>
+    </message>
+    <message>
+        <source>%1 creates a duplicate job.</source>
+        <translation>%1 작업이 중복됩니다.</translation>
+    </message>
+    <message>
+        <source>%1 corrupts the database.</source>
+        <translation>%1 데이터베이스가 손상됩니다.</translation>
+    </message>
+    <message>
+        <source>%1 leaves a job with the wrong payload.</source>
+        <translation>%1 내용이 잘못된 작업이 남습니다.</translation>
+    </message>
+    <message>
+        <source>%1 gets a reply, but no job.</source>
+        <translation>%1 응답만 하고 작업은 남지 않습니다.</translation>
+    </message>
+    <message>
+        <source>%1 loses an acknowledged job.</source>
+        <translation>%1 이미 응답한 작업이 사라집니다.</translation>
+    </message>
+    <message>
+        <source>Line %1 had already committed the job, but no record, so the retry inserted another.</source>
+        <translation>%1행이 완료 기록 없이 작업만 커밋했기 때문에 재시도가 작업을 또 삽입했습니다.</translation>
+    </message>
+    <message>
+        <source>Process 2 handled the same request while process 1 was paused, and both inserted a job.</source>
+        <translation>프로세스 1이 멈춘 사이에 프로세스 2가 같은 요청을 처리해서 둘 다 작업을 삽입했습니다.</translation>
+    </message>
+    <message>
+        <source>The client already had its reply, so it never retries. Reply only after COMMIT.</source>
+        <translation>클라이언트는 이미 응답을 받았으므로 재시도하지 않습니다. COMMIT한 뒤에만 응답하세요.</translation>
+    </message>
+    <message>
+        <source>Expected: %1. Actual: %2</source>
+        <translation>기대한 결과: %1. 실제 결과: %2</translation>
+    </message>
+    <message>
+        <source>The program never calls fsync on these files, so their contents are lost: %1</source>
+        <translation>프로그램이 다음 파일에 fsync를 호출하지 않아 내용이 사라집니다: %1</translation>
+    </message>
+    <message>
+        <source>COMMIT times out with “database is locked”, because another connection is reading. The transaction stays open.</source>
+        <translation>다른 연결이 읽고 있어서 COMMIT이 “database is locked”로 타임아웃됩니다. 트랜잭션은 열린 채로 남습니다.</translation>
+    </message>
+    <message>
+        <source>The statement fails with “database is locked”, because another connection has the write lock.</source>
+        <translation>다른 연결이 쓰기 잠금을 잡고 있어서 SQL 문이 “database is locked”로 실패합니다.</translation>
+    </message>
+    <message>
+        <source>A read times out with “database is locked”, because another connection has an exclusive lock.</source>
+        <translation>다른 연결이 배타 잠금을 잡고 있어서 읽기가 “database is locked”로 타임아웃됩니다.</translation>
+    </message>
+    <message>
+        <source>A file lock is refused, because another process has it.</source>
+        <translation>다른 프로세스가 파일 잠금을 잡고 있어서 잠금 요청이 거부됩니다.</translation>
+    </message>
+    <message>
+        <source>The lock stays held until the program exits.</source>
+        <translation>잠금은 프로그램이 종료될 때까지 풀리지 않습니다.</translation>
+    </message>
+    <message>
+        <source>The lock is then released.</source>
+        <translation>그 뒤 잠금이 풀립니다.</translation>
+    </message>
+    <message>
+        <source>The lock is released after %1 timeouts.</source>
+        <translation>타임아웃이 %1번 난 뒤 잠금이 풀립니다.</translation>
+    </message>
+    <message>
+        <source>Output:</source>
+        <translation>출력:</translation>
+    </message>
+    <message>
+        <source>New files that it leaves: %1</source>
+        <translation>새로 남은 파일: %1</translation>
+    </message>
+    <message>
+        <source>The program is still waiting, so the client gives up for now.</source>
+        <translation>프로그램이 계속 대기하므로 클라이언트가 일단 포기합니다.</translation>
+    </message>
+    <message>
+        <source>The server’s time zone is %1.</source>
+        <translation>서버의 시간대는 %1입니다.</translation>
+    </message>
+    <message>
+        <source>Is COMMIT missing? SQLite rolls back a transaction that is still open when the program exits.</source>
+        <translation>COMMIT을 빠뜨리지 않았나요? 프로그램이 종료될 때 열려 있는 트랜잭션은 SQLite가 롤백합니다.</translation>
+    </message>
+    <message>
+        <source>The program deletes the -journal or -wal file, which SQLite needs to recover from a crash. Leave them to SQLite.</source>
+        <translation>프로그램이 -journal 또는 -wal 파일을 삭제합니다. 강제 종료 후 복구에 필요한 파일이므로 SQLite에 맡겨 두세요.</translation>
+    </message>
+    <message>
+        <source>If BEGIN fails, do not carry on without a transaction. Exit without a final reply, and the client will retry.</source>
+        <translation>BEGIN이 실패하면 트랜잭션 없이 계속 진행하지 마세요. 최종 응답 없이 종료하면 클라이언트가 재시도합니다.</translation>
+    </message>
+    <message>
+        <source>After an error, roll back before you try again, and reply only after COMMIT has succeeded.</source>
+        <translation>오류가 나면 롤백한 뒤에 다시 시도하고, COMMIT이 성공한 뒤에만 응답하세요.</translation>
+    </message>
+    <message>
+        <source>The retry has the same payload, so it is not a conflict. Check what you compare it with; a hash must be the same in every process.</source>
+        <translation>재시도의 요청 내용이 같으므로 충돌이 아닙니다. 무엇과 비교하는지 확인하세요. 해시를 쓴다면 어느 프로세스에서나 값이 같아야 합니다.</translation>
+    </message>
+    <message>
+        <source>%1 is not a valid reply. Print NEW n, REPLAY n or PAYLOAD_CONFLICT.</source>
+        <translation>올바른 응답이 아닙니다: %1. NEW n, REPLAY n, PAYLOAD_CONFLICT 중 하나를 출력하세요.</translation>
+    </message>
+    <message>
+        <source>The same request ID in another scope is a new request. Look up the scope and the request ID together.</source>
+        <translation>요청 번호가 같아도 scope가 다르면 새 요청입니다. scope와 요청 번호를 함께 조회하세요.</translation>
+    </message>
+    <message>
+        <source>Another request ID is a new request, even with the same scope or payload. It needs its own job.</source>
+        <translation>scope나 요청 내용이 같아도 요청 번호가 다르면 새 요청이므로 작업을 따로 만들어야 합니다.</translation>
+    </message>
+    <message>
+        <source>An argument that begins with “-” is data here, not an option.</source>
+        <translation>여기서 “-”로 시작하는 인수는 옵션이 아니라 데이터입니다.</translation>
+    </message>
+    <message>
+        <source>Store and compare all times in UTC.</source>
+        <translation>시각은 모두 UTC로 저장하고 비교하세요.</translation>
+    </message>
+    <message>
+        <source>The program timed out after %1 s of inactivity. It may be in an endless loop.</source>
+        <translation>프로그램이 %1초 동안 아무 반응이 없어 타임아웃되었습니다. 무한 루프에 빠졌을 수 있습니다.</translation>
+    </message>
+    <message>
+        <source>The program timed out: it was still waiting after %1 s of simulated time.</source>
+        <translation>프로그램이 타임아웃되었습니다. 시뮬레이션 시간으로 %1초가 지나도록 계속 대기했습니다.</translation>
+    </message>
+    <message>
+        <source>The program printed too much output for a single request: more than 1 MiB.</source>
+        <translation>프로그램이 요청 하나에 1 MiB가 넘는 출력을 냈습니다.</translation>
+    </message>
+    <message>
+        <source>stalls for an hour</source>
+        <translation>한 시간 동안 정지</translation>
+    </message>
+    <message>
+        <source>paused</source>
+        <translation>일시 정지</translation>
+    </message>
+    <message>
+        <source>lock timeout</source>
+        <translation>잠금 타임아웃</translation>
+    </message>
+    <message>
+        <source>disk full</source>
+        <translation>디스크 가득 참</translation>
+    </message>
+    <message>
+        <source>commit</source>
+        <translation>커밋</translation>
+    </message>
+    <message>
+        <source>waits</source>
+        <translation>대기</translation>
+    </message>
+    <message>
+        <source>The process waits for a lock.</source>
+        <translation>프로세스가 잠금을 기다립니다.</translation>
+    </message>
+    <message>
+        <source>sleeps</source>
+        <translation>sleep</translation>
+    </message>
+    <message>
+        <source>The process sleeps.</source>
+        <translation>프로세스가 sleep으로 쉽니다.</translation>
+    </message>
+    <message>
+        <source>power cut</source>
+        <translation>전원 차단</translation>
+    </message>
+    <message>
+        <source>killed during this line</source>
+        <translation>이 줄을 실행하는 중에 강제 종료됨</translation>
+    </message>
+    <message>
+        <source>killed before this line</source>
+        <translation>이 줄 직전에 강제 종료됨</translation>
+    </message>
+    <message>
+        <source>reply lost</source>
+        <translation>응답 유실</translation>
+    </message>
+    <message>
+        <source>+%1 h</source>
+        <translation>+%1시간</translation>
+    </message>
+    <message>
+        <source>These are the committed rows now.</source>
+        <translation>지금 커밋되어 있는 행입니다.</translation>
+    </message>
+    <message>
+        <source>same request</source>
+        <translation>같은 요청</translation>
+    </message>
+    <message>
+        <source>retry</source>
+        <translation>같은 요청 재시도</translation>
+    </message>
+    <message>
+        <source>A transaction commits.</source>
+        <translation>트랜잭션이 커밋됩니다.</translation>
+    </message>
+    <message>
+        <source>This system does not permit tracing its system calls (%1).</source>
+        <translation>이 시스템은 시스템 호출 추적을 허용하지 않습니다(%1).</translation>
+    </message>
+    <message>
+        <source>Empty, long and unusual text is preserved</source>
+        <translation>빈 값, 긴 값, 특수 문자가 보존된다</translation>
+    </message>
+    <message>
+        <source>A lock timeout loses nothing</source>
+        <translation>잠금 타임아웃이 나도 유실이 없다</translation>
+    </message>
+    <message>
+        <source>“%1” is not executable. Put its interpreter before it in the command, or run: %2</source>
+        <translation>“%1” 파일은 실행할 수 없습니다. 명령 앞에 인터프리터를 적거나 다음을 실행하세요: %2</translation>
+    </message>
+    <message>
+        <source>“%1” is not executable. Compile it, then test the result: %2</source>
+        <translation>“%1” 파일은 실행할 수 없습니다. 컴파일한 뒤 그 결과를 시험하세요: %2</translation>
+    </message>
+    <message>
+        <source>“%1” has Windows line endings (CRLF), which break its #! line. Save it with LF.</source>
+        <translation>“%1” 파일의 줄바꿈이 Windows 방식(CRLF)이어서 #! 줄이 동작하지 않습니다. LF로 저장하세요.</translation>
+    </message>
+    <message>
+        <source>Following a Python program requires Python 3.8 or later.</source>
+        <translation>Python 프로그램을 추적하려면 Python 3.8 이상이 필요합니다.</translation>
+    </message>
+    <message>
+        <source>The command names neither a Python file nor a module.</source>
+        <translation>명령에 Python 파일이나 모듈이 없습니다.</translation>
+    </message>
+    <message>
+        <source>Retry Lab’s hooks do not work with this build of Python (%1).</source>
+        <translation>이 Python 빌드에서는 Retry Lab의 훅이 동작하지 않습니다(%1).</translation>
+    </message>
+    <message>
+        <source>Replay</source>
+        <translation>결과 재사용</translation>
+    </message>
+    <message>
+        <source>Conflict</source>
+        <translation>충돌</translation>
+    </message>
+    <message>
+        <source>Crash</source>
+        <translation>강제 종료</translation>
+    </message>
+    <message>
+        <source>Race</source>
+        <translation>경쟁</translation>
+    </message>
+    <message>
+        <source>Power cut</source>
+        <translation>전원 차단</translation>
+    </message>
+    <message>
+        <source>Faults cannot be injected, because Retry Lab cannot follow this program here.</source>
+        <translation>이 환경에서는 프로그램을 추적할 수 없어 장애를 주입하지 못합니다.</translation>
+    </message>
+    <message>
+        <source>The program’s clock cannot be moved.</source>
+        <translation>프로그램의 시계를 앞당길 수 없습니다.</translation>
+    </message>
+    <message>
+        <source>The program uses FILE in a way that the disk model does not support.</source>
+        <translation>프로그램이 디스크 모델에서 지원하지 않는 방식으로 FILE을 사용합니다.</translation>
+    </message>
+    <message>
+        <source>The program syncs other files next to FILE, which the disk model does not cover: %1</source>
+        <translation>프로그램이 FILE 옆의 다른 파일을 fsync하는데, 디스크 모델은 이 파일을 다루지 않습니다: %1</translation>
+    </message>
+    <message>
+        <source>This check accepts SQLite’s default, synchronous=FULL. In DELETE mode, however, only synchronous=EXTRA protects the last commit: with FULL, a power cut just after it can still roll it back.</source>
+        <translation>이 검사는 SQLite의 기본값인 synchronous=FULL을 인정합니다. 다만 DELETE 모드에서 마지막 커밋까지 보호하는 것은 synchronous=EXTRA뿐입니다. FULL에서는 커밋 직후에 전원이 끊기면 그 커밋이 롤백될 수 있습니다.</translation>
+    </message>
+    <message>
+        <source>Other outcomes of this check: %1.</source>
+        <translation>이 검사에서 나온 다른 결과: %1.</translation>
+    </message>
+    <message>
+        <source>It was traced with seccomp instead, which works only on Linux and shows no source lines.</source>
+        <translation>그래서 seccomp로 추적했습니다. 이 방법은 Linux에서만 쓸 수 있고 소스 줄을 보여 주지 않습니다.</translation>
+    </message>
+    <message>
+        <source>The request is in the command-line arguments; standard input is empty.</source>
+        <translation>요청은 명령줄 인수로 전달되며 표준 입력은 비어 있습니다.</translation>
+    </message>
+    <message>
+        <source>It wrote to %1 instead.</source>
+        <translation>대신 다음 파일에 썼습니다: %1.</translation>
+    </message>
+    <message>
+        <source>The program writes in a way that Retry Lab cannot follow (%1).</source>
+        <translation>프로그램이 Retry Lab에서 추적할 수 없는 방법으로 씁니다(%1).</translation>
+    </message>
+    <message>
+        <source>Python 3 was not found. Download it from python.org and install it, then try again.</source>
+        <translation>Python 3을 찾지 못했습니다. python.org에서 내려받아 설치한 뒤 다시 시도하세요.</translation>
+    </message>
+    <message>
+        <source>Python 3 was not found. Install it with your package manager, for example “sudo apt install python3”, then try again.</source>
+        <translation>Python 3을 찾지 못했습니다. “sudo apt install python3”처럼 패키지 관리자로 설치한 뒤 다시 시도하세요.</translation>
+    </message>
+    <message>
+        <source>The program starts another process (%1).</source>
+        <translation>프로그램이 다른 프로세스를 실행합니다(%1).</translation>
+    </message>
+    <message>
+        <source>The program uses a socket (%1).</source>
+        <translation>프로그램이 소켓을 사용합니다(%1).</translation>
+    </message>
+    <message>
+        <source>The program loads native code (%1).</source>
+        <translation>프로그램이 네이티브 코드를 불러옵니다(%1).</translation>
+    </message>
+    <message>
+        <source>Tracing its system calls requires Linux 5.5 or later.</source>
+        <translation>시스템 호출을 추적하려면 Linux 5.5 이상이 필요합니다.</translation>
+    </message>
+    <message>
+        <source>Tracing its system calls requires Linux.</source>
+        <translation>시스템 호출을 추적하려면 Linux가 필요합니다.</translation>
     </message>
 </context>
 <context>
@@ -7039,6 +7773,227 @@ email</source>
     <message>
         <source>Clients: %1. Journal: %2. Synchronous: %3.</source>
         <translation>클라이언트: %1. 저널: %2. synchronous: %3.</translation>
+    </message>
+</context>
+<context>
+    <name>SourceFile</name>
+    <message>
+        <source>Cannot read %1: %2</source>
+        <translation>%1 파일을 읽을 수 없습니다: %2</translation>
+    </message>
+    <message>
+        <source>expected a text file of at most 1 MiB</source>
+        <translation>1 MiB 이하의 텍스트 파일이어야 합니다</translation>
+    </message>
+    <message>
+        <source>The file is not a text file.</source>
+        <translation>텍스트 파일이 아닙니다.</translation>
+    </message>
+</context>
+<context>
+    <name>SourceVersion</name>
+    <message>
+        <source>Passed: %1</source>
+        <translation>통과: %1</translation>
+    </message>
+    <message>
+        <source>Passed</source>
+        <translation>통과</translation>
+    </message>
+    <message>
+        <source>Failed: %1</source>
+        <translation>실패: %1</translation>
+    </message>
+    <message>
+        <source>Failed</source>
+        <translation>실패</translation>
+    </message>
+    <message>
+        <source>Before it was replaced</source>
+        <translation>바뀌기 전의 코드</translation>
+    </message>
+    <message>
+        <source>From the other editor</source>
+        <translation>다른 편집기의 코드</translation>
+    </message>
+    <message>
+        <source>Could not be saved</source>
+        <translation>저장하지 못한 코드</translation>
+    </message>
+    <message>
+        <source>From your saved progress</source>
+        <translation>학습 기록에 있던 코드</translation>
+    </message>
+</context>
+<context>
+    <name>Stages</name>
+    <message>
+        <source>Make a retry return the first result.</source>
+        <translation>재시도에 처음 결과를 돌려주세요.</translation>
+    </message>
+    <message>
+        <source>A retry now returns the first result.</source>
+        <translation>이제 재시도에 처음 결과를 돌려줍니다.</translation>
+    </message>
+    <message>
+        <source>A client that gets no reply sends the same request again. The starter inserts a job every time, so each retry creates a duplicate.</source>
+        <translation>응답을 받지 못한 클라이언트는 같은 요청을 다시 보냅니다. 시작 코드는 매번 작업을 추가하므로 재시도할 때마다 중복이 생깁니다.</translation>
+    </message>
+    <message>
+        <source>Change `submit()` so that it stores a record of each new request in the table `requests`. If a record with the same `scope` and `rid` already exists, insert nothing and return `REPLAY n`, where n is the ID of the first job.</source>
+        <translation>새 요청마다 `requests` 테이블에 완료 기록을 남기도록 `submit()` 함수를 고치세요. `scope`와 `rid`가 같은 기록이 이미 있으면 아무것도 추가하지 말고 `REPLAY n`을 반환하세요. n은 처음 만든 작업의 번호입니다.</translation>
+    </message>
+    <message>
+        <source>Every request runs in a new process, so variables do not survive. Only the database can remember that a request was handled.</source>
+        <translation>요청마다 새 프로세스가 실행되므로 변수는 남지 않습니다. 요청을 처리했다는 사실은 데이터베이스에만 남길 수 있습니다.</translation>
+    </message>
+    <message>
+        <source>Before inserting the job, SELECT the row of `requests` with this `scope` and `rid`. `fetchone()` returns `None` if there is none. After inserting the job, INSERT that row, with the job ID in `result`. Pass values with `?` placeholders.</source>
+        <translation>작업을 추가하기 전에 `requests`에서 `scope`와 `rid`가 같은 행을 SELECT하세요. 행이 없으면 `fetchone()`은 `None`을 반환합니다. 작업을 추가한 뒤에는 `result`에 작업 번호를 담아 그 행을 INSERT하세요. 값은 `?` 자리표시자로 전달하세요.</translation>
+    </message>
+    <message>
+        <source>Put the lookup before the line that inserts the job, and the INSERT after it:</source>
+        <translation>작업을 추가하는 줄 앞에는 조회를, 뒤에는 INSERT를 넣으세요.</translation>
+    </message>
+    <message>
+        <source>Reject a reused request ID with another payload.</source>
+        <translation>요청 번호가 같고 payload가 다르면 거절하세요.</translation>
+    </message>
+    <message>
+        <source>A reused request ID is now rejected.</source>
+        <translation>이제 잘못 재사용한 요청 번호를 거절합니다.</translation>
+    </message>
+    <message>
+        <source>A client may reuse a request ID for different work by mistake. Replaying the old result would report success for work that was never done.</source>
+        <translation>클라이언트가 실수로 다른 일에 같은 요청 번호를 쓸 수 있습니다. 이때 예전 결과를 돌려주면 하지도 않은 일을 성공했다고 알리게 됩니다.</translation>
+    </message>
+    <message>
+        <source>If the record for `scope` and `rid` has a different `payload`, change nothing and return `PAYLOAD_CONFLICT`. The same payload must still get `REPLAY n`.</source>
+        <translation>`scope`와 `rid`가 같은 완료 기록의 `payload`가 다르면 아무것도 바꾸지 말고 `PAYLOAD_CONFLICT`를 반환하세요. payload가 같으면 지금처럼 `REPLAY n`을 반환해야 합니다.</translation>
+    </message>
+    <message>
+        <source>A request is a retry only if both its idempotency key and its payload match the record.</source>
+        <translation>멱등성 키와 payload가 모두 완료 기록과 같아야 재시도입니다.</translation>
+    </message>
+    <message>
+        <source>SELECT the stored `payload` along with `result`. Compare it exactly with the new one before you return `REPLAY n`.</source>
+        <translation>`result`와 함께 저장된 `payload`도 SELECT하세요. `REPLAY n`을 반환하기 전에 새 payload와 정확히 같은지 비교하세요.</translation>
+    </message>
+    <message>
+        <source>Put this right after the lookup, where `old[0]` is the stored payload:</source>
+        <translation>조회 바로 뒤에 다음 코드를 넣으세요. `old[0]`은 저장된 payload입니다.</translation>
+    </message>
+    <message>
+        <source>Survive a crash at any line.</source>
+        <translation>어느 줄에서 강제 종료되어도 안전하게 만드세요.</translation>
+    </message>
+    <message>
+        <source>Your handler survives a crash at any line.</source>
+        <translation>어느 줄에서 강제 종료되어도 안전합니다.</translation>
+    </message>
+    <message>
+        <source>The test now kills your program at every point where it writes, and makes writes fail. Then the client retries.</source>
+        <translation>이번 시험은 쓰기가 일어나는 모든 지점에서 프로그램을 강제 종료하고, 쓰기 오류도 일으킵니다. 그런 다음 클라이언트가 재시도합니다.</translation>
+    </message>
+    <message>
+        <source>After the retry there must be exactly one job. Make sure that the job and its record are either both stored or both missing, and reply only when they are stored.</source>
+        <translation>재시도 뒤에는 작업이 정확히 하나여야 합니다. 작업과 완료 기록이 둘 다 저장되거나 둘 다 저장되지 않게 하고, 저장이 끝난 뒤에만 응답하세요.</translation>
+    </message>
+    <message>
+        <source>In autocommit mode, each INSERT commits separately. What does the retry find after a crash between the two?</source>
+        <translation>자동 커밋 모드에서는 INSERT가 하나씩 따로 커밋됩니다. 두 INSERT 사이에서 강제 종료되면 재시도의 조회 결과는 어떻게 될까요?</translation>
+    </message>
+    <message>
+        <source>Swapping the INSERTs only moves the problem. Put both in one transaction, which is atomic: execute `BEGIN` before the first, and `COMMIT` after the second and before `return`.</source>
+        <translation>INSERT의 순서를 바꾸면 다른 문제가 생길 뿐입니다. 둘을 한 트랜잭션에 넣어 원자성을 확보하세요. 첫 INSERT 앞에서 `BEGIN`을, 두 번째 INSERT와 `return` 사이에서 `COMMIT`을 실행하면 됩니다.</translation>
+    </message>
+    <message>
+        <source>Surround the two INSERTs like this:</source>
+        <translation>두 INSERT를 다음과 같이 감싸세요.</translation>
+    </message>
+    <message>
+        <source>Handle two copies of a request at once.</source>
+        <translation>동시에 도착한 같은 요청 두 개를 처리하세요.</translation>
+    </message>
+    <message>
+        <source>Your handler survives concurrent requests.</source>
+        <translation>요청이 동시에 도착해도 안전합니다.</translation>
+    </message>
+    <message>
+        <source>A retry can arrive while the first attempt is still running. The test now pauses your program at each step and runs a second process meanwhile.</source>
+        <translation>첫 시도가 끝나기 전에 재시도가 도착할 수 있습니다. 이번 시험은 프로그램을 곳곳에서 잠시 멈추고, 그사이 두 번째 프로세스를 실행합니다.</translation>
+    </message>
+    <message>
+        <source>In every interleaving there must be one job, and both clients must get its ID. A process that fails without replying is retried, so the primary key of `requests` may already protect you: the second INSERT raises an exception, and its transaction rolls back. A better handler makes the second process wait and return `REPLAY n`.</source>
+        <translation>어떤 실행 순서에서도 작업은 하나만 생기고 두 클라이언트 모두 그 번호를 받아야 합니다. 응답 없이 실패한 요청은 재시도되므로, `requests`의 기본 키만으로 이미 안전할 수도 있습니다. 두 번째 INSERT에서 예외가 나고 그 트랜잭션이 롤백되기 때문입니다. 더 나은 방법은 두 번째 프로세스가 기다렸다가 `REPLAY n`을 반환하게 하는 것입니다.</translation>
+    </message>
+    <message>
+        <source>This is a check-then-act race: both processes can find no record before either has inserted one.</source>
+        <translation>‘확인 후 행동’ 경쟁 조건입니다. 아직 아무도 완료 기록을 추가하지 않았다면 두 프로세스 모두 기록이 없다고 판단할 수 있습니다.</translation>
+    </message>
+    <message>
+        <source>Take the write lock before the lookup. A plain `BEGIN` takes it only at the first write. `BEGIN IMMEDIATE` takes it at once, so the second process waits and then finds the record.</source>
+        <translation>조회하기 전에 쓰기 잠금을 잡으세요. 그냥 `BEGIN`은 처음 쓸 때에야 잠금을 잡습니다. `BEGIN IMMEDIATE`는 곧바로 잡으므로, 두 번째 프로세스는 기다렸다가 완료 기록을 찾게 됩니다.</translation>
+    </message>
+    <message>
+        <source>Remove your `BEGIN`, and start the transaction before the lookup instead:</source>
+        <translation>기존 `BEGIN`을 지우고, 조회 앞에서 트랜잭션을 시작하세요.</translation>
+    </message>
+    <message>
+        <source>Keep every acknowledged job through a power cut.</source>
+        <translation>전원이 차단되어도 응답한 작업을 잃지 않게 하세요.</translation>
+    </message>
+    <message>
+        <source>Your handler survives every fault in the test.</source>
+        <translation>시험한 모든 장애를 견뎌 냈습니다.</translation>
+    </message>
+    <message>
+        <source>A crash leaves the operating system’s page cache intact, but a power cut does not. The test now simulates power cuts, in which writes without an fsync may be lost.</source>
+        <translation>운영체제의 페이지 캐시는 프로세스가 강제 종료되어도 남지만, 전원이 차단되면 사라집니다. 이번 시험은 fsync하지 않은 쓰기가 사라질 수 있는 전원 차단을 시뮬레이션합니다.</translation>
+    </message>
+    <message>
+        <source>Once your program has replied `NEW n`, that job must survive, and the database must never be corrupted. Make each COMMIT durable.</source>
+        <translation>`NEW n`이라고 응답한 작업은 반드시 남아야 하고, 데이터베이스가 손상되어서도 안 됩니다. 모든 COMMIT의 지속성을 보장하세요.</translation>
+    </message>
+    <message>
+        <source>A COMMIT is durable only if SQLite calls fsync before it returns. One line of the starter turns that off.</source>
+        <translation>COMMIT이 끝나기 전에 SQLite가 fsync를 호출해야 지속성이 보장됩니다. 시작 코드의 한 줄이 이 호출을 끄고 있습니다.</translation>
+    </message>
+    <message>
+        <source>`PRAGMA synchronous` controls fsync, and must be set before the transaction begins. The test accepts the default, `FULL`. `EXTRA` also syncs the directory after the journal is deleted, which protects the very last commit.</source>
+        <translation>fsync는 `PRAGMA synchronous`로 제어하며, 트랜잭션을 시작하기 전에 설정해야 합니다. 기본값인 `FULL`이면 시험을 통과합니다. `EXTRA`는 저널을 삭제한 뒤 디렉터리까지 fsync하여 맨 마지막 커밋도 보호합니다.</translation>
+    </message>
+    <message>
+        <source>Replace the line that sets `synchronous=OFF`:</source>
+        <translation>`synchronous=OFF`를 설정하는 줄을 다음과 같이 바꾸세요.</translation>
+    </message>
+    <message>
+        <source>`path`: a SQLite database with the tables `jobs` and `requests` (see Schema)</source>
+        <translation>`path`: `jobs`와 `requests` 테이블이 있는 SQLite 데이터베이스(‘스키마’ 참고)</translation>
+    </message>
+    <message>
+        <source>`scope`, `rid`: the client and its request ID, which together are the idempotency key</source>
+        <translation>`scope`, `rid`: 클라이언트와 요청 번호. 둘을 합친 것이 멱등성 키입니다.</translation>
+    </message>
+    <message>
+        <source>`payload`: the work to do, stored in the job</source>
+        <translation>`payload`: 작업에 저장할 요청 내용</translation>
+    </message>
+    <message>
+        <source>Replies: `NEW n` for a new job with ID n, `REPLAY n` for a retry, or `PAYLOAD_CONFLICT`</source>
+        <translation>응답: n번 작업을 새로 만들었으면 `NEW n`, 재시도이면 `REPLAY n`, 충돌이면 `PAYLOAD_CONFLICT`</translation>
+    </message>
+    <message>
+        <source>Handles one request.</source>
+        <translation>요청 하나를 처리합니다.</translation>
+    </message>
+    <message>
+        <source>You improve this file in every stage.</source>
+        <translation>단계마다 이 파일을 고쳐 나갑니다.</translation>
+    </message>
+    <message>
+        <source>Press F5 to test it.</source>
+        <translation>시험하려면 F5를 누르세요.</translation>
     </message>
 </context>
 <context>
@@ -8986,10 +9941,6 @@ in progress</source>
         <translation>직접 만든 프로그램을 시험합니다. 작성한 언어는 상관없습니다</translation>
     </message>
     <message>
-        <source>Test my program (Linux only)</source>
-        <translation>내 프로그램(Linux 전용)</translation>
-    </message>
-    <message>
         <source>Runs: %1. Attempt limit: %2.</source>
         <translation>실행: %1번. 시도 한도: %2번.</translation>
     </message>
@@ -9269,6 +10220,109 @@ in progress</source>
     </message>
 </context>
 <context>
+    <name>retrylab::ClassProgramsView</name>
+    <message>
+        <source>Run the students’ programs?</source>
+        <translation>학생들의 프로그램을 실행할까요?</translation>
+    </message>
+    <message>
+        <source>Run and grade</source>
+        <translation>실행하고 채점</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>취소</translation>
+    </message>
+    <message>
+        <source>Choose a folder for the feedback pages</source>
+        <translation>피드백 페이지를 저장할 폴더 선택</translation>
+    </message>
+    <message>
+        <source>student %1</source>
+        <translation>학생 %1</translation>
+    </message>
+    <message>
+        <source>No readable files.</source>
+        <translation>읽을 수 있는 파일이 없습니다.</translation>
+    </message>
+    <message>
+        <source>Files: %1</source>
+        <translation>파일: %1</translation>
+    </message>
+    <message>
+        <source>Feedback pages were saved in %1.</source>
+        <translation>피드백 페이지를 %1에 저장했습니다.</translation>
+    </message>
+    <message>
+        <source>Not graded yet.</source>
+        <translation>아직 채점하지 않았습니다.</translation>
+    </message>
+    <message>
+        <source>Graded: %1 of %2</source>
+        <translation>%2명 중 %1명 채점 완료</translation>
+    </message>
+    <message>
+        <source>Grade programs…</source>
+        <translation>프로그램 채점…</translation>
+    </message>
+    <message>
+        <source>Command</source>
+        <translation>명령</translation>
+    </message>
+    <message>
+        <source>Python, or for example: node {}</source>
+        <translation>기본값은 Python, 예: node {}</translation>
+    </message>
+    <message>
+        <source>Starts a program in another language. It runs in the student’s folder; {} is the main file.</source>
+        <translation>다른 언어의 프로그램을 실행할 명령입니다. 학생의 폴더에서 실행되며, {}는 메인 파일입니다.</translation>
+    </message>
+    <message>
+        <source>Build</source>
+        <translation>빌드</translation>
+    </message>
+    <message>
+        <source>None, or for example: make</source>
+        <translation>기본값은 없음, 예: make</translation>
+    </message>
+    <message>
+        <source>Compiles a program before it is tested. It runs in the student’s folder; {} is the main file.</source>
+        <translation>검사하기 전에 프로그램을 컴파일할 명령입니다. 학생의 폴더에서 실행되며, {}는 메인 파일입니다.</translation>
+    </message>
+    <message>
+        <source>Main file</source>
+        <translation>메인 파일</translation>
+    </message>
+    <message>
+        <source>Automatic</source>
+        <translation>자동</translation>
+    </message>
+    <message>
+        <source>The name of the file to run if a student submitted several</source>
+        <translation>학생이 파일을 여러 개 제출했을 때 실행할 파일의 이름</translation>
+    </message>
+    <message>
+        <source>Export CSV…</source>
+        <translation>CSV 내보내기…</translation>
+    </message>
+    <message>
+        <source>Save feedback pages…</source>
+        <translation>피드백 페이지 저장…</translation>
+    </message>
+    <message>
+        <source>Grading progress</source>
+        <translation>채점 진행률</translation>
+    </message>
+    <message>
+        <source>Grades</source>
+        <translation>채점 결과</translation>
+    </message>
+    <message>
+        <source>Details of the selected student</source>
+        <translation>선택한 학생의 상세 결과</translation>
+    </message>
+</context>
+<context>
     <name>retrylab::ClassQuestionList</name>
     <message>
         <source>Questions</source>
@@ -9352,6 +10406,14 @@ in progress</source>
     <message>
         <source>The hand-ins contain no graded answers.</source>
         <translation>제출물에 채점된 답이 없습니다.</translation>
+    </message>
+    <message>
+        <source>Students: %1</source>
+        <translation>학생 %1명</translation>
+    </message>
+    <message>
+        <source>Programs</source>
+        <translation>프로그램</translation>
     </message>
 </context>
 <context>
@@ -9445,6 +10507,13 @@ in progress</source>
     </message>
 </context>
 <context>
+    <name>retrylab::CodeEditor</name>
+    <message>
+        <source>Line %1: %2</source>
+        <translation>%1번째 줄: %2</translation>
+    </message>
+</context>
+<context>
     <name>retrylab::CodePanel</name>
     <message>
         <source>The design in %1.</source>
@@ -9485,6 +10554,151 @@ in progress</source>
     <message>
         <source>The design as server code. Highlighted lines are executing; a cross marks where a server was killed.</source>
         <translation>설계를 서버 코드로 보여 줍니다. 강조된 줄은 실행 중인 위치이고, × 표시는 서버가 강제 종료된 위치입니다.</translation>
+    </message>
+</context>
+<context>
+    <name>retrylab::CodingPage</name>
+    <message>
+        <source>Testing…</source>
+        <translation>시험 중…</translation>
+    </message>
+    <message>
+        <source>Check %1 of %2: %3</source>
+        <translation>검사 %1/%2: %3</translation>
+    </message>
+    <message>
+        <source>The test could not run.</source>
+        <translation>시험을 실행하지 못했습니다.</translation>
+    </message>
+    <message>
+        <source>Install Python to test your code.</source>
+        <translation>코드를 시험하려면 Python을 설치하세요.</translation>
+    </message>
+    <message>
+        <source>Until then, you can edit your code and go on with the course.</source>
+        <translation>설치하기 전에도 코드를 편집하고 학습을 이어 갈 수 있습니다.</translation>
+    </message>
+    <message>
+        <source>The code has changed. Press F5 to test it.</source>
+        <translation>코드가 바뀌었습니다. F5를 눌러 시험하세요.</translation>
+    </message>
+    <message>
+        <source>The previous version passed.</source>
+        <translation>이전 버전은 통과했습니다.</translation>
+    </message>
+    <message>
+        <source>Previous version: %1 %2</source>
+        <translation>이전 버전: %1 %2</translation>
+    </message>
+    <message>
+        <source>Edit the code, then press F5 to test it.</source>
+        <translation>코드를 고친 뒤 F5를 눌러 시험하세요.</translation>
+    </message>
+    <message>
+        <source>Test my program</source>
+        <translation>직접 만든 프로그램 시험</translation>
+    </message>
+    <message>
+        <source>The program runs with your permissions, so test only programs you trust.</source>
+        <translation>프로그램은 사용자의 권한으로 실행되므로, 믿을 수 있는 프로그램만 시험하세요.</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>취소</translation>
+    </message>
+    <message>
+        <source>Look again</source>
+        <translation>다시 찾기</translation>
+    </message>
+    <message>
+        <source>Hint</source>
+        <translation>힌트</translation>
+    </message>
+    <message>
+        <source>Next</source>
+        <translation>다음</translation>
+    </message>
+    <message>
+        <source>Skip for now</source>
+        <translation>일단 건너뛰기</translation>
+    </message>
+    <message>
+        <source>Course</source>
+        <translation>학습 과정</translation>
+    </message>
+    <message>
+        <source>Python not found</source>
+        <translation>Python 없음</translation>
+    </message>
+</context>
+<context>
+    <name>retrylab::CodingPanel</name>
+    <message>
+        <source>This test does not count towards your progress, because the code is longer than %1 characters.</source>
+        <translation>코드가 %1자를 넘어 이번 시험은 진도에 반영되지 않습니다.</translation>
+    </message>
+</context>
+<context>
+    <name>retrylab::CommandBar</name>
+    <message>
+        <source>Choose a program</source>
+        <translation>프로그램 선택</translation>
+    </message>
+    <message>
+        <source>New program</source>
+        <translation>새 프로그램</translation>
+    </message>
+    <message>
+        <source>%1 is not safe to retry yet. Test it, then fix the first check that fails.</source>
+        <translation>%1 프로그램은 아직 재시도에 안전하지 않습니다. 시험한 뒤 처음 실패한 검사부터 고치세요.</translation>
+    </message>
+    <message>
+        <source>%1 is a correct implementation. Edit it, then test it.</source>
+        <translation>%1: 올바르게 동작하는 예제입니다. 수정한 뒤 시험해 보세요.</translation>
+    </message>
+    <message>
+        <source>Compile it first: %1</source>
+        <translation>먼저 컴파일하세요: %1</translation>
+    </message>
+    <message>
+        <source>for example: %1</source>
+        <translation>예: %1</translation>
+    </message>
+    <message>
+        <source>Command</source>
+        <translation>명령</translation>
+    </message>
+    <message>
+        <source>The command that starts your program, without FILE and the arguments after it</source>
+        <translation>프로그램을 시작하는 명령. FILE과 그 뒤의 인수는 제외합니다</translation>
+    </message>
+    <message>
+        <source>Choose…</source>
+        <translation>선택…</translation>
+    </message>
+    <message>
+        <source>Choose an executable or a source file</source>
+        <translation>실행 파일이나 소스 파일을 선택합니다</translation>
+    </message>
+    <message>
+        <source>Create a program to use as a starting point</source>
+        <translation>출발점으로 쓸 프로그램을 만듭니다</translation>
+    </message>
+    <message>
+        <source>Starter for homework, without deduplication…</source>
+        <translation>과제용 시작 코드(중복 제거 없음)…</translation>
+    </message>
+    <message>
+        <source>Correct example…</source>
+        <translation>올바른 예제…</translation>
+    </message>
+    <message>
+        <source>Test power cuts</source>
+        <translation>전원 차단 시험</translation>
+    </message>
+    <message>
+        <source>Simulate power cuts: data written without an fsync may be missing after the restart</source>
+        <translation>전원 차단을 시뮬레이션합니다. fsync 없이 쓴 데이터는 재시작 후 유실될 수 있습니다</translation>
     </message>
 </context>
 <context>
@@ -9578,6 +10792,30 @@ in progress</source>
     <message>
         <source>Repair it (%1): %2</source>
         <translation>고치기(%1): %2</translation>
+    </message>
+    <message>
+        <source>Summary and hand-in</source>
+        <translation>정리와 제출</translation>
+    </message>
+    <message>
+        <source>Optional practice</source>
+        <translation>선택 연습</translation>
+    </message>
+    <message>
+        <source>Write it: %1</source>
+        <translation>작성하기: %1</translation>
+    </message>
+    <message>
+        <source>passed</source>
+        <translation>통과</translation>
+    </message>
+    <message>
+        <source>%1 min</source>
+        <translation>%1분</translation>
+    </message>
+    <message>
+        <source>estimated time</source>
+        <translation>예상 소요 시간</translation>
     </message>
 </context>
 <context>
@@ -10875,6 +12113,14 @@ MIT 라이선스로 배포합니다.</translation>
         <source>Change the design first.</source>
         <translation>먼저 설계를 고치세요.</translation>
     </message>
+    <message>
+        <source>Summary ↓</source>
+        <translation>정리 보기 ↓</translation>
+    </message>
+    <message>
+        <source>Scroll to the summary, which defines this lesson’s terms</source>
+        <translation>이 수업의 용어를 설명하는 정리로 이동합니다</translation>
+    </message>
 </context>
 <context>
     <name>retrylab::LessonStage</name>
@@ -10930,6 +12176,10 @@ MIT 라이선스로 배포합니다.</translation>
         <source>Rewind all panels to any point in the run</source>
         <translation>모든 패널을 실행의 원하는 시점으로 되감습니다</translation>
     </message>
+    <message>
+        <source>Show the schema and the SQL of each step instead of the results</source>
+        <translation>결과 대신 스키마와 각 단계의 SQL을 표시합니다</translation>
+    </message>
 </context>
 <context>
     <name>retrylab::LessonsMenu</name>
@@ -10970,10 +12220,6 @@ MIT 라이선스로 배포합니다.</translation>
         <translation>모든 답 지우기</translation>
     </message>
     <message>
-        <source>Clear your answers to all lessons and exercises? Your score will be reset to zero.</source>
-        <translation>모든 수업과 연습 문제의 답을 지울까요? 점수는 0으로 초기화됩니다.</translation>
-    </message>
-    <message>
         <source>Choose a lessons folder</source>
         <translation>수업 폴더 선택</translation>
     </message>
@@ -11010,10 +12256,6 @@ MIT 라이선스로 배포합니다.</translation>
         <translation>예측을 모두 마쳐야 결과표와 설명을 보거나 수업을 실행할 수 있게 합니다</translation>
     </message>
     <message>
-        <source>Save your predictions, the actual results and your score as PDF, HTML or Markdown</source>
-        <translation>내 예측, 실제 결과, 점수를 담은 문서를 PDF, HTML, Markdown으로 저장합니다</translation>
-    </message>
-    <message>
         <source>Class results…</source>
         <translation>학급 결과…</translation>
     </message>
@@ -11028,6 +12270,22 @@ MIT 라이선스로 배포합니다.</translation>
     <message>
         <source>Reset your progress in all lessons</source>
         <translation>모든 수업의 진도를 초기화합니다</translation>
+    </message>
+    <message>
+        <source>Clear your answers to all lessons and exercises? Your score and the stages passed will be reset. Your Python file is kept.</source>
+        <translation>모든 수업과 연습 문제의 답을 지울까요? 점수와 통과한 단계가 초기화됩니다. Python 파일은 그대로 남습니다.</translation>
+    </message>
+    <message>
+        <source>Test my program…</source>
+        <translation>직접 만든 프로그램…</translation>
+    </message>
+    <message>
+        <source>Test your own program, written in any language</source>
+        <translation>직접 만든 프로그램을 시험합니다. 작성한 언어는 상관없습니다</translation>
+    </message>
+    <message>
+        <source>Save your answers, your code and your score as PDF, HTML or Markdown</source>
+        <translation>답안, 코드, 점수를 PDF, HTML 또는 Markdown으로 저장합니다</translation>
     </message>
 </context>
 <context>
@@ -11073,8 +12331,12 @@ MIT 라이선스로 배포합니다.</translation>
         <translation>제출용 문서에 표시됩니다</translation>
     </message>
     <message>
-        <source>Save your predictions, the actual results and your score as PDF, HTML or Markdown</source>
-        <translation>내 예측, 실제 결과, 점수를 담은 문서를 PDF, HTML, Markdown으로 저장합니다</translation>
+        <source>About %1 min left</source>
+        <translation>약 %1분 남음</translation>
+    </message>
+    <message>
+        <source>Save your answers, your code and your score as PDF, HTML or Markdown</source>
+        <translation>답안, 코드, 점수를 PDF, HTML 또는 Markdown으로 저장합니다</translation>
     </message>
 </context>
 <context>
@@ -11512,6 +12774,73 @@ the retry</source>
     </message>
 </context>
 <context>
+    <name>retrylab::MilestonePage</name>
+    <message>
+        <source>Each test also reruns the earlier stages. You need Python 3; without it, skip the stage and come back later.</source>
+        <translation>시험할 때마다 앞 단계도 다시 검사합니다. Python 3이 필요하며, 없다면 이 단계를 건너뛰고 나중에 돌아와도 됩니다.</translation>
+    </message>
+    <message>
+        <source>✓ You have passed this stage. Your hand-in includes the code that passed it.</source>
+        <translation>✓ 이 단계를 통과했습니다. 통과한 코드는 제출용 문서에 들어갑니다.</translation>
+    </message>
+    <message>
+        <source>Your handler passed all five stages. It replays retries, rejects conflicts, and keeps exactly one job through the crashes, races and power cuts that were tested.</source>
+        <translation>직접 작성한 핸들러가 다섯 단계를 모두 통과했습니다. 재시도에는 저장된 결과를 돌려주고, 충돌은 거절하며, 시험한 강제 종료와 경쟁과 전원 차단에서 작업을 정확히 하나만 남깁니다.</translation>
+    </message>
+    <message>
+        <source>Your handler has passed %1 of %2 stages.</source>
+        <translation>핸들러가 %2개 단계 중 %1개를 통과했습니다.</translation>
+    </message>
+    <message>
+        <source>What you have shown</source>
+        <translation>직접 확인한 것</translation>
+    </message>
+    <message>
+        <source>Still to do (about %1 min)</source>
+        <translation>남은 항목(약 %1분)</translation>
+    </message>
+    <message>
+        <source>What comes next</source>
+        <translation>다음에 할 일</translation>
+    </message>
+    <message>
+        <source>Hand in your work. The file contains your answers, your code and the stages passed.</source>
+        <translation>결과를 제출하세요. 제출용 문서에는 답안, 코드, 통과한 단계가 들어갑니다.</translation>
+    </message>
+    <message>
+        <source>Optional practice adds leases, payments, queues and harder puzzles (%1 of %2 done).</source>
+        <translation>선택 연습에서는 임대, 결제, 큐와 더 어려운 퍼즐을 다룹니다(%2개 중 %1개 완료).</translation>
+    </message>
+    <message>
+        <source>You have finished the core path</source>
+        <translation>핵심 과정을 마쳤습니다</translation>
+    </message>
+    <message>
+        <source>Open the editor</source>
+        <translation>편집기 열기</translation>
+    </message>
+    <message>
+        <source>Skip this stage</source>
+        <translation>이 단계 건너뛰기</translation>
+    </message>
+    <message>
+        <source>Next</source>
+        <translation>다음</translation>
+    </message>
+    <message>
+        <source>Continue the core path</source>
+        <translation>핵심 과정 이어서 하기</translation>
+    </message>
+    <message>
+        <source>Hand in…</source>
+        <translation>제출용 문서 저장…</translation>
+    </message>
+    <message>
+        <source>Optional practice</source>
+        <translation>선택 연습</translation>
+    </message>
+</context>
+<context>
     <name>retrylab::NextStepController</name>
     <message>
         <source>Try the fix</source>
@@ -11568,6 +12897,13 @@ the retry</source>
     <message>
         <source>Power cut under load</source>
         <translation>부하 중 전원 차단</translation>
+    </message>
+</context>
+<context>
+    <name>retrylab::NoticeBar</name>
+    <message>
+        <source>Close</source>
+        <translation>닫기</translation>
     </message>
 </context>
 <context>
@@ -11758,94 +13094,49 @@ the retry</source>
     </message>
 </context>
 <context>
-    <name>retrylab::ProgramWindow</name>
+    <name>retrylab::PlaybackTables</name>
     <message>
-        <source>Choose a program</source>
-        <translation>프로그램 선택</translation>
+        <source>The database is corrupt: SQLite cannot read the jobs table, or its integrity check fails.</source>
+        <translation>데이터베이스가 손상되었습니다. SQLite가 jobs 테이블을 읽지 못하거나 무결성 검사에 실패합니다.</translation>
     </message>
     <message>
-        <source>Cancel</source>
-        <translation>취소</translation>
+        <source>duplicate</source>
+        <translation>중복</translation>
     </message>
     <message>
-        <source>Command</source>
-        <translation>명령</translation>
+        <source>job %1 is missing</source>
+        <translation>작업 %1 유실</translation>
+    </message>
+</context>
+<context>
+    <name>retrylab::PlaybackTimeline</name>
+    <message>
+        <source>client</source>
+        <translation>클라이언트</translation>
     </message>
     <message>
-        <source>Choose…</source>
-        <translation>선택…</translation>
+        <source>process %1</source>
+        <translation>프로세스 %1</translation>
     </message>
     <message>
-        <source>New program</source>
-        <translation>새 프로그램</translation>
+        <source>process</source>
+        <translation>프로세스</translation>
     </message>
     <message>
-        <source>for example: %1</source>
-        <translation>예: %1</translation>
+        <source>database</source>
+        <translation>데이터베이스</translation>
     </message>
     <message>
-        <source>%1 is a correct implementation. Edit it, then test it.</source>
-        <translation>%1: 올바르게 동작하는 예제입니다. 수정한 뒤 시험해 보세요.</translation>
+        <source>jobs %1, requests %2</source>
+        <translation>jobs %1, requests %2</translation>
     </message>
     <message>
-        <source>Test it</source>
-        <translation>시험하기</translation>
+        <source>corrupt</source>
+        <translation>손상</translation>
     </message>
     <message>
-        <source>Test my program</source>
-        <translation>직접 만든 프로그램 시험</translation>
-    </message>
-    <message>
-        <source>The program runs with your permissions, so test only programs you trust. It is invoked as COMMAND FILE SCOPE RID PAYLOAD. It must use FILE, a new SQLite database with the tables jobs and requests, and print NEW n, REPLAY n or PAYLOAD_CONFLICT.</source>
-        <translation>프로그램은 사용자의 권한으로 실행되므로 신뢰할 수 있는 프로그램만 시험하세요. COMMAND FILE SCOPE RID PAYLOAD 형식으로 호출됩니다. jobs와 requests 테이블이 있는 새 SQLite 데이터베이스인 FILE을 사용하고, NEW n, REPLAY n, PAYLOAD_CONFLICT 중 하나를 출력해야 합니다.</translation>
-    </message>
-    <message>
-        <source>The command that starts your program, without FILE and the arguments after it</source>
-        <translation>프로그램을 시작하는 명령. FILE과 그 뒤의 인수는 제외합니다</translation>
-    </message>
-    <message>
-        <source>Choose an executable or a source file</source>
-        <translation>실행 파일이나 소스 파일을 선택합니다</translation>
-    </message>
-    <message>
-        <source>Test power cuts</source>
-        <translation>전원 차단 시험</translation>
-    </message>
-    <message>
-        <source>Simulate power cuts: data written without an fsync may be missing after the restart</source>
-        <translation>전원 차단을 시뮬레이션합니다. fsync 없이 쓴 데이터는 재시작 후 유실될 수 있습니다</translation>
-    </message>
-    <message>
-        <source>%1 is not safe to retry yet. Test it, then fix the first check that fails.</source>
-        <translation>%1 프로그램은 아직 재시도에 안전하지 않습니다. 시험한 뒤 처음 실패한 검사부터 고치세요.</translation>
-    </message>
-    <message>
-        <source>Compile it first: %1</source>
-        <translation>먼저 컴파일하세요: %1</translation>
-    </message>
-    <message>
-        <source>Test again</source>
-        <translation>다시 시험</translation>
-    </message>
-    <message>
-        <source>Testing…</source>
-        <translation>시험 중…</translation>
-    </message>
-    <message>
-        <source>Create a program to use as a starting point</source>
-        <translation>출발점으로 쓸 프로그램을 만듭니다</translation>
-    </message>
-    <message>
-        <source>Starter for homework, without deduplication…</source>
-        <translation>과제용 시작 코드(중복 제거 없음)…</translation>
-    </message>
-    <message>
-        <source>Correct example…</source>
-        <translation>올바른 예제…</translation>
-    </message>
-    <message>
-        <source>Run all checks on the program as it is now (F5)</source>
-        <translation>지금의 프로그램으로 모든 검사를 실행합니다(F5)</translation>
+        <source>killed</source>
+        <translation>강제 종료</translation>
     </message>
 </context>
 <context>
@@ -11901,6 +13192,14 @@ the retry</source>
     <message>
         <source>Continue (Enter)</source>
         <translation>계속 (Enter)</translation>
+    </message>
+    <message>
+        <source>Each fault is a decision, and so is interrupting a worker. The fewest decisions earn a star.</source>
+        <translation>장애를 주입하거나 worker의 진행을 끊으면 결정 한 번입니다. 결정이 가장 적으면 별을 받습니다.</translation>
+    </message>
+    <message>
+        <source>Now play the run to its end</source>
+        <translation>이제 실행을 끝까지 진행하세요</translation>
     </message>
 </context>
 <context>
@@ -11960,10 +13259,6 @@ the retry</source>
     <message>
         <source>waiting for a reply (attempt %1 of %2)</source>
         <translation>응답 대기 중 (시도 %1/%2)</translation>
-    </message>
-    <message>
-        <source>attempt %1 of %2 did not succeed</source>
-        <translation>시도 %1/%2 실패</translation>
     </message>
     <message>
         <source>received %1</source>
@@ -12045,6 +13340,41 @@ the retry</source>
         <source>the lease expired at %1</source>
         <translation>임대 만료됨(%1)</translation>
     </message>
+    <message>
+        <source>%1, next</source>
+        <translation>%1, 다음 단계</translation>
+    </message>
+    <message>
+        <source>%1, failed</source>
+        <translation>%1, 실패</translation>
+    </message>
+    <message>
+        <source>%1, done</source>
+        <translation>%1, 완료</translation>
+    </message>
+    <message>
+        <source>attempt %1 of %2 received %3</source>
+        <translation>시도 %1/%2: %3 응답</translation>
+    </message>
+    <message>
+        <source>attempt %1 of %2 timed out; outcome unknown</source>
+        <translation>시도 %1/%2: 타임아웃, 결과 알 수 없음</translation>
+    </message>
+</context>
+<context>
+    <name>retrylab::PuzzleSidePanel</name>
+    <message>
+        <source>Show the schema and the SQL of each step instead of the tables</source>
+        <translation>테이블 대신 스키마와 각 단계의 SQL을 표시합니다</translation>
+    </message>
+    <message>
+        <source>Timeline</source>
+        <translation>타임라인</translation>
+    </message>
+    <message>
+        <source>Show the timeline instead of the tables</source>
+        <translation>테이블 대신 타임라인을 표시합니다</translation>
+    </message>
 </context>
 <context>
     <name>retrylab::PuzzleView</name>
@@ -12113,10 +13443,6 @@ the retry</source>
         <translation>K 마지막에 진행한 worker 강제 종료</translation>
     </message>
     <message>
-        <source>D drops, U duplicates and L delays the first message</source>
-        <translation>첫 번째 메시지 D 유실, U 복제, L 지연</translation>
-    </message>
-    <message>
         <source>C advances the clock</source>
         <translation>C 시계 앞당기기</translation>
     </message>
@@ -12131,6 +13457,10 @@ the retry</source>
     <message>
         <source>T times out or retries</source>
         <translation>T 타임아웃 또는 재시도</translation>
+    </message>
+    <message>
+        <source>A delivers, D drops, U duplicates and L delays the first message</source>
+        <translation>첫 번째 메시지 A 전달, D 유실, U 복제, L 지연</translation>
     </message>
 </context>
 <context>
@@ -12683,6 +14013,10 @@ the retry</source>
         <source>%1 contains no saved copy of your work.</source>
         <translation>%1 폴더에는 저장한 사본이 없습니다.</translation>
     </message>
+    <message>
+        <source>Coding stages (passed: %1)</source>
+        <translation>코딩 단계(%1개 통과)</translation>
+    </message>
 </context>
 <context>
     <name>retrylab::RepairField</name>
@@ -12705,6 +14039,14 @@ the retry</source>
     <message>
         <source>Drag a step, or use the keys: arrows select · Ctrl+arrow moves · Delete removes</source>
         <translation>단계를 끌거나 키를 쓰세요: 화살표 선택 · Ctrl+화살표 이동 · Delete 삭제</translation>
+    </message>
+    <message>
+        <source>Add a lease of %1</source>
+        <translation>%1 임대 추가</translation>
+    </message>
+    <message>
+        <source>The reservation expires after this time, and another attempt can take it over. Counts as one move.</source>
+        <translation>이 시간이 지나면 예약이 만료되어 다른 시도가 인계받을 수 있습니다. 조작 한 번으로 셉니다.</translation>
     </message>
 </context>
 <context>
@@ -12736,6 +14078,64 @@ the retry</source>
     <message>
         <source>Replace</source>
         <translation>덮어쓰기</translation>
+    </message>
+</context>
+<context>
+    <name>retrylab::ReportTabs</name>
+    <message>
+        <source>(no output)</source>
+        <translation>(출력 없음)</translation>
+    </message>
+    <message>
+        <source>Task</source>
+        <translation>과제</translation>
+    </message>
+    <message>
+        <source>Result</source>
+        <translation>결과</translation>
+    </message>
+    <message>
+        <source>All checks</source>
+        <translation>모든 검사</translation>
+    </message>
+    <message>
+        <source>Output</source>
+        <translation>출력</translation>
+    </message>
+    <message>
+        <source>The shortest failing run</source>
+        <translation>가장 짧은 실패 사례</translation>
+    </message>
+    <message>
+        <source>A run that passed</source>
+        <translation>통과한 실행</translation>
+    </message>
+    <message>
+        <source>When a check fails, this shows what your program printed in the failing run.</source>
+        <translation>검사에 실패하면 그 실행에서 프로그램이 출력한 내용이 여기에 표시됩니다.</translation>
+    </message>
+</context>
+<context>
+    <name>retrylab::ResultPane</name>
+    <message>
+        <source>Position in the run</source>
+        <translation>실행 위치</translation>
+    </message>
+    <message>
+        <source>Drag, or use the arrow keys, to step through the run</source>
+        <translation>드래그하거나 화살표 키를 눌러 실행을 한 단계씩 봅니다</translation>
+    </message>
+    <message>
+        <source>Result</source>
+        <translation>결과</translation>
+    </message>
+    <message>
+        <source>Line %1 · %2</source>
+        <translation>%1행 · %2</translation>
+    </message>
+    <message>
+        <source>Drag the slider to step through the run.</source>
+        <translation>슬라이더를 움직여 실행을 한 단계씩 살펴보세요.</translation>
     </message>
 </context>
 <context>
@@ -13294,6 +14694,18 @@ the retry</source>
         <source>Simulate a power cut now. The run continues on a copy of the lab file.</source>
         <translation>지금 전원 차단을 시뮬레이션합니다. 실행은 실험 파일의 사본에서 이어집니다.</translation>
     </message>
+    <message>
+        <source>Test</source>
+        <translation>시험</translation>
+    </message>
+    <message>
+        <source>Test your program</source>
+        <translation>프로그램을 시험합니다</translation>
+    </message>
+    <message>
+        <source>Stop the test</source>
+        <translation>시험을 중단합니다</translation>
+    </message>
 </context>
 <context>
     <name>retrylab::RunFiles</name>
@@ -13641,6 +15053,69 @@ the retry</source>
     </message>
 </context>
 <context>
+    <name>retrylab::SourcePane</name>
+    <message>
+        <source>The file was changed here and in another editor at the same time. The text below was saved, and the other was kept as a version.</source>
+        <translation>이곳과 다른 편집기에서 파일을 동시에 고쳤습니다. 아래 코드를 저장했고, 다른 편집기의 코드는 이전 버전으로 보관했습니다.</translation>
+    </message>
+    <message>
+        <source>Versions</source>
+        <translation>이전 버전</translation>
+    </message>
+    <message>
+        <source>not saved</source>
+        <translation>저장 안 됨</translation>
+    </message>
+    <message>
+        <source>saved</source>
+        <translation>저장됨</translation>
+    </message>
+    <message>
+        <source>saving…</source>
+        <translation>저장 중…</translation>
+    </message>
+    <message>
+        <source>To leave the editor, press Esc and then Tab.</source>
+        <translation>편집기에서 나가려면 Esc를 누른 뒤 Tab을 누르세요.</translation>
+    </message>
+    <message>
+        <source>Changes that you save in any editor appear here. The file is %1</source>
+        <translation>어느 편집기에서 저장하든 여기에 반영됩니다. 파일 위치: %1</translation>
+    </message>
+    <message>
+        <source>No text editor was found. Open this file in your editor: %1</source>
+        <translation>텍스트 편집기를 찾지 못했습니다. 편집기에서 이 파일을 직접 여세요: %1</translation>
+    </message>
+    <message>
+        <source>Copy path</source>
+        <translation>경로 복사</translation>
+    </message>
+    <message>
+        <source>Schema</source>
+        <translation>스키마</translation>
+    </message>
+    <message>
+        <source>Show the SQL that creates the tables</source>
+        <translation>테이블을 만드는 SQL을 표시합니다</translation>
+    </message>
+    <message>
+        <source>View or restore an earlier version of this file</source>
+        <translation>이 파일의 이전 버전을 보거나 복원합니다</translation>
+    </message>
+    <message>
+        <source>Open in my editor</source>
+        <translation>내 편집기로 열기</translation>
+    </message>
+    <message>
+        <source>Open this file in a text editor, or copy its path</source>
+        <translation>이 파일을 텍스트 편집기로 열거나 경로를 복사합니다</translation>
+    </message>
+    <message>
+        <source>Source code</source>
+        <translation>소스 코드</translation>
+    </message>
+</context>
+<context>
     <name>retrylab::SpeedMenu</name>
     <message>
         <source>step by step</source>
@@ -13672,6 +15147,17 @@ the retry</source>
     </message>
 </context>
 <context>
+    <name>retrylab::StageBar</name>
+    <message>
+        <source>%1: failed</source>
+        <translation>%1: 실패</translation>
+    </message>
+    <message>
+        <source>%1: passed</source>
+        <translation>%1: 통과</translation>
+    </message>
+</context>
+<context>
     <name>retrylab::StepGuide</name>
     <message>
         <source>The server’s steps</source>
@@ -13682,8 +15168,24 @@ the retry</source>
         <translation>전달 프로세스의 단계</translation>
     </message>
     <message>
-        <source>Run the experiment to see the results here.</source>
-        <translation>실험을 실행하면 여기에 결과가 표시됩니다.</translation>
+        <source>The requests table has no primary key.</source>
+        <translation>requests 테이블에 기본 키가 없습니다.</translation>
+    </message>
+    <message>
+        <source>Schema</source>
+        <translation>스키마</translation>
+    </message>
+    <message>
+        <source>Schema and SQL</source>
+        <translation>스키마와 SQL</translation>
+    </message>
+    <message>
+        <source>The tables of this experiment, and the SQL that each step executes. Names such as :rid are parameters.</source>
+        <translation>이 실험의 테이블과 각 단계가 실행하는 SQL입니다. :rid 같은 이름은 매개변수입니다.</translation>
+    </message>
+    <message>
+        <source>The steps of the server that handles the retry</source>
+        <translation>재시도를 처리하는 서버의 단계</translation>
     </message>
 </context>
 <context>
@@ -13846,6 +15348,25 @@ the retry</source>
     <message>
         <source>The kill point hits: %1</source>
         <translation>강제 종료 대상: %1</translation>
+    </message>
+</context>
+<context>
+    <name>retrylab::TaskView</name>
+    <message>
+        <source>Hint %1 of %2.</source>
+        <translation>힌트 %1/%2.</translation>
+    </message>
+    <message>
+        <source>Task</source>
+        <translation>과제</translation>
+    </message>
+    <message>
+        <source>Enter the command that starts your program, in any language. It is invoked as `COMMAND FILE SCOPE RID PAYLOAD`, once for each request.</source>
+        <translation>프로그램을 실행하는 명령을 입력하세요. 언어는 상관없습니다. 프로그램은 요청마다 한 번씩 `COMMAND FILE SCOPE RID PAYLOAD` 형태로 호출됩니다.</translation>
+    </message>
+    <message>
+        <source>It must use `FILE`, a new SQLite database with the tables `jobs` and `requests`, and print `NEW n`, `REPLAY n` or `PAYLOAD_CONFLICT`.</source>
+        <translation>`FILE`은 `jobs`와 `requests` 테이블이 있는 새 SQLite 데이터베이스입니다. 이 파일을 사용하고 `NEW n`, `REPLAY n`, `PAYLOAD_CONFLICT` 중 하나를 출력해야 합니다.</translation>
     </message>
 </context>
 <context>
@@ -14075,6 +15596,37 @@ the retry</source>
     <message>
         <source>queue %1 redelivers</source>
         <translation>큐 %1: 재전달</translation>
+    </message>
+</context>
+<context>
+    <name>retrylab::VersionDialog</name>
+    <message>
+        <source>Earlier versions</source>
+        <translation>이전 버전</translation>
+    </message>
+    <message>
+        <source>Restore</source>
+        <translation>복원</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>닫기</translation>
+    </message>
+    <message>
+        <source>Replace your code with this version. Your current code is kept as a version.</source>
+        <translation>코드를 이 버전으로 바꿉니다. 지금 코드는 이전 버전으로 보관됩니다.</translation>
+    </message>
+    <message>
+        <source>Code of the selected version</source>
+        <translation>선택한 버전의 코드</translation>
+    </message>
+    <message>
+        <source>A version is kept each time you test the code, and whenever it is replaced.</source>
+        <translation>코드를 시험하거나 다른 코드로 바꿀 때마다 버전이 보관됩니다.</translation>
+    </message>
+    <message>
+        <source>Starter</source>
+        <translation>시작 코드</translation>
     </message>
 </context>
 <context>

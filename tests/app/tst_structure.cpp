@@ -17,12 +17,17 @@ const QString kSources = QStringLiteral(RETRYLAB_SOURCE_DIR "/");
 using Layers = QList<QStringList>;
 
 /// From the top down. A folder may include only folders in lower layers, so there are no cycles.
-const Layers kUiLayers{
-    {"main.cpp"},     {"window"},
-    {"figure"},       {"*page"},
-    {"presentation"}, {"labstate", "rail", "timeline", "tables", "explanation", "durability", "designcode", "search"},
-    {"run"},          {"widgets"}};
+const Layers kUiLayers{{"main.cpp"},
+                       {"window"},
+                       {"figure"},
+                       {"*page"},
+                       {"codingpage"},
+                       {"presentation"},
+                       {"labstate", "rail", "timeline", "tables", "explanation", "durability", "designcode", "search"},
+                       {"run"},
+                       {"widgets"}};
 const Layers kAppLayers{{"cli"},
+                        {"coding", "grading"},
                         {"program"},
                         {"classresults"},
                         {"progress", "puzzles"},
@@ -46,7 +51,7 @@ const Layers kAppLayers{{"cli"},
 qsizetype layerOf(const Layers &layers, const QString &folder)
 {
     const auto found = std::ranges::find_if(layers, [&](const QStringList &layer) {
-        return layer.contains(folder) || (layer.contains("*page") && folder.endsWith(u"page"));
+        return layer.contains(folder) || (layer.contains("*page") && folder.endsWith(u"page") && folder != u"codingpage");
     });
     return found == layers.end() ? -1 : found - layers.begin();
 }

@@ -30,7 +30,7 @@ public:
     Progress progress()
     {
         Progress result;
-        auto &[lessons, first, drafts, written, activity] = result;
+        auto &[lessons, first, drafts, written, activity, handler] = result;
         for (int left = m_random.bounded(4); left > 0; --left) {
             const QString id = QString::number(left) + text();
             lessons.insert(id, {});
@@ -39,6 +39,10 @@ public:
             addEntries(drafts, id);
             addEntries(written, id);
             addEntries(activity, id);
+        }
+        if (m_random.bounded(3) == 0) {
+            const QStringList stages{QStringLiteral("replay"), QStringLiteral("crash"), QStringLiteral("power_cut")};
+            handler = SavedHandler{u'#' + text(), stages.mid(m_random.bounded(4)), time()};
         }
         return result;
     }

@@ -1,7 +1,6 @@
 #include "breakpage/breakform.h"
 
 #include "breakpage/coveragelist.h"
-#include "breakpage/programwindow.h"
 #include "widgets/plaincombo.h"
 #include "widgets/theme.h"
 
@@ -92,7 +91,7 @@ BreakForm::BreakForm(DesignShelf &shelf, QWidget *parent)
     m_form->insertRow(coverageRow, m_checklist);
     m_ownProgram->setObjectName(QStringLiteral("ownProgram"));
     m_form->addRow(m_ownProgram);
-    connect(m_ownProgram, &QPushButton::clicked, this, [this] { (new ProgramWindow(window()))->show(); });
+    connect(m_ownProgram, &QPushButton::clicked, this, &BreakForm::ownProgramRequested);
     m_ways.constFirst()->setChecked(true);
     retranslate();
 }
@@ -228,10 +227,6 @@ void BreakForm::retranslate()
     name(m_journal, tr("journal"), tr("PRAGMA journal_mode: determines what a reader and a writer can do concurrently"));
     labelReceiver(m_recognises);
     label(m_ownProgram, tr("Test my program…"), tr("Test your own program, written in any language"));
-#ifndef Q_OS_LINUX
-    m_ownProgram->setText(tr("Test my program (Linux only)"));
-    m_ownProgram->setEnabled(false);
-#endif
     m_start->setText(tr("Try to break it"));
     m_start->setIcon(glyphIcon(Glyph::RunAll, palette()));
     showFields();

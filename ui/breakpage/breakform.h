@@ -25,6 +25,7 @@ public:
 Q_SIGNALS:
     /// The search mode or one of its parameters has changed.
     void changed();
+    void ownProgramRequested();
 
 private:
     QSpinBox *addNumber(const char *name, limits::Range range, int value);

@@ -105,6 +105,7 @@ BreakView::BreakView(DesignShelf &shelf, const QString &workerProgram, QWidget *
     connect(m_form, &BreakForm::changed, this, &BreakView::dropStaleResults);
     connect(m_form, &BreakForm::startRequested, this, &BreakView::start);
     connect(m_form, &BreakForm::cancelRequested, this, [this] { search().cancel(); });
+    connect(m_form, &BreakForm::ownProgramRequested, this, &BreakView::ownProgramRequested);
     connect(m_form, &BreakForm::failed, this, &BreakView::failed);
     connect(m_story, &StoryPanel::replayRequested, this, [this] { Q_EMIT replayRequested(m_list->chosen()->experiment()); });
     retranslate();

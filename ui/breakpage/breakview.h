@@ -43,6 +43,9 @@ public:
     /// One for each search mode that has a result, starting with the selected mode.
     QList<std::pair<QString, Sheet>> sheets() const override;
 
+Q_SIGNALS:
+    void ownProgramRequested();
+
 protected:
     void changeEvent(QEvent *event) override;
     bool eventFilter(QObject *watched, QEvent *event) override;

@@ -1,7 +1,10 @@
 #include "lessonspage/classwindow.h"
 
+#include "grading/mainfile.h"
+#include "grading/submissionreader.h"
 #include "lessons/lessonreader.h"
 #include "lessonspage/classlists.h"
+#include "lessonspage/classprograms.h"
 #include "lessonspage/classtexts.h"
 #include "run/backgroundtask.h"
 #include "widgets/quietview.h"
@@ -11,6 +14,7 @@
 #include <QDir>
 #include <QEvent>
 #include <QHeaderView>
+#include <QKeyEvent>
 #include <QLabel>
 #include <QPushButton>
 #include <QSplitter>
@@ -19,9 +23,34 @@
 #include <QVBoxLayout>
 
 #include <algorithm>
+#include <tuple>
 #include <utility>
 
 namespace retrylab {
+
+namespace {
+
+bool isAboutProgram(const Classroom::Note &note)
+{
+    return isSourceFile(note.file);
+}
+
+bool handedInCode(const Classroom::Learner &learner)
+{
+    return learner.handIn.progress.handler.has_value();
+}
+
+/// Empty unless the download has a program, either inside a hand-in or as a file. Such a file has a note.
+QList<Submission> programsIn(const QString &folder, const Result<Classroom> &classroom, const std::stop_token &stop)
+{
+    if (!classroom ||
+        (std::ranges::none_of(classroom->notes, isAboutProgram) && std::ranges::none_of(classroom->learners, handedInCode)))
+        return {};
+    const auto found = readSubmissions(folder, stop);
+    return found && std::ranges::any_of(found->submissions, hasSourceFile) ? found->submissions : QList<Submission>();
+}
+
+} // namespace
 
 ClassWindow::ClassWindow(const QString &folder, const QString &ownLessons, QWidget *parent)
     : QDialog(parent), m_folder(folder), m_ownLessons(ownLessons), m_summary(new QLabel), m_question(new QLabel),
@@ -93,20 +122,47 @@ void ClassWindow::read()
     const auto load = [folder = m_folder, own = m_ownLessons, stop = m_stop.get_token()] {
         QList<Lesson> lessons = own.isEmpty() ? QList<Lesson>() : readLessons(own).lessons;
         lessons += readLessons(builtInLessons()).lessons;
-        return std::pair(lessons, readClassroom(folder, lessons, stop));
+        const auto classroom = readClassroom(folder, lessons, stop);
+        return std::tuple(lessons, classroom, programsIn(folder, classroom, stop));
     };
     BackgroundTask::run(*this, load, [this](const auto &loaded) {
-        const auto &[lessons, classroom] = loaded;
+        const auto &[lessons, classroom, submissions] = loaded;
         m_isRead = true;
         m_lessons = lessons;
         if (classroom)
             m_read = *classroom;
         else
             m_error = classroom.error();
+        if (!submissions.isEmpty())
+            addPrograms(submissions);
         fill();
         m_questions->setCurrentRow(0);
-        m_tabs->setCurrentIndex(m_answers.isEmpty() && !m_read.notes.isEmpty() ? NotesTab : QuestionsTab);
+        m_tabs->setCurrentIndex(!m_answers.isEmpty()     ? QuestionsTab
+                                : m_programs             ? ProgramsTab
+                                : m_read.notes.isEmpty() ? QuestionsTab
+                                                         : NotesTab);
+        if (hasOnlyPrograms())
+            m_programs->setFocus();
     });
+}
+
+void ClassWindow::addPrograms(const QList<Submission> &submissions)
+{
+    m_read.skipped = std::max(0, m_read.skipped - int(m_read.notes.removeIf(isAboutProgram)));
+    m_students = submissions.size();
+    m_programs = new ClassProgramsView(m_folder, submissions);
+    m_tabs->addTab(m_programs, QString());
+    connect(m_programs, &ClassProgramsView::tableWanted, this, [this](const Sheet &sheet) {
+        Q_EMIT tablesWanted({{m_tabs->tabText(ProgramsTab), sheet}});
+    });
+    if (!hasOnlyPrograms())
+        return;
+    // No file was meant as a hand-in, and each student's note names the unreadable ones.
+    m_read.notes.clear();
+    m_read.skipped = 0;
+    m_tabs->setTabVisible(QuestionsTab, false);
+    m_tabs->setTabVisible(LearnersTab, false);
+    m_tables->hide();
 }
 
 QStringList ClassWindow::inputPaths() const
@@ -131,6 +187,8 @@ void ClassWindow::fill()
     m_notes->setItems(notes);
     m_tabs->setTabVisible(WrittenTab, !m_written->isEmpty());
     m_tabs->setTabVisible(NotesTab, !m_shown.notes.isEmpty());
+    if (m_programs)
+        m_programs->setNamesHidden(m_hide->isChecked());
     showQuestion(m_questions->currentRow());
     retranslate();
 }
@@ -142,7 +200,8 @@ void ClassWindow::fillTable(QTreeWidget &table, const Sheet &sheet)
     for (const Sheet::Column &column : sheet.columns)
         titles << column.title;
     table.setHeaderLabels(titles);
-    table.headerItem()->setToolTip(int(titles.size()) - 1, sheet.notes.join(u'\n'));
+    for (int column = 0; column < titles.size(); ++column)
+        table.headerItem()->setToolTip(column, sheet.notes.join(u'\n'));
     for (const QVariantList &row : sheet.rows) {
         auto *item = new QTreeWidgetItem(&table);
         for (int column = 0; column < row.size(); ++column) {
@@ -176,13 +235,22 @@ void ClassWindow::changeEvent(QEvent *event)
     QDialog::changeEvent(event);
 }
 
+void ClassWindow::keyPressEvent(QKeyEvent *event)
+{
+    if (m_programs && m_programs->isGrading() && event->matches(QKeySequence::Cancel))
+        m_programs->cancel(); // Closing would discard the finished grades.
+    else
+        QDialog::keyPressEvent(event);
+}
+
 QString ClassWindow::summary() const
 {
     if (!m_isRead)
         return tr("Loading…");
     if (m_error)
         return m_error->text();
-    QString text = m_read.learners.isEmpty()
+    QString text = hasOnlyPrograms() ? tr("Students: %1").arg(m_students)
+                   : m_read.learners.isEmpty()
                        ? tr("No hand-ins found in this folder.")
                        : tr("Learners: %1 · first answers and best task solutions").arg(m_read.learners.size());
     if (m_read.skipped > 0)
@@ -208,6 +276,7 @@ void ClassWindow::retranslate()
     m_tabs->setTabText(LearnersTab, tr("Learners"));
     m_tabs->setTabText(WrittenTab, tr("Written answers"));
     m_tabs->setTabText(NotesTab, tr("Files to review (%1)").arg(m_shown.notes.size()));
+    m_tabs->setTabText(ProgramsTab, tr("Programs"));
     m_questions->setPlaceholder(m_isRead && !m_error ? tr("The hand-ins contain no graded answers.") : QString());
     m_learners->setAccessibleName(tr("Learners"));
     m_notes->setAccessibleName(tr("Files to review"));

@@ -15,12 +15,15 @@ class QTreeWidget;
 namespace retrylab {
 
 class ClassAnswerList;
+class ClassProgramsView;
 class ClassQuestionList;
 class ClassTextList;
 class ClassWrittenView;
+struct Submission;
 
 /// Summarises the hand-ins in a folder or zip file: the hard questions, the common mistakes, and who has not finished. F2 hides
-/// the names, so it can be shown to the class. Closing the dialog deletes it.
+/// the names, so it can be shown to the class. If the download has programs, a further tab grades them on request.
+/// Closing the dialog deletes it.
 class ClassWindow : public QDialog
 {
     Q_OBJECT
@@ -39,11 +42,14 @@ Q_SIGNALS:
 
 protected:
     void changeEvent(QEvent *event) override;
+    void keyPressEvent(QKeyEvent *event) override;
 
 private:
-    enum Tab { QuestionsTab, LearnersTab, WrittenTab, NotesTab };
+    enum Tab { QuestionsTab, LearnersTab, WrittenTab, NotesTab, ProgramsTab };
 
     void read();
+    void addPrograms(const QList<Submission> &submissions);
+    bool hasOnlyPrograms() const { return m_programs && m_read.learners.isEmpty(); }
     void fill();
     void fillTable(QTreeWidget &table, const Sheet &sheet);
     void showQuestion(int row);
@@ -66,6 +72,8 @@ private:
     QTreeWidget *m_learners;
     ClassWrittenView *m_written;
     ClassTextList *m_notes;
+    ClassProgramsView *m_programs = nullptr; ///< Only if the download has programs.
+    qsizetype m_students = 0;                ///< In that view.
 };
 
 } // namespace retrylab

@@ -3,6 +3,7 @@
 #include "i18n/language.h"
 #include "lessons/course.h"
 #include "lessons/tasks.h"
+#include "progress/coursestatus.h"
 #include "widgets/theme.h"
 
 #include <QHeaderView>
@@ -20,9 +21,10 @@ namespace retrylab {
 namespace {
 
 constexpr int kIdRole = Qt::UserRole;
-constexpr int kUnitRole = Qt::UserRole + 1; ///< The index of a built-in unit, or kOwnLessons.
-constexpr int kOwnLessons = -1;
-constexpr int kIndent = 10; ///< Room for a group's arrow. Lessons are indented twice as far.
+constexpr int kSectionRole = Qt::UserRole + 1;
+constexpr int kGroupIndexRole = Qt::UserRole + 2; ///< Of a core part or a unit.
+constexpr int kMinutesRole = Qt::UserRole + 3;    ///< Only core items have an estimate.
+constexpr int kIndent = 10;                       ///< Room for a group's arrow. Lessons are indented twice as far.
 
 /// Matches the style's layout, in which a line with a fallback font is taller.
 int wrappedHeight(const QString &text, const QFont &font, int width)
@@ -39,14 +41,6 @@ int wrappedHeight(const QString &text, const QFont &font, int width)
     }
     layout.endLayout();
     return int(std::ceil(height));
-}
-
-bool isFinished(const Lesson &lesson, const Progress &progress)
-{
-    const auto answers = progress.firstAnswers(lesson.id);
-    return std::ranges::all_of(lesson.questions, [&answers](const Question &question) {
-        return question.isTask() ? answers.value(question.id).right : !question.isGraded() || answers.contains(question.id);
-    });
 }
 
 } // namespace
@@ -79,7 +73,7 @@ CourseList::CourseList()
     connect(this, &QTreeWidget::expanded, this, [this](const QModelIndex &index) {
         // Queued, because the list updates its scroll range later. It may have been refilled by then.
         const auto reveal = [this, group = QPersistentModelIndex(index)] {
-            if (!group.isValid())
+            if (!group.isValid() || !isExpanded(group))
                 return;
             scrollTo(model()->index(model()->rowCount(group) - 1, 0, group));
             scrollTo(group);
@@ -95,24 +89,53 @@ QString CourseList::idOf(const QTreeWidgetItem *item)
     return item ? item->data(0, kIdRole).toString() : QString();
 }
 
-QTreeWidgetItem *CourseList::addGroup(int unit)
+QTreeWidgetItem *CourseList::addGroup(Section section, int index)
 {
     auto *group = new QTreeWidgetItem(this);
-    group->setData(0, kUnitRole, unit);
+    group->setData(0, kSectionRole, int(section));
+    group->setData(0, kGroupIndexRole, index);
     group->setFlags(Qt::ItemIsEnabled);
     group->setTextAlignment(1, Qt::AlignRight | Qt::AlignTop);
-    QFont bold;
-    bold.setBold(true);
-    group->setFont(0, bold);
+    QFont font;
+    font.setBold(section != Section::Practice);
+    group->setFont(0, font);
     return group;
+}
+
+QTreeWidgetItem *CourseList::addItem(QTreeWidgetItem *group, const QString &id)
+{
+    auto *item = new QTreeWidgetItem(group);
+    item->setData(0, kIdRole, id);
+    item->setTextAlignment(1, Qt::AlignRight | Qt::AlignTop);
+    return item;
 }
 
 void CourseList::addLesson(QTreeWidgetItem *group, const Lesson &lesson)
 {
-    auto *item = new QTreeWidgetItem(group);
-    item->setData(0, kIdRole, lesson.id);
-    item->setTextAlignment(1, Qt::AlignRight | Qt::AlignTop);
+    addItem(group, lesson.id);
     m_lessons.insert(lesson.id, std::make_shared<const Lesson>(lesson));
+}
+
+void CourseList::addCourse(const QList<Lesson> &lessons)
+{
+    const Course &course = builtInCourse();
+    for (const Lesson &lesson : lessons)
+        m_lessons.insert(lesson.id, std::make_shared<const Lesson>(lesson));
+    for (int part = 0; part < course.core.size(); ++part) {
+        QTreeWidgetItem *group = addGroup(Section::Core, part);
+        for (const CourseItem &item : course.core[part].items)
+            addItem(group, item.id)->setData(0, kMinutesRole, item.minutes);
+    }
+    QTreeWidgetItem *summary = addGroup(Section::Summary);
+    summary->setData(0, kIdRole, kCourseSummaryId.toString());
+    summary->setFlags(Qt::ItemIsEnabled | Qt::ItemIsSelectable);
+    addGroup(Section::PracticeHeading);
+    for (int unit = 0; unit < course.units.size(); ++unit) {
+        QTreeWidgetItem *group = addGroup(Section::Practice, unit);
+        for (const QString &id : course.practiceOf(course.units[unit]))
+            addItem(group, id);
+        addLesson(group, course.units[unit].recap);
+    }
 }
 
 void CourseList::fill(const QString &ownName, const LessonShelf &own, const LessonShelf &builtIn)
@@ -123,7 +146,7 @@ void CourseList::fill(const QString &ownName, const LessonShelf &own, const Less
     m_justOpened = nullptr;
     m_ownName = ownName;
     if (!own.lessons.isEmpty() || !own.errors.isEmpty()) {
-        QTreeWidgetItem *group = addGroup(kOwnLessons);
+        QTreeWidgetItem *group = addGroup(Section::Own);
         for (const Lesson &lesson : own.lessons)
             addLesson(group, lesson);
         for (const Error &error : own.errors) {
@@ -134,15 +157,8 @@ void CourseList::fill(const QString &ownName, const LessonShelf &own, const Less
         }
         group->setExpanded(true);
     }
-    const QList<CourseUnit> &units = builtInCourse().units;
-    for (int unit = 0; unit < units.size() && !builtIn.lessons.isEmpty(); ++unit) {
-        QTreeWidgetItem *group = addGroup(unit);
-        for (const QString &id : units[unit].lessons) {
-            if (const auto found = std::ranges::find(builtIn.lessons, id, &Lesson::id); found != builtIn.lessons.end())
-                addLesson(group, *found);
-        }
-        addLesson(group, units[unit].recap);
-    }
+    if (!builtIn.lessons.isEmpty())
+        addCourse(builtIn.lessons);
 }
 
 void CourseList::open(const QString &wanted)
@@ -158,14 +174,34 @@ void CourseList::open(const QString &wanted)
 
 void CourseList::openNext()
 {
-    QTreeWidgetItem *group = currentItem() ? currentItem()->parent() : nullptr;
     for (QTreeWidgetItemIterator it(currentItem() ? currentItem() : topLevelItem(0)); *++it;) { // Includes collapsed groups.
-        if (idOf(*it).isEmpty())
-            continue;
-        if (group && group != (*it)->parent())
-            group->setExpanded(false);
-        return setCurrentItem(*it);
+        if (!idOf(*it).isEmpty())
+            return moveTo(*it);
     }
+    open(kCourseSummaryId.toString());
+}
+
+void CourseList::openPractice(const Progress &progress)
+{
+    QTreeWidgetItem *first = nullptr;
+    for (QTreeWidgetItemIterator it(this); *it; ++it) {
+        const auto one = lesson(idOf(*it));
+        if (!one || Section((*it)->parent()->data(0, kSectionRole).toInt()) != Section::Practice)
+            continue;
+        if (!isLessonFinished(*one, progress))
+            return moveTo(*it);
+        first = first ? first : *it;
+    }
+    moveTo(first);
+}
+
+/// Collapses the group that is left behind.
+void CourseList::moveTo(QTreeWidgetItem *item)
+{
+    QTreeWidgetItem *group = currentItem() ? currentItem()->parent() : nullptr;
+    if (group && item && group != item->parent())
+        group->setExpanded(false);
+    setCurrentItem(item);
 }
 
 QString CourseList::titleOf(const Lesson &lesson)
@@ -184,28 +220,38 @@ QString CourseList::titleOf(const Lesson &lesson)
     return lesson.level > 0 ? tr("Exercise: %1").arg(title) : title;
 }
 
+QString CourseList::groupTitle(const QTreeWidgetItem &group) const
+{
+    const int index = group.data(0, kGroupIndexRole).toInt();
+    switch (Section(group.data(0, kSectionRole).toInt())) {
+    case Section::Own: return m_ownName;
+    case Section::Core: return QStringLiteral("%1. %2").arg(QString::number(index + 1), builtInCourse().core[index].text.title());
+    case Section::Summary: return tr("Summary and hand-in");
+    case Section::PracticeHeading: return tr("Optional practice");
+    case Section::Practice: return builtInCourse().units[index].recap.proseIn(Language::current()).title;
+    }
+    return {};
+}
+
 void CourseList::showProgress(const Progress &progress)
 {
     const Colors &c = colorsOf(palette());
     for (int i = 0; i < topLevelItemCount(); ++i) {
         QTreeWidgetItem &group = *topLevelItem(i);
+        group.setText(0, groupTitle(group));
+        group.setToolTip(0, group.text(0));
+        if (Section(group.data(0, kSectionRole).toInt()) == Section::PracticeHeading) {
+            group.setForeground(0, c.dim);
+            group.setTextAlignment(0, Qt::AlignLeft | Qt::AlignBottom);
+        }
+        if (group.childCount() == 0)
+            continue;
         int finished = 0, total = 0;
         for (int row = 0; row < group.childCount(); ++row) {
-            QTreeWidgetItem &item = *group.child(row);
-            const auto one = lesson(idOf(&item));
-            if (!one)
-                continue;
-            item.setText(0, titleOf(*one));
-            item.setToolTip(0, one->level > 0 ? item.text(0) + u' ' + QString(one->level, u'●') : item.text(0));
-            showResult(item, *one, progress);
-            total += one->questions.isEmpty() ? 0 : 1;
-            finished += !one->questions.isEmpty() && isFinished(*one, progress) ? 1 : 0;
+            const std::optional<bool> isFinished = showItem(*group.child(row), progress);
+            total += isFinished.has_value() ? 1 : 0;
+            finished += isFinished.value_or(false) ? 1 : 0;
         }
-        const int unit = group.data(0, kUnitRole).toInt();
-        group.setText(0, unit == kOwnLessons ? m_ownName
-                                             : QString::number(unit + 1) + QStringLiteral(". ") +
-                                                   builtInCourse().units[unit].recap.proseIn(Language::current()).title);
-        group.setToolTip(0, group.text(0));
         group.setText(1, QStringLiteral("%1/%2").arg(finished).arg(total));
         group.setToolTip(1, tr("Finished: %1 of %2").arg(finished).arg(total));
         group.setForeground(1, finished == total ? c.good : c.dim);
@@ -213,13 +259,42 @@ void CourseList::showProgress(const Progress &progress)
     fitRows(header()->sectionSize(0));
 }
 
+/// Returns whether the item is finished; nothing if there is nothing to do in it.
+std::optional<bool> CourseList::showItem(QTreeWidgetItem &item, const Progress &progress)
+{
+    const Colors &c = colorsOf(palette());
+    std::optional<bool> isFinished;
+    if (const auto one = lesson(idOf(&item))) {
+        item.setText(0, titleOf(*one));
+        item.setToolTip(0, one->level > 0 ? item.text(0) + u' ' + QString(one->level, u'●') : item.text(0));
+        showResult(item, *one, progress);
+        if (!one->questions.isEmpty())
+            isFinished = isLessonFinished(*one, progress);
+    } else if (const CourseStage *stage = builtInCourse().stage(idOf(&item))) {
+        const bool isPassed = progress.passedStages().contains(stage->id);
+        item.setText(0, tr("Write it: %1").arg(stage->text.title()));
+        item.setToolTip(0, builtInCourse().stageTitle(*stage));
+        item.setText(1, isPassed ? QStringLiteral("✓") : QString());
+        item.setToolTip(1, tr("passed"));
+        item.setForeground(1, c.good);
+        isFinished = isPassed;
+    }
+    if (const int minutes = item.data(0, kMinutesRole).toInt(); minutes > 0 && item.text(1).isEmpty()) {
+        item.setText(1, tr("%1 min").arg(minutes));
+        item.setToolTip(1, tr("estimated time"));
+        item.setForeground(1, c.dim);
+    }
+    return isFinished;
+}
+
 /// For a task, shows the best solution so far.
 void CourseList::showResult(QTreeWidgetItem &item, const Lesson &lesson, const Progress &progress)
 {
     const Colors &c = colorsOf(palette());
     if (const Question *task = lesson.task()) {
-        const auto effort = effortOf(lesson, *task, progress.lessons.value(lesson.id).value(task->id));
-        item.setText(1, !effort ? QString() : earnsStar(*task, *effort) ? QStringLiteral("✓★") : QStringLiteral("✓"));
+        const AnswerRecord record = progress.lessons.value(lesson.id).value(task->id);
+        const auto effort = effortOf(lesson, *task, record);
+        item.setText(1, !effort ? QString() : earnsStar(lesson, *task, record) ? QStringLiteral("✓★") : QStringLiteral("✓"));
         item.setForeground(1, c.good);
         item.setToolTip(1, effort ? effortText(*task, *effort) : QString());
         return;
@@ -242,12 +317,16 @@ void CourseList::fitRows(int width)
     for (QTreeWidgetItemIterator it(this); *it; ++it) {
         const bool isLesson = (*it)->data(0, kIdRole).isValid();
         QFont shown = font();
-        shown.setBold(!(*it)->parent());
-        (*it)->setSizeHint(0, {0, wrappedHeight((*it)->text(0), shown, (*it)->parent() ? room : room + kIndent) + 6});
+        shown.setBold((*it)->font(0).bold());
+        const bool isHeading = Section((*it)->data(0, kSectionRole).toInt()) == Section::PracticeHeading;
+        const int padding = isHeading ? fontMetrics().height() : 6;
+        (*it)->setSizeHint(0, {0, wrappedHeight((*it)->text(0), shown, (*it)->parent() ? room : room + kIndent) + padding});
         for (const QString &word : isLesson ? (*it)->text(0).split(u' ') : QStringList())
             longest = std::max(longest, fontMetrics().horizontalAdvance(word));
     }
-    const int score = fontMetrics().horizontalAdvance(QStringLiteral("00/00")) + margins;
+    const int score = std::max(fontMetrics().horizontalAdvance(QStringLiteral("00/00")),
+                               fontMetrics().horizontalAdvance(tr("%1 min").arg(10))) +
+                      margins;
     setMinimumWidth(longest + 2 * kIndent + margins + score + verticalScrollBar()->sizeHint().width() + 2 * frameWidth());
 }
 

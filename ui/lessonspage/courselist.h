@@ -9,10 +9,11 @@
 #include <QTreeWidget>
 
 #include <memory>
+#include <optional>
 
 namespace retrylab {
 
-/// The path through the course: a teacher's lessons, then the built-in units, with the learner's results.
+/// The course in order: a teacher's lessons, the core path, its summary and the optional practice, with the learner's results.
 class CourseList : public QuietView<QTreeWidget>
 {
 public:
@@ -22,10 +23,13 @@ public:
     void fill(const QString &ownName, const LessonShelf &own, const LessonShelf &builtIn);
     /// Also updates the titles to the current language.
     void showProgress(const Progress &progress);
-    /// Makes the lesson current, or the first one if the ID is unknown.
+    /// Makes the item current, or the first one if the ID is unknown.
     void open(const QString &wanted);
+    /// After the last practice item, returns to the summary.
     void openNext();
-    /// Includes the units' recaps. Null if the ID is unknown.
+    /// Opens the first optional lesson that is not finished, or else the first one.
+    void openPractice(const Progress &progress);
+    /// Includes the units' recaps. Null for a coding stage, the summary or an unknown ID.
     std::shared_ptr<const Lesson> lesson(const QString &id) const { return m_lessons.value(id); }
     /// Empty for a group or an error.
     static QString idOf(const QTreeWidgetItem *item);
@@ -33,9 +37,16 @@ public:
     Q_DECLARE_TR_FUNCTIONS(retrylab::CourseList)
 
 private:
-    QTreeWidgetItem *addGroup(int unit);
+    enum class Section { Own, Core, Summary, PracticeHeading, Practice };
+
+    QTreeWidgetItem *addGroup(Section section, int index = 0);
+    static QTreeWidgetItem *addItem(QTreeWidgetItem *group, const QString &id);
     void addLesson(QTreeWidgetItem *group, const Lesson &lesson);
+    void addCourse(const QList<Lesson> &lessons);
+    void moveTo(QTreeWidgetItem *item);
     static QString titleOf(const Lesson &lesson);
+    QString groupTitle(const QTreeWidgetItem &group) const;
+    std::optional<bool> showItem(QTreeWidgetItem &item, const Progress &progress);
     void showResult(QTreeWidgetItem &item, const Lesson &lesson, const Progress &progress);
     void fitRows(int width);
 

@@ -16,6 +16,7 @@
 #include <QLabel>
 #include <QMessageBox>
 #include <QPushButton>
+#include <QScrollBar>
 #include <QVBoxLayout>
 
 #include <algorithm>
@@ -26,7 +27,7 @@ namespace retrylab {
 LessonPage::LessonPage(QWidget *parent)
     : QWidget(parent), m_questions(new QVBoxLayout), m_title(new QLabel), m_before(proseLabel()), m_after(proseLabel()),
       m_doubt(new QLabel), m_missing(new QLabel), m_run(new QPushButton), m_startOver(new QPushButton), m_next(new QPushButton),
-      m_nextQuestion(new QPushButton)
+      m_nextQuestion(new QPushButton), m_toSummary(new QPushButton)
 {
     auto *content = new QWidget;
     content->setBackgroundRole(QPalette::Base);
@@ -38,6 +39,7 @@ LessonPage::LessonPage(QWidget *parent)
     m_run->setObjectName(QStringLiteral("runLesson"));
     m_startOver->setObjectName(QStringLiteral("startOver"));
     m_nextQuestion->setObjectName(QStringLiteral("nextQuestion"));
+    m_toSummary->setObjectName(QStringLiteral("toSummary"));
     m_next->setObjectName(QStringLiteral("nextLesson"));
     for (QLabel *label : {m_title, m_doubt, m_missing}) {
         label->setWordWrap(true);
@@ -52,6 +54,7 @@ LessonPage::LessonPage(QWidget *parent)
     auto *last = new QHBoxLayout;
     last->addWidget(m_startOver);
     last->addStretch();
+    last->addWidget(m_toSummary);
     last->addWidget(m_next);
     m_questions->setSpacing(8);
     m_layout = new QVBoxLayout(content);
@@ -78,6 +81,10 @@ LessonPage::LessonPage(QWidget *parent)
     });
     connect(m_startOver, &QPushButton::clicked, this, &LessonPage::startOverRequested);
     connect(m_next, &QPushButton::clicked, this, &LessonPage::nextRequested);
+    connect(m_toSummary, &QPushButton::clicked, this, &LessonPage::scrollToSummary);
+    content->installEventFilter(this); // It moves when the text scrolls.
+    m_after->installEventFilter(this);
+    m_column->viewport()->installEventFilter(this);
     connect(m_nextQuestion, &QPushButton::clicked, this, [this] {
         QuestionBox *next = m_boxes[m_revealed];
         reveal(m_revealed + 1);
@@ -166,6 +173,17 @@ QList<LessonRun> LessonPage::runs() const
     return all;
 }
 
+bool LessonPage::wasGraded(const Progress &progress) const
+{
+    const auto recorded = progress.lessons.value(m_lesson->id);
+    const auto isPending = [&recorded](const QuestionBox *box) {
+        const Question &question = box->question();
+        const bool isSkipped = question.kind == Question::Kind::KillPoint && box->isOpen();
+        return question.isGraded() && !isSkipped && !recorded.contains(question.id);
+    };
+    return !m_mustPredict && !m_lesson->task() && !recorded.isEmpty() && std::ranges::none_of(m_boxes, isPending);
+}
+
 void LessonPage::setFindings(const Findings &findings)
 {
     m_findings = findings;
@@ -188,7 +206,7 @@ void LessonPage::tellResults(const QString &score)
 {
     QStringList results;
     for (const QuestionBox *box : m_boxes)
-        results << box->resultText();
+        results << box->spokenResult();
     results << score;
     speak(*m_missing, results.join(u' '));
 }
@@ -268,12 +286,38 @@ void LessonPage::updateRun()
                        : m_mustPredict        ? tr("Predict first. Unanswered questions: %1").arg(open)
                        : m_findings.isEmpty() ? tr("Predict first: unanswered questions count as wrong.")
                                               : QString());
-    const bool isFinished = isRecap || (task ? std::ranges::any_of(m_boxes, &QuestionBox::isSolved) : !m_findings.isEmpty());
-    for (QPushButton *button : {m_run, m_next}) {
-        button->setProperty(kPrimaryProperty, button == (isFinished ? m_next : m_run));
+    updatePrimaryButton();
+    speak(*m_missing, !m_running && m_mustPredict ? m_missing->text() : QString()); // Explains why the lesson cannot be run.
+}
+
+/// While the summary is below the visible text, reading it comes before “Next”.
+void LessonPage::updatePrimaryButton()
+{
+    const bool isRecap = m_lesson && m_lesson->runs.isEmpty(), isTask = m_lesson && m_lesson->task();
+    const bool isFinished = isRecap || (isTask ? std::ranges::any_of(m_boxes, &QuestionBox::isSolved) : !m_findings.isEmpty());
+    const QWidget *viewport = m_column->viewport();
+    const bool isSummaryBelow = isFinished && !m_after->accessibleName().isEmpty() &&
+                                m_after->mapTo(viewport, m_after->rect().bottomLeft()).y() > viewport->height();
+    m_toSummary->setVisible(isSummaryBelow);
+    for (QPushButton *button : {m_run, m_toSummary, m_next}) {
+        button->setProperty(kPrimaryProperty, button == (isSummaryBelow ? m_toSummary : isFinished ? m_next : m_run));
         button->update();
     }
-    speak(*m_missing, !m_running && m_mustPredict ? m_missing->text() : QString()); // Explains why the lesson cannot be run.
+}
+
+/// A summary that is longer than the page takes several presses.
+void LessonPage::scrollToSummary()
+{
+    QScrollBar *bar = m_column->verticalScrollBar();
+    m_after->setFocus();
+    bar->setValue(bar->value() < m_after->y() ? m_after->y() : bar->value() + bar->pageStep() - fontMetrics().height());
+}
+
+bool LessonPage::eventFilter(QObject *watched, QEvent *event)
+{
+    if (event->type() == QEvent::Move || event->type() == QEvent::Resize)
+        QMetaObject::invokeMethod(this, &LessonPage::updatePrimaryButton, Qt::QueuedConnection); // After the layout.
+    return QWidget::eventFilter(watched, event);
 }
 
 void LessonPage::changeEvent(QEvent *event)
@@ -313,6 +357,8 @@ void LessonPage::retranslate()
     m_run->setToolTip(tr("Run the experiment with real processes and compare the result with your predictions"));
     m_startOver->setText(tr("Restart lesson"));
     m_startOver->setToolTip(tr("Answer again for practice. Only your first answers count towards your score and hand-in."));
+    m_toSummary->setText(tr("Summary ↓"));
+    m_toSummary->setToolTip(tr("Scroll to the summary, which defines this lesson’s terms"));
     m_next->setText(tr("Next"));
     m_next->setToolTip(tr("Go to the next lesson"));
     m_column->setAccessibleName(prose.title);

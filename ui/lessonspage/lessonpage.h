@@ -37,6 +37,8 @@ public:
     const QList<QuestionBox *> &boxes() const { return m_boxes; }
     /// The lesson's runs, and those that tell whether the picked kill points are right.
     QList<LessonRun> runs() const;
+    /// Whether running the lesson would only repeat feedback on answers that are already recorded.
+    bool wasGraded(const Progress &progress) const;
     /// Empty before a run.
     void setFindings(const Findings &findings);
     /// Speaks what came of the answers, and how many were right in all.
@@ -61,10 +63,13 @@ Q_SIGNALS:
 
 protected:
     void changeEvent(QEvent *event) override;
+    bool eventFilter(QObject *watched, QEvent *event) override;
 
 private:
     void retranslate();
     void updateRun();
+    void updatePrimaryButton();
+    void scrollToSummary();
     void reveal(qsizetype count);
     void revealAnswered();
 
@@ -73,7 +78,7 @@ private:
     FieldColumn *m_column;
     QVBoxLayout *m_layout, *m_questions;
     QLabel *m_title, *m_before, *m_after, *m_doubt, *m_missing;
-    QPushButton *m_run, *m_startOver, *m_next, *m_nextQuestion;
+    QPushButton *m_run, *m_startOver, *m_next, *m_nextQuestion, *m_toSummary;
     QList<QuestionBox *> m_boxes;
     qsizetype m_revealed = 0; ///< Questions appear one at a time.
     bool m_running = false;

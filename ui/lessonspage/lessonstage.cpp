@@ -34,7 +34,7 @@ constexpr int kRequestResultColumn = 4;
 
 LessonStage::LessonStage(QWidget *parent)
     : QWidget(parent), m_head(new QHBoxLayout), m_choice(new PlainCombo), m_lab(new QPushButton),
-      m_wider(new QPushButton), m_rail(new RailView), m_view(new TimelineView), m_rewind(new QSlider(Qt::Horizontal)),
+      m_wider(new QPushButton), m_sql(new QPushButton(QStringLiteral("SQL"))), m_rail(new RailView), m_view(new TimelineView), m_rewind(new QSlider(Qt::Horizontal)),
       m_guide(new StepGuide), m_tables(new QWidget), m_outside(new QLabel), m_jobs(new TablePanel(RowsModel::Table::Jobs)),
       m_requests(new TablePanel(RowsModel::Table::Requests)), m_why(new WhyPanel), m_layers(new LayersView)
 {
@@ -50,6 +50,9 @@ LessonStage::LessonStage(QWidget *parent)
     m_wider->setCheckable(true);
     auto *buttons = new QHBoxLayout;
     buttons->addWidget(m_lab, 1);
+    m_sql->setObjectName(QStringLiteral("lessonSql"));
+    m_sql->setCheckable(true);
+    buttons->addWidget(m_sql);
     buttons->addWidget(m_wider);
     m_head->addLayout(buttons);
     auto *tables = new QHBoxLayout(m_tables);
@@ -76,6 +79,7 @@ LessonStage::LessonStage(QWidget *parent)
     };
     connect(m_view, &TimelineView::positionPicked, this, rewind);
     connect(m_rewind, &QSlider::valueChanged, this, rewind);
+    connect(m_sql, &QPushButton::toggled, this, &LessonStage::showPanels);
     connect(m_wider, &QPushButton::toggled, this, &LessonStage::retranslate);
     connect(m_wider, &QPushButton::toggled, this, &LessonStage::widened);
     connect(m_lab, &QPushButton::clicked, this, [this] { 
@@ -100,6 +104,8 @@ void LessonStage::setFindings(const QList<LessonRun> &runs, const Findings &find
     m_runs = runs;
     m_findings = findings;
     m_choice->clear();
+    const QSignalBlocker quiet(m_sql);
+    m_sql->setChecked(false);
     for (const LessonRun &run : runs)
         m_choice->addItem(run.title());
     showRun(runs.isEmpty() ? -1 : 0, {});
@@ -110,6 +116,7 @@ void LessonStage::show(const QString &run, const QString &moment)
     for (int i = 0; i < m_runs.size(); ++i) {
         if (m_runs[i].id == run) {
             m_choice->setCurrentIndex(i);
+            m_sql->setChecked(false);
             showRun(i, moment);
         }
     }
@@ -135,18 +142,27 @@ void LessonStage::showRun(int index, const QString &moment)
     }
     m_view->setTimeline(&m_timeline);
     const qsizetype all = m_timeline.events().size();
-    const bool happened = all > 0;
-    m_view->setVisible(happened && isProcess);
-    m_rewind->setVisible(happened && isProcess);
-    m_layers->setVisible(happened && !isProcess);
-    m_tables->setVisible(happened);
     const Design &design = run.experiment.design;
     m_requests->setVisible(!design.hasKeyedJobs() || design.uses(StepTarget::Records));
     static_cast<QBoxLayout *>(m_tables->layout())->setStretchFactor(m_jobs, design.hasKeyedJobs() ? 3 : 2);
-    m_why->setVisible(happened || found.cut);
-    m_guide->setVisible(!happened && index >= 0);
     retranslate();
     showPosition(found.events.value(m_moment, all));
+    showPanels();
+}
+
+/// Before a run, there is only the guide.
+void LessonStage::showPanels()
+{
+    const bool hasRun = !m_timeline.events().isEmpty(), showsResults = hasRun && !m_sql->isChecked();
+    m_sql->setVisible(hasRun);
+    m_view->setVisible(showsResults && m_hasSteps);
+    m_rewind->setVisible(showsResults && m_hasSteps);
+    m_layers->setVisible(showsResults && !m_hasSteps);
+    m_tables->setVisible(showsResults);
+    m_outside->setVisible(showsResults && !m_outside->text().isEmpty());
+    m_why->setVisible(showsResults);
+    m_guide->setVisible(!showsResults && !m_runs.isEmpty());
+    makeRoom();
 }
 
 void LessonStage::showPosition(qsizetype count)
@@ -172,7 +188,7 @@ void LessonStage::showPosition(qsizetype count)
     if (moment.usesCache())
         outside << tr("keys in the cache: %1").arg(moment.numbers().size());
     m_outside->setText(outside.join(QStringLiteral("  ·  ")));
-    m_outside->setVisible(!outside.isEmpty() && !m_timeline.events().isEmpty());
+    m_outside->setVisible(!outside.isEmpty() && !m_tables->isHidden());
     const int index = m_choice->currentIndex();
     const Finding found = index >= 0 && index < m_runs.size() ? m_findings.value(m_runs[index].id) : Finding();
     const bool dropsWork = found.mended && found.mended->end == RepairResult::End::DropsWork; // The run itself looks correct.
@@ -210,7 +226,9 @@ void LessonStage::makeRoom()
     int widest = 0;
     for (int i = 0; i < m_choice->count(); ++i)
         widest = std::max(widest, metrics.horizontalAdvance(m_choice->itemText(i)) + arrow);
-    const bool narrow = widest + 2 * m_head->spacing() + m_lab->sizeHint().width() + m_wider->sizeHint().width() > width();
+    m_sql->setFixedWidth(m_sql->fontMetrics().horizontalAdvance(m_sql->text()) + metrics.height());
+    const int sql = m_sql->isHidden() ? 0 : m_head->spacing() + m_sql->width();
+    const bool narrow = widest + 2 * m_head->spacing() + m_lab->sizeHint().width() + sql + m_wider->sizeHint().width() > width();
     m_head->setDirection(narrow ? QBoxLayout::TopToBottom : QBoxLayout::LeftToRight);
     m_choice->setMinimumWidth(narrow ? std::min(widest, 16 * metrics.height()) : 0); // The name of a design.
     const int tables = std::max(m_jobs->minimumSizeHint().height(), m_requests->minimumSizeHint().height());
@@ -253,7 +271,8 @@ void LessonStage::retranslate()
     m_lab->setToolTip(tr("Open this experiment in “Crash and retry” to run it step by step"));
     m_wider->setText(m_wider->isChecked() ? tr("Show the list") : tr("Wider"));
     m_wider->setToolTip(tr("Hide the lesson list to make room for the run. Click again to show it."));
-    m_guide->setDesign(m_runs.value(m_choice->currentIndex()).illustration().design);
+    m_sql->setToolTip(tr("Show the schema and the SQL of each step instead of the results"));
+    m_guide->setExperiment(m_runs.value(m_choice->currentIndex()).illustration());
     makeRoom();
 }
 

@@ -50,6 +50,7 @@ protected:
 private:
     void retranslate();
     void makeRoom();
+    void showPanels();
     void chooseColumns();
     void showRun(int index, const QString &moment);
     void showPosition(qsizetype count);
@@ -64,6 +65,7 @@ private:
     PlainCombo *m_choice;
     QPushButton *m_lab;
     QPushButton *m_wider;
+    QPushButton *m_sql; ///< After a run, shows the guide instead of the results.
     RailView *m_rail;
     TimelineView *m_view;
     QSlider *m_rewind; ///< Also reaches the other parts of a diagram that does not fit.

@@ -1,12 +1,16 @@
 #include "lessonspage/lessonsview.h"
 
 #include "i18n/language.h"
+#include "progress/coursestatus.h"
 #include "progress/progressmerge.h"
 #include "progress/score.h"
+#include "lessons/course.h"
 #include "lessons/tasks.h"
+#include "lessonspage/codingpanel.h"
 #include "lessonspage/courselist.h"
 #include "lessonspage/lessonpage.h"
 #include "lessonspage/lessonstage.h"
+#include "lessonspage/milestonepage.h"
 #include "lessonspage/puzzleview.h"
 #include "lessonspage/questionbox.h"
 #include "lessonspage/skillmap.h"
@@ -34,14 +38,18 @@ const QString kNameSetting = QStringLiteral("learner");
 const QString kLastLessonSetting = QStringLiteral("lastLesson"), kLastFolderSetting = QStringLiteral("lastLessonFolder");
 constexpr QSizeF kUnzoomedLines(76, 38); ///< The size of a page, in lines of text, from which the lesson's font grows.
 constexpr qreal kMaxZoom = 1.2;
+constexpr QMargins kCourseMargins(6, 4, 6, 2);
 }
 
 LessonsView::LessonsView(const QString &workerProgram, const QString &progressFile, QWidget *parent)
-    : PageView(parent), m_workerProgram(workerProgram), m_store(progressFile), m_skills(new SkillMap), m_score(new QLabel),
-      m_name(new QLineEdit), m_handIn(new QPushButton), m_list(new CourseList), m_page(new LessonPage), m_stage(new LessonStage),
-      m_columns(new PageSplitter(Qt::Horizontal)), m_reading(new QSplitter(Qt::Horizontal)), m_content(new QWidget),
-      m_session(workerProgram)
+    : PageView(parent), m_workerProgram(workerProgram), m_store(progressFile), m_skills(new SkillMap), m_path(new QLabel),
+      m_score(new QLabel), m_name(new QLineEdit), m_handIn(new QPushButton), m_list(new CourseList), m_page(new LessonPage),
+      m_stage(new LessonStage), m_milestone(new MilestonePage), m_columns(new PageSplitter(Qt::Horizontal)),
+      m_reading(new QSplitter(Qt::Horizontal)), m_content(new QWidget), m_session(workerProgram)
 {
+    m_path->setObjectName(QStringLiteral("corePath"));
+    m_path->setWordWrap(true);
+    m_milestone->hide();
     m_score->setObjectName(QStringLiteral("score"));
     m_score->setWordWrap(true);
     m_name->setObjectName(QStringLiteral("learner"));
@@ -52,6 +60,7 @@ LessonsView::LessonsView(const QString &workerProgram, const QString &progressFi
     auto *leftLayout = new QVBoxLayout(left);
     leftLayout->setContentsMargins(0, 0, 0, 0);
     leftLayout->setSpacing(4);
+    leftLayout->addWidget(m_path);
     leftLayout->addWidget(m_list, 1);
     leftLayout->addWidget(m_skills);
     leftLayout->addWidget(m_score);
@@ -67,22 +76,30 @@ LessonsView::LessonsView(const QString &workerProgram, const QString &progressFi
     auto *contentLayout = new QVBoxLayout(m_content);
     contentLayout->setContentsMargins(0, 0, 0, 0);
     contentLayout->addWidget(m_reading);
+    contentLayout->addWidget(m_milestone);
     m_columns->addWidget(m_content);
     m_columns->setChildrenCollapsible(false);
     m_columns->setMainPanel(1);
     m_columns->setSizes({240, 1110});
     auto *layout = new QVBoxLayout(this);
-    layout->setContentsMargins(6, 4, 6, 2);
+    layout->setContentsMargins(kCourseMargins);
     layout->addWidget(m_columns);
 
     connect(m_list, &QTreeWidget::currentItemChanged, this, &LessonsView::openLesson);
     connect(m_list, &QTreeWidget::itemActivated, this, [this](const QTreeWidgetItem *item) {
-        if (item->childCount() > 0)
-            return;
-        if (m_reading->isHidden())
-            m_puzzle->setFocus();
-        else
-            m_page->focusText();
+        if (!CourseList::idOf(item).isEmpty())
+            focusContent();
+    });
+    connect(m_milestone, &MilestonePage::editorRequested, this, &LessonsView::showStage);
+    connect(m_milestone, &MilestonePage::nextRequested, this, &LessonsView::openNext);
+    connect(m_milestone, &MilestonePage::handInRequested, this, &LessonsView::handIn);
+    connect(m_milestone, &MilestonePage::itemRequested, this, [this](const QString &id) {
+        m_list->open(id);
+        focusContent();
+    });
+    connect(m_milestone, &MilestonePage::practiceRequested, this, [this] {
+        m_list->openPractice(progress());
+        focusContent();
     });
     connect(m_page, &LessonPage::runRequested, this, [this] {
         m_page->confirmRun(progress(), [this] {
@@ -150,6 +167,11 @@ LessonsView::LessonsView(const QString &workerProgram, const QString &progressFi
     retranslate();
 }
 
+LessonsView::~LessonsView()
+{
+    delete m_coding; // It refers to m_store.
+}
+
 void LessonsView::takeShelf(const QString &directory, const LessonShelf &shelf)
 {
     Shelf &into = directory == builtInLessons() ? m_builtIn : m_own;
@@ -157,14 +179,17 @@ void LessonsView::takeShelf(const QString &directory, const LessonShelf &shelf)
         return; // Another folder has been chosen since.
     if (&into == &m_own && directory != m_lastFolder && !shelf.lessons.isEmpty())
         m_lastLesson = shelf.lessons.constFirst().id;
-    into = {directory, shelf, false};
+    into = {directory, {inCourseOrder(shelf.lessons), shelf.errors}, false};
     fillList();
+    if (m_puzzle && m_puzzle->isVisibleTo(window())) // A resumed puzzle takes its keys at once.
+        m_puzzle->setFocus();
     for (const Error &error : shelf.errors)
         Q_EMIT failed(error);
 }
 
 void LessonsView::setOwnLessons(const QString &directory)
 {
+    setCoding(false);
     m_own = {directory, {}, !directory.isEmpty()};
     if (directory.isEmpty())
         fillList();
@@ -199,6 +224,12 @@ void LessonsView::updateScores()
     m_list->showProgress(progress());
     const QList<Lesson> lessons = allLessons();
     m_skills->show(lessons, progress());
+    const CourseStatus status = courseStatusOf(lessons, progress());
+    m_path->setText(status.coreText() +
+                    (status.left.isEmpty() ? QString() : u'\n' + tr("About %1 min left").arg(status.minutesLeft)));
+    m_milestone->setStatus(status);
+    if (!m_milestone->isHidden())
+        Q_EMIT startButtonChanged();
     m_score->setText(totalScore(lessons, handInOf(lessons, progress(), {}, {}).progress).text());
 }
 
@@ -219,9 +250,10 @@ void LessonsView::openLesson(QTreeWidgetItem *item)
 void LessonsView::showLesson(const QString &id)
 {
     const auto lesson = m_list->lesson(id);
-    if (!lesson)
-        return;
     m_session.cancel();
+    if (!lesson)
+        return showMilestone(id);
+    m_milestone->hide();
     m_page->setLesson(lesson, progress());
     m_page->setRunning(false);
     Results results = m_found.value(lesson->id);
@@ -238,6 +270,95 @@ void LessonsView::showLesson(const QString &id)
     m_isPreview = task && task->kind == Question::Kind::Mend && results.findings.isEmpty();
     if (m_isPreview)
         startPreview(*lesson, *task);
+    if (results.findings.isEmpty() && m_page->wasGraded(progress())) { // Results are not saved, so run it for the feedback.
+        m_isPreview = true;
+        m_runs = m_page->runs();
+        m_session.run(m_runs);
+    }
+}
+
+void LessonsView::showMilestone(const QString &id)
+{
+    m_stage->setWide(false);
+    m_reading->hide();
+    if (m_puzzle) {
+        m_puzzle->hide();
+        m_puzzle->leave();
+    }
+    m_milestone->setItem(id);
+    m_milestone->show();
+    Q_EMIT startButtonChanged();
+}
+
+CodingPanel &LessonsView::coding()
+{
+    if (m_coding)
+        return *m_coding;
+    m_coding = new CodingPanel(m_store);
+    layout()->addWidget(m_coding);
+    connect(m_coding, &CodingPanel::failed, this, &LessonsView::failed);
+    connect(m_coding, &CodingPanel::progressChanged, this, &LessonsView::updateScores);
+    connect(m_coding, &CodingPanel::testingChanged, this, &LessonsView::startButtonChanged);
+    connect(m_coding, &CodingPanel::stageRequested, this, &LessonsView::showStage);
+    connect(m_coding, &CodingPanel::courseRequested, this, [this] {
+        setCoding(false);
+        m_list->setFocus();
+    });
+    connect(m_coding, &CodingPanel::nextRequested, this, [this](const QString &stage) {
+        setCoding(false);
+        m_list->open(stage);
+        openNext();
+    });
+    return *m_coding;
+}
+
+void LessonsView::showStage(const QString &id)
+{
+    m_list->open(id);
+    CodingPanel &panel = coding();
+    setCoding(true);
+    panel.showStage(id);
+    panel.setFocus();
+}
+
+void LessonsView::showOwnProgram()
+{
+    CodingPanel &panel = coding();
+    setCoding(true);
+    panel.showOwnProgram();
+    panel.setFocus();
+}
+
+void LessonsView::setCoding(bool shows)
+{
+    if (!m_coding)
+        return;
+    layout()->setContentsMargins(shows ? QMargins() : kCourseMargins); // The coding page has its own.
+    // Hide first, so that the window never needs room for both.
+    (shows ? static_cast<QWidget *>(m_columns) : m_coding)->hide();
+    (shows ? static_cast<QWidget *>(m_coding) : m_columns)->show();
+    Q_EMIT startButtonChanged();
+}
+
+bool LessonsView::isCoding() const
+{
+    return m_columns->isHidden();
+}
+
+/// Whether the current item is m_page's lesson.
+bool LessonsView::showsLesson() const
+{
+    return m_page->lesson() && m_milestone->isHidden();
+}
+
+void LessonsView::focusContent()
+{
+    if (!m_milestone->isHidden())
+        m_milestone->focusText();
+    else if (m_reading->isHidden())
+        m_puzzle->setFocus();
+    else
+        m_page->focusText();
 }
 
 /// A repair starts with the failure that it has to fix. Once it is solved, it shows the solution under the same fault.
@@ -305,7 +426,7 @@ void LessonsView::addActivity(const Question &question, const TaskActivity &more
 
 void LessonsView::reloadLesson()
 {
-    if (m_page->lesson())
+    if (showsLesson())
         showLesson(m_page->lesson()->id);
 }
 
@@ -314,32 +435,41 @@ void LessonsView::takeExternalChanges(const Progress &before)
     const auto hasChanged = [&](const QString &id) { return before.ofLesson(id) != progress().ofLesson(id); };
     m_found.removeIf([&](const QHash<QString, Results>::iterator &it) { return hasChanged(it.key()); });
     updateScores();
+    if (m_coding && before.handler != progress().handler)
+        m_coding->showProgress();
     if (m_page->lesson() && hasChanged(m_page->lesson()->id))
         reloadLesson();
 }
 
 QAbstractButton *LessonsView::startButton() const
 {
+    if (isCoding())
+        return m_coding->testButton();
+    if (!m_milestone->isHidden())
+        return m_milestone->primaryButton();
     return m_reading->isHidden() ? m_puzzle->continueButton() : m_page->startButton();
+}
+
+PageView::StartAction LessonsView::startAction() const
+{
+    return !isCoding() ? StartAction::Run : m_coding->isTesting() ? StartAction::StopTest : StartAction::Test;
 }
 
 void LessonsView::step(int by)
 {
-    press(m_list, by > 0 ? Qt::Key_Down : Qt::Key_Up);
+    if (!isCoding())
+        press(m_list, by > 0 ? Qt::Key_Down : Qt::Key_Up);
 }
 
 bool LessonsView::asksFirst()
 {
-    return m_page->asksFirst();
+    return !isCoding() && showsLesson() && m_page->asksFirst();
 }
 
 void LessonsView::openNext()
 {
     m_list->openNext();
-    if (m_reading->isHidden())
-        m_puzzle->setFocus();
-    else
-        m_page->focusText();
+    focusContent();
 }
 
 void LessonsView::takeFindings(const Findings &findings, const std::optional<Error> &error)
@@ -347,6 +477,13 @@ void LessonsView::takeFindings(const Findings &findings, const std::optional<Err
     m_page->setRunning(false);
     if (error)
         return Q_EMIT failed(*error);
+    if (m_isPreview && !m_page->lesson()->task()) {
+        if (m_runs != m_page->runs()) // Another kill point has been picked since.
+            return;
+        m_found[m_page->lesson()->id] = {m_runs, findings};
+        m_page->setFindings(findings);
+        return m_stage->setFindings(m_runs, findings);
+    }
     if (m_isPreview) {
         m_page->setOriginal(findings);
         m_stage->setFindings(m_runs, findings);
@@ -394,6 +531,8 @@ void LessonsView::forgetProgress()
 {
     m_store.edit({[](Progress &saved) { saved = {}; }, {}, true});
     m_found.clear();
+    if (m_coding)
+        m_coding->showProgress();
     updateScores();
     reloadLesson();
 }
@@ -458,12 +597,13 @@ void LessonsView::updateZoom()
     const qreal room = std::min(lines.width() / kUnzoomedLines.width(), lines.height() / kUnzoomedLines.height());
     m_zoom = std::clamp(std::floor(room * 10) / 10, 1.0, kMaxZoom);
     m_page->setFont(m_zoom > 1 ? scaledFont(font(), m_zoom) : QFont());
+    m_milestone->setFont(m_zoom > 1 ? scaledFont(font(), m_zoom) : QFont());
 }
 
 /// The enlarged font must not keep the window from shrinking.
 QSize LessonsView::minimumSizeHint() const
 {
-    return PageView::minimumSizeHint() / m_zoom;
+    return PageView::minimumSizeHint() / (isCoding() ? 1 : m_zoom);
 }
 
 void LessonsView::retranslate()
@@ -476,7 +616,7 @@ void LessonsView::retranslate()
     m_name->setAccessibleName(tr("Name"));
     m_name->setToolTip(tr("Appears on your hand-in"));
     m_handIn->setText(tr("Hand in…"));
-    m_handIn->setToolTip(tr("Save your predictions, the actual results and your score as PDF, HTML or Markdown"));
+    m_handIn->setToolTip(tr("Save your answers, your code and your score as PDF, HTML or Markdown"));
     updateScores();
 }
 

@@ -15,22 +15,26 @@ class QTreeWidgetItem;
 
 namespace retrylab {
 
+class CodingPanel;
 class CourseList;
 class LessonPage;
 class LessonStage;
+class MilestonePage;
 class PageSplitter;
 class PuzzleView;
 class SkillMap;
 
-/// The page "Lessons": the list of lessons with their scores, the open lesson, and its runs.
+/// The page "Lessons": the course with its scores, and the open lesson with its runs. The coding page replaces them all.
 class LessonsView : public PageView
 {
     Q_OBJECT
 public:
     /// `progressFile` stores the answers.
     LessonsView(const QString &workerProgram, const QString &progressFile, QWidget *parent = nullptr);
+    ~LessonsView() override;
 
     QAbstractButton *startButton() const override;
+    StartAction startAction() const override;
     void step(int by) override;
     QSize minimumSizeHint() const override;
     /// If a prediction is still required, focuses the first question and returns true. Otherwise the lesson may run.
@@ -40,6 +44,8 @@ public:
     void setOwnLessons(const QString &directory);
     /// Creates a lesson from the template and opens it.
     void makeOwnLesson(const QString &folder);
+    /// Opens the coding page for a program in any language, outside the course.
+    void showOwnProgram();
     /// Results stay hidden until they have been predicted.
     void setHidesOutcomes(bool hides);
     /// Resets all lessons. Also recovers from an unreadable progress file.
@@ -78,6 +84,13 @@ private:
     void updateScores();
     void openLesson(QTreeWidgetItem *item);
     void showLesson(const QString &id);
+    void showMilestone(const QString &id);
+    CodingPanel &coding();
+    void showStage(const QString &id);
+    void setCoding(bool shows);
+    bool isCoding() const;
+    bool showsLesson() const;
+    void focusContent();
     void startPreview(const Lesson &lesson, const Question &task);
     void showPuzzle(const Question *question);
     void makePuzzle();
@@ -103,16 +116,18 @@ private:
     bool m_isPreview = false;        ///< m_runs only shows how the design of a repair task fails, or its saved solution.
     qreal m_zoom = 1;                ///< Of the lesson's text; see updateZoom().
     SkillMap *m_skills;
-    QLabel *m_score;
+    QLabel *m_path, *m_score;
     QLineEdit *m_name;
     QPushButton *m_handIn;
     CourseList *m_list;
     LessonPage *m_page;
     LessonStage *m_stage;
+    MilestonePage *m_milestone;
     PageSplitter *m_columns;
-    QSplitter *m_reading;           ///< The page and the stage.
-    QWidget *m_content;             ///< Shows m_reading or m_puzzle.
-    PuzzleView *m_puzzle = nullptr; ///< Created on first use.
+    QSplitter *m_reading;            ///< The page and the stage.
+    QWidget *m_content;              ///< Shows m_reading, m_puzzle or m_milestone.
+    PuzzleView *m_puzzle = nullptr;  ///< Created on first use.
+    CodingPanel *m_coding = nullptr; ///< Created on first use. Shown instead of m_columns.
     LessonSession m_session;
 };
 

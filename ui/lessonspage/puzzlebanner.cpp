@@ -16,7 +16,7 @@
 
 namespace retrylab {
 
-PuzzleBanner::PuzzleBanner() : m_goal(new QLabel), m_status(new QLabel), m_concept(proseLabel()), m_next(new QPushButton)
+PuzzleBanner::PuzzleBanner() : m_goal(proseLabel()), m_status(proseLabel()), m_concept(proseLabel()), m_next(new QPushButton)
 {
     setObjectName(QStringLiteral("puzzleBanner"));
     m_goal->setObjectName(QStringLiteral("puzzleGoal"));
@@ -26,16 +26,23 @@ PuzzleBanner::PuzzleBanner() : m_goal(new QLabel), m_status(new QLabel), m_conce
     m_next->setProperty(kPrimaryProperty, true);
     for (QLabel *label : {m_goal, m_status}) {
         label->setTextFormat(Qt::PlainText);
-        label->setWordWrap(true);
+        label->setTextInteractionFlags(Qt::NoTextInteraction); // A click must not take the focus from the puzzle.
     }
+    for (QLabel *label : {m_goal, m_status, m_concept})
+        label->setFocusPolicy(Qt::TabFocus); // For screen readers.
     auto *layout = new QGridLayout(this);
-    layout->setContentsMargins(10, 6, 8, 6);
+    layout->setContentsMargins(8, 6, 6, 6);
     layout->setVerticalSpacing(2);
     layout->addWidget(m_goal, 0, 0);
     layout->addWidget(m_status, 1, 0);
     layout->addWidget(m_next, 0, 1, 2, 1);
     layout->addWidget(m_concept, 2, 0, 1, 2);
     layout->setColumnStretch(0, 1);
+}
+
+QString PuzzleBanner::decisionsText()
+{
+    return tr("Each fault is a decision, and so is interrupting a worker. The fewest decisions earn a star.");
 }
 
 QString PuzzleBanner::progressText(const Question &question, const PuzzleState &state)
@@ -45,6 +52,8 @@ QString PuzzleBanner::progressText(const Question &question, const PuzzleState &
     if (factKind(fact.fact) == FactKind::Number || state.isOver()) {
         parts << tr("%1: %2 (goal: %3)")
                      .arg(factText(fact), valueText(fact, state.moment), valueText(fact, question.wanted.value, nullptr));
+        if (!state.isOver() && !state.isWon && isReached(question.wanted, state.moment))
+            parts << tr("Now play the run to its end");
     } else {
         parts << tr("The result is judged when the run has ended");
     }
@@ -71,9 +80,9 @@ void PuzzleBanner::setState(const Lesson &lesson, const Question &question, cons
     large.setBold(true);
     large.setPointSizeF(large.pointSizeF() * (isSolved ? 1.5 : 1.1));
     m_goal->setFont(large);
-    m_goal->setText(!isSolved                     ? tr("Goal: %1").arg(goal)
-                    : earnsStar(question, effort) ? QStringLiteral("★ ") + tr("Solved with the fewest decisions!")
-                                                  : QStringLiteral("✓ ") + tr("Solved!"));
+    m_goal->setText(!isSolved                            ? tr("Goal: %1").arg(goal)
+                    : matchesBestKnown(question, effort) ? QStringLiteral("★ ") + tr("Solved with the fewest decisions!")
+                                                         : QStringLiteral("✓ ") + tr("Solved!"));
     const QString progress = progressText(question, state);
     m_status->setText(state.error       ? state.error->text()
                       : isSolved        ? progress
@@ -88,7 +97,9 @@ void PuzzleBanner::setState(const Lesson &lesson, const Question &question, cons
     };
     const QString after = lesson.questions.size() == 1 ? prose.after : QString();
     m_concept->setText(state.isWon ? toHtml(prose.questions.value(question.id).answer + u'\n' + after, fill) : QString());
+    m_concept->setAccessibleName(plainProse(m_concept->text()));
     m_concept->setVisible(state.isWon);
+    m_status->setToolTip(decisionsText());
     m_next->setText(tr("Next"));
     m_next->setToolTip(tr("Continue (Enter)"));
     m_next->setVisible(state.isWon);

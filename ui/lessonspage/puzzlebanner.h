@@ -18,6 +18,8 @@ public:
 
     /// Uses the current language and palette. A win that follows the solution is shown without credit.
     void setState(const Lesson &lesson, const Question &question, const PuzzleState &state, bool followsSolution);
+    /// Explains what the banner counts.
+    static QString decisionsText();
     QPushButton *nextButton() const { return m_next; }
 
 protected:

@@ -1,6 +1,7 @@
 #include "lessonspage/puzzleboard.h"
 
 #include "i18n/duration.h"
+#include "lessonspage/questionbox.h"
 #include "widgets/card.h"
 #include "widgets/theme.h"
 
@@ -50,9 +51,11 @@ void MoveButton::setMove(const PuzzleMove &move)
 class PuzzleBoard::ActorPanel : public Card
 {
 public:
-    ActorPanel(PuzzleBoard &board, bool isColumn) : Card({}), m_text(new QLabel)
+    ActorPanel(PuzzleBoard &board, bool isColumn) : Card({}), m_text(proseLabel())
     {
-        m_text->setTextFormat(Qt::RichText);
+        m_text->setObjectName(QStringLiteral("puzzleActor"));
+        m_text->setContentsMargins(1, 0, 1, 0);
+        m_text->setTextInteractionFlags(Qt::NoTextInteraction);
         m_text->setWordWrap(!isColumn);
         m_text->setAlignment(isColumn ? Qt::AlignTop : Qt::AlignVCenter);
         contents().setDirection(isColumn ? QBoxLayout::TopToBottom : QBoxLayout::LeftToRight);
@@ -67,7 +70,9 @@ public:
     void setActor(const Actor &actor, const PuzzleState &state)
     {
         m_text->setText(actor.html);
-        m_text->setMinimumHeight(m_buttons[0]->sizeHint().height()); // A row keeps its height without buttons.
+        m_text->setAccessibleName(actor.spoken.isEmpty() ? plainProse(actor.html) : actor.spoken);
+        m_text->setFocusPolicy(actor.html.isEmpty() ? Qt::NoFocus : Qt::TabFocus); // For screen readers.
+        m_text->setMinimumHeight(m_buttons[0]->sizeHint().height());               // A row keeps its height without buttons.
         for (qsizetype i = 0; i < std::ssize(m_buttons); ++i) {
             MoveButton *button = m_buttons[std::size_t(i)];
             const Action action = actor.actions.value(i);
@@ -132,6 +137,13 @@ void PuzzleBoard::fill(QList<ActorPanel *> &panels, const QList<Actor> &actors, 
     }
 }
 
+int PuzzleBoard::numberOf(const Moment &moment, int index)
+{
+    if (!moment.workers().value(index).relay)
+        return index + 1;
+    return int(std::ranges::count_if(moment.workers().first(index + 1), &Moment::Worker::relay));
+}
+
 QString PuzzleBoard::statusOf(const Moment::Worker &worker)
 {
     switch (worker.phase) {
@@ -148,7 +160,8 @@ PuzzleBoard::Actor PuzzleBoard::workerOf(const Puzzle &puzzle, const PuzzleState
     const Colors &c = colorsOf(palette());
     const Moment::Worker worker = state.moment.workers().value(index);
     const bool isDead = worker.phase == Moment::Phase::Dead, isBlocked = worker.phase == Moment::Phase::Blocked;
-    const QString name = index < 0 ? tr("Server") : (worker.relay ? tr("Relay %1") : tr("Worker %1")).arg(index + 1);
+    const QString name = index < 0 ? tr("Server")
+                                   : (worker.relay ? tr("Relay %1") : tr("Worker %1")).arg(numberOf(state.moment, index));
     QString html = QStringLiteral("<b>%1</b><br><span style=\"color:%2\">%3</span><table width=\"100%\" cellspacing=\"0\" "
                                   "cellpadding=\"2\">")
                        .arg(name,
@@ -159,6 +172,7 @@ PuzzleBoard::Actor PuzzleBoard::workerOf(const Puzzle &puzzle, const PuzzleState
                             statusOf(worker));
     const QList<Step> &steps = state.moment.stepsOf(worker);
     QString next;
+    QStringList spoken{name + QStringLiteral(", ") + statusOf(worker)};
     for (int i = 0; i < steps.size(); ++i) {
         const bool isCurrent = i == worker.step && worker.phase != Moment::Phase::Idle;
         const bool hasFailed = i == worker.failed;
@@ -171,10 +185,16 @@ PuzzleBoard::Actor PuzzleBoard::workerOf(const Puzzle &puzzle, const PuzzleState
         html += QStringLiteral("<tr bgcolor=\"%1\" style=\"color:%2\"><td width=\"%3\">%4</td><td>%5</td></tr>")
                     .arg(fill.name(), ink.name(), QString::number(fontMetrics().height()), mark,
                          stepLine(state.moment.experiment().design, steps[i]).toHtmlEscaped());
+        const QString step = stepLine(state.moment.experiment().design, steps[i]);
+        spoken << (isCurrent              ? tr("%1, next")
+                   : hasFailed            ? tr("%1, failed")
+                   : worker.done.value(i) ? tr("%1, done")
+                                          : QStringLiteral("%1"))
+                      .arg(step);
         if (isCurrent)
-            next = QStringLiteral(", ") + stepLine(state.moment.experiment().design, steps[i]);
+            next = QStringLiteral(", ") + step;
     }
-    Actor actor{name + next, html + QStringLiteral("</table>"), {}};
+    Actor actor{name + next, html + QStringLiteral("</table>"), {}, spoken.join(QStringLiteral(". "))};
     if (index < 0)
         return actor;
     const PuzzleMove giveUp = transitionMove(Choice::Kind::Lock, index), step = transitionMove(Choice::Kind::Step, index);
@@ -187,6 +207,15 @@ PuzzleBoard::Actor PuzzleBoard::workerOf(const Puzzle &puzzle, const PuzzleState
     return actor;
 }
 
+/// A timeout does not mean that the attempt failed: it may have been committed.
+QString PuzzleBoard::failureOf(const Moment::Client &client, int tries)
+{
+    const bool wasRefused = client.reply && client.by.tryNo == client.tryNo && client.reply->kind != ReplyKind::New &&
+                            client.reply->kind != ReplyKind::Replay;
+    return wasRefused ? tr("attempt %1 of %2 received %3").arg(client.tryNo).arg(tries).arg(replyWord(client.reply->kind))
+                      : tr("attempt %1 of %2 timed out; outcome unknown").arg(client.tryNo).arg(tries);
+}
+
 PuzzleBoard::Actor PuzzleBoard::clientOf(const PuzzleState &state, int index)
 {
     using State = Moment::Client::State;
@@ -196,7 +225,7 @@ PuzzleBoard::Actor PuzzleBoard::clientOf(const PuzzleState &state, int index)
     switch (client.state) {
     case State::Idle: break;
     case State::Waiting: status = tr("waiting for a reply (attempt %1 of %2)").arg(client.tryNo).arg(tries); break;
-    case State::BackingOff: status = tr("attempt %1 of %2 did not succeed").arg(client.tryNo).arg(tries); break;
+    case State::BackingOff: status = failureOf(client, tries); break;
     case State::Answered: status = tr("received %1").arg(client.reply.value_or(Reply()).text()); break;
     case State::GaveUp: status = tr("gave up"); break;
     }

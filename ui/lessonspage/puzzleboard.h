@@ -32,6 +32,8 @@ public:
 
     /// Uses the current language and palette.
     void setState(const Puzzle &puzzle, const PuzzleState &state);
+    /// The number of the worker or relay at this index. As in the timeline, relays are numbered separately.
+    static int numberOf(const Moment &moment, int index);
 
 Q_SIGNALS:
     void moveChosen(const retrylab::PuzzleMove &move);
@@ -49,11 +51,13 @@ private:
         QString name;
         QString html;
         QList<Action> actions;
+        QString spoken = {}; ///< For a screen reader, if the text of `html` is not enough.
     };
     class ActorPanel;
 
     Actor workerOf(const Puzzle &puzzle, const PuzzleState &state, int index) const;
     static QString statusOf(const Moment::Worker &worker);
+    static QString failureOf(const Moment::Client &client, int tries);
     static Actor clientOf(const PuzzleState &state, int index);
     static Actor messageOf(const PuzzleState &state, const Choice &arrival);
     static QString leaseText(const Puzzle &puzzle, const PuzzleState &state);

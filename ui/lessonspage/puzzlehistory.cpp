@@ -6,10 +6,10 @@
 
 namespace retrylab {
 
-PuzzleHistory::PuzzleHistory() : m_view(new TimelineView(this)), m_parts(new QSlider(Qt::Horizontal, this))
+PuzzleHistory::PuzzleHistory(const QString &name) : m_view(new TimelineView(this)), m_parts(new QSlider(Qt::Horizontal, this))
 {
     setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
-    m_view->setObjectName(QStringLiteral("puzzleHistory"));
+    m_view->setObjectName(name);
     m_view->setFocusPolicy(Qt::NoFocus); // The board reports the same moves to a screen reader.
     m_view->setAttribute(Qt::WA_TransparentForMouseEvents);
     m_view->setAnimated(false);
@@ -31,14 +31,20 @@ void PuzzleHistory::setRecording(const Recording &recording)
     arrange();
 }
 
+int PuzzleHistory::neededHeight() const
+{
+    return m_view->minimumSizeHint().height();
+}
+
 void PuzzleHistory::resizeEvent(QResizeEvent *)
 {
     arrange();
+    Q_EMIT resized();
 }
 
 void PuzzleHistory::arrange()
 {
-    const bool hasRoom = height() >= m_view->minimumSizeHint().height();
+    const bool hasRoom = height() >= neededHeight();
     m_view->setGeometry(rect());
     m_view->setVisible(hasRoom);
     const bool isSplit = hasRoom && m_view->scene().pageCount > 1;

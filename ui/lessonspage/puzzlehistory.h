@@ -13,10 +13,16 @@ class TimelineView;
 /// The diagram of a puzzle's moves so far. It takes only spare room, and stays empty if that is too little.
 class PuzzleHistory : public QWidget
 {
+    Q_OBJECT
 public:
-    PuzzleHistory();
+    /// `name` is the diagram's object name.
+    explicit PuzzleHistory(const QString &name);
 
     void setRecording(const Recording &recording);
+    int neededHeight() const;
+
+Q_SIGNALS:
+    void resized();
 
 protected:
     void resizeEvent(QResizeEvent *event) override;

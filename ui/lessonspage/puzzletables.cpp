@@ -32,15 +32,20 @@ PuzzleTables::PuzzleTables()
 
 std::optional<int> PuzzleTables::compactHeight() const
 {
-    int count = 0, height = 0;
+    const auto count = std::ranges::count_if(m_tables, [](const TablePanel *panel) { return !panel->isHidden(); });
+    return count <= kMaxCompactTables ? std::optional(neededHeight()) : std::nullopt;
+}
+
+int PuzzleTables::neededHeight() const
+{
+    int height = 0;
     for (const TablePanel *panel : m_tables) {
         if (panel->isHidden())
             continue;
         const int rows = std::max(kReservedRows, panel->view()->model()->rowCount());
         height += panel->minimumSizeHint().height() + rows * panel->view()->verticalHeader()->defaultSectionSize();
-        ++count;
     }
-    return count <= kMaxCompactTables ? std::optional(height) : std::nullopt;
+    return height;
 }
 
 void PuzzleTables::setMoment(const Moment &moment)

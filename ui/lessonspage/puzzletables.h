@@ -19,7 +19,9 @@ public:
     PuzzleTables();
 
     void setMoment(const Moment &moment);
-    /// The height at which every row is in view, if there are so few tables that they need no column of their own.
+    /// The height at which every row is in view.
+    int neededHeight() const;
+    /// The same, but only if there are so few tables that they need no column of their own.
     std::optional<int> compactHeight() const;
     /// The tables share the height that is available, so that none is scrolled out of view.
     QSize sizeHint() const override { return minimumSizeHint(); }

@@ -6,8 +6,9 @@
 #include "lessonspage/puzzlebanner.h"
 #include "lessonspage/puzzleboard.h"
 #include "lessonspage/puzzlehistory.h"
-#include "lessonspage/puzzletables.h"
+#include "lessonspage/puzzlesidepanel.h"
 #include "lessonspage/questionbox.h"
+#include "lessonspage/stepguide.h"
 #include "narration/turndescription.h"
 #include "widgets/fieldcolumn.h"
 #include "widgets/screenreader.h"
@@ -47,7 +48,8 @@ std::optional<PuzzleMove> moveForLetter(const PuzzleState &state, int key)
 {
     for (const PuzzleOffer &offer : state.offers) {
         const PuzzleMove &move = offer.move;
-        if ((key == Qt::Key_D && move.is(Choice::Kind::Loss)) || (key == Qt::Key_U && move.is(Choice::Kind::Copy)) ||
+        if ((key == Qt::Key_A && move.is(Choice::Kind::Arrival)) || (key == Qt::Key_D && move.is(Choice::Kind::Loss)) ||
+            (key == Qt::Key_U && move.is(Choice::Kind::Copy)) ||
             (key == Qt::Key_L && move.is(Choice::Kind::Client) && offer.decision == FaultKind::Messages) ||
             (key == Qt::Key_T && move.is(Choice::Kind::Client) && offer.decision != FaultKind::Messages) ||
             (key == Qt::Key_C && move.kind == PuzzleMove::Kind::AdvanceClock))
@@ -61,8 +63,8 @@ std::optional<PuzzleMove> moveForLetter(const PuzzleState &state, int key)
 PuzzleView::PuzzleView(const QString &workerProgram)
     : m_title(new QLabel), m_intro(proseLabel()), m_hint(proseLabel()), m_lastMove(new QLabel), m_keys(new QLabel),
       m_banner(new PuzzleBanner), m_continue(new QPushButton), m_undo(new QPushButton), m_restart(new QPushButton),
-      m_nextHint(new QPushButton), m_solution(new QPushButton), m_board(new PuzzleBoard), m_history(new PuzzleHistory),
-      m_tables(new PuzzleTables), m_session(workerProgram)
+      m_nextHint(new QPushButton), m_solution(new QPushButton), m_board(new PuzzleBoard),
+      m_history(new PuzzleHistory(QStringLiteral("puzzleHistory"))), m_side(new PuzzleSidePanel), m_session(workerProgram)
 {
     setFocusPolicy(Qt::StrongFocus);
     auto *buttons = new QHBoxLayout;
@@ -76,6 +78,8 @@ PuzzleView::PuzzleView(const QString &workerProgram)
         buttons->addWidget(button);
     }
     buttons->insertStretch(3);
+    buttons->insertWidget(4, m_side->timelineButton());
+    buttons->insertWidget(5, m_side->sqlButton());
     for (QLabel *label : {m_title, m_lastMove, m_keys}) {
         label->setTextFormat(Qt::PlainText);
         label->setWordWrap(true);
@@ -89,7 +93,7 @@ PuzzleView::PuzzleView(const QString &workerProgram)
     left->addStretch();
     m_play = new QGridLayout;
     m_play->addLayout(left, 0, 0);
-    m_play->addWidget(m_tables, 0, 1, 2, 1);
+    m_play->addWidget(m_side, 0, 1, 2, 1);
     m_play->addWidget(m_history, 1, 0);
     m_play->setColumnStretch(0, 3);
     m_play->setColumnStretch(1, 2);
@@ -109,6 +113,8 @@ PuzzleView::PuzzleView(const QString &workerProgram)
     outer->addWidget(m_column);
 
     connect(&m_session, &PuzzleSession::changed, this, &PuzzleView::takeState);
+    connect(m_history, &PuzzleHistory::resized, this,
+            [this] { m_side->setNeedsTimeline(m_history->height() < m_history->neededHeight()); });
     connect(m_board, &PuzzleBoard::moveChosen, &m_session, &PuzzleSession::play);
     connect(m_continue, &QPushButton::clicked, this, [this] {
         if (const auto move = nextMove())
@@ -132,6 +138,8 @@ void PuzzleView::open(std::shared_ptr<const Lesson> lesson, const Question &ques
     m_isAttemptCounted = !m_savedMoves.isEmpty();
     m_state = {Moment(m_puzzle.given)};
     m_history->setRecording({m_puzzle.given, {}, {}});
+    m_side->setRecording({m_puzzle.given, {}, {}});
+    m_side->reset();
     m_session.open(m_puzzle, puzzleMovesFromText(m_savedMoves).value_or(QList<PuzzleMove>()));
     m_column->verticalScrollBar()->setValue(0);
     refresh();
@@ -171,6 +179,7 @@ void PuzzleView::takeState(const PuzzleState &state, const Recording &recording)
 {
     m_state = state;
     m_history->setRecording(recording);
+    m_side->setRecording(recording);
     if (!m_followsSolution && !state.moves.isEmpty() && !std::exchange(m_isAttemptCounted, true))
         Q_EMIT worked(*m_question, {.attempts = 1});
     saveDraft();
@@ -202,14 +211,17 @@ std::optional<PuzzleMove> PuzzleView::nextMove() const
 
 QString PuzzleView::lastMoveText() const
 {
-    if (m_state.moves.isEmpty() || m_state.moves.constLast().kind != PuzzleMove::Kind::Transition)
+    if (m_state.moves.isEmpty())
+        return PuzzleBanner::decisionsText();
+    if (m_state.moves.constLast().kind != PuzzleMove::Kind::Transition)
         return {};
     const Choice &choice = m_state.moves.constLast().choice;
     const auto turn = TurnDescription::of(choice, m_state.beforeLastMove, m_state.lastEvents, m_puzzle.given);
     QString text = turn.result.isEmpty() ? turn.what : turn.what + QStringLiteral(" → ") + turn.result;
     if (!choice.isOfClient()) {
         const bool isRelay = m_state.moment.workers().value(choice.index).relay;
-        text = (isRelay ? tr("relay %1, %2") : tr("worker %1, %2")).arg(QString::number(choice.index + 1), text);
+        text = (isRelay ? tr("relay %1, %2") : tr("worker %1, %2"))
+                   .arg(QString::number(PuzzleBoard::numberOf(m_state.moment, choice.index)), text);
     }
     return tr("Last move: %1").arg(text);
 }
@@ -222,7 +234,7 @@ QString PuzzleView::keysText() const
     if (allowed.contains(FaultKind::Kill))
         keys << (m_puzzle.given.fault.cutsPower() ? tr("K cuts the power") : tr("K kills the last one stepped"));
     if (allowed.contains(FaultKind::Messages))
-        keys << tr("D drops, U duplicates and L delays the first message");
+        keys << tr("A delivers, D drops, U duplicates and L delays the first message");
     if (allowed.contains(FaultKind::Clock) && m_puzzle.given.keepSeconds)
         keys << tr("C advances the clock");
     keys << tr("T times out or retries") << tr("Space continues · Backspace undoes · R restarts");
@@ -232,13 +244,13 @@ QString PuzzleView::keysText() const
 /// The history is below the board, and also below the tables unless they need the full height.
 void PuzzleView::placeHistory()
 {
-    const auto compact = m_tables->compactHeight();
+    const auto compact = m_side->compactHeight();
     m_play->setRowMinimumHeight(0, compact.value_or(0));
     if (std::exchange(m_isHistoryWide, compact.has_value()) == compact.has_value())
         return;
-    m_play->removeWidget(m_tables);
+    m_play->removeWidget(m_side);
     m_play->removeWidget(m_history);
-    m_play->addWidget(m_tables, 0, 1, compact ? 1 : 2, 1);
+    m_play->addWidget(m_side, 0, 1, compact ? 1 : 2, 1);
     m_play->addWidget(m_history, 1, 0, 1, compact ? 2 : 1);
 }
 
@@ -256,12 +268,12 @@ void PuzzleView::refresh()
     large.setBold(true);
     m_title->setFont(large);
     m_title->setText(prose.title);
-    m_intro->setText(toHtml(prose.before));
+    m_intro->setText(toHtml(prose.before) + StepGuide::missingKeyNote(m_puzzle.given.design, palette()));
     setAccessibleName(prose.title);
-    setAccessibleDescription(toPlainText(prose.before) + u' ' + toPlainText(asked.text));
+    setAccessibleDescription(plainProse(m_intro->text()) + u' ' + toPlainText(asked.text));
     m_banner->setState(*m_lesson, *m_question, m_state, m_followsSolution);
     m_board->setState(m_puzzle, m_state);
-    m_tables->setMoment(m_state.moment);
+    m_side->setMoment(m_state.moment);
     placeHistory();
     m_lastMove->setText(lastMoveText());
     QString hints;

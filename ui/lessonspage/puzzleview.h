@@ -17,7 +17,7 @@ class FieldColumn;
 class PuzzleBanner;
 class PuzzleBoard;
 class PuzzleHistory;
-class PuzzleTables;
+class PuzzleSidePanel;
 
 /// A break task on one screen: the goal, the workers with their moves, and the live tables.
 class PuzzleView : public QWidget
@@ -77,7 +77,7 @@ private:
     QPushButton *m_continue, *m_undo, *m_restart, *m_nextHint, *m_solution;
     PuzzleBoard *m_board;
     PuzzleHistory *m_history;
-    PuzzleTables *m_tables;
+    PuzzleSidePanel *m_side;
     PuzzleSession m_session;
 };
 

@@ -2,6 +2,7 @@
 
 #include "i18n/language.h"
 #include "lessons/markdown.h"
+#include "lessons/repairrules.h"
 #include "lessons/tasks.h"
 #include "lessonspage/answerfield.h"
 #include "widgets/theme.h"
@@ -171,6 +172,11 @@ bool QuestionBox::isSolved() const
     return m_question.isTask() && (found ? isRight(m_question, m_compared, *found) : m_effort.has_value());
 }
 
+Design QuestionBox::givenDesign() const
+{
+    return m_question.task.solution.mends.value_or(Design());
+}
+
 QString QuestionBox::originalText() const
 {
     if (!m_original || !m_original->mended || m_original->mended->end == RepairResult::End::Holds)
@@ -231,7 +237,7 @@ void QuestionBox::retranslate()
     QString hints;
     for (int i = 0; i < m_hints; ++i)
         hints += toHtml(prose.hints[i], fill);
-    const QString solution = stepsText(m_question.task.solution.experiment.design.steps);
+    const QString solution = repairAnswer(givenDesign(), m_question.task.solution.experiment.design);
     if (m_showsSolution)
         hints += QStringLiteral("<p>%1</p>")
                      .arg(tr("One solution: %1").arg(answerText(m_lesson, m_question, solution)).toHtmlEscaped());
@@ -273,7 +279,8 @@ void QuestionBox::compareTask()
 {
     const auto mended = foundFor(m_question, m_findings);
     const bool held = mended && isRight(m_question, m_compared, *mended), failed = mended && !held;
-    const auto effort = held ? effortOf(m_lesson, m_question, {m_compared, *mended, true, 0, {}}) : m_effort;
+    const AnswerRecord solved{held ? m_compared : m_solution, {}, held || m_effort, 0, {}};
+    const auto effort = effortOf(m_lesson, m_question, solved);
     const Colors &c = colorsOf(palette());
     const auto line = [](const QColor &ink, const QString &text) {
         return QStringLiteral("<span style=\"color:%1\"><b>%2</b></span>").arg(ink.name(), text.toHtmlEscaped());
@@ -289,9 +296,13 @@ void QuestionBox::compareTask()
                             : isEdited ? tr("Solved earlier with different steps.") + u' '
                                        : tr("Solved!") + u' ';
         m_result->setText(line(c.good, QStringLiteral("✓ ") + how + effortText(m_question, *effort) +
-                                           (earnsStar(m_question, *effort) ? QStringLiteral(" ★") : QString())));
+                                           (earnsStar(m_lesson, m_question, solved) ? QStringLiteral(" ★") : QString())));
         const auto fill = [this](const QString &name) { return fillPlaceholder(name, m_findings); };
-        why = toHtml(m_lesson.proseIn(Language::current()).questions.value(m_question.id).answer, fill);
+        const auto misuse = lockMisuseIn(m_question.task, repairedDesign(givenDesign(), m_question.task, solved.answer));
+        if (misuse)
+            why = QStringLiteral("<p>%1</p>").arg(line(c.warn, lockMisuseText(*misuse)));
+        if (misuse != LockMisuse::LongJob) // Solved before the task had a lease, which the model answer describes.
+            why += toHtml(m_lesson.proseIn(Language::current()).questions.value(m_question.id).answer, fill);
         if (held) {
             for (const QString &paragraph : explainFor(m_lesson, m_question, m_findings).paragraphs)
                 why += QStringLiteral("<p>%1</p>").arg(paragraph.toHtmlEscaped());
@@ -306,7 +317,7 @@ void QuestionBox::compareTask()
     m_show->setVisible(mended.has_value());
     m_more->hide();
     m_reveal->hide();
-    m_result->setAccessibleName(plainProse(m_result->text()) + u' ' + plainProse(why));
+    m_result->setAccessibleName(plainProse(m_text->text()) + u' ' + plainProse(m_result->text()) + u' ' + plainProse(why));
 }
 
 /// Shows the prediction, the result and the explanation.
@@ -357,7 +368,12 @@ void QuestionBox::compare()
     }
     m_why->setText(why);
     m_why->setVisible(!why.isEmpty());
-    m_result->setAccessibleName(resultText() + u' ' + plainProse(why));
+    m_result->setAccessibleName(spokenResult() + u' ' + plainProse(why));
+}
+
+QString QuestionBox::spokenResult() const
+{
+    return plainProse(m_text->text()) + u' ' + resultText();
 }
 
 QString QuestionBox::resultText() const

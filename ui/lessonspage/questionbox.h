@@ -43,6 +43,8 @@ public:
     bool showContradiction();
     /// Right or wrong, in words; empty before a run.
     QString resultText() const;
+    /// The question, followed by resultText().
+    QString spokenResult() const;
 
 Q_SIGNALS:
     /// The answer was edited, or a hint was opened.
@@ -62,6 +64,7 @@ private:
     void compare();
     void compareTask();
     QString originalText() const;
+    Design givenDesign() const;
 
     const Lesson &m_lesson;
     const Question &m_question;

@@ -4,6 +4,7 @@
 
 #include <QWidget>
 
+class QCheckBox;
 class QLabel;
 class QPushButton;
 
@@ -17,11 +18,12 @@ class RepairField : public QWidget
 {
     Q_OBJECT
 public:
+    /// The task must outlive the field.
     RepairField(const Design &broken, const Task &task, QWidget *parent = nullptr);
 
-    /// The steps in stepsText() form. Empty if nothing was moved or the design cannot run.
+    /// The design in repairAnswer() form. Empty if nothing was moved or the design cannot run.
     QString answer() const;
-    /// The steps even if they are not a valid answer yet; empty if they are unchanged. setAnswer() restores them.
+    /// The design even if it is not a valid answer yet; empty if it is unchanged. setAnswer() restores it.
     QString draft() const;
     void setAnswer(const QString &answer);
     void setAsked(const QString &question);
@@ -33,15 +35,17 @@ protected:
     void changeEvent(QEvent *event) override;
 
 private:
-    void take(const QList<Step> &steps);
+    void take(const Design &design);
     void retranslate();
 
     Design m_broken, m_now;
-    int m_fewest; ///< The best known number of moves; 0 if there is none.
+    const Task &m_task;
+    QString m_asked;
     int m_moves = 0;
     StepPalette *m_palette = nullptr;
     RailEditor *m_rail;
-    QLabel *m_count, *m_keys;
+    QCheckBox *m_lease;
+    QLabel *m_missingKey, *m_count, *m_keys;
     QPushButton *m_undo;
 };
 

@@ -1,24 +1,29 @@
 #pragma once
 
-#include "design/design.h"
-#include "widgets/card.h"
+#include "experiment/experiment.h"
 
-class QLabel;
+#include <QTextEdit>
 
 namespace retrylab {
 
-/// Explains each step of a design. It takes the place of a lesson's results until the lesson has been run.
-class StepGuide : public Card
+/// The schema of an experiment, and each step of its server with the SQL that it executes.
+class StepGuide : public QTextEdit
 {
     Q_OBJECT
 public:
     StepGuide();
 
     /// Uses the current language, font and palette.
-    void setDesign(const Design &design);
+    void setExperiment(const Experiment &experiment);
+    /// A warning in HTML if the design's requests table has no primary key; otherwise empty.
+    static QString missingKeyNote(const Design &design, const QPalette &palette);
 
 private:
-    QLabel *m_text;
+    QString sqlHtml(const QStringList &statements) const;
+    QString schemaHtml(const Experiment &experiment) const;
+    QString stepsHtml(const QString &title, const Design &design, const QList<Step> &steps) const;
+
+    QString m_html;
 };
 
 } // namespace retrylab

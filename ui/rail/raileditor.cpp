@@ -34,6 +34,12 @@ void RailEditor::setDraft(const Design &design)
     update();
 }
 
+void RailEditor::setQuestion(const QString &question)
+{
+    m_question = question;
+    describe();
+}
+
 void RailEditor::select(int step)
 {
     m_selected = std::clamp(step, -1, int(m_draft.steps.size()) - 1);
@@ -199,7 +205,7 @@ qreal RailEditor::em() const
 
 void RailEditor::describe()
 {
-    setAccessibleName(tr("Steps of the design"));
+    setAccessibleName((m_question + u' ' + tr("Steps of the design")).trimmed());
     setWhatsThis(tr("The steps a worker follows to handle a request; each box is one transaction. Drag a step to move it, or "
                     "drag it off the diagram to remove it. Keyboard: arrow keys select, Ctrl+arrow moves, Delete removes."));
     QStringList texts;

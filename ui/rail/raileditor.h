@@ -14,6 +14,8 @@ public:
 
     /// Emits nothing.
     void setDraft(const Design &design);
+    /// The question that a screen reader speaks before the editor's name.
+    void setQuestion(const QString &question);
     int selected() const { return m_selected; } ///< -1: none.
     void select(int step);
     /// Behind the selected step, or before the reply.
@@ -60,6 +62,7 @@ private:
     void paintProblem(QPainter &p, const Colors &c) const;
     qreal em() const;
 
+    QString m_question;
     Design m_draft;
     std::optional<DesignProblem> m_problem;
     int m_selected = -1;

@@ -17,11 +17,15 @@ class PageView : public QWidget, public Exportable
 public:
     using QWidget::QWidget;
 
+    enum class StartAction { Run, Test, StopTest };
+
     /// Copies the lab settings that have changed since the last call. `shown` differs from `own` while the lab has
     /// borrowed an experiment.
     virtual void follow([[maybe_unused]] const Experiment &shown, [[maybe_unused]] const Experiment &own) {}
     /// The button that starts the page's work. The toolbar's Run clicks it.
     virtual QAbstractButton *startButton() const { return nullptr; }
+    /// What startButton() does, which determines the label of the toolbar's button.
+    virtual StartAction startAction() const { return StartAction::Run; }
     /// The page's form, which a presentation hides on a narrow screen.
     virtual QWidget *choices() const { return nullptr; }
     /// Moves a presentation forward (1) or back (-1).
@@ -41,7 +45,7 @@ public:
     QList<std::pair<QString, Sheet>> sheets() const override { return {}; }
 
 Q_SIGNALS:
-    /// startButton() now returns another button.
+    /// startButton() or startAction() has changed.
     void startButtonChanged();
     void failed(const retrylab::Error &error);
     /// Asks to replay the experiment step by step on the lab page.

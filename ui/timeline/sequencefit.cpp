@@ -26,13 +26,10 @@ constexpr qreal kWrapWeight = 0.89;
 class SequenceSet
 {
 public:
-    SequenceSet(const QList<SequenceSource> &sources, StepDetail detail, const SceneFont &font, const SceneOptions &options)
-        : m_font(&font)
+    SequenceSet(QList<Sequence> sequences, const SceneFont &font) : m_font(&font), m_sequences(std::move(sequences))
     {
-        for (const SequenceSource &source : sources) {
-            m_sequences << buildSequence(source, detail, options);
-            m_titleWidth = std::max(m_titleWidth, laneTitleWidth(m_sequences.constLast(), font));
-        }
+        for (const Sequence &sequence : std::as_const(m_sequences))
+            m_titleWidth = std::max(m_titleWidth, laneTitleWidth(sequence, font));
     }
 
     /// With a `height`, the lanes spread out to fill it.
@@ -132,12 +129,12 @@ int bandsPerPage(qreal height, qreal bandHeight, const SceneFont &font)
 }
 
 /// For a run that does not fit: the level of detail that needs the fewest pages, or else the lowest band.
-SequenceSet setForPages(const QList<SequenceSource> &sources, const SceneFont &font, const SceneOptions &options, qreal scale)
+SequenceSet setForPages(const SequenceFactory &build, const SceneFont &font, const SceneOptions &options, qreal scale)
 {
     QList<SequenceSet> sets;
     qreal lowestCost = 0;
     for (const auto &[detail, weight] : kDetailWeights) {
-        SequenceSet set(sources, detail, font, options);
+        SequenceSet set(build(detail), font);
         const QList<SequenceLayout> layouts = set.layOut(options.size.width() / scale);
         const qreal bandHeight = largestOf(layouts, &SequenceLayout::bandHeight);
         const int bands = bandsPerPage(options.size.height() / scale, bandHeight, font);
@@ -177,12 +174,23 @@ void keepPage(SequenceLayout &layout, qreal height, qsizetype position, const Sc
 
 QList<SequenceLayout> fitSequences(const QList<SequenceSource> &sources, const SceneFont &font, const SceneOptions &options)
 {
+    const auto build = [&](StepDetail detail) {
+        QList<Sequence> sequences;
+        for (const SequenceSource &source : sources)
+            sequences << buildSequence(source, detail, options);
+        return sequences;
+    };
+    return fitSequences(build, font, options);
+}
+
+QList<SequenceLayout> fitSequences(const SequenceFactory &build, const SceneFont &font, const SceneOptions &options)
+{
     std::optional<SequenceSet> chosen;
     SequenceChoice best;
     for (const auto &[detail, weight] : kDetailWeights) {
         if (best.score >= weight * options.maxScale)
             break;
-        SequenceSet set(sources, detail, font, options);
+        SequenceSet set(build(detail), font);
         const SequenceChoice choice = bestScale(set, weight, best.score, options);
         if (choice.score > best.score)
             best = choice;
@@ -194,7 +202,7 @@ QList<SequenceLayout> fitSequences(const QList<SequenceSource> &sources, const S
     qreal scale = best.scale, pageHeight = 0;
     if (best.score == 0 && options.hasHeight()) {
         scale = std::max(kPagedScale, options.minScale);
-        chosen = setForPages(sources, font, options, scale);
+        chosen = setForPages(build, font, options, scale);
         pageHeight = largestOf(chosen->layOut(kUnlimited), &SequenceLayout::bandHeight) + font.em() * kPageFooter;
         scale = std::min(scale, options.size.height() / pageHeight);
     } else if (best.score == 0) {

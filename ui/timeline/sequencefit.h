@@ -2,6 +2,8 @@
 
 #include "timeline/sequencelayout.h"
 
+#include <functional>
+
 namespace retrylab {
 
 /// Lays out sequence diagrams as legibly as the space allows, by choosing among step details, scales and numbers of bands.
@@ -9,5 +11,10 @@ namespace retrylab {
 ///
 /// If the height is limited and no legible layout exists, a scene holds only the bands around the position.
 QList<SequenceLayout> fitSequences(const QList<SequenceSource> &sources, const SceneFont &font, const SceneOptions &options);
+
+/// Builds diagrams at a level of detail.
+using SequenceFactory = std::function<QList<Sequence>(StepDetail)>;
+/// The same for diagrams that do not come from a TimelineModel.
+QList<SequenceLayout> fitSequences(const SequenceFactory &build, const SceneFont &font, const SceneOptions &options);
 
 } // namespace retrylab

@@ -88,7 +88,14 @@ void SequenceLanes::addWorkers(const TimelineModel &model, const QList<int> &han
 {
     const QList<Handling> &all = model.marks().handlings();
     QList<WorkerLane> lanes;
-    QList<int> relays; // Relays are numbered separately.
+    QList<int> relays;                                // Relays are numbered separately.
+    if (areRelays && model.experiment().relays > 1) { // In the order in which they were started, whichever acts first.
+        const Moment latest = model.momentAt(model.eventCount());
+        for (int process = 0; process < latest.workers().size(); ++process) {
+            if (latest.workers()[process].relay)
+                relays << process;
+        }
+    }
     for (const int index : handlings) {
         const Handling &handling = all[index];
         if (handling.isRelay != areRelays)

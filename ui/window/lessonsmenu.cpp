@@ -32,6 +32,8 @@ LessonsMenu::LessonsMenu(QWidget *parent) : QMenu(parent)
         Q_EMIT hideChanged(hides);
     });
     addSeparator();
+    m_ownProgram = addAction(QString(), this, &LessonsMenu::ownProgramRequested);
+    m_ownProgram->setObjectName(QStringLiteral("testOwnProgram"));
     m_handIn = addAction(QString(), this, &LessonsMenu::handInRequested);
     m_class = addAction(QString(), this, [this] {
         const QString folder = QFileDialog::getExistingDirectory(parentWidget(), tr("Choose the folder of hand-ins"));
@@ -48,7 +50,7 @@ LessonsMenu::LessonsMenu(QWidget *parent) : QMenu(parent)
     m_forget = addAction(QString(), this, [this] {
         const auto sure = QMessageBox::question(
             parentWidget(), tr("Clear all answers"),
-            tr("Clear your answers to all lessons and exercises? Your score will be reset to zero."));
+            tr("Clear your answers to all lessons and exercises? Your score and the stages passed will be reset. Your Python file is kept."));
         if (sure == QMessageBox::Yes)
             Q_EMIT forgetRequested();
     });
@@ -104,7 +106,8 @@ void LessonsMenu::retranslate()
     text(m_close, tr("Close my lessons"), tr("Show only the built-in lessons"));
     text(m_hide, tr("Hide outcomes until predicted"), tr("Require all predictions before showing the outcome table and "
                                                          "explanation, or running a lesson"));
-    text(m_handIn, tr("Hand in…"), tr("Save your predictions, the actual results and your score as PDF, HTML or Markdown"));
+    text(m_ownProgram, tr("Test my program…"), tr("Test your own program, written in any language"));
+    text(m_handIn, tr("Hand in…"), tr("Save your answers, your code and your score as PDF, HTML or Markdown"));
     text(m_class, tr("Class results…"), tr("Show each learner’s predictions and the most common mistakes from a folder of "
                                                "hand-ins. You can also drop the folder onto the window."));
     text(m_classZip, tr("Class results from a zip file…"), tr("Read the hand-ins downloaded from a learning platform, without extracting them"));

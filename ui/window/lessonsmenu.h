@@ -23,6 +23,7 @@ Q_SIGNALS:
     void hideChanged(bool hides);
     void ownLessonsChanged(const QString &directory);
     void newLessonRequested(const QString &folder);
+    void ownProgramRequested();
     void handInRequested();
     /// What a class has handed in to this folder is to be shown.
     void classRequested(const QString &folder);
@@ -37,7 +38,7 @@ private:
     void makeNew();
 
     QString m_directory;
-    QAction *m_new, *m_open, *m_close, *m_hide, *m_handIn, *m_classZip, *m_class, *m_forget;
+    QAction *m_new, *m_open, *m_close, *m_hide, *m_ownProgram, *m_handIn, *m_classZip, *m_class, *m_forget;
 };
 
 } // namespace retrylab

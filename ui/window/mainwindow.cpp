@@ -279,6 +279,7 @@ void MainWindow::makeMenus()
         connect(&m_router.lessons(), &LessonsView::lessonMade, m_lessonsMenu, &LessonsMenu::remember, Qt::UniqueConnection);
         m_router.lessons().makeOwnLesson(folder);
     });
+    connect(m_lessonsMenu, &LessonsMenu::ownProgramRequested, &m_router, &PageRouter::showOwnProgram);
     connect(m_lessonsMenu, &LessonsMenu::handInRequested, this, [this] { m_router.lessons().handIn(); });
     connect(m_lessonsMenu, &LessonsMenu::classRequested, this, &MainWindow::showClass);
     connect(m_lessonsMenu, &LessonsMenu::forgetRequested, this, [this] { m_router.lessons().forgetProgress(); });

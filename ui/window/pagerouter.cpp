@@ -133,6 +133,7 @@ PageView *PageRouter::makeBreak()
 {
     auto *page = new BreakView(m_designs, m_workerProgram);
     page->follow(lab().experiment(), lab().settings().own());
+    connect(page, &BreakView::ownProgramRequested, this, &PageRouter::showOwnProgram);
     return page;
 }
 
@@ -167,6 +168,12 @@ PageView *PageRouter::makeLessons()
     };
     connect(m_lessons, &LessonsView::handedIn, this, report);
     return m_lessons;
+}
+
+void PageRouter::showOwnProgram()
+{
+    showPage(Page::Lessons);
+    lessons().showOwnProgram();
 }
 
 LessonsView &PageRouter::lessons()

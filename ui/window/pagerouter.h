@@ -44,6 +44,8 @@ public:
     /// Each of these creates its page if necessary.
     LabView &lab();
     LessonsView &lessons();
+    /// Opens the coding page for a program in any language.
+    void showOwnProgram();
     bool isLabShown() const;
     /// Whether the lessons page is shown and waits for a prediction.
     bool isLessonAsking() const;

@@ -85,6 +85,8 @@ QString RecoveryOffer::describe(const RecoveryFolder &folder)
     }
     if (!work.answers.lessons.isEmpty())
         parts << tr("Answers (lessons: %1)").arg(work.answers.lessons.size());
+    if (work.answers.handler)
+        parts << tr("Coding stages (passed: %1)").arg(work.answers.passedStages().size());
     QStringList titles;
     for (const Design &design : work.designs)
         titles << design.title();

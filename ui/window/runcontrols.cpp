@@ -109,7 +109,7 @@ void RunControls::retranslate()
     m_bar->setTexts(m_bar->buttonFor(m_kill), {tr("Kill now"), tr("Cut now"), m_cut->text()});
     m_bar->setTexts(m_bar->buttonFor(m_retry), {m_retry->text(), m_stop->text()});
     m_bar->setTexts(m_bar->buttonFor(m_step), {m_step->text()});
-    m_bar->setTexts(m_bar->buttonFor(m_run), {tr("Run"), tr("Pause"), tr("Resume")});
+    m_bar->setTexts(m_bar->buttonFor(m_run), {tr("Run"), tr("Pause"), tr("Resume"), tr("Test"), tr("Stop")});
 }
 
 void RunControls::updateSpeed()
@@ -133,9 +133,15 @@ LabSession::State RunControls::shownState() const
 void RunControls::update()
 {
     const LabSession::State state = shownState();
+    const auto start = m_page ? m_page->startAction() : PageView::StartAction::Run;
     switch (state) {
     case LabSession::State::Idle:
-        m_actions.reword(m_run, QT_TR_NOOP("Run"),
+        if (start == PageView::StartAction::Test)
+            m_actions.reword(m_run, QT_TR_NOOP("Test"), QT_TR_NOOP("Test your program"));
+        else if (start == PageView::StartAction::StopTest)
+            m_actions.reword(m_run, QT_TR_NOOP("Stop"), QT_TR_NOOP("Stop the test"));
+        else
+            m_actions.reword(m_run, QT_TR_NOOP("Run"),
                          m_page ? QT_TR_NOOP("Run this page’s experiment") : QT_TR_NOOP("Start the experiment"));
         break;
     case LabSession::State::Running:
@@ -145,7 +151,8 @@ void RunControls::update()
         m_actions.reword(m_run, QT_TR_NOOP("Resume"), QT_TR_NOOP("Continue the run"));
         break;
     }
-    m_run->setIcon(glyphIcon(state == LabSession::State::Running ? Glyph::Pause : Glyph::Play, m_window->palette()));
+    const Glyph glyph = start == PageView::StartAction::StopTest ? Glyph::Stop : Glyph::Play;
+    m_run->setIcon(glyphIcon(state == LabSession::State::Running ? Glyph::Pause : glyph, m_window->palette()));
     updateEnabled();
 }
 

@@ -108,7 +108,7 @@ QList<Error> writeRecoveryFolder(const UnsavedWork &work, const QString &path)
         if (!result)
             errors << result.error();
     };
-    if (!work.answers.lessons.isEmpty())
+    if (!work.answers.isEmpty())
         note(kAnswersPart, work.answers.save(folder.filePath(kAnswersPart)));
     for (qsizetype i = 0; i < work.designs.size(); ++i) {
         const QString name = u"design-%1.json"_s.arg(i + 1);

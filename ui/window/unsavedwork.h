@@ -22,7 +22,7 @@ struct UnsavedWork
     QList<Design> designs;
     QVariantMap settings;
 
-    bool isEmpty() const { return lecture.isEmpty() && answers.lessons.isEmpty() && designs.isEmpty() && settings.isEmpty(); }
+    bool isEmpty() const { return lecture.isEmpty() && answers.isEmpty() && designs.isEmpty() && settings.isEmpty(); }
 };
 
 struct RecoveryFolder

@@ -130,12 +130,12 @@ void WorkKeeper::restore(const RecoveryFolder &folder)
     // Turning the page clears the message bar, so it comes before anything that can fail.
     if (!work.lecture.isEmpty())
         Q_EMIT lectureRestored(work);
-    else if (!work.answers.lessons.isEmpty())
+    else if (!work.answers.isEmpty())
         m_router.showPage(PageRouter::Page::Lessons);
     else if (!work.designs.isEmpty())
         m_router.showPage(PageRouter::Page::Break);
 
-    if (!work.answers.lessons.isEmpty())
+    if (!work.answers.isEmpty())
         m_router.lessons().restoreAnswers(work.answers);
     for (const Design &design : work.designs) {
         const auto isSame = [json = writeDesign(design)](const Design &own) { return writeDesign(own) == json; };

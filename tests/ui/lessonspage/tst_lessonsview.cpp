@@ -3,14 +3,17 @@
 #include "lessonspage/lessonstage.h"
 #include "lessonspage/lessonsview.h"
 #include "lessonspage/questionbox.h"
+#include "narration/storagelayers.h"
 #include "tables/matrixpanel.h"
 #include "timeline/timelineview.h"
 #include "widgets/plaincombo.h"
+#include "widgets/style.h"
 #include "widgets/theme.h"
 #include "ui/window/windowtest.h"
 #include "window/lessonsmenu.h"
 #include "window/messagebar.h"
 
+#include <QAccessible>
 #include <QDir>
 #include <QLineEdit>
 #include <QMenu>
@@ -19,6 +22,7 @@
 #include <QScrollBar>
 #include <QSpinBox>
 #include <QTableWidget>
+#include <QTextEdit>
 #include <QTextLayout>
 #include <QTreeWidget>
 
@@ -81,6 +85,22 @@ class TestLessonsView : public QObject, WindowTest
     {
         for (int level = 0; level < 12; ++level)
             QCoreApplication::sendPostedEvents();
+    }
+    void savePicture(const QString &name)
+    {
+        if (const QString folder = qEnvironmentVariable("RETRYLAB_PICTURES"); !folder.isEmpty()) {
+            finishLayout();
+            m_window->grab().save(QDir(folder).filePath(name + ".png"));
+        }
+    }
+    QString textOfStage()
+    {
+        QString text;
+        for (const auto *part : find<LessonStage>()->findChildren<QLabel *>())
+            text += part->text();
+        for (const auto *part : find<LessonStage>()->findChildren<QTextEdit *>())
+            text += part->toPlainText();
+        return text;
     }
     QString scoreOf(const QString &id)
     {
@@ -146,8 +166,12 @@ private Q_SLOTS:
         QTRY_COMPARE(scoreOf("05-killed-before-commit"), "1/2");
         choose("05-killed-before-commit");
         QCOMPARE(field("killed").answer(), "1,1");
+        QTRY_VERIFY_WITH_TIMEOUT(result("killed").isVisible(), 60'000); // The feedback is back without a click.
+        QVERIFY(result("killed").text().contains("✗") && find<QLabel>("lessonAfter")->isVisible());
+        const QString spoken = QAccessible::queryAccessibleInterface(&result("end"))->text(QAccessible::Name);
+        QVERIFY2(spoken.startsWith("What is in the database after the retry? ✓"), qPrintable(spoken));
         QTest::mouseClick(find<QPushButton>("startOver"), Qt::LeftButton);
-        QCOMPARE(scoreOf("05-killed-before-commit"), "");
+        QCOMPARE(scoreOf("05-killed-before-commit"), "4 min");
         QCOMPARE(field("killed").answer(), "");
     }
 
@@ -170,6 +194,58 @@ private Q_SLOTS:
         QTest::mouseClick(killed->findChild<QPushButton *>("show"), Qt::LeftButton);
         QCOMPARE(timeline->position(), contradicts);                    // It was shown already.
         QVERIFY(!end->findChild<QPushButton *>("reveal")->isVisible()); // It has the story of the run.
+    }
+
+    void schemaAndSqlComeBeforeThePrediction()
+    {
+        openLessons();
+        choose("25-look-up-too-early");
+        const auto *guide = find<QTextEdit>("stepGuide");
+        QVERIFY(guide->isVisible());
+        QVERIFY(guide->toPlainText().startsWith("Schema\nThe requests table has no primary key."));
+        savePicture("schema");
+        find<LessonStage>()->show("key", {});
+        QVERIFY(guide->toPlainText().contains("PRIMARY KEY(scope, rid)") && !guide->toPlainText().contains("no primary key"));
+
+        choose("32-commit-too-early");
+        QCOMPARE(find<QComboBox>("lessonRuns")->currentText(), "this server");
+        QVERIFY(guide->toPlainText().indexOf("COMMIT;") < guide->toPlainText().indexOf("INSERT INTO requests("));
+
+        choose("01-first-request");
+        runLesson();
+        QVERIFY(!guide->isVisible());
+        click<QPushButton>("lessonSql");
+        QVERIFY(guide->isVisible() && !find<LessonStage>()->findChild<TimelineView *>()->isVisible());
+    }
+
+    void summaryComesBeforeNext()
+    {
+        openLessons();
+        choose("05-killed-before-commit");
+        enterCounts("killed", 1, 1);
+        enterCounts("end", 2, 2);
+        runLesson();
+        finishLayout();
+        const auto *summary = find<QLabel>("lessonAfter");
+        const auto isPrimary = [this](const char *name) { return find<QPushButton>(name)->property(kPrimaryProperty).toBool(); };
+        QVERIFY(summary->visibleRegion().boundingRect().height() < summary->height());
+        QVERIFY(isPrimary("toSummary") && !isPrimary("nextLesson"));
+        savePicture("summary");
+        click<QPushButton>("toSummary");
+        QTRY_VERIFY(isPrimary("nextLesson") && find<QPushButton>("toSummary")->isHidden());
+        QCOMPARE(summary->visibleRegion().boundingRect().height(), summary->height());
+    }
+
+    void fsyncCountsAgree()
+    {
+        openLessons();
+        choose("31-cheapest-safe-level");
+        runLesson();
+        savePicture("fsyncs");
+        const Timeline &run = find<LessonStage>()->timeline();
+        const qsizetype all = run.events().size();
+        QVERIFY(storageLayersAt(run, all, run.at(all)).syncText.contains("× 4"));
+        QVERIFY2(textOfStage().contains("per COMMIT: 4 (3 on files, 1 on the directory)"), qPrintable(textOfStage()));
     }
 
     void wholeRunFitsASmallWindow()

@@ -1,8 +1,10 @@
 #include "lessons/lessonreader.h"
+#include "lessons/repairrules.h"
 #include "lessons/tasks.h"
 #include "lessonspage/lessonpage.h"
 #include "lessonspage/lessonstage.h"
 #include "lessonspage/puzzleboard.h"
+#include "lessonspage/puzzlesidepanel.h"
 #include "lessonspage/puzzleview.h"
 #include "lessonspage/questionbox.h"
 #include "lessonspage/answerfield.h"
@@ -16,6 +18,8 @@
 #include "widgets/style.h"
 #include "widgets/theme.h"
 
+#include <QAccessible>
+#include <QCheckBox>
 #include <QDir>
 #include <QFile>
 #include <QJsonDocument>
@@ -23,6 +27,7 @@
 #include <QScrollArea>
 #include <QScrollBar>
 #include <QSignalSpy>
+#include <QTextEdit>
 #include <QTreeWidget>
 
 #include <algorithm>
@@ -54,7 +59,9 @@ class TestPuzzleView : public QObject, WindowTest
     {
         for (QTreeWidgetItemIterator it(find<QTreeWidget>("lessons")); *it; ++it) {
             if ((*it)->data(0, Qt::UserRole).toString() == id)
-                return (*it)->text(1);
+                return (*it)->text(1).endsWith(" min") || (*it)->text(1).endsWith("분")
+                           ? QString()
+                           : (*it)->text(1); // An estimate is no score.
         }
         return {};
     }
@@ -116,9 +123,27 @@ class TestPuzzleView : public QObject, WindowTest
         while (!QTest::currentTestFailed() && puzzle().continueButton()->isEnabled())
             clickAndWait("puzzleContinue");
     }
-    /// Edits a repair as a user would: deletes steps, clicks new ones in the palette, and moves each to its place.
-    void rebuild(QList<Step> steps, const QList<Step> &wanted)
+    static QString solutionOf(const Lesson &lesson)
     {
+        return repairAnswer(lesson.runs[0].experiment.design, lesson.task()->task.solution.experiment.design);
+    }
+    /// What a screen reader says at each Tab stop inside `area`.
+    QString tabStopsIn(QWidget &area)
+    {
+        m_window->activateWindow();
+        find<QTreeWidget>("lessons")->setFocus();
+        QStringList names;
+        for (int stop = 0; stop < 60 && QTest::qWaitForWindowActive(m_window.get()); ++stop) {
+            QTest::keyClick(m_window.get(), Qt::Key_Tab);
+            if (QWidget *focused = QApplication::focusWidget(); area.isAncestorOf(focused))
+                names << QAccessible::queryAccessibleInterface(focused)->text(QAccessible::Name);
+        }
+        return names.join(u'\n');
+    }
+    /// Edits a repair as a user would: deletes steps, clicks new ones in the palette, and moves each to its place.
+    void rebuild(QList<Step> steps, const QString &answer)
+    {
+        const QList<Step> wanted = stepsFromText(answer);
         auto *rail = find<LessonPage>()->findChild<RailEditor *>();
         const auto select = [rail](qsizetype step) { QTest::mouseClick(rail, Qt::LeftButton, {}, rail->stepCentre(int(step))); };
         for (qsizetype i = steps.size() - 1; i >= 0; --i) {
@@ -142,20 +167,24 @@ class TestPuzzleView : public QObject, WindowTest
                 QTest::keyClick(rail, Qt::Key_Left, Qt::ControlModifier);
             steps.move(from, place);
         }
-        QCOMPARE(find<LessonPage>()->boxes()[0]->answer(), stepsText(wanted));
+        if (answer.endsWith(",lease"))
+            QTest::keyClick(find<QCheckBox>("repairLease"), Qt::Key_Space);
+        QCOMPARE(find<LessonPage>()->boxes()[0]->answer(), answer);
     }
     /// The stage must show the repaired design surviving the crash or the race that the text names.
     void verifyRepairedRunIsShown()
     {
         QTRY_COMPARE_WITH_TIMEOUT(find<QComboBox>("lessonRuns")->currentText(), "your version of the server", 60'000);
         const Timeline &shown = find<LessonStage>()->timeline();
-        QCOMPARE(stepsText(shown.experiment().design.steps), find<LessonPage>()->boxes()[0]->answer());
+        const Design &design = shown.experiment().design;
+        QCOMPARE(repairAnswer(find<LessonPage>()->lesson()->runs[0].experiment.design, design),
+                 find<LessonPage>()->boxes()[0]->answer());
         QCOMPARE(shown.latest().verdict(), Verdict::Once);
         const QString cause = label("originalFailure");
         QVERIFY2(cause.startsWith("The original server failed"), qPrintable(cause));
         const bool isRace = !cause.contains("(killed");
         QCOMPARE(countOf(shown, EventKind::Killed), isRace ? 0 : 1);
-        QCOMPARE(shown.latest().workers().size(), 2);
+        QCOMPARE(shown.latest().workers().size(), design.hasOutbox() ? 3 : 2);
         QVERIFY(!isRace || countOf(shown, EventKind::StepBlocked) > 0); // "The second worker waits."
         QVERIFY(label("result").contains(QStringLiteral("✓")));
         QVERIFY(find<QPushButton>("nextLesson")->property(kPrimaryProperty).toBool());
@@ -245,6 +274,8 @@ private Q_SLOTS:
         QCOMPARE(label("puzzleGoal"), QStringLiteral("★ Solved with the fewest decisions!"));
         press("rl");
         QCOMPARE(puzzleMovesText(puzzle().state().moves), "c1");
+        press("ra");
+        QCOMPARE(puzzleMovesText(puzzle().state().moves), "a1");
         press("ru");
         QVERIFY(puzzle().state().moves.constFirst().is(Choice::Kind::Copy));
 
@@ -338,12 +369,12 @@ private Q_SLOTS:
             QTRY_VERIFY_WITH_TIMEOUT(find<QLabel>("originalFailure")->isVisible(), 60'000);
             savePicture(id + "-original");
             const QList<Step> given = find<LessonPage>()->lesson()->runs[0].experiment.design.steps;
-            rebuild(given, stepsFromText(wrong));
+            rebuild(given, wrong);
             attack();
             QVERIFY2(label("result").contains(QStringLiteral("✗")), qPrintable(label("result")));
             QCOMPARE(scoreOf(id), "");
             click<QPushButton>("asItWas");
-            rebuild(given, stepsFromText(longer));
+            rebuild(given, longer);
             attack();
             savePicture(id + "-repaired");
             verifyRepairedRunIsShown();
@@ -365,7 +396,7 @@ private Q_SLOTS:
         repairs.removeIf([](const Lesson &lesson) { return !lesson.task() || lesson.task()->kind != Question::Kind::Mend; });
         Progress progress;
         for (const Lesson &lesson : std::as_const(repairs)) {
-            const QString steps = stepsText(lesson.task()->task.solution.experiment.design.steps);
+            const QString steps = solutionOf(lesson);
             progress.improve(lesson.id, lesson.task()->id, {steps, "holds", true, 0, QDateTime::currentDateTimeUtc()});
         }
         QVERIFY(QDir().mkpath(dataFolder()) && progress.save(QDir(dataFolder()).filePath("progress.json")));
@@ -389,7 +420,7 @@ private Q_SLOTS:
         };
         QTRY_VERIFY_WITH_TIMEOUT(isKorean("originalFailure"), 60'000);
         const Lesson &lesson = *find<LessonPage>()->lesson();
-        rebuild(lesson.runs[0].experiment.design.steps, lesson.task()->task.solution.experiment.design.steps);
+        rebuild(lesson.runs[0].experiment.design.steps, solutionOf(lesson));
         QVERIFY(isKorean("repairKeys")); // Also after an edit.
         attack();
         savePicture(id + "-repaired-ko");
@@ -418,6 +449,128 @@ private Q_SLOTS:
             list->setFocus();
             QVERIFY2(!isMarked(entered), id);
         }
+    }
+
+    void missingPrimaryKeyIsShown()
+    {
+        openPuzzle(QStringLiteral("46-no-kill-needed"));
+        QVERIFY(puzzle().accessibleDescription().contains("has no primary key"));
+        click<QPushButton>("puzzleSql");
+        const auto *guide = puzzle().findChild<QTextEdit *>("stepGuide");
+        QVERIFY(guide->isVisible() && guide->toPlainText().contains("stored_at INTEGER NOT NULL);"));
+        savePicture("puzzle-sql");
+        openLesson(QStringLiteral("73-a-queue-consumer"));
+        QTRY_VERIFY(find<QLabel>("missingKey")->isVisible());
+        openLesson(QStringLiteral("61-the-early-commit"));
+        QVERIFY(find<QLabel>("missingKey")->isHidden());
+    }
+
+    void boardExplainsItsState()
+    {
+        openPuzzle(QStringLiteral("50-told-to-go-away"));
+        QVERIFY(label("puzzleLastMove").contains("is a decision"));
+        play("1 2 w2");
+        QVERIFY2(label("puzzleStatus").contains("1 (goal: 1) · Now play the run to its end"), qPrintable(label("puzzleStatus")));
+
+        openPuzzle(QStringLiteral("53-a-lock-and-a-cache"));
+        for (const char key : QByteArray("u    1l"))
+            awaitState([&] { QTest::keyClick(&puzzle(), key); });
+        const QString stops = tabStopsIn(puzzle());
+        QVERIFY2(stops.contains("attempt 1 of 2 timed out; outcome unknown"), qPrintable(stops));
+    }
+
+    void relaysAreNumberedAsInTheTimeline()
+    {
+        openWindow({1920, 1080});
+        openPuzzle(QStringLiteral("54-two-relays"));
+        play("1 1 1 1 3"); // The second relay acts first.
+        QVERIFY2(label("puzzleLastMove").startsWith("Last move: relay 2,"), qPrintable(label("puzzleLastMove")));
+        const QString stops = tabStopsIn(puzzle());
+        QVERIFY2(stops.contains("Relay 2, running. SELECT outbox, done") && stops.contains("Relay 1,"), qPrintable(stops));
+        const QStringList lanes = find<TimelineView>("puzzleHistory")->scene().texts();
+        QVERIFY2(!lanes.filter("relay 2").isEmpty() && lanes.filter("relay 1").isEmpty(), qPrintable(lanes.join(u'|')));
+    }
+
+    /// Hints and messages take the timeline's room below the board.
+    void timelineIsNeverOutOfReach()
+    {
+        openWindow({1366, 700});
+        for (const auto &[id, moves] : {std::pair("51-not-dead-only-slow", "1 1"), {"53-a-lock-and-a-cache", "d1 c1 c1"}}) {
+            openPuzzle(QString::fromLatin1(id));
+            play(QString::fromLatin1(moves));
+            click<QPushButton>("puzzleHint");
+            click<QPushButton>("puzzleHint");
+            QTRY_VERIFY(!find<TimelineView>("puzzleHistory")->isVisible());
+            const auto *beside = find<TimelineView>("puzzleSideHistory");
+            QTRY_VERIFY(beside->isVisible() || find<QPushButton>("puzzleTimeline")->isVisible());
+            savePicture(QString::fromLatin1(id) + "-crowded");
+            if (!beside->isVisible())
+                click<QPushButton>("puzzleTimeline");
+            QTRY_VERIFY(beside->isVisible() && beside->position() > 0);
+            savePicture(QString::fromLatin1(id) + "-timeline");
+        }
+    }
+
+    void sidePanelShowsTablesAndTimelineIfBothFit()
+    {
+        PuzzleSidePanel panel;
+        Experiment experiment;
+        experiment.design = *findDesign(u"one-commit");
+        panel.setMoment(Moment(experiment));
+        panel.setRecording({experiment, {}, {}});
+        panel.setNeedsTimeline(true);
+        panel.resize(440, 460);
+        panel.show();
+        const auto *timeline = panel.findChild<TimelineView *>();
+        const auto *table = panel.findChild<QTableView *>();
+        QTRY_VERIFY(timeline->isVisible() && table->isVisible() && panel.timelineButton()->isHidden());
+        panel.resize(440, 280);
+        QTRY_VERIFY(!timeline->isVisible() && table->isVisible() && !panel.timelineButton()->isHidden());
+    }
+
+    void screenReaderReachesStepsGoalAndKeys()
+    {
+        openPuzzle(QStringLiteral("46-no-kill-needed"));
+        play("1");
+        QString stops = tabStopsIn(puzzle());
+        for (const char *text :
+             {"Goal: Make it", "jobs: 0 (goal: 2)", "SELECT requests, done. BEGIN IMMEDIATE, next. INSERT jobs"})
+            QVERIFY2(stops.contains(text), qPrintable(stops));
+        openLesson(QStringLiteral("62-looked-too-soon"));
+        QTRY_VERIFY_WITH_TIMEOUT(find<QLabel>("originalFailure")->isVisible(), 60'000);
+        stops = tabStopsIn(*find<LessonPage>());
+        QVERIFY2(stops.contains("no primary key. Drag a step, or use the keys"), qPrintable(stops));
+        openLesson(QStringLiteral("01-first-request"));
+        QVERIFY(tabStopsIn(*find<LessonStage>()).contains("Schema and SQL"));
+    }
+
+    void leaseIsOneMoveAndIsSaved()
+    {
+        const QString id = QStringLiteral("70-reserved-by-the-dead");
+        openWindow({1024, 768});
+        openLesson(id);
+        QTRY_VERIFY_WITH_TIMEOUT(find<QLabel>("originalFailure")->isVisible(), 60'000);
+        QTest::keyClick(find<QCheckBox>("repairLease"), Qt::Key_Space);
+        QCOMPARE(label("moves"), "Moves: 1 (bonus for 1)");
+        QVERIFY(find<QPushButton>("runLesson")->isEnabled());
+        savePicture("lease");
+        openLesson(QStringLiteral("71-finished-too-late"));
+        QVERIFY(find<QCheckBox>("repairLease")->isHidden());
+        openLesson(id);
+        QVERIFY(find<QCheckBox>("repairLease")->isChecked());
+    }
+
+    void chargeUnderTheLockEarnsNoStar()
+    {
+        const QString id = QStringLiteral("67-paid-and-rolled-back");
+        openLesson(id);
+        rebuild(find<LessonPage>()->lesson()->runs[0].experiment.design.steps,
+                "begin-immediate,look-up,insert-job,insert-record,charge-with-key,commit,reply");
+        attack();
+        savePicture("no-star");
+        QCOMPARE(scoreOf(id), QStringLiteral("✓"));
+        const QString spoken = QAccessible::queryAccessibleInterface(find<QLabel>("result"))->text(QAccessible::Name);
+        QVERIFY2(spoken.startsWith("Repair this server.") && spoken.contains("To earn the star"), qPrintable(spoken));
     }
 
     void largeWindowIsUsed()
@@ -499,6 +652,7 @@ private Q_SLOTS:
         openWindow({1024, 768});
         m_window->showLastPage();
         QTRY_VERIFY(find<PuzzleView>() && puzzleMovesText(puzzle().state().moves) == u"1 k1");
+        QCOMPARE(m_window->focusWidget(), &puzzle());
     }
 
     /// A teacher's lesson of format 3 with a prediction and a task.
@@ -595,8 +749,7 @@ private Q_SLOTS:
     /// A click opens and closes a unit; the arrow keys and "Next" go into it.
     void unitsOpen()
     {
-        openLesson(QStringLiteral("recap-1"));
-        savePicture("recap");
+        openLesson(QStringLiteral("01-first-request"));
         auto *list = find<QTreeWidget>("lessons");
         QTreeWidgetItem *second = list->topLevelItem(1), *third = list->topLevelItem(2);
         list->scrollToItem(third);
@@ -605,14 +758,16 @@ private Q_SLOTS:
             QCOMPARE(third->isExpanded(), open);
         }
         QVERIFY(!second->isExpanded());
-        QVERIFY(third->child(3)->text(0).startsWith("Chapter exercise 1: "));
+        QVERIFY(third->child(2)->text(0).startsWith("Chapter exercise 2: "));
         QTest::keyClick(list, Qt::Key_Down);
-        QCOMPARE(find<LessonPage>()->lesson()->id, "05-killed-before-commit");
+        QCOMPARE(find<LessonPage>()->lesson()->id, "04-same-time");
 
         openLesson(QStringLiteral("recap-1"));
+        savePicture("recap");
+        QTreeWidgetItem *nextUnit = list->topLevelItem(list->indexOfTopLevelItem(list->currentItem()->parent()) + 1);
         click<QPushButton>("nextLesson");
-        QVERIFY(second->isExpanded());
-        QCOMPARE(list->currentItem()->parent(), second);
+        QVERIFY(nextUnit->isExpanded());
+        QCOMPARE(list->currentItem()->parent(), nextUnit);
     }
 
     void bannersFollowTheTheme()

@@ -1,6 +1,7 @@
 #include "design/design.h"
 #include "design/verdict.h"
 #include "i18n/language.h"
+#include "support/classfolder.h"
 #include "support/labtest.h"
 #include "support/terminal.h"
 #include "window/manual.h"
@@ -94,6 +95,7 @@ private Q_SLOTS:
         QVERIFY(QDir::setCurrent(folder.path()));
         QVERIFY(QDir().mkdir("hand-ins"));
         QVERIFY(QFile::copy(RETRYLAB_SOURCE_DIR "/tests/data/hand-in-qt-6.8.pdf", "hand-ins/student.pdf"));
+        writeClassFolder("submissions", {{"student.py", "print('NEW 1')"}});
         int commands = 0;
         for (const QString &block : codeBlocks(path)) {
             const QStringList info = block.section(u'\n', 0, 0).split(u' ');

@@ -9,14 +9,15 @@ class QTreeWidget;
 
 namespace retrylab {
 
-/// The checks of a user's program with their results, beside the details of the selected one.
+/// The checks of a user's program with their results, above the details of the selected one.
 class CheckListView : public QSplitter
 {
     Q_OBJECT
 public:
     explicit CheckListView(QWidget *parent = nullptr);
 
-    void clearResults();
+    /// Removes the results, and lists only these checks.
+    void reset(const QList<ProgramCheck> &checks);
     /// The first failure is selected, because it is the one to fix.
     void addResult(const CheckResult &result);
 

@@ -1,4 +1,4 @@
-#include "breakpage/checklistview.h"
+#include "codingpage/checklistview.h"
 
 #include "program/programtext.h"
 #include "widgets/theme.h"
@@ -11,7 +11,7 @@
 namespace retrylab {
 
 CheckListView::CheckListView(QWidget *parent)
-    : QSplitter(Qt::Horizontal, parent), m_list(new QTreeWidget), m_details(new QPlainTextEdit)
+    : QSplitter(Qt::Vertical, parent), m_list(new QTreeWidget), m_details(new QPlainTextEdit)
 {
     m_list->setObjectName(QStringLiteral("programChecks"));
     m_list->setColumnCount(3);
@@ -27,13 +27,15 @@ CheckListView::CheckListView(QWidget *parent)
     addWidget(m_list);
     addWidget(m_details);
     setChildrenCollapsible(false);
-    setSizes({490, 470});
+    setSizes({300, 200});
     connect(m_list, &QTreeWidget::currentItemChanged, this, &CheckListView::showDetails);
     refresh();
 }
 
-void CheckListView::clearResults()
+void CheckListView::reset(const QList<ProgramCheck> &checks)
 {
+    for (const ProgramCheck check : programChecks())
+        m_list->topLevelItem(int(check))->setHidden(!checks.contains(check));
     m_results.clear();
     m_firstFailure.reset();
     m_list->setCurrentItem(nullptr);

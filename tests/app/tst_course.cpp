@@ -1,0 +1,188 @@
+#include "classresults/classsheets.h"
+#include "files/damagedfile.h"
+#include "i18n/language.h"
+#include "lessons/course.h"
+#include "lessons/lessonreader.h"
+#include "program/programstage.h"
+#include "progress/coursestatus.h"
+#include "progress/progressfile.h"
+#include "progress/progressmerge.h"
+#include "progress/report.h"
+#include "support/labtest.h"
+#include "support/storedfiles.h"
+
+#include <QTemporaryDir>
+
+#include <algorithm>
+
+using namespace retrylab;
+
+/// The core path, and the coding stages in progress files, hand-ins and class results.
+class TestCourse : public QObject
+{
+    Q_OBJECT
+    const QDateTime m_at = QDateTime::fromSecsSinceEpoch(1'800'000'000).toUTC();
+    const QList<Lesson> m_lessons = readLessons(builtInLessons()).lessons;
+
+    Progress withCode(const QString &code, const QStringList &stages, int seconds = 0) const
+    {
+        Progress progress;
+        progress.handler = SavedHandler{code, stages, m_at.addSecs(seconds)};
+        return progress;
+    }
+    HandIn handIn(const Progress &progress, const QString &name = {}) const { return handInOf(m_lessons, progress, name, m_at); }
+
+private Q_SLOTS:
+    void init() { failOnWarnings(); }
+    void cleanup() { Language::use("en"); }
+
+    void corePathTakesAboutTwoHours()
+    {
+        const Course &course = builtInCourse();
+        QStringList ids, stages;
+        int minutes = 0;
+        for (const CourseItem &item : course.coreItems()) {
+            QVERIFY2(course.stage(item.id) || std::ranges::count(m_lessons, item.id, &Lesson::id) == 1, qPrintable(item.id));
+            QVERIFY(item.minutes > 0 && !ids.contains(item.id));
+            ids << item.id;
+            minutes += item.minutes;
+        }
+        QVERIFY(ids.size() + 1 <= 25); // With the summary.
+        QVERIFY(minutes >= 110 && minutes <= 130);
+        for (const ProgramStage stage : programStages())
+            stages << programStageId(stage);
+        for (const QStringList &required : {stages, course.chapterExercises}) {
+            QStringList found = ids;
+            found.removeIf([&required](const QString &id) { return !required.contains(id); });
+            QCOMPARE(found, required);
+        }
+        QCOMPARE(course.order().size(), m_lessons.size() + stages.size());
+    }
+
+    void textsExistInBothLanguages()
+    {
+        for (const QString &language : Language::all()) {
+            Language::use(language);
+            for (const ProgramStage stage : programStages()) {
+                const CourseStage &item = builtInCourse().stages[int(stage)];
+                QCOMPARE(item.id, programStageId(stage));
+                QCOMPARE(item.text.title(), programStageTitle(stage));
+                QVERIFY(item.text.body().contains("**"));
+            }
+            for (const CoursePart &part : builtInCourse().core)
+                QVERIFY(!part.text.title().isEmpty() && !part.text.body().trimmed().isEmpty());
+        }
+    }
+
+    void statusCountsStagesAndPractice()
+    {
+        Progress progress = withCode("pass", {"replay"});
+        progress.improve("43-the-slow-letter", "break", {"drop", "1", true, 0, m_at});
+        progress.improve("41-one-kill-two-jobs", "break", {"kill", "1", true, 0, m_at});
+        progress.note("01-first-request", "first", {"1,1", "1,1", true, 0, m_at}); // Only one of its questions.
+        const CourseStatus status = courseStatusOf(m_lessons, progress);
+        QCOMPARE(status.coreDone(), 2);
+        QCOMPARE(status.practiceDone, 1);
+        QCOMPARE(status.left[0].id, "01-first-request");
+        QCOMPARE(status.left[2].title, "Stage 2: Conflict");
+        QCOMPARE(status.minutesLeft, courseStatusOf(m_lessons, {}).minutesLeft - 14);
+    }
+
+    void theCodeThatPassedMostIsKept()
+    {
+        Progress progress = withCode("two", {"replay", "conflict"});
+        mergeProgress(progress, withCode("broken", {}, 10));
+        mergeProgress(progress, withCode("older", {"replay", "conflict"}, -10));
+        mergeProgress(progress, {});
+        QCOMPARE(progress.handler->code, "two");
+        const Progress tidied = withCode("tidied", {"replay", "conflict"}, 20);
+        QCOMPARE(changedLessons(tidied, progress), tidied);
+        mergeProgress(progress, tidied);
+        QCOMPARE(progress, tidied);
+        QVERIFY(changedLessons(tidied, progress).isEmpty());
+    }
+
+    void newVersionsAreWrittenOnlyWithCode()
+    {
+        const QByteArray old = R"({"format": 4, "lessons": [{"lesson": "41-one-kill-two-jobs", "answers": [],
+            "activity": [{"question": "break", "attempts": 2, "hints": 1, "viewedSolution": false}]}]})";
+        auto progress = Progress::fromJson(old, {});
+        QVERIFY(progress && !progress->handler);
+        QCOMPARE(progress->activity["41-one-kill-two-jobs"]["break"].attempts, 2);
+        QVERIFY(progress->toJson().contains("\"format\": 4") && handIn(*progress).toJson().contains("\"version\":3"));
+        progress->handler = withCode("pass", {"race"}).handler;
+        QVERIFY(progress->toJson().contains("\"format\": 5") && handIn(*progress).toJson().contains("\"version\":4"));
+        for (const char *stages : {"\"rice\"", "\"race\", \"race\"", "4"})
+            QVERIFY2(!Progress::fromJson(progress->toJson().replace("\"race\"", stages), {}), stages);
+    }
+
+    void damageCostsOnlyTheDamagedPart()
+    {
+        const QTemporaryDir folder;
+        const QString path = folder.filePath("progress.json");
+        Progress good = withCode(R"(x = {"lessons": [{"lesson": "b"}]} # mine)", {"replay"});
+        good.note("a", "q", {"my answer", "1", true, 0, m_at});
+        const auto recover = [&](const char *text, bool hasBackup) {
+            QFile::remove(backupPathOf(path));
+            if (hasBackup)
+                stored::write(backupPathOf(path), good.toJson());
+            stored::write(path, good.toJson().replace(text, "\xff"));
+            return ProgressFile(path).sync();
+        };
+        QCOMPARE(recover("my answer", false).progress.handler, good.handler);
+        QCOMPARE(recover("mine", true).progress, good);
+        for (const char *text : {"mine", "handler", "replay"}) {
+            const auto state = recover(text, false);
+            QVERIFY2(!state.progress.handler && state.progress.lessons == good.lessons, text);
+            QVERIFY2(state.damage && state.damage->text().contains("Test your code again"), text);
+        }
+    }
+
+    void handInShowsCodeAndWhatIsLeftInCourseOrder()
+    {
+        const QString code = "if a < b:  # </pre><b>%1\n    s = '```'\n";
+        Progress progress = withCode(code, {"replay", "crash"});
+        progress.improve("41-one-kill-two-jobs", "break", {"kill", "1", true, 0, m_at});
+        progress.improve("47b-a-fast-commit", "break", {"kill", "1", true, 0, m_at});
+        progress.improve("56-three-jobs-one-kill", "break", {"kill", "1", true, 0, m_at});
+        const QString html = reportHtml(m_lessons, handIn(progress)), markdown = reportMarkdown(m_lessons, handIn(progress));
+        QVERIFY(html.contains(code.toHtmlEscaped()) && html.count("</pre>") == 1);
+        QVERIFY(markdown.contains("\n````python\n" + code + "````\n"));
+        for (const QString &report : {html, markdown}) {
+            qsizetype at = 0;
+            for (const char *text : {"Core path: 3 of 24 done", "Not done: A request and its retry;", "Optional practice: 2 of",
+                                     "Stage 1: Replay (passed)", "Stage 2: Conflict (not passed)", "Three jobs, one kill",
+                                     "One kill, two jobs", "kill a process", "A fast COMMIT", "cut the power"}) {
+                at = report.indexOf(text, at);
+                QVERIFY2(at >= 0, text);
+            }
+            QVERIFY(!report.sliced(at).contains("kill a process"));
+            const auto read = readHandIn(report.toUtf8(), {});
+            QVERIFY(read && read->isAsWritten);
+            QCOMPARE(read->progress.handler, progress.handler);
+        }
+    }
+
+    void classTableShowsClaimedStages()
+    {
+        const QTemporaryDir folder;
+        const auto submit = [&](const QString &file, const HandIn &one) {
+            stored::write(folder.filePath(file), reportHtml(m_lessons, one).toUtf8());
+        };
+        HandIn later = handIn(withCode("on another computer", {"replay"}), "Ada");
+        later.at = m_at.addDays(1);
+        submit("a1.html", handIn(withCode("pass", {"replay", "power_cut"}), "Ada"));
+        submit("a2.html", later);
+        submit("b.html", handIn({}, "Bo"));
+        const auto classroom = readClassroom(folder.path(), m_lessons);
+        QVERIFY(classroom);
+        const Sheet sheet = learnersSheet(*classroom, m_lessons);
+        QCOMPARE(sheet.columns[5].key, "stages_claimed");
+        QCOMPARE(sheet.rows.size(), 2);
+        QCOMPARE(sheet.rows[0].mid(5), (QVariantList{2, "Replay; Power cut"}));
+        QCOMPARE(sheet.rows[1].mid(5), (QVariantList{0, ""}));
+    }
+};
+
+RETRYLAB_TEST(TestCourse)
+#include "tst_course.moc"

@@ -1,0 +1,90 @@
+#include "coding/handlertest.h"
+#include "support/labtest.h"
+#include "support/programtest.h"
+#include "support/sample.h"
+#include "support/stagesolution.h"
+
+#include <QSqlDatabase>
+#include <QSqlQuery>
+
+using namespace retrylab;
+
+/// The coding stages: their hints, and what a test of one stage runs.
+class TestStages : public QObject
+{
+    Q_OBJECT
+
+    static HandlerTest run(const QString &code, ProgramStage stage, const TestObserver &observer = {})
+    {
+        return testStage(code, stage, observer);
+    }
+
+private Q_SLOTS:
+    void init() { failOnWarnings(); }
+
+    void eachHintIsNeededAndEnough_data()
+    {
+        QTest::addColumn<int>("hints");
+        Sample sample = Sample::of({"0", "1"});
+        for (int hints = 0; hints <= programStages().size(); ++hints)
+            sample.newRow(QString::number(hints)) << hints;
+    }
+    /// With the hints of the earlier stages, exactly those pass.
+    SAMPLED void eachHintIsNeededAndEnough()
+    {
+        QFETCH(int, hints);
+        QString code = codeAfterHints(hints);
+        if (hints == 3 || hints == 4) // Otherwise the primary key decides the race, with or without the hint.
+            code.replace("INSERT INTO requests", "INSERT OR REPLACE INTO requests");
+        const HandlerTest test = run(code, programStages().value(hints, ProgramStage::PowerCut));
+        QVERIFY2(test.stagesWith(CheckResult::Status::Passed) == programStages().first(hints),
+                 qPrintable(problemsOf(test.report)));
+        QCOMPARE(test.stagesWith(CheckResult::Status::Failed), programStages().mid(hints, 1));
+        QVERIFY(!test.report.trouble);
+    }
+
+    /// The task of that stage says so.
+    FULL_ONLY void primaryKeyAlonePassesTheRace()
+    {
+        QCOMPARE(run(codeAfterHints(3), ProgramStage::Race).stagesWith(CheckResult::Status::Passed), programStages().first(4));
+    }
+
+    /// The conflict check runs before the scope check, and fails too.
+    void reportsTheEarliestStageAndStops()
+    {
+        QString code = codeAfterHints(1);
+        code.replace("WHERE scope=? AND", "WHERE ? IS NOT NULL AND");
+        const HandlerTest test = run(code, ProgramStage::Conflict);
+        QCOMPARE(test.firstFailure().value_or(ProgramFailure()).check, ProgramCheck::OtherScope);
+        QCOMPARE(test.report.resultOf(ProgramCheck::SpecialText).status, CheckResult::Status::NotRun);
+    }
+
+    void findsAnExceptionInARetry()
+    {
+        QString code = codeAfterHints(1);
+        code.replace("old[1]", "old[2]");
+        const ProgramException exception = run(code, ProgramStage::Replay).exception.value_or(ProgramException());
+        QCOMPARE(exception.message, "IndexError: tuple index out of range");
+        QVERIFY(code.split(u'\n').value(exception.place.line - 1).contains("old[2]"));
+    }
+
+    void schemaIsTheRealOne()
+    {
+        const QTemporaryDir folder;
+        QVERIFY(requestfile::create(folder.filePath("lab.sqlite"), Journal::Delete));
+        QString real;
+        {
+            QSqlDatabase database = QSqlDatabase::addDatabase("QSQLITE", "schema");
+            database.setDatabaseName(folder.filePath("lab.sqlite"));
+            QVERIFY(database.open());
+            for (QSqlQuery rows("SELECT sql FROM sqlite_master WHERE sql IS NOT NULL", database); rows.next();)
+                real += rows.value(0).toString() + u';';
+        }
+        QSqlDatabase::removeDatabase("schema");
+        const QRegularExpression space("\\s");
+        QCOMPARE(handlerSchema().remove(space), real.remove(space));
+    }
+};
+
+RETRYLAB_TEST(TestStages)
+#include "tst_stages.moc"

@@ -1,0 +1,38 @@
+#pragma once
+
+#include "coding/stagetext.h"
+
+namespace retrylab {
+
+/// The starter after following the last hint of each of the first `stages` stages.
+inline QString codeAfterHints(int stages)
+{
+    const auto hint = [](ProgramStage stage) { return stageText(stage).code.split(u'\n'); };
+    QStringList lines = starterCode().split(u'\n');
+    const auto lineWith = [&lines](const char *text) { return lines.indexOf(lines.filter(QLatin1String(text)).value(0)); };
+    const auto insert = [&lines](qsizetype at, const QStringList &added) { lines = lines.first(at) + added + lines.sliced(at); };
+    if (stages >= 1) {
+        const qsizetype at = lineWith("job = db.execute");
+        const QStringList job = lines.sliced(at, 3);
+        lines.remove(at, job.size());
+        insert(at, hint(ProgramStage::Replay));
+        const qsizetype placeholder = lineWith("# job = ...");
+        lines.removeAt(placeholder);
+        insert(placeholder, job);
+    }
+    if (stages >= 2)
+        insert(lineWith("if old:"), hint(ProgramStage::Conflict));
+    if (stages >= 3) {
+        lines.insert(lineWith("job = db.execute"), hint(ProgramStage::Crash).constFirst());
+        lines.insert(lineWith("return f\"NEW"), hint(ProgramStage::Crash).constLast());
+    }
+    if (stages >= 4) {
+        lines.removeAt(lineWith("\"BEGIN\""));
+        lines.insert(lineWith("old = "), hint(ProgramStage::Race).constFirst());
+    }
+    if (stages >= 5)
+        lines[lineWith("synchronous=OFF")] = hint(ProgramStage::PowerCut).constFirst();
+    return lines.join(u'\n');
+}
+
+} // namespace retrylab

@@ -1,0 +1,544 @@
+#include "coding/sourcefile.h"
+#include "coding/sourcetext.h"
+#include "codingpage/codeeditor.h"
+#include "codingpage/codingpage.h"
+#include "codingpage/playbacktimeline.h"
+#include "codingpage/versiondialog.h"
+#include "files/atomicwrite.h"
+#include "i18n/language.h"
+#include "platform/termination.h"
+#include "program/newprogram.h"
+#include "support/labtest.h"
+#include "support/sample.h"
+#include "support/stagesolution.h"
+#include "widgets/elidedlabel.h"
+#include "widgets/theme.h"
+
+#include <QApplication>
+#include <QCheckBox>
+#include <QClipboard>
+#include <QDir>
+#include <QFileDialog>
+#include <QInputMethodEvent>
+#include <QLineEdit>
+#include <QListWidget>
+#include <QMenu>
+#include <QPushButton>
+#include <QScopeGuard>
+#include <QSettings>
+#include <QSignalSpy>
+#include <QSlider>
+#include <QTableWidget>
+#include <QTextBrowser>
+#include <QTimer>
+#include <QTreeWidget>
+
+#include <future>
+
+using namespace retrylab;
+
+/// The page on which a student writes a handler: its editor, its file, the stages and programs outside the course.
+class TestCodingPage : public QObject
+{
+    Q_OBJECT
+
+    std::unique_ptr<QTemporaryDir> m_folder;
+    std::unique_ptr<CodingPage> m_page;
+
+    template<typename T>
+    T *find(const char *name) const
+    {
+        return m_page->findChild<T *>(name);
+    }
+    CodeEditor &editor(const char *pane = "courseSource") const
+    {
+        return *find<QWidget>(pane)->findChild<CodeEditor *>("codeEditor");
+    }
+    QString title() const { return find<QLabel>("codingTitle")->text(); }
+    QString detail() const { return find<QLabel>("codingDetail")->text(); }
+    QString statusLine() const { return static_cast<ElidedLabel *>(find<QLabel>("codingStatus"))->text(); }
+    QString notice() const { return find<QWidget>("courseSource")->findChild<QLabel *>("sourceNotice")->text(); }
+    QString result() const { return find<QPlainTextEdit>("codingResult")->toPlainText(); }
+    QString story() const { return find<QPlainTextEdit>("programStory")->toPlainText(); }
+    QString task() const { return find<QTextBrowser>("codingTask")->toPlainText(); }
+    QTreeWidget *checks() const { return find<QTreeWidget>("programChecks"); }
+    QString status(ProgramCheck check) const { return checks()->topLevelItem(int(check))->text(0); }
+    /// The line of the call that executes this SQL.
+    int statementLine(const QString &sql) const
+    {
+        const QString code = editor().code();
+        return int(code.left(code.lastIndexOf("db.execute", code.indexOf(sql))).count(u'\n')) + 1;
+    }
+    QString rowCounts() const
+    {
+        return QString("%1 %2")
+            .arg(find<QTableWidget>("playbackTable0")->rowCount())
+            .arg(find<QTableWidget>("playbackTable1")->rowCount());
+    }
+    QStringList timelineTexts() const { return m_page->findChild<PlaybackTimeline *>()->scene().texts(); }
+    /// Steps from the start of the run, by keyboard, to the first event with this text.
+    bool stepTo(const QString &text) const
+    {
+        auto *slider = find<QSlider>("playbackPosition");
+        QTest::keyClick(slider, Qt::Key_Home);
+        while (!find<QLabel>("playbackCaption")->text().contains(text) && slider->value() < slider->maximum())
+            QTest::keyClick(slider, Qt::Key_Right);
+        return find<QLabel>("playbackCaption")->text().contains(text);
+    }
+    static QString path() { return SourceFile::ofCourse().path; }
+    static QString stored(const QString &file = path())
+    {
+        const auto bytes = readSourceBytes(file);
+        return bytes ? QString::fromUtf8(*bytes) : QString();
+    }
+    void click(const char *name) const
+    {
+        const auto buttons = m_page->findChildren<QPushButton *>(name);
+        const auto shown = std::ranges::find_if(buttons, &QWidget::isVisible);
+        QVERIFY2(shown != buttons.end(), name);
+        QTest::mouseClick(*shown, Qt::LeftButton);
+    }
+    void openPage()
+    {
+        m_page = std::make_unique<CodingPage>();
+        m_page->resize(1024, 700);
+        m_page->show();
+        QVERIFY(QTest::qWaitForWindowActive(m_page.get()));
+    }
+    void openStage(ProgramStage stage = ProgramStage::Replay)
+    {
+        m_page->showStage(stage);
+        m_page->setFocus();
+        QTRY_VERIFY2(statusLine().contains(QRegularExpression("Python.* · saved")), qPrintable(statusLine()));
+    }
+    void testCode(const QString &code)
+    {
+        editor().replaceCode(code);
+        m_page->test();
+        QTRY_VERIFY_WITH_TIMEOUT(!m_page->isTesting(), 120'000);
+    }
+    void testCommandText(const QString &command)
+    {
+        m_page->showOwnProgram();
+        auto *line = find<QLineEdit>("programCommand");
+        line->selectAll();
+        QTest::keyClicks(line, command);
+        QTest::keyClick(line, Qt::Key_Return);
+    }
+    void keepPicture(const QString &name, QWidget *widget = nullptr) const
+    {
+        QCoreApplication::processEvents();
+        if (const QString pictures = qEnvironmentVariable("RETRYLAB_PICTURES"); !pictures.isEmpty())
+            (widget ? widget : m_page.get())->grab().save(pictures + "/coding-" + name + ".png");
+    }
+
+private Q_SLOTS:
+    void initTestCase()
+    {
+        QCoreApplication::setOrganizationName("retrylab-test");
+        QCoreApplication::setApplicationName("retrylab-test");
+        QSettings::setDefaultFormat(QSettings::IniFormat);
+    }
+    void init()
+    {
+        failOnWarnings();
+        m_folder = std::make_unique<QTemporaryDir>();
+        qputenv("XDG_DATA_HOME", m_folder->path().toUtf8());
+        QSettings::setPath(QSettings::IniFormat, QSettings::UserScope, m_folder->path());
+        Language::use("en");
+        applyScheme(Scheme::Light);
+        openPage();
+    }
+    void cleanup() { m_page.reset(); }
+
+    void indentsLikeAPythonEditor()
+    {
+        openStage();
+        editor().selectAll();
+        QTest::keyClicks(&editor(), "a(\r'(',\rb(c),\rd).e\rf");
+        QCOMPARE(editor().code(), "a(\n    '(',\n    b(c),\n    d).e\nf");
+        editor().selectAll();
+        QTest::keyClicks(&editor(), "if a:\rb\rreturn c\rd\r\t\te\r\bf");
+        QCOMPARE(editor().code(), "if a:\n    b\n    return c\nd\n        e\n    f");
+        editor().selectAll();
+        QTest::keyClick(&editor(), Qt::Key_Backtab, Qt::ShiftModifier);
+        QCOMPARE(editor().code(), "if a:\nb\nreturn c\nd\n    e\nf");
+        QTest::keyClick(&editor(), Qt::Key_Tab);
+        QCOMPARE(editor().code(), "    if a:\n    b\n    return c\n    d\n        e\n    f");
+        QTest::keyClick(&editor(), Qt::Key_Z, Qt::ControlModifier);
+        QCOMPARE(editor().code(), "if a:\nb\nreturn c\nd\n    e\nf");
+        QVERIFY(editor().hasFocus() && statusLine().contains("Esc"));
+        QTest::keyClick(&editor(), Qt::Key_Escape);
+        QTest::keyClick(&editor(), Qt::Key_Tab);
+        QVERIFY(!editor().hasFocus());
+    }
+
+    void composingSurvivesAutosave()
+    {
+        openStage();
+        QTest::keyClicks(&editor(), "# ");
+        QInputMethodEvent composing("하", {});
+        QCoreApplication::sendEvent(&editor(), &composing);
+        QTRY_VERIFY(stored().startsWith("# \"\"\""));
+        applyScheme(Scheme::Dark);
+        QCoreApplication::processEvents();
+        QCOMPARE(editor().textCursor().block().layout()->preeditAreaText(), "하");
+        QInputMethodEvent committed;
+        committed.setCommitString("한");
+        QCoreApplication::sendEvent(&editor(), &committed);
+        QTRY_VERIFY(stored().startsWith("# 한\"\"\""));
+    }
+
+    void marksScrollIntoViewAndGoWithAnEdit()
+    {
+        openStage();
+        editor().replaceCode(QString("x = 1\n").repeated(200));
+        const auto topOf = [this](int line) {
+            return editor().cursorRect(QTextCursor(editor().document()->findBlockByNumber(line - 1))).top();
+        };
+        editor().setMarks({{150, LineMark::Kind::Fault, "✕ killed"}, {150, LineMark::Kind::OtherProcess, "process 2"}, {999}});
+        QCOMPARE(editor().marks().size(), 2);
+        QVERIFY(topOf(150) >= 0 && topOf(151) <= editor().viewport()->height());
+        QVERIFY(topOf(151) - topOf(150) >= 3 * (topOf(150) - topOf(149)));
+        applyScheme(Scheme::Dark);
+        keepPicture("marks");
+        QCOMPARE(editor().marks().size(), 2);
+        QTest::keyClick(&editor(), 'y');
+        QVERIFY(editor().marks().isEmpty());
+    }
+
+    void followsOutsideEdits()
+    {
+        openStage();
+        QCOMPARE(stored(), starterCode());
+        for (const char *text : {"first\n", "second\n"}) { // Each replaces the file by a rename.
+            QVERIFY(writeWhole(path(), text));
+            QTRY_COMPARE(editor().code(), text);
+        }
+        editor().undo();
+        QTRY_COMPARE(stored(), "first\n");
+        QVERIFY(QFile::remove(path()));
+        QTRY_COMPARE(stored(), "first\n");
+    }
+
+    void keepsBothSidesAndRestores()
+    {
+        openStage();
+        editor().replaceCode("mine\n");
+        QVERIFY(writeWhole(path(), "theirs\n"));
+        QTRY_VERIFY(notice().contains("kept as a version"));
+        QCOMPARE(stored(), "mine\n");
+        keepPicture("conflict");
+        for (const auto &[key, expected] :
+             {std::pair(Qt::Key_Home, QString("theirs\n")), std::pair(Qt::Key_End, starterCode())}) {
+            click("showVersions");
+            QTRY_VERIFY(m_page->findChild<VersionDialog *>());
+            auto *dialog = m_page->findChild<VersionDialog *>();
+            QTest::keyClick(dialog->findChild<QListWidget *>(), key);
+            QCOMPARE(dialog->findChild<CodeEditor *>()->code(), expected);
+            keepPicture("versions", dialog);
+            click("restoreVersion");
+            QTRY_COMPARE(stored(), expected);
+            QTRY_VERIFY(!m_page->findChild<VersionDialog *>());
+        }
+        QCOMPARE(std::ranges::count(SourceFile::ofCourse().versions.list(), QByteArray("mine\n"), &SourceVersion::bytes), 1);
+    }
+
+    void savesAtTerminationAndAtQuit()
+    {
+        openStage();
+        editor().replaceCode("terminated\n");
+        auto terminated = std::async(std::launch::async, [] {
+            runTerminationHandler();
+            return stored();
+        });
+        QTRY_VERIFY(terminated.wait_for(std::chrono::seconds(0)) == std::future_status::ready);
+        QCOMPARE(terminated.get(), "terminated\n");
+        editor().replaceCode("quit\n");
+        m_page.reset();
+        QCOMPARE(stored(), "quit\n");
+    }
+
+    void reportsAFailedSaveAndKeepsTheText()
+    {
+        openStage();
+        QVERIFY(QFile::remove(path()) && QDir().mkdir(path()));
+        editor().replaceCode("mine\n");
+        QTRY_VERIFY(statusLine().contains("not saved"));
+        QVERIFY2(notice().contains("submit.py"), qPrintable(notice()));
+        m_page.reset();
+        QCOMPARE(SourceFile::ofCourse().versions.list().value(0).bytes, "mine\n");
+    }
+
+    void offeredCodeNeverReplacesWork()
+    {
+        openStage();
+        m_page->offerCode("imported\n");
+        QTRY_COMPARE(stored(), "imported\n");
+        m_page->offerCode("older\n");
+        QTRY_COMPARE(SourceFile::ofCourse().versions.list().value(0).bytes, "older\n");
+        QCOMPARE(editor().code(), "imported\n");
+        m_page.reset();
+        QVERIFY(QFile::remove(path()));
+        openPage();
+        m_page->offerCode("stored\n");
+        openStage();
+        QCOMPARE(stored(), "stored\n");
+    }
+
+    void hintsComeOneAtATime()
+    {
+        openStage();
+        keepPicture("start");
+        for (const char *text : {"Hint 1 of 3", "Hint 2 of 3", "SELECT payload, result"}) {
+            QVERIFY(!task().contains(text));
+            click("codingHint");
+            QVERIFY(task().contains(text));
+        }
+        click("showSchema");
+        QVERIFY(find<QWidget>("courseSource")->findChild<QLabel *>("handlerSchema")->isVisible());
+        keepPicture("hints");
+        Language::use("ko");
+        applyScheme(Scheme::Dark);
+        QTRY_VERIFY(stored().contains("요청") && task().contains("힌트"));
+        keepPicture("korean");
+        QVERIFY(m_page->minimumSizeHint().width() <= 1024);
+    }
+
+    void fromASyntaxErrorToTheNextStage()
+    {
+        QSignalSpy tested(m_page.get(), &CodingPage::tested), next(m_page.get(), &CodingPage::nextRequested);
+        openStage();
+        testCode("import sys\nif sys.argv\n    pass\n");
+        QCOMPARE(title(), "Line 2 has an error.");
+        QCOMPARE(editor().marks().value(0).line, 2);
+        QVERIFY(editor().marks().value(0).label.contains("SyntaxError"));
+        click("showOutput");
+        QVERIFY(find<QPlainTextEdit>("programOutput")->toPlainText().contains("if sys.argv"));
+        keepPicture("syntax");
+
+        testCode(starterCode());
+        QCOMPARE(title(), "A retry creates a duplicate job.");
+        QCOMPARE(find<QPushButton>("stage1")->text(), "✕ 1 Replay");
+        QVERIFY(!find<QPushButton>("codingNext")->isVisible());
+        keepPicture("failed");
+
+        testCode(codeAfterHints(1));
+        QCOMPARE(find<QPushButton>("stage1")->text(), "✓ 1 Replay");
+        QCOMPARE(stored(), codeAfterHints(1));
+        QCOMPARE(tested.size(), 3);
+        QCOMPARE(tested.constLast()[0].toString(), codeAfterHints(1));
+        QCOMPARE(tested.constLast()[1].value<QList<ProgramStage>>(), {ProgramStage::Replay});
+        QTRY_COMPARE(SourceFile::ofCourse().versions.list().value(0).description(), "✓ Passed: Replay");
+        keepPicture("passed");
+        QTest::keyClicks(&editor(), "#");
+        QCOMPARE(title(), "The code has changed. Press F5 to test it.");
+        editor().undo();
+        QCOMPARE(title(), "A retry now returns the first result.");
+        click("codingNext");
+        QCOMPARE(next.size(), 1);
+
+        openStage(ProgramStage::Conflict);
+        testCode(starterCode());
+        QVERIFY2(detail().startsWith("Stage 1 (Replay) no longer passes."), qPrintable(detail()));
+    }
+
+    FULL_ONLY void showsTheCrashAndThenItsSurvival()
+    {
+        m_page->resize(1366, 700);
+        openStage(ProgramStage::Crash);
+        testCode(codeAfterHints(2));
+        const int record = statementLine("INTO requests"), job = statementLine("INTO jobs");
+        QCOMPARE(title(), QString("A crash before line %1 creates a duplicate job.").arg(record));
+        QVERIFY2(detail().contains(QString("Line %1 had already committed").arg(job)), qPrintable(detail()));
+        QTRY_COMPARE(editor().marks(), (QList<LineMark>{{record, LineMark::Kind::Fault, "✕ killed before this line"}}));
+        QCOMPARE(find<QPushButton>("stage2")->text(), "✓ 2 Conflict");
+        QCOMPARE(rowCounts(), "2 1");
+        QVERIFY(timelineTexts().contains("killed") && timelineTexts().contains("NEW 2"));
+        keepPicture("crash");
+
+        QVERIFY(stepTo("INSERT INTO jobs"));
+        QCOMPARE(editor().marks(), (QList<LineMark>{{job, LineMark::Kind::Current}}));
+        QCOMPARE(rowCounts(), "1 0");
+
+        testCode(codeAfterHints(3));
+        QTRY_COMPARE(editor().marks().value(0).line, statementLine("INTO requests"));
+        QCOMPARE(editor().marks().value(0).kind, LineMark::Kind::Fault);
+        QCOMPARE(rowCounts(), "1 1");
+        keepPicture("survived");
+        QVERIFY(stepTo("is killed"));
+        QCOMPARE(rowCounts(), "0 0");
+    }
+
+    FULL_ONLY void showsBothProcessesOfARace()
+    {
+        openStage(ProgramStage::Race);
+        testCode(codeAfterHints(3).replace("INSERT INTO requests", "INSERT OR IGNORE INTO requests"));
+        QVERIFY2(title().startsWith("A race at line"), qPrintable(title()));
+        QTRY_VERIFY(find<QSlider>("playbackPosition")->isVisible());
+        keepPicture("race");
+        QVERIFY(stepTo("is paused"));
+        for (int i = 0; i < 2; ++i) // The second request, and its first statement.
+            QTest::keyClick(find<QSlider>("playbackPosition"), Qt::Key_Right);
+        const QList<LineMark> marks = editor().marks();
+        QCOMPARE(marks.size(), 2);
+        QCOMPARE(marks[0].label + u'/' + marks[1].label, "process 1: paused/process 2");
+        QCOMPARE(marks[1].kind, LineMark::Kind::OtherProcess);
+        const auto restore = qScopeGuard([] { Language::use("en"); });
+        Language::use("ko");
+        QTRY_VERIFY(editor().marks().value(0).label.contains("일시 정지"));
+        keepPicture("race-korean");
+    }
+
+    FULL_ONLY void showsThePowerCutAndThenItsSurvival()
+    {
+        openStage(ProgramStage::PowerCut);
+        testCode(codeAfterHints(4));
+        QCOMPARE(title(), "A power cut loses an acknowledged job.");
+        QTRY_VERIFY(find<QSlider>("playbackPosition")->isVisible());
+        QCOMPARE(rowCounts(), "0 0");
+        QCOMPARE(editor().marks().value(0).line, statementLine("COMMIT"));
+        keepPicture("power");
+        QVERIFY(stepTo("Reply: NEW 1"));
+        QCOMPARE(rowCounts(), "1 1");
+        testCode(codeAfterHints(4).replace("synchronous=OFF", "synchronous=FULL"));
+        QVERIFY2(detail().contains("only synchronous=EXTRA"), qPrintable(detail()));
+        QTRY_VERIFY(find<QSlider>("playbackPosition")->isVisible());
+        QVERIFY(stepTo("The power fails"));
+        QCOMPARE(rowCounts(), "1 1");
+    }
+
+    void cancelEndsTheProgram()
+    {
+        const QSignalSpy tested(m_page.get(), &CodingPage::tested);
+        openStage();
+        editor().replaceCode("while True: pass\n");
+        m_page->test();
+        QTRY_VERIFY(!childProcesses().isEmpty());
+        keepPicture("testing");
+        click("cancelTest");
+        QVERIFY(!m_page->isTesting());
+        QTRY_VERIFY(childProcesses().isEmpty());
+        QVERIFY(tested.isEmpty());
+    }
+
+    void worksWithoutPython()
+    {
+        const QSignalSpy next(m_page.get(), &CodingPage::nextRequested);
+        {
+            const auto restorePath = qScopeGuard([old = qgetenv("PATH")] { qputenv("PATH", old); });
+            qputenv("PATH", m_folder->path().toUtf8());
+            openStage();
+            testCode("edited\n");
+            QCOMPARE(title(), "Install Python to test your code.");
+            QCOMPARE(stored(), "edited\n");
+            click("openInEditor");
+            QTRY_VERIFY(notice().contains(path()));
+            click("sourceNoticeAction");
+            QCOMPARE(QGuiApplication::clipboard()->text(), path());
+            keepPicture("no-python");
+            click("codingNext");
+            QCOMPARE(next.size(), 1);
+        }
+        click("lookForPython");
+        QTRY_VERIFY(statusLine().startsWith("Python 3"));
+    }
+
+    void ownProgramSelectsItsFirstFailure()
+    {
+        const QString source = m_folder->filePath("wrong.py");
+        QVERIFY(QFile::copy(RETRYLAB_SOURCE_DIR "/tests/programs/wrong.py", source));
+        m_page->showOwnProgram();
+        QVERIFY(detail().contains("your permissions"));
+        QCOMPARE(checks()->topLevelItemCount(), programChecks().size());
+        testCommandText("python3 -S " + source + " each-alone");
+        QCOMPARE(title(), "Testing…");
+        QTRY_COMPARE_WITH_TIMEOUT(status(ProgramCheck::Kill), "✗ failed", 120'000);
+        QVERIFY2(story().contains("duplicate") && story().contains("wrong.py:") && story().contains("See the lesson"),
+                 qPrintable(story()));
+        QTRY_VERIFY_WITH_TIMEOUT(!m_page->isTesting(), 120'000);
+        QCOMPARE(title(), "A crash before line 32 creates a duplicate job.");
+        QCOMPARE(checks()->findItems("✗ failed", Qt::MatchExactly).size(), 2);
+        QCOMPARE(status(ProgramCheck::Replay), "✓ passed");
+        QCOMPARE(status(ProgramCheck::Random), "– not run");
+        QCOMPARE(editor("ownSource").code(), stored(source));
+        QTRY_COMPARE(editor("ownSource").marks().size(), 1);
+        QVERIFY(QSettings().value("ownProgram").toString().endsWith("each-alone"));
+        click("showChecks");
+        keepPicture("own");
+        checks()->setCurrentItem(checks()->topLevelItem(int(ProgramCheck::KillSequences)));
+        QVERIFY2(story().contains("must pass first"), qPrintable(story()));
+        testCommandText("no-such-program");
+        QTRY_VERIFY2(detail().contains("no-such-program"), qPrintable(detail()));
+        QVERIFY(!editor("ownSource").isVisible() && !QFile::exists(path()));
+    }
+
+    FULL_ONLY void ownProgramIsSavedBeforeItsTest()
+    {
+        const QString source = m_folder->filePath("submit.sh"), right = m_folder->filePath("right.sh");
+        QVERIFY(makeProgram("shell", source, ProgramTemplate::Starter) && makeProgram("shell", right));
+        testCommandText("sh " + source);
+        QTRY_VERIFY_WITH_TIMEOUT(!m_page->isTesting(), 120'000);
+        QCOMPARE(status(ProgramCheck::Replay), "✗ failed");
+        QCOMPARE(status(ProgramCheck::PowerCut), "– not run");
+        QTRY_VERIFY(timelineTexts().contains("commit") && timelineTexts().contains("NEW 2")); // Without source lines.
+        editor("ownSource").replaceCode(stored(right));
+        m_page->test();
+        QCOMPARE(status(ProgramCheck::Replay), "");
+        QTRY_VERIFY_WITH_TIMEOUT(!m_page->isTesting(), 120'000);
+        QCOMPARE(title(), "No check failed.");
+        const QStringList lines = result().split(u'\n');
+        QCOMPARE(lines.constFirst(), QString("%1 passed, 0 failed, 0 not run.").arg(programChecks().size()));
+        QVERIFY2(lines.size() >= 4, qPrintable(result()));
+        for (const QString &line : lines.mid(1))
+            QVERIFY2(line.startsWith("• ") && line.size() < 200, qPrintable(line));
+    }
+
+    FULL_ONLY void powerCutCanBeTurnedOff()
+    {
+        auto *choice = find<QCheckBox>("cutPower");
+        QTest::mouseClick(choice, Qt::LeftButton, {}, QPoint(8, choice->height() / 2));
+        testCommandText("python3 -S " RETRYLAB_SOURCE_DIR "/tests/programs/wrong.py never-synced");
+        QTRY_VERIFY_WITH_TIMEOUT(!m_page->isTesting(), 120'000);
+        QCOMPARE(detail(), QString("%1 passed, 0 failed, 1 not run.").arg(programChecks().size() - 1));
+        QCOMPARE(status(ProgramCheck::PowerCut), "– not run");
+    }
+
+    FULL_ONLY void newProgramFillsInItsCommand()
+    {
+        const QString source = m_folder->filePath("mine.py");
+        const auto make = [&](const char *action) {
+            QTimer::singleShot(0, this, [&] {
+                auto *dialog = qobject_cast<QFileDialog *>(QApplication::activeModalWidget());
+                QVERIFY(dialog);
+                dialog->findChild<QLineEdit *>()->setText(source);
+                QTest::keyClick(dialog->findChild<QLineEdit *>(), Qt::Key_Return);
+            });
+            auto *entry = find<QAction>(action);
+            QVERIFY(find<QPushButton>("newProgram")->menu()->actions().contains(entry));
+            entry->trigger();
+        };
+        m_page->showOwnProgram();
+        make("newStarter");
+        QTRY_VERIFY(find<QLineEdit>("programCommand")->text().endsWith(source));
+        QVERIFY2(detail().contains("mine.py is not safe to retry yet"), qPrintable(detail()));
+        QTRY_COMPARE(editor("ownSource").code(), stored(source));
+        QVERIFY(writeWhole(source, stored(source).toUtf8() + "# mine\n"));
+        make("newCorrectProgram"); // Nothing is replaced.
+        QTRY_VERIFY2(detail().contains("exists"), qPrintable(detail()));
+        QVERIFY(stored(source).endsWith("# mine\n"));
+        m_page->test();
+        QTRY_COMPARE_WITH_TIMEOUT(title(), "A retry creates a duplicate job.", 120'000);
+    }
+
+    void destroyingThePageEndsTheProgram()
+    {
+        testCommandText("python3 " RETRYLAB_SOURCE_DIR "/tests/programs/mad.py spins");
+        QTRY_VERIFY(!childProcesses().isEmpty());
+        m_page.reset();
+        QTRY_VERIFY(childProcesses().isEmpty());
+    }
+};
+
+RETRYLAB_TEST(TestCodingPage)
+#include "tst_codingpage.moc"

@@ -1,0 +1,161 @@
+#include "grading/feedbackpage.h"
+#include "i18n/language.h"
+#include "lessonspage/classwindow.h"
+#include "progress/report.h"
+#include "support/classfolder.h"
+#include "support/labtest.h"
+
+#include <QCheckBox>
+#include <QFileDialog>
+#include <QLabel>
+#include <QLineEdit>
+#include <QMessageBox>
+#include <QPlainTextEdit>
+#include <QPushButton>
+#include <QTabWidget>
+#include <QTreeWidget>
+
+#include <memory>
+
+using namespace retrylab;
+
+/// A teacher opens a download of programs and grades it.
+class TestClassPrograms : public QObject
+{
+    Q_OBJECT
+
+    std::unique_ptr<QTemporaryDir> m_folder;
+    std::unique_ptr<ClassWindow> m_window;
+
+    template<typename T>
+    T *find(const char *name = nullptr) const
+    {
+        return m_window->findChild<T *>(QString::fromUtf8(name));
+    }
+    QString cell(int row, int column) const { return find<QTreeWidget>("gradeTable")->topLevelItem(row)->text(column); }
+    QString status() const { return find<QLabel>("gradeStatus")->text(); }
+    void click(const char *name) const { QTest::mouseClick(find<QPushButton>(name), Qt::LeftButton); }
+    void open(const ZipMembers &members)
+    {
+        writeClassFolder(m_folder->filePath("class"), members);
+        m_window = std::make_unique<ClassWindow>(m_folder->filePath("class"), QString());
+        m_window->show();
+        QTRY_VERIFY(find<QLabel>("classSummary")->text() != "Loading…");
+    }
+    void startGrading() const
+    {
+        click("gradePrograms");
+        click("confirmGrading");
+        QTRY_VERIFY(!find<QMessageBox>());
+    }
+    void waitForGrades() const { QTRY_VERIFY_WITH_TIMEOUT(find<QLineEdit>("gradeCommand")->isEnabled(), 300'000); }
+
+private Q_SLOTS:
+    void init()
+    {
+        failOnWarnings();
+        Language::use("en");
+        m_folder = std::make_unique<QTemporaryDir>();
+    }
+    void cleanup()
+    {
+        m_window.reset();
+        Language::use("en");
+    }
+
+    void tabAppearsOnlyWithPrograms()
+    {
+        open({{"notes.txt", "x"}});
+        QVERIFY(!find<QTreeWidget>("gradeTable"));
+    }
+
+    void gradesAndExports()
+    {
+        open({{"ada.py", programTemplate("starter.py")}, {"ben.py", "\nif True print()"}});
+        QCOMPARE(find<QLabel>("classSummary")->text(), "Students: 2");
+        auto *table = find<QTreeWidget>("gradeTable");
+        QVERIFY(table->isVisible() && !find<QTabWidget>()->isTabVisible(0) && !find<QPushButton>("exportGrades")->isEnabled());
+        startGrading();
+        waitForGrades();
+        QCOMPARE(status(), "Graded: 2 of 2");
+        QCOMPARE(cell(0, 1), "✗ failed");
+        QVERIFY2(cell(1, 7).contains("ben.py:2"), qPrintable(cell(1, 7)));
+        const auto *details = find<QPlainTextEdit>("gradeDetails");
+        QVERIFY(details->toPlainText().contains("Failure: "));
+        QTest::keyClick(table, Qt::Key_Down);
+        QVERIFY(details->toPlainText().contains("SyntaxError"));
+
+        Sheet exported;
+        connect(m_window.get(), &ClassWindow::tablesWanted, this,
+                [&exported](const auto &sheets) { exported = sheets[0].second; });
+        click("exportGrades");
+        QCOMPARE(exported.rows.value(1).value(0).toString(), "ben");
+        click("saveFeedback");
+        auto *dialog = find<QFileDialog>();
+        dialog->findChild<QLineEdit *>("fileNameEdit")->setText(m_folder->path());
+        static_cast<QDialog *>(dialog)->accept();
+        QTRY_VERIFY2(status().startsWith("Feedback pages were saved"), qPrintable(status()));
+        QVERIFY(isFeedbackPage(bytesOfFile(m_folder->filePath("ben.html"))));
+
+        Language::use("ko");
+        QTRY_COMPARE(table->headerItem()->text(0), "학생");
+        find<QCheckBox>("hideNames")->click();
+        QCOMPARE(cell(0, 0) + cell(0, 7) + cell(1, 7) + details->toPlainText(), "학생 1");
+        click("exportGrades");
+        QCOMPARE(exported.rows.value(1).value(0).toString(), "학생 2");
+    }
+
+    void nothingRunsBeforeConfirmationAndEscapeCancels()
+    {
+        const QString marker = m_folder->filePath("marker");
+        open({{"ada.py", "if"}, {"ben.py", markerStatement(marker) + "import signal; signal.pause()\n"}});
+        click("gradePrograms");
+        auto *question = find<QMessageBox>();
+        QVERIFY(question->text().contains("without a sandbox"));
+        QTest::keyClick(question, Qt::Key_Return); // The default is Cancel.
+        QTRY_VERIFY(!find<QMessageBox>());
+        QCOMPARE(status(), "Not graded yet.");
+        QVERIFY(!QFile::exists(marker));
+
+        startGrading();
+        QTRY_VERIFY(QFile::exists(marker));
+        QTest::keyClick(m_window.get(), Qt::Key_Escape);
+        waitForGrades();
+        QCOMPARE(status(), "Graded: 1 of 2");
+        QVERIFY(m_window->isVisible() && !processExists(bytesOfFile(marker).toLongLong()));
+    }
+
+    void commandForAnotherLanguage()
+    {
+        open({{"ada.sh", "echo from the shell >&2; exit 4"}});
+        auto *command = find<QLineEdit>("gradeCommand");
+        QTest::keyClicks(command, "no-such-program {}");
+        startGrading();
+        waitForGrades();
+        QVERIFY2(status().contains("no-such-program"), qPrintable(status()));
+        command->setText("sh {}");
+        startGrading();
+        waitForGrades();
+        QVERIFY2(cell(0, 7).contains("from the shell"), qPrintable(cell(0, 7)));
+    }
+
+    void handInIsGradedOnlyOnRequest()
+    {
+        const QString marker = m_folder->filePath("ran");
+        const QDateTime at = QDateTime::fromSecsSinceEpoch(1'800'000'000).toUTC();
+        Progress progress;
+        progress.handler = SavedHandler{QString::fromUtf8(markerStatement(marker)), {"replay", "conflict"}, at};
+        open({{"mine.html", reportHtml({}, handInOf({}, progress, "Ada", at)).toUtf8()}});
+        const QTreeWidgetItem *learner = find<QTreeWidget>("classLearners")->topLevelItem(0);
+        QCOMPARE(learner->text(5), "2");
+        QCOMPARE(learner->text(6), "Replay; Conflict");
+        QCOMPARE(cell(0, 0), "Ada");
+        QVERIFY(!QFile::exists(marker));
+        startGrading();
+        QTRY_VERIFY_WITH_TIMEOUT(cell(0, 7).contains("not confirmed: Replay, Conflict"), 60'000);
+        QVERIFY(QFile::exists(marker));
+    }
+};
+
+RETRYLAB_TEST(TestClassPrograms)
+#include "tst_classprograms.moc"

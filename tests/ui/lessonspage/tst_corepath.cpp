@@ -1,0 +1,157 @@
+#include "codingpage/codingpage.h"
+#include "lessons/course.h"
+#include "lessons/jsonfields.h"
+#include "lessonspage/courselist.h"
+#include "lessonspage/lessonsview.h"
+#include "platform/datafolder.h"
+#include "ui/window/windowtest.h"
+
+#include <QDir>
+#include <QPushButton>
+#include <QSignalSpy>
+
+using namespace retrylab;
+
+/// A student follows the core path through the coding stages to the summary.
+class TestCorePath : public QObject, WindowTest
+{
+    Q_OBJECT
+
+    static QString progressPath() { return QDir(dataFolder()).filePath("progress.json"); }
+    CourseList &list() { return *static_cast<CourseList *>(find<QTreeWidget>("lessons")); }
+    QString current() { return CourseList::idOf(list().currentItem()); }
+    QString textOf(const char *name) { return find<QLabel>(name)->text(); }
+    void openItem(const QString &id)
+    {
+        if (!m_window)
+            openWindow({1024, 768});
+        m_window->showPage(MainWindow::Page::Lessons);
+        QTRY_VERIFY(list().topLevelItemCount() > 0);
+        list().open(id);
+        QCOMPARE(current(), id);
+    }
+    void picture(const QString &name)
+    {
+        if (const QString folder = qEnvironmentVariable("RETRYLAB_PICTURES"); !folder.isEmpty()) {
+            for (int level = 0; level < 12; ++level)
+                QCoreApplication::sendPostedEvents();
+            m_window->grab().save(folder + "/core-" + name + ".png");
+        }
+    }
+
+private Q_SLOTS:
+    void initTestCase() { nameTheTest(); }
+    void init()
+    {
+        prepare();
+        qputenv("XDG_DATA_HOME", m_folder->path().toUtf8());
+    }
+    void cleanup() { tidyUp(); }
+
+    void nextFollowsThePathAndAStageCanBeSkipped()
+    {
+        openItem("01-first-request");
+        QCOMPARE(textOf("corePath"), "Core path: 0 of 24 done\nAbout 120 min left");
+        QCOMPARE(list().currentItem()->text(1), "4 min");
+        picture("start");
+        for (const CourseItem &item : builtInCourse().coreItems()) {
+            QCOMPARE(current(), item.id);
+            if (builtInCourse().stage(item.id)) {
+                QCOMPARE(find<QPushButton>("leaveStage")->text(), "Skip this stage");
+                picture(item.id);
+                click<QPushButton>("leaveStage");
+            } else if (find<QPushButton>("nextLesson")->isVisible()) {
+                click<QPushButton>("nextLesson");
+            } else { // A puzzle offers Next only once it is solved.
+                list().openNext();
+            }
+        }
+        QCOMPARE(current(), "summary");
+        QVERIFY(!find<CodingPage>());
+        QVERIFY(textOf("milestoneText").contains("Stage 4: Race") && !textOf("milestoneText").contains("What you have shown"));
+        picture("nothing-done");
+        click<QPushButton>("startPractice");
+        QCOMPARE(current(), "03-records-deleted");
+        openItem(builtInCourse().units.constLast().recap.id);
+        click<QPushButton>("nextLesson");
+        click<QPushButton>("continueCore");
+        QCOMPARE(current(), "01-first-request");
+    }
+
+    void passedStagesAreSavedAndHandedIn()
+    {
+        openItem("conflict");
+        press("run");
+        auto *page = find<CodingPage>();
+        QVERIFY(page && page->isVisible() && !list().isVisible());
+        QCOMPARE(find<QAction>("run")->text(), "Test");
+        picture("editor");
+        Q_EMIT page->tested("# good\n", {ProgramStage::Conflict, ProgramStage::Replay});
+        Q_EMIT page->tested("# broken\n", {});
+        Q_EMIT page->stageRequested(ProgramStage::Replay);
+        Q_EMIT page->courseRequested();
+        QVERIFY(!page->isVisible() && list().isVisible());
+        QCOMPARE(find<QAction>("run")->text(), "Run");
+        QCOMPARE(current(), "replay");
+        QCOMPARE(list().currentItem()->text(1), "✓");
+        click<QPushButton>("openEditor");
+        Q_EMIT page->nextRequested(ProgramStage::Conflict);
+        QCOMPARE(current(), "05-killed-before-commit");
+        QVERIFY(list().isVisible());
+        QCOMPARE(m_window->size(), QSize(1024, 768));
+
+        m_window.reset();
+        openItem("summary");
+        QTRY_COMPARE(textOf("milestoneTitle"), "Core path: 2 of 24 done");
+        QSignalSpy saved(find<LessonsView>(), &LessonsView::handedIn);
+        const QString path = m_folder->filePath("mine.pdf");
+        find<LessonsView>()->writeReport(path);
+        QVERIFY(saved.wait(30'000));
+        const auto handler = readHandIn(*readWhole(path, 1'000'000), {})->progress.handler;
+        QVERIFY(handler);
+        QCOMPARE(handler->code, "# good\n");
+        QCOMPARE(handler->stages, (QStringList{"replay", "conflict"}));
+    }
+
+    void finishedPathEndsWithTheHandIn()
+    {
+        const QDateTime at = QDateTime::fromSecsSinceEpoch(1'800'000'000).toUTC();
+        Progress progress;
+        progress.handler = SavedHandler{"pass", {"replay", "conflict", "crash", "race", "power_cut"}, at};
+        for (const CourseItem &item : builtInCourse().coreItems()) {
+            if (const auto lesson = readLesson(builtInLessons() + u'/' + item.id)) {
+                for (const Question &question : lesson->questions)
+                    progress.note(item.id, question.id, {"kill", "1", true, 0, at});
+            }
+        }
+        QVERIFY(progress.save(progressPath()));
+        openItem("summary");
+        QTRY_COMPARE(textOf("milestoneTitle"), "You have finished the core path");
+        QVERIFY(textOf("milestoneText").contains("What you have shown") && !textOf("milestoneText").contains("Still to do"));
+        QCOMPARE(find<LessonsView>()->startButton(), find<QPushButton>("summaryHandIn"));
+        QVERIFY(!find<QPushButton>("continueCore")->isVisible() && !find<QPushButton>("nextLesson")->isVisible());
+        picture("finished");
+        Language::use("ko");
+        QTRY_VERIFY(textOf("milestoneTitle").contains("핵심 과정"));
+        picture("finished-ko");
+        find<LessonsView>()->forgetProgress();
+        QVERIFY(find<QPushButton>("continueCore")->isVisible());
+    }
+
+    void ownProgramOpensFromTheBreakPageAndTheMenu()
+    {
+        openWindow({1366, 768});
+        m_window->showPage(MainWindow::Page::Break);
+        click<QPushButton>("ownProgram");
+        QTRY_VERIFY(list().topLevelItemCount() > 0); // Loading the course must not replace the page.
+        QVERIFY(find<CodingPage>()->isVisible() && !list().isVisible());
+        Q_EMIT find<CodingPage>()->courseRequested();
+        QVERIFY(list().isVisible());
+        m_window->showPage(MainWindow::Page::Lab);
+        trigger("testOwnProgram");
+        QVERIFY(find<CodingPage>()->isVisible());
+    }
+};
+
+RETRYLAB_TEST(TestCorePath)
+#include "tst_corepath.moc"

@@ -1,0 +1,23 @@
+#pragma once
+
+#include "coding/handlertest.h"
+
+namespace retrylab {
+
+/// The banner's text on the coding page.
+struct CodingHeadline
+{
+    enum class Tone { Neutral, Good, Warning, Bad };
+
+    QString title;
+    QString detail = {};
+    Tone tone = Tone::Neutral;
+};
+
+/// `passedBefore` distinguishes a regression from an earlier stage that was skipped.
+CodingHeadline stageHeadline(const HandlerTest &test, ProgramStage stage, const QList<ProgramStage> &passedBefore);
+CodingHeadline ownProgramHeadline(const HandlerTest &test);
+/// "Stage 3 of 5: Crash."
+QString stagePosition(ProgramStage stage);
+
+} // namespace retrylab

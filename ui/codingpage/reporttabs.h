@@ -1,0 +1,56 @@
+#pragma once
+
+#include "coding/handlertest.h"
+#include "widgets/card.h"
+
+class QPlainTextEdit;
+class QStackedWidget;
+
+namespace retrylab {
+
+class CheckListView;
+class ChipButton;
+class ElidedLabel;
+class ResultPane;
+class TaskView;
+
+/// The right half of the coding page. It shows one of the task, the result, the list of checks and the program's output.
+class ReportTabs : public Card
+{
+    Q_OBJECT
+public:
+    enum class Tab { Task, Result, Checks, Output };
+
+    ReportTabs();
+
+    TaskView &task() const { return *m_task; }
+    ResultPane &result() const { return *m_result; }
+    Tab currentTab() const;
+    void showTab(Tab tab);
+
+    /// Removes the last result, and lists these checks.
+    void reset(const QList<ProgramCheck> &checks);
+    void addResult(const CheckResult &result);
+    void showTest(const HandlerTest &test, const QList<ExecutedStep> &survived);
+
+Q_SIGNALS:
+    void tabChanged();
+
+protected:
+    void changeEvent(QEvent *event) override;
+
+private:
+    QString outputText() const;
+    void refresh();
+
+    ElidedLabel *m_title;
+    QList<ChipButton *> m_links; ///< Indexed by Tab.
+    QStackedWidget *m_stack;
+    TaskView *m_task;
+    ResultPane *m_result;
+    CheckListView *m_checks;
+    QPlainTextEdit *m_output;
+    std::optional<HandlerTest> m_test;
+};
+
+} // namespace retrylab

@@ -1,0 +1,51 @@
+#pragma once
+
+#include "progress/coursestatus.h"
+
+#include <QWidget>
+
+class QLabel;
+class QPushButton;
+
+namespace retrylab {
+
+class FieldColumn;
+struct CourseStage;
+
+/// Shows a course item that is not a lesson: the task of a coding stage, or the summary at the end of the core path.
+class MilestonePage : public QWidget
+{
+    Q_OBJECT
+public:
+    explicit MilestonePage(QWidget *parent = nullptr);
+
+    /// `id` is a stage's, or kCourseSummaryId.
+    void setItem(const QString &id);
+    /// Also updates the texts to the current language.
+    void setStatus(const CourseStatus &status);
+    QPushButton *primaryButton() const;
+    void focusText();
+
+Q_SIGNALS:
+    void editorRequested(const QString &stage);
+    void nextRequested();
+    void itemRequested(const QString &id);
+    void practiceRequested();
+    void handInRequested();
+
+protected:
+    void changeEvent(QEvent *event) override;
+
+private:
+    void refresh();
+    QString stageText(const CourseStage &stage) const;
+    QString summaryText() const;
+
+    QString m_id;
+    CourseStatus m_status;
+    FieldColumn *m_column;
+    QLabel *m_title, *m_text;
+    QPushButton *m_edit, *m_next, *m_continue, *m_handIn, *m_practise;
+};
+
+} // namespace retrylab
