@@ -141,9 +141,9 @@ private Q_SLOTS:
 
     void missingCharactersLeaveNoFolderAndNameEveryRun()
     {
-        const Ended ended = retrylabRun({"lecture", lectureWith({"fine", "a \uE123", "b \U000F0123"}), "-o", out("figures")});
+        const Ended ended = retrylabRun({"lecture", lectureWith({"fine", "a \U000F0456", "b \U000F0123"}), "-o", out("figures")});
         QCOMPARE(ended.code, 3);
-        QVERIFY2(ended.err.contains("run 2, caption: U+E123; run 3, caption: U+F0123"), qPrintable(ended.err));
+        QVERIFY2(ended.err.contains("run 2, caption: U+F0456; run 3, caption: U+F0123"), qPrintable(ended.err));
         QCOMPARE(written(), FolderContents());
     }
 

@@ -85,19 +85,19 @@ private Q_SLOTS:
 
     void missingCharactersAreReportedWithTheirPlaces()
     {
-        const QList<SavedRun> runs{{m_run, "fine ✅"}, {m_run, "a \uE123", "b \U000F0123"}, {m_run, "c \x01"}};
+        const QList<SavedRun> runs{{m_run, "fine ✅"}, {m_run, "a \U000F0456", "b \U000F0123"}, {m_run, "c \x01"}};
         QCOMPARE(errorOf(pdfData(lectureSlides(runs, Scheme::Light))),
-                 "run 2, caption: U+E123; run 2, conclusion: U+F0123; run 3, caption: U+0001");
+                 "run 2, caption: U+F0456; run 2, conclusion: U+F0123; run 3, caption: U+0001");
         QCOMPARE(errorOf(pdfData(lectureAnswerKey(runs))), "run 2, conclusion: U+F0123");
 
         Experiment experiment = LabTest::experiment();
-        experiment.request.payload = "\uE123";
+        experiment.request.payload = "\U000F0456";
         const Timeline ran = LabTest().run(experiment);
         SavedRun run{{ran.experiment(), {}, ran.events()}};
         for (const QString &format : figureFormats())
-            QCOMPARE(errorOf(figureData(lectureFigure(run, 7, Scheme::Light), format, 1)), "run 7, payload: U+E123");
+            QCOMPARE(errorOf(figureData(lectureFigure(run, 7, Scheme::Light), format, 1)), "run 7, payload: U+F0456");
         run.recording.experiment.request.payload = "x"; // Now only a row has the character.
-        QCOMPARE(errorOf(pdfData(lectureSlides({run}, Scheme::Light))), "page 2: U+E123");
+        QCOMPARE(errorOf(pdfData(lectureSlides({run}, Scheme::Light))), "page 2: U+F0456");
     }
 
     void handInKeepsEveryCharacter_data()
@@ -109,8 +109,8 @@ private Q_SLOTS:
                                << "just" << false;
         QTest::newRow("emoji") << "it 💥 broke 👩‍💻"
                                << "broke" << true;
-        QTest::newRow("no font") << "it\uE123broke"
-                                 << "it[U+E123]broke" << false;
+        QTest::newRow("no font") << "it\U000F0456broke"
+                                 << "it[U+F0456]broke" << false;
     }
     void handInKeepsEveryCharacter()
     {
@@ -130,7 +130,7 @@ private Q_SLOTS:
         QCOMPARE(colouredPixels(firstPageOf(pdf)) > 0, hasEmoji);
         const QString text = runProgram("pdftotext", {m_folder.filePath("a.pdf"), "-"}).out;
         QVERIFY2(text.contains(printed), qPrintable(text));
-        QVERIFY2(printed.contains("U+") ? notice.contains("question 3: U+E123") : notice.isEmpty(), qPrintable(notice));
+        QVERIFY2(printed.contains("U+") ? notice.contains("question 3: U+F0456") : notice.isEmpty(), qPrintable(notice));
     }
 };
 

@@ -528,11 +528,11 @@ private Q_SLOTS:
     void missingLettersAreTold()
     {
         FigureOptions odd = options();
-        odd.title = QString("odd ") + QChar(0xe123); // Private: no font here has it.
+        odd.title = "odd \U000F0456"; // Private use: no font has it.
         const auto data = figureData(Figure(m_contents["levels"], odd), u"png", 1);
         QVERIFY(!data);
         QCOMPARE(data.error().code, ErrorCode::LettersMissing);
-        QCOMPARE(data.error().subject, "title: U+E123");
+        QCOMPARE(data.error().subject, "title: U+F0456");
     }
 
     void fatesHaveTheirSigns()
