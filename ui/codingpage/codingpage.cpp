@@ -108,7 +108,8 @@ void CodingPage::connectParts()
     for (const SourcePane *pane : std::initializer_list<SourcePane *>{m_courseSource, m_ownSource}) {
         connect(pane, &SourcePane::statusChanged, this, &CodingPage::refreshStatus);
         connect(&pane->editor(), &QPlainTextEdit::textChanged, this, [this, pane] {
-            if (m_state->test && pane == source() && m_state->isEdited == (pane->editor().code() == m_state->testedCode))
+            const bool isUnchanged = pane->editor().code() == m_state->testedCode;
+            if (m_state->test && pane == source() && m_state->isEdited == isUnchanged)
                 refresh();
         });
     }
@@ -358,8 +359,8 @@ CodingHeadline CodingPage::headline() const
         return {tr("Install Python to test your code."), tr("Until then, you can edit your code and go on with the course."),
                 CodingHeadline::Tone::Warning};
     if (state.test) {
-        const CodingHeadline result = state.stage ? stageHeadline(*state.test, *state.stage, state.passedBeforeTest)
-                                                  : ownProgramHeadline(*state.test);
+        CodingHeadline result = state.stage ? stageHeadline(*state.test, *state.stage, state.passedBeforeTest)
+                                            : ownProgramHeadline(*state.test);
         if (!state.isEdited)
             return result;
         const QString edited = tr("The code has changed. Press F5 to test it.");
