@@ -29,6 +29,17 @@ namespace {
 constexpr int kNoNumber = -1;
 constexpr int kTextLines = 4;
 
+/// Accepts six digits but reserves room for three, so that a lesson and its run fit side by side in a large font.
+class NumberBox : public QSpinBox
+{
+public:
+    QSize sizeHint() const override { return narrowed(QSpinBox::sizeHint()); }
+    QSize minimumSizeHint() const override { return narrowed(QSpinBox::minimumSizeHint()); }
+
+private:
+    QSize narrowed(QSize size) const { return size - QSize(fontMetrics().horizontalAdvance(QStringLiteral("999")), 0); }
+};
+
 /// Marks the kill points, so that it is clear where to click.
 class KillPointPicker : public RailView
 {
@@ -166,7 +177,7 @@ AnswerField::AnswerField(const Lesson &lesson, const Question &question, FieldCo
 QSpinBox *AnswerField::addNumber()
 {
     auto *title = new QLabel;
-    auto *number = new QSpinBox;
+    auto *number = new NumberBox;
     number->setRange(kNoNumber, 999'999);
     number->setSpecialValueText(QStringLiteral("–"));
     number->setValue(kNoNumber);

@@ -159,8 +159,12 @@ class TestFitting : public QObject, private PagesTest
     /// These pages fill in the background, and their content changes the layout.
     void waitForContent(MainWindow::Page page)
     {
-        if (page == MainWindow::Page::Lessons)
+        if (page == MainWindow::Page::Lessons) { // The first lesson opens after the list, when the progress has been read.
             QTRY_VERIFY(find<QTreeWidget>("lessons")->topLevelItemCount() > 0);
+            QTRY_VERIFY(find<QComboBox>("lessonRuns")->count() > 0);
+            for (int depth = 0; depth < 8; ++depth) // A layout request climbs one parent at a time.
+                QCoreApplication::sendPostedEvents(nullptr, QEvent::LayoutRequest);
+        }
         if (page != MainWindow::Page::PowerCut)
             return;
         waitForCut();
