@@ -132,6 +132,17 @@ class TestCodingPage : public QObject
             (widget ? widget : m_page.get())->grab().save(pictures + "/coding-" + name + ".png");
     }
 
+    QString startMarker() const { return m_folder->filePath("started"); }
+
+    /// Creates the start marker. A child process alone could also be the search for Python or the runner's self-test.
+    QString endlessProgram() const { return QStringLiteral("open('%1', 'w').close()\nwhile True: pass\n").arg(startMarker()); }
+
+    /// Not QTRY_VERIFY, which evaluates its condition again: a run that was starting in parallel may appear briefly.
+    static bool waitForNoChildProcess()
+    {
+        return QTest::qWaitFor([] { return childProcesses().isEmpty(); }, 30'000);
+    }
+
 private Q_SLOTS:
     void initTestCase()
     {
@@ -412,13 +423,13 @@ private Q_SLOTS:
     {
         const QSignalSpy tested(m_page.get(), &CodingPage::tested);
         openStage();
-        editor().replaceCode("while True: pass\n");
+        editor().replaceCode(endlessProgram());
         m_page->test();
-        QTRY_VERIFY(!childProcesses().isEmpty());
+        QTRY_VERIFY(QFile::exists(startMarker()));
         keepPicture("testing");
         click("cancelTest");
         QVERIFY(!m_page->isTesting());
-        QTRY_VERIFY(childProcesses().isEmpty());
+        QVERIFY(waitForNoChildProcess());
         QVERIFY(tested.isEmpty());
     }
 
@@ -533,10 +544,12 @@ private Q_SLOTS:
 
     void destroyingThePageEndsTheProgram()
     {
-        testCommandText("python3 " RETRYLAB_SOURCE_DIR "/tests/programs/mad.py spins");
-        QTRY_VERIFY(!childProcesses().isEmpty());
+        QFile program(m_folder->filePath("endless.py"));
+        QVERIFY(program.open(QIODevice::WriteOnly) && program.write(endlessProgram().toUtf8()) > 0 && program.flush());
+        testCommandText("python3 " + program.fileName());
+        QTRY_VERIFY(QFile::exists(startMarker()));
         m_page.reset();
-        QTRY_VERIFY(childProcesses().isEmpty());
+        QVERIFY(waitForNoChildProcess());
     }
 };
 
