@@ -170,9 +170,10 @@ QString Case::label() const
 QString killLabel(const Experiment &experiment)
 {
     const FaultPlace &place = experiment.fault.place;
-    if (const auto step = place.relayStep())
-        return relayKillPointLabel(experiment.design, *step);
-    if (!place)
+    const Design &design = experiment.design;
+    if (const auto step = place.relayStep()) // A saved run may name a kill point that its design does not have.
+        return design.relay.isEmpty() || *step > design.relay.size() ? QString() : relayKillPointLabel(design, *step);
+    if (!place || *place.step() > design.steps.size())
         return {};
     if (!place.fileOp())
         return killPointLabel(experiment.design, *place.step());

@@ -10,17 +10,19 @@ std::unique_ptr<RunExecutor> recordChapterLecture(const QString &folder, WorkerP
 {
     auto executor = std::make_unique<RunExecutor>(folder, pool);
     const auto runs = std::make_shared<QList<SavedRun>>();
-    for (const Scenario &scenario : scenarios()) {
-        if (!scenario.isInChapter())
+    for (const Scenario &scenario : chapterScenarios()) {
+        runs->append({.recording = {}, .scenario = scenario.id()});
+        if (scenario.isText())
             continue;
-        const auto finished = [&self = *executor, runs, done, id = scenario.id()](const RunResult &result) {
+        const auto finished = [&self = *executor, runs, done, index = runs->size() - 1](const RunResult &result) {
             if (const std::optional<Error> error = result.error) {
                 const auto report = done; // Cancelling destroys this function.
                 self.cancel();
                 return report(*error);
             }
-            runs->append({.recording = masked(result.recording), .scenario = id});
-            runs->last().recording.file = QStringLiteral("lab.sqlite");
+            Recording &recording = (*runs)[index].recording;
+            recording = masked(result.recording);
+            recording.file = QStringLiteral("lab.sqlite");
             if (self.isIdle())
                 done(*runs);
         };

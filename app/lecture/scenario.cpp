@@ -4,6 +4,7 @@
 #include "experiment/savedexperiment.h"
 #include "history/trafficscore.h"
 #include "i18n/language.h"
+#include "runfile/jsonserializer.h"
 
 #include <QFile>
 #include <QJsonArray>
@@ -37,6 +38,18 @@ QJsonObject scenarioFacts(const Moment &end)
             {u"charges"_s, QString::number(end.charges().size())}};
 }
 
+const QList<Scenario> &scenariosAndTextSlides()
+{
+    static const QList<Scenario> all = [] {
+        QFile file(u":/scenarios.json"_s);
+        QList<Scenario> read;
+        for (const auto &json : QJsonDocument::fromJson(file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray()).array())
+            read.emplaceBack(json.toObject());
+        return read;
+    }();
+    return all;
+}
+
 } // namespace
 
 Scenario::Scenario(const QJsonObject &json) : m_json(json), m_experiment(experimentFromSaved(json[u"settings"].toObject(), {}))
@@ -47,6 +60,7 @@ Scenario::Scenario(const QJsonObject &json) : m_json(json), m_experiment(experim
         if (const auto followUp = enumNames<FollowUp>.from(name.toString()))
             m_experiment.script.followUps << *followUp;
         m_experiment.script.dropsFirstReply |= name.toString() == u"drop-first-reply";
+        m_experiment.askAgain &= name.toString() != u"deliver-last-reply";
     }
 }
 
@@ -65,14 +79,12 @@ QString Scenario::text(QStringView key) const
     return m_json[Language::current()].toObject(m_json[u"en"].toObject()).value(key).toString();
 }
 
-std::optional<CrashQuestion> Scenario::prediction() const
+SlideOptions Scenario::options() const
 {
-    const QString counted = m_json[u"predict"].toString();
-    if (counted.isEmpty())
-        return std::nullopt;
-    const Counted of = counted == u"emails" ? Counted::Mails : counted == u"charges" ? Counted::Charges : Counted::Jobs;
-    return CrashQuestion{
-        .of = of, .request = m_experiment.request, .powerCut = m_experiment.fault.cutsPower(), .isBeforeRun = true};
+    SlideOptions options;
+    readJson(m_json[u"slide"].toObject(), options);
+    options.runsLive = !isText();
+    return options;
 }
 
 bool Scenario::isSetUpIn(Experiment experiment) const
@@ -101,22 +113,36 @@ bool Scenario::holdsFor(const Moment &end) const
 
 const QList<Scenario> &scenarios()
 {
-    static const QList<Scenario> all = [] {
-        QFile file(u":/scenarios.json"_s);
-        QList<Scenario> read;
-        for (const auto &json : QJsonDocument::fromJson(file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray()).array())
-            read.emplaceBack(json.toObject());
-        return read;
+    static const QList<Scenario> runnable = [] {
+        QList<Scenario> all = scenariosAndTextSlides();
+        all.removeIf([](const Scenario &scenario) { return scenario.isText(); });
+        return all;
     }();
+    return runnable;
+}
+
+QList<Scenario> chapterScenarios()
+{
+    QList<Scenario> all = scenariosAndTextSlides();
+    all.removeIf([](const Scenario &scenario) { return !scenario.isInChapter(); });
     return all;
+}
+
+bool haveSameResult(const Moment &one, const Moment &other)
+{
+    return scenarioFacts(one) == scenarioFacts(other);
 }
 
 const Scenario *findScenario(QStringView id)
 {
     if (id.isEmpty()) // Most runs have no scenario, so do not load them.
         return nullptr;
-    const auto found = std::ranges::find_if(scenarios(), [id](const Scenario &scenario) { return scenario.id() == id; });
-    return found == scenarios().end() ? nullptr : &*found;
+    for (const QList<Scenario> *list : {&scenarios(), &scenariosAndTextSlides()}) {
+        const auto found = std::ranges::find_if(*list, [id](const Scenario &scenario) { return scenario.id() == id; });
+        if (found != list->end())
+            return &*found;
+    }
+    return nullptr;
 }
 
 } // namespace retrylab

@@ -1,12 +1,14 @@
 #pragma once
 
-#include "narration/headline.h"
+#include "history/moment.h"
+#include "runfile/slideoptions.h"
 
 #include <QJsonObject>
 
 namespace retrylab {
 
-/// A question with a complete experiment, read from resources/scenarios.json. Its texts are in the current language.
+/// A question with a complete experiment, or a text slide of the supplied lecture, read from resources/scenarios.json. Its texts
+/// are in the current language.
 class Scenario
 {
 public:
@@ -14,6 +16,7 @@ public:
 
     QString id() const;
     bool isInChapter() const;
+    bool isText() const { return !m_json.contains(u"settings"); }
     const Experiment &experiment() const { return m_experiment; }
     /// A short question, for menus and headings.
     QString title() const { return text(u"title"); }
@@ -21,8 +24,7 @@ public:
     QString caption() const { return text(u"caption"); }
     /// Show it only if holdsFor() the run.
     QString conclusion() const { return text(u"conclusion"); }
-    /// The prediction to make before the run, if the result is a count.
-    std::optional<CrashQuestion> prediction() const;
+    SlideOptions options() const;
 
     /// Whether a run uses this scenario's settings.
     bool isSetUpIn(Experiment experiment) const;
@@ -37,8 +39,12 @@ private:
     Experiment m_experiment;
 };
 
-/// Those of the chapter come first, in the order of the lecture.
+/// Without the text slides. Those of the chapter come first, in the order of the lecture.
 const QList<Scenario> &scenarios();
+/// The steps of the supplied lecture.
+QList<Scenario> chapterScenarios();
+/// Whether two finished runs agree in every fact on which a scenario's conclusion can rely.
+bool haveSameResult(const Moment &one, const Moment &other);
 /// Null if there is none with this ID.
 const Scenario *findScenario(QStringView id);
 

@@ -4,9 +4,17 @@
 
 namespace retrylab {
 
-/// The question "How many will there be in the end?", asked after a crash and before the retry.
+/// A multiple-choice question about a run. By default it is "How many will there be in the end?", asked after a crash and before
+/// the retry. prediction.h has the choices.
 struct CrashQuestion
 {
+    enum class Topic {
+        Count,          ///< The number of `of` for `request`.
+        RowsAfterCrash, ///< The jobs and records that the crash leaves.
+        LastReply,
+        Outcome, ///< The worst verdict among the requests.
+    };
+
     Counted of = Counted::Jobs;
     Request request;    ///< The request that the question is about.
     bool relay = false; ///< The relay crashed, not a worker.
@@ -15,11 +23,16 @@ struct CrashQuestion
     bool powerCut = false;    ///< The question is about the worst outcome of a simulated power cut.
     bool wasReplied = false;  ///< The client has its reply, and will not retry.
     int client = -1;          ///< Whose request it is, from 0, if there are several clients.
-    bool isBeforeRun = false; ///< A scenario asks it before anything has happened.
+    bool isBeforeRun = false; ///< Its wording does not assume that the crash has happened.
     bool isQueue = false;     ///< See Design::isQueue().
+    Topic topic = Topic::Count;
+    bool mayCorrupt = false; ///< A corrupt database is among the choices.
+    QString wording = {};    ///< A lecturer's text, which replaces the standard one.
     bool operator==(const CrashQuestion &) const = default;
 };
 
+/// True for every power cut. Offering the choice only at the unsafe levels would give the answer away.
+bool offersCorruption(const Experiment &experiment);
 /// Returns a question only if the last event is the first read of the file after a crash, a retry will follow, and no running
 /// worker could give the answer away. After a power cut, the question comes just before that read, even if nobody will retry.
 std::optional<CrashQuestion> questionNow(const Moment &now, const Event &last);

@@ -48,6 +48,8 @@ Headline headlineOfWorkerCrash(const Moment &now, const Moment::Kill &kill)
                                              : HeadlineText::tr("The server crashed before charging."),
                 {}};
     }
+    if (kill.hadCommitted && now.workers()[kill.worker].failed >= 0) // It may have sent an error reply that was lost.
+        return {Kind::DiedAfterCommit, HeadlineText::tr("The server committed and crashed. No reply arrived."), {}};
     if (kill.hadCommitted)
         return {Kind::DiedAfterCommit, HeadlineText::tr("The server committed, then crashed before replying."), {}};
     return {Kind::Died, HeadlineText::tr("The server crashed."), {}};
@@ -88,6 +90,11 @@ std::optional<Headline> headlineOfCrash(const Event &event, const Moment &now)
     return headline;
 }
 
+bool offersCorruption(const Experiment &experiment)
+{
+    return experiment.fault.cutsPower() || experiment.cutAfterRequests > 0;
+}
+
 std::optional<CrashQuestion> questionNow(const Moment &now, const Event &last)
 {
     const auto &kill = now.kill();
@@ -103,7 +110,8 @@ std::optional<CrashQuestion> questionNow(const Moment &now, const Event &last)
     const Design &design = now.experiment().design;
     if (kill->relay) {
         const bool isOne = now.outbox().size() == 1;
-        const CrashQuestion question{Counted::Mails, now.clients().value(0).request, true, {}, kill->powerCut};
+        CrashQuestion question{Counted::Mails, now.clients().value(0).request, true, {}, kill->powerCut};
+        question.mayCorrupt = offersCorruption(now.experiment());
         return isOne ? std::optional(question) : std::nullopt;
     }
     if (kill->client < 0 || now.clients()[kill->client].tryNo >= now.experiment().policy.tries)
@@ -116,6 +124,7 @@ std::optional<CrashQuestion> questionNow(const Moment &now, const Event &last)
     const bool hasResult = kill->replied && now.clients()[kill->client].state == Moment::Client::State::Answered;
     CrashQuestion question{of, now.workers()[kill->worker].request, false, {}, kill->powerCut, hasResult};
     question.isQueue = design.isQueue();
+    question.mayCorrupt = offersCorruption(now.experiment());
     question.client = now.clients().size() > 1 ? kill->client : -1;
     if (const Experiment &e = now.experiment(); e.retryAfterSeconds && e.keepSeconds && kill->tryNo == 1)
         question.late = {*e.retryAfterSeconds, *e.keepSeconds};
@@ -125,10 +134,23 @@ std::optional<CrashQuestion> questionNow(const Moment &now, const Event &last)
 std::pair<QString, QString> wordsOf(const CrashQuestion &question)
 {
     if (question.isBeforeRun) {
-        const QString text = question.of == Counted::Mails     ? HeadlineText::tr("How many emails will be delivered?")
-                             : question.of == Counted::Charges ? HeadlineText::tr("How many charges will there be?")
-                                                               : HeadlineText::tr("How many jobs will there be in the end?");
-        return {text, question.powerCut ? HeadlineText::tr("Assume the worst outcome of the power cut.") : QString()};
+        const auto standardText = [&question] {
+            switch (question.topic) {
+            case CrashQuestion::Topic::RowsAfterCrash: return HeadlineText::tr("How many (jobs, records) right after the crash?");
+            case CrashQuestion::Topic::LastReply: return HeadlineText::tr("Which reply will the client get last?");
+            case CrashQuestion::Topic::Outcome: return HeadlineText::tr("What is the worst outcome for a request?");
+            case CrashQuestion::Topic::Count: break;
+            }
+            return question.of == Counted::Mails     ? HeadlineText::tr("How many emails will be delivered?")
+                   : question.of == Counted::Charges ? HeadlineText::tr("How many charges will there be?")
+                                                     : HeadlineText::tr("How many jobs will there be in the end?");
+        };
+        QStringList details;
+        if (question.client >= 0)
+            details << HeadlineText::tr("Count only the first request of client %1.").arg(question.client + 1);
+        if (question.powerCut)
+            details << HeadlineText::tr("Assume the worst outcome of the power cut.");
+        return {question.wording.isEmpty() ? standardText() : question.wording, details.join(u' ')};
     }
     const auto aboutOne = [&question] {
         if (question.powerCut) {

@@ -72,7 +72,7 @@ QString duplicateDetail(const Moment &now, const RequestAssessment &request)
     case CauseKind::RecordDeleted:
         return unlessQueue(now, HeadlineText::tr("The record had been deleted, so the server repeated the job."),
                            HeadlineText::tr("The inbox record had been deleted, so the consumer repeated the job."));
-    case CauseKind::Race: return HeadlineText::tr("Race condition: two workers passed the lookup before either had finished.");
+    case CauseKind::Race: return HeadlineText::tr("Race condition: several workers passed the lookup before any had finished.");
     case CauseKind::RecordInMemory:
     case CauseKind::CrashBeforeRecord: return HeadlineText::tr("The lookup found no record, so the job was repeated.");
     case CauseKind::NoDeduplication:

@@ -5,30 +5,86 @@
 
 #include <algorithm>
 
+using namespace Qt::StringLiterals;
+
 namespace retrylab {
 
 namespace {
+
 struct PredictionText
 {
     Q_DECLARE_TR_FUNCTIONS(Prediction)
 };
+
+using Topic = CrashQuestion::Topic;
+
+QString rowCountsText(const Counts &rows)
+{
+    return u"(%1, %2)"_s.arg(rows.jobs).arg(rows.records);
 }
 
-QString Prediction::choice(int place)
+/// In a corrupt database, no count can be trusted.
+bool isAnsweredByCorruption(const CrashQuestion &question, const Moment &now)
 {
-    return place < 2 ? QString::number(place) : PredictionText::tr("2 or more");
+    return question.topic != Topic::LastReply && now.verdict() == Verdict::Corrupt;
+}
+
+} // namespace
+
+QStringList choicesOf(const CrashQuestion &question)
+{
+    const QString other = PredictionText::tr("other");
+    const QStringList corrupt = question.mayCorrupt ? QStringList{verdictWord(Verdict::Corrupt)} : QStringList();
+    switch (question.topic) {
+    case Topic::RowsAfterCrash:
+        return {rowCountsText({0, 0}), rowCountsText({1, 0}), rowCountsText({0, 1}), rowCountsText({1, 1}), other};
+    case Topic::LastReply: return {u"NEW"_s, u"REPLAY"_s, u"PAYLOAD_CONFLICT"_s, other};
+    case Topic::Outcome:
+        return QStringList{verdictWord(Verdict::Once), verdictWord(Verdict::Duplicate), verdictWord(Verdict::Lost), other} +
+               corrupt;
+    case Topic::Count: break;
+    }
+    return QStringList{u"0"_s, u"1"_s, PredictionText::tr("2 or more")} + corrupt;
+}
+
+QString resultText(const CrashQuestion &question, const Moment &now)
+{
+    if (isAnsweredByCorruption(question, now))
+        return verdictWord(Verdict::Corrupt);
+    switch (question.topic) {
+    case Topic::RowsAfterCrash:
+        return now.kill() && now.kill()->counts ? rowCountsText(*now.kill()->counts) : PredictionText::tr("no crash");
+    case Topic::LastReply: {
+        const std::optional<Reply> reply = now.clients().value(0).reply;
+        return reply ? replyWord(reply->kind) : PredictionText::tr("no reply");
+    }
+    case Topic::Outcome: return verdictWord(tookEffectOnce(now.verdict()) ? Verdict::Once : now.verdict());
+    case Topic::Count: break;
+    }
+    return QString::number(answerTo(question, now));
+}
+
+int correctChoice(const CrashQuestion &question, const Moment &now)
+{
+    if (question.topic == Topic::Count && !(question.mayCorrupt && isAnsweredByCorruption(question, now)))
+        return int(std::min<qint64>(answerTo(question, now), 2));
+    const QStringList choices = choicesOf(question);
+    const qsizetype listed = choices.indexOf(resultText(question, now));
+    return int(listed >= 0 ? listed : choices.indexOf(PredictionText::tr("other")));
 }
 
 QString Prediction::beside(const Moment &now) const
 {
     if (!said)
         return {};
-    if (now.verdict() == Verdict::Corrupt) // No count can be trusted.
-        return PredictionText::tr("You predicted %1, but the database is corrupt.").arg(choice(*said)) + u' ';
-    const QString words = *said == correctAnswer(now) ? PredictionText::tr("You predicted %1. Correct!").arg(choice(*said))
-                                                      : PredictionText::tr("You predicted %1; the result is %2.")
-                                                            .arg(choice(*said))
-                                                            .arg(answerTo(question, now));
+    const QString choice = choicesOf(question).value(*said);
+    const bool isCorrupt = isAnsweredByCorruption(question, now);
+    const bool isCorrect = *said == correctChoice(question, now) && (!isCorrupt || question.mayCorrupt);
+    if (isCorrupt && !isCorrect)
+        return PredictionText::tr("You predicted %1, but the database is corrupt.").arg(choice) + u' ';
+    const QString words = isCorrect
+                              ? PredictionText::tr("You predicted %1. Correct!").arg(choice)
+                              : PredictionText::tr("You predicted %1; the result is %2.").arg(choice, resultText(question, now));
     // The headline above these words may count charges instead.
     const bool isAmbiguous = question.of == Counted::Mails && now.wantsCharge();
     const QString what = isAmbiguous ? PredictionText::tr("Emails: %1").arg(words) : words;
@@ -39,19 +95,15 @@ QString Prediction::votes(const Moment &now) const
 {
     if (hands == decltype(hands)())
         return {};
+    const QStringList choices = choicesOf(question);
     QStringList votes;
-    for (int place = 0; place < int(hands.size()); ++place) {
+    for (int place = 0; place < choices.size(); ++place) {
         const QString count = QString::number(hands[std::size_t(place)]) +
-                              (place == correctAnswer(now) ? QStringLiteral(" ✓") : QString());
-        votes
-            << (place == 0 ? PredictionText::tr("Votes for %1: %2") : PredictionText::tr("for %1: %2")).arg(choice(place), count);
+                              (place == correctChoice(question, now) ? u" ✓"_s : QString());
+        votes << (place == 0 ? PredictionText::tr("Votes for %1: %2") : PredictionText::tr("for %1: %2"))
+                     .arg(choices[place], count);
     }
-    return votes.join(QStringLiteral("  ·  "));
-}
-
-int Prediction::correctAnswer(const Moment &now) const
-{
-    return int(std::min<qint64>(answerTo(question, now), 2));
+    return votes.join(u"  ·  "_s);
 }
 
 } // namespace retrylab

@@ -6,23 +6,27 @@
 
 namespace retrylab {
 
-/// A prediction of the outcome, made after a crash by one person or by a show of hands.
+inline constexpr int maxChoices = 5;
+
+/// The labels of the choices, in the current language. Exactly one is correct, however the run ends.
+QStringList choicesOf(const CrashQuestion &question);
+/// The index of the choice that is correct in this state.
+int correctChoice(const CrashQuestion &question, const Moment &now);
+/// The exact answer, such as "3" where the choice is "2 or more".
+QString resultText(const CrashQuestion &question, const Moment &now);
+
+/// A prediction of the outcome, made by one person or by a show of hands.
 struct Prediction
 {
     CrashQuestion question;
-    std::optional<int> said = {};  ///< 2 means two or more.
-    std::array<int, 3> hands = {}; ///< For 0, 1, and two or more.
+    std::optional<int> said = {};           ///< An index into choicesOf().
+    std::array<int, maxChoices> hands = {}; ///< The votes for each choice.
 
-    bool isMade() const { return said || hands != std::array<int, 3>{}; }
+    bool isMade() const { return said || hands != decltype(hands)(); }
     /// Compares one person's prediction with the current state, in the current language.
     QString beside(const Moment &now) const;
     /// The votes, with a check mark at the actual outcome. Empty if there was no vote.
     QString votes(const Moment &now) const;
-    /// The label of answer 0, 1 or 2. The last is "2 or more".
-    static QString choice(int place);
-
-private:
-    int correctAnswer(const Moment &now) const; ///< The index of the answer that is currently correct.
 };
 
 } // namespace retrylab

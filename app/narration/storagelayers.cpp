@@ -148,7 +148,9 @@ void addJournal(StorageLayers &picture, const SyncState &sync, bool hasRevocable
     if (const auto removal = sync.pendingRemoval(); removal && hasRevocable) {
         picture.layers[StorageLayers::PageCache].items.append(
             {removalLabel(*removal), isRemovalLost ? LayerItem::State::Lost : LayerItem::State::Normal, false});
-        picture.layers[StorageLayers::Disk].items.append(journal);
+        // After the rollback, the note explains the journal, and a long label would displace the lost rows.
+        picture.layers[StorageLayers::Disk].items.append(
+            isRemovalLost ? LayerItem{LayersText::tr("journal"), LayerItem::State::Normal, false} : journal);
     } else if (sync.journalPlace() != Place::Nowhere) {
         const auto level = sync.journalPlace() == Place::Disk ? StorageLayers::Disk : StorageLayers::PageCache;
         picture.layers[level].items.append({LayersText::tr("journal (old pages)"), LayerItem::State::Normal, false});

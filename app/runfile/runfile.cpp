@@ -70,14 +70,18 @@ RunPayload payloadOfFile(const QByteArray &bytes)
     return {bytes.mid(runFileMark.size(), end - runFileMark.size()).toInt(), bytes.mid(end + 1)};
 }
 
-/// Version 3 added orders, traffic and the fault's target.
+/// Version 3 added orders, traffic and the fault's target. Version 4 added text slides, names, questions and slide options.
 QByteArray versionFor(const QList<SavedRun> &runs)
 {
-    const bool fitsVersion2 = std::ranges::all_of(runs, [](const SavedRun &run) {
+    int version = 2;
+    for (const SavedRun &run : runs) {
         const Experiment &experiment = run.recording.experiment;
-        return experiment.workload == ClientWorkload::Copies && experiment == withoutTraffic(experiment);
-    });
-    return QByteArray::number(fitsVersion2 ? 2 : runFileVersion);
+        if (run.isText() || run.options || !run.name.isEmpty() || !run.question.isEmpty())
+            version = 4;
+        else if (experiment.workload != ClientWorkload::Copies || experiment != withoutTraffic(experiment))
+            version = std::max(version, 3);
+    }
+    return QByteArray::number(version);
 }
 
 QByteArray packedFile(const QByteArray &json, const QByteArray &version)

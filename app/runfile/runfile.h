@@ -2,6 +2,7 @@
 
 #include "files/filekind.h"
 #include "history/moment.h"
+#include "runfile/slideoptions.h"
 
 #include <QByteArray>
 
@@ -14,19 +15,24 @@
 // and can be opened too.
 namespace retrylab {
 
-/// The newest version. Runs that need nothing from it are written as version 2, which earlier releases can open.
-inline constexpr int runFileVersion = 3;
+/// The newest version. A file gets the oldest version, from 2, that can hold it, so that earlier releases can open it.
+inline constexpr int runFileVersion = 4;
 /// Limits for one file, applied when saving and when opening. The size limit also applies after decompression.
 inline constexpr qsizetype maxRunFileBytes = qsizetype(256) << 20;
 inline constexpr qsizetype maxRunFileRuns = 10'000, maxRunFileEvents = 500'000, maxRunFileValues = 10'000'000;
 
-/// A recorded run and its texts for a class; see slideOf().
+/// One step of a lecture: a recorded run and its texts, or a slide with only text. Empty texts have defaults; see slideOf().
 struct SavedRun
 {
     Recording recording;
-    QString words = {}; ///< The caption.
+    QString words = {}; ///< The caption, or the body of a text slide.
     QString conclusion = {};
     QString scenario = {}; ///< The ID of the scenario that it ran, if any.
+    QString name = {};
+    QString question = {};
+    std::optional<SlideOptions> options = {};
+
+    bool isText() const { return recording.events.isEmpty(); }
 };
 
 /// "effect first, record later: killed before INSERT requests", in the current language.

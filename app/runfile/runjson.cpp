@@ -19,8 +19,26 @@ void fields(Archive &archive, SavedRun &run)
     archive(u"words", run.words);
     archive(u"conclusion", run.conclusion);
     archive(u"scenario", run.scenario);
+    archive(u"name", run.name);
+    archive(u"question", run.question);
+    archive(u"options", run.options);
     archive(u"file", run.recording.file);
     archive(u"experiment", run.recording.experiment);
+}
+
+/// A text slide is stored as {"text": {…}}.
+struct StoredTextSlide
+{
+    SavedRun step;
+};
+
+template<typename Archive>
+void fields(Archive &archive, StoredTextSlide &slide)
+{
+    archive(u"name", slide.step.name);
+    archive(u"words", slide.step.words);
+    archive(u"scenario", slide.step.scenario);
+    archive(u"options", slide.step.options);
 }
 
 /// The "powerCut" of an experiment in version 1: a cut before the run, which left the files that the run started from.
@@ -116,6 +134,8 @@ Error invalidRun(qsizetype number, QString problem, const QString &otherwise)
 
 Result<SavedRun> runFromJson(QJsonObject json, qsizetype number)
 {
+    if (StoredTextSlide slide; json.size() == 1 && readJson(json.value(u"text"), slide))
+        return slide.step;
     const QJsonArray events = json.take(u"events").toArray();
     SavedRun run;
     if (!readConverted(json, run) || !isValid(run.recording.experiment) || events.isEmpty())
@@ -138,6 +158,10 @@ std::optional<QByteArray> runsToJson(const QList<SavedRun> &runs, qsizetype maxB
     QByteArray text = R"({"runs":[)";
     const auto addEntry = [&text](const QByteArray &entry) { text.append(text.endsWith('[') ? "" : ",").append(entry); };
     for (SavedRun run : runs) {
+        if (run.isText()) {
+            addEntry(R"({"text":)" + compactText(jsonOf(StoredTextSlide{run})) + '}');
+            continue;
+        }
         addEntry(R"({"events":[)");
         for (const Event &event : std::as_const(run.recording.events)) {
             addEntry(compactText(jsonOf(event)));

@@ -3,16 +3,20 @@
 #include "experiment/tellinggap.h"
 #include "history/runfacts.h"
 #include "i18n/contexts.h"
+#include "lecture/settingstext.h"
 #include "lecture/slide.h"
 #include "narration/eventtext.h"
 #include "narration/killpointresults.h"
 #include "narration/scoretext.h"
 #include "narration/prediction.h"
 #include "narration/shortlabels.h"
+#include "narration/storagelayers.h"
 #include "narration/why.h"
 #include "webpage/jsonpool.h"
 
 #include <QJsonArray>
+
+#include <utility>
 
 namespace retrylab {
 
@@ -81,8 +85,9 @@ QString toneOf(const Headline &headline)
 
 QJsonObject questionJson(qsizetype at, const CrashQuestion &question, const Moment &end, Texts &texts)
 {
+    const QStringList choices = choicesOf(question);
     QStringList said;
-    for (int answer = 0; answer < 3; ++answer) {
+    for (int answer = 0; answer < choices.size(); ++answer) {
         Prediction prediction{question};
         prediction.said = answer;
         said << prediction.beside(end);
@@ -91,17 +96,59 @@ QJsonObject questionJson(qsizetype at, const CrashQuestion &question, const Mome
     return {{QStringLiteral("at"), at},
             {QStringLiteral("text"), texts(text)},
             {QStringLiteral("detail"), texts(detail)},
+            {QStringLiteral("choices"), texts(choices)},
             {QStringLiteral("said"), texts(said)}};
 }
 
-QJsonObject textsOfRun(const SavedRun &saved, Texts &texts)
+QJsonArray storageJson(const StorageLayers &picture, Texts &texts)
+{
+    QJsonArray layers;
+    for (const StorageLayers::Layer &layer : picture.layers) {
+        QJsonArray items;
+        for (const StorageLayers::Item &item : layer.items)
+            items.append(QJsonArray{texts(item.text), int(item.state)});
+        layers.append(QJsonArray{texts(layer.name), texts(layer.subtitle), layer.isWiped, items});
+    }
+    return {texts(picture.title), texts(picture.syncText), texts(picture.note), layers};
+}
+
+/// [number of events, picture] for each change.
+QJsonArray storageHistory(const Timeline &timeline, Texts &texts)
+{
+    QJsonArray history;
+    StorageLayers previous;
+    Moment now(timeline.experiment());
+    for (qsizetype count = 0; count <= timeline.events().size(); ++count) {
+        if (count > 0)
+            now.apply(timeline.events()[count - 1]);
+        if (const StorageLayers picture = storageLayersAt(timeline, count, now); std::exchange(previous, picture) != picture)
+            history.append(QJsonArray{count, storageJson(picture, texts)});
+    }
+    return history;
+}
+
+QJsonObject textsOfTextSlide(const SavedRun &saved, Texts &texts)
+{
+    const Slide slide = slideOf(saved);
+    const int title = texts(markedTitle(slide.title, slide.options));
+    return {{QStringLiteral("name"), title},
+            {QStringLiteral("title"), title},
+            {QStringLiteral("caption"), texts(withBullets(slide.caption))},
+            {QStringLiteral("moments"), QJsonArray()}};
+}
+
+/// In a sweep, the reader picks a kill point and is asked after the crash, as in the app.
+QJsonObject textsOfRun(const SavedRun &saved, bool isSweep, Texts &texts)
 {
     const Recording &run = saved.recording;
     const Slide slide = slideOf(saved);
+    const QString title = markedTitle(slide.title, slide.options);
     const Design &design = run.experiment.design, &retry = run.experiment.designOfTry(2);
     QJsonObject words{
-        {QStringLiteral("name"), texts(slide.title)},
-        {QStringLiteral("title"), texts(saved.scenario.isEmpty() ? design.title() : slide.title)},
+        {QStringLiteral("name"), texts(title)},
+        {QStringLiteral("title"), texts(saved.scenario.isEmpty() && saved.name.isEmpty() ? design.title() : title)},
+        {QStringLiteral("settings"), texts(isSweep ? QString() : decidingSettings(run.experiment).join(QStringLiteral(" · ")))},
+        {QStringLiteral("panels"), QJsonArray{slide.options.showsTimeline, slide.options.showsTables}},
         {QStringLiteral("caption"), texts(slide.caption)},
         {QStringLiteral("conclusion"), texts(slide.conclusion)},
         {QStringLiteral("steps"), texts(labelsOf(design, design.steps))},
@@ -120,8 +167,10 @@ QJsonObject textsOfRun(const SavedRun &saved, Texts &texts)
     for (const Event &event : run.events)
         timeline.append(event);
     const Moment &end = timeline.latest();
-    if (slide.prediction)
-        words[u"ask"] = questionJson(0, *slide.prediction, end, texts);
+    if (slide.prediction && !isSweep)
+        words[u"ask"] = questionJson(slide.askedAt > 1 ? slide.askedAt : 0, *slide.prediction, end, texts);
+    if (slide.options.showsStorage)
+        words[u"storage"] = storageHistory(timeline, texts);
     Moment now(run.experiment);
     QJsonArray moments, marks, previous;
     for (qsizetype count = 0; count <= run.events.size(); ++count) {
@@ -135,6 +184,8 @@ QJsonObject textsOfRun(const SavedRun &saved, Texts &texts)
         }
         Headline headline = headlineAt(timeline, count, now);
         Why why = explain(now);
+        if (headline.kind == Headline::Kind::Ask && !isSweep)
+            headline.text = WebPageText::tr("What will happen?");
         if (!last) { // The app's texts for this moment ask the user to start a run.
             headline.detail = WebPageText::tr("Press ▶ to start.");
             why = {WebPageText::tr("A recording of a real run"),
@@ -151,7 +202,7 @@ QJsonObject textsOfRun(const SavedRun &saved, Texts &texts)
                                 toneOf(headline)};
         moments.append(withoutRepeatedTail(fields, previous));
         previous = fields;
-        if (last && !words.contains(u"ask")) {
+        if (last && isSweep && !words.contains(u"ask")) {
             if (const auto question = questionNow(now, *last))
                 words[u"ask"] = questionJson(count, *question, end, texts);
         }
@@ -185,6 +236,8 @@ std::optional<Headline> summaryOf(const QList<SavedRun> &runs)
     const Experiment base = alive(runs.constFirst().recording.experiment);
     KillPointResults results{killPointCases(base)};
     for (const SavedRun &run : runs) {
+        if (run.isText() || run.options || !run.name.isEmpty())
+            return std::nullopt;
         const Moment end = endOf(run.recording);
         const auto &kill = end.kill();
         if (!kill || kill->op >= 0 || base.isTraffic() || alive(run.recording.experiment) != base)
@@ -199,9 +252,10 @@ std::optional<Headline> summaryOf(const QList<SavedRun> &runs)
 QJsonObject pageData(const QList<SavedRun> &runs)
 {
     Texts texts;
+    const std::optional<Headline> sum = runs.constFirst().isText() ? std::nullopt : summaryOf(runs);
     QJsonArray runTexts;
     for (const SavedRun &run : runs)
-        runTexts.append(textsOfRun(run, texts));
+        runTexts.append(run.isText() ? textsOfTextSlide(run, texts) : textsOfRun(run, sum.has_value(), texts));
     const QJsonObject page{
         {QStringLiteral("language"), WebPageText::tr("English", "the name of this language")},
         {QStringLiteral("every"), WebPageText::tr("Try every kill point")},
@@ -230,7 +284,7 @@ QJsonObject pageData(const QList<SavedRun> &runs)
         {QStringLiteral("happened"), WebPageText::tr("What happened")},
         {QStringLiteral("why"), WebPageText::tr("Why")},
         {QStringLiteral("goOn"), WebPageText::tr("Skip")},
-        {QStringLiteral("answers"), QJsonArray{Prediction::choice(0), Prediction::choice(1), Prediction::choice(2)}},
+        {QStringLiteral("sent"), WebPageText::tr("sent")},
         {QStringLiteral("noRows"), WebPageText::tr("no rows")},
         {QStringLiteral("isNew"), WebPageText::tr("new")},
         {QStringLiteral("uncommitted"), WebPageText::tr("not committed")},
@@ -244,7 +298,7 @@ QJsonObject pageData(const QList<SavedRun> &runs)
         {QStringLiteral("again"), WebPageText::tr("Drop this file onto the Retry Lab window to open the run.")},
     };
     QJsonObject words{{QStringLiteral("page"), page}, {QStringLiteral("runs"), runTexts}};
-    if (const auto sum = summaryOf(runs))
+    if (sum)
         words[u"every"] = QJsonObject{{QStringLiteral("text"), texts(sum->said())}, {QStringLiteral("tone"), toneOf(*sum)}};
     words[u"texts"] = texts.all();
     return words;

@@ -12,7 +12,10 @@ namespace retrylab {
 ///   page     the labels of the controls
 ///   every    {text, tone}: the summary, if the runs are one design killed at each of its kill points
 ///   runs     for each run:
-///     name, title, caption, conclusion, steps, relay
+///     name, title, caption               a text slide has only these, and no moments
+///     conclusion, settings, steps, relay
+///     panels            whether the timeline and the tables are shown
+///     storage           [number of events, [title, fsync, note, [name, subtitle, is wiped, [text, state]…]…]] for each change
 ///     retryTitle, retrySteps             if another design handles the retries
 ///     groups, retryGroups, relayGroups   [first, last, steps that a rollback does not undo] for each commit
 ///     gaps, relayGaps   the labels of the kill points
@@ -22,7 +25,7 @@ namespace retrylab {
 ///     moments           after 0, 1, 2, … events: [last event, headline, detail, [explanation], its title, tone of the headline];
 ///                       trailing fields that equal those of the previous moment are omitted
 ///     marks             for each event: [label in the diagram, row counts]
-///     ask               {at, text, detail, said}: the prediction, and the feedback for each answer
+///     ask               {at, text, detail, choices, said}: the prediction, and the feedback for each answer
 QJsonObject pageData(const QList<SavedRun> &runs);
 
 } // namespace retrylab

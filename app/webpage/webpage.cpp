@@ -44,6 +44,8 @@ QByteArray storyOf(const SavedRun &run)
     QByteArray html = element("h2", slide.title);
     if (!slide.caption.isEmpty())
         html += element("p", slide.caption);
+    if (run.isText())
+        return html;
     html += "<ol>\n";
     for (const QString &line : storyOf(recording))
         html += element("li", line);
@@ -90,7 +92,7 @@ Result<QByteArray> webPage(const QList<SavedRun> &runs)
         Language::use(language);
         words[language] = pageData(runs);
         stories += "<section lang=\"" + language.toLatin1() + "\">\n";
-        stories += element("h1", WebPageText::tr("When is it safe to retry?"));
+        stories += element("h1", lectureTitle(runs));
         stories += "<p role=\"note\">" +
                    element("strong",
                            WebPageText::tr("Scripts are blocked here, so this page shows only text, including the answers. To "

@@ -199,7 +199,7 @@
     </message>
     <message>
         <source>a crash between an effect and its record</source>
-        <translation>효과를 낸 뒤 기록하기 전에 비정상 종료됨</translation>
+        <translation>효과를 낸 뒤 기록하기 전에 강제 종료됨</translation>
     </message>
     <message>
         <source>an error between an effect and its record</source>
@@ -207,7 +207,7 @@
     </message>
     <message>
         <source>a crash between the record and its effect</source>
-        <translation>기록한 뒤 효과를 내기 전에 비정상 종료됨</translation>
+        <translation>기록한 뒤 효과를 내기 전에 강제 종료됨</translation>
     </message>
     <message>
         <source>an error between the record and its effect</source>
@@ -712,7 +712,7 @@
     </message>
     <message>
         <source>Kills: %1 (%2 between the file operations of a step); service crashes: %3; requests: %4; retries: %5; rounds with real processes and files: %6.</source>
-        <translation>강제 종료 %1번(그중 단계 내부의 파일 연산 사이에서 %2번), 외부 서비스 비정상 종료 %3번, 요청 %4건, 재시도 %5번. 실제 프로세스와 파일로 %6라운드 실행했습니다.</translation>
+        <translation>강제 종료 %1번(그중 단계 내부의 파일 연산 사이에서 %2번), 외부 서비스 강제 종료 %3번, 요청 %4건, 재시도 %5번. 실제 프로세스와 파일로 %6라운드 실행했습니다.</translation>
     </message>
     <message>
         <source>%1, shortest counterexample (to reproduce: %2):</source>
@@ -1592,7 +1592,7 @@
     </message>
     <message>
         <source>How the external service fails: down for the whole run, or a crash on its first call.</source>
-        <translation>외부 서비스의 장애: 실행 내내 중단되거나, 첫 호출에서 비정상 종료됩니다.</translation>
+        <translation>외부 서비스의 장애: 실행 내내 중단되거나, 첫 호출에서 강제 종료됩니다.</translation>
     </message>
     <message>
         <source>The external service was down in every run, so delivery was not tested.</source>
@@ -1639,20 +1639,8 @@
         <translation>(작업, 완료 기록), 저널 %1, synchronous %2, SQLite %3. 전원 차단은 디스크 모델로 시뮬레이션했습니다. 가능한 결과를 나열한 것이며 확률이 아닙니다. 차단 전에 응답을 받은 클라이언트는 재시도하지 않습니다.</translation>
     </message>
     <message>
-        <source>export a lecture as slides, a worksheet, figures or a web page</source>
-        <translation>강의를 슬라이드, 학습지, 그림, 웹 페이지로 내보내기</translation>
-    </message>
-    <message>
-        <source>Exports a lecture. Slides are 16:9, with a question and an answer for each run. A worksheet NAME.pdf gets its answer key in NAME-answers.pdf.</source>
-        <translation>강의를 내보냅니다. 슬라이드는 16:9이며 실행마다 질문과 답이 한 장씩 있습니다. 학습지가 NAME.pdf이면 정답지는 NAME-answers.pdf에 저장합니다.</translation>
-    </message>
-    <message>
         <source>A file of saved runs. Default: the supplied lecture.</source>
         <translation>저장한 실행 파일. 기본값: 기본 제공 강의.</translation>
-    </message>
-    <message>
-        <source>Output file, or a folder for figures.</source>
-        <translation>출력 파일. 그림을 내보낼 때는 폴더.</translation>
     </message>
     <message>
         <source>What to export. Default: slides for .pdf, page for .html, runs for .retrylab, and figures for a name without an extension.</source>
@@ -1858,6 +1846,30 @@
         <source>feedback pages were saved in %1</source>
         <translation>피드백 페이지를 %1에 저장했습니다</translation>
     </message>
+    <message>
+        <source>export a lecture as slides, notes, a worksheet, figures or a web page</source>
+        <translation>강의를 슬라이드, 노트, 학습지, 그림 또는 웹 페이지로 내보내기</translation>
+    </message>
+    <message>
+        <source>Exports a lecture. Slides are 16:9, with a question and an answer for each run. A worksheet NAME.pdf gets its answer key in NAME-answers.pdf. Notes are a folder with notes.md and its figures.</source>
+        <translation>강의를 내보냅니다. 슬라이드는 16:9이며 실행마다 질문과 답이 한 장씩 나옵니다. 학습지 NAME.pdf의 정답지는 NAME-answers.pdf에 저장됩니다. 노트는 notes.md와 그림이 든 폴더입니다.</translation>
+    </message>
+    <message>
+        <source>Output file, or a folder for figures or notes.</source>
+        <translation>출력 파일. 그림과 노트는 폴더를 지정합니다.</translation>
+    </message>
+    <message>
+        <source>step %1 is a text slide; choose a run with --run</source>
+        <translation>%1번은 텍스트 슬라이드입니다. --run으로 실행을 고르세요</translation>
+    </message>
+    <message>
+        <source>warning: a text of step %1 was cut off after %L2 characters</source>
+        <translation>경고: %1번의 글이 %L2자에서 잘렸습니다</translation>
+    </message>
+    <message>
+        <source>the lecture has only text slides, so there are no figures</source>
+        <translation>강의에 텍스트 슬라이드만 있어 내보낼 그림이 없습니다</translation>
+    </message>
 </context>
 <context>
     <name>CommitPhase</name>
@@ -2049,7 +2061,7 @@
     </message>
     <message>
         <source>Stores the result in the worker’s memory, which is lost if the worker crashes.</source>
-        <translation>결과를 worker의 메모리에 저장합니다. worker가 비정상 종료되면 사라집니다.</translation>
+        <translation>결과를 worker의 메모리에 저장합니다. worker가 강제 종료되면 사라집니다.</translation>
     </message>
     <message>
         <source>Looks up the request ID in a cache, which is independent of the database.</source>
@@ -2115,7 +2127,7 @@ in memory</source>
     </message>
     <message>
         <source>effect and record in one COMMIT</source>
-        <translation>효과와 완료 기록을 한 COMMIT으로</translation>
+        <translation>효과와 완료 기록을 단일 COMMIT으로</translation>
     </message>
     <message>
         <source>effect only, no record</source>
@@ -2139,7 +2151,7 @@ in memory</source>
     </message>
     <message>
         <source>one COMMIT, deferred BEGIN</source>
-        <translation>한 COMMIT, BEGIN DEFERRED</translation>
+        <translation>단일 COMMIT, BEGIN DEFERRED</translation>
     </message>
     <message>
         <source>reserve
@@ -2195,7 +2207,7 @@ message</source>
     </message>
     <message>
         <source>one COMMIT, old requests refused</source>
-        <translation>한 COMMIT, 오래된 요청은 거절</translation>
+        <translation>단일 COMMIT, 오래된 요청은 거절</translation>
     </message>
     <message>
         <source>outbox and relay</source>
@@ -2215,7 +2227,7 @@ message</source>
     </message>
     <message>
         <source>claim the key first, one COMMIT</source>
-        <translation>키 선점 후 한 COMMIT</translation>
+        <translation>키 선점 후 단일 COMMIT</translation>
     </message>
     <message>
         <source>queue with an inbox</source>
@@ -2309,7 +2321,7 @@ in cache</source>
     </message>
     <message>
         <source>Takes the write lock, looks up the record, and stores the job and the record atomically in one COMMIT.</source>
-        <translation>쓰기 잠금을 잡고 완료 기록이 있는지 확인한 뒤, 작업과 완료 기록을 한 COMMIT으로 원자적으로 저장합니다.</translation>
+        <translation>쓰기 잠금을 잡고 완료 기록이 있는지 확인한 뒤, 작업과 완료 기록을 단일 COMMIT으로 원자적으로 저장합니다.</translation>
     </message>
     <message>
         <source>Takes locks only when needed. If a reader tries to write after another worker has started writing, it gets BUSY at once, regardless of the lock wait. It rolls back, and the retry starts over.</source>
@@ -2345,7 +2357,7 @@ in cache</source>
     </message>
     <message>
         <source>Stores completed requests in an in-memory dictionary, which is lost when the worker crashes.</source>
-        <translation>완료된 요청을 메모리의 딕셔너리에 저장하므로 worker가 비정상 종료되면 기록이 사라집니다.</translation>
+        <translation>완료된 요청을 메모리의 딕셔너리에 저장하므로 worker가 강제 종료되면 기록이 사라집니다.</translation>
     </message>
     <message>
         <source>Commits the key as in progress, then commits the job with the completed record. While the key is in progress, other attempts are told to retry later.</source>
@@ -2357,11 +2369,11 @@ in cache</source>
     </message>
     <message>
         <source>The client is a queue and the reply is the ack. A crash between the ack and COMMIT loses the job, because the queue does not redeliver.</source>
-        <translation>클라이언트가 메시지 큐이고, 응답이 확인 응답(ack)입니다. ack와 COMMIT 사이에 비정상 종료되면 큐가 재전달하지 않아 작업이 유실됩니다.</translation>
+        <translation>클라이언트가 메시지 큐이고, 응답이 확인 응답(ack)입니다. ack와 COMMIT 사이에 강제 종료되면 큐가 재전달하지 않아 작업이 유실됩니다.</translation>
     </message>
     <message>
         <source>The client is a queue and the reply is the ack. After a crash between COMMIT and the ack, the queue redelivers the message and the duplicate goes undetected.</source>
-        <translation>클라이언트가 메시지 큐이고, 응답이 확인 응답(ack)입니다. COMMIT과 ack 사이에 비정상 종료되면 큐가 메시지를 재전달하고, 서버는 중복을 감지하지 못합니다.</translation>
+        <translation>클라이언트가 메시지 큐이고, 응답이 확인 응답(ack)입니다. COMMIT과 ack 사이에 강제 종료되면 큐가 메시지를 재전달하고, 서버는 중복을 감지하지 못합니다.</translation>
     </message>
     <message>
         <source>Commits each message ID to an inbox together with its job. A redelivered message is acknowledged without being processed again.</source>
@@ -2369,11 +2381,11 @@ in cache</source>
     </message>
     <message>
         <source>Looks up the key in a cache and stores it there before COMMIT. After a crash in between, the cache refers to a job that does not exist.</source>
-        <translation>캐시에서 키를 확인하고 COMMIT 전에 캐시에 저장합니다. 그 사이에 비정상 종료되면 캐시가 존재하지 않는 작업을 가리킵니다.</translation>
+        <translation>캐시에서 키를 확인하고 COMMIT 전에 캐시에 저장합니다. 그 사이에 강제 종료되면 캐시가 존재하지 않는 작업을 가리킵니다.</translation>
     </message>
     <message>
         <source>Looks up the key in a cache and stores it there after COMMIT. After a crash in between, or a cache restart, the job exists but its key is missing.</source>
-        <translation>캐시에서 키를 확인하고 COMMIT 뒤에 캐시에 저장합니다. 그 사이에 비정상 종료되거나 캐시가 재시작되면 작업만 있고 키는 없습니다.</translation>
+        <translation>캐시에서 키를 확인하고 COMMIT 뒤에 캐시에 저장합니다. 그 사이에 강제 종료되거나 캐시가 재시작되면 작업만 있고 키는 없습니다.</translation>
     </message>
     <message>
         <source>Sends the email inside the transaction, before COMMIT. ROLLBACK cannot undo an email.</source>
@@ -2381,7 +2393,7 @@ in cache</source>
     </message>
     <message>
         <source>Commits the job and record, then sends the email. After a crash in between, the retry finds the record and sends nothing.</source>
-        <translation>작업과 완료 기록을 커밋한 뒤 메일을 보냅니다. 그 사이에 비정상 종료되면 재시도는 완료 기록을 찾고 메일을 보내지 않습니다.</translation>
+        <translation>작업과 완료 기록을 커밋한 뒤 메일을 보냅니다. 그 사이에 강제 종료되면 재시도는 완료 기록을 찾고 메일을 보내지 않습니다.</translation>
     </message>
     <message>
         <source>Transactional outbox: commits the message, job and record atomically. A separate relay process sends each message, then marks it as sent.</source>
@@ -2389,7 +2401,7 @@ in cache</source>
     </message>
     <message>
         <source>Uses an outbox, but the relay marks each message as sent before sending it. After a crash in between, it is never sent.</source>
-        <translation>아웃박스를 쓰지만 전달 프로세스가 메시지를 보내기 전에 발송 완료로 표시합니다. 그 사이에 비정상 종료되면 메시지가 발송되지 않습니다.</translation>
+        <translation>아웃박스를 쓰지만 전달 프로세스가 메시지를 보내기 전에 발송 완료로 표시합니다. 그 사이에 강제 종료되면 메시지가 발송되지 않습니다.</translation>
     </message>
     <message>
         <source>Calls the payment service before COMMIT, with no idempotency key to identify a retry.</source>
@@ -2397,7 +2409,7 @@ in cache</source>
     </message>
     <message>
         <source>Commits the job and record, then calls the payment service. After a crash in between, no charge is ever made.</source>
-        <translation>작업과 완료 기록을 커밋한 뒤 결제 서비스를 호출합니다. 그 사이에 비정상 종료되면 결제가 누락됩니다.</translation>
+        <translation>작업과 완료 기록을 커밋한 뒤 결제 서비스를 호출합니다. 그 사이에 강제 종료되면 결제가 누락됩니다.</translation>
     </message>
     <message>
         <source>Sets one value per client, such as an address. This is idempotent even without a record, but a delayed old request can overwrite a newer value.</source>
@@ -3291,7 +3303,7 @@ email</source>
     </message>
     <message>
         <source>effect only, then one COMMIT</source>
-        <translation>효과만, 재시도는 한 COMMIT</translation>
+        <translation>효과만, 재시도는 단일 COMMIT</translation>
     </message>
     <message>
         <source>Reordering fields requires a JSON payload with at least two fields, such as %1.</source>
@@ -3536,6 +3548,10 @@ email</source>
     <message>
         <source>conclusion</source>
         <translation>결론</translation>
+    </message>
+    <message>
+        <source>question</source>
+        <translation>문제</translation>
     </message>
 </context>
 <context>
@@ -3786,10 +3802,6 @@ email</source>
         <translation>요청 1개, 결제 %1건, 환불 %2건.</translation>
     </message>
     <message>
-        <source>Race condition: two workers passed the lookup before either had finished.</source>
-        <translation>경쟁 조건: 두 worker 모두 상대가 끝나기 전에 완료 기록 확인을 통과했습니다.</translation>
-    </message>
-    <message>
         <source>1 request, 1 job, but %1 records.</source>
         <translation>요청 1개, 작업 1개, 그러나 완료 기록은 %1개.</translation>
     </message>
@@ -3967,67 +3979,67 @@ email</source>
     </message>
     <message>
         <source>The server crashed and its reply was lost.</source>
-        <translation>서버가 비정상 종료되어 응답이 유실됐습니다.</translation>
+        <translation>서버가 강제 종료되어 응답이 유실됐습니다.</translation>
     </message>
     <message>
         <source>The server replied, then crashed before finishing.</source>
-        <translation>서버가 응답 후 처리 도중에 비정상 종료됐습니다.</translation>
+        <translation>서버가 응답 후 처리 도중에 강제 종료됐습니다.</translation>
     </message>
     <message>
         <source>The server crashed after the client got its reply.</source>
-        <translation>클라이언트가 응답을 받은 뒤 서버가 비정상 종료됐습니다.</translation>
+        <translation>클라이언트가 응답을 받은 뒤 서버가 강제 종료됐습니다.</translation>
     </message>
     <message>
         <source>The server crashed during %1.</source>
-        <translation>%1 도중에 서버가 비정상 종료됐습니다.</translation>
+        <translation>%1 도중에 서버가 강제 종료됐습니다.</translation>
     </message>
     <message>
         <source>The server crashed before writing anything.</source>
-        <translation>아무것도 쓰기 전에 서버가 비정상 종료됐습니다.</translation>
+        <translation>아무것도 쓰기 전에 서버가 강제 종료됐습니다.</translation>
     </message>
     <message>
         <source>The server crashed after the email, before COMMIT.</source>
-        <translation>메일 발송 후, 커밋 전에 서버가 비정상 종료됐습니다.</translation>
+        <translation>메일 발송 후, 커밋 전에 서버가 강제 종료됐습니다.</translation>
     </message>
     <message>
         <source>The server crashed after the charge, before COMMIT.</source>
-        <translation>결제 후, 커밋 전에 서버가 비정상 종료됐습니다.</translation>
+        <translation>결제 후, 커밋 전에 서버가 강제 종료됐습니다.</translation>
     </message>
     <message>
         <source>The server crashed after caching the key, before COMMIT.</source>
-        <translation>캐시에 키 저장 후, 커밋 전에 서버가 비정상 종료됐습니다.</translation>
+        <translation>캐시에 키 저장 후, 커밋 전에 서버가 강제 종료됐습니다.</translation>
     </message>
     <message>
         <source>The server crashed before COMMIT.</source>
-        <translation>커밋 전에 서버가 비정상 종료됐습니다.</translation>
+        <translation>커밋 전에 서버가 강제 종료됐습니다.</translation>
     </message>
     <message>
         <source>The server crashed between two commits.</source>
-        <translation>두 커밋 사이에 서버가 비정상 종료됐습니다.</translation>
+        <translation>두 커밋 사이에 서버가 강제 종료됐습니다.</translation>
     </message>
     <message>
         <source>The server crashed before sending the email.</source>
-        <translation>메일 발송 전에 서버가 비정상 종료됐습니다.</translation>
+        <translation>메일 발송 전에 서버가 강제 종료됐습니다.</translation>
     </message>
     <message>
         <source>The server crashed before caching the key.</source>
-        <translation>캐시에 키를 저장하기 전에 서버가 비정상 종료됐습니다.</translation>
+        <translation>캐시에 키를 저장하기 전에 서버가 강제 종료됐습니다.</translation>
     </message>
     <message>
         <source>The server crashed before charging.</source>
-        <translation>결제 전에 서버가 비정상 종료됐습니다.</translation>
+        <translation>결제 전에 서버가 강제 종료됐습니다.</translation>
     </message>
     <message>
         <source>The server committed, then crashed before replying.</source>
-        <translation>커밋 후, 응답 전에 서버가 비정상 종료됐습니다.</translation>
+        <translation>커밋 후, 응답 전에 서버가 강제 종료됐습니다.</translation>
     </message>
     <message>
         <source>The server crashed.</source>
-        <translation>서버가 비정상 종료됐습니다.</translation>
+        <translation>서버가 강제 종료됐습니다.</translation>
     </message>
     <message>
         <source>The relay crashed.</source>
-        <translation>전달 프로세스가 비정상 종료됐습니다.</translation>
+        <translation>전달 프로세스가 강제 종료됐습니다.</translation>
     </message>
     <message>
         <source>Nothing is committed for this request.</source>
@@ -4035,19 +4047,19 @@ email</source>
     </message>
     <message>
         <source>The relay crashed. How many emails in total for this request?</source>
-        <translation>전달 프로세스가 비정상 종료됐습니다. 이 요청의 메일은 총 몇 통일까요?</translation>
+        <translation>전달 프로세스가 강제 종료됐습니다. 이 요청의 메일은 총 몇 통일까요?</translation>
     </message>
     <message>
         <source>The server crashed. How many emails in total for this request?</source>
-        <translation>서버가 비정상 종료됐습니다. 이 요청의 메일은 총 몇 통일까요?</translation>
+        <translation>서버가 강제 종료됐습니다. 이 요청의 메일은 총 몇 통일까요?</translation>
     </message>
     <message>
         <source>The server crashed. How many charges in total for this request?</source>
-        <translation>서버가 비정상 종료됐습니다. 이 요청의 결제는 총 몇 건일까요?</translation>
+        <translation>서버가 강제 종료됐습니다. 이 요청의 결제는 총 몇 건일까요?</translation>
     </message>
     <message>
         <source>The server crashed. How many jobs in total for this request?</source>
-        <translation>서버가 비정상 종료됐습니다. 이 요청의 작업은 총 몇 개일까요?</translation>
+        <translation>서버가 강제 종료됐습니다. 이 요청의 작업은 총 몇 개일까요?</translation>
     </message>
     <message>
         <source>The client will retry after %1. Records are kept for %2.</source>
@@ -4343,7 +4355,7 @@ email</source>
     </message>
     <message>
         <source>The consumer crashed. How many jobs in total for this message?</source>
-        <translation>소비자가 비정상 종료됐습니다. 이 메시지의 작업은 총 몇 개일까요?</translation>
+        <translation>소비자가 강제 종료됐습니다. 이 메시지의 작업은 총 몇 개일까요?</translation>
     </message>
     <message>
         <source>The queue has its ack and will not redeliver.</source>
@@ -4455,35 +4467,35 @@ email</source>
     </message>
     <message>
         <source>The consumer crashed and its ack was lost.</source>
-        <translation>소비자가 비정상 종료되어 ack가 유실됐습니다.</translation>
+        <translation>소비자가 강제 종료되어 ack가 유실됐습니다.</translation>
     </message>
     <message>
         <source>The consumer crashed after the queue got its ack.</source>
-        <translation>큐가 ack를 받은 뒤 소비자가 비정상 종료됐습니다.</translation>
+        <translation>큐가 ack를 받은 뒤 소비자가 강제 종료됐습니다.</translation>
     </message>
     <message>
         <source>The consumer sent the ack, then crashed before finishing.</source>
-        <translation>소비자가 ack를 보낸 뒤 처리 도중에 비정상 종료됐습니다.</translation>
+        <translation>소비자가 ack를 보낸 뒤 처리 도중에 강제 종료됐습니다.</translation>
     </message>
     <message>
         <source>The consumer crashed during %1.</source>
-        <translation>%1 도중에 소비자가 비정상 종료됐습니다.</translation>
+        <translation>%1 도중에 소비자가 강제 종료됐습니다.</translation>
     </message>
     <message>
         <source>The consumer crashed before writing anything.</source>
-        <translation>아무것도 쓰기 전에 소비자가 비정상 종료됐습니다.</translation>
+        <translation>아무것도 쓰기 전에 소비자가 강제 종료됐습니다.</translation>
     </message>
     <message>
         <source>The consumer crashed before COMMIT.</source>
-        <translation>커밋 전에 소비자가 비정상 종료됐습니다.</translation>
+        <translation>커밋 전에 소비자가 강제 종료됐습니다.</translation>
     </message>
     <message>
         <source>The consumer committed, then crashed before the ack.</source>
-        <translation>커밋 후, ack 전에 소비자가 비정상 종료됐습니다.</translation>
+        <translation>커밋 후, ack 전에 소비자가 강제 종료됐습니다.</translation>
     </message>
     <message>
         <source>The consumer crashed.</source>
-        <translation>소비자가 비정상 종료됐습니다.</translation>
+        <translation>소비자가 강제 종료됐습니다.</translation>
     </message>
     <message>
         <source>The queue is about to redeliver the message.</source>
@@ -4645,6 +4657,30 @@ email</source>
         <source>No process has been killed yet.</source>
         <translation>아직 강제 종료된 프로세스가 없습니다.</translation>
     </message>
+    <message>
+        <source>How many (jobs, records) right after the crash?</source>
+        <translation>강제 종료 직후의 (작업 수, 완료 기록 수)는?</translation>
+    </message>
+    <message>
+        <source>Which reply will the client get last?</source>
+        <translation>클라이언트가 마지막에 받는 응답은 무엇일까요?</translation>
+    </message>
+    <message>
+        <source>What is the worst outcome for a request?</source>
+        <translation>요청 가운데 가장 나쁜 결과는 무엇일까요?</translation>
+    </message>
+    <message>
+        <source>Count only the first request of client %1.</source>
+        <translation>클라이언트 %1의 첫 요청만 셉니다.</translation>
+    </message>
+    <message>
+        <source>Race condition: several workers passed the lookup before any had finished.</source>
+        <translation>경쟁 조건: 어느 worker도 끝나기 전에 여러 worker가 완료 기록 확인을 통과했습니다.</translation>
+    </message>
+    <message>
+        <source>The server committed and crashed. No reply arrived.</source>
+        <translation>커밋 후 서버가 강제 종료됐고, 응답은 도착하지 않았습니다.</translation>
+    </message>
 </context>
 <context>
     <name>LabStatus</name>
@@ -4674,18 +4710,57 @@ email</source>
     </message>
 </context>
 <context>
-    <name>LecturePages</name>
+    <name>LectureNotes</name>
     <message>
-        <source>When is it safe to retry?</source>
-        <translation>언제 재시도해도 안전할까요?</translation>
+        <source>sent</source>
+        <translation>발송</translation>
     </message>
+    <message>
+        <source>The steps in order: %1.</source>
+        <translation>단계 순서: %1.</translation>
+    </message>
+    <message>
+        <source>The crash is marked %1.</source>
+        <translation>강제 종료 지점: %1.</translation>
+    </message>
+    <message>
+        <source>The timeline of the run.</source>
+        <translation>실행의 타임라인입니다.</translation>
+    </message>
+    <message>
+        <source>Steps</source>
+        <translation>단계</translation>
+    </message>
+    <message>
+        <source>Answer: %1</source>
+        <translation>정답: %1</translation>
+    </message>
+    <message>
+        <source>Result</source>
+        <translation>결과</translation>
+    </message>
+    <message>
+        <source>Timeline</source>
+        <translation>타임라인</translation>
+    </message>
+    <message>
+        <source>Storage layers</source>
+        <translation>저장 계층</translation>
+    </message>
+    <message>
+        <source>Scoreboard</source>
+        <translation>집계표</translation>
+    </message>
+    <message>
+        <source>Rows in %1: %2</source>
+        <translation>%1 테이블: %2행</translation>
+    </message>
+</context>
+<context>
+    <name>LecturePages</name>
     <message>
         <source>What will happen?</source>
         <translation>어떻게 끝날까요?</translation>
-    </message>
-    <message>
-        <source>%1 Answer: %2.</source>
-        <translation>%1 정답: %2.</translation>
     </message>
     <message>
         <source>%1 of %2</source>
@@ -4706,6 +4781,14 @@ email</source>
     <message>
         <source>run %1</source>
         <translation>실행 %1</translation>
+    </message>
+    <message>
+        <source>Answer: %1</source>
+        <translation>정답: %1</translation>
+    </message>
+    <message>
+        <source>Page %1 of %2</source>
+        <translation>%1 / %2쪽</translation>
     </message>
 </context>
 <context>
@@ -5160,11 +5243,11 @@ email</source>
     </message>
     <message>
         <source>the service crashes before processing the call</source>
-        <translation>외부 서비스가 처리 전에 비정상 종료됨</translation>
+        <translation>외부 서비스가 처리 전에 강제 종료됨</translation>
     </message>
     <message>
         <source>the service crashes before replying</source>
-        <translation>외부 서비스가 응답 전에 비정상 종료됨</translation>
+        <translation>외부 서비스가 응답 전에 강제 종료됨</translation>
     </message>
     <message>
         <source>the feedback for mistake %1 says that %2 is %3, but the run showed %4</source>
@@ -6116,6 +6199,18 @@ email</source>
     <message>
         <source>Client %1: %2</source>
         <translation>클라이언트 %1: %2</translation>
+    </message>
+    <message>
+        <source>other</source>
+        <translation>기타</translation>
+    </message>
+    <message>
+        <source>no crash</source>
+        <translation>장애 없음</translation>
+    </message>
+    <message>
+        <source>no reply</source>
+        <translation>응답 없음</translation>
     </message>
 </context>
 <context>
@@ -7085,15 +7180,15 @@ email</source>
     <name>Queue</name>
     <message>
         <source>A consumer crashed; the queue will redeliver</source>
-        <translation>소비자가 비정상 종료되었고 큐가 재전달합니다</translation>
+        <translation>소비자가 강제 종료되었고 큐가 재전달합니다</translation>
     </message>
     <message>
         <source>A consumer crashed; the queue is still waiting</source>
-        <translation>소비자가 비정상 종료되었고 큐는 아직 기다립니다</translation>
+        <translation>소비자가 강제 종료되었고 큐는 아직 기다립니다</translation>
     </message>
     <message>
         <source>A consumer crashed</source>
-        <translation>소비자가 비정상 종료되었습니다</translation>
+        <translation>소비자가 강제 종료되었습니다</translation>
     </message>
     <message>
         <source>The queue redelivers</source>
@@ -7769,10 +7864,193 @@ email</source>
     </message>
 </context>
 <context>
+    <name>SettingsText</name>
+    <message>
+        <source>%1, sending continuously</source>
+        <translation>%1, 연속 전송</translation>
+    </message>
+    <message>
+        <source>%1, the same request at the same time</source>
+        <translation>%1, 같은 요청을 동시에 전송</translation>
+    </message>
+    <message>
+        <source>%1, different requests</source>
+        <translation>%1, 서로 다른 요청</translation>
+    </message>
+    <message>
+        <source>no crash</source>
+        <translation>장애 없음</translation>
+    </message>
+    <message>
+        <source>simulated power cut %1</source>
+        <translation>%1 전원 차단(시뮬레이션)</translation>
+    </message>
+    <message>
+        <source>process killed %1</source>
+        <translation>%1 프로세스 강제 종료</translation>
+    </message>
+    <message>
+        <source>the request is sent again</source>
+        <translation>요청 재전송</translation>
+    </message>
+    <message>
+        <source>the records are deleted</source>
+        <translation>완료 기록 삭제</translation>
+    </message>
+    <message>
+        <source>the ID is reused with another payload</source>
+        <translation>같은 요청 번호에 다른 내용을 담아 전송</translation>
+    </message>
+    <message>
+        <source>down</source>
+        <translation>중단됨</translation>
+    </message>
+    <message>
+        <source>crashes before it acts</source>
+        <translation>처리 전에 강제 종료</translation>
+    </message>
+    <message>
+        <source>crashes before it replies</source>
+        <translation>응답 전에 강제 종료</translation>
+    </message>
+    <message>
+        <source>running</source>
+        <translation>실행 중</translation>
+    </message>
+    <message>
+        <source>with a new request ID</source>
+        <translation>새 요청 번호로</translation>
+    </message>
+    <message>
+        <source>with the ID in capitals</source>
+        <translation>요청 번호를 대문자로 바꿔서</translation>
+    </message>
+    <message>
+        <source>with the JSON fields reordered</source>
+        <translation>JSON 필드 순서를 바꿔서</translation>
+    </message>
+    <message>
+        <source>unchanged</source>
+        <translation>그대로</translation>
+    </message>
+    <message>
+        <source>Design</source>
+        <translation>설계</translation>
+    </message>
+    <message>
+        <source>Clients</source>
+        <translation>클라이언트</translation>
+    </message>
+    <message>
+        <source>Failure</source>
+        <translation>장애</translation>
+    </message>
+    <message>
+        <source>yes</source>
+        <translation>예</translation>
+    </message>
+    <message>
+        <source>no</source>
+        <translation>아니요</translation>
+    </message>
+    <message>
+        <source>Design for retries</source>
+        <translation>재시도를 처리하는 설계</translation>
+    </message>
+    <message>
+        <source>Workers</source>
+        <translation>worker 수</translation>
+    </message>
+    <message>
+        <source>Requests</source>
+        <translation>요청 수</translation>
+    </message>
+    <message>
+        <source>The failure hits</source>
+        <translation>장애 대상</translation>
+    </message>
+    <message>
+        <source>Replies before the simulated power cut</source>
+        <translation>전원 차단(시뮬레이션) 전까지의 응답 수</translation>
+    </message>
+    <message>
+        <source>Primary key on requests</source>
+        <translation>requests의 기본 키</translation>
+    </message>
+    <message>
+        <source>Records are kept for</source>
+        <translation>완료 기록 보관 기간</translation>
+    </message>
+    <message>
+        <source>no limit</source>
+        <translation>무기한</translation>
+    </message>
+    <message>
+        <source>Retry after</source>
+        <translation>재시도 시각</translation>
+    </message>
+    <message>
+        <source>the backoff</source>
+        <translation>백오프 시간</translation>
+    </message>
+    <message>
+        <source>Retries are sent</source>
+        <translation>재시도 전송 방식</translation>
+    </message>
+    <message>
+        <source>Attempts</source>
+        <translation>시도 횟수</translation>
+    </message>
+    <message>
+        <source>Timeout</source>
+        <translation>타임아웃</translation>
+    </message>
+    <message>
+        <source>First attempt delayed by</source>
+        <translation>첫 시도 지연</translation>
+    </message>
+    <message>
+        <source>Lock timeout</source>
+        <translation>잠금 대기 제한 시간</translation>
+    </message>
+    <message>
+        <source>Jitter</source>
+        <translation>지터</translation>
+    </message>
+    <message>
+        <source>The first reply is lost</source>
+        <translation>첫 응답 유실</translation>
+    </message>
+    <message>
+        <source>Afterwards</source>
+        <translation>이후</translation>
+    </message>
+    <message>
+        <source>The email service deduplicates</source>
+        <translation>메일 서비스의 중복 제거</translation>
+    </message>
+    <message>
+        <source>The payment service deduplicates by key</source>
+        <translation>결제 서비스의 키 기반 중복 제거</translation>
+    </message>
+    <message>
+        <source>External service</source>
+        <translation>외부 서비스</translation>
+    </message>
+</context>
+<context>
     <name>Slide</name>
     <message>
-        <source>Clients: %1. Journal: %2. Synchronous: %3.</source>
-        <translation>클라이언트: %1. 저널: %2. synchronous: %3.</translation>
+        <source>Untitled slide</source>
+        <translation>제목 없는 슬라이드</translation>
+    </message>
+    <message>
+        <source>%1 (optional)</source>
+        <translation>%1 (선택)</translation>
+    </message>
+    <message>
+        <source>When is it safe to retry?</source>
+        <translation>언제 재시도해도 안전할까요?</translation>
     </message>
 </context>
 <context>
@@ -8072,7 +8350,7 @@ email</source>
     </message>
     <message>
         <source>survives a kill only</source>
-        <translation>강제 종료만 견딤</translation>
+        <translation>전원이 끊기면 사라짐</translation>
     </message>
     <message>
         <source>Disk</source>
@@ -8132,7 +8410,7 @@ email</source>
     </message>
     <message>
         <source>fsync() × %1; %2 omits a final one</source>
-        <translation>fsync() %1번, %2에서는 그 뒤의 한 번을 생략</translation>
+        <translation>fsync() × %1 (%2 수준은 마지막 fsync를 하지 않음)</translation>
     </message>
     <message>
         <source>survives a power cut</source>
@@ -8144,7 +8422,7 @@ email</source>
     </message>
     <message>
         <source>fsync() × %1, including %2 to create the WAL</source>
-        <translation>fsync() %1번(WAL 생성에 %2번 포함)</translation>
+        <translation>fsync() × %1 (WAL 생성에 %2번 포함)</translation>
     </message>
     <message>
         <source>corrupt database file</source>
@@ -8491,11 +8769,11 @@ in progress</source>
     </message>
     <message>
         <source>1 row never committed</source>
-        <translation>1행 커밋 안 됨</translation>
+        <translation>커밋되지 않은 행 1개</translation>
     </message>
     <message>
         <source>%1 rows never committed</source>
-        <translation>%1행 커밋 안 됨</translation>
+        <translation>커밋되지 않은 행 %1개</translation>
     </message>
     <message>
         <source>email sent, then killed</source>
@@ -8604,10 +8882,6 @@ in progress</source>
     <message>
         <source>delivery %1</source>
         <translation>%1 번째 전달</translation>
-    </message>
-    <message>
-        <source>Part %1 of %2. Move the slider to see the rest.</source>
-        <translation>구간 %1/%2. 나머지는 슬라이더를 움직여 보세요.</translation>
     </message>
     <message>
         <source>payment</source>
@@ -8789,6 +9063,10 @@ in progress</source>
         <source>and %1 more, %2 busy</source>
         <translation>외 %1개(작업 중 %2)</translation>
     </message>
+    <message>
+        <source>Part %1 of %2. Step through the run to see the rest.</source>
+        <translation>구간 %1/%2. 나머지는 실행을 앞뒤로 넘겨 보세요.</translation>
+    </message>
 </context>
 <context>
     <name>TraceAlignment</name>
@@ -8889,7 +9167,7 @@ in progress</source>
     </message>
     <message>
         <source>one COMMIT</source>
-        <translation>한 COMMIT</translation>
+        <translation>단일 COMMIT</translation>
     </message>
     <message>
         <source>relay</source>
@@ -8950,10 +9228,6 @@ in progress</source>
     <message>
         <source>Light</source>
         <translation>밝게</translation>
-    </message>
-    <message>
-        <source>When is it safe to retry?</source>
-        <translation>언제 재시도해도 안전할까요?</translation>
     </message>
     <message>
         <source>✕ kill here</source>
@@ -9030,6 +9304,14 @@ in progress</source>
     <message>
         <source>The web page</source>
         <translation>웹 페이지</translation>
+    </message>
+    <message>
+        <source>What will happen?</source>
+        <translation>어떻게 끝날까요?</translation>
+    </message>
+    <message>
+        <source>sent</source>
+        <translation>발송</translation>
     </message>
 </context>
 <context>
@@ -9479,7 +9761,7 @@ in progress</source>
     </message>
     <message>
         <source>%1 checked for a record before the other attempt had stored one: a check-then-act race condition.</source>
-        <translation>%1에서는 다른 시도가 완료 기록을 저장하기 전에 확인을 마쳤습니다. ‘확인 후 행동’에서 생기는 경쟁 조건입니다.</translation>
+        <translation>%1에서는 다른 시도가 완료 기록을 저장하기 전에 확인을 마쳤습니다. 확인과 실행 사이에 다른 시도가 끼어든 경쟁 조건입니다.</translation>
     </message>
     <message>
         <source>There was no primary key to reject the second record, so both jobs remained.</source>
@@ -9575,15 +9857,15 @@ in progress</source>
     </message>
     <message>
         <source>A worker crashed; the client will retry</source>
-        <translation>worker가 비정상 종료되었고 클라이언트가 재시도합니다</translation>
+        <translation>worker가 강제 종료되었고 클라이언트가 재시도합니다</translation>
     </message>
     <message>
         <source>A worker crashed; the client is still waiting</source>
-        <translation>worker가 비정상 종료되었고 클라이언트는 아직 기다립니다</translation>
+        <translation>worker가 강제 종료되었고 클라이언트는 아직 기다립니다</translation>
     </message>
     <message>
         <source>A worker crashed</source>
-        <translation>worker가 비정상 종료되었습니다</translation>
+        <translation>worker가 강제 종료되었습니다</translation>
     </message>
     <message>
         <source>Worker %1 was killed %2.</source>
@@ -9799,6 +10081,13 @@ in progress</source>
     </message>
 </context>
 <context>
+    <name>retrylab::BlankScreen</name>
+    <message>
+        <source>The screen is blank. Press any key to continue.</source>
+        <translation>화면을 가렸습니다. 계속하려면 아무 키나 누르세요.</translation>
+    </message>
+</context>
+<context>
     <name>retrylab::BreakForm</name>
     <message>
         <source>Workers</source>
@@ -9842,7 +10131,7 @@ in progress</source>
     </message>
     <message>
         <source>Service crashes: %1.</source>
-        <translation>외부 서비스 비정상 종료: %1번.</translation>
+        <translation>외부 서비스 강제 종료: %1번.</translation>
     </message>
     <message>
         <source>The lab controls the order of steps, so the results are deterministic. Locks and lock waits are reported by SQLite itself.</source>
@@ -10051,10 +10340,6 @@ in progress</source>
         <translation>%1 / %2</translation>
     </message>
     <message>
-        <source>Jump to another run of the lecture</source>
-        <translation>강의의 다른 실행으로 건너뜁니다</translation>
-    </message>
-    <message>
         <source>Back</source>
         <translation>이전</translation>
     </message>
@@ -10071,16 +10356,36 @@ in progress</source>
         <translation>다음 주요 시점까지 진행합니다(Page Down)</translation>
     </message>
     <message>
-        <source>What if? After this run, Next returns to the lecture.</source>
-        <translation>조건을 바꾼 실험입니다. 끝난 뒤 ‘다음’을 누르면 강의로 돌아갑니다.</translation>
-    </message>
-    <message>
         <source>Compare levels</source>
         <translation>수준 비교</translation>
     </message>
     <message>
         <source>Show the verdict at every kill point, for a kill and for a power cut at each synchronous level</source>
         <translation>강제 종료와 synchronous 수준별 전원 차단의 판정을 모든 종료 지점에 대해 보여 줍니다</translation>
+    </message>
+    <message>
+        <source>Skip the optional steps</source>
+        <translation>선택 항목 건너뛰기</translation>
+    </message>
+    <message>
+        <source>Jump to another step of the lecture</source>
+        <translation>강의의 다른 항목으로 이동합니다</translation>
+    </message>
+    <message>
+        <source>Outside the lecture</source>
+        <translation>강의 밖의 실행</translation>
+    </message>
+    <message>
+        <source>What if?</source>
+        <translation>조건을 바꾸면?</translation>
+    </message>
+    <message>
+        <source>After this run, Page Down returns to the lecture.</source>
+        <translation>이 실행이 끝난 뒤 Page Down을 누르면 강의로 돌아갑니다.</translation>
+    </message>
+    <message>
+        <source>Changed: %1. After this run, Page Down returns to the lecture.</source>
+        <translation>바꾼 설정: %1. 이 실행이 끝난 뒤 Page Down을 누르면 강의로 돌아갑니다.</translation>
     </message>
 </context>
 <context>
@@ -10206,6 +10511,10 @@ in progress</source>
     <message>
         <source>How many programs send requests, and what they send. They retry if no reply arrives.</source>
         <translation>요청을 보내는 프로그램의 수와 보내는 내용입니다. 응답이 없으면 재시도합니다.</translation>
+    </message>
+    <message>
+        <source>no crash</source>
+        <translation>장애 없음</translation>
     </message>
 </context>
 <context>
@@ -11586,6 +11895,10 @@ in progress</source>
         <source>Press 0, 1 or 2 to answer.</source>
         <translation>0, 1, 2 키로 답하세요.</translation>
     </message>
+    <message>
+        <source>Press %1 for %2.</source>
+        <translation>%1 키: %2.</translation>
+    </message>
 </context>
 <context>
     <name>retrylab::HelpMenu</name>
@@ -12017,6 +12330,30 @@ MIT 라이선스로 배포합니다.</translation>
     <message>
         <source>The export was cancelled. No file was changed.</source>
         <translation>내보내기를 취소했습니다. 바뀐 파일은 없습니다.</translation>
+    </message>
+    <message>
+        <source>Editable notes (Markdown)…</source>
+        <translation>편집할 수 있는 노트(Markdown)…</translation>
+    </message>
+    <message>
+        <source>A folder with notes.md and its figures, which Pandoc converts to PowerPoint, Word or Beamer</source>
+        <translation>notes.md와 그림이 든 폴더입니다. Pandoc으로 PowerPoint, Word, Beamer 문서로 바꿀 수 있습니다</translation>
+    </message>
+    <message>
+        <source>Figures for a printed column…</source>
+        <translation>인쇄물 한 단 너비의 그림…</translation>
+    </message>
+    <message>
+        <source>One PNG image for each run, 85 mm wide</source>
+        <translation>실행마다 너비 85 mm의 PNG 그림 한 장</translation>
+    </message>
+    <message>
+        <source>Folder for the notes</source>
+        <translation>노트를 저장할 폴더</translation>
+    </message>
+    <message>
+        <source>Exported to %1. For PowerPoint, run “pandoc notes.md -o notes.pptx” there.</source>
+        <translation>내보낸 위치: %1. PowerPoint 파일이 필요하면 그 폴더에서 ‘pandoc notes.md -o notes.pptx’를 실행하세요.</translation>
     </message>
 </context>
 <context>
@@ -13777,7 +14114,7 @@ the retry</source>
     <name>retrylab::RailView</name>
     <message>
         <source>one COMMIT</source>
-        <translation>한 COMMIT</translation>
+        <translation>단일 COMMIT</translation>
     </message>
     <message>
         <source>Steps and kill point</source>
@@ -14296,7 +14633,7 @@ the retry</source>
     </message>
     <message>
         <source>The server processes the request and crashes before replying. Drag the retry to any time, then run.</source>
-        <translation>서버가 요청을 처리한 뒤 응답 전에 비정상 종료됩니다. 재시도를 원하는 시각으로 끌고 실행하세요.</translation>
+        <translation>서버가 요청을 처리한 뒤 응답 전에 강제 종료됩니다. 재시도를 원하는 시각으로 끌고 실행하세요.</translation>
     </message>
     <message>
         <source>Retry after %1: %2. Jobs: %3, records: %4.</source>
@@ -14556,6 +14893,10 @@ the retry</source>
         <source>paid</source>
         <translation>결제됨</translation>
     </message>
+    <message>
+        <source>= key</source>
+        <translation>= 키</translation>
+    </message>
 </context>
 <context>
     <name>retrylab::Run</name>
@@ -14580,7 +14921,7 @@ the retry</source>
     </message>
     <message>
         <source>Kill now</source>
-        <translation>지금 종료</translation>
+        <translation>강제 종료</translation>
     </message>
     <message>
         <source>Retry</source>
@@ -14705,6 +15046,10 @@ the retry</source>
     <message>
         <source>Stop the test</source>
         <translation>시험을 중단합니다</translation>
+    </message>
+    <message>
+        <source>End of the lecture. Press Esc to leave the presentation.</source>
+        <translation>강의가 끝났습니다. Esc를 누르면 발표를 마칩니다.</translation>
     </message>
 </context>
 <context>
@@ -14837,14 +15182,6 @@ the retry</source>
         <translation>실행을 클릭하면 표시됩니다. 실행을 끌거나 Alt+위, Alt+아래를 눌러 강의 순서를 바꿉니다. 발표 화면에서는 Page Down을 누르면 다음 실행으로 넘어갑니다.</translation>
     </message>
     <message>
-        <source>Caption for the class</source>
-        <translation>강의용 설명</translation>
-    </message>
-    <message>
-        <source>This caption appears above the run</source>
-        <translation>이 설명은 실행 위에 표시됩니다</translation>
-    </message>
-    <message>
         <source>Compare two runs on one timeline to find the first difference. Ctrl+click to select two. If you select only one, it is compared with the most recent run.</source>
         <translation>두 실행을 한 타임라인에서 비교해 처음 달라지는 지점을 찾습니다. Ctrl을 누른 채 클릭해 두 개를 선택하세요. 하나만 선택하면 가장 최근 실행과 비교합니다.</translation>
     </message>
@@ -14857,20 +15194,8 @@ the retry</source>
         <translation>목록의 모든 실행을 순서와 설명 그대로 파일 하나로 저장합니다</translation>
     </message>
     <message>
-        <source>Select a run to add a caption</source>
-        <translation>설명을 붙일 실행을 고르세요</translation>
-    </message>
-    <message>
         <source>Lecture</source>
         <translation>강의</translation>
-    </message>
-    <message>
-        <source>Conclusion</source>
-        <translation>결론</translation>
-    </message>
-    <message>
-        <source>This replaces the caption when the run has ended</source>
-        <translation>실행이 끝나면 설명 대신 표시됩니다</translation>
     </message>
     <message>
         <source>Present</source>
@@ -14881,12 +15206,43 @@ the retry</source>
         <translation>내보내기</translation>
     </message>
     <message>
-        <source>Export the lecture as slides, a worksheet, figures or a web page</source>
-        <translation>강의를 슬라이드, 학습지, 그림, 웹 페이지로 내보냅니다</translation>
-    </message>
-    <message>
         <source>Present the lecture, starting at the selected run (F11)</source>
         <translation>선택한 실행부터 강의를 발표합니다 (F11)</translation>
+    </message>
+    <message>
+        <source>Add slide</source>
+        <translation>슬라이드 추가</translation>
+    </message>
+    <message>
+        <source>Add a slide that has only text</source>
+        <translation>글만 있는 슬라이드를 추가합니다</translation>
+    </message>
+    <message>
+        <source>Title slide</source>
+        <translation>제목 슬라이드</translation>
+    </message>
+    <message>
+        <source>Text slide</source>
+        <translation>텍스트 슬라이드</translation>
+    </message>
+    <message>
+        <source>Question and panels…</source>
+        <translation>질문과 패널…</translation>
+    </message>
+    <message>
+        <source>Choose what the class is asked, when, and what it sees</source>
+        <translation>무엇을 언제 묻고 무엇을 보여 줄지 고릅니다</translation>
+    </message>
+    <message>
+        <source>Export the lecture as slides, notes, a worksheet, figures or a web page</source>
+        <translation>강의를 슬라이드, 노트, 학습지, 그림 또는 웹 페이지로 내보냅니다</translation>
+    </message>
+</context>
+<context>
+    <name>retrylab::ScenarioController</name>
+    <message>
+        <source>Lecture</source>
+        <translation>강의</translation>
     </message>
 </context>
 <context>
@@ -15050,6 +15406,148 @@ the retry</source>
     <message>
         <source>Complete</source>
         <translation>완료</translation>
+    </message>
+</context>
+<context>
+    <name>retrylab::SlideEditor</name>
+    <message>
+        <source>Name</source>
+        <translation>이름</translation>
+    </message>
+    <message>
+        <source>Title of the lecture</source>
+        <translation>강의 제목</translation>
+    </message>
+    <message>
+        <source>Title of the slide</source>
+        <translation>슬라이드 제목</translation>
+    </message>
+    <message>
+        <source>Text of the slide</source>
+        <translation>슬라이드 본문</translation>
+    </message>
+    <message>
+        <source>Caption for the class</source>
+        <translation>강의용 설명</translation>
+    </message>
+    <message>
+        <source>The class sees this from the start</source>
+        <translation>처음부터 학생들에게 보입니다</translation>
+    </message>
+    <message>
+        <source>Select a run to add a caption</source>
+        <translation>설명을 붙일 실행을 고르세요</translation>
+    </message>
+    <message>
+        <source>Start a line with a hyphen and a space for a bullet</source>
+        <translation>줄을 하이픈과 공백으로 시작하면 글머리표가 됩니다</translation>
+    </message>
+    <message>
+        <source>This caption appears above the run</source>
+        <translation>이 설명은 실행 위에 표시됩니다</translation>
+    </message>
+    <message>
+        <source>Conclusion</source>
+        <translation>결론</translation>
+    </message>
+    <message>
+        <source>This replaces the caption when the run has ended</source>
+        <translation>실행이 끝나면 설명 대신 표시됩니다</translation>
+    </message>
+    <message>
+        <source>Slides show only the first %L1 characters.</source>
+        <translation>슬라이드에는 처음 %L1자만 나옵니다.</translation>
+    </message>
+</context>
+<context>
+    <name>retrylab::SlideOptionsDialog</name>
+    <message>
+        <source>Timeline</source>
+        <translation>타임라인</translation>
+    </message>
+    <message>
+        <source>Tables</source>
+        <translation>테이블</translation>
+    </message>
+    <message>
+        <source>Storage layers</source>
+        <translation>저장 계층</translation>
+    </message>
+    <message>
+        <source>Run it again live on the lab file, instead of replaying it</source>
+        <translation>기록을 재생하지 않고 실험 파일에서 실제로 다시 실행</translation>
+    </message>
+    <message>
+        <source>Optional: it can be skipped when time is short</source>
+        <translation>선택 항목: 시간이 부족하면 건너뛸 수 있음</translation>
+    </message>
+    <message>
+        <source>Question and panels</source>
+        <translation>질문과 패널</translation>
+    </message>
+    <message>
+        <source>This run depends on earlier rows or on manual actions, so it can only be replayed</source>
+        <translation>이전 행이나 수동 조작에 의존하는 실행이라 재생만 할 수 있습니다</translation>
+    </message>
+    <message>
+        <source>Ask for</source>
+        <translation>물을 내용</translation>
+    </message>
+    <message>
+        <source>Wording</source>
+        <translation>질문 문구</translation>
+    </message>
+    <message>
+        <source>Choices</source>
+        <translation>보기</translation>
+    </message>
+    <message>
+        <source>When</source>
+        <translation>묻는 시점</translation>
+    </message>
+    <message>
+        <source>Show</source>
+        <translation>보여 줄 패널</translation>
+    </message>
+    <message>
+        <source>nothing</source>
+        <translation>처리 안 됨</translation>
+    </message>
+    <message>
+        <source>the number of jobs</source>
+        <translation>작업 수</translation>
+    </message>
+    <message>
+        <source>the number of emails</source>
+        <translation>메일 수</translation>
+    </message>
+    <message>
+        <source>the number of charges</source>
+        <translation>결제 건수</translation>
+    </message>
+    <message>
+        <source>the rows right after the crash</source>
+        <translation>강제 종료 직후의 행 수</translation>
+    </message>
+    <message>
+        <source>the last reply</source>
+        <translation>마지막 응답</translation>
+    </message>
+    <message>
+        <source>the worst outcome</source>
+        <translation>가장 나쁜 결과</translation>
+    </message>
+    <message>
+        <source>before the run</source>
+        <translation>실행 전</translation>
+    </message>
+    <message>
+        <source>just before the crash</source>
+        <translation>강제 종료 직전</translation>
+    </message>
+    <message>
+        <source>just after the crash</source>
+        <translation>강제 종료 직후</translation>
     </message>
 </context>
 <context>
@@ -15320,7 +15818,7 @@ the retry</source>
     </message>
     <message>
         <source>Dashed rows are uncommitted and are discarded if their worker crashes.</source>
-        <translation>점선으로 표시된 행은 아직 커밋되지 않았으며, worker가 비정상 종료되면 버려집니다.</translation>
+        <translation>점선으로 표시된 행은 아직 커밋되지 않았으며, worker가 강제 종료되면 버려집니다.</translation>
     </message>
 </context>
 <context>
@@ -15412,10 +15910,6 @@ the retry</source>
         <translation>이 실행과 바로 앞의 실행을 나란히 놓고 처음 달라지는 곳을 보여 줍니다</translation>
     </message>
     <message>
-        <source>Return to the start of the lecture’s run that you left</source>
-        <translation>강의에서 보던 실행의 처음으로 돌아갑니다</translation>
-    </message>
-    <message>
         <source>Compare</source>
         <translation>비교</translation>
     </message>
@@ -15446,6 +15940,10 @@ the retry</source>
     <message>
         <source>Rewind every panel to the moment of the crash</source>
         <translation>모든 패널을 장애가 난 순간으로 되감습니다</translation>
+    </message>
+    <message>
+        <source>Return to the moment at which you left the lecture</source>
+        <translation>강의를 떠났던 시점으로 돌아갑니다</translation>
     </message>
 </context>
 <context>
@@ -15531,11 +16029,11 @@ the retry</source>
     </message>
     <message>
         <source>done, but the service crashed before replying</source>
-        <translation>처리됨, 응답 전에 서비스 비정상 종료</translation>
+        <translation>처리됨, 응답 전에 서비스 강제 종료</translation>
     </message>
     <message>
         <source>not done: the service crashed</source>
-        <translation>처리 안 됨: 서비스 비정상 종료</translation>
+        <translation>처리 안 됨: 서비스 강제 종료</translation>
     </message>
     <message>
         <source>started, up to file operation %1</source>

@@ -33,6 +33,8 @@ const told = () => spoken().runs[shown.run];
 const last = () => runs[shown.run].events.length;
 const isAsking = () => told().ask !== undefined && told().ask.at === shown.at && !shown.said.has(shown.run);
 
+const isAuthored = run => run.scenario || run.isText || run.name || run.options;
+
 /// Each run's experiment without its kill point.
 const settings = runs.map(({experiment: {killGap, killOp, relayKillGap, ...others}}) => JSON.stringify(others));
 
@@ -41,7 +43,7 @@ function siblings() {
     const found = {gap: new Map(), relay: new Map()};
     runs.forEach((_, i) => {
         const [[kind, gap] = []] = Object.entries(spoken().runs[i].kill || {});
-        if (kind && (i === shown.run || !runs[i].scenario) && settings[i] === settings[shown.run] && !found[kind].has(gap))
+        if (kind && (i === shown.run || !isAuthored(runs[i])) && settings[i] === settings[shown.run] && !found[kind].has(gap))
             found[kind].set(gap, i);
     });
     return found;
@@ -83,6 +85,8 @@ function pause() {
 
 function play() {
     pause();
+    if (runs[shown.run].isText)
+        return step(1);
     if (shown.at === last())
         shown.at = 0;
     const next = () => {
@@ -111,13 +115,13 @@ function headline(texts, words) {
     const {headline: text, detail, tone} = told().moments[shown.at];
     if (isAsking()) {
         const {ask} = told();
-        const choices = words.answers.map((choice, i) => el('button', {type: 'button', className: 'answer', onclick: () => answer(i)}, choice));
+        const choices = ask.choices.map((choice, i) => el('button', {type: 'button', className: 'answer', onclick: () => answer(i)}, texts[choice]));
         const box = el('section', {className: 'headline ask', 'aria-labelledby': 'question'},
                        el('div', {}, el('p', {className: 'said', id: 'question'}, texts[ask.text]), el('p', {}, texts[ask.detail])),
                        el('div', {className: 'answers'}, ...choices,
                           el('button', {type: 'button', onclick: () => answer(null)}, words.goOn)));
         box.addEventListener('keydown', event => {
-            if (['0', '1', '2'].includes(event.key))
+            if (/^\d$/.test(event.key) && Number(event.key) < choices.length)
                 answer(Number(event.key));
         });
         return box;
@@ -198,7 +202,7 @@ function table({name, columns, rows}, words) {
         ? [`×${row.copies}`, fill(words.times, row.copies), 'twice'] : row.isNew ? ['+', words.isNew, 'new'] : ['', '', '']);
     const lines = rows.map((row, i) => {
         const [sign, meaning, className] = isIn[i];
-        const cells = [...row.cells.map(cell => cell === null ? 'NULL' : String(cell)), ...row.worker < 0 ? ['', ''] : [row.worker + 1, row.tryNo]];
+        const cells = [...row.cells.map((cell, at) => cell === null ? 'NULL' : columns[at] === 'sent_at' ? words.sent : String(cell)), ...row.worker < 0 ? ['', ''] : [row.worker + 1, row.tryNo]];
         return el('tr', {className}, el('td', {title: meaning}, sign, el('span', {className: 'heard'}, meaning)),
                   ...cells.map(cell => el('td', {}, String(cell))));
     });
@@ -206,6 +210,21 @@ function table({name, columns, rows}, words) {
     return el('div', {className: 'table', id: name, tabIndex: 0, role: 'group', 'aria-label': name}, el('table', {}, el('caption', {}, name),
         el('thead', {}, el('tr', {}, ...heads.map(head => head ? el('th', {scope: 'col'}, head) : el('td', {})))),
         el('tbody', {}, ...lines.length > 0 ? lines : [none])));
+}
+
+const ITEM_STATES = ['', 'uncommitted', 'at-risk', 'gone', 'gone']; // By StorageLayers::Item::State.
+
+function storage(texts, words) {
+    const picture = storageAt(told(), shown.at);
+    if (!picture)
+        return null;
+    const [title, sync, note, layers] = picture;
+    const [memory, cache, disk] = layers.map(([name, subtitle, isWiped, items]) => el('div', {className: `layer${isWiped ? ' wiped' : ''}`},
+        el('b', {}, texts[name]), el('small', {}, texts[subtitle]),
+        el('p', {}, ...items.length === 0 ? [words.noRows]
+            : items.map(([text, state]) => el(ITEM_STATES[state] === 'gone' ? 'del' : 'span', {className: ITEM_STATES[state]}, texts[text])))));
+    return el('section', {className: 'storage'}, el('h2', {}, texts[title]), memory, cache, el('p', {}, `↓ ${texts[sync]}`), disk,
+              el('p', {}, texts[note]));
 }
 
 /// These elements survive a redraw, because the reader may be dragging the slider.
@@ -217,7 +236,8 @@ const controls = {
     now: el('p', {className: 'now'}),
 
     show(texts, words) {
-        const now = [fill(words.of, shown.at, last()), texts[told().moments[shown.at].event]].filter(Boolean).join(' · ');
+        const now = runs[shown.run].isText ? ''
+            : [fill(words.of, shown.at, last()), texts[told().moments[shown.at].event]].filter(Boolean).join(' · ');
         const names = {back: words.back, play: shown.timer ? words.pause : words.play, next: words.next, slider: words.moment};
         for (const [part, name] of Object.entries(names)) {
             this[part].setAttribute('aria-label', name);
@@ -233,7 +253,7 @@ const controls = {
     },
 };
 
-const areOnRail = () => !runs.some(run => run.scenario) && siblings().gap.size + siblings().relay.size >= runs.length;
+const areOnRail = () => !runs.some(isAuthored) && siblings().gap.size + siblings().relay.size >= runs.length;
 
 function chooser(texts, words) {
     if (areOnRail() || runs.length < 2)
@@ -271,27 +291,37 @@ const drawn = {}; // The cached diagram, with its run and language.
 
 function draw() {
     const {texts, page: words} = spoken(), run = runs[shown.run];
-    const {headline: sentence, whyTitle, why} = told().moments[shown.at];
     const focus = document.activeElement.id;
     document.documentElement.lang = shown.language;
     document.documentElement.dataset.theme = shown.isDark ? 'dark' : 'light';
     document.title = texts[told().name];
     const show = (where, ...what) => where.replaceChildren(...what.filter(one => one !== null));
     const caption = shown.at === last() && texts[told().conclusion] || texts[told().caption];
-    document.documentElement.dataset.started = shown.at > 0;
-    show(parts.head, el('header', {}, el('h1', {}, texts[told().title]), tools(words)), chooser(texts, words),
-         caption ? el('p', {className: 'words'}, caption) : null, headline(texts, words));
+    const [hasTimeline, hasTables] = told().panels || [];
+    const settingsLine = !run.isText && (shown.at === 0 || isAsking()) && texts[told().settings];
+    Object.assign(document.documentElement.dataset, {started: shown.at > 0, text: !!run.isText, lecture: !areOnRail()});
+    show(parts.head, el('header', {}, el('h1', {}, texts[told().title]), chooser(texts, words), tools(words)),
+         caption ? el('p', {className: 'words'}, caption) : null, settingsLine ? el('p', {className: 'settings'}, settingsLine) : null,
+         run.isText ? null : headline(texts, words));
+    controls.show(texts, words);
+    show(parts.foot, ...foot(words));
+    if (run.isText) {
+        [parts.rails, parts.beside].forEach(one => show(one));
+        parts.happened.hidden = true;
+        return hear(`${texts[told().title]}. ${caption}`);
+    }
+    const {headline: sentence, whyTitle, why} = told().moments[shown.at];
+    parts.happened.hidden = !hasTimeline;
     show(parts.rails, rail(texts, words, false), told().relay.length > 0 ? rail(texts, words, true) : null,
          sum(texts, words));
-    controls.show(texts, words);
     if (drawn.run !== run || drawn.language !== shown.language) {
         Object.assign(drawn, {run, language: shown.language}, diagram(shown.run, told(), texts, words, at => { pause(); go(at); }));
         show(parts.happened, el('h2', {}, words.happened), drawn.drawing);
     }
     drawn.show(shown.at);
-    show(parts.beside, el('div', {className: 'tables'}, ...tablesAt(shown.run, shown.at).map(one => table(one, words))),
+    const tables = hasTables ? tablesAt(shown.run, shown.at).map(one => table(one, words)) : [];
+    show(parts.beside, storage(texts, words), el('div', {className: 'tables'}, ...tables),
          el('section', {className: 'why'}, el('h2', {}, words.why), el('h3', {}, texts[whyTitle]), ...why.map(i => el('p', {}, texts[i]))));
-    show(parts.foot, ...foot(words));
     hear(isAsking() ? `${texts[told().ask.text]} ${texts[told().ask.detail]}` : texts[sentence]);
     const wanted = isAsking() ? document.querySelector('.answer') : focus && document.getElementById(focus);
     if (wanted && wanted !== document.activeElement)

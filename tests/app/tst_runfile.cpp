@@ -7,6 +7,10 @@
 #include "support/answerfirst.h"
 #include "support/labtest.h"
 
+#include <QJsonArray>
+#include <QJsonDocument>
+#include <QJsonObject>
+
 using namespace retrylab;
 
 namespace {
@@ -33,6 +37,19 @@ Timeline timelineOf(const Recording &recording)
     for (const Event &event : recording.events)
         timeline.append(event);
     return timeline;
+}
+
+/// The writer would turn a run without events into a text slide, so the JSON is edited instead.
+QByteArray withoutEvents(const QByteArray &file)
+{
+    const QByteArray json = runsToJson(*readRuns(file, {}), maxRunFileBytes).value();
+    QJsonObject run = QJsonDocument::fromJson(json)["runs"][0].toObject();
+    run["events"] = QJsonArray();
+    const QByteArray edited = QJsonDocument(QJsonObject{{"runs", QJsonArray{run}}}).toJson();
+    QByteArray bytes = file.first(file.indexOf('\n') + 1);
+    QDataStream out(&bytes, QIODevice::Append);
+    out << qCompress(edited);
+    return bytes;
 }
 
 } // namespace
@@ -148,12 +165,12 @@ private Q_SLOTS:
         QTest::addColumn<QByteArray>("bytes");
         QTest::newRow("nothing") << QByteArray();
         QTest::newRow("something else") << QByteArray("SQLite format 3");
-        QTest::newRow("a newer version") << QByteArray(good).replace("runs 2", "runs 4");
+        QTest::newRow("a newer version") << QByteArray(good).replace("runs 2", "runs 5");
         QTest::newRow("no version") << QByteArray(good).replace("runs 2", "runs x");
         QTest::newRow("the half of it") << good.first(good.size() / 2);
         QTest::newRow("another byte in the middle") << QByteArray(good).replace(good.size() / 2, 1, "~~");
         QTest::newRow("no runs") << writeRuns({});
-        QTest::newRow("a run of nothing") << with([](Recording &r) { r.events.clear(); });
+        QTest::newRow("a run of nothing") << withoutEvents(good);
         QTest::newRow("a worker that cannot be") << with([](Recording &r) { r.events[4].worker = 2'000'000'000; });
         QTest::newRow("a client that is not there") << with([](Recording &r) { r.events[1].client = 1; });
         QTest::newRow("a reply without words") << with([](Recording &r) {

@@ -18,6 +18,17 @@ public:
     SavedRun run()
     {
         SavedRun made{{experiment(), "lab 한글.sqlite", {}}, text()};
+        if (flag()) {
+            made.name = text();
+            made.question = text();
+            made.options = {upTo(SlideOptions::Question::Outcome),
+                            upTo(SlideOptions::AskedAt::AfterCrash),
+                            flag(),
+                            flag(),
+                            flag(),
+                            flag(),
+                            flag()};
+        }
         const Experiment &e = made.recording.experiment;
         Event who;
         who.worker = count();
@@ -220,6 +231,9 @@ private Q_SLOTS:
             for (qsizetype r = 0; r < runs.size(); ++r) {
                 const Recording &before = runs[r].recording, &after = read->at(r).recording;
                 QCOMPARE(read->at(r).words, runs[r].words);
+                QCOMPARE(read->at(r).name, runs[r].name);
+                QCOMPARE(read->at(r).question, runs[r].question);
+                QCOMPARE(read->at(r).options, runs[r].options);
                 QCOMPARE(after.file, before.file);
                 QCOMPARE(after.experiment, before.experiment);
                 QCOMPARE(after.events.size(), before.events.size());

@@ -43,7 +43,9 @@ private Q_SLOTS:
                                              scenario.caption().contains("same crash") ||
                                              scenario.experiment().cutAfterRequests > 0);
 
-        if (const auto question = scenario.prediction()) {
+        const auto question = questionAbout(scenario.experiment(), scenario.options().question);
+        QVERIFY(!scenario.isInChapter() || question);
+        if (question && question->topic == CrashQuestion::Topic::Count) {
             const qint64 rows = question->of == Counted::Jobs    ? end.counts().jobs
                                 : question->of == Counted::Mails ? end.mails().size()
                                                                  : end.charges().size();
@@ -96,7 +98,7 @@ private Q_SLOTS:
     {
         const Scenario &scenario = *findScenario(u"after-commit");
         SavedRun saved{.recording = recordingOf(findScenario(u"effect-first")->experiment()), .scenario = scenario.id()};
-        QVERIFY(slideOf(saved).conclusion.isEmpty() && !slideOf(saved).prediction);
+        QVERIFY(slideOf(saved).conclusion.isEmpty() && slideOf(saved).title != scenario.title());
         saved.recording.experiment = scenario.experiment(); // The right settings, but other rows.
         QVERIFY(slideOf(saved).conclusion.isEmpty());
         saved.conclusion = "Mine";

@@ -168,7 +168,7 @@ private Q_SLOTS:
         node({kScripts + "asareader.js", page, lecture, mail});
     }
 
-    void theChapterFitsAPhone()
+    void theChapterFitsAPhoneAndALaptop()
     {
         const QString page = m_folder.filePath("chapter.html");
         QCOMPARE(retrylabRun({"lecture", "-o", page}).code, 0);

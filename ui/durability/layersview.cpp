@@ -187,6 +187,16 @@ int LayersView::fullHeight(int width) const
     return qCeil(layOut(width, 1e4).height);
 }
 
+qreal LayersView::fullWidth(const QFont &font) const
+{
+    const QFontMetricsF plain(font, this), bold(boldLayerFont(font), this);
+    const qreal em = plain.height();
+    qreal width = em * 1.5 + (m_layers.isSyncMissing ? bold : plain).horizontalAdvance(m_layers.syncText);
+    for (const StorageLayers::Layer &layer : m_layers.layers)
+        width = std::max(width, bold.horizontalAdvance(layer.name) + plain.horizontalAdvance(layer.subtitle) + em * 2.5);
+    return width;
+}
+
 QSize LayersView::sizeHint() const
 {
     return {fontMetrics().height() * 20, fontMetrics().height() * 18};

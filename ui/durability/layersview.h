@@ -25,6 +25,8 @@ public:
 
     /// The height at which every row is visible.
     int fullHeight(int width) const;
+    /// The width at which no label is shortened in this font.
+    qreal fullWidth(const QFont &font) const;
     QSize sizeHint() const override;
     QSize minimumSizeHint() const override;
 

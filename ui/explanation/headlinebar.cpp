@@ -19,7 +19,8 @@ namespace retrylab {
 
 HeadlineBar::HeadlineBar(QWidget *parent)
     : QWidget(parent), m_sign(new QLabel), m_text(new FittedLabel), m_detail(new FittedLabel), m_class(new QCheckBox),
-      m_continue(new QPushButton), m_next(new QPushButton), m_words(new QVBoxLayout)
+      m_continue(new QPushButton), m_next(new QPushButton), m_words(new QVBoxLayout), m_choicesBeside(new QHBoxLayout),
+      m_choicesBelow(new QHBoxLayout)
 {
     setObjectName(QStringLiteral("headline"));
     QFont bold = font();
@@ -33,11 +34,17 @@ HeadlineBar::HeadlineBar(QWidget *parent)
     m_words->addWidget(m_text);
     m_words->addWidget(m_detail);
 
-    auto *layout = new QHBoxLayout(this);
-    layout->setContentsMargins(14, 3, 10, 3);
-    layout->setSpacing(10);
+    auto *rows = new QVBoxLayout(this);
+    rows->setContentsMargins(14, 3, 10, 3);
+    rows->setSpacing(0);
+    auto *layout = new QHBoxLayout;
+    rows->addLayout(layout, 2);
+    rows->addLayout(m_choicesBelow);
+    for (QHBoxLayout *row : {layout, m_choicesBeside, m_choicesBelow})
+        row->setSpacing(10);
     layout->addWidget(m_sign);
     layout->addLayout(m_words, 1);
+    layout->addLayout(m_choicesBeside);
     for (int place = 0; place < int(m_choices.size()); ++place) {
         auto *button = new QPushButton;
         button->setObjectName(QStringLiteral("predict%1").arg(place));
@@ -45,7 +52,7 @@ HeadlineBar::HeadlineBar(QWidget *parent)
         button->setFont(bold);
         button->setAutoDefault(true); // Enter presses it while it has the focus.
         connect(button, &QPushButton::clicked, this, [this, place] { choose(place); });
-        layout->addWidget(button);
+        m_choicesBeside->addWidget(button);
         m_choices[std::size_t(place)] = button;
     }
     m_class->setObjectName(QStringLiteral("countHands"));
@@ -102,7 +109,25 @@ void HeadlineBar::setNextStep(const QString &text, const QString &toolTip)
 
 void HeadlineBar::fitToWindow()
 {
-    setFixedHeight(std::clamp(window()->height() * 2 / 19, 56, 220));
+    const int row = std::clamp(window()->height() * 2 / 19, 56, 220);
+    setFixedHeight(m_hasChoicesBelow ? (row * 3 + 1) / 2 : row);
+}
+
+/// Three short choices fit beside the question. More get a row of their own.
+void HeadlineBar::placeChoices()
+{
+    const qsizetype count = m_question ? choicesOf(*m_question).size() : 0;
+    if (const bool below = count > 3; std::exchange(m_hasChoicesBelow, below) != below) {
+        for (QPushButton *button : m_choices) {
+            (below ? m_choicesBeside : m_choicesBelow)->removeWidget(button);
+            (below ? m_choicesBelow : m_choicesBeside)->addWidget(button);
+        }
+        m_choicesBelow->setContentsMargins(0, 0, 0, below ? 3 : 0);
+        static_cast<QVBoxLayout *>(layout())->setStretchFactor(m_choicesBelow, below ? 1 : 0);
+        fitToWindow();
+    }
+    for (int place = 0; place < maxChoices; ++place)
+        m_choices[std::size_t(place)]->setVisible(place < count);
 }
 
 bool HeadlineBar::isWhole() const
@@ -131,10 +156,11 @@ void HeadlineBar::submit()
 void HeadlineBar::showVotes()
 {
     const bool isClass = m_class->isChecked();
-    for (int place = 0; place < int(m_choices.size()); ++place) {
-        const QString choice = Prediction::choice(place);
-        m_choices[std::size_t(place)]->setText(isClass ? QStringLiteral("%1\n↑ %2").arg(choice).arg(m_hands[std::size_t(place)])
-                                                       : choice);
+    const QStringList choices = choicesOf(m_question.value_or(CrashQuestion()));
+    const QString withVotes = m_hasChoicesBelow ? QStringLiteral("%1 ↑ %2") : QStringLiteral("%1\n↑ %2");
+    for (int place = 0; place < choices.size(); ++place) {
+        const QString &choice = choices[place];
+        m_choices[std::size_t(place)]->setText(isClass ? withVotes.arg(choice).arg(m_hands[std::size_t(place)]) : choice);
         m_choices[std::size_t(place)]->setShortcut(Qt::Key(Qt::Key_0 + place)); // After setText(), which resets the shortcut.
         m_choices[std::size_t(place)]->setToolTip(isClass ? tr("Add one vote for this answer")
                                                           : tr("Make this prediction and see the result"));
@@ -151,8 +177,9 @@ void HeadlineBar::update()
         QWidget *before = std::exchange(m_focusBeforeQuestion, nullptr);
         (before && before->isVisible() ? before : window())->setFocus();
     }
-    for (QWidget *part : std::initializer_list<QWidget *>{m_choices[0], m_choices[1], m_choices[2], m_class, m_continue})
-        part->setVisible(asks);
+    placeChoices();
+    m_class->setVisible(asks);
+    m_continue->setVisible(asks);
     m_next->setVisible(offersNext);
     m_class->setText(tr("Count hands"));
     m_class->setToolTip(tr("Poll the class: click an answer once for each raised hand"));
@@ -183,8 +210,12 @@ void HeadlineBar::speakText()
     const QString text = m_text->text(), detail = m_detail->text();
     const bool isTurningPoint = m_question || m_headline.kind == Headline::Kind::Verdict ||
                                 m_headline.kind == Headline::Kind::KillPointResults || (m_headline.isDeath() && !m_wasAsking);
-    QStringList parts{m_question ? QString() : m_spokenContext, text, detail,
-                      m_question ? tr("Press 0, 1 or 2 to answer.") : QString()};
+    QStringList parts{m_question ? QString() : m_spokenContext, text, detail};
+    if (m_question && !m_hasChoicesBelow)
+        parts << tr("Press 0, 1 or 2 to answer.");
+    const QStringList choices = m_question && m_hasChoicesBelow ? choicesOf(*m_question) : QStringList();
+    for (int place = 0; place < choices.size(); ++place)
+        parts << tr("Press %1 for %2.").arg(place).arg(choices[place]);
     parts.removeAll(QString());
     speak(*this, parts.join(u' '), isTurningPoint ? Speak::AtOnce : Speak::Debounced);
 }
@@ -216,11 +247,11 @@ void HeadlineBar::paintEvent(QPaintEvent *)
 void HeadlineBar::fitFont()
 {
     const bool isVote = !m_question && !m_votes.isEmpty();
-    const int least = std::min(fontInfo().pixelSize(), std::max(8, height() * 4 / 25)); // Smaller only with very large text.
-    m_words->setStretch(0, isVote ? 6 : m_question ? 10 : 7);                           // A question may need two lines.
+    const int least = std::min(fontInfo().pixelSize(), std::max(8, rowHeight() * 4 / 25)); // Smaller only with very large text.
+    m_words->setStretch(0, isVote ? 6 : m_question ? 10 : 7);                              // A question may need two lines.
     m_words->setStretch(1, 5);
-    m_text->setPixelRange(least, height() * 2 / 5);
-    m_detail->setPixelRange(least, isVote ? height() / 3 : height() * 2 / 9);
+    m_text->setPixelRange(least, rowHeight() * 2 / 5);
+    m_detail->setPixelRange(least, isVote ? rowHeight() / 3 : rowHeight() * 2 / 9);
 }
 
 void HeadlineBar::resizeEvent(QResizeEvent *event)
@@ -228,11 +259,11 @@ void HeadlineBar::resizeEvent(QResizeEvent *event)
     QWidget::resizeEvent(event);
     fitFont();
     QFont sign = m_sign->font();
-    sign.setPixelSize(std::max(10, height() * 9 / 20));
+    sign.setPixelSize(std::max(10, rowHeight() * 9 / 20));
     m_sign->setFont(sign);
     for (QPushButton *choice : m_choices) {
         QFont letters = choice->font();
-        letters.setPixelSize(std::max(10, height() / 4));
+        letters.setPixelSize(std::max(10, rowHeight() / 4));
         choice->setFont(letters);
     }
 }

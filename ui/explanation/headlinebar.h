@@ -6,6 +6,7 @@
 #include <QWidget>
 
 class QCheckBox;
+class QHBoxLayout;
 class QLabel;
 class QPushButton;
 class QVBoxLayout;
@@ -56,18 +57,22 @@ private:
     void fitFont();
     void speakText();
     void showVotes();
+    void placeChoices();
+    int rowHeight() const { return m_hasChoicesBelow ? height() * 2 / 3 : height(); }
     std::pair<QColor, QColor> colours() const;
 
     QLabel *m_sign;
     FittedLabel *m_text, *m_detail;
-    std::array<QPushButton *, 3> m_choices;
+    std::array<QPushButton *, maxChoices> m_choices;
     QCheckBox *m_class;
     QPushButton *m_continue, *m_next;
     QVBoxLayout *m_words;
+    QHBoxLayout *m_choicesBeside, *m_choicesBelow;
+    bool m_hasChoicesBelow = false;
     Headline m_headline;
     QString m_votes, m_prefix, m_spokenContext;
     std::optional<CrashQuestion> m_question;
-    std::array<int, 3> m_hands{};
+    std::array<int, maxChoices> m_hands{};
     QPointer<QWidget> m_focusBeforeQuestion;
     bool m_wasAsking = false; ///< A question preceded this headline, so screen readers have already announced the crash.
 };

@@ -4,9 +4,11 @@
 #include "durability/levelgridview.h"
 #include "narration/powercuttext.h"
 
+#include <algorithm>
+
 namespace retrylab {
 
-std::unique_ptr<FigureBlock> makeLayersBlock(const FigureLook &look, const Recording &run, qsizetype position)
+std::unique_ptr<FigureBlock> makeLayersBlock(const FigureLook &look, const Recording &run, qsizetype position, bool listsOutcomes)
 {
     Timeline timeline;
     timeline.start(run.experiment);
@@ -16,10 +18,11 @@ std::unique_ptr<FigureBlock> makeLayersBlock(const FigureLook &look, const Recor
     auto layers = std::make_unique<LayersView>();
     layers->setLayers(storageLayersAt(timeline, timeline.events().size(), now));
     const auto height = [view = layers.get()] { return view->fullHeight(view->width()); };
+    const qreal width = std::clamp(layers->fullWidth(look.font), look.em() * 19, look.em() * 28);
     std::vector<std::unique_ptr<FigureBlock>> blocks;
-    blocks.push_back(std::make_unique<PanelBlock>(look, std::move(layers), height, look.em() * 19));
+    blocks.push_back(std::make_unique<PanelBlock>(look, std::move(layers), height, width));
     const QList<CutOutcome> outcomes = cutOutcomesOf(now);
-    if (outcomes.isEmpty())
+    if (outcomes.isEmpty() || !listsOutcomes)
         return std::move(blocks.front());
     QStringList lines{cutOutcomesTitle(*now.cut())};
     for (int i = 0; i < outcomes.size(); ++i)

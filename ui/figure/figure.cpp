@@ -37,6 +37,7 @@ namespace {
 
 constexpr double kPixelsPerMm = 96 / 25.4;
 constexpr qreal kStillReadable = 0.6; ///< Times the usual size.
+constexpr qreal kColumnScale = 7.05 / 9; ///< The usual size is 9 pt, and a printed column needs at least 7 pt.
 constexpr qreal kSlideLines = 50; ///< The least width of a slide, in lines of text.
 constexpr int kSlideTableRows = 6;
 constexpr std::array kParts{FigurePart::KillPointResults, FigurePart::Chaos, FigurePart::Periods, FigurePart::Rail, FigurePart::Inside, FigurePart::Timeline, FigurePart::Tables, FigurePart::Matrix,
@@ -142,7 +143,7 @@ Figure::Figure(const FigureContent &content, const FigureOptions &options)
         addList(std::move(list), FigureText::tr("Possible outcomes (jobs · records) and interleavings for each"));
     }
     if (parts.contains(FigurePart::Layers))
-        add(makeLayersBlock(m_look, *content.run, content.position));
+        add(makeLayersBlock(m_look, *content.run, content.position, options.listsCutOutcomes));
     if (parts.contains(FigurePart::Grid))
         add(makeLevelGridBlock(m_look, *content.grid));
     if (parts.contains(FigurePart::Levels))
@@ -167,6 +168,12 @@ void Figure::layOut(const FigureOptions &options)
     qreal inner = isSlide ? m_look.em() * kSlideLines : width - 2 * margin;
     for (const Placed &one : m_blocks)
         inner = std::max(inner, one.block->wantedWidth());
+    const bool isColumn = !isSlide && options.widthMm <= figurePresetWidthMm(FigurePreset::Column);
+    if (isColumn) { // It may be longer than a page.
+        inner = std::max(inner, width / kColumnScale - 2 * margin);
+        for (const Placed &one : m_blocks)
+            one.block->setMinTextScale(1);
+    }
     const auto place = [&] {
         qreal y = margin;
         for (Placed &one : m_blocks) {
@@ -187,7 +194,7 @@ void Figure::layOut(const FigureOptions &options)
         m_size.setHeight(std::max(height, m_size.height()));
         return;
     }
-    while (m_size.height() > FigureOptions::pageHeightMm * kPixelsPerMm && m_scale > kStillReadable) {
+    while (!isColumn && m_size.height() > FigureOptions::pageHeightMm * kPixelsPerMm && m_scale > kStillReadable) {
         inner *= 1.05;
         place();
     }

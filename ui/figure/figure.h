@@ -34,7 +34,8 @@ struct FigureOptions
     bool isSlide = false;                       ///< The figure is 16:9, and its content is scaled to fit.
     double slideAspect = 9.0 / 16;              ///< Height by width, for a figure that takes only part of a slide.
     Scheme scheme = Scheme::Light;
-    bool masked = true; ///< Omits process IDs and measured times, which differ between runs.
+    bool listsCutOutcomes = true; ///< Beside the storage layers.
+    bool masked = true;           ///< Omits process IDs and measured times, which differ between runs.
     static constexpr double leastWidthMm = 80, mostWidthMm = 400;
 };
 

@@ -14,6 +14,7 @@ FigureLook::FigureLook(Scheme scheme, int fontPixels) : font(QApplication::font(
     font.setPixelSize(fontPixels);
     font.setHintingPreference(QFont::PreferNoHinting);
     font.setStyleStrategy(QFont::NoSubpixelAntialias); // Its fringes have colours, which paper does not want.
+    font.setLetterSpacing(QFont::PercentageSpacing, 100); // Turns off ligatures, which spoil text that is copied from a PDF.
     palette.setColor(QPalette::Window, palette.color(QPalette::Base));
 }
 

@@ -37,6 +37,8 @@ public:
     virtual qreal heightFor(qreal width) = 0;
     /// The width in which nothing of it is cut; 0: any.
     virtual qreal wantedWidth() const { return 0; }
+    /// A block that scales its own text wraps instead of going below this.
+    virtual void setMinTextScale(qreal) {}
     virtual void paint(QPainter &painter, const QRectF &area) = 0;
 };
 

@@ -221,9 +221,11 @@ Result<Drawn> loadSavedRun(const QString &typedPath, int number)
         return badArgument(CommandLineText::tr("--%1: expected an integer from %3 to %4, got “%2”")
                                .arg(u"run", QString::number(number), u"1", QString::number(runs->size())));
     const SavedRun &saved = runs->at(number - 1);
+    if (saved.isText())
+        return badArgument(CommandLineText::tr("step %1 is a text slide; choose a run with --run").arg(number));
     Drawn drawn;
     drawn.content.run = saved.recording;
-    drawn.content.title = nameOf(saved.recording);
+    drawn.content.title = saved.name.isEmpty() ? nameOf(saved.recording) : saved.name;
     drawn.caption = saved.words;
     return drawn;
 }

@@ -4,6 +4,7 @@
 #include "figure/svgdevice.h"
 #include "figure/textprobe.h"
 #include "i18n/contexts.h"
+#include "i18n/language.h"
 
 #include <QBuffer>
 #include <QPainter>
@@ -79,25 +80,36 @@ QByteArray metadata(const QString &title)
            "</rdf:RDF></x:xmpmeta>\n<?xpacket end='r'?>";
 }
 
-/// Qt writes the present time, which is longer away from UTC. With another in its place, what follows moves, and so does
-/// what the table at the end says of where each object begins.
-void fixDates(QByteArray &pdf)
+/// Replaces bytes inside an object. The later objects move, so the cross-reference table is corrected.
+void replaceInPdf(QByteArray &pdf, qsizetype start, qsizetype length, const QByteArray &bytes)
 {
-    static const QRegularExpression date(QStringLiteral("(?<=Date \\(D:)[^)]*"));
-    const qsizetype end = pdf.indexOf("endobj"); // The first object is the one with the dates.
     const QByteArray table = pdf.sliced(pdf.lastIndexOf("\nxref\n") + 1);
     pdf.chop(table.size());
-    const QByteArray fixed = QString::fromLatin1(pdf.first(end)).replace(date, QStringLiteral("20000101000000Z")).toLatin1();
-    pdf.replace(0, end, fixed);
+    pdf.replace(start, length, bytes);
 
     QList<QByteArray> lines = table.split('\n');
     for (QByteArray &line : lines) {
         const qint64 at = line.endsWith(" 00000 n ") ? line.first(10).toLongLong() : 0;
-        if (at > end)
-            line.replace(0, 10, QByteArray::number(at + fixed.size() - end).rightJustified(10, '0'));
+        if (at > start + length)
+            line.replace(0, 10, QByteArray::number(at + bytes.size() - length).rightJustified(10, '0'));
     }
     lines[lines.indexOf("startxref") + 1] = QByteArray::number(pdf.size());
     pdf += lines.join('\n');
+}
+
+/// Qt writes the current time, which would make every export different.
+void fixDates(QByteArray &pdf)
+{
+    static const QRegularExpression date(QStringLiteral("(?<=Date \\(D:)[^)]*"));
+    const qsizetype end = pdf.indexOf("endobj"); // The first object is the one with the dates.
+    replaceInPdf(pdf, 0, end, QString::fromLatin1(pdf.first(end)).replace(date, QStringLiteral("20000101000000Z")).toLatin1());
+}
+
+/// For screen readers. QPdfWriter has no setting for it.
+void setLanguage(QByteArray &pdf)
+{
+    if (const qsizetype catalog = pdf.indexOf("\n/Type /Catalog\n"); catalog >= 0)
+        replaceInPdf(pdf, catalog, 0, "\n/Lang (" + Language::current().toLatin1() + ')');
 }
 
 bool writePdf(const Document &document, QIODevice &out)
@@ -128,6 +140,7 @@ bool writePdf(const Document &document, QIODevice &out)
     }
     QByteArray pdf = buffer.data();
     fixDates(pdf);
+    setLanguage(pdf);
     return out.write(pdf) == pdf.size();
 }
 

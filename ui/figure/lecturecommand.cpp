@@ -9,6 +9,8 @@
 #include "i18n/contexts.h"
 #include "labfile/scratchfolder.h"
 #include "lecture/chapterlecture.h"
+#include "lecture/slide.h"
+#include "runfile/runfile.h"
 #include "webpage/webpage.h"
 #include "widgets/glyphs.h"
 #include "worker/workerpool.h"
@@ -16,6 +18,8 @@
 #include <QDir>
 #include <QEventLoop>
 #include <QFileInfo>
+
+#include <algorithm>
 
 using namespace Qt::StringLiterals;
 
@@ -100,16 +104,41 @@ void warnOfStaleFigures(const QString &typedFolder, const QList<OutputFile> &fil
                      .arg(typedFolder, names.join(u", ")));
 }
 
+void warnOfShortenedTexts(const QList<SavedRun> &runs)
+{
+    for (qsizetype i = 0; i < runs.size(); ++i) {
+        if (hasOverlongText(runs[i]))
+            complain(CommandLineText::tr("warning: a text of step %1 was cut off after %L2 characters")
+                         .arg(i + 1)
+                         .arg(maxSlideTextLength));
+    }
+}
+
 QList<Error> writeLecture(const QList<SavedRun> &runs, const QString &kind, const Invocation &call)
 {
     const QString path = call.value(u"output"), theme = call.value(u"theme"), format = call.value(u"format");
     const Scheme scheme = theme == u"dark" ? Scheme::Dark : theme == u"print" ? Scheme::Print : Scheme::Light;
-    const bool isFolder = kind == u"figures";
+    const FigurePreset preset = figurePresetFromId(call.value(u"preset")).value_or(FigurePreset::Page);
+    const int scale = kind == u"notes" || preset == FigurePreset::Column ? 3 : 2; // For a projector, or for small print.
     LectureOutput output;
-    if (isFolder) {
-        for (qsizetype number = 1; number <= runs.size(); ++number)
-            output.add(QDir(path).filePath(figureFileName(number, runs.size(), format)),
-                       figureData(lectureFigure(runs[number - 1], number, scheme), format, 2));
+    if (kind == u"figures") {
+        if (std::ranges::all_of(runs, &SavedRun::isText))
+            return {badArgument(CommandLineText::tr("the lecture has only text slides, so there are no figures"))};
+        for (qsizetype number = 1; number <= runs.size(); ++number) {
+            if (!runs[number - 1].isText())
+                output.add(QDir(path).filePath(figureFileName(number, runs.size(), format)),
+                           figureData(lectureFigure(runs[number - 1], number, scheme, preset), format, scale));
+        }
+    } else if (kind == u"notes") {
+        const auto addFigure = [&](qsizetype index, NotesFigure which) {
+            const QString part = QStringList{u"steps"_s, u"timeline"_s, u"storage"_s}.at(int(which));
+            QString name = figureFileName(index + 1, runs.size(), format, part);
+            output.add(QDir(path).filePath(name),
+                       figureData(notesFigure(runs[index], index + 1, which, scheme, preset), format, scale));
+            return name;
+        };
+        const QByteArray notes = lectureNotes(runs, addFigure).toUtf8();
+        output.add(QDir(path).filePath(u"notes.md"_s), notes);
     } else if (kind == u"worksheet") {
         output.add(path, pdfData(lectureWorksheet(runs)));
         output.add(answerKeyPath(path), pdfData(lectureAnswerKey(runs)));
@@ -120,9 +149,11 @@ QList<Error> writeLecture(const QList<SavedRun> &runs, const QString &kind, cons
     } else {
         output.add(path, pdfData(lectureSlides(runs, scheme)));
     }
-    QList<Error> errors = output.write(isFolder);
-    if (errors.isEmpty() && isFolder)
+    QList<Error> errors = output.write(exportsFolder(kind));
+    if (errors.isEmpty() && kind == u"figures")
         warnOfStaleFigures(path, output.files());
+    if (errors.isEmpty() && (kind == u"slides" || kind == u"worksheet"))
+        warnOfShortenedTexts(runs);
     return errors;
 }
 
@@ -134,15 +165,17 @@ int lectureCommand(const Invocation &call, const Options &)
     const QString kind = call.has(u"as") ? call.value(u"as") : lectureKindFor(output);
     if (kind.isEmpty() || output.isEmpty())
         return usageError(CommandLineText::tr("cannot tell what to export from the name “%1”; use --as").arg(output));
-    if (output == u"-" && (kind == u"worksheet" || kind == u"figures"))
+    if (output == u"-" && (kind == u"worksheet" || exportsFolder(kind)))
         return usageError(CommandLineText::tr("only one file can go to standard output"));
     if (const QFileInfo file(input); file.exists() && file == QFileInfo(pathFromText(output)))
         return usageError(CommandLineText::tr("%1 is the input file and was not overwritten. Choose another name.").arg(output));
     if (const QString problem = kind == u"page" || kind == u"runs" ? problemOfSaveRun(output) : QString(); !problem.isEmpty())
         return usageError(problem);
-    if (call.has(u"format") && kind != u"figures")
-        warnIgnored(u"format"_s, u"--as "_s + kind);
-    if (call.has(u"theme") && kind != u"figures" && kind != u"slides")
+    for (const QString &option : {u"format"_s, u"preset"_s}) {
+        if (call.has(option) && !exportsFolder(kind))
+            warnIgnored(option, u"--as "_s + kind);
+    }
+    if (call.has(u"theme") && !exportsFolder(kind) && kind != u"slides")
         warnIgnored(u"theme"_s, u"--as "_s + kind);
 
     const auto runs = call.has(u"file") ? loadRuns(input) : runSuppliedLecture();

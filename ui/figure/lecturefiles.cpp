@@ -19,10 +19,16 @@ QString answerKeyPath(const QString &worksheetPath)
     return worksheetPath.chopped(worksheetPath.endsWith(u".pdf", Qt::CaseInsensitive) ? 4 : 0) + u"-answers.pdf"_s;
 }
 
-QString figureFileName(qsizetype number, qsizetype count, const QString &format)
+QString figureFileName(qsizetype number, qsizetype count, const QString &format, const QString &part)
 {
     const qsizetype digits = std::max<qsizetype>(2, QString::number(count).size());
-    return u"run-%1.%2"_s.arg(QString::number(number).rightJustified(digits, u'0'), format);
+    return u"run-%1%2.%3"_s.arg(QString::number(number).rightJustified(digits, u'0'), part.isEmpty() ? part : u'-' + part,
+                                format);
+}
+
+bool exportsFolder(const QString &kind)
+{
+    return kind == u"figures" || kind == u"notes";
 }
 
 QStringList staleFigures(const QString &folder, const QList<OutputFile> &files)

@@ -1,12 +1,14 @@
 #include "figure/lecturepages.h"
 
+#include "figure/pagecolumn.h"
 #include "i18n/contexts.h"
+#include "lecture/settingstext.h"
 #include "lecture/slide.h"
 #include "narration/prediction.h"
 
 #include <QCoreApplication>
-#include <QFontMetricsF>
-#include <QPainter>
+
+#include <algorithm>
 
 using namespace Qt::StringLiterals;
 
@@ -20,106 +22,7 @@ struct LecturePagesText
 };
 
 constexpr QSizeF kSlideSize(1280, 720), kPaperSize(794, 1123);
-constexpr qreal kSlideMargin = 48, kPaperMargin = 56, kMmPerPixel = 25.4 / 96;
-constexpr qsizetype kLongestPrintedText = 1000;
-
-/// Collects things to draw, from the top of a column downwards.
-class PageColumn
-{
-public:
-    PageColumn(Scheme scheme, qreal width) : m_look(scheme), m_scheme(scheme), m_width(width) {}
-
-    qreal height() const { return m_height; }
-    void addSpace(qreal height) { m_height += height; }
-
-    /// Uses a smaller font if the text would take more than maxLines lines of the given size.
-    void addText(QString text, int pixels, int maxLines, QFont::Weight weight = QFont::Normal)
-    {
-        if (text.size() > kLongestPrintedText)
-            text = text.left(kLongestPrintedText - (text[kLongestPrintedText - 1].isHighSurrogate() ? 1 : 0)) + u'…';
-        text = text.trimmed().replace(u'\n', u' ');
-        QFont font = m_look.font;
-        font.setWeight(weight);
-        font.setPixelSize(pixels);
-        int flags = Qt::TextWordWrap;
-        const auto bounds = [&] { return QFontMetricsF(font).boundingRect(QRectF(0, 0, m_width, 1e6), flags, text); };
-        if (bounds().width() > m_width)
-            flags = Qt::TextWrapAnywhere;
-        const qreal maxHeight = QFontMetricsF(font).lineSpacing() * (maxLines + 0.6);
-        while (bounds().height() > maxHeight && font.pixelSize() > 8)
-            font.setPixelSize(font.pixelSize() - 1);
-        const QRectF area(0, 0, m_width, text.isEmpty() ? 0 : bounds().height());
-        add(area.height() + pixels * 0.3, [text, font, flags, area, ink = m_look.colors().text](QPainter &painter) {
-            painter.setFont(font);
-            painter.setPen(ink);
-            painter.drawText(area, flags | Qt::TextDontClip, text);
-        });
-    }
-
-    /// With a height, the figure is scaled to fit it.
-    void addFigure(const SavedRun &run, const QList<FigurePart> &parts, qsizetype position, qreal height = 0)
-    {
-        FigureContent content;
-        content.run = run.recording;
-        content.position = position;
-        FigureOptions options;
-        options.parts = parts;
-        options.widthMm = m_width * kMmPerPixel;
-        options.isSlide = height > 0;
-        options.slideAspect = height / m_width;
-        options.scheme = m_scheme;
-        const auto figure = std::make_shared<Figure>(content, options);
-        add(figure->size().height(), [figure](QPainter &painter) { figure->paint(painter); });
-    }
-
-    void addWritingLine()
-    {
-        add(26, [width = m_width, ink = m_look.colors().line](QPainter &painter) {
-            painter.setPen(ink);
-            painter.drawLine(QLineF(0, 20, width, 20));
-        });
-    }
-
-    void addColumn(const PageColumn &other)
-    {
-        add(other.height(), [other](QPainter &painter) { other.paint(painter); });
-    }
-
-    std::function<void(QPainter &)> asPage(QSizeF size, QPointF origin) const
-    {
-        return [*this, size, origin](QPainter &painter) {
-            painter.fillRect(QRectF(QPointF(), size), m_look.colors().base);
-            painter.translate(origin);
-            paint(painter);
-        };
-    }
-
-private:
-    void add(qreal height, const std::function<void(QPainter &)> &draw)
-    {
-        m_items.append({m_height, draw});
-        m_height += height;
-    }
-    void paint(QPainter &painter) const
-    {
-        for (const auto &[top, draw] : m_items) {
-            painter.save();
-            painter.translate(0, top);
-            draw(painter);
-            painter.restore();
-        }
-    }
-
-    FigureLook m_look;
-    Scheme m_scheme;
-    qreal m_width, m_height = 0;
-    QList<std::pair<qreal, std::function<void(QPainter &)>>> m_items;
-};
-
-QString lectureTitle()
-{
-    return LecturePagesText::tr("When is it safe to retry?");
-}
+constexpr qreal kSlideMargin = 48, kSlideTop = 28, kSlideBottom = kSlideSize.height() - kSlideTop - 12, kPaperMargin = 56;
 
 QString questionText(const Slide &slide)
 {
@@ -131,23 +34,38 @@ QString questionText(const Slide &slide)
 
 QString choicesText(const Slide &slide)
 {
-    QStringList choices;
-    for (int place = 0; slide.prediction && place < 3; ++place)
-        choices << u"○ "_s + Prediction::choice(place);
-    return choices.join(u"      "_s);
+    return slide.prediction ? u"○ "_s + choicesOf(*slide.prediction).join(u"      ○ "_s) : QString();
 }
 
 QString answerText(const Slide &slide, const SavedRun &run)
 {
-    const Moment end = endOf(run.recording);
-    if (!slide.prediction || end.verdict() == Verdict::Corrupt)
-        return {};
-    return LecturePagesText::tr("%1 Answer: %2.").arg(wordsOf(*slide.prediction).first).arg(answerTo(*slide.prediction, end));
+    return LecturePagesText::tr("Answer: %1").arg(resultText(*slide.prediction, endOf(run.recording)));
 }
 
-QList<FigurePart> evidenceOf(const SavedRun &run)
+QString settingsText(const SavedRun &run)
 {
-    return {FigurePart::Timeline, run.recording.experiment.fault.cutsPower() ? FigurePart::Layers : FigurePart::Tables};
+    return settingsLine(decidingSettings(run.recording.experiment));
+}
+
+/// The timeline and the tables, as far as the step shows them.
+QList<FigurePart> panelsOf(const SlideOptions &options, const Recording &run)
+{
+    QList<FigurePart> parts;
+    if (options.showsTimeline)
+        parts << FigurePart::Timeline;
+    // The storage layers show the same rows, and the scoreboard of traffic counts them.
+    if (options.showsTables && !(options.showsTimeline && (options.showsStorage || run.experiment.isTraffic())))
+        parts << FigurePart::Tables;
+    return parts;
+}
+
+void addEvidence(PageColumn &page, const SavedRun &run, const SlideOptions &options, qsizetype position, qreal height)
+{
+    const QList<FigurePart> parts = panelsOf(options, run.recording);
+    if (options.showsStorage && !parts.isEmpty())
+        page.addFigures(run.recording, parts, FigurePart::Layers, position, height);
+    else
+        page.addFigure(run.recording, parts.isEmpty() ? QList{FigurePart::Layers} : parts, position, height);
 }
 
 QString runPlace(qsizetype number)
@@ -157,7 +75,10 @@ QString runPlace(qsizetype number)
 
 QList<PlacedText> userTextsOfRun(const SavedRun &run, qsizetype number)
 {
-    QList<PlacedText> texts{{FigureText::tr("caption"), run.words}, {FigureText::tr("conclusion"), run.conclusion}};
+    QList<PlacedText> texts{{FigureText::tr("title"), run.name},
+                            {FigureText::tr("caption"), run.words},
+                            {FigureText::tr("question"), run.question},
+                            {FigureText::tr("conclusion"), run.conclusion}};
     texts += userTextsOf(run.recording.experiment);
     for (PlacedText &text : texts)
         text.place = u"%1, %2"_s.arg(runPlace(number), text.place);
@@ -165,28 +86,88 @@ QList<PlacedText> userTextsOfRun(const SavedRun &run, qsizetype number)
 }
 
 /// Starts a new page before each item that would not fit.
-Document paginate(const QString &title, const QString &subtitle, const QList<SavedRun> &runs,
+Document paginate(const PageColumn &heading, const QList<SavedRun> &runs,
                   const std::function<void(PageColumn &, const Slide &, const SavedRun &)> &fill)
 {
     const PageColumn empty(Scheme::Print, kPaperSize.width() - 2 * kPaperMargin);
-    Document document{title, kPaperSize};
-    PageColumn page = empty;
-    page.addText(title, 22, 1, QFont::Bold);
-    page.addText(subtitle, 13, 1);
-    page.addSpace(14);
+    Document document{lectureTitle(runs), kPaperSize};
+    QList<PageColumn> pages{empty};
+    pages.last().addText(document.title, {22, 1, QFont::Bold});
+    pages.last().addColumn(heading);
+    pages.last().addSpace(14);
     for (qsizetype i = 0; i < runs.size(); ++i) {
-        const Slide slide = printedSlideOf(runs[i]);
         document.userTexts += userTextsOfRun(runs[i], i + 1);
+        if (runs[i].isText())
+            continue;
+        const Slide slide = printedSlideOf(runs[i]);
         PageColumn item = empty;
-        item.addText(u"%1. %2"_s.arg(i + 1).arg(slide.title), 15, 2, QFont::Bold);
+        item.addText(u"%1. %2"_s.arg(i + 1).arg(markedTitle(slide.title, slide.options)), {15, 2, QFont::Bold});
         fill(item, slide, runs[i]);
-        if (page.height() + item.height() > kPaperSize.height() - 2 * kPaperMargin)
-            document.pages << std::exchange(page, empty).asPage(kPaperSize, {kPaperMargin, kPaperMargin});
-        page.addColumn(item);
-        page.addSpace(18);
+        if (pages.last().height() + item.height() > kPaperSize.height() - 2 * kPaperMargin)
+            pages << empty;
+        pages.last().addColumn(item);
+        pages.last().addSpace(18);
     }
-    document.pages << page.asPage(kPaperSize, {kPaperMargin, kPaperMargin});
+    for (qsizetype i = 0; i < pages.size(); ++i)
+        document.pages << pages[i].asPage(kPaperSize, {kPaperMargin, kPaperMargin},
+                                          LecturePagesText::tr("Page %1 of %2").arg(i + 1).arg(pages.size()));
     return document;
+}
+
+PageColumn textPage(const PageColumn &empty, const Slide &slide, const QString &number, bool isOpening)
+{
+    PageColumn page = empty;
+    if (isOpening) {
+        page.addSpace(200);
+        page.addText(slide.title, {64, 2, QFont::Bold, Qt::AlignHCenter});
+    } else {
+        page.addText(number, {18, 1});
+        page.addText(markedTitle(slide.title, slide.options), {44, 1, QFont::Bold});
+        page.addSpace(16);
+    }
+    page.addBody(slide.caption, 34, kSlideBottom - kSlideTop - page.height(), isOpening ? Qt::AlignHCenter : Qt::AlignLeft);
+    return page;
+}
+
+PageColumn questionPage(const PageColumn &empty, const Slide &slide, const SavedRun &run, const QString &number)
+{
+    PageColumn page = empty, poll = empty;
+    page.addText(number, {18, 1});
+    page.addText(markedTitle(slide.title, slide.options), {44, 1, QFont::Bold});
+    page.addText(slide.caption, {26, 3});
+    page.addText(settingsText(run), {19, 2});
+    poll.addText(questionText(slide), {28, 2, QFont::Bold});
+    poll.addText(choicesText(slide), {28, 1});
+    const qreal room = kSlideBottom - 12 - page.height() - poll.height();
+    if (slide.askedAt > 1)
+        addEvidence(page, run, slide.options, slide.askedAt, room);
+    else
+        page.addFigure(run.recording, {FigurePart::Rail}, 1, room);
+    page.addColumn(poll);
+    return page;
+}
+
+PageColumn answerPage(const PageColumn &empty, const Slide &slide, const SavedRun &run, const QString &number)
+{
+    PageColumn page = empty;
+    page.addText(u"%1 · %2"_s.arg(number, slide.prediction ? wordsOf(*slide.prediction).first : slide.title), {20, 1});
+    if (slide.prediction)
+        page.addText(answerText(slide, run), {48, 1, QFont::Bold});
+    page.addText(slide.conclusion, slide.prediction ? PageColumn::TextStyle{26, 2} : PageColumn::TextStyle{34, 3, QFont::Bold});
+    addEvidence(page, run, slide.options, kNoPosition, kSlideBottom - page.height());
+    return page;
+}
+
+Figure figureOfRun(const SavedRun &run, qsizetype number, FigureOptions options, FigurePreset preset)
+{
+    FigureContent content;
+    content.run = run.recording;
+    options.widthMm = figurePresetWidthMm(preset);
+    options.isSlide = preset == FigurePreset::Slide;
+    options.listsCutOutcomes = false;
+    Figure figure(content, options);
+    figure.setOrigin(runPlace(number), userTextsOfRun(run, number));
+    return figure;
 }
 
 } // namespace
@@ -194,67 +175,79 @@ Document paginate(const QString &title, const QString &subtitle, const QList<Sav
 Document lectureSlides(const QList<SavedRun> &runs, Scheme scheme)
 {
     const PageColumn empty(scheme, kSlideSize.width() - 2 * kSlideMargin);
-    const qreal top = 28, bottom = kSlideSize.height() - top - 12;
-    Document document{lectureTitle(), kSlideSize};
+    Document document{lectureTitle(runs), kSlideSize};
+    const auto addPage = [&document](const PageColumn &page) {
+        document.pages << page.asPage(kSlideSize, {kSlideMargin, kSlideTop});
+    };
     for (qsizetype i = 0; i < runs.size(); ++i) {
         const SavedRun &run = runs[i];
         const Slide slide = printedSlideOf(run);
         const QString number = LecturePagesText::tr("%1 of %2").arg(i + 1).arg(runs.size());
         document.userTexts += userTextsOfRun(run, i + 1);
-
-        PageColumn question = empty, poll = empty;
-        question.addText(number, 18, 1);
-        question.addText(slide.title, 44, 1, QFont::Bold);
-        question.addText(slide.caption, 28, 3);
-        poll.addText(questionText(slide), 30, 2, QFont::Bold);
-        poll.addText(choicesText(slide), 30, 1);
-        question.addFigure(run, {FigurePart::Rail}, 1, bottom - 20 - question.height() - poll.height());
-        question.addColumn(poll);
-
-        PageColumn answer = empty;
-        answer.addText(u"%1 · %2"_s.arg(number, slide.prediction ? answerText(slide, run) : slide.title), 18, 1);
-        answer.addText(slide.conclusion, 28, 2, QFont::Bold);
-        answer.addFigure(run, evidenceOf(run), kNoPosition, bottom - answer.height());
-        document.pages << question.asPage(kSlideSize, {kSlideMargin, top}) << answer.asPage(kSlideSize, {kSlideMargin, top});
+        if (run.isText()) {
+            addPage(textPage(empty, slide, number, i == 0));
+        } else {
+            addPage(questionPage(empty, slide, run, number));
+            addPage(answerPage(empty, slide, run, number));
+        }
     }
     return document;
 }
 
 Document lectureWorksheet(const QList<SavedRun> &runs)
 {
-    return paginate(lectureTitle(), LecturePagesText::tr("Name:"), runs,
-                    [](PageColumn &item, const Slide &slide, const SavedRun &run) {
-                        item.addText(slide.caption, 13, 6);
-                        item.addFigure(run, {FigurePart::Rail}, 1);
-                        item.addText(questionText(slide), 13, 2);
-                        item.addText(choicesText(slide), 13, 1);
-                        item.addText(LecturePagesText::tr("Explain why."), 13, 1);
-                        item.addWritingLine();
-                        item.addWritingLine();
-                    });
+    PageColumn heading(Scheme::Print, kPaperSize.width() / 2);
+    heading.addWritingLine(LecturePagesText::tr("Name:"));
+    return paginate(heading, runs, [](PageColumn &item, const Slide &slide, const SavedRun &run) {
+        item.addText(slide.caption, {13, 10});
+        item.addText(settingsText(run), {11, 4});
+        item.addFigure(run.recording, {FigurePart::Rail}, 1);
+        item.addText(questionText(slide), {13, 4});
+        item.addText(choicesText(slide), {13, 1});
+        item.addWritingLine(LecturePagesText::tr("Explain why."));
+        item.addWritingLine();
+    });
 }
 
 Document lectureAnswerKey(const QList<SavedRun> &runs)
 {
-    return paginate(lectureTitle(), LecturePagesText::tr("Answer key"), runs,
-                    [](PageColumn &item, const Slide &slide, const SavedRun &run) {
-                        item.addText(answerText(slide, run), 13, 2);
-                        item.addText(slide.conclusion, 13, 6);
-                        item.addFigure(run, {FigurePart::Tables}, kNoPosition);
-                    });
+    PageColumn heading(Scheme::Print, kPaperSize.width() / 2);
+    heading.addText(LecturePagesText::tr("Answer key"), {13, 1});
+    return paginate(heading, runs, [](PageColumn &item, const Slide &slide, const SavedRun &run) {
+        if (slide.prediction) {
+            item.addText(questionText(slide), {13, 4});
+            item.addText(answerText(slide, run), {13, 1, QFont::Bold});
+        }
+        item.addText(slide.conclusion, {13, 10});
+        const bool isTraffic = run.recording.experiment.isTraffic(); // Its tables would fill a page.
+        item.addFigure(run.recording, {isTraffic ? FigurePart::Timeline : FigurePart::Tables}, kNoPosition);
+    });
 }
 
-Figure lectureFigure(const SavedRun &run, qsizetype number, Scheme scheme)
+Figure lectureFigure(const SavedRun &run, qsizetype number, Scheme scheme, FigurePreset preset)
 {
     const Slide slide = printedSlideOf(run);
-    FigureContent content;
-    content.run = run.recording;
     FigureOptions options;
+    options.parts = QList{FigurePart::Rail} + panelsOf(slide.options, run.recording);
+    if (slide.options.showsStorage)
+        options.parts << FigurePart::Layers;
     options.title = slide.title;
     options.caption = (slide.caption + u'\n' + slide.conclusion).trimmed();
     options.scheme = scheme;
-    Figure figure(content, options);
-    figure.setOrigin(runPlace(number), userTextsOfRun(run, number));
+    return figureOfRun(run, number, options, preset);
+}
+
+Figure notesFigure(const SavedRun &run, qsizetype number, NotesFigure which, Scheme scheme, FigurePreset preset)
+{
+    FigureOptions options;
+    options.parts = {which == NotesFigure::Steps      ? FigurePart::Rail
+                     : which == NotesFigure::Timeline ? FigurePart::Timeline
+                                                      : FigurePart::Layers};
+    options.scheme = scheme;
+    Figure figure = figureOfRun(run, number, options, preset);
+    // A slide would shrink a tall figure to a thumbnail.
+    if (preset == FigurePreset::Page && figure.size().height() > figure.size().width())
+        return figureOfRun(run, number, options, FigurePreset::Slide);
     return figure;
 }
 

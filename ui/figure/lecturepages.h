@@ -1,17 +1,20 @@
 #pragma once
 
 #include "figure/figurefile.h"
-#include "runfile/runfile.h"
+#include "lecture/lecturenotes.h"
 
 // The printed forms of a lecture, in the current language. Use them in the GUI thread.
 namespace retrylab {
 
-/// Two 16:9 pages for each run: the question, then the answer.
+/// 16:9 pages: the question and the answer for each run, and one for each text slide.
 Document lectureSlides(const QList<SavedRun> &runs, Scheme scheme);
-/// A4 pages in greyscale, with room for a prediction and a reason.
+/// A4 pages in greyscale, with room for a prediction and a reason. They leave out the text slides.
 Document lectureWorksheet(const QList<SavedRun> &runs);
 Document lectureAnswerKey(const QList<SavedRun> &runs);
 /// One run with its title and conclusion. `number` counts from 1, and appears in error messages.
-Figure lectureFigure(const SavedRun &run, qsizetype number, Scheme scheme);
+Figure lectureFigure(const SavedRun &run, qsizetype number, Scheme scheme, FigurePreset preset = FigurePreset::Page);
+
+/// Without texts and tables, which the notes have as text.
+Figure notesFigure(const SavedRun &run, qsizetype number, NotesFigure which, Scheme scheme, FigurePreset preset);
 
 } // namespace retrylab

@@ -40,7 +40,9 @@ qreal TimelineBlock::heightFor(qreal width)
                               .position = m_position,
                               .fileName = m_fileName,
                               .showsProcessIds = true,
-                              .earlierRuns = m_earlierRuns});
+                              .minScale = m_minTextScale,
+                              .earlierRuns = m_earlierRuns,
+                              .keepsTransactionsWhole = true});
     return std::max(0.0, std::ceil(m_scene.pixelSize().height()));
 }
 

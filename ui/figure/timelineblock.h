@@ -18,10 +18,12 @@ public:
 
     qreal heightFor(qreal width) override;
     qreal wantedWidth() const override;
+    void setMinTextScale(qreal scale) override { m_minTextScale = scale; }
     void paint(QPainter &painter, const QRectF &area) override;
 
 private:
     FigureLook m_look;
+    qreal m_minTextScale = 0;
     SceneFont m_font;
     Timeline m_timeline;
     TimelineModel m_model;

@@ -18,7 +18,7 @@ namespace retrylab {
 
 namespace {
 // In line heights.
-constexpr int kWidthForAllTitles = 76, kWidthForPresentedJournal = 54;
+constexpr int kWidthForAllTitles = 76, kWidthForPresentedJournalTitle = 54;
 } // namespace
 
 ChoiceBar::ChoiceBar(QWidget *parent)
@@ -166,11 +166,11 @@ void ChoiceBar::updateVisibility()
     for (QLabel *title : {m_designTitle, m_clientsTitle, m_failureTitle})
         title->setVisible(room >= kWidthForAllTitles);
     m_clients->setBrief(room < kWidthForAllTitles);
-    const bool hasJournalPlace = !m_presenting || room >= kWidthForPresentedJournal;
-    for (QWidget *part : std::initializer_list<QWidget *>{m_journalTitle, m_journal}) {
-        reservePlace(*part, hasJournalPlace);
-        part->setVisible(m_showsJournal && hasJournalPlace);
-    }
+    const bool hasTitlePlace = !m_presenting || room >= kWidthForPresentedJournalTitle;
+    for (QWidget *part : std::initializer_list<QWidget *>{m_journalTitle, m_journal})
+        reservePlace(*part, hasTitlePlace);
+    m_journalTitle->setVisible(m_showsJournal && hasTitlePlace);
+    m_journal->setVisible(m_showsJournal);
     m_scenarioButton->setVisible(!m_presenting);
     m_more->setVisible(!m_presenting);
 }
@@ -200,7 +200,9 @@ void ChoiceBar::showChoices()
     m_design->setToolTip(m_designTitle->toolTip() + u'\n' + m_experiment.design.title() + QStringLiteral(": ") +
                          m_experiment.design.summary());
     m_design->setAccessibleName(tr("Design") + QStringLiteral(": ") + m_experiment.design.title());
-    m_failure->setCurrentIndex(m_experiment.fault.cutsPower() ? 1 : 0);
+    const bool hasNoCrash = m_presenting && !m_experiment.fault.place && !m_experiment.fault.cutsPower();
+    m_failure->setOther(tr("no crash"));
+    m_failure->setCurrentIndex(hasNoCrash ? -1 : m_experiment.fault.cutsPower() ? 1 : 0);
 }
 
 void ChoiceBar::fillMenu()

@@ -32,7 +32,8 @@ namespace retrylab {
 namespace {
 
 // In line heights.
-constexpr int kSidebarWidth = 15, kMinCentreWidth = 28;
+constexpr int kSidebarWidth = 15, kMinCentreWidth = 28, kStepDiagramWidth = 36;
+constexpr qreal kMaxStepDiagramScale = 1.5;
 
 QVBoxLayout *makeColumnLayout(QWidget &column)
 {
@@ -110,8 +111,10 @@ QWidget *LabLayout::makeCentre()
 
 bool LabLayout::eventFilter(QObject *watched, QEvent *event)
 {
-    if (event->type() == QEvent::Resize || event->type() == QEvent::FontChange)
+    if (event->type() == QEvent::Resize || event->type() == QEvent::FontChange) {
         fitColumns();
+        fitStepDiagram();
+    }
     return QObject::eventFilter(watched, event);
 }
 
@@ -124,16 +127,30 @@ void LabLayout::fitColumns()
     m_columns->setSizes({total - tables, tables});
 }
 
+/// With a lecture's question, the diagram is all that the page shows, so it grows with the width.
+void LabLayout::fitStepDiagram()
+{
+    QFont font;
+    if (m_lectureView == View::Question) {
+        const qreal room = qreal(m_columns->width()) / (kStepDiagramWidth * m_columns->fontMetrics().height());
+        font.setPixelSize(qRound(m_columns->fontInfo().pixelSize() * std::clamp(room, 1.0, kMaxStepDiagramScale)));
+    }
+    m_panels.rails->setFont(font);
+}
+
 void LabLayout::setPresenting(bool presenting)
 {
     m_isPresenting = presenting;
     updateVisibility();
 }
 
-void LabLayout::setLectureView(View view)
+void LabLayout::setLectureView(View view, const std::optional<SlideOptions> &options)
 {
-    if (std::exchange(m_lectureView, view) == view)
+    if (view == m_lectureView && options == m_slideOptions)
         return;
+    m_lectureView = view;
+    m_slideOptions = options;
+    fitStepDiagram();
     m_panels.rails->setButtonShown(view == View::None);
     m_panels.timeline->setControlsShown(view == View::None);
     updateVisibility();
@@ -165,6 +182,13 @@ void LabLayout::setRunListOpen(bool open)
     updateVisibility();
 }
 
+void LabLayout::addTextSlide(QWidget *slide)
+{
+    m_textSlide = slide;
+    m_body->addWidget(slide, 1);
+    updateVisibility();
+}
+
 void LabLayout::addFullPageView(QWidget *view)
 {
     m_fullPageView = view;
@@ -175,7 +199,9 @@ void LabLayout::updateVisibility()
 {
     const bool showsPanels = !m_fullPageView || m_fullPageView->isHidden();
     for (QWidget *part : std::initializer_list<QWidget *>{m_panels.headline, m_panels.choices, m_columns})
-        part->setVisible(showsPanels);
+        part->setVisible(showsPanels && m_lectureView != View::Text);
+    if (m_textSlide)
+        m_textSlide->setVisible(showsPanels && m_lectureView == View::Text);
 
     const bool showsMore = m_panels.choices->isMoreShown() && !m_isPresenting;
     m_panels.drawer->setOpen(showsMore);
@@ -189,13 +215,17 @@ void LabLayout::updateVisibility()
     m_panels.matrix->setVisible(isOpen(PanelToggles::Outcomes));
     m_panels.fileOps->setVisible(isOpen(PanelToggles::Details) && !m_showsGrid);
     const bool showsStorage = m_toggles.isOpen(PanelToggles::Storage);
-    m_panels.tables->setExtras(showsStorage && m_lectureView != View::Question, isOpen(PanelToggles::Details));
-    m_panels.choices->setJournalShown(showsStorage || m_showsGrid);
+    const SlideOptions shown = m_lectureView == View::Run ? m_slideOptions.value_or(SlideOptions()) : SlideOptions();
+    m_panels.tables->setTablesShown(shown.showsTables);
+    m_panels.tables->setExtras(showsStorage, isOpen(PanelToggles::Details));
+    m_panels.choices->setJournalShown(showsStorage || m_showsGrid || m_lectureView != View::None);
 
     m_railCard->setVisible(m_lectureView != View::Run);
     m_happened->setVisible(!m_showsGrid && m_lectureView != View::Question);
     m_gridArea->setVisible(m_showsGrid);
-    m_panels.tables->setVisible(!m_showsGrid);
+    const bool showsColumn = m_lectureView != View::Question && (shown.showsTables || showsStorage);
+    m_panels.tables->setVisible(!m_showsGrid && showsColumn);
+    m_columns->widget(0)->setVisible(shown.showsTimeline || m_showsGrid || !showsColumn);
     if (m_caption) // A lecture hides the button beside the step diagram.
         m_caption->setGridButton(m_lectureView != View::None && (m_showsGrid || (showsStorage && m_lectureView == View::Run)),
                                  m_showsGrid);

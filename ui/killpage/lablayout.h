@@ -63,10 +63,11 @@ public:
     /// The level grid replaces every panel that is about a single run.
     void setGridShown(bool shown);
 
-    void setLectureView(View view) override;
+    void setLectureView(View view, const std::optional<SlideOptions> &options) override;
     void addRunList(QWidget *list) override;
     void setRunListOpen(bool open) override;
     void addCaption(CaptionBar *caption) override;
+    void addTextSlide(QWidget *slide) override;
     void addFullPageView(QWidget *view) override;
     void updateVisibility() override;
 
@@ -83,6 +84,7 @@ protected:
 private:
     QWidget *makeCentre();
     void fitColumns();
+    void fitStepDiagram();
 
     LabPanels m_panels;
     PanelToggles &m_toggles;
@@ -92,9 +94,10 @@ private:
     QSplitter *m_columns;
     CaptionBar *m_caption = nullptr;
     QWidget *m_railCard = nullptr, *m_gridArea = nullptr, *m_happened = nullptr;
-    QWidget *m_runList = nullptr, *m_fullPageView = nullptr;
+    QWidget *m_runList = nullptr, *m_fullPageView = nullptr, *m_textSlide = nullptr;
     std::optional<double> m_chosenShare; ///< The tables' share of the width, once the user has dragged the divider.
     View m_lectureView = View::None;
+    std::optional<SlideOptions> m_slideOptions;
     bool m_isPresenting = false;
     bool m_showsGrid = false;
     bool m_isRunListOpen = false;

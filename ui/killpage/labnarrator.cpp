@@ -67,6 +67,10 @@ Headline LabNarrator::runHeadline(const Moment &moment) const
                 tr("Last run: %1").arg(isRepaired ? headline.whole() : headline.text)};
     }
 
+    if (kind == Kind::Ask && m_playback.isOfRun() &&
+        (m_playback.source() == PlaybackModel::Source::Saved || m_playback.isPresenting()))
+        headline.text = tr("What will happen?"); // The usual opening assumes that a reply will be lost.
+
     const bool awaitsUser = kind == Kind::Ask || kind == Kind::MessageLost || kind == Kind::Doubled || kind == Kind::HeldBack;
     if (kind == Kind::PowerCut && !moment.cut())
         return headline; // Its second line explains why the tables still have their rows.

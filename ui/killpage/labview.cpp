@@ -53,7 +53,7 @@ LabView::LabView(LabSession &session, QWidget *parent)
                  *m_panels.why),
       m_nextStep(m_settings, m_playback, m_tracker, m_predictions, m_cases, m_durability, *m_panels.headline),
       m_scenarios(session, m_settings, m_playback, m_predictions),
-      m_lecture(session, m_settings, m_playback, m_scenarios, m_layout),
+      m_lecture(session, m_settings, m_playback, m_predictions, m_scenarios, m_layout),
       m_presenter(session, m_playback, m_predictions, m_lecture, m_tracker, *m_panels.headline)
 {
     connectSettings();
@@ -75,7 +75,7 @@ LabView::LabView(LabSession &session, QWidget *parent)
     connect(m_panels.timeline, &TimelinePanel::comparisonWanted, &m_lecture, &LectureController::compareWithPrevious);
     connect(&m_lecture, &LectureController::runActionsChanged, m_panels.timeline, &TimelinePanel::setRunActions);
     connect(&m_scenarios, &ScenarioController::ready, &m_presenter, &Presenter::noteScenarioReady);
-    connect(&m_presenter, &Presenter::whatIfWanted, &m_scenarios, &ScenarioController::restart);
+    connect(&m_presenter, &Presenter::whatIfWanted, &m_scenarios, [this] { m_scenarios.restart(); });
     connect(m_panels.code, &CodePanel::failed, this, &LabView::failed);
     connect(&m_lecture, &LectureController::failed, this, &LabView::failed);
     connect(&m_durability, &DurabilityController::failed, this, &LabView::failed);
@@ -258,6 +258,10 @@ void LabView::connectPanels()
     connect(m_panels.choices, &ChoiceBar::levelPicked, &m_toggles, &PanelToggles::openStorage);
     connect(&m_settings, &ExperimentModel::originChanged, &m_toggles, &PanelToggles::forgetSettings);
     connect(&m_settings, &ExperimentModel::changed, this, &LabView::updateStorageToggle);
+    connect(&m_lecture, &LectureController::storageWanted, this, [this](std::optional<bool> wanted) {
+        m_toggles.setStorageWanted(wanted);
+        updateStorageToggle();
+    });
     connect(&m_playback, &PlaybackModel::timelineReplaced, this, &LabView::updateStorageToggle);
 }
 
@@ -429,7 +433,8 @@ void LabView::updateHeading()
 
 void LabView::updateRaceBar()
 {
-    const bool isPaused = m_session.state() == LabSession::State::Paused && !m_predictions.hasLiveQuestion() &&
+    const bool isLecture = m_playback.isPresenting() && (m_lecture.isInLecture() || m_lecture.canReturn());
+    const bool isPaused = m_session.state() == LabSession::State::Paused && !m_predictions.hasLiveQuestion() && !isLecture &&
                           subject() == PageSubject::LiveRun && !m_playback.live().experiment().isTraffic();
     m_panels.timeline->race().setRun(m_playback.live().latest(), m_session.choices(), isPaused);
 }
@@ -472,6 +477,7 @@ void LabView::setPresenting(bool presenting)
     m_layout.setPresenting(presenting);
     m_lecture.updatePresenting();
     updateHeading();
+    updateRaceBar();
     m_playback.refresh();
 }
 

@@ -42,8 +42,9 @@ void PanelToggles::setOpen(Panel panel, bool open)
 
 void PanelToggles::follow(const Experiment &settings, const Experiment *shownRun)
 {
-    const StorageSettings now{settings.file.synchronous, settings.fault.cutsPower(),
-                              storageMattersIn(settings) || (shownRun && storageMattersIn(*shownRun))};
+    const StorageSettings now{
+        settings.file.synchronous, settings.fault.cutsPower(),
+        m_isStorageWanted.value_or(storageMattersIn(settings) || (shownRun && storageMattersIn(*shownRun)))};
     if (std::exchange(m_followed, now) == now)
         return;
     if (now.matters && !isOpen(Storage)) {
@@ -52,6 +53,15 @@ void PanelToggles::follow(const Experiment &settings, const Experiment *shownRun
     } else if (!now.matters && std::exchange(m_isStorageAutomatic, false)) {
         setOpen(Storage, false);
     }
+}
+
+void PanelToggles::setStorageWanted(std::optional<bool> wanted)
+{
+    m_isStorageWanted = wanted;
+    if (!wanted)
+        return;
+    m_isStorageAutomatic = true; // Even if the user had opened them.
+    forgetSettings();
 }
 
 void PanelToggles::openStorage()

@@ -30,6 +30,8 @@ public:
     /// Opens the storage layers when the settings or the run on the page get a power cut or an unusual level. Closes them again
     /// when neither has one, unless the user has opened them. `shownRun` may be null.
     void follow(const Experiment &settings, const Experiment *shownRun);
+    /// A lecture's step decides instead of its settings, until this is called with nothing.
+    void setStorageWanted(std::optional<bool> wanted);
     /// Opens them until the user closes them.
     void openStorage();
     /// Makes the next follow() decide again, even if the user has closed the storage layers.
@@ -50,6 +52,7 @@ private:
 
     std::array<QAction *, 5> m_actions{};
     std::optional<StorageSettings> m_followed;
+    std::optional<bool> m_isStorageWanted;
     bool m_isStorageAutomatic = false;
 };
 

@@ -20,7 +20,7 @@ void ScenarioMenu::fill()
             ->setObjectName(QStringLiteral("leaveScenario"));
     addSeparator();
     for (const Scenario &scenario : scenarios()) {
-        if (scenario.isInChapter())
+        if (scenario.isInChapter() && !scenario.experiment().isTraffic())
             addScenario(*this, scenario);
     }
     addSeparator();

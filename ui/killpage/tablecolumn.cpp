@@ -98,6 +98,16 @@ void TableColumn::addLayers(QWidget *layers)
     m_layout->insertWidget(m_layout->indexOf(m_files), m_layers);
 }
 
+void TableColumn::setTablesShown(bool shown)
+{
+    if (std::exchange(m_showsTables, shown) == shown)
+        return;
+    m_jobs->setVisible(shown);
+    m_requests->setVisible(shown);
+    m_layout->setStretchFactor(m_layers, shown ? 0 : 1);
+    showMoment(m_playback.moment());
+}
+
 void TableColumn::setExtras(bool showsLayers, bool showsFiles)
 {
     m_layers->setVisible(showsLayers);
@@ -173,7 +183,7 @@ void TableColumn::showMoment(const Moment &moment)
     m_jobs->show(moment);
     m_requests->show(moment);
     m_delete->setEnabled(isEditable && !(moment.records().isEmpty() && moment.numbers().isEmpty()));
-    m_outside->show(moment);
+    m_outside->show(m_showsTables ? moment : Moment());
     m_outside->setReconcilable(isEditable && m_playback.isAtEnd());
     m_subject->setSubject(subjectAt(m_playback.timeline(), m_playback.position(), moment));
     m_requestCount = moment.experiment().plannedRequests();
@@ -197,7 +207,7 @@ void TableColumn::collapseUnusedTables(const Experiment &experiment)
 
 QList<TablePanel *> TableColumn::shownTables() const
 {
-    return QList{m_jobs, m_requests} + m_outside->shownTables();
+    return m_showsTables ? QList{m_jobs, m_requests} + m_outside->shownTables() : QList<TablePanel *>();
 }
 
 /// Judged by the requests to come, so that the text rarely changes its size during a run.

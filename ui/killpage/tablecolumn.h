@@ -25,6 +25,8 @@ public:
 
     /// Takes ownership of the picture of the storage layers, which goes below the tables.
     void addLayers(QWidget *layers);
+    /// Without them, only the extras remain.
+    void setTablesShown(bool shown);
     void setExtras(bool showsLayers, bool showsFiles);
     /// The design of the next run. Until there is a run, it decides which tables shrink to their titles.
     void setNextExperiment(const Experiment &experiment);
@@ -62,6 +64,7 @@ private:
     PlaybackModel &m_playback;
     const PredictionController &m_predictions;
     QVBoxLayout *m_layout;
+    bool m_showsTables = true;
     TablePanel *m_jobs, *m_requests;
     OutsidePanel *m_outside;
     SubjectPanel *m_subject;

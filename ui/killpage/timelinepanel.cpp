@@ -176,7 +176,7 @@ void TimelinePanel::retranslate()
     m_compare->setAccessibleName(tr("Compare with previous run"));
     m_compare->setToolTip(tr("Show this run and the one before it side by side, with their first difference"));
     m_backToLecture->setText(tr("Back to the lecture"));
-    m_backToLecture->setToolTip(tr("Return to the start of the lecture’s run that you left"));
+    m_backToLecture->setToolTip(tr("Return to the moment at which you left the lecture"));
     m_backToLive->setText(tr("Back to the live run"));
     m_backToLive->setToolTip(tr("Return to the latest point of the most recent run"));
     m_resume->setText(tr("Resume from here"));

@@ -71,9 +71,9 @@ void PlaybackModel::showCase(const Case &one, const Recording &recording)
     load(Source::Case, recording, recording.events.size());
 }
 
-void PlaybackModel::showSaved(const Recording &recording, bool fromStart)
+void PlaybackModel::showSaved(const Recording &recording, bool fromStart, qsizetype revealed)
 {
-    load(Source::Saved, recording, fromStart ? 1 : recording.events.size());
+    load(Source::Saved, recording, fromStart ? revealed : recording.events.size());
 }
 
 void PlaybackModel::load(Source source, const Recording &recording, qsizetype revealed)

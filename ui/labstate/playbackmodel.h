@@ -54,8 +54,8 @@ public:
     /// Each of these switches the source and moves to its end.
     void showLive();
     void showCase(const Case &one, const Recording &recording);
-    /// With `fromStart`, only the first event is shown, and reveal() adds the others.
-    void showSaved(const Recording &recording, bool fromStart);
+    /// With `fromStart`, only the first `revealed` events are shown, and reveal() adds the others.
+    void showSaved(const Recording &recording, bool fromStart, qsizetype revealed = 1);
 
     bool hasUnrevealed() const { return !m_unrevealed.isEmpty(); }
     /// Appends unrevealed events until `isDone`, which is called after each one, returns true. Requires hasUnrevealed().

@@ -13,6 +13,8 @@ PredictionController::PredictionController(PlaybackModel &playback, std::functio
     connect(&playback, &PlaybackModel::eventsAdded, this, [this] {
         if (m_playback.live().events().size() > m_askedAt) // The user has stepped past the question.
             closeLiveQuestion();
+        if (m_playback.timeline().events().size() > m_savedAskedAt)
+            m_savedQuestion.reset();
     });
 }
 
@@ -42,13 +44,14 @@ void PredictionController::askAboutLiveRun()
     m_playback.showLive();
 }
 
-bool PredictionController::askBeforeLiveRun(const CrashQuestion &question)
+bool PredictionController::ask(const CrashQuestion &question)
 {
     if (!m_isEnabled)
         return false;
-    m_liveQuestion = question;
-    m_askedAt = m_playback.live().events().size();
-    Q_EMIT liveQuestionChanged(true);
+    (m_playback.isLive() ? m_liveQuestion : m_savedQuestion) = question;
+    (m_playback.isLive() ? m_askedAt : m_savedAskedAt) = m_playback.timeline().events().size();
+    if (m_playback.isLive())
+        Q_EMIT liveQuestionChanged(true);
     m_playback.refresh();
     return true;
 }
@@ -57,13 +60,6 @@ void PredictionController::closeLiveQuestion()
 {
     if (std::exchange(m_liveQuestion, std::nullopt))
         Q_EMIT liveQuestionChanged(false);
-}
-
-bool PredictionController::askAboutSavedRun()
-{
-    const Timeline &saved = m_playback.timeline();
-    m_savedQuestion = m_isEnabled ? questionNow(saved.latest(), saved.events().constLast()) : std::nullopt;
-    return m_savedQuestion.has_value();
 }
 
 void PredictionController::answer(const Prediction &prediction)
@@ -94,8 +90,8 @@ const Prediction *PredictionController::predictionFor(const Moment &moment) cons
     const Timeline &timeline = m_playback.timeline();
     for (qsizetype i = m_answer->position; i < timeline.events().size(); ++i) {
         if (timeline.events()[i].kind == EventKind::RunEnded)
-            return answerTo(prediction.question, timeline.at(i + 1)) == answerTo(prediction.question, moment) ? &prediction
-                                                                                                              : nullptr;
+            return resultText(prediction.question, timeline.at(i + 1)) == resultText(prediction.question, moment) ? &prediction
+                                                                                                                  : nullptr;
     }
     return &prediction;
 }

@@ -26,12 +26,10 @@ public:
 
     /// Call when the live run has paused after a crash. Opens a question, or emits continueLive() if there is nothing to ask.
     void askAboutLiveRun();
-    /// Opens a question about the live run, which is paused at its start. Returns false if predictions are disabled.
-    bool askBeforeLiveRun(const CrashQuestion &question);
+    /// Opens a question about the run that is shown, until that run moves on. Returns false if predictions are disabled.
+    bool ask(const CrashQuestion &question);
     /// Call when the live run has resumed or been replaced.
     void closeLiveQuestion();
-    /// Call after each revealed event of a saved run. Opens or closes its question, and returns whether it is open.
-    bool askAboutSavedRun();
     /// An empty prediction skips the question.
     void answer(const Prediction &prediction);
 
@@ -61,7 +59,7 @@ private:
     std::function<bool()> m_isOutcomeHidden;
     bool m_isEnabled = false;
     std::optional<CrashQuestion> m_liveQuestion, m_savedQuestion;
-    qsizetype m_askedAt = 0; ///< The number of live events when m_liveQuestion was opened.
+    qsizetype m_askedAt = 0, m_savedAskedAt = 0; ///< The number of events when each was opened.
     std::optional<Answer> m_answer;
 };
 

@@ -6,20 +6,24 @@
 #include "labstate/experimentmodel.h"
 #include "presentation/lecturestage.h"
 #include "labstate/playbackmodel.h"
+#include "labstate/predictioncontroller.h"
 #include "presentation/runlist.h"
 #include "presentation/scenariocontroller.h"
 #include "presentation/sidebyside.h"
+#include "presentation/textslideview.h"
 #include "lecture/scenario.h"
+#include "lecture/settingstext.h"
 #include "run/labsession.h"
 
+#include <algorithm>
 #include <utility>
 
 namespace retrylab {
 
 LectureController::LectureController(const LabSession &session, ExperimentModel &experiment, PlaybackModel &playback,
-                                     ScenarioController &scenarios, LectureStage &stage)
-    : m_session(session), m_experiment(experiment), m_playback(playback), m_scenarios(scenarios), m_stage(stage),
-      m_comparisons(session, playback, stage)
+                                     PredictionController &predictions, ScenarioController &scenarios, LectureStage &stage)
+    : m_session(session), m_experiment(experiment), m_playback(playback), m_predictions(predictions), m_scenarios(scenarios),
+      m_stage(stage), m_comparisons(session, playback, stage)
 {
     connect(&m_comparisons, &ComparisonController::failed, this, &LectureController::failed);
     connect(&m_comparisons, &ComparisonController::visibilityChanged, this, &LectureController::showMoment);
@@ -29,7 +33,10 @@ LectureController::LectureController(const LabSession &session, ExperimentModel 
             m_list->focusList();
     });
     connect(&playback, &PlaybackModel::momentChanged, this, &LectureController::showMoment);
-    connect(&experiment, &ExperimentModel::edited, this, &LectureController::showMoment);
+    connect(&experiment, &ExperimentModel::edited, this, [this] {
+        m_isEdited = true;
+        showMoment();
+    });
     connect(&playback, &PlaybackModel::aboutToShowLive, this, [this] {
         if (m_liveRow == LiveRow::No)
             leaveLecture();
@@ -39,12 +46,18 @@ LectureController::LectureController(const LabSession &session, ExperimentModel 
             leaveLecture();
     });
     connect(&session, &LabSession::timelineReset, this, [this] {
-        const SavedRun *row = m_list ? m_list->current() : nullptr;
-        const Scenario *scenario = row ? findScenario(row->scenario) : nullptr;
-        if (m_liveRow == LiveRow::Starting && scenario && scenario->isSetUpIn(m_session.timeline().experiment()))
+        m_break = Break::None;
+        if (m_liveRow == LiveRow::Starting && m_session.timeline().experiment() == m_experiment.current())
             m_liveRow = LiveRow::Yes;
         else if (m_liveRow == LiveRow::Yes)
             leaveLecture();
+    });
+    // Queued, so that the page has the new events and the new state.
+    connect(&session, &LabSession::stateChanged, this, &LectureController::askIfDue, Qt::QueuedConnection);
+    connect(&scenarios, &ScenarioController::ready, this, &LectureController::askIfDue);
+    connect(&playback, &PlaybackModel::eventsAdded, this, [this] {
+        if (!m_playback.isLive())
+            askIfDue();
     });
 }
 
@@ -92,6 +105,7 @@ bool LectureController::addShownRun()
         const QSignalBlocker blocker(m_list);
         m_list->add({shownRun()}, false);
         m_liveRow = LiveRow::Yes;
+        m_hasAsked = true;
     } else {
         m_list->add({shownRun()}, false);
     }
@@ -105,6 +119,7 @@ void LectureController::close()
 {
     m_isOpen = false;
     m_liveRow = LiveRow::No;
+    Q_EMIT storageWanted(std::nullopt);
     m_stage.setRunListOpen(false);
     m_experiment.giveBack();
     m_playback.showLive();
@@ -116,71 +131,164 @@ void LectureController::updatePresenting()
         view->setPresenting(m_playback.isPresenting());
     if (m_caption)
         m_caption->setPresenting(m_playback.isPresenting());
-    if (const SavedRun *run = m_list ? m_list->current() : nullptr; run && m_playback.isPresenting() && !comparison())
+    const Break before = std::exchange(m_break, m_playback.isPresenting() ? Break::None : m_break);
+    const SavedRun *run = m_list ? m_list->current() : nullptr;
+    if (run && m_playback.isPresenting() && !comparison() && before != Break::Ending)
         showRun(*run, true);
+    if (std::exchange(m_wasPresenting, m_playback.isPresenting()) && !m_playback.isPresenting()) {
+        m_break = Break::Taken;
+        m_isEdited = false;
+    }
+}
+
+bool LectureController::prepareToPresent()
+{
+    if (m_isEdited || m_playback.isPresenting() || comparison())
+        return false;
+    if (m_break != Break::Taken || !(isInLecture() || canReturn()))
+        return isInLecture() && m_liveRow == LiveRow::No;
+    m_break = Break::Ending;
+    return true;
 }
 
 void LectureController::showRun(const SavedRun &run, bool fromStart)
 {
     m_slide.reset();
-    const Scenario *scenario = findScenario(run.scenario);
-    if (scenario && !scenario->isSetUpIn(run.recording.experiment))
-        scenario = nullptr;
-    if (scenario && fromStart && !m_session.file().isEmpty()) {
-        m_liveRow = LiveRow::Starting;
-        return m_scenarios.start(*scenario);
-    }
+    m_isEdited = false;
+    m_break = Break::None;
+    const qsizetype position = m_position = std::exchange(m_returnTo, std::nullopt).value_or(1);
+    const Slide slide = slideOfRow(run);
     m_liveRow = LiveRow::No;
-    if (scenario)
-        m_scenarios.select(*scenario);
-    else
-        m_experiment.borrow(experimentToRepeat(run.recording), [] { return RunList::tr("Lecture"); });
-    m_playback.showSaved(run.recording, fromStart);
+    m_hasAsked = true; // Until the page has this run.
+    if (run.isText())
+        return showMoment();
+    Q_EMIT storageWanted(slide.options.showsStorage);
+    const Scenario *scenario = scenarioOf(run);
+    const Experiment experiment = experimentToRepeat(run.recording);
+    if (slide.options.runsLive && fromStart && position <= 1 && !m_session.file().isEmpty() &&
+        (scenario || canRunLive(run.recording))) {
+        m_liveRow = LiveRow::Starting;
+        m_playback.showLive();
+        m_scenarios.select(experiment, scenario, slide.options.question);
+        m_scenarios.restart(false);
+    } else {
+        m_scenarios.select(experiment, scenario, slide.options.question);
+        m_playback.showSaved(run.recording, fromStart, std::max<qsizetype>(1, position));
+    }
+    m_hasAsked = !fromStart || position > slide.askedAt;
+    askIfDue();
 }
 
 void LectureController::leaveLecture()
 {
     m_liveRow = LiveRow::No;
-    if (m_list)
-        m_list->deselect();
+    if (!isInLecture())
+        return;
+    m_list->deselect();
+    Q_EMIT storageWanted(std::nullopt);
 }
 
 void LectureController::readSlide()
 {
     m_slide.reset();
+    if (isInLecture() && !showsText())
+        Q_EMIT storageWanted(slideOptions(*m_list->current()).showsStorage);
     showMoment();
+}
+
+const Slide &LectureController::slideOfRow(const SavedRun &row)
+{
+    if (m_slide && m_slide->first == Language::current())
+        return m_slide->second;
+    return m_slide.emplace(Language::current(), slideOf(row)).second;
+}
+
+void LectureController::askIfDue()
+{
+    if (m_hasAsked || !isInLecture() || showsText())
+        return;
+    if (m_playback.isLive() && (m_liveRow != LiveRow::Yes || m_session.state() != LabSession::State::Paused))
+        return;
+    const Slide slide = slideOfRow(*m_list->current());
+    const qsizetype events = m_playback.timeline().events().size();
+    if (!slide.prediction || events < slide.askedAt)
+        return;
+    m_hasAsked = true;
+    // A presenter who has run past the moment must not get the question after the crash.
+    if (events == slide.askedAt || (slide.askedAt > 1 && !m_playback.timeline().latest().kill()))
+        m_predictions.ask(*slide.prediction);
+}
+
+/// The texts for the run on the page: those of its step or scenario, or what a what-if has changed.
+Slide LectureController::shownSlide()
+{
+    if (isInLecture())
+        return slideOfRow(*m_list->current());
+    const Experiment &shown = m_playback.timeline().experiment();
+    if (const SavedRun *left = canReturn() && m_playback.isPresenting() ? m_list->lastShown() : nullptr) {
+        const QStringList changes = left->isText() ? QStringList() : changedSettings(left->recording.experiment, shown);
+        if (changes.isEmpty())
+            return {
+                CaptionBar::tr("Outside the lecture"), CaptionBar::tr("After this run, Page Down returns to the lecture."), {}};
+        return {CaptionBar::tr("What if?"),
+                CaptionBar::tr("Changed: %1. After this run, Page Down returns to the lecture.")
+                    .arg(changes.join(QStringLiteral("; "))),
+                {}};
+    }
+    const Scenario *scenario = m_scenarios.current();
+    if (scenario && scenario->isSetUpIn(m_experiment.current()) && scenario->isSetUpIn(shown))
+        return {{}, scenario->caption(), scenario->conclusion()};
+    return {};
+}
+
+/// The user may have intervened in a live run, or chosen another outcome of its power cut.
+bool LectureController::hasReachedConclusion() const
+{
+    const Moment &end = m_playback.timeline().latest();
+    if (!m_playback.hasRun() || !end.hasEnded() || !m_playback.isAtEnd() || m_liveRow == LiveRow::Starting)
+        return false;
+    if (!m_playback.isLive())
+        return true;
+    const SavedRun *row = isInLecture() ? m_list->current() : nullptr;
+    if (row && !scenarioOf(*row))
+        return haveSameResult(end, endOf(row->recording));
+    const Scenario *scenario = row ? scenarioOf(*row) : m_scenarios.current();
+    return scenario && scenario->holdsFor(end);
 }
 
 void LectureController::showMoment()
 {
     const Moment &end = m_playback.timeline().latest();
-    const bool hasEnded = m_playback.hasRun() && end.hasEnded(), isPresenting = m_playback.isPresenting();
-    const bool showsEnd = hasEnded && m_playback.isAtEnd() && m_liveRow != LiveRow::Starting;
-    const SavedRun *row = m_list ? m_list->current() : nullptr;
-    const bool hasActions = hasEnded && !isPresenting;
-    Q_EMIT runActionsChanged(hasActions && !row, hasActions && m_comparisons.previousRun());
+    const bool isPresenting = m_playback.isPresenting(), isInRun = isInLecture() && !showsText();
+    const bool hasActions = m_playback.hasRun() && end.hasEnded() && !isPresenting;
+    Q_EMIT runActionsChanged(hasActions && !isInLecture(), hasActions && m_comparisons.previousRun());
+    if (isInRun && m_liveRow != LiveRow::Starting)
+        m_position = end.hasEnded() && m_playback.isAtEnd() ? m_list->current()->recording.events.size() : m_playback.position();
 
-    Slide slide;
-    const Scenario *scenario = m_scenarios.current();
-    if (row) {
-        if (!m_slide || m_slide->first != Language::current())
-            m_slide = {Language::current(), slideOf(*row)};
-        slide = m_slide->second;
-    } else if (scenario && scenario->isSetUpIn(m_experiment.current()) && scenario->isSetUpIn(end.experiment())) {
-        slide = {{}, scenario->caption(), scenario->conclusion()};
+    const Slide slide = shownSlide();
+    if (showsText() && !m_textSlide) {
+        m_textSlide = new TextSlideView;
+        m_stage.addTextSlide(m_textSlide);
     }
-    if (!row && slide.caption.isEmpty() && isPresenting && canReturn())
-        slide.caption = CaptionBar::tr("What if? After this run, Next returns to the lecture.");
-    // The user may have intervened in a live run, or chosen another outcome of its power cut.
-    const bool isConcluded = showsEnd && !slide.conclusion.isEmpty() &&
-                             (!m_playback.isLive() || !scenario || (row && row->scenario.isEmpty()) || scenario->holdsFor(end));
-    const QString &text = isConcluded ? slide.conclusion : slide.caption;
-    const int count = isPresenting && m_isOpen ? m_list->count() : 0;
+    if (showsText())
+        m_textSlide->setSlide(slide.title, slide.caption, m_list->currentRow() == 0);
     using View = LectureStage::View;
     // On a projector, the rows of many requests and their tables need the room of the step diagram.
-    const int requests = end.experiment().plannedRequests();
-    const bool isCrowded = isPresenting && m_playback.position() > 1 && requests > 3;
-    m_stage.setLectureView(count == 0 && !isCrowded ? View::None : m_playback.position() <= 1 ? View::Question : View::Run);
+    const bool isCrowded = m_playback.position() > 1 && end.experiment().plannedRequests() > 3;
+    const bool isAtStart = m_playback.position() <= 1 || m_liveRow == LiveRow::Starting;
+    const View view = showsText()                                  ? View::Text
+                      : !isPresenting || (!m_isOpen && !isCrowded) ? View::None
+                      : isAtStart                                  ? View::Question
+                                                                   : View::Run;
+    m_stage.setLectureView(view, isInRun ? std::optional(slide.options) : std::nullopt);
+    showCaption(showsText() ? Slide() : slide);
+}
+
+void LectureController::showCaption(const Slide &slide)
+{
+    const bool isPresenting = m_playback.isPresenting(), isConcluded = !slide.conclusion.isEmpty() && hasReachedConclusion();
+    const QString &text = isConcluded ? slide.conclusion : slide.caption;
+    const int count = isPresenting && m_isOpen ? m_list->count() : 0;
     if (!m_caption && text.isEmpty() && count == 0)
         return;
     if (!m_caption) {
@@ -190,8 +298,11 @@ void LectureController::showMoment()
         connect(m_caption, &CaptionBar::moveWanted, this, &LectureController::moveWanted);
         connect(m_caption, &CaptionBar::jumpWanted, this, [this](int index) { m_list->start(index); });
     }
+    const bool showsSettings = count > 0 && !showsText() && (m_playback.position() <= 1 || m_predictions.isAsking());
     m_caption->setText(text, isConcluded);
-    m_caption->setPlace(row ? m_list->currentRow() : -1, count);
+    m_caption->setTitle(markedTitle(slide.title, slide.options));
+    m_caption->setSettings(showsSettings ? std::optional(m_playback.timeline().experiment()) : std::nullopt);
+    m_caption->setPlace(isInLecture() ? m_list->currentRow() : -1, count);
     m_caption->setVisible(!m_caption->isEmpty() && !comparison());
 }
 
@@ -200,9 +311,19 @@ bool LectureController::isInLecture() const
     return m_list && m_list->current();
 }
 
+bool LectureController::showsText() const
+{
+    return isInLecture() && m_list->current()->isText();
+}
+
+bool LectureController::isPresentingStep() const
+{
+    return m_playback.isPresenting() && isInLecture() && !m_isEdited;
+}
+
 bool LectureController::go(int by)
 {
-    return isInLecture() && m_list->go(by);
+    return isInLecture() && m_list->go(by, m_caption && m_caption->skipsOptionalSteps());
 }
 
 bool LectureController::canReturn() const
@@ -212,8 +333,10 @@ bool LectureController::canReturn() const
 
 void LectureController::returnToLecture()
 {
-    if (m_list)
-        m_list->returnToLastRun();
+    if (!canReturn())
+        return;
+    m_returnTo = m_position;
+    m_list->returnToLastRun();
 }
 
 } // namespace retrylab

@@ -1,5 +1,7 @@
 #pragma once
 
+#include "runfile/slideoptions.h"
+
 class QWidget;
 
 namespace retrylab {
@@ -10,18 +12,21 @@ class CaptionBar;
 class LectureStage
 {
 public:
-    /// A presented lecture has room for only one picture beside the tables.
+    /// A presented lecture shows only what the class needs at the moment.
     enum class View {
         None,
         Question, ///< The step diagram.
-        Run,      ///< The timeline.
+        Run,      ///< The panels that the slide's options select.
+        Text,     ///< The text slide.
     };
 
     virtual ~LectureStage() = default;
-    virtual void setLectureView(View view) = 0;
+    /// `options` are those of the lecture's step, if one is shown.
+    virtual void setLectureView(View view, const std::optional<SlideOptions> &options) = 0;
     virtual void addRunList(QWidget *list) = 0;
     virtual void setRunListOpen(bool open) = 0;
     virtual void addCaption(CaptionBar *caption) = 0;
+    virtual void addTextSlide(QWidget *slide) = 0;
     /// Adds a widget that replaces all the panels for as long as it is not hidden.
     virtual void addFullPageView(QWidget *view) = 0;
     /// Call after showing or hiding the full-page view.

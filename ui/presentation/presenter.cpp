@@ -49,7 +49,7 @@ QList<qsizetype> Presenter::keyMoments() const
 bool Presenter::next()
 {
     m_playback.setGridShown(false);
-    if (m_lecture.comparison())
+    if (m_lecture.comparison() || m_lecture.showsText())
         return stepForward();
     const bool isUnderWay = m_playback.isLive() && m_session.state() != LabSession::State::Idle;
     m_drivesLiveRun = m_drivesLiveRun || isUnderWay;
@@ -68,7 +68,7 @@ bool Presenter::next()
     } else if (m_lecture.canReturn()) {
         m_lecture.returnToLecture();
     } else {
-        return m_lecture.go(1) || m_lecture.isInLecture(); // After the last run, the key must not start another.
+        return m_lecture.go(1);
     }
     return true;
 }
@@ -76,8 +76,12 @@ bool Presenter::next()
 bool Presenter::previous()
 {
     m_playback.setGridShown(false);
-    if (m_lecture.comparison())
+    if (m_lecture.comparison() || m_lecture.showsText())
         return stepBack();
+    if (m_playback.position() <= 1 && m_lecture.canReturn()) {
+        m_lecture.returnToLecture();
+        return true;
+    }
     if (m_playback.position() <= 1)
         return m_lecture.go(-1);
     const QList<qsizetype> moments = keyMoments();
@@ -91,13 +95,12 @@ bool Presenter::stepForward()
     m_playback.setGridShown(false);
     if (SideBySide *comparison = m_lecture.comparison()) {
         comparison->step(1);
+    } else if (m_lecture.showsText()) {
+        return m_lecture.go(1);
     } else if (!m_playback.isAtEnd()) {
         m_playback.seek(m_playback.position() + 1);
     } else if (m_playback.hasUnrevealed()) {
-        m_playback.reveal([this] {
-            m_predictions.askAboutSavedRun();
-            return true;
-        });
+        m_playback.reveal([] { return true; });
     } else {
         return m_playback.source() == PlaybackModel::Source::Saved ||
                (m_lecture.isInLecture() && m_session.state() == LabSession::State::Idle);
@@ -110,6 +113,8 @@ bool Presenter::stepBack()
     m_playback.setGridShown(false);
     if (SideBySide *comparison = m_lecture.comparison())
         comparison->step(-1);
+    else if (m_lecture.showsText())
+        return m_lecture.go(-1);
     else if (m_playback.position() > 0)
         m_playback.seek(m_playback.position() - 1);
     else
@@ -121,8 +126,7 @@ void Presenter::revealNext()
 {
     if (!m_playback.hasUnrevealed())
         return;
-    m_playback.reveal(
-        [this, moments = keyMoments()] { return m_predictions.askAboutSavedRun() || moments.contains(m_playback.position()); });
+    m_playback.reveal([this, moments = keyMoments()] { return moments.contains(m_playback.position()); });
 }
 
 void Presenter::playToNext()

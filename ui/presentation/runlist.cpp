@@ -1,13 +1,15 @@
 #include "presentation/runlist.h"
 
 #include "lecture/slide.h"
-#include "widgets/sentencefield.h"
+#include "presentation/slideeditor.h"
+#include "presentation/slideoptionsdialog.h"
 
 #include <QEvent>
 #include <QGridLayout>
 #include <QHBoxLayout>
 #include <QLabel>
 #include <QListWidget>
+#include <QMenu>
 #include <QPushButton>
 #include <QShortcut>
 #include <QSignalBlocker>
@@ -35,9 +37,10 @@ protected:
 } // namespace
 
 RunList::RunList(QWidget *parent)
-    : QWidget(parent), m_title(new QLabel), m_close(new QToolButton), m_list(new PassiveList), m_caption(new SentenceField),
-      m_conclusion(new SentenceField), m_present(new QPushButton), m_export(new QPushButton), m_compare(new QPushButton),
-      m_remove(new QPushButton), m_undo(new QPushButton), m_save(new QPushButton), m_saveAs(new QPushButton)
+    : QWidget(parent), m_title(new QLabel), m_close(new QToolButton), m_list(new PassiveList), m_editor(new SlideEditor),
+      m_addTitle(new QAction(this)), m_addText(new QAction(this)), m_add(new QPushButton), m_options(new QPushButton),
+      m_present(new QPushButton), m_export(new QPushButton), m_compare(new QPushButton), m_remove(new QPushButton),
+      m_undo(new QPushButton), m_save(new QPushButton), m_saveAs(new QPushButton)
 {
     QFont bold = m_title->font();
     bold.setBold(true);
@@ -51,8 +54,11 @@ RunList::RunList(QWidget *parent)
     m_list->setDragDropMode(QAbstractItemView::InternalMove);
     m_list->setSelectionMode(QAbstractItemView::ExtendedSelection);
     m_list->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    m_caption->setObjectName(QStringLiteral("wordsForClass"));
-    m_conclusion->setObjectName(QStringLiteral("conclusion"));
+    m_addTitle->setObjectName(QStringLiteral("addTitleSlide"));
+    m_addText->setObjectName(QStringLiteral("addTextSlide"));
+    m_add->setMenu(new QMenu(m_add));
+    m_add->menu()->addActions({m_addTitle, m_addText});
+    m_options->setObjectName(QStringLiteral("slideOptions"));
     m_present->setObjectName(QStringLiteral("presentLecture"));
     m_export->setObjectName(QStringLiteral("exportLecture"));
     m_compare->setObjectName(QStringLiteral("sideBySideWanted"));
@@ -65,20 +71,18 @@ RunList::RunList(QWidget *parent)
     title->addWidget(m_title, 1);
     title->addWidget(m_close);
     auto *buttons = new QGridLayout;
-    buttons->addWidget(m_remove, 0, 0);
-    buttons->addWidget(m_undo, 0, 1);
-    buttons->addWidget(m_save, 1, 0);
-    buttons->addWidget(m_saveAs, 1, 1);
-    buttons->addWidget(m_present, 2, 0);
-    buttons->addWidget(m_export, 2, 1);
+    int cell = 0;
+    for (QPushButton *button : {m_add, m_compare, m_remove, m_undo, m_save, m_saveAs, m_present, m_export}) {
+        buttons->addWidget(button, cell / 2, cell % 2);
+        ++cell;
+    }
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(3);
     layout->addLayout(title);
     layout->addWidget(m_list, 1);
-    layout->addWidget(m_caption);
-    layout->addWidget(m_conclusion);
-    layout->addWidget(m_compare);
+    layout->addWidget(m_editor);
+    layout->addWidget(m_options);
     layout->addLayout(buttons);
 
     connect(m_list, &QListWidget::currentRowChanged, this, [this] { pick(false); });
@@ -90,18 +94,14 @@ RunList::RunList(QWidget *parent)
         key->setContext(Qt::WidgetShortcut);
         connect(key, &QShortcut::activated, this, [this, by] { move(by); });
     }
-    for (const auto &[field, member] : {std::pair(m_caption, &SavedRun::words), std::pair(m_conclusion, &SavedRun::conclusion)}) {
-        connect(field, &SentenceField::textEdited, this, [this, target = member](const QString &text) {
-            if (const auto *line = m_list->currentItem()) {
-                m_runs[line->data(Qt::UserRole).toInt()].*target = text;
-                noteEdit();
-                Q_EMIT textsChanged();
-            }
-        });
-    }
+    connect(m_editor, &SlideEditor::textEdited, this,
+            [this](QString SavedRun::*field, const QString &text) { editCurrent([&](SavedRun &step) { step.*field = text; }); });
+    connect(m_options, &QPushButton::clicked, this, &RunList::editOptions);
+    connect(m_addTitle, &QAction::triggered, this, [this] { addTextSlide(0); });
+    connect(m_addText, &QAction::triggered, this, [this] { addTextSlide(current() ? currentRow() + 1 : count()); });
     connect(m_present, &QPushButton::clicked, this, [this] {
         if (!current())
-            select(0, false);
+            select(canReturn() ? m_list->row(itemFor(m_lastShownId)) : 0, false);
         Q_EMIT presentWanted();
     });
     connect(m_compare, &QPushButton::clicked, this, [this] { Q_EMIT comparisonWanted(chosen()); });
@@ -135,7 +135,8 @@ void RunList::insert(int row, const SavedRun &run)
 /// Adds a number if needed, because a search can find several runs with the same label.
 QString RunList::uniqueName(const SavedRun &run) const
 {
-    const QString label = run.scenario.isEmpty() ? labelOf(run.recording) : slideOf(run).title;
+    const bool hasTitle = run.isText() || !run.scenario.isEmpty() || !run.name.isEmpty();
+    const QString label = markedTitle(hasTitle ? slideTitle(run).left(200) : labelOf(run.recording), slideOptions(run));
     QString name = label;
     for (int number = 2; !m_list->findItems(name, Qt::MatchExactly).isEmpty(); ++number)
         name = QStringLiteral("%1 (%2)").arg(label).arg(number);
@@ -174,6 +175,12 @@ QListWidgetItem *RunList::itemFor(int number) const
     return nullptr;
 }
 
+const SavedRun *RunList::lastShown() const
+{
+    const auto run = m_runs.constFind(m_lastShownId);
+    return run == m_runs.constEnd() ? nullptr : &*run;
+}
+
 void RunList::returnToLastRun()
 {
     start(m_list->row(itemFor(m_lastShownId)));
@@ -193,7 +200,7 @@ QStringList RunList::titles() const
 {
     QStringList titles;
     for (const SavedRun &run : runs())
-        titles << slideOf(run).title;
+        titles << markedTitle(slideTitle(run), slideOptions(run));
     return titles;
 }
 
@@ -242,9 +249,12 @@ const SavedRun *RunList::current() const
     return run == m_runs.constEnd() ? nullptr : &*run;
 }
 
-bool RunList::go(int by)
+bool RunList::go(int by, bool skipsOptional)
 {
-    const int row = m_list->currentRow() + by;
+    const QList<SavedRun> steps = runs();
+    int row = m_list->currentRow() + by;
+    while (skipsOptional && row >= 0 && row < steps.size() && slideOptions(steps[row]).isOptional)
+        row += by;
     if (row < 0 || row >= m_list->count())
         return false;
     select(row, by > 0);
@@ -269,22 +279,47 @@ void RunList::pick(bool isNext)
         Q_EMIT picked(*run, isNext);
 }
 
-/// A scenario's texts appear in the fields, so that they can be edited.
+void RunList::editCurrent(const std::function<void(SavedRun &)> &change)
+{
+    QListWidgetItem *line = m_list->currentItem();
+    if (!line)
+        return;
+    SavedRun &step = m_runs[line->data(Qt::UserRole).toInt()];
+    change(step);
+    line->setText({});
+    line->setText(uniqueName(step));
+    noteEdit();
+    Q_EMIT textsChanged();
+}
+
+void RunList::editOptions()
+{
+    auto *dialog = new SlideOptionsDialog(*current(), this);
+    connect(dialog, &QDialog::accepted, this, [this, dialog, line = m_list->currentItem()] {
+        if (line == m_list->currentItem())
+            editCurrent([dialog](SavedRun &step) { step = dialog->step(); });
+    });
+    dialog->open();
+}
+
+void RunList::addTextSlide(int row)
+{
+    insert(row, {});
+    noteEdit();
+    select(row, false);
+    m_editor->focusName();
+}
+
 void RunList::showTexts()
 {
-    const SavedRun *run = current();
-    const Slide slide = run ? slideOf(*run) : Slide();
-    for (const auto &[field, text] : {std::pair(m_caption, slide.caption), std::pair(m_conclusion, slide.conclusion)}) {
-        field->setText(text);
-        field->setEnabled(run);
-    }
+    m_editor->setStep(current(), currentRow() == 0);
 }
 
 void RunList::updateButtons()
 {
     const qsizetype chosen = m_list->selectedItems().size();
-    m_compare->setEnabled(chosen == 1 || chosen == 2);
-    m_caption->setPlaceholderText(current() ? tr("Caption for the class") : tr("Select a run to add a caption"));
+    m_compare->setEnabled((chosen == 1 || chosen == 2) && std::ranges::none_of(this->chosen(), &SavedRun::isText));
+    m_options->setEnabled(current());
     m_remove->setEnabled(chosen > 0);
     m_undo->setEnabled(!m_removed.isEmpty());
     for (QPushButton *button : {m_save, m_saveAs, m_present, m_export})
@@ -350,19 +385,20 @@ void RunList::retranslate()
     m_list->setAccessibleName(tr("Saved runs"));
     m_list->setToolTip(tr("Click a run to view it. To reorder the lecture, drag a run or press Alt+Up or Alt+Down. In a "
                           "presentation, Page Down advances to the next run."));
-    m_caption->setAccessibleName(tr("Caption for the class"));
-    m_caption->setToolTip(tr("This caption appears above the run"));
+    m_add->setText(tr("Add slide"));
+    m_add->setToolTip(tr("Add a slide that has only text"));
+    m_addTitle->setText(tr("Title slide"));
+    m_addText->setText(tr("Text slide"));
+    m_options->setText(tr("Question and panels…"));
+    m_options->setToolTip(tr("Choose what the class is asked, when, and what it sees"));
     m_compare->setText(tr("Side by side"));
     m_compare->setToolTip(
         tr("Compare two runs on one timeline to find the first difference. Ctrl+click to select two. If you select only one, "
            "it is compared with the most recent run."));
-    m_conclusion->setAccessibleName(tr("Conclusion"));
-    m_conclusion->setPlaceholderText(tr("Conclusion"));
-    m_conclusion->setToolTip(tr("This replaces the caption when the run has ended"));
     m_present->setText(tr("Present"));
     m_present->setToolTip(tr("Present the lecture, starting at the selected run (F11)"));
     m_export->setText(tr("Export"));
-    m_export->setToolTip(tr("Export the lecture as slides, a worksheet, figures or a web page"));
+    m_export->setToolTip(tr("Export the lecture as slides, notes, a worksheet, figures or a web page"));
     showTexts();
     m_remove->setText(tr("Remove"));
     m_remove->setToolTip(tr("Remove the selected runs from the list. No files are changed."));

@@ -5,6 +5,8 @@
 #include <QMap>
 #include <QWidget>
 
+#include <functional>
+
 class QLabel;
 class QListWidget;
 class QListWidgetItem;
@@ -14,9 +16,9 @@ class QToolButton;
 
 namespace retrylab {
 
-class SentenceField;
+class SlideEditor;
 
-/// The list of saved runs in lecture order, each with a caption and a conclusion for the class.
+/// The steps of a lecture in order: saved runs and text slides.
 class RunList : public QWidget
 {
     Q_OBJECT
@@ -37,13 +39,15 @@ public:
     void deselect();
     /// Whether the run that was shown before deselect() is still in the list.
     bool canReturn() const { return !current() && itemFor(m_lastShownId); }
-    /// Shows that run again from its start.
+    /// That run, or nullptr.
+    const SavedRun *lastShown() const;
+    /// Picks it again.
     void returnToLastRun();
     QList<SavedRun> runs() const;
     /// The run that is shown, or nullptr.
     const SavedRun *current() const;
     /// Selects the next run (1) or the previous one (-1). Returns false if there is none.
-    bool go(int by);
+    bool go(int by, bool skipsOptional = false);
     /// Shows this run from its start.
     void start(int row);
     int count() const { return int(m_runs.size()); }
@@ -55,7 +59,7 @@ public:
 Q_SIGNALS:
     /// `isNext` is true if the lecture has advanced to this run, which is then shown from its start.
     void picked(const retrylab::SavedRun &run, bool isNext);
-    /// The caption or conclusion of the current run was edited.
+    /// The texts or options of the current step were edited.
     void textsChanged();
     /// revision() has increased. Emitted from the event loop, when the edit is complete.
     void edited();
@@ -74,6 +78,9 @@ private:
     void retranslate();
     void select(int row, bool isNext);
     void pick(bool isNext);
+    void editCurrent(const std::function<void(SavedRun &)> &change);
+    void editOptions();
+    void addTextSlide(int row);
     void showTexts();
     void updateButtons();
     QListWidgetItem *itemFor(int number) const;
@@ -88,8 +95,9 @@ private:
     QLabel *m_title;
     QToolButton *m_close;
     QListWidget *m_list;
-    SentenceField *m_caption, *m_conclusion;
-    QPushButton *m_present, *m_export, *m_compare, *m_remove, *m_undo, *m_save, *m_saveAs;
+    SlideEditor *m_editor;
+    QAction *m_addTitle, *m_addText;
+    QPushButton *m_add, *m_options, *m_present, *m_export, *m_compare, *m_remove, *m_undo, *m_save, *m_saveAs;
     QHash<int, SavedRun> m_runs;          ///< By the ID stored in each item, because rows can be dragged.
     int m_lastId = 0;                     ///< The highest ID so far.
     int m_lastShownId = 0;                ///< 0 if no run has been shown.

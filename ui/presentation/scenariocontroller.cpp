@@ -4,6 +4,7 @@
 #include "labstate/playbackmodel.h"
 #include "labstate/predictioncontroller.h"
 #include "lecture/scenario.h"
+#include "lecture/slide.h"
 #include "run/labsession.h"
 
 namespace retrylab {
@@ -14,13 +15,14 @@ ScenarioController::ScenarioController(LabSession &session, ExperimentModel &set
 {
     connect(&settings, &ExperimentModel::originChanged, this, [this] {
         m_current = nullptr;
+        m_question.reset();
         m_start = Phase::None;
     });
     connect(&settings, &ExperimentModel::changed, this, &ScenarioController::showCurrent);
     connect(&settings, &ExperimentModel::edited, this, [this] {
         // Nothing has happened yet, so the question should be about the new settings.
         const bool isAtStart = m_session.state() == LabSession::State::Paused && m_session.timeline().events().size() == 1;
-        if (m_current && m_playback.isLive() && isAtStart)
+        if (m_question && m_playback.isLive() && isAtStart)
             restart();
     });
     connect(&session, &LabSession::timelineReset, this, [this] {
@@ -30,22 +32,25 @@ ScenarioController::ScenarioController(LabSession &session, ExperimentModel &set
     connect(&playback, &PlaybackModel::eventsAdded, this, &ScenarioController::askIfStarted, Qt::QueuedConnection);
 }
 
-void ScenarioController::select(const Scenario &scenario)
+void ScenarioController::select(const Experiment &experiment, const Scenario *scenario, SlideOptions::Question question)
 {
-    m_settings.borrow(scenario.experiment(), [&scenario] { return scenario.title(); });
-    m_current = &scenario;
+    m_settings.borrow(scenario ? scenario->experiment() : experiment,
+                      [scenario] { return scenario ? scenario->title() : tr("Lecture"); });
+    m_current = scenario;
+    m_question = question;
     showCurrent();
 }
 
 void ScenarioController::start(const Scenario &scenario)
 {
     m_playback.showLive();
-    select(scenario);
+    select(scenario.experiment(), &scenario, scenario.options().question);
     restart();
 }
 
-void ScenarioController::restart()
+void ScenarioController::restart(bool asks)
 {
+    m_asksAtStart = asks;
     if (!m_playback.isLive())
         m_playback.showLive();
     m_start = Phase::Requested;
@@ -58,15 +63,12 @@ void ScenarioController::askIfStarted()
     if (m_start != Phase::Reset || events == 0)
         return;
     m_start = Phase::None;
-    if (!m_current || events > 1 || m_session.state() != LabSession::State::Paused)
+    if (!m_question || events > 1 || m_session.state() != LabSession::State::Paused)
         return;
-    auto question = m_current->prediction();
-    if (question) {
-        question->request = m_settings.current().request;
-        question->powerCut = m_settings.current().fault.cutsPower();
+    const auto question = m_asksAtStart ? questionAbout(m_settings.current(), *m_question) : std::nullopt;
+    if (question || !m_asksAtStart)
         m_session.onRun([](Run &run) { run.pauseAfterCrash({}); }); // One prediction per run is enough.
-    }
-    Q_EMIT ready(question && m_predictions.askBeforeLiveRun(*question));
+    Q_EMIT ready(question && m_playback.isLive() && m_predictions.ask(*question));
 }
 
 void ScenarioController::showCurrent()

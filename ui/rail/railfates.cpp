@@ -78,6 +78,8 @@ void RailView::paintFates(QPainter &p, const Colors &c) const
             paintVerdict(p, *fate, c, at, r, font());
             continue;
         }
+        if (m_pointing && m_covered) // Only the planned kill point matters to a class.
+            continue;
         p.setPen(QPen(c.ghost, 1.2));
         p.setBrush(palette().color(QPalette::Window));
         p.drawRoundedRect(QRectF(at.x() - r * 1.2, at.y() - r, r * 2.4, r * 2), r, r);

@@ -234,6 +234,8 @@ class ChargesTable : public ShownTable
     QString value(const Row &row, int column) const override
     {
         const auto &charge = std::get<ChargeRow>(row.facts);
+        if (column == 1 && !charge.key.isEmpty() && charge.reference == charge.key) // Two copies would both be cut off.
+            return RowsModel::tr("= key");
         return column == 0            ? QString::number(charge.id)
                : column == 1          ? charge.reference
                : column == 3          ? (charge.refunded ? RowsModel::tr("refunded") : RowsModel::tr("paid"))

@@ -118,11 +118,12 @@ struct SceneOptions
     qsizetype position = 0; ///< The number of events that have happened.
     QString fileName = {};
     qreal maxScale = 1;
-    bool isInteractive = false;       ///< Adds hints about clicking.
-    bool showsProcessIds = false;     ///< In the lane titles, unless the run is masked. For figures, which have no tooltips.
-    qreal minScale = 0;               ///< A longer run is wrapped, folded or shown in parts instead. 0: whatever is legible.
-    QList<ScoreRow> earlierRuns = {}; ///< For the scoreboard of traffic, oldest first.
-    bool canKill = false;             ///< Adds a button to each worker of traffic.
+    bool isInteractive = false;          ///< Adds hints about clicking.
+    bool showsProcessIds = false;        ///< In the lane titles, unless the run is masked. For figures, which have no tooltips.
+    qreal minScale = 0;                  ///< A longer run is wrapped, folded or shown in parts instead. 0: whatever is legible.
+    QList<ScoreRow> earlierRuns = {};    ///< For the scoreboard of traffic, oldest first.
+    bool canKill = false;                ///< Adds a button to each worker of traffic.
+    bool keepsTransactionsWhole = false; ///< See SequenceFrame.
 
     bool hasHeight() const { return size.height() > 0; }
 };

@@ -21,12 +21,14 @@ constexpr qreal kPageFooter = 0.2;  ///< In lines of text. The rest of the foote
 constexpr std::array kDetailWeights{std::pair(StepDetail::OneLine, 1.0), std::pair(StepDetail::TwoLines, 0.95),
                                     std::pair(StepDetail::Folded, 0.72)};
 constexpr qreal kWrapWeight = 0.89;
+constexpr qreal kSplitTransactionWeight = 0.6; ///< Only with SceneOptions::keepsTransactionsWhole.
 
 /// The diagrams at one level of detail.
 class SequenceSet
 {
 public:
-    SequenceSet(QList<Sequence> sequences, const SceneFont &font) : m_font(&font), m_sequences(std::move(sequences))
+    SequenceSet(QList<Sequence> sequences, const SceneFont &font, const SceneOptions &options)
+        : m_font(&font), m_sequences(std::move(sequences)), m_keepsTransactionsWhole(options.keepsTransactionsWhole)
     {
         for (const Sequence &sequence : std::as_const(m_sequences))
             m_titleWidth = std::max(m_titleWidth, laneTitleWidth(sequence, font));
@@ -38,11 +40,11 @@ public:
         QList<SequenceLayout> layouts;
         qreal divergenceX = 0;
         for (const Sequence &sequence : m_sequences) {
-            layouts << layOutSequence(sequence, *m_font, {width, m_titleWidth});
+            layouts << layOutSequence(sequence, *m_font, frameFor(width));
             divergenceX = std::max(divergenceX, layouts.constLast().divergenceX);
         }
         for (qsizetype i = 0; i < layouts.size(); ++i) {
-            SequenceFrame frame{width, m_titleWidth, 0, divergenceX};
+            SequenceFrame frame = frameFor(width, divergenceX);
             if (divergenceX > 0)
                 layouts[i] = layOutSequence(m_sequences[i], *m_font, frame);
             if (height && layouts[i].scene.size.height() > *height)
@@ -60,6 +62,13 @@ public:
     }
 
 private:
+    SequenceFrame frameFor(qreal width, qreal divergenceX = 0) const
+    {
+        SequenceFrame frame{width, m_titleWidth, 0, divergenceX};
+        frame.keepsTransactionsWhole = m_keepsTransactionsWhole;
+        return frame;
+    }
+
     /// A diagram that needs pages opens on its last one, so the unused space belongs in the first band.
     void fillLastBand(SequenceLayout &layout, const Sequence &sequence, SequenceFrame frame) const
     {
@@ -77,6 +86,7 @@ private:
 
     const SceneFont *m_font;
     QList<Sequence> m_sequences;
+    bool m_keepsTransactionsWhole;
     qreal m_titleWidth = 0;
 };
 
@@ -115,8 +125,11 @@ SequenceChoice bestScale(const SequenceSet &set, qreal weight, qreal scoreToBeat
             const QList<SequenceLayout> layouts = bands == 1 ? natural : set.layOut(width / scale);
             if (largestOf(layouts, &SequenceLayout::bandCount) <= bands &&
                 largestOf(layouts, &SequenceLayout::usedWidth) <= width / scale) {
-                best = {scale, scale * bandWeight};
-                break;
+                const bool isSplit = options.keepsTransactionsWhole && largestOf(layouts, &SequenceLayout::splitsTransaction) > 0;
+                if (const qreal score = scale * bandWeight * (isSplit ? kSplitTransactionWeight : 1); score > best.score)
+                    best = {scale, score};
+                if (!isSplit)
+                    break;
             }
             scale = scale > minScale ? std::max(minScale, scale * kScaleStep) : 0;
         }
@@ -134,7 +147,7 @@ SequenceSet setForPages(const SequenceFactory &build, const SceneFont &font, con
     QList<SequenceSet> sets;
     qreal lowestCost = 0;
     for (const auto &[detail, weight] : kDetailWeights) {
-        SequenceSet set(build(detail), font);
+        SequenceSet set(build(detail), font, options);
         const QList<SequenceLayout> layouts = set.layOut(options.size.width() / scale);
         const qreal bandHeight = largestOf(layouts, &SequenceLayout::bandHeight);
         const int bands = bandsPerPage(options.size.height() / scale, bandHeight, font);
@@ -165,7 +178,8 @@ void keepPage(SequenceLayout &layout, qreal height, qsizetype position, const Sc
     scene.translate(std::min<qreal>(0, shift - page * pageHeight));
     scene.followsPosition = true;
     scene.size.setHeight(pageHeight + font.em() * kPageFooter);
-    const QString footer = TimelineText::tr("Part %1 of %2. Move the slider to see the rest.").arg(page + 1).arg(scene.pageCount);
+    const QString
+        footer = TimelineText::tr("Part %1 of %2. Step through the run to see the rest.").arg(page + 1).arg(scene.pageCount);
     const QString shown = font.elided(footer, scene.size.width() - 2);
     scene.shapes << font.label(shown, Tone::Dim, scene.size.width() - 1 - font.width(shown), scene.size.height() - font.em() / 2);
 }
@@ -190,7 +204,7 @@ QList<SequenceLayout> fitSequences(const SequenceFactory &build, const SceneFont
     for (const auto &[detail, weight] : kDetailWeights) {
         if (best.score >= weight * options.maxScale)
             break;
-        SequenceSet set(build(detail), font);
+        SequenceSet set(build(detail), font, options);
         const SequenceChoice choice = bestScale(set, weight, best.score, options);
         if (choice.score > best.score)
             best = choice;

@@ -75,6 +75,29 @@ void addSpan(const Sequence::Span &span, const Sequence &sequence, const QList<P
     }
 }
 
+/// Whether the items from `first` to `last` fit into what is left of the band.
+bool fitsInBand(SequenceBand band, const Sequence &sequence, qsizetype first, qsizetype last, qreal width)
+{
+    QList<SceneShape> unused;
+    for (qsizetype i = first; i <= last && band.usedWidth() <= width; ++i)
+        band.place(sequence.items[i], unused);
+    return band.usedWidth() <= width;
+}
+
+/// Whether a transaction begins at this item that only a new band would keep whole. The request that starts it moves with it.
+bool needsNewBand(const SequenceBand &band, const Sequence &sequence, qsizetype item, const SceneFont &font,
+                  const SequenceFrame &frame)
+{
+    const bool isMessage = sequence.items[item].kind == Sequence::Item::Kind::Message;
+    return std::ranges::any_of(sequence.spans, [&](const Sequence::Span &span) {
+        const bool begins = span.first == item ||
+                            (isMessage && span.first == item + 1 && sequence.items[item].target == span.lane);
+        return span.kind == Sequence::Span::Kind::Transaction && begins && span.last >= 0 &&
+               !fitsInBand(band, sequence, item, span.last, frame.width) &&
+               fitsInBand(SequenceBand(sequence, font, frame, 0), sequence, item, span.last, frame.width);
+    });
+}
+
 } // namespace
 
 qreal laneTitleWidth(const Sequence &sequence, const SceneFont &font)
@@ -95,8 +118,10 @@ SequenceLayout layOutSequence(const Sequence &sequence, const SceneFont &font, c
     for (const Sequence::Item &item : sequence.items) {
         const qsizetype shapeCount = foreground.size();
         SequenceBand band = bands.constLast();
+        const bool breaksEarly = placed.size() == frame.firstBreak ||
+                                 (frame.keepsTransactionsWhole && needsNewBand(band, sequence, placed.size(), font, frame));
         SequenceBand::Extent extent = band.place(item, foreground);
-        if ((band.usedWidth() > frame.width || placed.size() == frame.firstBreak) && !placed.isEmpty()) {
+        if ((band.usedWidth() > frame.width || breaksEarly) && !placed.isEmpty()) {
             foreground.resize(shapeCount);
             band = bands.emplace_back(sequence, font, frame, layout.bandHeight * qreal(bands.size()));
             extent = band.place(item, foreground);
@@ -125,8 +150,11 @@ SequenceLayout layOutSequence(const Sequence &sequence, const SceneFont &font, c
                                    .lineWidth = 0.7,
                                    .isDashed = true};
     }
-    for (const Sequence::Span &span : sequence.spans)
+    for (const Sequence::Span &span : sequence.spans) {
         addSpan(span, sequence, placed, bands, font.em(), frame.titleWidth, scene.shapes);
+        if (span.kind == Sequence::Span::Kind::Transaction && span.last >= 0 && placed[span.first].band != placed[span.last].band)
+            layout.splitsTransaction = true;
+    }
     scene.shapes += foreground;
     return layout;
 }

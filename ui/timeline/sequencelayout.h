@@ -10,9 +10,10 @@ struct SequenceFrame
 {
     qreal width = 0; ///< Items that do not fit wrap into a further band.
     qreal titleWidth = 0;
-    qreal extraGap = 0;        ///< Added to the minimum distance between lanes.
-    qreal divergenceX = 0;     ///< The divergence line is at least this far right.
-    qsizetype firstBreak = -1; ///< This item starts a band even if it would fit in the one before.
+    qreal extraGap = 0;                  ///< Added to the minimum distance between lanes.
+    qreal divergenceX = 0;               ///< The divergence line is at least this far right.
+    qsizetype firstBreak = -1;           ///< This item starts a band even if it would fit in the one before.
+    bool keepsTransactionsWhole = false; ///< A band ends before a transaction that would fit into the next one.
 };
 
 struct SequenceLayout
@@ -22,6 +23,7 @@ struct SequenceLayout
     qreal bandHeight = 0; ///< Including the distance to the next band.
     qreal usedWidth = 0;
     qreal divergenceX = -1;
+    bool splitsTransaction = false;
 };
 
 qreal laneTitleWidth(const Sequence &sequence, const SceneFont &font);

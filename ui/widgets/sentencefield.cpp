@@ -1,8 +1,8 @@
 #include "widgets/sentencefield.h"
 
 #include <QAbstractTextDocumentLayout>
-#include <QKeyEvent>
 #include <QScopedValueRollback>
+#include <QScrollBar>
 #include <QTextBlock>
 #include <QtMath>
 
@@ -15,6 +15,8 @@ SentenceField::SentenceField(QWidget *parent) : QPlainTextEdit(parent)
     setTabChangesFocus(true);
     setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Maximum);
     connect(document()->documentLayout(), &QAbstractTextDocumentLayout::documentSizeChanged, this, &QWidget::updateGeometry);
+    // A scroll bar narrows the text, which can add a line without that signal.
+    connect(verticalScrollBar(), &QScrollBar::rangeChanged, this, &QWidget::updateGeometry, Qt::QueuedConnection);
     connect(this, &QPlainTextEdit::textChanged, this, [this] {
         if (!m_isSettingText)
             Q_EMIT textEdited(toPlainText());
@@ -45,14 +47,6 @@ QSize SentenceField::sizeHint() const
 QSize SentenceField::minimumSizeHint() const
 {
     return sizeFor(fontMetrics().height());
-}
-
-void SentenceField::keyPressEvent(QKeyEvent *event)
-{
-    if (event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter)
-        event->ignore();
-    else
-        QPlainTextEdit::keyPressEvent(event);
 }
 
 } // namespace retrylab

@@ -4,7 +4,7 @@
 
 namespace retrylab {
 
-/// A field for a sentence or two. It wraps its text and grows with it, but treats Tab and Enter as a one-line field does.
+/// A field for a sentence or two. It wraps its text and grows with it, but Tab moves the focus as in a one-line field.
 class SentenceField : public QPlainTextEdit
 {
     Q_OBJECT
@@ -18,9 +18,6 @@ public:
 
 Q_SIGNALS:
     void textEdited(const QString &text);
-
-protected:
-    void keyPressEvent(QKeyEvent *event) override;
 
 private:
     QSize sizeFor(int textHeight) const;

@@ -243,7 +243,7 @@ void applyScheme(Scheme scheme, bool highContrast)
 void paintPointer(QPainter &painter, const Colors &colors, const QPointF &at, qreal em)
 {
     QRadialGradient light(at, em * 1.15);
-    QColor ink = colors.bad;
+    QColor ink = colors.transaction;
     for (const auto &[place, alpha] : {std::pair(0.35, 0.65), std::pair(0.7, 0.45), std::pair(1.0, 0.0)}) {
         ink.setAlphaF(float(alpha));
         light.setColorAt(place, ink);

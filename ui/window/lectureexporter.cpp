@@ -61,7 +61,7 @@ Result<> prepareExport(const LectureExporter::Job &job, const ScratchFolder &fol
 Result<FileSet> exportedFiles(const LectureExporter::Job &job, const QString &output)
 {
     QList<std::pair<QString, QString>> copies;
-    if (job.kind == u"figures") {
+    if (exportsFolder(job.kind)) {
         for (const QFileInfo &figure : QDir(output).entryInfoList(QDir::Files, QDir::Name))
             copies.append({figure.filePath(), QDir(job.path).filePath(figure.fileName())});
     } else {
@@ -153,6 +153,8 @@ void LectureExporter::runCommand()
 {
     QStringList arguments{u"lecture"_s, u"--as"_s, m_job.kind, u"-o"_s, m_folder->filePath(kExportOutput)};
     arguments << u"--lang"_s << Language::current();
+    if (!m_job.preset.isEmpty())
+        arguments << u"--preset"_s << m_job.preset;
     if (!m_job.runs.isEmpty())
         arguments << m_folder->filePath(kExportInput);
     m_process.start(QDir(QCoreApplication::applicationDirPath()).filePath(u"retrylab"_s), arguments);

@@ -27,8 +27,9 @@ public:
     {
         QList<SavedRun> runs; ///< Empty for the supplied lecture.
         QString kind;
-        QString path;       ///< The user has already agreed to replace this file.
-        QString input = {}; ///< The lecture's own file, which is never replaced.
+        QString path;        ///< The user has already agreed to replace this file.
+        QString input = {};  ///< The lecture's own file, which is never replaced.
+        QString preset = {}; ///< The size of figures, as for --preset.
     };
     /// What the user has seen and decided so far.
     struct Consent

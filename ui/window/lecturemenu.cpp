@@ -43,10 +43,15 @@ LectureMenu::LectureMenu(QWidget *window, RunFiles &files, QString workerProgram
     addMenu(m_export);
     add(*m_export, u"exportSlides"_s, {}, QT_TR_NOOP("Slides (PDF)…"),
         QT_TR_NOOP("16:9 slides, with a question and an answer for each run"), [this] { exportAs(u"slides"_s); });
+    add(*m_export, u"exportNotes"_s, {}, QT_TR_NOOP("Editable notes (Markdown)…"),
+        QT_TR_NOOP("A folder with notes.md and its figures, which Pandoc converts to PowerPoint, Word or Beamer"),
+        [this] { exportAs(u"notes"_s); });
     add(*m_export, u"exportWorksheet"_s, {}, QT_TR_NOOP("Worksheet and answer key (PDF)…"), QT_TR_NOOP("Two files for printing"),
         [this] { exportAs(u"worksheet"_s); });
     add(*m_export, u"exportFigures"_s, {}, QT_TR_NOOP("Folder of figures…"), QT_TR_NOOP("One PNG image for each run"),
         [this] { exportAs(u"figures"_s); });
+    add(*m_export, u"exportColumnFigures"_s, {}, QT_TR_NOOP("Figures for a printed column…"),
+        QT_TR_NOOP("One PNG image for each run, 85 mm wide"), [this] { exportAs(u"figures"_s, u"column"_s); });
     add(*m_export, u"exportPage"_s, {}, QT_TR_NOOP("Web page…"), QT_TR_NOOP("One interactive page with all the runs"),
         [this] { exportAs(u"page"_s); });
     m_recent->setObjectName(u"recentLectures"_s);
@@ -88,12 +93,14 @@ QString LectureMenu::askForPath(const QString &kind)
 {
     if (kind == u"figures")
         return QFileDialog::getExistingDirectory(parentWidget(), tr("Folder for the figures"), m_files.folder());
+    if (kind == u"notes")
+        return QFileDialog::getExistingDirectory(parentWidget(), tr("Folder for the notes"), m_files.folder());
     if (kind == u"page")
         return m_files.pathFor(tr("Export the lecture"), u"lecture.html"_s, RunFiles::tr("Web pages (*.html)"));
     return m_files.pathFor(tr("Export the lecture"), kind + u".pdf"_s, tr("PDF files (*.pdf)"));
 }
 
-void LectureMenu::exportAs(const QString &kind)
+void LectureMenu::exportAs(const QString &kind, const QString &preset)
 {
     const RunList *list = m_files.lecture().list();
     if (list && list->isEmpty())
@@ -106,10 +113,13 @@ void LectureMenu::exportAs(const QString &kind)
     const auto report = [this, kind, shown = QDir::toNativeSeparators(path)](const Result<QDateTime> &done) {
         if (!done)
             return Q_EMIT m_files.failed(done.error());
-        Q_EMIT m_files.hintWanted(kind == u"worksheet" ? tr("Exported to %1. The answer key is beside it.").arg(shown)
-                                                       : tr("Exported to %1").arg(shown));
+        const QString text = kind == u"worksheet" ? tr("Exported to %1. The answer key is beside it.")
+                             : kind == u"notes" ? tr("Exported to %1. For PowerPoint, run “pandoc notes.md -o notes.pptx” there.")
+                                                : tr("Exported to %1");
+        Q_EMIT m_files.hintWanted(text.arg(shown));
     };
-    const auto *exporter = LectureExporter::start(*this, parentWidget(), {runs, kind, path, m_files.lecture().path()}, report);
+    const auto *exporter = LectureExporter::start(*this, parentWidget(), {runs, kind, path, m_files.lecture().path(), preset},
+                                                  report);
     connect(exporter, &LectureExporter::cancelled, this,
             [this] { Q_EMIT m_files.hintWanted(tr("The export was cancelled. No file was changed.")); });
 }

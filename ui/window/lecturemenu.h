@@ -27,7 +27,7 @@ Q_SIGNALS:
     void addWanted();
 
 private:
-    void exportAs(const QString &kind);
+    void exportAs(const QString &kind, const QString &preset = {});
     QString askForPath(const QString &kind);
     void remember(const QString &path);
     void fillRecent();

@@ -12,6 +12,7 @@
 #include "run/backgroundtask.h"
 #include "widgets/reservedplace.h"
 #include "window/appearance.h"
+#include "window/blankscreen.h"
 #include "window/contexthelp.h"
 #include "window/firstpaint.h"
 #include "window/helpmenu.h"
@@ -41,6 +42,7 @@
 #include <QMimeData>
 #include <QScreen>
 #include <QSettings>
+#include <QShortcut>
 #include <QStatusBar>
 #include <QToolButton>
 #include <QVBoxLayout>
@@ -61,6 +63,13 @@ MainWindow::MainWindow(const QString &workerProgram, QWidget *parent)
 {
     m_controls = new RunControls(
         m_session, *m_messages, [this]() -> LabView & { return view(); }, this);
+    connect(m_controls, &RunControls::presentationWanted, this, [this] { setPresenting(true); });
+    // A shortcut, because a combo box with the focus would take these keys for a search.
+    m_blank = new QShortcut(this);
+    m_blank->setKeys({Qt::Key_Period, Qt::Key_B});
+    m_blank->setAutoRepeat(false);
+    m_blank->setEnabled(false);
+    connect(m_blank, &QShortcut::activated, this, [this] { new BlankScreen(*this); });
     m_files = new LabFiles(this);
     connect(m_files, &LabFiles::chosen, this, &MainWindow::openGiven);
     m_runFiles = new RunFiles(this, [this] {
@@ -407,6 +416,7 @@ void MainWindow::setPresenting(bool presenting)
     if (presenting == m_presenting)
         return;
     m_presenting = presenting;
+    m_blank->setEnabled(presenting);
     menuBar()->setVisible(!presenting);
     statusBar()->setVisible(!presenting);
     m_router.pages().setPresenting(presenting);
@@ -464,12 +474,15 @@ void MainWindow::saveSettings()
     settings.setValue(QStringLiteral("geometry"), saveGeometry());
 }
 
-/// Receives the keys that the focused widget ignores. Remote controls send Space or arrow keys.
+/// Receives the keys that the focused widget ignores. Remote controls send Space, arrow keys and Shift+F5.
 void MainWindow::keyPressEvent(QKeyEvent *event)
 {
     const int key = m_presenting && !event->isAutoRepeat() ? event->key() : 0;
-    if (key == Qt::Key_Right || key == Qt::Key_Down)
+    const bool isOnTextSlide = key == Qt::Key_Space && m_router.isLabShown() && view().lecture().showsText();
+    if (key == Qt::Key_Right || key == Qt::Key_Down || isOnTextSlide)
         m_controls->turnPage(1);
+    else if (event->key() == Qt::Key_F5 && m_router.isLabShown() && view().lecture().prepareToPresent()) // With Shift.
+        setPresenting(true);
     else if (key == Qt::Key_Left || key == Qt::Key_Up)
         m_controls->turnPage(-1);
     else if (key != Qt::Key_Space)

@@ -13,6 +13,8 @@
 class QLabel;
 class QMenu;
 
+class QShortcut;
+
 namespace retrylab {
 
 class Appearance;
@@ -98,6 +100,7 @@ private:
     LessonsMenu *m_lessonsMenu;
     HelpMenu *m_helpMenu;
     QAction *m_present, *m_asks, *m_defaults;
+    QShortcut *m_blank;
     bool m_presenting = false;
     QMenu *m_fileMenu, *m_runMenu, *m_viewMenu;
     QAction *m_labRunPlace, *m_labViewPlace; ///< The lab page's actions go before these separators.

@@ -58,6 +58,7 @@ RunControls::RunControls(LabSession &session, MessageBar &messages, std::functio
     clock(QT_TR_NOOP("Clock back one hour"), "clockBack", -3600);
     m_run->setObjectName(QStringLiteral("run"));
     m_step->setObjectName(QStringLiteral("step"));
+    m_run->installEventFilter(this);
     m_step->installEventFilter(this);
     m_back->installEventFilter(this);
     m_kill->setObjectName(QStringLiteral("kill"));
@@ -234,6 +235,16 @@ bool RunControls::eventFilter(QObject *watched, QEvent *event)
             turnPage(watched == m_step ? 1 : -1);
             return true;
         }
+        // A remote control's slide show button sends Esc and F5 in turn.
+        if (watched == m_run && !m_page && key == QKeySequence(Qt::Key_F5)) {
+            LectureController &lecture = m_lab().lecture();
+            if (lecture.prepareToPresent()) {
+                Q_EMIT presentationWanted();
+                return true;
+            }
+            if (lecture.isPresentingStep())
+                return true;
+        }
     }
     if (event->type() == QEvent::EnabledChange)
         updateEnabled();
@@ -345,7 +356,7 @@ void RunControls::step()
     if (m_page)
         return m_page->step(1);
     LabView &lab = m_lab();
-    if ((m_everydaySpeed || lab.lecture().comparison()) && lab.presenter().stepForward())
+    if ((m_everydaySpeed || lab.lecture().comparison()) && (lab.presenter().stepForward() || lab.lecture().showsText()))
         return; // A presenter who has gone back comes forward again by the same key.
     if (shownState() == LabSession::State::Idle) {
         if (!canRun())
@@ -365,10 +376,14 @@ void RunControls::turnPage(int by)
         return m_page->step(by);
     m_messages.clear();
     LabView &lab = m_lab();
+    if (m_everydaySpeed) // After a what-if, the arrow keys must not go on changing its field.
+        lab.window()->setFocus();
     const bool hasMoved = by > 0 ? lab.presenter().next() : lab.presenter().previous();
     if (hasMoved || by < 0)
         return;
-    if (lab.runs().isEmpty())
+    if (lab.lecture().isInLecture())
+        m_messages.hint(tr("End of the lecture. Press Esc to leave the presentation."));
+    else if (lab.runs().isEmpty())
         step();
     else
         m_messages.hint(tr("End of the run. Click Run or Step to start a new one."));

@@ -103,7 +103,7 @@ private Q_SLOTS:
         const QSignalSpy continuedSaved(&run.predictions, &PredictionController::continueSaved);
         const auto revealUntilAsked = [&run] {
             run.playback.showSaved(run.recording(), true);
-            run.playback.reveal([&run] { return run.predictions.askAboutSavedRun(); });
+            run.playback.reveal([&run] { return run.playback.timeline().latest().kill() && run.predictions.ask({}); });
         };
         revealUntilAsked();
         QVERIFY(run.predictions.visibleQuestion() && !run.predictions.hasLiveQuestion());

@@ -1,3 +1,4 @@
+#include "durability/layersview.h"
 #include "durability/levelgridview.h"
 #include "killpage/choicebar.h"
 #include "killpage/raildeck.h"
@@ -6,12 +7,14 @@
 #include "presentation/runlist.h"
 #include "presentation/sidebyside.h"
 #include "lecture/scenario.h"
+#include "lecture/slide.h"
 #include "ui/window/windowtest.h"
 #include "widgets/elidedlabel.h"
 #include "widgets/fittedlabel.h"
 #include "window/appearance.h"
 #include "window/lectureexporter.h"
 
+#include <QCheckBox>
 #include <QFileDialog>
 #include <QHeaderView>
 #include <QLineEdit>
@@ -89,7 +92,20 @@ class TestPresenting : public QObject, private WindowTest
     void presentChapter()
     {
         pickScenario("scenarioLecture");
-        QTRY_VERIFY_WITH_TIMEOUT(m_window->isFullScreen() && isAsking(), 60'000);
+        QTRY_VERIFY_WITH_TIMEOUT(m_window->isFullScreen() && !textSlide().isEmpty(), 60'000);
+    }
+    /// The title of the text slide on screen, if there is one.
+    QString textSlide() const
+    {
+        const QLabel *title = find<QLabel>("textSlideTitle");
+        return title && title->isVisible() ? title->text() : QString();
+    }
+    void jumpTo(const QString &id)
+    {
+        const QList<Scenario> steps = chapterScenarios();
+        const int index = int(std::ranges::find(steps, id, &Scenario::id) - steps.begin());
+        clickEntry("lecturePlace", [index](QMenu &menu) { return menu.actions().value(index); });
+        QTRY_VERIFY(findScenario(id)->isSetUpIn(now().experiment()) && isAsking());
     }
     /// Presses Next until the run has ended, and returns how often.
     int pressThroughRun(const QString &conclusion)
@@ -144,11 +160,12 @@ private Q_SLOTS:
         QTRY_VERIFY(isAsking());
         QCOMPARE(caption(), scenario.caption());
         QCOMPARE(countsByShell(file()), "0,0");
-        click<QPushButton>("predict1");
+        QCOMPARE(find<QPushButton>("predict0")->text(), "(0, 0)");
+        click<QPushButton>("predict0");
         settle();
         QCOMPARE(countsByShell(file()), "2,1");
         QCOMPARE(caption(), scenario.conclusion());
-        QVERIFY(headlineDetail().startsWith("You predicted 1; the result is 2."));
+        QVERIFY2(headlineDetail().startsWith("You predicted (0, 0); the result is (1, 0)."), qPrintable(headlineDetail()));
         QVERIFY(m_window->view().presenter().stepBack());
         QCOMPARE(caption(), scenario.caption());
     }
@@ -203,28 +220,173 @@ private Q_SLOTS:
         m_window->showNormal(); // The offscreen screen is smaller than any projector.
         m_window->resize(size);
         int number = 0;
-        for (const Scenario &scenario : scenarios()) {
-            if (!scenario.isInChapter())
-                continue;
-            QTRY_VERIFY2(scenario.isSetUpIn(now().experiment()) && isAsking(), qPrintable(scenario.id()));
+        for (const Scenario &scenario : chapterScenarios()) {
             QVERIFY(place().contains(QString::number(++number)));
+            const QString picture = QStringLiteral("%1-%2").arg(language).arg(number, 2, 10, QChar('0'));
+            if (scenario.isText()) {
+                QCOMPARE(textSlide(), scenario.title());
+                savePicture(picture);
+                key(Qt::Key_Right);
+                continue;
+            }
+            QTRY_VERIFY2(scenario.isSetUpIn(now().experiment()) && now().eventCount() == 1 && isResting(),
+                         qPrintable(scenario.id()));
+            if (scenario.options().askedAt != SlideOptions::AskedAt::Start)
+                key(Qt::Key_PageDown);
+            QTRY_VERIFY2(isAsking() && !now().kill(), qPrintable(scenario.id()));
+            savePicture(picture + "-question");
+            QCOMPARE(label("slideTitle"), markedTitle(scenario.title(), scenario.options()));
+            QVERIFY2(find<FittedLabel>("slideSettings")->isWhole(), qPrintable(scenario.id()));
+            for (const char *control : {"failure", "synchronous", "journal", "clientMode"})
+                QTRY_COMPARE(find<QWidget>(control)->visibleRegion().boundingRect(), find<QWidget>(control)->rect());
             QCOMPARE(caption(), scenario.caption());
             QTRY_VERIFY2(find<FittedLabel>("caption")->isWhole(), qPrintable(scenario.id()));
             const int presses = pressThroughRun(scenario.conclusion());
             QVERIFY2(presses >= 2 && presses < 8, qPrintable(scenario.id() + ": " + QString::number(presses)));
             QCOMPARE(caption(), scenario.conclusion());
             QVERIFY2(find<FittedLabel>("caption")->isWhole(), qPrintable(scenario.id()));
-            QTRY_VERIFY2(hiddenRows().isEmpty(), qPrintable(scenario.id() + ": " + hiddenRows()));
-            savePicture(QStringLiteral("%1-%2").arg(language).arg(number, 2, 10, QChar('0')));
+            savePicture(picture);
+            QTRY_VERIFY2(hiddenRows().isEmpty() || scenario.experiment().isTraffic(),
+                         qPrintable(scenario.id() + ": " + hiddenRows()));
+            QCOMPARE(find<LayersView>() && find<LayersView>()->isVisible(), scenario.options().showsStorage);
             if (const auto &kill = now().kill())
                 QVERIFY(!processExists(kill->pid));
             key(Qt::Key_Right);
         }
-        QCOMPARE(number, 19);
-        QVERIFY(now().hasEnded() && isResting()); // The last result stays.
-        QCOMPARE(caption(), findScenario(u"exercise-3-outbox")->conclusion());
-        for (const char *control : {"failure", "synchronous", "clientMode"})
-            QCOMPARE(find<QWidget>(control)->visibleRegion().boundingRect(), find<QWidget>(control)->rect());
+        QCOMPARE(number, 27);
+        QCOMPARE(textSlide(), findScenario(u"summary")->title()); // The last slide stays.
+        QVERIFY(isResting());
+    }
+
+    void aRemoteBlanksLeavesAndResumes()
+    {
+        openForClass();
+        presentChapter();
+        jumpTo("after-commit");
+        key(Qt::Key_PageDown);
+        QTRY_VERIFY(now().eventCount() > 1 && isResting());
+        const int events = now().eventCount();
+        for (const Qt::Key blank : {Qt::Key_Period, Qt::Key_B}) {
+            key(blank);
+            const QPointer<QWidget> screen = find<QWidget>("blankScreen");
+            QVERIFY(screen && screen->isVisible() && screen->size() == m_window->size());
+            QTest::keyClick(screen, Qt::Key_PageDown);
+            QTRY_VERIFY(!screen);
+        }
+        for (const Qt::KeyboardModifier modifier : {Qt::NoModifier, Qt::ShiftModifier}) {
+            key(Qt::Key_Escape);
+            QTRY_VERIFY(!m_window->isFullScreen());
+            key(Qt::Key_F5, modifier);
+            QTRY_VERIFY(m_window->isFullScreen());
+        }
+        QCOMPARE(place(), "6 of 27");
+        QVERIFY(now().eventCount() == events && isResting());
+    }
+
+    void aRemoteKeepsItsPlaceAroundAWhatIf()
+    {
+        openForClass();
+        find<QAction>("editChapter")->trigger();
+        QTRY_VERIFY_WITH_TIMEOUT(find<RunList>(), 60'000);
+        key(Qt::Key_F5);
+        QTRY_VERIFY(m_window->isFullScreen());
+        jumpTo("after-commit");
+        key(Qt::Key_F5);
+        QVERIFY(isAsking() && now().eventCount() == 1);
+
+        chooseIn("synchronous", "OFF");
+        QComboBox *level = find<QComboBox>("synchronous");
+        level->setFocus();
+        QTest::keyClick(level, Qt::Key_Period);
+        const QPointer<QWidget> screen = find<QWidget>("blankScreen");
+        QVERIFY(screen);
+        QTest::keyClick(screen, Qt::Key_Period);
+        QTRY_VERIFY(!screen);
+        level->setFocus();
+        key(Qt::Key_PageDown);
+        QTRY_COMPARE(now().experiment().file.synchronous, Synchronous::Off);
+        QVERIFY(!level->hasFocus());
+        key(Qt::Key_Escape);
+        QTRY_VERIFY(!m_window->isFullScreen());
+        key(Qt::Key_F5);
+        QTRY_VERIFY(m_window->isFullScreen());
+        QCOMPARE(label("slideTitle"), "What if?");
+
+        key(Qt::Key_Escape);
+        QTRY_VERIFY(!m_window->isFullScreen());
+        click<QPushButton>("presentLecture");
+        QTRY_COMPARE(place(), "6 of 27");
+        QVERIFY(!find<QAction>("showStorage")->isChecked()); // Choosing a level had opened the storage layers.
+
+        QTRY_VERIFY(isAsking());
+        chooseIn("synchronous", "OFF");
+        QTRY_COMPARE(label("slideTitle"), "What if?");
+        QTRY_VERIFY(isAsking());
+        key(Qt::Key_PageUp);
+        QTRY_COMPARE(place(), "6 of 27");
+    }
+
+    void optionalStepsCanBeSkipped()
+    {
+        openForClass();
+        presentChapter();
+        find<QAction>("skipOptional")->trigger();
+        jumpTo("race");
+        key(Qt::Key_PageUp);
+        QCOMPARE(caption(), findScenario(u"effect-only")->conclusion());
+        key(Qt::Key_PageDown);
+        QCOMPARE(place(), "9 of 27");
+    }
+
+    void aTeachersLectureDoesWhatTheChapterDoes()
+    {
+        openForClass({1024, 768});
+        m_window->view().setAsks(false);
+        press("run");
+        QTRY_VERIFY(now().hasEnded());
+        settle();
+        m_window->view().setAsks(true);
+        click<QPushButton>("addRun");
+        QTest::keyClicks(find<QLineEdit>("slideName"), "Two commits");
+        auto *conclusion = find<QPlainTextEdit>("conclusion");
+        QTest::keyClicks(conclusion, "Two");
+        QTest::keyClick(conclusion, Qt::Key_Return);
+        QTest::keyClicks(conclusion, "jobs");
+        QCOMPARE(caption(), "Two jobs");
+        QVERIFY(!find<QLabel>("textTooLong")->isVisible());
+        find<QPlainTextEdit>("wordsForClass")->insertPlainText(QString(1001, 'x'));
+        QVERIFY(find<QLabel>("textTooLong")->isVisible());
+        find<QPlainTextEdit>("wordsForClass")->clear();
+
+        click<QPushButton>("slideOptions");
+        auto *dialog = qobject_cast<QDialog *>(find<QLineEdit>("slideWording")->window());
+        QCOMPARE(label("slideChoices"), "0  ·  1  ·  2 or more ✓");
+        QTest::keyClicks(find<QLineEdit>("slideWording"), "How many reports?");
+        find<QComboBox>("slideAskedAt")->setCurrentIndex(1);
+        for (const char *box : {"slideTables", "slideStorage", "slideLive"})
+            find<QCheckBox>(box)->click();
+        dialog->accept();
+        m_window->activateWindow();
+        QVERIFY(QTest::qWaitForWindowActive(m_window.get()));
+        find<QAction>("addTitleSlide")->trigger();
+        QTest::keyClicks(find<QLineEdit>("slideName"), "Week 7");
+        savePicture("own-editor");
+
+        click<QPushButton>("presentLecture");
+        QTRY_COMPARE(textSlide(), "Week 7");
+        key(Qt::Key_PageDown);
+        QTRY_VERIFY(m_window->session().state() == LabSession::State::Paused && now().eventCount() == 1);
+        QCOMPARE(label("slideTitle"), "Two commits");
+        QVERIFY(!isAsking());
+        key(Qt::Key_PageDown);
+        QTRY_VERIFY(isAsking());
+        QCOMPARE(headline(), "How many reports?");
+        QVERIFY(!now().kill() && find<LayersView>()->isVisible());
+        QVERIFY(std::ranges::none_of(find<TableColumn>()->findChildren<QTableView *>(), &QWidget::isVisible));
+        savePicture("own-question");
+        QVERIFY(pressThroughRun("Two jobs") > 0);
+        QCOMPARE(caption(), "Two jobs");
+        QCOMPARE(countsByShell(file()), "2,1");
     }
 
     void jumpTryAWhatIfAndReturn()
@@ -232,9 +394,8 @@ private Q_SLOTS:
         openForClass();
         presentChapter();
         const Scenario &cut = *findScenario(u"power-cut");
-        clickEntry("lecturePlace", [](QMenu &menu) { return menu.actions().value(7); });
-        QTRY_VERIFY(cut.isSetUpIn(now().experiment()) && isAsking());
-        QCOMPARE(place(), "8 of 19");
+        jumpTo(cut.id());
+        QCOMPARE(place(), "13 of 27");
         QVERIFY(pressThroughRun(cut.conclusion()) > 0);
         key(Qt::Key_PageUp);
         QCOMPARE(caption(), cut.caption());
@@ -248,14 +409,13 @@ private Q_SLOTS:
         QTRY_COMPARE(now().experiment().file.synchronous, Synchronous::Extra);
         settle();
         QCOMPARE(now().verdict(), Verdict::Once);
-        QCOMPARE(caption(), "What if? After this run, Next returns to the lecture.");
+        QCOMPARE(caption(), "Changed: synchronous: NORMAL → EXTRA. After this run, Page Down returns to the lecture.");
         QVERIFY(find<QPushButton>("backToLecture")->isVisible());
         key(Qt::Key_PageDown);
-        QTRY_VERIFY(cut.isSetUpIn(now().experiment()) && now().eventCount() == 1);
-        QCOMPARE(place(), "8 of 19");
-        key(Qt::Key_PageUp);
-        QCOMPARE(place(), "7 of 19");
-        QCOMPARE(caption(), findScenario(u"race")->conclusion());
+        QCOMPARE(place(), "13 of 27");
+        QCOMPARE(caption(), cut.conclusion()); // The moment at which the lecture was left.
+        key(Qt::Key_PageDown);
+        QCOMPARE(place(), "14 of 27");
     }
 
     void levelsCanBeComparedDuringALecture()
@@ -263,8 +423,7 @@ private Q_SLOTS:
         openForClass();
         presentChapter();
         const Scenario &cut = *findScenario(u"power-cut");
-        clickEntry("lecturePlace", [](QMenu &menu) { return menu.actions().value(7); });
-        QTRY_VERIFY(cut.isSetUpIn(now().experiment()) && isAsking());
+        jumpTo(cut.id());
         QVERIFY(pressThroughRun(cut.conclusion()) > 0);
         savePicture("lecture-before-levels");
         const auto *grid = find<LevelGridView>();
@@ -274,7 +433,7 @@ private Q_SLOTS:
         savePicture("lecture-levels");
         click<QToolButton>("compareLevelsInLecture");
         QVERIFY(!grid->isVisible() && find<TableColumn>()->isVisible());
-        QCOMPARE(place(), "8 of 19");
+        QCOMPARE(place(), "13 of 27");
     }
 
     void manyClientsLeaveRoomForTheTables()
@@ -299,10 +458,9 @@ private Q_SLOTS:
     {
         openForClass();
         presentChapter();
-        clickEntry("lecturePlace", [](QMenu &menu) { return menu.actions().value(8); });
-        QTRY_VERIFY(findScenario(u"power-cut-full")->isSetUpIn(now().experiment()) && isAsking());
+        jumpTo("power-cut-full");
         key(Qt::Key_PageUp);
-        QCOMPARE(place(), "8 of 19");
+        QCOMPARE(place(), "13 of 27");
         const QString result = headline();
         QVERIFY(result != kOutdated);
         QCOMPARE(find<QAction>("run")->iconText(), "Run");
@@ -341,6 +499,7 @@ private Q_SLOTS:
         openForClass();
         presentChapter();
         const Scenario &first = scenarios().constFirst();
+        jumpTo(first.id());
         if (from == "middle") {
             key(Qt::Key_PageDown);
             QTRY_VERIFY(now().eventCount() > 1 && isResting());
@@ -352,14 +511,15 @@ private Q_SLOTS:
             QTRY_VERIFY(!first.isSetUpIn(now().experiment()) && isAsking());
             key(Qt::Key_PageUp);
         }
+        const QString leftAt = headline();
         pickDesign("effect-only");
         key(Qt::Key_PageDown);
         QTRY_VERIFY(now().experiment().design.id == "effect-only" && isAsking());
         QVERIFY(pressThroughRun(first.conclusion()) > 0);
         QCOMPARE(headline(), "1 request, 2 jobs: done twice.");
         key(Qt::Key_PageDown);
-        QTRY_VERIFY(first.isSetUpIn(now().experiment()) && isAsking());
-        QCOMPARE(place(), "1 of 19");
+        QCOMPARE(headline(), leftAt);
+        QCOMPARE(place(), "3 of 27");
     }
 
     FULL_ONLY void presentingKeepsAFinishedSearch()
@@ -413,15 +573,18 @@ private Q_SLOTS:
         for (int row = list->count() - 1; row >= 0; --row) {
             list->setCurrentRow(row);
             finishLayout();
-            for (const char *field : {"wordsForClass", "conclusion"})
-                QTRY_COMPARE(find<QPlainTextEdit>(field)->verticalScrollBar()->maximum(), 0);
+            for (const char *name : {"wordsForClass", "conclusion"}) {
+                const auto *field = find<QPlainTextEdit>(name);
+                QTRY_VERIFY2(field->verticalScrollBar()->maximum() == 0 || !textSlide().isEmpty(),
+                             qPrintable(field->toPlainText()));
+            }
         }
         QVERIFY(!find<RunList>()->isChanged());
-        list->setCurrentRow(1);
+        list->setCurrentRow(3);
         savePicture("list-" + language);
         click<QPushButton>("presentLecture");
         QTRY_VERIFY(findScenario(u"payload-conflict")->isSetUpIn(now().experiment()) && isAsking());
-        QCOMPARE(find<RunList>()->currentRow(), 1);
+        QCOMPARE(find<RunList>()->currentRow(), 3);
     }
 
     void aLongPathDoesNotShortenTheStatus()
@@ -492,15 +655,17 @@ private Q_SLOTS:
         find<QAction>("editChapter")->trigger();
         QTRY_VERIFY_WITH_TIMEOUT(find<RunList>(), 60'000);
         QVERIFY(!find<RunList>()->isChanged() && !m_window->isFullScreen());
+        find<QListWidget>("runs")->setCurrentRow(2); // The first run; a text slide hides the controls.
+        QTRY_VERIFY(textSlide().isEmpty());
         runScenario("race");
         find<QListWidget>("runs")->setFocus(Qt::TabFocusReason);
         QCOMPARE(caption(), findScenario(u"race")->conclusion()); // The focus alone picks no run.
         QTest::keyClick(find<QListWidget>("runs"), Qt::Key_Down);
         click<QPushButton>("removeRun");
-        QCOMPARE(find<RunList>()->count(), 18);
+        QCOMPARE(find<RunList>()->count(), 26);
         find<QAction>("editChapter")->trigger();
         answer("Discard");
-        QTRY_COMPARE(find<RunList>()->count(), 19);
+        QTRY_COMPARE(find<RunList>()->count(), 27);
     }
 };
 

@@ -1,0 +1,150 @@
+#include "i18n/language.h"
+#include "lecture/lecturenotes.h"
+#include "lecture/scenario.h"
+#include "lecture/settingstext.h"
+#include "lecture/slide.h"
+#include "narration/prediction.h"
+#include "support/samplelecture.h"
+#include "webpage/webpage.h"
+
+#include <QRegularExpression>
+
+using namespace retrylab;
+
+/// The steps of a lecture: their questions, their file format and their notes.
+class TestSlides : public QObject
+{
+    Q_OBJECT
+
+    QList<SavedRun> m_own;
+
+    static QString notesOf(const QList<SavedRun> &steps)
+    {
+        return lectureNotes(steps,
+                            [](qsizetype index, NotesFigure which) { return QString("%1-%2.png").arg(index).arg(int(which)); });
+    }
+
+private Q_SLOTS:
+    void initTestCase() { m_own = sampleLecture(); }
+    void cleanup() { Language::use("en"); }
+
+    void everyQuestionHasACorrectChoice()
+    {
+        for (SavedRun step : m_own.sliced(1, 4)) {
+            const Moment end = endOf(step.recording);
+            for (int question = 1; question <= int(SlideOptions::Question::Outcome); ++question) {
+                step.options = {.question = SlideOptions::Question(question)};
+                const CrashQuestion asked = slideOf(step).prediction.value();
+                const QString correct = choicesOf(asked).value(correctChoice(asked, end)), result = resultText(asked, end);
+                const bool isUnlisted = !choicesOf(asked).contains(result);
+                QVERIFY2(correct == result || (isUnlisted && (correct == "other" || correct == "2 or more")), qPrintable(result));
+            }
+        }
+        const Slide corrupt = slideOf(m_own[3]);
+        QCOMPARE(endOf(m_own[3].recording).verdict(), Verdict::Corrupt);
+        QCOMPARE(choicesOf(*corrupt.prediction).at(correctChoice(*corrupt.prediction, endOf(m_own[3].recording))), "corrupt");
+    }
+
+    void theQuestionComesAtTheChosenMoment()
+    {
+        SavedRun step = m_own[1];
+        const QList<Event> &events = step.recording.events;
+        const qsizetype crash = std::ranges::find(events, EventKind::Killed, &Event::kind) - events.begin();
+        QCOMPARE(slideOf(step).askedAt, 1);
+        step.options = {.question = SlideOptions::Question::Jobs, .askedAt = SlideOptions::AskedAt::BeforeCrash};
+        QVERIFY(slideOf(step).askedAt > 1 && slideOf(step).askedAt <= crash);
+        step.options->askedAt = SlideOptions::AskedAt::AfterCrash;
+        QVERIFY(slideOf(step).askedAt > crash && slideOf(step).askedAt < events.size());
+        step.options->question = SlideOptions::Question::RowsAfterCrash; // The tables would show the answer.
+        QVERIFY(slideOf(step).askedAt <= crash);
+    }
+
+    void theSettingsThatDecideAreNamed()
+    {
+        const Experiment race = findScenario(u"exercise-2")->experiment();
+        const QStringList settings = decidingSettings(race);
+        for (const char *setting :
+             {"Clients: 2, the same request at the same time", "Primary key on requests: no", "journal: DELETE"})
+            QVERIFY2(settings.contains(setting), setting);
+        QVERIFY(decidingSettings(m_own[4].recording.experiment).contains("Clients: 3, different requests"));
+        const auto changes = [](const char16_t *from, const char16_t *to) {
+            return changedSettings(findScenario(from)->experiment(), findScenario(to)->experiment());
+        };
+        QCOMPARE(changes(u"delete-full", u"delete-extra"), QStringList{"synchronous: FULL → EXTRA"});
+        QCOMPARE(changes(u"kill-unsynced", u"power-cut"),
+                 QStringList{"Failure: process killed after reply → simulated power cut after reply"});
+    }
+
+    void onlyNewFeaturesNeedVersion4()
+    {
+        QVERIFY(writeRuns({{m_own[1].recording, "caption"}}).startsWith("retrylab-runs 2\n"));
+        QVERIFY(writeRuns(m_own).startsWith("retrylab-runs 4\n"));
+        for (const QByteArray &bytes : {writeRuns(m_own), *webPage(m_own)}) {
+            const auto read = readRuns(bytes, "lecture");
+            QVERIFY(read);
+            QVERIFY(read->constFirst().isText() && read->constLast().isText());
+            QCOMPARE(notesOf(*read), notesOf(m_own));
+        }
+    }
+
+    void aLostErrorReplyIsNotACrashBeforeReplying()
+    {
+        Experiment race = LabTest::experiment(u"effect-first");
+        race.clients = race.workers = 3;
+        race.sharedRequest = true;
+        race.fault.place = FaultPlace::beforeStep(int(race.design.steps.size()));
+        LabTest lab;
+        const Timeline timeline = lab.run(race);
+        QStringList headlines;
+        for (qsizetype position = 1; position <= timeline.events().size(); ++position)
+            headlines << headlineAt(timeline, position, timeline.at(position)).said();
+        QVERIFY2(!headlines.filter("No reply arrived").isEmpty(), qPrintable(headlines.join(u'\n')));
+        QCOMPARE(headlines.filter("before replying"), QStringList());
+    }
+
+    void earlierLecturesOpenWhole()
+    {
+        const auto chapter = loadRuns(RETRYLAB_SOURCE_DIR "/tests/data/chapter-version-2.retrylab");
+        QVERIFY(chapter);
+        QCOMPARE(chapter->size(), 19);
+        for (const SavedRun &run : *chapter) {
+            const Scenario *scenario = findScenario(run.scenario);
+            QVERIFY2(scenario && slideOf(run).prediction, qPrintable(run.scenario));
+            QCOMPARE(slideOf(run).title, scenario->title());
+            QCOMPARE(slideOf(run).conclusion, scenario->conclusion());
+        }
+        const auto traffic = loadRuns(RETRYLAB_SOURCE_DIR "/tests/data/traffic-version-3.retrylab");
+        QVERIFY(traffic);
+        QCOMPARE(endOf(traffic->constFirst().recording).counts().jobs, 6);
+        QVERIFY(writeRuns(*traffic).startsWith("retrylab-runs 3\n"));
+    }
+
+    void notesHaveAlternativeTextAndTables()
+    {
+        for (const QString &language : Language::all()) {
+            Language::use(language);
+            const QString notes = notesOf(m_own);
+            QVERIFY(notes.startsWith("---\ntitle: 'Retries in week 7'\n") && notes.contains("\nlang: " + language + '\n'));
+            QCOMPARE(
+                notes.count(QRegularExpression(R"(^!\[.{20,}\]\(\d-\d\.png( ".+")?\)$)", QRegularExpression::MultilineOption)),
+                9);
+            QVERIFY(notes.contains("| id | payload |\n|---|---|\n| 1 | report |\n| 2 | report |\n"));
+            QVERIFY(notes.contains("- Commit together\n- Keep the record\n"));
+        }
+    }
+
+    void textInNotesStaysText()
+    {
+        SavedRun slide;
+        slide.name = "It's <b>$x$</b>";
+        slide.words = "# heading\n1. item\n![a](b) @cite\n> quote\n---\n\\input{x}";
+        const QString notes = notesOf({m_own[0], slide});
+        QVERIFY2(notes.contains(R"(\<b>)") && !notes.contains(QRegularExpression(R"([^\\]<b>)")), qPrintable(notes));
+        for (const char *markup : {"$x$", "\n# heading", "\n1. ", "![a]", " @cite", "\n> ", "\n\n---", "input{"})
+            QVERIFY2(!notes.contains(markup), markup);
+        QVERIFY(notesOf({slide}).startsWith("---\ntitle: 'It''s "));
+    }
+};
+
+RETRYLAB_TEST(TestSlides)
+#include "tst_slides.moc"

@@ -1,0 +1,38 @@
+#pragma once
+
+#include "runfile/runfile.h"
+
+#include <QWidget>
+
+class QLabel;
+class QLineEdit;
+
+namespace retrylab {
+
+class SentenceField;
+
+/// The fields for the name, the caption and the conclusion of one step of a lecture.
+class SlideEditor : public QWidget
+{
+    Q_OBJECT
+public:
+    using Field = QString SavedRun::*;
+
+    explicit SlideEditor(QWidget *parent = nullptr);
+
+    /// Null disables the fields. A scenario's texts appear in them, so that they can be edited.
+    void setStep(const SavedRun *step, bool isFirst);
+    void focusName();
+
+Q_SIGNALS:
+    void textEdited(retrylab::SlideEditor::Field field, const QString &text);
+
+private:
+    void updateWarning();
+
+    QLineEdit *m_name;
+    SentenceField *m_caption, *m_conclusion;
+    QLabel *m_warning;
+};
+
+} // namespace retrylab

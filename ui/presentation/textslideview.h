@@ -1,0 +1,31 @@
+#pragma once
+
+#include <QWidget>
+
+class QLabel;
+
+namespace retrylab {
+
+class FittedLabel;
+
+/// A slide with a title and plain text, as large as the room allows.
+class TextSlideView : public QWidget
+{
+public:
+    explicit TextSlideView(QWidget *parent = nullptr);
+
+    /// The opening slide of a lecture is centred.
+    void setSlide(const QString &title, const QString &text, bool isOpening);
+
+protected:
+    void resizeEvent(QResizeEvent *event) override;
+
+private:
+    void fit();
+
+    FittedLabel *m_title;
+    QLabel *m_text;
+    bool m_isOpening = false;
+};
+
+} // namespace retrylab
