@@ -58,6 +58,8 @@ private Q_SLOTS:
         QTest::newRow("what-if with invalid settings") << "scenario=after-commit retryAs=3 present pageDown present";
         QTest::newRow("worst outcome without a retry") << "design=effect-only tries=1 killPoint=1 cutPower run everyGap";
         QTest::newRow("rewound before a duplicate is committed") << "design=queue-done-last killPoint=3 run rewind=75 rewind=80";
+        QTest::newRow("outcomes of a cut with racing clients")
+            << "clientMode=same outcomeTable synchronous=0 matrix=4 cutPower run";
         QTest::newRow("grid with invalid settings") << "killPoint=2 run killPoint=1 retryAs=3 compareLevels";
         QTest::newRow("refund of a request that was never done")
             << "design=payment-no-key killPoint=5 tries=1 clients=3 run reconcile";
