@@ -1,0 +1,15 @@
+// MinGW frees a thread's thread_local variables before it runs their destructors (GCC bug 83562). A std::thread that has used
+// QRegularExpression or QCollator could therefore crash when it ends.
+//
+// Each of the two steps is the destructor of a pthread key, and they run in the order in which the keys were created. Registering
+// a destructor before the first use of any thread_local variable puts them in the right order.
+#include <cxxabi.h>
+
+namespace {
+
+[[gnu::constructor(101)]] void runDestructorsBeforeFreeing()
+{
+    abi::__cxa_thread_atexit([](void *) {}, nullptr, nullptr);
+}
+
+} // namespace
