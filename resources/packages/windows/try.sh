@@ -40,15 +40,20 @@ start window --picture "Z:$stage_path/window.png" || fail "the window exited wit
 # RETRYLAB_WINDOWS_PYTHON names the folder of a Python for Windows; see the manual's section on packages.
 if [ -n "${RETRYLAB_WINDOWS_PYTHON:-}" ]; then
     say "judging the sample programs with Python for Windows"
-    mkdir "$folder/modules"
+    mkdir "$folder/modules" "$stage/reports"
+    misjudged=''
     cp -r /usr/lib/python3/dist-packages/sqlalchemy /usr/lib/python3/dist-packages/peewee.py "$folder/modules"
     export CONDA_PREFIX="Z:$RETRYLAB_WINDOWS_PYTHON" PYTHONPATH="Z:$folder/modules"
     for sample in resources/program-template/submit.py tests/programs/samples/*.py; do
         ! grep -q 'import.*fcntl' "$sample" || continue
         case $sample in */wrong-*) verdict=1 ;; *) verdict=0 ;; esac
         case $sample in *json*) payload='{"a":1}' ;; *) payload=report ;; esac
-        ends_with $verdict attack --power-cut --payload "$payload" --program "python $sample"
+        report=$stage/reports/$(basename "$sample" .py).json
+        code=0
+        start attack --power-cut --payload "$payload" --program "python $sample" --format json >"$report" </dev/null || code=$?
+        [ $code = $verdict ] || misjudged="$misjudged $report"
     done
+    [ -z "$misjudged" ] || fail "unexpected verdicts in:$misjudged"
 else
     say "RETRYLAB_WINDOWS_PYTHON is not set, so the Python checker is not tested"
 fi
