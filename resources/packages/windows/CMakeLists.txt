@@ -7,6 +7,7 @@ function(retrylab_windows_resources target description has_icon)
     target_sources(${target} PRIVATE ${CMAKE_CURRENT_BINARY_DIR}/${target}.rc)
     if(MINGW)
         target_sources(${target} PRIVATE threadexit.cpp)
+        set_source_files_properties(threadexit.cpp TARGET_DIRECTORY ${target} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
     endif()
 endfunction()
 

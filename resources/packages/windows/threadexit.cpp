@@ -3,13 +3,16 @@
 //
 // Each of the two steps is the destructor of a pthread key, and they run in the order in which the keys were created. Registering
 // a destructor before the first use of any thread_local variable puts them in the right order.
-#include <cxxabi.h>
+#include <windows.h>
 
 namespace {
 
 [[gnu::constructor(101)]] void runDestructorsBeforeFreeing()
 {
-    abi::__cxa_thread_atexit([](void *) {}, nullptr, nullptr);
+    // Qt calls the function in libstdc++. A direct call could be linked to the C runtime's function of the same name.
+    using Register = int (*)(void (*)(void *), void *, void *);
+    if (const FARPROC address = GetProcAddress(GetModuleHandleW(L"libstdc++-6.dll"), "__cxa_thread_atexit"))
+        reinterpret_cast<Register>(reinterpret_cast<void *>(address))([](void *) {}, nullptr, nullptr);
 }
 
 } // namespace
