@@ -12,7 +12,9 @@ bool isKeyEvent(const Event &event, const Experiment &experiment, bool hasCrashe
                (event.relay || experiment.isTargeted(event.client, 1));
     case EventKind::StepDone: {
         const bool mayMeetRecord = event.tryNo > 1 || experiment.clients > 1;
-        return (event.facts->found && mayMeetRecord) || event.facts->called || !event.facts->error.isEmpty();
+        const bool commitsJobInRace = experiment.clients > 1 && experiment.sharedRequest && event.changes &&
+                                      !event.changes->rows.jobsAdded.isEmpty();
+        return (event.facts->found && mayMeetRecord) || commitsJobInRace || event.facts->called || !event.facts->error.isEmpty();
     }
     case EventKind::FilesSeen: return experiment.fault.cutsPower(); // Before the restart.
     case EventKind::FileRead:

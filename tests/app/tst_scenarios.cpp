@@ -3,7 +3,7 @@
 #include "lecture/scenario.h"
 #include "lecture/slide.h"
 #include "narration/keymoments.h"
-#include "support/labtest.h"
+#include "support/samplelecture.h"
 
 #include <QSet>
 
@@ -68,6 +68,19 @@ private Q_SLOTS:
         const auto read = readRuns(writeRuns({{.recording = run, .scenario = id}}), "saved");
         QVERIFY(read);
         QCOMPARE(slideOf(read->constFirst()).conclusion, scenario.conclusion());
+    }
+
+    void aPresenterStopsAtEachJobOfARace()
+    {
+        const Recording run = longRaceStep().recording;
+        qsizetype jobs = 0;
+        for (const qsizetype position : keyMomentsOf(run.experiment, run.events)) {
+            Recording soFar = run;
+            soFar.events.resize(position);
+            QVERIFY(endOf(soFar).counts().jobs <= jobs + 1);
+            jobs = endOf(soFar).counts().jobs;
+        }
+        QCOMPARE(jobs, 3);
     }
 
     void everyDesignHasOneInEveryLanguage()

@@ -111,6 +111,14 @@ private:
     mutable QHash<QString, qreal> m_regularWidths, m_boldWidths;
 };
 
+/// Which part of a sequence diagram is shown if it does not fit.
+enum class Paging : quint8 {
+    FromEnd,   ///< The part with the position. The last part is full, because the view usually opens there.
+    FromStart, ///< The part with the position. The first part is full.
+    MostHarm,  ///< Of the same parts as FromStart, the one with the most harmful steps, or else the one with the position.
+    Numbered,  ///< Of the same parts as FromStart, the one in SceneOptions::page. It has no footer.
+};
+
 /// The space and the state that a scene is laid out for.
 struct SceneOptions
 {
@@ -124,6 +132,8 @@ struct SceneOptions
     QList<ScoreRow> earlierRuns = {};    ///< For the scoreboard of traffic, oldest first.
     bool canKill = false;                ///< Adds a button to each worker of traffic.
     bool keepsTransactionsWhole = false; ///< See SequenceFrame.
+    Paging paging = Paging::FromEnd;
+    int page = 0;
 
     bool hasHeight() const { return size.height() > 0; }
 };

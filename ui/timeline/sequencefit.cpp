@@ -2,6 +2,8 @@
 
 #include "i18n/contexts.h"
 
+#include <QMap>
+
 #include <algorithm>
 #include <array>
 #include <cmath>
@@ -28,7 +30,8 @@ class SequenceSet
 {
 public:
     SequenceSet(QList<Sequence> sequences, const SceneFont &font, const SceneOptions &options)
-        : m_font(&font), m_sequences(std::move(sequences)), m_keepsTransactionsWhole(options.keepsTransactionsWhole)
+        : m_font(&font), m_sequences(std::move(sequences)), m_keepsTransactionsWhole(options.keepsTransactionsWhole),
+          m_fillsLastBand(options.paging == Paging::FromEnd)
     {
         for (const Sequence &sequence : std::as_const(m_sequences))
             m_titleWidth = std::max(m_titleWidth, laneTitleWidth(sequence, font));
@@ -47,7 +50,7 @@ public:
             SequenceFrame frame = frameFor(width, divergenceX);
             if (divergenceX > 0)
                 layouts[i] = layOutSequence(m_sequences[i], *m_font, frame);
-            if (height && layouts[i].scene.size.height() > *height)
+            if (m_fillsLastBand && height && layouts[i].scene.size.height() > *height)
                 fillLastBand(layouts[i], m_sequences[i], frame);
             const qsizetype gaps = layouts[i].bandCount * std::max<qsizetype>(1, m_sequences[i].lanes.size() - 1);
             const qreal spare = height ? (*height - layouts[i].scene.size.height()) / qreal(gaps) : 0;
@@ -87,6 +90,7 @@ private:
     const SceneFont *m_font;
     QList<Sequence> m_sequences;
     bool m_keepsTransactionsWhole;
+    bool m_fillsLastBand;
     qreal m_titleWidth = 0;
 };
 
@@ -160,23 +164,40 @@ SequenceSet setForPages(const SequenceFactory &build, const SceneFont &font, con
     return sets.constLast();
 }
 
-/// Keeps as many bands as fit into `height`, including the one with the position, and says which part that is.
-void keepPage(SequenceLayout &layout, qreal height, qsizetype position, const SceneFont &font)
+/// The first of the pages with the most harmful steps, if there is such a step.
+std::optional<int> pageWithMostHarm(const Scene &scene, const std::function<int(qreal)> &pageOf)
+{
+    QMap<int, int> steps;
+    for (const SceneShape &shape : scene.shapes) {
+        if (shape.kind == SceneShape::Kind::Box && shape.tone == Tone::Bad)
+            ++steps[pageOf(shape.rect.center().y())];
+    }
+    return steps.isEmpty() ? std::nullopt : std::optional(steps.key(std::ranges::max(steps.values())));
+}
+
+/// Keeps as many bands as fit into `height`, and says which part that is.
+void keepPage(SequenceLayout &layout, qreal height, const SceneOptions &options, const SceneFont &font)
 {
     Scene &scene = layout.scene;
     if (scene.size.height() <= height)
         return;
     const int bands = std::max(1, bandsPerPage(height, layout.bandHeight, font));
     const qreal pageHeight = bands * layout.bandHeight;
-    const SceneAnchor *anchor = scene.anchorAt(position);
+    const SceneAnchor *anchor = scene.anchorAt(options.position);
     scene.pageCount = (layout.bandCount + bands - 1) / bands;
-    const qreal shift = (scene.pageCount * bands - layout.bandCount) * layout.bandHeight; // The last page is the full one.
+    const qreal shift = options.paging == Paging::FromEnd ? (scene.pageCount * bands - layout.bandCount) * layout.bandHeight : 0;
     const auto pageOf = [&](qreal y) { return int((y + shift) / pageHeight); };
-    const int page = anchor ? pageOf(anchor->point.y()) : 0;
+    int page = anchor ? pageOf(anchor->point.y()) : 0;
+    if (options.paging == Paging::MostHarm)
+        page = pageWithMostHarm(scene, pageOf).value_or(page);
+    else if (options.paging == Paging::Numbered)
+        page = options.page;
     scene.shapes.removeIf([&](const SceneShape &shape) { return pageOf(shape.bounds().center().y()) != page; });
     scene.anchors.removeIf([&](const SceneAnchor &one) { return pageOf(one.point.y()) != page; });
     scene.translate(std::min<qreal>(0, shift - page * pageHeight));
     scene.followsPosition = true;
+    if (options.paging == Paging::Numbered)
+        return scene.size.setHeight(std::min(bands, layout.bandCount - page * bands) * layout.bandHeight);
     scene.size.setHeight(pageHeight + font.em() * kPageFooter);
     const QString
         footer = TimelineText::tr("Part %1 of %2. Step through the run to see the rest.").arg(page + 1).arg(scene.pageCount);
@@ -228,7 +249,7 @@ QList<SequenceLayout> fitSequences(const SequenceFactory &build, const SceneFont
     for (SequenceLayout &layout : layouts) {
         layout.scene.scale = std::min(scale, options.size.width() / layout.scene.size.width());
         layout.scene.minHeight = pageHeight;
-        keepPage(layout, height, options.position, font);
+        keepPage(layout, height, options, font);
     }
     return layouts;
 }

@@ -172,9 +172,20 @@ const Scene &TimelineView::scene() const
         const QSizeF room = diagramRect().size().expandedTo({1, 1});
         const qreal maxScale = std::clamp(room.width() / (m_font.em() * kUsualViewWidth), 1.0, kMaxViewScale);
         m_sceneSize = size();
+        // An audience reads the conclusion at the end, so it needs the part that shows the cause.
+        const bool hasEnded = m_timeline && m_position == m_eventCount && m_timeline->latest().hasEnded();
+        const Paging presented = hasEnded ? Paging::MostHarm : Paging::FromStart;
         m_scene = layOutTimeline(model(), m_font,
-                                 {room, m_position, m_fileName, maxScale, true, false, m_isPointing ? kMinPresentedScale : 1,
-                                  m_earlierRuns, m_canKill},
+                                 {.size = room,
+                                  .position = m_position,
+                                  .fileName = m_fileName,
+                                  .maxScale = maxScale,
+                                  .isInteractive = true,
+                                  .minScale = m_isPointing ? kMinPresentedScale : 1,
+                                  .earlierRuns = m_earlierRuns,
+                                  .canKill = m_canKill,
+                                  .keepsTransactionsWhole = m_isPointing,
+                                  .paging = m_isPointing ? presented : Paging::FromEnd},
                                  m_isRowOpen ? m_state.currentRow : -1);
     }
     return *m_scene;

@@ -1,4 +1,5 @@
 #include "narration/eventtext.h"
+#include "support/samplelecture.h"
 #include "support/testprogram.h"
 #include "timeline/timelineview.h"
 #include "ui/timeline/scenechecks.h"
@@ -210,6 +211,22 @@ private Q_SLOTS:
         QVERIFY(toolTipOf("request-7").startsWith(describe(story.timeline().events()[1], story.timeline().experiment())));
         QVERIFY(toolTipOf("request-7").contains("ms"));
         QVERIFY(toolTipOf("worker 1").contains("Process ID"));
+    }
+
+    void aPresentedRunEndsOnThePartThatShowsTheHarm()
+    {
+        const Recording race = longRaceStep().recording;
+        Timeline timeline;
+        timeline.start(race.experiment);
+        for (const Event &event : race.events)
+            timeline.append(event);
+        TimelineView view;
+        show(view, &timeline);
+        QVERIFY(view.scene().pageCount > 1 && shapesWith(view.scene(), "duplicate").isEmpty());
+        view.setPointing(true);
+        QVERIFY(view.scene().pageCount > 1 && !shapesWith(view.scene(), "duplicate").isEmpty());
+        view.setPosition(race.events.size() - 1);
+        QVERIFY(!shapesWith(view.scene(), "REPLAY").isEmpty());
     }
 
     void emptyViewAsksForARun()
