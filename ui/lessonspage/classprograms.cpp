@@ -78,7 +78,10 @@ ClassProgramsView::ClassProgramsView(QString download, QList<Submission> submiss
     connect(m_grade, &QPushButton::clicked, this, [this] { m_isGrading ? cancel() : confirmGrading(); });
     for (const QLineEdit *field : {m_command, m_build, m_mainName})
         connect(field, &QLineEdit::returnPressed, this, &ClassProgramsView::confirmGrading);
-    connect(m_exportTable, &QPushButton::clicked, this, [this] { Q_EMIT tableWanted(shownSheet()); });
+    connect(m_exportTable, &QPushButton::clicked, this, [this] {
+        m_hasUnsavedGrades = false;
+        Q_EMIT tableWanted(shownSheet());
+    });
     connect(m_savePages, &QPushButton::clicked, this, &ClassProgramsView::choosePageFolder);
     connect(m_table, &QTreeWidget::currentItemChanged, this, &ClassProgramsView::showDetails);
     retranslate();
@@ -146,6 +149,7 @@ void ClassProgramsView::startGrading()
             return context.post([this, error = checked.error()] { finishGrading(error); });
         context.post([this] { // Only now, so that a mistyped command keeps the earlier grades.
             m_grades.clear();
+            m_hasUnsavedGrades = false;
             m_savedFolder.clear();
             fillTable();
             updateControls();
@@ -173,6 +177,7 @@ void ClassProgramsView::cancel()
 void ClassProgramsView::addGrade(const Grade &grade)
 {
     m_grades << grade;
+    m_hasUnsavedGrades = true;
     m_progress->setValue(int(m_grades.size() * programChecks().size()));
     const qsizetype index = m_grades.size() - 1;
     QTreeWidgetItem *item = m_table->topLevelItem(int(m_areNamesHidden ? m_anonymousOrder.indexOf(index) : index));
@@ -211,6 +216,7 @@ void ClassProgramsView::savePages(const QString &folder)
     };
     BackgroundTask::run(*this, write, [this, folder](const Result<> &written) {
         m_error = written ? std::nullopt : std::optional(written.error());
+        m_hasUnsavedGrades = m_hasUnsavedGrades && !written;
         m_savedFolder = written ? folder : QString();
         updateControls();
     });

@@ -31,6 +31,8 @@ public:
     /// Numbers the students, and hides the notes and details, because file names and output can identify a student.
     void setNamesHidden(bool areHidden);
     bool isGrading() const { return m_isGrading; }
+    /// Whether there are grades that have been neither exported nor saved as feedback pages.
+    bool hasUnsavedGrades() const { return m_hasUnsavedGrades; }
     /// Keeps the grades that are finished.
     void cancel();
 
@@ -61,7 +63,7 @@ private:
     QList<Submission> m_submissions;
     QList<Grade> m_grades;             ///< Of the first submissions, in the same order.
     QList<qsizetype> m_anonymousOrder; ///< Indexes of the submissions, in an order that does not reveal the names.
-    bool m_isGrading = false, m_areNamesHidden = false;
+    bool m_isGrading = false, m_areNamesHidden = false, m_hasUnsavedGrades = false;
     std::optional<Error> m_error;
     QString m_savedFolder; ///< Where the current grades' pages were saved.
     QLabel *m_commandLabel, *m_buildLabel, *m_mainLabel, *m_status;

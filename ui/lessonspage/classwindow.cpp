@@ -16,6 +16,7 @@
 #include <QHeaderView>
 #include <QKeyEvent>
 #include <QLabel>
+#include <QMessageBox>
 #include <QPushButton>
 #include <QSplitter>
 #include <QTabWidget>
@@ -233,6 +234,21 @@ void ClassWindow::changeEvent(QEvent *event)
         retranslate();
     }
     QDialog::changeEvent(event);
+}
+
+void ClassWindow::reject()
+{
+    if (!m_programs || !m_programs->hasUnsavedGrades())
+        return QDialog::reject();
+    auto *question = new QMessageBox(QMessageBox::Warning, tr("Discard the grades?"),
+                                     tr("The grades have not been exported. If you close this window, they will be lost."),
+                                     QMessageBox::NoButton, this);
+    question->setAttribute(Qt::WA_DeleteOnClose);
+    QPushButton *discard = question->addButton(tr("Discard"), QMessageBox::DestructiveRole);
+    discard->setObjectName(QStringLiteral("discardGrades"));
+    question->setDefaultButton(question->addButton(tr("Cancel"), QMessageBox::RejectRole));
+    connect(discard, &QPushButton::clicked, this, [this] { done(Rejected); });
+    question->open();
 }
 
 void ClassWindow::keyPressEvent(QKeyEvent *event)

@@ -35,6 +35,8 @@ public:
     const Classroom &classroom() const { return m_shown; }
     /// The download and the hand-ins in it.
     QStringList inputPaths() const;
+    /// Asks first if grades would be lost.
+    void reject() override;
 
 Q_SIGNALS:
     /// Asks to export these tables. Each has a display name.

@@ -125,6 +125,32 @@ private Q_SLOTS:
         QVERIFY(m_window->isVisible() && !processExists(bytesOfFile(marker).toLongLong()));
     }
 
+    void closingAsksBeforeGradesAreLost_data()
+    {
+        QTest::addColumn<bool>("isExported");
+        QTest::newRow("discarded") << false;
+        QTest::newRow("exported") << true;
+    }
+    void closingAsksBeforeGradesAreLost()
+    {
+        QFETCH(const bool, isExported);
+        open({{"ada.py", "if"}});
+        m_window->setAttribute(Qt::WA_DeleteOnClose, false);
+        startGrading();
+        waitForGrades();
+        QVERIFY(!m_window->close());
+        QTest::keyClick(find<QMessageBox>(), Qt::Key_Return);
+        QTRY_VERIFY(!find<QMessageBox>());
+        QVERIFY(m_window->isVisible());
+        if (isExported)
+            click("exportGrades");
+        QTest::keyClick(m_window.get(), Qt::Key_Escape);
+        QCOMPARE(m_window->isVisible(), !isExported);
+        if (!isExported)
+            click("discardGrades");
+        QVERIFY(!m_window->isVisible());
+    }
+
     void commandForAnotherLanguage()
     {
         open({{"ada.sh", "echo from the shell >&2; exit 4"}});
