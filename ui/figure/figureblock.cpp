@@ -15,6 +15,9 @@ FigureLook::FigureLook(Scheme scheme, int fontPixels) : font(QApplication::font(
     font.setHintingPreference(QFont::PreferNoHinting);
     font.setStyleStrategy(QFont::NoSubpixelAntialias); // Its fringes have colours, which paper does not want.
     font.setLetterSpacing(QFont::PercentageSpacing, 100); // Turns off ligatures, which spoil text that is copied from a PDF.
+#if QT_VERSION >= QT_VERSION_CHECK(6, 7, 0)
+    font.setFeature("locl", 0); // Korean variants of punctuation marks have no code point, so copied text would lose them.
+#endif
     palette.setColor(QPalette::Window, palette.color(QPalette::Base));
 }
 
