@@ -122,14 +122,21 @@ QString stepsDescription(const Experiment &experiment)
     return experiment.fault.place ? text + u' ' + NotesText::tr("The crash is marked %1.").arg(killLabel(experiment)) : text;
 }
 
-QString timelineImage(const Timeline &timeline, const QString &file)
+QString timelineSections(const Timeline &timeline, qsizetype index, const QStringList &files)
 {
     QStringList sentences;
     for (const qsizetype position : keyMomentsOf(timeline.experiment(), timeline.events()))
         sentences << headlineAt(timeline, position, timeline.at(position)).said();
     sentences.removeDuplicates();
     const QString result = headlineAt(timeline, timeline.events().size(), timeline.latest()).said();
-    return imageOf(NotesText::tr("The timeline of the run.") + u' ' + result, file, sentences.join(u' '));
+    QString markdown;
+    for (qsizetype page = 0; page < files.size(); ++page) {
+        markdown += headingOf(index, timelineHeading(page, files.size()));
+        markdown += page == 0
+                        ? imageOf(NotesText::tr("The timeline of the run.") + u' ' + result, files[page], sentences.join(u' '))
+                        : imageOf(NotesText::tr("The timeline of the run, continued."), files[page]);
+    }
+    return markdown;
 }
 
 QString storageImage(const Timeline &timeline, const QString &file)
@@ -138,7 +145,7 @@ QString storageImage(const Timeline &timeline, const QString &file)
     return imageOf(layers.title + u". "_s + layers.note, file, layers.description().replace(u'\n', u"; "_s));
 }
 
-QString questionSection(const SavedRun &run, const Slide &slide, qsizetype index, const NotesFigureSource &figureFile)
+QString questionSection(const SavedRun &run, const Slide &slide, qsizetype index, const NotesFigureSource &figureFiles)
 {
     const Experiment &experiment = run.recording.experiment;
     QString markdown = headingOf(index, markedTitle(slide.title, slide.options)) + paragraphsOf(slide.caption) +
@@ -149,10 +156,10 @@ QString questionSection(const SavedRun &run, const Slide &slide, qsizetype index
                     plainLine(u"○ "_s + choicesOf(*slide.prediction).join(u" ○ "_s)) + u"\n\n"_s;
     }
     return markdown + headingOf(index, NotesText::tr("Steps")) +
-           imageOf(stepsDescription(experiment), figureFile(index, NotesFigure::Steps));
+           imageOf(stepsDescription(experiment), figureFiles(index, NotesFigure::Steps).constFirst());
 }
 
-QString answerSection(const SavedRun &run, const Slide &slide, qsizetype index, const NotesFigureSource &figureFile)
+QString answerSection(const SavedRun &run, const Slide &slide, qsizetype index, const NotesFigureSource &figureFiles)
 {
     Timeline timeline;
     timeline.start(run.recording.experiment);
@@ -163,11 +170,10 @@ QString answerSection(const SavedRun &run, const Slide &slide, qsizetype index, 
                                             : NotesText::tr("Result");
     QString markdown = headingOf(index, answer) + paragraphsOf(slide.conclusion);
     if (slide.options.showsTimeline)
-        markdown += headingOf(index, NotesText::tr("Timeline")) +
-                    timelineImage(timeline, figureFile(index, NotesFigure::Timeline));
+        markdown += timelineSections(timeline, index, figureFiles(index, NotesFigure::Timeline));
     if (slide.options.showsStorage)
         markdown += headingOf(index, NotesText::tr("Storage layers")) +
-                    storageImage(timeline, figureFile(index, NotesFigure::Storage));
+                    storageImage(timeline, figureFiles(index, NotesFigure::Storage).constFirst());
     if (end.experiment().isTraffic())
         return markdown + headingOf(index, NotesText::tr("Scoreboard")) + scoreTable(end);
     if (!slide.options.showsTables || end.verdict() == Verdict::Corrupt)
@@ -181,7 +187,12 @@ QString answerSection(const SavedRun &run, const Slide &slide, qsizetype index, 
 
 } // namespace
 
-QString lectureNotes(const QList<SavedRun> &runs, const NotesFigureSource &figureFile)
+QString timelineHeading(qsizetype page, qsizetype pageCount)
+{
+    return pageCount > 1 ? NotesText::tr("Timeline, part %1 of %2").arg(page + 1).arg(pageCount) : NotesText::tr("Timeline");
+}
+
+QString lectureNotes(const QList<SavedRun> &runs, const NotesFigureSource &figureFiles)
 {
     const bool hasTitleSlide = !runs.isEmpty() && runs.constFirst().isText();
     QString markdown = u"---\ntitle: %1\n"_s.arg(yamlString(lectureTitle(runs)));
@@ -193,8 +204,8 @@ QString lectureNotes(const QList<SavedRun> &runs, const NotesFigureSource &figur
         if (runs[i].isText()) {
             markdown += headingOf(i, markedTitle(slide.title, slide.options)) + paragraphsOf(slide.caption);
         } else {
-            markdown += questionSection(runs[i], slide, i, figureFile);
-            markdown += answerSection(runs[i], slide, i, figureFile);
+            markdown += questionSection(runs[i], slide, i, figureFiles);
+            markdown += answerSection(runs[i], slide, i, figureFiles);
         }
     }
     return markdown;

@@ -4755,6 +4755,14 @@ email</source>
         <source>Rows in %1: %2</source>
         <translation>%1 테이블: %2행</translation>
     </message>
+    <message>
+        <source>The timeline of the run, continued.</source>
+        <translation>실행 타임라인(계속).</translation>
+    </message>
+    <message>
+        <source>Timeline, part %1 of %2</source>
+        <translation>타임라인 (%1/%2)</translation>
+    </message>
 </context>
 <context>
     <name>LecturePages</name>
@@ -10723,6 +10731,22 @@ in progress</source>
     <message>
         <source>Programs</source>
         <translation>프로그램</translation>
+    </message>
+    <message>
+        <source>Discard the grades?</source>
+        <translation>채점 결과를 버릴까요?</translation>
+    </message>
+    <message>
+        <source>The grades have not been exported. If you close this window, they will be lost.</source>
+        <translation>채점 결과를 아직 내보내지 않았습니다. 창을 닫으면 결과가 사라집니다.</translation>
+    </message>
+    <message>
+        <source>Discard</source>
+        <translation>버리기</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>취소</translation>
     </message>
 </context>
 <context>

@@ -20,8 +20,9 @@ class TestSlides : public QObject
 
     static QString notesOf(const QList<SavedRun> &steps)
     {
-        return lectureNotes(steps,
-                            [](qsizetype index, NotesFigure which) { return QString("%1-%2.png").arg(index).arg(int(which)); });
+        return lectureNotes(steps, [](qsizetype index, NotesFigure which) {
+            return QStringList{QString("%1-%2.png").arg(index).arg(int(which))};
+        });
     }
 
 private Q_SLOTS:

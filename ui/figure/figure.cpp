@@ -129,7 +129,7 @@ Figure::Figure(const FigureContent &content, const FigureOptions &options)
     if (parts.contains(FigurePart::Periods))
         addPeriods(content);
     if (content.run)
-        addRun(content, parts, options.masked);
+        addRun(content, parts, options);
     if (content.clock)
         addTwoRuns(content, parts, options.masked);
     if (parts.contains(FigurePart::Order)) {
@@ -239,9 +239,9 @@ void Figure::addPeriods(const FigureContent &content)
     add(std::make_unique<PanelBlock>(m_look, std::move(band), nullptr, m_look.em() * RetentionBand::minimumEms));
 }
 
-void Figure::addRun(const FigureContent &content, const QList<FigurePart> &parts, bool isMasked)
+void Figure::addRun(const FigureContent &content, const QList<FigurePart> &parts, const FigureOptions &options)
 {
-    const Recording run = isMasked ? masked(*content.run) : *content.run;
+    const Recording run = options.masked ? masked(*content.run) : *content.run;
     const qsizetype count = content.position == kNoPosition ? run.events.size() : content.position;
     Moment moment(run.experiment);
     for (qsizetype i = 0; i < count; ++i)
@@ -257,7 +257,7 @@ void Figure::addRun(const FigureContent &content, const QList<FigurePart> &parts
         add(std::make_unique<PanelBlock>(m_look, std::move(track)));
     }
     if (parts.contains(FigurePart::Timeline))
-        add(std::make_unique<TimelineBlock>(m_look, run, content.position, content.fileName, content.earlierRuns));
+        add(std::make_unique<TimelineBlock>(m_look, run, content.position, content.fileName, content.earlierRuns, options.timelinePage));
     if (parts.contains(FigurePart::Tables))
         addTables(moment);
     if (parts.contains(FigurePart::Matrix))
@@ -381,6 +381,14 @@ void Figure::addLevels(const QList<LevelCell> &cells, bool isMasked)
     table->setItemDelegate(new LevelsDelegate(table.get()));
     const QTableView *view = table.get();
     add(std::make_unique<TableBlock>(m_look, std::move(table), view, QString()));
+}
+
+int Figure::timelinePageCount() const
+{
+    int count = 1;
+    for (const Placed &one : m_blocks)
+        count = std::max(count, one.block->pageCount());
+    return count;
 }
 
 void Figure::paint(QPainter &painter) const

@@ -36,6 +36,8 @@ struct FigureOptions
     Scheme scheme = Scheme::Light;
     bool listsCutOutcomes = true; ///< Beside the storage layers.
     bool masked = true;           ///< Omits process IDs and measured times, which differ between runs.
+    /// Draws only this page, counted from 0, of a sequence diagram that is divided into legible pages in the shape of a slide.
+    std::optional<int> timelinePage;
     static constexpr double leastWidthMm = 80, mostWidthMm = 400;
 };
 
@@ -46,8 +48,12 @@ class Figure
 {
 public:
     Figure(const FigureContent &content, const FigureOptions &options);
+    Figure(Figure &&) = default;
+    Figure &operator=(Figure &&) = default;
 
     QSizeF size() const { return m_size; }
+    /// See FigureOptions::timelinePage.
+    int timelinePageCount() const;
     const QString &title() const { return m_title; }
     const QString &caption() const { return m_caption; }
     void paint(QPainter &painter) const;
@@ -62,7 +68,7 @@ private:
     void addKillPointResults(const QList<KillPointResults> &fates);
     void addChaos(const QList<ChaosSample> &samples);
     void addPeriods(const FigureContent &content);
-    void addRun(const FigureContent &content, const QList<FigurePart> &parts, bool isMasked);
+    void addRun(const FigureContent &content, const QList<FigurePart> &parts, const FigureOptions &options);
     void addTwoRuns(const FigureContent &content, const QList<FigurePart> &parts, bool isMasked);
     void addRails(const FigureContent &content, const Moment &moment);
     void addTables(const Moment &moment);

@@ -130,14 +130,17 @@ QList<Error> writeLecture(const QList<SavedRun> &runs, const QString &kind, cons
                            figureData(lectureFigure(runs[number - 1], number, scheme, preset), format, scale));
         }
     } else if (kind == u"notes") {
-        const auto addFigure = [&](qsizetype index, NotesFigure which) {
+        const auto addFigures = [&](qsizetype index, NotesFigure which) {
             const QString part = QStringList{u"steps"_s, u"timeline"_s, u"storage"_s}.at(int(which));
-            QString name = figureFileName(index + 1, runs.size(), format, part);
-            output.add(QDir(path).filePath(name),
-                       figureData(notesFigure(runs[index], index + 1, which, scheme, preset), format, scale));
-            return name;
+            QStringList names;
+            for (const Figure &figure : notesFigures(runs[index], index + 1, which, scheme, preset)) {
+                const QString page = names.isEmpty() ? QString() : u"-%1"_s.arg(names.size() + 1);
+                names << figureFileName(index + 1, runs.size(), format, part + page);
+                output.add(QDir(path).filePath(names.constLast()), figureData(figure, format, scale));
+            }
+            return names;
         };
-        const QByteArray notes = lectureNotes(runs, addFigure).toUtf8();
+        const QByteArray notes = lectureNotes(runs, addFigures).toUtf8();
         output.add(QDir(path).filePath(u"notes.md"_s), notes);
     } else if (kind == u"worksheet") {
         output.add(path, pdfData(lectureWorksheet(runs)));

@@ -23,6 +23,7 @@ struct LecturePagesText
 
 constexpr QSizeF kSlideSize(1280, 720), kPaperSize(794, 1123);
 constexpr qreal kSlideMargin = 48, kSlideTop = 28, kSlideBottom = kSlideSize.height() - kSlideTop - 12, kPaperMargin = 56;
+constexpr double kEnlargedWidthMm = 200; ///< A page of a timeline is laid out at this width, then enlarged to fill a slide.
 
 QString questionText(const Slide &slide)
 {
@@ -59,13 +60,13 @@ QList<FigurePart> panelsOf(const SlideOptions &options, const Recording &run)
     return parts;
 }
 
-void addEvidence(PageColumn &page, const SavedRun &run, const SlideOptions &options, qsizetype position, qreal height)
+void addEvidence(PageColumn &page, const Recording &run, const SlideOptions &options, qsizetype position, qreal height)
 {
-    const QList<FigurePart> parts = panelsOf(options, run.recording);
+    const QList<FigurePart> parts = panelsOf(options, run);
     if (options.showsStorage && !parts.isEmpty())
-        page.addFigures(run.recording, parts, FigurePart::Layers, position, height);
+        page.addFigures(run, parts, FigurePart::Layers, position, height);
     else
-        page.addFigure(run.recording, parts.isEmpty() ? QList{FigurePart::Layers} : parts, position, height);
+        page.addFigure(run, parts.isEmpty() ? QList{FigurePart::Layers} : parts, position, height);
 }
 
 QString runPlace(qsizetype number)
@@ -139,10 +140,13 @@ PageColumn questionPage(const PageColumn &empty, const Slide &slide, const Saved
     poll.addText(questionText(slide), {28, 2, QFont::Bold});
     poll.addText(choicesText(slide), {28, 1});
     const qreal room = kSlideBottom - 12 - page.height() - poll.height();
-    if (slide.askedAt > 1)
-        addEvidence(page, run, slide.options, slide.askedAt, room);
-    else
+    if (slide.askedAt > 1) {
+        Recording soFar = run.recording; // Later events would take room, and their lanes would hint at the answer.
+        soFar.events = soFar.events.mid(0, slide.askedAt);
+        addEvidence(page, soFar, slide.options, slide.askedAt, room);
+    } else {
         page.addFigure(run.recording, {FigurePart::Rail}, 1, room);
+    }
     page.addColumn(poll);
     return page;
 }
@@ -154,20 +158,61 @@ PageColumn answerPage(const PageColumn &empty, const Slide &slide, const SavedRu
     if (slide.prediction)
         page.addText(answerText(slide, run), {48, 1, QFont::Bold});
     page.addText(slide.conclusion, slide.prediction ? PageColumn::TextStyle{26, 2} : PageColumn::TextStyle{34, 3, QFont::Bold});
-    addEvidence(page, run, slide.options, kNoPosition, kSlideBottom - page.height());
+    addEvidence(page, run.recording, slide.options, kNoPosition, kSlideBottom - page.height());
     return page;
 }
 
-Figure figureOfRun(const SavedRun &run, qsizetype number, FigureOptions options, FigurePreset preset)
+FigureOptions optionsFor(const QList<FigurePart> &parts, Scheme scheme, FigurePreset preset)
 {
-    FigureContent content;
-    content.run = run.recording;
+    FigureOptions options;
+    options.parts = parts;
+    options.scheme = scheme;
     options.widthMm = figurePresetWidthMm(preset);
     options.isSlide = preset == FigurePreset::Slide;
     options.listsCutOutcomes = false;
+    return options;
+}
+
+Figure figureOfRun(const SavedRun &run, qsizetype number, const FigureOptions &options)
+{
+    FigureContent content;
+    content.run = run.recording;
     Figure figure(content, options);
     figure.setOrigin(runPlace(number), userTextsOfRun(run, number));
     return figure;
+}
+
+/// The pages of a timeline that would be illegible on one slide. Empty for any other.
+std::vector<Figure> timelinePages(const SavedRun &run, qsizetype number, Scheme scheme, double widthMm)
+{
+    FigureOptions options = optionsFor({FigurePart::Timeline}, scheme, FigurePreset::Page);
+    options.widthMm = widthMm;
+    std::vector<Figure> pages;
+    for (int page = 0; page == 0 || page < pages.front().timelinePageCount(); ++page) {
+        options.timelinePage = page;
+        pages.push_back(figureOfRun(run, number, options));
+    }
+    if (pages.size() == 1)
+        pages.clear();
+    return pages;
+}
+
+/// The answer, and then a long timeline on pages of its own.
+QList<PageColumn> answerPages(const PageColumn &empty, Slide slide, const SavedRun &run, const QString &number,
+                              std::vector<Figure> timeline)
+{
+    if (!timeline.empty()) {
+        slide.options.showsTimeline = false;
+        slide.options.showsTables = slide.options.showsTables || !slide.options.showsStorage;
+    }
+    QList<PageColumn> pages{answerPage(empty, slide, run, number)};
+    for (Figure &figure : timeline) {
+        PageColumn page = empty;
+        page.addText(u"%1 · %2"_s.arg(number, timelineHeading(pages.size() - 1, qsizetype(timeline.size()))), {20, 1});
+        page.addEnlarged(std::move(figure), kSlideBottom - kSlideTop - page.height());
+        pages << page;
+    }
+    return pages;
 }
 
 } // namespace
@@ -188,7 +233,10 @@ Document lectureSlides(const QList<SavedRun> &runs, Scheme scheme)
             addPage(textPage(empty, slide, number, i == 0));
         } else {
             addPage(questionPage(empty, slide, run, number));
-            addPage(answerPage(empty, slide, run, number));
+            auto timeline = slide.options.showsTimeline ? timelinePages(run, i + 1, scheme, kEnlargedWidthMm)
+                                                        : std::vector<Figure>();
+            for (const PageColumn &page : answerPages(empty, slide, run, number, std::move(timeline)))
+                addPage(page);
         }
     }
     return document;
@@ -227,28 +275,26 @@ Document lectureAnswerKey(const QList<SavedRun> &runs)
 Figure lectureFigure(const SavedRun &run, qsizetype number, Scheme scheme, FigurePreset preset)
 {
     const Slide slide = printedSlideOf(run);
-    FigureOptions options;
-    options.parts = QList{FigurePart::Rail} + panelsOf(slide.options, run.recording);
+    FigureOptions options = optionsFor(QList{FigurePart::Rail} + panelsOf(slide.options, run.recording), scheme, preset);
     if (slide.options.showsStorage)
         options.parts << FigurePart::Layers;
     options.title = slide.title;
     options.caption = (slide.caption + u'\n' + slide.conclusion).trimmed();
-    options.scheme = scheme;
-    return figureOfRun(run, number, options, preset);
+    return figureOfRun(run, number, options);
 }
 
-Figure notesFigure(const SavedRun &run, qsizetype number, NotesFigure which, Scheme scheme, FigurePreset preset)
+std::vector<Figure> notesFigures(const SavedRun &run, qsizetype number, NotesFigure which, Scheme scheme, FigurePreset preset)
 {
-    FigureOptions options;
-    options.parts = {which == NotesFigure::Steps      ? FigurePart::Rail
-                     : which == NotesFigure::Timeline ? FigurePart::Timeline
-                                                      : FigurePart::Layers};
-    options.scheme = scheme;
-    Figure figure = figureOfRun(run, number, options, preset);
-    // A slide would shrink a tall figure to a thumbnail.
-    if (preset == FigurePreset::Page && figure.size().height() > figure.size().width())
-        return figureOfRun(run, number, options, FigurePreset::Slide);
-    return figure;
+    std::vector<Figure> figures;
+    if (which == NotesFigure::Timeline && preset != FigurePreset::Column)
+        figures = timelinePages(run, number, scheme, figurePresetWidthMm(FigurePreset::Page));
+    if (figures.empty()) {
+        const FigurePart part = which == NotesFigure::Steps      ? FigurePart::Rail
+                                : which == NotesFigure::Timeline ? FigurePart::Timeline
+                                                                 : FigurePart::Layers;
+        figures.push_back(figureOfRun(run, number, optionsFor({part}, scheme, preset)));
+    }
+    return figures;
 }
 
 } // namespace retrylab

@@ -95,6 +95,17 @@ void PageColumn::addFigures(const Recording &run, const QList<FigurePart> &left,
     add(height, fittedFigure(run, {right}, position, {split, 0, m_width - split, height}));
 }
 
+void PageColumn::addEnlarged(Figure figure, qreal height)
+{
+    const qreal scale = std::min(m_width / figure.size().width(), height / figure.size().height());
+    const QSizeF spare = QSizeF(m_width, height) - figure.size() * scale;
+    add(height, [shown = std::make_shared<Figure>(std::move(figure)), scale, spare](QPainter &painter) {
+        painter.translate(spare.width() / 2, spare.height() / 2);
+        painter.scale(scale, scale);
+        shown->paint(painter);
+    });
+}
+
 void PageColumn::addWritingLine(const QString &label)
 {
     QFont font = m_look.font;

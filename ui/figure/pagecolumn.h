@@ -28,6 +28,8 @@ public:
     void addFigure(const Recording &run, const QList<FigurePart> &parts, qsizetype position, qreal height = 0);
     /// Two figures side by side, each as large as fits.
     void addFigures(const Recording &run, const QList<FigurePart> &left, FigurePart right, qsizetype position, qreal height);
+    /// Enlarges the figure to the width of the column, and centres it in `height`.
+    void addEnlarged(Figure figure, qreal height);
     void addWritingLine(const QString &label = {});
     void addColumn(const PageColumn &other);
     /// The footer is centred at the bottom of the page.

@@ -14,13 +14,15 @@ namespace retrylab {
 
 namespace {
 constexpr qreal kMinTimelineWidth = 28; ///< In lines of text.
-}
+constexpr qreal kPageAspect = 0.52;     ///< Height by width of a slide without its heading.
+constexpr qreal kMinPageScale = 0.8;
+} // namespace
 
 TimelineBlock::TimelineBlock(const FigureLook &look, const Recording &recording, qsizetype position, QString fileName,
-                             QList<ScoreRow> earlierRuns)
+                             QList<ScoreRow> earlierRuns, std::optional<int> page)
     : m_look(look), m_font(look.font), m_timeline(false), m_model(&m_timeline),
       m_position(position == kNoPosition || position >= recording.events.size() ? SceneState::end : position),
-      m_fileName(std::move(fileName)), m_earlierRuns(std::move(earlierRuns))
+      m_fileName(std::move(fileName)), m_earlierRuns(std::move(earlierRuns)), m_page(page)
 {
     m_timeline.start(recording.experiment);
     for (const Event &event : recording.events)
@@ -36,13 +38,15 @@ qreal TimelineBlock::wantedWidth() const
 qreal TimelineBlock::heightFor(qreal width)
 {
     m_scene = layOutTimeline(m_model, m_font,
-                             {.size = QSizeF(width, 0),
+                             {.size = QSizeF(width, m_page ? width * kPageAspect : 0),
                               .position = m_position,
                               .fileName = m_fileName,
                               .showsProcessIds = true,
-                              .minScale = m_minTextScale,
+                              .minScale = m_page ? kMinPageScale : m_minTextScale,
                               .earlierRuns = m_earlierRuns,
-                              .keepsTransactionsWhole = true});
+                              .keepsTransactionsWhole = true,
+                              .paging = Paging::Numbered,
+                              .page = m_page.value_or(0)});
     return std::max(0.0, std::ceil(m_scene.pixelSize().height()));
 }
 

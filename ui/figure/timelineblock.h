@@ -6,19 +6,20 @@
 
 namespace retrylab {
 
-/// The diagram of a whole run. A long run wraps or is summarised, and is never cropped.
+/// The diagram of a whole run. A long run wraps or is summarised, unless one page of it is wanted.
 class TimelineBlock : public FigureBlock
 {
 public:
-    /// `position` is the moment to mark, or kNoPosition.
+    /// `position` is the moment to mark, or kNoPosition. For `page`, see FigureOptions::timelinePage.
     TimelineBlock(const FigureLook &look, const Recording &recording, qsizetype position, QString fileName,
-                  QList<ScoreRow> earlierRuns);
+                  QList<ScoreRow> earlierRuns, std::optional<int> page);
     Q_DISABLE_COPY_MOVE(TimelineBlock) // The model points to the timeline.
     ~TimelineBlock() override = default;
 
     qreal heightFor(qreal width) override;
     qreal wantedWidth() const override;
     void setMinTextScale(qreal scale) override { m_minTextScale = scale; }
+    int pageCount() const override { return m_scene.pageCount; }
     void paint(QPainter &painter, const QRectF &area) override;
 
 private:
@@ -30,6 +31,7 @@ private:
     qsizetype m_position;
     QString m_fileName;
     QList<ScoreRow> m_earlierRuns;
+    std::optional<int> m_page;
     Scene m_scene;
 };
 

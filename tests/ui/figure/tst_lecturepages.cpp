@@ -98,9 +98,49 @@ private Q_SLOTS:
                     answer += heightOf(word) > largest - 1 ? word.text : QString();
                 QVERIFY2(squeezed(answer).endsWith(':' + squeezed(resultText(*slide.prediction, endOf(step.recording)))),
                          qPrintable(answer));
+                for (int part = 1; page < slides.pages.size(); ++part, ++page) {
+                    const auto isHeading = [&, text = textOf(slides, page)](int count) {
+                        return text.contains(squeezed(timelineHeading(part - 1, count)));
+                    };
+                    if (!isHeading(2) && !isHeading(3))
+                        break;
+                }
             }
             QCOMPARE(slides.pages.size(), page);
         }
+    }
+
+    void aLongTimelineGetsLegiblePagesOfItsOwn()
+    {
+        const SavedRun race = longRaceStep();
+        const Document slides = lectureSlides({race}, Scheme::Light);
+        QVERIFY(slides.pages.size() >= 4);
+        QVERIFY(textOf(slides, 2).contains(QString("Timeline,part1of%1").arg(slides.pages.size() - 2)));
+        QCOMPARE(textOf(slides).count("attempt2"), 3);
+        QCOMPARE(textOf(slides).count("SELECT"), 7); // One for each attempt, and one in the question's diagram.
+        for (const auto &page : slides.pages)
+            QVERIFY(heightOf(std::ranges::min(TextProbe::of(slides.pageSize, page)->words(), {}, heightOf)) >= 14);
+
+        const std::vector<Figure> figures = notesFigures(race, 1, NotesFigure::Timeline, Scheme::Light, FigurePreset::Page);
+        QVERIFY(figures.size() > 1);
+        for (const Figure &figure : figures) {
+            const auto probe = TextProbe::of(figure.size(), [&figure](QPainter &painter) { figure.paint(painter); });
+            QVERIFY(heightOf(std::ranges::min(probe->words(), {}, heightOf)) * 72 / 96 >= 7);
+            QVERIFY(figure.size().height() < figure.size().width() * 9 / 16);
+        }
+        QVERIFY(saveRuns({race}, m_folder.filePath("race.retrylab")));
+        QCOMPARE(lecture({"race.retrylab", "--as", "notes", "-o", "race"}), 0);
+        QVERIFY(read("race/notes.md").contains("](run-01-timeline-2.png)") && !read("race/run-01-timeline-2.png").isEmpty());
+    }
+
+    void theAnswerKeySummarisesTraffic()
+    {
+        const auto isTraffic = [](const SavedRun &step) { return step.recording.experiment.isTraffic(); };
+        const auto traffic = std::ranges::find_if(m_chapter, isTraffic);
+        QVERIFY(traffic != m_chapter.end());
+        const Document key = lectureAnswerKey({*traffic});
+        QCOMPARE(key.pages.size(), 1);
+        QVERIFY2(textOf(key).contains("retries:") && !textOf(key).contains("payload"), qPrintable(textOf(key)));
     }
 
     void theAnswersOfTheChapterVary()
@@ -146,6 +186,18 @@ private Q_SLOTS:
             QVERIFY(textOf(document).contains("<b>%1</b>"));
         QVERIFY(textOf(lectureWorksheet({run})).contains("synchronous:FULL"));
         QVERIFY(textOf(lectureAnswerKey({run})).contains("longwords"));
+    }
+
+    void copiedTextKeepsItsLettersAndPunctuation()
+    {
+        const QString text = "작업은 몇 개일까요? 답: (1, 0), effect.";
+        QVERIFY(saveRuns({{.recording = {}, .words = text, .name = "제목"}}, m_folder.filePath("text.retrylab")));
+        QCOMPARE(lecture({"text.retrylab", "--lang", "ko", "-o", "text.pdf"}), 0);
+        QProcess reader;
+        reader.start("pdftotext", {m_folder.filePath("text.pdf"), "-"});
+        QVERIFY(reader.waitForFinished(-1));
+        const QString copied = QString::fromUtf8(reader.readAllStandardOutput());
+        QVERIFY2(squeezed(copied).contains(squeezed(text)), qPrintable(copied));
     }
 
     void theSuppliedLectureGivesTheSameBytes()
