@@ -145,18 +145,33 @@ QString storageImage(const Timeline &timeline, const QString &file)
     return imageOf(layers.title + u". "_s + layers.note, file, layers.description().replace(u'\n', u"; "_s));
 }
 
+/// An estimate for Pandoc's PowerPoint template, which does not shrink text.
+bool fitsOnSlide(const QString &markdown)
+{
+    constexpr qsizetype maxLines = 8, columns = 46;
+    qsizetype lines = 0;
+    for (const QString &paragraph : markdown.split(u'\n', Qt::SkipEmptyParts)) {
+        const auto wide = std::ranges::count_if(paragraph, [](QChar letter) { return letter.script() == QChar::Script_Hangul; });
+        lines += (paragraph.size() + wide + columns - 1) / columns;
+    }
+    return lines <= maxLines;
+}
+
 QString questionSection(const SavedRun &run, const Slide &slide, qsizetype index, const NotesFigureSource &figureFiles)
 {
     const Experiment &experiment = run.recording.experiment;
-    QString markdown = headingOf(index, markedTitle(slide.title, slide.options)) + paragraphsOf(slide.caption) +
-                       plainLine(decidingSettings(experiment).join(u" · "_s)) + u"\n\n"_s;
-    if (slide.prediction) {
-        const auto [question, detail] = wordsOf(*slide.prediction);
-        markdown += (u"**%1** "_s.arg(plainLine(question)) + plainLine(detail)).trimmed() + u"\n\n"_s +
-                    plainLine(u"○ "_s + choicesOf(*slide.prediction).join(u" ○ "_s)) + u"\n\n"_s;
-    }
-    return markdown + headingOf(index, NotesText::tr("Steps")) +
-           imageOf(stepsDescription(experiment), figureFiles(index, NotesFigure::Steps).constFirst());
+    const QString heading = headingOf(index, markedTitle(slide.title, slide.options));
+    const QString setUp = paragraphsOf(slide.caption) + plainLine(decidingSettings(experiment).join(u" · "_s)) + u"\n\n"_s;
+    const QString steps = headingOf(index, NotesText::tr("Steps")) +
+                          imageOf(stepsDescription(experiment), figureFiles(index, NotesFigure::Steps).constFirst());
+    if (!slide.prediction)
+        return heading + setUp + steps;
+    const auto [question, detail] = wordsOf(*slide.prediction);
+    const QString poll = (u"**%1** "_s.arg(plainLine(question)) + plainLine(detail)).trimmed() + u"\n\n"_s +
+                         plainLine(u"○ "_s + choicesOf(*slide.prediction).join(u" ○ "_s)) + u"\n\n"_s;
+    if (fitsOnSlide(setUp + poll))
+        return heading + setUp + poll + steps;
+    return heading + setUp + steps + headingOf(index, NotesText::tr("Question")) + poll;
 }
 
 QString answerSection(const SavedRun &run, const Slide &slide, qsizetype index, const NotesFigureSource &figureFiles)

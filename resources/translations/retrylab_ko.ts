@@ -4763,6 +4763,10 @@ email</source>
         <source>Timeline, part %1 of %2</source>
         <translation>타임라인 (%1/%2)</translation>
     </message>
+    <message>
+        <source>Question</source>
+        <translation>질문</translation>
+    </message>
 </context>
 <context>
     <name>LecturePages</name>

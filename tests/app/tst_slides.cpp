@@ -29,6 +29,15 @@ private Q_SLOTS:
     void initTestCase() { m_own = sampleLecture(); }
     void cleanup() { Language::use("en"); }
 
+    void aQuestionThatWouldOverflowGetsItsOwnSlide()
+    {
+        SavedRun step = m_own[1];
+        step.words = "A short caption.";
+        QVERIFY(!notesOf({step}).contains("# 1. Question"));
+        step.words = QString("A long caption. ").repeated(12);
+        QVERIFY(notesOf({step}).section("# 1. Question", 1).section("# 1. Answer", 0, 0).contains("○ 2 or more"));
+    }
+
     void everyQuestionHasACorrectChoice()
     {
         for (SavedRun step : m_own.sliced(1, 4)) {

@@ -80,13 +80,13 @@ void addAttemptHistogram(Scene &scene, const QRectF &area, const TimelineModel &
         scene.shapes << font.label(text, Tone::Plain, x + em, legendY);
         x = scene.shapes.constLast().rect.right() + em;
     };
-    addLegend(Tone::Dim, TimelineText::tr("first attempts: %1").arg(total.first));
+    addLegend(Tone::Faint, TimelineText::tr("first attempts: %1").arg(total.first));
     addLegend(Tone::Warn, TimelineText::tr("retries: %1").arg(total.retries));
     const qreal binWidth = area.width() / kHistogramBins, unit = (axis - area.top() - em * 1.3) / peak;
     for (int i = 0; i < kHistogramBins; ++i) {
         const Bin &bin = bins[std::size_t(i)];
         qreal bottom = axis;
-        for (const auto &[count, tone] : {std::pair(bin.first, Tone::Dim), std::pair(bin.retries, Tone::Warn)}) {
+        for (const auto &[count, tone] : {std::pair(bin.first, Tone::Faint), std::pair(bin.retries, Tone::Warn)}) {
             if (count == 0)
                 continue;
             const qreal height = std::max(1.5, count * unit);
