@@ -62,7 +62,8 @@ Result<CheckResult> CheckRunner::run(ProgramCheck check, const QList<PlannedHist
     if (!results)
         return results.error();
     CheckResult outcome{.check = check, .histories = int(histories.size())};
-    m_hasSeenHang = std::ranges::any_of(*results, &HistoryResult::isHang);
+    const bool hasHung = std::ranges::any_of(*results, &HistoryResult::isHang);
+    m_hangCount += int(hasHung);
     for (qsizetype i = 0; i < histories.size() && !m_setup.stop.stop_requested(); ++i) {
         const HistoryResult &result = (*results)[i];
         if (!result.violation && m_setup.keepsHistories)
@@ -76,12 +77,12 @@ Result<CheckResult> CheckRunner::run(ProgramCheck check, const QList<PlannedHist
             continue;
         }
         // Parallel runs may compete for something that the checker cannot see, such as a port.
-        if (m_threads > 1 && !m_hasSeenHang && !isReproducible(histories[i].steps)) {
+        if (m_threads > 1 && !hasHung && !isReproducible(histories[i].steps)) {
             m_threads = 1;
             m_cache.clear();
             return run(check, histories);
         }
-        HistoryResult shortest = m_hasSeenHang ? result : shrink(histories[i].steps, result);
+        HistoryResult shortest = hasHung ? result : shrink(histories[i].steps, result);
         addSourceLines(shortest.steps);
         outcome.failures.append(
             {check, shortest.violation.value_or(*result.violation), shortest.steps, histories[i].faultPoints});

@@ -23,8 +23,8 @@ public:
     CheckRunner(std::deque<ProgramWorkspace> &workspaces, StepCache &cache, Setup setup);
 
     Result<CheckResult> run(ProgramCheck check, const QList<PlannedHistory> &histories);
-    /// After a hang, further checks would only spend their time on the same timeout.
-    bool hasSeenHang() const { return m_hasSeenHang; }
+    /// The number of checks in which the program has exceeded a limit in real time.
+    int hangCount() const { return m_hangCount; }
 
 private:
     HistoryRunner runnerIn(ProgramWorkspace &workspace, StepCache &cache) const;
@@ -36,7 +36,7 @@ private:
     StepCache &m_cache;
     Setup m_setup;
     std::size_t m_threads;
-    bool m_hasSeenHang = false;
+    int m_hangCount = 0;
 };
 
 } // namespace retrylab

@@ -106,7 +106,7 @@ QString lockWaitText(const InterceptedSyscall &request)
     case LockKind::Write:
         return ProgramText::tr("The statement fails with “database is locked”, because another connection has the write lock.");
     case LockKind::Shared:
-        return ProgramText::tr("A read times out with “database is locked”, because another connection has an exclusive lock.");
+        return ProgramText::tr("The statement fails with “database is locked”, because another connection has an exclusive lock.");
     case LockKind::File:
     case LockKind::Other: break;
     }
@@ -225,7 +225,7 @@ QString wrongReplyText(const Violation &violation, const StepResult &result)
     QString text = replyText(reply);
     if (reply.acknowledges() && (violation.expected == Expected::New || violation.expected == Expected::NewOrReplay) &&
         (reply.kind == ReplyKind::New || violation.fault == ProgramFault::Lost))
-        text = ProgramText::tr("%1, which is not this request’s job").arg(text);
+        text = ProgramText::tr("%1, which is not a committed job of this request").arg(text);
     if (result.runs.size() == 1)
         return text;
     const Exchange &first = result.runs.constLast().exchange;

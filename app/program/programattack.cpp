@@ -137,12 +137,13 @@ std::optional<ProgramError> ProgramChecker::troubleInFirstRun() const
 
 Result<> ProgramChecker::runChecks()
 {
+    constexpr int kMaxHangs = 3; // One hang must not cost the other stages, but each takes a whole timeout.
     const bool canWait = firstRun().end.readsShiftedClock;
     HistoryRunner observer(m_workspaces.front(), m_cache, m_empty, canWait);
     HistoryPlanner planner(observer, {m_options.request, m_options.seed, canWait});
     CheckRunner runner(m_workspaces, m_cache, {m_empty, canWait, hasSuperJournal(), m_options.keepsHistories, m_options.stop});
     for (const ProgramCheck check : programChecksInRunOrder()) {
-        if (m_options.stop.stop_requested() || runner.hasSeenHang())
+        if (m_options.stop.stop_requested() || runner.hangCount() >= kMaxHangs)
             return Done{};
         QElapsedTimer timer;
         timer.start();
@@ -163,7 +164,7 @@ Result<> ProgramChecker::runChecks()
         if (m_options.checked)
             m_options.checked(*outcome);
     }
-    if (!hasPassed(ProgramCheck::NewRequest) || m_options.stop.stop_requested() || runner.hasSeenHang())
+    if (!hasPassed(ProgramCheck::NewRequest) || m_options.stop.stop_requested() || runner.hangCount() > 0)
         return Done{};
     retryWithoutRecords();
     m_report.complete = std::ranges::none_of(m_report.checks, &CheckResult::isUndecided);

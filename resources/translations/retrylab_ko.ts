@@ -6600,10 +6600,6 @@ email</source>
         <translation>%1시간이 지납니다.</translation>
     </message>
     <message>
-        <source>%1, which is not this request’s job</source>
-        <translation>%1(이 요청의 작업이 아님)</translation>
-    </message>
-    <message>
         <source>%1 (first process)</source>
         <translation>%1(첫 번째 프로세스)</translation>
     </message>
@@ -6904,10 +6900,6 @@ email</source>
         <translation>다른 연결이 쓰기 잠금을 잡고 있어서 SQL 문이 “database is locked”로 실패합니다.</translation>
     </message>
     <message>
-        <source>A read times out with “database is locked”, because another connection has an exclusive lock.</source>
-        <translation>다른 연결이 배타 잠금을 잡고 있어서 읽기가 “database is locked”로 타임아웃됩니다.</translation>
-    </message>
-    <message>
         <source>A file lock is refused, because another process has it.</source>
         <translation>다른 프로세스가 파일 잠금을 잡고 있어서 잠금 요청이 거부됩니다.</translation>
     </message>
@@ -7186,6 +7178,14 @@ email</source>
     <message>
         <source>Tracing its system calls requires Linux.</source>
         <translation>시스템 호출을 추적하려면 Linux가 필요합니다.</translation>
+    </message>
+    <message>
+        <source>The statement fails with “database is locked”, because another connection has an exclusive lock.</source>
+        <translation>다른 연결이 배타 잠금을 잡고 있어서 SQL 문이 “database is locked”로 실패합니다.</translation>
+    </message>
+    <message>
+        <source>%1, which is not a committed job of this request</source>
+        <translation>%1(이 요청의 커밋된 작업이 아님)</translation>
     </message>
 </context>
 <context>

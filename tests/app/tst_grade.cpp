@@ -237,6 +237,18 @@ private Q_SLOTS:
         QVERIFY2(note.contains("timed out"), qPrintable(note));
     }
 
+    FULL_ONLY void aHangCostsOnlyItsOwnStage()
+    {
+        QByteArray code = programTemplate("submit.py");
+        code.prepend("import builtins\n"
+                     "def print(*values):\n"
+                     "    while 'PAYLOAD_CONFLICT' in str(values): builtins.print('x' * 9999)\n"
+                     "    builtins.print(*values)\n");
+        const Grade graded = gradeSubmission({"e", {{"e.py", code}}}, defaultOptions());
+        QCOMPARE(stageStatus(graded.report, ProgramStage::Conflict), CheckResult::Status::Failed);
+        QCOMPARE(stagesPassed(graded.report), 4);
+    }
+
     void compiledLanguage()
     {
         const QJsonArray rows = rowsOf(

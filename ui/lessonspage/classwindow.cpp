@@ -236,9 +236,14 @@ void ClassWindow::changeEvent(QEvent *event)
     QDialog::changeEvent(event);
 }
 
+bool ClassWindow::hasUnsavedGrades() const
+{
+    return m_programs && m_programs->hasUnsavedGrades();
+}
+
 void ClassWindow::reject()
 {
-    if (!m_programs || !m_programs->hasUnsavedGrades())
+    if (!hasUnsavedGrades())
         return QDialog::reject();
     auto *question = new QMessageBox(QMessageBox::Warning, tr("Discard the grades?"),
                                      tr("The grades have not been exported. If you close this window, they will be lost."),

@@ -35,6 +35,7 @@ public:
     const Classroom &classroom() const { return m_shown; }
     /// The download and the hand-ins in it.
     QStringList inputPaths() const;
+    bool hasUnsavedGrades() const;
     /// Asks first if grades would be lost.
     void reject() override;
 

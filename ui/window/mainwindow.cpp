@@ -498,6 +498,13 @@ void MainWindow::closeEvent(QCloseEvent *event)
         m_messages->hint(tr("Retry Lab will quit when the export has finished."));
         return event->ignore();
     }
+    for (ClassWindow *results : findChildren<ClassWindow *>()) {
+        if (results->isVisible() && results->hasUnsavedGrades()) {
+            results->raise();
+            results->reject();
+            return event->ignore();
+        }
+    }
     event->setAccepted(m_keeper->mayQuit());
 }
 

@@ -4,6 +4,7 @@
 #include "progress/report.h"
 #include "support/classfolder.h"
 #include "support/labtest.h"
+#include "window/mainwindow.h"
 
 #include <QCheckBox>
 #include <QFileDialog>
@@ -149,6 +150,22 @@ private Q_SLOTS:
         if (!isExported)
             click("discardGrades");
         QVERIFY(!m_window->isVisible());
+    }
+
+    void quittingAsksBeforeGradesAreLost()
+    {
+        writeClassFolder(m_folder->filePath("class"), {{"ada.py", "if"}});
+        MainWindow main(WorkerPool::defaultProgram());
+        main.show();
+        main.showClass(m_folder->filePath("class"));
+        const auto press = [&main](const char *name) { QTest::mouseClick(main.findChild<QPushButton *>(name), Qt::LeftButton); };
+        QTRY_VERIFY(main.findChild<QPushButton *>("gradePrograms"));
+        press("gradePrograms");
+        press("confirmGrading");
+        QTRY_VERIFY(main.findChild<ClassWindow *>()->hasUnsavedGrades());
+        QVERIFY(!main.close());
+        press("discardGrades");
+        QVERIFY(main.close());
     }
 
     void commandForAnotherLanguage()
