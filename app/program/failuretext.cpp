@@ -91,8 +91,9 @@ QStringList powerCutLines(const PowerCutFinding &cut)
         lines << ProgramText::tr(
             "The program writes no journal file, so SQLite cannot roll back a partial commit. Check PRAGMA journal_mode.");
     } else {
-        lines << ProgramText::tr("A kill cannot leave this state; only writes that were not yet synced can. Check that every "
-                                 "transaction runs with PRAGMA synchronous=FULL.");
+        lines << ProgramText::tr(
+            "A kill cannot leave this state; only writes that were not yet synced can. Check that every "
+            "transaction runs with PRAGMA synchronous=FULL or EXTRA. SQLite reports no error for a misspelt level.");
     }
     return lines;
 }
@@ -106,7 +107,8 @@ QString lockWaitText(const InterceptedSyscall &request)
     case LockKind::Write:
         return ProgramText::tr("The statement fails with “database is locked”, because another connection has the write lock.");
     case LockKind::Shared:
-        return ProgramText::tr("The statement fails with “database is locked”, because another connection has an exclusive lock.");
+        return ProgramText::tr(
+            "The statement fails with “database is locked”, because another connection has an exclusive lock.");
     case LockKind::File:
     case LockKind::Other: break;
     }

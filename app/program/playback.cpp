@@ -237,7 +237,10 @@ private:
         constexpr qsizetype kLongestValue = 14;
         if (m_requests.isEmpty())
             return {};
-        if (m_requests.contains(request))
+        const auto hasSameKey = [&request](const Request &other) {
+            return other.scope == request.scope && other.rid == request.rid;
+        };
+        if (const auto owner = std::ranges::find_if(m_requests, hasSameKey); owner != m_requests.end() && *owner == request)
             return process == 1 ? ProgramText::tr("same request") : ProgramText::tr("retry");
         const Request &first = m_requests.constFirst();
         const auto [name, value] = request.scope != first.scope ? std::pair(u"scope"_s, request.scope)

@@ -10,7 +10,7 @@ namespace retrylab {
 
 QString Score::text() const
 {
-    return LessonText::tr("Score: %1 of %2 (first predictions: %3 of %4; tasks solved: %5)")
+    return LessonText::tr("Score: %1 of %2 (first predictions: %3 of %4; puzzles solved: %5)")
         .arg(right())
         .arg(answered())
         .arg(rightPredictions)

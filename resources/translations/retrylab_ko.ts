@@ -349,7 +349,7 @@
     </message>
     <message>
         <source>Line %1 has an error.</source>
-        <translation>%1번째 줄에 오류가 있습니다.</translation>
+        <translation>%1행에 오류가 있습니다.</translation>
     </message>
     <message>
         <source>The program cannot be tested yet.</source>
@@ -357,7 +357,7 @@
     </message>
     <message>
         <source>Stage %1 (%2) no longer passes.</source>
-        <translation>전에 통과한 %1단계(%2)에서 이제는 실패합니다.</translation>
+        <translation>전에 통과한 %1단계(%2)가 이번에는 실패했습니다.</translation>
     </message>
     <message>
         <source>Stage %1 (%2) must pass first.</source>
@@ -4978,10 +4978,6 @@ email</source>
         <translation>채점된 답 없음</translation>
     </message>
     <message>
-        <source>Score: %1 of %2 (first predictions: %3 of %4; tasks solved: %5)</source>
-        <translation>점수: 푼 문제 %2개 중 %1개 (첫 예측 %4개 중 %3개 정답, 해결한 과제 %5개)</translation>
-    </message>
-    <message>
         <source>%1 of %2 answers match %3, including their timestamps. Both files count.</source>
         <translation>답 %2개 중 %1개가 %3 파일과 답한 시각까지 같습니다. 두 파일 모두 집계합니다.</translation>
     </message>
@@ -5817,6 +5813,10 @@ email</source>
         <source>your code</source>
         <translation>내 코드</translation>
     </message>
+    <message>
+        <source>Score: %1 of %2 (first predictions: %3 of %4; puzzles solved: %5)</source>
+        <translation>점수: %1/%2 (첫 예측 정답 %3/%4, 푼 퍼즐 %5개)</translation>
+    </message>
 </context>
 <context>
     <name>LevelGridHeadline</name>
@@ -6648,10 +6648,6 @@ email</source>
         <translation>프로그램이 저널 파일을 쓰지 않으므로 SQLite가 일부만 기록된 커밋을 롤백할 수 없습니다. PRAGMA journal_mode를 확인하세요.</translation>
     </message>
     <message>
-        <source>A kill cannot leave this state; only writes that were not yet synced can. Check that every transaction runs with PRAGMA synchronous=FULL.</source>
-        <translation>이 상태는 프로세스 종료로는 생기지 않고, 아직 동기화되지 않은 쓰기 때문에만 생깁니다. 모든 트랜잭션이 PRAGMA synchronous=FULL로 실행되는지 확인하세요.</translation>
-    </message>
-    <message>
         <source>The process holds no file lock, and is paused before this operation: %1.</source>
         <translation>프로세스가 파일 잠금 없이 다음 연산 직전에 일시 정지됩니다: %1.</translation>
     </message>
@@ -7186,6 +7182,10 @@ email</source>
     <message>
         <source>%1, which is not a committed job of this request</source>
         <translation>%1(이 요청의 커밋된 작업이 아님)</translation>
+    </message>
+    <message>
+        <source>A kill cannot leave this state; only writes that were not yet synced can. Check that every transaction runs with PRAGMA synchronous=FULL or EXTRA. SQLite reports no error for a misspelt level.</source>
+        <translation>이 상태는 프로세스 종료로는 생기지 않고, 아직 동기화되지 않은 쓰기 때문에만 생깁니다. 모든 트랜잭션이 PRAGMA synchronous=FULL이나 EXTRA로 실행되는지 확인하세요. 수준 이름의 철자가 틀려도 SQLite는 오류를 내지 않습니다.</translation>
     </message>
 </context>
 <context>
@@ -8119,11 +8119,11 @@ email</source>
     <name>Stages</name>
     <message>
         <source>Make a retry return the first result.</source>
-        <translation>재시도에 처음 결과를 돌려주세요.</translation>
+        <translation>재시도에는 첫 결과를 반환하세요.</translation>
     </message>
     <message>
         <source>A retry now returns the first result.</source>
-        <translation>이제 재시도에 처음 결과를 돌려줍니다.</translation>
+        <translation>이제 재시도에 첫 결과를 반환합니다.</translation>
     </message>
     <message>
         <source>A client that gets no reply sends the same request again. The starter inserts a job every time, so each retry creates a duplicate.</source>
@@ -8219,7 +8219,7 @@ email</source>
     </message>
     <message>
         <source>This is a check-then-act race: both processes can find no record before either has inserted one.</source>
-        <translation>‘확인 후 행동’ 경쟁 조건입니다. 아직 아무도 완료 기록을 추가하지 않았다면 두 프로세스 모두 기록이 없다고 판단할 수 있습니다.</translation>
+        <translation>확인 후 행동(check-then-act) 경쟁 조건입니다. 아직 아무도 완료 기록을 추가하지 않았다면 두 프로세스 모두 기록이 없다고 판단할 수 있습니다.</translation>
     </message>
     <message>
         <source>Take the write lock before the lookup. A plain `BEGIN` takes it only at the first write. `BEGIN IMMEDIATE` takes it at once, so the second process waits and then finds the record.</source>
@@ -13470,7 +13470,7 @@ the retry</source>
     </message>
     <message>
         <source>job %1 is missing</source>
-        <translation>작업 %1 유실</translation>
+        <translation>작업 #%1 유실</translation>
     </message>
 </context>
 <context>

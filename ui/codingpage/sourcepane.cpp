@@ -125,6 +125,7 @@ void SourcePane::showVersions()
     m_sync.listVersions([this](const QList<SourceVersion> &versions) {
         auto *dialog = new VersionDialog(versions, m_hasStarter ? starterCode() : QString(), isPython(), this);
         connect(dialog, &VersionDialog::restoreRequested, &m_sync, &SourceSync::restore);
+        connect(dialog, &VersionDialog::restoreRequested, m_editor, qOverload<>(&QWidget::setFocus));
         dialog->open();
     });
 }

@@ -37,8 +37,10 @@ MilestonePage::MilestonePage(QWidget *parent)
     m_handIn->setObjectName(QStringLiteral("summaryHandIn"));
     m_practise->setObjectName(QStringLiteral("startPractice"));
     auto *buttons = new QHBoxLayout;
-    for (QPushButton *button : {m_edit, m_next, m_continue, m_handIn, m_practise})
+    for (QPushButton *button : {m_edit, m_next, m_continue, m_handIn, m_practise}) {
+        button->setAutoDefault(true); // Enter presses it while it has the focus.
         buttons->addWidget(button);
+    }
     buttons->addStretch();
     auto *column = new QVBoxLayout(content);
     column->setContentsMargins(16, 10, 16, 12);

@@ -381,6 +381,14 @@ private Q_SLOTS:
         QCOMPARE(rowCounts(), "0 0");
     }
 
+    FULL_ONLY void aRepeatedConflictIsNotLabelledAsARetry()
+    {
+        openStage(ProgramStage::Conflict);
+        testCode(codeAfterHints(2));
+        QTRY_VERIFY(timelineTexts().contains("PAYLOAD_CONFLICT"));
+        QCOMPARE(timelineTexts().filter("payload “").size(), timelineTexts().count("PAYLOAD_CONFLICT"));
+    }
+
     FULL_ONLY void showsBothProcessesOfARace()
     {
         openStage(ProgramStage::Race);

@@ -94,7 +94,8 @@ private Q_SLOTS:
         QCOMPARE(find<QAction>("run")->text(), "Run");
         QCOMPARE(current(), "replay");
         QCOMPARE(list().currentItem()->text(1), "✓");
-        click<QPushButton>("openEditor");
+        QTest::keyClick(find<QPushButton>("openEditor"), Qt::Key_Return);
+        QVERIFY(page->isVisible());
         Q_EMIT page->nextRequested(ProgramStage::Conflict);
         QCOMPARE(current(), "05-killed-before-commit");
         QVERIFY(list().isVisible());
