@@ -14,7 +14,8 @@ trap 'exit 1' INT TERM
 mkdir "$folder/책 상"
 unzip -q "$package" -d "$folder/책 상"
 unpacked=$folder/책\ 상/retrylab
-start() { wine "$unpacked/retrylab.exe" "$@"; }
+# With a randomised address space, one of several thousand processes fails to start under Wine.
+start() { setarch --addr-no-randomize wine "$unpacked/retrylab.exe" "$@"; }
 workers() { grep -lsz "^WINEPREFIX=$WINEPREFIX$" /proc/[0-9]*/environ | sed 's/environ$/cmdline/' | xargs grep -ls 'retrylab-worke[r]' || true; }
 
 for program in $targets; do
@@ -43,6 +44,7 @@ if [ -n "${RETRYLAB_WINDOWS_PYTHON:-}" ]; then
     mkdir "$folder/modules" "$stage/reports"
     misjudged=''
     cp -r /usr/lib/python3/dist-packages/sqlalchemy /usr/lib/python3/dist-packages/peewee.py "$folder/modules"
+    echo "raise ImportError" >"$folder/modules/_wmi.py" # SQLAlchemy makes Python 3.12 query WMI, which aborts under Wine 8.
     export CONDA_PREFIX="Z:$RETRYLAB_WINDOWS_PYTHON" PYTHONPATH="Z:$folder/modules"
     for sample in resources/program-template/submit.py tests/programs/samples/*.py; do
         ! grep -q 'import.*fcntl' "$sample" || continue
