@@ -30,9 +30,9 @@ struct NotesText
 /// start with a letter.
 QString plainLine(const QString &text)
 {
-    static const QRegularExpression inlineMarkup(uR"([$^@{}#])"_s);
+    static const QRegularExpression inlineMarkup(uR"(([$^@{}#]))"_s);
     static const QRegularExpression blockMarkup(uR"(\A(?:(?=[-+>:=%(])|\w+\K(?=[.)](?: |\z))))"_s);
-    QString line = markdownText(printableText(text).simplified()).replace(inlineMarkup, uR"(\\0)"_s);
+    QString line = markdownText(printableText(text).simplified()).replace(inlineMarkup, uR"(\\1)"_s);
     if (const auto match = blockMarkup.match(line); match.hasMatch())
         line.insert(match.capturedEnd(), u'\\');
     return line;
@@ -132,9 +132,11 @@ QString timelineSections(const Timeline &timeline, qsizetype index, const QStrin
     QString markdown;
     for (qsizetype page = 0; page < files.size(); ++page) {
         markdown += headingOf(index, timelineHeading(page, files.size()));
-        markdown += page == 0
-                        ? imageOf(NotesText::tr("The timeline of the run.") + u' ' + result, files[page], sentences.join(u' '))
-                        : imageOf(NotesText::tr("The timeline of the run, continued."), files[page]);
+        QString text = page == 0 ? NotesText::tr("The timeline of the run.")
+                                 : NotesText::tr("The timeline of the run, continued.");
+        if (page + 1 == files.size())
+            text += u' ' + result;
+        markdown += imageOf(text, files[page], page == 0 ? sentences.join(u' ') : QString());
     }
     return markdown;
 }

@@ -153,6 +153,12 @@ private Q_SLOTS:
         for (const char *markup : {"$x$", "\n# heading", "\n1. ", "![a]", " @cite", "\n> ", "\n\n---", "input{"})
             QVERIFY2(!notes.contains(markup), markup);
         QVERIFY(notesOf({slide}).startsWith("---\ntitle: 'It''s "));
+
+        for (char mark = '!'; mark <= '~'; ++mark) {
+            slide.words = QString("a %1 b%1").arg(mark);
+            const QString unescaped = notesOf({m_own[0], slide}).replace(QRegularExpression(R"(\\([[:punct:]]))"), "\\1");
+            QVERIFY2(unescaped.contains(slide.words), qPrintable(unescaped));
+        }
     }
 };
 
