@@ -1,5 +1,7 @@
 #include "narration/keymoments.h"
 
+#include <algorithm>
+
 namespace retrylab {
 
 namespace {
@@ -49,13 +51,16 @@ QList<qsizetype> keyMomentsOf(const Experiment &experiment, const QList<Event> &
         return keyMomentsOfTraffic(events);
     QList<qsizetype> moments;
     qsizetype beforeLastEnd = 0; // The user can continue a run that has ended, and the limit then applies anew.
+    constexpr int kMaxRacers = 3;
+    const bool isRaceWithCrashes = experiment.sharedRequest && experiment.clients <= kMaxRacers && experiment.fault.place;
+    const qsizetype limit = maxKeyMoments * (isRaceWithCrashes ? std::max(1, experiment.clients) : 1);
     bool hasCrashed = false;
     for (qsizetype i = 0; i < events.size(); ++i) {
         const EventKind kind = events[i].kind;
         const bool isEnd = kind == EventKind::RunEnded;
         // A live run cannot pause before these, so they belong to the moment before.
         const bool isAttached = isEnd || kind == EventKind::StepReached || kind == EventKind::WorkFinished;
-        const bool hasRoom = moments.size() - beforeLastEnd < maxKeyMoments - 1;
+        const bool hasRoom = moments.size() - beforeLastEnd < limit - 1;
         if (isAttached && !moments.isEmpty() && moments.constLast() == i)
             ++moments.last();
         else if (isEnd || (hasRoom && isKeyEvent(events[i], experiment, hasCrashed)))

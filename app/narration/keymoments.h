@@ -4,7 +4,8 @@
 
 namespace retrylab {
 
-/// With the move to the next run, a presenter needs at most one more key press than this.
+/// With the move to the next run, a presenter needs at most one more key press than this. In a small race with crashes, the
+/// limit applies to each client.
 inline constexpr qsizetype maxKeyMoments = 7;
 
 /// The positions at which a presenter stops, as numbers of events: just before and after a crash, a lookup that decides the

@@ -15486,6 +15486,10 @@ the retry</source>
         <source>Slides show only the first %L1 characters.</source>
         <translation>슬라이드에는 처음 %L1자만 나옵니다.</translation>
     </message>
+    <message>
+        <source>Show the conclusion</source>
+        <translation>결론 보기</translation>
+    </message>
 </context>
 <context>
     <name>retrylab::SlideOptionsDialog</name>

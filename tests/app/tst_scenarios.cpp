@@ -81,6 +81,7 @@ private Q_SLOTS:
             jobs = endOf(soFar).counts().jobs;
         }
         QCOMPARE(jobs, 3);
+        QVERIFY(keyMomentsOf(run.experiment, run.events).size() > maxKeyMoments); // The kills and retries have stops too.
     }
 
     void everyDesignHasOneInEveryLanguage()

@@ -138,6 +138,8 @@ void LectureController::updatePresenting()
     if (std::exchange(m_wasPresenting, m_playback.isPresenting()) && !m_playback.isPresenting()) {
         m_break = Break::Taken;
         m_isEdited = false;
+        if (isInLecture() && !hasReachedConclusion())
+            m_list->hideConclusion();
     }
 }
 
@@ -245,7 +247,8 @@ Slide LectureController::shownSlide()
 bool LectureController::hasReachedConclusion() const
 {
     const Moment &end = m_playback.timeline().latest();
-    if (!m_playback.hasRun() || !end.hasEnded() || !m_playback.isAtEnd() || m_liveRow == LiveRow::Starting)
+    if (!m_playback.hasRun() || !end.hasEnded() || !m_playback.isAtEnd() || m_playback.hasUnrevealed() ||
+        m_liveRow == LiveRow::Starting)
         return false;
     if (!m_playback.isLive())
         return true;
@@ -263,7 +266,9 @@ void LectureController::showMoment()
     const bool hasActions = m_playback.hasRun() && end.hasEnded() && !isPresenting;
     Q_EMIT runActionsChanged(hasActions && !isInLecture(), hasActions && m_comparisons.previousRun());
     if (isInRun && m_liveRow != LiveRow::Starting)
-        m_position = end.hasEnded() && m_playback.isAtEnd() ? m_list->current()->recording.events.size() : m_playback.position();
+        m_position = end.hasEnded() && m_playback.isAtEnd() && !m_playback.hasUnrevealed()
+                         ? m_list->current()->recording.events.size()
+                         : m_playback.position();
 
     const Slide slide = shownSlide();
     if (showsText() && !m_textSlide) {

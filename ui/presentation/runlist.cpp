@@ -209,6 +209,11 @@ void RunList::setExportMenu(QMenu *menu)
     m_export->setMenu(menu);
 }
 
+void RunList::hideConclusion()
+{
+    m_editor->hideConclusion();
+}
+
 void RunList::focusList()
 {
     m_list->setFocus();

@@ -34,6 +34,8 @@ public:
     void markSaved(int saved);
     void markChanged() { noteEdit(); }
     bool isChanged() const { return m_revision != m_savedRevision; }
+    /// See SlideEditor::hideConclusion().
+    void hideConclusion();
     void focusList();
     /// Call when the page switches to a run that is not in the list.
     void deselect();

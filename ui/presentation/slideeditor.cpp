@@ -5,6 +5,7 @@
 
 #include <QLabel>
 #include <QLineEdit>
+#include <QPushButton>
 #include <QVBoxLayout>
 
 #include <algorithm>
@@ -12,18 +13,25 @@
 namespace retrylab {
 
 SlideEditor::SlideEditor(QWidget *parent)
-    : QWidget(parent), m_name(new QLineEdit), m_caption(new SentenceField), m_conclusion(new SentenceField), m_warning(new QLabel)
+    : QWidget(parent), m_name(new QLineEdit), m_caption(new SentenceField), m_conclusion(new SentenceField),
+      m_reveal(new QPushButton), m_warning(new QLabel)
 {
     m_name->setObjectName(QStringLiteral("slideName"));
     m_caption->setObjectName(QStringLiteral("wordsForClass"));
     m_conclusion->setObjectName(QStringLiteral("conclusion"));
+    m_reveal->setObjectName(QStringLiteral("showConclusion"));
     m_warning->setObjectName(QStringLiteral("textTooLong"));
     m_warning->setWordWrap(true);
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(3);
-    for (QWidget *part : std::initializer_list<QWidget *>{m_name, m_caption, m_conclusion, m_warning})
+    for (QWidget *part : std::initializer_list<QWidget *>{m_name, m_caption, m_conclusion, m_reveal, m_warning})
         layout->addWidget(part);
+    connect(m_reveal, &QPushButton::clicked, this, [this] {
+        m_conclusion->show();
+        m_conclusion->setFocus();
+        m_reveal->hide();
+    });
     const auto reportAs = [this](QString SavedRun::*field) {
         return [this, field](const QString &text) {
             updateWarning();
@@ -56,8 +64,18 @@ void SlideEditor::setStep(const SavedRun *step, bool isFirst)
     m_conclusion->setAccessibleName(tr("Conclusion"));
     m_conclusion->setToolTip(tr("This replaces the caption when the run has ended"));
     m_conclusion->setVisible(!isText);
+    m_reveal->setText(tr("Show the conclusion"));
+    m_reveal->hide();
     setEnabled(step);
     updateWarning();
+}
+
+void SlideEditor::hideConclusion()
+{
+    if (m_conclusion->isHidden() || m_conclusion->toPlainText().isEmpty())
+        return;
+    m_conclusion->hide();
+    m_reveal->show();
 }
 
 void SlideEditor::focusName()

@@ -6,6 +6,7 @@
 
 class QLabel;
 class QLineEdit;
+class QPushButton;
 
 namespace retrylab {
 
@@ -22,6 +23,8 @@ public:
 
     /// Null disables the fields. A scenario's texts appear in them, so that they can be edited.
     void setStep(const SavedRun *step, bool isFirst);
+    /// Puts a button in its place until the next setStep(), because the class may still see the window.
+    void hideConclusion();
     void focusName();
 
 Q_SIGNALS:
@@ -32,6 +35,7 @@ private:
 
     QLineEdit *m_name;
     SentenceField *m_caption, *m_conclusion;
+    QPushButton *m_reveal;
     QLabel *m_warning;
 };
 

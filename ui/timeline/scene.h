@@ -115,7 +115,7 @@ private:
 enum class Paging : quint8 {
     FromEnd,   ///< The part with the position. The last part is full, because the view usually opens there.
     FromStart, ///< The part with the position. The first part is full.
-    MostHarm,  ///< Of the same parts as FromStart, the one with the most harmful steps, or else the one with the position.
+    Decisive,  ///< Of the same parts as FromStart, the one with the most harmful steps, or else with the correct commit.
     Numbered,  ///< Of the same parts as FromStart, the one in SceneOptions::page. It has no footer.
 };
 

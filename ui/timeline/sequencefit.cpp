@@ -164,12 +164,12 @@ SequenceSet setForPages(const SequenceFactory &build, const SceneFont &font, con
     return sets.constLast();
 }
 
-/// The first of the pages with the most harmful steps, if there is such a step.
-std::optional<int> pageWithMostHarm(const Scene &scene, const std::function<int(qreal)> &pageOf)
+/// The first of the pages with the most boxes of this tone, if there is such a box.
+std::optional<int> pageWithMost(Tone tone, const Scene &scene, const std::function<int(qreal)> &pageOf)
 {
     QMap<int, int> steps;
     for (const SceneShape &shape : scene.shapes) {
-        if (shape.kind == SceneShape::Kind::Box && shape.tone == Tone::Bad)
+        if (shape.kind == SceneShape::Kind::Box && shape.tone == tone)
             ++steps[pageOf(shape.rect.center().y())];
     }
     return steps.isEmpty() ? std::nullopt : std::optional(steps.key(std::ranges::max(steps.values())));
@@ -188,8 +188,8 @@ void keepPage(SequenceLayout &layout, qreal height, const SceneOptions &options,
     const qreal shift = options.paging == Paging::FromEnd ? (scene.pageCount * bands - layout.bandCount) * layout.bandHeight : 0;
     const auto pageOf = [&](qreal y) { return int((y + shift) / pageHeight); };
     int page = anchor ? pageOf(anchor->point.y()) : 0;
-    if (options.paging == Paging::MostHarm)
-        page = pageWithMostHarm(scene, pageOf).value_or(page);
+    if (options.paging == Paging::Decisive)
+        page = pageWithMost(Tone::Bad, scene, pageOf).value_or(pageWithMost(Tone::Good, scene, pageOf).value_or(page));
     else if (options.paging == Paging::Numbered)
         page = options.page;
     scene.shapes.removeIf([&](const SceneShape &shape) { return pageOf(shape.bounds().center().y()) != page; });

@@ -174,7 +174,7 @@ const Scene &TimelineView::scene() const
         m_sceneSize = size();
         // An audience reads the conclusion at the end, so it needs the part that shows the cause.
         const bool hasEnded = m_timeline && m_position == m_eventCount && m_timeline->latest().hasEnded();
-        const Paging presented = hasEnded ? Paging::MostHarm : Paging::FromStart;
+        const Paging presented = hasEnded ? Paging::Decisive : Paging::FromStart;
         m_scene = layOutTimeline(model(), m_font,
                                  {.size = room,
                                   .position = m_position,

@@ -165,7 +165,7 @@ private Q_SLOTS:
         QTRY_VERIFY(main.findChild<ClassWindow *>()->hasUnsavedGrades());
         QVERIFY(!main.close());
         press("discardGrades");
-        QVERIFY(main.close());
+        QTRY_VERIFY(!main.findChild<ClassWindow *>());
     }
 
     void commandForAnotherLanguage()

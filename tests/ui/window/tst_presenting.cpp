@@ -389,6 +389,37 @@ private Q_SLOTS:
         QCOMPARE(countsByShell(file()), "2,1");
     }
 
+    void theConclusionWaitsForARetryAndStaysHiddenInABreak()
+    {
+        openForClass();
+        m_window->view().setAsks(false);
+        for (const char *action : {"run", "retry"}) {
+            const int before = now().eventCount();
+            press(action);
+            QTRY_VERIFY(now().eventCount() > before && now().hasEnded());
+            settle();
+        }
+        const int events = now().eventCount();
+        click<QPushButton>("addRun");
+        auto *conclusion = find<QPlainTextEdit>("conclusion");
+        QTest::keyClicks(conclusion, "Replayed");
+        click<QPushButton>("presentLecture");
+        QTRY_VERIFY(m_window->isFullScreen() && find<TimelineView>()->position() == 1);
+
+        key(Qt::Key_Escape);
+        QTRY_VERIFY(find<QPushButton>("showConclusion")->isVisible());
+        QVERIFY(!conclusion->isVisible());
+        click<QPushButton>("showConclusion");
+        QVERIFY(conclusion->isVisible());
+        key(Qt::Key_F5);
+        QTRY_VERIFY(m_window->isFullScreen());
+
+        for (int presses = 0; presses < 30 && caption() != "Replayed"; ++presses)
+            key(Qt::Key_PageDown);
+        QCOMPARE(caption(), "Replayed");
+        QCOMPARE(find<TimelineView>()->position(), events);
+    }
+
     void jumpTryAWhatIfAndReturn()
     {
         openForClass();
