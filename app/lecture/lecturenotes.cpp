@@ -26,11 +26,11 @@ struct NotesText
     Q_DECLARE_TR_FUNCTIONS(LectureNotes)
 };
 
-/// One line that Pandoc too reads as plain text. It has more markup than CommonMark: maths, citations, attributes, and lists that
-/// start with a letter.
+/// One line that Pandoc too reads as plain text. It has more markup than CommonMark: maths, citations, attributes, dashes,
+/// ellipses and lists that start with a letter.
 QString plainLine(const QString &text)
 {
-    static const QRegularExpression inlineMarkup(uR"(([$^@{}#]))"_s);
+    static const QRegularExpression inlineMarkup(uR"(([$^@{}#]|(?<=-)-|(?<=\.)\.))"_s);
     static const QRegularExpression blockMarkup(uR"(\A(?:(?=[-+>:=%(])|\w+\K(?=[.)](?: |\z))))"_s);
     QString line = markdownText(printableText(text).simplified()).replace(inlineMarkup, uR"(\\1)"_s);
     if (const auto match = blockMarkup.match(line); match.hasMatch())

@@ -10921,7 +10921,7 @@ in progress</source>
     </message>
     <message>
         <source>The previous version passed.</source>
-        <translation>이전 버전은 통과했습니다.</translation>
+        <translation>고치기 전의 코드는 통과했습니다.</translation>
     </message>
     <message>
         <source>Previous version: %1 %2</source>

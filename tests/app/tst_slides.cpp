@@ -147,10 +147,10 @@ private Q_SLOTS:
     {
         SavedRun slide;
         slide.name = "It's <b>$x$</b>";
-        slide.words = "# heading\n1. item\n![a](b) @cite\n> quote\n---\n\\input{x}";
+        slide.words = "# heading\n1. item\n![a](b) @cite\n> quote\n---\n\\input{x} --flag a...b";
         const QString notes = notesOf({m_own[0], slide});
         QVERIFY2(notes.contains(R"(\<b>)") && !notes.contains(QRegularExpression(R"([^\\]<b>)")), qPrintable(notes));
-        for (const char *markup : {"$x$", "\n# heading", "\n1. ", "![a]", " @cite", "\n> ", "\n\n---", "input{"})
+        for (const char *markup : {"$x$", "\n# heading", "\n1. ", "![a]", " @cite", "\n> ", "\n\n---", "input{", "--flag", "..."})
             QVERIFY2(!notes.contains(markup), markup);
         QVERIFY(notesOf({slide}).startsWith("---\ntitle: 'It''s "));
 

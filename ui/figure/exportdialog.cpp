@@ -57,6 +57,7 @@ ExportDialog::ExportDialog(QWidget *preview, QWidget *parent)
     layout->addWidget(preview, 1);
     layout->addLayout(side);
     connect(m_copy, &QPushButton::clicked, this, &ExportDialog::copy);
+    connect(m_copy, &QPushButton::clicked, this, &ExportDialog::exported);
     connect(m_save, &QPushButton::clicked, this, &ExportDialog::chooseFile);
 }
 
@@ -82,6 +83,8 @@ void ExportDialog::write(const QString &path, const QByteArray &bytes)
     };
     BackgroundTask::run(*this, save, [this, path](const Result<> &result) {
         tell(result ? tr("Saved: %1").arg(QDir::toNativeSeparators(path)) : result.error().text());
+        if (result)
+            Q_EMIT exported();
     });
 }
 

@@ -78,10 +78,7 @@ ClassProgramsView::ClassProgramsView(QString download, QList<Submission> submiss
     connect(m_grade, &QPushButton::clicked, this, [this] { m_isGrading ? cancel() : confirmGrading(); });
     for (const QLineEdit *field : {m_command, m_build, m_mainName})
         connect(field, &QLineEdit::returnPressed, this, &ClassProgramsView::confirmGrading);
-    connect(m_exportTable, &QPushButton::clicked, this, [this] {
-        m_hasUnsavedGrades = false;
-        Q_EMIT tableWanted(shownSheet());
-    });
+    connect(m_exportTable, &QPushButton::clicked, this, [this] { Q_EMIT tableWanted(shownSheet()); });
     connect(m_savePages, &QPushButton::clicked, this, &ClassProgramsView::choosePageFolder);
     connect(m_table, &QTreeWidget::currentItemChanged, this, &ClassProgramsView::showDetails);
     retranslate();

@@ -33,6 +33,7 @@ public:
     bool isGrading() const { return m_isGrading; }
     /// Whether there are grades that have been neither exported nor saved as feedback pages.
     bool hasUnsavedGrades() const { return m_hasUnsavedGrades; }
+    void markExported() { m_hasUnsavedGrades = false; }
     /// Keeps the grades that are finished.
     void cancel();
 

@@ -154,7 +154,7 @@ void ClassWindow::addPrograms(const QList<Submission> &submissions)
     m_programs = new ClassProgramsView(m_folder, submissions);
     m_tabs->addTab(m_programs, QString());
     connect(m_programs, &ClassProgramsView::tableWanted, this, [this](const Sheet &sheet) {
-        Q_EMIT tablesWanted({{m_tabs->tabText(ProgramsTab), sheet}});
+        Q_EMIT tablesWanted({{m_tabs->tabText(ProgramsTab), sheet}}, true);
     });
     if (!hasOnlyPrograms())
         return;
@@ -239,6 +239,11 @@ void ClassWindow::changeEvent(QEvent *event)
 bool ClassWindow::hasUnsavedGrades() const
 {
     return m_programs && m_programs->hasUnsavedGrades();
+}
+
+void ClassWindow::markGradesExported()
+{
+    m_programs->markExported();
 }
 
 void ClassWindow::reject()

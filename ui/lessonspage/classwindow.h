@@ -36,12 +36,13 @@ public:
     /// The download and the hand-ins in it.
     QStringList inputPaths() const;
     bool hasUnsavedGrades() const;
+    void markGradesExported();
     /// Asks first if grades would be lost.
     void reject() override;
 
 Q_SIGNALS:
     /// Asks to export these tables. Each has a display name.
-    void tablesWanted(const QList<std::pair<QString, retrylab::Sheet>> &sheets);
+    void tablesWanted(const QList<std::pair<QString, retrylab::Sheet>> &sheets, bool areGrades = false);
 
 protected:
     void changeEvent(QEvent *event) override;

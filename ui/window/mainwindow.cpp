@@ -382,9 +382,11 @@ void MainWindow::dropEvent(QDropEvent *event)
 void MainWindow::showClass(const QString &folder)
 {
     auto *window = new ClassWindow(folder, m_lessonsMenu->ownLessons(), this);
-    connect(window, &ClassWindow::tablesWanted, window, [window](const auto &sheets) {
+    connect(window, &ClassWindow::tablesWanted, window, [window](const QList<std::pair<QString, Sheet>> &sheets, bool areGrades) {
         auto *dialog = new SheetDialog(sheets, window);
         dialog->setInputs(window->inputPaths());
+        if (areGrades)
+            connect(dialog, &ExportDialog::exported, window, &ClassWindow::markGradesExported);
         dialog->show();
     });
     window->show();

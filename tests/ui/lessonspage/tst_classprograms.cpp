@@ -1,3 +1,4 @@
+#include "figure/sheetdialog.h"
 #include "grading/feedbackpage.h"
 #include "i18n/language.h"
 #include "lessonspage/classwindow.h"
@@ -12,6 +13,7 @@
 #include <QLineEdit>
 #include <QMessageBox>
 #include <QPlainTextEdit>
+#include <QPointer>
 #include <QPushButton>
 #include <QTabWidget>
 #include <QTreeWidget>
@@ -135,37 +137,33 @@ private Q_SLOTS:
     void closingAsksBeforeGradesAreLost()
     {
         QFETCH(const bool, isExported);
-        open({{"ada.py", "if"}});
-        m_window->setAttribute(Qt::WA_DeleteOnClose, false);
-        startGrading();
-        waitForGrades();
-        QVERIFY(!m_window->close());
-        QTest::keyClick(find<QMessageBox>(), Qt::Key_Return);
-        QTRY_VERIFY(!find<QMessageBox>());
-        QVERIFY(m_window->isVisible());
-        if (isExported)
-            click("exportGrades");
-        QTest::keyClick(m_window.get(), Qt::Key_Escape);
-        QCOMPARE(m_window->isVisible(), !isExported);
-        if (!isExported)
-            click("discardGrades");
-        QVERIFY(!m_window->isVisible());
-    }
-
-    void quittingAsksBeforeGradesAreLost()
-    {
         writeClassFolder(m_folder->filePath("class"), {{"ada.py", "if"}});
         MainWindow main(WorkerPool::defaultProgram());
         main.show();
         main.showClass(m_folder->filePath("class"));
+        const QPointer<ClassWindow> results = main.findChild<ClassWindow *>();
         const auto press = [&main](const char *name) { QTest::mouseClick(main.findChild<QPushButton *>(name), Qt::LeftButton); };
         QTRY_VERIFY(main.findChild<QPushButton *>("gradePrograms"));
         press("gradePrograms");
         press("confirmGrading");
-        QTRY_VERIFY(main.findChild<ClassWindow *>()->hasUnsavedGrades());
+        QTRY_VERIFY(main.findChild<QPushButton *>("exportGrades")->isEnabled() && !main.findChild<QMessageBox *>());
+
+        press("exportGrades");
+        main.findChild<SheetDialog *>()->close();
         QVERIFY(!main.close());
-        press("discardGrades");
-        QTRY_VERIFY(!main.findChild<ClassWindow *>());
+        QTest::keyClick(main.findChild<QMessageBox *>(), Qt::Key_Return); // The default is Cancel.
+        QTRY_VERIFY(!main.findChild<QMessageBox *>() && !main.findChild<SheetDialog *>());
+        QVERIFY(results->isVisible());
+
+        if (isExported) {
+            press("exportGrades");
+            main.findChild<SheetDialog *>()->saveAs(m_folder->filePath("grades.csv"));
+            QTRY_VERIFY(!results->hasUnsavedGrades());
+        }
+        QCOMPARE(results->close(), isExported);
+        if (!isExported)
+            press("discardGrades");
+        QTRY_VERIFY(!results);
     }
 
     void commandForAnotherLanguage()
