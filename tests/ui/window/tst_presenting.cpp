@@ -8,6 +8,7 @@
 #include "presentation/sidebyside.h"
 #include "lecture/scenario.h"
 #include "lecture/slide.h"
+#include "timeline/timelineview.h"
 #include "ui/window/windowtest.h"
 #include "widgets/elidedlabel.h"
 #include "widgets/fittedlabel.h"
