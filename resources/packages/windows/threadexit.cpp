@@ -1,4 +1,4 @@
-// MinGW frees a thread's thread_local variables before it runs their destructors (GCC bug 83562). A std::thread that has used
+// MinGW frees a thread's thread_local variables before it runs their destructors. A std::thread that has used
 // QRegularExpression or QCollator could therefore crash when it ends.
 //
 // Each of the two steps is the destructor of a pthread key, and they run in the order in which the keys were created. Registering
