@@ -24,5 +24,8 @@ umask 022
 out=build/packages
 targets='retrylab retrylab-worker retrylab-window'
 mkdir -p "$out"
-[ "$kind" != deb ] || exec sh tests/package.sh
-. "resources/packages/$kind/make.sh"
+case $kind in
+deb) exec sh tests/package.sh ;;
+linux) . resources/packages/linux/make.sh ;;
+windows) . resources/packages/windows/make.sh ;;
+esac

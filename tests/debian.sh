@@ -28,6 +28,7 @@ for suite in "$@"; do
     git -C "$root/retrylab" fetch --quiet "$PWD" HEAD
     git -C "$root/retrylab" checkout --quiet --detach FETCH_HEAD
     # The mounts are private to this namespace and disappear with it.
+    # shellcheck disable=SC2016 # the inner shell expands them
     if unshare --mount sh -ec '
         mount --bind "$1" "$1"
         mount -t proc proc "$1/proc"

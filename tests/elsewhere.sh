@@ -28,6 +28,7 @@ now() { date +%s%3N; }
 start_screen "$folder"
 mkdir -p build/packages/linux
 for root in "$@"; do
+    # shellcheck source=/dev/null
     name=$(. "$root/etc/os-release" && echo "$PRETTY_NAME")
     say "testing the package in $name"
     mkdir "$root$home"

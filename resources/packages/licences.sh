@@ -2,7 +2,7 @@
 
 # Copies the licence of the Debian package of each FILE to $tree/share/licences and prints what its source is.
 licences_of() {
-    cp LICENSE "$tree/share/licences/retrylab"
+    cp LICENSE "${tree:?}/share/licences/retrylab"
     echo "Retry Lab includes parts of these Debian packages, unmodified except for omissions. Their licences are in"
     echo "this folder. Source code: \"apt-get source PACKAGE=VERSION\", or https://snapshot.debian.org/package/PACKAGE/VERSION/"
     echo

@@ -42,6 +42,7 @@ start_screen() {
         kill -0 "$screen_process" || { cat "$1/log" >&2; exit 1; }
         sleep 0.1
     done
-    export DISPLAY=":$(cat "$1/screen")"
+    DISPLAY=":$(cat "$1/screen")"
+    export DISPLAY
 }
 end_screen() { [ -z "${screen_process:-}" ] || kill "$screen_process" 2>/dev/null || true; }

@@ -16,7 +16,7 @@ zstd: compressing the package'
 . app/setup.sh
 
 lib=/usr/lib/x86_64-linux-gnu
-stage=$out/linux
+stage=${out:?}/linux
 rm -rf "$stage"
 tree=$stage/tree
 mkdir -p "$tree/bin" "$tree/lib" "$tree/plugins" "$tree/share/fonts" "$tree/share/licences" "$tree/share/locale" "$tree/translations"
@@ -54,7 +54,7 @@ strip --strip-unneeded "$tree"/bin/* "$tree"/lib/* "$tree"/plugins/*/*
 # holds for the libraries of libraries and plugins.
 longest=1024
 for program in "$tree"/bin/*; do
-    patchelf --force-rpath --set-rpath '$ORIGIN/../lib' --set-interpreter "/$(printf "%0$((longest - 2))d" 0)" "$program"
+    patchelf --force-rpath --set-rpath "\$ORIGIN/../lib" --set-interpreter "/$(printf "%0$((longest - 2))d" 0)" "$program"
 done
 printf '[Paths]\nPrefix = ..\nPlugins = plugins\nTranslations = translations\n' >"$tree/bin/qt.conf"
 
@@ -97,7 +97,7 @@ while read -r file; do
     esac
     echo "$(stat -c %s "$tree/$file") $((interpreter)) $file"
 done <"$stage/files" >"$stage/list"
-(cd "$tree" && xargs -d '\n' cat) <"$stage/files" | nice zstd -q -f --ultra -${RETRYLAB_ZSTD_LEVEL:-22} --long=27 -o "$stage/archive.zst"
+(cd "$tree" && xargs -d '\n' cat) <"$stage/files" | nice zstd -q -f --ultra "-${RETRYLAB_ZSTD_LEVEL:-22}" --long=27 -o "$stage/archive.zst"
 version=$(cat "$stage/list" "$stage/archive.zst" | sha256sum | cut -c 1-16)
 app_version=$("$build/bin/retrylab" --version | sed 's/retrylab \([^,]*\),.*/\1/')
 package=$out/retrylab-$app_version-linux-x86_64

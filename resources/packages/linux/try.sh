@@ -1,5 +1,6 @@
 # Sourced by make.sh: starts $package in a root folder with nothing else in it, neither C library nor shell, so that nothing
 # can be taken from this system unnoticed.
+: "${package:?}" "${stage:?}" "${version:?}"
 . resources/packages/trying.sh
 
 root=$(mktemp -d)
@@ -24,6 +25,7 @@ else
 fi
 unpacked=$root/home/책\ 상/.cache/retrylab-unpacked
 start() {
+    # shellcheck disable=SC2086 # as_reader is a command with arguments
     env -i PATH="$PATH" HOME="/home/책 상" LANG=C.UTF-8 DISPLAY="${DISPLAY:-}" QT_QPA_PLATFORM="${platform:-offscreen}" \
         $as_reader "$root" /retrylab "$@"
 }

@@ -80,7 +80,7 @@ build_libzip() { # FOLDER
 
 static_library() ( # FOLDER NAME SOURCE_FOLDER FILE…
     folder=$1 name=$2
-    cd "$3"
+    cd "$3" || exit
     shift 3
     for file in "$@"; do
         x86_64-w64-mingw32-gcc-posix -O2 -I "$folder/include" -c "$file.c"
@@ -94,7 +94,7 @@ build_qt() { # FOLDER
         sources_of qt6-base sqlite3
         mkdir sqlite
         # TOP is given, as the whole path may have spaces.
-        (cd sqlite && ../sqlite3-*/configure && make TOP="$(echo ../sqlite3-*)" sqlite3.c) >log 2>&1 || { tail -n 15 log; exit 1; }
+        (cd sqlite && sh ../sqlite3-*/configure && make TOP="$(echo ../sqlite3-*)" sqlite3.c) >log 2>&1 || { tail -n 15 log; exit 1; }
         x86_64-w64-mingw32-gcc-posix -O2 -shared -DSQLITE_ENABLE_COLUMN_METADATA sqlite/sqlite3.c -o sqlite3.dll \
             -Wl,--no-insert-timestamp,--out-implib,libsqlite3.dll.a
         mv sqlite3.dll "$1/bin/" # Not made there: the linker derives its address from the path that it writes to.

@@ -10,7 +10,7 @@ zip: creates the package'
 . resources/packages/windows/libraries.sh
 . app/setup.sh
 
-stage=$out/windows
+stage=${out:?}/windows
 tree=$stage/retrylab
 rm -rf "$stage"
 mkdir -p "$tree/plugins" "$tree/translations" "$tree/share/licences"
@@ -29,7 +29,7 @@ for plugin in platforms/qwindows platforms/qoffscreen sqldrivers/qsqlite styles/
     mkdir -p "$tree/plugins/$(dirname $plugin)"
     cp "$windows_qt/plugins/$plugin.dll" "$tree/plugins/$plugin.dll"
 done
-find "$tree" -name '*.exe' -o -name '*.dll' | xargs -d '\n' x86_64-w64-mingw32-strip --strip-unneeded
+find "$tree" \( -name '*.exe' -o -name '*.dll' \) -exec x86_64-w64-mingw32-strip --strip-unneeded {} +
 printf '[Paths]\nPrefix = .\nPlugins = plugins\nTranslations = translations\n' >"$tree/qt.conf"
 printf '[Platforms]\nWindowsArguments = darkmode=2\n' >>"$tree/qt.conf" # Qt follows dark mode by default only since 6.5.
 cp /usr/share/qt6/translations/qtbase_ko.qm "$tree/translations/"
@@ -44,6 +44,7 @@ say "creating the archive"
 version=$(sed -n 's/^project(RetryLab VERSION \([^ ]*\) .*/\1/p' CMakeLists.txt)
 package=$out/retrylab-$version-windows-x86_64.zip
 rm -f "$package"
+# shellcheck disable=SC2031 # this is the date from app/package.sh, not the one for the libraries
 find "$tree" -exec touch -d "@$SOURCE_DATE_EPOCH" {} +
 (cd "$stage" && find retrylab -type f | sort | zip -q -9 -X "$OLDPWD/$package" -@)
 

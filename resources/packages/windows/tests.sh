@@ -8,6 +8,7 @@ case $#${2:-} in
     exit 2
     ;;
 esac
+# shellcheck disable=SC2034 # app/setup.sh reads it
 targets=retrylab-tests
 . resources/packages/windows/libraries.sh
 

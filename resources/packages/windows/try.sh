@@ -1,4 +1,5 @@
 # Sourced by make.sh: unpacks $package as a user might and starts it with Wine, in a Windows made for it.
+: "${package:?}" "${stage:?}" "${targets:?}"
 . resources/packages/trying.sh
 
 folder=$(mktemp -d)

@@ -1,6 +1,6 @@
 # Sourced: a Windows of its own to start programs in, $folder/wine, until end_windows. $folder is there already. POSIX sh.
 
-export WINEPREFIX="$folder/wine" WINEDEBUG=-all WINEDLLOVERRIDES='mscoree,mshtml='
+export WINEPREFIX="${folder:?}/wine" WINEDEBUG=-all WINEDLLOVERRIDES='mscoree,mshtml='
 wineserver=/usr/lib/wine/wineserver64
 
 start_windows() {
