@@ -1,5 +1,5 @@
 #!/bin/sh
-# sh .ci/lint.sh [SOURCE…]: installs the linters and runs .ci/lint.py, which describes the checks.
+# sh .ci/lint.sh [--all] [FILE…]: installs the linters and runs them. --help explains the arguments.
 set -eu
 cd "$(dirname "$0")/.."
 
@@ -8,14 +8,21 @@ targets=mocs # Generated files that the tests include.
 more_packages='clang: compiles each file by itself
 clang-format: checks formatting
 clang-tidy: static analysis
-flake8: lints the Python runner
-mypy: checks the types in the Python runner'
+flake8: lints Python
+git: finds the recently changed files
+mypy: checks the types in Python
+nodejs: runs ESLint
+shellcheck: lints shell scripts'
+# Other vendors' nodejs packages include npm and conflict with Debian's.
+command -v npm >/dev/null || more_packages="$more_packages
+npm: installs ESLint"
 . app/setup.sh
 
-runner=app/program/runner
-/usr/bin/flake8 --max-line-length 130 $runner
-for platform in linux win32; do
-    /usr/bin/mypy --strict --platform $platform --cache-dir build/lint/mypy --no-error-summary $runner
-done
+# Debian's ESLint is too old for optional chaining.
+cp -R .ci/lint/eslint "$build"
+if ! cmp -s "$build/eslint/package-lock.json" "$build/eslint/installed.json"; then
+    say "installing ESLint from npm in $build/eslint"
+    (cd "$build/eslint" && npm ci --ignore-scripts --no-audit --no-fund --loglevel=error && cp package-lock.json installed.json)
+fi
 
-exec python3 .ci/lint.py "$@"
+exec python3 -B .ci/lint/main.py "$@"
