@@ -44,14 +44,11 @@ Result<> runAll(QSqlDatabase &database, const Workload &workload, RecordingVfs &
 
 } // namespace
 
-Request workloadRequest(int n)
-{
-    return {QStringLiteral("reader-1"), QStringLiteral("request-%1").arg(n), QStringLiteral("report %1").arg(n)};
-}
-
 Result<> submitOnce(QSqlDatabase &database, int n, qint64 *commitNanoseconds)
 {
-    const auto [scope, rid, payload] = workloadRequest(n);
+    const QString scope = QStringLiteral("reader-1");
+    const QString rid = QStringLiteral("request-%1").arg(n);
+    const QString payload = QStringLiteral("report %1").arg(n);
     const auto done = run(
         database,
         {QStringLiteral("BEGIN IMMEDIATE"),

@@ -1,6 +1,5 @@
 #pragma once
 
-#include "design/request.h"
 #include "durability/trace.h"
 
 #include <functional>
@@ -29,8 +28,6 @@ Result<Trace> record(const Workload &workload);
 /// The fsync calls of one commit, on files and the directory. The first commit of a file can need more.
 Result<int> countSyncsPerCommit(const FileSettings &settings);
 
-/// What the n-th transaction stores, from 1: for a client that asks for it again.
-Request workloadRequest(int n);
 /// One transaction of the workload: the n-th request, from 1. The database is open, the tables are a lab file's.
 /// commitNanoseconds: if given, how long the COMMIT statement took.
 Result<> submitOnce(QSqlDatabase &database, int n, qint64 *commitNanoseconds = nullptr);

@@ -5,10 +5,10 @@
 #include "experiment/experiment.h"
 #include "history/boxed.h"
 #include "history/outcome.h"
+#include "history/stepreport.h"
 #include "labfile/diskfiles.h"
 #include "labfile/observer.h"
 #include "outside/outsidefile.h"
-#include "worker/protocol.h"
 
 #include <QList>
 

@@ -2,6 +2,7 @@
 
 #include "design/design.h"
 #include "design/request.h"
+#include "history/stepreport.h"
 #include "labfile/fileop.h"
 #include "labfile/settings.h"
 
@@ -65,30 +66,6 @@ struct GiveUp
 struct Close
 {
     bool operator==(const Close &) const = default;
-};
-
-/// What a step asks of a service outside. The worker says it and waits for CallAnswer; a service is asked with Serve.
-struct Call
-{
-    /// Find and Keep ask a cache: whether it knows a request's number, and to keep it.
-    enum class Kind { Mail, Charge, Find, Keep };
-    int step = 0;
-    Kind kind = Kind::Mail;
-    QString number;    ///< Of the message, or the idempotency key of a payment or in the cache; empty: none.
-    QString recipient; ///< Of the mail; else empty.
-    QString text;      ///< Of the mail, or what the charge is for; the result that the cache is to keep.
-    bool operator==(const Call &) const = default;
-};
-
-/// To a worker that has said Call: what came of it. With an error the step fails, its transaction is rolled back, and the
-/// reply is FAILED: that promises nothing, so that it is true too of what was committed or done outside before.
-struct CallAnswer
-{
-    qint64 id = 0;      ///< Of the row that the service has for it; of a cache, the result that it has kept.
-    bool known = false; ///< The service knew the number and did nothing more.
-    QString error;      ///< Instead: why there is no answer, as "connection refused".
-    bool mayBeDone = false; ///< With error: nobody knows whether it was done.
-    bool operator==(const CallAnswer &) const = default;
 };
 
 /// To a service: opens its file, and whether it keeps the numbers of messages and sends none twice.
@@ -158,29 +135,6 @@ struct Blocked
 {
     int step = 0;
     bool operator==(const Blocked &) const = default;
-};
-
-/// What a connection holds of the file (sqlite.org/c3ref/txn_state.html).
-enum class TxnState { None, Read, Write };
-
-/// What a step did. Everything here was read back from SQLite after the step.
-struct StepDone
-{
-    int step = 0;
-    bool inTransaction = false;             ///< sqlite3_get_autocommit said so, afterwards.
-    TxnState txn = TxnState::None;          ///< sqlite3_txn_state said so, afterwards.
-    std::optional<qint64> job;              ///< Id of the job inserted by this step.
-    std::optional<qint64> record;           ///< Rowid of the record inserted or changed by this step.
-    std::optional<qint64> recordResult;     ///< The job that this record names; none: it is in progress.
-    bool tookOver = false;                  ///< The record was another's, and its lease had run out.
-    std::optional<bool> found;              ///< A look-up's answer; true too when a key to reserve was taken meanwhile.
-    std::optional<qint64> foundResult;      ///< The stored result, when found; none: in progress.
-    std::optional<qint64> message;          ///< Id of the outbox row that this step inserted, picked or marked.
-    std::optional<CallAnswer> called;       ///< What the service said.
-    bool rolledBack = false;                ///< The step failed or came too late, and its transaction was rolled back.
-    QString error;                          ///< SQLite's words (or the worker's), when the step failed.
-    QList<FileOp> ops;                      ///< What SQLite changed in the files meanwhile; see Open::reportsData.
-    bool operator==(const StepDone &) const = default;
 };
 
 /// The reply to the client. The handling has ended with it, unless more steps follow: then Finished says when.
