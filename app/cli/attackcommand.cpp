@@ -1,11 +1,11 @@
-#include "checker/attack.h"
 #include "cli/handlers.h"
 #include "cli/progressline.h"
 #include "cli/saverun.h"
 #include "cli/workfolder.h"
-#include "i18n/contexts.h"
-#include "sheet/searchsheets.h"
-#include "sheet/story.h"
+#include "export/sheet/searchsheets.h"
+#include "export/sheet/story.h"
+#include "simulation/search/attack.h"
+#include "support/i18n/contexts.h"
 
 #include <QEventLoop>
 

@@ -2,12 +2,12 @@
 #include "cli/progressline.h"
 #include "cli/saverun.h"
 #include "cli/workfolder.h"
-#include "design/designfile.h"
-#include "engine/batch.h"
-#include "experiment/retention.h"
-#include "i18n/contexts.h"
-#include "i18n/duration.h"
-#include "sheet/labsheets.h"
+#include "export/sheet/labsheets.h"
+#include "model/design/designfile.h"
+#include "model/experiment/retention.h"
+#include "simulation/engine/batch.h"
+#include "support/i18n/contexts.h"
+#include "support/i18n/duration.h"
 
 #include <QEventLoop>
 

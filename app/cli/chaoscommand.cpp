@@ -1,12 +1,12 @@
-#include "checker/chaos.h"
 #include "cli/handlers.h"
 #include "cli/progressline.h"
 #include "cli/saverun.h"
 #include "cli/workfolder.h"
-#include "files/typedpath.h"
-#include "i18n/contexts.h"
-#include "sheet/searchsheets.h"
-#include "sheet/story.h"
+#include "export/sheet/searchsheets.h"
+#include "export/sheet/story.h"
+#include "simulation/search/chaos.h"
+#include "support/files/typedpath.h"
+#include "support/i18n/contexts.h"
 
 #include <QEventLoop>
 

@@ -1,6 +1,6 @@
 #include "cli/handlers.h"
-#include "code/savedprogram.h"
-#include "i18n/contexts.h"
+#include "export/codegen/savedprogram.h"
+#include "support/i18n/contexts.h"
 
 #include <QFileInfo>
 

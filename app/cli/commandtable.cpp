@@ -1,17 +1,17 @@
 #include "cli/commandtable.h"
 
-#include "checker/chaos.h"
-#include "checker/schedules.h"
 #include "cli/handlers.h"
-#include "code/codelanguage.h"
-#include "durability/leveltable.h"
-#include "durability/modeltext.h"
-#include "experiment/clientmode.h"
-#include "experiment/experimentfields.h"
-#include "i18n/contexts.h"
-#include "i18n/language.h"
-#include "program/newprogram.h"
-#include "runfile/runfile.h"
+#include "export/codegen/codelanguage.h"
+#include "export/runfile/runfile.h"
+#include "handlers/stages/newprogram.h"
+#include "model/experiment/clientmode.h"
+#include "model/experiment/experimentfields.h"
+#include "simulation/search/chaos.h"
+#include "simulation/search/schedules.h"
+#include "storage/durability/leveltable.h"
+#include "storage/durability/modeltext.h"
+#include "support/i18n/contexts.h"
+#include "support/i18n/language.h"
 
 #include <algorithm>
 #include <limits>

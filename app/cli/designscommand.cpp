@@ -1,5 +1,5 @@
 #include "cli/handlers.h"
-#include "i18n/contexts.h"
+#include "support/i18n/contexts.h"
 
 namespace retrylab {
 

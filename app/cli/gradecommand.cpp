@@ -1,14 +1,14 @@
+#include "classroom/grading/feedbackfolder.h"
+#include "classroom/grading/feedbackpage.h"
+#include "classroom/grading/gradesheet.h"
+#include "classroom/grading/gradetext.h"
+#include "classroom/grading/submissionreader.h"
 #include "cli/handlers.h"
 #include "cli/progressline.h"
-#include "design/request.h"
-#include "files/typedpath.h"
-#include "files/writeerror.h"
-#include "grading/feedbackfolder.h"
-#include "grading/feedbackpage.h"
-#include "grading/gradesheet.h"
-#include "grading/gradetext.h"
-#include "grading/submissionreader.h"
-#include "i18n/contexts.h"
+#include "model/design/request.h"
+#include "support/files/typedpath.h"
+#include "support/files/writeerror.h"
+#include "support/i18n/contexts.h"
 
 #include <QDir>
 #include <QTextStream>

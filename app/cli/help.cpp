@@ -2,9 +2,9 @@
 
 #include "cli/handlers.h"
 #include "cli/textlayout.h"
-#include "design/designfile.h"
-#include "files/atomicwrite.h"
-#include "i18n/contexts.h"
+#include "model/design/designfile.h"
+#include "support/files/atomicwrite.h"
+#include "support/i18n/contexts.h"
 
 #include <QFile>
 

@@ -4,10 +4,10 @@
 #include "cli/options.h"
 #include "cli/output.h"
 #include "cli/suggestion.h"
-#include "experiment/experimentfields.h"
-#include "files/typedpath.h"
-#include "i18n/contexts.h"
-#include "i18n/language.h"
+#include "model/experiment/experimentfields.h"
+#include "support/files/typedpath.h"
+#include "support/i18n/contexts.h"
+#include "support/i18n/language.h"
 
 #include <QFileInfo>
 

@@ -1,12 +1,12 @@
+#include "classroom/results/classsheets.h"
 #include "cli/handlers.h"
-#include "i18n/contexts.h"
-#include "i18n/language.h"
-#include "classresults/classsheets.h"
-#include "lessons/lessoncheck.h"
-#include "lessons/lessonreader.h"
-#include "lessons/lessonrunner.h"
-#include "puzzles/puzzlecheck.h"
-#include "puzzles/tasksearch.h"
+#include "course/lessons/lessoncheck.h"
+#include "course/lessons/lessonreader.h"
+#include "course/lessons/lessonrunner.h"
+#include "course/puzzles/puzzlecheck.h"
+#include "course/puzzles/tasksearch.h"
+#include "support/i18n/contexts.h"
+#include "support/i18n/language.h"
 
 #include <QDir>
 #include <QEventLoop>

@@ -1,12 +1,12 @@
 // retrylab: the command line. The window is a separate program, so that this one starts without loading widgets.
 #include "cli/invocation.h"
 #include "cli/output.h"
-#include "files/typedpath.h"
-#include "i18n/contexts.h"
-#include "i18n/language.h"
-#include "labfile/labfile.h"
-#include "labfile/scratchfolder.h"
-#include "platform/console.h"
+#include "storage/labfile/labfile.h"
+#include "storage/labfile/scratchfolder.h"
+#include "support/files/typedpath.h"
+#include "support/i18n/contexts.h"
+#include "support/i18n/language.h"
+#include "support/platform/console.h"
 
 #include <QCoreApplication>
 #include <QDir>

@@ -5,13 +5,13 @@
 #include "cli/saverun.h"
 #include "cli/suggestion.h"
 #include "cli/textlayout.h"
-#include "design/designfile.h"
-#include "experiment/experimentfields.h"
-#include "files/typedpath.h"
-#include "i18n/contexts.h"
-#include "program/programcommand.h"
-#include "sheet/labsheets.h"
-#include "sheet/searchsheets.h"
+#include "export/sheet/labsheets.h"
+#include "export/sheet/searchsheets.h"
+#include "handlers/tracing/programcommand.h"
+#include "model/design/designfile.h"
+#include "model/experiment/experimentfields.h"
+#include "support/files/typedpath.h"
+#include "support/i18n/contexts.h"
 
 #include <QFile>
 #include <QFileInfo>

@@ -1,9 +1,9 @@
 #pragma once
 
 #include "cli/exitcode.h"
-#include "experiment/experiment.h"
-#include "labfile/rows.h"
-#include "sheet/sheet.h"
+#include "export/sheet/sheet.h"
+#include "model/experiment/experiment.h"
+#include "storage/labfile/rows.h"
 
 #include <optional>
 

@@ -1,9 +1,9 @@
 #include "cli/output.h"
 
-#include "files/atomicwrite.h"
-#include "files/typedpath.h"
-#include "i18n/contexts.h"
-#include "sheet/sheet.h"
+#include "export/sheet/sheet.h"
+#include "support/files/atomicwrite.h"
+#include "support/files/typedpath.h"
+#include "support/i18n/contexts.h"
 
 #include <cerrno>
 #include <cstdio>

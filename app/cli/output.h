@@ -1,7 +1,7 @@
 #pragma once
 
-#include "base/error.h"
 #include "cli/exitcode.h"
+#include "support/base/error.h"
 
 #include <QByteArray>
 

@@ -1,8 +1,8 @@
 #include "cli/handlers.h"
 #include "cli/progressline.h"
-#include "files/typedpath.h"
-#include "i18n/contexts.h"
-#include "sheet/powercutsheets.h"
+#include "export/sheet/powercutsheets.h"
+#include "support/files/typedpath.h"
+#include "support/i18n/contexts.h"
 
 #include <QDir>
 #include <QFileInfo>

@@ -1,13 +1,13 @@
 #include "cli/handlers.h"
 #include "cli/progressline.h"
 #include "cli/workfolder.h"
-#include "files/typedpath.h"
-#include "i18n/contexts.h"
-#include "program/junitreport.h"
-#include "program/newprogram.h"
-#include "program/programattack.h"
-#include "program/programsheet.h"
-#include "program/programtext.h"
+#include "handlers/checks/programattack.h"
+#include "handlers/report/junitreport.h"
+#include "handlers/report/programsheet.h"
+#include "handlers/report/programtext.h"
+#include "handlers/stages/newprogram.h"
+#include "support/files/typedpath.h"
+#include "support/i18n/contexts.h"
 
 #include <algorithm>
 

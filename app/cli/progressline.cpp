@@ -1,7 +1,7 @@
 #include "cli/progressline.h"
 
-#include "i18n/contexts.h"
-#include "sheet/sheet.h"
+#include "export/sheet/sheet.h"
+#include "support/i18n/contexts.h"
 
 #include <QElapsedTimer>
 #include <QLocale>

@@ -1,9 +1,9 @@
 #include "cli/handlers.h"
 #include "cli/saverun.h"
 #include "cli/scratchrun.h"
-#include "design/designfile.h"
-#include "history/reconciliation.h"
-#include "i18n/contexts.h"
+#include "model/design/designfile.h"
+#include "model/history/reconciliation.h"
+#include "support/i18n/contexts.h"
 
 namespace retrylab {
 

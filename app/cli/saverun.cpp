@@ -1,12 +1,12 @@
 #include "cli/saverun.h"
 
 #include "cli/handlers.h"
-#include "files/fileset.h"
-#include "files/typedpath.h"
-#include "history/masked.h"
-#include "i18n/contexts.h"
-#include "runfile/runfile.h"
-#include "webpage/webpage.h"
+#include "export/runfile/runfile.h"
+#include "export/webpage/webpage.h"
+#include "model/history/masked.h"
+#include "support/files/fileset.h"
+#include "support/files/typedpath.h"
+#include "support/i18n/contexts.h"
 
 #include <QFileInfo>
 

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "cli/options.h"
-#include "history/event.h"
+#include "model/history/event.h"
 
 namespace retrylab {
 

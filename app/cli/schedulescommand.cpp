@@ -1,13 +1,13 @@
-#include "checker/schedules.h"
 #include "cli/handlers.h"
 #include "cli/progressline.h"
 #include "cli/saverun.h"
 #include "cli/workfolder.h"
-#include "engine/batch.h"
-#include "i18n/contexts.h"
-#include "sheet/labsheets.h"
-#include "sheet/searchsheets.h"
-#include "sheet/story.h"
+#include "export/sheet/labsheets.h"
+#include "export/sheet/searchsheets.h"
+#include "export/sheet/story.h"
+#include "simulation/engine/batch.h"
+#include "simulation/search/schedules.h"
+#include "support/i18n/contexts.h"
 
 #include <QDir>
 #include <QEventLoop>

@@ -2,7 +2,7 @@
 
 #include "cli/options.h"
 #include "cli/workfolder.h"
-#include "engine/runexecutor.h"
+#include "simulation/engine/runexecutor.h"
 
 namespace retrylab {
 

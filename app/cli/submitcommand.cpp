@@ -1,8 +1,8 @@
 #include "cli/handlers.h"
 #include "cli/saverun.h"
 #include "cli/scratchrun.h"
-#include "i18n/contexts.h"
-#include "sheet/labsheets.h"
+#include "export/sheet/labsheets.h"
+#include "support/i18n/contexts.h"
 
 namespace retrylab {
 

@@ -1,6 +1,6 @@
 #include "cli/suggestion.h"
 
-#include "i18n/contexts.h"
+#include "support/i18n/contexts.h"
 
 #include <algorithm>
 #include <numeric>

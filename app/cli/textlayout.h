@@ -1,6 +1,6 @@
 #pragma once
 
-#include "sheet/sheet.h"
+#include "export/sheet/sheet.h"
 
 #include <QStringList>
 

@@ -3,10 +3,10 @@
 #include "cli/progressline.h"
 #include "cli/saverun.h"
 #include "cli/scratchrun.h"
-#include "i18n/contexts.h"
+#include "export/sheet/trafficsheet.h"
 #include "narration/headline.h"
 #include "narration/powercuttext.h"
-#include "sheet/trafficsheet.h"
+#include "support/i18n/contexts.h"
 
 #include <cmath>
 

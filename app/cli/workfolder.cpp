@@ -1,8 +1,8 @@
 #include "cli/workfolder.h"
 
 #include "cli/output.h"
-#include "files/writeerror.h"
-#include "i18n/contexts.h"
+#include "support/files/writeerror.h"
+#include "support/i18n/contexts.h"
 
 #include <QDir>
 #include <QFileInfo>

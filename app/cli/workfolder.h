@@ -1,7 +1,7 @@
 #pragma once
 
-#include "base/error.h"
-#include "labfile/scratchfolder.h"
+#include "storage/labfile/scratchfolder.h"
+#include "support/base/error.h"
 
 #include <memory>
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "history/cause.h"
+#include "model/history/cause.h"
 
 namespace retrylab {
 

@@ -1,6 +1,6 @@
 #include "narration/claim.h"
 
-#include "i18n/ordinal.h"
+#include "support/i18n/ordinal.h"
 
 #include <QCoreApplication>
 

@@ -1,6 +1,6 @@
 #include "narration/commitphases.h"
 
-#include "durability/syncstate.h"
+#include "storage/durability/syncstate.h"
 
 #include <QCoreApplication>
 

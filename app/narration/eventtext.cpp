@@ -1,9 +1,9 @@
 #include "narration/eventtext.h"
 
-#include "i18n/duration.h"
-#include "i18n/ordinal.h"
 #include "narration/queuetext.h"
-#include "platform/death.h"
+#include "support/i18n/duration.h"
+#include "support/i18n/ordinal.h"
+#include "support/platform/death.h"
 
 #include <QCoreApplication>
 

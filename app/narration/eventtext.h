@@ -1,6 +1,6 @@
 #pragma once
 
-#include "history/event.h"
+#include "model/history/event.h"
 
 // Descriptions of single events, in the current language.
 namespace retrylab {

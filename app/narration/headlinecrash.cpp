@@ -1,7 +1,7 @@
 // The headline for a crash, from the analysis in Moment::Kill, and the question that follows it.
-#include "i18n/duration.h"
 #include "narration/headlineparts.h"
 #include "narration/powercuttext.h"
+#include "support/i18n/duration.h"
 
 #include <algorithm>
 

@@ -1,7 +1,7 @@
 // The headline of a traffic run. It states the counts, because single events pass too quickly to be read.
 #include "narration/headlineparts.h"
 
-#include "history/trafficscore.h"
+#include "model/history/trafficscore.h"
 
 namespace retrylab {
 

@@ -1,7 +1,7 @@
 // The headline for the end of a run.
 #include "narration/headlineparts.h"
 
-#include "history/runfacts.h"
+#include "model/history/runfacts.h"
 #include "narration/causetext.h"
 #include "narration/powercuttext.h"
 

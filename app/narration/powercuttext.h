@@ -1,7 +1,7 @@
 #pragma once
 
 // The texts about the outcomes of a simulated power cut, in the current language.
-#include "history/moment.h"
+#include "model/history/moment.h"
 
 namespace retrylab {
 

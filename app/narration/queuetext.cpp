@@ -1,8 +1,8 @@
 #include "narration/queuetext.h"
 
-#include "i18n/duration.h"
-#include "i18n/ordinal.h"
-#include "platform/death.h"
+#include "support/i18n/duration.h"
+#include "support/i18n/ordinal.h"
+#include "support/platform/death.h"
 
 #include <QCoreApplication>
 

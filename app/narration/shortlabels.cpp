@@ -1,8 +1,8 @@
 #include "narration/shortlabels.h"
 
-#include "i18n/contexts.h"
-#include "i18n/ordinal.h"
-#include "platform/death.h"
+#include "support/i18n/contexts.h"
+#include "support/i18n/ordinal.h"
+#include "support/platform/death.h"
 
 #include <tuple>
 

@@ -1,9 +1,9 @@
 #include "narration/tracealignment.h"
 
-#include "history/eventkinds.h"
-#include "history/masked.h"
-#include "i18n/contexts.h"
+#include "model/history/eventkinds.h"
+#include "model/history/masked.h"
 #include "narration/eventtext.h"
+#include "support/i18n/contexts.h"
 
 #include <algorithm>
 #include <tuple>

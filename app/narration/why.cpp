@@ -1,7 +1,7 @@
 #include "narration/why.h"
 
-#include "history/runfacts.h"
-#include "history/trafficscore.h"
+#include "model/history/runfacts.h"
+#include "model/history/trafficscore.h"
 #include "narration/eventtext.h"
 #include "narration/powercuttext.h"
 #include "narration/queuetext.h"

@@ -1,7 +1,7 @@
 // The explanation of the final outcome.
 #include "narration/why.h"
 
-#include "history/runfacts.h"
+#include "model/history/runfacts.h"
 #include "narration/causetext.h"
 
 #include <algorithm>

@@ -15,7 +15,7 @@ function el(tag, properties, ...children) {
     return element;
 }
 
-// Restore the fields that a moment shares with the previous one (see app/webpage/pagedata.h).
+// Restore the fields that a moment shares with the previous one (see app/export/webpage/pagedata.h).
 for (const run of Object.values(languages).flatMap(language => language.runs)) {
     const fields = [];
     run.moments = run.moments.map(changed => {

@@ -1,5 +1,5 @@
 'use strict';
-// Looks up the state of a run after some of its events. app/webpage/pagestates.h describes the data.
+// Looks up the state of a run after some of its events. app/export/webpage/pagestates.h describes the data.
 
 const {languages, states} = JSON.parse(document.getElementById('display').textContent);
 const runs = JSON.parse(document.querySelector('[id^=retrylab-runs-]').textContent).runs
@@ -8,7 +8,7 @@ const runs = JSON.parse(document.querySelector('[id^=retrylab-runs-]').textConte
 /// The state of the worker of an event, after that event. Undefined if the event has no worker.
 const workerAfter = (run, event) => states.workerStates[states.runs[run].workerAfter[event]];
 
-/// The storage layers after the first count events, if the run shows them. app/webpage/pagedata.h describes them.
+/// The storage layers after the first count events, if the run shows them. app/export/webpage/pagedata.h describes them.
 const storageAt = ({storage = []}, count) => (storage.filter(([at]) => at <= count).pop() || [])[1];
 
 /// The tables after the first count events. Uncommitted rows come last, by worker.

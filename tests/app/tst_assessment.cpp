@@ -1,9 +1,9 @@
-#include "lessons/finding.h"
+#include "course/lessons/finding.h"
+#include "export/webpage/pagedata.h"
 #include "narration/headline.h"
 #include "narration/why.h"
 #include "support/labtest.h"
 #include "support/terminal.h"
-#include "webpage/pagedata.h"
 
 #include <QJsonArray>
 #include <QJsonObject>

@@ -1,5 +1,5 @@
-#include "checker/attack.h"
-#include "checker/coverage.h"
+#include "simulation/search/attack.h"
+#include "simulation/search/coverage.h"
 #include "support/labtest.h"
 
 #include <QDir>

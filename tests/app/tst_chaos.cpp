@@ -1,5 +1,5 @@
 // Kills by chance: nothing wrong with the right designs, the fault of every wrong one found, the same from the same seed.
-#include "checker/chaos.h"
+#include "simulation/search/chaos.h"
 #include "support/labtest.h"
 
 #include <QDir>

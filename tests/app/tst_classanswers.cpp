@@ -1,6 +1,6 @@
-#include "classresults/classsheets.h"
-#include "lessons/lessonreader.h"
-#include "progress/report.h"
+#include "classroom/results/classsheets.h"
+#include "course/lessons/lessonreader.h"
+#include "course/progress/report.h"
 #include "support/labtest.h"
 #include "support/terminal.h"
 

@@ -1,5 +1,5 @@
-#include "design/designfile.h"
-#include "files/typedpath.h"
+#include "model/design/designfile.h"
+#include "support/files/typedpath.h"
 #include "support/labtest.h"
 #include "support/terminal.h"
 

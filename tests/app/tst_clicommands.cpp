@@ -1,4 +1,4 @@
-#include "runfile/runfile.h"
+#include "export/runfile/runfile.h"
 #include "support/labtest.h"
 #include "support/terminal.h"
 

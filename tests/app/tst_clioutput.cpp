@@ -1,4 +1,4 @@
-#include "sheet/sheet.h"
+#include "export/sheet/sheet.h"
 #include "support/labtest.h"
 #include "support/terminal.h"
 

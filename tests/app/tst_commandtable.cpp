@@ -2,7 +2,7 @@
 #include "cli/invocation.h"
 #include "cli/suggestion.h"
 #include "cli/textlayout.h"
-#include "i18n/language.h"
+#include "support/i18n/language.h"
 #include "support/labtest.h"
 #include "support/terminal.h"
 

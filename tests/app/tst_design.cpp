@@ -1,5 +1,5 @@
-#include "design/design.h"
-#include "design/verdict.h"
+#include "model/design/design.h"
+#include "model/design/verdict.h"
 #include "support/labtest.h"
 
 #include <QJsonArray>

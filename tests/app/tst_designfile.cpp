@@ -1,4 +1,4 @@
-#include "design/designfile.h"
+#include "model/design/designfile.h"
 #include "support/labtest.h"
 #include "support/terminal.h"
 

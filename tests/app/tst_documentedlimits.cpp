@@ -1,13 +1,13 @@
 // Goes through the table of limits in formats.md. Each refusal must name its limit.
-#include "design/designfile.h"
-#include "lessons/lessonreader.h"
-#include "progress/handin.h"
-#include "runfile/runfile.h"
+#include "course/lessons/lessonreader.h"
+#include "course/progress/handin.h"
+#include "export/runfile/runfile.h"
+#include "export/webpage/webpage.h"
+#include "model/design/designfile.h"
+#include "simulation/worker/protocol.h"
 #include "support/labtest.h"
 #include "support/storedfiles.h"
 #include "support/terminal.h"
-#include "webpage/webpage.h"
-#include "worker/protocol.h"
 
 #include <QDir>
 #include <QJsonDocument>

@@ -1,7 +1,7 @@
-#include "labfile/recordingvfs.h"
-#include "durability/recovery.h"
-#include "durability/workload.h"
-#include "labfile/labfile.h"
+#include "storage/durability/recovery.h"
+#include "storage/durability/workload.h"
+#include "storage/labfile/labfile.h"
+#include "storage/labfile/recordingvfs.h"
 #include "support/labtest.h"
 
 #include <QCoreApplication>

@@ -1,7 +1,7 @@
-#include "engine/clients.h"
-#include "engine/decisionlog.h"
-#include "engine/network.h"
-#include "engine/watchdog.h"
+#include "simulation/engine/clients.h"
+#include "simulation/engine/decisionlog.h"
+#include "simulation/engine/network.h"
+#include "simulation/engine/watchdog.h"
 #include "support/labtest.h"
 
 using namespace retrylab;

@@ -1,8 +1,8 @@
 // An export is all or nothing, and a failed one names its cause.
-#include "files/fileset.h"
-#include "lessons/lessonreader.h"
-#include "runfile/runfile.h"
+#include "course/lessons/lessonreader.h"
+#include "export/runfile/runfile.h"
 #include "support/disktrouble.h"
+#include "support/files/fileset.h"
 #include "support/foldercontents.h"
 #include "support/labtest.h"
 #include "support/ordinaryuser.h"

@@ -1,5 +1,5 @@
 #include "narration/eventtext.h"
-#include "lab/lab.h"
+#include "simulation/lab/lab.h"
 #include "support/labtest.h"
 #include "support/ordinaryuser.h"
 #include "support/terminal.h"

@@ -1,7 +1,7 @@
-#include "checker/attack.h"
-#include "experiment/designadvice.h"
-#include "labfile/labfile.h"
+#include "model/experiment/designadvice.h"
 #include "narration/why.h"
+#include "simulation/search/attack.h"
+#include "storage/labfile/labfile.h"
 #include "support/history.h"
 #include "support/labtest.h"
 

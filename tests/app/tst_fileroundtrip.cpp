@@ -1,6 +1,6 @@
 // Generated designs, lab files, services files and lessons are read back with every field unchanged.
-#include "design/designfile.h"
-#include "lessons/lessonreader.h"
+#include "course/lessons/lessonreader.h"
+#include "model/design/designfile.h"
 #include "support/generator.h"
 #include "support/labtest.h"
 #include "support/storedfiles.h"

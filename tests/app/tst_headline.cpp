@@ -1,7 +1,7 @@
-#include "experiment/retention.h"
-#include "lab/lab.h"
+#include "model/experiment/retention.h"
 #include "narration/headline.h"
 #include "narration/subject.h"
+#include "simulation/lab/lab.h"
 #include "support/answerfirst.h"
 #include "support/labtest.h"
 

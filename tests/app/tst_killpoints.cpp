@@ -1,7 +1,7 @@
 #include "narration/eventtext.h"
 #include "narration/why.h"
-#include "platform/death.h"
 #include "support/labtest.h"
+#include "support/platform/death.h"
 #include "support/theory.h"
 
 

@@ -1,8 +1,8 @@
-#include "labfile/diskfiles.h"
-#include "labfile/observer.h"
+#include "storage/labfile/diskfiles.h"
+#include "storage/labfile/observer.h"
 #include "support/labtest.h"
-#include "support/terminal.h"
 #include "support/ordinaryuser.h"
+#include "support/terminal.h"
 
 #include <QProcess>
 #include <QSqlQuery>

@@ -1,7 +1,7 @@
-#include "lessons/lesson.h"
-#include "lessons/runschema.h"
+#include "course/lessons/lesson.h"
+#include "course/lessons/runschema.h"
+#include "simulation/worker/statements.h"
 #include "support/labtest.h"
-#include "worker/statements.h"
 
 #include <QSqlDatabase>
 #include <QSqlError>

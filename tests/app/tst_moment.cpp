@@ -1,4 +1,4 @@
-#include "history/moment.h"
+#include "model/history/moment.h"
 #include "narration/eventtext.h"
 #include "narration/why.h"
 #include "support/labtest.h"

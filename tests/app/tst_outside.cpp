@@ -1,7 +1,7 @@
-#include "outside/outsidefile.h"
+#include "simulation/worker/workerprocess.h"
+#include "storage/services/outsidefile.h"
 #include "support/labtest.h"
 #include "support/terminal.h"
-#include "worker/workerprocess.h"
 
 #include <QDir>
 #include <QFile>

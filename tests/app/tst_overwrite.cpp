@@ -1,7 +1,7 @@
 // Output never replaces an input file or a database.
-#include "design/designfile.h"
-#include "files/atomicwrite.h"
-#include "runfile/runfile.h"
+#include "export/runfile/runfile.h"
+#include "model/design/designfile.h"
+#include "support/files/atomicwrite.h"
 #include "support/labtest.h"
 #include "support/storedfiles.h"
 #include "support/terminal.h"

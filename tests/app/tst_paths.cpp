@@ -1,5 +1,5 @@
-#include "platform/nativepath.h"
 #include "support/labtest.h"
+#include "support/platform/nativepath.h"
 
 #include <QDir>
 

@@ -1,4 +1,4 @@
-#include "checker/levelgrid.h"
+#include "simulation/search/levelgrid.h"
 #include "support/labtest.h"
 #include "support/terminal.h"
 

@@ -1,5 +1,5 @@
-#include "program/newprogram.h"
-#include "program/replyreader.h"
+#include "handlers/checks/replyreader.h"
+#include "handlers/stages/newprogram.h"
 #include "support/labtest.h"
 #include "support/nodesetup.h"
 #include "support/programtest.h"

@@ -1,4 +1,4 @@
-#include "files/atomicwrite.h"
+#include "support/files/atomicwrite.h"
 #include "support/labtest.h"
 #include "support/programtest.h"
 

@@ -1,4 +1,4 @@
-#include "program/disktrace.h"
+#include "handlers/checks/disktrace.h"
 #include "support/labtest.h"
 #include "support/programtest.h"
 #include "support/terminal.h"

@@ -1,5 +1,5 @@
-#include "files/atomicwrite.h"
-#include "program/newprogram.h"
+#include "handlers/stages/newprogram.h"
+#include "support/files/atomicwrite.h"
 #include "support/labtest.h"
 #include "support/nodesetup.h"
 #include "support/programtest.h"

@@ -1,9 +1,9 @@
-#include "lessons/lessonreader.h"
-#include "program/historyshrinker.h"
-#include "program/programreport.h"
-#include "program/specification.h"
-#include "program/textvariants.h"
-#include "program/failuretext.h"
+#include "course/lessons/lessonreader.h"
+#include "handlers/checks/historyshrinker.h"
+#include "handlers/checks/programreport.h"
+#include "handlers/checks/specification.h"
+#include "handlers/checks/textvariants.h"
+#include "handlers/report/failuretext.h"
 #include "support/testprogram.h"
 
 #include <QRegularExpression>

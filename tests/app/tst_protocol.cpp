@@ -1,6 +1,6 @@
+#include "simulation/worker/protocol.h"
+#include "simulation/worker/workerprocess.h"
 #include "support/labtest.h"
-#include "worker/protocol.h"
-#include "worker/workerprocess.h"
 
 #include <QProcess>
 #include <QSignalSpy>

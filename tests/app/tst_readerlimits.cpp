@@ -1,12 +1,12 @@
 // Damaged, oversized and re-encoded input: it either works or is refused with the cause.
-#include "files/textfile.h"
-#include "lessons/lessonreader.h"
-#include "lessons/markdown.h"
+#include "course/lessons/lessonreader.h"
+#include "course/lessons/markdown.h"
+#include "export/webpage/webpage.h"
 #include "narration/why.h"
+#include "support/files/textfile.h"
 #include "support/labtest.h"
 #include "support/storedfiles.h"
 #include "support/terminal.h"
-#include "webpage/webpage.h"
 
 #include <QProcess>
 

@@ -1,8 +1,8 @@
-#include "lessons/grading.h"
-#include "lessons/lessonreader.h"
-#include "lessons/lessonrunner.h"
-#include "lessons/repairrules.h"
-#include "lessons/tasks.h"
+#include "course/lessons/grading.h"
+#include "course/lessons/lessonreader.h"
+#include "course/lessons/lessonrunner.h"
+#include "course/lessons/repairrules.h"
+#include "course/lessons/tasks.h"
 #include "support/labtest.h"
 
 #include <QEventLoop>

@@ -1,5 +1,5 @@
-#include "engine/replayer.h"
 #include "narration/eventtext.h"
+#include "simulation/engine/replayer.h"
 #include "support/answerfirst.h"
 #include "support/labtest.h"
 

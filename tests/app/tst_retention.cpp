@@ -1,6 +1,6 @@
-#include "experiment/retention.h"
-#include "history/reconciliation.h"
-#include "i18n/duration.h"
+#include "model/experiment/retention.h"
+#include "model/history/reconciliation.h"
+#include "support/i18n/duration.h"
 #include "support/labtest.h"
 
 #include <QSet>

@@ -1,4 +1,4 @@
-#include "engine/runexecutor.h"
+#include "simulation/engine/runexecutor.h"
 #include "support/labtest.h"
 
 #include <QDir>

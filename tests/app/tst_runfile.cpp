@@ -1,9 +1,9 @@
 // Runs as files: what was kept is what is seen again.
+#include "export/runfile/runfile.h"
+#include "export/runfile/runjson.h"
 #include "narration/eventtext.h"
 #include "narration/headline.h"
 #include "narration/why.h"
-#include "runfile/runfile.h"
-#include "runfile/runjson.h"
 #include "support/answerfirst.h"
 #include "support/labtest.h"
 

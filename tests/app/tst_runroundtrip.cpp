@@ -1,8 +1,8 @@
 // Generated runs come back from run files and web pages with every field unchanged.
-#include "runfile/runfile.h"
+#include "export/runfile/runfile.h"
+#include "export/webpage/webpage.h"
 #include "support/generator.h"
 #include "support/labtest.h"
-#include "webpage/webpage.h"
 
 #include <tuple>
 

@@ -1,8 +1,8 @@
-#include "engine/replayer.h"
-#include "i18n/language.h"
-#include "lecture/scenario.h"
-#include "lecture/slide.h"
+#include "export/lecture/scenario.h"
+#include "export/lecture/slide.h"
 #include "narration/keymoments.h"
+#include "simulation/engine/replayer.h"
+#include "support/i18n/language.h"
 #include "support/samplelecture.h"
 
 #include <QSet>

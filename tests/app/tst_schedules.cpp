@@ -1,4 +1,4 @@
-#include "checker/schedules.h"
+#include "simulation/search/schedules.h"
 #include "support/labtest.h"
 
 #include <QDir>

@@ -1,4 +1,4 @@
-#include "checker/searchoutcome.h"
+#include "simulation/search/searchoutcome.h"
 #include "support/labtest.h"
 
 using namespace retrylab;

@@ -1,4 +1,4 @@
-#include "lab/lab.h"
+#include "simulation/lab/lab.h"
 #include "support/labtest.h"
 
 #include <QDirIterator>

@@ -1,11 +1,11 @@
-#include "i18n/language.h"
-#include "lecture/lecturenotes.h"
-#include "lecture/scenario.h"
-#include "lecture/settingstext.h"
-#include "lecture/slide.h"
+#include "export/lecture/lecturenotes.h"
+#include "export/lecture/scenario.h"
+#include "export/lecture/settingstext.h"
+#include "export/lecture/slide.h"
+#include "export/webpage/webpage.h"
 #include "narration/prediction.h"
+#include "support/i18n/language.h"
 #include "support/samplelecture.h"
-#include "webpage/webpage.h"
 
 #include <QRegularExpression>
 

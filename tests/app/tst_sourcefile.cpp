@@ -1,8 +1,8 @@
-#include "coding/externaleditor.h"
-#include "coding/sourcefile.h"
-#include "coding/sourcetext.h"
-#include "platform/codepage.h"
+#include "handlers/stages/externaleditor.h"
+#include "handlers/stages/sourcefile.h"
+#include "handlers/stages/sourcetext.h"
 #include "support/labtest.h"
+#include "support/platform/codepage.h"
 
 #include <QDir>
 #include <QFile>

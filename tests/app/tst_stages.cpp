@@ -1,4 +1,4 @@
-#include "coding/handlertest.h"
+#include "handlers/stages/handlertest.h"
 #include "support/labtest.h"
 #include "support/programtest.h"
 #include "support/sample.h"

@@ -1,5 +1,5 @@
 // The step table: each property holds for exactly the expected steps.
-#include "design/step.h"
+#include "model/design/step.h"
 #include "support/labtest.h"
 
 using namespace retrylab;

@@ -1,5 +1,5 @@
 // Options mean the same before and after a subcommand, and their values are passed on unchanged.
-#include "runfile/runfile.h"
+#include "export/runfile/runfile.h"
 #include "support/labtest.h"
 #include "support/terminal.h"
 

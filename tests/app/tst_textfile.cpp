@@ -1,7 +1,7 @@
-#include "design/designfile.h"
-#include "files/textfile.h"
-#include "lessons/markdown.h"
-#include "lessons/prose.h"
+#include "course/lessons/markdown.h"
+#include "course/lessons/prose.h"
+#include "model/design/designfile.h"
+#include "support/files/textfile.h"
 #include "support/labtest.h"
 
 #include <QStringConverter>

@@ -1,4 +1,4 @@
-#include "i18n/language.h"
+#include "support/i18n/language.h"
 #include "support/labtest.h"
 
 #include <QDirIterator>

@@ -1,14 +1,14 @@
-#include "design/designfile.h"
-#include "files/atomicwrite.h"
-#include "labfile/diskstate.h"
-#include "classresults/classroom.h"
-#include "lessons/lessonreader.h"
-#include "progress/progress.h"
+#include "classroom/results/classroom.h"
+#include "course/lessons/lessonreader.h"
+#include "course/progress/progress.h"
+#include "model/design/designfile.h"
 #include "narration/why.h"
+#include "simulation/worker/workerprocess.h"
+#include "storage/labfile/diskstate.h"
+#include "support/files/atomicwrite.h"
 #include "support/labtest.h"
 #include "support/ordinaryuser.h"
 #include "support/terminal.h"
-#include "worker/workerprocess.h"
 
 #include <QDir>
 #include <QFile>

@@ -1,8 +1,8 @@
-#include "checker/attack.h"
-#include "experiment/tellinggap.h"
-#include "history/runfacts.h"
+#include "model/experiment/tellinggap.h"
+#include "model/history/runfacts.h"
 #include "narration/killpointresults.h"
 #include "narration/why.h"
+#include "simulation/search/attack.h"
 #include "support/labtest.h"
 #include "support/terminal.h"
 

@@ -1,8 +1,8 @@
-#include "code/savedprogram.h"
-#include "design/designfile.h"
-#include "experiment/savedexperiment.h"
-#include "lessons/grading.h"
-#include "runfile/runfile.h"
+#include "course/lessons/grading.h"
+#include "export/codegen/savedprogram.h"
+#include "export/runfile/runfile.h"
+#include "model/design/designfile.h"
+#include "model/experiment/savedexperiment.h"
 #include "support/labtest.h"
 
 #include <QJsonArray>

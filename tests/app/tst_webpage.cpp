@@ -1,11 +1,11 @@
 // Runs as a web page: the same as in the app, in a browser.
-#include "history/moment.h"
-#include "runfile/runfile.h"
-#include "sheet/labsheets.h"
+#include "export/runfile/runfile.h"
+#include "export/sheet/labsheets.h"
+#include "export/webpage/webpage.h"
+#include "model/history/moment.h"
 #include "support/answerfirst.h"
 #include "support/labtest.h"
 #include "support/terminal.h"
-#include "webpage/webpage.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>

@@ -1,4 +1,4 @@
-#include "experiment/retention.h"
+#include "model/experiment/retention.h"
 #include "narration/eventtext.h"
 #include "narration/subject.h"
 #include "narration/why.h"

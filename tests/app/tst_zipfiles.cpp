@@ -1,4 +1,4 @@
-#include "classresults/classfiles.h"
+#include "classroom/results/classfiles.h"
 #include "support/labtest.h"
 #include "support/zipwriter.h"
 

@@ -1,7 +1,7 @@
 // retrylab-bench: the figures that are promised, measured here and now, each beside what it is compared with.
-#include "engine/replayer.h"
 #include "figures.h"
 #include "run/labsession.h"
+#include "simulation/engine/replayer.h"
 #include "support/labtest.h"
 #include "workers.h"
 

@@ -1,7 +1,7 @@
 // What a whole class has handed in, read by the command line program: every lesson answered, in all three kinds of file.
+#include "course/lessons/lessonreader.h"
+#include "course/progress/handin.h"
 #include "figures.h"
-#include "progress/handin.h"
-#include "lessons/lessonreader.h"
 #include "lessonspage/lessonreport.h"
 #include "support/zipwriter.h"
 

@@ -1,11 +1,11 @@
 // Times the grading of a class: half correct handlers, and half the sample programs and the starter. Run it on a quiet machine.
 //   retrylab-bench-grade [HANDLERS]
+#include "classroom/grading/feedbackfolder.h"
+#include "classroom/grading/feedbackpage.h"
+#include "classroom/grading/grader.h"
+#include "classroom/grading/submissionreader.h"
 #include "figures.h"
-#include "grading/feedbackfolder.h"
-#include "grading/feedbackpage.h"
-#include "grading/grader.h"
-#include "grading/submissionreader.h"
-#include "program/programstage.h"
+#include "handlers/checks/programstage.h"
 
 #include <QCoreApplication>
 #include <QDir>

@@ -1,7 +1,7 @@
 // 200 clients with 50 requests each through the real window, at full speed: how fast, how fluid, how much memory.
 #include "figures.h"
-#include "lab/lab.h"
 #include "killpage/labview.h"
+#include "simulation/lab/lab.h"
 #include "support/labtest.h"
 #include "window/mainwindow.h"
 #include "window/runcontrols.h"

@@ -1,11 +1,11 @@
 // Speed of the power-cut simulator; measured here and nowhere in the tests. Give it a quiet machine.
 //   bench_powercut [FOLDER]    FOLDER: where files are written and commits timed; else the temporary folder.
 
-#include "durability/leveltable.h"
-#include "durability/memoryvfs.h"
-#include "durability/statespace.h"
-#include "durability/workload.h"
-#include "labfile/labfile.h"
+#include "storage/durability/leveltable.h"
+#include "storage/durability/memoryvfs.h"
+#include "storage/durability/statespace.h"
+#include "storage/durability/workload.h"
+#include "storage/labfile/labfile.h"
 
 #include <QCoreApplication>
 #include <QDir>

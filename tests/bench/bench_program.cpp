@@ -1,7 +1,7 @@
 // Times the program checker on the chapter's submit() in Python. Run it on a quiet machine.
 //   retrylab-bench-program [RUNS]
 #include "figures.h"
-#include "program/programattack.h"
+#include "handlers/checks/programattack.h"
 
 #include <QCoreApplication>
 #include <QElapsedTimer>

@@ -1,8 +1,8 @@
 // How long a move or an undo takes in each built-in break task, from the click to the repainted view.
+#include "course/lessons/lessonreader.h"
 #include "figures.h"
-#include "lessons/lessonreader.h"
 #include "lessonspage/puzzleview.h"
-#include "worker/workerpool.h"
+#include "simulation/worker/workerpool.h"
 
 #include <QApplication>
 #include <QEventLoop>

@@ -1,10 +1,10 @@
 // A lab file with 1,000,000 jobs and records that another program goes on writing, in the real window; and the timelines
 // of runs with many clients.
 #include "figures.h"
-#include "labfile/labfile.h"
 #include "rawfile.h"
-#include "timeline/timelineview.h"
+#include "storage/labfile/labfile.h"
 #include "support/labtest.h"
+#include "timeline/timelineview.h"
 #include "window/mainwindow.h"
 
 #include <QApplication>

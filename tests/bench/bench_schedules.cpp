@@ -1,7 +1,7 @@
 // Schedules a second, and how long it takes to attack a design to its end; measured here and nowhere in the tests. Give it
 // a quiet machine.
 //   retrylab-bench-schedules [ROUNDS]
-#include "checker/attack.h"
+#include "simulation/search/attack.h"
 
 #include <QCoreApplication>
 #include <QElapsedTimer>

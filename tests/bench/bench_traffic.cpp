@@ -1,6 +1,6 @@
 // Live traffic in the real window at unlimited speed: one-commit, five clients, WAL with NORMAL, no kills.
 #include "figures.h"
-#include "history/trafficscore.h"
+#include "model/history/trafficscore.h"
 #include "trafficwindow.h"
 #include "window/runcontrols.h"
 

@@ -1,5 +1,5 @@
 // Saves the frames of the README's animation in the current folder; see resources/pictures/update.sh.
-#include "history/trafficscore.h"
+#include "model/history/trafficscore.h"
 #include "trafficwindow.h"
 #include "window/speedmenu.h"
 

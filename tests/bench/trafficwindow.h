@@ -1,7 +1,7 @@
 #pragma once
 
-#include "experiment/clientmode.h"
 #include "killpage/labview.h"
+#include "model/experiment/clientmode.h"
 #include "window/mainwindow.h"
 
 #include <QApplication>

@@ -1,10 +1,10 @@
 #include "workers.h"
 
 #include "figures.h"
-#include "labfile/labfile.h"
 #include "rawfile.h"
-#include "worker/interpreter.h"
-#include "worker/workerpool.h"
+#include "simulation/worker/interpreter.h"
+#include "simulation/worker/workerpool.h"
+#include "storage/labfile/labfile.h"
 
 #include <QElapsedTimer>
 #include <QEventLoop>

@@ -1,8 +1,8 @@
 #include "fuzz/mutation.h"
 #include "fuzz/readers.h"
-#include "labfile/labfile.h"
-#include "worker/interpreter.h"
-#include "worker/service.h"
+#include "simulation/worker/interpreter.h"
+#include "simulation/worker/service.h"
+#include "storage/labfile/labfile.h"
 
 #include <QCoreApplication>
 #include <QJsonDocument>

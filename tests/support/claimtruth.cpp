@@ -1,7 +1,7 @@
 // A test oracle: the condition under which each sentence of an explanation is true.
 #include "support/history.h"
 
-#include "design/design.h"
+#include "model/design/design.h"
 #include "narration/eventtext.h"
 
 #include <QJsonDocument>

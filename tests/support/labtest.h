@@ -1,6 +1,6 @@
 #pragma once
 
-#include "engine/run.h"
+#include "simulation/engine/run.h"
 #include "support/testprogram.h"
 
 #include <QCoreApplication>

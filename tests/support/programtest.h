@@ -1,8 +1,8 @@
 #pragma once
 
-#include "program/failuretext.h"
-#include "program/programattack.h"
-#include "program/programtext.h"
+#include "handlers/checks/programattack.h"
+#include "handlers/report/failuretext.h"
+#include "handlers/report/programtext.h"
 
 #include <QProcess>
 #include <QTemporaryDir>

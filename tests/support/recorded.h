@@ -1,6 +1,6 @@
 #pragma once
 
-#include "durability/workload.h"
+#include "storage/durability/workload.h"
 
 #include <QtGlobal>
 

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "history/masked.h"
-#include "runfile/runfile.h"
+#include "export/runfile/runfile.h"
+#include "model/history/masked.h"
 #include "support/labtest.h"
 
 namespace retrylab {

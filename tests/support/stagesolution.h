@@ -1,6 +1,6 @@
 #pragma once
 
-#include "coding/stagetext.h"
+#include "handlers/stages/stagetext.h"
 
 namespace retrylab {
 

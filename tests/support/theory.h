@@ -1,8 +1,8 @@
 #pragma once
 
-#include "design/request.h"
-#include "design/verdict.h"
-#include "labfile/rows.h"
+#include "model/design/request.h"
+#include "model/design/verdict.h"
+#include "storage/labfile/rows.h"
 
 #include <QMap>
 

@@ -1,6 +1,6 @@
 #include "support/trafficcount.h"
 
-#include "engine/run.h"
+#include "simulation/engine/run.h"
 #include "support/terminal.h"
 
 #include <QFileInfo>

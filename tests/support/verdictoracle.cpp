@@ -1,6 +1,6 @@
 #include "support/verdictoracle.h"
 
-#include "engine/run.h"
+#include "simulation/engine/run.h"
 
 #include <QFileInfo>
 #include <QRegularExpression>

@@ -10,7 +10,7 @@
 #include "explanation/headlinebar.h"
 #include "explanation/storypanel.h"
 #include "explanation/whypanel.h"
-#include "sheet/searchsheets.h"
+#include "export/sheet/searchsheets.h"
 #include "widgets/card.h"
 #include "widgets/pagesplitter.h"
 #include "widgets/theme.h"

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "checker/coverage.h"
+#include "simulation/search/coverage.h"
 
 #include <QWidget>
 

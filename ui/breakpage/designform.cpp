@@ -1,6 +1,6 @@
 #include "breakpage/designform.h"
 
-#include "design/designfile.h"
+#include "model/design/designfile.h"
 #include "widgets/designlist.h"
 
 #include <QCheckBox>

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "breakpage/designstore.h"
-#include "design/design.h"
+#include "model/design/design.h"
 
 #include <QObject>
 #include <QUndoStack>

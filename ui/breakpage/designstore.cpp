@@ -1,7 +1,7 @@
 #include "breakpage/designstore.h"
 
-#include "design/designfile.h"
-#include "files/settingsfile.h"
+#include "model/design/designfile.h"
+#include "support/files/settingsfile.h"
 
 #include <QDir>
 #include <QJsonDocument>

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "checker/searchoutcome.h"
 #include "search/sharelist.h"
+#include "simulation/search/searchoutcome.h"
 
 namespace retrylab {
 

@@ -1,6 +1,6 @@
 #include "codingpage/checklistview.h"
 
-#include "program/programtext.h"
+#include "handlers/report/programtext.h"
 #include "widgets/theme.h"
 
 #include <QEvent>

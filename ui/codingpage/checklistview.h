@@ -1,6 +1,6 @@
 #pragma once
 
-#include "program/programreport.h"
+#include "handlers/checks/programreport.h"
 
 #include <QSplitter>
 

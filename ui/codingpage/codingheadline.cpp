@@ -1,8 +1,8 @@
 #include "codingpage/codingheadline.h"
 
-#include "coding/stagetext.h"
-#include "program/failureheadline.h"
-#include "program/programtext.h"
+#include "handlers/report/failureheadline.h"
+#include "handlers/report/programtext.h"
+#include "handlers/stages/stagetext.h"
 
 #include <QCoreApplication>
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "coding/handlertest.h"
+#include "handlers/stages/handlertest.h"
 
 namespace retrylab {
 

@@ -1,6 +1,5 @@
 #include "codingpage/codingpage.h"
 
-#include "coding/stagetext.h"
 #include "codingpage/chipbutton.h"
 #include "codingpage/codeeditor.h"
 #include "codingpage/codingbanner.h"
@@ -11,8 +10,9 @@
 #include "codingpage/stagebar.h"
 #include "codingpage/taskview.h"
 #include "codingpage/testrunner.h"
-#include "program/pythonfinder.h"
-#include "program/survivedhistory.h"
+#include "handlers/report/survivedhistory.h"
+#include "handlers/stages/stagetext.h"
+#include "handlers/tracing/pythonfinder.h"
 #include "widgets/elidedlabel.h"
 #include "widgets/style.h"
 

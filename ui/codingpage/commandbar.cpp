@@ -1,8 +1,8 @@
 #include "codingpage/commandbar.h"
 
-#include "files/typedpath.h"
-#include "program/programcommand.h"
+#include "handlers/tracing/programcommand.h"
 #include "run/backgroundtask.h"
+#include "support/files/typedpath.h"
 
 #include <QCheckBox>
 #include <QEvent>

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "program/newprogram.h"
+#include "handlers/stages/newprogram.h"
 
 #include <QWidget>
 

@@ -1,7 +1,7 @@
 #include "codingpage/coursepane.h"
 
-#include "coding/stagetext.h"
 #include "codingpage/codeeditor.h"
+#include "handlers/stages/stagetext.h"
 
 #include <QEvent>
 

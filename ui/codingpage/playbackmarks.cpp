@@ -1,6 +1,6 @@
 #include "codingpage/playbackmarks.h"
 
-#include "program/playback.h"
+#include "handlers/report/playback.h"
 
 #include <QCoreApplication>
 #include <QFileInfo>

@@ -1,7 +1,7 @@
 #include "codingpage/playbacktables.h"
 
-#include "design/request.h"
-#include "program/playback.h"
+#include "handlers/report/playback.h"
+#include "model/design/request.h"
 #include "widgets/elidedlabel.h"
 #include "widgets/theme.h"
 

@@ -1,6 +1,6 @@
 #include "codingpage/playbacktimeline.h"
 
-#include "program/playback.h"
+#include "handlers/report/playback.h"
 #include "timeline/scenepainter.h"
 #include "timeline/sequencefit.h"
 #include "widgets/theme.h"

@@ -4,7 +4,7 @@
 #include "codingpage/chipbutton.h"
 #include "codingpage/resultpane.h"
 #include "codingpage/taskview.h"
-#include "files/typedpath.h"
+#include "support/files/typedpath.h"
 #include "widgets/codefont.h"
 #include "widgets/elidedlabel.h"
 

@@ -3,8 +3,8 @@
 #include "codingpage/playbackmarks.h"
 #include "codingpage/playbacktables.h"
 #include "codingpage/playbacktimeline.h"
-#include "program/playback.h"
-#include "program/programtext.h"
+#include "handlers/report/playback.h"
+#include "handlers/report/programtext.h"
 #include "widgets/screenreader.h"
 
 #include <QEvent>

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "codingpage/linemark.h"
-#include "coding/handlertest.h"
+#include "handlers/stages/handlertest.h"
 #include "run/backgroundtask.h"
 
 #include <QWidget>

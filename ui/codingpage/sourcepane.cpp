@@ -1,11 +1,11 @@
 #include "codingpage/sourcepane.h"
 
-#include "coding/externaleditor.h"
-#include "coding/stagetext.h"
 #include "codingpage/chipbutton.h"
 #include "codingpage/codeeditor.h"
 #include "codingpage/noticebar.h"
 #include "codingpage/versiondialog.h"
+#include "handlers/stages/externaleditor.h"
+#include "handlers/stages/stagetext.h"
 #include "widgets/codefont.h"
 #include "widgets/elidedlabel.h"
 

@@ -1,8 +1,8 @@
 #pragma once
 
-#include "coding/sourcefile.h"
-#include "platform/termination.h"
+#include "handlers/stages/sourcefile.h"
 #include "run/backgroundtask.h"
+#include "support/platform/termination.h"
 
 #include <QFileSystemWatcher>
 #include <QTimer>

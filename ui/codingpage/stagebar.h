@@ -1,6 +1,6 @@
 #pragma once
 
-#include "program/programstage.h"
+#include "handlers/checks/programstage.h"
 
 #include <QWidget>
 

@@ -1,6 +1,6 @@
 #include "codingpage/taskview.h"
 
-#include "coding/stagetext.h"
+#include "handlers/stages/stagetext.h"
 #include "widgets/codefont.h"
 #include "widgets/screenreader.h"
 #include "widgets/theme.h"

@@ -1,7 +1,7 @@
 #include "codingpage/versiondialog.h"
 
-#include "coding/sourcetext.h"
 #include "codingpage/codeeditor.h"
+#include "handlers/stages/sourcetext.h"
 
 #include <QDialogButtonBox>
 #include <QDir>

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "coding/versionstore.h"
+#include "handlers/stages/versionstore.h"
 
 #include <QDialog>
 

@@ -1,9 +1,9 @@
 #include "designcode/codepanel.h"
 
-#include "code/savedprogram.h"
 #include "designcode/markedcode.h"
-#include "files/atomicwrite.h"
+#include "export/codegen/savedprogram.h"
 #include "run/backgroundtask.h"
+#include "support/files/atomicwrite.h"
 #include "widgets/plaincombo.h"
 
 #include <QEvent>

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "code/servercode.h"
-#include "history/moment.h"
+#include "export/codegen/servercode.h"
+#include "model/history/moment.h"
 
 #include <QWidget>
 

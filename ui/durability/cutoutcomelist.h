@@ -1,6 +1,6 @@
 #pragma once
 
-#include "history/moment.h"
+#include "model/history/moment.h"
 
 #include <QWidget>
 

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "checker/levelgrid.h"
 #include "narration/headline.h"
+#include "simulation/search/levelgrid.h"
 
 namespace retrylab {
 

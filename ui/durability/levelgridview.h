@@ -1,6 +1,6 @@
 #pragma once
 
-#include "checker/levelgrid.h"
+#include "simulation/search/levelgrid.h"
 #include "widgets/accessibleitemlist.h"
 
 #include <QWidget>

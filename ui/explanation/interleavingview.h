@@ -1,8 +1,8 @@
 #pragma once
 
-#include "engine/enactment.h"
-#include "history/moment.h"
+#include "model/history/moment.h"
 #include "narration/turndescription.h"
+#include "simulation/engine/enactment.h"
 
 #include <QWidget>
 

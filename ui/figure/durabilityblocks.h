@@ -1,7 +1,7 @@
 #pragma once
 
-#include "checker/levelgrid.h"
 #include "figure/figureblock.h"
+#include "simulation/search/levelgrid.h"
 
 namespace retrylab {
 

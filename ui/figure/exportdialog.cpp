@@ -1,8 +1,8 @@
 #include "figure/exportdialog.h"
 
-#include "files/atomicwrite.h"
 #include "run/backgroundtask.h"
 #include "run/savedialog.h"
+#include "support/files/atomicwrite.h"
 
 #include <QDir>
 #include <QFileInfo>

@@ -3,8 +3,8 @@
 #include "figure/emojifilter.h"
 #include "figure/svgdevice.h"
 #include "figure/textprobe.h"
-#include "i18n/contexts.h"
-#include "i18n/language.h"
+#include "support/i18n/contexts.h"
+#include "support/i18n/language.h"
 
 #include <QBuffer>
 #include <QPainter>

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "base/error.h"
 #include "figure/figure.h"
+#include "support/base/error.h"
 
 #include <QImage>
 

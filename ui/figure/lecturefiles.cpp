@@ -1,7 +1,7 @@
 #include "figure/lecturefiles.h"
 
 #include "figure/figurefile.h"
-#include "files/filekind.h"
+#include "support/files/filekind.h"
 
 #include <QDir>
 #include <QFileInfo>

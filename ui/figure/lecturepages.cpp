@@ -1,10 +1,10 @@
 #include "figure/lecturepages.h"
 
+#include "export/lecture/settingstext.h"
+#include "export/lecture/slide.h"
 #include "figure/pagecolumn.h"
-#include "i18n/contexts.h"
-#include "lecture/settingstext.h"
-#include "lecture/slide.h"
 #include "narration/prediction.h"
+#include "support/i18n/contexts.h"
 
 #include <QCoreApplication>
 

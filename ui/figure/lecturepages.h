@@ -1,7 +1,7 @@
 #pragma once
 
+#include "export/lecture/lecturenotes.h"
 #include "figure/figurefile.h"
-#include "lecture/lecturenotes.h"
 
 // The printed forms of a lecture, in the current language. Use them in the GUI thread.
 namespace retrylab {

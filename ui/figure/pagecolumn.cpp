@@ -1,7 +1,7 @@
 #include "figure/pagecolumn.h"
 
+#include "export/lecture/slide.h"
 #include "presentation/slidebody.h"
-#include "lecture/slide.h"
 
 #include <QFontMetricsF>
 #include <QPainter>

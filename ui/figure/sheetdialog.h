@@ -1,7 +1,7 @@
 #pragma once
 
+#include "export/sheet/sheet.h"
 #include "figure/exportdialog.h"
-#include "sheet/sheet.h"
 
 class QCheckBox;
 class QComboBox;

@@ -1,6 +1,6 @@
 #include "figure/tableblock.h"
 
-#include "i18n/contexts.h"
+#include "support/i18n/contexts.h"
 #include "tables/rowsmodel.h"
 
 #include <QAbstractItemDelegate>

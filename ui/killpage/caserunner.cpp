@@ -1,6 +1,6 @@
 #include "killpage/caserunner.h"
 
-#include "checker/sweepsettings.h"
+#include "simulation/search/sweepsettings.h"
 #include "tables/matrixpanel.h"
 
 #include <algorithm>

@@ -1,8 +1,8 @@
 #include "killpage/choicebar.h"
 
+#include "export/lecture/scenario.h"
 #include "killpage/clientsbutton.h"
 #include "killpage/scenariomenu.h"
-#include "lecture/scenario.h"
 #include "widgets/choicebutton.h"
 #include "widgets/designlist.h"
 #include "widgets/plaincombo.h"

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "experiment/clientmode.h"
+#include "model/experiment/clientmode.h"
 #include "widgets/choicebutton.h"
 
 namespace retrylab {

@@ -1,6 +1,6 @@
 #include "killpage/deliverybar.h"
 
-#include "i18n/ordinal.h"
+#include "support/i18n/ordinal.h"
 
 #include <QComboBox>
 #include <QEvent>

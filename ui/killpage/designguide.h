@@ -1,6 +1,6 @@
 #pragma once
 
-#include "experiment/designadvice.h"
+#include "model/experiment/designadvice.h"
 
 #include <QDialog>
 

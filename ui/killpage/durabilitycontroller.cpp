@@ -3,12 +3,12 @@
 #include "durability/cutoutcomelist.h"
 #include "durability/layersview.h"
 #include "durability/levelgridview.h"
-#include "engine/replayer.h"
-#include "history/runfacts.h"
 #include "labstate/experimentmodel.h"
 #include "labstate/playbackmodel.h"
 #include "labstate/predictioncontroller.h"
+#include "model/history/runfacts.h"
 #include "run/labsession.h"
+#include "simulation/engine/replayer.h"
 
 #include <algorithm>
 

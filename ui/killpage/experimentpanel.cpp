@@ -1,9 +1,9 @@
 #include "killpage/experimentpanel.h"
 
-#include "experiment/clientmode.h"
-#include "experiment/tellinggap.h"
-#include "i18n/duration.h"
 #include "killpage/requiredline.h"
+#include "model/experiment/clientmode.h"
+#include "model/experiment/tellinggap.h"
+#include "support/i18n/duration.h"
 #include "widgets/designlist.h"
 #include "widgets/fieldcolumn.h"
 #include "widgets/screenreader.h"

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "checker/levelgrid.h"
 #include "run/scratchrunner.h"
+#include "simulation/search/levelgrid.h"
 
 #include <QObject>
 

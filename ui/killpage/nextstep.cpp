@@ -1,13 +1,13 @@
 #include "killpage/nextstep.h"
 
 #include "explanation/headlinebar.h"
-#include "history/trafficscore.h"
 #include "killpage/caserunner.h"
 #include "killpage/durabilitycontroller.h"
 #include "labstate/experimentmodel.h"
 #include "labstate/playbackmodel.h"
 #include "labstate/predictioncontroller.h"
 #include "labstate/settingstracker.h"
+#include "model/history/trafficscore.h"
 
 #include <algorithm>
 #include <array>

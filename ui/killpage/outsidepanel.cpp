@@ -1,6 +1,6 @@
 #include "killpage/outsidepanel.h"
 
-#include "history/reconciliation.h"
+#include "model/history/reconciliation.h"
 #include "tables/tablepanel.h"
 #include "widgets/card.h"
 #include "widgets/theme.h"

@@ -1,6 +1,6 @@
 #include "killpage/scenariomenu.h"
 
-#include "lecture/scenario.h"
+#include "export/lecture/scenario.h"
 
 namespace retrylab {
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "history/trafficscore.h"
+#include "model/history/trafficscore.h"
 
 #include <QObject>
 

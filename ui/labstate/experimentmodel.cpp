@@ -1,6 +1,6 @@
 #include "labstate/experimentmodel.h"
 
-#include "experiment/tellinggap.h"
+#include "model/experiment/tellinggap.h"
 
 #include <tuple>
 #include <utility>

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "experiment/experiment.h"
+#include "model/experiment/experiment.h"
 
 #include <QObject>
 

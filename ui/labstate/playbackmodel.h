@@ -1,7 +1,7 @@
 #pragma once
 
-#include "history/moment.h"
 #include "labstate/pagesubject.h"
+#include "model/history/moment.h"
 
 #include <QObject>
 #include <QTimer>

@@ -1,6 +1,6 @@
 #include "lessonspage/answerfield.h"
 
-#include "progress/progress.h"
+#include "course/progress/progress.h"
 #include "lessonspage/repairfield.h"
 #include "rail/railview.h"
 #include "widgets/fieldcolumn.h"

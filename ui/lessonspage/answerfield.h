@@ -1,6 +1,6 @@
 #pragma once
 
-#include "lessons/grading.h"
+#include "course/lessons/grading.h"
 
 #include <QWidget>
 
@@ -25,7 +25,7 @@ public:
     /// column: the one that the field scrolls in. The lesson must outlive the field.
     AnswerField(const Lesson &lesson, const Question &question, FieldColumn &column, QWidget *parent = nullptr);
 
-    /// As in lessons/grading.h; empty while nothing is entered.
+    /// As in course/lessons/grading.h; empty while nothing is entered.
     QString answer() const;
     /// Like answer(), but includes incomplete input, such as one of two numbers. setAnswer() restores it.
     QString draft() const;

@@ -1,7 +1,7 @@
 #include "lessonspage/classlists.h"
 
-#include "lessons/markdown.h"
-#include "i18n/language.h"
+#include "course/lessons/markdown.h"
+#include "support/i18n/language.h"
 #include "widgets/signpainting.h"
 #include "widgets/theme.h"
 

@@ -1,8 +1,8 @@
 #pragma once
 
-#include "grading/grader.h"
+#include "classroom/grading/grader.h"
+#include "export/sheet/sheet.h"
 #include "run/backgroundtask.h"
-#include "sheet/sheet.h"
 
 #include <QWidget>
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "classresults/classroom.h"
+#include "classroom/results/classroom.h"
 
 #include <QPlainTextEdit>
 #include <QSplitter>

@@ -1,8 +1,8 @@
 #include "lessonspage/classwindow.h"
 
-#include "grading/mainfile.h"
-#include "grading/submissionreader.h"
-#include "lessons/lessonreader.h"
+#include "classroom/grading/mainfile.h"
+#include "classroom/grading/submissionreader.h"
+#include "course/lessons/lessonreader.h"
 #include "lessonspage/classlists.h"
 #include "lessonspage/classprograms.h"
 #include "lessonspage/classtexts.h"

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "classresults/classsheets.h"
+#include "classroom/results/classsheets.h"
 
 #include <QDialog>
 

@@ -1,9 +1,9 @@
 #include "lessonspage/courselist.h"
 
-#include "i18n/language.h"
-#include "lessons/course.h"
-#include "lessons/tasks.h"
-#include "progress/coursestatus.h"
+#include "course/lessons/course.h"
+#include "course/lessons/tasks.h"
+#include "course/progress/coursestatus.h"
+#include "support/i18n/language.h"
 #include "widgets/theme.h"
 
 #include <QHeaderView>

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "lessons/lessonreader.h"
-#include "progress/progress.h"
+#include "course/lessons/lessonreader.h"
+#include "course/progress/progress.h"
 #include "widgets/quietview.h"
 
 #include <QCoreApplication>

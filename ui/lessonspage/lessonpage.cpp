@@ -1,10 +1,10 @@
 #include "lessonspage/lessonpage.h"
 
-#include "i18n/language.h"
-#include "lessons/markdown.h"
-#include "lessons/tasks.h"
+#include "course/lessons/markdown.h"
+#include "course/lessons/tasks.h"
 #include "lessonspage/answerfield.h"
 #include "lessonspage/questionbox.h"
+#include "support/i18n/language.h"
 #include "widgets/fieldcolumn.h"
 #include "widgets/screenreader.h"
 #include "widgets/style.h"

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "lessons/grading.h"
-#include "progress/progress.h"
+#include "course/lessons/grading.h"
+#include "course/progress/progress.h"
 
 #include <QWidget>
 

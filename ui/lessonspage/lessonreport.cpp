@@ -1,10 +1,10 @@
 #include "lessonspage/lessonreport.h"
 
-#include "files/atomicwrite.h"
-#include "i18n/contexts.h"
-#include "i18n/language.h"
-#include "progress/handinfile.h"
-#include "progress/report.h"
+#include "course/progress/handinfile.h"
+#include "course/progress/report.h"
+#include "support/files/atomicwrite.h"
+#include "support/i18n/contexts.h"
+#include "support/i18n/language.h"
 #include "widgets/glyphs.h"
 
 #include <QAbstractTextDocumentLayout>

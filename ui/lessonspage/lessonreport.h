@@ -1,6 +1,6 @@
 #pragma once
 
-#include "progress/handin.h"
+#include "course/progress/handin.h"
 
 namespace retrylab {
 

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "lessons/lessonreader.h"
-#include "lessons/lessonrunner.h"
+#include "course/lessons/lessonreader.h"
+#include "course/lessons/lessonrunner.h"
 #include "lessonspage/lessonreport.h"
 #include "run/backgroundtask.h"
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "lessons/finding.h"
+#include "course/lessons/finding.h"
 
 #include <QWidget>
 

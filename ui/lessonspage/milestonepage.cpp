@@ -1,7 +1,7 @@
 #include "lessonspage/milestonepage.h"
 
-#include "lessons/course.h"
-#include "lessons/markdown.h"
+#include "course/lessons/course.h"
+#include "course/lessons/markdown.h"
 #include "lessonspage/questionbox.h"
 #include "widgets/fieldcolumn.h"
 #include "widgets/scaledfont.h"

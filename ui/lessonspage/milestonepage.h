@@ -1,6 +1,6 @@
 #pragma once
 
-#include "progress/coursestatus.h"
+#include "course/progress/coursestatus.h"
 
 #include <QWidget>
 

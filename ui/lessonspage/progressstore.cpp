@@ -1,6 +1,6 @@
 #include "lessonspage/progressstore.h"
 
-#include "progress/progressmerge.h"
+#include "course/progress/progressmerge.h"
 
 #include <utility>
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "progress/progressfile.h"
+#include "course/progress/progressfile.h"
 #include "run/backgroundtask.h"
 
 #include <QObject>

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "puzzles/puzzle.h"
+#include "course/puzzles/puzzle.h"
 
 #include <QFrame>
 

@@ -1,7 +1,7 @@
 #include "lessonspage/puzzleboard.h"
 
-#include "i18n/duration.h"
 #include "lessonspage/questionbox.h"
+#include "support/i18n/duration.h"
 #include "widgets/card.h"
 #include "widgets/theme.h"
 

@@ -1,8 +1,8 @@
 #include "lessonspage/puzzlesession.h"
 
-#include "labfile/scratchfolder.h"
-#include "puzzles/puzzlerun.h"
-#include "worker/workerpool.h"
+#include "course/puzzles/puzzlerun.h"
+#include "simulation/worker/workerpool.h"
+#include "storage/labfile/scratchfolder.h"
 
 #include <memory>
 #include <utility>

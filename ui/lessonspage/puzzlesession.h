@@ -1,7 +1,7 @@
 #pragma once
 
-#include "history/event.h"
-#include "puzzles/puzzle.h"
+#include "course/puzzles/puzzle.h"
+#include "model/history/event.h"
 #include "run/backgroundtask.h"
 
 #include <functional>

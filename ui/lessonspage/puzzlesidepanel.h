@@ -1,7 +1,7 @@
 #pragma once
 
-#include "history/event.h"
-#include "history/moment.h"
+#include "model/history/event.h"
+#include "model/history/moment.h"
 
 #include <QWidget>
 

@@ -1,8 +1,7 @@
 #include "lessonspage/puzzleview.h"
 
-#include "i18n/language.h"
-#include "lessons/markdown.h"
-#include "lessons/tasks.h"
+#include "course/lessons/markdown.h"
+#include "course/lessons/tasks.h"
 #include "lessonspage/puzzlebanner.h"
 #include "lessonspage/puzzleboard.h"
 #include "lessonspage/puzzlehistory.h"
@@ -10,6 +9,7 @@
 #include "lessonspage/questionbox.h"
 #include "lessonspage/stepguide.h"
 #include "narration/turndescription.h"
+#include "support/i18n/language.h"
 #include "widgets/fieldcolumn.h"
 #include "widgets/screenreader.h"
 #include "widgets/style.h"

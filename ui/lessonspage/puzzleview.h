@@ -1,6 +1,6 @@
 #pragma once
 
-#include "progress/progress.h"
+#include "course/progress/progress.h"
 #include "lessonspage/puzzlesession.h"
 
 #include <QWidget>

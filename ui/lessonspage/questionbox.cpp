@@ -1,10 +1,10 @@
 #include "lessonspage/questionbox.h"
 
-#include "i18n/language.h"
-#include "lessons/markdown.h"
-#include "lessons/repairrules.h"
-#include "lessons/tasks.h"
+#include "course/lessons/markdown.h"
+#include "course/lessons/repairrules.h"
+#include "course/lessons/tasks.h"
 #include "lessonspage/answerfield.h"
+#include "support/i18n/language.h"
 #include "widgets/theme.h"
 
 #include <QEvent>

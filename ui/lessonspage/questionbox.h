@@ -1,7 +1,7 @@
 #pragma once
 
-#include "progress/progress.h"
-#include "lessons/grading.h"
+#include "course/lessons/grading.h"
+#include "course/progress/progress.h"
 
 #include <QFrame>
 

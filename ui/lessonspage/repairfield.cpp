@@ -1,13 +1,13 @@
 #include "lessonspage/repairfield.h"
 
-#include "i18n/duration.h"
-#include "lessons/repairmoves.h"
-#include "lessons/repairrules.h"
-#include "lessons/tasks.h"
+#include "course/lessons/repairmoves.h"
+#include "course/lessons/repairrules.h"
+#include "course/lessons/tasks.h"
 #include "lessonspage/questionbox.h"
 #include "lessonspage/stepguide.h"
 #include "rail/raileditor.h"
 #include "rail/steppalette.h"
+#include "support/i18n/duration.h"
 #include "widgets/theme.h"
 
 #include <QCheckBox>

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "lessons/lesson.h"
+#include "course/lessons/lesson.h"
 
 #include <QWidget>
 

@@ -1,7 +1,7 @@
 #include "lessonspage/skillmap.h"
 
-#include "i18n/language.h"
-#include "lessons/tasks.h"
+#include "course/lessons/tasks.h"
+#include "support/i18n/language.h"
 #include "widgets/theme.h"
 
 #include <QLabel>

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "lessons/skills.h"
-#include "progress/skillstate.h"
+#include "course/lessons/skills.h"
+#include "course/progress/skillstate.h"
 
 #include <QAbstractButton>
 

@@ -1,9 +1,9 @@
 #include "lessonspage/stepguide.h"
 
-#include "lessons/runschema.h"
+#include "course/lessons/runschema.h"
+#include "simulation/worker/statements.h"
 #include "widgets/codefont.h"
 #include "widgets/theme.h"
-#include "worker/statements.h"
 
 #include <QRegularExpression>
 

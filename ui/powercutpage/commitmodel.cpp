@@ -1,6 +1,6 @@
 #include "powercutpage/commitmodel.h"
 
-#include "engine/runexecutor.h"
+#include "simulation/engine/runexecutor.h"
 
 namespace retrylab {
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "durability/leveltable.h"
+#include "storage/durability/leveltable.h"
 
 #include <QStyledItemDelegate>
 

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "durability/leveltable.h"
 #include "run/backgroundtask.h"
+#include "storage/durability/leveltable.h"
 
 #include <QObject>
 

@@ -1,10 +1,10 @@
 #include "powercutpage/levelsview.h"
 
-#include "durability/modeltext.h"
-#include "labfile/labfile.h"
+#include "export/sheet/powercutsheets.h"
 #include "powercutpage/levelsdelegate.h"
 #include "powercutpage/levelsmodel.h"
-#include "sheet/powercutsheets.h"
+#include "storage/durability/modeltext.h"
+#include "storage/labfile/labfile.h"
 #include "widgets/style.h"
 #include "widgets/theme.h"
 

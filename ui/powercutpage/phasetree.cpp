@@ -1,6 +1,6 @@
 #include "powercutpage/phasetree.h"
 
-#include "history/moment.h"
+#include "model/history/moment.h"
 #include "widgets/theme.h"
 #include "widgets/verdictpainting.h"
 

@@ -1,7 +1,7 @@
 #include "presentation/captionbar.h"
 
-#include "lecture/settingstext.h"
-#include "lecture/slide.h"
+#include "export/lecture/settingstext.h"
+#include "export/lecture/slide.h"
 #include "widgets/fittedlabel.h"
 #include "widgets/screenreader.h"
 

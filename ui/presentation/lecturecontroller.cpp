@@ -1,19 +1,19 @@
 #include "presentation/lecturecontroller.h"
 
-#include "history/runfacts.h"
-#include "i18n/language.h"
-#include "presentation/captionbar.h"
+#include "export/lecture/scenario.h"
+#include "export/lecture/settingstext.h"
 #include "labstate/experimentmodel.h"
-#include "presentation/lecturestage.h"
 #include "labstate/playbackmodel.h"
 #include "labstate/predictioncontroller.h"
+#include "model/history/runfacts.h"
+#include "presentation/captionbar.h"
+#include "presentation/lecturestage.h"
 #include "presentation/runlist.h"
 #include "presentation/scenariocontroller.h"
 #include "presentation/sidebyside.h"
 #include "presentation/textslideview.h"
-#include "lecture/scenario.h"
-#include "lecture/settingstext.h"
 #include "run/labsession.h"
+#include "support/i18n/language.h"
 
 #include <algorithm>
 #include <utility>

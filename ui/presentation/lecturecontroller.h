@@ -1,7 +1,7 @@
 #pragma once
 
+#include "export/lecture/slide.h"
 #include "presentation/comparisoncontroller.h"
-#include "lecture/slide.h"
 
 namespace retrylab {
 

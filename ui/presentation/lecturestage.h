@@ -1,6 +1,6 @@
 #pragma once
 
-#include "runfile/slideoptions.h"
+#include "export/runfile/slideoptions.h"
 
 class QWidget;
 

@@ -1,6 +1,6 @@
 #include "presentation/runlist.h"
 
-#include "lecture/slide.h"
+#include "export/lecture/slide.h"
 #include "presentation/slideeditor.h"
 #include "presentation/slideoptionsdialog.h"
 

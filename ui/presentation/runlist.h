@@ -1,6 +1,6 @@
 #pragma once
 
-#include "runfile/runfile.h"
+#include "export/runfile/runfile.h"
 
 #include <QMap>
 #include <QWidget>

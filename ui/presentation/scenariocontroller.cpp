@@ -1,10 +1,10 @@
 #include "presentation/scenariocontroller.h"
 
+#include "export/lecture/scenario.h"
+#include "export/lecture/slide.h"
 #include "labstate/experimentmodel.h"
 #include "labstate/playbackmodel.h"
 #include "labstate/predictioncontroller.h"
-#include "lecture/scenario.h"
-#include "lecture/slide.h"
 #include "run/labsession.h"
 
 namespace retrylab {

@@ -1,7 +1,7 @@
 #pragma once
 
+#include "export/runfile/slideoptions.h"
 #include "labstate/experimentmodel.h"
-#include "runfile/slideoptions.h"
 
 namespace retrylab {
 

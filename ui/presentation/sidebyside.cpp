@@ -1,9 +1,9 @@
 #include "presentation/sidebyside.h"
 
 #include "explanation/headlinebar.h"
-#include "presentation/rewindbar.h"
+#include "export/sheet/labsheets.h"
 #include "narration/eventtext.h"
-#include "sheet/labsheets.h"
+#include "presentation/rewindbar.h"
 #include "tables/tablepanel.h"
 #include "timeline/comparisonview.h"
 #include "widgets/fittedlabel.h"

@@ -1,8 +1,8 @@
 #pragma once
 
+#include "export/runfile/runfile.h"
 #include "narration/tracealignment.h"
 #include "run/exportable.h"
-#include "runfile/runfile.h"
 
 #include <QWidget>
 

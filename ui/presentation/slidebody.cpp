@@ -1,6 +1,6 @@
 #include "presentation/slidebody.h"
 
-#include "lecture/slide.h"
+#include "export/lecture/slide.h"
 
 #include <QFontMetricsF>
 #include <QPainter>

@@ -1,6 +1,6 @@
 #include "presentation/slideeditor.h"
 
-#include "lecture/slide.h"
+#include "export/lecture/slide.h"
 #include "widgets/sentencefield.h"
 
 #include <QLabel>

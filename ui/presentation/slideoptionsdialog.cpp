@@ -1,6 +1,6 @@
 #include "presentation/slideoptionsdialog.h"
 
-#include "lecture/slide.h"
+#include "export/lecture/slide.h"
 #include "narration/prediction.h"
 
 #include <QCheckBox>

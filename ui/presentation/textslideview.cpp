@@ -1,7 +1,7 @@
 #include "presentation/textslideview.h"
 
+#include "export/lecture/slide.h"
 #include "presentation/slidebody.h"
-#include "lecture/slide.h"
 #include "widgets/fittedlabel.h"
 #include "widgets/screenreader.h"
 

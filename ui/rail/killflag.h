@@ -1,6 +1,6 @@
 #pragma once
 
-#include "experiment/fault.h"
+#include "model/experiment/fault.h"
 
 #include <QRectF>
 #include <QString>

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "history/moment.h"
+#include "model/history/moment.h"
 #include "rail/killflag.h"
 #include "rail/raillayout.h"
 #include "widgets/accessibleitemlist.h"

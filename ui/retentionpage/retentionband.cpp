@@ -1,6 +1,6 @@
 #include "retentionpage/retentionband.h"
 
-#include "i18n/duration.h"
+#include "support/i18n/duration.h"
 #include "widgets/theme.h"
 
 #include <QEvent>

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "design/verdict.h"
-#include "experiment/retention.h"
+#include "model/design/verdict.h"
+#include "model/experiment/retention.h"
 #include "widgets/accessibleitemlist.h"
 
 #include <QMap>

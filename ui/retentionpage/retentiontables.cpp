@@ -1,6 +1,6 @@
 #include "retentionpage/retentiontables.h"
 
-#include "i18n/duration.h"
+#include "support/i18n/duration.h"
 #include "tables/tablepanel.h"
 #include "widgets/card.h"
 

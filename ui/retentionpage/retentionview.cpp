@@ -2,10 +2,10 @@
 
 #include "explanation/headlinebar.h"
 #include "explanation/whypanel.h"
-#include "i18n/duration.h"
+#include "export/sheet/labsheets.h"
 #include "retentionpage/retentionband.h"
 #include "retentionpage/retentiontables.h"
-#include "sheet/labsheets.h"
+#include "support/i18n/duration.h"
 #include "widgets/card.h"
 #include "widgets/fieldcolumn.h"
 #include "widgets/plaincombo.h"

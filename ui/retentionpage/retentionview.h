@@ -1,6 +1,6 @@
 #pragma once
 
-#include "experiment/retention.h"
+#include "model/experiment/retention.h"
 #include "run/labsession.h"
 #include "run/pageview.h"
 

@@ -1,6 +1,6 @@
 #include "run/exportable.h"
 
-#include "i18n/contexts.h"
+#include "support/i18n/contexts.h"
 
 namespace retrylab {
 

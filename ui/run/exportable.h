@@ -1,13 +1,13 @@
 #pragma once
 
-#include "checker/levelgrid.h"
-#include "checker/searchoutcome.h"
-#include "durability/leveltable.h"
-#include "experiment/retention.h"
-#include "history/trafficscore.h"
+#include "export/sheet/sheet.h"
+#include "model/experiment/retention.h"
+#include "model/history/trafficscore.h"
 #include "narration/killpointresults.h"
 #include "narration/tracealignment.h"
-#include "sheet/sheet.h"
+#include "simulation/search/levelgrid.h"
+#include "simulation/search/searchoutcome.h"
+#include "storage/durability/leveltable.h"
 
 #include <QHash>
 

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "lab/lab.h"
 #include "run/backgroundtask.h"
+#include "simulation/lab/lab.h"
 
 #include <QObject>
 

@@ -1,7 +1,7 @@
 #include "run/scratchrunner.h"
 
-#include "labfile/scratchfolder.h"
-#include "worker/workerpool.h"
+#include "simulation/worker/workerpool.h"
+#include "storage/labfile/scratchfolder.h"
 
 namespace retrylab {
 

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "base/error.h"
 #include "run/backgroundtask.h"
+#include "support/base/error.h"
 
 #include <memory>
 

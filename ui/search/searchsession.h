@@ -1,7 +1,7 @@
 #pragma once
 
 #include "run/backgroundtask.h"
-#include "checker/searchoutcome.h"
+#include "simulation/search/searchoutcome.h"
 
 #include <variant>
 

@@ -1,6 +1,6 @@
 #include "tables/matrixpanel.h"
 
-#include "history/requestledger.h"
+#include "model/history/requestledger.h"
 #include "widgets/theme.h"
 #include "widgets/verdictpainting.h"
 

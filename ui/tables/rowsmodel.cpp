@@ -1,6 +1,6 @@
 #include "tables/rowsmodel.h"
 
-#include "history/eraserun.h"
+#include "model/history/eraserun.h"
 
 #include <QFont>
 

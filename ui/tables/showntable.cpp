@@ -1,6 +1,6 @@
 #include "tables/showntable.h"
 
-#include "i18n/ordinal.h"
+#include "support/i18n/ordinal.h"
 #include "tables/rowsmodel.h"
 
 #include <algorithm>

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "history/cause.h"
-#include "history/event.h"
+#include "model/history/cause.h"
+#include "model/history/event.h"
 #include "timeline/mark.h"
 
 // Highlights the marks of the events to which a cause points. `event` is the one that revealed the harm.

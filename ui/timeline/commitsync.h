@@ -1,6 +1,6 @@
 #pragma once
 
-#include "labfile/fileop.h"
+#include "storage/labfile/fileop.h"
 
 #include <QList>
 

@@ -1,6 +1,6 @@
 #include "timeline/comparison.h"
 
-#include "history/eventkinds.h"
+#include "model/history/eventkinds.h"
 #include "timeline/scenepainter.h"
 #include "timeline/sequencefit.h"
 #include "timeline/timelinescene.h"

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "design/step.h"
+#include "model/design/step.h"
 #include "timeline/tone.h"
 
 #include <QList>

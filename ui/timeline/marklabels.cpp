@@ -1,9 +1,9 @@
 #include "timeline/marklabels.h"
 
-#include "i18n/contexts.h"
-#include "i18n/duration.h"
-#include "i18n/ordinal.h"
 #include "narration/shortlabels.h"
+#include "support/i18n/contexts.h"
+#include "support/i18n/duration.h"
+#include "support/i18n/ordinal.h"
 #include "timeline/timelinemodel.h"
 
 #include <algorithm>

@@ -1,7 +1,7 @@
 #include "timeline/requestcharts.h"
 
-#include "i18n/contexts.h"
-#include "i18n/duration.h"
+#include "support/i18n/contexts.h"
+#include "support/i18n/duration.h"
 #include "timeline/requestlabels.h"
 #include "timeline/timelinemodel.h"
 

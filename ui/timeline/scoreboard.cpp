@@ -1,7 +1,7 @@
 #include "timeline/scoreboard.h"
 
-#include "i18n/contexts.h"
 #include "narration/scoretext.h"
+#include "support/i18n/contexts.h"
 #include "timeline/requestlabels.h"
 
 #include <QLocale>

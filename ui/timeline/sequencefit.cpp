@@ -1,6 +1,6 @@
 #include "timeline/sequencefit.h"
 
-#include "i18n/contexts.h"
+#include "support/i18n/contexts.h"
 
 #include <QMap>
 

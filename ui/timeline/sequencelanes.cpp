@@ -1,6 +1,6 @@
 #include "timeline/sequencelanes.h"
 
-#include "i18n/contexts.h"
+#include "support/i18n/contexts.h"
 #include "timeline/marklabels.h"
 #include "timeline/timelinemodel.h"
 

@@ -1,6 +1,6 @@
 #include "timeline/timelinemodel.h"
 
-#include "history/eventkinds.h"
+#include "model/history/eventkinds.h"
 
 #include <algorithm>
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "history/moment.h"
+#include "model/history/moment.h"
 #include "timeline/marklog.h"
 #include "timeline/requestlog.h"
 #include "timeline/workerslots.h"

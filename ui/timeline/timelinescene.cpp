@@ -1,7 +1,7 @@
 #include "timeline/timelinescene.h"
 
-#include "i18n/contexts.h"
 #include "narration/causetext.h"
+#include "support/i18n/contexts.h"
 #include "timeline/requestlabels.h"
 #include "timeline/requestrows.h"
 #include "timeline/sequencefit.h"

@@ -1,8 +1,8 @@
 #include "timeline/trafficdiagram.h"
 
-#include "i18n/contexts.h"
-#include "i18n/duration.h"
-#include "i18n/ordinal.h"
+#include "support/i18n/contexts.h"
+#include "support/i18n/duration.h"
+#include "support/i18n/ordinal.h"
 #include "timeline/marklabels.h"
 #include "timeline/timelinemodel.h"
 

@@ -1,7 +1,7 @@
 #include "timeline/trafficscene.h"
 
-#include "i18n/contexts.h"
 #include "narration/scoretext.h"
+#include "support/i18n/contexts.h"
 #include "timeline/requestcharts.h"
 #include "timeline/scoreboard.h"
 #include "timeline/timelinemodel.h"

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "history/event.h"
+#include "model/history/event.h"
 
 #include <QHash>
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "design/verdict.h"
+#include "model/design/verdict.h"
 
 #include <QColor>
 #include <QFont>

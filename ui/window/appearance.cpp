@@ -1,6 +1,6 @@
 #include "window/appearance.h"
 
-#include "i18n/language.h"
+#include "support/i18n/language.h"
 #include "widgets/savednumber.h"
 
 #include <QAction>

@@ -1,7 +1,7 @@
 #include "window/helpmenu.h"
 
-#include "labfile/sqlitefile.h"
-#include "platform/death.h"
+#include "storage/labfile/sqlitefile.h"
+#include "support/platform/death.h"
 
 #include <QAction>
 #include <QEvent>

@@ -1,7 +1,7 @@
 #include "window/labfiles.h"
 
-#include "base/error.h"
-#include "platform/datafolder.h"
+#include "support/base/error.h"
+#include "support/platform/datafolder.h"
 #include "widgets/theme.h"
 
 #include <QAction>

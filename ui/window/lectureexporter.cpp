@@ -3,9 +3,9 @@
 #include "cli/options.h"
 #include "cli/saverun.h"
 #include "figure/lecturefiles.h"
-#include "files/atomicwrite.h"
-#include "i18n/language.h"
 #include "run/backgroundtask.h"
+#include "support/files/atomicwrite.h"
+#include "support/i18n/language.h"
 #include "window/replacequestion.h"
 
 #include <QCoreApplication>

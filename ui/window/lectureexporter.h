@@ -1,7 +1,7 @@
 #pragma once
 
-#include "labfile/scratchfolder.h"
-#include "runfile/runfile.h"
+#include "export/runfile/runfile.h"
+#include "storage/labfile/scratchfolder.h"
 
 #include <QDateTime>
 #include <QProcess>

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "base/error.h"
+#include "support/base/error.h"
 
 #include <QDateTime>
 #include <QObject>

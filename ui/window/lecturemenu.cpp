@@ -1,7 +1,7 @@
 #include "window/lecturemenu.h"
 
+#include "export/lecture/chapterlecture.h"
 #include "presentation/runlist.h"
-#include "lecture/chapterlecture.h"
 #include "window/lecturefile.h"
 #include "window/runfiles.h"
 

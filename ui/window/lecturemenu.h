@@ -1,7 +1,7 @@
 #pragma once
 
+#include "export/runfile/runfile.h"
 #include "run/scratchrunner.h"
-#include "runfile/runfile.h"
 #include "window/actions.h"
 
 #include <QMenu>

@@ -1,6 +1,6 @@
 #include "window/manual.h"
 
-#include "i18n/language.h"
+#include "support/i18n/language.h"
 
 #include <QAction>
 #include <QCoreApplication>

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "base/error.h"
+#include "support/base/error.h"
 #include "widgets/banner.h"
 
 #include <QList>

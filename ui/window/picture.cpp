@@ -1,7 +1,7 @@
 #include "window/picture.h"
 
-#include "files/atomicwrite.h"
 #include "killpage/labview.h"
+#include "support/files/atomicwrite.h"
 #include "window/mainwindow.h"
 #include "window/runcontrols.h"
 

@@ -1,8 +1,8 @@
 #include "window/quitprompt.h"
 
-#include "files/settingsfile.h"
 #include "lessonspage/progressstore.h"
 #include "run/backgroundtask.h"
+#include "support/files/settingsfile.h"
 
 #include <QDir>
 #include <QFileDialog>

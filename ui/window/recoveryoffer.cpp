@@ -1,6 +1,6 @@
 #include "window/recoveryoffer.h"
 
-#include "design/request.h"
+#include "model/design/request.h"
 #include "run/backgroundtask.h"
 #include "window/recoverycopy.h"
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "runfile/runfile.h"
+#include "export/runfile/runfile.h"
 #include "window/actions.h"
 #include "window/lectureexporter.h"
 

@@ -1,6 +1,6 @@
 #include "window/speedmenu.h"
 
-#include "engine/run.h"
+#include "simulation/engine/run.h"
 
 #include <QActionGroup>
 

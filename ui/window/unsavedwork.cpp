@@ -1,13 +1,13 @@
 #include "window/unsavedwork.h"
 
 #include "breakpage/designstore.h"
-#include "design/designfile.h"
-#include "files/atomicwrite.h"
-#include "files/initext.h"
-#include "files/settingsfile.h"
-#include "files/writeerror.h"
-#include "lessons/jsonfields.h"
-#include "progress/progressrecovery.h"
+#include "course/lessons/jsonfields.h"
+#include "course/progress/progressrecovery.h"
+#include "model/design/designfile.h"
+#include "support/files/atomicwrite.h"
+#include "support/files/initext.h"
+#include "support/files/settingsfile.h"
+#include "support/files/writeerror.h"
 
 #include <QDir>
 #include <QFile>

@@ -1,8 +1,8 @@
 #pragma once
 
-#include "design/design.h"
-#include "progress/progress.h"
-#include "runfile/runfile.h"
+#include "course/progress/progress.h"
+#include "export/runfile/runfile.h"
+#include "model/design/design.h"
 
 #include <QDateTime>
 #include <QStringList>

@@ -1,7 +1,7 @@
-#include "breakpage/designform.h"
-#include "rail/raileditor.h"
-#include "design/designfile.h"
 #include "breakpage/breakview.h"
+#include "breakpage/designform.h"
+#include "model/design/designfile.h"
+#include "rail/raileditor.h"
 #include "ui/breakpage/breakpagetest.h"
 
 #include <QAbstractItemModelTester>

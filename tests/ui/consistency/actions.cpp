@@ -1,6 +1,6 @@
 #include "ui/consistency/actions.h"
 
-#include "lecture/scenario.h"
+#include "export/lecture/scenario.h"
 
 #include <algorithm>
 #include <array>

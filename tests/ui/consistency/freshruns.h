@@ -1,6 +1,6 @@
 #pragma once
 
-#include "engine/runexecutor.h"
+#include "simulation/engine/runexecutor.h"
 
 #include <QTemporaryDir>
 

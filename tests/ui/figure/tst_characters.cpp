@@ -1,6 +1,6 @@
 // Every character of an export is either drawn or reported with its place.
+#include "course/lessons/lessonreader.h"
 #include "figure/lecturepages.h"
-#include "lessons/lessonreader.h"
 #include "lessonspage/lessonreport.h"
 #include "support/labtest.h"
 #include "support/storedfiles.h"

@@ -1,9 +1,9 @@
+#include "export/lecture/chapterlecture.h"
+#include "export/lecture/slide.h"
 #include "figure/lecturepages.h"
 #include "figure/textprobe.h"
-#include "i18n/language.h"
-#include "lecture/chapterlecture.h"
-#include "lecture/slide.h"
 #include "narration/prediction.h"
+#include "support/i18n/language.h"
 #include "support/samplelecture.h"
 
 #include <QDir>

@@ -1,6 +1,6 @@
-#include "experiment/tellinggap.h"
-#include "i18n/language.h"
 #include "killpage/experimentpanel.h"
+#include "model/experiment/tellinggap.h"
+#include "support/i18n/language.h"
 #include "support/labtest.h"
 #include "widgets/theme.h"
 

@@ -1,9 +1,9 @@
+#include "classroom/grading/feedbackpage.h"
+#include "course/progress/report.h"
 #include "figure/sheetdialog.h"
-#include "grading/feedbackpage.h"
-#include "i18n/language.h"
 #include "lessonspage/classwindow.h"
-#include "progress/report.h"
 #include "support/classfolder.h"
+#include "support/i18n/language.h"
 #include "support/labtest.h"
 #include "window/mainwindow.h"
 

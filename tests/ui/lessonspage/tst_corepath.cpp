@@ -1,9 +1,9 @@
 #include "codingpage/codingpage.h"
-#include "lessons/course.h"
-#include "lessons/jsonfields.h"
+#include "course/lessons/course.h"
+#include "course/lessons/jsonfields.h"
 #include "lessonspage/courselist.h"
 #include "lessonspage/lessonsview.h"
-#include "platform/datafolder.h"
+#include "support/platform/datafolder.h"
 #include "ui/window/windowtest.h"
 
 #include <QDir>

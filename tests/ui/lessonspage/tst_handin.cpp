@@ -1,7 +1,7 @@
-#include "files/textfile.h"
-#include "lessons/lessonreader.h"
-#include "lessons/markdown.h"
+#include "course/lessons/lessonreader.h"
+#include "course/lessons/markdown.h"
 #include "lessonspage/lessonreport.h"
+#include "support/files/textfile.h"
 #include "support/labtest.h"
 #include "support/randomprogress.h"
 

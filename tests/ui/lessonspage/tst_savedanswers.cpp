@@ -1,11 +1,11 @@
-#include "files/atomicwrite.h"
-#include "lessons/jsonfields.h"
-#include "progress/score.h"
+#include "course/lessons/jsonfields.h"
+#include "course/progress/score.h"
 #include "lessonspage/answerfield.h"
 #include "lessonspage/lessonpage.h"
 #include "lessonspage/lessonsview.h"
-#include "platform/datafolder.h"
 #include "rail/raileditor.h"
+#include "support/files/atomicwrite.h"
+#include "support/platform/datafolder.h"
 #include "ui/window/windowtest.h"
 
 #include <QDir>

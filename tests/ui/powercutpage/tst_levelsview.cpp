@@ -1,9 +1,9 @@
-#include "durability/modeltext.h"
-#include "i18n/language.h"
-#include "labfile/labfile.h"
 #include "powercutpage/levelsdelegate.h"
 #include "powercutpage/levelsmodel.h"
 #include "powercutpage/levelsview.h"
+#include "storage/durability/modeltext.h"
+#include "storage/labfile/labfile.h"
+#include "support/i18n/language.h"
 #include "support/labtest.h"
 #include "widgets/theme.h"
 

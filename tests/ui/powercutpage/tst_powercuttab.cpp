@@ -1,9 +1,9 @@
 #include "durability/layersview.h"
-#include "i18n/language.h"
 #include "powercutpage/commitview.h"
 #include "powercutpage/levelsmodel.h"
 #include "powercutpage/levelsview.h"
 #include "powercutpage/powercuttab.h"
+#include "support/i18n/language.h"
 #include "support/labtest.h"
 #include "widgets/theme.h"
 

@@ -1,7 +1,7 @@
-#include "i18n/language.h"
 #include "killpage/experimentpanel.h"
 #include "rail/fileopstrip.h"
 #include "rail/fileoptrack.h"
+#include "support/i18n/language.h"
 #include "support/labtest.h"
 #include "widgets/plaincombo.h"
 #include "widgets/theme.h"

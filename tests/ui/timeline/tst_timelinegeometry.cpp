@@ -1,5 +1,5 @@
 #include "figure/figureblock.h"
-#include "i18n/language.h"
+#include "support/i18n/language.h"
 #include "support/labtest.h"
 #include "timeline/scenepainter.h"
 #include "timeline/timelinemodel.h"

@@ -1,7 +1,7 @@
 #include "durability/layersview.h"
 #include "durability/levelgridview.h"
+#include "export/runfile/runfile.h"
 #include "rail/raileditor.h"
-#include "runfile/runfile.h"
 #include "tables/rowsmodel.h"
 #include "ui/window/pagestest.h"
 

@@ -1,5 +1,5 @@
-#include "experiment/savedexperiment.h"
 #include "killpage/labview.h"
+#include "model/experiment/savedexperiment.h"
 #include "ui/window/windowtest.h"
 #include "widgets/theme.h"
 #include "window/appearance.h"

@@ -1,4 +1,4 @@
-#include "labfile/observer.h"
+#include "storage/labfile/observer.h"
 #include "ui/window/windowtest.h"
 
 #include <QScrollBar>

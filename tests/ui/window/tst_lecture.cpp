@@ -1,7 +1,7 @@
 #include "breakpage/breakview.h"
 #include "explanation/headlinebar.h"
+#include "export/runfile/runfile.h"
 #include "presentation/runlist.h"
-#include "runfile/runfile.h"
 #include "ui/window/windowtest.h"
 
 #include <QCheckBox>

@@ -1,7 +1,7 @@
 // The window never replaces a file without asking.
+#include "export/runfile/runfile.h"
 #include "presentation/runlist.h"
 #include "run/savedialog.h"
-#include "runfile/runfile.h"
 #include "support/foldercontents.h"
 #include "ui/window/windowtest.h"
 #include "window/lectureexporter.h"

@@ -1,7 +1,7 @@
-#include "design/designfile.h"
-#include "experiment/savedexperiment.h"
-#include "files/atomicwrite.h"
-#include "files/initext.h"
+#include "model/design/designfile.h"
+#include "model/experiment/savedexperiment.h"
+#include "support/files/atomicwrite.h"
+#include "support/files/initext.h"
 #include "ui/window/windowtest.h"
 #include "window/messagebar.h"
 

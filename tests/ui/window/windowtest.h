@@ -1,9 +1,9 @@
 #pragma once
 
-#include "files/settingsfile.h"
-#include "i18n/language.h"
 #include "killpage/labview.h"
 #include "rail/railview.h"
+#include "support/files/settingsfile.h"
+#include "support/i18n/language.h"
 #include "support/labtest.h"
 #include "window/mainwindow.h"
 #include "window/runbar.h"

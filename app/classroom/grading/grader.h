@@ -1,0 +1,58 @@
+#pragma once
+
+#include "classroom/grading/buildstep.h"
+#include "classroom/grading/submission.h"
+#include "handlers/checks/programattack.h"
+
+#include <QStringList>
+
+#include <functional>
+#include <optional>
+#include <stop_token>
+
+namespace retrylab {
+
+struct GradingOptions
+{
+    /// Both run in the submission's private folder, and {} stands for the main file. Without a command, programs are Python.
+    QString command = {};
+    QString build = {};
+    QString mainName = {}; ///< Overrides the choice of the main file.
+    Request request;
+    Journal journal = Journal::Delete;
+    quint32 seed = 1;
+    int timeoutMs = ProgramAttackOptions().timeoutMs;
+    int buildTimeoutMs = 120'000;
+    std::stop_token stop = {};
+    std::function<void(const CheckResult &)> checked = {}; ///< Called on the calling thread after each check.
+};
+
+/// The result of one submission. For its texts, see gradetext.h.
+struct Grade
+{
+    /// Why the checker was not started.
+    enum class Obstacle { None, NoProgram, OtherLanguage, MainFileMissing, BuildFailed, SetupFailed };
+
+    QString student;
+    QString mainFile = {};      ///< For MainFileMissing, the name that was asked for.
+    bool wasMainChosen = false; ///< There were several candidates.
+    QList<Submission::UnreadableFile> unreadable = {};
+    QStringList claimedStages = {}; ///< See SubmittedFile.
+    Obstacle obstacle = Obstacle::None;
+    BuildResult build = {};
+    ProgramReport report = {};  ///< For SetupFailed, `error` is set.
+    QString privateFolder = {}; ///< Already deleted. The report's texts can still contain its path.
+};
+
+/// Finds the problems that would affect every submission, such as a command that does not exist. Runs no student's code.
+Result<> checkGradingOptions(const GradingOptions &options);
+
+/// Whether gradeSubmission() would run anything.
+bool hasProgramToRun(const Submission &submission, const GradingOptions &options);
+
+/// Writes the files to a private temporary folder, builds them, runs every check including power cuts, and deletes the folder.
+/// This RUNS THE STUDENT'S CODE, so show gradingWarning() first. After a stop request, the result is incomplete.
+/// Blocks and uses every core; callable from any thread.
+Grade gradeSubmission(const Submission &submission, const GradingOptions &options);
+
+} // namespace retrylab

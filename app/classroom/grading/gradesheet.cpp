@@ -1,0 +1,34 @@
+#include "classroom/grading/gradesheet.h"
+
+#include "classroom/grading/gradetext.h"
+#include "handlers/checks/programstage.h"
+#include "handlers/report/programtext.h"
+#include "support/i18n/contexts.h"
+
+namespace retrylab {
+
+using namespace Qt::StringLiterals;
+
+Sheet gradeSheet(const QList<Grade> &grades)
+{
+    Sheet sheet;
+    sheet.name = u"grades"_s;
+    sheet.columns.append({u"student"_s, ProgramText::tr("Student")});
+    for (const ProgramStage stage : programStages()) {
+        sheet.columns.append({programStageId(stage), {}, Sheet::For::Machines});
+        sheet.columns.append({{}, programStageTitle(stage), Sheet::For::People});
+    }
+    sheet.columns.append({u"score"_s, ProgramText::tr("Score")});
+    sheet.columns.append({u"note"_s, ProgramText::tr("Note")});
+    for (const Grade &grade : grades) {
+        QVariantList row{grade.student};
+        for (const ProgramStage stage : programStages()) {
+            const CheckResult::Status status = stageStatus(grade.report, stage);
+            row << checkStatusId(status) << checkStatusText(status);
+        }
+        sheet.rows.append(row << stagesPassed(grade.report) << gradeNote(grade));
+    }
+    return sheet;
+}
+
+} // namespace retrylab

@@ -1,0 +1,43 @@
+#include "classroom/grading/handinprogram.h"
+
+#include "course/progress/handin.h"
+
+#include <QRegularExpression>
+
+namespace retrylab {
+
+namespace {
+
+QString withPythonExtension(QString path)
+{
+    static const QRegularExpression extension(QStringLiteral(R"(\.\w{1,5}$)"));
+    return path.remove(extension) + QStringLiteral(".py");
+}
+
+} // namespace
+
+std::optional<QByteArray> packedHandIn(const QByteArray &content)
+{
+    const auto read = readHandIn(content, {});
+    if (!read || !read->progress.handler)
+        return std::nullopt;
+    HandIn packed{read->name, read->at, {}, {}, {}, {}};
+    packed.progress.handler = read->progress.handler;
+    return packed.toJson();
+}
+
+std::optional<HandInClaim> unpackHandIn(ClassFile &file)
+{
+    if (!file.data.startsWith('{'))
+        return std::nullopt;
+    const auto handIn = readHandIn(file.data, {});
+    if (!handIn || !handIn->progress.handler)
+        return std::nullopt;
+    file.data = handIn->progress.handler->code.toUtf8();
+    if (Submitter &submitter = file.submitter; submitter.isKnown() && submitter.depth == file.path.count(u'/'))
+        submitter.fileName = withPythonExtension(submitter.fileName);
+    file.path = withPythonExtension(file.path);
+    return HandInClaim{handIn->name.simplified(), handIn->progress.passedStages()};
+}
+
+} // namespace retrylab

@@ -1,0 +1,24 @@
+#pragma once
+
+#include "classroom/results/classfiles.h"
+
+#include <QStringList>
+
+#include <optional>
+
+namespace retrylab {
+
+/// What a course hand-in says about the code in it.
+struct HandInClaim
+{
+    QString name;       ///< As typed; may be empty.
+    QStringList stages; ///< The IDs of the stages that the student's app recorded as passed.
+};
+
+/// Reduces the content of a hand-in to its name and code, for unpackHandIn(). Nothing if it is not a hand-in with code.
+std::optional<QByteArray> packedHandIn(const QByteArray &content);
+
+/// If the file holds a packedHandIn(), turns it into a Python file of the same name, and returns what it claims.
+std::optional<HandInClaim> unpackHandIn(ClassFile &file);
+
+} // namespace retrylab

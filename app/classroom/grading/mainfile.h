@@ -1,0 +1,23 @@
+#pragma once
+
+#include "classroom/grading/submission.h"
+
+#include <QStringList>
+
+namespace retrylab {
+
+/// Whether the extension is that of a programming language.
+bool isSourceFile(const QString &path);
+bool hasSourceFile(const Submission &submission);
+
+/// The paths that could be the main file, best first: not a test, not imported by another file, from the latest attempt, and with
+/// a usual name such as submit.py. `commands` selects the language if it names a known tool; if it is empty, only Python counts.
+QStringList mainFileCandidates(const QList<SubmittedFile> &files, const QString &commands);
+
+/// The path of the file with this name or path, ignoring case if there is no exact match. Empty if there is none.
+QString findFileNamed(const QList<SubmittedFile> &files, const QString &name);
+
+/// Whether the files look like one student's program, and not like the programs of several students.
+bool isSingleProgram(const QList<SubmittedFile> &files);
+
+} // namespace retrylab

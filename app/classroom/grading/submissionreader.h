@@ -1,0 +1,23 @@
+#pragma once
+
+#include "classroom/grading/submission.h"
+#include "support/base/error.h"
+
+#include <optional>
+#include <stop_token>
+
+namespace retrylab {
+
+struct ClassSubmissions
+{
+    QList<Submission> submissions;    ///< One per student, even without a program. Sorted by name; the names are unique.
+    std::optional<Error> damage = {}; ///< Set if the download is a damaged zip file, so that students may be missing.
+};
+
+/// Reads a folder or zip file into memory and groups its files by student. Runs nothing and writes nothing. Waits for the disk.
+///
+/// A learning platform's file names identify the students. Otherwise each folder, zip file or file at the top level is one
+/// student, after removing any folder that wraps the whole class. A course hand-in with code counts as a Python file.
+Result<ClassSubmissions> readSubmissions(const QString &path, const std::stop_token &stop = {});
+
+} // namespace retrylab

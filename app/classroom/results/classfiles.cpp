@@ -1,0 +1,374 @@
+#include "classroom/results/classfiles.h"
+
+#include "classroom/results/filenames.h"
+#include "classroom/results/ziparchive.h"
+#include "classroom/results/ziplayout.h"
+#include "course/progress/handinfile.h"
+#include "support/files/textfile.h"
+#include "support/i18n/contexts.h"
+
+#include <QDir>
+#include <QFile>
+#include <QFileInfo>
+#include <QSet>
+
+#include <algorithm>
+#include <cerrno>
+#include <filesystem>
+#include <fstream>
+#include <sstream>
+
+namespace retrylab {
+
+namespace {
+
+namespace fs = std::filesystem;
+
+constexpr qsizetype kClassMegabyte = 1'000'000;
+constexpr qsizetype kClassFileLimit = 10'000;
+constexpr qsizetype kClassEntryLimit = 3 * kClassFileLimit;       ///< Files, folders and system files.
+constexpr qsizetype kClassExtractionLimit = 500 * kClassMegabyte; ///< All zip files together.
+constexpr qsizetype kClassDataLimit = 100 * kClassMegabyte;       ///< What the filter keeps of all files together.
+constexpr int kZipDepthLimit = 3;
+// A zip file inside another gets only a share, so that one learner cannot use up the limits of the class.
+constexpr qsizetype kInnerZipFileLimit = 1'000;
+constexpr qsizetype kInnerZipSizeLimit = 100 * kClassMegabyte;
+
+Error classFileError(const QString &reason)
+{
+    return {ErrorCode::BadArgument, reason, {}};
+}
+
+Error tooManyClassFiles()
+{
+    return classFileError(LessonText::tr("The limit of %L1 files (%L2 with folders) is exceeded. Collect fewer files at a time.")
+                              .arg(kClassFileLimit)
+                              .arg(kClassEntryLimit));
+}
+
+Error oversizedClassFile()
+{
+    return classFileError(LessonText::tr("The file exceeds the limit of %1 MB for a hand-in (%2 MB for a nested zip file).")
+                              .arg(kHandInSizeLimit / kClassMegabyte)
+                              .arg(kInnerZipSizeLimit / kClassMegabyte));
+}
+
+Error oversizedInnerZip()
+{
+    return classFileError(LessonText::tr("A nested zip file is limited to %L1 files and %2 MB. Extract it first.")
+                              .arg(kInnerZipFileLimit)
+                              .arg(kInnerZipSizeLimit / kClassMegabyte));
+}
+
+Error unreadableClassFile(const std::error_code &cause = {errno, std::generic_category()})
+{
+    if (cause == std::errc::permission_denied)
+        return classFileError(LessonText::tr("It cannot be read. Check its permissions."));
+    return classFileError(LessonText::tr("It cannot be read: %1.").arg(QString::fromLocal8Bit(cause.message().c_str())));
+}
+
+// QDir and QFile cannot list or open a file whose name is not valid UTF-8, hence std::filesystem.
+#ifdef Q_OS_WIN
+fs::path nativeClassPath(const QString &path)
+{
+    return path.toStdWString();
+}
+QByteArray classFileName(const fs::path &path)
+{
+    return QString::fromStdWString(path.filename().native()).toUtf8();
+}
+#else
+fs::path nativeClassPath(const QString &path)
+{
+    return QFile::encodeName(path).toStdString();
+}
+QByteArray classFileName(const fs::path &path)
+{
+    return QByteArray::fromStdString(path.filename().native());
+}
+#endif
+
+/// A platform puts its own prefix before the name of an uploaded system file. Such a file still gets its note if the student
+/// uploaded nothing else.
+void removeUploadedSystemFiles(QList<ClassFile> &files)
+{
+    QSet<QString> withOtherFiles;
+    for (const ClassFile &file : std::as_const(files)) {
+        if (!isSystemFile(file.submitter.fileName))
+            withOtherFiles << file.submitter.key;
+    }
+    files.removeIf([&withOtherFiles](const ClassFile &file) {
+        return isSystemFile(file.submitter.fileName) && withOtherFiles.contains(file.submitter.key);
+    });
+}
+
+/// Walks one download and enforces its limits. Folders and zip files are counted before their content is read.
+class ClassFileReader
+{
+public:
+    ClassFileReader(ClassFileFilter filter, std::stop_token stop) : m_filter(std::move(filter)), m_stop(std::move(stop)) {}
+
+    Result<ClassDownload> read(const fs::path &path)
+    {
+        std::error_code error;
+        if (const auto done = fs::is_directory(path, error) ? readFolder(path) : readFile(path, {}); !done)
+            return done.error();
+        if (m_dataSize > kClassDataLimit) {
+            return classFileError(LessonText::tr("The answers exceed the limit of %1 MB in total. Collect fewer files at a time.")
+                                      .arg(kClassDataLimit / kClassMegabyte));
+        }
+        std::stable_sort(m_files.begin(), m_files.end(), [](const ClassFile &a, const ClassFile &b) { return a.path < b.path; });
+        QStringList paths;
+        for (const ClassFile &file : std::as_const(m_files))
+            paths << file.path;
+        const QList<Submitter> submitters = submittersOf(paths, m_receipts);
+        for (qsizetype i = 0; i < m_files.size(); ++i)
+            m_files[i].submitter = submitters[i];
+        m_files.removeIf([](const ClassFile &file) { return !file.problem.isEmpty() && isReceipt(file.path); });
+        removeUploadedSystemFiles(m_files);
+        return ClassDownload{m_files, m_isIncomplete, m_folders};
+    }
+
+private:
+    struct Allowance
+    {
+        qsizetype files = 0;
+        qsizetype bytes = 0;
+    };
+
+    static QString joined(const QString &folder, const QString &name) { return folder.isEmpty() ? name : folder + u'/' + name; }
+
+    bool shouldStop() const { return m_stop.stop_requested() || m_dataSize > kClassDataLimit; }
+
+    void noteFailure(const QString &name, const Result<> &result)
+    {
+        if (!result)
+            m_files.append({name, {}, result.error().text()});
+    }
+
+    Result<> readFolder(const fs::path &top)
+    {
+        struct Item
+        {
+            fs::path path;
+            QByteArray name;
+            std::error_code error = {}; ///< Of a folder that cannot be listed.
+        };
+        QList<Item> folders{{top, {}}}, files;
+        qsizetype entries = 0;
+        for (qsizetype i = 0; i < folders.size() && !shouldStop(); ++i) {
+            const Item folder = folders.value(i);
+            std::error_code error, ignored;
+            for (fs::directory_iterator it(folder.path, error), end; !error && it != end; it.increment(error)) {
+                const QByteArray name = classFileName(it->path());
+                const bool isEntered = it->is_directory(ignored) && !it->is_symlink(ignored) && !name.startsWith('.');
+                if (!isSystemFile(QString::fromLatin1(name)))
+                    (isEntered ? folders : files).append({it->path(), i == 0 ? name : QByteArray(folder.name + '/' + name)});
+                if (files.size() > kClassFileLimit || ++entries > kClassEntryLimit)
+                    return tooManyClassFiles();
+            }
+            if (error && i == 0)
+                return unreadableClassFile(error);
+            if (error)
+                files.append({folder.path, folder.name, error});
+        }
+        QList<QByteArray> folderNames;
+        for (const Item &folder : folders.sliced(1))
+            folderNames << folder.name;
+        m_folders += decodeFileNames(folderNames, FileNameOrigin::Folder);
+        m_left.files -= files.size();
+        std::sort(files.begin(), files.end(), [](const Item &a, const Item &b) { return a.path < b.path; });
+        QList<QByteArray> encoded;
+        for (const Item &file : std::as_const(files))
+            encoded << file.name;
+        const QStringList names = decodeFileNames(encoded, FileNameOrigin::Folder);
+        for (qsizetype i = 0; i < files.size() && !shouldStop(); ++i)
+            noteFailure(names[i], files[i].error ? unreadableClassFile(files[i].error) : readFile(files[i].path, names[i]));
+        return Done();
+    }
+
+    Result<> readFile(const fs::path &path, const QString &name)
+    {
+        std::error_code error;
+        const fs::file_status status = fs::status(path, error);
+        if (error)
+            return unreadableClassFile(error);
+        if (fs::is_directory(status))
+            return classFileError(LessonText::tr("Hidden folders and links to folders are not searched."));
+        if (!fs::is_regular_file(status)) // Opening a pipe could block forever.
+            return classFileError(LessonText::tr("It is not a regular file."));
+        std::ifstream stream(path, std::ios::binary);
+        if (!stream)
+            return unreadableClassFile();
+        if (ZipArchive::isZip(stream))
+            return readZip(stream, name, 1);
+        const qint64 size = streamSize(stream);
+        if (size > kHandInSizeLimit)
+            return oversizedClassFile();
+        const QByteArray bytes = bytesAt(stream, 0, size);
+        return stream.bad() ? unreadableClassFile() : addFile(bytes, name);
+    }
+
+    Result<> readZip(std::istream &stream, const QString &name, int depth)
+    {
+        if (depth > kZipDepthLimit)
+            return classFileError(
+                LessonText::tr("Zip files are nested more than %1 deep. Extract this one first.").arg(kZipDepthLimit));
+        ZipArchive zip(stream, kClassEntryLimit);
+        QList<ZipArchive::Entry> entries = zip.entries();
+        const auto isFolder = [](const ZipArchive::Entry &entry) { return entry.size == 0 && entry.name.endsWith(u'/'); };
+        for (const ZipArchive::Entry &entry : std::as_const(entries)) {
+            if (name.isEmpty() && isFolder(entry) && !isSystemFile(entry.name))
+                m_folders << entry.name.chopped(1);
+        }
+        entries.removeIf(isFolder);
+        if (zip.exceedsEntryLimit())
+            return depth > 1 ? oversizedInnerZip() : tooManyClassFiles();
+        if (entries.isEmpty()) {
+            return classFileError(zip.isIncomplete()
+                                      ? LessonText::tr("The zip file is empty, incomplete or corrupt. Get a new copy.")
+                                      : LessonText::tr("The zip file contains no files."));
+        }
+        entries.removeIf([](const ZipArchive::Entry &entry) { return isSystemFile(entry.name); });
+        if (const auto admitted = admit(entries, depth); !admitted)
+            return zip.isIncomplete() ? classFileError(admitted.error().text() + u' ' + incompleteZipText()) : admitted.error();
+        for (const ZipArchive::Entry &entry : std::as_const(entries)) {
+            const QString member = joined(name, entry.name);
+            if (!shouldStop())
+                noteFailure(member, readMember(zip, entry, member, depth));
+        }
+        if (name.isEmpty()) // The download itself.
+            m_isIncomplete = zip.isIncomplete();
+        else if (zip.isIncomplete())
+            return classFileError(incompleteZipText());
+        else if (entries.isEmpty())
+            return classFileError(LessonText::tr("The zip file contains only system files."));
+        return Done();
+    }
+
+    /// Decides from its directory alone whether a zip file is read.
+    Result<> admit(const QList<ZipArchive::Entry> &entries, int depth)
+    {
+        Allowance needed{entries.size(), 0};
+        for (const ZipArchive::Entry &entry : entries) {
+            if (entry.name == u"[Content_Types].xml" || entry.name == u"mimetype")
+                return classFileError(LessonText::tr("This is an office document. Ask for the file that Retry Lab saved."));
+            if (costOf(entry) <= kHandInSizeLimit)
+                needed.bytes += costOf(entry);
+        }
+        if (depth == 2)
+            m_innerLeft = {kInnerZipFileLimit, kInnerZipSizeLimit};
+        return reserve(needed, depth);
+    }
+
+    /// Names every limit that would be exceeded.
+    Result<> reserve(const Allowance &needed, int depth)
+    {
+        QStringList exceeded;
+        if (depth > 1 && (needed.files > m_innerLeft.files || needed.bytes > m_innerLeft.bytes))
+            exceeded << oversizedInnerZip().text();
+        if (needed.files > m_left.files)
+            exceeded << tooManyClassFiles().text();
+        if (needed.bytes > m_left.bytes) {
+            exceeded << LessonText::tr(
+                            "The extracted files would exceed the limit of %1 MB in total. Extract the zip file first.")
+                            .arg(kClassExtractionLimit / kClassMegabyte);
+        }
+        if (!exceeded.isEmpty())
+            return classFileError(exceeded.join(u' '));
+        for (Allowance *left : {&m_left, &m_innerLeft}) {
+            left->files -= needed.files;
+            left->bytes -= needed.bytes;
+        }
+        return Done();
+    }
+
+    /// The bytes that reading an entry touches, clamped to just above the largest size that is read.
+    static qsizetype costOf(const ZipArchive::Entry &entry)
+    {
+        return qsizetype(std::min<quint64>(std::max(entry.size, entry.compressedSize), kInnerZipSizeLimit + 1));
+    }
+
+    /// Only a zip file may exceed the size limit of a hand-in, and admit() has not counted it.
+    Result<> admitLargeMember(ZipArchive &zip, const ZipArchive::Entry &entry, int depth)
+    {
+        const auto start = zip.read(entry, 4);
+        const bool mayBeZip = entry.name.endsWith(u".zip", Qt::CaseInsensitive) || (start && startsWithZipSignature(*start));
+        if (!mayBeZip || costOf(entry) > kInnerZipSizeLimit)
+            return start ? oversizedClassFile() : classFileError(oversizedClassFile().text() + u' ' + start.error().text());
+        return start ? reserve({0, costOf(entry)}, depth) : start.error();
+    }
+
+    Result<> readMember(ZipArchive &zip, const ZipArchive::Entry &entry, const QString &name, int depth)
+    {
+        if (costOf(entry) > kHandInSizeLimit) {
+            if (const auto admitted = admitLargeMember(zip, entry, depth); !admitted)
+                return admitted.error();
+        }
+        auto bytes = zip.read(entry, kInnerZipSizeLimit);
+        if (!bytes)
+            return bytes.error();
+        std::istringstream stream(bytes->toStdString());
+        if (!ZipArchive::isZip(stream))
+            return bytes->size() > kHandInSizeLimit ? oversizedClassFile() : addFile(*bytes, name);
+        bytes->clear();
+        return readZip(stream, name, depth + 1);
+    }
+
+    Result<> addFile(const QByteArray &bytes, const QString &name)
+    {
+        if (isReceipt(name)) {
+            if (const auto text = textOf(bytes))
+                m_receipts.insert(name, text->left(1000).section(u'\n', 0, 0));
+        }
+        const auto data = m_filter(bytes);
+        if (!data)
+            return data.error();
+        m_dataSize += data->size();
+        m_files.append({name, *data, {}});
+        return Done();
+    }
+
+    ClassFileFilter m_filter;
+    std::stop_token m_stop;
+    QHash<QString, QString> m_receipts;
+    bool m_isIncomplete = false;
+    QList<ClassFile> m_files;
+    QStringList m_folders;
+    Allowance m_left{kClassFileLimit, kClassExtractionLimit};
+    Allowance m_innerLeft; ///< Of the nested zip file being read, including those inside it.
+    qsizetype m_dataSize = 0;
+};
+
+} // namespace
+
+bool isFolderOrZip(const QString &path)
+{
+    const QFileInfo info(path);
+    if (!info.isFile())
+        return info.isDir();
+    std::ifstream stream(nativeClassPath(path), std::ios::binary);
+    return ZipArchive::isZip(stream);
+}
+
+QString incompleteZipText()
+{
+    return LessonText::tr("The zip file is incomplete or corrupt, so files may be missing. Get a new copy.");
+}
+
+Result<ClassDownload> readClassFiles(const QString &path, const ClassFileFilter &filter, const std::stop_token &stop)
+{
+    if (const QFileInfo info(path); !info.isReadable())
+        return Error{info.exists() ? ErrorCode::FileNotReadable : ErrorCode::FileMissing, path, {}};
+    const QString shown = QDir::toNativeSeparators(path);
+    if (!isFolderOrZip(path))
+        return classFileError(
+            LessonText::tr("%1 is not a folder or a zip file. Choose the folder or zip file that contains the hand-ins.")
+                .arg(shown));
+    auto files = ClassFileReader(filter, stop).read(nativeClassPath(path));
+    if (!files)
+        return classFileError(QStringLiteral("%1: %2").arg(shown, files.error().text()));
+    return files;
+}
+
+} // namespace retrylab

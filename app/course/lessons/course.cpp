@@ -1,0 +1,140 @@
+#include "course/lessons/course.h"
+
+#include "support/i18n/contexts.h"
+#include "support/i18n/language.h"
+
+#include <QFile>
+#include <QJsonArray>
+#include <QJsonDocument>
+#include <QJsonObject>
+
+#include <algorithm>
+
+namespace retrylab {
+
+namespace {
+
+QByteArray courseFile(const QString &name)
+{
+    QFile file(QStringLiteral(":/course/") + name);
+    return file.open(QIODevice::ReadOnly | QIODevice::Text) ? file.readAll() : QByteArray();
+}
+
+/// Each language's file has one "# Title" section per entry of a list in course.json, in the same order.
+QList<CourseText> readCourseTexts(const QString &prefix, qsizetype count)
+{
+    QList<CourseText> texts(count);
+    for (const QString &language : Language::all()) {
+        const QString text = u'\n' + QString::fromUtf8(courseFile(prefix + language + QStringLiteral(".md")));
+        const QStringList sections = text.split(QStringLiteral("\n# "), Qt::SkipEmptyParts);
+        for (qsizetype i = 0; i < count; ++i) {
+            texts[i].titles[language] = sections.value(i).section(u'\n', 0, 0);
+            texts[i].bodies[language] = sections.value(i).section(u'\n', 1);
+        }
+    }
+    return texts;
+}
+
+QList<CoursePart> readCourseCore(const QJsonArray &json)
+{
+    QList<CoursePart> parts;
+    for (const CourseText &text : readCourseTexts(QStringLiteral("core-"), json.size())) {
+        QList<CourseItem> items;
+        for (const QJsonValue item : json[parts.size()].toArray())
+            items.append({item[u"id"].toString(), item[u"minutes"].toInt()});
+        parts.append({items, text});
+    }
+    return parts;
+}
+
+QList<CourseUnit> readCourseUnits(const QJsonArray &json)
+{
+    QList<CourseUnit> units;
+    for (const CourseText &text : readCourseTexts({}, json.size())) {
+        CourseUnit &unit = units.emplaceBack();
+        unit.lessons = json[units.size() - 1].toVariant().toStringList();
+        unit.recap.id = QStringLiteral("recap-%1").arg(units.size());
+        for (const QString &language : Language::all()) {
+            unit.recap.prose[language].title = text.titles[language];
+            unit.recap.prose[language].before = text.bodies[language];
+        }
+    }
+    return units;
+}
+
+Course readCourse()
+{
+    const QJsonObject json = QJsonDocument::fromJson(courseFile(QStringLiteral("course.json"))).object();
+    const QJsonArray stageIds = json[u"stages"].toArray();
+    QList<CourseStage> stages;
+    for (const CourseText &text : readCourseTexts(QStringLiteral("stages-"), stageIds.size()))
+        stages.append({stageIds[stages.size()].toString(), text});
+    return {readCourseCore(json[u"core"].toArray()), stages, readCourseUnits(json[u"units"].toArray()),
+            json[u"chapterExercises"].toVariant().toStringList()};
+}
+
+} // namespace
+
+QString CourseText::title() const
+{
+    return titles.value(Language::current());
+}
+
+QString CourseText::body() const
+{
+    return bodies.value(Language::current());
+}
+
+QList<CourseItem> Course::coreItems() const
+{
+    QList<CourseItem> items;
+    for (const CoursePart &part : core)
+        items += part.items;
+    return items;
+}
+
+QStringList Course::practiceOf(const CourseUnit &unit) const
+{
+    QStringList ids = unit.lessons;
+    for (const CourseItem &item : coreItems())
+        ids.removeOne(item.id);
+    return ids;
+}
+
+QStringList Course::order() const
+{
+    QStringList ids;
+    for (const CourseItem &item : coreItems())
+        ids << item.id;
+    for (const CourseUnit &unit : units)
+        ids += practiceOf(unit);
+    return ids;
+}
+
+const CourseStage *Course::stage(const QString &id) const
+{
+    const auto found = std::ranges::find(stages, id, &CourseStage::id);
+    return found == stages.end() ? nullptr : &*found;
+}
+
+QString Course::stageTitle(const CourseStage &stage) const
+{
+    const auto index = std::ranges::find(stages, stage.id, &CourseStage::id) - stages.begin();
+    return LessonText::tr("Stage %1: %2").arg(QString::number(index + 1), stage.text.title());
+}
+
+const Course &builtInCourse()
+{
+    static const Course course = readCourse();
+    return course;
+}
+
+QList<Lesson> inCourseOrder(QList<Lesson> lessons)
+{
+    static const QStringList order = builtInCourse().order();
+    std::stable_sort(lessons.begin(), lessons.end(),
+                     [](const Lesson &a, const Lesson &b) { return order.indexOf(a.id) < order.indexOf(b.id); });
+    return lessons;
+}
+
+} // namespace retrylab

@@ -1,0 +1,74 @@
+#pragma once
+
+#include "course/lessons/lesson.h"
+
+#include <QStringList>
+
+namespace retrylab {
+
+/// The ID of the summary, which is the last item of the core path.
+inline constexpr QStringView kCourseSummaryId = u"summary";
+
+/// A title and a Markdown text, in each language.
+struct CourseText
+{
+    QMap<QString, QString> titles, bodies;
+
+    QString title() const; ///< In the current language.
+    QString body() const;
+};
+
+/// A lesson or a coding stage on the core path.
+struct CourseItem
+{
+    QString id;
+    int minutes = 0; ///< An estimate.
+};
+
+/// A part of the core path. Its text states what the part shows.
+struct CoursePart
+{
+    QList<CourseItem> items;
+    CourseText text;
+};
+
+/// A step in writing the student's own handler. Its text states the task.
+struct CourseStage
+{
+    QString id; ///< Of the course item, and the same as programStageId().
+    CourseText text;
+};
+
+/// The built-in lessons on one topic. Those that are not on the core path are optional practice.
+struct CourseUnit
+{
+    QStringList lessons; ///< IDs in teaching order: the lessons and exercises, then the tasks.
+    Lesson recap;        ///< The unit's terms. It has no runs or questions, and its title is the unit's.
+};
+
+/// The path through the built-in lessons, from resources/course.
+struct Course
+{
+    QList<CoursePart> core;
+    QList<CourseStage> stages;
+    QList<CourseUnit> units;
+    QStringList chapterExercises; ///< The IDs of the textbook chapter's exercises, in its order.
+
+    /// Without the summary.
+    QList<CourseItem> coreItems() const;
+    /// The unit's lessons that are not on the core path.
+    QStringList practiceOf(const CourseUnit &unit) const;
+    /// The IDs of the core items, then those of the optional practice.
+    QStringList order() const;
+    /// Null if the ID is not a stage's.
+    const CourseStage *stage(const QString &id) const;
+    /// "Stage 3: Crash", in the current language.
+    QString stageTitle(const CourseStage &stage) const;
+};
+
+const Course &builtInCourse();
+
+/// A teacher's lessons come first and keep their order.
+QList<Lesson> inCourseOrder(QList<Lesson> lessons);
+
+} // namespace retrylab

@@ -1,0 +1,62 @@
+#include "course/progress/coursestatus.h"
+
+#include "course/lessons/course.h"
+#include "support/i18n/contexts.h"
+#include "support/i18n/language.h"
+
+#include <algorithm>
+
+namespace retrylab {
+
+bool isLessonFinished(const Lesson &lesson, const Progress &progress)
+{
+    const auto answers = progress.firstAnswers(lesson.id), practice = progress.lessons.value(lesson.id);
+    return std::ranges::all_of(lesson.questions, [&](const Question &question) {
+        if (question.isTask())
+            return answers.value(question.id).right;
+        return !question.isGraded() || answers.contains(question.id) || practice.contains(question.id);
+    });
+}
+
+bool CourseStatus::isLeft(const QString &id) const
+{
+    return std::ranges::find(left, id, &Item::id) != left.end();
+}
+
+QString CourseStatus::coreText() const
+{
+    return LessonText::tr("Core path: %1 of %2 done").arg(coreDone()).arg(coreItems);
+}
+
+QString CourseStatus::practiceText() const
+{
+    return LessonText::tr("Optional practice: %1 of %2 done").arg(practiceDone).arg(practiceItems);
+}
+
+CourseStatus courseStatusOf(const QList<Lesson> &lessons, const Progress &progress)
+{
+    const Course &course = builtInCourse();
+    const auto lessonWith = [&lessons](const QString &id) {
+        const auto found = std::ranges::find(lessons, id, &Lesson::id);
+        return found == lessons.end() ? nullptr : &*found;
+    };
+    CourseStatus status;
+    for (const CourseItem &item : course.coreItems()) {
+        ++status.coreItems;
+        const CourseStage *stage = course.stage(item.id);
+        const Lesson *lesson = lessonWith(item.id);
+        if (progress.passedStages().contains(item.id) || (lesson && isLessonFinished(*lesson, progress)))
+            continue;
+        const QString title = lesson ? lesson->proseIn(Language::current()).title : item.id;
+        status.left.append({item.id, stage ? course.stageTitle(*stage) : title});
+        status.minutesLeft += item.minutes;
+    }
+    for (const QString &id : course.order().mid(status.coreItems)) {
+        ++status.practiceItems;
+        const Lesson *lesson = lessonWith(id);
+        status.practiceDone += lesson && isLessonFinished(*lesson, progress) ? 1 : 0;
+    }
+    return status;
+}
+
+} // namespace retrylab

@@ -1,0 +1,27 @@
+#pragma once
+
+#include "course/progress/progress.h"
+
+namespace retrylab {
+
+/// A learner's totals. The window, the hand-in and the class results all use this definition.
+/// A prediction counts once a run has graded it, even if it was left blank. A task counts once it is solved.
+/// Written answers, drafts and practice after starting over do not count.
+struct Score
+{
+    int predictions = 0;
+    int rightPredictions = 0;
+    int solvedTasks = 0;
+
+    int right() const { return rightPredictions + solvedTasks; }
+    int answered() const { return predictions + solvedTasks; }
+    /// The totals and their breakdown, in the current language.
+    QString text() const;
+    bool operator==(const Score &) const = default;
+};
+
+/// Counts every lesson in `progress`. `lessons` only distinguishes tasks from predictions, so right() and answered()
+/// are the same on a computer that lacks some of them.
+Score totalScore(const QList<Lesson> &lessons, const Progress &progress);
+
+} // namespace retrylab

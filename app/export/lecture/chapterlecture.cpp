@@ -1,0 +1,34 @@
+#include "export/lecture/chapterlecture.h"
+
+#include "export/lecture/scenario.h"
+#include "model/history/masked.h"
+
+namespace retrylab {
+
+std::unique_ptr<RunExecutor> recordChapterLecture(const QString &folder, WorkerPool &pool,
+                                                  const std::function<void(const Result<QList<SavedRun>> &)> &done)
+{
+    auto executor = std::make_unique<RunExecutor>(folder, pool);
+    const auto runs = std::make_shared<QList<SavedRun>>();
+    for (const Scenario &scenario : chapterScenarios()) {
+        runs->append({.recording = {}, .scenario = scenario.id()});
+        if (scenario.isText())
+            continue;
+        const auto finished = [&self = *executor, runs, done, index = runs->size() - 1](const RunResult &result) {
+            if (const std::optional<Error> error = result.error) {
+                const auto report = done; // Cancelling destroys this function.
+                self.cancel();
+                return report(*error);
+            }
+            Recording &recording = (*runs)[index].recording;
+            recording = masked(result.recording);
+            recording.file = QStringLiteral("lab.sqlite");
+            if (self.isIdle())
+                done(*runs);
+        };
+        executor->submit({.experiment = scenario.experiment(), .finished = finished});
+    }
+    return executor;
+}
+
+} // namespace retrylab

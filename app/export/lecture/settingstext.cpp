@@ -1,0 +1,158 @@
+#include "export/lecture/settingstext.h"
+
+#include "narration/scoretext.h"
+#include "support/i18n/duration.h"
+
+#include <QCoreApplication>
+
+using namespace Qt::StringLiterals;
+
+namespace retrylab {
+
+namespace {
+
+struct SettingsText
+{
+    Q_DECLARE_TR_FUNCTIONS(SettingsText)
+};
+
+struct NamedSetting
+{
+    QString name;
+    QString value;
+    bool matters = true;
+};
+
+QString clientsSetting(const Experiment &e)
+{
+    if (e.isTraffic())
+        return SettingsText::tr("%1, sending continuously").arg(e.clients);
+    if (e.clients == 1)
+        return u"1"_s;
+    return (e.sharedRequest ? SettingsText::tr("%1, the same request at the same time")
+                            : SettingsText::tr("%1, different requests"))
+        .arg(e.clients);
+}
+
+QString failureSetting(const Experiment &e)
+{
+    if (!e.fault.place)
+        return SettingsText::tr("no crash");
+    return (e.fault.cutsPower() ? SettingsText::tr("simulated power cut %1") : SettingsText::tr("process killed %1"))
+        .arg(killLabel(e));
+}
+
+QString followUpsSetting(const Script &script)
+{
+    QStringList names;
+    for (const FollowUp followUp : script.followUps) {
+        names << (followUp == FollowUp::Retry           ? SettingsText::tr("the request is sent again")
+                  : followUp == FollowUp::DeleteRecords ? SettingsText::tr("the records are deleted")
+                                                        : SettingsText::tr("the ID is reused with another payload"));
+    }
+    return names.join(u", "_s);
+}
+
+QString serviceSetting(ServiceFate fate)
+{
+    switch (fate) {
+    case ServiceFate::Up: break;
+    case ServiceFate::Down: return SettingsText::tr("down");
+    case ServiceFate::DiesBeforeStoring: return SettingsText::tr("crashes before it acts");
+    case ServiceFate::DiesBeforeAnswering: return SettingsText::tr("crashes before it replies");
+    }
+    return SettingsText::tr("running");
+}
+
+QString retrySetting(RetryAs retryAs)
+{
+    switch (retryAs) {
+    case RetryAs::Same: break;
+    case RetryAs::NewNumber: return SettingsText::tr("with a new request ID");
+    case RetryAs::UpperCase: return SettingsText::tr("with the ID in capitals");
+    case RetryAs::OtherOrder: return SettingsText::tr("with the JSON fields reordered");
+    }
+    return SettingsText::tr("unchanged");
+}
+
+QList<NamedSetting> settingsWithControls(const Experiment &e)
+{
+    return {{SettingsText::tr("Design"), e.design.title()},
+            {SettingsText::tr("Clients"), clientsSetting(e)},
+            {SettingsText::tr("Failure"), failureSetting(e), e.fault.place || e.cutAfterRequests == 0},
+            {u"journal"_s, journalWord(e.file.journal)},
+            {u"synchronous"_s, synchronousWord(e.file.synchronous)}};
+}
+
+/// Every experiment gets the same entries in the same order.
+QList<NamedSetting> otherSettings(const Experiment &e)
+{
+    const auto number = [](int value) { return QString::number(value); };
+    const auto period = [](std::optional<qint64> seconds, const QString &otherwise) {
+        return seconds ? durationText(*seconds * 1000) : otherwise;
+    };
+    const auto yesNo = [](bool yes) { return yes ? SettingsText::tr("yes") : SettingsText::tr("no"); };
+    const Experiment usual;
+    const bool usesKey = e.design.steps.contains(Step::ChargeWithKey);
+    return {{SettingsText::tr("Design for retries"), e.designOfTry(2).title(), e.designOfTry(2) != e.design},
+            {SettingsText::tr("Workers"), number(e.workers), e.workers < e.clients},
+            {SettingsText::tr("Requests"), number(e.plannedRequests()), e.isTraffic() || e.requestsEach > 1},
+            {SettingsText::tr("The failure hits"), targetText(e.target()), e.fault.place && e.plannedRequests() > 1},
+            {SettingsText::tr("Replies before the simulated power cut"), number(e.cutAfterRequests), e.cutAfterRequests > 0},
+            {SettingsText::tr("Primary key on requests"), yesNo(e.design.recordKey), !e.design.recordKey || e.sharedRequest},
+            {SettingsText::tr("Records are kept for"), period(e.keepSeconds, SettingsText::tr("no limit")), bool(e.keepSeconds)},
+            {SettingsText::tr("Retry after"), period(e.retryAfterSeconds, SettingsText::tr("the backoff")),
+             bool(e.retryAfterSeconds)},
+            {SettingsText::tr("Retries are sent"), retrySetting(e.policy.retryAs), e.policy.retryAs != RetryAs::Same},
+            {SettingsText::tr("Attempts"), number(e.policy.tries), e.policy.tries != usual.policy.tries},
+            {SettingsText::tr("Timeout"), durationText(e.policy.timeoutMs), e.firstTryDelayMs > 0},
+            {SettingsText::tr("First attempt delayed by"), durationText(e.firstTryDelayMs), e.firstTryDelayMs > 0},
+            {SettingsText::tr("Lock timeout"), durationText(e.file.lockWaitMs), e.file.lockWaitMs != usual.file.lockWaitMs},
+            {SettingsText::tr("Jitter"), u"%1%"_s.arg(e.policy.jitter), e.policy.jitter > 0},
+            {SettingsText::tr("The first reply is lost"), yesNo(e.script.dropsFirstReply), e.script.dropsFirstReply},
+            {SettingsText::tr("Afterwards"), followUpsSetting(e.script), !e.script.followUps.isEmpty()},
+            {SettingsText::tr("The email service deduplicates"), yesNo(e.receiverRecognises), e.design.sendsMail()},
+            {SettingsText::tr("The payment service deduplicates by key"), yesNo(usesKey), usesKey},
+            {SettingsText::tr("External service"), serviceSetting(e.service), e.service != ServiceFate::Up}};
+}
+
+QStringList settingLines(const QList<NamedSetting> &settings)
+{
+    QStringList lines;
+    for (const NamedSetting &setting : settings) {
+        if (setting.matters)
+            lines << u"%1: %2"_s.arg(setting.name, setting.value);
+    }
+    return lines;
+}
+
+} // namespace
+
+QStringList decidingSettings(const Experiment &experiment)
+{
+    return settingLines(settingsWithControls(experiment) + otherSettings(experiment));
+}
+
+QStringList settingsWithoutControls(const Experiment &experiment)
+{
+    return settingLines(otherSettings(experiment));
+}
+
+QString settingsLine(QStringList settings)
+{
+    return settings.replaceInStrings(u" "_s, u"\u00a0"_s).join(u"\u00a0 ·  "_s);
+}
+
+QStringList changedSettings(const Experiment &before, const Experiment &after)
+{
+    const QList<NamedSetting> old = settingsWithControls(before) + otherSettings(before);
+    const QList<NamedSetting> now = settingsWithControls(after) + otherSettings(after);
+    QStringList changes;
+    for (qsizetype i = 0; i < old.size(); ++i) {
+        if (old[i].value != now[i].value && (old[i].matters || now[i].matters))
+            changes << u"%1: %2 → %3"_s.arg(old[i].name, old[i].value, now[i].value);
+    }
+    return changes;
+}
+
+} // namespace retrylab

@@ -1,0 +1,17 @@
+#pragma once
+
+#include "model/experiment/experiment.h"
+
+// The settings that decide how a run ends, in the current language.
+namespace retrylab {
+
+/// "Design: …", "Clients: …" and so on. A setting that has no effect on this experiment is left out.
+QStringList decidingSettings(const Experiment &experiment);
+/// The same without the design, the clients, the failure and the two pragmas, for which the page has its own controls.
+QStringList settingsWithoutControls(const Experiment &experiment);
+/// One entry for each difference, such as "journal: WAL → DELETE".
+QStringList changedSettings(const Experiment &before, const Experiment &after);
+/// The entries as one text, which wraps only between them.
+QString settingsLine(QStringList settings);
+
+} // namespace retrylab

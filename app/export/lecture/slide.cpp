@@ -1,0 +1,204 @@
+#include "export/lecture/slide.h"
+
+#include "export/lecture/scenario.h"
+#include "model/history/runfacts.h"
+#include "narration/keymoments.h"
+
+#include <QCoreApplication>
+#include <QRegularExpression>
+
+#include <algorithm>
+
+using namespace Qt::StringLiterals;
+
+namespace retrylab {
+
+namespace {
+
+struct SlideText
+{
+    Q_DECLARE_TR_FUNCTIONS(Slide)
+};
+
+using Question = SlideOptions::Question;
+
+bool hasOneRequest(const Experiment &experiment)
+{
+    return !experiment.isTraffic() && experiment.requestsEach == 1 && (experiment.clients == 1 || experiment.sharedRequest);
+}
+
+Question usualQuestion(const Experiment &experiment)
+{
+    const Design &design = experiment.design;
+    return !hasOneRequest(experiment) ? Question::Outcome
+           : design.sendsMail()       ? Question::Emails
+           : design.charges()         ? Question::Charges
+           : design.itemCount() > 1   ? Question::Outcome
+                                      : Question::Jobs;
+}
+
+qsizetype positionOfQuestion(const Recording &run, const SlideOptions &options)
+{
+    const auto crash = std::ranges::find(run.events, EventKind::Killed, &Event::kind);
+    if (options.askedAt == SlideOptions::AskedAt::Start || crash == run.events.end())
+        return 1;
+    QList<qsizetype> moments = keyMomentsOf(run.experiment, run.events);
+    moments.removeOne(run.events.size()); // The end shows the answer.
+    const auto after = std::ranges::upper_bound(moments, crash - run.events.begin());
+    // After the crash, the tables would show the rows that it left.
+    if (options.askedAt == SlideOptions::AskedAt::AfterCrash && options.question != Question::RowsAfterCrash &&
+        after != moments.end())
+        return *after;
+    return after == moments.begin() ? 1 : *std::prev(after);
+}
+
+} // namespace
+
+const Scenario *scenarioOf(const SavedRun &run)
+{
+    const Scenario *scenario = findScenario(run.scenario);
+    const bool fits = scenario && scenario->isText() == run.isText() &&
+                      (run.isText() || scenario->isSetUpIn(run.recording.experiment));
+    return fits ? scenario : nullptr;
+}
+
+bool canAsk(Question question, const Experiment &experiment)
+{
+    switch (question) {
+    case Question::None:
+    case Question::Outcome: return true;
+    case Question::Jobs: return !experiment.isTraffic();
+    case Question::Emails: return !experiment.isTraffic() && experiment.design.sendsMail();
+    case Question::Charges: return !experiment.isTraffic() && experiment.design.charges();
+    case Question::RowsAfterCrash: return experiment.plannedRequests() == 1 && !experiment.isTraffic() && experiment.fault.place;
+    case Question::LastReply: return experiment.clients == 1 && !experiment.isTraffic() && !experiment.design.isQueue();
+    }
+    return false;
+}
+
+std::optional<CrashQuestion> questionAbout(const Experiment &experiment, Question question)
+{
+    if (question == Question::None)
+        return std::nullopt;
+    if (!canAsk(question, experiment))
+        question = usualQuestion(experiment);
+    using Topic = CrashQuestion::Topic;
+    const Topic topic = question == Question::RowsAfterCrash ? Topic::RowsAfterCrash
+                        : question == Question::LastReply    ? Topic::LastReply
+                        : question == Question::Outcome      ? Topic::Outcome
+                                                             : Topic::Count;
+    return CrashQuestion{.of = question == Question::Emails    ? Counted::Mails
+                               : question == Question::Charges ? Counted::Charges
+                                                               : Counted::Jobs,
+                         .request = experiment.requestOf(0),
+                         .powerCut = experiment.fault.cutsPower() || experiment.cutAfterRequests > 0,
+                         .client = topic == Topic::Count && !hasOneRequest(experiment) ? 0 : -1,
+                         .isBeforeRun = true,
+                         .topic = topic,
+                         .mayCorrupt = offersCorruption(experiment)};
+}
+
+bool canRunLive(const Recording &run)
+{
+    const bool isScheduled = !run.experiment.schedule.isEmpty();
+    const auto isIntervention = [isScheduled](const Event &event) {
+        return event.byHand || (event.instead && !isScheduled) || event.kind == EventKind::FileChanged;
+    };
+    return experimentToRepeat(run).emptyFirst && std::ranges::none_of(run.events, isIntervention) &&
+           std::ranges::count(run.events, EventKind::RunEnded, &Event::kind) == 1 &&
+           run.events.constLast().kind == EventKind::RunEnded;
+}
+
+SlideOptions slideOptions(const SavedRun &run)
+{
+    if (run.options)
+        return *run.options;
+    const Scenario *scenario = scenarioOf(run);
+    SlideOptions options = scenario ? scenario->options() : SlideOptions();
+    if (!scenario && !run.isText()) {
+        const Experiment &experiment = run.recording.experiment;
+        options.question = experiment.clients > 0 ? usualQuestion(experiment) : Question::None;
+        options.showsStorage = experiment.fault.cutsPower() && !experiment.isTraffic();
+    }
+    return options;
+}
+
+QString slideTitle(const SavedRun &run)
+{
+    if (!run.name.trimmed().isEmpty())
+        return run.name.simplified();
+    if (const Scenario *scenario = scenarioOf(run))
+        return scenario->title();
+    if (run.isText())
+        return SlideText::tr("Untitled slide");
+    const Experiment &experiment = run.recording.experiment;
+    const QString settings = u" (%1, %2)"_s.arg(journalWord(experiment.file.journal),
+                                                synchronousWord(experiment.file.synchronous));
+    return nameOf(run.recording) + (experiment.fault.cutsPower() ? settings : QString());
+}
+
+Slide slideOf(const SavedRun &run)
+{
+    const Scenario *scenario = scenarioOf(run);
+    Slide slide{slideTitle(run), run.words, run.conclusion, slideOptions(run)};
+    if (scenario && slide.caption.isEmpty())
+        slide.caption = scenario->caption();
+    if (run.isText())
+        return slide;
+    const Moment end = endOf(run.recording);
+    if (scenario && slide.conclusion.isEmpty() && scenario->holdsFor(end))
+        slide.conclusion = scenario->conclusion();
+    if (auto question = end.hasEnded() ? questionAbout(run.recording.experiment, slide.options.question) : std::nullopt) {
+        question->wording = run.question.simplified();
+        question->powerCut = question->powerCut || end.hasLostPower();
+        question->powerCut = question->powerCut && run.recording.experiment.cutOutcome == 0; // Another is not the worst.
+        question->mayCorrupt = question->mayCorrupt || end.verdict() == Verdict::Corrupt;
+        slide.prediction = question;
+        slide.askedAt = positionOfQuestion(run.recording, slide.options);
+    }
+    return slide;
+}
+
+Slide printedSlideOf(const SavedRun &run)
+{
+    Slide slide = slideOf(run);
+    if (run.isText() || !slide.conclusion.isEmpty())
+        return slide;
+    Timeline timeline;
+    timeline.start(run.recording.experiment);
+    for (const Event &event : run.recording.events)
+        timeline.append(event);
+    slide.conclusion = headlineAt(timeline, timeline.events().size(), timeline.latest()).whole();
+    return slide;
+}
+
+QString markedTitle(const QString &title, const SlideOptions &options)
+{
+    return options.isOptional ? SlideText::tr("%1 (optional)").arg(title) : title;
+}
+
+QString lectureTitle(const QList<SavedRun> &runs)
+{
+    return !runs.isEmpty() && runs.constFirst().isText() ? slideTitle(runs.constFirst())
+                                                         : SlideText::tr("When is it safe to retry?");
+}
+
+QString shortenedForSlide(const QString &text)
+{
+    if (text.size() <= maxSlideTextLength)
+        return text;
+    return text.left(maxSlideTextLength - (text[maxSlideTextLength - 1].isHighSurrogate() ? 1 : 0)) + u'…';
+}
+
+bool hasOverlongText(const SavedRun &run)
+{
+    return std::max({run.name.size(), run.words.size(), run.question.size(), run.conclusion.size()}) > maxSlideTextLength;
+}
+
+QString withBullets(QString text)
+{
+    static const QRegularExpression marker(u"^[-*] +"_s, QRegularExpression::MultilineOption);
+    return text.replace(marker, u"• "_s);
+}
+
+} // namespace retrylab

@@ -1,0 +1,51 @@
+#pragma once
+
+#include "export/runfile/runfile.h"
+#include "narration/headline.h"
+
+namespace retrylab {
+
+class Scenario;
+
+/// A screen or a slide shows only the start of a longer text.
+inline constexpr qsizetype maxSlideTextLength = 1000;
+
+/// What a class is shown for one step of a lecture, in the current language. The author's own texts and options replace those of
+/// its scenario.
+struct Slide
+{
+    QString title;      ///< Never reveals the result.
+    QString caption;    ///< Shown from the start. May be empty.
+    QString conclusion; ///< Shown only at the end. May be empty.
+    SlideOptions options = {};
+    std::optional<CrashQuestion> prediction = {};
+    qsizetype askedAt = 1; ///< The number of events before the question. It is 1 or a key moment.
+};
+
+Slide slideOf(const SavedRun &run);
+/// A slide for paper, where nobody can step: the conclusion defaults to the final headline.
+Slide printedSlideOf(const SavedRun &run);
+/// The same as slideOf(run).title and slideOf(run).options, but faster.
+QString slideTitle(const SavedRun &run);
+SlideOptions slideOptions(const SavedRun &run);
+/// The title with a note if the step is optional.
+QString markedTitle(const QString &title, const SlideOptions &options);
+/// The name of the opening text slide, or else a default.
+QString lectureTitle(const QList<SavedRun> &runs);
+/// Null unless the step names a scenario and has its settings.
+const Scenario *scenarioOf(const SavedRun &run);
+
+/// Whether such a question makes sense for the experiment.
+bool canAsk(SlideOptions::Question question, const Experiment &experiment);
+/// If the question does not make sense, the usual one for the experiment is returned. Nothing for Question::None.
+std::optional<CrashQuestion> questionAbout(const Experiment &experiment, SlideOptions::Question question);
+/// Whether the settings alone reproduce the run, because it started with empty tables and nobody intervened.
+bool canRunLive(const Recording &run);
+
+/// Cuts the text to maxSlideTextLength, with an ellipsis.
+QString shortenedForSlide(const QString &text);
+bool hasOverlongText(const SavedRun &run);
+/// Replaces the "- " at the start of a line with a bullet.
+QString withBullets(QString text);
+
+} // namespace retrylab

@@ -1,0 +1,60 @@
+#pragma once
+
+#include "export/runfile/slideoptions.h"
+#include "model/history/moment.h"
+#include "support/files/filekind.h"
+
+#include <QByteArray>
+
+// The file format of saved runs: a header line, then JSON, compressed in parts.
+//
+//   retrylab-runs 2
+//   {"runs": [{"words": "…", "file": "lab.sqlite", "experiment": {…}, "events": [{"kind": "run-started", …}, …]}, …]}
+//
+// experimentjson.h and eventjson.h list the fields; default values are omitted. A web page (webpage/) embeds the same JSON
+// and can be opened too.
+namespace retrylab {
+
+/// The newest version. A file gets the oldest version, from 2, that can hold it, so that earlier releases can open it.
+inline constexpr int runFileVersion = 4;
+/// Limits for one file, applied when saving and when opening. The size limit also applies after decompression.
+inline constexpr qsizetype maxRunFileBytes = qsizetype(256) << 20;
+inline constexpr qsizetype maxRunFileRuns = 10'000, maxRunFileEvents = 500'000, maxRunFileValues = 10'000'000;
+
+/// One step of a lecture: a recorded run and its texts, or a slide with only text. Empty texts have defaults; see slideOf().
+struct SavedRun
+{
+    Recording recording;
+    QString words = {}; ///< The caption, or the body of a text slide.
+    QString conclusion = {};
+    QString scenario = {}; ///< The ID of the scenario that it ran, if any.
+    QString name = {};
+    QString question = {};
+    std::optional<SlideOptions> options = {};
+
+    bool isText() const { return recording.events.isEmpty(); }
+};
+
+/// "effect first, record later: killed before INSERT requests", in the current language.
+QString nameOf(const Recording &run);
+/// The name and the outcome: "…, ×2 duplicate".
+QString labelOf(const Recording &run);
+/// The part of the label that is known at this moment.
+QString labelOf(const Moment &moment);
+
+/// For privacy, stores the lab file's name without its folder.
+QByteArray writeRuns(const QList<SavedRun> &runs);
+/// The runs as a script element for a web page. Returns nothing if the JSON is longer than maxBytes.
+std::optional<QByteArray> runsElement(const QList<SavedRun> &runs, qsizetype maxBytes);
+/// Accepts a run file or a web page. path is used only in error messages.
+Result<QList<SavedRun>> readRuns(const QByteArray &bytes, const QString &path);
+
+/// Reads the first bytes through SQLite, because closing a descriptor of an open lab file would release its POSIX locks.
+bool isRunFile(const QString &path);
+Result<QList<SavedRun>> loadRuns(const QString &path);
+/// Like writeRuns(), but fails unless loadRuns() would accept the result. path is used only in error messages.
+Result<QByteArray> runFileData(const QList<SavedRun> &runs, const QString &path);
+/// Writes runFileData().
+Result<> saveRuns(const QList<SavedRun> &runs, const QString &path);
+
+} // namespace retrylab

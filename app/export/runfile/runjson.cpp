@@ -1,0 +1,196 @@
+#include "export/runfile/runjson.h"
+
+#include "export/runfile/experimentjson.h"
+#include "export/runfile/validation.h"
+#include "support/files/jsonsize.h"
+
+#include <QCoreApplication>
+#include <QFileInfo>
+#include <QJsonDocument>
+
+#include <utility>
+
+namespace retrylab {
+
+/// Without "events", which are read and written one at a time.
+template<typename Archive>
+void fields(Archive &archive, SavedRun &run)
+{
+    archive(u"words", run.words);
+    archive(u"conclusion", run.conclusion);
+    archive(u"scenario", run.scenario);
+    archive(u"name", run.name);
+    archive(u"question", run.question);
+    archive(u"options", run.options);
+    archive(u"file", run.recording.file);
+    archive(u"experiment", run.recording.experiment);
+}
+
+/// A text slide is stored as {"text": {…}}.
+struct StoredTextSlide
+{
+    SavedRun step;
+};
+
+template<typename Archive>
+void fields(Archive &archive, StoredTextSlide &slide)
+{
+    archive(u"name", slide.step.name);
+    archive(u"words", slide.step.words);
+    archive(u"scenario", slide.step.scenario);
+    archive(u"options", slide.step.options);
+}
+
+/// The "powerCut" of an experiment in version 1: a cut before the run, which left the files that the run started from.
+struct EarlierPowerCut
+{
+    int afterOps = 0;
+    int ops = 0;
+    int acknowledged = 0;
+    int request = 0;
+    QString story; ///< In the language in which the run was saved.
+};
+
+template<typename Archive>
+void fields(Archive &archive, EarlierPowerCut &cut)
+{
+    archive(u"afterOps", cut.afterOps);
+    archive(u"ops", cut.ops);
+    archive(u"acknowledged", cut.acknowledged);
+    archive(u"request", cut.request);
+    archive(u"story", cut.story);
+}
+
+namespace {
+
+struct RunJsonText
+{
+    Q_DECLARE_TR_FUNCTIONS(RunFile)
+};
+
+Error invalidRuns(const QString &why)
+{
+    return {ErrorCode::BadArgument, why, {}};
+}
+
+QByteArray compactText(const QJsonValue &object)
+{
+    return QJsonDocument(object.toObject()).toJson(QJsonDocument::Compact);
+}
+
+Result<> checkRunLimits(const QByteArray &json)
+{
+    constexpr std::size_t kRunsDepth = 2, kEventsDepth = 4; // {"runs": [{"events": [
+    const JsonSize size = JsonSize::of(json, maxRunFileValues, {{{}, {}, "runs", {}, "events"}});
+    if (size.entriesAtDepth[kRunsDepth] > maxRunFileRuns)
+        return invalidRuns(RunJsonText::tr("it exceeds the limit of %L1 runs per file").arg(maxRunFileRuns));
+    if (size.entriesAtDepth[kEventsDepth] > maxRunFileEvents)
+        return invalidRuns(RunJsonText::tr("it exceeds the limit of %L1 events per file").arg(maxRunFileEvents));
+    if (size.values > maxRunFileValues)
+        return invalidRuns(RunJsonText::tr("it exceeds the limit of %L1 JSON values per file").arg(maxRunFileValues));
+    return Done{};
+}
+
+/// Converts a run that follows a power cut to an ordinary run whose caption describes the cut. Its first event already has the
+/// rows that survived. Returns false if the JSON is invalid.
+bool readConverted(QJsonObject json, SavedRun &run)
+{
+    QJsonObject experiment = json.value(u"experiment").toObject();
+    const QJsonValue stored = experiment.take(u"powerCut");
+    if (stored.isUndefined())
+        return readJson(json, run);
+    json[u"experiment"] = experiment;
+    EarlierPowerCut cut;
+    if (!readJson(stored, cut) || !readJson(json, run))
+        return false;
+    const QString description = RunJsonText::tr("This run follows a simulated power cut after file operation %1 of %2. Commits "
+                                                "acknowledged before the cut: %3.")
+                                    .arg(cut.afterOps)
+                                    .arg(cut.ops)
+                                    .arg(cut.acknowledged);
+    QStringList parts{run.words, description, cut.story};
+    parts.removeAll(QString());
+    run.words = parts.join(u' ');
+    return true;
+}
+
+/// Why a run's experiment was rejected. Empty if its structure is damaged.
+QString experimentProblem(const QJsonObject &json, const Experiment &experiment)
+{
+    for (const QStringView key : {QStringView(u"design"), QStringView(u"retryDesign")}) {
+        const QJsonValue stored = json[u"experiment"][key];
+        if (const auto design = Design::fromJson(stored.toObject()); stored.isObject() && !design)
+            return design.error().text();
+    }
+    const QString limit = exceededLimit(experiment);
+    return limit.isEmpty() && json[u"experiment"][u"request"].isObject() ? experiment.problem() : limit;
+}
+
+Error invalidRun(qsizetype number, QString problem, const QString &otherwise)
+{
+    problem.chop(problem.endsWith(u'.') ? 1 : 0); // It becomes part of a longer sentence.
+    return invalidRuns(problem.isEmpty() ? otherwise : RunJsonText::tr("run %1: %2").arg(QString::number(number), problem));
+}
+
+Result<SavedRun> runFromJson(QJsonObject json, qsizetype number)
+{
+    if (StoredTextSlide slide; json.size() == 1 && readJson(json.value(u"text"), slide))
+        return slide.step;
+    const QJsonArray events = json.take(u"events").toArray();
+    SavedRun run;
+    if (!readConverted(json, run) || !isValid(run.recording.experiment) || events.isEmpty())
+        return invalidRun(number, experimentProblem(json, run.recording.experiment),
+                          RunJsonText::tr("run %1 is corrupt").arg(number));
+    EventChecker checker(run.recording.experiment);
+    for (const auto &stored : events) {
+        Event &event = run.recording.events.emplaceBack();
+        if (!readJson(stored, event) || !checker.accept(event))
+            return invalidRun(number, exceededLimit(event),
+                              RunJsonText::tr("event %1 of run %2 is corrupt").arg(run.recording.events.size()).arg(number));
+    }
+    return run;
+}
+
+} // namespace
+
+std::optional<QByteArray> runsToJson(const QList<SavedRun> &runs, qsizetype maxBytes)
+{
+    QByteArray text = R"({"runs":[)";
+    const auto addEntry = [&text](const QByteArray &entry) { text.append(text.endsWith('[') ? "" : ",").append(entry); };
+    for (SavedRun run : runs) {
+        if (run.isText()) {
+            addEntry(R"({"text":)" + compactText(jsonOf(StoredTextSlide{run})) + '}');
+            continue;
+        }
+        addEntry(R"({"events":[)");
+        for (const Event &event : std::as_const(run.recording.events)) {
+            addEntry(compactText(jsonOf(event)));
+            if (text.size() > maxBytes)
+                return std::nullopt;
+        }
+        run.recording.file = QFileInfo(run.recording.file).fileName();
+        text += "]," + compactText(jsonOf(run)).mid(1); // The other fields and the closing brace.
+    }
+    text += "]}";
+    return text.size() > maxBytes ? std::nullopt : std::optional(text);
+}
+
+Result<QList<SavedRun>> runsFromJson(QByteArray json)
+{
+    if (const auto fits = checkRunLimits(json); !fits)
+        return fits.error();
+    const QJsonArray stored = QJsonDocument::fromJson(json)[u"runs"].toArray();
+    json.clear(); // Frees the text before the runs are built.
+    if (stored.isEmpty())
+        return invalidRuns(RunJsonText::tr("the file is corrupt"));
+    QList<SavedRun> runs;
+    for (const auto &entry : stored) {
+        const auto run = runFromJson(entry.toObject(), runs.size() + 1);
+        if (!run)
+            return run.error();
+        runs.append(*run);
+    }
+    return runs;
+}
+
+} // namespace retrylab

@@ -1,0 +1,266 @@
+#include "export/sheet/sheet.h"
+
+#include <QJsonArray>
+#include <QJsonDocument>
+#include <QJsonObject>
+#include <QRegularExpression>
+
+#include <algorithm>
+#include <array>
+#include <utility>
+
+namespace retrylab {
+
+namespace {
+
+constexpr std::array kFormats{std::pair(Format::Table, u"table"), std::pair(Format::Json, u"json"), std::pair(Format::Csv, u"csv"),
+                              std::pair(Format::Markdown, u"markdown"), std::pair(Format::Latex, u"latex")};
+
+QList<int> columnsFor(const Sheet &sheet, Sheet::For audience)
+{
+    QList<int> chosen;
+    for (int i = 0; i < sheet.columns.size(); ++i) {
+        const auto own = sheet.columns[i].audience;
+        if (own == Sheet::For::All || own == audience)
+            chosen.append(i);
+    }
+    return chosen;
+}
+
+/// Control characters in a payload must not reach the terminal as commands, nor break a row.
+QString cellText(const QVariant &value)
+{
+    QString text = value.toString();
+    for (QChar &c : text) {
+        if (c.category() == QChar::Other_Control)
+            c = QChar(0xfffd);
+    }
+    return text;
+}
+
+/// Replaces unpaired surrogates. A regular expression matches nothing in text that contains one.
+QString wellFormed(const QString &text)
+{
+    return text.isValidUtf16() ? text : QString::fromUtf8(text.toUtf8());
+}
+
+void printTable(const Sheet &sheet, QTextStream &out)
+{
+    const QList<int> columns = columnsFor(sheet, Sheet::For::People);
+    QList<int> widths(sheet.columns.size());
+    for (int column : columns) {
+        widths[column] = displayWidth(sheet.columns[column].title);
+        for (const QVariantList &row : sheet.rows)
+            widths[column] = std::max(widths[column], displayWidth(cellText(row[column])));
+    }
+    const auto line = [&](auto textOf) {
+        QString text;
+        for (int column : columns) {
+            const QString cell = textOf(column);
+            text += cell + QString(widths[column] - displayWidth(cell) + 2, u' ');
+        }
+        while (text.endsWith(u' '))
+            text.chop(1);
+        out << text << '\n';
+    };
+    if (!sheet.rows.isEmpty())
+        line([&](int column) { return sheet.columns[column].title; });
+    for (const QVariantList &row : sheet.rows)
+        line([&](int column) { return cellText(row[column]); });
+    bool isFirst = sheet.rows.isEmpty();
+    for (const QString &note : sheet.notes)
+        out << (std::exchange(isFirst, false) ? "" : "\n") << printableText(note) << '\n';
+}
+
+void printMarkdown(const Sheet &sheet, QTextStream &out)
+{
+    const QList<int> columns = columnsFor(sheet, Sheet::For::People);
+    const auto line = [&](auto textOf) {
+        out << '|';
+        for (int column : columns)
+            out << ' ' << markdownText(textOf(column)) << " |";
+        out << '\n';
+    };
+    line([&](int column) { return sheet.columns[column].title; });
+    line([](int) { return QStringLiteral("---"); });
+    for (const QVariantList &row : sheet.rows)
+        line([&](int column) { return cellText(row[column]); });
+    for (const QString &note : sheet.notes)
+        out << '\n' << markdownText(printableText(note)) << '\n';
+}
+
+/// The sign before a verdict's word is left out: few fonts of TeX have it, and the word says the same.
+QString withoutSign(const QString &text)
+{
+    static const QRegularExpression sign(QStringLiteral("^[○✓◐∅‼] "));
+    return QString(text).remove(sign);
+}
+
+QString latexText(const QString &plain)
+{
+    QString text;
+    for (const char32_t c : withoutSign(plain).toUcs4()) {
+        switch (c) {
+        case U'\\': text += QStringLiteral("\\textbackslash{}"); break;
+        case U'~': text += QStringLiteral("\\textasciitilde{}"); break;
+        case U'^': text += QStringLiteral("\\textasciicircum{}"); break;
+        case U'`': text += QStringLiteral("\\textasciigrave{}"); break;
+        case U'{': case U'}': case U'$': case U'&': case U'#': case U'_': case U'%': text += u'\\' + QString(QChar(c)); break;
+        case U'<': case U'>': case U'|': text += u'$' + QString(QChar(c)) + u'$'; break;
+        // After \\ these two would be its own; and two hyphens would become a dash.
+        case U'[': case U'*': text += u'{' + QString(QChar(c)) + u'}'; break;
+        case U'-': text += text.endsWith(u'-') ? QStringLiteral("{}-") : QStringLiteral("-"); break;
+        case U'–': text += QStringLiteral("--"); break;
+        case U'×': text += QStringLiteral("$\\times$"); break;
+        case U'·': text += QStringLiteral("$\\cdot$"); break;
+        case QChar::ReplacementCharacter: break; // A control character's.
+        case U'→': text += QStringLiteral("$\\to$"); break;
+        default: text += QString::fromUcs4(&c, 1);
+        }
+    }
+    return text.trimmed();
+}
+
+void printLatex(const Sheet &sheet, QTextStream &out)
+{
+    const QList<int> columns = columnsFor(sheet, Sheet::For::People);
+    const auto line = [&](QTextStream &to, auto textOf) {
+        QStringList cells;
+        for (int column : columns)
+            cells << latexText(textOf(column));
+        to << "  " << cells.join(QStringLiteral(" & ")) << " \\\\\n";
+    };
+    const auto isNumber = [&](int column) {
+        return !sheet.rows.isEmpty() && std::all_of(sheet.rows.begin(), sheet.rows.end(), [column](const QVariantList &row) {
+            return row[column].typeId() == QMetaType::Int || row[column].typeId() == QMetaType::LongLong;
+        });
+    };
+    QString body;
+    QTextStream rows(&body);
+    line(rows, [&](int column) { return sheet.columns[column].title; });
+    rows << "  \\midrule\n";
+    for (const QVariantList &row : sheet.rows)
+        line(rows, [&](int column) { return cellText(row[column]); });
+    const bool isKorean = std::any_of(body.cbegin(), body.cend(), [](QChar c) { return c.script() == QChar::Script_Hangul; });
+    out << "% \\usepackage{booktabs" << (isKorean ? ", kotex" : "") << "}\n\\begin{tabular}{";
+    for (int column : columns)
+        out << (isNumber(column) ? 'r' : 'l');
+    out << "}\n  \\toprule\n" << body << "  \\bottomrule\n\\end{tabular}\n";
+    for (const QString &note : sheet.notes) {
+        for (const QString &one : note.split(u'\n'))
+            out << "% " << latexText(cellText(one)) << '\n';
+    }
+}
+
+void printCsv(const Sheet &sheet, QTextStream &out)
+{
+    const QList<int> columns = columnsFor(sheet, Sheet::For::Machines);
+    // As RFC 4180 has it, but for the ends of records: LF, as everywhere here.
+    const auto quoted = [](QString text) {
+        if (text.contains(u',') || text.contains(u'"') || text.contains(u'\n') || text.contains(u'\r'))
+            text = u'"' + text.replace(u'"', QStringLiteral("\"\"")) + u'"';
+        return text;
+    };
+    const auto line = [&](auto textOf) {
+        QStringList cells;
+        for (int column : columns)
+            cells << quoted(textOf(column));
+        out << cells.join(u',') << '\n';
+    };
+    line([&](int column) { return sheet.columns[column].key; });
+    for (const QVariantList &row : sheet.rows)
+        line([&](int column) { return row[column].toString(); });
+}
+
+void printJson(const Sheet &sheet, QTextStream &out)
+{
+    QJsonArray rows;
+    for (const QVariantList &row : sheet.rows) {
+        QJsonObject object;
+        for (int column : columnsFor(sheet, Sheet::For::Machines))
+            object[sheet.columns[column].key] = QJsonValue::fromVariant(row[column]);
+        rows.append(object);
+    }
+    QJsonObject document = QJsonObject::fromVariantMap(sheet.facts);
+    document[u"run"] = sheet.name;
+    document[u"rows"] = rows;
+    out << QJsonDocument(document).toJson();
+}
+
+} // namespace
+
+QString markdownText(const QString &plain)
+{
+    static const QRegularExpression markup(QStringLiteral(R"(([\\`*<\[\]|~]|&(?=#?\w+;)|(?<![^\W_])_|_(?![^\W_])))"),
+                                           QRegularExpression::UseUnicodePropertiesOption);
+    return wellFormed(plain).replace(markup, QStringLiteral("\\\\1"));
+}
+
+QString printableText(QString text)
+{
+    for (QChar &c : text) {
+        if (c.category() == QChar::Other_Control && c != u'\n' && c != u'\t')
+            c = QChar::ReplacementCharacter;
+    }
+    return text;
+}
+
+Sheet forSpreadsheet(Sheet sheet)
+{
+    // Depending on its locale, a spreadsheet also starts a new cell after a semicolon, tab or line break.
+    static const QRegularExpression formula(QStringLiteral(R"(^(?=\t|\s*[=+@-])|(?<=[;\t])(?=[=+@-])|(?<=[;\t\n])(?=[ "]*=))"));
+    for (QVariantList &row : sheet.rows) {
+        for (QVariant &cell : row) {
+            if (cell.typeId() != QMetaType::QString)
+                continue;
+            const QString text = wellFormed(cell.toString()).replace(QStringLiteral("\r\n"), QStringLiteral("\n"));
+            cell = printableText(text).replace(formula, QStringLiteral("'"));
+        }
+    }
+    return sheet;
+}
+
+std::optional<Format> formatFromWord(QStringView word)
+{
+    for (const auto &[format, own] : kFormats) {
+        if (word == own)
+            return format;
+    }
+    return std::nullopt;
+}
+
+QString formatWords()
+{
+    QStringList words;
+    for (const auto &format : kFormats)
+        words << QString::fromUtf16(format.second);
+    return words.join(QStringLiteral(", "));
+}
+
+int displayWidth(const QString &text)
+{
+    int width = 0;
+    for (const char32_t c : text.toUcs4()) {
+        const bool joinsSyllable = c >= 0x1160 && c <= 0x11ff; // The vowel or final consonant of decomposed Hangul.
+        if (joinsSyllable || QChar::category(c) == QChar::Mark_NonSpacing)
+            continue;
+        const bool wide = (c >= 0x1100 && c <= 0x115f) || (c >= 0x2e80 && c <= 0xa4cf) || (c >= 0xac00 && c <= 0xd7a3)
+            || (c >= 0xf900 && c <= 0xfaff) || (c >= 0xfe30 && c <= 0xfe6f) || (c >= 0xff00 && c <= 0xff60)
+            || (c >= 0xffe0 && c <= 0xffe6) || (c >= 0x1f300 && c <= 0x1faff) || (c >= 0x20000 && c <= 0x3fffd);
+        width += wide ? 2 : 1;
+    }
+    return width;
+}
+
+void print(const Sheet &sheet, Format format, QTextStream &out)
+{
+    switch (format) {
+    case Format::Table: return printTable(sheet, out);
+    case Format::Json: return printJson(sheet, out);
+    case Format::Csv: return printCsv(sheet, out);
+    case Format::Markdown: return printMarkdown(sheet, out);
+    case Format::Latex: return printLatex(sheet, out);
+    }
+}
+
+} // namespace retrylab

@@ -1,0 +1,13 @@
+#pragma once
+
+#include "model/history/moment.h"
+
+namespace retrylab {
+
+/// One line for each action of a worker or a client, in order.
+QStringList storyOf(const Recording &recording);
+/// The outcome on one line: the counts, the verdict (or the number of requests per verdict), and the count that is wrong if it
+/// is not jobs or records.
+QString endingOf(const Moment &end);
+
+} // namespace retrylab

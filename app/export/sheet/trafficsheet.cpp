@@ -1,0 +1,48 @@
+#include "export/sheet/trafficsheet.h"
+
+#include "narration/scoretext.h"
+
+#include <QCoreApplication>
+
+#include <algorithm>
+
+using namespace Qt::StringLiterals;
+
+namespace retrylab {
+
+namespace {
+struct TrafficSheetText
+{
+    Q_DECLARE_TR_FUNCTIONS(Scoreboard)
+};
+} // namespace
+
+Sheet scoreboardSheet(const QList<ScoreRow> &rows)
+{
+    Sheet sheet;
+    sheet.name = u"traffic"_s;
+    sheet.columns << Sheet::Column{u"settings"_s, TrafficSheetText::tr("settings"), Sheet::For::People};
+    for (const QString &key : {u"design"_s, u"journal"_s, u"synchronous"_s, u"clients"_s, u"seed"_s})
+        sheet.columns << Sheet::Column{key, key, Sheet::For::Machines};
+    for (const ScoreColumn &column : scoreColumns({}))
+        sheet.columns << Sheet::Column{column.key, column.title};
+    sheet.columns << Sheet::Column{u"power_cut"_s, u"power_cut"_s, Sheet::For::Machines};
+    for (const ScoreRow &row : rows) {
+        const Experiment &run = row.experiment;
+        const QString design = run.design.id.isEmpty() ? run.design.title() : run.design.id;
+        QVariantList cells{QString(design + u", "_s + distinguishingSettings(row, rows)),
+                           design,
+                           journalWord(run.file.journal),
+                           synchronousWord(run.file.synchronous),
+                           run.clients,
+                           run.policy.seed};
+        for (const ScoreColumn &column : scoreColumns(row.score))
+            cells << column.value;
+        sheet.rows << (cells << row.score.hasLostPower);
+    }
+    if (std::ranges::any_of(rows, [](const ScoreRow &row) { return row.score.kills > 0; }))
+        sheet.notes << killRateCaveat();
+    return sheet;
+}
+
+} // namespace retrylab

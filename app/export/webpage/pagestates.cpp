@@ -1,0 +1,201 @@
+#include "export/webpage/pagestates.h"
+
+#include "export/sheet/labsheets.h"
+#include "export/webpage/jsonpool.h"
+#include "model/history/moment.h"
+
+#include <QHash>
+#include <QJsonArray>
+
+#include <algorithm>
+#include <array>
+#include <tuple>
+
+namespace retrylab {
+
+namespace {
+
+/// A mark above 1 is a number of duplicates.
+constexpr int kAbsentMark = 0, kCommittedMark = 1, kUncommittedMark = -1, kNewMark = -2;
+
+/// What the page shows about a row besides its cells.
+struct RowStatus
+{
+    qint64 id = 0;
+    int worker = -1;
+    int tryNo = 0;
+    int mark = kAbsentMark;
+};
+
+/// In the order of the rows in tableSheets(): the committed rows, then each worker's uncommitted ones.
+QList<RowStatus> rowStatuses(const Moment &moment, const QString &table)
+{
+    QList<RowStatus> rows;
+    const auto add = [&](const auto &entry, qint64 id, qint64 copies) {
+        const bool isNew = entry.seenAt > 1 && entry.seenAt == moment.lastChange();
+        rows.append({id, entry.origin.worker, entry.origin.tryNo, copies > 1 ? int(copies) : isNew ? kNewMark : kCommittedMark});
+    };
+    const auto addUncommitted = [&](auto list) {
+        for (int number = 0; number < moment.workers().size(); ++number) {
+            const Moment::Worker &worker = moment.workers()[number];
+            for (const auto &row : worker.*list)
+                rows.append({keyOf(row), number, worker.tryNo, kUncommittedMark});
+        }
+    };
+    if (table == u"jobs") {
+        for (const Moment::Job &job : moment.jobs())
+            add(job, job.row.id, moment.assessment().copiesOf(Counted::Jobs, job.origin));
+        addUncommitted(&Moment::Worker::ghostJobs);
+    } else if (table == u"requests") {
+        for (const Moment::Record &record : moment.records())
+            add(record, record.row.rowid, moment.assessment().recordsOf(record.row.scope, record.row.rid));
+        addUncommitted(&Moment::Worker::ghostRecords);
+    } else if (table == u"outbox") {
+        for (const Moment::Message &message : moment.outbox())
+            add(message, message.row.id, 1);
+        addUncommitted(&Moment::Worker::ghostMessages);
+    } else if (table == u"mails") {
+        for (const Moment::Mail &mail : moment.mails())
+            add(mail, mail.row.id, moment.assessment().copiesOf(Counted::Mails, mail.origin));
+    } else if (table == u"charges") {
+        for (const Moment::Charge &charge : moment.charges())
+            add(charge, charge.row.id, charge.row.refunded ? 1 : moment.assessment().copiesOf(Counted::Charges, charge.origin));
+    } else {
+        for (const Moment::Number &number : moment.numbers())
+            add(number, number.row.id, 1);
+    }
+    return rows;
+}
+
+/// Every row that one table ever had, with the history of its mark.
+class TableHistory
+{
+public:
+    explicit TableHistory(const Sheet &sheet) : m_name(sheet.name)
+    {
+        for (const Sheet::Column &column : sheet.columns) {
+            if (column.key == u"committed" || column.key == u"worker") // The SQL columns come before these.
+                break;
+            m_columns << column.key;
+        }
+    }
+
+    void record(qsizetype eventCount, const Sheet &sheet, const QList<RowStatus> &statuses)
+    {
+        for (qsizetype i = 0; i < statuses.size(); ++i) {
+            Row &row = findOrAdd(statuses[i], sheet.rows[i]);
+            row.presentAt = eventCount;
+            row.setMark(eventCount, statuses[i].mark);
+        }
+        for (Row &row : m_rows) {
+            if (row.presentAt != eventCount)
+                row.setMark(eventCount, kAbsentMark);
+        }
+    }
+
+    QJsonObject toJson() const
+    {
+        QJsonArray rows;
+        for (const Row &row : m_rows)
+            rows.append(QJsonArray{row.status.id, row.status.worker, row.status.tryNo, QJsonArray::fromVariantList(row.cells),
+                                   row.history});
+        return {{QStringLiteral("name"), m_name},
+                {QStringLiteral("columns"), QJsonArray::fromStringList(m_columns)},
+                {QStringLiteral("rows"), rows}};
+    }
+
+private:
+    struct Row
+    {
+        RowStatus status;
+        QVariantList cells;
+        QJsonArray history = {};
+        qsizetype presentAt = -1; ///< The last event count at which the table had the row.
+
+        void setMark(qsizetype eventCount, int mark)
+        {
+            if (mark != status.mark)
+                history.append(QJsonArray{eventCount, mark});
+            status.mark = mark;
+        }
+    };
+
+    Row &findOrAdd(const RowStatus &status, const QVariantList &cells)
+    {
+        for (auto [at, end] = m_indexById.equal_range(status.id); at != end; ++at) {
+            Row &row = m_rows[*at];
+            if (row.status.worker == status.worker && row.status.tryNo == status.tryNo &&
+                std::equal(row.cells.cbegin(), row.cells.cend(), cells.cbegin()))
+                return row;
+        }
+        m_indexById.insert(status.id, m_rows.size());
+        m_rows.append({{status.id, status.worker, status.tryNo, kAbsentMark}, cells.first(m_columns.size())});
+        return m_rows.last();
+    }
+
+    QString m_name;
+    QStringList m_columns;
+    QList<Row> m_rows;
+    QMultiHash<qint64, qsizetype> m_indexById;
+};
+
+QJsonObject workerStateJson(const Moment::Worker &worker)
+{
+    constexpr std::array<QStringView, 4> kPhases{u"idle", u"at-step", u"blocked", u"dead"};
+    QJsonArray done;
+    for (const bool isDone : worker.done)
+        done.append(int(isDone));
+    return {{QStringLiteral("phase"), kPhases[std::size_t(worker.phase)].toString()},
+            {QStringLiteral("step"), worker.step},
+            {QStringLiteral("failed"), worker.failed},
+            {QStringLiteral("done"), done},
+            {QStringLiteral("inTransaction"), worker.inTransaction},
+            {QStringLiteral("isRetry"), worker.tryNo > 1},
+            {QStringLiteral("relay"), worker.relay}};
+}
+
+auto uncommittedRows(const Moment &moment, int number)
+{
+    const Moment::Worker worker = moment.workers().value(number);
+    return std::tuple(worker.ghostJobs, worker.ghostRecords, worker.ghostMessages);
+}
+
+QJsonObject runStates(const Recording &run, JsonPool<QJsonObject> &workerStates)
+{
+    Moment now(run.experiment);
+    QList<TableHistory> histories;
+    for (const Sheet &sheet : tableSheets(now))
+        histories.emplaceBack(sheet);
+    QJsonArray workerAfter;
+    for (qsizetype count = 1; count <= run.events.size(); ++count) {
+        const Event &event = run.events[count - 1];
+        const auto uncommittedBefore = uncommittedRows(now, event.worker);
+        now.apply(event);
+        // Most events change no row. A retry with a new request ID can turn rows into duplicates.
+        if (event.changes || event.outside || event.wish || event.powerCut ||
+            uncommittedRows(now, event.worker) != uncommittedBefore) {
+            const QList<Sheet> sheets = tableSheets(now);
+            for (qsizetype i = 0; i < sheets.size(); ++i)
+                histories[i].record(count, sheets[i], rowStatuses(now, sheets[i].name));
+        }
+        const bool hasWorker = event.worker >= 0 && event.worker < now.workers().size();
+        workerAfter.append(hasWorker ? workerStates(workerStateJson(now.workers()[event.worker])) : -1);
+    }
+    QJsonArray tables;
+    for (const TableHistory &history : std::as_const(histories))
+        tables.append(history.toJson());
+    return {{QStringLiteral("workerAfter"), workerAfter}, {QStringLiteral("tables"), tables}};
+}
+
+} // namespace
+
+QJsonObject pageStates(const QList<SavedRun> &runs)
+{
+    JsonPool<QJsonObject> workerStates;
+    QJsonArray states;
+    for (const SavedRun &run : runs)
+        states.append(runStates(run.recording, workerStates));
+    return {{QStringLiteral("workerStates"), workerStates.all()}, {QStringLiteral("runs"), states}};
+}
+
+} // namespace retrylab

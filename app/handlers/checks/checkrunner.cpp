@@ -1,0 +1,163 @@
+#include "handlers/checks/checkrunner.h"
+
+#include "handlers/checks/historyshrinker.h"
+
+#include <algorithm>
+#include <atomic>
+#include <thread>
+
+namespace retrylab {
+
+namespace {
+
+/// What a request without a fault was doing: raising its exception, hanging, making its first write, or else replying.
+std::optional<SourceLine> tellingLineOf(const ProgramRun &run)
+{
+    using Kind = TraceEntry::Kind;
+    const QList<TraceEntry> &trace = run.end.trace;
+    if (auto raised = run.exchange.reply ? std::nullopt : exceptionLine(run.end.errorOutput))
+        return raised;
+    const auto write = std::ranges::find_if(trace, [](const TraceEntry &one) {
+        return one.kind == Kind::FileOperation && one.text.startsWith(QStringLiteral("write ") + requestfile::name);
+    });
+    if (write != trace.end() && run.endedByItself())
+        return write->source;
+    const auto last = std::find_if(trace.crbegin(), trace.crend(), [&run](const TraceEntry &one) {
+        return one.source && (one.kind == Kind::Output || !run.exchange.reply);
+    });
+    return last == trace.crend() ? std::nullopt : last->source;
+}
+
+/// For each fault, and for the step that violates the specification.
+void addSourceLines(QList<ExecutedStep> &steps)
+{
+    for (ExecutedStep &one : steps) {
+        if (one.result.target)
+            one.source = one.result.target->source;
+        else if (&one == &steps.constLast() && one.step.kind == ProgramStep::Kind::Send)
+            one.source = tellingLineOf(one.result.runs.constFirst());
+        if (auto &timedOut = one.result.timedOut; timedOut && timedOut->source)
+            timedOut->source = timedOut->source->withText();
+        if (one.source)
+            one.source = one.source->withText();
+    }
+}
+
+} // namespace
+
+CheckRunner::CheckRunner(std::deque<ProgramWorkspace> &workspaces, StepCache &cache, Setup setup)
+    : m_workspaces(workspaces), m_cache(cache), m_setup(std::move(setup)),
+      m_threads(m_setup.usesOneWorkspace ? 1 : workspaces.size())
+{
+}
+
+HistoryRunner CheckRunner::runnerIn(ProgramWorkspace &workspace, StepCache &cache) const
+{
+    return {workspace, cache, m_setup.empty, m_setup.canWait};
+}
+
+Result<CheckResult> CheckRunner::run(ProgramCheck check, const QList<PlannedHistory> &histories)
+{
+    const auto results = runAll(histories);
+    if (!results)
+        return results.error();
+    CheckResult outcome{.check = check, .histories = int(histories.size())};
+    const bool hasHung = std::ranges::any_of(*results, &HistoryResult::isHang);
+    m_hangCount += int(hasHung);
+    for (qsizetype i = 0; i < histories.size() && !m_setup.stop.stop_requested(); ++i) {
+        const HistoryResult &result = (*results)[i];
+        if (!result.violation && m_setup.keepsHistories)
+            outcome.survived << result.steps;
+        if (!result.violation)
+            continue;
+        const auto known = std::ranges::find(outcome.failures, result.violation->fault,
+                                             [](const ProgramFailure &one) { return one.violation.fault; });
+        if (known != outcome.failures.end()) {
+            known->occurrences += histories[i].faultPoints;
+            continue;
+        }
+        // Parallel runs may compete for something that the checker cannot see, such as a port.
+        if (m_threads > 1 && !hasHung && !isReproducible(histories[i].steps)) {
+            m_threads = 1;
+            m_cache.clear();
+            return run(check, histories);
+        }
+        HistoryResult shortest = hasHung ? result : shrink(histories[i].steps, result);
+        addSourceLines(shortest.steps);
+        outcome.failures.append(
+            {check, shortest.violation.value_or(*result.violation), shortest.steps, histories[i].faultPoints});
+    }
+    if (!outcome.failures.isEmpty())
+        outcome.status = CheckResult::Status::Failed;
+    else if (std::ranges::any_of(*results, &HistoryResult::needsClock))
+        outcome.reason = CheckResult::Reason::NeedsClockToDecide;
+    else if (!m_setup.stop.stop_requested())
+        outcome.status = CheckResult::Status::Passed;
+    return outcome;
+}
+
+Result<std::vector<HistoryResult>> CheckRunner::runAll(const QList<PlannedHistory> &histories)
+{
+    std::vector<HistoryResult> results(histories.size());
+    std::vector<std::optional<Error>> errors(m_threads);
+    std::atomic<qsizetype> next = 0;
+    std::stop_source cancel;
+    const std::stop_callback forward(m_setup.stop, [&cancel] { cancel.request_stop(); });
+    const auto work = [&](std::size_t thread) {
+        ProgramWorkspace &workspace = m_workspaces[thread];
+        workspace.setStopToken(cancel.get_token());
+        for (qsizetype i = next++; i < histories.size() && !cancel.stop_requested(); i = next++) {
+            auto result = runnerIn(workspace, m_cache).run(histories[i].steps);
+            if (result)
+                results[i] = std::move(*result);
+            else
+                errors[thread] = result.error();
+            const auto &steps = results[i].steps;
+            const bool hasTimedOut = results[i].needsClock && !steps.isEmpty() && steps.constLast().step.runsProgram() &&
+                                     !steps.constLast().result.runs.constFirst().endedByItself();
+            if (errors[thread] || results[i].isHang || hasTimedOut)
+                cancel.request_stop();
+        }
+        workspace.setStopToken(m_setup.stop);
+    };
+    {
+        std::vector<std::jthread> threads;
+        for (std::size_t thread = 1; thread < std::min(m_threads, results.size()); ++thread)
+            threads.emplace_back(work, thread);
+        work(0);
+    }
+    for (const auto &error : errors) {
+        if (error)
+            return *error;
+    }
+    return results;
+}
+
+bool CheckRunner::isReproducible(const ProgramHistory &history)
+{
+    StepCache fresh;
+    const auto result = runnerIn(m_workspaces.front(), fresh).run(history);
+    return result && result->violation;
+}
+
+HistoryResult CheckRunner::shrink(ProgramHistory history, HistoryResult result)
+{
+    const auto faultOf = [](const HistoryResult &one) {
+        return one.violation ? std::optional(one.violation->fault) : std::nullopt;
+    };
+    const auto fault = faultOf(result);
+    const auto fails = [&](const ProgramHistory &candidate) {
+        auto tried = runnerIn(m_workspaces.front(), m_cache).run(candidate);
+        if (!tried || faultOf(*tried) != fault)
+            return false;
+        result = std::move(*tried);
+        return true;
+    };
+    while (history.size() > 1 && fails(history.first(history.size() - 1))) // Steps after the violation never ran.
+        history.removeLast();
+    // A single fault is the subject of its check, even if the program fails without it too.
+    shrinkHistory(history, std::ranges::count_if(history, &ProgramStep::isFault) == 1 && history.constFirst().isFault(), fails);
+    return result;
+}
+
+} // namespace retrylab

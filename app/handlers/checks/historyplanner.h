@@ -1,0 +1,60 @@
+#pragma once
+
+#include "handlers/checks/historyrunner.h"
+#include "handlers/checks/programcheck.h"
+#include "handlers/checks/textvariants.h"
+
+namespace retrylab {
+
+struct PlannedHistory
+{
+    ProgramHistory steps;
+    int faultPoints = 0; ///< The kill points, failing operations or interleavings that it stands for.
+};
+
+/// Generates the histories of each check. Faults are placed by observing the program, so planning also runs it.
+class HistoryPlanner
+{
+public:
+    struct Setup
+    {
+        Request request; ///< The example from which all requests are derived.
+        quint32 seed = 1;
+        bool canWait = false;
+    };
+    HistoryPlanner(HistoryRunner &runner, const Setup &setup);
+
+    /// Unless `detectsConflicts`, histories of faults contain no conflicts, which would fail for that reason alone. Not for the
+    /// power cut.
+    Result<QList<PlannedHistory>> historiesFor(ProgramCheck check, bool detectsConflicts);
+
+private:
+    /// Variants of the example's scope, request ID and payload.
+    Request request(int scope, int rid, int payload) const;
+    std::shared_ptr<const Observation> observe(const ProgramHistory &prefix, const Request &sent);
+    std::shared_ptr<const Observation> observeStep(const ProgramHistory &prefix, const ProgramStep &step);
+    /// One kill for each class of crash states.
+    QList<ProgramStep> killsAfter(const ProgramHistory &prefix, const Request &sent);
+
+    QList<PlannedHistory> plan(ProgramCheck check);
+    QList<PlannedHistory> similarKeys() const;
+    QList<PlannedHistory> specialTexts() const;
+    QList<PlannedHistory> similarPayloads() const;
+    QList<PlannedHistory> lateRetries() const;
+    QList<PlannedHistory> kills();
+    QList<PlannedHistory> writeErrors();
+    QList<PlannedHistory> killSequences();
+    QList<PlannedHistory> races(const ProgramHistory &prefix, ProgramStep::Kind kind, const Request &rival);
+    QList<PlannedHistory> slowWorkers();
+    QList<PlannedHistory> lockTimeouts();
+    QList<PlannedHistory> pathsAfterTimeouts(int point);
+    QList<PlannedHistory> randomHistories();
+
+    HistoryRunner &m_runner;
+    Setup m_setup;
+    TextVariants m_scopes, m_ids, m_payloads;
+    bool m_detectsConflicts = false;
+    std::optional<Error> m_error;
+};
+
+} // namespace retrylab

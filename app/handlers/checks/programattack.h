@@ -1,0 +1,33 @@
+#pragma once
+
+#include "handlers/checks/programreport.h"
+#include "handlers/tracing/programcommand.h"
+#include "storage/labfile/settings.h"
+
+#include <functional>
+
+namespace retrylab {
+
+struct ProgramAttackOptions
+{
+    ProgramCommand command;
+    Request request;                   ///< The example from which all requests are derived.
+    Journal journal = Journal::Delete; ///< With Wal, the file is created in WAL mode.
+    QString folder;                    ///< Must be empty and used by nothing else.
+    bool cutsPower = false;
+    quint32 seed = 1;
+    QList<ProgramCheck> checks = programChecks(); ///< Must include their prerequisites. The power cut also needs `cutsPower`.
+    int timeoutMs = TracedCommand().timeoutMs;
+    /// They are tried in this order until one can follow the program. The Python runner is tried only for Python programs.
+    QList<TracerKind> tracers = {TracerKind::Python, TracerKind::Seccomp, TracerKind::None};
+    bool keepsHistories = false; ///< Fill in CheckResult::survived.
+    std::stop_token stop = {};
+    std::function<void(const CheckResult &)> checked =
+        {}; ///< Called on the calling thread after each check, and again if the next tracer starts over.
+};
+
+/// Model-based testing: runs the histories of every ProgramCheck on a user's program, and compares them with the Specification.
+/// Blocks; callable from any thread.
+ProgramReport attackProgram(const ProgramAttackOptions &options);
+
+} // namespace retrylab

@@ -1,0 +1,97 @@
+#pragma once
+
+#include "handlers/checks/programpowercut.h"
+#include "handlers/checks/requestfile.h"
+#include "handlers/checks/specification.h"
+#include "handlers/tracing/folderstate.h"
+#include "handlers/tracing/sourceline.h"
+#include "handlers/tracing/tracedcommand.h"
+#include "storage/labfile/fileop.h"
+
+#include <memory>
+
+namespace retrylab {
+
+/// One operation in a test of a user's program.
+struct ProgramStep
+{
+    enum class Kind {
+        Send,        ///< If an earlier fault excuses a missing reply, the client waits an hour and retries.
+        Wait,        ///< `point` hours pass.
+        Kill,        ///< In snapshot number `point`.
+        WriteError,  ///< File operation number `point` fails.
+        FullDisk,    ///< Every write fails.
+        Race,        ///< The process is paused before preemption point number `point` while `rival` is handled.
+        SlowRace,    ///< Like Race, and an hour passes during the pause.
+        PowerCut,    ///< The files are replaced by those in `cut`.
+        LockTimeout, ///< Lock request number `point` times out, and the lock is then released.
+        LockHeld,    ///< Like LockTimeout, but the lock stays held until the program exits.
+        TimeZone,    ///< From now on, the server's local time is `point` hours ahead of UTC.
+    };
+    Kind kind = Kind::Send;
+    Request request = {};
+    int point = 0;
+    Request rival = {};
+    bool isReplyLost = false; ///< Kill: even a reply that was already printed does not reach the client.
+    std::shared_ptr<const PowerCutFinding> cut = {};
+    int timeouts = 1;      ///< How often a lock request times out before the lock is released.
+    int timedOutLock = -1; ///< Kill: this lock request times out first, as in LockTimeout.
+
+    bool isRace() const { return kind == Kind::Race || kind == Kind::SlowRace; }
+    bool isLockWait() const { return kind == Kind::LockTimeout || kind == Kind::LockHeld; }
+    bool runsProgram() const { return kind != Kind::Wait && kind != Kind::TimeZone; }
+    bool isFault() const { return kind != Kind::Send && runsProgram(); }
+};
+
+/// Steps that run in order, starting with an empty database.
+using ProgramHistory = QList<ProgramStep>;
+
+/// Everything that a step depends on.
+struct ProgramState
+{
+    FolderState files;
+    int hours = 0; ///< The clock's offset.
+    int zone = 0;  ///< Hours ahead of UTC.
+};
+
+/// One execution of the program.
+struct ProgramRun
+{
+    Exchange exchange;
+    ProgramEnd end = {};
+
+    /// False if the checker had to stop it.
+    bool endedByItself() const { return end.reason == ProgramEnd::Reason::Exited || end.reason == ProgramEnd::Reason::Signal; }
+};
+
+struct StepResult
+{
+    QList<ProgramRun> runs; ///< In a race, the paused process is last.
+    FolderState files = {};
+    requestfile::Contents contents = {};
+    std::optional<FileOp> op =
+        {};                       ///< The operation that was prevented, failed or delayed, if it concerned one of SQLite's files.
+    std::optional<int> call = {}; ///< The index of the intercepted call at which the fault was injected.
+    std::optional<InterceptedSyscall> target = {};   ///< That call.
+    std::optional<InterceptedSyscall> timedOut = {}; ///< The lock request that timed out.
+    int timeouts = 0;                                ///< How often it did.
+};
+
+struct ExecutedStep
+{
+    ProgramStep step;
+    ProgramState before;
+    StepResult result;
+    std::optional<SourceLine> source = {}; ///< Where the fault was injected, or else what the program was doing.
+};
+
+/// A history as it ran, up to the first violation. It includes the waits and retries that clients added.
+struct HistoryResult
+{
+    QList<ExecutedStep> steps;
+    std::optional<Violation> violation = {};
+    bool isHang = false;     ///< The violation is a run that exceeded a limit in real time.
+    bool needsClock = false; ///< Inconclusive: time had to pass, and the program's clock cannot be moved.
+};
+
+} // namespace retrylab

@@ -1,0 +1,97 @@
+#pragma once
+
+#include "handlers/checks/programcheck.h"
+#include "handlers/checks/programhistory.h"
+
+namespace retrylab {
+
+/// A counterexample: the shortest history found for one kind of violation.
+struct ProgramFailure
+{
+    ProgramCheck check = ProgramCheck::NewRequest;
+    Violation violation;
+    QList<ExecutedStep> steps; ///< Never empty. The last one violates the specification.
+    int occurrences = 0;       ///< Kill points, failing operations or interleavings that fail this way.
+
+    /// The last step with a fault, or else the last step.
+    const ExecutedStep &cause() const;
+    QString lesson() const; ///< The ID of the built-in lesson that explains it.
+    /// Whether a request without any fault was acknowledged, but left no job at all.
+    bool isUncommitted() const;
+};
+
+struct CheckResult
+{
+    enum class Status { Passed, Failed, NotRun };
+    /// Why a check was not run.
+    enum class Reason {
+        Unfinished,
+        Prerequisite,
+        NotRequested,
+        NoClock,
+        NeedsClockToDecide,
+        NoDiskModel,
+        NoFaultPoints,
+        NotTraced
+    };
+
+    ProgramCheck check = ProgramCheck::NewRequest;
+    Status status = Status::NotRun;
+    Reason reason = Reason::Unfinished;
+    ProgramCheck prerequisite = ProgramCheck::NewRequest; ///< The one that did not pass.
+    QString detail =
+        {}; ///< NotTraced and NoClock: why the program is not traced. NoDiskModel: the files, if they are the reason.
+    QList<ProgramFailure> failures = {};
+    int histories = 0;
+    qint64 elapsedMs = 0;
+    bool mayUndo = false;                     ///< For the power cut; see ProgramPower.
+    QList<QList<ExecutedStep>> survived = {}; ///< The histories that passed, if ProgramAttackOptions::keepsHistories.
+
+    /// It was requested and could apply, but a limit of the tracer prevents a verdict.
+    bool isUndecided() const { return reason == Reason::NeedsClockToDecide || reason == Reason::NotTraced; }
+};
+
+/// Why testing could not start or continue.
+struct ProgramError
+{
+    enum class Kind { Ended, NoAnswer, NeverWrote, OtherFiles };
+    Kind kind = Kind::Ended;
+    ProgramEnd end;
+};
+
+/// The coverage of the power-cut check.
+struct ProgramPower
+{
+    bool isSupported = false; ///< False if the disk model cannot represent the program's file use; nothing was tested.
+    int cutPoints = 0;
+    quint64 states = 0;
+    /// The program is correct, but its last acknowledged commit can be rolled back: SQLite needs synchronous=EXTRA to prevent it.
+    bool mayUndo = false;
+};
+
+struct ProgramReport
+{
+    ProgramReport();
+
+    QList<CheckResult> checks; ///< All of them, in the order of ProgramCheck.
+    TracerKind tracer = TracerKind::None;
+    QString fallbackReason; ///< Why a Python program was not followed by the runner. Empty if it was.
+    int killPoints = 0;     ///< Snapshots that a kill of the first request can leave.
+    int states = 0;         ///< Their equivalence classes after recovery.
+    int interleavings = 0;  ///< Races of two copies of the first request.
+    int runs = 0;           ///< Executions of the program.
+    bool complete = false;  ///< Testing did not stop early, and no check was left undecided.
+    /// The reply and the rows after a retry with the records deleted. Not a failure: no program can detect that duplicate.
+    std::optional<Reply> withoutRecords;
+    Counts afterRecords;
+    std::optional<ProgramPower> power; ///< Set if the check was requested and reached.
+    QStringList logs;                  ///< Files that the program only appends to. They were not restored.
+    std::optional<ProgramError> trouble;
+    std::optional<Error> error; ///< An error in the checker, not in the program.
+
+    const CheckResult &resultOf(ProgramCheck check) const { return checks[int(check)]; }
+    QList<ProgramFailure> failures() const;
+    int count(CheckResult::Status status) const;
+};
+
+} // namespace retrylab

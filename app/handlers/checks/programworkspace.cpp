@@ -1,0 +1,276 @@
+#include "handlers/checks/programworkspace.h"
+
+#include "handlers/checks/programrace.h"
+#include "handlers/tracing/lockcontention.h"
+#include "handlers/tracing/tracerecorder.h"
+#include "handlers/tracing/workingdirectory.h"
+#include "support/i18n/contexts.h"
+
+#include <QDir>
+
+#include <algorithm>
+#include <utility>
+
+namespace retrylab {
+
+namespace {
+
+using SyscallType = InterceptedSyscall::Kind;
+
+QString createdFolder(const QString &folder)
+{
+    QDir().mkpath(folder);
+    return QDir(folder).canonicalPath();
+}
+
+bool canFail(const InterceptedSyscall &call)
+{
+    return call.kind == SyscallType::Write || call.kind == SyscallType::Resize || call.kind == SyscallType::Sync;
+}
+
+Exchange exchangeOf(const Request &request, const QByteArray &output, const ReplyReader &reader)
+{
+    const auto answer = reader.read(output);
+    return {request, answer ? std::optional(answer->reply) : std::nullopt};
+}
+
+/// A client that stops waiting once a possibly blocked program keeps sleeping.
+class ImpatientClient
+{
+public:
+    ImpatientClient(ProgramWorkspace::Patience patience, const RunLimits &limits)
+        : m_isActive(patience == ProgramWorkspace::Patience::MayBeBlocked), m_sleepsLeft(limits.sleeps + 5)
+    {
+    }
+    SyscallAction actionFor(const InterceptedSyscall &call)
+    {
+        if (!m_isActive || call.kind != SyscallType::Sleep)
+            return SyscallAction::Allow;
+        return --m_sleepsLeft < 0 ? SyscallAction::Kill : SyscallAction::Skip;
+    }
+
+private:
+    bool m_isActive;
+    int m_sleepsLeft;
+};
+
+} // namespace
+
+StepResult Observation::killedAt(const ProgramStep &kill, const ReplyReader &reader) const
+{
+    const std::size_t index = std::min(std::size_t(kill.point), trace.snapshots().size() - 1);
+    const FolderSnapshot &snapshot = trace.snapshots()[index];
+    const ProgramEnd &complete = result.runs.constFirst().end;
+    StepResult killed{.runs = {},
+                      .files = snapshot.files,
+                      .op = trace.nextOperation(index),
+                      .target = snapshot.next,
+                      .timedOut = result.timedOut};
+    for (const CrashStateClass &one : classes) {
+        if (std::ranges::binary_search(one.snapshots, index))
+            killed.contents = one.contents;
+    }
+    if (snapshot.next)
+        killed.call = int(std::ranges::count_if(trace.calls(), [index](const auto &one) { return one.snapshot <= index; })) - 1;
+    const ProgramEnd end{.reason = ProgramEnd::Reason::Killed,
+                         .output = complete.output.left(kill.isReplyLost ? 0 : snapshot.outputSize),
+                         .trace = killed.call ? traceBefore(complete.trace, *killed.call) : complete.trace};
+    killed.runs.append({exchangeOf(kill.request, end.output, reader), end});
+    return killed;
+}
+
+ProgramWorkspace::ProgramWorkspace(const QString &folder, ProgramLaunch launch, TracerKind tracer)
+    : m_folder(createdFolder(folder)), m_file(m_folder + u'/' + requestfile::name),
+      m_workingDirectory(createWorkingDirectory(folder + QStringLiteral("-cwd"), launch.sourceFolders())),
+      m_launch(std::move(launch)), m_tracer(tracer)
+{
+    if (tracer == TracerKind::Seccomp)
+        m_preloading = m_clock.preloadEnvironment();
+}
+
+Result<FolderState> ProgramWorkspace::createDatabase(Journal journal)
+{
+    if (const auto created = requestfile::create(m_file, journal); !created)
+        return created.error();
+    return FolderState::read(m_folder);
+}
+
+Result<FolderState> ProgramWorkspace::withoutRecords(const FolderState &files)
+{
+    if (const auto restored = files.write(m_folder); !restored)
+        return restored.error();
+    if (const auto deleted = requestfile::deleteRecords(m_file); !deleted)
+        return deleted.error();
+    return FolderState::read(m_folder);
+}
+
+Result<> ProgramWorkspace::restore(const ProgramState &state)
+{
+    m_clock.setHours(state.hours);
+    m_zone = state.zone;
+    return state.files.write(m_folder);
+}
+
+TracedCommand ProgramWorkspace::commandFor(const Request &request, Patience patience)
+{
+    TracedCommand command = m_launch.commandFor(m_tracer, {m_file, request.scope, request.rid, request.payload});
+    command.folder = m_folder;
+    command.workingDirectory = m_workingDirectory;
+    // POSIX and Windows both understand this form, in which the sign is reversed.
+    command.environment << m_preloading << QStringLiteral("TZ=%1%2").arg(m_zone == 0 ? u"UTC" : u"LOC").arg(-m_zone);
+    command.clock = &m_clock;
+    command.checksClock = patience == Patience::Unlimited;
+    command.stop = m_stop;
+    command.timeoutMs = m_limits.replyMs;
+    if (patience != Patience::Unlimited)
+        command.totalMs = patience == Patience::ReplyDue ? m_limits.replyMs : m_limits.blockedMs;
+    return command;
+}
+
+ProgramRun ProgramWorkspace::runOf(const Request &request, ProgramEnd end) const
+{
+    for (QStringList *paths : {&end.otherFiles, &end.logs})
+        paths->replaceInStrings(m_workingDirectory + u'/', QString());
+    return {exchangeOf(request, end.output, m_replyReader), std::move(end)};
+}
+
+/// Copies the files before inspecting them, so that recovery is left to the program's next run.
+StepResult ProgramWorkspace::resultOf(QList<ProgramRun> runs) const
+{
+    StepResult result{.runs = std::move(runs), .files = FolderState::read(m_folder)};
+    result.contents = requestfile::inspect(m_file);
+    return result;
+}
+
+Result<Observation> ProgramWorkspace::observe(const ProgramState &state, const ProgramStep &step, Patience patience)
+{
+    const Request &request = step.request;
+    const bool hasLockWait = step.timedOutLock >= 0;
+    if (const auto restored = restore(state); !restored)
+        return restored.error();
+    Observation seen{ObservedRun(m_folder), {}};
+    ImpatientClient client(patience, m_limits);
+    PreemptionPoints points;
+    bool isOverLimit = false, isWriting = false;
+    LockContention contention(step.timedOutLock, step.timeouts);
+    std::optional<InterceptedSyscall> timedOut;
+    TracedCommand command = commandFor(request, hasLockWait ? Patience::ReplyDue : patience);
+    command.onSyscall = [&](const InterceptedSyscall &call) {
+        if (points.includes(call))
+            seen.preemptions << isWriting;
+        isWriting = call.holdsWriteLock.value_or(isWriting);
+        seen.writes += canFail(call);
+        seen.locks += LockContention::canBeRefused(call);
+        seen.sleeps += call.kind == SyscallType::Sleep;
+        isOverLimit = !seen.trace.record(call);
+        const SyscallAction action = isOverLimit   ? SyscallAction::Kill
+                                     : hasLockWait ? contention.actionFor(call)
+                                                   : client.actionFor(call);
+        if (action == SyscallAction::Busy && !timedOut)
+            timedOut = call;
+        return action;
+    };
+    Result<ProgramEnd> end = runTraced(command);
+    if (!end)
+        return end.error();
+    if (isOverLimit)
+        end->reason = ProgramEnd::Reason::WroteTooMuch;
+    seen.trace.finish(*end);
+    if (const QString file = m_tracer == TracerKind::Python ? seen.trace.unannouncedChange() : QString(); !file.isEmpty())
+        return Error{ErrorCode::CannotHold,
+                     {},
+                     ProgramText::tr("The program writes in a way that Retry Lab cannot follow (%1).").arg(file)};
+    seen.result = resultOf({runOf(request, *end)});
+    seen.result.timedOut = timedOut;
+    if (patience == Patience::Unlimited && !seen.result.runs.constFirst().endedByItself())
+        return seen; // The snapshots may be huge, and will not be used.
+    auto classes = classifyCrashStates(seen.trace, m_folder);
+    if (!classes)
+        return classes.error();
+    seen.classes = std::move(*classes);
+    return seen;
+}
+
+Result<StepResult> ProgramWorkspace::execute(const ProgramState &state, const ProgramStep &step, Patience patience)
+{
+    if (const auto restored = restore(state); !restored)
+        return restored.error();
+    return step.isRace() ? runRace(step) : step.cut ? cutPower(step) : send(step, patience);
+}
+
+Result<StepResult> ProgramWorkspace::send(const ProgramStep &step, Patience patience)
+{
+    constexpr int kMaxRefusedWrites = 200; // Retrying forever on a full disk is not a failure: it promises nothing.
+    ImpatientClient client(patience, m_limits);
+    LockContention contention(step.point, step.kind == ProgramStep::Kind::LockTimeout ? step.timeouts : 0);
+    int calls = 0, writes = 0;
+    const auto actionFor = [&](const InterceptedSyscall &call) {
+        if (step.isLockWait())
+            return contention.actionFor(call);
+        if (!canFail(call))
+            return client.actionFor(call);
+        const int write = writes++;
+        if (step.kind == ProgramStep::Kind::FullDisk)
+            return write > kMaxRefusedWrites ? SyscallAction::Kill : SyscallAction::NoSpace;
+        return step.kind == ProgramStep::Kind::WriteError && write == step.point ? SyscallAction::NoSpace : SyscallAction::Allow;
+    };
+    std::optional<InterceptedSyscall> failed;
+    std::optional<int> failedIndex;
+    // A lock wait makes thousands of calls, which a busy machine must have time for.
+    TracedCommand command = commandFor(step.request, step.isLockWait() ? Patience::ReplyDue : patience);
+    command.onSyscall = [&](const InterceptedSyscall &call) {
+        const SyscallAction action = actionFor(call);
+        if (!failed && (action == SyscallAction::NoSpace || action == SyscallAction::Busy)) {
+            failed = call;
+            failedIndex = calls;
+        }
+        ++calls;
+        return action;
+    };
+    const auto end = runTraced(command);
+    if (!end)
+        return end.error();
+    StepResult result = resultOf({runOf(step.request, *end)});
+    result.op = failed ? fileOpOf(*failed) : std::nullopt;
+    result.call = failedIndex;
+    result.target = failed;
+    result.timedOut = step.isLockWait() ? failed : std::nullopt;
+    result.timeouts = contention.waits();
+    return result;
+}
+
+Result<StepResult> ProgramWorkspace::runRace(const ProgramStep &step)
+{
+    constexpr qint64 kHourUs = 3'600'000'000;
+    const bool isSlow = step.kind == ProgramStep::Kind::SlowRace;
+    const ProgramRace raced = race({.first = commandFor(step.request, Patience::ReplyDue),
+                                    .second = commandFor(step.rival, Patience::ReplyDue),
+                                    .point = step.point,
+                                    .sleeps = m_limits.sleeps,
+                                    .stallMs = m_limits.blockedMs,
+                                    .outlastsWaits = isSlow,
+                                    .onPause = [&] { m_clock.advance(isSlow ? kHourUs : 0); }});
+    for (const Result<ProgramEnd> &end : raced.ends) {
+        if (!end)
+            return end.error();
+    }
+    StepResult result = resultOf({runOf(step.rival, *raced.ends[1]), runOf(step.request, *raced.ends[0])});
+    result.op = raced.paused ? fileOpOf(*raced.paused) : std::nullopt;
+    result.call = raced.pausedCall;
+    result.target = raced.paused;
+    return result;
+}
+
+Result<StepResult> ProgramWorkspace::cutPower(const ProgramStep &step)
+{
+    if (const auto written = writeState(step.cut->disk, m_folder, requestfile::name); !written)
+        return written.error();
+    for (const QString &name : step.cut->lostFiles) { // The name may have reached the disk, but not the data.
+        QFile file(m_folder + u'/' + name);
+        if (!QDir().mkpath(QFileInfo(file).path()) || !file.open(QIODevice::WriteOnly))
+            return Error{ErrorCode::CannotCreate, file.fileName(), file.errorString()};
+    }
+    return resultOf({{{step.request, step.cut->reply}, {.reason = ProgramEnd::Reason::Killed, .trace = step.cut->trace}}});
+}
+
+} // namespace retrylab

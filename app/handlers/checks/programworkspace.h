@@ -1,0 +1,76 @@
+#pragma once
+
+#include "handlers/checks/crashstateclass.h"
+#include "handlers/checks/programhistory.h"
+#include "handlers/checks/replyreader.h"
+#include "handlers/tracing/programlaunch.h"
+#include "handlers/tracing/shiftedclock.h"
+
+namespace retrylab {
+
+/// How long a client waits for the program.
+struct RunLimits
+{
+    int replyMs = 0;   ///< For a reply that is due. Exceeding it is a hang.
+    int blockedMs = 0; ///< While a fault may be blocking the program. Giving up early is harmless: it is one more kill.
+    int sleeps = 0;    ///< Of a run without faults. A program that sleeps more often is waiting for something.
+};
+
+/// A run without faults, with the points at which faults can be injected.
+struct Observation
+{
+    ObservedRun trace;
+    StepResult result;
+    std::vector<CrashStateClass> classes = {};
+    QList<bool> preemptions = {}; ///< For each preemption point, whether the program already holds SQLite's write lock.
+    int writes = 0;               ///< File operations that can fail.
+    int locks = 0;                ///< Lock requests that can time out.
+    int sleeps = 0;
+
+    /// The result of a kill in this snapshot. A kill loses nothing but the process, so the snapshot is what it leaves.
+    StepResult killedAt(const ProgramStep &kill, const ReplyReader &reader) const;
+};
+
+/// Runs a program in a folder of its own. Each call first restores the given state. Use it from one thread at a time.
+class ProgramWorkspace
+{
+public:
+    enum class Patience { Unlimited, ReplyDue, MayBeBlocked };
+
+    /// Creates the folder, and the program's working directory next to it.
+    ProgramWorkspace(const QString &folder, ProgramLaunch launch, TracerKind tracer);
+
+    void setLimits(RunLimits limits) { m_limits = limits; }
+    void setStopToken(std::stop_token stop) { m_stop = std::move(stop); }
+    void disablePreloading() { m_preloading.clear(); }
+    void setReplyReader(ReplyReader reader) { m_replyReader = std::move(reader); }
+    const ReplyReader &replyReader() const { return m_replyReader; }
+
+    Result<FolderState> createDatabase(Journal journal);
+    Result<FolderState> withoutRecords(const FolderState &files);
+    /// Runs the step's request without a fault, except for its `timedOutLock`.
+    Result<Observation> observe(const ProgramState &state, const ProgramStep &step, Patience patience);
+    /// For every kind of step that runs the program, except Kill.
+    Result<StepResult> execute(const ProgramState &state, const ProgramStep &step, Patience patience);
+
+private:
+    Result<> restore(const ProgramState &state);
+    TracedCommand commandFor(const Request &request, Patience patience);
+    ProgramRun runOf(const Request &request, ProgramEnd end) const;
+    StepResult resultOf(QList<ProgramRun> runs) const;
+    Result<StepResult> send(const ProgramStep &step, Patience patience);
+    Result<StepResult> runRace(const ProgramStep &step);
+    Result<StepResult> cutPower(const ProgramStep &step);
+
+    QString m_folder, m_file, m_workingDirectory;
+    ProgramLaunch m_launch;
+    TracerKind m_tracer;
+    ShiftedClock m_clock;
+    QStringList m_preloading; ///< The environment that gives a program under seccomp the shifted clock.
+    int m_zone = 0;
+    ReplyReader m_replyReader;
+    RunLimits m_limits;
+    std::stop_token m_stop;
+};
+
+} // namespace retrylab

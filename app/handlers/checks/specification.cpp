@@ -1,0 +1,143 @@
+#include "handlers/checks/specification.h"
+
+#include "handlers/checks/textvariants.h"
+
+#include <algorithm>
+
+namespace retrylab {
+
+namespace {
+
+/// Whether each payload can be assigned to a pending request with a key of its own (bipartite matching by backtracking).
+bool canAssign(QStringList payloads, const QList<Request> &pending)
+{
+    if (payloads.isEmpty())
+        return true;
+    const QString payload = payloads.takeLast();
+    return std::ranges::any_of(pending, [&](const Request &request) {
+        QList<Request> rest = pending;
+        rest.removeIf([&](const Request &other) { return other.hasSameKey(request); });
+        return isSamePayload(request.payload, payload) && canAssign(payloads, rest);
+    });
+}
+
+/// The only order in which concurrent replies for one key can be valid. Requests with different keys commute.
+int linearisationRank(const Exchange &exchange)
+{
+    return !exchange.reply ? 0 : exchange.reply->kind == ReplyKind::New ? 1 : exchange.reply->acknowledges() ? 2 : 3;
+}
+
+} // namespace
+
+bool isSamePayload(const QString &a, const QString &b)
+{
+    if (a == b)
+        return true;
+    const QJsonValue json = parseJsonValue(a);
+    return !json.isUndefined() && json == parseJsonValue(b);
+}
+
+std::optional<Violation> Specification::apply(QList<Exchange> exchanges, const requestfile::Contents &contents)
+{
+    if (!contents.intact)
+        return Violation{ProgramFault::Corrupt, Violation::Expected::Readable};
+    std::stable_sort(exchanges.begin(), exchanges.end(),
+                     [](const Exchange &a, const Exchange &b) { return linearisationRank(a) < linearisationRank(b); });
+    // Of two concurrent copies, either may finish the work that the other began.
+    const bool areCopies = exchanges.size() == 2 && exchanges[0].request == exchanges[1].request;
+    for (const auto &[request, reply] : std::as_const(exchanges)) {
+        if ((!reply || areCopies) && !completed(request) && !m_pending.contains(request))
+            m_pending << request;
+        if (auto violation = reply ? applyReply(request, *reply, contents.jobs) : std::nullopt)
+            return violation;
+    }
+    return checkJobs(contents.jobs);
+}
+
+Violation Specification::missingReply(const Request &request, const requestfile::Contents &contents) const
+{
+    const bool hasJob = completed(request) || hasUnacknowledgedJob(request, contents.jobs);
+    const bool hasOrphanRecord = contents.records > contents.jobs.size();
+    return expectationFor({request}, hasJob            ? ProgramFault::NoAnswer
+                                     : hasOrphanRecord ? ProgramFault::Half
+                                                       : ProgramFault::NotApplied);
+}
+
+const Specification::Completed *Specification::completed(const Request &request) const
+{
+    const auto found = std::ranges::find_if(m_completed, [&](const Completed &one) { return one.request.hasSameKey(request); });
+    return found == m_completed.end() ? nullptr : &*found;
+}
+
+Violation Specification::expectationFor(const Exchange &exchange, ProgramFault fault) const
+{
+    using Expected = Violation::Expected;
+    if (const Completed *done = completed(exchange.request))
+        return {fault, done->request == exchange.request ? Expected::Replay : Expected::Conflict, exchange, done->job};
+    return {fault, m_pending.contains(exchange.request) ? Expected::NewOrReplay : Expected::New, exchange};
+}
+
+std::optional<Violation> Specification::applyReply(const Request &request, const Reply &reply, const Jobs &jobs)
+{
+    const auto violation = [&](ProgramFault fault) { return expectationFor({request, reply}, fault); };
+    const auto hasSameKey = [&](const Request &other) { return other.hasSameKey(request); };
+    if (const Completed *done = completed(request)) {
+        const bool isRetry = done->request == request;
+        if (isRetry ? reply.kind == ReplyKind::Replay && reply.result == done->job : reply.kind == ReplyKind::PayloadConflict)
+            return std::nullopt;
+        return violation(!canAssign(unacknowledged(jobs).values(), m_pending) ? ProgramFault::Duplicate
+                         : !isRetry && reply.acknowledges()                   ? ProgramFault::Lost
+                                                                              : ProgramFault::WrongAnswer);
+    }
+    if (!reply.acknowledges()) { // An unanswered request with another payload may have taken the key.
+        if (std::ranges::none_of(m_pending, [&](const Request &other) { return hasSameKey(other) && other != request; }))
+            return violation(hasUnacknowledgedJob(request, jobs) ? ProgramFault::WrongAnswer : ProgramFault::NotApplied);
+        m_pending.removeAll(request);
+        return std::nullopt;
+    }
+    const qint64 job = reply.result.value_or(0);
+    const bool isKindValid = reply.kind == ReplyKind::New || m_pending.contains(request);
+    const bool hasJob = hasUnacknowledgedJob(request, jobs);
+    if (isKindValid && !hasJob && !jobs.contains(job))
+        return Violation{ProgramFault::Lost, Violation::Expected::Job, {}, job, request.payload};
+    if (!isKindValid || !unacknowledged(jobs).contains(job))
+        return violation(hasJob ? ProgramFault::WrongAnswer : ProgramFault::Lost);
+    m_completed.append({request, job});
+    m_pending.removeIf(hasSameKey);
+    return std::nullopt;
+}
+
+std::optional<Violation> Specification::checkJobs(const Jobs &jobs) const
+{
+    for (const auto &[request, job] : m_completed) {
+        if (!jobs.contains(job) || !isSamePayload(jobs[job], request.payload)) {
+            return Violation{jobs.contains(job) ? ProgramFault::WrongJob : ProgramFault::Lost,
+                             Violation::Expected::Job,
+                             {},
+                             job,
+                             request.payload};
+        }
+    }
+    const Jobs others = unacknowledged(jobs);
+    QStringList payloads;
+    for (auto one = others.cbegin(); one != others.cend(); ++one) {
+        if (!canAssign(payloads << one.value(), m_pending))
+            return Violation{ProgramFault::Duplicate, Violation::Expected::NoSuchJob, {}, one.key()};
+    }
+    return std::nullopt;
+}
+
+Specification::Jobs Specification::unacknowledged(Jobs jobs) const
+{
+    for (const Completed &one : m_completed)
+        jobs.remove(one.job);
+    return jobs;
+}
+
+bool Specification::hasUnacknowledgedJob(const Request &request, const Jobs &jobs) const
+{
+    return std::ranges::any_of(unacknowledged(jobs),
+                               [&](const QString &payload) { return isSamePayload(payload, request.payload); });
+}
+
+} // namespace retrylab

@@ -1,0 +1,33 @@
+#pragma once
+
+#include "handlers/checks/programworkspace.h"
+
+#include <QHash>
+
+#include <mutex>
+
+namespace retrylab {
+
+/// Memoises steps by the state that they start from. Histories with a common prefix share its runs, and so do faults that leave
+/// the same files. Thread-safe.
+class StepCache
+{
+public:
+    using Patience = ProgramWorkspace::Patience;
+
+    Result<std::shared_ptr<const Observation>> observe(ProgramWorkspace &workspace, const ProgramState &state,
+                                                       const ProgramStep &step, Patience patience);
+    /// For every kind of step that runs the program.
+    Result<StepResult> execute(ProgramWorkspace &workspace, const ProgramState &state, const ProgramStep &step,
+                               Patience patience);
+    void clear();
+    int runs() const; ///< Executions of the program so far.
+
+private:
+    mutable std::mutex m_mutex;
+    QHash<QByteArray, std::shared_ptr<const Observation>> m_observations;
+    QHash<QByteArray, StepResult> m_results;
+    int m_runs = 0;
+};
+
+} // namespace retrylab

@@ -1,0 +1,98 @@
+#include "handlers/report/failureheadline.h"
+
+#include "handlers/report/failuretext.h"
+#include "handlers/report/playback.h"
+#include "support/i18n/contexts.h"
+
+#include <algorithm>
+
+namespace retrylab {
+
+namespace {
+
+QString requestPhrase(const ProgramFailure &failure)
+{
+    const Request &last = failure.steps.constLast().step.request;
+    const auto earlier = failure.steps.first(failure.steps.size() - 1);
+    if (std::ranges::any_of(earlier, [](const ExecutedStep &one) { return one.step.kind == ProgramStep::Kind::Wait; }))
+        return ProgramText::tr("A request on the next day");
+    if (failure.check == ProgramCheck::SpecialText)
+        return ProgramText::tr("An unusual value");
+    if (std::ranges::any_of(earlier, [&last](const ExecutedStep &one) { return one.step.request == last; }))
+        return ProgramText::tr("A retry");
+    if (std::ranges::any_of(earlier, [&last](const ExecutedStep &one) { return one.step.request.hasSameKey(last); }))
+        return ProgramText::tr("A different payload");
+    return earlier.isEmpty() ? ProgramText::tr("A new request") : ProgramText::tr("A request with another key");
+}
+
+QString causePhrase(const ProgramFailure &failure)
+{
+    using Kind = ProgramStep::Kind;
+    const ExecutedStep &cause = failure.cause();
+    const auto atLine = [&cause](const QString &withLine, const QString &without) {
+        return cause.source ? withLine.arg(cause.source->line) : without;
+    };
+    switch (cause.step.kind) {
+    case Kind::Kill:
+        return atLine(isKilledDuringLine(cause.result) ? ProgramText::tr("A crash during line %1")
+                                                       : ProgramText::tr("A crash before line %1"),
+                      cause.result.call ? ProgramText::tr("A crash") : ProgramText::tr("A lost reply"));
+    case Kind::WriteError:
+    case Kind::FullDisk: return atLine(ProgramText::tr("A full disk at line %1"), ProgramText::tr("A full disk"));
+    case Kind::Race: return atLine(ProgramText::tr("A race at line %1"), ProgramText::tr("A race"));
+    case Kind::SlowRace: return atLine(ProgramText::tr("A long pause at line %1"), ProgramText::tr("A long pause"));
+    case Kind::LockTimeout:
+    case Kind::LockHeld: return atLine(ProgramText::tr("A lock timeout at line %1"), ProgramText::tr("A lock timeout"));
+    case Kind::PowerCut: return ProgramText::tr("A power cut");
+    case Kind::Send:
+    case Kind::Wait:
+    case Kind::TimeZone: break;
+    }
+    return requestPhrase(failure);
+}
+
+} // namespace
+
+QString failureHeadline(const ProgramFailure &failure)
+{
+    const QString cause = causePhrase(failure);
+    const Violation &violation = failure.violation;
+    if (violation.exchange && violation.fault != ProgramFault::Duplicate) {
+        return (violation.exchange->reply ? ProgramText::tr("%1 leads to a wrong reply.")
+                                          : ProgramText::tr("%1 leaves the client without a final reply."))
+            .arg(cause);
+    }
+    return (violation.fault == ProgramFault::Duplicate  ? ProgramText::tr("%1 creates a duplicate job.")
+            : violation.fault == ProgramFault::Corrupt  ? ProgramText::tr("%1 corrupts the database.")
+            : violation.fault == ProgramFault::WrongJob ? ProgramText::tr("%1 leaves a job with the wrong payload.")
+            : failure.isUncommitted()                   ? ProgramText::tr("%1 gets a reply, but no job.")
+                                                        : ProgramText::tr("%1 loses an acknowledged job."))
+        .arg(cause);
+}
+
+QString failureExplanation(const ProgramFailure &failure)
+{
+    const ExecutedStep &cause = failure.cause();
+    const QList<TraceEntry> &trace = cause.result.runs.constLast().end.trace;
+    const auto commit = std::find_if(trace.crbegin(), trace.crend(),
+                                     [](const TraceEntry &one) { return one.kind == TraceEntry::Kind::Unlock; });
+    const int commitLine = commit == trace.crend() ? 0 : commit->source.value_or(SourceLine()).line;
+    const bool isDuplicate = failure.violation.fault == ProgramFault::Duplicate,
+               isKill = cause.step.kind == ProgramStep::Kind::Kill;
+    const requestfile::Contents &left = cause.result.contents;
+    if (isDuplicate && isKill && cause.step.timedOutLock < 0 && commitLine > 0 && left.jobs.size() > left.records &&
+        failure.steps.size() == 2)
+        return ProgramText::tr("Line %1 had already committed the job, but no record, so the retry inserted another.")
+            .arg(commitLine);
+    if (isDuplicate && cause.step.isRace() && cause.step.rival == cause.step.request && failure.steps.size() == 1)
+        return ProgramText::tr("Process 2 handled the same request while process 1 was paused, and both inserted a job.");
+    if (isKill && cause.result.runs.constFirst().exchange.reply && failure.violation.fault == ProgramFault::Lost)
+        return ProgramText::tr("The client already had its reply, so it never retries. Reply only after COMMIT.");
+    if (cause.step.kind == ProgramStep::Kind::PowerCut)
+        return faultLines(cause).constLast();
+    const QString advice = adviceFor(failure);
+    return !advice.isEmpty() ? advice
+                             : ProgramText::tr("Expected: %1. Actual: %2").arg(expectedText(failure), actualText(failure));
+}
+
+} // namespace retrylab

@@ -1,0 +1,458 @@
+#include "handlers/report/failuretext.h"
+
+#include "course/lessons/lessonreader.h"
+#include "model/design/verdict.h"
+#include "support/i18n/contexts.h"
+#include "support/i18n/language.h"
+#include "support/platform/death.h"
+
+#include <QFileInfo>
+
+#include <algorithm>
+#include <cstdlib>
+
+namespace retrylab {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+std::optional<Verdict> verdictOf(ProgramFault fault)
+{
+    switch (fault) {
+    case ProgramFault::Duplicate: return Verdict::Duplicate;
+    case ProgramFault::Lost: return Verdict::Lost;
+    case ProgramFault::Half: return Verdict::Half;
+    case ProgramFault::NotApplied: return Verdict::Nothing;
+    case ProgramFault::Corrupt: return Verdict::Corrupt;
+    case ProgramFault::WrongJob:
+    case ProgramFault::WrongAnswer:
+    case ProgramFault::NoAnswer: break;
+    }
+    return std::nullopt;
+}
+
+QString quotedText(const QString &text)
+{
+    constexpr qsizetype kLongest = 60, kKept = 16; // Long texts in a history differ at their end.
+    if (text.size() > kLongest)
+        return ProgramText::tr("“%1…%2” (%3 characters)")
+            .arg(inOneLine(text.first(kKept)), inOneLine(text.last(kKept)), QString::number(text.size()));
+    return u'“' + inOneLine(text) + u'”';
+}
+
+QString jobsText(const requestfile::Contents &contents)
+{
+    constexpr int kMaxShown = 6;
+    if (!contents.intact)
+        return ProgramText::tr("Jobs: unreadable");
+    QStringList jobs;
+    for (auto one = contents.jobs.cbegin(); one != contents.jobs.cend(); ++one)
+        jobs << QString::number(one.key()) + u' ' + quotedText(one.value());
+    if (jobs.size() > kMaxShown)
+        jobs = QStringList{u"…"_s} + jobs.last(kMaxShown);
+    return jobs.isEmpty() ? ProgramText::tr("Jobs: none") : ProgramText::tr("Jobs: %1").arg(jobs.join(u", "_s));
+}
+
+/// The end of a program's output, without blank lines.
+QStringList lastLines(const QByteArray &output, qsizetype count)
+{
+    QStringList lines = QString::fromUtf8(output.right(16 << 10)).split(u'\n');
+    lines.removeIf([](const QString &line) { return line.trimmed().isEmpty(); });
+    lines = lines.last(std::min(count, lines.size()));
+    for (QString &line : lines)
+        line = inOneLine(line);
+    return lines;
+}
+
+QStringList powerCutLines(const PowerCutFinding &cut)
+{
+    if (!cut.lostFiles.isEmpty()) {
+        return {ProgramText::tr("The power fails after the reply (simulated)."),
+                ProgramText::tr("The program never calls fsync on these files, so their contents are lost: %1")
+                    .arg(inOneLine(cut.lostFiles.join(u", "_s)))};
+    }
+    const auto &[trace, story] = cut.loss;
+    if (cut.isHarmless)
+        return {ProgramText::tr("The power fails after the reply (simulated).")};
+    const bool isSynced = std::ranges::any_of(trace.ops, [](const FileOp &op) { return op.kind == FileOpKind::Sync; });
+    const bool usesWal = std::ranges::any_of(trace.ops, [](const FileOp &op) { return op.role == FileRole::Wal; });
+    const bool usesJournal = std::ranges::any_of(trace.ops, [](const FileOp &op) { return op.role == FileRole::Journal; });
+    QStringList lines{cut.reply ? ProgramText::tr("The power fails after the reply (simulated).")
+                                : ProgramText::tr("The power fails before the reply (simulated)."),
+                      storySummary(trace, story)};
+    if (!isSynced) {
+        lines << ProgramText::tr(
+            "The program never calls fsync, so its changes are not durable. SQLite skips fsync with PRAGMA synchronous=OFF.");
+    } else if (cut.reply && usesWal) {
+        lines << ProgramText::tr(
+            "The program replies before its last changes are durable. In WAL mode, PRAGMA synchronous=NORMAL defers the fsync.");
+    } else if (!usesWal && !usesJournal) {
+        lines << ProgramText::tr(
+            "The program writes no journal file, so SQLite cannot roll back a partial commit. Check PRAGMA journal_mode.");
+    } else {
+        lines << ProgramText::tr(
+            "A kill cannot leave this state; only writes that were not yet synced can. Check that every "
+            "transaction runs with PRAGMA synchronous=FULL or EXTRA. SQLite reports no error for a misspelt level.");
+    }
+    return lines;
+}
+
+QString lockWaitText(const InterceptedSyscall &request)
+{
+    switch (request.lock) {
+    case LockKind::Exclusive:
+        return ProgramText::tr(
+            "COMMIT times out with “database is locked”, because another connection is reading. The transaction stays open.");
+    case LockKind::Write:
+        return ProgramText::tr("The statement fails with “database is locked”, because another connection has the write lock.");
+    case LockKind::Shared:
+        return ProgramText::tr(
+            "The statement fails with “database is locked”, because another connection has an exclusive lock.");
+    case LockKind::File:
+    case LockKind::Other: break;
+    }
+    return ProgramText::tr("A file lock is refused, because another process has it.");
+}
+
+QString sourceText(const SourceLine &source)
+{
+    return u"%1:%2: %3"_s.arg(inOneLine(QFileInfo(source.file).fileName()), QString::number(source.line), inOneLine(source.text));
+}
+
+/// Empty if no lock request timed out.
+QStringList lockWaitLines(const ExecutedStep &executed)
+{
+    const auto &request = executed.result.timedOut;
+    if (!request)
+        return {};
+    QStringList lines{lockWaitText(*request)};
+    if (executed.step.kind == ProgramStep::Kind::Kill && request->source) // The step's own source line is that of the kill.
+        lines << sourceText(*request->source);
+    return lines << (executed.step.kind == ProgramStep::Kind::LockHeld
+                         ? ProgramText::tr("The lock stays held until the program exits.")
+                     : executed.step.timeouts == 1
+                         ? ProgramText::tr("The lock is then released.")
+                         : ProgramText::tr("The lock is released after %1 timeouts.").arg(executed.step.timeouts));
+}
+
+QString killText(const StepResult &result)
+{
+    if (result.op)
+        return ProgramText::tr("The process is killed before this operation: %1.").arg(fileOpLabel(*result.op));
+    return result.call ? ProgramText::tr("The process is killed.")
+                       : ProgramText::tr("The process finishes, but its reply is lost.");
+}
+
+bool isMisspeltReply(const ProgramFailure &failure)
+{
+    const ProgramRun &run = failure.steps.constLast().result.runs.constFirst();
+    return !failure.cause().step.isFault() && !run.exchange.reply && run.end.reason == ProgramEnd::Reason::Exited &&
+           run.end.code == 0 && !lastLines(run.end.output, 1).isEmpty();
+}
+
+/// Whether the last request deleted SQLite's journal or log before it opened the database.
+bool deletesJournal(const ProgramFailure &failure)
+{
+    for (const TraceEntry &entry : failure.steps.constLast().result.runs.constFirst().end.trace) {
+        if (entry.text == u"open "_s + requestfile::name)
+            break;
+        if (entry.text == u"delete "_s + requestfile::journalName || entry.text == u"delete "_s + requestfile::walName)
+            return true;
+    }
+    return false;
+}
+
+/// What the program printed, unless runText() already shows exactly that.
+QStringList rawOutputLines(const ProgramRun &run)
+{
+    constexpr int kMaxLines = 6, kLongestLine = 200;
+    const QStringList output = lastLines(run.end.output, kMaxLines);
+    if (output.isEmpty() || (output.size() == 1 && runText(run).contains(output[0])))
+        return {};
+    QStringList lines{ProgramText::tr("Output:")};
+    for (const QString &line : output)
+        lines << u"   "_s + (line.size() > kLongestLine ? line.first(kLongestLine) + u'…' : line);
+    return lines;
+}
+
+/// The first line introduces the step, and the others are its details.
+QStringList stepLines(const ExecutedStep &executed)
+{
+    const auto &[step, before, result, source] = executed;
+    if (!step.runsProgram())
+        return faultLines(executed);
+    QStringList lines{ProgramText::tr("Request %1").arg(requestText(step.request))};
+    lines += faultLines(executed);
+    if (source)
+        lines << sourceText(*source);
+    const QStringList leftFiles = result.files.without(before.files.files().keys()).files().keys();
+    if (step.kind == ProgramStep::Kind::Kill && !leftFiles.isEmpty())
+        lines << ProgramText::tr("New files that it leaves: %1").arg(inOneLine(leftFiles.join(u", "_s)));
+    if (step.isRace()) {
+        lines << ProgramText::tr("Meanwhile, a second process handles %1").arg(requestText(step.rival))
+              << ProgramText::tr("The second process replies: %1").arg(runText(result.runs.constFirst()))
+              << rawOutputLines(result.runs.constFirst())
+              << ProgramText::tr("The first process resumes and replies: %1").arg(runText(result.runs.constLast()));
+    } else if (step.kind == ProgramStep::Kind::Send && !result.runs.constFirst().endedByItself()) {
+        const bool hasGivenUp = result.runs.constFirst().end.reason == ProgramEnd::Reason::Killed;
+        lines << (hasGivenUp ? ProgramText::tr("The program is still waiting, so the client gives up for now.")
+                             : ProgramText::tr("The program does not finish, and the client times out."));
+    } else if (step.kind != ProgramStep::Kind::Kill || result.runs.constFirst().exchange.reply) {
+        const ProgramRun &run = result.runs.constFirst();
+        const bool isSilent = !run.exchange.reply && run.end.output.trimmed().isEmpty();
+        lines << (isSilent ? ProgramText::tr("Reply: none") : ProgramText::tr("Reply: %1").arg(runText(run)));
+    }
+    return lines << rawOutputLines(result.runs.constLast()) << jobsText(result.contents);
+}
+
+/// From the last step that has any.
+QStringList errorOutputOf(const ProgramFailure &failure)
+{
+    constexpr int kMaxLines = 12;
+    for (auto one = failure.steps.crbegin(); one != failure.steps.crend(); ++one) {
+        for (const ProgramRun &run : one->result.runs) {
+            if (QStringList lines = lastLines(run.end.errorOutput, kMaxLines); !lines.isEmpty())
+                return lines;
+        }
+    }
+    return {};
+}
+
+QString wrongReplyText(const Violation &violation, const StepResult &result)
+{
+    using Expected = Violation::Expected;
+    const Exchange exchange = violation.exchange.value_or(Exchange());
+    const Reply reply = exchange.reply.value_or(Reply());
+    QString text = replyText(reply);
+    if (reply.acknowledges() && (violation.expected == Expected::New || violation.expected == Expected::NewOrReplay) &&
+        (reply.kind == ReplyKind::New || violation.fault == ProgramFault::Lost))
+        text = ProgramText::tr("%1, which is not a committed job of this request").arg(text);
+    if (result.runs.size() == 1)
+        return text;
+    const Exchange &first = result.runs.constLast().exchange;
+    const bool isFirst = first.request == exchange.request && first.reply == reply;
+    return (isFirst ? ProgramText::tr("%1 (first process)") : ProgramText::tr("%1 (second process)")).arg(text);
+}
+
+QString lessonTitle(const QString &id)
+{
+    const auto lesson = readLesson(builtInLessons() + u'/' + id);
+    return lesson ? lesson->proseIn(Language::current()).title : id;
+}
+
+} // namespace
+
+QString requestText(const Request &request)
+{
+    return u"(%1, %2, %3)"_s.arg(quotedText(request.scope), quotedText(request.rid), quotedText(request.payload));
+}
+
+QString replyText(const std::optional<Reply> &reply)
+{
+    if (!reply)
+        return ProgramText::tr("no reply");
+    return replyWord(reply->kind) + (reply->result ? u' ' + QString::number(*reply->result) : QString());
+}
+
+QStringList faultLines(const ExecutedStep &executed)
+{
+    const StepResult &result = executed.result;
+    switch (executed.step.kind) {
+    case ProgramStep::Kind::Send: break;
+    case ProgramStep::Kind::Wait:
+        return {executed.step.point == 1 ? ProgramText::tr("An hour passes.")
+                                         : ProgramText::tr("%1 hours pass.").arg(executed.step.point)};
+    case ProgramStep::Kind::TimeZone:
+        return {ProgramText::tr("The server’s time zone is %1.").arg(timeZoneText(executed.step.point))};
+    case ProgramStep::Kind::LockTimeout:
+    case ProgramStep::Kind::LockHeld: return lockWaitLines(executed);
+    case ProgramStep::Kind::Kill: return lockWaitLines(executed) << killText(result);
+    case ProgramStep::Kind::WriteError:
+        return {result.op ? ProgramText::tr("This operation fails because the disk is full: %1.").arg(fileOpLabel(*result.op))
+                          : ProgramText::tr("A write fails because the disk is full.")};
+    case ProgramStep::Kind::FullDisk: return {ProgramText::tr("Every write fails because the disk is full.")};
+    case ProgramStep::Kind::Race:
+        return {result.op ? ProgramText::tr("The process holds no file lock, and is paused before this operation: %1.")
+                                .arg(fileOpLabel(*result.op))
+                          : ProgramText::tr("The process is paused just before it requests a lock.")};
+    case ProgramStep::Kind::SlowRace:
+        return {result.op ? ProgramText::tr("The process holds no file lock, and stalls for an hour before this operation: %1.")
+                                .arg(fileOpLabel(*result.op))
+                          : ProgramText::tr("The process stalls for an hour just before it requests a lock.")};
+    case ProgramStep::Kind::PowerCut: return powerCutLines(*executed.step.cut);
+    }
+    return {};
+}
+
+QString runText(const ProgramRun &run)
+{
+    const QStringList output = run.exchange.reply ? QStringList() : lastLines(run.end.output, 1);
+    return output.isEmpty() ? replyText(run.exchange.reply)
+                            : ProgramText::tr("no final reply (output: %1)").arg(quotedText(output[0]));
+}
+
+QString adviceFor(const ProgramFailure &failure)
+{
+    const ProgramStep &cause = failure.cause().step;
+    const Violation &violation = failure.violation;
+    const auto reply = violation.exchange ? violation.exchange->reply : std::nullopt;
+    const ProgramRun &lastRun = failure.steps.constLast().result.runs.constFirst();
+    const bool isConflict = reply && reply->kind == ReplyKind::PayloadConflict;
+    if (failure.isUncommitted())
+        return ProgramText::tr("Is COMMIT missing? SQLite rolls back a transaction that is still open when the program exits.");
+    if (failure.check == ProgramCheck::SimilarKeys && failure.steps.size() == 2)
+        return ProgramText::tr("These are two different keys. Compare the scope and the request ID separately and exactly.");
+    if (isConflict && (cause.isLockWait() || (cause.isRace() && cause.rival == cause.request)))
+        return ProgramText::tr("A busy database is not a conflict. Exit without a final reply, and the client will retry.");
+    if (cause.isFault() && deletesJournal(failure))
+        return ProgramText::tr(
+            "The program deletes the -journal or -wal file, which SQLite needs to recover from a crash. Leave them to SQLite.");
+    if (cause.timedOutLock >= 0)
+        return ProgramText::tr(
+            "If BEGIN fails, do not carry on without a transaction. Exit without a final reply, and the client will retry.");
+    if (cause.isLockWait())
+        return ProgramText::tr("After an error, roll back before you try again, and reply only after COMMIT has succeeded.");
+    if (isConflict && failure.check == ProgramCheck::Replay) {
+        return ProgramText::tr("The retry has the same payload, so it is not a conflict. Check what you compare it with; a hash "
+                               "must be the same in every process.");
+    }
+    if (isMisspeltReply(failure))
+        return ProgramText::tr("%1 is not a valid reply. Print NEW n, REPLAY n or PAYLOAD_CONFLICT.")
+            .arg(quotedText(lastLines(lastRun.end.output, 1).constFirst()));
+    const Request &first = failure.steps.constFirst().step.request;
+    if (failure.check == ProgramCheck::OtherScope && failure.steps.size() == 2 && first.scope != cause.request.scope)
+        return ProgramText::tr(
+            "The same request ID in another scope is a new request. Look up the scope and the request ID together.");
+    if (failure.check == ProgramCheck::OtherId && failure.steps.size() == 2 && first.rid != cause.request.rid &&
+        !(reply && reply->kind == ReplyKind::New))
+        return ProgramText::tr("Another request ID is a new request, even with the same scope or payload. It needs its own job.");
+    if (failure.check == ProgramCheck::SpecialText && !reply && (cause.request.payload == u"-n" || cause.request.rid == u"-n"))
+        return ProgramText::tr("An argument that begins with “-” is data here, not an option.");
+    if (failure.steps.constFirst().step.kind == ProgramStep::Kind::TimeZone)
+        return ProgramText::tr("Store and compare all times in UTC.");
+    return {};
+}
+
+QString faultText(const ExecutedStep &executed)
+{
+    return faultLines(executed).join(u' ');
+}
+
+QString timeZoneText(int hours)
+{
+    return (hours < 0 ? u"UTC−%1"_s : u"UTC+%1"_s).arg(std::abs(hours));
+}
+
+QString programFaultId(ProgramFault fault)
+{
+    const auto verdict = verdictOf(fault);
+    return verdict                              ? verdictId(*verdict)
+           : fault == ProgramFault::WrongAnswer ? u"wrong-answer"_s
+           : fault == ProgramFault::WrongJob    ? u"wrong-job"_s
+                                                : u"no-answer"_s;
+}
+
+QString programFaultWord(ProgramFault fault)
+{
+    switch (fault) {
+    case ProgramFault::Duplicate: return ProgramText::tr("duplicate job");
+    case ProgramFault::Lost: return ProgramText::tr("lost job");
+    case ProgramFault::Half: return ProgramText::tr("blocked by a record without a job");
+    case ProgramFault::NotApplied: return ProgramText::tr("request never completes");
+    case ProgramFault::Corrupt: return ProgramText::tr("corrupt database");
+    case ProgramFault::WrongAnswer: return ProgramText::tr("wrong reply");
+    case ProgramFault::NoAnswer: return ProgramText::tr("no reply");
+    case ProgramFault::WrongJob: return ProgramText::tr("wrong payload in the job");
+    }
+    return {};
+}
+
+QString expectedText(const ProgramFailure &failure)
+{
+    const Violation &violation = failure.violation;
+    switch (violation.expected) {
+    case Violation::Expected::New: return ProgramText::tr("NEW with the ID of a new job");
+    case Violation::Expected::Replay: return replyText(Reply{ReplyKind::Replay, violation.job, {}});
+    case Violation::Expected::NewOrReplay: return ProgramText::tr("NEW or REPLAY with the ID of this request’s job");
+    case Violation::Expected::Conflict: return replyWord(ReplyKind::PayloadConflict);
+    case Violation::Expected::Job:
+        return ProgramText::tr("job %1 with payload %2, as acknowledged").arg(violation.job).arg(quotedText(violation.payload));
+    case Violation::Expected::NoSuchJob: return ProgramText::tr("at most one job per key, with the request’s payload");
+    case Violation::Expected::Readable: return ProgramText::tr("a readable database");
+    }
+    return {};
+}
+
+QString actualText(const ProgramFailure &failure)
+{
+    const Violation &violation = failure.violation;
+    const StepResult &last = failure.steps.constLast().result;
+    if (violation.exchange && !violation.exchange->reply) {
+        const ProgramRun &run = last.runs.constFirst();
+        return run.endedByItself() && !run.end.output.trimmed().isEmpty() ? runText(run) : endText(run.end);
+    }
+    if (violation.exchange)
+        return wrongReplyText(violation, last);
+    if (violation.expected == Violation::Expected::Readable)
+        return ProgramText::tr("SQLite cannot read the jobs table, or its integrity check fails");
+    if (!last.contents.jobs.contains(violation.job))
+        return ProgramText::tr("no job %1").arg(violation.job);
+    const QString payload = quotedText(last.contents.jobs[violation.job]);
+    return (violation.expected == Violation::Expected::Job
+                ? ProgramText::tr("job %1 with payload %2")
+                : ProgramText::tr("job %1 with payload %2, which no reply accounts for"))
+        .arg(QString::number(violation.job), payload);
+}
+
+QStringList storyOf(const ProgramFailure &failure)
+{
+    QStringList lines;
+    for (qsizetype i = 0; i < failure.steps.size(); ++i) {
+        QString prefix = QString::number(i + 1) + u". "_s;
+        for (const QString &line : stepLines(failure.steps[i])) {
+            lines << prefix + line;
+            prefix.fill(u' ');
+        }
+    }
+    lines << ProgramText::tr("Expected: %1").arg(expectedText(failure)) << ProgramText::tr("Actual: %1").arg(actualText(failure));
+    if (const QString advice = adviceFor(failure); !advice.isEmpty())
+        lines << advice;
+    if (const QStringList errors = errorOutputOf(failure); !errors.isEmpty()) {
+        lines << ProgramText::tr("Error output:");
+        for (const QString &line : errors)
+            lines << u"   "_s + line;
+    }
+    return lines << ProgramText::tr("See the lesson “%1”.").arg(lessonTitle(failure.lesson()));
+}
+
+QString endText(const ProgramEnd &end)
+{
+    using Reason = ProgramEnd::Reason;
+    switch (end.reason) {
+    case Reason::Exited:
+        return end.code == 0 ? ProgramText::tr("The program exited without replying.")
+                             : ProgramText::tr("The program exited with code %1 without replying.").arg(end.code);
+    case Reason::Signal: return ProgramText::tr("The program crashed (%1).").arg(deathText(end.code));
+    case Reason::IdleTimeout:
+        return end.listens
+                   ? ProgramText::tr(
+                         "The program is a server listening for connections. To be tested, it must handle one request and exit.")
+                   : ProgramText::tr("The program timed out after %1 s of inactivity. It may be in an endless loop.")
+                         .arg(end.code);
+    case Reason::TotalTimeout: return ProgramText::tr("The program timed out: it was still running after %1 s.").arg(end.code);
+    case Reason::SleptTooLong:
+        return ProgramText::tr("The program timed out: it was still waiting after %1 s of simulated time.").arg(end.code);
+    case Reason::WroteTooMuch: return ProgramText::tr("The program wrote too much data for a single request.");
+    case Reason::TooMuchOutput:
+        return ProgramText::tr("The program printed too much output for a single request: more than 1 MiB.");
+    case Reason::TooManyProcesses: return ProgramText::tr("The program started too many processes.");
+    case Reason::WrongArchitecture:
+        return ProgramText::tr("The program was built for a different architecture than Retry Lab (32-bit, for example).");
+    case Reason::Killed:
+    case Reason::Stopped: return ProgramText::tr("The program was stopped.");
+    }
+    return {};
+}
+
+} // namespace retrylab

@@ -1,0 +1,28 @@
+#pragma once
+
+#include "handlers/checks/programreport.h"
+
+namespace retrylab {
+
+QString programFaultId(ProgramFault fault);   ///< Not translated: "duplicate", "wrong-answer", …
+QString programFaultWord(ProgramFault fault); ///< Translated.
+
+QString requestText(const Request &request);
+QString replyText(const std::optional<Reply> &reply); ///< As the program prints it.
+QString runText(const ProgramRun &run);               ///< The reply, or else the last output.
+QString timeZoneText(int hours);
+/// What the checker did in this step, besides sending a request. One sentence per entry.
+QStringList faultLines(const ExecutedStep &executed);
+QString faultText(const ExecutedStep &executed);
+
+/// The likely cause, for failures that students often misread. Empty for the others.
+QString adviceFor(const ProgramFailure &failure);
+QString expectedText(const ProgramFailure &failure);
+QString actualText(const ProgramFailure &failure);
+/// The counterexample: its numbered steps, the expected and actual result, the error output and the lesson. One entry per line.
+QStringList storyOf(const ProgramFailure &failure);
+
+/// How a run without a reply ended, as a sentence.
+QString endText(const ProgramEnd &end);
+
+} // namespace retrylab

@@ -1,0 +1,337 @@
+#include "handlers/report/playback.h"
+
+#include "handlers/report/failuretext.h"
+#include "handlers/tracing/tracerecorder.h"
+#include "storage/labfile/scratchfolder.h"
+#include "support/i18n/contexts.h"
+
+#include <QRegularExpression>
+
+#include <algorithm>
+#include <limits>
+#include <map>
+#include <utility>
+
+namespace retrylab {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+using PlaybackKind = Playback::Event::Kind;
+
+/// An event of one step, before the events of its processes are merged.
+struct PendingEvent
+{
+    Playback::Event event;
+    const FolderState *files = nullptr; ///< Set if the tables may have changed.
+    const Request *request = nullptr;
+};
+/// By TraceEntry::order. Events with the same key keep the order in which they were added.
+using PendingEvents = std::multimap<quint64, PendingEvent>;
+
+QString firstWordOf(const QString &sql)
+{
+    static const QRegularExpression word(uR"(\A(?:\s|--[^\n]*\n|/\*.*?\*/)*(\w+))"_s,
+                                         QRegularExpression::DotMatchesEverythingOption);
+    const QString first = word.match(sql).captured(1).toUpper();
+    return first.isEmpty() ? u"SQL"_s : first;
+}
+
+/// Collects the events of one process.
+class ProcessEvents
+{
+public:
+    ProcessEvents(PendingEvents &events, const ExecutedStep &executed, int process)
+        : m_events(events), m_executed(executed), m_process(process),
+          m_run(process == 0 ? executed.result.runs.constLast() : executed.result.runs.constFirst())
+    {
+    }
+
+    /// `start` is the key of the process's first event. `resume` is that of the first event after a pause.
+    void collect(quint64 start, quint64 pause, quint64 resume)
+    {
+        const ProgramStep &step = m_executed.step;
+        const TraceEntry *interrupted = m_process == 0 ? interruptedStatement(m_executed.result) : nullptr;
+        const TraceEntry *reply = replyEntry();
+        bool isErrorPending = step.isFault() && !step.isRace() && step.kind != ProgramStep::Kind::Kill && m_executed.result.call;
+        m_key = start;
+        const QString request = ProgramText::tr("Request %1").arg(requestText(m_run.exchange.request));
+        m_events.insert({m_key, {{PlaybackKind::Request, m_process, {}, request}, nullptr, &m_run.exchange.request}});
+        for (const TraceEntry &entry : m_run.end.trace) {
+            const bool isAfterError = entry.call > m_executed.result.call.value_or(0) && entry.kind != TraceEntry::Kind::LockWait;
+            if (isAfterError && std::exchange(isErrorPending, false))
+                addInjectedError();
+            m_key = std::max(m_key, entry.order);
+            if (&entry == interrupted && step.isRace()) // It has done nothing yet that the other process could see.
+                m_key = std::max(m_key, resume);
+            if (&entry == reply)
+                addReply(entry.source);
+            else if (&entry != interrupted || step.kind != ProgramStep::Kind::Kill || isKilledDuringLine(m_executed.result))
+                addEntry(entry);
+        }
+        if (isErrorPending)
+            addInjectedError();
+        if (step.isRace() && m_process == 0 && m_executed.result.target) {
+            const bool isSlow = step.kind == ProgramStep::Kind::SlowRace;
+            m_events.insert({pause,
+                             {{PlaybackKind::Pause, 0, isSlow ? ProgramText::tr("stalls for an hour") : ProgramText::tr("paused"),
+                               faultText(m_executed), m_executed.result.target->source}}});
+            m_key = std::max(m_key, resume);
+        }
+        if (!reply && m_run.exchange.reply)
+            addReply({});
+        addEnd();
+    }
+
+private:
+    Playback::Event &add(PlaybackKind kind, const QString &label, const QString &detail,
+                         const std::optional<SourceLine> &source = {})
+    {
+        return m_events.insert({m_key, {{kind, m_process, label, detail, source}}})->second.event;
+    }
+
+    const TraceEntry *replyEntry() const
+    {
+        const QList<TraceEntry> &trace = m_run.end.trace;
+        const auto found = std::find_if(trace.crbegin(), trace.crend(), [this](const TraceEntry &one) {
+            return m_run.exchange.reply && one.kind == TraceEntry::Kind::Output &&
+                   one.text.contains(replyWord(m_run.exchange.reply->kind));
+        });
+        return found == trace.crend() ? nullptr : &*found;
+    }
+
+    void addReply(const std::optional<SourceLine> &source)
+    {
+        const QString text = replyText(m_run.exchange.reply);
+        add(PlaybackKind::Reply, text, ProgramText::tr("Reply: %1").arg(text), source);
+    }
+
+    void addInjectedError()
+    {
+        add(PlaybackKind::Error, m_executed.step.isLockWait() ? ProgramText::tr("lock timeout") : ProgramText::tr("disk full"),
+            faultText(m_executed), m_executed.result.target.value_or(InterceptedSyscall()).source);
+    }
+
+    void addEntry(const TraceEntry &entry)
+    {
+        constexpr int kMaxEventsPerProcess = 60;
+        using Kind = TraceEntry::Kind;
+        if (entry.kind == Kind::Unlock) {
+            m_events.insert(
+                {m_key, {{PlaybackKind::Commit, m_process, ProgramText::tr("commit"), {}, entry.source}, &entry.files}});
+        } else if (entry.kind == Kind::Exception) {
+            add(PlaybackKind::Error, entry.text.section(u':', 0, 0), entry.text, entry.source).isException = true;
+        } else if (entry.kind == Kind::FileOperation || entry.kind == Kind::Output || ++m_count > kMaxEventsPerProcess) {
+            return;
+        } else if (entry.kind == Kind::Statement) {
+            const QString word = firstWordOf(entry.text);
+            m_isInTransaction = m_isInTransaction || word == u"BEGIN";
+            add(PlaybackKind::Statement, word, entry.text.simplified(), entry.source).isInTransaction = m_isInTransaction;
+            const bool isRollback = word == u"ROLLBACK" && !entry.text.contains(u" TO ", Qt::CaseInsensitive);
+            m_isInTransaction = m_isInTransaction && word != u"COMMIT" && word != u"END" && !isRollback;
+        } else if (entry.kind == Kind::LockWait) {
+            add(PlaybackKind::Wait, ProgramText::tr("waits"), ProgramText::tr("The process waits for a lock."), entry.source);
+        } else {
+            add(PlaybackKind::Wait, ProgramText::tr("sleeps"), ProgramText::tr("The process sleeps."), entry.source);
+        }
+    }
+
+    void addEnd()
+    {
+        const ProgramStep::Kind kind = m_executed.step.kind;
+        const auto &target = m_executed.result.target;
+        if (kind == ProgramStep::Kind::PowerCut) {
+            add(PlaybackKind::PowerCut, ProgramText::tr("power cut"), faultText(m_executed));
+        } else if (kind == ProgramStep::Kind::Kill && target) {
+            add(PlaybackKind::Kill,
+                isKilledDuringLine(m_executed.result) ? ProgramText::tr("killed during this line")
+                                                      : ProgramText::tr("killed before this line"),
+                faultText(m_executed), target->source);
+        } else if (kind == ProgramStep::Kind::Kill && !m_run.exchange.reply) {
+            add(PlaybackKind::NoReply, ProgramText::tr("reply lost"), faultText(m_executed));
+        } else if (!m_run.exchange.reply) {
+            add(PlaybackKind::NoReply, ProgramText::tr("no reply"),
+                m_run.end.output.trimmed().isEmpty() ? endText(m_run.end) : ProgramText::tr("Reply: %1").arg(runText(m_run)));
+        }
+    }
+
+    PendingEvents &m_events;
+    const ExecutedStep &m_executed;
+    int m_process;
+    const ProgramRun &m_run;
+    quint64 m_key = 0;
+    int m_count = 0;
+    bool m_isInTransaction = false;
+};
+
+PendingEvents eventsOf(const ExecutedStep &executed)
+{
+    PendingEvents events;
+    if (!executed.step.runsProgram()) {
+        const int point = executed.step.point;
+        const QString label = executed.step.kind == ProgramStep::Kind::Wait ? ProgramText::tr("+%1 h").arg(point)
+                                                                            : timeZoneText(point);
+        events.insert({0, {{PlaybackKind::Time, 0, label, faultText(executed)}}});
+        return events;
+    }
+    if (!executed.step.isRace()) {
+        ProcessEvents(events, executed, 0).collect(0, 0, 0);
+        return events;
+    }
+    // The second process starts after the entries that precede the pause, and runs until the first continues.
+    const int pausedCall = executed.result.call.value_or(std::numeric_limits<int>::max());
+    quint64 pause = 0, resume = std::numeric_limits<quint64>::max();
+    const QList<TraceEntry> &first = executed.result.runs.constLast().end.trace;
+    const qsizetype before = traceBefore(first, pausedCall).size();
+    if (before > 0)
+        pause = first[before - 1].order;
+    if (before < first.size())
+        resume = first[before].order;
+    ProcessEvents(events, executed, 0).collect(0, pause, resume);
+    ProcessEvents(events, executed, 1).collect(pause, 0, 0);
+    return events;
+}
+
+class PlaybackBuilder
+{
+public:
+    Result<Playback> build(const QList<ExecutedStep> &steps, const std::optional<Violation> &violation)
+    {
+        if (steps.isEmpty())
+            return m_playback;
+        showTables(steps.constFirst().before.files);
+        for (const ExecutedStep &step : steps) {
+            m_lastStepStart = m_playback.events.size();
+            for (const auto &[key, pending] : eventsOf(step))
+                add(pending);
+            if (step.step.runsProgram() && showTables(step.result.files))
+                add({{PlaybackKind::State,
+                      0,
+                      {},
+                      m_playback.tables.constLast().isIntact ? ProgramText::tr("These are the committed rows now.")
+                                                             : QString()}});
+        }
+        m_playback.violation = violation;
+        if (violation)
+            blame(*violation, steps.constLast());
+        return m_error ? Result<Playback>(*m_error) : m_playback;
+    }
+
+private:
+    /// Returns whether they differ from the tables shown so far.
+    bool showTables(const FolderState &files)
+    {
+        const auto tables = TableSnapshot::read(files, m_folder.path());
+        if (!tables)
+            m_error = tables.error();
+        const bool isNew = tables && (m_playback.tables.isEmpty() || *tables != m_playback.tables.constLast());
+        if (isNew)
+            m_playback.tables << *tables;
+        return isNew;
+    }
+
+    /// Says how a request relates to the earlier ones.
+    QString labelOf(const Request &request, int process) const
+    {
+        constexpr qsizetype kLongestValue = 14;
+        if (m_requests.isEmpty())
+            return {};
+        const auto hasSameKey = [&request](const Request &other) {
+            return other.scope == request.scope && other.rid == request.rid;
+        };
+        if (const auto owner = std::ranges::find_if(m_requests, hasSameKey); owner != m_requests.end() && *owner == request)
+            return process == 1 ? ProgramText::tr("same request") : ProgramText::tr("retry");
+        const Request &first = m_requests.constFirst();
+        const auto [name, value] = request.scope != first.scope ? std::pair(u"scope"_s, request.scope)
+                                   : request.rid != first.rid   ? std::pair(u"rid"_s, request.rid)
+                                                                : std::pair(u"payload"_s, request.payload);
+        return u"%1 “%2”"_s.arg(name, inOneLine(value.size() > kLongestValue ? u'…' + value.last(kLongestValue) : value));
+    }
+
+    void add(PendingEvent pending)
+    {
+        Playback::Event &event = pending.event;
+        QList<Playback::Event> &events = m_playback.events;
+        if (pending.files && !showTables(*pending.files))
+            return;
+        event.tables = int(m_playback.tables.size()) - 1;
+        if (event.kind == PlaybackKind::Commit && events.constLast().kind == PlaybackKind::Statement &&
+            events.constLast().process == event.process && !m_playback.changesTables(events.size() - 1)) {
+            events.last().tables = event.tables;
+            return;
+        }
+        if (event.kind == PlaybackKind::Commit)
+            event.detail = ProgramText::tr("A transaction commits.");
+        if (pending.request) {
+            event.label = labelOf(*pending.request, event.process);
+            m_requests << *pending.request;
+        }
+        events << event;
+    }
+
+    /// Marks what the last step did wrong: its change of the jobs, its reply, or else its last event.
+    void blame(const Violation &violation, const ExecutedStep &last)
+    {
+        const bool isDuplicate = violation.fault == ProgramFault::Duplicate;
+        const auto &jobs = last.result.contents.jobs;
+        for (auto job = jobs.cbegin(); isDuplicate && job != jobs.cend(); ++job) {
+            if (job.value() == jobs.last() && std::ranges::count(jobs, job.value()) > 1)
+                m_playback.duplicateJobs << job.key();
+        }
+        const QString wrongReply = violation.exchange && violation.exchange->reply ? replyText(violation.exchange->reply)
+                                                                                   : QString();
+        const auto jobsAt = [this](qsizetype event) {
+            return m_playback.tables[event < 0 ? 0 : m_playback.events[event].tables].table(u"jobs"_s).rowCount;
+        };
+        bool isBlamed = false;
+        for (qsizetype i = m_lastStepStart; i < m_playback.events.size(); ++i) {
+            Playback::Event &event = m_playback.events[i];
+            event.isWrong = (isDuplicate && jobsAt(i) > jobsAt(i - 1) && jobsAt(i) == jobs.size()) ||
+                            (event.kind == PlaybackKind::Reply && event.label == wrongReply);
+            isBlamed = isBlamed || event.isWrong;
+        }
+        m_playback.events.last().isWrong |= !isBlamed;
+    }
+
+    ScratchFolder m_folder;
+    Playback m_playback;
+    QList<Request> m_requests;
+    qsizetype m_lastStepStart = 0;
+    std::optional<Error> m_error;
+};
+
+} // namespace
+
+Result<Playback> Playback::of(const QList<ExecutedStep> &steps, const std::optional<Violation> &violation)
+{
+    return PlaybackBuilder().build(steps, violation);
+}
+
+const TraceEntry *interruptedStatement(const StepResult &result)
+{
+    if (!result.call || !result.target || result.runs.isEmpty())
+        return nullptr;
+    const TraceEntry *running = nullptr;
+    for (const TraceEntry &entry : result.runs.constLast().end.trace) {
+        const bool isStatement = entry.kind == TraceEntry::Kind::Statement;
+        if (entry.call > *result.call || (entry.call == *result.call && !isStatement))
+            break;
+        running = isStatement ? &entry : entry.kind == TraceEntry::Kind::FileOperation ? running : nullptr;
+    }
+    const InterceptedSyscall &target = *result.target;
+    if (!running || running->source != target.source || !target.file.startsWith(requestfile::name))
+        return nullptr;
+    // SQLite also takes the shared lock to read the schema, before the next statement starts.
+    return target.lock != LockKind::Shared || running->call == *result.call ? running : nullptr;
+}
+
+bool isKilledDuringLine(const StepResult &result)
+{
+    const TraceEntry *statement = interruptedStatement(result);
+    return statement && std::ranges::any_of(result.runs.constLast().end.trace, [statement](const TraceEntry &one) {
+               return one.kind == TraceEntry::Kind::FileOperation && one.order > statement->order;
+           });
+}
+
+} // namespace retrylab

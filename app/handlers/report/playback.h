@@ -1,0 +1,52 @@
+#pragma once
+
+#include "handlers/checks/programhistory.h"
+#include "handlers/report/tablesnapshot.h"
+
+namespace retrylab {
+
+/// A history of a user's program as one list of events, for stepping through it.
+struct Playback
+{
+    struct Event
+    {
+        enum class Kind {
+            Request,
+            Statement,
+            Commit, ///< A change of the tables that does not directly follow its statement.
+            Wait,   ///< For a lock, or in a sleep.
+            Pause,  ///< By the checker, so that another process can run.
+            Error,  ///< An injected error or an exception.
+            Reply,
+            NoReply,
+            Kill,
+            PowerCut,
+            Time,
+            State, ///< The tables after recovery, if they differ from those shown before.
+        };
+        Kind kind = Kind::Request;
+        int process = 0;     ///< 1 for the second process of a race.
+        QString label = {};  ///< A word or two.
+        QString detail = {}; ///< The whole statement, or a sentence.
+        std::optional<SourceLine> source = {};
+        int tables = 0;               ///< The index of the committed rows after this event.
+        bool isInTransaction = false; ///< Statement: from BEGIN to COMMIT or ROLLBACK.
+        bool isException = false;     ///< Error: the program did not catch it.
+        bool isWrong = false;         ///< The specification is violated here.
+    };
+    QList<Event> events;
+    QList<TableSnapshot> tables; ///< The first is the empty database.
+    std::optional<Violation> violation;
+    QList<qint64> duplicateJobs; ///< The IDs of the jobs that one request created, if there are several.
+
+    /// Reads the tables in a temporary folder. Blocks. Texts are in the current language.
+    static Result<Playback> of(const QList<ExecutedStep> &steps, const std::optional<Violation> &violation);
+    bool changesTables(qsizetype event) const { return events[event].tables != (event > 0 ? events[event - 1].tables : 0); }
+};
+
+/// The statement that was running when the fault of this step was injected; null if none was or it is unknown.
+const TraceEntry *interruptedStatement(const StepResult &result);
+/// Whether a kill came after its line had begun to change files.
+bool isKilledDuringLine(const StepResult &result);
+
+} // namespace retrylab

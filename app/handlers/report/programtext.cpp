@@ -1,0 +1,176 @@
+#include "handlers/report/programtext.h"
+
+#include "handlers/report/failuretext.h"
+#include "model/design/request.h"
+#include "support/i18n/contexts.h"
+
+#include <QFileInfo>
+#include <QLocale>
+#include <QRegularExpression>
+
+#include <algorithm>
+
+namespace retrylab {
+
+namespace {
+
+/// The last non-empty line, where most programs print their error.
+QString lastLine(const QByteArray &text)
+{
+    return inOneLine(QString::fromUtf8(text.trimmed().split('\n').constLast()));
+}
+
+/// Extracts the error message from standard error. Node prints an indented stack trace and its version after the message.
+QString errorMessageIn(const QByteArray &text)
+{
+    static const QRegularExpression error(QStringLiteral("^(?=\\S).*error.*$"),
+                                          QRegularExpression::MultilineOption | QRegularExpression::CaseInsensitiveOption);
+    static const QRegularExpression place(QStringLiteral("^  File \"(.*)\", line (\\d+)"), QRegularExpression::MultilineOption);
+    const QString decoded = QString::fromUtf8(text);
+    QString line = lastLine(text);
+    for (auto errors = error.globalMatch(decoded); errors.hasNext();)
+        line = inOneLine(errors.next().captured());
+    QString where;
+    for (auto places = place.globalMatch(decoded); places.hasNext();) { // Python lists the innermost frame last.
+        const auto one = places.next();
+        where = QStringLiteral(" (%1:%2)").arg(QFileInfo(one.captured(1)).fileName(), one.captured(2));
+    }
+    return line + where;
+}
+
+QString reasonText(const CheckResult &result)
+{
+    switch (result.reason) {
+    case CheckResult::Reason::Unfinished: return ProgramText::tr("Testing stopped before this check.");
+    case CheckResult::Reason::Prerequisite:
+        return ProgramText::tr("“%1” must pass first.").arg(programCheckTitle(result.prerequisite));
+    case CheckResult::Reason::NotRequested:
+        return ProgramText::tr("This check was not requested.") +
+               (result.check == ProgramCheck::PowerCut ? QStringLiteral(" (--power-cut)") : QString());
+    case CheckResult::Reason::NotTraced:
+        return (ProgramText::tr("Faults cannot be injected, because Retry Lab cannot follow this program here.") + u' ' +
+                result.detail)
+            .trimmed();
+    case CheckResult::Reason::NoClock:
+        if (!result.detail.isEmpty())
+            return ProgramText::tr("The program’s clock cannot be moved.") + u' ' + result.detail;
+        return ProgramText::tr(
+            "The program’s clock cannot be moved, for example because it is statically linked or written in Go.");
+    case CheckResult::Reason::NeedsClockToDecide:
+        return ProgramText::tr(
+            "After a fault, the program does not reply. It may be waiting for a lease to expire, but its clock "
+            "cannot be moved to find out.");
+    case CheckResult::Reason::NoDiskModel:
+        return result.detail.isEmpty()
+                   ? ProgramText::tr("The program uses FILE in a way that the disk model does not support.")
+                   : ProgramText::tr("The program syncs other files next to FILE, which the disk model does not cover: %1")
+                         .arg(result.detail);
+    case CheckResult::Reason::NoFaultPoints:
+        return ProgramText::tr("The program makes no system call at which this fault could be injected.");
+    }
+    return {};
+}
+
+QString lastCommitWarning()
+{
+    return ProgramText::tr(
+        "This check accepts SQLite’s default, synchronous=FULL. In DELETE mode, however, only synchronous=EXTRA "
+        "protects the last commit: with FULL, a power cut just after it can still roll it back.");
+}
+
+} // namespace
+
+QString checkStatusId(CheckResult::Status status)
+{
+    return status == CheckResult::Status::Passed   ? QStringLiteral("passed")
+           : status == CheckResult::Status::Failed ? QStringLiteral("failed")
+                                                   : QStringLiteral("not-run");
+}
+
+QString checkStatusText(CheckResult::Status status)
+{
+    return status == CheckResult::Status::Passed   ? QStringLiteral("✓ ") + ProgramText::tr("passed")
+           : status == CheckResult::Status::Failed ? QStringLiteral("✗ ") + ProgramText::tr("failed")
+                                                   : QStringLiteral("– ") + ProgramText::tr("not run");
+}
+
+QStringList checkDetails(const CheckResult &result)
+{
+    if (result.status == CheckResult::Status::NotRun)
+        return {reasonText(result)};
+    if (result.status == CheckResult::Status::Passed && result.check == ProgramCheck::PowerCut) {
+        const QString passed = result.histories == 0 ? ProgramText::tr("No failure. Every simulated power cut leaves the same "
+                                                                       "rows as a kill, and the program recovers from those.")
+                                                     : ProgramText::tr("No failure. Histories tested: %1.").arg(result.histories);
+        return result.mayUndo ? QStringList{passed, lastCommitWarning()} : QStringList{passed};
+    }
+    if (result.status == CheckResult::Status::Passed)
+        return {ProgramText::tr("No failure. Histories tested: %1.").arg(result.histories)};
+    // The failures of one check nearly always have one cause, so only the first gets a history.
+    QStringList faults;
+    for (const ProgramFailure &failure : result.failures)
+        faults << programFaultWord(failure.violation.fault);
+    QStringList lines = QStringList{ProgramText::tr("Failure: %1").arg(faults.takeFirst())} +
+                        storyOf(result.failures.constFirst());
+    if (!faults.isEmpty())
+        lines << ProgramText::tr("Other outcomes of this check: %1.").arg(faults.join(QStringLiteral(", ")));
+    return lines;
+}
+
+QStringList programSummary(const ProgramReport &report)
+{
+    using Status = CheckResult::Status;
+    const QLocale locale;
+    QStringList lines{ProgramText::tr("%1 passed, %2 failed, %3 not run.")
+                          .arg(report.count(Status::Passed))
+                          .arg(report.count(Status::Failed))
+                          .arg(report.count(Status::NotRun))};
+    if (!report.fallbackReason.isEmpty() && report.tracer == TracerKind::Seccomp)
+        lines << report.fallbackReason + u' ' +
+                     ProgramText::tr("It was traced with seccomp instead, which works only on Linux and shows no source lines.");
+    if (const auto first = std::ranges::find(report.checks, Status::Failed, &CheckResult::status); first != report.checks.end())
+        return lines << ProgramText::tr("Start with “%1”.").arg(programCheckTitle(first->check));
+    if (report.power && report.power->isSupported) {
+        lines << ProgramText::tr("Power cuts were simulated with a disk model (cut points: %1, disk states: %2).")
+                     .arg(locale.toString(report.power->cutPoints), locale.toString(report.power->states));
+    }
+    if (report.power && report.power->mayUndo)
+        lines << lastCommitWarning();
+    if (report.afterRecords.jobs > 1)
+        lines << ProgramText::tr("As with any design, a retry repeats the job once its record is deleted, so keep records for as "
+                                 "long as clients may retry.");
+    if (!report.logs.isEmpty())
+        lines << ProgramText::tr("The program also appends to these files, which were not restored: %1")
+                     .arg(report.logs.join(QStringLiteral(", ")));
+    return lines;
+}
+
+QString programErrorText(const ProgramError &error)
+{
+    QString text;
+    switch (error.kind) {
+    case ProgramError::Kind::Ended: text = endText(error.end); break;
+    case ProgramError::Kind::NoAnswer:
+        text = endText(error.end) + u' ' + ProgramText::tr("It must print a line with NEW n, REPLAY n or PAYLOAD_CONFLICT.");
+        if (!error.end.output.trimmed().isEmpty())
+            text += u' ' + ProgramText::tr("Output: “%1”").arg(lastLine(error.end.output));
+        if (error.end.errorOutput.contains("EOFError"))
+            text += u' ' + ProgramText::tr("The request is in the command-line arguments; standard input is empty.");
+        break;
+    case ProgramError::Kind::NeverWrote:
+        text = ProgramText::tr("The program replied but never modified the SQLite file passed as its first argument.");
+        if (!error.end.otherFiles.isEmpty())
+            text += u' ' + ProgramText::tr("It wrote to %1 instead.").arg(error.end.otherFiles.join(QStringLiteral(", ")));
+        break;
+    case ProgramError::Kind::OtherFiles:
+        text = ProgramText::tr("The program also writes to files that cannot be restored after a kill: %1. Store all state in "
+                               "the file passed as the first argument, or in the same directory.")
+                   .arg(error.end.otherFiles.join(QStringLiteral(", ")));
+        break;
+    }
+    if (!error.end.errorOutput.trimmed().isEmpty())
+        text += u' ' + ProgramText::tr("Error output: “%1”").arg(errorMessageIn(error.end.errorOutput));
+    return text;
+}
+
+} // namespace retrylab

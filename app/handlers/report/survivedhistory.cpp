@@ -1,0 +1,64 @@
+#include "handlers/report/survivedhistory.h"
+
+#include "handlers/report/playback.h"
+
+#include <algorithm>
+
+namespace retrylab {
+
+namespace {
+
+ExecutedStep firstFaultIn(const QList<ExecutedStep> &steps)
+{
+    const auto fault = std::ranges::find_if(steps, [](const ExecutedStep &one) { return one.step.isFault(); });
+    return fault == steps.end() ? steps.constLast() : *fault;
+}
+
+/// Higher for a history that is more like the earlier one, and then for one in which the fault has more to undo or to block.
+int scoreOfSurvivor(const QList<ExecutedStep> &steps, const QList<ExecutedStep> &earlier)
+{
+    const ExecutedStep fault = firstFaultIn(steps);
+    const TraceEntry *statement = interruptedStatement(fault.result);
+    int score = steps.size() > 1 ? 500 : 0;
+    if (!earlier.isEmpty()) {
+        const ExecutedStep earlierFault = firstFaultIn(earlier);
+        const TraceEntry *earlierStatement = interruptedStatement(earlierFault.result);
+        score += fault.step.kind == earlierFault.step.kind && fault.step.request == earlierFault.step.request ? 400 : 0;
+        score += statement && earlierStatement && statement->text == earlierStatement->text ? 200 : 0;
+    }
+    const QList<TraceEntry> &trace = fault.result.runs.constFirst().end.trace;
+    const auto waits = [](const ProgramRun &run) {
+        return std::ranges::count(run.end.trace, TraceEntry::Kind::LockWait, &TraceEntry::kind) > 0;
+    };
+    // The clearest race is that in which only the second process waits, whatever line failed before.
+    if (fault.step.isRace())
+        return score + (waits(fault.result.runs.constFirst()) && !waits(fault.result.runs.constLast()) ? 300 : 0);
+    if (statement && !statement->text.startsWith(u"COMMIT", Qt::CaseInsensitive))
+        score += std::min(int(std::ranges::count(trace, TraceEntry::Kind::Statement, &TraceEntry::kind)), 99);
+    return score;
+}
+
+} // namespace
+
+QList<ExecutedStep> survivedHistory(const ProgramReport &report, ProgramStage stage, const std::optional<ProgramFailure> &earlier)
+{
+    const bool isSameStage = earlier && stageOf(earlier->check) == stage && earlier->check != ProgramCheck::NewRequest;
+    const ProgramCheck check = isSameStage ? earlier->check : mainCheckOf(stage);
+    const QList<ExecutedStep> earlierSteps = isSameStage ? earlier->steps : QList<ExecutedStep>();
+    const QList<QList<ExecutedStep>> &candidates = report.resultOf(check).survived;
+    const auto best = std::ranges::max_element(candidates, {}, [&](const QList<ExecutedStep> &steps) {
+        return steps.isEmpty() ? -1 : scoreOfSurvivor(steps, earlierSteps);
+    });
+    QList<ExecutedStep> steps = best == candidates.end() ? QList<ExecutedStep>() : *best;
+    // A history ends with a second retry that only confirms the first.
+    while (steps.size() > 2 && steps.constLast().step.kind == ProgramStep::Kind::Send &&
+           steps[steps.size() - 2].step.kind == ProgramStep::Kind::Send &&
+           steps[steps.size() - 2].step.request == steps.constLast().step.request)
+        steps.removeLast();
+    if (steps.size() == 2 && steps.constFirst().step.isRace() && steps.constFirst().result.runs.constFirst().exchange.reply &&
+        steps.constFirst().result.runs.constLast().exchange.reply)
+        steps.removeLast();
+    return steps;
+}
+
+} // namespace retrylab

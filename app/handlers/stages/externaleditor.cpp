@@ -1,0 +1,49 @@
+#include "handlers/stages/externaleditor.h"
+
+#include <QDir>
+#include <QFileInfo>
+#include <QProcess>
+#include <QStandardPaths>
+
+#include <algorithm>
+
+namespace retrylab {
+
+namespace {
+
+/// Command lines without the file, in order of preference.
+QList<QStringList> textEditorCommands()
+{
+    QList<QStringList> commands;
+#if defined(Q_OS_WIN)
+    // The "code" on PATH is a batch file, whose arguments cannot be quoted safely.
+    if (const QString script = QStandardPaths::findExecutable(QStringLiteral("code.cmd")); !script.isEmpty())
+        commands << QStringList{QDir::cleanPath(QFileInfo(script).absolutePath() + QStringLiteral("/../Code.exe"))};
+    commands << QStringList{QStringLiteral("notepad.exe")};
+#elif defined(Q_OS_MACOS)
+    commands << QStringList{QStringLiteral("code")} << QStringList{QStringLiteral("/usr/bin/open"), QStringLiteral("-t")};
+#else
+    QProcess query;
+    query.start(QStringLiteral("xdg-mime"), {QStringLiteral("query"), QStringLiteral("default"), QStringLiteral("text/plain")});
+    const QString entry = query.waitForFinished(3000) ? QString::fromUtf8(query.readAllStandardOutput()).trimmed() : QString();
+    if (entry.endsWith(u".desktop"))
+        commands << QStringList{QStringLiteral("gtk-launch"), entry};
+    for (const QString &name :
+         QStringLiteral("code gnome-text-editor gedit kate kwrite xed pluma mousepad featherpad").split(u' '))
+        commands << QStringList{name};
+#endif
+    return commands;
+}
+
+} // namespace
+
+bool openInTextEditor(const QString &path)
+{
+    const QString file = QDir::toNativeSeparators(QFileInfo(path).absoluteFilePath());
+    return std::ranges::any_of(textEditorCommands(), [&file](const QStringList &command) {
+        const QString program = QStandardPaths::findExecutable(command.constFirst());
+        return !program.isEmpty() && QProcess::startDetached(program, command.mid(1) << file);
+    });
+}
+
+} // namespace retrylab

@@ -1,0 +1,159 @@
+#include "handlers/stages/handlertest.h"
+
+#include "handlers/stages/sourcetext.h"
+#include "storage/labfile/scratchfolder.h"
+#include "support/files/atomicwrite.h"
+
+#include <QFileInfo>
+#include <QRegularExpression>
+#include <QStandardPaths>
+
+#include <algorithm>
+#include <memory>
+
+namespace retrylab {
+
+namespace {
+
+std::optional<ProgramException> exceptionOf(const ProgramEnd &end)
+{
+    static const QRegularExpression error(QStringLiteral(R"(^[\w.]*(Error|Exception)\b.*$)"),
+                                          QRegularExpression::MultilineOption);
+    constexpr qsizetype kMaxMessageLength = 300;
+    const auto place = exceptionLine(end.errorOutput);
+    if (!place)
+        return std::nullopt;
+    const QString text = QString::fromUtf8(end.errorOutput).trimmed();
+    QString message = text.section(u'\n', -1);
+    for (auto errors = error.globalMatch(text); errors.hasNext();)
+        message = errors.next().captured();
+    return ProgramException{*place, message.trimmed().left(kMaxMessageLength)};
+}
+
+std::optional<ProgramException> exceptionOf(const HandlerTest &test)
+{
+    if (const auto failure = test.firstFailure()) {
+        for (const ProgramRun &run : failure->steps.constLast().result.runs) {
+            if (auto exception = run.exchange.reply ? std::nullopt : exceptionOf(run.end))
+                return exception;
+        }
+    }
+    return test.report.trouble ? exceptionOf(test.report.trouble->end) : std::nullopt;
+}
+
+HandlerTest testWithError(const Error &error)
+{
+    HandlerTest test;
+    test.report.error = error;
+    return test;
+}
+
+HandlerTest testInScratchFolder(ProgramAttackOptions options)
+{
+    const ScratchFolder folder;
+    if (!folder.isValid())
+        return testWithError({ErrorCode::CannotCreate, folder.path(), folder.errorString()});
+    options.folder = folder.path();
+    options.keepsHistories = true;
+    options.request = {QStringLiteral("reader-1"), QStringLiteral("request-7"), QStringLiteral("report")};
+    HandlerTest test{attackProgram(options)};
+    test.exception = exceptionOf(test);
+    return test;
+}
+
+} // namespace
+
+std::optional<ProgramFailure> HandlerTest::firstFailure() const
+{
+    const QList<ProgramFailure> failures = report.failures();
+    return failures.isEmpty() ? std::nullopt : std::optional(failures.constFirst());
+}
+
+QList<ProgramStage> HandlerTest::stagesWith(CheckResult::Status status) const
+{
+    QList<ProgramStage> stages = programStages();
+    stages.removeIf([&](ProgramStage stage) { return stageStatus(report, stage) != status; });
+    return stages;
+}
+
+std::optional<ProgramStage> HandlerTest::firstOpenStage(ProgramStage last) const
+{
+    for (const ProgramStage stage : programStages()) {
+        if (stage <= last && stageStatus(report, stage) != CheckResult::Status::Passed)
+            return stage;
+    }
+    return std::nullopt;
+}
+
+QList<ProgramCheck> checksUpTo(ProgramStage stage)
+{
+    QList<ProgramCheck> checks = programChecks();
+    checks.removeIf([stage](ProgramCheck check) { return stageOf(check) > stage; });
+    return checks;
+}
+
+HandlerTest testStage(const QString &code, ProgramStage stage, const TestObserver &observer)
+{
+    const ScratchFolder folder;
+    if (!folder.isValid())
+        return testWithError({ErrorCode::CannotCreate, folder.path(), folder.errorString()});
+    const QString path = folder.filePath(QStringLiteral("submit.py"));
+    if (const auto written = writeWhole(path, code.toUtf8()); !written)
+        return testWithError(written.error());
+
+    const auto stop = std::make_unique<std::stop_source>(); // On the stack, GCC 12 warns falsely.
+    const std::stop_callback forward(observer.stop, [&stop] { stop->request_stop(); });
+    // The checker runs a few checks of later stages early, so a failure can arrive before an earlier stage is decided.
+    QList<ProgramCheck> pending;
+    bool hasFailed = false;
+    const auto checked = [&](const CheckResult &result) {
+        if (stageOf(result.check) <= stage && observer.checked)
+            observer.checked(result);
+        if (result.check == programChecksInRunOrder().constFirst()) { // The checker may start over.
+            pending = checksUpTo(stage);
+            hasFailed = false;
+        }
+        pending.removeOne(result.check);
+        if (result.status == CheckResult::Status::Failed) {
+            hasFailed = true;
+            pending.removeIf([&result](ProgramCheck check) { return stageOf(check) >= stageOf(result.check); });
+        }
+        if (hasFailed && pending.isEmpty())
+            stop->request_stop();
+    };
+    HandlerTest test = testInScratchFolder({.command = {{QStringLiteral("python3"), path}, folder.path()},
+                                            .request = {},
+                                            .folder = {},
+                                            .cutsPower = stage == ProgramStage::PowerCut,
+                                            .checks = checksUpTo(stage),
+                                            .stop = stop->get_token(),
+                                            .checked = checked});
+    if (test.firstFailure()) // The checker reports the early stop as trouble.
+        test.report.trouble.reset();
+    return test;
+}
+
+HandlerTest testCommand(const ProgramCommand &command, bool cutsPower, const TestObserver &observer)
+{
+    return testInScratchFolder({.command = command,
+                                .request = {},
+                                .folder = {},
+                                .cutsPower = cutsPower,
+                                .stop = observer.stop,
+                                .checked = observer.checked});
+}
+
+QString sourcePathOf(const ProgramCommand &command)
+{
+    QStringList words = command.argv;
+    // An interpreter on PATH may be a script itself, such as a version manager's shim.
+    if (!words.isEmpty() && QStandardPaths::findExecutable(QFileInfo(words.constFirst()).fileName()) == words.constFirst())
+        words.removeFirst();
+    const auto source = std::ranges::find_if(words, [](const QString &word) {
+        const auto bytes = readSourceBytes(word);
+        return bytes && decodeSource(*bytes);
+    });
+    return source == words.end() ? QString() : QFileInfo(*source).absoluteFilePath();
+}
+
+} // namespace retrylab

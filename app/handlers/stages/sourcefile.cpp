@@ -1,0 +1,67 @@
+#include "handlers/stages/sourcefile.h"
+
+#include "handlers/stages/sourcetext.h"
+#include "support/files/atomicwrite.h"
+#include "support/platform/datafolder.h"
+
+#include <QCryptographicHash>
+#include <QDir>
+#include <QFileInfo>
+
+namespace retrylab {
+
+SourceFile SourceFile::ofCourse()
+{
+    return {dataFolder() + QStringLiteral("/submit.py"), VersionStore(dataFolder() + QStringLiteral("/versions/course")), true};
+}
+
+SourceFile SourceFile::at(const QString &file)
+{
+    if (file == ofCourse().path)
+        return ofCourse();
+    const QByteArray hash = QCryptographicHash::hash(file.toUtf8(), QCryptographicHash::Sha256).toHex().first(16);
+    return {file, VersionStore(dataFolder() + QStringLiteral("/versions/") + QString::fromLatin1(hash))};
+}
+
+Result<SourceFile::Synced> SourceFile::sync(const QString &base, const QString &text) const
+{
+    const auto write = [&](const QByteArray &previous, Change change) -> Result<Synced> {
+        if (const auto written = writeWhole(path, encodeSource(text, previous)); !written)
+            return written.error();
+        return Synced{change, text};
+    };
+    const auto keepText = [&] { // The editor still has it, so a failure loses nothing.
+        if (!text.isEmpty())
+            static_cast<void>(versions.add({SourceVersion::Kind::Replaced, text.toUtf8()}));
+    };
+
+    if (!QFileInfo::exists(path)) {
+        if (text == base && (text.isEmpty() || !isRecreated)) {
+            keepText();
+            return Synced{Change::Missing, text};
+        }
+        QDir().mkpath(QFileInfo(path).absolutePath()); // The write reports a failure.
+        return write({}, Change::Created);
+    }
+    const auto bytes = readSourceBytes(path);
+    if (!bytes)
+        return bytes.error();
+    const auto stored = decodeSource(*bytes);
+    // Decoding changes an encoding declaration, so compare the bytes too.
+    const auto holds = [&](const QString &one) { return (stored && *stored == one) || *bytes == encodeSource(one, *bytes); };
+    if (holds(text))
+        return Synced{Change::None, text};
+    if (holds(base))
+        return write(*bytes, Change::Saved);
+    if (text == base) {
+        if (!stored)
+            return stored.error();
+        keepText();
+        return Synced{Change::Loaded, *stored};
+    }
+    if (const auto kept = versions.add({SourceVersion::Kind::Conflict, *bytes}); !kept)
+        return kept.error();
+    return write(*bytes, Change::Conflict);
+}
+
+} // namespace retrylab

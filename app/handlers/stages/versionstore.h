@@ -1,0 +1,52 @@
+#pragma once
+
+#include "handlers/checks/programstage.h"
+#include "support/base/error.h"
+
+#include <QDateTime>
+
+#include <optional>
+#include <utility>
+
+namespace retrylab {
+
+/// An earlier version of a source file.
+struct SourceVersion
+{
+    /// Why it was kept.
+    enum class Kind {
+        Passed,
+        Failed,
+        Replaced, ///< By an outside edit or a restored version.
+        Conflict, ///< An outside edit that was made while the app had unsaved edits.
+        Unsaved,  ///< The source file could not be written.
+        Imported, ///< From stored or imported progress.
+    };
+    Kind kind = Kind::Replaced;
+    QByteArray bytes = {};
+    std::optional<ProgramStage> stage = {}; ///< The stage that passed or failed. Not set outside the course.
+    QDateTime time = {};
+    QString path = {};
+
+    QString description() const; ///< Translated.
+};
+
+/// A folder with one plain file for each version, such as 000012-failed-crash.txt. Its functions block.
+class VersionStore
+{
+public:
+    /// Older versions are deleted, except the last that passed each stage.
+    static constexpr int capacity = 100;
+
+    explicit VersionStore(QString folder = {}) : m_folder(std::move(folder)) {}
+
+    /// Newest first.
+    QList<SourceVersion> list() const;
+    /// An identical earlier entry is removed. `time` and `path` are ignored.
+    Result<> add(const SourceVersion &version) const;
+
+private:
+    QString m_folder;
+};
+
+} // namespace retrylab

@@ -1,0 +1,182 @@
+#include "handlers/tracing/programlaunch.h"
+
+#include "handlers/tracing/shiftedclock.h"
+#include "support/i18n/contexts.h"
+
+#include <QDir>
+#include <QFileInfo>
+#include <QProcess>
+#include <QRegularExpression>
+#include <QStandardPaths>
+
+#include <algorithm>
+
+namespace retrylab {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+bool isPythonName(const QString &path)
+{
+    static const QRegularExpression name(uR"(\A(python[\d.]*t?|py)(\.exe)?\z)"_s, QRegularExpression::CaseInsensitiveOption);
+    return QFileInfo(path).fileName().contains(name);
+}
+
+/// The first line of a script, without "#!" and the line feed. Null if there is none.
+QString shebangOf(const QString &path)
+{
+    QFile file(path);
+    const bool isScript = file.open(QIODevice::ReadOnly) && file.read(2) == "#!";
+    return isScript ? QString::fromUtf8(file.readLine(1000)).remove(u'\n') : QString();
+}
+
+/// Names the interpreter of a Python script that is started by itself.
+QStringList withPythonNamed(const QStringList &argv)
+{
+    QStringList words = shebangOf(argv.constFirst()).simplified().split(u' ');
+    if (words.constFirst().endsWith(u"/env"))
+        words = words.mid(words.value(1) == u"-S" ? 2 : 1);
+    const bool isNamed = isPythonName(words.value(0));
+    if (isNamed && (!words.constFirst().contains(u'/') || QFileInfo::exists(words.constFirst())))
+        return words + argv;
+    const bool hasNoOtherInterpreter = words.value(0).isEmpty() && argv.constFirst().endsWith(u".py", Qt::CaseInsensitive);
+    return isNamed || hasNoOtherInterpreter ? QStringList{u"python3"_s} + argv : argv;
+}
+
+QString nodeBehindShim(const QString &program)
+{
+    if (!program.endsWith(u"/node") || shebangOf(program).isNull())
+        return program;
+    QProcess node;
+    node.start(program, {u"-p"_s, u"process.execPath"_s});
+    const bool hasFinished = node.waitForFinished() && node.exitStatus() == QProcess::NormalExit;
+    const QFileInfo real(QFile::decodeName(node.readAllStandardOutput().trimmed()));
+    return hasFinished && real.isAbsolute() && real.isExecutable() ? real.filePath() : program;
+}
+
+/// The position of the script or of "-m" among Python's arguments; -1 if the program is given in another way.
+qsizetype pythonTargetIn(const QStringList &argv)
+{
+    static const QRegularExpression simpleOption(uR"(\A-([bBdEIOPqRsSuv]+|[XW].+)\z)"_s);
+    for (qsizetype i = 1; i < argv.size(); ++i) {
+        if (argv[i] == u"-X" || argv[i] == u"-W")
+            ++i;
+        else if (!argv[i].contains(simpleOption))
+            return (argv[i] == u"-m" ? i + 1 < argv.size() : QFileInfo(argv[i]).isFile() && !argv[i].endsWith(u".pyz")) ? i : -1;
+    }
+    return -1;
+}
+
+Error cannotFollow(const QString &reason)
+{
+    return {ErrorCode::CannotHold, {}, reason};
+}
+
+/// Compares what the runner's self-test announced with what it does. Empty if all hooks work.
+QString brokenHookIn(const ProgramEnd &end)
+{
+    const auto has = [&end](TraceEntry::Kind kind, const QString &text) {
+        return std::ranges::any_of(end.trace,
+                                   [&](const TraceEntry &one) { return one.kind == kind && one.text.startsWith(text); });
+    };
+    if (end.reason != ProgramEnd::Reason::Exited || end.code != 0 || end.output != "done\n") {
+        const QString error = QString::fromUtf8(end.errorOutput.trimmed().split('\n').constLast());
+        return error.isEmpty() ? u"self-test"_s : error;
+    }
+    for (const QString &operation : {u"open test.txt"_s, u"write test.txt"_s, u"delete test.txt"_s, u"open test-journal"_s,
+                                     u"write test-journal"_s, u"fsync test-journal"_s, u"delete test-journal"_s}) {
+        if (!has(TraceEntry::Kind::FileOperation, operation))
+            return operation;
+    }
+    return !has(TraceEntry::Kind::Unlock, {})               ? u"xLock"_s
+           : !has(TraceEntry::Kind::Statement, u"CREATE"_s) ? u"SQL"_s
+                                                            : QString();
+}
+
+} // namespace
+
+Result<ProgramLaunch> ProgramLaunch::prepare(const ProgramCommand &command)
+{
+    ProgramLaunch launch;
+    const QDir directory(command.directory.isEmpty() ? QDir::currentPath() : command.directory);
+    launch.m_sourceFolders << directory.absolutePath();
+    QStringList &argv = launch.m_argv = withPythonNamed(command.argv);
+    for (qsizetype i = 1; i < argv.size(); ++i) {
+        const QFileInfo file(directory, argv[i]);
+        const bool isScript = file.isFile() && (argv[i].contains(u'.') || argv[i].contains(u'/') || isPythonName(argv[0]));
+        if (isScript || (argv[i].startsWith(u"..") && file.exists()))
+            argv[i] = QDir::cleanPath(file.absoluteFilePath());
+        if (isScript && launch.m_sourceFolders.size() == 1)
+            launch.m_sourceFolders << file.absolutePath();
+    }
+    if (!isPythonName(argv.constFirst())) {
+        if (shebangOf(argv.constFirst()).endsWith(u'\r')) {
+            const QString text = ProgramText::tr(
+                "“%1” has Windows line endings (CRLF), which break its #! line. Save it with LF.");
+            return Error{ErrorCode::BadArgument, text.arg(QFileInfo(argv.constFirst()).fileName()), {}};
+        }
+        argv.first() = nodeBehindShim(argv.constFirst());
+        return launch;
+    }
+    const QString name = QFileInfo(argv.constFirst()).fileName(), onPath = QStandardPaths::findExecutable(name);
+    const bool isBareName = name == argv.constFirst() || onPath == argv.constFirst();
+    QStringList interpreter{name == argv.constFirst() ? onPath : argv.constFirst()};
+    if (argv.value(1).startsWith(u"-3")) // For the py launcher.
+        interpreter << argv.takeAt(1);
+    if (isBareName && isAnyPython(name)) {
+        const auto found = findPython(interpreter.constFirst().isEmpty() ? QStringList() : interpreter);
+        if (!found)
+            return found.error();
+        launch.m_python = *found;
+    } else {
+        launch.m_python = probePython(interpreter);
+    }
+    argv.first() = launch.m_python ? launch.m_python->executable : interpreter.constFirst();
+    return launch;
+}
+
+Result<> ProgramLaunch::installRunner(const QString &folder, const std::stop_token &stop)
+{
+    if (!m_python || !m_python->isAtLeast(8))
+        return cannotFollow(ProgramText::tr("Following a Python program requires Python 3.8 or later."));
+    const qsizetype target = pythonTargetIn(m_argv);
+    if (target < 0)
+        return cannotFollow(ProgramText::tr("The command names neither a Python file nor a module."));
+    const QString scratch = folder + u"/scratch"_s;
+    QDir().mkpath(folder);
+    if (const auto written = FolderState::read(u":/runner"_s).write(folder); !written)
+        return written.error();
+    QDir().mkpath(scratch);
+    m_runnerArgv = m_argv.first(target) << u"-X"_s << u"utf8"_s << folder + u"/start.py"_s << folder;
+    m_runnerRequest = QStringList{u"selftest"_s, {}};
+    ShiftedClock clock;
+    TracedCommand selfTest = commandFor(TracerKind::Python, {scratch + u"/test"_s});
+    selfTest.folder = selfTest.workingDirectory = scratch;
+    selfTest.clock = &clock;
+    selfTest.stop = stop;
+    const auto end = runTraced(selfTest);
+    if (!end)
+        return end.error();
+    if (const QString broken = brokenHookIn(*end); !broken.isEmpty() && !stop.stop_requested())
+        return cannotFollow(ProgramText::tr("Retry Lab’s hooks do not work with this build of Python (%1).").arg(broken));
+    const bool isModule = m_argv[target] == u"-m";
+    m_runnerRequest = QStringList{isModule ? u"module"_s : u"script"_s} + m_argv.mid(target + isModule);
+    return Done{};
+}
+
+TracedCommand ProgramLaunch::commandFor(TracerKind tracer, const QStringList &arguments) const
+{
+    // A result must not depend on the host's settings. Python ignores empty variables.
+    static const QStringList fixed = u"NO_COLOR=1 LC_ALL=C.UTF-8 PYTHONUTF8=1 PYTHONIOENCODING= PYTHONHASHSEED=random "
+                                     "PYTHONUNBUFFERED= PYTHONOPTIMIZE= PYTHONINSPECT= PYTHONWARNINGS= PYTHONDEVMODE= "
+                                     "PYTHONSAFEPATH= PYTHON_COLORS=0"_s.split(u' ');
+    const bool usesRunner = tracer == TracerKind::Python;
+    return {.tracer = tracer,
+            .argv = usesRunner ? m_runnerArgv : m_argv + arguments,
+            .runnerRequest = usesRunner ? m_runnerRequest + arguments : QStringList(),
+            .folder = {},
+            .environment = m_python ? fixed + m_python->environment : fixed};
+}
+
+} // namespace retrylab

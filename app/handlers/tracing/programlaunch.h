@@ -1,0 +1,33 @@
+#pragma once
+
+#include "handlers/tracing/programcommand.h"
+#include "handlers/tracing/pythonfinder.h"
+#include "handlers/tracing/tracedcommand.h"
+
+namespace retrylab {
+
+/// How to start a user's program under each tracer, in any working directory.
+class ProgramLaunch
+{
+public:
+    /// Finds the interpreter, bypassing the shim of a version manager such as pyenv, which takes ten times as long to start. Runs
+    /// the interpreter but not the program. Blocks.
+    static Result<ProgramLaunch> prepare(const ProgramCommand &command);
+
+    /// Set for a Python program.
+    const std::optional<PythonInterpreter> &python() const { return m_python; }
+    /// Writes the Python runner into `folder` and tests its hooks. Fails with ErrorCode::CannotHold if it cannot be used.
+    Result<> installRunner(const QString &folder, const std::stop_token &stop);
+    /// Fills in the tracer, the arguments and the environment.
+    TracedCommand commandFor(TracerKind tracer, const QStringList &arguments) const;
+    /// The folders whose files the program may open by a relative path.
+    const QStringList &sourceFolders() const { return m_sourceFolders; }
+
+private:
+    QStringList m_argv;
+    std::optional<PythonInterpreter> m_python;
+    QStringList m_sourceFolders;
+    QStringList m_runnerArgv, m_runnerRequest;
+};
+
+} // namespace retrylab

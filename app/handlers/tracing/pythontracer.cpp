@@ -1,0 +1,224 @@
+// The protocol is described in runner/retrylab_runner/channel.py.
+#include "handlers/tracing/shiftedclock.h"
+#include "handlers/tracing/tracerecorder.h"
+#include "handlers/tracing/tracers.h"
+#include "handlers/tracing/watchedprocess.h"
+#include "support/i18n/contexts.h"
+
+#include <QElapsedTimer>
+#include <QFileInfo>
+#include <QHash>
+
+#include <algorithm>
+
+namespace retrylab {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+struct RunnerMessage
+{
+    QByteArray kind;
+    std::optional<SourceLine> source;
+    QString file;
+    qint64 first = 0, second = 0;
+    QByteArray data;
+
+    static std::optional<RunnerMessage> parse(const QByteArray &line)
+    {
+        const QList<QByteArray> fields = line.split('\t');
+        if (fields.size() != 7)
+            return std::nullopt;
+        const auto text = [&fields](int index) { return QString::fromUtf8(QByteArray::fromHex(fields[index])); };
+        const int sourceLine = fields[1].toInt();
+        return RunnerMessage{fields[0],
+                             sourceLine > 0 ? std::optional(SourceLine{text(2), sourceLine, {}}) : std::nullopt,
+                             text(3),
+                             fields[4].toLongLong(),
+                             fields[5].toLongLong(),
+                             QByteArray::fromHex(fields[6])};
+    }
+
+    /// None for a note.
+    std::optional<InterceptedSyscall> toCall() const
+    {
+        using Kind = InterceptedSyscall::Kind;
+        static const QHash<QByteArray, Kind> kinds{
+            {"output", Kind::Output}, {"write", Kind::Write},     {"resize", Kind::Resize},
+            {"sync", Kind::Sync},     {"syncall", Kind::SyncAll}, {"lock", Kind::Lock},
+            {"unlock", Kind::Lock},   {"sleep", Kind::Sleep},     {"path", Kind::PathChange}};
+        if (!kinds.contains(kind))
+            return std::nullopt;
+        InterceptedSyscall call{.kind = kinds[kind], .file = file, .source = source};
+        if (call.kind == Kind::Write) {
+            call.offset = std::max<qint64>(first, 0);
+            call.bytes = std::max<qint64>(second, 0);
+        } else if (call.kind == Kind::Lock) {
+            call.acquiresLock = kind == "lock";
+            call.lock = LockKind(std::clamp<qint64>(first, 0, qint64(LockKind::File)));
+            call.mayBlock = second != 0;
+            if (call.lock == LockKind::Write)
+                call.holdsWriteLock = call.acquiresLock;
+        } else if (call.kind == Kind::Sleep) {
+            call.sleepUs = std::max<qint64>(first, 0);
+            call.sleep = SleepKind(std::clamp<qint64>(second, 0, qint64(SleepKind::Blocked)));
+        } else if (call.kind == Kind::PathChange) {
+            call.operation = QString::fromUtf8(data);
+        }
+        return call;
+    }
+};
+
+QString unfollowedText(const RunnerMessage &message)
+{
+    QString what = message.file;
+    if (message.source)
+        what += u", %1:%2"_s.arg(QFileInfo(message.source->file).fileName(), QString::number(message.source->line));
+    if (message.data == "process")
+        return ProgramText::tr("The program starts another process (%1).").arg(what);
+    if (message.data == "socket")
+        return ProgramText::tr("The program uses a socket (%1).").arg(what);
+    if (message.data == "native")
+        return ProgramText::tr("The program loads native code (%1).").arg(what);
+    if (message.data == "file")
+        return ProgramText::tr("The program writes in a way that Retry Lab cannot follow (%1).").arg(what);
+    return ProgramText::tr("Retry Lab’s hooks do not work with this build of Python (%1).").arg(what);
+}
+
+class PythonTracer
+{
+public:
+    explicit PythonTracer(const TracedCommand &command) : m_command(command), m_process(command), m_recorder(command.folder) {}
+
+    Result<ProgramEnd> runToEnd();
+
+private:
+    using Reason = ProgramEnd::Reason;
+
+    QByteArray clockOffset() const { return QByteArray::number(m_command.clock ? m_command.clock->offsetUs() : 0); }
+    void handleNote(const RunnerMessage &message);
+    void handleCall(InterceptedSyscall call, const QByteArray &printed);
+    void simulateSleep(qint64 microseconds, SyscallAction action);
+    void countWritten(qint64 bytes);
+
+    const TracedCommand &m_command;
+    WatchedProcess m_process;
+    TraceRecorder m_recorder;
+    QByteArray m_output;
+    QMap<QString, bool> m_outsideFiles; ///< Whether the program appends to each.
+    qint64 m_written = 0;
+    qint64 m_sleptUs = 0;
+    QString m_unfollowed;
+};
+
+Result<ProgramEnd> PythonTracer::runToEnd()
+{
+    if (const auto started = m_process.start(); !started)
+        return started.error();
+    QByteArray request = clockOffset();
+    for (const QString &text : QStringList{m_command.folder} + m_command.runnerRequest)
+        request += '\t' + text.toUtf8().toHex();
+    m_process.write(request + '\n');
+    QByteArray pending;
+    while (m_process.readInto(pending)) {
+        qsizetype start = 0;
+        for (qsizetype end = pending.indexOf('\n'); end >= 0 && !m_process.isFinished(); end = pending.indexOf('\n', start)) {
+            // Anything else was printed before the runner started, by a sitecustomize module for example.
+            if (const auto message = RunnerMessage::parse(pending.mid(start, end - start))) {
+                if (auto call = message->toCall())
+                    handleCall(std::move(*call), message->kind == "output" ? message->data : QByteArray());
+                else
+                    handleNote(*message);
+            }
+            start = end + 1;
+        }
+        pending.remove(0, start);
+        if (pending.size() > 3 * kMaxOutputBytes)
+            m_process.finish(Reason::TooMuchOutput);
+    }
+    ProgramEnd end = m_process.takeEnd();
+    if (!m_unfollowed.isEmpty())
+        return Error{ErrorCode::CannotHold, {}, m_unfollowed};
+    end.output = m_output;
+    end.trace = m_recorder.entries();
+    end.readsShiftedClock = m_command.clock != nullptr;
+    for (auto file = m_outsideFiles.cbegin(); file != m_outsideFiles.cend(); ++file) {
+        if (QFileInfo(file.key()).isFile())
+            (file.value() ? end.logs : end.otherFiles) << file.key();
+    }
+    return end;
+}
+
+void PythonTracer::handleNote(const RunnerMessage &message)
+{
+    constexpr int kMaxOutsideFiles = 100;
+    if (message.kind == "sql") {
+        m_recorder.note(TraceEntry::Kind::Statement, QString::fromUtf8(message.data).trimmed(), message.source);
+    } else if (message.kind == "exception") {
+        m_recorder.note(TraceEntry::Kind::Exception, QString::fromUtf8(message.data), message.source);
+    } else if (message.kind == "unfollowed") {
+        m_unfollowed = unfollowedText(message);
+        m_process.finish(Reason::Stopped);
+    } else if (message.kind == "outside" && !isSystemFileOrCache(message.file, m_command)) {
+        if (m_outsideFiles.size() < kMaxOutsideFiles)
+            m_outsideFiles.insert(message.file, message.first != 0);
+        countWritten(message.second);
+    }
+}
+
+void PythonTracer::handleCall(InterceptedSyscall call, const QByteArray &printed)
+{
+    call.outputSize = m_output.size();
+    countWritten(call.bytes);
+    if (m_process.isFinished())
+        return;
+    QElapsedTimer paused;
+    paused.start();
+    // A process that is paused here makes the call only when it resumes, but a sleep starts now.
+    const bool isSleep = call.kind == InterceptedSyscall::Kind::Sleep;
+    if (isSleep)
+        m_recorder.record(call);
+    const SyscallAction action = m_command.onSyscall ? m_command.onSyscall(call) : SyscallAction::Allow;
+    m_process.noteActivity(paused.elapsed());
+    if (action == SyscallAction::Kill)
+        return m_process.finish(Reason::Killed);
+    if (isSleep)
+        simulateSleep(call.sleepUs, action);
+    else
+        m_recorder.record(call, printed);
+    m_output += printed;
+    if (m_output.size() > kMaxOutputBytes)
+        m_process.finish(Reason::TooMuchOutput);
+    const char *answer = action == SyscallAction::NoSpace ? "nospace " : action == SyscallAction::Busy ? "busy " : "allow ";
+    if (!m_process.isFinished())
+        m_process.write(answer + clockOffset() + '\n');
+}
+
+/// No sleep takes real time, but those that would have count towards a limit.
+void PythonTracer::simulateSleep(qint64 microseconds, SyscallAction action)
+{
+    constexpr qint64 kShortestCountedUs = 50'000;
+    constexpr int kMaxSleptSeconds = 120;
+    if (m_command.clock)
+        m_command.clock->advance(microseconds);
+    m_sleptUs += action == SyscallAction::Allow ? std::max(microseconds, kShortestCountedUs) : 0;
+    if (m_sleptUs > kMaxSleptSeconds * qint64(1'000'000))
+        m_process.finish(Reason::SleptTooLong, kMaxSleptSeconds);
+}
+
+void PythonTracer::countWritten(qint64 bytes)
+{
+    m_written += std::clamp<qint64>(bytes, 0, kMaxWrittenBytes + 1);
+    if (m_written > kMaxWrittenBytes)
+        m_process.finish(Reason::WroteTooMuch);
+}
+
+} // namespace
+
+Result<ProgramEnd> runUnderPythonRunner(const TracedCommand &command)
+{
+    return PythonTracer(command).runToEnd();
+}
+
+} // namespace retrylab

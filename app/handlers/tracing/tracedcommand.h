@@ -1,0 +1,150 @@
+#pragma once
+
+#include "handlers/tracing/folderstate.h"
+#include "handlers/tracing/sourceline.h"
+#include "support/base/error.h"
+
+#include <QByteArray>
+#include <QList>
+#include <QStringList>
+
+#include <functional>
+#include <optional>
+#include <stop_token>
+
+namespace retrylab {
+
+class ShiftedClock;
+
+/// How a program is observed.
+enum class TracerKind {
+    Python,  ///< By the runner in runner/, on every platform.
+    Seccomp, ///< Any program, on Linux.
+    None,    ///< Not at all: only its output and the files that it leaves are seen.
+};
+
+/// runner/retrylab_runner/channel.py has the same numbers.
+enum class LockKind {
+    Other,
+    Shared,    ///< SQLite's lock for reading.
+    Write,     ///< SQLite's RESERVED lock, or the write lock in WAL mode.
+    Exclusive, ///< SQLite's lock for a commit in a rollback journal mode, which readers block.
+    File,      ///< A lock of the program's own.
+};
+enum class SleepKind {
+    Own,
+    BusyHandler, ///< SQLite will request a lock again.
+    Blocked,     ///< The Python runner polls a lock that the program is blocked on.
+};
+
+/// A system call that the program is blocked in, before it takes effect. File names are relative to the watched folder.
+struct InterceptedSyscall
+{
+    enum class Kind {
+        Output, ///< A write to standard output, or a call on any other descriptor outside the folder.
+        Write,  ///< To a file in the folder.
+        Resize,
+        Sync,       ///< fsync of a file, or of the folder itself if `file` is empty.
+        SyncAll,    ///< sync or syncfs.
+        Lock,       ///< Acquires, releases or queries a file lock.
+        Sleep,      ///< By a main thread, or after a Lock or PathChange.
+        PathChange, ///< Creates, truncates, renames or removes a file by path. Only the Python runner sets `file`.
+    };
+    Kind kind = Kind::Output;
+    QString file = {};
+    QString operation = {};                  ///< PathChange, from the Python runner: "open", "delete", "rename", …
+    qint64 offset = -1;                      ///< Write: the offset, if known.
+    qint64 bytes = 0;                        ///< Write: the size, if known.
+    qsizetype outputSize = 0;                ///< Bytes of standard output so far.
+    bool acquiresLock = false;               ///< Lock: not a release or query.
+    LockKind lock = LockKind::Other;         ///< If `acquiresLock`.
+    bool mayBlock = false;                   ///< Lock: it waits if the lock is taken.
+    std::function<bool()> isBlocked = {};    ///< Set if it waits in the kernel. Reports whether it does so now.
+    std::optional<bool> holdsWriteLock = {}; ///< Lock: set if it takes or releases SQLite's write lock.
+    SleepKind sleep = SleepKind::Own;
+    qint64 sleepUs = 0;
+    std::optional<SourceLine> source = {}; ///< From the Python runner, without the text.
+};
+
+/// The tracer's response to an intercepted call.
+enum class SyscallAction {
+    Allow,
+    Skip,    ///< Report success without executing it. A skipped sleep moves the clock.
+    NoSpace, ///< Fail with ENOSPC.
+    Busy,    ///< Refuse a lock, as if another process held it.
+    Kill,    ///< Kill the process tree before the call executes.
+};
+
+struct TracedCommand
+{
+    TracerKind tracer = TracerKind::Seccomp;
+    QStringList argv;               ///< Begins with the program's path.
+    QStringList runnerRequest = {}; ///< For the Python runner: the mode, the script or module, and its arguments.
+    QString folder;                 ///< The watched folder, as a canonical path.
+    QString workingDirectory = {};  ///< Empty for that of this process.
+    QStringList environment = {};   ///< "NAME=VALUE" overrides.
+    ShiftedClock *clock = nullptr;  ///< Without one, the program sees the real time.
+    bool checksClock = false;       ///< Find out ProgramEnd::readsShiftedClock, which is slow under seccomp.
+    std::function<SyscallAction(const InterceptedSyscall &)> onSyscall = {}; ///< Default: Allow. Allowed syncs are skipped.
+    std::stop_token stop = {};
+    int timeoutMs = 20'000; ///< The longest time without output or an intercepted call.
+    int totalMs = 120'000;  ///< The longest run, not counting the time spent in `onSyscall`.
+};
+
+/// The limits of one run, under every tracer.
+constexpr int kMaxProgramProcesses = 100; ///< Running at once.
+constexpr qint64 kMaxWrittenBytes = 64 << 20;
+constexpr qsizetype kMaxOutputBytes = 1 << 20;
+
+/// One thing that a run did. Statements, output, exceptions and source lines come only from the Python runner.
+struct TraceEntry
+{
+    enum class Kind {
+        Statement,     ///< An SQL statement starts.
+        FileOperation, ///< For example "write lab.sqlite-journal".
+        Unlock,        ///< SQLite releases its write lock after a commit or rollback. `files` is set.
+        LockWait,      ///< One or more consecutive sleeps while another connection has a lock.
+        Sleep,
+        Output,
+        Exception,
+    };
+    Kind kind = Kind::Statement;
+    QString text = {};
+    std::optional<SourceLine> source = {}; ///< Without the text.
+    int call = 0;                          ///< The index of its own intercepted call, or else of the next one.
+    quint64 order = 0;                     ///< Orders the entries of concurrent runs.
+    FolderState files = {};
+};
+
+/// How a traced run ended.
+struct ProgramEnd
+{
+    enum class Reason {
+        Exited,
+        Signal,      ///< Crashed.
+        Killed,      ///< By SyscallAction::Kill.
+        IdleTimeout, ///< No visible activity for TracedCommand::timeoutMs.
+        TotalTimeout,
+        SleptTooLong, ///< In simulated time.
+        WroteTooMuch,
+        TooMuchOutput,
+        TooManyProcesses,
+        WrongArchitecture, ///< A 32-bit program, for example.
+        Stopped,           ///< Through the stop token.
+    };
+    Reason reason = Reason::Exited;
+    int code = 0;                ///< The exit code, the signal number, or the timeout in seconds.
+    QByteArray output = {};      ///< Standard output.
+    QByteArray errorOutput = {}; ///< Standard error.
+    bool listens = false;        ///< It called listen(2), as a server does.
+    QStringList otherFiles = {}; ///< Files outside the folder that it changed and that still exist.
+    QStringList logs = {};       ///< Like otherFiles, but opened for appending.
+    bool readsShiftedClock = false;
+    QList<TraceEntry> trace = {};
+};
+
+/// Runs a program, then kills any processes it left behind. Fails with ErrorCode::CannotHold if this tracer cannot follow the
+/// program on this system; the error's detail is then a sentence that says why. Blocks; callable from any thread.
+Result<ProgramEnd> runTraced(const TracedCommand &command);
+
+} // namespace retrylab

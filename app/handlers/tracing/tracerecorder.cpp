@@ -1,0 +1,67 @@
+#include "handlers/tracing/tracerecorder.h"
+
+#include <atomic>
+#include <utility>
+
+namespace retrylab {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr qsizetype kMaxTraceEntries = 1000, kLongestTracedOutput = 500;
+
+/// Uses the names of system calls, so it is not translated.
+QString fileOperationText(const InterceptedSyscall &call)
+{
+    using Kind = InterceptedSyscall::Kind;
+    switch (call.kind) {
+    case Kind::Write: return u"write "_s + call.file;
+    case Kind::Resize: return u"truncate "_s + call.file;
+    case Kind::Sync: return u"fsync "_s + (call.file.isEmpty() ? u"."_s : call.file);
+    case Kind::SyncAll: return u"sync"_s;
+    case Kind::PathChange: return call.operation.isEmpty() ? QString() : call.operation + u' ' + call.file;
+    default: return {};
+    }
+}
+
+} // namespace
+
+void TraceRecorder::record(const InterceptedSyscall &call, const QByteArray &printed)
+{
+    using Kind = TraceEntry::Kind;
+    const auto follows = [&](Kind kind) {
+        return !m_entries.isEmpty() && m_entries.constLast().kind == kind && m_entries.constLast().source == call.source;
+    };
+    m_hasWritten = m_hasWritten || call.kind == InterceptedSyscall::Kind::Write;
+    if (const QString operation = fileOperationText(call); !operation.isEmpty()) {
+        note(Kind::FileOperation, operation, call.source);
+    } else if (call.kind == InterceptedSyscall::Kind::Sleep) {
+        if (const Kind kind = call.sleep == SleepKind::Own ? Kind::Sleep : Kind::LockWait; !follows(kind))
+            note(kind, {}, call.source);
+    } else if (call.holdsWriteLock == false && std::exchange(m_hasWritten, false) && m_entries.size() < kMaxTraceEntries) {
+        note(Kind::Unlock, {}, call.source);
+        m_entries.last().files = FolderState::read(m_folder);
+    } else if (!printed.isEmpty()) {
+        note(Kind::Output, QString::fromUtf8(printed.left(kLongestTracedOutput)), call.source);
+    }
+    ++m_calls;
+}
+
+void TraceRecorder::note(TraceEntry::Kind kind, const QString &text, const std::optional<SourceLine> &source)
+{
+    static std::atomic<quint64> order = 0;
+    if (m_entries.size() < kMaxTraceEntries || kind == TraceEntry::Kind::Exception)
+        m_entries.append({kind, text, source, m_calls, ++order});
+}
+
+QList<TraceEntry> traceBefore(QList<TraceEntry> trace, int call)
+{
+    trace.removeIf([call](const TraceEntry &entry) {
+        const bool isNote = entry.kind == TraceEntry::Kind::Statement || entry.kind == TraceEntry::Kind::Exception;
+        return isNote ? entry.call > call : entry.call >= call;
+    });
+    return trace;
+}
+
+} // namespace retrylab

@@ -1,0 +1,29 @@
+#pragma once
+
+#include "handlers/tracing/tracedcommand.h"
+
+namespace retrylab {
+
+/// Builds ProgramEnd::trace from what a tracer sees. A very long trace is cut off.
+class TraceRecorder
+{
+public:
+    explicit TraceRecorder(QString folder) : m_folder(std::move(folder)) {}
+
+    /// Pass every intercepted call, in order. `printed` is the text of an Output call, if it is known.
+    void record(const InterceptedSyscall &call, const QByteArray &printed = {});
+    /// For a statement or an exception.
+    void note(TraceEntry::Kind kind, const QString &text, const std::optional<SourceLine> &source);
+    const QList<TraceEntry> &entries() const { return m_entries; }
+
+private:
+    QString m_folder;
+    QList<TraceEntry> m_entries;
+    int m_calls = 0;
+    bool m_hasWritten = false; ///< Since the last Unlock entry.
+};
+
+/// The part of a trace that precedes this intercepted call.
+QList<TraceEntry> traceBefore(QList<TraceEntry> trace, int call);
+
+} // namespace retrylab

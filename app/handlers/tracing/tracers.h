@@ -1,0 +1,15 @@
+#pragma once
+
+#include "handlers/tracing/tracedcommand.h"
+
+// The implementations of runTraced().
+namespace retrylab {
+
+Result<ProgramEnd> runUnderPythonRunner(const TracedCommand &command);
+/// Uses seccomp user notification (seccomp_unotify(2)). Built only on Linux.
+Result<ProgramEnd> runUnderSeccomp(const TracedCommand &command);
+
+/// Whether changes to this file outside the watched folder say nothing about the program's state.
+bool isSystemFileOrCache(const QString &path, const TracedCommand &command);
+
+} // namespace retrylab

@@ -1,0 +1,44 @@
+#pragma once
+
+#include "handlers/tracing/tracedcommand.h"
+
+#include <QDeadlineTimer>
+#include <QProcess>
+
+namespace retrylab {
+
+/// A QProcess with the time and output limits of a TracedCommand. It needs no event loop. The process and its children are killed
+/// when the run ends. On Linux and Windows, it is also killed if Retry Lab dies.
+class WatchedProcess
+{
+public:
+    explicit WatchedProcess(const TracedCommand &command);
+    ~WatchedProcess();
+    Q_DISABLE_COPY_MOVE(WatchedProcess)
+
+    Result<> start();
+    void write(const QByteArray &bytes) { m_process.write(bytes); }
+    void closeInput() { m_process.closeWriteChannel(); }
+    /// Blocks until there is more standard output, and appends it. Returns false once the run has ended.
+    bool readInto(QByteArray &output);
+    /// Restarts the idle timeout. `pausedMs` does not count towards the total time.
+    void noteActivity(qint64 pausedMs = 0);
+    /// Ends the run. Only the first reason is recorded.
+    void finish(ProgramEnd::Reason reason, int code = 0);
+    bool isFinished() const { return m_isFinished; }
+    /// Waits until the process is gone, because Windows cannot delete the files that it has open.
+    ProgramEnd takeEnd();
+
+private:
+    void confine();
+    void killAll();
+
+    const TracedCommand &m_command;
+    QProcess m_process;
+    qintptr m_group = 0; ///< The process group, or the handle of a job object on Windows.
+    QDeadlineTimer m_idleDeadline, m_runDeadline;
+    ProgramEnd m_end;
+    bool m_isFinished = false;
+};
+
+} // namespace retrylab

@@ -1,0 +1,18 @@
+#pragma once
+
+#include "model/experiment/experiment.h"
+
+namespace retrylab {
+
+/// What the Clients control offers.
+enum class ClientMode { DifferentRequests, SameRequest, Continuous };
+
+/// The clients of a race each get a worker, up to this number.
+inline constexpr int maxRacingWorkers = 10;
+inline constexpr int trafficWorkers = 3;
+
+ClientMode clientModeOf(const Experiment &experiment);
+/// Also sets the number of workers. Starting or leaving traffic gives the fault the usual target of the new mode.
+void setClients(Experiment &experiment, int count, ClientMode mode);
+
+} // namespace retrylab

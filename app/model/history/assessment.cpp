@@ -1,0 +1,243 @@
+#include "model/history/assessment.h"
+
+#include "model/history/diagnosis.h"
+#include "model/history/moment.h"
+
+#include <functional>
+
+namespace retrylab {
+
+namespace {
+
+Qualifier qualifierOf(Verdict verdict, bool mayHaveMoreRows, bool wasCorrected)
+{
+    if (mayHaveMoreRows && verdict != Verdict::Duplicate && verdict != Verdict::Corrupt)
+        return Qualifier::Uncertain;
+    return wasCorrected && tookEffectOnce(verdict) ? Qualifier::Repaired : Qualifier::None;
+}
+
+} // namespace
+
+void Assessment::apply(const Event &event, const Moment &now, bool isIntact)
+{
+    m_eventIndex += event.whole ? 0 : 1; // Otherwise it is merged into the previous event.
+    m_isIntact = isIntact;
+    m_changed.clear();
+    m_hasAbandonmentChanged = false;
+    if (event.kind == EventKind::RunStarted && !now.clients().isEmpty())
+        findUntracedRows(now);
+    for (const RequestKey &key : m_ledger.takeChanged())
+        m_changed.append(track(key, event, now));
+    if (event.kind == EventKind::RequestSent)
+        noteAttempt(event, now);
+    if (event.kind == EventKind::RunEnded) {
+        for (const int index : m_byVerdict[std::size_t(Verdict::Lost)].keys())
+            m_requests[index].wasLost = true;
+    }
+    if (m_uncertain > 0 && event.changes && event.kind != EventKind::StepDone) { // They may have been deleted or claimed.
+        findUntracedRows(now);
+        for (int index = 0; index < m_requests.size(); ++index) {
+            if (m_requests[index].matchesUntracedRow && !matchesUntracedRow(m_requests[index].request, now)) {
+                m_requests[index].matchesUntracedRow = false;
+                --m_uncertain;
+                m_changed.append(index);
+            }
+        }
+    }
+    m_tracer.apply(event, m_eventIndex, now, m_ledger, m_changed);
+    std::ranges::sort(m_changed);
+    m_changed.erase(std::unique(m_changed.begin(), m_changed.end()), m_changed.end());
+    for (const int index : std::as_const(m_changed))
+        reassess(index);
+}
+
+int Assessment::track(const RequestKey &key, const Event &event, const Moment &now)
+{
+    if (const int known = m_tracer.indexOf(key); known >= 0)
+        return known;
+    const int index = m_tracer.add(key, m_ledger.tally(key));
+    RequestAssessment &added = m_requests.emplace_back();
+    added.request = {key.first, key.second, event.request->payload};
+    added.matchesUntracedRow = matchesUntracedRow(added.request, now);
+    m_uncertain += added.matchesUntracedRow ? 1 : 0;
+    addToTotals(index, 1);
+    return index;
+}
+
+void Assessment::noteAttempt(const Event &event, const Moment &now)
+{
+    const int index = indexOf(*event.request);
+    if (index < 0 || event.tryNo < 2 || !event.request->hasSameKey(m_requests[index].request))
+        return;
+    RequestAssessment &own = m_requests[index];
+    const Moment::Client &client = now.clients()[event.client];
+    const bool hadResult = client.reply && client.reply->acknowledges() && client.by.request.hasSameKey(own.request);
+    if (hadResult && own.verdict() == Verdict::Lost) // A scripted retry, which comes before the end of the run.
+        own.wasLost = true;
+    const QString &payload = event.request->payload;
+    const bool isSame = payload == own.request.payload ||
+                        payload == now.experiment().policy.asTry(own.request, event.client, event.tryNo).payload;
+    if (!std::exchange(isSame ? own.wasRetried : own.reusedId, true))
+        ++(isSame ? m_retried : m_reusedIds);
+}
+
+void Assessment::findUntracedRows(const Moment &now)
+{
+    const auto isUntraced = [](const auto &entry) { return entry.seenAt <= 1 && !entry.origin.hasKey(); };
+    m_untracedJobs.clear();
+    m_untracedMails.clear();
+    for (const Moment::Job &job : now.jobs()) {
+        if (isUntraced(job))
+            m_untracedJobs.insert(job.row.payload);
+    }
+    for (const Moment::Mail &mail : now.mails()) {
+        if (isUntraced(mail))
+            m_untracedMails.insert({mail.row.recipient, mail.row.text});
+    }
+}
+
+bool Assessment::matchesUntracedRow(const Request &request, const Moment &now) const
+{
+    return m_untracedMails.contains({request.scope, request.payload}) ||
+           (!m_untracedJobs.isEmpty() && m_untracedJobs.contains(now.experiment().design.jobPayload(request.payload, 0)));
+}
+
+RequestAssessment Assessment::assess(RequestAssessment request, const RequestLedger::Tally &tally, bool mayComplete) const
+{
+    request.evidence = m_ledger.evidence(tally);
+    request.evidence.abandoned = tally.inProgress > 0 && !mayComplete;
+    request.rows = {request.evidence.items > 1 ? 0 : request.evidence.jobs, tally.records};
+    for (int item = 0; request.evidence.items > 1 && item < request.evidence.items; ++item)
+        request.rows.jobs += tally.jobs.of(item);
+    request.refunds = tally.refunds;
+    request.addedCharges = tally.addedCharges;
+    const Verdict verdict = judge(request.evidence);
+    const bool wasCorrected = tally.refunds + tally.addedCharges > 0 || request.wasLost;
+    request.judgement = {verdict, qualifierOf(verdict, request.matchesUntracedRow, wasCorrected)};
+    if (verdict == Verdict::Duplicate)
+        request.judgement.copies = int(decisive(request.evidence).number);
+    request.causes.clear();
+    return request;
+}
+
+void Assessment::reassess(int index)
+{
+    addToTotals(index, -1);
+    RequestAssessment &own = m_requests[index];
+    const bool wasAbandoned = own.evidence.abandoned;
+    const RequestLedger::Tally &tally = m_ledger.tally(m_tracer.key(index));
+    // Without a lease or a way to resume, only the attempt that reserved the key can complete its record.
+    const auto holdsKey = [](const RequestTrace::Attempt &attempt) {
+        return attempt.reservedAt >= 0 && attempt.recordedAt < 0 && attempt.interruptedAt < 0;
+    };
+    const bool mayComplete = tally.inProgress > 0 && m_tracer.isActive(index) &&
+                             (m_ledger.canResume() || std::ranges::any_of(m_tracer.trace(index).attempts, holdsKey));
+    own = assess(own, tally, mayComplete);
+    m_hasAbandonmentChanged = m_hasAbandonmentChanged || own.evidence.abandoned != wasAbandoned;
+    own.hasUnguardedEffect = (tally.recordDeleted && tally.records + tally.cacheEntries == 0) ||
+                             !std::ranges::all_of(m_tracer.trace(index).effects, &RequestTrace::Effect::wasGuarded);
+    if (own.verdict() == Verdict::Duplicate) {
+        own.causes = duplicateCauses(m_tracer.trace(index), own.evidence);
+    } else if (isBad(own.verdict())) {
+        if (const auto cause = diagnoseIncomplete(m_tracer.trace(index), own.evidence))
+            own.causes.append(*cause);
+    }
+    addToTotals(index, 1);
+}
+
+void Assessment::addToTotals(int index, int sign)
+{
+    const RequestAssessment &own = std::as_const(m_requests)[index];
+    const auto verdict = std::size_t(own.verdict());
+    if (sign > 0)
+        m_byVerdict[verdict].insert(index, true);
+    else
+        m_byVerdict[verdict].remove(index);
+    for (const Cause &cause : own.causes)
+        m_causeCounts[verdict][std::size_t(cause.kind)] += sign;
+    if (own.verdict() == Verdict::Duplicate && (m_duplicatesByCopies[own.judgement.copies] += sign) == 0)
+        m_duplicatesByCopies.remove(own.judgement.copies);
+    m_unguarded += own.hasUnguardedEffect ? sign : 0;
+    m_recoveredLosses += own.isRecoveredLoss() ? sign : 0;
+    m_refunds += sign * own.refunds;
+    m_addedCharges += sign * own.addedCharges;
+}
+
+Verdict Assessment::verdict() const
+{
+    if (!m_isIntact)
+        return Verdict::Corrupt;
+    std::optional<Verdict> worst;
+    for (const Verdict one : kAllVerdicts) {
+        if (count(one) > 0)
+            worst = worse(worst.value_or(one), one);
+    }
+    return worst.value_or(Verdict::Nothing);
+}
+
+Judgement Assessment::judgement() const
+{
+    const Verdict worst = verdict();
+    const bool wasCorrected = m_refunds + m_addedCharges + m_recoveredLosses > 0;
+    Judgement result{worst, qualifierOf(worst, m_uncertain > 0, wasCorrected)};
+    if (worst == Verdict::Duplicate)
+        result.copies = m_duplicatesByCopies.size() == 1 ? m_duplicatesByCopies.firstKey() : Judgement::variousCopies;
+    return result;
+}
+
+RequestAssessment Assessment::at(int index) const
+{
+    RequestAssessment request = m_requests.value(index);
+    if (!m_isIntact) {
+        request.evidence.intact = false;
+        request.judgement = Verdict::Corrupt;
+        request.causes.clear();
+    }
+    return request;
+}
+
+RequestAssessment Assessment::of(const Request &request) const
+{
+    const int index = indexOf(request);
+    if (index >= 0 || !m_isIntact)
+        return at(index);
+    return assess({request}, m_ledger.tally({request.scope, request.rid}), false);
+}
+
+RequestAssessment Assessment::worst() const
+{
+    const QMap<int, bool> &requests = m_byVerdict[std::size_t(verdict())];
+    return at(requests.isEmpty() ? 0 : requests.firstKey());
+}
+
+QList<CauseCount> Assessment::causeCounts(Verdict verdict) const
+{
+    QList<CauseCount> counts;
+    for (int kind = 0; kind < kCauseKinds; ++kind) {
+        if (const int count = m_causeCounts[std::size_t(verdict)][std::size_t(kind)]; count > 0)
+            counts.append({CauseKind(kind), count});
+    }
+    std::ranges::stable_sort(counts, std::greater(), &CauseCount::count);
+    return counts;
+}
+
+bool Assessment::isAbandoned(const QString &scope, const QString &rid) const
+{
+    const int index = m_tracer.indexOf(m_ledger.originalKey({scope, rid}));
+    return index >= 0 && m_requests[index].evidence.abandoned;
+}
+
+int Assessment::copiesOf(Counted what, const Origin &origin) const
+{
+    if (!origin.hasKey())
+        return 0;
+    const RequestLedger::Tally &tally = m_ledger.tally({origin.scope, origin.rid});
+    switch (what) {
+    case Counted::Jobs: return int(tally.jobs.of(origin.item));
+    case Counted::Mails: return int(tally.mails);
+    case Counted::Charges: return int(tally.charges);
+    }
+    return 0;
+}
+
+} // namespace retrylab

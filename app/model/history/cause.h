@@ -1,0 +1,73 @@
+#pragma once
+
+#include "model/design/verdict.h"
+
+#include <QList>
+
+namespace retrylab {
+
+/// Why an effect is duplicated or missing.
+enum class CauseKind {
+    // The request was not recognised, so an effect was repeated.
+    NoDeduplication,      ///< The attempt did not check for an earlier one before the effect.
+    NoRecordStored,       ///< It checked, but the earlier attempt's design stores nothing there.
+    NewRequestId,         ///< The retry had another request ID.
+    RecordDeleted,        ///< By the user, or after the retention period.
+    RecordLostInPowerCut, ///< The effect survived the cut, and the record did not.
+    RecordLostInCache,    ///< The cache was restarted.
+    RecordInMemory,       ///< Only another process had the record.
+    Race,                 ///< The check came while another attempt was still running.
+    LeaseExpired,         ///< The attempt took over the key of another that was still running.
+    // An attempt ended between an effect and its record. A retry then repeats the effect.
+    CrashBeforeRecord,
+    FailureBeforeRecord, ///< A step returned an error.
+    // An effect is missing.
+    CrashAfterRecord,
+    FailureAfterRecord,
+    RepliedEarly, ///< The attempt replied, and ended before it had finished.
+    KeyStuck,     ///< The attempt reserved the key and never completed the record.
+    CommitLost,   ///< In a power cut.
+    Overwritten,  ///< By an older request that arrived late.
+    Refunded,
+    // Either.
+    EarlierRun,
+    OtherProgram,
+    Unknown, ///< Stays last.
+};
+constexpr int kCauseKinds = int(CauseKind::Unknown) + 1;
+
+/// The cause of one extra effect, or of a request's missing effect. The events are indices into the run's events, or -1.
+struct Cause
+{
+    CauseKind kind = CauseKind::Unknown;
+    Counted effect = Counted::Jobs;
+    /// The attempt that repeated the effect or left it out. tryNo is 0 for a relay, and if the attempt is not known.
+    int client = -1;
+    int tryNo = 0;
+    bool byRelay = false;
+
+    int fault = -1;               ///< The kill, failure, deletion, power cut or overwrite.
+    int check = -1;               ///< The lookup that missed the record, or that found a record without its effect.
+    QList<int> racingChecks = {}; ///< The lookups of the attempts that were running at the same time.
+    int step = -1;                ///< The step that repeated the effect.
+    int observed = -1;            ///< The event at which the duplicate appeared, or at which the effect was found missing.
+
+    /// All of the above, in order.
+    QList<int> events() const;
+    bool operator==(const Cause &) const = default;
+};
+
+/// How many extra effects, or requests with a missing effect, have one kind of cause.
+struct CauseCount
+{
+    CauseKind kind = CauseKind::Unknown;
+    int count = 0;
+    bool operator==(const CauseCount &) const = default;
+};
+
+/// The most frequent kind comes first.
+QList<CauseCount> countCauses(const QList<Cause> &causes);
+/// "crash-before-record", for JSON output.
+QString causeId(CauseKind kind);
+
+} // namespace retrylab

@@ -1,0 +1,64 @@
+#pragma once
+
+#include "model/history/event.h"
+
+#include <variant>
+
+namespace retrylab {
+
+/// A row that a rollback or a power cut has removed.
+struct LostRow
+{
+    std::variant<JobRow, RecordRow, OutboxRow> row;
+    Origin origin;
+    bool wasCommitted = false; ///< Lost in a power cut. Otherwise its transaction was rolled back.
+    bool operator==(const LostRow &) const = default;
+};
+
+/// The rows that have disappeared and whose clients have not retried yet.
+class LostRows
+{
+public:
+    const QList<LostRow> &all() const { return m_rows; }
+
+    template<typename Row>
+    void add(const Row &row, const Origin &origin, bool wasCommitted)
+    {
+        m_rows.append({row, origin, wasCommitted});
+    }
+    void onRetry(int client)
+    {
+        m_rows.removeIf([client](const LostRow &lost) { return lost.origin.client == client; });
+    }
+    /// In traffic. The rows that a power cut took from the client's earlier requests stay lost.
+    void onNextAttempt(int client, const QString &rid)
+    {
+        m_rows.removeIf(
+            [&](const LostRow &lost) { return lost.origin.client == client && (!lost.wasCommitted || lost.origin.rid == rid); });
+    }
+    /// Forgets the rows that are in the file after all, or whose IDs have been reused by the same attempt.
+    void onRowsAdded(const SeenChanges &changes)
+    {
+        if (m_rows.isEmpty())
+            return;
+        forget(changes.rows.jobsAdded, changes.jobOrigins);
+        forget(changes.rows.recordsAdded, changes.recordOrigins);
+        forget(changes.rows.outboxAdded, changes.outboxOrigins);
+    }
+
+private:
+    template<typename Row>
+    void forget(const QList<Row> &added, const QList<Origin> &origins)
+    {
+        for (qsizetype i = 0; i < added.size(); ++i) {
+            m_rows.removeIf([&](const LostRow &lost) {
+                const Row *row = std::get_if<Row>(&lost.row);
+                return row && keyOf(*row) == keyOf(added[i]) && lost.origin.worker == origins.value(i).worker;
+            });
+        }
+    }
+
+    QList<LostRow> m_rows;
+};
+
+} // namespace retrylab

@@ -1,0 +1,67 @@
+#include "model/history/requestledger.h"
+
+namespace retrylab {
+
+bool storesRecord(const Design &design)
+{
+    return std::ranges::any_of(
+        design.steps, [](Step step) { return writesTo(step, StepTarget::Records) || writesTo(step, StepTarget::Cache); });
+}
+
+RequestLedger::RequestLedger(const Experiment &experiment)
+    : m_jobsAreRecords(experiment.design.hasKeyedJobs() && experiment.designOfTry(2).hasKeyedJobs()),
+      m_items(std::max({1, experiment.design.itemCount(), experiment.designOfTry(2).itemCount()}))
+{
+    const Design &first = experiment.design, &retry = experiment.designOfTry(2);
+    m_requirements.wantsMail = first.sendsMail() || retry.sendsMail();
+    m_requirements.wantsCharge = first.charges() || retry.charges();
+    m_requirements.leased = retry.leaseSeconds > 0 || retry.goesOnFromRecord();
+    m_requirements.expectsRecord = storesRecord(first) && storesRecord(retry);
+    m_requirements.items = m_items;
+}
+
+void RequestLedger::addAlias(const RequestKey &key, const RequestKey &original)
+{
+    if (!m_tallies.contains(originalKey(key)))
+        m_aliases.insert(key, originalKey(original));
+}
+
+const RequestLedger::Tally &RequestLedger::tally(const RequestKey &key) const
+{
+    static const Tally none;
+    const auto found = m_tallies.constFind(originalKey(key));
+    return found == m_tallies.cend() ? none : *found;
+}
+
+Evidence RequestLedger::evidence(const Tally &tally) const
+{
+    Evidence evidence = m_requirements;
+    // A value that a newer request has replaced was still set.
+    evidence.jobs = tally.jobs.of(0) + (tally.value == Tally::Value::Superseded ? 1 : 0);
+    // A cache entry or a key on the job substitutes for a missing record. It is not a second record.
+    if (tally.records == 0)
+        evidence.elsewhere = std::max<qint64>(tally.cacheEntries, m_jobsAreRecords && evidence.jobs > 0 ? 1 : 0);
+    evidence.records = tally.records + evidence.elsewhere;
+    evidence.inProgress = tally.inProgress;
+    evidence.mails = tally.mails;
+    evidence.charges = tally.charges;
+    evidence.unsent = tally.unsent;
+    evidence.acknowledged = tally.acknowledged && !tally.deletedByOthers;
+    evidence.toldToWait = tally.toldToWait && !tally.deletedByOthers;
+    evidence.robbed = tally.acknowledged && tally.deletedByOthers;
+    evidence.expired = tally.expired;
+    evidence.calledInVain = tally.callFailed;
+    evidence.undone = tally.value == Tally::Value::Overwritten;
+    evidence.expectsRecord = evidence.expectsRecord && !tally.recordDeleted;
+    for (int item = 0; m_items > 1 && item < m_items; ++item) {
+        const qint64 jobs = tally.jobs.of(item);
+        evidence.jobs = std::max(evidence.jobs, jobs);
+        evidence.itemsMissing += jobs == 0 ? 1 : 0;
+        evidence.itemsRepeated += jobs > 1 ? 1 : 0;
+    }
+    if (evidence.jobs == 0)
+        evidence.itemsMissing = 0;
+    return evidence;
+}
+
+} // namespace retrylab

@@ -1,0 +1,296 @@
+#include "model/history/requesttracer.h"
+
+#include "model/history/diagnosis.h"
+#include "model/history/moment.h"
+
+namespace retrylab {
+
+namespace {
+
+/// Whether a step that succeeded shows that no earlier attempt had stored the key.
+bool claimsKey(Step step, const Design &design)
+{
+    return step == Step::ReserveRecord || step == Step::InsertKeyedJob || (step == Step::InsertRecord && design.recordKey);
+}
+
+/// An idempotent step protects its own effect, but does not stop the attempt from making others.
+RequestTrace::Check checkOfIdempotentStep(const RequestTrace::Attempt &attempt, Step step, int index)
+{
+    return attempt.check.at >= 0 ? attempt.check : RequestTrace::Check{.at = index, .step = step, .lookupAt = index};
+}
+
+CauseKind recordLossBy(const Event &event)
+{
+    if (event.kind == EventKind::RecordsDeleted || event.kind == EventKind::RecordsPurged)
+        return CauseKind::RecordDeleted;
+    if (event.cut)
+        return CauseKind::RecordLostInPowerCut;
+    return event.outside && event.outside->rows.forgotten ? CauseKind::RecordLostInCache : CauseKind::OtherProgram;
+}
+
+qint64 completedRecords(const RequestLedger::Tally &tally)
+{
+    return tally.records - tally.inProgress + tally.cacheEntries;
+}
+
+} // namespace
+
+int RequestTracer::add(const RequestKey &key, const RequestLedger::Tally &tally)
+{
+    RequestTrace trace{.rid = key.second};
+    trace.hasEarlierEffects = tally.jobs != JobCounts() || tally.records + tally.mails + tally.charges + tally.unsent > 0;
+    m_indices.insert(key, int(m_requests.size()));
+    m_requests.append({key, trace, tally});
+    return int(m_requests.size()) - 1;
+}
+
+void RequestTracer::apply(const Event &event, int index, const Moment &now, const RequestLedger &ledger, QList<int> &changed)
+{
+    if (m_requests.isEmpty())
+        return;
+    m_repetitions.clear();
+    const Input input{event, index, now, ledger, changed};
+    switch (event.kind) {
+    case EventKind::RequestReceived: {
+        const int request = event.request ? indexOf(ledger.originalKey({event.request->scope, event.request->rid})) : -1;
+        start(input, {now.workers()[event.worker].relay ? -1 : request},
+              {event.worker, event.client, event.tryNo, event.request->rid, now.experiment().designOfTry(event.tryNo).steps});
+        break;
+    }
+    case EventKind::StepDone: applyStep(input); break;
+    case EventKind::CallSent: m_caller = event.worker; break;
+    case EventKind::Replied:
+        if (const int request = indexOf(ledger.originalKey({event.request->scope, event.request->rid}));
+            request >= 0 && !event.lost && event.reply->acknowledges())
+            m_requests[request].trace.acknowledgedAt = index;
+        break;
+    case EventKind::Killed:
+    case EventKind::WorkerEnded:
+        for (int worker = 0; worker < m_positions.size(); ++worker) {
+            if (event.powerCut || worker == event.worker)
+                interrupt(input, worker, true);
+        }
+        break;
+    default: break;
+    }
+    if (event.worker >= 0 && event.worker < now.workers().size())
+        updateActivity(input, event.worker);
+    if (event.cut) {
+        for (Traced &request : m_requests)
+            request.trace.powerCutAt = index;
+    }
+    for (const int request : std::as_const(changed))
+        applyRemovals(input, m_requests[request]);
+    applyRecords(input);
+    applyEffects(input);
+    if (event.kind == EventKind::CallAnswered)
+        m_caller = -1;
+}
+
+RequestTracer::Position &RequestTracer::positionOf(int worker)
+{
+    if (m_positions.size() <= worker)
+        m_positions.resize(worker + 1);
+    return m_positions[worker];
+}
+
+RequestTrace::Attempt *RequestTracer::attemptAt(const Position &position)
+{
+    return position.attempt < 0 ? nullptr : &m_requests[position.request].trace.attempts[position.attempt];
+}
+
+RequestTracer::Position RequestTracer::locate(const Origin &origin, const RequestLedger &ledger) const
+{
+    const int request = origin.hasKey() ? indexOf(ledger.originalKey({origin.scope, origin.rid})) : -1;
+    if (request < 0)
+        return {};
+    const QList<RequestTrace::Attempt> &attempts = trace(request).attempts;
+    for (int i = int(attempts.size()) - 1; i >= 0; --i) {
+        if (attempts[i].worker == origin.worker && attempts[i].client == origin.client && attempts[i].tryNo == origin.tryNo)
+            return {request, i};
+    }
+    return {request};
+}
+
+void RequestTracer::start(const Input &input, const Position &position, const RequestTrace::Attempt &attempt)
+{
+    Position &own = positionOf(input.event.worker);
+    if (own.isActive) {
+        --m_requests[own.request].activeAttempts;
+        input.changed.append(own.request);
+    }
+    own = position;
+    if (own.request < 0)
+        return;
+    QList<RequestTrace::Attempt> &attempts = m_requests[own.request].trace.attempts;
+    own.attempt = int(attempts.size());
+    attempts.append(attempt);
+}
+
+void RequestTracer::startRelayPass(const Input &input)
+{
+    const Event &event = input.event;
+    const QList<Moment::Message> &outbox = input.now.outbox();
+    const auto message = std::ranges::lower_bound(outbox, event.facts->message.value_or(-1), {},
+                                                  [](const Moment::Message &one) { return one.row.id; });
+    const bool isKnown = message != outbox.end() && message->row.id == event.facts->message;
+    start(input, {isKnown ? locate(message->origin, input.ledger).request : -1},
+          {.worker = event.worker,
+           .rid = {},
+           .steps = input.now.experiment().design.relay,
+           .message = event.facts->message,
+           .check = {.at = input.index, .step = Step::PickMessage, .lookupAt = input.index}});
+}
+
+void RequestTracer::applyStep(const Input &input)
+{
+    const Event &event = input.event;
+    const protocol::StepDone &facts = *event.facts;
+    const QList<Step> &steps = input.now.stepsOf(input.now.workers()[event.worker]);
+    const Step step = steps.value(event.step, Step::Reply);
+    if (step == Step::PickMessage)
+        return startRelayPass(input);
+    RequestTrace::Attempt *attempt = attemptAt(positionOf(event.worker));
+    if (!attempt)
+        return;
+    if (!facts.error.isEmpty())
+        return interrupt(input, event.worker, false);
+    if (facts.found || claimsKey(step, input.now.experiment().designOfTry(event.tryNo))) {
+        const bool hasResult = facts.found.value_or(false) && facts.foundResult;
+        attempt->check = {input.index, step, hasResult, facts.tookOver,
+                          facts.found || attempt->check.at < 0 ? input.index : attempt->check.lookupAt};
+    }
+    if (facts.job) {
+        const auto check = step == Step::SetValue ? checkOfIdempotentStep(*attempt, step, input.index) : attempt->check;
+        attempt->writes.append({Counted::Jobs, *facts.job, input.index, check});
+    }
+    if (facts.message && step == Step::InsertOutbox)
+        attempt->writes.append({Counted::Mails, *facts.message, input.index, attempt->check});
+    if (step == Step::Remember || step == Step::MarkSent)
+        attempt->recordedAt = input.index;
+    if (step == Step::Reply)
+        attempt->repliedAt = input.index;
+    attempt->isFinished = event.step + 1 == steps.size();
+}
+
+void RequestTracer::interrupt(const Input &input, int worker, bool crashed)
+{
+    const Position position = positionOf(worker);
+    if (RequestTrace::Attempt *attempt = attemptAt(position); attempt && attempt->interruptedAt < 0) {
+        attempt->interruptedAt = input.index;
+        attempt->crashed = crashed;
+        input.changed.append(position.request);
+    }
+    updateActivity(input, worker);
+}
+
+void RequestTracer::updateActivity(const Input &input, int worker)
+{
+    if (worker >= input.now.workers().size())
+        return;
+    const Moment::Worker &state = input.now.workers()[worker];
+    Position &position = positionOf(worker);
+    const bool isActive = position.request >= 0 && !state.relay &&
+                          (state.phase == Moment::Phase::AtStep || state.phase == Moment::Phase::Blocked);
+    if (std::exchange(position.isActive, isActive) == isActive)
+        return;
+    Traced &request = m_requests[position.request];
+    request.activeAttempts += isActive ? 1 : -1;
+    if (request.tally.inProgress > 0) // Only then does the verdict depend on it.
+        input.changed.append(position.request);
+}
+
+/// Compares the request's tally with its previous one.
+void RequestTracer::applyRemovals(const Input &input, Traced &request)
+{
+    const Event &event = input.event;
+    const RequestLedger::Tally &after = input.ledger.tally(request.key);
+    const RequestLedger::Tally before = std::exchange(request.tally, after);
+    RequestTrace &trace = request.trace;
+    const auto isRemoved = [&event](const RequestTrace::Effect &effect) {
+        if (effect.what == Counted::Jobs)
+            return event.changes && event.changes->rows.jobsRemoved.contains(effect.id);
+        return event.outside &&
+               (event.outside->rows.all || (effect.what == Counted::Charges && event.outside->rows.refunded.contains(effect.id)));
+    };
+    const bool losesEffect = (event.changes || event.outside) && trace.effects.removeIf(isRemoved) > 0;
+    if (event.cut && (losesEffect || after.unsent < before.unsent))
+        trace.lostInPowerCutAt = input.index;
+    // Deleting an in-progress record also lets a retry through.
+    if (completedRecords(after) < completedRecords(before) || after.records < before.records)
+        trace.recordLosses.append({recordLossBy(event), input.index});
+    if (after.value == RequestLedger::Tally::Value::Overwritten && before.value != after.value)
+        trace.overwrittenAt = input.index;
+    if (after.refunds > before.refunds)
+        trace.refundedAt = input.index;
+    if (event.kind == EventKind::FileChanged || after.deletedByOthers != before.deletedByOthers)
+        trace.changedByOthersAt = input.index;
+}
+
+void RequestTracer::applyRecords(const Input &input)
+{
+    const Event &event = input.event;
+    for (qsizetype i = 0; event.changes && i < event.changes->rows.recordsAdded.size(); ++i) {
+        if (RequestTrace::Attempt *attempt = attemptAt(locate(event.changes->recordOrigins.value(i), input.ledger))) {
+            int &storedAt = event.changes->rows.recordsAdded[i].result ? attempt->recordedAt : attempt->reservedAt;
+            storedAt = storedAt < 0 ? input.index : storedAt;
+        }
+    }
+    for (qsizetype i = 0; event.outside && i < event.outside->numberOrigins.size(); ++i) {
+        if (RequestTrace::Attempt *attempt = attemptAt(locate(event.outside->numberOrigins[i], input.ledger)))
+            attempt->recordedAt = input.index;
+    }
+}
+
+void RequestTracer::applyEffects(const Input &input)
+{
+    const Event &event = input.event;
+    for (qsizetype i = 0; event.changes && i < event.changes->rows.jobsAdded.size(); ++i) {
+        const Origin origin = event.changes->jobOrigins.value(i);
+        if (const Position position = locate(origin, input.ledger); position.request >= 0) {
+            addEffect(input, position.request,
+                      {Counted::Jobs, origin.item, event.changes->rows.jobsAdded[i].id, position.attempt},
+                      m_requests[position.request].tally.jobs.of(origin.item));
+        }
+    }
+    if (!event.outside)
+        return;
+    const Position caller = m_caller < 0 ? Position() : positionOf(m_caller);
+    RequestTrace::Attempt *calling = attemptAt(caller);
+    const bool isRelay = calling && calling->message;
+    for (qsizetype i = 0; i < event.outside->rows.added.mails.size(); ++i) {
+        const Position inserter = locate(event.outside->mailOrigins.value(i), input.ledger);
+        if (const int request = isRelay ? caller.request : inserter.request; request >= 0) {
+            const int attempt = inserter.request == request ? inserter.attempt : -1;
+            addEffect(input, request,
+                      {Counted::Mails, 0, event.outside->rows.added.mails[i].id, attempt, isRelay ? caller.attempt : -1},
+                      m_requests[request].tally.mails);
+        }
+    }
+    for (qsizetype i = 0; i < event.outside->rows.added.charges.size(); ++i) {
+        const Position position = locate(event.outside->chargeOrigins.value(i), input.ledger);
+        if (position.request < 0)
+            continue;
+        const ChargeRow &charge = event.outside->rows.added.charges[i];
+        if (RequestTrace::Attempt *attempt = attemptAt(position); attempt && !charge.key.isEmpty()) {
+            attempt->writes.append(
+                {Counted::Charges, charge.id, input.index, checkOfIdempotentStep(*attempt, Step::ChargeWithKey, input.index)});
+        }
+        addEffect(input, position.request, {Counted::Charges, 0, charge.id, position.attempt},
+                  m_requests[position.request].tally.charges);
+    }
+}
+
+void RequestTracer::addEffect(const Input &input, int request, RequestTrace::Effect effect, qint64 copies)
+{
+    RequestTrace &trace = m_requests[request].trace;
+    effect.seenAt = input.index;
+    effect.wasGuarded = isGuarded(trace, effect);
+    if (copies > 1) {
+        effect.cause = diagnoseDuplicate(trace, effect);
+        m_repetitions.append({request, *effect.cause});
+    }
+    trace.effects.append(effect);
+}
+
+} // namespace retrylab

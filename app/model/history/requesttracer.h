@@ -1,0 +1,80 @@
+#pragma once
+
+#include "model/history/requestledger.h"
+#include "model/history/requesttrace.h"
+
+namespace retrylab {
+
+class Moment;
+
+/// An effect that repeats one which its request already has.
+struct Repetition
+{
+    int request = -1;
+    Cause cause;
+};
+
+/// Builds the RequestTrace of each request of a run from its events. Requests are numbered in the order in which they were sent.
+class RequestTracer
+{
+public:
+    /// The number of a request, or -1. The key must be the original one.
+    int indexOf(const RequestKey &key) const { return m_indices.value(key, -1); }
+    int add(const RequestKey &key, const RequestLedger::Tally &tally);
+    const RequestKey &key(int request) const { return m_requests[request].key; }
+    const RequestTrace &trace(int request) const { return m_requests[request].trace; }
+    /// Whether a worker is executing an attempt of the request.
+    bool isActive(int request) const { return m_requests[request].activeAttempts > 0; }
+    /// The request of a worker's latest attempt, or of a relay's latest message; -1 if there is none.
+    int requestOf(int worker) const { return m_positions.value(worker).request; }
+    /// Those that appeared with the last event.
+    const QList<Repetition> &repetitions() const { return m_repetitions; }
+
+    /// `now` and `ledger` already include the event. `changed` lists the requests whose tallies it changed, and receives those
+    /// whose attempts it ended.
+    void apply(const Event &event, int index, const Moment &now, const RequestLedger &ledger, QList<int> &changed);
+
+private:
+    struct Traced
+    {
+        RequestKey key;
+        RequestTrace trace;
+        RequestLedger::Tally tally; ///< After the previous change.
+        int activeAttempts = 0;
+    };
+    struct Position
+    {
+        int request = -1;
+        int attempt = -1;
+        bool isActive = false;
+    };
+    struct Input
+    {
+        const Event &event;
+        int index;
+        const Moment &now;
+        const RequestLedger &ledger;
+        QList<int> &changed;
+    };
+
+    Position &positionOf(int worker);
+    RequestTrace::Attempt *attemptAt(const Position &position);
+    Position locate(const Origin &origin, const RequestLedger &ledger) const;
+    void start(const Input &input, const Position &position, const RequestTrace::Attempt &attempt);
+    void applyStep(const Input &input);
+    void startRelayPass(const Input &input);
+    void interrupt(const Input &input, int worker, bool crashed);
+    void updateActivity(const Input &input, int worker);
+    void applyRemovals(const Input &input, Traced &request);
+    void applyRecords(const Input &input);
+    void applyEffects(const Input &input);
+    void addEffect(const Input &input, int request, RequestTrace::Effect effect, qint64 copies);
+
+    QList<Traced> m_requests;
+    QHash<RequestKey, int> m_indices;
+    QList<Repetition> m_repetitions;
+    QList<Position> m_positions; ///< By worker.
+    int m_caller = -1;           ///< The worker whose service call is in progress.
+};
+
+} // namespace retrylab

@@ -1,0 +1,41 @@
+#include "model/history/runfacts.h"
+
+#include <algorithm>
+
+namespace retrylab {
+
+bool hadFault(const Moment &moment)
+{
+    const Moment::Befallen &messages = moment.befallen();
+    const auto isDead = [](const Moment::Worker &worker) { return worker.phase == Moment::Phase::Dead; };
+    const bool serviceFailed = moment.experiment().service != ServiceFate::Up && moment.reachesOutside();
+    return std::ranges::any_of(moment.workers(), isDead) || serviceFailed ||
+           messages.requestsLost + messages.repliesLost + messages.requestsDoubled + messages.repliesDoubled > 0;
+}
+
+bool allClientsHaveResult(const Moment &moment)
+{
+    return std::ranges::all_of(moment.clients(),
+                               [](const Moment::Client &client) { return client.reply && client.reply->acknowledges(); });
+}
+
+bool hasDelayedMessage(const Moment &moment)
+{
+    return std::ranges::any_of(moment.onTheWay(), [](const Moment::OnItsWay &message) { return message.isHeld; });
+}
+
+Experiment experimentToRepeat(const Recording &run)
+{
+    Experiment experiment = run.experiment;
+    if (!run.events.isEmpty()) {
+        const Event &started = run.events.constFirst();
+        const bool hadOutsideRows = started.outside && !(started.outside->rows.added.mails.isEmpty() &&
+                                                         started.outside->rows.added.charges.isEmpty() &&
+                                                         started.outside->rows.added.numbers.isEmpty());
+        if (!hadOutsideRows && (!started.changes || started.changes->rows.counts == Counts{0, 0}))
+            experiment.emptyFirst = true;
+    }
+    return experiment;
+}
+
+} // namespace retrylab

@@ -1,0 +1,171 @@
+#include "simulation/engine/statekey.h"
+
+#include <QDataStream>
+
+#include <algorithm>
+#include <numeric>
+
+namespace retrylab {
+
+namespace {
+
+QByteArray storedState(const RunState &run)
+{
+    QByteArray key;
+    QDataStream out(&key, QIODevice::WriteOnly);
+    const Moment &moment = run.log.latest();
+    for (const Moment::Job &job : moment.jobs())
+        out << job.row.id << job.row.payload << job.row.scope << job.row.rid;
+    for (const Moment::Record &record : moment.records())
+        out << record.row.rowid << record.row.scope << record.row.rid << record.row.payload << record.row.result.value_or(-1);
+    for (const Moment::Message &message : moment.outbox())
+        out << message.row.id << message.row.sentAt.value_or(-1);
+    for (const Moment::Mail &mail : moment.mails())
+        out << mail.row.number << mail.row.recipient << mail.row.text;
+    for (const Moment::Charge &charge : moment.charges())
+        out << charge.row.key << charge.row.reference << charge.row.refunded;
+    for (const Moment::Number &number : moment.numbers())
+        out << number.row.key << number.row.result;
+    out << (run.services.callsServed() > run.log.experiment().fatefulCall) << run.workers.hasRelayStarted()
+        << run.workers.failedRelayRounds();
+    return key;
+}
+
+/// Whether the remaining waits can carry the clock into the next second. If not, its milliseconds do not affect a lease.
+bool millisecondsMatter(const RunState &run)
+{
+    const Experiment &experiment = run.log.experiment();
+    if (run.workers.isAnyBlocked() || !run.network.inFlight().isEmpty() || experiment.design.steps.contains(Step::BeginDeferred))
+        return true; // Waits other than backoff can end too.
+    qint64 latest = run.log.clock().now() % 1000;
+    qint64 remaining = 0;
+    for (int i = 0; i < run.clients.count(); ++i) {
+        const ClientState &client = run.clients[i];
+        if (client.phase == ClientState::Phase::BackingOff)
+            latest = std::max(latest, client.deadline % 1000);
+        for (int left = client.attemptsLeft; left > 0; --left)
+            remaining += experiment.policy.pauseMs(i, client.requestIndex, experiment.policy.tries - left) % 1000;
+    }
+    return latest + remaining >= 1000;
+}
+
+/// Encodes workers, clients and messages for the given order of clients, and fills in the order of the workers.
+QByteArray volatileState(const RunState &run, SymmetryPermutation &permutation, bool sortsWorkers)
+{
+    const Experiment &experiment = run.log.experiment();
+    const LabClock &clock = run.log.clock();
+    // With a lease, the time and the length of each backoff matter too.
+    const int lease = std::max(experiment.designOfTry(1).leaseSeconds, experiment.designOfTry(2).leaseSeconds);
+    const bool countsMs = lease > 0 && millisecondsMatter(run);
+    const QList<Moment::Record> &records = run.log.latest().records();
+    const auto isStored = [&records](qint64 at) {
+        return std::ranges::any_of(records, [at](const Moment::Record &record) { return record.row.storedAt == at; });
+    };
+    const auto positionOf = [&permutation](int client) { return int(permutation.clients.indexOf(client)); };
+
+    // Message faults leave many attempts that no client waits for. They differ only in their number, which is then irrelevant.
+    const bool areAttemptsAlike = experiment.messages && !experiment.retryDesign && !experiment.fault.place.step() &&
+                                  experiment.policy.retryAs == RetryAs::Same;
+    const auto numberOf = [&](const Attempt &attempt) {
+        return areAttemptsAlike && attempt.client >= 0 && run.clients.isLate(attempt) ? 0 : attempt.number;
+    };
+
+    qint64 oldestRequestAge = 0;
+    std::vector<std::pair<QByteArray, int>> workers;
+    for (const WorkerState &worker : run.workers.states()) {
+        QByteArray key;
+        QDataStream out(&key, QIODevice::WriteOnly);
+        out << int(worker.phase) << worker.isRelay;
+        if (worker.phase != WorkerState::Phase::Dead)
+            out << worker.hasUnreadFile << worker.history;
+        if (worker.phase != WorkerState::Phase::Dead && worker.attempt) {
+            out << worker.step << int(worker.txn) << worker.isStale << worker.isLockReleased << positionOf(worker.attempt->client)
+                << worker.attempt->requestIndex << numberOf(*worker.attempt);
+            if (lease > 0) {
+                out << clock.seconds() - worker.startSeconds << isStored(worker.seenStoredAt);
+                oldestRequestAge = std::max(oldestRequestAge, clock.seconds() - worker.startSeconds);
+            }
+        }
+        workers.emplace_back(key, int(workers.size()));
+    }
+    if (sortsWorkers)
+        std::sort(workers.begin(), workers.end());
+    permutation.workers.clear();
+    QByteArray key;
+    QDataStream out(&key, QIODevice::WriteOnly);
+    for (const auto &[worker, index] : workers) {
+        permutation.workers.append(index);
+        out << worker;
+    }
+    for (const int index : std::as_const(permutation.clients)) {
+        const ClientState &client = run.clients[index];
+        out << int(client.phase) << client.requestIndex;
+        if (!areAttemptsAlike || client.phase != ClientState::Phase::Done)
+            out << client.attemptNumber << client.attemptsLeft;
+        if (experiment.messages) // A reply can be lost, and the verdict depends on whether one arrived.
+            out << run.log.latest().assessment().of(client.lastSent).evidence.acknowledged;
+        if (lease > 0 && client.phase == ClientState::Phase::BackingOff)
+            out << std::max<qint64>(countsMs ? client.deadline - clock.now() : client.deadline / 1000 - clock.now() / 1000, 0);
+    }
+    out << run.workers.queue().size();
+    for (const Attempt &queued : run.workers.queue())
+        out << positionOf(queued.client) << queued.requestIndex << numberOf(queued);
+    for (const bool isReply : {false, true}) { // The order between a request and a reply is irrelevant.
+        for (const NetworkMessage &message : run.network.inFlight()) {
+            if (message.reply.has_value() != isReply)
+                continue;
+            out << isReply << positionOf(message.attempt.client) << message.attempt.requestIndex << message.isDuplicated
+                << (message.isDuplicated ? message.attempt.number : numberOf(message.attempt));
+            if (isReply)
+                out << int(message.reply->reply->kind) << message.reply->reply->retryAfterSeconds;
+        }
+    }
+    if (lease > 0) {
+        out << (countsMs ? clock.now() % 1000 : -1);
+        for (const Moment::Record &record : records) // A lease that has expired for every worker stays expired.
+            out << (record.row.result ? 0 : std::min(clock.seconds() - record.row.storedAt, lease + oldestRequestAge));
+    }
+    if (run.workers.isAnyBlocked()) { // In a deadlock, the order of the timers decides what happens.
+        QList<Choice> timers = run.scheduler.timers();
+        std::stable_sort(timers.begin(), timers.end(), [&run](const Choice &a, const Choice &b) {
+            return run.scheduler.deadlineOf(a) < run.scheduler.deadlineOf(b);
+        });
+        for (Choice &timer : timers)
+            timer = permutation.toCanonical(timer);
+        out << scheduleText(timers);
+    }
+    return key;
+}
+
+} // namespace
+
+std::pair<QByteArray, SymmetryPermutation> stateKey(const RunState &run)
+{
+    const Experiment &experiment = run.log.experiment();
+    const auto uses = [&experiment](Step step) {
+        return experiment.design.steps.contains(step) || experiment.designOfTry(2).steps.contains(step);
+    };
+    // Clients with the same request are symmetric, except in a deadlock, where the first client times out first. A fault that
+    // targets one client also distinguishes it from the others.
+    const bool areClientsSymmetric = experiment.sharedRequest && experiment.requestsEach <= 1 && experiment.policy.jitter <= 0 &&
+                                     experiment.policy.retryAs != RetryAs::NewNumber && !uses(Step::BeginDeferred) &&
+                                     experiment.target().kind == FaultTarget::Kind::FirstAttempts;
+    const bool areWorkersSymmetric = !uses(Step::Remember) &&
+                                     std::ranges::none_of(run.workers.states(), &WorkerState::hasUnreadFile);
+    SymmetryPermutation candidate;
+    candidate.clients.resize(run.clients.count());
+    std::iota(candidate.clients.begin(), candidate.clients.end(), 0);
+    // The representative is the permutation with the smallest encoding.
+    QByteArray smallest;
+    SymmetryPermutation representative;
+    do {
+        const QByteArray key = volatileState(run, candidate, areWorkersSymmetric);
+        if (smallest.isEmpty() || key < smallest) {
+            smallest = key;
+            representative = candidate;
+        }
+    } while (areClientsSymmetric && std::next_permutation(candidate.clients.begin(), candidate.clients.end()));
+    return {storedState(run) + smallest, representative};
+}
+
+} // namespace retrylab

@@ -1,0 +1,32 @@
+#include "simulation/lab/workingcopy.h"
+
+#include "simulation/engine/filewatcher.h"
+#include "simulation/engine/servicedispatcher.h"
+
+#include <QFileInfo>
+
+namespace retrylab {
+
+Result<QString> WorkingCopy::make(const QString &labFile, const Experiment &experiment)
+{
+    m_folder = std::make_unique<ScratchFolder>();
+    if (!m_folder->isValid())
+        return Error{ErrorCode::CannotCreate, m_folder->path(), m_folder->errorString()};
+    const QString name = QFileInfo(labFile).fileName();
+    const QString copy = m_folder->filePath(name);
+    if (experiment.emptyFirst) {
+        const auto made = LabFile::create(copy, tableKeysOf(experiment), LabFile::Care::Scratch);
+        return made ? Result<QString>(copy) : made.error();
+    }
+    if (const auto usable = LabFile::inspect(labFile); !usable)
+        return usable.error();
+    for (const QString &path : {labFile, outsidePathOf(labFile)}) {
+        const auto fits = checkSizeForPowerCut(path);
+        const auto written = fits ? writeState(readState(path), m_folder->path(), QFileInfo(path).fileName()) : fits.error();
+        if (!written)
+            return written.error();
+    }
+    return copy;
+}
+
+} // namespace retrylab

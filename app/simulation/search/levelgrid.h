@@ -1,0 +1,58 @@
+#pragma once
+
+#include "simulation/engine/runexecutor.h"
+
+namespace retrylab {
+
+/// The verdicts of a design at several kill points, under a process kill and under a power cut at each synchronous level.
+struct LevelGrid
+{
+    struct Cell
+    {
+        Experiment experiment;
+        QList<Verdict> verdicts = {}; ///< Distinct, worst first. Empty until the case has run.
+        bool isReached = true;        ///< The run came to its kill point.
+        bool isSampled = false;
+        int copies = Judgement().copies; ///< Of the duplicate, if that is the worst verdict.
+        bool operator==(const Cell &) const = default;
+    };
+    struct Row
+    {
+        std::optional<Synchronous> level; ///< Nothing for the process kill.
+        int syncsPerCommit = 0;
+        QList<Cell> cells = {};
+        bool operator==(const Row &) const = default;
+    };
+
+    QList<Case> columns;
+    QList<Row> rows;
+
+    bool isComplete() const;
+    /// The lowest level above this one that avoids its worst verdict and does as well as the highest level.
+    std::optional<Synchronous> cheapestFix(qsizetype column, Synchronous current) const;
+};
+
+/// Fills a LevelGrid with real runs. It needs an event loop in the thread of its pool.
+class LevelGridSearch
+{
+public:
+    /// Called with the empty grid, and after each cell. After an error it is not called again.
+    using Progress = std::function<void(const Result<LevelGrid> &)>;
+
+    /// The folder must exist. The pool must outlive the search.
+    LevelGridSearch(const QString &folder, WorkerPool &pool) : m_executor(folder, pool) {}
+
+    /// The columns give the design, the journal mode and the kill points. There must be at least one.
+    void start(const QList<Case> &columns, const Progress &progress);
+
+private:
+    LevelGrid m_grid;
+    RunExecutor m_executor;
+};
+
+/// Every kill point of the design, with the sweepSettings() of `base`.
+QList<Case> levelGridColumns(const Experiment &base);
+/// Runs the whole search in a local event loop.
+Result<LevelGrid> runLevelGrid(const QList<Case> &columns, const QString &folder, WorkerPool &pool);
+
+} // namespace retrylab

@@ -1,0 +1,82 @@
+#include "support/files/atomicwrite.h"
+
+#include "support/files/filekind.h"
+#include "support/files/writeerror.h"
+#include "support/platform/fileoperations.h"
+
+#include <QCoreApplication>
+#include <QFile>
+#include <QFileInfo>
+#include <QSaveFile>
+
+#ifdef Q_OS_UNIX
+#include <fcntl.h>
+#include <unistd.h>
+#endif
+
+namespace retrylab {
+
+namespace {
+
+struct WholeFileText
+{
+    Q_DECLARE_TR_FUNCTIONS(WholeFile)
+};
+
+/// A message with %1 for the path; empty if the data may replace the file.
+QString overwriteRefusal(const QString &path, const QByteArray &data)
+{
+    const FileKind kind = kindOfFile(path);
+    if (kind == FileKind::Database)
+        return WholeFileText::tr("%1 belongs to a lab or another SQLite database and was not overwritten. Choose another name.");
+    if (kind == FileKind::Other || kind == kindOfContent(data))
+        return {};
+    if (kind == FileKind::Page)
+        return WholeFileText::tr("%1 is a web page with saved runs and was not overwritten. Choose another name.");
+    return kind == FileKind::Design ? WholeFileText::tr("%1 is a design file and was not overwritten. Choose another name.")
+                                    : WholeFileText::tr("%1 is a run file and was not overwritten. Choose another name.");
+}
+
+} // namespace
+
+Result<> checkReplaceable(const QString &path, const QByteArray &data)
+{
+    const QFileInfo info(path);
+    if (info.exists() && !info.isFile())
+        return Error{ErrorCode::CannotCreate, path, WholeFileText::tr("a folder, device or pipe has that name")};
+    if (const QString why = overwriteRefusal(path, data); !why.isEmpty())
+        return Error{ErrorCode::BadArgument, why.arg(path), {}};
+    if (info.exists() && !info.isWritable())
+        return Error{ErrorCode::CannotCreate, path, WholeFileText::tr("the existing file is read-only")};
+    return Done{};
+}
+
+Result<> writeWhole(const QString &path, const QByteArray &data)
+{
+    if (auto allowed = checkReplaceable(path, data); !allowed)
+        return allowed;
+    QSaveFile file(path);
+    // Unbuffered, because commit() ignores a failure to flush the last bytes.
+    if (!file.open(QIODevice::WriteOnly | QIODevice::Unbuffered))
+        return writeError(path, file.errorString());
+    if (const QString cause = writeAndSync(file, data); !cause.isEmpty())
+        return writeError(path, cause);
+    if (!file.commit())
+        return writeError(path, file.errorString());
+    return Done{};
+}
+
+void syncFolderOf(const QString &path)
+{
+#ifdef Q_OS_UNIX
+    const int folder = open(QFile::encodeName(QFileInfo(path).absolutePath()).constData(), O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+    if (folder < 0)
+        return;
+    fsync(folder); // Some file systems neither support nor need this, so errors are ignored.
+    close(folder);
+#else
+    Q_UNUSED(path)
+#endif
+}
+
+} // namespace retrylab

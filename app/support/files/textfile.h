@@ -1,0 +1,34 @@
+#pragma once
+
+#include "support/base/error.h"
+
+#include <QByteArray>
+#include <QJsonDocument>
+#include <QString>
+
+#include <optional>
+
+namespace retrylab {
+
+/// Decodes UTF-8, UTF-16 or UTF-32, with or without a byte-order mark, or Korean in CP949 (Notepad's "ANSI"), and converts line
+/// endings to LF. Rejects other encodings. An error gives only the reason; the caller names the file.
+Result<QString> textOf(const QByteArray &bytes);
+
+/// Decodes a file with textOf() and parses it as JSON. On failure, `trouble` describes the error.
+struct JsonText
+{
+    struct Trouble
+    {
+        qsizetype line = 0; ///< 1-based; 0 if the error concerns the whole file.
+        qsizetype column = 0;
+        QString why;
+    };
+    static constexpr qsizetype maxValues = 2'000'000;
+
+    QJsonDocument document;
+    std::optional<Trouble> trouble;
+
+    explicit JsonText(const QByteArray &bytes);
+};
+
+} // namespace retrylab

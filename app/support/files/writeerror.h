@@ -1,0 +1,21 @@
+#pragma once
+
+#include "support/base/error.h"
+
+#include <QStringList>
+
+namespace retrylab {
+
+/// The error for a file or folder that could not be written. Explains the usual causes, followed by the system's message.
+Error writeError(const QString &path, const QString &systemMessage);
+
+/// Why a file of this size cannot be written there, found by writing a temporary one. Empty if that succeeds.
+/// For QSettings and QLockFile, which do not report a cause.
+QString causeOfWriteFailure(const QString &path, qsizetype size);
+
+/// Like QDir::mkpath(), but a failure names its cause.
+Result<> createFolder(const QString &path);
+/// The folders above an absolute path that do not exist, outermost first.
+QStringList missingFoldersOf(const QString &path);
+
+} // namespace retrylab
