@@ -1,9 +1,10 @@
 # The window's panels are a library, so that tests can drive them.
 add_library(retrylab-ui STATIC)
-retrylab_sources(retrylab-ui window killpage breakpage powercutpage retentionpage lessonspage figure presentation labstate rail
-    designcode timeline tables explanation durability search run widgets)
+retrylab_sources(retrylab-ui window pages/crash pages/break pages/commit pages/retention pages/lessons export pages/crash/presentation pages/crash/state views/steps
+    views/code views/timeline views/tables views/explanation views/durability views/search session widgets
+    pages/classroom pages/crash/settings pages/puzzles views/questions views/timeline/model window/files window/help window/recovery)
 retrylab_moc(retrylab-ui)
-retrylab_hot_sources(tables/rowsmodel.cpp tables/showntable.cpp)
+retrylab_hot_sources(views/tables/rowsmodel.cpp views/tables/showntable.cpp)
 target_include_directories(retrylab-ui PUBLIC ${CMAKE_CURRENT_SOURCE_DIR})
 target_link_libraries(retrylab-ui PUBLIC retrylab-core retrylab-code retrylab-lessons retrylab-program
                       retrylab-grading retrylab-runfile retrylab-cli
@@ -13,7 +14,7 @@ qt_add_resources(retrylab-ui "manual" PREFIX "/" BASE ${PROJECT_SOURCE_DIR}/reso
 
 # A target of its own, so that it is one unity group.
 add_library(retrylab-codingpage OBJECT)
-retrylab_sources(retrylab-codingpage codingpage)
+retrylab_sources(retrylab-codingpage pages/coding)
 retrylab_moc(retrylab-codingpage)
 target_include_directories(retrylab-codingpage PRIVATE ${CMAKE_CURRENT_SOURCE_DIR})
 target_link_libraries(retrylab-codingpage PUBLIC retrylab-coding Qt6::Widgets)

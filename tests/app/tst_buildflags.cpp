@@ -43,7 +43,7 @@ private Q_SLOTS:
         for (const auto &entry : QJsonDocument::fromJson(commands.readAll()).array())
             levelOf[entry[u"file"].toString()] = lastLevel.match(entry[u"command"].toString()).captured(1);
         QStringList found;
-        for (const char *source : {"/app/cli/main.cpp", "/app/simulation/engine/run.cpp", "/ui/tables/rowsmodel.cpp"})
+        for (const char *source : {"/app/cli/main.cpp", "/app/simulation/engine/run.cpp", "/ui/views/tables/rowsmodel.cpp"})
             found << levelOf.value(QString(RETRYLAB_SOURCE_DIR) + source);
         QCOMPARE(found, levels);
         for (const auto &[source, level] : levelOf.asKeyValueRange())

@@ -1,6 +1,6 @@
 // retrylab-bench: the figures that are promised, measured here and now, each beside what it is compared with.
 #include "figures.h"
-#include "run/labsession.h"
+#include "session/labsession.h"
 #include "simulation/engine/replayer.h"
 #include "support/labtest.h"
 #include "workers.h"

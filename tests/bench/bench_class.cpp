@@ -2,7 +2,7 @@
 #include "course/lessons/lessonreader.h"
 #include "course/progress/handin.h"
 #include "figures.h"
-#include "lessonspage/lessonreport.h"
+#include "pages/lessons/lessonreport.h"
 #include "support/zipwriter.h"
 
 #include <QDir>

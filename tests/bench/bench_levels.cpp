@@ -1,8 +1,8 @@
 // How quickly a power cut gets its outcomes, and the level grid its cells.
-#include "durability/levelgridview.h"
 #include "figures.h"
-#include "killpage/levelcontroller.h"
+#include "pages/crash/levelcontroller.h"
 #include "simulation/search/levelgrid.h"
+#include "views/durability/levelgridview.h"
 
 #include <QApplication>
 #include <QEventLoop>

@@ -1,6 +1,6 @@
 // 200 clients with 50 requests each through the real window, at full speed: how fast, how fluid, how much memory.
 #include "figures.h"
-#include "killpage/labview.h"
+#include "pages/crash/labview.h"
 #include "simulation/lab/lab.h"
 #include "support/labtest.h"
 #include "window/mainwindow.h"

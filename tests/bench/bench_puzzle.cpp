@@ -1,7 +1,7 @@
 // How long a move or an undo takes in each built-in break task, from the click to the repainted view.
 #include "course/lessons/lessonreader.h"
 #include "figures.h"
-#include "lessonspage/puzzleview.h"
+#include "pages/puzzles/puzzleview.h"
 #include "simulation/worker/workerpool.h"
 
 #include <QApplication>

@@ -1,6 +1,6 @@
 // Processor use of the window and its workers while nothing happens: on each page, after a run, and during a presentation.
 #include "figures.h"
-#include "killpage/labview.h"
+#include "pages/crash/labview.h"
 #include "window/mainwindow.h"
 
 #include <QAction>

@@ -4,7 +4,7 @@
 #include "rawfile.h"
 #include "storage/labfile/labfile.h"
 #include "support/labtest.h"
-#include "timeline/timelineview.h"
+#include "views/timeline/timelineview.h"
 #include "window/mainwindow.h"
 
 #include <QApplication>

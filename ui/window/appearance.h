@@ -1,7 +1,7 @@
 #pragma once
 
+#include "widgets/actions.h"
 #include "widgets/theme.h"
-#include "window/actions.h"
 
 #include <QObject>
 

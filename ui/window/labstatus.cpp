@@ -1,6 +1,6 @@
 #include "window/labstatus.h"
 
-#include "killpage/labview.h"
+#include "pages/crash/labview.h"
 
 #include <QCoreApplication>
 #include <QDir>

@@ -1,9 +1,9 @@
 #include "window/lecturemenu.h"
 
 #include "export/lecture/chapterlecture.h"
-#include "presentation/runlist.h"
-#include "window/lecturefile.h"
-#include "window/runfiles.h"
+#include "pages/crash/presentation/runlist.h"
+#include "window/files/lecturefile.h"
+#include "window/files/runfiles.h"
 
 #include <QDir>
 #include <QFileDialog>

@@ -1,8 +1,8 @@
 #pragma once
 
 #include "export/runfile/runfile.h"
-#include "run/scratchrunner.h"
-#include "window/actions.h"
+#include "session/scratchrunner.h"
+#include "widgets/actions.h"
 
 #include <QMenu>
 

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "run/labsession.h"
-#include "window/actions.h"
+#include "session/labsession.h"
+#include "widgets/actions.h"
 #include "window/pagerouter.h"
 
 #include <QDateTime>

@@ -1,8 +1,8 @@
 #pragma once
 
-#include "breakpage/designshelf.h"
-#include "run/labsession.h"
-#include "window/actions.h"
+#include "pages/break/designshelf.h"
+#include "session/labsession.h"
+#include "widgets/actions.h"
 
 #include <QObject>
 

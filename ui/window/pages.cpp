@@ -1,6 +1,6 @@
 #include "window/pages.h"
 
-#include "run/pageview.h"
+#include "session/pageview.h"
 #include "widgets/card.h"
 
 #include <QAction>

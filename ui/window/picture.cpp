@@ -1,6 +1,6 @@
 #include "window/picture.h"
 
-#include "killpage/labview.h"
+#include "pages/crash/labview.h"
 #include "support/files/atomicwrite.h"
 #include "window/mainwindow.h"
 #include "window/runcontrols.h"

@@ -1,6 +1,6 @@
 #include "window/runcontrols.h"
 
-#include "killpage/labview.h"
+#include "pages/crash/labview.h"
 #include "widgets/savednumber.h"
 #include "widgets/style.h"
 #include "widgets/theme.h"

@@ -1,11 +1,11 @@
 #include "window/workkeeper.h"
 
-#include "lessonspage/lessonsview.h"
 #include "model/design/designfile.h"
-#include "presentation/runlist.h"
+#include "pages/crash/presentation/runlist.h"
+#include "pages/lessons/lessonsview.h"
 #include "support/files/settingsfile.h"
 #include "support/platform/termination.h"
-#include "window/lecturefile.h"
+#include "window/files/lecturefile.h"
 #include "window/messagebar.h"
 #include "window/pagerouter.h"
 

@@ -1,8 +1,8 @@
 #pragma once
 
-#include "window/quitprompt.h"
-#include "window/recoverycopy.h"
-#include "window/recoveryoffer.h"
+#include "window/recovery/quitprompt.h"
+#include "window/recovery/recoverycopy.h"
+#include "window/recovery/recoveryoffer.h"
 
 #include <QObject>
 

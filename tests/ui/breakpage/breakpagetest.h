@@ -1,10 +1,10 @@
 #pragma once
 
-#include "breakpage/coveragelist.h"
-#include "breakpage/searchoutcomelist.h"
-#include "explanation/interleavingview.h"
-#include "killpage/labview.h"
+#include "pages/break/coveragelist.h"
+#include "pages/break/searchoutcomelist.h"
+#include "pages/crash/labview.h"
 #include "ui/window/windowtest.h"
+#include "views/explanation/interleavingview.h"
 
 #include <QPushButton>
 #include <QRadioButton>

@@ -1,4 +1,4 @@
-#include "breakpage/breakview.h"
+#include "pages/break/breakview.h"
 #include "support/terminal.h"
 #include "ui/breakpage/breakpagetest.h"
 

@@ -1,7 +1,7 @@
-#include "breakpage/breakview.h"
-#include "breakpage/chaosplot.h"
-#include "figure/figurefile.h"
-#include "figure/sheetdialog.h"
+#include "export/figurefile.h"
+#include "export/sheetdialog.h"
+#include "pages/break/breakview.h"
+#include "pages/break/chaosplot.h"
 #include "ui/breakpage/breakpagetest.h"
 
 #include <QAbstractItemModelTester>

@@ -1,7 +1,7 @@
-#include "rail/raileditor.h"
-#include "designcode/codepanel.h"
-#include "designcode/markedcode.h"
 #include "ui/breakpage/breakpagetest.h"
+#include "views/code/codepanel.h"
+#include "views/code/markedcode.h"
+#include "views/steps/raileditor.h"
 
 #include <QTextBlock>
 #include <QTextLayout>

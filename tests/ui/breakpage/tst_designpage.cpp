@@ -1,8 +1,8 @@
-#include "breakpage/breakview.h"
-#include "breakpage/designform.h"
 #include "model/design/designfile.h"
-#include "rail/raileditor.h"
+#include "pages/break/breakview.h"
+#include "pages/break/designform.h"
 #include "ui/breakpage/breakpagetest.h"
+#include "views/steps/raileditor.h"
 
 #include <QAbstractItemModelTester>
 #include <QCheckBox>

@@ -1,6 +1,6 @@
-#include "breakpage/breakview.h"
-#include "breakpage/designshelf.h"
-#include "killpage/racebar.h"
+#include "pages/break/breakview.h"
+#include "pages/break/designshelf.h"
+#include "pages/crash/racebar.h"
 #include "ui/breakpage/breakpagetest.h"
 
 #include <QAbstractItemModelTester>

@@ -1,7 +1,7 @@
 #include "ui/consistency/pagedriver.h"
 
-#include "durability/levelgridview.h"
-#include "timeline/timelineview.h"
+#include "views/durability/levelgridview.h"
+#include "views/timeline/timelineview.h"
 
 #include <QCheckBox>
 #include <QDeadlineTimer>

@@ -1,5 +1,5 @@
-#include "durability/layersview.h"
 #include "support/labtest.h"
+#include "views/durability/layersview.h"
 
 #include <QScreen>
 

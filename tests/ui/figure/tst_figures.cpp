@@ -1,13 +1,13 @@
+#include "export/figurefile.h"
+#include "export/rowchoice.h"
 #include "export/runfile/runfile.h"
-#include "figure/figurefile.h"
-#include "figure/rowchoice.h"
-#include "figure/textprobe.h"
-#include "retentionpage/retentionband.h"
-#include "search/searchsession.h"
+#include "export/textprobe.h"
+#include "pages/retention/retentionband.h"
 #include "storage/durability/workload.h"
 #include "support/i18n/language.h"
 #include "support/labtest.h"
-#include "tables/rowsmodel.h"
+#include "views/search/searchsession.h"
+#include "views/tables/rowsmodel.h"
 
 #include <QApplication>
 #include <QPainter>

@@ -1,6 +1,6 @@
-#include "designcode/codepanel.h"
-#include "designcode/markedcode.h"
 #include "ui/window/windowtest.h"
+#include "views/code/codepanel.h"
+#include "views/code/markedcode.h"
 
 #include <QSignalSpy>
 #include <QTextBlock>

@@ -1,4 +1,4 @@
-#include "killpage/designguide.h"
+#include "pages/crash/settings/designguide.h"
 #include "ui/window/windowtest.h"
 
 #include <QPushButton>

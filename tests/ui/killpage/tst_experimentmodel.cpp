@@ -1,4 +1,4 @@
-#include "labstate/experimentmodel.h"
+#include "pages/crash/state/experimentmodel.h"
 #include "support/testprogram.h"
 
 #include <QSignalSpy>

@@ -1,5 +1,5 @@
-#include "killpage/experimentpanel.h"
 #include "model/experiment/tellinggap.h"
+#include "pages/crash/settings/experimentpanel.h"
 #include "support/i18n/language.h"
 #include "support/labtest.h"
 #include "widgets/theme.h"

@@ -1,7 +1,7 @@
-#include "explanation/headlinebar.h"
-#include "killpage/raildeck.h"
-#include "timeline/timelineview.h"
+#include "pages/crash/raildeck.h"
 #include "ui/window/windowtest.h"
+#include "views/explanation/headlinebar.h"
+#include "views/timeline/timelineview.h"
 #include "widgets/fittedlabel.h"
 
 #include <QApplication>

@@ -1,7 +1,7 @@
 #include "narration/subject.h"
 #include "support/trafficcount.h"
-#include "timeline/timelineview.h"
 #include "ui/window/windowtest.h"
+#include "views/timeline/timelineview.h"
 
 #include <QSignalSpy>
 

@@ -1,4 +1,4 @@
-#include "labstate/playbackmodel.h"
+#include "pages/crash/state/playbackmodel.h"
 #include "support/testprogram.h"
 
 #include "ui/timeline/writtenrun.h"

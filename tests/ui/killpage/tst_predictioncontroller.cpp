@@ -1,5 +1,5 @@
-#include "labstate/playbackmodel.h"
-#include "labstate/predictioncontroller.h"
+#include "pages/crash/state/playbackmodel.h"
+#include "pages/crash/state/predictioncontroller.h"
 #include "support/testprogram.h"
 
 #include "ui/timeline/writtenrun.h"

@@ -1,7 +1,7 @@
-#include "killpage/labview.h"
-#include "killpage/racebar.h"
-#include "timeline/timelineview.h"
+#include "pages/crash/labview.h"
+#include "pages/crash/racebar.h"
 #include "ui/window/windowtest.h"
+#include "views/timeline/timelineview.h"
 
 #include <QApplication>
 #include <QMenu>

@@ -1,8 +1,8 @@
 // Two kept runs on one clock.
-#include "presentation/runlist.h"
-#include "presentation/sidebyside.h"
-#include "timeline/comparisonview.h"
+#include "pages/crash/presentation/runlist.h"
+#include "pages/crash/presentation/sidebyside.h"
 #include "ui/window/windowtest.h"
+#include "views/timeline/comparisonview.h"
 
 #include <QListWidget>
 #include <QPushButton>

@@ -1,10 +1,10 @@
-#include "durability/levelgridview.h"
-#include "explanation/headlinebar.h"
 #include "export/runfile/runfile.h"
-#include "killpage/tablecolumn.h"
-#include "presentation/sidebyside.h"
-#include "timeline/timelineview.h"
+#include "pages/crash/presentation/sidebyside.h"
+#include "pages/crash/tablecolumn.h"
 #include "ui/window/windowtest.h"
+#include "views/durability/levelgridview.h"
+#include "views/explanation/headlinebar.h"
+#include "views/timeline/timelineview.h"
 #include "widgets/elidedlabel.h"
 
 #include <QListWidget>

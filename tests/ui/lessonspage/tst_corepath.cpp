@@ -1,8 +1,8 @@
-#include "codingpage/codingpage.h"
 #include "course/lessons/course.h"
 #include "course/lessons/jsonfields.h"
-#include "lessonspage/courselist.h"
-#include "lessonspage/lessonsview.h"
+#include "pages/coding/codingpage.h"
+#include "pages/lessons/courselist.h"
+#include "pages/lessons/lessonsview.h"
 #include "support/platform/datafolder.h"
 #include "ui/window/windowtest.h"
 

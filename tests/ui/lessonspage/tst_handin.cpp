@@ -1,6 +1,6 @@
 #include "course/lessons/lessonreader.h"
 #include "course/lessons/markdown.h"
-#include "lessonspage/lessonreport.h"
+#include "pages/lessons/lessonreport.h"
 #include "support/files/textfile.h"
 #include "support/labtest.h"
 #include "support/randomprogress.h"

@@ -1,12 +1,12 @@
 #include "course/lessons/jsonfields.h"
 #include "course/progress/score.h"
-#include "lessonspage/answerfield.h"
-#include "lessonspage/lessonpage.h"
-#include "lessonspage/lessonsview.h"
-#include "rail/raileditor.h"
+#include "pages/lessons/lessonpage.h"
+#include "pages/lessons/lessonsview.h"
 #include "support/files/atomicwrite.h"
 #include "support/platform/datafolder.h"
 #include "ui/window/windowtest.h"
+#include "views/questions/answerfield.h"
+#include "views/steps/raileditor.h"
 
 #include <QDir>
 #include <QLineEdit>

@@ -1,10 +1,10 @@
-#include "durability/layersview.h"
-#include "powercutpage/commitview.h"
-#include "powercutpage/levelsmodel.h"
-#include "powercutpage/levelsview.h"
-#include "powercutpage/powercuttab.h"
+#include "pages/commit/commitview.h"
+#include "pages/commit/levelsmodel.h"
+#include "pages/commit/levelsview.h"
+#include "pages/commit/powercuttab.h"
 #include "support/i18n/language.h"
 #include "support/labtest.h"
+#include "views/durability/layersview.h"
 #include "widgets/theme.h"
 
 #include <QAbstractButton>

@@ -1,8 +1,8 @@
-#include "killpage/experimentpanel.h"
-#include "rail/fileopstrip.h"
-#include "rail/fileoptrack.h"
+#include "pages/crash/settings/experimentpanel.h"
 #include "support/i18n/language.h"
 #include "support/labtest.h"
+#include "views/steps/fileopstrip.h"
+#include "views/steps/fileoptrack.h"
 #include "widgets/plaincombo.h"
 #include "widgets/theme.h"
 

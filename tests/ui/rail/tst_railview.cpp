@@ -1,5 +1,5 @@
-#include "rail/railview.h"
 #include "support/labtest.h"
+#include "views/steps/railview.h"
 
 #include <QApplication>
 #include <QHelpEvent>

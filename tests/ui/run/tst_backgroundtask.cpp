@@ -1,4 +1,4 @@
-#include "run/backgroundtask.h"
+#include "session/backgroundtask.h"
 #include "support/testprogram.h"
 
 #include <QSemaphore>

@@ -1,5 +1,5 @@
-#include "tables/rowsmodel.h"
 #include "support/labtest.h"
+#include "views/tables/rowsmodel.h"
 
 #include <QAbstractItemModelTester>
 #include <QItemSelectionModel>

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "timeline/scene.h"
+#include "views/timeline/scene.h"
 
 #include <algorithm>
 

@@ -1,10 +1,10 @@
-#include "figure/figureblock.h"
+#include "export/figureblock.h"
 #include "support/i18n/language.h"
 #include "support/labtest.h"
-#include "timeline/scenepainter.h"
-#include "timeline/timelinemodel.h"
-#include "timeline/timelinescene.h"
 #include "ui/timeline/scenechecks.h"
+#include "views/timeline/model/timelinemodel.h"
+#include "views/timeline/scenepainter.h"
+#include "views/timeline/timelinescene.h"
 
 #include <QApplication>
 #include <QDir>

@@ -1,8 +1,8 @@
 #include "support/labtest.h"
-#include "timeline/timelinemodel.h"
-#include "timeline/timelinescene.h"
 #include "ui/timeline/scenechecks.h"
 #include "ui/timeline/writtenrun.h"
+#include "views/timeline/model/timelinemodel.h"
+#include "views/timeline/timelinescene.h"
 #include "widgets/scaledfont.h"
 
 #include <QApplication>

@@ -1,9 +1,9 @@
 #include "narration/eventtext.h"
 #include "support/samplelecture.h"
 #include "support/testprogram.h"
-#include "timeline/timelineview.h"
 #include "ui/timeline/scenechecks.h"
 #include "ui/timeline/writtenrun.h"
+#include "views/timeline/timelineview.h"
 
 #include <QApplication>
 #include <QHelpEvent>

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "powercutpage/commitview.h"
+#include "pages/commit/commitview.h"
 #include "ui/window/windowtest.h"
 
 #include <QListWidget>

@@ -1,8 +1,8 @@
-#include "figure/figuredialog.h"
-#include "figure/sheetdialog.h"
-#include "killpage/labview.h"
-#include "timeline/timelineview.h"
+#include "export/figuredialog.h"
+#include "export/sheetdialog.h"
+#include "pages/crash/labview.h"
 #include "ui/window/windowtest.h"
+#include "views/timeline/timelineview.h"
 
 #include <QApplication>
 #include <QCheckBox>

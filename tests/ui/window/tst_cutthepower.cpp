@@ -1,9 +1,9 @@
-#include "durability/layersview.h"
-#include "durability/levelgridview.h"
 #include "export/runfile/runfile.h"
-#include "rail/raileditor.h"
-#include "tables/rowsmodel.h"
 #include "ui/window/pagestest.h"
+#include "views/durability/layersview.h"
+#include "views/durability/levelgridview.h"
+#include "views/steps/raileditor.h"
+#include "views/tables/rowsmodel.h"
 
 #include <QMenu>
 #include <QSpinBox>

@@ -1,6 +1,6 @@
-#include "killpage/labview.h"
-#include "timeline/timelineview.h"
+#include "pages/crash/labview.h"
 #include "ui/window/windowtest.h"
+#include "views/timeline/timelineview.h"
 
 #include <QComboBox>
 #include <QLabel>

@@ -1,5 +1,5 @@
-#include "breakpage/searchoutcomelist.h"
-#include "presentation/runlist.h"
+#include "pages/break/searchoutcomelist.h"
+#include "pages/crash/presentation/runlist.h"
 #include "ui/window/pagestest.h"
 #include "widgets/elidedlabel.h"
 #include "widgets/fittedlabel.h"

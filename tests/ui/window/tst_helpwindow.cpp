@@ -1,8 +1,8 @@
 #include "support/i18n/language.h"
 #include "support/labtest.h"
 #include "widgets/theme.h"
-#include "window/helpwindow.h"
-#include "window/manual.h"
+#include "window/help/helpwindow.h"
+#include "window/help/manual.h"
 
 #include <QAction>
 #include <QApplication>

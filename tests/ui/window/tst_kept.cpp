@@ -1,9 +1,9 @@
-#include "killpage/labview.h"
 #include "model/experiment/savedexperiment.h"
+#include "pages/crash/labview.h"
 #include "ui/window/windowtest.h"
 #include "widgets/theme.h"
 #include "window/appearance.h"
-#include "window/labfiles.h"
+#include "window/files/labfiles.h"
 #include "window/messagebar.h"
 
 #include <QApplication>

@@ -1,8 +1,8 @@
-#include "breakpage/breakview.h"
-#include "explanation/headlinebar.h"
 #include "export/runfile/runfile.h"
-#include "presentation/runlist.h"
+#include "pages/break/breakview.h"
+#include "pages/crash/presentation/runlist.h"
 #include "ui/window/windowtest.h"
+#include "views/explanation/headlinebar.h"
 
 #include <QCheckBox>
 #include <QDropEvent>

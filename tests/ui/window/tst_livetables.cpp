@@ -1,8 +1,8 @@
-#include "explanation/headlinebar.h"
-#include "labstate/playbackmodel.h"
-#include "tables/tablepanel.h"
-#include "timeline/timelineview.h"
+#include "pages/crash/state/playbackmodel.h"
 #include "ui/window/pagestest.h"
+#include "views/explanation/headlinebar.h"
+#include "views/tables/tablepanel.h"
+#include "views/timeline/timelineview.h"
 
 #include <QHeaderView>
 #include <QSignalSpy>

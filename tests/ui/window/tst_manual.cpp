@@ -4,7 +4,7 @@
 #include "support/i18n/language.h"
 #include "support/labtest.h"
 #include "support/terminal.h"
-#include "window/manual.h"
+#include "window/help/manual.h"
 
 #include <QDir>
 #include <QProcess>

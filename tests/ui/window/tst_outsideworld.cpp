@@ -1,9 +1,9 @@
 #include "export/runfile/runfile.h"
-#include "killpage/labview.h"
-#include "killpage/outsidepanel.h"
 #include "narration/why.h"
-#include "retentionpage/retentionband.h"
-#include "retentionpage/retentionview.h"
+#include "pages/crash/labview.h"
+#include "pages/crash/outsidepanel.h"
+#include "pages/retention/retentionband.h"
+#include "pages/retention/retentionview.h"
 #include "ui/window/windowtest.h"
 
 #include <QCheckBox>

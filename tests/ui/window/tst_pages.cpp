@@ -1,10 +1,10 @@
-#include "killpage/labview.h"
-#include "powercutpage/levelsview.h"
-#include "rail/fileopstrip.h"
-#include "rail/fileoptrack.h"
-#include "timeline/timelineview.h"
+#include "pages/commit/levelsview.h"
+#include "pages/crash/labview.h"
 #include "ui/window/pagestest.h"
-#include "window/helpwindow.h"
+#include "views/steps/fileopstrip.h"
+#include "views/steps/fileoptrack.h"
+#include "views/timeline/timelineview.h"
+#include "window/help/helpwindow.h"
 
 #include <QAbstractButton>
 #include <QPushButton>

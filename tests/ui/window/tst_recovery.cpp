@@ -1,13 +1,13 @@
-#include "lessonspage/lessonpage.h"
-#include "lessonspage/lessonsview.h"
-#include "presentation/runlist.h"
+#include "pages/crash/presentation/runlist.h"
+#include "pages/lessons/lessonpage.h"
+#include "pages/lessons/lessonsview.h"
 #include "storage/labfile/scratchfolder.h"
 #include "support/platform/datafolder.h"
 #include "support/storedfiles.h"
 #include "ui/window/windowtest.h"
 #include "window/appearance.h"
 #include "window/messagebar.h"
-#include "window/recoverycopy.h"
+#include "window/recovery/recoverycopy.h"
 
 #include <QDir>
 #include <QFileDialog>

@@ -1,12 +1,12 @@
 // The window never replaces a file without asking.
 #include "export/runfile/runfile.h"
-#include "presentation/runlist.h"
-#include "run/savedialog.h"
+#include "pages/crash/presentation/runlist.h"
+#include "session/savedialog.h"
 #include "support/foldercontents.h"
 #include "ui/window/windowtest.h"
-#include "window/lectureexporter.h"
+#include "window/files/lectureexporter.h"
+#include "window/files/replacequestion.h"
 #include "window/lessonsmenu.h"
-#include "window/replacequestion.h"
 
 #include <QCheckBox>
 #include <QFileDialog>

@@ -1,7 +1,7 @@
-#include "presentation/runlist.h"
+#include "pages/crash/presentation/runlist.h"
 #include "ui/window/windowtest.h"
-#include "window/lectureexporter.h"
-#include "window/runfiles.h"
+#include "window/files/lectureexporter.h"
+#include "window/files/runfiles.h"
 
 #include <QFileDialog>
 #include <QLineEdit>

@@ -1,7 +1,7 @@
-#include "breakpage/breakview.h"
-#include "durability/levelgridview.h"
-#include "lessonspage/lessonpage.h"
+#include "pages/break/breakview.h"
+#include "pages/lessons/lessonpage.h"
 #include "ui/window/pagestest.h"
+#include "views/durability/levelgridview.h"
 
 #include <QDir>
 #include <QPaintEngine>

@@ -1,9 +1,9 @@
-#include "killpage/filespanel.h"
-#include "window/labfiles.h"
-#include "killpage/labview.h"
-#include "timeline/timelineview.h"
-#include "window/messagebar.h"
+#include "pages/crash/filespanel.h"
+#include "pages/crash/labview.h"
 #include "ui/window/windowtest.h"
+#include "views/timeline/timelineview.h"
+#include "window/files/labfiles.h"
+#include "window/messagebar.h"
 
 #include <QAbstractButton>
 #include <QApplication>

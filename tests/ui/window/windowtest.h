@@ -1,10 +1,10 @@
 #pragma once
 
-#include "killpage/labview.h"
-#include "rail/railview.h"
+#include "pages/crash/labview.h"
 #include "support/files/settingsfile.h"
 #include "support/i18n/language.h"
 #include "support/labtest.h"
+#include "views/steps/railview.h"
 #include "window/mainwindow.h"
 #include "window/runbar.h"
 #include "window/speedmenu.h"

@@ -1,0 +1,43 @@
+#include "export/durabilityblocks.h"
+
+#include "narration/powercuttext.h"
+#include "views/durability/layersview.h"
+#include "views/durability/levelgridview.h"
+
+#include <algorithm>
+
+namespace retrylab {
+
+std::unique_ptr<FigureBlock> makeLayersBlock(const FigureLook &look, const Recording &run, qsizetype position, bool listsOutcomes)
+{
+    Timeline timeline;
+    timeline.start(run.experiment);
+    for (const Event &event : position < 0 ? run.events : run.events.mid(0, position))
+        timeline.append(event);
+    const Moment &now = timeline.latest();
+    auto layers = std::make_unique<LayersView>();
+    layers->setLayers(storageLayersAt(timeline, timeline.events().size(), now));
+    const auto height = [view = layers.get()] { return view->fullHeight(view->width()); };
+    const qreal width = std::clamp(layers->fullWidth(look.font), look.em() * 19, look.em() * 28);
+    std::vector<std::unique_ptr<FigureBlock>> blocks;
+    blocks.push_back(std::make_unique<PanelBlock>(look, std::move(layers), height, width));
+    const QList<CutOutcome> outcomes = cutOutcomesOf(now);
+    if (outcomes.isEmpty() || !listsOutcomes)
+        return std::move(blocks.front());
+    QStringList lines{cutOutcomesTitle(*now.cut())};
+    for (int i = 0; i < outcomes.size(); ++i)
+        lines << (i == now.cut()->shown ? QStringLiteral("● ") : QStringLiteral("○ ")) + cutOutcomeLabel(outcomes[i]);
+    lines << QString() << cutCoverageText(*now.cut());
+    blocks.push_back(std::make_unique<TextBlock>(look, lines.join(u'\n'), TextBlock::Rank::Plain));
+    return std::make_unique<RowBlock>(look, std::move(blocks));
+}
+
+std::unique_ptr<FigureBlock> makeLevelGridBlock(const FigureLook &look, const LevelGrid &grid)
+{
+    auto view = std::make_unique<LevelGridView>();
+    view->setGrid(grid);
+    const auto height = [view = view.get()] { return view->fullHeight(view->width()); };
+    return std::make_unique<PanelBlock>(look, std::move(view), height, look.em() * (12 + 4.4 * qreal(grid.columns.size())));
+}
+
+} // namespace retrylab

@@ -1,0 +1,13 @@
+#pragma once
+
+#include "export/figureblock.h"
+#include "simulation/search/levelgrid.h"
+
+namespace retrylab {
+
+/// The storage layers of the run after `position` events, or at its end if that is negative, and the outcomes of its power cut.
+std::unique_ptr<FigureBlock> makeLayersBlock(const FigureLook &look, const Recording &run, qsizetype position,
+                                             bool listsOutcomes);
+std::unique_ptr<FigureBlock> makeLevelGridBlock(const FigureLook &look, const LevelGrid &grid);
+
+} // namespace retrylab

@@ -1,0 +1,412 @@
+#include "export/figure.h"
+
+#include "export/durabilityblocks.h"
+#include "export/rowchoice.h"
+#include "export/runfile/runfile.h"
+#include "export/tableblock.h"
+#include "export/timelineblock.h"
+#include "model/history/masked.h"
+#include "narration/headline.h"
+#include "narration/why.h"
+#include "pages/break/chaosplot.h"
+#include "pages/break/searchoutcomelist.h"
+#include "pages/commit/levelsdelegate.h"
+#include "pages/commit/levelsmodel.h"
+#include "pages/crash/railrow.h"
+#include "pages/retention/retentionband.h"
+#include "support/i18n/contexts.h"
+#include "views/explanation/interleavingview.h"
+#include "views/steps/fileoptrack.h"
+#include "views/steps/railview.h"
+#include "views/tables/matrixpanel.h"
+#include "views/tables/tablepanel.h"
+
+#include <QHeaderView>
+#include <QLayout>
+#include <QPainter>
+#include <QTableView>
+#include <QTableWidget>
+
+#include <algorithm>
+#include <array>
+#include <cmath>
+
+namespace retrylab {
+
+namespace {
+
+constexpr double kPixelsPerMm = 96 / 25.4;
+constexpr qreal kStillReadable = 0.6; ///< Times the usual size.
+constexpr qreal kColumnScale = 7.05 / 9; ///< The usual size is 9 pt, and a printed column needs at least 7 pt.
+constexpr qreal kSlideLines = 50; ///< The least width of a slide, in lines of text.
+constexpr int kSlideTableRows = 6;
+constexpr std::array kParts{FigurePart::KillPointResults, FigurePart::Chaos, FigurePart::Periods, FigurePart::Rail, FigurePart::Inside, FigurePart::Timeline, FigurePart::Tables, FigurePart::Matrix,
+                            FigurePart::Why, FigurePart::Order, FigurePart::Endings, FigurePart::Layers,
+                            FigurePart::Grid, FigurePart::Levels};
+
+} // namespace
+
+QString figurePartId(FigurePart part)
+{
+    switch (part) {
+    case FigurePart::KillPointResults: return QStringLiteral("fates");
+    case FigurePart::Periods: return QStringLiteral("periods");
+    case FigurePart::Rail: return QStringLiteral("rail");
+    case FigurePart::Inside: return QStringLiteral("inside");
+    case FigurePart::Timeline: return QStringLiteral("timeline");
+    case FigurePart::Tables: return QStringLiteral("tables");
+    case FigurePart::Matrix: return QStringLiteral("matrix");
+    case FigurePart::Why: return QStringLiteral("why");
+    case FigurePart::Order: return QStringLiteral("schedule");
+    case FigurePart::Endings: return QStringLiteral("endings");
+    case FigurePart::Layers: return QStringLiteral("layers");
+    case FigurePart::Grid: return QStringLiteral("grid");
+    case FigurePart::Levels: return QStringLiteral("levels");
+    case FigurePart::Chaos: return QStringLiteral("chaos");
+    }
+    return {};
+}
+
+std::optional<FigurePart> figurePartFromId(QStringView id)
+{
+    for (FigurePart part : kParts) {
+        if (figurePartId(part) == id)
+            return part;
+    }
+    return std::nullopt;
+}
+
+QString figurePresetId(FigurePreset preset)
+{
+    return QString::fromUtf16(std::array{u"page", u"slide", u"column"}[std::size_t(preset)]);
+}
+
+std::optional<FigurePreset> figurePresetFromId(QStringView id)
+{
+    for (FigurePreset preset : {FigurePreset::Page, FigurePreset::Slide, FigurePreset::Column}) {
+        if (figurePresetId(preset) == id)
+            return preset;
+    }
+    return std::nullopt;
+}
+
+double figurePresetWidthMm(FigurePreset preset)
+{
+    return std::array{160, 254, 85}[std::size_t(preset)];
+}
+
+/// The notes explain in their own words, and few are about files.
+bool isUsualPart(FigurePart part, const FigureContent &content)
+{
+    if (part == FigurePart::Layers)
+        return content.run && content.showsLayers.value_or(content.run->experiment.fault.cutsPower());
+    return part != FigurePart::Inside && part != FigurePart::Why;
+}
+
+QList<PlacedText> userTextsOf(const Experiment &experiment)
+{
+    return {{FigureText::tr("design title"), experiment.design.ownTitle + u' ' + experiment.designOfTry(2).ownTitle},
+            {FigureText::tr("scope"), experiment.request.scope},
+            {FigureText::tr("request ID"), experiment.request.rid},
+            {FigureText::tr("payload"), experiment.request.payload}};
+}
+
+Figure::Figure(const FigureContent &content, const FigureOptions &options)
+    : m_look(options.scheme), m_title(options.title), m_caption(options.caption), m_place(FigureText::tr("figure")),
+      m_userTexts{{FigureText::tr("title"), m_title}, {FigureText::tr("caption"), m_caption}},
+      m_maxRunRows(options.isSlide ? kSlideTableRows : TableBlock::usualMaxRows)
+{
+    if (content.run)
+        m_userTexts += userTextsOf(content.run->experiment);
+    QList<FigurePart> parts = content.parts();
+    parts.removeIf([&](FigurePart part) { return options.parts.isEmpty() ? !isUsualPart(part, content) : !options.parts.contains(part); });
+    if (!m_title.isEmpty())
+        add(std::make_unique<TextBlock>(m_look, m_title, TextBlock::Rank::Title));
+    if (parts.contains(FigurePart::KillPointResults))
+        addKillPointResults(content.fates);
+    if (parts.contains(FigurePart::Chaos))
+        addChaos(content.chaos);
+    if (parts.contains(FigurePart::Periods))
+        addPeriods(content);
+    if (content.run)
+        addRun(content, parts, options);
+    if (content.clock)
+        addTwoRuns(content, parts, options.masked);
+    if (parts.contains(FigurePart::Order)) {
+        auto view = std::make_unique<InterleavingView>();
+        view->setEnactment(*content.schedule);
+        add(std::make_unique<PanelBlock>(m_look, std::move(view)));
+    }
+    if (parts.contains(FigurePart::Endings)) {
+        auto list = std::make_unique<SearchOutcomeList>();
+        list->setSearchOutcomes(content.endings);
+        addList(std::move(list), FigureText::tr("Possible outcomes (jobs · records) and interleavings for each"));
+    }
+    if (parts.contains(FigurePart::Layers))
+        add(makeLayersBlock(m_look, *content.run, content.position, options.listsCutOutcomes));
+    if (parts.contains(FigurePart::Grid))
+        add(makeLevelGridBlock(m_look, *content.grid));
+    if (parts.contains(FigurePart::Levels))
+        addLevels(content.levels, options.masked);
+    if (!m_caption.isEmpty())
+        add(std::make_unique<TextBlock>(m_look, m_caption, TextBlock::Rank::Caption));
+    layOut(options);
+}
+
+void Figure::add(std::unique_ptr<FigureBlock> block)
+{
+    m_blocks.push_back({std::move(block), {}});
+}
+
+/// Where a part needs more width than there is, all is drawn smaller: no word is cut. So it is where all together would
+/// be longer than a page, while one can read it.
+void Figure::layOut(const FigureOptions &options)
+{
+    const double width = options.widthMm * kPixelsPerMm;
+    const bool isSlide = options.isSlide;
+    const qreal margin = m_look.em() * (isSlide ? 1.2 : 0.4), gap = m_look.em() * 0.8;
+    qreal inner = isSlide ? m_look.em() * kSlideLines : width - 2 * margin;
+    for (const Placed &one : m_blocks)
+        inner = std::max(inner, one.block->wantedWidth());
+    const bool isColumn = !isSlide && options.widthMm <= figurePresetWidthMm(FigurePreset::Column);
+    if (isColumn) { // It may be longer than a page.
+        inner = std::max(inner, width / kColumnScale - 2 * margin);
+        for (const Placed &one : m_blocks)
+            one.block->setMinTextScale(1);
+    }
+    const auto place = [&] {
+        qreal y = margin;
+        for (Placed &one : m_blocks) {
+            one.area = QRectF(margin, y, inner, one.block->heightFor(inner));
+            y = one.area.bottom() + gap;
+        }
+        m_scale = width / (inner + 2 * margin);
+        m_size = QSizeF(width, std::ceil((y - gap + margin) * m_scale));
+    };
+    place();
+    if (isSlide) {
+        const qreal height = std::round(width * options.slideAspect);
+        while (m_size.height() > height && inner < m_look.em() * kSlideLines * 20) {
+            inner *= 1.05;
+            place();
+        }
+        m_top = std::max(0.0, (height - m_size.height()) / 2);
+        m_size.setHeight(std::max(height, m_size.height()));
+        return;
+    }
+    while (!isColumn && m_size.height() > FigureOptions::pageHeightMm * kPixelsPerMm && m_scale > kStillReadable) {
+        inner *= 1.05;
+        place();
+    }
+}
+
+void Figure::addKillPointResults(const QList<KillPointResults> &fates)
+{
+    for (const KillPointResults &one : fates) {
+        if (fates.size() > 1)
+            add(std::make_unique<TextBlock>(m_look, figureTitle(one.design()), TextBlock::Rank::Heading));
+        auto row = std::make_unique<RailRow>();
+        row->setDesign(one.design());
+        row->setTitleShown(false);
+        row->setKillPointResults(one);
+        row->layout()->setSizeConstraint(QLayout::SetNoConstraint); // It is no window.
+        add(std::make_unique<PanelBlock>(m_look, std::move(row)));
+        add(std::make_unique<TextBlock>(m_look, headlineOf({one}).whole(), TextBlock::Rank::Plain));
+    }
+}
+
+void Figure::addChaos(const QList<ChaosSample> &samples)
+{
+    auto plot = std::make_unique<ChaosPlot>();
+    plot->setSamples(samples);
+    add(std::make_unique<PanelBlock>(m_look, std::move(plot)));
+    ChaosReport report;
+    report.totals = samples.constLast().totals;
+    auto list = std::make_unique<SearchOutcomeList>();
+    list->setSearchOutcomes(outcomesOf(report));
+    addList(std::move(list), FigureText::tr("Request outcomes"));
+}
+
+void Figure::addPeriods(const FigureContent &content)
+{
+    auto band = std::make_unique<RetentionBand>();
+    band->setRetention(*content.retention);
+    for (auto it = content.outcomes.cbegin(); it != content.outcomes.cend(); ++it) {
+        if (it->verdict)
+            band->addResult(content.cases[it.key()].experiment.retryAfterSeconds.value_or(0), *it->verdict);
+    }
+    band->setRetryAt(content.run ? content.run->experiment.retryAfterSeconds.value_or(0) : content.retryAtSeconds);
+    add(std::make_unique<PanelBlock>(m_look, std::move(band), nullptr, m_look.em() * RetentionBand::minimumEms));
+}
+
+void Figure::addRun(const FigureContent &content, const QList<FigurePart> &parts, const FigureOptions &options)
+{
+    const Recording run = options.masked ? masked(*content.run) : *content.run;
+    const qsizetype count = content.position == kNoPosition ? run.events.size() : content.position;
+    Moment moment(run.experiment);
+    for (qsizetype i = 0; i < count; ++i)
+        moment.apply(run.events[i]);
+
+    if (parts.contains(FigurePart::Rail))
+        addRails(content, moment);
+    if (parts.contains(FigurePart::Inside)) {
+        auto track = std::make_unique<FileOpTrack>();
+        track->show(run.experiment.design, moment.stepOps());
+        if (const FaultPlace &place = run.experiment.fault.place; place.fileOp())
+            track->setKill(FileOpTrack::Place{*place.step(), *place.fileOp()});
+        add(std::make_unique<PanelBlock>(m_look, std::move(track)));
+    }
+    if (parts.contains(FigurePart::Timeline))
+        add(std::make_unique<TimelineBlock>(m_look, run, content.position, content.fileName, content.earlierRuns, options.timelinePage));
+    if (parts.contains(FigurePart::Tables))
+        addTables(moment);
+    if (parts.contains(FigurePart::Matrix))
+        addMatrix(content);
+    if (parts.contains(FigurePart::Why)) {
+        const Why why = explain(moment);
+        add(std::make_unique<TextBlock>(m_look, why.title, TextBlock::Rank::Heading));
+        for (const QString &paragraph : why.paragraphs)
+            add(std::make_unique<TextBlock>(m_look, paragraph, TextBlock::Rank::Plain));
+    }
+}
+
+/// One above the other, each with its name, what it says and its tables.
+void Figure::addTwoRuns(const FigureContent &content, const QList<FigurePart> &parts, bool isMasked)
+{
+    const auto runOf = [&](int number) {
+        const Recording recording = content.clock->recordingOf(number);
+        return isMasked ? masked(recording) : recording;
+    };
+    const TraceAlignment clock(runOf(0), runOf(1));
+    const std::array shown{clock.runIn(0, content.columns), clock.runIn(1, content.columns)};
+    const auto addWords = [&](int number) {
+        const Timeline &run = shown[std::size_t(number)];
+        add(std::make_unique<TextBlock>(m_look, TraceAlignment::nameOf(number) + QStringLiteral(": ") + labelOf(run.latest()), TextBlock::Rank::Heading));
+        add(std::make_unique<TextBlock>(m_look, headlineAt(run, run.events().size(), run.latest()).whole(), TextBlock::Rank::Plain));
+    };
+    if (parts.contains(FigurePart::Timeline)) {
+        addWords(0);
+        add(std::make_unique<ComparisonBlock>(m_look, clock, content.columns, content.fileName));
+        addWords(1);
+    }
+    for (int number : {0, 1}) {
+        if (parts.contains(FigurePart::Tables)) {
+            add(std::make_unique<TextBlock>(m_look, TraceAlignment::nameOf(number) + QStringLiteral(": ") + shown[std::size_t(number)].experiment().design.title(),
+                                            TextBlock::Rank::Heading));
+            addTables(shown[std::size_t(number)].latest());
+        }
+    }
+}
+
+/// The relay has a rail of its own, as it is a process of its own.
+void Figure::addRails(const FigureContent &content, const Moment &moment)
+{
+    const Experiment &experiment = moment.experiment();
+    const auto addRail = [&](std::unique_ptr<RailView> rail) {
+        const auto &events = content.run->events;
+        if (content.position != kNoPosition)
+            rail->setMoment(moment, content.position > 0 ? events[content.position - 1].worker : -1);
+        add(std::make_unique<PanelBlock>(m_look, std::move(rail)));
+    };
+    auto rail = std::make_unique<RailView>();
+    rail->setDesign(experiment.design);
+    rail->setCutsPower(experiment.fault.cutsPower());
+    rail->setKillTarget(experiment.target());
+    rail->setKillGap(experiment.fault.place.step(), experiment.fault.place.fileOp().has_value());
+    addRail(std::move(rail));
+    if (experiment.design.relay.isEmpty())
+        return;
+    add(std::make_unique<TextBlock>(m_look, FigureText::tr("Relay (a separate process):"), TextBlock::Rank::Plain));
+    auto relay = std::make_unique<RailView>();
+    relay->setRelayOf(experiment.design);
+    relay->setCutsPower(experiment.fault.cutsPower());
+    relay->setKillTarget(experiment.target());
+    relay->setKillGap(experiment.fault.place.relayStep());
+    addRail(std::move(relay));
+}
+
+/// Those of the lab file, and below them what the design has outside of jobs and requests.
+void Figure::addTables(const Moment &moment)
+{
+    using Table = RowsModel::Table;
+    for (const auto &row : {QList{Table::Jobs, Table::Requests}, ShownTable::outsideOf(moment)}) {
+        std::vector<std::unique_ptr<FigureBlock>> tables;
+        for (Table which : row) {
+            auto panel = std::make_unique<TablePanel>(which);
+            m_look.dress(*panel);
+            panel->show(moment);
+            const QTableView *view = panel->view();
+            const QList<int> rows = chooseRows(*static_cast<const RowsModel *>(view->model()), moment, m_maxRunRows);
+            tables.push_back(std::make_unique<TableBlock>(m_look, std::move(panel), view, view->objectName(), rows));
+        }
+        if (!tables.empty())
+            add(std::make_unique<RowBlock>(m_look, std::move(tables)));
+    }
+}
+
+void Figure::addMatrix(const FigureContent &content)
+{
+    auto panel = std::make_unique<MatrixPanel>();
+    m_look.dress(*panel);
+    panel->make();
+    panel->setWide(true);
+    panel->setCases(content.cases);
+    for (auto it = content.outcomes.cbegin(); it != content.outcomes.cend(); ++it)
+        panel->setOutcome(it.key(), it.value());
+    auto *view = panel->findChild<QTableWidget *>();
+    if (content.cases.constFirst().experiment.retryAfterSeconds)
+        view->horizontalHeaderItem(0)->setText(FigureText::tr("case")); // They are told apart by the retry, not by the kill.
+    add(std::make_unique<TableBlock>(m_look, std::move(panel), view, FigureText::tr("Outcome (jobs · records)")));
+}
+
+void Figure::addList(std::unique_ptr<QListWidget> list, const QString &title)
+{
+    m_look.dress(*list);
+    list->setCurrentRow(-1); // None is chosen.
+    const QListWidget *view = list.get();
+    add(std::make_unique<TableBlock>(m_look, std::move(list), view, title));
+}
+
+void Figure::addLevels(const QList<LevelCell> &cells, bool isMasked)
+{
+    auto table = std::make_unique<QTableView>();
+    m_look.dress(*table);
+    auto *model = new LevelsModel(table.get());
+    for (LevelCell cell : cells) {
+        if (isMasked)
+            cell.commitMicroseconds = 0; // Not told.
+        model->setCell(cell);
+    }
+    table->setModel(model);
+    table->setItemDelegate(new LevelsDelegate(table.get()));
+    const QTableView *view = table.get();
+    add(std::make_unique<TableBlock>(m_look, std::move(table), view, QString()));
+}
+
+int Figure::timelinePageCount() const
+{
+    int count = 1;
+    for (const Placed &one : m_blocks)
+        count = std::max(count, one.block->pageCount());
+    return count;
+}
+
+void Figure::paint(QPainter &painter) const
+{
+    painter.save();
+    painter.setRenderHint(QPainter::Antialiasing);
+    painter.fillRect(QRectF(QPointF(), m_size), m_look.colors().base);
+    painter.translate(0, m_top);
+    painter.scale(m_scale, m_scale);
+    for (const Placed &one : m_blocks)
+        one.block->paint(painter, one.area);
+    painter.restore();
+}
+
+void Figure::setOrigin(const QString &place, const QList<PlacedText> &userTexts)
+{
+    m_place = place;
+    m_userTexts = userTexts;
+}
+
+} // namespace retrylab

@@ -1,0 +1,94 @@
+#pragma once
+
+#include "export/figureblock.h"
+#include "session/exportable.h"
+#include "widgets/glyphs.h"
+
+class QListWidget;
+
+namespace retrylab {
+
+QString figurePartId(FigurePart part); ///< The command-line name, such as "timeline".
+std::optional<FigurePart> figurePartFromId(QStringView id);
+bool isUsualPart(FigurePart part, const FigureContent &content); ///< Whether it is drawn by default.
+
+/// The design titles and the request.
+QList<PlacedText> userTextsOf(const Experiment &experiment);
+
+/// The usual places for a figure.
+enum class FigurePreset {
+    Page,   ///< The text width of an A4 page.
+    Slide,  ///< A whole 16:9 slide.
+    Column, ///< One column of a two-column paper.
+};
+QString figurePresetId(FigurePreset preset); ///< The name on the command line and in the settings, such as "slide".
+std::optional<FigurePreset> figurePresetFromId(QStringView id);
+double figurePresetWidthMm(FigurePreset preset);
+
+struct FigureOptions
+{
+    QList<FigurePart> parts; ///< If empty, the default parts are drawn.
+    QString title, caption;
+    double widthMm = 160;                       ///< The width of an A4 page without margins.
+    static constexpr double pageHeightMm = 247; ///< The height of an A4 page without margins.
+    bool isSlide = false;                       ///< The figure is 16:9, and its content is scaled to fit.
+    double slideAspect = 9.0 / 16;              ///< Height by width, for a figure that takes only part of a slide.
+    Scheme scheme = Scheme::Light;
+    bool listsCutOutcomes = true; ///< Beside the storage layers.
+    bool masked = true;           ///< Omits process IDs and measured times, which differ between runs.
+    /// Draws only this page, counted from 0, of a sequence diagram that is divided into legible pages in the shape of a slide.
+    std::optional<int> timelinePage;
+    static constexpr double leastWidthMm = 80, mostWidthMm = 400;
+};
+
+/// A figure for lecture notes: parts of the window, stacked vertically and drawn by the window's own painters. Lengths are in
+/// pixels of 1/96 inch, so it can be drawn at any resolution. Use it in the GUI thread. Long tables and runs with many requests
+/// are summarised.
+class Figure
+{
+public:
+    Figure(const FigureContent &content, const FigureOptions &options);
+    Figure(Figure &&) = default;
+    Figure &operator=(Figure &&) = default;
+
+    QSizeF size() const { return m_size; }
+    /// See FigureOptions::timelinePage.
+    int timelinePageCount() const;
+    const QString &title() const { return m_title; }
+    const QString &caption() const { return m_caption; }
+    void paint(QPainter &painter) const;
+    /// How error messages refer to the figure, and to the texts in it that a user wrote.
+    const QString &place() const { return m_place; }
+    const QList<PlacedText> &userTexts() const { return m_userTexts; }
+    void setOrigin(const QString &place, const QList<PlacedText> &userTexts);
+
+private:
+    void add(std::unique_ptr<FigureBlock> block);
+    void layOut(const FigureOptions &options);
+    void addKillPointResults(const QList<KillPointResults> &fates);
+    void addChaos(const QList<ChaosSample> &samples);
+    void addPeriods(const FigureContent &content);
+    void addRun(const FigureContent &content, const QList<FigurePart> &parts, const FigureOptions &options);
+    void addTwoRuns(const FigureContent &content, const QList<FigurePart> &parts, bool isMasked);
+    void addRails(const FigureContent &content, const Moment &moment);
+    void addTables(const Moment &moment);
+    void addList(std::unique_ptr<QListWidget> list, const QString &title);
+    void addMatrix(const FigureContent &content);
+    void addLevels(const QList<LevelCell> &cells, bool isMasked);
+
+    struct Placed
+    {
+        std::unique_ptr<FigureBlock> block;
+        QRectF area;
+    };
+    FigureLook m_look;
+    QString m_title, m_caption, m_place;
+    QList<PlacedText> m_userTexts;
+    int m_maxRunRows; ///< Of each of a run's tables.
+    std::vector<Placed> m_blocks;
+    QSizeF m_size;
+    qreal m_top = 0;   ///< Centres the blocks on a slide.
+    qreal m_scale = 1; ///< Applied to all blocks.
+};
+
+} // namespace retrylab

@@ -1,0 +1,193 @@
+#include "export/lecturecommand.h"
+
+#include "cli/options.h"
+#include "cli/output.h"
+#include "cli/saverun.h"
+#include "export/lecture/chapterlecture.h"
+#include "export/lecture/slide.h"
+#include "export/lecturefiles.h"
+#include "export/lecturepages.h"
+#include "export/runfile/runfile.h"
+#include "export/webpage/webpage.h"
+#include "simulation/worker/workerpool.h"
+#include "storage/labfile/scratchfolder.h"
+#include "support/files/typedpath.h"
+#include "support/i18n/contexts.h"
+#include "widgets/glyphs.h"
+
+#include <QDir>
+#include <QEventLoop>
+#include <QFileInfo>
+
+#include <algorithm>
+
+using namespace Qt::StringLiterals;
+
+namespace retrylab {
+
+namespace {
+
+Result<QList<SavedRun>> runSuppliedLecture()
+{
+    const ScratchFolder folder;
+    if (!folder.isValid())
+        return Error{ErrorCode::CannotCreate, folder.path(), folder.errorString()};
+    WorkerPool pool(WorkerPool::defaultProgram(), 0, true);
+    pool.forkWorkers();
+    Result<QList<SavedRun>> runs = QList<SavedRun>();
+    QEventLoop loop;
+    const auto executor = recordChapterLecture(folder.path(), pool, [&](const Result<QList<SavedRun>> &result) {
+        runs = result;
+        loop.quit();
+    });
+    loop.exec();
+    return runs;
+}
+
+/// Empty if the name does not tell.
+QString lectureKindFor(const QString &output)
+{
+    const QString suffix = QFileInfo(output).suffix().toLower();
+    return output == u"-" || suffix == u"pdf" ? u"slides"_s
+           : isPageName(output)               ? u"page"_s
+           : suffix == u"retrylab"            ? u"runs"_s
+           : suffix.isEmpty()                 ? u"figures"_s
+                                              : QString();
+}
+
+/// Collects the files of an export. They are written only if every one of them could be generated.
+class LectureOutput
+{
+public:
+    void add(const QString &typedPath, const Result<QByteArray> &data)
+    {
+        if (data)
+            m_set.files.append({typedPath == u"-" ? typedPath : pathFromText(typedPath), *data});
+        else if (data.error().code == ErrorCode::LettersMissing)
+            m_missingCharacters << data.error().subject;
+        else
+            m_errors << data.error();
+    }
+
+    QList<Error> write(bool createsFolder)
+    {
+        constexpr qsizetype maxFiles = 20;
+        m_missingCharacters.removeDuplicates();
+        if (!m_missingCharacters.isEmpty())
+            m_errors << Error{ErrorCode::LettersMissing, abridgedList(m_missingCharacters, maxFiles, u"; "), {}};
+        if (!m_errors.isEmpty())
+            return m_errors;
+        if (const OutputFile &first = m_set.files.constFirst(); first.path == u"-") {
+            const auto written = writeOutput(first.path, first.data);
+            return written ? QList<Error>() : QList{written.error()};
+        }
+        m_set.createsFolders = createsFolder;
+        return writeFiles(m_set);
+    }
+
+    const QList<OutputFile> &files() const { return m_set.files; }
+
+private:
+    FileSet m_set;
+    QStringList m_missingCharacters;
+    QList<Error> m_errors;
+};
+
+/// Only their names suggest that they are ours, so they are not deleted.
+void warnOfStaleFigures(const QString &typedFolder, const QList<OutputFile> &files)
+{
+    QStringList names;
+    for (const QString &path : staleFigures(pathFromText(typedFolder), files))
+        names << QFileInfo(path).fileName();
+    if (!names.isEmpty())
+        complain(CommandLineText::tr("warning: %1 also contains figures that are not part of this export, and they were kept: %2")
+                     .arg(typedFolder, names.join(u", ")));
+}
+
+void warnOfShortenedTexts(const QList<SavedRun> &runs)
+{
+    for (qsizetype i = 0; i < runs.size(); ++i) {
+        if (hasOverlongText(runs[i]))
+            complain(CommandLineText::tr("warning: a text of step %1 was cut off after %L2 characters")
+                         .arg(i + 1)
+                         .arg(maxSlideTextLength));
+    }
+}
+
+QList<Error> writeLecture(const QList<SavedRun> &runs, const QString &kind, const Invocation &call)
+{
+    const QString path = call.value(u"output"), theme = call.value(u"theme"), format = call.value(u"format");
+    const Scheme scheme = theme == u"dark" ? Scheme::Dark : theme == u"print" ? Scheme::Print : Scheme::Light;
+    const FigurePreset preset = figurePresetFromId(call.value(u"preset")).value_or(FigurePreset::Page);
+    const int scale = kind == u"notes" || preset == FigurePreset::Column ? 3 : 2; // For a projector, or for small print.
+    LectureOutput output;
+    if (kind == u"figures") {
+        if (std::ranges::all_of(runs, &SavedRun::isText))
+            return {badArgument(CommandLineText::tr("the lecture has only text slides, so there are no figures"))};
+        for (qsizetype number = 1; number <= runs.size(); ++number) {
+            if (!runs[number - 1].isText())
+                output.add(QDir(path).filePath(figureFileName(number, runs.size(), format)),
+                           figureData(lectureFigure(runs[number - 1], number, scheme, preset), format, scale));
+        }
+    } else if (kind == u"notes") {
+        const auto addFigures = [&](qsizetype index, NotesFigure which) {
+            const QString part = QStringList{u"steps"_s, u"timeline"_s, u"storage"_s}.at(int(which));
+            QStringList names;
+            for (const Figure &figure : notesFigures(runs[index], index + 1, which, scheme, preset)) {
+                const QString page = names.isEmpty() ? QString() : u"-%1"_s.arg(names.size() + 1);
+                names << figureFileName(index + 1, runs.size(), format, part + page);
+                output.add(QDir(path).filePath(names.constLast()), figureData(figure, format, scale));
+            }
+            return names;
+        };
+        const QByteArray notes = lectureNotes(runs, addFigures).toUtf8();
+        output.add(QDir(path).filePath(u"notes.md"_s), notes);
+    } else if (kind == u"worksheet") {
+        output.add(path, pdfData(lectureWorksheet(runs)));
+        output.add(answerKeyPath(path), pdfData(lectureAnswerKey(runs)));
+    } else if (kind == u"page") {
+        output.add(path, webPage(runs));
+    } else if (kind == u"runs") {
+        output.add(path, runFileData(runs, path));
+    } else {
+        output.add(path, pdfData(lectureSlides(runs, scheme)));
+    }
+    QList<Error> errors = output.write(exportsFolder(kind));
+    if (errors.isEmpty() && kind == u"figures")
+        warnOfStaleFigures(path, output.files());
+    if (errors.isEmpty() && (kind == u"slides" || kind == u"worksheet"))
+        warnOfShortenedTexts(runs);
+    return errors;
+}
+
+} // namespace
+
+int lectureCommand(const Invocation &call, const Options &)
+{
+    const QString output = call.value(u"output"), input = pathFromText(call.value(u"file"));
+    const QString kind = call.has(u"as") ? call.value(u"as") : lectureKindFor(output);
+    if (kind.isEmpty() || output.isEmpty())
+        return usageError(CommandLineText::tr("cannot tell what to export from the name “%1”; use --as").arg(output));
+    if (output == u"-" && (kind == u"worksheet" || exportsFolder(kind)))
+        return usageError(CommandLineText::tr("only one file can go to standard output"));
+    if (const QFileInfo file(input); file.exists() && file == QFileInfo(pathFromText(output)))
+        return usageError(CommandLineText::tr("%1 is the input file and was not overwritten. Choose another name.").arg(output));
+    if (const QString problem = kind == u"page" || kind == u"runs" ? problemOfSaveRun(output) : QString(); !problem.isEmpty())
+        return usageError(problem);
+    for (const QString &option : {u"format"_s, u"preset"_s}) {
+        if (call.has(option) && !exportsFolder(kind))
+            warnIgnored(option, u"--as "_s + kind);
+    }
+    if (call.has(u"theme") && !exportsFolder(kind) && kind != u"slides")
+        warnIgnored(u"theme"_s, u"--as "_s + kind);
+
+    const auto runs = call.has(u"file") ? loadRuns(input) : runSuppliedLecture();
+    if (!runs)
+        return call.has(u"file") ? usageError(runs.error().text()) : runError(runs.error());
+    const QList<Error> errors = writeLecture(*runs, kind, call);
+    for (const Error &error : errors)
+        complain(error.text());
+    return errors.isEmpty() ? ExitOk : errors.constFirst().code == ErrorCode::BadArgument ? ExitBadArguments : ExitCouldNotRun;
+}
+
+} // namespace retrylab

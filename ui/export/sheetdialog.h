@@ -1,0 +1,36 @@
+#pragma once
+
+#include "export/exportdialog.h"
+#include "export/sheet/sheet.h"
+
+class QCheckBox;
+class QComboBox;
+class QPlainTextEdit;
+
+namespace retrylab {
+
+/// The tables that the window showed when this was opened, as text in the formats of the command line.
+class SheetDialog : public ExportDialog
+{
+    Q_OBJECT
+public:
+    /// Each with its name for people.
+    explicit SheetDialog(const QList<std::pair<QString, Sheet>> &sheets, QWidget *parent = nullptr);
+
+    void saveAs(const QString &path) override;
+
+protected:
+    QString suggestedName() const override;
+    QString filters() const override;
+    void copy() override;
+
+private:
+    QString text() const;
+
+    QList<std::pair<QString, Sheet>> m_sheets;
+    QComboBox *m_which, *m_format;
+    QPlainTextEdit *m_preview;
+    QCheckBox *m_bom;
+};
+
+} // namespace retrylab

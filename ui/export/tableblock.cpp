@@ -1,0 +1,216 @@
+#include "export/tableblock.h"
+
+#include "support/i18n/contexts.h"
+#include "views/tables/rowsmodel.h"
+
+#include <QAbstractItemDelegate>
+#include <QAbstractItemView>
+#include <QCoreApplication>
+#include <QFontMetrics>
+#include <QHeaderView>
+#include <QPainter>
+#include <QStyleOptionViewItem>
+#include <QTableView>
+
+#include <algorithm>
+#include <numeric>
+
+namespace retrylab {
+
+namespace {
+constexpr int kPadding = 6; ///< Before and behind the words of a cell.
+}
+
+TableBlock::TableBlock(const FigureLook &look, std::unique_ptr<QWidget> panel, const QAbstractItemView *view, const QString &title,
+                       QList<int> rows)
+    : m_look(look), m_bold(look.font), m_panel(std::move(panel)), m_view(view), m_title(title), m_rows(std::move(rows))
+{
+    m_bold.setBold(true);
+    const auto *table = qobject_cast<const QTableView *>(m_view);
+    for (int column = 0; column < m_view->model()->columnCount(); ++column) {
+        if (!table || !table->isColumnHidden(column))
+            m_columns << column;
+    }
+    if (const int all = m_view->model()->rowCount(); m_rows.isEmpty()) {
+        m_rows.resize(std::min(all, usualMaxRows));
+        std::iota(m_rows.begin(), m_rows.end(), all - rowCount());
+    }
+    m_omitted = omittedText();
+    const QFontMetrics metrics(m_bold);
+    const auto widthOf = [&](const QString &text) {
+        return text.isEmpty() ? 0 : metrics.size(0, text).width() + 2 * kPadding;
+    };
+    for (int column = 0; column < columnCount(); ++column) {
+        int width = columnTitle(column).isEmpty() ? 0 : QFontMetrics(m_look.font).size(0, columnTitle(column)).width() + kPadding;
+        for (int row = 0; row < rowCount(); ++row)
+            width = std::max(width, m_view->itemDelegate()->sizeHint(option(cell(row, column)), cell(row, column)).width() + 2);
+        m_natural.append(width);
+    }
+    for (int row = 0; row < rowCount(); ++row)
+        m_rowTitles = std::max(m_rowTitles, widthOf(rowTitle(row)));
+    m_wanted = std::max({widthOf(m_title), widthOf(m_omitted), m_rowTitles + std::accumulate(m_natural.begin(), m_natural.end(), 0)});
+}
+
+TableBlock::~TableBlock() = default;
+
+QString TableBlock::omittedText() const
+{
+    const QAbstractItemModel *model = m_view->model();
+    const int omitted = model->rowCount() - rowCount();
+    if (omitted == 0)
+        return {};
+    int bad = 0;
+    for (int row = 0; qobject_cast<const RowsModel *>(model) && row < model->rowCount(); ++row)
+        bad += !m_rows.contains(row) && model->index(row, 0).data(RowsModel::BadRole).toBool();
+    const QString text = omitted == 1 ? FigureText::tr("+ 1 more row") : FigureText::tr("+ %L1 more rows").arg(omitted);
+    return bad == 0 ? text : FigureText::tr("%1 (%L2 duplicated or lost)").arg(text).arg(bad);
+}
+
+int TableBlock::columnCount() const
+{
+    return int(m_columns.size());
+}
+
+int TableBlock::rowCount() const
+{
+    return int(m_rows.size());
+}
+
+QModelIndex TableBlock::cell(int row, int column) const
+{
+    return m_view->model()->index(m_rows[row], m_columns[column]);
+}
+
+QString TableBlock::columnTitle(int column) const
+{
+    return qobject_cast<const QTableView *>(m_view) ? m_view->model()->headerData(m_columns[column], Qt::Horizontal).toString() : QString();
+}
+
+QString TableBlock::rowTitle(int row) const
+{
+    const auto *table = qobject_cast<const QTableView *>(m_view);
+    return table && !table->verticalHeader()->isHidden() ? m_view->model()->headerData(m_rows[row], Qt::Vertical).toString() : QString();
+}
+
+/// A sign needs no more than its own room.
+bool TableBlock::takesMore(int column) const
+{
+    return columnCount() == 1 || !columnTitle(column).isEmpty();
+}
+
+QStyleOptionViewItem TableBlock::option(const QModelIndex &index, const QRect &rect) const
+{
+    QStyleOptionViewItem option;
+    option.rect = rect;
+    option.font = m_look.font;
+    option.fontMetrics = QFontMetrics(m_look.font);
+    option.palette = m_look.palette;
+    option.state = QStyle::State_Enabled;
+    option.displayAlignment = Qt::AlignLeft | Qt::AlignVCenter;
+    option.decorationSize = QSize(0, 0);
+    option.textElideMode = Qt::ElideRight;
+    option.showDecorationSelected = false;
+    option.index = index;
+    if (rect.isValid())
+        option.features |= QStyleOptionViewItem::WrapText;
+    return option;
+}
+
+qreal TableBlock::heightFor(qreal width)
+{
+    m_widths = m_natural;
+    const int room = int(width) - m_rowTitles;
+    int sum = std::accumulate(m_widths.begin(), m_widths.end(), 0);
+    if (sum <= room) { // What is left over goes to those with a title, in proportion; the rounding to the last.
+        int titled = 0;
+        for (int column = 0; column < m_widths.size(); ++column)
+            titled += takesMore(column) ? m_widths[column] : 0;
+        for (int column = 0; column < m_widths.size(); ++column) {
+            if (takesMore(column))
+                m_widths[column] += m_natural[column] * (room - sum) / titled;
+        }
+        m_widths.last() += room - std::accumulate(m_widths.begin(), m_widths.end(), 0);
+    }
+    for (; sum > room; --sum) // Whoever has most gives way.
+        --*std::max_element(m_widths.begin(), m_widths.end());
+
+    const QFontMetrics metrics(m_bold), plain(m_look.font);
+    m_columnTitles = 0;
+    for (int column = 0; column < columnCount(); ++column) {
+        const QRect own(0, 0, m_widths[column] - kPadding, 9999);
+        if (const QString title = columnTitle(column); !title.isEmpty())
+            m_columnTitles = std::max(m_columnTitles, plain.boundingRect(own, Qt::TextWordWrap, title).height() + kPadding);
+    }
+    m_head = m_columnTitles + (m_title.isEmpty() ? 0 : metrics.height() + kPadding / 2);
+    m_heights.clear();
+    for (int row = 0; row < rowCount(); ++row) {
+        int height = 0;
+        for (int column = 0; column < columnCount(); ++column) {
+            const QStyleOptionViewItem there = option(cell(row, column), QRect(0, 0, m_widths[column], 9999));
+            height = std::max(height, m_view->itemDelegate()->sizeHint(there, cell(row, column)).height());
+        }
+        m_heights.append(height + kPadding);
+    }
+    const int rows = m_heights.isEmpty() ? metrics.height() + kPadding : std::accumulate(m_heights.begin(), m_heights.end(), 0);
+    return m_head + rows + (m_omitted.isEmpty() ? 0 : plain.height() + kPadding) + 1;
+}
+
+void TableBlock::paintTitles(QPainter &painter) const
+{
+    const Colors &c = m_look.colors();
+    painter.setFont(m_bold);
+    painter.setPen(c.text);
+    const int top = m_head - m_columnTitles;
+    painter.drawText(QRect(0, 0, int(m_wanted) + 99, top), Qt::AlignLeft | Qt::AlignTop, m_title);
+    painter.setFont(m_look.font);
+    painter.setPen(c.dim);
+    int x = m_rowTitles;
+    for (int column = 0; column < columnCount(); ++column) {
+        const QVariant alignment = rowCount() > 0 ? cell(0, column).data(Qt::TextAlignmentRole) : QVariant();
+        const int across = alignment.isValid() ? alignment.toInt() & int(Qt::AlignHorizontal_Mask) : int(Qt::AlignLeft);
+        painter.drawText(QRect(x, top, m_widths[column], m_columnTitles).adjusted(3, 0, -3, -kPadding / 2),
+                         across | int(Qt::AlignBottom | Qt::TextWordWrap), columnTitle(column));
+        x += m_widths[column];
+    }
+}
+
+void TableBlock::paint(QPainter &painter, const QRectF &area)
+{
+    const Colors &c = m_look.colors();
+    painter.save();
+    painter.translate(area.topLeft());
+    paintTitles(painter);
+    const auto rule = [&](int y, qreal width) {
+        painter.setPen(QPen(c.dim, width));
+        painter.drawLine(QPointF(0, y), QPointF(area.width(), y));
+    };
+    int y = m_head;
+    for (int row = 0; row < rowCount(); ++row) {
+        painter.setFont(m_bold);
+        painter.setPen(c.text);
+        painter.drawText(QRect(3, y, m_rowTitles, m_heights[row]), Qt::AlignLeft | Qt::AlignVCenter, rowTitle(row));
+        int x = m_rowTitles;
+        for (int column = 0; column < columnCount(); ++column) {
+            const QRect rect(x, y, m_widths[column], m_heights[row]);
+            m_view->itemDelegate()->paint(&painter, option(cell(row, column), rect), cell(row, column));
+            x += m_widths[column];
+        }
+        y += m_heights[row];
+        if (row + 1 < rowCount() || !m_omitted.isEmpty()) {
+            painter.setPen(QPen(c.line, 0.5));
+            painter.drawLine(QPointF(0, y), QPointF(area.width(), y));
+        }
+    }
+    if (rowCount() == 0 || !m_omitted.isEmpty()) {
+        painter.setFont(m_look.font);
+        painter.setPen(c.dim);
+        painter.drawText(QRectF(0, y, area.width(), area.height() - y), Qt::AlignCenter,
+                         rowCount() == 0 ? QCoreApplication::translate("retrylab::TablePanel", "no rows") : m_omitted);
+    }
+    if (m_columnTitles > 0)
+        rule(m_head, 1);
+    rule(int(area.height()) - 1, 1);
+    painter.restore();
+}
+
+} // namespace retrylab

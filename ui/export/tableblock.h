@@ -1,0 +1,57 @@
+#pragma once
+
+#include "export/figureblock.h"
+
+#include <QList>
+#include <QString>
+
+class QAbstractItemView;
+class QModelIndex;
+class QStyleOptionViewItem;
+
+namespace retrylab {
+
+/// A table or list of the window, not scrolled: the same model, and the same delegate for its cells.
+class TableBlock : public FigureBlock
+{
+public:
+    static constexpr int usualMaxRows = 40; ///< More would not fit on a page.
+
+    /// view: in panel, which is shown nowhere. `rows` are those to show; by default, the last usualMaxRows. A last line counts
+    /// the others.
+    TableBlock(const FigureLook &look, std::unique_ptr<QWidget> panel, const QAbstractItemView *view, const QString &title,
+               QList<int> rows = {});
+    ~TableBlock() override;
+    qreal heightFor(qreal width) override;
+    qreal wantedWidth() const override { return m_wanted; }
+    void paint(QPainter &painter, const QRectF &area) override;
+
+private:
+    QStyleOptionViewItem option(const QModelIndex &index, const QRect &rect = {}) const;
+    QString columnTitle(int column) const;
+    QString rowTitle(int row) const;
+    bool takesMore(int column) const;
+    QString omittedText() const;
+    int columnCount() const;
+    int rowCount() const;
+    QModelIndex cell(int row, int column) const;
+    void paintTitles(QPainter &painter) const;
+
+    FigureLook m_look;
+    QFont m_bold;
+    std::unique_ptr<QWidget> m_panel;
+    const QAbstractItemView *m_view;
+    QString m_title;
+    QList<int> m_columns;   ///< Those of the model that the view does not hide.
+    QList<int> m_rows;      ///< Those of the model that are shown.
+    QString m_omitted;      ///< The last line; empty if every row is shown.
+    qreal m_wanted = 0;
+    int m_rowTitles = 0;    ///< Width of the column of the rows' titles; 0: they have none.
+    QList<int> m_natural;   ///< Widths of the columns.
+    QList<int> m_widths;    ///< As laid out.
+    QList<int> m_heights;   ///< Of the rows.
+    int m_head = 0;         ///< Height of the titles of table and columns.
+    int m_columnTitles = 0; ///< Of these, that of the columns' titles.
+};
+
+} // namespace retrylab

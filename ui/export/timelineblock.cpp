@@ -1,0 +1,85 @@
+#include "export/timelineblock.h"
+
+#include "session/exportable.h"
+#include "views/timeline/scenepainter.h"
+#include "views/timeline/timelinescene.h"
+
+#include <QPainter>
+
+#include <algorithm>
+#include <cmath>
+#include <utility>
+
+namespace retrylab {
+
+namespace {
+constexpr qreal kMinTimelineWidth = 28; ///< In lines of text.
+constexpr qreal kPageAspect = 0.52;     ///< Height by width of a slide without its heading.
+constexpr qreal kMinPageScale = 0.8;
+} // namespace
+
+TimelineBlock::TimelineBlock(const FigureLook &look, const Recording &recording, qsizetype position, QString fileName,
+                             QList<ScoreRow> earlierRuns, std::optional<int> page)
+    : m_look(look), m_font(look.font), m_timeline(false), m_model(&m_timeline),
+      m_position(position == kNoPosition || position >= recording.events.size() ? SceneState::end : position),
+      m_fileName(std::move(fileName)), m_earlierRuns(std::move(earlierRuns)), m_page(page)
+{
+    m_timeline.start(recording.experiment);
+    for (const Event &event : recording.events)
+        m_timeline.append(event);
+    m_model.update();
+}
+
+qreal TimelineBlock::wantedWidth() const
+{
+    return m_font.em() * kMinTimelineWidth;
+}
+
+qreal TimelineBlock::heightFor(qreal width)
+{
+    m_scene = layOutTimeline(m_model, m_font,
+                             {.size = QSizeF(width, m_page ? width * kPageAspect : 0),
+                              .position = m_position,
+                              .fileName = m_fileName,
+                              .showsProcessIds = true,
+                              .minScale = m_page ? kMinPageScale : m_minTextScale,
+                              .earlierRuns = m_earlierRuns,
+                              .keepsTransactionsWhole = true,
+                              .paging = Paging::Numbered,
+                              .page = m_page.value_or(0)});
+    return std::max(0.0, std::ceil(m_scene.pixelSize().height()));
+}
+
+void TimelineBlock::paint(QPainter &painter, const QRectF &area)
+{
+    painter.save();
+    painter.translate(area.topLeft());
+    paintScene(painter, m_scene, m_font, m_look.colors(), {m_position});
+    painter.restore();
+}
+
+ComparisonBlock::ComparisonBlock(const FigureLook &look, const TraceAlignment &alignment, int columns, QString fileName)
+    : m_look(look), m_font(look.font), m_comparison(alignment, columns), m_fileName(std::move(fileName))
+{
+}
+
+qreal ComparisonBlock::wantedWidth() const
+{
+    return std::max(m_font.em() * kMinTimelineWidth, m_comparison.sentenceWidth(m_font));
+}
+
+qreal ComparisonBlock::heightFor(qreal width)
+{
+    m_comparison.layOut(m_font, {.size = QSizeF(width, 0), .fileName = m_fileName, .showsProcessIds = true});
+    return std::ceil(m_comparison.height());
+}
+
+void ComparisonBlock::paint(QPainter &painter, const QRectF &area)
+{
+    painter.save();
+    painter.translate(area.topLeft());
+    m_comparison.paint(painter, m_font, m_look.colors());
+    painter.restore();
+}
+
+} // namespace retrylab

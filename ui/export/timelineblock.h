@@ -1,0 +1,56 @@
+#pragma once
+
+#include "export/figureblock.h"
+#include "views/timeline/comparison.h"
+#include "views/timeline/model/timelinemodel.h"
+
+namespace retrylab {
+
+/// The diagram of a whole run. A long run wraps or is summarised, unless one page of it is wanted.
+class TimelineBlock : public FigureBlock
+{
+public:
+    /// `position` is the moment to mark, or kNoPosition. For `page`, see FigureOptions::timelinePage.
+    TimelineBlock(const FigureLook &look, const Recording &recording, qsizetype position, QString fileName,
+                  QList<ScoreRow> earlierRuns, std::optional<int> page);
+    Q_DISABLE_COPY_MOVE(TimelineBlock) // The model points to the timeline.
+    ~TimelineBlock() override = default;
+
+    qreal heightFor(qreal width) override;
+    qreal wantedWidth() const override;
+    void setMinTextScale(qreal scale) override { m_minTextScale = scale; }
+    int pageCount() const override { return m_scene.pageCount; }
+    void paint(QPainter &painter, const QRectF &area) override;
+
+private:
+    FigureLook m_look;
+    qreal m_minTextScale = 0;
+    SceneFont m_font;
+    Timeline m_timeline;
+    TimelineModel m_model;
+    qsizetype m_position;
+    QString m_fileName;
+    QList<ScoreRow> m_earlierRuns;
+    std::optional<int> m_page;
+    Scene m_scene;
+};
+
+/// The diagrams of two runs, with a line where they first differ.
+class ComparisonBlock : public FigureBlock
+{
+public:
+    /// Shows the first `columns` columns of both runs.
+    ComparisonBlock(const FigureLook &look, const TraceAlignment &alignment, int columns, QString fileName);
+
+    qreal heightFor(qreal width) override;
+    qreal wantedWidth() const override;
+    void paint(QPainter &painter, const QRectF &area) override;
+
+private:
+    FigureLook m_look;
+    SceneFont m_font;
+    Comparison m_comparison;
+    QString m_fileName;
+};
+
+} // namespace retrylab

@@ -1,0 +1,236 @@
+#include "pages/coding/codeeditor.h"
+
+#include "pages/coding/indentation.h"
+#include "pages/coding/marklayout.h"
+#include "pages/coding/pythonhighlighter.h"
+#include "widgets/codefont.h"
+#include "widgets/theme.h"
+
+#include <QGuiApplication>
+#include <QInputMethod>
+#include <QKeyEvent>
+#include <QPainter>
+#include <QScrollBar>
+#include <QTextBlock>
+
+#include <algorithm>
+#include <utility>
+
+namespace retrylab {
+
+CodeEditor::CodeEditor(QWidget *parent)
+    : QPlainTextEdit(parent), m_gutter(new QWidget(this)), m_highlighter(new PythonHighlighter(this))
+{
+    auto *text = new QTextDocument(this);
+    m_layout = new MarkLayout(text);
+    text->setDocumentLayout(m_layout);
+    setDocument(text);
+    setFont(codeFont());
+    setFrameShape(QFrame::NoFrame);
+    setLineWrapMode(NoWrap);
+    setPython(true);
+    m_highlighter->setPalette(palette());
+    m_gutter->installEventFilter(this);
+    connect(this, &QPlainTextEdit::blockCountChanged, this, &CodeEditor::layOutMargins);
+    connect(this, &QPlainTextEdit::updateRequest, m_gutter, qOverload<>(&QWidget::update));
+    connect(horizontalScrollBar(), &QScrollBar::valueChanged, viewport(), qOverload<>(&QWidget::update)); // Labels stay put.
+    connect(this, &QPlainTextEdit::textChanged, this, [this] {
+        if (const QString now = code(); std::exchange(m_lastCode, now) != now) {
+            setMarks({});
+            Q_EMIT codeChanged();
+        }
+    });
+}
+
+QString CodeEditor::code() const
+{
+    return document()->toRawText().replace(QChar::ParagraphSeparator, u'\n');
+}
+
+void CodeEditor::replaceCode(const QString &text)
+{
+    const QString old = code();
+    if (old == text)
+        return;
+    const auto prefix = std::mismatch(old.begin(), old.end(), text.begin(), text.end()).first - old.begin();
+    const auto suffix = std::mismatch(old.rbegin(), old.rend() - prefix, text.rbegin(), text.rend() - prefix).first -
+                        old.rbegin();
+    QTextCursor cursor(document());
+    cursor.setPosition(int(prefix));
+    cursor.setPosition(int(old.size() - suffix), QTextCursor::KeepAnchor);
+    cursor.beginEditBlock();
+    cursor.insertText(text.mid(prefix, text.size() - prefix - suffix));
+    cursor.endEditBlock();
+}
+
+bool CodeEditor::isComposing() const
+{
+    return !textCursor().block().layout()->preeditAreaText().isEmpty();
+}
+
+void CodeEditor::finishComposing()
+{
+    if (hasFocus() && isComposing())
+        QGuiApplication::inputMethod()->commit();
+}
+
+void CodeEditor::setPython(bool isPython)
+{
+    m_highlighter->setDocument(isPython ? document() : nullptr);
+}
+
+void CodeEditor::setMarks(const QList<LineMark> &marks)
+{
+    QList<LineMark> shown = marks;
+    shown.removeIf([this](const LineMark &mark) { return mark.line < 1 || mark.line > blockCount(); });
+    m_layout->setMarks(shown);
+    QStringList spoken;
+    for (const LineMark &mark : shown)
+        spoken << tr("Line %1: %2").arg(QString::number(mark.line), mark.label);
+    setAccessibleDescription(spoken.join(u'\n'));
+    for (auto mark = shown.crbegin(); mark != shown.crend(); ++mark) // If they do not all fit, the first is visible.
+        scrollToLine(mark->line);
+    if (!shown.isEmpty())
+        horizontalScrollBar()->setValue(0);
+}
+
+QList<LineMark> CodeEditor::marks() const
+{
+    return m_layout->marks();
+}
+
+/// Leaves the cursor where it is.
+void CodeEditor::scrollToLine(int line)
+{
+    QScrollBar &bar = *verticalScrollBar();
+    const QTextBlock block = document()->findBlockByNumber(line - 1);
+    int top = line - 1; // Becomes the first line from which the block is still fully visible.
+    qreal height = blockBoundingRect(block).height() + 2 * fontMetrics().height();
+    for (QTextBlock above = block.previous(); above.isValid(); above = above.previous(), --top) {
+        height += blockBoundingRect(above).height();
+        if (height > viewport()->height())
+            break;
+    }
+    bar.setValue(std::clamp(bar.value(), top, line - 1));
+}
+
+void CodeEditor::keyPressEvent(QKeyEvent *event)
+{
+    if (event->key() != Qt::Key_Shift)
+        setTabChangesFocus(event->key() == Qt::Key_Escape);
+    if (isReadOnly() || !handleIndentation(*event))
+        QPlainTextEdit::keyPressEvent(event);
+}
+
+bool CodeEditor::handleIndentation(const QKeyEvent &event)
+{
+    if (event.modifiers().testAnyFlags(Qt::ControlModifier | Qt::AltModifier | Qt::MetaModifier))
+        return false;
+    const int key = event.key();
+    const bool isEnter = key == Qt::Key_Return || key == Qt::Key_Enter;
+    if (isEnter || key == Qt::Key_Tab || key == Qt::Key_Backtab)
+        finishComposing();
+    QTextCursor cursor = textCursor();
+    if (isEnter)
+        insertIndentedLine(cursor);
+    else if (key == Qt::Key_Backtab || (key == Qt::Key_Tab && event.modifiers().testFlag(Qt::ShiftModifier)))
+        unindentAt(cursor);
+    else if (key == Qt::Key_Tab)
+        indentAt(cursor);
+    else if (key != Qt::Key_Backspace || !deleteIndentBefore(cursor))
+        return false;
+    setTextCursor(cursor);
+    return true;
+}
+
+/// Someone who is tabbing through the page can pass the editor without indenting a line.
+void CodeEditor::focusInEvent(QFocusEvent *event)
+{
+    setTabChangesFocus(event->reason() == Qt::TabFocusReason || event->reason() == Qt::BacktabFocusReason);
+    QPlainTextEdit::focusInEvent(event);
+    Q_EMIT focusChanged();
+}
+
+void CodeEditor::focusOutEvent(QFocusEvent *event)
+{
+    QPlainTextEdit::focusOutEvent(event);
+    Q_EMIT focusChanged();
+}
+
+void CodeEditor::mousePressEvent(QMouseEvent *event)
+{
+    setTabChangesFocus(false);
+    QPlainTextEdit::mousePressEvent(event);
+}
+
+QList<std::pair<QTextBlock, QRectF>> CodeEditor::visibleBlocks() const
+{
+    QList<std::pair<QTextBlock, QRectF>> blocks;
+    QPointF offset = contentOffset();
+    for (QTextBlock block = firstVisibleBlock(); block.isValid() && offset.y() < viewport()->height(); block = block.next()) {
+        const QRectF rect = blockBoundingRect(block).translated(offset);
+        blocks.append({block, rect});
+        offset.ry() += rect.height();
+    }
+    return blocks;
+}
+
+void CodeEditor::paintEvent(QPaintEvent *event)
+{
+    if (!m_layout->marks().isEmpty()) {
+        QPainter painter(viewport());
+        for (const auto &[block, rect] : visibleBlocks())
+            m_layout->paintMarks(painter, block, rect.top(), colorsOf(palette()));
+    }
+    QPlainTextEdit::paintEvent(event);
+}
+
+void CodeEditor::paintLineNumbers()
+{
+    const Colors &colors = colorsOf(palette());
+    QPainter painter(m_gutter);
+    painter.fillRect(m_gutter->rect(), palette().base());
+    for (const auto &[block, rect] : visibleBlocks()) {
+        painter.setPen(hasFocus() && block == textCursor().block() ? colors.text : colors.dim);
+        const qreal baseline = block.layout()->lineCount() > 0 ? block.layout()->lineAt(0).ascent() : fontMetrics().ascent();
+        const QString number = QString::number(block.blockNumber() + 1);
+        painter.drawText(QPointF(m_gutter->width() - 7 - fontMetrics().horizontalAdvance(number), rect.top() + baseline), number);
+    }
+}
+
+bool CodeEditor::eventFilter(QObject *watched, QEvent *event)
+{
+    if (watched != m_gutter || event->type() != QEvent::Paint)
+        return QPlainTextEdit::eventFilter(watched, event);
+    paintLineNumbers();
+    return true;
+}
+
+void CodeEditor::layOutMargins()
+{
+    const int digit = fontMetrics().horizontalAdvance(u'9');
+    const int width = digit * int(QString::number(std::max(blockCount(), 10)).size()) + 10;
+    if (viewportMargins().left() != width)
+        setViewportMargins(width, 0, 0, 0);
+    m_gutter->setGeometry(contentsRect().left(), viewport()->y(), width, viewport()->height());
+    m_layout->setViewWidth(viewport()->width());
+}
+
+void CodeEditor::resizeEvent(QResizeEvent *event)
+{
+    QPlainTextEdit::resizeEvent(event);
+    layOutMargins();
+}
+
+void CodeEditor::changeEvent(QEvent *event)
+{
+    QPlainTextEdit::changeEvent(event);
+    if (event->type() == QEvent::PaletteChange)
+        m_highlighter->setPalette(palette());
+    if (event->type() == QEvent::FontChange) {
+        setTabStopDistance(kIndentWidth * QFontMetricsF(font()).horizontalAdvance(u' '));
+        layOutMargins();
+    }
+}
+
+} // namespace retrylab

@@ -1,0 +1,113 @@
+#include "pages/coding/codingheadline.h"
+
+#include "handlers/report/failureheadline.h"
+#include "handlers/report/programtext.h"
+#include "handlers/stages/stagetext.h"
+
+#include <QCoreApplication>
+
+#include <algorithm>
+
+namespace retrylab {
+
+namespace {
+
+struct CodingHeadlineText
+{
+    Q_DECLARE_TR_FUNCTIONS(CodingHeadline)
+};
+
+/// Empty if the program was tested and nothing failed.
+std::optional<CodingHeadline> problemHeadline(const HandlerTest &test)
+{
+    using Tone = CodingHeadline::Tone;
+    if (const auto failure = test.firstFailure())
+        return CodingHeadline{failureHeadline(*failure), failureExplanation(*failure), Tone::Bad};
+    if (test.report.error)
+        return CodingHeadline{CodingHeadlineText::tr("The test could not run."), test.report.error->text(), Tone::Warning};
+    if (test.exception)
+        return CodingHeadline{CodingHeadlineText::tr("Line %1 has an error.").arg(test.exception->place.line),
+                              test.exception->message, Tone::Bad};
+    if (test.report.trouble)
+        return CodingHeadline{CodingHeadlineText::tr("The program cannot be tested yet."), programErrorText(*test.report.trouble),
+                              Tone::Bad};
+    return std::nullopt;
+}
+
+/// Why a stage neither passed nor failed.
+QString undecidedReason(const ProgramReport &report, ProgramStage stage)
+{
+    for (const ProgramCheck check : checksOf(stage)) {
+        const CheckResult &result = report.resultOf(check);
+        if (result.status == CheckResult::Status::NotRun && result.reason != CheckResult::Reason::NoClock)
+            return checkDetails(result).join(u' ');
+    }
+    return {};
+}
+
+/// Whether the loser of a race ends with an uncaught constraint violation.
+bool reliesOnConstraint(const ProgramReport &report)
+{
+    return std::ranges::any_of(report.resultOf(ProgramCheck::Race).survived, [](const QList<ExecutedStep> &steps) {
+        return !steps.isEmpty() && std::ranges::any_of(steps.constFirst().result.runs, [](const ProgramRun &run) {
+            return !run.exchange.reply && run.end.errorOutput.contains("IntegrityError");
+        });
+    });
+}
+
+} // namespace
+
+CodingHeadline stageHeadline(const HandlerTest &test, ProgramStage stage, const QList<ProgramStage> &passedBefore)
+{
+    if (auto problem = problemHeadline(test)) {
+        if (const auto failure = test.firstFailure()) {
+            const ProgramStage failed = stageOf(failure->check);
+            const QString earlier = passedBefore.contains(failed) ? CodingHeadlineText::tr("Stage %1 (%2) no longer passes.")
+                                                                  : CodingHeadlineText::tr("Stage %1 (%2) must pass first.");
+            problem->detail.prepend(
+                (failed == stage ? stagePosition(stage) : earlier.arg(int(failed) + 1).arg(programStageTitle(failed))) + u' ');
+        }
+        return *problem;
+    }
+    if (const auto open = test.firstOpenStage(stage))
+        return {CodingHeadlineText::tr("Stage %1 could not be decided.").arg(int(*open) + 1), undecidedReason(test.report, *open),
+                CodingHeadline::Tone::Warning};
+    if (test.report.resultOf(ProgramCheck::PowerCut).mayUndo) {
+        return {CodingHeadlineText::tr("Stage 5 passes, but one risk remains."),
+                CodingHeadlineText::tr("The test accepts FULL. In SQLite’s default journal mode, DELETE, only synchronous=EXTRA "
+                                       "also protects the last commit from a power cut just after it."),
+                CodingHeadline::Tone::Good};
+    }
+    if (stage == ProgramStage::Race && reliesOnConstraint(test.report)) {
+        return {stageText(stage).success,
+                CodingHeadlineText::tr("A constraint stops the second INSERT, so one client gets an error and must retry. That "
+                                       "is safe, but BEGIN IMMEDIATE before the lookup would make it wait instead."),
+                CodingHeadline::Tone::Good};
+    }
+    return {stageText(stage).success,
+            stagePosition(stage) + u' ' +
+                CodingHeadlineText::tr("Checks passed: %1. Runs of your program: %L2.")
+                    .arg(test.report.count(CheckResult::Status::Passed))
+                    .arg(test.report.runs),
+            CodingHeadline::Tone::Good};
+}
+
+CodingHeadline ownProgramHeadline(const HandlerTest &test)
+{
+    if (const auto problem = problemHeadline(test))
+        return *problem;
+    const QString totals = programSummary(test.report).constFirst();
+    if (!test.report.complete)
+        return {CodingHeadlineText::tr("Some checks could not be decided."), totals, CodingHeadline::Tone::Warning};
+    return {CodingHeadlineText::tr("No check failed."), totals, CodingHeadline::Tone::Good};
+}
+
+QString stagePosition(ProgramStage stage)
+{
+    return CodingHeadlineText::tr("Stage %1 of %2: %3.")
+        .arg(int(stage) + 1)
+        .arg(programStages().size())
+        .arg(programStageTitle(stage));
+}
+
+} // namespace retrylab

@@ -1,0 +1,436 @@
+#include "pages/coding/codingpage.h"
+
+#include "handlers/report/survivedhistory.h"
+#include "handlers/stages/stagetext.h"
+#include "handlers/tracing/pythonfinder.h"
+#include "pages/coding/chipbutton.h"
+#include "pages/coding/codeeditor.h"
+#include "pages/coding/codingbanner.h"
+#include "pages/coding/commandbar.h"
+#include "pages/coding/coursepane.h"
+#include "pages/coding/reporttabs.h"
+#include "pages/coding/resultpane.h"
+#include "pages/coding/stagebar.h"
+#include "pages/coding/taskview.h"
+#include "pages/coding/testrunner.h"
+#include "widgets/elidedlabel.h"
+#include "widgets/style.h"
+
+#include <QApplication>
+#include <QEvent>
+#include <QFileInfo>
+#include <QSplitter>
+#include <QStackedWidget>
+
+#include <algorithm>
+#include <tuple>
+#include <utility>
+
+namespace retrylab {
+
+struct CodingPage::State
+{
+    std::optional<ProgramStage> stage; ///< Empty for a program outside the course.
+    QList<ProgramStage> passed, failed;
+    std::optional<Result<PythonInterpreter>> python; ///< Empty until the first search ends.
+    Result<ProgramCommand> command = ProgramCommand{};
+    QString ownPath; ///< The command's source file, if it has one.
+
+    std::optional<HandlerTest> test;
+    QString testedCode;
+    bool isEdited = false;                     ///< The code differs from that of `test`.
+    std::optional<ProgramFailure> lastFailure; ///< After a fix, the same fault is shown again.
+    QList<ProgramStage> passedBeforeTest;
+    std::optional<Error> error; ///< Why there is no test.
+    QString message;            ///< About a program that was just created.
+
+    bool lacksPython() const { return stage && python && !*python; }
+};
+
+CodingPage::CodingPage(QWidget *parent)
+    : QWidget(parent), m_state(std::make_unique<State>()), m_runner(new TestRunner), m_banner(new CodingBanner),
+      m_cancel(m_banner->addButton("cancelTest")), m_lookAgain(m_banner->addButton("lookForPython")),
+      m_hint(m_banner->addButton("codingHint")), m_next(m_banner->addButton("codingNext")),
+      m_course(new ChipButton("backToCourse", ChipButton::Look::Plain)), m_stages(new StageBar), m_command(new CommandBar),
+      m_sources(new QStackedWidget), m_courseSource(new CoursePane), m_ownSource(new SourcePane), m_report(new ReportTabs),
+      m_status(new ElidedLabel)
+{
+    m_runner->setParent(this);
+    m_courseSource->setObjectName(QStringLiteral("courseSource"));
+    m_ownSource->setObjectName(QStringLiteral("ownSource"));
+    m_status->setObjectName(QStringLiteral("codingStatus"));
+    m_next->setProperty(kPrimaryProperty, true);
+    layOut();
+    connectParts();
+    switchTo({});
+}
+
+/// The parts may signal while they are destroyed, for example when the editor loses the focus.
+CodingPage::~CodingPage()
+{
+    for (const QObject *part : findChildren<QObject *>())
+        part->disconnect(this);
+}
+
+void CodingPage::layOut()
+{
+    auto *row = new QHBoxLayout;
+    row->addWidget(m_course);
+    row->addWidget(m_stages, 1);
+    row->addWidget(m_command, 1);
+    m_sources->addWidget(m_courseSource);
+    m_sources->addWidget(m_ownSource);
+    auto *halves = new QSplitter;
+    halves->addWidget(m_sources);
+    halves->addWidget(m_report);
+    halves->setChildrenCollapsible(false);
+    halves->setSizes({4800, 5200}); // Only the ratio matters.
+    QVBoxLayout *page = makePageLayout(*this);
+    page->addWidget(m_banner);
+    page->addLayout(row);
+    page->addWidget(halves, 1);
+    page->addWidget(m_status);
+}
+
+void CodingPage::connectParts()
+{
+    connect(m_course, &QPushButton::clicked, this, &CodingPage::courseRequested);
+    connect(m_stages, &StageBar::stageRequested, this, &CodingPage::stageRequested);
+    connect(m_cancel, &QPushButton::clicked, m_runner, &TestRunner::stop);
+    connect(m_lookAgain, &QPushButton::clicked, this, [this] { lookForPython(); });
+    connect(m_report, &ReportTabs::tabChanged, this, &CodingPage::refresh);
+    connect(&m_report->result(), &ResultPane::marksChanged, this, &CodingPage::showMarks);
+    connect(m_hint, &QPushButton::clicked, this, &CodingPage::showHint);
+    connect(m_next, &QPushButton::clicked, this, [this] {
+        if (const auto stage = m_state->stage)
+            Q_EMIT nextRequested(*stage);
+    });
+    for (const SourcePane *pane : std::initializer_list<SourcePane *>{m_courseSource, m_ownSource}) {
+        connect(pane, &SourcePane::statusChanged, this, &CodingPage::refreshStatus);
+        connect(&pane->editor(), &QPlainTextEdit::textChanged, this, [this, pane] {
+            const bool isUnchanged = pane->editor().code() == m_state->testedCode;
+            if (m_state->test && pane == source() && m_state->isEdited == isUnchanged)
+                refresh();
+        });
+    }
+
+    connect(m_command, &CommandBar::testRequested, this, [this] {
+        m_runner->stop();
+        test();
+    });
+    connect(m_command, &CommandBar::commandChanged, this, [this] {
+        clearResult();
+        resolveCommand();
+    });
+    connect(m_command, &CommandBar::created, this, [this](const QString &message) {
+        m_state->message = message;
+        refresh();
+    });
+    connect(m_command, &CommandBar::failed, this, &CodingPage::abandonTest);
+
+    connect(m_runner, &TestRunner::runningChanged, this, [this](bool isRunning) {
+        m_ownSource->setLocked(isRunning);
+        refresh();
+        Q_EMIT testingChanged(isRunning);
+    });
+    connect(m_runner, &TestRunner::checked, this, [this](const CheckResult &result) {
+        m_report->addResult(result);
+        refresh();
+    });
+    connect(m_runner, &TestRunner::finished, this, &CodingPage::finishTest);
+}
+
+void CodingPage::showStage(ProgramStage stage)
+{
+    m_courseSource->load();
+    if (m_state->stage != stage)
+        switchTo(stage);
+    if (!m_state->python || m_state->lacksPython())
+        lookForPython();
+}
+
+void CodingPage::showOwnProgram()
+{
+    if (m_state->stage)
+        switchTo({});
+    resolveCommand();
+}
+
+void CodingPage::switchTo(std::optional<ProgramStage> stage)
+{
+    m_state->stage = stage;
+    m_state->lastFailure.reset();
+    m_stages->setVisible(stage.has_value());
+    m_command->setVisible(!stage);
+    setFocusProxy(stage ? static_cast<QWidget *>(&m_courseSource->editor()) : m_command);
+    m_report->task().setStage(stage);
+    m_report->showTab(ReportTabs::Tab::Task);
+    clearResult();
+}
+
+void CodingPage::setPassedStages(const QList<ProgramStage> &passed)
+{
+    m_state->passed = passed;
+    refresh();
+}
+
+void CodingPage::offerCode(const QString &code)
+{
+    m_courseSource->offerCode(code);
+}
+
+bool CodingPage::isTesting() const
+{
+    return m_runner->isRunning();
+}
+
+/// Null if the command names no text file.
+SourcePane *CodingPage::source() const
+{
+    return m_state->stage ? m_courseSource : m_state->ownPath.isEmpty() ? nullptr : m_ownSource;
+}
+
+QList<ProgramCheck> CodingPage::checks() const
+{
+    return m_state->stage ? checksUpTo(*m_state->stage) : programChecks();
+}
+
+void CodingPage::clearResult()
+{
+    m_state->test.reset();
+    m_state->error.reset();
+    m_state->message.clear();
+    m_runner->stop();
+    m_report->reset(checks());
+    if (m_report->currentTab() != ReportTabs::Tab::Checks)
+        m_report->showTab(ReportTabs::Tab::Task);
+    m_courseSource->editor().setMarks({});
+    m_ownSource->editor().setMarks({});
+    refresh();
+}
+
+void CodingPage::lookForPython(const std::function<void()> &done)
+{
+    BackgroundTask::run(
+        *this, [] { return findPython(); },
+        [this, done](const Result<PythonInterpreter> &python) {
+            m_state->python = python;
+            refresh();
+            if (done)
+                done();
+        });
+}
+
+/// Finds the program and its source file, which the editor then shows.
+void CodingPage::resolveCommand(const std::function<void()> &done)
+{
+    const auto resolve = [text = m_command->command()] {
+        const auto command = ProgramCommand::fromText(text);
+        return std::pair(command, command ? sourcePathOf(*command) : QString());
+    };
+    BackgroundTask::run(*this, resolve, [this, done, text = m_command->command()](const auto &resolved) {
+        if (text != m_command->command())
+            return done ? resolveCommand(done) : void();
+        std::tie(m_state->command, m_state->ownPath) = resolved;
+        if (!m_state->ownPath.isEmpty() && m_state->ownPath != m_ownSource->file().path())
+            m_ownSource->open(SourceFile::at(m_state->ownPath));
+        refresh();
+        if (done)
+            done();
+    });
+}
+
+void CodingPage::test()
+{
+    if (isTesting())
+        return m_runner->stop();
+    clearResult();
+    if (SourcePane *pane = source())
+        pane->editor().finishComposing();
+    m_runner->begin(checks());
+    m_report->showTab(ReportTabs::Tab::Checks);
+    const std::optional<ProgramStage> stage = m_state->stage;
+    if (!stage) {
+        m_command->remember();
+        const auto run = m_runner->unlessStopped([this] { testOwnProgram(); });
+        return resolveCommand([this, run] { source() ? source()->file().sync(run) : run(); });
+    }
+    const auto saveAndRun = [this, run = m_runner->unlessStopped([this, stage = *stage] { testCourseFile(stage); })] {
+        m_courseSource->file().sync(run);
+    };
+    if (m_state->python && *m_state->python)
+        saveAndRun();
+    else
+        lookForPython(saveAndRun);
+}
+
+/// It tests the editor's text, even if that could not be saved.
+void CodingPage::testCourseFile(ProgramStage stage)
+{
+    const std::optional<Error> unreadable = m_courseSource->file().isLoaded() ? std::nullopt : m_courseSource->file().error();
+    if (unreadable)
+        return abandonTest(*unreadable);
+    if (!m_state->python || !*m_state->python) {
+        m_runner->stop();
+        return m_report->showTab(ReportTabs::Tab::Task);
+    }
+    m_state->testedCode = m_courseSource->editor().code();
+    m_runner->run([code = m_state->testedCode, stage](const TestObserver &observer) { return testStage(code, stage, observer); });
+}
+
+void CodingPage::testOwnProgram()
+{
+    if (!m_state->command)
+        return abandonTest(m_state->command.error());
+    if (const std::optional<Error> unsaved = source() ? source()->file().error() : std::nullopt)
+        return abandonTest(*unsaved);
+    m_state->testedCode = m_ownSource->editor().code();
+    m_runner->run([command = *m_state->command, cutsPower = m_command->cutsPower()](const TestObserver &observer) {
+        return testCommand(command, cutsPower, observer);
+    });
+}
+
+void CodingPage::abandonTest(const Error &error)
+{
+    clearResult();
+    m_state->error = error;
+    m_report->showTab(ReportTabs::Tab::Task);
+}
+
+void CodingPage::finishTest(const HandlerTest &outcome)
+{
+    const std::optional<ProgramStage> stage = m_state->stage;
+    const QList<ProgramStage> passed = outcome.stagesWith(CheckResult::Status::Passed);
+    const bool hasFailed = outcome.firstFailure() || outcome.report.trouble;
+    m_state->test = outcome;
+    m_state->passedBeforeTest = m_state->passed;
+    if (const auto failure = outcome.firstFailure())
+        m_state->lastFailure = failure;
+    const auto &fixed = m_state->lastFailure;
+    const bool hasStagePassed = stage && passed.contains(*stage);
+    // Outside the course, the summary of all checks matters more than one run, unless a failure has just been fixed.
+    m_report->showTest(outcome, hasStagePassed || (!stage && fixed)
+                                    ? survivedHistory(outcome.report, stage ? *stage : stageOf(fixed->check), fixed)
+                                    : QList<ExecutedStep>());
+    if (stage && !outcome.report.error) {
+        m_state->failed = outcome.report.trouble ? QList{*stage} : outcome.stagesWith(CheckResult::Status::Failed);
+        for (const ProgramStage one : passed) {
+            if (!m_state->passed.contains(one))
+                m_state->passed << one;
+        }
+    }
+    refresh();
+    if (!source() || outcome.report.error)
+        return;
+    showMarks();
+    const std::optional<ProgramStage> open = stage ? outcome.firstOpenStage(*stage) : std::nullopt;
+    source()->file().addVersion({hasFailed || open ? SourceVersion::Kind::Failed : SourceVersion::Kind::Passed,
+                                 m_state->testedCode.toUtf8(), open && !outcome.report.trouble ? open : stage});
+    if (stage)
+        Q_EMIT tested(m_state->testedCode, passed);
+}
+
+/// Line numbers refer to the tested code, so nothing is marked once it has been edited.
+void CodingPage::showMarks()
+{
+    if (source() && source()->editor().code() == m_state->testedCode)
+        source()->editor().setMarks(m_report->result().marksIn(QFileInfo(source()->file().path()).fileName()));
+}
+
+void CodingPage::showHint()
+{
+    const bool wasHidden = m_report->currentTab() != ReportTabs::Tab::Task;
+    m_report->showTab(ReportTabs::Tab::Task);
+    if (!wasHidden || m_report->task().shownHints() == 0) // Hints that were already shown come back first.
+        m_report->task().showNextHint();
+    refresh();
+}
+
+CodingHeadline CodingPage::headline() const
+{
+    const State &state = *m_state;
+    if (isTesting()) {
+        const int current = std::min(m_runner->checksDone() + 1, m_runner->checkCount());
+        return {tr("Testing…"), tr("Check %1 of %2: %3").arg(current).arg(m_runner->checkCount()).arg(m_runner->currentTitle())};
+    }
+    if (state.error)
+        return {tr("The test could not run."), state.error->text(), CodingHeadline::Tone::Warning};
+    if (state.lacksPython())
+        return {tr("Install Python to test your code."), tr("Until then, you can edit your code and go on with the course."),
+                CodingHeadline::Tone::Warning};
+    if (state.test) {
+        CodingHeadline result = state.stage ? stageHeadline(*state.test, *state.stage, state.passedBeforeTest)
+                                            : ownProgramHeadline(*state.test);
+        if (!state.isEdited)
+            return result;
+        const QString edited = tr("The code has changed. Press F5 to test it.");
+        return {edited, result.tone == CodingHeadline::Tone::Good
+                            ? tr("The previous version passed.")
+                            : tr("Previous version: %1 %2").arg(result.title, result.detail)};
+    }
+    if (state.stage)
+        return {stageText(*state.stage).goal,
+                stagePosition(*state.stage) + u' ' + tr("Edit the code, then press F5 to test it.")};
+    return {tr("Test my program"), state.message.isEmpty() ? trustWarning() : state.message};
+}
+
+QString CodingPage::trustWarning()
+{
+    return tr("The program runs with your permissions, so test only programs you trust.");
+}
+
+void CodingPage::refresh()
+{
+    m_state->isEdited = m_state->test && source() && source()->editor().code() != m_state->testedCode;
+    const State &state = *m_state;
+    const bool isIdle = state.stage && !isTesting();
+    const bool hasPassed = state.stage &&
+                           (state.test ? !state.test->firstOpenStage(*state.stage)
+                                       : state.passed.contains(*state.stage) && !state.failed.contains(*state.stage));
+    const bool hasHint = m_report->task().hasMoreHints() || m_report->currentTab() != ReportTabs::Tab::Task;
+    const bool hadFocus = m_banner->isAncestorOf(QApplication::focusWidget());
+    m_banner->setProgress(isTesting() ? (m_runner->checksDone() + 0.5) / (m_runner->checkCount() + 0.5) : 0);
+    m_banner->showHeadline(headline());
+    CodingBanner::offer(*m_cancel, isTesting(), tr("Cancel"));
+    CodingBanner::offer(*m_lookAgain, isIdle && state.lacksPython(), tr("Look again"));
+    CodingBanner::offer(*m_hint, isIdle && hasHint && !(state.test && hasPassed), tr("Hint"));
+    CodingBanner::offer(*m_next, isIdle && (hasPassed || state.lacksPython()), hasPassed ? tr("Next") : tr("Skip for now"));
+    if (hadFocus && !m_banner->isAncestorOf(QApplication::focusWidget())) // Its button was hidden.
+        setFocus();
+    m_course->setText(QStringLiteral("☰ ") + tr("Course"));
+    if (state.stage)
+        m_stages->showStages(*state.stage, state.passed, state.failed);
+    m_sources->setVisible(source() != nullptr);
+    if (source())
+        m_sources->setCurrentWidget(source());
+    m_report->task().setWarning(state.python && !*state.python ? state.python->error().text() : QString());
+    refreshStatus();
+}
+
+void CodingPage::refreshStatus()
+{
+    QStringList parts = source() ? source()->status() : QStringList();
+    if (m_state->stage && m_state->python)
+        parts.prepend(*m_state->python ? QStringLiteral("Python ") + (*m_state->python)->version : tr("Python not found"));
+    if (!m_state->stage && (m_state->test || m_state->error || !m_state->message.isEmpty())) // The banner no longer shows it.
+        parts << trustWarning();
+    m_status->setText(parts.join(QStringLiteral(" · ")));
+}
+
+void CodingPage::changeEvent(QEvent *event)
+{
+    if (event->type() == QEvent::LanguageChange) {
+        refresh();
+        if (m_state->lacksPython()) // The instructions were translated when the search failed.
+            lookForPython();
+    }
+    QWidget::changeEvent(event);
+}
+
+void CodingPage::resizeEvent(QResizeEvent *event)
+{
+    QWidget::resizeEvent(event);
+    m_banner->fitToWindow();
+}
+
+} // namespace retrylab

@@ -1,0 +1,50 @@
+#include "pages/coding/coursepane.h"
+
+#include "handlers/stages/stagetext.h"
+#include "pages/coding/codeeditor.h"
+
+#include <QEvent>
+
+#include <algorithm>
+#include <utility>
+
+namespace retrylab {
+
+void CoursePane::load()
+{
+    if (!file().path().isEmpty())
+        return;
+    m_starter = starterCode();
+    open(SourceFile::ofCourse(), m_offered.isEmpty() ? m_starter : m_offered);
+    offerCode(std::exchange(m_offered, {}));
+}
+
+void CoursePane::offerCode(const QString &code)
+{
+    if (code.trimmed().isEmpty())
+        return;
+    if (file().path().isEmpty())
+        m_offered = code;
+    else
+        file().sync([this, code] { file().listVersions([this, code](const auto &versions) { adopt(code, versions); }); });
+}
+
+void CoursePane::adopt(const QString &code, const QList<SourceVersion> &versions)
+{
+    if (editor().code() == code || std::ranges::count(versions, code.toUtf8(), &SourceVersion::bytes) > 0)
+        return;
+    if (versions.isEmpty() && isStarterCode(editor().code()))
+        file().restore(code);
+    else
+        file().addVersion({SourceVersion::Kind::Imported, code.toUtf8()});
+}
+
+void CoursePane::changeEvent(QEvent *event)
+{
+    if (event->type() == QEvent::LanguageChange && file().isLoaded() &&
+        editor().code() == std::exchange(m_starter, starterCode()))
+        editor().replaceCode(m_starter);
+    SourcePane::changeEvent(event);
+}
+
+} // namespace retrylab

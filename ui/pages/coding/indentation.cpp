@@ -1,0 +1,108 @@
+#include "pages/coding/indentation.h"
+
+#include <QRegularExpression>
+#include <QTextBlock>
+#include <QTextCursor>
+#include <QTextDocument>
+
+namespace retrylab {
+
+namespace {
+
+QString leadingSpace(const QString &line)
+{
+    static const QRegularExpression space(QStringLiteral("^[ \\t]*"));
+    return space.match(line).captured();
+}
+
+/// Python rejects a mix of tabs and spaces, so a line with tabs gets another tab.
+QString oneLevelFor(const QString &line)
+{
+    return line.startsWith(u'\t') ? QStringLiteral("\t") : QString(kIndentWidth, u' ');
+}
+
+/// The number of characters between the end of an indentation and the previous level.
+int lastLevelLength(const QString &indentation)
+{
+    return indentation.isEmpty() ? 0 : indentation.endsWith(u'\t') ? 1 : int(indentation.size() - 1) % kIndentWidth + 1;
+}
+
+/// The first line of the statement that ends with this text, which may close brackets that earlier lines opened.
+QString statementStart(QTextBlock block, QString line)
+{
+    static const QRegularExpression quotedOrComment(QStringLiteral("\"[^\"]*\"|'[^']*'|#.*"));
+    QString last = line;
+    for (qsizetype unmatched = 0; block.isValid(); block = block.previous(), line = block.text()) {
+        QString code = line;
+        code.remove(quotedOrComment);
+        for (const QChar character : std::as_const(code))
+            unmatched += QStringView(u")]}").contains(character) ? 1 : QStringView(u"([{").contains(character) ? -1 : 0;
+        if (unmatched <= 0)
+            return unmatched == 0 ? line : last; // Otherwise the statement goes on.
+    }
+    return last;
+}
+
+/// A selection that ends at the start of a line does not include that line.
+template<typename Edit>
+void editSelectedLines(QTextCursor cursor, Edit edit)
+{
+    const QTextDocument &document = *cursor.document();
+    const int first = document.findBlock(cursor.selectionStart()).blockNumber();
+    const int last = document.findBlock(cursor.selectionEnd() - (cursor.hasSelection() ? 1 : 0)).blockNumber();
+    cursor.beginEditBlock();
+    for (int line = first; line <= last; ++line) {
+        QTextCursor start(document.findBlockByNumber(line));
+        edit(start, start.block().text());
+    }
+    cursor.endEditBlock();
+}
+
+} // namespace
+
+void insertIndentedLine(QTextCursor &cursor)
+{
+    static const QRegularExpression opens(QStringLiteral(R"(^[^#]*[:(\[{]\s*(#.*)?$)"));
+    static const QRegularExpression leaves(QStringLiteral(R"(^\s*(return|raise|pass|break|continue)\b)"));
+    cursor.beginEditBlock();
+    cursor.removeSelectedText();
+    const QString before = cursor.block().text().left(cursor.positionInBlock());
+    QString indentation = leadingSpace(statementStart(cursor.block(), before));
+    if (before.contains(opens))
+        indentation += oneLevelFor(before);
+    else if (before.contains(leaves) && before.count(u'(') == before.count(u')'))
+        indentation.chop(lastLevelLength(indentation));
+    cursor.insertText(u'\n' + indentation);
+    cursor.endEditBlock();
+}
+
+void indentAt(QTextCursor &cursor)
+{
+    if (!cursor.hasSelection())
+        return cursor.insertText(oneLevelFor(cursor.block().text()).left(kIndentWidth - cursor.positionInBlock() % kIndentWidth));
+    editSelectedLines(cursor, [](QTextCursor &start, const QString &line) {
+        if (!line.isEmpty())
+            start.insertText(oneLevelFor(line));
+    });
+}
+
+void unindentAt(const QTextCursor &cursor)
+{
+    editSelectedLines(cursor, [](QTextCursor &start, const QString &line) {
+        const int length = line.startsWith(u'\t') ? 1 : int(leadingSpace(line).left(kIndentWidth).size());
+        start.setPosition(start.position() + length, QTextCursor::KeepAnchor);
+        start.removeSelectedText();
+    });
+}
+
+bool deleteIndentBefore(QTextCursor &cursor)
+{
+    const QString before = cursor.block().text().left(cursor.positionInBlock());
+    if (cursor.hasSelection() || before.isEmpty() || before != leadingSpace(before))
+        return false;
+    cursor.setPosition(cursor.position() - lastLevelLength(before), QTextCursor::KeepAnchor);
+    cursor.removeSelectedText();
+    return true;
+}
+
+} // namespace retrylab

@@ -1,0 +1,37 @@
+#pragma once
+
+#include "pages/coding/linemark.h"
+
+#include <QPlainTextDocumentLayout>
+
+class QPainter;
+
+namespace retrylab {
+
+struct Colors;
+
+/// Makes room for the labels of marks below their lines, without changing the document, and paints the marks.
+class MarkLayout : public QPlainTextDocumentLayout
+{
+public:
+    using QPlainTextDocumentLayout::QPlainTextDocumentLayout;
+
+    const QList<LineMark> &marks() const { return m_marks; }
+    void setMarks(const QList<LineMark> &marks);
+    /// Labels wrap at this width, and do not scroll horizontally.
+    void setViewWidth(int width);
+
+    QRectF blockBoundingRect(const QTextBlock &block) const override;
+    /// Call it before the text is painted. `top` is the block's position in the view.
+    void paintMarks(QPainter &painter, const QTextBlock &block, qreal top, const Colors &colors) const;
+
+private:
+    QFont labelFont() const;
+    QRectF labelRect(const QTextBlock &block, const LineMark &mark) const;
+    void relayOut();
+
+    QList<LineMark> m_marks;
+    int m_viewWidth = 0;
+};
+
+} // namespace retrylab

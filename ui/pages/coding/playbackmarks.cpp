@@ -1,0 +1,77 @@
+#include "pages/coding/playbackmarks.h"
+
+#include "handlers/report/playback.h"
+
+#include <QCoreApplication>
+#include <QFileInfo>
+
+#include <algorithm>
+#include <array>
+
+namespace retrylab {
+
+namespace {
+
+struct PlaybackMarkText
+{
+    Q_DECLARE_TR_FUNCTIONS(PlaybackMark)
+};
+
+} // namespace
+
+QList<LineMark> playbackMarks(const Playback &playback, int position, const QString &fileName)
+{
+    using Kind = Playback::Event::Kind;
+    const bool isRace = std::ranges::count(playback.events, 1, &Playback::Event::process) > 0;
+    const bool isAtEnd = position == playback.events.size();
+    QList<LineMark> running, faults;
+    const auto mark = [&](QList<LineMark> &marks, const Playback::Event &event, bool isFault, const QString &text) {
+        const QString process = isRace ? PlaybackMarkText::tr("process %1").arg(event.process + 1) : QString();
+        const QString label = process.isEmpty() || text.isEmpty() ? process + text
+                                                                  : PlaybackMarkText::tr("%1: %2").arg(process, text);
+        const LineMark::Kind kind = isFault              ? LineMark::Kind::Fault
+                                    : event.process == 0 ? LineMark::Kind::Current
+                                                         : LineMark::Kind::OtherProcess;
+        const LineMark one{event.source ? event.source->line : 0, kind, isFault ? QStringLiteral("✕ ") + label : label};
+        if (event.source && QFileInfo(event.source->file).fileName() == fileName && !marks.contains(one))
+            marks << one;
+    };
+    std::array<const Playback::Event *, 2> latest{};
+    for (int i = 0; i < position; ++i) {
+        const Playback::Event &event = playback.events[i];
+        if (event.kind == Kind::Request && event.process == 0)
+            latest = {};
+        const bool isFault = event.kind == Kind::Kill || event.kind == Kind::Error;
+        latest[event.process] = isFault ? nullptr : &event;
+        if (isFault)
+            mark(faults, event, true, event.isException ? event.detail : event.label);
+        else if (isAtEnd && event.kind == Kind::Pause)
+            mark(running, event, false, PlaybackMarkText::tr("was paused here"));
+        else if (isAtEnd && event.process == 1 && (playback.changesTables(i) || event.kind == Kind::Wait))
+            mark(running, event, false,
+                 event.kind == Kind::Wait ? PlaybackMarkText::tr("waited here") : PlaybackMarkText::tr("committed here"));
+    }
+    for (int i = 0; i < position && isAtEnd && faults.isEmpty() && running.isEmpty(); ++i) {
+        const Playback::Event &event = playback.events[i];
+        if (event.isWrong)
+            mark(faults, event, true,
+                 event.kind == Kind::Reply   ? PlaybackMarkText::tr("replied %1").arg(event.label)
+                 : playback.changesTables(i) ? PlaybackMarkText::tr("committed the duplicate")
+                                             : QString());
+    }
+    const auto isCommit = [&playback](int i) { return playback.events[i].kind == Kind::Statement && playback.changesTables(i); };
+    const bool isLostInPowerCut = isAtEnd && playback.violation && playback.violation->fault == ProgramFault::Lost &&
+                                  playback.tables.constLast() == playback.tables.constFirst() &&
+                                  std::ranges::count(playback.events, Kind::PowerCut, &Playback::Event::kind) > 0;
+    for (int i = position - 1; i >= 0 && isLostInPowerCut && faults.isEmpty(); --i) {
+        if (isCommit(i))
+            mark(faults, playback.events[i], true, PlaybackMarkText::tr("the power cut undid this commit"));
+    }
+    for (const Playback::Event *event : latest) {
+        if (event && !isAtEnd)
+            mark(running, *event, false, event->kind == Kind::Pause || event->kind == Kind::Wait ? event->label : QString());
+    }
+    return running + faults;
+}
+
+} // namespace retrylab

@@ -1,0 +1,14 @@
+#pragma once
+
+#include "pages/coding/linemark.h"
+
+#include <QList>
+
+namespace retrylab {
+
+struct Playback;
+
+/// The marks in the file with this name after `position` events: where each process is, and where faults have struck.
+QList<LineMark> playbackMarks(const Playback &playback, int position, const QString &fileName);
+
+} // namespace retrylab

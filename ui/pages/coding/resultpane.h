@@ -1,0 +1,58 @@
+#pragma once
+
+#include "handlers/stages/handlertest.h"
+#include "pages/coding/linemark.h"
+#include "session/backgroundtask.h"
+
+#include <QWidget>
+
+#include <memory>
+#include <optional>
+
+class QLabel;
+class QPlainTextEdit;
+class QSlider;
+
+namespace retrylab {
+
+class PlaybackTables;
+class PlaybackTimeline;
+struct Playback;
+
+/// The result of a test as a run to step through: the first failure, or a history that the program survived. Without a run, it
+/// says why the program could not be tested.
+class ResultPane : public QWidget
+{
+    Q_OBJECT
+public:
+    ResultPane();
+
+    /// An empty test clears it. `survived` is shown if nothing failed.
+    void showTest(const std::optional<HandlerTest> &test, const QList<ExecutedStep> &survived = {});
+    bool showsRun() const { return !m_steps.isEmpty(); }
+    /// The marks for the slider's position in the file with this name.
+    QList<LineMark> marksIn(const QString &fileName) const;
+
+Q_SIGNALS:
+    void marksChanged();
+
+protected:
+    void changeEvent(QEvent *event) override;
+
+private:
+    void load(int position);
+    void showPosition();
+
+    QPlainTextEdit *m_text;
+    QWidget *m_run;
+    PlaybackTimeline *m_timeline;
+    QSlider *m_slider;
+    QLabel *m_caption;
+    PlaybackTables *m_tables;
+    std::optional<HandlerTest> m_test;
+    QList<ExecutedStep> m_steps;
+    std::shared_ptr<const Playback> m_playback; ///< Null until the tables have been read.
+    BackgroundTask m_task{QStringLiteral("playback")};
+};
+
+} // namespace retrylab

@@ -1,0 +1,120 @@
+#include "pages/coding/taskview.h"
+
+#include "handlers/stages/stagetext.h"
+#include "widgets/codefont.h"
+#include "widgets/screenreader.h"
+#include "widgets/theme.h"
+
+#include <QEvent>
+#include <QRegularExpression>
+#include <QScrollBar>
+
+#include <utility>
+
+namespace retrylab {
+
+namespace {
+
+/// Text between backticks becomes code.
+QString taskHtml(const QString &text)
+{
+    static const QRegularExpression code(QStringLiteral("`([^`]+)`"));
+    return text.toHtmlEscaped().replace(code, QStringLiteral("<code>\\1</code>"));
+}
+
+QString taskParagraph(const QString &text)
+{
+    return QStringLiteral("<p>%1</p>").arg(taskHtml(text));
+}
+
+} // namespace
+
+TaskView::TaskView()
+{
+    setObjectName(QStringLiteral("codingTask"));
+    setFrameShape(QFrame::NoFrame);
+    setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::TextSelectableByKeyboard);
+}
+
+void TaskView::setStage(std::optional<ProgramStage> stage)
+{
+    m_stage = stage;
+    refresh();
+}
+
+void TaskView::setWarning(const QString &text)
+{
+    if (std::exchange(m_warning, text) != text)
+        refresh();
+}
+
+int TaskView::shownHints() const
+{
+    return m_stage ? m_shownHints.value(*m_stage) : 0;
+}
+
+bool TaskView::hasMoreHints() const
+{
+    return m_stage && shownHints() < stageText(*m_stage).hints.size();
+}
+
+void TaskView::showNextHint()
+{
+    if (!m_stage || !hasMoreHints())
+        return;
+    const int index = m_shownHints[*m_stage]++;
+    const QString hint = stageText(*m_stage).hints.at(index);
+    refresh();
+    verticalScrollBar()->setValue(int(document()->size().height()));
+    announce(*this, hint);
+}
+
+QString TaskView::stageHtml(ProgramStage stage) const
+{
+    const StageText text = stageText(stage);
+    QString html;
+    if (!m_warning.isEmpty())
+        html += QStringLiteral("<p class=warning>%1</p>").arg(m_warning.toHtmlEscaped());
+    for (const QString &paragraph : text.task)
+        html += taskParagraph(paragraph);
+    html += QStringLiteral("<p><b><code>submit(path, scope, rid, payload)</code></b></p><ul>");
+    for (const QString &item : handlerInterfaceText())
+        html += QStringLiteral("<li>%1</li>").arg(taskHtml(item));
+    html += u"</ul>";
+    for (int i = 0; i < shownHints(); ++i) {
+        html += QStringLiteral("<p><b class=hint>%1</b> %2</p>")
+                    .arg(tr("Hint %1 of %2.").arg(i + 1).arg(text.hints.size()), taskHtml(text.hints[i]));
+    }
+    if (!hasMoreHints())
+        html += QStringLiteral("<pre>%1</pre>").arg(text.code.toHtmlEscaped());
+    return html;
+}
+
+void TaskView::refresh()
+{
+    const Colors &colors = colorsOf(palette());
+    document()->setIndentWidth(18);
+    document()->setDefaultStyleSheet(
+        QStringLiteral(
+            "code, pre { font-family: '%1' } pre { background: %2; white-space: pre-wrap } li { margin-bottom: 3px }"
+            "code { background: %2 } .hint { color: %3 } .warning { color: %4; font-weight: bold; white-space: pre-wrap }")
+            .arg(codeFont().families().constFirst(), colors.window.name(), colors.transaction.name(), colors.warn.name()));
+    setAccessibleName(tr("Task"));
+    if (m_stage)
+        return setHtml(stageHtml(*m_stage));
+    setHtml(
+        taskParagraph(tr("Enter the command that starts your program, in any language. It is invoked as `COMMAND FILE SCOPE RID "
+                         "PAYLOAD`, once for each request.")) +
+        taskParagraph(tr("It must use `FILE`, a new SQLite database with the tables `jobs` and `requests`, and print `NEW n`, "
+                         "`REPLAY n` or `PAYLOAD_CONFLICT`.")) +
+        QStringLiteral("<pre>%1</pre>").arg(handlerSchema().toHtmlEscaped()));
+}
+
+void TaskView::changeEvent(QEvent *event)
+{
+    QTextBrowser::changeEvent(event);
+    if (event->type() == QEvent::LanguageChange || event->type() == QEvent::PaletteChange)
+        refresh();
+}
+
+} // namespace retrylab

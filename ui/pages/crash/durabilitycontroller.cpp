@@ -1,0 +1,104 @@
+#include "pages/crash/durabilitycontroller.h"
+
+#include "model/history/runfacts.h"
+#include "pages/crash/state/experimentmodel.h"
+#include "pages/crash/state/playbackmodel.h"
+#include "pages/crash/state/predictioncontroller.h"
+#include "session/labsession.h"
+#include "simulation/engine/replayer.h"
+#include "views/durability/cutoutcomelist.h"
+#include "views/durability/layersview.h"
+#include "views/durability/levelgridview.h"
+
+#include <algorithm>
+
+namespace retrylab {
+
+DurabilityController::DurabilityController(LabSession &session, ExperimentModel &settings, PlaybackModel &playback,
+                                           const PredictionController &predictions, const LabPanels &panels)
+    : m_session(session), m_settings(settings), m_playback(playback), m_predictions(predictions), m_panels(panels),
+      m_levels(session.workerProgram())
+{
+    m_layersTimer.setInterval(250); // As for the timeline: labels that change more often cannot be read.
+    m_layersTimer.callOnTimeout(this, [this] { showLayers(m_playback.moment()); });
+    connect(&playback, &PlaybackModel::momentChanged, this, &DurabilityController::showMoment);
+    connect(panels.outcomes, &CutOutcomeList::picked, this, &DurabilityController::runOutcome);
+    connect(&m_levels, &LevelController::failed, this, &DurabilityController::failed);
+
+    connect(&m_levels, &LevelController::fixChanged, this, &DurabilityController::fixChanged);
+
+    connect(&playback, &PlaybackModel::subjectChanged, this, &DurabilityController::updateGrid);
+    connect(&settings, &ExperimentModel::changed, this, &DurabilityController::updateGrid);
+    connect(&m_levels, &LevelController::gridChanged, panels.grid, &LevelGridView::setGrid);
+    connect(&m_levels, &LevelController::gridChanged, this, &DurabilityController::gridChanged);
+    connect(panels.grid, &LevelGridView::picked, this, [this](Experiment experiment) {
+        experiment.countedClock = experiment.clients > 1; // In real time, they could interleave differently from the cell's run.
+        if (!experiment.fault.cutsPower())
+            experiment.file.synchronous = m_settings.current().file.synchronous;
+        Q_EMIT gridCaseWanted(experiment);
+    });
+}
+
+std::optional<LevelGrid> DurabilityController::shownGrid() const
+{
+    const LevelGrid &grid = m_levels.grid();
+    const bool isShown = m_playback.subject() == PageSubject::Grid;
+    return isShown && !grid.rows.isEmpty() && grid.isComplete() ? std::optional(grid) : std::nullopt;
+}
+
+void DurabilityController::showMoment(const Moment &moment)
+{
+    const bool isFlowing = moment.experiment().isTraffic() && m_session.state() == LabSession::State::Running;
+    if (!m_playback.isLive() || !m_playback.isAtEnd() || !(isFlowing || m_playback.timeline().isBeingWritten()))
+        showLayers(moment);
+    else if (!m_layersTimer.isActive())
+        m_layersTimer.start();
+    const PageSubject subject = m_playback.subject();
+    const bool hidesResult = subject == PageSubject::Sweep || subject == PageSubject::Grid ||
+                             m_predictions.awaitsTablePrediction(moment);
+    const Moment nothing;
+    m_panels.outcomes->setMoment(hidesResult ? nothing : moment);
+    m_levels.setMoment(hidesResult ? nothing : moment);
+}
+
+void DurabilityController::showLayers(const Moment &moment)
+{
+    m_layersTimer.stop();
+    if (!m_panels.layers->parentWidget()->isHidden())
+        m_panels.layers->setLayers(storageLayersAt(m_playback.timeline(), m_playback.position(), moment));
+}
+
+void DurabilityController::updateGrid()
+{
+    m_levels.setGridWanted(m_playback.subject() == PageSubject::Grid ? std::optional(m_settings.current()) : std::nullopt);
+}
+
+/// Repeats the shown run, including anything that the user did before the cut, and continues from another outcome.
+void DurabilityController::runOutcome(int outcome)
+{
+    Recording run = m_playback.recording(m_session.file());
+    run.experiment.cutOutcome = outcome;
+    const auto restart = std::ranges::find_if(run.events, [](const Event &event) { return event.cut.has_value(); });
+    const qsizetype before = restart - run.events.begin();
+    Q_EMIT aboutToRepeat();
+    if (Replayer::problemOf(run, before).isEmpty())
+        m_session.resume(run, before, [](Run &resumed) { resumed.setPace(Run::Unlimited); });
+    else
+        m_session.start(experimentToRepeat(run), Run::Unlimited);
+}
+
+void DurabilityController::runFix()
+{
+    const std::optional<Experiment> fix = m_levels.fix();
+    if (!fix)
+        return;
+    m_settings.edit([&fix](Experiment &experiment) {
+        const bool emptiesFirst = experiment.emptyFirst;
+        experiment = *fix;
+        experiment.emptyFirst = emptiesFirst;
+        experiment.countedClock = !experiment.schedule.isEmpty();
+    });
+    Q_EMIT runWanted();
+}
+
+} // namespace retrylab

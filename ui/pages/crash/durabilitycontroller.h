@@ -1,0 +1,59 @@
+#pragma once
+
+#include "pages/crash/lablayout.h"
+#include "pages/crash/levelcontroller.h"
+
+#include <QTimer>
+
+namespace retrylab {
+
+class ExperimentModel;
+class LabSession;
+class PlaybackModel;
+class PredictionController;
+
+/// Connects the lab page's panels about durability: the storage layers, the outcomes of a power cut and the level
+/// grid.
+class DurabilityController : public QObject
+{
+    Q_OBJECT
+public:
+    /// All arguments must outlive it.
+    DurabilityController(LabSession &session, ExperimentModel &settings, PlaybackModel &playback,
+                         const PredictionController &predictions, const LabPanels &panels);
+
+    /// Empty or incomplete while its runs are in progress.
+    const LevelGrid &grid() const { return m_levels.grid(); }
+    /// The grid, if it is shown and complete.
+    std::optional<LevelGrid> shownGrid() const;
+    const LevelController &levels() const { return m_levels; }
+    /// Repeats the run at the level that prevents its failure, if one has been found.
+    void runFix();
+
+Q_SIGNALS:
+    void gridChanged();
+    void fixChanged();
+    /// The run that is shown is about to be repeated as the live run.
+    void aboutToRepeat();
+    /// Asks to run the current settings.
+    void runWanted();
+    /// Asks to borrow and run this experiment.
+    void gridCaseWanted(const retrylab::Experiment &experiment);
+    void failed(const retrylab::Error &error);
+
+private:
+    void showMoment(const Moment &moment);
+    void showLayers(const Moment &moment);
+    void updateGrid();
+    void runOutcome(int outcome);
+
+    LabSession &m_session;
+    ExperimentModel &m_settings;
+    PlaybackModel &m_playback;
+    const PredictionController &m_predictions;
+    LabPanels m_panels;
+    LevelController m_levels;
+    QTimer m_layersTimer; ///< Limits updates during traffic, and while another program keeps writing.
+};
+
+} // namespace retrylab

@@ -1,0 +1,272 @@
+#include "pages/crash/lablayout.h"
+
+#include "pages/crash/paneltoggles.h"
+#include "pages/crash/presentation/captionbar.h"
+#include "pages/crash/raildeck.h"
+#include "pages/crash/settings/choicebar.h"
+#include "pages/crash/settings/settingsdrawer.h"
+#include "pages/crash/tablecolumn.h"
+#include "pages/crash/timelinepanel.h"
+#include "views/code/codepanel.h"
+#include "views/durability/cutoutcomelist.h"
+#include "views/durability/layersview.h"
+#include "views/durability/levelgridview.h"
+#include "views/explanation/headlinebar.h"
+#include "views/explanation/whypanel.h"
+#include "views/steps/fileopstrip.h"
+#include "views/tables/matrixpanel.h"
+#include "widgets/card.h"
+
+#include <QBoxLayout>
+#include <QDataStream>
+#include <QEvent>
+#include <QIODevice>
+#include <QScrollArea>
+#include <QSplitter>
+
+#include <algorithm>
+#include <utility>
+
+namespace retrylab {
+
+namespace {
+
+// In line heights.
+constexpr int kSidebarWidth = 15, kMinCentreWidth = 28, kStepDiagramWidth = 36;
+constexpr qreal kMaxStepDiagramScale = 1.5;
+
+QVBoxLayout *makeColumnLayout(QWidget &column)
+{
+    auto *layout = new QVBoxLayout(&column);
+    layout->setContentsMargins(0, 0, 0, 0);
+    layout->setSpacing(kPageSpacing);
+    return layout;
+}
+
+/// The lecture and the other settings share it, so that opening both takes no more width than opening one.
+class Sidebar : public QWidget
+{
+public:
+    Sidebar()
+    {
+        setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Preferred);
+        makeColumnLayout(*this);
+    }
+    QSize sizeHint() const override { return {kSidebarWidth * fontMetrics().height(), 0}; }
+    bool hasHeightForWidth() const override { return false; }
+};
+
+} // namespace
+
+LabLayout::LabLayout(QWidget &page, const LabPanels &panels, PanelToggles &toggles)
+    : m_panels(panels), m_toggles(toggles), m_outer(makePageLayout(page)), m_body(new QHBoxLayout), m_sidebar(new Sidebar),
+      m_columns(new QSplitter(Qt::Horizontal))
+{
+    m_outer->addWidget(panels.headline);
+    m_outer->addWidget(panels.choices);
+    m_outer->addLayout(m_body, 1);
+    m_body->addWidget(m_sidebar);
+    m_body->addWidget(m_columns, 1);
+    m_sidebar->layout()->addWidget(panels.drawer);
+    m_columns->addWidget(makeCentre());
+    m_columns->addWidget(panels.tables);
+    m_columns->setChildrenCollapsible(false);
+    m_columns->installEventFilter(this);
+    panels.tables->addLayers(panels.layers);
+
+    connect(m_columns, &QSplitter::splitterMoved, this,
+            [this] { m_chosenShare = double(m_panels.tables->width()) / m_columns->width(); });
+    connect(panels.tables, &TableColumn::wantedWidthChanged, this, &LabLayout::fitColumns);
+    connect(panels.choices, &ChoiceBar::moreToggled, this, &LabLayout::updateVisibility);
+    connect(&toggles, &PanelToggles::changed, this, &LabLayout::updateVisibility);
+    LabLayout::updateVisibility();
+}
+
+QWidget *LabLayout::makeCentre()
+{
+    m_railCard = new Card({m_panels.rails, m_panels.fileOps});
+    auto *grid = new QScrollArea;
+    grid->setWidget(m_panels.grid);
+    grid->setWidgetResizable(true);
+    grid->setFrameShape(QFrame::NoFrame);
+    grid->setFocusPolicy(Qt::NoFocus);
+    m_gridArea = grid;
+
+    m_happened = new QWidget;
+    QVBoxLayout *happened = makeColumnLayout(*m_happened);
+    happened->addWidget(m_panels.timeline, 5);
+    happened->addWidget(m_panels.outcomes);
+    happened->addWidget(m_panels.why, 4);
+    happened->addWidget(m_panels.code, 5);
+    happened->addWidget(m_panels.matrix, 8);
+
+    auto *centre = new QWidget;
+    QVBoxLayout *layout = makeColumnLayout(*centre);
+    layout->addWidget(m_railCard);
+    layout->addWidget(m_happened, 1);
+    layout->addWidget(grid, 1);
+    layout->addStretch(); // Takes the room only if both are hidden.
+    return centre;
+}
+
+bool LabLayout::eventFilter(QObject *watched, QEvent *event)
+{
+    if (event->type() == QEvent::Resize || event->type() == QEvent::FontChange) {
+        fitColumns();
+        fitStepDiagram();
+    }
+    return QObject::eventFilter(watched, event);
+}
+
+void LabLayout::fitColumns()
+{
+    const int total = m_columns->width() - m_columns->handleWidth();
+    const int most = std::max(total / 2, total - kMinCentreWidth * m_columns->fontMetrics().height());
+    const int tables = m_chosenShare ? qRound(*m_chosenShare * m_columns->width())
+                                     : std::min(most, m_panels.tables->wantedWidth(total));
+    m_columns->setSizes({total - tables, tables});
+}
+
+/// With a lecture's question, the diagram is all that the page shows, so it grows with the width.
+void LabLayout::fitStepDiagram()
+{
+    QFont font;
+    if (m_lectureView == View::Question) {
+        const qreal room = qreal(m_columns->width()) / (kStepDiagramWidth * m_columns->fontMetrics().height());
+        font.setPixelSize(qRound(m_columns->fontInfo().pixelSize() * std::clamp(room, 1.0, kMaxStepDiagramScale)));
+    }
+    m_panels.rails->setFont(font);
+}
+
+void LabLayout::setPresenting(bool presenting)
+{
+    m_isPresenting = presenting;
+    updateVisibility();
+}
+
+void LabLayout::setLectureView(View view, const std::optional<SlideOptions> &options)
+{
+    if (view == m_lectureView && options == m_slideOptions)
+        return;
+    m_lectureView = view;
+    m_slideOptions = options;
+    fitStepDiagram();
+    m_panels.rails->setButtonShown(view == View::None);
+    m_panels.timeline->setControlsShown(view == View::None);
+    updateVisibility();
+}
+
+void LabLayout::setGridShown(bool shown)
+{
+    if (std::exchange(m_showsGrid, shown) != shown)
+        updateVisibility();
+}
+
+void LabLayout::addRunList(QWidget *list)
+{
+    m_runList = list;
+    static_cast<QVBoxLayout *>(m_sidebar->layout())->insertWidget(0, list);
+}
+
+void LabLayout::addCaption(CaptionBar *caption)
+{
+    m_caption = caption;
+    connect(caption, &CaptionBar::gridToggled, this, &LabLayout::gridToggled);
+    m_outer->insertWidget(m_outer->indexOf(m_panels.choices) + 1, caption);
+    updateVisibility();
+}
+
+void LabLayout::setRunListOpen(bool open)
+{
+    m_isRunListOpen = open;
+    updateVisibility();
+}
+
+void LabLayout::addTextSlide(QWidget *slide)
+{
+    m_textSlide = slide;
+    m_body->addWidget(slide, 1);
+    updateVisibility();
+}
+
+void LabLayout::addFullPageView(QWidget *view)
+{
+    m_fullPageView = view;
+    m_body->addWidget(view, 1);
+}
+
+void LabLayout::updateVisibility()
+{
+    const bool showsPanels = !m_fullPageView || m_fullPageView->isHidden();
+    for (QWidget *part : std::initializer_list<QWidget *>{m_panels.headline, m_panels.choices, m_columns})
+        part->setVisible(showsPanels && m_lectureView != View::Text);
+    if (m_textSlide)
+        m_textSlide->setVisible(showsPanels && m_lectureView == View::Text);
+
+    const bool showsMore = m_panels.choices->isMoreShown() && !m_isPresenting;
+    m_panels.drawer->setOpen(showsMore);
+    if (m_runList)
+        m_runList->setVisible(m_isRunListOpen);
+    m_sidebar->setVisible(showsPanels && !m_isPresenting && (showsMore || m_isRunListOpen));
+
+    const auto isOpen = [this](PanelToggles::Panel panel) { return !m_isPresenting && m_toggles.isOpen(panel); };
+    m_panels.why->setOpen(isOpen(PanelToggles::Explanation));
+    m_panels.code->setVisible(isOpen(PanelToggles::Code));
+    m_panels.matrix->setVisible(isOpen(PanelToggles::Outcomes));
+    m_panels.fileOps->setVisible(isOpen(PanelToggles::Details) && !m_showsGrid);
+    const bool showsStorage = m_toggles.isOpen(PanelToggles::Storage);
+    const SlideOptions shown = m_lectureView == View::Run ? m_slideOptions.value_or(SlideOptions()) : SlideOptions();
+    m_panels.tables->setTablesShown(shown.showsTables);
+    m_panels.tables->setExtras(showsStorage, isOpen(PanelToggles::Details));
+    m_panels.choices->setJournalShown(showsStorage || m_showsGrid || m_lectureView != View::None);
+
+    m_railCard->setVisible(m_lectureView != View::Run);
+    m_happened->setVisible(!m_showsGrid && m_lectureView != View::Question);
+    m_gridArea->setVisible(m_showsGrid);
+    const bool showsColumn = m_lectureView != View::Question && (shown.showsTables || showsStorage);
+    m_panels.tables->setVisible(!m_showsGrid && showsColumn);
+    m_columns->widget(0)->setVisible(shown.showsTimeline || m_showsGrid || !showsColumn);
+    if (m_caption) // A lecture hides the button beside the step diagram.
+        m_caption->setGridButton(m_lectureView != View::None && (m_showsGrid || (showsStorage && m_lectureView == View::Run)),
+                                 m_showsGrid);
+}
+
+/// The three empty arrays and the 0 stand for values that earlier versions used.
+QByteArray LabLayout::save() const
+{
+    QByteArray bytes;
+    QDataStream out(&bytes, QIODevice::WriteOnly);
+    out << QByteArray() << QByteArray() << QByteArray();
+    out << m_panels.choices->isMoreShown() << m_toggles.isOpen(PanelToggles::Outcomes) << m_toggles.isOpen(PanelToggles::Details);
+    out << 0 << m_toggles.isOpen(PanelToggles::Code) << codeLanguageId(m_panels.code->language());
+    out << m_toggles.isOpen(PanelToggles::Explanation) << m_toggles.isStorageOpenByChoice() << m_chosenShare.value_or(0);
+    return bytes;
+}
+
+/// Earlier versions saved fewer values, and reading past the end gives false or 0. So add new ones at the end.
+void LabLayout::restore(const QByteArray &state)
+{
+    QDataStream in(state);
+    QByteArray unusedSizes;
+    bool more = false, outcomes = false, details = false, code = false, explanation = false, storage = false;
+    int unusedTextHeight = 0;
+    QString language;
+    double share = 0;
+    in >> unusedSizes >> unusedSizes >> unusedSizes >> more >> outcomes >> details;
+    if (in.status() != QDataStream::Ok)
+        return;
+    in >> unusedTextHeight >> code >> language >> explanation >> storage >> share;
+    m_panels.choices->setMoreShown(more);
+    m_panels.code->setLanguage(codeLanguageFromId(language).value_or(CodeLanguage::Python));
+    m_toggles.setOpen(PanelToggles::Outcomes, outcomes);
+    m_toggles.setOpen(PanelToggles::Code, code);
+    m_toggles.setOpen(PanelToggles::Explanation, explanation);
+    m_toggles.setOpen(PanelToggles::Details, details);
+    if (storage)
+        m_toggles.openStorage();
+    m_chosenShare = share > 0 && share < 1 ? std::optional(share) : std::nullopt;
+    updateVisibility();
+    fitColumns();
+}
+
+} // namespace retrylab

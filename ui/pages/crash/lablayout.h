@@ -1,0 +1,106 @@
+#pragma once
+
+#include "pages/crash/presentation/lecturestage.h"
+#include "widgets/lazypanel.h"
+
+#include <QObject>
+
+#include <optional>
+
+class QHBoxLayout;
+class QSplitter;
+
+namespace retrylab {
+
+class ChoiceBar;
+class CodePanel;
+class CutOutcomeList;
+class FileOpStrip;
+class HeadlineBar;
+class LayersView;
+class LevelGridView;
+class MatrixPanel;
+class PanelToggles;
+class RailDeck;
+class SettingsDrawer;
+class TableColumn;
+class TimelinePanel;
+class WhyPanel;
+
+/// The panels of the lab page.
+struct LabPanels
+{
+    HeadlineBar *headline;
+    ChoiceBar *choices;
+    SettingsDrawer *drawer;
+    RailDeck *rails;
+    FileOpStrip *fileOps;
+    TimelinePanel *timeline;
+    LevelGridView *grid;
+    TableColumn *tables;
+    LayersView *layers;
+    CutOutcomeList *outcomes;
+    MatrixPanel *matrix;
+    CodePanel *code;
+    LazyPanel<WhyPanel> *why;
+};
+
+/// Arranges the panels of the lab page, decides which are visible, and saves that between sessions. It knows nothing about runs.
+///
+///   result
+///   set-up
+///   lecture, More | steps             | tables
+///                 | what happened     | storage layers
+///                 | explanation, code | files
+class LabLayout : public QObject, public LectureStage
+{
+    Q_OBJECT
+public:
+    /// Makes the panels children of `page`.
+    LabLayout(QWidget &page, const LabPanels &panels, PanelToggles &toggles);
+
+    void setPresenting(bool presenting);
+    /// The level grid replaces every panel that is about a single run.
+    void setGridShown(bool shown);
+
+    void setLectureView(View view, const std::optional<SlideOptions> &options) override;
+    void addRunList(QWidget *list) override;
+    void setRunListOpen(bool open) override;
+    void addCaption(CaptionBar *caption) override;
+    void addTextSlide(QWidget *slide) override;
+    void addFullPageView(QWidget *view) override;
+    void updateVisibility() override;
+
+    QByteArray save() const;
+    void restore(const QByteArray &state);
+
+Q_SIGNALS:
+    /// The button in a lecture's caption was clicked.
+    void gridToggled(bool shown);
+
+protected:
+    bool eventFilter(QObject *watched, QEvent *event) override;
+
+private:
+    QWidget *makeCentre();
+    void fitColumns();
+    void fitStepDiagram();
+
+    LabPanels m_panels;
+    PanelToggles &m_toggles;
+    QVBoxLayout *m_outer;
+    QHBoxLayout *m_body; ///< Everything below the set-up.
+    QWidget *m_sidebar;
+    QSplitter *m_columns;
+    CaptionBar *m_caption = nullptr;
+    QWidget *m_railCard = nullptr, *m_gridArea = nullptr, *m_happened = nullptr;
+    QWidget *m_runList = nullptr, *m_fullPageView = nullptr, *m_textSlide = nullptr;
+    std::optional<double> m_chosenShare; ///< The tables' share of the width, once the user has dragged the divider.
+    View m_lectureView = View::None;
+    std::optional<SlideOptions> m_slideOptions;
+    bool m_isPresenting = false;
+    bool m_showsGrid = false;
+    bool m_isRunListOpen = false;
+};
+
+} // namespace retrylab

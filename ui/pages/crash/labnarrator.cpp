@@ -1,0 +1,135 @@
+#include "pages/crash/labnarrator.h"
+
+#include "pages/crash/caserunner.h"
+#include "pages/crash/durabilitycontroller.h"
+#include "pages/crash/state/experimentmodel.h"
+#include "pages/crash/state/playbackmodel.h"
+#include "pages/crash/state/predictioncontroller.h"
+#include "pages/crash/state/settingstracker.h"
+#include "views/durability/levelgridheadline.h"
+#include "views/explanation/headlinebar.h"
+#include "views/explanation/whypanel.h"
+
+namespace retrylab {
+
+LabNarrator::LabNarrator(const LabSession &session, const ExperimentModel &experiment, const SettingsTracker &tracker,
+                         PlaybackModel &playback, const PredictionController &predictions, CaseRunner &cases,
+                         const DurabilityController &durability, HeadlineBar &headline, LazyPanel<WhyPanel> &why)
+    : m_session(session), m_experiment(experiment), m_tracker(tracker), m_playback(playback), m_predictions(predictions),
+      m_cases(cases), m_durability(durability), m_headline(headline), m_why(why)
+{
+}
+
+void LabNarrator::subscribe()
+{
+    connect(&m_playback, &PlaybackModel::momentChanged, this, [this](const Moment &moment) {
+        showExplanation(moment);
+        showHeadline(moment);
+    });
+    connect(&m_session, &LabSession::casesEnded, this, [this] { showExplanation(m_playback.moment()); });
+    connect(&m_playback, &PlaybackModel::requestSelected, this, [this] { showExplanation(m_playback.moment()); });
+    connect(&m_durability, &DurabilityController::gridChanged, this, [this] {
+        if (m_playback.subject() == PageSubject::Grid)
+            showHeadline(m_playback.moment());
+    });
+    connect(&m_experiment, &ExperimentModel::changed, this, [this] { showHeadline(m_playback.moment()); });
+    connect(&m_experiment, &ExperimentModel::edited, this, [this] {
+        if (const Moment &latest = m_playback.timeline().latest(); latest.clients().isEmpty()) // A run keeps its explanation.
+            showExplanation(latest);
+    });
+}
+
+Headline LabNarrator::headlineFor(const Moment &moment) const
+{
+    switch (m_playback.subject()) {
+    case PageSubject::Sweep: return headlineOf(m_cases.fates());
+    case PageSubject::Grid:
+        if (const QString problem = m_experiment.current().problem(); !problem.isEmpty())
+            return {Headline::Kind::Ask, tr("These settings cannot be run."), problem};
+        return headlineOf(m_durability.grid());
+    case PageSubject::LiveRun:
+    case PageSubject::Recording: break;
+    }
+    return runHeadline(moment);
+}
+
+Headline LabNarrator::runHeadline(const Moment &moment) const
+{
+    using Kind = Headline::Kind;
+    Headline headline = headlineAt(m_playback.timeline(), m_playback.position(), moment);
+    const Kind kind = headline.kind;
+    if (kind == Kind::Verdict && m_predictions.awaitsTablePrediction(moment))
+        return {Kind::Ask, tr("What will happen?"), tr("Click the “?” next to this kill point to make a prediction.")};
+    const bool hasPendingSettings = m_tracker.differFromShownRun();
+    if (hasPendingSettings && m_playback.isAtEnd() && moment.hasEnded()) {
+        const bool isRepaired = headline.verdict && headline.verdict->qualifier == Qualifier::Repaired;
+        return {Kind::Ask, tr("The settings have changed. Run again."),
+                tr("Last run: %1").arg(isRepaired ? headline.whole() : headline.text)};
+    }
+
+    if (kind == Kind::Ask && m_playback.isOfRun() &&
+        (m_playback.source() == PlaybackModel::Source::Saved || m_playback.isPresenting()))
+        headline.text = tr("What will happen?"); // The usual opening assumes that a reply will be lost.
+
+    const bool awaitsUser = kind == Kind::Ask || kind == Kind::MessageLost || kind == Kind::Doubled || kind == Kind::HeldBack;
+    if (kind == Kind::PowerCut && !moment.cut())
+        return headline; // Its second line explains why the tables still have their rows.
+    if (!m_playback.isAtEnd())
+        headline.detail = hasPendingSettings ? tr("Viewing an earlier point. The changed settings apply to the next run.")
+                                             : tr("Viewing an earlier point in the run.");
+    else if (hasPendingSettings)
+        headline.detail = tr("The changed settings apply to the next run, not to this one.");
+    else if (awaitsUser && m_playback.isLive() && m_session.state() == LabSession::State::Paused)
+        headline.detail = m_playback.isPresenting() ? tr("Press Page Down to continue.")
+                                                    : tr("Paused. Click Step to advance one step, or Resume to continue.");
+    else if (kind == Kind::Ask && m_playback.source() == PlaybackModel::Source::Saved)
+        headline.detail = m_playback.isPresenting() ? tr("Press Page Down to continue.") : QString();
+    else if (const Prediction *prediction = kind == Kind::Verdict ? m_predictions.predictionFor(moment) : nullptr)
+        headline.detail.prepend(prediction->beside(moment));
+    return headline;
+}
+
+void LabNarrator::showHeadline(const Moment &moment)
+{
+    if (const auto question = m_predictions.visibleQuestion())
+        return m_headline.ask(*question);
+    const Headline headline = headlineFor(moment);
+    const bool isFinal = m_playback.isAtEnd() && headline.kind == Headline::Kind::Verdict;
+    const Prediction *prediction = isFinal ? m_predictions.predictionFor(moment) : nullptr;
+    const bool isCase = m_playback.source() == PlaybackModel::Source::Case && m_playback.subject() == PageSubject::Recording;
+    m_headline.setSpokenContext(isCase ? tr("Kill point %1:").arg(m_playback.shownCase().label()) : QString());
+    m_headline.showHeadline(headline, prediction ? prediction->votes(moment) : QString());
+}
+
+void LabNarrator::showExplanation(const Moment &moment)
+{
+    WhyPanel *panel = m_why.openPanel();
+    if (!panel)
+        return;
+    const auto showHint = [panel](const QString &title, const QString &text) { panel->show({title, {text}, {}}); };
+    const int client = m_playback.selectedClient();
+    if (m_predictions.awaitsTablePrediction(moment))
+        showHint(tr("What will happen?"),
+                 tr("Click the “?” next to this kill point and make a prediction to see the explanation."));
+    else if (moment.clients().isEmpty() && m_cases.outcomes().size() == m_cases.cases().size())
+        showHint(tr("All cases have been run"), tr("Click a marker between two steps to see that run and its explanation."));
+    else if (m_playback.selectedRequest() >= 0)
+        panel->show(explainTraffic(moment, m_playback.selectedRequest()));
+    else {
+        const int chosen = moment.hasEnded() && moment.clients().size() > 1 ? client : -1;
+        Why why = explain(moment, chosen);
+        if (chosen < 0) // The headline has the verdict of the whole run.
+            why.verdict.reset();
+        panel->show(why);
+    }
+}
+
+void LabNarrator::selectClient(int client)
+{
+    if (client == m_playback.selectedClient())
+        return;
+    m_playback.setSelectedClient(client);
+    showExplanation(m_playback.moment());
+}
+
+} // namespace retrylab

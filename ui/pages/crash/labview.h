@@ -1,0 +1,140 @@
+#pragma once
+
+#include "pages/crash/caserunner.h"
+#include "pages/crash/durabilitycontroller.h"
+#include "pages/crash/lablayout.h"
+#include "pages/crash/labnarrator.h"
+#include "pages/crash/nextstep.h"
+#include "pages/crash/paneltoggles.h"
+#include "pages/crash/presentation/lecturecontroller.h"
+#include "pages/crash/presentation/presenter.h"
+#include "pages/crash/presentation/scenariocontroller.h"
+#include "pages/crash/state/experimentmodel.h"
+#include "pages/crash/state/playbackmodel.h"
+#include "pages/crash/state/predictioncontroller.h"
+#include "pages/crash/state/settingstracker.h"
+#include "pages/crash/trafficcontroller.h"
+#include "session/labsession.h"
+#include "session/pageview.h"
+
+#include <functional>
+
+namespace retrylab {
+
+/// The page "Crash and retry". It connects the panels to the objects that hold the page's state, and has none of its own:
+///
+///   ExperimentModel       the settings for the next run
+///   PlaybackModel         the subject of the page, the run that is shown, and the position in it
+///   SettingsTracker       whether the settings still match that run
+///   PredictionController  the question after a crash, and the answer
+///   CaseRunner            the outcome at each kill point
+///   DurabilityController  the storage layers, power-cut outcomes and synchronous levels
+///   TrafficController     the scoreboard, and restarting traffic with new settings
+///   ScenarioController    the chosen scenario
+///   LectureController     saved runs, their captions and their comparison
+///   Presenter             moving through a run or a lecture
+///   NextStepController    what the headline suggests after a result
+///   PanelToggles          which optional panels are open
+///   LabLayout             where the panels are
+///
+/// To add a panel, put it in LabPanels, place it in LabLayout, and connect it to ExperimentModel::changed() or
+/// PlaybackModel::momentChanged(). A control changes the settings with ExperimentModel::edit().
+class LabView : public PageView
+{
+    Q_OBJECT
+public:
+    explicit LabView(LabSession &session, QWidget *parent = nullptr);
+
+    ExperimentModel &settings() { return m_settings; }
+    const Experiment &experiment() const { return m_settings.current(); }
+    /// The settings, as a run starts with them.
+    Experiment experimentToRun() const;
+    void setExperiment(const Experiment &experiment) { m_settings.set(experiment); }
+    /// Shows the live run, then calls ExperimentModel::borrow().
+    void borrow(const Experiment &experiment, const ExperimentModel::Origin &origin);
+    /// Why the experiment cannot be run. Empty if it can.
+    QString problem() const;
+    /// Opens the dialog "Which design should I use?".
+    void showDesignGuide();
+
+    /// Shows the live run and follows its newest event.
+    void showLive() { m_playback.showLive(); }
+    PageSubject subject() const { return showsTwoRuns() ? PageSubject::Recording : m_playback.subject(); }
+    bool showsTwoRuns() const { return m_lecture.comparison() != nullptr; }
+    const PlaybackModel &playback() const { return m_playback; }
+    LectureController &lecture() { return m_lecture; }
+    Presenter &presenter() { return m_presenter; }
+
+    /// Whether a run pauses after a crash and asks for a prediction.
+    void setAsks(bool asks);
+    /// Whether the outcome table hides each result until it has been predicted.
+    void setHidesOutcomes(bool hides);
+    void setPresenting(bool presenting);
+    /// Whether messages and rows move with short transitions.
+    void setAnimated(bool animated);
+    /// For the View menu.
+    QList<QAction *> panelActions() const { return m_toggles.actions(); }
+    /// For the Run menu.
+    QList<QAction *> runActions() const;
+    QByteArray saveLayout() const { return m_layout.save(); }
+    void restoreLayout(const QByteArray &state) { m_layout.restore(state); }
+
+    QList<Recording> runs() const override;
+    FigureContent figureContent() const override;
+    QList<std::pair<QString, Sheet>> sheets() const override;
+
+Q_SIGNALS:
+    void subjectChanged();
+    void lessonsWanted();
+    void chapterWanted();
+    /// Asks the window to borrow and run this experiment.
+    void caseWanted(const retrylab::Experiment &experiment, const retrylab::ExperimentModel::Origin &origin);
+    /// Asks the window to run the current settings.
+    void runWanted();
+    /// The question after a crash is closed, so the live run may continue.
+    void continueWanted();
+
+protected:
+    void resizeEvent(QResizeEvent *event) override;
+    void changeEvent(QEvent *event) override;
+
+private:
+    void connectSettings();
+    void connectPlayback();
+    void connectSession();
+    void connectRunControls();
+    void connectCases();
+    void connectPanels();
+    void updateStorageToggle();
+    void compareWith(const std::optional<Design> &other);
+    void updateSubject();
+    void showSweep();
+    void goLiveWithShownSettings();
+    void updateRails(const Moment &moment, int activeWorker);
+    void coverResults();
+    void updateHeading();
+    void updateRaceBar();
+    void updateDeliveryBar(const Moment &moment);
+    void resumeHere(const std::function<void(Run &)> &messageAction = {});
+    void actOnMessage(const std::function<void(Run &)> &action);
+    void retranslate();
+
+    LabSession &m_session;
+    ExperimentModel m_settings;
+    PlaybackModel m_playback;
+    SettingsTracker m_tracker;
+    PredictionController m_predictions;
+    PanelToggles m_toggles;
+    LabPanels m_panels;
+    LabLayout m_layout;
+    CaseRunner m_cases;
+    DurabilityController m_durability;
+    TrafficController m_traffic;
+    LabNarrator m_narrator;
+    NextStepController m_nextStep;
+    ScenarioController m_scenarios;
+    LectureController m_lecture;
+    Presenter m_presenter;
+};
+
+} // namespace retrylab

@@ -1,0 +1,96 @@
+#include "pages/crash/levelcontroller.h"
+
+#include <algorithm>
+
+namespace retrylab {
+
+namespace {
+
+/// The experiment that repeats the run's power cut, if the outcome that it shows is bad and a kill point can describe it.
+std::optional<Experiment> harmedExperiment(const Moment &end)
+{
+    const QList<CutOutcome> outcomes = cutOutcomesOf(end);
+    const auto &kill = end.kill();
+    if (outcomes.isEmpty() || !kill || !kill->powerCut || kill->tryNo != 1 || end.experiment().isTraffic() ||
+        end.experiment().target() != FaultTarget() ||
+        !isBad(outcomes[end.cut()->shown].result.verdict.value_or(Verdict::Nothing)))
+        return std::nullopt;
+    Experiment experiment = killedWhere(end.experiment(), kill->step, kill->op, kill->relay);
+    experiment.cutOutcome = 0;
+    experiment.madeFor.clear();
+    return experiment;
+}
+
+} // namespace
+
+LevelController::LevelController(const QString &workerProgram)
+    : m_gridRunner(workerProgram, [this](const Error &error) { Q_EMIT failed(error); }),
+      m_fixRunner(workerProgram, [this](const Error &error) { Q_EMIT failed(error); })
+{
+}
+
+void LevelController::search(ScratchRunner &runner, const QList<Case> &columns,
+                             const std::function<void(const LevelGrid &)> &onProgress)
+{
+    const auto deliver = [this, &runner, onProgress](const Result<LevelGrid> &grid) {
+        if (!grid || grid->isComplete())
+            runner.stop();
+        if (grid)
+            onProgress(*grid);
+        else
+            Q_EMIT failed(grid.error());
+    };
+    runner.start([columns, deliver](const QString &folder, WorkerPool &pool, const BackgroundTask::Context &context) {
+        auto search = std::make_shared<LevelGridSearch>(folder, pool);
+        search->start(columns, [context, deliver](const Result<LevelGrid> &grid) { context.post([=] { deliver(grid); }); });
+        return search;
+    });
+}
+
+void LevelController::setGridWanted(const std::optional<Experiment> &base)
+{
+    if (!base || !base->problem().isEmpty()) {
+        m_gridRunner.stop();
+        if (m_gridBase && (base || m_grid.rows.isEmpty() || !m_grid.isComplete())) {
+            m_gridBase.reset();
+            m_grid = {};
+            Q_EMIT gridChanged(m_grid);
+        }
+        return;
+    }
+    Experiment common = *base; // The grid varies these itself.
+    common.fault.kind = Fault::Kind::Kill;
+    common.file.synchronous = FileSettings().synchronous;
+    const QList<Case> columns = levelGridColumns(common);
+    if (std::exchange(m_gridBase, columns.constFirst().experiment) == columns.constFirst().experiment)
+        return;
+    m_grid = {};
+    Q_EMIT gridChanged(m_grid);
+    search(m_gridRunner, columns, [this](const LevelGrid &grid) {
+        m_grid = grid;
+        Q_EMIT gridChanged(m_grid);
+    });
+}
+
+void LevelController::setMoment(const Moment &moment)
+{
+    const std::optional<Experiment> harmed = harmedExperiment(moment);
+    if (std::exchange(m_harmed, harmed) == harmed)
+        return;
+    m_fixRunner.stop();
+    m_fix.reset();
+    m_isLookingForFix = harmed && harmed->file.synchronous != Synchronous::Extra;
+    Q_EMIT fixChanged();
+    if (!harmed || !m_isLookingForFix)
+        return;
+    Experiment trial = *harmed;
+    trial.countedClock = true;
+    search(m_fixRunner, {{QStringLiteral("fix"), trial}}, [this, fixed = *harmed](const LevelGrid &grid) {
+        if (const auto level = grid.cheapestFix(0, fixed.file.synchronous))
+            m_fix.emplace(fixed).file.synchronous = *level;
+        m_isLookingForFix = !m_fix && !grid.isComplete();
+        Q_EMIT fixChanged();
+    });
+}
+
+} // namespace retrylab

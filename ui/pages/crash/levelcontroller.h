@@ -1,0 +1,44 @@
+#pragma once
+
+#include "session/scratchrunner.h"
+#include "simulation/search/levelgrid.h"
+
+#include <QObject>
+
+namespace retrylab {
+
+/// Compares the synchronous levels in the background: at every kill point for the grid, and at the kill point of a failed run
+/// to find the cheapest level that prevents its failure.
+class LevelController : public QObject
+{
+    Q_OBJECT
+public:
+    explicit LevelController(const QString &workerProgram);
+
+    /// Fills the grid for this experiment, unless it already has. Nothing stops the work.
+    void setGridWanted(const std::optional<Experiment> &base);
+    const LevelGrid &grid() const { return m_grid; }
+
+    /// Looks for a fix if this is the end of a run that a power cut has harmed, and otherwise forgets the last one.
+    void setMoment(const Moment &moment);
+    /// That run with the cheapest level that prevents its worst outcome.
+    const std::optional<Experiment> &fix() const { return m_fix; }
+    bool isLookingForFix() const { return m_isLookingForFix; }
+
+Q_SIGNALS:
+    void gridChanged(const retrylab::LevelGrid &grid);
+    void fixChanged();
+    void failed(const retrylab::Error &error);
+
+private:
+    void search(ScratchRunner &runner, const QList<Case> &columns, const std::function<void(const LevelGrid &)> &onProgress);
+
+    std::optional<Experiment> m_gridBase;
+    LevelGrid m_grid;
+    std::optional<Experiment> m_harmed;
+    std::optional<Experiment> m_fix;
+    bool m_isLookingForFix = false;
+    ScratchRunner m_gridRunner, m_fixRunner;
+};
+
+} // namespace retrylab

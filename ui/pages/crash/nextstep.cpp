@@ -1,0 +1,205 @@
+#include "pages/crash/nextstep.h"
+
+#include "model/history/trafficscore.h"
+#include "pages/crash/caserunner.h"
+#include "pages/crash/durabilitycontroller.h"
+#include "pages/crash/state/experimentmodel.h"
+#include "pages/crash/state/playbackmodel.h"
+#include "pages/crash/state/predictioncontroller.h"
+#include "pages/crash/state/settingstracker.h"
+#include "views/explanation/headlinebar.h"
+
+#include <algorithm>
+#include <array>
+#include <utility>
+
+namespace retrylab {
+
+namespace {
+
+/// Each faulty design, with the design that survives every kill of its worker.
+constexpr std::array<std::pair<QStringView, QStringView>, 15> kFixes{{
+    {u"effect-only", u"one-commit"},
+    {u"effect-first", u"one-commit"},
+    {u"record-first", u"one-commit"},
+    {u"lookup-outside", u"one-commit"},
+    {u"lookup-outside-no-key", u"one-commit"},
+    {u"memory-only", u"one-commit"},
+    {u"cache-before-commit", u"one-commit"},
+    {u"cache-after-commit", u"one-commit"},
+    {u"in-progress-key", u"one-commit"},
+    {u"queue-done-first", u"queue-inbox"},
+    {u"queue-done-last", u"queue-inbox"},
+    {u"mail-before-commit", u"outbox"},
+    {u"mail-after-commit", u"outbox"},
+    {u"payment-no-key", u"payment-with-key"},
+    {u"payment-after-commit", u"payment-with-key"},
+}};
+
+const Design *fixOf(const Design &design)
+{
+    const auto *fix = std::ranges::find_if(kFixes, [&design](const auto &pair) { return pair.first == design.id; });
+    return fix == kFixes.end() ? nullptr : findDesign(fix->second);
+}
+
+Synchronous levelAbove(Synchronous level)
+{
+    return Synchronous(std::min(int(level) + 1, int(Synchronous::Extra)));
+}
+
+int acknowledgedBeforeCut(const Timeline &timeline)
+{
+    const QList<Event> &events = timeline.events();
+    return int(std::count_if(events.begin(), std::ranges::find_if(events, &Event::powerCut), isAcknowledgement));
+}
+
+bool isCausedByDesign(const Cause &cause)
+{
+    switch (cause.kind) {
+    case CauseKind::NoDeduplication:
+    case CauseKind::RecordInMemory:
+    case CauseKind::Race:
+    case CauseKind::CrashBeforeRecord:
+    case CauseKind::CrashAfterRecord:
+    case CauseKind::RepliedEarly:
+    case CauseKind::KeyStuck: return true;
+    default: return false;
+    }
+}
+
+} // namespace
+
+const Design *fixFor(const Moment &end)
+{
+    const Experiment &run = end.experiment();
+    const bool hasOtherFaults = run.fault.cutsPower() || run.retryDesign || run.keepSeconds ||
+                                run.policy.retryAs != ClientPolicy().retryAs || run.service != ServiceFate::Up;
+    const QList<Cause> causes = end.assessment().worst().causes;
+    if (hasOtherFaults || !isBad(end.verdict()) || !std::ranges::all_of(causes, isCausedByDesign))
+        return nullptr;
+    return fixOf(run.design);
+}
+
+NextStepController::NextStepController(ExperimentModel &settings, PlaybackModel &playback, const SettingsTracker &tracker,
+                                       const PredictionController &predictions, CaseRunner &cases,
+                                       DurabilityController &durability, HeadlineBar &headline)
+    : m_settings(settings), m_playback(playback), m_tracker(tracker), m_predictions(predictions), m_cases(cases),
+      m_durability(durability), m_headline(headline)
+{
+}
+
+void NextStepController::subscribe()
+{
+    connect(&m_playback, &PlaybackModel::momentChanged, this, &NextStepController::update);
+    connect(&m_settings, &ExperimentModel::changed, this, &NextStepController::update);
+    connect(&m_cases, &CaseRunner::watchingChanged, this, &NextStepController::update);
+    connect(&m_durability, &DurabilityController::fixChanged, this, &NextStepController::update);
+    connect(&m_headline, &HeadlineBar::nextStepWanted, this, &NextStepController::take);
+}
+
+NextStepController::Step NextStepController::choose() const
+{
+    const Moment &end = m_playback.timeline().latest();
+    if (end.experiment().isTraffic())
+        return chooseForTraffic();
+    const bool showsResult = m_playback.hasRun() && m_playback.isAtEnd() && end.hasEnded() && !end.error() &&
+                             m_playback.subject() != PageSubject::Grid && !m_cases.isSweeping() &&
+                             !m_tracker.differFromShownRun() && !m_predictions.awaitsTablePrediction(end);
+    if (!showsResult)
+        return Step::None;
+    if (m_durability.levels().fix())
+        return Step::RaiseLevel;
+    // A presenter has a plan, and so has a lecture.
+    if (m_durability.levels().isLookingForFix() || m_playback.isPresenting() ||
+        m_playback.source() == PlaybackModel::Source::Saved)
+        return Step::None;
+    if (end.experiment().fault.cutsPower())
+        return Step::StartLessons;
+    if (fixFor(end))
+        return Step::TryFix;
+    if (!isBad(end.verdict()) && end.experiment().file.synchronous != FileSettings().synchronous)
+        return Step::CutPower; // The level that the user chose makes no difference to a kill.
+    if (!m_cases.isComplete())
+        return Step::TryEveryKillPoint;
+    if (isBad(end.verdict()) || !m_cases.fates().constFirst().fatal().isEmpty())
+        return Step::StartLessons;
+    return fixOf(end.experiment().design) ? Step::TryRace : Step::CutPower; // A faulty design that survives every kill.
+}
+
+/// The fix is offered while the traffic is still running.
+NextStepController::Step NextStepController::chooseForTraffic() const
+{
+    const Moment &now = m_playback.timeline().latest();
+    if (m_playback.subject() != PageSubject::LiveRun || !m_playback.isAtEnd() || now.error() || m_tracker.differFromShownRun())
+        return Step::None;
+    const TrafficScore score = scoreOf(now);
+    if (!score.hasLostPower)
+        return score.duplicate + score.lost > 0 && fixFor(now) && !m_playback.isPresenting() ? Step::TryFix : Step::None;
+    const bool canRaise = now.hasEnded() && losesRows(now.cut()->effect()) && isBad(score.verdict);
+    return canRaise && now.experiment().file.synchronous != Synchronous::Extra ? Step::RaiseTrafficLevel : Step::None;
+}
+
+void NextStepController::update()
+{
+    switch (choose()) {
+    case Step::None: return m_headline.setNextStep({}, {});
+    case Step::TryFix:
+        return m_headline.setNextStep(tr("Try the fix"),
+                                      tr("Run again with the design “%1”").arg(fixFor(m_playback.timeline().latest())->title()));
+    case Step::TryEveryKillPoint:
+        return m_headline.setNextStep(tr("Try every kill point"),
+                                      tr("Run the design once for each kill point and mark the outcomes on the diagram"));
+    case Step::TryRace: return m_headline.setNextStep(tr("Try a race"), tr("Two clients send the same request at the same time"));
+    case Step::CutPower:
+        return m_headline.setNextStep(
+            tr("Cut the power"),
+            tr("Run again with a simulated power cut after the last step. Only then does the synchronous level matter."));
+    case Step::RaiseLevel:
+        if (const auto &fix = m_durability.levels().fix())
+            m_headline.setNextStep(tr("Run again with %1").arg(synchronousWord(fix->file.synchronous)),
+                                   tr("The lowest synchronous level at which a test run did not have this outcome"));
+        return;
+    case Step::RaiseTrafficLevel:
+        return m_headline.setNextStep(
+            tr("Run again with %1").arg(synchronousWord(levelAbove(m_settings.current().file.synchronous))),
+            tr("Repeat the traffic at the next synchronous level, and cut the power at the same point"));
+    case Step::StartLessons:
+        return m_headline.setNextStep(tr("Start the lessons"), tr("Learn the ideas behind these results, step by step"));
+    }
+}
+
+void NextStepController::take()
+{
+    switch (choose()) {
+    case Step::None: return;
+    case Step::TryEveryKillPoint: return m_cases.watchAll();
+    case Step::TryRace: return Q_EMIT raceWanted();
+    case Step::RaiseLevel: return m_durability.runFix();
+    case Step::StartLessons: return Q_EMIT lessonsWanted();
+    case Step::TryFix: {
+        const Moment &now = m_playback.timeline().latest();
+        const bool restartsByItself = now.experiment().isTraffic() && !now.hasEnded();
+        m_settings.setDesign(*fixFor(now));
+        if (restartsByItself)
+            return;
+        break;
+    }
+    case Step::RaiseTrafficLevel: {
+        Experiment raised = m_settings.current();
+        raised.file.synchronous = levelAbove(raised.file.synchronous);
+        if (!raised.fault.cutsPower())
+            raised.cutAfterRequests = acknowledgedBeforeCut(m_playback.timeline());
+        m_settings.borrow(raised, [] { return tr("Power cut under load"); });
+        break;
+    }
+    case Step::CutPower:
+        m_settings.edit([](Experiment &experiment) {
+            experiment.fault.setCutsPower(true);
+            experiment.fault.place = FaultPlace::beforeStep(int(experiment.design.steps.size()));
+        });
+        break;
+    }
+    Q_EMIT runWanted();
+}
+
+} // namespace retrylab

@@ -1,0 +1,347 @@
+#include "pages/crash/presentation/lecturecontroller.h"
+
+#include "export/lecture/scenario.h"
+#include "export/lecture/settingstext.h"
+#include "model/history/runfacts.h"
+#include "pages/crash/presentation/captionbar.h"
+#include "pages/crash/presentation/lecturestage.h"
+#include "pages/crash/presentation/runlist.h"
+#include "pages/crash/presentation/scenariocontroller.h"
+#include "pages/crash/presentation/sidebyside.h"
+#include "pages/crash/presentation/textslideview.h"
+#include "pages/crash/state/experimentmodel.h"
+#include "pages/crash/state/playbackmodel.h"
+#include "pages/crash/state/predictioncontroller.h"
+#include "session/labsession.h"
+#include "support/i18n/language.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace retrylab {
+
+LectureController::LectureController(const LabSession &session, ExperimentModel &experiment, PlaybackModel &playback,
+                                     PredictionController &predictions, ScenarioController &scenarios, LectureStage &stage)
+    : m_session(session), m_experiment(experiment), m_playback(playback), m_predictions(predictions), m_scenarios(scenarios),
+      m_stage(stage), m_comparisons(session, playback, stage)
+{
+    connect(&m_comparisons, &ComparisonController::failed, this, &LectureController::failed);
+    connect(&m_comparisons, &ComparisonController::visibilityChanged, this, &LectureController::showMoment);
+    connect(&m_comparisons, &ComparisonController::visibilityChanged, this, &LectureController::comparisonToggled);
+    connect(&m_comparisons, &ComparisonController::closed, this, [this] {
+        if (m_isOpen)
+            m_list->focusList();
+    });
+    connect(&playback, &PlaybackModel::momentChanged, this, &LectureController::showMoment);
+    connect(&experiment, &ExperimentModel::edited, this, [this] {
+        m_isEdited = true;
+        showMoment();
+    });
+    connect(&playback, &PlaybackModel::aboutToShowLive, this, [this] {
+        if (m_liveRow == LiveRow::No)
+            leaveLecture();
+    });
+    connect(&playback, &PlaybackModel::timelineReplaced, this, [this] {
+        if (m_playback.source() == PlaybackModel::Source::Case)
+            leaveLecture();
+    });
+    connect(&session, &LabSession::timelineReset, this, [this] {
+        m_break = Break::None;
+        if (m_liveRow == LiveRow::Starting && m_session.timeline().experiment() == m_experiment.current())
+            m_liveRow = LiveRow::Yes;
+        else if (m_liveRow == LiveRow::Yes)
+            leaveLecture();
+    });
+    // Queued, so that the page has the new events and the new state.
+    connect(&session, &LabSession::stateChanged, this, &LectureController::askIfDue, Qt::QueuedConnection);
+    connect(&scenarios, &ScenarioController::ready, this, &LectureController::askIfDue);
+    connect(&playback, &PlaybackModel::eventsAdded, this, [this] {
+        if (!m_playback.isLive())
+            askIfDue();
+    });
+}
+
+void LectureController::openList()
+{
+    if (!m_list) {
+        m_list = new RunList;
+        m_stage.addRunList(m_list);
+        connect(m_list, &RunList::picked, this, &LectureController::showRun);
+        connect(m_list, &RunList::textsChanged, this, &LectureController::readSlide);
+        connect(m_list, &RunList::cleared, this, &LectureController::close);
+        connect(m_list, &RunList::comparisonWanted, &m_comparisons, &ComparisonController::compare);
+    }
+    m_comparisons.end();
+    m_isOpen = true;
+    m_stage.setRunListOpen(true);
+}
+
+RunList &LectureController::open(const QList<SavedRun> &runs)
+{
+    const bool isFirstFile = !m_isOpen;
+    openList();
+    m_list->add(runs, isFirstFile);
+    updatePresenting();
+    return *m_list;
+}
+
+SavedRun LectureController::shownRun() const
+{
+    SavedRun run{m_playback.recording(m_session.file())};
+    if (const Scenario *scenario = m_scenarios.current(); scenario && scenario->isSetUpIn(run.recording.experiment)) {
+        if (scenario->holdsFor(endOf(run.recording)))
+            run.scenario = scenario->id();
+    }
+    return run;
+}
+
+bool LectureController::addShownRun()
+{
+    if (!m_playback.hasRun() || !m_playback.timeline().latest().hasEnded())
+        return false;
+    const bool isNew = !m_isOpen;
+    openList();
+    if (m_playback.isLive()) { // The page keeps the run and the user's settings.
+        const QSignalBlocker blocker(m_list);
+        m_list->add({shownRun()}, false);
+        m_liveRow = LiveRow::Yes;
+        m_hasAsked = true;
+    } else {
+        m_list->add({shownRun()}, false);
+    }
+    readSlide();
+    if (isNew)
+        Q_EMIT created(*m_list);
+    return true;
+}
+
+void LectureController::close()
+{
+    m_isOpen = false;
+    m_liveRow = LiveRow::No;
+    Q_EMIT storageWanted(std::nullopt);
+    m_stage.setRunListOpen(false);
+    m_experiment.giveBack();
+    m_playback.showLive();
+}
+
+void LectureController::updatePresenting()
+{
+    if (SideBySide *view = comparison())
+        view->setPresenting(m_playback.isPresenting());
+    if (m_caption)
+        m_caption->setPresenting(m_playback.isPresenting());
+    const Break before = std::exchange(m_break, m_playback.isPresenting() ? Break::None : m_break);
+    const SavedRun *run = m_list ? m_list->current() : nullptr;
+    if (run && m_playback.isPresenting() && !comparison() && before != Break::Ending)
+        showRun(*run, true);
+    if (std::exchange(m_wasPresenting, m_playback.isPresenting()) && !m_playback.isPresenting()) {
+        m_break = Break::Taken;
+        m_isEdited = false;
+        if (isInLecture() && !hasReachedConclusion())
+            m_list->hideConclusion();
+    }
+}
+
+bool LectureController::prepareToPresent()
+{
+    if (m_isEdited || m_playback.isPresenting() || comparison())
+        return false;
+    if (m_break != Break::Taken || !(isInLecture() || canReturn()))
+        return isInLecture() && m_liveRow == LiveRow::No;
+    m_break = Break::Ending;
+    return true;
+}
+
+void LectureController::showRun(const SavedRun &run, bool fromStart)
+{
+    m_slide.reset();
+    m_isEdited = false;
+    m_break = Break::None;
+    const qsizetype position = m_position = std::exchange(m_returnTo, std::nullopt).value_or(1);
+    const Slide slide = slideOfRow(run);
+    m_liveRow = LiveRow::No;
+    m_hasAsked = true; // Until the page has this run.
+    if (run.isText())
+        return showMoment();
+    Q_EMIT storageWanted(slide.options.showsStorage);
+    const Scenario *scenario = scenarioOf(run);
+    const Experiment experiment = experimentToRepeat(run.recording);
+    if (slide.options.runsLive && fromStart && position <= 1 && !m_session.file().isEmpty() &&
+        (scenario || canRunLive(run.recording))) {
+        m_liveRow = LiveRow::Starting;
+        m_playback.showLive();
+        m_scenarios.select(experiment, scenario, slide.options.question);
+        m_scenarios.restart(false);
+    } else {
+        m_scenarios.select(experiment, scenario, slide.options.question);
+        m_playback.showSaved(run.recording, fromStart, std::max<qsizetype>(1, position));
+    }
+    m_hasAsked = !fromStart || position > slide.askedAt;
+    askIfDue();
+}
+
+void LectureController::leaveLecture()
+{
+    m_liveRow = LiveRow::No;
+    if (!isInLecture())
+        return;
+    m_list->deselect();
+    Q_EMIT storageWanted(std::nullopt);
+}
+
+void LectureController::readSlide()
+{
+    m_slide.reset();
+    if (isInLecture() && !showsText())
+        Q_EMIT storageWanted(slideOptions(*m_list->current()).showsStorage);
+    showMoment();
+}
+
+const Slide &LectureController::slideOfRow(const SavedRun &row)
+{
+    if (m_slide && m_slide->first == Language::current())
+        return m_slide->second;
+    return m_slide.emplace(Language::current(), slideOf(row)).second;
+}
+
+void LectureController::askIfDue()
+{
+    if (m_hasAsked || !isInLecture() || showsText())
+        return;
+    if (m_playback.isLive() && (m_liveRow != LiveRow::Yes || m_session.state() != LabSession::State::Paused))
+        return;
+    const Slide slide = slideOfRow(*m_list->current());
+    const qsizetype events = m_playback.timeline().events().size();
+    if (!slide.prediction || events < slide.askedAt)
+        return;
+    m_hasAsked = true;
+    // A presenter who has run past the moment must not get the question after the crash.
+    if (events == slide.askedAt || (slide.askedAt > 1 && !m_playback.timeline().latest().kill()))
+        m_predictions.ask(*slide.prediction);
+}
+
+/// The texts for the run on the page: those of its step or scenario, or what a what-if has changed.
+Slide LectureController::shownSlide()
+{
+    if (isInLecture())
+        return slideOfRow(*m_list->current());
+    const Experiment &shown = m_playback.timeline().experiment();
+    if (const SavedRun *left = canReturn() && m_playback.isPresenting() ? m_list->lastShown() : nullptr) {
+        const QStringList changes = left->isText() ? QStringList() : changedSettings(left->recording.experiment, shown);
+        if (changes.isEmpty())
+            return {
+                CaptionBar::tr("Outside the lecture"), CaptionBar::tr("After this run, Page Down returns to the lecture."), {}};
+        return {CaptionBar::tr("What if?"),
+                CaptionBar::tr("Changed: %1. After this run, Page Down returns to the lecture.")
+                    .arg(changes.join(QStringLiteral("; "))),
+                {}};
+    }
+    const Scenario *scenario = m_scenarios.current();
+    if (scenario && scenario->isSetUpIn(m_experiment.current()) && scenario->isSetUpIn(shown))
+        return {{}, scenario->caption(), scenario->conclusion()};
+    return {};
+}
+
+/// The user may have intervened in a live run, or chosen another outcome of its power cut.
+bool LectureController::hasReachedConclusion() const
+{
+    const Moment &end = m_playback.timeline().latest();
+    if (!m_playback.hasRun() || !end.hasEnded() || !m_playback.isAtEnd() || m_playback.hasUnrevealed() ||
+        m_liveRow == LiveRow::Starting)
+        return false;
+    if (!m_playback.isLive())
+        return true;
+    const SavedRun *row = isInLecture() ? m_list->current() : nullptr;
+    if (row && !scenarioOf(*row))
+        return haveSameResult(end, endOf(row->recording));
+    const Scenario *scenario = row ? scenarioOf(*row) : m_scenarios.current();
+    return scenario && scenario->holdsFor(end);
+}
+
+void LectureController::showMoment()
+{
+    const Moment &end = m_playback.timeline().latest();
+    const bool isPresenting = m_playback.isPresenting(), isInRun = isInLecture() && !showsText();
+    const bool hasActions = m_playback.hasRun() && end.hasEnded() && !isPresenting;
+    Q_EMIT runActionsChanged(hasActions && !isInLecture(), hasActions && m_comparisons.previousRun());
+    if (isInRun && m_liveRow != LiveRow::Starting)
+        m_position = end.hasEnded() && m_playback.isAtEnd() && !m_playback.hasUnrevealed()
+                         ? m_list->current()->recording.events.size()
+                         : m_playback.position();
+
+    const Slide slide = shownSlide();
+    if (showsText() && !m_textSlide) {
+        m_textSlide = new TextSlideView;
+        m_stage.addTextSlide(m_textSlide);
+    }
+    if (showsText())
+        m_textSlide->setSlide(slide.title, slide.caption, m_list->currentRow() == 0);
+    using View = LectureStage::View;
+    // On a projector, the rows of many requests and their tables need the room of the step diagram.
+    const bool isCrowded = m_playback.position() > 1 && end.experiment().plannedRequests() > 3;
+    const bool isAtStart = m_playback.position() <= 1 || m_liveRow == LiveRow::Starting;
+    const View view = showsText()                                  ? View::Text
+                      : !isPresenting || (!m_isOpen && !isCrowded) ? View::None
+                      : isAtStart                                  ? View::Question
+                                                                   : View::Run;
+    m_stage.setLectureView(view, isInRun ? std::optional(slide.options) : std::nullopt);
+    showCaption(showsText() ? Slide() : slide);
+}
+
+void LectureController::showCaption(const Slide &slide)
+{
+    const bool isPresenting = m_playback.isPresenting(), isConcluded = !slide.conclusion.isEmpty() && hasReachedConclusion();
+    const QString &text = isConcluded ? slide.conclusion : slide.caption;
+    const int count = isPresenting && m_isOpen ? m_list->count() : 0;
+    if (!m_caption && text.isEmpty() && count == 0)
+        return;
+    if (!m_caption) {
+        m_caption = new CaptionBar([this] { return m_list->titles(); });
+        m_stage.addCaption(m_caption);
+        m_caption->setPresenting(isPresenting);
+        connect(m_caption, &CaptionBar::moveWanted, this, &LectureController::moveWanted);
+        connect(m_caption, &CaptionBar::jumpWanted, this, [this](int index) { m_list->start(index); });
+    }
+    const bool showsSettings = count > 0 && !showsText() && (m_playback.position() <= 1 || m_predictions.isAsking());
+    m_caption->setText(text, isConcluded);
+    m_caption->setTitle(markedTitle(slide.title, slide.options));
+    m_caption->setSettings(showsSettings ? std::optional(m_playback.timeline().experiment()) : std::nullopt);
+    m_caption->setPlace(isInLecture() ? m_list->currentRow() : -1, count);
+    m_caption->setVisible(!m_caption->isEmpty() && !comparison());
+}
+
+bool LectureController::isInLecture() const
+{
+    return m_list && m_list->current();
+}
+
+bool LectureController::showsText() const
+{
+    return isInLecture() && m_list->current()->isText();
+}
+
+bool LectureController::isPresentingStep() const
+{
+    return m_playback.isPresenting() && isInLecture() && !m_isEdited;
+}
+
+bool LectureController::go(int by)
+{
+    return isInLecture() && m_list->go(by, m_caption && m_caption->skipsOptionalSteps());
+}
+
+bool LectureController::canReturn() const
+{
+    return m_list && m_list->canReturn();
+}
+
+void LectureController::returnToLecture()
+{
+    if (!canReturn())
+        return;
+    m_returnTo = m_position;
+    m_list->returnToLastRun();
+}
+
+} // namespace retrylab

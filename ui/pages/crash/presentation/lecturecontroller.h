@@ -1,0 +1,102 @@
+#pragma once
+
+#include "export/lecture/slide.h"
+#include "pages/crash/presentation/comparisoncontroller.h"
+
+namespace retrylab {
+
+class CaptionBar;
+class ExperimentModel;
+class PredictionController;
+class RunList;
+class ScenarioController;
+class TextSlideView;
+
+/// The lecture on the lab page: its list of steps, which of them is shown, the caption and the question. A presentation executes
+/// a run again, live, or reveals it from its recording, as the step's options say. The widgets are created on first use.
+class LectureController : public QObject
+{
+    Q_OBJECT
+public:
+    LectureController(const LabSession &session, ExperimentModel &experiment, PlaybackModel &playback,
+                      PredictionController &predictions, ScenarioController &scenarios, LectureStage &stage);
+
+    /// Appends the runs to the list, and shows the first of them.
+    RunList &open(const QList<SavedRun> &runs);
+    /// The run on the page, with its scenario if it has one.
+    SavedRun shownRun() const;
+    /// Appends it, to a new lecture if none is open. Returns false if there is no finished run.
+    bool addShownRun();
+    /// Call when a presentation starts or ends. A presentation shows the current run from its start.
+    void updatePresenting();
+    /// Whether F5 should present instead of run: the page has an unchanged step, or is as a presentation left it. In the second
+    /// case, the next presentation continues at this moment.
+    bool prepareToPresent();
+
+    /// Whether the run on the page belongs to the lecture.
+    bool isInLecture() const;
+    bool showsText() const;
+    /// Whether a presentation shows a step of the lecture, with no setting changed.
+    bool isPresentingStep() const;
+    /// Starts the next run (1), or shows the end of the previous one (-1). Returns false if there is none.
+    bool go(int by);
+    /// Whether the user has left the lecture for another run and can return to it.
+    bool canReturn() const;
+    /// Shows the moment at which the user left.
+    void returnToLecture();
+
+    /// The side-by-side view while it is shown, otherwise nullptr.
+    SideBySide *comparison() const { return m_comparisons.view(); }
+    void compareWithPrevious() { m_comparisons.compareWithPrevious(); }
+
+Q_SIGNALS:
+    /// addShownRun() has begun a lecture that has no file yet.
+    void created(retrylab::RunList &list);
+    /// Whether addShownRun() and compareWithPrevious() should be offered.
+    void runActionsChanged(bool canAdd, bool canCompare);
+    /// The side-by-side view was shown or hidden.
+    void comparisonToggled();
+    /// The user has clicked Back (-1) or Next (1).
+    void moveWanted(int by);
+    /// Whether the step that is shown has the storage layers. Nothing outside the lecture.
+    void storageWanted(std::optional<bool> wanted);
+    void failed(const retrylab::Error &error);
+
+private:
+    /// Whether the live run is the current row of the list.
+    enum class LiveRow { No, Starting, Yes };
+
+    void openList();
+    void close();
+    void showRun(const SavedRun &run, bool fromStart);
+    void leaveLecture();
+    void readSlide();
+    const Slide &slideOfRow(const SavedRun &row);
+    void askIfDue();
+    Slide shownSlide();
+    bool hasReachedConclusion() const;
+    void showMoment();
+    void showCaption(const Slide &slide);
+
+    const LabSession &m_session;
+    ExperimentModel &m_experiment;
+    PlaybackModel &m_playback;
+    PredictionController &m_predictions;
+    ScenarioController &m_scenarios;
+    LectureStage &m_stage;
+    ComparisonController m_comparisons;
+    RunList *m_list = nullptr;
+    CaptionBar *m_caption = nullptr;
+    TextSlideView *m_textSlide = nullptr;
+    std::optional<std::pair<QString, Slide>> m_slide; ///< A cache for the current row, with its language.
+    qsizetype m_position = 1;                         ///< The last position in a run of the lecture.
+    std::optional<qsizetype> m_returnTo;              ///< Where the next showRun() continues.
+    bool m_hasAsked = false;
+    bool m_isEdited = false; ///< The user has changed a setting since the step was shown.
+    bool m_wasPresenting = false;
+    enum class Break { None, Taken, Ending } m_break = Break::None; ///< Between Esc and the next presentation.
+    LiveRow m_liveRow = LiveRow::No;
+    bool m_isOpen = false;
+};
+
+} // namespace retrylab

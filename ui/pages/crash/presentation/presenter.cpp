@@ -1,0 +1,154 @@
+#include "pages/crash/presentation/presenter.h"
+
+#include "narration/keymoments.h"
+#include "pages/crash/presentation/lecturecontroller.h"
+#include "pages/crash/presentation/sidebyside.h"
+#include "pages/crash/state/playbackmodel.h"
+#include "pages/crash/state/predictioncontroller.h"
+#include "pages/crash/state/settingstracker.h"
+#include "session/labsession.h"
+#include "views/explanation/headlinebar.h"
+
+#include <algorithm>
+
+namespace retrylab {
+
+namespace {
+constexpr int kWatchedPaceMs = 160, kHurriedPaceMs = 1;
+}
+
+Presenter::Presenter(LabSession &session, PlaybackModel &playback, PredictionController &predictions, LectureController &lecture,
+                     const SettingsTracker &tracker, HeadlineBar &headline)
+    : m_session(session), m_playback(playback), m_predictions(predictions), m_lecture(lecture), m_tracker(tracker),
+      m_headline(headline)
+{
+    connect(&session, &LabSession::timelineReset, this, [this] { m_drivesLiveRun = false; });
+    connect(&lecture, &LectureController::moveWanted, this, [this](int by) { by > 0 ? next() : previous(); });
+    connect(&predictions, &PredictionController::continueSaved, this, &Presenter::revealNext);
+    connect(&predictions, &PredictionController::continueLive, this, [this] {
+        if (m_drivesLiveRun && m_playback.isPresenting())
+            playToNext();
+        else
+            Q_EMIT continueWanted();
+    });
+}
+
+void Presenter::noteScenarioReady(bool isAsking)
+{
+    m_drivesLiveRun = m_playback.isPresenting();
+    if (!isAsking && !m_drivesLiveRun)
+        Q_EMIT continueWanted();
+}
+
+QList<qsizetype> Presenter::keyMoments() const
+{
+    const Recording run = m_playback.recording({});
+    return keyMomentsOf(run.experiment, run.events);
+}
+
+bool Presenter::next()
+{
+    m_playback.setGridShown(false);
+    if (m_lecture.comparison() || m_lecture.showsText())
+        return stepForward();
+    const bool isUnderWay = m_playback.isLive() && m_session.state() != LabSession::State::Idle;
+    m_drivesLiveRun = m_drivesLiveRun || isUnderWay;
+    if (m_playback.isPresenting() && m_tracker.hasUntriedEdit()) {
+        Q_EMIT whatIfWanted();
+    } else if (m_headline.isAsking()) {
+        m_headline.submit();
+    } else if (!m_playback.isAtEnd()) {
+        const QList<qsizetype> moments = keyMoments();
+        const auto following = std::ranges::upper_bound(moments, m_playback.position());
+        m_playback.seek(following == moments.end() ? m_playback.timeline().events().size() : *following);
+    } else if (m_playback.hasUnrevealed()) {
+        revealNext();
+    } else if (isUnderWay) {
+        playToNext();
+    } else if (m_lecture.canReturn()) {
+        m_lecture.returnToLecture();
+    } else {
+        return m_lecture.go(1);
+    }
+    return true;
+}
+
+bool Presenter::previous()
+{
+    m_playback.setGridShown(false);
+    if (m_lecture.comparison() || m_lecture.showsText())
+        return stepBack();
+    if (m_playback.position() <= 1 && m_lecture.canReturn()) {
+        m_lecture.returnToLecture();
+        return true;
+    }
+    if (m_playback.position() <= 1)
+        return m_lecture.go(-1);
+    const QList<qsizetype> moments = keyMoments();
+    const auto current = std::ranges::lower_bound(moments, m_playback.position());
+    m_playback.seek(current == moments.begin() ? 1 : *std::prev(current));
+    return true;
+}
+
+bool Presenter::stepForward()
+{
+    m_playback.setGridShown(false);
+    if (SideBySide *comparison = m_lecture.comparison()) {
+        comparison->step(1);
+    } else if (m_lecture.showsText()) {
+        return m_lecture.go(1);
+    } else if (!m_playback.isAtEnd()) {
+        m_playback.seek(m_playback.position() + 1);
+    } else if (m_playback.hasUnrevealed()) {
+        m_playback.reveal([] { return true; });
+    } else {
+        return m_playback.source() == PlaybackModel::Source::Saved ||
+               (m_lecture.isInLecture() && m_session.state() == LabSession::State::Idle);
+    }
+    return true;
+}
+
+bool Presenter::stepBack()
+{
+    m_playback.setGridShown(false);
+    if (SideBySide *comparison = m_lecture.comparison())
+        comparison->step(-1);
+    else if (m_lecture.showsText())
+        return m_lecture.go(-1);
+    else if (m_playback.position() > 0)
+        m_playback.seek(m_playback.position() - 1);
+    else
+        return false;
+    return true;
+}
+
+void Presenter::revealNext()
+{
+    if (!m_playback.hasUnrevealed())
+        return;
+    m_playback.reveal([this, moments = keyMoments()] { return moments.contains(m_playback.position()); });
+}
+
+void Presenter::playToNext()
+{
+    // A second press during the play hurries it, and so does a run too large to watch step by step.
+    const Experiment &experiment = m_playback.live().experiment();
+    const bool isFirstPress = m_isAnimated && m_session.state() == LabSession::State::Paused;
+    if (experiment.isTraffic()) {
+        const auto stageOf = [](const Moment &now) { // See keyMomentsOf().
+            return now.hasLostPower() ? 2 : int(now.totals().kills + now.totals().retries > 0);
+        };
+        return m_session.playUntil(isFirstPress ? kWatchedPaceMs : Run::Unlimited,
+                                   [stageOf, seen = stageOf(m_playback.live().latest())](const Timeline &timeline) {
+                                       return stageOf(timeline.latest()) != seen;
+                                   });
+    }
+    const bool isWatched = isFirstPress && experiment.plannedRequests() <= 2;
+    const qsizetype seen = m_playback.live().events().size();
+    m_session.playUntil(isWatched ? kWatchedPaceMs : kHurriedPaceMs, [seen](const Timeline &timeline) {
+        const QList<qsizetype> moments = keyMomentsOf(timeline.experiment(), timeline.events());
+        return !moments.isEmpty() && moments.constLast() > seen;
+    });
+}
+
+} // namespace retrylab

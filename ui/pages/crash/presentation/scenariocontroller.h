@@ -1,0 +1,50 @@
+#pragma once
+
+#include "export/runfile/slideoptions.h"
+#include "pages/crash/state/experimentmodel.h"
+
+namespace retrylab {
+
+class LabSession;
+class PlaybackModel;
+class PredictionController;
+class Scenario;
+
+/// Lends the experiment of a scenario or a lecture to the page, starts it as the live run, and asks for a prediction before its
+/// first step.
+class ScenarioController : public QObject
+{
+    Q_OBJECT
+public:
+    ScenarioController(LabSession &session, ExperimentModel &settings, PlaybackModel &playback,
+                       PredictionController &predictions);
+
+    /// The scenario on which the current settings are based, or null.
+    const Scenario *current() const { return m_current; }
+    /// Only sets up the experiment. `scenario` may be null. `question` is for runs of it, also after edits.
+    void select(const Experiment &experiment, const Scenario *scenario, SlideOptions::Question question);
+    void start(const Scenario &scenario);
+    /// Starts the current settings, including any edits, as the live run. With `asks` false, the caller asks the question.
+    void restart(bool asks = true);
+
+Q_SIGNALS:
+    /// `isModified` is true if the settings differ from those of the scenario.
+    void currentChanged(const retrylab::Scenario *scenario, bool isModified);
+    /// The run is paused at its start. `isAsking` is false if no prediction is wanted.
+    void ready(bool isAsking);
+
+private:
+    void askIfStarted();
+    void showCurrent();
+
+    LabSession &m_session;
+    ExperimentModel &m_settings;
+    PlaybackModel &m_playback;
+    PredictionController &m_predictions;
+    const Scenario *m_current = nullptr;
+    std::optional<SlideOptions::Question> m_question; ///< Set while the settings are on loan from here.
+    bool m_asksAtStart = true;
+    enum class Phase { None, Requested, Reset } m_start = Phase::None; ///< How far the start of the run has come.
+};
+
+} // namespace retrylab

@@ -1,0 +1,73 @@
+#pragma once
+
+#include "export/runfile/runfile.h"
+#include "narration/tracealignment.h"
+#include "session/exportable.h"
+
+#include <QWidget>
+
+class QHBoxLayout;
+class QPushButton;
+class QShortcut;
+
+namespace retrylab {
+
+class ComparisonView;
+class FittedLabel;
+class HeadlineBar;
+class RewindBar;
+class TablePanel;
+
+/// Two aligned runs, one above the other. Shows the headline and tables of each at the slider's position, and where the runs
+/// diverge. Later events are hidden.
+class SideBySide : public QWidget, public Exportable
+{
+    Q_OBJECT
+public:
+    explicit SideBySide(QWidget *parent = nullptr);
+
+    /// Shows their end, or their start in a presentation.
+    void setRuns(const SavedRun &a, const SavedRun &b);
+    void setPresenting(bool presenting);
+    /// Moves one column forward (1) or back (-1), stopping at either end.
+    void step(int by);
+
+    FigureContent figureContent() const override;
+    QList<std::pair<QString, Sheet>> sheets() const override;
+
+Q_SIGNALS:
+    void closed();
+
+protected:
+    void changeEvent(QEvent *event) override;
+    void resizeEvent(QResizeEvent *event) override;
+
+private:
+    struct Side
+    {
+        QString words; ///< The caption.
+        FittedLabel *name = nullptr;
+        HeadlineBar *headline = nullptr;
+        QHBoxLayout *tableRow = nullptr;
+        QList<TablePanel *> tables;
+    };
+    QWidget *makeHead(Side &side);
+    void makeTables(Side &side, const Moment &moment);
+    void showMoment(int columns);
+    void showSide(Side &side, const Timeline &shown);
+    void retranslate();
+    void fit();
+    QString describeColumn(int column) const;
+
+    TraceAlignment m_alignment;
+    int m_columns = 0; ///< The number of columns shown.
+    std::array<Side, 2> m_sides;
+    ComparisonView *m_timelines;
+    RewindBar *m_rewind;
+    QPushButton *m_back;
+    QWidget *m_tables;
+    QShortcut *m_escape;
+    bool m_presenting = false;
+};
+
+} // namespace retrylab

@@ -1,0 +1,45 @@
+#include "pages/crash/settings/settingsdrawer.h"
+
+#include "pages/crash/settings/experimentpanel.h"
+#include "pages/crash/state/experimentmodel.h"
+
+#include <QScopedValueRollback>
+#include <QVBoxLayout>
+
+namespace retrylab {
+
+SettingsDrawer::SettingsDrawer(ExperimentModel &experiment, QWidget *parent) : QWidget(parent), m_experiment(experiment) {}
+
+void SettingsDrawer::setOpen(bool open)
+{
+    if (open && !m_fields)
+        createFields();
+    setVisible(open);
+}
+
+QString SettingsDrawer::problem() const
+{
+    return m_fields ? m_fields->problem() : m_experiment.current().problem();
+}
+
+void SettingsDrawer::createFields()
+{
+    m_fields = new ExperimentPanel;
+    m_fields->setOwnDesigns(m_experiment.ownDesigns());
+    m_fields->setExperiment(m_experiment.current());
+    auto *layout = new QVBoxLayout(this);
+    layout->setContentsMargins(0, 0, 0, 0);
+    layout->addWidget(m_fields);
+
+    connect(m_fields, &ExperimentPanel::changed, this, [this](const Experiment &entered) {
+        const QScopedValueRollback editing(m_isEditing, true);
+        m_experiment.edit([&entered](Experiment &experiment) { experiment = entered; });
+    });
+    connect(&m_experiment, &ExperimentModel::changed, this, [this](const Experiment &experiment) {
+        if (!m_isEditing || experiment != m_fields->experiment()) // Do not overwrite what the user is typing.
+            m_fields->setExperiment(experiment);
+    });
+    connect(&m_experiment, &ExperimentModel::ownDesignsChanged, m_fields, &ExperimentPanel::setOwnDesigns);
+}
+
+} // namespace retrylab

@@ -1,0 +1,196 @@
+#include "pages/crash/state/playbackmodel.h"
+
+#include <QFileInfo>
+
+#include <algorithm>
+#include <utility>
+
+namespace retrylab {
+
+namespace {
+constexpr qsizetype kEventsBeforeCrash = 6;
+constexpr int kReplayMs = 700, kReplaySlowMs = 1400; ///< Per event: long enough to read each headline.
+} // namespace
+
+PlaybackModel::PlaybackModel(const Timeline &live, QObject *parent) : QObject(parent), m_live(live)
+{
+    m_replay.setObjectName(QStringLiteral("replay"));
+    m_replay.setInterval(kReplayMs);
+    connect(&m_replay, &QTimer::timeout, this, &PlaybackModel::advanceReplay);
+}
+
+PageSubject PlaybackModel::subject() const
+{
+    return m_showsGrid    ? PageSubject::Grid
+           : m_showsSweep ? PageSubject::Sweep
+           : isLive()     ? PageSubject::LiveRun
+                          : PageSubject::Recording;
+}
+
+void PlaybackModel::setSweepShown(bool shown)
+{
+    if (std::exchange(m_showsSweep, shown) != shown)
+        refresh();
+}
+
+void PlaybackModel::setGridShown(bool shown)
+{
+    if (std::exchange(m_showsGrid, shown) != shown)
+        refresh();
+}
+
+QString PlaybackModel::fileName(const QString &labFile) const
+{
+    const bool isTemporary = m_source == Source::Case || (isOfRun() && timeline().experiment().fault.cutsPower());
+    return isTemporary ? QString() : QFileInfo(isLive() ? labFile : m_recordedFile).fileName();
+}
+
+Recording PlaybackModel::recording(const QString &file) const
+{
+    return {timeline().experiment(), file, timeline().events() + m_unrevealed};
+}
+
+const Event *PlaybackModel::lastEvent() const
+{
+    return m_position > 0 ? &timeline().events()[m_position - 1] : nullptr;
+}
+
+void PlaybackModel::showLive()
+{
+    Q_EMIT aboutToShowLive();
+    m_showsSweep = m_showsGrid = false;
+    if (isLive())
+        seek(m_live.events().size());
+    else
+        load(Source::Live, {}, 0);
+}
+
+void PlaybackModel::showCase(const Case &one, const Recording &recording)
+{
+    m_case = one;
+    load(Source::Case, recording, recording.events.size());
+}
+
+void PlaybackModel::showSaved(const Recording &recording, bool fromStart, qsizetype revealed)
+{
+    load(Source::Saved, recording, fromStart ? revealed : recording.events.size());
+}
+
+void PlaybackModel::load(Source source, const Recording &recording, qsizetype revealed)
+{
+    m_source = source;
+    m_recordedFile = recording.file;
+    m_recorded.start(recording.experiment);
+    for (const Event &event : recording.events.mid(0, revealed))
+        m_recorded.append(event);
+    m_unrevealed = recording.events.mid(revealed);
+    announceTimeline();
+}
+
+void PlaybackModel::reveal(const std::function<bool()> &isDone)
+{
+    do {
+        m_recorded.append(m_unrevealed.takeFirst());
+        m_position = m_recorded.events().size();
+    } while (!isDone() && hasUnrevealed());
+    sync();
+}
+
+void PlaybackModel::seek(qsizetype position)
+{
+    if (std::clamp<qsizetype>(position, 0, timeline().events().size()) != m_position)
+        m_showsSweep = m_showsGrid = false;
+    moveTo(position);
+}
+
+void PlaybackModel::moveTo(qsizetype position)
+{
+    const qsizetype count = timeline().events().size();
+    position = std::clamp<qsizetype>(position, 0, count);
+    m_position = position;
+    m_isAtEnd = position == count;
+    if (std::exchange(m_announcedSubject, subject()) != subject())
+        Q_EMIT subjectChanged(subject());
+    const Moment now = moment();
+    Q_EMIT momentChanged(now, activeWorker(now));
+}
+
+int PlaybackModel::activeWorker(const Moment &now) const
+{
+    const QList<Moment::Worker> &workers = now.workers();
+    int serving = -1;
+    for (int i = 0; m_selectedClient >= 0 && i < workers.size(); ++i) {
+        if (workers[i].client == m_selectedClient && (serving < 0 || workers[i].tryNo > workers[serving].tryNo))
+            serving = i;
+    }
+    const Event *last = lastEvent();
+    return serving >= 0 ? serving : last ? last->worker : -1;
+}
+
+void PlaybackModel::selectRequest(int request)
+{
+    if (std::exchange(m_selectedRequest, request) != request)
+        Q_EMIT requestSelected(request);
+}
+
+void PlaybackModel::liveRestarted()
+{
+    if (isLive())
+        announceTimeline();
+}
+
+void PlaybackModel::announceTimeline()
+{
+    m_isAtEnd = true;
+    m_showsSweep = m_showsGrid = false;
+    m_selectedClient = m_selectedRequest = -1;
+    m_replay.stop();
+    Q_EMIT timelineReplaced();
+    sync();
+}
+
+void PlaybackModel::sync()
+{
+    Q_EMIT eventsAdded();
+    moveTo(m_isAtEnd ? timeline().events().size() : m_position);
+}
+
+qsizetype PlaybackModel::crashPosition() const
+{
+    const QList<Event> &events = timeline().events();
+    const auto isKill = [](const Event &event) { return event.kind == EventKind::Killed; };
+    const auto isOfSelected = [&](const Event &event) { return isKill(event) && event.client == m_selectedClient; };
+    auto kill = m_selectedClient < 0 ? events.crend() : std::find_if(events.crbegin(), events.crend(), isOfSelected);
+    if (kill == events.crend())
+        kill = std::find_if(events.crbegin(), events.crend(), isKill);
+    return std::distance(kill, events.crend());
+}
+
+void PlaybackModel::seekToCrash()
+{
+    if (const qsizetype crash = crashPosition(); crash > 0)
+        seek(crash);
+}
+
+void PlaybackModel::replayCrash()
+{
+    m_replayPosition = std::max<qsizetype>(1, crashPosition() - kEventsBeforeCrash);
+    seek(m_replayPosition);
+    m_replay.start();
+}
+
+void PlaybackModel::advanceReplay()
+{
+    if (m_showsGrid || m_position != m_replayPosition || m_position >= crashPosition())
+        m_replay.stop();
+    else
+        seek(++m_replayPosition);
+}
+
+void PlaybackModel::setPresenting(bool presenting)
+{
+    m_isPresenting = presenting;
+    m_replay.setInterval(presenting ? kReplaySlowMs : kReplayMs);
+}
+
+} // namespace retrylab

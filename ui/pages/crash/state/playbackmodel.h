@@ -1,0 +1,131 @@
+#pragma once
+
+#include "model/history/moment.h"
+#include "pages/crash/state/pagesubject.h"
+
+#include <QObject>
+#include <QTimer>
+
+#include <functional>
+
+namespace retrylab {
+
+/// The subject of the lab page, the run that it shows, and the position in that run. Panels subscribe to the signals; there are
+/// no widgets here.
+///
+/// The position is a number of events. While it is at the end of the run, it follows new events.
+class PlaybackModel : public QObject
+{
+    Q_OBJECT
+public:
+    enum class Source {
+        Live,  ///< The session's current run.
+        Case,  ///< The recording of one kill point case.
+        Saved, ///< A run from a file, which a lecture reveals step by step.
+    };
+
+    /// `live` must outlive the model. Report its changes with liveRestarted() and sync().
+    explicit PlaybackModel(const Timeline &live, QObject *parent = nullptr);
+
+    PageSubject subject() const;
+    Source source() const { return m_source; }
+    bool isLive() const { return m_source == Source::Live; }
+    const Timeline &live() const { return m_live; }
+    /// The run that is shown, without its unrevealed events.
+    const Timeline &timeline() const { return isLive() ? m_live : m_recorded; }
+    /// The run that is shown, including its unrevealed events.
+    Recording recording(const QString &file) const;
+    /// The name of the database file of the run that is shown, given the path of the lab file. Empty for a temporary file.
+    QString fileName(const QString &labFile) const;
+    /// Meaningful only with Source::Case.
+    const Case &shownCase() const { return m_case; }
+
+    qsizetype position() const { return m_position; }
+    bool isAtEnd() const { return m_isAtEnd; }
+    /// The state at the current position.
+    Moment moment() const { return timeline().at(m_position); }
+    /// The event just before the position; nullptr at the start.
+    const Event *lastEvent() const;
+    /// False before the first timeline, and if the timeline only records that a file was opened or reset.
+    bool isOfRun() const { return timeline().experiment().clients > 0 && !timeline().experiment().design.steps.isEmpty(); }
+    /// The same, and false at position 0.
+    bool hasRun() const { return m_position > 0 && isOfRun(); }
+
+    /// Each of these switches the source and moves to its end.
+    void showLive();
+    void showCase(const Case &one, const Recording &recording);
+    /// With `fromStart`, only the first `revealed` events are shown, and reveal() adds the others.
+    void showSaved(const Recording &recording, bool fromStart, qsizetype revealed = 1);
+
+    bool hasUnrevealed() const { return !m_unrevealed.isEmpty(); }
+    /// Appends unrevealed events until `isDone`, which is called after each one, returns true. Requires hasUnrevealed().
+    void reveal(const std::function<bool()> &isDone);
+
+    /// Clamps the position to the timeline. A new position makes the run the subject. Always emits momentChanged().
+    void seek(qsizetype position);
+    /// Makes the panels redraw the current moment.
+    void refresh() { moveTo(m_position); }
+    /// Call when the live timeline has started a new run.
+    void liveRestarted();
+    /// Call when the live timeline has new events.
+    void sync();
+
+    /// The client whose request the user has selected, or -1. Another timeline clears it.
+    int selectedClient() const { return m_selectedClient; }
+    void setSelectedClient(int client) { m_selectedClient = client; }
+    /// In traffic, the user selects a request instead: its number in the assessment, or -1.
+    int selectedRequest() const { return m_selectedRequest; }
+    void selectRequest(int request);
+    /// The worker that serves the selected client, else that of lastEvent(), or -1. `now` is moment().
+    int activeWorker(const Moment &now) const;
+    /// The position just after the last kill, preferring one that hit the selected client; 0 if there was none.
+    qsizetype crashPosition() const;
+    void seekToCrash();
+    /// Plays the last few events up to the crash. Seeking elsewhere stops it.
+    void replayCrash();
+
+    /// Makes the sweep the subject, with the recording that is shown as its example, or returns to that recording.
+    void setSweepShown(bool shown);
+    /// Makes the grid the subject, or returns to the previous one.
+    void setGridShown(bool shown);
+
+    bool isPresenting() const { return m_isPresenting; }
+    void setPresenting(bool presenting);
+
+Q_SIGNALS:
+    /// Emitted by every showLive() before anything changes, even if the source is already live.
+    void aboutToShowLive();
+    /// timeline() is a different run. Indices into the old one are invalid. eventsAdded() follows.
+    void timelineReplaced();
+    /// The shown or the live timeline may have new events. momentChanged() follows.
+    void eventsAdded();
+    /// subject() has changed. momentChanged() follows.
+    void subjectChanged(retrylab::PageSubject subject);
+    void requestSelected(int request);
+    void momentChanged(const retrylab::Moment &moment, int activeWorker);
+
+private:
+    void load(Source source, const Recording &recording, qsizetype revealed);
+    void announceTimeline();
+    void moveTo(qsizetype position);
+    void advanceReplay();
+
+    const Timeline &m_live;
+    Source m_source = Source::Live;
+    Timeline m_recorded; ///< Shown unless the source is live.
+    QString m_recordedFile;
+    QList<Event> m_unrevealed;
+    Case m_case;
+    qsizetype m_position = 0;
+    bool m_isAtEnd = true;
+    bool m_showsSweep = false;
+    bool m_showsGrid = false;
+    PageSubject m_announcedSubject = PageSubject::LiveRun;
+    bool m_isPresenting = false;
+    QTimer m_replay{this};
+    int m_selectedClient = -1;
+    int m_selectedRequest = -1;
+    qsizetype m_replayPosition = 0; ///< Where the crash replay last moved to.
+};
+
+} // namespace retrylab

@@ -1,0 +1,46 @@
+#include "pages/crash/state/settingstracker.h"
+
+#include "pages/crash/state/experimentmodel.h"
+#include "pages/crash/state/playbackmodel.h"
+
+namespace retrylab {
+
+SettingsTracker::SettingsTracker(const ExperimentModel &settings, const PlaybackModel &playback)
+    : m_settings(settings), m_playback(playback)
+{
+    connect(&settings, &ExperimentModel::edited, this, [this] { m_isEdited = true; });
+    connect(&settings, &ExperimentModel::originChanged, this, [this] { m_isEdited = false; });
+    connect(&playback, &PlaybackModel::timelineReplaced, this, [this] {
+        m_whenShown = m_settings.current();
+        m_isEdited = false;
+    });
+}
+
+bool SettingsTracker::differFromShownRun() const
+{
+    using Source = PlaybackModel::Source;
+    const Source source = m_playback.source();
+    const auto relevant = [source](Experiment e) {
+        e.emptyFirst = false;
+        e.madeFor.clear();
+        e.cutOutcome = 0;
+        e.countedClock = false;
+        if (source == Source::Live) {
+            e.request = {};     // The user may be typing the request for a retry in the same run.
+            e.messages = false; // Manual delivery may have been switched on during the run.
+        }
+        return e;
+    };
+    const Experiment &run = m_playback.timeline().experiment();
+    if (!m_playback.isOfRun())
+        return false;
+    if (source != Source::Case)
+        return relevant(m_settings.current()) != relevant(run);
+    // A case is derived from the settings. It has its own kill point, and may use the design that is being compared.
+    Experiment current = m_settings.current();
+    if (current.fault.place == run.fault.place)
+        current.fault.place = m_whenShown.fault.place;
+    return relevant(current) != relevant(m_whenShown);
+}
+
+} // namespace retrylab

@@ -1,0 +1,204 @@
+#include "pages/crash/timelinepanel.h"
+
+#include "narration/eventtext.h"
+#include "pages/crash/deliverybar.h"
+#include "pages/crash/paneltoggles.h"
+#include "pages/crash/racebar.h"
+#include "pages/crash/state/playbackmodel.h"
+#include "views/timeline/timelineview.h"
+#include "widgets/elidedlabel.h"
+#include "widgets/reservedplace.h"
+#include "widgets/wordslider.h"
+
+#include <QAction>
+#include <QEvent>
+#include <QHBoxLayout>
+#include <QPushButton>
+#include <QToolButton>
+
+#include <algorithm>
+
+namespace retrylab {
+
+TimelinePanel::TimelinePanel(PlaybackModel &playback, const PanelToggles &toggles, QWidget *parent)
+    : QWidget(parent), m_playback(playback), m_heading(new QLabel),
+      m_what(new ElidedLabel), // A long sentence must not widen the window.
+      m_backToLive(new QPushButton), m_backToLecture(new QPushButton), m_resume(new QPushButton), m_add(new QPushButton),
+      m_compare(new QPushButton), m_race(new RaceBar), m_messages(new DeliveryBar), m_timeline(new TimelineView),
+      m_rewind(new WordSlider([this](int moment) { return m_timeline->itemText(moment); })), m_footer(new QWidget),
+      m_forward(new QAction(this)), m_replay(new QAction(this))
+{
+    QFont bold = m_heading->font();
+    bold.setBold(true);
+    m_heading->setFont(bold);
+    m_heading->setWordWrap(true);
+    m_heading->setTextFormat(Qt::PlainText);
+    m_what->setObjectName(QStringLiteral("currentEvent"));
+    m_backToLive->hide();
+    m_backToLecture->hide();
+    m_backToLecture->setObjectName(QStringLiteral("backToLecture"));
+    m_resume->setObjectName(QStringLiteral("resume"));
+    m_add->setObjectName(QStringLiteral("addRun"));
+    m_compare->setObjectName(QStringLiteral("comparePrevious"));
+    m_forward->setObjectName(QStringLiteral("stepForward"));
+    m_replay->setObjectName(QStringLiteral("watchDeath"));
+    for (QPushButton *button : {m_add, m_compare})
+        button->setFocusPolicy(Qt::TabFocus); // After a click, Space must not repeat it.
+    m_rewind->setObjectName(QStringLiteral("rewind"));
+    m_rewind->setRange(0, 0);
+    m_rewind->setPageStep(5);
+
+    auto *heading = new QHBoxLayout;
+    heading->setSpacing(2);
+    heading->addWidget(m_heading, 1);
+    heading->addWidget(m_backToLive);
+    heading->addWidget(m_backToLecture);
+    for (QAction *toggle : toggles.actions()) {
+        auto *button = new QToolButton;
+        button->setDefaultAction(toggle);
+        button->setAutoRaise(true);
+        m_toggles << button;
+    }
+    // The first two appear only while their panels are open, so they go where they move no other button.
+    for (const auto panel :
+         {PanelToggles::Details, PanelToggles::Outcomes, PanelToggles::Explanation, PanelToggles::Code, PanelToggles::Storage})
+        heading->addWidget(m_toggles[panel]);
+    reservePlace(*m_toggles[PanelToggles::Explanation]);
+    auto *footer = new QHBoxLayout(m_footer);
+    footer->setContentsMargins(0, 0, 0, 0);
+    footer->addWidget(m_rewind, 1);
+    for (QPushButton *button : {m_compare, m_add, m_resume})
+        footer->addWidget(button);
+    reservePlace(*m_rewind);
+    reservePlace(*m_compare);
+    auto *layout = new QVBoxLayout(this);
+    layout->setContentsMargins(0, 0, 0, 0);
+    layout->setSpacing(3);
+    layout->addLayout(heading);
+    layout->addWidget(m_race);
+    layout->addWidget(m_messages, 0, Qt::AlignLeft);
+    layout->addWidget(m_timeline, 1);
+    layout->addWidget(m_what);
+    layout->addWidget(m_footer);
+
+    connect(&toggles, &PanelToggles::changed, this, &TimelinePanel::updateButtons);
+    connect(m_forward, &QAction::triggered, this, [this] { m_playback.seek(m_playback.position() + 1); });
+    connect(m_replay, &QAction::triggered, &playback, &PlaybackModel::replayCrash);
+    connect(m_backToLive, &QPushButton::clicked, &playback, &PlaybackModel::showLive);
+    connect(m_backToLecture, &QPushButton::clicked, this, &TimelinePanel::lectureWanted);
+    connect(m_add, &QPushButton::clicked, this, &TimelinePanel::addWanted);
+    connect(m_compare, &QPushButton::clicked, this, &TimelinePanel::comparisonWanted);
+    connect(m_resume, &QPushButton::clicked, this, &TimelinePanel::resumeRequested);
+    connect(m_timeline, &TimelineView::positionPicked, &playback, &PlaybackModel::seek);
+    connect(m_rewind, &QSlider::valueChanged, &playback, &PlaybackModel::seek);
+    // This must be the first widget to hear of a new timeline: a resize would otherwise read events that no longer exist.
+    connect(&playback, &PlaybackModel::timelineReplaced, this, [this] { m_timeline->setTimeline(&m_playback.timeline()); });
+    connect(&playback, &PlaybackModel::eventsAdded, this, [this] {
+        m_timeline->eventsAppended();
+        const QSignalBlocker blocker(m_rewind);
+        m_rewind->setMaximum(int(m_playback.timeline().events().size()));
+    });
+    connect(&playback, &PlaybackModel::momentChanged, this, &TimelinePanel::showPosition);
+    retranslate();
+}
+
+void TimelinePanel::showPosition(const Moment &moment)
+{
+    const Timeline &timeline = m_playback.timeline();
+    const qsizetype position = m_playback.position(), count = timeline.events().size();
+    const Event *last = m_playback.lastEvent();
+    // At the end, the headline states the result.
+    const bool isOver = last && last->kind == EventKind::RunEnded && (moment.clients().isEmpty() || position == count);
+    const QString what = last && !isOver ? describe(*last, timeline.experiment()) : QString();
+    const QSignalBlocker blocker(m_rewind);
+    m_rewind->setValue(int(position));
+    m_timeline->setPosition(position);
+    m_forward->setEnabled(position < count);
+    const PageSubject subject = m_playback.subject();
+    m_replay->setEnabled((subject == PageSubject::LiveRun || subject == PageSubject::Recording) && timeline.latest().hasEnded() &&
+                         m_playback.crashPosition() > 0);
+    updateButtons();
+    // In a presentation, the only counter is that of the lecture.
+    const QString text = what.isEmpty() || m_playback.isPresenting()
+                             ? what
+                             : tr("%1 of %2").arg(position).arg(count) + QStringLiteral("  ·  ") + what;
+    m_what->setText(text);
+    m_what->setToolTip(text);
+}
+
+/// Resume and Add share one place.
+void TimelinePanel::updateButtons()
+{
+    const bool hasRun = m_playback.isOfRun(), isPresenting = m_playback.isPresenting();
+    const qsizetype position = m_playback.position(), count = m_playback.timeline().events().size();
+    const bool canResume = position > 0 && (position < count || !m_backToLive->isHidden());
+    m_rewind->setVisible(hasRun || count > 2); // Opening the file takes two events.
+    m_resume->setVisible(canResume);
+    reservePlace(*m_add, !canResume);
+    m_add->setVisible(m_canAdd && !canResume);
+    m_compare->setVisible(m_canCompare);
+    for (int panel = 0; panel < m_toggles.size(); ++panel) {
+        const bool isOffered = panel == PanelToggles::Code || (panel == PanelToggles::Explanation && hasRun);
+        m_toggles[panel]->setVisible(panel == PanelToggles::Storage ||
+                                     (!isPresenting && (isOffered || m_toggles[panel]->defaultAction()->isChecked())));
+    }
+}
+
+void TimelinePanel::setHeading(const QString &heading, bool offersLiveRun)
+{
+    m_heading->setText(heading);
+    m_backToLive->setVisible(offersLiveRun);
+    updateButtons();
+}
+
+void TimelinePanel::setLeftLecture(bool left)
+{
+    m_backToLecture->setVisible(left);
+}
+
+void TimelinePanel::setControlsShown(bool shown)
+{
+    m_footer->setVisible(shown);
+}
+
+void TimelinePanel::setRunActions(bool canAdd, bool canCompare)
+{
+    m_canAdd = canAdd;
+    m_canCompare = canCompare;
+    updateButtons();
+}
+
+void TimelinePanel::retranslate()
+{
+    m_add->setText(tr("Add to lecture"));
+    m_add->setToolTip(tr("Add the finished run to the open lecture, or start a new lecture with it"));
+    m_compare->setText(tr("Compare"));
+    m_compare->setAccessibleName(tr("Compare with previous run"));
+    m_compare->setToolTip(tr("Show this run and the one before it side by side, with their first difference"));
+    m_backToLecture->setText(tr("Back to the lecture"));
+    m_backToLecture->setToolTip(tr("Return to the moment at which you left the lecture"));
+    m_backToLive->setText(tr("Back to the live run"));
+    m_backToLive->setToolTip(tr("Return to the latest point of the most recent run"));
+    m_resume->setText(tr("Resume from here"));
+    m_resume->setToolTip(tr(
+        "Re-execute the run up to this point with real workers. You can then step, kill a worker or send a different request."));
+    for (QPushButton *button : {m_add, m_resume})
+        button->setMinimumWidth(std::max(m_add->sizeHint().width(), m_resume->sizeHint().width()));
+    m_heading->setToolTip(tr("The messages and steps of the run, in order from left to right"));
+    m_rewind->setToolTip(tr("Rewind all panels to any point in the run"));
+    m_rewind->setAccessibleName(tr("Rewind"));
+    m_forward->setText(tr("Step forward"));
+    m_forward->setToolTip(tr("After rewinding, show the next event"));
+    m_replay->setText(tr("Replay the crash"));
+    m_replay->setToolTip(tr("Rewind every panel to the moment of the crash"));
+    updateButtons();
+}
+
+void TimelinePanel::changeEvent(QEvent *event)
+{
+    if (event->type() == QEvent::LanguageChange || event->type() == QEvent::FontChange)
+        retranslate();
+    QWidget::changeEvent(event);
+}
+
+} // namespace retrylab

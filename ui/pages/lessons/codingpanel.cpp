@@ -1,0 +1,89 @@
+#include "pages/lessons/codingpanel.h"
+
+#include "pages/coding/codingpage.h"
+#include "pages/lessons/progressstore.h"
+
+#include <QLocale>
+#include <QPushButton>
+#include <QVBoxLayout>
+
+namespace retrylab {
+
+namespace {
+
+QList<ProgramStage> programStagesWith(const QStringList &ids)
+{
+    QList<ProgramStage> stages = programStages();
+    stages.removeIf([&ids](ProgramStage stage) { return !ids.contains(programStageId(stage)); });
+    return stages;
+}
+
+QStringList courseIdsOf(const QList<ProgramStage> &stages)
+{
+    QStringList ids;
+    for (const ProgramStage stage : programStages()) {
+        if (stages.contains(stage))
+            ids << programStageId(stage);
+    }
+    return ids;
+}
+
+} // namespace
+
+CodingPanel::CodingPanel(ProgressStore &store, QWidget *parent)
+    : QWidget(parent), m_store(store), m_page(new CodingPage), m_test(new QPushButton(this))
+{
+    m_test->hide();
+    auto *layout = new QVBoxLayout(this);
+    layout->setContentsMargins(0, 0, 0, 0);
+    layout->addWidget(m_page);
+    setFocusProxy(m_page);
+    connect(m_test, &QAbstractButton::clicked, m_page, &CodingPage::test);
+    connect(m_page, &CodingPage::testingChanged, this, &CodingPanel::testingChanged);
+    connect(m_page, &CodingPage::courseRequested, this, &CodingPanel::courseRequested);
+    connect(m_page, &CodingPage::stageRequested, this,
+            [this](ProgramStage stage) { Q_EMIT stageRequested(programStageId(stage)); });
+    connect(m_page, &CodingPage::nextRequested, this,
+            [this](ProgramStage stage) { Q_EMIT nextRequested(programStageId(stage)); });
+    connect(m_page, &CodingPage::tested, this,
+            [this](const QString &code, const QList<ProgramStage> &passed) { recordTest(code, courseIdsOf(passed)); });
+}
+
+void CodingPanel::showStage(const QString &id)
+{
+    if (const auto &handler = m_store.progress().handler)
+        m_page->offerCode(handler->code);
+    showProgress();
+    m_page->showStage(programStagesWith({id}).value(0));
+}
+
+void CodingPanel::showOwnProgram()
+{
+    m_page->showOwnProgram();
+}
+
+void CodingPanel::showProgress()
+{
+    m_page->setPassedStages(programStagesWith(m_store.progress().passedStages()));
+}
+
+bool CodingPanel::isTesting() const
+{
+    return m_page->isTesting();
+}
+
+void CodingPanel::recordTest(const QString &code, const QStringList &stages)
+{
+    if (code.isEmpty())
+        return;
+    if (code.size() > kMaxHandlerLength) {
+        const QString text = tr("This test does not count towards your progress, because the code is longer than %1 characters.");
+        return Q_EMIT failed({ErrorCode::BadArgument, text.arg(QLocale().toString(kMaxHandlerLength)), {}});
+    }
+    const SavedHandler handler{code, stages, QDateTime::fromSecsSinceEpoch(QDateTime::currentSecsSinceEpoch()).toUTC()};
+    m_store.edit({[handler](Progress &saved) { keepBestHandler(saved.handler, handler); }, {}, false});
+    showProgress();
+    Q_EMIT progressChanged();
+}
+
+} // namespace retrylab

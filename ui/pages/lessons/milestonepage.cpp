@@ -1,0 +1,167 @@
+#include "pages/lessons/milestonepage.h"
+
+#include "course/lessons/course.h"
+#include "course/lessons/markdown.h"
+#include "views/questions/questionbox.h"
+#include "widgets/fieldcolumn.h"
+#include "widgets/scaledfont.h"
+#include "widgets/style.h"
+#include "widgets/taborder.h"
+
+#include <QEvent>
+#include <QLabel>
+#include <QPushButton>
+#include <QVBoxLayout>
+
+#include <algorithm>
+
+namespace retrylab {
+
+MilestonePage::MilestonePage(QWidget *parent)
+    : QWidget(parent), m_title(new QLabel), m_text(proseLabel()), m_edit(new QPushButton), m_next(new QPushButton),
+      m_continue(new QPushButton), m_handIn(new QPushButton), m_practise(new QPushButton)
+{
+    auto *content = new QWidget;
+    content->setBackgroundRole(QPalette::Base);
+    content->setAutoFillBackground(true);
+    m_column = new FieldColumn(content);
+    m_column->setFrameShape(QFrame::StyledPanel);
+    m_title->setObjectName(QStringLiteral("milestoneTitle"));
+    m_title->setTextFormat(Qt::PlainText);
+    m_title->setWordWrap(true);
+    m_text->setObjectName(QStringLiteral("milestoneText"));
+    m_text->setFocusPolicy(Qt::TabFocus); // For screen readers.
+    m_edit->setObjectName(QStringLiteral("openEditor"));
+    m_next->setObjectName(QStringLiteral("leaveStage"));
+    m_continue->setObjectName(QStringLiteral("continueCore"));
+    m_handIn->setObjectName(QStringLiteral("summaryHandIn"));
+    m_practise->setObjectName(QStringLiteral("startPractice"));
+    auto *buttons = new QHBoxLayout;
+    for (QPushButton *button : {m_edit, m_next, m_continue, m_handIn, m_practise}) {
+        button->setAutoDefault(true); // Enter presses it while it has the focus.
+        buttons->addWidget(button);
+    }
+    buttons->addStretch();
+    auto *column = new QVBoxLayout(content);
+    column->setContentsMargins(16, 10, 16, 12);
+    column->setSpacing(12);
+    column->addWidget(m_title);
+    column->addWidget(m_text);
+    column->addLayout(buttons);
+    column->addStretch();
+    auto *layout = new QVBoxLayout(this);
+    layout->setContentsMargins(0, 0, 0, 0);
+    layout->addWidget(m_column);
+    tabThrough(*column);
+
+    connect(m_edit, &QPushButton::clicked, this, [this] { Q_EMIT editorRequested(QString(m_id)); });
+    connect(m_next, &QPushButton::clicked, this, &MilestonePage::nextRequested);
+    connect(m_continue, &QPushButton::clicked, this, [this] { Q_EMIT itemRequested(m_status.left.value(0).id); });
+    connect(m_handIn, &QPushButton::clicked, this, &MilestonePage::handInRequested);
+    connect(m_practise, &QPushButton::clicked, this, &MilestonePage::practiceRequested);
+}
+
+void MilestonePage::setItem(const QString &id)
+{
+    m_id = id;
+    m_column->verticalScrollBar()->setValue(0);
+    refresh();
+}
+
+void MilestonePage::setStatus(const CourseStatus &status)
+{
+    m_status = status;
+    refresh();
+}
+
+QPushButton *MilestonePage::primaryButton() const
+{
+    if (m_id == kCourseSummaryId)
+        return m_status.left.isEmpty() ? m_handIn : m_continue;
+    return m_status.isLeft(m_id) ? m_edit : m_next;
+}
+
+void MilestonePage::focusText()
+{
+    m_text->setFocus();
+}
+
+void MilestonePage::changeEvent(QEvent *event)
+{
+    if (event->type() == QEvent::FontChange)
+        refresh();
+    QWidget::changeEvent(event);
+}
+
+QString MilestonePage::stageText(const CourseStage &stage) const
+{
+    const QString note = m_status.isLeft(m_id)
+                             ? tr("Each test also reruns the earlier stages. You need Python 3; without it, skip the stage and "
+                                  "come back later.")
+                             : tr("✓ You have passed this stage. Your hand-in includes the code that passed it.");
+    return stage.text.body() + QStringLiteral("\n\n") + note;
+}
+
+QString MilestonePage::summaryText() const
+{
+    const Course &course = builtInCourse();
+    const auto section = [](const QString &title, const QStringList &lines) {
+        return lines.isEmpty() ? QString() : QStringLiteral("\n\n### %1\n- %2").arg(title, lines.join(QStringLiteral("\n- ")));
+    };
+    const auto passed = std::ranges::count_if(course.stages, [this](const CourseStage &one) { return !m_status.isLeft(one.id); });
+    QStringList shown, left;
+    for (const CoursePart &part : course.core) {
+        QStringList titles;
+        for (const CourseStatus::Item &item : m_status.left) {
+            if (std::ranges::find(part.items, item.id, &CourseItem::id) != part.items.end())
+                titles << item.title;
+        }
+        const QString line = QStringLiteral("**%1**: ").arg(part.text.title());
+        if (titles.isEmpty())
+            shown << line + part.text.body().trimmed();
+        else
+            left << line + titles.join(QStringLiteral(" · "));
+    }
+    return (passed == course.stages.size()
+                ? tr("Your handler passed all five stages. It replays retries, rejects conflicts, and keeps exactly one job "
+                     "through the crashes, races and power cuts that were tested.")
+                : tr("Your handler has passed %1 of %2 stages.").arg(passed).arg(course.stages.size())) +
+           section(tr("What you have shown"), shown) + section(tr("Still to do (about %1 min)").arg(m_status.minutesLeft), left) +
+           section(tr("What comes next"),
+                   {tr("Hand in your work. The file contains your answers, your code and the stages passed."),
+                    tr("Optional practice adds leases, payments, queues and harder puzzles (%1 of %2 done).")
+                        .arg(m_status.practiceDone)
+                        .arg(m_status.practiceItems)});
+}
+
+void MilestonePage::refresh()
+{
+    if (m_id.isEmpty())
+        return;
+    const CourseStage *stage = builtInCourse().stage(m_id);
+    QFont large = scaledFont(font(), 1.5);
+    large.setBold(true);
+    m_title->setFont(large);
+    m_title->setText(stage                     ? builtInCourse().stageTitle(*stage)
+                     : m_status.left.isEmpty() ? tr("You have finished the core path")
+                                               : m_status.coreText());
+    m_text->setText(toHtml(stage ? stageText(*stage) : summaryText()));
+    m_text->setAccessibleName(m_title->text() + QStringLiteral(". ") + plainProse(m_text->text()));
+    m_column->setAccessibleName(m_title->text());
+    m_edit->setText(tr("Open the editor"));
+    m_next->setText(m_status.isLeft(m_id) ? tr("Skip this stage") : tr("Next"));
+    m_continue->setText(tr("Continue the core path"));
+    m_handIn->setText(tr("Hand in…"));
+    m_practise->setText(tr("Optional practice"));
+    m_edit->setVisible(stage);
+    m_next->setVisible(stage);
+    m_continue->setVisible(!stage && !m_status.left.isEmpty());
+    m_handIn->setVisible(!stage);
+    m_practise->setVisible(!stage);
+    for (QPushButton *button : {m_edit, m_next, m_continue, m_handIn}) {
+        button->setProperty(kPrimaryProperty, button == primaryButton());
+        button->update();
+    }
+}
+
+} // namespace retrylab

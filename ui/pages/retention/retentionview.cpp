@@ -1,0 +1,264 @@
+#include "pages/retention/retentionview.h"
+
+#include "export/sheet/labsheets.h"
+#include "pages/retention/retentionband.h"
+#include "pages/retention/retentiontables.h"
+#include "support/i18n/duration.h"
+#include "views/explanation/headlinebar.h"
+#include "views/explanation/whypanel.h"
+#include "widgets/card.h"
+#include "widgets/fieldcolumn.h"
+#include "widgets/plaincombo.h"
+#include "widgets/screenreader.h"
+#include "widgets/style.h"
+#include "widgets/theme.h"
+
+#include <QEvent>
+#include <QFormLayout>
+#include <QHBoxLayout>
+#include <QLabel>
+#include <QLineEdit>
+#include <QPushButton>
+
+#include <utility>
+
+namespace retrylab {
+
+RetentionView::RetentionView(const QString &workerProgram, QWidget *parent)
+    : PageView(parent), m_session(workerProgram), m_policy(new PlainCombo), m_run(new QPushButton), m_replay(new QPushButton),
+      m_problem(new QLabel), m_band(new RetentionBand), m_headline(new HeadlineBar), m_tables(new RetentionTables),
+      m_why(new WhyPanel)
+{
+    auto *content = new QWidget;
+    auto *column = new FieldColumn(content);
+    m_form = new QFormLayout(content);
+    m_form->setContentsMargins(8, 6, 8, 6);
+    m_form->setRowWrapPolicy(QFormLayout::WrapLongRows);
+    m_keep = addPeriod("keepPeriod", m_retention.keepSeconds);
+    m_window = addPeriod("retryWindow", m_retention.windowSeconds);
+    m_policy->setObjectName(QStringLiteral("policy"));
+    m_policy->addItem(QString());
+    m_policy->addItem(QString());
+    m_policy->showWhole();
+    m_form->addRow(new QLabel, m_policy);
+    connect(m_policy, &QComboBox::currentIndexChanged, this, &RetentionView::readFields);
+    m_at = addPeriod("askAgainAt", m_retryAt);
+    for (QWidget *field : std::initializer_list<QWidget *>{m_keep, m_window, m_policy, m_at})
+        column->guard(field);
+    m_run->setObjectName(QStringLiteral("runRetention"));
+    m_run->setProperty(kPrimaryProperty, true);
+    m_replay->setObjectName(QStringLiteral("replayRetention"));
+    m_form->addRow(m_run);
+    m_form->addRow(m_replay);
+    m_problem->setWordWrap(true);
+    m_problem->setTextFormat(Qt::PlainText);
+    m_form->addRow(m_problem);
+    connect(m_run, &QPushButton::clicked, this, &RetentionView::run);
+    connect(m_replay, &QPushButton::clicked, this, [this] { Q_EMIT replayRequested(experiment()); });
+    connect(m_band, &RetentionBand::retryMoved, this, [this](qint64 seconds) { m_at->setText(textFromSeconds(seconds)); });
+
+    connect(&m_session, &LabSession::failed, this, &RetentionView::failed);
+    connect(&m_session, &LabSession::caseEnded, this, [this](int set, int, const Recording &recording, const Outcome &outcome) {
+        if (set == m_set)
+            take(recording, outcome);
+    });
+    connect(&m_session, &LabSession::caseFailed, this, [this](int, int, const Error &error) { Q_EMIT failed(error); });
+    connect(&m_session, &LabSession::casesEnded, this, [this](int set) {
+        if (set == m_set) {
+            m_set = -1;
+            m_run->unsetCursor();
+            if (std::exchange(m_runsAgain, false))
+                run();
+        }
+    });
+
+    auto *left = new QVBoxLayout;
+    left->addWidget(column, 1);
+    left->addWidget(m_why, 1);
+    m_why->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
+    auto *right = new QVBoxLayout;
+    right->addWidget(m_band);
+    right->addWidget(m_tables, 1);
+    auto *body = new QHBoxLayout;
+    body->addLayout(left);
+    body->addLayout(right, 1);
+    auto *layout = makePageLayout(*this);
+    layout->addWidget(m_headline);
+    layout->addLayout(body, 1);
+    retranslate();
+    readFields();
+}
+
+QLineEdit *RetentionView::addPeriod(const char *name, qint64 seconds)
+{
+    auto *line = new QLineEdit(textFromSeconds(seconds));
+    line->setObjectName(QString::fromLatin1(name));
+    auto *label = new QLabel;
+    label->setBuddy(line);
+    m_form->addRow(label, line);
+    connect(line, &QLineEdit::textChanged, this, &RetentionView::readFields);
+    return line;
+}
+
+void RetentionView::readFields()
+{
+    if (m_filling)
+        return;
+    const auto keep = secondsFromText(m_keep->text());
+    const auto window = secondsFromText(m_window->text());
+    const auto at = secondsFromText(m_at->text());
+    QString problem;
+    for (const QLineEdit *line : {m_keep, m_window, m_at}) {
+        if (const auto seconds = secondsFromText(line->text()); problem.isEmpty() && (!seconds || *seconds == 0))
+            problem = tr("“%1” is not a valid duration. Examples: 90s, 15m, 1h, 7d (maximum 100 years).").arg(line->text().left(40));
+    }
+    m_problem->setText(problem);
+    speak(*m_problem, problem);
+    QPalette alarm = palette();
+    alarm.setColor(QPalette::WindowText, colorsOf(alarm).bad);
+    m_problem->setPalette(alarm);
+    m_run->setEnabled(problem.isEmpty());
+    m_replay->setEnabled(problem.isEmpty());
+    if (!problem.isEmpty())
+        return;
+    const Retention before = std::exchange(m_retention, {*keep, *window, Retention::Policy(std::max(0, m_policy->currentIndex()))});
+    if (before != m_retention) { // What was found was about other periods.
+        m_outcomes.clear();
+        m_recording.reset();
+        retranslate();
+    }
+    m_retryAt = *at;
+    if (!m_recording)
+        m_tables->showQuestions(m_retryAt);
+    m_band->setRetention(m_retention);
+    m_band->setRetryAt(m_retryAt);
+    m_run->setText(tr("Retry after %1").arg(durationText(m_retryAt * 1000)));
+}
+
+QAbstractButton *RetentionView::startButton() const
+{
+    return m_run;
+}
+
+void RetentionView::step(int by)
+{
+    press(m_band, by > 0 ? Qt::Key_Right : Qt::Key_Left);
+}
+
+Experiment RetentionView::experiment() const
+{
+    return retentionExperiment({}, m_retention, m_retryAt);
+}
+
+/// The button stays enabled: else the keyboard would go to the next one, and press that.
+void RetentionView::run()
+{
+    if (m_set >= 0) {
+        m_runsAgain = true;
+        return;
+    }
+    speak(*m_headline, {});
+    m_set = m_session.runCases({{QStringLiteral("retention"), experiment()}});
+    m_run->setCursor(Qt::BusyCursor);
+}
+
+void RetentionView::take(const Recording &recording, const Outcome &outcome)
+{
+    const qint64 at = recording.experiment.retryAfterSeconds.value_or(0);
+    const Experiment now = retentionExperiment({}, m_retention, at);
+    if (now.design != recording.experiment.design || now.keepSeconds != recording.experiment.keepSeconds)
+        return; // The periods have been changed since it was begun.
+    m_recording = recording;
+    m_outcomes.insert(at, outcome);
+    if (outcome.verdict)
+        m_band->addResult(at, *outcome.verdict);
+    retranslate();
+}
+
+FigureContent RetentionView::figureContent() const
+{
+    FigureContent content;
+    content.title = figureTitle(retentionExperiment({}, m_retention, m_retryAt).design);
+    content.retention = m_retention;
+    content.retryAtSeconds = m_retryAt;
+    if (!m_outcomes.isEmpty())
+        content.run = m_recording;
+    for (auto it = m_outcomes.cbegin(); it != m_outcomes.cend(); ++it) {
+        content.outcomes.insert(int(content.cases.size()), it.value());
+        content.cases.append({QStringLiteral("at-%1s").arg(it.key()), retentionExperiment({}, m_retention, it.key())});
+    }
+    return content;
+}
+
+QList<std::pair<QString, Sheet>> RetentionView::sheets() const
+{
+    const FigureContent content = figureContent();
+    if (content.cases.isEmpty())
+        return {};
+    return {{tr("Retries"), casesSheet(QStringLiteral("retention"), content.cases, content.outcomes, {})}};
+}
+
+void RetentionView::changeEvent(QEvent *event)
+{
+    if (event->type() == QEvent::LanguageChange) {
+        retranslate();
+        readFields();
+    }
+    QWidget::changeEvent(event);
+}
+
+void RetentionView::retranslate()
+{
+    const auto name = [this](QWidget *field, const QString &label, const QString &tip) {
+        auto *text = static_cast<QLabel *>(m_form->labelForField(field));
+        text->setText(label);
+        text->setBuddy(field);
+        text->setToolTip(tip);
+        field->setToolTip(tip);
+        field->setAccessibleName(label);
+        describeField(*field, tip);
+    };
+    name(m_keep, tr("Keep records"), tr("Retention period for completion records, such as 90s, 15m, 1h or 7d"));
+    name(m_window, tr("Clients may retry"), tr("Retry window: how long a client may keep retrying a request"));
+    name(m_policy, tr("After the record expires"), tr("How the server handles a request whose record may have expired"));
+    name(m_at, tr("Retry after"), tr("When the retry is sent. This uses the lab clock, so you do not have to wait."));
+    const bool was = std::exchange(m_filling, true);
+    m_policy->setItemText(0, tr("treat as new"));
+    m_policy->setItemText(1, tr("reject as too old"));
+    m_filling = was;
+    m_run->setToolTip(tr("Run the experiment: the worker commits, is killed before it replies, and the client retries"));
+    m_replay->setText(tr("Step through it in “Crash and retry”"));
+    m_replay->setToolTip(tr("Open the experiment in “Crash and retry”, paused before the first step"));
+    if (!m_recording) {
+        m_tables->showQuestions(m_retryAt);
+        m_why->show({tr("How this experiment works"),
+                     {tr("A worker commits the job and its record, and is killed before it replies. The lab clock then jumps to "
+                         "the time of the retry, and expired records are deleted."),
+                      tr("The server can detect the retry only while the record exists.")},
+                     {}});
+        return m_headline->showHeadline({Headline::Kind::Ask, tr("Is a late retry still safe?"),
+                                         tr("The server processes the request and crashes before replying. Drag the retry to any time, then run.")});
+    }
+    Timeline timeline;
+    timeline.start(m_recording->experiment);
+    for (const Event &event : m_recording->events)
+        timeline.append(event);
+    const Moment &moment = timeline.latest();
+    const auto &reply = moment.clients().constFirst().reply;
+    Headline headline = headlineAt(timeline, timeline.events().size(), moment);
+    headline.detail = tr("Retry after %1: %2. Jobs: %3, records: %4.")
+                          .arg(durationText(m_recording->experiment.retryAfterSeconds.value_or(0) * 1000),
+                               reply ? replyWord(reply->kind) : tr("no reply"))
+                          .arg(moment.counts().jobs).arg(moment.counts().records);
+    m_headline->showHeadline(headline);
+    m_tables->setRun(*m_recording);
+    m_why->show(explain(moment));
+}
+
+void RetentionView::resizeEvent(QResizeEvent *event)
+{
+    m_headline->fitToWindow();
+    PageView::resizeEvent(event);
+}
+
+} // namespace retrylab

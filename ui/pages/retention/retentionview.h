@@ -1,0 +1,67 @@
+#pragma once
+
+#include "model/experiment/retention.h"
+#include "session/labsession.h"
+#include "session/pageview.h"
+
+#include <QMap>
+
+class QFormLayout;
+class QLabel;
+class QLineEdit;
+class QPushButton;
+
+namespace retrylab {
+
+class HeadlineBar;
+class PlainCombo;
+class RetentionBand;
+class RetentionTables;
+class WhyPanel;
+
+/// How long records are kept against how long clients may retry: a retry is dragged to any time and really run, on the
+/// lab's clock.
+class RetentionView : public PageView
+{
+    Q_OBJECT
+public:
+    explicit RetentionView(const QString &workerProgram, QWidget *parent = nullptr);
+
+    QAbstractButton *startButton() const override;
+    void step(int by) override;
+    void showExample() override { run(); }
+    FigureContent figureContent() const override;
+    QList<std::pair<QString, Sheet>> sheets() const override;
+
+protected:
+    void changeEvent(QEvent *event) override;
+    void resizeEvent(QResizeEvent *event) override;
+
+private:
+    QLineEdit *addPeriod(const char *name, qint64 seconds);
+    void readFields();
+    void run();
+    void take(const Recording &recording, const Outcome &outcome);
+    Experiment experiment() const;
+    void retranslate();
+
+    LabSession m_session; ///< Of its own, so that the lab's run goes on.
+    QFormLayout *m_form;
+    QLineEdit *m_keep, *m_window, *m_at;
+    PlainCombo *m_policy;
+    QPushButton *m_run, *m_replay;
+    QLabel *m_problem;
+    RetentionBand *m_band;
+    HeadlineBar *m_headline;
+    RetentionTables *m_tables;
+    WhyPanel *m_why;
+    Retention m_retention;
+    qint64 m_retryAt = 3 * 3600;
+    std::optional<Recording> m_recording; ///< Of the last run.
+    QMap<qint64, Outcome> m_outcomes;     ///< With these periods, by when the client asked again.
+    bool m_runsAgain = false; ///< Asked for while one was running.
+    int m_set = -1;
+    bool m_filling = false;
+};
+
+} // namespace retrylab

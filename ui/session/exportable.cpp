@@ -1,0 +1,62 @@
+#include "session/exportable.h"
+
+#include "support/i18n/contexts.h"
+
+namespace retrylab {
+
+QString figurePartLabel(FigurePart part)
+{
+    switch (part) {
+    case FigurePart::KillPointResults: return FigureText::tr("Step diagram with outcomes");
+    case FigurePart::Periods: return FigureText::tr("Retention period and retry window");
+    case FigurePart::Rail: return FigureText::tr("Steps and kill point");
+    case FigurePart::Inside: return FigureText::tr("File operations inside the steps");
+    case FigurePart::Timeline: return FigureText::tr("What happened");
+    case FigurePart::Tables: return FigureText::tr("Tables");
+    case FigurePart::Matrix: return FigureText::tr("Outcomes at each kill point");
+    case FigurePart::Why: return FigureText::tr("Explanation");
+    case FigurePart::Order: return FigureText::tr("Interleaving, step by step");
+    case FigurePart::Endings: return FigureText::tr("Possible outcomes");
+    case FigurePart::Layers: return FigureText::tr("Memory, page cache and disk");
+    case FigurePart::Grid: return FigureText::tr("Verdicts by kill point and level");
+    case FigurePart::Levels: return FigureText::tr("Journal modes and levels");
+    case FigurePart::Chaos: return FigureText::tr("Random kills and request outcomes");
+    }
+    return {};
+}
+
+QString figureTitle(const Design &design)
+{
+    const QString title = design.title();
+    return title.left(1).toUpper() + title.mid(1);
+}
+
+QList<FigurePart> FigureContent::parts() const
+{
+    QList<FigurePart> parts;
+    if (!fates.isEmpty())
+        parts << FigurePart::KillPointResults;
+    if (!chaos.isEmpty())
+        parts << FigurePart::Chaos;
+    if (retention)
+        parts << FigurePart::Periods;
+    if (run)
+        parts << FigurePart::Rail << FigurePart::Inside << FigurePart::Timeline << FigurePart::Tables << FigurePart::Layers;
+    if (clock)
+        parts << FigurePart::Timeline << FigurePart::Tables;
+    if (!cases.isEmpty())
+        parts << FigurePart::Matrix;
+    if (run)
+        parts << FigurePart::Why;
+    if (schedule)
+        parts << FigurePart::Order;
+    if (!endings.isEmpty())
+        parts << FigurePart::Endings;
+    if (grid)
+        parts << FigurePart::Grid;
+    if (!levels.isEmpty())
+        parts << FigurePart::Levels;
+    return parts;
+}
+
+} // namespace retrylab

@@ -1,0 +1,63 @@
+#pragma once
+
+#include "session/exportable.h"
+
+#include <QCoreApplication>
+#include <QKeyEvent>
+#include <QWidget>
+
+class QAbstractButton;
+
+namespace retrylab {
+
+/// The base class of the window's pages. A page overrides only the features that it has.
+class PageView : public QWidget, public Exportable
+{
+    Q_OBJECT
+public:
+    using QWidget::QWidget;
+
+    enum class StartAction { Run, Test, StopTest };
+
+    /// Copies the lab settings that have changed since the last call. `shown` differs from `own` while the lab has
+    /// borrowed an experiment.
+    virtual void follow([[maybe_unused]] const Experiment &shown, [[maybe_unused]] const Experiment &own) {}
+    /// The button that starts the page's work. The toolbar's Run clicks it.
+    virtual QAbstractButton *startButton() const { return nullptr; }
+    /// What startButton() does, which determines the label of the toolbar's button.
+    virtual StartAction startAction() const { return StartAction::Run; }
+    /// The page's form, which a presentation hides on a narrow screen.
+    virtual QWidget *choices() const { return nullptr; }
+    /// Moves a presentation forward (1) or back (-1).
+    virtual void step(int by) { Q_UNUSED(by) }
+    /// Runs an example when the page is created, so that it does not start empty.
+    virtual void showExample() {}
+    /// The runs to save: none, one, or several that belong together.
+    virtual QList<Recording> runs() const
+    {
+        const FigureContent content = figureContent();
+        if (const auto &both = content.clock)
+            return {both->recordingOf(0), both->recordingOf(1)};
+        const auto run = content.schedule ? std::optional(content.schedule->recording) : content.run;
+        return run ? QList{*run} : QList<Recording>();
+    }
+    FigureContent figureContent() const override { return {}; }
+    QList<std::pair<QString, Sheet>> sheets() const override { return {}; }
+
+Q_SIGNALS:
+    /// startButton() or startAction() has changed.
+    void startButtonChanged();
+    void failed(const retrylab::Error &error);
+    /// Asks to replay the experiment step by step on the lab page.
+    void replayRequested(const retrylab::Experiment &experiment);
+
+protected:
+    /// Sends a key press to the widget.
+    static void press(QWidget *where, Qt::Key key)
+    {
+        QKeyEvent event(QEvent::KeyPress, key, Qt::NoModifier);
+        QCoreApplication::sendEvent(where, &event);
+    }
+};
+
+} // namespace retrylab

@@ -1,0 +1,98 @@
+#include "views/durability/cutoutcomelist.h"
+
+#include "narration/powercuttext.h"
+#include "widgets/theme.h"
+#include "widgets/verdictpainting.h"
+
+#include <QEvent>
+#include <QLabel>
+#include <QListWidget>
+#include <QVBoxLayout>
+
+#include <algorithm>
+
+namespace retrylab {
+
+CutOutcomeList::CutOutcomeList(QWidget *parent) : QWidget(parent), m_title(new QLabel), m_list(new QListWidget)
+{
+    QFont bold = m_title->font();
+    bold.setBold(true);
+    m_title->setFont(bold);
+    m_title->setWordWrap(true);
+    m_list->setObjectName(QStringLiteral("cutOutcomes"));
+    m_list->setSelectionMode(QAbstractItemView::NoSelection); // The verdict colours stay visible.
+    m_list->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    m_list->setCursor(Qt::PointingHandCursor);
+    auto *layout = new QVBoxLayout(this);
+    layout->setContentsMargins(0, 0, 0, 0);
+    layout->setSpacing(3);
+    layout->addWidget(m_title);
+    layout->addWidget(m_list);
+    setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Maximum);
+    for (const auto signal : {&QListWidget::itemClicked, &QListWidget::itemActivated})
+        connect(m_list, signal, this, [this](const QListWidgetItem *item) { pick(m_list->row(item)); });
+    hide();
+}
+
+void CutOutcomeList::pick(int row)
+{
+    if (row == m_report.shown)
+        return;
+    m_isSwitching = true;
+    m_report.shown = row;
+    fill();
+    Q_EMIT picked(row);
+}
+
+void CutOutcomeList::setMoment(const Moment &moment)
+{
+    if (m_isSwitching && !moment.hasEnded() && !moment.error() && moment.experiment().cutOutcome == m_report.shown)
+        return;
+    m_isSwitching = false;
+    m_isTraffic = moment.experiment().isTraffic();
+    PowerCutReport report = *moment.cut();
+    report.outcomes = cutOutcomesOf(moment);
+    setVisible(!report.outcomes.isEmpty());
+    if (std::exchange(m_report, report) != report)
+        fill();
+}
+
+void CutOutcomeList::fill()
+{
+    constexpr int maxVisibleRows = 5;
+    const int count = int(m_report.outcomes.size()), rowHeight = fontMetrics().height() + 6;
+    while (m_list->count() > count)
+        delete m_list->item(m_list->count() - 1);
+    for (int row = 0; row < count; ++row) {
+        if (row == m_list->count())
+            m_list->addItem(QString());
+        const CutOutcome &outcome = m_report.outcomes[row];
+        const bool isShown = row == m_report.shown;
+        const auto [ink, paper] = verdictColors(outcome.result.judgement().value_or(Verdict::Nothing), colorsOf(palette()));
+        const auto &left = outcome.result.afterKill;
+        const QString rows = m_isTraffic && left ? u' ' + tr("(jobs left: %L1)").arg(left->jobs) : QString();
+        const QString label = cutOutcomeLabel(outcome) + rows, detail = cutOutcomeDetail(outcome);
+        QListWidgetItem *item = m_list->item(row);
+        item->setText((isShown ? QStringLiteral("● ") : QStringLiteral("○ ")) + label);
+        item->setToolTip(label + u'\n' + detail + (isShown ? QString() : u'\n' + tr("Click to run this outcome.")));
+        item->setData(Qt::AccessibleTextRole, (isShown ? tr("%1 (shown)").arg(label) : label) + QStringLiteral(". ") + detail);
+        item->setForeground(ink);
+        item->setBackground(isShown ? QBrush(paper) : QBrush());
+        item->setSizeHint({0, rowHeight});
+    }
+    m_list->setCurrentRow(m_report.shown);
+    m_list->setFixedHeight(std::min(count, maxVisibleRows) * rowHeight + 2 * m_list->frameWidth());
+    m_title->setText(count > 0 ? cutOutcomesTitle(m_report) : QString());
+    m_title->setToolTip(count > 0 ? cutCoverageText(m_report) : QString());
+    m_list->setAccessibleName(m_title->text());
+    m_list->setWhatsThis(m_title->toolTip());
+}
+
+void CutOutcomeList::changeEvent(QEvent *event)
+{
+    if (event->type() == QEvent::LanguageChange || event->type() == QEvent::PaletteChange || event->type() == QEvent::FontChange)
+        fill();
+    QWidget::changeEvent(event);
+}
+
+} // namespace retrylab

@@ -1,0 +1,96 @@
+#include "views/durability/levelgridheadline.h"
+
+#include "narration/killpointresults.h"
+
+#include <QCoreApplication>
+
+#include <algorithm>
+
+namespace retrylab {
+
+namespace {
+
+struct GridHeadlineText
+{
+    Q_DECLARE_TR_FUNCTIONS(LevelGridHeadline)
+};
+
+/// The verdict that each finished cell of the row shows.
+QList<Verdict> shownVerdicts(const LevelGrid::Row &row)
+{
+    QList<Verdict> verdicts;
+    for (const LevelGrid::Cell &cell : row.cells) {
+        if (cell.isReached && !cell.verdicts.isEmpty())
+            verdicts << cell.verdicts.constFirst();
+    }
+    return verdicts;
+}
+
+qsizetype countUnsafeCells(const LevelGrid::Row &row)
+{
+    return std::ranges::count_if(shownVerdicts(row), [](Verdict verdict) { return isBad(verdict); });
+}
+
+/// The worst verdict of some rows' cells, with their number of copies if it is a duplicate.
+Judgement worstOf(const QList<LevelGrid::Row> &rows)
+{
+    Judgement worst = Verdict::Once;
+    for (const LevelGrid::Row &row : rows) {
+        for (const LevelGrid::Cell &cell : row.cells) {
+            const Verdict verdict = cell.isReached ? cell.verdicts.value(0, Verdict::Once) : Verdict::Once;
+            if (worse(worst.verdict, verdict) != worst.verdict)
+                worst = {verdict, Qualifier::None, cell.copies};
+            else if (verdict == worst.verdict && cell.copies != worst.copies)
+                worst.copies = Judgement::variousCopies;
+        }
+    }
+    return worst;
+}
+
+} // namespace
+
+Headline headlineOf(const LevelGrid &grid)
+{
+    constexpr auto kind = Headline::Kind::KillPointResults;
+    if (grid.rows.isEmpty() || !grid.isComplete())
+        return {Headline::Kind::Ask, GridHeadlineText::tr("Comparing the synchronous levels…"), {}};
+
+    QList<Verdict> verdicts;
+    QStringList unsafeLevels;
+    qsizetype unsafeKills = 0;
+    std::optional<Synchronous> lowestSafe;
+    for (const LevelGrid::Row &row : grid.rows) {
+        verdicts += shownVerdicts(row);
+        if (!row.level) {
+            unsafeKills = countUnsafeCells(row);
+        } else if (countUnsafeCells(row) > 0) {
+            unsafeLevels << synchronousWord(*row.level);
+            lowestSafe.reset();
+        } else if (!lowestSafe) {
+            lowestSafe = row.level;
+        }
+    }
+    if (unsafeKills == 0 && unsafeLevels.isEmpty()) {
+        const bool isAlwaysOnce = !verdicts.isEmpty() && std::ranges::all_of(verdicts, tookEffectOnce);
+        return {kind, GridHeadlineText::tr("No kill point is unsafe at any level."),
+                GridHeadlineText::tr("Only kills and power cuts between steps were tested."),
+                isAlwaysOnce ? std::optional(Verdict::Once) : std::nullopt};
+    }
+    if (unsafeKills > 0) {
+        const QString caveat = raceCaveat(grid.columns.constFirst().experiment);
+        const Judgement worst = worstOf({*std::ranges::find_if(grid.rows, [](const LevelGrid::Row &row) { return !row.level; })});
+        return {kind, GridHeadlineText::tr("A kill is unsafe at %1 of %2 kill points.").arg(unsafeKills).arg(grid.columns.size()),
+                caveat.isEmpty() ? GridHeadlineText::tr("The synchronous level does not change the outcome of a kill.") : caveat,
+                worst};
+    }
+    QString levels = unsafeLevels.takeLast();
+    if (!unsafeLevels.isEmpty())
+        levels = GridHeadlineText::tr("%1 and %2").arg(unsafeLevels.join(QStringLiteral(", ")), levels);
+    return {kind, GridHeadlineText::tr("A power cut is unsafe at %1.").arg(levels),
+            lowestSafe
+                ? GridHeadlineText::tr("The lowest level with no unsafe kill point is %1.").arg(synchronousWord(*lowestSafe))
+                : GridHeadlineText::tr("No kill is unsafe, but even the highest level has an unsafe power cut."),
+            worstOf(grid.rows)};
+}
+
+} // namespace retrylab

@@ -1,0 +1,300 @@
+#include "views/durability/levelgridview.h"
+
+#include "widgets/theme.h"
+#include "widgets/verdictpainting.h"
+
+#include <QHelpEvent>
+#include <QPainter>
+#include <QToolTip>
+
+#include <algorithm>
+
+namespace retrylab {
+
+namespace {
+
+constexpr int kCentredWrap = int(Qt::AlignCenter) | int(Qt::TextWordWrap);
+
+/// Elides each word that is wider than the room, because wrapping cannot break it.
+QString withFittingWords(const QFontMetricsF &metrics, const QString &text, qreal room)
+{
+    QStringList words = text.split(u' ');
+    for (QString &word : words)
+        word = metrics.elidedText(word, Qt::ElideRight, room);
+    return words.join(u' ');
+}
+
+QString verdictList(const QList<Verdict> &verdicts)
+{
+    QStringList words;
+    for (const Verdict verdict : verdicts)
+        words << verdictWord(verdict);
+    return words.join(verdicts.contains(Verdict::OnceNoRecord) ? QStringLiteral(" / ") : QStringLiteral(", "));
+}
+
+} // namespace
+
+LevelGridView::LevelGridView(QWidget *parent) : QWidget(parent)
+{
+    setObjectName(QStringLiteral("levelGrid"));
+    setFocusPolicy(Qt::StrongFocus);
+    setCursor(Qt::PointingHandCursor);
+    setGrid({});
+}
+
+void LevelGridView::setGrid(const LevelGrid &grid)
+{
+    m_grid = grid;
+    setAccessibleName(tr("Verdicts by kill point and failure"));
+    setWhatsThis(tr("Each cell is a real run. Click a cell, or press Enter, to open that run."));
+    updateGeometry();
+    update();
+}
+
+QString LevelGridView::rowTitle(const LevelGrid::Row &row) const
+{
+    return row.level ? tr("power cut, %1").arg(synchronousWord(*row.level)) : tr("kill, any level");
+}
+
+QString LevelGridView::footnote() const
+{
+    if (m_grid.columns.isEmpty())
+        return {};
+    const Experiment &base = m_grid.columns.constFirst().experiment;
+    const QString journal = journalWord(base.file.journal);
+    QString text = base.clients == 1 ? tr("One client, journal %1.").arg(journal)
+                                     : tr("%1 clients in one interleaving, journal %2.").arg(base.clients).arg(journal);
+    text += u' ' + tr("Power cuts are simulated; a cell shows the worst possible outcome, not the most likely one.") + u' ';
+    text += base.file.journal == Journal::Wal
+                ? tr("Cuts inside COMMIT or a checkpoint are not included, and can corrupt the database at OFF.")
+                : tr("Cuts inside COMMIT are not included, and can do more damage at OFF and NORMAL.");
+    const auto isSampled = [](const LevelGrid::Row &row) { return std::ranges::any_of(row.cells, &LevelGrid::Cell::isSampled); };
+    if (std::ranges::any_of(m_grid.rows, isSampled))
+        text += u' ' + tr("* Disk states were sampled.");
+    return text;
+}
+
+LevelGridView::Margins LevelGridView::marginsAt(qreal width) const
+{
+    const QFontMetricsF metrics(font(), this);
+    const qreal em = metrics.height();
+    Margins margins;
+    for (const LevelGrid::Row &row : m_grid.rows)
+        margins.failures = std::max(margins.failures, metrics.horizontalAdvance(rowTitle(row)) + em * 0.4);
+    margins.left = margins.failures + em * 3.2;
+    const auto heightOf = [&metrics](const QString &text, qreal room) {
+        return metrics.boundingRect(QRectF(0, 0, room, 1e4), kCentredWrap, withFittingWords(metrics, text, room)).height();
+    };
+    const auto isCrowded = [&](const Case &column) {
+        return withFittingWords(metrics, column.label(), labelRect(margins, width, 0).width()) != column.label();
+    };
+    const bool hasTiers = std::ranges::any_of(m_grid.columns, isCrowded);
+    if (hasTiers)
+        margins.upperTier = em;
+    qreal lowerTier = heightOf(tr("fsyncs per commit"), em * 3.2);
+    for (int column = 0; column < m_grid.columns.size(); ++column) {
+        qreal &tier = hasTiers && column % 2 == 0 ? margins.upperTier : lowerTier;
+        tier = std::max(tier, heightOf(m_grid.columns[column].label(), labelRect(margins, width, column).width()));
+    }
+    margins.top = margins.upperTier + lowerTier + em * 0.2;
+    margins.bottom = heightOf(footnote(), width) + em * 0.3;
+    return margins;
+}
+
+/// In two tiers, a label also uses half of each neighbouring column.
+QRectF LevelGridView::labelRect(const Margins &margins, qreal width, int column) const
+{
+    const qreal pitch = (width - margins.left) / qreal(m_grid.columns.size());
+    QRectF rect(margins.left + column * pitch + 2, margins.upperTier, pitch - 4, margins.top - margins.upperTier);
+    if (margins.upperTier <= 0)
+        return rect;
+    rect.adjust(-pitch / 2, 0, pitch / 2, 0);
+    rect.setRight(std::min(rect.right(), width));
+    return column % 2 == 0 ? QRectF(rect.left(), 0, rect.width(), margins.upperTier) : rect;
+}
+
+QRectF LevelGridView::cellRect(int row, int column) const
+{
+    return cellRect(marginsAt(width()), row, column);
+}
+
+QRectF LevelGridView::cellRect(const Margins &margins, int row, int column) const
+{
+    const QSizeF size((width() - margins.left) / qreal(m_grid.columns.size()),
+                      (height() - margins.top - margins.bottom) / qreal(m_grid.rows.size()));
+    return {QPointF(margins.left + column * size.width(), margins.top + row * size.height()), size};
+}
+
+int LevelGridView::fullHeight(int width) const
+{
+    const Margins margins = marginsAt(width);
+    return qCeil(margins.top + margins.bottom + qreal(m_grid.rows.size()) * fontMetrics().height() * 2.5);
+}
+
+QSize LevelGridView::minimumSizeHint() const
+{
+    const int em = fontMetrics().height();
+    const Margins margins = marginsAt(em * 42); // About the least width that a page gives it.
+    const int rows = qCeil(margins.top + margins.bottom + qreal(m_grid.rows.size()) * em * 1.4);
+    return {em * (11 + int(m_grid.columns.size()) * 5 / 2), std::max(em * 12, rows)};
+}
+
+const LevelGrid::Cell &LevelGridView::cell(int place) const
+{
+    return m_grid.rows[place / m_grid.columns.size()].cells[place % m_grid.columns.size()];
+}
+
+QString LevelGridView::itemText(int place) const
+{
+    const LevelGrid::Cell &one = cell(place);
+    const QString result = one.verdicts.isEmpty() ? tr("not run yet")
+                           : !one.isReached       ? tr("the kill point was not reached")
+                           : one.isSampled        ? tr("%1 (sampled)").arg(verdictList(one.verdicts))
+                                                  : verdictList(one.verdicts);
+    return QStringLiteral("%1; %2: %3")
+        .arg(rowTitle(m_grid.rows[place / m_grid.columns.size()]), m_grid.columns[place % m_grid.columns.size()].label(), result);
+}
+
+int LevelGridView::placeAt(const QPointF &point) const
+{
+    const Margins margins = marginsAt(width());
+    const int columns = int(m_grid.columns.size());
+    for (int place = 0; place < itemCount(); ++place) {
+        if (cellRect(margins, place / columns, place % columns).contains(point))
+            return place;
+    }
+    return -1;
+}
+
+bool LevelGridView::event(QEvent *event)
+{
+    if (event->type() != QEvent::ToolTip)
+        return QWidget::event(event);
+    const auto *help = static_cast<QHelpEvent *>(event);
+    const int place = placeAt(help->pos());
+    QString text = place < 0 ? QString() : itemText(place);
+    const Margins margins = marginsAt(width());
+    for (int column = 0; column < m_grid.columns.size(); ++column) {
+        if (labelRect(margins, width(), column).contains(help->pos())) // It may be elided.
+            text = m_grid.columns[column].label();
+    }
+    QToolTip::showText(help->globalPos(), text, this);
+    return true;
+}
+
+void LevelGridView::changeEvent(QEvent *event)
+{
+    if (event->type() == QEvent::LanguageChange)
+        setGrid(m_grid);
+    QWidget::changeEvent(event);
+}
+
+void LevelGridView::mouseReleaseEvent(QMouseEvent *event)
+{
+    if (const int place = placeAt(event->position()); place >= 0 && event->button() == Qt::LeftButton) {
+        m_current = place;
+        Q_EMIT picked(Experiment(cell(place).experiment)); // A copy, because the receiver may replace the grid.
+    }
+}
+
+void LevelGridView::keyPressEvent(QKeyEvent *event)
+{
+    const int columns = int(m_grid.columns.size()), key = event->key();
+    const int step = key == Qt::Key_Left    ? -1
+                     : key == Qt::Key_Right ? 1
+                     : key == Qt::Key_Up    ? -columns
+                     : key == Qt::Key_Down  ? columns
+                                            : 0;
+    if (currentItem() >= 0 && (key == Qt::Key_Return || key == Qt::Key_Enter || key == Qt::Key_Space))
+        return Q_EMIT picked(Experiment(cell(m_current).experiment));
+    if (step == 0)
+        return QWidget::keyPressEvent(event);
+    if (m_current + step >= 0 && m_current + step < itemCount())
+        m_current += step;
+    announceCurrentItem();
+    update();
+}
+
+void LevelGridView::paintEvent(QPaintEvent *)
+{
+    if (itemCount() == 0)
+        return;
+    const Colors &colors = colorsOf(palette());
+    const Margins margins = marginsAt(width());
+    const int columns = int(m_grid.columns.size());
+    QPainter painter(this);
+    painter.setRenderHint(QPainter::Antialiasing);
+    const auto write = [this, &painter](const QColor &ink, const QRectF &rect, int flags, const QString &text) {
+        painter.setFont(font());
+        painter.setPen(ink);
+        painter.drawText(rect, flags | Qt::TextWordWrap | Qt::TextDontClip, text);
+    };
+    const qreal syncsWidth = margins.left - margins.failures;
+    write(colors.dim, {margins.failures, margins.upperTier, syncsWidth, margins.top - margins.upperTier}, Qt::AlignCenter,
+          tr("fsyncs per commit"));
+    write(colors.dim, {0, height() - margins.bottom, qreal(width()), margins.bottom}, Qt::AlignBottom, footnote());
+    for (int column = 0; column < columns; ++column) {
+        const QRectF rect = labelRect(margins, width(), column);
+        const QString label = withFittingWords(QFontMetricsF(font(), this), m_grid.columns[column].label(), rect.width());
+        const bool isUpper = margins.upperTier > 0 && column % 2 == 0;
+        write(colors.text, rect, isUpper ? Qt::AlignHCenter | Qt::AlignBottom : Qt::Alignment(Qt::AlignCenter), label);
+        if (isUpper) {
+            const qreal centre = cellRect(margins, 0, column).center().x();
+            painter.setPen(colors.line);
+            painter.drawLine(QPointF(centre, margins.upperTier + 2), QPointF(centre, margins.top));
+        }
+    }
+    for (int row = 0; row < m_grid.rows.size(); ++row) {
+        const LevelGrid::Row &line = m_grid.rows[row];
+        const QRectF first = cellRect(margins, row, 0);
+        write(colors.text, {0, first.top(), margins.failures, first.height()}, Qt::AlignVCenter, rowTitle(line));
+        write(colors.text, {margins.failures, first.top(), syncsWidth, first.height()}, Qt::AlignCenter,
+              line.level ? QString::number(line.syncsPerCommit) : QStringLiteral("–"));
+        for (int column = 0; column < columns; ++column)
+            paintCell(painter, line.cells[column], cellRect(margins, row, column).adjusted(2, 2, -2, -2));
+    }
+    if (hasFocus() && currentItem() >= 0) {
+        painter.setPen(QPen(palette().color(QPalette::Highlight), 2));
+        painter.setBrush(Qt::NoBrush);
+        painter.drawRoundedRect(cellRect(margins, m_current / columns, m_current % columns).adjusted(1, 1, -1, -1), 5, 5);
+    }
+}
+
+void LevelGridView::paintCell(QPainter &painter, const LevelGrid::Cell &cell, const QRectF &rect) const
+{
+    const bool hasVerdict = !cell.verdicts.isEmpty() && cell.isReached;
+    const Judgement worst(hasVerdict ? cell.verdicts.constFirst() : Verdict::Nothing, Qualifier::None, cell.copies);
+    const auto [ink, paper] = verdictColors(worst, colorsOf(palette()));
+    painter.setPen(QPen(isBad(worst.verdict) ? ink : colorsOf(palette()).line, 1));
+    painter.setBrush(paper);
+    painter.drawRoundedRect(rect, 4, 4);
+    QFont main = font();
+    main.setBold(isBad(worst.verdict));
+    const QString star = cell.isSampled ? QStringLiteral("*") : QString();
+    const auto fits = [&rect](const QFont &font, const QString &text) {
+        return QFontMetricsF(font).horizontalAdvance(text) <= rect.width() - 2;
+    };
+    QString text = cell.verdicts.isEmpty() ? QStringLiteral("…") : QStringLiteral("–");
+    if (hasVerdict) {
+        text = verdictLabel(worst) + star;
+        if (!fits(main, text))
+            text = verdictWord(worst) + star;
+        if (!fits(main, text))
+            text = verdictSign(worst) + star;
+    }
+    QString others = tr("or %1").arg(verdictList(cell.verdicts.mid(1)));
+    if (!fits(font(), others))
+        others = tr("+%1 more").arg(cell.verdicts.size() - 1);
+    if (!fits(font(), others))
+        others = QStringLiteral("+%1").arg(cell.verdicts.size() - 1);
+    const qreal em = fontMetrics().height();
+    const bool showsOthers = cell.verdicts.size() > 1 && rect.height() >= em * 1.8;
+    painter.setPen(ink);
+    painter.setFont(main);
+    painter.drawText(rect.translated(0, showsOthers ? -em * 0.45 : 0), Qt::AlignCenter, text);
+    painter.setFont(font());
+    if (showsOthers)
+        painter.drawText(rect.translated(0, em * 0.45), Qt::AlignCenter, others);
+}
+
+} // namespace retrylab

@@ -1,0 +1,117 @@
+// Painting of FileOpTrack.
+#include "views/steps/fileoptrack.h"
+#include "widgets/theme.h"
+
+#include <QPainter>
+
+#include <algorithm>
+
+namespace retrylab {
+
+void FileOpTrack::paintEvent(QPaintEvent *)
+{
+    gather();
+    QPainter p(this);
+    p.setRenderHint(QPainter::Antialiasing);
+    const Colors &c = colorsOf(palette());
+    const Geometry g = geometry();
+    if (m_marks.isEmpty()) {
+        p.setPen(c.dim);
+        p.drawText(rect().adjusted(int(g.em), 0, -int(g.em), 0), int(Qt::AlignCenter | Qt::TextWordWrap),
+                   tr("Run this design once with these settings to record SQLite’s file operations here."));
+        return;
+    }
+    const qreal right = g.x(m_marks.size() - 1) + g.pitch / 2;
+    const qreal bottom = g.laneTop + qreal(g.lanes.size()) * g.laneHeight;
+    for (FileRole role : g.lanes) {
+        p.setPen(c.dim);
+        p.drawText(QRectF(0, g.y(role) - g.laneHeight / 2, g.left - g.em * 0.5, g.laneHeight), Qt::AlignRight | Qt::AlignVCenter,
+                   laneName(role));
+        p.setPen(QPen(c.line, 1));
+        p.drawLine(QPointF(g.left, g.y(role)), QPointF(right, g.y(role)));
+    }
+    // Label each group of operations with its step.
+    for (qsizetype first = 0; first < m_marks.size();) {
+        qsizetype end = first + 1;
+        while (end < m_marks.size() && m_marks[end].place.step == m_marks[first].place.step)
+            ++end;
+        const qreal from = g.left + qreal(first) * g.pitch;
+        const qreal to = g.left + qreal(end) * g.pitch;
+        if (first > 0) {
+            p.setPen(QPen(c.line, 1, Qt::DotLine));
+            p.drawLine(QPointF(from, 2), QPointF(from, bottom));
+        }
+        p.setPen(c.text);
+        const QRectF area(from + 3, 0, to - from - 6, g.em * 1.2);
+        p.drawText(area, Qt::AlignLeft | Qt::AlignVCenter,
+                   QFontMetricsF(font()).elidedText(stepLine(m_design.steps.value(m_marks[first].place.step)), Qt::ElideRight,
+                                                    area.width()));
+        first = end;
+    }
+    const qreal r = std::min(g.pitch * 0.38, g.em * 0.34);
+    for (qsizetype i = 0; i < m_marks.size(); ++i) {
+        const Mark &m = m_marks[i];
+        const QPointF at(g.x(i), g.y(m.op.role));
+        const QColor ink = m.op.role == FileRole::Database ? c.good : c.transaction;
+        const QColor paper = palette().color(QPalette::Window);
+        p.setPen(QPen(ink, 1.6, m.isRecorded ? Qt::SolidLine : Qt::DotLine));
+        p.setBrush(m.isRecorded ? ink : paper);
+        switch (m.op.kind) {
+        case FileOpKind::Write: p.drawRect(QRectF(at - QPointF(r * 0.75, r * 0.75), QSizeF(r * 1.5, r * 1.5))); break;
+        case FileOpKind::Sync:
+        case FileOpKind::SyncDirectory:
+            if (m.op.kind == FileOpKind::SyncDirectory)
+                p.setBrush(paper);
+            p.drawPolygon(QPolygonF{at + QPointF(0, -r * 1.3), at + QPointF(r * 1.05, 0), at + QPointF(0, r * 1.3),
+                                    at + QPointF(-r * 1.05, 0)});
+            break;
+        case FileOpKind::Create:
+            p.setBrush(paper);
+            p.drawEllipse(at, r * 1.1, r * 1.1);
+            p.drawLine(at - QPointF(r * 0.6, 0), at + QPointF(r * 0.6, 0));
+            p.drawLine(at - QPointF(0, r * 0.6), at + QPointF(0, r * 0.6));
+            break;
+        case FileOpKind::Delete:
+        case FileOpKind::Truncate:
+            p.setBrush(paper);
+            p.drawEllipse(at, r * 1.1, r * 1.1);
+            p.drawLine(at - QPointF(r * 0.6, 0), at + QPointF(r * 0.6, 0));
+            break;
+        }
+    }
+    const auto line = [&](const Place &place, const QColor &ink, qreal width, Qt::PenStyle style) {
+        const qsizetype mark = markOf(place);
+        if (mark < 0)
+            return;
+        const qreal x = g.left + qreal(mark) * g.pitch;
+        p.setPen(QPen(ink, width, style));
+        p.drawLine(QPointF(x, g.em * 0.9), QPointF(x, bottom + g.em * 0.1));
+    };
+    const auto cross = [&](const Place &place, const QColor &ink) {
+        const qsizetype mark = markOf(place);
+        if (mark < 0)
+            return;
+        const QPointF at(g.left + qreal(mark) * g.pitch, bottom + g.em * 0.12);
+        const qreal s = g.em * 0.2;
+        p.setPen(QPen(ink, 2.4, Qt::SolidLine, Qt::RoundCap));
+        p.drawLine(at - QPointF(s, s), at + QPointF(s, s));
+        p.drawLine(at - QPointF(s, -s), at + QPointF(s, -s));
+    };
+    if (m_hovered && m_hovered != m_kill)
+        line(*m_hovered, c.ghost, 1.4, Qt::DashLine);
+    if (m_worker)
+        line(*m_worker, m_dead ? c.bad : c.transaction, m_dead ? 3.0 : 2.6, Qt::SolidLine);
+    if (m_kill) {
+        line(*m_kill, c.bad, 2, Qt::DashLine);
+        cross(*m_kill, c.bad);
+    }
+    if (m_worker && m_dead)
+        cross(*m_worker, c.bad);
+    if (hasFocus()) {
+        p.setPen(QPen(palette().color(QPalette::Highlight), 1.5));
+        p.setBrush(Qt::NoBrush);
+        p.drawRoundedRect(QRectF(rect()).adjusted(1, 1, -1, -1), 4, 4);
+    }
+}
+
+} // namespace retrylab

@@ -1,0 +1,85 @@
+#include "views/steps/killflag.h"
+
+#include "narration/scoretext.h"
+#include "views/steps/railview.h"
+#include "widgets/theme.h"
+
+#include <QFontMetricsF>
+#include <QPainter>
+
+#include <algorithm>
+
+namespace retrylab {
+
+namespace {
+QFont flagFont(const RailLayout &layout, bool isSelected)
+{
+    QFont font = layout.font;
+    font.setBold(isSelected);
+    return font;
+}
+
+QRectF flagRect(const RailLayout &layout, qreal x, const QString &text, bool isBold)
+{
+    const qreal width = QFontMetricsF(flagFont(layout, isBold)).horizontalAdvance(text) + layout.em * 1.1;
+    return {std::clamp(x - width / 2, 2.0, std::max(2.0, layout.width - 2.0 - width)), 2, width, layout.pill - 3};
+}
+} // namespace
+
+QString KillFlag::text(bool isSelected) const
+{
+    if (isSelected && isPending())
+        return RailView::tr("✕ next run");
+    if (target.kind == FaultTarget::Kind::OneRequest)
+        return (cutsPower ? RailView::tr("✕ power cut at request %1") : RailView::tr("✕ kill request %1")).arg(target.request);
+    if (target.kind == FaultTarget::Kind::Share && !cutsPower)
+        return RailView::tr("✕ kill %1 here").arg(shareText(target.perMillion));
+    if (cutsPower)
+        return isSelected && isInside ? RailView::tr("✕ cut inside") : RailView::tr("✕ power cut");
+    return isSelected && isInside ? RailView::tr("✕ kill inside") : RailView::tr("✕ kill here");
+}
+
+QRectF KillFlag::rectAt(const RailLayout &layout, int at, bool isSelected) const
+{
+    return flagRect(layout, layout.killX(at, isSelected && isInside), text(isSelected), isSelected);
+}
+
+QRectF KillFlag::runRect(const RailLayout &layout) const
+{
+    if (!run || !run->gap || (run->gap == gap && run->isInside == isInside))
+        return {};
+    return flagRect(layout, layout.killX(*run->gap, run->isInside), RailView::tr("this run"), true);
+}
+
+bool KillFlag::isOnCross(const RailLayout &layout, const QPointF &at) const
+{
+    const QRectF flag = rect(layout);
+    return flag.contains(at) && at.x() < flag.left() + layout.em * 1.6;
+}
+
+void KillFlag::paint(QPainter &painter, const RailLayout &layout, const QPalette &palette) const
+{
+    const Colors &colors = colorsOf(palette);
+    enum class Look { Preview, Pending, Solid };
+    const auto paintFlag = [&](qreal x, const QRectF &pill, const QString &label, Look look) {
+        const QColor ink = look == Look::Solid ? colors.bad : look == Look::Pending ? colors.warn : colors.ghost;
+        QPen pen(ink, look == Look::Solid ? 2.2 : 1.4, Qt::CustomDashLine);
+        pen.setDashPattern({3, 2});
+        painter.setPen(pen);
+        painter.drawLine(QPointF(x, layout.pill - 2), QPointF(x, layout.boxBottom + layout.em * 0.15));
+        painter.setFont(flagFont(layout, look != Look::Preview));
+        painter.setPen(look == Look::Solid ? QPen(Qt::NoPen) : QPen(ink, 1.2));
+        painter.setBrush(look == Look::Solid ? ink : look == Look::Pending ? colors.warnFill : palette.color(QPalette::Window));
+        painter.drawRoundedRect(pill, pill.height() / 2, pill.height() / 2);
+        painter.setPen(look == Look::Solid ? colors.base : ink);
+        painter.drawText(pill, Qt::AlignCenter, label);
+    };
+    if (const QRectF pill = runRect(layout); !pill.isNull() && run && run->gap)
+        paintFlag(layout.killX(*run->gap, run->isInside), pill, RailView::tr("this run"), Look::Solid);
+    if (hovered && (hovered != gap || isInside))
+        paintFlag(layout.killX(*hovered, false), rectAt(layout, *hovered, false), text(false), Look::Preview);
+    if (gap)
+        paintFlag(layout.killX(*gap, isInside), rect(layout), text(true), isPending() ? Look::Pending : Look::Solid);
+}
+
+} // namespace retrylab

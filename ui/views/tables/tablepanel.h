@@ -1,0 +1,95 @@
+#pragma once
+
+#include "views/tables/rowsmodel.h"
+
+#include <QWidget>
+
+#include <functional>
+
+class QLabel;
+class QTableView;
+class QToolButton;
+
+namespace retrylab {
+
+class ColumnFitter;
+class RowDelegate;
+class StillLabel;
+
+/// One table of the lab file, or of the services outside, live.
+class TablePanel : public QWidget
+{
+    Q_OBJECT
+public:
+    explicit TablePanel(RowsModel::Table table, QWidget *parent = nullptr);
+
+    using QWidget::show;
+    void show(const Moment &moment);
+    /// Where there is little room: without the column that tells which worker inserted a row.
+    void setShowsWorker(bool shows);
+    /// An empty table that the design never writes shrinks to its title.
+    void setUnused(bool unused);
+    bool isCollapsed() const { return m_isUnused && rowCount() == 0 && !m_damaged; }
+    /// The text size of the rows, relative to the panel's.
+    void setRowScale(qreal scale);
+    /// The width at which no cell is shortened.
+    int widthFor(qreal scale) const;
+    /// The height at which this many rows are visible.
+    int heightFor(int rows, qreal scale) const;
+    int rowCount() const { return m_model->rowCount(); }
+    /// Outlines the rows for which this is true, and hides the others if they keep these out of view. Empty: none.
+    void setHighlight(std::function<bool(const ShownTable::Row &)> isRelated);
+    QList<int> highlightedRows() const;
+    /// Does not emit rowSelected().
+    void clearSelection();
+    /// Whether changed rows fade in.
+    void setAnimated(bool animated);
+    /// Replaces "no rows" and the row count while the rows are not known yet. An empty text restores them.
+    void setPlaceholder(const QString &text);
+    QTableView *view() const { return m_view; }
+    /// Keys of the rows that are selected, and of those in view unless the newest are followed.
+    const QList<qint64> &lookedAt() const { return m_lookedAt; }
+
+Q_SIGNALS:
+    void lookedAtChanged();
+    /// The user has selected this row, or cleared the selection.
+    void rowSelected(const std::optional<retrylab::ShownTable::Row> &row);
+
+protected:
+    void changeEvent(QEvent *event) override;
+    bool eventFilter(QObject *watched, QEvent *event) override;
+
+private:
+    void retranslate();
+    void showCount();
+    void filterRows();
+    void noteLookedAt();
+    bool isAtEnd() const;
+    void applyRowFont();
+    bool isJobs() const { return m_table == RowsModel::Table::Jobs; }
+    bool isRequests() const { return m_table == RowsModel::Table::Requests; }
+    static QString countText(qint64 carried, qint64 total);
+
+    RowsModel::Table m_table;
+    RowsModel *m_model;
+    QLabel *m_title;
+    StillLabel *m_count;
+    QToolButton *m_showAll;
+    QTableView *m_view;
+    QString m_placeholder;
+    QList<qint64> m_lookedAt;
+    qint64 m_total = 0;
+    RowDelegate *m_delegate = nullptr;
+    ColumnFitter *m_columns = nullptr;
+    quint64 m_fold = 0;
+    std::pair<int, int> m_changed; ///< The first and last row that the current update has added or changed.
+    qreal m_rowScale = 1.15; ///< So that a class can read the rows.
+    bool m_isUnused = false;
+    bool m_isUpdating = false;
+    bool m_hasHighlight = false;
+    bool m_mayFilter = false; ///< Until the user asks for all rows.
+    bool m_isFiltered = false;
+    bool m_damaged = false; ///< The table cannot be read.
+};
+
+} // namespace retrylab

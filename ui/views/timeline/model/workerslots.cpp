@@ -1,0 +1,33 @@
+#include "views/timeline/model/workerslots.h"
+
+#include <algorithm>
+
+namespace retrylab {
+
+void WorkerSlots::add(const Event &event, int index)
+{
+    if (event.kind == EventKind::WorkerStarted) {
+        QList<QList<Occupant>> &places = event.relay ? m_relays : m_workers;
+        const auto vacant = std::ranges::find_if(places, [](const QList<Occupant> &one) { return one.constLast().died >= 0; });
+        (vacant == places.end() ? places.emplace_back() : *vacant).append({event.worker, index});
+    } else if (event.kind == EventKind::Killed || event.kind == EventKind::WorkerEnded) {
+        for (QList<QList<Occupant>> *places : {&m_workers, &m_relays}) {
+            for (QList<Occupant> &place : *places) {
+                if (Occupant &last = place.last(); last.died < 0 && (event.powerCut || last.worker == event.worker))
+                    last.died = index;
+            }
+        }
+    }
+}
+
+WorkerSlots::Slot WorkerSlots::at(bool isRelay, int slot, qsizetype count) const
+{
+    const QList<Occupant> place = (isRelay ? m_relays : m_workers).value(slot);
+    const qsizetype started = std::ranges::lower_bound(place, count, {}, &Occupant::started) - place.begin();
+    Slot result{place.value(started - 1), place.value(started - 2)};
+    if (result.current.died >= count)
+        result.current.died = -1;
+    return result;
+}
+
+} // namespace retrylab

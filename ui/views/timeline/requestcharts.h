@@ -1,0 +1,25 @@
+#pragma once
+
+#include "views/timeline/scene.h"
+
+// Parts of the diagrams for many requests.
+namespace retrylab {
+
+class TimelineModel;
+
+/// Where the cells of addRequestCells() go, line by line.
+struct CellGrid
+{
+    QPointF origin;
+    QSizeF pitch;
+    qsizetype columns = 1;
+    qsizetype requestsPerCell = 1; ///< A cell shows the worst verdict among them.
+};
+
+/// One cell for each of the first `rows` requests. Those in `pending` have no verdict yet.
+void addRequestCells(Scene &scene, const CellGrid &grid, qsizetype rows, const TimelineModel &model, const SceneFont &font,
+                     qsizetype position, const QSet<int> &pending = {});
+/// Shows whether retries come in bursts or are spread out by backoff and jitter.
+void addAttemptHistogram(Scene &scene, const QRectF &area, const TimelineModel &model, const SceneFont &font, qsizetype position);
+
+} // namespace retrylab

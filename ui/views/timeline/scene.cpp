@@ -1,0 +1,115 @@
+#include "views/timeline/scene.h"
+
+#include <algorithm>
+#include <cmath>
+#include <limits>
+
+namespace retrylab {
+
+namespace {
+
+constexpr qreal kArrowHitDistance = 6;
+constexpr qsizetype kMaxCachedWidths = 2000;
+
+/// Without hinting, text has the same proportions at every scale.
+QFont scalableFont(QFont font, bool isBold)
+{
+    font.setHintingPreference(QFont::PreferNoHinting);
+    font.setBold(isBold);
+    return font;
+}
+
+qreal distanceToLine(const QPointF &point, const QLineF &line)
+{
+    const QPointF along = line.p2() - line.p1();
+    const qreal part = QPointF::dotProduct(point - line.p1(), along) / std::max(1.0, QPointF::dotProduct(along, along));
+    return QLineF(point, line.pointAt(std::clamp(part, 0.0, 1.0))).length();
+}
+
+} // namespace
+
+void Scene::translate(qreal dy)
+{
+    for (SceneShape &shape : shapes) {
+        shape.rect.translate(0, dy);
+        shape.line.translate(0, dy);
+    }
+    for (SceneAnchor &anchor : anchors) {
+        anchor.point.ry() += dy;
+        anchor.cursor.translate(0, dy);
+    }
+    size.rheight() += dy;
+}
+
+const SceneShape *Scene::shapeAt(const QPointF &pixel) const
+{
+    const QPointF point = pixel / scale;
+    for (auto shape = shapes.crbegin(); shape != shapes.crend(); ++shape) {
+        if (shape->source.pick < 0 && shape->source.row < 0 && shape->source.worker < 0 &&
+            shape->kind != SceneShape::Kind::Link && shape->toolTip.isEmpty())
+            continue;
+        if (shape->isLine() ? distanceToLine(point, shape->line) < kArrowHitDistance : shape->rect.contains(point))
+            return &*shape;
+    }
+    return nullptr;
+}
+
+int Scene::eventNear(const QPointF &pixel) const
+{
+    const QPointF point = pixel / scale;
+    int nearest = -1;
+    std::pair best(std::numeric_limits<qreal>::max(), 0.0);
+    for (const SceneAnchor &anchor : anchors) {
+        const qreal toBand = std::max({0.0, anchor.cursor.y1() - point.y(), point.y() - anchor.cursor.y2()});
+        const std::pair distance(toBand, std::abs(anchor.point.x() - point.x()));
+        if (distance <= best) {
+            best = distance;
+            nearest = anchor.event;
+        }
+    }
+    return nearest;
+}
+
+const SceneAnchor *Scene::anchorAt(qsizetype count) const
+{
+    const auto found = std::find_if(anchors.crbegin(), anchors.crend(), [count](const auto &one) { return one.event < count; });
+    return found == anchors.crend() ? nullptr : &*found;
+}
+
+QStringList Scene::texts() const
+{
+    QStringList all;
+    for (const SceneShape &shape : shapes) {
+        if (!shape.text.isEmpty())
+            all << shape.text;
+    }
+    return all;
+}
+
+SceneFont::SceneFont(const QFont &font)
+    : m_regular(scalableFont(font, false)), m_bold(scalableFont(font, true)), m_regularMetrics(m_regular), m_boldMetrics(m_bold),
+      m_em(std::ceil(m_regularMetrics.height()))
+{
+}
+
+qreal SceneFont::width(const QString &text, Tone tone) const
+{
+    QHash<QString, qreal> &cache = tone == Tone::Bad ? m_boldWidths : m_regularWidths;
+    if (const auto cached = cache.constFind(text); cached != cache.constEnd())
+        return *cached;
+    qreal widest = 0;
+    for (const QString &line : text.split(u'\n'))
+        widest = std::max(widest, (tone == Tone::Bad ? m_boldMetrics : m_regularMetrics).horizontalAdvance(line));
+    if (cache.size() >= kMaxCachedWidths)
+        cache.clear();
+    cache.insert(text, widest);
+    return widest;
+}
+
+SceneShape SceneFont::label(const QString &text, Tone tone, qreal left, qreal y, const ShapeSource &source) const
+{
+    const qreal height = m_em * qreal(text.count(u'\n') + 1);
+    return {SceneShape::Kind::Text, tone, QRectF(left, y - height / 2, width(text, tone), height), text, source};
+}
+
+} // namespace retrylab

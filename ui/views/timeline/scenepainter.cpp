@@ -1,0 +1,196 @@
+#include "views/timeline/scenepainter.h"
+
+#include "views/timeline/scene.h"
+#include "widgets/signpainting.h"
+#include "widgets/theme.h"
+
+#include <QPainter>
+
+#include <algorithm>
+#include <cmath>
+
+namespace retrylab {
+
+namespace {
+
+/// Returns an opaque colour, because translucent fills are much slower in Qt's raster engine.
+QColor blended(const QColor &ink, const QColor &background, qreal share)
+{
+    const auto mix = [share](int a, int b) { return int(std::lround(a * share + b * (1 - share))); };
+    return {mix(ink.red(), background.red()), mix(ink.green(), background.green()), mix(ink.blue(), background.blue())};
+}
+
+class ScenePainter
+{
+public:
+    ScenePainter(QPainter &painter, const SceneFont &font, const Colors &colors, const SceneState &state)
+        : m_painter(painter), m_font(font), m_colors(colors), m_state(state)
+    {
+    }
+
+    void paint(const Scene &scene)
+    {
+        const SceneAnchor *anchor = scene.anchorAt(m_state.position);
+        if (anchor && m_state.position != SceneState::end) {
+            m_painter.setPen(QPen(m_colors.dim, 1, Qt::DotLine));
+            m_painter.drawLine(anchor->cursor);
+        }
+        // The pointer never covers a label: it outlines a box, and is behind anything else.
+        const bool points = anchor && m_state.showsPointer;
+        const auto box = std::ranges::find_if(scene.shapes, [&](const SceneShape &shape) {
+            return points && shape.kind == SceneShape::Kind::Box && shape.rect.contains(anchor->point);
+        });
+        if (points && box == scene.shapes.end()) {
+            m_painter.setOpacity(0.55);
+            paintPointer(m_painter, m_colors, anchor->point, m_font.em());
+            m_painter.setOpacity(1);
+        }
+        for (const SceneShape &shape : scene.shapes) {
+            if (shape.source.event < m_state.position)
+                paintShape(shape);
+        }
+        if (box != scene.shapes.end()) {
+            m_painter.setPen(QPen(m_colors.text, 3.5));
+            m_painter.setBrush(Qt::NoBrush);
+            m_painter.drawRoundedRect(box->rect.adjusted(-1, -1, 1, 1), m_font.em() * 0.3, m_font.em() * 0.3);
+        }
+    }
+
+private:
+    std::pair<QColor, QColor> inkAndFill(const SceneShape &shape) const
+    {
+        const Colors &c = m_colors;
+        std::pair colors(c.text, c.base);
+        switch (shape.tone) {
+        case Tone::Plain: break;
+        case Tone::Dim: colors = {c.dim, c.base}; break;
+        case Tone::Faint: colors = {c.line, c.window}; break;
+        case Tone::Transaction: colors = {c.transaction, c.transactionFill}; break;
+        case Tone::Good: colors = {c.good, c.goodFill}; break;
+        case Tone::Warn: colors = {c.warn, c.warnFill}; break;
+        case Tone::Bad: colors = {c.bad, c.badFill}; break;
+        }
+        return colors;
+    }
+
+    bool isHighlighted(const SceneShape &shape) const
+    {
+        const ShapeSource &source = shape.source;
+        if (shape.kind == SceneShape::Kind::Area || shape.kind == SceneShape::Kind::Cell) {
+            if (source.row >= 0 && source.row == m_state.currentRow)
+                return true;
+        }
+        if (source.client < 0 || source.client != m_state.highlightedClient)
+            return false;
+        if (shape.kind == SceneShape::Kind::Area)
+            return m_state.highlightedTry == 0;
+        return m_state.highlightedTry == 0 ? source.row < 0 || shape.kind == SceneShape::Kind::Cell
+                                           : source.tryNo == m_state.highlightedTry || shape.kind == SceneShape::Kind::Cell;
+    }
+
+    void paintShape(const SceneShape &shape)
+    {
+        const auto [ink, fill] = inkAndFill(shape);
+        const bool highlighted = isHighlighted(shape);
+        const Qt::PenStyle style = shape.isDashed ? Qt::DashLine : Qt::SolidLine;
+        const qreal radius = m_font.em() * 0.25;
+        switch (shape.kind) {
+        case SceneShape::Kind::Box:
+            m_painter.setPen(QPen(ink, highlighted ? 2.8 : shape.tone == Tone::Bad ? 1.5 : 1, style));
+            m_painter.setBrush(fill);
+            m_painter.drawRoundedRect(shape.rect, radius, radius);
+            break;
+        case SceneShape::Kind::Frame:
+            m_painter.setPen(QPen(blended(ink, fill, shape.tone == Tone::Faint ? 1 : 0.5), 1, style));
+            m_painter.setBrush(fill);
+            m_painter.drawRoundedRect(shape.rect, radius * 1.4, radius * 1.4);
+            break;
+        case SceneShape::Kind::Cell: {
+            const qreal border = highlighted ? 3 : 1;
+            fillSharp(shape.rect, highlighted ? m_colors.text : ink);
+            fillSharp(shape.rect.adjusted(border, border, -border, -border), fill);
+            break;
+        }
+        case SceneShape::Kind::Bar: fillSharp(shape.rect, ink); break;
+        case SceneShape::Kind::Area:
+            if (highlighted) {
+                m_painter.setPen(QPen(m_colors.transaction, 1.5));
+                m_painter.setBrush(m_colors.transactionFill);
+                m_painter.drawRoundedRect(shape.rect, radius, radius);
+            }
+            break;
+        case SceneShape::Kind::Text:
+        case SceneShape::Kind::Link: break;
+        case SceneShape::Kind::Line:
+            m_painter.setPen(QPen(ink, shape.lineWidth, style, Qt::FlatCap));
+            m_painter.drawLine(shape.line);
+            break;
+        case SceneShape::Kind::Arrow: paintArrow(shape, QPen(ink, highlighted ? 3 : shape.lineWidth, style, Qt::FlatCap)); break;
+        case SceneShape::Kind::Cross:
+            paintCross(m_painter, shape.rect.center(), shape.rect.width() * 0.4, roundPen(ink, shape.rect.width() * 0.22),
+                       roundPen(m_colors.base, shape.rect.width() * 0.4));
+            break;
+        case SceneShape::Kind::Dot:
+            m_painter.setPen(Qt::NoPen);
+            m_painter.setBrush(ink);
+            m_painter.drawEllipse(shape.rect);
+            break;
+        }
+        if (!shape.text.isEmpty())
+            paintText(shape, ink);
+    }
+
+    /// Faster than an antialiased fill, which matters for hundreds of cells.
+    void fillSharp(const QRectF &rect, const QColor &color)
+    {
+        m_painter.setRenderHint(QPainter::Antialiasing, false);
+        m_painter.fillRect(rect, color);
+        m_painter.setRenderHint(QPainter::Antialiasing);
+    }
+
+    void paintArrow(const SceneShape &shape, const QPen &pen)
+    {
+        const QLineF &line = shape.line;
+        const QLineF unit = line.unitVector();
+        const qreal size = m_font.em() * 0.5;
+        const QPointF along = QPointF(unit.dx(), unit.dy()) * size, across = QPointF(-unit.dy(), unit.dx()) * size * 0.45;
+        m_painter.setPen(pen);
+        m_painter.drawLine(line.p1(), line.p2() - along * 0.8);
+        m_painter.setPen(Qt::NoPen);
+        m_painter.setBrush(pen.color());
+        m_painter.drawPolygon(QPolygonF{line.p2(), line.p2() - along + across, line.p2() - along - across});
+        if (shape.source.event >= m_state.travelFrom)
+            m_painter.drawEllipse(line.pointAt(m_state.travelled), size * 0.7, size * 0.7);
+    }
+
+    void paintText(const SceneShape &shape, const QColor &ink)
+    {
+        m_painter.setPen(ink);
+        m_painter.setFont(m_font.font(shape.tone));
+        const QStringList lines = shape.text.split(u'\n');
+        qreal baseline = shape.rect.center().y() - m_font.em() * qreal(lines.size()) / 2 + m_font.ascent();
+        for (const QString &line : lines) {
+            m_painter.drawText(QPointF(shape.rect.center().x() - m_font.width(line, shape.tone) / 2, baseline), line);
+            baseline += m_font.em();
+        }
+    }
+
+    QPainter &m_painter;
+    const SceneFont &m_font;
+    const Colors &m_colors;
+    const SceneState &m_state;
+};
+
+} // namespace
+
+void paintScene(QPainter &painter, const Scene &scene, const SceneFont &font, const Colors &colors, const SceneState &state)
+{
+    painter.save();
+    painter.setRenderHint(QPainter::Antialiasing);
+    painter.setLayoutDirection(Qt::LeftToRight);
+    painter.scale(scene.scale, scene.scale);
+    ScenePainter(painter, font, colors, state).paint(scene);
+    painter.restore();
+}
+
+} // namespace retrylab

@@ -1,0 +1,87 @@
+#pragma once
+
+#include "views/timeline/scene.h"
+
+#include <QList>
+#include <QString>
+
+namespace retrylab {
+
+class TimelineModel;
+
+/// How much space the steps of a sequence diagram take, from most to least.
+enum class StepDetail {
+    OneLine,
+    TwoLines,
+    Folded, ///< Consecutive steps that do not affect the outcome share a box.
+};
+
+/// The lanes and labelled items of a sequence diagram, in order but without coordinates.
+struct Sequence
+{
+    struct Lane
+    {
+        enum class Role : quint8 { Client, Worker, Database, Service };
+        Role role = Role::Client;
+        QString title;
+        QString toolTip = {};
+    };
+    /// An arrow from a step to a box on the lane of the database or of a service.
+    struct Effect
+    {
+        QString arrowLabel;
+        Tone arrowTone = Tone::Plain;
+        QString text;
+        Tone tone = Tone::Plain;
+    };
+    struct Item
+    {
+        enum class Kind : quint8 {
+            Step,
+            Wait,
+            Message,
+            LostMessage,
+            Note,
+            Death,
+            State,
+            Rollback,
+            PowerCut,
+            TimeJump,
+            Divergence
+        };
+        Kind kind = Kind::Step;
+        Tone tone = Tone::Plain;
+        int lane = 0;
+        int target = -1; ///< The lane at which its arrow points, or the last lane that a power cut affects.
+        QString text = {};
+        ShapeSource source = {};
+        Effect effect = {};      ///< Of a step with a target.
+        bool isExternal = false; ///< A step that no rollback can undo.
+    };
+    /// A background that stretches along a lane from one item to another.
+    struct Span
+    {
+        enum class Kind : quint8 { Transaction, Wait, InFlight };
+        Kind kind = Kind::Transaction;
+        int lane = 0;
+        int first = 0;
+        int last = -1; ///< -1: it lasts to the end.
+    };
+
+    QList<Lane> lanes; ///< From top to bottom: clients, workers, relays, the database, external services.
+    QList<Item> items;
+    QList<Span> spans;
+    int stepLines = 1; ///< The lines of text in the highest step.
+};
+
+/// What a sequence diagram shows.
+struct SequenceSource
+{
+    const TimelineModel *model = nullptr;
+    int row = -1;        ///< Only this row of the RequestLog, or the whole run.
+    int divergence = -1; ///< The event before which a line marks the first difference from another run.
+};
+
+Sequence buildSequence(const SequenceSource &source, StepDetail detail, const SceneOptions &options);
+
+} // namespace retrylab

@@ -1,0 +1,443 @@
+#include "views/timeline/timelineview.h"
+
+#include "narration/eventtext.h"
+#include "views/timeline/requestlabels.h"
+#include "views/timeline/scoreboard.h"
+#include "views/timeline/timelinescene.h"
+#include "views/timeline/trafficdiagram.h"
+#include "widgets/theme.h"
+
+#include <QHelpEvent>
+#include <QKeyEvent>
+#include <QLocale>
+#include <QMouseEvent>
+#include <QPainter>
+#include <QTextDocument>
+#include <QToolTip>
+
+#include <algorithm>
+#include <utility>
+
+namespace retrylab {
+
+namespace {
+constexpr int kEventsPerPage = 10;
+constexpr int kRefreshMs = 250; ///< Numbers that change more often cannot be read.
+constexpr int kTravelMs = 240;
+constexpr int kMaxEventsPerStep = 8;  ///< A longer jump is not animated.
+constexpr qreal kUsualViewWidth = 44; ///< In lines of text. A wider view enlarges the diagram.
+constexpr qreal kMaxViewScale = 1.4;
+constexpr qreal kMinPresentedScale = 0.7; ///< A presentation's text is at least half as large again as the usual one.
+} // namespace
+
+TimelineView::TimelineView(QWidget *parent) : QFrame(parent), m_font(font())
+{
+    setFrameShape(QFrame::StyledPanel);
+    setFocusPolicy(Qt::StrongFocus);
+    setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Expanding);
+    setMouseTracking(true);
+    m_refresh.setSingleShot(true);
+    m_refresh.setInterval(kRefreshMs);
+    connect(&m_refresh, &QTimer::timeout, this, &TimelineView::invalidate);
+    m_travel.setStartValue(0.0);
+    m_travel.setEndValue(1.0);
+    m_travel.setDuration(kTravelMs);
+    connect(&m_travel, &QVariantAnimation::valueChanged, this, qOverload<>(&QWidget::update));
+    connect(&m_travel, &QVariantAnimation::stateChanged, this, qOverload<>(&QWidget::update));
+    retranslate();
+}
+
+void TimelineView::setTimeline(const Timeline *timeline)
+{
+    m_timeline = timeline;
+    m_model = TimelineModel(timeline);
+    m_eventCount = m_position = timeline ? timeline->events().size() : 0;
+    m_state = {};
+    m_isRowOpen = m_isRowFocused = false;
+    m_travel.stop();
+    setNeededHeight(0);
+    invalidate();
+}
+
+void TimelineView::eventsAppended()
+{
+    const qsizetype count = m_timeline ? m_timeline->events().size() : 0;
+    if (count == m_eventCount && count > 0) { // The last event was replaced: see Timeline::folded().
+        if (!m_refresh.isActive())
+            m_refresh.start();
+        return;
+    }
+    const qsizetype before = m_position;
+    m_position = m_position == m_eventCount ? count : std::min(m_position, count);
+    const bool wasShowing = std::exchange(m_eventCount, count) > 0;
+    if (wasShowing && m_timeline && m_timeline->isBeingWritten()) {
+        if (!m_refresh.isActive())
+            m_refresh.start();
+        return;
+    }
+    invalidate();
+    startTravel(before);
+}
+
+void TimelineView::setPosition(qsizetype count)
+{
+    count = std::clamp<qsizetype>(count, 0, m_eventCount);
+    if (count == m_position)
+        return;
+    const qsizetype before = std::exchange(m_position, count);
+    if (m_scene && m_scene->followsPosition)
+        m_scene.reset();
+    setAccessibleDescription(itemText(int(m_position)));
+    update();
+    startTravel(before);
+}
+
+void TimelineView::setHighlightedAttempt(int client, int tryNo)
+{
+    if (isTraffic())
+        return;
+    m_state.highlightedClient = client;
+    m_state.highlightedTry = tryNo;
+    if (m_isRowOpen && client >= 0) { // The open request follows the selection, as the explanation does.
+        const RequestLog &log = model().requests();
+        if (log.rows().value(m_state.currentRow).client != client && log.currentRow(client) >= 0) {
+            m_state.currentRow = log.currentRow(client);
+            invalidate();
+        }
+    }
+    update();
+}
+
+void TimelineView::openRequest(int request)
+{
+    if (request == m_state.currentRow)
+        return;
+    m_state.currentRow = request; // In traffic, each request has exactly one row.
+    m_isRowOpen = request >= 0;
+    m_isRowFocused = false;
+    invalidate();
+}
+
+void TimelineView::setEarlierRuns(const QList<ScoreRow> &rows)
+{
+    if (std::exchange(m_earlierRuns, rows) != rows)
+        invalidate();
+}
+
+void TimelineView::setCanKill(bool canKill)
+{
+    if (std::exchange(m_canKill, canKill) != canKill)
+        invalidate();
+}
+
+void TimelineView::setAnimated(bool animated)
+{
+    m_isAnimated = animated;
+    m_travel.stop();
+}
+
+void TimelineView::setPointing(bool pointing)
+{
+    m_isPointing = pointing;
+    invalidate();
+}
+
+void TimelineView::setFileName(const QString &name)
+{
+    if (std::exchange(m_fileName, name) != name)
+        invalidate();
+}
+
+void TimelineView::setHasFile(bool has)
+{
+    if (std::exchange(m_hasFile, has) != has)
+        invalidate();
+}
+
+const TimelineModel &TimelineView::model() const
+{
+    m_model.update();
+    return m_model;
+}
+
+QRectF TimelineView::diagramRect() const
+{
+    const qreal margin = m_font.em() * 0.4;
+    return QRectF(contentsRect()).adjusted(margin, margin, -margin, -margin);
+}
+
+const Scene &TimelineView::scene() const
+{
+    if (!m_scene || m_sceneSize != size()) {
+        const QSizeF room = diagramRect().size().expandedTo({1, 1});
+        const qreal maxScale = std::clamp(room.width() / (m_font.em() * kUsualViewWidth), 1.0, kMaxViewScale);
+        m_sceneSize = size();
+        // An audience reads the conclusion at the end, so it needs the part that shows the cause.
+        const bool hasEnded = m_timeline && m_position == m_eventCount && m_timeline->latest().hasEnded();
+        const Paging presented = hasEnded ? Paging::Decisive : Paging::FromStart;
+        m_scene = layOutTimeline(model(), m_font,
+                                 {.size = room,
+                                  .position = m_position,
+                                  .fileName = m_fileName,
+                                  .maxScale = maxScale,
+                                  .isInteractive = true,
+                                  .minScale = m_isPointing ? kMinPresentedScale : 1,
+                                  .earlierRuns = m_earlierRuns,
+                                  .canKill = m_canKill,
+                                  .keepsTransactionsWhole = m_isPointing,
+                                  .paging = m_isPointing ? presented : Paging::FromEnd},
+                                 m_isRowOpen ? m_state.currentRow : -1);
+    }
+    return *m_scene;
+}
+
+QSize TimelineView::minimumSizeHint() const
+{
+    return (QSize(14, 11) * fontMetrics().height()).expandedTo({0, m_isPointing ? 0 : m_neededHeight});
+}
+
+void TimelineView::setNeededHeight(int height)
+{
+    if (std::exchange(m_neededHeight, height) != height)
+        updateGeometry();
+}
+
+void TimelineView::invalidate()
+{
+    m_scene.reset();
+    setAccessibleDescription(itemText(int(m_position)));
+    update();
+}
+
+void TimelineView::startTravel(qsizetype from)
+{
+    const bool isStep = m_position > from && m_position - from <= kMaxEventsPerStep;
+    if (!m_isAnimated || !isVisible() || m_position == from)
+        return;
+    const auto travels = [&](const SceneShape &shape) {
+        return shape.kind == SceneShape::Kind::Arrow && shape.source.event >= from && shape.source.event < m_position;
+    };
+    if (!isStep) {
+        m_travel.stop();
+    } else if (std::ranges::any_of(scene().shapes, travels)) {
+        m_travel.stop();
+        m_state.travelFrom = from;
+        m_travel.start();
+    }
+}
+
+void TimelineView::paintEvent(QPaintEvent *)
+{
+    if (const qreal missing = scene().minHeight - diagramRect().height(); missing > 0)
+        setNeededHeight(std::max(m_neededHeight, height() + int(missing) + 1));
+    QPainter painter(this);
+    const Colors &colors = colorsOf(palette());
+    painter.fillRect(contentsRect(), colors.base);
+    drawFrame(&painter); // The style adds the focus ring.
+    if (m_eventCount == 0) {
+        painter.setPen(colors.dim);
+        painter.drawText(diagramRect(), int(Qt::AlignCenter | Qt::TextWordWrap), itemText(0));
+        return;
+    }
+    SceneState state = m_state;
+    state.position = m_position == m_eventCount ? SceneState::end : m_position;
+    state.showsPointer = m_isPointing && (m_position < m_eventCount || !m_timeline->latest().hasEnded());
+    state.travelFrom = isAnimating() ? m_state.travelFrom : SceneState::end;
+    if (m_isRowOpen && state.highlightedTry == 0) // That would highlight the whole diagram.
+        state.highlightedClient = -1;
+    state.travelled = m_travel.currentValue().toReal();
+    painter.translate(diagramRect().topLeft());
+    paintScene(painter, scene(), m_font, colors, state);
+}
+
+bool TimelineView::event(QEvent *event)
+{
+    switch (event->type()) {
+    case QEvent::ToolTip: {
+        const auto *help = static_cast<QHelpEvent *>(event);
+        QToolTip::showText(help->globalPos(), toolTipAt(help->pos() - diagramRect().topLeft()), this);
+        return true;
+    }
+    case QEvent::LanguageChange: retranslate(); break;
+    case QEvent::FontChange:
+        m_font = SceneFont(font());
+        setNeededHeight(0);
+        invalidate();
+        break;
+    default: break;
+    }
+    return QFrame::event(event);
+}
+
+void TimelineView::pickPosition(qsizetype count)
+{
+    const bool hasMoved = count != m_position;
+    m_isRowFocused = false;
+    setPosition(count);
+    announceCurrentItem();
+    if (hasMoved)
+        Q_EMIT positionPicked(m_position);
+}
+
+void TimelineView::pickAttempt(int client, int tryNo)
+{
+    if (isTraffic())
+        return Q_EMIT requestPicked(m_state.currentRow);
+    if (client < 0 && m_state.highlightedClient < 0)
+        return;
+    setHighlightedAttempt(client, tryNo);
+    Q_EMIT attemptPicked(client, tryNo);
+}
+
+void TimelineView::pickRow(int row, bool opens)
+{
+    m_state.currentRow = row;
+    m_isRowOpen = opens;
+    m_isRowFocused = true;
+    invalidate();
+    announceCurrentItem();
+    pickAttempt(model().requests().rows()[row].client, 0);
+}
+
+/// Closes the open row and clears the selection.
+void TimelineView::showAllRequests()
+{
+    m_isRowOpen = m_isRowFocused = false;
+    m_state.currentRow = -1;
+    invalidate();
+    announceCurrentItem();
+    pickAttempt(-1, 0);
+}
+
+void TimelineView::mousePressEvent(QMouseEvent *event)
+{
+    if (event->button() != Qt::LeftButton)
+        return;
+    const QPointF point = event->position() - diagramRect().topLeft();
+    const SceneShape *shape = scene().shapeAt(point);
+    const ShapeSource source = shape ? shape->source : ShapeSource();
+    m_isDragging = false;
+    if (shape && shape->kind == SceneShape::Kind::Link) {
+        showAllRequests();
+    } else if (source.worker >= 0) {
+        Q_EMIT killRequested(source.worker);
+    } else if (source.row >= 0) {
+        pickRow(source.row, true);
+    } else {
+        m_isDragging = scene().pageCount == 1;
+        if (const int picked = source.pick >= 0 ? source.pick : scene().eventNear(point); picked >= 0)
+            pickPosition(model().positionAfter(picked));
+        pickAttempt(source.client, source.client < 0 ? 0 : source.tryNo);
+    }
+}
+
+void TimelineView::mouseMoveEvent(QMouseEvent *event)
+{
+    const QPointF point = event->position() - diagramRect().topLeft();
+    const SceneShape *shape = scene().shapeAt(point);
+    setCursor(shape && (shape->toolTip.isEmpty() || shape->source.worker >= 0) ? Qt::PointingHandCursor : Qt::ArrowCursor);
+    if (!m_isDragging || !event->buttons().testFlag(Qt::LeftButton))
+        return;
+    if (const int picked = shape && shape->source.pick >= 0 ? shape->source.pick : scene().eventNear(point); picked >= 0)
+        pickPosition(model().positionAfter(picked));
+}
+
+void TimelineView::keyPressEvent(QKeyEvent *event)
+{
+    switch (event->key()) {
+    case Qt::Key_Left: pickPosition(model().steppedPosition(m_position, -1)); break;
+    case Qt::Key_Right: pickPosition(model().steppedPosition(m_position, 1)); break;
+    case Qt::Key_PageUp: pickPosition(model().steppedPosition(m_position, -kEventsPerPage)); break;
+    case Qt::Key_PageDown: pickPosition(model().steppedPosition(m_position, kEventsPerPage)); break;
+    case Qt::Key_Home: pickPosition(0); break;
+    case Qt::Key_End: pickPosition(m_eventCount); break;
+    default:
+        if (!handleRowKey(event->key()))
+            QFrame::keyPressEvent(event);
+    }
+}
+
+/// Handles the keys that select requests and attempts.
+bool TimelineView::handleRowKey(int key)
+{
+    const bool isEnter = key == Qt::Key_Return || key == Qt::Key_Enter;
+    const int lastRow = int(model().requests().rows().size()) - 1, row = m_state.currentRow;
+    if (lastRow < 0)
+        return false;
+    if (!model().hasManyRequests()) {
+        const SceneAnchor *anchor = isEnter ? scene().anchorAt(m_position) : nullptr;
+        if (anchor)
+            pickAttempt(model().event(anchor->event).client, model().event(anchor->event).tryNo);
+        return isEnter;
+    }
+    if (m_canKill && key >= Qt::Key_1 && key <= Qt::Key_9)
+        Q_EMIT killRequested(workerAtPlace(model(), key - Qt::Key_1, m_position));
+    else if (key == Qt::Key_Up || key == Qt::Key_Down)
+        pickRow(std::clamp(row + (key == Qt::Key_Up ? -1 : 1), 0, lastRow), m_isRowOpen);
+    else if (isEnter)
+        pickRow(std::max(row, 0), !m_isRowOpen);
+    else if ((row >= 0 || m_state.highlightedClient >= 0) && (key == Qt::Key_Escape || key == Qt::Key_Backspace))
+        showAllRequests();
+    else
+        return false;
+    return true;
+}
+
+void TimelineView::retranslate()
+{
+    setAccessibleName(tr("What happened"));
+    setWhatsThis(tr("The events in order, not to scale. Click one to show that point in every panel. With many requests, "
+                    "click one, or use Up, Down and Enter, to see its steps. In traffic, the keys 1 to 3 kill a worker."));
+    invalidate();
+}
+
+int TimelineView::itemCount() const
+{
+    return int(m_eventCount + 1 + (model().hasManyRequests() ? model().requests().rows().size() : 0) + (isTraffic() ? 1 : 0));
+}
+
+int TimelineView::currentItem() const
+{
+    return int(m_isRowFocused ? m_eventCount + 1 + m_state.currentRow : m_position);
+}
+
+QString TimelineView::itemText(int place) const
+{
+    if (m_eventCount == 0) {
+        return m_hasFile ? tr("Press Run to see the clients, workers and database file here.")
+                         : Error{ErrorCode::NoLabFile, {}, {}}.text();
+    }
+    if (place > m_eventCount) {
+        const int row = place - int(m_eventCount) - 1;
+        if (row < model().requests().rows().size())
+            return describeRequest(model(), row, m_position);
+        if (!isTraffic())
+            return {};
+        const ScoreRow score{model().experiment(), scoreOf(model().momentAt(m_position))};
+        return describeScore(score, m_earlierRuns);
+    }
+    if (place <= 0 || place > m_timeline->events().size())
+        return tr("Before the run.");
+    return describe(m_timeline->events()[place - 1], m_timeline->experiment());
+}
+
+QString TimelineView::toolTipAt(const QPointF &point) const
+{
+    const SceneShape *shape = scene().shapeAt(point);
+    if (!shape || shape->kind == SceneShape::Kind::Link || shape->source.event >= m_position)
+        return {};
+    QString text = shape->toolTip;
+    if (shape->source.row >= 0) {
+        text = describeRequest(model(), shape->source.row, m_position);
+    } else if (shape->source.pick >= 0) {
+        const Event &event = model().event(shape->source.event);
+        text = describe(event, model().experiment()) + u'\n' +
+               tr("%1 ms after the start, lab clock %2 ms")
+                   .arg(QLocale().toString(double(event.ns) / 1e6, 'f', 1), QLocale().toString(event.labMs));
+        if (event.request && (event.kind == EventKind::RequestSent || shape->source.pick != shape->source.event))
+            text += u'\n' + tr("A message in flight. Click to drop, duplicate or delay it.");
+    }
+    return Qt::convertFromPlainText(text, Qt::WhiteSpaceNormal); // It may contain the user's text.
+}
+
+} // namespace retrylab

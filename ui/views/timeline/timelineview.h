@@ -1,0 +1,114 @@
+#pragma once
+
+#include "views/timeline/model/timelinemodel.h"
+#include "views/timeline/scene.h"
+#include "views/timeline/scenepainter.h"
+#include "widgets/accessibleitemlist.h"
+
+#include <QFrame>
+#include <QTimer>
+#include <QVariantAnimation>
+
+#include <optional>
+
+namespace retrylab {
+
+/// The diagram of a run, always fitted to the widget. See layOutTimeline() for its kinds.
+class TimelineView final : public QFrame, public AccessibleItemList
+{
+    Q_OBJECT
+public:
+    explicit TimelineView(QWidget *parent = nullptr);
+
+    /// Starts over. The timeline is not owned and may be null.
+    void setTimeline(const Timeline *timeline);
+    /// Call after events were appended to the timeline. The position follows them if it was at the end.
+    void eventsAppended();
+    /// Shows the state after the first `count` events. Later events are hidden.
+    void setPosition(qsizetype count);
+    qsizetype position() const { return m_position; }
+    /// Client -1 clears the highlight, and `tryNo` 0 highlights every attempt of the client.
+    void setHighlightedAttempt(int client, int tryNo);
+    /// In traffic: shows the sequence diagram of a request, by its number in the assessment. -1 shows all requests.
+    void openRequest(int request);
+    /// The rows of the scoreboard above that of the shown run.
+    void setEarlierRuns(const QList<ScoreRow> &rows);
+    /// Whether the workers of traffic have a button that kills them.
+    void setCanKill(bool canKill);
+    /// Whether messages visibly travel along their arrows when the position advances by a step.
+    void setAnimated(bool animated);
+    bool isAnimating() const { return m_travel.state() == QAbstractAnimation::Running; }
+    /// Points out the latest event to an audience.
+    void setPointing(bool pointing);
+    /// The title of the database lane.
+    void setFileName(const QString &name);
+    /// Without a lab file nothing can be run, which the empty view then says.
+    void setHasFile(bool has);
+
+    /// The diagram as it is painted.
+    const Scene &scene() const;
+    /// Converts a point of the scene to widget coordinates.
+    QPointF mapFromScene(const QPointF &point) const { return diagramRect().topLeft() + point * scene().scale; }
+
+    /// The items are the start, each event, each request of a run with many, and the scoreboard of traffic.
+    int itemCount() const override;
+    int currentItem() const override;
+    QString itemText(int place) const override;
+
+    QSize sizeHint() const override { return QSize(40, 20) * fontMetrics().height(); }
+    QSize minimumSizeHint() const override;
+
+Q_SIGNALS:
+    void positionPicked(qsizetype count);
+    /// The user selected an attempt, or a whole request (`tryNo` 0), or cleared the selection (`client` -1).
+    void attemptPicked(int client, int tryNo);
+    /// In traffic, this replaces attemptPicked(). -1 clears the selection.
+    void requestPicked(int request);
+    void killRequested(int worker);
+
+protected:
+    bool event(QEvent *event) override;
+    void paintEvent(QPaintEvent *event) override;
+    void mousePressEvent(QMouseEvent *event) override;
+    void mouseMoveEvent(QMouseEvent *event) override;
+    void keyPressEvent(QKeyEvent *event) override;
+
+private:
+    const TimelineModel &model() const;
+    QRectF diagramRect() const;
+    void invalidate();
+    void setNeededHeight(int height);
+    void startTravel(qsizetype from);
+    void pickPosition(qsizetype count);
+    void pickAttempt(int client, int tryNo);
+    void pickRow(int row, bool opens);
+    void showAllRequests();
+    bool handleRowKey(int key);
+    bool isTraffic() const { return m_timeline && m_timeline->experiment().isTraffic(); }
+    void retranslate();
+    QString toolTipAt(const QPointF &point) const;
+
+    const Timeline *m_timeline = nullptr;
+    qsizetype m_eventCount = 0;
+    qsizetype m_position = 0;
+    // Both are brought up to date on demand, so that a hidden view costs nothing.
+    mutable TimelineModel m_model;
+    mutable std::optional<Scene> m_scene;
+    mutable QSize m_sceneSize;
+    int m_neededHeight = 0; ///< For full-size text in a run with many lanes. It only grows during a run.
+    SceneFont m_font;
+    SceneState m_state;
+    QString m_fileName;
+    QList<ScoreRow> m_earlierRuns;
+    bool m_canKill = false;
+    bool m_isRowOpen = false;    ///< The current row is shown as a sequence diagram.
+    bool m_isRowFocused = false; ///< Screen readers are on the current row, not on the position.
+    bool m_isDragging = false;
+    bool m_hasFile = true;
+    bool m_isPointing = false;
+    bool m_isAnimated = false;
+    QVariantAnimation m_travel;
+    QTimer m_refresh; ///< Limits repainting while another program keeps changing the file.
+};
+
+} // namespace retrylab

@@ -1,0 +1,159 @@
+#include "window/files/labfiles.h"
+
+#include "support/base/error.h"
+#include "support/platform/datafolder.h"
+#include "widgets/theme.h"
+
+#include <QAction>
+#include <QCryptographicHash>
+#include <QDir>
+#include <QFileDialog>
+#include <QFileInfo>
+#include <QMenu>
+#include <QMessageBox>
+#include <QMimeData>
+#include <QPushButton>
+#include <QSettings>
+#include <QUrl>
+
+namespace retrylab {
+
+namespace {
+
+constexpr qsizetype kMostRecent = 9; // As many as have a digit to press.
+
+/// Not beside the lab file, where it would be one more that nobody has asked for.
+QString lockOf(const QString &labFile)
+{
+    const QByteArray name = QFileInfo(labFile).canonicalFilePath().toUtf8();
+    return QDir::temp().filePath(QStringLiteral("retrylab-open-")
+                                 + QString::fromLatin1(QCryptographicHash::hash(name, QCryptographicHash::Sha256).toHex()));
+}
+
+} // namespace
+
+LabFiles::LabFiles(QWidget *window)
+    : QObject(window), m_window(window), m_actions(window, &LabFiles::tr), m_recentMenu(new QMenu(window))
+{
+    m_new = m_actions.add(QKeySequence::New, QT_TR_NOOP("New lab file…"), QT_TR_NOOP("Create an empty lab file in a folder of your choice"),
+                          [this] { choose(true); });
+    m_open = m_actions.add(QKeySequence::Open, QT_TR_NOOP("Open lab file…"), QT_TR_NOOP("Open a different lab file"),
+                           [this] { choose(false); });
+    m_forget = m_actions.add({}, QT_TR_NOOP("Clear this list"), QT_TR_NOOP("Clear the list of recent files without deleting them"), [this] {
+        m_recent.clear();
+        fillRecent();
+    });
+    m_recentMenu->setObjectName(QStringLiteral("recentFiles"));
+    m_recentMenu->setToolTipsVisible(true);
+}
+
+QString LabFiles::standard()
+{
+    return QDir(dataFolder()).filePath(QStringLiteral("lab.sqlite"));
+}
+
+QString LabFiles::last()
+{
+    const QString saved = QSettings().value(QStringLiteral("file")).toString();
+    return saved.isEmpty() ? standard() : saved;
+}
+
+QString LabFiles::lastOrAsked(QWidget *window)
+{
+    const QString path = last();
+    const QString folder = QFileInfo(path).absolutePath();
+    if (QFileInfo::exists(folder) || path == standard())
+        return path;
+    QMessageBox ask(QMessageBox::Question, tr("Create the folder?"), tr("The folder %1 does not exist.").arg(QDir::toNativeSeparators(folder)),
+                    QMessageBox::NoButton, window);
+    ask.setTextFormat(Qt::PlainText);
+    ask.setInformativeText(tr("The drive may be disconnected, or the path may be misspelt."));
+    const QPushButton *make = ask.addButton(tr("Create folder"), QMessageBox::AcceptRole);
+    ask.setDefaultButton(ask.addButton(tr("Open default lab file"), QMessageBox::RejectRole));
+    ask.exec();
+    return ask.clickedButton() == make ? path : standard();
+}
+
+QString LabFiles::dragged(const QMimeData &data)
+{
+    const QList<QUrl> urls = data.urls();
+    return urls.size() == 1 ? urls.constFirst().toLocalFile() : QString();
+}
+
+void LabFiles::addTo(QMenu &menu)
+{
+    menu.addActions({m_new, m_open});
+    menu.addMenu(m_recentMenu);
+}
+
+bool LabFiles::setCurrent(const QString &path)
+{
+    m_current = path;
+    m_recent.removeAll(path);
+    m_recent.prepend(path);
+    m_recent = m_recent.mid(0, kMostRecent);
+    fillRecent();
+    m_lock = std::make_unique<QLockFile>(lockOf(path));
+    m_lock->setStaleLockTime(0); // It may be open for days.
+    return m_lock->tryLock(0) || m_lock->error() != QLockFile::LockFailedError;
+}
+
+void LabFiles::noteFailure(const Error &error)
+{
+    if (error.code == ErrorCode::FileMissing && m_recent.removeAll(error.subject) > 0)
+        fillRecent();
+}
+
+void LabFiles::fillRecent()
+{
+    m_recentMenu->clear();
+    for (qsizetype i = 0; i < m_recent.size(); ++i) {
+        const QString path = m_recent[i];
+        QString shown = path;
+        if (shown.startsWith(QDir::homePath() + u'/'))
+            shown.replace(0, QDir::homePath().size(), u'~');
+        shown.replace(u'&', QStringLiteral("&&"));
+        QAction *open = m_recentMenu->addAction(QStringLiteral("&%1  %2").arg(i + 1).arg(shown),
+                                                this, [this, path] { Q_EMIT chosen(path, false); });
+        open->setToolTip(path);
+        open->setEnabled(path != m_current);
+    }
+    m_recentMenu->addSeparator();
+    m_recentMenu->addAction(m_forget);
+    m_recentMenu->setEnabled(!m_recent.isEmpty());
+}
+
+void LabFiles::retranslate()
+{
+    m_actions.retranslate();
+    m_open->setIcon(glyphIcon(Glyph::Open, m_window->palette()));
+    m_recentMenu->setTitle(tr("Recent lab files"));
+}
+
+void LabFiles::restore(const QSettings &settings)
+{
+    m_recent = settings.value(QStringLiteral("recentFiles")).toStringList().mid(0, kMostRecent);
+    m_recent.removeAll(QString());
+    fillRecent();
+}
+
+void LabFiles::save(QSettings &settings) const
+{
+    settings.setValue(QStringLiteral("recentFiles"), m_recent);
+    if (!m_current.isEmpty()) // The usual one is not named: a stick has another letter on the next PC.
+        settings.setValue(QStringLiteral("file"), m_current == standard() ? QString() : m_current);
+}
+
+void LabFiles::choose(bool make)
+{
+    const QString filter = tr("Lab files (*.sqlite)") + QStringLiteral(";;") + tr("All files (*)");
+    const QString folder = QFileInfo(m_current).absolutePath();
+    const QString path = make
+        ? QFileDialog::getSaveFileName(m_window, tr("New lab file"), folder + QStringLiteral("/lab.sqlite"), filter, nullptr,
+                                       QFileDialog::DontConfirmOverwrite)
+        : QFileDialog::getOpenFileName(m_window, tr("Open lab file"), folder, filter);
+    if (!path.isEmpty())
+        Q_EMIT chosen(path, make);
+}
+
+} // namespace retrylab

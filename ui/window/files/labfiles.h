@@ -1,0 +1,61 @@
+#pragma once
+
+#include "widgets/actions.h"
+
+#include <QLockFile>
+#include <QObject>
+
+#include <memory>
+
+class QMenu;
+class QMimeData;
+class QSettings;
+
+namespace retrylab {
+
+struct Error;
+
+/// Lab files to work on: the one of the last time, those before it, and the user's choice of others.
+class LabFiles : public QObject
+{
+    Q_OBJECT
+public:
+    explicit LabFiles(QWidget *window);
+
+    /// lab.sqlite in the standard data location: the app's own.
+    static QString standard();
+    /// The lab file of the last time, or the standard one.
+    static QString last();
+    /// The same; but where even its folder is gone, the user says whether to make it anew or to take the standard one.
+    static QString lastOrAsked(QWidget *window);
+    /// The one local file among what is dragged; empty if it is anything else.
+    static QString dragged(const QMimeData &data);
+
+    void addTo(QMenu &menu);
+    /// The file that is open now. False: another window of Retry Lab has it open, too.
+    bool setCurrent(const QString &path);
+    /// A recent file that is gone leaves the list.
+    void noteFailure(const Error &error);
+
+    void retranslate();
+    void restore(const QSettings &settings);
+    void save(QSettings &settings) const;
+
+Q_SIGNALS:
+    /// mayMake: where there is no such file, an empty one is wanted.
+    void chosen(const QString &path, bool mayMake);
+
+private:
+    void choose(bool make);
+    void fillRecent();
+
+    QWidget *m_window;
+    Actions m_actions;
+    QAction *m_new, *m_open, *m_forget;
+    QMenu *m_recentMenu;
+    QStringList m_recent; ///< The latest first.
+    QString m_current;
+    std::unique_ptr<QLockFile> m_lock; ///< As long as that is open.
+};
+
+} // namespace retrylab

@@ -1,0 +1,100 @@
+#include "window/recovery/quitprompt.h"
+
+#include "pages/lessons/progressstore.h"
+#include "session/backgroundtask.h"
+#include "support/files/settingsfile.h"
+
+#include <QDir>
+#include <QFileDialog>
+#include <QFileInfo>
+#include <QMessageBox>
+#include <QPushButton>
+
+#include <utility>
+
+namespace retrylab {
+
+namespace {
+
+/// Always uses a new folder, so that no file is replaced.
+QList<Error> writeCopyToNewFolder(const UnsavedWork &work, const QString &wanted)
+{
+    QString path = wanted;
+    for (int number = 2; QFileInfo::exists(path); ++number)
+        path = QStringLiteral("%1 (%2)").arg(wanted, QString::number(number));
+    QList<Error> errors = writeRecoveryFolder(work, path);
+    if (!errors.isEmpty())
+        QDir(path).removeRecursively();
+    return errors;
+}
+
+} // namespace
+
+QuitPrompt::QuitPrompt(QWidget *window, std::function<ProgressStore *()> answers, std::function<UnsavedWork()> collect)
+    : m_window(window), m_answers(std::move(answers)), m_collect(std::move(collect))
+{
+}
+
+bool QuitPrompt::mayQuit()
+{
+    if (m_isWaiting)
+        return false;
+    ProgressStore *answers = m_answers();
+    if (!answers || !answers->hasUnsavedEdits())
+        return ask({});
+    m_isWaiting = true;
+    answers->refresh([this, answers] {
+        m_isWaiting = false;
+        if (answers->saveError() ? ask({}) : mayQuit())
+            Q_EMIT confirmed();
+    });
+    return false;
+}
+
+bool QuitPrompt::ask(const QList<Error> &copyErrors)
+{
+    QStringList text;
+    if (const auto error = m_answers() ? m_answers()->saveError() : std::nullopt)
+        text << tr("Your latest answers have not been saved.") + u' ' + error->text();
+    if (const auto saved = flushSettings(); !saved)
+        text << saved.error().text();
+    if (text.isEmpty())
+        return true;
+    for (const Error &error : copyErrors)
+        text << tr("The copy was not saved.") + u' ' + error.text();
+    text << tr("You can save a copy to another folder, and load it later with File › Restore a saved copy.");
+
+    QMessageBox box(QMessageBox::Warning, tr("Work not saved"), text.join(u"\n\n"), QMessageBox::Retry | QMessageBox::Cancel,
+                    m_window);
+    box.setTextFormat(Qt::PlainText);
+    QPushButton *copy = box.addButton(tr("Save a copy…"), QMessageBox::AcceptRole);
+    const QPushButton *quit = box.addButton(tr("Quit without saving"), QMessageBox::DestructiveRole);
+    box.setDefaultButton(copy);
+    box.exec();
+    if (box.clickedButton() == box.button(QMessageBox::Retry))
+        return mayQuit();
+    if (box.clickedButton() == copy && !startCopy())
+        return ask({});
+    return box.clickedButton() == quit;
+}
+
+/// False if the user cancels.
+bool QuitPrompt::startCopy()
+{
+    const QString suggestion = QDir::home().filePath(QStringLiteral("retrylab-") + QDate::currentDate().toString(Qt::ISODate));
+    const QString path = QFileDialog::getSaveFileName(m_window, tr("Name a new folder for the copy"), suggestion, {}, nullptr,
+                                                      QFileDialog::DontConfirmOverwrite);
+    if (path.isEmpty())
+        return false;
+    m_isWaiting = true;
+    BackgroundTask::run(
+        *this, [work = m_collect(), path] { return writeCopyToNewFolder(work, path); },
+        [this](const QList<Error> &errors) {
+            m_isWaiting = false;
+            if (errors.isEmpty() || ask(errors))
+                Q_EMIT confirmed();
+        });
+    return true;
+}
+
+} // namespace retrylab
