@@ -1,0 +1,175 @@
+#include "ui/pages/crash/consistency/phrases.h"
+
+#include <QRegularExpression>
+
+namespace retrylab::consistency {
+
+namespace {
+
+using Kind = Assertion::Kind;
+
+struct Phrase
+{
+    Phrase(const char *source, Assertion said) : pattern(QString::fromUtf8(source)), assertion(std::move(said)) {}
+
+    QRegularExpression pattern; ///< The groups "n", "total" and "name" fill in the assertion.
+    Assertion assertion;
+};
+
+Assertion because(Cause cause)
+{
+    return {.kind = Kind::Because, .cause = cause};
+}
+
+Assertion rowsIn(const char *table, int number = -1)
+{
+    return {.kind = Kind::Rows, .name = table, .number = number};
+}
+
+const QList<Phrase> &sentencePhrases()
+{
+    using enum Ending;
+    static const QList<Phrase> phrases{
+        {R"(^(?!So far).*1 request.*(: (each )?(done|sent|charged) once|still in the outbox))", {Kind::Verdict, Once}},
+        {R"(^(Processed (exactly )?once|Done once in this|Done once, )(?!.*kill points))", {Kind::Verdict, Once}},
+        {R"((The|This|Its|'s) (request|message) took effect exactly once)", {Kind::Verdict, Once}},
+        {R"(^(Retrying|Redelivery) is safe here|retried without causing a|redelivery caused no)", {Kind::RetryWasSafe}},
+        {R"(Not safe.*(reconciliation|later intervention))", {Kind::Verdict, Repaired}},
+        {R"(^Nothing was done$|1 request, 0 jobs: not done)", {Kind::Verdict, Nothing}},
+        {R"(Half done|^Only partly processed|^Processed, but there is no record)", {Kind::Verdict, Half}},
+        {R"(an effect was duplicated|1 request.*(twice|\d times))", {Kind::Verdict, Duplicate}},
+        {R"(an effect was lost|1 request.*: lost|but the job is lost)", {Kind::Verdict, Lost}},
+        {R"((database|copy|file) is corrupt)", {Kind::Verdict, Corrupt}},
+        {R"(The lab file is corrupt)", {Kind::LabFileCorrupt}},
+
+        {R"(^So far: )", {}}, // See checkScore().
+        {R"(^(?!So far)\D*(?<n>\d+) requests, each done once|Each (request|message) took effect exactly once)",
+         {Kind::Each, Once}},
+        {R"((?<n>\d+) of (?<total>\d+) requests: [a-z ]*more than once)", {Kind::Share, Duplicate}},
+        {R"((?<n>\d+) of (?<total>\d+) requests: [a-z ]*lost)", {Kind::Share, Lost}},
+        {R"((?<n>\d+) of (?<total>\d+) requests: only half done)", {Kind::Share, Half}},
+        {R"((?<n>\d+) of (?<total>\d+) requests: not done)", {Kind::Share, Nothing}},
+
+        {R"(1 request(,| now has) (?<n>\d+) jobs?)", rowsIn("jobs")},
+        {R"(1 request, (?<n>\d+) emails?)", rowsIn("mails")},
+        {R"(1 request, (?<n>\d+) charges?:)", rowsIn("charges")},
+        {R"(job,? but (?<n>\d+) records)", rowsIn("requests")},
+        {R"(same (request|message) was processed (?<n>\d+) times)", rowsIn("jobs")},
+        {R"((email|message) was sent (?<n>\d+) times)", rowsIn("mails")},
+        {R"(charge was made (?<n>\d+) times)", rowsIn("charges")},
+        {R"(one job and one record)", rowsIn("requests", 1)},
+        {R"(^The job exists|one job exists)", rowsIn("jobs", 1)},
+        {R"((the|its) job does not( exist)?\.)", rowsIn("jobs", 0)},
+        {R"(^One email was sent)", rowsIn("mails", 1)},
+        {R"(^One charge was made)", rowsIn("charges", 1)},
+
+        {R"(^No process was killed)", {Kind::NoCrash}},
+        {R"(^(A worker|A consumer|The server|The consumer) crashed|^(Worker|Consumer) \d+ was killed)", {Kind::Crash}},
+        {R"(^Simulated power cut|[Tt]he data (was )?at the )", {Kind::Crash}},
+
+        {R"([Rr]ace condition( \((?<n>\d+)\))?)", because(Cause::Race)},
+        {R"(a lease that expired while[a-z ]*( \((?<n>\d+)\))?)", because(Cause::Race)},
+        {R"((record had been deleted|a deleted record)( \((?<n>\d+)\))?)", because(Cause::DeletedRecord)},
+        {R"(^(?!The).*(used|had) a different (request|message) ID)", because(Cause::NewRequestId)},
+        {R"(with a new (request|message) ID( \((?<n>\d+)\))?)", because(Cause::NewRequestId)},
+        {R"(took effect before the kill|a crash between (an|the) )", because(Cause::Crash)},
+        {R"(a (commit|record) lost in the power cut|the power cut undid the commit)", because(Cause::PowerCut)},
+        {R"(not identified|change by another program)", because(Cause::Impossible)},
+        {R"(synchronous=\w+: (the journal rolled|COMMIT returned without|the writes had not|only some writes))",
+         because(Cause::PowerCut)},
+
+        {R"((?<n>\d+) of (?<total>\d+) kill points (is|are) unsafe)", {Kind::KillPoints}},
+        {R"(^Killed (?<name>.*: .*)\.$)", {Kind::UnsafeKillPoint}},
+        {R"([Dd]one once at each of the (?<n>\d+) kill points)", {Kind::AllKillPoints}},
+
+        {R"(A kill is unsafe at (?<n>\d+) of (?<total>\d+) kill points)", {Kind::GridKills}},
+        {R"(A power cut is unsafe at (?<name>[^.]+)|No kill point is unsafe at any level)", {Kind::GridLevels}},
+
+        {R"(even the highest level|at \d+ of \d+ (kill )?points|unsafe kill point|kill points tested|is it safe to|at least once)",
+         {}},
+    };
+    return phrases;
+}
+
+const QList<Phrase> &labelPhrases()
+{
+    using enum Ending;
+    static const QList<Phrase> phrases{
+        {R"(repaired|^↩$)", {Kind::Verdict, Repaired}},
+        {R"(\bonce\b(?!.*repaired)|^✓$)", {Kind::Verdict, Once}},
+        {R"(\bnothing\b|^○$)", {Kind::Verdict, Nothing}},
+        {R"(\bhalf\b|^◐$)", {Kind::Verdict, Half}},
+        {R"(\bduplicate\b|^×\d+\+?$)", {Kind::Verdict, Duplicate}},
+        {R"(\blost\b|^∅$)", {Kind::Verdict, Lost}},
+        {R"(\bcorrupt\b|^‼$)", {Kind::Verdict, Corrupt}},
+        {R"(×(?<n>\d+)(?![\d+]))", {Kind::Copies}},
+        {R"(no verdict|^\?$)", {}},
+    };
+    return phrases;
+}
+
+QList<Assertion> matchPhrases(const QList<Phrase> &phrases, const QString &text)
+{
+    QList<Assertion> found;
+    for (const Phrase &phrase : phrases) {
+        const QRegularExpressionMatch match = phrase.pattern.match(text);
+        if (!match.hasMatch())
+            continue;
+        Assertion &assertion = found.emplace_back(phrase.assertion);
+        if (!match.captured("n").isEmpty())
+            assertion.number = match.captured("n").toInt();
+        if (!match.captured("name").isEmpty())
+            assertion.name = match.captured("name");
+        if (!match.captured("total").isEmpty())
+            assertion.total = match.captured("total").toInt();
+    }
+    return found;
+}
+
+} // namespace
+
+QList<int> sharesOfCausesIn(const QString &text)
+{
+    static const QRegularExpression share(R"(\((\d+)\))");
+    QList<int> shares;
+    for (auto matches = share.globalMatch(text); text.startsWith("Causes") && matches.hasNext();)
+        shares << matches.next().captured(1).toInt();
+    return shares;
+}
+
+QList<Assertion> assertionsIn(const QString &text)
+{
+    return matchPhrases(sentencePhrases(), text);
+}
+
+QList<Assertion> assertionsInLabel(const QString &text)
+{
+    static const QRegularExpression total("^[^:]*: (\\d+)$");
+    QList<Assertion> found = matchPhrases(labelPhrases(), text);
+    if (const auto match = total.match(text); match.hasMatch() && !found.isEmpty()) {
+        found.first().kind = found.first().kind == Kind::Verdict ? Kind::Share : found.first().kind;
+        found.first().number = match.captured(1).toInt();
+    }
+    return found;
+}
+
+bool soundsLikeVerdict(const QString &text)
+{
+    static const QRegularExpression words(R"(\b(once|\d+ times|(un)?safe|half|is corrupt|each request|of \d+ (requests|kill)))",
+                                          QRegularExpression::CaseInsensitiveOption);
+    return text.contains(words);
+}
+
+bool announcesPendingSettings(const QString &text)
+{
+    static const QRegularExpression words("settings have changed|[Nn]ext run|previous settings");
+    return text.contains(words);
+}
+
+bool announcesOneClient(const QString &text)
+{
+    static const QRegularExpression words("\\b([Oo]ne|single) client");
+    return text.contains(words);
+}
+
+} // namespace retrylab::consistency

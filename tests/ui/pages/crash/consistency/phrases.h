@@ -1,0 +1,48 @@
+#pragma once
+
+#include "ui/pages/crash/consistency/runtruth.h"
+
+namespace retrylab::consistency {
+
+/// One checkable assertion in an English text of the window.
+struct Assertion
+{
+    enum class Kind {
+        Verdict,         ///< The subject has `ending`.
+        Each,            ///< Every request has `ending`; there are `number` of them.
+        Share,           ///< `number` of `total` requests have `ending`.
+        Copies,          ///< One request took effect `number` times.
+        Rows,            ///< One request has `number` rows in the table `name`.
+        RetryWasSafe,    ///< A retry happened, and did no harm.
+        NoCrash,         ///< No process was killed.
+        Crash,           ///< One was.
+        LabFileCorrupt,  ///< The user's own file.
+        Because,         ///< `cause` did the harm, or `number` cases of it.
+        KillPoints,      ///< `number` of `total` kill points are unsafe.
+        UnsafeKillPoint, ///< The only unsafe kill point has the verdict after the colon in `name`.
+        AllKillPoints,   ///< Each of `number` kill points ends in "once".
+        GridKills,       ///< In the grid, a kill is unsafe at `number` of `total` kill points.
+        GridLevels,      ///< In the grid, no kill is unsafe, and a power cut is at exactly the levels in `name`.
+        None,            ///< It sounds like a verdict, but is a general remark.
+    };
+    Kind kind = Kind::None;
+    Ending ending = Ending::Once;
+    Cause cause = Cause::Crash;
+    QString name = {};
+    int number = -1, total = -1; ///< -1 if the text does not say.
+};
+
+QList<Assertion> assertionsIn(const QString &text);
+/// The counts in a list of causes.
+QList<int> sharesOfCausesIn(const QString &text);
+/// Whether a text uses the words of a verdict. The test fails if such a text has no assertion.
+bool soundsLikeVerdict(const QString &text);
+/// The assertions of a badge, a mark or a cell, which has only signs and words such as "×2 duplicate" or "lost, once".
+QList<Assertion> assertionsInLabel(const QString &text);
+
+/// Whether the text tells that the controls do not describe the run on the screen.
+bool announcesPendingSettings(const QString &text);
+/// Whether it tells that results were obtained with a single client.
+bool announcesOneClient(const QString &text);
+
+} // namespace retrylab::consistency

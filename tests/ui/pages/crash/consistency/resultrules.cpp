@@ -1,0 +1,166 @@
+// The rules for results about an experiment, which must equal those of running it afresh.
+#include "ui/pages/crash/consistency/rules.h"
+
+#include <QRegularExpression>
+
+#include <algorithm>
+#include <tuple>
+
+namespace retrylab::consistency {
+
+namespace {
+
+QSet<Ending> endingsIn(const QString &label)
+{
+    QSet<Ending> endings;
+    for (const Assertion &assertion : assertionsInLabel(label)) {
+        if (assertion.kind == Assertion::Kind::Verdict)
+            endings << assertion.ending;
+    }
+    return endings;
+}
+
+/// Whether the last counts in a text, if it has any, are those at the end of the run.
+bool hasFinalCounts(const QString &text, const RunTruth &truth)
+{
+    static const QRegularExpression pattern(".*jobs (\\d+), records (\\d+)");
+    const QRegularExpressionMatch match = pattern.match(text);
+    return !match.hasMatch() || truth.isCorrupt() ||
+           truth.countsAfter(int(truth.events().size()) - 1) == Counts{match.captured(1).toInt(), match.captured(2).toInt()};
+}
+
+} // namespace
+
+bool PageCheck::isRepeatable(bool (*isEnd)(const Event &))
+{
+    const auto outline = [isEnd](const QList<Event> &events) {
+        QList<std::tuple<EventKind, int, int, int, QString>> steps;
+        for (const Event &event : events) {
+            if (event.kind != EventKind::WorkerStarted && event.kind != EventKind::FileOpReached &&
+                event.kind != EventKind::ServiceStarted)
+                steps.append(
+                    {event.kind, event.client, event.step, event.op, event.request ? event.request->payload : QString()});
+            if (isEnd(event))
+                break;
+        }
+        return steps;
+    };
+    const auto isCutByHand = [](const Event &event) { return event.powerCut && event.byHand; };
+    if (m_page.run.experiment.isTraffic() && std::ranges::any_of(m_page.run.events, isCutByHand)) // Even after the end.
+        return false;
+    return m_truth.startedEmpty() && outline(m_page.run.events) == outline(m_fresh.run(m_page.run.experiment).events);
+}
+
+void PageCheck::checkMarks()
+{
+    Experiment base = withoutTraffic(m_page.settings);
+    base.cutOutcome = 0;
+    base.forgetSchedule();
+    if (std::ranges::any_of(m_page.labels, announcesOneClient)) {
+        base.clients = base.requestsEach = 1;
+        base.sharedRequest = false;
+        base.firstTryDelayMs = 0;
+    }
+    const bool isSingle = base.clients == 1 && base.requestsEach == 1 && base.firstTryDelayMs == 0;
+    for (const VisiblePage::KillPointMark &mark : m_page.marks) {
+        base.design = mark.design;
+        const QList<Case> cases = killPointCases(base);
+        expect(Rule::Marks, mark.index < cases.size(), "mark: " + mark.text, "its design has no such kill point");
+        if (mark.index >= cases.size())
+            continue;
+        const QList<Recording> runs = m_fresh.runOutcomes(cases[mark.index].experiment);
+        const RunTruth truth = truthAtEnd(
+            *std::ranges::max_element(runs, {}, [](const Recording &run) { return truthAtEnd(run).worstEnding(); }));
+        if (!truth.isDecidable())
+            continue;
+        const QString text = (mark.isInTable ? "outcome table: " : "mark: ") + mark.text;
+        const QString fresh = isSingle ? "a fresh run " : "a fresh run with all clients and requests ";
+        expect(Rule::Marks, endingsIn(mark.text) == QSet{truth.worstEnding()}, text, fresh + "is " + nameOf(truth.worstEnding()));
+        expect(Rule::Marks, hasFinalCounts(mark.text, truth), "outcome table: counts", fresh + "has other counts");
+    }
+}
+
+void PageCheck::checkCutOutcomes()
+{
+    const QStringList &shown = m_page.cutOutcomes;
+    if (shown.isEmpty())
+        return;
+    expect(Rule::NothingLater, std::ranges::any_of(m_truth.events(), &Event::powerCut), "cut outcomes", "the power is still on");
+    const auto verdictOf = [](const QString &outcome) { return outcome.section(": ", 0, 0); };
+    if (isSameRun(m_page.run, m_previous.run) && m_previous.cutOutcomes.size() == shown.size()) {
+        for (qsizetype i = 0; i < shown.size(); ++i)
+            expect(Rule::CutOutcomes, shown[i] == m_previous.cutOutcomes[i], verdictOf(shown[i]),
+                   "it changed from " + verdictOf(m_previous.cutOutcomes[i]));
+    }
+    if (!isRepeatable([](const Event &event) { return event.kind == EventKind::RunEnded; }))
+        return;
+    const QList<Recording> runs = m_fresh.runOutcomes(m_page.run.experiment);
+    expect(Rule::CutOutcomes, runs.size() == shown.size(), QString("%1 outcomes").arg(shown.size()),
+           QString("there are %1").arg(runs.size()));
+    for (qsizetype i = 0; i < std::min(runs.size(), shown.size()); ++i) {
+        if (const RunTruth truth = truthAtEnd(runs[i]); truth.isDecidable()) {
+            expect(Rule::CutOutcomes,
+                   endingsIn(verdictOf(shown[i])) == QSet{truth.worstEnding()} && hasFinalCounts(shown[i], truth),
+                   verdictOf(shown[i]), "a fresh run is " + nameOf(truth.worstEnding()) + " or has other counts");
+        }
+    }
+}
+
+/// Until the run ends, the scoreboard leaves out the requests in progress, except for duplicates.
+void PageCheck::checkScore()
+{
+    const QMap<QString, int> &score = m_page.score;
+    if (score.isEmpty() || !m_truth.isDecidable())
+        return;
+    QMap<QString, int> actual{{"requests", int(m_truth.requests().size())}};
+    for (const QString &request : m_truth.requests()) {
+        const Ending ending = m_truth.isCorrupt() ? Ending::Corrupt : m_truth.endingOf(request);
+        ++actual[ending <= Ending::Repaired    ? "once"
+                 : ending == Ending::Duplicate ? "duplicated"
+                 : ending == Ending::Lost      ? "lost"
+                                               : "other"];
+    }
+    for (const Event &event : m_truth.events()) {
+        actual["kills"] += event.kind == EventKind::Killed && !event.powerCut;
+        actual["retries"] += event.kind == EventKind::RequestSent && event.tryNo > 1;
+    }
+    for (const char *column : {"requests", "once", "lost", "other", "duplicated", "kills", "retries"}) {
+        const bool isExact = m_truth.hasEnded() || QStringList{"duplicated", "kills", "retries"}.contains(column);
+        expect(Rule::Score, isExact ? score[column] == actual[column] : score[column] <= actual[column],
+               QString("%1: %2").arg(column).arg(score[column]), QString::number(actual[column]));
+    }
+    expect(Rule::Score, score["once"] + score["duplicated"] + score["lost"] + score["other"] == score["requests"], "the sum");
+    static const QRegularExpression soFar("[Ss]o far: (\\d+)");
+    for (const VisiblePage::Statement &statement : m_page.statements) {
+        if (const auto match = soFar.match(statement.text); match.hasMatch()) {
+            expect(Rule::Score,
+                   match.captured(1).toInt() == score["requests"] &&
+                       statement.text.contains("done once") == (score["once"] == score["requests"]),
+                   statement.text, "the scoreboard differs");
+        }
+    }
+}
+
+/// Running every cell again would double the cost of a grid, so this takes a diagonal that depends on the settings.
+void PageCheck::checkGrid()
+{
+    constexpr qsizetype stride = 6;
+    const Experiment &chosen = m_page.settings;
+    for (qsizetype i = (chosen.design.id.size() + int(chosen.file.synchronous)) % stride; i < m_page.grid.size(); i += stride) {
+        const VisiblePage::GridCell &cell = m_page.grid[i];
+        expect(Rule::Subject, cell.experiment.design == chosen.design && cell.experiment.file.journal == chosen.file.journal,
+               "the grid", "the controls have another design or journal");
+        QSet<Ending> endings;
+        bool isDecidable = !cell.text.contains("not reached");
+        for (const Recording &run : m_fresh.runOutcomes(cell.experiment)) {
+            const RunTruth truth = truthAtEnd(run);
+            endings << truth.worstEnding();
+            isDecidable &= truth.isDecidable();
+        }
+        if (isDecidable)
+            expect(Rule::Grid, endingsIn(cell.text) == endings, cell.text,
+                   "fresh runs are at worst " + nameOf(*std::ranges::max_element(endings)));
+    }
+}
+
+} // namespace retrylab::consistency

@@ -1,0 +1,259 @@
+#include "ui/pages/crash/consistency/rules.h"
+
+#include <QFileInfo>
+#include <QRegularExpression>
+
+#include <algorithm>
+#include <tuple>
+
+namespace retrylab::consistency {
+
+namespace {
+
+QString listOf(const QList<qint64> &keys)
+{
+    QStringList texts;
+    for (const qint64 key : keys)
+        texts << QString::number(key);
+    return u'[' + texts.join(u' ') + u']';
+}
+
+QString countsText(const Counts &counts)
+{
+    return QString("%1 · %2").arg(counts.jobs).arg(counts.records);
+}
+
+/// The index in killPointCases() of the experiment's own kill point.
+std::optional<int> killPointOf(const Experiment &experiment)
+{
+    const FaultPlace &place = experiment.fault.place;
+    const FaultPlace::Index relayStep = place.relayStep();
+    return relayStep ? experiment.design.killPointCount() + *relayStep : place.step();
+}
+
+} // namespace
+
+QString nameOf(Rule rule)
+{
+    return QStringList{"readable", "rows",         "file", "row tags", "verdict", "agreement", "harmless", "cause",
+                       "marks",    "cut outcomes", "grid", "score",    "subject", "status",    "order",    "nothing later"}
+        .at(int(rule));
+}
+
+QString Violation::kind() const
+{
+    static const QRegularExpression numbers("\\d+( \\d+)*");
+    return QString(nameOf(rule) + ": “" + text + "”, but " + truth).replace(numbers, "N");
+}
+
+RunTruth truthAtEnd(const Recording &run)
+{
+    return {run.experiment, {run.events.constData(), std::size_t(run.events.size())}};
+}
+
+bool isSameRun(const Recording &a, const Recording &b)
+{
+    return !a.events.isEmpty() && !b.events.isEmpty() && a.events.constFirst().ns == b.events.constFirst().ns;
+}
+
+PageCheck::PageCheck(const VisiblePage &page, const VisiblePage &previous, FreshRuns &fresh, QMap<Rule, int> &uses)
+    : m_page(page), m_previous(previous), m_truth(page.run.experiment, {page.run.events.constData(), std::size_t(page.position)}),
+      m_fresh(fresh), m_uses(uses)
+{
+}
+
+QList<Violation> PageCheck::run(bool isFollowUp)
+{
+    checkTables();
+    checkSubject(isFollowUp);
+    checkStatus();
+    checkTimelineOrder();
+    for (const VisiblePage::TimelineItem &item : m_page.timeline)
+        checkTimelineItem(item);
+    checkStatements();
+    checkMarks();
+    checkCutOutcomes();
+    checkGrid();
+    checkScore();
+    return m_violations;
+}
+
+void PageCheck::expect(Rule rule, bool holds, const QString &text, const QString &truth)
+{
+    ++m_uses[rule];
+    if (!holds)
+        m_violations.append({rule, text, truth});
+}
+
+void PageCheck::checkTables()
+{
+    if (m_truth.isCorrupt())
+        return;
+    const QString file = m_page.namedFile.section(": ", -1);
+    const bool showsFile = m_page.isIdle && !m_page.isRewound() && QFileInfo(file).isFile();
+    for (auto table = m_page.tables.begin(); table != m_page.tables.end(); ++table) {
+        const QString &name = table.key();
+        const RunTruth::Table stored = m_truth.table(name);
+        QList<qint64> keys;
+        for (const VisiblePage::Row &row : *table) {
+            keys << row.key;
+            const RunTruth::StoredRow own = stored.value(row.key);
+            if (!m_truth.isDecidable() || name == "outbox" || name == "cache" || (name == "charges" && !own.isOpen))
+                continue;
+            const int copies = m_truth.rowsOf(own.request, name);
+            const QString text = name + " row tagged " + row.tag;
+            if (row.tag.startsWith(u'×'))
+                expect(Rule::RowTags, row.tag.mid(1).toInt() == copies, text, QString("there are %1").arg(copies));
+            else if (name != "requests") // Records with different IDs are not copies.
+                expect(Rule::RowTags, copies == 1, text, QString("there are %1").arg(copies));
+            if (name == "requests" && m_truth.hasEnded() && m_truth.endingOf(own.request) == Ending::Lost && own.isOpen)
+                expect(Rule::RowTags, row.isMarkedBad, text, "its key is stuck");
+        }
+        expect(Rule::Rows, keys == stored.keys(), name + u' ' + listOf(keys), "the events give " + listOf(stored.keys()));
+        if (showsFile && (name == "jobs" || name == "requests")) {
+            const auto inFile = keysInFile(file, name);
+            expect(Rule::File, inFile == keys, name + u' ' + listOf(keys),
+                   "the named file has " + (inFile ? listOf(*inFile) : "an error"));
+        }
+    }
+
+    const auto events = m_truth.events();
+    if (m_page.countsAtEnd.contains(u'·')) {
+        const QString counts = countsText(m_truth.countsAfter(int(events.size()) - 1));
+        expect(Rule::Rows, m_page.countsAtEnd.endsWith(counts), "at the end " + m_page.countsAtEnd, counts);
+    }
+    if (m_page.countsAfterCrash.contains(u'·')) {
+        const auto crash = std::find_if(events.rbegin(), events.rend(),
+                                        [](const Event &e) { return e.kind == EventKind::Killed; });
+        const auto read = std::find_if(crash.base(), events.end(), [](const Event &e) { return e.kind == EventKind::FileRead; });
+        const QString counts = read == events.end() ? "no crash" : countsText(m_truth.countsAfter(int(read - events.begin())));
+        expect(Rule::Rows, m_page.countsAfterCrash.endsWith(counts), "after the crash " + m_page.countsAfterCrash, counts);
+    }
+    for (const QString &label : m_page.labels.filter("files after the crash")) {
+        const auto later = m_page.run.events.mid(m_page.position);
+        const auto restart = std::ranges::find_if(later, [](const Event &event) { return event.cut.has_value(); });
+        const bool isDown = std::ranges::any_of(events, &Event::powerCut) && restart != later.end();
+        expect(Rule::Rows, !isDown || !restart->changes || restart->changes->rows.jobsRemoved.isEmpty(), label,
+               "the tables show rows that the power cut lost");
+    }
+}
+
+void PageCheck::checkSubject(bool isFollowUp)
+{
+    if (isFollowUp)
+        expect(Rule::Subject, isSameRun(m_page.run, m_previous.run), "a follow-up", "it extended a run that was not shown");
+    if (m_page.openClient >= 0 && m_page.selectedClient >= 0)
+        expect(Rule::Subject, m_page.openClient == m_page.selectedClient, "the open request", "another client is selected");
+    const Experiment &ran = m_page.run.experiment, &chosen = m_page.settings;
+    if (ran.clients == 0 || m_page.showsGrid || m_page.statements.isEmpty() ||
+        std::ranges::any_of(m_page.labels, announcesPendingSettings))
+        return;
+    const QString state = !m_page.isLive       ? "recording"
+                          : m_page.isRewound() ? "rewound run"
+                          : m_truth.hasEnded() ? "run"
+                                               : "paused run";
+    const QString truth = "the " + state + " has another, and nothing says that the change is pending";
+    if (m_page.flag)
+        expect(Rule::Subject, m_page.flag == killPointOf(ran), "the kill point's flag", truth);
+    if (m_page.isLive) {
+        expect(Rule::Subject,
+               std::tie(ran.design, ran.file, ran.clients, ran.fault.kind) ==
+                   std::tie(chosen.design, chosen.file, chosen.clients, chosen.fault.kind),
+               "a setting", truth);
+    }
+}
+
+void PageCheck::checkStatus()
+{
+    static const QRegularExpression level("synchronous (\\w+)"), journal("journal (\\w+)"), busy("(\\d+) busy");
+    const bool hasRun = m_page.run.experiment.clients > 0 && !m_page.showsGrid;
+    const FileSettings file = (hasRun ? m_page.run.experiment : m_page.settings).file;
+    const QString source = hasRun ? "the shown run has " : "the controls have ";
+    if (const auto match = level.match(m_page.status); match.hasMatch())
+        expect(Rule::Status, match.captured(1) == synchronousWord(file.synchronous), "synchronous", source + "another");
+    if (const auto match = journal.match(m_page.status); match.hasMatch() && hasRun)
+        expect(Rule::Status, match.captured(1) == journalWord(file.journal), "journal", source + "another");
+    if (const auto match = busy.match(m_page.status); match.hasMatch() && m_truth.hasEnded())
+        expect(Rule::Status, match.captured(1) == "0", match.captured(), "the run has ended");
+}
+
+/// Compares the centres of the shapes, because labels go wherever there is room.
+void PageCheck::checkTimelineOrder()
+{
+    struct Place
+    {
+        std::pair<int, qreal> centre;
+        QString text;
+    };
+    QMap<int, Place> places;
+    for (const VisiblePage::TimelineItem &item : m_page.timeline) {
+        if (item.band >= 0 && !item.isLabel && !places.contains(item.event))
+            places[item.event] = {{item.band, item.bounds.center().x()}, item.text};
+    }
+    const QList<Place> inOrder = places.values();
+    for (qsizetype i = 1; i < inOrder.size(); ++i)
+        expect(Rule::Order, inOrder[i - 1].centre <= inOrder[i].centre, inOrder[i - 1].text, "it is drawn after the next event");
+
+    // Rows have no common order, except that a retry after the end of the run follows everything in it.
+    const auto end = int(std::ranges::find(m_page.run.events, EventKind::RunEnded, &Event::kind) - m_page.run.events.begin());
+    qreal rightOfRun = 0;
+    for (const VisiblePage::TimelineItem &item : m_page.timeline)
+        rightOfRun = item.isInRow && item.event < end ? std::max(rightOfRun, item.bounds.right()) : rightOfRun;
+    for (const VisiblePage::TimelineItem &item : m_page.timeline) {
+        const auto isItsSend = [&item](const Event &event) {
+            return event.kind == EventKind::RequestSent && event.client == item.client && event.tryNo == item.tryNo;
+        };
+        if (item.isInRow && item.event > end &&
+            std::any_of(m_page.run.events.begin() + end, m_page.run.events.begin() + item.event + 1, isItsSend))
+            expect(Rule::Order, item.bounds.left() >= rightOfRun, "a retry by hand", "it is drawn before an earlier event");
+    }
+
+    static const QRegularExpression duration("\\d (s|min|h|d|hours?|days?)\\b");
+    constexpr qint64 longPauseMs = 600'000;
+    const QList<Event> &events = m_page.run.events;
+    for (int i = places.isEmpty() ? 0 : places.firstKey() + 1; !places.isEmpty() && i <= places.lastKey(); ++i) {
+        if (events[i].kind != EventKind::ClockMoved && events[i].labMs - events[i - 1].labMs < longPauseMs)
+            continue;
+        expect(Rule::Order, std::ranges::any_of(m_page.timeline, [](const auto &item) { return item.text.contains(duration); }),
+               "the timeline", "the lab clock jumped, and no item shows it");
+    }
+}
+
+void PageCheck::checkTimelineItem(const VisiblePage::TimelineItem &item)
+{
+    static const QRegularExpression counts("(\\d+) jobs?, (\\d+) records?"), crash("\\b(killed|power cut)\\b"),
+        reply("\\b(NEW|REPLAY|BUSY|IN_PROGRESS|KEY_TAKEN|EXPIRED)\\b"), duplicate("[:\\n] ?duplicate$"), noRetry("never re");
+    if (item.event >= m_page.position)
+        return; // It is not painted.
+    const auto events = m_truth.events();
+    const auto happened = [&](EventKind kind) {
+        return std::ranges::any_of(events, [&](const Event &event) {
+            return event.kind == kind &&
+                   (event.powerCut || item.tryNo == 0 || (event.client == item.client && event.tryNo == item.tryNo));
+        });
+    };
+    const Rule rule = m_page.isRewound() ? Rule::NothingLater : Rule::Verdict;
+    if (item.text.contains(crash))
+        expect(rule, happened(EventKind::Killed) || m_truth.has(EventKind::ServiceEnded), item.text, "it has not crashed");
+    if (item.text.contains(reply))
+        expect(rule, happened(EventKind::Replied), item.text, "no reply has arrived");
+    if (item.text.contains(duplicate) && m_truth.isDecidable() && !m_truth.has(EventKind::Refunded) &&
+        !std::ranges::any_of(events, &Event::powerCut)) {
+        expect(rule,
+               std::ranges::any_of(m_truth.requests(item.client), [this](const QString &r) { return m_truth.copiesOf(r) > 1; }),
+               item.text, "there is no duplicate");
+    }
+    if (item.text.contains(noRetry)) {
+        const auto isRetry = [&](const Event &e) {
+            return e.kind == EventKind::RequestSent && e.client == item.client && e.tryNo > 1;
+        };
+        expect(Rule::Verdict, m_page.run.experiment.requestsEach > 1 || std::ranges::none_of(events.subspan(item.event), isRetry),
+               item.text, "a retry follows");
+    }
+    if (const auto match = counts.match(item.text); match.hasMatch() && !m_page.showsOneOfManyRequests && !m_truth.isCorrupt()) {
+        const Counts stored = m_truth.countsAfter(item.event);
+        expect(Rule::Rows, stored == Counts{match.captured(1).toInt(), match.captured(2).toInt()}, item.text, countsText(stored));
+    }
+}
+
+} // namespace retrylab::consistency

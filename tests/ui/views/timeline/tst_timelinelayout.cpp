@@ -1,0 +1,389 @@
+#include "support/labtest.h"
+#include "ui/views/timeline/scenechecks.h"
+#include "ui/views/timeline/writtenrun.h"
+#include "views/timeline/model/timelinemodel.h"
+#include "views/timeline/timelinescene.h"
+#include "widgets/scaledfont.h"
+
+#include <QApplication>
+#include <QRegularExpression>
+
+using namespace retrylab;
+
+/// What the diagrams say about a run. tst_timelinegeometry checks that they fit.
+class TestTimelineLayout : public QObject
+{
+    Q_OBJECT
+
+    static Scene sceneOf(const Timeline &timeline, QSizeF size = {2400, 400}, int openRow = -1)
+    {
+        TimelineModel model(&timeline);
+        model.update();
+        const SceneFont font(QApplication::font());
+        Scene scene = layOutTimeline(model, font, {size, model.eventCount()}, openRow);
+        if (const QString fault = faultOf(scene, font, size); !fault.isEmpty())
+            QTest::qFail(qPrintable(fault), __FILE__, __LINE__);
+        return scene;
+    }
+    static Experiment counted(QStringView design, const std::optional<QString> &killPoint = {}, int clients = 1)
+    {
+        Experiment experiment = LabTest::experiment(design, killPoint);
+        experiment.countedClock = true;
+        experiment.clients = clients;
+        return experiment;
+    }
+    static QList<Tone> tonesOf(const Scene &scene, const QString &text)
+    {
+        QList<Tone> tones;
+        for (const SceneShape &shape : shapesWith(scene, text))
+            tones << shape.tone;
+        return tones;
+    }
+
+private Q_SLOTS:
+    void init() { failOnWarnings(); }
+
+    void killAndRetryAreLabelledAtEveryWidth()
+    {
+        WrittenRun story;
+        story.handle(0, 0, true);
+        story.handle(0, 1, false, 2);
+        for (const int width : {480, 800, 1600}) {
+            const QString all = sceneOf(story.timeline(), QSizeF(width, 400)).texts().join(u'|');
+            for (const char *label : {"worker 1, 2", "BEGIN", "SELECT", "INSERT", "killed", "no reply", "timeout", "attempt 2",
+                                      "COMMIT", "NEW: job 1", "2 rows never committed", "1 job, 1 record"})
+                QVERIFY2(all.contains(label), qPrintable(QStringLiteral("%1 is not in %2").arg(label, all)));
+        }
+    }
+
+    void duplicateIsRedAndItsCauseIsMarked()
+    {
+        const Scene scene = sceneOf(LabTest().run(counted(u"effect-first", "before-insert-record")));
+        QCOMPARE(tonesOf(scene, "SELECT"), (QList{Tone::Plain, Tone::Bad}));
+        QCOMPARE(tonesOf(scene, "INSERT jobs: duplicate"), QList{Tone::Bad});
+        QCOMPARE(tonesOf(scene, "2 jobs"), (QList{Tone::Bad, Tone::Bad}));
+        QCOMPARE(tonesOf(scene, "NEW: job 2"), QList{Tone::Bad});
+    }
+
+    /// At every position, what has happened looks as it did in the live run.
+    void aRewoundSceneShowsNothingFromLater_data()
+    {
+        QTest::addColumn<Experiment>("experiment");
+        Experiment race = counted(u"lookup-outside-no-key", {}, 2);
+        race.sharedRequest = true;
+        QTest::newRow("sequence diagram") << race;
+        QTest::newRow("rows") << counted(u"effect-first", "before-insert-record", 3);
+    }
+    void aRewoundSceneShowsNothingFromLater()
+    {
+        QFETCH(Experiment, experiment);
+        const Timeline whole = LabTest().run(experiment);
+        const SceneFont font(QApplication::font());
+        const auto redTexts = [&font](const Timeline &timeline, qsizetype position) {
+            TimelineModel model(&timeline);
+            model.update();
+            QStringList texts;
+            for (const SceneShape &shape : layOutTimeline(model, font, {QSizeF(4000, 600), position}).shapes) {
+                if (shape.tone == Tone::Bad && shape.source.event < position)
+                    texts << shape.text;
+            }
+            return texts;
+        };
+        for (qsizetype position = 1; position < whole.events().size(); ++position)
+            QCOMPARE(redTexts(whole, position), redTexts(whole.until(position), position));
+        QVERIFY(!redTexts(whole, whole.events().size()).isEmpty());
+    }
+
+    void aPowerCutComesBeforeARetryByHand()
+    {
+        LabTest lab;
+        Experiment experiment = counted(u"one-commit", "after-reply", 3);
+        experiment.fault.kind = Fault::Kind::PowerCut;
+        Run run(experiment, lab.file(), lab.pool());
+        run.start();
+        LabTest::settle(run);
+        run.askAgain(experiment.request);
+        LabTest::settle(run);
+        QList<int> events;
+        for (const SceneShape &shape : sceneOf(run.timeline()).shapes) {
+            if (shape.source.client == 0 && shape.source.event >= 0)
+                events << shape.source.event;
+        }
+        QVERIFY(events.size() >= 3 && std::ranges::is_sorted(events));
+    }
+
+    void aRepairedRequestIsNotShownAsOnce()
+    {
+        LabTest lab;
+        Run run(counted(u"payment-no-key", "before-commit", 3), lab.file(), lab.pool());
+        run.start();
+        LabTest::settle(run);
+        run.reconcile();
+        LabTest::settle(run);
+        const QString texts = sceneOf(run.timeline()).texts().join(u'|');
+        QVERIFY2(texts.contains("↩ repaired: 3") && !texts.contains("once"), qPrintable(texts));
+    }
+
+    void bothLookupsOfARaceAreMarked()
+    {
+        Experiment race = counted(u"lookup-outside-no-key", {}, 2);
+        race.sharedRequest = true;
+        const Scene scene = sceneOf(LabTest().run(race));
+        QCOMPARE(tonesOf(scene, "SELECT: no record"), (QList{Tone::Bad, Tone::Bad}));
+        QCOMPARE(tonesOf(scene, "duplicate"), QList{Tone::Bad});
+        QCOMPARE(tonesOf(scene, "NEW: job 2"), QList{Tone::Bad});
+    }
+
+    void staleWriteIsMarked()
+    {
+        Experiment experiment = counted(u"set-value");
+        experiment.requestsEach = 2;
+        experiment.policy = {};
+        experiment.firstTryDelayMs = 5'000;
+        QCOMPARE(tonesOf(sceneOf(LabTest().run(experiment)), "REPLACE"), (QList{Tone::Plain, Tone::Plain, Tone::Bad}));
+    }
+
+    void externalEffectIsOutsideTheTransaction()
+    {
+        const Scene scene = sceneOf(LabTest().run(counted(u"mail-before-commit", "before-commit")));
+        const QList<SceneShape> emails = shapesWith(scene, " sent");
+        QCOMPARE(tonesOf(scene, " sent"), (QList{Tone::Good, Tone::Bad}));
+        QCOMPARE(shapesWith(scene, "(external)").size(), 1);
+        for (const SceneShape &shape : scene.shapes) {
+            if (shape.kind == SceneShape::Kind::Frame && shape.tone == Tone::Transaction)
+                QVERIFY(shape.rect.bottom() < emails.constFirst().rect.top());
+        }
+    }
+
+    void queueDesignsUseQueueTerms()
+    {
+        LabTest lab;
+        const QStringList texts = sceneOf(lab.run(counted(u"queue-done-last", "after-commit"))).texts();
+        for (const char *label : {"queue", "delivery", "no ack", "redelivery", "ack"})
+            QVERIFY2(texts.contains(label), label);
+        const Scene lost = sceneOf(lab.run(counted(u"queue-done-first", "before-commit")));
+        QVERIFY(lost.texts().contains("has its ack, no automatic redelivery"));
+        QCOMPARE(tonesOf(lost, "never committed"), QList{Tone::Bad});
+    }
+
+    void commitSaysWhetherItWasSynced_data()
+    {
+        QTest::addColumn<Journal>("journal");
+        QTest::addColumn<Synchronous>("level");
+        QTest::addColumn<QString>("label");
+        QTest::newRow("DELETE OFF") << Journal::Delete << Synchronous::Off << "write, no fsync";
+        QTest::newRow("DELETE FULL") << Journal::Delete << Synchronous::Full << "last fsync missing";
+        QTest::newRow("DELETE EXTRA") << Journal::Delete << Synchronous::Extra << "write, fsync";
+        QTest::newRow("WAL NORMAL") << Journal::Wal << Synchronous::Normal << "write, no fsync";
+        QTest::newRow("WAL FULL") << Journal::Wal << Synchronous::Full << "write, fsync";
+    }
+    void commitSaysWhetherItWasSynced()
+    {
+        QFETCH(Journal, journal);
+        QFETCH(Synchronous, level);
+        QFETCH(QString, label);
+        const Tone tone = label == "write, fsync" ? Tone::Good : label == "write, no fsync" ? Tone::Warn : Tone::Bad;
+        Experiment experiment = counted(u"one-commit", "after-reply");
+        experiment.file = {journal, level};
+        for (const bool cutsPower : {false, true}) { // The commit comes before the fault, so it must look the same.
+            experiment.fault.setCutsPower(cutsPower);
+            const Scene scene = sceneOf(LabTest().run(experiment));
+            const bool isOnTheCut = label == "last fsync missing";
+            QCOMPARE(tonesOf(scene, "fsync"), isOnTheCut && !cutsPower ? QList<Tone>() : QList{tone});
+            QCOMPARE(scene.texts().contains(isOnTheCut ? "power cut (simulated): " + label : label), !isOnTheCut || cutsPower);
+            QCOMPARE(tonesOf(scene, "1 job, 1 record").value(0), tone == Tone::Warn ? Tone::Warn : Tone::Good);
+        }
+    }
+
+    void expiredRecordIsDeletedAfterThePauseAndBeforeTheRetry()
+    {
+        Experiment experiment = counted(u"one-commit", "after-commit");
+        experiment.keepSeconds = 3600;
+        experiment.retryAfterSeconds = 7200;
+        const Scene scene = sceneOf(LabTest().run(experiment));
+        const auto rectOf = [&scene](const QString &text) { return shapesWith(scene, text).value(0).rect; };
+        const QRectF pause = rectOf("2 h later"), deletion = rectOf("old records deleted; now 1 job, 0 records");
+        QVERIFY(pause.isValid() && deletion.isValid());
+        QVERIFY(rectOf("timeout").right() < pause.left() && pause.left() < deletion.left());
+        for (const SceneShape &shape : scene.shapes)
+            QVERIFY2(shape.source.tryNo < 2 || shape.bounds().left() >= deletion.right(), qPrintable(shape.text));
+    }
+
+    void eachMoveOfTheClockIsDrawn()
+    {
+        WrittenRun story;
+        story.handle(0, 0);
+        Timeline timeline = story.timeline();
+        for (const qint64 ms : {86'400'000, -3'600'000}) {
+            Event moved;
+            moved.kind = EventKind::ClockMoved;
+            moved.ms = ms;
+            timeline.append(moved);
+        }
+        QCOMPARE(sceneOf(timeline).texts().filter("clock"), (QStringList{"clock forward 24 h", "clock back 1 h"}));
+    }
+
+    void powerCutLosesAnAcknowledgedCommit()
+    {
+        Experiment experiment = counted(u"one-commit", "after-reply");
+        experiment.fault.kind = Fault::Kind::PowerCut;
+        experiment.file = {Journal::Wal, Synchronous::Normal};
+        const Scene scene = sceneOf(LabTest().run(experiment), {900, 250});
+        QCOMPARE(tonesOf(scene, "write, no fsync"), QList{Tone::Warn});
+        QCOMPARE(tonesOf(scene, "power cut (simulated)"), QList{Tone::Bad});
+        QCOMPARE(tonesOf(scene, "0 jobs, 0 records"), QList{Tone::Bad});
+        QVERIFY(scene.texts().contains("has its reply, no automatic retry") && !scene.texts().contains("killed"));
+    }
+
+    void powerCutStopsEveryWorkerAndLosesQueuedRequests()
+    {
+        LabTest lab;
+        Experiment experiment = counted(u"one-commit", "before-commit", 2);
+        experiment.fault.kind = Fault::Kind::PowerCut;
+        QCOMPARE(shapesWith(sceneOf(lab.run(experiment)), "no reply").size(), 2);
+        experiment.workers = 1;
+        const Scene queued = sceneOf(lab.run(experiment));
+        QCOMPARE(shapesWith(queued, "no reply").size(), 1);
+        QCOMPARE(shapesWith(queued, "request lost").size(), 1);
+        experiment.clients = 3;
+        QCOMPARE(shapesWith(sceneOf(lab.run(experiment)), "attempt 1 · power cut").size(), 3);
+        experiment.fault.place = FaultPlace::beforeStep(int(experiment.design.steps.size()));
+        const QStringList afterReply = sceneOf(lab.run(experiment)).texts();
+        QVERIFY(afterReply.contains("power cut") && afterReply.contains("power cut (simulated)"));
+    }
+
+    void discardedRowsAreThoseThatACommitAdds()
+    {
+        LabTest lab;
+        for (const Design &design : builtInDesigns()) {
+            if (!design.steps.contains(Step::Commit))
+                continue;
+            const Timeline timeline = lab.run(counted(design.id, "before-commit"));
+            const auto kill = std::ranges::find(timeline.events(), EventKind::Killed, &Event::kind);
+            const Moment::Worker worker = timeline.at(kill - timeline.events().begin()).workers()[kill->worker];
+            const qsizetype rows = worker.ghostJobs.size() + worker.ghostRecords.size() + worker.ghostMessages.size();
+            const QString label = shapesWith(sceneOf(timeline), "never committed").value(0).text;
+            QVERIFY2(label.startsWith(QString::number(rows)), qPrintable(design.id + ": " + label));
+        }
+    }
+
+    void lostReplyDoesNotReachTheClient()
+    {
+        LabTest lab;
+        for (const bool messages : {false, true}) {
+            Experiment experiment = counted(u"one-commit", "after-reply");
+            experiment.messages = messages;
+            const Scene scene = sceneOf(lab.run(experiment));
+            QCOMPARE(tonesOf(scene, "reply lost"), QList{Tone::Bad});
+            const auto isReply = [](const SceneShape &shape) {
+                return shape.kind == SceneShape::Kind::Arrow && shape.line.dy() < 0;
+            };
+            QCOMPARE(std::ranges::count_if(scene.shapes, isReply), 1); // Only the retry's.
+        }
+    }
+
+    void delayedRequestArrivesAfterItsRetry()
+    {
+        Experiment experiment = counted(u"one-commit", {}, 2);
+        experiment.sharedRequest = true;
+        experiment.policy = {3, 20'000, 5'000};
+        experiment.firstTryDelayMs = 50'000;
+        const Scene scene = sceneOf(LabTest().run(experiment), {4000, 400});
+        QVERIFY(scene.texts().contains("client 2"));
+        const QList<SceneShape> firstAttempts = shapesWith(scene, "request-7"), retries = shapesWith(scene, "attempt 2");
+        QCOMPARE(firstAttempts.size(), 4); // Each is labelled where it leaves and where it arrives.
+        QVERIFY(firstAttempts[1].rect.left() < retries.constFirst().rect.left());
+        QVERIFY(firstAttempts[2].rect.left() > retries.constLast().rect.left());
+    }
+
+    void rowsShowBackoffJitterAndVerdicts()
+    {
+        Experiment experiment = counted(u"effect-first", "before-insert-record", 3);
+        experiment.policy = {.jitter = 80};
+        const Timeline timeline = LabTest().run(experiment);
+        const Scene scene = sceneOf(timeline, {900, 250});
+        QCOMPARE(shapesWith(scene, "×2 duplicate").size(), 4);
+        QVERIFY(scene.texts().contains("×2 duplicate: 3"));
+        QVERIFY(std::ranges::none_of(scene.shapes, [](const SceneShape &shape) { return shape.tone == Tone::Good; }));
+        const QList<SceneShape> backoffs = shapesWith(scene, " ms");
+        QCOMPARE(backoffs.size(), 3);
+        for (int client = 1; client < 3; ++client) {
+            QCOMPARE(backoffs[client].rect.width() > backoffs[0].rect.width(),
+                     experiment.policy.pauseMs(client, 0, 1) > experiment.policy.pauseMs(0, 0, 1));
+        }
+        const Scene opened = sceneOf(timeline, {2400, 400}, 1);
+        QVERIFY(opened.texts().contains("client 2") && !opened.texts().contains("client 1"));
+        QCOMPARE(shapesWith(opened, "killed").size(), 1);
+        QCOMPARE(tonesOf(opened, "INSERT jobs: duplicate"), QList{Tone::Bad});
+    }
+
+    void anOpenedRequestCountsOnlyItsOwnRows()
+    {
+        const auto countsIn = [](const Experiment &experiment, int row) {
+            return sceneOf(LabTest().run(experiment), {2400, 400}, row).texts().filter(QRegularExpression("\\d jobs?, "));
+        };
+        QCOMPARE(countsIn(counted(u"effect-first", "before-insert-record", 3), 2),
+                 (QStringList{"1 job, 0 records", "2 jobs, 0 records", "2 jobs, 1 record"}));
+        Experiment cut = counted(u"one-commit", "after-reply", 3);
+        cut.fault.kind = Fault::Kind::PowerCut;
+        cut.file.synchronous = Synchronous::Extra;
+        const QStringList counts = countsIn(cut, 2);
+        QVERIFY(!counts.isEmpty());
+        QVERIFY2(counts.constFirst().endsWith("0 jobs, 0 records") && counts.constLast() == "1 job, 1 record",
+                 qPrintable(counts.join('|')));
+    }
+
+    void overviewTotalsMatchTheRun()
+    {
+        Experiment experiment = counted(u"effect-first", "before-insert-record", 24);
+        experiment.requestsEach = 2;
+        const Timeline timeline = LabTest().run(experiment);
+        QCOMPARE(timeline.latest().assessment().count(Verdict::Duplicate), 24);
+        const QStringList texts = sceneOf(timeline, {900, 250}).texts();
+        for (const char *label : {"48 requests", "✓ once: 24", "×2 duplicate: 24", "retries: 24"})
+            QVERIFY2(texts.contains(QString::fromUtf8(label)), qPrintable(texts.join(u'|')));
+    }
+
+    void growsTheSameWayAsItIsMadeAtOnce()
+    {
+        for (const int clients : {2, 3}) {
+            WrittenRun story(clients);
+            for (int i = 0; i < 6; ++i)
+                story.handle(i % clients, i / 3, i % 3 == 2, i / clients + 1);
+            Timeline growing;
+            growing.start(story.timeline().experiment());
+            TimelineModel model(&growing);
+            const SceneFont font(QApplication::font());
+            Scene scene;
+            for (const Event &event : story.timeline().events()) {
+                growing.append(event);
+                model.update();
+                scene = layOutTimeline(model, font, {{900, 400}, model.eventCount()});
+                QCOMPARE(faultOf(scene, font, {900, 400}), QString());
+            }
+            QCOMPARE(scene.texts(), sceneOf(story.timeline(), {900, 400}).texts());
+        }
+    }
+
+    void longRunIsPagedOnScreenAndWholeInAFigure()
+    {
+        WrittenRun story;
+        for (int i = 0; i < 40; ++i)
+            story.handle(0, i / 4, i % 4 == 3, i + 1);
+        QCOMPARE(shapesWith(sceneOf(story.timeline(), {600, 0}), "killed").size(), 10);
+        TimelineModel model(&story.timeline());
+        model.update();
+        for (const qreal scale : {0.8, 1.0, 2.0}) {
+            const SceneFont font(scaledFont(QApplication::font(), scale));
+            for (const qsizetype position : {2, model.eventCount() / 2, model.eventCount()}) {
+                const Scene scene = layOutTimeline(model, font, {{640, 230}, position});
+                QCOMPARE(faultOf(scene, font, {640, 230}), QString());
+                QVERIFY(scene.pageCount > 1 && shapesWith(scene, "Part ").size() == 1);
+                QVERIFY(scene.anchorAt(position) && position - scene.anchorAt(position)->event < 10);
+            }
+        }
+    }
+};
+
+RETRYLAB_TEST(TestTimelineLayout)
+#include "tst_timelinelayout.moc"
