@@ -10,136 +10,179 @@
 
 using namespace retrylab;
 
-namespace {
-
-const QString kSources = QStringLiteral(RETRYLAB_SOURCE_DIR "/");
-
-using Layers = QList<QStringList>;
-
-/// From the top down. A folder may include only folders in lower layers, so there are no cycles.
-const Layers kUiLayers{{"main.cpp"},
-                       {"window"},
-                       {"figure"},
-                       {"*page"},
-                       {"codingpage"},
-                       {"presentation"},
-                       {"labstate", "rail", "timeline", "tables", "explanation", "durability", "designcode", "search"},
-                       {"run"},
-                       {"widgets"}};
-const Layers kAppLayers{{"cli"},
-                        {"coding", "grading"},
-                        {"program"},
-                        {"classresults"},
-                        {"progress", "puzzles"},
-                        {"lessons", "webpage"},
-                        {"lecture"},
-                        {"code", "runfile", "sheet"},
-                        {"lab"},
-                        {"checker"},
-                        {"narration", "engine"},
-                        {"worker"},
-                        {"history"},
-                        {"experiment"},
-                        {"durability", "outside"},
-                        {"labfile"},
-                        {"design"},
-                        {"files"},
-                        {"platform"},
-                        {"base", "i18n"}};
-
-/// -1 for a folder that has no layer yet.
-qsizetype layerOf(const Layers &layers, const QString &folder)
-{
-    const auto found = std::ranges::find_if(layers, [&](const QStringList &layer) {
-        return layer.contains(folder) || (layer.contains("*page") && folder.endsWith(u"page") && folder != u"codingpage");
-    });
-    return found == layers.end() ? -1 : found - layers.begin();
-}
-
-bool isAllowedBy(const Layers &layers, const QString &folder, const QString &header)
-{
-    const QString other = header.section(u'/', 0, 0);
-    return layerOf(layers, folder) >= 0 && (other == folder || layerOf(layers, folder) < layerOf(layers, other));
-}
-
-bool isThere(const QString &folder, const QString &header)
-{
-    return QFile::exists(folder + u'/' + header);
-}
-
-/// For an include in ui/.
-bool mayInclude(const QString &folder, const QString &header)
-{
-    return isThere(kSources + "app", header) || (isThere(kSources + "ui", header) && isAllowedBy(kUiLayers, folder, header));
-}
-
-/// Qt Core and Qt Sql: what the programs without a window are linked with.
-bool isOfCore(const QString &qtHeader)
-{
-    const QString headers = QLibraryInfo::path(QLibraryInfo::HeadersPath);
-    return isThere(headers + "/QtCore", qtHeader) || isThere(headers + "/QtSql", qtHeader);
-}
-
-} // namespace
-
-/// Who may include whom, so that a folder can be understood without those above it.
+/// The rules of the source tree: a folder can be understood without those above it.
 class TestStructure : public QObject
 {
     Q_OBJECT
 
-    /// Each include that is not allowed, with its place.
-    template<typename Allowed>
-    static QString wrongIncludes(const QString &sources, Allowed isAllowed)
+    using Layers = QList<QStringList>;
+
+    /// The subfolders of each folder, from the top layer down. A file may include its own folder, that folder's subfolders, and
+    /// lower layers.
+    const QHash<QString, Layers> m_layers{
+        {"", {{"ui"}, {"app"}}},
+        {"ui", {{"window"}, {"export"}, {"pages"}, {"views"}, {"session"}, {"widgets"}}},
+        {"ui/window", {{"files", "help", "recovery"}}},
+        {"ui/pages", {{"break", "classroom", "commit", "crash", "lessons", "retention"}, {"coding", "puzzles"}}},
+        {"ui/pages/crash", {{"presentation", "settings"}, {"state"}}},
+        {"ui/views", {{"questions"}, {"code", "durability", "explanation", "search", "steps", "tables", "timeline"}}},
+        {"ui/views/timeline", {{"model"}}},
+        {"app",
+         {{"cli"},
+          {"classroom"},
+          {"handlers"},
+          {"course"},
+          {"export"},
+          {"simulation"},
+          {"narration"},
+          {"model"},
+          {"storage"},
+          {"support"}}},
+        {"app/classroom", {{"grading"}, {"results"}}},
+        {"app/handlers", {{"stages"}, {"report"}, {"checks"}, {"tracing"}}},
+        {"app/handlers/tracing", {{"preload"}}},
+        {"app/course", {{"progress", "puzzles"}, {"lessons"}}},
+        {"app/export", {{"webpage"}, {"lecture"}, {"codegen", "runfile", "sheet"}}},
+        {"app/simulation", {{"lab"}, {"search"}, {"engine"}, {"worker"}}},
+        {"app/model", {{"history"}, {"experiment"}, {"design"}}},
+        {"app/storage", {{"durability", "services"}, {"labfile"}}},
+        {"app/support", {{"files"}, {"platform"}, {"base", "i18n"}}}};
+    /// Includes that the layers would allow: from a folder, into a folder.
+    const QList<std::pair<QString, QString>> m_forbidden{{"app/simulation/engine/", "app/narration/"},
+                                                         {"app/simulation/worker/", "app/narration/"},
+                                                         {"app/model/design/", "app/storage/"},
+                                                         {"ui/pages/crash/state/", "ui/views/"}};
+    const QDir m_root{RETRYLAB_SOURCE_DIR};
+
+    static QString parentOf(const QString &path) { return path.section(u'/', 0, -2); }
+
+    /// -1 for a folder that has no layer.
+    qsizetype layerOf(const QString &folder) const
     {
-        static const QRegularExpression include(QStringLiteral("^#include ([\"<])([^\">]+)"));
-        QString wrong;
+        const Layers layers = m_layers.value(parentOf(folder));
+        const QString name = folder.section(u'/', -1);
+        const auto found = std::ranges::find_if(layers, [&](const QStringList &layer) { return layer.contains(name); });
+        return found == layers.end() ? -1 : found - layers.begin();
+    }
+
+    bool mayInclude(const QString &file, const QString &header) const
+    {
+        for (const auto &[from, to] : m_forbidden) {
+            if (file.startsWith(from) && header.startsWith(to))
+                return false;
+        }
+        if (header.startsWith(parentOf(file) + u'/'))
+            return true;
+        int depth = 0;
+        while (file.section(u'/', 0, depth) == header.section(u'/', 0, depth))
+            ++depth;
+        const qsizetype layer = layerOf(file.section(u'/', 0, depth));
+        return layer >= 0 && layer < layerOf(header.section(u'/', 0, depth));
+    }
+
+    /// Paths relative to the project.
+    QStringList filesIn(const QStringList &folders, const QStringList &patterns = {"*.h", "*.cpp"}) const
+    {
+        QStringList paths;
+        for (const QString &folder : folders) {
+            for (QDirIterator files(m_root.filePath(folder), patterns, QDir::Files, QDirIterator::Subdirectories);
+                 files.hasNext();)
+                paths << m_root.relativeFilePath(files.next());
+        }
+        if (paths.isEmpty())
+            qFatal("no files in %s", qPrintable(folders.join(u' ')));
+        return paths;
+    }
+
+    /// The first capture group of each match.
+    QStringList matchesIn(const QString &path, const QString &pattern) const
+    {
+        QFile file(m_root.filePath(path));
+        if (!file.open(QIODevice::ReadOnly))
+            qFatal("cannot read %s", qPrintable(path));
+        const QString text = QString::fromUtf8(file.readAll());
+        QStringList found;
+        for (const auto &match : QRegularExpression(pattern, QRegularExpression::MultilineOption).globalMatch(text))
+            found << match.captured(1);
+        return found;
+    }
+
+    /// The files that an include can refer to.
+    QStringList resolve(const QString &include) const
+    {
+        QStringList found{"app/" + include, "ui/" + include, "tests/" + include};
+        found.removeIf([&](const QString &path) { return path.contains(u"..") || !m_root.exists(path); });
+        return found;
+    }
+
+    void verifyLayers(const QString &folder) const
+    {
+        QStringList wrong;
         int seen = 0;
-        for (QDirIterator files(kSources + sources, {"*.h", "*.cpp"}, QDir::Files, QDirIterator::Subdirectories);
-             files.hasNext();) {
-            QFile file(files.next());
-            if (!file.open(QIODevice::ReadOnly))
-                return file.fileName() + u' ' + file.errorString();
-            const QString path = file.fileName().mid(kSources.size());
-            for (int line = 1; !file.atEnd(); ++line) {
-                const QString text = QString::fromUtf8(file.readLine()).trimmed();
-                const auto found = include.match(text);
-                if (found.hasMatch() && ++seen &&
-                    !isAllowed(path.section(u'/', 1, 1), found.captured(2), found.captured(1) == u"<"))
-                    wrong += QStringLiteral("\n%1:%2: %3").arg(path).arg(line).arg(text);
+        for (const QString &file : filesIn({folder})) {
+            for (const QString &include : matchesIn(file, "^#include \"(.+?)\"")) {
+                ++seen;
+                const QStringList headers = resolve(include);
+                if (headers.size() != 1 || !mayInclude(file, headers.first()))
+                    wrong << file + " includes " + include;
             }
         }
-        return seen > 0 ? wrong : QStringLiteral("no includes in ") + sources;
+        QVERIFY(seen > 0);
+        QVERIFY2(wrong.isEmpty(), qPrintable(wrong.join(u'\n')));
     }
 
 private Q_SLOTS:
-    void windowKnowsItsPagesAndNotTheReverse()
+    void windowKnowsItsPagesAndNotTheReverse() { verifyLayers("ui"); }
+
+    void coreFoldersFormLayers() { verifyLayers("app"); }
+
+    void layersRejectOtherIncludes()
     {
-        const QString wrong = wrongIncludes("ui", [](const QString &folder, const QString &header, bool isOfSystem) {
-            return isOfSystem || mayInclude(folder, header);
-        });
-        QVERIFY2(wrong.isEmpty(), qPrintable(wrong));
+        QVERIFY(mayInclude("app/simulation/engine/a.h", "app/model/design/b.h"));
+        QVERIFY(!mayInclude("app/model/history/a.h", "app/simulation/worker/b.h"));
+        QVERIFY(!mayInclude("app/model/design/a.h", "app/model/history/b.h"));
+        QVERIFY(!mayInclude("app/simulation/engine/a.h", "app/narration/b.h"));
+        QVERIFY(!mayInclude("app/cli/a.h", "ui/widgets/b.h"));
+        QVERIFY(!mayInclude("app/cli/a.h", "tests/support/b.h"));
+        QVERIFY(!mayInclude("app/unlisted/a.h", "app/support/base/b.h"));
+        QVERIFY(!mayInclude("ui/pages/break/a.h", "ui/pages/crash/b.h"));
+        QVERIFY(!mayInclude("ui/window/help/a.h", "ui/window/b.h"));
     }
 
     void coreNeedsNoWindow()
     {
-        const QString wrong = wrongIncludes("app", [](const QString &, const QString &header, bool isOfSystem) {
-            return isOfSystem ? !header.startsWith(u'Q') || isOfCore(header) : isThere(kSources + "app", header);
-        });
-        QVERIFY2(wrong.isEmpty(), qPrintable(wrong));
-    }
-
-    void coreFoldersFormLayers()
-    {
-        const QString wrong = wrongIncludes("app", [](const QString &folder, const QString &header, bool isOfSystem) {
-            return isOfSystem || isAllowedBy(kAppLayers, folder, header);
-        });
-        QVERIFY2(wrong.isEmpty(), qPrintable(wrong));
+        const QDir qt(QLibraryInfo::path(QLibraryInfo::HeadersPath));
+        for (const QString &file : filesIn({"app"})) {
+            for (const QString &header : matchesIn(file, "^#include <(Q.+?)>"))
+                QVERIFY2(qt.exists("QtCore/" + header) || qt.exists("QtSql/" + header), qPrintable(file + " includes " + header));
+        }
     }
 
     void everyFileHasItsFolder()
     {
-        const QStringList flat = QDir(kSources + "ui").entryList(QDir::Files);
-        QVERIFY2(flat.size() <= 6, qPrintable(flat.join(u' ')));
+        for (const QString &file : filesIn({"app", "ui"}))
+            QVERIFY2(file == u"ui/main.cpp" || (file.count(u'/') > 1 && layerOf(parentOf(file)) >= 0), qPrintable(file));
+    }
+
+    void noFolderHasMoreThan50Files()
+    {
+        QHash<QString, int> counts;
+        for (const QString &file : filesIn({"app", "ui", "tests"}, {"*"}))
+            QVERIFY2(++counts[parentOf(file)] <= 50, qPrintable(parentOf(file)));
+    }
+
+    void testsMirrorTheSources()
+    {
+        for (const QString &file : filesIn({"tests/app", "tests/ui"})) {
+            // That suite has a folder of its own for its driver and oracle.
+            QVERIFY2(m_root.exists(file.section(u'/', 1, -2).remove("/consistency")), qPrintable(file));
+        }
+    }
+
+    void cmakeFilesBuildOnlyWhatIsBelowThem()
+    {
+        for (const QString &file : filesIn({"app", "ui"}, {"CMakeLists.txt"}))
+            QVERIFY2(matchesIn(file, R"((\.\./|(PROJECT|CMAKE)_SOURCE_DIR))").isEmpty(), qPrintable(file));
     }
 };
 
