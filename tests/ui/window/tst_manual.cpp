@@ -118,7 +118,8 @@ private Q_SLOTS:
 
     void koreanPagesHaveTheSameStructureAndExamples()
     {
-        const QStringList englishOnly{"commands.md", "formats.md", "architecture.md", "benchmarks.md"};
+        const QStringList englishOnly{"commands.md",   "formats.md",      "architecture.md",
+                                      "subsystems.md", "contributing.md", "benchmarks.md"};
         Language::use("ko");
         for (const QString &name : manualPages()) {
             const QString english = m_docs.filePath(name),
