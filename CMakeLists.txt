@@ -9,7 +9,7 @@ option(RETRYLAB_TESTS "Build the tests and the bench" ON)
 # Most of a file's time goes into reading Qt's headers: files compiled in groups take a quarter of it. The preset dev has
 # it off, so that a small change builds quickly and a file that lacks an include is noticed.
 option(CMAKE_UNITY_BUILD "Compile the files of a target in groups" ON)
-set(CMAKE_UNITY_BUILD_BATCH_SIZE 24)
+set(CMAKE_UNITY_BUILD_BATCH_SIZE 0) # A target without named groups is one group.
 option(RETRYLAB_WERROR "Treat warnings as errors (CI does)" OFF)
 string(COMPARE EQUAL "${CMAKE_SYSTEM_NAME}" Linux targets_linux)
 option(RETRYLAB_LINUX_SOURCES "Build the system call tracer and the tests that need Linux" ${targets_linux})
@@ -22,6 +22,7 @@ set(CMAKE_CXX_STANDARD 20)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)
 set(CMAKE_CXX_EXTENSIONS OFF)
 set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
+set(CMAKE_OPTIMIZE_DEPENDENCIES ON) # A static library compiles without waiting for those that it links.
 # The programs find one another side by side, in the build tree as when installed.
 set(CMAKE_RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/bin)
 
@@ -39,7 +40,10 @@ endif()
 
 find_package(Qt6 6.4 REQUIRED COMPONENTS Core Sql Gui Widgets LinguistTools)
 find_package(SQLite3 3.35 REQUIRED) # For RETURNING.
-# Not by its own CMake files: Debian's ask for libmd4c-html too, which nobody needs here.
+find_package(ZLIB REQUIRED)
+# Debian's CMake files for these two also require libmd4c-html and libzip's command-line tools.
+find_path(LIBZIP_INCLUDE_DIR zip.h REQUIRED)
+find_library(LIBZIP_LIBRARY zip REQUIRED)
 find_path(MD4C_INCLUDE_DIR md4c.h REQUIRED)
 find_library(MD4C_LIBRARY md4c REQUIRED)
 
@@ -55,38 +59,8 @@ if(RETRYLAB_SANITIZE)
     add_link_options(-fsanitize=${RETRYLAB_SANITIZE})
 endif()
 
-# moc for the headers of a target. AUTOMOC would hand it every include path, and moc would read all of Qt's headers for each
-# class: half a second instead of a hundredth. Without them it takes every #if for false, so none stands around a class.
-function(retrylab_moc target)
-    get_target_property(headers ${target} SOURCES)
-    list(FILTER headers INCLUDE REGEX "\\.h$")
-    qt_wrap_cpp(mocs ${headers} OPTIONS --no-notes)
-    list(TRANSFORM mocs REPLACE "(.+)" "#include \"\\1\"\n" OUTPUT_VARIABLE includes)
-    list(JOIN includes "" includes)
-    set(all ${CMAKE_CURRENT_BINARY_DIR}/${target}-mocs.cpp)
-    file(CONFIGURE OUTPUT ${all} CONTENT "${includes}" @ONLY)
-    set_source_files_properties(${mocs} PROPERTIES HEADER_FILE_ONLY ON)
-    target_sources(${target} PRIVATE ${mocs} ${all})
-endfunction()
-
-# Adds every source and header in these folders to a target. A main.cpp belongs to its own executable.
-function(retrylab_sources target)
-    get_filename_component(group ${ARGV1} NAME) # It becomes part of a file name.
-    foreach(folder IN LISTS ARGN)
-        file(GLOB files CONFIGURE_DEPENDS ${folder}/*.cpp ${folder}/*.h)
-        list(FILTER files EXCLUDE REGEX "/main\\.cpp$")
-        target_sources(${target} PRIVATE ${files})
-        set_source_files_properties(${files} PROPERTIES UNITY_GROUP ${group})
-    endforeach()
-endfunction()
-
-# Applies RETRYLAB_HOT_FLAGS. The sources are compiled separately even without it, so every build has the same unity groups.
-function(retrylab_hot_sources)
-    set_source_files_properties(${ARGN} PROPERTIES COMPILE_OPTIONS "${RETRYLAB_HOT_FLAGS}" SKIP_UNITY_BUILD_INCLUSION ON)
-endfunction()
-
-# Resources without the times of their files: the same sources give the same programs.
-set(RETRYLAB_RCC OPTIONS --format-version 1)
+include(resources/cmake/functions.cmake)
+include(resources/cmake/precompiled.cmake)
 
 add_subdirectory(resources)
 add_subdirectory(app)

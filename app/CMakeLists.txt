@@ -1,48 +1,59 @@
-# The core: everything that needs no window. Qt Core and Qt Sql only.
+# Everything that needs no window. Of Qt, it uses only Core and Sql.
+
+# Runs experiments. The worker links only this library.
 add_library(retrylab-core STATIC)
-# Each line is one unity group, so adding a file does not change which files are compiled together.
-set_target_properties(retrylab-core PROPERTIES UNITY_BUILD_MODE GROUP)
-retrylab_sources(retrylab-core support/base support/i18n support/platform support/files model/design)
-retrylab_sources(retrylab-core storage/labfile storage/services simulation/worker)
-retrylab_sources(retrylab-core storage/durability)
-retrylab_sources(retrylab-core model/experiment model/history export/sheet)
-retrylab_sources(retrylab-core narration)
-retrylab_sources(retrylab-core simulation/engine simulation/search simulation/lab)
+retrylab_source_group(retrylab-core support model/design)
+retrylab_source_group(retrylab-core storage/labfile storage/services simulation/worker)
+retrylab_source_group(retrylab-core storage/durability)
+retrylab_source_group(retrylab-core model/history model/experiment)
+retrylab_source_group(retrylab-core narration)
+retrylab_source_group(retrylab-core simulation/engine simulation/search simulation/lab)
 retrylab_moc(retrylab-core)
-if(WIN32) # <windows.h> defines words that their neighbours in a group use.
-    set_source_files_properties(support/platform/codepage.cpp support/platform/console.cpp support/platform/death.cpp support/platform/pipes.cpp
-        support/platform/fileoperations.cpp storage/labfile/scratchfolder.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
-endif()
-target_compile_options(retrylab-core PRIVATE ${RETRYLAB_CORE_FLAGS} -ffunction-sections -fdata-sections)
 retrylab_hot_sources(model/history/momentrows.cpp)
+target_precompile_headers(retrylab-core PRIVATE ${RETRYLAB_COMMON_HEADERS})
+target_compile_options(retrylab-core PRIVATE ${RETRYLAB_CORE_FLAGS} -ffunction-sections -fdata-sections)
 target_include_directories(retrylab-core PUBLIC ${CMAKE_CURRENT_SOURCE_DIR})
 target_link_libraries(retrylab-core PUBLIC Qt6::Core Qt6::Sql SQLite::SQLite3)
 target_compile_definitions(retrylab-core PUBLIC RETRYLAB_VERSION="${PROJECT_VERSION}")
 
-add_subdirectory(export/codegen)
-add_subdirectory(handlers/stages)
-add_subdirectory(classroom/grading)
-add_subdirectory(export/lecture)
-add_subdirectory(course/lessons)
-add_subdirectory(handlers)
-add_subdirectory(export/runfile)
-add_subdirectory(export/webpage)
+# The features that the command line and the window share. The window also parses its arguments with the command table.
+add_library(retrylab-app STATIC)
+set(excluded "/preload/")
+if(RETRYLAB_LINUX_SOURCES AND CMAKE_SYSTEM_PROCESSOR MATCHES "^(x86_64|aarch64)$")
+    add_subdirectory(handlers/tracing/preload)
+    target_link_libraries(retrylab-app PRIVATE retrylab-preload)
+    target_compile_definitions(retrylab-app PRIVATE RETRYLAB_SECCOMP)
+else()
+    string(APPEND excluded "|/(lockrequest|syscallfilter|processsupervisor|seccomptracer)\\.")
+endif()
+retrylab_source_group(retrylab-app export)
+retrylab_source_group(retrylab-app course)
+retrylab_source_group(retrylab-app handlers EXCLUDE ${excluded})
+retrylab_source_group(retrylab-app classroom/results)
+retrylab_source_group(retrylab-app classroom/grading)
+retrylab_source_group(retrylab-app cli)
+retrylab_moc(retrylab-app)
+target_precompile_headers(retrylab-app PRIVATE ${RETRYLAB_COMMON_HEADERS} ${RETRYLAB_FEATURE_HEADERS})
+
+file(GLOB_RECURSE runner CONFIGURE_DEPENDS handlers/tracing/runner/*.py)
+retrylab_resource_library(retrylab-runner PREFIX / BASE handlers/tracing FILES ${runner})
+# zlib is public, because the tests and the benchmark write zip files. A static libzip must come before it.
+target_link_libraries(retrylab-app PUBLIC retrylab-core
+    PRIVATE retrylab-app-resources retrylab-runner ${MD4C_LIBRARY} ${LIBZIP_LIBRARY} PUBLIC ZLIB::ZLIB)
+target_include_directories(retrylab-app SYSTEM PRIVATE ${MD4C_INCLUDE_DIR} ${LIBZIP_INCLUDE_DIR})
+
+if(WIN32) # These include <windows.h>, whose macros collide with names in other files.
+    retrylab_separate_sources(cli/textlayout.cpp handlers/tracing/watchedprocess.cpp storage/labfile/scratchfolder.cpp
+        support/platform/codepage.cpp support/platform/console.cpp support/platform/death.cpp
+        support/platform/fileoperations.cpp support/platform/pipes.cpp)
+endif()
 
 # The process that is killed. Kept small: it starts in half the time of a program with widgets.
 add_executable(retrylab-worker simulation/worker/main.cpp)
-set_target_properties(retrylab-worker PROPERTIES WIN32_EXECUTABLE ON) # Else Windows starts a console, too, for each.
+set_target_properties(retrylab-worker PROPERTIES WIN32_EXECUTABLE ON) # Otherwise Windows opens a console for each worker.
 target_link_libraries(retrylab-worker PRIVATE retrylab-core)
 # Unity builds link whole groups of files, so discard the unused code.
 target_link_options(retrylab-worker PRIVATE LINKER:$<IF:$<PLATFORM_ID:Darwin>,-dead_strip,--gc-sections>)
 
-# The command table and its handlers. The window program parses its arguments with the same table.
-add_library(retrylab-cli STATIC)
-retrylab_sources(retrylab-cli cli)
-if(WIN32) # It includes <windows.h>.
-    set_source_files_properties(cli/textlayout.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
-endif()
-target_link_libraries(retrylab-cli PUBLIC retrylab-core retrylab-code retrylab-grading retrylab-lessons retrylab-coding
-    retrylab-runfile retrylab-webpage)
-
 add_executable(retrylab cli/main.cpp)
-target_link_libraries(retrylab PRIVATE retrylab-cli retrylab-translations)
+target_link_libraries(retrylab PRIVATE retrylab-app retrylab-translations)

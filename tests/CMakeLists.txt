@@ -32,9 +32,10 @@ function(retrylab_add_test name part)
 endfunction()
 
 # One program for many tests, beside the worker, as the app is: PROGRAM tst_NAME [FUNCTION…] runs one.
+# GROUPS has a regular expression of subfolders for each unity group. The first match counts; other tests form one more group.
 function(retrylab_tests program folder)
-    cmake_parse_arguments(PARSE_ARGV 2 arg "" "" "ONLY;LIBRARIES")
-    file(GLOB_RECURSE files CONFIGURE_DEPENDS ${folder}/tst_*.cpp)
+    cmake_parse_arguments(PARSE_ARGV 2 arg "" "" "ONLY;LIBRARIES;GROUPS")
+    file(GLOB_RECURSE files CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} ${folder}/tst_*.cpp)
     foreach(file IN LISTS files)
         cmake_path(GET file STEM name)
         string(REPLACE tst_ "" test ${name})
@@ -42,6 +43,14 @@ function(retrylab_tests program folder)
             continue()
         endif()
         qt_generate_moc(${file} moc/${name}.moc)
+        set(group other)
+        foreach(pattern IN LISTS arg_GROUPS)
+            if(file MATCHES "^${folder}/(${pattern})/")
+                string(MAKE_C_IDENTIFIER ${pattern} group)
+                break()
+            endif()
+        endforeach()
+        set_source_files_properties(${file} PROPERTIES UNITY_GROUP ${group})
         list(APPEND names ${name})
         list(APPEND sources ${file})
         list(APPEND mocs ${CMAKE_CURRENT_BINARY_DIR}/moc/${name}.moc)
@@ -49,6 +58,8 @@ function(retrylab_tests program folder)
     add_custom_target(${program}-mocs DEPENDS ${mocs})
     add_dependencies(mocs ${program}-mocs)
     add_executable(${program} ${folder}/main.cpp ${sources} ${mocs})
+    set_target_properties(${program} PROPERTIES UNITY_BUILD_MODE GROUP)
+    target_precompile_headers(${program} PRIVATE ${RETRYLAB_COMMON_HEADERS} ${RETRYLAB_FEATURE_HEADERS} <support/labtest.h>)
     target_include_directories(${program} PRIVATE ${CMAKE_CURRENT_BINARY_DIR}/moc)
     target_link_libraries(${program} PRIVATE retrylab-testsupport retrylab-translations ${arg_LIBRARIES})
     target_compile_definitions(${program} PRIVATE RETRYLAB_SOURCE_DIR="${PROJECT_SOURCE_DIR}")
@@ -69,8 +80,8 @@ if(NOT RETRYLAB_LINUX_SOURCES)
         durabilityvfs searchoutcome fielddesigns headline killpoints lessons locks messages moment tracealignment orphans outside paths powercut
         requests reservedkeys retention run runfile schedules replayer tasks textfile wishes)
 endif()
-retrylab_tests(retrylab-tests app ONLY ${portable} LIBRARIES retrylab-code retrylab-coding retrylab-lessons retrylab-program
-    retrylab-runfile retrylab-webpage retrylab-cli)
+retrylab_tests(retrylab-tests app ONLY ${portable} LIBRARIES retrylab-app
+    GROUPS "simulation/engine" "simulation|storage|support" "model|narration|export" "course|classroom")
 if(NOT RETRYLAB_LINUX_SOURCES) # The window tests depend on Linux fonts, and the fuzzer and benchmarks on its system calls.
     return()
 endif()
@@ -98,7 +109,8 @@ target_link_libraries(retrylab-consistency PUBLIC retrylab-testsupport retrylab-
 # Its using-directive must not reach other suites.
 set_source_files_properties(ui/pages/crash/consistency/tst_consistency.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 
-retrylab_tests(retrylab-ui-tests ui LIBRARIES retrylab-ui retrylab-consistency)
+retrylab_tests(retrylab-ui-tests ui LIBRARIES retrylab-ui retrylab-consistency GROUPS window pages)
+target_precompile_headers(retrylab-ui-tests PRIVATE ${RETRYLAB_WIDGET_HEADERS} <ui/window/windowtest.h>)
 target_compile_definitions(retrylab-ui-tests PRIVATE QT_STATICPLUGIN) # The ear of tst_screenreader.
 
 add_subdirectory(fuzz)

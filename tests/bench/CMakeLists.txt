@@ -17,11 +17,11 @@ target_link_libraries(retrylab-bench-schedules PRIVATE retrylab-core)
 add_dependencies(retrylab-bench-schedules retrylab-worker)
 
 add_executable(retrylab-bench-program bench_program.cpp)
-target_link_libraries(retrylab-bench-program PRIVATE retrylab-program)
+target_link_libraries(retrylab-bench-program PRIVATE retrylab-app)
 target_compile_definitions(retrylab-bench-program PRIVATE RETRYLAB_SOURCE_DIR="${PROJECT_SOURCE_DIR}")
 
 add_executable(retrylab-bench-grade bench_grade.cpp)
-target_link_libraries(retrylab-bench-grade PRIVATE retrylab-grading)
+target_link_libraries(retrylab-bench-grade PRIVATE retrylab-app)
 target_compile_definitions(retrylab-bench-grade PRIVATE RETRYLAB_SOURCE_DIR="${PROJECT_SOURCE_DIR}")
 
 foreach(name class levels load puzzle rest scale traffic)
