@@ -21,7 +21,7 @@ namespace {
 
 const QString kText = QStringLiteral("# T\n## question do\nDo it.\n");
 
-Result<Lesson> read(const QByteArray &run, const QByteArray &question)
+Result<Lesson> readTask(const QByteArray &run, const QByteArray &question)
 {
     const QByteArray json = "{\"format\": 3, \"runs\": [{\"id\": \"main\", " + run + "}], \"questions\": [{\"id\": \"do\", " +
                             question + "}]}";
@@ -193,7 +193,7 @@ private Q_SLOTS:
     /// The two-move repair is among many candidates, of which some differ only in steps without an effect.
     FULL_ONLY void searchFindsAShorterRepair()
     {
-        const auto lesson = read(
+        const auto lesson = readTask(
             R"("design": {"id": "s", "recordKey": true, "steps": ["look-up", "insert-job", "insert-record", "reply"]})",
             R"("mend": "main", "moves": 3, "offer": ["begin-immediate", "commit", "remember"], "solution":
                                     ["begin-immediate", "look-up", "insert-job", "insert-record", "remember", "commit", "reply"])");
@@ -264,7 +264,7 @@ private Q_SLOTS:
     void searchSolvesTasksOfFormat3()
     {
         for (const char *use : {"kill", "messages", "clients"}) {
-            const auto lesson = read(
+            const auto lesson = readTask(
                 R"("design": "effect-only")",
                 QByteArray(R"("break": "main", "wanted": "end.jobs = 2", "use": ["USE"])").replace("USE", use));
             QVERIFY(lesson);
@@ -277,13 +277,13 @@ private Q_SLOTS:
         for (const auto &[goal, actions] : {std::pair("end.jobs = 2", 1), {"end.jobs = 3", 2}, {"end.verdict = half", 1}}) {
             const QByteArray run = R"("design": "one-commit")";
             const QByteArray task = QByteArray(R"("break": "main", "use": ["deletion"], "wanted": "GOAL")").replace("GOAL", goal);
-            const auto lesson = read(run, task);
+            const auto lesson = readTask(run, task);
             QVERIFY(lesson);
             const Solved solved = solve(*lesson);
             QCOMPARE(solved.problem, QString());
             QCOMPARE(solved.shortest.count(QStringLiteral("delete-records")), actions);
             const QByteArray solution = solved.shortest.sliced(solved.shortest.indexOf(u'{')).toUtf8();
-            QVERIFY(read(run, task + ", \"acts\": " + QByteArray::number(actions) + ", \"solution\": " + solution));
+            QVERIFY(readTask(run, task + ", \"acts\": " + QByteArray::number(actions) + ", \"solution\": " + solution));
         }
     }
 
@@ -316,7 +316,7 @@ private Q_SLOTS:
         QFETCH(QByteArray, run);
         QFETCH(QByteArray, question);
         QFETCH(QString, problem);
-        const auto lesson = read(run, question);
+        const auto lesson = readTask(run, question);
         QVERIFY2(lesson, qPrintable(lesson ? QString() : lesson.error().text()));
         const QString found = solve(*lesson).problem;
         QVERIFY2(found.contains(problem), qPrintable(found));
@@ -325,8 +325,8 @@ private Q_SLOTS:
     /// It broke, but not as the task allows.
     void onlyWhatIsAllowedCounts()
     {
-        const auto lesson = read(R"("design": "effect-only")",
-                                 R"("break": "main", "wanted": "end.jobs = 2", "use": ["messages"])");
+        const auto lesson = readTask(R"("design": "effect-only")",
+                                     R"("break": "main", "wanted": "end.jobs = 2", "use": ["messages"])");
         QVERIFY(lesson);
         Experiment killed = givenFor(*lesson, *lesson->task());
         killed.fault.place = FaultPlace::beforeStep(killed.design.killPointCount() - 1);
@@ -355,8 +355,8 @@ private Q_SLOTS:
     /// An easier way is kept, a harder one is not.
     void theBestIsKept()
     {
-        const auto lesson = read(R"("design": "effect-only")",
-                                 R"("break": "main", "wanted": "end.jobs = 2", "use": ["kill", "clock"])");
+        const auto lesson = readTask(R"("design": "effect-only")",
+                                     R"("break": "main", "wanted": "end.jobs = 2", "use": ["kill", "clock"])");
         QVERIFY(lesson);
         const Question &task = *lesson->task();
         const auto record = [](const char *acts, int count) {
