@@ -187,6 +187,7 @@ bool CodingPage::isTesting() const
 /// Null if the command names no text file.
 SourcePane *CodingPage::source() const
 {
+    Q_ASSERT(m_courseSource && m_ownSource);
     return m_state->stage ? m_courseSource : m_state->ownPath.isEmpty() ? nullptr : m_ownSource;
 }
 
