@@ -64,6 +64,8 @@ void LabSession::start(const Experiment &experiment, int pace, bool mayDelete)
     setState(pace == Run::Paused ? State::Paused : State::Running);
     tell(&Lab::mark, ++m_mark);
     tell(&Lab::start, experiment, pace, mayDelete);
+    ++m_pendingStarts;
+    m_task.queue([this](const BackgroundTask::Context &) { QMetaObject::invokeMethod(this, [this] { --m_pendingStarts; }); });
 }
 
 void LabSession::resume(const Recording &earlier, qsizetype after, const std::function<void(Run &)> &then)

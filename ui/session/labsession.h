@@ -29,6 +29,8 @@ public:
     const QString &copy() const { return m_copy; }
     const QString &workerProgram() const { return m_workerProgram; }
     State state() const { return m_state; }
+    /// The calls of start() that the lab thread has not finished. During timelineReset(), this includes the call that caused it.
+    int pendingStarts() const { return m_pendingStarts; }
     /// What the user can choose from, while a paused run rests; empty otherwise, and where there is no choice.
     const QList<Choice> &choices() const { return m_choices; }
 
@@ -86,6 +88,7 @@ private:
     QList<Choice> m_choices;
     int m_mark = 0; ///< Counts what was begun.
     int m_set = 0;
+    int m_pendingStarts = 0;
 };
 
 } // namespace retrylab

@@ -23,6 +23,7 @@
 #include <QPlainTextEdit>
 #include <QPushButton>
 #include <QScrollBar>
+#include <QSignalSpy>
 #include <QSpinBox>
 #include <QTableView>
 
@@ -325,6 +326,31 @@ private Q_SLOTS:
         QTRY_VERIFY(isAsking());
         key(Qt::Key_PageUp);
         QTRY_COMPARE(place(), "6 of 27");
+    }
+
+    /// No events are processed between the actions, as if the disk were slow.
+    void actionsWhileAStepIsStarting()
+    {
+        openForClass();
+        presentChapter();
+        const auto hasStarted = [this] { return m_window->session().pendingStarts() == 0 && isAsking(); };
+        for (const int row : {5, 4, 5})
+            find<RunList>()->start(row);
+        QTRY_VERIFY(hasStarted());
+        QCOMPARE(place(), "6 of 27");
+
+        for (const bool finishesEarlierRun : {false, true}) {
+            if (finishesEarlierRun)
+                QVERIFY(pressThroughRun({}) > 0);
+            const QSignalSpy starts(&m_window->session(), &LabSession::timelineReset);
+            find<RunList>()->start(5);
+            m_window->view().settings().edit([](Experiment &e) { e.file.synchronous = Synchronous::Off; });
+            m_window->view().presenter().next();
+            QTRY_VERIFY(hasStarted());
+            QCOMPARE(starts.size(), 2);
+            QCOMPARE(now().experiment().file.synchronous, Synchronous::Off);
+            QCOMPARE(label("slideTitle"), "What if?");
+        }
     }
 
     void optionalStepsCanBeSkipped()

@@ -75,7 +75,10 @@ LabView::LabView(LabSession &session, QWidget *parent)
     connect(m_panels.timeline, &TimelinePanel::comparisonWanted, &m_lecture, &LectureController::compareWithPrevious);
     connect(&m_lecture, &LectureController::runActionsChanged, m_panels.timeline, &TimelinePanel::setRunActions);
     connect(&m_scenarios, &ScenarioController::ready, &m_presenter, &Presenter::noteScenarioReady);
-    connect(&m_presenter, &Presenter::whatIfWanted, &m_scenarios, [this] { m_scenarios.restart(); });
+    connect(&m_presenter, &Presenter::whatIfWanted, &m_scenarios, [this] {
+        if (!m_scenarios.isStarting())
+            m_scenarios.restart();
+    });
     connect(m_panels.code, &CodePanel::failed, this, &LabView::failed);
     connect(&m_lecture, &LectureController::failed, this, &LabView::failed);
     connect(&m_durability, &DurabilityController::failed, this, &LabView::failed);

@@ -47,9 +47,10 @@ LectureController::LectureController(const LabSession &session, ExperimentModel 
     });
     connect(&session, &LabSession::timelineReset, this, [this] {
         m_break = Break::None;
-        if (m_liveRow == LiveRow::Starting && m_session.timeline().experiment() == m_experiment.current())
+        const bool hasStarted = m_liveRow == LiveRow::Starting && m_scenarios.isRequestedRun();
+        if (hasStarted && !m_isEdited)
             m_liveRow = LiveRow::Yes;
-        else if (m_liveRow == LiveRow::Yes)
+        else if (hasStarted || m_liveRow == LiveRow::Yes)
             leaveLecture();
     });
     // Queued, so that the page has the new events and the new state.

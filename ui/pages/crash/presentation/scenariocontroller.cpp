@@ -22,11 +22,11 @@ ScenarioController::ScenarioController(LabSession &session, ExperimentModel &set
     connect(&settings, &ExperimentModel::edited, this, [this] {
         // Nothing has happened yet, so the question should be about the new settings.
         const bool isAtStart = m_session.state() == LabSession::State::Paused && m_session.timeline().events().size() == 1;
-        if (m_question && m_playback.isLive() && isAtStart)
+        if (m_question && m_playback.isLive() && (isAtStart || isStarting()))
             restart();
     });
     connect(&session, &LabSession::timelineReset, this, [this] {
-        if (m_start != Phase::None && m_session.timeline().experiment() == m_settings.current())
+        if (m_start != Phase::None && isRequestedRun())
             m_start = Phase::Reset;
     });
     connect(&playback, &PlaybackModel::eventsAdded, this, &ScenarioController::askIfStarted, Qt::QueuedConnection);
@@ -55,6 +55,16 @@ void ScenarioController::restart(bool asks)
         m_playback.showLive();
     m_start = Phase::Requested;
     m_session.start(m_settings.current(), Run::Paused);
+}
+
+bool ScenarioController::isStarting() const
+{
+    return m_start != Phase::None && m_session.pendingStarts() > 0;
+}
+
+bool ScenarioController::isRequestedRun() const
+{
+    return m_session.pendingStarts() <= 1 && m_session.timeline().experiment() == m_settings.current();
 }
 
 void ScenarioController::askIfStarted()

@@ -26,6 +26,10 @@ public:
     void start(const Scenario &scenario);
     /// Starts the current settings, including any edits, as the live run. With `asks` false, the caller asks the question.
     void restart(bool asks = true);
+    /// Whether the lab thread is still preparing the run of restart().
+    bool isStarting() const;
+    /// During LabSession::timelineReset(): whether the new run has the current settings, and no later start will replace it.
+    bool isRequestedRun() const;
 
 Q_SIGNALS:
     /// `isModified` is true if the settings differ from those of the scenario.
