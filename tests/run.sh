@@ -73,6 +73,8 @@ case $part in
 esac
 status=0
 ctest --preset "$preset" "$@" || status=$?
+# Repeat the failures, which are hard to find in the output of a long suite.
+[ "$status" = 0 ] || grep -a -A3 '^FAIL!' "$build/Testing/Temporary/LastTest.log" >&2 || true
 
 # A process that is killed during its leak check can leave a file without a finding.
 for report in $(grep -rlE 'ERROR: [A-Za-z]+Sanitizer|runtime error:' "$reports"); do
