@@ -33,7 +33,7 @@ def unity_groups() -> list[Group]:
     groups = []
     for entry in json.loads((BUILD / "compile_commands.json").read_text(encoding="utf-8")):
         words = shlex.split(entry["command"])
-        flags = [word for word in words[1:words.index("-o")] if not word.startswith(("-W", "-g"))]
+        flags = [word for word in words[1:words.index("-o")] if not word.startswith(("-W", "-g", "--param"))]
         unit = Path(entry["file"])
         names = re.findall(r'#include "(.+)"', unit.read_text(encoding="utf-8")) if unit.parent.name == "Unity" else [unit]
         files = [Path(name).resolve() for name in names]

@@ -25,6 +25,7 @@ function(retrylab_separate_sources)
 endfunction()
 
 # Applies RETRYLAB_HOT_FLAGS. The sources are compiled separately even without it, so every build has the same unity groups.
+# GCC 12 crashes if a header was precompiled at another optimisation level.
 function(retrylab_hot_sources)
     retrylab_separate_sources(${ARGN})
     set_source_files_properties(${ARGN} PROPERTIES COMPILE_OPTIONS "${RETRYLAB_HOT_FLAGS}")
@@ -32,7 +33,8 @@ endfunction()
 
 # Runs moc on a target's headers. With AUTOMOC's include paths, moc would read Qt's headers for each class, which takes 50 times
 # as long. Without them it treats every #if as false, so do not put a Q_OBJECT class inside one.
-function(retrylab_moc target)
+# The output joins the unity group that starts with `folder`, which should already include most of those headers.
+function(retrylab_moc target folder)
     get_target_property(headers ${target} SOURCES)
     list(FILTER headers INCLUDE REGEX "\\.h$")
     qt_wrap_cpp(mocs ${headers} OPTIONS --no-notes)
@@ -41,6 +43,8 @@ function(retrylab_moc target)
     set(all ${CMAKE_CURRENT_BINARY_DIR}/${target}-mocs.cpp)
     file(CONFIGURE OUTPUT ${all} CONTENT "${includes}" @ONLY)
     set_source_files_properties(${mocs} PROPERTIES HEADER_FILE_ONLY ON)
+    string(MAKE_C_IDENTIFIER ${folder} group)
+    set_source_files_properties(${all} PROPERTIES UNITY_GROUP ${group})
     target_sources(${target} PRIVATE ${mocs} ${all})
 endfunction()
 

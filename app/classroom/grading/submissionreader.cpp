@@ -4,6 +4,7 @@
 #include "classroom/grading/handinprogram.h"
 #include "classroom/grading/mainfile.h"
 #include "classroom/results/classfiles.h"
+#include "classroom/results/ziparchive.h"
 #include "model/design/request.h"
 #include "support/i18n/contexts.h"
 
@@ -59,11 +60,6 @@ QStringList regularPartsOf(const QString &path)
     QStringList parts = path.split(u'/', Qt::SkipEmptyParts);
     parts.removeIf([](const QString &part) { return part == u"." || part == u".."; });
     return parts;
-}
-
-bool isZipName(const QString &name)
-{
-    return name.endsWith(u".zip", Qt::CaseInsensitive);
 }
 
 /// Hidden files, caches and virtual environments.

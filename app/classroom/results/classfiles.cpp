@@ -293,7 +293,7 @@ private:
     Result<> admitLargeMember(ZipArchive &zip, const ZipArchive::Entry &entry, int depth)
     {
         const auto start = zip.read(entry, 4);
-        const bool mayBeZip = entry.name.endsWith(u".zip", Qt::CaseInsensitive) || (start && startsWithZipSignature(*start));
+        const bool mayBeZip = isZipName(entry.name) || (start && startsWithZipSignature(*start));
         if (!mayBeZip || costOf(entry) > kInnerZipSizeLimit)
             return start ? oversizedClassFile() : classFileError(oversizedClassFile().text() + u' ' + start.error().text());
         return start ? reserve({0, costOf(entry)}, depth) : start.error();

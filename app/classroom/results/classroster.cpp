@@ -1,5 +1,6 @@
 #include "classroom/results/classroster.h"
 
+#include "classroom/results/ziparchive.h"
 #include "course/lessons/tasks.h"
 #include "support/i18n/contexts.h"
 
@@ -81,11 +82,6 @@ bool continuesWork(const RosterEntry &earlier, const RosterEntry &later, const Q
 qsizetype sharedFolderCount(const RosterEntry &a, const RosterEntry &b)
 {
     return std::mismatch(a.folders.cbegin(), a.folders.cend(), b.folders.cbegin(), b.folders.cend()).first - a.folders.cbegin();
-}
-
-bool isZipName(const QString &name)
-{
-    return name.endsWith(u".zip", Qt::CaseInsensitive);
 }
 
 /// Sibling folders belong to different learners, unless they are successive uploads such as "Version 1" and "Version 2".

@@ -13,6 +13,11 @@ struct zip;
 
 namespace retrylab {
 
+inline bool isZipName(QStringView name)
+{
+    return name.endsWith(u".zip", Qt::CaseInsensitive);
+}
+
 /// Reads members of a zip file into memory, using libzip. Nothing is extracted to disk.
 /// Errors give only the reason; the caller names the file.
 class ZipArchive
