@@ -26,7 +26,7 @@ endif()
 retrylab_source_group(retrylab-app export)
 retrylab_source_group(retrylab-app course)
 retrylab_source_group(retrylab-app handlers EXCLUDE ${excluded})
-retrylab_source_group(retrylab-app classroom cli)
+retrylab_source_group(retrylab-app cli classroom)
 retrylab_moc(retrylab-app course)
 target_precompile_headers(retrylab-app PRIVATE ${RETRYLAB_COMMON_HEADERS} ${RETRYLAB_FEATURE_HEADERS})
 
