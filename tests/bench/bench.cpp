@@ -102,7 +102,6 @@ double resume()
     Experiment experiment = LabTest::experiment();
     experiment.clients = 3;
     experiment.requestsEach = 30;
-    experiment.countedClock = true;
     const QList<Event> events = lab.run(experiment).events();
     if (events.size() < 1000)
         return -1;

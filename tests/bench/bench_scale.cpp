@@ -228,7 +228,6 @@ bool timelineFrames(int clients, int requestsEach, QStringView design, const std
     experiment.clients = clients;
     experiment.requestsEach = requestsEach;
     experiment.policy.jitter = 50;
-    experiment.countedClock = true;
     const Timeline timeline = lab.run(experiment);
     TimelineView view;
     view.resize(900, 250);

@@ -20,7 +20,7 @@ inline SavedRun longRaceStep()
     Experiment race = LabTest::experiment(u"effect-first");
     race.fault.place = FaultPlace::beforeStep(3);
     race.clients = race.workers = 3;
-    race.sharedRequest = race.countedClock = true;
+    race.sharedRequest = true;
     return recordedStep(race, "Race");
 }
 

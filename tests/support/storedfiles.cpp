@@ -58,7 +58,6 @@ QList<Recording> sampleRuns()
     lossy.schedule = scheduleFromText(u"d1 x2").value_or(Schedule());
     QList<Recording> runs;
     for (Experiment &experiment : experiments << insideCommit << lossy) {
-        experiment.countedClock = true;
         runs.append({experiment, "lab.sqlite", LabTest().run(experiment).events()});
     }
     return runs;

@@ -35,14 +35,6 @@ struct Drawn
     QString caption;
 };
 
-/// A run does not depend on how quick this machine is.
-Experiment base()
-{
-    Experiment experiment;
-    experiment.countedClock = true;
-    return experiment;
-}
-
 /// Runs the cases; the run of one of them is drawn in full: shown, unless nobody has chosen it and another goes wrong.
 Result<Drawn> runCases(const QList<Case> &cases, int shown, bool isChosen)
 {
@@ -85,7 +77,7 @@ Result<Drawn> runCases(const QList<Case> &cases, int shown, bool isChosen)
 
 Result<Drawn> runKillPoints()
 {
-    auto drawn = runCases(chapterCases(base()), 0, true);
+    auto drawn = runCases(chapterCases(Experiment()), 0, true);
     if (drawn)
         drawn->content.title = FigureText::tr("A worker is killed and the client retries");
     return drawn;
@@ -95,7 +87,6 @@ Result<Drawn> runCheck(const Experiment &given, const QString &killPoint)
 {
     const Design &design = given.design;
     Experiment experiment = given;
-    experiment.countedClock = true;
     // Where most is to be seen: with everything done and nothing committed.
     const auto commit = design.steps.indexOf(Step::Commit);
     experiment.fault.place = FaultPlace::beforeStep(commit < 0 ? int(design.steps.size()) - 1 : int(commit));
@@ -115,7 +106,7 @@ Result<Drawn> runComparison(const QList<Design> &designs)
 {
     Drawn whole;
     for (const Design &design : designs) {
-        Experiment experiment = base();
+        Experiment experiment;
         experiment.design = design;
         const QList<Case> cases = killPointCases(experiment);
         auto drawn = runCases(cases, 0, true);
@@ -134,7 +125,7 @@ Result<Drawn> runRetention()
     const Retention retention;
     QList<Case> cases;
     for (const qint64 seconds : {retention.keepSeconds - 1, retention.keepSeconds, retention.windowSeconds})
-        cases << Case{QStringLiteral("at-%1s").arg(seconds), retentionExperiment(base(), retention, seconds), std::nullopt};
+        cases << Case{QStringLiteral("at-%1s").arg(seconds), retentionExperiment(Experiment(), retention, seconds), std::nullopt};
     auto drawn = runCases(cases, 1, false);
     if (drawn) {
         drawn->content.retention = retention;
@@ -147,7 +138,7 @@ Result<Drawn> runRetention()
 
 Result<Drawn> runSchedules(const Design &design)
 {
-    Experiment experiment = base();
+    Experiment experiment;
     experiment.design = design;
     std::optional<Error> error;
     SearchSession session(WorkerPool::defaultProgram());

@@ -122,7 +122,7 @@ PageView *PageRouter::makeLab()
     });
     connect(m_lab, &LabView::runWanted, this, [this] {
         lab().showLive();
-        m_session.start(lab().experimentToRun(), m_pace());
+        m_session.start(lab().experiment(), m_pace());
     });
     connect(m_lab, &LabView::lessonsWanted, this, [this] { showPage(Page::Lessons); });
     Q_EMIT labCreated(m_lab);

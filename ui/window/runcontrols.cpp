@@ -307,7 +307,7 @@ void RunControls::runOrPause()
     } else if (canRun()) {
         m_messages.clear();
         lab.showLive();
-        m_session.start(lab.experimentToRun(), pace());
+        m_session.start(lab.experiment(), pace());
         if (pace() == Run::Paused)
             m_session.onRun([](Run &run) { run.step(); });
     }
@@ -362,7 +362,7 @@ void RunControls::step()
         if (!canRun())
             return;
         m_messages.clear();
-        m_session.start(lab.experimentToRun(), Run::Paused);
+        m_session.start(lab.experiment(), Run::Paused);
     } else if (m_session.state() == LabSession::State::Running) {
         m_session.setPace(Run::Paused);
     }

@@ -117,10 +117,8 @@ Experiment LessonRunner::experimentToShow() const
     return original == m_findings.cend() ? run.experiment : underSameFault(run.experiment, original->recording.experiment);
 }
 
-void LessonRunner::startProcesses(const Experiment &wanted)
+void LessonRunner::startProcesses(const Experiment &experiment)
 {
-    Experiment experiment = wanted;
-    experiment.countedClock = true; // What a lesson says holds on a slow machine, too: nobody gives up there sooner.
     const auto keep = [this](const RunResult &result) {
         if (result.error)
             return end(result.error);

@@ -77,7 +77,6 @@ QString repairResultText(const QString &id)
 RepairChecker::RepairChecker(const Experiment &repaired, const Design &before, WorkerPool &pool, QObject *parent)
     : QObject(parent), m_experiment(repaired), m_before(before), m_pool(pool)
 {
-    m_experiment.countedClock = true;
 }
 
 RepairChecker::~RepairChecker() = default;

@@ -48,7 +48,6 @@ Experiment givenFor(const Lesson &lesson, const Question &question)
     const LessonRun *run = lesson.run(question.wanted.fact.run);
     Experiment given = run ? run->experiment : Experiment();
     given.sharedRequest = true; // A second client sends the same request.
-    given.countedClock = true;  // So that no client times out while the learner thinks.
     if (!findDesign(given.design.id))
         given.design.ownTitle = lesson.proseIn(Language::current()).title.left(Design::maxTitleLength);
     return given;

@@ -86,6 +86,7 @@ void PuzzleRun::startRun(const Experiment &experiment)
     }
     m_run = std::move(*made);
     m_run->skipSyncs();
+    m_run->useScheduleNotation();
     if (m_keepsKeys)
         m_run->keepDecisions();
     m_run->setPace(Run::Paused);

@@ -55,7 +55,6 @@ const QList<Scenario> &scenariosAndTextSlides()
 Scenario::Scenario(const QJsonObject &json) : m_json(json), m_experiment(experimentFromSaved(json[u"settings"].toObject(), {}))
 {
     m_experiment = killedAt(m_experiment, json[u"kill"].toString()).value_or(m_experiment);
-    m_experiment.countedClock = true;
     for (const auto &name : json[u"script"].toArray()) {
         if (const auto followUp = enumNames<FollowUp>.from(name.toString()))
             m_experiment.script.followUps << *followUp;
@@ -90,7 +89,6 @@ SlideOptions Scenario::options() const
 bool Scenario::isSetUpIn(Experiment experiment) const
 {
     experiment.emptyFirst = m_experiment.emptyFirst; // A run on a temporary file has nothing to empty.
-    experiment.countedClock = m_experiment.countedClock;
     return experiment == m_experiment;
 }
 

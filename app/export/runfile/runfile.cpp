@@ -78,7 +78,8 @@ QByteArray versionFor(const QList<SavedRun> &runs)
         const Experiment &experiment = run.recording.experiment;
         if (run.isText() || run.options || !run.name.isEmpty() || !run.question.isEmpty())
             version = 4;
-        else if (experiment.workload != ClientWorkload::Copies || experiment != withoutTraffic(experiment))
+        else if (experiment.workload != ClientWorkload::Copies || experiment.fault.target != FaultTarget() ||
+                 experiment != withoutTraffic(experiment))
             version = std::max(version, 3);
     }
     return QByteArray::number(version);

@@ -123,17 +123,18 @@ Experiment withoutTraffic(Experiment experiment)
     if (experiment.workload == ClientWorkload::Traffic) {
         experiment.workload = ClientWorkload::Orders;
         experiment.requestsEach = 1;
+        experiment.fault.target = {};
     }
     experiment.trafficRequests = Experiment().trafficRequests;
     experiment.cutAfterRequests = 0;
-    experiment.fault.target = {};
+    experiment.fault.target = experiment.target().kind == FaultTarget::Kind::FirstAttempts ? FaultTarget() : experiment.target();
     return experiment;
 }
 
 void Experiment::forgetSchedule()
 {
     schedule.clear();
-    countedClock = messages = false;
+    messages = false;
     askAgain = true;
 }
 
@@ -182,10 +183,8 @@ QString killLabel(const Experiment &experiment)
         .arg(*place.fileOp() + 1);
 }
 
-/// So that nobody gives up because the disk is slow: a case is to end the same on every machine.
-static Experiment onCountedClock(Experiment experiment)
+static Experiment asCase(Experiment experiment)
 {
-    experiment.countedClock = true;
     experiment.script = {};
     return withoutTraffic(experiment);
 }
@@ -196,7 +195,7 @@ QList<Case> fileOpCases(const Experiment &base, int step, const QList<FileOp> &o
     for (int op = 0; op < ops.size(); ++op) {
         if (!ops[op].isOwnCall())
             continue;
-        Case one{QStringLiteral("in-%1-%2").arg(stepId(base.design.steps[step])).arg(op + 1), onCountedClock(base), ops[op]};
+        Case one{QStringLiteral("in-%1-%2").arg(stepId(base.design.steps[step])).arg(op + 1), asCase(base), ops[op]};
         one.experiment.fault.place = FaultPlace::insideStep(step, op);
         cases.append(one);
     }
@@ -207,12 +206,12 @@ QList<Case> killPointCases(const Experiment &base)
 {
     QList<Case> cases;
     for (int gap = 0; gap < base.design.killPointCount(); ++gap) {
-        Case one{killPointId(base.design, gap), onCountedClock(base)};
+        Case one{killPointId(base.design, gap), asCase(base)};
         one.experiment.fault.place = FaultPlace::beforeStep(gap);
         cases.append(one);
     }
     for (int gap = 0; gap < base.design.relayKillPointCount(); ++gap) {
-        Case one{relayKillPointId(base.design, gap), onCountedClock(base)};
+        Case one{relayKillPointId(base.design, gap), asCase(base)};
         one.experiment.fault.place = FaultPlace::beforeRelayStep(gap);
         cases.append(one);
     }
@@ -223,9 +222,9 @@ QList<Case> chapterCases(const Experiment &base)
 {
     const Design &right = *findDesign(u"one-commit");
     const Design &wrong = *findDesign(u"effect-only");
-    QList<Case> cases{{QStringLiteral("before-commit"), onCountedClock(base)},
-                      {QStringLiteral("after-commit"), onCountedClock(base)},
-                      {QStringLiteral("effect-only"), onCountedClock(base)}};
+    QList<Case> cases{{QStringLiteral("before-commit"), asCase(base)},
+                      {QStringLiteral("after-commit"), asCase(base)},
+                      {QStringLiteral("effect-only"), asCase(base)}};
     for (Case &one : cases) {
         one.experiment.design = right;
         one.experiment.retryDesign = right;

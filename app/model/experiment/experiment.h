@@ -120,9 +120,6 @@ struct Experiment
     bool askAgain = true;     ///< A server that dies after its reply takes it along, if its client has a try left; else it arrives.
     qint64 labSeconds = 0;    ///< The lab clock at the start.
     Schedule schedule;        ///< Who goes when, as far as it says; then the one who has waited longest.
-    /// The lab clock stands still while something is done, and moves only to the time of a clock that rings: so a schedule
-    /// comes out the same on every machine.
-    bool countedClock = false;
     Script script;
 
     const Design &designOfTry(int tryNo) const { return tryNo > 1 && retryDesign ? *retryDesign : design; }
@@ -140,14 +137,15 @@ struct Experiment
     FaultTarget target() const;
     /// Whether the fault hits this attempt if it reaches the place.
     bool isTargeted(int serial, int tryNo) const;
-    /// The simulated duration of a step in traffic. It shrinks with more clients, so that their number alone causes no timeout.
-    int stepMicroseconds() const { return 20'000 / clients; }
-    /// Runs by itself again, on the real clock, as before a schedule was set.
+    /// The simulated duration of a step. In traffic it shrinks with more clients, so that their number alone causes no timeout.
+    int stepMicroseconds() const { return isTraffic() ? 20'000 / clients : 0; }
+    /// Runs by itself again, as before a schedule was set.
     void forgetSchedule();
     bool operator==(const Experiment &) const = default;
 };
 
 /// For a test of every kill point: traffic becomes one order from each client, and the fault hits all of them.
+/// Other experiments keep their target.
 Experiment withoutTraffic(Experiment experiment);
 /// With its worker killed at this point, or its relay; nothing if its design has no such point.
 std::optional<Experiment> killedAt(Experiment experiment, QStringView killPoint);
@@ -164,8 +162,7 @@ struct Case
     QString label() const;
 };
 
-/// One case for each kill point of base.design, and then for each of its relay. Their clocks are counted: nobody gives up
-/// because the disk is slow.
+/// One case for each kill point of base.design, and then for each of its relay.
 QList<Case> killPointCases(const Experiment &base);
 /// One case for each file operation of a step, as a run without a kill has recorded them.
 QList<Case> fileOpCases(const Experiment &base, int step, const QList<FileOp> &ops);

@@ -129,7 +129,6 @@ bool isOfSameServer(const Experiment &one, const Experiment &given)
     undisturbed.fatefulCall = given.fatefulCall;
     undisturbed.firstTryDelayMs = given.firstTryDelayMs;
     undisturbed.schedule = given.schedule;
-    undisturbed.countedClock = given.countedClock;
     undisturbed.messages = given.messages;
     undisturbed.askAgain = given.askAgain;
     undisturbed.request = given.request;

@@ -75,11 +75,11 @@ void Clients::timeOut(int index)
     timedOut.client = index;
     timedOut.tryNo = (*this)[index].attemptNumber;
     m_log.record(timedOut);
-    backOff(index);
+    backOff(index, std::max(m_log.clock().now(), (*this)[index].deadline)); // An early timeout does not hasten the retry.
 }
 
 /// Waits before the next attempt, or gives up after the last.
-void Clients::backOff(int index, int minimumMs)
+void Clients::backOff(int index, qint64 fromMs, int minimumMs)
 {
     ClientState &client = m_clients[std::size_t(index)];
     const Experiment &experiment = m_log.experiment();
@@ -89,11 +89,11 @@ void Clients::backOff(int index, int minimumMs)
     next.client = index;
     next.tryNo = client.attemptNumber;
     if (retries && experiment.retryAfterSeconds && client.attemptNumber == 1)
-        next.ms = std::max<qint64>(client.firstSent->ms + *experiment.retryAfterSeconds * 1000 - m_log.clock().now(), 0);
+        next.ms = std::max<qint64>(client.firstSent->ms + *experiment.retryAfterSeconds * 1000 - fromMs, 0);
     else if (retries)
         next.ms = std::max<qint64>(policy.pauseMs(index, client.requestIndex, policy.tries - client.attemptsLeft), minimumMs);
     client.phase = retries ? ClientState::Phase::BackingOff : ClientState::Phase::Done;
-    client.deadline = m_log.clock().now() + next.ms;
+    client.deadline = fromMs + next.ms;
     m_log.record(next);
     if (!retries)
         startNextRequest(index);
@@ -119,7 +119,7 @@ void Clients::receive(const Attempt &attempt, Event replied, bool staysOnRequest
             startNextRequest(attempt.client);
     } else if (client.phase == ClientState::Phase::Waiting && attempt.number == client.attemptNumber) {
         // The current attempt was refused. Wait at least as long as the server asks, as with HTTP's Retry-After.
-        backOff(attempt.client, replied.reply->retryAfterSeconds * 1000);
+        backOff(attempt.client, m_log.clock().now(), replied.reply->retryAfterSeconds * 1000);
     }
 }
 

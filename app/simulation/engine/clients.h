@@ -60,7 +60,7 @@ public:
     void retryAll(const Request &request);
 
 private:
-    void backOff(int index, int minimumMs = 0);
+    void backOff(int index, qint64 fromMs, int minimumMs = 0);
 
     EventLog &m_log;
     std::vector<ClientState> m_clients;

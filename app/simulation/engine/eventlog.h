@@ -34,11 +34,23 @@ public:
         m_clock.continueFrom(other.m_clock);
     }
 
+    /// While the run repeats these events of an earlier one, their times replace the deadlines of its timers.
+    void replay(QList<Event> events) { m_replayed = std::move(events); }
+    /// The event that a replay expects next, or null.
+    const Event *expected() const
+    {
+        const qsizetype next = m_timeline.events().size();
+        return next < m_replayed.size() ? &m_replayed[next] : nullptr;
+    }
+    /// Moves the clock to the time of the next transition. It never goes back.
+    void advanceTo(qint64 ms) { m_clock.jumpTo(expected() ? expected()->labMs : ms); }
+
     /// A new event with the current time. It is not recorded yet.
     Event event(EventKind kind) const { return m_clock.event(kind); }
 
     void record(Event event)
     {
+        Q_ASSERT(m_timeline.events().isEmpty() || m_timeline.events().constLast().labMs <= event.labMs);
         event.instead = std::exchange(m_deviation, std::nullopt);
         event = m_timeline.folded(std::move(event));
         m_timeline.append(event);
@@ -60,6 +72,7 @@ private:
     Timeline m_timeline{false};
     LabClock m_clock;
     Listener m_listener;
+    QList<Event> m_replayed;
     std::optional<Choice::Kind> m_deviation;
 };
 

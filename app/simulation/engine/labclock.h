@@ -8,8 +8,8 @@
 
 namespace retrylab {
 
-/// The virtual clock of a run. It follows real time while a process is working, and jumps to the next timer otherwise.
-/// In traffic, each step takes a fixed time instead.
+/// The simulated time of a run, which timeouts, backoff, leases and retention all follow. It jumps to the next timer, and each
+/// step adds Experiment::stepMicroseconds(). Real time counts only while another program holds a lock.
 class LabClock
 {
 public:
@@ -18,7 +18,7 @@ public:
 
     void start() { m_real.start(); }
     /// Milliseconds since the start.
-    qint64 now() const { return m_ms + (isRunning() ? m_sinceRun.elapsed() : 0); }
+    qint64 now() const { return m_ms + (m_lockWait.isValid() ? m_lockWait.elapsed() : 0); }
     /// The time that is written to stored_at.
     qint64 seconds() const { return m_experiment.labSeconds + m_movedSeconds + now() / 1000; }
     /// An event with the current timestamps.
@@ -31,49 +31,39 @@ public:
         return event;
     }
 
-    /// Follows real time. A counted clock never does, and a held one or that of traffic only while waiting for another program's
-    /// lock.
-    void run(bool waitsForOtherProgram)
-    {
-        if (m_experiment.isTraffic() ? waitsForOtherProgram : !m_experiment.countedClock && (!m_isHeld || waitsForOtherProgram))
-            m_sinceRun.start();
-    }
-    bool isRunning() const { return m_sinceRun.isValid(); }
-    void stop()
+    void setCountsRealTime(bool counts)
     {
         m_ms = now();
-        m_sinceRun.invalidate();
+        if (counts)
+            m_lockWait.start();
+        else
+            m_lockWait.invalidate();
     }
     void countStep()
     {
-        if (!m_experiment.isTraffic())
-            return;
         m_microseconds += m_experiment.stepMicroseconds();
         m_ms += m_microseconds / 1000;
         m_microseconds %= 1000;
     }
     void jumpTo(qint64 ms) { m_ms = std::max(m_ms, ms); }
-    /// Takes over the time of another run's clock, which must be stopped.
+    /// Takes over the time of another run's clock.
     void continueFrom(const LabClock &other)
     {
         m_real = other.m_real;
         m_ms = other.m_ms;
         m_microseconds = other.m_microseconds;
         m_movedSeconds = other.m_movedSeconds;
-        m_isHeld = other.m_isHeld;
     }
-    void hold() { m_isHeld = true; }
     /// Shifts seconds() without affecting timers.
     void move(qint64 seconds) { m_movedSeconds += seconds; }
 
 private:
     const Experiment &m_experiment;
     QElapsedTimer m_real;
-    QElapsedTimer m_sinceRun; ///< Valid while the clock runs.
-    qint64 m_ms = 0;          ///< The time at the last stop.
+    QElapsedTimer m_lockWait; ///< Valid while real time counts.
+    qint64 m_ms = 0;          ///< Without m_lockWait.
     int m_microseconds = 0;   ///< The part of a millisecond that steps have taken beyond m_ms.
     qint64 m_movedSeconds = 0;
-    bool m_isHeld = false;
 };
 
 } // namespace retrylab

@@ -69,7 +69,8 @@ Replayer::Replayer(Run &run, Recording earlier, qsizetype after, QObject *parent
     const auto isInside = [](const Event &event) { return event.kind == EventKind::FileOpReached; };
     run.setStepsInto(std::any_of(m_earlier.events.cbegin(), m_earlier.events.cbegin() + m_after, isInside));
     run.pauseAfterCrash({});
-    run.holdClock();
+    if (!m_earlier.experiment.isTraffic()) // Its times follow from its steps.
+        run.replay(m_earlier.events.first(std::max<qsizetype>(0, m_after)));
     run.beginWith(rowsAtStart(m_earlier));
     connect(&run, &Run::rested, this, &Replayer::rest);
 }
@@ -101,8 +102,10 @@ void Replayer::goOn()
         if (!isSame(events[m_seen], m_earlier.events[m_seen]))
             return giveUp();
     }
-    if (m_seen < m_after)
-        return doNext(m_earlier.events[m_seen]);
+    if (m_seen < m_after) { // A purge is part of the transition that sends the next request.
+        const bool isPurge = m_earlier.events[m_seen].kind == EventKind::RecordsPurged && m_seen + 1 < m_earlier.events.size();
+        return doNext(m_earlier.events[m_seen + (isPurge ? 1 : 0)]);
+    }
     m_isDone = true;
     Q_EMIT arrived();
 }
@@ -124,7 +127,7 @@ void Replayer::doNext(const Event &next)
         m_run.moveClock(next.ms / 1000);
         rest();
     } else if (choice && !isUnattended) {
-        m_run.step(*choice);
+        m_run.step(next.instead || next.byHand ? *choice : m_run.silentChoice(next.labMs).value_or(*choice));
     } else if (isUnattended || isFated || (!m_run.isSettled() && m_run.choices().isEmpty())) {
         m_run.step(); // There is but one thing to do.
     } else if (next.kind == EventKind::RequestSent) {
@@ -192,6 +195,7 @@ Choice Replayer::ofMessage(Choice::Kind kind, const Event &next, bool isReply) c
 void Replayer::giveUp()
 {
     m_isDone = true;
+    m_run.replay({});
     Q_EMIT failed({ErrorCode::BadArgument,
                    ReplayerText::tr("The run diverged from the original after %1 of %2 events and is paused there.")
                        .arg(m_seen)

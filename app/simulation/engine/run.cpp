@@ -1,6 +1,7 @@
 #include "simulation/engine/run.h"
 
 #include "model/history/reconciliation.h"
+#include "simulation/engine/invariants.h"
 #include "simulation/engine/powercutsimulator.h"
 #include "simulation/engine/statekey.h"
 
@@ -52,15 +53,6 @@ Run::Run(const Experiment &experiment, const QString &file, WorkerPool &pool, QO
     });
     m_paceTimer.setSingleShot(true);
     m_paceTimer.callOnTimeout(this, &Run::advance);
-    m_realTimer.setSingleShot(true);
-    m_realTimer.setTimerType(Qt::PreciseTimer);
-    m_realTimer.callOnTimeout(this, [this] {
-        if (const auto timer = m_scheduler.earliestTimer(false); timer && isBusy()) // Otherwise the scheduler selects it.
-            execute(*timer, false);
-        advance();
-        if (!m_realTimer.isActive())
-            startRealTimer();
-    });
 }
 
 Run::~Run() = default;
@@ -113,10 +105,8 @@ void Run::setPace(int ms)
 {
     m_pace = ms;
     m_paceTimer.stop();
-    if (ms == Paused) {
-        m_realTimer.stop();
+    if (ms == Paused)
         m_isAtTarget = {};
-    }
     advance();
 }
 
@@ -155,6 +145,7 @@ void Run::keepDecisions(DecisionLog::Predicate stopAt)
 {
     m_decisions.enable(m_log.experiment().schedule.size(), std::move(stopAt));
     m_network.omitRedundantChoices();
+    m_scheduler.useScheduleNotation();
 }
 
 void Run::killWorkers()
@@ -284,14 +275,9 @@ void Run::resume()
 
 void Run::advance()
 {
+    m_log.clock().setCountsRealTime(false);
     runTransitions();
-    // Process start-up and simulation do not count towards timeouts.
-    if (m_workers.isAnyAlive(&WorkerState::isStarting) || m_isSimulating) {
-        m_log.clock().stop();
-        m_realTimer.stop();
-    } else if (!m_isSettled && !m_log.clock().isRunning() && isBusy()) {
-        runClock();
-    }
+    m_log.clock().setCountsRealTime(!m_isSettled && m_pace != Paused && m_workers.waitsForOtherProgram());
     m_watchdog.setEnabled(!m_isSettled && isBusy());
     offerChoices();
     if (m_pace == Paused && !isBusy())
@@ -302,8 +288,6 @@ void Run::advance()
 void Run::runTransitions()
 {
     while (!m_isSettled && !isBusy()) {
-        m_log.clock().stop(); // The pause between transitions is not lab time.
-        m_realTimer.stop();
         if (const auto there = m_watcher.isStillThere(); !there) {
             // The file was removed or replaced. A killed worker's journal would be applied to the new file, so end cleanly.
             m_workers.leaveFile();
@@ -325,12 +309,13 @@ void Run::runTransitions()
         if (!isForced)
             m_workers.wakeRelay();
         if (isBusy())
-            return runClock();
+            return;
         if (m_traffic.hasAction() && !isContinuation) {
             perform(m_traffic.takeAction());
             continue;
         }
         m_eventsBeforeTransition = -1;
+        assertInvariants({m_log, m_clients, m_network, m_workers, m_services, m_scheduler});
         const QList<Choice> among = choices();
         const bool byUser = m_scheduler.hasUserChoice();
         const bool hasWork = isForced || byUser || m_scheduler.hasWork(among);
@@ -364,7 +349,7 @@ void Run::runTransitions()
             if (!chosen)
                 continue;
             if (m_scheduler.mustWaitForPoll(*chosen))
-                return runClock();
+                return;
             if (chosen->whole() != m_scheduler.defaultChoice(among))
                 m_log.markDeviation(chosen->kind);
             if (m_decisions.isEnabled()) {
@@ -379,15 +364,13 @@ void Run::runTransitions()
             }
             if (chosen->isOfClient() || chosen->kind == Choice::Kind::Lock) {
                 m_decisions.setLastFootprint(m_workers.footprints().ofMessageOrTimer(*chosen));
-                m_log.clock().jumpTo(m_scheduler.deadlineOf(*chosen));
+                m_log.advanceTo(m_scheduler.deadlineOf(*chosen));
             }
             execute(*chosen, byUser);
         }
         m_eventsBeforeTransition = eventsBefore;
         if (m_pace > 0)
             m_paceTimer.start(m_pace / std::max(m_log.experiment().isTraffic() ? 2 : 1, m_clients.count() / kClientsPerPace));
-        if (isBusy())
-            return runClock();
     }
 }
 
@@ -400,15 +383,16 @@ std::optional<FollowUp> Run::nextFollowUp() const
 void Run::executeForced()
 {
     if (m_restart)
-        restart();
-    else if (const int worker = m_workers.atKillPoint(); worker >= 0)
-        kill(worker, false);
-    else if (const int client = m_clients.due(); client >= 0)
-        send(client);
-    else if (const qsizetype reply = m_scheduler.obsoleteReply(); reply >= 0)
-        deliver(m_network.takeAt(reply));
-    else
-        m_clients.timeOut(m_scheduler.abandonedClient());
+        return restart();
+    if (const int worker = m_workers.atKillPoint(); worker >= 0)
+        return kill(worker, false);
+    if (const int client = m_clients.due(); client >= 0)
+        return send(client);
+    if (const qsizetype reply = m_scheduler.implicitArrival(); reply >= 0)
+        return deliver(m_network.takeAt(reply));
+    const int client = m_scheduler.implicitTimeout();
+    m_log.advanceTo(m_scheduler.timeOfImplicitTimeout(client));
+    m_clients.timeOut(client);
 }
 
 void Run::execute(const Choice &choice, bool byUser)
@@ -434,7 +418,7 @@ Workers::Stride Run::stride() const
         return Workers::Stride::Step;
     if (m_pace != Unlimited)
         return m_stepsInto ? Workers::Stride::FileOperation : Workers::Stride::Step;
-    const bool isEachStepChosen = m_log.experiment().countedClock && (m_decisions.isEnabled() || m_scheduler.isDirected());
+    const bool isEachStepChosen = m_decisions.isEnabled() || m_scheduler.isDirected();
     return isEachStepChosen ? Workers::Stride::Step : Workers::Stride::UntilVisible;
 }
 
@@ -445,21 +429,6 @@ void Run::offerChoices()
     const QList<Choice> current = m_pace == Paused || m_isSettled ? choices() : QList<Choice>();
     if (std::exchange(m_offered, current) != current)
         Q_EMIT choicesChanged(current);
-}
-
-void Run::runClock()
-{
-    m_log.clock().run(m_scheduler.isPolling());
-    startRealTimer();
-}
-
-void Run::startRealTimer()
-{
-    if (m_pace == Paused || !m_log.clock().isRunning())
-        return;
-    // A blocked worker is not told to give up while another transition is executing.
-    if (const auto timer = m_scheduler.earliestTimer(!isBusy()))
-        m_realTimer.start(int(std::clamp<qint64>(m_scheduler.deadlineOf(*timer) - m_log.clock().now(), 0, 3'600'000)));
 }
 
 void Run::send(int client)
@@ -527,7 +496,7 @@ void Run::onPowerLost()
 {
     m_isSimulating = true;
     m_clients.stopTraffic();
-    advance(); // Stops the clock.
+    advance();
     raiseQuestion();
     m_simulator = std::make_unique<PowerCutSimulator>(*this, m_watcher.cutFolder(), m_pool,
                                                       [this](const Result<Restart> &restart) {
@@ -585,7 +554,6 @@ void Run::fail(const Error &error)
     m_log.recordError(error);
     m_isSettled = true;
     m_paceTimer.stop();
-    m_realTimer.stop();
     m_watcher.stopWatching();
     dismissProcesses();
     Q_EMIT settled();

@@ -71,7 +71,7 @@ public:
     /// The enabled transitions. Empty while one is executing, and when the next one is forced.
     QList<Choice> choices() const;
 
-    /// Records each decision; needs a counted clock. Past its schedule, the run ends at the first one that matches stopAt.
+    /// Records each decision. Past its schedule, the run ends at the first one that matches stopAt.
     void keepDecisions(DecisionLog::Predicate stopAt = {});
     const QList<Decision> &decisions() const { return m_decisions.decisions(); }
     bool isCutShort() const { return m_decisions.isCutShort(); }
@@ -91,8 +91,12 @@ public:
     void moveClock(qint64 seconds);
     /// Corrects each difference between charges and records; see reconciliationOf(). Only while the run is settled.
     void reconcile();
-    /// Transitions take no time on the lab clock, so the same choices give the same run however busy the machine is.
-    void holdClock() { m_log.clock().hold(); }
+    /// See EventLog::replay().
+    void replay(QList<Event> events) { m_log.replay(std::move(events)); }
+    /// See Scheduler::silentChoice().
+    std::optional<Choice> silentChoice(qint64 untilMs) const { return m_scheduler.silentChoice(choices(), untilMs); }
+    /// For a caller that stores its choices as a schedule; see Scheduler::useScheduleNotation().
+    void useScheduleNotation() { m_scheduler.useScheduleNotation(); }
     /// See Observer::hold().
     void hold(const QList<qint64> &jobs, const QList<qint64> &records);
     /// Delays a message until its arrival is chosen, which is possible even after the run has settled.
@@ -129,8 +133,6 @@ private:
     void execute(const Choice &choice, bool byUser);
     Workers::Stride stride() const;
     void offerChoices();
-    void runClock();
-    void startRealTimer();
 
     void send(int client);
     void deliver(const NetworkMessage &message);
@@ -160,7 +162,6 @@ private:
     TrafficControl m_traffic;
     Watchdog m_watchdog;
     QTimer m_paceTimer;
-    QTimer m_realTimer; ///< Fires the earliest lab timer if it expires while a transition is executing.
     int m_pace = Unlimited;
     bool m_isStepRequested = false;
     bool m_stepsInto = false;

@@ -3,6 +3,7 @@
 #include <QDataStream>
 
 #include <algorithm>
+#include <limits>
 #include <numeric>
 
 namespace retrylab {
@@ -41,12 +42,51 @@ bool millisecondsMatter(const RunState &run)
     qint64 remaining = 0;
     for (int i = 0; i < run.clients.count(); ++i) {
         const ClientState &client = run.clients[i];
-        if (client.phase == ClientState::Phase::BackingOff)
+        if (client.hasTimer())
             latest = std::max(latest, client.deadline % 1000);
         for (int left = client.attemptsLeft; left > 0; --left)
-            remaining += experiment.policy.pauseMs(i, client.requestIndex, experiment.policy.tries - left) % 1000;
+            remaining += experiment.policy.pauseMs(i, client.requestIndex, experiment.policy.tries - left) % 1000 +
+                         (left > 1 ? experiment.policy.timeoutMs % 1000 : 0);
     }
     return latest + remaining >= 1000;
+}
+
+/// Whether the run can last long enough for a record to expire, or for a request to be rejected as too old.
+bool agesMatter(const RunState &run)
+{
+    const Experiment &experiment = run.log.experiment();
+    qint64 limit = experiment.keepSeconds.value_or(std::numeric_limits<qint64>::max());
+    qint64 attemptMs = experiment.policy.timeoutMs + (qint64(experiment.policy.backoffMs) << experiment.policy.tries);
+    for (const int attempt : {1, 2}) {
+        const Design &design = experiment.designOfTry(attempt);
+        if (design.steps.contains(Step::CheckAge))
+            limit = std::min(limit, design.maxAgeSeconds);
+        attemptMs += qint64(design.leaseSeconds) * 1000 + design.steps.size() * experiment.file.lockWaitMs;
+    }
+    const qint64 requestSeconds = (attemptMs * experiment.policy.tries + experiment.firstTryDelayMs) / 1000 + 1 +
+                                  experiment.retryAfterSeconds.value_or(0);
+    return run.log.clock().seconds() - experiment.labSeconds + requestSeconds * experiment.plannedRequests() >= limit;
+}
+
+/// Every time that can decide an expiry, and the earlier expiries on which the verdict depends.
+QByteArray agesOf(const RunState &run, const SymmetryPermutation &permutation)
+{
+    QByteArray key;
+    QDataStream out(&key, QIODevice::WriteOnly);
+    out << run.log.clock().now() << run.log.clock().seconds();
+    for (const Moment::Record &record : run.log.latest().records())
+        out << record.row.storedAt;
+    for (const int index : permutation.workers) {
+        if (const WorkerState &worker = run.workers[index]; worker.attempt)
+            out << worker.startSeconds << worker.attempt->firstSentSeconds << worker.lockDeadline;
+    }
+    for (const int index : permutation.clients) {
+        const ClientState &client = run.clients[index];
+        const Evidence evidence = run.log.latest().assessment().of(client.lastSent).evidence;
+        out << (client.hasTimer() ? client.deadline : -1) << client.firstSent.value_or(ClientState::FirstSent()).ms
+            << evidence.expired << evidence.expectsRecord << evidence.acknowledged;
+    }
+    return key;
 }
 
 /// Encodes workers, clients and messages for the given order of clients, and fills in the order of the workers.
@@ -104,7 +144,7 @@ QByteArray volatileState(const RunState &run, SymmetryPermutation &permutation, 
             out << client.attemptNumber << client.attemptsLeft;
         if (experiment.messages) // A reply can be lost, and the verdict depends on whether one arrived.
             out << run.log.latest().assessment().of(client.lastSent).evidence.acknowledged;
-        if (lease > 0 && client.phase == ClientState::Phase::BackingOff)
+        if (lease > 0 && client.hasTimer() && (client.attemptsLeft > 0 || experiment.requestsEach > 1 || experiment.messages))
             out << std::max<qint64>(countsMs ? client.deadline - clock.now() : client.deadline / 1000 - clock.now() / 1000, 0);
     }
     out << run.workers.queue().size();
@@ -134,7 +174,7 @@ QByteArray volatileState(const RunState &run, SymmetryPermutation &permutation, 
             timer = permutation.toCanonical(timer);
         out << scheduleText(timers);
     }
-    return key;
+    return agesMatter(run) ? QByteArray(key + agesOf(run, permutation)) : key;
 }
 
 } // namespace

@@ -95,6 +95,17 @@ bool Workers::isOtherInTransaction(int index) const
         [self = &(*this)[index]](const WorkerState &worker) { return &worker != self && worker.txn != TxnState::None; });
 }
 
+bool Workers::waitsForOtherProgram() const
+{
+    // An autocommit statement holds its lock without a transaction, while it is paused or is about to try again.
+    const auto mayHoldLock = [](const WorkerState &worker) {
+        return worker.phase == WorkerPhase::Blocked ? worker.isLockReleased : worker.op >= 0 || worker.isBusy();
+    };
+    return !isAnyAlive(mayHoldLock) && std::ranges::any_of(m_alive, [this](int index) {
+        return (*this)[index].phase == WorkerPhase::Blocked && !isOtherInTransaction(index);
+    });
+}
+
 void Workers::enqueue(const Attempt &attempt)
 {
     m_queue.append(attempt);
@@ -219,6 +230,7 @@ void Workers::step(const Choice &choice, Stride stride)
         if (const auto moved = secondsMovedDuringRequest(m_log.timeline().events(), choice.index))
             process(choice.index).send(handleCommandOf(worker, experiment, worker.startSeconds + *moved, *m_skipsPromisedIds));
     }
+    worker.isSteppedInto = stride == Stride::FileOperation && choice.untilOp < 0;
     Go go{worker.step + 1, {}};
     if (choice.untilOp >= 0)
         go.untilOp = choice.untilOp;
@@ -428,7 +440,7 @@ void Workers::onBlocked(int index)
     }
     if (lockWaitMs == 0)
         stopWaitingForLock(index);
-    else if (!isOtherInTransaction(index))
+    else if (!isOtherInTransaction(index) && waitsForOtherProgram())
         Q_EMIT blockedByOtherProgram();
 }
 

@@ -50,8 +50,10 @@ public:
     bool involves(int client) const;
     /// The first worker that has reached its kill point, or -1.
     int atKillPoint() const;
-    /// Whether another of our workers has a transaction. If not, any lock in this worker's way is another program's.
+    /// Whether another of our workers has a transaction.
     bool isOtherInTransaction(int index) const;
+    /// A worker is blocked by a lock that none of ours can hold.
+    bool waitsForOtherProgram() const;
     FootprintContext footprints() const { return {m_log.experiment(), !m_queue.isEmpty(), isAnyBlocked()}; }
 
     void enqueue(const Attempt &attempt);

@@ -25,6 +25,7 @@ struct WorkerState
     qint64 seenStoredAt = -1; ///< Of the reserved record that it found or inserted; it can only update that one.
     bool dies = false;        ///< It is killed when it reaches the experiment's kill point.
     bool isKilledByUser = false;
+    bool isSteppedInto = false; ///< It stops before each file operation only so that the user can watch.
     protocol::TxnState txn = protocol::TxnState::None;
     bool isStale = false;        ///< Another worker has committed since txn began.
     bool isLockReleased = false; ///< While Blocked: another worker has released a lock since the last try.

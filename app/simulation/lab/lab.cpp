@@ -175,7 +175,6 @@ void Lab::begin(const Experiment &wanted, int pace)
         flush();
         Q_EMIT paused();
     });
-    m_run->holdClock();
     m_run->keepSavable();
     if (m_cutFolder)
         m_run->setCutFolder(m_cutFolder->path());

@@ -50,8 +50,6 @@ Experiment Weakness::experiment() const
 {
     Experiment again = shortest.recording.experiment;
     again.emptyFirst = true;
-    if (kind == AttackKind::Kill || kind == AttackKind::PowerCut)
-        again.countedClock = false; // There is no schedule to follow.
     return again;
 }
 
@@ -200,7 +198,6 @@ Attack::Attack(const Experiment &base, const AttackOptions &options, QString fol
     m_report.journal = base.file.journal;
     m_report.goesOutside = base.design.goesOutside() && (base.service == ServiceFate::Up || base.service == ServiceFate::Down);
     m_report.isServiceDown = base.design.goesOutside() && base.service == ServiceFate::Down;
-    m_base.countedClock = true; // So that it comes out the same on every machine.
 }
 
 Attack::~Attack() = default;

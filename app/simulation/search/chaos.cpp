@@ -132,7 +132,6 @@ Chaos::Chaos(const Experiment &base, int kills, QString folder, WorkerPool &pool
 {
     m_base.requestsEach = 1;
     m_base.workers = std::max(2, m_base.clients);
-    m_base.countedClock = true;
     m_base.policy.tries = kStormTries + kCalmTries;
     m_base.askAgain = false;
     m_base.fault.place = {};

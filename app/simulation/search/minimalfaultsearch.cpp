@@ -29,7 +29,6 @@ MinimalFaultSearch::MinimalFaultSearch(const Experiment &given, const QList<Faul
                                        WorkerPool &pool, QObject *parent)
     : QObject(parent), m_given(given), m_faultKinds(faultKinds), m_goal(std::move(goal)), m_executor(std::move(folder), pool)
 {
-    m_given.countedClock = true;
     m_given.emptyFirst = false;
     m_given.askAgain = false;
     m_level.append({m_given, 0, 0});

@@ -43,9 +43,9 @@ Experiment raceOf(const Experiment &base, int workers)
     race.clients = race.workers = workers;
     race.sharedRequest = true;
     race.requestsEach = 1;
-    race.countedClock = true;
     race.askAgain = false;
     race.script = {};
+    race.fault.target = {};
     race.fault.place = FaultPlace::beforeRelayStep(base.fault.place.relayStep());
     return race;
 }
@@ -84,7 +84,6 @@ ScheduleSearch::ScheduleSearch(const Experiment &experiment, const ScheduleOptio
     : QObject(parent), m_experiment(experiment), m_options(options), m_executor(std::move(folder), pool, atATime),
       m_open{experiment.schedule}
 {
-    m_experiment.countedClock = true;
 }
 
 void ScheduleSearch::start()

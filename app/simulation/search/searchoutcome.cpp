@@ -21,8 +21,6 @@ Experiment SearchOutcome::experiment() const
 {
     Experiment again = story.recording.experiment;
     again.emptyFirst = true;
-    if (isAtKillPoint())
-        again.countedClock = false; // There is no schedule to follow.
     return again;
 }
 

@@ -65,7 +65,7 @@ class TestFileRoundTrip : public QObject
         }
         if (any.flag()) {
             e.schedule = {{Choice::Kind::Loss, any.count()}};
-            e.messages = e.countedClock = true;
+            e.messages = true;
             e.askAgain = false;
             json["schedule"] = scheduleText(e.schedule);
         }

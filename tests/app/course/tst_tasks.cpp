@@ -118,7 +118,6 @@ private Q_SLOTS:
         QFETCH(QString, acts);
         QFETCH(std::function<void(Experiment &)>, change);
         Experiment given = LabTest::experiment(u"one-commit");
-        given.countedClock = true;
         given.sharedRequest = true;
         Experiment done = given;
         change(done);
@@ -330,7 +329,6 @@ private Q_SLOTS:
         QVERIFY(lesson);
         Experiment killed = givenFor(*lesson, *lesson->task());
         killed.fault.place = FaultPlace::beforeStep(killed.design.killPointCount() - 1);
-        killed.countedClock = true;
         LabTest lab;
         const Timeline timeline = lab.run(killed);
         QCOMPARE(timeline.latest().counts().jobs, 2);

@@ -74,7 +74,6 @@ private Q_SLOTS:
         LabTest lab;
         Experiment experiment = LabTest::experiment(design);
         experiment.fault.place = FaultPlace::beforeStep(int(experiment.design.steps.size()) / 2);
-        experiment.countedClock = true;
         const Timeline ran = lab.run(experiment);
         const Recording recording{ran.experiment(), lab.file(), ran.events()};
         const QByteArray bytes = writeRuns({{recording, QStringLiteral("Look at \"jobs\" <b>한글</b> 🙂")}});
@@ -142,7 +141,6 @@ private Q_SLOTS:
         Experiment experiment = LabTest::experiment();
         experiment.clients = 40;
         experiment.requestsEach = 16;
-        experiment.countedClock = true;
         const Timeline ran = lab.run(experiment);
         QVERIFY2(ran.events().size() >= 10'000, qPrintable(QString::number(ran.events().size())));
         const QByteArray bytes = writeRuns({{{experiment, lab.file(), ran.events()}}});

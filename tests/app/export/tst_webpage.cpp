@@ -140,11 +140,11 @@ private Q_SLOTS:
         for (const Case &one : killPointCases(LabTest::experiment(design)))
             run(one.experiment);
         Experiment lossy = LabTest::experiment(design);
-        lossy.countedClock = lossy.messages = true;
+        lossy.messages = true;
         lossy.schedule = *scheduleFromText(u"d1 x1");
         run(lossy);
         Experiment race = LabTest::experiment(design, QStringLiteral("after-reply"));
-        race.countedClock = race.sharedRequest = true;
+        race.sharedRequest = true;
         race.clients = 2;
         run(race);
         race.policy.retryAs = RetryAs::NewNumber;
@@ -235,7 +235,6 @@ private Q_SLOTS:
         Experiment experiment = LabTest::experiment();
         experiment.clients = 40;
         experiment.requestsEach = 16;
-        experiment.countedClock = true;
         const Timeline ran = lab.run(experiment);
         const auto page = webPage({SavedRun{{experiment, lab.file(), ran.events()}}});
         QVERIFY(!page);

@@ -18,7 +18,6 @@ class TestAssessment : public QObject
     static Experiment setUp(const QString &design, const QString &killPoint = {})
     {
         Experiment experiment = LabTest::experiment(design, killPoint.isEmpty() ? std::nullopt : std::optional(killPoint));
-        experiment.countedClock = true;
         experiment.file.synchronous = Synchronous::Off;
         return experiment;
     }

@@ -1,9 +1,10 @@
 // Property test: generated designs and random user actions, checked against the SQLite files and the replies.
-// The lab clock is counted and every choice comes from the seed, so machine load cannot change a run.
+// Every choice comes from the seed, so machine load cannot change a run.
 // RETRYLAB_SEEDS=5000 runs more seeds.
 #include "narration/headline.h"
 #include "narration/why.h"
 #include "support/labtest.h"
+#include "support/randomruns.h"
 #include "support/verdictoracle.h"
 
 #include <QJsonDocument>
@@ -16,42 +17,10 @@ using namespace retrylab;
 
 namespace {
 
-template<typename T>
-T pickOne(QRandomGenerator &random, const QList<T> &from)
-{
-    return from[random.bounded(int(from.size()))];
-}
-
-/// Up to eight edits of a built-in design: few edits give nearly correct designs, many give arbitrary ones.
-Design generateDesign(QRandomGenerator &random)
-{
-    Design design = pickOne(random, builtInDesigns());
-    design.id = QStringLiteral("generated");
-    for (int edits = 1 << random.bounded(4); edits > 0;) {
-        QList<Step> steps = design.steps;
-        const int at = random.bounded(int(steps.size()));
-        Design edited = design;
-        switch (random.bounded(8)) {
-        case 0: edited.recordKey = !edited.recordKey; break;
-        case 1: steps.removeAt(at); break;
-        case 2:
-        case 3: steps.move(at, random.bounded(int(steps.size()))); break;
-        default: steps.insert(at, pickOne(random, stepsToBuildFrom()));
-        }
-        edited.setSteps(steps);
-        if (!problemOf(edited)) {
-            design = edited;
-            --edits;
-        }
-    }
-    return design;
-}
-
 Experiment generateExperiment(QRandomGenerator &random)
 {
     Experiment experiment;
     experiment.design = generateDesign(random);
-    experiment.countedClock = true;
     experiment.file.synchronous = Synchronous::Off;
     experiment.file.journal = pickOne<Journal>(random, {Journal::Delete, Journal::Wal});
     experiment.clients = pickOne<int>(random, {1, 1, 2, 3});
@@ -64,32 +33,6 @@ Experiment generateExperiment(QRandomGenerator &random)
     if (random.bounded(2) == 0)
         experiment.fault.place = FaultPlace::beforeStep(random.bounded(experiment.design.killPointCount()));
     return experiment;
-}
-
-/// Interleaves the workers at random, and injects up to three kills, timeouts or message faults.
-Scheduler::Director randomFaults(QRandomGenerator &random)
-{
-    return [&random, faults = random.bounded(4)](const QList<Choice> &among) mutable -> std::optional<Choice> {
-        const Choice choice = pickOne(random, among);
-        if (choice.kind == Choice::Kind::Step || choice.kind == Choice::Kind::Arrival)
-            return choice;
-        if (faults == 0 || random.bounded(4) != 0)
-            return std::nullopt;
-        --faults;
-        return choice;
-    };
-}
-
-void doRandomAction(Run &run, QRandomGenerator &random)
-{
-    switch (random.bounded(6)) {
-    case 0: run.deleteRecords(); break;
-    case 1: run.moveClock(pickOne<int>(random, {-60, 20, 3600, 100'000})); break;
-    case 2:
-    case 3: run.reconcile(); break;
-    default: run.askAgain(run.timeline().experiment().request);
-    }
-    LabTest::settle(run);
 }
 
 } // namespace

@@ -16,7 +16,6 @@ class TestVerdicts : public QObject
     static Experiment setUp(QStringView design, const std::optional<QString> &killPoint = {})
     {
         Experiment experiment = LabTest::experiment(design, killPoint);
-        experiment.countedClock = true;
         experiment.file.synchronous = Synchronous::Off;
         return experiment;
     }

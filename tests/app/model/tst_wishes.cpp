@@ -112,7 +112,6 @@ private Q_SLOTS:
         Experiment experiment = LabTest::experiment(u"one-commit", "after-reply");
         experiment.policy.tries = tries;
         experiment.askAgain = askAgain;
-        experiment.countedClock = true;
         const Timeline timeline = lab.run(experiment);
         const Event &replied = timeline.events()[indexOfFirst(timeline, EventKind::Replied)];
         QCOMPARE(replied.lost, isLost);
@@ -276,7 +275,6 @@ private Q_SLOTS:
             experiment.sharedRequest = anyOf(1) == 1;
             experiment.requestsEach = 1 + anyOf(1);
             experiment.policy.tries = 1 + anyOf(2);
-            experiment.countedClock = true;
             Run run(experiment, lab.file(), lab.pool());
             run.start();
             LabTest::settle(run);

@@ -211,12 +211,11 @@ private Q_SLOTS:
     {
         Experiment experiment = LabTest::experiment(u"queue-inbox", QStringLiteral("before-reply"));
         experiment.fault.kind = Fault::Kind::PowerCut;
-        experiment.countedClock = true;
         experiment.file.synchronous = Synchronous::Extra;
         walk(LabTest().run(experiment));
 
         experiment = LabTest::experiment(u"queue-done-last");
-        experiment.script.dropsFirstReply = experiment.countedClock = true;
+        experiment.script.dropsFirstReply = true;
         experiment.clients = 2;
         const Timeline run = LabTest().run(experiment);
         QStringList said;
@@ -291,8 +290,6 @@ private Q_SLOTS:
         QFETCH(int, answer);
         LabTest lab;
         Experiment experiment = *killedAt(LabTest::experiment(design), killPoint);
-        experiment
-            .countedClock = true; // On a busy machine a client may ask again before the relay dies, and then nobody is asked.
         Run run(experiment, lab.file(), lab.pool());
         run.pauseAfterCrash(raisesQuestion);
         run.setPace(1);

@@ -24,7 +24,6 @@ class TestTraceAlignment : public QObject
     static Experiment killed(QStringView design, const char *point)
     {
         Experiment experiment = LabTest::experiment(design, QString::fromLatin1(point));
-        experiment.countedClock = true;
         return experiment;
     }
     static int columnOf(const TraceAlignment &clock, int side, EventKind kind, int tryNo)
@@ -89,7 +88,6 @@ private Q_SLOTS:
         QFETCH(QString, design);
         Experiment experiment = LabTest::experiment(design);
         experiment.fault.place = FaultPlace::beforeStep(int(experiment.design.steps.size()) / 2);
-        experiment.countedClock = true; // On a busy machine a client would ask again in one of them.
         const Recording quick = recordingOf(experiment), slow = recordingOf(experiment, 1);
         QVERIFY(quick.events.size() <= slow.events.size());
         const TraceAlignment clock(quick, slow);
@@ -121,7 +119,6 @@ private Q_SLOTS:
         QTest::newRow("nobody asks again") << early << patient
                                            << "Client 1 sends request-7 “report”, attempt 2 / Client 1 gives up";
         Experiment relay = LabTest::experiment(u"outbox");
-        relay.countedClock = true;
         Experiment relayKilled = relay;
         relayKilled.fault.place = FaultPlace::beforeRelayStep(int(relay.design.relay.indexOf(Step::MarkSent)));
         QTest::newRow("the relay") << relay << relayKilled << "UPDATE outbox / killed before UPDATE outbox (relay)";

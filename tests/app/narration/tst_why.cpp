@@ -203,7 +203,6 @@ class TestWhy : public QObject
                 race.design = design;
                 race.clients = 2;
                 race.sharedRequest = true;
-                race.countedClock = true;
                 race.policy.tries = seed % 2 == 0 ? 3 : 1;
                 QRandomGenerator chance(seed);
                 follow(lab, race, {}, [&chance](Run &run) {
@@ -254,7 +253,6 @@ class TestWhy : public QObject
         follow(lab, quick(LabTest::experiment(u"payment-no-key", QStringLiteral("before-commit"))), reconcile);
         follow(lab, quick(LabTest::experiment(u"payment-after-commit", QStringLiteral("after-commit"))), reconcile);
         Experiment unkeyed = plain;
-        unkeyed.countedClock = true;
         unkeyed.design = made("record-without-key", {Step::InsertRecord, Step::Reply, Step::InsertJob}, false);
         for (const int gap : {1, 2}) {
             unkeyed.fault.place = FaultPlace::beforeStep(gap);
@@ -274,7 +272,7 @@ class TestWhy : public QObject
         Experiment unrecorded = quick(LabTest::experiment(u"effect-only"));
         unrecorded.clients = 2;
         follow(lab, unrecorded);
-        unrecorded.sharedRequest = unrecorded.countedClock = true;
+        unrecorded.sharedRequest = true;
         follow(lab, unrecorded);
         follow(lab, quick(LabTest::experiment(u"effect-first", QStringLiteral("before-insert-record"))),
                ask(QStringLiteral("request-7"), QStringLiteral("report")));
@@ -283,7 +281,7 @@ class TestWhy : public QObject
         follow(lab, downgraded);
         Experiment crowd = quick(LabTest::experiment(u"effect-first", QStringLiteral("before-insert-record")));
         crowd.clients = 3;
-        crowd.sharedRequest = crowd.countedClock = true;
+        crowd.sharedRequest = true;
         follow(lab, crowd);
         Experiment changed = quick(LabTest::experiment(u"one-commit", QStringLiteral("before-commit")));
         changed.policy.tries = 1;
@@ -315,14 +313,12 @@ class TestWhy : public QObject
             follow(lab, careless);
         }
         Experiment lossy = quick(LabTest::experiment());
-        lossy.countedClock = lossy.messages = true;
+        lossy.messages = true;
         lossy.schedule = *scheduleFromText(u"d1 x1 a1 1 1 1 1 1 1 1 xr1");
         follow(lab, lossy);
         Experiment held = lossy;
-        held.countedClock = false;
         held.schedule.clear();
         follow(lab, held, {}, [](Run &run) {
-            run.holdClock();
             run.setPace(Run::Paused);
             const auto next = [&run] {
                 const Choice arrival{Choice::Kind::Arrival, 0};
@@ -338,7 +334,6 @@ class TestWhy : public QObject
         follow(lab, lossy);
         Experiment twoRelays = quick(LabTest::experiment(u"outbox"));
         twoRelays.relays = 2;
-        twoRelays.countedClock = true;
         follow(lab, twoRelays);
         for (const char *design : {"payment-with-key", "payment-no-key", "payment-after-commit", "outbox", "outbox-mark-first"}) {
             for (const ServiceFate fate : {ServiceFate::Down, ServiceFate::DiesBeforeStoring, ServiceFate::DiesBeforeAnswering}) {
@@ -384,7 +379,6 @@ class TestWhy : public QObject
     {
         LabTest lab;
         Experiment late = quick(LabTest::experiment(u"set-value"));
-        late.countedClock = true;
         late.requestsEach = 2;
         late.firstTryDelayMs = 5000;
         follow(lab, late);
@@ -457,7 +451,6 @@ private Q_SLOTS:
         QFETCH(int, attempts);
         Experiment experiment = quick(LabTest::experiment(design, QStringLiteral("before-insert-record")));
         experiment.clients = 3;
-        experiment.countedClock = true;
         experiment.policy.tries = attempts;
         const Moment end = LabTest().run(experiment).latest();
         const QRegularExpression naming(R"(^(For client|The last crash hit client|Client) \d's|^Each request)");

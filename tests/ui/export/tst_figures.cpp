@@ -83,7 +83,6 @@ class TestFigures : public QObject
     {
         const Retention periods;
         Experiment experiment = retentionExperiment({}, periods, periods.keepSeconds);
-        experiment.countedClock = true;
         FigureContent content = contentOf(experiment);
         content.retention = periods;
         content.cases = {{"just before", retentionExperiment({}, periods, periods.keepSeconds - 1)}, {"then", experiment}};
@@ -104,7 +103,6 @@ class TestFigures : public QObject
     static Experiment killed(QStringView design, const char *point)
     {
         Experiment experiment = LabTest::experiment(design, QString::fromLatin1(point));
-        experiment.countedClock = true;
         return experiment;
     }
     static FigureContent comparison()
@@ -155,7 +153,6 @@ class TestFigures : public QObject
     {
         Experiment experiment = LabTest::experiment(u"one-commit", QStringLiteral("after-reply"));
         experiment.fault.kind = Fault::Kind::PowerCut;
-        experiment.countedClock = true;
         LabTest lab;
         FigureContent content;
         content.run = Recording{experiment, lab.file(), lab.run(experiment).events()};

@@ -86,7 +86,6 @@ class TestPageLayout : public QObject, PagesTest
     {
         Experiment experiment = LabTest::experiment(u"effect-first", QStringLiteral("before-insert-record"));
         experiment.clients = clients;
-        experiment.countedClock = true;
         m_window->view().setExperiment(experiment);
         run();
         savePicture(QStringLiteral("clients-%1").arg(clients));

@@ -24,9 +24,7 @@ void CommitModel::runAll(const QList<Experiment> &experiments,
     m_runner.start([experiments, deliver](const QString &folder, WorkerPool &pool, const BackgroundTask::Context &context) {
         auto executor = std::make_shared<RunExecutor>(folder, pool, 1); // The first result matters most.
         for (qsizetype index = 0; index < experiments.size(); ++index) {
-            Experiment experiment = experiments[index];
-            experiment.countedClock = true;
-            executor->submit({experiment, [=](const RunResult &result) {
+            executor->submit({experiments[index], [=](const RunResult &result) {
                                   context.post([=, run = result.recording, error = result.error] { deliver(index, run, error); });
                               }});
         }

@@ -32,7 +32,6 @@ DurabilityController::DurabilityController(LabSession &session, ExperimentModel 
     connect(&m_levels, &LevelController::gridChanged, panels.grid, &LevelGridView::setGrid);
     connect(&m_levels, &LevelController::gridChanged, this, &DurabilityController::gridChanged);
     connect(panels.grid, &LevelGridView::picked, this, [this](Experiment experiment) {
-        experiment.countedClock = experiment.clients > 1; // In real time, they could interleave differently from the cell's run.
         if (!experiment.fault.cutsPower())
             experiment.file.synchronous = m_settings.current().file.synchronous;
         Q_EMIT gridCaseWanted(experiment);
@@ -96,7 +95,6 @@ void DurabilityController::runFix()
         const bool emptiesFirst = experiment.emptyFirst;
         experiment = *fix;
         experiment.emptyFirst = emptiesFirst;
-        experiment.countedClock = !experiment.schedule.isEmpty();
     });
     Q_EMIT runWanted();
 }

@@ -434,16 +434,6 @@ void LabView::updateHeading()
     m_panels.timeline->setLeftLecture(isLive && isPresenting && m_lecture.canReturn());
 }
 
-/// In real time, the retries of several clients after a power cut interleave by chance. The list of outcomes would then disagree
-/// with the marks, with the grid and with a repeat of the run.
-Experiment LabView::experimentToRun() const
-{
-    Experiment toRun = experiment();
-    if (toRun.fault.cutsPower() && toRun.clients > 1 && !toRun.isTraffic())
-        toRun.countedClock = true;
-    return toRun;
-}
-
 void LabView::updateRaceBar()
 {
     const bool isLecture = m_playback.isPresenting() && (m_lecture.isInLecture() || m_lecture.canReturn());

@@ -47,8 +47,6 @@ public:
 
     ExperimentModel &settings() { return m_settings; }
     const Experiment &experiment() const { return m_settings.current(); }
-    /// The settings, as a run starts with them.
-    Experiment experimentToRun() const;
     void setExperiment(const Experiment &experiment) { m_settings.set(experiment); }
     /// Shows the live run, then calls ExperimentModel::borrow().
     void borrow(const Experiment &experiment, const ExperimentModel::Origin &origin);

@@ -83,9 +83,7 @@ void LevelController::setMoment(const Moment &moment)
     Q_EMIT fixChanged();
     if (!harmed || !m_isLookingForFix)
         return;
-    Experiment trial = *harmed;
-    trial.countedClock = true;
-    search(m_fixRunner, {{QStringLiteral("fix"), trial}}, [this, fixed = *harmed](const LevelGrid &grid) {
+    search(m_fixRunner, {{QStringLiteral("fix"), *harmed}}, [this, fixed = *harmed](const LevelGrid &grid) {
         if (const auto level = grid.cheapestFix(0, fixed.file.synchronous))
             m_fix.emplace(fixed).file.synchronous = *level;
         m_isLookingForFix = !m_fix && !grid.isComplete();

@@ -113,8 +113,7 @@ void RailDeck::setMoment(const Moment &moment, int activeWorker, Relation relati
     const bool isOthers = hasRun && m_hasOther && !isPresentDesign && ran.design == m_second->design();
     // After the user has picked another design, the diagram is the place to prepare the next run.
     const bool isNextRun = hasRun && relation.isOutdated && !isPresentDesign && !isOthers;
-    const bool hasOtherFault = ran.messages || !ran.schedule.isEmpty() || ran.script != Script() || ran.isTraffic() ||
-                               ran.target() != FaultTarget();
+    const bool hasOtherFault = ran.messages || !ran.schedule.isEmpty() || ran.script != Script() || ran.isTraffic();
     const bool hides = hasRun && (isPresentDesign || isOthers) && (hasOtherFault || !relation.hasResults);
     if (std::exchange(m_hidesResults, hides) != hides)
         showKillPointResults();

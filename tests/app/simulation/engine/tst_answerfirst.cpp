@@ -62,7 +62,6 @@ private Q_SLOTS:
             Experiment experiment = LabTest::experiment(design.id);
             experiment.workers = workers;
             experiment.requestsEach = 3;
-            experiment.countedClock = true;
             const Timeline run = lab.run(experiment);
             QCOMPARE(run.latest().verdict(), Verdict::Once);
             QCOMPARE(countsByShell(lab.file()), QStringLiteral("3,3"));

@@ -21,7 +21,6 @@ Experiment threeClients(Fault::Kind kind, std::optional<int> onlyClient)
 {
     Experiment experiment = LabTest::experiment(u"effect-first", QStringLiteral("before-insert-record"));
     experiment.clients = experiment.workers = 3;
-    experiment.countedClock = true;
     experiment.fault.kind = kind;
     experiment.fault.target = onlyClient ? FaultTarget::onlyRequest(*onlyClient + 1) : FaultTarget();
     return experiment;

@@ -105,7 +105,6 @@ private Q_SLOTS:
     {
         QFETCH(QString, left);
         Experiment experiment = LabTest::experiment(QString::fromLatin1(QTest::currentDataTag()));
-        experiment.countedClock = true;
         experiment.requestsEach = 2;
         experiment.firstTryDelayMs = 5000;
         LabTest lab;
@@ -219,7 +218,6 @@ private Q_SLOTS:
             for (const RequirementQuestion::Answer &answer : question.answers) {
                 LabTest lab;
                 Experiment against = answer.against;
-                against.countedClock = true;
                 QVERIFY(!answer.text.isEmpty() && !answer.doubt.isEmpty());
                 QVERIFY2(lab.run(against).latest().verdict() == answer.end, qPrintable(answer.doubt));
             }

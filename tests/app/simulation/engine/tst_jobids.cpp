@@ -15,7 +15,6 @@ Experiment withOwnScopes(const Design &design, int clients)
     experiment.design = design;
     experiment.clients = clients;
     experiment.workers = std::min(clients, 4);
-    experiment.countedClock = true;
     return experiment;
 }
 

@@ -68,7 +68,6 @@ class TestMessages : public QObject
     }
     static void begin(Run &run)
     {
-        run.holdClock();
         run.setPace(Run::Paused);
         run.start();
     }
@@ -251,7 +250,6 @@ private Q_SLOTS:
         for (quint32 seed = 0; seed < 12; ++seed) {
             LabTest lab;
             Experiment experiment = byHand(seed % 2 == 0 ? u"one-commit" : u"effect-first");
-            experiment.countedClock = true;
             experiment.clients = 1 + int(seed % 3);
             experiment.sharedRequest = true;
             QRandomGenerator chance(seed);
@@ -351,7 +349,6 @@ private Q_SLOTS:
             Experiment experiment = byHand(builtInDesigns()[seed % builtInDesigns().size()].id);
             experiment.clients = 1 + int(seed % 3);
             experiment.sharedRequest = seed % 2 == 1;
-            experiment.countedClock = true;
             LabTest lab(experiment.design.recordKey);
             Run run(experiment, lab.file(), lab.pool());
             run.setDirector(

@@ -23,7 +23,6 @@ class TestPowerCut : public QObject
     {
         Experiment experiment = LabTest::experiment(design, QString::fromLatin1(killPoint));
         experiment.fault.kind = Fault::Kind::PowerCut;
-        experiment.countedClock = true;
         experiment.file = file;
         return experiment;
     }
@@ -178,7 +177,6 @@ private Q_SLOTS:
         experiment.fault.kind = Fault::Kind::PowerCut;
         LabTest lab;
         Run run(experiment, lab.file(), lab.pool());
-        run.holdClock();
         run.setPace(Run::Paused);
         run.start();
         while (run.timeline().latest().counts().jobs == 0) {
@@ -303,7 +301,6 @@ private Q_SLOTS:
         experiment.file.synchronous = Synchronous::Extra;
         LabTest lab;
         Run run(experiment, lab.file(), lab.pool());
-        run.holdClock();
         run.setStepsInto(true);
         run.setPace(1);
         run.start();
@@ -328,7 +325,6 @@ private Q_SLOTS:
     void goneRowsAreKeptUntilTheRetry()
     {
         Experiment killed = LabTest::experiment(u"one-commit", "before-commit");
-        killed.countedClock = true; // The retry must not be sent before the kill.
         for (const Experiment &experiment : {killed, cutAt(u"one-commit", "before-reply", {Journal::Wal, Synchronous::Off})}) {
             const Timeline timeline = timelineOf(experiment);
             const auto retry = std::ranges::find(timeline.events(), 2, &Event::tryNo) - timeline.events().begin();

@@ -72,7 +72,6 @@ private Q_SLOTS:
         experiment.fault.place = FaultPlace::beforeStep(int(experiment.design.steps.size()) / 2);
         experiment.clients = clients;
         experiment.sharedRequest = clients > 1;
-        experiment.countedClock = true;
         const Timeline before = lab.run(experiment);
         const Recording earlier{experiment, lab.file(), before.events()};
         for (const int part : {1, 2}) {
@@ -107,7 +106,6 @@ private Q_SLOTS:
         bool isKilled = false; // The shortest design has answered by then.
         {
             Run run(experiment, lab.file(), lab.pool());
-            run.holdClock();
             run.setPace(Run::Paused);
             run.start();
             for (int i = 0; i < 6; ++i) {
@@ -158,7 +156,6 @@ private Q_SLOTS:
         (void)lab.run(experiment);
         experiment = LabTest::experiment(u"effect-first", QStringLiteral("before-insert-record"));
         experiment.emptyFirst = false;
-        experiment.countedClock = true;
         experiment.request.rid = "request-8";
         const Timeline second = lab.run(experiment);
         QCOMPARE(leftOf(second.latest()), "3 2 0 0 duplicate");

@@ -240,7 +240,6 @@ private Q_SLOTS:
         for (const bool recognises : {false, true}) {
             LabTest lab;
             Experiment experiment = LabTest::experiment(u"outbox");
-            experiment.countedClock = true;
             QCOMPARE(lab.run(experiment).latest().mails().size(), 1);
             experiment.relays = 2;
             experiment.receiverRecognises = recognises;

@@ -119,7 +119,7 @@ private Q_SLOTS:
         LabTest lab;
         Experiment experiment = LabTest::experiment(u"in-progress-lease");
         experiment.clients = 2;
-        experiment.sharedRequest = experiment.countedClock = true;
+        experiment.sharedRequest = true;
         Run run(experiment, lab.file(), lab.pool());
         run.setPace(Run::Paused);
         run.start();

@@ -14,7 +14,6 @@ class TestRunExecutor : public QObject
     static Experiment withRequests(int count)
     {
         Experiment experiment = LabTest::experiment();
-        experiment.countedClock = true;
         experiment.requestsEach = count;
         return experiment;
     }

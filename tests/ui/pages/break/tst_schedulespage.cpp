@@ -81,7 +81,7 @@ private Q_SLOTS:
         QCOMPARE(find<QTabBar>("pages")->currentIndex(), int(MainWindow::Page::Lab));
         QCOMPARE(m_window->session().state(), LabSession::State::Paused);
         const Experiment shown = m_window->view().experiment();
-        QVERIFY(shown.sharedRequest && shown.countedClock);
+        QVERIFY(shown.sharedRequest && !shown.schedule.isEmpty());
         QCOMPARE(shown.schedule, scheduleOf(worst));
         QCOMPARE(find<QSpinBox>("clients")->value(), 2);
         QVERIFY(find<QLabel>("followedSchedule")->isVisible());
@@ -125,7 +125,7 @@ private Q_SLOTS:
             else
                 QTest::keyClicks(find<QLineEdit>("payload"), "x");
             QCOMPARE(has(), qstrcmp(what, "payload") == 0);
-            QCOMPARE(m_window->view().experiment().countedClock, has());
+            QCOMPARE(m_window->view().experiment().askAgain, !has());
             QCOMPARE(find<QLabel>("followedSchedule")->isVisible(), has());
         }
     }

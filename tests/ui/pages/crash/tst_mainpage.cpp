@@ -223,7 +223,6 @@ private Q_SLOTS:
             trigger(panel);
         }
         Experiment several = ExperimentModel::defaults();
-        several.countedClock = true;
         for (const int clients : {3, 2}) {
             several.clients = clients;
             run(several);

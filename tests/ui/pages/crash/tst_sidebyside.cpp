@@ -22,7 +22,6 @@ class TestSideBySide : public QObject, private WindowTest
     static SavedRun killed(QStringView design, const char *point)
     {
         Experiment experiment = LabTest::experiment(design, QString::fromLatin1(point));
-        experiment.countedClock = true;
         return keptOf(experiment);
     }
     /// Opened as somebody's file.
@@ -204,7 +203,6 @@ private Q_SLOTS:
         Experiment experiment = LabTest::experiment(u"outbox");
         experiment.clients = 24;
         experiment.requestsEach = 16;
-        experiment.countedClock = true; // As many on every computer.
         const SavedRun one = keptOf(experiment);
         QVERIFY2(one.recording.events.size() >= 10'000, qPrintable(QString::number(one.recording.events.size())));
         experiment.fault.place = FaultPlace::beforeStep(3);

@@ -35,7 +35,6 @@ class TestTimelineGeometry : public QObject
     {
         Experiment experiment = LabTest::experiment(design.id);
         experiment.clients = clients;
-        experiment.countedClock = true;
         experiment.policy = {.jitter = 50};
         experiment.sharedRequest = clients == 2;
         if (clients == 200) // Starting 200 replacement workers for each design would take minutes.

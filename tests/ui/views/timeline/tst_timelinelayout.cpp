@@ -28,7 +28,6 @@ class TestTimelineLayout : public QObject
     static Experiment counted(QStringView design, const std::optional<QString> &killPoint = {}, int clients = 1)
     {
         Experiment experiment = LabTest::experiment(design, killPoint);
-        experiment.countedClock = true;
         experiment.clients = clients;
         return experiment;
     }

@@ -24,7 +24,6 @@ bool SettingsTracker::differFromShownRun() const
         e.emptyFirst = false;
         e.madeFor.clear();
         e.cutOutcome = 0;
-        e.countedClock = false;
         if (source == Source::Live) {
             e.request = {};     // The user may be typing the request for a retry in the same run.
             e.messages = false; // Manual delivery may have been switched on during the run.

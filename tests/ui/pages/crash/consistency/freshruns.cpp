@@ -11,7 +11,6 @@ FreshRuns::FreshRuns() : m_pool(WorkerPool::defaultProgram(), 2, true), m_execut
 Recording FreshRuns::run(Experiment experiment)
 {
     constexpr qsizetype cacheSize = 500;
-    experiment.countedClock = true;
     experiment.emptyFirst = true;
     experiment.madeFor.clear();
     experiment.script = {};
