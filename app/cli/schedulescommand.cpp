@@ -5,6 +5,7 @@
 #include "export/sheet/labsheets.h"
 #include "export/sheet/searchsheets.h"
 #include "export/sheet/story.h"
+#include "model/history/safety.h"
 #include "simulation/engine/batch.h"
 #include "simulation/search/schedules.h"
 #include "support/i18n/contexts.h"
@@ -131,7 +132,7 @@ int runRace(const Experiment &race, const Options &options)
     if (end.wantsCharge())
         sheet.facts[countedId(Counted::Charges)] = end.chargeCount();
     sheet.facts[QStringLiteral("verdict")] = verdictId(end.verdict());
-    sheet.facts[QStringLiteral("qualifier")] = qualifierCell(end.assessment().judgement());
+    sheet.facts[QStringLiteral("qualifier")] = qualifierCell(judgementOf(end));
     QVariantMap ended, causes;
     for (const Verdict verdict : kAllVerdicts) {
         ended[verdictId(verdict)] = ended.value(verdictId(verdict)).toInt() + end.assessment().count(verdict);

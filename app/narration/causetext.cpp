@@ -15,14 +15,14 @@ struct CauseText
 QString causeLabel(CauseKind kind, bool isQueue)
 {
     switch (kind) {
-    case CauseKind::NoDeduplication: return CauseText::tr("no check for duplicates");
+    case CauseKind::NoDeduplication: return CauseText::tr("no check for duplicates before the effect");
     case CauseKind::NoRecordStored: return CauseText::tr("no record for the lookup to find");
     case CauseKind::NewRequestId:
         return isQueue ? CauseText::tr("a redelivery with a new message ID") : CauseText::tr("a retry with a new request ID");
     case CauseKind::RecordDeleted: return CauseText::tr("a deleted record");
     case CauseKind::RecordLostInPowerCut: return CauseText::tr("a record lost in the power cut");
     case CauseKind::RecordLostInCache: return CauseText::tr("a key lost from the cache");
-    case CauseKind::RecordInMemory: return CauseText::tr("a record that was only in another process's memory");
+    case CauseKind::RecordInMemory: return CauseText::tr("deduplication in memory, which processes do not share");
     case CauseKind::Race: return CauseText::tr("a race condition");
     case CauseKind::LeaseExpired: return CauseText::tr("a lease that expired while its holder was still running");
     case CauseKind::CrashBeforeRecord: return CauseText::tr("a crash between an effect and its record");
@@ -35,6 +35,7 @@ QString causeLabel(CauseKind kind, bool isQueue)
     case CauseKind::KeyStuck: return CauseText::tr("a reserved key that was never completed");
     case CauseKind::CommitLost: return CauseText::tr("a commit lost in the power cut");
     case CauseKind::Overwritten: return CauseText::tr("a late write of an older value");
+    case CauseKind::ServiceDown: return CauseText::tr("work recorded as done while the service was down");
     case CauseKind::Refunded: return CauseText::tr("a refund by reconciliation");
     case CauseKind::EarlierRun: return CauseText::tr("rows left by an earlier run");
     case CauseKind::OtherProgram: return CauseText::tr("a change by another program");

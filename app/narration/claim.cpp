@@ -30,10 +30,13 @@ QString sentence(SentenceId says)
     case SentenceId::OthersToo: return WhyText::tr("Another program also changed the file");
     case SentenceId::IsUndone: return WhyText::tr("Nothing was done");
     case SentenceId::IsSafe: return WhyText::tr("Retrying is safe here");
+    case SentenceId::IsPending: return WhyText::tr("Not finished: a message is still pending");
+    case SentenceId::IsNotTested: return WhyText::tr("Not tested: the chosen fault did not happen");
+    case SentenceId::IsUnanswered: return WhyText::tr("No duplicate, but the sender never got the result");
     case SentenceId::IsOnceInThisOrder: return WhyText::tr("Done once in this interleaving");
     case SentenceId::IsRepaired: return WhyText::tr("Not safe here: reconciliation had to repair it");
     case SentenceId::IsRepairedByResending: return WhyText::tr("Not safe here: a later intervention had to repair it");
-    case SentenceId::IsOnce: return WhyText::tr("Processed exactly once");
+    case SentenceId::IsOnce: return WhyText::tr("No effect was duplicated or lost");
     case SentenceId::IsOnceWithoutRecord: return WhyText::tr("Processed once, with no record");
     case SentenceId::IsUnrecorded: return WhyText::tr("Processed, but there is no record");
     case SentenceId::IsHalf: return WhyText::tr("Only partly processed");
@@ -43,50 +46,7 @@ QString sentence(SentenceId says)
         return WhyText::tr("Choose a design, click a kill point in the step diagram, and press Run. A real worker process is "
                            "killed there, and the client retries.");
     case SentenceId::TitleOfClient: return WhyText::tr("Client %1:");
-    case SentenceId::KilledClient: return WhyText::tr("The last crash hit client %1's request.");
     case SentenceId::OutcomeClient: return WhyText::tr("For client %1's request:");
-    case SentenceId::Killed: return WhyText::tr("Worker %1 was killed %2.");
-    case SentenceId::KilledInside: return WhyText::tr("Worker %1 was killed during %2, before file operation %3: %4.");
-    case SentenceId::RelayKilled: return WhyText::tr("The relay was killed %1.");
-    case SentenceId::CommitWasWhole: return WhyText::tr("It had already written a complete commit, so its changes survived.");
-    case SentenceId::CommitWasNotWhole:
-        return WhyText::tr("It had not written a complete commit, so those changes were discarded.");
-    case SentenceId::CommitWasOverlooked:
-        return WhyText::tr("The WAL contained the complete commit, but the shared-memory index had not been updated. Because "
-                           "another connection was open, SQLite used that index instead of rereading the WAL, and did not see "
-                           "the commit.");
-    case SentenceId::NeverCommitted: return WhyText::tr("Its inserts were never committed, so they had no effect.");
-    case SentenceId::NothingStored: return WhyText::tr("It had not stored anything.");
-    case SentenceId::JobAndRecordKept: return WhyText::tr("Both the job and the record had been committed.");
-    case SentenceId::JobKept: return WhyText::tr("The job had been committed without a record.");
-    case SentenceId::JobKeptWithKey: return WhyText::tr("The job had been committed together with its request ID.");
-    case SentenceId::JobKeptInCache: return WhyText::tr("The job had been committed, and its key was in the cache.");
-    case SentenceId::ItemsKept: return WhyText::tr("%1 of %2 jobs (one per item) had been committed, without a record.");
-    case SentenceId::RecordKept: return WhyText::tr("The record had been committed, but the job had not.");
-    case SentenceId::KeyReserved:
-        return WhyText::tr("It had reserved the key: an in-progress record had been committed, but the job had not.");
-    case SentenceId::JobKeptInProgress: return WhyText::tr("The job had been committed; its record was still in progress.");
-    case SentenceId::HotJournal:
-        return WhyText::tr("It left a hot journal, which the next reader used to roll back the transaction.");
-    case SentenceId::ColdJournal:
-        return WhyText::tr("The journal still had a zeroed header. Nothing had been written to the database yet, so "
-                           "SQLite ignored the journal.");
-    case SentenceId::Repairs: return QStringLiteral("%1");
-    case SentenceId::MailIsOut: return WhyText::tr("The email had been sent. A rollback cannot undo an external effect.");
-    case SentenceId::ChargeIsOut: return WhyText::tr("The charge had been made. A rollback cannot undo an external effect.");
-    case SentenceId::NumberIsOut:
-        return WhyText::tr("The key was already in the cache. A rollback cannot undo an external effect.");
-    case SentenceId::ReplyWasLost: return WhyText::tr("Its reply was lost in flight.");
-    case SentenceId::ReplyHadCome: return WhyText::tr("The client had already received the reply.");
-    case SentenceId::MessageWaits: return WhyText::tr("The message was still waiting in the outbox.");
-    case SentenceId::MessageSent:
-        return WhyText::tr("The message had been sent but not marked as sent, so the next relay sees it as unsent.");
-    case SentenceId::MessageMarked:
-        return WhyText::tr("The message had been marked as sent but never sent, so the next relay skips it.");
-    case SentenceId::MessageDone: return WhyText::tr("The message had been sent and marked as sent, so no work remained.");
-    case SentenceId::LeftInFile: return WhyText::tr("Left in the file: %1.");
-    case SentenceId::PowerWasCut:
-        return WhyText::tr("Simulated power cut (%1): every worker died, and the OS page cache was lost.");
     case SentenceId::CutLostRows:
     case SentenceId::CutKeptRows:
     case SentenceId::CutCorrupted:
@@ -94,48 +54,7 @@ QString sentence(SentenceId says)
     case SentenceId::LostForGood:
         return WhyText::tr("The client received a success reply, but the power cut undid the commit. A client that got a "
                            "reply does not retry, so nothing repairs the loss.");
-    case SentenceId::MessagesLost: return WhyText::tr("Requests lost: %1. Replies lost: %2.");
-    case SentenceId::MessagesDoubled: return WhyText::tr("Requests duplicated: %1. Replies duplicated: %2.");
     case SentenceId::MessagesHeld: return WhyText::tr("Delayed messages still in flight: %1.");
-    case SentenceId::NoAnswer: return WhyText::tr("The client has not received a reply.");
-    case SentenceId::AnsweredLate: return WhyText::tr("A reply arrived after the client had stopped waiting.");
-    case SentenceId::TookOver:
-        return WhyText::tr(
-            "%1 took over the key because its lease had expired, inserted the job, and returned NEW with job ID %2.");
-    case SentenceId::FoundNone:
-        return WhyText::tr("%1 found no record of the request, so it inserted the job and returned NEW with job ID %2.");
-    case SentenceId::RememberedNone:
-        return WhyText::tr(
-            "%1 did not find the request in the worker's memory, so it inserted the job and returned NEW with job ID %2.");
-    case SentenceId::NeverLooked:
-        return WhyText::tr("%1 did not check for a record. It inserted the job and returned NEW with job ID %2.");
-    case SentenceId::WentOn:
-        return WhyText::tr(
-            "%1 found the in-progress record and its job. It resumed where the last attempt had stopped and returned NEW with "
-            "job ID %2.");
-    case SentenceId::ServiceKnewKey:
-        return WhyText::tr(
-            "%1 called the payment service again. The service recognised the idempotency key and did not charge again.");
-    case SentenceId::NumberWasFree:
-        return WhyText::tr(
-            "%1 inserted the job with its idempotency key. No other job had that key, so it returned NEW with job ID %2.");
-    case SentenceId::ValueWasSet: return WhyText::tr("%1 set the value and returned NEW with row ID %2.");
-    case SentenceId::CacheKnewNone:
-        return WhyText::tr("%1 did not find the key in the cache, so it inserted the job and returned NEW with job ID %2.");
-    case SentenceId::AnsweredFirst: return WhyText::tr("%1 returned NEW before its job was committed.");
-    case SentenceId::LookedTooLate: return WhyText::tr("%1 inserted the job before checking for a duplicate, then returned %2.");
-    case SentenceId::Replayed:
-        return WhyText::tr("%1 found the record, so it skipped the job and returned REPLAY with the stored job ID, %2.");
-    case SentenceId::ReplayedFromMemory:
-        return WhyText::tr("%1 found the result in the worker's memory, so it skipped the job and returned REPLAY with the "
-                           "original job ID, %2.");
-    case SentenceId::ReplayedFromJob:
-        return WhyText::tr("%1 found a job with the same key, so it added no job and returned REPLAY with job ID %2.");
-    case SentenceId::ReplayedFromCache:
-        return WhyText::tr(
-            "%1 found the key in the cache, so it skipped the job and returned REPLAY with the cached result, %2.");
-    case SentenceId::FinishedMeanwhile:
-        return WhyText::tr("%1 found that another attempt had already completed the record, and returned REPLAY with job ID %2.");
     case SentenceId::OtherPayload:
         return WhyText::tr("%1 reused a request ID with a different payload: PAYLOAD_CONFLICT. It added no job and did not "
                            "reveal the stored result.");
@@ -166,7 +85,6 @@ QString sentence(SentenceId says)
             "the newer value remains.");
     case SentenceId::AsHttp:
         return WhyText::tr("This corresponds to HTTP status %1 in the IETF draft “The Idempotency-Key HTTP Header Field”.");
-    case SentenceId::StepFailed: return WhyText::tr("A step failed, and any uncommitted changes were rolled back: %1");
     case SentenceId::OthersWrote:
         return WhyText::tr(
             "Another program changed the file during the run. Its rows are counted too, so the result reflects both.");
@@ -177,10 +95,12 @@ QString sentence(SentenceId says)
     case SentenceId::NothingLeft: return WhyText::tr("No job or record is stored, and no client received a success reply.");
     case SentenceId::DoneOnce: return WhyText::tr("The request took effect exactly once: one job and one record.");
     case SentenceId::DoneOnceByKey:
-        return WhyText::tr("The request took effect exactly once: one job exists, and a retry finds or replaces that row.");
+        return WhyText::tr("The request took effect exactly once: one job exists, and it has the request ID.");
+    case SentenceId::ValueIsSet:
+        return WhyText::tr("One row holds the value. Writing the same value again leaves the same row: the write is idempotent.");
     case SentenceId::DoneOnceByCache:
         return WhyText::tr("The request took effect exactly once: one job exists, and its key is in the cache.");
-    case SentenceId::EachOnce: return WhyText::tr("Each request took effect exactly once.");
+    case SentenceId::EachOnce: return WhyText::tr("No request has a duplicate or lost effect.");
     case SentenceId::EachDoneOnce: return WhyText::tr("Each request took effect exactly once, with one job and one record.");
     case SentenceId::EachItemOnce:
         return WhyText::tr("Each of the %1 items was processed once: one job per item and one record for "
@@ -242,12 +162,11 @@ QString sentence(SentenceId says)
                            "the records would reveal it.");
     case SentenceId::MailIsMissing: return WhyText::tr("The job and record exist, but no email was sent.");
     case SentenceId::ChargeIsMissing: return WhyText::tr("The job and record exist, but no charge was made.");
+    case SentenceId::IdUsedAgain: return WhyText::tr("One ID was sent with different payloads, and took effect %1 times.");
     case SentenceId::DoneAgain: return WhyText::tr("The same request was processed %1 times.");
     case SentenceId::ItemsDoneAgain: return WhyText::tr("Items processed more than once: %1 of %2.");
     case SentenceId::CameAsAnother:
         return WhyText::tr("%1 used a different request ID, so the server treated it as a new request.");
-    case SentenceId::NeverLookedAgain: return WhyText::tr("%1 inserted the job again without first checking for a record.");
-    case SentenceId::NothingTold: return WhyText::tr("%1 found no record of the first job, so it inserted the job again.");
     case SentenceId::RecordWasDeleted:
         return WhyText::tr("The record had been deleted in the meantime, so the server could not detect the duplicate. A "
                            "request is idempotent only while its record is retained.");
@@ -313,9 +232,7 @@ QString Claim::fill(const QString &text) const
     switch (values.size()) { // Substitute in one pass, because a value may contain "%2".
     case 0: return text;
     case 1: return text.arg(values[0]);
-    case 2: return text.arg(values[0], values[1]);
-    case 3: return text.arg(values[0], values[1], values[2]);
-    default: return text.arg(values[0], values[1], values[2], values[3]);
+    default: return text.arg(values[0], values[1]);
     }
 }
 

@@ -72,6 +72,7 @@ QString CommitPhase::text() const
         return counted(PhaseText::tr("write 1 page to the database"), PhaseText::tr("write %1 pages to the database"));
     case WritePurpose::Sync:
         return withDirectory(first.role == FileRole::Journal ? PhaseText::tr("fsync the journal")
+                             : followsWalHeader              ? PhaseText::tr("fsync the WAL header")
                              : first.role == FileRole::Wal   ? PhaseText::tr("fsync the WAL")
                                                              : PhaseText::tr("fsync the database"));
     case WritePurpose::Commit:
@@ -97,7 +98,7 @@ QList<CommitPhase> commitPhasesOf(const QList<QList<FileOp>> &stepOps)
             if (index > 0 && continuesLast())
                 phases.last().ops.append(op);
             else
-                phases.append({step, index, {op}});
+                phases.append({step, index, {op}, index > 0 && purposeOf(stepOps[step][index - 1]) == WritePurpose::WalHeader});
         }
     }
     return phases;

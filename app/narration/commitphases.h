@@ -10,6 +10,7 @@ struct CommitPhase
     int step = 0;
     int firstOp = 0; ///< Counted within the step.
     QList<FileOp> ops;
+    bool followsWalHeader = false;
 
     /// In the current language: "copy 4 pages to the journal".
     QString text() const;

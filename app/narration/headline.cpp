@@ -8,24 +8,15 @@ namespace {
 
 using Kind = Headline::Kind;
 
-/// The reply was lost because its worker was killed.
-bool wasLostInCrash(const Event &event, const Moment &now)
-{
-    return now.kill() && now.kill()->replyLost && now.kill()->worker == event.worker;
-}
-
 std::optional<Headline> headlineOfReply(const Event &event, const Moment &now)
 {
-    const bool mayDropReplies = now.experiment().messages || now.experiment().script.dropsFirstReply;
-    if (event.lost && mayDropReplies && !wasLostInCrash(event, now))
-        return Headline{Kind::MessageLost, HeadlineText::tr("The reply was lost. The client got nothing."), {}};
     if (event.lost)
-        return std::nullopt; // The headline of the kill that follows covers it.
+        return Headline{Kind::MessageLost, HeadlineText::tr("The reply was lost. The client got nothing."), {}};
     if (event.late && now.clients().value(event.client).reply == *event.reply)
         return Headline{Kind::Late, HeadlineText::tr("A duplicate reply arrived."), {}};
     if (event.late)
         return Headline{Kind::Late, HeadlineText::tr("The reply arrived too late."), {}};
-    const Moment::Worker &worker = now.workers()[event.worker];
+    const WorkerStatus &worker = now.workers()[event.worker];
     const bool didJob = now.hasDone(worker, storesJob);
     const auto text = [&]() -> QString {
         switch (event.reply->kind) {
@@ -58,7 +49,7 @@ std::optional<Headline> headlineOfArrival(const Event &event, const Moment &now)
         return std::nullopt;
     const auto &workers = now.workers();
     for (qsizetype i = 0; i < workers.size(); ++i) {
-        const bool isBusy = workers[i].phase == Moment::Phase::AtStep || workers[i].phase == Moment::Phase::Blocked;
+        const bool isBusy = workers[i].phase == WorkerStatus::Phase::AtStep || workers[i].phase == WorkerStatus::Phase::Blocked;
         if (i != event.worker && isBusy && !workers[i].relay && workers[i].request.hasSameKey(*event.request))
             return Headline{Kind::CameAgain, HeadlineText::tr("A duplicate request arrived."),
                             HeadlineText::tr("Another worker is handling it.")};
@@ -123,7 +114,7 @@ std::optional<Headline> headlineOfEvent(const Timeline &timeline, qsizetype inde
                                     : HeadlineText::tr("The request will arrive twice."),
                         {}};
     case EventKind::StepBlocked:
-        if (now.workers()[event.worker].phase != Moment::Phase::Blocked)
+        if (now.workers()[event.worker].phase != WorkerStatus::Phase::Blocked)
             return std::nullopt;
         return Headline{Kind::Blocked,
                         event.relay ? HeadlineText::tr("The file is locked. The relay has to wait.")

@@ -12,7 +12,7 @@ namespace {
 using Kind = Headline::Kind;
 
 /// The worker had more to do than close a transaction in which it had found the record.
-bool isWorkLeft(const Moment::Worker &worker, const Moment::Kill &kill)
+bool isWorkLeft(const WorkerStatus &worker, const Moment::Kill &kill)
 {
     return worker.found != true && (kill.inTransaction || kill.commitsAhead || kill.externalEffectAhead);
 }
@@ -102,8 +102,8 @@ std::optional<CrashQuestion> questionNow(const Moment &now, const Event &last)
         return std::nullopt;
     if (kill->powerCut && now.experiment().cutOutcome > 0)
         return std::nullopt; // The user has chosen the outcome.
-    const auto isBusy = [](const Moment::Worker &worker) {
-        return worker.phase == Moment::Phase::AtStep || worker.phase == Moment::Phase::Blocked;
+    const auto isBusy = [](const WorkerStatus &worker) {
+        return worker.phase == WorkerStatus::Phase::AtStep || worker.phase == WorkerStatus::Phase::Blocked;
     };
     if (std::any_of(now.workers().begin(), now.workers().end(), isBusy))
         return std::nullopt; // A running worker would give the answer away.

@@ -9,7 +9,7 @@ namespace {
 
 using Kind = Headline::Kind;
 
-QString notCommitted(const Moment::Worker &worker)
+QString notCommitted(const WorkerStatus &worker)
 {
     const bool job = !worker.ghostJobs.isEmpty();
     const bool record = !worker.ghostRecords.isEmpty();
@@ -153,7 +153,7 @@ std::optional<Headline> headlineOfStep(const Event &event, const Moment &now)
     }
     if (event.relay)
         return headlineOfRelayStep(event, now);
-    const Moment::Worker &worker = now.workers()[event.worker];
+    const WorkerStatus &worker = now.workers()[event.worker];
     const Step step = now.stepsOf(worker).value(event.step);
     if (!facts.inTransaction && event.changes && !event.changes->rows.isEmpty())
         return committed(event, now, worker.request);

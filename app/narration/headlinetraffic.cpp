@@ -1,4 +1,5 @@
 // The headline of a traffic run. It states the counts, because single events pass too quickly to be read.
+#include "model/history/safety.h"
 #include "narration/headlineparts.h"
 
 #include "model/history/trafficscore.h"
@@ -55,7 +56,7 @@ Headline headlineOfTraffic(const Moment &now)
     const TrafficScore score = scoreOf(now);
     Headline headline{Headline::Kind::Traffic, countsSoFar(score), {}};
     if (score.requests > 0)
-        headline.verdict = Judgement(score.verdict, Qualifier::None, Judgement::variousCopies);
+        headline.verdict = withSafetyRule({score.verdict, Qualifier::None, Judgement::variousCopies}, now, false);
     if (isBad(score.verdict))
         headline.detail = causesOf(now, score.verdict);
     else if (score.kills > 0)

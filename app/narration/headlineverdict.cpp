@@ -1,4 +1,5 @@
 // The headline for the end of a run.
+#include "model/history/safety.h"
 #include "narration/headlineparts.h"
 
 #include "model/history/runfacts.h"
@@ -48,6 +49,8 @@ Text once(const Moment &now, const RequestAssessment &request)
         return {HeadlineText::tr("1 request, 1 email: sent once."), detail};
     if (!e.wantsCharge && e.items > 1)
         return {HeadlineText::tr("1 request, %1 items: each done once.").arg(e.items), detail};
+    if (!e.wantsCharge && now.experiment().design.steps.contains(Step::SetValue))
+        return {HeadlineText::tr("1 request, 1 value: no duplicate."), detail};
     if (!e.wantsCharge)
         return {request.verdict() == Verdict::OnceNoRecord ? HeadlineText::tr("1 request, 1 job: done once, no record.")
                                                            : HeadlineText::tr("1 request, 1 job: done once."),
@@ -74,10 +77,11 @@ QString duplicateDetail(const Moment &now, const RequestAssessment &request)
                            HeadlineText::tr("The inbox record had been deleted, so the consumer repeated the job."));
     case CauseKind::Race: return HeadlineText::tr("Race condition: several workers passed the lookup before any had finished.");
     case CauseKind::RecordInMemory:
+        return HeadlineText::tr("Processes do not share memory, so the lookup could not find the key.");
     case CauseKind::CrashBeforeRecord: return HeadlineText::tr("The lookup found no record, so the job was repeated.");
     case CauseKind::NoDeduplication:
-        return unlessQueue(now, HeadlineText::tr("The server never checked for a record."),
-                           HeadlineText::tr("The message was delivered again, and the consumer has no inbox to detect that."));
+        return unlessQueue(now, HeadlineText::tr("The server did not check for a record before inserting the job."),
+                           HeadlineText::tr("The consumer did not check an inbox before inserting the job."));
     default: return causesOf(now, now.verdict());
     }
 }
@@ -145,7 +149,11 @@ Text ofOne(const Moment &now, const RequestAssessment &request)
     switch (request.verdict()) {
     case Verdict::Once:
     case Verdict::OnceNoRecord: return once(now, request);
-    case Verdict::Duplicate: return {duplicate(request.evidence), duplicateDetail(now, request)};
+    case Verdict::Duplicate:
+        if (request.reusedId)
+            return {HeadlineText::tr("1 request ID took effect %1 times.").arg(request.judgement.copies),
+                    HeadlineText::tr("It was sent with different payloads.") + u' ' + causesOf(now, now.verdict())};
+        return {duplicate(request.evidence), duplicateDetail(now, request)};
     case Verdict::Lost:
         if (request.causes.value(0).kind == CauseKind::Refunded)
             return {lost(now, request.evidence).first,
@@ -183,17 +191,17 @@ QString ofMany(const Evidence &worst, Verdict verdict, int count, int all)
 }
 
 /// A caveat to the verdict "once"; empty if there is none.
-QString caveatOfOnce(const Moment &now)
+QString caveatOfOnce(const Moment &now, Qualifier qualifier)
 {
-    const auto gaveUp = [](const Moment::Client &client) {
-        return client.state == Moment::Client::State::GaveUp && !(client.reply && client.reply->isFinal());
-    };
-    if (std::ranges::any_of(now.clients(), gaveUp))
+    if (qualifier == Qualifier::Unanswered)
         return unlessQueue(now, HeadlineText::tr("But a client gave up without receiving the result."),
                            HeadlineText::tr("But the queue stopped redelivering without receiving an ack."));
-    const auto hasSentAgain = [](const Moment::Client &client) { return client.tryNo > 1; };
-    if (now.verdict() == Verdict::Once && !hadFault(now) && std::ranges::none_of(now.clients(), hasSentAgain))
+    if (qualifier == Qualifier::NoFault)
         return HeadlineText::tr("No process was killed, so this run does not test recovery.");
+    if (qualifier == Qualifier::Pending)
+        return HeadlineText::tr("Not finished: the relay gave up before the outbox was empty.");
+    if (now.verdict() == Verdict::Once && now.experiment().sharedRequest && now.clients().size() > 1)
+        return HeadlineText::tr("This is one interleaving. Another one may fail.");
     return {};
 }
 
@@ -220,7 +228,7 @@ QString causesOf(const Moment &now, Verdict verdict)
 Headline headlineOfVerdict(const Moment &now)
 {
     const Assessment &run = now.assessment();
-    const Judgement judgement = run.judgement();
+    const Judgement judgement = judgementOf(now);
     if (judgement.qualifier == Qualifier::Uncertain) {
         return {Headline::Kind::Verdict, HeadlineText::tr("No verdict: an earlier run left matching rows."),
                 HeadlineText::tr("They have no request ID, so they may be duplicates. Empty the tables and run again."),
@@ -239,7 +247,7 @@ Headline headlineOfVerdict(const Moment &now)
     }
     if (verdict == Verdict::Nothing && run.refunds() + run.addedCharges() > 0)
         text.second = HeadlineText::tr("Reconciliation had to correct the charges.");
-    if (const QString caveat = tookEffectOnce(verdict) ? caveatOfOnce(now) : QString(); !caveat.isEmpty())
+    if (const QString caveat = tookEffectOnce(verdict) ? caveatOfOnce(now, judgement.qualifier) : QString(); !caveat.isEmpty())
         text.second = caveat;
     if (!isBad(verdict) && wasRejected(now, ReplyKind::Expired))
         text.second = HeadlineText::tr("EXPIRED: the request is too old. Rejected.");
@@ -251,8 +259,15 @@ Headline headlineOfVerdict(const Moment &now)
         else if (all < 2 && verdict == Verdict::Lost && worst.evidence.acknowledged && worst.evidence.jobs == 0)
             text.first = unlessQueue(now, HeadlineText::tr("The client was told “done”, but the job is lost."),
                                      HeadlineText::tr("The queue received the ack, but the job is lost."));
-        text.second = cutSummary(now);
+        if (judgement.qualifier == Qualifier::None) // Otherwise the line says what is missing.
+            text.second = cutSummary(now);
     }
+    if (judgement.qualifier == Qualifier::FaultMissed)
+        text = {hasMissedKillPoint(now) ? HeadlineText::tr("Not tested: nothing crashed at the kill point.")
+                                        : HeadlineText::tr("Not tested: the chosen fault did not happen."),
+                text.first};
+    if (judgement.qualifier == Qualifier::Pending && (all > 1 || hasDelayedMessage(now)))
+        text.first = HeadlineText::tr("No duplicate so far.");
     if (hasDelayedMessage(now))
         text.second = HeadlineText::tr("A message is still delayed. Deliver it to see the effect.");
     return {Headline::Kind::Verdict, text.first, text.second, judgement};

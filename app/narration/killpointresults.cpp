@@ -40,10 +40,19 @@ Headline ofNoFailure(const KillPointResults &fates)
     if (const auto tested = count([](const Outcome &one) { return one.verdict.has_value(); }); tested < all)
         return {Kind::KillPointResults, HeadlineText::tr("Incomplete: %1 of %2 kill points tested.").arg(tested).arg(all),
                 killsOnlyText()};
+    if (const auto missed = count([](const Outcome &one) { return one.detail.qualifier == Qualifier::FaultMissed; }); missed > 0)
+        return {Kind::KillPointResults,
+                HeadlineText::tr("The fault did not happen at %1 of %2 kill points.").arg(missed).arg(all), killsOnlyText()};
+    if (const auto pending = count([](const Outcome &one) { return one.detail.qualifier == Qualifier::Pending; }); pending > 0)
+        return {Kind::KillPointResults,
+                HeadlineText::tr("An email is still in the outbox at %1 of %2 kill points.").arg(pending).arg(all),
+                killsOnlyText()};
     if (const auto undone = count([](const Outcome &one) { return one.verdict == Verdict::Nothing; }); undone > 0)
         return {Kind::KillPointResults, HeadlineText::tr("Not done at %1 of %2 kill points.").arg(undone).arg(all),
                 killsOnlyText(), Verdict::Nothing};
-    if (const auto refused = count([](const Outcome &one) { return one.lastReply && !one.lastReply->acknowledges(); });
+    if (const auto refused = count([](const Outcome &one) {
+            return one.detail.qualifier == Qualifier::Unanswered || (one.lastReply && !one.lastReply->acknowledges());
+        });
         refused > 0)
         return {Kind::KillPointResults,
                 (fates.design().isQueue() ? HeadlineText::tr("Done once, but the queue gets no ack at %1 of %2 kill points.")
@@ -87,6 +96,12 @@ Headline ofTwo(const QList<KillPointResults> &designs)
             worst = worst ? worst : one.outcomes[fatal.constFirst()].judgement();
         }
     }
+    for (const KillPointResults &one : designs) {
+        if (Headline open = ofNoFailure(one); bad == 0 && open.verdict != Judgement(Verdict::Once)) {
+            open.detail = one.design().title();
+            return open;
+        }
+    }
     if (bad == 0)
         return {Kind::KillPointResults, HeadlineText::tr("Neither design has an unsafe kill point."), killsOnlyText(),
                 Verdict::Once};
@@ -115,6 +130,15 @@ QHash<int, Judgement> KillPointResults::from(int first, int count) const
             gaps[it.key() - first] = *it->judgement();
     }
     return gaps;
+}
+
+QString reductionCaveat(const Experiment &settings)
+{
+    if (settings.isTraffic())
+        return HeadlineText::tr("Tested without traffic: one request from each client, and the fault hits every first attempt.");
+    if (settings.script != Script() || !settings.schedule.isEmpty() || settings.messages || !settings.askAgain)
+        return HeadlineText::tr("Tested without this run's script or schedule.");
+    return settings.emptyFirst ? QString() : HeadlineText::tr("Tested on empty tables.");
 }
 
 QString raceCaveat(const Experiment &experiment)

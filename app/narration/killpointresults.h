@@ -22,6 +22,8 @@ private:
     QHash<int, Judgement> from(int first, int count) const; ///< By kill point.
 };
 
+/// What the runs at each kill point leave out of these settings; empty if they test them in full.
+QString reductionCaveat(const Experiment &settings);
 /// A warning that failures at kill points may come from a race between the clients; empty if they cannot.
 QString raceCaveat(const Experiment &experiment);
 /// Summarizes the unsafe kill points of one design, or of two that are compared.

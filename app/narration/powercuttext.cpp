@@ -48,10 +48,14 @@ QString cutEffectSentence(CutEffect effect)
     return {};
 }
 
-QString cutOutcomeLabel(const CutOutcome &outcome)
+QString cutOutcomeLabel(const CutOutcome &outcome, bool isQueue)
 {
-    return verdictWord(outcome.result.judgement().value_or(Verdict::Nothing)) + QStringLiteral(": ") +
-           cutEffectClause(outcome.effect);
+    const Judgement judgement = outcome.result.judgement().value_or(Verdict::Nothing);
+    if (!isBad(judgement.verdict) || losesRows(outcome.effect))
+        return verdictWord(judgement) + QStringLiteral(": ") + cutEffectClause(outcome.effect);
+    return verdictWord(judgement) + QStringLiteral(": ") +
+           (outcome.cause == CauseKind::Unknown ? CutText::tr("even though every committed row survived")
+                                                : causeLabel(outcome.cause, isQueue));
 }
 
 QString cutOutcomeDetail(const CutOutcome &outcome)
@@ -66,8 +70,10 @@ QString cutOutcomeDetail(const CutOutcome &outcome)
         .arg(end->records);
 }
 
-QString cutOutcomesTitle(const PowerCutReport &report)
+QString cutOutcomesTitle(const PowerCutReport &report, bool isRunExtended)
 {
+    if (isRunExtended)
+        return CutText::tr("Earlier result: the power cut, before the later actions");
     const qsizetype count = report.outcomes.size();
     if (report.isSampled)
         return count == 1 ? CutText::tr("1 outcome found (sampled)") : CutText::tr("%1 outcomes found (sampled)").arg(count);
@@ -113,7 +119,7 @@ QString cutSummary(const Moment &end)
     if (effect != CutEffect::Durable && !causes.isEmpty() && !std::ranges::all_of(causes, isLoss))
         return say(causeList(causes, isQueue));
     if (effect == CutEffect::NotWritten)
-        return say(CutText::tr("COMMIT returned without an fsync"));
+        return say(CutText::tr("COMMIT returned without an fsync of its pages"));
     if (effect == CutEffect::Durable && isBad(end.verdict()))
         return say(CutText::tr("no committed row was lost, so the level is not the cause"));
     return say(cutEffectClause(effect));

@@ -9,11 +9,11 @@ namespace retrylab {
 QString cutEffectClause(CutEffect effect);
 QString cutEffectSentence(CutEffect effect);
 /// The verdict and its cause: "lost: the writes had not reached the disk".
-QString cutOutcomeLabel(const CutOutcome &outcome);
+QString cutOutcomeLabel(const CutOutcome &outcome, bool isQueue);
 /// The row counts after the restart and at the end.
 QString cutOutcomeDetail(const CutOutcome &outcome);
 /// "This power cut has 2 possible outcomes".
-QString cutOutcomesTitle(const PowerCutReport &report);
+QString cutOutcomesTitle(const PowerCutReport &report, bool isRunExtended);
 /// How many disk states were examined, and whether that was all of them.
 QString cutCoverageText(const PowerCutReport &report);
 /// The second line of the final headline. The run must have restarted after a power cut.

@@ -29,27 +29,10 @@ QString queueSentence(SentenceId id)
     case SentenceId::HowToBegin:
         return QueueText::tr("Click a kill point in the step diagram and press Run. A real consumer process is killed there, and "
                              "the queue redelivers the message unless it has received an ack.");
-    case SentenceId::KilledClient: return QueueText::tr("The last crash hit queue %1's message.");
     case SentenceId::OutcomeClient: return QueueText::tr("For queue %1's message:");
-    case SentenceId::Killed: return QueueText::tr("Consumer %1 was killed %2.");
-    case SentenceId::KilledInside: return QueueText::tr("Consumer %1 was killed during %2, before file operation %3: %4.");
-    case SentenceId::ReplyWasLost: return QueueText::tr("Its ack was lost in flight.");
-    case SentenceId::ReplyHadCome: return QueueText::tr("The queue had already received the ack.");
-    case SentenceId::PowerWasCut:
-        return QueueText::tr("Simulated power cut (%1): every consumer died, and the OS page cache was lost.");
     case SentenceId::LostForGood:
         return QueueText::tr("The queue received the ack, but the power cut undid the commit. A queue that got an ack does not "
                              "redeliver, so nothing repairs the loss.");
-    case SentenceId::MessagesLost: return QueueText::tr("Deliveries lost: %1. Acks lost: %2.");
-    case SentenceId::MessagesDoubled: return QueueText::tr("Deliveries duplicated: %1. Acks duplicated: %2.");
-    case SentenceId::NoAnswer: return QueueText::tr("The queue has not received an ack.");
-    case SentenceId::AnsweredLate: return QueueText::tr("An ack arrived after the queue had stopped waiting.");
-    case SentenceId::FoundNone:
-        return QueueText::tr("%1 found no record of the message in the inbox, so it inserted job %2 and sent the ack.");
-    case SentenceId::NeverLooked: return QueueText::tr("%1 did not check for a duplicate. It inserted job %2 and sent the ack.");
-    case SentenceId::AnsweredFirst: return QueueText::tr("%1 sent the ack before its job was committed.");
-    case SentenceId::Replayed:
-        return QueueText::tr("%1 found the message in the inbox, with job %2, so it added no job and sent the ack.");
     case SentenceId::OtherPayload:
         return QueueText::tr(
             "%1 reused a message ID with a different payload, so it added no job and sent a nack (PAYLOAD_CONFLICT).");

@@ -34,6 +34,12 @@ QString rowLabel(const OutboxRow &row, const Moment &)
     return row.sentAt ? LayersText::tr("message %1, marked as sent").arg(row.id) : LayersText::tr("message %1").arg(row.id);
 }
 
+template<typename Row>
+QString updateLabel(const Row &row, const Moment &state)
+{
+    return LayersText::tr("update of %1").arg(rowLabel(row, state));
+}
+
 /// The outcome of a power cut is known, so whatever survived it was on disk.
 bool isAfterCut(const Moment *afterCrash)
 {
@@ -55,14 +61,18 @@ public:
     }
 
     template<typename Entry, typename Row>
-    void addTable(const QList<Entry> &(Moment::*committed)() const, QList<Row> Moment::Worker::*uncommitted, qint64 rowCount)
+    void addTable(const QList<Entry> &(Moment::*committed)() const, QList<Row> WorkerStatus::*uncommitted, qint64 rowCount)
     {
-        const auto isLost = [&](const Row &row) {
+        const auto survivorOf = [&](const Row &row) -> const Row * {
             if (!m_afterCrash)
-                return false;
+                return &row;
             const QList<Entry> &left = (m_afterCrash->*committed)();
             const auto found = std::ranges::lower_bound(left, keyOf(row), {}, [](const Entry &one) { return keyOf(one.row); });
-            return found == left.end() || found->row != row;
+            return found == left.end() || keyOf(found->row) != keyOf(row) ? nullptr : &found->row;
+        };
+        const auto isLost = [&](const Row &row) {
+            const Row *survivor = survivorOf(row);
+            return !survivor || (*survivor != row && losesRows(effectOfCut(m_afterCrash)));
         };
         const SyncState &sync = m_state.syncState();
         const bool isUndone = effectOfCut(m_afterCrash) == CutEffect::RolledBack; // The rows and the journal reached the disk.
@@ -77,7 +87,7 @@ public:
             const bool isWrittenBack = isAfterCut(m_afterCrash) && (isUndone || !isLost(entry->row));
             const auto level = isOwn && sync.isUnsynced(entry->seenAt) && !isWrittenBack ? StorageLayers::PageCache
                                                                                          : StorageLayers::Disk;
-            if (items[level].size() == kMaxRowsPerTable) {
+            if (items[level].size() >= kMaxRowsPerTable) {
                 ++m_picture.layers[level].omittedRows;
                 continue;
             }
@@ -85,17 +95,25 @@ public:
             // Without syncs, a row that reached the disk says nothing about the journal.
             m_hasRevocable = m_hasRevocable || (isRevocable && (isUndone || !sync.isUnsynced(entry->seenAt)));
             const bool isAtRisk = isRevocable || (level == StorageLayers::Disk && sync.canCorrupt());
+            if (const Row *older = survivorOf(entry->row); older && isLost(entry->row)) {
+                items[level].prepend({updateLabel(entry->row, m_state), LayerItem::State::Lost});
+                items[StorageLayers::Disk].prepend({rowLabel(*older, m_state), LayerItem::State::Normal});
+                continue;
+            }
             items[level].prepend({rowLabel(entry->row, m_state), isLost(entry->row) ? LayerItem::State::Lost
                                                                  : isAtRisk         ? LayerItem::State::AtRisk
                                                                                     : LayerItem::State::Normal});
         }
         m_picture.layers[StorageLayers::Disk].omittedRows += std::max<qint64>(0, rowCount - entries.size());
         for (qsizetype number = 0; number < m_state.workers().size(); ++number) {
-            const Moment::Worker &worker = m_state.workers()[number];
+            const WorkerStatus &worker = m_state.workers()[number];
             for (const Row &row : worker.*uncommitted) {
                 const bool isGone = m_afterCrash && isRolledBack(row, int(number));
                 const auto level = isAfterCut(m_afterCrash) && !isGone ? StorageLayers::Disk : levelOf(worker);
-                items[level].append({rowLabel(row, m_state), isGone ? LayerItem::State::Lost : LayerItem::State::Uncommitted});
+                const bool isUpdate = std::ranges::binary_search(entries, keyOf(row), {},
+                                                                 [](const Entry &one) { return keyOf(one.row); });
+                items[level].append({isUpdate ? updateLabel(row, m_state) : rowLabel(row, m_state),
+                                     isGone ? LayerItem::State::Lost : LayerItem::State::Uncommitted});
             }
         }
         for (std::size_t level = 0; level < items.size(); ++level)
@@ -107,7 +125,7 @@ public:
 
 private:
     /// During COMMIT, the rows are written and synced before they are committed.
-    static StorageLayers::Level levelOf(const Moment::Worker &worker)
+    static StorageLayers::Level levelOf(const WorkerStatus &worker)
     {
         auto level = StorageLayers::Memory;
         for (const FileOp &op : worker.opsDone) {
@@ -160,10 +178,10 @@ void addJournal(StorageLayers &picture, const SyncState &sync, bool hasRevocable
 void addRememberedKeys(StorageLayers &picture, const Moment &state, const Moment *afterCrash)
 {
     for (qsizetype number = 0; number < state.workers().size(); ++number) {
-        const Moment::Worker &worker = state.workers()[number];
-        if (worker.phase == Moment::Phase::Dead || worker.remembered.isEmpty())
+        const WorkerStatus &worker = state.workers()[number];
+        if (worker.phase == WorkerStatus::Phase::Dead || worker.remembered.isEmpty())
             continue;
-        const bool isLost = afterCrash && afterCrash->workers()[number].phase == Moment::Phase::Dead;
+        const bool isLost = afterCrash && afterCrash->workers()[number].phase == WorkerStatus::Phase::Dead;
         picture.layers[StorageLayers::Memory].items.append(
             {LayersText::tr("key %1").arg(inOneLine(worker.remembered.constLast(), 20)),
              isLost ? LayerItem::State::Lost : LayerItem::State::Normal, false});
@@ -184,7 +202,7 @@ void describeCalls(StorageLayers &picture, const Moment &state)
     const QList<FileOp> &ops = state.lastCommitOps();
     const auto firstPage = std::ranges::find_if(ops, writesPages);
     const bool isInProgress = std::ranges::any_of(
-        state.workers(), [&ops](const Moment::Worker &w) { return w.phase != Moment::Phase::Dead && w.opsDone == ops; });
+        state.workers(), [&ops](const WorkerStatus &w) { return w.phase != WorkerStatus::Phase::Dead && w.opsDone == ops; });
     QStringList targets;
     for (const FileOp &op : ops) {
         if (op.isSync())
@@ -194,10 +212,9 @@ void describeCalls(StorageLayers &picture, const Moment &state)
     picture.syncText = QStringLiteral("fsync()");
     if (!targets.isEmpty())
         picture.syncText += QStringLiteral(" × %1: ").arg(targets.size()) + targets.join(QStringLiteral(", "));
-    if (state.experiment().file.journal == Journal::Wal && targets.size() > 1) // Later commits need only the last one.
-        picture.syncText = LayersText::tr("fsync() × %1, including %2 to create the WAL")
-                               .arg(targets.size())
-                               .arg(std::count_if(ops.begin(), firstPage, [](const FileOp &op) { return op.isSync(); }));
+    const auto setupSyncs = std::count_if(ops.begin(), firstPage, [](const FileOp &op) { return op.isSync(); });
+    if (state.experiment().file.journal == Journal::Wal && targets.size() > 1 && setupSyncs > 0) // Later commits omit these.
+        picture.syncText = LayersText::tr("fsync() × %1, including %2 to create the WAL").arg(targets.size()).arg(setupSyncs);
     if (isInProgress || firstPage == ops.end() || ops.constLast().isSync())
         return;
     picture.isSyncMissing = true;
@@ -215,9 +232,9 @@ StorageLayers layersOf(const Moment &state, const Moment *afterCrash)
                        {LayersText::tr("OS page cache"), LayersText::tr("survives a kill only")},
                        {LayersText::tr("Disk"), LayersText::tr("survives a power cut")}}};
     RowSorter rows(picture, state, afterCrash);
-    rows.addTable(&Moment::jobs, &Moment::Worker::ghostJobs, state.counts().jobs);
-    rows.addTable(&Moment::records, &Moment::Worker::ghostRecords, state.counts().records);
-    rows.addTable(&Moment::outbox, &Moment::Worker::ghostMessages, 0);
+    rows.addTable(&Moment::jobs, &WorkerStatus::ghostJobs, state.counts().jobs);
+    rows.addTable(&Moment::records, &WorkerStatus::ghostRecords, state.counts().records);
+    rows.addTable(&Moment::outbox, &WorkerStatus::ghostMessages, 0);
     const CutEffect effect = effectOfCut(afterCrash);
     if (effect == CutEffect::Corrupt)
         picture.layers[StorageLayers::Disk].items.append(

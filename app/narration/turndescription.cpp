@@ -32,7 +32,7 @@ TurnDescription TurnDescription::of(const Choice &choice, const Moment &before, 
 {
     TurnDescription turn;
     const bool isClient = choice.isOfClient();
-    const Moment::Worker worker = isClient ? Moment::Worker() : before.workers().value(choice.index);
+    const WorkerStatus worker = isClient ? WorkerStatus() : before.workers().value(choice.index);
     if (!isClient) {
         const QList<Step> &steps = before.stepsOf(worker);
         if (worker.step >= 0 && worker.step < steps.size())
@@ -40,7 +40,7 @@ TurnDescription TurnDescription::of(const Choice &choice, const Moment &before, 
     }
     switch (choice.kind) {
     case Choice::Kind::Step:
-        if (worker.phase == Moment::Phase::Blocked)
+        if (worker.phase == WorkerStatus::Phase::Blocked)
             turn.result = tr("still waiting for the lock"); // Replaced below if the step completed.
         break;
     case Choice::Kind::Kill:

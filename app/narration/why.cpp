@@ -1,6 +1,7 @@
 #include "narration/why.h"
 
 #include "model/history/runfacts.h"
+#include "model/history/safety.h"
 #include "model/history/trafficscore.h"
 #include "narration/eventtext.h"
 #include "narration/powercuttext.h"
@@ -12,49 +13,23 @@ namespace retrylab {
 
 namespace {
 
-/// What a client was told last, by the steps that the try took which was answered so.
-QList<Claim> whatTheAnswerSaid(const Moment &moment, int index)
+/// What the last reply to a client means, if it was a rejection.
+QList<Claim> rejectionClaims(const Moment &moment, int index)
 {
     const Moment::Client &client = moment.clients()[index];
     if (!client.reply)
-        return {{client.wasAnsweredLate ? SentenceId::AnsweredLate : SentenceId::NoAnswer}};
+        return {};
     const Reply &reply = *client.reply;
-    const Moment::Worker &by = client.by;
+    const WorkerStatus &by = client.by;
     const Design &design = moment.experiment().designOfTry(by.tryNo);
-    const auto did = [&](Step step) { return by.done.value(design.steps.indexOf(step)); };
     const QString name = attemptName(by.tryNo, moment.clients().size() > 1 ? index : -1, moment.experiment().design.isQueue());
-    const QString result = QString::number(reply.result.value_or(0));
-    const bool hasLooked = by.look >= 0;
-    const Step look = design.steps.value(by.look); // If it has.
+    const Step look = design.steps.value(by.look); // If there was a lookup.
     const auto said = [&](SentenceId says, const QString &value = {}) { return QList<Claim>{{says, value.isNull() ? QStringList{name} : QStringList{name, value}}}; };
-    const bool looksForRecord = look == Step::LookUp || look == Step::LookUpMemory || look == Step::LookUpCache;
-    if (hasLooked && looksForRecord && reply.kind != ReplyKind::Failed && did(Step::InsertJob) && by.look > design.steps.indexOf(Step::InsertJob))
-        return said(SentenceId::LookedTooLate, replyWord(reply.kind));
     switch (reply.kind) {
     case ReplyKind::New:
-        if (design.promisesFirst())
-            return {{SentenceId::AnsweredFirst, {name}}};
-        if (by.tookOver)
-            return said(SentenceId::TookOver, result);
-        if (by.found == true)
-            return said(SentenceId::WentOn, result);
-        if (design.steps.contains(Step::SetValue))
-            return said(SentenceId::ValueWasSet, result);
-        if (look == Step::LookUpCache)
-            return said(SentenceId::CacheKnewNone, result);
-        if (!hasLooked && did(Step::InsertKeyedJob))
-            return said(SentenceId::NumberWasFree, result);
-        if (!hasLooked && !did(Step::ReserveRecord))
-            return said(SentenceId::NeverLooked, result);
-        return said(look == Step::LookUpMemory ? SentenceId::RememberedNone : SentenceId::FoundNone, result);
     case ReplyKind::Replay:
-        if (look == Step::LookUpCache)
-            return said(SentenceId::ReplayedFromCache, result);
-        if (look == Step::InsertKeyedJob || look == Step::CheckVersion)
-            return said(SentenceId::ReplayedFromJob, result);
-        if (look == Step::FinishRecord)
-            return said(SentenceId::FinishedMeanwhile, result);
-        return said(look == Step::LookUpMemory ? SentenceId::ReplayedFromMemory : SentenceId::Replayed, result);
+    case ReplyKind::Failed:
+        break;
     case ReplyKind::PayloadConflict: {
         Design asJson = design;
         asJson.payloadAsJson = true;
@@ -83,32 +58,8 @@ QList<Claim> whatTheAnswerSaid(const Moment &moment, int index)
     }
     case ReplyKind::Expired:
         return {{look == Step::CheckVersion ? SentenceId::NewerStands : SentenceId::TooOld}};
-    case ReplyKind::Failed:
-        return {{SentenceId::StepFailed, {reply.detail}}};
     }
     return {};
-}
-
-QList<Claim> whatTheServiceSaid(const Moment &moment, int index)
-{
-    const Moment::Client &client = moment.clients()[index];
-    if (!client.reply || !client.by.chargedAgain)
-        return {};
-    return {{SentenceId::ServiceKnewKey, {attemptName(client.by.tryNo, moment.clients().size() > 1 ? index : -1)}}};
-}
-
-QList<Claim> whatBefellMessages(const Moment &moment)
-{
-    const Moment::Befallen &all = moment.befallen();
-    QList<Claim> claims;
-    if (all.requestsLost + all.repliesLost > 0)
-        claims << Claim{SentenceId::MessagesLost, {QString::number(all.requestsLost), QString::number(all.repliesLost)}};
-    if (all.requestsDoubled + all.repliesDoubled > 0)
-        claims << Claim{SentenceId::MessagesDoubled, {QString::number(all.requestsDoubled), QString::number(all.repliesDoubled)}};
-    const auto &onTheWay = moment.onTheWay();
-    if (const auto held = std::count_if(onTheWay.begin(), onTheWay.end(), [](const Moment::OnItsWay &one) { return one.isHeld; }))
-        claims << Claim{SentenceId::MessagesHeld, {QString::number(held)}};
-    return claims;
 }
 
 /// Whether the run itself showed a retry recovering from a fault, with a check for duplicates before every effect.
@@ -117,7 +68,7 @@ bool showsSafeRetry(const Moment &moment, const RequestAssessment &request, bool
     const Assessment &run = moment.assessment();
     const bool wasRetried = isWholeRun ? run.hadRetry() && !run.hadReusedId() : request.wasRetried && !request.reusedId;
     const bool isGuarded = !(isWholeRun ? run.hasUnguardedEffect() : request.hasUnguardedEffect) && !moment.experiment().keepSeconds;
-    return wasRetried && isGuarded && hadFault(moment) && allClientsHaveResult(moment) && !hasDelayedMessage(moment) &&
+    return wasRetried && isGuarded && hadFault(moment) && allClientsHaveResult(moment) &&
            survivesEveryOutcome(moment);
 }
 
@@ -126,6 +77,12 @@ SentenceId titleOfEnd(const Moment &moment, const RequestAssessment &request, co
     const Evidence &evidence = request.evidence;
     if (judgement.qualifier == Qualifier::Uncertain)
         return SentenceId::EarlierRowsNotCounted;
+    if (judgement.qualifier == Qualifier::Pending)
+        return moment.hasEnded() ? SentenceId::IsPending : SentenceId::OnItsWay;
+    if (judgement.qualifier == Qualifier::FaultMissed)
+        return SentenceId::IsNotTested;
+    if (judgement.qualifier == Qualifier::Unanswered)
+        return SentenceId::IsUnanswered;
     if (judgement.qualifier == Qualifier::Repaired)
         return (isWholeRun ? moment.assessment().refunds() + moment.assessment().addedCharges() : request.refunds + request.addedCharges) > 0
             ? SentenceId::IsRepaired
@@ -205,39 +162,32 @@ QList<Claim> namingClient(const Moment &moment, SentenceId says, int client)
     return moment.clients().size() > 1 && client >= 0 ? QList<Claim>{{says, {QString::number(client + 1)}}} : QList<Claim>();
 }
 
-/// The last crash, or the one that hit the chosen client. `chosenClient` may be -1.
-QList<Claim> crashParagraph(const Moment &moment, int chosenClient)
-{
-    if (const auto &kill = moment.kill(); kill && (chosenClient < 0 || kill->powerCut || kill->client < 0 || kill->client == chosenClient))
-        return namingClient(moment, SentenceId::KilledClient, kill->powerCut ? -1 : kill->client) + whatTheKillMet(moment, *kill);
-    const Moment::Kill *earlier = chosenClient >= 0 ? moment.killOf(chosenClient) : nullptr;
-    return earlier && !earlier->powerCut ? whatTheKillMet(moment, *earlier) : QList<Claim>();
-}
-
 QList<Claim> replyParagraph(const Moment &moment, int client, const RequestAssessment &request)
 {
     // Only the reply to a client's latest request is known.
     if (moment.assessment().indexOf(moment.clients()[client].request) != moment.assessment().indexOf(request.request))
         return {};
-    const QList<Claim> claims = whatTheAnswerSaid(moment, client) + whatTheServiceSaid(moment, client);
-    const QString attempt = attemptName(moment.clients()[client].by.tryNo, client, moment.experiment().design.isQueue());
-    const bool namesClient = claims.isEmpty() || claims.constFirst().values.value(0) == attempt;
-    return namesClient ? claims : namingClient(moment, SentenceId::OutcomeClient, client) + claims;
-}
-
-/// Whether the paragraph about the reply reports the same lookup, or its absence.
-bool isRepeatedByReply(const Claim &claim, const QList<Claim> &reply)
-{
-    using enum SentenceId;
-    return (claim.says == NothingTold || claim.says == NeverLookedAgain) && std::ranges::any_of(reply, [&claim](const Claim &one) {
-               return (one.says == FoundNone || one.says == RememberedNone || one.says == NeverLooked || one.says == LookedTooLate) &&
-                      one.values.value(0) == claim.values.value(0);
-           });
+    return rejectionClaims(moment, client);
 }
 
 bool isAboutEveryRequest(const Claim &claim)
 {
     return claim.says == SentenceId::EachOnce || claim.says == SentenceId::EachDoneOnce || claim.says == SentenceId::EachOnceWithoutRecord;
+}
+
+Claim cutClaim(CutEffect effect)
+{
+    const SentenceId says = effect == CutEffect::Corrupt ? SentenceId::CutCorrupted
+                            : losesRows(effect)          ? SentenceId::CutLostRows
+                                                         : SentenceId::CutKeptRows;
+    return {says, {cutEffectSentence(effect)}};
+}
+
+/// The request whose events are listed: the one that failed, or else the one that the last crash hit.
+int exampleRequest(const Moment &moment, const RequestAssessment &worst)
+{
+    const int hit = moment.kill() ? moment.assessment().indexOfWorker(moment.kill()->worker) : -1;
+    return hit >= 0 && (!moment.hasEnded() || tookEffectOnce(worst.verdict())) ? hit : moment.assessment().indexOf(worst.request);
 }
 
 /// Returns their text.
@@ -252,6 +202,20 @@ QString addClaims(Why &why, const QList<Claim> &claims, const Moment &moment)
 
 } // namespace
 
+QStringList Why::lines() const
+{
+    QStringList all = paragraphs;
+    for (qsizetype i = 0; i < events.size(); ++i)
+        all << QString::number(i + 1) + QStringLiteral(". ") + events[i].text;
+    return all;
+}
+
+Why withEvents(Why why, const Moment &moment, const QList<Event> &events)
+{
+    why.events = citeEvents(moment, events, why.request);
+    return why;
+}
+
 Why explainTraffic(const Moment &moment, int chosenRequest)
 {
     Why why;
@@ -265,7 +229,8 @@ Why explainTraffic(const Moment &moment, int chosenRequest)
         return why;
     }
     const RequestAssessment request = isChosen ? run.at(chosenRequest) : run.worst();
-    why.verdict = isChosen ? request.judgement : run.judgement();
+    why.verdict = isChosen ? withSafetyRule(request.judgement, moment, true) : judgementOf(moment);
+    why.request = isChosen ? chosenRequest : exampleRequest(moment, request);
     why.title = say({{moment.verdict() == Verdict::Corrupt ? titleOf(moment, request, *why.verdict, true)
                                                           : titleOfEnd(moment, request, *why.verdict, !isChosen)}});
     const QString name = inOneLine(request.request.rid) + QStringLiteral(": ");
@@ -274,11 +239,7 @@ Why explainTraffic(const Moment &moment, int chosenRequest)
     if (const QList<Claim> claims = whatCameOfIt(moment, request, !isChosen); !claims.isEmpty())
         why.paragraphs << (isChosen || tookEffectOnce(request.verdict()) ? QString() : name) + say(claims);
     if (moment.cut()) {
-        const CutEffect effect = moment.cut()->effect();
-        const SentenceId says = effect == CutEffect::Corrupt ? SentenceId::CutCorrupted
-                                : losesRows(effect)          ? SentenceId::CutLostRows
-                                                             : SentenceId::CutKeptRows;
-        why.paragraphs << say({{says, {cutEffectSentence(effect)}}});
+        why.paragraphs << say({cutClaim(moment.cut()->effect())});
         why.note = say({{SentenceId::CutCoverage, {cutCoverageText(*moment.cut())}}});
     }
     return why;
@@ -295,7 +256,7 @@ Why explain(const Moment &moment, int chosenClient)
     const int client = isChosen ? chosenClient : hasResult ? clientInQuestion(moment) : -1;
     const RequestAssessment request = client >= 0 ? worstRequestOf(moment, client) : moment.assessment().worst();
     const bool isOneOfSeveral = isChosen && hasResult && moment.assessment().requestCount() > 1;
-    const Judgement judgement = isOneOfSeveral ? request.judgement : moment.assessment().judgement();
+    const Judgement judgement = isOneOfSeveral ? withSafetyRule(request.judgement, moment, true) : judgementOf(moment);
     const SentenceId title = titleOf(moment, request, judgement, !isOneOfSeveral);
     why.title = say({{title}});
     if (isOneOfSeveral)
@@ -306,19 +267,21 @@ Why explain(const Moment &moment, int chosenClient)
         why.paragraphs << say({{SentenceId::HowToBegin}});
         return why;
     }
-    QList<Claim> conclusion, reply, crash = crashParagraph(moment, isChosen ? chosenClient : -1);
+    why.request = isChosen ? moment.assessment().indexOf(request.request) : exampleRequest(moment, request);
+    QList<Claim> conclusion, rejection;
     if (hasResult) {
-        reply = replyParagraph(moment, client, request);
+        rejection = replyParagraph(moment, client, request);
         conclusion = whatCameOfIt(moment, request, !isOneOfSeveral);
-        conclusion.removeIf([&reply](const Claim &claim) { return isRepeatedByReply(claim, reply); });
         if (!conclusion.isEmpty() && !isAboutEveryRequest(conclusion.constFirst()))
             conclusion = namingClient(moment, SentenceId::OutcomeClient, client) + conclusion;
-        if (!crash.isEmpty() && crash.constLast().says == SentenceId::CutCorrupted)
-            conclusion.prepend(crash.takeLast());
     }
+    if (moment.cut())
+        conclusion << cutClaim(moment.cut()->effect());
+    if (const auto delayed = std::ranges::count(moment.onTheWay(), true, &Moment::OnItsWay::isHeld))
+        conclusion << Claim{SentenceId::MessagesHeld, {QString::number(delayed)}};
     if (moment.error())
         why.paragraphs << moment.error()->text();
-    for (const QList<Claim> &paragraph : {conclusion, crash, whatBefellMessages(moment), reply}) {
+    for (const QList<Claim> &paragraph : {conclusion, rejection}) {
         if (!paragraph.isEmpty())
             why.paragraphs << say(paragraph);
     }

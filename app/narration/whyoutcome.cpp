@@ -1,4 +1,5 @@
 // The explanation of the final outcome.
+#include "model/history/safety.h"
 #include "narration/why.h"
 
 #include "model/history/runfacts.h"
@@ -49,6 +50,8 @@ Claim onceClaim(const OutcomeSubject &subject)
     }
     if (subject.request.verdict() == Verdict::OnceNoRecord)
         return {SentenceId::DoneOnceWithoutRecord};
+    if (subject.moment.experiment().design.steps.contains(Step::SetValue))
+        return {SentenceId::ValueIsSet};
     if (e.records == 0)
         return {SentenceId::RefusedByAge};
     if (e.elsewhere > 0)
@@ -61,9 +64,10 @@ QList<Claim> ofOnce(const OutcomeSubject &subject)
     const Evidence &e = subject.request.evidence;
     const bool wasRepaired = subject.judgement().qualifier == Qualifier::Repaired;
     QList<Claim> claims;
-    if (!wasRepaired)
+    const bool isPending = judgementOf(subject.moment).qualifier == Qualifier::Pending && subject.moment.hasEnded();
+    if (!wasRepaired && !isPending)
         claims << onceClaim(subject);
-    else if (subject.refunds() + subject.addedCharges() == 0)
+    else if (wasRepaired && subject.refunds() + subject.addedCharges() == 0)
         claims << Claim{SentenceId::RecoveredByResending};
     if (!subject.isPlural() && e.wantsMail)
         claims << Claim{e.mails > 0 ? SentenceId::OneMail : SentenceId::MailStillWaits};
@@ -131,13 +135,7 @@ QList<Claim> ofRepeatedJob(const OutcomeSubject &subject, const Cause &cause)
     const QString name = attemptName(cause.tryNo, subject.moment.clients().size() > 1 ? cause.client : -1, subject.isQueue());
     switch (cause.kind) {
     case CauseKind::NewRequestId: return {{SentenceId::CameAsAnother, {name}}};
-    case CauseKind::NoDeduplication: return {{SentenceId::NeverLookedAgain, {name}}};
     case CauseKind::RecordDeleted: return {{SentenceId::RecordWasDeleted}};
-    case CauseKind::NoRecordStored:
-    case CauseKind::RecordInMemory:
-    case CauseKind::RecordLostInPowerCut:
-    case CauseKind::CrashBeforeRecord:
-    case CauseKind::FailureBeforeRecord: return {{SentenceId::NothingTold, {name}}};
     case CauseKind::Race: break;
     default: return {};
     }
@@ -154,6 +152,8 @@ QList<Claim> ofRepeatedEffects(const OutcomeSubject &subject)
 {
     const Evidence &e = subject.request.evidence;
     const Experiment &experiment = subject.moment.experiment();
+    if (subject.request.reusedId)
+        return {{SentenceId::IdUsedAgain, {QString::number(decisive(e).number)}}};
     switch (decisive(e).what) {
     case Counted::Jobs: break;
     case Counted::Mails:

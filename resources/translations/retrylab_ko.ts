@@ -154,13 +154,13 @@
         <source>Not tested: a third worker, a second kill, a client timeout while the worker is still running, %1.</source>
         <translation>검사하지 않은 것: 세 번째 worker, 두 번째 강제 종료, worker가 실행 중일 때의 클라이언트 타임아웃, %1.</translation>
     </message>
+    <message>
+        <source>the service fails, with no other fault</source>
+        <translation>다른 장애 없이 외부 서비스만 실패</translation>
+    </message>
 </context>
 <context>
     <name>Cause</name>
-    <message>
-        <source>no check for duplicates</source>
-        <translation>중복 확인을 하지 않음</translation>
-    </message>
     <message>
         <source>no record for the lookup to find</source>
         <translation>조회할 완료 기록을 남기지 않음</translation>
@@ -184,10 +184,6 @@
     <message>
         <source>a key lost from the cache</source>
         <translation>캐시에서 키가 사라짐</translation>
-    </message>
-    <message>
-        <source>a record that was only in another process&apos;s memory</source>
-        <translation>기록이 다른 프로세스의 메모리에만 있었음</translation>
     </message>
     <message>
         <source>a race condition</source>
@@ -256,6 +252,49 @@
     <message>
         <source>; </source>
         <translation>, </translation>
+    </message>
+    <message>
+        <source>no check for duplicates before the effect</source>
+        <translation>효과를 내기 전에 중복을 확인하지 않음</translation>
+    </message>
+    <message>
+        <source>deduplication in memory, which processes do not share</source>
+        <translation>프로세스끼리 공유하지 않는 메모리에 의존한 중복 제거</translation>
+    </message>
+    <message>
+        <source>work recorded as done while the service was down</source>
+        <translation>외부 서비스가 중단된 동안 완료로 기록함</translation>
+    </message>
+</context>
+<context>
+    <name>CitedEvents</name>
+    <message>
+        <source>job %1</source>
+        <translation>작업 #%1</translation>
+    </message>
+    <message>
+        <source>record</source>
+        <translation>완료 기록</translation>
+    </message>
+    <message>
+        <source>in-progress record</source>
+        <translation>처리 중 기록</translation>
+    </message>
+    <message>
+        <source>outbox message %1</source>
+        <translation>아웃박스 메시지 #%1</translation>
+    </message>
+    <message>
+        <source>simulated power cut %1</source>
+        <translation>%1 전원 차단(시뮬레이션)</translation>
+    </message>
+    <message>
+        <source>killed %1</source>
+        <translation>%1 강제 종료</translation>
+    </message>
+    <message>
+        <source>Relay pass %1</source>
+        <translation>전달 %1회차</translation>
     </message>
 </context>
 <context>
@@ -1940,6 +1979,10 @@
     <message>
         <source>zero the journal header (the commit point)</source>
         <translation>저널 헤더를 0으로 덮어쓰기 (커밋 시점)</translation>
+    </message>
+    <message>
+        <source>fsync the WAL header</source>
+        <translation>WAL 헤더 fsync</translation>
     </message>
 </context>
 <context>
@@ -4202,10 +4245,6 @@ email</source>
         <translation>확인 시점에 완료 기록이 없어 작업을 다시 처리했습니다.</translation>
     </message>
     <message>
-        <source>The server never checked for a record.</source>
-        <translation>서버가 완료 기록을 확인하지 않았습니다.</translation>
-    </message>
-    <message>
         <source>1 request, 2 emails: sent twice.</source>
         <translation>요청 1개에 메일 2통, 중복입니다.</translation>
     </message>
@@ -4526,10 +4565,6 @@ email</source>
         <translation>인박스의 기록이 삭제된 뒤여서 소비자가 작업을 다시 처리했습니다.</translation>
     </message>
     <message>
-        <source>The message was delivered again, and the consumer has no inbox to detect that.</source>
-        <translation>메시지가 다시 전달됐지만 소비자에게 이를 걸러 낼 인박스가 없습니다.</translation>
-    </message>
-    <message>
         <source>The queue received the ack, so it will not redeliver.</source>
         <translation>큐는 ack를 받았으므로 재전달하지 않습니다.</translation>
     </message>
@@ -4680,6 +4715,70 @@ email</source>
     <message>
         <source>The server committed and crashed. No reply arrived.</source>
         <translation>커밋 후 서버가 강제 종료됐고, 응답은 도착하지 않았습니다.</translation>
+    </message>
+    <message>
+        <source>1 request, 1 value: no duplicate.</source>
+        <translation>요청 1건, 값 1개: 중복이 없습니다.</translation>
+    </message>
+    <message>
+        <source>Processes do not share memory, so the lookup could not find the key.</source>
+        <translation>프로세스는 메모리를 공유하지 않으므로 조회에서 키를 찾을 수 없었습니다.</translation>
+    </message>
+    <message>
+        <source>The server did not check for a record before inserting the job.</source>
+        <translation>서버가 작업을 삽입하기 전에 완료 기록을 확인하지 않았습니다.</translation>
+    </message>
+    <message>
+        <source>The consumer did not check an inbox before inserting the job.</source>
+        <translation>소비자가 작업을 삽입하기 전에 인박스를 확인하지 않았습니다.</translation>
+    </message>
+    <message>
+        <source>1 request ID took effect %1 times.</source>
+        <translation>요청 번호 1개로 효과가 %1번 발생했습니다.</translation>
+    </message>
+    <message>
+        <source>It was sent with different payloads.</source>
+        <translation>같은 번호로 서로 다른 내용을 보냈습니다.</translation>
+    </message>
+    <message>
+        <source>Not finished: the relay gave up before the outbox was empty.</source>
+        <translation>미완료: 아웃박스를 다 비우기 전에 전달 프로세스가 포기했습니다.</translation>
+    </message>
+    <message>
+        <source>This is one interleaving. Another one may fail.</source>
+        <translation>실행 순서 하나의 결과입니다. 다른 순서에서는 실패할 수도 있습니다.</translation>
+    </message>
+    <message>
+        <source>Not tested: nothing crashed at the kill point.</source>
+        <translation>시험하지 못함: 종료 지점에서 장애가 없었습니다.</translation>
+    </message>
+    <message>
+        <source>Not tested: the chosen fault did not happen.</source>
+        <translation>시험하지 못함: 선택한 장애가 일어나지 않았습니다.</translation>
+    </message>
+    <message>
+        <source>No duplicate so far.</source>
+        <translation>아직은 중복이 없습니다.</translation>
+    </message>
+    <message>
+        <source>The fault did not happen at %1 of %2 kill points.</source>
+        <translation>종료 지점 %2개 중 %1개에서 장애가 일어나지 않았습니다.</translation>
+    </message>
+    <message>
+        <source>An email is still in the outbox at %1 of %2 kill points.</source>
+        <translation>종료 지점 %2개 중 %1개에서 메일이 아웃박스에 남아 있습니다.</translation>
+    </message>
+    <message>
+        <source>Tested without traffic: one request from each client, and the fault hits every first attempt.</source>
+        <translation>트래픽 없이 시험했습니다. 클라이언트마다 요청 1건을 보내고, 모든 첫 시도에 장애를 일으켰습니다.</translation>
+    </message>
+    <message>
+        <source>Tested without this run&apos;s script or schedule.</source>
+        <translation>이 실행의 시나리오 동작과 실행 순서는 빼고 시험했습니다.</translation>
+    </message>
+    <message>
+        <source>Tested on empty tables.</source>
+        <translation>빈 테이블에서 시험했습니다.</translation>
     </message>
 </context>
 <context>
@@ -5856,6 +5955,18 @@ email</source>
         <source>No kill is unsafe, but even the highest level has an unsafe power cut.</source>
         <translation>강제 종료에는 안전하지만, 전원 차단에는 가장 높은 수준에서도 안전하지 않습니다.</translation>
     </message>
+    <message>
+        <source>No failure, but not every case is shown to be safe.</source>
+        <translation>실패는 없지만 안전을 확인하지 못한 경우가 있습니다.</translation>
+    </message>
+    <message>
+        <source>Click a grey cell to see what is missing.</source>
+        <translation>회색 칸을 클릭하면 무엇이 빠졌는지 볼 수 있습니다.</translation>
+    </message>
+    <message>
+        <source>A kill is unsafe too, and no synchronous level changes that.</source>
+        <translation>강제 종료에도 안전하지 않으며, 이는 synchronous 수준과 무관합니다.</translation>
+    </message>
 </context>
 <context>
     <name>Manual</name>
@@ -6150,10 +6261,6 @@ email</source>
         <translation>커밋이 유실되었지만 재시도로 복구됨</translation>
     </message>
     <message>
-        <source>COMMIT returned without an fsync</source>
-        <translation>COMMIT이 fsync 없이 반환됨</translation>
-    </message>
-    <message>
         <source>no committed row was lost, so the level is not the cause</source>
         <translation>커밋된 행은 유실되지 않았으므로 수준 탓이 아님</translation>
     </message>
@@ -6176,6 +6283,18 @@ email</source>
     <message>
         <source>no committed row was lost, and the clients retried</source>
         <translation>커밋된 행은 유실되지 않았고, 클라이언트가 재시도했습니다</translation>
+    </message>
+    <message>
+        <source>even though every committed row survived</source>
+        <translation>커밋된 행은 모두 남았는데도 발생</translation>
+    </message>
+    <message>
+        <source>Earlier result: the power cut, before the later actions</source>
+        <translation>이전 결과: 추가 조작 전의 전원 차단</translation>
+    </message>
+    <message>
+        <source>COMMIT returned without an fsync of its pages</source>
+        <translation>페이지를 fsync하지 않은 채 COMMIT이 반환됨</translation>
     </message>
 </context>
 <context>
@@ -7215,64 +7334,8 @@ email</source>
         <translation>단계 그림에서 종료 지점을 클릭한 뒤 ‘실행’을 누르세요. 실제 소비자 프로세스가 그 지점에서 강제 종료되고, 큐는 ack를 받지 못했으면 메시지를 재전달합니다.</translation>
     </message>
     <message>
-        <source>The last crash hit queue %1&apos;s message.</source>
-        <translation>마지막 장애는 큐 %1의 메시지를 처리하던 중에 났습니다.</translation>
-    </message>
-    <message>
         <source>For queue %1&apos;s message:</source>
         <translation>큐 %1의 메시지:</translation>
-    </message>
-    <message>
-        <source>Consumer %1 was killed %2.</source>
-        <translation>소비자 %1: %2에 강제 종료되었습니다.</translation>
-    </message>
-    <message>
-        <source>Consumer %1 was killed during %2, before file operation %3: %4.</source>
-        <translation>소비자 %1: %2 도중에 강제 종료되었습니다. 파일 연산 %3 직전이었습니다: %4.</translation>
-    </message>
-    <message>
-        <source>Its ack was lost in flight.</source>
-        <translation>ack는 전송 중에 유실되었습니다.</translation>
-    </message>
-    <message>
-        <source>The queue had already received the ack.</source>
-        <translation>큐는 이미 ack를 받은 뒤였습니다.</translation>
-    </message>
-    <message>
-        <source>Simulated power cut (%1): every consumer died, and the OS page cache was lost.</source>
-        <translation>전원 차단 시뮬레이션(%1): 모든 소비자가 종료되고 운영체제의 페이지 캐시가 사라졌습니다.</translation>
-    </message>
-    <message>
-        <source>Deliveries lost: %1. Acks lost: %2.</source>
-        <translation>유실된 전달: %1. 유실된 ack: %2.</translation>
-    </message>
-    <message>
-        <source>Deliveries duplicated: %1. Acks duplicated: %2.</source>
-        <translation>중복된 전달: %1. 중복된 ack: %2.</translation>
-    </message>
-    <message>
-        <source>The queue has not received an ack.</source>
-        <translation>큐는 ack를 받지 못했습니다.</translation>
-    </message>
-    <message>
-        <source>An ack arrived after the queue had stopped waiting.</source>
-        <translation>큐의 대기가 끝난 뒤에 ack가 도착했습니다.</translation>
-    </message>
-    <message>
-        <source>%1 found no record of the message in the inbox, so it inserted job %2 and sent the ack.</source>
-        <translation>%1에서는 인박스에 이 메시지의 기록이 없어 작업(%2)을 삽입하고 ack를 보냈습니다.</translation>
-    </message>
-    <message>
-        <source>%1 did not check for a duplicate. It inserted job %2 and sent the ack.</source>
-        <translation>%1에서는 중복인지 확인하지 않고 작업(%2)을 삽입한 뒤 ack를 보냈습니다.</translation>
-    </message>
-    <message>
-        <source>%1 sent the ack before its job was committed.</source>
-        <translation>%1에서는 작업을 커밋하기 전에 ack를 보냈습니다.</translation>
-    </message>
-    <message>
-        <source>%1 found the message in the inbox, with job %2, so it added no job and sent the ack.</source>
-        <translation>%1에서는 인박스에서 이 메시지와 그 작업(%2)을 찾아, 작업을 추가하지 않고 ack를 보냈습니다.</translation>
     </message>
     <message>
         <source>%1 reused a message ID with a different payload, so it added no job and sent a nack (PAYLOAD_CONFLICT).</source>
@@ -7818,6 +7881,10 @@ email</source>
     <message>
         <source>Click “Try to break it” to test it with real kills and races.</source>
         <translation>‘허점 찾기’를 눌러 실제 강제 종료와 경쟁으로 시험해 보세요.</translation>
+    </message>
+    <message>
+        <source>No failure, but the service was down in every run.</source>
+        <translation>실패는 없지만 모든 실행에서 외부 서비스가 중단돼 있었습니다.</translation>
     </message>
 </context>
 <context>
@@ -8456,6 +8523,10 @@ email</source>
         <source>The data at the last kill (queue %1)</source>
         <translation>마지막 강제 종료 시점의 데이터(큐 %1)</translation>
     </message>
+    <message>
+        <source>update of %1</source>
+        <translation>%1 갱신</translation>
+    </message>
 </context>
 <context>
     <name>Subject</name>
@@ -9079,6 +9150,18 @@ in progress</source>
         <source>Part %1 of %2. Step through the run to see the rest.</source>
         <translation>구간 %1/%2. 나머지는 실행을 앞뒤로 넘겨 보세요.</translation>
     </message>
+    <message>
+        <source>same value</source>
+        <translation>같은 값</translation>
+    </message>
+    <message>
+        <source>committed</source>
+        <translation>커밋됨</translation>
+    </message>
+    <message>
+        <source>relay killed</source>
+        <translation>전달 중 강제 종료</translation>
+    </message>
 </context>
 <context>
     <name>TraceAlignment</name>
@@ -9140,6 +9223,22 @@ in progress</source>
     <message>
         <source>no verdict</source>
         <translation>판정 불가</translation>
+    </message>
+    <message>
+        <source>pending</source>
+        <translation>미완료</translation>
+    </message>
+    <message>
+        <source>not tested</source>
+        <translation>시험하지 못함</translation>
+    </message>
+    <message>
+        <source>once, no result</source>
+        <translation>한 번, 결과 미수신</translation>
+    </message>
+    <message>
+        <source>once, no fault</source>
+        <translation>한 번, 장애 없음</translation>
     </message>
 </context>
 <context>
@@ -9356,14 +9455,6 @@ in progress</source>
 <context>
     <name>Why</name>
     <message>
-        <source>It had not stored anything.</source>
-        <translation>아직 아무것도 저장하지 않은 상태였습니다.</translation>
-    </message>
-    <message>
-        <source>Left in the file: %1.</source>
-        <translation>파일에 남은 내용: %1.</translation>
-    </message>
-    <message>
         <source>Nothing has been run yet</source>
         <translation>아직 실행하지 않았습니다</translation>
     </message>
@@ -9376,16 +9467,8 @@ in progress</source>
         <translation>실험 파일이 손상되었습니다</translation>
     </message>
     <message>
-        <source>The job had been committed; its record was still in progress.</source>
-        <translation>작업은 커밋되었지만 기록은 아직 ‘처리 중’이었습니다.</translation>
-    </message>
-    <message>
         <source>The relay was killed</source>
         <translation>전달 프로세스가 강제 종료되었습니다</translation>
-    </message>
-    <message>
-        <source>The message was still waiting in the outbox.</source>
-        <translation>메시지는 아직 아웃박스에 있었습니다.</translation>
     </message>
     <message>
         <source>The server&apos;s ROLLBACK removed the job that it had inserted.</source>
@@ -9452,10 +9535,6 @@ in progress</source>
         <translation>이 경우에는 재시도해도 안전합니다</translation>
     </message>
     <message>
-        <source>Processed exactly once</source>
-        <translation>정확히 한 번 처리되었습니다</translation>
-    </message>
-    <message>
         <source>Processed, but there is no record</source>
         <translation>처리되었지만 완료 기록이 없습니다</translation>
     </message>
@@ -9476,164 +9555,8 @@ in progress</source>
         <translation>설계를 고르고 단계 그림에서 종료 지점을 클릭한 뒤 ‘실행’을 누르세요. 실제 worker 프로세스가 그 지점에서 강제 종료되고 클라이언트가 재시도합니다.</translation>
     </message>
     <message>
-        <source>It had already written a complete commit, so its changes survived.</source>
-        <translation>커밋을 끝까지 기록한 뒤여서 변경이 유지되었습니다.</translation>
-    </message>
-    <message>
-        <source>It had not written a complete commit, so those changes were discarded.</source>
-        <translation>커밋을 끝까지 기록하지 못해 해당 변경은 폐기되었습니다.</translation>
-    </message>
-    <message>
-        <source>The WAL contained the complete commit, but the shared-memory index had not been updated. Because another connection was open, SQLite used that index instead of rereading the WAL, and did not see the commit.</source>
-        <translation>WAL에는 커밋이 모두 기록되었지만 공유 메모리 인덱스는 갱신되지 않았습니다. 다른 연결이 열려 있어 SQLite가 WAL을 다시 읽지 않고 이 인덱스를 사용했으므로 커밋이 보이지 않았습니다.</translation>
-    </message>
-    <message>
-        <source>Its inserts were never committed, so they had no effect.</source>
-        <translation>삽입한 행은 커밋되지 않아 반영되지 않았습니다.</translation>
-    </message>
-    <message>
-        <source>Both the job and the record had been committed.</source>
-        <translation>작업과 완료 기록은 모두 커밋된 뒤였습니다.</translation>
-    </message>
-    <message>
-        <source>The job had been committed without a record.</source>
-        <translation>작업은 커밋되었지만 완료 기록은 저장되지 않았습니다.</translation>
-    </message>
-    <message>
-        <source>The job had been committed together with its request ID.</source>
-        <translation>작업이 요청 번호와 함께 커밋된 뒤였습니다.</translation>
-    </message>
-    <message>
-        <source>The job had been committed, and its key was in the cache.</source>
-        <translation>작업은 커밋되었고 캐시에도 키가 저장된 뒤였습니다.</translation>
-    </message>
-    <message>
-        <source>%1 of %2 jobs (one per item) had been committed, without a record.</source>
-        <translation>항목마다 하나씩인 작업 %2개 중 %1개가 커밋되었고, 완료 기록은 저장되지 않았습니다.</translation>
-    </message>
-    <message>
-        <source>The record had been committed, but the job had not.</source>
-        <translation>완료 기록은 커밋되었지만 작업은 커밋되지 않았습니다.</translation>
-    </message>
-    <message>
-        <source>It had reserved the key: an in-progress record had been committed, but the job had not.</source>
-        <translation>키만 예약한 상태였습니다. ‘처리 중’이라는 기록은 커밋되었지만 작업은 커밋되지 않았습니다.</translation>
-    </message>
-    <message>
-        <source>The email had been sent. A rollback cannot undo an external effect.</source>
-        <translation>메일은 이미 발송되었습니다. 외부 효과는 롤백으로 되돌릴 수 없습니다.</translation>
-    </message>
-    <message>
-        <source>The charge had been made. A rollback cannot undo an external effect.</source>
-        <translation>결제는 이미 처리되었습니다. 외부 효과는 롤백으로 되돌릴 수 없습니다.</translation>
-    </message>
-    <message>
-        <source>The key was already in the cache. A rollback cannot undo an external effect.</source>
-        <translation>키는 이미 캐시에 저장되었습니다. 외부 효과는 롤백으로 되돌릴 수 없습니다.</translation>
-    </message>
-    <message>
-        <source>Its reply was lost in flight.</source>
-        <translation>응답은 전송 중에 유실되었습니다.</translation>
-    </message>
-    <message>
-        <source>The client had already received the reply.</source>
-        <translation>클라이언트는 이미 응답을 받은 뒤였습니다.</translation>
-    </message>
-    <message>
-        <source>The message had been sent but not marked as sent, so the next relay sees it as unsent.</source>
-        <translation>메시지를 보냈지만 발송 완료로 표시하지 못해, 다음 전달 프로세스는 미발송 메시지로 취급합니다.</translation>
-    </message>
-    <message>
-        <source>The message had been marked as sent but never sent, so the next relay skips it.</source>
-        <translation>메시지를 발송 완료로 표시했지만 보내지는 못해, 다음 전달 프로세스는 이 메시지를 건너뜁니다.</translation>
-    </message>
-    <message>
-        <source>The message had been sent and marked as sent, so no work remained.</source>
-        <translation>메시지 발송과 발송 완료 표시를 모두 마쳐 남은 처리가 없었습니다.</translation>
-    </message>
-    <message>
-        <source>Requests lost: %1. Replies lost: %2.</source>
-        <translation>유실된 메시지: 요청 %1개, 응답 %2개.</translation>
-    </message>
-    <message>
-        <source>Requests duplicated: %1. Replies duplicated: %2.</source>
-        <translation>중복된 메시지: 요청 %1개, 응답 %2개.</translation>
-    </message>
-    <message>
         <source>Delayed messages still in flight: %1.</source>
         <translation>지연되어 아직 전송 중인 메시지: %1개.</translation>
-    </message>
-    <message>
-        <source>The client has not received a reply.</source>
-        <translation>클라이언트는 응답을 받지 못했습니다.</translation>
-    </message>
-    <message>
-        <source>A reply arrived after the client had stopped waiting.</source>
-        <translation>클라이언트의 대기가 끝난 뒤에 응답이 도착했습니다.</translation>
-    </message>
-    <message>
-        <source>%1 took over the key because its lease had expired, inserted the job, and returned NEW with job ID %2.</source>
-        <translation>%1에서는 임대 기간이 끝난 키를 넘겨받아 작업을 처리하고, 작업 번호(%2)와 함께 NEW로 응답했습니다.</translation>
-    </message>
-    <message>
-        <source>%1 found no record of the request, so it inserted the job and returned NEW with job ID %2.</source>
-        <translation>%1에서는 이 요청의 완료 기록이 없어 작업을 처리하고, 작업 번호(%2)와 함께 NEW로 응답했습니다.</translation>
-    </message>
-    <message>
-        <source>%1 did not find the request in the worker&apos;s memory, so it inserted the job and returned NEW with job ID %2.</source>
-        <translation>%1에서는 worker의 메모리에 이 요청이 없어 작업을 처리하고, 작업 번호(%2)와 함께 NEW로 응답했습니다.</translation>
-    </message>
-    <message>
-        <source>%1 did not check for a record. It inserted the job and returned NEW with job ID %2.</source>
-        <translation>%1에서는 완료 기록을 확인하지 않고 작업을 처리해, 작업 번호(%2)와 함께 NEW로 응답했습니다.</translation>
-    </message>
-    <message>
-        <source>%1 found the in-progress record and its job. It resumed where the last attempt had stopped and returned NEW with job ID %2.</source>
-        <translation>%1에서는 ‘처리 중’ 기록과 그 작업을 찾아, 이전 시도가 중단된 지점부터 이어서 처리하고 작업 번호(%2)와 함께 NEW로 응답했습니다.</translation>
-    </message>
-    <message>
-        <source>%1 called the payment service again. The service recognised the idempotency key and did not charge again.</source>
-        <translation>%1에서는 결제 서비스를 다시 호출했습니다. 서비스가 같은 멱등성 키를 감지해 다시 결제하지 않았습니다.</translation>
-    </message>
-    <message>
-        <source>%1 inserted the job with its idempotency key. No other job had that key, so it returned NEW with job ID %2.</source>
-        <translation>%1에서는 작업을 멱등성 키와 함께 삽입했습니다. 같은 키의 작업이 없었으므로 작업 번호(%2)와 함께 NEW로 응답했습니다.</translation>
-    </message>
-    <message>
-        <source>%1 set the value and returned NEW with row ID %2.</source>
-        <translation>%1에서는 값을 설정하고, 그 행의 번호(%2)와 함께 NEW로 응답했습니다.</translation>
-    </message>
-    <message>
-        <source>%1 did not find the key in the cache, so it inserted the job and returned NEW with job ID %2.</source>
-        <translation>%1에서는 캐시에 이 키가 없어 작업을 처리하고, 작업 번호(%2)와 함께 NEW로 응답했습니다.</translation>
-    </message>
-    <message>
-        <source>%1 returned NEW before its job was committed.</source>
-        <translation>%1: 작업을 커밋하기 전에 NEW로 응답했습니다.</translation>
-    </message>
-    <message>
-        <source>%1 inserted the job before checking for a duplicate, then returned %2.</source>
-        <translation>%1에서는 중복을 확인하기 전에 작업을 삽입했습니다. 그 뒤의 응답: %2.</translation>
-    </message>
-    <message>
-        <source>%1 found the record, so it skipped the job and returned REPLAY with the stored job ID, %2.</source>
-        <translation>%1에서는 완료 기록이 있어 작업을 건너뛰고, 저장된 작업 번호(%2)와 함께 REPLAY로 응답했습니다.</translation>
-    </message>
-    <message>
-        <source>%1 found the result in the worker&apos;s memory, so it skipped the job and returned REPLAY with the original job ID, %2.</source>
-        <translation>%1에서는 worker의 메모리에 결과가 있어 작업을 건너뛰고, 원래 작업 번호(%2)와 함께 REPLAY로 응답했습니다.</translation>
-    </message>
-    <message>
-        <source>%1 found a job with the same key, so it added no job and returned REPLAY with job ID %2.</source>
-        <translation>%1에서는 같은 키의 작업이 있어 작업을 추가하지 않고, 그 작업 번호(%2)와 함께 REPLAY로 응답했습니다.</translation>
-    </message>
-    <message>
-        <source>%1 found the key in the cache, so it skipped the job and returned REPLAY with the cached result, %2.</source>
-        <translation>%1에서는 캐시에 키가 있어 작업을 건너뛰고, 캐시된 결과(%2)와 함께 REPLAY로 응답했습니다.</translation>
-    </message>
-    <message>
-        <source>%1 found that another attempt had already completed the record, and returned REPLAY with job ID %2.</source>
-        <translation>%1에서는 다른 시도가 이미 기록을 완료한 것을 확인하고, 작업 번호(%2)와 함께 REPLAY로 응답했습니다.</translation>
     </message>
     <message>
         <source>%1 reused a request ID with a different payload: PAYLOAD_CONFLICT. It added no job and did not reveal the stored result.</source>
@@ -9672,10 +9595,6 @@ in progress</source>
         <translation>HTTP에서는 상태 코드 %1에 해당합니다(IETF 초안 “The Idempotency-Key HTTP Header Field”).</translation>
     </message>
     <message>
-        <source>A step failed, and any uncommitted changes were rolled back: %1</source>
-        <translation>단계가 실패해 커밋하지 않은 변경이 롤백되었습니다: %1</translation>
-    </message>
-    <message>
         <source>Another program changed the file during the run. Its rows are counted too, so the result reflects both.</source>
         <translation>실행 중에 다른 프로그램이 파일을 변경했습니다. 그 프로그램의 행도 집계되므로 결과에는 양쪽의 변경이 모두 반영됩니다.</translation>
     </message>
@@ -9688,16 +9607,8 @@ in progress</source>
         <translation>요청이 정확히 한 번 반영되어 작업과 완료 기록이 하나씩 있습니다.</translation>
     </message>
     <message>
-        <source>The request took effect exactly once: one job exists, and a retry finds or replaces that row.</source>
-        <translation>요청이 정확히 한 번 반영되었습니다. 작업은 하나이고, 재시도는 그 행을 찾거나 덮어씁니다.</translation>
-    </message>
-    <message>
         <source>The request took effect exactly once: one job exists, and its key is in the cache.</source>
         <translation>요청이 정확히 한 번 반영되어 작업이 하나 있고 캐시에 키가 있습니다.</translation>
-    </message>
-    <message>
-        <source>Each request took effect exactly once.</source>
-        <translation>각 요청이 정확히 한 번 반영되었습니다.</translation>
     </message>
     <message>
         <source>Each request took effect exactly once, with one job and one record.</source>
@@ -9758,14 +9669,6 @@ in progress</source>
     <message>
         <source>%1 used a different request ID, so the server treated it as a new request.</source>
         <translation>%1에서는 요청 번호가 달라 서버가 새 요청으로 처리했습니다.</translation>
-    </message>
-    <message>
-        <source>%1 inserted the job again without first checking for a record.</source>
-        <translation>%1에서는 완료 기록을 먼저 확인하지 않고 작업을 다시 삽입했습니다.</translation>
-    </message>
-    <message>
-        <source>%1 found no record of the first job, so it inserted the job again.</source>
-        <translation>%1에서는 첫 작업의 완료 기록이 없어 작업을 다시 삽입했습니다.</translation>
     </message>
     <message>
         <source>The record had been deleted in the meantime, so the server could not detect the duplicate. A request is idempotent only while its record is retained.</source>
@@ -9856,14 +9759,6 @@ in progress</source>
         <translation>중복 가능성: 이전 실행이 남긴 같은 내용의 행에 요청 번호가 없습니다</translation>
     </message>
     <message>
-        <source>Simulated power cut (%1): every worker died, and the OS page cache was lost.</source>
-        <translation>전원 차단 시뮬레이션(%1): 모든 worker가 종료되고 운영체제의 페이지 캐시가 사라졌습니다.</translation>
-    </message>
-    <message>
-        <source>The last crash hit client %1&apos;s request.</source>
-        <translation>마지막 장애는 클라이언트 %1의 요청을 처리하던 중에 났습니다.</translation>
-    </message>
-    <message>
         <source>For client %1&apos;s request:</source>
         <translation>클라이언트 %1의 요청:</translation>
     </message>
@@ -9878,14 +9773,6 @@ in progress</source>
     <message>
         <source>A worker crashed</source>
         <translation>worker가 강제 종료되었습니다</translation>
-    </message>
-    <message>
-        <source>Worker %1 was killed %2.</source>
-        <translation>worker %1: %2에 강제 종료되었습니다.</translation>
-    </message>
-    <message>
-        <source>Worker %1 was killed during %2, before file operation %3: %4.</source>
-        <translation>worker %1: %2 도중에 강제 종료되었습니다. 파일 연산 %3 직전이었습니다: %4.</translation>
     </message>
     <message>
         <source>Delivery %1</source>
@@ -9968,20 +9855,40 @@ in progress</source>
         <translation>효과가 유실되었고 자동으로는 복구되지 않는 상태였습니다. 지금 효과가 있는 것은 그 뒤에 따로 개입했기 때문입니다.</translation>
     </message>
     <message>
-        <source>The relay was killed %1.</source>
-        <translation>전달 프로세스가 %1에 강제 종료되었습니다.</translation>
-    </message>
-    <message>
-        <source>It left a hot journal, which the next reader used to roll back the transaction.</source>
-        <translation>핫 저널이 남았고, 다음에 파일을 읽은 연결이 이 저널로 트랜잭션을 롤백했습니다.</translation>
-    </message>
-    <message>
-        <source>The journal still had a zeroed header. Nothing had been written to the database yet, so SQLite ignored the journal.</source>
-        <translation>저널의 헤더는 아직 0으로 채워져 있었습니다. 데이터베이스에 아무것도 쓰기 전이어서 SQLite는 저널을 무시했습니다.</translation>
-    </message>
-    <message>
         <source>The client received a success reply, but the power cut undid the commit. A client that got a reply does not retry, so nothing repairs the loss.</source>
         <translation>클라이언트는 성공 응답을 받았지만 정전으로 커밋이 사라졌습니다. 응답을 받은 클라이언트는 재시도하지 않으므로 이 유실은 복구되지 않습니다.</translation>
+    </message>
+    <message>
+        <source>Not finished: a message is still pending</source>
+        <translation>미완료: 아직 처리되지 않은 메시지가 있습니다</translation>
+    </message>
+    <message>
+        <source>Not tested: the chosen fault did not happen</source>
+        <translation>시험하지 못함: 선택한 장애가 일어나지 않았습니다</translation>
+    </message>
+    <message>
+        <source>No duplicate, but the sender never got the result</source>
+        <translation>중복은 없지만 보낸 쪽이 결과를 받지 못했습니다</translation>
+    </message>
+    <message>
+        <source>No effect was duplicated or lost</source>
+        <translation>중복되거나 유실된 효과가 없습니다</translation>
+    </message>
+    <message>
+        <source>The request took effect exactly once: one job exists, and it has the request ID.</source>
+        <translation>요청의 효과가 정확히 한 번 발생했습니다. 작업이 하나 있고, 그 행에 요청 번호가 들어 있습니다.</translation>
+    </message>
+    <message>
+        <source>One row holds the value. Writing the same value again leaves the same row: the write is idempotent.</source>
+        <translation>값은 행 하나에 들어 있습니다. 같은 값을 다시 써도 행은 그대로이므로 이 쓰기는 멱등합니다.</translation>
+    </message>
+    <message>
+        <source>No request has a duplicate or lost effect.</source>
+        <translation>효과가 중복되거나 유실된 요청이 없습니다.</translation>
+    </message>
+    <message>
+        <source>One ID was sent with different payloads, and took effect %1 times.</source>
+        <translation>번호 하나로 서로 다른 내용을 보냈고, 효과가 %1번 발생했습니다.</translation>
     </message>
 </context>
 <context>
@@ -12168,6 +12075,10 @@ MIT 라이선스로 배포합니다.</translation>
         <source>Kill point %1:</source>
         <translation>종료 지점 %1:</translation>
     </message>
+    <message>
+        <source>Searching the interleavings of two workers…</source>
+        <translation>worker 두 개의 실행 순서를 탐색하는 중…</translation>
+    </message>
 </context>
 <context>
     <name>retrylab::LabView</name>
@@ -13212,10 +13123,6 @@ the retry</source>
         <translation>고친 설계로 실행</translation>
     </message>
     <message>
-        <source>Run again with the design “%1”</source>
-        <translation>‘%1’ 설계로 다시 실행합니다</translation>
-    </message>
-    <message>
         <source>Try every kill point</source>
         <translation>모든 지점에서 종료</translation>
     </message>
@@ -13226,10 +13133,6 @@ the retry</source>
     <message>
         <source>Try a race</source>
         <translation>경쟁 시험하기</translation>
-    </message>
-    <message>
-        <source>Two clients send the same request at the same time</source>
-        <translation>두 클라이언트가 같은 요청을 동시에 보냅니다</translation>
     </message>
     <message>
         <source>Cut the power</source>
@@ -13262,6 +13165,18 @@ the retry</source>
     <message>
         <source>Power cut under load</source>
         <translation>부하 중 전원 차단</translation>
+    </message>
+    <message>
+        <source>Repeat the fault with the design “%1” and a receiver that deduplicates</source>
+        <translation>“%1” 설계와 중복을 제거하는 수신자로 같은 장애를 재현합니다</translation>
+    </message>
+    <message>
+        <source>Repeat the fault with the design “%1”</source>
+        <translation>“%1” 설계로 같은 장애를 재현합니다</translation>
+    </message>
+    <message>
+        <source>Search the interleavings of two identical requests, and show a failing one if there is one</source>
+        <translation>동일한 요청 두 개의 실행 순서를 탐색하고, 실패하는 순서가 있으면 보여 줍니다</translation>
     </message>
 </context>
 <context>
@@ -14038,6 +13953,17 @@ the retry</source>
     </message>
 </context>
 <context>
+    <name>retrylab::RaceSearch</name>
+    <message>
+        <source>No interleaving of two workers fails. The search did not include crashes.</source>
+        <translation>worker 두 개의 어떤 실행 순서에서도 실패하지 않습니다. 강제 종료는 탐색하지 않았습니다.</translation>
+    </message>
+    <message>
+        <source>No failure in %L1 runs, but the search stopped at its limit.</source>
+        <translation>%L1회 실행에서 실패는 없었지만 한도에 도달해 탐색을 멈췄습니다.</translation>
+    </message>
+</context>
+<context>
     <name>retrylab::RailDeck</name>
     <message>
         <source>Stop</source>
@@ -14088,20 +14014,20 @@ the retry</source>
         <translation>닫기</translation>
     </message>
     <message>
-        <source>Stop trying the kill points</source>
-        <translation>종료 지점 시험을 중지합니다</translation>
-    </message>
-    <message>
         <source>Close the comparison of levels</source>
         <translation>수준 비교를 닫습니다</translation>
     </message>
     <message>
-        <source>Two clients send the same request at the same time</source>
-        <translation>두 클라이언트가 같은 요청을 동시에 보냅니다</translation>
-    </message>
-    <message>
         <source>Compare with</source>
         <translation>다른 설계와 비교</translation>
+    </message>
+    <message>
+        <source>Stop the test</source>
+        <translation>시험을 중단합니다</translation>
+    </message>
+    <message>
+        <source>Search the interleavings of two identical requests, and show a failing one if there is one</source>
+        <translation>동일한 요청 두 개의 실행 순서를 탐색하고, 실패하는 순서가 있으면 보여 줍니다</translation>
     </message>
 </context>
 <context>
@@ -16168,6 +16094,10 @@ the retry</source>
     <message>
         <source>Explains whether the retry was safe and why, based on the run up to this point.</source>
         <translation>이 시점까지의 실행을 바탕으로 재시도가 안전했는지와 그 이유를 설명합니다.</translation>
+    </message>
+    <message>
+        <source>Go to this event (Enter)</source>
+        <translation>이 이벤트로 이동(Enter)</translation>
     </message>
 </context>
 <context>

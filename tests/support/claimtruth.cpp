@@ -17,7 +17,6 @@ namespace {
 
 using SeenAttempt = History::Attempt;
 using Totals = History::Totals;
-using Kept = History::Kept;
 
 template<typename Is>
 bool any(const History &h, Is is)
@@ -51,18 +50,6 @@ bool looked(const SeenAttempt *by, bool found, std::initializer_list<Step> where
            std::any_of(by->did.begin(), by->did.end(), [found](const auto &did) { return did.found == found; });
 }
 
-/// Whether the attempt looked up the record before inserting the job.
-bool hasLookedFirst(const SeenAttempt &by)
-{
-    for (const auto &one : by.did) {
-        if (one.found)
-            return true;
-        if (by.steps.value(one.step) == Step::InsertJob)
-            return false;
-    }
-    return false;
-}
-
 bool replied(const SeenAttempt *by, ReplyKind kind, const QString &result = {})
 {
     if (!by || !by->replied || by->replied->reply->kind != kind)
@@ -88,19 +75,6 @@ bool matchesItemCount(const History &h, const Claim &claim, Is is)
     });
 }
 
-bool hadCommittedBeforeItsReply(const SeenAttempt &one)
-{
-    bool hasJob = false;
-    for (const protocol::StepDone &done : one.did) {
-        if (one.steps.value(done.step) == Step::Reply)
-            return false;
-        hasJob = hasJob || done.job;
-        if (hasJob && !done.inTransaction)
-            return true;
-    }
-    return false;
-}
-
 bool removesRows(const Event &event)
 {
     const TableChanges &rows = event.changes->rows;
@@ -111,21 +85,6 @@ bool isSameJson(const QString &one, const QString &other)
 {
     const auto json = QJsonDocument::fromJson(one.toUtf8());
     return one != other && json.isObject() && json.object() == QJsonDocument::fromJson(other.toUtf8()).object();
-}
-
-/// The event count when this attempt's job was stored; 0 if it was not.
-int storedAt(const History &h, const SeenAttempt *by)
-{
-    const int which = int(by - h.attempts.constData());
-    const auto job = std::find_if(h.jobs.begin(), h.jobs.end(), [which](const History::Job &one) { return one.by == which; });
-    return job == h.jobs.end() ? 0 : job->at;
-}
-
-bool hasOthersRecordBefore(const History &h, const SeenAttempt *by)
-{
-    return std::any_of(h.records.begin(), h.records.end(), [&](const History::Record &one) {
-        return one.row.rid == by->request.rid && one.row.scope == by->request.scope && one.at < storedAt(h, by);
-    });
 }
 
 bool areFromDifferentAttempts(const QList<Origin> &origins)
@@ -146,8 +105,6 @@ bool isTrue(const Claim &claim, const History &h)
     const SeenAttempt *dead = h.dead < 0 ? nullptr : &h.attempts[h.dead];
     const Design &design = h.experiment.designOfTry(2);
     const bool isInside = h.killed && h.killed->op >= 0;
-    const bool hasChanged = h.read && h.read->changes && !h.read->changes->rows.isEmpty();
-    const bool isWal = h.experiment.file.journal == Journal::Wal;
     const bool isStuck = any(h, [](const Totals &s) { return s.inProgress > 0; });
     const auto isWhole = [&](const Totals &s) {
         return isOnce(s) && (!(h.experiment.design.sendsMail() || design.sendsMail()) || s.mails + s.waiting > 0) &&
@@ -162,7 +119,6 @@ bool isTrue(const Claim &claim, const History &h)
         return value.toInt() > 1 &&
                std::any_of(totals.begin(), totals.end(), [&](const Totals &s) { return s.*what == value.toInt(); });
     };
-    const auto relayDid = [&](Step step) { return dead && dead->has(step); };
     const auto chargedLater = std::count_if(h.charges.begin(), h.charges.end(), [](const Origin &one) { return one.worker < 0; });
     switch (claim.says) {
     case SentenceId::NotRunYet:
@@ -186,6 +142,16 @@ bool isTrue(const Claim &claim, const History &h)
     case SentenceId::NoFault: return !h.killed && h.requestsLost + h.repliesLost + h.requestsDoubled + h.repliesDoubled == 0;
     case SentenceId::ExtraRecords: return hasCount(&Totals::records);
     case SentenceId::ToldButIncomplete: return any(h, [&](const Totals &s) { return s.acked && !isWhole(s); });
+    case SentenceId::IsPending: return h.held > 0 || any(h, [](const Totals &s) { return s.waiting > 0; });
+    case SentenceId::IsNotTested: {
+        const FaultPlace &place = h.experiment.fault.place;
+        return place ? !h.killed || h.experiment.fault.stepFor(h.killed->relay) != h.killed->step
+                     : h.experiment.service != ServiceFate::Up;
+    }
+    case SentenceId::IsUnanswered: return !any(h, isTwice) && h.hasGivenUp;
+    case SentenceId::IdUsedAgain:
+        return any(h, isTwice) &&
+               anyAttempt(h, [&h](const SeenAttempt &one) { return one.request.payload != h.attempts[0].request.payload; });
     case SentenceId::IsSafe:
     case SentenceId::IsOnceInThisOrder:
     case SentenceId::IsOnce:
@@ -198,10 +164,8 @@ bool isTrue(const Claim &claim, const History &h)
     case SentenceId::IsTwice: return any(h, isTwice);
     case SentenceId::IsLost:
         return any(h, [](const Totals &s) { return (s.acked || s.gotInProgress) && (s.jobs == 0 || s.mails + s.charges == 0); });
-    case SentenceId::KilledClient: return h.experiment.clients > 1 && dead && dead->client + 1 == value.toInt();
     case SentenceId::TitleOfClient:
     case SentenceId::OutcomeClient: return h.experiment.clients > 1 && h.lastEventOf.contains(value.toInt() - 1);
-    case SentenceId::PowerWasCut: return h.killed && h.killed->powerCut;
     case SentenceId::CutCorrupted: return h.read && !h.read->intact;
     case SentenceId::CutLostRows: return h.read && h.read->intact && removesRows(*h.read);
     case SentenceId::CutKeptRows: return h.read && h.read->intact && (isInside || !removesRows(*h.read));
@@ -209,88 +173,7 @@ bool isTrue(const Claim &claim, const History &h)
         return h.read && removesRows(*h.read) && any(h, [&](const Totals &s) { return s.acked && !isWhole(s); });
     case SentenceId::CutCoverage: return h.read && h.read->cut && value.contains("sample") == h.read->cut->isSampled;
 
-    case SentenceId::Killed:
-        return QString::number(h.killed->worker + 1) == value && !isInside &&
-               killPointLabel(h.experiment.designOfTry(dead->no), h.killed->step) == second;
-    case SentenceId::KilledInside:
-        return QString::number(h.killed->worker + 1) == value && QString::number(h.killed->op + 1) == claim.values[2];
-    case SentenceId::RelayKilled: // The same words as the kill point's label, which adds "(relay)".
-        return h.killed->relay && value + QStringLiteral(" (relay)") == relayKillPointLabel(h.experiment.design, h.killed->step);
-    case SentenceId::CommitWasWhole: return isInside && hasChanged;
-    case SentenceId::CommitWasNotWhole: return isInside && !hasChanged;
-    case SentenceId::CommitWasOverlooked: return isInside && !hasChanged && isWal;
-    case SentenceId::NeverCommitted: return dead->hasInserted() && h.kept == Kept{};
-    case SentenceId::NothingStored: return !dead->hasInserted() && h.kept == Kept{};
-    case SentenceId::JobAndRecordKept: return h.kept == Kept{true, true};
-    case SentenceId::JobKept: return h.kept == Kept{true};
-    case SentenceId::JobKeptWithKey: return h.kept == Kept{true} && h.experiment.designOfTry(dead->no).hasKeyedJobs();
-    case SentenceId::JobKeptInCache: return h.kept == Kept{true} && dead->has(Step::KeepInCache);
-    case SentenceId::ItemsKept: {
-        const auto kept = std::count_if(h.jobs.begin(), h.jobs.end(), [&h](const History::Job &job) { return job.by == h.dead; });
-        return h.kept == Kept{true} && claim.values == QStringList{QString::number(kept), QString::number(design.itemCount())};
-    }
-    case SentenceId::RecordKept: return h.kept == Kept{false, true};
-    case SentenceId::KeyReserved: return h.kept == Kept{false, true, true};
-    case SentenceId::JobKeptInProgress: return h.kept == Kept{true, true, true};
-    case SentenceId::HotJournal: return h.isHot && !isWal && !hasChanged;
-    case SentenceId::ColdJournal: return !h.isHot && !isWal && !hasChanged && h.read->ops.isEmpty();
-    case SentenceId::Repairs:
-        return std::any_of(h.read->ops.begin(), h.read->ops.end(), [](const FileOp &op) { return op.role == FileRole::Journal; });
-    case SentenceId::MailIsOut: return dead->has(Step::SendMail) && !h.mails.isEmpty();
-    case SentenceId::ChargeIsOut: return (dead->has(Step::Charge) || dead->has(Step::ChargeWithKey)) && !h.charges.isEmpty();
-    case SentenceId::NumberIsOut: return dead->has(Step::KeepInCache) && !h.numbers.isEmpty();
-    case SentenceId::ReplyWasLost: return dead->replied && dead->replied->lost;
-    case SentenceId::ReplyHadCome: return dead->replied && !dead->replied->lost;
-    case SentenceId::MessageWaits: return !relayDid(Step::SendMessage) && !relayDid(Step::MarkSent);
-    case SentenceId::MessageSent: return relayDid(Step::SendMessage) && !relayDid(Step::MarkSent);
-    case SentenceId::MessageMarked: return !relayDid(Step::SendMessage) && relayDid(Step::MarkSent);
-    case SentenceId::MessageDone: return relayDid(Step::SendMessage) && relayDid(Step::MarkSent);
-    case SentenceId::LeftInFile: return h.read->changes && value == rowsLeftText(h.read->changes->rows.counts);
-
-    case SentenceId::MessagesLost:
-        return claim.values == QStringList{QString::number(h.requestsLost), QString::number(h.repliesLost)};
     case SentenceId::MessagesHeld: return value.toInt() == h.held;
-    case SentenceId::MessagesDoubled:
-        return claim.values == QStringList{QString::number(h.requestsDoubled), QString::number(h.repliesDoubled)};
-    case SentenceId::NoAnswer: {
-        const auto hasNone = [&h](int client) {
-            return !anyAttempt(h, [client](const SeenAttempt &one) {
-                return one.client == client && one.replied && !one.replied->lost && !one.replied->late;
-            });
-        };
-        return std::any_of(h.lastEventOf.keyBegin(), h.lastEventOf.keyEnd(), hasNone);
-    }
-    case SentenceId::AnsweredLate: return anyAttempt(h, [](const SeenAttempt &one) { return one.replied && one.replied->late; });
-    case SentenceId::TookOver:
-        return replied(by, ReplyKind::New, second) && by->has(Step::ReserveRecord) && by->resultOf(Step::ReserveRecord)->tookOver;
-    case SentenceId::FoundNone:
-        return replied(by, ReplyKind::New, second) && (by->has(Step::InsertJob) || by->has(Step::InsertKeyedJob)) &&
-               (looked(by, false, {Step::LookUp}) || (!by->lookup() && by->has(Step::ReserveRecord)));
-    case SentenceId::RememberedNone: return replied(by, ReplyKind::New, second) && looked(by, false, {Step::LookUpMemory});
-    case SentenceId::WentOn:
-        return replied(by, ReplyKind::New, second) && looked(by, true, {Step::LookUp}) && !by->has(Step::InsertKeyedJob) &&
-               h.jobs.contains(second.toLongLong());
-    case SentenceId::ServiceKnewKey:
-        return by && by->has(Step::ChargeWithKey) && by->resultOf(Step::ChargeWithKey)->called->known;
-    case SentenceId::NumberWasFree: return replied(by, ReplyKind::New, second) && by->has(Step::InsertKeyedJob) && !by->lookup();
-    case SentenceId::ValueWasSet: return replied(by, ReplyKind::New, second) && by->has(Step::SetValue);
-    case SentenceId::CacheKnewNone:
-        return replied(by, ReplyKind::New, second) && looked(by, false, {Step::LookUpCache}) && by->has(Step::InsertJob);
-    case SentenceId::NeverLooked: return replied(by, ReplyKind::New, second) && !by->lookup() && by->has(Step::InsertJob);
-    case SentenceId::AnsweredFirst: return replied(by, ReplyKind::New) && !hadCommittedBeforeItsReply(*by);
-    case SentenceId::LookedTooLate:
-        return by && by->replied && replyWord(by->replied->reply->kind) == second && by->lookup() && !hasLookedFirst(*by);
-    case SentenceId::Replayed:
-        return replied(by, ReplyKind::Replay, second) && looked(by, true, {Step::LookUp, Step::ReserveRecord}) &&
-               !by->has(Step::InsertJob);
-    case SentenceId::ReplayedFromMemory:
-        return replied(by, ReplyKind::Replay, second) && looked(by, true, {Step::LookUpMemory}) && !by->has(Step::InsertJob);
-    case SentenceId::ReplayedFromJob:
-        return replied(by, ReplyKind::Replay, second) && looked(by, true, {Step::InsertKeyedJob, Step::CheckVersion}) &&
-               h.jobs.contains(second.toLongLong());
-    case SentenceId::ReplayedFromCache:
-        return replied(by, ReplyKind::Replay, second) && looked(by, true, {Step::LookUpCache}) && !by->has(Step::InsertJob);
-    case SentenceId::FinishedMeanwhile: return replied(by, ReplyKind::Replay, second) && looked(by, true, {Step::FinishRecord});
     case SentenceId::OtherPayload: return replied(by, ReplyKind::PayloadConflict) && by->lookup() && !by->has(Step::InsertJob);
     case SentenceId::SameAsJson:
         return anyAttempt(h, [&h](const SeenAttempt &one) {
@@ -321,9 +204,6 @@ bool isTrue(const Claim &claim, const History &h)
         return anyAttempt(h, [&value](const SeenAttempt &one) {
             return replied(&one, value == u"422" ? ReplyKind::PayloadConflict : ReplyKind::InProgress);
         });
-    case SentenceId::StepFailed:
-        return anyAttempt(
-            h, [&](const SeenAttempt &one) { return replied(&one, ReplyKind::Failed) && one.did.constLast().error == value; });
 
     case SentenceId::OthersToo:
     case SentenceId::OthersWrote: return h.haveOthersWritten;
@@ -333,6 +213,7 @@ bool isTrue(const Claim &claim, const History &h)
     case SentenceId::OthersDeleted:
         return h.haveOthersWritten &&
                any(h, [](const Totals &s) { return s.jobs + s.records + s.mails + s.charges == 0 && s.acked; });
+    case SentenceId::ValueIsSet:
     case SentenceId::DoneOnceByKey: return design.hasKeyedJobs() && !any(h, [&](const Totals &s) { return !isWhole(s); });
     case SentenceId::DoneOnceByCache: return !h.numbers.isEmpty() && !any(h, [&](const Totals &s) { return !isWhole(s); });
     case SentenceId::EachItemOnce:
@@ -390,8 +271,6 @@ bool isTrue(const Claim &claim, const History &h)
         return isDuplicateJob(h, by) && anyAttempt(h, [by](const SeenAttempt &one) {
                    return one.client == by->client && !one.request.hasSameKey(by->request);
                });
-    case SentenceId::NeverLookedAgain: return isDuplicateJob(h, by) && !hasLookedFirst(*by);
-    case SentenceId::NothingTold: return isDuplicateJob(h, by) && by->lookup() && !hasOthersRecordBefore(h, by);
     case SentenceId::RecordWasDeleted: return any(h, isTwice) && h.deletedAt > 0;
     case SentenceId::LookedTooEarly: // Another worker stored the other job.
         return isDuplicateJob(h, by) && looked(by, false, {Step::LookUp, Step::LookUpMemory, Step::LookUpCache}) &&

@@ -26,7 +26,7 @@ std::optional<Step> History::Attempt::lookup() const
     return last;
 }
 
-void History::add(const Event &e, bool hot)
+void History::add(const Event &e)
 {
     ++count;
     const auto current = [this](int worker) {
@@ -70,7 +70,7 @@ void History::add(const Event &e, bool hot)
         dead = current(e.worker);
         read.reset();
         break;
-    case EventKind::FilesSeen: isHot = hot; break;
+    case EventKind::ClientGaveUp: hasGivenUp = true; break;
     case EventKind::RecordsDeleted:
     case EventKind::RecordsPurged: deletedAt = count; break;
     case EventKind::FileChanged: haveOthersWritten = true; break;
@@ -121,11 +121,8 @@ void History::add(const Event &e, bool hot)
                             (e.kind != EventKind::RunStarted &&
                              std::any_of(jobs.begin(), jobs.end(), [](const Job &job) { return job.by < 0 && job.at > 1; }));
     }
-    if (e.kind == EventKind::FileRead && !read) {
+    if (e.kind == EventKind::FileRead && !read)
         read = e;
-        const Record *record = recordOf(dead);
-        kept = {isKeptJobOf(dead), record != nullptr, record && !record->row.result};
-    }
     if (e.outside && (e.outside->rows.all || e.outside->rows.forgotten))
         numbers.clear();
     if (e.outside) {
@@ -197,12 +194,6 @@ const History::Attempt *History::named(const QString &name) const
 bool History::isKeptJobOf(int which) const
 {
     return std::any_of(jobs.begin(), jobs.end(), [which](const Job &job) { return job.by == which; });
-}
-
-const History::Record *History::recordOf(int which) const
-{
-    const auto found = std::find_if(records.begin(), records.end(), [which](const Record &record) { return record.by == which; });
-    return found == records.end() ? nullptr : &*found;
 }
 
 } // namespace retrylab

@@ -26,11 +26,6 @@ struct History
         /// The last step that looked up a record, in the file or in memory.
         std::optional<Step> lookup() const;
         bool has(Step step) const { return resultOf(step); }
-        bool hasInserted() const
-        {
-            return has(Step::InsertJob) || has(Step::InsertKeyedJob) || has(Step::SetValue) || has(Step::InsertRecord) ||
-                   has(Step::ReserveRecord);
-        }
         bool hasFailedAt(Step step) const
         {
             return !did.isEmpty() && steps.value(did.constLast().step) == step && !did.constLast().error.isEmpty();
@@ -57,14 +52,6 @@ struct History
         int itemsMissing = 0;     ///< Counted only if at least one item has a job.
     };
 
-    struct Kept
-    {
-        bool job = false;
-        bool record = false;
-        bool inProgress = false;
-        bool operator==(const Kept &) const = default;
-    };
-
     Experiment experiment;
     int count = 0; ///< Events added so far.
     QList<Attempt> attempts;
@@ -77,23 +64,20 @@ struct History
     QMap<int, EventKind> lastEventOf; ///< Each client's last event.
     std::optional<Event> killed;      ///< The last kill.
     int dead = -1;                    ///< The attempt that it ended.
-    bool isHot = false;               ///< It left a journal with a header.
     std::optional<Event> read;        ///< The first read of the file after it.
-    Kept kept;                        ///< What that read found of the attempt.
     int requestsLost = 0, repliesLost = 0, requestsDoubled = 0, repliesDoubled = 0, held = 0; ///< Injected message faults.
     int deletedAt = 0; ///< The event count when records were last deleted.
     bool hasRefund = false;
+    bool hasGivenUp = false;
     bool hasEnded = false;
     bool isDamaged = false;
     bool haveOthersWritten = false;
 
-    /// `isHot` means that the journal on disk has a header.
-    void add(const Event &event, bool isHot);
+    void add(const Event &event);
     QList<Totals> totals() const;
     /// The latest attempt with this attemptName().
     const Attempt *named(const QString &name) const;
     bool isKeptJobOf(int which) const;
-    const Record *recordOf(int which) const;
 
 private:
     QMap<QString, int> m_sentAt;         ///< The event count when each request was first sent, by reference.

@@ -1,5 +1,6 @@
 #include "support/labtest.h"
 
+#include "narration/why.h"
 #include "support/answerfirst.h"
 
 #include <QCoreApplication>
@@ -57,6 +58,20 @@ int countOf(const Timeline &timeline, EventKind kind)
     for (const Event &event : timeline.events())
         n += event.kind == kind;
     return n;
+}
+
+Event lastEventOfKind(const Timeline &timeline, EventKind kind)
+{
+    const auto found = std::ranges::find(timeline.events().crbegin(), timeline.events().crend(), kind, &Event::kind);
+    if (found != timeline.events().crend())
+        return *found;
+    QTest::qFail("The run has no such event", __FILE__, __LINE__);
+    return {};
+}
+
+QString explanationOf(const Timeline &timeline)
+{
+    return explain(timeline.latest(), timeline.events()).lines().join(u'\n');
 }
 
 QList<Reply> repliesOf(const Timeline &timeline)

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "model/history/timeline.h"
 #include "simulation/engine/run.h"
 #include "support/testprogram.h"
 
@@ -32,6 +33,10 @@ private:
 };
 
 int countOf(const Timeline &timeline, EventKind kind);
+/// The last event of this kind. Fails the test if there is none.
+Event lastEventOfKind(const Timeline &timeline, EventKind kind);
+/// The conclusion and the cited events at the end of the run, one to a line.
+QString explanationOf(const Timeline &timeline);
 QList<Reply> repliesOf(const Timeline &timeline);
 
 /// What another program does to the file; a failure fails the test.

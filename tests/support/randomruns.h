@@ -1,5 +1,6 @@
 #pragma once
 
+#include "model/history/timeline.h"
 #include "support/labtest.h"
 
 #include <QRandomGenerator>

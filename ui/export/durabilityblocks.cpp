@@ -1,5 +1,6 @@
 #include "export/durabilityblocks.h"
 
+#include "model/history/timeline.h"
 #include "narration/powercuttext.h"
 #include "views/durability/layersview.h"
 #include "views/durability/levelgridview.h"
@@ -24,9 +25,10 @@ std::unique_ptr<FigureBlock> makeLayersBlock(const FigureLook &look, const Recor
     const QList<CutOutcome> outcomes = cutOutcomesOf(now);
     if (outcomes.isEmpty() || !listsOutcomes)
         return std::move(blocks.front());
-    QStringList lines{cutOutcomesTitle(*now.cut())};
+    QStringList lines{cutOutcomesTitle(*now.cut(), now.cutResults().isRunExtended())};
     for (int i = 0; i < outcomes.size(); ++i)
-        lines << (i == now.cut()->shown ? QStringLiteral("● ") : QStringLiteral("○ ")) + cutOutcomeLabel(outcomes[i]);
+        lines << (i == now.cut()->shown ? QStringLiteral("● ") : QStringLiteral("○ ")) +
+                     cutOutcomeLabel(outcomes[i], now.experiment().design.isQueue());
     lines << QString() << cutCoverageText(*now.cut());
     blocks.push_back(std::make_unique<TextBlock>(look, lines.join(u'\n'), TextBlock::Rank::Plain));
     return std::make_unique<RowBlock>(look, std::move(blocks));

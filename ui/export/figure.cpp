@@ -6,6 +6,7 @@
 #include "export/tableblock.h"
 #include "export/timelineblock.h"
 #include "model/history/masked.h"
+#include "model/history/timeline.h"
 #include "narration/headline.h"
 #include "narration/why.h"
 #include "pages/break/chaosplot.h"
@@ -263,9 +264,9 @@ void Figure::addRun(const FigureContent &content, const QList<FigurePart> &parts
     if (parts.contains(FigurePart::Matrix))
         addMatrix(content);
     if (parts.contains(FigurePart::Why)) {
-        const Why why = explain(moment);
+        const Why why = explain(moment, run.events);
         add(std::make_unique<TextBlock>(m_look, why.title, TextBlock::Rank::Heading));
-        for (const QString &paragraph : why.paragraphs)
+        for (const QString &paragraph : why.lines())
             add(std::make_unique<TextBlock>(m_look, paragraph, TextBlock::Rank::Plain));
     }
 }

@@ -14,8 +14,8 @@ bool isOfCurrentRequest(const Origin &origin, const Moment &moment)
 {
     const auto &kill = moment.kill();
     for (qsizetype i = 0; i < moment.workers().size(); ++i) {
-        const Moment::Worker &worker = moment.workers()[i];
-        const bool isBusy = worker.phase == Moment::Phase::AtStep || worker.phase == Moment::Phase::Blocked;
+        const WorkerStatus &worker = moment.workers()[i];
+        const bool isBusy = worker.phase == WorkerStatus::Phase::AtStep || worker.phase == WorkerStatus::Phase::Blocked;
         const bool isCurrent = isBusy || (kill && kill->worker == i);
         if (isCurrent && origin.hasKey() && worker.request.scope == origin.scope && worker.request.rid == origin.rid)
             return true;

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "model/history/timeline.h"
 #include "session/backgroundtask.h"
 #include "simulation/lab/lab.h"
 

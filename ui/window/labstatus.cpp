@@ -25,12 +25,12 @@ QString settingField(QStringView name, const QString &shown, const QString &next
 /// Spare processes that wait in the pool belong to no run, and are not counted.
 QString workersField(const Moment &moment)
 {
-    const auto count = [&moment](Moment::Phase phase) {
-        return std::ranges::count(moment.workers(), phase, &Moment::Worker::phase);
+    const auto count = [&moment](WorkerStatus::Phase phase) {
+        return std::ranges::count(moment.workers(), phase, &WorkerStatus::phase);
     };
     return LabStatusText::tr("workers in this run: %1 busy, %2 idle")
-        .arg(count(Moment::Phase::AtStep) + count(Moment::Phase::Blocked))
-        .arg(count(Moment::Phase::Idle));
+        .arg(count(WorkerStatus::Phase::AtStep) + count(WorkerStatus::Phase::Blocked))
+        .arg(count(WorkerStatus::Phase::Idle));
 }
 
 } // namespace

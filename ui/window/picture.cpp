@@ -43,8 +43,13 @@ void takePicture(MainWindow &window, const QString &file, QSize size)
         }
         if (now.clients().isEmpty() || window.session().state() != LabSession::State::Idle)
             return;
-        // When the panels have taken in the last event.
-        QTimer::singleShot(0, &window, [&window, file, giveUp] {
+        // When the panels have taken in the last event, and the marker and the next step have arrived.
+        auto *poll = new QTimer(&window);
+        poll->start(10);
+        poll->callOnTimeout(&window, [&window, file, giveUp, poll] {
+            if (window.view().awaitsResults())
+                return;
+            poll->stop();
             // Each level of nested layouts takes one pass, and painting can make the timeline ask for more height.
             for (int pass = 0; pass < 20; ++pass) {
                 QCoreApplication::sendPostedEvents();

@@ -161,8 +161,8 @@ void RunControls::updateEnabled()
 {
     const Moment &now = m_session.timeline().latest();
     const bool isLive = !m_page && m_showsLiveRun;
-    m_kill->setEnabled(isLive && !now.experiment().isTraffic() && std::any_of(now.workers().begin(), now.workers().end(), [](const Moment::Worker &worker) {
-        return worker.phase == Moment::Phase::AtStep || worker.phase == Moment::Phase::Blocked;
+    m_kill->setEnabled(isLive && !now.experiment().isTraffic() && std::any_of(now.workers().begin(), now.workers().end(), [](const WorkerStatus &worker) {
+        return worker.phase == WorkerStatus::Phase::AtStep || worker.phase == WorkerStatus::Phase::Blocked;
     }));
     const bool cutsPower = now.experiment().fault.cutsPower() && !now.kill();
     if (std::exchange(m_cutsPower, cutsPower) != cutsPower) {

@@ -322,7 +322,7 @@ Why explainFinding(const Finding &finding, const QString &moment)
                                     "produced. A repair must keep every effect.")},
                     {}};
         }
-        Why why = explain(finding.moments.value(moment));
+        Why why = explain(finding.moments.value(moment), finding.recording.events);
         if (!mended.weakness.isEmpty())
             why.paragraphs.insert(std::min<qsizetype>(1, why.paragraphs.size()), // After the conclusion.
                                   LessonText::tr("Counterexample: %1.").arg(mended.weakness));
@@ -336,11 +336,14 @@ Why explainFinding(const Finding &finding, const QString &moment)
         why.title = bad > 0 ? LessonText::tr("Some interleavings fail") : LessonText::tr("No interleaving fails");
         why.paragraphs << LessonText::tr("Possible interleavings of the workers' steps: %1. Failing interleavings: %2.")
                               .arg(locale.toString(report.schedules, 'f', 0), locale.toString(bad, 'f', 0));
-        if (bad > 0)
-            why.paragraphs << explain(finding.moments.value(QStringLiteral("shortest"))).paragraphs;
+        if (bad > 0) {
+            const Why shortest = explain(finding.moments.value(QStringLiteral("shortest")), finding.recording.events);
+            why.paragraphs << shortest.paragraphs;
+            why.events = shortest.events;
+        }
         return why;
     }
-    return explain(finding.moments.value(moment));
+    return explain(finding.moments.value(moment), finding.recording.events);
 }
 
 } // namespace retrylab

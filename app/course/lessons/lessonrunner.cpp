@@ -1,6 +1,7 @@
 #include "course/lessons/lessonrunner.h"
 
 #include "course/lessons/tasks.h"
+#include "model/history/timeline.h"
 
 #include <algorithm>
 

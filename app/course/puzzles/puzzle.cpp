@@ -96,7 +96,7 @@ QList<PuzzleOffer> Puzzle::offers(const PuzzleState &state, const QList<Choice> 
     const bool hasFuture = !state.moment.hasEnded() || task.resends;
     if (hasFuture && given.keepSeconds)
         all.append({{Kind::AdvanceClock}, FaultKind::Clock});
-    const bool isLocked = std::ranges::any_of(state.moment.workers(), &Moment::Worker::inTransaction);
+    const bool isLocked = std::ranges::any_of(state.moment.workers(), &WorkerStatus::inTransaction);
     if (hasFuture && !isLocked && !state.moment.records().isEmpty())
         all.append({{Kind::DeleteRecords}, FaultKind::Deletion});
     const Kind last = state.moves.isEmpty() ? Kind::Transition : state.moves.constLast().kind;

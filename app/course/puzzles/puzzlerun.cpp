@@ -145,8 +145,8 @@ QByteArray PuzzleRun::keyBeforeLastMove() const
     if (m_run->decisions().isEmpty() || m_state.moves.isEmpty() || m_state.moves.constLast().kind != PuzzleMove::Kind::Transition)
         return {};
     const Decision &last = m_run->decisions().constLast();
-    const Moment::Worker running = m_state.beforeLastMove.workers().value(m_runningBeforeMove);
-    const bool isActive = running.phase == Moment::Phase::AtStep || running.phase == Moment::Phase::Blocked;
+    const WorkerStatus running = m_state.beforeLastMove.workers().value(m_runningBeforeMove);
+    const bool isActive = running.phase == WorkerStatus::Phase::AtStep || running.phase == WorkerStatus::Phase::Blocked;
     const qsizetype position = isActive && running.done.contains(true) ? last.permutation.workers.indexOf(m_runningBeforeMove)
                                                                        : -1;
     const QByteArray times = m_puzzle.dependsOnAge() ? timesKeyOf(m_run->timeline().events().first(m_eventsBeforeMove))

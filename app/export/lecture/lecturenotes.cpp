@@ -4,6 +4,7 @@
 #include "export/lecture/slide.h"
 #include "export/sheet/labsheets.h"
 #include "model/history/masked.h"
+#include "model/history/timeline.h"
 #include "narration/keymoments.h"
 #include "narration/prediction.h"
 #include "narration/scoretext.h"

@@ -2,6 +2,7 @@
 
 #include "export/lecture/scenario.h"
 #include "model/history/runfacts.h"
+#include "model/history/timeline.h"
 #include "narration/keymoments.h"
 
 #include <QCoreApplication>

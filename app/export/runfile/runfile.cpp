@@ -3,6 +3,7 @@
 #include "export/runfile/runjson.h"
 #include "model/design/verdict.h"
 #include "model/history/runfacts.h"
+#include "model/history/safety.h"
 #include "support/files/atomicwrite.h"
 #include "support/files/filekind.h"
 #include "support/files/textfile.h"
@@ -167,7 +168,7 @@ QString labelOf(const Moment &moment)
 {
     if (!moment.hasEnded())
         return killedText(moment);
-    const QString end = verdictLabel(moment.assessment().judgement());
+    const QString end = verdictLabel(judgementOf(moment));
     return moment.kill() ? RunFileText::tr("%1, %2").arg(killedText(moment), end)
                          : RunFileText::tr("%1: %2").arg(killedText(moment), end);
 }

@@ -76,7 +76,7 @@ bool losesReply(const Case &one)
            !experiment.design.worksAfterReply() && !experiment.fault.cutsPower();
 }
 
-Origin originOf(const Moment::Worker &worker, int number)
+Origin originOf(const WorkerStatus &worker, int number)
 {
     return {number, worker.pid, worker.client, worker.tryNo, worker.request.scope, worker.request.rid};
 }
@@ -117,7 +117,7 @@ QList<Sheet> tableSheets(const Moment &moment)
     for (const Moment::Message &message : moment.outbox())
         addMessage(message.row, message.origin, true);
     for (int i = 0; i < moment.workers().size(); ++i) {
-        const Moment::Worker &worker = moment.workers()[i];
+        const WorkerStatus &worker = moment.workers()[i];
         for (const JobRow &row : worker.ghostJobs)
             addJob(row, originOf(worker, i), false);
         for (const RecordRow &row : worker.ghostRecords)

@@ -2,6 +2,7 @@
 
 #include "export/sheet/labsheets.h"
 #include "model/history/masked.h"
+#include "model/history/safety.h"
 #include "narration/causetext.h"
 #include "narration/eventtext.h"
 #include "support/i18n/contexts.h"
@@ -77,7 +78,7 @@ QString endingOf(const Moment &end)
             parts << wordsFor(verdict).arg(run.count(verdict));
     }
     if (parts.size() < 2 || end.verdict() == Verdict::Corrupt) // All requests have the same verdict.
-        parts = {verdictLabel(run.judgement())};
+        parts = {verdictLabel(judgementOf(end))};
     const Count count = decisive(run.worst().evidence);
     if (isBad(end.verdict()) && count.what == Counted::Mails)
         parts << CommandLineText::tr("emails %1").arg(count.number);

@@ -5,6 +5,8 @@
 #include "export/webpage/jsonpool.h"
 #include "model/experiment/tellinggap.h"
 #include "model/history/runfacts.h"
+#include "model/history/safety.h"
+#include "model/history/timeline.h"
 #include "narration/eventtext.h"
 #include "narration/killpointresults.h"
 #include "narration/prediction.h"
@@ -183,7 +185,7 @@ QJsonObject textsOfRun(const SavedRun &saved, bool isSweep, Texts &texts)
             marks.append(QJsonArray{texts(isChange ? changeLabel(label, counts) : label), texts(counts)});
         }
         Headline headline = headlineAt(timeline, count, now);
-        Why why = explain(now);
+        Why why = explain(now, run.events);
         if (headline.kind == Headline::Kind::Ask && !isSweep)
             headline.text = WebPageText::tr("What will happen?");
         if (!last) { // The app's texts for this moment ask the user to start a run.
@@ -197,7 +199,7 @@ QJsonObject textsOfRun(const SavedRun &saved, bool isSweep, Texts &texts)
         const QJsonArray fields{texts(last ? describe(*last, run.experiment) : QString()),
                                 texts(headline.said()),
                                 texts(headline.detail),
-                                texts(why.paragraphs),
+                                texts(why.lines()),
                                 texts(why.title),
                                 toneOf(headline)};
         moments.append(withoutRepeatedTail(fields, previous));
@@ -218,7 +220,7 @@ QJsonObject textsOfRun(const SavedRun &saved, bool isSweep, Texts &texts)
     }
     if (const FaultTarget target = run.experiment.target(); target != FaultTarget())
         words[u"target"] = texts(targetText(target));
-    const Judgement judgement = end.assessment().judgement();
+    const Judgement judgement = judgementOf(end);
     words[u"end"] = QJsonObject{{QStringLiteral("id"), verdictId(judgement.verdict)},
                                 {QStringLiteral("tone"), classOf(judgement)},
                                 {QStringLiteral("sign"), verdictSign(judgement)},

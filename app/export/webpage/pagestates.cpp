@@ -37,7 +37,7 @@ QList<RowStatus> rowStatuses(const Moment &moment, const QString &table)
     };
     const auto addUncommitted = [&](auto list) {
         for (int number = 0; number < moment.workers().size(); ++number) {
-            const Moment::Worker &worker = moment.workers()[number];
+            const WorkerStatus &worker = moment.workers()[number];
             for (const auto &row : worker.*list)
                 rows.append({keyOf(row), number, worker.tryNo, kUncommittedMark});
         }
@@ -45,15 +45,15 @@ QList<RowStatus> rowStatuses(const Moment &moment, const QString &table)
     if (table == u"jobs") {
         for (const Moment::Job &job : moment.jobs())
             add(job, job.row.id, moment.assessment().copiesOf(Counted::Jobs, job.origin));
-        addUncommitted(&Moment::Worker::ghostJobs);
+        addUncommitted(&WorkerStatus::ghostJobs);
     } else if (table == u"requests") {
         for (const Moment::Record &record : moment.records())
             add(record, record.row.rowid, moment.assessment().recordsOf(record.row.scope, record.row.rid));
-        addUncommitted(&Moment::Worker::ghostRecords);
+        addUncommitted(&WorkerStatus::ghostRecords);
     } else if (table == u"outbox") {
         for (const Moment::Message &message : moment.outbox())
             add(message, message.row.id, 1);
-        addUncommitted(&Moment::Worker::ghostMessages);
+        addUncommitted(&WorkerStatus::ghostMessages);
     } else if (table == u"mails") {
         for (const Moment::Mail &mail : moment.mails())
             add(mail, mail.row.id, moment.assessment().copiesOf(Counted::Mails, mail.origin));
@@ -139,7 +139,7 @@ private:
     QMultiHash<qint64, qsizetype> m_indexById;
 };
 
-QJsonObject workerStateJson(const Moment::Worker &worker)
+QJsonObject workerStateJson(const WorkerStatus &worker)
 {
     constexpr std::array<QStringView, 4> kPhases{u"idle", u"at-step", u"blocked", u"dead"};
     QJsonArray done;
@@ -156,7 +156,7 @@ QJsonObject workerStateJson(const Moment::Worker &worker)
 
 auto uncommittedRows(const Moment &moment, int number)
 {
-    const Moment::Worker worker = moment.workers().value(number);
+    const WorkerStatus worker = moment.workers().value(number);
     return std::tuple(worker.ghostJobs, worker.ghostRecords, worker.ghostMessages);
 }
 

@@ -52,9 +52,9 @@ QByteArray storyOf(const SavedRun &run)
     html += "</ol>\n" + element("p", endingOf(end));
     if (!slide.conclusion.isEmpty())
         html += element("p", slide.conclusion);
-    const Why why = explain(end);
+    const Why why = explain(end, recording.events);
     html += element("h3", why.title);
-    for (const QString &paragraph : why.paragraphs)
+    for (const QString &paragraph : why.lines())
         html += element("p", paragraph);
     return html;
 }

@@ -110,6 +110,10 @@ QString qualifierId(const Judgement &judgement)
     switch (judgement.qualifier) {
     case Qualifier::Repaired: return QStringLiteral("repaired");
     case Qualifier::Uncertain: return QStringLiteral("uncertain");
+    case Qualifier::Pending: return QStringLiteral("pending");
+    case Qualifier::FaultMissed: return QStringLiteral("fault-missed");
+    case Qualifier::Unanswered: // Other fields have the reply and the fault.
+    case Qualifier::NoFault:
     case Qualifier::None: break;
     }
     return judgement.verdict == Verdict::OnceNoRecord ? QStringLiteral("no-record") : QString();
@@ -120,6 +124,10 @@ QString verdictWord(const Judgement &judgement)
     switch (judgement.qualifier) {
     case Qualifier::Repaired: return VerdictText::tr("repaired");
     case Qualifier::Uncertain: return VerdictText::tr("no verdict");
+    case Qualifier::Pending: return VerdictText::tr("pending");
+    case Qualifier::FaultMissed: return VerdictText::tr("not tested");
+    case Qualifier::Unanswered: return VerdictText::tr("once, no result");
+    case Qualifier::NoFault: return VerdictText::tr("once, no fault");
     case Qualifier::None: break;
     }
     return VerdictText::tr(verdictRow(judgement.verdict).word);
@@ -129,6 +137,10 @@ QString verdictSign(const Judgement &judgement)
 {
     switch (judgement.qualifier) {
     case Qualifier::Repaired: return QStringLiteral("↩");
+    case Qualifier::Pending: return QStringLiteral("…");
+    case Qualifier::FaultMissed:
+    case Qualifier::NoFault: return QStringLiteral("–");
+    case Qualifier::Unanswered:
     case Qualifier::Uncertain: return QStringLiteral("?");
     case Qualifier::None: break;
     }
@@ -145,11 +157,8 @@ QString verdictLabel(const Judgement &judgement)
 
 VerdictTone verdictTone(const Judgement &judgement)
 {
-    switch (judgement.qualifier) {
-    case Qualifier::Repaired: return VerdictTone::Warning;
-    case Qualifier::Uncertain: return VerdictTone::Neutral;
-    case Qualifier::None: break;
-    }
+    if (judgement.qualifier != Qualifier::None)
+        return judgement.qualifier == Qualifier::Repaired ? VerdictTone::Warning : VerdictTone::Neutral;
     return verdictRow(judgement.verdict).tone;
 }
 

@@ -29,6 +29,11 @@ enum class Qualifier {
     None,
     Repaired,  ///< Reconciliation had to correct the charges, or the request was lost until someone sent it again.
     Uncertain, ///< An earlier run left matching rows without a request ID, which may be duplicates.
+    // No harm was done, but the run does not show that it is safe; see model/history/safety.h.
+    Pending,     ///< The run has not ended, a message is delayed, or an email is still in the outbox.
+    FaultMissed, ///< The chosen fault did not happen.
+    Unanswered,  ///< A client gave up without a result.
+    NoFault,     ///< There was no fault, retry or race.
 };
 
 /// A verdict as people are shown it.
@@ -108,7 +113,7 @@ Verdict releasedVerdict(Verdict verdict);
 /// "once", "duplicate", …: the ID of releasedVerdict(), for files and the command line.
 QString verdictId(Verdict verdict);
 std::optional<Verdict> verdictFromId(QStringView id);
-/// What verdictId() leaves out: "no-record", "repaired", "uncertain" or an empty string.
+/// What verdictId() leaves out: "no-record", "repaired", "uncertain", "pending", "fault-missed" or an empty string.
 QString qualifierId(const Judgement &judgement);
 /// The word for people, in the present language.
 QString verdictWord(const Judgement &judgement);

@@ -139,8 +139,11 @@ void Assessment::reassess(int index)
     if (own.verdict() == Verdict::Duplicate) {
         own.causes = duplicateCauses(m_tracer.trace(index), own.evidence);
     } else if (isBad(own.verdict())) {
-        if (const auto cause = diagnoseIncomplete(m_tracer.trace(index), own.evidence))
+        if (auto cause = diagnoseIncomplete(m_tracer.trace(index), own.evidence)) {
+            if (m_isServiceDown && cause->effect != Counted::Jobs && cause->kind == CauseKind::CrashAfterRecord)
+                cause->kind = CauseKind::ServiceDown;
             own.causes.append(*cause);
+        }
     }
     addToTotals(index, 1);
 }

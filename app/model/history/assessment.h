@@ -37,7 +37,10 @@ struct RequestAssessment
 class Assessment
 {
 public:
-    explicit Assessment(const Experiment &experiment) : m_ledger(experiment) {}
+    explicit Assessment(const Experiment &experiment)
+        : m_ledger(experiment), m_isServiceDown(experiment.service == ServiceFate::Down)
+    {
+    }
 
     /// Moment enters the rows and replies of an event here before it calls apply().
     RequestLedger &ledger() { return m_ledger; }
@@ -57,6 +60,9 @@ public:
     /// The request on which a worker or relay worked last, or -1.
     int indexOfWorker(int worker) const { return m_tracer.requestOf(worker); }
     RequestAssessment at(int index) const;
+    const RequestTrace &trace(int index) const { return m_tracer.trace(index); }
+    /// How many entries of the run's list of events it has seen.
+    int eventCount() const { return m_eventIndex + 1; }
     /// Also assesses a request that was not sent, from the rows of earlier runs.
     RequestAssessment of(const Request &request) const;
     /// The first request that has the run's verdict.
@@ -95,6 +101,7 @@ private:
     void addToTotals(int index, int sign);
 
     RequestLedger m_ledger;
+    bool m_isServiceDown;
     RequestTracer m_tracer;
     QList<RequestAssessment> m_requests;
     QList<int> m_changed;

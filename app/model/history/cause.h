@@ -15,7 +15,7 @@ enum class CauseKind {
     RecordDeleted,        ///< By the user, or after the retention period.
     RecordLostInPowerCut, ///< The effect survived the cut, and the record did not.
     RecordLostInCache,    ///< The cache was restarted.
-    RecordInMemory,       ///< Only another process had the record.
+    RecordInMemory,       ///< The check was in memory, and the earlier attempt ran in another process.
     Race,                 ///< The check came while another attempt was still running.
     LeaseExpired,         ///< The attempt took over the key of another that was still running.
     // An attempt ended between an effect and its record. A retry then repeats the effect.
@@ -29,6 +29,7 @@ enum class CauseKind {
     CommitLost,   ///< In a power cut.
     Overwritten,  ///< By an older request that arrived late.
     Refunded,
+    ServiceDown, ///< The record came before a call that would have failed even without the crash.
     // Either.
     EarlierRun,
     OtherProgram,

@@ -1,6 +1,7 @@
 #include "model/history/cutresults.h"
 
 #include "model/history/moment.h"
+#include "model/history/safety.h"
 
 namespace retrylab {
 
@@ -27,8 +28,8 @@ bool isIntervention(const Event &event, const Moment &before)
 /// Whether nothing more would happen without an intervention.
 bool isQuiescent(const Moment &moment)
 {
-    const auto isWorking = [](const Moment::Worker &worker) {
-        return worker.phase == Moment::Phase::AtStep || worker.phase == Moment::Phase::Blocked;
+    const auto isWorking = [](const WorkerStatus &worker) {
+        return worker.phase == WorkerStatus::Phase::AtStep || worker.phase == WorkerStatus::Phase::Blocked;
     };
     return std::ranges::all_of(moment.clients(), hasFinished) && std::ranges::none_of(moment.workers(), isWorking);
 }
@@ -50,6 +51,17 @@ void restoreOnceNoRecord(std::optional<Verdict> &verdict, const std::optional<Co
     if (counts->jobs - earlierJobs == requests * required.items && outside.mails.value_or(requests) >= requests &&
         outside.charges.value_or(requests) >= requests)
         verdict = Verdict::OnceNoRecord;
+}
+
+/// The safety rule, as far as the stored counts and the first client's reply show it.
+Qualifier qualifierOfStored(const Outcome &outcome, const Moment &moment)
+{
+    if (outcome.outside.mails && *outcome.outside.mails < moment.assessment().requestCount())
+        return Qualifier::Pending;
+    if (hasMissedKillPoint(moment))
+        return Qualifier::FaultMissed;
+    const bool hasResult = moment.experiment().isTraffic() || (outcome.lastReply && outcome.lastReply->isFinal());
+    return hasResult ? Qualifier::None : Qualifier::Unanswered;
 }
 
 } // namespace
@@ -85,9 +97,11 @@ void CutResults::publish(const Moment &moment)
         if (own.detail.qualifier == Qualifier::Uncertain && result.verdict != Verdict::Duplicate &&
             result.verdict != Verdict::Corrupt)
             result.detail.qualifier = Qualifier::Uncertain;
+        else if (tookEffectOnce(result.verdict.value_or(Verdict::Nothing)))
+            result.detail.qualifier = qualifierOfStored(result, moment);
     }
     if (!m_isRunExtended)
-        m_outcomes[moment.cut()->shown].result = own;
+        m_outcomes[moment.cut()->shown] = {moment.cut()->effect(), own, moment.assessment().worst().causes.value(0).kind};
     else if (m_outcomes.size() == 1)
         m_outcomes.clear();
 }

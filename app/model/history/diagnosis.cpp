@@ -76,7 +76,8 @@ const RequestTrace::RecordLoss *recordLossBefore(const RequestTrace &trace, cons
 
 /// Why the check found no completed record. The rules are ordered so that the first one that applies names a fault without
 /// which the check would have succeeded. A race is what remains.
-Cause whyCheckMissed(const RequestTrace &trace, const QList<Predecessor> &earlier, const RequestTrace::Check &check, Cause cause)
+Cause whyCheckMissed(const RequestTrace &trace, const QList<Predecessor> &earlier, const RequestTrace::Check &check, int worker,
+                     Cause cause)
 {
     const auto findEarlier = [&earlier](auto matches) -> const TracedAttempt * {
         const auto found = std::ranges::find_if(earlier, [&matches](const Predecessor &one) { return matches(*one.attempt); });
@@ -85,11 +86,12 @@ Cause whyCheckMissed(const RequestTrace &trace, const QList<Predecessor> &earlie
     const bool isInMemory = targetOf(check.step) == StepTarget::Memory;
     if (!earlier.isEmpty() && !findEarlier([&](const TracedAttempt &one) { return storesWhatIsChecked(one, check.step); }))
         return withFault(cause, CauseKind::NoRecordStored);
+    // Neither another order nor a later crash would have let it see that key.
+    if (const auto *other = findEarlier([worker](const TracedAttempt &one) { return one.worker != worker; }); other && isInMemory)
+        return withFault(cause, CauseKind::RecordInMemory, other->crashed ? other->interruptedAt : -1);
     if (const auto *loss = isInMemory || cause.byRelay ? nullptr : recordLossBefore(trace, earlier, check.at))
         return withFault(cause, loss->kind, loss->at);
     if (const auto *recorded = findEarlier([&](const TracedAttempt &one) { return happenedBefore(one.recordedAt, check.at); })) {
-        if (isInMemory)
-            return withFault(cause, CauseKind::RecordInMemory, recorded->crashed ? recorded->interruptedAt : -1);
         if (recorded->recordedAt < trace.powerCutAt && trace.powerCutAt < check.at)
             return withFault(cause, CauseKind::RecordLostInPowerCut, trace.powerCutAt);
         return cause;
@@ -189,7 +191,7 @@ Cause diagnoseDuplicate(const RequestTrace &trace, const RequestTrace::Effect &e
     }
     if (earlier.isEmpty() && hasOtherId)
         return withFault(cause, CauseKind::NewRequestId);
-    return whyCheckMissed(trace, earlier, check, cause);
+    return whyCheckMissed(trace, earlier, check, own->worker, cause);
 }
 
 QList<Cause> duplicateCauses(const RequestTrace &trace, const Evidence &evidence)

@@ -17,10 +17,10 @@ Moment::Moment(Experiment experiment)
     m_fold = ++folds;
 }
 
-Moment::Worker &Moment::worker(int number)
+WorkerStatus &Moment::worker(int number)
 {
     while (m_workers.size() <= number)
-        m_workers.append(Worker());
+        m_workers.append(WorkerStatus());
     return m_workers[number];
 }
 
@@ -35,6 +35,8 @@ void Moment::apply(const Event &e)
 {
     m_cutResults.before(e, *this);
     m_eventCount += e.times;
+    if (e.kind == EventKind::WorkerStarted || e.kind == EventKind::RequestReceived) // A delayed request reopens the run.
+        m_ended = false;
     if (e.files)
         m_files = *e.files;
     switch (e.kind) {
@@ -76,13 +78,12 @@ void Moment::apply(const Event &e)
         worker(e.worker).relay = e.relay;
         break;
     case EventKind::RequestReceived: {
-        Worker &w = worker(e.worker);
+        WorkerStatus &w = worker(e.worker);
         w.client = e.client;
         w.tryNo = e.tryNo;
         w.request = e.request.value_or(Request());
         w.done = QList<bool>(stepsOf(w).size(), false);
         w.failed = -1;
-        w.tookOver = w.chargedAgain = false;
         w.found.reset();
         w.look = -1;
         w.replied = false;
@@ -92,7 +93,7 @@ void Moment::apply(const Event &e)
     }
     case EventKind::RequestQueued:
     case EventKind::RequestLost:
-        m_befallen.requestsLost += e.kind == EventKind::RequestLost;
+        m_totals.messageFaults += e.kind == EventKind::RequestLost;
         arrived(e, false);
         break;
     case EventKind::MessageHeld:
@@ -100,34 +101,34 @@ void Moment::apply(const Event &e)
             message->isHeld = true;
         break;
     case EventKind::MessageDoubled:
-        ++(e.reply ? m_befallen.repliesDoubled : m_befallen.requestsDoubled);
+        ++m_totals.messageFaults;
         if (const auto message = messageOf(e, e.reply.has_value()); message != m_onTheWay.end()) {
             const OnItsWay copy = *message;
             m_onTheWay.insert(message + 1, copy);
         }
         break;
     case EventKind::StepReached: {
-        Worker &w = worker(e.worker);
-        w.phase = Phase::AtStep;
+        WorkerStatus &w = worker(e.worker);
+        w.phase = WorkerStatus::Phase::AtStep;
         w.step = e.step;
         w.op = -1;
         break;
     }
     case EventKind::FileOpReached:
-        worker(e.worker).phase = Phase::AtStep;
+        worker(e.worker).phase = WorkerStatus::Phase::AtStep;
         worker(e.worker).op = e.op;
         worker(e.worker).nextOp = e.ops.value(0);
         applyFileOps(e.facts->ops, std::exchange(worker(e.worker).opsDone, e.facts->ops).size());
         break;
     case EventKind::StepBlocked:
-        worker(e.worker).phase = Phase::Blocked;
+        worker(e.worker).phase = WorkerStatus::Phase::Blocked;
         break;
     case EventKind::StepDone:
         applyStep(e);
         break;
     case EventKind::Replied: {
-        const Worker by = arrived(e, true);
-        Worker &w = worker(e.worker);
+        const WorkerStatus by = arrived(e, true);
+        WorkerStatus &w = worker(e.worker);
         if (!m_experiment.messages) { // Else it has gone on for long, or is dead.
             w.replied = !e.lost;
             if (!isStillAtWork(w))
@@ -135,7 +136,7 @@ void Moment::apply(const Event &e)
         } else if (w.client == e.client && w.tryNo == e.tryNo && w.request == *e.request) {
             w.replied = w.replied || !e.lost;
         }
-        m_befallen.repliesLost += m_experiment.messages && e.lost;
+        m_totals.messageFaults += e.lost;
         if (e.lost)
             break;
         tally({e.request->scope, e.request->rid}, [this, &e](Tally &t) {
@@ -149,8 +150,6 @@ void Moment::apply(const Event &e)
             client(e.client).by = by;
             if (e.reply->isFinal())
                 client(e.client).state = Client::State::Answered;
-        } else {
-            client(e.client).wasAnsweredLate = true;
         }
         break;
     }
@@ -173,6 +172,7 @@ void Moment::apply(const Event &e)
         worker(e.worker).call = e.call;
         break;
     case EventKind::CallAnswered:
+        m_totals.failedCalls += e.callAnswer->error.isEmpty() ? 0 : 1;
         if (e.worker >= 0) // Else the lab itself had asked.
             worker(e.worker).call.reset();
         break;
@@ -198,10 +198,6 @@ void Moment::apply(const Event &e)
         if (!m_start && e.error && (e.error->code == ErrorCode::Corrupt || e.error->code == ErrorCode::NotADatabase))
             m_damage = {true, true}; // It could not even be opened.
         break;
-    case EventKind::FilesSeen:
-        if (m_kill && !m_kill->files)
-            m_kill->files = e.files;
-        break;
     case EventKind::FileRead:
         if (e.cut) {
             m_cut = e.cut;
@@ -218,6 +214,7 @@ void Moment::apply(const Event &e)
     case EventKind::RecordsPurged:
         applyFileOps(e.ops);
         break;
+    case EventKind::FilesSeen:
     case EventKind::Refunded:
     case EventKind::ClockMoved:
     case EventKind::FileChanged:
@@ -236,22 +233,9 @@ void Moment::apply(const Event &e)
     if (m_assessment.hasAbandonmentChanged())
         m_lastRemark = m_eventCount;
     if (e.kind == EventKind::FileRead && m_kill && !m_kill->counts) {
-        const Request &request = worker(m_kill->worker).request;
-        const auto isOurs = [this, &request](const auto &entry) {
-            return entry.origin.worker == m_kill->worker && entry.origin.tryNo == m_kill->tryNo
-                && entry.origin.client == m_kill->client && entry.origin.scope == request.scope
-                && entry.origin.rid == request.rid;
-        };
         m_kill->counts = m_counts;
         m_kill->mails = m_mails.size();
         m_kill->charges = chargeCount();
-        m_kill->repairs = e.ops;
-        m_kill->itemsKept = int(std::count_if(m_jobs.cbegin(), m_jobs.cend(), isOurs));
-        m_kill->jobKept = m_kill->itemsKept > 0;
-        const auto record = std::find_if(m_records.cbegin(), m_records.cend(), isOurs);
-        m_kill->recordKept = record != m_records.cend();
-        m_kill->recordInProgress = *m_kill->recordKept && !record->row.result;
-        m_kill->wholeCommit = e.changes && !e.changes->rows.isEmpty();
         m_kill->judgement = m_assessment.judgement();
     }
     m_cutResults.after(e, *this);
@@ -269,7 +253,7 @@ void Moment::applyFileOps(const QList<FileOp> &ops, qsizetype from)
 
 void Moment::dropUncommitted(int number, bool isRolledBack)
 {
-    Worker &w = worker(number);
+    WorkerStatus &w = worker(number);
     const auto drop = [&](auto &rows) {
         for (const auto &row : std::exchange(rows, {})) {
             if (isRolledBack)
@@ -284,8 +268,8 @@ void Moment::dropUncommitted(int number, bool isRolledBack)
 void Moment::applyDeath(int number)
 {
     dropUncommitted(number, true);
-    Worker &w = worker(number);
-    w.phase = Phase::Dead;
+    WorkerStatus &w = worker(number);
+    w.phase = WorkerStatus::Phase::Dead;
     w.inTransaction = false;
     w.txn = protocol::TxnState::None;
     w.call.reset();
@@ -299,45 +283,44 @@ QList<Moment::OnItsWay>::iterator Moment::messageOf(const Event &e, bool isReply
 }
 
 /// It is not on its way any more. Who has sent it.
-Moment::Worker Moment::arrived(const Event &e, bool isReply)
+WorkerStatus Moment::arrived(const Event &e, bool isReply)
 {
     const auto message = messageOf(e, isReply);
     if (message == m_onTheWay.end())
-        return isReply ? worker(e.worker) : Worker();
-    const Worker by = message->by;
+        return isReply ? worker(e.worker) : WorkerStatus();
+    const WorkerStatus by = message->by;
     m_onTheWay.erase(message);
     return by;
 }
 
 /// It has said its answer, and more steps follow.
-bool Moment::isStillAtWork(const Worker &w) const
+bool Moment::isStillAtWork(const WorkerStatus &w) const
 {
     const qsizetype reply = stepsOf(w).indexOf(Step::Reply);
     return w.done.value(reply) && reply + 1 < w.done.size();
 }
 
-void Moment::finish(Worker &w)
+void Moment::finish(WorkerStatus &w)
 {
-    w.phase = Phase::Idle;
+    w.phase = WorkerStatus::Phase::Idle;
     w.step = int(w.done.size());
 }
 
 void Moment::applyStep(const Event &e)
 {
-    Worker &w = worker(e.worker);
-    w.phase = Phase::AtStep;
+    WorkerStatus &w = worker(e.worker);
+    w.phase = WorkerStatus::Phase::AtStep;
     w.op = -1;
     applyFileOps(e.facts->ops, std::exchange(w.opsDone, {}).size());
     // The relay's round ends with its last step, and with an empty outbox; it has nobody to answer.
     if (w.relay && (e.step + 1 == w.done.size() || !e.facts->error.isEmpty() || (stepsOf(w).value(e.step) == Step::PickMessage && !e.facts->message)))
-        w.phase = Phase::Idle;
+        w.phase = WorkerStatus::Phase::Idle;
     if (e.step < w.done.size())
         w.done[e.step] = e.facts->error.isEmpty() && !e.facts->rolledBack;
     if (!e.facts->error.isEmpty())
         w.failed = e.step;
     if (stepsOf(w).value(e.step) == Step::Remember)
         w.remembered.append(w.request.rid);
-    w.tookOver = w.tookOver || e.facts->tookOver;
     if (e.facts->found) {
         w.found = e.facts->found;
         w.look = e.step;
@@ -354,8 +337,6 @@ void Moment::applyStep(const Event &e)
     const Request &request = w.request;
     if (!w.relay && e.facts->called && !e.facts->called->error.isEmpty())
         tally({request.scope, request.rid}, [](Tally &t) { t.callFailed = true; });
-    if (e.facts->called && stepsOf(w).value(e.step) == Step::ChargeWithKey)
-        w.chargedAgain = e.facts->called->known;
     if (e.facts->inTransaction) {
         const Design &design = m_experiment.designOfTry(w.tryNo);
         if (e.facts->job) {
@@ -381,22 +362,12 @@ void Moment::applyStep(const Event &e)
     }
 }
 
-const Moment::Kill *Moment::killOf(int client) const
-{
-    if (m_kill && m_kill->client == client)
-        return &*m_kill;
-    const auto found = m_earlierKills.constFind(client);
-    return found == m_earlierKills.cend() ? nullptr : &*found;
-}
-
 void Moment::applyKill(const Event &e)
 {
-    Worker &w = worker(e.worker);
+    WorkerStatus &w = worker(e.worker);
     const auto &steps = stepsOf(w);
     const auto did = [&](Step wanted) { return hasDone(w, [wanted](Step step) { return step == wanted; }); };
     const auto wrote = [&](StepTarget target) { return hasDone(w, [target](Step step) { return writesTo(step, target); }); };
-    if (m_kill && m_kill->client >= 0)
-        m_earlierKills.insert(m_kill->client, *m_kill);
     m_kill = Kill{};
     m_kill->worker = e.worker;
     m_kill->client = w.client;
@@ -404,16 +375,12 @@ void Moment::applyKill(const Event &e)
     m_kill->step = e.step;
     m_kill->op = e.op;
     m_kill->relay = w.relay;
-    if (e.op >= 0)
-        m_kill->nextOp = w.nextOp;
     m_kill->pid = e.pid;
     m_kill->byHand = e.byHand;
     m_kill->powerCut = e.powerCut;
     m_kill->replied = w.replied;
     m_kill->replyLost = did(Step::Reply) && !w.replied;
     m_kill->inTransaction = w.inTransaction;
-    m_kill->jobInserted = wrote(StepTarget::Jobs);
-    m_kill->recordInserted = did(Step::InsertRecord) || did(Step::ReserveRecord);
     m_kill->mailSent = wrote(StepTarget::Email);
     m_kill->charged = wrote(StepTarget::Payments);
     m_kill->numberKept = wrote(StepTarget::Cache);
@@ -431,6 +398,9 @@ void Moment::applyKill(const Event &e)
         else if (group.first >= e.step)
             m_kill->commitsAhead = true;
     }
+    const Fault &fault = m_experiment.fault;
+    if (fault.stepFor(w.relay) == e.step && (w.relay || fault.place.fileOp().value_or(-1) == e.op))
+        ++(w.relay ? m_totals.killsAtRelayKillPoint : m_totals.killsAtKillPoint);
     m_retried = false;
     applyDeath(e.worker);
     m_totals.kills += e.powerCut ? 0 : 1;

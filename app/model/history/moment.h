@@ -5,6 +5,7 @@
 #include "model/history/cutresults.h"
 #include "model/history/event.h"
 #include "model/history/lostrows.h"
+#include "model/history/workerstatus.h"
 #include "storage/durability/syncstate.h"
 
 #include <QHash>
@@ -26,35 +27,6 @@ public:
     struct Mail { MailRow row; Origin origin; int seenAt = 0; };
     struct Charge { ChargeRow row; Origin origin; int seenAt = 0; };
     struct Number { NumberRow row; Origin origin; int seenAt = 0; };
-    enum class Phase { Idle, AtStep, Blocked, Dead };
-    struct Worker
-    {
-        qint64 pid = 0;
-        Phase phase = Phase::Idle;
-        int client = -1;
-        int tryNo = 0;
-        Request request;
-        int step = -1;               ///< Announced or being done.
-        int op = -1;                 ///< Inside the step, before this file operation of it.
-        std::optional<FileOp> nextOp; ///< That operation.
-        QList<FileOp> opsDone;       ///< The step's earlier file operations.
-        bool inTransaction = false;
-        protocol::TxnState txn = protocol::TxnState::None; ///< What its connection holds of the file.
-        QList<bool> done;            ///< Which steps of its design this try has done.
-        int failed = -1;             ///< The step of it that failed.
-        bool tookOver = false;       ///< This try has taken over a key whose lease had run out.
-        std::optional<bool> found;   ///< What the last look-up of this try said; none: it has not looked for a record.
-        int look = -1;               ///< That step.
-        bool chargedAgain = false;   ///< This try has asked for a charge whose key the service knew.
-        bool replied = false;        ///< The answer to this try has arrived.
-        QList<JobRow> ghostJobs;     ///< Inserted and not committed: only this worker's connection has them.
-        QList<RecordRow> ghostRecords;
-        QList<OutboxRow> ghostMessages;
-        bool relay = false;          ///< It is the relay: its steps are those of design.relay.
-        std::optional<protocol::Call> call; ///< That it has made and that is not answered.
-        QStringList remembered = {}; ///< The request IDs in its memory.
-        bool operator==(const Worker &) const = default;
-    };
     /// The services outside, one process.
     struct Service
     {
@@ -68,8 +40,7 @@ public:
         State state = State::Idle;
         int tryNo = 0;
         std::optional<Reply> reply; ///< The last that it got.
-        bool wasAnsweredLate = false; ///< One came when it waited for none.
-        Worker by;                  ///< Who gave it, as it was then, with that try.
+        WorkerStatus by;                  ///< Who gave it, as it was then, with that try.
     };
     /// A request that no worker has yet, or a reply that its client has not.
     struct OnItsWay
@@ -78,10 +49,10 @@ public:
         int tryNo = 0;
         Request request;
         bool isReply = false;
-        Worker by;           ///< Who has given the reply, as it was then.
+        WorkerStatus by;           ///< Who has given the reply, as it was then.
         bool isHeld = false; ///< Until somebody lets it arrive.
     };
-    /// What the last kill met, for the explanation.
+    /// The last kill, for its headline and the outcome table.
     struct Kill
     {
         int worker = -1;
@@ -90,16 +61,12 @@ public:
         int step = -1;
         int op = -1;                  ///< Inside the step, before this file operation; -1: before the step.
         bool relay = false;           ///< It was the relay, and step one of design.relay.
-        std::optional<FileOp> nextOp; ///< That operation.
-        QList<FileOp> repairs;        ///< What the next opening did to the files.
         qint64 pid = 0;
         bool byHand = false;
         bool powerCut = false;        ///< It was a simulated power cut.
         bool replied = false;         ///< The client had its reply already.
         bool replyLost = false;       ///< It had replied, and the reply was lost on its way.
         bool inTransaction = false;
-        bool jobInserted = false;     ///< By this try, committed or not.
-        bool recordInserted = false;
         bool mailSent = false;        ///< By this try; outside, where no rollback reaches.
         bool charged = false;
         bool numberKept = false;      ///< In the cache.
@@ -107,15 +74,9 @@ public:
         bool hadCommitted = false;    ///< A transaction with a write, or a write in autocommit mode.
         bool commitsAhead = false;    ///< Another such commit had not begun yet.
         std::optional<Step> externalEffectAhead; ///< The next step with an external effect.
-        std::optional<DiskFiles> files;  ///< As left, before the next opening.
         std::optional<Counts> counts;    ///< At the first look after it.
         qint64 mails = 0;                ///< That had been sent by then, and
         qint64 charges = 0;              ///< charged, and not paid back.
-        std::optional<bool> jobKept;     ///< Its job was in the file at that look,
-        int itemsKept = 0;               ///< of so many items.
-        std::optional<bool> recordKept;
-        bool recordInProgress = false; ///< The record that was kept names no job yet.
-        bool wholeCommit = false;     ///< That look found more than the one before: what it was doing was a whole commit.
         Judgement judgement; ///< Just after the kill; valid with counts.
     };
 
@@ -142,15 +103,15 @@ public:
     /// The event that the run began with; nothing before it.
     const std::optional<Event> &start() const { return m_start; }
     const DiskFiles &files() const { return m_files; }
-    const QList<Worker> &workers() const { return m_workers; }
+    const QList<WorkerStatus> &workers() const { return m_workers; }
     /// What a worker goes through with the try that it has in hand.
-    const QList<Step> &stepsOf(const Worker &worker) const
+    const QList<Step> &stepsOf(const WorkerStatus &worker) const
     {
         return worker.relay ? m_experiment.design.relay : m_experiment.designOfTry(worker.tryNo).steps;
     }
     /// Whether the worker's current attempt has completed a step for which matches(step) is true.
     template<typename Predicate>
-    bool hasDone(const Worker &worker, Predicate matches) const
+    bool hasDone(const WorkerStatus &worker, Predicate matches) const
     {
         const QList<Step> &steps = stepsOf(worker);
         for (qsizetype i = 0; i < steps.size(); ++i) {
@@ -162,25 +123,19 @@ public:
     const QList<Client> &clients() const { return m_clients; }
     /// In the order in which they were sent.
     const QList<OnItsWay> &onTheWay() const { return m_onTheWay; }
-    /// What somebody, or a search, did to them.
-    struct Befallen
-    {
-        int requestsLost = 0, repliesLost = 0;
-        int requestsDoubled = 0, repliesDoubled = 0;
-    };
-    const Befallen &befallen() const { return m_befallen; }
     struct Totals
     {
         int kills = 0; ///< Of workers and relays. A power cut is not a kill.
         int retries = 0;
+        int killsAtKillPoint = 0, killsAtRelayKillPoint = 0; ///< These include a power cut.
+        int messageFaults = 0; ///< Lost or duplicated requests and replies.
+        int failedCalls = 0;
         qint64 fsyncs = 0; ///< Of the lab file, its journal or WAL, and its directory.
     };
     const Totals &totals() const { return m_totals; }
     enum class TrafficStop { None, ByUser, Automatic };
     TrafficStop trafficStop() const { return m_trafficStop; }
     const std::optional<Kill> &kill() const { return m_kill; }
-    /// The last kill of a worker that was serving this client, or null.
-    const Kill *killOf(int client) const;
     /// The power has been cut. The server may not have restarted yet.
     bool hasLostPower() const { return m_cut.has_value() || (m_kill && m_kill->powerCut); }
     /// Set once the server has restarted after a simulated power cut.
@@ -235,7 +190,7 @@ public:
 private:
     using Key = RequestKey;
     using Tally = RequestLedger::Tally;
-    Worker &worker(int number);
+    WorkerStatus &worker(int number);
     Client &client(int number);
     const Tally &known(const Key &key) const { return m_assessment.ledger().tally(key); }
     static std::optional<Key> keyOf(const Origin &origin);
@@ -252,10 +207,10 @@ private:
     void applyOutbox(const SeenChanges &changes);
     void applyOutside(const SeenOutside &outside, EventKind kind);
     void attributeEarlierRows();
-    bool isStillAtWork(const Worker &worker) const;
-    static void finish(Worker &worker);
+    bool isStillAtWork(const WorkerStatus &worker) const;
+    static void finish(WorkerStatus &worker);
     QList<OnItsWay>::iterator messageOf(const Event &event, bool isReply);
-    Worker arrived(const Event &event, bool isReply);
+    WorkerStatus arrived(const Event &event, bool isReply);
     void applyStep(const Event &event);
     void applyKill(const Event &event);
     void applyDeath(int number);
@@ -281,14 +236,12 @@ private:
     Damage m_damage;
     std::optional<Event> m_start;
     DiskFiles m_files;
-    QList<Worker> m_workers;
+    QList<WorkerStatus> m_workers;
     QList<Client> m_clients;
     QList<OnItsWay> m_onTheWay;
-    Befallen m_befallen;
     Totals m_totals;
     TrafficStop m_trafficStop = TrafficStop::None;
     std::optional<Kill> m_kill;
-    QHash<int, Kill> m_earlierKills; ///< By client.
     Boxed<PowerCutReport> m_cut;
     CutResults m_cutResults;
     SyncState m_sync;
@@ -302,40 +255,6 @@ private:
     bool m_intact = true;
     bool m_retried = false;
     bool m_interfered = false;
-};
-
-/// Moments of a growing list of events, at any index, without folding from the start each time. Not thread-safe.
-/// Keeps a moment now and then, and no more than kMostKept: each holds all rows.
-class Timeline
-{
-public:
-    /// Without rewinding, it keeps none: at() is slow then.
-    explicit Timeline(bool rewinds = true) : m_rewinds(rewinds) {}
-    void start(const Experiment &experiment);
-    void append(const Event &event);
-    /// Another program may change the file for ever. Its first kMostWatched changes in a row are events of their own; each
-    /// later one is to be told as one with the last, which the event that is returned says.
-    Event folded(Event event) const;
-    /// Whether the newest events are a series of changes by another program.
-    bool isBeingWritten() const;
-    static constexpr qsizetype kMostWatched = 50;
-    const QList<Event> &events() const { return m_events; }
-    const Experiment &experiment() const { return m_experiment; }
-    /// After the first count events; count within 0 and events().size().
-    Moment at(qsizetype count) const;
-    /// The timeline as it was then.
-    Timeline until(qsizetype count) const;
-    const Moment &latest() const { return m_latest; }
-
-private:
-    static constexpr qsizetype kFirstStride = 512;
-    static constexpr qsizetype kMostKept = 16; ///< Even: when there are more to come, every other one goes.
-    bool m_rewinds;
-    Experiment m_experiment;
-    QList<Event> m_events;
-    QList<Moment> m_kept; ///< After 0, m_stride, 2 * m_stride, … events.
-    qsizetype m_stride = kFirstStride;
-    Moment m_latest;
 };
 
 /// What all of it came to.

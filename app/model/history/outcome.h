@@ -2,6 +2,7 @@
 
 #include "model/design/request.h"
 #include "model/design/verdict.h"
+#include "model/history/cause.h"
 #include "storage/labfile/rows.h"
 
 namespace retrylab {
@@ -64,8 +65,9 @@ inline bool losesRows(CutEffect effect)
 struct CutOutcome
 {
     CutEffect effect = CutEffect::Durable;
-    Outcome result; ///< Empty in an event that has only one outcome; see cutOutcomesOf().
-    bool operator==(const CutOutcome &) const = default;
+    Outcome result;                       ///< Empty in an event that has only one outcome; see cutOutcomesOf().
+    CauseKind cause = CauseKind::Unknown; ///< Known only for the outcome with which the run continued. It is not stored.
+    bool operator==(const CutOutcome &other) const { return effect == other.effect && result == other.result; }
 };
 
 /// The possible outcomes of a simulated power cut. They are not equally likely.

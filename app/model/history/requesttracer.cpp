@@ -188,10 +188,10 @@ void RequestTracer::updateActivity(const Input &input, int worker)
 {
     if (worker >= input.now.workers().size())
         return;
-    const Moment::Worker &state = input.now.workers()[worker];
+    const WorkerStatus &state = input.now.workers()[worker];
     Position &position = positionOf(worker);
     const bool isActive = position.request >= 0 && !state.relay &&
-                          (state.phase == Moment::Phase::AtStep || state.phase == Moment::Phase::Blocked);
+                          (state.phase == WorkerStatus::Phase::AtStep || state.phase == WorkerStatus::Phase::Blocked);
     if (std::exchange(position.isActive, isActive) == isActive)
         return;
     Traced &request = m_requests[position.request];

@@ -6,11 +6,8 @@ namespace retrylab {
 
 bool hadFault(const Moment &moment)
 {
-    const Moment::Befallen &messages = moment.befallen();
-    const auto isDead = [](const Moment::Worker &worker) { return worker.phase == Moment::Phase::Dead; };
-    const bool serviceFailed = moment.experiment().service != ServiceFate::Up && moment.reachesOutside();
-    return std::ranges::any_of(moment.workers(), isDead) || serviceFailed ||
-           messages.requestsLost + messages.repliesLost + messages.requestsDoubled + messages.repliesDoubled > 0;
+    const auto isDead = [](const WorkerStatus &worker) { return worker.phase == WorkerStatus::Phase::Dead; };
+    return std::ranges::any_of(moment.workers(), isDead) || moment.totals().failedCalls + moment.totals().messageFaults > 0;
 }
 
 bool allClientsHaveResult(const Moment &moment)

@@ -1,5 +1,7 @@
 // A run as a whole: its moments, and what came of it.
-#include "model/history/moment.h"
+#include "model/history/timeline.h"
+
+#include "model/history/safety.h"
 
 #include <algorithm>
 
@@ -101,7 +103,7 @@ Outcome outcomeAt(const Moment &moment, bool hasEnded)
         // After the relay's death it is the next relay that tries again.
         if (!kill || (kill->relay && outcome.afterKill) || moment.retriedAfterKill())
             outcome.afterRetry = moment.ownCounts();
-        const Judgement judgement = moment.assessment().judgement();
+        const Judgement judgement = withSafetyRule(moment.assessment().judgement(), moment, true);
         outcome.verdict = judgement.verdict;
         outcome.detail = {judgement.qualifier, judgement.copies};
         outcome.outside = outside(moment.mails().size(), moment.chargeCount());

@@ -17,9 +17,10 @@ QSet<int> pendingRequests(const Moment &moment)
             pending << index;
     }
     for (int worker = 0; worker < moment.workers().size(); ++worker) {
-        const Moment::Phase phase = moment.workers()[worker].phase;
-        const int index = phase == Moment::Phase::AtStep || phase == Moment::Phase::Blocked ? assessment.indexOfWorker(worker)
-                                                                                            : -1;
+        const WorkerStatus::Phase phase = moment.workers()[worker].phase;
+        const int index = phase == WorkerStatus::Phase::AtStep || phase == WorkerStatus::Phase::Blocked
+                              ? assessment.indexOfWorker(worker)
+                              : -1;
         if (index < 0)
             continue;
         if (const Verdict verdict = assessment.at(index).verdict(); !tookEffectOnce(verdict) && verdict != Verdict::Duplicate)

@@ -1,5 +1,6 @@
 #include "simulation/engine/powercutsimulator.h"
 
+#include "model/history/timeline.h"
 #include "storage/durability/syncstate.h"
 
 #include <algorithm>

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "model/history/timeline.h"
 #include "simulation/engine/scheduler.h"
 #include "simulation/engine/trafficcontrol.h"
 #include "simulation/engine/watchdog.h"

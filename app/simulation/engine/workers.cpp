@@ -678,7 +678,7 @@ void Workers::recordError(int index, const Error &error)
 Origin Workers::originOf(int index) const
 {
     const Attempt &attempt = *(*this)[index].attempt;
-    const QList<Moment::Worker> &seen = m_log.latest().workers();
+    const QList<WorkerStatus> &seen = m_log.latest().workers();
     const std::optional<bool> found = index < seen.size() ? seen[index].found : std::nullopt;
     return {index, process(index).pid(), attempt.client, attempt.number, attempt.request.scope, attempt.request.rid, found};
 }

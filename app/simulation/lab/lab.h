@@ -1,5 +1,6 @@
 #pragma once
 
+#include "model/history/timeline.h"
 #include "simulation/engine/batch.h"
 #include "simulation/lab/ownrows.h"
 #include "simulation/lab/workingcopy.h"

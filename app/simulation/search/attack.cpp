@@ -122,7 +122,7 @@ void sortWeaknesses(QList<Weakness> &weaknesses)
 {
     const auto rank = [](const Weakness &one) {
         const FaultPlace &place = one.shortest.recording.experiment.fault.place;
-        return std::tuple(one.verdict == Verdict::Half, one.kind, one.shortest.turns.size(), place.step(), place.relayStep(), one.verdict);
+        return std::tuple(one.verdict == Verdict::Half, one.kind, bool(place), one.shortest.turns.size(), place.step(), place.relayStep(), one.verdict);
     };
     std::stable_sort(weaknesses.begin(), weaknesses.end(), [&rank](const Weakness &a, const Weakness &b) { return rank(a) < rank(b); });
 }
@@ -130,7 +130,10 @@ void sortWeaknesses(QList<Weakness> &weaknesses)
 QString attackLabel(const Weakness &weakness)
 {
     switch (weakness.kind) {
-    case AttackKind::Kill: return AttackText::tr("killed %1").arg(killLabel(weakness.shortest.recording.experiment));
+    case AttackKind::Kill:
+        if (!weakness.shortest.recording.experiment.fault.place)
+            return AttackText::tr("the service fails, with no other fault");
+        return AttackText::tr("killed %1").arg(killLabel(weakness.shortest.recording.experiment));
     case AttackKind::Race: return AttackText::tr("two concurrent requests");
     case AttackKind::RaceAndKill: return AttackText::tr("two concurrent requests, one kill");
     case AttackKind::Messages: return messagesLabel(weakness.shortest.recording);
@@ -208,6 +211,14 @@ void Attack::start()
     Q_EMIT phaseStarted(AttackKind::Kill, m_report);
     m_report.parts.append({.kind = AttackKind::Kill});
     Q_EMIT progressed(AttackKind::Kill, 0, int(cases.size()));
+    if (m_base.service != ServiceFate::Up && m_base.design.goesOutside()) { // A kill must not be blamed for what this causes.
+        m_executor.submit({m_base, [this](const RunResult &run) {
+            if (!run.end.hasEnded() || !isBad(run.end.verdict()))
+                return;
+            m_report.weaknesses.append({AttackKind::Kill, run.end.verdict(), 1, enactmentOf(run.recording)});
+            Q_EMIT found(m_report.weaknesses.constLast());
+        }});
+    }
     run(cases, [this, cases, count = int(cases.size())](int index, const Recording &recording, Verdict verdict) {
         AttackPart &part = m_report.parts.last();
         part.runs += 1;

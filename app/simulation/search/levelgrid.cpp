@@ -1,5 +1,6 @@
 #include "simulation/search/levelgrid.h"
 
+#include "model/history/safety.h"
 #include "simulation/search/sweepsettings.h"
 #include "storage/durability/workload.h"
 
@@ -17,6 +18,7 @@ void fillCell(LevelGrid::Cell &cell, const Moment &end)
     cell.isSampled = end.cut()->isSampled;
     cell.verdicts = {end.verdict()};
     cell.copies = end.assessment().judgement().copies;
+    cell.qualifier = judgementOf(end).qualifier;
     for (const CutOutcome &outcome : cutOutcomesOf(end)) {
         if (const auto verdict = outcome.result.verdict; verdict && !cell.verdicts.contains(*verdict))
             cell.verdicts.append(*verdict);

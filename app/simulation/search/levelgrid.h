@@ -13,7 +13,8 @@ struct LevelGrid
         QList<Verdict> verdicts = {}; ///< Distinct, worst first. Empty until the case has run.
         bool isReached = true;        ///< The run came to its kill point.
         bool isSampled = false;
-        int copies = Judgement().copies; ///< Of the duplicate, if that is the worst verdict.
+        int copies = Judgement().copies;       ///< Of the duplicate, if that is the worst verdict.
+        Qualifier qualifier = Qualifier::None; ///< Of the worst verdict.
         bool operator==(const Cell &) const = default;
     };
     struct Row

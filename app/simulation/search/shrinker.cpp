@@ -8,7 +8,7 @@ Act Act::of(const Choice &choice, const Moment &now)
 {
     if (choice.isOfClient())
         return {choice.kind, choice.index, now.clients()[choice.index].tryNo, -1, -1, choice.ofReply, choice.which};
-    const Moment::Worker &worker = now.workers()[choice.index];
+    const WorkerStatus &worker = now.workers()[choice.index];
     Act act{choice.kind, worker.relay ? -1 : worker.client, worker.relay ? 0 : worker.tryNo, -1, choice.untilOp};
     if (choice.kind == Choice::Kind::Kill) {
         act.step = worker.step;
@@ -43,7 +43,7 @@ Act::Way Act::next(const QList<Choice> &among, const Moment &now) const
     }
     if (same == among.end()) // The try is still to come, or has ended otherwise.
         return {{}, client >= 0 && now.clients()[client].tryNo > tryNo};
-    const Moment::Worker &victim = now.workers()[same->index];
+    const WorkerStatus &victim = now.workers()[same->index];
     if (victim.step > step || (victim.step == step && victim.op >= 0 && op < 0))
         return {};
     if (victim.step == step && victim.op >= op)

@@ -1,5 +1,6 @@
 #include "export/lecture/scenario.h"
 #include "export/lecture/slide.h"
+#include "model/history/timeline.h"
 #include "narration/keymoments.h"
 #include "simulation/engine/replayer.h"
 #include "support/i18n/language.h"

@@ -3,6 +3,7 @@
 #include "export/lecture/settingstext.h"
 #include "export/lecture/slide.h"
 #include "export/webpage/webpage.h"
+#include "model/history/timeline.h"
 #include "narration/prediction.h"
 #include "support/i18n/language.h"
 #include "support/samplelecture.h"

@@ -2,7 +2,7 @@
 #include "export/runfile/runfile.h"
 #include "export/sheet/labsheets.h"
 #include "export/webpage/webpage.h"
-#include "model/history/moment.h"
+#include "model/history/timeline.h"
 #include "support/answerfirst.h"
 #include "support/labtest.h"
 #include "support/terminal.h"
@@ -60,7 +60,7 @@ QJsonObject stateOf(const Moment &moment)
         tables.append(QJsonObject{{"name", sheet.name}, {"rows", rows}});
     }
     constexpr const char *phases[]{"idle", "at-step", "blocked", "dead"};
-    for (const Moment::Worker &worker : moment.workers()) {
+    for (const WorkerStatus &worker : moment.workers()) {
         QJsonArray done;
         for (const bool one : worker.done)
             done.append(one);

@@ -1,4 +1,4 @@
-#include "model/history/moment.h"
+#include "model/history/timeline.h"
 #include "narration/eventtext.h"
 #include "narration/why.h"
 #include "support/labtest.h"
@@ -26,7 +26,7 @@ QString summaryOf(const Moment &m)
 {
     QString text = QStringLiteral("%1 jobs %2 records %3 verdict %4").arg(m.eventCount()).arg(m.jobs().size())
                        .arg(m.records().size()).arg(verdictId(m.verdict()));
-    for (const Moment::Worker &w : m.workers())
+    for (const WorkerStatus &w : m.workers())
         text += QStringLiteral(" w%1:%2:%3").arg(int(w.phase)).arg(w.step).arg(w.ghostJobs.size());
     for (const Moment::Client &c : m.clients())
         text += QStringLiteral(" c%1:%2").arg(int(c.state)).arg(c.tryNo);

@@ -190,9 +190,9 @@ private Q_SLOTS:
     {
         const QSet<Verdict> verdicts{Verdict::Nothing, Verdict::Once,      Verdict::OnceNoRecord,
                                      Verdict::Half,    Verdict::Duplicate, Verdict::Lost};
-        const QSet<SentenceId> claims{SentenceId::IsSafe,         SentenceId::IsRepaired,       SentenceId::NoFault,
-                                      SentenceId::Refunded,       SentenceId::RecordWasDeleted, SentenceId::MessagesLost,
-                                      SentenceId::MessagesDoubled};
+        const QSet<SentenceId> claims{SentenceId::IsSafe,      SentenceId::IsRepaired,       SentenceId::NoFault,
+                                      SentenceId::Refunded,    SentenceId::RecordWasDeleted, SentenceId::IsNotTested,
+                                      SentenceId::IsUnanswered};
         for (int seed = 0; !m_verdicts.contains(verdicts) || !m_claims.contains(claims); ++seed) {
             QVERIFY(seed < 300);
             play(seed);

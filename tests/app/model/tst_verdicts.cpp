@@ -42,7 +42,7 @@ private Q_SLOTS:
         Experiment killed = setUp(u"one-commit", QStringLiteral("after-commit"));
         QCOMPARE(title(lab.run(killed)), SentenceId::IsSafe);
         killed.policy.tries = 1;
-        QCOMPARE(title(lab.run(killed)), SentenceId::IsOnce);
+        QCOMPARE(title(lab.run(killed)), SentenceId::IsUnanswered);
     }
 
     /// The second run knows nothing of the first but its rows, as after a restart.
@@ -97,7 +97,7 @@ private Q_SLOTS:
         Experiment experiment = setUp(u"outbox");
         experiment.service = ServiceFate::Down;
         experiment.fault.place = FaultPlace::beforeRelayStep(int(experiment.design.relay.size()));
-        QVERIFY(explain(lab.run(experiment).latest()).claims.contains(Claim{SentenceId::MessageWaits}));
+        QVERIFY(explain(lab.run(experiment).latest()).claims.contains(Claim{SentenceId::MailStillWaits}));
     }
 
     void earlierChargesAreNotBlamedOnThisKill()

@@ -81,7 +81,7 @@ bool isTrue(const Headline &headline, const Timeline &timeline, const Seen &seen
     case Kind::GaveUp: return now.clients().constFirst().state == Moment::Client::State::GaveUp;
     case Kind::Blocked:
         return std::any_of(now.workers().begin(), now.workers().end(),
-                           [](const Moment::Worker &w) { return w.phase == Moment::Phase::Blocked; });
+                           [](const WorkerStatus &w) { return w.phase == WorkerStatus::Phase::Blocked; });
     case Kind::Locked: return done.txn == protocol::TxnState::Write;
     case Kind::Opened: return done.inTransaction && done.txn == protocol::TxnState::None;
     case Kind::NoRecord: return looked.found == false;

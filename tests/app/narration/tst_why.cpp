@@ -26,13 +26,6 @@ class TestWhy : public QObject
     QSet<int> m_said;
     QSet<QString> m_walked;
 
-    /// The journal's header is zeros until SQLite may need the journal, and again when it does not any more.
-    static bool isHot(const QString &file)
-    {
-        QFile journal(file + QStringLiteral("-journal"));
-        return journal.open(QIODevice::ReadOnly) && journal.read(1) > QByteArray(1, '\0');
-    }
-
     /// Runs to the end, does then what is asked for, and looks at what was said on the way.
     void follow(LabTest &lab, const Experiment &experiment, const std::function<void(Run &)> &then = {},
                 const std::function<void(Run &)> &first = {})
@@ -40,9 +33,6 @@ class TestWhy : public QObject
         if (QTest::currentTestFailed()) // Nothing waits any more then.
             return;
         Run run(experiment, lab.file(), lab.pool());
-        QList<bool> hot;
-        connect(&run, &Run::happened, this,
-                [&](const Event &event) { hot << (event.kind == EventKind::FilesSeen && isHot(lab.file())); });
         if (first)
             first(run);
         run.start();
@@ -55,16 +45,17 @@ class TestWhy : public QObject
         history.experiment = experiment;
         Moment moment(experiment);
         QList<Claim> last;
-        for (qsizetype i = 0; i <= hot.size(); ++i) {
-            const Why why = explain(moment);
+        for (qsizetype i = 0; i <= run.timeline().events().size(); ++i) {
+            const Why why = explain(moment, run.timeline().events());
             last = why.claims;
             static const QRegularExpression detail(R"(\bPID\b|journal \(\d)");
             QVERIFY2(!why.paragraphs.join(u' ').contains(detail), qPrintable(why.paragraphs.join(u' ')));
             if (experiment.design.isQueue()) {
                 static const QRegularExpression usualTerm(R"(\b(client|repl(y|ies)|retr(y|ies|ying)|worker|attempt|server)s?\b)",
                                                           QRegularExpression::CaseInsensitiveOption);
-                const QString event = i < hot.size() ? describe(run.timeline().events()[i], experiment) : QString();
-                const QString text = (why.paragraphs + QStringList{why.title, event}).join(u'\n');
+                const QString event = i < run.timeline().events().size() ? describe(run.timeline().events()[i], experiment)
+                                                                         : QString();
+                const QString text = (why.lines() + QStringList{why.title, event}).join(u'\n');
                 QVERIFY2(!text.contains(usualTerm), qPrintable(text));
             }
             for (const Claim &claim : std::as_const(last)) {
@@ -72,10 +63,10 @@ class TestWhy : public QObject
                 if (!isTrue(claim, history))
                     QFAIL(qPrintable(QStringLiteral("“%1” is not borne out by:\n%2").arg(claim.text(), storyOf(run, i))));
             }
-            if (i == hot.size())
+            if (i == run.timeline().events().size())
                 break;
             const Event &event = run.timeline().events()[i];
-            history.add(event, hot[i]);
+            history.add(event);
             moment.apply(event);
         }
         for (int client = 0; moment.hasEnded() && experiment.clients > 1 && client < experiment.clients; ++client) {
@@ -258,6 +249,10 @@ class TestWhy : public QObject
             unkeyed.fault.place = FaultPlace::beforeStep(gap);
             follow(lab, unkeyed);
         }
+        follow(lab, quick(LabTest::experiment(u"effect-only")), ask(QStringLiteral("request-7"), QStringLiteral("invoice")));
+        Experiment missed = quick(LabTest::experiment(u"effect-first", QStringLiteral("before-insert-record")));
+        missed.firstTryDelayMs = 5000;
+        follow(lab, missed);
         Experiment many = plain;
         many.clients = 2;
         follow(lab, many);
@@ -416,14 +411,13 @@ private Q_SLOTS:
     {
         LabTest lab;
         const auto paragraphsOf = [&lab](const Experiment &experiment) {
-            return explain(lab.run(experiment).latest()).paragraphs;
+            return explanationOf(lab.run(experiment)).split(u'\n');
         };
-        QCOMPARE(
-            paragraphsOf(quick(LabTest::experiment(u"effect-first", QStringLiteral("before-insert-record")))),
-            (QStringList{"The same request was processed 2 times. Cause: a crash between an effect and its record.",
-                         "Worker 1 was killed before INSERT requests. The job had been committed without a record. Left in "
-                         "the file: jobs 1, records 0.",
-                         "Attempt 2 found no record of the request, so it inserted the job and returned NEW with job ID 2."}));
+        QCOMPARE(paragraphsOf(quick(LabTest::experiment(u"effect-first", QStringLiteral("before-insert-record")))),
+                 (QStringList{"The same request was processed 2 times. Cause: a crash between an effect and its record.",
+                              "1. Attempt 1 · INSERT jobs: job 1, committed", "2. Attempt 1 · killed before INSERT requests",
+                              "3. Attempt 2 · SELECT requests: no record", "4. Attempt 2 · INSERT jobs: job 2, committed",
+                              "5. Attempt 2 · INSERT requests: committed", "6. NEW 2 reaches client 1."}));
         Experiment cut = LabTest::experiment(u"one-commit", QStringLiteral("after-reply"));
         cut.fault.kind = Fault::Kind::PowerCut;
         cut.file.journal = Journal::Wal;
@@ -431,10 +425,10 @@ private Q_SLOTS:
         const QStringList lost = paragraphsOf(cut);
         QVERIFY2(lost.value(0).contains("the power cut undid the commit") && !lost.value(0).contains("Cause:"),
                  qPrintable(lost.value(0)));
-        QVERIFY(lost.value(1).startsWith("Simulated power cut"));
+        QVERIFY(lost.contains("3. Attempt 1 · simulated power cut after reply"));
         const QStringList relayed = paragraphsOf(quick(LabTest::experiment(u"outbox", QStringLiteral("relay-before-mark-sent"))));
         QVERIFY(relayed.value(0).startsWith("The same message was sent 2 times."));
-        QVERIFY(relayed.value(1).startsWith("The relay was killed before "));
+        QVERIFY(relayed.join(u' ').contains("Relay pass 1 · killed before "));
     }
 
     void everyParagraphNamesItsClient_data()
@@ -452,14 +446,15 @@ private Q_SLOTS:
         Experiment experiment = quick(LabTest::experiment(design, QStringLiteral("before-insert-record")));
         experiment.clients = 3;
         experiment.policy.tries = attempts;
-        const Moment end = LabTest().run(experiment).latest();
-        const QRegularExpression naming(R"(^(For client|The last crash hit client|Client) \d's|^Each request)");
+        const Timeline run = LabTest().run(experiment);
+        const Moment &end = run.latest();
+        const QRegularExpression naming(R"(^For client \d's|^Each request)");
         const QStringList whole = explain(end).paragraphs;
-        QCOMPARE(whole.size(), 3);
+        QCOMPARE(whole.size(), 1);
         for (const QString &paragraph : whole)
             QVERIFY2(paragraph.contains(naming) && !paragraph.contains("request: Each"), qPrintable(paragraph));
         for (int client = 1; client <= experiment.clients; ++client) {
-            const QString text = explain(end, client - 1).paragraphs.join(u' ');
+            const QString text = withEvents(explain(end, client - 1), end, run.events()).lines().join(u' ');
             QVERIFY2(text.startsWith(QStringLiteral("For client %1's request: ").arg(client)), qPrintable(text));
             QVERIFY2(!text.contains(QRegularExpression(QStringLiteral("lient [^%1]'s").arg(client))), qPrintable(text));
         }

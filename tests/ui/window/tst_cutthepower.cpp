@@ -226,7 +226,7 @@ private Q_SLOTS:
         waitForNext(before);
         QCOMPARE(tabs()->currentIndex(), int(MainWindow::Page::Lab));
         QVERIFY(now().kill() && now().kill()->powerCut);
-        QCOMPARE(now().kill().value_or(Moment::Kill()).nextOp.value_or(FileOp()).kind, FileOpKind::Delete);
+        QCOMPARE(now().workers().constFirst().nextOp.value_or(FileOp()).kind, FileOpKind::Delete);
         QCOMPARE(now().verdict(), Verdict::Once);
     }
 };

@@ -1,3 +1,4 @@
+#include "model/history/safety.h"
 #include "pages/crash/labview.h"
 #include "ui/window/windowtest.h"
 #include "views/timeline/timelineview.h"
@@ -19,6 +20,21 @@ class TestDelivery : public QObject, private WindowTest
         fullSpeed();
         press("run");
         settle();
+    }
+    void runWithoutKill(QStringView design)
+    {
+        open();
+        chooseDesign(design);
+        m_window->view().settings().setKillPoint({});
+        run();
+    }
+    void rewindToFirstRequest()
+    {
+        for (const PlaybackModel &playback = m_window->view().playback();
+             playback.position() > 3 && !QTest::currentTestFailed();) {
+            QVERIFY(m_window->view().presenter().stepBack());
+            goBackTo(false);
+        }
     }
     /// Back to a moment at which a message of this kind is on its way.
     void goBackTo(bool isReply)
@@ -92,6 +108,50 @@ private Q_SLOTS:
         settle();
         QCOMPARE(countsByShell(file()), "1,1");
         QVERIFY(!find<QPushButton>("letMessageArrive")->isVisible());
+    }
+
+    void theFixMeetsTheDuplicatedRequest()
+    {
+        runWithoutKill(u"effect-first");
+        QCOMPARE(judgementOf(now()).qualifier, Qualifier::NoFault);
+        goBackTo(false);
+        click<QPushButton>("doubleMessage");
+        QTRY_COMPARE(find<QComboBox>("whichMessage")->count(), 2);
+        run();
+        QTRY_COMPARE(nextStep(), "Try the fix");
+        click<QPushButton>("nextStep");
+        QTRY_COMPARE(now().experiment().design.id, "one-commit");
+        settle();
+        QCOMPARE(countOf(m_window->session().timeline(), EventKind::MessageDoubled), 1);
+        QCOMPARE(judgementOf(now()), Judgement(Verdict::Once));
+    }
+
+    void aDroppedRequestDoesNotTestTheKillPoint()
+    {
+        openWindow({1366, 768});
+        run();
+        rewindToFirstRequest();
+        click<QPushButton>("loseMessage");
+        QTRY_COMPARE(headline(), "The request was lost. The server never saw it.");
+        run();
+        QCOMPARE(headline(), "Not tested: nothing crashed at the kill point.");
+        QCOMPARE(label("whyTitle"), "Not tested: the chosen fault did not happen");
+    }
+
+    void aDelayedRequestIsPendingUntilItIsHandled()
+    {
+        runWithoutKill(u"effect-only");
+        goBackTo(false);
+        click<QPushButton>("holdMessage");
+        QTRY_COMPARE(headline(), "The request is delayed. The server has not seen it.");
+        run();
+        QCOMPARE(label("whyTitle"), "Not finished: a message is still pending");
+        QTRY_VERIFY(find<QPushButton>("letMessageArrive")->isVisible());
+        click<QPushButton>("letMessageArrive");
+        QTRY_COMPARE(label("whyTitle"), "The run is in progress");
+        QVERIFY(!label("why").contains("exactly once"));
+        run();
+        QCOMPARE(now().verdict(), Verdict::Duplicate);
     }
 
     void aRequestIsDoubled()

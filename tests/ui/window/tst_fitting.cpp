@@ -1,3 +1,4 @@
+#include "model/history/timeline.h"
 #include "pages/break/searchoutcomelist.h"
 #include "pages/crash/presentation/runlist.h"
 #include "ui/window/pagestest.h"

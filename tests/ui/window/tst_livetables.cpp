@@ -116,10 +116,11 @@ private Q_SLOTS:
         QVERIFY(column("jobs", 4).value(1).contains("client 2"));
         QVERIFY2(label("why").contains("For client 2's request:") && !label("why").contains("client 3"),
                  qPrintable(label("why")));
-        const Moment::Kill *found = now().killOf(1);
-        const Moment::Kill kill = found ? *found : Moment::Kill();
-        QVERIFY(found && kill.worker != now().kill()->worker);
-        QVERIFY(label("why").contains(QStringLiteral("Worker %1 was killed before INSERT requests").arg(kill.worker + 1)));
+        const QList<Event> events = m_window->session().timeline().events();
+        const Event kill = *std::ranges::find_if(
+            events, [](const Event &one) { return one.kind == EventKind::Killed && one.client == 1; });
+        QVERIFY(kill.worker != now().kill()->worker);
+        QVERIFY(label("why").contains("Client 2's attempt 1 · killed before INSERT requests"));
         openPanel("showStorage");
         QVERIFY(m_window->view().findChild<QWidget *>("layers")->accessibleName().contains("the last kill (client 3)"));
         trigger("watchDeath");

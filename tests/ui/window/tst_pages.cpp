@@ -51,8 +51,8 @@ private Q_SLOTS:
         QVERIFY(kill);
         QCOMPARE(kill->op, last);
         QVERIFY(!processExists(kill->pid));
-        QVERIFY(kill->files->journal() > 0);
-        QVERIFY(!kill->repairs.isEmpty());
+        QVERIFY(lastEventOfKind(m_window->session().timeline(), EventKind::FilesSeen).files->journal() > 0);
+        QVERIFY(!lastEventOfKind(m_window->session().timeline(), EventKind::FileRead).ops.isEmpty());
         QCOMPARE(kill->counts, Counts());
         QCOMPARE(now().verdict(), Verdict::Once);
         QCOMPARE(countsByShell(file()), "1,1");

@@ -113,7 +113,7 @@ private Q_SLOTS:
         QTest::keyClick(find<QComboBox>("killPoint"), Qt::Key_Home);
         press("step");
         // Otherwise the loop would take this step's events for those of the next, and press once too often.
-        QTRY_VERIFY(!now().workers().isEmpty() && now().workers().constFirst().phase == Moment::Phase::AtStep);
+        QTRY_VERIFY(!now().workers().isEmpty() && now().workers().constFirst().phase == WorkerStatus::Phase::AtStep);
         for (int i = 0; i < 20 && column("requests", 0) != QStringList{"◌"}; ++i) {
             const auto &events = m_window->session().timeline().events();
             const auto before = events.size();
@@ -499,7 +499,7 @@ private Q_SLOTS:
         open();
         stepByStep();
         press("step");
-        QTRY_VERIFY(!now().workers().isEmpty() && now().workers().constFirst().phase == Moment::Phase::AtStep);
+        QTRY_VERIFY(!now().workers().isEmpty() && now().workers().constFirst().phase == WorkerStatus::Phase::AtStep);
         const qint64 pid = now().workers().constFirst().pid;
         QVERIFY(processExists(pid));
         m_window.reset();

@@ -147,6 +147,7 @@ protected:
     }
     void settle()
     {
+        QTRY_VERIFY_WITH_TIMEOUT(!m_window->view().findChild<RaceSearch *>()->isRunning(), 120'000);
         QTRY_VERIFY_WITH_TIMEOUT(m_window->session().state() == LabSession::State::Idle && now().hasEnded(), 30'000);
         // The kill point's marker comes from a separate run.
         QTRY_VERIFY_WITH_TIMEOUT(!m_window->view().findChild<CaseRunner *>()->isRunningInBackground(), 30'000);

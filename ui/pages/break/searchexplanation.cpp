@@ -18,7 +18,7 @@ Why searchExplanation(Way way, const SearchOutcome *chosen, const AttackReport *
         Moment end(run.experiment);
         for (const Event &event : run.events)
             end.apply(event);
-        Why why = explain(end);
+        Why why = explain(end, run.events);
         why.title = SearchExplanationText::tr("What happens in this run");
         why.verdict.reset();
         return why;

@@ -61,6 +61,8 @@ Headline searchHeadline(const SearchSession &search)
         return {Kind::Ask, SearchHeadlineText::tr("The client may never get its result."), unansweredText(*attack)};
     if (attack && search.last() == AttackKind::Kill)
         return {Kind::Ask, SearchHeadlineText::tr("No single kill breaks it. Does a race?"), invitation};
+    if (attack && attack->isServiceDown)
+        return {Kind::Ask, SearchHeadlineText::tr("No failure, but the service was down in every run."), {}};
     if (isIncomplete(search))
         return {Kind::Ask, SearchHeadlineText::tr("No failure yet, but the search is incomplete."), {}};
     return {Kind::Sent, SearchHeadlineText::tr("No failure was found."),

@@ -1,6 +1,7 @@
 #include "pages/commit/commitview.h"
 
 #include "export/sheet/labsheets.h"
+#include "model/history/timeline.h"
 #include "pages/commit/phasetree.h"
 #include "views/durability/cutoutcomelist.h"
 #include "views/durability/layersview.h"

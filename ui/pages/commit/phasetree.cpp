@@ -1,6 +1,7 @@
 #include "pages/commit/phasetree.h"
 
 #include "model/history/moment.h"
+#include "model/history/safety.h"
 #include "widgets/theme.h"
 #include "widgets/verdictpainting.h"
 
@@ -108,7 +109,7 @@ void PhaseTree::updateTexts()
         item.setText(VerdictColumn, end.cut()->isSampled ? tr("%1 (sampled)").arg(text) : text);
         item.setToolTip(OperationColumn, item.text(OperationColumn));
         item.setToolTip(VerdictColumn, item.text(VerdictColumn));
-        item.setForeground(VerdictColumn, verdictColors(end.verdict(), colorsOf(palette())).first);
+        item.setForeground(VerdictColumn, verdictColors(judgementOf(end), colorsOf(palette())).first);
     }
     fitRows();
     fitColumns();

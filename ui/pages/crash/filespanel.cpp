@@ -79,9 +79,9 @@ void FilesPanel::show(const Moment &moment, const QString &fileName, bool before
     QStringList processes;
     const int count = int(moment.workers().size());
     for (int i = std::max(0, count - maxProcesses); i < count; ++i) {
-        const Moment::Worker &worker = moment.workers()[i];
+        const WorkerStatus &worker = moment.workers()[i];
         const QString name = workerLabel(i, worker.pid);
-        processes << (worker.phase == Moment::Phase::Dead ? tr("Worker %1: ended") : tr("Worker %1: running")).arg(name);
+        processes << (worker.phase == WorkerStatus::Phase::Dead ? tr("Worker %1: ended") : tr("Worker %1: running")).arg(name);
     }
     m_processes->setText(processes.join(u'\n'));
     m_files = moment.files();

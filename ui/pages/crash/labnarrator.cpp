@@ -2,6 +2,7 @@
 
 #include "pages/crash/caserunner.h"
 #include "pages/crash/durabilitycontroller.h"
+#include "pages/crash/racesearch.h"
 #include "pages/crash/state/experimentmodel.h"
 #include "pages/crash/state/playbackmodel.h"
 #include "pages/crash/state/predictioncontroller.h"
@@ -14,9 +15,10 @@ namespace retrylab {
 
 LabNarrator::LabNarrator(const LabSession &session, const ExperimentModel &experiment, const SettingsTracker &tracker,
                          PlaybackModel &playback, const PredictionController &predictions, CaseRunner &cases,
-                         const DurabilityController &durability, HeadlineBar &headline, LazyPanel<WhyPanel> &why)
+                         const DurabilityController &durability, const RaceSearch &race, HeadlineBar &headline,
+                         LazyPanel<WhyPanel> &why)
     : m_session(session), m_experiment(experiment), m_tracker(tracker), m_playback(playback), m_predictions(predictions),
-      m_cases(cases), m_durability(durability), m_headline(headline), m_why(why)
+      m_cases(cases), m_durability(durability), m_race(race), m_headline(headline), m_why(why)
 {
 }
 
@@ -26,6 +28,9 @@ void LabNarrator::subscribe()
         showExplanation(moment);
         showHeadline(moment);
     });
+    connect(&m_playback, &PlaybackModel::timelineReplaced, this, [this] { m_pickedPosition = -1; });
+    connect(
+        &m_race, &RaceSearch::runningChanged, this, [this] { showHeadline(m_playback.moment()); }, Qt::QueuedConnection);
     connect(&m_session, &LabSession::casesEnded, this, [this] { showExplanation(m_playback.moment()); });
     connect(&m_playback, &PlaybackModel::requestSelected, this, [this] { showExplanation(m_playback.moment()); });
     connect(&m_durability, &DurabilityController::gridChanged, this, [this] {
@@ -41,22 +46,30 @@ void LabNarrator::subscribe()
 
 Headline LabNarrator::headlineFor(const Moment &moment) const
 {
+    if (m_race.isRunning())
+        return {Headline::Kind::Ask, tr("Searching the interleavings of two workers…"), {}};
+    const auto withCaveat = [this](Headline headline) {
+        headline.detail = QString(reductionCaveat(m_experiment.current()) + u' ' + headline.detail).trimmed();
+        return headline;
+    };
     switch (m_playback.subject()) {
-    case PageSubject::Sweep: return headlineOf(m_cases.fates());
+    case PageSubject::Sweep: return withCaveat(headlineOf(m_cases.fates()));
     case PageSubject::Grid:
         if (const QString problem = m_experiment.current().problem(); !problem.isEmpty())
             return {Headline::Kind::Ask, tr("These settings cannot be run."), problem};
-        return headlineOf(m_durability.grid());
+        return withCaveat(headlineOf(m_durability.grid(), m_experiment.current().fault.cutsPower()));
     case PageSubject::LiveRun:
     case PageSubject::Recording: break;
     }
-    return runHeadline(moment);
+    const bool isCase = m_playback.source() == PlaybackModel::Source::Case && !m_tracker.differFromShownRun();
+    return isCase ? withCaveat(runHeadline(moment)) : runHeadline(moment);
 }
 
 Headline LabNarrator::runHeadline(const Moment &moment) const
 {
     using Kind = Headline::Kind;
     Headline headline = headlineAt(m_playback.timeline(), m_playback.position(), moment);
+    m_race.addCoverage(headline, moment);
     const Kind kind = headline.kind;
     if (kind == Kind::Verdict && m_predictions.awaitsTablePrediction(moment))
         return {Kind::Ask, tr("What will happen?"), tr("Click the “?” next to this kill point to make a prediction.")};
@@ -101,11 +114,18 @@ void LabNarrator::showHeadline(const Moment &moment)
     m_headline.showHeadline(headline, prediction ? prediction->votes(moment) : QString());
 }
 
-void LabNarrator::showExplanation(const Moment &moment)
+void LabNarrator::showExplanation(const Moment &shown)
 {
     WhyPanel *panel = m_why.openPanel();
     if (!panel)
         return;
+    connect(panel, &WhyPanel::eventPicked, this, &LabNarrator::goToEvent, Qt::UniqueConnection);
+    if (m_playback.position() != m_pickedPosition) {
+        m_pickedPosition = -1;
+        m_explainedPosition = m_playback.position();
+    }
+    const Timeline &timeline = m_playback.timeline();
+    const Moment moment = m_pickedPosition < 0 ? shown : timeline.at(m_explainedPosition);
     const auto showHint = [panel](const QString &title, const QString &text) { panel->show({title, {text}, {}}); };
     const int client = m_playback.selectedClient();
     if (m_predictions.awaitsTablePrediction(moment))
@@ -114,14 +134,20 @@ void LabNarrator::showExplanation(const Moment &moment)
     else if (moment.clients().isEmpty() && m_cases.outcomes().size() == m_cases.cases().size())
         showHint(tr("All cases have been run"), tr("Click a marker between two steps to see that run and its explanation."));
     else if (m_playback.selectedRequest() >= 0)
-        panel->show(explainTraffic(moment, m_playback.selectedRequest()));
+        panel->show(withEvents(explainTraffic(moment, m_playback.selectedRequest()), moment, timeline.events()));
     else {
         const int chosen = moment.hasEnded() && moment.clients().size() > 1 ? client : -1;
-        Why why = explain(moment, chosen);
+        Why why = withEvents(explain(moment, chosen), moment, timeline.events());
         if (chosen < 0) // The headline has the verdict of the whole run.
             why.verdict.reset();
         panel->show(why);
     }
+}
+
+void LabNarrator::goToEvent(int index)
+{
+    m_pickedPosition = index + 1;
+    m_playback.seek(m_pickedPosition);
 }
 
 void LabNarrator::selectClient(int client)

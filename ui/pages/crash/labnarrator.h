@@ -14,6 +14,7 @@ class HeadlineBar;
 class LabSession;
 class PlaybackModel;
 class PredictionController;
+class RaceSearch;
 class SettingsTracker;
 class WhyPanel;
 
@@ -25,7 +26,7 @@ class LabNarrator : public QObject
 public:
     LabNarrator(const LabSession &session, const ExperimentModel &experiment, const SettingsTracker &tracker,
                 PlaybackModel &playback, const PredictionController &predictions, CaseRunner &cases,
-                const DurabilityController &durability, HeadlineBar &headline, LazyPanel<WhyPanel> &why);
+                const DurabilityController &durability, const RaceSearch &race, HeadlineBar &headline, LazyPanel<WhyPanel> &why);
 
     /// Starts following the models. Call it last: the texts depend on the other subscribers being up to date.
     void subscribe();
@@ -37,7 +38,8 @@ public:
 private:
     Headline runHeadline(const Moment &moment) const;
     void showHeadline(const Moment &moment);
-    void showExplanation(const Moment &moment);
+    void showExplanation(const Moment &shown);
+    void goToEvent(int index);
 
     const LabSession &m_session;
     const ExperimentModel &m_experiment;
@@ -46,8 +48,11 @@ private:
     const PredictionController &m_predictions;
     CaseRunner &m_cases;
     const DurabilityController &m_durability;
+    const RaceSearch &m_race;
     HeadlineBar &m_headline;
     LazyPanel<WhyPanel> &m_why;
+    qsizetype m_explainedPosition = 0;
+    qsizetype m_pickedPosition = -1; ///< While the slider is at an event that it cites, the explanation stays.
 };
 
 } // namespace retrylab

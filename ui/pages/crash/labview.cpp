@@ -3,6 +3,7 @@
 #include "export/lecture/scenario.h"
 #include "export/sheet/labsheets.h"
 #include "export/sheet/trafficsheet.h"
+#include "model/history/timeline.h"
 #include "pages/crash/deliverybar.h"
 #include "pages/crash/presentation/sidebyside.h"
 #include "pages/crash/racebar.h"
@@ -48,8 +49,8 @@ LabView::LabView(LabSession &session, QWidget *parent)
                                 .why = new LazyPanel<WhyPanel>},
       m_layout(*this, m_panels, m_toggles), m_cases(session, *m_panels.matrix, this),
       m_durability(session, m_settings, m_playback, m_predictions, m_panels),
-      m_traffic(session, m_settings, m_tracker, m_playback, m_panels.timeline->timeline()),
-      m_narrator(session, m_settings, m_tracker, m_playback, m_predictions, m_cases, m_durability, *m_panels.headline,
+      m_traffic(session, m_settings, m_tracker, m_playback, m_panels.timeline->timeline()), m_race(session.workerProgram(), this),
+      m_narrator(session, m_settings, m_tracker, m_playback, m_predictions, m_cases, m_durability, m_race, *m_panels.headline,
                  *m_panels.why),
       m_nextStep(m_settings, m_playback, m_tracker, m_predictions, m_cases, m_durability, *m_panels.headline),
       m_scenarios(session, m_settings, m_playback, m_predictions),
@@ -197,14 +198,20 @@ void LabView::connectSession()
 void LabView::connectRunControls()
 {
     TimelinePanel *timeline = m_panels.timeline;
-    connect(&m_nextStep, &NextStepController::raceWanted, m_panels.rails, &RailDeck::raceWanted);
-    connect(m_panels.rails, &RailDeck::raceWanted, this, [this] {
-        Experiment race = raceOf(experiment(), 2);
-        race.fault.place = {};
-        race.schedule.clear();
-        race.emptyFirst = true;
-        Q_EMIT caseWanted(race, [] { return RailDeck::tr("Try a race"); });
+    connect(&m_nextStep, &NextStepController::raceWanted, &m_race, &RaceSearch::start);
+    connect(m_panels.rails, &RailDeck::raceWanted, this, [this] { m_race.start(experiment()); });
+    connect(&m_race, &RaceSearch::runningChanged, this, [this] {
+        if (m_race.isRunning())
+            m_cases.stop();
+        m_panels.rails->setRunning(m_race.isRunning() || m_cases.isSweeping());
+        m_nextStep.setSuspended(m_race.isRunning());
     });
+    connect(m_panels.rails, &RailDeck::stopWanted, &m_race, &RaceSearch::stop);
+    connect(&m_settings, &ExperimentModel::changed, &m_race, &RaceSearch::stop);
+    connect(&m_playback, &PlaybackModel::timelineReplaced, &m_race, &RaceSearch::stop);
+    connect(&m_race, &RaceSearch::failed, this, &LabView::failed);
+    connect(&m_race, &RaceSearch::found, this,
+            [this](const Experiment &race) { Q_EMIT caseWanted(race, [] { return RailDeck::tr("Try a race"); }); });
     connect(m_panels.fileOps, &FileOpStrip::unfolded, &m_session, &LabSession::setStepsInto);
     connect(&timeline->race(), &RaceBar::chosen, this, [this](const Choice &choice) {
         showLive();

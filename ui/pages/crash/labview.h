@@ -9,6 +9,7 @@
 #include "pages/crash/presentation/lecturecontroller.h"
 #include "pages/crash/presentation/presenter.h"
 #include "pages/crash/presentation/scenariocontroller.h"
+#include "pages/crash/racesearch.h"
 #include "pages/crash/state/experimentmodel.h"
 #include "pages/crash/state/playbackmodel.h"
 #include "pages/crash/state/predictioncontroller.h"
@@ -30,6 +31,7 @@ namespace retrylab {
 ///   CaseRunner            the outcome at each kill point
 ///   DurabilityController  the storage layers, power-cut outcomes and synchronous levels
 ///   TrafficController     the scoreboard, and restarting traffic with new settings
+///   RaceSearch            the interleavings behind "Try a race"
 ///   ScenarioController    the chosen scenario
 ///   LectureController     saved runs, their captions and their comparison
 ///   Presenter             moving through a run or a lecture
@@ -59,6 +61,8 @@ public:
     void showLive() { m_playback.showLive(); }
     PageSubject subject() const { return showsTwoRuns() ? PageSubject::Recording : m_playback.subject(); }
     bool showsTwoRuns() const { return m_lecture.comparison() != nullptr; }
+    /// A background run has yet to deliver a marker or the next step.
+    bool awaitsResults() const { return m_cases.isRunningInBackground() || m_durability.levels().isLookingForFix(); }
     const PlaybackModel &playback() const { return m_playback; }
     LectureController &lecture() { return m_lecture; }
     Presenter &presenter() { return m_presenter; }
@@ -128,6 +132,7 @@ private:
     CaseRunner m_cases;
     DurabilityController m_durability;
     TrafficController m_traffic;
+    RaceSearch m_race;
     LabNarrator m_narrator;
     NextStepController m_nextStep;
     ScenarioController m_scenarios;

@@ -1,8 +1,10 @@
 #include "pages/crash/nextstep.h"
 
+#include "model/history/timeline.h"
 #include "model/history/trafficscore.h"
 #include "pages/crash/caserunner.h"
 #include "pages/crash/durabilitycontroller.h"
+#include "pages/crash/knownfix.h"
 #include "pages/crash/state/experimentmodel.h"
 #include "pages/crash/state/playbackmodel.h"
 #include "pages/crash/state/predictioncontroller.h"
@@ -17,31 +19,6 @@ namespace retrylab {
 
 namespace {
 
-/// Each faulty design, with the design that survives every kill of its worker.
-constexpr std::array<std::pair<QStringView, QStringView>, 15> kFixes{{
-    {u"effect-only", u"one-commit"},
-    {u"effect-first", u"one-commit"},
-    {u"record-first", u"one-commit"},
-    {u"lookup-outside", u"one-commit"},
-    {u"lookup-outside-no-key", u"one-commit"},
-    {u"memory-only", u"one-commit"},
-    {u"cache-before-commit", u"one-commit"},
-    {u"cache-after-commit", u"one-commit"},
-    {u"in-progress-key", u"one-commit"},
-    {u"queue-done-first", u"queue-inbox"},
-    {u"queue-done-last", u"queue-inbox"},
-    {u"mail-before-commit", u"outbox"},
-    {u"mail-after-commit", u"outbox"},
-    {u"payment-no-key", u"payment-with-key"},
-    {u"payment-after-commit", u"payment-with-key"},
-}};
-
-const Design *fixOf(const Design &design)
-{
-    const auto *fix = std::ranges::find_if(kFixes, [&design](const auto &pair) { return pair.first == design.id; });
-    return fix == kFixes.end() ? nullptr : findDesign(fix->second);
-}
-
 Synchronous levelAbove(Synchronous level)
 {
     return Synchronous(std::min(int(level) + 1, int(Synchronous::Extra)));
@@ -53,32 +30,7 @@ int acknowledgedBeforeCut(const Timeline &timeline)
     return int(std::count_if(events.begin(), std::ranges::find_if(events, &Event::powerCut), isAcknowledgement));
 }
 
-bool isCausedByDesign(const Cause &cause)
-{
-    switch (cause.kind) {
-    case CauseKind::NoDeduplication:
-    case CauseKind::RecordInMemory:
-    case CauseKind::Race:
-    case CauseKind::CrashBeforeRecord:
-    case CauseKind::CrashAfterRecord:
-    case CauseKind::RepliedEarly:
-    case CauseKind::KeyStuck: return true;
-    default: return false;
-    }
-}
-
 } // namespace
-
-const Design *fixFor(const Moment &end)
-{
-    const Experiment &run = end.experiment();
-    const bool hasOtherFaults = run.fault.cutsPower() || run.retryDesign || run.keepSeconds ||
-                                run.policy.retryAs != ClientPolicy().retryAs || run.service != ServiceFate::Up;
-    const QList<Cause> causes = end.assessment().worst().causes;
-    if (hasOtherFaults || !isBad(end.verdict()) || !std::ranges::all_of(causes, isCausedByDesign))
-        return nullptr;
-    return fixOf(run.design);
-}
 
 NextStepController::NextStepController(ExperimentModel &settings, PlaybackModel &playback, const SettingsTracker &tracker,
                                        const PredictionController &predictions, CaseRunner &cases,
@@ -100,6 +52,8 @@ void NextStepController::subscribe()
 NextStepController::Step NextStepController::choose() const
 {
     const Moment &end = m_playback.timeline().latest();
+    if (m_isSuspended)
+        return Step::None;
     if (end.experiment().isTraffic())
         return chooseForTraffic();
     const bool showsResult = m_playback.hasRun() && m_playback.isAtEnd() && end.hasEnded() && !end.error() &&
@@ -113,17 +67,20 @@ NextStepController::Step NextStepController::choose() const
     if (m_durability.levels().isLookingForFix() || m_playback.isPresenting() ||
         m_playback.source() == PlaybackModel::Source::Saved)
         return Step::None;
-    if (end.experiment().fault.cutsPower())
-        return Step::StartLessons;
-    if (fixFor(end))
+    if (fixFor(m_playback.timeline()))
         return Step::TryFix;
+    const Step last = isBad(end.verdict()) && correctedDesign(end.experiment().design) ? Step::None : Step::StartLessons;
+    if (end.experiment().fault.cutsPower())
+        return last;
     if (!isBad(end.verdict()) && end.experiment().file.synchronous != FileSettings().synchronous)
         return Step::CutPower; // The level that the user chose makes no difference to a kill.
     if (!m_cases.isComplete())
         return Step::TryEveryKillPoint;
     if (isBad(end.verdict()) || !m_cases.fates().constFirst().fatal().isEmpty())
-        return Step::StartLessons;
-    return fixOf(end.experiment().design) ? Step::TryRace : Step::CutPower; // A faulty design that survives every kill.
+        return last;
+    const Design &design = end.experiment().design;
+    const bool mayHaveRace = (correctedDesign(design) || !findDesign(design.id)) && !end.experiment().sharedRequest;
+    return mayHaveRace ? Step::TryRace : Step::CutPower;
 }
 
 /// The fix is offered while the traffic is still running.
@@ -134,7 +91,8 @@ NextStepController::Step NextStepController::chooseForTraffic() const
         return Step::None;
     const TrafficScore score = scoreOf(now);
     if (!score.hasLostPower)
-        return score.duplicate + score.lost > 0 && fixFor(now) && !m_playback.isPresenting() ? Step::TryFix : Step::None;
+        return score.duplicate + score.lost > 0 && fixFor(m_playback.timeline()) && !m_playback.isPresenting() ? Step::TryFix
+                                                                                                               : Step::None;
     const bool canRaise = now.hasEnded() && losesRows(now.cut()->effect()) && isBad(score.verdict);
     return canRaise && now.experiment().file.synchronous != Synchronous::Extra ? Step::RaiseTrafficLevel : Step::None;
 }
@@ -144,12 +102,20 @@ void NextStepController::update()
     switch (choose()) {
     case Step::None: return m_headline.setNextStep({}, {});
     case Step::TryFix:
-        return m_headline.setNextStep(tr("Try the fix"),
-                                      tr("Run again with the design “%1”").arg(fixFor(m_playback.timeline().latest())->title()));
+        if (const auto fix = fixFor(m_playback.timeline())) {
+            const Experiment &fixed = fix->experiment;
+            const QString tip = fixed.receiverRecognises && fixed.design.hasOutbox()
+                                    ? tr("Repeat the fault with the design “%1” and a receiver that deduplicates")
+                                    : tr("Repeat the fault with the design “%1”");
+            m_headline.setNextStep(tr("Try the fix"), tip.arg(fixed.design.title()));
+        }
+        return;
     case Step::TryEveryKillPoint:
         return m_headline.setNextStep(tr("Try every kill point"),
                                       tr("Run the design once for each kill point and mark the outcomes on the diagram"));
-    case Step::TryRace: return m_headline.setNextStep(tr("Try a race"), tr("Two clients send the same request at the same time"));
+    case Step::TryRace:
+        return m_headline.setNextStep(
+            tr("Try a race"), tr("Search the interleavings of two identical requests, and show a failing one if there is one"));
     case Step::CutPower:
         return m_headline.setNextStep(
             tr("Cut the power"),
@@ -168,22 +134,41 @@ void NextStepController::update()
     }
 }
 
+void NextStepController::setSuspended(bool suspended)
+{
+    m_isSuspended = suspended;
+    update();
+}
+
+void NextStepController::tryFix()
+{
+    const auto fix = fixFor(m_playback.timeline());
+    if (!fix)
+        return;
+    const Experiment &fixed = fix->experiment;
+    if (fix->isRace)
+        return Q_EMIT raceWanted(fixed);
+    const bool restartsByItself = fixed.isTraffic() && !m_playback.timeline().latest().hasEnded();
+    Experiment edited = m_settings.current();
+    edited.design = fixed.design;
+    edited.fault.place = fixed.fault.place;
+    if (edited == fixed && fixed.schedule.isEmpty())
+        m_settings.edit([&fixed](Experiment &experiment) { experiment = fixed; });
+    else // It has settings that the user has not chosen.
+        m_settings.borrow(fixed, [] { return tr("Try the fix"); });
+    if (!restartsByItself || edited != fixed)
+        Q_EMIT runWanted();
+}
+
 void NextStepController::take()
 {
     switch (choose()) {
     case Step::None: return;
     case Step::TryEveryKillPoint: return m_cases.watchAll();
-    case Step::TryRace: return Q_EMIT raceWanted();
+    case Step::TryRace: return Q_EMIT raceWanted(m_settings.current());
     case Step::RaiseLevel: return m_durability.runFix();
     case Step::StartLessons: return Q_EMIT lessonsWanted();
-    case Step::TryFix: {
-        const Moment &now = m_playback.timeline().latest();
-        const bool restartsByItself = now.experiment().isTraffic() && !now.hasEnded();
-        m_settings.setDesign(*fixFor(now));
-        if (restartsByItself)
-            return;
-        break;
-    }
+    case Step::TryFix: return tryFix();
     case Step::RaiseTrafficLevel: {
         Experiment raised = m_settings.current();
         raised.file.synchronous = levelAbove(raised.file.synchronous);

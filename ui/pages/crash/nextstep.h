@@ -14,10 +14,6 @@ class PlaybackModel;
 class PredictionController;
 class SettingsTracker;
 
-/// The built-in design that prevents the failure of this finished run. Null if there is none, or if the failure has a cause that
-/// is not in the design.
-const Design *fixFor(const Moment &end);
-
 /// Offers one next step in the headline after each result: try the fix, try every kill point, cut the power, raise the
 /// synchronous level, start the lessons.
 class NextStepController : public QObject
@@ -31,11 +27,13 @@ public:
 
     /// Starts following the models. Call it after the other subscribers have been connected.
     void subscribe();
+    /// Nothing is offered while a search runs.
+    void setSuspended(bool suspended);
 
 Q_SIGNALS:
     /// Asks to run the current settings.
     void runWanted();
-    void raceWanted();
+    void raceWanted(const retrylab::Experiment &settings);
     void lessonsWanted();
 
 private:
@@ -45,6 +43,7 @@ private:
     Step chooseForTraffic() const;
     void update();
     void take();
+    void tryFix();
 
     ExperimentModel &m_settings;
     PlaybackModel &m_playback;
@@ -53,6 +52,7 @@ private:
     CaseRunner &m_cases;
     DurabilityController &m_durability;
     HeadlineBar &m_headline;
+    bool m_isSuspended = false;
 };
 
 } // namespace retrylab

@@ -18,9 +18,9 @@ namespace {
 
 constexpr int kKeys = 9; ///< Alt+1 to Alt+9.
 
-bool isInHand(const Moment::Worker &worker)
+bool isInHand(const WorkerStatus &worker)
 {
-    return worker.phase == Moment::Phase::AtStep || worker.phase == Moment::Phase::Blocked;
+    return worker.phase == WorkerStatus::Phase::AtStep || worker.phase == WorkerStatus::Phase::Blocked;
 }
 
 } // namespace
@@ -126,9 +126,9 @@ void RaceBar::updateHand(int number)
     hand.more->setVisible(inHand);
     if (!inHand)
         return;
-    const Moment::Worker &worker = m_now.workers()[number];
+    const WorkerStatus &worker = m_now.workers()[number];
     const auto &steps = m_now.stepsOf(worker);
-    const bool blocked = worker.phase == Moment::Phase::Blocked;
+    const bool blocked = worker.phase == WorkerStatus::Phase::Blocked;
     const bool canStep = canGo(Choice::Kind::Step, number);
     const QString step = worker.step >= 0 && worker.step < steps.size() ? stepLine(m_now.experiment().design, steps[worker.step]) : QString();
     const QString what = blocked ? canStep ? tr("retries the lock") : tr("waiting for the lock")

@@ -113,7 +113,10 @@ void RailDeck::setMoment(const Moment &moment, int activeWorker, Relation relati
     const bool isOthers = hasRun && m_hasOther && !isPresentDesign && ran.design == m_second->design();
     // After the user has picked another design, the diagram is the place to prepare the next run.
     const bool isNextRun = hasRun && relation.isOutdated && !isPresentDesign && !isOthers;
-    const bool hasOtherFault = ran.messages || !ran.schedule.isEmpty() || ran.script != Script() || ran.isTraffic();
+    const auto &start = moment.start();
+    const bool hadRows = start && start->changes && start->changes->rows.counts != Counts();
+    const bool hasOtherFault = ran.messages || !ran.schedule.isEmpty() || ran.script != Script() || ran.isTraffic() ||
+                               !ran.askAgain || hadRows;
     const bool hides = hasRun && (isPresentDesign || isOthers) && (hasOtherFault || !relation.hasResults);
     if (std::exchange(m_hidesResults, hides) != hides)
         showKillPointResults();
@@ -148,7 +151,7 @@ void RailDeck::updateButton()
     m_button->setToolTip(tr("Test every kill point, every synchronous level, a race or a second design"));
     if (m_running || isGridShown) {
         m_button->setText(m_running ? tr("Stop") : tr("Close"));
-        m_button->setToolTip(m_running ? tr("Stop trying the kill points") : tr("Close the comparison of levels"));
+        m_button->setToolTip(m_running ? tr("Stop the test") : tr("Close the comparison of levels"));
     }
 }
 
@@ -181,7 +184,7 @@ void RailDeck::retranslate()
     m_grid->setText(tr("Compare levels"));
     m_grid->setToolTip(tr("Show the verdict at every kill point, for a kill and for a power cut at each synchronous level"));
     m_race->setText(tr("Try a race"));
-    m_race->setToolTip(tr("Two clients send the same request at the same time"));
+    m_race->setToolTip(tr("Search the interleavings of two identical requests, and show a failing one if there is one"));
     m_compare->setTitle(tr("Compare with"));
     m_compare->menuAction()->setToolTip(tr("Show a second design below this one and kill it in the same way"));
     updateButton();

@@ -1,5 +1,6 @@
 #include "pages/crash/timelinepanel.h"
 
+#include "model/history/timeline.h"
 #include "narration/eventtext.h"
 #include "pages/crash/deliverybar.h"
 #include "pages/crash/paneltoggles.h"

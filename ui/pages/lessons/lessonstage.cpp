@@ -1,5 +1,6 @@
 #include "pages/lessons/lessonstage.h"
 
+#include "model/history/safety.h"
 #include "pages/puzzles/puzzletables.h"
 #include "views/durability/layersview.h"
 #include "views/explanation/whypanel.h"
@@ -78,6 +79,7 @@ LessonStage::LessonStage(QWidget *parent)
         showPosition(count);
     };
     connect(m_view, &TimelineView::positionPicked, this, rewind);
+    connect(m_why, &WhyPanel::eventPicked, this, [this](int index) { m_rewind->setValue(index + 1); });
     connect(m_rewind, &QSlider::valueChanged, this, rewind);
     connect(m_sql, &QPushButton::toggled, this, &LessonStage::showPanels);
     connect(m_wider, &QPushButton::toggled, this, &LessonStage::retranslate);
@@ -194,8 +196,8 @@ void LessonStage::showPosition(qsizetype count)
     const bool dropsWork = found.mended && found.mended->end == RepairResult::End::DropsWork; // The run itself looks correct.
     const bool judged = !found.cut && !dropsWork && (moment.hasEnded() || (moment.kill() && moment.kill()->counts));
     const bool named = found.cut || dropsWork || (found.schedules && m_moment == u"all");
-    Why why = named ? explainFinding(found, m_moment) : explain(moment);
-    why.verdict = judged ? std::optional(moment.assessment().judgement()) : std::nullopt;
+    Why why = named ? explainFinding(found, m_moment) : explain(moment, m_timeline.events());
+    why.verdict = judged ? std::optional(judgementOf(moment)) : std::nullopt;
     m_why->show(why);
 }
 

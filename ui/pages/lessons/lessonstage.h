@@ -1,6 +1,7 @@
 #pragma once
 
 #include "course/lessons/finding.h"
+#include "model/history/timeline.h"
 
 #include <QWidget>
 

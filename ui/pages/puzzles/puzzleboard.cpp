@@ -29,7 +29,7 @@ QList<int> workersToShow(const Moment &moment)
     QList<int> shown;
     qsizetype surplus = moment.workers().size() - kBoardColumns;
     for (int i = 0; i < moment.workers().size(); ++i) {
-        if (moment.workers()[i].phase != Moment::Phase::Dead || surplus-- <= 0)
+        if (moment.workers()[i].phase != WorkerStatus::Phase::Dead || surplus-- <= 0)
             shown << i;
     }
     return shown.isEmpty() ? QList{-1} : shown;
@@ -141,16 +141,16 @@ int PuzzleBoard::numberOf(const Moment &moment, int index)
 {
     if (!moment.workers().value(index).relay)
         return index + 1;
-    return int(std::ranges::count_if(moment.workers().first(index + 1), &Moment::Worker::relay));
+    return int(std::ranges::count_if(moment.workers().first(index + 1), &WorkerStatus::relay));
 }
 
-QString PuzzleBoard::statusOf(const Moment::Worker &worker)
+QString PuzzleBoard::statusOf(const WorkerStatus &worker)
 {
     switch (worker.phase) {
-    case Moment::Phase::Dead: return tr("killed");
-    case Moment::Phase::Blocked: return tr("waiting for the lock");
-    case Moment::Phase::Idle: return tr("idle");
-    case Moment::Phase::AtStep: break;
+    case WorkerStatus::Phase::Dead: return tr("killed");
+    case WorkerStatus::Phase::Blocked: return tr("waiting for the lock");
+    case WorkerStatus::Phase::Idle: return tr("idle");
+    case WorkerStatus::Phase::AtStep: break;
     }
     return worker.relay ? tr("running") : tr("client %1, attempt %2").arg(worker.client + 1).arg(worker.tryNo);
 }
@@ -158,8 +158,8 @@ QString PuzzleBoard::statusOf(const Moment::Worker &worker)
 PuzzleBoard::Actor PuzzleBoard::workerOf(const Puzzle &puzzle, const PuzzleState &state, int index) const
 {
     const Colors &c = colorsOf(palette());
-    const Moment::Worker worker = state.moment.workers().value(index);
-    const bool isDead = worker.phase == Moment::Phase::Dead, isBlocked = worker.phase == Moment::Phase::Blocked;
+    const WorkerStatus worker = state.moment.workers().value(index);
+    const bool isDead = worker.phase == WorkerStatus::Phase::Dead, isBlocked = worker.phase == WorkerStatus::Phase::Blocked;
     const QString name = index < 0 ? tr("Server")
                                    : (worker.relay ? tr("Relay %1") : tr("Worker %1")).arg(numberOf(state.moment, index));
     QString html = QStringLiteral("<b>%1</b><br><span style=\"color:%2\">%3</span><table width=\"100%\" cellspacing=\"0\" "
@@ -174,7 +174,7 @@ PuzzleBoard::Actor PuzzleBoard::workerOf(const Puzzle &puzzle, const PuzzleState
     QString next;
     QStringList spoken{name + QStringLiteral(", ") + statusOf(worker)};
     for (int i = 0; i < steps.size(); ++i) {
-        const bool isCurrent = i == worker.step && worker.phase != Moment::Phase::Idle;
+        const bool isCurrent = i == worker.step && worker.phase != WorkerStatus::Phase::Idle;
         const bool hasFailed = i == worker.failed;
         const QChar mark = isCurrent              ? (isDead ? u'×' : u'▶')
                            : hasFailed            ? u'✗'

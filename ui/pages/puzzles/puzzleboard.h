@@ -56,7 +56,7 @@ private:
     class ActorPanel;
 
     Actor workerOf(const Puzzle &puzzle, const PuzzleState &state, int index) const;
-    static QString statusOf(const Moment::Worker &worker);
+    static QString statusOf(const WorkerStatus &worker);
     static QString failureOf(const Moment::Client &client, int tries);
     static Actor clientOf(const PuzzleState &state, int index);
     static Actor messageOf(const PuzzleState &state, const Choice &arrival);

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "model/history/moment.h"
+#include "model/history/timeline.h"
 
 #include <QWidget>
 

@@ -1,6 +1,7 @@
 #include "pages/retention/retentionview.h"
 
 #include "export/sheet/labsheets.h"
+#include "model/history/timeline.h"
 #include "pages/retention/retentionband.h"
 #include "pages/retention/retentiontables.h"
 #include "support/i18n/duration.h"
@@ -252,7 +253,7 @@ void RetentionView::retranslate()
                           .arg(moment.counts().jobs).arg(moment.counts().records);
     m_headline->showHeadline(headline);
     m_tables->setRun(*m_recording);
-    m_why->show(explain(moment));
+    m_why->show(explain(moment, timeline.events()));
 }
 
 void RetentionView::resizeEvent(QResizeEvent *event)

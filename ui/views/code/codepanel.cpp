@@ -80,8 +80,8 @@ void CodePanel::setMoment(const Moment &moment, int activeWorker)
         return (relay ? moment.experiment().design : moment.experiment().designOfTry(tryNo)) == m_experiment.design;
     };
     const auto &workers = moment.workers();
-    const auto isAtWork = [&](const Moment::Worker &worker) {
-        return (worker.phase == Moment::Phase::AtStep || worker.phase == Moment::Phase::Blocked) &&
+    const auto isAtWork = [&](const WorkerStatus &worker) {
+        return (worker.phase == WorkerStatus::Phase::AtStep || worker.phase == WorkerStatus::Phase::Blocked) &&
                isShown(worker.tryNo, worker.relay);
     };
     Place now, crash;

@@ -53,7 +53,10 @@ void CutOutcomeList::setMoment(const Moment &moment)
     PowerCutReport report = *moment.cut();
     report.outcomes = cutOutcomesOf(moment);
     setVisible(!report.outcomes.isEmpty());
-    if (std::exchange(m_report, report) != report)
+    m_isQueue = moment.experiment().design.isQueue();
+    const bool wasExtended = std::exchange(m_isRunExtended, moment.cutResults().isRunExtended());
+    const bool hasSameCauses = std::ranges::equal(m_report.outcomes, report.outcomes, {}, &CutOutcome::cause, &CutOutcome::cause);
+    if (std::exchange(m_report, report) != report || wasExtended != m_isRunExtended || !hasSameCauses)
         fill();
 }
 
@@ -68,10 +71,11 @@ void CutOutcomeList::fill()
             m_list->addItem(QString());
         const CutOutcome &outcome = m_report.outcomes[row];
         const bool isShown = row == m_report.shown;
-        const auto [ink, paper] = verdictColors(outcome.result.judgement().value_or(Verdict::Nothing), colorsOf(palette()));
+        const auto [ink, paper] = verdictColors(
+            m_isRunExtended ? Judgement() : outcome.result.judgement().value_or(Verdict::Nothing), colorsOf(palette()));
         const auto &left = outcome.result.afterKill;
         const QString rows = m_isTraffic && left ? u' ' + tr("(jobs left: %L1)").arg(left->jobs) : QString();
-        const QString label = cutOutcomeLabel(outcome) + rows, detail = cutOutcomeDetail(outcome);
+        const QString label = cutOutcomeLabel(outcome, m_isQueue) + rows, detail = cutOutcomeDetail(outcome);
         QListWidgetItem *item = m_list->item(row);
         item->setText((isShown ? QStringLiteral("● ") : QStringLiteral("○ ")) + label);
         item->setToolTip(label + u'\n' + detail + (isShown ? QString() : u'\n' + tr("Click to run this outcome.")));
@@ -82,7 +86,7 @@ void CutOutcomeList::fill()
     }
     m_list->setCurrentRow(m_report.shown);
     m_list->setFixedHeight(std::min(count, maxVisibleRows) * rowHeight + 2 * m_list->frameWidth());
-    m_title->setText(count > 0 ? cutOutcomesTitle(m_report) : QString());
+    m_title->setText(count > 0 ? cutOutcomesTitle(m_report, m_isRunExtended) : QString());
     m_title->setToolTip(count > 0 ? cutCoverageText(m_report) : QString());
     m_list->setAccessibleName(m_title->text());
     m_list->setWhatsThis(m_title->toolTip());

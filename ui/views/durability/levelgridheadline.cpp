@@ -49,18 +49,20 @@ Judgement worstOf(const QList<LevelGrid::Row> &rows)
 
 } // namespace
 
-Headline headlineOf(const LevelGrid &grid)
+Headline headlineOf(const LevelGrid &grid, bool cutsPower)
 {
     constexpr auto kind = Headline::Kind::KillPointResults;
     if (grid.rows.isEmpty() || !grid.isComplete())
         return {Headline::Kind::Ask, GridHeadlineText::tr("Comparing the synchronous levels…"), {}};
 
-    QList<Verdict> verdicts;
+    bool isAlwaysSafe = true;
     QStringList unsafeLevels;
     qsizetype unsafeKills = 0;
     std::optional<Synchronous> lowestSafe;
     for (const LevelGrid::Row &row : grid.rows) {
-        verdicts += shownVerdicts(row);
+        isAlwaysSafe = isAlwaysSafe && std::ranges::all_of(row.cells, [](const LevelGrid::Cell &cell) {
+                           return verdictTone({cell.verdicts.constFirst(), cell.qualifier}) == VerdictTone::Good;
+                       });
         if (!row.level) {
             unsafeKills = countUnsafeCells(row);
         } else if (countUnsafeCells(row) > 0) {
@@ -71,12 +73,13 @@ Headline headlineOf(const LevelGrid &grid)
         }
     }
     if (unsafeKills == 0 && unsafeLevels.isEmpty()) {
-        const bool isAlwaysOnce = !verdicts.isEmpty() && std::ranges::all_of(verdicts, tookEffectOnce);
+        if (!isAlwaysSafe)
+            return {kind, GridHeadlineText::tr("No failure, but not every case is shown to be safe."),
+                    GridHeadlineText::tr("Click a grey cell to see what is missing.")};
         return {kind, GridHeadlineText::tr("No kill point is unsafe at any level."),
-                GridHeadlineText::tr("Only kills and power cuts between steps were tested."),
-                isAlwaysOnce ? std::optional(Verdict::Once) : std::nullopt};
+                GridHeadlineText::tr("Only kills and power cuts between steps were tested."), Verdict::Once};
     }
-    if (unsafeKills > 0) {
+    if (unsafeKills > 0 && (!cutsPower || unsafeLevels.isEmpty())) {
         const QString caveat = raceCaveat(grid.columns.constFirst().experiment);
         const Judgement worst = worstOf({*std::ranges::find_if(grid.rows, [](const LevelGrid::Row &row) { return !row.level; })});
         return {kind, GridHeadlineText::tr("A kill is unsafe at %1 of %2 kill points.").arg(unsafeKills).arg(grid.columns.size()),
@@ -87,7 +90,8 @@ Headline headlineOf(const LevelGrid &grid)
     if (!unsafeLevels.isEmpty())
         levels = GridHeadlineText::tr("%1 and %2").arg(unsafeLevels.join(QStringLiteral(", ")), levels);
     return {kind, GridHeadlineText::tr("A power cut is unsafe at %1.").arg(levels),
-            lowestSafe
+            unsafeKills > 0 ? GridHeadlineText::tr("A kill is unsafe too, and no synchronous level changes that.")
+            : lowestSafe
                 ? GridHeadlineText::tr("The lowest level with no unsafe kill point is %1.").arg(synchronousWord(*lowestSafe))
                 : GridHeadlineText::tr("No kill is unsafe, but even the highest level has an unsafe power cut."),
             worstOf(grid.rows)};

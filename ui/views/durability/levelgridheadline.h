@@ -6,6 +6,7 @@
 namespace retrylab {
 
 /// Summarises the cells of the grid, or reports its progress while it is incomplete.
-Headline headlineOf(const LevelGrid &grid);
+/// If both kinds of fault are unsafe, it leads with the one that the user has selected.
+Headline headlineOf(const LevelGrid &grid, bool cutsPower);
 
 } // namespace retrylab

@@ -263,7 +263,7 @@ void LevelGridView::paintEvent(QPaintEvent *)
 void LevelGridView::paintCell(QPainter &painter, const LevelGrid::Cell &cell, const QRectF &rect) const
 {
     const bool hasVerdict = !cell.verdicts.isEmpty() && cell.isReached;
-    const Judgement worst(hasVerdict ? cell.verdicts.constFirst() : Verdict::Nothing, Qualifier::None, cell.copies);
+    const Judgement worst(hasVerdict ? cell.verdicts.constFirst() : Verdict::Nothing, cell.qualifier, cell.copies);
     const auto [ink, paper] = verdictColors(worst, colorsOf(palette()));
     painter.setPen(QPen(isBad(worst.verdict) ? ink : colorsOf(palette()).line, 1));
     painter.setBrush(paper);

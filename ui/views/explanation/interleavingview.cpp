@@ -75,9 +75,9 @@ void InterleavingView::build()
         const std::span<const Event> results(events.constData() + turn.event, events.constData() + end);
         Row row{TurnDescription::of(turn.choice, moment, results, m_enactment.recording.experiment), turn.choice, {}};
         applyUntil(end);
-        for (const Moment::Worker &worker : moment.workers()) {
+        for (const WorkerStatus &worker : moment.workers()) {
             row.after.append({worker.inTransaction, worker.txn == protocol::TxnState::Write,
-                              worker.phase == Moment::Phase::Blocked});
+                              worker.phase == WorkerStatus::Phase::Blocked});
         }
         m_rows.append(row);
     }

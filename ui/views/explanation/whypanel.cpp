@@ -5,15 +5,19 @@
 
 #include <QEvent>
 #include <QHBoxLayout>
+#include <QKeyEvent>
 #include <QLabel>
-#include <QTextEdit>
+#include <QMetaMethod>
+#include <QScopedValueRollback>
+#include <QTextBlock>
+#include <QTextBrowser>
 #include <QVBoxLayout>
 
 #include <utility>
 
 namespace retrylab {
 
-WhyPanel::WhyPanel(QWidget *parent) : QWidget(parent), m_title(new QLabel), m_badge(new QLabel), m_text(new QTextEdit)
+WhyPanel::WhyPanel(QWidget *parent) : QWidget(parent), m_title(new QLabel), m_badge(new QLabel), m_text(new QTextBrowser)
 {
     QFont bold = m_title->font();
     bold.setBold(true);
@@ -31,7 +35,10 @@ WhyPanel::WhyPanel(QWidget *parent) : QWidget(parent), m_title(new QLabel), m_ba
     m_title->setAlignment(Qt::AlignLeft | Qt::AlignTop);
     m_text->setObjectName(QStringLiteral("why"));
     m_text->setReadOnly(true);
-    m_text->setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::TextSelectableByKeyboard);
+    m_text->setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::TextSelectableByKeyboard | Qt::LinksAccessibleByMouse);
+    m_text->setOpenLinks(false);
+    m_text->installEventFilter(this);
+    connect(m_text, &QTextBrowser::anchorClicked, this, [this](const QUrl &link) { pick(link.fragment().toInt()); });
     m_text->setTabChangesFocus(true);
     m_text->setUndoRedoEnabled(false);
     m_text->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
@@ -50,8 +57,34 @@ WhyPanel::WhyPanel(QWidget *parent) : QWidget(parent), m_title(new QLabel), m_ba
 
 void WhyPanel::show(const Why &why)
 {
+    if (m_isPicking)
+        return;
     m_why = why;
+    m_text->setExtraSelections({});
     update();
+}
+
+/// A line of the text stores its index in Why::events as its user state.
+void WhyPanel::pick(int line)
+{
+    const QTextBlock block = m_text->document()->findBlockByNumber(line);
+    if (block.userState() < 0)
+        return;
+    QTextEdit::ExtraSelection selection{QTextCursor(block), {}};
+    selection.cursor.movePosition(QTextCursor::EndOfBlock, QTextCursor::KeepAnchor);
+    selection.format.setBackground(palette().highlight());
+    selection.format.setForeground(palette().highlightedText());
+    m_text->setExtraSelections({selection});
+    const QScopedValueRollback picking(m_isPicking, true);
+    Q_EMIT eventPicked(m_why.events.value(block.userState()).index);
+}
+
+bool WhyPanel::eventFilter(QObject *watched, QEvent *event)
+{
+    if (event->type() != QEvent::KeyPress || !static_cast<QKeyEvent *>(event)->matches(QKeySequence::InsertParagraphSeparator))
+        return QWidget::eventFilter(watched, event);
+    pick(m_text->textCursor().blockNumber());
+    return true;
 }
 
 void WhyPanel::changeEvent(QEvent *event)
@@ -66,7 +99,7 @@ void WhyPanel::update()
     const Colors &c = colorsOf(palette());
     m_title->setText(m_why.title);
     m_text->setMinimumHeight(3 * fontMetrics().height()); // Less than the default, for small screens.
-    const QString text = m_why.paragraphs.join(QStringLiteral("\n\n"));
+    const QString text = m_why.lines().join(u'\n');
     m_text->setWhatsThis(tr("Explains whether the retry was safe and why, based on the run up to this point."));
     write(text);
     m_badge->setVisible(m_why.verdict.has_value());
@@ -91,14 +124,38 @@ void WhyPanel::write(const QString &text)
     const auto all = std::tuple(text, m_why.note, ink);
     if (std::exchange(m_written, all) == all)
         return;
-    m_text->setPlainText(text);
-    if (m_why.note.isEmpty())
-        return;
-    QTextCharFormat dim;
-    dim.setForeground(ink);
+    m_text->clear();
     QTextCursor end(m_text->document());
-    end.movePosition(QTextCursor::End);
-    end.insertText(QStringLiteral("\n\n") + m_why.note, dim);
+    const auto startLine = [&end](int gap, int indent) {
+        QTextBlockFormat format;
+        format.setTopMargin(gap);
+        format.setLeftMargin(indent);
+        format.setTextIndent(-indent);
+        end.atStart() ? end.setBlockFormat(format) : end.insertBlock(format, {});
+        end.block().setUserState(-1);
+    };
+    const QStringList lines = m_why.lines();
+    const int gap = fontMetrics().height() / 2;
+    for (int i = 0; i < lines.size(); ++i) {
+        const int cited = i - int(m_why.paragraphs.size());
+        startLine(cited > 0 ? 2 : gap, cited < 0 ? 0 : fontMetrics().horizontalAdvance(QStringLiteral("1. ")));
+        QTextCharFormat format;
+        if (cited >= 0 && isSignalConnected(QMetaMethod::fromSignal(&WhyPanel::eventPicked))) {
+            end.block().setUserState(cited);
+            format.setAnchor(true);
+            format.setAnchorHref(QStringLiteral("#%1").arg(end.blockNumber()));
+            format.setForeground(palette().link());
+            format.setToolTip(tr("Go to this event (Enter)"));
+        }
+        end.insertText(lines[i], format);
+    }
+    if (!m_why.note.isEmpty()) {
+        QTextCharFormat dim;
+        dim.setForeground(ink);
+        startLine(gap, 0);
+        end.insertText(m_why.note, dim);
+    }
+    m_text->moveCursor(QTextCursor::Start);
 }
 
 } // namespace retrylab

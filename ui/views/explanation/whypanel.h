@@ -9,7 +9,7 @@
 #include <tuple>
 
 class QLabel;
-class QTextEdit;
+class QTextBrowser;
 
 namespace retrylab {
 
@@ -24,18 +24,25 @@ public:
     /// No verdict while there is nothing to judge.
     void show(const Why &why);
 
+Q_SIGNALS:
+    /// The user has selected this event of the run. The panel keeps its text while the receiver moves there.
+    void eventPicked(int index);
+
 protected:
+    bool eventFilter(QObject *watched, QEvent *event) override;
     void changeEvent(QEvent *event) override;
 
 private:
     void update();
     void write(const QString &text);
+    void pick(int line);
 
     QLabel *m_title;
     QLabel *m_badge;
-    QTextEdit *m_text; ///< With a caret: who only hears it reads it line by line.
+    QTextBrowser *m_text; ///< With a caret: who only hears it reads it line by line.
     std::tuple<QString, QString, QColor> m_written; ///< Text, note, and the note's ink.
     Why m_why;
+    bool m_isPicking = false;
 };
 
 } // namespace retrylab

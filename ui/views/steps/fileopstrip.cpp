@@ -101,7 +101,7 @@ void FileOpStrip::setMoment(const Moment &moment, int activeWorker)
     if (inside < workers.size() && ran == keyOf(m_experiment)) {
         at = FileOpTrack::Place{workers[inside].step, workers[inside].op};
         next = workers[inside].nextOp;
-        dead = workers[inside].phase == Moment::Phase::Dead;
+        dead = workers[inside].phase == WorkerStatus::Phase::Dead;
     }
     m_track->setWorker(at, next, dead);
     showSentence();

@@ -217,7 +217,7 @@ void RailView::paintSteps(QPainter &p, const Colors &c) const
         }
         p.drawText(area, int(Qt::AlignHCenter | Qt::AlignTop | Qt::TextDontClip), text);
     }
-    if (m_worker && m_worker->phase == Moment::Phase::Dead && m_worker->step >= 0) {
+    if (m_worker && m_worker->phase == WorkerStatus::Phase::Dead && m_worker->step >= 0) {
         const bool isOverSign = m_killPointResults && m_worker->op < 0;
         if (isOverSign && (m_flag.run ? m_flag.run->gap : m_flag.gap) == m_worker->step && !m_other)
             return; // The flag stands there.

@@ -30,7 +30,7 @@ int usualKillPoint(const Design &design)
 /// Whose progress to show: who works, else who has just died, else who was last.
 int mostActive(const Moment &moment, int before, bool relay)
 {
-    using Phase = Moment::Phase;
+    using Phase = WorkerStatus::Phase;
     const auto &workers = moment.workers();
     const auto works = [&](int i) {
         return workers[i].relay == relay && workers[i].tryNo > 0 && (workers[i].phase == Phase::AtStep || workers[i].phase == Phase::Blocked);
@@ -39,7 +39,7 @@ int mostActive(const Moment &moment, int before, bool relay)
         return before;
     int best = -1;
     const auto rank = [&](int i) {
-        const Moment::Worker &w = workers[i];
+        const WorkerStatus &w = workers[i];
         if (works(i))
             return w.phase == Phase::AtStep ? 4 : 3;
         if (w.phase == Phase::Dead)
@@ -181,8 +181,8 @@ RailView::State RailView::stateOf(int step) const
 {
     if (!m_worker || step < 0 || step >= m_worker->done.size())
         return State::Ahead;
-    const Moment::Worker &w = *m_worker;
-    const bool works = w.phase == Moment::Phase::AtStep || w.phase == Moment::Phase::Blocked;
+    const WorkerStatus &w = *m_worker;
+    const bool works = w.phase == WorkerStatus::Phase::AtStep || w.phase == WorkerStatus::Phase::Blocked;
     if (step == w.failed)
         return State::Failed;
     if (w.done[step]) {

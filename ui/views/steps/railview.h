@@ -132,7 +132,7 @@ private:
     std::optional<int> m_lastGap; ///< Brought back by Space.
     std::optional<QHash<int, Judgement>> m_killPointResults;
     bool m_covered = false;
-    std::optional<Moment::Worker> m_worker;
+    std::optional<WorkerStatus> m_worker;
     int m_active = -1;
     bool m_namesClient = false;  ///< The run has several clients.
     bool m_namesRequest = false; ///< Each client has several requests.

@@ -47,7 +47,7 @@ ShownTable::Row rowOf(const Entry &entry, qint64 key, qint64 copies, bool fresh)
 
 /// The rows that have just disappeared, and those that workers have inserted but not committed.
 template<typename Fact>
-void addGhosts(QList<ShownTable::Row> &rows, const Moment &moment, QList<Fact> Moment::Worker::*ghosts)
+void addGhosts(QList<ShownTable::Row> &rows, const Moment &moment, QList<Fact> WorkerStatus::*ghosts)
 {
     for (const LostRow &lost : moment.lostRows()) {
         if (const Fact *fact = std::get_if<Fact>(&lost.row)) {
@@ -56,7 +56,7 @@ void addGhosts(QList<ShownTable::Row> &rows, const Moment &moment, QList<Fact> M
         }
     }
     for (int i = 0; i < moment.workers().size(); ++i) {
-        const Moment::Worker &worker = moment.workers()[i];
+        const WorkerStatus &worker = moment.workers()[i];
         const Origin origin{i, worker.pid, worker.client, worker.tryNo, worker.request.scope, worker.request.rid};
         for (const Fact &fact : worker.*ghosts)
             rows.append({fact, keyOf(fact), i, origin});
@@ -96,7 +96,7 @@ class JobsTable : public ShownTable
             const Moment::Job &job = moment.jobs()[i];
             rows.append(rowOf(job, job.row.id, moment.assessment().copiesOf(Counted::Jobs, job.origin), cameLast(job, moment)));
         }
-        addGhosts(rows, moment, &Moment::Worker::ghostJobs);
+        addGhosts(rows, moment, &WorkerStatus::ghostJobs);
         return rows;
     }
     QString value(const Row &row, int column) const override
@@ -132,7 +132,7 @@ class RequestsTable : public ShownTable
             rows.last().orphan = r.result && knowsAllJobs && !moment.hasJob(*r.result);
             rows.last().stuck = !r.result && moment.assessment().isAbandoned(r.scope, r.rid);
         }
-        addGhosts(rows, moment, &Moment::Worker::ghostRecords);
+        addGhosts(rows, moment, &WorkerStatus::ghostRecords);
         return rows;
     }
     QString value(const Row &row, int column) const override
@@ -173,7 +173,7 @@ class OutboxTable : public ShownTable
         QList<Row> rows;
         for (const Moment::Message &message : moment.outbox())
             rows.append(rowOf(message, message.row.id, 1, message.seenAt == newest));
-        addGhosts(rows, moment, &Moment::Worker::ghostMessages);
+        addGhosts(rows, moment, &WorkerStatus::ghostMessages);
         return rows;
     }
     QString value(const Row &row, int column) const override

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "model/history/timeline.h"
 #include "narration/tracealignment.h"
 #include "views/timeline/model/timelinemodel.h"
 #include "views/timeline/scene.h"

@@ -185,6 +185,8 @@ QString effectLabel(const TimelineModel &model, const Mark &mark, int row)
     const Event &event = model.event(mark.effect);
     if (event.kind == EventKind::CallAnswered)
         return serviceLabel(model, event);
+    if (!event.changes || event.changes->rows.isEmpty())
+        return mark.step == Step::SetValue ? TimelineText::tr("same value") : TimelineText::tr("committed");
     const TableChanges &rows = event.changes->rows;
     if (mark.step == Step::MarkSent)
         return TimelineText::tr("marked as sent");

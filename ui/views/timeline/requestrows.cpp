@@ -68,7 +68,8 @@ RowSegment attemptSegment(const TimelineModel &model, const RequestLog::Attempt 
 /// The attempt as far as it had come after the first `position` events.
 RequestLog::Attempt attemptUntil(RequestLog::Attempt attempt, qsizetype position)
 {
-    for (int *event : {&attempt.received, &attempt.outcome, &attempt.ended, &attempt.backoff, &attempt.duplicated})
+    for (int *event :
+         {&attempt.received, &attempt.outcome, &attempt.ended, &attempt.backoff, &attempt.killed, &attempt.duplicated})
         *event = *event < position ? *event : -1;
     return attempt;
 }
@@ -100,6 +101,11 @@ RowSegments segmentsOfRow(const TimelineModel &model, const RequestLog::Row &row
         result.segments.last().followsAllRows = attempt.extendsRun;
         add(attemptSegment(model, attempt, isSafe, detail, font), msAt(attempt.outcome),
             std::max(attempt.sent, attempt.received));
+        if (attempt.killed >= 0 && attempt.killed != attempt.outcome) {
+            const QString label = model.event(attempt.killed).relay ? TimelineText::tr("relay killed")
+                                                                    : TimelineText::tr("killed");
+            add({Tone::Bad, true, {label}, font.boxWidth(label, Tone::Bad) + font.em() * 0.2}, now, attempt.killed);
+        }
         if (attempt.ended >= 0 && model.event(attempt.ended).kind == EventKind::ClientTimedOut) {
             const QString label = TimelineText::tr("timeout");
             add({Tone::Dim, true, {label}, detail == RowDetail::Full ? font.boxWidth(label) + font.em() * 0.2 : 0}, end,

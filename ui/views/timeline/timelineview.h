@@ -1,5 +1,6 @@
 #pragma once
 
+#include "model/history/timeline.h"
 #include "views/timeline/model/timelinemodel.h"
 #include "views/timeline/scene.h"
 #include "views/timeline/scenepainter.h"

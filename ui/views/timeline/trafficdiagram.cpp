@@ -35,9 +35,9 @@ int relaysShown(const Experiment &experiment)
     return experiment.design.relay.isEmpty() ? 0 : std::min(experiment.relays, kMaxRelaysShown);
 }
 
-bool isWorking(const Moment::Worker &worker)
+bool isWorking(const WorkerStatus &worker)
 {
-    return worker.phase == Moment::Phase::AtStep || worker.phase == Moment::Phase::Blocked;
+    return worker.phase == WorkerStatus::Phase::AtStep || worker.phase == WorkerStatus::Phase::Blocked;
 }
 
 class TrafficDiagram
@@ -128,8 +128,8 @@ private:
         if (occupant.died >= 0)
             return {Tone::Bad, QStringLiteral("✕ ") + (m_model.event(occupant.died).powerCut ? TimelineText::tr("power cut")
                                                                                              : TimelineText::tr("killed"))};
-        const Moment::Worker worker = m_now.workers().value(occupant.worker);
-        if (worker.phase == Moment::Phase::Blocked)
+        const WorkerStatus worker = m_now.workers().value(occupant.worker);
+        if (worker.phase == WorkerStatus::Phase::Blocked)
             return {Tone::Warn, TimelineText::tr("waits for the lock")};
         if (!isWorking(worker))
             return {Tone::Dim, TimelineText::tr("idle")};
@@ -292,7 +292,7 @@ private:
         const QRectF box(m_clientLeft, y - m_em * 0.65, m_clientRight - m_clientLeft, m_em * 1.3);
         addBox(box, Tone::Dim, TimelineText::tr("and %1 more").arg(m_model.experiment().clients - first));
         for (auto place = m_workerY.cbegin(); place != m_workerY.cend(); ++place) {
-            if (const Moment::Worker worker = m_now.workers().value(place.key()); isWorking(worker) && worker.client >= first)
+            if (const WorkerStatus worker = m_now.workers().value(place.key()); isWorking(worker) && worker.client >= first)
                 addLine(SceneShape::Kind::Arrow, Tone::Dim, QLineF(m_clientRight, y, m_workerLeft, place.value()), -1);
         }
     }

@@ -117,7 +117,7 @@ private Q_SLOTS:
         History history;
         history.experiment = experiment;
         for (const Event &event : run.events())
-            history.add(event, false);
+            history.add(event);
         for (const Claim &claim : explain(end).claims) // Two requests have a first try: which one is meant, no name tells.
             QVERIFY2(!claim.values.isEmpty() || isTrue(claim, history), qPrintable(claim.text()));
         QCOMPARE(isSaid(end, SentenceId::UndoneByOlder), end.verdict() == Verdict::Lost);
@@ -155,8 +155,8 @@ private Q_SLOTS:
         const Timeline run = lab.run(LabTest::experiment(u"payment-phases", QStringLiteral("before-finish-record")));
         const QList<bool> done = run.latest().clients().constFirst().by.done;
         QCOMPARE(done, (QList<bool>{true, true, false, false, true, true, true, true}));
-        QVERIFY(isSaid(run.latest(), SentenceId::WentOn));
-        QVERIFY(isSaid(run.latest(), SentenceId::ServiceKnewKey));
+        QVERIFY(explanationOf(run).contains("found, in progress"));
+        QVERIFY(explanationOf(run).contains("duplicate of ID 1, ignored"));
         QCOMPARE(run.latest().charges().size(), 1);
     }
 

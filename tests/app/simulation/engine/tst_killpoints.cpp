@@ -4,7 +4,6 @@
 #include "support/platform/death.h"
 #include "support/theory.h"
 
-
 using namespace retrylab;
 
 namespace {
@@ -183,10 +182,10 @@ private Q_SLOTS:
         const Timeline timeline = lab.run(experiment);
         const Moment &moment = timeline.latest();
         QVERIFY(moment.kill());
-        QCOMPARE(moment.kill()->nextOp->kind, FileOpKind::Delete);
-        QVERIFY(moment.kill()->files->journal() > 0);
+        QCOMPARE(moment.workers()[moment.kill()->worker].nextOp->kind, FileOpKind::Delete);
+        QVERIFY(lastEventOfKind(timeline, EventKind::FilesSeen).files->journal() > 0);
         const auto repaired = [&](FileOpKind kind, FileRole role) {
-            return std::any_of(moment.kill()->repairs.begin(), moment.kill()->repairs.end(),
+            return std::ranges::any_of(lastEventOfKind(timeline, EventKind::FileRead).ops,
                                [&](const FileOp &op) { return op.kind == kind && op.role == role; });
         };
         QVERIFY(repaired(FileOpKind::Write, FileRole::Database));
@@ -260,7 +259,7 @@ private Q_SLOTS:
             const Moment &moment = timeline.latest();
             QCOMPARE(moment.kill()->counts, std::optional(Counts{0, 1}));
             QCOMPARE(moment.kill()->judgement.verdict, Verdict::Half);
-            QVERIFY(moment.kill()->recordInProgress);
+            QVERIFY(!moment.records().constFirst().row.result);
             QCOMPARE(moment.counts(), (Counts{0, 1}));
             QCOMPARE(moment.verdict(), Verdict::Lost);
             QVERIFY(moment.assessment().worst().evidence.isWedged());
@@ -324,8 +323,7 @@ private Q_SLOTS:
         QVERIFY(back - told >= hint * 1000);
         const Moment &moment = timeline.latest();
         QCOMPARE(moment.clients().constFirst().reply, std::optional(Reply{ReplyKind::New, 1, {}}));
-        QVERIFY(moment.clients().constFirst().by.tookOver);
-        QVERIFY(explain(moment).claims.contains(Claim{SentenceId::TookOver, {attemptName(moment.clients().constFirst().by.tryNo, -1), "1"}}));
+        QVERIFY(explanationOf(timeline).contains("lease expired, key taken over"));
         // With too few tries the lease still runs at the end: not done, and not lost either.
         Experiment hasty = timeline.experiment();
         hasty.policy.tries = 2;
@@ -370,10 +368,11 @@ private Q_SLOTS:
             const Counts left{step == Step::Commit && isWhole, step == Step::Commit || isWhole};
             const bool wedged = left == Counts{0, 1} && base.design.leaseSeconds == 0;
             LabTest lab;
-            const Moment moment = lab.run(one.experiment).latest();
+            const Timeline timeline = lab.run(one.experiment);
+            const Moment &moment = timeline.latest();
             QVERIFY2(moment.kill(), qPrintable(one.id));
             QCOMPARE(moment.kill()->counts, std::optional(left));
-            QCOMPARE(moment.kill()->wholeCommit, isWhole);
+            QCOMPARE(!lastEventOfKind(timeline, EventKind::FileRead).changes->rows.isEmpty(), isWhole);
             QCOMPARE(moment.verdict(), wedged ? Verdict::Lost : Verdict::Once);
             QCOMPARE(moment.counts(), (wedged ? Counts{0, 1} : Counts{1, 1}));
         }

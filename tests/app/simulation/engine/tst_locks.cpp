@@ -143,7 +143,7 @@ private Q_SLOTS:
         QVERIFY(QSqlQuery((*holder)->database()).exec(QStringLiteral("BEGIN IMMEDIATE")));
         run.step();
         QTRY_COMPARE(countOf(run.timeline(), EventKind::StepBlocked), 1);
-        QCOMPARE(run.timeline().latest().workers().constFirst().phase, Moment::Phase::Blocked);
+        QCOMPARE(run.timeline().latest().workers().constFirst().phase, WorkerStatus::Phase::Blocked);
         QVERIFY(QSqlQuery((*holder)->database()).exec(QStringLiteral("ROLLBACK")));
         run.setPace(Run::Unlimited);
         LabTest::settle(run);

@@ -359,15 +359,14 @@ private Q_SLOTS:
             history.experiment = experiment;
             Moment moment(experiment);
             for (const Event &event : run.timeline().events()) {
-                history.add(event, true);
+                history.add(event);
                 moment.apply(event);
             }
             QVERIFY(moment.onTheWay().isEmpty());
             if (moment.error())
                 continue;
             for (const Claim &claim : explain(moment).claims) {
-                const bool isOfJournal = claim.says == SentenceId::HotJournal || claim.says == SentenceId::ColdJournal;
-                QVERIFY2(isOfJournal || isTrue(claim, history), qPrintable(QString::number(seed) + u' ' + claim.text()));
+                QVERIFY2(isTrue(claim, history), qPrintable(QString::number(seed) + u' ' + claim.text()));
             }
         }
     }

@@ -149,8 +149,8 @@ private Q_SLOTS:
         const auto cut = std::ranges::find(timeline.events(), true, &Event::powerCut) - timeline.events().begin();
         const Moment down = timeline.at(cut + 1);
         QCOMPARE(down.workers().size(), 2);
-        for (const Moment::Worker &worker : down.workers())
-            QVERIFY(worker.phase == Moment::Phase::Dead && !processExists(worker.pid));
+        for (const WorkerStatus &worker : down.workers())
+            QVERIFY(worker.phase == WorkerStatus::Phase::Dead && !processExists(worker.pid));
         QCOMPARE(timeline.latest().assessment().count(Verdict::Lost), 1);
         QCOMPARE(timeline.latest().assessment().count(Verdict::Once), 9);
         QCOMPARE(timeline.latest().lostRows().size(), 2);

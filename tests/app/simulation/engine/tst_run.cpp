@@ -96,19 +96,19 @@ private Q_SLOTS:
         bool sawGhosts = false;
         for (qsizetype i = 0; i <= timeline.events().size(); ++i) {
             const Moment moment = timeline.at(i);
-            for (const Moment::Worker &worker : moment.workers()) {
+            for (const WorkerStatus &worker : moment.workers()) {
                 if (!worker.ghostRecords.isEmpty() && !moment.retriedAfterKill()) {
                     sawGhosts = true;
                     QCOMPARE(worker.ghostJobs.size(), 1);
                     QCOMPARE(worker.ghostRecords.constFirst().result, std::optional(worker.ghostJobs.constFirst().id));
                     QVERIFY(moment.jobs().isEmpty());
                 }
-                if (worker.phase == Moment::Phase::Dead)
+                if (worker.phase == WorkerStatus::Phase::Dead)
                     QVERIFY(worker.ghostJobs.isEmpty() && worker.ghostRecords.isEmpty());
             }
         }
         QVERIFY(sawGhosts);
-        QVERIFY(timeline.latest().kill()->files);
+        QVERIFY(lastEventOfKind(timeline, EventKind::FilesSeen).files);
     }
 
     void killByHand()

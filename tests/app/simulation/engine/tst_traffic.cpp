@@ -257,7 +257,7 @@ private Q_SLOTS:
         const Moment end = endOf(run);
         QVERIFY(scoreOf(end).requests < 50 && scoreOf(end).duplicate > 0);
         QCOMPARE(scoreText(run), countTraffic(run, lab.file()));
-        for (const Moment::Worker &worker : end.workers())
+        for (const WorkerStatus &worker : end.workers())
             QTRY_VERIFY(!processExists(worker.pid));
     }
 

@@ -3,6 +3,7 @@
 #include "course/lessons/lessonrunner.h"
 #include "export/runfile/runfile.h"
 #include "model/experiment/experimentfields.h"
+#include "model/history/safety.h"
 #include "simulation/engine/replayer.h"
 #include "simulation/lab/lab.h"
 #include "simulation/search/levelgrid.h"
@@ -39,7 +40,7 @@ class TestRoutes : public QObject
         for (const Moment::Record &one : end.records())
             lines << QString("record %1 %2 at %3").arg(one.row.rid).arg(one.row.result.value_or(-1)).arg(one.row.storedAt);
         lines << QString("%1 emails, %2 charges").arg(end.mails().size()).arg(end.chargeCount());
-        return lines << (end.hasEnded() ? verdictLabel(end.assessment().judgement()) : "unfinished");
+        return lines << (end.hasEnded() ? verdictLabel(judgementOf(end)) : "unfinished");
     }
 
     static Recording runLive(const Experiment &experiment, int pace = Run::Unlimited, bool stepsInto = false)

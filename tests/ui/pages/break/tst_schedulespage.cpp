@@ -139,12 +139,12 @@ private Q_SLOTS:
         click<QPushButton>("replay");
         for (int worker : {0, 1}) {
             press("step");
-            QTRY_COMPARE(now().workers().value(worker).phase, Moment::Phase::AtStep);
+            QTRY_COMPARE(now().workers().value(worker).phase, WorkerStatus::Phase::AtStep);
         }
         const int other = m_window->view().experiment().schedule.constFirst().index == 0 ? 2 : 1;
         const QByteArray button = "stepWorker" + QByteArray::number(other);
         QTRY_VERIFY(find<QPushButton>(button.constData())->isVisible() && find<QPushButton>(button.constData())->isEnabled());
-        for (int i = 0; i < 10 && now().workers()[other - 1].phase != Moment::Phase::Idle; ++i) {
+        for (int i = 0; i < 10 && now().workers()[other - 1].phase != WorkerStatus::Phase::Idle; ++i) {
             const int step = now().workers()[other - 1].step;
             QTest::mouseClick(find<QPushButton>(button.constData()), Qt::LeftButton);
             QTRY_VERIFY(now().workers()[other - 1].step != step);

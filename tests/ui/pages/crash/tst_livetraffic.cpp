@@ -106,7 +106,7 @@ private Q_SLOTS:
         press("stopTraffic");
         settle();
         QCOMPARE(countTraffic(liveRun(), file()), QString("%1,%1,0,0,0").arg(score().requests));
-        for (const Moment::Worker &worker : now().workers())
+        for (const WorkerStatus &worker : now().workers())
             QTRY_VERIFY(!processExists(worker.pid));
     }
 

@@ -1,7 +1,9 @@
 #include "export/codegen/servercode.h"
 #include "export/figure.h"
 #include "model/experiment/tellinggap.h"
+#include "model/history/safety.h"
 #include "pages/crash/filespanel.h"
+#include "pages/crash/knownfix.h"
 #include "pages/crash/tablecolumn.h"
 #include "ui/window/windowtest.h"
 #include "views/durability/layersview.h"
@@ -347,13 +349,12 @@ private Q_SLOTS:
         int offers = 0;
         for (const Design &design : Sample::everyNth(5).filter(builtInDesigns())) {
             for (const Case &one : killPointCases(LabTest::experiment(design.id))) {
-                const Design *fix = fixFor(LabTest().run(one.experiment).latest());
+                const auto fix = fixFor(LabTest().run(one.experiment));
                 if (!fix)
                     continue;
                 ++offers;
-                Experiment fixed = one.experiment;
-                changeDesign(fixed, *fix);
-                QVERIFY2(LabTest().run(fixed).latest().verdict() == Verdict::Once, qPrintable(design.id + u' ' + one.label()));
+                QVERIFY2(judgementOf(LabTest().run(fix->experiment).latest()) == Verdict::Once,
+                         qPrintable(design.id + u' ' + one.label()));
             }
         }
         QVERIFY(offers > 0);

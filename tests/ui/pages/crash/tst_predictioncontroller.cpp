@@ -1,3 +1,4 @@
+#include "model/history/timeline.h"
 #include "pages/crash/state/playbackmodel.h"
 #include "pages/crash/state/predictioncontroller.h"
 #include "support/testprogram.h"

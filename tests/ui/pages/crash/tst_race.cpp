@@ -13,10 +13,10 @@ using namespace retrylab;
 class TestRace : public QObject, private WindowTest
 {
     Q_OBJECT
-    using Phase = Moment::Phase;
+    using Phase = WorkerStatus::Phase;
 
     QPushButton *button(int worker) const { return find<QPushButton>(qPrintable(QStringLiteral("stepWorker%1").arg(worker))); }
-    Moment::Worker worker(int number) const { return now().workers().value(number - 1); }
+    WorkerStatus worker(int number) const { return now().workers().value(number - 1); }
     bool isReady(int number) const { return button(number) && button(number)->isVisible() && button(number)->isEnabled(); }
 
     /// Two clients, paused, with both requests in the hands of workers.
@@ -41,16 +41,16 @@ class TestRace : public QObject, private WindowTest
     }
 
     /// What a step of this worker led to has been told.
-    bool hasRested(int number, const Moment::Worker &before) const
+    bool hasRested(int number, const WorkerStatus &before) const
     {
-        const Moment::Worker w = worker(number);
+        const WorkerStatus w = worker(number);
         return w.phase == Phase::Blocked || w.phase == Phase::Idle || w.phase == Phase::Dead
             || (w.phase == Phase::AtStep && (w.step != before.step || before.phase != Phase::AtStep));
     }
     void step(int number, bool byKey = false)
     {
         QTRY_VERIFY(isReady(number));
-        const Moment::Worker before = worker(number);
+        const WorkerStatus before = worker(number);
         const auto events = m_window->session().timeline().events().size();
         if (byKey)
             QTest::keyClick(m_window.get(), Qt::Key(Qt::Key_0 + number), Qt::AltModifier);

@@ -358,7 +358,7 @@ private Q_SLOTS:
             jobs.show(moment);
             requests.show(moment);
             int ghosts = 0;
-            for (const Moment::Worker &worker : moment.workers())
+            for (const WorkerStatus &worker : moment.workers())
                 ghosts += int(worker.ghostJobs.size());
             const QList<QModelIndex> marks = presentRows(jobs);
             QCOMPARE(marks.size(), moment.jobs().size() + ghosts);

@@ -1,7 +1,9 @@
 #include "support/labtest.h"
+#include "support/randomruns.h"
 #include "ui/views/timeline/scenechecks.h"
 #include "ui/views/timeline/writtenrun.h"
 #include "views/timeline/model/timelinemodel.h"
+#include "views/timeline/sequence.h"
 #include "views/timeline/timelinescene.h"
 #include "widgets/scaledfont.h"
 
@@ -25,7 +27,7 @@ class TestTimelineLayout : public QObject
             QTest::qFail(qPrintable(fault), __FILE__, __LINE__);
         return scene;
     }
-    static Experiment counted(QStringView design, const std::optional<QString> &killPoint = {}, int clients = 1)
+    static Experiment experimentOf(QStringView design, const std::optional<QString> &killPoint = {}, int clients = 1)
     {
         Experiment experiment = LabTest::experiment(design, killPoint);
         experiment.clients = clients;
@@ -42,6 +44,66 @@ class TestTimelineLayout : public QObject
 private Q_SLOTS:
     void init() { failOnWarnings(); }
 
+    void everyKillWriteAndLossHasItsMark_data()
+    {
+        QTest::addColumn<int>("seed");
+        Sample sample = Sample::everyNth(5);
+        for (int seed = 0; seed < seedCount(100); ++seed)
+            sample.newRow(QString::number(seed)) << seed;
+    }
+
+    SAMPLED void everyKillWriteAndLossHasItsMark()
+    {
+        using Kind = Sequence::Item::Kind;
+        using Role = Sequence::Lane::Role;
+        QFETCH(int, seed);
+        const Timeline run = playRandomRun(seed);
+        TimelineModel model(&run);
+        model.update();
+        const Sequence diagram = buildSequence({&model}, StepDetail::OneLine, {{2400, 400}, model.eventCount()});
+        QHash<int, bool> hasWritten;
+        for (int index = 0; index < run.events().size(); ++index) {
+            const Event &event = run.events()[index];
+            const auto isOwn = [&](int lane, Role role) {
+                const Sequence::Lane own = diagram.lanes.value(lane);
+                return lane >= 0 && own.role == role && (role != Role::Worker || own.title.contains("relay") == event.relay);
+            };
+            const auto has = [&](Kind kind, Role from, std::optional<Role> to = {}) {
+                return std::ranges::any_of(diagram.items, [&](const Sequence::Item &item) {
+                    return item.source.event == index && item.kind == kind &&
+                           (kind == Kind::PowerCut || isOwn(item.lane, from)) && (!to || isOwn(item.target, *to));
+                });
+            };
+            const QByteArray where = QString(QString::number(index) + u' ' + settingsSummary(run.experiment())).toUtf8();
+            if (event.kind == EventKind::Killed)
+                QVERIFY2(has(event.powerCut ? Kind::PowerCut : Kind::Death, Role::Worker), where);
+            if (event.lost)
+                QVERIFY2(event.reply ? has(Kind::LostMessage, Role::Worker, Role::Client) : has(Kind::LostMessage, Role::Client),
+                         where);
+            if (event.kind == EventKind::CallAnswered && event.worker >= 0)
+                QVERIFY2(has(Kind::Step, Role::Worker, Role::Service), where);
+            if (event.cut || event.kind == EventKind::RecordsDeleted || event.kind == EventKind::RecordsPurged)
+                QVERIFY2(has(Kind::State, Role::Database), where);
+            if (event.kind != EventKind::StepDone)
+                continue;
+            const protocol::StepDone &facts = *event.facts;
+            hasWritten[event.worker] |= event.relay ? run.experiment().design.relay[event.step] == Step::MarkSent
+                                                    : facts.job || facts.record || facts.message;
+            if (!facts.inTransaction && hasWritten.take(event.worker) && facts.error.isEmpty() && !facts.rolledBack)
+                QVERIFY2(has(Kind::Step, Role::Worker, Role::Database), where);
+        }
+    }
+
+    void aKillAfterTheAckAppearsInItsRow()
+    {
+        QCOMPARE(shapesWith(sceneOf(LabTest().run(experimentOf(u"queue-done-first", "before-commit", 3))), "killed").size(), 3);
+    }
+
+    void aRepeatedWriteHasItsArrow()
+    {
+        QCOMPARE(shapesWith(sceneOf(LabTest().run(experimentOf(u"set-value", "before-reply"))), "same value").size(), 1);
+    }
+
     void killAndRetryAreLabelledAtEveryWidth()
     {
         WrittenRun story;
@@ -57,7 +119,7 @@ private Q_SLOTS:
 
     void duplicateIsRedAndItsCauseIsMarked()
     {
-        const Scene scene = sceneOf(LabTest().run(counted(u"effect-first", "before-insert-record")));
+        const Scene scene = sceneOf(LabTest().run(experimentOf(u"effect-first", "before-insert-record")));
         QCOMPARE(tonesOf(scene, "SELECT"), (QList{Tone::Plain, Tone::Bad}));
         QCOMPARE(tonesOf(scene, "INSERT jobs: duplicate"), QList{Tone::Bad});
         QCOMPARE(tonesOf(scene, "2 jobs"), (QList{Tone::Bad, Tone::Bad}));
@@ -68,10 +130,10 @@ private Q_SLOTS:
     void aRewoundSceneShowsNothingFromLater_data()
     {
         QTest::addColumn<Experiment>("experiment");
-        Experiment race = counted(u"lookup-outside-no-key", {}, 2);
+        Experiment race = experimentOf(u"lookup-outside-no-key", {}, 2);
         race.sharedRequest = true;
         QTest::newRow("sequence diagram") << race;
-        QTest::newRow("rows") << counted(u"effect-first", "before-insert-record", 3);
+        QTest::newRow("rows") << experimentOf(u"effect-first", "before-insert-record", 3);
     }
     void aRewoundSceneShowsNothingFromLater()
     {
@@ -96,7 +158,7 @@ private Q_SLOTS:
     void aPowerCutComesBeforeARetryByHand()
     {
         LabTest lab;
-        Experiment experiment = counted(u"one-commit", "after-reply", 3);
+        Experiment experiment = experimentOf(u"one-commit", "after-reply", 3);
         experiment.fault.kind = Fault::Kind::PowerCut;
         Run run(experiment, lab.file(), lab.pool());
         run.start();
@@ -114,7 +176,7 @@ private Q_SLOTS:
     void aRepairedRequestIsNotShownAsOnce()
     {
         LabTest lab;
-        Run run(counted(u"payment-no-key", "before-commit", 3), lab.file(), lab.pool());
+        Run run(experimentOf(u"payment-no-key", "before-commit", 3), lab.file(), lab.pool());
         run.start();
         LabTest::settle(run);
         run.reconcile();
@@ -125,7 +187,7 @@ private Q_SLOTS:
 
     void bothLookupsOfARaceAreMarked()
     {
-        Experiment race = counted(u"lookup-outside-no-key", {}, 2);
+        Experiment race = experimentOf(u"lookup-outside-no-key", {}, 2);
         race.sharedRequest = true;
         const Scene scene = sceneOf(LabTest().run(race));
         QCOMPARE(tonesOf(scene, "SELECT: no record"), (QList{Tone::Bad, Tone::Bad}));
@@ -135,7 +197,7 @@ private Q_SLOTS:
 
     void staleWriteIsMarked()
     {
-        Experiment experiment = counted(u"set-value");
+        Experiment experiment = experimentOf(u"set-value");
         experiment.requestsEach = 2;
         experiment.policy = {};
         experiment.firstTryDelayMs = 5'000;
@@ -144,7 +206,7 @@ private Q_SLOTS:
 
     void externalEffectIsOutsideTheTransaction()
     {
-        const Scene scene = sceneOf(LabTest().run(counted(u"mail-before-commit", "before-commit")));
+        const Scene scene = sceneOf(LabTest().run(experimentOf(u"mail-before-commit", "before-commit")));
         const QList<SceneShape> emails = shapesWith(scene, " sent");
         QCOMPARE(tonesOf(scene, " sent"), (QList{Tone::Good, Tone::Bad}));
         QCOMPARE(shapesWith(scene, "(external)").size(), 1);
@@ -157,10 +219,10 @@ private Q_SLOTS:
     void queueDesignsUseQueueTerms()
     {
         LabTest lab;
-        const QStringList texts = sceneOf(lab.run(counted(u"queue-done-last", "after-commit"))).texts();
+        const QStringList texts = sceneOf(lab.run(experimentOf(u"queue-done-last", "after-commit"))).texts();
         for (const char *label : {"queue", "delivery", "no ack", "redelivery", "ack"})
             QVERIFY2(texts.contains(label), label);
-        const Scene lost = sceneOf(lab.run(counted(u"queue-done-first", "before-commit")));
+        const Scene lost = sceneOf(lab.run(experimentOf(u"queue-done-first", "before-commit")));
         QVERIFY(lost.texts().contains("has its ack, no automatic redelivery"));
         QCOMPARE(tonesOf(lost, "never committed"), QList{Tone::Bad});
     }
@@ -182,7 +244,7 @@ private Q_SLOTS:
         QFETCH(Synchronous, level);
         QFETCH(QString, label);
         const Tone tone = label == "write, fsync" ? Tone::Good : label == "write, no fsync" ? Tone::Warn : Tone::Bad;
-        Experiment experiment = counted(u"one-commit", "after-reply");
+        Experiment experiment = experimentOf(u"one-commit", "after-reply");
         experiment.file = {journal, level};
         for (const bool cutsPower : {false, true}) { // The commit comes before the fault, so it must look the same.
             experiment.fault.setCutsPower(cutsPower);
@@ -196,7 +258,7 @@ private Q_SLOTS:
 
     void expiredRecordIsDeletedAfterThePauseAndBeforeTheRetry()
     {
-        Experiment experiment = counted(u"one-commit", "after-commit");
+        Experiment experiment = experimentOf(u"one-commit", "after-commit");
         experiment.keepSeconds = 3600;
         experiment.retryAfterSeconds = 7200;
         const Scene scene = sceneOf(LabTest().run(experiment));
@@ -224,7 +286,7 @@ private Q_SLOTS:
 
     void powerCutLosesAnAcknowledgedCommit()
     {
-        Experiment experiment = counted(u"one-commit", "after-reply");
+        Experiment experiment = experimentOf(u"one-commit", "after-reply");
         experiment.fault.kind = Fault::Kind::PowerCut;
         experiment.file = {Journal::Wal, Synchronous::Normal};
         const Scene scene = sceneOf(LabTest().run(experiment), {900, 250});
@@ -237,7 +299,7 @@ private Q_SLOTS:
     void powerCutStopsEveryWorkerAndLosesQueuedRequests()
     {
         LabTest lab;
-        Experiment experiment = counted(u"one-commit", "before-commit", 2);
+        Experiment experiment = experimentOf(u"one-commit", "before-commit", 2);
         experiment.fault.kind = Fault::Kind::PowerCut;
         QCOMPARE(shapesWith(sceneOf(lab.run(experiment)), "no reply").size(), 2);
         experiment.workers = 1;
@@ -257,9 +319,9 @@ private Q_SLOTS:
         for (const Design &design : builtInDesigns()) {
             if (!design.steps.contains(Step::Commit))
                 continue;
-            const Timeline timeline = lab.run(counted(design.id, "before-commit"));
+            const Timeline timeline = lab.run(experimentOf(design.id, "before-commit"));
             const auto kill = std::ranges::find(timeline.events(), EventKind::Killed, &Event::kind);
-            const Moment::Worker worker = timeline.at(kill - timeline.events().begin()).workers()[kill->worker];
+            const WorkerStatus worker = timeline.at(kill - timeline.events().begin()).workers()[kill->worker];
             const qsizetype rows = worker.ghostJobs.size() + worker.ghostRecords.size() + worker.ghostMessages.size();
             const QString label = shapesWith(sceneOf(timeline), "never committed").value(0).text;
             QVERIFY2(label.startsWith(QString::number(rows)), qPrintable(design.id + ": " + label));
@@ -270,7 +332,7 @@ private Q_SLOTS:
     {
         LabTest lab;
         for (const bool messages : {false, true}) {
-            Experiment experiment = counted(u"one-commit", "after-reply");
+            Experiment experiment = experimentOf(u"one-commit", "after-reply");
             experiment.messages = messages;
             const Scene scene = sceneOf(lab.run(experiment));
             QCOMPARE(tonesOf(scene, "reply lost"), QList{Tone::Bad});
@@ -283,7 +345,7 @@ private Q_SLOTS:
 
     void delayedRequestArrivesAfterItsRetry()
     {
-        Experiment experiment = counted(u"one-commit", {}, 2);
+        Experiment experiment = experimentOf(u"one-commit", {}, 2);
         experiment.sharedRequest = true;
         experiment.policy = {3, 20'000, 5'000};
         experiment.firstTryDelayMs = 50'000;
@@ -297,7 +359,7 @@ private Q_SLOTS:
 
     void rowsShowBackoffJitterAndVerdicts()
     {
-        Experiment experiment = counted(u"effect-first", "before-insert-record", 3);
+        Experiment experiment = experimentOf(u"effect-first", "before-insert-record", 3);
         experiment.policy = {.jitter = 80};
         const Timeline timeline = LabTest().run(experiment);
         const Scene scene = sceneOf(timeline, {900, 250});
@@ -321,9 +383,9 @@ private Q_SLOTS:
         const auto countsIn = [](const Experiment &experiment, int row) {
             return sceneOf(LabTest().run(experiment), {2400, 400}, row).texts().filter(QRegularExpression("\\d jobs?, "));
         };
-        QCOMPARE(countsIn(counted(u"effect-first", "before-insert-record", 3), 2),
+        QCOMPARE(countsIn(experimentOf(u"effect-first", "before-insert-record", 3), 2),
                  (QStringList{"1 job, 0 records", "2 jobs, 0 records", "2 jobs, 1 record"}));
-        Experiment cut = counted(u"one-commit", "after-reply", 3);
+        Experiment cut = experimentOf(u"one-commit", "after-reply", 3);
         cut.fault.kind = Fault::Kind::PowerCut;
         cut.file.synchronous = Synchronous::Extra;
         const QStringList counts = countsIn(cut, 2);
@@ -334,7 +396,7 @@ private Q_SLOTS:
 
     void overviewTotalsMatchTheRun()
     {
-        Experiment experiment = counted(u"effect-first", "before-insert-record", 24);
+        Experiment experiment = experimentOf(u"effect-first", "before-insert-record", 24);
         experiment.requestsEach = 2;
         const Timeline timeline = LabTest().run(experiment);
         QCOMPARE(timeline.latest().assessment().count(Verdict::Duplicate), 24);

@@ -1,3 +1,4 @@
+#include "model/history/timeline.h"
 #include "narration/eventtext.h"
 #include "support/samplelecture.h"
 #include "support/testprogram.h"

@@ -1,5 +1,6 @@
 #include "pages/crash/presentation/comparisoncontroller.h"
 
+#include "model/history/timeline.h"
 #include "pages/crash/presentation/lecturestage.h"
 #include "pages/crash/presentation/sidebyside.h"
 #include "pages/crash/state/playbackmodel.h"

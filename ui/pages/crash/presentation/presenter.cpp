@@ -1,5 +1,6 @@
 #include "pages/crash/presentation/presenter.h"
 
+#include "model/history/timeline.h"
 #include "narration/keymoments.h"
 #include "pages/crash/presentation/lecturecontroller.h"
 #include "pages/crash/presentation/sidebyside.h"

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "export/runfile/runfile.h"
+#include "model/history/timeline.h"
 #include "narration/tracealignment.h"
 #include "session/exportable.h"
 

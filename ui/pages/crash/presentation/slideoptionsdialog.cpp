@@ -73,14 +73,14 @@ SlideOptionsDialog::SlideOptionsDialog(SavedRun step, QWidget *parent)
 
 void SlideOptionsDialog::fillLists(const SlideOptions &options)
 {
-    using Question = SlideOptions::Question;
-    const std::pair<Question, QString> questions[]{{Question::None, tr("nothing")},
-                                                   {Question::Jobs, tr("the number of jobs")},
-                                                   {Question::Emails, tr("the number of emails")},
-                                                   {Question::Charges, tr("the number of charges")},
-                                                   {Question::RowsAfterCrash, tr("the rows right after the crash")},
-                                                   {Question::LastReply, tr("the last reply")},
-                                                   {Question::Outcome, tr("the worst outcome")}};
+    using Asked = SlideOptions::Question;
+    const std::pair<Asked, QString> questions[]{{Asked::None, tr("nothing")},
+                                                {Asked::Jobs, tr("the number of jobs")},
+                                                {Asked::Emails, tr("the number of emails")},
+                                                {Asked::Charges, tr("the number of charges")},
+                                                {Asked::RowsAfterCrash, tr("the rows right after the crash")},
+                                                {Asked::LastReply, tr("the last reply")},
+                                                {Asked::Outcome, tr("the worst outcome")}};
     for (const auto &[question, name] : questions) {
         if (question == options.question || canAsk(question, m_step.recording.experiment))
             m_question->addItem(name, int(question));

@@ -117,7 +117,7 @@ void PlaybackModel::moveTo(qsizetype position)
 
 int PlaybackModel::activeWorker(const Moment &now) const
 {
-    const QList<Moment::Worker> &workers = now.workers();
+    const QList<WorkerStatus> &workers = now.workers();
     int serving = -1;
     for (int i = 0; m_selectedClient >= 0 && i < workers.size(); ++i) {
         if (workers[i].client == m_selectedClient && (serving < 0 || workers[i].tryNo > workers[serving].tryNo))

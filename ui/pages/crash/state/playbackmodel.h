@@ -1,6 +1,6 @@
 #pragma once
 
-#include "model/history/moment.h"
+#include "model/history/timeline.h"
 #include "pages/crash/state/pagesubject.h"
 
 #include <QObject>

@@ -1,5 +1,6 @@
 #include "pages/crash/state/predictioncontroller.h"
 
+#include "model/history/timeline.h"
 #include "pages/crash/state/playbackmodel.h"
 
 #include <utility>

@@ -242,9 +242,12 @@ void MarkLog::addCommit(const Input &input, Mark &mark)
 {
     const Event &event = input.event();
     Handling &own = m_handlings[mark.handling];
-    own.uncommittedRows = 0;
-    if (!event.changes || event.changes->rows.isEmpty())
+    const protocol::StepDone &facts = *event.facts;
+    const bool hasWritten = std::exchange(own.uncommittedRows, 0) > 0 || facts.job || facts.record || facts.message;
+    if (!event.changes || event.changes->rows.isEmpty()) { // It wrote the same values, or the file could not be read yet.
+        mark.effect = hasWritten ? input.index : -1;
         return;
+    }
     const RequestLog &requests = input.requests;
     const auto requestAt = [&](int row) { return input.moment.assessment().at(row < 0 ? -1 : requests.rows()[row].request); };
     const RequestAssessment request = requestAt(own.row);

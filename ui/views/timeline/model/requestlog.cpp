@@ -25,6 +25,7 @@ void RequestLog::add(const Event &event, int index, const Moment &moment)
     case EventKind::WorkerEnded:
         if (!event.powerCut) {
             setOutcome(m_attemptOfWorker.value(event.worker), index);
+            addKill(event, index, assessment);
             break;
         }
         m_powerCut = index;
@@ -97,6 +98,17 @@ void RequestLog::addAttempt(const Event &event, int index, const Assessment &ass
     }
     m_rows[row].attempts.append({event.tryNo, event.request->rid, index});
     m_rows[row].attempts.last().extendsRun = std::exchange(m_hasEnded, false);
+}
+
+void RequestLog::addKill(const Event &event, int index, const Assessment &assessment)
+{
+    if (event.relay) {
+        if (const auto row = std::ranges::find(m_rows, assessment.indexOfWorker(event.worker), &Row::request);
+            row != m_rows.end())
+            row->attempts.last().killed = index;
+    } else if (Attempt *attempt = attemptAt(m_attemptOfWorker.value(event.worker)); attempt && event.tryNo > 0) {
+        attempt->killed = index;
+    }
 }
 
 void RequestLog::addReply(const Event &event, int index)

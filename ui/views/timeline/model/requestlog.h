@@ -23,6 +23,7 @@ public:
         int outcome = -1;  ///< The reply, the worker's death or the loss of the request.
         int ended = -1;    ///< The client stopped waiting.
         int backoff = -1;
+        int killed = -1;         ///< Its worker died, or a relay that had its message.
         int duplicated = -1;     ///< It repeated an effect.
         bool extendsRun = false; ///< It is the first one after the run had ended, as with a retry by hand.
     };
@@ -75,6 +76,7 @@ private:
     Place locate(int client, int tryNo, const QString &rid) const;
     Attempt *attemptAt(Place place) { return place.row < 0 ? nullptr : &m_rows[place.row].attempts[place.attempt]; }
     void addAttempt(const Event &event, int index, const Assessment &assessment);
+    void addKill(const Event &event, int index, const Assessment &assessment);
     void addReply(const Event &event, int index);
     void addClientEvent(const Event &event, int index);
     void setOutcome(Place place, int index);

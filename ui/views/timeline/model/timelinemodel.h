@@ -1,6 +1,6 @@
 #pragma once
 
-#include "model/history/moment.h"
+#include "model/history/timeline.h"
 #include "views/timeline/model/marklog.h"
 #include "views/timeline/model/requestlog.h"
 #include "views/timeline/model/workerslots.h"

@@ -1,5 +1,6 @@
 #include "ui/pages/crash/consistency/pagedriver.h"
 
+#include "model/history/timeline.h"
 #include "views/durability/levelgridview.h"
 #include "views/timeline/timelineview.h"
 

@@ -1,0 +1,70 @@
+#include "model/history/safety.h"
+
+#include "model/history/runfacts.h"
+
+#include <algorithm>
+
+namespace retrylab {
+
+namespace {
+
+bool hasMissedFault(const Moment &moment)
+{
+    const Experiment &experiment = moment.experiment();
+    const auto &error = moment.error();
+    return hasMissedKillPoint(moment) || (error && error->code == ErrorCode::ScheduleMismatch) ||
+           (experiment.isTraffic() && experiment.cutAfterRequests > 0 && !moment.hasLostPower()) ||
+           (experiment.script.dropsFirstReply && moment.totals().messageFaults + moment.totals().retries == 0) ||
+           (experiment.service != ServiceFate::Up && moment.reachesOutside() && moment.totals().failedCalls == 0);
+}
+
+/// Traffic is judged by its effects alone, because at any kill rate some request runs out of attempts.
+bool hasUnansweredClient(const Moment &moment)
+{
+    if (moment.experiment().isTraffic())
+        return false;
+    for (int index = 0; moment.experiment().requestsEach > 1 && index < moment.assessment().requestCount(); ++index) {
+        if (const Evidence evidence = moment.assessment().at(index).evidence; !evidence.acknowledged && !evidence.expired)
+            return true;
+    }
+    return std::ranges::any_of(moment.clients(), [](const Moment::Client &client) {
+        return client.state == Moment::Client::State::GaveUp && !(client.reply && client.reply->isFinal());
+    });
+}
+
+Qualifier missingEvidence(const Moment &moment, bool hasEnded)
+{
+    if (!hasEnded || hasDelayedMessage(moment) || (moment.hasOutbox() && !moment.unsent().isEmpty()))
+        return Qualifier::Pending;
+    if (hasMissedFault(moment))
+        return Qualifier::FaultMissed;
+    if (hasUnansweredClient(moment))
+        return Qualifier::Unanswered;
+    const bool isRace = moment.experiment().sharedRequest && moment.clients().size() > 1;
+    return hadFault(moment) || isRace || moment.totals().retries > 0 ? Qualifier::None : Qualifier::NoFault;
+}
+
+} // namespace
+
+bool hasMissedKillPoint(const Moment &moment)
+{
+    const FaultPlace &place = moment.experiment().fault.place;
+    const Moment::Totals &totals = moment.totals();
+    if (moment.experiment().fault.cutsPower()) // The power is cut only once.
+        return place && totals.killsAtKillPoint + totals.killsAtRelayKillPoint == 0;
+    return (place.step() && totals.killsAtKillPoint == 0) || (place.relayStep() && totals.killsAtRelayKillPoint == 0);
+}
+
+Judgement withSafetyRule(Judgement judgement, const Moment &moment, bool hasEnded)
+{
+    if (verdictTone(judgement) == VerdictTone::Good)
+        judgement.qualifier = missingEvidence(moment, hasEnded);
+    return judgement;
+}
+
+Judgement judgementOf(const Moment &moment)
+{
+    return withSafetyRule(moment.assessment().judgement(), moment, moment.hasEnded());
+}
+
+} // namespace retrylab

@@ -1,0 +1,95 @@
+#include "pages/crash/labview.h"
+#include "ui/window/windowtest.h"
+
+#include <QListWidget>
+#include <QPushButton>
+
+using namespace retrylab;
+
+/// The main page shows what a result rests on.
+class TestEvidence : public QObject, private WindowTest
+{
+    Q_OBJECT
+
+    void run()
+    {
+        press("run");
+        settle();
+    }
+
+private Q_SLOTS:
+    void initTestCase() { nameTheTest(); }
+    void init()
+    {
+        prepare();
+        openWindow({1366, 900});
+        fullSpeed();
+    }
+    void cleanup() { tidyUp(); }
+
+    void selectingAnEventMovesTheSlider()
+    {
+        run();
+        const QString explanation = label("why");
+        auto *text = find<QTextEdit>("why");
+        const PlaybackModel &playback = m_window->view().playback();
+        QVERIFY(text->find("kill"));
+        const QPoint link = text->cursorRect().center();
+        text->moveCursor(QTextCursor::Right);
+        QTest::mouseClick(text->viewport(), Qt::LeftButton, {}, link);
+        QCOMPARE(playback.lastEvent()->kind, EventKind::Killed);
+        QCOMPARE(label("why"), explanation);
+        QVERIFY(text->find("SELECT"));
+        QTest::keyClick(text, Qt::Key_Return);
+        QCOMPARE(playback.lastEvent()->facts->found, false);
+        QCOMPARE(label("why"), explanation);
+        QVERIFY(m_window->view().presenter().stepBack());
+        QVERIFY(!label("why").contains("job 2"));
+    }
+
+    void aRaceIsSearchedAndSoIsItsFix()
+    {
+        chooseDesign(u"cache-after-commit");
+        trigger("tryRace");
+        settle();
+        QCOMPARE(now().verdict(), Verdict::Duplicate);
+        QTRY_COMPARE(nextStep(), "Try the fix");
+        click<QPushButton>("nextStep");
+        settle();
+        QCOMPARE(now().experiment().design.id, "one-commit");
+        QVERIFY(headlineDetail().startsWith("No interleaving of two workers fails."));
+    }
+
+    void outcomesOfAnEarlierMomentSaySo()
+    {
+        chooseDesign(u"one-commit");
+        chooseFailure(Fault::Kind::PowerCut);
+        run();
+        const auto *outcomes = m_window->view().findChild<QListWidget *>("cutOutcomes");
+        const QColor green = outcomes->item(0)->foreground().color();
+        m_window->session().onRun([](Run &live) { live.deleteRecords(); });
+        QTRY_VERIFY(outcomes->accessibleName().startsWith("Earlier result"));
+        QVERIFY(outcomes->item(0)->foreground().color() != green);
+    }
+
+    void aPowerCutHasItsFixAndItsGridHeadline()
+    {
+        chooseFailure(Fault::Kind::PowerCut);
+        run();
+        QTRY_COMPARE_WITH_TIMEOUT(nextStep(), "Try the fix", 120'000);
+        trigger("compareLevels");
+        QTRY_VERIFY_WITH_TIMEOUT(label("headlineText").startsWith("A power cut is unsafe"), 120'000);
+    }
+
+    void aSweepOfTrafficSaysThatItIsReduced()
+    {
+        chooseClients(u"continuous");
+        find<QTimer>("sweepPause")->setInterval(0);
+        trigger("everyGap");
+        QTRY_COMPARE_WITH_TIMEOUT(m_window->view().subject(), PageSubject::Sweep, 120'000);
+        QVERIFY(headlineDetail().startsWith("Tested without traffic"));
+    }
+};
+
+RETRYLAB_TEST(TestEvidence)
+#include "tst_evidence.moc"
