@@ -16,7 +16,7 @@ QString causeLabel(CauseKind kind, bool isQueue)
 {
     switch (kind) {
     case CauseKind::NoDeduplication: return CauseText::tr("no check for duplicates before the effect");
-    case CauseKind::NoRecordStored: return CauseText::tr("no record for the lookup to find");
+    case CauseKind::NoRecordStored: return CauseText::tr("a lookup in a place where the design stores no key");
     case CauseKind::NewRequestId:
         return isQueue ? CauseText::tr("a redelivery with a new message ID") : CauseText::tr("a retry with a new request ID");
     case CauseKind::RecordDeleted: return CauseText::tr("a deleted record");
@@ -35,7 +35,8 @@ QString causeLabel(CauseKind kind, bool isQueue)
     case CauseKind::KeyStuck: return CauseText::tr("a reserved key that was never completed");
     case CauseKind::CommitLost: return CauseText::tr("a commit lost in the power cut");
     case CauseKind::Overwritten: return CauseText::tr("a late write of an older value");
-    case CauseKind::ServiceDown: return CauseText::tr("work recorded as done while the service was down");
+    case CauseKind::ServiceDown: return CauseText::tr("a record stored before the external call had succeeded");
+    case CauseKind::SkippedByDesign: return CauseText::tr("steps that skip an effect even without a fault");
     case CauseKind::Refunded: return CauseText::tr("a refund by reconciliation");
     case CauseKind::EarlierRun: return CauseText::tr("rows left by an earlier run");
     case CauseKind::OtherProgram: return CauseText::tr("a change by another program");

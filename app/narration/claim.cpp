@@ -56,33 +56,26 @@ QString sentence(SentenceId says)
                            "reply does not retry, so nothing repairs the loss.");
     case SentenceId::MessagesHeld: return WhyText::tr("Delayed messages still in flight: %1.");
     case SentenceId::OtherPayload:
-        return WhyText::tr("%1 reused a request ID with a different payload: PAYLOAD_CONFLICT. It added no job and did not "
-                           "reveal the stored result.");
+        return WhyText::tr(
+            "%1 reused a request ID with a different payload: PAYLOAD_CONFLICT. The reply did not reveal the stored result.");
     case SentenceId::SameAsJson:
         return WhyText::tr(
             "The two payloads are equivalent as JSON, but this design compares them as text, character by character.");
-    case SentenceId::FileWasLocked:
-        return WhyText::tr("%1 found the database locked: BUSY. Nothing was done, and the client can retry.");
+    case SentenceId::FileWasLocked: return WhyText::tr("%1 found the database locked and stopped: BUSY.");
     case SentenceId::KeyInProgress:
-        return WhyText::tr("%1 found the key still reserved: IN_PROGRESS. It added no job. The client should retry later.");
-    case SentenceId::KeyInProgressFor:
-        return WhyText::tr("%1 found the key still reserved: IN_PROGRESS. It added no job. The client should retry when the "
-                           "lease expires in %2 s.");
-    case SentenceId::KeyJustReserved:
-        return WhyText::tr("%1 lost the race to reserve the key: IN_PROGRESS. It added no job. The client should retry later.");
+        return WhyText::tr("%1 found the key reserved: IN_PROGRESS. That does not show whether its holder is still running.");
+    case SentenceId::KeyInProgressFor: return WhyText::tr("%1 found the key reserved: IN_PROGRESS. The lease had %2 s left.");
     case SentenceId::KeyRefused:
         return WhyText::tr("%1 tried to insert a record whose key already existed. The primary key rejected it: KEY_TAKEN. "
                            "SQLite undid only that INSERT.");
     case SentenceId::LeaseWasLost:
         return WhyText::tr("%1 no longer held the key: KEY_TAKEN. Its lease had expired and another attempt had taken over.");
-    case SentenceId::JobRolledBack: return WhyText::tr("The server's ROLLBACK removed the job that it had inserted.");
+    case SentenceId::JobRolledBack: return WhyText::tr("The server's ROLLBACK removed this attempt's uncommitted job.");
     case SentenceId::TooOld:
-        return WhyText::tr("The request is so old that its record may have been deleted: EXPIRED. It was rejected and had no "
-                           "effect. The client must check some other way whether an earlier attempt succeeded.");
+        return WhyText::tr("The request is so old that its record may have been deleted: EXPIRED. The client must check some "
+                           "other way whether it took effect.");
     case SentenceId::NewerStands:
-        return WhyText::tr(
-            "The version check failed because another request had changed the value: EXPIRED. This request was rejected, and "
-            "the newer value remains.");
+        return WhyText::tr("The version check failed because another request had changed the value: EXPIRED.");
     case SentenceId::AsHttp:
         return WhyText::tr("This corresponds to HTTP status %1 in the IETF draft “The Idempotency-Key HTTP Header Field”.");
     case SentenceId::OthersWrote:
@@ -97,7 +90,8 @@ QString sentence(SentenceId says)
     case SentenceId::DoneOnceByKey:
         return WhyText::tr("The request took effect exactly once: one job exists, and it has the request ID.");
     case SentenceId::ValueIsSet:
-        return WhyText::tr("One row holds the value. Writing the same value again leaves the same row: the write is idempotent.");
+        return WhyText::tr(
+            "One row holds the last value written. Repeating a write with the same value leaves the same row: it is idempotent.");
     case SentenceId::DoneOnceByCache:
         return WhyText::tr("The request took effect exactly once: one job exists, and its key is in the cache.");
     case SentenceId::EachOnce: return WhyText::tr("No request has a duplicate or lost effect.");
@@ -115,8 +109,7 @@ QString sentence(SentenceId says)
         return WhyText::tr(
             "Each request took effect exactly once. Requests without a record, which a later retry could repeat: %1.");
     case SentenceId::ReusedId:
-        return WhyText::tr("The client reused the request ID with a different payload. That is another request, not a retry, and "
-                           "only one of the two took effect.");
+        return WhyText::tr("The client reused the request ID with a different payload. That is another request, not a retry.");
     case SentenceId::RecoveredByResending:
         return WhyText::tr("An effect had been lost, and nothing would have restored it automatically. It exists now only "
                            "because of a later intervention.");
@@ -134,24 +127,22 @@ QString sentence(SentenceId says)
         return WhyText::tr(
             "The client received a success reply, but a job, email or charge is missing. The client has no reason to retry.");
     case SentenceId::RefusedByAge:
-        return WhyText::tr("Exactly one job exists. Its record has been deleted, but a retry this late is rejected rather than "
-                           "processed again.");
+        return WhyText::tr(
+            "Exactly one job exists. It has no record, but a retry this late is rejected rather than processed again.");
     case SentenceId::ItemsMissing: return WhyText::tr("Items without a job: %1 of %2.");
     case SentenceId::JobWithoutRecord: return WhyText::tr("The job exists but has no record, so a retry could insert it again.");
-    case SentenceId::RecordWithoutJob:
-        return WhyText::tr("The record exists but its job does not, so a retry could be answered without doing the job.");
+    case SentenceId::RecordWithoutJob: return WhyText::tr("The key is stored, but its job is missing.");
     case SentenceId::StuckWithJob:
-        return WhyText::tr("The job exists, but its record is stuck in progress. Every retry gets IN_PROGRESS, so the client "
-                           "never learns the result.");
+        return WhyText::tr("The job exists, but its record is stuck in progress, so a retry cannot get the result.");
     case SentenceId::StuckWithoutJob:
         return WhyText::tr("The record is in progress, but no worker is handling the request and there is no lease to release "
                            "the key. Every retry gets IN_PROGRESS.");
     case SentenceId::LeaseFreesWithJob:
-        return WhyText::tr("The job exists, its record is in progress, and no client is still retrying. A retry after the "
-                           "lease expires would take over the key and insert the job again.");
+        return WhyText::tr("The job exists, a record is in progress, and no client is still retrying. After the lease expires, a "
+                           "retry with that key could take it over.");
     case SentenceId::LeaseFrees:
-        return WhyText::tr("The key is in progress, but no worker is handling it and no client is still retrying. A retry "
-                           "after the lease expires would take over the key and insert the job.");
+        return WhyText::tr("The key is in progress, but no worker is handling it and no client is still retrying. A retry after "
+                           "the lease expires could take over the key.");
     case SentenceId::RetryGoesOn:
         return WhyText::tr(
             "The job exists, its record is in progress, and no client is still retrying. A retry would resume where the last "
@@ -160,8 +151,8 @@ QString sentence(SentenceId says)
     case SentenceId::ChargeWithoutRecord:
         return WhyText::tr("The charge was made, but the database has no record of it. Reconciling the service's charges with "
                            "the records would reveal it.");
-    case SentenceId::MailIsMissing: return WhyText::tr("The job and record exist, but no email was sent.");
-    case SentenceId::ChargeIsMissing: return WhyText::tr("The job and record exist, but no charge was made.");
+    case SentenceId::MailIsMissing: return WhyText::tr("The job exists, but no email was sent.");
+    case SentenceId::ChargeIsMissing: return WhyText::tr("The job exists, but no charge was made.");
     case SentenceId::IdUsedAgain: return WhyText::tr("One ID was sent with different payloads, and took effect %1 times.");
     case SentenceId::DoneAgain: return WhyText::tr("The same request was processed %1 times.");
     case SentenceId::ItemsDoneAgain: return WhyText::tr("Items processed more than once: %1 of %2.");
@@ -178,8 +169,8 @@ QString sentence(SentenceId says)
     case SentenceId::KeyCameTooLate:
         return WhyText::tr("It committed its job before its record, so the primary key could not prevent the duplicate.");
     case SentenceId::MessageTwice:
-        return WhyText::tr("The same message was sent %1 times. The outbox delivers at least once, and the receiver did not "
-                           "deduplicate.");
+        return WhyText::tr(
+            "The same message was sent %1 times. An outbox can deliver a message again, and the receiver did not deduplicate.");
     case SentenceId::RelaysPickedSame:
         return WhyText::tr("Two relays read it from the outbox before either had marked it as sent.");
     case SentenceId::MailedTwice: return WhyText::tr("The email was sent %1 times, each time by a different attempt.");
@@ -194,8 +185,8 @@ QString sentence(SentenceId says)
     case SentenceId::UndoneByOlder:
         return WhyText::tr("The client received a success reply, but an older request arrived later and overwrote the value.");
     case SentenceId::ToldButNoJob:
-        return WhyText::tr("The client received a success reply, but the job does not exist. The retry found the request ID and "
-                           "replayed the stored result.");
+        return WhyText::tr("The client received a success reply, but the job does not exist. The lookup found the request ID, so "
+                           "the job was skipped.");
     case SentenceId::ToldButNotAll:
         return WhyText::tr("The client received a success reply, but the job is missing for %1 of %2 items.");
     case SentenceId::ToldButOnlyMarked:

@@ -50,7 +50,6 @@ enum class SentenceId {
     FileWasLocked,
     KeyInProgress,
     KeyInProgressFor,
-    KeyJustReserved,
     KeyRefused,
     LeaseWasLost,
     JobRolledBack,

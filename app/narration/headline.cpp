@@ -1,3 +1,4 @@
+#include "model/history/timeline.h"
 #include "narration/headlineparts.h"
 
 #include <algorithm>
@@ -15,7 +16,7 @@ std::optional<Headline> headlineOfReply(const Event &event, const Moment &now)
     if (event.late && now.clients().value(event.client).reply == *event.reply)
         return Headline{Kind::Late, HeadlineText::tr("A duplicate reply arrived."), {}};
     if (event.late)
-        return Headline{Kind::Late, HeadlineText::tr("The reply arrived too late."), {}};
+        return Headline{Kind::Late, HeadlineText::tr("A reply arrived after the client had stopped waiting."), {}};
     const WorkerStatus &worker = now.workers()[event.worker];
     const bool didJob = now.hasDone(worker, storesJob);
     const auto text = [&]() -> QString {
@@ -24,8 +25,9 @@ std::optional<Headline> headlineOfReply(const Event &event, const Moment &now)
         case ReplyKind::Replay: return HeadlineText::tr("REPLAY: the stored result was returned.");
         case ReplyKind::PayloadConflict: return HeadlineText::tr("PAYLOAD_CONFLICT: same ID, different payload. Rejected.");
         case ReplyKind::Busy:
-            return now.hasDone(worker, hasExternalEffect) ? QString()
-                                                          : HeadlineText::tr("BUSY: the file was locked. Nothing was done.");
+            return now.hasDone(worker, hasExternalEffect)
+                       ? QString()
+                       : HeadlineText::tr("BUSY: the file was locked, so this attempt stopped.");
         case ReplyKind::KeyTaken: return HeadlineText::tr("KEY_TAKEN: another attempt holds this key.");
         case ReplyKind::InProgress: return HeadlineText::tr("IN_PROGRESS: another attempt has already started.");
         case ReplyKind::Expired: return HeadlineText::tr("EXPIRED: the request is too old. Rejected.");
@@ -39,6 +41,10 @@ std::optional<Headline> headlineOfReply(const Event &event, const Moment &now)
         return Headline{Kind::Promised, HeadlineText::tr("NEW: the server reported success before committing the job."),
                         answered};
     const QString said = text();
+    const bool isRejection = event.reply->kind == ReplyKind::Expired || event.reply->kind == ReplyKind::PayloadConflict;
+    if (const WorkerStatus &by = now.clients()[event.client].by;
+        isRejection && now.hasDone(by, [](Step step) { return step == Step::InsertJob || hasExternalEffect(step); }))
+        return Headline{Kind::Answered, said, HeadlineText::tr("The steps before the check had already run.")};
     return said.isEmpty() ? Headline{Kind::Answered, answered, {}} : Headline{Kind::Answered, said, answered};
 }
 
@@ -110,8 +116,8 @@ std::optional<Headline> headlineOfEvent(const Timeline &timeline, qsizetype inde
                         {}};
     case EventKind::MessageDoubled:
         return Headline{Kind::Doubled,
-                        event.reply ? HeadlineText::tr("The reply will arrive twice.")
-                                    : HeadlineText::tr("The request will arrive twice."),
+                        event.reply ? HeadlineText::tr("Two copies of the reply are in flight.")
+                                    : HeadlineText::tr("Two copies of the request are in flight."),
                         {}};
     case EventKind::StepBlocked:
         if (now.workers()[event.worker].phase != WorkerStatus::Phase::Blocked)

@@ -1,8 +1,11 @@
 #pragma once
 
-#include "model/history/timeline.h"
+#include "model/history/event.h"
 
 namespace retrylab {
+
+class Moment;
+class Timeline;
 
 /// A multiple-choice question about a run. By default it is "How many will there be in the end?", asked after a crash and before
 /// the retry. prediction.h has the choices.

@@ -1,4 +1,5 @@
 // The headline for a crash, from the analysis in Moment::Kill, and the question that follows it.
+#include "model/history/moment.h"
 #include "narration/headlineparts.h"
 #include "narration/powercuttext.h"
 #include "support/i18n/duration.h"
@@ -30,6 +31,8 @@ Headline headlineOfWorkerCrash(const Moment &now, const Moment::Kill &kill)
         return {Kind::DiedInside, HeadlineText::tr("The server crashed during %1.").arg(stepLine(step)), {}};
     if (!kill.hadWritten)
         return {Kind::DiedUnwritten, HeadlineText::tr("The server crashed before writing anything."), {}};
+    if (kill.inTransaction && kill.hadCommitted && (kill.mailSent || kill.charged || kill.numberKept))
+        return {Kind::DiedInTransaction, HeadlineText::tr("The server crashed in a transaction, after an earlier commit."), {}};
     if (kill.inTransaction && kill.mailSent)
         return {Kind::DiedOutsideFirst, HeadlineText::tr("The server crashed after the email, before COMMIT."), {}};
     if (kill.inTransaction && kill.charged)
@@ -59,7 +62,7 @@ Headline headlineOfPowerCut(const Moment &now, const Moment::Kill &kill)
 {
     const QString text = kill.relay     ? HeadlineText::tr("Simulated power cut while the relay was working.")
                          : kill.replied ? HeadlineText::tr("Simulated power cut after the client got its reply.")
-                                        : HeadlineText::tr("Simulated power cut before the reply.");
+                                        : HeadlineText::tr("Simulated power cut before the reply arrived.");
     return {Kind::PowerCut, text,
             now.cut() ? cutEffectSentence(now.cut()->effect())
                       : HeadlineText::tr("Memory and the page cache are gone. The tables show the rows before the cut.")};

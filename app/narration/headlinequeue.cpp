@@ -1,4 +1,5 @@
 // The headlines of the queue designs: the client is a queue, the server a consumer, the reply an ack, and a retry a redelivery.
+#include "model/history/moment.h"
 #include "narration/headlineparts.h"
 
 #include <utility>
@@ -19,7 +20,7 @@ QString deliveryHeadline(Kind kind, const Event &event, const Moment &now)
 {
     const QString ack = ackWord(event);
     switch (kind) {
-    case Kind::Sent: return HeadlineText::tr("The queue delivered a message.");
+    case Kind::Sent: return HeadlineText::tr("The queue sent a message.");
     case Kind::SentAgain:
         if (event.wish && !event.wish->hasSameKey(*event.request))
             return HeadlineText::tr("The queue redelivered the message with a different ID.");
@@ -39,8 +40,8 @@ QString deliveryHeadline(Kind kind, const Event &event, const Moment &now)
         return event.reply ? HeadlineText::tr("The %1 is delayed. The queue has not seen it.").arg(ack)
                            : HeadlineText::tr("The delivery is delayed. No consumer has seen it.");
     case Kind::Doubled:
-        return event.reply ? HeadlineText::tr("The %1 will arrive twice.").arg(ack)
-                           : HeadlineText::tr("The message will be delivered twice.");
+        return event.reply ? HeadlineText::tr("Two copies of the %1 are in flight.").arg(ack)
+                           : HeadlineText::tr("Two copies of the message are in flight.");
     case Kind::CameAgain: return HeadlineText::tr("A duplicate delivery arrived.");
     case Kind::CameLate: return HeadlineText::tr("A delivery arrived after the queue had finished with the message.");
     default: return {};
@@ -54,10 +55,10 @@ QString consumerHeadline(Kind kind, const Moment &now)
     case Kind::Locked: return HeadlineText::tr("The consumer holds the write lock.");
     case Kind::NoRecord: return HeadlineText::tr("The inbox has no record of this message.");
     case Kind::Finished:
-    case Kind::Unfinished: return HeadlineText::tr("The inbox already has this message ID.");
+    case Kind::Unfinished: return HeadlineText::tr("The lookup found this message ID.");
     case Kind::PowerCut:
         return now.kill() && now.kill()->replied ? HeadlineText::tr("Simulated power cut after the queue got its ack.")
-                                                 : HeadlineText::tr("Simulated power cut before the ack.");
+                                                 : HeadlineText::tr("Simulated power cut before the ack arrived.");
     case Kind::ReplyLost: return HeadlineText::tr("The consumer crashed and its ack was lost.");
     case Kind::ReplyArrived: return HeadlineText::tr("The consumer crashed after the queue got its ack.");
     case Kind::DiedAtWork: return HeadlineText::tr("The consumer sent the ack, then crashed before finishing.");
@@ -84,7 +85,7 @@ QString queueDetail(const Headline &headline, const Event &event)
     case Kind::Promised: return HeadlineText::tr("The queue will not deliver this message again.");
     case Kind::Answered:
         if (event.reply->kind == ReplyKind::Replay)
-            return HeadlineText::tr("The message had already been processed, so no job was added.");
+            return HeadlineText::tr("The lookup found this message ID.");
         if (event.reply->acknowledges())
             return HeadlineText::tr("The queue will not deliver this message again.");
         return headline.detail.isEmpty() ? QString() : headline.text; // The reason, if there is one.

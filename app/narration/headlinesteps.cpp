@@ -1,4 +1,5 @@
 // The headline for a completed step.
+#include "model/history/moment.h"
 #include "narration/headlineparts.h"
 
 #include <algorithm>
@@ -39,10 +40,10 @@ std::optional<Headline> headlineOfLookup(const Event &event, const Moment &now, 
                         {}};
     }
     if (event.facts->foundResult)
-        return Headline{Kind::Finished, HeadlineText::tr("The server found a record: already done."), {}};
+        return Headline{Kind::Finished, HeadlineText::tr("The server found a record that says “done”."), {}};
     const bool goesOn = now.experiment().designOfTry(event.tryNo).goesOnFromRecord();
     return Headline{Kind::Unfinished, HeadlineText::tr("The server found a record: in progress."),
-                    goesOn ? HeadlineText::tr("It resumes where the last attempt stopped.") : QString()};
+                    goesOn ? HeadlineText::tr("It runs the remaining steps.") : QString()};
 }
 
 /// The key on the job shows that the request was already handled.
@@ -57,7 +58,7 @@ std::optional<Headline> headlineOfCacheLookup(const protocol::StepDone &facts)
 {
     if (!facts.found)
         return std::nullopt;
-    return *facts.found ? Headline{Kind::Finished, HeadlineText::tr("The key is in the cache: already done."), {}}
+    return *facts.found ? Headline{Kind::Finished, HeadlineText::tr("The server found the key in the cache."), {}}
                         : Headline{Kind::NoRecord, HeadlineText::tr("The key is not in the cache."), {}};
 }
 
@@ -176,6 +177,9 @@ std::optional<Headline> headlineOfStep(const Event &event, const Moment &now)
     }
     if (hasExternalEffect(step))
         return called(step, facts);
+    if (writesFile(step) && facts.inTransaction && !worker.ghostRecords.isEmpty() && now.recordOf(worker.request))
+        return Headline{Kind::Inserted, HeadlineText::tr("The changes are not committed yet."),
+                        HeadlineText::tr("Other workers cannot see this yet.")};
     if (writesFile(step) && facts.inTransaction)
         return Headline{Kind::Inserted, notCommitted(worker), HeadlineText::tr("Other workers cannot see this yet.")};
     return std::nullopt;

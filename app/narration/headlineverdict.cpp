@@ -1,4 +1,5 @@
 // The headline for the end of a run.
+#include "model/history/moment.h"
 #include "model/history/safety.h"
 #include "narration/headlineparts.h"
 
@@ -69,6 +70,8 @@ QString duplicateDetail(const Moment &now, const RequestAssessment &request)
     const Cause &cause = request.causes.constFirst();
     if (cause.effect != Counted::Jobs) {
         const bool isKill = cause.kind == CauseKind::CrashBeforeRecord && !now.cut();
+        if (isKill && cause.byRelay)
+            return HeadlineText::tr("The relay sent the email and was killed before marking it as sent.");
         return isKill ? HeadlineText::tr("The first attempt took effect before the kill.") : causesOf(now, now.verdict());
     }
     switch (cause.kind) {
@@ -135,6 +138,8 @@ Text half(const Moment &now, const Evidence &e)
         return {HeadlineText::tr("Half done: a job, but no record."),
                 unlessQueue(now, HeadlineText::tr("A retry could create a duplicate."),
                             HeadlineText::tr("A redelivery could create a duplicate."))};
+    if (e.jobs == 0 && e.elsewhere > 0)
+        return {HeadlineText::tr("Half done: a cached key, but no job."), {}};
     if (e.jobs == 0)
         return {HeadlineText::tr("Half done: a record, but no job."), {}};
     if (e.records > 1)
@@ -150,7 +155,7 @@ Text ofOne(const Moment &now, const RequestAssessment &request)
     case Verdict::Once:
     case Verdict::OnceNoRecord: return once(now, request);
     case Verdict::Duplicate:
-        if (request.reusedId)
+        if (request.hasMixedPayloads)
             return {HeadlineText::tr("1 request ID took effect %1 times.").arg(request.judgement.copies),
                     HeadlineText::tr("It was sent with different payloads.") + u' ' + causesOf(now, now.verdict())};
         return {duplicate(request.evidence), duplicateDetail(now, request)};
@@ -166,9 +171,17 @@ Text ofOne(const Moment &now, const RequestAssessment &request)
     return {HeadlineText::tr("The lab file is corrupt."), {}};
 }
 
-QString ofMany(const Evidence &worst, Verdict verdict, int count, int all)
+QString ofMany(const Assessment &run)
 {
-    const Counted fault = decisive(worst).what;
+    const Verdict verdict = run.verdict();
+    const int count = run.count(verdict), all = run.requestCount();
+    const Counted first = decisive(run.worst().evidence).what;
+    bool isMixed = false;
+    for (int index = 0; index < all && !isMixed && isBad(verdict); ++index) {
+        const RequestAssessment one = run.at(index);
+        isMixed = one.verdict() == verdict && decisive(one.evidence).what != first;
+    }
+    const Counted fault = isMixed ? Counted::Jobs : first;
     const auto text = [&]() -> QString {
         switch (verdict) {
         case Verdict::Once: return HeadlineText::tr("%2 requests, each done once.");
@@ -180,6 +193,7 @@ QString ofMany(const Evidence &worst, Verdict verdict, int count, int all)
         case Verdict::Lost:
             return fault == Counted::Mails     ? HeadlineText::tr("%1 of %2 requests: email lost.")
                    : fault == Counted::Charges ? HeadlineText::tr("%1 of %2 requests: charge lost.")
+                   : isMixed                   ? HeadlineText::tr("%1 of %2 requests: an effect was lost.")
                                                : HeadlineText::tr("%1 of %2 requests: job lost.");
         case Verdict::Half: return HeadlineText::tr("%1 of %2 requests: only half done.");
         case Verdict::Nothing: return HeadlineText::tr("%1 of %2 requests: not done.");
@@ -221,7 +235,7 @@ QString causesOf(const Moment &now, Verdict verdict)
     const QList<CauseCount> counts = now.assessment().causeCounts(verdict);
     if (counts.isEmpty())
         return {};
-    return (counts.size() == 1 ? HeadlineText::tr("Cause: %1.") : HeadlineText::tr("Causes: %1."))
+    return (counts.size() == 1 ? HeadlineText::tr("Cause: %1.") : HeadlineText::tr("Causes include: %1."))
         .arg(causeList(counts, now.experiment().design.isQueue()));
 }
 
@@ -237,8 +251,7 @@ Headline headlineOfVerdict(const Moment &now)
     const RequestAssessment worst = run.worst();
     const Verdict verdict = judgement.verdict;
     const int all = run.requestCount();
-    Text text = all < 2 ? ofOne(now, worst)
-                        : Text{ofMany(worst.evidence, verdict, run.count(verdict), all), causesOf(now, now.verdict())};
+    Text text = all < 2 ? ofOne(now, worst) : Text{ofMany(run), causesOf(now, now.verdict())};
     if (judgement.qualifier == Qualifier::Repaired) {
         text.second = run.refunds() + run.addedCharges() > 0
                           ? HeadlineText::tr("Not safe: reconciliation had to correct the charges.")
@@ -263,7 +276,7 @@ Headline headlineOfVerdict(const Moment &now)
             text.second = cutSummary(now);
     }
     if (judgement.qualifier == Qualifier::FaultMissed)
-        text = {hasMissedKillPoint(now) ? HeadlineText::tr("Not tested: nothing crashed at the kill point.")
+        text = {hasMissedKillPoint(now) ? HeadlineText::tr("Not tested: the kill point was not hit.")
                                         : HeadlineText::tr("Not tested: the chosen fault did not happen."),
                 text.first};
     if (judgement.qualifier == Qualifier::Pending && (all > 1 || hasDelayedMessage(now)))

@@ -1,5 +1,6 @@
 #include "narration/powercuttext.h"
 
+#include "model/history/moment.h"
 #include "narration/causetext.h"
 
 #include <QCoreApplication>
@@ -13,6 +14,11 @@ struct CutText
 {
     Q_DECLARE_TR_FUNCTIONS(PowerCutOutcomes)
 };
+bool isLossInCut(CauseKind cause)
+{
+    return cause == CauseKind::CommitLost || cause == CauseKind::RecordLostInPowerCut;
+}
+
 } // namespace
 
 QString cutEffectClause(CutEffect effect)
@@ -51,7 +57,8 @@ QString cutEffectSentence(CutEffect effect)
 QString cutOutcomeLabel(const CutOutcome &outcome, bool isQueue)
 {
     const Judgement judgement = outcome.result.judgement().value_or(Verdict::Nothing);
-    if (!isBad(judgement.verdict) || losesRows(outcome.effect))
+    if (!isBad(judgement.verdict) ||
+        (losesRows(outcome.effect) && (outcome.cause == CauseKind::Unknown || isLossInCut(outcome.cause))))
         return verdictWord(judgement) + QStringLiteral(": ") + cutEffectClause(outcome.effect);
     return verdictWord(judgement) + QStringLiteral(": ") +
            (outcome.cause == CauseKind::Unknown ? CutText::tr("even though every committed row survived")
@@ -113,11 +120,8 @@ QString cutSummary(const Moment &end)
                    : end.clients().size() > 1 ? CutText::tr("no committed row was lost, and the clients retried")
                                               : CutText::tr("no committed row was lost, and the client retried"));
     const QList<CauseCount> causes = end.assessment().causeCounts(end.verdict());
-    const auto isLoss = [](const CauseCount &one) {
-        return one.kind == CauseKind::CommitLost || one.kind == CauseKind::RecordLostInPowerCut;
-    };
-    if (effect != CutEffect::Durable && !causes.isEmpty() && !std::ranges::all_of(causes, isLoss))
-        return say(causeList(causes, isQueue));
+    if (effect != CutEffect::Durable && !causes.isEmpty() && !std::ranges::all_of(causes, isLossInCut, &CauseCount::kind))
+        return CutText::tr("Simulated power cut. The failure came from %1.").arg(causeList(causes, isQueue));
     if (effect == CutEffect::NotWritten)
         return say(CutText::tr("COMMIT returned without an fsync of its pages"));
     if (effect == CutEffect::Durable && isBad(end.verdict()))

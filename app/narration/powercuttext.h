@@ -1,9 +1,11 @@
 #pragma once
 
 // The texts about the outcomes of a simulated power cut, in the current language.
-#include "model/history/moment.h"
+#include "model/history/event.h"
 
 namespace retrylab {
+
+class Moment;
 
 /// A short clause for a list: "the writes had not reached the disk".
 QString cutEffectClause(CutEffect effect);

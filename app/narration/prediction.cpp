@@ -1,5 +1,7 @@
 #include "narration/prediction.h"
 
+#include "model/history/moment.h"
+
 #include <QCoreApplication>
 #include <QStringList>
 

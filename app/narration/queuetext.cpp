@@ -34,11 +34,7 @@ QString queueSentence(SentenceId id)
         return QueueText::tr("The queue received the ack, but the power cut undid the commit. A queue that got an ack does not "
                              "redeliver, so nothing repairs the loss.");
     case SentenceId::OtherPayload:
-        return QueueText::tr(
-            "%1 reused a message ID with a different payload, so it added no job and sent a nack (PAYLOAD_CONFLICT).");
-    case SentenceId::FileWasLocked:
-        return QueueText::tr(
-            "%1 found the database locked and sent a nack (BUSY). Nothing was done, and the queue can redeliver.");
+        return QueueText::tr("%1 reused a message ID with a different payload, and got a nack (PAYLOAD_CONFLICT).");
     case SentenceId::OthersDeleted:
         return QueueText::tr("The queue received the ack, but another program has since deleted the message's rows.");
     case SentenceId::NothingLeft: return QueueText::tr("No job or record is stored, and no queue received an ack.");
@@ -52,13 +48,10 @@ QString queueSentence(SentenceId id)
         return QueueText::tr(
             "Each message took effect exactly once. Messages without a record, which a redelivery could repeat: %1.");
     case SentenceId::ReusedId:
-        return QueueText::tr("The queue reused the message ID with a different payload. That is another message, not a "
-                             "redelivery, and only one of the two took effect.");
+        return QueueText::tr(
+            "The queue reused the message ID with a different payload. That is another message, not a redelivery.");
     case SentenceId::JobWithoutRecord:
         return QueueText::tr("The job exists but has no record, so a redelivery could insert it again.");
-    case SentenceId::RecordWithoutJob:
-        return QueueText::tr(
-            "The record exists but its job does not, so a redelivery could be acknowledged without doing the job.");
     case SentenceId::DoneAgain: return QueueText::tr("The same message was processed %1 times.");
     case SentenceId::CameAsAnother:
         return QueueText::tr("%1 had a different message ID, so the consumer treated it as a new message.");
@@ -71,8 +64,8 @@ QString queueSentence(SentenceId id)
     case SentenceId::ToldButIncomplete:
         return QueueText::tr("The queue received the ack, but the job is missing. The queue has no reason to redeliver.");
     case SentenceId::ToldButNoJob:
-        return QueueText::tr("The queue received the ack, but the job does not exist. The redelivery found the message ID in "
-                             "the inbox and added no job.");
+        return QueueText::tr(
+            "The queue received the ack, but the job does not exist. The lookup found the message ID, so the job was skipped.");
     default: return {};
     }
 }

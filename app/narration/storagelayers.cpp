@@ -1,5 +1,6 @@
 #include "narration/storagelayers.h"
 
+#include "model/history/timeline.h"
 #include "narration/powercuttext.h"
 
 #include <QCoreApplication>

@@ -1,10 +1,13 @@
 #pragma once
 
-#include "model/history/timeline.h"
+#include "model/history/event.h"
 
 #include <array>
 
 namespace retrylab {
+
+class Moment;
+class Timeline;
 
 /// Where the rows of a run are: in a worker's memory, in the OS page cache, or on disk. It is derived from the run's file
 /// operations, and its texts are in the current language.

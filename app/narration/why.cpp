@@ -23,7 +23,6 @@ QList<Claim> rejectionClaims(const Moment &moment, int index)
     const WorkerStatus &by = client.by;
     const Design &design = moment.experiment().designOfTry(by.tryNo);
     const QString name = attemptName(by.tryNo, moment.clients().size() > 1 ? index : -1, moment.experiment().design.isQueue());
-    const Step look = design.steps.value(by.look); // If there was a lookup.
     const auto said = [&](SentenceId says, const QString &value = {}) { return QList<Claim>{{says, value.isNull() ? QStringList{name} : QStringList{name, value}}}; };
     switch (reply.kind) {
     case ReplyKind::New:
@@ -41,9 +40,7 @@ QList<Claim> rejectionClaims(const Moment &moment, int index)
         return said(SentenceId::FileWasLocked);
     case ReplyKind::InProgress: {
         const bool knowsWhen = reply.retryAfterSeconds > 0;
-        auto claims = look == Step::ReserveRecord ? said(SentenceId::KeyJustReserved)
-            : knowsWhen                           ? said(SentenceId::KeyInProgressFor, QString::number(reply.retryAfterSeconds))
-                                                  : said(SentenceId::KeyInProgress);
+        auto claims = knowsWhen ? said(SentenceId::KeyInProgressFor, QString::number(reply.retryAfterSeconds)) : said(SentenceId::KeyInProgress);
         return claims << Claim{SentenceId::AsHttp, {httpStatus(reply.kind)}};
     }
     case ReplyKind::KeyTaken: {
@@ -56,8 +53,11 @@ QList<Claim> rejectionClaims(const Moment &moment, int index)
             claims << Claim{SentenceId::JobRolledBack};
         return claims;
     }
-    case ReplyKind::Expired:
-        return {{look == Step::CheckVersion ? SentenceId::NewerStands : SentenceId::TooOld}};
+    case ReplyKind::Expired: // The check that failed is the last one that ran.
+        for (auto step = design.steps.size() - 1; step >= 0; --step) {
+            if (by.done.value(step) && (design.steps[step] == Step::CheckVersion || design.steps[step] == Step::CheckAge))
+                return {{design.steps[step] == Step::CheckVersion ? SentenceId::NewerStands : SentenceId::TooOld}};
+        }
     }
     return {};
 }

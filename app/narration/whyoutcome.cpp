@@ -1,8 +1,8 @@
 // The explanation of the final outcome.
-#include "model/history/safety.h"
 #include "narration/why.h"
 
 #include "model/history/runfacts.h"
+#include "model/history/safety.h"
 #include "narration/causetext.h"
 
 #include <algorithm>
@@ -152,7 +152,7 @@ QList<Claim> ofRepeatedEffects(const OutcomeSubject &subject)
 {
     const Evidence &e = subject.request.evidence;
     const Experiment &experiment = subject.moment.experiment();
-    if (subject.request.reusedId)
+    if (subject.request.hasMixedPayloads)
         return {{SentenceId::IdUsedAgain, {QString::number(decisive(e).number)}}};
     switch (decisive(e).what) {
     case Counted::Jobs: break;
@@ -192,7 +192,7 @@ QList<Claim> ofLost(const RequestAssessment &request)
 {
     const Evidence &e = request.evidence;
     const Cause cause = request.causes.value(0);
-    const bool wasReplayed = cause.check >= 0;
+    const bool wasReplayed = cause.check >= 0 && cause.kind != CauseKind::SkippedByDesign;
     if (cause.kind == CauseKind::CommitLost && e.acknowledged && cause.observed < cause.fault)
         return {{SentenceId::LostForGood}};
     if (cause.kind == CauseKind::Overwritten)

@@ -162,10 +162,6 @@
 <context>
     <name>Cause</name>
     <message>
-        <source>no record for the lookup to find</source>
-        <translation>조회할 완료 기록을 남기지 않음</translation>
-    </message>
-    <message>
         <source>a redelivery with a new message ID</source>
         <translation>새 메시지 번호로 재전달함</translation>
     </message>
@@ -262,8 +258,16 @@
         <translation>프로세스끼리 공유하지 않는 메모리에 의존한 중복 제거</translation>
     </message>
     <message>
-        <source>work recorded as done while the service was down</source>
-        <translation>외부 서비스가 중단된 동안 완료로 기록함</translation>
+        <source>a lookup in a place where the design stores no key</source>
+        <translation>설계가 키를 저장하지 않는 곳을 조회함</translation>
+    </message>
+    <message>
+        <source>a record stored before the external call had succeeded</source>
+        <translation>외부 호출이 성공하기 전에 완료로 기록함</translation>
+    </message>
+    <message>
+        <source>steps that skip an effect even without a fault</source>
+        <translation>장애가 없어도 효과를 건너뛰는 단계 구성</translation>
     </message>
 </context>
 <context>
@@ -3665,10 +3669,6 @@ email</source>
 <context>
     <name>Headline</name>
     <message>
-        <source>BUSY: the file was locked. Nothing was done.</source>
-        <translation>BUSY: 파일이 잠겨 있어 처리하지 못했습니다.</translation>
-    </message>
-    <message>
         <source>The file is locked. The relay has to wait.</source>
         <translation>파일이 잠겨 있어 전달 프로세스가 기다리고 있습니다.</translation>
     </message>
@@ -3691,10 +3691,6 @@ email</source>
     <message>
         <source>The server found no record of this request.</source>
         <translation>이 요청의 완료 기록을 찾지 못했습니다.</translation>
-    </message>
-    <message>
-        <source>The server found a record: already done.</source>
-        <translation>이미 처리했다는 기록이 있습니다.</translation>
     </message>
     <message>
         <source>The server found a record: in progress.</source>
@@ -3901,10 +3897,6 @@ email</source>
         <translation>중복 응답이 도착했습니다.</translation>
     </message>
     <message>
-        <source>The reply arrived too late.</source>
-        <translation>응답이 너무 늦게 도착했습니다.</translation>
-    </message>
-    <message>
         <source>NEW: the request was just processed.</source>
         <translation>NEW: 요청을 방금 처리했습니다.</translation>
     </message>
@@ -4007,14 +3999,6 @@ email</source>
     <message>
         <source>The request is delayed. The server has not seen it.</source>
         <translation>요청이 지연되어 서버가 아직 받지 못했습니다.</translation>
-    </message>
-    <message>
-        <source>The reply will arrive twice.</source>
-        <translation>응답이 두 번 도착합니다.</translation>
-    </message>
-    <message>
-        <source>The request will arrive twice.</source>
-        <translation>요청이 두 번 도착합니다.</translation>
     </message>
     <message>
         <source>Press Run to find out.</source>
@@ -4135,14 +4119,6 @@ email</source>
     <message>
         <source>The record is inserted but not committed.</source>
         <translation>완료 기록을 삽입했지만 커밋 전입니다.</translation>
-    </message>
-    <message>
-        <source>It resumes where the last attempt stopped.</source>
-        <translation>이전 시도가 중단된 지점부터 이어서 처리합니다.</translation>
-    </message>
-    <message>
-        <source>The key is in the cache: already done.</source>
-        <translation>캐시에 키가 있습니다. 이미 처리된 요청입니다.</translation>
     </message>
     <message>
         <source>The key is not in the cache.</source>
@@ -4337,10 +4313,6 @@ email</source>
         <translation>클라이언트가 응답을 받은 뒤 전원이 차단되었습니다(시뮬레이션).</translation>
     </message>
     <message>
-        <source>Simulated power cut before the reply.</source>
-        <translation>응답 전에 전원이 차단되었습니다(시뮬레이션).</translation>
-    </message>
-    <message>
         <source>Simulated power cut. How many emails in the worst case?</source>
         <translation>전원 차단(시뮬레이션). 최악의 경우 이메일은 몇 통일까요?</translation>
     </message>
@@ -4409,10 +4381,6 @@ email</source>
         <translation>큐는 ack를 받지 못해 재전달합니다.</translation>
     </message>
     <message>
-        <source>The queue delivered a message.</source>
-        <translation>큐가 메시지를 전달했습니다.</translation>
-    </message>
-    <message>
         <source>The queue redelivered the message with a different ID.</source>
         <translation>큐가 메시지를 다른 번호로 재전달했습니다.</translation>
     </message>
@@ -4465,14 +4433,6 @@ email</source>
         <translation>전달이 지연되어 소비자가 아직 받지 못했습니다.</translation>
     </message>
     <message>
-        <source>The %1 will arrive twice.</source>
-        <translation>%1 응답이 두 번 도착합니다.</translation>
-    </message>
-    <message>
-        <source>The message will be delivered twice.</source>
-        <translation>메시지가 두 번 전달됩니다.</translation>
-    </message>
-    <message>
         <source>A duplicate delivery arrived.</source>
         <translation>메시지가 중복 전달됐습니다.</translation>
     </message>
@@ -4493,16 +4453,8 @@ email</source>
         <translation>인박스에 이 메시지의 기록이 없습니다.</translation>
     </message>
     <message>
-        <source>The inbox already has this message ID.</source>
-        <translation>인박스에 이 메시지 번호가 이미 있습니다.</translation>
-    </message>
-    <message>
         <source>Simulated power cut after the queue got its ack.</source>
         <translation>큐가 ack를 받은 뒤 전원이 차단되었습니다(시뮬레이션).</translation>
-    </message>
-    <message>
-        <source>Simulated power cut before the ack.</source>
-        <translation>ack 전에 전원이 차단되었습니다(시뮬레이션).</translation>
     </message>
     <message>
         <source>The consumer crashed and its ack was lost.</source>
@@ -4553,10 +4505,6 @@ email</source>
         <translation>큐는 이 메시지를 다시 전달하지 않습니다.</translation>
     </message>
     <message>
-        <source>The message had already been processed, so no job was added.</source>
-        <translation>이미 처리한 메시지여서 작업을 추가하지 않았습니다.</translation>
-    </message>
-    <message>
         <source>The redelivery caused no duplicate.</source>
         <translation>재전달됐지만 중복은 생기지 않았습니다.</translation>
     </message>
@@ -4598,10 +4546,6 @@ email</source>
     </message>
     <message>
         <source>Cause: %1.</source>
-        <translation>원인: %1.</translation>
-    </message>
-    <message>
-        <source>Causes: %1.</source>
         <translation>원인: %1.</translation>
     </message>
     <message>
@@ -4749,10 +4693,6 @@ email</source>
         <translation>실행 순서 하나의 결과입니다. 다른 순서에서는 실패할 수도 있습니다.</translation>
     </message>
     <message>
-        <source>Not tested: nothing crashed at the kill point.</source>
-        <translation>시험하지 못함: 종료 지점에서 장애가 없었습니다.</translation>
-    </message>
-    <message>
         <source>Not tested: the chosen fault did not happen.</source>
         <translation>시험하지 못함: 선택한 장애가 일어나지 않았습니다.</translation>
     </message>
@@ -4779,6 +4719,90 @@ email</source>
     <message>
         <source>Tested on empty tables.</source>
         <translation>빈 테이블에서 시험했습니다.</translation>
+    </message>
+    <message>
+        <source>A reply arrived after the client had stopped waiting.</source>
+        <translation>클라이언트가 대기를 끝낸 뒤에 응답이 도착했습니다.</translation>
+    </message>
+    <message>
+        <source>BUSY: the file was locked, so this attempt stopped.</source>
+        <translation>BUSY: 파일이 잠겨 있어 이 시도는 중단됐습니다.</translation>
+    </message>
+    <message>
+        <source>The steps before the check had already run.</source>
+        <translation>확인보다 앞선 단계는 이미 실행됐습니다.</translation>
+    </message>
+    <message>
+        <source>Two copies of the reply are in flight.</source>
+        <translation>같은 응답 두 개가 전송 중입니다.</translation>
+    </message>
+    <message>
+        <source>Two copies of the request are in flight.</source>
+        <translation>같은 요청 두 개가 전송 중입니다.</translation>
+    </message>
+    <message>
+        <source>The server crashed in a transaction, after an earlier commit.</source>
+        <translation>서버가 한 번 커밋한 뒤 트랜잭션 도중에 종료됐습니다.</translation>
+    </message>
+    <message>
+        <source>Simulated power cut before the reply arrived.</source>
+        <translation>응답이 도착하기 전에 전원이 차단되었습니다(시뮬레이션).</translation>
+    </message>
+    <message>
+        <source>The queue sent a message.</source>
+        <translation>큐가 메시지를 보냈습니다.</translation>
+    </message>
+    <message>
+        <source>Two copies of the %1 are in flight.</source>
+        <translation>같은 %1 두 개가 전송 중입니다.</translation>
+    </message>
+    <message>
+        <source>Two copies of the message are in flight.</source>
+        <translation>같은 메시지 두 개가 전송 중입니다.</translation>
+    </message>
+    <message>
+        <source>The lookup found this message ID.</source>
+        <translation>조회에서 이 메시지 번호를 찾았습니다.</translation>
+    </message>
+    <message>
+        <source>Simulated power cut before the ack arrived.</source>
+        <translation>확인 응답이 도착하기 전에 전원이 차단되었습니다(시뮬레이션).</translation>
+    </message>
+    <message>
+        <source>The server found a record that says “done”.</source>
+        <translation>서버가 ‘완료’라고 적힌 기록을 찾았습니다.</translation>
+    </message>
+    <message>
+        <source>It runs the remaining steps.</source>
+        <translation>남은 단계를 실행합니다.</translation>
+    </message>
+    <message>
+        <source>The server found the key in the cache.</source>
+        <translation>서버가 캐시에서 키를 찾았습니다.</translation>
+    </message>
+    <message>
+        <source>The changes are not committed yet.</source>
+        <translation>변경 내용은 아직 커밋되지 않았습니다.</translation>
+    </message>
+    <message>
+        <source>The relay sent the email and was killed before marking it as sent.</source>
+        <translation>전달 프로세스가 메일을 보낸 뒤 발송 표시를 하기 전에 강제 종료됐습니다.</translation>
+    </message>
+    <message>
+        <source>Half done: a cached key, but no job.</source>
+        <translation>캐시에 키는 있는데 작업이 없습니다.</translation>
+    </message>
+    <message>
+        <source>%1 of %2 requests: an effect was lost.</source>
+        <translation>요청 %2건 중 %1건: 효과가 유실됐습니다.</translation>
+    </message>
+    <message>
+        <source>Causes include: %1.</source>
+        <translation>주요 원인: %1.</translation>
+    </message>
+    <message>
+        <source>Not tested: the kill point was not hit.</source>
+        <translation>시험하지 못함: 종료 지점에서 장애가 없었습니다.</translation>
     </message>
 </context>
 <context>
@@ -6296,6 +6320,10 @@ email</source>
         <source>COMMIT returned without an fsync of its pages</source>
         <translation>페이지를 fsync하지 않은 채 COMMIT이 반환됨</translation>
     </message>
+    <message>
+        <source>Simulated power cut. The failure came from %1.</source>
+        <translation>전원 차단(시뮬레이션)이 있었습니다. 실패 원인: %1.</translation>
+    </message>
 </context>
 <context>
     <name>Prediction</name>
@@ -7338,14 +7366,6 @@ email</source>
         <translation>큐 %1의 메시지:</translation>
     </message>
     <message>
-        <source>%1 reused a message ID with a different payload, so it added no job and sent a nack (PAYLOAD_CONFLICT).</source>
-        <translation>%1에서는 메시지 번호는 같지만 내용이 달라, 작업을 추가하지 않고 nack을 보냈습니다(PAYLOAD_CONFLICT).</translation>
-    </message>
-    <message>
-        <source>%1 found the database locked and sent a nack (BUSY). Nothing was done, and the queue can redeliver.</source>
-        <translation>%1에서는 데이터베이스가 잠겨 있어 nack을 보냈습니다(BUSY). 처리된 것이 없으므로 큐는 재전달할 수 있습니다.</translation>
-    </message>
-    <message>
         <source>The queue received the ack, but another program has since deleted the message&apos;s rows.</source>
         <translation>큐는 ack를 받았지만, 그 뒤 다른 프로그램이 이 메시지의 행을 삭제했습니다.</translation>
     </message>
@@ -7498,24 +7518,24 @@ email</source>
         <translation>각 메시지의 효과는 정확히 한 번씩 반영되었습니다. 그중 %1건은 완료 기록이 없어, 재전달되면 다시 처리될 수 있습니다.</translation>
     </message>
     <message>
-        <source>The queue reused the message ID with a different payload. That is another message, not a redelivery, and only one of the two took effect.</source>
-        <translation>큐가 같은 메시지 번호로 다른 내용을 보냈습니다. 이는 재전달이 아니라 별개의 메시지이며, 둘 중 하나만 반영되었습니다.</translation>
-    </message>
-    <message>
         <source>The job exists but has no record, so a redelivery could insert it again.</source>
         <translation>작업은 있지만 완료 기록이 없으므로, 재전달되면 작업이 다시 삽입될 수 있습니다.</translation>
     </message>
     <message>
-        <source>The record exists but its job does not, so a redelivery could be acknowledged without doing the job.</source>
-        <translation>완료 기록은 있지만 작업이 없으므로, 재전달되어도 작업 없이 ack만 보낼 수 있습니다.</translation>
-    </message>
-    <message>
-        <source>The queue received the ack, but the job does not exist. The redelivery found the message ID in the inbox and added no job.</source>
-        <translation>큐는 ack를 받았지만 작업이 없습니다. 재전달된 메시지의 번호가 인박스에 있어 작업을 추가하지 않았습니다.</translation>
-    </message>
-    <message>
         <source>The queue received the ack, but the power cut undid the commit. A queue that got an ack does not redeliver, so nothing repairs the loss.</source>
         <translation>큐는 ack를 받았지만 정전으로 커밋이 사라졌습니다. ack를 받은 큐는 재전달하지 않으므로 이 유실은 복구되지 않습니다.</translation>
+    </message>
+    <message>
+        <source>%1 reused a message ID with a different payload, and got a nack (PAYLOAD_CONFLICT).</source>
+        <translation>%1에서는 같은 메시지 번호를 다른 내용으로 재사용해 nack을 받았습니다(PAYLOAD_CONFLICT).</translation>
+    </message>
+    <message>
+        <source>The queue reused the message ID with a different payload. That is another message, not a redelivery.</source>
+        <translation>큐가 같은 메시지 번호를 다른 내용으로 재사용했습니다. 이것은 재전달이 아니라 별개의 메시지입니다.</translation>
+    </message>
+    <message>
+        <source>The queue received the ack, but the job does not exist. The lookup found the message ID, so the job was skipped.</source>
+        <translation>큐는 확인 응답을 받았지만 작업이 없습니다. 조회에서 메시지 번호를 찾았기 때문에 작업을 건너뛰었습니다.</translation>
     </message>
 </context>
 <context>
@@ -9471,10 +9491,6 @@ in progress</source>
         <translation>전달 프로세스가 강제 종료되었습니다</translation>
     </message>
     <message>
-        <source>The server&apos;s ROLLBACK removed the job that it had inserted.</source>
-        <translation>서버가 ROLLBACK하여 앞서 삽입한 작업이 취소되었습니다.</translation>
-    </message>
-    <message>
         <source>Items without a job: %1 of %2.</source>
         <translation>작업이 없는 항목: %2개 중 %1개.</translation>
     </message>
@@ -9559,28 +9575,8 @@ in progress</source>
         <translation>지연되어 아직 전송 중인 메시지: %1개.</translation>
     </message>
     <message>
-        <source>%1 reused a request ID with a different payload: PAYLOAD_CONFLICT. It added no job and did not reveal the stored result.</source>
-        <translation>%1에서는 같은 요청 번호를 다른 내용으로 재사용했습니다: PAYLOAD_CONFLICT. 작업을 추가하지 않았고 저장된 결과도 반환하지 않았습니다.</translation>
-    </message>
-    <message>
         <source>The two payloads are equivalent as JSON, but this design compares them as text, character by character.</source>
         <translation>두 요청 내용은 JSON으로는 같지만, 이 설계는 문자열로 한 글자씩 비교합니다.</translation>
-    </message>
-    <message>
-        <source>%1 found the database locked: BUSY. Nothing was done, and the client can retry.</source>
-        <translation>%1에서는 데이터베이스가 잠겨 있었습니다: BUSY. 처리된 것이 없으므로 클라이언트는 재시도할 수 있습니다.</translation>
-    </message>
-    <message>
-        <source>%1 found the key still reserved: IN_PROGRESS. It added no job. The client should retry later.</source>
-        <translation>%1에서는 키가 아직 예약된 상태였습니다: IN_PROGRESS. 작업은 추가하지 않았으며, 클라이언트는 나중에 재시도해야 합니다.</translation>
-    </message>
-    <message>
-        <source>%1 found the key still reserved: IN_PROGRESS. It added no job. The client should retry when the lease expires in %2 s.</source>
-        <translation>%1에서는 키가 아직 예약된 상태였습니다: IN_PROGRESS. 작업은 추가하지 않았으며, 클라이언트는 임대 기간이 끝나는 %2초 뒤에 재시도해야 합니다.</translation>
-    </message>
-    <message>
-        <source>%1 lost the race to reserve the key: IN_PROGRESS. It added no job. The client should retry later.</source>
-        <translation>%1에서는 다른 시도가 키를 먼저 예약했습니다: IN_PROGRESS. 작업은 추가하지 않았으며, 클라이언트는 나중에 재시도해야 합니다.</translation>
     </message>
     <message>
         <source>%1 tried to insert a record whose key already existed. The primary key rejected it: KEY_TAKEN. SQLite undid only that INSERT.</source>
@@ -9631,20 +9627,8 @@ in progress</source>
         <translation>보낼 메시지는 아직 아웃박스에 있습니다.</translation>
     </message>
     <message>
-        <source>The job exists, but its record is stuck in progress. Every retry gets IN_PROGRESS, so the client never learns the result.</source>
-        <translation>작업은 있지만 기록이 ‘처리 중’ 상태로 막혀 있습니다. 재시도할 때마다 IN_PROGRESS 응답을 받으므로 클라이언트는 결과를 알 수 없습니다.</translation>
-    </message>
-    <message>
         <source>The record is in progress, but no worker is handling the request and there is no lease to release the key. Every retry gets IN_PROGRESS.</source>
         <translation>기록은 ‘처리 중’이지만 처리하는 worker가 없고, 임대가 없어 키도 해제되지 않습니다. 재시도할 때마다 IN_PROGRESS 응답을 받습니다.</translation>
-    </message>
-    <message>
-        <source>The job exists, its record is in progress, and no client is still retrying. A retry after the lease expires would take over the key and insert the job again.</source>
-        <translation>작업은 있고 기록은 ‘처리 중’이며, 재시도 중인 클라이언트는 없습니다. 임대 기간이 끝난 뒤 재시도하면 키를 넘겨받아 작업을 다시 삽입합니다.</translation>
-    </message>
-    <message>
-        <source>The key is in progress, but no worker is handling it and no client is still retrying. A retry after the lease expires would take over the key and insert the job.</source>
-        <translation>키는 ‘처리 중’이지만 처리하는 worker도, 재시도 중인 클라이언트도 없습니다. 임대 기간이 끝난 뒤 재시도하면 키를 넘겨받아 작업을 삽입합니다.</translation>
     </message>
     <message>
         <source>The job exists, its record is in progress, and no client is still retrying. A retry would resume where the last attempt stopped.</source>
@@ -9685,10 +9669,6 @@ in progress</source>
     <message>
         <source>It committed its job before its record, so the primary key could not prevent the duplicate.</source>
         <translation>작업을 완료 기록보다 먼저 커밋했으므로 기본 키로도 중복을 막을 수 없었습니다.</translation>
-    </message>
-    <message>
-        <source>The same message was sent %1 times. The outbox delivers at least once, and the receiver did not deduplicate.</source>
-        <translation>같은 메시지가 %1번 발송되었습니다. 아웃박스는 최소 한 번 전달하는데, 받는 쪽이 중복을 제거하지 않았습니다.</translation>
     </message>
     <message>
         <source>Two relays read it from the outbox before either had marked it as sent.</source>
@@ -9739,18 +9719,6 @@ in progress</source>
         <translation>클라이언트 %2의 %1 번째 시도</translation>
     </message>
     <message>
-        <source>The request is so old that its record may have been deleted: EXPIRED. It was rejected and had no effect. The client must check some other way whether an earlier attempt succeeded.</source>
-        <translation>요청이 너무 오래되어 완료 기록이 삭제되었을 수 있습니다: EXPIRED. 요청은 거절되었고 효과는 없습니다. 이전 시도의 성공 여부는 클라이언트가 다른 방법으로 확인해야 합니다.</translation>
-    </message>
-    <message>
-        <source>The version check failed because another request had changed the value: EXPIRED. This request was rejected, and the newer value remains.</source>
-        <translation>그사이 다른 요청이 값을 바꿔 버전 확인에 실패했습니다: EXPIRED. 요청은 거절되었고 새 값이 그대로 있습니다.</translation>
-    </message>
-    <message>
-        <source>Exactly one job exists. Its record has been deleted, but a retry this late is rejected rather than processed again.</source>
-        <translation>작업은 정확히 하나입니다. 완료 기록은 삭제되었지만, 이렇게 늦은 재시도는 다시 처리하지 않고 거절합니다.</translation>
-    </message>
-    <message>
         <source>When a process is killed, the outcome is the same at every synchronous level: the writes survive in the operating system&apos;s page cache. The level affects the outcome only in an OS crash or power cut.</source>
         <translation>프로세스가 강제 종료될 때는 synchronous 수준과 관계없이 결과가 같습니다. 이미 쓴 내용은 운영체제의 페이지 캐시에 남기 때문입니다. 이 수준은 운영체제가 비정상 종료되거나 전원이 끊길 때만 결과에 영향을 줍니다.</translation>
     </message>
@@ -9799,10 +9767,6 @@ in progress</source>
         <translation>각 요청의 효과는 정확히 한 번씩 반영되었습니다. 그중 %1건은 완료 기록이 없어, 나중에 재시도하면 다시 처리될 수 있습니다.</translation>
     </message>
     <message>
-        <source>The client reused the request ID with a different payload. That is another request, not a retry, and only one of the two took effect.</source>
-        <translation>클라이언트가 같은 요청 번호로 다른 내용을 보냈습니다. 이는 재시도가 아니라 별개의 요청이며, 둘 중 하나만 반영되었습니다.</translation>
-    </message>
-    <message>
         <source>Cause: %1.</source>
         <translation>원인: %1.</translation>
     </message>
@@ -9813,22 +9777,6 @@ in progress</source>
     <message>
         <source>The job exists but has no record, so a retry could insert it again.</source>
         <translation>작업은 있지만 완료 기록이 없으므로, 재시도하면 작업이 다시 삽입될 수 있습니다.</translation>
-    </message>
-    <message>
-        <source>The record exists but its job does not, so a retry could be answered without doing the job.</source>
-        <translation>완료 기록은 있지만 작업이 없으므로, 재시도해도 작업 없이 응답만 받을 수 있습니다.</translation>
-    </message>
-    <message>
-        <source>The job and record exist, but no email was sent.</source>
-        <translation>작업과 완료 기록은 있지만 메일은 발송되지 않았습니다.</translation>
-    </message>
-    <message>
-        <source>The job and record exist, but no charge was made.</source>
-        <translation>작업과 완료 기록은 있지만 결제는 이루어지지 않았습니다.</translation>
-    </message>
-    <message>
-        <source>The client received a success reply, but the job does not exist. The retry found the request ID and replayed the stored result.</source>
-        <translation>클라이언트는 성공 응답을 받았지만 작업이 없습니다. 재시도에서는 요청 번호가 조회되어 저장된 결과만 돌려주었습니다.</translation>
     </message>
     <message>
         <source>The client received a success reply, but the job is missing for %1 of %2 items.</source>
@@ -9879,16 +9827,84 @@ in progress</source>
         <translation>요청의 효과가 정확히 한 번 발생했습니다. 작업이 하나 있고, 그 행에 요청 번호가 들어 있습니다.</translation>
     </message>
     <message>
-        <source>One row holds the value. Writing the same value again leaves the same row: the write is idempotent.</source>
-        <translation>값은 행 하나에 들어 있습니다. 같은 값을 다시 써도 행은 그대로이므로 이 쓰기는 멱등합니다.</translation>
-    </message>
-    <message>
         <source>No request has a duplicate or lost effect.</source>
         <translation>효과가 중복되거나 유실된 요청이 없습니다.</translation>
     </message>
     <message>
         <source>One ID was sent with different payloads, and took effect %1 times.</source>
         <translation>번호 하나로 서로 다른 내용을 보냈고, 효과가 %1번 발생했습니다.</translation>
+    </message>
+    <message>
+        <source>%1 reused a request ID with a different payload: PAYLOAD_CONFLICT. The reply did not reveal the stored result.</source>
+        <translation>%1에서는 같은 요청 번호를 다른 내용으로 재사용했습니다(PAYLOAD_CONFLICT). 저장된 결과는 응답에 담지 않았습니다.</translation>
+    </message>
+    <message>
+        <source>%1 found the database locked and stopped: BUSY.</source>
+        <translation>%1에서는 데이터베이스가 잠겨 있어 중단했습니다(BUSY).</translation>
+    </message>
+    <message>
+        <source>%1 found the key reserved: IN_PROGRESS. That does not show whether its holder is still running.</source>
+        <translation>%1에서는 키가 이미 예약돼 있었습니다(IN_PROGRESS). 예약한 쪽이 아직 실행 중인지는 이 응답으로 알 수 없습니다.</translation>
+    </message>
+    <message>
+        <source>%1 found the key reserved: IN_PROGRESS. The lease had %2 s left.</source>
+        <translation>%1에서는 키가 이미 예약돼 있었습니다(IN_PROGRESS). 그때 임대 기간은 %2초 남아 있었습니다.</translation>
+    </message>
+    <message>
+        <source>The server&apos;s ROLLBACK removed this attempt&apos;s uncommitted job.</source>
+        <translation>이 시도에서 커밋하지 않은 작업은 서버의 ROLLBACK으로 취소됐습니다.</translation>
+    </message>
+    <message>
+        <source>The request is so old that its record may have been deleted: EXPIRED. The client must check some other way whether it took effect.</source>
+        <translation>완료 기록이 삭제됐을 수 있을 만큼 오래된 요청입니다(EXPIRED). 효과가 발생했는지는 클라이언트가 다른 방법으로 확인해야 합니다.</translation>
+    </message>
+    <message>
+        <source>The version check failed because another request had changed the value: EXPIRED.</source>
+        <translation>다른 요청이 값을 바꿔 놓아 버전 확인에 실패했습니다(EXPIRED).</translation>
+    </message>
+    <message>
+        <source>One row holds the last value written. Repeating a write with the same value leaves the same row: it is idempotent.</source>
+        <translation>행 하나에 마지막으로 쓴 값이 들어 있습니다. 같은 값을 다시 써도 행은 그대로이므로 이 쓰기는 멱등합니다.</translation>
+    </message>
+    <message>
+        <source>The client reused the request ID with a different payload. That is another request, not a retry.</source>
+        <translation>클라이언트가 같은 요청 번호를 다른 내용으로 재사용했습니다. 이것은 재시도가 아니라 별개의 요청입니다.</translation>
+    </message>
+    <message>
+        <source>Exactly one job exists. It has no record, but a retry this late is rejected rather than processed again.</source>
+        <translation>작업은 정확히 하나입니다. 완료 기록은 없지만 이렇게 늦은 재시도는 다시 처리되지 않고 거절됩니다.</translation>
+    </message>
+    <message>
+        <source>The key is stored, but its job is missing.</source>
+        <translation>키는 저장돼 있지만 작업이 없습니다.</translation>
+    </message>
+    <message>
+        <source>The job exists, but its record is stuck in progress, so a retry cannot get the result.</source>
+        <translation>작업은 있지만 완료 기록이 처리 중 상태에 멈춰 있어, 재시도해도 결과를 받을 수 없습니다.</translation>
+    </message>
+    <message>
+        <source>The job exists, a record is in progress, and no client is still retrying. After the lease expires, a retry with that key could take it over.</source>
+        <translation>작업은 있고 처리 중인 기록이 남아 있으며, 재시도하는 클라이언트는 없습니다. 임대가 만료되면 그 키로 보낸 재시도가 키를 넘겨받을 수 있습니다.</translation>
+    </message>
+    <message>
+        <source>The key is in progress, but no worker is handling it and no client is still retrying. A retry after the lease expires could take over the key.</source>
+        <translation>키는 처리 중이지만 처리하는 worker도 재시도하는 클라이언트도 없습니다. 임대가 만료된 뒤 재시도하면 키를 넘겨받을 수 있습니다.</translation>
+    </message>
+    <message>
+        <source>The job exists, but no email was sent.</source>
+        <translation>작업은 있지만 메일은 발송되지 않았습니다.</translation>
+    </message>
+    <message>
+        <source>The job exists, but no charge was made.</source>
+        <translation>작업은 있지만 결제는 이루어지지 않았습니다.</translation>
+    </message>
+    <message>
+        <source>The same message was sent %1 times. An outbox can deliver a message again, and the receiver did not deduplicate.</source>
+        <translation>같은 메시지가 %1번 발송됐습니다. 아웃박스는 메시지를 다시 전달할 수 있는데 수신자가 중복을 제거하지 않았습니다.</translation>
+    </message>
+    <message>
+        <source>The client received a success reply, but the job does not exist. The lookup found the request ID, so the job was skipped.</source>
+        <translation>클라이언트는 성공 응답을 받았지만 작업이 없습니다. 조회에서 요청 번호를 찾았기 때문에 작업을 건너뛰었습니다.</translation>
     </message>
 </context>
 <context>

@@ -185,9 +185,8 @@ bool isTrue(const Claim &claim, const History &h)
     case SentenceId::FileWasLocked: return replied(by, ReplyKind::Busy);
     case SentenceId::KeyInProgress:
     case SentenceId::KeyInProgressFor:
-        return replied(by, ReplyKind::InProgress) && looked(by, true, {Step::LookUp}) && !by->has(Step::InsertJob) &&
+        return replied(by, ReplyKind::InProgress) && looked(by, true, {Step::LookUp, Step::ReserveRecord}) &&
                (claim.says == SentenceId::KeyInProgress || by->replied->reply->retryAfterSeconds == second.toInt());
-    case SentenceId::KeyJustReserved: return replied(by, ReplyKind::InProgress) && looked(by, true, {Step::ReserveRecord});
     case SentenceId::KeyRefused: return replied(by, ReplyKind::KeyTaken) && by->hasFailedAt(Step::InsertRecord);
     case SentenceId::LeaseWasLost: return replied(by, ReplyKind::KeyTaken) && by->hasFailedAt(Step::FinishRecord);
     case SentenceId::JobRolledBack:

@@ -112,8 +112,12 @@ Verdict VerdictOracle::verdictOf(const QString &scope) const
         return Verdict::Duplicate;
     const bool hasJobs = r.jobsByItem.size() == std::max(1, m_design.itemCount());
     if (hasJobs && (r.emails + r.unsent > 0) == m_design.sendsMail() && (r.charges > 0) == m_design.charges()) {
-        const bool isRemembered = r.records + r.cached > 0 || m_design.hasKeyedJobs() ||
-                                  m_replies[scope].contains(ReplyKind::Expired);
+        const QList<Step> beforeAgeCheck = m_design.steps.mid(0, m_design.steps.indexOf(Step::CheckAge));
+        const auto hasEffect = [](Step step) { return storesJob(step) || hasExternalEffect(step) || step == Step::InsertOutbox; };
+        const bool isRemembered = r.records + r.cached > 0 ||
+                                  (m_design.hasKeyedJobs() && !m_design.steps.contains(Step::InsertJob)) ||
+                                  (m_replies[scope].contains(ReplyKind::Expired) &&
+                                   std::ranges::none_of(beforeAgeCheck, hasEffect));
         const auto storesKey = [](Step step) {
             return step == Step::InsertRecord || step == Step::ReserveRecord || step == Step::KeepInCache;
         };

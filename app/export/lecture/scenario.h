@@ -1,11 +1,13 @@
 #pragma once
 
 #include "export/runfile/slideoptions.h"
-#include "model/history/moment.h"
+#include "model/history/event.h"
 
 #include <QJsonObject>
 
 namespace retrylab {
+
+class Moment;
 
 /// A question with a complete experiment, or a text slide of the supplied lecture, read from resources/scenarios.json. Its texts
 /// are in the current language.

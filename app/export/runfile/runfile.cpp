@@ -2,6 +2,7 @@
 
 #include "export/runfile/runjson.h"
 #include "model/design/verdict.h"
+#include "model/history/moment.h"
 #include "model/history/runfacts.h"
 #include "model/history/safety.h"
 #include "support/files/atomicwrite.h"

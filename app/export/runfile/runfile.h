@@ -1,7 +1,7 @@
 #pragma once
 
 #include "export/runfile/slideoptions.h"
-#include "model/history/moment.h"
+#include "model/history/event.h"
 #include "support/files/filekind.h"
 
 #include <QByteArray>
@@ -14,6 +14,8 @@
 // experimentjson.h and eventjson.h list the fields; default values are omitted. A web page (webpage/) embeds the same JSON
 // and can be opened too.
 namespace retrylab {
+
+class Moment;
 
 /// The newest version. A file gets the oldest version, from 2, that can hold it, so that earlier releases can open it.
 inline constexpr int runFileVersion = 4;

@@ -1,5 +1,6 @@
 #include "export/sheet/labsheets.h"
 
+#include "model/history/moment.h"
 #include "narration/claim.h"
 #include "storage/labfile/labfile.h"
 #include "support/i18n/contexts.h"

@@ -1,9 +1,11 @@
 #pragma once
 
 #include "export/sheet/sheet.h"
-#include "model/history/moment.h"
+#include "model/history/event.h"
 
 namespace retrylab {
+
+class Moment;
 
 /// The tables at a moment: jobs and requests, and those of the outside world that the design needs. With the rows that only
 /// an open transaction has, and the try that inserted each.

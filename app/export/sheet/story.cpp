@@ -2,6 +2,7 @@
 
 #include "export/sheet/labsheets.h"
 #include "model/history/masked.h"
+#include "model/history/moment.h"
 #include "model/history/safety.h"
 #include "narration/causetext.h"
 #include "narration/eventtext.h"

@@ -1,8 +1,10 @@
 #pragma once
 
-#include "model/history/moment.h"
+#include "model/history/event.h"
 
 namespace retrylab {
+
+class Moment;
 
 /// One line for each action of a worker or a client, in order.
 QStringList storyOf(const Recording &recording);

@@ -16,6 +16,16 @@ Qualifier qualifierOf(Verdict verdict, bool mayHaveMoreRows, bool wasCorrected)
     return wasCorrected && tookEffectOnce(verdict) ? Qualifier::Repaired : Qualifier::None;
 }
 
+bool mixesPayloads(const RequestTrace &trace, Counted what)
+{
+    QSet<QString> payloads;
+    for (const RequestTrace::Effect &effect : trace.effects) {
+        if (effect.what == what && effect.attempt >= 0)
+            payloads << trace.attempts[effect.attempt].payload;
+    }
+    return payloads.size() > 1;
+}
+
 } // namespace
 
 void Assessment::apply(const Event &event, const Moment &now, bool isIntact)
@@ -136,6 +146,7 @@ void Assessment::reassess(int index)
     m_hasAbandonmentChanged = m_hasAbandonmentChanged || own.evidence.abandoned != wasAbandoned;
     own.hasUnguardedEffect = (tally.recordDeleted && tally.records + tally.cacheEntries == 0) ||
                              !std::ranges::all_of(m_tracer.trace(index).effects, &RequestTrace::Effect::wasGuarded);
+    own.hasMixedPayloads = own.reusedId && mixesPayloads(m_tracer.trace(index), decisive(own.evidence).what);
     if (own.verdict() == Verdict::Duplicate) {
         own.causes = duplicateCauses(m_tracer.trace(index), own.evidence);
     } else if (isBad(own.verdict())) {

@@ -22,6 +22,7 @@ struct RequestAssessment
     int addedCharges = 0;            ///< Made by reconciliation.
     bool wasRetried = false;         ///< A client sent it again with the same ID and payload.
     bool reusedId = false;           ///< A client sent its ID with another payload.
+    bool hasMixedPayloads = false;   ///< More than one of those payloads took effect.
     bool wasLost = false;            ///< It was lost when its clients had finished. Only an intervention can have changed that.
     bool hasUnguardedEffect = false; ///< An attempt made one without a durable check for duplicates.
     /// An earlier run left a job or email that looks like one of its own, but has no request ID.

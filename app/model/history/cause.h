@@ -29,7 +29,8 @@ enum class CauseKind {
     CommitLost,   ///< In a power cut.
     Overwritten,  ///< By an older request that arrived late.
     Refunded,
-    ServiceDown, ///< The record came before a call that would have failed even without the crash.
+    SkippedByDesign, ///< There is no step for the job, or a lookup before the effect finds the attempt's own record.
+    ServiceDown,     ///< The record came before a call that would have failed even without the crash.
     // Either.
     EarlierRun,
     OtherProgram,

@@ -131,11 +131,26 @@ const TracedAttempt *interruptedAttempt(const RequestTrace &trace)
     return nullptr;
 }
 
+bool alwaysSkips(const QList<Step> &steps, Counted effect)
+{
+    const auto makesEffect = [effect](Step step) {
+        return effect == Counted::Jobs      ? storesJob(step)
+               : effect == Counted::Charges ? writesTo(step, StepTarget::Payments)
+                                            : step == Step::SendMail || step == Step::InsertOutbox;
+    };
+    const QList<Step> before(steps.begin(), std::find_if(steps.rbegin(), steps.rend(), makesEffect).base());
+    const auto findsOwn = [&before](Step write, Step lookup) {
+        return before.contains(write) && before.indexOf(write) < before.lastIndexOf(lookup);
+    };
+    return (before.isEmpty() && effect == Counted::Jobs) || findsOwn(Step::InsertRecord, Step::LookUp) ||
+           findsOwn(Step::KeepInCache, Step::LookUpCache) || findsOwn(Step::Remember, Step::LookUpMemory);
+}
+
 CauseKind kindOfInterruption(const TracedAttempt &attempt, const Evidence &evidence)
 {
-    if (attempt.repliedAt >= 0)
+    if (attempt.repliedAt >= 0 && (!evidence.hasEveryJob() || evidence.lacksOutside()))
         return CauseKind::RepliedEarly;
-    if (attempt.recordedAt >= 0)
+    if (attempt.recordedAt >= 0 || (evidence.elsewhere > 0 && evidence.lacksOutside())) // A job with a key is its own record.
         return attempt.crashed ? CauseKind::CrashAfterRecord : CauseKind::FailureAfterRecord;
     if (attempt.reservedAt >= 0 && evidence.inProgress > 0)
         return CauseKind::KeyStuck;
@@ -144,13 +159,18 @@ CauseKind kindOfInterruption(const TracedAttempt &attempt, const Evidence &evide
 
 } // namespace
 
+bool canFindEarlierAttempt(const RequestTrace::Attempt &attempt, Step check)
+{
+    return targetOf(check) != StepTarget::Memory && storesWhatIsChecked(attempt, check);
+}
+
 bool isGuarded(const RequestTrace &trace, const RequestTrace::Effect &effect)
 {
     if (effect.attempt < 0)
         return true; // Not made by an attempt of this run.
     const TracedAttempt &attempt = trace.attempts[effect.attempt];
     const RequestTrace::Check check = writeOf(trace, attempt, effect).check;
-    return check.at >= 0 && targetOf(check.step) != StepTarget::Memory && storesWhatIsChecked(attempt, check.step);
+    return check.at >= 0 && canFindEarlierAttempt(attempt, check.step);
 }
 
 Cause diagnoseDuplicate(const RequestTrace &trace, const RequestTrace::Effect &effect)
@@ -170,7 +190,10 @@ Cause diagnoseDuplicate(const RequestTrace &trace, const RequestTrace::Effect &e
         return ofUntracedEffect(trace, {.effect = effect.what, .observed = effect.seenAt});
 
     const RequestTrace::Write write = writeOf(trace, *own, effect);
-    const RequestTrace::Check &check = write.check;
+    // A primary key also guards the earlier writes of its transaction.
+    const bool isClaimedLater = write.check.at < 0 && own->check.step == Step::InsertRecord && own->check.at < effect.seenAt &&
+                                effect.what == Counted::Jobs;
+    const RequestTrace::Check &check = isClaimedLater ? own->check : write.check;
     Cause cause = causeAt(*own, effect.what);
     cause.check = check.lookupAt;
     cause.step = write.at;
@@ -237,6 +260,9 @@ std::optional<Cause> diagnoseIncomplete(const RequestTrace &trace, const Evidenc
         return withFault(cause, CauseKind::Refunded, trace.refundedAt);
     if (trace.changedByOthersAt > interruptedAt)
         return withFault(cause, CauseKind::OtherProgram, trace.changedByOthersAt);
+    const auto skips = [missing](const TracedAttempt &one) { return one.message || alwaysSkips(one.steps, missing); };
+    if (lacksEffect && !trace.attempts.isEmpty() && std::ranges::all_of(trace.attempts, skips))
+        return withFault(cause, CauseKind::SkippedByDesign);
     if (lacksEffect && trace.lostInPowerCutAt > interruptedAt)
         return withFault(cause, CauseKind::CommitLost, trace.lostInPowerCutAt);
     if (const auto loss = trace.recordLosses.value(trace.recordLosses.size() - 1);

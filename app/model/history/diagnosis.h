@@ -5,6 +5,9 @@
 // The rules that name a cause. Only Assessment calls them.
 namespace retrylab {
 
+/// Whether the check looks where the design stores its keys, and every worker can see that place.
+bool canFindEarlierAttempt(const RequestTrace::Attempt &attempt, Step check);
+
 /// Whether the attempt that made `effect` had first checked a store that outlives its process and that it also writes.
 bool isGuarded(const RequestTrace &trace, const RequestTrace::Effect &effect);
 /// Why `effect` repeats one that the request already has. `effect` is not in the trace yet.

@@ -58,6 +58,7 @@ void Moment::apply(const Event &e)
         c.request = *e.request;
         c.state = Client::State::Waiting;
         c.tryNo = e.tryNo;
+        c.hasResult = c.hasResult && e.tryNo > 1;
         const Key key{e.request->scope, e.request->rid};
         if (e.wish)
             m_assessment.ledger().addAlias(key, {e.wish->scope, e.wish->rid});
@@ -85,7 +86,6 @@ void Moment::apply(const Event &e)
         w.done = QList<bool>(stepsOf(w).size(), false);
         w.failed = -1;
         w.found.reset();
-        w.look = -1;
         w.replied = false;
         if (!w.relay)
             arrived(e, false);
@@ -148,6 +148,7 @@ void Moment::apply(const Event &e)
         if (!e.late) {
             client(e.client).reply = e.reply;
             client(e.client).by = by;
+            client(e.client).hasResult |= e.reply->isFinal();
             if (e.reply->isFinal())
                 client(e.client).state = Client::State::Answered;
         }
@@ -321,10 +322,8 @@ void Moment::applyStep(const Event &e)
         w.failed = e.step;
     if (stepsOf(w).value(e.step) == Step::Remember)
         w.remembered.append(w.request.rid);
-    if (e.facts->found) {
+    if (e.facts->found)
         w.found = e.facts->found;
-        w.look = e.step;
-    }
     m_stepOps.resize(m_experiment.design.steps.size());
     if (!w.relay && m_experiment.designOfTry(w.tryNo) == m_experiment.design && !e.facts->ops.isEmpty() && e.step >= 0
         && e.step < m_stepOps.size()) {

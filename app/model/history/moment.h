@@ -40,6 +40,7 @@ public:
         State state = State::Idle;
         int tryNo = 0;
         std::optional<Reply> reply; ///< The last that it got.
+        bool hasResult = false;     ///< Some attempt at its current request got a final reply.
         WorkerStatus by;                  ///< Who gave it, as it was then, with that try.
     };
     /// A request that no worker has yet, or a reply that its client has not.

@@ -8,8 +8,26 @@ bool storesRecord(const Design &design)
         design.steps, [](Step step) { return writesTo(step, StepTarget::Records) || writesTo(step, StepTarget::Cache); });
 }
 
+namespace {
+
+bool hasKeyOnEveryJob(const Design &design)
+{
+    return design.hasKeyedJobs() && !design.steps.contains(Step::InsertJob);
+}
+
+/// Only then does EXPIRED protect a request that has no record.
+bool rejectsBeforeAnyEffect(const Design &design)
+{
+    const auto first = std::ranges::find_if(design.steps, [](Step step) {
+        return step == Step::CheckAge || storesJob(step) || hasExternalEffect(step) || step == Step::InsertOutbox;
+    });
+    return hasKeyOnEveryJob(design) || (first != design.steps.end() && *first == Step::CheckAge);
+}
+
+} // namespace
+
 RequestLedger::RequestLedger(const Experiment &experiment)
-    : m_jobsAreRecords(experiment.design.hasKeyedJobs() && experiment.designOfTry(2).hasKeyedJobs()),
+    : m_jobsAreRecords(hasKeyOnEveryJob(experiment.design) && hasKeyOnEveryJob(experiment.designOfTry(2))),
       m_items(std::max({1, experiment.design.itemCount(), experiment.designOfTry(2).itemCount()}))
 {
     const Design &first = experiment.design, &retry = experiment.designOfTry(2);
@@ -17,6 +35,7 @@ RequestLedger::RequestLedger(const Experiment &experiment)
     m_requirements.wantsCharge = first.charges() || retry.charges();
     m_requirements.leased = retry.leaseSeconds > 0 || retry.goesOnFromRecord();
     m_requirements.expectsRecord = storesRecord(first) && storesRecord(retry);
+    m_requirements.expired = rejectsBeforeAnyEffect(retry);
     m_requirements.items = m_items;
 }
 
@@ -49,7 +68,7 @@ Evidence RequestLedger::evidence(const Tally &tally) const
     evidence.acknowledged = tally.acknowledged && !tally.deletedByOthers;
     evidence.toldToWait = tally.toldToWait && !tally.deletedByOthers;
     evidence.robbed = tally.acknowledged && tally.deletedByOthers;
-    evidence.expired = tally.expired;
+    evidence.expired = evidence.expired && tally.expired;
     evidence.calledInVain = tally.callFailed;
     evidence.undone = tally.value == Tally::Value::Overwritten;
     evidence.expectsRecord = evidence.expectsRecord && !tally.recordDeleted;

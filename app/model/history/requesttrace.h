@@ -42,6 +42,7 @@ struct RequestTrace
         int reservedAt = -1; ///< Its in-progress record was committed.
         int repliedAt = -1;
         int interruptedAt = -1; ///< Its worker died, or a step failed.
+        QString payload = {};
         bool crashed = false;
         bool isFinished = false; ///< It had done all its steps before any interruption.
     };

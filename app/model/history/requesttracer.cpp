@@ -125,6 +125,7 @@ void RequestTracer::start(const Input &input, const Position &position, const Re
     QList<RequestTrace::Attempt> &attempts = m_requests[own.request].trace.attempts;
     own.attempt = int(attempts.size());
     attempts.append(attempt);
+    attempts.last().payload = input.event.request->payload;
 }
 
 void RequestTracer::startRelayPass(const Input &input)
@@ -155,7 +156,9 @@ void RequestTracer::applyStep(const Input &input)
         return;
     if (!facts.error.isEmpty())
         return interrupt(input, event.worker, false);
-    if (facts.found || claimsKey(step, input.now.experiment().designOfTry(event.tryNo))) {
+    const bool isWeakerCheck = facts.found == false && attempt->check.at >= 0 && !canFindEarlierAttempt(*attempt, step) &&
+                               canFindEarlierAttempt(*attempt, attempt->check.step);
+    if ((facts.found && !isWeakerCheck) || claimsKey(step, input.now.experiment().designOfTry(event.tryNo))) {
         const bool hasResult = facts.found.value_or(false) && facts.foundResult;
         attempt->check = {input.index, step, hasResult, facts.tookOver,
                           facts.found || attempt->check.at < 0 ? input.index : attempt->check.lookupAt};

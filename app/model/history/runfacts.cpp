@@ -1,5 +1,7 @@
 #include "model/history/runfacts.h"
 
+#include "model/history/moment.h"
+
 #include <algorithm>
 
 namespace retrylab {

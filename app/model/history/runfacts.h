@@ -1,9 +1,11 @@
 #pragma once
 
 // Facts about a run that limit what its verdict may claim. Shared by the headline and the explanation.
-#include "model/history/moment.h"
+#include "model/history/event.h"
 
 namespace retrylab {
+
+class Moment;
 
 /// A process died, a message was dropped or duplicated, a service call failed, or the power was cut.
 bool hadFault(const Moment &moment);

@@ -1,5 +1,6 @@
 #include "model/history/safety.h"
 
+#include "model/history/moment.h"
 #include "model/history/runfacts.h"
 
 #include <algorithm>
@@ -28,7 +29,7 @@ bool hasUnansweredClient(const Moment &moment)
             return true;
     }
     return std::ranges::any_of(moment.clients(), [](const Moment::Client &client) {
-        return client.state == Moment::Client::State::GaveUp && !(client.reply && client.reply->isFinal());
+        return client.state == Moment::Client::State::GaveUp && !client.hasResult;
     });
 }
 

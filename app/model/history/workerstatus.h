@@ -24,7 +24,6 @@ struct WorkerStatus
     QList<bool> done;          ///< For each step, whether this attempt has completed it.
     int failed = -1;           ///< The step that returned an error.
     std::optional<bool> found; ///< The result of this attempt's latest lookup.
-    int look = -1;             ///< The step of that lookup.
     bool replied = false;      ///< The client has received this attempt's reply.
     QList<JobRow> ghostJobs;   ///< Inserted but not committed, as are the next two.
     QList<RecordRow> ghostRecords;

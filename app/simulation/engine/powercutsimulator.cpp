@@ -72,7 +72,9 @@ CutEffect effectOf(const CrashState &state, const Trace &trace, const Moment &be
     // A commit in progress can also replace a row. That is a loss only if older commits were at risk.
     const bool keepsAll = containsAll(rows.jobs, before.jobs()) && containsAll(rows.records, before.records()) &&
                           containsAll(rows.outbox, before.outbox());
-    if (!keepsAll && !before.syncState().isDurable(before.lastChange()))
+    const bool isCommitting = std::ranges::any_of(before.workers(), [](const WorkerStatus &worker) { return worker.op >= 0; });
+    const bool undoesDeletion = !isCommitting && rows.counts.records > before.counts().records;
+    if ((!keepsAll || undoesDeletion) && !before.syncState().isDurable(before.lastChange()))
         return state.story                                          ? causeOfLoss(trace, *state.story)
                : before.syncState().isUnsynced(before.lastChange()) ? CutEffect::NotWritten
                                                                     : CutEffect::RolledBack;

@@ -313,6 +313,7 @@ private Q_SLOTS:
         QCOMPARE(valueText(verdict, "half", &withoutRecords), "once, no record");
         QCOMPARE(valueText(verdict, "half", &withRecords), "half");
 
+        withoutRecords.experiment.fault.place = FaultPlace::beforeStep(0);
         const Timeline run = LabTest().run(withoutRecords.experiment);
         const QJsonObject page = pageData({SavedRun{Recording{run.experiment(), {}, run.events()}}});
         QCOMPARE(page["runs"][0]["end"]["id"].toString(), "half");

@@ -67,6 +67,7 @@ class TestVerdictProperty : public QObject
         case CauseKind::FailureAfterRecord: return isError && precedesRepetition;
         case CauseKind::RepliedEarly:
         case CauseKind::KeyStuck: return isKill || isError;
+        case CauseKind::SkippedByDesign: return cause.fault < 0 && cause.step < 0;
         case CauseKind::Refunded: return fault.kind == EventKind::Refunded;
         default: return false; // The generator injects nothing else.
         }

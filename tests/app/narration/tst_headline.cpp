@@ -1,4 +1,5 @@
 #include "model/experiment/retention.h"
+#include "model/history/safety.h"
 #include "narration/headline.h"
 #include "narration/subject.h"
 #include "simulation/lab/lab.h"
@@ -121,8 +122,8 @@ bool isTrue(const Headline &headline, const Timeline &timeline, const Seen &seen
     case Kind::DiedBeforeOutside:
     case Kind::DiedAfterCommit: return seen.committed && !seen.diedInTransaction(timeline) && !now.clients().constFirst().reply;
     case Kind::Died: return seen.death.has_value();
-    case Kind::Verdict: return seen.last.kind == EventKind::RunEnded && headline.verdict == now.assessment().judgement();
-    case Kind::MessageLost:
+    case Kind::Verdict: return seen.last.kind == EventKind::RunEnded && headline.verdict == judgementOf(now);
+    case Kind::MessageLost: return seen.last.lost;
     case Kind::Doubled:
     case Kind::HeldBack:
     case Kind::CameAgain:

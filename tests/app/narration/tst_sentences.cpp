@@ -149,6 +149,25 @@ private Q_SLOTS:
                  qPrintable(explanationOf(run)));
     }
 
+    void aCheckThatCannotStopARetryIsNoRecord()
+    {
+        Experiment experiment = LabTest::experiment();
+        experiment.design.steps = {Step::CheckVersion, Step::InsertJob, Step::Reply};
+        QCOMPARE(LabTest().run(experiment).latest().verdict(), Verdict::OnceNoRecord);
+        experiment.design.steps = {Step::InsertJob, Step::CheckAge, Step::InsertRecord, Step::Reply};
+        experiment.fault.place = FaultPlace::beforeStep(0);
+        experiment.retryAfterSeconds = experiment.design.maxAgeSeconds;
+        QCOMPARE(LabTest().run(experiment).latest().verdict(), Verdict::Half);
+    }
+
+    void aCrashIsNotBlamedForASkippedJob()
+    {
+        Experiment experiment = LabTest::experiment();
+        experiment.design.steps = {Step::InsertRecord, Step::LookUp, Step::InsertJob, Step::Reply};
+        experiment.fault.place = FaultPlace::beforeStep(1);
+        QCOMPARE(LabTest().run(experiment).latest().assessment().worst().causes.value(0).kind, CauseKind::SkippedByDesign);
+    }
+
     void anOutcomeNamesTheEarlyAck()
     {
         const Moment end = LabTest().run(cutAt(u"queue-done-first", "before-commit", Synchronous::Extra)).latest();

@@ -145,7 +145,7 @@ private Q_SLOTS:
         const int again = columnOf(clock, 0, EventKind::RequestSent, 2);
         QVERIFY(again > *clock.divergence());
         QCOMPARE(columnOf(clock, 1, EventKind::RequestSent, 2), again);
-        QVERIFY(!clock.eventAt(0, again - 1)); // It has waited for the other.
+        QVERIFY(!clock.eventAt(0, columnOf(clock, 0, EventKind::ClientTimedOut, 1) - 1)); // It has waited for the other.
     }
 
     /// They can part before anybody has asked.

@@ -309,7 +309,7 @@ class TestWhy : public QObject
         }
         Experiment lossy = quick(LabTest::experiment());
         lossy.messages = true;
-        lossy.schedule = *scheduleFromText(u"d1 x1 a1 1 1 1 1 1 1 1 xr1");
+        lossy.schedule = *scheduleFromText(u"d1 x1 a1 1 1 1 1 1 1 xr1");
         follow(lab, lossy);
         Experiment held = lossy;
         held.schedule.clear();
@@ -416,8 +416,9 @@ private Q_SLOTS:
         QCOMPARE(paragraphsOf(quick(LabTest::experiment(u"effect-first", QStringLiteral("before-insert-record")))),
                  (QStringList{"The same request was processed 2 times. Cause: a crash between an effect and its record.",
                               "1. Attempt 1 · INSERT jobs: job 1, committed", "2. Attempt 1 · killed before INSERT requests",
-                              "3. Attempt 2 · SELECT requests: no record", "4. Attempt 2 · INSERT jobs: job 2, committed",
-                              "5. Attempt 2 · INSERT requests: committed", "6. NEW 2 reaches client 1."}));
+                              "3. The lab file contains: jobs 1, records 0.", "4. Attempt 2 · SELECT requests: no record",
+                              "5. Attempt 2 · INSERT jobs: job 2, committed", "6. Attempt 2 · INSERT requests: committed",
+                              "7. NEW: job 2 reaches client 1."}));
         Experiment cut = LabTest::experiment(u"one-commit", QStringLiteral("after-reply"));
         cut.fault.kind = Fault::Kind::PowerCut;
         cut.file.journal = Journal::Wal;

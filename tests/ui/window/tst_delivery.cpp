@@ -134,7 +134,7 @@ private Q_SLOTS:
         click<QPushButton>("loseMessage");
         QTRY_COMPARE(headline(), "The request was lost. The server never saw it.");
         run();
-        QCOMPARE(headline(), "Not tested: nothing crashed at the kill point.");
+        QCOMPARE(headline(), "Not tested: the kill point was not hit.");
         QCOMPARE(label("whyTitle"), "Not tested: the chosen fault did not happen");
     }
 

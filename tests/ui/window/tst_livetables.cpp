@@ -130,8 +130,7 @@ private Q_SLOTS:
         QCOMPARE(moments.constLast().at(1).toInt(), kill.worker);
         find<QSlider>("rewind")->setValue(find<QSlider>("rewind")->maximum());
         Q_EMIT diagram->attemptPicked(-1, 0);
-        QVERIFY(label("why").contains("The last crash hit client 3's request.") &&
-                label("why").contains("For client 3's request:"));
+        QVERIFY(label("why").contains("Client 3's attempt 1 · killed") && label("why").contains("For client 3's request:"));
     }
 
     void bothRowsOfADuplicateAreInView()

@@ -56,7 +56,7 @@ private Q_SLOTS:
         QCOMPARE(kill->counts, Counts());
         QCOMPARE(now().verdict(), Verdict::Once);
         QCOMPARE(countsByShell(file()), "1,1");
-        QVERIFY(label("why").contains("It left a hot journal, which the next reader used"));
+        QVERIFY(label("why").contains("Recovery steps: restore database pages"));
         QCOMPARE(column("matrix", 1).join(u'|'), matrix); // Its rows are the places between the steps.
     }
 

@@ -254,7 +254,7 @@ private Q_SLOTS:
         QTest::mouseClick(matrix->viewport(), Qt::LeftButton, {}, matrix->visualItemRect(matrix->item(4, 2)).center());
         QTRY_VERIFY(find<QMenu>("predict"));
         find<QMenu>("predict")->actions().last()->trigger();
-        QVERIFY2(label("why").contains("was killed before COMMIT"), qPrintable(label("why")));
+        QVERIFY2(label("why").contains("killed before COMMIT"), qPrintable(label("why")));
         QCOMPARE(label("whyTitle"), "Retrying is safe here");
         QVERIFY(isTold());
     }

@@ -79,8 +79,8 @@ Headline headlineOf(const LevelGrid &grid, bool cutsPower)
         return {kind, GridHeadlineText::tr("No kill point is unsafe at any level."),
                 GridHeadlineText::tr("Only kills and power cuts between steps were tested."), Verdict::Once};
     }
+    const QString caveat = raceCaveat(grid.columns.constFirst().experiment);
     if (unsafeKills > 0 && (!cutsPower || unsafeLevels.isEmpty())) {
-        const QString caveat = raceCaveat(grid.columns.constFirst().experiment);
         const Judgement worst = worstOf({*std::ranges::find_if(grid.rows, [](const LevelGrid::Row &row) { return !row.level; })});
         return {kind, GridHeadlineText::tr("A kill is unsafe at %1 of %2 kill points.").arg(unsafeKills).arg(grid.columns.size()),
                 caveat.isEmpty() ? GridHeadlineText::tr("The synchronous level does not change the outcome of a kill.") : caveat,
@@ -90,7 +90,8 @@ Headline headlineOf(const LevelGrid &grid, bool cutsPower)
     if (!unsafeLevels.isEmpty())
         levels = GridHeadlineText::tr("%1 and %2").arg(unsafeLevels.join(QStringLiteral(", ")), levels);
     return {kind, GridHeadlineText::tr("A power cut is unsafe at %1.").arg(levels),
-            unsafeKills > 0 ? GridHeadlineText::tr("A kill is unsafe too, and no synchronous level changes that.")
+            unsafeKills > 0 && !caveat.isEmpty() ? caveat
+            : unsafeKills > 0 ? GridHeadlineText::tr("A kill is unsafe too, and no synchronous level changes that.")
             : lowestSafe
                 ? GridHeadlineText::tr("The lowest level with no unsafe kill point is %1.").arg(synchronousWord(*lowestSafe))
                 : GridHeadlineText::tr("No kill is unsafe, but even the highest level has an unsafe power cut."),

@@ -147,10 +147,11 @@ const LevelGrid::Cell &LevelGridView::cell(int place) const
 QString LevelGridView::itemText(int place) const
 {
     const LevelGrid::Cell &one = cell(place);
-    const QString result = one.verdicts.isEmpty() ? tr("not run yet")
-                           : !one.isReached       ? tr("the kill point was not reached")
-                           : one.isSampled        ? tr("%1 (sampled)").arg(verdictList(one.verdicts))
-                                                  : verdictList(one.verdicts);
+    const QString result = one.verdicts.isEmpty()             ? tr("not run yet")
+                           : !one.isReached                   ? tr("the kill point was not reached")
+                           : one.qualifier != Qualifier::None ? verdictWord({one.verdicts.constFirst(), one.qualifier})
+                           : one.isSampled                    ? tr("%1 (sampled)").arg(verdictList(one.verdicts))
+                                                              : verdictList(one.verdicts);
     return QStringLiteral("%1; %2: %3")
         .arg(rowTitle(m_grid.rows[place / m_grid.columns.size()]), m_grid.columns[place % m_grid.columns.size()].label(), result);
 }

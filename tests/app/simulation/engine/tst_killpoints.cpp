@@ -273,8 +273,8 @@ private Q_SLOTS:
             QCOMPARE(told, 7);
             const Why why = explain(moment);
             QVERIFY2(why.title.contains(QStringLiteral("stuck in progress")), qPrintable(why.title));
-            const QString text = why.paragraphs.join(u' ');
-            for (const char *words : {"It had reserved the key", "IN_PROGRESS", "no lease to release the key"})
+            const QString text = explanationOf(timeline);
+            for (const char *words : {"reserve key: committed", "IN_PROGRESS", "no lease to release the key"})
                 QVERIFY2(text.contains(QString::fromUtf8(words)), qPrintable(text));
             // A server with a lease gets past it: the key is as old as its stored_at says, whoever reserved it.
             experiment.emptyFirst = false;

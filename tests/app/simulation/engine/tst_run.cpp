@@ -365,17 +365,17 @@ private Q_SLOTS:
         LabTest lab;
         Experiment renamed = LabTest::experiment(u"effect-first", QStringLiteral("before-insert-record"));
         renamed.design.id = QStringLiteral("some other name");
-        const Moment bad = lab.run(renamed).latest();
+        const Timeline badRun = lab.run(renamed);
         Experiment relaxed = LabTest::experiment(u"one-commit", QStringLiteral("before-commit"));
         relaxed.file.synchronous = Synchronous::Off;
-        const Moment good = lab.run(relaxed).latest();
-        const QString badWhy = explain(bad).paragraphs.join(u' ');
-        const QString goodWhy = explain(good).paragraphs.join(u' ');
-        QVERIFY(badWhy.contains(QStringLiteral("The job had been committed without a record.")));
+        const Timeline goodRun = lab.run(relaxed);
+        const Moment &bad = badRun.latest(), &good = goodRun.latest();
+        const QString badWhy = explanationOf(badRun), goodWhy = explanationOf(goodRun);
+        QVERIFY(badWhy.contains(QStringLiteral("INSERT jobs: job 1, committed")));
         QVERIFY(badWhy.contains(QStringLiteral("jobs 1, records 0")));
-        QVERIFY(goodWhy.contains(QStringLiteral("never committed, so they had no effect")));
+        QVERIFY(goodWhy.contains(QStringLiteral("killed before COMMIT")));
         QVERIFY(goodWhy.contains(QStringLiteral("jobs 0, records 0")));
-        QVERIFY(goodWhy.contains(QStringLiteral("returned NEW")));
+        QVERIFY(goodWhy.contains(QStringLiteral("NEW: job 1 reaches")));
         QVERIFY(explain(good).title != explain(bad).title);
         QVERIFY(explain(bad).note.isEmpty());
         QVERIFY(!explain(good).note.isEmpty()); // That synchronous makes no difference here.

@@ -94,7 +94,7 @@ private Q_SLOTS:
         find<CommitView>()->setSettings({Journal::Delete, Synchronous::Off}); // Replaced while it is being recorded.
         find<CommitView>()->setSettings({Journal::Wal, Synchronous::Normal});
         waitForEveryCut();
-        QCOMPARE(phaseColumn(0), (QStringList{"write the WAL header", "fsync the WAL, then fsync the directory",
+        QCOMPARE(phaseColumn(0), (QStringList{"write the WAL header", "fsync the WAL header, then fsync the directory",
                                               "append 3 pages to the WAL (the commit point)", "the client receives the reply"}));
         QCOMPARE(phaseColumn(2).mid(2), (QStringList{"✓ once (sampled)", "∅ lost,  ✓ once (sampled)"}));
         QVERIFY(find<QLabel>("headlineText")->text().contains("the job is lost"));

@@ -378,7 +378,7 @@ private Q_SLOTS:
     {
         WhyPanel panel;
         panel.show({"<b>title</b>", {"<img src=x>", "a & b"}, {}, {}, Verdict::Lost});
-        QCOMPARE(panel.findChild<QTextEdit *>("why")->toPlainText(), "<img src=x>\n\na & b");
+        QCOMPARE(panel.findChild<QTextEdit *>("why")->toPlainText(), "<img src=x>\na & b");
         auto *badge = panel.findChild<QLabel *>("verdict");
         QVERIFY(badge->text().contains(verdictSign(Verdict::Lost)));
         QVERIFY(badge->text().contains(verdictWord(Verdict::Lost)));

@@ -1,6 +1,7 @@
 #include "pages/crash/presentation/slideoptionsdialog.h"
 
 #include "export/lecture/slide.h"
+#include "model/history/moment.h"
 #include "narration/prediction.h"
 
 #include <QCheckBox>

@@ -31,19 +31,20 @@ const QList<Phrase> &sentencePhrases()
     using enum Ending;
     static const QList<Phrase> phrases{
         {R"(^(?!So far).*1 request.*(: (each )?(done|sent|charged) once|still in the outbox))", {Kind::Verdict, Once}},
-        {R"(^(Processed (exactly )?once|Done once in this|Done once, )(?!.*kill points))", {Kind::Verdict, Once}},
+        {R"(^(Processed once|No effect was duplicated|No duplicate, but|Done once in this|Done once, )(?!.*kill points))",
+         {Kind::Verdict, Once}},
         {R"((The|This|Its|'s) (request|message) took effect exactly once)", {Kind::Verdict, Once}},
         {R"(^(Retrying|Redelivery) is safe here|retried without causing a|redelivery caused no)", {Kind::RetryWasSafe}},
         {R"(Not safe.*(reconciliation|later intervention))", {Kind::Verdict, Repaired}},
         {R"(^Nothing was done$|1 request, 0 jobs: not done)", {Kind::Verdict, Nothing}},
         {R"(Half done|^Only partly processed|^Processed, but there is no record)", {Kind::Verdict, Half}},
-        {R"(an effect was duplicated|1 request.*(twice|\d times))", {Kind::Verdict, Duplicate}},
-        {R"(an effect was lost|1 request.*: lost|but the job is lost)", {Kind::Verdict, Lost}},
+        {R"(an effect was duplicated|and took effect \d+ times|1 request.*(twice|\d times))", {Kind::Verdict, Duplicate}},
+        {R"(here: an effect was lost|1 request.*: lost|but the job is lost)", {Kind::Verdict, Lost}},
         {R"((database|copy|file) is corrupt)", {Kind::Verdict, Corrupt}},
         {R"(The lab file is corrupt)", {Kind::LabFileCorrupt}},
 
         {R"(^So far: )", {}}, // See checkScore().
-        {R"(^(?!So far)\D*(?<n>\d+) requests, each done once|Each (request|message) took effect exactly once)",
+        {R"(^(?!So far)\D*(?<n>\d+) requests, each done once|No request has a duplicate|Each (request|message) took effect exactly once)",
          {Kind::Each, Once}},
         {R"((?<n>\d+) of (?<total>\d+) requests: [a-z ]*more than once)", {Kind::Share, Duplicate}},
         {R"((?<n>\d+) of (?<total>\d+) requests: [a-z ]*lost)", {Kind::Share, Lost}},
@@ -64,7 +65,7 @@ const QList<Phrase> &sentencePhrases()
         {R"(^One charge was made)", rowsIn("charges", 1)},
 
         {R"(^No process was killed)", {Kind::NoCrash}},
-        {R"(^(A worker|A consumer|The server|The consumer) crashed|^(Worker|Consumer) \d+ was killed)", {Kind::Crash}},
+        {R"(^(A worker|A consumer|The server|The consumer) crashed| · killed )", {Kind::Crash}},
         {R"(^Simulated power cut|[Tt]he data (was )?at the )", {Kind::Crash}},
 
         {R"([Rr]ace condition( \((?<n>\d+)\))?)", because(Cause::Race)},
@@ -85,7 +86,7 @@ const QList<Phrase> &sentencePhrases()
         {R"(A kill is unsafe at (?<n>\d+) of (?<total>\d+) kill points)", {Kind::GridKills}},
         {R"(A power cut is unsafe at (?<name>[^.]+)|No kill point is unsafe at any level)", {Kind::GridLevels}},
 
-        {R"(even the highest level|at \d+ of \d+ (kill )?points|unsafe kill point|kill points tested|is it safe to|at least once)",
+        {R"(even the highest level|A kill is unsafe too|not every case is shown|at \d+ of \d+ (kill )?points|unsafe kill point|kill points tested|is it safe to)",
          {}},
     };
     return phrases;
@@ -96,14 +97,14 @@ const QList<Phrase> &labelPhrases()
     using enum Ending;
     static const QList<Phrase> phrases{
         {R"(repaired|^↩$)", {Kind::Verdict, Repaired}},
-        {R"(\bonce\b(?!.*repaired)|^✓$)", {Kind::Verdict, Once}},
+        {R"(\bonce\b(?!.*repaired)|^✓$|^–$|not tested|pending)", {Kind::Verdict, Once}},
         {R"(\bnothing\b|^○$)", {Kind::Verdict, Nothing}},
         {R"(\bhalf\b|^◐$)", {Kind::Verdict, Half}},
         {R"(\bduplicate\b|^×\d+\+?$)", {Kind::Verdict, Duplicate}},
         {R"(\blost\b|^∅$)", {Kind::Verdict, Lost}},
         {R"(\bcorrupt\b|^‼$)", {Kind::Verdict, Corrupt}},
         {R"(×(?<n>\d+)(?![\d+]))", {Kind::Copies}},
-        {R"(no verdict|^\?$)", {}},
+        {R"(no verdict|^[?…]$)", {}},
     };
     return phrases;
 }

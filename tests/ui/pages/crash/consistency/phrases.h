@@ -22,7 +22,7 @@ struct Assertion
         UnsafeKillPoint, ///< The only unsafe kill point has the verdict after the colon in `name`.
         AllKillPoints,   ///< Each of `number` kill points ends in "once".
         GridKills,       ///< In the grid, a kill is unsafe at `number` of `total` kill points.
-        GridLevels,      ///< In the grid, no kill is unsafe, and a power cut is at exactly the levels in `name`.
+        GridLevels,      ///< In the grid, a power cut is unsafe at exactly the levels in `name`.
         None,            ///< It sounds like a verdict, but is a general remark.
     };
     Kind kind = Kind::None;

@@ -43,7 +43,8 @@ void PageCheck::checkStatements()
 {
     using enum Assertion::Kind;
     const bool isSummary = m_page.showsGrid || std::ranges::any_of(m_page.statements, [](const auto &statement) {
-                               return statement.panel == VisiblePage::Panel::Headline && statement.text.contains("kill point");
+                               return statement.panel == VisiblePage::Panel::Headline && statement.text.contains("kill point") &&
+                                      !statement.text.contains("Not tested");
                            });
     QMap<int, std::pair<Ending, QString>> said; // By client.
     for (const VisiblePage::Statement &statement : m_page.statements) {
@@ -250,8 +251,10 @@ void PageCheck::checkSummary(const QString &text, const Assertion &assertion)
     if (assertion.kind == AllKillPoints)
         expect(Rule::Agreement, unsafe == 0 && assertion.number == results.size(), text, truth);
     if (assertion.kind == GridLevels)
-        expect(Rule::Agreement, unsafe == 0 && QString(assertion.name).replace(" and ", ", ") == unsafeLevels.join(", "), text,
-               truth + ", and cuts at " + unsafeLevels.join(", "));
+        expect(Rule::Agreement,
+               (unsafe == 0 || m_page.settings.fault.cutsPower()) &&
+                   QString(assertion.name).replace(" and ", ", ") == unsafeLevels.join(", "),
+               text, truth + ", and cuts at " + unsafeLevels.join(", "));
 }
 
 } // namespace retrylab::consistency
