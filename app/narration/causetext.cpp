@@ -1,5 +1,7 @@
 #include "narration/causetext.h"
 
+#include "model/history/moment.h"
+
 #include <QCoreApplication>
 #include <QStringList>
 
@@ -37,12 +39,39 @@ QString causeLabel(CauseKind kind, bool isQueue)
     case CauseKind::Overwritten: return CauseText::tr("a late write of an older value");
     case CauseKind::ServiceDown: return CauseText::tr("a record stored before the external call had succeeded");
     case CauseKind::SkippedByDesign: return CauseText::tr("steps that skip an effect even without a fault");
+    case CauseKind::MessageIdReused:
+        return CauseText::tr("a message ID reused after the power cut, which the receiver took for a duplicate");
     case CauseKind::Refunded: return CauseText::tr("a refund by reconciliation");
     case CauseKind::EarlierRun: return CauseText::tr("rows left by an earlier run");
     case CauseKind::OtherProgram: return CauseText::tr("a change by another program");
     case CauseKind::Unknown: break;
     }
     return CauseText::tr("not identified");
+}
+
+QString causeLabel(const Cause &cause, bool isQueue)
+{
+    if (cause.byRelay && cause.kind == CauseKind::CrashBeforeRecord)
+        return CauseText::tr("a crash between sending a message and marking it as sent");
+    if (cause.byRelay && cause.kind == CauseKind::FailureBeforeRecord)
+        return CauseText::tr("an error between sending a message and marking it as sent");
+    return causeLabel(cause.kind, isQueue);
+}
+
+QString causeList(const Moment &moment, Verdict verdict)
+{
+    const QList<CauseCount> counts = moment.assessment().causeCounts(verdict);
+    const bool isQueue = moment.experiment().design.isQueue();
+    if (verdict != Verdict::Duplicate || !(moment.wantsMail() || moment.wantsCharge()))
+        return causeList(counts, isQueue);
+    // Only one kind of effect is counted for each request, so the numbers could be too low.
+    const QList<Cause> examples = moment.assessment().worst().causes;
+    QStringList labels;
+    for (const CauseCount &one : counts) {
+        const auto example = std::ranges::find(examples, one.kind, &Cause::kind);
+        labels << causeLabel(example == examples.end() ? Cause{one.kind} : *example, isQueue);
+    }
+    return labels.join(CauseText::tr("; "));
 }
 
 QString causeList(const QList<CauseCount> &counts, bool isQueue)

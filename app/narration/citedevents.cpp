@@ -175,6 +175,11 @@ QString citationOf(const Event &event, const Experiment &experiment)
     const QString actor = event.relay
                               ? CitationText::tr("Relay pass %1").arg(event.tryNo)
                               : attemptName(event.tryNo, experiment.clients > 1 ? event.client : -1, experiment.design.isQueue());
+    if (experiment.messages && !event.relay) { // The copies of a duplicated request have the same attempt number.
+        const QString named = experiment.design.isQueue() ? CitationText::tr("%1 on consumer %2")
+                                                          : CitationText::tr("%1 on worker %2");
+        return named.arg(actor).arg(event.worker + 1) + QStringLiteral(" · ") + text;
+    }
     return actor + QStringLiteral(" · ") + text;
 }
 

@@ -138,8 +138,8 @@ QString sentence(SentenceId says)
         return WhyText::tr("The record is in progress, but no worker is handling the request and there is no lease to release "
                            "the key. Every retry gets IN_PROGRESS.");
     case SentenceId::LeaseFreesWithJob:
-        return WhyText::tr("The job exists, a record is in progress, and no client is still retrying. After the lease expires, a "
-                           "retry with that key could take it over.");
+        return WhyText::tr(
+            "The job exists, but a record is still in progress, so a retry after the lease expires may not recognise the job.");
     case SentenceId::LeaseFrees:
         return WhyText::tr("The key is in progress, but no worker is handling it and no client is still retrying. A retry after "
                            "the lease expires could take over the key.");

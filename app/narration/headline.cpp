@@ -82,7 +82,8 @@ std::optional<Headline> headlineOfSending(const Timeline &timeline, qsizetype in
     if (earlier && *earlier == *sent.request)
         return by(Kind::SentAgain, HeadlineText::tr("The client retried the same request."),
                   HeadlineText::tr("Client %1 retried the same request."));
-    if (earlier && sent.wish)
+    const bool repeatsFirst = sent.request->hasSameKey(timeline.experiment().requestOf(sent.client));
+    if (earlier && sent.wish && !repeatsFirst)
         return by(Kind::SentAgain, HeadlineText::tr("The client retried with a different request ID."),
                   HeadlineText::tr("Client %1 retried with a different request ID."));
     if (earlier && earlier->hasSameKey(*sent.request))

@@ -113,7 +113,10 @@ std::optional<CrashQuestion> questionNow(const Moment &now, const Event &last)
     const Design &design = now.experiment().design;
     if (kill->relay) {
         const bool isOne = now.outbox().size() == 1;
-        CrashQuestion question{Counted::Mails, now.clients().value(0).request, true, {}, kill->powerCut};
+        const Origin origin = now.outbox().value(0).origin;
+        const int index = now.assessment().indexOf({origin.scope, origin.rid, {}});
+        CrashQuestion question{Counted::Mails, now.assessment().at(std::max(0, index)).request, true, {}, kill->powerCut};
+        question.client = now.clients().size() > 1 ? origin.client : -1;
         question.mayCorrupt = offersCorruption(now.experiment());
         return isOne ? std::optional(question) : std::nullopt;
     }

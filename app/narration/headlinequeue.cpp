@@ -55,7 +55,7 @@ QString consumerHeadline(Kind kind, const Moment &now)
     case Kind::Locked: return HeadlineText::tr("The consumer holds the write lock.");
     case Kind::NoRecord: return HeadlineText::tr("The inbox has no record of this message.");
     case Kind::Finished:
-    case Kind::Unfinished: return HeadlineText::tr("The lookup found this message ID.");
+    case Kind::Unfinished: return HeadlineText::tr("A record with this message ID exists.");
     case Kind::PowerCut:
         return now.kill() && now.kill()->replied ? HeadlineText::tr("Simulated power cut after the queue got its ack.")
                                                  : HeadlineText::tr("Simulated power cut before the ack arrived.");
@@ -85,7 +85,7 @@ QString queueDetail(const Headline &headline, const Event &event)
     case Kind::Promised: return HeadlineText::tr("The queue will not deliver this message again.");
     case Kind::Answered:
         if (event.reply->kind == ReplyKind::Replay)
-            return HeadlineText::tr("The lookup found this message ID.");
+            return HeadlineText::tr("A record with this message ID exists.");
         if (event.reply->acknowledges())
             return HeadlineText::tr("The queue will not deliver this message again.");
         return headline.detail.isEmpty() ? QString() : headline.text; // The reason, if there is one.

@@ -162,7 +162,12 @@ std::optional<Headline> headlineOfStep(const Event &event, const Moment &now)
     case Step::BeginImmediate: return Headline{Kind::Locked, HeadlineText::tr("The server holds the write lock."), {}};
     case Step::BeginDeferred: return Headline{Kind::Opened, HeadlineText::tr("A transaction is open, with no lock yet."), {}};
     case Step::LookUp:
-    case Step::LookUpMemory: return headlineOfLookup(event, now, worker.request);
+    case Step::LookUpMemory: {
+        std::optional<Headline> headline = headlineOfLookup(event, now, worker.request);
+        if (headline && facts.found == true && now.hasDone(worker, [step](Step done) { return writesTo(done, targetOf(step)); }))
+            headline->detail = HeadlineText::tr("It has just written that key itself.");
+        return headline;
+    }
     case Step::LookUpCache: return headlineOfCacheLookup(facts);
     case Step::CheckVersion: return headlineOfJobLookup(facts);
     case Step::InsertKeyedJob:
@@ -178,7 +183,7 @@ std::optional<Headline> headlineOfStep(const Event &event, const Moment &now)
     if (hasExternalEffect(step))
         return called(step, facts);
     if (writesFile(step) && facts.inTransaction && !worker.ghostRecords.isEmpty() && now.recordOf(worker.request))
-        return Headline{Kind::Inserted, HeadlineText::tr("The changes are not committed yet."),
+        return Headline{Kind::Inserted, HeadlineText::tr("This transaction is not committed yet."),
                         HeadlineText::tr("Other workers cannot see this yet.")};
     if (writesFile(step) && facts.inTransaction)
         return Headline{Kind::Inserted, notCommitted(worker), HeadlineText::tr("Other workers cannot see this yet.")};

@@ -236,7 +236,7 @@ QString causesOf(const Moment &now, Verdict verdict)
     if (counts.isEmpty())
         return {};
     return (counts.size() == 1 ? HeadlineText::tr("Cause: %1.") : HeadlineText::tr("Causes include: %1."))
-        .arg(causeList(counts, now.experiment().design.isQueue()));
+        .arg(causeList(now, verdict));
 }
 
 Headline headlineOfVerdict(const Moment &now)

@@ -137,7 +137,7 @@ QString reductionCaveat(const Experiment &settings)
     if (settings.isTraffic())
         return HeadlineText::tr("Tested without traffic: one request from each client, and the fault hits every first attempt.");
     if (settings.script != Script() || !settings.schedule.isEmpty() || settings.messages || !settings.askAgain)
-        return HeadlineText::tr("Tested without this run's script or schedule.");
+        return HeadlineText::tr("Tested without the manual or scripted actions of the live run.");
     return settings.emptyFirst ? QString() : HeadlineText::tr("Tested on empty tables.");
 }
 

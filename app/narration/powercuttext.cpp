@@ -16,7 +16,7 @@ struct CutText
 };
 bool isLossInCut(CauseKind cause)
 {
-    return cause == CauseKind::CommitLost || cause == CauseKind::RecordLostInPowerCut;
+    return cause == CauseKind::CommitLost || cause == CauseKind::RecordLostInPowerCut || cause == CauseKind::MessageIdReused;
 }
 
 } // namespace
@@ -58,11 +58,11 @@ QString cutOutcomeLabel(const CutOutcome &outcome, bool isQueue)
 {
     const Judgement judgement = outcome.result.judgement().value_or(Verdict::Nothing);
     if (!isBad(judgement.verdict) ||
-        (losesRows(outcome.effect) && (outcome.cause == CauseKind::Unknown || isLossInCut(outcome.cause))))
+        (losesRows(outcome.effect) && (outcome.cause.kind == CauseKind::Unknown || isLossInCut(outcome.cause.kind))))
         return verdictWord(judgement) + QStringLiteral(": ") + cutEffectClause(outcome.effect);
     return verdictWord(judgement) + QStringLiteral(": ") +
-           (outcome.cause == CauseKind::Unknown ? CutText::tr("even though every committed row survived")
-                                                : causeLabel(outcome.cause, isQueue));
+           (outcome.cause.kind == CauseKind::Unknown ? CutText::tr("even though every committed row survived")
+                                                     : causeLabel(outcome.cause, isQueue));
 }
 
 QString cutOutcomeDetail(const CutOutcome &outcome)
@@ -121,7 +121,7 @@ QString cutSummary(const Moment &end)
                                               : CutText::tr("no committed row was lost, and the client retried"));
     const QList<CauseCount> causes = end.assessment().causeCounts(end.verdict());
     if (effect != CutEffect::Durable && !causes.isEmpty() && !std::ranges::all_of(causes, isLossInCut, &CauseCount::kind))
-        return CutText::tr("Simulated power cut. The failure came from %1.").arg(causeList(causes, isQueue));
+        return CutText::tr("Simulated power cut. The failure came from %1.").arg(causeList(end, end.verdict()));
     if (effect == CutEffect::NotWritten)
         return say(CutText::tr("COMMIT returned without an fsync of its pages"));
     if (effect == CutEffect::Durable && isBad(end.verdict()))

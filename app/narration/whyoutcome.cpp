@@ -123,7 +123,7 @@ std::optional<SentenceId> sentenceNaming(CauseKind cause)
 
 void addCause(QList<Claim> &claims, const OutcomeSubject &subject, const Cause &cause)
 {
-    const Claim named{SentenceId::CauseIs, {causeLabel(cause.kind, subject.isQueue())}};
+    const Claim named{SentenceId::CauseIs, {causeLabel(cause, subject.isQueue())}};
     const auto sentence = sentenceNaming(cause.kind);
     if (std::ranges::none_of(claims, [&](const Claim &said) { return said == named || said.says == sentence; }))
         claims << named;
@@ -205,7 +205,7 @@ QList<Claim> ofLost(const RequestAssessment &request)
         return {{SentenceId::ToldTooEarly}};
     if (e.itemsMissing > 0)
         return {{SentenceId::ToldButNotAll, outOfItems(e.itemsMissing, e)}};
-    if (cause.byRelay)
+    if (cause.byRelay || cause.kind == CauseKind::MessageIdReused)
         return {{SentenceId::ToldButOnlyMarked}};
     if (!wasReplayed)
         return {{SentenceId::ToldButIncomplete}};

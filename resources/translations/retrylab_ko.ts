@@ -269,6 +269,18 @@
         <source>steps that skip an effect even without a fault</source>
         <translation>장애가 없어도 효과를 건너뛰는 단계 구성</translation>
     </message>
+    <message>
+        <source>a message ID reused after the power cut, which the receiver took for a duplicate</source>
+        <translation>전원 차단 뒤 재사용된 메시지 번호를 받는 쪽이 중복으로 판단함</translation>
+    </message>
+    <message>
+        <source>a crash between sending a message and marking it as sent</source>
+        <translation>메시지 발송과 발송 표시 사이의 비정상 종료</translation>
+    </message>
+    <message>
+        <source>an error between sending a message and marking it as sent</source>
+        <translation>메시지 발송과 발송 표시 사이의 오류</translation>
+    </message>
 </context>
 <context>
     <name>CitedEvents</name>
@@ -299,6 +311,14 @@
     <message>
         <source>Relay pass %1</source>
         <translation>전달 %1회차</translation>
+    </message>
+    <message>
+        <source>%1 on consumer %2</source>
+        <translation>%1(소비자 %2)</translation>
+    </message>
+    <message>
+        <source>%1 on worker %2</source>
+        <translation>%1(worker %2)</translation>
     </message>
 </context>
 <context>
@@ -4713,10 +4733,6 @@ email</source>
         <translation>트래픽 없이 시험했습니다. 클라이언트마다 요청 1건을 보내고, 모든 첫 시도에 장애를 일으켰습니다.</translation>
     </message>
     <message>
-        <source>Tested without this run&apos;s script or schedule.</source>
-        <translation>이 실행의 시나리오 동작과 실행 순서는 빼고 시험했습니다.</translation>
-    </message>
-    <message>
         <source>Tested on empty tables.</source>
         <translation>빈 테이블에서 시험했습니다.</translation>
     </message>
@@ -4761,12 +4777,8 @@ email</source>
         <translation>같은 메시지 두 개가 전송 중입니다.</translation>
     </message>
     <message>
-        <source>The lookup found this message ID.</source>
-        <translation>조회에서 이 메시지 번호를 찾았습니다.</translation>
-    </message>
-    <message>
         <source>Simulated power cut before the ack arrived.</source>
-        <translation>확인 응답이 도착하기 전에 전원이 차단되었습니다(시뮬레이션).</translation>
+        <translation>ack가 도착하기 전에 전원이 차단되었습니다(시뮬레이션).</translation>
     </message>
     <message>
         <source>The server found a record that says “done”.</source>
@@ -4779,10 +4791,6 @@ email</source>
     <message>
         <source>The server found the key in the cache.</source>
         <translation>서버가 캐시에서 키를 찾았습니다.</translation>
-    </message>
-    <message>
-        <source>The changes are not committed yet.</source>
-        <translation>변경 내용은 아직 커밋되지 않았습니다.</translation>
     </message>
     <message>
         <source>The relay sent the email and was killed before marking it as sent.</source>
@@ -4803,6 +4811,22 @@ email</source>
     <message>
         <source>Not tested: the kill point was not hit.</source>
         <translation>시험하지 못함: 종료 지점에서 장애가 없었습니다.</translation>
+    </message>
+    <message>
+        <source>A record with this message ID exists.</source>
+        <translation>이 메시지 번호의 기록이 있습니다.</translation>
+    </message>
+    <message>
+        <source>It has just written that key itself.</source>
+        <translation>그 키는 방금 자신이 쓴 것입니다.</translation>
+    </message>
+    <message>
+        <source>This transaction is not committed yet.</source>
+        <translation>이 트랜잭션은 아직 커밋되지 않았습니다.</translation>
+    </message>
+    <message>
+        <source>Tested without the manual or scripted actions of the live run.</source>
+        <translation>현재 실행에서 직접 한 조작과 시나리오 동작은 빼고 시험했습니다.</translation>
     </message>
 </context>
 <context>
@@ -7527,7 +7551,7 @@ email</source>
     </message>
     <message>
         <source>%1 reused a message ID with a different payload, and got a nack (PAYLOAD_CONFLICT).</source>
-        <translation>%1에서는 같은 메시지 번호를 다른 내용으로 재사용해 nack을 받았습니다(PAYLOAD_CONFLICT).</translation>
+        <translation>%1에서는 같은 메시지 번호를 다른 내용으로 재사용해 nack를 받았습니다(PAYLOAD_CONFLICT).</translation>
     </message>
     <message>
         <source>The queue reused the message ID with a different payload. That is another message, not a redelivery.</source>
@@ -7535,7 +7559,7 @@ email</source>
     </message>
     <message>
         <source>The queue received the ack, but the job does not exist. The lookup found the message ID, so the job was skipped.</source>
-        <translation>큐는 확인 응답을 받았지만 작업이 없습니다. 조회에서 메시지 번호를 찾았기 때문에 작업을 건너뛰었습니다.</translation>
+        <translation>큐는 ack를 받았지만 작업이 없습니다. 조회에서 메시지 번호를 찾았기 때문에 작업을 건너뛰었습니다.</translation>
     </message>
 </context>
 <context>
@@ -9883,10 +9907,6 @@ in progress</source>
         <translation>작업은 있지만 완료 기록이 처리 중 상태에 멈춰 있어, 재시도해도 결과를 받을 수 없습니다.</translation>
     </message>
     <message>
-        <source>The job exists, a record is in progress, and no client is still retrying. After the lease expires, a retry with that key could take it over.</source>
-        <translation>작업은 있고 처리 중인 기록이 남아 있으며, 재시도하는 클라이언트는 없습니다. 임대가 만료되면 그 키로 보낸 재시도가 키를 넘겨받을 수 있습니다.</translation>
-    </message>
-    <message>
         <source>The key is in progress, but no worker is handling it and no client is still retrying. A retry after the lease expires could take over the key.</source>
         <translation>키는 처리 중이지만 처리하는 worker도 재시도하는 클라이언트도 없습니다. 임대가 만료된 뒤 재시도하면 키를 넘겨받을 수 있습니다.</translation>
     </message>
@@ -9900,11 +9920,15 @@ in progress</source>
     </message>
     <message>
         <source>The same message was sent %1 times. An outbox can deliver a message again, and the receiver did not deduplicate.</source>
-        <translation>같은 메시지가 %1번 발송됐습니다. 아웃박스는 메시지를 다시 전달할 수 있는데 수신자가 중복을 제거하지 않았습니다.</translation>
+        <translation>같은 메시지가 %1번 발송됐습니다. 아웃박스는 메시지를 다시 전달할 수 있는데 받는 쪽이 중복을 제거하지 않았습니다.</translation>
     </message>
     <message>
         <source>The client received a success reply, but the job does not exist. The lookup found the request ID, so the job was skipped.</source>
         <translation>클라이언트는 성공 응답을 받았지만 작업이 없습니다. 조회에서 요청 번호를 찾았기 때문에 작업을 건너뛰었습니다.</translation>
+    </message>
+    <message>
+        <source>The job exists, but a record is still in progress, so a retry after the lease expires may not recognise the job.</source>
+        <translation>작업은 있지만 기록이 아직 처리 중이어서, 임대가 만료된 뒤의 재시도는 그 작업을 알아보지 못할 수 있습니다.</translation>
     </message>
 </context>
 <context>
@@ -13184,7 +13208,7 @@ the retry</source>
     </message>
     <message>
         <source>Repeat the fault with the design “%1” and a receiver that deduplicates</source>
-        <translation>“%1” 설계와 중복을 제거하는 수신자로 같은 장애를 재현합니다</translation>
+        <translation>“%1” 설계에서 받는 쪽의 중복 제거를 켜고 같은 장애를 재현합니다</translation>
     </message>
     <message>
         <source>Repeat the fault with the design “%1”</source>
@@ -13193,6 +13217,14 @@ the retry</source>
     <message>
         <source>Search the interleavings of two identical requests, and show a failing one if there is one</source>
         <translation>동일한 요청 두 개의 실행 순서를 탐색하고, 실패하는 순서가 있으면 보여 줍니다</translation>
+    </message>
+    <message>
+        <source>Back to the result</source>
+        <translation>결과로 돌아가기</translation>
+    </message>
+    <message>
+        <source>Go to the end of the run</source>
+        <translation>실행의 끝으로 이동합니다</translation>
     </message>
 </context>
 <context>

@@ -47,6 +47,7 @@ QString causeId(CauseKind kind)
     case CauseKind::Overwritten: return QStringLiteral("overwritten");
     case CauseKind::ServiceDown: return QStringLiteral("service-down");
     case CauseKind::SkippedByDesign: return QStringLiteral("skipped-by-design");
+    case CauseKind::MessageIdReused: return QStringLiteral("message-id-reused");
     case CauseKind::Refunded: return QStringLiteral("refunded");
     case CauseKind::EarlierRun: return QStringLiteral("earlier-run");
     case CauseKind::OtherProgram: return QStringLiteral("other-program");

@@ -29,6 +29,7 @@ enum class CauseKind {
     CommitLost,   ///< In a power cut.
     Overwritten,  ///< By an older request that arrived late.
     Refunded,
+    MessageIdReused, ///< A power cut undid a message that had been sent, and the receiver ignored the next one with its ID.
     SkippedByDesign, ///< There is no step for the job, or a lookup before the effect finds the attempt's own record.
     ServiceDown,     ///< The record came before a call that would have failed even without the crash.
     // Either.

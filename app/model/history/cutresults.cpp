@@ -101,7 +101,7 @@ void CutResults::publish(const Moment &moment)
             result.detail.qualifier = qualifierOfStored(result, moment);
     }
     if (!m_isRunExtended)
-        m_outcomes[moment.cut()->shown] = {moment.cut()->effect(), own, moment.assessment().worst().causes.value(0).kind};
+        m_outcomes[moment.cut()->shown] = {moment.cut()->effect(), own, moment.assessment().worst().causes.value(0)};
     else if (m_outcomes.size() == 1)
         m_outcomes.clear();
 }

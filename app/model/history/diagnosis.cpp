@@ -260,6 +260,8 @@ std::optional<Cause> diagnoseIncomplete(const RequestTrace &trace, const Evidenc
         return withFault(cause, CauseKind::Refunded, trace.refundedAt);
     if (trace.changedByOthersAt > interruptedAt)
         return withFault(cause, CauseKind::OtherProgram, trace.changedByOthersAt);
+    if (missing == Counted::Mails && trace.ignoredAt >= 0)
+        return withFault(cause, CauseKind::MessageIdReused, trace.ignoredAt);
     const auto skips = [missing](const TracedAttempt &one) { return one.message || alwaysSkips(one.steps, missing); };
     if (lacksEffect && !trace.attempts.isEmpty() && std::ranges::all_of(trace.attempts, skips))
         return withFault(cause, CauseKind::SkippedByDesign);

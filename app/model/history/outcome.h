@@ -65,8 +65,8 @@ inline bool losesRows(CutEffect effect)
 struct CutOutcome
 {
     CutEffect effect = CutEffect::Durable;
-    Outcome result;                       ///< Empty in an event that has only one outcome; see cutOutcomesOf().
-    CauseKind cause = CauseKind::Unknown; ///< Known only for the outcome with which the run continued. It is not stored.
+    Outcome result;   ///< Empty in an event that has only one outcome; see cutOutcomesOf().
+    Cause cause = {}; ///< Known only for the outcome with which the run continued. It is not stored.
     bool operator==(const CutOutcome &other) const { return effect == other.effect && result == other.result; }
 };
 

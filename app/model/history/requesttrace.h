@@ -72,6 +72,7 @@ struct RequestTrace
     int powerCutAt = -1;            ///< The restart after a power cut.
     int lostInPowerCutAt = -1;      ///< The same, if it lost one of the request's jobs or messages.
     int overwrittenAt = -1;
+    int ignoredAt = -1; ///< The receiver ignored one of its messages as a duplicate.
     int refundedAt = -1;
     int changedByOthersAt = -1;
     int acknowledgedAt = -1; ///< The latest success reply.

@@ -171,6 +171,10 @@ void RequestTracer::applyStep(const Input &input)
         attempt->writes.append({Counted::Mails, *facts.message, input.index, attempt->check});
     if (step == Step::Remember || step == Step::MarkSent)
         attempt->recordedAt = input.index;
+    if (step == Step::SendMessage && facts.called && facts.called->known) {
+        m_requests[positionOf(event.worker).request].trace.ignoredAt = input.index;
+        input.changed.append(positionOf(event.worker).request);
+    }
     if (step == Step::Reply)
         attempt->repliedAt = input.index;
     attempt->isFinished = event.step + 1 == steps.size();

@@ -150,7 +150,6 @@ void Clients::retryAll(const Request &request)
             client.previousRid = client.toSend.rid;
         }
         client.toSend = next;
-        client.original = m_log.experiment().requestOf(i);
         client.attemptsLeft = scoped.policy.tries;
         client.phase = ClientState::Phase::Due;
     }

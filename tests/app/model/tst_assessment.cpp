@@ -159,8 +159,9 @@ private Q_SLOTS:
         QCOMPARE(causesOf(run), QStringLiteral("crash-before-record %1, race 1").arg(jobs - 2));
         const Headline headline = lastHeadline(run);
         QCOMPARE(verdictSign(*headline.verdict), QStringLiteral("×%1").arg(jobs));
-        QCOMPARE(headline.detail,
-                 QStringLiteral("Causes: a crash between an effect and its record (%1); a race condition (1).").arg(jobs - 2));
+        QCOMPARE(
+            headline.detail,
+            QStringLiteral("Causes include: a crash between an effect and its record (%1); a race condition (1).").arg(jobs - 2));
         QCOMPARE(explain(run.latest()).verdict, headline.verdict);
     }
 

@@ -174,6 +174,19 @@ private Q_SLOTS:
         QCOMPARE(cutOutcomeLabel(cutOutcomesOf(end).value(0), true), "lost: an ack sent before the work was finished");
     }
 
+    void aReusedMessageIdIsNamed()
+    {
+        Experiment experiment = cutAt(u"outbox", "relay-before-mark-sent", Synchronous::Full);
+        experiment.clients = 3;
+        experiment.receiverRecognises = true;
+        QVERIFY(LabTest()
+                    .run(experiment)
+                    .latest()
+                    .assessment()
+                    .causeCounts(Verdict::Lost)
+                    .contains(CauseCount{CauseKind::MessageIdReused, 1}));
+    }
+
     void separateMemoryIsNotARace()
     {
         Experiment experiment = LabTest::experiment(u"memory-only");

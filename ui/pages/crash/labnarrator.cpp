@@ -49,7 +49,10 @@ Headline LabNarrator::headlineFor(const Moment &moment) const
     if (m_race.isRunning())
         return {Headline::Kind::Ask, tr("Searching the interleavings of two workers…"), {}};
     const auto withCaveat = [this](Headline headline) {
-        headline.detail = QString(reductionCaveat(m_experiment.current()) + u' ' + headline.detail).trimmed();
+        Experiment settings = m_experiment.current();
+        const Experiment &live = m_playback.live().experiment();
+        settings.messages = settings.messages || (live.messages && live.design == settings.design); // By hand.
+        headline.detail = QString(reductionCaveat(settings) + u' ' + headline.detail).trimmed();
         return headline;
     };
     switch (m_playback.subject()) {
@@ -155,7 +158,7 @@ void LabNarrator::selectClient(int client)
     if (client == m_playback.selectedClient())
         return;
     m_playback.setSelectedClient(client);
-    showExplanation(m_playback.moment());
+    m_playback.refresh();
 }
 
 } // namespace retrylab

@@ -54,6 +54,9 @@ NextStepController::Step NextStepController::choose() const
     const Moment &end = m_playback.timeline().latest();
     if (m_isSuspended)
         return Step::None;
+    if (!m_playback.isAtEnd() && end.hasEnded() && m_playback.isOfRun() && !m_playback.isPresenting() &&
+        m_playback.subject() != PageSubject::Grid)
+        return Step::BackToResult;
     if (end.experiment().isTraffic())
         return chooseForTraffic();
     const bool showsResult = m_playback.hasRun() && m_playback.isAtEnd() && end.hasEnded() && !end.error() &&
@@ -74,6 +77,8 @@ NextStepController::Step NextStepController::choose() const
         return last;
     if (!isBad(end.verdict()) && end.experiment().file.synchronous != FileSettings().synchronous)
         return Step::CutPower; // The level that the user chose makes no difference to a kill.
+    if (const Experiment &run = end.experiment(); !isBad(end.verdict()) && run.sharedRequest && run.clients > 1)
+        return run.askAgain ? Step::TryRace : Step::CutPower; // Without askAgain, the run comes from a search.
     if (!m_cases.isComplete())
         return Step::TryEveryKillPoint;
     if (isBad(end.verdict()) || !m_cases.fates().constFirst().fatal().isEmpty())
@@ -101,6 +106,7 @@ void NextStepController::update()
 {
     switch (choose()) {
     case Step::None: return m_headline.setNextStep({}, {});
+    case Step::BackToResult: return m_headline.setNextStep(tr("Back to the result"), tr("Go to the end of the run"));
     case Step::TryFix:
         if (const auto fix = fixFor(m_playback.timeline())) {
             const Experiment &fixed = fix->experiment;
@@ -164,6 +170,7 @@ void NextStepController::take()
 {
     switch (choose()) {
     case Step::None: return;
+    case Step::BackToResult: return m_playback.seek(m_playback.timeline().events().size());
     case Step::TryEveryKillPoint: return m_cases.watchAll();
     case Step::TryRace: return Q_EMIT raceWanted(m_settings.current());
     case Step::RaiseLevel: return m_durability.runFix();

@@ -37,7 +37,17 @@ Q_SIGNALS:
     void lessonsWanted();
 
 private:
-    enum class Step { None, TryFix, TryEveryKillPoint, TryRace, CutPower, RaiseLevel, RaiseTrafficLevel, StartLessons };
+    enum class Step {
+        None,
+        BackToResult,
+        TryFix,
+        TryEveryKillPoint,
+        TryRace,
+        CutPower,
+        RaiseLevel,
+        RaiseTrafficLevel,
+        StartLessons
+    };
 
     Step choose() const;
     Step chooseForTraffic() const;

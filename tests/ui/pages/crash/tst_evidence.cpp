@@ -45,6 +45,9 @@ private Q_SLOTS:
         QCOMPARE(label("why"), explanation);
         QVERIFY(m_window->view().presenter().stepBack());
         QVERIFY(!label("why").contains("job 2"));
+        QCOMPARE(nextStep(), "Back to the result");
+        click<QPushButton>("nextStep");
+        QCOMPARE(nextStep(), "Try the fix");
     }
 
     void aRaceIsSearchedAndSoIsItsFix()

@@ -73,7 +73,7 @@ const QList<Phrase> &sentencePhrases()
         {R"((record had been deleted|a deleted record)( \((?<n>\d+)\))?)", because(Cause::DeletedRecord)},
         {R"(^(?!The).*(used|had) a different (request|message) ID)", because(Cause::NewRequestId)},
         {R"(with a new (request|message) ID( \((?<n>\d+)\))?)", because(Cause::NewRequestId)},
-        {R"(took effect before the kill|a crash between (an|the) )", because(Cause::Crash)},
+        {R"(took effect before the kill|a crash between (an|the|sending) )", because(Cause::Crash)},
         {R"(a (commit|record) lost in the power cut|the power cut undid the commit)", because(Cause::PowerCut)},
         {R"(not identified|change by another program)", because(Cause::Impossible)},
         {R"(synchronous=\w+: (the journal rolled|COMMIT returned without|the writes had not|only some writes))",

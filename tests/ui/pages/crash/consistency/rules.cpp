@@ -228,8 +228,8 @@ void PageCheck::checkTimelineItem(const VisiblePage::TimelineItem &item)
     const auto events = m_truth.events();
     const auto happened = [&](EventKind kind) {
         return std::ranges::any_of(events, [&](const Event &event) {
-            return event.kind == kind &&
-                   (event.powerCut || item.tryNo == 0 || (event.client == item.client && event.tryNo == item.tryNo));
+            return event.kind == kind && (event.powerCut || item.tryNo == 0 || (event.relay && item.text.contains("relay")) ||
+                                          (event.client == item.client && event.tryNo == item.tryNo));
         });
     };
     const Rule rule = m_page.isRewound() ? Rule::NothingLater : Rule::Verdict;
