@@ -43,7 +43,11 @@ public:
         return next < m_replayed.size() ? &m_replayed[next] : nullptr;
     }
     /// Moves the clock to the time of the next transition. It never goes back.
-    void advanceTo(qint64 ms) { m_clock.jumpTo(expected() ? expected()->labMs : ms); }
+    void advanceTo(qint64 ms)
+    {
+        const Event *next = expected();
+        m_clock.jumpTo(next ? next->labMs : ms);
+    }
 
     /// A new event with the current time. It is not recorded yet.
     Event event(EventKind kind) const { return m_clock.event(kind); }

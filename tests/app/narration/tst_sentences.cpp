@@ -116,7 +116,7 @@ private Q_SLOTS:
         }
         if (QFile file(qEnvironmentVariable("RETRYLAB_SENTENCES")); !file.fileName().isEmpty()) {
             SentenceList list;
-            std::ranges::stable_partition(runs, [](const auto &one) { return one.second.events().size() < 100; });
+            std::stable_partition(runs.begin(), runs.end(), [](const auto &one) { return one.second.events().size() < 100; });
             for (const auto &[seed, run] : std::as_const(runs))
                 list.add(seed, run);
             QVERIFY(file.open(QIODevice::WriteOnly) && file.write(list.text()) > 0);
@@ -179,12 +179,10 @@ private Q_SLOTS:
         Experiment experiment = cutAt(u"outbox", "relay-before-mark-sent", Synchronous::Full);
         experiment.clients = 3;
         experiment.receiverRecognises = true;
-        QVERIFY(LabTest()
-                    .run(experiment)
-                    .latest()
-                    .assessment()
-                    .causeCounts(Verdict::Lost)
-                    .contains(CauseCount{CauseKind::MessageIdReused, 1}));
+        const Timeline run = LabTest().run(experiment);
+        const qsizetype seen = std::ranges::find(run.events(), EventKind::FilesSeen, &Event::kind) - run.events().begin();
+        QCOMPARE(questionNow(run.at(seen + 1), run.events().value(seen)).value_or(CrashQuestion()).client, 0);
+        QVERIFY(run.latest().assessment().causeCounts(Verdict::Lost).contains(CauseCount{CauseKind::MessageIdReused, 1}));
     }
 
     void separateMemoryIsNotARace()

@@ -311,7 +311,7 @@ private Q_SLOTS:
         run();
         QCOMPARE(now().verdict(), Verdict::Duplicate);
         find<QSlider>("rewind")->setValue(3);
-        QCOMPARE(nextStep(), "");
+        QCOMPARE(nextStep(), "Back to the result");
         QTest::keyClick(find<QSlider>("rewind"), Qt::Key_End);
         takeNextStep("Try the fix");
         QCOMPARE(now().verdict(), Verdict::Once);
