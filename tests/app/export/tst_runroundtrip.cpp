@@ -83,7 +83,6 @@ private:
             flag(),
             count(),
             {},
-            flag(),
             {flag(), {upTo(FollowUp::DeleteRecords)}}};
         e.fault.target = {upTo(FaultTarget::Kind::Share), between(1, 3), count()};
         if (e.policy.retryAs == RetryAs::OtherOrder)
