@@ -238,6 +238,7 @@ void fields(Archive &archive, CutOutcome &one)
     archive(u"chargesAfterKill", one.result.outsideAfterKill.charges);
     archive(u"mails", one.result.outside.mails);
     archive(u"charges", one.result.outside.charges);
+    archive(u"missingEvidence", one.missingEvidence, Qualifier::None);
 }
 
 template<typename Archive>

@@ -72,14 +72,23 @@ RunPayload payloadOfFile(const QByteArray &bytes)
     return {bytes.mid(runFileMark.size(), end - runFileMark.size()).toInt(), bytes.mid(end + 1)};
 }
 
+bool storesMissingEvidence(const Event &event)
+{
+    return event.cut &&
+           std::ranges::any_of(event.cut->outcomes, [](const CutOutcome &one) { return one.missingEvidence != Qualifier::None; });
+}
+
 /// Version 3 added orders, traffic and the fault's target. Version 4 added text slides, names, questions and slide options.
+/// Version 5 added the missing evidence of power-cut outcomes.
 QByteArray versionFor(const QList<SavedRun> &runs)
 {
     int version = 2;
     for (const SavedRun &run : runs) {
         const Experiment &experiment = run.recording.experiment;
-        if (run.isText() || run.options || !run.name.isEmpty() || !run.question.isEmpty())
-            version = 4;
+        if (std::ranges::any_of(run.recording.events, storesMissingEvidence))
+            version = 5;
+        else if (run.isText() || run.options || !run.name.isEmpty() || !run.question.isEmpty())
+            version = std::max(version, 4);
         else if (experiment.workload != ClientWorkload::Copies || experiment.fault.target != FaultTarget() ||
                  experiment != withoutTraffic(experiment))
             version = std::max(version, 3);

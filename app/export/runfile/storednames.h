@@ -17,6 +17,12 @@ inline constexpr auto enumNames<FileRole> = NameFunctions<FileRole>{fileRoleId, 
 template<>
 inline constexpr auto enumNames<Verdict> = NameFunctions<Verdict>{verdictId, verdictFromId};
 template<>
+inline constexpr auto enumNames<Qualifier> = nameTable<Qualifier>({
+    {Qualifier::Pending, u"pending"},
+    {Qualifier::FaultMissed, u"fault-missed"},
+    {Qualifier::Unanswered, u"unanswered"},
+});
+template<>
 inline constexpr auto enumNames<CutEffect> = nameTable<CutEffect>({
     {CutEffect::Durable, u"durable"},
     {CutEffect::WrittenBack, u"written-back"},

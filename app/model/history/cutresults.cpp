@@ -53,9 +53,12 @@ void restoreOnceNoRecord(std::optional<Verdict> &verdict, const std::optional<Co
         verdict = Verdict::OnceNoRecord;
 }
 
-/// The safety rule, as far as the stored counts and the first client's reply show it.
-Qualifier qualifierOfStored(const Outcome &outcome, const Moment &moment)
+/// Older files do not store what is missing. For them, the rule is applied to the counts and the first client's reply.
+Qualifier qualifierOfStored(const CutOutcome &stored, const Moment &moment)
 {
+    if (stored.missingEvidence != Qualifier::None)
+        return stored.missingEvidence;
+    const Outcome &outcome = stored.result;
     if (outcome.outside.mails && *outcome.outside.mails < moment.assessment().requestCount())
         return Qualifier::Pending;
     if (hasMissedKillPoint(moment))
@@ -98,7 +101,7 @@ void CutResults::publish(const Moment &moment)
             result.verdict != Verdict::Corrupt)
             result.detail.qualifier = Qualifier::Uncertain;
         else if (tookEffectOnce(result.verdict.value_or(Verdict::Nothing)))
-            result.detail.qualifier = qualifierOfStored(result, moment);
+            result.detail.qualifier = qualifierOfStored(outcome, moment);
     }
     if (!m_isRunExtended)
         m_outcomes[moment.cut()->shown] = {moment.cut()->effect(), own, moment.assessment().worst().causes.value(0)};

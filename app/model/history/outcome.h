@@ -67,6 +67,8 @@ struct CutOutcome
     CutEffect effect = CutEffect::Durable;
     Outcome result;   ///< Empty in an event that has only one outcome; see cutOutcomesOf().
     Cause cause = {}; ///< Known only for the outcome with which the run continued. It is not stored.
+    /// What keeps a harmless result from being safe, if anything. Run files store it from version 5.
+    Qualifier missingEvidence = Qualifier::None;
     bool operator==(const CutOutcome &other) const { return effect == other.effect && result == other.result; }
 };
 

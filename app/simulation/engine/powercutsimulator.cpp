@@ -162,6 +162,9 @@ void PowerCutSimulator::finish()
     PowerCutReport sorted = m_report;
     for (qsizetype i = 0; i < order.size(); ++i) {
         sorted.outcomes[i] = m_report.outcomes[order[i]];
+        if (const Qualifier own = sorted.outcomes[i].result.detail.qualifier;
+            own == Qualifier::Pending || own == Qualifier::FaultMissed || own == Qualifier::Unanswered)
+            sorted.outcomes[i].missingEvidence = own;
         sorted.outcomes[i].result = storedForm(sorted.outcomes[i].result); // Only now, because it would rank as "half".
     }
     const int wanted = m_run.timeline().experiment().cutOutcome;

@@ -147,6 +147,20 @@ class TestRoutes : public QObject
             QCOMPARE(resultOf(loadRuns(saved)->constFirst().recording), resultOf(runLive(accepted)));
     }
 
+    /// Each outcome that a saved run lists is judged as the run that continues with it is.
+    static void compareCutOutcomes(Experiment experiment)
+    {
+        const auto saved = readRuns(writeRuns({{runLive(experiment), {}}}), "cut");
+        QVERIFY(saved);
+        experiment.cutOutcome = 0;
+        for (const CutOutcome &listed : cutOutcomesOf(endOf(saved->constFirst().recording))) {
+            const Judgement own = judgementOf(endOf(runLive(experiment)));
+            QVERIFY2(listed.result.verdict == own.verdict && listed.result.detail.qualifier == own.qualifier,
+                     qPrintable(verdictLabel(own) + u' ' + settingsSummary(experiment)));
+            ++experiment.cutOutcome;
+        }
+    }
+
     static QMap<Verdict, double> search(const Experiment &experiment, bool merges)
     {
         LabTest lab;
@@ -200,6 +214,33 @@ private Q_SLOTS:
         QCOMPARE(resultOf(runCase(experiment)), resultOf(live));
         if (experiment.fault.cutsPower() || seed % 4 == 1)
             compareGrid(experiment, endOf(live));
+    }
+
+    void listedCutOutcomesAgreeWithTheirRuns_data() { routesAgree_data(); }
+
+    SAMPLED void listedCutOutcomesAgreeWithTheirRuns()
+    {
+        QFETCH(int, seed);
+        QRandomGenerator random{quint32(seed)};
+        Experiment experiment;
+        do {
+            experiment = generateAnyExperiment(random);
+            experiment.script = {};
+        } while (!experiment.fault.cutsPower() || experiment.isTraffic());
+        compareCutOutcomes(experiment);
+    }
+
+    void aListedCutOutcomeKeepsItsMissingEvidence()
+    {
+        Experiment experiment = LabTest::experiment(u"one-commit", "before-reply");
+        experiment.clients = 2;
+        experiment.policy.tries = 1;
+        experiment.fault.target = FaultTarget::onlyRequest(2);
+        experiment.fault.setCutsPower(true);
+        const Recording run = runLive(experiment);
+        QCOMPARE(cutOutcomesOf(endOf(run)).constLast().result.detail.qualifier, Qualifier::Unanswered);
+        QVERIFY(writeRuns({{run, {}}}).startsWith("retrylab-runs 5\n"));
+        compareCutOutcomes(experiment);
     }
 
     void aTimeoutOutlastsTheRetentionPeriod()
