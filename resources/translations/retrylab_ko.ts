@@ -6152,6 +6152,45 @@ email</source>
     </message>
 </context>
 <context>
+    <name>PlaybackRun</name>
+    <message>
+        <source>job %1 is missing</source>
+        <translation>작업 #%1 유실</translation>
+    </message>
+    <message>
+        <source>client</source>
+        <translation>클라이언트</translation>
+    </message>
+    <message>
+        <source>process %1</source>
+        <translation>프로세스 %1</translation>
+    </message>
+    <message>
+        <source>process</source>
+        <translation>프로세스</translation>
+    </message>
+    <message>
+        <source>database</source>
+        <translation>데이터베이스</translation>
+    </message>
+    <message>
+        <source>jobs %1, requests %2</source>
+        <translation>jobs %1, requests %2</translation>
+    </message>
+    <message>
+        <source>corrupt</source>
+        <translation>손상</translation>
+    </message>
+    <message>
+        <source>killed</source>
+        <translation>강제 종료</translation>
+    </message>
+    <message>
+        <source>Line %1 · %2</source>
+        <translation>%1행 · %2</translation>
+    </message>
+</context>
+<context>
     <name>PowerCut</name>
     <message>
         <source>kept</source>
@@ -7864,12 +7903,12 @@ email</source>
         <translation>모든 실행은 실제 프로세스와 실제 SQLite 파일을 사용합니다. 효과가 중복되거나 유실되거나 일부만 적용되면 실패입니다.</translation>
     </message>
     <message>
-        <source>What “Try to break it” tests</source>
-        <translation>‘허점 찾기’에서 시험하는 것</translation>
-    </message>
-    <message>
         <source>What happens in this run</source>
         <translation>이 실행에서 일어나는 일</translation>
+    </message>
+    <message>
+        <source>What the search tests</source>
+        <translation>탐색이 시험하는 내용</translation>
     </message>
 </context>
 <context>
@@ -7923,12 +7962,12 @@ email</source>
         <translation>시험한 장애에 한정된 결과입니다.</translation>
     </message>
     <message>
-        <source>Click “Try to break it” to test it with real kills and races.</source>
-        <translation>‘허점 찾기’를 눌러 실제 강제 종료와 경쟁으로 시험해 보세요.</translation>
-    </message>
-    <message>
         <source>No failure, but the service was down in every run.</source>
         <translation>실패는 없지만 모든 실행에서 외부 서비스가 중단돼 있었습니다.</translation>
+    </message>
+    <message>
+        <source>Press Run to test it with real kills and races.</source>
+        <translation>실행을 누르면 실제 강제 종료와 경쟁 상황으로 시험합니다.</translation>
     </message>
 </context>
 <context>
@@ -9191,10 +9230,6 @@ in progress</source>
         <translation>외 %1개(작업 중 %2)</translation>
     </message>
     <message>
-        <source>Part %1 of %2. Step through the run to see the rest.</source>
-        <translation>구간 %1/%2. 나머지는 실행을 앞뒤로 넘겨 보세요.</translation>
-    </message>
-    <message>
         <source>same value</source>
         <translation>같은 값</translation>
     </message>
@@ -9205,6 +9240,38 @@ in progress</source>
     <message>
         <source>relay killed</source>
         <translation>전달 중 강제 종료</translation>
+    </message>
+    <message>
+        <source>Click to show every step. Folded here:</source>
+        <translation>클릭하면 모든 단계를 표시합니다. 접힌 단계:</translation>
+    </message>
+    <message>
+        <source>Sends a request, and retries it if no reply arrives.</source>
+        <translation>요청을 보내고, 응답이 없으면 재시도합니다.</translation>
+    </message>
+    <message>
+        <source>A real server process. It can be killed at any step.</source>
+        <translation>실제 서버 프로세스입니다. 어느 단계에서든 강제 종료될 수 있습니다.</translation>
+    </message>
+    <message>
+        <source>A real SQLite file. Committed rows outlive the worker.</source>
+        <translation>실제 SQLite 파일입니다. 커밋된 행은 worker가 종료되어도 남습니다.</translation>
+    </message>
+    <message>
+        <source>request</source>
+        <translation>요청</translation>
+    </message>
+    <message>
+        <source>reply</source>
+        <translation>응답</translation>
+    </message>
+    <message>
+        <source>write</source>
+        <translation>쓰기</translation>
+    </message>
+    <message>
+        <source>read</source>
+        <translation>읽기</translation>
     </message>
 </context>
 <context>
@@ -10069,48 +10136,8 @@ in progress</source>
         <translation>저널</translation>
     </message>
     <message>
-        <source>Try to break it</source>
-        <translation>허점 찾기</translation>
-    </message>
-    <message>
-        <source>All interleavings covered: %1 (workers: %2). Runs with real processes and files: %3.</source>
-        <translation>worker %2개의 실행 순서 %1가지를 모두 확인했습니다. 실제 프로세스와 파일로 %3번 실행했습니다.</translation>
-    </message>
-    <message>
-        <source>Incomplete. Interleavings so far: %1 (workers: %2). Runs with real processes and files: %3.</source>
-        <translation>미완료: 지금까지 worker %2개의 실행 순서 %1가지. 실제 프로세스와 파일로 %3번 실행했습니다.</translation>
-    </message>
-    <message>
-        <source>Distinct states: %1.</source>
-        <translation>서로 다른 상태: %1가지.</translation>
-    </message>
-    <message>
-        <source>Rounds with real processes and files: %1. Kills between file operations within a step: %2.</source>
-        <translation>실제 프로세스와 파일로 실행한 라운드: %1회. 단계 내부의 파일 연산 사이에서 강제 종료: %2번.</translation>
-    </message>
-    <message>
-        <source>Service crashes: %1.</source>
-        <translation>외부 서비스 강제 종료: %1번.</translation>
-    </message>
-    <message>
-        <source>The lab controls the order of steps, so the results are deterministic. Locks and lock waits are reported by SQLite itself.</source>
-        <translation>Retry Lab이 단계의 실행 순서를 제어하므로 결과는 항상 같습니다. 잠금과 잠금 대기는 SQLite가 직접 보고한 것입니다.</translation>
-    </message>
-    <message>
         <source>Each round chooses at random which worker runs next, which client times out and which process is killed. After three attempts, clients are left undisturbed until they get a reply. Every request is then checked in the file.</source>
         <translation>라운드마다 다음에 실행할 worker, 타임아웃될 클라이언트, 강제 종료할 프로세스를 무작위로 정합니다. 세 번 시도한 클라이언트에는 응답을 받을 때까지 장애를 주입하지 않습니다. 그런 다음 모든 요청의 결과를 파일에서 확인합니다.</translation>
-    </message>
-    <message>
-        <source>Only kill points were tested. “Try to break it” runs the other tests.</source>
-        <translation>종료 지점만 시험했습니다. 나머지 시험은 ‘허점 찾기’로 실행합니다.</translation>
-    </message>
-    <message>
-        <source>Not tested yet</source>
-        <translation>아직 시험하지 않았습니다</translation>
-    </message>
-    <message>
-        <source>Runs so far: %1. Branches left to explore: %2.</source>
-        <translation>지금까지 실행: %1번. 더 탐색할 분기: %2곳.</translation>
     </message>
     <message>
         <source>all kills and races</source>
@@ -10131,10 +10158,6 @@ in progress</source>
     <message>
         <source>random kills</source>
         <translation>무작위 종료</translation>
-    </message>
-    <message>
-        <source>Repeatedly kill workers, the relay and services at random points while the clients retry</source>
-        <translation>클라이언트가 재시도하는 동안 worker, 전달 프로세스, 외부 서비스를 무작위 지점에서 반복해 강제 종료합니다</translation>
     </message>
     <message>
         <source>Number of clients that send the same request concurrently, each to a separate worker</source>
@@ -10189,12 +10212,36 @@ in progress</source>
         <translation>직접 만든 프로그램을 시험합니다. 작성한 언어는 상관없습니다</translation>
     </message>
     <message>
-        <source>Runs: %1. Attempt limit: %2.</source>
-        <translation>실행: %1번. 시도 한도: %2번.</translation>
+        <source>Receiver deduplicates</source>
+        <translation>받는 쪽이 중복 제거</translation>
     </message>
     <message>
-        <source>Runs so far: %1; queued: %2.</source>
-        <translation>지금까지 실행: %1번, 대기: %2번.</translation>
+        <source>The email service stores message IDs and never sends the same message twice</source>
+        <translation>메일 서비스가 메시지 번호를 저장해 같은 메시지를 두 번 보내지 않습니다</translation>
+    </message>
+    <message>
+        <source>Design</source>
+        <translation>설계</translation>
+    </message>
+    <message>
+        <source>Start from a built-in design or one of your own</source>
+        <translation>내장 설계나 직접 만든 설계에서 시작합니다</translation>
+    </message>
+    <message>
+        <source>Search mode</source>
+        <translation>탐색 방식</translation>
+    </message>
+    <message>
+        <source>Which faults to test</source>
+        <translation>시험할 장애의 종류</translation>
+    </message>
+    <message>
+        <source>More</source>
+        <translation>더 보기</translation>
+    </message>
+    <message>
+        <source>Other settings of the search</source>
+        <translation>탐색의 나머지 설정</translation>
     </message>
 </context>
 <context>
@@ -10240,10 +10287,6 @@ in progress</source>
         <translation>실행 순서를 하나씩 실행하고 있습니다…</translation>
     </message>
     <message>
-        <source>Click “Try to break it” to see the possible outcomes.</source>
-        <translation>‘허점 찾기’를 누르면 가능한 결과가 표시됩니다.</translation>
-    </message>
-    <message>
         <source>No single kill caused a failure.</source>
         <translation>강제 종료 한 번으로는 실패하지 않았습니다.</translation>
     </message>
@@ -10286,6 +10329,10 @@ in progress</source>
     <message>
         <source>Counterexamples found for this design, simplest first. Select one to see its steps.</source>
         <translation>이 설계에서 찾은 반례를 단순한 것부터 보여 줍니다. 반례를 선택하면 그 단계를 볼 수 있습니다.</translation>
+    </message>
+    <message>
+        <source>Press Run to see the possible outcomes.</source>
+        <translation>실행을 누르면 가능한 결과가 표시됩니다.</translation>
     </message>
 </context>
 <context>
@@ -11004,10 +11051,6 @@ in progress</source>
         <translation>PRAGMA synchronous: SQLite가 언제 fsync를 호출할지 정합니다</translation>
     </message>
     <message>
-        <source>Watch this run</source>
-        <translation>이 실행 보기</translation>
-    </message>
-    <message>
         <source>Run this power cut in “Crash and retry”, with the timeline and the tables</source>
         <translation>이 전원 차단을 “장애와 재시도”에서 타임라인, 테이블과 함께 실행합니다</translation>
     </message>
@@ -11026,6 +11069,10 @@ in progress</source>
     <message>
         <source>Read what the simulation assumes about the disk</source>
         <translation>시뮬레이션이 디스크에 대해 가정하는 내용을 읽습니다</translation>
+    </message>
+    <message>
+        <source>Open in “Crash and retry”</source>
+        <translation>“장애와 재시도”에서 열기</translation>
     </message>
 </context>
 <context>
@@ -11100,6 +11147,53 @@ in progress</source>
     <message>
         <source>estimated time</source>
         <translation>예상 소요 시간</translation>
+    </message>
+</context>
+<context>
+    <name>retrylab::CoveragePanel</name>
+    <message>
+        <source>Runs: %1. Attempt limit: %2.</source>
+        <translation>실행: %1번. 시도 한도: %2번.</translation>
+    </message>
+    <message>
+        <source>All interleavings covered: %1 (workers: %2). Runs with real processes and files: %3.</source>
+        <translation>worker %2개의 실행 순서 %1가지를 모두 확인했습니다. 실제 프로세스와 파일로 %3번 실행했습니다.</translation>
+    </message>
+    <message>
+        <source>Incomplete. Interleavings so far: %1 (workers: %2). Runs with real processes and files: %3.</source>
+        <translation>미완료: 지금까지 worker %2개의 실행 순서 %1가지. 실제 프로세스와 파일로 %3번 실행했습니다.</translation>
+    </message>
+    <message>
+        <source>Distinct states: %1.</source>
+        <translation>서로 다른 상태: %1가지.</translation>
+    </message>
+    <message>
+        <source>Rounds with real processes and files: %1. Kills between file operations within a step: %2.</source>
+        <translation>실제 프로세스와 파일로 실행한 라운드: %1회. 단계 내부의 파일 연산 사이에서 강제 종료: %2번.</translation>
+    </message>
+    <message>
+        <source>Service crashes: %1.</source>
+        <translation>외부 서비스 강제 종료: %1번.</translation>
+    </message>
+    <message>
+        <source>Progress</source>
+        <translation>진행률</translation>
+    </message>
+    <message>
+        <source>Only kill points were tested. Press Run for the other tests.</source>
+        <translation>종료 지점만 시험했습니다. 나머지는 실행을 눌러 시험하세요.</translation>
+    </message>
+    <message>
+        <source>Not tested yet</source>
+        <translation>아직 시험하지 않았습니다</translation>
+    </message>
+    <message>
+        <source>Runs so far: %1. Branches left to explore: %2.</source>
+        <translation>지금까지 실행: %1번. 더 탐색할 분기: %2곳.</translation>
+    </message>
+    <message>
+        <source>Runs so far: %1; queued: %2.</source>
+        <translation>지금까지 실행: %1번, 대기: %2번.</translation>
     </message>
 </context>
 <context>
@@ -11230,10 +11324,6 @@ in progress</source>
         <translation>모든 파일 (*)</translation>
     </message>
     <message>
-        <source>Design</source>
-        <translation>설계</translation>
-    </message>
-    <message>
         <source>Title</source>
         <translation>제목</translation>
     </message>
@@ -11280,10 +11370,6 @@ in progress</source>
     <message>
         <source>Save design</source>
         <translation>설계 저장</translation>
-    </message>
-    <message>
-        <source>Start from a built-in design or one of your own</source>
-        <translation>내장 설계나 직접 만든 설계에서 시작합니다</translation>
     </message>
     <message>
         <source>The name of your design. Editing a built-in design creates a copy and leaves the original unchanged.</source>
@@ -12414,16 +12500,8 @@ MIT 라이선스로 배포합니다.</translation>
         <translation>수업 본문과 문제입니다. 실행한 뒤에는 결과도 표시됩니다.</translation>
     </message>
     <message>
-        <source>Predict first: unanswered questions count as wrong.</source>
-        <translation>먼저 예측해 보세요. 비워 둔 문제는 오답으로 기록됩니다.</translation>
-    </message>
-    <message>
         <source>Next question (%1 of %2)</source>
         <translation>다음 문제 (%1/%2)</translation>
-    </message>
-    <message>
-        <source>Lock my predictions and continue</source>
-        <translation>예측을 확정하고 계속</translation>
     </message>
     <message>
         <source>Change the design first.</source>
@@ -12437,13 +12515,29 @@ MIT 라이선스로 배포합니다.</translation>
         <source>Scroll to the summary, which defines this lesson’s terms</source>
         <translation>이 수업의 용어를 설명하는 정리로 이동합니다</translation>
     </message>
+    <message>
+        <source>Lock my predictions</source>
+        <translation>예측 확정</translation>
+    </message>
+    <message>
+        <source>Answer question %1 of %2</source>
+        <translation>문제에 답하기 (%1/%2)</translation>
+    </message>
+    <message>
+        <source>Skip this lesson</source>
+        <translation>이 수업 건너뛰기</translation>
+    </message>
+    <message>
+        <source>More</source>
+        <translation>더 보기</translation>
+    </message>
+    <message>
+        <source>Skip a question, or run, restart or skip the lesson</source>
+        <translation>문제를 건너뛰거나, 수업을 실행하거나 다시 시작하거나 건너뜁니다</translation>
+    </message>
 </context>
 <context>
     <name>retrylab::LessonStage</name>
-    <message>
-        <source>charges: %1</source>
-        <translation>결제: %1</translation>
-    </message>
     <message>
         <source>Wider</source>
         <translation>넓게 보기</translation>
@@ -12451,18 +12545,6 @@ MIT 라이선스로 배포합니다.</translation>
     <message>
         <source>Show the list</source>
         <translation>목록 보기</translation>
-    </message>
-    <message>
-        <source>emails sent: %1</source>
-        <translation>보낸 메일: %1</translation>
-    </message>
-    <message>
-        <source>pending in the outbox: %1</source>
-        <translation>아웃박스에 대기 중: %1</translation>
-    </message>
-    <message>
-        <source>keys in the cache: %1</source>
-        <translation>캐시에 있는 키: %1개</translation>
     </message>
     <message>
         <source>Lesson experiments</source>
@@ -12477,24 +12559,28 @@ MIT 라이선스로 배포합니다.</translation>
         <translation>수업 목록을 숨겨 실행을 넓게 보여 줍니다. 다시 클릭하면 목록이 나타납니다.</translation>
     </message>
     <message>
-        <source>Open in “Crash and retry”</source>
-        <translation>“장애와 재시도”에서 열기</translation>
-    </message>
-    <message>
         <source>Open this experiment in “Crash and retry” to run it step by step</source>
         <translation>이 실험을 “장애와 재시도”에서 열어 한 단계씩 실행합니다</translation>
     </message>
     <message>
-        <source>Rewind</source>
-        <translation>되감기</translation>
-    </message>
-    <message>
-        <source>Rewind all panels to any point in the run</source>
-        <translation>모든 패널을 실행의 원하는 시점으로 되감습니다</translation>
-    </message>
-    <message>
         <source>Show the schema and the SQL of each step instead of the results</source>
         <translation>결과 대신 스키마와 각 단계의 SQL을 표시합니다</translation>
+    </message>
+    <message>
+        <source>Step through it</source>
+        <translation>단계별로 실행</translation>
+    </message>
+    <message>
+        <source>Why?</source>
+        <translation>이유</translation>
+    </message>
+    <message>
+        <source>Explain the result and its cause</source>
+        <translation>결과와 그 원인을 설명합니다</translation>
+    </message>
+    <message>
+        <source>This result covers every cut that was tested. The picture shows one: a cut after the reply.</source>
+        <translation>이 결과는 시험한 모든 전원 차단을 종합한 것입니다. 그림은 그중 응답 뒤에 차단한 경우입니다.</translation>
     </message>
 </context>
 <context>
@@ -12627,20 +12713,12 @@ MIT 라이선스로 배포합니다.</translation>
         <translation>이름</translation>
     </message>
     <message>
-        <source>Hand in…</source>
-        <translation>제출용 문서 저장…</translation>
-    </message>
-    <message>
         <source>Markdown (*.md)</source>
         <translation>Markdown (*.md)</translation>
     </message>
     <message>
         <source>The lessons, with the number of questions you answered correctly first time.</source>
         <translation>수업 목록과 첫 답으로 맞힌 문제 수입니다.</translation>
-    </message>
-    <message>
-        <source>Your name (optional)</source>
-        <translation>이름(선택 사항)</translation>
     </message>
     <message>
         <source>Appears on your hand-in</source>
@@ -12651,8 +12729,8 @@ MIT 라이선스로 배포합니다.</translation>
         <translation>약 %1분 남음</translation>
     </message>
     <message>
-        <source>Save your answers, your code and your score as PDF, HTML or Markdown</source>
-        <translation>답안, 코드, 점수를 PDF, HTML 또는 Markdown으로 저장합니다</translation>
+        <source>Your name, for the hand-in</source>
+        <translation>제출물에 넣을 이름</translation>
     </message>
 </context>
 <context>
@@ -12792,14 +12870,6 @@ MIT 라이선스로 배포합니다.</translation>
         <translation>커밋 시간은 %1 폴더가 있는 디스크에서 측정합니다.</translation>
     </message>
     <message>
-        <source>Measure</source>
-        <translation>측정</translation>
-    </message>
-    <message>
-        <source>Cancel</source>
-        <translation>취소</translation>
-    </message>
-    <message>
         <source>%v of %m</source>
         <translation>%v / %m</translation>
     </message>
@@ -12836,20 +12906,8 @@ MIT 라이선스로 배포합니다.</translation>
         <translation>전원 차단: 트랜잭션 두 개를 실행하는 동안의 모든 시점. %1</translation>
     </message>
     <message>
-        <source>The cost and risk of each setting: commit latency, fsync calls per commit, and the worst outcome of a power cut.</source>
-        <translation>설정별 비용과 위험: 커밋 지연 시간, 커밋당 fsync 횟수, 전원 차단 시 최악의 결과.</translation>
-    </message>
-    <message>
         <source>Return to the power-cut outcomes for a single setting</source>
         <translation>설정 하나의 전원 차단 결과로 돌아갑니다</translation>
-    </message>
-    <message>
-        <source>Time real commits on this machine and simulate power cuts</source>
-        <translation>이 컴퓨터에서 실제 커밋 시간을 측정하고 전원 차단을 시뮬레이션합니다</translation>
-    </message>
-    <message>
-        <source>Stop measuring and keep the results so far</source>
-        <translation>측정을 중지하고 지금까지의 결과를 유지합니다</translation>
     </message>
     <message>
         <source>Cost and risk of each journal mode and synchronous level</source>
@@ -12862,6 +12920,18 @@ MIT 라이선스로 배포합니다.</translation>
     <message>
         <source>What the simulation does and does not cover</source>
         <translation>시뮬레이션의 범위와 한계</translation>
+    </message>
+    <message>
+        <source>What does durability cost?</source>
+        <translation>지속성의 비용은 얼마일까요?</translation>
+    </message>
+    <message>
+        <source>Commit latency, fsync calls and the worst outcome of a power cut, for each setting.</source>
+        <translation>설정별 커밋 지연 시간, fsync 호출 수, 전원 차단 시 최악의 결과입니다.</translation>
+    </message>
+    <message>
+        <source>Press Run to time real commits and simulate power cuts.</source>
+        <translation>실행을 누르면 실제 커밋 시간을 재고 전원 차단을 시뮬레이션합니다.</translation>
     </message>
 </context>
 <context>
@@ -13006,14 +13076,6 @@ the retry</source>
         <translation>결과: 종료 지점별 작업과 완료 기록</translation>
     </message>
     <message>
-        <source>Stop</source>
-        <translation>중지</translation>
-    </message>
-    <message>
-        <source>Run all cases</source>
-        <translation>모든 경우 실행</translation>
-    </message>
-    <message>
         <source>predicted: %1</source>
         <translation>예측: %1</translation>
     </message>
@@ -13074,12 +13136,12 @@ the retry</source>
         <translation>각 지점에서 강제 종료한 직후와 재시도한 뒤의 상태입니다. Enter를 누르면 선택한 행의 실행을 볼 수 있습니다.</translation>
     </message>
     <message>
-        <source>Skip the remaining cases</source>
-        <translation>남은 경우를 건너뜁니다</translation>
+        <source>no crash</source>
+        <translation>장애 없음</translation>
     </message>
     <message>
-        <source>Run every case with real processes, each on a separate file</source>
-        <translation>모든 경우를 각각 별도의 파일에서 실제 프로세스로 실행합니다</translation>
+        <source>running…</source>
+        <translation>실행 중…</translation>
     </message>
 </context>
 <context>
@@ -13232,37 +13294,6 @@ the retry</source>
     <message>
         <source>Close</source>
         <translation>닫기</translation>
-    </message>
-</context>
-<context>
-    <name>retrylab::OutsidePanel</name>
-    <message>
-        <source>Reconcile</source>
-        <translation>결제 대사</translation>
-    </message>
-    <message>
-        <source>mismatches: %1</source>
-        <translation>불일치: %1</translation>
-    </message>
-    <message>
-        <source>charges and records match</source>
-        <translation>결제와 완료 기록이 일치함</translation>
-    </message>
-    <message>
-        <source>Compare the payment service’s charges with the records, refund unrecorded or duplicate charges, and create missing ones. Reconciliation is idempotent: repeating it changes nothing.</source>
-        <translation>결제 서비스의 내역과 완료 기록을 대조해, 기록이 없거나 중복된 결제는 환불하고 누락된 결제는 처리합니다. 대사는 멱등하므로 반복해도 결과가 같습니다.</translation>
-    </message>
-    <message>
-        <source>cannot compare yet: a request is in progress</source>
-        <translation>요청이 처리 중이라 아직 비교할 수 없음</translation>
-    </message>
-    <message>
-        <source>Outside the transaction</source>
-        <translation>트랜잭션 밖</translation>
-    </message>
-    <message>
-        <source>These rows belong to external services. Neither a rollback nor a power cut undoes them.</source>
-        <translation>외부 서비스의 행입니다. 롤백이나 전원 차단으로도 취소되지 않습니다.</translation>
     </message>
 </context>
 <context>
@@ -13419,52 +13450,6 @@ the retry</source>
     <message>
         <source>If cut here</source>
         <translation>여기서 차단되면</translation>
-    </message>
-</context>
-<context>
-    <name>retrylab::PlaybackTables</name>
-    <message>
-        <source>The database is corrupt: SQLite cannot read the jobs table, or its integrity check fails.</source>
-        <translation>데이터베이스가 손상되었습니다. SQLite가 jobs 테이블을 읽지 못하거나 무결성 검사에 실패합니다.</translation>
-    </message>
-    <message>
-        <source>duplicate</source>
-        <translation>중복</translation>
-    </message>
-    <message>
-        <source>job %1 is missing</source>
-        <translation>작업 #%1 유실</translation>
-    </message>
-</context>
-<context>
-    <name>retrylab::PlaybackTimeline</name>
-    <message>
-        <source>client</source>
-        <translation>클라이언트</translation>
-    </message>
-    <message>
-        <source>process %1</source>
-        <translation>프로세스 %1</translation>
-    </message>
-    <message>
-        <source>process</source>
-        <translation>프로세스</translation>
-    </message>
-    <message>
-        <source>database</source>
-        <translation>데이터베이스</translation>
-    </message>
-    <message>
-        <source>jobs %1, requests %2</source>
-        <translation>jobs %1, requests %2</translation>
-    </message>
-    <message>
-        <source>corrupt</source>
-        <translation>손상</translation>
-    </message>
-    <message>
-        <source>killed</source>
-        <translation>강제 종료</translation>
     </message>
 </context>
 <context>
@@ -14268,6 +14253,29 @@ the retry</source>
     </message>
 </context>
 <context>
+    <name>retrylab::ReconcileBar</name>
+    <message>
+        <source>mismatches: %1</source>
+        <translation>불일치: %1</translation>
+    </message>
+    <message>
+        <source>cannot compare yet: a request is in progress</source>
+        <translation>요청이 처리 중이라 아직 비교할 수 없음</translation>
+    </message>
+    <message>
+        <source>charges and records match</source>
+        <translation>결제와 완료 기록이 일치함</translation>
+    </message>
+    <message>
+        <source>Reconcile</source>
+        <translation>결제 대사</translation>
+    </message>
+    <message>
+        <source>Compare the payment service’s charges with the records, refund unrecorded or duplicate charges, and create missing ones. Reconciliation is idempotent: repeating it changes nothing.</source>
+        <translation>결제 서비스의 내역과 완료 기록을 대조해, 기록이 없거나 중복된 결제는 환불하고 누락된 결제는 처리합니다. 대사는 멱등하므로 반복해도 결과가 같습니다.</translation>
+    </message>
+</context>
+<context>
     <name>retrylab::RecoveryCopy</name>
     <message>
         <source>The recovery copy cannot be written, so a crash would lose your unsaved work.</source>
@@ -14457,20 +14465,8 @@ the retry</source>
 <context>
     <name>retrylab::ResultPane</name>
     <message>
-        <source>Position in the run</source>
-        <translation>실행 위치</translation>
-    </message>
-    <message>
-        <source>Drag, or use the arrow keys, to step through the run</source>
-        <translation>드래그하거나 화살표 키를 눌러 실행을 한 단계씩 봅니다</translation>
-    </message>
-    <message>
         <source>Result</source>
         <translation>결과</translation>
-    </message>
-    <message>
-        <source>Line %1 · %2</source>
-        <translation>%1행 · %2</translation>
     </message>
     <message>
         <source>Drag the slider to step through the run.</source>
@@ -14517,61 +14513,6 @@ the retry</source>
     </message>
 </context>
 <context>
-    <name>retrylab::RetentionTables</name>
-    <message>
-        <source>1. After the first attempt</source>
-        <translation>1. 첫 시도 직후</translation>
-    </message>
-    <message>
-        <source>2. After %1: the record has expired</source>
-        <translation>2. %1 뒤: 완료 기록이 만료됨</translation>
-    </message>
-    <message>
-        <source>2. After %1: the record is still there</source>
-        <translation>2. %1 뒤: 완료 기록이 아직 있음</translation>
-    </message>
-    <message>
-        <source>3. After the retry</source>
-        <translation>3. 재시도 직후</translation>
-    </message>
-    <message>
-        <source>The first attempt commits a job…</source>
-        <translation>첫 시도가 작업을 커밋하고…</translation>
-    </message>
-    <message>
-        <source>…and its completion record.</source>
-        <translation>…완료 기록도 함께 커밋합니다.</translation>
-    </message>
-    <message>
-        <source>2. After %1</source>
-        <translation>2. %1 뒤</translation>
-    </message>
-    <message>
-        <source>Jobs do not expire.</source>
-        <translation>작업은 만료되지 않습니다.</translation>
-    </message>
-    <message>
-        <source>Is the record still there?</source>
-        <translation>완료 기록이 아직 남아 있을까요?</translation>
-    </message>
-    <message>
-        <source>One job or two?</source>
-        <translation>작업은 하나일까요, 둘일까요?</translation>
-    </message>
-    <message>
-        <source>Which job does the record name?</source>
-        <translation>완료 기록은 어느 작업을 가리킬까요?</translation>
-    </message>
-    <message>
-        <source>%1, jobs table</source>
-        <translation>%1, jobs 테이블</translation>
-    </message>
-    <message>
-        <source>%1, requests table</source>
-        <translation>%1, requests 테이블</translation>
-    </message>
-</context>
-<context>
     <name>retrylab::RetentionView</name>
     <message>
         <source>Keep records</source>
@@ -14590,16 +14531,8 @@ the retry</source>
         <translation>재시도</translation>
     </message>
     <message>
-        <source>After the record expires</source>
-        <translation>완료 기록 만료 후</translation>
-    </message>
-    <message>
         <source>“%1” is not a valid duration. Examples: 90s, 15m, 1h, 7d (maximum 100 years).</source>
         <translation>‘%1’: 올바른 기간이 아닙니다. 예: 90s, 15m, 1h, 7d(최대 100년).</translation>
-    </message>
-    <message>
-        <source>Retry after %1</source>
-        <translation>%1 뒤에 재시도</translation>
     </message>
     <message>
         <source>Retention period for completion records, such as 90s, 15m, 1h or 7d</source>
@@ -14630,20 +14563,12 @@ the retry</source>
         <translation>오래된 요청은 거절</translation>
     </message>
     <message>
-        <source>Run the experiment: the worker commits, is killed before it replies, and the client retries</source>
-        <translation>실험을 실행합니다. worker가 커밋한 뒤 응답 전에 강제 종료되고 클라이언트가 재시도합니다</translation>
-    </message>
-    <message>
         <source>The server processes the request and crashes before replying. Drag the retry to any time, then run.</source>
         <translation>서버가 요청을 처리한 뒤 응답 전에 강제 종료됩니다. 재시도를 원하는 시각으로 끌고 실행하세요.</translation>
     </message>
     <message>
         <source>Retry after %1: %2. Jobs: %3, records: %4.</source>
         <translation>%1 뒤에 재시도: %2. 작업 %3, 완료 기록 %4.</translation>
-    </message>
-    <message>
-        <source>Step through it in “Crash and retry”</source>
-        <translation>“장애와 재시도”에서 한 단계씩 보기</translation>
     </message>
     <message>
         <source>Open the experiment in “Crash and retry”, paused before the first step</source>
@@ -14665,24 +14590,13 @@ the retry</source>
         <source>The server can detect the retry only while the record exists.</source>
         <translation>서버는 완료 기록이 남아 있는 동안만 재시도를 알아볼 수 있습니다.</translation>
     </message>
-</context>
-<context>
-    <name>retrylab::RewindBar</name>
     <message>
-        <source>Rewind</source>
-        <translation>되감기</translation>
+        <source>After expiry</source>
+        <translation>만료 후</translation>
     </message>
     <message>
-        <source>Previous event</source>
-        <translation>이전 이벤트</translation>
-    </message>
-    <message>
-        <source>Next event</source>
-        <translation>다음 이벤트</translation>
-    </message>
-    <message>
-        <source>Rewind all panels to any point in the run</source>
-        <translation>모든 패널을 실행의 원하는 시점으로 되감습니다</translation>
+        <source>Step through it</source>
+        <translation>단계별로 실행</translation>
     </message>
 </context>
 <context>
@@ -15046,12 +14960,12 @@ the retry</source>
         <translation>프로그램을 시험합니다</translation>
     </message>
     <message>
-        <source>Stop the test</source>
-        <translation>시험을 중단합니다</translation>
-    </message>
-    <message>
         <source>End of the lecture. Press Esc to leave the presentation.</source>
         <translation>강의가 끝났습니다. Esc를 누르면 발표를 마칩니다.</translation>
+    </message>
+    <message>
+        <source>Stop and show the results so far</source>
+        <translation>중지하고 지금까지의 결과를 보여 줍니다</translation>
     </message>
 </context>
 <context>
@@ -15241,6 +15155,17 @@ the retry</source>
     </message>
 </context>
 <context>
+    <name>retrylab::RunSlider</name>
+    <message>
+        <source>Rewind</source>
+        <translation>되감기</translation>
+    </message>
+    <message>
+        <source>Rewind all panels to any point in the run</source>
+        <translation>모든 패널을 실행의 원하는 시점으로 되감습니다</translation>
+    </message>
+</context>
+<context>
     <name>retrylab::ScenarioController</name>
     <message>
         <source>Lecture</source>
@@ -15264,21 +15189,6 @@ the retry</source>
     <message>
         <source>Live traffic</source>
         <translation>실시간 트래픽</translation>
-    </message>
-</context>
-<context>
-    <name>retrylab::SearchForm</name>
-    <message>
-        <source>Cancel</source>
-        <translation>취소</translation>
-    </message>
-    <message>
-        <source>Progress</source>
-        <translation>진행률</translation>
-    </message>
-    <message>
-        <source>Stop and show the results so far</source>
-        <translation>중지하고 지금까지의 결과를 보여 줍니다</translation>
     </message>
 </context>
 <context>
@@ -15376,23 +15286,23 @@ the retry</source>
 <context>
     <name>retrylab::SideBySide</name>
     <message>
-        <source>Back to the list</source>
-        <translation>목록으로</translation>
-    </message>
-    <message>
         <source>Return to viewing one run at a time</source>
         <translation>실행을 하나씩 보는 화면으로 돌아갑니다</translation>
+    </message>
+    <message>
+        <source>Back</source>
+        <translation>돌아가기</translation>
     </message>
 </context>
 <context>
     <name>retrylab::SkillMap</name>
     <message>
-        <source>Your skills</source>
+        <source>Finished, by skill</source>
         <translation>주제별 진도</translation>
     </message>
     <message>
-        <source>Your progress in each skill, based on correct answers and solved tasks. Click a skill to open its next lesson. Restart a lesson to answer it again.</source>
-        <translation>맞힌 문제와 해결한 과제로 계산한 주제별 진도입니다. 주제를 클릭하면 다음 수업이 열립니다. 다시 풀려면 수업을 처음부터 시작하세요.</translation>
+        <source>The lessons and coding stages that you have finished, without the optional practice. Click a skill to open its next one.</source>
+        <translation>선택 연습을 제외하고, 마친 수업과 코딩 단계의 수입니다. 주제를 클릭하면 다음 항목이 열립니다.</translation>
     </message>
 </context>
 <context>
@@ -15826,6 +15736,46 @@ the retry</source>
         <source>Dashed rows are uncommitted and are discarded if their worker crashes.</source>
         <translation>점선으로 표시된 행은 아직 커밋되지 않았으며, worker가 강제 종료되면 버려집니다.</translation>
     </message>
+    <message>
+        <source>first %1 of %2 rows</source>
+        <translation>%2행 중 처음 %1행</translation>
+    </message>
+    <message>
+        <source>The %1 table</source>
+        <translation>%1 테이블</translation>
+    </message>
+    <message>
+        <source>Each row is a job that was done.</source>
+        <translation>처리한 작업마다 한 행</translation>
+    </message>
+    <message>
+        <source>Each row records a handled request ID.</source>
+        <translation>처리한 요청 번호마다 한 행</translation>
+    </message>
+    <message>
+        <source>Each row is a message to send.</source>
+        <translation>보낼 메시지마다 한 행</translation>
+    </message>
+    <message>
+        <source>Each row is an email that was sent.</source>
+        <translation>발송한 메일마다 한 행</translation>
+    </message>
+    <message>
+        <source>Each row is a payment that was taken.</source>
+        <translation>처리된 결제마다 한 행</translation>
+    </message>
+    <message>
+        <source>Each row is a cached request ID.</source>
+        <translation>캐시된 요청 번호마다 한 행</translation>
+    </message>
+    <message>
+        <source>(external)</source>
+        <translation>(외부)</translation>
+    </message>
+    <message>
+        <source>These rows belong to external services. Neither a rollback nor a power cut undoes them.</source>
+        <translation>외부 서비스의 행입니다. 롤백이나 전원 차단으로도 취소되지 않습니다.</translation>
+    </message>
 </context>
 <context>
     <name>retrylab::TargetButton</name>
@@ -15922,14 +15872,6 @@ the retry</source>
     <message>
         <source>The messages and steps of the run, in order from left to right</source>
         <translation>실행 중의 메시지와 단계를 왼쪽부터 순서대로 보여 줍니다</translation>
-    </message>
-    <message>
-        <source>Rewind all panels to any point in the run</source>
-        <translation>모든 패널을 실행의 원하는 시점으로 되감습니다</translation>
-    </message>
-    <message>
-        <source>Rewind</source>
-        <translation>되감기</translation>
     </message>
     <message>
         <source>Step forward</source>

@@ -25,7 +25,7 @@ class TestStructure : public QObject
         {"ui/window", {{"files", "help", "recovery"}}},
         {"ui/pages", {{"break", "classroom", "commit", "crash", "lessons", "retention"}, {"coding", "puzzles"}}},
         {"ui/pages/crash", {{"presentation", "settings"}, {"state"}}},
-        {"ui/views", {{"questions"}, {"code", "durability", "explanation", "search", "steps", "tables", "timeline"}}},
+        {"ui/views", {{"questions", "run"}, {"code", "durability", "explanation", "search", "steps", "tables", "timeline"}}},
         {"ui/views/timeline", {{"model"}}},
         {"app",
          {{"cli"},

@@ -45,7 +45,7 @@ qreal TimelineBlock::heightFor(qreal width)
                               .minScale = m_page ? kMinPageScale : m_minTextScale,
                               .earlierRuns = m_earlierRuns,
                               .keepsTransactionsWhole = true,
-                              .paging = Paging::Numbered,
+                              .overflow = Overflow::Pages,
                               .page = m_page.value_or(0)});
     return std::max(0.0, std::ceil(m_scene.pixelSize().height()));
 }

@@ -6,8 +6,6 @@
 #include <QKeyEvent>
 #include <QWidget>
 
-class QAbstractButton;
-
 namespace retrylab {
 
 /// The base class of the window's pages. A page overrides only the features that it has.
@@ -17,16 +15,22 @@ class PageView : public QWidget, public Exportable
 public:
     using QWidget::QWidget;
 
-    enum class StartAction { Run, Test, StopTest };
+    enum class StartAction {
+        Run,
+        Test,
+        Stop,
+        Disabled, ///< The settings cannot be run.
+        OnPage,   ///< The page has its own primary button, so the toolbar hides Run. Its key still works.
+    };
 
     /// Copies the lab settings that have changed since the last call. `shown` differs from `own` while the lab has
     /// borrowed an experiment.
     virtual void follow([[maybe_unused]] const Experiment &shown, [[maybe_unused]] const Experiment &own) {}
-    /// The button that starts the page's work. The toolbar's Run clicks it.
-    virtual QAbstractButton *startButton() const { return nullptr; }
-    /// What startButton() does, which determines the label of the toolbar's button.
+    /// Starts or stops the page's work. The toolbar's Run calls it.
+    virtual void start() {}
+    /// What start() does, which determines the label of the toolbar's button.
     virtual StartAction startAction() const { return StartAction::Run; }
-    /// The page's form, which a presentation hides on a narrow screen.
+    /// The page's settings, which a presentation hides on a narrow screen.
     virtual QWidget *choices() const { return nullptr; }
     /// Moves a presentation forward (1) or back (-1).
     virtual void step(int by) { Q_UNUSED(by) }
@@ -45,8 +49,7 @@ public:
     QList<std::pair<QString, Sheet>> sheets() const override { return {}; }
 
 Q_SIGNALS:
-    /// startButton() or startAction() has changed.
-    void startButtonChanged();
+    void startActionChanged();
     void failed(const retrylab::Error &error);
     /// Asks to replay the experiment step by step on the lab page.
     void replayRequested(const retrylab::Experiment &experiment);

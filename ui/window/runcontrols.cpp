@@ -37,7 +37,7 @@ RunControls::RunControls(LabSession &session, MessageBar &messages, std::functio
                             [this] { retry(); });
     m_stop = m_actions.add(Qt::SHIFT | Qt::Key_F5, QT_TR_NOOP("Stop"),
                            QT_TR_NOOP("Stop the traffic. The clients finish the requests that they have sent."),
-                           [this] { m_session.stopTraffic(); });
+                           [this] { m_page ? m_page->start() : m_session.stopTraffic(); });
     m_cut = m_actions.add(Qt::SHIFT | Qt::Key_F8, QT_TR_NOOP("Cut power"),
                           QT_TR_NOOP("Simulate a power cut now. The run continues on a copy of the lab file."), [this] {
                               m_lab().showLive();
@@ -86,7 +86,7 @@ void RunControls::addTo(RunBar &bar)
     speed->setObjectName(QStringLiteral("speedButton"));
     speed->setMenu(m_speed);
     speed->setPopupMode(QToolButton::InstantPopup);
-    updatePrimary();
+    bar.buttonFor(m_run)->setProperty(kPrimaryProperty, true);
 }
 
 // ---- texts and state ----
@@ -139,8 +139,8 @@ void RunControls::update()
     case LabSession::State::Idle:
         if (start == PageView::StartAction::Test)
             m_actions.reword(m_run, QT_TR_NOOP("Test"), QT_TR_NOOP("Test your program"));
-        else if (start == PageView::StartAction::StopTest)
-            m_actions.reword(m_run, QT_TR_NOOP("Stop"), QT_TR_NOOP("Stop the test"));
+        else if (start == PageView::StartAction::Stop)
+            m_actions.reword(m_run, QT_TR_NOOP("Stop"), QT_TR_NOOP("Stop and show the results so far"));
         else
             m_actions.reword(m_run, QT_TR_NOOP("Run"),
                          m_page ? QT_TR_NOOP("Run this page’s experiment") : QT_TR_NOOP("Start the experiment"));
@@ -152,7 +152,7 @@ void RunControls::update()
         m_actions.reword(m_run, QT_TR_NOOP("Resume"), QT_TR_NOOP("Continue the run"));
         break;
     }
-    const Glyph glyph = start == PageView::StartAction::StopTest ? Glyph::Stop : Glyph::Play;
+    const Glyph glyph = start == PageView::StartAction::Stop ? Glyph::Stop : Glyph::Play;
     m_run->setIcon(glyphIcon(state == LabSession::State::Running ? Glyph::Pause : glyph, m_window->palette()));
     updateEnabled();
 }
@@ -174,19 +174,20 @@ void RunControls::updateEnabled()
     const bool canExtend = isLive && !now.clients().isEmpty() && !isDown, isTraffic = now.experiment().isTraffic();
     const bool isUnderWay = shownState() != LabSession::State::Idle;
     m_retry->setEnabled(canExtend && !isTraffic);
-    m_stop->setEnabled(isTraffic && isUnderWay);
+    m_stop->setEnabled(m_page ? m_page->startAction() == PageView::StartAction::Stop : isTraffic && isUnderWay);
     m_cut->setEnabled(isLive && isTraffic && !now.workers().isEmpty() && !now.hasLostPower() && !now.error());
     for (QAction *clock : m_clock)
         clock->setEnabled(canExtend);
     const bool open = !m_session.file().isEmpty(); // Not if the file to begin with was refused.
     m_reset->setEnabled(!m_page && open);
-    m_run->setEnabled(m_page ? m_start && m_start->isEnabled() : open);
+    const auto start = m_page ? m_page->startAction() : PageView::StartAction::Run;
+    m_run->setEnabled(m_page ? start != PageView::StartAction::Disabled : open);
     m_step->setEnabled(m_page ? m_everydaySpeed.has_value() : open);
 
     const auto killOrCut = isTraffic ? std::pair(m_cut, m_cut->isEnabled()) : std::pair(m_kill, isUnderWay);
     QAction *retryOrStop = isTraffic ? m_stop : m_retry;
-    for (const auto &[action, isShown] : {std::pair(m_speedButton, isUnderWay), killOrCut,
-                                          std::pair(retryOrStop, retryOrStop->isEnabled()), std::pair(m_step, !m_page || m_step->isEnabled())}) {
+    for (const auto &[action, isShown] : {std::pair(m_speedButton, isUnderWay), killOrCut, std::pair(m_run, start != PageView::StartAction::OnPage),
+                                          std::pair(retryOrStop, !m_page && retryOrStop->isEnabled()), std::pair(m_step, !m_page || m_step->isEnabled())}) {
         QToolButton *button = m_bar->showAction(action);
         if (!isShown && button->hasFocus()) // Not the next button, which Space would then press.
             m_window->setFocus();
@@ -200,31 +201,9 @@ void RunControls::setPage(PageView *page)
         m_page->disconnect(this);
     m_page = page;
     if (page)
-        connect(page, &PageView::startButtonChanged, this, &RunControls::takeStartButton);
+        connect(page, &PageView::startActionChanged, this, &RunControls::update);
     m_speed->setEnabled(!page);
-    takeStartButton();
-}
-
-void RunControls::takeStartButton()
-{
-    if (m_start)
-        m_start->removeEventFilter(this);
-    m_start = m_page ? m_page->startButton() : nullptr;
-    if (m_start)
-        m_start->installEventFilter(this);
-    updatePrimary();
     update();
-}
-
-/// Run is the primary action unless the page shows one of its own, which a presentation may hide.
-void RunControls::updatePrimary()
-{
-    const auto isPrimary = [this](const QAbstractButton *button) {
-        return button->property(kPrimaryProperty).toBool() && button->isVisibleTo(m_page);
-    };
-    QWidget *run = m_bar->buttonFor(m_run);
-    run->setProperty(kPrimaryProperty, !m_page || std::ranges::none_of(m_page->findChildren<QAbstractButton *>(), isPrimary));
-    run->update();
 }
 
 bool RunControls::eventFilter(QObject *watched, QEvent *event)
@@ -246,11 +225,6 @@ bool RunControls::eventFilter(QObject *watched, QEvent *event)
                 return true;
         }
     }
-    if (event->type() == QEvent::EnabledChange)
-        updateEnabled();
-    // Queued, because the page is also hidden while the window is being destroyed.
-    if (watched == m_start && (event->type() == QEvent::Show || event->type() == QEvent::Hide))
-        QMetaObject::invokeMethod(this, &RunControls::updatePrimary, Qt::QueuedConnection);
     return QObject::eventFilter(watched, event);
 }
 
@@ -297,7 +271,7 @@ bool RunControls::canRun()
 void RunControls::runOrPause()
 {
     if (m_page)
-        return m_start->click();
+        return m_page->start();
     LabView &lab = m_lab();
     if (shownState() == LabSession::State::Running) {
         m_session.setPace(Run::Paused);

@@ -8,7 +8,6 @@
 #include <functional>
 #include <optional>
 
-class QAbstractButton;
 class QSettings;
 
 namespace retrylab {
@@ -62,8 +61,6 @@ protected:
     bool eventFilter(QObject *watched, QEvent *event) override;
 
 private:
-    void takeStartButton();
-    void updatePrimary();
     void runOrPause();
     void step();
     void stepBack();
@@ -81,8 +78,7 @@ private:
     Actions m_actions;
     QAction *m_run, *m_step, *m_kill, *m_retry, *m_stop, *m_cut, *m_reset, *m_back;
     QList<QAction *> m_clock;
-    PageView *m_page = nullptr;         ///< The page in view, if that is not the lab's,
-    QAbstractButton *m_start = nullptr; ///< and what starts it.
+    PageView *m_page = nullptr;         ///< The page in view, if that is not the lab's.
     RunBar *m_bar = nullptr;
     SpeedMenu *m_speed;
     QAction *m_speedButton; ///< Named after the current speed.

@@ -1,26 +1,33 @@
 #include "course/progress/skillstate.h"
 
-#include "course/lessons/tasks.h"
+#include "course/lessons/course.h"
+#include "course/progress/coursestatus.h"
 
 namespace retrylab {
 
 std::array<SkillState, kSkills> skillsOf(const QList<Lesson> &lessons, const Progress &progress)
 {
     std::array<SkillState, kSkills> states;
+    const auto count = [&states](Skill skill, const QString &id, bool isDone) {
+        SkillState &state = states[std::size_t(skill)];
+        ++state.of;
+        if (isDone)
+            ++state.done;
+        else if (state.next.isEmpty())
+            state.next = id;
+    };
+    const Course &course = builtInCourse();
+    const QStringList practice = course.order().mid(course.coreItems().size());
     for (const Lesson &lesson : lessons) {
-        if (!lesson.skill)
-            continue;
-        SkillState &state = states[std::size_t(*lesson.skill)];
-        for (const Question &question : lesson.questions) {
-            if (!question.isGraded() && !question.isTask())
-                continue;
-            const AnswerRecord record = progress.lessons.value(lesson.id).value(question.id);
-            ++state.of;
-            if (question.isTask() ? effortOf(lesson, question, record).has_value() : record.right)
-                ++state.mastered;
-            else if (state.next.isEmpty())
-                state.next = lesson.id;
-        }
+        if (lesson.skill && !practice.contains(lesson.id))
+            count(*lesson.skill, lesson.id, isLessonFinished(lesson, progress));
+    }
+    for (const CourseStage &stage : course.stages) {
+        const Skill skill = stage.id == u"crash"       ? Skill::Commit
+                            : stage.id == u"race"      ? Skill::Race
+                            : stage.id == u"power_cut" ? Skill::Power
+                                                       : Skill::Record;
+        count(skill, stage.id, progress.passedStages().contains(stage.id));
     }
     return states;
 }

@@ -9,12 +9,12 @@ namespace retrylab {
 /// A learner's progress in one skill.
 struct SkillState
 {
-    int mastered = 0; ///< Questions answered correctly, at first or in practice, plus tasks solved.
-    int of = 0;       ///< All graded questions and tasks.
-    QString next;     ///< The ID of the first lesson with one not yet mastered; empty if there is none.
+    int done = 0; ///< Finished lessons and passed coding stages.
+    int of = 0;
+    QString next; ///< The ID of the first unfinished one; empty if there is none.
 };
 
-/// Indexed by Skill. Lessons without a skill are ignored.
+/// Indexed by Skill. Counts the core path and a teacher's lessons, but neither optional practice nor lessons without a skill.
 std::array<SkillState, kSkills> skillsOf(const QList<Lesson> &lessons, const Progress &progress);
 
 } // namespace retrylab

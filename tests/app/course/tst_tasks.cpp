@@ -337,17 +337,19 @@ private Q_SLOTS:
         QVERIFY(!effortOf(*lesson, *lesson->task(), recordOfBreak(*lesson, *lesson->task(), run)));
     }
 
-    /// Whoever errs once in each lesson has learnt something all the same.
-    void eachRightAnswerIsOnTheMap()
+    void aFinishedLessonCountsForItsSkill()
     {
         const Lesson lesson = readLessons(builtInLessons()).lessons.constFirst();
         Progress progress;
         progress.note(lesson.id, "first", {"1,1", "1,1", true, 0, {}});
         progress.note(lesson.id, "again", {"2,2", "1,1", false, 0, {}});
-        const SkillState state = skillsOf({lesson}, progress)[std::size_t(*lesson.skill)];
-        QCOMPARE(state.mastered, 1);
-        QCOMPARE(state.of, lesson.gradedQuestions());
-        QCOMPARE(state.next, lesson.id);
+        const auto state = [&] { return skillsOf({lesson}, progress)[std::size_t(*lesson.skill)]; };
+        QCOMPARE(state().done, 0);
+        QCOMPARE(state().next, lesson.id);
+        for (const Question &question : lesson.questions)
+            progress.note(lesson.id, question.id, {"2,2", "1,1", false, 0, {}});
+        QCOMPARE(state().done, 1);
+        QCOMPARE(state().next, "replay");
     }
 
     /// An easier way is kept, a harder one is not.

@@ -74,6 +74,7 @@ private Q_SLOTS:
         QSettings().setValue("scheme", int(scheme));
         Appearance::applySaved();
         open();
+        openPanel("outcomeTable");
         QCOMPARE(colorsOf(m_window->palette()).dark, scheme == Scheme::Dark);
         fullSpeed();
         press("run");
@@ -102,6 +103,7 @@ private Q_SLOTS:
     void sideBySideByKeys()
     {
         open();
+        openPanel("outcomeTable");
         fullSpeed();
         press("run");
         settle();
@@ -126,8 +128,10 @@ private:
         QTRY_VERIFY(label("tried").contains("Only kill points were tested")); // The first look is over: nothing changes any more.
         m_window->activateWindow();
         QVERIFY(QTest::qWaitForWindowActive(m_window.get()));
-        for (const char *way : {"byChance", "ordersOfWorkers", "everyKillAndOrder"}) {
-            find<QAbstractButton>(way)->click();
+        find<QAbstractButton>("moreSearchSettings")->click();
+        for (const int way : {2, 1, 0}) {
+            find<QComboBox>("searchMode")->setCurrentIndex(way);
+            QCoreApplication::processEvents();
             walk(faults);
         }
         find<QAbstractButton>("changeSteps")->click();

@@ -140,13 +140,14 @@ private Q_SLOTS:
     void figureOfRetention()
     {
         open();
+        openPanel("outcomeTable");
         m_window->showPage(MainWindow::Page::Retention);
         key(Qt::Key_E, Qt::ControlModifier);
         QVERIFY(find<FigureDialog>()->findChild<QCheckBox *>("periods"));
         QVERIFY(!find<FigureDialog>()->findChild<QCheckBox *>("timeline"));
         find<FigureDialog>()->close();
         QTRY_VERIFY(!find<FigureDialog>());
-        click<QPushButton>("runRetention");
+        press("run");
         QTRY_VERIFY_WITH_TIMEOUT(headlineDetail().contains("NEW"), 30'000);
         m_window->activateWindow();
         QVERIFY(QTest::qWaitForWindowActive(m_window.get()));
@@ -160,6 +161,7 @@ private Q_SLOTS:
     void presentation()
     {
         open();
+        openPanel("outcomeTable");
         const int speedBefore = speed().speed();
         const qreal sizeBefore = m_window->font().pointSizeF();
         auto *matrix = find<QWidget>("matrix");

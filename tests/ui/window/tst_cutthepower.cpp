@@ -163,7 +163,6 @@ private Q_SLOTS:
         chooseCut("WAL", "OFF");
         trigger("outcomeTable");
         QCoreApplication::sendPostedEvents(); // Lays out the panel.
-        click<QAbstractButton>("runAll");
         QTRY_COMPARE_WITH_TIMEOUT(m_window->view().figureContent().outcomes.size(), 7, 60'000);
         const auto results = m_window->view().figureContent().outcomes;
         for (int point = 0; point < 7; ++point)

@@ -191,6 +191,7 @@ class TestFitting : public QObject, private PagesTest
         look("lab, after a run");
         seeColumns();
         unfold();
+        openPanel("outcomeTable");
         if (m_window->width() > 1024) // There the tables scroll.
             seeColumns();
         look("lab, all unfolded");
@@ -287,7 +288,7 @@ private Q_SLOTS:
             look(*m_window, QStringLiteral("break, ") + design.title());
         }
         chooseIn("builtDesign", findDesign(u"effect-only")->title());
-        click<QAbstractButton>("tryToBreak");
+        press("run");
         QTRY_VERIFY_WITH_TIMEOUT(find<SearchOutcomeList>("endings")->count() > 0, 60'000);
         look("break, something broke it");
         turnTo(MainWindow::Page::PowerCut);
@@ -298,9 +299,8 @@ private Q_SLOTS:
         look("power cut, all settings");
         turnTo(MainWindow::Page::Retention);
         look("retention, at first");
-        click<QAbstractButton>("runRetention");
-        QTRY_VERIFY_WITH_TIMEOUT(
-            find<QLabel>("retentionStage")->parent()->findChild<QTableView *>("jobs")->model()->rowCount() > 0, 30'000);
+        press("run");
+        QTRY_VERIFY_WITH_TIMEOUT(find<Pages>()->current()->findChild<QTableView *>("jobs")->model()->rowCount() > 0, 30'000);
         look("retention, after a run");
         QCOMPARE(m_window->size(), size);
         QVERIFY2(m_cut.isEmpty(), qPrintable(m_cut.join(u'\n')));

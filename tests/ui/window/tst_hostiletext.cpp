@@ -32,6 +32,7 @@ private Q_SLOTS:
     void everywhere()
     {
         open();
+        openPanel("outcomeTable");
         fullSpeed();
         for (const char *field : {"scope", "rid", "payload"})
             find<QLineEdit>(field)->setText(m_hostile);
@@ -64,6 +65,7 @@ private Q_SLOTS:
     FULL_ONLY void veryLongText()
     {
         open();
+        openPanel("outcomeTable");
         fullSpeed();
         auto *payload = find<QLineEdit>("payload");
         const QString most = QString("한글 <b> ").repeated(Request::longestText).left(Request::longestText);

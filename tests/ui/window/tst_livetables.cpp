@@ -69,7 +69,8 @@ private Q_SLOTS:
                 const auto *effects = find<QTableView>(table);
                 QCOMPARE(effects->model()->rowCount(), 2);
                 QTRY_VERIFY2(presents || effects->viewport()->height() >= 2 * effects->rowHeight(0), table);
-                QVERIFY(find<QLabel>("outsideCaption")->isVisible());
+                QVERIFY(std::ranges::any_of(effects->parent()->findChildren<QLabel *>(),
+                                            [](const QLabel *note) { return note->accessibleName() == u"(external)"; }));
             }
         }
         m_window->setPresenting(false);
@@ -191,16 +192,19 @@ private Q_SLOTS:
     void retentionShowsTheRecordExpiring()
     {
         turnTo(MainWindow::Page::Retention);
-        const auto stages = m_window->findChildren<QLabel *>("retentionStage");
-        QTRY_VERIFY_WITH_TIMEOUT(stages[1]->text().contains("has expired"), 30'000);
+        auto *slider = find<QSlider>("retentionRewind");
+        QTRY_VERIFY_WITH_TIMEOUT(slider->maximum() > 0, 30'000);
+        const auto rows = [slider](const char *table) {
+            const auto *model = slider->parent()->findChild<QTableView *>(table)->model();
+            return model->match(model->index(0, 0), RowsModel::GhostRole, false, -1, Qt::MatchExactly).size();
+        };
         QStringList counts;
-        for (const QLabel *stage : stages) {
-            const auto rows = [stage](const char *table) {
-                return stage->parent()->findChild<QTableView *>(table)->model()->rowCount();
-            };
+        for (int position = 0; position <= slider->maximum(); ++position) {
+            slider->setValue(position);
             counts << QStringLiteral("%1,%2").arg(rows("jobs")).arg(rows("requests"));
         }
-        QCOMPARE(counts, (QStringList{"1,1", "1,0", "2,1"}));
+        counts.removeDuplicates();
+        QCOMPARE(counts, (QStringList{"0,0", "1,1", "1,0", "2,1"}));
     }
 
     void animationsCanBeSwitchedOffForGood()

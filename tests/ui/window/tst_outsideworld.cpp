@@ -1,7 +1,7 @@
 #include "export/runfile/runfile.h"
 #include "narration/why.h"
 #include "pages/crash/labview.h"
-#include "pages/crash/outsidepanel.h"
+#include "pages/crash/reconcilebar.h"
 #include "pages/retention/retentionband.h"
 #include "pages/retention/retentionview.h"
 #include "ui/window/windowtest.h"
@@ -31,14 +31,14 @@ private Q_SLOTS:
     void paymentIsReconciled()
     {
         open();
-        QVERIFY(find<OutsidePanel>()->isHidden());
+        QVERIFY(find<ReconcileBar>()->isHidden());
         chooseDesign(u"payment-no-key");
         clickGap(int(findDesign(u"payment-no-key")->steps.indexOf(Step::Commit)));
         fullSpeed();
         press("run");
         settle();
         QCOMPARE(now().verdict(), Verdict::Duplicate);
-        QVERIFY(find<OutsidePanel>()->isVisible());
+        QVERIFY(find<ReconcileBar>()->isVisible());
         QCOMPARE(column("charges", 0), (QStringList{"×2", "×2"}));
         QTRY_VERIFY(find<QPushButton>("reconcile")->isEnabled());
         click<QPushButton>("reconcile");
@@ -52,7 +52,7 @@ private Q_SLOTS:
         QVERIFY(!explain(now()).paragraphs.join(u' ').contains("exactly once"));
         QVERIFY(labelOf(now()).endsWith("↩ repaired"));
         const auto claimsMatch = [this] {
-            return std::ranges::any_of(find<OutsidePanel>()->findChildren<QLabel *>(),
+            return std::ranges::any_of(find<ReconcileBar>()->findChildren<QLabel *>(),
                                        [](const QLabel *one) { return one->text() == u"charges and records match"; });
         };
         QVERIFY(claimsMatch());
@@ -67,6 +67,7 @@ private Q_SLOTS:
     void relayDies()
     {
         open();
+        openPanel("outcomeTable");
         QVERIFY(relayRail()->isHidden());
         chooseDesign(u"outbox");
         QVERIFY(relayRail()->isVisible());
@@ -85,7 +86,7 @@ private Q_SLOTS:
         auto *matrix = find<QTableWidget>("matrix");
         const int first = findDesign(u"outbox")->killPointCount();
         QTRY_COMPARE(matrix->item(first + mark, 2)->text(), "1 · 1  ×2\nemails: 2");
-        QCOMPARE(matrix->item(mark, 2)->text(), "–");
+        QCOMPARE(matrix->item(mark, 2)->text(), "1 · 1  ✓\nonce");
         for (int gap : {0, mark}) {
             matrix->scrollToItem(matrix->item(first + gap, 0));
             QTest::mouseClick(matrix->viewport(), Qt::LeftButton, {}, matrix->visualItemRect(matrix->item(first + gap, 0)).center());
@@ -122,8 +123,8 @@ private Q_SLOTS:
             QTest::mouseClick(band, Qt::LeftButton, {}, band->placeOf(hours * 3600));
             QCOMPARE(band->retryAt(), hours * 3600);
             const auto before = band->results().size();
-            QTRY_VERIFY(find<QPushButton>("runRetention")->isEnabled());
-            click<QPushButton>("runRetention");
+            QTRY_VERIFY(canRunPage());
+            press("run");
             QTRY_COMPARE_WITH_TIMEOUT(band->results().size(), before + 1, 30'000);
         };
         ask(3);
@@ -171,10 +172,10 @@ private Q_SLOTS:
         m_window->showPage(MainWindow::Page::Retention);
         for (const char *wrong : {"-1h", "", "soon", "0", "99999999999999999999d", "1h1d"}) {
             find<QLineEdit>("keepPeriod")->setText(QString::fromUtf8(wrong));
-            QVERIFY2(!find<QPushButton>("runRetention")->isEnabled(), wrong);
+            QVERIFY2(!canRunPage(), wrong);
         }
         find<QLineEdit>("keepPeriod")->setText(QStringLiteral("90m"));
-        QVERIFY(find<QPushButton>("runRetention")->isEnabled());
+        QVERIFY(canRunPage());
     }
 };
 

@@ -129,19 +129,19 @@ private Q_SLOTS:
         QTRY_COMPARE(primaryActions(), QStringList{"run"});
         turnTo(MainWindow::Page::Lessons);
         QTRY_VERIFY(find<QTreeWidget>("lessons")->topLevelItemCount() > 0);
-        QTRY_COMPARE(primaryActions(), QStringList{"runLesson"});
+        QTRY_COMPARE(primaryActions(), QStringList{"lessonPrimary"});
         savePicture("lessons");
         turnTo(MainWindow::Page::Break);
         QTRY_VERIFY_WITH_TIMEOUT(find<SearchOutcomeList>("endings")->count() > 0, 60'000);
-        QTRY_COMPARE(primaryActions(), QStringList{"tryToBreak"});
+        QTRY_COMPARE(primaryActions(), QStringList{"run"});
         savePicture("break");
         turnTo(MainWindow::Page::PowerCut);
         waitForCut();
-        QTRY_COMPARE(primaryActions(), QStringList{"openCut"});
+        QTRY_COMPARE(primaryActions(), QStringList{"run"});
         savePicture("commit");
         turnTo(MainWindow::Page::Retention);
         QTRY_VERIFY_WITH_TIMEOUT(page()->findChild<QTableView *>("jobs")->model()->rowCount() > 0, 30'000);
-        QTRY_COMPARE(primaryActions(), QStringList{"runRetention"});
+        QTRY_COMPARE(primaryActions(), QStringList{"run"});
         savePicture("retention");
         for (const auto *table : page()->findChildren<QTableView *>())
             QTRY_VERIFY(table->horizontalScrollBar()->maximum() == 0 && table->verticalScrollBar()->maximum() == 0);
@@ -194,9 +194,9 @@ private Q_SLOTS:
     {
         openWindow({1366, 768});
         turnTo(MainWindow::Page::Break);
-        QTRY_VERIFY(find<SearchOutcomeList>("endings")->count() > 0 && find<QAbstractButton>("tryToBreak")->isEnabled());
+        QTRY_VERIFY(find<SearchOutcomeList>("endings")->count() > 0 && canRunPage());
         chooseIn("builtDesign", findDesign(u"queue-done-last")->title());
-        find<QAbstractButton>("tryToBreak")->click();
+        press("run");
         const auto *trace = page()->findChild<InterleavingView *>();
         QTRY_COMPARE(find<SearchOutcomeList>("endings")->count(), 3);
         QCOMPARE(find<SearchOutcomeList>("endings")->chosen()->verdict, Verdict::Duplicate);
@@ -208,13 +208,19 @@ private Q_SLOTS:
                  qPrintable(text));
     }
 
-    void runIsPrimaryWhileThePagesButtonIsHidden()
+    void runStaysOnItsPage()
     {
         openWindow({1366, 768});
-        turnTo(MainWindow::Page::Break);
-        QTRY_COMPARE(primaryActions(), QStringList{"tryToBreak"});
-        find<Pages>()->current()->choices()->hide(); // As in a presentation on a narrow screen.
-        QTRY_COMPARE(primaryActions(), QStringList{"run"});
+        using enum MainWindow::Page;
+        for (const auto shown : {Break, Retention, PowerCut}) {
+            turnTo(shown);
+            if (shown == PowerCut)
+                waitForCut();
+            press("run");
+            QCOMPARE(tabs()->currentIndex(), int(shown));
+        }
+        QCOMPARE(page()->findChild<QLabel *>("headlineText")->text(), "Simulating the power cut…");
+        waitForCut();
     }
 
     void tenClientsLeaveSixTableRows_data() { addScreens(); }
@@ -264,7 +270,7 @@ private Q_SLOTS:
         find<QLineEdit>("askAgainAt")->setText("5h");
         QCOMPARE(jobs->model()->rowCount(), 0);
         QVERIFY(jobs->isVisible() && page()->findChild<WhyPanel *>()->isVisible());
-        QCOMPARE(page()->findChildren<QLabel *>("retentionStage").at(1)->text(), "2. After 5 h");
+        QCOMPARE(find<QSlider>("retentionRewind")->maximum(), 0);
         savePicture("retention-before");
     }
 

@@ -29,6 +29,7 @@ private Q_SLOTS:
     void killInsideCommit()
     {
         open();
+        openPanel("outcomeTable");
         fullSpeed();
         click<QAbstractButton>("insideCommit");
         clickGap(3);
@@ -167,9 +168,11 @@ private Q_SLOTS:
         QTest::keyClick(m_window.get(), Qt::Key_E, Qt::ControlModifier); // There is nothing yet that a figure could show.
         const auto *bar = m_window->findChild<QWidget *>("messageBar");
         QVERIFY(bar->isVisible());
-        click<QAbstractButton>("measure");
+        press("run");
         QVERIFY(!bar->isVisible());
-        QTest::mouseClick(find<LevelsView>()->findChild<QAbstractButton *>("cancel"), Qt::LeftButton);
+        QCOMPARE(find<QAction>("run")->text(), "Stop");
+        press("run");
+        QTRY_VERIFY_WITH_TIMEOUT(canRunPage(), 60'000);
         turnTo(MainWindow::Page::Retention);
         QTest::keyClick(m_window.get(), Qt::Key_E, Qt::ControlModifier | Qt::ShiftModifier);
         QVERIFY(bar->isVisible());

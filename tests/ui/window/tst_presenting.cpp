@@ -584,8 +584,8 @@ private Q_SLOTS:
     {
         openForClass();
         m_window->showPage(MainWindow::Page::Break);
-        click<QPushButton>("tryToBreak");
-        QTRY_VERIFY_WITH_TIMEOUT(find<QPushButton>("tryToBreak")->isEnabled(), 120'000);
+        press("run");
+        QTRY_VERIFY_WITH_TIMEOUT(canRunPage(), 120'000);
         const QString design = find<QComboBox>("builtDesign")->currentText(), summary = label("tried");
         const int failures = find<QListWidget>("endings")->count();
         QVERIFY(failures > 0);

@@ -1,7 +1,6 @@
 #include "pages/break/searchoutcomelist.h"
 #include "pages/lessons/lessonpage.h"
 #include "pages/retention/retentionband.h"
-#include "pages/retention/retentiontables.h"
 #include "ui/window/windowtest.h"
 #include "views/durability/levelgridview.h"
 #include "views/questions/questionbox.h"
@@ -242,10 +241,11 @@ private Q_SLOTS:
     {
         open();
         turnTo(MainWindow::Page::Retention);
-        QCOMPARE(titleOf(find<QComboBox>("policy")), "After the record expires");
-        auto *run = find<QPushButton>("runRetention");
+        QCOMPARE(titleOf(find<QComboBox>("policy")), "After expiry");
+        auto *run = find<RunBar>()->buttonFor(find<QAction>("run"));
         reach(run);
-        QTRY_VERIFY(timesSpoken("Retry after") == 1 && !run->testAttribute(Qt::WA_SetCursor)); // The page runs when it opens.
+        QTRY_VERIFY(timesSpoken("Retry after") == 1 &&
+                    !find<Pages>()->current()->testAttribute(Qt::WA_SetCursor)); // The page runs when it opens.
         for (int time = 1; time <= 2; ++time) {
             QTest::keyClick(QApplication::focusWidget(), Qt::Key_Space);
             QCOMPARE(QApplication::focusWidget(), run);
@@ -261,17 +261,16 @@ private Q_SLOTS:
         turnTo(MainWindow::Page::Retention);
         const auto names = [this] {
             QStringList all;
-            for (const QTableView *table : find<RetentionTables>()->findChildren<QTableView *>())
+            for (const QTableView *table : find<Pages>()->current()->findChildren<QTableView *>())
                 all << table->accessibleName();
             all.removeDuplicates();
             return all;
         };
-        QCOMPARE(names().size(), 6);
-        QTRY_VERIFY(names().contains("1. After the first attempt, jobs table") && names().filter("the record ").size() == 2);
+        QCOMPARE(names().size(), 2);
         Language::use(QStringLiteral("ko"));
-        QTRY_COMPARE(names().filter("테이블").size(), 6);
+        QTRY_COMPARE(names().filter("테이블").size(), 2);
         m_window->setFont(QFont(m_window->font().family(), 15));
-        QCOMPARE(names().size(), 6);
+        QCOMPARE(names().size(), 2);
     }
 
     void linksInHelpAreHeard()
@@ -354,7 +353,7 @@ private Q_SLOTS:
         auto *rail = find<RailEditor>();
         reach(rail);
         QTest::keyClick(rail, Qt::Key_Home);
-        while (find<QPushButton>("tryToBreak")->isEnabled())
+        while (canRunPage())
             QTest::keyClick(rail, Qt::Key_Delete);
         QVERIFY(rail->accessibleDescription().endsWith(s_spoken.constLast()));
     }
@@ -387,9 +386,9 @@ private Q_SLOTS:
         QTRY_VERIFY(page->lesson());
         m_window->activateWindow();
         QVERIFY(QTest::qWaitForWindowActive(m_window.get()));
-        while (find<QPushButton>("nextQuestion")->isVisible())
-            QTest::keyClick(find<QPushButton>("nextQuestion"), Qt::Key_Space);
-        auto *run = find<QPushButton>("runLesson");
+        while (find<QAction>("nextQuestion")->isVisible())
+            trigger("nextQuestion");
+        auto *run = find<QPushButton>("lessonPrimary");
         run->setFocus();
         QList<QWidget *> before; // From the last to the first.
         for (int i = 0; i < 40 && page->isAncestorOf(QApplication::focusWidget()); ++i) {
@@ -410,7 +409,7 @@ private Q_SLOTS:
             QVERIFY(isReached);
         }
         s_spoken.clear();
-        QTest::mouseClick(run, Qt::LeftButton);
+        trigger("runLesson");
         click<QPushButton>("runAnyway");
         QTRY_COMPARE_WITH_TIMEOUT(timesSpoken(label("score")), 1, 60'000);
         for (const QuestionBox *box : page->boxes())

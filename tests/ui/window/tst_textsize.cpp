@@ -140,8 +140,9 @@ private Q_SLOTS:
         turnTo(MainWindow::Page::Break);
         const auto *search = find<BreakView>()->findChild<SearchSession *>();
         QTRY_VERIFY(search->report());
+        click<QToolButton>("moreSearchSettings");
         check(*find<BreakView>(), "break-kills");
-        click<QPushButton>("tryToBreak");
+        press("run");
         QTRY_VERIFY_WITH_TIMEOUT(!search->isRunning(), 120'000);
         check(*find<BreakView>(), "break");
         find<QComboBox>("builtDesign")->showPopup();

@@ -237,6 +237,7 @@ private Q_SLOTS:
     void explanationWaitsForThePrediction()
     {
         open();
+        openPanel("outcomeTable");
         m_window->view().setHidesOutcomes(true);
         clickGap(4);
         fullSpeed();
@@ -263,12 +264,12 @@ private Q_SLOTS:
     void runStaysThatOfItsDesign()
     {
         open();
+        openPanel("outcomeTable");
         fullSpeed();
         press("run");
         settle();
         chooseDesign(QStringLiteral("effect-first"));
-        QTest::mouseClick(find<QPushButton>("runAll"), Qt::LeftButton);
-        QTRY_VERIFY_WITH_TIMEOUT(!column("matrix", 2).contains(QStringLiteral("–")), 30'000);
+        QTRY_VERIFY_WITH_TIMEOUT(!column("matrix", 2).contains(QStringLiteral("running…")), 30'000);
         const FigureContent content = m_window->view().figureContent();
         QCOMPARE(content.run->experiment.design.id, "one-commit");
         QVERIFY(content.cases.isEmpty());
@@ -279,14 +280,14 @@ private Q_SLOTS:
     SAMPLED void runAllCases()
     {
         open();
+        openPanel("outcomeTable");
         auto *matrix = find<QTableWidget>("matrix");
         for (const Design &design : Sample::everyNth(7, 6).filter(builtInDesigns())) {
             chooseDesign(design.id);
             QCOMPARE(matrix->rowCount(), design.killPointCount() + design.relayKillPointCount());
-            QTest::mouseClick(find<QPushButton>("runAll"), Qt::LeftButton);
             const auto filled = [&] {
                 for (int row = 0; row < matrix->rowCount(); ++row) {
-                    if (matrix->item(row, 2)->text() == "–")
+                    if (matrix->item(row, 2)->text() == "running…")
                         return false;
                 }
                 return true;
@@ -471,6 +472,7 @@ private Q_SLOTS:
     void keysReachEverything()
     {
         open();
+        openPanel("outcomeTable");
         QSet<QWidget *> reached;
         m_window->activateWindow();
         for (int i = 0; i < 60; ++i) {
@@ -483,7 +485,6 @@ private Q_SLOTS:
         QVERIFY(reached.contains(find<QTableWidget>("matrix")));
         QVERIFY(reached.contains(find<QTableView>("jobs")));
         QVERIFY(reached.contains(find<QToolButton>("designs")));
-        QVERIFY(reached.contains(find<QPushButton>("runAll")));
         for (const QWidget *widget : reached)
             QVERIFY2(!widget->accessibleName().isEmpty() || qobject_cast<const QAbstractButton *>(widget),
                      widget->metaObject()->className());

@@ -6,6 +6,7 @@
 #include "support/labtest.h"
 #include "views/steps/railview.h"
 #include "window/mainwindow.h"
+#include "window/pages.h"
 #include "window/runbar.h"
 #include "window/speedmenu.h"
 
@@ -81,7 +82,6 @@ protected:
     {
         if (auto *more = find<QToolButton>("moreSettings"); !more->isChecked())
             QTest::mouseClick(more, Qt::LeftButton);
-        openPanel("outcomeTable");
         openPanel("details");
         if (m_window->view().experiment() == ExperimentModel::defaults())
             chooseDesign(u"one-commit");
@@ -120,6 +120,11 @@ protected:
             return trigger(name);
         QVERIFY2(button->isVisible(), name);
         QTest::mouseClick(button, Qt::LeftButton);
+    }
+    /// Whether Run would start the work of the visible page.
+    bool canRunPage() const
+    {
+        return find<QAction>("run")->isEnabled() && find<Pages>()->current()->startAction() == PageView::StartAction::Run;
     }
     void openPanel(const char *name) const
     {

@@ -1,47 +1,49 @@
 #pragma once
 
-#include "pages/break/designform.h"
+#include "pages/break/designshelf.h"
 #include "views/search/searchsession.h"
+#include "widgets/settingsrow.h"
 
-class QRadioButton;
+class QCheckBox;
+class QPushButton;
+class QSpinBox;
+class QToolButton;
 
 namespace retrylab {
 
-class CoverageList;
+class PlainCombo;
 
-/// The left column of "Break a design": the design, the search mode, the progress and the coverage.
-class BreakForm final : public DesignForm
+/// The settings of "Break a design": the design, the search mode and its parameters.
+class BreakForm final : public SettingsRow
 {
     Q_OBJECT
 public:
-    explicit BreakForm(DesignShelf &shelf, QWidget *parent = nullptr);
+    explicit BreakForm(DesignShelf &shelf);
 
     Way way() const;
     SearchQuestion question(Way way) const;
     /// Copies the lab settings that have changed since the last call.
     void follow(const Experiment &lab);
-    void showState(const SearchSession &search);
 
 Q_SIGNALS:
     /// The search mode or one of its parameters has changed.
     void changed();
     void ownProgramRequested();
 
+protected:
+    void changeEvent(QEvent *event) override;
+
 private:
     QSpinBox *addNumber(const char *name, limits::Range range, int value);
     void showFields();
-    void showChecklist(const SearchSession &search);
-    QString coverage(const SearchSession &search) const;
-    void retranslate() override;
+    void retranslate();
 
-    QList<QRadioButton *> m_ways; ///< Indexed by search mode.
-    QSpinBox *m_workers;
-    QCheckBox *m_withKills, *m_byItself, *m_withMessages;
-    QSpinBox *m_clients, *m_kills, *m_seed;
-    PlainCombo *m_journal;
-    QCheckBox *m_recognises;
+    DesignShelf &m_shelf;
+    PlainCombo *m_design, *m_way, *m_journal;
+    QSpinBox *m_workers, *m_clients, *m_kills, *m_seed;
+    QCheckBox *m_withKills, *m_byItself, *m_withMessages, *m_recognises;
+    QToolButton *m_more;
     QPushButton *m_ownProgram;
-    CoverageList *m_checklist;
     Experiment m_lab; ///< The lab settings at the last follow().
 };
 

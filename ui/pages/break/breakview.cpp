@@ -3,7 +3,9 @@
 #include "export/sheet/searchsheets.h"
 #include "pages/break/breakform.h"
 #include "pages/break/chaosplot.h"
+#include "pages/break/coveragepanel.h"
 #include "pages/break/designbench.h"
+#include "pages/break/designform.h"
 #include "pages/break/searchexplanation.h"
 #include "pages/break/searchheadline.h"
 #include "pages/break/searchoutcomelist.h"
@@ -12,6 +14,7 @@
 #include "views/explanation/storypanel.h"
 #include "views/explanation/whypanel.h"
 #include "widgets/card.h"
+#include "widgets/fieldcolumn.h"
 #include "widgets/pagesplitter.h"
 #include "widgets/theme.h"
 
@@ -19,7 +22,6 @@
 #include <QHBoxLayout>
 #include <QLabel>
 #include <QLocale>
-#include <QPushButton>
 #include <QSettings>
 #include <QSignalBlocker>
 #include <QSplitter>
@@ -72,10 +74,10 @@ BreakView::BreakView(DesignShelf &shelf, const QString &workerProgram, QWidget *
     addActions(bench->actions()); // Their shortcuts work on the whole page.
     m_answer->addWidget(makeFindings());
     m_answer->addWidget(m_story);
+    m_answer->addWidget(m_why);
+    m_answer->addWidget(m_plot);
     m_answer->setChildrenCollapsible(false);
-    m_answer->setStretchFactor(0, 1);
-    m_answer->setStretchFactor(1, 2);
-    m_answer->setSizes({380, 700});
+    m_answer->setSizes({2900, 4300, 2800, 2800});
     m_beside->addWidget(m_answer);
     m_beside->setChildrenCollapsible(false);
     auto *right = new QWidget;
@@ -84,7 +86,8 @@ BreakView::BreakView(DesignShelf &shelf, const QString &workerProgram, QWidget *
     rightLayout->addWidget(bench);
     rightLayout->addWidget(m_beside, 1);
     auto *columns = new PageSplitter(Qt::Horizontal);
-    columns->addWidget(m_form);
+    auto *options = new DesignForm(shelf);
+    columns->addWidget(options);
     columns->addWidget(right);
     columns->setChildrenCollapsible(false);
     columns->setMainPanel(1);
@@ -92,21 +95,27 @@ BreakView::BreakView(DesignShelf &shelf, const QString &workerProgram, QWidget *
     m_headline = new HeadlineBar;
     auto *layout = makePageLayout(*this);
     layout->addWidget(m_headline);
+    layout->addWidget(m_form);
     layout->addWidget(columns, 1);
 
     m_beside->installEventFilter(this);
     connect(bench, &DesignBench::codeWanted, this, &BreakView::showCode);
-    connect(bench, &DesignBench::unfolded, m_form, &BreakForm::setEditing);
+    auto *coverage = new FieldColumn(m_coverage);
+    coverage->setMinimumHeight(2 * fontMetrics().height());
+    const auto showOptions = [this, options, coverage](bool isEditing) { // The editor leaves little room below the findings.
+        static_cast<QBoxLayout *>((isEditing ? options : m_answer->widget(0))->layout())->addWidget(coverage, 1);
+        options->setVisible(isEditing);
+    };
+    showOptions(false);
+    connect(bench, &DesignBench::unfolded, this, showOptions);
     connect(bench, &DesignBench::unfolded, m_headline, &QWidget::setHidden); // The editor needs the room.
     connect(bench, &DesignBench::unfolded, this, [this](bool unfolded) {
         m_isEditing = unfolded;
         updatePanels();
     });
     connect(m_form, &BreakForm::changed, this, &BreakView::dropStaleResults);
-    connect(m_form, &BreakForm::startRequested, this, &BreakView::start);
-    connect(m_form, &BreakForm::cancelRequested, this, [this] { search().cancel(); });
     connect(m_form, &BreakForm::ownProgramRequested, this, &BreakView::ownProgramRequested);
-    connect(m_form, &BreakForm::failed, this, &BreakView::failed);
+    connect(options, &DesignForm::failed, this, &BreakView::failed);
     connect(m_story, &StoryPanel::replayRequested, this, [this] { Q_EMIT replayRequested(m_list->chosen()->experiment()); });
     retranslate();
     bench->wantCode(QSettings().value(kCodeSetting).toBool());
@@ -122,10 +131,11 @@ QWidget *BreakView::makeFindings()
     m_list = new SearchOutcomeList;
     m_plot = new ChaosPlot;
     m_why = new WhyPanel;
+    m_coverage = new CoveragePanel;
     m_counters->setObjectName(QStringLiteral("chaosCounters"));
     m_counters->setWordWrap(true);
     m_list->setObjectName(QStringLiteral("endings"));
-    m_list->setSizeAdjustPolicy(QAbstractScrollArea::AdjustToContents); // The plot or the explanation gets the remaining space.
+    m_list->setSizeAdjustPolicy(QAbstractScrollArea::AdjustToContents); // The coverage gets the remaining space.
     m_plot->setObjectName(QStringLiteral("chaosPlot"));
     m_listColumns->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
     QFont bold = font();
@@ -141,8 +151,6 @@ QWidget *BreakView::makeFindings()
     layout->addLayout(head);
     layout->addWidget(m_counters);
     layout->addWidget(m_list);
-    layout->addWidget(m_plot, 1);
-    layout->addWidget(m_why, 1);
     connect(m_list, &QListWidget::currentRowChanged, this, &BreakView::showChosen);
     return findings;
 }
@@ -161,9 +169,11 @@ void BreakView::follow(const Experiment &shown, const Experiment &own)
     m_form->follow(shown);
 }
 
-QAbstractButton *BreakView::startButton() const
+PageView::StartAction BreakView::startAction() const
 {
-    return m_form->startButton();
+    if (search().isRunning() && search().last() != AttackKind::Kill) // The initial kill point scan is brief, and Run replaces it.
+        return StartAction::Stop;
+    return problemOf(m_form->question(Way::Attack).experiment.design) ? StartAction::Disabled : StartAction::Run;
 }
 
 QWidget *BreakView::choices() const
@@ -173,6 +183,8 @@ QWidget *BreakView::choices() const
 
 void BreakView::start()
 {
+    if (startAction() == StartAction::Stop)
+        return search().cancel();
     m_hasUserSearched = true;
     if (m_form->way() == Way::Chance)
         m_sinceStart.start();
@@ -208,7 +220,8 @@ void BreakView::refresh()
 {
     const SearchSession &now = search();
     const bool isChance = m_form->way() == Way::Chance;
-    m_form->showState(now);
+    m_coverage->showState(now, m_form->way(), problemOf(m_form->question(Way::Attack).experiment.design));
+    Q_EMIT startActionChanged();
     m_headline->showHeadline(searchHeadline(now));
     {
         const QSignalBlocker quiet(m_list);
@@ -220,7 +233,7 @@ void BreakView::refresh()
     const bool hasAllBeenTried = attack && attack->isComplete() && !isUnanswered;
     m_list->setPlaceholder(now.isRunning() && isAttack      ? tr("Failures appear here as they are found…")
                            : now.isRunning()                ? tr("Running each interleaving…")
-                           : !now.report()                  ? tr("Click “Try to break it” to see the possible outcomes.")
+                           : !now.report()                  ? tr("Press Run to see the possible outcomes.")
                            : isUnanswered                   ? tr("After a kill, the client may never receive its result.")
                            : now.last() == AttackKind::Kill ? tr("No single kill caused a failure.")
                            : isIncomplete(now)              ? incompleteSearchText()

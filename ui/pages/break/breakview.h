@@ -13,6 +13,7 @@ namespace retrylab {
 class BreakForm;
 class ChaosPlot;
 class CodePanel;
+class CoveragePanel;
 class HeadlineBar;
 class DesignShelf;
 class SearchOutcomeList;
@@ -32,7 +33,8 @@ public:
 
     /// Only a change of the user's own settings can discard a search that the user started.
     void follow(const Experiment &shown, const Experiment &own) override;
-    QAbstractButton *startButton() const override;
+    void start() override;
+    StartAction startAction() const override;
     QWidget *choices() const override;
     void step(int by) override;
     /// Scans the kill points, which takes about a second.
@@ -53,7 +55,6 @@ protected:
 private:
     QWidget *makeFindings();
     SearchSession &search() const;
-    void start();
     void dropStaleResults();
     void refresh();
     void count();
@@ -70,9 +71,10 @@ private:
     QLabel *m_counters, *m_listTitle, *m_listColumns;
     SearchOutcomeList *m_list;
     ChaosPlot *m_plot;
-    WhyPanel *m_why; ///< Below the list, where the random search has its plot.
+    WhyPanel *m_why;
+    CoveragePanel *m_coverage;
     StoryPanel *m_story;
-    QSplitter *m_answer, *m_beside; ///< The findings and their trace; those two and the code.
+    QSplitter *m_answer, *m_beside; ///< The findings, their trace and its explanation; those and the code.
     CodePanel *m_code = nullptr;    ///< Created on first use.
     bool m_arranged = false;        ///< Whether the splitters were last sized with the code visible.
     bool m_isEditing = false;

@@ -1,7 +1,6 @@
 #include "pages/break/designform.h"
 
 #include "model/design/designfile.h"
-#include "widgets/designlist.h"
 
 #include <QCheckBox>
 #include <QFileDialog>
@@ -18,13 +17,10 @@ namespace {
 constexpr qint64 kHour = 3600;
 }
 
-DesignForm::DesignForm(DesignShelf &shelf, QWidget *parent)
-    : SearchForm(parent), m_shelf(shelf), m_design(new PlainCombo), m_title(new QLineEdit)
+DesignForm::DesignForm(DesignShelf &shelf) : FieldForm(nullptr), m_shelf(shelf), m_title(new QLineEdit)
 {
-    m_design->showWhole(int(builtInDesigns().size()));
     m_title->setMaxLength(Design::maxTitleLength);
     m_form->setRowWrapPolicy(QFormLayout::WrapLongRows); // A design's title has the whole width.
-    addField(m_design, "builtDesign");
     addField(m_title, "designTitle");
     m_key = addChoice("recordKey", [](Design &design, bool on) { design.recordKey = on; });
     m_asJson = addChoice("payloadAsJson", [](Design &design, bool on) { design.payloadAsJson = on; });
@@ -51,12 +47,12 @@ DesignForm::DesignForm(DesignShelf &shelf, QWidget *parent)
     m_remove = addButton("removeDesign");
     m_form->addRow(m_files);
 
-    connect(m_design, &QComboBox::activated, this, [this](int index) { m_shelf.choose(m_designs[index]); });
     connect(m_title, &QLineEdit::editingFinished, this, &DesignForm::rename);
     connect(m_open, &QPushButton::clicked, this, [this] { chooseFile(true); });
     connect(m_save, &QPushButton::clicked, this, [this] { chooseFile(false); });
     connect(m_remove, &QPushButton::clicked, &m_shelf, &DesignShelf::remove);
     connect(&m_shelf, &DesignShelf::changed, this, &DesignForm::showCurrent);
+    DesignForm::retranslate();
 }
 
 QCheckBox *DesignForm::addChoice(const char *name, void (*set)(Design &, bool))
@@ -82,21 +78,11 @@ QSpinBox *DesignForm::addNumber(const char *name, int most, DesignShelf::Change 
     return number;
 }
 
-void DesignForm::setEditing(bool editing)
-{
-    m_isEditing = editing;
-    showCurrent();
-}
-
 void DesignForm::showCurrent()
 {
     const Design &current = m_shelf.current();
-    m_designs = m_shelf.all();
-    const QSignalBlocker quiet1(m_design), quiet2(m_title), quiet3(m_key), quiet4(m_lease), quiet5(m_oldest),
+    const QSignalBlocker quiet2(m_title), quiet3(m_key), quiet4(m_lease), quiet5(m_oldest),
         quiet6(m_marksFirst), quiet7(m_asJson), quiet8(m_anyPayload);
-    nameDesigns(*m_design, m_designs);
-    m_design->setCurrentIndex(int(m_designs.indexOf(current)));
-    m_design->setToolTip(current.title() + u'\n' + current.summary());
     if (m_title->text() != current.title())
         m_title->setText(current.title());
     if (!m_title->hasFocus())
@@ -107,15 +93,13 @@ void DesignForm::showCurrent()
     m_lease->setValue(current.leaseSeconds);
     m_oldest->setValue(int(current.maxAgeSeconds / kHour));
     m_marksFirst->setChecked(current.relay.value(1) == Step::MarkSent);
-    for (QWidget *field : std::initializer_list<QWidget *>{m_title, m_key, m_files})
-        showRow(field, m_isEditing);
     // What says nothing about these steps is not there.
     const bool looks = current.knowsAgainAt() >= 0 || current.steps.contains(Step::LookUpMemory);
-    showRow(m_anyPayload, m_isEditing && (looks || current.anyPayload));
-    showRow(m_asJson, m_isEditing && !current.anyPayload && (looks || current.payloadAsJson));
-    showRow(m_oldest, m_isEditing && current.steps.contains(Step::CheckAge));
-    showRow(m_marksFirst, m_isEditing && current.hasOutbox());
-    showRow(m_lease, m_isEditing && (current.steps.contains(Step::ReserveRecord) || current.leaseSeconds > 0));
+    showRow(m_anyPayload, (looks || current.anyPayload));
+    showRow(m_asJson, !current.anyPayload && (looks || current.payloadAsJson));
+    showRow(m_oldest, current.steps.contains(Step::CheckAge));
+    showRow(m_marksFirst, current.hasOutbox());
+    showRow(m_lease, (current.steps.contains(Step::ReserveRecord) || current.leaseSeconds > 0));
     m_remove->setEnabled(m_shelf.isOwn());
 }
 
@@ -171,8 +155,6 @@ void DesignForm::chooseFile(bool open)
 
 void DesignForm::retranslate()
 {
-    SearchForm::retranslate();
-    name(m_design, tr("Design"), tr("Start from a built-in design or one of your own"));
     name(m_title, tr("Title"), tr("The name of your design. Editing a built-in design creates a copy and leaves the original unchanged."));
     label(m_key, tr("primary key on requests"), tr("PRIMARY KEY(scope, rid): SQLite rejects a second record with the same key"));
     label(m_asJson, tr("payloads as JSON"), tr("Compare payloads as JSON, ignoring field order. When off, payloads must match exactly."));

@@ -37,7 +37,7 @@ Why searchExplanation(Way way, const SearchOutcome *chosen, const AttackReport *
                                                 : QStringList{races, messages, check};
     if (attack)
         paragraphs << untestedFaultsText(*attack);
-    return {SearchExplanationText::tr("What “Try to break it” tests"), paragraphs, {}};
+    return {SearchExplanationText::tr("What the search tests"), paragraphs, {}};
 }
 
 } // namespace retrylab

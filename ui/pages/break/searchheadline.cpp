@@ -53,7 +53,7 @@ Headline searchHeadline(const SearchSession &search)
     if (search.isRunning())
         return {Kind::Sent, SearchHeadlineText::tr("Searching for a failure…"), {}};
     const auto &report = search.report();
-    const QString invitation = SearchHeadlineText::tr("Click “Try to break it” to test it with real kills and races.");
+    const QString invitation = SearchHeadlineText::tr("Press Run to test it with real kills and races.");
     if (!report)
         return {Kind::Ask, SearchHeadlineText::tr("Can this design be broken?"), invitation};
     const auto *attack = std::get_if<AttackReport>(&*report);

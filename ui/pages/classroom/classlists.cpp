@@ -6,7 +6,6 @@
 #include "widgets/theme.h"
 
 #include <QPainter>
-#include <QTextDocument>
 
 namespace retrylab {
 
@@ -25,11 +24,6 @@ void paintMark(QPainter &painter, const Colors &colors, std::optional<bool> righ
 }
 
 } // namespace
-
-QString plainToolTip(const QString &text)
-{
-    return text.isEmpty() ? QString() : Qt::convertFromPlainText(text, Qt::WhiteSpaceNormal);
-}
 
 // ---- the questions ----
 
@@ -54,7 +48,7 @@ QList<ShareList::Row> ClassQuestionList::rows() const
                            : QString();
         row.share = double(one.right) / std::max(1, one.learners);
         row.spoken = QStringLiteral("%1 %2. %3").arg(row.title, row.amount, row.note);
-        row.toolTip = plainToolTip(row.title);
+        row.toolTip = row.title;
         rows << row;
     }
     return rows;
@@ -91,7 +85,7 @@ QList<ShareList::Row> ClassAnswerList::rows() const
         row.note = one.right ? tr("correct") : toPlainText(answerToMistake(m_answers, one.answer, m_lessons)).simplified();
         row.share = double(one.learners) / std::max(1, m_answers.learners);
         row.spoken = QStringLiteral("%1: %2. %3").arg(row.title, row.amount, row.note);
-        row.toolTip = plainToolTip(row.title);
+        row.toolTip = row.title;
         rows << row;
     }
     return rows;

@@ -5,9 +5,6 @@
 
 namespace retrylab {
 
-/// A tooltip that shows a learner's text literally, even if it looks like HTML.
-QString plainToolTip(const QString &text);
-
 /// The questions that a class answered, each with the share of correct first answers and the most common mistake.
 class ClassQuestionList : public ShareList
 {

@@ -258,7 +258,7 @@ void ClassProgramsView::fillRow(QTreeWidgetItem &item) const
     item.setText(column++, grade ? QString::number(stagesPassed(grade->report)) : QString());
     const QString note = grade && !m_areNamesHidden ? gradeNote(*grade) : QString();
     item.setText(column, note);
-    item.setToolTip(column, note.isEmpty() ? QString() : plainToolTip(note));
+    item.setToolTip(column, note);
 }
 
 void ClassProgramsView::fillTable()

@@ -207,7 +207,7 @@ void ClassWindow::fillTable(QTreeWidget &table, const Sheet &sheet)
         auto *item = new QTreeWidgetItem(&table);
         for (int column = 0; column < row.size(); ++column) {
             item->setData(column, Qt::DisplayRole, row[column]); // Keeps numbers as numbers, for sorting.
-            item->setToolTip(column, plainToolTip(row[column].toString()));
+            item->setToolTip(column, row[column].toString());
         }
     }
     for (int column = 0; column + 1 < titles.size(); ++column) {

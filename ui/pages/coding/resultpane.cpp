@@ -3,15 +3,12 @@
 #include "handlers/report/playback.h"
 #include "handlers/report/programtext.h"
 #include "pages/coding/playbackmarks.h"
-#include "pages/coding/playbacktables.h"
-#include "pages/coding/playbacktimeline.h"
-#include "widgets/screenreader.h"
+#include "pages/coding/playbackrun.h"
 
 #include <QEvent>
 #include <QFileInfo>
 #include <QLabel>
 #include <QPlainTextEdit>
-#include <QSlider>
 #include <QVBoxLayout>
 
 #include <limits>
@@ -20,6 +17,7 @@ namespace retrylab {
 
 namespace {
 
+constexpr int kCaptionLines = 3;
 constexpr int kEndOfPlayback = std::numeric_limits<int>::max();
 
 QString resultPaneText(const ProgramReport &report)
@@ -33,37 +31,29 @@ QString resultPaneText(const ProgramReport &report)
 
 } // namespace
 
-ResultPane::ResultPane()
-    : m_text(new QPlainTextEdit), m_run(new QWidget), m_timeline(new PlaybackTimeline), m_slider(new QSlider(Qt::Horizontal)),
-      m_caption(new QLabel), m_tables(new PlaybackTables)
+ResultPane::ResultPane() : m_text(new QPlainTextEdit), m_run(new QWidget), m_caption(new QLabel)
 {
     m_text->setObjectName(QStringLiteral("codingResult"));
     m_text->setReadOnly(true);
     m_text->setFrameShape(QFrame::NoFrame);
-    m_slider->setObjectName(QStringLiteral("playbackPosition"));
-    m_slider->setPageStep(1);
     m_caption->setObjectName(QStringLiteral("playbackCaption"));
     m_caption->setTextFormat(Qt::PlainText);
     m_caption->setWordWrap(true);
     m_caption->setAlignment(Qt::AlignTop | Qt::AlignLeft);
     m_caption->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed); // So that nothing moves with the slider.
-    m_caption->setFixedHeight(3 * fontMetrics().lineSpacing());
+    m_caption->setFixedHeight(kCaptionLines * fontMetrics().lineSpacing());
     auto *run = new QVBoxLayout(m_run);
     run->setContentsMargins(4, 0, 4, 4);
     run->setSpacing(2);
-    run->addWidget(m_timeline, 5);
-    run->addWidget(m_slider);
+    run->addWidget(m_viewer.diagram(), 1);
+    run->addWidget(m_viewer.slider());
     run->addWidget(m_caption);
-    run->addWidget(m_tables, 2);
+    run->addWidget(m_viewer.tables());
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins({});
     layout->addWidget(m_text);
     layout->addWidget(m_run);
-    connect(m_slider, &QSlider::valueChanged, this, &ResultPane::showPosition);
-    connect(m_timeline, &PlaybackTimeline::positionPicked, this, [this](int position) {
-        m_slider->setFocus();
-        m_slider->setValue(position);
-    });
+    connect(&m_viewer, &RunViewer::positionPicked, this, &ResultPane::showPosition);
     load(kEndOfPlayback);
 }
 
@@ -77,10 +67,8 @@ void ResultPane::showTest(const std::optional<HandlerTest> &test, const QList<Ex
     load(kEndOfPlayback);
 }
 
-void ResultPane::load(int position)
+void ResultPane::load(qsizetype position)
 {
-    m_slider->setAccessibleName(tr("Position in the run"));
-    m_slider->setToolTip(tr("Drag, or use the arrow keys, to step through the run"));
     m_text->setAccessibleName(tr("Result"));
     m_text->setPlainText(m_test ? resultPaneText(m_test->report) : QString());
     m_text->setVisible(m_steps.isEmpty());
@@ -97,35 +85,25 @@ void ResultPane::load(int position)
                 return m_text->show();
             }
             m_playback = std::make_shared<const Playback>(*playback);
-            const QSignalBlocker blocker(m_slider);
-            m_slider->setRange(1, int(playback->events.size()));
-            m_slider->setValue(position);
-            showPosition();
+            m_viewer.showData(runDataOf(m_playback));
+            showPosition(position);
             m_run->show();
         });
     });
 }
 
-void ResultPane::showPosition()
+void ResultPane::showPosition(qsizetype position)
 {
-    if (!m_playback)
-        return;
-    const int position = m_slider->value();
-    const Playback::Event &event = m_playback->events[position - 1];
-    const bool hasLine = event.source && event.kind != Playback::Event::Kind::Kill;
-    const QString text = hasLine ? tr("Line %1 · %2").arg(QString::number(event.source->line), event.detail) : event.detail;
-    m_caption->setText(position == m_slider->maximum() ? text + u'\n' + tr("Drag the slider to step through the run.") : text);
-    m_slider->setAccessibleDescription(text);
-    if (m_slider->hasFocus())
-        speak(*m_slider, text);
-    m_timeline->showPlayback(m_playback, position);
-    m_tables->showPosition(*m_playback, position);
+    m_viewer.setPosition(position);
+    const QString text = m_viewer.diagram()->itemText(int(m_viewer.position()));
+    m_caption->setText(position >= m_viewer.eventCount() ? text + u'\n' + tr("Drag the slider to step through the run.") : text);
     Q_EMIT marksChanged();
 }
 
 QList<LineMark> ResultPane::marksIn(const QString &fileName) const
 {
-    QList<LineMark> marks = m_playback ? playbackMarks(*m_playback, m_slider->value(), fileName) : QList<LineMark>();
+    const int position = m_playback ? int(m_viewer.position()) : 0;
+    QList<LineMark> marks = position > 0 ? playbackMarks(*m_playback, position, fileName) : QList<LineMark>();
     // Only the Python runner reports exceptions as events.
     const bool isInRun = m_test && m_test->report.tracer == TracerKind::Python && showsRun();
     if (m_test && m_test->exception && !isInRun && QFileInfo(m_test->exception->place.file).fileName() == fileName)
@@ -136,9 +114,9 @@ QList<LineMark> ResultPane::marksIn(const QString &fileName) const
 void ResultPane::changeEvent(QEvent *event)
 {
     if (event->type() == QEvent::LanguageChange)
-        load(m_playback ? m_slider->value() : kEndOfPlayback);
-    if (event->type() == QEvent::PaletteChange)
-        showPosition();
+        load(m_playback ? m_viewer.position() : kEndOfPlayback);
+    if (event->type() == QEvent::FontChange)
+        m_caption->setFixedHeight(kCaptionLines * fontMetrics().lineSpacing());
     QWidget::changeEvent(event);
 }
 

@@ -3,6 +3,7 @@
 #include "handlers/stages/handlertest.h"
 #include "pages/coding/linemark.h"
 #include "session/backgroundtask.h"
+#include "views/run/runviewer.h"
 
 #include <QWidget>
 
@@ -11,12 +12,9 @@
 
 class QLabel;
 class QPlainTextEdit;
-class QSlider;
 
 namespace retrylab {
 
-class PlaybackTables;
-class PlaybackTimeline;
 struct Playback;
 
 /// The result of a test as a run to step through: the first failure, or a history that the program survived. Without a run, it
@@ -40,15 +38,13 @@ protected:
     void changeEvent(QEvent *event) override;
 
 private:
-    void load(int position);
-    void showPosition();
+    void load(qsizetype position);
+    void showPosition(qsizetype position);
 
     QPlainTextEdit *m_text;
     QWidget *m_run;
-    PlaybackTimeline *m_timeline;
-    QSlider *m_slider;
+    RunViewer m_viewer{"playbackPosition"};
     QLabel *m_caption;
-    PlaybackTables *m_tables;
     std::optional<HandlerTest> m_test;
     QList<ExecutedStep> m_steps;
     std::shared_ptr<const Playback> m_playback; ///< Null until the tables have been read.

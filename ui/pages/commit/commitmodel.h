@@ -39,6 +39,8 @@ public:
     const Recording *runAt(CutPoint cut) const;
     /// Runs these cuts before any others that are waiting.
     void request(const QList<CutPoint> &cuts);
+    /// Drops a result, so that request() runs it again.
+    void forget(CutPoint cut) { m_runs.remove(cut); }
 
 Q_SIGNALS:
     void phasesChanged();

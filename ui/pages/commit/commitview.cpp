@@ -8,7 +8,6 @@
 #include "views/explanation/headlinebar.h"
 #include "widgets/card.h"
 #include "widgets/plaincombo.h"
-#include "widgets/style.h"
 
 #include <QEvent>
 #include <QHBoxLayout>
@@ -41,7 +40,6 @@ CommitView::CommitView(const QString &workerProgram, QWidget *parent)
     }
     controls->addStretch();
     m_open->setObjectName(QStringLiteral("openCut"));
-    m_open->setProperty(kPrimaryProperty, true);
     m_all->setObjectName(QStringLiteral("all"));
     m_about->setObjectName(QStringLiteral("model"));
     for (QPushButton *button : {m_open, m_all, m_about})
@@ -76,9 +74,13 @@ void CommitView::setSettings(const FileSettings &settings)
     showRun();
 }
 
-QAbstractButton *CommitView::startButton() const
+void CommitView::runAgain()
 {
-    return m_open;
+    const auto selected = cut();
+    if (!selected)
+        return setSettings(m_model.settings());
+    m_model.forget(*selected);
+    selectOutcome(m_outcome);
 }
 
 QWidget *CommitView::phases() const
@@ -157,7 +159,7 @@ void CommitView::retranslate()
 {
     m_journal->setToolTip(tr("PRAGMA journal_mode: how SQLite makes a commit atomic"));
     m_synchronous->setToolTip(tr("PRAGMA synchronous: controls when SQLite calls fsync"));
-    m_open->setText(tr("Watch this run"));
+    m_open->setText(tr("Open in “Crash and retry”"));
     m_open->setToolTip(tr("Run this power cut in “Crash and retry”, with the timeline and the tables"));
     m_all->setText(tr("All 16 settings"));
     m_all->setToolTip(tr("Compare the cost and the risk of every journal mode and synchronous level"));

@@ -5,7 +5,6 @@
 
 #include <QWidget>
 
-class QAbstractButton;
 class QLabel;
 class QPushButton;
 
@@ -26,7 +25,8 @@ public:
 
     /// Records the commit with these settings.
     void setSettings(const FileSettings &settings);
-    QAbstractButton *startButton() const;
+    /// Simulates the selected power cut again.
+    void runAgain();
     QWidget *phases() const;
     FigureContent figureContent() const override;
     QList<std::pair<QString, Sheet>> sheets() const override;

@@ -5,7 +5,8 @@
 #include "pages/commit/levelsmodel.h"
 #include "storage/durability/modeltext.h"
 #include "storage/labfile/labfile.h"
-#include "widgets/style.h"
+#include "views/explanation/headlinebar.h"
+#include "widgets/card.h"
 #include "widgets/theme.h"
 
 #include <QDir>
@@ -16,7 +17,6 @@
 #include <QLabel>
 #include <QLocale>
 #include <QProgressBar>
-#include <QPushButton>
 #include <QScrollBar>
 #include <QTableView>
 #include <QToolButton>
@@ -62,7 +62,7 @@ protected:
 
 LevelsView::LevelsView(QWidget *parent)
     : QWidget(parent), m_model(new LevelsModel(this)), m_delegate(new LevelsDelegate(this)), m_back(new QToolButton),
-      m_intro(new QLabel), m_measure(new QPushButton), m_cancel(new QPushButton), m_progress(new QProgressBar),
+      m_headline(new HeadlineBar), m_progress(new QProgressBar),
       m_summary(new QLabel), m_facts(new QLabel), m_modelLink(new QToolButton)
 {
     m_back->setObjectName(QStringLiteral("back"));
@@ -70,11 +70,6 @@ LevelsView::LevelsView(QWidget *parent)
     m_back->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
     m_back->setFocusPolicy(Qt::StrongFocus);
     connect(m_back, &QToolButton::clicked, this, &LevelsView::backRequested);
-    m_intro->setTextFormat(Qt::PlainText);
-    m_intro->setWordWrap(true);
-    m_measure->setObjectName(QStringLiteral("measure"));
-    m_measure->setProperty(kPrimaryProperty, true);
-    m_cancel->setObjectName(QStringLiteral("cancel"));
     m_progress->setRange(0, LevelsModel::cellCount());
     m_progress->setAlignment(Qt::AlignCenter);
 
@@ -114,8 +109,6 @@ LevelsView::LevelsView(QWidget *parent)
     m_modelLink->setCursor(Qt::PointingHandCursor);
     connect(m_modelLink, &QToolButton::clicked, this, &LevelsView::modelRequested);
 
-    connect(m_measure, &QPushButton::clicked, this, &LevelsView::measure);
-    connect(m_cancel, &QPushButton::clicked, this, &LevelsView::cancel);
     connect(&m_session, &LevelsSession::diskFound, this, [this](const QString &fileSystem) {
         m_timedFileSystem = fileSystem;
         showState();
@@ -133,13 +126,10 @@ LevelsView::LevelsView(QWidget *parent)
 
     auto *top = new QHBoxLayout;
     top->addWidget(m_back);
-    top->addSpacing(6);
-    top->addWidget(m_intro, 1);
-    top->addSpacing(12);
+    top->addStretch();
     top->addWidget(m_progress);
-    top->addWidget(m_measure);
-    top->addWidget(m_cancel);
-    auto *layout = new QVBoxLayout(this);
+    auto *layout = makePageLayout(*this);
+    layout->addWidget(m_headline);
     layout->addLayout(top);
     layout->addWidget(m_table, 1);
     layout->addWidget(m_summary);
@@ -198,15 +188,11 @@ void LevelsView::cancel()
 
 void LevelsView::showState()
 {
-    const bool measuring = isMeasuring();
-    // The button that was pressed goes grey: the other takes over the keyboard's focus, or it would jump away.
-    QWidget *focus = focusWidget();
-    m_measure->setEnabled(!measuring);
-    m_cancel->setEnabled(measuring);
-    if (focus == m_measure && measuring)
-        m_cancel->setFocus();
-    else if (focus == m_cancel && !measuring)
-        m_measure->setFocus();
+    m_headline->showHeadline({Headline::Kind::Ask, tr("What does durability cost?"),
+                              isMeasuring() || m_model->measuredCount() > 0
+                                  ? tr("Commit latency, fsync calls and the worst outcome of a power cut, for each setting.")
+                                  : tr("Press Run to time real commits and simulate power cuts.")});
+    m_progress->setVisible(isMeasuring());
     m_progress->setValue(m_model->measuredCount());
     m_summary->setText(summary());
     m_facts->setText(facts());
@@ -251,6 +237,12 @@ QString LevelsView::facts() const
         .arg(sqliteVersion(), times, tr("Power cuts: at any point during two transactions. %1").arg(powerCutDisclaimer()));
 }
 
+void LevelsView::resizeEvent(QResizeEvent *event)
+{
+    m_headline->fitToWindow();
+    QWidget::resizeEvent(event);
+}
+
 void LevelsView::changeEvent(QEvent *event)
 {
     if (event->type() == QEvent::LanguageChange || event->type() == QEvent::PaletteChange
@@ -261,15 +253,8 @@ void LevelsView::changeEvent(QEvent *event)
 
 void LevelsView::retranslate()
 {
-    m_intro->setText(tr("The cost and risk of each setting: commit latency, fsync calls per commit, and the worst outcome of a "
-                        "power cut."));
     m_back->setText(tr("Back"));
     m_back->setToolTip(tr("Return to the power-cut outcomes for a single setting"));
-    m_measure->setText(tr("Measure"));
-    m_measure->setToolTip(tr("Time real commits on this machine and simulate power cuts"));
-    m_measure->setIcon(glyphIcon(Glyph::Run, palette()));
-    m_cancel->setText(tr("Cancel"));
-    m_cancel->setToolTip(tr("Stop measuring and keep the results so far"));
     m_progress->setFormat(tr("%v of %m"));
     m_progress->setAccessibleName(tr("Cells measured"));
     m_progress->setFixedWidth(m_progress->fontMetrics().horizontalAdvance(QStringLiteral("88 / 88 measured")) + 40);

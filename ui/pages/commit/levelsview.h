@@ -8,12 +8,12 @@
 
 class QLabel;
 class QProgressBar;
-class QPushButton;
 class QTableView;
 class QToolButton;
 
 namespace retrylab {
 
+class HeadlineBar;
 class LevelsDelegate;
 class LevelsModel;
 
@@ -34,7 +34,6 @@ public:
     void measure();
     /// What was measured by then stays.
     void cancel();
-    QPushButton *startButton() const { return m_measure; }
     bool isMeasuring() const { return m_session.isMeasuring(); }
     const LevelsModel &model() const { return *m_model; }
     FigureContent figureContent() const override;
@@ -50,6 +49,7 @@ Q_SIGNALS:
     void ended();
 
 protected:
+    void resizeEvent(QResizeEvent *event) override;
     void changeEvent(QEvent *event) override;
 
 private:
@@ -63,9 +63,7 @@ private:
     LevelsModel *m_model;
     LevelsDelegate *m_delegate;
     QToolButton *m_back;
-    QLabel *m_intro;
-    QPushButton *m_measure;
-    QPushButton *m_cancel;
+    HeadlineBar *m_headline;
     QProgressBar *m_progress;
     QTableView *m_table;
     QLabel *m_summary;

@@ -3,7 +3,6 @@
 #include "pages/commit/commitview.h"
 #include "pages/commit/levelsview.h"
 
-#include <QPushButton>
 #include <QVBoxLayout>
 
 namespace retrylab {
@@ -22,7 +21,7 @@ PowerCutTab::PowerCutTab(const QString &workerProgram, const FileSettings &setti
         m_one->hide();
         m_all->show();
         m_all->pointAt(present);
-        Q_EMIT startButtonChanged();
+        Q_EMIT startActionChanged();
     });
     connect(m_all, &LevelsView::backRequested, this, &PowerCutTab::showOne);
     connect(m_all, &LevelsView::cellChosen, this, [this](const FileSettings &chosen) {
@@ -31,6 +30,7 @@ PowerCutTab::PowerCutTab(const QString &workerProgram, const FileSettings &setti
     });
     connect(m_one, &CommitView::runRequested, this, &PowerCutTab::runRequested);
     connect(m_one, &CommitView::failed, this, &PowerCutTab::failed);
+    connect(m_all, &LevelsView::ended, this, &PowerCutTab::startActionChanged);
     connect(m_all, &LevelsView::failed, this, &PowerCutTab::failed);
     connect(m_one, &CommitView::modelRequested, this, &PowerCutTab::modelRequested);
     connect(m_all, &LevelsView::modelRequested, this, &PowerCutTab::modelRequested);
@@ -41,12 +41,23 @@ void PowerCutTab::showOne()
     m_all->hide();
     m_one->show();
     m_one->phases()->setFocus(); // Otherwise the focus would jump away from the hidden view.
-    Q_EMIT startButtonChanged();
+    Q_EMIT startActionChanged();
 }
 
-QAbstractButton *PowerCutTab::startButton() const
+void PowerCutTab::start()
 {
-    return m_all->isHidden() ? m_one->startButton() : m_all->startButton();
+    if (m_all->isHidden())
+        m_one->runAgain();
+    else if (m_all->isMeasuring())
+        m_all->cancel();
+    else
+        m_all->measure();
+    Q_EMIT startActionChanged();
+}
+
+PageView::StartAction PowerCutTab::startAction() const
+{
+    return !m_all->isHidden() && m_all->isMeasuring() ? StartAction::Stop : StartAction::Run;
 }
 
 /// Moves the cut. The table has no order to step through.

@@ -15,7 +15,8 @@ public:
     /// Opens with the close-up.
     PowerCutTab(const QString &workerProgram, const FileSettings &settings, QWidget *parent = nullptr);
 
-    QAbstractButton *startButton() const override;
+    void start() override;
+    StartAction startAction() const override;
     void step(int by) override;
     /// For the visible view.
     FigureContent figureContent() const override;

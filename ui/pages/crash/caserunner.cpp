@@ -26,8 +26,7 @@ int rowOfKillPoint(const Experiment &experiment)
 CaseRunner::CaseRunner(LabSession &session, MatrixPanel &matrix, QObject *parent)
     : QObject(parent), m_session(session), m_matrix(matrix), m_pause(this)
 {
-    connect(&matrix, &MatrixPanel::runAllRequested, this, &CaseRunner::runAll);
-    connect(&matrix, &MatrixPanel::stopRequested, this, &CaseRunner::stop);
+    connect(&matrix, &MatrixPanel::opened, this, &CaseRunner::fillTable);
     connect(&matrix, &MatrixPanel::setChanged, this, &CaseRunner::showSet);
     connect(&matrix, &MatrixPanel::rowPicked, this, [this](int row) {
         if (shownSet() == kOwn)
@@ -53,7 +52,7 @@ CaseRunner::CaseRunner(LabSession &session, MatrixPanel &matrix, QObject *parent
                     Q_EMIT caseShown(ended, recording);
             });
     connect(&session, &LabSession::caseFailed, this, [this](int batch, int, const Error &error) {
-        if (batch == m_batch && m_activity != Activity::Background)
+        if (batch == m_batch && (isSweeping() || !m_matrix.QWidget::isHidden()))
             Q_EMIT failed(error);
     });
     connect(&session, &LabSession::casesEnded, this, [this](int batch) {
@@ -151,8 +150,8 @@ void CaseRunner::watchAll()
         m_sets[set] = {m_sets[set].cases};
         m_toWatch += m_sets[set].cases;
     }
-    showSet();
     setActivity(Activity::Sweep);
+    showSet();
     watchNext();
 }
 
@@ -164,14 +163,19 @@ void CaseRunner::watchNext()
     Q_EMIT sweepFinished();
 }
 
-void CaseRunner::runAll()
+/// An open table runs the cases that it lacks.
+void CaseRunner::fillTable()
 {
-    stop();
-    Set &set = m_sets[shownSet()];
-    set = {set.cases};
-    showSet();
-    setActivity(Activity::Table);
-    run(set.cases);
+    QList<Case> missing;
+    const Set &set = m_sets[shownSet()];
+    for (int row = 0; row < set.cases.size(); ++row) {
+        if (!set.outcomes.contains(row))
+            missing << set.cases[row];
+    }
+    if (missing.isEmpty() || isSweeping() || m_matrix.QWidget::isHidden())
+        return;
+    setActivity(Activity::Background);
+    run(missing);
 }
 
 void CaseRunner::runCaseOf(const Moment &end)
@@ -201,13 +205,13 @@ void CaseRunner::stop()
     m_toWatch.clear();
     m_pause.stop();
     setActivity(Activity::None);
+    fillTable();
 }
 
 void CaseRunner::setActivity(Activity activity)
 {
     const Activity before = std::exchange(m_activity, activity);
-    if ((before == Activity::Table) != (activity == Activity::Table))
-        m_matrix.setRunning(activity == Activity::Table);
+    m_matrix.setRunning(activity != Activity::None);
     if ((before == Activity::Sweep) != (activity == Activity::Sweep))
         Q_EMIT watchingChanged(activity == Activity::Sweep);
 }
@@ -242,6 +246,7 @@ void CaseRunner::showSet()
     for (auto it = set.outcomes.cbegin(); it != set.outcomes.cend(); ++it)
         m_matrix.setOutcome(it.key(), it.value());
     highlight();
+    fillTable();
     Q_EMIT fatesChanged();
 }
 

@@ -40,7 +40,7 @@ public:
     QList<Recording> recordings() const;
     /// Runs each kill point and shows it, one after the other, slowly enough to be watched.
     void watchAll();
-    /// Ends watchAll(), or the outcome table's "Run all cases".
+    /// Ends watchAll().
     void stop();
     /// Shows the run behind a row again.
     void showCase(int row, bool ofOther);
@@ -66,13 +66,13 @@ private:
         QHash<int, Outcome> outcomes = {};
         QHash<int, Recording> recordings = {};
     };
-    enum class Activity { None, Background, Table, Sweep };
+    enum class Activity { None, Background, Sweep };
     static constexpr std::size_t kOwn = 0, kChapter = 1, kOther = 2;
 
     std::size_t shownSet() const;
     void setActivity(Activity activity);
     void run(const QList<Case> &cases);
-    void runAll();
+    void fillTable();
     void watchNext();
     void showSet();
     void highlight();

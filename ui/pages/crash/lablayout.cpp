@@ -76,7 +76,10 @@ LabLayout::LabLayout(QWidget &page, const LabPanels &panels, PanelToggles &toggl
 
     connect(m_columns, &QSplitter::splitterMoved, this,
             [this] { m_chosenShare = double(m_panels.tables->width()) / m_columns->width(); });
-    connect(panels.tables, &TableColumn::wantedWidthChanged, this, &LabLayout::fitColumns);
+    connect(panels.tables, &TableColumn::needsChanged, this, [this] {
+        placePanels();
+        fitColumns();
+    });
     connect(panels.choices, &ChoiceBar::moreToggled, this, &LabLayout::updateVisibility);
     connect(&toggles, &PanelToggles::changed, this, &LabLayout::updateVisibility);
     LabLayout::updateVisibility();
@@ -96,7 +99,7 @@ QWidget *LabLayout::makeCentre()
     QVBoxLayout *happened = makeColumnLayout(*m_happened);
     happened->addWidget(m_panels.timeline, 5);
     happened->addWidget(m_panels.outcomes);
-    happened->addWidget(m_panels.why, 4);
+    happened->addWidget(m_panels.why, 3);
     happened->addWidget(m_panels.code, 5);
     happened->addWidget(m_panels.matrix, 8);
 
@@ -125,6 +128,25 @@ void LabLayout::fitColumns()
     const int tables = m_chosenShare ? qRound(*m_chosenShare * m_columns->width())
                                      : std::min(most, m_panels.tables->wantedWidth(total));
     m_columns->setSizes({total - tables, tables});
+}
+
+/// The explanation takes the room that the tables leave empty, and that of the diagram only if there is none.
+void LabLayout::placePanels()
+{
+    TableColumn &tables = *m_panels.tables;
+    const auto place = [&](QWidget *panel, bool isBelowTables, int stretch, int lines) {
+        panel->setMinimumHeight(isBelowTables ? lines * panel->fontMetrics().height() : 0);
+        if (isBelowTables == tables.isAncestorOf(panel))
+            return;
+        const bool isHidden = panel->isHidden();
+        if (isBelowTables)
+            tables.addPanel(panel);
+        else
+            static_cast<QVBoxLayout *>(m_happened->layout())->addWidget(panel, stretch);
+        panel->setHidden(isHidden);
+    };
+    place(m_panels.why, tables.hasSpareRoom() || tables.hasTallDiagram(), 3, 10);
+    place(m_panels.matrix, tables.hasTallDiagram(), 8, 18);
 }
 
 /// With a lecture's question, the diagram is all that the page shows, so it grows with the width.

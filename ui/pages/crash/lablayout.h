@@ -50,8 +50,8 @@ struct LabPanels
 ///   result
 ///   set-up
 ///   lecture, More | steps             | tables
-///                 | what happened     | storage layers
-///                 | explanation, code | files
+///                 | what happened     | explanation
+///                 | code              | storage layers, files
 class LabLayout : public QObject, public LectureStage
 {
     Q_OBJECT
@@ -84,6 +84,7 @@ protected:
 private:
     QWidget *makeCentre();
     void fitColumns();
+    void placePanels();
     void fitStepDiagram();
 
     LabPanels m_panels;

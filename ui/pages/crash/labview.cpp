@@ -31,6 +31,23 @@
 
 namespace retrylab {
 
+namespace {
+
+/// The viewer must hear of a new timeline before any other widget: a resize would otherwise read events that no longer exist.
+RunViewer &connectViewer(RunViewer &viewer, PlaybackModel &playback)
+{
+    QObject::connect(&playback, &PlaybackModel::timelineReplaced, &viewer, [&] { viewer.follow(playback.timeline()); });
+    QObject::connect(&playback, &PlaybackModel::eventsAdded, viewer.diagram(), &TimelineView::eventsAppended);
+    QObject::connect(&playback, &PlaybackModel::momentChanged, &viewer,
+                     [&](const Moment &moment) { viewer.setPosition(playback.position(), moment); });
+    QObject::connect(&playback, &PlaybackModel::requestSelected, &viewer, &RunViewer::selectRequest);
+    QObject::connect(&viewer, &RunViewer::requestSelected, &playback, &PlaybackModel::selectRequest);
+    QObject::connect(&viewer, &RunViewer::positionPicked, &playback, &PlaybackModel::seek);
+    return viewer;
+}
+
+} // namespace
+
 LabView::LabView(LabSession &session, QWidget *parent)
     : PageView(parent), m_session(session), m_playback(session.timeline(), this), m_tracker(m_settings, m_playback),
       m_predictions(m_playback, [this] { return m_panels.matrix->hidesPresent(); }),
@@ -39,9 +56,9 @@ LabView::LabView(LabSession &session, QWidget *parent)
                                 .drawer = new SettingsDrawer(m_settings),
                                 .rails = new RailDeck(m_toggles.action(PanelToggles::Outcomes)),
                                 .fileOps = new FileOpStrip,
-                                .timeline = new TimelinePanel(m_playback, m_toggles),
+                                .timeline = new TimelinePanel(m_playback, m_toggles, connectViewer(m_viewer, m_playback)),
                                 .grid = new LevelGridView,
-                                .tables = new TableColumn(session, m_playback, m_predictions),
+                                .tables = new TableColumn(session, m_playback, m_predictions, m_viewer.tables()),
                                 .layers = new LayersView,
                                 .outcomes = new CutOutcomeList,
                                 .matrix = new MatrixPanel,
@@ -102,7 +119,7 @@ void LabView::connectSettings()
         m_panels.rails->setExperiment(experiment);
         m_panels.fileOps->setExperiment(experiment);
         m_panels.code->setExperiment(experiment);
-        m_panels.tables->setNextExperiment(experiment);
+        m_viewer.tables()->setNextExperiment(experiment);
         m_cases.setBase(experiment);
         const Moment moment = m_playback.moment();
         updateRails(moment, m_playback.activeWorker(moment));
@@ -156,11 +173,7 @@ void LabView::connectPlayback()
         coverResults();
         m_panels.timeline->timeline().setFileName(m_playback.fileName(m_session.file()));
     });
-    TimelineView *diagram = &m_panels.timeline->timeline();
-    connect(diagram, &TimelineView::attemptPicked, m_panels.tables, &TableColumn::highlightAttempt);
-    connect(m_panels.tables, &TableColumn::attemptSelected, diagram, &TimelineView::setHighlightedAttempt);
-    connect(diagram, &TimelineView::attemptPicked, &m_narrator, &LabNarrator::selectClient);
-    connect(m_panels.tables, &TableColumn::attemptSelected, &m_narrator, &LabNarrator::selectClient);
+    connect(&m_viewer, &RunViewer::attemptSelected, &m_narrator, &LabNarrator::selectClient);
 
     connect(m_panels.headline, &HeadlineBar::answered, &m_predictions, &PredictionController::answer);
     connect(&m_presenter, &Presenter::continueWanted, this, &LabView::continueWanted);
@@ -495,7 +508,7 @@ void LabView::setAnimated(bool animated)
 {
     m_panels.timeline->timeline().setAnimated(animated);
     m_panels.layers->setAnimated(animated);
-    m_panels.tables->setAnimated(animated);
+    m_viewer.tables()->setAnimated(animated);
     m_presenter.setAnimated(animated);
 }
 

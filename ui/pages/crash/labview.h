@@ -17,6 +17,7 @@
 #include "pages/crash/trafficcontroller.h"
 #include "session/labsession.h"
 #include "session/pageview.h"
+#include "views/run/runviewer.h"
 
 #include <functional>
 
@@ -26,6 +27,7 @@ namespace retrylab {
 ///
 ///   ExperimentModel       the settings for the next run
 ///   PlaybackModel         the subject of the page, the run that is shown, and the position in it
+///   RunViewer             its diagram, slider and tables
 ///   SettingsTracker       whether the settings still match that run
 ///   PredictionController  the question after a crash, and the answer
 ///   CaseRunner            the outcome at each kill point
@@ -124,6 +126,7 @@ private:
     LabSession &m_session;
     ExperimentModel m_settings;
     PlaybackModel m_playback;
+    RunViewer m_viewer{"rewind", RunTables::Arrangement::Column};
     SettingsTracker m_tracker;
     PredictionController m_predictions;
     PanelToggles m_toggles;

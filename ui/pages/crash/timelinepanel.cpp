@@ -6,10 +6,9 @@
 #include "pages/crash/paneltoggles.h"
 #include "pages/crash/racebar.h"
 #include "pages/crash/state/playbackmodel.h"
-#include "views/timeline/timelineview.h"
+#include "views/run/runviewer.h"
 #include "widgets/elidedlabel.h"
 #include "widgets/reservedplace.h"
-#include "widgets/wordslider.h"
 
 #include <QAction>
 #include <QEvent>
@@ -21,13 +20,11 @@
 
 namespace retrylab {
 
-TimelinePanel::TimelinePanel(PlaybackModel &playback, const PanelToggles &toggles, QWidget *parent)
-    : QWidget(parent), m_playback(playback), m_heading(new QLabel),
-      m_what(new ElidedLabel), // A long sentence must not widen the window.
+TimelinePanel::TimelinePanel(PlaybackModel &playback, const PanelToggles &toggles, const RunViewer &viewer)
+    : m_playback(playback), m_heading(new QLabel), m_what(new ElidedLabel), // A long sentence must not widen the window.
       m_backToLive(new QPushButton), m_backToLecture(new QPushButton), m_resume(new QPushButton), m_add(new QPushButton),
-      m_compare(new QPushButton), m_race(new RaceBar), m_messages(new DeliveryBar), m_timeline(new TimelineView),
-      m_rewind(new WordSlider([this](int moment) { return m_timeline->itemText(moment); })), m_footer(new QWidget),
-      m_forward(new QAction(this)), m_replay(new QAction(this))
+      m_compare(new QPushButton), m_race(new RaceBar), m_messages(new DeliveryBar), m_timeline(viewer.diagram()),
+      m_rewind(viewer.slider()), m_footer(new QWidget), m_forward(new QAction(this)), m_replay(new QAction(this))
 {
     QFont bold = m_heading->font();
     bold.setBold(true);
@@ -45,9 +42,7 @@ TimelinePanel::TimelinePanel(PlaybackModel &playback, const PanelToggles &toggle
     m_replay->setObjectName(QStringLiteral("watchDeath"));
     for (QPushButton *button : {m_add, m_compare})
         button->setFocusPolicy(Qt::TabFocus); // After a click, Space must not repeat it.
-    m_rewind->setObjectName(QStringLiteral("rewind"));
-    m_rewind->setRange(0, 0);
-    m_rewind->setPageStep(5);
+    m_timeline->offerMessageFaults();
 
     auto *heading = new QHBoxLayout;
     heading->setSpacing(2);
@@ -90,15 +85,6 @@ TimelinePanel::TimelinePanel(PlaybackModel &playback, const PanelToggles &toggle
     connect(m_add, &QPushButton::clicked, this, &TimelinePanel::addWanted);
     connect(m_compare, &QPushButton::clicked, this, &TimelinePanel::comparisonWanted);
     connect(m_resume, &QPushButton::clicked, this, &TimelinePanel::resumeRequested);
-    connect(m_timeline, &TimelineView::positionPicked, &playback, &PlaybackModel::seek);
-    connect(m_rewind, &QSlider::valueChanged, &playback, &PlaybackModel::seek);
-    // This must be the first widget to hear of a new timeline: a resize would otherwise read events that no longer exist.
-    connect(&playback, &PlaybackModel::timelineReplaced, this, [this] { m_timeline->setTimeline(&m_playback.timeline()); });
-    connect(&playback, &PlaybackModel::eventsAdded, this, [this] {
-        m_timeline->eventsAppended();
-        const QSignalBlocker blocker(m_rewind);
-        m_rewind->setMaximum(int(m_playback.timeline().events().size()));
-    });
     connect(&playback, &PlaybackModel::momentChanged, this, &TimelinePanel::showPosition);
     retranslate();
 }
@@ -111,9 +97,6 @@ void TimelinePanel::showPosition(const Moment &moment)
     // At the end, the headline states the result.
     const bool isOver = last && last->kind == EventKind::RunEnded && (moment.clients().isEmpty() || position == count);
     const QString what = last && !isOver ? describe(*last, timeline.experiment()) : QString();
-    const QSignalBlocker blocker(m_rewind);
-    m_rewind->setValue(int(position));
-    m_timeline->setPosition(position);
     m_forward->setEnabled(position < count);
     const PageSubject subject = m_playback.subject();
     m_replay->setEnabled((subject == PageSubject::LiveRun || subject == PageSubject::Recording) && timeline.latest().hasEnded() &&
@@ -186,8 +169,6 @@ void TimelinePanel::retranslate()
     for (QPushButton *button : {m_add, m_resume})
         button->setMinimumWidth(std::max(m_add->sizeHint().width(), m_resume->sizeHint().width()));
     m_heading->setToolTip(tr("The messages and steps of the run, in order from left to right"));
-    m_rewind->setToolTip(tr("Rewind all panels to any point in the run"));
-    m_rewind->setAccessibleName(tr("Rewind"));
     m_forward->setText(tr("Step forward"));
     m_forward->setToolTip(tr("After rewinding, show the next event"));
     m_replay->setText(tr("Replay the crash"));

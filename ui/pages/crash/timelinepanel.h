@@ -16,6 +16,7 @@ class DeliveryBar;
 class PanelToggles;
 class PlaybackModel;
 class RaceBar;
+class RunViewer;
 class TimelineView;
 
 /// The "What happened" panel: the timeline of the run that is shown, and a slider for the playback position.
@@ -23,7 +24,7 @@ class TimelinePanel : public QWidget
 {
     Q_OBJECT
 public:
-    TimelinePanel(PlaybackModel &playback, const PanelToggles &toggles, QWidget *parent = nullptr);
+    TimelinePanel(PlaybackModel &playback, const PanelToggles &toggles, const RunViewer &viewer);
 
     TimelineView &timeline() { return *m_timeline; }
     RaceBar &race() { return *m_race; }

@@ -29,8 +29,6 @@ TrafficController::TrafficController(LabSession &session, const ExperimentModel 
             QMetaObject::invokeMethod(this, &TrafficController::runWanted, Qt::QueuedConnection);
     });
     connect(&playback, &PlaybackModel::momentChanged, this, &TrafficController::updateView);
-    connect(&playback, &PlaybackModel::requestSelected, &view, &TimelineView::openRequest);
-    connect(&view, &TimelineView::requestPicked, &playback, &PlaybackModel::selectRequest);
     connect(&view, &TimelineView::killRequested, this,
             [this](int worker) { m_session.onRun([worker](Run &run) { run.killWorker(worker); }); });
 }

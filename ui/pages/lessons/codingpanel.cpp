@@ -4,7 +4,6 @@
 #include "pages/lessons/progressstore.h"
 
 #include <QLocale>
-#include <QPushButton>
 #include <QVBoxLayout>
 
 namespace retrylab {
@@ -30,15 +29,12 @@ QStringList courseIdsOf(const QList<ProgramStage> &stages)
 
 } // namespace
 
-CodingPanel::CodingPanel(ProgressStore &store, QWidget *parent)
-    : QWidget(parent), m_store(store), m_page(new CodingPage), m_test(new QPushButton(this))
+CodingPanel::CodingPanel(ProgressStore &store, QWidget *parent) : QWidget(parent), m_store(store), m_page(new CodingPage)
 {
-    m_test->hide();
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->addWidget(m_page);
     setFocusProxy(m_page);
-    connect(m_test, &QAbstractButton::clicked, m_page, &CodingPage::test);
     connect(m_page, &CodingPage::testingChanged, this, &CodingPanel::testingChanged);
     connect(m_page, &CodingPage::courseRequested, this, &CodingPanel::courseRequested);
     connect(m_page, &CodingPage::stageRequested, this,
@@ -65,6 +61,11 @@ void CodingPanel::showOwnProgram()
 void CodingPanel::showProgress()
 {
     m_page->setPassedStages(programStagesWith(m_store.progress().passedStages()));
+}
+
+void CodingPanel::test()
+{
+    m_page->test();
 }
 
 bool CodingPanel::isTesting() const

@@ -4,8 +4,6 @@
 
 #include <QWidget>
 
-class QAbstractButton;
-
 namespace retrylab {
 
 class CodingPage;
@@ -23,8 +21,8 @@ public:
     void showOwnProgram();
     /// Shows the stages passed, after the progress has changed elsewhere.
     void showProgress();
-    /// Starts or cancels a test. It is never shown: the window's toolbar clicks it.
-    QAbstractButton *testButton() const { return m_test; }
+    /// Starts or cancels a test.
+    void test();
     bool isTesting() const;
 
 Q_SIGNALS:
@@ -41,7 +39,6 @@ private:
 
     ProgressStore &m_store;
     CodingPage *m_page;
-    QAbstractButton *m_test;
 };
 
 } // namespace retrylab

@@ -11,9 +11,11 @@
 #include "widgets/taborder.h"
 #include "widgets/theme.h"
 
+#include <QCoreApplication>
 #include <QEvent>
 #include <QHBoxLayout>
 #include <QLabel>
+#include <QMenu>
 #include <QMessageBox>
 #include <QPushButton>
 #include <QScrollBar>
@@ -26,8 +28,9 @@ namespace retrylab {
 
 LessonPage::LessonPage(QWidget *parent)
     : QWidget(parent), m_questions(new QVBoxLayout), m_title(new QLabel), m_before(proseLabel()), m_after(proseLabel()),
-      m_doubt(new QLabel), m_missing(new QLabel), m_run(new QPushButton), m_startOver(new QPushButton), m_next(new QPushButton),
-      m_nextQuestion(new QPushButton), m_toSummary(new QPushButton)
+      m_doubt(new QLabel), m_missing(new QLabel), m_answer(new QAction(this)), m_run(new QAction(this)),
+      m_startOver(new QAction(this)), m_next(new QAction(this)), m_nextQuestion(new QAction(this)),
+      m_toSummary(new QAction(this)), m_primary(new QPushButton), m_more(new QPushButton)
 {
     auto *content = new QWidget;
     content->setBackgroundRole(QPalette::Base);
@@ -48,14 +51,15 @@ LessonPage::LessonPage(QWidget *parent)
     m_missing->setObjectName(QStringLiteral("missing"));
     for (QLabel *text : {m_before, m_after})
         text->setFocusPolicy(Qt::TabFocus); // For screen readers.
-    auto *buttons = new QHBoxLayout;
-    buttons->addWidget(m_run);
-    buttons->addWidget(m_missing, 1);
+    m_primary->setObjectName(QStringLiteral("lessonPrimary"));
+    m_primary->setProperty(kPrimaryProperty, true);
+    m_more->setObjectName(QStringLiteral("lessonMore"));
+    m_more->setMenu(new QMenu(this));
+    m_more->menu()->setToolTipsVisible(true);
+    m_more->menu()->addActions({m_nextQuestion, m_run, m_startOver, m_next});
     auto *last = new QHBoxLayout;
-    last->addWidget(m_startOver);
-    last->addStretch();
-    last->addWidget(m_toSummary);
-    last->addWidget(m_next);
+    last->addWidget(m_primary, 1);
+    last->addWidget(m_more);
     m_questions->setSpacing(8);
     m_layout = new QVBoxLayout(content);
     m_layout->setContentsMargins(16, 10, 16, 12);
@@ -63,8 +67,6 @@ LessonPage::LessonPage(QWidget *parent)
     m_layout->addWidget(m_title);
     m_layout->addWidget(m_before);
     m_layout->addLayout(m_questions);
-    m_layout->addWidget(m_nextQuestion, 0, Qt::AlignLeft);
-    m_layout->addLayout(buttons);
     m_layout->addWidget(m_doubt);
     m_layout->addWidget(m_after);
     m_layout->addStretch();
@@ -72,23 +74,24 @@ LessonPage::LessonPage(QWidget *parent)
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(4);
     layout->addWidget(m_column);
+    layout->addWidget(m_missing);
     layout->addLayout(last); // Stays in view when the text scrolls.
-    connect(m_run, &QPushButton::clicked, this, [this] {
+    connect(m_primary, &QPushButton::clicked, this, [this] { m_primaryAction->trigger(); });
+    connect(m_answer, &QAction::triggered, this, [this] { focusQuestion(m_boxes[m_answer->data().toInt()]); });
+    connect(m_run, &QAction::triggered, this, [this] {
         if (m_running)
             Q_EMIT cancelRequested();
         else
             Q_EMIT runRequested();
     });
-    connect(m_startOver, &QPushButton::clicked, this, &LessonPage::startOverRequested);
-    connect(m_next, &QPushButton::clicked, this, &LessonPage::nextRequested);
-    connect(m_toSummary, &QPushButton::clicked, this, &LessonPage::scrollToSummary);
+    connect(m_startOver, &QAction::triggered, this, &LessonPage::startOverRequested);
+    connect(m_next, &QAction::triggered, this, &LessonPage::nextRequested);
+    connect(m_toSummary, &QAction::triggered, this, &LessonPage::scrollToSummary);
     content->installEventFilter(this); // It moves when the text scrolls.
     m_after->installEventFilter(this);
     m_column->viewport()->installEventFilter(this);
-    connect(m_nextQuestion, &QPushButton::clicked, this, [this] {
-        QuestionBox *next = m_boxes[m_revealed];
-        reveal(m_revealed + 1);
-        next->field().takeFocus();
+    connect(m_nextQuestion, &QAction::triggered, this, [this] {
+        focusQuestion(m_boxes[m_revealed]);
         reveal(m_revealed); // A field is not locked while it has the focus.
     });
     retranslate();
@@ -105,6 +108,7 @@ void LessonPage::setLesson(std::shared_ptr<const Lesson> lesson, const Progress 
         auto *box = new QuestionBox(*m_lesson, question, *m_column);
         box->restore(progress);
         connect(box, &QuestionBox::answerChanged, this, [this, box] {
+            m_hasNewAnswers = true;
             revealAnswered();
             Q_EMIT entered(box->question(), {box->field().draft(), box->hintsSeen(), QDateTime::currentDateTimeUtc()});
         });
@@ -115,6 +119,7 @@ void LessonPage::setLesson(std::shared_ptr<const Lesson> lesson, const Progress 
         m_boxes << box;
     }
     m_revealed = 0;
+    m_hasNewAnswers = false;
     revealAnswered();
     tabThrough(*layout(), tabThrough(*m_layout));
     m_column->verticalScrollBar()->setValue(0);
@@ -148,6 +153,15 @@ void LessonPage::revealAnswered()
         count = isNextWritten ? i + 1 : i + 2;
     }
     reveal(count);
+}
+
+void LessonPage::focusQuestion(QuestionBox *box)
+{
+    reveal(m_boxes.indexOf(box) + 1);
+    box->field().takeFocus();
+    for (int pass = 0; pass < 2; ++pass) // A box that has just appeared needs a place, and then the scroll area a new range.
+        QCoreApplication::sendPostedEvents(nullptr, QEvent::LayoutRequest);
+    m_column->ensureWidgetVisible(box);
 }
 
 void LessonPage::focusText()
@@ -187,6 +201,7 @@ bool LessonPage::wasGraded(const Progress &progress) const
 void LessonPage::setFindings(const Findings &findings)
 {
     m_findings = findings;
+    m_hasNewAnswers = false;
     for (QuestionBox *box : m_boxes)
         box->setFindings(findings);
     setOriginal(findings);
@@ -224,9 +239,7 @@ bool LessonPage::asksFirst()
                                        [](const QuestionBox *box) { return box->question().isGraded() && !box->isOpen(); });
     if (m_running || !m_findings.isEmpty() || open == m_boxes.cend() || (predicted && !m_mustPredict))
         return false;
-    reveal(open - m_boxes.cbegin() + 1);
-    (*open)->field().takeFocus();
-    m_column->ensureWidgetVisible(*open);
+    focusQuestion(*open);
     return true;
 }
 
@@ -253,9 +266,7 @@ void LessonPage::confirmRun(const Progress &progress, const std::function<void()
     connect(ask, &QDialog::finished, firstBlank, [this, ask, proceed, firstBlank, run] {
         if (ask->clickedButton() == proceed)
             return run();
-        reveal(m_boxes.indexOf(firstBlank) + 1);
-        firstBlank->field().takeFocus();
-        m_column->ensureWidgetVisible(firstBlank);
+        focusQuestion(firstBlank);
     });
     ask->open();
 }
@@ -276,21 +287,22 @@ void LessonPage::updateRun()
     m_nextQuestion->setText(tr("Next question (%1 of %2)").arg(m_revealed + 1).arg(m_boxes.size()));
     const bool locks = m_revealed < m_boxes.size() && m_boxes[m_revealed]->question().kind == Question::Kind::Explain;
     if (locks)
-        m_nextQuestion->setText(tr("Lock my predictions and continue"));
+        m_nextQuestion->setText(tr("Lock my predictions"));
     const bool mustMend = task && task->kind == Question::Kind::Mend && m_boxes.size() == 1 &&
                           m_boxes.constFirst()->answer().isEmpty();
     m_run->setEnabled(m_lesson && (m_running || (!mustMend && (!m_mustPredict || open == 0))));
-    m_missing->setText(m_running              ? tr("Running: %1 of %2").arg(std::min(m_done + 1, m_total)).arg(m_total)
-                       : mustMend             ? tr("Change the design first.")
-                       : open == 0            ? QString()
-                       : m_mustPredict        ? tr("Predict first. Unanswered questions: %1").arg(open)
-                       : m_findings.isEmpty() ? tr("Predict first: unanswered questions count as wrong.")
-                                              : QString());
+    m_missing->setText(m_running       ? tr("Running: %1 of %2").arg(std::min(m_done + 1, m_total)).arg(m_total)
+                       : mustMend      ? tr("Change the design first.")
+                       : open == 0     ? QString()
+                       : m_mustPredict ? tr("Predict first. Unanswered questions: %1").arg(open)
+
+                                       : QString());
+    m_missing->setMaximumHeight(m_missing->text().isEmpty() ? 0 : QWIDGETSIZE_MAX); // Not hidden, because it announces results.
     updatePrimaryButton();
     speak(*m_missing, !m_running && m_mustPredict ? m_missing->text() : QString()); // Explains why the lesson cannot be run.
 }
 
-/// While the summary is below the visible text, reading it comes before “Next”.
+/// The button leads through the lesson: each question, the run, the summary if it is below the visible text, and the next item.
 void LessonPage::updatePrimaryButton()
 {
     const bool isRecap = m_lesson && m_lesson->runs.isEmpty(), isTask = m_lesson && m_lesson->task();
@@ -298,11 +310,21 @@ void LessonPage::updatePrimaryButton()
     const QWidget *viewport = m_column->viewport();
     const bool isSummaryBelow = isFinished && !m_after->accessibleName().isEmpty() &&
                                 m_after->mapTo(viewport, m_after->rect().bottomLeft()).y() > viewport->height();
-    m_toSummary->setVisible(isSummaryBelow);
-    for (QPushButton *button : {m_run, m_toSummary, m_next}) {
-        button->setProperty(kPrimaryProperty, button == (isSummaryBelow ? m_toSummary : isFinished ? m_next : m_run));
-        button->update();
-    }
+    // A question that was skipped is not offered again, unless every prediction is required.
+    const auto from = m_boxes.cbegin() + (m_mustPredict ? 0 : std::max<qsizetype>(0, m_revealed - 1));
+    const qsizetype open = std::find_if(from, m_boxes.cend(), std::mem_fn(&QuestionBox::isOpen)) - m_boxes.cbegin();
+    m_answer->setData(open);
+    m_answer->setText(tr("Answer question %1 of %2").arg(open + 1).arg(m_boxes.size()));
+    m_primaryAction = m_running || (isFinished && m_hasNewAnswers) ? m_run
+                      : isFinished                                 ? (isSummaryBelow ? m_toSummary : m_next)
+                      : open < m_revealed                          ? m_answer
+                      : m_revealed < m_boxes.size()                ? m_nextQuestion
+                                                                   : m_run;
+    m_next->setText(isFinished ? tr("Next") : tr("Skip this lesson"));
+    m_primary->setText(m_primaryAction->text());
+    m_primary->setToolTip(m_primaryAction->toolTip());
+    m_primary->setEnabled(m_primaryAction->isEnabled());
+    m_more->setVisible(!isRecap);
 }
 
 /// A summary that is longer than the page takes several presses.
@@ -353,13 +375,13 @@ void LessonPage::retranslate()
         label->setPalette(own);
     };
     colour(m_doubt, colorsOf(palette()).warn);
-    colour(m_missing, colorsOf(palette()).dim);
     m_run->setToolTip(tr("Run the experiment with real processes and compare the result with your predictions"));
     m_startOver->setText(tr("Restart lesson"));
     m_startOver->setToolTip(tr("Answer again for practice. Only your first answers count towards your score and hand-in."));
     m_toSummary->setText(tr("Summary ↓"));
     m_toSummary->setToolTip(tr("Scroll to the summary, which defines this lesson’s terms"));
-    m_next->setText(tr("Next"));
+    m_more->setText(tr("More"));
+    m_more->setToolTip(tr("Skip a question, or run, restart or skip the lesson"));
     m_next->setToolTip(tr("Go to the next lesson"));
     m_column->setAccessibleName(prose.title);
     m_column->setWhatsThis(tr("The lesson text, its questions and, after the run, the results."));

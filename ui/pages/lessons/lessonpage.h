@@ -29,7 +29,7 @@ public:
     void setLesson(std::shared_ptr<const Lesson> lesson, const Progress &progress);
     const Lesson *lesson() const { return m_lesson.get(); }
     const std::shared_ptr<const Lesson> &sharedLesson() const { return m_lesson; }
-    QPushButton *startButton() const { return m_lesson && m_lesson->runs.isEmpty() ? m_next : m_run; }
+    QAction *startAction() const { return m_lesson && m_lesson->runs.isEmpty() ? m_next : m_run; }
     /// Keyboard navigation starts at the top of the lesson.
     void focusText();
     /// Shows how the unchanged design of a repair task fails; see originalRun().
@@ -70,6 +70,7 @@ private:
     void updateRun();
     void updatePrimaryButton();
     void scrollToSummary();
+    void focusQuestion(QuestionBox *box);
     void reveal(qsizetype count);
     void revealAnswered();
 
@@ -78,7 +79,10 @@ private:
     FieldColumn *m_column;
     QVBoxLayout *m_layout, *m_questions;
     QLabel *m_title, *m_before, *m_after, *m_doubt, *m_missing;
-    QPushButton *m_run, *m_startOver, *m_next, *m_nextQuestion, *m_toSummary;
+    QAction *m_answer, *m_run, *m_startOver, *m_next, *m_nextQuestion, *m_toSummary;
+    QAction *m_primaryAction = nullptr; ///< The one that m_primary triggers.
+    QPushButton *m_primary, *m_more;
+    bool m_hasNewAnswers = false; ///< Since the last run.
     QList<QuestionBox *> m_boxes;
     qsizetype m_revealed = 0; ///< Questions appear one at a time.
     bool m_running = false;

@@ -17,12 +17,14 @@
 #include "widgets/pagesplitter.h"
 #include "widgets/scaledfont.h"
 
+#include <QAction>
 #include <QDir>
 #include <QEvent>
 #include <QFileDialog>
 #include <QLabel>
 #include <QLineEdit>
 #include <QPushButton>
+#include <QRegularExpression>
 #include <QSettings>
 #include <QSplitter>
 #include <QVBoxLayout>
@@ -39,13 +41,20 @@ const QString kLastLessonSetting = QStringLiteral("lastLesson"), kLastFolderSett
 constexpr QSizeF kUnzoomedLines(76, 38); ///< The size of a page, in lines of text, from which the lesson's font grows.
 constexpr qreal kMaxZoom = 1.2;
 constexpr QMargins kCourseMargins(6, 4, 6, 2);
+
+bool mentionsSql(const Prose &prose)
+{
+    static const QRegularExpression word(QStringLiteral("\\bSQL\\b"));
+    return prose.before.contains(word) ||
+           std::ranges::any_of(prose.questions, [](const auto &asked) { return asked.text.contains(word); });
+}
 }
 
 LessonsView::LessonsView(const QString &workerProgram, const QString &progressFile, QWidget *parent)
     : PageView(parent), m_workerProgram(workerProgram), m_store(progressFile), m_skills(new SkillMap), m_path(new QLabel),
-      m_score(new QLabel), m_name(new QLineEdit), m_handIn(new QPushButton), m_list(new CourseList), m_page(new LessonPage),
-      m_stage(new LessonStage), m_milestone(new MilestonePage), m_columns(new PageSplitter(Qt::Horizontal)),
-      m_reading(new QSplitter(Qt::Horizontal)), m_content(new QWidget), m_session(workerProgram)
+      m_score(new QLabel), m_name(new QLineEdit), m_list(new CourseList), m_page(new LessonPage), m_stage(new LessonStage),
+      m_milestone(new MilestonePage), m_columns(new PageSplitter(Qt::Horizontal)), m_reading(new QSplitter(Qt::Horizontal)),
+      m_content(new QWidget), m_session(workerProgram)
 {
     m_path->setObjectName(QStringLiteral("corePath"));
     m_path->setWordWrap(true);
@@ -55,24 +64,20 @@ LessonsView::LessonsView(const QString &workerProgram, const QString &progressFi
     m_name->setObjectName(QStringLiteral("learner"));
     m_name->setMaxLength(100);
     m_name->setText(QSettings().value(kNameSetting).toString());
-    m_handIn->setObjectName(QStringLiteral("handIn"));
     auto *left = new QWidget;
     auto *leftLayout = new QVBoxLayout(left);
     leftLayout->setContentsMargins(0, 0, 0, 0);
     leftLayout->setSpacing(4);
     leftLayout->addWidget(m_path);
     leftLayout->addWidget(m_list, 1);
-    leftLayout->addWidget(m_skills);
-    leftLayout->addWidget(m_score);
-    leftLayout->addWidget(m_name);
-    leftLayout->addWidget(m_handIn);
+    m_milestone->addToSummary({m_score, m_skills}, m_name);
     m_columns->addWidget(left);
     m_reading->addWidget(m_page);
     m_reading->addWidget(m_stage);
     m_reading->setChildrenCollapsible(false);
     m_reading->setStretchFactor(0, 1);
     m_reading->setStretchFactor(1, 1);
-    m_reading->setSizes({540, 570});
+    m_reading->setSizes({500, 610});
     auto *contentLayout = new QVBoxLayout(m_content);
     contentLayout->setContentsMargins(0, 0, 0, 0);
     contentLayout->addWidget(m_reading);
@@ -136,7 +141,6 @@ LessonsView::LessonsView(const QString &workerProgram, const QString &progressFi
         m_reading->setSizes({text, m_reading->width() - m_reading->handleWidth() - text});
     });
     connect(m_skills, &SkillMap::lessonWanted, m_list, &CourseList::open);
-    connect(m_handIn, &QPushButton::clicked, this, &LessonsView::handIn);
     connect(m_name, &QLineEdit::textEdited, this, [this] { QSettings().setValue(kNameSetting, m_name->text()); });
     connect(&m_session, &LessonSession::failed, this, &LessonsView::failed);
     connect(&m_session, &LessonSession::made, this, &LessonsView::lessonMade);
@@ -228,8 +232,6 @@ void LessonsView::updateScores()
     m_path->setText(status.coreText() +
                     (status.left.isEmpty() ? QString() : u'\n' + tr("About %1 min left").arg(status.minutesLeft)));
     m_milestone->setStatus(status);
-    if (!m_milestone->isHidden())
-        Q_EMIT startButtonChanged();
     m_score->setText(totalScore(lessons, handInOf(lessons, progress(), {}, {}).progress).text());
 }
 
@@ -259,6 +261,7 @@ void LessonsView::showLesson(const QString &id)
     Results results = m_found.value(lesson->id);
     if (results.runs != m_page->runs()) // They belong to another repair or kill point than the one shown.
         results = {lesson->runs, {}};
+    m_stage->setNeedsSql(mentionsSql(lesson->proseIn(Language::current())));
     m_stage->setFindings(results.runs, results.findings);
     if (!results.findings.isEmpty()) {
         m_page->setFindings(results.findings);
@@ -287,7 +290,6 @@ void LessonsView::showMilestone(const QString &id)
     }
     m_milestone->setItem(id);
     m_milestone->show();
-    Q_EMIT startButtonChanged();
 }
 
 CodingPanel &LessonsView::coding()
@@ -298,7 +300,7 @@ CodingPanel &LessonsView::coding()
     layout()->addWidget(m_coding);
     connect(m_coding, &CodingPanel::failed, this, &LessonsView::failed);
     connect(m_coding, &CodingPanel::progressChanged, this, &LessonsView::updateScores);
-    connect(m_coding, &CodingPanel::testingChanged, this, &LessonsView::startButtonChanged);
+    connect(m_coding, &CodingPanel::testingChanged, this, &LessonsView::startActionChanged);
     connect(m_coding, &CodingPanel::stageRequested, this, &LessonsView::showStage);
     connect(m_coding, &CodingPanel::courseRequested, this, [this] {
         setCoding(false);
@@ -337,7 +339,7 @@ void LessonsView::setCoding(bool shows)
     // Hide first, so that the window never needs room for both.
     (shows ? static_cast<QWidget *>(m_columns) : m_coding)->hide();
     (shows ? static_cast<QWidget *>(m_coding) : m_columns)->show();
-    Q_EMIT startButtonChanged();
+    Q_EMIT startActionChanged();
 }
 
 bool LessonsView::isCoding() const
@@ -388,7 +390,6 @@ void LessonsView::showPuzzle(const Question *question)
         m_puzzle->open(m_page->sharedLesson(), *question, progress());
     else if (m_puzzle)
         m_puzzle->leave();
-    Q_EMIT startButtonChanged();
 }
 
 void LessonsView::makePuzzle()
@@ -441,18 +442,21 @@ void LessonsView::takeExternalChanges(const Progress &before)
         reloadLesson();
 }
 
-QAbstractButton *LessonsView::startButton() const
+void LessonsView::start()
 {
     if (isCoding())
-        return m_coding->testButton();
-    if (!m_milestone->isHidden())
-        return m_milestone->primaryButton();
-    return m_reading->isHidden() ? m_puzzle->continueButton() : m_page->startButton();
+        m_coding->test();
+    else if (!m_milestone->isHidden())
+        m_milestone->primaryButton()->click();
+    else if (m_reading->isHidden())
+        m_puzzle->continueButton()->click();
+    else
+        m_page->startAction()->trigger();
 }
 
 PageView::StartAction LessonsView::startAction() const
 {
-    return !isCoding() ? StartAction::Run : m_coding->isTesting() ? StartAction::StopTest : StartAction::Test;
+    return !isCoding() ? StartAction::OnPage : m_coding->isTesting() ? StartAction::Stop : StartAction::Test;
 }
 
 void LessonsView::step(int by)
@@ -546,6 +550,12 @@ void LessonsView::restoreAnswers(const Progress &answers)
 
 void LessonsView::handIn()
 {
+    if (m_name->text().isEmpty() && !m_name->isVisibleTo(this)) {
+        setCoding(false);
+        m_lastLesson = kCourseSummaryId.toString(); // The list may still be loading.
+        m_list->open(m_lastLesson);
+        return m_name->setFocus();
+    }
     const QStringList filters{tr("PDF (*.pdf)"), tr("HTML (*.html)"), tr("Markdown (*.md)")}; // In the order of ReportFormat.
     QString chosen = filters.constFirst();
     QString name = QStringLiteral("retry-lab ") + m_name->text().left(40); // A whole class saves into one folder.
@@ -612,11 +622,9 @@ void LessonsView::retranslate()
     m_reading->setAccessibleName(tr("Lessons"));
     m_list->setAccessibleName(tr("Lessons"));
     m_list->setWhatsThis(tr("The lessons, with the number of questions you answered correctly first time."));
-    m_name->setPlaceholderText(tr("Your name (optional)"));
+    m_name->setPlaceholderText(tr("Your name, for the hand-in"));
     m_name->setAccessibleName(tr("Name"));
     m_name->setToolTip(tr("Appears on your hand-in"));
-    m_handIn->setText(tr("Hand in…"));
-    m_handIn->setToolTip(tr("Save your answers, your code and your score as PDF, HTML or Markdown"));
     updateScores();
 }
 

@@ -9,7 +9,6 @@
 
 class QLabel;
 class QLineEdit;
-class QPushButton;
 class QSplitter;
 class QTreeWidgetItem;
 
@@ -33,7 +32,7 @@ public:
     LessonsView(const QString &workerProgram, const QString &progressFile, QWidget *parent = nullptr);
     ~LessonsView() override;
 
-    QAbstractButton *startButton() const override;
+    void start() override;
     StartAction startAction() const override;
     void step(int by) override;
     QSize minimumSizeHint() const override;
@@ -53,7 +52,7 @@ public:
     /// Merges answers from a recovery copy.
     void restoreAnswers(const Progress &answers);
     ProgressStore &store() { return m_store; }
-    /// Asks for a file name and saves the hand-in.
+    /// Asks for a file name and saves the hand-in. Without a name, it first opens the summary, which has the name field.
     void handIn();
     void writeReport(const QString &path, ReportFormat chosen = ReportFormat::Pdf);
 
@@ -118,7 +117,6 @@ private:
     SkillMap *m_skills;
     QLabel *m_path, *m_score;
     QLineEdit *m_name;
-    QPushButton *m_handIn;
     CourseList *m_list;
     LessonPage *m_page;
     LessonStage *m_stage;

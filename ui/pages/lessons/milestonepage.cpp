@@ -47,18 +47,27 @@ MilestonePage::MilestonePage(QWidget *parent)
     column->setSpacing(12);
     column->addWidget(m_title);
     column->addWidget(m_text);
-    column->addLayout(buttons);
     column->addStretch();
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->addWidget(m_column);
-    tabThrough(*column);
+    layout->addLayout(buttons);
 
     connect(m_edit, &QPushButton::clicked, this, [this] { Q_EMIT editorRequested(QString(m_id)); });
     connect(m_next, &QPushButton::clicked, this, &MilestonePage::nextRequested);
     connect(m_continue, &QPushButton::clicked, this, [this] { Q_EMIT itemRequested(m_status.left.value(0).id); });
     connect(m_handIn, &QPushButton::clicked, this, &MilestonePage::handInRequested);
     connect(m_practise, &QPushButton::clicked, this, &MilestonePage::practiceRequested);
+}
+
+void MilestonePage::addToSummary(const QList<QWidget *> &results, QWidget *name)
+{
+    auto *column = static_cast<QVBoxLayout *>(m_column->widget()->layout());
+    for (QWidget *part : results)
+        column->insertWidget(column->indexOf(m_text), part);
+    static_cast<QVBoxLayout *>(layout())->insertWidget(1, name);
+    m_summaryParts = results + QList{name};
+    tabThrough(*layout(), tabThrough(*column));
 }
 
 void MilestonePage::setItem(const QString &id)
@@ -153,6 +162,8 @@ void MilestonePage::refresh()
     m_continue->setText(tr("Continue the core path"));
     m_handIn->setText(tr("Hand in…"));
     m_practise->setText(tr("Optional practice"));
+    for (QWidget *part : std::as_const(m_summaryParts))
+        part->setVisible(!stage);
     m_edit->setVisible(stage);
     m_next->setVisible(stage);
     m_continue->setVisible(!stage && !m_status.left.isEmpty());

@@ -25,6 +25,8 @@ public:
     void setStatus(const CourseStatus &status);
     QPushButton *primaryButton() const;
     void focusText();
+    /// Takes ownership of parts that only the summary shows: `results` above its text, and `name` above the buttons.
+    void addToSummary(const QList<QWidget *> &results, QWidget *name);
 
 Q_SIGNALS:
     void editorRequested(const QString &stage);
@@ -44,6 +46,7 @@ private:
     QString m_id;
     CourseStatus m_status;
     FieldColumn *m_column;
+    QList<QWidget *> m_summaryParts;
     QLabel *m_title, *m_text;
     QPushButton *m_edit, *m_next, *m_continue, *m_handIn, *m_practise;
 };

@@ -1,5 +1,6 @@
 #include "pages/lessons/skillmap.h"
 
+#include "course/lessons/course.h"
 #include "course/lessons/tasks.h"
 #include "support/i18n/language.h"
 #include "widgets/theme.h"
@@ -25,7 +26,7 @@ void SkillTile::setState(const SkillState &state, const QString &next, const QSt
 {
     m_state = state;
     const QString open = next.isEmpty() ? tr("Complete") : tr("Next: %1").arg(next);
-    setAccessibleName(tr("%1: %2 of %3").arg(skillText(m_skill)).arg(state.mastered).arg(state.of));
+    setAccessibleName(tr("%1: %2 of %3").arg(skillText(m_skill)).arg(state.done).arg(state.of));
     setAccessibleDescription(open);
     setToolTip((QStringList{accessibleName(), open} + records).join(u'\n'));
     setVisible(state.of > 0);
@@ -49,16 +50,16 @@ void SkillTile::paintEvent(QPaintEvent *)
     p.setPen(QPen(c.line, 1));
     p.setBrush(c.base);
     p.drawRoundedRect(all, 4, 4);
-    if (m_state.mastered > 0) {
+    if (m_state.done > 0) {
         QRectF done = all;
-        done.setWidth(all.width() * m_state.mastered / std::max(1, m_state.of));
+        done.setWidth(all.width() * m_state.done / std::max(1, m_state.of));
         p.setPen(Qt::NoPen);
         p.setBrush(c.goodFill);
         p.drawRoundedRect(done, 4, 4);
     }
-    const QString count = QStringLiteral("%1/%2").arg(m_state.mastered).arg(m_state.of);
+    const QString count = QStringLiteral("%1/%2").arg(m_state.done).arg(m_state.of);
     const QRect room = rect().adjusted(6, 0, -6, 0);
-    p.setPen(m_state.mastered == m_state.of ? c.good : c.dim);
+    p.setPen(m_state.done == m_state.of ? c.good : c.dim);
     p.drawText(room, Qt::AlignRight | Qt::AlignVCenter, count);
     p.setPen(c.text);
     const int wide = room.width() - fontMetrics().horizontalAdvance(count) - 6;
@@ -90,10 +91,10 @@ SkillMap::SkillMap(QWidget *parent) : QWidget(parent), m_title(new QLabel)
 void SkillMap::show(const QList<Lesson> &lessons, const Progress &progress)
 {
     m_states = skillsOf(lessons, progress);
-    m_title->setText(tr("Your skills"));
+    m_title->setText(tr("Finished, by skill"));
     setAccessibleName(m_title->text());
-    setWhatsThis(tr("Your progress in each skill, based on correct answers and solved tasks. Click a skill to open its next "
-                    "lesson. Restart a lesson to answer it again."));
+    setWhatsThis(tr("The lessons and coding stages that you have finished, without the optional practice. Click a skill to open "
+                    "its next one."));
     m_title->setToolTip(whatsThis());
     std::array<QStringList, kSkills> records;
     std::array<QString, kSkills> next;
@@ -109,8 +110,10 @@ void SkillMap::show(const QList<Lesson> &lessons, const Progress &progress)
         if (effort)
             records[skill] << QStringLiteral("%1: %2").arg(title, effortText(*task, *effort));
     }
-    for (std::size_t i = 0; i < m_tiles.size(); ++i)
-        m_tiles[i]->setState(m_states[i], next[i], records[i]);
+    for (std::size_t i = 0; i < m_tiles.size(); ++i) {
+        const CourseStage *stage = builtInCourse().stage(m_states[i].next);
+        m_tiles[i]->setState(m_states[i], stage ? builtInCourse().stageTitle(*stage) : next[i], records[i]);
+    }
 }
 
 } // namespace retrylab

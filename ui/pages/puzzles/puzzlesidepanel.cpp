@@ -1,10 +1,9 @@
 #include "pages/puzzles/puzzlesidepanel.h"
 
-#include "pages/puzzles/puzzlehistory.h"
-#include "pages/puzzles/puzzletables.h"
 #include "views/questions/stepguide.h"
 
 #include <QPushButton>
+#include <QTableView>
 #include <QVBoxLayout>
 
 #include <utility>
@@ -12,17 +11,25 @@
 namespace retrylab {
 
 PuzzleSidePanel::PuzzleSidePanel()
-    : m_tables(new PuzzleTables), m_history(new PuzzleHistory(QStringLiteral("puzzleSideHistory"))), m_guide(new StepGuide),
+    : m_history(new QWidget), m_below(new QWidget(this)), m_guide(new StepGuide),
       m_showSql(new QPushButton(QStringLiteral("SQL"), this)), m_showTimeline(new QPushButton(this))
 {
     m_showSql->setObjectName(QStringLiteral("puzzleSql"));
     m_showTimeline->setObjectName(QStringLiteral("puzzleTimeline"));
-    m_guide->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
+    m_viewer.diagram()->setObjectName(QStringLiteral("puzzleHistory"));
+    for (QWidget *part : std::initializer_list<QWidget *>{m_guide, m_history, m_below})
+        part->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
     m_guide->setFocusPolicy(Qt::TabFocus); // After a click, the puzzle's own keys keep working.
-    auto *layout = new QVBoxLayout(this);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(4);
-    layout->addWidget(m_tables);
+    auto *layout = new QVBoxLayout(this), *history = new QVBoxLayout(m_history);
+    for (QVBoxLayout *column : {layout, history, new QVBoxLayout(m_below)}) {
+        column->setContentsMargins({});
+        column->setSpacing(4);
+    }
+    history->addWidget(m_viewer.diagram(), 1);
+    history->addWidget(m_viewer.slider());
+    for (QWidget *part : std::initializer_list<QWidget *>{this, m_history, m_below})
+        part->installEventFilter(this);
+    layout->addWidget(m_viewer.tables());
     layout->addWidget(m_history, 1);
     layout->addWidget(m_guide, 1);
     for (const auto &[button, other] : {std::pair(m_showSql, m_showTimeline), {m_showTimeline, m_showSql}}) {
@@ -40,10 +47,9 @@ void PuzzleSidePanel::reset()
     m_showTimeline->setChecked(false);
 }
 
-void PuzzleSidePanel::setMoment(const Moment &moment)
+void PuzzleSidePanel::retranslate()
 {
-    m_tables->setMoment(moment);
-    m_guide->setExperiment(moment.experiment());
+    m_guide->setExperiment(m_viewer.timeline().experiment());
     m_showSql->setToolTip(tr("Show the schema and the SQL of each step instead of the tables"));
     m_showTimeline->setText(tr("Timeline"));
     m_showTimeline->setToolTip(tr("Show the timeline instead of the tables"));
@@ -52,35 +58,34 @@ void PuzzleSidePanel::setMoment(const Moment &moment)
 
 void PuzzleSidePanel::setRecording(const Recording &recording)
 {
-    m_history->setRecording(recording);
-}
-
-void PuzzleSidePanel::setNeedsTimeline(bool needsTimeline)
-{
-    if (std::exchange(m_needsTimeline, needsTimeline) != needsTimeline)
-        arrange();
+    m_viewer.showRecording(recording);
+    for (QTableView *table : findChildren<QTableView *>())
+        table->setFocusPolicy(Qt::TabFocus);
 }
 
 std::optional<int> PuzzleSidePanel::compactHeight() const
 {
-    return m_tables->compactHeight();
+    return m_viewer.timeline().latest().reachesOutside() ? std::nullopt : std::optional(m_viewer.tables()->sizeHint().height());
 }
 
-void PuzzleSidePanel::resizeEvent(QResizeEvent *)
+bool PuzzleSidePanel::eventFilter(QObject *, QEvent *event)
 {
-    arrange();
+    if (event->type() == QEvent::Resize || event->type() == QEvent::LayoutRequest)
+        QMetaObject::invokeMethod(this, &PuzzleSidePanel::arrange, Qt::QueuedConnection); // Not in the middle of a layout pass.
+    return false;
 }
 
 void PuzzleSidePanel::arrange()
 {
-    const int tables = m_tables->neededHeight();
-    const bool showsBoth = m_needsTimeline && height() >= tables + layout()->spacing() + m_history->neededHeight();
+    const int needed = m_history->minimumSizeHint().height();
     const bool showsSql = m_showSql->isChecked(), showsOnlyTimeline = m_showTimeline->isChecked();
-    m_showTimeline->setVisible(showsOnlyTimeline || (m_needsTimeline && !showsBoth));
-    m_tables->setMinimumHeight(showsBoth ? tables : 0);
-    m_tables->setMaximumHeight(showsBoth ? tables : QWIDGETSIZE_MAX);
-    m_tables->setVisible(!showsSql && !showsOnlyTimeline);
-    m_history->setVisible(!showsSql && (showsBoth || showsOnlyTimeline));
+    const bool isBelow = !showsOnlyTimeline && m_below->height() >= needed;
+    const bool fitsBeside = height() >= m_viewer.tables()->sizeHint().height() + layout()->spacing() + needed;
+    if (const QWidget *place = isBelow ? m_below : this; m_history->parentWidget() != place)
+        static_cast<QVBoxLayout *>(place->layout())->addWidget(m_history, 1);
+    m_showTimeline->setVisible(showsOnlyTimeline || (!isBelow && !fitsBeside));
+    m_viewer.tables()->setVisible(!showsSql && !showsOnlyTimeline);
+    m_history->setVisible(isBelow || (!showsSql && (fitsBeside || showsOnlyTimeline)));
     m_guide->setVisible(showsSql);
 }
 

@@ -1,52 +1,50 @@
 #pragma once
 
-#include "model/history/event.h"
-#include "model/history/moment.h"
+#include "views/run/runviewer.h"
 
 #include <QWidget>
-
-#include <optional>
 
 class QPushButton;
 
 namespace retrylab {
 
-class PuzzleHistory;
-class PuzzleTables;
 class StepGuide;
 
-/// The column beside a puzzle's board. It shows the tables, and the timeline if that does not fit below the board. Buttons
-/// switch to the SQL, or to the timeline if it does not fit here either.
+/// The column beside a puzzle's board. It shows the tables, and the diagram if that does not fit below the board. Buttons
+/// switch to the SQL, or to the diagram if it does not fit here either.
 class PuzzleSidePanel : public QWidget
 {
     Q_OBJECT
 public:
     PuzzleSidePanel();
 
-    /// The caller adds them to a layout.
+    /// The caller adds these to a layout. The area takes only the spare room below the board.
     QPushButton *sqlButton() const { return m_showSql; }
     QPushButton *timelineButton() const { return m_showTimeline; }
+    QWidget *diagramArea() const { return m_below; }
 
     /// Goes back to the tables.
     void reset();
-    /// Uses the current language and palette.
-    void setMoment(const Moment &moment);
     void setRecording(const Recording &recording);
-    void setNeedsTimeline(bool needsTimeline);
-    /// See PuzzleTables::compactHeight().
+    /// Uses the current language and palette.
+    void retranslate();
+    /// The height of the tables, if there are so few that they need no column of their own.
     std::optional<int> compactHeight() const;
 
+    /// The tables share the height that is available, so that none is scrolled out of view.
+    QSize sizeHint() const override { return minimumSizeHint(); }
+
 protected:
-    void resizeEvent(QResizeEvent *event) override;
+    bool eventFilter(QObject *watched, QEvent *event) override;
 
 private:
     void arrange();
 
-    PuzzleTables *m_tables;
-    PuzzleHistory *m_history;
+    RunViewer m_viewer{"puzzleRewind"};
+    QWidget *m_history; ///< The diagram and its slider.
+    QWidget *m_below;
     StepGuide *m_guide;
     QPushButton *m_showSql, *m_showTimeline;
-    bool m_needsTimeline = false;
 };
 
 } // namespace retrylab

@@ -5,7 +5,6 @@
 #include "narration/turndescription.h"
 #include "pages/puzzles/puzzlebanner.h"
 #include "pages/puzzles/puzzleboard.h"
-#include "pages/puzzles/puzzlehistory.h"
 #include "pages/puzzles/puzzlesidepanel.h"
 #include "support/i18n/language.h"
 #include "views/questions/questionbox.h"
@@ -63,8 +62,8 @@ std::optional<PuzzleMove> moveForLetter(const PuzzleState &state, int key)
 PuzzleView::PuzzleView(const QString &workerProgram)
     : m_title(new QLabel), m_intro(proseLabel()), m_hint(proseLabel()), m_lastMove(new QLabel), m_keys(new QLabel),
       m_banner(new PuzzleBanner), m_continue(new QPushButton), m_undo(new QPushButton), m_restart(new QPushButton),
-      m_nextHint(new QPushButton), m_solution(new QPushButton), m_board(new PuzzleBoard),
-      m_history(new PuzzleHistory(QStringLiteral("puzzleHistory"))), m_side(new PuzzleSidePanel), m_session(workerProgram)
+      m_nextHint(new QPushButton), m_solution(new QPushButton), m_board(new PuzzleBoard), m_side(new PuzzleSidePanel),
+      m_session(workerProgram)
 {
     setFocusPolicy(Qt::StrongFocus);
     auto *buttons = new QHBoxLayout;
@@ -94,7 +93,7 @@ PuzzleView::PuzzleView(const QString &workerProgram)
     m_play = new QGridLayout;
     m_play->addLayout(left, 0, 0);
     m_play->addWidget(m_side, 0, 1, 2, 1);
-    m_play->addWidget(m_history, 1, 0);
+    m_play->addWidget(m_side->diagramArea(), 1, 0);
     m_play->setColumnStretch(0, 3);
     m_play->setColumnStretch(1, 2);
     m_play->setRowStretch(1, 1);
@@ -113,8 +112,6 @@ PuzzleView::PuzzleView(const QString &workerProgram)
     outer->addWidget(m_column);
 
     connect(&m_session, &PuzzleSession::changed, this, &PuzzleView::takeState);
-    connect(m_history, &PuzzleHistory::resized, this,
-            [this] { m_side->setNeedsTimeline(m_history->height() < m_history->neededHeight()); });
     connect(m_board, &PuzzleBoard::moveChosen, &m_session, &PuzzleSession::play);
     connect(m_continue, &QPushButton::clicked, this, [this] {
         if (const auto move = nextMove())
@@ -137,7 +134,6 @@ void PuzzleView::open(std::shared_ptr<const Lesson> lesson, const Question &ques
     m_followsSolution = false;
     m_isAttemptCounted = !m_savedMoves.isEmpty();
     m_state = {Moment(m_puzzle.given)};
-    m_history->setRecording({m_puzzle.given, {}, {}});
     m_side->setRecording({m_puzzle.given, {}, {}});
     m_side->reset();
     m_session.open(m_puzzle, puzzleMovesFromText(m_savedMoves).value_or(QList<PuzzleMove>()));
@@ -178,7 +174,6 @@ void PuzzleView::showSolution()
 void PuzzleView::takeState(const PuzzleState &state, const Recording &recording)
 {
     m_state = state;
-    m_history->setRecording(recording);
     m_side->setRecording(recording);
     if (!m_followsSolution && !state.moves.isEmpty() && !std::exchange(m_isAttemptCounted, true))
         Q_EMIT worked(*m_question, {.attempts = 1});
@@ -249,9 +244,9 @@ void PuzzleView::placeHistory()
     if (std::exchange(m_isHistoryWide, compact.has_value()) == compact.has_value())
         return;
     m_play->removeWidget(m_side);
-    m_play->removeWidget(m_history);
+    m_play->removeWidget(m_side->diagramArea());
     m_play->addWidget(m_side, 0, 1, compact ? 1 : 2, 1);
-    m_play->addWidget(m_history, 1, 0, 1, compact ? 2 : 1);
+    m_play->addWidget(m_side->diagramArea(), 1, 0, 1, compact ? 2 : 1);
 }
 
 void PuzzleView::refresh()
@@ -273,7 +268,7 @@ void PuzzleView::refresh()
     setAccessibleDescription(plainProse(m_intro->text()) + u' ' + toPlainText(asked.text));
     m_banner->setState(*m_lesson, *m_question, m_state, m_followsSolution);
     m_board->setState(m_puzzle, m_state);
-    m_side->setMoment(m_state.moment);
+    m_side->retranslate();
     placeHistory();
     m_lastMove->setText(lastMoveText());
     QString hints;

@@ -16,7 +16,6 @@ namespace retrylab {
 class FieldColumn;
 class PuzzleBanner;
 class PuzzleBoard;
-class PuzzleHistory;
 class PuzzleSidePanel;
 
 /// A break task on one screen: the goal, the workers with their moves, and the live tables.
@@ -76,7 +75,6 @@ private:
     PuzzleBanner *m_banner;
     QPushButton *m_continue, *m_undo, *m_restart, *m_nextHint, *m_solution;
     PuzzleBoard *m_board;
-    PuzzleHistory *m_history;
     PuzzleSidePanel *m_side;
     PuzzleSession m_session;
 };

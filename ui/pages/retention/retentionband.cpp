@@ -54,7 +54,7 @@ void RetentionBand::addResult(qint64 at, Verdict verdict)
 qint64 RetentionBand::span() const
 {
     const qint64 longest = std::max({m_retention.keepSeconds, m_retention.windowSeconds, qint64(1)});
-    return longest + std::max<qint64>(1, longest / 12);
+    return std::max({longest + std::max<qint64>(1, longest / 12), m_at, m_results.isEmpty() ? 0 : m_results.lastKey()});
 }
 
 qreal RetentionBand::em() const { return fontMetrics().height(); }

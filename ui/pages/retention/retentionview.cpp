@@ -1,21 +1,17 @@
 #include "pages/retention/retentionview.h"
 
 #include "export/sheet/labsheets.h"
-#include "model/history/timeline.h"
 #include "pages/retention/retentionband.h"
-#include "pages/retention/retentiontables.h"
 #include "support/i18n/duration.h"
 #include "views/explanation/headlinebar.h"
 #include "views/explanation/whypanel.h"
 #include "widgets/card.h"
-#include "widgets/fieldcolumn.h"
 #include "widgets/plaincombo.h"
 #include "widgets/screenreader.h"
-#include "widgets/style.h"
+#include "widgets/settingsrow.h"
 #include "widgets/theme.h"
 
 #include <QEvent>
-#include <QFormLayout>
 #include <QHBoxLayout>
 #include <QLabel>
 #include <QLineEdit>
@@ -26,35 +22,21 @@
 namespace retrylab {
 
 RetentionView::RetentionView(const QString &workerProgram, QWidget *parent)
-    : PageView(parent), m_session(workerProgram), m_policy(new PlainCombo), m_run(new QPushButton), m_replay(new QPushButton),
-      m_problem(new QLabel), m_band(new RetentionBand), m_headline(new HeadlineBar), m_tables(new RetentionTables),
+    : PageView(parent), m_session(workerProgram), m_row(new SettingsRow), m_policy(new PlainCombo), m_replay(new QPushButton),
+      m_problem(new QLabel), m_band(new RetentionBand), m_headline(new HeadlineBar),
       m_why(new WhyPanel)
 {
-    auto *content = new QWidget;
-    auto *column = new FieldColumn(content);
-    m_form = new QFormLayout(content);
-    m_form->setContentsMargins(8, 6, 8, 6);
-    m_form->setRowWrapPolicy(QFormLayout::WrapLongRows);
     m_keep = addPeriod("keepPeriod", m_retention.keepSeconds);
     m_window = addPeriod("retryWindow", m_retention.windowSeconds);
-    m_policy->setObjectName(QStringLiteral("policy"));
     m_policy->addItem(QString());
     m_policy->addItem(QString());
     m_policy->showWhole();
-    m_form->addRow(new QLabel, m_policy);
+    m_row->add(m_policy, "policy");
     connect(m_policy, &QComboBox::currentIndexChanged, this, &RetentionView::readFields);
     m_at = addPeriod("askAgainAt", m_retryAt);
-    for (QWidget *field : std::initializer_list<QWidget *>{m_keep, m_window, m_policy, m_at})
-        column->guard(field);
-    m_run->setObjectName(QStringLiteral("runRetention"));
-    m_run->setProperty(kPrimaryProperty, true);
     m_replay->setObjectName(QStringLiteral("replayRetention"));
-    m_form->addRow(m_run);
-    m_form->addRow(m_replay);
     m_problem->setWordWrap(true);
     m_problem->setTextFormat(Qt::PlainText);
-    m_form->addRow(m_problem);
-    connect(m_run, &QPushButton::clicked, this, &RetentionView::run);
     connect(m_replay, &QPushButton::clicked, this, [this] { Q_EMIT replayRequested(experiment()); });
     connect(m_band, &RetentionBand::retryMoved, this, [this](qint64 seconds) { m_at->setText(textFromSeconds(seconds)); });
 
@@ -67,24 +49,32 @@ RetentionView::RetentionView(const QString &workerProgram, QWidget *parent)
     connect(&m_session, &LabSession::casesEnded, this, [this](int set) {
         if (set == m_set) {
             m_set = -1;
-            m_run->unsetCursor();
+            unsetCursor();
             if (std::exchange(m_runsAgain, false))
-                run();
+                start();
         }
     });
 
+    connect(m_why, &WhyPanel::eventPicked, this, [this](int index) { m_viewer.setPosition(index + 1); });
+
+    auto *footer = new QHBoxLayout;
+    footer->addWidget(m_viewer.slider(), 1);
+    footer->addWidget(m_replay);
     auto *left = new QVBoxLayout;
-    left->addWidget(column, 1);
-    left->addWidget(m_why, 1);
-    m_why->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
+    left->addWidget(m_band);
+    left->addWidget(m_viewer.diagram(), 1);
+    left->addLayout(footer);
     auto *right = new QVBoxLayout;
-    right->addWidget(m_band);
-    right->addWidget(m_tables, 1);
+    right->addWidget(m_viewer.tables(), 3);
+    right->addWidget(m_why, 5);
+    m_why->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
     auto *body = new QHBoxLayout;
-    body->addLayout(left);
-    body->addLayout(right, 1);
+    body->addLayout(left, 16);
+    body->addLayout(right, 9);
     auto *layout = makePageLayout(*this);
     layout->addWidget(m_headline);
+    layout->addWidget(m_row);
+    layout->addWidget(m_problem);
     layout->addLayout(body, 1);
     retranslate();
     readFields();
@@ -92,11 +82,8 @@ RetentionView::RetentionView(const QString &workerProgram, QWidget *parent)
 
 QLineEdit *RetentionView::addPeriod(const char *name, qint64 seconds)
 {
-    auto *line = new QLineEdit(textFromSeconds(seconds));
-    line->setObjectName(QString::fromLatin1(name));
-    auto *label = new QLabel;
-    label->setBuddy(line);
-    m_form->addRow(label, line);
+    auto *line = m_row->add(new QLineEdit(textFromSeconds(seconds)), name);
+    connect(line, &QLineEdit::returnPressed, this, &RetentionView::start);
     connect(line, &QLineEdit::textChanged, this, &RetentionView::readFields);
     return line;
 }
@@ -114,11 +101,12 @@ void RetentionView::readFields()
             problem = tr("“%1” is not a valid duration. Examples: 90s, 15m, 1h, 7d (maximum 100 years).").arg(line->text().left(40));
     }
     m_problem->setText(problem);
+    m_problem->setVisible(!problem.isEmpty());
     speak(*m_problem, problem);
     QPalette alarm = palette();
     alarm.setColor(QPalette::WindowText, colorsOf(alarm).bad);
     m_problem->setPalette(alarm);
-    m_run->setEnabled(problem.isEmpty());
+    Q_EMIT startActionChanged();
     m_replay->setEnabled(problem.isEmpty());
     if (!problem.isEmpty())
         return;
@@ -129,16 +117,18 @@ void RetentionView::readFields()
         retranslate();
     }
     m_retryAt = *at;
-    if (!m_recording)
-        m_tables->showQuestions(m_retryAt);
     m_band->setRetention(m_retention);
     m_band->setRetryAt(m_retryAt);
-    m_run->setText(tr("Retry after %1").arg(durationText(m_retryAt * 1000)));
 }
 
-QAbstractButton *RetentionView::startButton() const
+PageView::StartAction RetentionView::startAction() const
 {
-    return m_run;
+    return m_problem->text().isEmpty() ? StartAction::Run : StartAction::Disabled;
+}
+
+QWidget *RetentionView::choices() const
+{
+    return m_row;
 }
 
 void RetentionView::step(int by)
@@ -151,16 +141,17 @@ Experiment RetentionView::experiment() const
     return retentionExperiment({}, m_retention, m_retryAt);
 }
 
-/// The button stays enabled: else the keyboard would go to the next one, and press that.
-void RetentionView::run()
+void RetentionView::start()
 {
+    if (startAction() == StartAction::Disabled)
+        return;
     if (m_set >= 0) {
         m_runsAgain = true;
         return;
     }
     speak(*m_headline, {});
     m_set = m_session.runCases({{QStringLiteral("retention"), experiment()}});
-    m_run->setCursor(Qt::BusyCursor);
+    setCursor(Qt::BusyCursor);
 }
 
 void RetentionView::take(const Recording &recording, const Outcome &outcome)
@@ -170,6 +161,7 @@ void RetentionView::take(const Recording &recording, const Outcome &outcome)
     if (now.design != recording.experiment.design || now.keepSeconds != recording.experiment.keepSeconds)
         return; // The periods have been changed since it was begun.
     m_recording = recording;
+    m_viewer.showRecording(recording);
     m_outcomes.insert(at, outcome);
     if (outcome.verdict)
         m_band->addResult(at, *outcome.verdict);
@@ -201,7 +193,7 @@ QList<std::pair<QString, Sheet>> RetentionView::sheets() const
 
 void RetentionView::changeEvent(QEvent *event)
 {
-    if (event->type() == QEvent::LanguageChange) {
+    if (event->type() == QEvent::LanguageChange || event->type() == QEvent::FontChange) {
         retranslate();
         readFields();
     }
@@ -210,28 +202,21 @@ void RetentionView::changeEvent(QEvent *event)
 
 void RetentionView::retranslate()
 {
-    const auto name = [this](QWidget *field, const QString &label, const QString &tip) {
-        auto *text = static_cast<QLabel *>(m_form->labelForField(field));
-        text->setText(label);
-        text->setBuddy(field);
-        text->setToolTip(tip);
-        field->setToolTip(tip);
-        field->setAccessibleName(label);
-        describeField(*field, tip);
-    };
-    name(m_keep, tr("Keep records"), tr("Retention period for completion records, such as 90s, 15m, 1h or 7d"));
-    name(m_window, tr("Clients may retry"), tr("Retry window: how long a client may keep retrying a request"));
-    name(m_policy, tr("After the record expires"), tr("How the server handles a request whose record may have expired"));
-    name(m_at, tr("Retry after"), tr("When the retry is sent. This uses the lab clock, so you do not have to wait."));
+    m_viewer.diagram()->setMinimumHeight(7 * fontMetrics().height()); // It has only three lanes.
+    for (QLineEdit *line : {m_keep, m_window, m_at})
+        line->setMaximumWidth(4 * fontMetrics().height());
+    m_row->setText(m_keep, tr("Keep records"), tr("Retention period for completion records, such as 90s, 15m, 1h or 7d"));
+    m_row->setText(m_window, tr("Clients may retry"), tr("Retry window: how long a client may keep retrying a request"));
+    m_row->setText(m_policy, tr("After expiry"), tr("How the server handles a request whose record may have expired"));
+    m_row->setText(m_at, tr("Retry after"), tr("When the retry is sent. This uses the lab clock, so you do not have to wait."));
     const bool was = std::exchange(m_filling, true);
     m_policy->setItemText(0, tr("treat as new"));
     m_policy->setItemText(1, tr("reject as too old"));
     m_filling = was;
-    m_run->setToolTip(tr("Run the experiment: the worker commits, is killed before it replies, and the client retries"));
-    m_replay->setText(tr("Step through it in “Crash and retry”"));
+    m_replay->setText(tr("Step through it"));
     m_replay->setToolTip(tr("Open the experiment in “Crash and retry”, paused before the first step"));
     if (!m_recording) {
-        m_tables->showQuestions(m_retryAt);
+        m_viewer.showRecording({experiment(), {}, {}});
         m_why->show({tr("How this experiment works"),
                      {tr("A worker commits the job and its record, and is killed before it replies. The lab clock then jumps to "
                          "the time of the retry, and expired records are deleted."),
@@ -240,10 +225,7 @@ void RetentionView::retranslate()
         return m_headline->showHeadline({Headline::Kind::Ask, tr("Is a late retry still safe?"),
                                          tr("The server processes the request and crashes before replying. Drag the retry to any time, then run.")});
     }
-    Timeline timeline;
-    timeline.start(m_recording->experiment);
-    for (const Event &event : m_recording->events)
-        timeline.append(event);
+    const Timeline &timeline = m_viewer.timeline();
     const Moment &moment = timeline.latest();
     const auto &reply = moment.clients().constFirst().reply;
     Headline headline = headlineAt(timeline, timeline.events().size(), moment);
@@ -252,7 +234,6 @@ void RetentionView::retranslate()
                                reply ? replyWord(reply->kind) : tr("no reply"))
                           .arg(moment.counts().jobs).arg(moment.counts().records);
     m_headline->showHeadline(headline);
-    m_tables->setRun(*m_recording);
     m_why->show(explain(moment, timeline.events()));
 }
 

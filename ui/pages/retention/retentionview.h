@@ -3,10 +3,10 @@
 #include "model/experiment/retention.h"
 #include "session/labsession.h"
 #include "session/pageview.h"
+#include "views/run/runviewer.h"
 
 #include <QMap>
 
-class QFormLayout;
 class QLabel;
 class QLineEdit;
 class QPushButton;
@@ -16,7 +16,7 @@ namespace retrylab {
 class HeadlineBar;
 class PlainCombo;
 class RetentionBand;
-class RetentionTables;
+class SettingsRow;
 class WhyPanel;
 
 /// How long records are kept against how long clients may retry: a retry is dragged to any time and really run, on the
@@ -27,9 +27,11 @@ class RetentionView : public PageView
 public:
     explicit RetentionView(const QString &workerProgram, QWidget *parent = nullptr);
 
-    QAbstractButton *startButton() const override;
+    void start() override;
+    StartAction startAction() const override;
+    QWidget *choices() const override;
     void step(int by) override;
-    void showExample() override { run(); }
+    void showExample() override { start(); }
     FigureContent figureContent() const override;
     QList<std::pair<QString, Sheet>> sheets() const override;
 
@@ -40,20 +42,19 @@ protected:
 private:
     QLineEdit *addPeriod(const char *name, qint64 seconds);
     void readFields();
-    void run();
     void take(const Recording &recording, const Outcome &outcome);
     Experiment experiment() const;
     void retranslate();
 
     LabSession m_session; ///< Of its own, so that the lab's run goes on.
-    QFormLayout *m_form;
+    SettingsRow *m_row;
     QLineEdit *m_keep, *m_window, *m_at;
     PlainCombo *m_policy;
-    QPushButton *m_run, *m_replay;
+    QPushButton *m_replay;
     QLabel *m_problem;
     RetentionBand *m_band;
     HeadlineBar *m_headline;
-    RetentionTables *m_tables;
+    RunViewer m_viewer{"retentionRewind"};
     WhyPanel *m_why;
     Retention m_retention;
     qint64 m_retryAt = 3 * 3600;

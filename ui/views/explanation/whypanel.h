@@ -23,6 +23,8 @@ public:
     using QWidget::show;
     /// No verdict while there is nothing to judge.
     void show(const Why &why);
+    /// Otherwise the wrapped title would make the preferred height the minimum.
+    bool hasHeightForWidth() const override { return false; }
 
 Q_SIGNALS:
     /// The user has selected this event of the run. The panel keeps its text while the receiver moves there.

@@ -10,7 +10,6 @@
 #include <QMenu>
 #include <QPainter>
 #include <QProgressBar>
-#include <QPushButton>
 #include <QScrollBar>
 #include <QTabBar>
 #include <QTableWidget>
@@ -49,7 +48,10 @@ void MatrixPanel::setVisible(bool visible)
 {
     if (visible)
         make();
+    const bool opens = visible && QWidget::isHidden();
     QWidget::setVisible(visible);
+    if (opens)
+        Q_EMIT opened();
 }
 
 void MatrixPanel::make()
@@ -59,7 +61,6 @@ void MatrixPanel::make()
     m_tabs = new QTabBar;
     m_table = new QTableWidget;
     m_predictions = new QLabel;
-    m_runAll = new QPushButton;
     m_progress = new QProgressBar;
 
     m_tabs->addTab(QString());
@@ -100,13 +101,6 @@ void MatrixPanel::make()
             Q_EMIT caseActivated(row);
     });
 
-    m_runAll->setObjectName(QStringLiteral("runAll"));
-    connect(m_runAll, &QPushButton::clicked, this, [this] {
-        if (m_running)
-            Q_EMIT stopRequested();
-        else
-            Q_EMIT runAllRequested();
-    });
     m_progress->setTextVisible(false);
     m_progress->setFixedHeight(4);
     QSizePolicy keepsItsPlace = m_progress->sizePolicy();
@@ -120,7 +114,6 @@ void MatrixPanel::make()
     layout->addWidget(m_table, 1);
     layout->addWidget(m_predictions);
     layout->addWidget(m_progress);
-    layout->addWidget(m_runAll);
     m_table->setRowCount(int(m_cases.size()));
     tellProgress();
     retranslate();
@@ -342,7 +335,8 @@ void MatrixPanel::fillRow(int row)
             return;
         }
         if (!counts || !verdict) {
-            put(column, QStringLiteral("–"), tr("Not run yet"))->setForeground(c.dim);
+            const QString state = m_outcomes.contains(row) ? tr("no crash") : m_running ? tr("running…") : tr("Not run yet");
+            put(column, state, state)->setForeground(c.dim);
             return;
         }
         const auto [ink, paper] = verdictColors(*verdict, c);
@@ -389,9 +383,6 @@ void MatrixPanel::retranslate()
     m_table->setWhatsThis(tr("The state after a kill at each point, and after the retry. Press Enter to view the run for the "
                              "selected row."));
     fitCells();
-    m_runAll->setText(m_running ? tr("Stop") : tr("Run all cases"));
-    m_runAll->setToolTip(m_running ? tr("Skip the remaining cases") : tr("Run every case with real processes, each on a separate file"));
-    m_runAll->setIcon(glyphIcon(m_running ? Glyph::Pause : Glyph::RunAll, palette()));
     for (int i = 0; i < m_cases.size(); ++i)
         fillRow(i);
     tellPredictions();

@@ -8,7 +8,6 @@
 
 class QLabel;
 class QProgressBar;
-class QPushButton;
 class QTabBar;
 class QTableWidget;
 
@@ -47,8 +46,7 @@ public:
 
 Q_SIGNALS:
     void setChanged(int set);
-    void runAllRequested();
-    void stopRequested();
+    void opened();
     /// Clicked: the user means this kill point.
     void rowPicked(int index);
     void predicted();
@@ -73,7 +71,6 @@ private:
     QTabBar *m_tabs = nullptr;
     QTableWidget *m_table = nullptr;
     QLabel *m_predictions = nullptr; ///< How many were right.
-    QPushButton *m_runAll = nullptr;
     QProgressBar *m_progress = nullptr;
     int m_set = 0;
     QList<Case> m_cases;

@@ -98,6 +98,23 @@ void RowsModel::show(const Moment &moment)
     m_eventCount = moment.eventCount();
     m_lastChange = moment.lastChange();
     m_lastRemark = moment.lastRemark();
+    merge(kept, wanted);
+}
+
+void RowsModel::show(const TableData &table)
+{
+    if (std::exchange(m_customColumns, table.columns) != table.columns) {
+        beginResetModel();
+        m_table = ShownTable::make(m_which, table.columns);
+        m_columns = columnsInLanguage();
+        endResetModel();
+    }
+    merge(0, table.rows);
+}
+
+/// Replaces all but the first `kept` rows.
+void RowsModel::merge(int kept, const QList<Row> &wanted)
+{
     // Both lists are sorted the same way, so one merge pass finds the differences.
     int w = int(wanted.size()) - 1;
     int removeLast = -1;

@@ -26,6 +26,8 @@ public:
     explicit RowsModel(Table table, QObject *parent = nullptr);
 
     void show(const Moment &moment);
+    /// For a custom table. Other columns than before reset the model.
+    void show(const TableData &table);
     void retranslate();
     const ShownTable::Row &rowAt(int row) const { return m_rows[row]; }
     static QString inProgressWord(); ///< What stands for a result that is NULL.
@@ -40,6 +42,7 @@ private:
     QList<Row> rowsAt(const Moment &moment, qsizetype from) const;
     QList<ShownTable::Column> columnsInLanguage() const;
     int keepUnchanged(const Moment &moment);
+    void merge(int kept, const QList<Row> &wanted);
     void removeRun(int first, int last);
     QString mark(const Row &row) const;
     QString remark(const Row &row) const;
@@ -47,6 +50,7 @@ private:
     Table m_which;
     std::unique_ptr<const ShownTable> m_table;
     QList<ShownTable::Column> m_columns; ///< In the present language.
+    QStringList m_customColumns;
     QList<Row> m_rows;
     // Of the moment that is shown.
     quint64 m_fold = 0;

@@ -1,5 +1,6 @@
 #include "views/tables/showntable.h"
 
+#include "model/design/request.h"
 #include "support/i18n/ordinal.h"
 #include "views/tables/rowsmodel.h"
 
@@ -276,9 +277,27 @@ class NumbersTable : public ShownTable
     QString copiesText(int) const override { return {}; }
 };
 
+class CustomTable : public ShownTable
+{
+public:
+    explicit CustomTable(const QStringList &names)
+    {
+        for (const QString &name : names)
+            m_columns.append({inOneLine(name), {}});
+    }
+
+private:
+    QList<Column> columns() const override { return m_columns; }
+    QList<Row> rowsAt(const Moment &, qsizetype) const override { return {}; }
+    QString value(const Row &row, int column) const override { return std::get<QStringList>(row.facts).value(column); }
+    QString copiesText(int copies) const override { return RowsModel::tr("The same request was processed %1 times").arg(copies); }
+
+    QList<Column> m_columns;
+};
+
 } // namespace
 
-std::unique_ptr<const ShownTable> ShownTable::make(Which which)
+std::unique_ptr<const ShownTable> ShownTable::make(Which which, const QStringList &columns)
 {
     switch (which) {
     case Which::Jobs: return std::make_unique<JobsTable>();
@@ -287,6 +306,7 @@ std::unique_ptr<const ShownTable> ShownTable::make(Which which)
     case Which::Mails: return std::make_unique<MailsTable>();
     case Which::Charges: return std::make_unique<ChargesTable>();
     case Which::Numbers: return std::make_unique<NumbersTable>();
+    case Which::Custom: return std::make_unique<CustomTable>(columns);
     }
     return {};
 }

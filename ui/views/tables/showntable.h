@@ -11,8 +11,9 @@ namespace retrylab {
 class ShownTable
 {
 public:
-    enum class Which { Jobs, Requests, Outbox, Mails, Charges, Numbers };
-    static std::unique_ptr<const ShownTable> make(Which which);
+    enum class Which { Jobs, Requests, Outbox, Mails, Charges, Numbers, Custom };
+    /// Only a custom table needs `columns`. Its rows come from TableData.
+    static std::unique_ptr<const ShownTable> make(Which which, const QStringList &columns = {});
     /// The tables other than jobs and requests that the run's designs use.
     static QList<Which> outsideOf(const Moment &moment);
     virtual ~ShownTable() = default;
@@ -20,7 +21,7 @@ public:
     /// Holds data, not text, so it does not depend on the language.
     struct Row
     {
-        std::variant<JobRow, RecordRow, OutboxRow, MailRow, ChargeRow, NumberRow> facts;
+        std::variant<JobRow, RecordRow, OutboxRow, MailRow, ChargeRow, NumberRow, QStringList> facts;
         qint64 key = 0;
         int ghostOf = -1; ///< The worker whose open transaction contains the row; -1 if it is committed.
         Origin origin;
@@ -56,6 +57,17 @@ public:
     virtual Note noteOn(const Row &row) const;
     /// `copies` is at least 2.
     virtual QString copiesText(int copies) const = 0;
+};
+
+/// A table with any schema. The facts of a row are the texts of its cells, and its key is its position.
+struct TableData
+{
+    QString name;
+    QStringList columns;
+    QList<ShownTable::Row> rows = {};
+    qint64 rowCount = 0; ///< `rows` may hold only the first ones.
+    bool isCorrupt = false;
+    QString problem = {}; ///< Harm that no row can show, such as a missing row.
 };
 
 } // namespace retrylab

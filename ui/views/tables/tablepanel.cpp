@@ -2,6 +2,7 @@
 
 #include "views/tables/columnfitter.h"
 #include "views/tables/rowdelegate.h"
+#include "widgets/elidedlabel.h"
 #include "widgets/scaledfont.h"
 #include "widgets/stilllabel.h"
 #include "widgets/theme.h"
@@ -39,7 +40,7 @@ protected:
 };
 
 constexpr int kRowPadding = 6;
-constexpr int kResultColumn = 4; ///< Of requests.
+constexpr int kScopeColumn = 1, kPayloadColumn = 3, kResultColumn = 4; ///< Of requests.
 constexpr int kKeyColumn = 3;    ///< Of jobs, where designs give them the request's number.
 
 QString nameOf(RowsModel::Table table)
@@ -51,6 +52,7 @@ QString nameOf(RowsModel::Table table)
     case RowsModel::Table::Mails: return QStringLiteral("mails");
     case RowsModel::Table::Charges: return QStringLiteral("charges");
     case RowsModel::Table::Numbers: return QStringLiteral("cache");
+    case RowsModel::Table::Custom: break;
     }
     return {};
 }
@@ -58,12 +60,13 @@ QString nameOf(RowsModel::Table table)
 } // namespace
 
 TablePanel::TablePanel(RowsModel::Table table, QWidget *parent)
-    : QWidget(parent), m_table(table), m_model(new RowsModel(table, this)), m_title(new QLabel), m_count(new StillLabel),
+    : QWidget(parent), m_table(table), m_model(new RowsModel(table, this)), m_title(new QLabel), m_note(new ElidedLabel), m_count(new StillLabel),
       m_showAll(new QToolButton), m_view(new QTableView)
 {
     QFont bold = m_title->font();
     bold.setBold(true);
     m_title->setFont(bold);
+    m_title->setTextFormat(Qt::PlainText);
     m_title->setText(nameOf(table));
     m_showAll->setObjectName(QStringLiteral("showAllRows"));
     m_showAll->setAutoRaise(true);
@@ -97,6 +100,8 @@ TablePanel::TablePanel(RowsModel::Table table, QWidget *parent)
     m_view->horizontalHeader()->setMinimumSectionSize(20);
     m_view->installEventFilter(this);
     m_view->viewport()->installEventFilter(this);
+    connect(m_view->verticalScrollBar(), &QScrollBar::actionTriggered, this, [this] { m_harm.clear(); });
+    connect(m_view->verticalScrollBar(), &QScrollBar::rangeChanged, this, &TablePanel::revealHarm);
     connect(m_view->verticalScrollBar(), &QScrollBar::valueChanged, this, &TablePanel::noteLookedAt);
     connect(m_view->selectionModel(), &QItemSelectionModel::selectionChanged, this, &TablePanel::noteLookedAt);
     connect(m_view->selectionModel(), &QItemSelectionModel::selectionChanged, this, [this] {
@@ -112,7 +117,7 @@ TablePanel::TablePanel(RowsModel::Table table, QWidget *parent)
     head->setSpacing(4);
     head->setContentsMargins(0, 0, 6, 0);
     head->addWidget(m_title);
-    head->addStretch();
+    head->addWidget(m_note, 1);
     head->addWidget(m_count);
     head->addWidget(m_showAll);
     auto *layout = new QVBoxLayout(this);
@@ -125,7 +130,11 @@ TablePanel::TablePanel(RowsModel::Table table, QWidget *parent)
 
 void TablePanel::show(const Moment &moment)
 {
-    const bool atEnd = isAtEnd();
+    const bool atEnd = isAtEnd() || !m_harm.isEmpty();
+    const bool wasBeforeRun = std::exchange(m_isBeforeRun, moment.experiment().clients == 0 || moment.eventCount() == 0);
+    const bool hasJustEnded = (!std::exchange(m_hasEnded, moment.hasEnded()) || m_fold != moment.fold()) && m_hasEnded;
+    if (!m_hasEnded)
+        m_harm.clear();
     const int before = m_model->rowCount();
     const bool wasDamaged = m_damaged;
     const int topRow = m_view->rowAt(0);
@@ -165,9 +174,53 @@ void TablePanel::show(const Moment &moment)
     const auto top = std::find_if(inView.cbegin(), inView.cend(), [](const auto &index) { return index.isValid(); });
     if (top != inView.cend() && top->row() != topRow)
         m_view->scrollTo(*top, QAbstractItemView::PositionAtTop);
-    if ((before == 0) != (m_model->rowCount() == 0) || wasDamaged != m_damaged)
+    if ((before == 0) != (m_model->rowCount() == 0) || wasDamaged != m_damaged || wasBeforeRun != m_isBeforeRun)
         m_view->viewport()->update();
+    if (hasJustEnded && !m_isBeforeRun && !m_hasHighlight && !m_view->selectionModel()->hasSelection())
+        findHarm();
     noteLookedAt();
+}
+
+void TablePanel::show(const TableData &table)
+{
+    const QScopedValueRollback updating(m_isUpdating, true);
+    m_title->setText(inOneLine(table.name, 24));
+    m_view->setObjectName(table.name);
+    m_model->show(table);
+    m_isBeforeRun = false;
+    m_damaged = table.isCorrupt;
+    m_total = table.rowCount;
+    m_problem = table.problem;
+    m_columns->reset();
+    retranslate();
+    findHarm();
+    m_view->viewport()->update();
+}
+
+/// Two rows, so that a duplicate is seen with its original if both fit.
+void TablePanel::findHarm()
+{
+    m_harm.clear();
+    for (int row = m_model->rowCount() - 1; row >= 0 && m_harm.size() < 2; --row) {
+        if (m_model->index(row, 0).data(RowsModel::BadRole).toBool())
+            m_harm.prepend(m_model->index(row, 0));
+    }
+    revealHarm();
+}
+
+void TablePanel::revealHarm()
+{
+    for (const QPersistentModelIndex &row : std::as_const(m_harm))
+        m_view->scrollTo(row);
+}
+
+void TablePanel::setOmitted(bool omitsScope, bool omitsPayload)
+{
+    if (m_view->isColumnHidden(kScopeColumn) == omitsScope && m_view->isColumnHidden(kPayloadColumn) == omitsPayload)
+        return;
+    m_view->setColumnHidden(kScopeColumn, omitsScope);
+    m_view->setColumnHidden(kPayloadColumn, omitsPayload);
+    m_columns->apply();
 }
 
 bool TablePanel::isAtEnd() const
@@ -202,6 +255,7 @@ void TablePanel::setShowsWorker(bool shows)
 
 void TablePanel::setHighlight(std::function<bool(const ShownTable::Row &)> isRelated)
 {
+    m_harm.clear();
     m_delegate->setHighlight(isRelated);
     m_mayFilter = m_hasHighlight = bool(isRelated);
     filterRows();
@@ -263,7 +317,10 @@ void TablePanel::setRowScale(qreal scale)
 
 int TablePanel::widthFor(qreal scale) const
 {
-    return isCollapsed() ? 0 : m_columns->requiredWidth(scale) + 2 * m_view->frameWidth() + m_view->verticalScrollBar()->sizeHint().width();
+    const int title = m_note->text().isEmpty() ? 0
+        : fontMetrics().horizontalAdvance(m_title->text() + m_note->text() + countText(9, 9)) + 2 * fontMetrics().height();
+    const int columns = m_columns->requiredWidth(scale) + 2 * m_view->frameWidth() + m_view->verticalScrollBar()->sizeHint().width();
+    return isCollapsed() ? 0 : std::max(title, columns);
 }
 
 int TablePanel::heightFor(int rows, qreal scale) const
@@ -288,6 +345,8 @@ void TablePanel::showCount()
         ghosts += m_model->rowAt(committed - 1).gone == ShownTable::Row::Gone::No;
     m_view->setVisible(!isCollapsed());
     QString text = isCollapsed() ? tr("not used by this design") : m_damaged ? tr("corrupt") : countText(committed, m_total < 0 ? committed : m_total);
+    if (m_table == RowsModel::Table::Custom && m_total > committed)
+        text = tr("first %1 of %2 rows").arg(committed).arg(m_total);
     if (ghosts > 0)
         text += QStringLiteral("  ◌ %1").arg(ghosts);
     const qsizetype outlined = m_hasHighlight && m_total <= committed ? highlightedRows().size() : 0;
@@ -297,27 +356,22 @@ void TablePanel::showCount()
         text = tr("%1, outlined: %2").arg(text).arg(outlined);
     m_count->setText(text);
     const QString signs = m_model->headerData(RowsModel::MarkColumn, Qt::Horizontal, Qt::ToolTipRole).toString();
-    const bool isPart = m_total > committed;
+    const bool isPart = m_total > committed && m_table != RowsModel::Table::Custom;
     const QString part = tr("For a large table, only the last %1 rows and the rows you view are loaded, so memory use stays "
                             "bounded while another program keeps writing. The count includes all rows.")
                              .arg(QLocale().toString(Observer::rowLimit));
     m_count->setToolTip(isPart ? part + u'\n' + signs : signs);
 }
 
-void TablePanel::setPlaceholder(const QString &text)
-{
-    m_placeholder = text;
-    m_count->setVisible(text.isEmpty());
-    m_view->viewport()->update();
-}
-
 bool TablePanel::eventFilter(QObject *watched, QEvent *event)
 {
     if (watched == m_view->viewport() && event->type() == QEvent::Paint && m_model->rowCount() == 0) {
         QPainter painter(m_view->viewport());
+        if (m_isBeforeRun)
+            painter.setFont(scaledFont(font(), std::min(m_rowScale, 1.2)));
         painter.setPen(m_damaged ? colorsOf(palette()).bad : colorsOf(palette()).dim);
         painter.drawText(m_view->viewport()->rect(), Qt::AlignCenter | Qt::TextWordWrap,
-                         m_damaged ? tr("cannot be read: corrupt") : m_placeholder.isEmpty() ? tr("no rows") : m_placeholder);
+                         m_damaged ? tr("cannot be read: corrupt") : m_isBeforeRun ? m_meaning : tr("no rows"));
     }
     // The focus makes the first row current without selecting it, so Down would skip it.
     if (watched == m_view && event->type() == QEvent::KeyPress && static_cast<QKeyEvent *>(event)->key() == Qt::Key_Down &&
@@ -350,7 +404,20 @@ void TablePanel::retranslate()
                                                  {RowsModel::Table::Mails, tr("The email service’s table: emails sent")},
                                                  {RowsModel::Table::Charges, tr("The payment service’s table: charges made")},
                                                  {RowsModel::Table::Numbers, tr("The cache: keys stored until it restarts")}};
-    m_view->setAccessibleName(names.value(m_table));
+    m_view->setAccessibleName(names.value(m_table, tr("The %1 table").arg(m_title->text())));
+    using enum ShownTable::Which;
+    m_meaning = QHash<RowsModel::Table, QString>{{Jobs, tr("Each row is a job that was done.")},
+                                                 {Requests, tr("Each row records a handled request ID.")},
+                                                 {Outbox, tr("Each row is a message to send.")},
+                                                 {Mails, tr("Each row is an email that was sent.")},
+                                                 {Charges, tr("Each row is a payment that was taken.")},
+                                                 {Numbers, tr("Each row is a cached request ID.")}}.value(m_table);
+    const bool isExternal = m_table == Mails || m_table == Charges || m_table == Numbers;
+    m_note->setText(isExternal ? tr("(external)") : m_problem);
+    m_note->setToolTip(isExternal ? tr("These rows belong to external services. Neither a rollback nor a power cut undoes them.") : m_problem);
+    QPalette ink;
+    ink.setColor(QPalette::WindowText, isExternal ? colorsOf(palette()).dim : colorsOf(palette()).bad);
+    m_note->setPalette(ink);
     QStringList help{m_view->accessibleName()};
     for (int column = 1; column < m_model->columnCount(); ++column) {
         if (!isJobs() || column != kKeyColumn)

@@ -13,6 +13,7 @@ class QToolButton;
 namespace retrylab {
 
 class ColumnFitter;
+class ElidedLabel;
 class RowDelegate;
 class StillLabel;
 
@@ -25,6 +26,10 @@ public:
 
     using QWidget::show;
     void show(const Moment &moment);
+    /// For a custom table.
+    void show(const TableData &table);
+    /// Leaves out columns of the requests table.
+    void setOmitted(bool omitsScope, bool omitsPayload);
     /// Where there is little room: without the column that tells which worker inserted a row.
     void setShowsWorker(bool shows);
     /// An empty table that the design never writes shrinks to its title.
@@ -44,8 +49,6 @@ public:
     void clearSelection();
     /// Whether changed rows fade in.
     void setAnimated(bool animated);
-    /// Replaces "no rows" and the row count while the rows are not known yet. An empty text restores them.
-    void setPlaceholder(const QString &text);
     QTableView *view() const { return m_view; }
     /// Keys of the rows that are selected, and of those in view unless the newest are followed.
     const QList<qint64> &lookedAt() const { return m_lookedAt; }
@@ -63,6 +66,8 @@ private:
     void retranslate();
     void showCount();
     void filterRows();
+    void findHarm();
+    void revealHarm();
     void noteLookedAt();
     bool isAtEnd() const;
     void applyRowFont();
@@ -73,10 +78,13 @@ private:
     RowsModel::Table m_table;
     RowsModel *m_model;
     QLabel *m_title;
+    ElidedLabel *m_note;
     StillLabel *m_count;
     QToolButton *m_showAll;
     QTableView *m_view;
-    QString m_placeholder;
+    QString m_meaning; ///< What a row stands for.
+    QString m_problem;
+    QList<QPersistentModelIndex> m_harm; ///< Harmful rows that stay in view until the user scrolls or selects.
     QList<qint64> m_lookedAt;
     qint64 m_total = 0;
     RowDelegate *m_delegate = nullptr;
@@ -85,6 +93,8 @@ private:
     std::pair<int, int> m_changed; ///< The first and last row that the current update has added or changed.
     qreal m_rowScale = 1.15; ///< So that a class can read the rows.
     bool m_isUnused = false;
+    bool m_isBeforeRun = true;
+    bool m_hasEnded = false;
     bool m_isUpdating = false;
     bool m_hasHighlight = false;
     bool m_mayFilter = false; ///< Until the user asks for all rows.

@@ -1,7 +1,6 @@
 #include "views/timeline/comparison.h"
 
 #include "model/history/eventkinds.h"
-#include "views/timeline/scenepainter.h"
 #include "views/timeline/sequencefit.h"
 #include "views/timeline/timelinescene.h"
 
@@ -61,20 +60,29 @@ void Comparison::layOut(const SceneFont &font, SceneOptions options)
                                       box, text};
 }
 
-void Comparison::paint(QPainter &painter, const SceneFont &font, const Colors &colors, bool showsPointer) const
+void Comparison::paint(QPainter &painter, const SceneFont &font, const Colors &colors,
+                       const std::array<SceneState, 2> &states) const
 {
     paintScene(painter, m_stripScene, font, colors);
     painter.save();
     for (const int side : {0, 1}) {
-        paintScene(painter, scene(side), font, colors, {.showsPointer = showsPointer && !run(side).latest().hasEnded()});
+        SceneState state = states[std::size_t(side)];
+        state.showsPointer = state.showsPointer && !run(side).latest().hasEnded();
+        paintScene(painter, scene(side), font, colors, state);
         painter.translate(0, m_strip.bottom());
     }
     painter.restore();
 }
 
+ShapeSource Comparison::sourceAt(const QPointF &point) const
+{
+    const SceneShape *shape = scene(runAt(point)).shapeAt(point - QPointF(0, runAt(point) * m_strip.bottom()));
+    return shape ? shape->source : ShapeSource();
+}
+
 int Comparison::columnAt(const QPointF &point) const
 {
-    const int side = point.y() < m_strip.center().y() ? 0 : 1;
+    const int side = runAt(point);
     const int event = scene(side).eventNear(point - QPointF(0, side * m_strip.bottom()));
     const QList<Event> &events = run(side).events();
     const auto visible = std::count_if(events.begin(), events.begin() + event + 1,

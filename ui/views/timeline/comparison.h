@@ -4,6 +4,7 @@
 #include "narration/tracealignment.h"
 #include "views/timeline/model/timelinemodel.h"
 #include "views/timeline/scene.h"
+#include "views/timeline/scenepainter.h"
 
 #include <array>
 
@@ -24,8 +25,9 @@ public:
 
     /// `options.size` is the space for both runs and the sentence.
     void layOut(const SceneFont &font, SceneOptions options);
-    /// `showsPointer` points out the latest event of each run.
-    void paint(QPainter &painter, const SceneFont &font, const Colors &colors, bool showsPointer = false) const;
+    /// A run that has ended gets no pointer.
+    void paint(QPainter &painter, const SceneFont &font, const Colors &colors,
+               const std::array<SceneState, 2> &states = {}) const;
 
     const Timeline &run(int run) const { return m_runs[std::size_t(run)]; }
     const Scene &scene(int run) const { return m_scenes[std::size_t(run)]; }
@@ -35,6 +37,8 @@ public:
     qreal height() const { return m_strip.bottom() + scene(1).pixelSize().height(); }
     /// The column of the event that is drawn closest to a point, or -1.
     int columnAt(const QPointF &point) const;
+    int runAt(const QPointF &point) const { return point.y() < m_strip.center().y() ? 0 : 1; }
+    ShapeSource sourceAt(const QPointF &point) const;
 
 private:
     std::array<Timeline, 2> m_runs;

@@ -24,7 +24,15 @@ void ComparisonView::showRuns(const TraceAlignment &alignment, int columns)
 
 void ComparisonView::setPointing(bool pointing)
 {
-    m_isPointing = pointing;
+    for (SceneState &state : m_states)
+        state.showsPointer = pointing;
+    update();
+}
+
+void ComparisonView::setHighlightedAttempt(int run, int client, int tryNo)
+{
+    m_states[std::size_t(run)].highlightedClient = client;
+    m_states[std::size_t(run)].highlightedTry = tryNo;
     update();
 }
 
@@ -49,7 +57,7 @@ void ComparisonView::paintEvent(QPaintEvent *)
     drawFrame(&painter);
     painter.translate(diagramRect().topLeft());
     if (m_comparison)
-        m_comparison->paint(painter, m_font, colors, m_isPointing);
+        m_comparison->paint(painter, m_font, colors, m_states);
 }
 
 void ComparisonView::resizeEvent(QResizeEvent *event)
@@ -71,7 +79,10 @@ void ComparisonView::mousePressEvent(QMouseEvent *event)
 {
     if (event->button() != Qt::LeftButton || !m_comparison)
         return;
-    if (const int column = m_comparison->columnAt(event->position() - diagramRect().topLeft()); column >= 0)
+    const QPointF point = event->position() - diagramRect().topLeft();
+    const ShapeSource source = m_comparison->sourceAt(point);
+    Q_EMIT attemptPicked(m_comparison->runAt(point), source.client, source.tryNo);
+    if (const int column = m_comparison->columnAt(point); column >= 0)
         Q_EMIT columnPicked(column);
 }
 

@@ -18,6 +18,7 @@ public:
     void showRuns(const TraceAlignment &alignment, int columns);
     /// Points out the latest events to an audience.
     void setPointing(bool pointing);
+    void setHighlightedAttempt(int run, int client, int tryNo);
     /// Null before the first showRuns().
     const Comparison *comparison() const { return m_comparison.get(); }
 
@@ -25,6 +26,7 @@ public:
 
 Q_SIGNALS:
     void columnPicked(int column);
+    void attemptPicked(int run, int client, int tryNo);
 
 protected:
     void paintEvent(QPaintEvent *event) override;
@@ -38,7 +40,7 @@ private:
 
     std::unique_ptr<Comparison> m_comparison;
     SceneFont m_font;
-    bool m_isPointing = false;
+    std::array<SceneState, 2> m_states;
 };
 
 } // namespace retrylab

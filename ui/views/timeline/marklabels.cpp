@@ -175,7 +175,7 @@ QString foldedStepsLabel(const QList<Step> &steps)
     for (qsizetype i = 0; i < verbs.size(); ++i) {
         if (i > 0)
             label += i == (verbs.size() + 1) / 2 ? QStringLiteral("\n") : QStringLiteral(", ");
-        label += verbs[i].second > 1 ? QStringLiteral("%1 ×%2").arg(verbs[i].first).arg(verbs[i].second) : verbs[i].first;
+        label += verbs[i].second > 1 ? QStringLiteral("%1 (%2)").arg(verbs[i].first).arg(verbs[i].second) : verbs[i].first;
     }
     return label;
 }

@@ -38,6 +38,7 @@ void Scene::translate(qreal dy)
         anchor.point.ry() += dy;
         anchor.cursor.translate(0, dy);
     }
+    scrollArea.translate(0, dy);
     size.rheight() += dy;
 }
 
@@ -104,6 +105,18 @@ qreal SceneFont::width(const QString &text, Tone tone) const
         cache.clear();
     cache.insert(text, widest);
     return widest;
+}
+
+QStringList SceneFont::wrapped(const QString &text, qreal maxWidth) const
+{
+    QStringList lines;
+    for (const QString &word : text.split(u' ')) {
+        if (lines.isEmpty() || width(lines.constLast() + u' ' + word) > maxWidth)
+            lines << word;
+        else
+            lines.last() += u' ' + word;
+    }
+    return lines;
 }
 
 SceneShape SceneFont::label(const QString &text, Tone tone, qreal left, qreal y, const ShapeSource &source) const

@@ -20,8 +20,9 @@ struct ShapeSource
     int pick = -1;  ///< The event that a click selects, or -1.
     int client = -1;
     int tryNo = 0;
-    int row = -1;    ///< The request that a click opens, or -1.
-    int worker = -1; ///< The worker that a click kills, or -1.
+    int row = -1;        ///< The request that a click opens, or -1.
+    int worker = -1;     ///< The worker that a click kills, or -1.
+    bool isFold = false; ///< It stands for hidden steps, which a click shows.
 };
 
 struct SceneShape
@@ -59,6 +60,7 @@ struct SceneAnchor
     int event = 0;
     QPointF point;
     QLineF cursor; ///< The vertical line just after the event, as high as its band.
+    bool isFold = false;
 };
 
 /// A laid-out diagram, ready to paint. Shapes are in scene units, which `scale` converts to pixels.
@@ -68,8 +70,10 @@ struct Scene
     QList<SceneAnchor> anchors; ///< In the order of events.
     QSizeF size;
     qreal scale = 1;
-    qreal minHeight = 0;          ///< What one band needs, if the run does not fit. With less, the scale is below the minimum.
-    int pageCount = 1;            ///< Above 1 if the scene shows only the part of a long run around the position.
+    qreal minHeight = 0; ///< What one band needs, if the run does not fit. With less, the scale is below the minimum.
+    int pageCount = 1;   ///< With Overflow::Pages.
+    QRectF scrollArea;   ///< With Overflow::Scroll, if the scene is too wide: everything but the lane titles and the heading.
+    int causeEvent = -1; ///< Where a finished run that scrolls should open. -1: at its end.
     bool followsPosition = false; ///< It must be laid out again when the position changes.
 
     QSizeF pixelSize() const { return size * scale; }
@@ -101,6 +105,8 @@ public:
     {
         return m_regularMetrics.elidedText(text, mode, width);
     }
+    /// Breaks the text at spaces.
+    QStringList wrapped(const QString &text, qreal maxWidth) const;
     /// A Text shape that starts at `left` and is centred vertically on `y`.
     SceneShape label(const QString &text, Tone tone, qreal left, qreal y, const ShapeSource &source = {}) const;
 
@@ -111,12 +117,12 @@ private:
     mutable QHash<QString, qreal> m_regularWidths, m_boldWidths;
 };
 
-/// Which part of a sequence diagram is shown if it does not fit.
-enum class Paging : quint8 {
-    FromEnd,   ///< The part with the position. The last part is full, because the view usually opens there.
-    FromStart, ///< The part with the position. The first part is full.
-    Decisive,  ///< Of the same parts as FromStart, the one with the most harmful steps, or else with the correct commit.
-    Numbered,  ///< Of the same parts as FromStart, the one in SceneOptions::page. It has no footer.
+/// What becomes of a sequence diagram that does not fit.
+enum class Overflow : quint8 {
+    Scroll,       ///< One band, as wide as it needs to be.
+    FoldOrScroll, ///< Folds the steps that matter least. Scrolls if even the essential ones do not fit.
+    Fold,         ///< Folds whatever it has to.
+    Pages,        ///< Only the bands of SceneOptions::page.
 };
 
 /// The space and the state that a scene is laid out for.
@@ -128,11 +134,11 @@ struct SceneOptions
     qreal maxScale = 1;
     bool isInteractive = false;          ///< Adds hints about clicking.
     bool showsProcessIds = false;        ///< In the lane titles, unless the run is masked. For figures, which have no tooltips.
-    qreal minScale = 0;                  ///< A longer run is wrapped, folded or shown in parts instead. 0: whatever is legible.
+    qreal minScale = 0;                  ///< A longer run is wrapped, or overflows. 0: whatever is legible.
     QList<ScoreRow> earlierRuns = {};    ///< For the scoreboard of traffic, oldest first.
     bool canKill = false;                ///< Adds a button to each worker of traffic.
     bool keepsTransactionsWhole = false; ///< See SequenceFrame.
-    Paging paging = Paging::FromEnd;
+    Overflow overflow = Overflow::Fold;
     int page = 0;
 
     bool hasHeight() const { return size.height() > 0; }

@@ -43,6 +43,28 @@ QList<Mark> marksAt(QList<Mark> marks, qsizetype position)
     return marks;
 }
 
+Sequence::Item::Role roleOfMark(const Mark &mark, EventKind event)
+{
+    using enum Sequence::Item::Role;
+    using Finding = Mark::Finding;
+    switch (mark.kind) {
+    case Mark::Kind::Lost:
+    case Mark::Kind::Death:
+    case Mark::Kind::PowerCut: return Fault;
+    case Mark::Kind::Arrive: return mark.isReply ? Result : None;
+    case Mark::Kind::ClientNote:
+        return event == EventKind::ClientGaveUp ? Result : event == EventKind::ClientTimedOut ? None : Fault;
+    case Mark::Kind::Service: return mark.tone == Tone::Bad ? Fault : Check;
+    case Mark::Kind::State:
+        return mark.tone == Tone::Bad ? Harm : mark.uncommittedRows == 0 && mark.tone == Tone::Warn ? Fault : None;
+    case Mark::Kind::Step:
+        if (mark.tone == Tone::Bad && mark.finding != Finding::NoRecord)
+            return Harm;
+        return mark.finding == Finding::None || mark.finding == Finding::WriteLock ? None : Check;
+    default: return None;
+    }
+}
+
 class SequenceBuilder
 {
 public:
@@ -64,11 +86,16 @@ public:
             if (m_divergence >= 0 && mark.event >= m_divergence)
                 addDivergence();
             const bool arrivesAtOnce = i + 1 < m_shown.size() && m_marks[m_shown[i + 1]].send == m_shown[i];
-            if (!arrivesAtOnce)
-                add(mark, m_shown[i]);
+            if (arrivesAtOnce)
+                continue;
+            add(mark, m_shown[i]);
+            if (Item::Role &role = m_sequence.items.last().role; role == Item::Role::None)
+                role = roleOfMark(m_model.marks().marks()[m_shown[i]], m_model.event(mark.event).kind);
         }
         if (!m_shown.isEmpty())
             addClockMoves(m_marks[m_shown.constLast()].event, m_model.eventCount());
+        if (!m_sequence.items.isEmpty() && !m_model.hasEnded())
+            m_sequence.items.last().role = std::max(m_sequence.items.constLast().role, Item::Role::Latest);
         if (m_divergence >= 0)
             addDivergence();
         return m_sequence;
@@ -159,7 +186,7 @@ private:
         case Mark::Kind::ClientNote:
         case Mark::Kind::NeverRetries: append(Item::Kind::Note, mark, client); break;
         case Mark::Kind::State:
-            append(mark.uncommittedRows > 0 ? Item::Kind::Rollback : Item::Kind::State, mark, m_lanes.database());
+            append(mark.uncommittedRows > 0 ? Item::Kind::Consequence : Item::Kind::State, mark, m_lanes.database());
             break;
         case Mark::Kind::Service: append(Item::Kind::State, mark, m_lanes.service()); break;
         }

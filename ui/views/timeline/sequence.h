@@ -5,6 +5,8 @@
 #include <QList>
 #include <QString>
 
+#include <functional>
+
 namespace retrylab {
 
 class TimelineModel;
@@ -25,6 +27,7 @@ struct Sequence
         Role role = Role::Client;
         QString title;
         QString toolTip = {};
+        bool hasLabelsAbove = true; ///< If not, it moves close to the lane above.
     };
     /// An arrow from a step to a box on the lane of the database or of a service.
     struct Effect
@@ -44,10 +47,20 @@ struct Sequence
             Note,
             Death,
             State,
-            Rollback,
+            Consequence, ///< A state that results from the steps before it, such as a rollback.
             PowerCut,
             TimeJump,
-            Divergence
+            Divergence,
+            Fold, ///< Stands for hidden items. Its text is a tooltip.
+        };
+        /// Its part in the whole run, whatever the position.
+        enum class Role : quint8 {
+            None,
+            Latest, ///< The last item of an unfinished run.
+            Fault,
+            Harm,   ///< It repeats, loses or overwrites an effect.
+            Check,  ///< What it finds decides how the request goes on.
+            Result, ///< A reply that arrives, or a client that gives up.
         };
         Kind kind = Kind::Step;
         Tone tone = Tone::Plain;
@@ -57,6 +70,7 @@ struct Sequence
         ShapeSource source = {};
         Effect effect = {};      ///< Of a step with a target.
         bool isExternal = false; ///< A step that no rollback can undo.
+        Role role = Role::None;
     };
     /// A background that stretches along a lane from one item to another.
     struct Span
@@ -72,6 +86,13 @@ struct Sequence
     QList<Item> items;
     QList<Span> spans;
     int stepLines = 1; ///< The lines of text in the highest step.
+};
+
+/// The diagram of a run that has no Timeline. Its texts are already translated.
+struct DiagramData
+{
+    QStringList events; ///< The description of each.
+    std::function<Sequence(StepDetail)> diagram;
 };
 
 /// What a sequence diagram shows.

@@ -6,7 +6,7 @@ namespace retrylab {
 
 namespace {
 // In lines of text.
-constexpr qreal kLabelGap = 1.15;
+constexpr qreal kLabelGap = 1.15, kEmptyGap = 0.55;
 constexpr qreal kLabelMargin = 0.3;
 constexpr qreal kBoxPadding = 0.45;
 constexpr qreal kBoxDistance = 0.2;
@@ -19,7 +19,7 @@ SequenceBand::SequenceBand(const Sequence &sequence, const SceneFont &font, cons
 {
     for (const Sequence::Lane &lane : sequence.lanes) {
         const bool isFirst = m_edges.size() == 1;
-        qreal gap = kLabelGap, height = 0.5;
+        qreal gap = lane.hasLabelsAbove ? kLabelGap : kEmptyGap, height = 0.5;
         switch (lane.role) {
         case Sequence::Lane::Role::Client: break;
         case Sequence::Lane::Role::Worker: height = sequence.stepLines + kBoxPadding + 2 * kBoxDistance; break;
@@ -96,21 +96,28 @@ SequenceBand::Extent SequenceBand::place(const Sequence::Item &item, QList<Scene
         addLabel(track, left + em() * 0.5, item.text, item.tone, item.source, shapes);
         m_now = left;
         return {left, m_free[track] - em() * kBoxDistance};
+    case Kind::Fold: {
+        const QRectF box = addBox(item.lane, std::max(m_now - em() * 0.4, m_free[track]), QStringLiteral("…"), item.tone,
+                                  item.source, shapes);
+        shapes.last().toolTip = item.text;
+        m_now = box.center().x();
+        return {box.left(), box.right()};
+    }
     case Kind::State:
-    case Kind::Rollback: break;
+    case Kind::Consequence: break;
     }
     return placeState(item, shapes);
 }
 
 /// Later events may follow from the middle of the box, but the next request reaches a worker only after it.
-/// A rollback belongs to the steps before it, so its box is centred on its time, like the result of a commit.
+/// A consequence belongs to the steps before it, so its box is centred on its time, like the result of a commit.
 SequenceBand::Extent SequenceBand::placeState(const Sequence::Item &item, QList<SceneShape> &shapes)
 {
-    const bool isRollback = item.kind == Sequence::Item::Kind::Rollback;
-    const qreal overhang = isRollback ? m_font->boxWidth(item.text, item.tone) / 2 - em() * 0.5 : 0;
+    const bool isConsequence = item.kind == Sequence::Item::Kind::Consequence;
+    const qreal overhang = isConsequence ? m_font->boxWidth(item.text, item.tone) / 2 - em() * 0.5 : 0;
     const qreal left = std::max(m_now - overhang, m_free[laneTrack(item.lane)]);
     const QRectF box = addBox(item.lane, left, item.text, item.tone, item.source, shapes);
-    if (!isRollback)
+    if (!isConsequence)
         m_stateEnd = box.right();
     const qreal start = std::max(m_now, left);
     m_now = box.center().x();

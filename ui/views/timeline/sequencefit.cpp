@@ -1,12 +1,11 @@
 #include "views/timeline/sequencefit.h"
 
-#include "support/i18n/contexts.h"
-
-#include <QMap>
+#include "views/timeline/sequencefold.h"
 
 #include <algorithm>
 #include <array>
 #include <cmath>
+#include <numeric>
 #include <optional>
 
 namespace retrylab {
@@ -14,11 +13,10 @@ namespace retrylab {
 namespace {
 
 constexpr qreal kMinScale = 0.58;
-constexpr qreal kPagedScale = 0.8;
+constexpr qreal kOverflowScale = 0.8;
 constexpr qreal kScaleStep = 0.96;
 constexpr qreal kUnlimited = 1e9;
 constexpr qreal kMaxExtraGap = 3.4; ///< In lines of text.
-constexpr qreal kPageFooter = 0.2;  ///< In lines of text. The rest of the footer uses the distance after the last band.
 // A layout's score is its scale times these weights.
 constexpr std::array kDetailWeights{std::pair(StepDetail::OneLine, 1.0), std::pair(StepDetail::TwoLines, 0.95),
                                     std::pair(StepDetail::Folded, 0.72)};
@@ -30,12 +28,14 @@ class SequenceSet
 {
 public:
     SequenceSet(QList<Sequence> sequences, const SceneFont &font, const SceneOptions &options)
-        : m_font(&font), m_sequences(std::move(sequences)), m_keepsTransactionsWhole(options.keepsTransactionsWhole),
-          m_fillsLastBand(options.paging == Paging::FromEnd)
+        : m_font(&font), m_sequences(std::move(sequences)), m_keepsTransactionsWhole(options.keepsTransactionsWhole)
     {
         for (const Sequence &sequence : std::as_const(m_sequences))
             m_titleWidth = std::max(m_titleWidth, laneTitleWidth(sequence, font));
     }
+
+    qreal titleWidth() const { return m_titleWidth; }
+    int causeEvent() const { return causeEventOf(m_sequences.constFirst()); }
 
     /// With a `height`, the lanes spread out to fill it.
     QList<SequenceLayout> layOut(qreal width, std::optional<qreal> height = {}) const
@@ -50,8 +50,6 @@ public:
             SequenceFrame frame = frameFor(width, divergenceX);
             if (divergenceX > 0)
                 layouts[i] = layOutSequence(m_sequences[i], *m_font, frame);
-            if (m_fillsLastBand && height && layouts[i].scene.size.height() > *height)
-                fillLastBand(layouts[i], m_sequences[i], frame);
             const qsizetype gaps = layouts[i].bandCount * std::max<qsizetype>(1, m_sequences[i].lanes.size() - 1);
             const qreal spare = height ? (*height - layouts[i].scene.size.height()) / qreal(gaps) : 0;
             if (height && spare > 0) {
@@ -72,25 +70,9 @@ private:
         return frame;
     }
 
-    /// A diagram that needs pages opens on its last one, so the unused space belongs in the first band.
-    void fillLastBand(SequenceLayout &layout, const Sequence &sequence, SequenceFrame frame) const
-    {
-        const auto isInFirstBand = [&layout](const SceneAnchor &anchor) { return anchor.point.y() < layout.bandHeight; };
-        qsizetype tooEarly = 0, fitting = std::ranges::count_if(layout.scene.anchors, isInFirstBand);
-        while (layout.bandCount > 1 && fitting - tooEarly > 1) {
-            frame.firstBreak = (tooEarly + fitting) / 2;
-            const SequenceLayout shifted = layOutSequence(sequence, *m_font, frame);
-            const bool fits = shifted.bandCount == layout.bandCount;
-            (fits ? fitting : tooEarly) = frame.firstBreak;
-            if (fits)
-                layout = shifted;
-        }
-    }
-
     const SceneFont *m_font;
     QList<Sequence> m_sequences;
     bool m_keepsTransactionsWhole;
-    bool m_fillsLastBand;
     qreal m_titleWidth = 0;
 };
 
@@ -140,11 +122,6 @@ SequenceChoice bestScale(const SequenceSet &set, qreal weight, qreal scoreToBeat
     }
 }
 
-int bandsPerPage(qreal height, qreal bandHeight, const SceneFont &font)
-{
-    return int((height - font.em() * kPageFooter) / bandHeight);
-}
-
 /// For a run that does not fit: the level of detail that needs the fewest pages, or else the lowest band.
 SequenceSet setForPages(const SequenceFactory &build, const SceneFont &font, const SceneOptions &options, qreal scale)
 {
@@ -154,7 +131,7 @@ SequenceSet setForPages(const SequenceFactory &build, const SceneFont &font, con
         SequenceSet set(build(detail), font, options);
         const QList<SequenceLayout> layouts = set.layOut(options.size.width() / scale);
         const qreal bandHeight = largestOf(layouts, &SequenceLayout::bandHeight);
-        const int bands = bandsPerPage(options.size.height() / scale, bandHeight, font);
+        const int bands = int(options.size.height() / scale / bandHeight);
         const qreal cost = bands > 0 ? largestOf(layouts, &SequenceLayout::bandCount) / bands : kUnlimited + bandHeight;
         if (sets.isEmpty() || cost <= lowestCost) {
             sets << std::move(set);
@@ -164,45 +141,102 @@ SequenceSet setForPages(const SequenceFactory &build, const SceneFont &font, con
     return sets.constLast();
 }
 
-/// The first of the pages with the most boxes of this tone, if there is such a box.
-std::optional<int> pageWithMost(Tone tone, const Scene &scene, const std::function<int(qreal)> &pageOf)
-{
-    QMap<int, int> steps;
-    for (const SceneShape &shape : scene.shapes) {
-        if (shape.kind == SceneShape::Kind::Box && shape.tone == tone)
-            ++steps[pageOf(shape.rect.center().y())];
-    }
-    return steps.isEmpty() ? std::nullopt : std::optional(steps.key(std::ranges::max(steps.values())));
-}
-
-/// Keeps as many bands as fit into `height`, and says which part that is.
-void keepPage(SequenceLayout &layout, qreal height, const SceneOptions &options, const SceneFont &font)
+void keepPage(SequenceLayout &layout, qreal height, int page)
 {
     Scene &scene = layout.scene;
-    if (scene.size.height() <= height)
-        return;
-    const int bands = std::max(1, bandsPerPage(height, layout.bandHeight, font));
+    const int bands = std::max(1, int(height / layout.bandHeight));
     const qreal pageHeight = bands * layout.bandHeight;
-    const SceneAnchor *anchor = scene.anchorAt(options.position);
     scene.pageCount = (layout.bandCount + bands - 1) / bands;
-    const qreal shift = options.paging == Paging::FromEnd ? (scene.pageCount * bands - layout.bandCount) * layout.bandHeight : 0;
-    const auto pageOf = [&](qreal y) { return int((y + shift) / pageHeight); };
-    int page = anchor ? pageOf(anchor->point.y()) : 0;
-    if (options.paging == Paging::Decisive)
-        page = pageWithMost(Tone::Bad, scene, pageOf).value_or(pageWithMost(Tone::Good, scene, pageOf).value_or(page));
-    else if (options.paging == Paging::Numbered)
-        page = options.page;
-    scene.shapes.removeIf([&](const SceneShape &shape) { return pageOf(shape.bounds().center().y()) != page; });
-    scene.anchors.removeIf([&](const SceneAnchor &one) { return pageOf(one.point.y()) != page; });
-    scene.translate(std::min<qreal>(0, shift - page * pageHeight));
-    scene.followsPosition = true;
-    if (options.paging == Paging::Numbered)
-        return scene.size.setHeight(std::min(bands, layout.bandCount - page * bands) * layout.bandHeight);
-    scene.size.setHeight(pageHeight + font.em() * kPageFooter);
-    const QString
-        footer = TimelineText::tr("Part %1 of %2. Step through the run to see the rest.").arg(page + 1).arg(scene.pageCount);
-    const QString shown = font.elided(footer, scene.size.width() - 2);
-    scene.shapes << font.label(shown, Tone::Dim, scene.size.width() - 1 - font.width(shown), scene.size.height() - font.em() / 2);
+    scene.shapes.removeIf([&](const SceneShape &shape) { return int(shape.bounds().center().y() / pageHeight) != page; });
+    scene.anchors.removeIf([&](const SceneAnchor &one) { return int(one.point.y() / pageHeight) != page; });
+    scene.translate(-page * pageHeight);
+    scene.size.setHeight(std::min(bands, layout.bandCount - page * bands) * layout.bandHeight);
+}
+
+/// The most detailed set of which one band fits the height, or else the lowest.
+SequenceSet setForScrolling(const SequenceFactory &build, const SceneFont &font, const SceneOptions &options, qreal scale)
+{
+    QList<Sequence> sequences;
+    for (const StepDetail detail : {StepDetail::TwoLines, StepDetail::OneLine}) {
+        sequences = build(detail);
+        SequenceSet set(sequences, font, options);
+        if (largestOf(set.layOut(kUnlimited), &SequenceLayout::bandHeight) * scale <= options.size.height())
+            return set;
+    }
+    std::ranges::transform(sequences, sequences.begin(), withTightLanes);
+    return {sequences, font, options};
+}
+
+/// The set that fits with the fewest folded items.
+std::optional<SequenceSet> foldedSet(const SequenceFactory &build, const SceneFont &font, const SceneOptions &options,
+                                     qreal scale)
+{
+    const QSizeF room = options.size / scale;
+    const auto fits = [&room](const SequenceLayout &one) { return one.scene.size.boundedTo(room) == one.scene.size; };
+    std::optional<SequenceSet> best;
+    int fitting = -1; // The number of items shown besides the essential ones.
+    for (const StepDetail detail : {StepDetail::TwoLines, StepDetail::OneLine}) {
+        QList<SequenceFolder> folders;
+        int tooMany = 0;
+        for (const Sequence &sequence : build(detail)) {
+            const SequenceFolder &folder = folders.emplace_back(sequence);
+            tooMany = std::max(tooMany, folder.itemCount() - folder.essentialCount() + 1);
+            if (options.overflow == Overflow::Fold && !best)
+                fitting = std::min(fitting, -folder.essentialCount() - 1);
+        }
+        while (tooMany - fitting > 1) {
+            const int extra = std::midpoint(fitting, tooMany);
+            QList<Sequence> sequences;
+            for (const SequenceFolder &folder : std::as_const(folders))
+                sequences << folder.folded(folder.essentialCount() + extra);
+            SequenceSet set(sequences, font, options);
+            const bool isFitting = std::ranges::all_of(set.layOut(room.width()), fits);
+            (isFitting ? fitting : tooMany) = extra;
+            if (isFitting)
+                best = std::move(set);
+        }
+    }
+    return best;
+}
+
+QList<SequenceLayout> layOutAt(const SequenceSet &set, qreal scale, QSizeF size, const SceneFont &font)
+{
+    QList<SequenceLayout> layouts = set.layOut(size.width() / scale,
+                                               size.height() > 0 ? size.height() / scale - font.em() * 0.3 : kUnlimited);
+    for (SequenceLayout &layout : layouts)
+        layout.scene.scale = std::min(scale, size.width() / layout.scene.size.width());
+    return layouts;
+}
+
+/// For diagrams that do not fit at any legible scale.
+QList<SequenceLayout> layOutOverflow(const SequenceFactory &build, const SceneFont &font, const SceneOptions &options)
+{
+    qreal scale = std::max(kOverflowScale, options.minScale);
+    const bool hasPages = options.overflow == Overflow::Pages, mayFold = !hasPages && options.overflow != Overflow::Scroll;
+    if (const auto folded = options.overflow == Overflow::FoldOrScroll ? foldedSet(build, font, options, scale) : std::nullopt)
+        return layOutAt(*folded, scale, options.size, font);
+
+    const SequenceSet set = (hasPages ? setForPages : setForScrolling)(build, font, options, scale);
+    const QList<SequenceLayout> natural = set.layOut(kUnlimited);
+    const qreal bandHeight = largestOf(natural, &SequenceLayout::bandHeight);
+    scale = std::min(scale, options.size.height() / bandHeight);
+    const auto folded = mayFold ? foldedSet(build, font, options, scale) : std::nullopt;
+    QSizeF size = options.size;
+    if (!folded && !hasPages) { // The distance after the band holds the scroll bar.
+        size.setWidth(std::max(size.width(), (largestOf(natural, &SequenceLayout::usedWidth) + 2 * font.em()) * scale));
+        size.rheight() -= font.em() * 0.6 * scale;
+    }
+    QList<SequenceLayout> layouts = layOutAt(folded.value_or(set), scale, size, font);
+    for (SequenceLayout &layout : layouts) {
+        Scene &scene = layout.scene;
+        scene.minHeight = bandHeight;
+        scene.causeEvent = set.causeEvent();
+        if (size.width() > options.size.width())
+            scene.scrollArea = QRectF({}, scene.size).adjusted(set.titleWidth(), 0, 0, font.em());
+        if (hasPages && scene.size.height() > size.height() / scale)
+            keepPage(layout, size.height() / scale, options.page);
+    }
+    return layouts;
 }
 
 } // namespace
@@ -234,24 +268,9 @@ QList<SequenceLayout> fitSequences(const SequenceFactory &build, const SceneFont
     }
     if (!chosen)
         return {};
-    qreal scale = best.scale, pageHeight = 0;
-    if (best.score == 0 && options.hasHeight()) {
-        scale = std::max(kPagedScale, options.minScale);
-        chosen = setForPages(build, font, options, scale);
-        pageHeight = largestOf(chosen->layOut(kUnlimited), &SequenceLayout::bandHeight) + font.em() * kPageFooter;
-        scale = std::min(scale, options.size.height() / pageHeight);
-    } else if (best.score == 0) {
-        scale = std::max(kMinScale, options.minScale);
-    }
-    const qreal height = options.hasHeight() ? options.size.height() / scale : kUnlimited;
-    QList<SequenceLayout> layouts = chosen->layOut(options.size.width() / scale,
-                                                   height - (options.hasHeight() ? font.em() * 0.3 : 0));
-    for (SequenceLayout &layout : layouts) {
-        layout.scene.scale = std::min(scale, options.size.width() / layout.scene.size.width());
-        layout.scene.minHeight = pageHeight;
-        keepPage(layout, height, options, font);
-    }
-    return layouts;
+    if (best.score == 0 && options.hasHeight())
+        return layOutOverflow(build, font, options);
+    return layOutAt(*chosen, best.score > 0 ? best.scale : std::max(kMinScale, options.minScale), options.size, font);
 }
 
 } // namespace retrylab

@@ -118,8 +118,7 @@ SequenceLayout layOutSequence(const Sequence &sequence, const SceneFont &font, c
     for (const Sequence::Item &item : sequence.items) {
         const qsizetype shapeCount = foreground.size();
         SequenceBand band = bands.constLast();
-        const bool breaksEarly = placed.size() == frame.firstBreak ||
-                                 (frame.keepsTransactionsWhole && needsNewBand(band, sequence, placed.size(), font, frame));
+        const bool breaksEarly = frame.keepsTransactionsWhole && needsNewBand(band, sequence, placed.size(), font, frame);
         SequenceBand::Extent extent = band.place(item, foreground);
         if ((band.usedWidth() > frame.width || breaksEarly) && !placed.isEmpty()) {
             foreground.resize(shapeCount);
@@ -133,7 +132,7 @@ SequenceLayout layOutSequence(const Sequence &sequence, const SceneFont &font, c
             layout.divergenceX = extent.left;
         } else {
             layout.scene.anchors.append({item.source.event, QPointF((extent.left + extent.right) / 2, band.laneY(item.lane)),
-                                         QLineF(band.now() - 1, band.top(), band.now() - 1, band.bottom())});
+                                         QLineF(band.now() - 1, band.top(), band.now() - 1, band.bottom()), item.source.isFold});
         }
     }
     layout.usedWidth = std::max(layout.usedWidth, bands.constLast().usedWidth());

@@ -12,7 +12,6 @@ struct SequenceFrame
     qreal titleWidth = 0;
     qreal extraGap = 0;                  ///< Added to the minimum distance between lanes.
     qreal divergenceX = 0;               ///< The divergence line is at least this far right.
-    qsizetype firstBreak = -1;           ///< This item starts a band even if it would fit in the one before.
     bool keepsTransactionsWhole = false; ///< A band ends before a transaction that would fit into the next one.
 };
 

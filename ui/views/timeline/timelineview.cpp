@@ -2,7 +2,9 @@
 
 #include "narration/eventtext.h"
 #include "views/timeline/requestlabels.h"
+#include "views/timeline/scenescroller.h"
 #include "views/timeline/scoreboard.h"
+#include "views/timeline/sequencefit.h"
 #include "views/timeline/timelinescene.h"
 #include "views/timeline/trafficdiagram.h"
 #include "widgets/theme.h"
@@ -12,7 +14,6 @@
 #include <QLocale>
 #include <QMouseEvent>
 #include <QPainter>
-#include <QTextDocument>
 #include <QToolTip>
 
 #include <algorithm>
@@ -30,7 +31,7 @@ constexpr qreal kMaxViewScale = 1.4;
 constexpr qreal kMinPresentedScale = 0.7; ///< A presentation's text is at least half as large again as the usual one.
 } // namespace
 
-TimelineView::TimelineView(QWidget *parent) : QFrame(parent), m_font(font())
+TimelineView::TimelineView(QWidget *parent) : QFrame(parent), m_scroller(new SceneScroller(this)), m_font(font())
 {
     setFrameShape(QFrame::StyledPanel);
     setFocusPolicy(Qt::StrongFocus);
@@ -50,12 +51,21 @@ TimelineView::TimelineView(QWidget *parent) : QFrame(parent), m_font(font())
 void TimelineView::setTimeline(const Timeline *timeline)
 {
     m_timeline = timeline;
+    m_data = nullptr;
     m_model = TimelineModel(timeline);
     m_eventCount = m_position = timeline ? timeline->events().size() : 0;
     m_state = {};
-    m_isRowOpen = m_isRowFocused = false;
+    m_isRowOpen = m_isRowFocused = m_isUnfolded = false;
     m_travel.stop();
     setNeededHeight(0);
+    invalidate();
+}
+
+void TimelineView::setData(const DiagramData *run)
+{
+    setTimeline(nullptr);
+    m_data = run;
+    m_eventCount = m_position = run->events.size();
     invalidate();
 }
 
@@ -85,8 +95,11 @@ void TimelineView::setPosition(qsizetype count)
     if (count == m_position)
         return;
     const qsizetype before = std::exchange(m_position, count);
-    if (m_scene && m_scene->followsPosition)
+    const SceneAnchor *anchor = m_scene ? m_scene->anchorAt(count) : nullptr;
+    const bool unfolds = count < m_eventCount && (m_isUnfolded || !m_scene || (anchor && anchor->isFold));
+    if (std::exchange(m_isUnfolded, unfolds) != unfolds || (m_scene && m_scene->followsPosition))
         m_scene.reset();
+    m_scrollsToPosition = true;
     setAccessibleDescription(itemText(int(m_position)));
     update();
     startTravel(before);
@@ -166,29 +179,78 @@ QRectF TimelineView::diagramRect() const
     return QRectF(contentsRect()).adjusted(margin, margin, -margin, -margin);
 }
 
+/// Opening a file leaves one plain mark, for its rows.
+bool TimelineView::isBeforeFirstRun() const
+{
+    if (m_eventCount == 0 || !m_timeline || m_timeline->experiment().clients > 0)
+        return m_eventCount == 0;
+    const QList<Mark> &marks = model().marks().marks();
+    return marks.size() == 1 && marks.constFirst().tone == Tone::Plain;
+}
+
+bool TimelineView::hasEnded() const
+{
+    return !m_timeline || (m_timeline->latest().hasEnded() && m_timeline->experiment().clients > 0);
+}
+
+Scene TimelineView::layOut() const
+{
+    const QSizeF room = diagramRect().size().expandedTo({1, 1});
+    const SceneOptions options{.size = room,
+                               .position = m_position,
+                               .fileName = m_fileName,
+                               .maxScale = std::clamp(room.width() / (m_font.em() * kUsualViewWidth), 1.0, kMaxViewScale),
+                               .isInteractive = true,
+                               .minScale = m_isPointing ? kMinPresentedScale : 1,
+                               .earlierRuns = m_earlierRuns,
+                               .canKill = m_canKill,
+                               .keepsTransactionsWhole = m_isPointing,
+                               .overflow = hasEnded() && !m_isUnfolded ? Overflow::FoldOrScroll : Overflow::Scroll};
+    if (isBeforeFirstRun())
+        return layOutSystem(m_font, options);
+    if (m_data)
+        return fitSequences([this](StepDetail detail) { return QList{m_data->diagram(detail)}; }, m_font, options).value(0).scene;
+    return layOutTimeline(model(), m_font, options, m_isRowOpen ? m_state.currentRow : -1);
+}
+
 const Scene &TimelineView::scene() const
 {
     if (!m_scene || m_sceneSize != size()) {
-        const QSizeF room = diagramRect().size().expandedTo({1, 1});
-        const qreal maxScale = std::clamp(room.width() / (m_font.em() * kUsualViewWidth), 1.0, kMaxViewScale);
         m_sceneSize = size();
-        // An audience reads the conclusion at the end, so it needs the part that shows the cause.
-        const bool hasEnded = m_timeline && m_position == m_eventCount && m_timeline->latest().hasEnded();
-        const Paging presented = hasEnded ? Paging::Decisive : Paging::FromStart;
-        m_scene = layOutTimeline(model(), m_font,
-                                 {.size = room,
-                                  .position = m_position,
-                                  .fileName = m_fileName,
-                                  .maxScale = maxScale,
-                                  .isInteractive = true,
-                                  .minScale = m_isPointing ? kMinPresentedScale : 1,
-                                  .earlierRuns = m_earlierRuns,
-                                  .canKill = m_canKill,
-                                  .keepsTransactionsWhole = m_isPointing,
-                                  .paging = m_isPointing ? presented : Paging::FromEnd},
-                                 m_isRowOpen ? m_state.currentRow : -1);
+        m_scene = layOut();
+        m_scroller->setScene(*m_scene, diagramRect().width());
+        m_scrollsToPosition = true;
+    }
+    if (std::exchange(m_scrollsToPosition, false)) {
+        const bool showsCause = m_position == m_eventCount && hasEnded() && m_scene->causeEvent >= 0;
+        const SceneAnchor *anchor = m_scene->anchorAt(showsCause ? m_scene->causeEvent + 1 : m_position);
+        m_scroller->reveal(anchor ? anchor->point.x() * m_scene->scale : 0, showsCause ? 0.3 : 0.6, m_position == m_eventCount);
     }
     return *m_scene;
+}
+
+QPointF TimelineView::mapFromScene(const QPointF &point) const
+{
+    return diagramRect().topLeft() + m_scroller->toView(point * scene().scale);
+}
+
+QPointF TimelineView::scenePixel(const QPointF &point) const
+{
+    return m_scroller->toScene(point - diagramRect().topLeft());
+}
+
+qsizetype TimelineView::steppedPosition(qsizetype position, int steps) const
+{
+    return m_data ? std::clamp<qsizetype>(position + steps, 0, m_eventCount) : model().steppedPosition(position, steps);
+}
+
+/// Shows every step, and scrolls to this event.
+void TimelineView::unfold(int event)
+{
+    m_isUnfolded = true;
+    invalidate();
+    if (const SceneAnchor *anchor = scene().anchorAt(event + 1))
+        m_scroller->reveal(anchor->point.x() * scene().scale, 0.3, true);
 }
 
 QSize TimelineView::minimumSizeHint() const
@@ -234,20 +296,20 @@ void TimelineView::paintEvent(QPaintEvent *)
     const Colors &colors = colorsOf(palette());
     painter.fillRect(contentsRect(), colors.base);
     drawFrame(&painter); // The style adds the focus ring.
-    if (m_eventCount == 0) {
+    if (m_eventCount == 0 && !m_hasFile) {
         painter.setPen(colors.dim);
         painter.drawText(diagramRect(), int(Qt::AlignCenter | Qt::TextWordWrap), itemText(0));
         return;
     }
     SceneState state = m_state;
     state.position = m_position == m_eventCount ? SceneState::end : m_position;
-    state.showsPointer = m_isPointing && (m_position < m_eventCount || !m_timeline->latest().hasEnded());
+    state.showsPointer = m_isPointing && (m_position < m_eventCount || !hasEnded());
     state.travelFrom = isAnimating() ? m_state.travelFrom : SceneState::end;
     if (m_isRowOpen && state.highlightedTry == 0) // That would highlight the whole diagram.
         state.highlightedClient = -1;
     state.travelled = m_travel.currentValue().toReal();
     painter.translate(diagramRect().topLeft());
-    paintScene(painter, scene(), m_font, colors, state);
+    m_scroller->paint(painter, [&] { paintScene(painter, scene(), m_font, colors, state); });
 }
 
 bool TimelineView::event(QEvent *event)
@@ -255,7 +317,7 @@ bool TimelineView::event(QEvent *event)
     switch (event->type()) {
     case QEvent::ToolTip: {
         const auto *help = static_cast<QHelpEvent *>(event);
-        QToolTip::showText(help->globalPos(), toolTipAt(help->pos() - diagramRect().topLeft()), this);
+        QToolTip::showText(help->globalPos(), toolTipAt(scenePixel(help->pos())), this);
         return true;
     }
     case QEvent::LanguageChange: retranslate(); break;
@@ -313,42 +375,52 @@ void TimelineView::mousePressEvent(QMouseEvent *event)
 {
     if (event->button() != Qt::LeftButton)
         return;
-    const QPointF point = event->position() - diagramRect().topLeft();
+    const QPointF point = scenePixel(event->position());
     const SceneShape *shape = scene().shapeAt(point);
     const ShapeSource source = shape ? shape->source : ShapeSource();
     m_isDragging = false;
     if (shape && shape->kind == SceneShape::Kind::Link) {
         showAllRequests();
+    } else if (source.isFold) {
+        unfold(source.event);
     } else if (source.worker >= 0) {
         Q_EMIT killRequested(source.worker);
     } else if (source.row >= 0) {
         pickRow(source.row, true);
     } else {
-        m_isDragging = scene().pageCount == 1;
+        m_isDragging = scene().scrollArea.isEmpty() && std::ranges::none_of(scene().anchors, &SceneAnchor::isFold);
         if (const int picked = source.pick >= 0 ? source.pick : scene().eventNear(point); picked >= 0)
-            pickPosition(model().positionAfter(picked));
+            pickPosition(steppedPosition(picked + 1, 0));
         pickAttempt(source.client, source.client < 0 ? 0 : source.tryNo);
     }
 }
 
 void TimelineView::mouseMoveEvent(QMouseEvent *event)
 {
-    const QPointF point = event->position() - diagramRect().topLeft();
+    const QPointF point = scenePixel(event->position());
     const SceneShape *shape = scene().shapeAt(point);
-    setCursor(shape && (shape->toolTip.isEmpty() || shape->source.worker >= 0) ? Qt::PointingHandCursor : Qt::ArrowCursor);
+    setCursor(shape && (shape->toolTip.isEmpty() || shape->source.worker >= 0 || shape->source.isFold) ? Qt::PointingHandCursor
+                                                                                                       : Qt::ArrowCursor);
     if (!m_isDragging || !event->buttons().testFlag(Qt::LeftButton))
         return;
     if (const int picked = shape && shape->source.pick >= 0 ? shape->source.pick : scene().eventNear(point); picked >= 0)
-        pickPosition(model().positionAfter(picked));
+        pickPosition(steppedPosition(picked + 1, 0));
+}
+
+void TimelineView::wheelEvent(QWheelEvent *event)
+{
+    const QPoint turn = event->angleDelta();
+    m_scroller->setValue(m_scroller->value() - turn.x() - turn.y());
+    event->setAccepted(m_scroller->isVisible());
 }
 
 void TimelineView::keyPressEvent(QKeyEvent *event)
 {
     switch (event->key()) {
-    case Qt::Key_Left: pickPosition(model().steppedPosition(m_position, -1)); break;
-    case Qt::Key_Right: pickPosition(model().steppedPosition(m_position, 1)); break;
-    case Qt::Key_PageUp: pickPosition(model().steppedPosition(m_position, -kEventsPerPage)); break;
-    case Qt::Key_PageDown: pickPosition(model().steppedPosition(m_position, kEventsPerPage)); break;
+    case Qt::Key_Left: pickPosition(steppedPosition(m_position, -1)); break;
+    case Qt::Key_Right: pickPosition(steppedPosition(m_position, 1)); break;
+    case Qt::Key_PageUp: pickPosition(steppedPosition(m_position, -kEventsPerPage)); break;
+    case Qt::Key_PageDown: pickPosition(steppedPosition(m_position, kEventsPerPage)); break;
     case Qt::Key_Home: pickPosition(0); break;
     case Qt::Key_End: pickPosition(m_eventCount); break;
     default:
@@ -362,14 +434,18 @@ bool TimelineView::handleRowKey(int key)
 {
     const bool isEnter = key == Qt::Key_Return || key == Qt::Key_Enter;
     const int lastRow = int(model().requests().rows().size()) - 1, row = m_state.currentRow;
-    if (lastRow < 0)
-        return false;
     if (!model().hasManyRequests()) {
         const SceneAnchor *anchor = isEnter ? scene().anchorAt(m_position) : nullptr;
-        if (anchor)
-            pickAttempt(model().event(anchor->event).client, model().event(anchor->event).tryNo);
-        return isEnter;
+        const QList<SceneShape> &shapes = scene().shapes;
+        const auto shape = std::ranges::find_if(shapes, [anchor](const SceneShape &one) {
+            return anchor && one.source.event == anchor->event && one.source.pick >= 0;
+        });
+        if (shape != shapes.end())
+            pickAttempt(shape->source.client, shape->source.tryNo);
+        return anchor;
     }
+    if (lastRow < 0)
+        return false;
     if (m_canKill && key >= Qt::Key_1 && key <= Qt::Key_9)
         Q_EMIT killRequested(workerAtPlace(model(), key - Qt::Key_1, m_position));
     else if (key == Qt::Key_Up || key == Qt::Key_Down)
@@ -386,6 +462,7 @@ bool TimelineView::handleRowKey(int key)
 void TimelineView::retranslate()
 {
     setAccessibleName(tr("What happened"));
+    m_scroller->setAccessibleName(accessibleName());
     setWhatsThis(tr("The events in order, not to scale. Click one to show that point in every panel. With many requests, "
                     "click one, or use Up, Down and Enter, to see its steps. In traffic, the keys 1 to 3 kill a worker."));
     invalidate();
@@ -416,6 +493,8 @@ QString TimelineView::itemText(int place) const
         const ScoreRow score{model().experiment(), scoreOf(model().momentAt(m_position))};
         return describeScore(score, m_earlierRuns);
     }
+    if (m_data)
+        return m_data->events.value(place - 1, tr("Before the run."));
     if (place <= 0 || place > m_timeline->events().size())
         return tr("Before the run.");
     return describe(m_timeline->events()[place - 1], m_timeline->experiment());
@@ -429,15 +508,18 @@ QString TimelineView::toolTipAt(const QPointF &point) const
     QString text = shape->toolTip;
     if (shape->source.row >= 0) {
         text = describeRequest(model(), shape->source.row, m_position);
+    } else if (shape->source.pick >= 0 && m_data) {
+        text = m_data->events.value(shape->source.pick);
     } else if (shape->source.pick >= 0) {
         const Event &event = model().event(shape->source.event);
         text = describe(event, model().experiment()) + u'\n' +
                tr("%1 ms after the start, lab clock %2 ms")
                    .arg(QLocale().toString(double(event.ns) / 1e6, 'f', 1), QLocale().toString(event.labMs));
-        if (event.request && (event.kind == EventKind::RequestSent || shape->source.pick != shape->source.event))
+        if (m_offersMessageFaults && event.request &&
+            (event.kind == EventKind::RequestSent || shape->source.pick != shape->source.event))
             text += u'\n' + tr("A message in flight. Click to drop, duplicate or delay it.");
     }
-    return Qt::convertFromPlainText(text, Qt::WhiteSpaceNormal); // It may contain the user's text.
+    return text;
 }
 
 } // namespace retrylab

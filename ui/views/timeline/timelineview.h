@@ -14,7 +14,10 @@
 
 namespace retrylab {
 
-/// The diagram of a run, always fitted to the widget. See layOutTimeline() for its kinds.
+class SceneScroller;
+struct DiagramData;
+
+/// The diagram of a run. See layOutTimeline() for its kinds. If it does not fit, a finished run is folded and any other scrolls.
 class TimelineView final : public QFrame, public AccessibleItemList
 {
     Q_OBJECT
@@ -23,6 +26,8 @@ public:
 
     /// Starts over. The timeline is not owned and may be null.
     void setTimeline(const Timeline *timeline);
+    /// The same for a run without a timeline.
+    void setData(const DiagramData *run);
     /// Call after events were appended to the timeline. The position follows them if it was at the end.
     void eventsAppended();
     /// Shows the state after the first `count` events. Later events are hidden.
@@ -41,6 +46,8 @@ public:
     bool isAnimating() const { return m_travel.state() == QAbstractAnimation::Running; }
     /// Points out the latest event to an audience.
     void setPointing(bool pointing);
+    /// Makes tooltips say that a message can be dropped, duplicated or delayed.
+    void offerMessageFaults() { m_offersMessageFaults = true; }
     /// The title of the database lane.
     void setFileName(const QString &name);
     /// Without a lab file nothing can be run, which the empty view then says.
@@ -49,7 +56,7 @@ public:
     /// The diagram as it is painted.
     const Scene &scene() const;
     /// Converts a point of the scene to widget coordinates.
-    QPointF mapFromScene(const QPointF &point) const { return diagramRect().topLeft() + point * scene().scale; }
+    QPointF mapFromScene(const QPointF &point) const;
 
     /// The items are the start, each event, each request of a run with many, and the scoreboard of traffic.
     int itemCount() const override;
@@ -72,11 +79,19 @@ protected:
     void paintEvent(QPaintEvent *event) override;
     void mousePressEvent(QMouseEvent *event) override;
     void mouseMoveEvent(QMouseEvent *event) override;
+    void wheelEvent(QWheelEvent *event) override;
     void keyPressEvent(QKeyEvent *event) override;
 
 private:
     const TimelineModel &model() const;
     QRectF diagramRect() const;
+    bool isBeforeFirstRun() const;
+    bool hasEnded() const;
+    Scene layOut() const;
+    /// Converts widget coordinates to pixels of the scene.
+    QPointF scenePixel(const QPointF &point) const;
+    qsizetype steppedPosition(qsizetype position, int steps) const;
+    void unfold(int event);
     void invalidate();
     void setNeededHeight(int height);
     void startTravel(qsizetype from);
@@ -90,18 +105,23 @@ private:
     QString toolTipAt(const QPointF &point) const;
 
     const Timeline *m_timeline = nullptr;
+    const DiagramData *m_data = nullptr;
     qsizetype m_eventCount = 0;
     qsizetype m_position = 0;
     // Both are brought up to date on demand, so that a hidden view costs nothing.
     mutable TimelineModel m_model;
     mutable std::optional<Scene> m_scene;
     mutable QSize m_sceneSize;
-    int m_neededHeight = 0; ///< For full-size text in a run with many lanes. It only grows during a run.
+    mutable bool m_scrollsToPosition = false; ///< When the scene is next used.
+    SceneScroller *m_scroller;
+    bool m_isUnfolded = false; ///< Until the position returns to the end.
+    int m_neededHeight = 0;    ///< For full-size text in a run with many lanes. It only grows during a run.
     SceneFont m_font;
     SceneState m_state;
     QString m_fileName;
     QList<ScoreRow> m_earlierRuns;
     bool m_canKill = false;
+    bool m_offersMessageFaults = false;
     bool m_isRowOpen = false;    ///< The current row is shown as a sequence diagram.
     bool m_isRowFocused = false; ///< Screen readers are on the current row, not on the position.
     bool m_isDragging = false;

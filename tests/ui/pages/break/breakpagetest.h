@@ -5,6 +5,7 @@
 #include "pages/crash/labview.h"
 #include "ui/window/windowtest.h"
 #include "views/explanation/interleavingview.h"
+#include "views/search/searchsession.h"
 
 #include <QPushButton>
 #include <QRadioButton>
@@ -28,7 +29,8 @@ protected:
             texts << line->text();
         return texts;
     }
-    bool isTrying() const { return find<QPushButton>("cancelBreaking")->isEnabled(); }
+    bool isTrying() const { return find<Pages>()->current()->startAction() == PageView::StartAction::Stop; }
+    void chooseWay(Way way) { chooseIn("searchMode", find<QComboBox>("searchMode")->itemText(int(way))); }
 
     void turnTo(MainWindow::Page page)
     {
@@ -36,10 +38,13 @@ protected:
         QTest::mouseClick(tabs, Qt::LeftButton, {}, tabs->tabRect(int(page)).center());
         QCOMPARE(tabs->currentIndex(), int(page));
     }
-    /// Ticks a box or a way.
     void tick(const char *name)
     {
         auto *button = find<QAbstractButton>(name);
+        if (button->isHidden())
+            click<QToolButton>("moreSearchSettings");
+        QCoreApplication::sendPostedEvents();
+        QVERIFY(button->isVisible());
         QTest::mouseClick(button, Qt::LeftButton, {}, QPoint(8, button->height() / 2));
         QVERIFY(button->isChecked());
     }

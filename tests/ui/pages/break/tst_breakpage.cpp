@@ -44,21 +44,21 @@ private Q_SLOTS:
         QVERIFY(!find<QPushButton>("copySchedule")->isVisible()); // One kill point is no schedule.
         const QString answer = tried();
 
-        tick("ordersOfWorkers");
+        chooseWay(Way::Orders);
         QVERIFY(figure().isEmpty());
         tryIt();
         QCOMPARE(figure(), (QList{FigurePart::Order, FigurePart::Endings}));
         QCOMPARE(tables(), (QStringList{"Possible outcomes", "Failures"}));
         QVERIFY(find<QPushButton>("copySchedule")->isVisible());
 
-        tick("byChance");
+        chooseWay(Way::Chance);
         QVERIFY(label("chaosCounters").contains("<b>0</b></big> kills"));
         find<QSpinBox>("chaosKills")->setValue(20);
         tryIt();
         QVERIFY(!label("chaosCounters").contains("<b>0</b></big> kills"));
         QCOMPARE(tables(), (QStringList{"Request outcomes", "Failures", "Possible outcomes"}));
 
-        tick("everyKillAndOrder");
+        chooseWay(Way::Attack);
         QCOMPARE(tried(), answer);
         QCOMPARE(endings()->chosen()->verdict, Verdict::Lost);
         QVERIFY(!find<QLabel>("chaosCounters")->isVisible());
@@ -88,7 +88,7 @@ private Q_SLOTS:
                  (QStringList{kills, "Races: failure found", "Races with a kill: failure found", "Message faults: not run"}));
         QCOMPARE(find<CoverageList>()->accessibleName(), checklist().join(". ") + u'.');
         QVERIFY(endings()->isVisible() && !find<BreakView>()->findChild<QLabel *>("verdict")->isVisible());
-        tick("byChance");
+        chooseWay(Way::Chance);
         QVERIFY(!find<CoverageList>()->isVisible());
     }
 
@@ -147,14 +147,14 @@ private Q_SLOTS:
         m_window->activateWindow();
         QVERIFY(QTest::qWaitForWindowActive(m_window.get()));
         QTest::keyClick(m_window.get(), Qt::Key_F5);
-        QVERIFY(isTrying() && !run->isEnabled());
+        QVERIFY(isTrying() && run->text() == u"Stop");
         QVERIFY(now().clients().isEmpty());
         turnTo(MainWindow::Page::Lab);
         press("run");
         settle();
         QCOMPARE(now().verdict(), Verdict::Once);
         turnTo(MainWindow::Page::Break);
-        QCOMPARE(run->isEnabled(), !isTrying());
+        QCOMPARE(run->text(), isTrying() ? "Stop" : "Run");
     }
 
     /// Who keeps the numbers of messages is not reached twice by a relay that dies.
@@ -164,7 +164,7 @@ private Q_SLOTS:
         turnTo(MainWindow::Page::Break);
         QVERIFY(!find<QCheckBox>("breakRecognises")->isVisible());
         start(u"outbox");
-        tick("byChance");
+        chooseWay(Way::Chance);
         find<QSpinBox>("chaosKills")->setValue(60);
         const auto duplicates = [this] {
             const auto &all = endings()->endings();

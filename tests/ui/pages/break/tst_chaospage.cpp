@@ -26,7 +26,7 @@ class TestChaosPage : public QObject, private BreakPageTest
         open();
         chooseDesign(design);
         turnTo(MainWindow::Page::Break);
-        tick("byChance");
+        chooseWay(Way::Chance);
         QCOMPARE(find<QComboBox>("builtDesign")->currentText(), findDesign(design)->title());
         auto *field = find<QSpinBox>("chaosKills");
         field->setFocus();
@@ -45,7 +45,7 @@ private Q_SLOTS:
     {
         turnToPage(u"one-commit", 40);
         QAbstractItemModelTester tester(endings()->model());
-        click<QPushButton>("tryToBreak");
+        press("run");
         QVERIFY(isTrying());
         QTRY_VERIFY_WITH_TIMEOUT(!isTrying(), 60'000);
         for (Verdict bad : {Verdict::Half, Verdict::Duplicate, Verdict::Lost, Verdict::Corrupt})
@@ -59,7 +59,7 @@ private Q_SLOTS:
     void storyOfAFaultIsReplayedInTheLab()
     {
         turnToPage(u"record-first", 30);
-        click<QPushButton>("tryToBreak");
+        press("run");
         QTRY_VERIFY_WITH_TIMEOUT(!isTrying(), 60'000);
         QCOMPARE(endings()->chosen()->verdict, Verdict::Lost); // The fault is shown without a click.
         const int turns = story()->rowCount();
@@ -83,15 +83,15 @@ private Q_SLOTS:
     void canBeCancelledAndForgets()
     {
         turnToPage(u"effect-only", 100'000);
-        click<QPushButton>("tryToBreak");
+        press("run");
         QTRY_VERIFY_WITH_TIMEOUT(amount(Verdict::Duplicate).toInt() > 0, 60'000);
-        click<QPushButton>("cancelBreaking");
+        trigger("stopTraffic");
         QTRY_VERIFY_WITH_TIMEOUT(!isTrying(), 60'000);
         QVERIFY(story()->rowCount() > 0);
         QTest::keyClick(find<QSpinBox>("chaosSeed"), Qt::Key_Up); // Another question: the answers go.
         QCOMPARE(amount(Verdict::Duplicate), QStringLiteral("0"));
         QCOMPARE(story()->rowCount(), 0);
-        click<QPushButton>("tryToBreak"); // The window can be closed in the middle.
+        press("run"); // The window can be closed in the middle.
         QTRY_VERIFY_WITH_TIMEOUT(amount(Verdict::Duplicate).toInt() > 0, 60'000);
         m_window.reset();
         QCOMPARE(childProcesses(), QList<qint64>());

@@ -85,7 +85,7 @@ private Q_SLOTS:
     {
         start(u"one-commit");
         click<QToolButton>("designCode");
-        click<QPushButton>("tryToBreak");
+        press("run");
         QTRY_VERIFY_WITH_TIMEOUT(!isTrying(), 120'000);
         QCOMPARE(endings()->count(), 0);
         QTest::keyClick(m_window.get(), Qt::Key_F11);

@@ -49,9 +49,9 @@ class TestDesignPage : public QObject, private BreakPageTest
     }
     void attackIt()
     {
-        click<QPushButton>("tryToBreak");
-        QVERIFY(!find<QPushButton>("tryToBreak")->isEnabled());
-        QTRY_VERIFY_WITH_TIMEOUT(find<QPushButton>("tryToBreak")->isEnabled(), 250'000);
+        press("run");
+        QVERIFY(!canRunPage());
+        QTRY_VERIFY_WITH_TIMEOUT(canRunPage(), 250'000);
     }
     /// The entry of the main page's design menu with this title, or null.
     QAction *offeredInLab(QString title) const
@@ -85,7 +85,7 @@ private Q_SLOTS:
         QVERIFY(!find<QLabel>("draggedStep")->isVisible());
         QVERIFY(find<QPushButton>("removeDesign")->isEnabled());
         QVERIFY(rail()->accessibleDescription().contains("needs a COMMIT"));
-        QVERIFY(!find<QPushButton>("tryToBreak")->isEnabled());
+        QVERIFY(!canRunPage());
 
         auto *commit = find<QToolButton>("add-commit");
         const QPoint beforeReply = rail()->gapCentre(4); // What is shown while it is dragged has further gaps.
@@ -93,7 +93,7 @@ private Q_SLOTS:
         letGo(commit, rail(), beforeReply);
         QCOMPARE(steps(), (QList{Step::BeginImmediate, Step::LookUp, Step::InsertJob, Step::InsertRecord, Step::Commit, Step::Reply}));
         QCOMPARE(rail()->shownDesign().commitGroups(), (QList<CommitGroup>{{0, 4}}));
-        QVERIFY(find<QPushButton>("tryToBreak")->isEnabled());
+        QVERIFY(canRunPage());
 
         drag(rail(), rail()->stepCentre(3), rail(), rail()->stepCentre(1));
         QCOMPARE(steps()[1], Step::InsertRecord);
@@ -269,12 +269,12 @@ private Q_SLOTS:
         open();
         turnTo(MainWindow::Page::Break);
         start(u"outbox");
-        for (const char *what : {"ordersOfWorkers", "byChance", "changeSteps", "changeSteps", "everyKillAndOrder", "changeSteps"}) {
-            find<QAbstractButton>(what)->click();
-            QCoreApplication::processEvents(); // Lays out what has come.
-            for (const char *words : {"tried", "note"}) {
-                const auto *text = find<QLabel>(words);
-                QVERIFY2(!text->isVisible() || text->height() >= text->heightForWidth(text->width()), what);
+        for (const Way way : {Way::Orders, Way::Chance, Way::Attack}) {
+            chooseWay(way);
+            for (int toggle = 0; toggle < 2; ++toggle) {
+                find<QAbstractButton>("changeSteps")->click();
+                const auto *text = find<QLabel>("tried");
+                QTRY_VERIFY(text->height() >= text->heightForWidth(text->width()));
             }
         }
     }
@@ -295,13 +295,13 @@ private Q_SLOTS:
     void attackIsCancelled()
     {
         openPage();
-        click<QPushButton>("tryToBreak");
+        press("run");
         QTRY_VERIFY(tried().contains("Runs so far") && !tried().contains("far: 0;"));
-        click<QPushButton>("cancelBreaking");
-        QTRY_VERIFY(find<QPushButton>("tryToBreak")->isEnabled());
+        press("run");
+        QTRY_VERIFY(canRunPage());
         QVERIFY2(!checklist()[2].contains("passed") && checklist().filter("running").isEmpty(), qPrintable(checklist().join(u'|')));
         QVERIFY(find<BreakView>()->findChild<QLabel *>("headlineText")->text().contains("incomplete"));
-        click<QPushButton>("tryToBreak");
+        press("run");
         QTRY_VERIFY(tried().contains("Runs so far") && !tried().contains("far: 0;"));
         m_window.reset(); // In the middle of it.
     }
@@ -364,7 +364,7 @@ private Q_SLOTS:
         start(u"one-commit");
         find<DesignForm>()->openFile(path);
         QVERIFY(title->text().startsWith("My queue"));
-        QVERIFY(find<DesignForm>()->findChild<QComboBox *>()->toolTip().endsWith("COMMIT → ack"));
+        QVERIFY(find<QComboBox>("builtDesign")->toolTip().endsWith("COMMIT → ack"));
     }
 
     void files()

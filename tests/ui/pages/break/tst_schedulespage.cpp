@@ -20,12 +20,12 @@ class TestSchedulesPage : public QObject, private BreakPageTest
     {
         turnTo(MainWindow::Page::Break);
         QVERIFY(find<BreakView>()->isVisible());
-        tick("ordersOfWorkers");
+        chooseWay(Way::Orders);
     }
     void searchOf(QStringView design)
     {
         start(design);
-        click<QPushButton>("tryToBreak");
+        press("run");
         QTRY_VERIFY_WITH_TIMEOUT(endings()->count() > 0, 120'000);
     }
     static QString rowsOf(const InterleavingView &view)
@@ -232,16 +232,16 @@ private Q_SLOTS:
         QTest::keyClick(find<QSpinBox>("raceWorkers"), Qt::Key_Up);
         QCOMPARE(find<QSpinBox>("raceWorkers")->value(), 3);
         tick("byItself");
-        click<QPushButton>("tryToBreak");
-        QVERIFY(!find<QPushButton>("tryToBreak")->isEnabled());
+        press("run");
+        QVERIFY(!canRunPage());
         QTRY_VERIFY(tried().startsWith("Runs so far") && !tried().contains("far: 0."));
         QVERIFY(workers().size() > labs.size());
-        click<QPushButton>("cancelBreaking");
-        QTRY_VERIFY(find<QPushButton>("tryToBreak")->isEnabled());
+        press("run");
+        QTRY_VERIFY(canRunPage());
         QVERIFY(tried().startsWith("Incomplete."));
         QTRY_COMPARE(workers(), labs);
         // And when the window goes in the middle of it.
-        click<QPushButton>("tryToBreak");
+        press("run");
         QTRY_VERIFY(tried().startsWith("Runs so far") && !tried().contains("far: 0."));
         m_window.reset();
         QCOMPARE(workers(), QSet<qint64>());
@@ -280,11 +280,11 @@ private Q_SLOTS:
         view.show();
         view.showExample();
         QTRY_COMPARE(errors, 1); // Of the first look at the kill points.
-        for (const char *way : {"everyKillAndOrder", "ordersOfWorkers", "byChance"}) {
-            view.findChild<QRadioButton *>(way)->click();
-            QTest::mouseClick(view.findChild<QPushButton *>("tryToBreak"), Qt::LeftButton);
+        for (const Way way : {Way::Attack, Way::Orders, Way::Chance}) {
+            view.findChild<QComboBox *>("searchMode")->setCurrentIndex(int(way));
+            view.start();
             QTRY_VERIFY(errors > 1);
-            QVERIFY(view.findChild<QPushButton *>("tryToBreak")->isEnabled());
+            QVERIFY(view.startAction() == PageView::StartAction::Run);
             errors = 1;
         }
     }

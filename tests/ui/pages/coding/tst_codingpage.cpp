@@ -3,7 +3,6 @@
 #include "handlers/stages/sourcetext.h"
 #include "pages/coding/codeeditor.h"
 #include "pages/coding/codingpage.h"
-#include "pages/coding/playbacktimeline.h"
 #include "pages/coding/versiondialog.h"
 #include "support/files/atomicwrite.h"
 #include "support/i18n/language.h"
@@ -11,6 +10,7 @@
 #include "support/platform/termination.h"
 #include "support/sample.h"
 #include "support/stagesolution.h"
+#include "views/timeline/timelineview.h"
 #include "widgets/elidedlabel.h"
 #include "widgets/theme.h"
 
@@ -72,10 +72,10 @@ class TestCodingPage : public QObject
     QString rowCounts() const
     {
         return QString("%1 %2")
-            .arg(find<QTableWidget>("playbackTable0")->rowCount())
-            .arg(find<QTableWidget>("playbackTable1")->rowCount());
+            .arg(find<QTableView>("jobs")->model()->rowCount())
+            .arg(find<QTableView>("requests")->model()->rowCount());
     }
-    QStringList timelineTexts() const { return m_page->findChild<PlaybackTimeline *>()->scene().texts(); }
+    QStringList timelineTexts() const { return m_page->findChild<TimelineView *>()->scene().texts(); }
     /// Steps from the start of the run, by keyboard, to the first event with this text.
     bool stepTo(const QString &text) const
     {

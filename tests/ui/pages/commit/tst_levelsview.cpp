@@ -184,8 +184,6 @@ private Q_SLOTS:
         show(view);
         QCOMPARE(view.model().measuredCount(), 0);
         QVERIFY(!view.isMeasuring());
-        QVERIFY(button(view, "measure")->isEnabled());
-        QVERIFY(!button(view, "cancel")->isEnabled());
         QVERIFY(view.findChild<QLabel *>("facts")->text().contains(powerCutDisclaimer()));
         QVERIFY(view.findChild<QLabel *>("facts")->text().contains(sqliteVersion()));
     }
@@ -217,15 +215,11 @@ private Q_SLOTS:
         show(view);
         QSignalSpy ended(&view, &LevelsView::ended);
         QSignalSpy failed(&view, &LevelsView::failed);
-        button(view, "measure")->setFocus();
-        QTest::keyClick(button(view, "measure"), Qt::Key_Space);
+        view.measure();
         QVERIFY(view.isMeasuring());
-        QVERIFY(!button(view, "measure")->isEnabled());
-        QVERIFY(button(view, "cancel")->hasFocus());
         QVERIFY(ended.wait(60'000));
         QCOMPARE(view.model().measuredCount(), 16);
         QCOMPARE(view.findChild<QProgressBar *>()->value(), 16);
-        QVERIFY(button(view, "measure")->hasFocus());
         QVERIFY(view.findChild<QLabel *>("facts")->text().contains(m_folder.path()));
         QCOMPARE(failed.size(), 0);
 
@@ -244,11 +238,10 @@ private Q_SLOTS:
         view.cancel(); // Nothing to cancel.
         view.measure();
         QTRY_VERIFY_WITH_TIMEOUT(view.model().measuredCount() >= 1, 60'000);
-        QTest::mouseClick(button(view, "cancel"), Qt::LeftButton);
+        view.cancel();
         QVERIFY(ended.wait(60'000));
         const int kept = view.model().measuredCount();
         QVERIFY(kept >= 1 && kept < 16);
-        QVERIFY(button(view, "measure")->isEnabled());
         view.setOptions(quick(m_folder.path()));
         view.measure();
         QVERIFY(ended.wait(60'000));

@@ -134,7 +134,7 @@ private Q_SLOTS:
         QVERIFY(m_tab->figureContent().parts().isEmpty());
         QVERIFY(m_tab->sheets().isEmpty());
         QSignalSpy ended(find<LevelsView>(), &LevelsView::ended);
-        QTest::mouseClick(button("measure"), Qt::LeftButton);
+        m_tab->start();
         QTest::mouseClick(button("back"), Qt::LeftButton);
         QVERIFY(find<LevelsView>()->isMeasuring());
         QTRY_VERIFY_WITH_TIMEOUT(find<LevelsView>()->model().measuredCount() > 0, 60'000);

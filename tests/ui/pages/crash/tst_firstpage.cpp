@@ -300,7 +300,8 @@ private Q_SLOTS:
         settle();
         const auto isWhole = [this] {
             const auto *page = m_window->view().parentWidget();
-            return find<TimelineView>()->scene().pageCount == 1 && page->height() >= m_window->view().minimumSizeHint().height();
+            return find<TimelineView>()->scene().scrollArea.isEmpty() &&
+                   page->height() >= m_window->view().minimumSizeHint().height();
         };
         QTRY_VERIFY(isWhole());
         QTest::keyClick(m_window.get(), Qt::Key_F11);

@@ -143,8 +143,7 @@ private Q_SLOTS:
         // The table's results are for two clients, and the run on the diagram had one.
         trigger("outcomeTable");
         QCoreApplication::sendPostedEvents();
-        click<QPushButton>("runAll");
-        QTRY_VERIFY_WITH_TIMEOUT(!column("matrix", 2).contains("–"), 60'000);
+        QTRY_VERIFY_WITH_TIMEOUT(!column("matrix", 2).contains("running…"), 60'000);
         QVERIFY(marks().isEmpty());
         QVERIFY(lab().figureContent().outcomes.isEmpty());
         run();

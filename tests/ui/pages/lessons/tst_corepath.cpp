@@ -1,10 +1,12 @@
 #include "course/lessons/course.h"
 #include "course/lessons/jsonfields.h"
+#include "course/progress/skillstate.h"
 #include "pages/coding/codingpage.h"
 #include "pages/lessons/courselist.h"
 #include "pages/lessons/lessonsview.h"
 #include "support/platform/datafolder.h"
 #include "ui/window/windowtest.h"
+#include "widgets/style.h"
 
 #include <QDir>
 #include <QPushButton>
@@ -60,8 +62,8 @@ private Q_SLOTS:
                 QCOMPARE(find<QPushButton>("leaveStage")->text(), "Skip this stage");
                 picture(item.id);
                 click<QPushButton>("leaveStage");
-            } else if (find<QPushButton>("nextLesson")->isVisible()) {
-                click<QPushButton>("nextLesson");
+            } else if (find<QPushButton>("lessonPrimary")->isVisible()) {
+                trigger("nextLesson");
             } else { // A puzzle offers Next only once it is solved.
                 list().openNext();
             }
@@ -73,7 +75,7 @@ private Q_SLOTS:
         click<QPushButton>("startPractice");
         QCOMPARE(current(), "03-records-deleted");
         openItem(builtInCourse().units.constLast().recap.id);
-        click<QPushButton>("nextLesson");
+        trigger("nextLesson");
         click<QPushButton>("continueCore");
         QCOMPARE(current(), "01-first-request");
     }
@@ -81,7 +83,7 @@ private Q_SLOTS:
     void passedStagesAreSavedAndHandedIn()
     {
         openItem("conflict");
-        press("run");
+        trigger("run");
         auto *page = find<CodingPage>();
         QVERIFY(page && page->isVisible() && !list().isVisible());
         QCOMPARE(find<QAction>("run")->text(), "Test");
@@ -129,8 +131,14 @@ private Q_SLOTS:
         openItem("summary");
         QTRY_COMPARE(textOf("milestoneTitle"), "You have finished the core path");
         QVERIFY(textOf("milestoneText").contains("What you have shown") && !textOf("milestoneText").contains("Still to do"));
-        QCOMPARE(find<LessonsView>()->startButton(), find<QPushButton>("summaryHandIn"));
-        QVERIFY(!find<QPushButton>("continueCore")->isVisible() && !find<QPushButton>("nextLesson")->isVisible());
+        QVERIFY(find<QPushButton>("summaryHandIn")->property(kPrimaryProperty).toBool());
+        int counted = 0;
+        for (const SkillState &skill : skillsOf(readLessons(builtInLessons()).lessons, progress)) {
+            QCOMPARE(skill.done, skill.of);
+            counted += skill.of;
+        }
+        QCOMPARE(counted, builtInCourse().coreItems().size());
+        QVERIFY(!find<QPushButton>("continueCore")->isVisible() && !find<QPushButton>("lessonPrimary")->isVisible());
         picture("finished");
         Language::use("ko");
         QTRY_VERIFY(textOf("milestoneTitle").contains("핵심 과정"));
@@ -143,6 +151,8 @@ private Q_SLOTS:
     {
         openWindow({1366, 768});
         m_window->showPage(MainWindow::Page::Break);
+        click<QToolButton>("moreSearchSettings");
+        QCoreApplication::sendPostedEvents();
         click<QPushButton>("ownProgram");
         QTRY_VERIFY(list().topLevelItemCount() > 0); // Loading the course must not replace the page.
         QVERIFY(find<CodingPage>()->isVisible() && !list().isVisible());

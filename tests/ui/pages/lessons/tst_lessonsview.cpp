@@ -73,9 +73,7 @@ class TestLessonsView : public QObject, WindowTest
     }
     void runLesson()
     {
-        auto *button = find<QPushButton>("runLesson");
-        QVERIFY(button->isEnabled());
-        QTest::mouseClick(button, Qt::LeftButton);
+        trigger("runLesson");
         if (find<QPushButton>("runAnyway"))
             click<QPushButton>("runAnyway");
         QTRY_VERIFY_WITH_TIMEOUT(find<QLabel>("lessonAfter")->isVisible(), 60'000);
@@ -149,7 +147,7 @@ private Q_SLOTS:
 
         // To answer again once it is known changes nothing.
         enterCounts("killed", 0, 0);
-        QTest::mouseClick(find<QPushButton>("runLesson"), Qt::LeftButton);
+        trigger("runLesson");
         QTRY_VERIFY_WITH_TIMEOUT(result("killed").text().contains("✓"), 60'000);
         QCOMPARE(scoreOf("05-killed-before-commit"), "1/2");
 
@@ -170,7 +168,7 @@ private Q_SLOTS:
         QVERIFY(result("killed").text().contains("✗") && find<QLabel>("lessonAfter")->isVisible());
         const QString spoken = QAccessible::queryAccessibleInterface(&result("end"))->text(QAccessible::Name);
         QVERIFY2(spoken.startsWith("What is in the database after the retry? ✓"), qPrintable(spoken));
-        QTest::mouseClick(find<QPushButton>("startOver"), Qt::LeftButton);
+        trigger("startOver");
         QCOMPARE(scoreOf("05-killed-before-commit"), "4 min");
         QCOMPARE(field("killed").answer(), "");
     }
@@ -214,8 +212,48 @@ private Q_SLOTS:
         choose("01-first-request");
         runLesson();
         QVERIFY(!guide->isVisible());
-        click<QPushButton>("lessonSql");
+        click<QToolButton>("lessonSql");
         QVERIFY(guide->isVisible() && !find<LessonStage>()->findChild<TimelineView *>()->isVisible());
+    }
+
+    void oneButtonAnswersRunsAndContinues()
+    {
+        openLessons();
+        choose("05-killed-before-commit");
+        for (const char *hidden : {"stepGuide", "score", "skills", "learner"})
+            QVERIFY2(!find<QWidget>(hidden)->isVisible(), hidden);
+        QVERIFY(!find<RunBar>()->buttonFor(find<QAction>("run"))->isVisible());
+        const auto *primary = find<QPushButton>("lessonPrimary");
+        for (const char *question : {"killed", "end"}) {
+            QVERIFY(primary->text().startsWith("Answer question"));
+            click<QPushButton>("lessonPrimary");
+            QVERIFY(field(question).isAncestorOf(m_window->focusWidget()));
+            enterCounts(question, 1, 1);
+        }
+        QStringList offered;
+        while (page().lesson()->id == u"05-killed-before-commit" && offered.size() < 6) {
+            offered << primary->text();
+            click<QPushButton>("lessonPrimary");
+            QTRY_VERIFY_WITH_TIMEOUT(primary->text() != u"Stop", 60'000);
+            finishLayout();
+        }
+        QVERIFY2(offered.count("Run and compare") == 1 && offered.constLast() == u"Next", qPrintable(offered.join(u'|')));
+        QCOMPARE(scoreOf("05-killed-before-commit"), "1/2");
+
+        view().handIn(); // There is no name yet.
+        for (const char *shown : {"score", "skills", "learner", "summaryHandIn"})
+            QVERIFY2(find<QWidget>(shown)->isVisible(), shown);
+    }
+
+    void theOutboxLessonShowsItsRows()
+    {
+        openLessons();
+        choose("14-outbox");
+        runLesson();
+        for (const char *name : {"jobs", "requests", "outbox", "mails"}) {
+            const auto *table = find<LessonStage>()->findChild<QTableView *>(name);
+            QVERIFY2(table && table->isVisible() && table->model()->rowCount() > 0, name);
+        }
     }
 
     void summaryComesBeforeNext()
@@ -227,12 +265,14 @@ private Q_SLOTS:
         runLesson();
         finishLayout();
         const auto *summary = find<QLabel>("lessonAfter");
-        const auto isPrimary = [this](const char *name) { return find<QPushButton>(name)->property(kPrimaryProperty).toBool(); };
+        const auto isPrimary = [this](const char *name) {
+            return find<QPushButton>("lessonPrimary")->text() == find<QAction>(name)->text();
+        };
         QVERIFY(summary->visibleRegion().boundingRect().height() < summary->height());
         QVERIFY(isPrimary("toSummary") && !isPrimary("nextLesson"));
         savePicture("summary");
-        click<QPushButton>("toSummary");
-        QTRY_VERIFY(isPrimary("nextLesson") && find<QPushButton>("toSummary")->isHidden());
+        click<QPushButton>("lessonPrimary");
+        QTRY_VERIFY(isPrimary("nextLesson"));
         QCOMPARE(summary->visibleRegion().boundingRect().height(), summary->height());
     }
 
@@ -257,7 +297,7 @@ private Q_SLOTS:
         const auto *timeline = find<LessonStage>()->findChild<TimelineView *>();
         QTRY_VERIFY(timeline->scene().texts().contains("request-7"));
         finishLayout(); // The step guide gives up its room only in the next pass.
-        QTRY_COMPARE(timeline->scene().pageCount, 1);
+        QTRY_VERIFY(timeline->scene().scrollArea.isEmpty());
         QVERIFY(timeline->scene().pixelSize().width() <= timeline->width());
         auto *rewind = find<QSlider>("lessonRewind");
         QCOMPARE(rewind->value(), timeline->position());
@@ -278,7 +318,7 @@ private Q_SLOTS:
         runLesson();
         const QString feedback = page().boxes()[0]->resultText();
         QVERIFY2(feedback.contains("Result: 1 (emails"), qPrintable(feedback));
-        QVERIFY(!find<QPushButton>("nextLesson")->visibleRegion().isEmpty());
+        QVERIFY(!find<QPushButton>("lessonPrimary")->visibleRegion().isEmpty());
     }
 
     /// Each run of each lesson, in both languages. For a look at the layout, set RETRYLAB_PICTURES to a folder.
@@ -388,13 +428,13 @@ private Q_SLOTS:
     {
         openLessons();
         choose("05-killed-before-commit");
-        QVERIFY(find<QPushButton>("runLesson")->isEnabled());
+        QVERIFY(find<QAction>("runLesson")->isEnabled());
         find<QAction>("hideOutcomes")->trigger();
-        QVERIFY(!find<QPushButton>("runLesson")->isEnabled());
+        QVERIFY(!find<QAction>("runLesson")->isEnabled());
         enterCounts("killed", 0, 0);
-        QVERIFY(!find<QPushButton>("runLesson")->isEnabled());
+        QVERIFY(!find<QAction>("runLesson")->isEnabled());
         enterCounts("end", 0, 0);
-        QVERIFY(find<QPushButton>("runLesson")->isEnabled());
+        QVERIFY(find<QAction>("runLesson")->isEnabled());
 
         // The lab's matrix, too: a row shows what it ends with once that was predicted.
         m_window->showPage(MainWindow::Page::Lab);
@@ -421,7 +461,7 @@ private Q_SLOTS:
         QVERIFY(says("Correct predictions: 1 of 1"));
         QCOMPARE(matrix->item(3, 2)->text(), "?");
         find<QAction>("hideOutcomes")->trigger();
-        QCOMPARE(matrix->item(3, 2)->text(), "–");
+        QTRY_VERIFY(matrix->item(3, 2)->text().endsWith("once"));
     }
 
     void teachersOwnLessons()
@@ -539,7 +579,7 @@ private Q_SLOTS:
         choose("05-killed-before-commit");
         m_window->setFocus();
         QTest::keyClick(m_window.get(), Qt::Key_Space);
-        const auto *run = find<QPushButton>("runLesson");
+        const auto *run = find<QAction>("runLesson");
         const QString asks = run->text();
         QVERIFY(field("killed").isAncestorOf(m_window->focusWidget()));
         QTest::keyClick(m_window->focusWidget(), Qt::Key_Space);
@@ -626,7 +666,7 @@ private Q_SLOTS:
         QApplication::setFont(large);
         choose("10-power-cut");
         QTRY_COMPARE(m_window->size(), QSize(1366, 768));
-        const auto *run = find<QPushButton>("runLesson");
+        const auto *run = find<QPushButton>("lessonPrimary");
         QTRY_VERIFY2(run->width() >= run->sizeHint().width(),
                      qPrintable(QString::number(run->width()) + u' ' + QString::number(run->sizeHint().width())));
         QApplication::setFont(before);

@@ -48,7 +48,7 @@ class TestSavedAnswers : public QObject, WindowTest
     }
     void runAnyway()
     {
-        click<QPushButton>("runLesson");
+        trigger("runLesson");
         click<QPushButton>("runAnyway");
         QTRY_VERIFY_WITH_TIMEOUT(find<QLabel>("lessonAfter")->isVisible(), 60'000);
     }
@@ -133,7 +133,7 @@ private Q_SLOTS:
         QCOMPARE(handedIn().lessons[m_essay]["why"].answer, "first");
         runAnyway();
         QTest::keyClicks(essay(), ", revised");
-        click<QPushButton>("startOver");
+        trigger("startOver");
         QCOMPARE(essay()->toPlainText(), "first, revised");
         const Progress progress = handedIn();
         QCOMPARE(progress.lessons[m_essay]["why"].answer, "first");
@@ -148,16 +148,16 @@ private Q_SLOTS:
     void asksBeforeRecordingBlankAnswers()
     {
         choose(m_counts);
-        const QString idle = page().startButton()->text();
-        press("run");
+        const QString idle = page().startAction()->text();
+        trigger("run");
         QVERIFY(find<QMessageBox>());
         QTest::keyClick(find<QMessageBox>(), Qt::Key_Escape);
         QTRY_VERIFY(!find<QMessageBox>());
-        QCOMPARE(page().startButton()->text(), idle);
+        QCOMPARE(page().startAction()->text(), idle);
         QVERIFY(handedIn().lessons.isEmpty());
         runAnyway();
         QTRY_VERIFY(!find<QMessageBox>());
-        press("run"); // The score can no longer change.
+        trigger("run"); // The score can no longer change.
         QVERIFY(!find<QMessageBox>());
     }
 
@@ -166,7 +166,7 @@ private Q_SLOTS:
         choose(m_repair);
         for (const Qt::Key key : {Qt::Key_Home, Qt::Key_Right, Qt::Key_Delete})
             QTest::keyClick(page().findChild<RailEditor *>(), key);
-        click<QPushButton>("runLesson");
+        trigger("runLesson");
         QTRY_VERIFY_WITH_TIMEOUT(find<QLabel>("result")->isVisible(), 60'000);
         for (const bool isSameRepair : {true, false}) {
             if (!isSameRepair)

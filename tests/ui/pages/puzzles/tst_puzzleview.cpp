@@ -113,7 +113,7 @@ class TestPuzzleView : public QObject, WindowTest
     }
     void attack()
     {
-        click<QPushButton>("runLesson");
+        trigger("runLesson");
         QTRY_VERIFY_WITH_TIMEOUT(find<QLabel>("result")->isVisible(), 120'000);
     }
     /// Plays the opening, and then presses "Continue" for as long as it can.
@@ -187,7 +187,7 @@ class TestPuzzleView : public QObject, WindowTest
         QCOMPARE(shown.latest().workers().size(), design.hasOutbox() ? 3 : 2);
         QVERIFY(!isRace || countOf(shown, EventKind::StepBlocked) > 0); // "The second worker waits."
         QVERIFY(label("result").contains(QStringLiteral("✓")));
-        QVERIFY(find<QPushButton>("nextLesson")->property(kPrimaryProperty).toBool());
+        QCOMPARE(find<QPushButton>("lessonPrimary")->text(), "Next");
     }
     /// Calls `solve` with a wrong idea and a correct but longer solution for each built-in task of this kind.
     void forEachTask(Question::Kind kind, const std::function<void(const QString &, const QString &, const QString &)> &solve)
@@ -222,11 +222,11 @@ private Q_SLOTS:
         const auto widths = [this] { return std::pair(find<LessonPage>()->width(), find<LessonStage>()->width()); };
         QCoreApplication::processEvents();
         const auto before = widths();
-        click<QPushButton>("widerRun");
+        click<QToolButton>("widerRun");
         QVERIFY(!list->isVisible());
         QTRY_VERIFY(widths().second >= before.second + list->width());
         QCOMPARE(widths().first, before.first);
-        click<QPushButton>("widerRun");
+        click<QToolButton>("widerRun");
         QVERIFY(list->isVisible());
         QTRY_COMPARE(widths(), before);
     }
@@ -500,8 +500,8 @@ private Q_SLOTS:
             play(QString::fromLatin1(moves));
             click<QPushButton>("puzzleHint");
             click<QPushButton>("puzzleHint");
-            QTRY_VERIFY(!find<TimelineView>("puzzleHistory")->isVisible());
-            const auto *beside = find<TimelineView>("puzzleSideHistory");
+            QTRY_VERIFY(find<PuzzleSidePanel>()->findChild<TimelineView *>());
+            const auto *beside = find<TimelineView>("puzzleHistory");
             QTRY_VERIFY(beside->isVisible() || find<QPushButton>("puzzleTimeline")->isVisible());
             savePicture(QString::fromLatin1(id) + "-crowded");
             if (!beside->isVisible())
@@ -516,15 +516,13 @@ private Q_SLOTS:
         PuzzleSidePanel panel;
         Experiment experiment;
         experiment.design = *findDesign(u"one-commit");
-        panel.setMoment(Moment(experiment));
         panel.setRecording({experiment, {}, {}});
-        panel.setNeedsTimeline(true);
         panel.resize(440, 460);
         panel.show();
         const auto *timeline = panel.findChild<TimelineView *>();
         const auto *table = panel.findChild<QTableView *>();
         QTRY_VERIFY(timeline->isVisible() && table->isVisible() && panel.timelineButton()->isHidden());
-        panel.resize(440, 280);
+        panel.resize(440, 220);
         QTRY_VERIFY(!timeline->isVisible() && table->isVisible() && !panel.timelineButton()->isHidden());
     }
 
@@ -541,6 +539,7 @@ private Q_SLOTS:
         stops = tabStopsIn(*find<LessonPage>());
         QVERIFY2(stops.contains("no primary key. Drag a step, or use the keys"), qPrintable(stops));
         openLesson(QStringLiteral("01-first-request"));
+        find<QToolButton>("lessonSql")->setChecked(true);
         QVERIFY(tabStopsIn(*find<LessonStage>()).contains("Schema and SQL"));
     }
 
@@ -552,7 +551,7 @@ private Q_SLOTS:
         QTRY_VERIFY_WITH_TIMEOUT(find<QLabel>("originalFailure")->isVisible(), 60'000);
         QTest::keyClick(find<QCheckBox>("repairLease"), Qt::Key_Space);
         QCOMPARE(label("moves"), "Moves: 1 (bonus for 1)");
-        QVERIFY(find<QPushButton>("runLesson")->isEnabled());
+        QVERIFY(find<QAction>("runLesson")->isEnabled());
         savePicture("lease");
         openLesson(QStringLiteral("71-finished-too-late"));
         QVERIFY(find<QCheckBox>("repairLease")->isHidden());
@@ -688,7 +687,7 @@ private Q_SLOTS:
         }
         QVERIFY(!boxes[2]->isVisible()); // It would give the answers away.
         savePicture("questions");
-        click<QPushButton>("nextQuestion");
+        trigger("nextQuestion");
         QVERIFY(boxes[2]->isVisible() && !boxes[0]->field().isEnabled() && !boxes[1]->field().isEnabled());
     }
 
@@ -721,7 +720,7 @@ private Q_SLOTS:
         click<QPushButton>("asItWas");
         QVERIFY(label("moves").startsWith("Moves: 0 "));
         QVERIFY(!find<QLabel>("result")->isVisible()); // It told of the other repair.
-        QVERIFY(!find<QPushButton>("runLesson")->isEnabled());
+        QVERIFY(!find<QAction>("runLesson")->isEnabled());
 
         QTest::keyClick(rail, Qt::Key_Home);
         for (int i = 0; i < 3; ++i)
@@ -765,7 +764,7 @@ private Q_SLOTS:
         openLesson(QStringLiteral("recap-1"));
         savePicture("recap");
         QTreeWidgetItem *nextUnit = list->topLevelItem(list->indexOfTopLevelItem(list->currentItem()->parent()) + 1);
-        click<QPushButton>("nextLesson");
+        trigger("nextLesson");
         QVERIFY(nextUnit->isExpanded());
         QCOMPARE(list->currentItem()->parent(), nextUnit);
     }
@@ -787,6 +786,7 @@ private Q_SLOTS:
     void skillsLeadOn()
     {
         openLesson(QStringLiteral("41-one-kill-two-jobs"));
+        find<LessonsView>()->handIn();
         auto *power = find<SkillTile>("skill5");
         QVERIFY(power->isVisible());
         QVERIFY2(power->accessibleName().contains(" 0 of "), qPrintable(power->accessibleName()));

@@ -79,7 +79,7 @@ private Q_SLOTS:
         panel.setCases(killPointCases(base));
         auto *table = panel.findChild<QTableWidget *>("matrix");
         QCOMPARE(table->rowCount(), 5);
-        QCOMPARE(table->item(2, 2)->text(), "–");
+        QCOMPARE(table->item(2, 2)->text(), "Not run yet");
         panel.setOutcome(2, {Counts{1, 0}, Verdict::Half, Counts{2, 1}, Verdict::Duplicate, {}});
         QVERIFY(table->item(2, 1)->text().contains("1 · 0"));
         QVERIFY(table->item(2, 1)->text().contains(verdictWord(Verdict::Half)));
@@ -87,7 +87,7 @@ private Q_SLOTS:
         QCOMPARE(table->item(3, 2)->text(), verdictLabel(Verdict::Corrupt));
         QVERIFY(table->item(2, 2)->text().contains(verdictSign(Verdict::Duplicate)));
         QVERIFY(table->item(2, 2)->text().contains(verdictWord(Verdict::Duplicate)));
-        QCOMPARE(table->item(1, 2)->text(), "–");
+        QCOMPARE(table->item(1, 2)->text(), "Not run yet");
 
         QSignalSpy picked(&panel, &MatrixPanel::rowPicked);
         QSignalSpy activated(&panel, &MatrixPanel::caseActivated);
@@ -118,14 +118,8 @@ private Q_SLOTS:
         Language::use("en");
         QTRY_COMPARE(table->item(2, 2)->text(), verdict);
 
-        QSignalSpy run(&panel, &MatrixPanel::runAllRequested);
-        QSignalSpy stop(&panel, &MatrixPanel::stopRequested);
-        auto *button = panel.findChild<QPushButton *>("runAll");
-        QTest::mouseClick(button, Qt::LeftButton);
-        QCOMPARE(run.size(), 1);
         panel.setRunning(true);
-        QTest::mouseClick(button, Qt::LeftButton);
-        QCOMPARE(stop.size(), 1);
+        QCOMPARE(table->item(0, 2)->text(), "running…");
     }
 
     /// Rows keep their places and their height when outcomes come in.
@@ -279,7 +273,7 @@ private Q_SLOTS:
         LessonStage stage;
         stage.resize(600, 700);
         stage.show();
-        stage.setRuns({run});
+        stage.setFindings({run}, {});
         auto *rail = stage.findChild<RailView *>();
         const auto picture = [rail] {
             rail->resize(590, 98); // Whatever room the rest of the page leaves.
@@ -291,7 +285,7 @@ private Q_SLOTS:
         found.recording = Recording{run.experiment, lab.file(), lab.run(run.experiment).events()};
         stage.setFindings({run}, {{run.id, found}});
         QVERIFY(picture() != fresh);
-        stage.setRuns({run});
+        stage.setFindings({run}, {});
         QCOMPARE(picture(), fresh);
     }
 

@@ -46,7 +46,7 @@ class TestTimelineGeometry : public QObject
 
     static QString missingPart(const Scene &scene, const TimelineModel &model)
     {
-        if (scene.pageCount > 1)
+        if (std::ranges::any_of(scene.anchors, &SceneAnchor::isFold))
             return QStringLiteral("only a part of the run is shown");
         const auto hasShape = [&](auto matches) { return std::ranges::any_of(scene.shapes, matches); };
         for (int row = 0; row < model.requests().rows().size() && model.hasManyRequests(); ++row) {

@@ -426,7 +426,19 @@ private Q_SLOTS:
         }
     }
 
-    void longRunIsPagedOnScreenAndWholeInAFigure()
+    void aFoldedRunKeepsItsLastState()
+    {
+        WrittenRun story;
+        for (int attempt = 1; attempt <= 6; ++attempt)
+            story.handle(0, 0, false, attempt);
+        const QString lastState = sceneOf(story.timeline(), {600, 0}).texts().filter(" jobs, ").constLast();
+        for (int width = 300; width < 700; width += 50) {
+            const QStringList texts = sceneOf(story.timeline(), QSizeF(width, 130)).texts();
+            QVERIFY2(texts.contains("…") && texts.contains(lastState), qPrintable(texts.join(u'|')));
+        }
+    }
+
+    void longRunIsFoldedOnScreenAndWholeInAFigure()
     {
         WrittenRun story;
         for (int i = 0; i < 40; ++i)
@@ -439,8 +451,7 @@ private Q_SLOTS:
             for (const qsizetype position : {2, model.eventCount() / 2, model.eventCount()}) {
                 const Scene scene = layOutTimeline(model, font, {{640, 230}, position});
                 QCOMPARE(faultOf(scene, font, {640, 230}), QString());
-                QVERIFY(scene.pageCount > 1 && shapesWith(scene, "Part ").size() == 1);
-                QVERIFY(scene.anchorAt(position) && position - scene.anchorAt(position)->event < 10);
+                QVERIFY(!shapesWith(scene, "…").isEmpty());
             }
         }
     }

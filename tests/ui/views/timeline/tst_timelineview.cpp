@@ -10,9 +10,9 @@
 #include <QHelpEvent>
 #include <QImage>
 #include <QRegularExpression>
+#include <QScrollBar>
 #include <QSignalSpy>
 #include <QTest>
-#include <QTextDocumentFragment>
 #include <QToolTip>
 
 using namespace retrylab;
@@ -127,7 +127,7 @@ private Q_SLOTS:
             QTRY_COMPARE(shapesWith(view.scene(), QStringLiteral(" %1 jobs").arg(i + 1)).size(), 1);
         }
         QCOMPARE(timeline.events().size(), Timeline::kMostWatched);
-        QCOMPARE(view.scene().pageCount, 1);
+        QVERIFY(view.scene().scrollArea.isEmpty());
     }
 
     void clickingARowOpensItsSequenceDiagram()
@@ -207,14 +207,14 @@ private Q_SLOTS:
         const auto toolTipOf = [&view](const QString &label) {
             QHelpEvent help(QEvent::ToolTip, spot(view, label), view.mapToGlobal(spot(view, label)));
             QApplication::sendEvent(&view, &help);
-            return QTextDocumentFragment::fromHtml(QToolTip::text()).toPlainText();
+            return QToolTip::text();
         };
         QVERIFY(toolTipOf("request-7").startsWith(describe(story.timeline().events()[1], story.timeline().experiment())));
         QVERIFY(toolTipOf("request-7").contains("ms"));
         QVERIFY(toolTipOf("worker 1").contains("Process ID"));
     }
 
-    void aPresentedRunEndsOnThePartThatShowsTheHarm()
+    void aLongRunIsFoldedAndScrollsOnRequest()
     {
         const Recording race = longRaceStep().recording;
         Timeline timeline;
@@ -223,11 +223,30 @@ private Q_SLOTS:
             timeline.append(event);
         TimelineView view;
         show(view, &timeline);
-        QVERIFY(view.scene().pageCount > 1 && shapesWith(view.scene(), "duplicate").isEmpty());
-        view.setPointing(true);
-        QVERIFY(view.scene().pageCount > 1 && !shapesWith(view.scene(), "duplicate").isEmpty());
-        view.setPosition(race.events.size() - 1);
-        QVERIFY(!shapesWith(view.scene(), "REPLAY").isEmpty());
+        const auto isInView = [&view](const QString &label) {
+            return !shapesWith(view.scene(), label).isEmpty() && view.rect().contains(spot(view, label));
+        };
+        const auto *bar = view.findChild<QScrollBar *>();
+        QVERIFY(isInView("duplicate") && isInView("REPLAY") && !bar->isVisible());
+        QTest::mouseClick(&view, Qt::LeftButton, {}, spot(view, "…"));
+        QVERIFY(shapesWith(view.scene(), "…").isEmpty() && bar->isVisible());
+        QCOMPARE(view.position(), race.events.size());
+
+        QTest::keyClick(&view, Qt::Key_Home);
+        for (qsizetype position = 1; position < race.events.size(); ++position) {
+            view.setPosition(position);
+            const SceneAnchor *anchor = view.scene().anchorAt(position);
+            QVERIFY(!anchor || view.rect().contains(view.mapFromScene(anchor->point).toPoint()));
+        }
+        QVERIFY(bar->value() > 0 && isInView("client 1"));
+        const QList<SceneAnchor> anchors = view.scene().anchors;
+        QTest::mouseClick(&view, Qt::LeftButton, {}, view.mapFromScene(anchors[anchors.size() - 2].point).toPoint());
+        QCOMPARE(view.scene().anchorAt(view.position())->event, anchors[anchors.size() - 2].event);
+        QTest::keyClick(&view, Qt::Key_End);
+        QVERIFY(isInView("duplicate") && isInView("REPLAY"));
+
+        view.resize(220, 250); // Too narrow even for the folded run, so it opens at the cause.
+        QVERIFY(isInView("duplicate") && !isInView("REPLAY") && bar->isVisible());
     }
 
     void emptyViewAsksForARun()

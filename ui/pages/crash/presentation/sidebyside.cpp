@@ -2,9 +2,7 @@
 
 #include "export/sheet/labsheets.h"
 #include "narration/eventtext.h"
-#include "pages/crash/presentation/rewindbar.h"
 #include "views/explanation/headlinebar.h"
-#include "views/tables/tablepanel.h"
 #include "views/timeline/comparisonview.h"
 #include "widgets/fittedlabel.h"
 #include "widgets/taborder.h"
@@ -14,7 +12,6 @@
 #include <QLabel>
 #include <QPushButton>
 #include <QShortcut>
-#include <QSlider>
 #include <QTableView>
 
 #include <algorithm>
@@ -30,7 +27,7 @@ constexpr qreal kRest = 13, kRestPresenting = 5.5; ///< The rest of the window: 
 
 SideBySide::SideBySide(QWidget *parent)
     : QWidget(parent), m_timelines(new ComparisonView),
-      m_rewind(new RewindBar([this](int moment) { return describeColumn(moment); })), m_back(new QPushButton),
+      m_rewind(new RunSlider("rewindBoth", [this](int moment) { return describeColumn(moment); })), m_back(new QPushButton),
       m_tables(new QWidget), m_escape(new QShortcut(Qt::Key_Escape, this))
 {
     setObjectName(QStringLiteral("sideBySide"));
@@ -48,26 +45,27 @@ SideBySide::SideBySide(QWidget *parent)
     layout->addLayout(rewind);
     auto *tables = new QHBoxLayout(m_tables);
     tables->setContentsMargins(0, 0, 0, 0);
-    tables->setSpacing(14);
+    tables->setSpacing(8);
     for (int run : {0, 1}) {
         auto *letter = new QLabel(TraceAlignment::nameOf(run));
         QFont bold = letter->font();
         bold.setBold(true);
         letter->setFont(bold);
         letter->setContentsMargins(0, 4, 0, 0); // Aligns it with the table titles.
-        QHBoxLayout *&row = m_sides[std::size_t(run)].tableRow;
-        row = new QHBoxLayout;
-        row->setSpacing(6);
-        row->addWidget(letter, 0, Qt::AlignTop);
-        tables->addLayout(row, 1);
+        const RunViewer &viewer = m_sides[std::size_t(run)].viewer;
+        tables->addWidget(letter, 0, Qt::AlignTop);
+        tables->addWidget(viewer.tables(), 1);
+        connect(&viewer, &RunViewer::attemptSelected, this,
+                [this, run](int client, int tryNo) { m_timelines->setHighlightedAttempt(run, client, tryNo); });
     }
     layout->addWidget(m_tables, 1);
 
     for (int run : {0, 1})
         m_sides[std::size_t(run)].headline->setPrefix(TraceAlignment::nameOf(run) + QStringLiteral(": "));
-    m_rewind->slider().setObjectName(QStringLiteral("rewindBoth"));
     m_back->setObjectName(QStringLiteral("endSideBySide"));
-    connect(m_rewind, &RewindBar::picked, this, [this](int moment) { showMoment(moment + 1); });
+    connect(m_timelines, &ComparisonView::attemptPicked, this,
+            [this](int run, int client, int tryNo) { m_sides[std::size_t(run)].viewer.selectAttempt(client, tryNo); });
+    connect(m_rewind, &QSlider::valueChanged, this, [this](int moment) { showMoment(moment + 1); });
     connect(m_timelines, &ComparisonView::columnPicked, this, [this](int column) { showMoment(column + 1); });
     connect(m_back, &QPushButton::clicked, this, &SideBySide::closed);
     connect(m_escape, &QShortcut::activated, this, &SideBySide::closed);
@@ -93,27 +91,14 @@ void SideBySide::setRuns(const SavedRun &a, const SavedRun &b)
         const SavedRun &kept = run == 0 ? a : b;
         Side &side = m_sides[std::size_t(run)];
         side.words = kept.words;
-        makeTables(side, m_alignment.runIn(run, 1).latest());
+        side.viewer.showRecording(kept.recording);
+        m_timelines->setHighlightedAttempt(run, -1, 0);
     }
     tabThrough(*layout());
-    m_rewind->setCount(m_alignment.columnCount() - 1);
     m_columns = m_presenting ? 1 : m_alignment.columnCount();
     fit();
     showMoment(m_columns);
-    m_rewind->slider().setFocus();
-}
-
-void SideBySide::makeTables(Side &side, const Moment &moment)
-{
-    qDeleteAll(side.tables);
-    side.tables.clear();
-    using Table = RowsModel::Table;
-    for (Table which : QList{Table::Jobs, Table::Requests} + ShownTable::outsideOf(moment)) {
-        auto *table = new TablePanel(which);
-        table->setShowsWorker(false);
-        side.tableRow->addWidget(table, which == Table::Requests ? 3 : 2);
-        side.tables << table;
-    }
+    m_rewind->setFocus();
 }
 
 void SideBySide::setPresenting(bool presenting)
@@ -137,7 +122,7 @@ void SideBySide::showMoment(int columns)
     m_timelines->showRuns(m_alignment, m_columns);
     for (int run : {0, 1})
         showSide(m_sides[std::size_t(run)], m_timelines->comparison()->run(run));
-    m_rewind->setPosition(m_columns - 1);
+    m_rewind->showPosition(m_columns - 1, m_alignment.columnCount() - 1);
 }
 
 void SideBySide::showSide(Side &side, const Timeline &shown)
@@ -149,10 +134,9 @@ void SideBySide::showSide(Side &side, const Timeline &shown)
     side.headline->showHeadline(headline);
     const QString name = labelOf(now);
     side.name->setText(side.words.isEmpty() ? name : side.words + QStringLiteral(" – ") + name);
-    for (TablePanel *table : std::as_const(side.tables)) {
-        table->show(now);
-        table->view()->setAccessibleDescription(name);
-    }
+    side.viewer.setPosition(shown.events().size());
+    for (QTableView *table : side.viewer.tables()->findChildren<QTableView *>())
+        table->setAccessibleDescription(name);
 }
 
 /// Describes the events in this column for screen readers.
@@ -191,8 +175,7 @@ void SideBySide::fit()
 {
     const int em = fontMetrics().height(), head = std::clamp(window()->height() / 15, 44, 110);
     const qreal room = window()->height() - 2 * head - em * (m_presenting ? kRestPresenting : kRest);
-    const bool hasTables = room >= em * (kTables + 2 * kLanes);
-    m_tables->setVisible(hasTables);
+    m_tables->setVisible(room >= em * (kTables + 2 * kLanes));
     m_tables->setMinimumHeight(int(em * kTables));
     for (Side &side : m_sides) {
         side.headline->parentWidget()->setFixedHeight(head);
@@ -208,7 +191,7 @@ void SideBySide::resizeEvent(QResizeEvent *event)
 
 void SideBySide::retranslate()
 {
-    m_back->setText(tr("Back to the list"));
+    m_back->setText(tr("Back"));
     m_back->setToolTip(tr("Return to viewing one run at a time"));
     if (m_alignment.columnCount() > 0)
         showMoment(m_columns);

@@ -4,10 +4,10 @@
 #include "model/history/timeline.h"
 #include "narration/tracealignment.h"
 #include "session/exportable.h"
+#include "views/run/runviewer.h"
 
 #include <QWidget>
 
-class QHBoxLayout;
 class QPushButton;
 class QShortcut;
 
@@ -16,8 +16,6 @@ namespace retrylab {
 class ComparisonView;
 class FittedLabel;
 class HeadlineBar;
-class RewindBar;
-class TablePanel;
 
 /// Two aligned runs, one above the other. Shows the headline and tables of each at the slider's position, and where the runs
 /// diverge. Later events are hidden.
@@ -49,11 +47,9 @@ private:
         QString words; ///< The caption.
         FittedLabel *name = nullptr;
         HeadlineBar *headline = nullptr;
-        QHBoxLayout *tableRow = nullptr;
-        QList<TablePanel *> tables;
+        RunViewer viewer{nullptr, RunTables::Arrangement::Row};
     };
     QWidget *makeHead(Side &side);
-    void makeTables(Side &side, const Moment &moment);
     void showMoment(int columns);
     void showSide(Side &side, const Timeline &shown);
     void retranslate();
@@ -64,7 +60,7 @@ private:
     int m_columns = 0; ///< The number of columns shown.
     std::array<Side, 2> m_sides;
     ComparisonView *m_timelines;
-    RewindBar *m_rewind;
+    RunSlider *m_rewind;
     QPushButton *m_back;
     QWidget *m_tables;
     QShortcut *m_escape;

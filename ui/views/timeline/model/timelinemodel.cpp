@@ -34,11 +34,8 @@ void TimelineModel::update()
     }
 }
 
-bool TimelineModel::hasManyRequests() const
+bool TimelineModel::hasManyRequests(const Experiment &run)
 {
-    if (m_eventCount == 0)
-        return false;
-    const Experiment &run = experiment();
     return run.sendsOrders() || run.clients > (run.sharedRequest ? kMaxRacingClients : kMaxSequenceClients) ||
            run.plannedRequests() > kMaxSequenceRequests;
 }

@@ -20,18 +20,18 @@ public:
     int eventCount() const { return m_eventCount; }
     const Event &event(int index) const { return m_timeline->events()[index]; }
     const Experiment &experiment() const { return m_timeline->experiment(); }
+    bool hasEnded() const { return m_moment.hasEnded(); }
     const MarkLog &marks() const { return m_marks; }
     const RequestLog &requests() const { return m_requests; }
     const WorkerSlots &workerSlots() const { return m_slots; }
     /// The state after the first `count` events.
     Moment momentAt(qsizetype count) const { return count >= m_eventCount ? m_moment : m_timeline->at(count); }
     /// Whether the run has too many requests for one sequence diagram.
-    bool hasManyRequests() const;
+    bool hasManyRequests() const { return m_eventCount > 0 && hasManyRequests(experiment()); }
+    static bool hasManyRequests(const Experiment &run);
     /// Whether the clients stand for a message queue.
     bool isQueue() const { return experiment().design.isQueue(); }
 
-    /// The position just after an event, including the invisible events that follow it.
-    qsizetype positionAfter(int event) const { return steppedPosition(event + 1, 0); }
     /// The position that is `steps` visible events later, or earlier if negative.
     qsizetype steppedPosition(qsizetype position, int steps) const;
 

@@ -96,7 +96,6 @@ const QList<ActionKind> &actionKinds()
 
             {8, "everyGap"},
             {2, "everyGapSlowly"},
-            {8, "runAll"},
             {20, "matrix", upTo(9)},
             {1, "compareWith", designs},
             {3, "compareLevels"},

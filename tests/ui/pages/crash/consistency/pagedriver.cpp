@@ -324,7 +324,7 @@ void PageDriver::waitForPage()
             const auto *button = find<QAbstractButton>(name);
             return button && button->text() == "Stop";
         };
-        return isStop("runAll") || (isStop("tryAll") && !(pause->isActive() && pause->interval() > 0));
+        return isStop("tryAll") && !(pause->isActive() && pause->interval() > 0);
     };
     const auto isFillingGrid = [this] {
         const auto *grid = offered<LevelGridView>("levelGrid");

@@ -1,0 +1,202 @@
+// The run viewer in the real window: what a finished run shows without scrolling, and the selection on every page.
+#include "simulation/search/schedules.h"
+#include "support/labtest.h"
+#include "ui/window/windowtest.h"
+#include "views/run/runviewer.h"
+#include "views/tables/tablepanel.h"
+
+#include <QScrollBar>
+
+using namespace retrylab;
+
+class TestRunViewer : public QObject, WindowTest
+{
+    Q_OBJECT
+
+    template<typename T>
+    T *onPage(const char *name = nullptr) const
+    {
+        return find<Pages>()->current()->findChild<T *>(name);
+    }
+
+    void finishLayout()
+    {
+        for (int pass = 0; pass < 12; ++pass) {
+            QCoreApplication::sendPostedEvents();
+            if (pass == 6) // Painting can make the diagram ask for more height.
+                onPage<TimelineView>()->repaint();
+        }
+    }
+
+    void run(const Experiment &experiment)
+    {
+        m_window->view().setExperiment(experiment);
+        fullSpeed();
+        press("run");
+        settle();
+        finishLayout();
+    }
+
+    /// The faults, the last reply, and the step that repeated an effect, or else the last lookup that found a record.
+    QList<int> storyEvents() const
+    {
+        const QList<Event> &events = m_window->session().timeline().events();
+        QList<int> story;
+        int lastReply = -1, decisive = -1;
+        for (int i = 0; i < events.size(); ++i) {
+            const Event &event = events[i];
+            if (event.kind == EventKind::Killed)
+                story << i;
+            if (event.kind == EventKind::Replied)
+                lastReply = i;
+            if (event.kind == EventKind::StepDone && !event.relay && event.facts->found.value_or(false))
+                decisive = i;
+        }
+        if (now().verdict() == Verdict::Duplicate)
+            decisive = now().assessment().worst().causes.value(0).step;
+        if (decisive > 0 && events[decisive - 1].kind == EventKind::CallAnswered) // A call is drawn when it is answered.
+            --decisive;
+        story << lastReply << decisive;
+        story.removeAll(-1);
+        return story;
+    }
+
+    bool showsHarmfulRows() const
+    {
+        return std::ranges::all_of(m_window->view().findChildren<TablePanel *>(), [](const TablePanel *panel) {
+            const QTableView *view = panel->view();
+            const QModelIndexList bad = view->model()->match(view->model()->index(0, 0), RowsModel::BadRole, true, -1,
+                                                             Qt::MatchExactly);
+            return panel->isHidden() || bad.isEmpty() ||
+                   view->viewport()->visibleRegion().contains(view->visualRect(bad.constLast()).center());
+        });
+    }
+
+    QString missingFromView() const
+    {
+        const auto *diagram = onPage<TimelineView>();
+        const Scene &scene = diagram->scene();
+        if (scene.scale < 0.999 || !scene.scrollArea.isEmpty())
+            return QString("scale %1, width %2").arg(scene.scale).arg(scene.size.width());
+        for (const int event : storyEvents()) {
+            const auto isShown = [&](const SceneShape &shape) {
+                return shape.source.event <= event && event <= std::max(shape.source.event, shape.source.pick) &&
+                       !shape.source.isFold && !shape.text.isEmpty() &&
+                       diagram->visibleRegion().contains(diagram->mapFromScene(shape.rect.bottomRight()).toPoint());
+            };
+            if (std::ranges::none_of(scene.shapes, isShown))
+                return diagram->itemText(event + 1);
+        }
+        return showsHarmfulRows() ? QString() : QString("a harmful row");
+    }
+
+    void checkStory(const QString &name)
+    {
+        for (const int width : {1366, 1024}) {
+            m_window->resize(width, 768);
+            find<QAction>("showExplanation")->setChecked(width == 1366);
+            finishLayout();
+            const QString label = QString("%1-%2-%3").arg(QTest::currentDataTag(), name).arg(width);
+            if (const QString folder = qEnvironmentVariable("RETRYLAB_PICTURES"); !folder.isEmpty())
+                m_window->grab().save(folder + u'/' + label + ".png");
+            QVERIFY2(missingFromView().isEmpty(), qPrintable(label + ": " + missingFromView()));
+            const auto *why = find<QTextEdit>("why");
+            QVERIFY2(width == 1024 || why->visibleRegion().boundingRect().height() >= 5 * why->fontMetrics().height(),
+                     qPrintable(label));
+        }
+    }
+
+private Q_SLOTS:
+    void initTestCase() { nameTheTest(); }
+    void init() { prepare(); }
+    void cleanup() { tidyUp(); }
+
+    void aFinishedRunShowsItsStory_data()
+    {
+        QTest::addColumn<QString>("design");
+        QTest::addColumn<QString>("language");
+        Sample sample = Sample::everyNth(15);
+        for (const Design &design : builtInDesigns()) {
+            for (const QString language : {"en", "ko"})
+                sample.newRow(design.id + u'-' + language) << design.id << language;
+        }
+    }
+
+    SAMPLED void aFinishedRunShowsItsStory()
+    {
+        QFETCH(QString, design);
+        QFETCH(QString, language);
+        openWindow({1366, 768});
+        Language::use(language);
+        Experiment experiment;
+        experiment.design = *findDesign(design);
+        for (const Case &one : killPointCases(experiment)) {
+            run(one.experiment);
+            checkStory(one.id);
+        }
+        run(raceOf(experiment, 2));
+        checkStory("race");
+        if (language != u"en")
+            return;
+        find<RaceSearch>()->start(experiment);
+        settle();
+        checkStory("searched-race");
+    }
+
+    void aHarmfulRowIsScrolledIntoView()
+    {
+        openWindow({1024, 768});
+        Experiment experiment = LabTest::experiment(u"effect-first", "before-insert-record");
+        experiment.requestsEach = 30;
+        experiment.fault.target = FaultTarget::onlyRequest(2);
+        run(experiment);
+        QCOMPARE(now().verdict(), Verdict::Duplicate);
+        QVERIFY(showsHarmfulRows());
+        const QScrollBar *bar = find<QTableView>("jobs")->verticalScrollBar();
+        QVERIFY(bar->value() < bar->maximum());
+    }
+
+    void theFirstScreenShowsTheSystem()
+    {
+        openWindow({1024, 768});
+        for (const char *part : {"client", "worker", "database"})
+            QVERIFY(onPage<TimelineView>()->scene().texts().contains(part));
+    }
+
+    void theOutcomeTableFillsItself()
+    {
+        openWindow({1366, 768});
+        openPanel("outcomeTable");
+        for (const QStringView design : {u"one-commit", u"payment-no-key"}) {
+            chooseDesign(design);
+            QCOMPARE(column("matrix", 2).constFirst(), "running…");
+            press("step"); // A live run does not stop it.
+            QTRY_VERIFY_WITH_TIMEOUT(find<CaseRunner>()->isComplete(), 60'000);
+            QCOMPARE(column("matrix", 2).filter(" · ").size(), findDesign(design)->killPointCount());
+        }
+    }
+
+    void keysAndSelectionAreTheSameOnEachPage()
+    {
+        openWindow({1366, 768});
+        run(LabTest::experiment(u"effect-first", "before-insert-record"));
+        for (const auto page : {MainWindow::Page::Lab, MainWindow::Page::Retention}) {
+            m_window->showPage(page);
+            auto *diagram = onPage<TimelineView>();
+            const TablePanel &jobs = onPage<RunTables>()->table(ShownTable::Which::Jobs);
+            QTRY_COMPARE_WITH_TIMEOUT(jobs.rowCount(), 2, 30'000);
+            finishLayout();
+            QTest::keyClick(diagram, Qt::Key_Return);
+            QCOMPARE(jobs.highlightedRows(), QList{1});
+            const QImage second = diagram->grab().toImage();
+            jobs.view()->selectRow(0);
+            QVERIFY(diagram->grab().toImage() != second);
+            QTest::keyClick(diagram, Qt::Key_Home);
+            QCOMPARE(jobs.rowCount(), 0);
+            QCOMPARE(onPage<QSlider>()->value(), 0);
+        }
+    }
+};
+
+RETRYLAB_TEST(TestRunViewer)
+#include "tst_runviewer.moc"

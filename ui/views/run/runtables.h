@@ -1,0 +1,75 @@
+#pragma once
+
+#include "views/tables/showntable.h"
+
+#include <QMap>
+#include <QWidget>
+
+#include <functional>
+#include <optional>
+
+namespace retrylab {
+
+class TablePanel;
+
+/// The tables of a run, including those of external services. It shows the ones that the run uses, with rows as large as the room
+/// allows, and outlines the rows that belong to the selected one.
+class RunTables : public QWidget
+{
+    Q_OBJECT
+public:
+    enum class Arrangement {
+        Column,  ///< One above the other, with every column.
+        Compact, ///< Side by side where they fit, without unused tables.
+        Row,     ///< The same, but always side by side.
+    };
+    explicit RunTables(Arrangement arrangement);
+
+    void showMoment(const Moment &moment);
+    void showData(const QList<TableData> &tables);
+    /// Until there is a run, this experiment decides which tables are unused.
+    void setNextExperiment(const Experiment &experiment);
+    /// A narrow compact arrangement leaves out the scope and the payload of records, unless they differ between requests.
+    void setVarying(bool scopes, bool payloads);
+    /// Outlines the rows whose origin matches, and clears the selection. Empty: none.
+    void highlight(const std::function<bool(const Origin &)> &matches);
+    void scrollToNewest();
+    void setAnimated(bool animated);
+
+    TablePanel &table(ShownTable::Which which) { return panelAt(int(which)); }
+    /// Its width shortens no cell, and its height shows the rows that the run is expected to write.
+    QSize sizeHint() const override { return m_wanted; }
+    QSize minimumSizeHint() const override { return {0, m_minHeight}; }
+
+Q_SIGNALS:
+    /// The origin of the row that the user has selected; a default one if there is none.
+    void rowSelected(const retrylab::Origin &origin);
+    void wantedWidthChanged();
+
+protected:
+    bool event(QEvent *event) override;
+
+private:
+    using Line = QList<TablePanel *>;
+
+    TablePanel &panelAt(int place);
+    void select(TablePanel &source, const std::optional<ShownTable::Row> &selected);
+    void markUnused(const Experiment &experiment);
+    int expectedRows(const TablePanel &panel) const;
+    QList<Line> lines(qreal scale) const;
+    int heightOf(const QList<Line> &lines, qreal scale, bool isMinimum = false) const;
+    void arrange();
+    void place(const QList<Line> &lines, qreal scale);
+
+    bool m_isCompact, m_isRow;
+    QMap<int, TablePanel *> m_panels; ///< By ShownTable::Which, then the custom ones. Each is created on first use.
+    QList<TablePanel *> m_used;
+    Experiment m_next;
+    int m_requestCount = 0;
+    bool m_scopesVary = false, m_payloadsVary = false;
+    QList<int> m_arranged; ///< Everything that the last arrangement depended on.
+    QSize m_wanted{0, 0};
+    int m_minHeight = 0;
+};
+
+} // namespace retrylab

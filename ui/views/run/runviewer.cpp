@@ -1,0 +1,126 @@
+#include "views/run/runviewer.h"
+
+#include <algorithm>
+
+namespace retrylab {
+
+RunViewer::RunViewer(const char *sliderName, RunTables::Arrangement arrangement) : m_tables(new RunTables(arrangement))
+{
+    connect(m_tables, &RunTables::rowSelected, this, &RunViewer::takeRowSelection);
+    if (!sliderName)
+        return;
+    m_diagram = new TimelineView;
+    m_slider = new RunSlider(sliderName, [this](int position) { return m_diagram->itemText(position); });
+    connect(m_slider, &QSlider::valueChanged, this, &RunViewer::pickPosition);
+    connect(m_diagram, &TimelineView::positionPicked, this, &RunViewer::pickPosition);
+    connect(m_diagram, &TimelineView::attemptPicked, this, &RunViewer::selectAttempt);
+    connect(m_diagram, &TimelineView::requestPicked, this, &RunViewer::selectRequest);
+}
+
+void RunViewer::showRecording(const Recording &recording)
+{
+    m_recorded.start(recording.experiment);
+    for (const Event &event : recording.events)
+        m_recorded.append(event);
+    const auto varies = [&recording](QString Request::*field) {
+        return std::ranges::any_of(recording.events, [&](const Event &event) {
+            return event.kind == EventKind::RequestSent && event.request &&
+                   (*event.request).*field != recording.experiment.request.*field;
+        });
+    };
+    m_tables->setVarying(varies(&Request::scope), varies(&Request::payload));
+    follow(m_recorded);
+    setPosition(eventCount());
+}
+
+void RunViewer::showData(RunData run)
+{
+    follow(m_recorded);
+    const RunData &shown = m_data.emplace(std::move(run));
+    if (m_diagram)
+        m_diagram->setData(&shown);
+    setPosition(eventCount());
+}
+
+void RunViewer::follow(const Timeline &timeline)
+{
+    m_timeline = &timeline;
+    if (m_diagram)
+        m_diagram->setTimeline(m_timeline);
+    m_data.reset();
+    m_selectedRequest = -1;
+    m_tables->highlight({});
+}
+
+void RunViewer::setPosition(qsizetype count)
+{
+    count = std::clamp<qsizetype>(count, 0, eventCount());
+    if (!m_data)
+        return setPosition(count, m_timeline->at(count));
+    m_tables->showData(m_data->tables(count));
+    moveDiagram(count);
+}
+
+void RunViewer::setPosition(qsizetype count, const Moment &moment)
+{
+    moveDiagram(count);
+    m_tables->showMoment(moment);
+}
+
+void RunViewer::moveDiagram(qsizetype count)
+{
+    m_position = count;
+    if (!m_diagram)
+        return;
+    m_diagram->setPosition(count);
+    m_slider->showPosition(count, eventCount());
+}
+
+void RunViewer::pickPosition(qsizetype count)
+{
+    Q_EMIT positionPicked(count);
+    if (m_position != count)
+        setPosition(count);
+}
+
+void RunViewer::selectAttempt(int client, int tryNo)
+{
+    const std::function matches = [=](const Origin &origin) {
+        return origin.client == client && (tryNo == 0 || origin.tryNo == tryNo);
+    };
+    m_tables->highlight(client < 0 ? nullptr : matches);
+    Q_EMIT attemptSelected(client, tryNo);
+}
+
+void RunViewer::selectRequest(int request)
+{
+    if (std::exchange(m_selectedRequest, request) == request)
+        return;
+    const std::function matches = [this, request](const Origin &origin) { return requestOf(origin) == request; };
+    m_tables->highlight(request < 0 ? nullptr : matches);
+    if (request < 0)
+        m_tables->scrollToNewest();
+    if (m_diagram)
+        m_diagram->openRequest(request);
+    Q_EMIT requestSelected(request);
+}
+
+void RunViewer::takeRowSelection(const Origin &origin)
+{
+    if (!m_timeline->experiment().isTraffic()) {
+        if (m_diagram)
+            m_diagram->setHighlightedAttempt(origin.client, origin.tryNo);
+        return Q_EMIT attemptSelected(origin.client, origin.tryNo);
+    }
+    m_selectedRequest = requestOf(origin);
+    if (m_diagram)
+        m_diagram->openRequest(m_selectedRequest);
+    Q_EMIT requestSelected(m_selectedRequest);
+}
+
+int RunViewer::requestOf(const Origin &origin) const
+{
+    return origin.hasKey() ? m_timeline->latest().assessment().indexOf({origin.scope, origin.rid, {}}) : -1;
+}
+
+} // namespace retrylab

@@ -1,0 +1,237 @@
+#include "views/timeline/sequencefold.h"
+
+#include "support/i18n/contexts.h"
+
+#include <QHash>
+#include <QSet>
+
+#include <algorithm>
+#include <numeric>
+
+namespace retrylab {
+
+namespace {
+
+using FoldItem = Sequence::Item;
+
+constexpr qsizetype kMaxFoldTipLines = 12;
+
+enum class Importance { Essential, Evidence, Harm, Write, Message, Context, Routine };
+
+/// The lane of the database or service on which the item shows a new state, or -1.
+int writtenLaneOf(const FoldItem &item)
+{
+    return item.kind == FoldItem::Kind::State ? item.lane : item.kind == FoldItem::Kind::Step ? item.target : -1;
+}
+
+Importance importanceOf(const FoldItem &item, const FoldItem &next)
+{
+    using enum Importance;
+    if (item.role == FoldItem::Role::Fault || item.role == FoldItem::Role::Latest || item.kind == FoldItem::Kind::Divergence ||
+        item.kind == FoldItem::Kind::TimeJump)
+        return Essential;
+    if (item.role == FoldItem::Role::Harm)
+        return Harm;
+    if (item.role == FoldItem::Role::Check || writtenLaneOf(item) >= 0)
+        return Write;
+    if (item.kind == FoldItem::Kind::Message || item.kind == FoldItem::Kind::Wait || item.kind == FoldItem::Kind::Consequence)
+        return Message;
+    return item.kind != FoldItem::Kind::Step || next.role == FoldItem::Role::Fault ? Context : Routine;
+}
+
+QList<Importance> importancesOf(const QList<FoldItem> &items)
+{
+    QList<Importance> importances;
+    int firstHarm = -1, lastCheck = -1, lastWrite = -1, lastResult = -1, lastReply = -1, repeatedCall = -1;
+    QHash<int, int> firstOnLane, lastOnLane; // The writes to a database or service, and the results of a client.
+    for (int i = 0; i < items.size(); ++i) {
+        const FoldItem &item = items[i];
+        importances << importanceOf(item, items.value(i + 1));
+        const bool writes = item.kind == FoldItem::Kind::Step && item.target >= 0;
+        if (item.role == FoldItem::Role::Harm && firstHarm < 0)
+            firstHarm = i;
+        if (item.role == FoldItem::Role::Check)
+            lastCheck = i;
+        if (item.role == FoldItem::Role::Result)
+            lastResult = i;
+        if (item.role == FoldItem::Role::Result && item.kind == FoldItem::Kind::Message)
+            lastReply = i;
+        if (writes && item.isExternal && firstOnLane.contains(item.target))
+            repeatedCall = i;
+        if (writes) {
+            lastWrite = i;
+            firstOnLane.insert(item.target, firstOnLane.value(item.target, i));
+        }
+        if (writes || item.role == FoldItem::Role::Result || item.kind == FoldItem::Kind::State)
+            lastOnLane.insert(item.target < 0 ? item.lane : item.target, i);
+    }
+    for (const int i : firstOnLane.values() + lastOnLane.values())
+        importances[i] = std::min(importances[i], Importance::Evidence);
+    const QList<int> decisive = firstHarm >= 0                        ? QList{firstHarm}
+                                : lastCheck >= 0 || repeatedCall >= 0 ? QList{lastCheck, repeatedCall}
+                                                                      : QList{lastWrite};
+    for (const int i : decisive + QList{lastResult, lastReply}) {
+        if (i >= 0)
+            importances[i] = Importance::Essential;
+    }
+    return importances;
+}
+
+/// The worker lane that an item is on or points at, or -1.
+int workerLaneOf(const FoldItem &item, const Sequence &sequence)
+{
+    const auto isWorker = [&](int lane) { return sequence.lanes.value(lane).role == Sequence::Lane::Role::Worker; };
+    return isWorker(item.lane) ? item.lane : isWorker(item.target) ? item.target : -1;
+}
+
+/// Copies a sequence, with a fold on each lane for consecutive items that are not shown.
+class FoldedSequenceBuilder
+{
+public:
+    FoldedSequenceBuilder(const Sequence &whole, QSet<int> shown) : m_whole(whole), m_shown(std::move(shown)) {}
+
+    Sequence build()
+    {
+        m_result.lanes = m_whole.lanes;
+        int lane = int(std::ranges::count(m_whole.lanes, Sequence::Lane::Role::Client, &Sequence::Lane::role));
+        for (int i = 0; i < m_whole.items.size(); ++i) {
+            const FoldItem &item = m_whole.items[i];
+            if (const int own = workerLaneOf(item, m_whole); own >= 0)
+                lane = own;
+            if (m_shown.contains(i)) {
+                m_folds.clear();
+                m_newIndex << append(item, i);
+                m_result.stepLines = item.text.contains(u'\n') ? m_whole.stepLines : m_result.stepLines;
+            } else {
+                m_newIndex << fold(i, lane, item.text);
+                if (writtenLaneOf(item) >= 0)
+                    foldWrite(i);
+            }
+        }
+        for (const Sequence::Span &span : m_whole.spans)
+            addSpan(span);
+        return m_result;
+    }
+
+private:
+    int append(const FoldItem &item, int index)
+    {
+        m_result.items << item;
+        m_ranges.append({index, index});
+        return int(m_ranges.size()) - 1;
+    }
+
+    int fold(int index, int lane, const QString &text)
+    {
+        if (!m_folds.contains(lane)) {
+            const ShapeSource source{.event = m_whole.items[index].source.event, .isFold = true};
+            m_folds.insert(lane, append({FoldItem::Kind::Fold, Tone::Dim, lane, -1,
+                                         TimelineText::tr("Click to show every step. Folded here:"), source},
+                                        index));
+        }
+        const int at = m_folds.value(lane);
+        m_ranges[at].second = index;
+        QString &tip = m_result.items[at].text;
+        if (const qsizetype lines = tip.count(u'\n'); lines <= kMaxFoldTipLines)
+            tip += u'\n' + (lines < kMaxFoldTipLines ? text.simplified() : QStringLiteral("…"));
+        return at;
+    }
+
+    /// A lane always shows its last state, and that of a service also its first. Otherwise it would contradict the tables.
+    void foldWrite(int index)
+    {
+        const FoldItem &item = m_whole.items[index];
+        const int lane = writtenLaneOf(item);
+        const bool isStep = item.kind == FoldItem::Kind::Step;
+        const QString text = isStep ? item.effect.text : item.text;
+        const auto writesLane = [lane](const FoldItem &other) { return writtenLaneOf(other) == lane; };
+        const auto at = m_whole.items.begin() + index;
+        if (std::none_of(at + 1, m_whole.items.end(), writesLane) ||
+            (item.isExternal && std::none_of(m_whole.items.begin(), at, writesLane)))
+            append({FoldItem::Kind::Consequence,
+                    isStep ? item.effect.tone : item.tone,
+                    lane,
+                    -1,
+                    text,
+                    {.event = item.source.event, .isFold = true}},
+                   index);
+        else
+            fold(index, lane, text);
+    }
+
+    /// A transaction does not include a fold that also stands for steps outside it.
+    void addSpan(const Sequence::Span &span)
+    {
+        if (span.kind != Sequence::Span::Kind::Transaction) {
+            if (m_shown.contains(span.first))
+                m_result.spans.append({span.kind, span.lane, m_newIndex[span.first], m_newIndex.value(span.last, -1)});
+            return;
+        }
+        QList<int> inside;
+        for (int i = span.first; i <= span.last; ++i) {
+            const int at = m_newIndex[i];
+            if (m_result.items[at].lane == span.lane && m_ranges[at].first >= span.first && m_ranges[at].second <= span.last)
+                inside << at;
+        }
+        if (!inside.isEmpty())
+            m_result.spans.append({span.kind, span.lane, inside.constFirst(), inside.constLast()});
+    }
+
+    const Sequence &m_whole;
+    QSet<int> m_shown;
+    Sequence m_result;
+    QList<int> m_newIndex;               ///< Of each item of the whole sequence.
+    QList<std::pair<int, int>> m_ranges; ///< The first and last of those items that each new one stands for.
+    QHash<int, int> m_folds;             ///< By lane, since the last item that is shown.
+};
+
+} // namespace
+
+SequenceFolder::SequenceFolder(Sequence sequence) : m_sequence(std::move(sequence)), m_order(m_sequence.items.size())
+{
+    const QList<Importance> importances = importancesOf(m_sequence.items);
+    std::iota(m_order.begin(), m_order.end(), 0);
+    std::ranges::sort(m_order, {},
+                      [&](int i) { return std::pair(importances[i], importances[i] == Importance::Essential ? -i : i); });
+    m_essentialCount = int(importances.count(Importance::Essential));
+}
+
+Sequence SequenceFolder::folded(int count) const
+{
+    const QSet<int> shown(m_order.begin(), m_order.begin() + std::clamp(count, 0, itemCount()));
+    return withTightLanes(FoldedSequenceBuilder(m_sequence, shown).build());
+}
+
+int causeEventOf(const Sequence &sequence)
+{
+    int fault = -1;
+    for (const FoldItem &item : sequence.items) {
+        if (item.role == FoldItem::Role::Harm)
+            return fault >= 0 ? fault : item.source.event;
+        if (item.role == FoldItem::Role::Fault)
+            fault = item.source.event;
+    }
+    return fault;
+}
+
+Sequence withTightLanes(Sequence sequence)
+{
+    QSet<int> labelled;
+    for (const FoldItem &item : std::as_const(sequence.items)) {
+        switch (item.kind) {
+        case FoldItem::Kind::Step: labelled << (item.effect.arrowLabel.isEmpty() ? -1 : item.target); break;
+        case FoldItem::Kind::Message: labelled << std::min(item.lane, item.target) + 1; break;
+        case FoldItem::Kind::LostMessage: labelled << (item.target < item.lane ? item.lane : item.lane + 1); break;
+        case FoldItem::Kind::Note: labelled << item.lane; break;
+        case FoldItem::Kind::Death: labelled << item.lane + 1; break;
+        case FoldItem::Kind::PowerCut: labelled << item.target; break;
+        case FoldItem::Kind::TimeJump: labelled << 0; break;
+        default: break;
+        }
+    }
+    for (int lane = 0; lane < sequence.lanes.size(); ++lane)
+        sequence.lanes[lane].hasLabelsAbove = labelled.contains(lane);
+    return sequence;
+}
+
+} // namespace retrylab
