@@ -15920,6 +15920,14 @@ the retry</source>
         <source>The events in order, not to scale. Click one to show that point in every panel. With many requests, click one, or use Up, Down and Enter, to see its steps. In traffic, the keys 1 to 3 kill a worker.</source>
         <translation>이벤트를 순서대로 보여 주며, 간격은 실제 시간과 다릅니다. 이벤트를 클릭하면 모든 패널이 그 시점을 보여 줍니다. 요청이 많을 때는 요청을 클릭하거나 위·아래 화살표와 Enter 키를 누르면 처리 단계를 볼 수 있습니다. 트래픽에서는 1~3 키로 worker를 강제 종료합니다.</translation>
     </message>
+    <message>
+        <source>Fold</source>
+        <translation>접기</translation>
+    </message>
+    <message>
+        <source>Show only the steps that matter most</source>
+        <translation>가장 중요한 단계만 표시합니다</translation>
+    </message>
 </context>
 <context>
     <name>retrylab::TurnDescription</name>

@@ -211,10 +211,10 @@ private Q_SLOTS:
     void runStaysOnItsPage()
     {
         openWindow({1366, 768});
-        using enum MainWindow::Page;
-        for (const auto shown : {Break, Retention, PowerCut}) {
+        using Page = MainWindow::Page;
+        for (const auto shown : {Page::Break, Page::Retention, Page::PowerCut}) {
             turnTo(shown);
-            if (shown == PowerCut)
+            if (shown == Page::PowerCut)
                 waitForCut();
             press("run");
             QCOMPARE(tabs()->currentIndex(), int(shown));

@@ -34,6 +34,7 @@ namespace retrylab {
 
 namespace {
 
+constexpr int kWidthForExplanation = 50; ///< In lines of text.
 const QString kCodeSetting = QStringLiteral("designCode");
 
 Sheet sheetOf(const SearchReport &report, const Experiment &base)
@@ -285,9 +286,12 @@ void BreakView::updatePanels()
     const bool hasList = m_isEditing || !search().report() || !m_list->endings().isEmpty();
     for (QWidget *part : std::initializer_list<QWidget *>{m_listTitle, m_listColumns, m_list})
         part->setVisible(hasList);
-    const bool explains = m_form->way() != Way::Chance && !m_isEditing && (!hasList || !m_code || m_code->isHidden());
+    const bool hasTrace = std::ranges::any_of(m_list->endings(), &SearchOutcome::isTold);
+    const bool isCrowded = m_isEditing || (hasList && m_code && !m_code->isHidden()) ||
+                           (hasTrace && width() < kWidthForExplanation * fontMetrics().height());
+    const bool explains = m_form->way() != Way::Chance && !isCrowded;
     m_why->setVisible(explains);
-    m_story->setVisible(!explains || std::ranges::any_of(m_list->endings(), &SearchOutcome::isTold));
+    m_story->setVisible(!explains || hasTrace);
     m_answer->refresh(); // Otherwise the trace would have no size until the next pass of the event loop.
 }
 
@@ -326,6 +330,7 @@ bool BreakView::eventFilter(QObject *watched, QEvent *event)
 {
     if (event->type() == QEvent::Resize || event->type() == QEvent::FontChange) {
         m_headline->fitToWindow();
+        updatePanels();
         arrange();
     }
     return PageView::eventFilter(watched, event);

@@ -215,7 +215,7 @@ void RunTables::place(const QList<Line> &lines, qreal scale)
         for (const TablePanel *panel : line)
             widths += panel->widthFor(scale) + kPageSpacing;
         for (TablePanel *panel : line) {
-            const int share = (width() + kPageSpacing) * (panel->widthFor(scale) + kPageSpacing) / widths;
+            const int share = (width() + kPageSpacing) * (panel->widthFor(scale) + kPageSpacing) / std::max(1, widths);
             panel->setRowScale(scale);
             panel->setGeometry(x, y, share - kPageSpacing, lineHeight);
             x += share;

@@ -14,6 +14,7 @@
 #include <QLocale>
 #include <QMouseEvent>
 #include <QPainter>
+#include <QToolButton>
 #include <QToolTip>
 
 #include <algorithm>
@@ -31,12 +32,19 @@ constexpr qreal kMaxViewScale = 1.4;
 constexpr qreal kMinPresentedScale = 0.7; ///< A presentation's text is at least half as large again as the usual one.
 } // namespace
 
-TimelineView::TimelineView(QWidget *parent) : QFrame(parent), m_scroller(new SceneScroller(this)), m_font(font())
+TimelineView::TimelineView(QWidget *parent)
+    : QFrame(parent), m_scroller(new SceneScroller(this)), m_refold(new QToolButton(this)), m_font(font())
 {
     setFrameShape(QFrame::StyledPanel);
     setFocusPolicy(Qt::StrongFocus);
     setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Expanding);
     setMouseTracking(true);
+    m_refold->hide();
+    connect(m_refold, &QToolButton::clicked, this, [this] {
+        m_isUnfolded = false;
+        setFocus();
+        invalidate();
+    });
     m_refresh.setSingleShot(true);
     m_refresh.setInterval(kRefreshMs);
     connect(&m_refresh, &QTimer::timeout, this, &TimelineView::invalidate);
@@ -222,6 +230,11 @@ const Scene &TimelineView::scene() const
         m_scrollsToPosition = true;
     }
     if (std::exchange(m_scrollsToPosition, false)) {
+        m_refold->setVisible(m_isUnfolded && m_position == m_eventCount);
+        if (!m_refold->isHidden()) {
+            m_refold->adjustSize();
+            m_refold->move(contentsRect().right() - m_refold->width(), contentsRect().top());
+        }
         const bool showsCause = m_position == m_eventCount && hasEnded() && m_scene->causeEvent >= 0;
         const SceneAnchor *anchor = m_scene->anchorAt(showsCause ? m_scene->causeEvent + 1 : m_position);
         m_scroller->reveal(anchor ? anchor->point.x() * m_scene->scale : 0, showsCause ? 0.3 : 0.6, m_position == m_eventCount);
@@ -463,6 +476,8 @@ void TimelineView::retranslate()
 {
     setAccessibleName(tr("What happened"));
     m_scroller->setAccessibleName(accessibleName());
+    m_refold->setText(tr("Fold"));
+    m_refold->setToolTip(tr("Show only the steps that matter most"));
     setWhatsThis(tr("The events in order, not to scale. Click one to show that point in every panel. With many requests, "
                     "click one, or use Up, Down and Enter, to see its steps. In traffic, the keys 1 to 3 kill a worker."));
     invalidate();

@@ -12,6 +12,8 @@
 
 #include <optional>
 
+class QToolButton;
+
 namespace retrylab {
 
 class SceneScroller;
@@ -114,6 +116,7 @@ private:
     mutable QSize m_sceneSize;
     mutable bool m_scrollsToPosition = false; ///< When the scene is next used.
     SceneScroller *m_scroller;
+    QToolButton *m_refold;
     bool m_isUnfolded = false; ///< Until the position returns to the end.
     int m_neededHeight = 0;    ///< For full-size text in a run with many lanes. It only grows during a run.
     SceneFont m_font;

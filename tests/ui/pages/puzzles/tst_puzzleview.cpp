@@ -3,6 +3,7 @@
 #include "course/lessons/tasks.h"
 #include "pages/lessons/lessonpage.h"
 #include "pages/lessons/lessonstage.h"
+#include "pages/lessons/lessonsview.h"
 #include "pages/lessons/skillmap.h"
 #include "pages/puzzles/puzzleboard.h"
 #include "pages/puzzles/puzzlesidepanel.h"

@@ -13,6 +13,7 @@
 #include <QScrollBar>
 #include <QSignalSpy>
 #include <QTest>
+#include <QToolButton>
 #include <QToolTip>
 
 using namespace retrylab;
@@ -231,6 +232,9 @@ private Q_SLOTS:
         QTest::mouseClick(&view, Qt::LeftButton, {}, spot(view, "…"));
         QVERIFY(shapesWith(view.scene(), "…").isEmpty() && bar->isVisible());
         QCOMPARE(view.position(), race.events.size());
+        QVERIFY(view.findChild<QToolButton *>()->isVisible());
+        QTest::mouseClick(view.findChild<QToolButton *>(), Qt::LeftButton);
+        QVERIFY(isInView("…") && !view.findChild<QToolButton *>()->isVisible());
 
         QTest::keyClick(&view, Qt::Key_Home);
         for (qsizetype position = 1; position < race.events.size(); ++position) {
