@@ -369,6 +369,31 @@ private Q_SLOTS:
         QCOMPARE(std::ranges::count_if(probe.words(), isBeforeAxis), 2);
     }
 
+    void retryLineEndsOnlyOnItsOwnResult()
+    {
+        RetentionBand band;
+        band.resize(band.sizeHint());
+        band.addResult(3540, Verdict::Once);
+        band.addResult(3600, Verdict::Duplicate);
+        const auto markersAtOneHour = [&band](qint64 retryAt) {
+            band.setRetryAt(retryAt);
+            TextProbe probe(band.size());
+            QPainter painter(&probe);
+            band.render(&painter);
+            painter.end();
+            QString signs;
+            for (const TextProbe::Word &word : probe.words()) {
+                if (word.box.contains(band.placeOf(3600)))
+                    signs += word.text;
+            }
+            return signs;
+        };
+        QCOMPARE(markersAtOneHour(3600), verdictSign(Verdict::Duplicate));
+        QCOMPARE(markersAtOneHour(3540), verdictSign(Verdict::Once));
+        QCOMPARE(markersAtOneHour(3660), QString());
+        QCOMPARE(markersAtOneHour(36'000), verdictSign(Verdict::Duplicate));
+    }
+
     void savedRunIsDrawnOnASlide()
     {
         QTemporaryDir folder;

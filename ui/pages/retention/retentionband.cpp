@@ -215,15 +215,24 @@ void RetentionBand::paintAxis(QPainter &p, const Colors &c) const
         p.drawLine(QPointF(x(tick), y), QPointF(x(tick), y + em() * 0.25));
         p.drawText(words, Qt::AlignCenter, text);
     }
-    qreal free = 0; // Those of nearly the same time stand side by side.
-    for (auto it = m_results.cbegin(); it != m_results.cend(); ++it) {
-        const bool good = tookEffectOnce(it.value());
-        const QRectF mark(std::max(x(it.key()) - em() * 0.75, free), y - em() * 0.65, em() * 1.5, em() * 1.3);
-        free = mark.right() + 2;
+}
+
+/// A marker is never moved from its time. Where they overlap, that of the selected time wins, and then harm.
+void RetentionBand::paintResults(QPainter &p, const Colors &c) const
+{
+    QList<qint64> times = m_results.keys();
+    std::ranges::stable_sort(times, {}, [this](qint64 at) { return std::pair(at != m_at, tookEffectOnce(m_results[at])); });
+    QList<QRectF> taken{QRectF(x(m_at) - 1, 0, 2, height())}; // The retry's line must not end on another time's result.
+    for (const qint64 at : std::as_const(times)) {
+        const QRectF mark(x(at) - em() * 0.75, (kAxis - 0.65) * em(), em() * 1.5, em() * 1.3);
+        if (at != m_at && std::ranges::any_of(taken, [&mark](const QRectF &other) { return other.intersects(mark); }))
+            continue;
+        taken << mark;
+        const bool good = tookEffectOnce(m_results[at]);
         p.setPen(QPen(good ? c.good : c.bad, 1.2));
         p.setBrush(good ? c.goodFill : c.badFill);
         p.drawRoundedRect(mark, 3, 3);
-        p.drawText(mark, Qt::AlignCenter, verdictSign(it.value()));
+        p.drawText(mark, Qt::AlignCenter, verdictSign(m_results[at]));
     }
 }
 
@@ -263,6 +272,7 @@ void RetentionBand::paintEvent(QPaintEvent *)
         p.drawText(words, Qt::AlignCenter, text);
     }
     paintAxis(p, c);
+    paintResults(p, c);
     paintRetry(p, c);
 }
 

@@ -62,6 +62,7 @@ private:
     void paintBand(QPainter &p, qreal y, qint64 until, const QString &text, const QColor &ink, const QColor &fill) const;
     void paintDanger(QPainter &p, const Colors &c) const;
     void paintAxis(QPainter &p, const Colors &c) const;
+    void paintResults(QPainter &p, const Colors &c) const;
     void paintRetry(QPainter &p, const Colors &c) const;
     void describe();
 
