@@ -15643,6 +15643,10 @@ the retry</source>
         <source>Open this run in “Crash and retry”, paused. Step advances one scheduling choice; Resume plays the rest.</source>
         <translation>이 실행을 “장애와 재시도”에서 일시 정지한 상태로 엽니다. “한 단계”는 실행 순서를 하나씩 진행하고, “계속”은 나머지를 재생합니다.</translation>
     </message>
+    <message>
+        <source>Schedule: %1</source>
+        <translation>실행 순서: %1</translation>
+    </message>
 </context>
 <context>
     <name>retrylab::SubjectPanel</name>

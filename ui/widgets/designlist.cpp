@@ -154,6 +154,8 @@ void addDesigns(QMenu &menu, const QList<Design> &own, const std::function<void(
         QMenu &to = isFirst ? menu : *submenu(group.title, group.use);
         for (const QString &id : group.ids)
             add(to, *findDesign(id));
+        if (isFirst)
+            menu.addSeparator(); // The heading does not apply to the submenus.
     }
     if (own.isEmpty())
         return;

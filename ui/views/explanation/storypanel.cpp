@@ -47,7 +47,10 @@ StoryPanel::StoryPanel(QWidget *parent)
     layout->addWidget(m_schedule);
     layout->addLayout(buttons);
     connect(m_replay, &QPushButton::clicked, this, &StoryPanel::replayRequested);
-    connect(m_copy, &QPushButton::clicked, this, [this] { QGuiApplication::clipboard()->setText(m_schedule->text()); });
+    connect(m_copy, &QPushButton::clicked, this, [this] {
+        if (m_shown)
+            QGuiApplication::clipboard()->setText(scheduleText(m_shown->schedule));
+    });
     show(nullptr);
     retranslate();
 }
@@ -61,7 +64,7 @@ void StoryPanel::show(const Enactment *story)
     m_story->setEnactment(story ? *story : Enactment());
     m_scroll->setAccessibleDescription(m_story->accessibleDescription());
     m_scroll->verticalScrollBar()->setValue(0);
-    m_schedule->setText(run ? scheduleText(run->schedule) : QString());
+    retranslate();
     for (QWidget *part : std::initializer_list<QWidget *>{m_schedule, m_copy})
         part->setVisible(run && !run->schedule.isEmpty());
     m_legend->setVisible(run.has_value());
@@ -92,6 +95,7 @@ void StoryPanel::retranslate()
         tr("Open this run in “Crash and retry”, paused. Step advances one scheduling choice; Resume plays the rest."));
     m_replay->setIcon(glyphIcon(Glyph::Step, palette()));
     m_legend->setText(tr("Time runs downwards. Box: transaction. Padlock and thick border: write lock held. Hatching: waiting."));
+    m_schedule->setText(m_shown ? tr("Schedule: %1").arg(scheduleText(m_shown->schedule)) : QString());
     m_schedule->setToolTip(scheduleSigns());
     m_copy->setText(tr("Copy"));
     m_copy->setToolTip(tr("Copy the schedule for use with retrylab run race --schedule"));

@@ -73,7 +73,7 @@ private Q_SLOTS:
         QCOMPARE(worst.verdict, Verdict::Duplicate);
         QCOMPARE(endings()->currentRow(), 0);
         QCOMPARE(story()->rowCount(), int(scheduleOf(worst).size()));
-        QCOMPARE(label("scheduleText"), scheduleText(scheduleOf(worst)));
+        QCOMPARE(label("scheduleText"), "Schedule: " + scheduleText(scheduleOf(worst)));
         click<QPushButton>("copySchedule");
         QCOMPARE(QGuiApplication::clipboard()->text(), scheduleText(scheduleOf(worst)));
 
