@@ -15636,8 +15636,8 @@ the retry</source>
         <translation>시간은 아래로 흐릅니다. 상자: 트랜잭션. 자물쇠와 굵은 테두리: 쓰기 잠금 보유. 빗금: 대기.</translation>
     </message>
     <message>
-        <source>Copy the schedule for use with retrylab run race --schedule</source>
-        <translation>retrylab run race --schedule에 사용할 실행 순서 표기를 복사합니다</translation>
+        <source>Copy the schedule for retrylab run race DESIGN --schedule. Use the same design and settings.</source>
+        <translation>retrylab run race DESIGN --schedule에 사용할 실행 순서를 복사합니다. 설계와 설정을 똑같이 지정하세요.</translation>
     </message>
     <message>
         <source>Open this run in “Crash and retry”, paused. Step advances one scheduling choice; Resume plays the rest.</source>

@@ -150,12 +150,10 @@ void addDesigns(QMenu &menu, const QList<Design> &own, const std::function<void(
     for (const DesignGroup &group : groups) {
         const bool isFirst = &group == &groups.constFirst();
         if (isFirst)
-            menu.addSection(escaped(group.title));
+            menu.addSeparator(); // A heading would seem to cover the submenus too.
         QMenu &to = isFirst ? menu : *submenu(group.title, group.use);
         for (const QString &id : group.ids)
             add(to, *findDesign(id));
-        if (isFirst)
-            menu.addSeparator(); // The heading does not apply to the submenus.
     }
     if (own.isEmpty())
         return;

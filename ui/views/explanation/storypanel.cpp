@@ -98,7 +98,7 @@ void StoryPanel::retranslate()
     m_schedule->setText(m_shown ? tr("Schedule: %1").arg(scheduleText(m_shown->schedule)) : QString());
     m_schedule->setToolTip(scheduleSigns());
     m_copy->setText(tr("Copy"));
-    m_copy->setToolTip(tr("Copy the schedule for use with retrylab run race --schedule"));
+    m_copy->setToolTip(tr("Copy the schedule for retrylab run race DESIGN --schedule. Use the same design and settings."));
     QPalette dim = palette();
     dim.setColor(QPalette::WindowText, colorsOf(palette()).dim);
     m_legend->setPalette(dim);
