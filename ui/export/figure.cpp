@@ -233,8 +233,8 @@ void Figure::addPeriods(const FigureContent &content)
     auto band = std::make_unique<RetentionBand>();
     band->setRetention(*content.retention);
     for (auto it = content.outcomes.cbegin(); it != content.outcomes.cend(); ++it) {
-        if (it->verdict)
-            band->addResult(content.cases[it.key()].experiment.retryAfterSeconds.value_or(0), *it->verdict);
+        if (const auto judgement = it->judgement())
+            band->addResult(content.cases[it.key()].experiment.retryAfterSeconds.value_or(0), *judgement);
     }
     band->setRetryAt(content.run ? content.run->experiment.retryAfterSeconds.value_or(0) : content.retryAtSeconds);
     add(std::make_unique<PanelBlock>(m_look, std::move(band), nullptr, m_look.em() * RetentionBand::minimumEms));

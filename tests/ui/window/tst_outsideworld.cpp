@@ -128,15 +128,15 @@ private Q_SLOTS:
             QTRY_COMPARE_WITH_TIMEOUT(band->results().size(), before + 1, 30'000);
         };
         ask(3);
-        QCOMPARE(band->results().value(3 * 3600), Verdict::Duplicate);
+        QCOMPARE(band->results().value(3 * 3600).verdict, Verdict::Duplicate);
         find<QLineEdit>("keepPeriod")->setText(QStringLiteral("4h"));
         QVERIFY(band->results().isEmpty()); // They told of other periods.
         QVERIFY(!headlineDetail().contains(QStringLiteral("NEW")));
         ask(3);
-        QCOMPARE(band->results().value(3 * 3600), Verdict::Once);
+        QCOMPARE(band->results().value(3 * 3600).verdict, Verdict::Once);
         find<QComboBox>("policy")->setCurrentIndex(1);
         ask(5);
-        QCOMPARE(band->results().value(5 * 3600), Verdict::Once);
+        QCOMPARE(band->results().value(5 * 3600).verdict, Verdict::Once);
         QVERIFY(headlineDetail().contains(QStringLiteral("EXPIRED")));
         band->setFocus();
         QTest::keyClick(band, Qt::Key_End);

@@ -2,6 +2,7 @@
 
 #include "support/i18n/duration.h"
 #include "widgets/theme.h"
+#include "widgets/verdictpainting.h"
 
 #include <QEvent>
 #include <QKeyEvent>
@@ -45,7 +46,7 @@ void RetentionBand::setRetryAt(qint64 seconds)
     update();
 }
 
-void RetentionBand::addResult(qint64 at, Verdict verdict)
+void RetentionBand::addResult(qint64 at, const Judgement &verdict)
 {
     m_results.insert(at, verdict);
     update();
@@ -221,16 +222,16 @@ void RetentionBand::paintAxis(QPainter &p, const Colors &c) const
 void RetentionBand::paintResults(QPainter &p, const Colors &c) const
 {
     QList<qint64> times = m_results.keys();
-    std::ranges::stable_sort(times, {}, [this](qint64 at) { return std::pair(at != m_at, tookEffectOnce(m_results[at])); });
+    std::ranges::stable_sort(times, {}, [this](qint64 at) { return std::pair(at != m_at, !isBad(m_results[at].verdict)); });
     QList<QRectF> taken{QRectF(x(m_at) - 1, 0, 2, height())}; // The retry's line must not end on another time's result.
     for (const qint64 at : std::as_const(times)) {
         const QRectF mark(x(at) - em() * 0.75, (kAxis - 0.65) * em(), em() * 1.5, em() * 1.3);
         if (at != m_at && std::ranges::any_of(taken, [&mark](const QRectF &other) { return other.intersects(mark); }))
             continue;
         taken << mark;
-        const bool good = tookEffectOnce(m_results[at]);
-        p.setPen(QPen(good ? c.good : c.bad, 1.2));
-        p.setBrush(good ? c.goodFill : c.badFill);
+        const auto [ink, fill] = verdictColors(m_results[at], c);
+        p.setPen(QPen(ink, 1.2));
+        p.setBrush(fill);
         p.drawRoundedRect(mark, 3, 3);
         p.drawText(mark, Qt::AlignCenter, verdictSign(m_results[at]));
     }

@@ -29,8 +29,8 @@ public:
     qint64 retryAt() const { return m_at; }
     /// From 0 to where the axis ends.
     qint64 span() const;
-    void addResult(qint64 at, Verdict verdict);
-    const QMap<qint64, Verdict> &results() const { return m_results; }
+    void addResult(qint64 at, const Judgement &verdict);
+    const QMap<qint64, Judgement> &results() const { return m_results; }
     /// Where a time lies, for clicks.
     QPoint placeOf(qint64 seconds) const;
 
@@ -68,7 +68,7 @@ private:
 
     Retention m_retention;
     qint64 m_at = 0;
-    QMap<qint64, Verdict> m_results;
+    QMap<qint64, Judgement> m_results;
 };
 
 } // namespace retrylab

@@ -163,8 +163,8 @@ void RetentionView::take(const Recording &recording, const Outcome &outcome)
     m_recording = recording;
     m_viewer.showRecording(recording);
     m_outcomes.insert(at, outcome);
-    if (outcome.verdict)
-        m_band->addResult(at, *outcome.verdict);
+    if (const auto judgement = outcome.judgement())
+        m_band->addResult(at, *judgement);
     retranslate();
 }
 
