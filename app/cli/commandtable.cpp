@@ -255,19 +255,22 @@ CommandSpec trafficRow(const CommonOptions &common)
         option.range.low = 1;
         return option;
     };
+    Option kill = optionalKill(CommandLineText::tr("The kill point, or anywhere for a seeded random one in each attempt and "
+                                                   "relay pass. By default it hits every first attempt."));
+    kill.acceptsAnywhere = true;
     return {
         .name = u"run traffic"_s,
         .summary = CommandLineText::tr("send requests continuously, with kills or a power cut"),
         .description = CommandLineText::tr(
             "Each client sends its next request when it has finished the last one. Prints how many requests took effect "
             "once, were duplicated or were lost. The same options and seed give the same counts."),
-        .example = u"effect-first --requests 50 --kill before-insert-record --kill-rate 0.2"_s,
+        .example = u"effect-first --requests 50 --kill anywhere --kill-rate 0.3"_s,
         .options = OptionList{designArgument(u"one-commit"_s),
                               number(u"clients"_s, CommandLineText::tr("Number of concurrent clients."), 5),
                               number(u"requests"_s, CommandLineText::tr("Total number of requests."), 100),
                               number(u"workers"_s, CommandLineText::tr("Number of requests handled concurrently."),
                                      trafficWorkers),
-                              optionalKill(CommandLineText::tr("The kill point. By default it hits every first attempt.")),
+                              kill,
                               {u"kill-rate"_s, Type::Text, u"SHARE"_s,
                                CommandLineText::tr(
                                    "Hit this share of the attempts instead, from 0 to 1. The seed decides which.")},

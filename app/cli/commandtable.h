@@ -37,6 +37,7 @@ struct Option
     bool isRequired = false;
     bool takesRest = false;                 ///< A positional argument that takes all remaining words.
     bool acceptsNone = false;               ///< For Type::KillPoint: "none" means a run without a kill.
+    bool acceptsAnywhere = false;           ///< For Type::KillPoint: see FaultPlace::anywhere().
     const ExperimentField *field = nullptr; ///< Where Options::read() stores the value, if anywhere.
 
     bool takesValue() const { return type != Type::Flag; }

@@ -24,6 +24,8 @@ QStringList valuesFor(const Option &option, const Invocation &typed)
             values << one.id;
         if (option.acceptsNone)
             values << u"none"_s;
+        if (option.acceptsAnywhere)
+            values << u"anywhere"_s;
     } else if (design && option.type == Option::Type::Step) {
         for (const Step step : design->steps)
             values << stepId(step);

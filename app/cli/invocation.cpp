@@ -12,6 +12,7 @@
 #include <QFileInfo>
 
 #include <algorithm>
+#include <new>
 
 using namespace Qt::StringLiterals;
 
@@ -281,7 +282,12 @@ int execute(const Invocation &call, CommandHandler handler)
         if (option.listing == Option::Listing::Ignored && option.isNamed() && call.has(option.name))
             warnIgnored(option.name, call.command().name);
     }
-    return handler(call, *options);
+    try {
+        return handler(call, *options);
+    } catch (const std::bad_alloc &) {
+        complain(CommandLineText::tr("there is not enough memory to finish the command"));
+        return ExitCouldNotRun;
+    }
 }
 
 } // namespace retrylab

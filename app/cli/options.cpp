@@ -79,6 +79,11 @@ Result<Experiment> withKillOption(const Experiment &experiment, const Invocation
     const bool acceptsNone = std::ranges::any_of(call.command().options, &Option::acceptsNone);
     if (!call.has(u"kill") || (acceptsNone && call.value(u"kill") == u"none"))
         return experiment;
+    if (call.value(u"kill") == u"anywhere" && std::ranges::any_of(call.command().options, &Option::acceptsAnywhere)) {
+        Experiment traffic = experiment;
+        traffic.fault.place = FaultPlace::anywhere();
+        return traffic;
+    }
     if (const auto killed = killedAt(experiment, call.value(u"kill")))
         return *killed;
     const QString name = call.has(u"design") ? call.value(u"design") : experiment.design.id;

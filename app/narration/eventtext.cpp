@@ -188,6 +188,8 @@ QString describe(const Event &e, const Experiment &experiment)
             return EventText::tr("Relay %1 was killed (%2).").arg(process).arg(deathText(e.signal));
         if (e.byHand)
             return EventText::tr("Worker %1 was killed manually (%2).").arg(process).arg(deathText(e.signal));
+        if (experiment.fault.place.isAnywhere())
+            return EventText::tr("Worker %1 was killed at a random kill point (%2).").arg(process).arg(deathText(e.signal));
         return experiment.fault.stepFor(false) == e.step && experiment.fault.place.fileOp().value_or(-1) == e.op
             ? EventText::tr("Worker %1 was killed at the kill point (%2).").arg(process).arg(deathText(e.signal))
             : EventText::tr("Worker %1 was killed as scheduled (%2).").arg(process).arg(deathText(e.signal));

@@ -3,6 +3,8 @@
 #include "narration/headlineparts.h"
 
 #include "model/history/trafficscore.h"
+#include "narration/powercuttext.h"
+#include "narration/requeststatetext.h"
 
 namespace retrylab {
 
@@ -20,22 +22,81 @@ QString trafficLimitText(const Moment &end)
                : QString();
 }
 
-QString countsSoFar(const TrafficScore &score)
+QString joinedSentences(QStringList sentences)
 {
-    if (score.requests == 0)
-        return HeadlineText::tr("The clients are sending requests.");
-    if (score.once == score.requests) {
-        return score.once == 1 ? HeadlineText::tr("So far: 1 request, done once.")
-                               : HeadlineText::tr("So far: %1 requests, each done once.").arg(score.requests);
+    sentences.removeAll(QString());
+    return sentences.join(u' ');
+}
+
+QString sentenceWithCount(const QString &sentence, int count)
+{
+    return count > 0 ? sentence.arg(count) : QString();
+}
+
+QString gaveUpText(const Moment &now, const TrafficScore &score)
+{
+    return score.gaveUp > 0
+               ? HeadlineText::tr("%L1 gave up at the attempt limit (%2).").arg(score.gaveUp).arg(now.experiment().policy.tries)
+               : QString();
+}
+
+/// What the kills have tested.
+QString killCoverageText(const Moment &now)
+{
+    const Experiment &run = now.experiment();
+    if (now.totals().kills == 0)
+        return {};
+    if (!run.fault.place)
+        return HeadlineText::tr("Only your own kills were tested. Other kill points may fail.");
+    if (!run.fault.place.isAnywhere())
+        return HeadlineText::tr("Only one kill point is tested: %1. Others may fail.").arg(killLabel(run));
+    const int all = run.design.killPointCount() + run.design.relayKillPointCount();
+    return hasMissedKillPoint(now) ? HeadlineText::tr("Only %1 of %2 kill points have been hit. The others may fail.")
+                                         .arg(now.totals().killPointsHit.size())
+                                         .arg(all)
+                                   : HeadlineText::tr("All %1 kill points have been hit.").arg(all);
+}
+
+Headline headlineOfFinishedTraffic(const Moment &end, const TrafficScore &score)
+{
+    Headline headline = headlineOfVerdict(end);
+    const Qualifier qualifier = judgementOf(end).qualifier;
+    const bool isPartlyTested = qualifier == Qualifier::FaultMissed && end.experiment().fault.place.isAnywhere() &&
+                                hasMissedKillPoint(end) && (score.kills > 0 || end.cut());
+    if (qualifier == Qualifier::GaveUp || isPartlyTested) {
+        headline.text = HeadlineText::tr("Requests: %L1. None duplicated or lost.").arg(score.requests);
+        headline.detail = end.cut() ? cutSummary(end) : QString();
     }
-    QStringList parts;
-    if (score.duplicate > 0)
-        parts << HeadlineText::tr("%1 duplicated").arg(score.duplicate);
-    if (score.lost > 0)
-        parts << HeadlineText::tr("%1 lost").arg(score.lost);
-    if (score.other > 0)
-        parts << HeadlineText::tr("%1 incomplete").arg(score.other);
-    return HeadlineText::tr("Requests so far: %1, with %2.").arg(score.requests).arg(parts.join(QStringLiteral(", ")));
+    const bool needsCoverage = !score.harm() && (isPartlyTested || (!end.cut() && qualifier != Qualifier::FaultMissed));
+    headline.detail = joinedSentences(
+        {sentenceWithCount(HeadlineText::tr("Also duplicated: %L1."), score.lost > 0 ? score.duplicate : 0), headline.detail,
+         gaveUpText(end, score), needsCoverage ? killCoverageText(end) : QString(), trafficLimitText(end)});
+    return headline;
+}
+
+Headline headlineOfRunningTraffic(const Moment &now, const TrafficScore &score)
+{
+    const int atRisk = score.count(RequestState::AtRisk);
+    if (score.harm() == Verdict::Corrupt)
+        return headlineOfVerdict(now);
+    if (const auto harm = score.harm()) {
+        return {Headline::Kind::Traffic, HeadlineText::tr("So far: %1.").arg(exceptionsText(score)),
+                joinedSentences({causesOf(now, *harm), sentenceWithCount(HeadlineText::tr("%L1 more at risk."), atRisk)}),
+                Judgement(*harm, Qualifier::None, Judgement::variousCopies)};
+    }
+    if (atRisk > 0) {
+        return {Headline::Kind::Traffic, HeadlineText::tr("No duplicate or loss yet, but %L1 at risk.").arg(atRisk),
+                HeadlineText::tr("The work and its record disagree, so a retry may repeat the work or skip it."), Verdict::Half};
+    }
+    const QString text = score.kills == 0 ? HeadlineText::tr("No kill so far, and nothing duplicated or lost.")
+                         : score.kills == 1
+                             ? HeadlineText::tr("1 kill so far, and nothing duplicated or lost.")
+                             : HeadlineText::tr("%L1 kills so far, and nothing duplicated or lost.").arg(score.kills);
+    const QString detail = joinedSentences(
+        {killCoverageText(now), gaveUpText(now, score),
+         sentenceWithCount(HeadlineText::tr("Waiting for a retry: %L1."), score.count(RequestState::AwaitingRetry))});
+    return {Headline::Kind::Traffic, text, detail.isEmpty() ? HeadlineText::tr("The traffic is still running.") : detail,
+            Judgement(Verdict::Once, Qualifier::Pending)};
 }
 
 } // namespace
@@ -44,26 +105,13 @@ Headline headlineOfTraffic(const Moment &now)
 {
     if (now.hasEnded() && now.assessment().requestCount() == 0)
         return {Headline::Kind::Traffic, HeadlineText::tr("The traffic was stopped before the first request."), {}};
-    if (now.hasEnded()) {
-        Headline headline = headlineOfVerdict(now);
-        headline.detail = QString(headline.detail + u' ' + trafficLimitText(now)).trimmed();
-        return headline;
-    }
+    if (now.hasEnded())
+        return headlineOfFinishedTraffic(now, scoreOf(now));
     if (now.hasLostPower() && !now.cut()) {
         return {Headline::Kind::PowerCut, HeadlineText::tr("Simulated power cut under load."),
                 HeadlineText::tr("Memory and the page cache are gone. The tables show the rows before the cut.")};
     }
-    const TrafficScore score = scoreOf(now);
-    Headline headline{Headline::Kind::Traffic, countsSoFar(score), {}};
-    if (score.requests > 0)
-        headline.verdict = withSafetyRule({score.verdict, Qualifier::None, Judgement::variousCopies}, now, false);
-    if (isBad(score.verdict))
-        headline.detail = causesOf(now, score.verdict);
-    else if (score.kills > 0)
-        headline.detail = HeadlineText::tr("Kills: %1. Retries: %2.").arg(score.kills).arg(score.retries);
-    else
-        headline.detail = HeadlineText::tr("No process has been killed yet.");
-    return headline;
+    return headlineOfRunningTraffic(now, scoreOf(now));
 }
 
 } // namespace retrylab

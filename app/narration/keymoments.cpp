@@ -30,46 +30,49 @@ bool isKeyEvent(const Event &event, const Experiment &experiment, bool hasCrashe
     }
 }
 
-/// The first kill or retry, the power cut and the end.
-QList<qsizetype> keyMomentsOfTraffic(const QList<Event> &events)
-{
-    QList<qsizetype> moments;
-    for (qsizetype i = 0; i < events.size(); ++i) {
-        const bool isCrash = i > 0 && events[i - 1].kind == EventKind::Killed && (moments.isEmpty() || events[i - 1].powerCut);
-        const bool isRetry = moments.isEmpty() && events[i].kind == EventKind::RequestSent && events[i].tryNo > 1;
-        if (isCrash || isRetry || events[i].kind == EventKind::RunEnded)
-            moments << i + 1;
-    }
-    return moments;
-}
-
 } // namespace
 
-QList<qsizetype> keyMomentsOf(const Experiment &experiment, const QList<Event> &events)
+const QList<qsizetype> &KeyMomentFinder::update(const Experiment &experiment, const QList<Event> &events)
 {
-    if (experiment.isTraffic())
-        return keyMomentsOfTraffic(events);
-    QList<qsizetype> moments;
-    qsizetype beforeLastEnd = 0; // The user can continue a run that has ended, and the limit then applies anew.
+    for (; m_seen < events.size(); ++m_seen) {
+        if (experiment.isTraffic())
+            addTrafficEvent(events[m_seen], m_seen > 0 ? &events[m_seen - 1] : nullptr);
+        else
+            addEvent(events[m_seen], experiment);
+    }
+    return m_moments;
+}
+
+/// Traffic stops at its first kill or retry, at the power cut and at the end.
+void KeyMomentFinder::addTrafficEvent(const Event &event, const Event *previous)
+{
+    const bool isCrash = previous && previous->kind == EventKind::Killed && (m_moments.isEmpty() || previous->powerCut);
+    const bool isRetry = m_moments.isEmpty() && event.kind == EventKind::RequestSent && event.tryNo > 1;
+    if (isCrash || isRetry || event.kind == EventKind::RunEnded)
+        m_moments << m_seen + 1;
+}
+
+void KeyMomentFinder::addEvent(const Event &event, const Experiment &experiment)
+{
     constexpr int kMaxRacers = 3;
     const bool isRaceWithCrashes = experiment.sharedRequest && experiment.clients <= kMaxRacers && experiment.fault.place;
     const qsizetype limit = maxKeyMoments * (isRaceWithCrashes ? std::max(1, experiment.clients) : 1);
-    bool hasCrashed = false;
-    for (qsizetype i = 0; i < events.size(); ++i) {
-        const EventKind kind = events[i].kind;
-        const bool isEnd = kind == EventKind::RunEnded;
-        // A live run cannot pause before these, so they belong to the moment before.
-        const bool isAttached = isEnd || kind == EventKind::StepReached || kind == EventKind::WorkFinished;
-        const bool hasRoom = moments.size() - beforeLastEnd < limit - 1;
-        if (isAttached && !moments.isEmpty() && moments.constLast() == i)
-            ++moments.last();
-        else if (isEnd || (hasRoom && isKeyEvent(events[i], experiment, hasCrashed)))
-            moments << i + 1;
-        hasCrashed = hasCrashed || kind == EventKind::Killed;
-        if (isEnd)
-            beforeLastEnd = moments.size();
-    }
-    return moments;
+    const bool isEnd = event.kind == EventKind::RunEnded;
+    // A live run cannot pause before these, so they belong to the moment before.
+    const bool isAttached = isEnd || event.kind == EventKind::StepReached || event.kind == EventKind::WorkFinished;
+    const bool hasRoom = m_moments.size() - m_beforeLastEnd < limit - 1;
+    if (isAttached && !m_moments.isEmpty() && m_moments.constLast() == m_seen)
+        ++m_moments.last();
+    else if (isEnd || (hasRoom && isKeyEvent(event, experiment, m_hasCrashed)))
+        m_moments << m_seen + 1;
+    m_hasCrashed = m_hasCrashed || event.kind == EventKind::Killed;
+    if (isEnd)
+        m_beforeLastEnd = m_moments.size();
+}
+
+QList<qsizetype> keyMomentsOf(const Experiment &experiment, const QList<Event> &events)
+{
+    return KeyMomentFinder().update(experiment, events);
 }
 
 } // namespace retrylab

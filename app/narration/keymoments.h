@@ -13,4 +13,20 @@ inline constexpr qsizetype maxKeyMoments = 7;
 /// run that is under way.
 QList<qsizetype> keyMomentsOf(const Experiment &experiment, const QList<Event> &events);
 
+/// Finds the same moments in a growing run, and reads each event only once.
+class KeyMomentFinder
+{
+public:
+    const QList<qsizetype> &update(const Experiment &experiment, const QList<Event> &events);
+
+private:
+    void addEvent(const Event &event, const Experiment &experiment);
+    void addTrafficEvent(const Event &event, const Event *previous);
+
+    QList<qsizetype> m_moments;
+    qsizetype m_seen = 0;
+    qsizetype m_beforeLastEnd = 0; ///< The user can continue a run that has ended, and the limit then applies anew.
+    bool m_hasCrashed = false;
+};
+
 } // namespace retrylab

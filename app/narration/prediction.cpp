@@ -1,6 +1,7 @@
 #include "narration/prediction.h"
 
 #include "model/history/moment.h"
+#include "model/history/safety.h"
 
 #include <QCoreApplication>
 #include <QStringList>
@@ -60,7 +61,10 @@ QString resultText(const CrashQuestion &question, const Moment &now)
         const std::optional<Reply> reply = now.clients().value(0).reply;
         return reply ? replyWord(reply->kind) : PredictionText::tr("no reply");
     }
-    case Topic::Outcome: return verdictWord(tookEffectOnce(now.verdict()) ? Verdict::Once : now.verdict());
+    case Topic::Outcome:
+        if (judgementOf(now).qualifier == Qualifier::GaveUp)
+            return verdictWord(judgementOf(now));
+        return verdictWord(tookEffectOnce(now.verdict()) ? Verdict::Once : now.verdict());
     case Topic::Count: break;
     }
     return QString::number(answerTo(question, now));
@@ -71,6 +75,8 @@ int correctChoice(const CrashQuestion &question, const Moment &now)
     if (question.topic == Topic::Count && !(question.mayCorrupt && isAnsweredByCorruption(question, now)))
         return int(std::min<qint64>(answerTo(question, now), 2));
     const QStringList choices = choicesOf(question);
+    if (question.topic == Topic::Outcome && judgementOf(now).qualifier == Qualifier::GaveUp)
+        return int(choices.indexOf(verdictWord(Verdict::Once)));
     const qsizetype listed = choices.indexOf(resultText(question, now));
     return int(listed >= 0 ? listed : choices.indexOf(PredictionText::tr("other")));
 }

@@ -76,6 +76,23 @@ QString ackOrNack(const Reply &reply)
     return reply.acknowledges() ? QStringLiteral("ack") : QStringLiteral("nack (%1)").arg(replyWord(reply.kind));
 }
 
+/// Traffic has a single queue. Empty for an event that does not name it.
+QString describeTrafficDelivery(const Event &e, const QString &consumer)
+{
+    const QString message = inOneLine(e.request->rid);
+    switch (e.kind) {
+    case EventKind::RequestSent: return QueueText::tr("The queue sends %1, delivery %2.").arg(message, ordinal(e.tryNo));
+    case EventKind::RequestReceived: return QueueText::tr("Consumer %1 receives %2.").arg(consumer, message);
+    case EventKind::Replied:
+        return (e.lost ? QueueText::tr("The %1 for %2 is lost.") : QueueText::tr("The %1 for %2 reaches the queue."))
+            .arg(ackOrNack(*e.reply), message);
+    case EventKind::ClientTimedOut: return QueueText::tr("The queue timed out waiting for an ack.");
+    case EventKind::ClientBacksOff: return QueueText::tr("The queue will redeliver a message in %1.").arg(durationText(e.ms));
+    case EventKind::ClientGaveUp: return QueueText::tr("The queue stops redelivering a message.");
+    default: return {};
+    }
+}
+
 QString describeDelivery(const Event &e)
 {
     const QString queue = QString::number(e.client + 1), delivery = ordinal(e.tryNo);
@@ -123,6 +140,8 @@ QString textInQueueTerms(const Claim &claim)
 
 QString describeInQueueTerms(const Event &e, const Experiment &experiment, const QString &consumer)
 {
+    if (QString text = experiment.isTraffic() ? describeTrafficDelivery(e, consumer) : QString(); !text.isEmpty())
+        return text;
     const QString step = stepName(experiment.designOfTry(e.tryNo), e.step);
     switch (e.kind) {
     case EventKind::WorkerStarted: return QueueText::tr("Consumer %1 is ready.").arg(consumer);

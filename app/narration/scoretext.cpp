@@ -20,25 +20,25 @@ QList<ScoreColumn> scoreColumns(const TrafficScore &score)
     return {{u"requests"_s, ScoreText::tr("requests"), score.requests},
             {u"kills"_s, ScoreText::tr("kills"), score.kills},
             {u"retries"_s, ScoreText::tr("retries"), score.retries},
-            {u"once"_s, ScoreText::tr("once"), score.once, Verdict::Once},
-            {u"duplicate"_s, ScoreText::tr("duplicated"), score.duplicate, Verdict::Duplicate},
-            {u"lost"_s, ScoreText::tr("lost"), score.lost, Verdict::Lost},
-            {u"other"_s, ScoreText::tr("other"), score.other, Verdict::Half},
+            {u"once"_s, ScoreText::tr("once"), score.once},
+            {u"duplicate"_s, ScoreText::tr("duplicated"), score.duplicate},
+            {u"lost"_s, ScoreText::tr("lost"), score.lost},
+            {u"other"_s, ScoreText::tr("other"), score.other},
             {u"fsyncs"_s, ScoreText::tr("fsyncs"), score.fsyncs}};
 }
 
-QString distinguishingSettings(const ScoreRow &row, const QList<ScoreRow> &all)
+QString distinguishingSettings(const TrafficSummary &row, const QList<TrafficSummary> &all)
 {
     const Experiment &own = row.experiment;
     const auto differs = [&](auto valueOf) {
-        return std::ranges::any_of(all, [&](const ScoreRow &other) { return valueOf(other.experiment) != valueOf(own); });
+        return std::ranges::any_of(all, [&](const TrafficSummary &other) { return valueOf(other.experiment) != valueOf(own); });
     };
     QStringList parts{synchronousWord(own.file.synchronous)};
     if (differs([](const Experiment &one) { return one.file.journal; }))
         parts << journalWord(own.file.journal);
     if (row.score.hasLostPower)
-        parts << (row.score.verdict == Verdict::Corrupt ? ScoreText::tr("corrupt (power cut)") : ScoreText::tr("power cut"));
-    const bool hasJitteredTwin = std::ranges::any_of(all, [&own](const ScoreRow &other) {
+        parts << (row.score.harm() == Verdict::Corrupt ? ScoreText::tr("corrupt (power cut)") : ScoreText::tr("power cut"));
+    const bool hasJitteredTwin = std::ranges::any_of(all, [&own](const TrafficSummary &other) {
         return other.experiment.policy.jitter > 0 && other.experiment.clients == own.clients;
     });
     if (own.policy.jitter > 0 || hasJitteredTwin)
@@ -47,13 +47,11 @@ QString distinguishingSettings(const ScoreRow &row, const QList<ScoreRow> &all)
         parts << ScoreText::tr("clients: %1").arg(own.clients);
     if (differs([](const Experiment &one) { return one.policy.seed; }))
         parts << ScoreText::tr("seed %1").arg(own.policy.seed);
-    const bool hasMovedKillPoint = std::ranges::any_of(all, [&own](const ScoreRow &other) {
-        return other.experiment.design == own.design && other.experiment.fault.place != own.fault.place;
-    });
-    if (hasMovedKillPoint && own.fault.place)
+    if (own.fault.place)
         parts << ScoreText::tr("kill: %1").arg(killLabel(own));
-    const bool hasOtherTarget = std::ranges::any_of(
-        all, [&own](const ScoreRow &other) { return other.experiment.fault.place && other.experiment.target() != own.target(); });
+    const bool hasOtherTarget = std::ranges::any_of(all, [&own](const TrafficSummary &other) {
+        return other.experiment.fault.place && other.experiment.target() != own.target();
+    });
     if (own.fault.place && hasOtherTarget)
         parts << targetText(own.target());
     return parts.join(u", ");

@@ -12,13 +12,12 @@ struct ScoreColumn
     QString key; ///< In CSV and JSON.
     QString title;
     qint64 value = 0;
-    std::optional<Verdict> verdict = {}; ///< Set for an outcome.
 };
 
 /// Requests, kills, retries, the four outcomes, and fsyncs.
 QList<ScoreColumn> scoreColumns(const TrafficScore &score);
-/// The synchronous level of a row, and whatever else tells it from the others apart from the design.
-QString distinguishingSettings(const ScoreRow &row, const QList<ScoreRow> &all);
+/// The synchronous level and kill point of a row, and whatever else distinguishes it from the others apart from the design.
+QString distinguishingSettings(const TrafficSummary &row, const QList<TrafficSummary> &all);
 /// "20%"
 QString shareText(int perMillion);
 /// "every first attempt", "request 3" or "20% of the attempts".

@@ -97,7 +97,7 @@ Subject subjectAt(const Timeline &timeline, qsizetype count, const Moment &now)
     if (now.clients().isEmpty() || count == 0)
         return {};
     if (design.isQueue())
-        return queueOf(now);
+        return now.experiment().isTraffic() ? Subject() : queueOf(now); // The picture of traffic has the queue.
     if (design.steps.contains(Step::SetValue))
         return valuesOf(now);
     return design.leaseSeconds > 0 ? leasesOf(timeline, count, now) : Subject();

@@ -4,8 +4,10 @@
 #include "model/history/safety.h"
 #include "model/history/trafficscore.h"
 #include "narration/eventtext.h"
+#include "narration/headlineparts.h"
 #include "narration/powercuttext.h"
 #include "narration/queuetext.h"
+#include "narration/requeststatetext.h"
 
 #include <algorithm>
 
@@ -226,6 +228,19 @@ Why explainTraffic(const Moment &moment, int chosenRequest)
         why.paragraphs << moment.error()->text();
     if (isChosen ? pendingRequests(moment).contains(chosenRequest) : !moment.hasEnded() || run.requestCount() == 0) {
         why.title = say({{moment.hasEnded() ? SentenceId::IsUndone : SentenceId::OnItsWay}});
+        if (isChosen)
+            why.paragraphs << inOneLine(run.at(chosenRequest).request.rid) + QStringLiteral(": ") + stateName(requestCells(moment).at(chosenRequest).state);
+        else if (run.requestCount() > 0)
+            why.paragraphs << headlineOfTraffic(moment).whole();
+        if (!moment.hasEnded())
+            why.paragraphs << HeadlineText::tr("A client that gets no reply cannot know how far its request got, so it retries. The retry is safe only if the server can tell what has already been done.");
+        return why;
+    }
+    if (!isChosen && judgementOf(moment).qualifier == Qualifier::GaveUp) {
+        const Headline headline = headlineOfTraffic(moment);
+        why.verdict = headline.verdict;
+        why.title = headline.text;
+        why.paragraphs << headline.detail << HeadlineText::tr("Those requests had no effect, and no client was told otherwise. They can be sent again.");
         return why;
     }
     const RequestAssessment request = isChosen ? run.at(chosenRequest) : run.worst();

@@ -1798,10 +1798,6 @@
         <translation>전체 요청 수입니다.</translation>
     </message>
     <message>
-        <source>The kill point. By default it hits every first attempt.</source>
-        <translation>강제 종료 지점입니다. 기본적으로 모든 첫 시도에 적용됩니다.</translation>
-    </message>
-    <message>
         <source>Hit this share of the attempts instead, from 0 to 1. The seed decides which.</source>
         <translation>대신 전체 시도 중 이 비율(0~1)에 적용합니다. 어느 시도인지는 시드가 정합니다.</translation>
     </message>
@@ -1932,6 +1928,14 @@
     <message>
         <source>the lecture has only text slides, so there are no figures</source>
         <translation>강의에 텍스트 슬라이드만 있어 내보낼 그림이 없습니다</translation>
+    </message>
+    <message>
+        <source>The kill point, or anywhere for a seeded random one in each attempt and relay pass. By default it hits every first attempt.</source>
+        <translation>종료 지점. anywhere를 지정하면 시도와 전달 회차마다 시드에 따라 무작위로 고릅니다. 기본적으로 모든 첫 시도에 적용됩니다.</translation>
+    </message>
+    <message>
+        <source>there is not enough memory to finish the command</source>
+        <translation>메모리가 부족하여 명령을 마칠 수 없습니다</translation>
     </message>
 </context>
 <context>
@@ -2885,10 +2889,6 @@ email</source>
         <translation>만들 수 없습니다: %1</translation>
     </message>
     <message>
-        <source>The disk that holds %1 is full. Nothing was stored.</source>
-        <translation>디스크가 가득 찼습니다. 아무것도 저장하지 않았습니다: %1</translation>
-    </message>
-    <message>
         <source>%1 (%2)</source>
         <translation>%1 (%2)</translation>
     </message>
@@ -2989,6 +2989,10 @@ email</source>
     <message>
         <source>Cannot export characters that no installed font can draw (%1). Replace them, or install a font. On Debian, fonts-noto-cjk has Korean and fonts-noto-color-emoji has emoji.</source>
         <translation>설치된 글꼴로 그릴 수 없는 문자가 있어 내보낼 수 없습니다(%1). 해당 문자를 바꾸거나 글꼴을 설치하세요. Debian에서 한글은 fonts-noto-cjk, 이모지는 fonts-noto-color-emoji에 들어 있습니다.</translation>
+    </message>
+    <message>
+        <source>The disk that holds %1 is full, so the last write failed.</source>
+        <translation>디스크가 가득 차서 마지막 쓰기에 실패했습니다: %1</translation>
     </message>
 </context>
 <context>
@@ -3361,6 +3365,10 @@ email</source>
         <source>The clients stop sending new requests.</source>
         <translation>클라이언트가 새 요청을 더 보내지 않습니다.</translation>
     </message>
+    <message>
+        <source>Worker %1 was killed at a random kill point (%2).</source>
+        <translation>worker %1: 무작위로 고른 종료 지점에서 강제 종료되었습니다(%2).</translation>
+    </message>
 </context>
 <context>
     <name>Experiment</name>
@@ -3383,6 +3391,10 @@ email</source>
     <message>
         <source>Continuous clients cannot share one request.</source>
         <translation>계속 전송하는 클라이언트는 같은 요청을 공유할 수 없습니다.</translation>
+    </message>
+    <message>
+        <source>anywhere</source>
+        <translation>임의 지점</translation>
     </message>
 </context>
 <context>
@@ -4613,48 +4625,12 @@ email</source>
         <translation>요청 한도인 %L1건에 이르러 트래픽을 중지했습니다.</translation>
     </message>
     <message>
-        <source>The clients are sending requests.</source>
-        <translation>클라이언트가 요청을 보내고 있습니다.</translation>
-    </message>
-    <message>
-        <source>So far: 1 request, done once.</source>
-        <translation>지금까지 요청 1개, 한 번 처리.</translation>
-    </message>
-    <message>
-        <source>So far: %1 requests, each done once.</source>
-        <translation>지금까지 요청 %1개, 모두 한 번씩 처리.</translation>
-    </message>
-    <message>
-        <source>%1 duplicated</source>
-        <translation>중복 %1</translation>
-    </message>
-    <message>
-        <source>%1 lost</source>
-        <translation>유실 %1</translation>
-    </message>
-    <message>
-        <source>%1 incomplete</source>
-        <translation>미완료 %1</translation>
-    </message>
-    <message>
-        <source>Requests so far: %1, with %2.</source>
-        <translation>지금까지 요청 %1개 (%2)</translation>
-    </message>
-    <message>
         <source>The traffic was stopped before the first request.</source>
         <translation>첫 요청을 보내기 전에 트래픽이 중지되었습니다.</translation>
     </message>
     <message>
         <source>Simulated power cut under load.</source>
         <translation>부하 중에 전원이 끊겼습니다(시뮬레이션).</translation>
-    </message>
-    <message>
-        <source>Kills: %1. Retries: %2.</source>
-        <translation>강제 종료 %1번, 재시도 %2번.</translation>
-    </message>
-    <message>
-        <source>No process has been killed yet.</source>
-        <translation>아직 강제 종료된 프로세스가 없습니다.</translation>
     </message>
     <message>
         <source>How many (jobs, records) right after the crash?</source>
@@ -4828,6 +4804,78 @@ email</source>
         <source>Tested without the manual or scripted actions of the live run.</source>
         <translation>현재 실행에서 직접 한 조작과 시나리오 동작은 빼고 시험했습니다.</translation>
     </message>
+    <message>
+        <source>%L1 gave up at the attempt limit (%2).</source>
+        <translation>%L1건은 시도 한도(%2회)에 이르러 포기했습니다.</translation>
+    </message>
+    <message>
+        <source>Only your own kills were tested. Other kill points may fail.</source>
+        <translation>직접 종료한 경우만 시험했습니다. 다른 종료 지점에서는 실패할 수 있습니다.</translation>
+    </message>
+    <message>
+        <source>Only one kill point is tested: %1. Others may fail.</source>
+        <translation>시험한 종료 지점은 하나뿐입니다(%1). 다른 지점에서는 실패할 수 있습니다.</translation>
+    </message>
+    <message>
+        <source>Only %1 of %2 kill points have been hit. The others may fail.</source>
+        <translation>종료 지점 %2곳 중 %1곳만 시험했습니다. 나머지에서는 실패할 수 있습니다.</translation>
+    </message>
+    <message>
+        <source>All %1 kill points have been hit.</source>
+        <translation>종료 지점 %1곳을 모두 시험했습니다.</translation>
+    </message>
+    <message>
+        <source>Requests: %L1. None duplicated or lost.</source>
+        <translation>요청 %L1건, 중복도 유실도 없습니다.</translation>
+    </message>
+    <message>
+        <source>Also duplicated: %L1.</source>
+        <translation>중복도 %L1건 있습니다.</translation>
+    </message>
+    <message>
+        <source>So far: %1.</source>
+        <translation>지금까지 %1.</translation>
+    </message>
+    <message>
+        <source>%L1 more at risk.</source>
+        <translation>위험한 요청이 %L1건 더 있습니다.</translation>
+    </message>
+    <message>
+        <source>No duplicate or loss yet, but %L1 at risk.</source>
+        <translation>아직 중복이나 유실은 없지만 %L1건이 위험합니다.</translation>
+    </message>
+    <message>
+        <source>The work and its record disagree, so a retry may repeat the work or skip it.</source>
+        <translation>처리한 일과 완료 기록이 어긋나 있어, 재시도가 일을 반복하거나 건너뛸 수 있습니다.</translation>
+    </message>
+    <message>
+        <source>No kill so far, and nothing duplicated or lost.</source>
+        <translation>아직 강제 종료가 없고, 중복이나 유실도 없습니다.</translation>
+    </message>
+    <message>
+        <source>1 kill so far, and nothing duplicated or lost.</source>
+        <translation>지금까지 강제 종료 1번, 중복이나 유실은 없습니다.</translation>
+    </message>
+    <message>
+        <source>%L1 kills so far, and nothing duplicated or lost.</source>
+        <translation>지금까지 강제 종료 %L1번, 중복이나 유실은 없습니다.</translation>
+    </message>
+    <message>
+        <source>Waiting for a retry: %L1.</source>
+        <translation>%L1건이 재시도를 기다립니다.</translation>
+    </message>
+    <message>
+        <source>The traffic is still running.</source>
+        <translation>트래픽이 아직 진행 중입니다.</translation>
+    </message>
+    <message>
+        <source>A client that gets no reply cannot know how far its request got, so it retries. The retry is safe only if the server can tell what has already been done.</source>
+        <translation>응답을 받지 못한 클라이언트는 요청이 어디까지 처리되었는지 알 수 없어 재시도합니다. 서버가 이미 처리한 일을 알아볼 수 있어야만 재시도가 안전합니다.</translation>
+    </message>
+    <message>
+        <source>Those requests had no effect, and no client was told otherwise. They can be sent again.</source>
+        <translation>이 요청들은 아무 효과도 남기지 않았고 성공 응답도 받지 않았습니다. 다시 보내도 됩니다.</translation>
+    </message>
 </context>
 <context>
     <name>LabStatus</name>
@@ -4913,6 +4961,18 @@ email</source>
     <message>
         <source>Question</source>
         <translation>질문</translation>
+    </message>
+    <message>
+        <source>Run</source>
+        <translation>실행</translation>
+    </message>
+    <message>
+        <source>Totals</source>
+        <translation>합계</translation>
+    </message>
+    <message>
+        <source>A crash can happen at any kill point.</source>
+        <translation>어느 종료 지점에서든 장애가 일어날 수 있습니다.</translation>
     </message>
 </context>
 <context>
@@ -7600,6 +7660,34 @@ email</source>
         <source>The queue received the ack, but the job does not exist. The lookup found the message ID, so the job was skipped.</source>
         <translation>큐는 ack를 받았지만 작업이 없습니다. 조회에서 메시지 번호를 찾았기 때문에 작업을 건너뛰었습니다.</translation>
     </message>
+    <message>
+        <source>The queue sends %1, delivery %2.</source>
+        <translation>큐가 %1 메시지를 보냅니다(%2 전달).</translation>
+    </message>
+    <message>
+        <source>Consumer %1 receives %2.</source>
+        <translation>소비자 %1: %2 메시지를 받습니다.</translation>
+    </message>
+    <message>
+        <source>The %1 for %2 is lost.</source>
+        <translation>%2의 %1 응답이 유실됩니다.</translation>
+    </message>
+    <message>
+        <source>The %1 for %2 reaches the queue.</source>
+        <translation>%2의 %1 응답이 큐에 도착합니다.</translation>
+    </message>
+    <message>
+        <source>The queue timed out waiting for an ack.</source>
+        <translation>큐가 ack를 기다리다 타임아웃되었습니다.</translation>
+    </message>
+    <message>
+        <source>The queue will redeliver a message in %1.</source>
+        <translation>큐가 %1 뒤에 메시지를 재전달합니다.</translation>
+    </message>
+    <message>
+        <source>The queue stops redelivering a message.</source>
+        <translation>큐가 메시지 하나의 재전달을 중단합니다.</translation>
+    </message>
 </context>
 <context>
     <name>RailView</name>
@@ -7683,6 +7771,78 @@ email</source>
     <message>
         <source>%1 contains a character that SQLite would alter: an unpaired surrogate, U+FFFE, U+FFFF or a leading U+FEFF.</source>
         <translation>%1: SQLite가 그대로 저장하지 못하는 문자가 있습니다(짝이 없는 서로게이트, U+FFFE, U+FFFF 또는 맨 앞의 U+FEFF).</translation>
+    </message>
+</context>
+<context>
+    <name>RequestState</name>
+    <message>
+        <source>done once</source>
+        <translation>한 번 처리</translation>
+    </message>
+    <message>
+        <source>survived a kill</source>
+        <translation>강제 종료 후 한 번 처리</translation>
+    </message>
+    <message>
+        <source>in progress</source>
+        <translation>처리 중</translation>
+    </message>
+    <message>
+        <source>waiting for a retry</source>
+        <translation>재시도 대기</translation>
+    </message>
+    <message>
+        <source>still in the outbox</source>
+        <translation>아웃박스에 남음</translation>
+    </message>
+    <message>
+        <source>not done</source>
+        <translation>미처리</translation>
+    </message>
+    <message>
+        <source>gave up</source>
+        <translation>포기함</translation>
+    </message>
+    <message>
+        <source>at risk</source>
+        <translation>위험</translation>
+    </message>
+    <message>
+        <source>half done</source>
+        <translation>일부만 처리</translation>
+    </message>
+    <message>
+        <source>duplicated</source>
+        <translation>중복</translation>
+    </message>
+    <message>
+        <source>lost</source>
+        <translation>유실</translation>
+    </message>
+    <message>
+        <source>corrupt</source>
+        <translation>손상</translation>
+    </message>
+    <message>
+        <source>requests</source>
+        <translation>요청</translation>
+    </message>
+    <message>
+        <source>kills</source>
+        <translation>강제 종료</translation>
+    </message>
+    <message>
+        <source>retries</source>
+        <translation>재시도</translation>
+    </message>
+    <message>
+        <source>fsyncs</source>
+        <translation>fsync</translation>
+    </message>
+    <message>
+        <source>%L2 %1</source>
+        <comment>5 duplicated</comment>
+        <translation>%1 %L2건</translation>
     </message>
 </context>
 <context>
@@ -7781,6 +7941,10 @@ email</source>
     <message>
         <source>%1: traffic</source>
         <translation>%1: 트래픽</translation>
+    </message>
+    <message>
+        <source>it exceeds the limit of %L1 requests</source>
+        <translation>요청 수 한도인 %L1건을 초과합니다</translation>
     </message>
 </context>
 <context>
@@ -8198,6 +8362,22 @@ email</source>
     <message>
         <source>External service</source>
         <translation>외부 서비스</translation>
+    </message>
+    <message>
+        <source>Request limit</source>
+        <translation>요청 수 한도</translation>
+    </message>
+    <message>
+        <source>Backoff</source>
+        <translation>백오프</translation>
+    </message>
+    <message>
+        <source>Relays</source>
+        <translation>전달 프로세스</translation>
+    </message>
+    <message>
+        <source>Seed</source>
+        <translation>시드</translation>
     </message>
 </context>
 <context>
@@ -9150,16 +9330,8 @@ in progress</source>
         <translation>%1. 현재 %2</translation>
     </message>
     <message>
-        <source>settings</source>
-        <translation>설정</translation>
-    </message>
-    <message>
         <source>Cause: %1.</source>
         <translation>원인: %1.</translation>
-    </message>
-    <message>
-        <source>commit</source>
-        <translation>커밋</translation>
     </message>
     <message>
         <source>not started</source>
@@ -9170,28 +9342,12 @@ in progress</source>
         <translation>유휴</translation>
     </message>
     <message>
-        <source>new</source>
-        <translation>교체됨</translation>
-    </message>
-    <message>
         <source>Kill</source>
         <translation>강제 종료</translation>
     </message>
     <message>
-        <source>Send SIGKILL to this process (key %1)</source>
-        <translation>이 프로세스에 SIGKILL을 보냅니다(%1 키)</translation>
-    </message>
-    <message>
-        <source>gave up</source>
-        <translation>포기함</translation>
-    </message>
-    <message>
         <source>retry in %1</source>
         <translation>%1 뒤 재시도</translation>
-    </message>
-    <message>
-        <source>timeout in %1</source>
-        <translation>%1 뒤 타임아웃</translation>
     </message>
     <message>
         <source>queued</source>
@@ -9212,22 +9368,6 @@ in progress</source>
     <message>
         <source>Each cell shows the worst of %1 requests.</source>
         <translation>한 칸은 요청 %1건 중 가장 나쁜 결과입니다.</translation>
-    </message>
-    <message>
-        <source>Select one to see its steps.</source>
-        <translation>선택하면 처리 단계를 볼 수 있습니다.</translation>
-    </message>
-    <message>
-        <source>Power cut after %L1 replies</source>
-        <translation>응답 %L1건 뒤 전원 차단</translation>
-    </message>
-    <message>
-        <source>Stops at %L1 requests</source>
-        <translation>요청 %L1개에서 중지</translation>
-    </message>
-    <message>
-        <source>and %1 more, %2 busy</source>
-        <translation>외 %1개(작업 중 %2)</translation>
     </message>
     <message>
         <source>same value</source>
@@ -9273,6 +9413,86 @@ in progress</source>
         <source>read</source>
         <translation>읽기</translation>
     </message>
+    <message>
+        <source>records deleted by another program</source>
+        <translation>다른 프로그램이 기록 삭제</translation>
+    </message>
+    <message>
+        <source>Database</source>
+        <translation>데이터베이스</translation>
+    </message>
+    <message>
+        <source>Consumers</source>
+        <translation>소비자</translation>
+    </message>
+    <message>
+        <source>Workers</source>
+        <translation>worker 수</translation>
+    </message>
+    <message>
+        <source>%1 (click to kill)</source>
+        <translation>%1(클릭하면 강제 종료)</translation>
+    </message>
+    <message>
+        <source>Queue</source>
+        <translation>큐</translation>
+    </message>
+    <message>
+        <source>Clients</source>
+        <translation>클라이언트</translation>
+    </message>
+    <message>
+        <source>emails: %L1</source>
+        <translation>메일 %L1통</translation>
+    </message>
+    <message>
+        <source>charges: %L1</source>
+        <translation>결제 %L1건</translation>
+    </message>
+    <message>
+        <source>cached keys: %L1</source>
+        <translation>캐시 키 %L1개</translation>
+    </message>
+    <message>
+        <source>down</source>
+        <translation>중단됨</translation>
+    </message>
+    <message>
+        <source>service · %1</source>
+        <translation>서비스 · %1</translation>
+    </message>
+    <message>
+        <source>write lock:</source>
+        <translation>쓰기 잠금:</translation>
+    </message>
+    <message>
+        <source>free</source>
+        <translation>없음</translation>
+    </message>
+    <message>
+        <source>jobs: %L1</source>
+        <translation>작업 %L1개</translation>
+    </message>
+    <message>
+        <source>records: %L1</source>
+        <translation>완료 기록 %L1개</translation>
+    </message>
+    <message>
+        <source>while idle</source>
+        <translation>유휴 상태</translation>
+    </message>
+    <message>
+        <source>✕ killed %1</source>
+        <translation>✕ 강제 종료: %1</translation>
+    </message>
+    <message>
+        <source>✕ %1 killed %2</source>
+        <translation>✕ %1 강제 종료: %2</translation>
+    </message>
+    <message>
+        <source>Click to send SIGKILL to this process</source>
+        <translation>클릭하면 이 프로세스에 SIGKILL을 보냅니다</translation>
+    </message>
 </context>
 <context>
     <name>TraceAlignment</name>
@@ -9295,6 +9515,57 @@ in progress</source>
     <message>
         <source>First difference. A: %1 · B: %2</source>
         <translation>첫 차이. A: %1 · B: %2</translation>
+    </message>
+</context>
+<context>
+    <name>TrafficCaption</name>
+    <message>
+        <source>kill %1, %2</source>
+        <translation>강제 종료: %1, %2</translation>
+    </message>
+    <message>
+        <source>simulated power cut</source>
+        <translation>전원 차단(시뮬레이션)</translation>
+    </message>
+    <message>
+        <source>records deleted: %L1</source>
+        <translation>완료 기록 %L1개 삭제</translation>
+    </message>
+    <message>
+        <source>corrupt database</source>
+        <translation>데이터베이스 손상</translation>
+    </message>
+    <message>
+        <source>0 duplicated, 0 lost</source>
+        <translation>중복 0건, 유실 0건</translation>
+    </message>
+    <message>
+        <source>%1 so far</source>
+        <translation>지금까지 %1</translation>
+    </message>
+    <message>
+        <source>Before · %1</source>
+        <translation>변경 전 · %1</translation>
+    </message>
+    <message>
+        <source>After · %1</source>
+        <translation>변경 후 · %1</translation>
+    </message>
+    <message>
+        <source>requests: %L1</source>
+        <translation>요청 %L1건</translation>
+    </message>
+    <message>
+        <source>kills: %L1</source>
+        <translation>강제 종료 %L1번</translation>
+    </message>
+    <message>
+        <source>retries: %L1</source>
+        <translation>재시도 %L1번</translation>
+    </message>
+    <message>
+        <source>fsyncs: %L1</source>
+        <translation>fsync %L1번</translation>
     </message>
 </context>
 <context>
@@ -9350,6 +9621,10 @@ in progress</source>
     <message>
         <source>once, no fault</source>
         <translation>한 번, 장애 없음</translation>
+    </message>
+    <message>
+        <source>once, but some gave up</source>
+        <translation>한 번, 일부는 포기</translation>
     </message>
 </context>
 <context>
@@ -11080,6 +11355,10 @@ in progress</source>
     <message>
         <source>There is no recent run to compare with. Select two runs in the list.</source>
         <translation>비교할 최근 실행이 없습니다. 목록에서 실행 두 개를 선택하세요.</translation>
+    </message>
+    <message>
+        <source>Traffic can only be compared with other traffic.</source>
+        <translation>트래픽은 다른 트래픽 실행과만 비교할 수 있습니다.</translation>
     </message>
 </context>
 <context>
@@ -13288,6 +13567,22 @@ the retry</source>
         <source>Go to the end of the run</source>
         <translation>실행의 끝으로 이동합니다</translation>
     </message>
+    <message>
+        <source>Try live traffic</source>
+        <translation>실시간 트래픽 해 보기</translation>
+    </message>
+    <message>
+        <source>Let five clients send continuously while workers are killed at random points</source>
+        <translation>클라이언트 5개가 요청을 계속 보내는 동안 worker를 임의 지점에서 강제 종료합니다</translation>
+    </message>
+    <message>
+        <source>Kill anywhere</source>
+        <translation>임의 지점에서 종료</translation>
+    </message>
+    <message>
+        <source>Repeat the traffic with kills at every kill point</source>
+        <translation>모든 종료 지점을 대상으로 트래픽을 다시 실행합니다</translation>
+    </message>
 </context>
 <context>
     <name>retrylab::NoticeBar</name>
@@ -14251,6 +14546,26 @@ the retry</source>
         <source>✕ kill %1 here</source>
         <translation>✕ 여기서 %1 강제 종료</translation>
     </message>
+    <message>
+        <source>✕ next run: anywhere</source>
+        <translation>✕ 다음 실행: 임의 지점</translation>
+    </message>
+    <message>
+        <source>✕ power cut anywhere</source>
+        <translation>✕ 임의 지점에서 전원 차단</translation>
+    </message>
+    <message>
+        <source>✕ kill %1, anywhere</source>
+        <translation>✕ 임의 지점에서 %1 종료</translation>
+    </message>
+    <message>
+        <source>✕ kill anywhere</source>
+        <translation>✕ 임의 지점에서 종료</translation>
+    </message>
+    <message>
+        <source>The process can be killed at any kill point.</source>
+        <translation>프로세스는 어느 종료 지점에서든 강제 종료될 수 있습니다.</translation>
+    </message>
 </context>
 <context>
     <name>retrylab::ReconcileBar</name>
@@ -14762,10 +15077,6 @@ the retry</source>
         <translation>롤백</translation>
     </message>
     <message>
-        <source>◌ not committed, ✕ rolled back or lost, + new, ×2 duplicate, ∅ no such job, … in progress, …! abandoned</source>
-        <translation>◌ 커밋 전, ✕ 롤백 또는 유실, + 새 행, ×2 중복, ∅ 없는 작업, … 처리 중, …! 처리 중단</translation>
-    </message>
-    <message>
         <source>result is NULL: the key is reserved, but no worker is handling the request</source>
         <translation>result가 NULL입니다. 키는 예약되어 있지만 이 요청을 처리 중인 worker가 없습니다</translation>
     </message>
@@ -14812,6 +15123,18 @@ the retry</source>
     <message>
         <source>= key</source>
         <translation>= 키</translation>
+    </message>
+    <message>
+        <source>◌ not committed, ✕ rolled back or lost, + new, ×2 duplicate, ! no record, ∅ no such job, … in progress, …! abandoned</source>
+        <translation>◌ 커밋 전, ✕ 롤백 또는 유실, + 새 행, ×2 중복, ! 완료 기록 없음, ∅ 없는 작업, … 처리 중, …! 처리 중단</translation>
+    </message>
+    <message>
+        <source>killed, no record</source>
+        <translation>강제 종료, 기록 없음</translation>
+    </message>
+    <message>
+        <source>Its worker died before storing the record, so a retry can repeat this job</source>
+        <translation>완료 기록을 저장하기 전에 worker가 종료되어, 재시도가 이 작업을 반복할 수 있습니다</translation>
     </message>
 </context>
 <context>
@@ -14966,6 +15289,10 @@ the retry</source>
     <message>
         <source>Stop and show the results so far</source>
         <translation>중지하고 지금까지의 결과를 보여 줍니다</translation>
+    </message>
+    <message>
+        <source>The power cut has ended this run. Press F5 again to start a new one.</source>
+        <translation>전원 차단으로 이 실행은 끝났습니다. 새로 시작하려면 F5를 한 번 더 누르세요.</translation>
     </message>
 </context>
 <context>
@@ -15556,8 +15883,12 @@ the retry</source>
         <translation>속도</translation>
     </message>
     <message>
-        <source>Run speed, from step by step to unlimited. With many clients, it is the speed for every ten of them.</source>
-        <translation>실행 속도. 한 단계씩부터 제한 없음까지 고를 수 있습니다. 클라이언트가 많으면 열 개마다 이 속도로 진행합니다.</translation>
+        <source>≤ %1/s</source>
+        <translation>≤ %1/초</translation>
+    </message>
+    <message>
+        <source>Run speed, from step by step to unlimited. Traffic and runs with many clients have faster choices.</source>
+        <translation>실행 속도입니다. 한 단계씩부터 무제한까지 고를 수 있습니다. 트래픽이나 클라이언트가 많은 실행에서는 선택지가 더 빨라집니다.</translation>
     </message>
 </context>
 <context>
@@ -15807,6 +16138,10 @@ the retry</source>
         <source>The kill point hits: %1</source>
         <translation>강제 종료 대상: %1</translation>
     </message>
+    <message>
+        <source>Kill anywhere</source>
+        <translation>임의 지점에서 종료</translation>
+    </message>
 </context>
 <context>
     <name>retrylab::TaskView</name>
@@ -15897,6 +16232,22 @@ the retry</source>
         <source>Return to the moment at which you left the lecture</source>
         <translation>강의를 떠났던 시점으로 돌아갑니다</translation>
     </message>
+    <message>
+        <source>Earlier runs</source>
+        <translation>이전 실행</translation>
+    </message>
+    <message>
+        <source>Choose the run that is shown beside this one</source>
+        <translation>이 실행과 나란히 볼 실행을 고릅니다</translation>
+    </message>
+    <message>
+        <source>Histogram</source>
+        <translation>히스토그램</translation>
+    </message>
+    <message>
+        <source>Show when the first attempts and the retries were sent</source>
+        <translation>첫 시도와 재시도를 보낸 시각을 보여 줍니다</translation>
+    </message>
 </context>
 <context>
     <name>retrylab::TimelineView</name>
@@ -15921,16 +16272,23 @@ the retry</source>
         <translation>전송 중인 메시지입니다. 클릭하면 유실, 중복 또는 지연시킬 수 있습니다.</translation>
     </message>
     <message>
-        <source>The events in order, not to scale. Click one to show that point in every panel. With many requests, click one, or use Up, Down and Enter, to see its steps. In traffic, the keys 1 to 3 kill a worker.</source>
-        <translation>이벤트를 순서대로 보여 주며, 간격은 실제 시간과 다릅니다. 이벤트를 클릭하면 모든 패널이 그 시점을 보여 줍니다. 요청이 많을 때는 요청을 클릭하거나 위·아래 화살표와 Enter 키를 누르면 처리 단계를 볼 수 있습니다. 트래픽에서는 1~3 키로 worker를 강제 종료합니다.</translation>
-    </message>
-    <message>
         <source>Fold</source>
         <translation>접기</translation>
     </message>
     <message>
         <source>Show only the steps that matter most</source>
         <translation>가장 중요한 단계만 표시합니다</translation>
+    </message>
+    <message>
+        <source>The events in order, not to scale. Click one to show that point in every panel. With many requests, click one, or use Up, Down and Enter, to see its steps. In traffic, the keys 1 to 9 kill a worker.</source>
+        <translation>이벤트를 순서대로 보여 주며, 간격은 실제 시간과 다릅니다. 이벤트를 클릭하면 모든 패널이 그 시점을 보여 줍니다. 요청이 많을 때는 요청을 클릭하거나 위·아래 화살표와 Enter 키를 누르면 처리 단계를 볼 수 있습니다. 트래픽에서는 1~9 키로 worker를 강제 종료합니다.</translation>
+    </message>
+</context>
+<context>
+    <name>retrylab::TrafficController</name>
+    <message>
+        <source>No comparison</source>
+        <translation>비교하지 않기</translation>
     </message>
 </context>
 <context>

@@ -171,6 +171,8 @@ function rail(texts, words, isRelay) {
     const others = siblings()[kind], here = (told().kill || {})[kind], isCut = runs[shown.run].experiment.cutsPower;
     const flag = (isCut ? words.cutFlag : words.flag) + (told().target === undefined ? '' : ` (${texts[told().target]})`);
     const gap = at => {
+        if (runs[shown.run].experiment.killsAnywhere)
+            return el('li', {className: 'gap'}, el('small', {className: 'flag'}, '✕'));
         if (runs[shown.run].experiment.workload === 'traffic') // Its verdict is not that of one kill point.
             return el('li', {className: 'gap'}, at === here && !isOther ? el('small', {className: 'flag'}, flag) : '');
         if (isOther || !others.has(at))
@@ -210,6 +212,24 @@ function table({name, columns, rows}, words) {
     return el('div', {className: 'table', id: name, tabIndex: 0, role: 'group', 'aria-label': name}, el('table', {}, el('caption', {}, name),
         el('thead', {}, el('tr', {}, ...heads.map(head => head ? el('th', {scope: 'col'}, head) : el('td', {})))),
         el('tbody', {}, ...lines.length > 0 ? lines : [none])));
+}
+
+const TONES = ['neutral', 'good', 'warn', 'bad']; // By VerdictTone.
+
+/// One cell for each request of finished traffic, beside those of the run that it is compared with.
+function trafficGrids(texts) {
+    if (!told().traffic || shown.at < last())
+        return null;
+    const {grids, looks, legend} = told().traffic;
+    const cell = code => {
+        const [sign, tone, name] = looks[code];
+        return el('span', {className: `cell-${/\d/.test(code) ? 'duplicate' : TONES[tone]}`, title: texts[name]}, sign);
+    };
+    const grid = ([[title, faults, result, totals], cells]) => el('div', {},
+        el('h2', {}, texts[title]), el('p', {}, texts[faults]), el('p', {}, el('b', {}, texts[result]), ` · ${texts[totals]}`),
+        el('div', {className: 'cells', role: 'img', 'aria-label': texts[result]}, ...[...cells].map(cell)));
+    return el('section', {className: 'traffic'}, el('div', {className: 'grids'}, ...grids.map(grid)),
+              el('p', {className: 'legend'}, ...[...legend].map(code => el('span', {}, cell(code), ` ${texts[looks[code][2]]}`))));
 }
 
 const ITEM_STATES = ['', 'uncommitted', 'at-risk', 'gone', 'gone']; // By StorageLayers::Item::State.
@@ -313,7 +333,7 @@ function draw() {
     const {headline: sentence, whyTitle, why} = told().moments[shown.at];
     parts.happened.hidden = !hasTimeline;
     show(parts.rails, rail(texts, words, false), told().relay.length > 0 ? rail(texts, words, true) : null,
-         sum(texts, words));
+         sum(texts, words), trafficGrids(texts));
     if (drawn.run !== run || drawn.language !== shown.language) {
         Object.assign(drawn, {run, language: shown.language}, diagram(shown.run, told(), texts, words, at => { pause(); go(at); }));
         show(parts.happened, el('h2', {}, words.happened), drawn.drawing);

@@ -42,7 +42,7 @@ add_custom_target(benches DEPENDS retrylab-traffic-frames
 
 # Each goes on where one before it missed its figures; the exit code is that of any.
 add_custom_target(bench
-    COMMAND sh -c "bad=0; for one in '' -class -scale -load -schedules -powercut -levels -program -puzzle -rest -traffic -grade; do ./retrylab-bench$one || bad=1; done; exit $bad"
+    COMMAND sh -c "bad=0; for one in '' -class -scale -load -schedules -powercut -levels -program -puzzle -rest -traffic '-traffic kills' '-traffic first' -grade; do ./retrylab-bench$one || bad=1; done; exit $bad"
     WORKING_DIRECTORY ${CMAKE_RUNTIME_OUTPUT_DIRECTORY}
     USES_TERMINAL VERBATIM)
 add_dependencies(bench benches)

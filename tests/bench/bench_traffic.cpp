@@ -1,8 +1,12 @@
-// Live traffic in the real window at unlimited speed: one-commit, five clients, WAL with NORMAL, no kills.
+// Live traffic in the real window. Without an argument: one-commit at unlimited speed, five clients, WAL with NORMAL, no kills.
+// "kills": the same with effect-first and kills anywhere, and the run is saved. "first": the time to the first duplicate.
+#include "export/runfile/runfile.h"
 #include "figures.h"
 #include "model/history/trafficscore.h"
 #include "trafficwindow.h"
 #include "window/runcontrols.h"
+
+#include <QAction>
 
 using namespace retrylab;
 using namespace retrylab::bench;
@@ -28,10 +32,12 @@ double cpuSecondsSoFar()
     return seconds;
 }
 
-TrafficFigures measureTraffic(int requests)
+TrafficFigures measureTraffic(int requests, bool hasKills = false)
 {
     auto lab = std::make_unique<TrafficWindow>(QSize(1366, 768));
-    Experiment experiment = TrafficWindow::traffic(u"one-commit");
+    Experiment experiment = TrafficWindow::traffic(hasKills ? u"effect-first" : u"one-commit");
+    if (!hasKills)
+        experiment.fault = {};
     experiment.file.journal = Journal::Wal;
     experiment.file.synchronous = Synchronous::Normal;
     experiment.trafficRequests = requests;
@@ -49,10 +55,50 @@ TrafficFigures measureTraffic(int requests)
     TrafficFigures figures{.perSecond = requests / (double(clock.nsecsElapsed()) / 1e9),
                            .frameP99 = pulse.percentile(0.99),
                            .longestFrame = pulse.longest(),
-                           .isComplete = scoreOf(lab->now()).once == requests};
+                           .isComplete = scoreOf(lab->now()).once + (hasKills ? scoreOf(lab->now()).duplicate : 0) == requests};
+    if (hasKills)
+        figures.isComplete &= bool(runFileData({{lab->window().view().runs().constFirst()}}, {}));
     lab.reset();
     figures.cpuSeconds = cpuSecondsSoFar() - cpuBefore;
     return figures;
+}
+
+QString number(double value)
+{
+    return QString::number(value, 'f', 1);
+}
+
+bool reportKills()
+{
+    const TrafficFigures figures = measureTraffic(10'000, true);
+    bool met = line("every request finished and saved", "", "", "", figures.isComplete);
+    line("requests per second", number(figures.perSecond), "", "", true);
+    met &= line("frame time, 99th percentile", ms(figures.frameP99), "longest: " + ms(figures.longestFrame), "(16 ms)",
+                figures.frameP99 < 16);
+    return line("peak memory in MB", number(peakMegabytes()), "", "(400)", peakMegabytes() < 400) && met;
+}
+
+/// At the default speed, over ten seeds.
+bool reportFirstDuplicate(int clients, double target)
+{
+    QList<double> seconds;
+    for (int seed = 1; seed <= 10; ++seed) {
+        const TrafficWindow lab(QSize(1366, 768));
+        Experiment experiment = TrafficWindow::traffic(u"effect-first", clients);
+        experiment.policy.seed = seed;
+        lab.window().view().setExperiment(experiment);
+        QElapsedTimer clock;
+        clock.start();
+        lab.window().findChild<QAction *>("run")->trigger();
+        lab.waitUntil([&lab] { return scoreOf(lab.now()).duplicate > 0; });
+        seconds << double(clock.elapsed()) / 1000;
+    }
+    const double usualSeed = seconds.constFirst();
+    std::ranges::sort(seconds);
+    const double median = (seconds[4] + seconds[5]) / 2;
+    return line(QString("seconds to the first duplicate, %1 clients").arg(clients), number(median),
+                QString("seed 1: %1, longest: %2").arg(number(usualSeed), number(seconds.constLast())),
+                QString("(%1)").arg(target), median <= target);
 }
 
 } // namespace
@@ -63,10 +109,15 @@ int main(int argc, char *argv[])
         qputenv("QT_QPA_PLATFORM", "offscreen");
     const QApplication app(argc, argv);
     measureTraffic(100); // Loads the fonts and fills the caches.
-    const TrafficFigures small = measureTraffic(1000), large = measureTraffic(10'000);
-    const auto number = [](double value) { return QString::number(value, 'f', 1); };
-    const double ratio = large.cpuSeconds / small.cpuSeconds;
     heading();
+    if (QCoreApplication::arguments().contains("kills"))
+        return reportKills() ? 0 : 1;
+    if (QCoreApplication::arguments().contains("first")) {
+        const bool isFastWithFew = reportFirstDuplicate(5, 10);
+        return reportFirstDuplicate(200, 30) && isFastWithFew ? 0 : 1;
+    }
+    const TrafficFigures small = measureTraffic(1000), large = measureTraffic(10'000);
+    const double ratio = large.cpuSeconds / small.cpuSeconds;
     bool met = line("every request done once", "", "", "", small.isComplete && large.isComplete);
     met &= line("requests per second, 10,000 requests", number(large.perSecond), "1,000: " + number(small.perSecond), "(200)",
                 large.perSecond >= 200);

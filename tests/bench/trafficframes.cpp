@@ -15,10 +15,9 @@ int main(int argc, char *argv[])
     const QApplication app(argc, argv);
     const TrafficWindow lab(QSize(1200, 720));
     MainWindow &window = lab.window();
-    Experiment experiment = *killedAt(TrafficWindow::traffic(u"effect-first"), u"before-insert-record");
-    experiment.fault.target = FaultTarget::share(FaultTarget::million / 5);
+    const Experiment experiment = TrafficWindow::traffic(u"effect-first");
     window.view().setExperiment(experiment);
-    window.findChild<SpeedMenu *>()->setSpeed(SpeedMenu::unlimited - 2);
+    window.findChild<SpeedMenu *>()->setSpeed(SpeedMenu::usual);
 
     int frame = 0;
     bool isSaved = true;
@@ -27,7 +26,7 @@ int main(int argc, char *argv[])
         if (scoreOf(lab.now()).requests > 0)
             isSaved &= window.grab().save(QString("frame-%1.png").arg(frame++, 3, 10, QChar(u'0')));
     });
-    camera.start(400);
+    camera.start(700);
     window.findChild<QAction *>("run")->trigger();
     lab.waitUntil([&lab] { return scoreOf(lab.now()).duplicate >= 2; });
     window.view().findChild<QAbstractButton *>("nextStep")->click(); // Try the fix.

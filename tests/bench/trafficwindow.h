@@ -51,12 +51,12 @@ public:
             loop.exec();
     }
 
-    /// Five clients that send continuously.
-    static Experiment traffic(QStringView design)
+    /// With the window's defaults.
+    static Experiment traffic(QStringView design, int clients = 5)
     {
         Experiment experiment;
         experiment.design = *findDesign(design);
-        setClients(experiment, 5, ClientMode::Continuous);
+        setClientsWithDefaults(experiment, clients, ClientMode::Continuous);
         return experiment;
     }
 

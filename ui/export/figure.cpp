@@ -258,7 +258,7 @@ void Figure::addRun(const FigureContent &content, const QList<FigurePart> &parts
         add(std::make_unique<PanelBlock>(m_look, std::move(track)));
     }
     if (parts.contains(FigurePart::Timeline))
-        add(std::make_unique<TimelineBlock>(m_look, run, content.position, content.fileName, content.earlierRuns, options.timelinePage));
+        add(std::make_unique<TimelineBlock>(m_look, run, content.position, content.fileName, content.showsHistogram, options.timelinePage));
     if (parts.contains(FigurePart::Tables))
         addTables(moment);
     if (parts.contains(FigurePart::Matrix))
@@ -312,7 +312,7 @@ void Figure::addRails(const FigureContent &content, const Moment &moment)
     auto rail = std::make_unique<RailView>();
     rail->setDesign(experiment.design);
     rail->setCutsPower(experiment.fault.cutsPower());
-    rail->setKillTarget(experiment.target());
+    rail->setKillTarget(experiment.target(), experiment.fault.place.isAnywhere());
     rail->setKillGap(experiment.fault.place.step(), experiment.fault.place.fileOp().has_value());
     addRail(std::move(rail));
     if (experiment.design.relay.isEmpty())
@@ -321,7 +321,7 @@ void Figure::addRails(const FigureContent &content, const Moment &moment)
     auto relay = std::make_unique<RailView>();
     relay->setRelayOf(experiment.design);
     relay->setCutsPower(experiment.fault.cutsPower());
-    relay->setKillTarget(experiment.target());
+    relay->setKillTarget(experiment.target(), experiment.fault.place.isAnywhere());
     relay->setKillGap(experiment.fault.place.relayStep());
     addRail(std::move(relay));
 }

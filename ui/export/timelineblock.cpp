@@ -19,10 +19,10 @@ constexpr qreal kMinPageScale = 0.8;
 } // namespace
 
 TimelineBlock::TimelineBlock(const FigureLook &look, const Recording &recording, qsizetype position, QString fileName,
-                             QList<ScoreRow> earlierRuns, std::optional<int> page)
+                             std::optional<bool> showsHistogram, std::optional<int> page)
     : m_look(look), m_font(look.font), m_timeline(false), m_model(&m_timeline),
       m_position(position == kNoPosition || position >= recording.events.size() ? SceneState::end : position),
-      m_fileName(std::move(fileName)), m_earlierRuns(std::move(earlierRuns)), m_page(page)
+      m_fileName(std::move(fileName)), m_traffic{recording.baseline, showsHistogram}, m_page(page)
 {
     m_timeline.start(recording.experiment);
     for (const Event &event : recording.events)
@@ -43,7 +43,7 @@ qreal TimelineBlock::heightFor(qreal width)
                               .fileName = m_fileName,
                               .showsProcessIds = true,
                               .minScale = m_page ? kMinPageScale : m_minTextScale,
-                              .earlierRuns = m_earlierRuns,
+                              .traffic = m_traffic,
                               .keepsTransactionsWhole = true,
                               .overflow = Overflow::Pages,
                               .page = m_page.value_or(0)});

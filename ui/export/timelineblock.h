@@ -13,7 +13,7 @@ class TimelineBlock : public FigureBlock
 public:
     /// `position` is the moment to mark, or kNoPosition. For `page`, see FigureOptions::timelinePage.
     TimelineBlock(const FigureLook &look, const Recording &recording, qsizetype position, QString fileName,
-                  QList<ScoreRow> earlierRuns, std::optional<int> page);
+                  std::optional<bool> showsHistogram, std::optional<int> page);
     Q_DISABLE_COPY_MOVE(TimelineBlock) // The model points to the timeline.
     ~TimelineBlock() override = default;
 
@@ -31,7 +31,7 @@ private:
     TimelineModel m_model;
     qsizetype m_position;
     QString m_fileName;
-    QList<ScoreRow> m_earlierRuns;
+    TrafficOptions m_traffic;
     std::optional<int> m_page;
     Scene m_scene;
 };

@@ -50,7 +50,7 @@ struct FigureContent
     std::optional<Recording> run;     ///< For the rail, timeline, tables and explanation.
     qsizetype position = kNoPosition; ///< The moment that they show. kNoPosition is the end, unmarked.
     QString fileName;
-    QList<ScoreRow> earlierRuns;         ///< On the scoreboard, if the run is traffic.
+    std::optional<bool> showsHistogram;  ///< See TrafficOptions.
     std::optional<bool> showsLayers;     ///< Whether the storage layers are drawn by default. Unset: for a power cut.
     std::optional<TraceAlignment> clock; ///< Two runs instead of one, as timelines and tables.
     int columns = 0;                     ///< The number of columns of `clock` to show.

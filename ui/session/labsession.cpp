@@ -14,6 +14,7 @@ LabSession::LabSession(const QString &workerProgram, QObject *parent)
     connect(m_lab, &Lab::othersRows, this, &LabSession::othersRows);
     connect(m_lab, &Lab::runStarted, this, [this](const Experiment &experiment) {
         setChoices({});
+        Q_EMIT aboutToResetTimeline();
         m_timeline.start(experiment);
         Q_EMIT timelineReset();
     });

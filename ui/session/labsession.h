@@ -65,6 +65,8 @@ Q_SIGNALS:
     void failed(const retrylab::Error &error);
     void othersRows(const retrylab::Experiment &experiment, int pace, const retrylab::Counts &rows);
     void timelineReset();
+    /// Comes just before timelineReset(), while timeline() still has the previous run.
+    void aboutToResetTimeline();
     void timelineGrew();
     void stateChanged(retrylab::LabSession::State state);
     void choicesChanged();

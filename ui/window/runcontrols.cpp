@@ -105,7 +105,7 @@ void RunControls::retranslate()
     update();
     QStringList speeds;
     for (int speed = 0; speed <= SpeedMenu::unlimited; ++speed)
-        speeds << SpeedMenu::nameOf(speed);
+        speeds << m_speed->nameOf(speed);
     m_bar->setTexts(m_bar->buttonFor(m_speedButton), speeds);
     m_bar->setTexts(m_bar->buttonFor(m_kill), {tr("Kill now"), tr("Cut now"), m_cut->text()});
     m_bar->setTexts(m_bar->buttonFor(m_retry), {m_retry->text(), m_stop->text()});
@@ -115,7 +115,7 @@ void RunControls::retranslate()
 
 void RunControls::updateSpeed()
 {
-    m_speedButton->setText(SpeedMenu::nameOf(m_speed->speed()));
+    m_speedButton->setText(m_speed->nameOf(m_speed->speed()));
     m_bar->buttonFor(m_speedButton)->setAccessibleName(m_speed->title() + QStringLiteral(": ") + m_speedButton->text());
 }
 
@@ -161,6 +161,8 @@ void RunControls::updateEnabled()
 {
     const Moment &now = m_session.timeline().latest();
     const bool isLive = !m_page && m_showsLiveRun;
+    if (m_speed->setDivisor(Run::paceDivisor(now.experiment())))
+        updateSpeed();
     m_kill->setEnabled(isLive && !now.experiment().isTraffic() && std::any_of(now.workers().begin(), now.workers().end(), [](const WorkerStatus &worker) {
         return worker.phase == WorkerStatus::Phase::AtStep || worker.phase == WorkerStatus::Phase::Blocked;
     }));
@@ -223,6 +225,13 @@ bool RunControls::eventFilter(QObject *watched, QEvent *event)
             }
             if (lecture.isPresentingStep())
                 return true;
+            const Moment &now = m_session.timeline().latest();
+            const bool wasEndedByCut = m_showsLiveRun && now.experiment().isTraffic() && now.hasLostPower() &&
+                                       shownState() == LabSession::State::Idle && m_lab().experiment() == now.experiment();
+            if (wasEndedByCut && std::exchange(m_warnedRun, now.fold()) != now.fold()) { // The key may have been meant as Pause.
+                m_messages.hint(tr("The power cut has ended this run. Press F5 again to start a new one."));
+                return true;
+            }
         }
     }
     return QObject::eventFilter(watched, event);

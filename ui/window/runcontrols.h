@@ -82,6 +82,7 @@ private:
     RunBar *m_bar = nullptr;
     SpeedMenu *m_speed;
     QAction *m_speedButton; ///< Named after the current speed.
+    quint64 m_warnedRun = 0; ///< The Moment::fold() of the run whose end F5 has pointed out.
     bool m_showsLiveRun = true;
     bool m_cutsPower = false; ///< m_kill is worded for a power cut.
     std::optional<int> m_everydaySpeed; ///< While presenting.

@@ -35,20 +35,30 @@ int SpeedMenu::paceOf(int speed)
     return paces.at(std::size_t(speed));
 }
 
-QString SpeedMenu::nameOf(int speed)
+QString SpeedMenu::nameOf(int speed) const
 {
-    const int pace = paceOf(speed);
-    return pace == Run::Paused      ? tr("step by step")
-           : pace == Run::Unlimited ? tr("unlimited")
-           : speed == slowMotion    ? tr("slow motion")
-           : pace >= 1000           ? tr("%1 s/step").arg(pace / 1000)
-                                    : tr("%1 steps/s").arg(1000 / pace);
+    constexpr int shortestStepMs = 10; // The disk may not keep up with more.
+    const int pace = paceOf(speed) / m_divisor;
+    return paceOf(speed) == Run::Paused            ? tr("step by step")
+           : pace == Run::Unlimited                ? tr("unlimited")
+           : speed == slowMotion && m_divisor == 1 ? tr("slow motion")
+           : pace > 500                            ? tr("%1 s/step").arg(pace / 1000.0, 0, 'g', 1)
+           : pace < shortestStepMs                 ? tr("≤ %1/s").arg(1000 / pace)
+                                                   : tr("%1 steps/s").arg(1000 / pace);
+}
+
+bool SpeedMenu::setDivisor(int divisor)
+{
+    if (std::exchange(m_divisor, divisor) == divisor)
+        return false;
+    retranslate();
+    return true;
 }
 
 void SpeedMenu::retranslate()
 {
     setTitle(tr("Speed"));
-    setToolTip(tr("Run speed, from step by step to unlimited. With many clients, it is the speed for every ten of them."));
+    setToolTip(tr("Run speed, from step by step to unlimited. Traffic and runs with many clients have faster choices."));
     for (int number = 0; number <= unlimited; ++number)
         m_speeds->actions().at(number)->setText(nameOf(number));
 }

@@ -20,7 +20,9 @@ public:
     void setSpeed(int speed);
     /// Milliseconds between two events, or Run::Paused or Run::Unlimited.
     static int paceOf(int speed);
-    static QString nameOf(int speed);
+    QString nameOf(int speed) const;
+    /// See Run::paceDivisor(). Returns whether the names have changed.
+    bool setDivisor(int divisor);
     void retranslate();
 
 Q_SIGNALS:
@@ -28,6 +30,7 @@ Q_SIGNALS:
 
 private:
     QActionGroup *m_speeds;
+    int m_divisor = 1;
 };
 
 } // namespace retrylab

@@ -2,8 +2,23 @@
 
 #include "export/lecture/scenario.h"
 #include "model/history/masked.h"
+#include "model/history/trafficscore.h"
 
 namespace retrylab {
+
+namespace {
+
+/// Traffic that follows other traffic is shown beside it.
+QList<SavedRun> withTrafficPairs(QList<SavedRun> runs)
+{
+    for (qsizetype i = 1; i < runs.size(); ++i) {
+        if (runs[i - 1].recording.experiment.isTraffic() && runs[i].recording.experiment.isTraffic())
+            runs[i].recording.baseline = asBaseline(runs[i - 1].recording);
+    }
+    return runs;
+}
+
+} // namespace
 
 std::unique_ptr<RunExecutor> recordChapterLecture(const QString &folder, WorkerPool &pool,
                                                   const std::function<void(const Result<QList<SavedRun>> &)> &done)
@@ -24,7 +39,7 @@ std::unique_ptr<RunExecutor> recordChapterLecture(const QString &folder, WorkerP
             recording = masked(result.recording);
             recording.file = QStringLiteral("lab.sqlite");
             if (self.isIdle())
-                done(*runs);
+                done(withTrafficPairs(*runs));
         };
         executor->submit({.experiment = scenario.experiment(), .finished = finished});
     }

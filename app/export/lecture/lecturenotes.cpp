@@ -2,12 +2,12 @@
 
 #include "export/lecture/settingstext.h"
 #include "export/lecture/slide.h"
+#include "export/lecture/trafficcaption.h"
 #include "export/sheet/labsheets.h"
 #include "model/history/masked.h"
 #include "model/history/timeline.h"
 #include "narration/keymoments.h"
 #include "narration/prediction.h"
-#include "narration/scoretext.h"
 #include "narration/storagelayers.h"
 #include "support/i18n/language.h"
 
@@ -104,14 +104,12 @@ QString tableOf(const Sheet &sheet)
     return pipeTable(titles, rows);
 }
 
-QString scoreTable(const Moment &end)
+QString scoreTable(const QList<TrafficSummary> &runs)
 {
-    QStringList titles, values;
-    for (const ScoreColumn &column : scoreColumns(scoreOf(end))) {
-        titles << column.title;
-        values << QString::number(column.value);
-    }
-    return pipeTable(titles, {values});
+    QList<QStringList> rows;
+    for (const TrafficCaption &caption : trafficCaptions(runs))
+        rows.append({caption.title, caption.result, caption.totals});
+    return pipeTable({NotesText::tr("Run"), NotesText::tr("Result"), NotesText::tr("Totals")}, rows);
 }
 
 QString stepsDescription(const Experiment &experiment)
@@ -120,6 +118,8 @@ QString stepsDescription(const Experiment &experiment)
     for (const Step step : experiment.design.steps + experiment.design.relay)
         steps << stepLine(experiment.design, step);
     const QString text = NotesText::tr("The steps in order: %1.").arg(steps.join(u", "_s));
+    if (experiment.fault.place.isAnywhere())
+        return text + u' ' + NotesText::tr("A crash can happen at any kill point.");
     return experiment.fault.place ? text + u' ' + NotesText::tr("The crash is marked %1.").arg(killLabel(experiment)) : text;
 }
 
@@ -193,7 +193,8 @@ QString answerSection(const SavedRun &run, const Slide &slide, qsizetype index, 
         markdown += headingOf(index, NotesText::tr("Storage layers")) +
                     storageImage(timeline, figureFiles(index, NotesFigure::Storage).constFirst());
     if (end.experiment().isTraffic())
-        return markdown + headingOf(index, NotesText::tr("Scoreboard")) + scoreTable(end);
+        return markdown + headingOf(index, NotesText::tr("Scoreboard")) +
+               scoreTable(withBaseline(run.recording.baseline, summarizeTraffic(end)));
     if (!slide.options.showsTables || end.verdict() == Verdict::Corrupt)
         return markdown;
     for (const Sheet &sheet : tableSheets(end)) {

@@ -96,7 +96,9 @@ QList<NamedSetting> otherSettings(const Experiment &e)
     const bool usesKey = e.design.steps.contains(Step::ChargeWithKey);
     return {{SettingsText::tr("Design for retries"), e.designOfTry(2).title(), e.designOfTry(2) != e.design},
             {SettingsText::tr("Workers"), number(e.workers), e.workers < e.clients},
-            {SettingsText::tr("Requests"), number(e.plannedRequests()), e.isTraffic() || e.requestsEach > 1},
+            {SettingsText::tr("Requests"), number(e.plannedRequests()), !e.isTraffic() && e.requestsEach > 1},
+            {SettingsText::tr("Request limit"), number(e.trafficRequests),
+             e.isTraffic() && e.trafficRequests != usual.trafficRequests},
             {SettingsText::tr("The failure hits"), targetText(e.target()), e.fault.place && e.plannedRequests() > 1},
             {SettingsText::tr("Replies before the simulated power cut"), number(e.cutAfterRequests), e.cutAfterRequests > 0},
             {SettingsText::tr("Primary key on requests"), yesNo(e.design.recordKey), !e.design.recordKey || e.sharedRequest},
@@ -141,6 +143,26 @@ QStringList settingsWithoutControls(const Experiment &experiment)
 QString settingsLine(QStringList settings)
 {
     return settings.replaceInStrings(u" "_s, u"\u00a0"_s).join(u"\u00a0 ·  "_s);
+}
+
+QStringList differingSettings(const Experiment &own, const Experiment &other)
+{
+    const auto settingsOf = [](Experiment e) {
+        e.fault = {};
+        e.cutAfterRequests = 0;
+        return settingsWithControls(e).mid(1) + otherSettings(e) +
+               QList<NamedSetting>{{SettingsText::tr("Timeout"), durationText(e.policy.timeoutMs)},
+                                   {SettingsText::tr("Backoff"), durationText(e.policy.backoffMs)},
+                                   {SettingsText::tr("Relays"), QString::number(e.relays)},
+                                   {SettingsText::tr("Seed"), QString::number(e.policy.seed)}};
+    };
+    QList<NamedSetting> settings = settingsOf(own);
+    const QList<NamedSetting> others = settingsOf(other);
+    for (qsizetype i = 0; i < settings.size(); ++i)
+        settings[i].matters = settings[i].value != others[i].value && (settings[i].matters || others[i].matters);
+    QStringList lines = settingLines(settings);
+    lines.removeDuplicates();
+    return lines;
 }
 
 QStringList changedSettings(const Experiment &before, const Experiment &after)

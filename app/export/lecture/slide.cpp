@@ -102,8 +102,9 @@ std::optional<CrashQuestion> questionAbout(const Experiment &experiment, Questio
 bool canRunLive(const Recording &run)
 {
     const bool isScheduled = !run.experiment.schedule.isEmpty();
-    const auto isIntervention = [isScheduled](const Event &event) {
-        return event.byHand || (event.instead && !isScheduled) || event.kind == EventKind::FileChanged;
+    const auto isIntervention = [&](const Event &event) {
+        const bool isManualDeletion = event.kind == EventKind::RecordsDeleted && run.experiment.isTraffic();
+        return event.byHand || isManualDeletion || (event.instead && !isScheduled) || event.kind == EventKind::FileChanged;
     };
     return experimentToRepeat(run).emptyFirst && std::ranges::none_of(run.events, isIntervention) &&
            std::ranges::count(run.events, EventKind::RunEnded, &Event::kind) == 1 &&

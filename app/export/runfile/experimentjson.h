@@ -97,7 +97,9 @@ void faultFields(Archive &archive, Fault &fault)
     archive(u"killGap", step);
     archive(u"killOp", fileOp);
     archive(u"relayKillGap", relayStep);
-    fault.place = FaultPlace::insideStep(step, fileOp).withRelayStep(relayStep);
+    bool isAnywhere = fault.place.isAnywhere();
+    archive(u"killsAnywhere", isAnywhere);
+    fault.place = isAnywhere ? FaultPlace::anywhere() : FaultPlace::insideStep(step, fileOp).withRelayStep(relayStep);
     tableFields(archive, fault.target);
 }
 

@@ -79,14 +79,16 @@ bool storesMissingEvidence(const Event &event)
 }
 
 /// Version 3 added orders, traffic and the fault's target. Version 4 added text slides, names, questions and slide options.
-/// Version 5 added the missing evidence of power-cut outcomes.
+/// Version 5 added the missing evidence of power-cut outcomes. Version 6 added kills anywhere and the baseline of traffic.
 QByteArray versionFor(const QList<SavedRun> &runs)
 {
     int version = 2;
     for (const SavedRun &run : runs) {
         const Experiment &experiment = run.recording.experiment;
-        if (std::ranges::any_of(run.recording.events, storesMissingEvidence))
-            version = 5;
+        if (experiment.fault.place.isAnywhere() || run.recording.baseline)
+            version = 6;
+        else if (std::ranges::any_of(run.recording.events, storesMissingEvidence))
+            version = std::max(version, 5);
         else if (run.isText() || run.options || !run.name.isEmpty() || !run.question.isEmpty())
             version = std::max(version, 4);
         else if (experiment.workload != ClientWorkload::Copies || experiment.fault.target != FaultTarget() ||
@@ -208,14 +210,14 @@ Result<QList<SavedRun>> readRuns(const QByteArray &bytes, const QString &path)
             return loadError(path, RunFileText::tr("not a file of saved runs"));
         if (found.version > runFileVersion)
             return Error{ErrorCode::NewerLabFile, path, {}};
-        Result<QByteArray> json = isPage ? Result<QByteArray>(found.data) : unpacked(found.data, path);
+        const Result<QByteArray> json = isPage ? Result<QByteArray>(found.data) : unpacked(found.data, path);
         if (!json)
             return json.error();
-        auto runs = runsFromJson(std::move(*json));
+        auto runs = runsFromJson(*json);
         if (!runs)
             return loadError(path, runs.error().text());
         return runs;
-    } catch (const std::bad_alloc &) { // A file close to the limits can need more than 1 GB.
+    } catch (const std::bad_alloc &) { // A file close to the limits needs several hundred MB.
         return loadError(path, RunFileText::tr("there is not enough memory to open it"));
     }
 }
@@ -260,7 +262,7 @@ Result<QByteArray> runFileData(const QList<SavedRun> &runs, const QString &path)
     if (!json)
         return notSaved(sizeLimitText(maxRunFileBytes));
     QByteArray bytes = packedFile(*json, versionFor(runs));
-    if (const auto readable = runsFromJson(std::move(*json)); !readable)
+    if (const auto readable = checkRunsJson(*json); !readable)
         return notSaved(readable.error().text());
     return bytes;
 }

@@ -2,6 +2,8 @@
 
 #include "export/runfile/experimentjson.h"
 #include "export/runfile/validation.h"
+#include "model/history/trafficscore.h"
+#include "support/files/jsonchunks.h"
 #include "support/files/jsonsize.h"
 
 #include <QCoreApplication>
@@ -11,6 +13,37 @@
 #include <utility>
 
 namespace retrylab {
+
+template<>
+QJsonValue jsonOf(const QList<RequestCell> &cells)
+{
+    return encodeCells(cells);
+}
+
+template<>
+bool readJson(const QJsonValue &json, QList<RequestCell> &cells)
+{
+    const auto read = decodeCells(json.toString());
+    cells = read.value_or(QList<RequestCell>());
+    return json.isString() && read;
+}
+
+template<typename Archive>
+void fields(Archive &archive, TrafficSummary &run)
+{
+    archive(u"experiment", run.experiment);
+    archive(u"cells", run.cells);
+    archive(u"firstAttemptsMs", run.times.first);
+    archive(u"retriesMs", run.times.retries);
+    archive(u"kills", run.score.kills);
+    archive(u"retries", run.score.retries);
+    archive(u"gaveUp", run.score.gaveUp);
+    archive(u"deletedRecords", run.score.deletedRecords);
+    archive(u"fsyncs", run.score.fsyncs);
+    archive(u"powerCut", run.score.hasLostPower);
+    archive(u"ended", run.score.hasEnded);
+    run.score.countCells(run.cells);
+}
 
 /// Without "events", which are read and written one at a time.
 template<typename Archive>
@@ -24,6 +57,7 @@ void fields(Archive &archive, SavedRun &run)
     archive(u"options", run.options);
     archive(u"file", run.recording.file);
     archive(u"experiment", run.recording.experiment);
+    archive(u"baseline", run.recording.baseline);
 }
 
 /// A text slide is stored as {"text": {…}}.
@@ -68,6 +102,8 @@ struct RunJsonText
     Q_DECLARE_TR_FUNCTIONS(RunFile)
 };
 
+constexpr int kRunsDepth = 2, kEventsDepth = 4; // {"runs": [{"events": [
+
 Error invalidRuns(const QString &why)
 {
     return {ErrorCode::BadArgument, why, {}};
@@ -80,7 +116,6 @@ QByteArray compactText(const QJsonValue &object)
 
 Result<> checkRunLimits(const QByteArray &json)
 {
-    constexpr std::size_t kRunsDepth = 2, kEventsDepth = 4; // {"runs": [{"events": [
     const JsonSize size = JsonSize::of(json, maxRunFileValues, {{{}, {}, "runs", {}, "events"}});
     if (size.entriesAtDepth[kRunsDepth] > maxRunFileRuns)
         return invalidRuns(RunJsonText::tr("it exceeds the limit of %L1 runs per file").arg(maxRunFileRuns));
@@ -132,23 +167,51 @@ Error invalidRun(qsizetype number, QString problem, const QString &otherwise)
     return invalidRuns(problem.isEmpty() ? otherwise : RunJsonText::tr("run %1: %2").arg(QString::number(number), problem));
 }
 
-Result<SavedRun> runFromJson(QJsonObject json, qsizetype number)
+Result<SavedRun> runFromJson(QJsonObject json, qsizetype number, JsonChunks &chunks, bool keepsEvents)
 {
     if (StoredTextSlide slide; json.size() == 1 && readJson(json.value(u"text"), slide))
         return slide.step;
     const QJsonArray events = json.take(u"events").toArray();
     SavedRun run;
-    if (!readConverted(json, run) || !isValid(run.recording.experiment) || events.isEmpty())
+    if (!readConverted(json, run) || !isValid(run.recording.experiment) || events.isEmpty() ||
+        (run.recording.baseline && !isValid(*run.recording.baseline)))
         return invalidRun(number, experimentProblem(json, run.recording.experiment),
                           RunJsonText::tr("run %1 is corrupt").arg(number));
     EventChecker checker(run.recording.experiment);
-    for (const auto &stored : events) {
-        Event &event = run.recording.events.emplaceBack();
-        if (!readJson(stored, event) || !checker.accept(event))
-            return invalidRun(number, exceededLimit(event),
-                              RunJsonText::tr("event %1 of run %2 is corrupt").arg(run.recording.events.size()).arg(number));
+    qsizetype count = 0;
+    for (const auto &placeholder : events) {
+        const auto chunk = chunks.take(placeholder);
+        if (!chunk)
+            return invalidRuns(RunJsonText::tr("the file is corrupt"));
+        for (const auto &stored : *chunk) {
+            Event event;
+            ++count;
+            if (!readJson(stored, event) || !checker.accept(event))
+                return invalidRun(number, exceededLimit(event),
+                                  RunJsonText::tr("event %1 of run %2 is corrupt").arg(count).arg(number));
+            if (keepsEvents)
+                run.recording.events.append(std::move(event));
+        }
     }
     return run;
+}
+
+Result<QList<SavedRun>> parseRuns(const QByteArray &json, bool keepsEvents)
+{
+    if (const auto fits = checkRunLimits(json); !fits)
+        return fits.error();
+    JsonChunks chunks(json, "events", kEventsDepth);
+    const QJsonArray stored = QJsonDocument::fromJson(chunks.outline())[u"runs"].toArray();
+    if (stored.isEmpty())
+        return invalidRuns(RunJsonText::tr("the file is corrupt"));
+    QList<SavedRun> runs;
+    for (const auto &entry : stored) {
+        const auto run = runFromJson(entry.toObject(), runs.size() + 1, chunks, keepsEvents);
+        if (!run)
+            return run.error();
+        runs.append(*run);
+    }
+    return runs;
 }
 
 } // namespace
@@ -175,22 +238,16 @@ std::optional<QByteArray> runsToJson(const QList<SavedRun> &runs, qsizetype maxB
     return text.size() > maxBytes ? std::nullopt : std::optional(text);
 }
 
-Result<QList<SavedRun>> runsFromJson(QByteArray json)
+Result<QList<SavedRun>> runsFromJson(const QByteArray &json)
 {
-    if (const auto fits = checkRunLimits(json); !fits)
-        return fits.error();
-    const QJsonArray stored = QJsonDocument::fromJson(json)[u"runs"].toArray();
-    json.clear(); // Frees the text before the runs are built.
-    if (stored.isEmpty())
-        return invalidRuns(RunJsonText::tr("the file is corrupt"));
-    QList<SavedRun> runs;
-    for (const auto &entry : stored) {
-        const auto run = runFromJson(entry.toObject(), runs.size() + 1);
-        if (!run)
-            return run.error();
-        runs.append(*run);
-    }
-    return runs;
+    return parseRuns(json, true);
+}
+
+Result<> checkRunsJson(const QByteArray &json)
+{
+    if (const auto runs = parseRuns(json, false); !runs)
+        return runs.error();
+    return Done{};
 }
 
 } // namespace retrylab

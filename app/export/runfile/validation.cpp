@@ -1,6 +1,7 @@
 #include "export/runfile/validation.h"
 
 #include "model/history/eventkinds.h"
+#include "model/history/trafficscore.h"
 
 #include <QCoreApplication>
 
@@ -91,6 +92,8 @@ QString exceededLimit(const Experiment &experiment)
 {
     if (std::max(experiment.workers, experiment.relays) > limits::clients.high)
         return ValidationText::tr("it exceeds the limit of %L1 workers or relays at a time").arg(limits::clients.high);
+    if (experiment.trafficRequests > limits::trafficRequests.high)
+        return ValidationText::tr("it exceeds the limit of %L1 requests").arg(limits::trafficRequests.high);
     return experiment.clients > limits::clients.high ? clientLimitText() : QString();
 }
 
@@ -109,7 +112,7 @@ bool isValid(const Experiment &e)
     const FaultPlace &place = e.fault.place;
     return areUpTo(limits::clients.high, {e.clients, e.workers, e.relays}) && areUpTo(limits::jitter.high, {e.policy.jitter}) &&
            areUpTo(limits::trafficRequests.high, {e.trafficRequests, e.cutAfterRequests, e.fault.target.request}) &&
-           areUpTo(limits::perMillion.high, {e.fault.target.perMillion}) &&
+           (e.isTraffic() || !place.isAnywhere()) && areUpTo(limits::perMillion.high, {e.fault.target.perMillion}) &&
            areUpTo(kMaxItems, {place.step().value_or(0), place.relayStep().value_or(0)}) &&
            areUpTo(kLargestCount, {place.fileOp().value_or(0), e.cutOutcome}) &&
            areUpTo(kLargestCount, {e.requestsEach, e.policy.tries, e.policy.backoffMs}) &&
@@ -117,6 +120,18 @@ bool isValid(const Experiment &e)
                    {e.keepSeconds.value_or(0), e.retryAfterSeconds.value_or(0), e.policy.timeoutMs, e.firstTryDelayMs}) &&
            isWithin(e.labSeconds, -kLargestSeconds, kLargestSeconds) && e.problem().isEmpty() && !problemOf(e.design) &&
            !problemOf(e.designOfTry(2));
+}
+
+bool isValid(const TrafficSummary &baseline)
+{
+    const TrafficScore &score = baseline.score;
+    const auto isTime = [](qint64 ms) { return isWithin(ms, 0, kLargestMs); };
+    const auto isCount = [](qint64 count) { return isWithin(count, 0, kLargestCount); };
+    return isValid(baseline.experiment) && baseline.experiment.isTraffic() &&
+           baseline.cells.size() <= limits::trafficRequests.high &&
+           std::ranges::all_of(baseline.times.first + baseline.times.retries, isTime) &&
+           std::ranges::all_of(QList<qint64>{score.kills, score.retries, score.gaveUp, score.deletedRecords, score.fsyncs},
+                               isCount);
 }
 
 bool EventChecker::accept(const Event &event)

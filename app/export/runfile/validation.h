@@ -8,6 +8,7 @@
 namespace retrylab {
 
 bool isValid(const Experiment &experiment);
+bool isValid(const TrafficSummary &baseline);
 /// Names the limit on clients or workers that is exceeded. Empty if none is.
 QString exceededLimit(const Experiment &experiment);
 QString exceededLimit(const Event &event);

@@ -1,5 +1,6 @@
 #include "export/sheet/trafficsheet.h"
 
+#include "narration/requeststatetext.h"
 #include "narration/scoretext.h"
 
 #include <QCoreApplication>
@@ -17,7 +18,7 @@ struct TrafficSheetText
 };
 } // namespace
 
-Sheet scoreboardSheet(const QList<ScoreRow> &rows)
+Sheet scoreboardSheet(const QList<TrafficSummary> &rows)
 {
     Sheet sheet;
     sheet.name = u"traffic"_s;
@@ -27,7 +28,8 @@ Sheet scoreboardSheet(const QList<ScoreRow> &rows)
     for (const ScoreColumn &column : scoreColumns({}))
         sheet.columns << Sheet::Column{column.key, column.title};
     sheet.columns << Sheet::Column{u"power_cut"_s, u"power_cut"_s, Sheet::For::Machines};
-    for (const ScoreRow &row : rows) {
+    sheet.columns << Sheet::Column{u"gave_up"_s, stateName(RequestState::GaveUp)};
+    for (const TrafficSummary &row : rows) {
         const Experiment &run = row.experiment;
         const QString design = run.design.id.isEmpty() ? run.design.title() : run.design.id;
         QVariantList cells{QString(design + u", "_s + distinguishingSettings(row, rows)),
@@ -38,9 +40,9 @@ Sheet scoreboardSheet(const QList<ScoreRow> &rows)
                            run.policy.seed};
         for (const ScoreColumn &column : scoreColumns(row.score))
             cells << column.value;
-        sheet.rows << (cells << row.score.hasLostPower);
+        sheet.rows << (cells << row.score.hasLostPower << row.score.gaveUp);
     }
-    if (std::ranges::any_of(rows, [](const ScoreRow &row) { return row.score.kills > 0; }))
+    if (std::ranges::any_of(rows, [](const TrafficSummary &row) { return row.score.kills > 0; }))
         sheet.notes << killRateCaveat();
     return sheet;
 }

@@ -6,6 +6,6 @@
 namespace retrylab {
 
 /// One row for each traffic run.
-Sheet scoreboardSheet(const QList<ScoreRow> &rows);
+Sheet scoreboardSheet(const QList<TrafficSummary> &rows);
 
 } // namespace retrylab

@@ -2,6 +2,7 @@
 
 #include "export/lecture/settingstext.h"
 #include "export/lecture/slide.h"
+#include "export/lecture/trafficcaption.h"
 #include "export/webpage/jsonpool.h"
 #include "model/experiment/tellinggap.h"
 #include "model/history/runfacts.h"
@@ -10,6 +11,7 @@
 #include "narration/eventtext.h"
 #include "narration/killpointresults.h"
 #include "narration/prediction.h"
+#include "narration/requeststatetext.h"
 #include "narration/scoretext.h"
 #include "narration/shortlabels.h"
 #include "narration/storagelayers.h"
@@ -129,6 +131,25 @@ QJsonArray storageHistory(const Timeline &timeline, Texts &texts)
     return history;
 }
 
+/// The grids of finished traffic. `looks` has the sign, tone and name for each character of their cells.
+QJsonObject gridsJson(const QList<TrafficSummary> &runs, Texts &texts)
+{
+    const QList<TrafficCaption> captions = trafficCaptions(runs);
+    const QList<RequestCell> legend = legendCells(runs);
+    QJsonArray grids;
+    QJsonObject looks;
+    for (qsizetype i = 0; i < runs.size(); ++i) {
+        const TrafficCaption &caption = captions[i];
+        grids.append(QJsonArray{texts(QStringList{caption.title, caption.settings, caption.result, caption.totals}),
+                                encodeCells(runs[i].cells)});
+        for (const RequestCell &cell : runs[i].cells + legend) {
+            if (const QString code = encodeCells({cell}); !looks.contains(code))
+                looks[code] = QJsonArray{cellSign(cell), int(stateTone(cell.state)), texts(stateName(cell.state))};
+        }
+    }
+    return {{QStringLiteral("grids"), grids}, {QStringLiteral("looks"), looks}, {QStringLiteral("legend"), encodeCells(legend)}};
+}
+
 QJsonObject textsOfTextSlide(const SavedRun &saved, Texts &texts)
 {
     const Slide slide = slideOf(saved);
@@ -212,6 +233,7 @@ QJsonObject textsOfRun(const SavedRun &saved, bool isSweep, Texts &texts)
     words[u"moments"] = moments;
     words[u"marks"] = marks;
     if (const FaultPlace &place = run.experiment.fault.place; run.experiment.isTraffic()) { // It has crashes at other places too.
+        words[u"traffic"] = gridsJson(withBaseline(run.baseline, summarizeTraffic(end)), texts);
         if (place.step() || place.relayStep())
             words[u"kill"] = place.step() ? QJsonObject{{QStringLiteral("gap"), *place.step()}}
                                           : QJsonObject{{QStringLiteral("relay"), *place.relayStep()}};

@@ -113,6 +113,7 @@ QString qualifierId(const Judgement &judgement)
     case Qualifier::Pending: return QStringLiteral("pending");
     case Qualifier::FaultMissed: return QStringLiteral("fault-missed");
     case Qualifier::Unanswered: // Other fields have the reply and the fault.
+    case Qualifier::GaveUp:
     case Qualifier::NoFault:
     case Qualifier::None: break;
     }
@@ -128,6 +129,7 @@ QString verdictWord(const Judgement &judgement)
     case Qualifier::FaultMissed: return VerdictText::tr("not tested");
     case Qualifier::Unanswered: return VerdictText::tr("once, no result");
     case Qualifier::NoFault: return VerdictText::tr("once, no fault");
+    case Qualifier::GaveUp: return VerdictText::tr("once, but some gave up");
     case Qualifier::None: break;
     }
     return VerdictText::tr(verdictRow(judgement.verdict).word);
@@ -138,6 +140,7 @@ QString verdictSign(const Judgement &judgement)
     switch (judgement.qualifier) {
     case Qualifier::Repaired: return QStringLiteral("↩");
     case Qualifier::Pending: return QStringLiteral("…");
+    case Qualifier::GaveUp:
     case Qualifier::FaultMissed:
     case Qualifier::NoFault: return QStringLiteral("–");
     case Qualifier::Unanswered:

@@ -34,6 +34,7 @@ enum class Qualifier {
     FaultMissed, ///< The chosen fault did not happen.
     Unanswered,  ///< A client gave up without a result.
     NoFault,     ///< There was no fault, retry or race.
+    GaveUp,      ///< In traffic: some clients gave up with nothing done, and every other request was done once.
 };
 
 /// A verdict as people are shown it.

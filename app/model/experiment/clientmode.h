@@ -14,5 +14,8 @@ inline constexpr int trafficWorkers = 3;
 ClientMode clientModeOf(const Experiment &experiment);
 /// Also sets the number of workers. Starting or leaving traffic gives the fault the usual target of the new mode.
 void setClients(Experiment &experiment, int count, ClientMode mode);
+/// setClients() for the window. Its traffic starts with kills anywhere, and with clients that retry soon and for long enough.
+/// Retry settings that the user has changed are kept.
+void setClientsWithDefaults(Experiment &experiment, int count, ClientMode mode);
 
 } // namespace retrylab

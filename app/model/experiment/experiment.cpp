@@ -1,5 +1,6 @@
 #include "model/experiment/experiment.h"
 
+#include "model/experiment/tellinggap.h"
 #include "support/i18n/duration.h"
 
 #include <QCoreApplication>
@@ -14,6 +15,9 @@ namespace retrylab {
 
 namespace {
 struct ExperimentText { Q_DECLARE_TR_FUNCTIONS(Experiment) };
+
+/// Attempts count from 1, so this number gives the relay its own random draws.
+constexpr int kRelayAttempt = 0;
 
 /// The same object with its fields in another order; the text itself where there is none.
 QString reordered(const QString &json)
@@ -118,8 +122,15 @@ bool Experiment::isTargeted(int serial, int tryNo) const
     return (chance * FaultTarget::million) >> 32 < quint64(own.perMillion);
 }
 
+bool Experiment::isRelayTargeted(int round) const
+{
+    return isTargeted(round, fault.place.isAnywhere() && target().kind == FaultTarget::Kind::Share ? kRelayAttempt : 1);
+}
+
 Experiment withoutTraffic(Experiment experiment)
 {
+    if (experiment.fault.place.isAnywhere())
+        experiment.fault.place = FaultPlace::beforeStep(tellingGap(experiment.design));
     if (experiment.workload == ClientWorkload::Traffic) {
         experiment.workload = ClientWorkload::Orders;
         experiment.requestsEach = 1;
@@ -172,6 +183,8 @@ QString killLabel(const Experiment &experiment)
 {
     const FaultPlace &place = experiment.fault.place;
     const Design &design = experiment.design;
+    if (place.isAnywhere())
+        return ExperimentText::tr("anywhere");
     if (const auto step = place.relayStep()) // A saved run may name a kill point that its design does not have.
         return design.relay.isEmpty() || *step > design.relay.size() ? QString() : relayKillPointLabel(design, *step);
     if (!place || *place.step() > design.steps.size())

@@ -126,6 +126,8 @@ struct Experiment
     /// Why it cannot be run, in the present language; empty if it can.
     QString problem() const;
     bool isTraffic() const { return workload == ClientWorkload::Traffic && clients > 0; }
+    /// In traffic, the clients of a queue design are the concurrent deliveries of a single queue.
+    bool namesClients() const { return clients > 1 && !(isTraffic() && design.isQueue()); }
     bool sendsOrders() const { return isTraffic() || (workload == ClientWorkload::Orders && clients > 1 && !sharedRequest); }
     /// How many requests the clients will send, counting each copy of a shared one. Traffic may be stopped earlier.
     int plannedRequests() const { return isTraffic() ? trafficRequests : clients * requestsEach; }
@@ -137,6 +139,8 @@ struct Experiment
     FaultTarget target() const;
     /// Whether the fault hits this attempt if it reaches the place.
     bool isTargeted(int serial, int tryNo) const;
+    /// The same for a round of the relay, from 0.
+    bool isRelayTargeted(int round) const;
     /// The simulated duration of a step. In traffic it shrinks with more clients, so that their number alone causes no timeout.
     int stepMicroseconds() const { return isTraffic() ? 20'000 / clients : 0; }
     /// Runs by itself again, as before a schedule was set.

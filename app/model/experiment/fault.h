@@ -21,10 +21,17 @@ public:
         return place;
     }
     static FaultPlace beforeRelayStep(Index step) { return FaultPlace().withRelayStep(step); }
+    /// Only for traffic: each targeted attempt and relay round gets its own kill point.  See KillPointDeck.
+    static FaultPlace anywhere()
+    {
+        FaultPlace place;
+        place.m_isAnywhere = true;
+        return place;
+    }
     /// Keeps the worker's kill point and replaces the relay's. Lessons and stored runs can have both.
     FaultPlace withRelayStep(Index step) const
     {
-        FaultPlace place = *this;
+        FaultPlace place = insideStep(m_step, m_fileOp);
         place.m_relayStep = step;
         return place;
     }
@@ -35,13 +42,15 @@ public:
     Index fileOp() const { return m_fileOp; }
     Index relayStep() const { return m_relayStep; }
 
-    explicit operator bool() const { return m_step || m_relayStep; }
+    bool isAnywhere() const { return m_isAnywhere; }
+    explicit operator bool() const { return m_step || m_relayStep || m_isAnywhere; }
     bool operator==(const FaultPlace &) const = default;
 
 private:
     Index m_step;
     Index m_fileOp;
     Index m_relayStep;
+    bool m_isAnywhere = false;
 };
 
 /// The attempts that a fault hits when they reach its place. See Experiment::isTargeted().

@@ -78,6 +78,8 @@ QJsonObject savedExperiment(const Experiment &experiment)
         json[u"retryDesign"] = savedDesign(*experiment.retryDesign);
     json[u"killGap"] = experiment.fault.place.step().value_or(-1);
     json[u"relayKillGap"] = experiment.fault.place.relayStep().value_or(-1);
+    if (experiment.fault.place.isAnywhere())
+        json[u"killsAnywhere"] = true;
     return json;
 }
 
@@ -91,6 +93,8 @@ Experiment experimentFromSaved(const QJsonObject &saved, const Experiment &usual
         experiment.fault.place = FaultPlace::beforeStep(savedNumber(saved[u"killGap"], 0, design->killPointCount() - 1))
                                      .withRelayStep(savedNumber(saved[u"relayKillGap"], 0, design->relayKillPointCount() - 1));
     }
+    if (experiment.isTraffic() && saved[u"killsAnywhere"].toBool())
+        experiment.fault.place = FaultPlace::anywhere();
     experiment.retryDesign = designFromSaved(saved[u"retryDesign"]);
     return experiment;
 }

@@ -36,7 +36,8 @@ inline void changeDesign(Experiment &experiment, const Design &design)
         relayStep.reset();
         step = step.value_or(tellingGap(design));
     }
-    experiment.fault.place = FaultPlace::beforeStep(step).withRelayStep(relayStep);
+    if (!experiment.fault.place.isAnywhere())
+        experiment.fault.place = FaultPlace::beforeStep(step).withRelayStep(relayStep);
     experiment.design = design;
 }
 

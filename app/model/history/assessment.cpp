@@ -33,7 +33,7 @@ void Assessment::apply(const Event &event, const Moment &now, bool isIntact)
     m_eventIndex += event.whole ? 0 : 1; // Otherwise it is merged into the previous event.
     m_isIntact = isIntact;
     m_changed.clear();
-    m_hasAbandonmentChanged = false;
+    m_haveRowMarksChanged = false;
     if (event.kind == EventKind::RunStarted && !now.clients().isEmpty())
         findUntracedRows(now);
     for (const RequestKey &key : m_ledger.takeChanged())
@@ -55,6 +55,10 @@ void Assessment::apply(const Event &event, const Moment &now, bool isIntact)
         }
     }
     m_tracer.apply(event, m_eventIndex, now, m_ledger, m_changed);
+    if (event.kind == EventKind::Killed && !event.powerCut && event.tryNo > 0 && indexOfWorker(event.worker) >= 0)
+        m_requests[indexOfWorker(event.worker)].wasKilled = true;
+    if (const int index = event.kind == EventKind::ClientGaveUp ? indexOf(now.clients()[event.client].request) : -1; index >= 0)
+        m_requests[index].hasGivenUp = true;
     std::ranges::sort(m_changed);
     m_changed.erase(std::unique(m_changed.begin(), m_changed.end()), m_changed.end());
     for (const int index : std::as_const(m_changed))
@@ -143,7 +147,10 @@ void Assessment::reassess(int index)
     const bool mayComplete = tally.inProgress > 0 && m_tracer.isActive(index) &&
                              (m_ledger.canResume() || std::ranges::any_of(m_tracer.trace(index).attempts, holdsKey));
     own = assess(own, tally, mayComplete);
-    m_hasAbandonmentChanged = m_hasAbandonmentChanged || own.evidence.abandoned != wasAbandoned;
+    const bool wasUnrecorded = own.hasUnrecordedJob;
+    own.hasUnrecordedJob = own.verdict() == Verdict::Half && own.evidence.records == 0 &&
+                           m_tracer.trace(index).hasCrashedAfter(Counted::Jobs);
+    m_haveRowMarksChanged |= own.evidence.abandoned != wasAbandoned || own.hasUnrecordedJob != wasUnrecorded;
     own.hasUnguardedEffect = (tally.recordDeleted && tally.records + tally.cacheEntries == 0) ||
                              !std::ranges::all_of(m_tracer.trace(index).effects, &RequestTrace::Effect::wasGuarded);
     own.hasMixedPayloads = own.reusedId && mixesPayloads(m_tracer.trace(index), decisive(own.evidence).what);
@@ -171,6 +178,7 @@ void Assessment::addToTotals(int index, int sign)
         m_causeCounts[verdict][std::size_t(cause.kind)] += sign;
     if (own.verdict() == Verdict::Duplicate && (m_duplicatesByCopies[own.judgement.copies] += sign) == 0)
         m_duplicatesByCopies.remove(own.judgement.copies);
+    m_unrecorded += own.hasUnrecordedJob ? sign : 0;
     m_unguarded += own.hasUnguardedEffect ? sign : 0;
     m_recoveredLosses += own.isRecoveredLoss() ? sign : 0;
     m_refunds += sign * own.refunds;
@@ -239,6 +247,12 @@ bool Assessment::isAbandoned(const QString &scope, const QString &rid) const
 {
     const int index = m_tracer.indexOf(m_ledger.originalKey({scope, rid}));
     return index >= 0 && m_requests[index].evidence.abandoned;
+}
+
+bool Assessment::isUnrecorded(const Origin &job) const
+{
+    const int index = m_unrecorded > 0 && job.hasKey() ? indexOf({job.scope, job.rid, {}}) : -1;
+    return index >= 0 && m_requests[index].hasUnrecordedJob;
 }
 
 int Assessment::copiesOf(Counted what, const Origin &origin) const

@@ -25,7 +25,10 @@ struct RequestAssessment
     bool hasMixedPayloads = false;   ///< More than one of those payloads took effect.
     bool wasLost = false;            ///< It was lost when its clients had finished. Only an intervention can have changed that.
     bool hasUnguardedEffect = false; ///< An attempt made one without a durable check for duplicates.
-    /// An earlier run left a job or email that looks like one of its own, but has no request ID.
+    bool hasUnrecordedJob = false;   ///< A crash has left its job without the record that the design stores.
+    bool wasKilled = false;          ///< A worker or relay was killed while handling it.
+    bool hasGivenUp = false;         ///< Its client has used all its attempts.
+                                     /// An earlier run left a job or email that looks like one of its own, but has no request ID.
     bool matchesUntracedRow = false;
 
     Verdict verdict() const { return judgement.verdict; }
@@ -61,6 +64,8 @@ public:
     /// The request on which a worker or relay worked last, or -1.
     int indexOfWorker(int worker) const { return m_tracer.requestOf(worker); }
     RequestAssessment at(int index) const;
+    /// Unlike at(), this does not take a corrupt file into account.
+    const QList<RequestAssessment> &requests() const { return m_requests; }
     const RequestTrace &trace(int index) const { return m_tracer.trace(index); }
     /// How many entries of the run's list of events it has seen.
     int eventCount() const { return m_eventIndex + 1; }
@@ -83,8 +88,10 @@ public:
     qint64 recordsOf(const QString &scope, const QString &rid) const { return m_ledger.tally({scope, rid}).records; }
     /// Whether a request of this run has an in-progress record that no worker can complete.
     bool isAbandoned(const QString &scope, const QString &rid) const;
-    /// Whether the last event changed that for some request.
-    bool hasAbandonmentChanged() const { return m_hasAbandonmentChanged; }
+    /// See RequestAssessment::hasUnrecordedJob.
+    bool isUnrecorded(const Origin &job) const;
+    /// Whether the last event changed either of these for some request.
+    bool haveRowMarksChanged() const { return m_haveRowMarksChanged; }
     int refunds() const { return m_refunds; }
     int addedCharges() const { return m_addedCharges; }
     /// Some request was sent again with the same ID and payload.
@@ -108,7 +115,7 @@ private:
     QList<int> m_changed;
     int m_eventIndex = -1;
     bool m_isIntact = true;
-    bool m_hasAbandonmentChanged = false;
+    bool m_haveRowMarksChanged = false;
     QSet<QString> m_untracedJobs;                      ///< By payload.
     QSet<std::pair<QString, QString>> m_untracedMails; ///< By recipient and text.
 
@@ -120,6 +127,7 @@ private:
     int m_recoveredLosses = 0;
     int m_uncertain = 0;
     int m_unguarded = 0;
+    int m_unrecorded = 0;
     int m_retried = 0;
     int m_reusedIds = 0;
 };

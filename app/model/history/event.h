@@ -144,12 +144,17 @@ namespace retrylab {
 /// A run with more worker processes cannot be saved.
 inline constexpr int maxRecordedWorkers = 10'000;
 
+struct TrafficSummary;
+/// The earlier run that traffic is shown beside. May be null.
+using Baseline = std::shared_ptr<const TrafficSummary>;
+
 /// What a run was and all that happened in it.
 struct Recording
 {
     Experiment experiment;
     QString file;
     QList<Event> events;
+    Baseline baseline = {};
 };
 
 } // namespace retrylab

@@ -25,6 +25,10 @@ public:
     void add(const Row &row, const Origin &origin, bool wasCommitted)
     {
         m_rows.append({row, origin, wasCommitted});
+        if (!wasCommitted) {
+            m_lastRollback = origin;
+            m_eventsLeft = rollbackEvents;
+        }
     }
     void onRetry(int client)
     {
@@ -36,6 +40,16 @@ public:
         m_rows.removeIf(
             [&](const LostRow &lost) { return lost.origin.client == client && (!lost.wasCommitted || lost.origin.rid == rid); });
     }
+    /// Call after each event of traffic. Only the latest rollback is kept, and only briefly.
+    void expireRolledBack(bool hasEnded)
+    {
+        if (m_eventsLeft == 0)
+            return;
+        m_eventsLeft = hasEnded ? 0 : m_eventsLeft - 1;
+        m_rows.removeIf(
+            [this](const LostRow &lost) { return !lost.wasCommitted && (m_eventsLeft == 0 || lost.origin != m_lastRollback); });
+    }
+
     /// Forgets the rows that are in the file after all, or whose IDs have been reused by the same attempt.
     void onRowsAdded(const SeenChanges &changes)
     {
@@ -58,7 +72,11 @@ private:
         }
     }
 
+    static constexpr int rollbackEvents = 32;
+
     QList<LostRow> m_rows;
+    Origin m_lastRollback;
+    int m_eventsLeft = 0;
 };
 
 } // namespace retrylab

@@ -222,6 +222,8 @@ void Moment::apply(const Event &e)
     case EventKind::KillPointMissed:
         break;
     }
+    if (m_experiment.isTraffic())
+        m_lostRows.expireRolledBack(e.kind == EventKind::RunEnded);
     if (e.changes)
         applyChanges(*e.changes, e.kind, e.cut.has_value());
     if (e.outside)
@@ -231,7 +233,7 @@ void Moment::apply(const Event &e)
     if (e.kind != EventKind::FileChanged)
         m_ownCounts = m_counts;
     m_assessment.apply(e, *this, m_intact && !m_damage.any());
-    if (m_assessment.hasAbandonmentChanged())
+    if (m_assessment.haveRowMarksChanged())
         m_lastRemark = m_eventCount;
     if (e.kind == EventKind::FileRead && m_kill && !m_kill->counts) {
         m_kill->counts = m_counts;
@@ -400,6 +402,8 @@ void Moment::applyKill(const Event &e)
     const Fault &fault = m_experiment.fault;
     if (fault.stepFor(w.relay) == e.step && (w.relay || fault.place.fileOp().value_or(-1) == e.op))
         ++(w.relay ? m_totals.killsAtRelayKillPoint : m_totals.killsAtKillPoint);
+    if (fault.place.isAnywhere() && e.tryNo > 0 && e.step >= 0 && (w.relay || w.found != true) && (w.relay || steps == m_experiment.design.steps))
+        m_totals.killPointsHit.insert({w.relay, e.step});
     m_retried = false;
     applyDeath(e.worker);
     m_totals.kills += e.powerCut ? 0 : 1;

@@ -131,6 +131,9 @@ public:
         int killsAtKillPoint = 0, killsAtRelayKillPoint = 0; ///< These include a power cut.
         int messageFaults = 0; ///< Lost or duplicated requests and replies.
         int failedCalls = 0;
+        int deletedRecords = 0; ///< Of this run's requests.
+        /// With kills anywhere: the (is relay, step) of each crash, except in attempts that had found a record.
+        QSet<std::pair<bool, int>> killPointsHit;
         qint64 fsyncs = 0; ///< Of the lab file, its journal or WAL, and its directory.
     };
     const Totals &totals() const { return m_totals; }

@@ -130,6 +130,12 @@ void Moment::applyChanges(const SeenChanges &changes, EventKind kind, bool isAft
         m_interfered = true;
         tally(key, [](Tally &t) { t.deletedByOthers = t.isSent(); });
     };
+    const auto noteDeleted = [this](const Key &key) {
+        tally(key, [this](Tally &t) {
+            t.recordDeleted = t.isSent();
+            m_totals.deletedRecords += t.isSent() ? 1 : 0;
+        });
+    };
     QList<Key> without; // A record, unless it has only changed.
     m_interfered = m_interfered || areJobsGone || (kind == EventKind::FileChanged && !rows.isEmpty());
     const auto carriesAll = [this] { return std::pair(m_counts.jobs == m_jobs.size(), m_counts.records == m_records.size()); };
@@ -154,7 +160,7 @@ void Moment::applyChanges(const SeenChanges &changes, EventKind kind, bool isAft
     takeOut(m_records, rows.recordsRemoved, [&](const Record &record) {
         countOff(record);
         if (areOursDeleted)
-            tally({record.row.scope, record.row.rid}, [](Tally &t) { t.recordDeleted = t.isSent(); });
+            noteDeleted({record.row.scope, record.row.rid});
         else
             without.append({record.row.scope, record.row.rid});
     });
@@ -204,8 +210,14 @@ void Moment::applyChanges(const SeenChanges &changes, EventKind kind, bool isAft
             followToJob(record);
     }
     for (const Key &key : std::as_const(without)) {
-        if (known(key).records == 0)
+        if (known(key).records > 0)
+            continue;
+        if (m_experiment.isTraffic() && !isAfterCut) { // An operator's DELETE does not undo the work.
+            m_interfered = true;
+            noteDeleted(key);
+        } else {
             rob(key);
+        }
     }
     applyOutbox(changes);
     m_counts = rows.counts;

@@ -3,6 +3,7 @@
 #include "model/design/step.h"
 #include "model/history/cause.h"
 
+#include <algorithm>
 #include <optional>
 
 namespace retrylab {
@@ -76,6 +77,15 @@ struct RequestTrace
     int refundedAt = -1;
     int changedByOthersAt = -1;
     int acknowledgedAt = -1; ///< The latest success reply.
+
+    /// Whether the worker or relay that made such an effect has crashed.
+    bool hasCrashedAfter(Counted what) const
+    {
+        return std::ranges::any_of(effects, [&](const Effect &effect) {
+            const int maker = effect.relay >= 0 ? effect.relay : effect.attempt;
+            return effect.what == what && maker >= 0 && attempts[maker].crashed;
+        });
+    }
 };
 
 } // namespace retrylab

@@ -225,7 +225,8 @@ void RequestTracer::applyRemovals(const Input &input, Traced &request)
         trace.lostInPowerCutAt = input.index;
     // Deleting an in-progress record also lets a retry through.
     if (completedRecords(after) < completedRecords(before) || after.records < before.records)
-        trace.recordLosses.append({recordLossBy(event), input.index});
+        trace.recordLosses.append(
+            {after.recordDeleted && !before.recordDeleted ? CauseKind::RecordDeleted : recordLossBy(event), input.index});
     if (after.value == RequestLedger::Tally::Value::Overwritten && before.value != after.value)
         trace.overwrittenAt = input.index;
     if (after.refunds > before.refunds)

@@ -2,6 +2,7 @@
 
 #include "model/history/moment.h"
 #include "model/history/runfacts.h"
+#include "model/history/trafficscore.h"
 
 #include <algorithm>
 
@@ -51,6 +52,11 @@ bool hasMissedKillPoint(const Moment &moment)
 {
     const FaultPlace &place = moment.experiment().fault.place;
     const Moment::Totals &totals = moment.totals();
+    if (const Design &design = moment.experiment().design; place.isAnywhere()) {
+        return moment.experiment().fault.cutsPower()
+                   ? !moment.hasLostPower()
+                   : totals.killPointsHit.size() < design.killPointCount() + design.relayKillPointCount();
+    }
     if (moment.experiment().fault.cutsPower()) // The power is cut only once.
         return place && totals.killsAtKillPoint + totals.killsAtRelayKillPoint == 0;
     return (place.step() && totals.killsAtKillPoint == 0) || (place.relayStep() && totals.killsAtRelayKillPoint == 0);
@@ -65,6 +71,10 @@ Judgement withSafetyRule(Judgement judgement, const Moment &moment, bool hasEnde
 
 Judgement judgementOf(const Moment &moment)
 {
+    if (moment.experiment().isTraffic() && moment.hasEnded() && moment.assessment().judgement() == Verdict::Nothing) {
+        if (const TrafficScore score = scoreOf(moment); score.once > 0 && score.gaveUp == score.other)
+            return {Verdict::Nothing, Qualifier::GaveUp};
+    }
     return withSafetyRule(moment.assessment().judgement(), moment, moment.hasEnded());
 }
 

@@ -11,7 +11,7 @@ class Moment;
 Judgement judgementOf(const Moment &moment);
 /// Applies the rule to the judgement of the run or of one of its requests.
 Judgement withSafetyRule(Judgement judgement, const Moment &moment, bool hasEnded);
-/// The experiment has a kill point, and no process has died there.
+/// The experiment has a kill point, and no process has died there. With kills anywhere, every kill point counts.
 bool hasMissedKillPoint(const Moment &moment);
 
 } // namespace retrylab

@@ -1,71 +1,68 @@
 #include "model/history/trafficscore.h"
 
-#include <array>
+#include <algorithm>
 
 namespace retrylab {
 
-QSet<int> pendingRequests(const Moment &moment)
+void TrafficScore::countCells(const QList<RequestCell> &cells)
 {
-    QSet<int> pending;
-    if (moment.hasEnded())
-        return pending;
-    const Assessment &assessment = moment.assessment();
-    for (const Moment::Client &client : moment.clients()) {
-        const bool isTrying = client.state == Moment::Client::State::Waiting || client.state == Moment::Client::State::BackingOff;
-        const int index = isTrying ? assessment.indexOf(client.request) : -1;
-        if (index >= 0 && assessment.at(index).verdict() != Verdict::Duplicate)
-            pending << index;
+    using enum RequestState;
+    byState = {};
+    for (const RequestCell &cell : cells)
+        ++byState[std::size_t(cell.state)];
+    once = count(Once) + count(Survived) + count(Unsent);
+    duplicate = count(Duplicated);
+    lost = count(Lost);
+    other = count(NotDone) + count(GaveUp) + count(HalfDone) + count(Corrupt);
+    requests = once + duplicate + lost + other;
+}
+
+std::optional<Verdict> TrafficScore::harm() const
+{
+    if (count(RequestState::Corrupt) > 0)
+        return Verdict::Corrupt;
+    if (lost + duplicate > 0)
+        return lost > 0 ? Verdict::Lost : Verdict::Duplicate;
+    return count(RequestState::HalfDone) > 0 ? std::optional(Verdict::Half) : std::nullopt;
+}
+
+TrafficSummary summarizeTraffic(const Moment &moment, const QList<Event> &events)
+{
+    const Moment::Totals &totals = moment.totals();
+    const QList<RequestCell> cells = requestCells(moment);
+    TrafficScore score{.kills = totals.kills,
+                       .retries = totals.retries,
+                       .deletedRecords = totals.deletedRecords,
+                       .fsyncs = totals.fsyncs,
+                       .hasLostPower = moment.hasLostPower(),
+                       .hasEnded = moment.hasEnded()};
+    score.countCells(cells);
+    for (qsizetype i = 0; score.other > 0 && i < cells.size(); ++i) {
+        const RequestState state = cells[i].state;
+        if (state == RequestState::GaveUp || state == RequestState::HalfDone || state == RequestState::Corrupt)
+            score.gaveUp += int(moment.assessment().requests()[i].hasGivenUp);
     }
-    for (int worker = 0; worker < moment.workers().size(); ++worker) {
-        const WorkerStatus::Phase phase = moment.workers()[worker].phase;
-        const int index = phase == WorkerStatus::Phase::AtStep || phase == WorkerStatus::Phase::Blocked
-                              ? assessment.indexOfWorker(worker)
-                              : -1;
-        if (index < 0)
-            continue;
-        if (const Verdict verdict = assessment.at(index).verdict(); !tookEffectOnce(verdict) && verdict != Verdict::Duplicate)
-            pending << index;
+    AttemptTimes times;
+    for (const Event &event : events) {
+        if (event.kind == EventKind::RequestSent)
+            (event.tryNo > 1 ? times.retries : times.first) << event.labMs;
     }
-    for (const Moment::Message &message : moment.outbox()) {
-        const int index = message.row.sentAt ? -1 : assessment.indexOf({message.origin.scope, message.origin.rid, {}});
-        if (index >= 0 && tookEffectOnce(assessment.at(index).verdict()))
-            pending << index;
-    }
-    return pending;
+    return {moment.experiment(), score, cells, times};
+}
+
+Baseline asBaseline(const Recording &run)
+{
+    return std::make_shared<const TrafficSummary>(summarizeTraffic(endOf(run), run.events));
+}
+
+TrafficScore scoreOf(const Moment &moment)
+{
+    return summarizeTraffic(moment).score;
 }
 
 bool isAcknowledgement(const Event &event)
 {
     return event.kind == EventKind::Replied && event.reply->acknowledges() && !event.late && !event.lost;
-}
-
-TrafficScore scoreOf(const Moment &moment)
-{
-    const Assessment &assessment = moment.assessment();
-    std::array<int, kVerdicts> counts{};
-    const auto countOf = [&counts](Verdict verdict) -> int & { return counts[std::size_t(verdict)]; };
-    if (moment.verdict() == Verdict::Corrupt) {
-        countOf(Verdict::Corrupt) = assessment.requestCount();
-    } else {
-        for (const Verdict verdict : kAllVerdicts)
-            countOf(verdict) = assessment.count(verdict);
-        for (const int index : pendingRequests(moment))
-            --countOf(assessment.at(index).verdict());
-    }
-    TrafficScore score{.once = countOf(Verdict::Once) + countOf(Verdict::OnceNoRecord),
-                       .duplicate = countOf(Verdict::Duplicate),
-                       .lost = countOf(Verdict::Lost),
-                       .kills = moment.totals().kills,
-                       .retries = moment.totals().retries,
-                       .fsyncs = moment.totals().fsyncs,
-                       .hasLostPower = moment.hasLostPower()};
-    for (const Verdict verdict : kAllVerdicts) {
-        if (countOf(verdict) > 0)
-            score.verdict = score.requests == 0 ? verdict : worse(score.verdict, verdict);
-        score.requests += countOf(verdict);
-    }
-    score.other = score.requests - score.once - score.duplicate - score.lost;
-    return score;
 }
 
 } // namespace retrylab

@@ -1,6 +1,9 @@
 #pragma once
 
 #include "model/history/moment.h"
+#include "model/history/requeststate.h"
+
+#include <array>
 
 namespace retrylab {
 
@@ -11,26 +14,46 @@ struct TrafficScore
     int once = 0;
     int duplicate = 0;
     int lost = 0;
-    int other = 0; ///< Not done or half done. In a corrupt database, every request.
+    int other = 0;  ///< Not done or half done. In a corrupt database, every request.
+    int gaveUp = 0; ///< Those of `other` whose clients used all their attempts.
     int kills = 0;
     int retries = 0;
+    int deletedRecords = 0;
     qint64 fsyncs = 0;
     bool hasLostPower = false;
-    Verdict verdict = Verdict::Nothing; ///< The worst among `requests`.
+    bool hasEnded = false;
+    std::array<int, requestStateCount> byState{};
+
+    int count(RequestState state) const { return byState[std::size_t(state)]; }
+    /// Sets `byState`, `requests` and the four outcomes.
+    void countCells(const QList<RequestCell> &cells);
+    /// The worst of Half, Duplicate, Lost and Corrupt that a request has.
+    std::optional<Verdict> harm() const;
     bool operator==(const TrafficScore &) const = default;
 };
 
-/// One run on the scoreboard.
-struct ScoreRow
+/// When the attempts of a run were sent, in milliseconds on the lab clock.
+struct AttemptTimes
+{
+    QList<qint64> first, retries;
+
+    bool operator==(const AttemptTimes &) const = default;
+};
+
+/// What is needed to show a traffic run beside another one, without its events.
+struct TrafficSummary
 {
     Experiment experiment;
     TrafficScore score;
-    bool operator==(const ScoreRow &) const = default;
+    QList<RequestCell> cells = {};
+    AttemptTimes times = {};
+
+    bool operator==(const TrafficSummary &) const = default;
 };
 
-/// The requests without an outcome yet, by their number in the assessment: a client is still trying, or a process is still doing
-/// the work that it has acknowledged. A duplicate is never pending.
-QSet<int> pendingRequests(const Moment &moment);
+/// `events` are only needed for the attempt times.
+TrafficSummary summarizeTraffic(const Moment &moment, const QList<Event> &events = {});
+Baseline asBaseline(const Recording &run);
 TrafficScore scoreOf(const Moment &moment);
 /// A success reply has reached a client that was waiting for it.
 bool isAcknowledgement(const Event &event);

@@ -32,6 +32,7 @@ struct WorkerStatus
     std::optional<protocol::Call> call; ///< The service call that it is waiting for.
     QStringList remembered = {};        ///< The request IDs in its memory.
 
+    bool isWorking() const { return phase == Phase::AtStep || phase == Phase::Blocked; }
     bool operator==(const WorkerStatus &) const = default;
 };
 

@@ -10,8 +10,9 @@
 
 namespace retrylab {
 
-namespace {
-constexpr int kClientsPerPace = 10;
+int Run::paceDivisor(const Experiment &experiment)
+{
+    return experiment.isTraffic() ? std::max(4, experiment.clients / 4) : std::max(1, experiment.clients / 10);
 }
 
 Run::Run(const Experiment &experiment, const QString &file, WorkerPool &pool, QObject *parent)
@@ -52,6 +53,7 @@ Run::Run(const Experiment &experiment, const QString &file, WorkerPool &pool, QO
             m_scheduler.startPolling();
     });
     m_paceTimer.setSingleShot(true);
+    m_paceTimer.setTimerType(Qt::PreciseTimer);
     m_paceTimer.callOnTimeout(this, &Run::advance);
 }
 
@@ -209,6 +211,14 @@ void Run::askAgain(const Request &request)
 
 void Run::deleteRecords()
 {
+    if (m_isSettled || !m_log.experiment().isTraffic())
+        return deleteRecordsNow();
+    m_isDeletionRequested = true;
+    advance();
+}
+
+void Run::deleteRecordsNow()
+{
     if (nextFollowUp() == FollowUp::DeleteRecords) // Whoever deletes them, the script need not do it again.
         ++m_followUpsDone;
     if (m_hasFailed || !m_watcher.observer() || m_isSimulating || m_restart)
@@ -303,7 +313,7 @@ void Run::runTransitions()
                 return kill(int(busy - states.begin()), true);
         }
         const bool isContinuation = wasTransitionSilent(), isWaitingForPace = m_paceTimer.isActive() && !isContinuation;
-        if (isWaitingForPace && !m_traffic.hasAction())
+        if (isWaitingForPace && !m_traffic.hasAction() && !m_isDeletionRequested)
             return;
         const bool isForced = m_restart || m_scheduler.isNextForced();
         if (!isForced)
@@ -312,6 +322,11 @@ void Run::runTransitions()
             return;
         if (m_traffic.hasAction() && !isContinuation) {
             perform(m_traffic.takeAction());
+            continue;
+        }
+        if (m_isDeletionRequested && !isContinuation && !m_restart && !m_workers.blocksWriters()) {
+            m_isDeletionRequested = false;
+            deleteRecordsNow();
             continue;
         }
         m_eventsBeforeTransition = -1;
@@ -336,11 +351,11 @@ void Run::runTransitions()
             m_pace = Paused;
             Q_EMIT targetReached();
         }
-        if (!isContinuation && !std::exchange(m_isStepRequested, false) && m_pace == Paused)
+        if (!isContinuation && !std::exchange(m_isStepRequested, false) && m_pace == Paused && !m_isDeletionRequested)
             return;
         const qsizetype eventsBefore = timeline().events().size();
         if (!hasWork) {
-            deleteRecords();
+            deleteRecordsNow();
         } else if (isForced) {
             m_scheduler.setUserChoice(std::nullopt);
             executeForced();
@@ -370,7 +385,7 @@ void Run::runTransitions()
         }
         m_eventsBeforeTransition = eventsBefore;
         if (m_pace > 0)
-            m_paceTimer.start(m_pace / std::max(m_log.experiment().isTraffic() ? 2 : 1, m_clients.count() / kClientsPerPace));
+            m_paceTimer.start(m_pace / paceDivisor(m_log.experiment()));
     }
 }
 

@@ -53,8 +53,10 @@ public:
     void setCutFolder(const QString &folder) { m_watcher.setCutFolder(folder); }
     /// Call before start(); see TrafficControl.
     void keepSavable() { m_traffic.keepSavable(); }
-    /// Milliseconds between transitions for every ten clients, or Unlimited, or Paused. Traffic goes at least twice as fast.
+    /// Milliseconds between transitions, or Unlimited, or Paused.
     void setPace(int ms);
+    /// Traffic and runs with many clients go this many times as fast as their pace.
+    static int paceDivisor(const Experiment &experiment);
     /// Makes each file operation a transition of its own, except at full speed.
     void setStepsInto(bool into) { m_stepsInto = into; }
     /// The run pauses after a crash for which this is true, unless the pace is Unlimited; see questionRaised().
@@ -86,7 +88,7 @@ public:
     void cutPower() { intervene({TrafficControl::Action::Kind::CutPower}); }
     /// Every client sends this request at once, in its own scope. It counts as a retry even under another request ID.
     void askAgain(const Request &request);
-    /// Deletes all completion records, as an operator would.
+    /// Deletes all completion records, as an operator would. Traffic first advances until the write lock is free.
     void deleteRecords();
     /// Moves the clock of stored_at forward or back. Pending timers are not affected.
     void moveClock(qint64 seconds);
@@ -140,6 +142,7 @@ private:
     void onReplied(NetworkMessage reply, bool diesFirst);
     void onDied(const std::optional<Attempt> &attempt);
     void raiseQuestion();
+    void deleteRecordsNow();
     void purgeExpiredRecords();
 
     bool mayCutPower() const { return m_log.experiment().fault.cutsPower() && !m_workers.hasLostPower(); }
@@ -173,6 +176,7 @@ private:
     bool m_isSettled = true;
     bool m_hasFailed = false;
     bool m_isCutRequested = false;
+    bool m_isDeletionRequested = false;
     bool m_isSimulating = false;
     std::optional<Restart> m_restart; ///< The next transition.
     std::optional<Error> m_copyError;

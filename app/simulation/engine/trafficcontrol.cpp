@@ -38,7 +38,8 @@ void TrafficControl::observe(const Event &event, const Moment &now, const QStrin
     if (const auto error = event.facts->error.isEmpty() ? std::nullopt : diskErrorOf(event.facts->error, file))
         stop(error);
     m_recordingSize += 2 + event.ops.size() + event.facts->ops.size();
-    const int workersToFinish = 2 * experiment.clients * experiment.policy.tries; // For each attempt, a worker and a relay.
+    const int processesPerAttempt = experiment.design.relay.isEmpty() ? 1 : 2;
+    const int workersToFinish = processesPerAttempt * experiment.clients * experiment.policy.tries;
     if (m_keepsSavable && (m_recordingSize > kMaxRecordingSize || now.workers().size() + workersToFinish > maxRecordedWorkers))
         stop();
 }

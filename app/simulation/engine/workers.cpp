@@ -83,8 +83,8 @@ int Workers::atKillPoint() const
     const Experiment &experiment = m_log.experiment();
     const auto found = std::ranges::find_if(m_alive, [&](int index) {
         const WorkerState &worker = (*this)[index];
-        return worker.attempt && worker.dies && worker.step == worker.killStep(experiment) &&
-               worker.op == worker.killOp(experiment) && worker.phase != WorkerPhase::Dying;
+        return worker.attempt && worker.dies && worker.step == worker.killStep() && worker.op == worker.killOp(experiment) &&
+               worker.phase != WorkerPhase::Dying;
     });
     return found == m_alive.end() ? -1 : *found;
 }
@@ -93,6 +93,13 @@ bool Workers::isOtherInTransaction(int index) const
 {
     return isAnyAlive(
         [self = &(*this)[index]](const WorkerState &worker) { return &worker != self && worker.txn != TxnState::None; });
+}
+
+bool Workers::blocksWriters() const
+{
+    const bool isWal = m_log.experiment().file.journal == Journal::Wal;
+    return isAnyAlive(
+        [isWal](const WorkerState &worker) { return worker.txn == TxnState::Write || (!isWal && worker.txn == TxnState::Read); });
 }
 
 bool Workers::waitsForOtherProgram() const
@@ -190,7 +197,8 @@ void Workers::handOver(int index)
     worker.step = -1;
     worker.op = -1;
     worker.until = 0;
-    worker.dies = experiment.fault.stepFor(worker.isRelay) && isTargeted(worker) && !m_hasLostPower;
+    worker.killPoint = experiment.fault.place && isTargeted(worker) && !m_hasLostPower ? nextKillPoint(worker) : std::nullopt;
+    worker.dies = worker.killPoint.has_value();
     m_wasRelayKilled = m_wasRelayKilled && !worker.isRelay;
     worker.lastTurn = ++m_turn;
     worker.startSeconds = m_log.clock().seconds();
@@ -209,7 +217,17 @@ bool Workers::isTargeted(const WorkerState &worker) const
         return experiment.isTargeted(attempt.serial, attempt.number);
     if (!experiment.isTraffic() && experiment.target().kind == FaultTarget::Kind::FirstAttempts)
         return attempt.number == 1;
-    return !m_wasRelayKilled && experiment.isTargeted(attempt.number - 1, 1);
+    return !m_wasRelayKilled && experiment.isRelayTargeted(attempt.number - 1);
+}
+
+FaultPlace::Index Workers::nextKillPoint(const WorkerState &worker)
+{
+    const Experiment &experiment = m_log.experiment();
+    if (!experiment.fault.place.isAnywhere())
+        return experiment.fault.stepFor(worker.isRelay);
+    const int stream = worker.isRelay ? 0 : std::min(worker.attempt->number, 2);
+    const int killPoints = int(worker.steps(experiment).size()) + 1;
+    return m_decks.try_emplace(stream, experiment.policy.seed, stream, killPoints).first->second.draw();
 }
 
 void Workers::resume(int index, const Command &command)
@@ -236,7 +254,7 @@ void Workers::step(const Choice &choice, Stride stride)
         go.untilOp = choice.untilOp;
     else if (stride == Stride::FileOperation)
         go.untilOp = worker.op + 1;
-    else if (worker.step == worker.killStep(experiment) && worker.killOp(experiment) > worker.op)
+    else if (worker.step == worker.killStep() && worker.killOp(experiment) > worker.op)
         go.untilOp = worker.killOp(experiment);
     else if (stride == Stride::UntilVisible &&
              std::ranges::count_if(m_alive, [this](int i) { return bool(state(i).attempt); }) <= 1)
@@ -253,8 +271,7 @@ int Workers::firstVisibleStep(const WorkerState &worker) const
     const QList<CommitGroup> groups = worker.isRelay ? design.relayGroups() : design.commitGroups();
     const auto commits = [&groups](int step) { return std::ranges::find(groups, step, &CommitGroup::last) != groups.end(); };
     int until = worker.step + 1;
-    while (until < steps.size() - 1 && until != worker.killStep(experiment) && !commits(until - 1) &&
-           steps[until - 1] != Step::Reply)
+    while (until < steps.size() - 1 && until != worker.killStep() && !commits(until - 1) && steps[until - 1] != Step::Reply)
         ++until;
     return until;
 }
@@ -525,7 +542,7 @@ void Workers::onAnswer(int index, const Answer &answer)
     message.senderDies = worker.dies && !experiment.messages; // A message in flight may arrive long after the kill.
     message.reply->request = worker.attempt->request;
     message.reply->reply = answer.reply;
-    const bool diesFirst = !answer.goesOn && worker.step == worker.killStep(experiment) && worker.killOp(experiment) < 0;
+    const bool diesFirst = !answer.goesOn && worker.step == worker.killStep() && worker.killOp(experiment) < 0;
     if (!worker.dies && !answer.goesOn)
         worker.attempt.reset();
     worker.phase = answer.goesOn ? WorkerPhase::Running : WorkerPhase::Idle;
@@ -539,7 +556,7 @@ void Workers::onRequestDone(int index, const Answer *answer)
     const Experiment &experiment = m_log.experiment();
     const QList<Step> &steps = worker.steps(experiment);
     worker.step = int(steps.size());
-    const bool missed = worker.dies && (worker.step != worker.killStep(experiment) || worker.killOp(experiment) >= 0);
+    const bool missed = worker.dies && (worker.step != worker.killStep() || worker.killOp(experiment) >= 0);
     if (!steps.contains(Step::Remember)) // Otherwise the worker's memory affects later requests.
         worker.history.clear();
     if (answer) {
@@ -564,7 +581,7 @@ void Workers::onRelayRoundDone(int index, const Reply &reply)
     m_failedRelayRounds = reply.acknowledges() ? 0 : m_failedRelayRounds + 1;
     worker.step = int(worker.steps(m_log.experiment()).size());
     worker.phase = WorkerPhase::Idle;
-    if (worker.step == worker.killStep(m_log.experiment()))
+    if (worker.step == worker.killStep())
         return; // It keeps its round, so that atKillPoint() finds it.
     if (worker.dies)
         m_log.record(eventOf(EventKind::KillPointMissed, index));

@@ -2,6 +2,7 @@
 
 #include "simulation/engine/decisionlog.h"
 #include "simulation/engine/filewatcher.h"
+#include "simulation/engine/killpointdeck.h"
 #include "simulation/engine/network.h"
 #include "simulation/engine/servicedispatcher.h"
 
@@ -9,6 +10,7 @@
 
 #include <algorithm>
 #include <functional>
+#include <map>
 #include <memory>
 #include <vector>
 
@@ -52,6 +54,8 @@ public:
     int atKillPoint() const;
     /// Whether another of our workers has a transaction.
     bool isOtherInTransaction(int index) const;
+    /// Whether one of our workers holds a lock that would keep another connection from committing.
+    bool blocksWriters() const;
     /// A worker is blocked by a lock that none of ours can hold.
     bool waitsForOtherProgram() const;
     FootprintContext footprints() const { return {m_log.experiment(), !m_queue.isEmpty(), isAnyBlocked()}; }
@@ -117,6 +121,7 @@ private:
     void recordCrash(const Event &crash);
     void finishPowerCut();
     bool isTargeted(const WorkerState &worker) const;
+    FaultPlace::Index nextKillPoint(const WorkerState &worker);
 
     Event eventOf(EventKind kind, int index) const;
     void recordError(int index, const Error &error);
@@ -131,7 +136,8 @@ private:
     std::vector<std::unique_ptr<WorkerProcess>> m_processes; ///< Same indices as m_states. May be null for a dead worker.
     QList<int> m_alive, m_recentlyDead;
     QList<Attempt> m_queue;
-    std::optional<Event> m_pendingCut; ///< Recorded when the last process has ended.
+    std::map<int, KillPointDeck> m_decks; ///< For the relay, for first attempts and for retries.
+    std::optional<Event> m_pendingCut;    ///< Recorded when the last process has ended.
     bool m_hasLostPower = false;
     std::optional<bool> m_skipsPromisedIds; ///< Decided at the first request; see protocol::Handle.
     qint64 m_turn = 0;

@@ -23,7 +23,8 @@ struct WorkerState
     int until = 0;            ///< It may run up to this step without waiting.
     qint64 startSeconds = 0;  ///< The time that it was given with its request.
     qint64 seenStoredAt = -1; ///< Of the reserved record that it found or inserted; it can only update that one.
-    bool dies = false;        ///< It is killed when it reaches the experiment's kill point.
+    bool dies = false;        ///< It is killed when it reaches its kill point.
+    FaultPlace::Index killPoint;
     bool isKilledByUser = false;
     bool isSteppedInto = false; ///< It stops before each file operation only so that the user can watch.
     protocol::TxnState txn = protocol::TxnState::None;
@@ -48,7 +49,7 @@ struct WorkerState
         return isRelay ? experiment.design.relay : design(experiment).steps;
     }
     /// The step before or in which it is killed, or -1.
-    int killStep(const Experiment &experiment) const { return dies ? experiment.fault.stepFor(isRelay).value_or(-1) : -1; }
+    int killStep() const { return dies ? killPoint.value_or(-1) : -1; }
     int killOp(const Experiment &experiment) const { return isRelay ? -1 : experiment.fault.place.fileOp().value_or(-1); }
 };
 

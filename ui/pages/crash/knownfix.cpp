@@ -1,6 +1,7 @@
 #include "pages/crash/knownfix.h"
 
 #include "course/lessons/tasks.h"
+#include "model/history/requeststate.h"
 #include "model/history/runfacts.h"
 #include "model/history/safety.h"
 
@@ -21,7 +22,7 @@ constexpr std::array<std::pair<QStringView, QStringView>, 16> kFixes{{
     {u"memory-only", u"one-commit"},
     {u"cache-before-commit", u"one-commit"},
     {u"cache-after-commit", u"one-commit"},
-    {u"in-progress-key", u"one-commit"},
+    {u"in-progress-key", u"in-progress-lease"},
     {u"queue-done-first", u"queue-inbox"},
     {u"queue-done-last", u"queue-inbox"},
     {u"mail-before-commit", u"outbox"},
@@ -81,12 +82,23 @@ bool addToExperiment(Experiment &experiment, const Event &action)
     return true;
 }
 
+/// In running traffic, a pending request can look lost until its worker has finished.
+RequestAssessment worstFinishedRequest(const Moment &now)
+{
+    if (!now.experiment().isTraffic())
+        return now.assessment().worst();
+    const QList<RequestCell> cells = requestCells(now);
+    return now.assessment().at(int(std::ranges::max_element(cells, {}, &RequestCell::state) - cells.begin()));
+}
+
 /// An experiment that injects every fault of the run by itself, whatever its design.
 std::optional<Experiment> withAllFaults(const Timeline &run)
 {
     Experiment experiment = run.experiment();
     if (experiment.isTraffic()) // Kills by hand cannot be repeated, but those at the kill point go on.
-        return experiment.fault.place && !hasMissedKillPoint(run.latest()) ? std::optional(experiment) : std::nullopt;
+        return experiment.fault.place.isAnywhere() || (experiment.fault.place && !hasMissedKillPoint(run.latest()))
+                   ? std::optional(experiment)
+                   : std::nullopt;
     experiment.schedule.clear();
     experiment.messages = false;
     bool followsEnd = false;
@@ -112,7 +124,7 @@ std::optional<KnownFix> fixFor(const Timeline &run)
 {
     const Moment &end = run.latest();
     const Experiment &used = run.experiment();
-    const QList<Cause> causes = end.assessment().worst().causes;
+    const QList<Cause> causes = worstFinishedRequest(end).causes;
     if (causes.isEmpty() || !std::ranges::all_of(causes, isCausedByDesign))
         return std::nullopt;
     const bool isByRelay = causes.constFirst().byRelay;
@@ -126,7 +138,7 @@ std::optional<KnownFix> fixFor(const Timeline &run)
         return std::nullopt;
     fixed->fault.place = samePlaceIn(*design, *fixed);
     fixed->design = *design;
-    fixed->receiverRecognises = used.receiverRecognises || isByRelay;
+    fixed->receiverRecognises = used.receiverRecognises || isByRelay || (used.fault.place.isAnywhere() && design->hasOutbox());
     fixed->emptyFirst = true;
     fixed->madeFor.clear();
     fixed->cutOutcome = 0;

@@ -66,7 +66,7 @@ LabView::LabView(LabSession &session, QWidget *parent)
                                 .why = new LazyPanel<WhyPanel>},
       m_layout(*this, m_panels, m_toggles), m_cases(session, *m_panels.matrix, this),
       m_durability(session, m_settings, m_playback, m_predictions, m_panels),
-      m_traffic(session, m_settings, m_tracker, m_playback, m_panels.timeline->timeline()), m_race(session.workerProgram(), this),
+      m_traffic(session, m_settings, m_tracker, m_playback, *m_panels.timeline), m_race(session.workerProgram(), this),
       m_narrator(session, m_settings, m_tracker, m_playback, m_predictions, m_cases, m_durability, m_race, *m_panels.headline,
                  *m_panels.why),
       m_nextStep(m_settings, m_playback, m_tracker, m_predictions, m_cases, m_durability, *m_panels.headline),
@@ -152,6 +152,8 @@ void LabView::connectSettings()
     connect(rails, &RailDeck::targetPicked, this, [this](const FaultTarget &target) {
         m_settings.edit([&target](Experiment &experiment) { experiment.fault.target = target; });
     });
+    connect(rails, &RailDeck::anywherePicked, this,
+            [this] { m_settings.edit([](Experiment &experiment) { experiment.fault.place = FaultPlace::anywhere(); }); });
     connect(rails, &RailDeck::relayKillGapPicked, &m_settings, &ExperimentModel::setRelayKillPoint);
     connect(m_panels.fileOps, &FileOpStrip::killOpPicked, &m_settings, &ExperimentModel::setKillPoint);
     connect(&m_panels.timeline->race(), &RaceBar::scheduleDropped, &m_settings, &ExperimentModel::dropSchedule);
@@ -166,6 +168,7 @@ void LabView::connectPlayback()
     connect(&m_layout, &LabLayout::gridToggled, &m_playback, &PlaybackModel::setGridShown);
     connect(&m_playback, &PlaybackModel::eventsAdded, this, &LabView::updateRaceBar);
     connect(&m_playback, &PlaybackModel::momentChanged, this, &LabView::updateRails);
+    connect(&m_playback, &PlaybackModel::requestSelected, this, [this] { updateRails(m_playback.moment(), -1); });
     connect(&m_playback, &PlaybackModel::momentChanged, m_panels.fileOps, &FileOpStrip::setMoment);
     connect(&m_playback, &PlaybackModel::momentChanged, m_panels.code, &CodePanel::setMoment);
     connect(&m_playback, &PlaybackModel::momentChanged, this, [this](const Moment &moment) {
@@ -392,7 +395,9 @@ void LabView::updateRails(const Moment &moment, int activeWorker)
     Experiment run = moment.experiment();
     if (m_playback.isLive()) // The user may have typed another request for a retry.
         run.request = experiment().request;
-    m_panels.rails->setMoment(moment, activeWorker, {m_cases.appliesTo(run), m_tracker.differFromShownRun()});
+    const auto [shown, worker] = m_playback.selectedRequest() >= 0 ? m_traffic.stepsOfSelectedRequest(moment)
+                                                                   : std::pair(moment, activeWorker);
+    m_panels.rails->setMoment(shown, worker, {m_cases.appliesTo(run), m_tracker.differFromShownRun()});
 }
 
 // ---- moving through a run ----
@@ -415,7 +420,8 @@ void LabView::resumeHere(const std::function<void(Run &)> &messageAction)
 {
     Recording earlier = m_playback.recording(m_session.file());
     const Experiment &chosen = experiment();
-    const bool takesKillPoint = !m_playback.moment().kill() && chosen.design == earlier.experiment.design;
+    const bool takesKillPoint = !m_playback.moment().kill() && chosen.design == earlier.experiment.design &&
+                                chosen.isTraffic() == earlier.experiment.isTraffic();
     if (takesKillPoint)
         earlier.experiment.fault.place = chosen.fault.place;
     qsizetype position = m_playback.position();
@@ -561,11 +567,11 @@ FigureContent LabView::figureContent() const
     }
     content.title = figureTitle(hasRun ? used.design : experiment().design);
     if (hasRun)
-        content.run = Recording{used, m_session.file(), timeline.events()};
+        content.run = Recording{used, m_session.file(), timeline.events(), m_playback.baseline()};
     content.position = m_playback.isAtEnd() && timeline.latest().hasEnded() ? kNoPosition : m_playback.position();
     content.showsLayers = m_toggles.isOpen(PanelToggles::Storage);
     content.fileName = m_playback.fileName(m_session.file());
-    content.earlierRuns = m_traffic.earlierRuns();
+    content.showsHistogram = m_traffic.showsHistogram();
     if (subject() == PageSubject::Sweep)
         content.fates = m_cases.fates();
     // Leave out the outcomes if they belong to settings that were picked after this run.
@@ -582,8 +588,8 @@ QList<std::pair<QString, Sheet>> LabView::sheets() const
     if (const SideBySide *comparison = m_lecture.comparison())
         return comparison->sheets();
     QList<std::pair<QString, Sheet>> sheets;
-    if (const Moment now = m_playback.moment(); now.experiment().isTraffic())
-        sheets.append({tr("Scoreboard"), scoreboardSheet(m_traffic.earlierRuns() << ScoreRow{now.experiment(), scoreOf(now)})});
+    if (m_playback.timeline().experiment().isTraffic())
+        sheets.append({tr("Scoreboard"), scoreboardSheet(m_traffic.scoreboard())});
     for (const Sheet &table : tableSheets(m_playback.moment()))
         sheets.append({table.name, table});
     sheets.append({tr("Outcomes at each kill point"),

@@ -32,7 +32,7 @@ namespace retrylab {
 ///   PredictionController  the question after a crash, and the answer
 ///   CaseRunner            the outcome at each kill point
 ///   DurabilityController  the storage layers, power-cut outcomes and synchronous levels
-///   TrafficController     the scoreboard, and restarting traffic with new settings
+///   TrafficController     the earlier traffic runs, and restarting traffic with new settings
 ///   RaceSearch            the interleavings behind "Try a race"
 ///   ScenarioController    the chosen scenario
 ///   LectureController     saved runs, their captions and their comparison

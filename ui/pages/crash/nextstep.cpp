@@ -1,5 +1,6 @@
 #include "pages/crash/nextstep.h"
 
+#include "model/experiment/clientmode.h"
 #include "model/history/timeline.h"
 #include "model/history/trafficscore.h"
 #include "pages/crash/caserunner.h"
@@ -72,7 +73,9 @@ NextStepController::Step NextStepController::choose() const
         return Step::None;
     if (fixFor(m_playback.timeline()))
         return Step::TryFix;
-    const Step last = isBad(end.verdict()) && correctedDesign(end.experiment().design) ? Step::None : Step::StartLessons;
+    const Step last = isBad(end.verdict()) && correctedDesign(end.experiment().design) ? Step::None
+                      : m_hasShownTraffic                                              ? Step::StartLessons
+                                                                                       : Step::StartTraffic;
     if (end.experiment().fault.cutsPower())
         return last;
     if (!isBad(end.verdict()) && end.experiment().file.synchronous != FileSettings().synchronous)
@@ -95,15 +98,18 @@ NextStepController::Step NextStepController::chooseForTraffic() const
     if (m_playback.subject() != PageSubject::LiveRun || !m_playback.isAtEnd() || now.error() || m_tracker.differFromShownRun())
         return Step::None;
     const TrafficScore score = scoreOf(now);
+    if (!score.harm() && !score.hasLostPower && now.hasEnded() && !m_playback.isPresenting())
+        return now.experiment().fault.place.isAnywhere() ? Step::StartLessons : Step::KillAnywhere;
     if (!score.hasLostPower)
         return score.duplicate + score.lost > 0 && fixFor(m_playback.timeline()) && !m_playback.isPresenting() ? Step::TryFix
                                                                                                                : Step::None;
-    const bool canRaise = now.hasEnded() && losesRows(now.cut()->effect()) && isBad(score.verdict);
+    const bool canRaise = now.hasEnded() && losesRows(now.cut()->effect()) && score.harm();
     return canRaise && now.experiment().file.synchronous != Synchronous::Extra ? Step::RaiseTrafficLevel : Step::None;
 }
 
 void NextStepController::update()
 {
+    m_hasShownTraffic = m_hasShownTraffic || m_playback.live().experiment().isTraffic();
     switch (choose()) {
     case Step::None: return m_headline.setNextStep({}, {});
     case Step::BackToResult: return m_headline.setNextStep(tr("Back to the result"), tr("Go to the end of the run"));
@@ -135,6 +141,11 @@ void NextStepController::update()
         return m_headline.setNextStep(
             tr("Run again with %1").arg(synchronousWord(levelAbove(m_settings.current().file.synchronous))),
             tr("Repeat the traffic at the next synchronous level, and cut the power at the same point"));
+    case Step::StartTraffic:
+        return m_headline.setNextStep(tr("Try live traffic"),
+                                      tr("Let five clients send continuously while workers are killed at random points"));
+    case Step::KillAnywhere:
+        return m_headline.setNextStep(tr("Kill anywhere"), tr("Repeat the traffic with kills at every kill point"));
     case Step::StartLessons:
         return m_headline.setNextStep(tr("Start the lessons"), tr("Learn the ideas behind these results, step by step"));
     }
@@ -158,6 +169,8 @@ void NextStepController::tryFix()
     Experiment edited = m_settings.current();
     edited.design = fixed.design;
     edited.fault.place = fixed.fault.place;
+    if (fixed.isTraffic()) // Its caption names this change.
+        edited.receiverRecognises = fixed.receiverRecognises;
     if (edited == fixed && fixed.schedule.isEmpty())
         m_settings.edit([&fixed](Experiment &experiment) { experiment = fixed; });
     else // It has settings that the user has not chosen.
@@ -184,6 +197,18 @@ void NextStepController::take()
         m_settings.borrow(raised, [] { return tr("Power cut under load"); });
         break;
     }
+    case Step::StartTraffic:
+        m_settings.giveBack();
+        m_settings.edit([](Experiment &experiment) {
+            if (const Design first = ExperimentModel::defaults().design; experiment.design == *correctedDesign(first))
+                experiment.design = first; // The fault comes first, and its fix is the next suggestion.
+            experiment.fault.setCutsPower(false);
+            setClientsWithDefaults(experiment, 5, ClientMode::Continuous);
+        });
+        break;
+    case Step::KillAnywhere:
+        m_settings.edit([](Experiment &experiment) { experiment.fault.place = FaultPlace::anywhere(); });
+        break;
     case Step::CutPower:
         m_settings.edit([](Experiment &experiment) {
             experiment.fault.setCutsPower(true);

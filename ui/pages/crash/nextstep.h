@@ -46,6 +46,8 @@ private:
         CutPower,
         RaiseLevel,
         RaiseTrafficLevel,
+        StartTraffic,
+        KillAnywhere,
         StartLessons
     };
 
@@ -62,6 +64,7 @@ private:
     CaseRunner &m_cases;
     DurabilityController &m_durability;
     HeadlineBar &m_headline;
+    bool m_hasShownTraffic = false;
     bool m_isSuspended = false;
 };
 

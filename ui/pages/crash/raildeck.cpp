@@ -55,6 +55,7 @@ RailDeck::RailDeck(QAction *outcomeTable, QWidget *parent)
     connect(m_second, &RailRow::killGapPicked, this, keepWithoutKill);
     connect(m_second, &RailRow::relayKillGapPicked, this, keepWithoutKill);
     connect(m_target, &TargetButton::picked, this, &RailDeck::targetPicked);
+    connect(m_target, &TargetButton::anywherePicked, this, &RailDeck::anywherePicked);
     connect(m_every, &QAction::triggered, this, &RailDeck::everyKillPointRequested);
     connect(m_race, &QAction::triggered, this, &RailDeck::raceWanted);
     connect(m_grid, &QAction::toggled, this, &RailDeck::updateButton);

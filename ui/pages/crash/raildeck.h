@@ -47,6 +47,7 @@ public:
 Q_SIGNALS:
     void killGapPicked(std::optional<int> gap);
     void relayKillGapPicked(std::optional<int> gap);
+    void anywherePicked();
     void targetPicked(const retrylab::FaultTarget &target);
     /// The marker of this case was clicked. `isOther` is true for the compared design.
     void resultPicked(int row, bool isOther);

@@ -65,8 +65,8 @@ void RailRow::setKill(const Experiment &experiment)
 {
     m_rail->setCutsPower(experiment.fault.cutsPower());
     m_relay->setCutsPower(experiment.fault.cutsPower());
-    m_rail->setKillTarget(experiment.target());
-    m_relay->setKillTarget(experiment.target());
+    m_rail->setKillTarget(experiment.target(), experiment.fault.place.isAnywhere());
+    m_relay->setKillTarget(experiment.target(), experiment.fault.place.isAnywhere());
     m_rail->setKillGap(experiment.fault.place.step(), experiment.fault.place.fileOp().has_value());
     m_relay->setKillGap(experiment.fault.place.relayStep());
 }
@@ -74,9 +74,11 @@ void RailRow::setKill(const Experiment &experiment)
 void RailRow::setRunFault(const std::optional<Fault> &fault)
 {
     using RunFault = std::optional<KillFlag::RunFault>;
-    m_rail->setRunFault(fault ? RunFault({fault->place.step(), fault->place.fileOp().has_value(), fault->cutsPower()})
-                              : RunFault());
-    m_relay->setRunFault(fault ? RunFault({fault->place.relayStep(), false, fault->cutsPower()}) : RunFault());
+    m_rail->setRunFault(
+        fault ? RunFault({fault->place.step(), fault->place.fileOp().has_value(), fault->cutsPower(), fault->place.isAnywhere()})
+              : RunFault());
+    m_relay->setRunFault(fault ? RunFault({fault->place.relayStep(), false, fault->cutsPower(), fault->place.isAnywhere()})
+                               : RunFault());
 }
 
 void RailRow::setPending(bool pending)

@@ -106,7 +106,9 @@ void TableColumn::addPanel(QWidget *panel)
 void TableColumn::showMoment(const Moment &moment)
 {
     const bool isEditable = m_playback.isLive() && m_session.state() == LabSession::State::Idle;
-    m_delete->setEnabled(isEditable && !(moment.records().isEmpty() && moment.numbers().isEmpty()));
+    m_isTraffic = moment.experiment().isTraffic();
+    m_delete->setEnabled((isEditable || (m_isTraffic && m_playback.isLive())) &&
+                         !(moment.records().isEmpty() && moment.numbers().isEmpty()));
     m_reconcile->showMoment(m_tables->isHidden() ? Moment() : moment, isEditable && m_playback.isAtEnd());
     m_subject->setSubject(subjectAt(m_playback.timeline(), m_playback.position(), moment));
     const Experiment &run = moment.experiment();
@@ -130,7 +132,7 @@ int TableColumn::wantedWidth(int total) const
     const int needed = std::max(m_layers->isHidden() ? 0 : m_layers->sizeHint().width(),
                                 m_tables->isHidden() ? 0 : m_tables->sizeHint().width() + 2 * kPageSpacing);
     return std::max({needed, widget()->minimumSizeHint().width(),
-                     total * (m_requestCount > kManyRequests ? kManyRequestsPercent : kUsualPercent) / 100});
+                     total * (m_requestCount > kManyRequests && !m_isTraffic ? kManyRequestsPercent : kUsualPercent) / 100});
 }
 
 void TableColumn::changeEvent(QEvent *event)

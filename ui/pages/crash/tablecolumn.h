@@ -61,6 +61,7 @@ private:
     QWidget *m_layers = nullptr;
     LazyPanel<FilesPanel> *m_files;
     QAction *m_delete;
+    bool m_isTraffic = false;
     bool m_hasTallDiagram = false;
     int m_requestCount = 0; ///< Of the run that is shown.
 };

@@ -23,8 +23,9 @@ namespace retrylab {
 TimelinePanel::TimelinePanel(PlaybackModel &playback, const PanelToggles &toggles, const RunViewer &viewer)
     : m_playback(playback), m_heading(new QLabel), m_what(new ElidedLabel), // A long sentence must not widen the window.
       m_backToLive(new QPushButton), m_backToLecture(new QPushButton), m_resume(new QPushButton), m_add(new QPushButton),
-      m_compare(new QPushButton), m_race(new RaceBar), m_messages(new DeliveryBar), m_timeline(viewer.diagram()),
-      m_rewind(viewer.slider()), m_footer(new QWidget), m_forward(new QAction(this)), m_replay(new QAction(this))
+      m_compare(new QPushButton), m_earlier(new QPushButton), m_histogram(new QPushButton), m_race(new RaceBar),
+      m_messages(new DeliveryBar), m_timeline(viewer.diagram()), m_rewind(viewer.slider()), m_footer(new QWidget),
+      m_forward(new QAction(this)), m_replay(new QAction(this))
 {
     QFont bold = m_heading->font();
     bold.setBold(true);
@@ -40,7 +41,10 @@ TimelinePanel::TimelinePanel(PlaybackModel &playback, const PanelToggles &toggle
     m_compare->setObjectName(QStringLiteral("comparePrevious"));
     m_forward->setObjectName(QStringLiteral("stepForward"));
     m_replay->setObjectName(QStringLiteral("watchDeath"));
-    for (QPushButton *button : {m_add, m_compare})
+    m_earlier->setObjectName(QStringLiteral("earlierRuns"));
+    m_histogram->setObjectName(QStringLiteral("histogram"));
+    m_histogram->setCheckable(true);
+    for (QPushButton *button : {m_add, m_compare, m_earlier, m_histogram})
         button->setFocusPolicy(Qt::TabFocus); // After a click, Space must not repeat it.
     m_timeline->offerMessageFaults();
 
@@ -63,10 +67,9 @@ TimelinePanel::TimelinePanel(PlaybackModel &playback, const PanelToggles &toggle
     auto *footer = new QHBoxLayout(m_footer);
     footer->setContentsMargins(0, 0, 0, 0);
     footer->addWidget(m_rewind, 1);
-    for (QPushButton *button : {m_compare, m_add, m_resume})
+    for (QPushButton *button : {m_histogram, m_earlier, m_compare, m_add, m_resume})
         footer->addWidget(button);
     reservePlace(*m_rewind);
-    reservePlace(*m_compare);
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(3);
@@ -120,7 +123,11 @@ void TimelinePanel::updateButtons()
     m_resume->setVisible(canResume);
     reservePlace(*m_add, !canResume);
     m_add->setVisible(m_canAdd && !canResume);
+    const bool isTraffic = m_playback.timeline().experiment().isTraffic();
+    reservePlace(*m_compare, !isTraffic);
     m_compare->setVisible(m_canCompare);
+    for (QPushButton *button : {m_earlier, m_histogram})
+        button->setVisible(isTraffic);
     for (int panel = 0; panel < m_toggles.size(); ++panel) {
         const bool isOffered = panel == PanelToggles::Code || (panel == PanelToggles::Explanation && hasRun);
         m_toggles[panel]->setVisible(panel == PanelToggles::Storage ||
@@ -156,6 +163,10 @@ void TimelinePanel::retranslate()
 {
     m_add->setText(tr("Add to lecture"));
     m_add->setToolTip(tr("Add the finished run to the open lecture, or start a new lecture with it"));
+    m_earlier->setText(tr("Earlier runs"));
+    m_earlier->setToolTip(tr("Choose the run that is shown beside this one"));
+    m_histogram->setText(tr("Histogram"));
+    m_histogram->setToolTip(tr("Show when the first attempts and the retries were sent"));
     m_compare->setText(tr("Compare"));
     m_compare->setAccessibleName(tr("Compare with previous run"));
     m_compare->setToolTip(tr("Show this run and the one before it side by side, with their first difference"));

@@ -27,6 +27,9 @@ public:
     TimelinePanel(PlaybackModel &playback, const PanelToggles &toggles, const RunViewer &viewer);
 
     TimelineView &timeline() { return *m_timeline; }
+    /// These two appear for traffic.
+    QPushButton &earlierRunsButton() const { return *m_earlier; }
+    QPushButton &histogramButton() const { return *m_histogram; }
     RaceBar &race() { return *m_race; }
     DeliveryBar &messages() { return *m_messages; }
     /// `offersLiveRun` shows the button that returns to the live run.
@@ -61,7 +64,7 @@ private:
     QLabel *m_heading;
     ElidedLabel *m_what; ///< Describes the last event.
     QPushButton *m_backToLive, *m_backToLecture;
-    QPushButton *m_resume, *m_add, *m_compare;
+    QPushButton *m_resume, *m_add, *m_compare, *m_earlier, *m_histogram;
     RaceBar *m_race;
     DeliveryBar *m_messages;
     TimelineView *m_timeline;

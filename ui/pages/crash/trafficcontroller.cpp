@@ -1,12 +1,18 @@
 #include "pages/crash/trafficcontroller.h"
 
+#include "export/lecture/trafficcaption.h"
+#include "narration/scoretext.h"
 #include "pages/crash/state/experimentmodel.h"
 #include "pages/crash/state/playbackmodel.h"
 #include "pages/crash/state/settingstracker.h"
+#include "pages/crash/timelinepanel.h"
 #include "session/labsession.h"
 #include "views/timeline/timelineview.h"
 
 #include <utility>
+
+#include <QMenu>
+#include <QPushButton>
 
 namespace retrylab {
 
@@ -15,27 +21,69 @@ constexpr qsizetype kMaxEarlierRuns = 5;
 }
 
 TrafficController::TrafficController(LabSession &session, const ExperimentModel &settings, const SettingsTracker &tracker,
-                                     PlaybackModel &playback, TimelineView &view)
-    : m_session(session), m_settings(settings), m_tracker(tracker), m_playback(playback), m_view(view)
+                                     PlaybackModel &playback, TimelinePanel &panel)
+    : m_session(session), m_settings(settings), m_tracker(tracker), m_playback(playback), m_panel(panel)
 {
     connect(&settings, &ExperimentModel::edited, this, &TrafficController::onEdited);
     connect(&session, &LabSession::timelineReset, this, &TrafficController::onNewRun);
-    connect(&session, &LabSession::timelineGrew, this, [this] {
-        if (const Moment &now = m_session.timeline().latest(); now.experiment().isTraffic())
-            m_live = ScoreRow{now.experiment(), scoreOf(now)};
+    connect(&session, &LabSession::aboutToResetTimeline, this, [this] {
+        if (const Timeline &run = m_session.timeline();
+            run.experiment().isTraffic() && run.latest().assessment().requestCount() > 0)
+            m_replaced = std::make_shared<const TrafficSummary>(summarizeTraffic(run.latest(), run.events()));
     });
+    connect(&playback, &PlaybackModel::timelineReplaced, this, [this] {
+        m_showsHistogram.reset();
+        m_rewound.reset();
+    });
+    connect(&panel.histogramButton(), &QPushButton::clicked, this, [this](bool isChecked) {
+        m_showsHistogram = isChecked;
+        m_playback.selectRequest(-1);
+        m_playback.refresh();
+    });
+    panel.earlierRunsButton().setMenu(new QMenu(&panel));
+    connect(panel.earlierRunsButton().menu(), &QMenu::aboutToShow, this, &TrafficController::fillMenu);
     connect(&session, &LabSession::stateChanged, this, [this](LabSession::State state) {
         if (state == LabSession::State::Idle && std::exchange(m_restartsWhenIdle, false) && m_settings.current().isTraffic())
             QMetaObject::invokeMethod(this, &TrafficController::runWanted, Qt::QueuedConnection);
     });
     connect(&playback, &PlaybackModel::momentChanged, this, &TrafficController::updateView);
-    connect(&view, &TimelineView::killRequested, this,
+    connect(&panel.timeline(), &TimelineView::killRequested, this,
             [this](int worker) { m_session.onRun([worker](Run &run) { run.killWorker(worker); }); });
 }
 
-QList<ScoreRow> TrafficController::earlierRuns() const
+QList<TrafficSummary> TrafficController::scoreboard() const
 {
-    return m_playback.isLive() ? m_earlier : QList<ScoreRow>();
+    const TrafficSummary shown = summarizeTraffic(m_playback.moment());
+    if (!m_playback.isLive())
+        return withBaseline(m_playback.baseline(), shown);
+    QList<TrafficSummary> rows;
+    for (const Baseline &run : m_earlier)
+        rows << *run;
+    return rows << shown;
+}
+
+std::pair<Moment, int> TrafficController::stepsOfSelectedRequest(const Moment &now)
+{
+    const int request = m_playback.selectedRequest();
+    QList<RequestTrace::Attempt> attempts;
+    if (request < now.assessment().requestCount())
+        attempts = now.assessment().trace(request).attempts;
+    attempts.removeIf([](const RequestTrace::Attempt &one) { return one.message.has_value(); });
+    if (attempts.isEmpty())
+        return {Moment(now.experiment()), -1};
+    const RequestTrace::Attempt &last = attempts.constLast();
+    if (now.assessment().indexOfWorker(last.worker) == request)
+        return {now, last.worker};
+    const QList<Event> &events = m_playback.timeline().events();
+    const auto isNextRequest = [&last](const Event &event) {
+        return event.kind == EventKind::RequestReceived && event.worker == last.worker;
+    };
+    const qsizetype position = std::find_if(events.begin() + std::max({0, last.repliedAt, last.interruptedAt}), events.end(),
+                                            isNextRequest) -
+                               events.begin();
+    if (!m_rewound || m_rewound->first != position)
+        m_rewound.emplace(position, m_playback.timeline().at(position));
+    return {m_rewound->second, last.worker};
 }
 
 bool TrafficController::isLiveTraffic() const
@@ -56,24 +104,57 @@ void TrafficController::onEdited()
 void TrafficController::onNewRun()
 {
     m_restartsWhenIdle = false;
-    const std::optional<ScoreRow> last = std::exchange(m_live, std::nullopt);
-    Experiment next = m_session.timeline().experiment();
-    if (next.clients == 0) // The tables were reset, or another file was opened.
-        return m_earlier.clear();
-    if (!last || last->score.requests == 0)
-        return;
-    const bool isOtherOutcome = std::exchange(next.cutOutcome, last->experiment.cutOutcome) != last->experiment.cutOutcome;
-    if (isOtherOutcome && next == last->experiment)
-        return;
-    m_earlier << *last;
-    if (m_earlier.size() > kMaxEarlierRuns)
-        m_earlier.removeFirst();
+    const Baseline last = std::exchange(m_replaced, {});
+    const bool wasPresented = std::exchange(m_isLivePresented, false);
+    const Experiment &next = m_session.timeline().experiment();
+    const auto hasOtherSettings = [&next](const Baseline &run) {
+        Experiment settings = run->experiment;
+        settings.cutOutcome = next.cutOutcome;
+        settings.emptyFirst = next.emptyFirst;
+        return settings != next;
+    };
+    if (next.clients == 0) { // The tables were reset, or another file was opened.
+        m_earlier.clear();
+    } else if (last && (hasOtherSettings(last) || last->experiment.cutOutcome == next.cutOutcome)) {
+        m_earlier << last;
+        m_presented += wasPresented ? 1 : 0;
+        if (m_earlier.size() > kMaxEarlierRuns)
+            m_earlier.removeFirst();
+    }
+    // A rehearsal, or a run with the same settings, would give the result away.
+    const QList<Baseline> known = m_playback.isPresenting() ? m_earlier.last(std::min(m_presented, m_earlier.size())) : m_earlier;
+    const auto baseline = std::find_if(known.crbegin(), known.crend(), hasOtherSettings);
+    m_playback.setLiveBaseline(baseline == known.crend() ? Baseline() : *baseline);
 }
 
-void TrafficController::updateView()
+void TrafficController::updateView(const Moment &now)
 {
-    m_view.setEarlierRuns(earlierRuns());
-    m_view.setCanKill(isLiveTraffic() && m_playback.isAtEnd());
+    if (!m_playback.isPresenting())
+        m_presented = 0;
+    m_isLivePresented = m_playback.isPresenting() && (m_isLivePresented || m_playback.isLive());
+    const Baseline baseline = m_playback.baseline();
+    m_panel.timeline().setTrafficOptions({baseline, m_showsHistogram, isLiveTraffic() && m_playback.isAtEnd()});
+    m_panel.earlierRunsButton().setEnabled(!m_earlier.isEmpty());
+    m_panel.histogramButton().setChecked(
+        m_showsHistogram.value_or(now.hasEnded() && isAboutRetryTiming(withBaseline(baseline, {now.experiment(), {}}))));
+}
+
+void TrafficController::fillMenu()
+{
+    QMenu *menu = m_panel.earlierRunsButton().menu();
+    menu->clear();
+    const auto add = [&](QString text, const Baseline &run) {
+        QAction *action = menu->addAction(text.replace(u'&', QStringLiteral("&&")), this,
+                                          [this, run] { m_playback.chooseBaseline(run); });
+        action->setCheckable(true);
+        action->setChecked(run == m_playback.baseline());
+    };
+    const QList<TrafficSummary> all = scoreboard();
+    for (const Baseline &run : std::as_const(m_earlier)) {
+        const TrafficCaption caption = trafficCaptions({*run}).constFirst();
+        add(QStringList{inOneLine(caption.title, 60), distinguishingSettings(*run, all), caption.result}.join(u" · "), run);
+    }
+    add(tr("No comparison"), {});
 }
 
 } // namespace retrylab

@@ -10,20 +10,24 @@ class ExperimentModel;
 class LabSession;
 class PlaybackModel;
 class SettingsTracker;
-class TimelineView;
+class TimelinePanel;
 
-/// Keeps the scoreboard of the live traffic runs, kills the workers that the user clicks, and starts a new run when the settings
-/// change under running traffic.
+/// Keeps the earlier traffic runs and chooses the baseline among them, kills the workers that the user clicks, and starts a new
+/// run when the settings change under running traffic.
 class TrafficController : public QObject
 {
     Q_OBJECT
 public:
     /// All arguments must outlive it.
     TrafficController(LabSession &session, const ExperimentModel &settings, const SettingsTracker &tracker,
-                      PlaybackModel &playback, TimelineView &view);
+                      PlaybackModel &playback, TimelinePanel &panel);
 
-    /// The rows above that of the shown run. A recording has none.
-    QList<ScoreRow> earlierRuns() const;
+    /// The earlier runs and then the shown one. A recording has only its baseline.
+    QList<TrafficSummary> scoreboard() const;
+    /// Set if the user has decided it for the shown run.
+    std::optional<bool> showsHistogram() const { return m_showsHistogram; }
+    /// The latest moment, up to `now`, at which a worker had the selected request, and that worker; -1 if none has had it.
+    std::pair<Moment, int> stepsOfSelectedRequest(const Moment &now);
 
 Q_SIGNALS:
     /// Asks to run the current settings.
@@ -33,15 +37,20 @@ private:
     bool isLiveTraffic() const;
     void onEdited();
     void onNewRun();
-    void updateView();
+    void updateView(const Moment &now);
+    void fillMenu();
 
     LabSession &m_session;
     const ExperimentModel &m_settings;
     const SettingsTracker &m_tracker;
     PlaybackModel &m_playback;
-    TimelineView &m_view;
-    QList<ScoreRow> m_earlier;
-    std::optional<ScoreRow> m_live;
+    TimelinePanel &m_panel;
+    QList<Baseline> m_earlier; ///< Oldest first.
+    Baseline m_replaced;       ///< The live run that is being replaced, if it was traffic.
+    qsizetype m_presented = 0; ///< How many of the newest earlier runs this presentation has shown.
+    bool m_isLivePresented = false;
+    std::optional<bool> m_showsHistogram;
+    std::optional<std::pair<qsizetype, Moment>> m_rewound; ///< A cache for stepsOfSelectedRequest(), with its position.
     bool m_restartsWhenIdle = false;
 };
 

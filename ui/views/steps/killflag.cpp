@@ -28,6 +28,12 @@ QRectF flagRect(const RailLayout &layout, qreal x, const QString &text, bool isB
 
 QString KillFlag::text(bool isSelected) const
 {
+    if (isSelected && isAnywhere) {
+        return isPending()                               ? RailView::tr("✕ next run: anywhere")
+               : cutsPower                               ? RailView::tr("✕ power cut anywhere")
+               : target.kind == FaultTarget::Kind::Share ? RailView::tr("✕ kill %1, anywhere").arg(shareText(target.perMillion))
+                                                         : RailView::tr("✕ kill anywhere");
+    }
     if (isSelected && isPending())
         return RailView::tr("✕ next run");
     if (target.kind == FaultTarget::Kind::OneRequest)
@@ -37,6 +43,14 @@ QString KillFlag::text(bool isSelected) const
     if (cutsPower)
         return isSelected && isInside ? RailView::tr("✕ cut inside") : RailView::tr("✕ power cut");
     return isSelected && isInside ? RailView::tr("✕ kill inside") : RailView::tr("✕ kill here");
+}
+
+QRectF KillFlag::rect(const RailLayout &layout) const
+{
+    if (gap || !isAnywhere)
+        return gap ? rectAt(layout, *gap, true) : QRectF();
+    const bool isRunFlagAtRight = runRect(layout).center().x() > layout.width / 2.0;
+    return flagRect(layout, isRunFlagAtRight ? 0 : layout.width, text(true), true);
 }
 
 QRectF KillFlag::rectAt(const RailLayout &layout, int at, bool isSelected) const
@@ -61,12 +75,13 @@ void KillFlag::paint(QPainter &painter, const RailLayout &layout, const QPalette
 {
     const Colors &colors = colorsOf(palette);
     enum class Look { Preview, Pending, Solid };
-    const auto paintFlag = [&](qreal x, const QRectF &pill, const QString &label, Look look) {
+    const auto paintFlag = [&](std::optional<qreal> x, const QRectF &pill, const QString &label, Look look) {
         const QColor ink = look == Look::Solid ? colors.bad : look == Look::Pending ? colors.warn : colors.ghost;
         QPen pen(ink, look == Look::Solid ? 2.2 : 1.4, Qt::CustomDashLine);
         pen.setDashPattern({3, 2});
         painter.setPen(pen);
-        painter.drawLine(QPointF(x, layout.pill - 2), QPointF(x, layout.boxBottom + layout.em * 0.15));
+        if (x)
+            painter.drawLine(QPointF(*x, layout.pill - 2), QPointF(*x, layout.boxBottom + layout.em * 0.15));
         painter.setFont(flagFont(layout, look != Look::Preview));
         painter.setPen(look == Look::Solid ? QPen(Qt::NoPen) : QPen(ink, 1.2));
         painter.setBrush(look == Look::Solid ? ink : look == Look::Pending ? colors.warnFill : palette.color(QPalette::Window));
@@ -78,8 +93,9 @@ void KillFlag::paint(QPainter &painter, const RailLayout &layout, const QPalette
         paintFlag(layout.killX(*run->gap, run->isInside), pill, RailView::tr("this run"), Look::Solid);
     if (hovered && (hovered != gap || isInside))
         paintFlag(layout.killX(*hovered, false), rectAt(layout, *hovered, false), text(false), Look::Preview);
-    if (gap)
-        paintFlag(layout.killX(*gap, isInside), rect(layout), text(true), isPending() ? Look::Pending : Look::Solid);
+    if (gap || isAnywhere)
+        paintFlag(gap ? std::optional(layout.killX(*gap, isInside)) : std::nullopt, rect(layout), text(true),
+                  isPending() ? Look::Pending : Look::Solid);
 }
 
 } // namespace retrylab

@@ -24,23 +24,26 @@ struct KillFlag
         std::optional<int> gap;
         bool isInside = false;
         bool cutsPower = false;
+        bool isAnywhere = false;
+
         bool operator==(const RunFault &) const = default;
     };
 
     std::optional<int> gap;
     bool isInside = false; ///< Within the step that follows `gap`.
     bool cutsPower = false;
+    bool isAnywhere = false; ///< Every kill point is selected, and `gap` is empty.
     FaultTarget target;
     std::optional<int> hovered;
     Grip grip = Grip::Free;
     std::optional<RunFault> run; ///< Nothing if no run is shown.
 
     /// Whether the selected kill point applies only to the next run.
-    bool isPending() const { return gap && run && *run != RunFault{gap, isInside, cutsPower}; }
+    bool isPending() const { return (gap || isAnywhere) && run && *run != RunFault{gap, isInside, cutsPower, isAnywhere}; }
     /// Null unless the run's fault has a flag of its own.
     QRectF runRect(const RailLayout &layout) const;
     /// Null if no kill point is selected.
-    QRectF rect(const RailLayout &layout) const { return gap ? rectAt(layout, *gap, true) : QRectF(); }
+    QRectF rect(const RailLayout &layout) const;
     /// Whether the point is on the cross that clears the kill point.
     bool isOnCross(const RailLayout &layout, const QPointF &at) const;
     void paint(QPainter &painter, const RailLayout &layout, const QPalette &palette) const;

@@ -1,5 +1,6 @@
 // Paints the outcome markers between the steps of a rail.
 #include "views/steps/railpainting.h"
+#include "widgets/signpainting.h"
 #include "widgets/theme.h"
 #include "widgets/verdictpainting.h"
 
@@ -76,6 +77,10 @@ void RailView::paintFates(QPainter &p, const Colors &c) const
         const QPointF at = m_layout.markerCentre(gap);
         if (const auto fate = fateOf(gap)) {
             paintVerdict(p, *fate, c, at, r, font());
+            continue;
+        }
+        if (m_flag.isAnywhere) {
+            paintCross(p, at, r * 0.45, roundPen(m_flag.isPending() ? c.warn : c.bad, r * 0.22), roundPen(c.base, r * 0.6));
             continue;
         }
         if (m_pointing && m_covered) // Only the planned kill point matters to a class.

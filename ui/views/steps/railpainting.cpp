@@ -65,7 +65,7 @@ void RailView::paintEvent(QPaintEvent *)
     if (!m_other)
         m_flag.paint(p, m_layout, palette());
     paintSteps(p, c);
-    if (m_killPointResults && !m_other)
+    if ((m_killPointResults || m_flag.isAnywhere) && !m_other)
         paintFates(p, c);
     if (m_focusRing) {
         p.setPen(QPen(palette().color(QPalette::Highlight), 2));

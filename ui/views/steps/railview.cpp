@@ -143,7 +143,7 @@ void RailView::setMoment(const Moment &moment, int activeWorker)
         && workers[activeWorker].relay == m_isRelay;
     m_active = given ? activeWorker : mostActive(moment, m_active, m_isRelay);
     m_worker = m_active < 0 ? std::nullopt : std::optional(workers[m_active]);
-    m_namesClient = moment.experiment().clients > 1;
+    m_namesClient = moment.experiment().namesClients();
     m_namesRequest = moment.experiment().requestsEach > 1 || moment.experiment().isTraffic();
     std::optional<Design> other;
     if (m_worker && !m_isRelay && moment.experiment().designOfTry(m_worker->tryNo) != m_design)
@@ -254,11 +254,13 @@ void RailView::changeEvent(QEvent *event)
 
 void RailView::pick(std::optional<int> gap)
 {
-    if (gap == m_flag.gap && !m_flag.isInside)
+    if (!std::exchange(m_flag.isAnywhere, false) && gap == m_flag.gap && !m_flag.isInside)
         return;
     if (m_flag.gap && !gap)
         m_lastGap = m_flag.gap;
     setKillGap(gap);
+    describe();
+    update();
     Q_EMIT killGapPicked(m_flag.gap);
 }
 
@@ -372,7 +374,7 @@ void RailView::describe()
 QString RailView::itemText(int place) const
 {
     if (place == 0)
-        return tr("No kill point is selected.");
+        return m_flag.isAnywhere ? tr("The process can be killed at any kill point.") : tr("No kill point is selected.");
     const int gap = place - 1;
     return m_flag.isInside && gap == m_flag.gap ? tr("The worker is killed inside %1.").arg(stepLine(m_design.steps[gap]))
         : m_killPointResults                   ? fateSentence(gap)

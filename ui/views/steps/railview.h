@@ -35,9 +35,11 @@ public:
         m_flag.cutsPower = cutsPower;
         update();
     }
-    void setKillTarget(const FaultTarget &target)
+    void setKillTarget(const FaultTarget &target, bool isAnywhere)
     {
         m_flag.target = target;
+        if (std::exchange(m_flag.isAnywhere, isAnywhere) != isAnywhere)
+            describe();
         update();
     }
     void setKillGap(std::optional<int> gap, bool inside = false);

@@ -81,7 +81,7 @@ QList<RowsModel::Row> RowsModel::rowsAt(const Moment &moment, qsizetype from) co
     for (Row &row : rows) {
         row.damaged = isCorruptedByCut && row.ghostOf < 0 && row.origin.worker < 0 && row.seenAt > 1;
         row.fresh = row.fresh && !row.damaged;
-        row.namesClient = moment.experiment().clients > 1 && row.origin.client >= 0;
+        row.namesClient = moment.experiment().namesClients() && row.origin.client >= 0;
         row.isQueue = isQueue;
     }
     const auto ghosts = std::partition_point(rows.begin(), rows.end(), [](const Row &row) { return row.ghostOf < 0; });
@@ -256,9 +256,9 @@ QVariant RowsModel::data(const QModelIndex &index, int role) const
 
 QList<ShownTable::Column> RowsModel::columnsInLanguage() const
 {
-    return QList<ShownTable::Column>{
-               {{},
-                tr("◌ not committed, ✕ rolled back or lost, + new, ×2 duplicate, ∅ no such job, … in progress, …! abandoned")}} +
+    return QList<ShownTable::Column>{{{},
+                                      tr("◌ not committed, ✕ rolled back or lost, + new, ×2 duplicate, ! no record, ∅ no such "
+                                         "job, … in progress, …! abandoned")}} +
            m_table->columns();
 }
 

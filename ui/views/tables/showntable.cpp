@@ -26,6 +26,8 @@ QString workerText(const ShownTable::Row &row)
         return row.gone == ShownTable::Row::Gone::Lost ? RowsModel::tr("lost") : RowsModel::tr("rolled back");
     if (row.damaged)
         return RowsModel::tr("damaged");
+    if (row.unrecorded)
+        return RowsModel::tr("killed, no record");
     if (row.origin.worker < 0)
         return row.seenAt > 1 ? RowsModel::tr("another program") : RowsModel::tr("earlier");
     if (row.namesClient)
@@ -96,6 +98,7 @@ class JobsTable : public ShownTable
         for (qsizetype i = from; i < moment.jobs().size(); ++i) {
             const Moment::Job &job = moment.jobs()[i];
             rows.append(rowOf(job, job.row.id, moment.assessment().copiesOf(Counted::Jobs, job.origin), cameLast(job, moment)));
+            rows.last().unrecorded = moment.experiment().isTraffic() && moment.assessment().isUnrecorded(job.origin);
         }
         addGhosts(rows, moment, &WorkerStatus::ghostJobs);
         return rows;
@@ -104,6 +107,13 @@ class JobsTable : public ShownTable
     {
         const auto &job = std::get<JobRow>(row.facts);
         return column == 0 ? QString::number(job.id) : column == 1 ? job.payload : column == 2 ? job.rid : workerText(row);
+    }
+
+    Note noteOn(const Row &row) const override
+    {
+        return row.unrecorded ? Note{QStringLiteral("!"),
+                                     RowsModel::tr("Its worker died before storing the record, so a retry can repeat this job")}
+                              : Note();
     }
     QString copiesText(int copies) const override { return RowsModel::tr("The same request was processed %1 times").arg(copies); }
 };

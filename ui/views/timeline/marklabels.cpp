@@ -88,6 +88,8 @@ QString stateLabel(const TimelineModel &model, const Mark &mark, int row)
     const Event &event = model.event(mark.event);
     if (event.kind == EventKind::Failed)
         return TimelineText::tr("error");
+    if (mark.isOutsideDeletion)
+        return TimelineText::tr("records deleted by another program");
     // After a kill, whether SQLite has a journal to roll back depends on the synchronous level, but the outcome does not.
     if (mark.uncommittedRows > 0 && event.kind == EventKind::FileRead) {
         return mark.uncommittedRows == 1 ? TimelineText::tr("1 row never committed")
@@ -219,7 +221,7 @@ QString clockMoveLabel(qint64 ms)
 
 QString clientTitle(const TimelineModel &model, int client)
 {
-    if (model.experiment().clients <= 1)
+    if (!model.experiment().namesClients())
         return model.isQueue() ? TimelineText::tr("queue") : TimelineText::tr("client");
     return (model.isQueue() ? TimelineText::tr("queue %1") : TimelineText::tr("client %1")).arg(client + 1);
 }

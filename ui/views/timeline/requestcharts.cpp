@@ -11,17 +11,35 @@
 namespace retrylab {
 
 namespace {
+
 constexpr int kHistogramBins = 60;
+
+struct AttemptBin
+{
+    int first = 0;
+    int retries = 0;
+};
+
+std::array<AttemptBin, kHistogramBins> attemptBins(const AttemptTimes &times, qint64 lastMs)
+{
+    std::array<AttemptBin, kHistogramBins> bins{};
+    const auto binOf = [&](qint64 ms) -> AttemptBin & {
+        return bins[std::size_t(std::clamp(qreal(ms) / qreal(lastMs), 0.0, 1.0) * (kHistogramBins - 1))];
+    };
+    for (const qint64 ms : times.first)
+        ++binOf(ms).first;
+    for (const qint64 ms : times.retries)
+        ++binOf(ms).retries;
+    return bins;
 }
 
+} // namespace
+
 void addRequestCells(Scene &scene, const CellGrid &grid, qsizetype rows, const TimelineModel &model, const SceneFont &font,
-                     qsizetype position, const QSet<int> &pending)
+                     qsizetype position)
 {
     const RequestLog &log = model.requests();
-    const auto verdictOf = [&](qsizetype row) {
-        const RequestLog::Row &own = log.rows()[row];
-        return pending.contains(own.request) ? std::nullopt : log.verdictAt(own, position);
-    };
+    const auto verdictOf = [&](qsizetype row) { return log.verdictAt(log.rows()[row], position); };
     const qsizetype perCell = grid.requestsPerCell;
     for (qsizetype cell = 0; cell * perCell < rows; ++cell) {
         qsizetype row = cell * perCell;
@@ -48,31 +66,32 @@ void addRequestCells(Scene &scene, const CellGrid &grid, qsizetype rows, const T
     }
 }
 
-void addAttemptHistogram(Scene &scene, const QRectF &area, const TimelineModel &model, const SceneFont &font, qsizetype position)
+AttemptTimes attemptTimes(const TimelineModel &model, qsizetype position)
 {
-    qint64 lastMs = 1;
-    for (const RequestLog::Row &row : model.requests().rows())
-        lastMs = std::max(lastMs, model.event(row.attempts.constLast().sent).labMs);
-    struct Bin
-    {
-        int first = 0;
-        int retries = 0;
-    };
-    std::array<Bin, kHistogramBins> bins{};
-    Bin total;
-    int peak = 1;
+    AttemptTimes times;
     for (const RequestLog::Row &row : model.requests().rows()) {
         for (const RequestLog::Attempt &attempt : row.attempts) {
-            if (attempt.sent >= position)
-                break;
-            const qreal share = std::clamp(qreal(model.event(attempt.sent).labMs) / qreal(lastMs), 0.0, 1.0);
-            Bin &bin = bins[std::size_t(share * (kHistogramBins - 1))];
-            const auto member = &attempt == &row.attempts.constFirst() ? &Bin::first : &Bin::retries;
-            ++(bin.*member);
-            ++(total.*member);
-            peak = std::max(peak, bin.first + bin.retries);
+            if (attempt.sent < position)
+                (&attempt == &row.attempts.constFirst() ? times.first : times.retries) << model.event(attempt.sent).labMs;
         }
     }
+    return times;
+}
+
+void addAttemptHistogram(Scene &scene, const QRectF &area, const AttemptTimes &times, const QList<AttemptTimes> &scale,
+                         const SceneFont &font)
+{
+    qint64 lastMs = 1;
+    for (const AttemptTimes &one : scale) {
+        for (const qint64 ms : one.first + one.retries)
+            lastMs = std::max(lastMs, ms);
+    }
+    int peak = 1;
+    for (const AttemptTimes &one : scale) {
+        for (const AttemptBin &bin : attemptBins(one, lastMs))
+            peak = std::max(peak, bin.first + bin.retries);
+    }
+    const auto bins = attemptBins(times, lastMs);
     const qreal em = font.em(), legendY = area.top() + em / 2, axis = area.bottom() - em * 1.15;
     qreal x = area.left();
     const auto addLegend = [&](Tone tone, const QString &text) {
@@ -80,11 +99,11 @@ void addAttemptHistogram(Scene &scene, const QRectF &area, const TimelineModel &
         scene.shapes << font.label(text, Tone::Plain, x + em, legendY);
         x = scene.shapes.constLast().rect.right() + em;
     };
-    addLegend(Tone::Faint, TimelineText::tr("first attempts: %1").arg(total.first));
-    addLegend(Tone::Warn, TimelineText::tr("retries: %1").arg(total.retries));
+    addLegend(Tone::Faint, TimelineText::tr("first attempts: %1").arg(times.first.size()));
+    addLegend(Tone::Warn, TimelineText::tr("retries: %1").arg(times.retries.size()));
     const qreal binWidth = area.width() / kHistogramBins, unit = (axis - area.top() - em * 1.3) / peak;
     for (int i = 0; i < kHistogramBins; ++i) {
-        const Bin &bin = bins[std::size_t(i)];
+        const AttemptBin &bin = bins[std::size_t(i)];
         qreal bottom = axis;
         for (const auto &[count, tone] : {std::pair(bin.first, Tone::Faint), std::pair(bin.retries, Tone::Warn)}) {
             if (count == 0)
@@ -100,7 +119,9 @@ void addAttemptHistogram(Scene &scene, const QRectF &area, const TimelineModel &
     const QString end = durationText(lastMs), title = TimelineText::tr("attempts sent over time");
     const qreal labelY = area.bottom() - em / 2;
     scene.shapes << font.label(QStringLiteral("0"), Tone::Dim, area.left(), labelY);
-    scene.shapes << font.label(title, Tone::Dim, area.center().x() - font.width(title) / 2, labelY);
+    const qreal room = area.width() - font.width(end) - 2 * em;
+    const QString shown = font.fitted(title, Tone::Dim, room);
+    scene.shapes << font.label(shown, Tone::Dim, area.left() + 1.5 * em + (room - font.width(shown)) / 2, labelY);
     scene.shapes << font.label(end, Tone::Dim, area.right() - font.width(end), labelY);
 }
 

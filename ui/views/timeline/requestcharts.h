@@ -16,10 +16,12 @@ struct CellGrid
     qsizetype requestsPerCell = 1; ///< A cell shows the worst verdict among them.
 };
 
-/// One cell for each of the first `rows` requests. Those in `pending` have no verdict yet.
+/// One cell for each of the first `rows` requests.
 void addRequestCells(Scene &scene, const CellGrid &grid, qsizetype rows, const TimelineModel &model, const SceneFont &font,
-                     qsizetype position, const QSet<int> &pending = {});
-/// Shows whether retries come in bursts or are spread out by backoff and jitter.
-void addAttemptHistogram(Scene &scene, const QRectF &area, const TimelineModel &model, const SceneFont &font, qsizetype position);
+                     qsizetype position);
+AttemptTimes attemptTimes(const TimelineModel &model, qsizetype position);
+/// Shows whether retries come in bursts or are spread out by backoff and jitter. The axes have room for each of `scale`.
+void addAttemptHistogram(Scene &scene, const QRectF &area, const AttemptTimes &times, const QList<AttemptTimes> &scale,
+                         const SceneFont &font);
 
 } // namespace retrylab

@@ -1,5 +1,6 @@
 #include "views/timeline/requestlabels.h"
 
+#include "narration/requeststatetext.h"
 #include "support/i18n/contexts.h"
 #include "support/i18n/duration.h"
 #include "support/i18n/ordinal.h"
@@ -16,7 +17,12 @@ constexpr qsizetype kMaxRequestId = 16;
 
 Tone requestTone(const std::optional<Judgement> &verdict)
 {
-    switch (verdictTone(verdict.value_or(Verdict::Nothing))) {
+    return sceneTone(verdictTone(verdict.value_or(Verdict::Nothing)));
+}
+
+Tone sceneTone(VerdictTone tone)
+{
+    switch (tone) {
     case VerdictTone::Neutral: return Tone::Dim;
     case VerdictTone::Good: return Tone::Good;
     case VerdictTone::Warning: return Tone::Warn;
@@ -56,8 +62,11 @@ QString describeRequest(const TimelineModel &model, int row, qsizetype position)
 {
     const RequestLog::Row &own = model.requests().rows()[row];
     const std::optional<Judgement> verdict = model.requests().verdictAt(own, position);
-    QStringList lines{
-        TimelineText::tr("%1: %2").arg(requestTitle(model, row), verdict ? verdictWord(*verdict) : requestStatus(verdict))};
+    const QString status = model.experiment().isTraffic()
+                               ? stateName(requestCells(model.momentAt(position)).value(own.request).state)
+                           : verdict ? verdictWord(*verdict)
+                                     : requestStatus(verdict);
+    QStringList lines{TimelineText::tr("%1: %2").arg(requestTitle(model, row), status)};
     for (const RequestLog::Attempt &attempt : own.attempts) {
         if (attempt.sent >= position)
             break;

@@ -11,6 +11,7 @@ namespace retrylab {
 
 class TimelineModel;
 
+Tone sceneTone(VerdictTone tone);
 Tone requestTone(const std::optional<Judgement> &verdict);
 /// "×2 duplicate".
 QString requestStatus(const std::optional<Judgement> &verdict);

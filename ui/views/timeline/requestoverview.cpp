@@ -50,7 +50,8 @@ Scene layOutRequestOverview(const TimelineModel &model, const SceneFont &font, c
     const QRectF cells(1, y, width, scene.size.height() - y - em * (kMinHistogramHeight + 0.4));
     y += addOverviewCells(scene, cells, model, font, options.position) + em * 0.3;
     const qreal height = std::min(em * kMaxHistogramHeight, scene.size.height() - 1 - y);
-    addAttemptHistogram(scene, QRectF(1, y, width, height), model, font, options.position);
+    addAttemptHistogram(scene, QRectF(1, y, width, height), attemptTimes(model, options.position),
+                        {attemptTimes(model, model.eventCount())}, font);
     scene.size.setHeight(y + height + 1);
     return scene;
 }

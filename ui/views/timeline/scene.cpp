@@ -107,6 +107,13 @@ qreal SceneFont::width(const QString &text, Tone tone) const
     return widest;
 }
 
+QString SceneFont::fitted(const QString &text, Tone tone, qreal maxWidth) const
+{
+    if (width(text, tone) <= maxWidth)
+        return text;
+    return (tone == Tone::Bad ? m_boldMetrics : m_regularMetrics).elidedText(text, Qt::ElideRight, maxWidth);
+}
+
 QStringList SceneFont::wrapped(const QString &text, qreal maxWidth) const
 {
     QStringList lines;

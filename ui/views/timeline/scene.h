@@ -31,7 +31,7 @@ struct SceneShape
         Box,   ///< A rounded rectangle, with optional text.
         Frame, ///< A background that groups other shapes.
         Cell,  ///< A small square-cornered box, with optional text.
-        Bar,   ///< A solid rectangle.
+        Bar,   ///< A solid rectangle, with optional text in the background colour.
         Area,  ///< Invisible unless it is selected.
         Text,
         Link, ///< Text that leads back to the list of requests.
@@ -49,6 +49,7 @@ struct SceneShape
     qreal lineWidth = 1.5;
     bool isDashed = false;
     QString toolTip = {};
+    qreal textScale = 1;
 
     bool isLine() const { return kind == Kind::Line || kind == Kind::Arrow; }
     QRectF bounds() const { return isLine() ? QRectF(line.p1(), line.p2()).normalized() : rect; }
@@ -109,6 +110,8 @@ public:
     QStringList wrapped(const QString &text, qreal maxWidth) const;
     /// A Text shape that starts at `left` and is centred vertically on `y`.
     SceneShape label(const QString &text, Tone tone, qreal left, qreal y, const ShapeSource &source = {}) const;
+    /// Shortens the text at its end until it fits.
+    QString fitted(const QString &text, Tone tone, qreal maxWidth) const;
 
 private:
     QFont m_regular, m_bold;
@@ -125,6 +128,15 @@ enum class Overflow : quint8 {
     Pages,        ///< Only the bands of SceneOptions::page.
 };
 
+struct TrafficOptions
+{
+    Baseline baseline = {};
+    std::optional<bool> showsHistogram = {}; ///< By default, at the end of a run about backoff or jitter.
+    bool canKill = false;                    ///< Makes each process a target for clicks.
+
+    bool operator==(const TrafficOptions &) const = default;
+};
+
 /// The space and the state that a scene is laid out for.
 struct SceneOptions
 {
@@ -132,11 +144,10 @@ struct SceneOptions
     qsizetype position = 0; ///< The number of events that have happened.
     QString fileName = {};
     qreal maxScale = 1;
-    bool isInteractive = false;          ///< Adds hints about clicking.
-    bool showsProcessIds = false;        ///< In the lane titles, unless the run is masked. For figures, which have no tooltips.
-    qreal minScale = 0;                  ///< A longer run is wrapped, or overflows. 0: whatever is legible.
-    QList<ScoreRow> earlierRuns = {};    ///< For the scoreboard of traffic, oldest first.
-    bool canKill = false;                ///< Adds a button to each worker of traffic.
+    bool isInteractive = false;   ///< Adds hints about clicking.
+    bool showsProcessIds = false; ///< In the lane titles, unless the run is masked. For figures, which have no tooltips.
+    qreal minScale = 0;           ///< A longer run is wrapped, or overflows. 0: whatever is legible.
+    TrafficOptions traffic = {};
     bool keepsTransactionsWhole = false; ///< See SequenceFrame.
     Overflow overflow = Overflow::Fold;
     int page = 0;

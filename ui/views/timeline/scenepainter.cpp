@@ -76,7 +76,7 @@ private:
     bool isHighlighted(const SceneShape &shape) const
     {
         const ShapeSource &source = shape.source;
-        if (shape.kind == SceneShape::Kind::Area || shape.kind == SceneShape::Kind::Cell) {
+        if (shape.kind == SceneShape::Kind::Area || shape.kind == SceneShape::Kind::Cell || shape.kind == SceneShape::Kind::Bar) {
             if (source.row >= 0 && source.row == m_state.currentRow)
                 return true;
         }
@@ -107,11 +107,12 @@ private:
             break;
         case SceneShape::Kind::Cell: {
             const qreal border = highlighted ? 3 : 1;
-            fillSharp(shape.rect, highlighted ? m_colors.text : ink);
+            const bool isQuiet = shape.tone == Tone::Good && shape.text.isEmpty();
+            fillSharp(shape.rect, highlighted ? m_colors.text : isQuiet ? blended(ink, fill, 0.35) : ink);
             fillSharp(shape.rect.adjusted(border, border, -border, -border), fill);
             break;
         }
-        case SceneShape::Kind::Bar: fillSharp(shape.rect, ink); break;
+        case SceneShape::Kind::Bar: fillSharp(shape.rect, highlighted ? m_colors.text : ink); break;
         case SceneShape::Kind::Area:
             if (highlighted) {
                 m_painter.setPen(QPen(m_colors.transaction, 1.5));
@@ -137,7 +138,7 @@ private:
             break;
         }
         if (!shape.text.isEmpty())
-            paintText(shape, ink);
+            paintText(shape, shape.kind == SceneShape::Kind::Bar ? m_colors.base : ink);
     }
 
     /// Faster than an antialiased fill, which matters for hundreds of cells.
@@ -167,12 +168,21 @@ private:
     {
         m_painter.setPen(ink);
         m_painter.setFont(m_font.font(shape.tone));
+        const bool isScaled = !qFuzzyCompare(shape.textScale, 1);
+        const QTransform unscaled = m_painter.transform();
+        if (const QPointF centre = shape.rect.center(); isScaled)
+            m_painter.setTransform(QTransform(unscaled)
+                                       .translate(centre.x(), centre.y())
+                                       .scale(shape.textScale, shape.textScale)
+                                       .translate(-centre.x(), -centre.y()));
         const QStringList lines = shape.text.split(u'\n');
         qreal baseline = shape.rect.center().y() - m_font.em() * qreal(lines.size()) / 2 + m_font.ascent();
         for (const QString &line : lines) {
             m_painter.drawText(QPointF(shape.rect.center().x() - m_font.width(line, shape.tone) / 2, baseline), line);
             baseline += m_font.em();
         }
+        if (isScaled)
+            m_painter.setTransform(unscaled);
     }
 
     QPainter &m_painter;

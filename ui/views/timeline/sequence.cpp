@@ -23,6 +23,8 @@ QList<int> shownMarks(const SequenceSource &source)
     for (int i = 0; i < marks.size(); ++i) {
         if (source.row >= 0 && marks[i].row != source.row && marks[i].row != Mark::everyRow)
             continue;
+        if (source.row >= 0 && shown.isEmpty() && marks[i].row != source.row && source.model->experiment().isTraffic())
+            continue; // It happened before the request was sent.
         outsideChanges = source.model->event(marks[i].event).kind == EventKind::FileChanged ? outsideChanges + 1 : 0;
         if (outsideChanges > kMaxOutsideChanges)
             shown.removeAt(shown.size() - kMaxOutsideChanges);

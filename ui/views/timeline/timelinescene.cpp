@@ -1,6 +1,7 @@
 #include "views/timeline/timelinescene.h"
 
 #include "narration/causetext.h"
+#include "narration/requeststatetext.h"
 #include "support/i18n/contexts.h"
 #include "views/timeline/model/timelinemodel.h"
 #include "views/timeline/requestlabels.h"
@@ -27,6 +28,18 @@ QString causeOfRequest(const TimelineModel &model, int row, qsizetype position)
     return TimelineText::tr("Cause: %1.").arg(causeList(counts, model.isQueue()));
 }
 
+std::pair<QString, Tone> statusOfRequest(const TimelineModel &model, int row, qsizetype position)
+{
+    const RequestLog::Row &own = model.requests().rows()[row];
+    if (model.experiment().isTraffic()) {
+        const RequestState state = requestCells(model.momentAt(position)).value(own.request).state;
+        if (state != RequestState::Duplicated)
+            return {stateName(state), sceneTone(stateTone(state))};
+    }
+    const std::optional<Judgement> verdict = model.requests().verdictAt(own, position);
+    return {requestStatus(verdict), requestTone(verdict)};
+}
+
 /// The sequence diagram of one request, under a heading with the link back to all requests.
 Scene layOutOneRequest(const TimelineModel &model, const SceneFont &font, SceneOptions options, int row)
 {
@@ -41,11 +54,11 @@ Scene layOutOneRequest(const TimelineModel &model, const SceneFont &font, SceneO
     SceneShape link = font.label(TimelineText::tr("‹ All requests"), Tone::Transaction, 1, line / 2);
     link.kind = SceneShape::Kind::Link;
     scene.shapes << link;
-    const std::optional<Judgement> verdict = model.requests().verdictAt(model.requests().rows()[row], options.position);
-    const QString title = TimelineText::tr("%1: %2").arg(requestTitle(model, row), requestStatus(verdict));
+    const auto [status, tone] = statusOfRequest(model, row, options.position);
+    const QString title = TimelineText::tr("%1: %2").arg(requestTitle(model, row), status);
     const qreal left = link.rect.right() + font.em();
-    if (left + font.width(title, requestTone(verdict)) < options.size.width() / scene.scale)
-        scene.shapes << font.label(title, requestTone(verdict), left, line / 2);
+    if (left + font.width(title, tone) < options.size.width() / scene.scale)
+        scene.shapes << font.label(title, tone, left, line / 2);
     if (!cause.isEmpty())
         scene.shapes << font.label(font.elided(cause, options.size.width() / scene.scale - 2), Tone::Plain, 1, line * 1.5);
     return scene;

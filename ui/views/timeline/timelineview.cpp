@@ -3,10 +3,10 @@
 #include "narration/eventtext.h"
 #include "views/timeline/requestlabels.h"
 #include "views/timeline/scenescroller.h"
-#include "views/timeline/scoreboard.h"
 #include "views/timeline/sequencefit.h"
 #include "views/timeline/timelinescene.h"
 #include "views/timeline/trafficdiagram.h"
+#include "views/timeline/trafficgrids.h"
 #include "widgets/theme.h"
 
 #include <QHelpEvent>
@@ -139,15 +139,9 @@ void TimelineView::openRequest(int request)
     invalidate();
 }
 
-void TimelineView::setEarlierRuns(const QList<ScoreRow> &rows)
+void TimelineView::setTrafficOptions(const TrafficOptions &options)
 {
-    if (std::exchange(m_earlierRuns, rows) != rows)
-        invalidate();
-}
-
-void TimelineView::setCanKill(bool canKill)
-{
-    if (std::exchange(m_canKill, canKill) != canKill)
+    if (std::exchange(m_traffic, options) != options)
         invalidate();
 }
 
@@ -210,8 +204,7 @@ Scene TimelineView::layOut() const
                                .maxScale = std::clamp(room.width() / (m_font.em() * kUsualViewWidth), 1.0, kMaxViewScale),
                                .isInteractive = true,
                                .minScale = m_isPointing ? kMinPresentedScale : 1,
-                               .earlierRuns = m_earlierRuns,
-                               .canKill = m_canKill,
+                               .traffic = m_traffic,
                                .keepsTransactionsWhole = m_isPointing,
                                .overflow = hasEnded() && !m_isUnfolded ? Overflow::FoldOrScroll : Overflow::Scroll};
     if (isBeforeFirstRun())
@@ -399,7 +392,8 @@ void TimelineView::mousePressEvent(QMouseEvent *event)
     } else if (source.worker >= 0) {
         Q_EMIT killRequested(source.worker);
     } else if (source.row >= 0) {
-        pickRow(source.row, true);
+        if (source.row < model().requests().rows().size())
+            pickRow(source.row, true);
     } else {
         m_isDragging = scene().scrollArea.isEmpty() && std::ranges::none_of(scene().anchors, &SceneAnchor::isFold);
         if (const int picked = source.pick >= 0 ? source.pick : scene().eventNear(point); picked >= 0)
@@ -459,7 +453,7 @@ bool TimelineView::handleRowKey(int key)
     }
     if (lastRow < 0)
         return false;
-    if (m_canKill && key >= Qt::Key_1 && key <= Qt::Key_9)
+    if (m_traffic.canKill && key >= Qt::Key_1 && key <= Qt::Key_9)
         Q_EMIT killRequested(workerAtPlace(model(), key - Qt::Key_1, m_position));
     else if (key == Qt::Key_Up || key == Qt::Key_Down)
         pickRow(std::clamp(row + (key == Qt::Key_Up ? -1 : 1), 0, lastRow), m_isRowOpen);
@@ -479,7 +473,7 @@ void TimelineView::retranslate()
     m_refold->setText(tr("Fold"));
     m_refold->setToolTip(tr("Show only the steps that matter most"));
     setWhatsThis(tr("The events in order, not to scale. Click one to show that point in every panel. With many requests, "
-                    "click one, or use Up, Down and Enter, to see its steps. In traffic, the keys 1 to 3 kill a worker."));
+                    "click one, or use Up, Down and Enter, to see its steps. In traffic, the keys 1 to 9 kill a worker."));
     invalidate();
 }
 
@@ -505,8 +499,11 @@ QString TimelineView::itemText(int place) const
             return describeRequest(model(), row, m_position);
         if (!isTraffic())
             return {};
-        const ScoreRow score{model().experiment(), scoreOf(model().momentAt(m_position))};
-        return describeScore(score, m_earlierRuns);
+        const QList<TrafficSummary> runs = withBaseline(m_traffic.baseline, summarizeTraffic(model().momentAt(m_position)));
+        QStringList lines;
+        for (const TrafficCaption &caption : trafficCaptions(runs))
+            lines << caption.title + u'\n' + describeScore(runs[lines.size()].score);
+        return lines.join(u'\n');
     }
     if (m_data)
         return m_data->events.value(place - 1, tr("Before the run."));

@@ -39,10 +39,7 @@ public:
     void setHighlightedAttempt(int client, int tryNo);
     /// In traffic: shows the sequence diagram of a request, by its number in the assessment. -1 shows all requests.
     void openRequest(int request);
-    /// The rows of the scoreboard above that of the shown run.
-    void setEarlierRuns(const QList<ScoreRow> &rows);
-    /// Whether the workers of traffic have a button that kills them.
-    void setCanKill(bool canKill);
+    void setTrafficOptions(const TrafficOptions &options);
     /// Whether messages visibly travel along their arrows when the position advances by a step.
     void setAnimated(bool animated);
     bool isAnimating() const { return m_travel.state() == QAbstractAnimation::Running; }
@@ -122,8 +119,7 @@ private:
     SceneFont m_font;
     SceneState m_state;
     QString m_fileName;
-    QList<ScoreRow> m_earlierRuns;
-    bool m_canKill = false;
+    TrafficOptions m_traffic;
     bool m_offersMessageFaults = false;
     bool m_isRowOpen = false;    ///< The current row is shown as a sequence diagram.
     bool m_isRowFocused = false; ///< Screen readers are on the current row, not on the position.

@@ -1,10 +1,10 @@
 #include "views/timeline/trafficdiagram.h"
 
 #include "support/i18n/contexts.h"
-#include "support/i18n/duration.h"
-#include "support/i18n/ordinal.h"
-#include "views/timeline/marklabels.h"
+#include "views/timeline/clientstatus.h"
 #include "views/timeline/model/timelinemodel.h"
+
+#include <QMap>
 
 #include <algorithm>
 
@@ -13,115 +13,184 @@ namespace retrylab {
 namespace {
 
 // In lines of text.
-constexpr qreal kClientPitch = 1.55, kMaxClientPitch = 2.3, kWorkerPitch = 2.85, kMaxWorkerPitch = 3.9;
-constexpr qreal kClientWidth = 12, kWorkerWidth = 12;
-constexpr int kMaxWorkerPlaces = 4, kMaxRelaysShown = 1;
-constexpr qint64 kRecentKillMs = 60; ///< On the lab clock: for this long, a replacement names the worker that was killed.
-constexpr int kRecentEvents = 8;     ///< A commit is drawn until its worker has made another step, or this many events later.
+constexpr qreal kHeadingHeight = 1.1, kRowPitch = 1.4, kMaxClientPitch = 2.2, kCardPitch = 2.4, kMaxCardPitch = 3.4;
+constexpr qreal kChipPitch = 1.2, kBoxGap = 0.15;
+constexpr int kRecentEvents = 8; ///< A commit or call is drawn until its worker has made another step, or this many events later.
+constexpr int kRecentKillEvents = 120;
 
-int workerPlaces(const Experiment &experiment)
+/// A client that times out can keep two workers busy.
+int workerPlaces(const TimelineModel &model)
 {
-    return std::min({experiment.workers, experiment.clients, kMaxWorkerPlaces});
+    const Experiment &run = model.experiment();
+    return std::max({1, std::min(run.workers, run.clients), int(model.workerSlots().count(false))});
 }
 
-/// If there are more workers than places, the last place stands for all the others.
-int workersShown(const Experiment &experiment)
+QPointF leftEdge(const QRectF &rect)
 {
-    return workerPlaces(experiment) - int(std::min(experiment.workers, experiment.clients) > kMaxWorkerPlaces);
+    return {rect.left(), rect.center().y()};
 }
 
-int relaysShown(const Experiment &experiment)
+QPointF rightEdge(const QRectF &rect)
 {
-    return experiment.design.relay.isEmpty() ? 0 : std::min(experiment.relays, kMaxRelaysShown);
-}
-
-bool isWorking(const WorkerStatus &worker)
-{
-    return worker.phase == WorkerStatus::Phase::AtStep || worker.phase == WorkerStatus::Phase::Blocked;
+    return {rect.right(), rect.center().y()};
 }
 
 class TrafficDiagram
 {
 public:
-    TrafficDiagram(Scene &scene, const QRectF &area, const TimelineModel &model, const Moment &now, const SceneFont &font,
-                   const SceneOptions &options)
-        : m_scene(scene), m_area(area), m_model(model), m_now(now), m_font(font), m_options(options), m_em(font.em()),
-          m_position(int(std::min<qsizetype>(options.position, model.eventCount()))),
-          m_nowMs(m_position > 0 ? model.event(m_position - 1).labMs : 0)
+    TrafficDiagram(Scene &scene, const TimelineModel &model, const Moment &now, const QList<RequestCell> &cells,
+                   const SceneFont &font, const SceneOptions &options)
+        : m_scene(scene), m_model(model), m_now(now), m_cells(cells), m_font(font), m_options(options), m_em(font.em()),
+          m_position(int(std::min<qsizetype>(options.position, model.eventCount())))
     {
     }
 
-    void add()
+    void add(const QRectF &area)
     {
-        const Experiment &experiment = m_model.experiment();
-        const int fitting = std::max(2, int(m_area.height() / (m_em * kClientPitch)));
-        const int lanes = std::min(experiment.clients, fitting);
-        const int clients = lanes < experiment.clients ? lanes - 1 : lanes;
-        const qreal titleWidth = m_font.width(clientTitle(m_model, std::max(0, clients - 1))) + m_em * 0.4;
-        const qreal commitWidth = m_font.width(TimelineText::tr("commit")) + m_em * 0.7;
-        const qreal spare = m_area.width() - titleWidth - commitWidth - m_em * (kClientWidth + kWorkerWidth + 2.5);
-        const qreal growth = std::min(spare / 2, std::max(0.0, std::min(spare / 5, m_em * 2.5)));
-        m_clientLeft = m_area.left() + titleWidth;
-        m_clientRight = m_clientLeft + m_em * kClientWidth + growth;
-        m_workerRight = m_area.right() - commitWidth;
-        m_workerLeft = m_workerRight - m_em * kWorkerWidth - growth;
+        const auto column = [&](qreal from, qreal to, const QString &heading) {
+            const QRectF rect(area.left() + area.width() * from, area.top(), area.width() * (to - from), area.height());
+            addText(heading, Tone::Dim, rect.left(), rect.right(), rect.top() + m_em / 2);
+            return rect.adjusted(0, m_em * kHeadingHeight, 0, 0);
+        };
+        const bool isQueue = m_model.isQueue();
+        addStorage(column(0.73, 1, m_options.fileName.isEmpty() ? TimelineText::tr("Database") : m_options.fileName));
 
-        const int workers = workersShown(experiment), firstRelay = workerPlaces(experiment);
-        const int places = firstRelay + relaysShown(experiment);
-        for (int slot = 0; slot < workers; ++slot)
-            addWorker(false, slot, centreOf(slot, places, kMaxWorkerPitch));
-        for (int place = firstRelay; place < places; ++place)
-            addWorker(true, place - firstRelay, centreOf(place, places, kMaxWorkerPitch));
-        if (workers < firstRelay)
-            addOtherWorkers(workers, centreOf(workers, places, kMaxWorkerPitch));
-        for (int client = 0; client < clients; ++client)
-            addClient(client, centreOf(client, lanes, kMaxClientPitch));
-        if (clients < lanes)
-            addOtherClients(clients, centreOf(clients, lanes, kMaxClientPitch));
+        QString heading = isQueue ? TimelineText::tr("Consumers") : TimelineText::tr("Workers");
+        const int workers = workerPlaces(m_model);
+        if (m_options.traffic.canKill && area.height() < m_em * (kHeadingHeight + kRowPitch + kCardPitch * workers))
+            heading = TimelineText::tr("%1 (click to kill)").arg(heading);
+        QRectF middle = column(0.325, 0.685, heading);
+        addLastKill(takeBottom(middle, kRowPitch));
+        addProcesses(middle, workers, false);
+        addClients(column(0, 0.27, isQueue ? TimelineText::tr("Queue") : TimelineText::tr("Clients")));
     }
 
 private:
-    qreal centreOf(int lane, int lanes, qreal maxPitch) const
+    QRectF takeBottom(QRectF &area, qreal lines) const
     {
-        const qreal pitch = std::min(m_area.height() / lanes, m_em * maxPitch);
-        return m_area.center().y() + pitch * (lane - (lanes - 1) / 2.0);
+        area.setBottom(area.bottom() - m_em * lines);
+        return {area.left(), area.bottom(), area.width(), m_em * lines};
     }
 
-    void addBox(const QRectF &rect, Tone tone, const QString &text, const ShapeSource &source = {}, const QString &toolTip = {})
+    void addText(const QString &text, Tone tone, qreal left, qreal right, qreal y)
+    {
+        m_scene.shapes << m_font.label(m_font.fitted(text, tone, right - left), tone, left, y);
+    }
+
+    /// Shows the first of the texts that fits.
+    SceneShape &addBox(const QRectF &rect, Tone tone, const QStringList &texts, const ShapeSource &source = {})
     {
         const qreal room = rect.width() - m_em * 0.3;
-        const qreal regularRoom = room * m_font.width(text) / std::max(1.0, m_font.width(text, tone)); // Bold text is wider.
-        const QString shown = m_font.width(text, tone) <= room ? text : m_font.elided(text, regularRoom);
-        m_scene.shapes << SceneShape{.tone = tone, .rect = rect, .text = shown, .source = source, .toolTip = toolTip};
+        const auto shown = std::find_if(texts.begin(), texts.end() - 1,
+                                        [&](const QString &text) { return m_font.width(text, tone) <= room; });
+        return m_scene.shapes.emplaceBack(
+            SceneShape{.tone = tone, .rect = rect, .text = m_font.fitted(*shown, tone, room), .source = source});
     }
 
-    void addLine(SceneShape::Kind kind, Tone tone, const QLineF &line, int event, bool isDashed = false)
+    void addLine(SceneShape::Kind kind, Tone tone, const QLineF &line, int event = -1, bool isDashed = false)
     {
         m_scene.shapes << SceneShape{.kind = kind, .tone = tone, .source = {.event = event}, .line = line, .isDashed = isDashed};
     }
 
-    void addSign(SceneShape::Kind kind, Tone tone, const QPointF &centre, qreal size)
+    QString nameOfProcess(int worker) const
     {
-        m_scene.shapes << SceneShape{kind, tone, QRectF(centre - QPointF(size, size) / 2, QSizeF(size, size))};
+        const WorkerStatus status = m_now.workers().value(worker);
+        return status.relay
+                   ? TimelineText::tr("relay")
+                   : (m_model.isQueue() ? TimelineText::tr("consumer %1") : TimelineText::tr("worker %1")).arg(worker + 1);
     }
 
-    /// The event if it has happened, otherwise -1.
-    int past(int event) const { return event < m_position ? event : -1; }
-
-    QString workerTitle(bool isRelay, int worker) const
+    void addStorage(QRectF area)
     {
-        if (worker < 0)
-            return isRelay             ? TimelineText::tr("relay")
-                   : m_model.isQueue() ? TimelineText::tr("consumer")
-                                       : TimelineText::tr("worker");
-        const QString name = isRelay ? TimelineText::tr("relay")
-                                     : (m_model.isQueue() ? TimelineText::tr("consumer %1") : TimelineText::tr("worker %1"))
-                                           .arg(worker + 1);
-        const qint64 pid = m_now.workers().value(worker).pid;
-        return pid == worker + 1 ? name : QStringLiteral("%1 · PID %2").arg(name).arg(pid); // See masked().
+        const Experiment &run = m_model.experiment();
+        if (m_now.reachesOutside()) {
+            QStringList counts;
+            if (m_now.wantsMail())
+                counts << TimelineText::tr("emails: %L1").arg(m_now.mails().size());
+            if (m_now.wantsCharge())
+                counts << TimelineText::tr("charges: %L1").arg(m_now.chargeCount());
+            if (m_now.usesCache())
+                counts << TimelineText::tr("cached keys: %L1").arg(m_now.numbers().size());
+            const QString text = run.service == ServiceFate::Down ? TimelineText::tr("down") : counts.join(u", ");
+            m_service = takeBottom(area, kRowPitch);
+            takeBottom(area, 0.4);
+            addBox(m_service, Tone::Plain, {TimelineText::tr("service · %1").arg(text), text}).isDashed = true;
+        }
+        const bool hasRelay = !run.design.relay.isEmpty() && run.relays > 0;
+        const QRectF relays = takeBottom(area, hasRelay ? kCardPitch + 0.05 : 0);
+        m_database = QRectF(area.topLeft(), QSizeF(area.width(), std::min(area.height() - m_em * 0.3, m_em * 5.5)));
+        addDatabase();
+        if (!hasRelay)
+            return;
+        const qreal x = area.center().x();
+        addLine(SceneShape::Kind::Line, Tone::Dim, QLineF(x, m_database.bottom(), x, relays.top()));
+        if (!m_service.isNull())
+            addLine(SceneShape::Kind::Arrow, Tone::Dim, QLineF(x, relays.bottom() - m_em * kBoxGap, x, m_service.top()));
+        addProcesses(relays, run.relays, true);
     }
 
-    std::pair<Tone, QString> workerStatus(const WorkerSlots::Occupant &occupant) const
+    void addDatabase()
+    {
+        const QList<WorkerStatus> &workers = m_now.workers();
+        const auto holder = std::ranges::find(workers, protocol::TxnState::Write, &WorkerStatus::txn);
+        const bool isLocked = holder != workers.end();
+        const QStringList lines{
+            TimelineText::tr("write lock:"), isLocked ? nameOfProcess(int(holder - workers.begin())) : TimelineText::tr("free"),
+            TimelineText::tr("jobs: %L1").arg(m_now.counts().jobs), TimelineText::tr("records: %L1").arg(m_now.counts().records)};
+        m_scene.shapes << SceneShape{.rect = m_database};
+        const qreal spare = (m_database.height() - m_em * 4) / 3;
+        for (int i = 0; i < lines.size(); ++i) {
+            const bool isAboutLock = i < 2;
+            addText(lines[i],
+                    !isAboutLock ? Tone::Plain
+                    : isLocked   ? Tone::Transaction
+                                 : Tone::Dim,
+                    m_database.left() + m_em * 0.5, m_database.right(),
+                    m_database.top() + m_em * (i + 0.5) + spare * (isAboutLock ? 1 : 2));
+        }
+    }
+
+    /// Its replacement may already have taken its place.
+    void addLastKill(const QRectF &rect)
+    {
+        for (int index = m_position - 1; index >= std::max(0, m_position - kRecentKillEvents); --index) {
+            const Event &kill = m_model.event(index);
+            if (kill.kind != EventKind::Killed)
+                continue;
+            if (kill.powerCut)
+                return;
+            Experiment run = killedWhere(m_model.experiment(), std::max(0, kill.step), -1, kill.relay);
+            run.design = m_model.experiment().designOfTry(kill.relay ? 1 : kill.tryNo);
+            const QString place = kill.tryNo > 0 ? killLabel(run) : TimelineText::tr("while idle");
+            QStringList texts{TimelineText::tr("✕ killed %1").arg(place), QStringLiteral("✕ ") + place};
+            if (!kill.relay)
+                texts.prepend(TimelineText::tr("✕ %1 killed %2").arg(nameOfProcess(kill.worker), place));
+            addBox(rect, Tone::Bad, texts).toolTip = texts.constFirst();
+            m_places.insert(kill.worker, rect);
+            return;
+        }
+    }
+
+    /// As cards if there is room, otherwise as small boxes in several columns.
+    void addProcesses(const QRectF &area, int count, bool isRelay)
+    {
+        const int perColumn = std::max(1, int(area.height() / (m_em * kChipPitch)));
+        const int columns = (count + perColumn - 1) / perColumn, rows = (count + columns - 1) / columns;
+        const QSizeF pitch((area.width() + m_em * kBoxGap) / columns, std::min(area.height() / rows, m_em * kMaxCardPitch));
+        for (int slot = 0; slot < count; ++slot) {
+            const int column = slot / rows, row = slot % rows;
+            const QRectF rect(area.topLeft() + QPointF(pitch.width() * column, pitch.height() * row),
+                              pitch - QSizeF(m_em, m_em) * kBoxGap);
+            const WorkerSlots::Occupant occupant = m_model.workerSlots().at(isRelay, slot, m_position);
+            addProcess(rect, occupant, isRelay, pitch.height() >= m_em * kCardPitch);
+            if (occupant.worker < 0 || occupant.died >= 0 || isRelay)
+                continue;
+            m_places.insert(occupant.worker, QRectF(area.left(), rect.top(), area.width(), rect.height()));
+            addAccess(occupant.worker);
+        }
+    }
+
+    std::pair<Tone, QString> statusOf(const WorkerSlots::Occupant &occupant) const
     {
         if (occupant.worker < 0)
             return {Tone::Dim, TimelineText::tr("not started")};
@@ -130,207 +199,132 @@ private:
                                                                                              : TimelineText::tr("killed"))};
         const WorkerStatus worker = m_now.workers().value(occupant.worker);
         if (worker.phase == WorkerStatus::Phase::Blocked)
-            return {Tone::Warn, TimelineText::tr("waits for the lock")};
-        if (!isWorking(worker))
+            return {Tone::Dim, TimelineText::tr("waits for the lock")};
+        if (!worker.isWorking())
             return {Tone::Dim, TimelineText::tr("idle")};
-        return {Tone::Transaction, stepLine(m_model.experiment().design, m_now.stepsOf(worker).value(worker.step, Step::Reply))};
+        return {worker.txn == protocol::TxnState::Write ? Tone::Transaction : Tone::Plain,
+                stepLine(m_model.experiment().design, m_now.stepsOf(worker).value(worker.step, Step::Reply))};
     }
 
-    void addWorker(bool isRelay, int slot, qreal y)
+    void addProcess(const QRectF &rect, const WorkerSlots::Occupant &occupant, bool isRelay, bool isCard)
     {
-        const auto [occupant, previous] = m_model.workerSlots().at(isRelay, slot, m_position);
-        const bool isAlive = occupant.worker >= 0 && occupant.died < 0;
-        const bool isReplacement = isAlive && previous.died >= 0 && m_nowMs - m_model.event(previous.died).labMs < kRecentKillMs;
-        const QRectF frame(m_workerLeft, y - m_em * 1.33, m_workerRight - m_workerLeft, m_em * 2.66);
-        const qreal padding = m_em * 0.25, left = frame.left() + padding, right = frame.right() - padding;
-        m_scene.shapes << SceneShape{SceneShape::Kind::Frame, isReplacement || occupant.died >= 0 ? Tone::Bad : Tone::Faint,
-                                     frame};
-        m_scene.shapes << m_font.label(workerTitle(isRelay, occupant.worker), Tone::Plain, left, frame.top() + m_em * 0.62);
-        const QString note = TimelineText::tr("new");
-        if (isReplacement && m_scene.shapes.constLast().rect.right() + m_font.width(note, Tone::Bad) + padding < right)
-            m_scene.shapes << m_font.label(note, Tone::Bad, right - m_font.width(note, Tone::Bad), frame.top() + m_em * 0.62);
-
-        QRectF status(left, frame.top() + m_em * 1.2, right - left, m_em * 1.25);
-        if (m_options.canKill) {
-            const QString kill = TimelineText::tr("Kill");
-            QRectF button = status;
-            button.setLeft(right - m_font.boxWidth(kill));
-            status.setRight(button.left() - padding);
-            if (isAlive)
-                addBox(button, Tone::Plain, kill, {.worker = occupant.worker},
-                       TimelineText::tr("Send SIGKILL to this process (key %1)")
-                           .arg(isRelay ? workersShown(m_model.experiment()) + slot + 1 : slot + 1));
+        const auto [tone, status] = statusOf(occupant);
+        if (occupant.worker < 0) {
+            addBox(rect, tone, {isRelay ? TimelineText::tr("relay") : status, QString()});
+            return;
         }
-        const auto [tone, text] = workerStatus(occupant);
-        addBox(status, tone, text);
-        for (const int worker : {previous.worker, occupant.worker})
-            m_workerY.insert(worker, y);
-        if (isAlive)
-            addCommit(occupant.worker, y);
-    }
-
-    void addOtherWorkers(int first, qreal y)
-    {
-        const int count = std::min(m_model.experiment().workers, m_model.experiment().clients);
-        int busy = 0;
-        for (int slot = first; slot < count; ++slot) {
-            const auto [occupant, previous] = m_model.workerSlots().at(false, slot, m_position);
-            busy += int(occupant.worker >= 0 && isWorking(m_now.workers().value(occupant.worker)));
-            for (const int worker : {previous.worker, occupant.worker})
-                m_workerY.insert(worker, y);
+        const QString name = nameOfProcess(occupant.worker), number = QString::number(occupant.worker + 1);
+        const qint64 pid = m_now.workers().value(occupant.worker).pid;
+        const QString title = pid == occupant.worker + 1 ? name
+                                                         : QStringLiteral("%1 · PID %2").arg(name).arg(pid); // See masked().
+        const ShapeSource target{.worker = m_options.traffic.canKill && occupant.died < 0 ? occupant.worker : -1};
+        const QString tip = target.worker < 0 ? title : title + u'\n' + TimelineText::tr("Click to send SIGKILL to this process");
+        if (!isCard) {
+            addBox(rect, tone, {TimelineText::tr("%1: %2").arg(name, status), name, number}, target).toolTip = tip;
+            return;
         }
-        addBox(QRectF(m_workerLeft, y - m_em * 0.65, m_workerRight - m_workerLeft, m_em * 1.3),
-               busy > 0 ? Tone::Transaction : Tone::Dim, TimelineText::tr("and %1 more, %2 busy").arg(count - first).arg(busy));
+        m_scene.shapes << SceneShape{.tone = tone, .rect = rect};
+        const QString kill = TimelineText::tr("Kill");
+        const qreal left = rect.left() + m_em * 0.4, y = rect.center().y();
+        const QRectF button(rect.right() - m_font.boxWidth(kill) - m_em * 0.15, y - m_em * 0.05, m_font.boxWidth(kill),
+                            m_em * 1.05);
+        if (target.worker >= 0)
+            addBox(button, Tone::Plain, {kill}, target).toolTip = tip;
+        addText(left + m_font.width(title) < rect.right() ? title : name, Tone::Dim, left, rect.right(), y - m_em * 0.55);
+        addText(status, tone, left, target.worker >= 0 ? button.left() : rect.right(), y + m_em * 0.48);
     }
 
-    void addCommit(int worker, qreal y)
+    /// The worker's lock on the database, its commit or its call to the service.
+    void addAccess(int worker)
     {
+        const WorkerStatus status = m_now.workers().value(worker);
+        const QLineF line(rightEdge(m_places.value(worker)), leftEdge(m_database));
+        if (status.txn == protocol::TxnState::Write) {
+            addLine(SceneShape::Kind::Line, Tone::Transaction, line);
+            m_scene.shapes.last().lineWidth = 3;
+        } else if (status.phase == WorkerStatus::Phase::Blocked) {
+            addLine(SceneShape::Kind::Line, Tone::Dim, QLineF(line.p1(), line.pointAt(0.7)), -1, true);
+        }
         for (int index = m_position - 1; index >= std::max(0, m_position - kRecentEvents); --index) {
             const Event &event = m_model.event(index);
             if (event.worker != worker || event.kind != EventKind::StepDone)
                 continue;
-            if (event.changes && !event.changes->rows.isEmpty()) {
-                addLine(SceneShape::Kind::Arrow, Tone::Good, QLineF(m_workerRight, y, m_area.right(), y), index);
-                m_scene.shapes << m_font.label(TimelineText::tr("commit"), Tone::Good, m_workerRight + m_em * 0.25,
-                                               y - m_em * 0.7);
-            }
+            if (event.facts->called && !m_service.isNull())
+                addLine(SceneShape::Kind::Arrow, Tone::Plain, QLineF(line.p1(), leftEdge(m_service)), index);
+            else if (event.changes && !event.changes->rows.isEmpty())
+                addLine(SceneShape::Kind::Arrow, Tone::Transaction, line, index);
             return;
         }
     }
 
-    /// The client's latest attempt, with only the events that have happened.
-    std::optional<RequestLog::Attempt> attemptOf(int client, int row) const
+    void addClients(QRectF area)
     {
-        if (row < 0 || m_now.clients().value(client).state == Moment::Client::State::Idle)
-            return std::nullopt;
-        const QList<RequestLog::Attempt> &attempts = m_model.requests().rows()[row].attempts;
-        const auto found = std::find_if(attempts.crbegin(), attempts.crend(),
-                                        [this](const auto &one) { return past(one.sent) >= 0; });
-        if (found == attempts.crend())
-            return std::nullopt;
-        RequestLog::Attempt attempt = *found;
-        for (int *event : {&attempt.received, &attempt.outcome, &attempt.ended, &attempt.backoff})
-            *event = past(*event);
-        return attempt;
+        if (m_model.isQueue()) {
+            m_scene.shapes << SceneShape{SceneShape::Kind::Frame, Tone::Faint, area};
+            area -= QMarginsF(1, 1, 1, 0) * m_em * 0.25;
+        }
+        const int clients = m_model.experiment().clients, lanes = std::min(clients, int(area.height() / (m_em * kRowPitch)));
+        const int shown = lanes < clients ? lanes - 1 : lanes;
+        const qreal pitch = std::min(area.height() / lanes, m_em * kMaxClientPitch);
+        const auto boxOf = [&](int lane) { return QRectF(area.left(), area.top() + pitch * lane, area.width(), pitch * 0.84); };
+        for (int client = 0; client < shown; ++client)
+            addClient(client, boxOf(client));
+        if (shown == clients)
+            return;
+        addBox(boxOf(shown), Tone::Dim, {TimelineText::tr("and %1 more").arg(clients - shown)});
+        for (auto place = m_places.cbegin(); place != m_places.cend(); ++place) {
+            if (const WorkerStatus worker = m_now.workers().value(place.key()); worker.isWorking() && worker.client >= shown)
+                addLine(SceneShape::Kind::Arrow, Tone::Dim, QLineF(rightEdge(boxOf(shown)), leftEdge(*place)));
+        }
     }
 
-    bool hasCrashed(const RequestLog::Attempt &attempt) const
+    void addClient(int client, const QRectF &box)
     {
-        return attempt.outcome >= 0 &&
-               (m_model.event(attempt.outcome).kind != EventKind::Replied || m_model.event(attempt.outcome).lost);
-    }
+        const ClientStatus status = clientStatusAt(m_model, m_position, m_now, m_cells, client);
+        QStringList texts{status.text};
+        if (status.row >= 0)
+            texts.prepend(TimelineText::tr("%1: %2").arg(inOneLine(m_now.clients().value(client).request.rid, 20), status.text));
+        addBox(box, status.tone, texts, {.client = client, .row = status.row});
 
-    std::pair<Tone, QString> clientStatus(const Moment::Client &client, const RequestLog::Attempt &attempt) const
-    {
-        using State = Moment::Client::State;
-        const auto say = [&client](const QString &what) {
-            return TimelineText::tr("%1: %2").arg(inOneLine(client.request.rid, 20), what);
-        };
-        const auto timeLeft = [this](int since, qint64 ms) {
-            constexpr qint64 unit = 10;
-            return durationText(std::max<qint64>(0, m_model.event(since).labMs + ms - m_nowMs + unit - 1) / unit * unit);
-        };
-        if (client.state == State::Answered && attempt.ended >= 0 && m_model.event(attempt.ended).reply)
-            return {client.reply->acknowledges() ? Tone::Good : Tone::Warn,
-                    say(replyLabel(m_model, m_model.event(attempt.ended)))};
-        if (client.state == State::Answered && client.reply)
-            return {Tone::Plain, say(client.reply->text())};
-        if (client.state == State::GaveUp)
-            return {Tone::Bad, say(TimelineText::tr("gave up"))};
-        if (attempt.backoff >= 0)
-            return {Tone::Warn,
-                    say(TimelineText::tr("retry in %1").arg(timeLeft(attempt.backoff, m_model.event(attempt.backoff).ms)))};
-        if (hasCrashed(attempt))
-            return {Tone::Bad,
-                    say(TimelineText::tr("timeout in %1").arg(timeLeft(attempt.sent, m_model.experiment().policy.timeoutMs)))};
-        if (attempt.tryNo > 1)
-            return {Tone::Warn, say(TimelineText::tr("attempt %1").arg(ordinal(attempt.tryNo)))};
-        return {Tone::Plain, say(attempt.received < 0 ? TimelineText::tr("queued") : TimelineText::tr("waiting"))};
-    }
-
-    void addClient(int index, qreal y)
-    {
-        const QString title = clientTitle(m_model, index);
-        m_scene.shapes << m_font.label(title, Tone::Plain, m_clientLeft - m_em * 0.4 - m_font.width(title), y);
-        const QRectF box(m_clientLeft, y - m_em * 0.65, m_clientRight - m_clientLeft, m_em * 1.3);
-        const Moment::Client client = m_now.clients().value(index);
-        const int row = m_now.assessment().indexOf(client.request); // In traffic, each request has exactly one row.
-        const auto attempt = row < m_model.requests().rows().size() ? attemptOf(index, row) : std::nullopt;
-        if (!attempt)
-            return addBox(box, Tone::Dim, TimelineText::tr("idle"));
-        const auto [tone, text] = clientStatus(client, *attempt);
-        const bool fits = m_font.width(text, tone) <= box.width() - m_em * 0.3; // Otherwise the request ID is left out.
-        addBox(box, tone, fits ? text : text.section(QStringLiteral(": "), 1), {.client = index, .row = row},
-               fits ? QString() : text);
-        addMessage(*attempt, QPointF(m_clientRight, y));
-    }
-
-    void addMessage(const RequestLog::Attempt &attempt, const QPointF &client)
-    {
+        const RequestLog::Attempt &attempt = status.attempt;
         const int worker = attempt.received < 0 ? -1 : m_model.event(attempt.received).worker;
-        const bool isShown = worker >= 0 && m_workerY.contains(worker);
-        const QLineF line(client, QPointF(m_workerLeft, isShown ? m_workerY.value(worker) : client.y()));
-        const QLineF half(client, line.center());
-        if (attempt.backoff >= 0)
+        if (attempt.backoff >= 0 || !m_places.contains(worker))
             return;
-        if (hasCrashed(attempt)) {
-            const QLineF stub(client, QPointF(client.x() + line.dx() / 4, client.y())); // Level, so that it is clear whose it is.
-            addLine(SceneShape::Kind::Line, Tone::Bad, stub, -1, true);
-            addSign(SceneShape::Kind::Cross, Tone::Bad, stub.p2(), m_em * 0.8);
-        } else if (attempt.outcome >= 0) {
-            addLine(SceneShape::Kind::Arrow, Tone::Good, QLineF(line.p2(), line.p1()), attempt.outcome);
-        } else if (isShown) {
+        const QLineF line(rightEdge(box), leftEdge(m_places.value(worker)));
+        if (status.hasCrashed)
+            addLine(SceneShape::Kind::Line, Tone::Warn, line, -1, true);
+        else if (attempt.outcome >= 0)
+            addLine(SceneShape::Kind::Arrow, Tone::Plain, QLineF(line.p2(), line.p1()), attempt.outcome);
+        else
             addLine(SceneShape::Kind::Arrow, attempt.tryNo > 1 ? Tone::Warn : Tone::Plain, line, attempt.received);
-        } else if (attempt.ended < 0) {
-            addLine(SceneShape::Kind::Line, Tone::Dim, half, -1);
-            addSign(SceneShape::Kind::Dot, Tone::Dim, half.p2(), m_em * 0.4);
-        }
-    }
-
-    void addOtherClients(int first, qreal y)
-    {
-        const QRectF box(m_clientLeft, y - m_em * 0.65, m_clientRight - m_clientLeft, m_em * 1.3);
-        addBox(box, Tone::Dim, TimelineText::tr("and %1 more").arg(m_model.experiment().clients - first));
-        for (auto place = m_workerY.cbegin(); place != m_workerY.cend(); ++place) {
-            if (const WorkerStatus worker = m_now.workers().value(place.key()); isWorking(worker) && worker.client >= first)
-                addLine(SceneShape::Kind::Arrow, Tone::Dim, QLineF(m_clientRight, y, m_workerLeft, place.value()), -1);
-        }
     }
 
     Scene &m_scene;
-    QRectF m_area;
     const TimelineModel &m_model;
     const Moment &m_now;
+    const QList<RequestCell> &m_cells;
     const SceneFont &m_font;
     const SceneOptions &m_options;
     qreal m_em;
     int m_position;
-    qint64 m_nowMs;
-    qreal m_clientLeft = 0, m_clientRight = 0, m_workerLeft = 0, m_workerRight = 0;
-    QMap<int, qreal> m_workerY; ///< Of those that are drawn, and of those that they replaced.
+    QRectF m_database, m_service;
+    QMap<int, QRectF> m_places; ///< Of the live workers and of the last one that was killed.
 };
 
 } // namespace
 
-qreal trafficDiagramHeight(const Experiment &experiment)
-{
-    constexpr int minClients = 5;
-    return std::max((workerPlaces(experiment) + relaysShown(experiment)) * kWorkerPitch,
-                    std::clamp(experiment.clients, 3, minClients) * kClientPitch + 0.1);
-}
-
 int workerAtPlace(const TimelineModel &model, int place, qsizetype count)
 {
-    const int workers = workersShown(model.experiment());
-    const WorkerSlots::Occupant
-        occupant = model.workerSlots().at(place >= workers, place < workers ? place : place - workers, count).current;
+    const int workers = workerPlaces(model);
+    const WorkerSlots::Occupant occupant = model.workerSlots().at(place >= workers, place < workers ? place : place - workers,
+                                                                  count);
     return occupant.died < 0 ? occupant.worker : -1;
 }
 
-void addTrafficDiagram(Scene &scene, const QRectF &area, const TimelineModel &model, const Moment &now, const SceneFont &font,
-                       const SceneOptions &options)
+void addTrafficDiagram(Scene &scene, const QRectF &area, const TimelineModel &model, const Moment &now,
+                       const QList<RequestCell> &cells, const SceneFont &font, const SceneOptions &options)
 {
-    TrafficDiagram(scene, area, model, now, font, options).add();
+    TrafficDiagram(scene, model, now, cells, font, options).add(area);
 }
 
 } // namespace retrylab

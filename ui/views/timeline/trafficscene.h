@@ -6,8 +6,7 @@ namespace retrylab {
 
 class TimelineModel;
 
-/// The clients and workers, one cell for each request, and the scoreboard. When the traffic has ended, a histogram of the
-/// attempts replaces the clients and workers.
+/// The picture of the system while the traffic runs, and the grids of its requests. Histograms replace the picture.
 Scene layOutTraffic(const TimelineModel &model, const SceneFont &font, const SceneOptions &options);
 
 } // namespace retrylab

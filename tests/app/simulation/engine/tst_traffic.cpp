@@ -1,6 +1,15 @@
+#include "export/lecture/settingstext.h"
+#include "export/lecture/trafficcaption.h"
 #include "export/runfile/runfile.h"
+#include "export/webpage/pagedata.h"
 #include "model/experiment/clientmode.h"
+#include "model/experiment/savedexperiment.h"
+#include "model/history/safety.h"
 #include "model/history/trafficscore.h"
+#include "narration/headlineparts.h"
+#include "narration/prediction.h"
+#include "narration/requeststatetext.h"
+#include "narration/why.h"
 #include "simulation/engine/replayer.h"
 #include "support/disktrouble.h"
 #include "support/labtest.h"
@@ -8,6 +17,7 @@
 #include "support/trafficcount.h"
 
 #include <QJsonObject>
+#include <QRegularExpression>
 
 #include <algorithm>
 #include <csignal>
@@ -64,6 +74,15 @@ class TestTraffic : public QObject
         return replies;
     }
 
+    static Experiment anywhere(QStringView design, int requests, int clients = 5)
+    {
+        Experiment experiment;
+        experiment.design = *findDesign(design);
+        setClientsWithDefaults(experiment, clients, ClientMode::Continuous);
+        experiment.trafficRequests = requests;
+        return experiment;
+    }
+
     static int countKind(const Recording &run, EventKind kind) { return int(std::ranges::count(run.events, kind, &Event::kind)); }
 
 private Q_SLOTS:
@@ -103,6 +122,193 @@ private Q_SLOTS:
             }
         }
         QVERIFY(kills > 0);
+    }
+
+    void killsAnywhereFindWhatCheckFinds_data() { scoreEqualsAnIndependentCount_data(); }
+
+    SAMPLED void killsAnywhereFindWhatCheckFinds()
+    {
+        QFETCH(const QString, design);
+        QStringList verdicts;
+        for (const auto &row : rowsOf(retrylabRun(words("check --format json") << design)))
+            verdicts << row.toObject()["verdict"].toString();
+        const QJsonObject row = rowsOf(retrylabRun(
+            words("run traffic --requests 300 --kill anywhere --kill-rate 0.3 --tries 20 --format json") << design))[0]
+                                    .toObject();
+        QVERIFY(!verdicts.isEmpty() && row["kills"].toInt() > 60);
+        QCOMPARE(row["duplicate"].toInt() > 0, verdicts.contains("duplicate"));
+        QCOMPARE(row["lost"].toInt() > 0, verdicts.contains("lost"));
+        QCOMPARE(row["other"].toInt(-1), 0);
+    }
+
+    void everyDesignHasTheSameFirstAttemptsKilled()
+    {
+        QList<QSet<QString>> killed;
+        for (const QStringView design : {u"effect-first", u"one-commit", u"outbox"}) {
+            LabTest lab;
+            killed.emplaceBack();
+            const Recording run = record(lab, anywhere(design, 40), Run::Unlimited, [&killed](Run &live, const Event &event) {
+                if (event.kind == EventKind::Killed && !event.relay && event.tryNo == 1)
+                    killed.last() << live.timeline().latest().workers()[event.worker].request.rid;
+            });
+            QVERIFY(!hasMissedKillPoint(endOf(run)));
+            QCOMPARE(killed.constLast(), killed.constFirst());
+        }
+    }
+
+    void theStatesForetellTheResult_data() { scoreEqualsAnIndependentCount_data(); }
+
+    /// With the window's defaults: a finished request keeps its state, and one at risk comes to harm.
+    SAMPLED void theStatesForetellTheResult()
+    {
+        QFETCH(const QString, design);
+        LabTest lab(findDesign(design)->recordKey);
+        const Recording run = record(lab, anywhere(design, 50));
+        const Moment end = endOf(run);
+        const QList<RequestCell> final = requestCells(end);
+        QCOMPARE(scoreText(run), countTraffic(run, lab.file()));
+        QCOMPARE(scoreOf(end).other, 0);
+        QCOMPARE(verdictTone(judgementOf(end)) == VerdictTone::Good, scoreOf(end).once == 50);
+        QSet<int> warned;
+        Moment now(run.experiment);
+        for (const Event &event : run.events) {
+            now.apply(event);
+            QVERIFY(now.hasEnded() ||
+                    verdictTone(headlineOfTraffic(now).verdict.value_or(Verdict::Nothing)) != VerdictTone::Good);
+            const QList<RequestCell> cells = requestCells(now);
+            for (int i = 0; i < cells.size(); ++i) {
+                const VerdictTone tone = stateTone(cells[i].state);
+                if (tone == VerdictTone::Warning)
+                    warned << i;
+                if (tone != VerdictTone::Neutral)
+                    QCOMPARE(stateTone(final[i].state), tone == VerdictTone::Good ? tone : VerdictTone::Bad);
+                QVERIFY(cells[i].state != RequestState::Duplicated || warned.contains(i));
+            }
+        }
+    }
+
+    void aRunThatMissedAKillPointIsNotSafe()
+    {
+        LabTest lab;
+        const Moment end = endOf(record(lab, anywhere(u"one-commit", 3)));
+        QVERIFY(scoreOf(end).kills > 0 && scoreOf(end).once == 3);
+        QCOMPARE(verdictTone(judgementOf(end)), VerdictTone::Neutral);
+        QVERIFY(headlineOfTraffic(end).detail.contains("of 7 kill points"));
+    }
+
+    void givingUpChangesNoVerdict_data()
+    {
+        QTest::addColumn<QString>("design");
+        QTest::addColumn<QString>("killPoint");
+        QTest::addColumn<QString>("cell");
+        QTest::addColumn<int>("gaveUp");
+        QTest::newRow("nothing done") << "one-commit"
+                                      << "before-commit"
+                                      << "g" << 1;
+        QTest::newRow("done") << "one-commit"
+                              << "before-reply"
+                              << "s" << 0;
+        QTest::newRow("duplicated") << "effect-first"
+                                    << "before-insert-record"
+                                    << "3" << 0;
+        QTest::newRow("blocked") << "in-progress-key"
+                                 << "before-commit"
+                                 << "l" << 0;
+        QTest::newRow("half done") << "payment-with-key"
+                                   << "before-commit"
+                                   << "h" << 1;
+    }
+
+    void givingUpChangesNoVerdict()
+    {
+        QFETCH(const QString, design);
+        QFETCH(const QString, killPoint);
+        Experiment experiment = traffic(design, 1, killPoint);
+        experiment.fault.target = FaultTarget::share(FaultTarget::million);
+        LabTest lab;
+        const Recording run = record(lab, experiment);
+        QCOMPARE(countKind(run, EventKind::ClientGaveUp), 1);
+        QTEST(encodeCells(requestCells(endOf(run))), "cell");
+        QTEST(scoreOf(endOf(run)).gaveUp, "gaveUp");
+    }
+
+    void aFixWhoseClientsGaveUpDoesNotLookBroken()
+    {
+        Experiment experiment = traffic(u"one-commit", 20, "before-commit");
+        experiment.policy.tries = 1;
+        LabTest lab;
+        const Recording run = record(lab, experiment);
+        const Moment end = endOf(run);
+        QCOMPARE(headlineOfTraffic(end).text, "Requests: 20. None duplicated or lost.");
+        QVERIFY(headlineOfTraffic(end).detail.startsWith(QString("%1 gave up").arg(countKind(run, EventKind::ClientGaveUp))));
+        QCOMPARE(explainTraffic(end, -1).title, headlineOfTraffic(end).text);
+        const CrashQuestion question{.request = {}, .topic = CrashQuestion::Topic::Outcome};
+        QCOMPARE(resultText(question, end), "once, but some gave up");
+        QCOMPARE(choicesOf(question).value(correctChoice(question, end)), "once");
+    }
+
+    void rolledBackRowsDoNotPileUp()
+    {
+        LabTest lab;
+        qsizetype most = 0;
+        const Recording run = record(
+            lab, *killedAt(anywhere(u"one-commit", 60, 50), u"before-commit"), Run::Unlimited,
+            [&most](Run &live, const Event &) { most = std::max(most, live.timeline().latest().lostRows().size()); });
+        QCOMPARE(most, 2); // A job and its record.
+        QVERIFY(endOf(run).lostRows().isEmpty());
+    }
+
+    void deletedRecordsAreNamedAsTheCause_data() { aKillByHandCounts_data(); }
+
+    void deletedRecordsAreNamedAsTheCause()
+    {
+        QFETCH(const bool, isFromTerminal);
+        Experiment experiment = traffic(u"one-commit", 12, "before-reply");
+        experiment.fault.target = FaultTarget::onlyRequest(6);
+        LabTest lab;
+        const Recording run = record(lab, experiment, Run::Unlimited, [&](Run &live, const Event &event) {
+            if (isFromTerminal && event.kind == EventKind::Killed)
+                sqliteShell(lab.file(), "DELETE FROM requests");
+            if (!isFromTerminal && event.facts->job == 7) // That worker holds the write lock.
+                live.deleteRecords();
+        });
+        const Moment end = endOf(run);
+        QVERIFY(!end.error());
+        QCOMPARE(scoreText(run), "12,11,1,0,0");
+        QCOMPARE(headlineOfTraffic(end).detail, "Cause: a deleted record.");
+        QVERIFY(trafficCaptions({summarizeTraffic(end)}).constFirst().settings.contains("records deleted"));
+    }
+
+    void aPairIsSavedAsOneRun()
+    {
+        LabTest first, second;
+        Recording pair = record(first, anywhere(u"one-commit", 20));
+        pair.baseline = asBaseline(record(second, anywhere(u"effect-first", 30)));
+        QVERIFY(pair.baseline->score.duplicate > 0);
+        const auto bytes = runFileData({{pair}}, "pair");
+        QVERIFY(bytes && bytes->startsWith("retrylab-runs 6\n"));
+        const auto read = readRuns(*bytes, "pair");
+        QVERIFY(read);
+        QCOMPARE(read->constFirst().recording.experiment, pair.experiment);
+        QCOMPARE(read->constFirst().recording.events.size(), pair.events.size());
+        QCOMPARE(*read->constFirst().recording.baseline, *pair.baseline);
+        QCOMPARE(experimentFromSaved(savedExperiment(pair.experiment), {}), pair.experiment);
+        QVERIFY(pageData(*read)["texts"].toArray().contains("Before · effect first, record later"));
+
+        pair.experiment.trafficRequests = limits::trafficRequests.high;
+        QVERIFY(!decidingSettings(pair.experiment).join(u' ').contains("10000"));
+        ++pair.experiment.trafficRequests;
+        QVERIFY(readRuns(writeRuns({{pair}}), "pair").error().text().contains(QRegularExpression("limit of 10,?000 requests")));
+    }
+
+    void trafficFromAnEarlierReleaseOpensAndRepeats()
+    {
+        const auto runs = loadRuns(RETRYLAB_SOURCE_DIR "/tests/data/traffic-version-3.retrylab");
+        QVERIFY(runs);
+        const Recording &old = runs->constFirst().recording;
+        QVERIFY(scoreOf(endOf(old)).duplicate > 0 && writeRuns(*runs).startsWith("retrylab-runs 3\n"));
+        LabTest lab;
+        QCOMPARE(repliesWithTimes(record(lab, old.experiment)), repliesWithTimes(old));
     }
 
     void ordersAreUniqueAndReadable()
@@ -270,6 +476,8 @@ private Q_SLOTS:
             replies += event.kind == EventKind::Replied;
             if (event.kind == EventKind::Replied && replies == 4)
                 live.killWorker(event.worker);
+            if (event.facts->job == 9)
+                live.deleteRecords();
             if (event.kind == EventKind::Replied && replies == 12)
                 live.stopTraffic();
         });
@@ -316,8 +524,8 @@ private Q_SLOTS:
         QCOMPARE(kills.code, 0);
         QCOMPARE(kills.out.trimmed().remove(u'\r').split(u'\n'),
                  (QStringList{"design,journal,synchronous,clients,seed,requests,kills,retries,once,duplicate,lost,other,fsyncs,"
-                              "power_cut",
-                              "effect-first,DELETE,FULL,5,1,30,4,4,27,3,0,0,256,false"}));
+                              "power_cut,gave_up",
+                              "effect-first,DELETE,FULL,5,1,30,4,4,27,3,0,0,256,false,0"}));
         const QJsonObject cut = rowsOf(retrylabRun(words("run traffic one-commit --clients 5 --requests 30 --power-cut-after 20 "
                                                          "--journal WAL --synchronous NORMAL --format json")))[0]
                                     .toObject();

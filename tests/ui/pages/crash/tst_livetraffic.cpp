@@ -1,9 +1,13 @@
-#include "narration/subject.h"
+#include "export/lecture/scenario.h"
+#include "model/experiment/clientmode.h"
 #include "support/trafficcount.h"
 #include "ui/window/windowtest.h"
 #include "views/timeline/timelineview.h"
 
+#include <QPushButton>
+#include <QRegularExpression>
 #include <QSignalSpy>
+#include <QTableView>
 
 using namespace retrylab;
 
@@ -12,6 +16,7 @@ class TestLiveTraffic : public QObject, WindowTest
     Q_OBJECT
 
     TimelineView &timeline() const { return *m_window->view().findChild<TimelineView *>(); }
+    QString sceneText() const { return timeline().scene().texts().join(u'\n'); }
     TrafficScore score() const { return scoreOf(now()); }
     Recording liveRun() const
     {
@@ -32,7 +37,7 @@ class TestLiveTraffic : public QObject, WindowTest
         QStringList rows;
         for (const SceneShape &shape : timeline().scene().shapes) {
             if (shape.toolTip.contains("\nrequests: "))
-                rows << shape.toolTip.section(u'\n', 1);
+                rows << shape.toolTip.section(u'\n', -1);
         }
         return rows;
     }
@@ -49,6 +54,22 @@ class TestLiveTraffic : public QObject, WindowTest
     {
         QVERIFY(shape);
         QTest::mouseClick(&timeline(), Qt::LeftButton, {}, timeline().mapFromScene(shape->bounds().center()).toPoint());
+    }
+
+    void playUntil(const std::function<bool(const Moment &)> &isThere)
+    {
+        press("step");
+        QTRY_VERIFY(now().experiment().isTraffic() && m_window->session().state() == LabSession::State::Paused);
+        m_window->session().playUntil(Run::Unlimited, [isThere](const Timeline &run) { return isThere(run.latest()); });
+        QTRY_VERIFY_WITH_TIMEOUT(m_window->session().state() == LabSession::State::Paused && isThere(now()), 120'000);
+    }
+
+    void finishScenario(const QString &id)
+    {
+        fullSpeed();
+        chooseScenario(id);
+        QTRY_VERIFY(findScenario(id)->isSetUpIn(now().experiment()));
+        settle();
     }
 
     void startTraffic()
@@ -84,12 +105,13 @@ private Q_SLOTS:
         settle();
         QTRY_VERIFY(!timeline().scene().anchors.isEmpty()); // A sequence diagram.
         for (const char *lane : {"worker 1", "worker 2", "worker 3"})
-            QVERIFY2(timeline().scene().texts().join(u'\n').contains(lane), lane);
+            QVERIFY2(sceneText().contains(lane), lane);
     }
 
     void oneClickKillsAWorker()
     {
         chooseDesign(u"one-commit");
+        chooseClients(u"continuous");
         QTest::keyClick(m_window->view().findChild<RailView *>(), Qt::Key_Delete);
         startTraffic();
         const auto isKillButton = [](const SceneShape &shape) { return shape.source.worker >= 0; };
@@ -98,7 +120,7 @@ private Q_SLOTS:
         QVERIFY(button);
         const qint64 pid = now().workers()[button->source.worker].pid;
         QVERIFY(processExists(pid));
-        QVERIFY(timeline().scene().texts().join(u'\n').contains(QString("PID %1").arg(pid)));
+        QVERIFY(sceneText().contains(QString("PID %1").arg(pid)));
         clickShape(button);
         QTRY_COMPARE(score().kills, 1);
         QVERIFY(!processExists(pid));
@@ -110,10 +132,9 @@ private Q_SLOTS:
             QTRY_VERIFY(!processExists(worker.pid));
     }
 
-    void theFixStartsANewRowWithoutDuplicates()
+    void theFixAppearsBesideTheFault()
     {
         chooseDesign(u"effect-first");
-        clickGap(2);
         startTraffic();
         QTRY_VERIFY_WITH_TIMEOUT(score().duplicate > 0, 120'000);
         chooseDesign(u"one-commit");
@@ -123,6 +144,18 @@ private Q_SLOTS:
         QTRY_COMPARE(scoreboard().size(), 2);
         QVERIFY2(!scoreboard()[0].contains("duplicated: 0"), qPrintable(scoreboard()[0]));
         QTRY_VERIFY(scoreboard()[1].contains(QString("once: %1, duplicated: 0, lost: 0").arg(score().once)));
+        QVERIFY(sceneText().contains("Before · effect first") && sceneText().contains("After · effect and record"));
+        QVERIFY(!find<QPushButton>("comparePrevious")->isVisible() && !sceneText().contains("first attempts"));
+        QVERIFY(m_window->view().figureContent().run->baseline);
+
+        const QStringList pair = scoreboard();
+        const SavedRun step = m_window->view().lecture().shownRun();
+        press("reset");
+        QTRY_VERIFY(scoreboard().isEmpty());
+        m_window->view().lecture().open(*readRuns(writeRuns({step}), "pair"));
+        QTRY_COMPARE(scoreboard(), pair);
+        find<QPushButton>("histogram")->click();
+        QCOMPARE(sceneText().count("first attempts"), 2);
     }
 
     void selectingADuplicateOpensItsTimelineAndCause()
@@ -134,8 +167,10 @@ private Q_SLOTS:
         const auto isDuplicate = [](const SceneShape &shape) { return shape.tone == Tone::Bad && shape.source.row >= 0; };
         QTRY_VERIFY(shapeWhere(isDuplicate));
         clickShape(shapeWhere(isDuplicate));
-        QTRY_VERIFY(timeline().scene().texts().join(u'\n').contains("killed"));
+        QTRY_VERIFY(sceneText().contains("killed"));
         QTRY_VERIFY2(label("why").contains("a crash between an effect and its record"), qPrintable(label("why")));
+        const QString order = now().assessment().at(m_window->view().playback().selectedRequest()).request.rid;
+        QVERIFY(m_window->view().findChild<RailView *>()->caption().contains(order + " · Attempt"));
         clickShape(shapeWhere([](const SceneShape &shape) { return shape.kind == SceneShape::Kind::Link; }));
         QTRY_COMPARE(scoreboard().size(), 1);
     }
@@ -143,6 +178,7 @@ private Q_SLOTS:
     void thePowerCanBeCutAtAnyTime()
     {
         chooseDesign(u"one-commit");
+        chooseClients(u"continuous");
         QTest::keyClick(m_window->view().findChild<RailView *>(), Qt::Key_Delete);
         chooseIn("journal", "WAL");
         chooseIn("synchronous", "NORMAL");
@@ -153,8 +189,10 @@ private Q_SLOTS:
         QVERIFY(score().lost >= 5);
         QCOMPARE(countTraffic(liveRun(), file()),
                  QString("%1,%2,0,%3,0").arg(score().requests).arg(score().once).arg(score().lost));
-        QTRY_VERIFY(timeline().scene().texts().contains("fsyncs"));
-        QTRY_VERIFY(timeline().scene().texts().join(u'\n').contains("NORMAL, power cut"));
+        QTRY_VERIFY(sceneText().contains("fsyncs"));
+        QTRY_VERIFY(sceneText().contains("simulated power cut"));
+        QTest::keyClick(m_window.get(), Qt::Key_F5); // It was meant as Pause.
+        QCOMPARE(m_window->session().state(), LabSession::State::Idle);
 
         fullSpeed();
         QTRY_VERIFY(nextStep().contains("FULL"));
@@ -162,28 +200,90 @@ private Q_SLOTS:
         QTRY_COMPARE(now().experiment().file.synchronous, Synchronous::Full);
         settle();
         QVERIFY(score().hasLostPower && score().lost == 0 && score().fsyncs >= 5);
+        QTRY_VERIFY(sceneText().contains("Before · synchronous: NORMAL") && sceneText().contains("After · synchronous: FULL"));
         QTRY_COMPARE(scoreboard().size(), 2);
     }
 
-    void workersBeyondTheDiagramAreCounted()
+    void trafficKillsAnywhereUntilAKillPointIsClicked()
     {
-        stepByStep();
-        chooseScenario("traffic-no-jitter");
-        QTRY_VERIFY(timeline().scene().texts().join(u'\n').contains("and 5 more, "));
+        const Experiment single = m_window->view().experiment(), &settings = m_window->view().experiment();
+        chooseClients(u"continuous");
+        chooseDesign(u"one-commit");
+        QVERIFY(settings.fault.place.isAnywhere());
+        clickGap(1);
+        QCOMPARE(settings.fault.place, FaultPlace::beforeStep(1));
+        QMenu *targets = find<QToolButton>("killTarget")->menu();
+        Q_EMIT targets->aboutToShow();
+        targets->findChild<QAction *>("target-anywhere")->trigger();
+        QVERIFY(settings.fault.place.isAnywhere());
+        chooseDesign(u"effect-first");
+        chooseClients(u"single");
+        QCOMPARE(settings, single);
     }
 
-    void theQueueDoesNotShowTheNextMessageAsAcknowledged()
+    void everyProcessCanBeKilled()
+    {
+        Experiment experiment;
+        experiment.design = *findDesign(u"outbox");
+        setClients(experiment, 32, ClientMode::Continuous);
+        experiment.workers = 32;
+        experiment.relays = 4;
+        m_window->view().setExperiment(experiment);
+        playUntil([](const Moment &moment) {
+            return moment.workers().size() == 36 && !moment.workers().constFirst().ghostJobs.isEmpty();
+        });
+        for (int worker = 0; worker < 36; ++worker) {
+            const auto target = shapeWhere([worker](const SceneShape &shape) { return shape.source.worker == worker; });
+            QVERIFY(target);
+            QCOMPARE(timeline().scene().shapeAt(target->rect.center() * timeline().scene().scale)->source.worker, worker);
+        }
+        QVERIFY2(sceneText().contains("write lock:\nworker 1\n") && sceneText().contains("emails: "), qPrintable(sceneText()));
+    }
+
+    void aQueueDesignHasOneQueue()
     {
         chooseDesign(u"queue-done-last");
-        startTraffic();
-        const Timeline &run = m_window->session().timeline();
-        const auto isNextOrder = [](const Event &event) {
-            return event.kind == EventKind::RequestSent && event.request->rid == "order-6";
-        };
-        QTRY_VERIFY(std::ranges::any_of(run.events(), isNextOrder));
-        const qsizetype sent = std::ranges::find_if(run.events(), isNextOrder) - run.events().begin() + 1;
-        const QStringList lines = subjectAt(run, sent, run.at(sent)).lines.filter("order-6");
-        QCOMPARE(lines.join(u' ').section(": ", 1), "delivered, no ack yet");
+        chooseClients(u"continuous");
+        playUntil([](const Moment &moment) { return moment.assessment().requestCount() == 6; });
+        QCOMPARE(sceneText().count(QRegularExpression("[Qq]ueue\\b")), 1);
+        QVERIFY2(sceneText().contains(QRegularExpression("order-6: (queued|waiting)")), qPrintable(sceneText()));
+    }
+
+    void aJobWithoutItsRecordIsMarkedAtOnce()
+    {
+        chooseClients(u"continuous");
+        clickGap(2);
+        playUntil([](const Moment &moment) { return moment.totals().kills == 1; });
+        const QAbstractItemModel *jobs = find<QTableView>("jobs")->model();
+        QCOMPARE(jobs->match(jobs->index(0, 0), Qt::DisplayRole, "!", -1).size(), 1);
+        QTRY_VERIFY2(label("why").contains("1 at risk"), qPrintable(label("why")));
+        QCOMPARE(find<QToolButton>("speedButton")->text(), "16 steps/s");
+
+        playUntil([](const Moment &moment) { return moment.counts().records > 2; });
+        press("deleteRecords");
+        QTRY_COMPARE(now().counts().records, 0);
+        QVERIFY(sceneText().contains("records deleted"));
+    }
+
+    void jitterIsComparedOnTheSameAxes()
+    {
+        finishScenario("traffic-no-jitter");
+        finishScenario("traffic-jitter");
+        QTRY_VERIFY(sceneText().contains("Before · Jitter: 0%") && sceneText().contains("2 gave up"));
+        const QStringList ends = timeline().scene().texts().filter(QRegularExpression("^[0-9].* m?s$"));
+        QCOMPARE(ends, QStringList(2, ends.value(0)));
+    }
+
+    void aRehearsalStaysOutOfThePresentation()
+    {
+        finishScenario("traffic-duplicates");
+        const SavedRun step = m_window->view().lecture().shownRun();
+        finishScenario("traffic-fixed");
+        QTRY_COMPARE(scoreboard().size(), 2);
+        m_window->view().lecture().open({step});
+        m_window->view().setPresenting(true);
+        QTRY_COMPARE(now().experiment().design.id, "effect-first");
+        QTRY_COMPARE(scoreboard().size(), 1);
     }
 
     void rowsOfInterruptedTrafficAreRecognisedAfterARestart()

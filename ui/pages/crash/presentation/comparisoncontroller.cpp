@@ -1,6 +1,7 @@
 #include "pages/crash/presentation/comparisoncontroller.h"
 
 #include "model/history/timeline.h"
+#include "model/history/trafficscore.h"
 #include "pages/crash/presentation/lecturestage.h"
 #include "pages/crash/presentation/sidebyside.h"
 #include "pages/crash/state/playbackmodel.h"
@@ -20,7 +21,8 @@ ComparisonController::ComparisonController(const LabSession &session, PlaybackMo
     });
     connect(&session, &LabSession::timelineGrew, this, [this] {
         const Timeline &live = m_session.timeline();
-        if (!live.latest().clients().isEmpty() && live.events().constLast().kind == EventKind::RunEnded)
+        if (!live.latest().clients().isEmpty() && !live.experiment().isTraffic() &&
+            live.events().constLast().kind == EventKind::RunEnded)
             m_latest = Recording{live.experiment(), m_session.file(), live.events()};
     });
 }
@@ -50,6 +52,13 @@ void ComparisonController::compare(QList<SavedRun> runs)
             return Q_EMIT failed(
                 {ErrorCode::BadArgument, tr("There is no recent run to compare with. Select two runs in the list."), {}});
         runs.append(SavedRun{{live.experiment(), m_session.file(), live.events()}});
+    }
+    if (runs[0].recording.experiment.isTraffic() != runs[1].recording.experiment.isTraffic())
+        return Q_EMIT failed({ErrorCode::BadArgument, tr("Traffic can only be compared with other traffic."), {}});
+    if (Recording pair = runs[1].recording; pair.experiment.isTraffic()) {
+        pair.baseline = asBaseline(runs[0].recording);
+        end();
+        return Q_EMIT trafficPairWanted(pair);
     }
     if (!m_view) {
         m_view = new SideBySide;

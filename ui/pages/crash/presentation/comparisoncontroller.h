@@ -29,6 +29,8 @@ public:
 
 Q_SIGNALS:
     void visibilityChanged();
+    /// Two traffic runs are shown as one run with a baseline.
+    void trafficPairWanted(const retrylab::Recording &pair);
     /// The user has closed the view.
     void closed();
     void failed(const retrylab::Error &error);

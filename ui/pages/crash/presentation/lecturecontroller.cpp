@@ -32,6 +32,11 @@ LectureController::LectureController(const LabSession &session, ExperimentModel 
         if (m_isOpen)
             m_list->focusList();
     });
+    connect(&m_comparisons, &ComparisonController::trafficPairWanted, this, [this](const Recording &pair) {
+        leaveLecture();
+        m_scenarios.select(experimentToRepeat(pair), nullptr, SlideOptions::Question::None);
+        m_playback.showSaved(pair, false);
+    });
     connect(&playback, &PlaybackModel::momentChanged, this, &LectureController::showMoment);
     connect(&experiment, &ExperimentModel::edited, this, [this] {
         m_isEdited = true;
@@ -171,6 +176,7 @@ void LectureController::showRun(const SavedRun &run, bool fromStart)
     if (slide.options.runsLive && fromStart && position <= 1 && !m_session.file().isEmpty() &&
         (scenario || canRunLive(run.recording))) {
         m_liveRow = LiveRow::Starting;
+        m_playback.setStepBaseline(run.recording.baseline);
         m_playback.showLive();
         m_scenarios.select(experiment, scenario, slide.options.question);
         m_scenarios.restart(false);
@@ -184,6 +190,7 @@ void LectureController::showRun(const SavedRun &run, bool fromStart)
 
 void LectureController::leaveLecture()
 {
+    m_playback.setStepBaseline(std::nullopt);
     m_liveRow = LiveRow::No;
     if (!isInLecture())
         return;
@@ -265,7 +272,8 @@ void LectureController::showMoment()
     const Moment &end = m_playback.timeline().latest();
     const bool isPresenting = m_playback.isPresenting(), isInRun = isInLecture() && !showsText();
     const bool hasActions = m_playback.hasRun() && end.hasEnded() && !isPresenting;
-    Q_EMIT runActionsChanged(hasActions && !isInLecture(), hasActions && m_comparisons.previousRun());
+    Q_EMIT runActionsChanged(hasActions && !isInLecture(),
+                             hasActions && !end.experiment().isTraffic() && m_comparisons.previousRun());
     if (isInRun && m_liveRow != LiveRow::Starting)
         m_position = end.hasEnded() && m_playback.isAtEnd() && !m_playback.hasUnrevealed()
                          ? m_list->current()->recording.events.size()

@@ -135,19 +135,12 @@ void Presenter::playToNext()
     // A second press during the play hurries it, and so does a run too large to watch step by step.
     const Experiment &experiment = m_playback.live().experiment();
     const bool isFirstPress = m_isAnimated && m_session.state() == LabSession::State::Paused;
-    if (experiment.isTraffic()) {
-        const auto stageOf = [](const Moment &now) { // See keyMomentsOf().
-            return now.hasLostPower() ? 2 : int(now.totals().kills + now.totals().retries > 0);
-        };
-        return m_session.playUntil(isFirstPress ? kWatchedPaceMs : Run::Unlimited,
-                                   [stageOf, seen = stageOf(m_playback.live().latest())](const Timeline &timeline) {
-                                       return stageOf(timeline.latest()) != seen;
-                                   });
-    }
-    const bool isWatched = isFirstPress && experiment.plannedRequests() <= 2;
+    const int pace = experiment.isTraffic() ? (isFirstPress ? 2 * kWatchedPaceMs : int(Run::Unlimited))
+                     : isFirstPress && experiment.plannedRequests() <= 2 ? kWatchedPaceMs
+                                                                         : kHurriedPaceMs;
     const qsizetype seen = m_playback.live().events().size();
-    m_session.playUntil(isWatched ? kWatchedPaceMs : kHurriedPaceMs, [seen](const Timeline &timeline) {
-        const QList<qsizetype> moments = keyMomentsOf(timeline.experiment(), timeline.events());
+    m_session.playUntil(pace, [seen, finder = KeyMomentFinder()](const Timeline &timeline) mutable {
+        const QList<qsizetype> &moments = finder.update(timeline.experiment(), timeline.events());
         return !moments.isEmpty() && moments.constLast() > seen;
     });
 }

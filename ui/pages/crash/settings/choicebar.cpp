@@ -92,7 +92,7 @@ ChoiceBar::ChoiceBar(QWidget *parent)
     rows->addLayout(borrowed);
 
     connect(m_clients, &ClientsButton::picked, this, [this](int count, ClientMode mode) {
-        Q_EMIT edited([count, mode](Experiment &experiment) { setClients(experiment, count, mode); });
+        Q_EMIT edited([count, mode](Experiment &experiment) { setClientsWithDefaults(experiment, count, mode); });
     });
     connect(m_failure, &QComboBox::activated, this, [this](int index) {
         if (const bool cutsPower = index == 1; cutsPower != m_experiment.fault.cutsPower())
@@ -122,6 +122,7 @@ void ChoiceBar::setExperiment(const Experiment &experiment)
     m_clients->setExperiment(experiment);
     m_synchronous->setCurrentIndex(m_synchronous->findData(int(experiment.file.synchronous)));
     m_journal->setCurrentIndex(m_journal->findData(int(experiment.file.journal)));
+    updateVisibility();
     showChoices();
 }
 
@@ -169,8 +170,9 @@ void ChoiceBar::updateVisibility()
     const bool hasTitlePlace = !m_presenting || room >= kWidthForPresentedJournalTitle;
     for (QWidget *part : std::initializer_list<QWidget *>{m_journalTitle, m_journal})
         reservePlace(*part, hasTitlePlace);
-    m_journalTitle->setVisible(m_showsJournal && hasTitlePlace);
-    m_journal->setVisible(m_showsJournal);
+    const bool showsJournal = m_showsJournal || m_experiment.file.journal != FileSettings().journal;
+    m_journalTitle->setVisible(showsJournal && hasTitlePlace);
+    m_journal->setVisible(showsJournal);
     m_scenarioButton->setVisible(!m_presenting);
     m_more->setVisible(!m_presenting);
 }

@@ -284,7 +284,7 @@ void ExperimentPanel::fillKillPoints()
         m_kill->addItem(relayKillPointLabel(m_experiment.design, i));
     m_kill->setOther(killLabel(m_experiment));
     const FaultPlace &place = m_experiment.fault.place;
-    m_kill->setCurrentIndex(place.fileOp()      ? -1
+    m_kill->setCurrentIndex(place.fileOp() || place.isAnywhere() ? -1
                             : place.relayStep() ? m_experiment.design.killPointCount() + 1 + *place.relayStep()
                                                 : place.step().value_or(-1) + 1);
     m_filling = was;

@@ -23,7 +23,9 @@ void TargetButton::setExperiment(const Experiment &experiment)
 {
     m_target = experiment.target();
     m_requests = experiment.plannedRequests();
-    m_matters = experiment.fault.place && (m_requests > 1 || experiment.isTraffic());
+    m_isTraffic = experiment.isTraffic();
+    m_isAnywhere = experiment.fault.place.isAnywhere();
+    m_matters = m_isTraffic || (experiment.fault.place && m_requests > 1);
     setVisible(m_matters && m_isOffered);
     retranslate();
 }
@@ -47,12 +49,17 @@ void TargetButton::fillMenu()
     const auto addChoice = [&](const QString &name, const QString &text, const FaultTarget &target) {
         connect(add(name, text, target == m_target), &QAction::triggered, this, [this, target] { Q_EMIT picked(target); });
     };
+    if (m_isTraffic) {
+        connect(add(QStringLiteral("anywhere"), tr("Kill anywhere"), m_isAnywhere), &QAction::triggered, this,
+                &TargetButton::anywherePicked);
+        menu()->addSeparator();
+    }
     addChoice(QStringLiteral("first"), tr("Every first attempt"), {});
     const bool isOne = m_target.kind == FaultTarget::Kind::OneRequest;
     connect(add(QStringLiteral("one"), isOne ? tr("Only request %1…").arg(m_target.request) : tr("Only one request…"), isOne),
             &QAction::triggered, this, &TargetButton::askForRequest);
     menu()->addSeparator();
-    for (const int percent : {5, 10, 20, 50}) {
+    for (const int percent : {5, 10, 20, 30, 50}) {
         const FaultTarget share = FaultTarget::share(percent * (FaultTarget::million / 100));
         addChoice(QString::number(percent), targetText(share), share);
     }

@@ -6,7 +6,8 @@
 
 namespace retrylab {
 
-/// Chooses the attempts that the kill point hits. It is hidden while there is only one request, or no kill point.
+/// Chooses the attempts that the kill point hits. Outside traffic, it is hidden while there is only one request, or no kill
+/// point.
 class TargetButton : public QToolButton
 {
     Q_OBJECT
@@ -19,6 +20,7 @@ public:
 
 Q_SIGNALS:
     void picked(const retrylab::FaultTarget &target);
+    void anywherePicked();
 
 protected:
     void changeEvent(QEvent *event) override;
@@ -30,6 +32,7 @@ private:
 
     FaultTarget m_target;
     int m_requests = 1;
+    bool m_isTraffic = false, m_isAnywhere = false;
     bool m_matters = false, m_isOffered = true;
 };
 

@@ -47,7 +47,21 @@ QString PlaybackModel::fileName(const QString &labFile) const
 
 Recording PlaybackModel::recording(const QString &file) const
 {
-    return {timeline().experiment(), file, timeline().events() + m_unrevealed};
+    return {timeline().experiment(), file, timeline().events() + m_unrevealed, baseline()};
+}
+
+Baseline PlaybackModel::baseline() const
+{
+    if (!timeline().experiment().isTraffic())
+        return {};
+    return isLive() ? m_stepBaseline.value_or(m_liveBaseline) : m_recordedBaseline;
+}
+
+void PlaybackModel::chooseBaseline(const Baseline &baseline)
+{
+    (isLive() ? m_liveBaseline : m_recordedBaseline) = baseline;
+    m_stepBaseline.reset();
+    refresh();
 }
 
 const Event *PlaybackModel::lastEvent() const
@@ -80,6 +94,7 @@ void PlaybackModel::load(Source source, const Recording &recording, qsizetype re
 {
     m_source = source;
     m_recordedFile = recording.file;
+    m_recordedBaseline = recording.baseline;
     m_recorded.start(recording.experiment);
     for (const Event &event : recording.events.mid(0, revealed))
         m_recorded.append(event);

@@ -35,6 +35,13 @@ public:
     const Timeline &timeline() const { return isLive() ? m_live : m_recorded; }
     /// The run that is shown, including its unrevealed events.
     Recording recording(const QString &file) const;
+    /// The earlier run beside the one that is shown.
+    Baseline baseline() const;
+    void setLiveBaseline(const Baseline &baseline) { m_liveBaseline = baseline; }
+    /// While the live run is a step of a lecture, it has the baseline of that step instead.
+    void setStepBaseline(const std::optional<Baseline> &baseline) { m_stepBaseline = baseline; }
+    /// The user's choice for the run that is shown.
+    void chooseBaseline(const Baseline &baseline);
     /// The name of the database file of the run that is shown, given the path of the lab file. Empty for a temporary file.
     QString fileName(const QString &labFile) const;
     /// Meaningful only with Source::Case.
@@ -114,6 +121,8 @@ private:
     Source m_source = Source::Live;
     Timeline m_recorded; ///< Shown unless the source is live.
     QString m_recordedFile;
+    Baseline m_recordedBaseline, m_liveBaseline;
+    std::optional<Baseline> m_stepBaseline;
     QList<Event> m_unrevealed;
     Case m_case;
     qsizetype m_position = 0;

@@ -66,7 +66,8 @@ struct Mark
         Finding earlierFinding = Finding::None;
     };
     Blame blame = {};
-    int uncommittedRows = 0; ///< State: the rows that a kill or a rollback discarded.
+    bool isOutsideDeletion = false; ///< State: its event was the first to miss the records that another program deleted.
+    int uncommittedRows = 0;        ///< State: the rows that a kill or a rollback discarded.
 };
 
 /// One attempt handled by one worker, or one pass of a relay.

@@ -79,6 +79,10 @@ void MarkLog::add(const Input &input)
     case EventKind::Failed: append(Mark::Kind::State, input, -1, Tone::Bad); break;
     default: break;
     }
+    const int deleted = input.moment.totals().deletedRecords;
+    if (std::exchange(m_deletedRecords, deleted) < deleted &&
+        (event.kind == EventKind::StepDone || event.kind == EventKind::FileRead))
+        append(Mark::Kind::State, input, -1, Tone::Warn).isOutsideDeletion = true;
     for (const Repetition &repetition : input.moment.assessment().repetitions())
         markDuplicate(m_marks, m_handlings, repetition.cause, input.events);
 }

@@ -60,7 +60,8 @@ private:
     QHash<qint64, int> m_rowOfOutboxMessage;
     QSet<int> m_queued;                        ///< The Send marks of requests that had to wait for a worker.
     std::multimap<MessageKey, int> m_inFlight; ///< The Send marks of messages that have not arrived.
-    int m_discardedRows = 0;                   ///< By the last death, until the file is read again.
+    int m_deletedRecords = 0;
+    int m_discardedRows = 0; ///< By the last death, until the file is read again.
     int m_rowOfLastDeath = Mark::everyRow;
 };
 

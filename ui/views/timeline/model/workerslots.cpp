@@ -20,13 +20,13 @@ void WorkerSlots::add(const Event &event, int index)
     }
 }
 
-WorkerSlots::Slot WorkerSlots::at(bool isRelay, int slot, qsizetype count) const
+WorkerSlots::Occupant WorkerSlots::at(bool isRelay, int slot, qsizetype count) const
 {
     const QList<Occupant> place = (isRelay ? m_relays : m_workers).value(slot);
     const qsizetype started = std::ranges::lower_bound(place, count, {}, &Occupant::started) - place.begin();
-    Slot result{place.value(started - 1), place.value(started - 2)};
-    if (result.current.died >= count)
-        result.current.died = -1;
+    Occupant result = place.value(started - 1);
+    if (result.died >= count)
+        result.died = -1;
     return result;
 }
 

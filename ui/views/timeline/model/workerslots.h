@@ -17,15 +17,12 @@ public:
         int started = -1;
         int died = -1;
     };
-    struct Slot
-    {
-        Occupant current;  ///< Its `worker` is -1 until a process has started there.
-        Occupant previous; ///< The one that it replaced.
-    };
 
     void add(const Event &event, int index);
-    /// After the first `count` events.
-    Slot at(bool isRelay, int slot, qsizetype count) const;
+    /// After the first `count` events. Its `worker` is -1 until a process has started there.
+    Occupant at(bool isRelay, int slot, qsizetype count) const;
+
+    qsizetype count(bool isRelay) const { return (isRelay ? m_relays : m_workers).size(); }
 
 private:
     QList<QList<Occupant>> m_workers, m_relays;

@@ -109,13 +109,15 @@ void PageCheck::checkCutOutcomes()
 /// Until the run ends, the scoreboard leaves out the requests in progress, except for duplicates.
 void PageCheck::checkScore()
 {
-    const QMap<QString, int> &score = m_page.score;
+    QMap<QString, int> score = m_page.score;
     if (score.isEmpty() || !m_truth.isDecidable())
         return;
+    score["other"] = score["gave up"] + score["not done"] + score["half done"] + score["corrupt"];
+    score["done once"] += score["still in the outbox"];
     QMap<QString, int> actual{{"requests", int(m_truth.requests().size())}};
     for (const QString &request : m_truth.requests()) {
         const Ending ending = m_truth.isCorrupt() ? Ending::Corrupt : m_truth.endingOf(request);
-        ++actual[ending <= Ending::Repaired    ? "once"
+        ++actual[ending <= Ending::Repaired    ? "done once"
                  : ending == Ending::Duplicate ? "duplicated"
                  : ending == Ending::Lost      ? "lost"
                                                : "other"];
@@ -124,20 +126,24 @@ void PageCheck::checkScore()
         actual["kills"] += event.kind == EventKind::Killed && !event.powerCut;
         actual["retries"] += event.kind == EventKind::RequestSent && event.tryNo > 1;
     }
-    for (const char *column : {"requests", "once", "lost", "other", "duplicated", "kills", "retries"}) {
-        const bool isExact = m_truth.hasEnded() || QStringList{"duplicated", "kills", "retries"}.contains(column);
+    for (const char *column : {"requests", "done once", "lost", "other", "duplicated", "kills", "retries"}) {
+        const bool isExact = m_truth.hasEnded() || QStringList{"requests", "duplicated", "kills", "retries"}.contains(column);
         expect(Rule::Score, isExact ? score[column] == actual[column] : score[column] <= actual[column],
                QString("%1: %2").arg(column).arg(score[column]), QString::number(actual[column]));
     }
-    expect(Rule::Score, score["once"] + score["duplicated"] + score["lost"] + score["other"] == score["requests"], "the sum");
-    static const QRegularExpression soFar("[Ss]o far: (\\d+)");
+    if (score["duplicated cells"] + score["lost cells"] + score["other cells"] == score["requests"]) // Otherwise they are merged.
+        expect(Rule::Score, score["duplicated cells"] == score["duplicated"] && score["lost cells"] == score["lost"],
+               "the cells");
+    const int pending = score["in progress"] + score["waiting for a retry"] + score["at risk"];
+    expect(Rule::Score, score["done once"] + score["duplicated"] + score["lost"] + score["other"] + pending == score["requests"],
+           "the sum");
+    static const QRegularExpression count(R"((\d+) (?:more )?(duplicated|lost|half done|at risk|kills(?= so far)))"),
+        noHarm("(nothing|None) duplicated or lost|No duplicate or loss yet");
     for (const VisiblePage::Statement &statement : m_page.statements) {
-        if (const auto match = soFar.match(statement.text); match.hasMatch()) {
-            expect(Rule::Score,
-                   match.captured(1).toInt() == score["requests"] &&
-                       statement.text.contains("done once") == (score["once"] == score["requests"]),
-                   statement.text, "the scoreboard differs");
-        }
+        for (const auto &match : count.globalMatch(statement.text))
+            expect(Rule::Score, match.captured(1).toInt() == score[match.captured(2)], statement.text, "the grid differs");
+        if (statement.text.contains(noHarm))
+            expect(Rule::Score, score["duplicated"] + score["lost"] == 0, statement.text, "the grid differs");
     }
 }
 

@@ -168,6 +168,7 @@ void readTimeline(const Scene &scene, VisiblePage &page)
         if (shape.kind == SceneShape::Kind::Area)
             client = source.client;
         if (shape.toolTip.contains("\nrequests: ")) {
+            page.score.clear(); // The baseline comes first.
             for (const QString &cell : shape.toolTip.section(u'\n', -1).split(", "))
                 page.score[cell.section(": ", 0, 0)] = cell.section(": ", 1).toInt();
         }
@@ -177,7 +178,11 @@ void readTimeline(const Scene &scene, VisiblePage &page)
                 page.openClient = client = match.captured(1).isEmpty() ? 0 : match.captured(1).toInt() - 1;
             page.statements.append({Panel::Timeline, match.captured(2), client, true});
         }
-        if (shape.kind == SceneShape::Kind::Cell && !shape.text.isEmpty())
+        if (page.run.experiment.isTraffic() && source.row >= 0 && source.client < 0)
+            ++page.score[shape.kind == SceneShape::Kind::Bar ? "duplicated cells"
+                         : shape.text == "∅"                 ? "lost cells"
+                                                             : "other cells"];
+        if (shape.kind == SceneShape::Kind::Cell && !shape.text.isEmpty() && !page.run.experiment.isTraffic())
             page.statements.append({Panel::Timeline, shape.text, source.client, true});
         if (source.event < 0 || shape.kind == SceneShape::Kind::Frame || shape.kind == SceneShape::Kind::Line)
             continue;

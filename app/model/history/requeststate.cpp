@@ -1,0 +1,131 @@
+#include "model/history/requeststate.h"
+
+#include "model/history/moment.h"
+
+#include <algorithm>
+
+namespace retrylab {
+
+namespace {
+
+/// By RequestState. A duplicate is stored as its number of copies instead.
+constexpr QStringView kCellCodes = u"ospwungrh2lc";
+static_assert(kCellCodes.size() == requestStateCount);
+
+bool isTrying(const Moment::Client &client)
+{
+    return client.state == Moment::Client::State::Waiting || client.state == Moment::Client::State::BackingOff;
+}
+
+/// Whether a crash has left an effect that a retry cannot recognise, or a record that promises a missing effect.
+bool isAtRisk(const Evidence &evidence, const RequestTrace &trace, const Experiment &experiment)
+{
+    if (evidence.isWedged())
+        return true;
+    if (evidence.unsent > 0 && trace.hasCrashedAfter(Counted::Mails) && !experiment.receiverRecognises)
+        return true;
+    if (evidence.records > evidence.inProgress) {
+        const auto crashedAfterRecord = [](const RequestTrace::Attempt &one) { return one.crashed && one.recordedAt >= 0; };
+        return (!evidence.hasEveryJob() || evidence.lacksOutside()) && std::ranges::any_of(trace.attempts, crashedAfterRecord);
+    }
+    const Design &retry = experiment.designOfTry(2);
+    return (trace.hasCrashedAfter(Counted::Jobs) && retry.steps.contains(Step::InsertJob)) ||
+           trace.hasCrashedAfter(Counted::Mails) ||
+           (trace.hasCrashedAfter(Counted::Charges) && !retry.steps.contains(Step::ChargeWithKey));
+}
+
+RequestCell finishedCell(const RequestAssessment &request)
+{
+    switch (request.verdict()) {
+    case Verdict::Once:
+    case Verdict::OnceNoRecord:
+        return {request.evidence.unsent > 0 ? RequestState::Unsent
+                : request.wasKilled         ? RequestState::Survived
+                                            : RequestState::Once};
+    case Verdict::Nothing: return {request.hasGivenUp ? RequestState::GaveUp : RequestState::NotDone};
+    case Verdict::Half: return {RequestState::HalfDone};
+    case Verdict::Duplicate:
+        return {RequestState::Duplicated, quint8(std::clamp(request.judgement.copies, 2, RequestCell::maxCopies))};
+    case Verdict::Lost: return {RequestState::Lost};
+    case Verdict::Corrupt: break;
+    }
+    return {RequestState::Corrupt};
+}
+
+} // namespace
+
+QSet<int> pendingRequests(const Moment &moment)
+{
+    QSet<int> pending;
+    if (moment.hasEnded())
+        return pending;
+    const Assessment &assessment = moment.assessment();
+    const auto add = [&](int index) {
+        if (index < 0)
+            return;
+        const RequestAssessment &request = assessment.requests()[index];
+        if (request.verdict() != Verdict::Duplicate && !(request.verdict() == Verdict::Lost && request.evidence.isWedged()))
+            pending << index;
+    };
+    for (const Moment::Client &client : moment.clients()) {
+        if (isTrying(client))
+            add(assessment.indexOf(client.request));
+    }
+    for (const Moment::OnItsWay &message : moment.onTheWay())
+        add(assessment.indexOf(message.request));
+    for (int worker = 0; worker < moment.workers().size(); ++worker) {
+        if (moment.workers()[worker].isWorking())
+            add(assessment.indexOfWorker(worker));
+    }
+    for (const Moment::Message &message : moment.outbox()) {
+        if (!message.row.sentAt)
+            add(assessment.indexOf({message.origin.scope, message.origin.rid, {}}));
+    }
+    return pending;
+}
+
+QList<RequestCell> requestCells(const Moment &moment)
+{
+    const Assessment &assessment = moment.assessment();
+    QList<RequestCell> cells(assessment.requestCount(), {RequestState::Corrupt});
+    if (moment.verdict() == Verdict::Corrupt)
+        return cells;
+    std::ranges::transform(assessment.requests(), cells.begin(), finishedCell);
+    for (const int index : pendingRequests(moment)) {
+        const bool isRisky = isAtRisk(assessment.requests()[index].evidence, assessment.trace(index), moment.experiment());
+        cells[index] = {isRisky ? RequestState::AtRisk : RequestState::InProgress};
+    }
+    for (const Moment::Client &client : moment.clients()) {
+        const int index = isTrying(client) ? assessment.indexOf(client.request) : -1;
+        if (index < 0 || cells[index].state != RequestState::InProgress)
+            continue;
+        if (client.tryNo > 1 || client.state == Moment::Client::State::BackingOff || assessment.requests()[index].wasKilled ||
+            moment.hasLostPower())
+            cells[index] = {RequestState::AwaitingRetry};
+    }
+    return cells;
+}
+
+QString encodeCells(const QList<RequestCell> &cells)
+{
+    QString text;
+    for (const RequestCell &cell : cells)
+        text += cell.state == RequestState::Duplicated ? QChar(u'0' + cell.copies) : kCellCodes[int(cell.state)];
+    return text;
+}
+
+std::optional<QList<RequestCell>> decodeCells(QStringView text)
+{
+    QList<RequestCell> cells;
+    for (const QChar code : text) {
+        if (code >= u'2' && code <= u'9')
+            cells.append({RequestState::Duplicated, quint8(code.digitValue())});
+        else if (kCellCodes.contains(code))
+            cells.append({RequestState(kCellCodes.indexOf(code))});
+        else
+            return std::nullopt;
+    }
+    return cells;
+}
+
+} // namespace retrylab

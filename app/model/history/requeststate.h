@@ -1,0 +1,50 @@
+#pragma once
+
+#include <QList>
+#include <QSet>
+#include <QString>
+
+#include <optional>
+
+namespace retrylab {
+
+class Moment;
+
+/// What has become of a request of traffic, from the least to the most notable.
+enum class RequestState : quint8 {
+    Once,
+    Survived, ///< Done once, although a process was killed while handling it.
+    InProgress,
+    AwaitingRetry,
+    Unsent,  ///< The run has ended with its email still in the outbox.
+    NotDone, ///< It was rejected, or another program deleted its rows.
+    GaveUp,  ///< Its client used all its attempts, and nothing was done.
+    AtRisk,  ///< It awaits a retry, and its effects and its record disagree.
+    HalfDone,
+    Duplicated,
+    Lost,
+    Corrupt,
+};
+inline constexpr int requestStateCount = int(RequestState::Corrupt) + 1;
+
+struct RequestCell
+{
+    static constexpr int maxCopies = 9; ///< Also stands for more.
+
+    RequestState state = RequestState::InProgress;
+    quint8 copies = 0; ///< Of a duplicated effect.
+
+    bool operator==(const RequestCell &) const = default;
+};
+
+/// The requests without an outcome yet, by their number in the assessment: a client is still trying, or a process has yet to
+/// finish an attempt. A duplicated or permanently blocked request is never pending.
+QSet<int> pendingRequests(const Moment &moment);
+/// One for each request, in the order of the assessment.
+QList<RequestCell> requestCells(const Moment &moment);
+
+/// The stored form, with one character for each cell.
+QString encodeCells(const QList<RequestCell> &cells);
+std::optional<QList<RequestCell>> decodeCells(QStringView text);
+
+} // namespace retrylab

@@ -1,0 +1,109 @@
+#include "narration/requeststatetext.h"
+
+#include <QCoreApplication>
+
+#include <algorithm>
+
+namespace retrylab {
+
+namespace {
+
+struct RequestStateText
+{
+    Q_DECLARE_TR_FUNCTIONS(RequestState)
+};
+
+struct StateLook
+{
+    const char *name;
+    QStringView sign;
+    VerdictTone tone;
+};
+
+StateLook lookOfState(RequestState state)
+{
+    using enum VerdictTone;
+    switch (state) {
+    case RequestState::Once: return {QT_TRANSLATE_NOOP("RequestState", "done once"), u"", Good};
+    case RequestState::Survived: return {QT_TRANSLATE_NOOP("RequestState", "survived a kill"), u"↻", Good};
+    case RequestState::InProgress: return {QT_TRANSLATE_NOOP("RequestState", "in progress"), u"·", Neutral};
+    case RequestState::AwaitingRetry: return {QT_TRANSLATE_NOOP("RequestState", "waiting for a retry"), u"?", Neutral};
+    case RequestState::Unsent: return {QT_TRANSLATE_NOOP("RequestState", "still in the outbox"), u"…", Neutral};
+    case RequestState::NotDone: return {QT_TRANSLATE_NOOP("RequestState", "not done"), u"○", Neutral};
+    case RequestState::GaveUp: return {QT_TRANSLATE_NOOP("RequestState", "gave up"), u"–", Neutral};
+    case RequestState::AtRisk: return {QT_TRANSLATE_NOOP("RequestState", "at risk"), u"!", Warning};
+    case RequestState::HalfDone: return {QT_TRANSLATE_NOOP("RequestState", "half done"), u"◐", Warning};
+    case RequestState::Duplicated: return {QT_TRANSLATE_NOOP("RequestState", "duplicated"), u"9+", Bad};
+    case RequestState::Lost: return {QT_TRANSLATE_NOOP("RequestState", "lost"), u"∅", Bad};
+    case RequestState::Corrupt: break;
+    }
+    return {QT_TRANSLATE_NOOP("RequestState", "corrupt"), u"‼", Bad};
+}
+
+} // namespace
+
+QString stateName(RequestState state)
+{
+    return RequestStateText::tr(lookOfState(state).name);
+}
+
+QString cellSign(const RequestCell &cell)
+{
+    const bool showsCopies = cell.state == RequestState::Duplicated && cell.copies < RequestCell::maxCopies;
+    return showsCopies ? QString::number(cell.copies) : lookOfState(cell.state).sign.toString();
+}
+
+VerdictTone stateTone(RequestState state)
+{
+    return lookOfState(state).tone;
+}
+
+QString exceptionsText(const TrafficScore &score)
+{
+    using enum RequestState;
+    QStringList parts;
+    for (const RequestState state : {Lost, Duplicated, HalfDone, GaveUp, NotDone, Unsent}) {
+        if (score.count(state) > 0)
+            parts << RequestStateText::tr("%L2 %1", "5 duplicated").arg(stateName(state)).arg(score.count(state));
+    }
+    return parts.join(u", ");
+}
+
+QList<std::pair<QString, qint64>> namedCounts(const TrafficScore &score)
+{
+    using enum RequestState;
+    QList<std::pair<QString, qint64>> counts{
+        {RequestStateText::tr("requests"),
+         score.requests + score.count(InProgress) + score.count(AwaitingRetry) + score.count(AtRisk)},
+        {RequestStateText::tr("kills"), score.kills},
+        {RequestStateText::tr("retries"), score.retries}};
+    if (score.count(Corrupt) == 0)
+        counts += {{stateName(Once), score.count(Once) + score.count(Survived)},
+                   {stateName(Duplicated), score.duplicate},
+                   {stateName(Lost), score.lost}};
+    for (const RequestState state : {Corrupt, HalfDone, GaveUp, NotDone, Unsent, AtRisk, AwaitingRetry, InProgress}) {
+        if (score.count(state) > 0)
+            counts.emplaceBack(stateName(state), score.count(state));
+    }
+    if (score.hasLostPower)
+        counts.emplaceBack(RequestStateText::tr("fsyncs"), score.fsyncs);
+    return counts;
+}
+
+QList<RequestCell> legendCells(const QList<TrafficSummary> &runs)
+{
+    using enum RequestState;
+    const QList usual{Once, Survived, InProgress, AwaitingRetry, AtRisk, Duplicated, Lost}; // So that a live legend stays still.
+    QList<RequestCell> cells;
+    for (int number = 0; number < requestStateCount; ++number) {
+        const auto state = RequestState(number);
+        const auto needsIt = [&](const TrafficSummary &run) {
+            return run.score.count(state) > 0 || (!run.score.hasEnded && usual.contains(state));
+        };
+        if (std::ranges::any_of(runs, needsIt))
+            cells.append({state, 2});
+    }
+    return cells;
+}
+
+} // namespace retrylab

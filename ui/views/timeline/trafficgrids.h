@@ -1,0 +1,50 @@
+#pragma once
+
+#include "export/lecture/trafficcaption.h"
+#include "views/timeline/scene.h"
+
+namespace retrylab {
+
+/// One cell for each request of a traffic run, with a caption and a legend. The two runs of a pair stand side by side, with each
+/// request in the same place.
+class TrafficGrids
+{
+public:
+    /// The font must outlive the object.
+    TrafficGrids(QList<TrafficSummary> runs, const SceneFont &font, qreal width);
+
+    qreal minHeight() const;
+    /// With cells that are as large as is useful.
+    qreal preferredHeight() const;
+    /// The horizontal extent of a run.
+    QRectF columnOf(qsizetype run, qreal top, qreal height) const;
+    /// Only the cells of the last run can be selected.
+    void addTo(Scene &scene, qreal top, qreal height) const;
+
+private:
+    struct Geometry
+    {
+        qreal pitch = 0;
+        qsizetype columns = 1, lines = 0, requestsPerCell = 1;
+    };
+
+    Geometry geometryFor(qreal height) const;
+    qreal captionHeight() const;
+    void addCaption(Scene &scene, qsizetype run, qreal top) const;
+    void addCells(Scene &scene, qsizetype run, qreal top, const Geometry &grid) const;
+    SceneShape cellShape(const RequestCell &cell, const QRectF &rect) const;
+    /// Returns its height.
+    qreal addLegend(Scene &scene, qreal top, qsizetype requestsPerCell) const;
+
+    QList<TrafficSummary> m_runs;
+    QList<TrafficCaption> m_captions;
+    const SceneFont &m_font;
+    qreal m_width, m_columnWidth, m_legendHeight = 0;
+    qsizetype m_titleLines = 1, m_settingLines = 0;
+    bool m_wrapsTotals = false;
+};
+
+/// The counts of a run, for tooltips and screen readers.
+QString describeScore(const TrafficScore &score);
+
+} // namespace retrylab
