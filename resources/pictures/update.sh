@@ -19,4 +19,4 @@ isolated "$bin/retrylab" window --lang en --design effect-first --kill before-in
 (cd "$home" && isolated "$bin/retrylab-traffic-frames")
 # One palette for all frames makes the file three times smaller.
 convert "$home"/frame-*0.png -append +dither -colors 48 -unique-colors "$home/palette.png"
-convert -delay 40 -loop 0 "$home"/frame-*.png +dither -remap "$home/palette.png" -layers Optimize resources/pictures/traffic.gif
+convert -delay 70 -loop 0 "$home"/frame-*.png +dither -remap "$home/palette.png" -layers Optimize resources/pictures/traffic.gif

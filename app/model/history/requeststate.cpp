@@ -25,7 +25,11 @@ bool isAtRisk(const Evidence &evidence, const RequestTrace &trace, const Experim
     if (evidence.unsent > 0 && trace.hasCrashedAfter(Counted::Mails) && !experiment.receiverRecognises)
         return true;
     if (evidence.records > evidence.inProgress) {
-        const auto crashedAfterRecord = [](const RequestTrace::Attempt &one) { return one.crashed && one.recordedAt >= 0; };
+        const bool isUpToRelay = experiment.design.hasOutbox() &&
+                                 std::ranges::any_of(trace.attempts, [](const auto &one) { return one.message.has_value(); });
+        const auto crashedAfterRecord = [isUpToRelay](const RequestTrace::Attempt &one) {
+            return one.crashed && one.recordedAt >= 0 && one.message.has_value() == isUpToRelay;
+        };
         return (!evidence.hasEveryJob() || evidence.lacksOutside()) && std::ranges::any_of(trace.attempts, crashedAfterRecord);
     }
     const Design &retry = experiment.designOfTry(2);
@@ -52,20 +56,14 @@ RequestCell finishedCell(const RequestAssessment &request)
     return {RequestState::Corrupt};
 }
 
-} // namespace
-
-QSet<int> pendingRequests(const Moment &moment)
+/// The requests that a client or a process is still working on.
+QSet<int> activeRequests(const Moment &moment)
 {
-    QSet<int> pending;
-    if (moment.hasEnded())
-        return pending;
+    QSet<int> active;
     const Assessment &assessment = moment.assessment();
-    const auto add = [&](int index) {
-        if (index < 0)
-            return;
-        const RequestAssessment &request = assessment.requests()[index];
-        if (request.verdict() != Verdict::Duplicate && !(request.verdict() == Verdict::Lost && request.evidence.isWedged()))
-            pending << index;
+    const auto add = [&active](int index) {
+        if (index >= 0)
+            active << index;
     };
     for (const Moment::Client &client : moment.clients()) {
         if (isTrying(client))
@@ -81,7 +79,28 @@ QSet<int> pendingRequests(const Moment &moment)
         if (!message.row.sentAt)
             add(assessment.indexOf({message.origin.scope, message.origin.rid, {}}));
     }
+    return active;
+}
+
+} // namespace
+
+QSet<int> pendingRequests(const Moment &moment)
+{
+    QSet<int> pending = moment.hasEnded() ? QSet<int>() : activeRequests(moment);
+    pending.removeIf([&moment](int index) {
+        const RequestAssessment &request = moment.assessment().requests()[index];
+        return request.verdict() == Verdict::Duplicate || (request.verdict() == Verdict::Lost && request.evidence.isWedged());
+    });
     return pending;
+}
+
+int startOfActiveRequests(const Moment &moment)
+{
+    const QSet<int> active = activeRequests(moment);
+    if (active.isEmpty())
+        return moment.eventCount();
+    const Request &oldest = moment.assessment().requests()[*std::min_element(active.begin(), active.end())].request;
+    return moment.assessment().ledger().tally({oldest.scope, oldest.rid}).sentAt;
 }
 
 QList<RequestCell> requestCells(const Moment &moment)

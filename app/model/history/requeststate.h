@@ -40,6 +40,8 @@ struct RequestCell
 /// The requests without an outcome yet, by their number in the assessment: a client is still trying, or a process has yet to
 /// finish an attempt. A duplicated or permanently blocked request is never pending.
 QSet<int> pendingRequests(const Moment &moment);
+/// The event count at which the oldest request that is still being worked on was sent.
+int startOfActiveRequests(const Moment &moment);
 /// One for each request, in the order of the assessment.
 QList<RequestCell> requestCells(const Moment &moment);
 

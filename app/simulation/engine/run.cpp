@@ -12,7 +12,7 @@ namespace retrylab {
 
 int Run::paceDivisor(const Experiment &experiment)
 {
-    return experiment.isTraffic() ? std::max(4, experiment.clients / 4) : std::max(1, experiment.clients / 10);
+    return experiment.isTraffic() ? std::max(3, experiment.clients / 4) : std::max(1, experiment.clients / 10);
 }
 
 Run::Run(const Experiment &experiment, const QString &file, WorkerPool &pool, QObject *parent)

@@ -1,6 +1,7 @@
 #include "views/tables/rowsmodel.h"
 
 #include "model/history/eraserun.h"
+#include "model/history/requeststate.h"
 
 #include <QFont>
 
@@ -65,6 +66,23 @@ int RowsModel::keepUnchanged(const Moment &moment)
     return same;
 }
 
+/// The leading rows that undisturbed traffic cannot have changed, because their requests had already finished.
+int RowsModel::finishedRows(const Moment &moment) const
+{
+    if (moment.fold() != m_fold || moment.eventCount() < m_eventCount || moment.interfered() || moment.hasLostPower() ||
+        moment.counts().jobs != moment.jobs().size())
+        return 0;
+    const auto countIn = [this](const auto &entries) {
+        const auto isFinished = [this](const Row &row, const auto &entry) {
+            return row.seenAt > 1 && row.seenAt < m_finishedBefore && row.seenAt == entry.seenAt && row.key == keyOf(entry.row) &&
+                   !row.fresh;
+        };
+        return int(std::mismatch(m_rows.begin(), m_rows.end(), entries.begin(), entries.end(), isFinished).first -
+                   m_rows.begin());
+    };
+    return m_which == Table::Jobs ? countIn(moment.jobs()) : m_which == Table::Requests ? countIn(moment.records()) : 0;
+}
+
 void RowsModel::removeRun(int first, int last)
 {
     beginRemoveRows({}, first, last);
@@ -92,7 +110,8 @@ QList<RowsModel::Row> RowsModel::rowsAt(const Moment &moment, qsizetype from) co
 
 void RowsModel::show(const Moment &moment)
 {
-    const int kept = keepUnchanged(moment);
+    const int unchanged = keepUnchanged(moment), kept = unchanged > 0 ? unchanged : finishedRows(moment);
+    m_finishedBefore = moment.experiment().isTraffic() ? startOfActiveRequests(moment) : 0;
     const QList<Row> wanted = rowsAt(moment, kept);
     m_fold = moment.fold();
     m_eventCount = moment.eventCount();

@@ -42,6 +42,7 @@ private:
     QList<Row> rowsAt(const Moment &moment, qsizetype from) const;
     QList<ShownTable::Column> columnsInLanguage() const;
     int keepUnchanged(const Moment &moment);
+    int finishedRows(const Moment &moment) const;
     void merge(int kept, const QList<Row> &wanted);
     void removeRun(int first, int last);
     QString mark(const Row &row) const;
@@ -57,6 +58,7 @@ private:
     int m_eventCount = 0;
     int m_lastChange = 0;
     int m_lastRemark = 0;
+    int m_finishedBefore = 0; ///< In traffic: rows seen before this event belong to finished requests.
 };
 
 } // namespace retrylab

@@ -2,8 +2,10 @@
 #include "model/experiment/clientmode.h"
 #include "support/trafficcount.h"
 #include "ui/window/windowtest.h"
+#include "views/tables/rowsmodel.h"
 #include "views/timeline/timelineview.h"
 
+#include <QComboBox>
 #include <QPushButton>
 #include <QRegularExpression>
 #include <QSignalSpy>
@@ -245,7 +247,8 @@ private Q_SLOTS:
         chooseDesign(u"queue-done-last");
         chooseClients(u"continuous");
         playUntil([](const Moment &moment) { return moment.assessment().requestCount() == 6; });
-        QCOMPARE(sceneText().count(QRegularExpression("[Qq]ueue\\b")), 1);
+        QCOMPARE(timeline().scene().texts().count("Queue"), 1);
+        QVERIFY(!sceneText().contains(QRegularExpression("[Qq]ueue [0-9]")));
         QVERIFY2(sceneText().contains(QRegularExpression("order-6: (queued|waiting)")), qPrintable(sceneText()));
     }
 
@@ -257,12 +260,47 @@ private Q_SLOTS:
         const QAbstractItemModel *jobs = find<QTableView>("jobs")->model();
         QCOMPARE(jobs->match(jobs->index(0, 0), Qt::DisplayRole, "!", -1).size(), 1);
         QTRY_VERIFY2(label("why").contains("1 at risk"), qPrintable(label("why")));
-        QCOMPARE(find<QToolButton>("speedButton")->text(), "16 steps/s");
+        QCOMPARE(find<QToolButton>("speedButton")->text(), "12 steps/s");
 
         playUntil([](const Moment &moment) { return moment.counts().records > 2; });
         press("deleteRecords");
         QTRY_COMPARE(now().counts().records, 0);
         QVERIFY(sceneText().contains("records deleted"));
+    }
+
+    void updatedTablesEqualNewOnes()
+    {
+        chooseClients(u"continuous");
+        m_window->view().settings().edit([](Experiment &experiment) { experiment.trafficRequests = 40; });
+        fullSpeed();
+        for (const QStringView design : {u"effect-first", u"record-first", u"in-progress-lease"}) {
+            chooseDesign(design);
+            press("run");
+            QTRY_COMPARE(now().experiment().design.id, design);
+            settle();
+            for (const auto table : {RowsModel::Table::Jobs, RowsModel::Table::Requests}) {
+                RowsModel updated(table);
+                Moment moment(now().experiment());
+                for (const Event &event : m_window->session().timeline().events()) {
+                    moment.apply(event);
+                    RowsModel fresh(table);
+                    fresh.show(moment);
+                    updated.show(moment);
+                    QCOMPARE(updated.rowCount(), fresh.rowCount());
+                    for (int row = 0; row < fresh.rowCount(); ++row)
+                        QVERIFY(updated.rowAt(row) == fresh.rowAt(row));
+                }
+            }
+        }
+    }
+
+    void theJournalModeStaysVisibleWhileItIsWal()
+    {
+        QVERIFY(!find<QComboBox>("journal")->isVisible());
+        m_window->view().settings().edit([](Experiment &experiment) { experiment.file.journal = Journal::Wal; });
+        for (QAction *panel : m_window->view().panelActions())
+            panel->setChecked(false);
+        QVERIFY(find<QComboBox>("journal")->isVisible());
     }
 
     void jitterIsComparedOnTheSameAxes()

@@ -15,7 +15,7 @@
 namespace retrylab {
 
 namespace {
-constexpr int kWatchedPaceMs = 160, kHurriedPaceMs = 1;
+constexpr int kWatchedPaceMs = 160, kWatchedTrafficPaceMs = 250, kHurriedPaceMs = 1;
 }
 
 Presenter::Presenter(LabSession &session, PlaybackModel &playback, PredictionController &predictions, LectureController &lecture,
@@ -135,7 +135,7 @@ void Presenter::playToNext()
     // A second press during the play hurries it, and so does a run too large to watch step by step.
     const Experiment &experiment = m_playback.live().experiment();
     const bool isFirstPress = m_isAnimated && m_session.state() == LabSession::State::Paused;
-    const int pace = experiment.isTraffic() ? (isFirstPress ? 2 * kWatchedPaceMs : int(Run::Unlimited))
+    const int pace = experiment.isTraffic() ? (isFirstPress ? kWatchedTrafficPaceMs : int(Run::Unlimited))
                      : isFirstPress && experiment.plannedRequests() <= 2 ? kWatchedPaceMs
                                                                          : kHurriedPaceMs;
     const qsizetype seen = m_playback.live().events().size();
